@@ -218,6 +218,50 @@ test_node_menu (void)
   close_menu (view);
 }
 
+static gboolean
+has_page (gpointer adjustment)
+{
+  return gtk_adjustment_get_page_size (adjustment) > 0;
+}
+
+/* A menu is higher than what the screen has left above and below a node in its middle. */
+static void
+test_menu_room (void)
+{
+  g_autoptr (Fixture) self = fixture_new ("[run]\nnodes=14\n");
+
+  ui_fixture_do (self->simulation, "campaign 1"); /* each menu lists a message */
+  for (guint id = 1; id <= 8; id++)
+    {
+      GtkWidget *view = get_view (self, id), *menu;
+      GtkAdjustment *rows;
+
+      ui_fixture_act (view, "node.menu");
+      menu = gtk_widget_get_first_child (view);
+      rows = gtk_scrolled_window_get_vadjustment (GTK_SCROLLED_WINDOW (gtk_popover_get_child (GTK_POPOVER (menu))));
+      ui_fixture_wait_until (has_page, rows);
+      g_assert_cmpfloat (gtk_adjustment_get_page_size (rows), ==, gtk_adjustment_get_upper (rows));
+      close_menu (view);
+    }
+}
+
+/* A menu goes with its node. */
+static void
+test_menu_of_gone_node (void)
+{
+  g_autoptr (Fixture) self = fixture_new (SYSTEM);
+  g_autoptr (ElectorScenario) smaller = run_fixture_make ("[run]\nnodes=3\n");
+  GtkWidget *menu = NULL;
+
+  ui_fixture_act (get_view (self, 5), "node.menu");
+  g_set_weak_pointer (&menu, gtk_widget_get_first_child (get_view (self, 5)));
+  ui_fixture_wait_mapped (menu);
+  elector_simulation_set_scenario (self->simulation, smaller);
+  ui_fixture_wait_frame (self->stage);
+  ui_fixture_iterate ();
+  g_assert_null (menu);
+}
+
 /* --- Groups --- */
 
 static void
@@ -603,6 +647,8 @@ main (int argc, char **argv)
 
   g_test_add_func ("/stage-tools/node/tools", test_node_tools);
   g_test_add_func ("/stage-tools/node/menu", test_node_menu);
+  g_test_add_func ("/stage-tools/node/menu-room", test_menu_room);
+  g_test_add_func ("/stage-tools/node/menu-of-gone-node", test_menu_of_gone_node);
   g_test_add_func ("/stage-tools/isolate", test_isolate);
   g_test_add_func ("/stage-tools/select", test_select);
   g_test_add_func ("/stage-tools/click/link", test_click_link);

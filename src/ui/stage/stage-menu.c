@@ -82,6 +82,19 @@ closed_cb (GtkWidget *menu)
   g_idle_add_full (G_PRIORITY_DEFAULT, unparent_cb, g_object_ref (menu), g_object_unref);
 }
 
+/* GTK cuts a menu off that fits on neither side of what it points to. So it opens where the screen has more room. */
+static GtkPositionType
+choose_side (GtkWidget *parent)
+{
+  GdkSurface *surface = gtk_native_get_surface (gtk_widget_get_native (parent));
+  GdkMonitor *monitor = gdk_display_get_monitor_at_surface (gtk_widget_get_display (parent), surface);
+  GdkRectangle screen = { 0 };
+
+  if (monitor != NULL)
+    gdk_monitor_get_geometry (monitor, &screen);
+  return screen.width > screen.height ? GTK_POS_RIGHT : GTK_POS_BOTTOM;
+}
+
 /* Opens a menu at parent, whose last children are its menus. rect may be NULL: the menu then points to all of parent.
  * Time stands still while one chooses: what the menu names stays what it is. Returns the menu, borrowed. */
 static GtkWidget *
@@ -92,9 +105,10 @@ open_menu (GtkWidget *parent, GMenu *model, ElectorSimulation *simulation, const
 
   gtk_accessible_update_property (GTK_ACCESSIBLE (menu), GTK_ACCESSIBLE_PROPERTY_LABEL, name, -1);
   gtk_widget_set_parent (menu, parent);
-  if (rect != NULL)
-    gtk_popover_set_pointing_to (GTK_POPOVER (menu), rect);
+  gtk_popover_set_position (GTK_POPOVER (menu), choose_side (parent));
+  gtk_popover_set_pointing_to (GTK_POPOVER (menu), rect);
   g_signal_connect (menu, "closed", G_CALLBACK (closed_cb), NULL);
+  g_signal_connect_object (parent, "unrealize", G_CALLBACK (closed_cb), menu, G_CONNECT_SWAPPED); /* a node may go */
   if (halted != NULL)
     g_signal_connect_object (menu, "closed", G_CALLBACK (resume_cb), halted, G_CONNECT_SWAPPED);
   gtk_popover_popup (GTK_POPOVER (menu));
