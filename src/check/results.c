@@ -300,22 +300,22 @@ char *
 elector_results_to_csv (const ElectorResults *self)
 {
   g_auto (GStrv) columns = elector_results_list_columns (self);
-  g_autofree char *names = g_strjoinv (",", columns);
-  GString *text = g_string_new (NULL);
+  g_autofree char *names = g_strjoinv (",", columns), *ids = elector_recipe_format_ids ();
+  GString *text = g_string_new (ids);
 
-  elector_recipe_append_ids (text);
-  g_string_append_printf (text, "%s\n", names);
+  g_string_append_printf (text, ",%s\n", names);
   for (guint i = 0; i < self->experiment->settings->len; i++)
     {
       g_auto (GStrv) row = elector_results_list_row (self, i);
+      g_autofree char *recipe = elector_recipe_format (elector_experiment_get_setting (self->experiment, i)->scenario,
+                                                       self->experiment->seed, NULL);
 
       if (row == NULL)
         continue;
-      elector_recipe_append_values (text, elector_experiment_get_setting (self->experiment, i)->scenario,
-                                    self->experiment->seed, NULL);
+      g_string_append (text, recipe);
       for (guint k = 0; row[k] != NULL; k++)
         {
-          g_string_append (text, k > 0 ? "," : "");
+          g_string_append_c (text, ',');
           elector_csv_append_field (text, row[k]);
         }
       g_string_append_c (text, '\n');

@@ -144,7 +144,7 @@ elector_cli_draw (int argc, char **argv, GError **error)
       || !find_times (&options, &export, elector_scenario_get_until (elector_run_get_scenario (run)), error))
     return ELECTOR_CLI_USAGE;
   elector_run_advance (run, export.subject == ELECTOR_EXPORT_STAGE ? export.at : export.until);
-  export.scenario = elector_run_get_scenario (run);
+  export.run = run;
   export.trace = elector_run_get_trace (run);
   bytes = elector_export_make (&export, error);
   return bytes != NULL && write_out (options.output, bytes, error) ? ELECTOR_CLI_OK : ELECTOR_CLI_USAGE;

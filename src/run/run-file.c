@@ -409,23 +409,43 @@ elector_recipe_list (ElectorRecipeItem item, ElectorScenario *scenario, guint64 
   return g_strv_builder_end (words);
 }
 
-void
-elector_recipe_append_ids (GString *csv)
+/* Returns the names of the items as fields of CSV. */
+char *
+elector_recipe_format_ids (void)
 {
-  for (guint i = 0; i < ELECTOR_N_RECIPE_ITEMS; i++)
-    g_string_append_printf (csv, "%s,", items[i].id);
+  GString *csv = g_string_new (items[0].id);
+
+  for (guint i = 1; i < ELECTOR_N_RECIPE_ITEMS; i++)
+    g_string_append_printf (csv, ",%s", items[i].id);
+  return g_string_free (csv, FALSE);
 }
 
-/* A field for each of them, with a comma behind it; semicolons part what is in it. */
-void
-elector_recipe_append_values (GString *csv, ElectorScenario *scenario, guint64 seed, ElectorRun *run)
+/* Returns a field of CSV for each item; semicolons separate its words. */
+char *
+elector_recipe_format (ElectorScenario *scenario, guint64 seed, ElectorRun *run)
 {
+  GString *csv = g_string_new (NULL);
+
   for (guint i = 0; i < ELECTOR_N_RECIPE_ITEMS; i++)
     {
       g_auto (GStrv) words = elector_recipe_list ((ElectorRecipeItem) i, scenario, seed, run);
       g_autofree char *field = g_strjoinv ("; ", words);
 
+      g_string_append (csv, i > 0 ? "," : "");
       elector_csv_append_field (csv, field);
-      g_string_append_c (csv, ',');
     }
+  return g_string_free (csv, FALSE);
+}
+
+/* The same for a run up to a time, which need not be the end that its scenario names. */
+char *
+elector_recipe_format_run (ElectorRun *run, ElectorTime until)
+{
+  g_autoptr (ElectorScenario) scenario = NULL;
+  ElectorScenarioParts parts;
+
+  elector_scenario_parts_copy (&parts, elector_run_get_scenario (run));
+  parts.until = until;
+  scenario = elector_scenario_new (&parts);
+  return elector_recipe_format (scenario, elector_scenario_get_seed (scenario), run);
 }

@@ -35,5 +35,6 @@ typedef enum
 const char *elector_recipe_item_to_id (ElectorRecipeItem item);
 GStrv elector_recipe_list (ElectorRecipeItem item, ElectorScenario *scenario, guint64 seed, ElectorRun *run);
 
-void elector_recipe_append_ids (GString *csv);
-void elector_recipe_append_values (GString *csv, ElectorScenario *scenario, guint64 seed, ElectorRun *run);
+char *elector_recipe_format_ids (void);
+char *elector_recipe_format (ElectorScenario *scenario, guint64 seed, ElectorRun *run);
+char *elector_recipe_format_run (ElectorRun *run, ElectorTime until);

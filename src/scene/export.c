@@ -2,6 +2,7 @@
 
 #include "scene/export.h"
 
+#include "run/run-file.h"
 #include "scene/paper-run.h"
 #include "trace/elector-log.h"
 #include "trace/sequence.h"
@@ -44,12 +45,12 @@ elector_export_has_format (ElectorExportSubject subject, ElectorExportFormat for
 static ElectorShowdownShot
 get_shot (const ElectorExport *self)
 {
-  const char *title = elector_scenario_get_title (self->scenario);
-  const char *algorithm = _(elector_scenario_get_config (self->scenario)->protocol->name);
+  const char *title = elector_scenario_get_title (elector_run_get_scenario (self->run));
+  const char *algorithm = _(elector_trace_get_config (self->trace)->protocol->name);
 
   return (ElectorShowdownShot) { .title = (char *) (title != NULL ? title : algorithm), .n_sides = 1,
                                  .sides = { { .name = (char *) (title != NULL ? algorithm : ""),
-                                              .scenario = self->scenario, .trace = self->trace } } };
+                                              .run = self->run, .trace = self->trace } } };
 }
 
 static GBytes *
@@ -59,7 +60,7 @@ make_hand_out (const ElectorExport *self, GError **error)
   ElectorHandOut hand_out;
   GBytes *bytes;
 
-  if (!elector_hand_out_init (&hand_out, self->scenario, self->trace, self->since, self->until,
+  if (!elector_hand_out_init (&hand_out, elector_run_get_scenario (self->run), self->trace, self->since, self->until,
                               is_page ? ELECTOR_HAND_OUT_PAGE_MAX : ELECTOR_HAND_OUT_STRIP_MAX, error))
     return NULL;
   bytes = is_page ? elector_hand_out_make_page (&hand_out, error)
@@ -68,21 +69,40 @@ make_hand_out (const ElectorExport *self, GError **error)
   return bytes;
 }
 
+/* Adds columns that say what was run to the log's table. Only a first row of their own fills them: they can be long. */
+static char *
+add_recipe (const ElectorExport *self, const char *table)
+{
+  g_auto (GStrv) rows = g_strsplit (table, "\n", -1);
+  g_autofree char *ids = elector_recipe_format_ids (), *blanks = g_strnfill (ELECTOR_N_RECIPE_ITEMS, ',');
+  g_autofree char *recipe = elector_recipe_format_run (self->run, self->until);
+  GString *text = g_string_new (NULL);
+
+  g_string_printf (text, "%s,%s\n%" G_GINT64_FORMAT ",,run,,,,,%s\n", rows[0], ids, self->since, recipe);
+  for (guint i = 1; rows[i + 1] != NULL; i++)
+    g_string_append_printf (text, "%s%s\n", rows[i], blanks);
+  return g_string_free (text, FALSE);
+}
+
 static char *
 make_log (const ElectorExport *self)
 {
   g_autoptr (ElectorLog) log = elector_log_new ();
+  gboolean as_csv = self->format == ELECTOR_EXPORT_CSV;
+  g_autofree char *text = NULL;
 
   elector_log_set_trace (log, self->trace);
   elector_log_set_filter (log, self->all, ELECTOR_NO_NODE, NULL);
   elector_log_set_cursor (log, elector_trace_find_time (self->trace, self->until));
-  return elector_log_format (log, self->format == ELECTOR_EXPORT_CSV, self->since);
+  text = elector_log_format (log, as_csv, self->since);
+  /* No recipe repeats what a real cluster did. */
+  return as_csv && elector_run_get_source (self->run) == NULL ? add_recipe (self, text) : g_steal_pointer (&text);
 }
 
 static char *
 make_sequence (const ElectorExport *self)
 {
-  const char *title = elector_scenario_get_title (self->scenario);
+  const char *title = elector_scenario_get_title (elector_run_get_scenario (self->run));
   ElectorSequenceLanguage language =
     self->format == ELECTOR_EXPORT_MERMAID ? ELECTOR_SEQUENCE_MERMAID : ELECTOR_SEQUENCE_PLANTUML;
 
@@ -94,7 +114,7 @@ make_sequence (const ElectorExport *self)
 GBytes *
 elector_export_make (const ElectorExport *self, GError **error)
 {
-  ElectorShowdownShot shot;
+  ElectorShowdownShot shot = self->shot != NULL ? *self->shot : get_shot (self);
   char *text;
 
   g_return_val_if_fail (elector_export_has_format (self->subject, self->format), NULL);
@@ -102,10 +122,10 @@ elector_export_make (const ElectorExport *self, GError **error)
   switch (self->subject)
     {
     case ELECTOR_EXPORT_STAGE:
-      shot = get_shot (self);
+    case ELECTOR_EXPORT_STAGES:
       return elector_paper_print_stages (self->format, &shot, self->at, error);
     case ELECTOR_EXPORT_TIMELINE:
-      shot = get_shot (self);
+    case ELECTOR_EXPORT_TIMELINES:
       return elector_paper_print_timelines (self->format, &shot, self->since, self->until, error);
     case ELECTOR_EXPORT_STRIP:
     case ELECTOR_EXPORT_PAGE:
@@ -113,10 +133,6 @@ elector_export_make (const ElectorExport *self, GError **error)
     case ELECTOR_EXPORT_SEQUENCE:
       text = make_sequence (self);
       break;
-    case ELECTOR_EXPORT_STAGES:
-      return elector_paper_print_stages (self->format, self->shot, self->at, error);
-    case ELECTOR_EXPORT_TIMELINES:
-      return elector_paper_print_timelines (self->format, self->shot, self->since, self->until, error);
     case ELECTOR_EXPORT_MEASURES:
       text = elector_showdown_shot_to_csv (self->shot, self->at);
       break;

@@ -5,7 +5,7 @@
 
 #pragma once
 
-#include "run/elector-scenario.h"
+#include "run/elector-run.h"
 #include "scene/paper.h"
 #include "session/showdown-shot.h"
 #include "trace/elector-trace.h"
@@ -27,9 +27,9 @@ typedef enum
 
 typedef struct
 {
-  ElectorScenario *scenario; /* borrowed, like the next two */
-  ElectorTrace *trace;
-  const ElectorShowdownShot *shot; /* of a showdown, which has no scenario and no trace */
+  ElectorRun *run;     /* borrowed, like the next two */
+  ElectorTrace *trace; /* of the run, which may have forgotten it since */
+  const ElectorShowdownShot *shot; /* of a showdown, which has no run and no trace */
   ElectorExportSubject subject;
   ElectorExportFormat format; /* one that the subject has */
   ElectorTime at;    /* of stages and measures */

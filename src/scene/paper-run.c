@@ -361,7 +361,7 @@ get_title (const Sheet *self)
 static void
 paint_head (ElectorPen *pen, const Sheet *self, const char *when)
 {
-  ElectorScenario *scenario = self->shot->sides[0].scenario;
+  ElectorScenario *scenario = elector_run_get_scenario (self->shot->sides[0].run);
   guint n_nodes = elector_scenario_get_config (scenario)->n_nodes;
   g_autofree char *seed = g_strdup_printf ("%" G_GUINT64_FORMAT, elector_scenario_get_seed (scenario));
   /* Translators: how many nodes, a number */

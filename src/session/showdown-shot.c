@@ -15,14 +15,10 @@ take_side (ElectorShowdownSide *self, ElectorShowdown *showdown, guint i)
 {
   ElectorSimulation *contestant = elector_showdown_get_contestant (showdown, i);
   const char *branch = elector_showdown_get_branch_name (showdown, i);
-  GString *recipe = g_string_new (NULL);
 
-  self->scenario = g_object_ref (elector_simulation_get_scenario (contestant));
   self->trace = g_object_ref (elector_simulation_get_trace (contestant));
-  elector_recipe_append_values (recipe, self->scenario, elector_scenario_get_seed (self->scenario),
-                                elector_simulation_get_run (contestant));
-  self->recipe = g_string_free (recipe, FALSE);
-  self->name = g_strdup (branch != NULL ? branch : _(elector_scenario_get_config (self->scenario)->protocol->name));
+  self->run = g_object_ref (elector_simulation_get_run (contestant));
+  self->name = g_strdup (branch != NULL ? branch : _(elector_trace_get_config (self->trace)->protocol->name));
 }
 
 ElectorShowdownShot *
@@ -49,8 +45,7 @@ elector_showdown_shot_free (ElectorShowdownShot *self)
   for (guint i = 0; i < self->n_sides; i++)
     {
       g_free (self->sides[i].name);
-      g_free (self->sides[i].recipe);
-      g_object_unref (self->sides[i].scenario);
+      g_object_unref (self->sides[i].run);
       g_object_unref (self->sides[i].trace);
     }
   g_free (self->title);
@@ -90,6 +85,7 @@ append_quantity (GString *text, const char *head, const ElectorQuantity *quantit
 static void
 append_side (GString *text, const ElectorShowdownSide *self, ElectorTime time)
 {
+  g_autofree char *recipe = elector_recipe_format_run (self->run, time);
   g_autoptr (GString) head = g_string_new (NULL);
   ElectorState state = { 0 };
   ElectorCounts counts;
@@ -98,7 +94,7 @@ append_side (GString *text, const ElectorShowdownSide *self, ElectorTime time)
 
   elector_showdown_side_get_state (self, time, &state);
   elector_counts_read (&counts, &state);
-  g_string_append_printf (head, "%s%" PRId64 ",", self->recipe, time);
+  g_string_append_printf (head, "%s,%" PRId64 ",", recipe, time);
   elector_csv_append_field (head, self->name);
   for (guint i = 0; i < n; i++)
     if (elector_quantity_is_counted (&quantities[i]))
@@ -110,10 +106,10 @@ append_side (GString *text, const ElectorShowdownSide *self, ElectorTime time)
 char *
 elector_showdown_shot_to_csv (const ElectorShowdownShot *self, ElectorTime time)
 {
-  GString *text = g_string_new (NULL);
+  g_autofree char *ids = elector_recipe_format_ids ();
+  GString *text = g_string_new (ids);
 
-  elector_recipe_append_ids (text);
-  g_string_append (text, "time_us,contestant,measure,kind,value\n");
+  g_string_append (text, ",time_us,contestant,measure,kind,value\n");
   for (guint i = 0; i < self->n_sides; i++)
     append_side (text, &self->sides[i], time);
   return g_string_free (text, FALSE);

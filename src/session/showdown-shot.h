@@ -9,9 +9,8 @@
 typedef struct
 {
   char *name; /* of the algorithm, translated, or of the branch */
-  ElectorScenario *scenario;
-  ElectorTrace *trace;
-  char *recipe; /* the fields of a table that say what was run */
+  ElectorRun *run;
+  ElectorTrace *trace; /* of the run, which may have forgotten it since */
 } ElectorShowdownSide;
 
 typedef struct

@@ -23,7 +23,7 @@ struct _ElectorExportDialog
   AdwWindow parent_instance;
 
   /* As they were in the beginning. */
-  ElectorScenario *scenario;
+  ElectorRun *run;
   ElectorTrace *trace;
   ElectorShowdownShot *shot; /* in place of these two: a showdown is exported */
   ElectorTime time;
@@ -109,7 +109,7 @@ subject_cb (ElectorExportDialog *self)
 GBytes *
 elector_export_dialog_make (ElectorExportDialog *self, GError **error)
 {
-  ElectorExport export = { .scenario = self->scenario, .trace = self->trace, .shot = self->shot,
+  ElectorExport export = { .run = self->run, .trace = self->trace, .shot = self->shot,
                            .subject = get_subject (self), .format = get_format (self),
                            .all = gtk_switch_get_active (self->all) };
 
@@ -156,7 +156,7 @@ elector_export_dialog_dispose (GObject *object)
   ElectorExportDialog *self = ELECTOR_EXPORT_DIALOG (object);
 
   gtk_widget_dispose_template (GTK_WIDGET (self), ELECTOR_TYPE_EXPORT_DIALOG);
-  g_clear_object (&self->scenario);
+  g_clear_object (&self->run);
   g_clear_object (&self->trace);
   g_clear_pointer (&self->shot, elector_showdown_shot_free);
   G_OBJECT_CLASS (elector_export_dialog_parent_class)->dispose (object);
@@ -195,7 +195,7 @@ elector_export_dialog_present (GtkWindow *parent, ElectorSimulation *simulation,
 {
   ElectorExportDialog *self = g_object_new (ELECTOR_TYPE_EXPORT_DIALOG, "transient-for", parent, NULL);
 
-  self->scenario = g_object_ref (elector_simulation_get_scenario (simulation));
+  self->run = g_object_ref (elector_simulation_get_run (simulation));
   self->trace = g_object_ref (elector_simulation_get_trace (simulation));
   self->time = elector_simulation_get_time (simulation);
   self->end = elector_trace_get_end (self->trace)->time;

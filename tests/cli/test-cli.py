@@ -172,6 +172,19 @@ class Recipe(Case):
             since = [argument for argument in arguments if argument.startswith('--since')]
             self.assertEqual(call('run', '--format=json', *self.options(recipe), *since), (status, output, b''))
 
+    def test_log(self):
+        for arguments in (['leader-crash'], ['split-brain', '--seed=7', '--since=1s'], ['pre-vote', '--until=3s']):
+            output = call('draw', '--format=csv', '-o', '-', *arguments)[1]
+            recipe, *rows = csv.DictReader(io.StringIO(output.decode()))
+            self.assertEqual(recipe['kind'], 'run')
+            self.assertEqual({row[item] for row in rows for item in self.ITEMS}, {''})
+            for item in ('rules', 'faults'):
+                recipe[item] = [word for word in recipe[item].split('; ') if word]
+            for item in ('parameters', 'network'):
+                recipe[item] = dict(word.split('=') for word in recipe[item].split('; '))
+            again = call('draw', '--format=csv', '-o', '-', f'--since={recipe["time_us"]}us', *self.options(recipe))
+            self.assertEqual(again, (0, output, b''))
+
     def test_saved_run(self):
         recipe = parse(call('run', '--format=json', SavedRun.PATH)[1])[0]
         self.assertRegex(recipe['interventions'][0], r'^1s( #[0-9]+)? crash 4$')
@@ -739,7 +752,7 @@ class Draw(Case):
 
     def test_log(self):
         text = self.draw(*self.RUN, '--format=text', '--since=1s', '-o', '-').decode()
-        rows = list(csv.DictReader(io.StringIO(self.draw(*self.RUN, '--format=csv', '--since=1s', '-o', '-').decode())))
+        _, *rows = csv.DictReader(io.StringIO(self.draw(*self.RUN, '--format=csv', '--since=1s', '-o', '-').decode()))
         self.assertEqual([line.split('  ', 1)[1] for line in text.splitlines()], [row['text'] for row in rows])
         self.assertTrue(all(1000000 <= int(row['time_us']) <= 2000000 for row in rows))
         self.assertIn('VICTORY', {row['message'] for row in rows})

@@ -34,7 +34,7 @@ make_run (const char *algorithm, guint n_nodes, const char *faults, ElectorTime 
 static GBytes *
 print (ElectorRun *run, ElectorExportSubject subject, ElectorExportFormat format, ElectorTime time)
 {
-  ElectorExport export = { .scenario = elector_run_get_scenario (run), .trace = elector_run_get_trace (run),
+  ElectorExport export = { .run = run, .trace = elector_run_get_trace (run),
                            .subject = subject, .format = format, .at = time, .until = time };
   g_autoptr (GError) error = NULL;
   GBytes *bytes = elector_export_make (&export, &error);

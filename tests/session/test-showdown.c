@@ -425,14 +425,14 @@ test_table (void)
     {
       const ElectorState *state = get_state (showdown, i);
       const ElectorProtocol *protocol = state->config->protocol;
-      g_autoptr (GString) head = g_string_new (NULL);
       ElectorSimulation *contestant = elector_showdown_get_contestant (showdown, i);
+      g_autofree char *recipe = elector_recipe_format_run (elector_simulation_get_run (contestant), shot->time);
+      g_autoptr (GString) head = g_string_new (recipe);
 
-      elector_recipe_append_values (head, elector_simulation_get_scenario (contestant), 1,
-                                    elector_simulation_get_run (contestant));
+      g_assert_true (g_str_has_suffix (head->str, ",5s"));
       g_assert_nonnull (strstr (head->str, protocol->id));
       g_assert_nonnull (strstr (head->str, "2s writes 50ms"));
-      g_string_append_printf (head, "5000000,%s", protocol->name);
+      g_string_append_printf (head, ",5000000,%s", protocol->name);
 
       for (guint type = 0; type < protocol->messages.length; type++)
         assert_row (csv, "%s,messages,%s,%" PRIu64, head->str, protocol->messages.ids[type], state->sent[type]);

@@ -139,6 +139,23 @@ test_times (void)
   g_assert_cmpstr (later, ==, all);
 }
 
+/* The table names what the person did, and ends where the export ends. */
+static void
+test_recipe (void)
+{
+  g_autoptr (Fixture) self = fixture_new ();
+  g_autofree char *table = NULL;
+
+  gtk_window_destroy (GTK_WINDOW (self->dialog));
+  ui_fixture_do (self->simulation, "campaign 1");
+  self->dialog = elector_export_dialog_present (GTK_WINDOW (self->window), self->simulation, 0, 0);
+  ui_fixture_wait_mapped (GTK_WIDGET (self->dialog));
+  choose (self, "subject", ELECTOR_EXPORT_LOG);
+  choose (self, "format", 1);
+  table = save (self);
+  g_assert_true (g_regex_match_simple ("\n0,,run,.*,bully,3,1,.*,800ms crash 3,1s.* campaign 1,1s\n", table, 0, 0));
+}
+
 static void
 test_heartbeats (void)
 {
@@ -191,6 +208,7 @@ main (int argc, char **argv)
   g_test_add_func ("/export/formats", test_formats);
   g_test_add_func ("/export/offers", test_offers);
   g_test_add_func ("/export/times", test_times);
+  g_test_add_func ("/export/recipe", test_recipe);
   g_test_add_func ("/export/heartbeats", test_heartbeats);
   g_test_add_func ("/export/showdown", test_showdown);
   return g_test_run ();

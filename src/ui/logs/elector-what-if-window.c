@@ -180,7 +180,7 @@ elector_what_if_window_print (ElectorWhatIfWindow *self, GError **error)
         continue;
       shot->n_sides++;
       side->name = g_strdup_printf ("%s: %s %s", elector_remedy_get_name (remedy), count, lost);
-      side->scenario = g_object_ref (elector_run_get_scenario (remedy->typical));
+      side->run = g_object_ref (remedy->typical);
       side->trace = g_object_ref (elector_run_get_trace (remedy->typical));
       shot->end = MIN (shot->end, elector_trace_get_end (side->trace)->time);
     }
