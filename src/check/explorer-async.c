@@ -66,7 +66,7 @@ typedef struct
   guint n_successors;
   gsize successor_size;
   guint64 n_transitions;
-  guint64 *recent;     /* see elector_recent_note(): of states and the number of steps to them; borrowed */
+  guint64 *recent;     /* see elector_recent_note(); borrowed */
   guint8 apart[ELECTOR_STORE_CACHE_LINE];
 } Worker;
 
@@ -155,7 +155,7 @@ add_successor (Worker *self, const State *from, guint node, guint wait, guint in
   successor->fingerprint
     = make_fingerprint (elector_names_get_next_sum (&self->cluster->names, self->sum, from->states, from->sent,
                                                     state->states, state->sent, node), used);
-  elector_recent_prefetch (self->recent, successor->fingerprint + successor->depth);
+  elector_recent_prefetch (self->recent, successor->fingerprint);
 }
 
 static void
@@ -184,7 +184,7 @@ try_input (Worker *self, const State *from, guint node, guint wait, const Electo
   const ElectorMachineStep *step = &steps[input];
   guint used = add_used (self->cluster->search, at->used, input);
 
-  if (step->next == 0 || !is_allowed (self->cluster->search, used))
+  if (!is_allowed (self->cluster->search, used))
     return;
   if ((self->cluster->search->reductions & ELECTOR_REDUCTION_LEAVE_OUT) == 0
       || !elector_machines_send_only (&self->cluster->machines, step, self->missed))
@@ -197,26 +197,11 @@ try_input (Worker *self, const State *from, guint node, guint wait, const Electo
     add_wait (self, (Wait) { step->next, (guint16) used, (guint16) (at->depth + 1), (guint16) wait, (guint16) input });
 }
 
-/* Returns the messages to a node, of one word of a set, that can still change it. */
-static guint64
-get_word (const Worker *self, const ElectorMachine *machine, guint state, const guint64 *set, guint word)
-{
-  guint begin = machine->first_message, end = begin + machine->n_messages;
-  guint64 left = set[word] & ~machine->dead[state * self->cluster->machines.n_words + word];
-
-  if (begin > word * 64)
-    left &= ~G_GUINT64_CONSTANT (0) << (begin - word * 64);
-  if (end < word * 64 + 64)
-    left &= ~(~G_GUINT64_CONSTANT (0) << (end - word * 64));
-  return left;
-}
-
 /* Lists the states that a node leads to with its next step that others notice, or a property. */
 static void
 expand_node (Worker *self, const State *from, guint node)
 {
   const ElectorMachine *machine = &self->cluster->machines.nodes[node];
-  const guint64 *set = from->sent;
   guint end = machine->first_message + machine->n_messages;
 
   self->n_successors = 0;
@@ -226,11 +211,12 @@ expand_node (Worker *self, const State *from, guint node)
     {
       guint state = g_array_index (self->waits, Wait, wait).state;
       const ElectorMachineStep *steps = elector_machine_get_step (machine, state, 0);
+      const guint64 *useful = machine->useful + state * self->cluster->machines.n_words;
 
       for (guint left = machine->others[state]; left != 0; left &= left - 1)
         try_input (self, from, node, wait, steps, (guint) __builtin_ctz (left));
       for (guint w = machine->first_message / 64; w * 64 < end; w++)
-        for (guint64 left = get_word (self, machine, state, set, w); left != 0; left &= left - 1)
+        for (guint64 left = from->sent[w] & useful[w]; left != 0; left &= left - 1)
           try_input (self, from, node, wait, steps,
                      ELECTOR_MACHINE_N_OTHERS + w * 64 + (guint) __builtin_ctzll (left) - machine->first_message);
     }
@@ -267,7 +253,7 @@ expand (gpointer data, const ElectorWalkPlace *place, gconstpointer from)
         {
           const Successor *successor = get_successor (worker, i);
 
-          if (!elector_recent_note (worker->recent, successor->fingerprint + successor->depth))
+          if (!elector_recent_note (worker->recent, successor->fingerprint, self->walk->depth + successor->depth))
             elector_walk_add (self->walk, place, successor->fingerprint, successor->depth, FALSE, &successor->state);
         }
     }
@@ -303,7 +289,7 @@ boot (Async *self, State *state)
           guint number = machines->classes[g_array_index (self->view.sent, guint16, step->sent + k)];
 
           if (number != 0)
-            state->sent[(number - 1) / 64] |= G_GUINT64_CONSTANT (1) << (number - 1) % 64;
+            elector_machines_add_to_set (state->sent, number - 1);
         }
     }
   for (guint i = 0; i < machines->n_nodes; i++)

@@ -418,7 +418,7 @@ add_successor (ElectorModelView *self, Shape shape, Expansion *expansion, Outcom
     }
   if (shape.is_timed && !make_room (self, expansion, outcome))
     return;
-  if (!shape.is_timed && elector_recent_note (expansion->recent, outcome->fingerprint))
+  if (!shape.is_timed && elector_recent_note (expansion->recent, outcome->fingerprint, 0))
     {
       self->n_recent++;
       return;

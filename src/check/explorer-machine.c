@@ -434,11 +434,7 @@ make_sets (Builder *self)
 
       for (gsize k = 0; k < size / sizeof *messages; k++)
         if (self->message_classes[messages[k]] != 0)
-          {
-            guint number = self->message_classes[messages[k]] - 1u;
-
-            machines->sets[i * machines->n_words + number / 64] |= G_GUINT64_CONSTANT (1) << number % 64;
-          }
+          elector_machines_add_to_set (machines->sets + i * machines->n_words, self->message_classes[messages[k]] - 1u);
     }
 }
 
@@ -462,7 +458,6 @@ fill_steps (Builder *self, guint node)
   machine->steps = g_new0 (ElectorMachineStep, (machine->n_states + 1) * n_inputs);
   machine->views = g_new0 (ElectorMachineView, machine->n_states + 1);
   machine->members = g_new0 (guint16, machine->n_states + 1);
-  machine->others = g_new0 (guint16, machine->n_states + 1);
   for (guint state = 1; state <= count_states (self, node); state++)
     {
       machine->views[machine->classes[state]] = get_view (self, node, state);
@@ -489,8 +484,6 @@ fill_steps (Builder *self, guint node)
           continue;
         its->next = machine->classes[step.next];
         its->sent = step.sent;
-        if (input < ELECTOR_MACHINE_N_OTHERS)
-          machine->others[class] |= (guint16) (1u << input);
         its->is_seen = may_break (&machine->views[class], &machine->views[its->next], self->is_awaited);
       }
 }
@@ -556,23 +549,34 @@ find_idle (const ElectorMachines *self, ElectorMachine *machine, gboolean is_awa
       }
 }
 
-/* Finds the messages that change nothing, in any state that can follow. */
+/* Finds the inputs that are worth trying in each state. If leaves_out, all other messages are dead for a start. */
+static void
+find_useful (const ElectorMachines *self, ElectorMachine *machine, gboolean leaves_out)
+{
+  machine->others = g_new0 (guint16, machine->n_states + 1);
+  machine->useful = g_new0 (guint64, (machine->n_states + 1) * self->n_words);
+  machine->dead = g_new0 (guint64, (machine->n_states + 1) * self->n_words);
+  for (guint state = 1; state <= machine->n_states; state++)
+    for (guint i = 0; i < ELECTOR_MACHINE_N_OTHERS + machine->n_messages; i++)
+      {
+        const ElectorMachineStep *step = elector_machine_get_step (machine, state, i);
+        gboolean is_useful = step->next != 0 && !(step->is_idle && elector_machines_send_only (self, step, self->sets));
+
+        if (i < ELECTOR_MACHINE_N_OTHERS)
+          machine->others[state] |= (guint16) (is_useful << i);
+        else if (is_useful || leaves_out)
+          elector_machines_add_to_set ((is_useful ? machine->useful : machine->dead) + state * self->n_words,
+                                       machine->first_message + i - ELECTOR_MACHINE_N_OTHERS);
+      }
+}
+
+/* Keeps a message dead only if it is so in every state that can follow. */
 static void
 find_dead (const ElectorMachines *self, ElectorMachine *machine)
 {
   guint n_words = self->n_words, n_inputs = ELECTOR_MACHINE_N_OTHERS + machine->n_messages;
   gboolean more = TRUE;
 
-  for (guint state = 1; state <= machine->n_states; state++)
-    for (guint i = 0; i < machine->n_messages; i++)
-      {
-        const ElectorMachineStep *step = elector_machine_get_step (machine, state, ELECTOR_MACHINE_N_OTHERS + i);
-        guint number = machine->first_message + i;
-
-        if (step->next == 0
-            || (step->is_idle && elector_machines_send_only (self, step, self->sets)))
-          machine->dead[state * n_words + number / 64] |= G_GUINT64_CONSTANT (1) << number % 64;
-      }
   while (more)
     {
       more = FALSE;
@@ -597,6 +601,7 @@ static void
 build (Builder *self)
 {
   ElectorMachines *machines = self->machines;
+  gboolean leaves_out = (self->model->search->reductions & ELECTOR_REDUCTION_LEAVE_OUT) != 0;
 
   machines->n_nodes = self->model->n_nodes;
   number_messages (self);
@@ -607,10 +612,9 @@ build (Builder *self)
       machines->nodes[node].classes = self->classes[node];
       machines->nodes[node].n_states = self->n_classes[node];
       fill_steps (self, node);
-      machines->nodes[node].dead = g_new0 (guint64, (machines->nodes[node].n_states + 1) * machines->n_words);
-      if ((self->model->search->reductions & ELECTOR_REDUCTION_LEAVE_OUT) == 0)
-        continue;
-      find_idle (machines, &machines->nodes[node], self->is_awaited);
+      if (leaves_out)
+        find_idle (machines, &machines->nodes[node], self->is_awaited);
+      find_useful (machines, &machines->nodes[node], leaves_out);
       find_dead (machines, &machines->nodes[node]);
     }
 }
@@ -662,6 +666,7 @@ elector_machines_clear (ElectorMachines *self)
     {
       g_free (self->nodes[i].steps);
       g_free (self->nodes[i].dead);
+      g_free (self->nodes[i].useful);
       g_free (self->nodes[i].views);
       g_free (self->nodes[i].classes);
       g_free (self->nodes[i].members);
@@ -683,7 +688,7 @@ elector_machines_get_memory (const ElectorMachines *self)
       gsize n = machine->n_states + 1;
 
       memory += n * ((ELECTOR_MACHINE_N_OTHERS + machine->n_messages) * sizeof *machine->steps
-                     + self->n_words * sizeof *machine->dead + sizeof *machine->views);
+                     + 2 * self->n_words * sizeof *machine->dead + sizeof *machine->views);
     }
   return memory;
 }

@@ -49,7 +49,8 @@ typedef struct
   guint n_messages;
   ElectorMachineStep *steps; /* of input i in state s: s * (ELECTOR_MACHINE_N_OTHERS + n_messages) + i */
   guint64 *dead;             /* a set of messages for each state */
-  guint16 *others;           /* for each state, bit i: input i can happen, which is no message */
+  guint64 *useful;           /* likewise: those that are worth trying in this very state */
+  guint16 *others;           /* the same for the other inputs: bit i is input i */
   ElectorMachineView *views; /* one for each state */
   guint16 *classes;          /* for each state of the model: the state here */
   guint16 *members;          /* for each state: one of those in the model */
@@ -69,6 +70,12 @@ static inline const ElectorMachineStep *
 elector_machine_get_step (const ElectorMachine *self, guint state, guint input)
 {
   return &self->steps[state * (ELECTOR_MACHINE_N_OTHERS + self->n_messages) + input];
+}
+
+static inline void
+elector_machines_add_to_set (guint64 *set, guint message)
+{
+  set[message / 64] |= G_GUINT64_CONSTANT (1) << message % 64;
 }
 
 /* Whether a step sends no message but those in a set. Set number 0 is empty. */

@@ -32,15 +32,17 @@ elector_recent_prefetch (guint64 *recent, guint64 fingerprint)
     __builtin_prefetch (&recent[fingerprint % ELECTOR_STORE_N_RECENT], 1);
 }
 
-/* Notes a fingerprint. Returns whether it was there. */
+/* Notes a fingerprint, and how far away its state is. Returns whether it was there, and no farther away. The slot says
+ * what the lowest bits of a fingerprint are, so the depth takes their place. */
 static inline gboolean
-elector_recent_note (guint64 *recent, guint64 fingerprint)
+elector_recent_note (guint64 *recent, guint64 fingerprint, guint16 depth)
 {
   guint slot = fingerprint % ELECTOR_STORE_N_RECENT;
-  gboolean is_there = recent != NULL && recent[slot] == fingerprint;
+  guint64 rest = fingerprint - slot;
+  gboolean is_there = recent != NULL && recent[slot] - rest <= depth;
 
-  if (recent != NULL)
-    recent[slot] = fingerprint;
+  if (recent != NULL && !is_there)
+    recent[slot] = rest + depth;
   return is_there;
 }
 
