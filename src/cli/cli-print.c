@@ -384,37 +384,17 @@ print_recipe_json (const ElectorCliPrinter *self)
   elector_cli_print_json (builder, FALSE);
 }
 
-/* Whether one of the records from a position on tells that a fault happened. */
-static gboolean
-has_fault (ElectorTrace *trace, guint position)
-{
-  for (guint i = position; i < elector_trace_get_length (trace); i++)
-    {
-      const ElectorRecord *record = elector_trace_get_record (trace, i);
-
-      if (elector_record_is_fault (record) || record->kind == ELECTOR_RECORD_WRITES
-          || record->kind == ELECTOR_RECORD_FENCING
-          || (record->kind == ELECTOR_RECORD_WRITE && (record->code & ELECTOR_RECORD_BY_HAND) != 0))
-        return TRUE;
-    }
-  return FALSE;
-}
-
 /* Like elector_run_step(), and notes the faults of the scenario that were due and changed nothing. */
 static gboolean
 step (ElectorCliPrinter *self, ElectorTime until)
 {
-  ElectorTrace *trace = elector_run_get_trace (self->run);
   const ElectorWorld *world = elector_run_get_world (self->run);
-  guint first = world->next_fault, length = elector_trace_get_length (trace), end;
+  guint first = world->next_fault, n_idle = world->n_idle_faults;
   gboolean happened = elector_run_step (self->run, until);
 
-  end = world->next_fault;
-  if (end > first && has_fault (trace, length))
-    end--; /* the last of them made this event */
-  for (; first < end; first++)
+  for (guint i = first; i < first + world->n_idle_faults - n_idle; i++) /* a step ends with one that is not idle */
     g_ptr_array_add (self->idle_faults,
-                     elector_scenario_format_fault (elector_run_get_scenario (self->run), &world->faults[first]));
+                     elector_scenario_format_fault (elector_run_get_scenario (self->run), &world->faults[i]));
   return happened;
 }
 

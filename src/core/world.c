@@ -270,6 +270,7 @@ elector_world_step (ElectorWorld *self, ElectorTime until)
           self->time = MAX (self->time, fault_time);
           if (elector_world_apply (self, &self->faults[self->next_fault++]))
             return TRUE;
+          self->n_idle_faults++;
           continue;
         }
       event = elector_queue_pop (&self->queue);

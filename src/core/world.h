@@ -57,6 +57,7 @@ typedef struct
   const ElectorFault *faults; /* what is going to be done to it, by time; borrowed */
   guint n_faults;
   guint next_fault;
+  guint n_idle_faults; /* those before it that changed nothing */
 
   ElectorClient client;
 

@@ -142,6 +142,11 @@ class Json(Case):
         self.assertIn('This fault changed nothing: 2s crash 2\n', text)
         self.assertIn('This fault comes after the end: 25s crash 5\n', text)
 
+    def test_delivery_to_crashed_node(self):
+        """It has an effect: the message is gone."""
+        _, summary = self.run_json('--fault=1ms crash 1', '--fault=2ms deliver 5>1 VICTORY', '--fault=3ms deliver 5>1 VICTORY')
+        self.assertEqual(summary['idle_faults'], ['3ms deliver 5>1 VICTORY'])
+
     def test_seed_matters(self):
         outputs = {call('run', '--format=json', f'--seed={seed}', '--until=2s')[1] for seed in range(20)}
         self.assertEqual(len(outputs), 20)
