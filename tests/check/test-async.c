@@ -38,11 +38,31 @@ assert_same (ElectorSearch search, guint n_nodes, guint32 reductions)
   search.max_memory = MEMORY;
   length = find (&search, &all);
   search.reductions = reductions;
+  search.symmetry = reductions != 0;
   other = find (&search, &fewer);
   if (fewer.outcome == ELECTOR_OUTCOME_MEMORY)
     g_assert_true (length == 0 || length > fewer.depth);
   else
     g_assert_cmpuint (other, ==, length);
+}
+
+/* What a search finds that counts the messages under way, the one that does not finds too, and no later. */
+static void
+assert_covers (ElectorSearch search, guint n_nodes)
+{
+  ElectorSearchProgress any, counted;
+  guint length, other;
+
+  elector_search_set_nodes (&search, n_nodes);
+  search.max_memory = MEMORY;
+  length = find (&search, &any);
+  search.bounded = TRUE;
+  search.max_losses = search.max_duplicates = 1;
+  other = find (&search, &counted);
+  if (counted.outcome != ELECTOR_OUTCOME_FOUND)
+    return;
+  g_assert_cmpint (any.outcome, !=, ELECTOR_OUTCOME_HOLDS);
+  g_assert_cmpuint (any.outcome == ELECTOR_OUTCOME_FOUND ? length : any.depth, <=, other);
 }
 
 /* For all properties that such a search can judge, alone. */
@@ -63,7 +83,9 @@ assert_reductions (const ElectorProtocol *protocol, guint32 rules)
       if (!elector_protocol_knows (protocol, properties[i]))
         continue;
       assert_same (search, 2, 0);
+      assert_same (search, 3, 0);
       assert_same (search, 3, ELECTOR_REDUCTION_MERGE);
+      assert_covers (search, 3);
       for (guint n = 4; n <= 5 && !g_test_quick (); n++)
         assert_same (search, n, ELECTOR_REDUCTION_MERGE);
     }
@@ -85,7 +107,8 @@ test_reductions (gconstpointer data)
 int
 main (int argc, char *argv[])
 {
-  static const char *const ids[] = { "bully", "ring", "raft" };
+  /* The lease is always searched with a bound on messages, and without these reductions. */
+  static const char *const ids[] = { "bully", "ring", "raft", "kraft" };
 
   g_test_init (&argc, &argv, NULL);
   for (guint i = 0; i < G_N_ELEMENTS (ids); i++)

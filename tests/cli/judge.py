@@ -272,6 +272,16 @@ def make_command(program, algorithm, seed):
     return command
 
 
+def judge_lines(lines):
+    """The judge at the end of a run. Of the last line, the summary, it reads only the time."""
+    judge = Judge(lines[0])
+    for line in lines[:-1]:
+        judge.fold(line)
+    judge.pass_time(lines[-1]['time_us'])
+    judge.look()
+    return judge
+
+
 def compare(judge, summary):
     """What the summary says differently, a line each."""
     def check(what, said, found):
@@ -279,8 +289,6 @@ def compare(judge, summary):
             differences.append(f'{what}: the summary says {said}, the lines say {found}')
 
     differences, leaders = [], judge.leaders()
-    judge.pass_time(summary['time_us'])
-    judge.look()
     for message, n in summary['messages'].items():
         check(message, n, judge.messages[message])
     check('elections', summary['elections'], judge.elections)
@@ -310,10 +318,7 @@ def play(command):
     if output.returncode not in (0, 1):
         return [f'exit status {output.returncode}']
     lines = [json.loads(line) for line in output.stdout.splitlines()]
-    judge = Judge(lines[0])
-    for line in lines[:-1]:
-        judge.fold(line)
-    return compare(judge, lines[-1])
+    return compare(judge_lines(lines), lines[-1])
 
 
 def main():

@@ -11,9 +11,10 @@ import tempfile
 import time
 
 from command import DATA, Case, call, main, parse_object, start
+from judge import judge_lines
 
 # What happens in a counterexample, and searches that find one under each assumption.
-STEP_KINDS = {'deliver', 'fire', 'crash', 'recover', 'drop', 'duplicate', 'write'}
+STEP_KINDS = {'deliver', 'fire', 'crash', 'recover', 'drop', 'duplicate', 'write', 'cut'}
 COUNTEREXAMPLES = [
     '--algorithm=bully --property=single-leader',
     '--algorithm=bully --property=agreement',
@@ -21,6 +22,9 @@ COUNTEREXAMPLES = [
     '--algorithm=raft --property=term-leader --rule=forgets-vote',
     '--algorithm=raft --property=term-leader --rule=counts-stale-votes --pending=3 --losses=1 --duplicates=1',
     '--algorithm=raft --property=writes --rule=writes-alone',
+    '--algorithm=raft --property=term-leader --rule=majority-of-live-nodes --nodes=5',
+    '--algorithm=kraft --property=single-leader',
+    '--algorithm=lease --property=single-leader',
     '--assume=sync --algorithm=bully --property=single-leader',
     '--assume=sync --algorithm=bully --property=agreement',
     '--assume=sync --algorithm=bully --property=availability --rule=wait-forever',
@@ -30,6 +34,8 @@ COUNTEREXAMPLES = [
     '--assume=lockstep --algorithm=bully --property=agreement --rule=wait-forever --eventually',
     '--assume=lockstep --algorithm=raft --property=term-vote --rule=forgets-vote',
     '--assume=lockstep --algorithm=raft --property=availability --rule=equal-timeouts',
+    '--assume=lockstep --algorithm=raft --property=availability --rule=refusal-resets-timer',
+    '--assume=lockstep --algorithm=raft --property=stability --crashes=0',
     '--assume=lockstep --algorithm=ring --property=availability',
 ]
 
@@ -111,13 +117,13 @@ class Check(Case):
                      line.get('peer')) for line in map(json.loads, output.splitlines()) if line['kind'] in STEP_KINDS]
         expected = []
         for number, step in enumerate(steps, 1):
-            what, sender = step.get('timer') or step.get('message'), step.get('from')
+            what, sender = step.get('timer') or step.get('message'), step.get('from') or step.get('peer')
             if step['kind'] == 'duplicate':  # the copy stays under way
                 expected.append((number, 'duplicate', sender, what, step['node']))
             kind = 'deliver' if step['kind'] == 'duplicate' else step['kind']
             expected.append((number, kind, step['node'], what, sender))
         self.assertEqual(happened, expected)
-        return status, json.loads(output.splitlines()[-1])
+        return status, list(map(json.loads, output.splitlines()))
 
     def test_counterexamples(self):
         for options in COUNTEREXAMPLES:
@@ -125,9 +131,16 @@ class Check(Case):
                 path = os.path.join(folder, 'found.elector')
                 result = self.find(*options.split(), '-o', path, status=1)
                 self.assertEqual(result['outcome'], 'found')
-                status, summary = self.assert_saved_run(path, result['steps'])
-                verdicts = {lamp['name']: lamp['verdict'] for lamp in summary['properties']}
-                self.assertNotEqual(verdicts[result['property']], 'holds')
+                status, lines = self.assert_saved_run(path, result['steps'])
+                self.assertEqual(lines[-1].get('idle_faults', []), [])
+                judge = judge_lines(lines)
+                verdicts = {lamp['name']: lamp['verdict'] for lamp in lines[-1]['properties']}
+                if result['property'] == 'stability':  # the search ends at the first change, a lamp waits for the third
+                    self.assertIsNotNone(judge.elected)
+                    self.assertNotIn(judge.elected, judge.leaders())
+                else:
+                    self.assertIn(result['property'], judge.broken | set(judge.missing))
+                    self.assertNotEqual(verdicts[result['property']], 'holds')
                 self.assertEqual(status, 'broken-promise' in verdicts.values())
 
     def test_properties(self):
