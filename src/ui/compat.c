@@ -77,7 +77,7 @@ mapped_cb (GSignalInvocationHint *hint, guint n_values, const GValue *values, gp
 }
 
 /* GTK 4.8 leaves a surface connected to its window: if that closes while it is resized, the surface asks a window that
- * is gone for its size. */
+ * is gone for its size. It also goes on waiting to show a tooltip in a popover that has lost its surface. */
 static gboolean
 unrealized_cb (GSignalInvocationHint *hint, guint n_values, const GValue *values, gpointer user_data)
 {
@@ -86,6 +86,8 @@ unrealized_cb (GSignalInvocationHint *hint, guint n_values, const GValue *values
   if (GTK_IS_WINDOW (widget))
     g_signal_handlers_disconnect_matched (gtk_native_get_surface (widget), G_SIGNAL_MATCH_ID | G_SIGNAL_MATCH_DATA,
                                           g_signal_lookup ("compute-size", GDK_TYPE_TOPLEVEL), 0, NULL, NULL, widget);
+  else if (GTK_IS_POPOVER (widget) && GTK_IS_NATIVE (gtk_widget_get_last_child (widget))) /* the tooltip's window */
+    g_object_set_data (G_OBJECT (gtk_widget_get_display (widget)), "gdk-display-current-tooltip", NULL);
   return TRUE;
 }
 

@@ -420,6 +420,30 @@ test_closed_surface (void)
   g_assert_false (g_signal_has_handler_pending (surface, g_signal_lookup ("compute-size", GDK_TYPE_TOPLEVEL), 0, TRUE));
 }
 
+/* GTK makes the window of a tooltip a child of what the pointer has entered. */
+static gboolean
+awaits_tooltip (gpointer popover)
+{
+  return GTK_IS_NATIVE (gtk_widget_get_last_child (popover));
+}
+
+/* A popover may leave the window while the pointer, in the middle of the screen, waits for a tooltip in it. */
+static void
+test_late_tooltip (void)
+{
+  GtkWidget *button = gtk_menu_button_new (), *window = ui_fixture_show (button, 100, 50);
+  g_autoptr (GtkWidget) popover = g_object_ref_sink (gtk_popover_new ());
+
+  gtk_popover_set_child (GTK_POPOVER (popover), gtk_button_new ());
+  gtk_widget_set_size_request (popover, 900, 600);
+  gtk_menu_button_set_popover (GTK_MENU_BUTTON (button), popover);
+  gtk_menu_button_popup (GTK_MENU_BUTTON (button));
+  ui_fixture_wait_until (awaits_tooltip, popover);
+  gtk_menu_button_set_popover (GTK_MENU_BUTTON (button), NULL);
+  ui_fixture_close (GTK_WINDOW (window));
+  ui_fixture_wait_asleep ();
+}
+
 /* While nothing plays, there is no timer, and no frame callback that asks for another frame. GTK's own last
  * timers, like that of a scroll bar that fades, run out first. */
 static void
@@ -464,6 +488,7 @@ main (int argc, char **argv)
   g_test_add_func ("/window/compare-gone", test_compare_gone);
   g_test_add_func ("/window/close-while-saving", test_close_while_saving);
   g_test_add_func ("/window/closed-surface", test_closed_surface);
+  g_test_add_func ("/window/late-tooltip", test_late_tooltip);
   g_test_add_func ("/window/paused-costs-nothing", test_paused_costs_nothing);
   return g_test_run ();
 }

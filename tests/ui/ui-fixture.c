@@ -24,13 +24,6 @@ static gboolean painted_early; /* the last frame, or one since painted_early was
 static const char *const *ignored_warnings;
 static GLogFunc log_others; /* GLib's handler for tests, which ends them */
 
-/* A window closes while GTK waits to show a tooltip in it. Where the pointer is depends on the display. */
-static const char *const late_tooltips[] = {
-  "gdk_surface_get_device_position: assertion 'GDK_IS_SURFACE (surface)' failed",
-  "_gtk_widget_find_at_coords: assertion 'GDK_IS_SURFACE (surface)' failed",
-  NULL,
-};
-
 /* Whether a message is like one of patterns, which end with NULL. */
 gboolean
 ui_fixture_matches (const char *const *patterns, const char *message)
@@ -63,8 +56,7 @@ write_log_cb (GLogLevelFlags level, const GLogField *fields, gsize n_fields, gpo
 static gboolean
 is_fatal_cb (const char *domain, GLogLevelFlags level, const char *message, gpointer user_data)
 {
-  return !ui_fixture_matches (late_tooltips, message)
-         && (ignored_warnings == NULL || !ui_fixture_matches (ignored_warnings, message));
+  return ignored_warnings == NULL || !ui_fixture_matches (ignored_warnings, message);
 }
 
 /* GTK logs failed assertions by GLib's old functions, and warnings by its new ones. */
@@ -75,19 +67,12 @@ log_cb (const char *domain, GLogLevelFlags level, const char *message, gpointer 
     log_others (domain, level, message, user_data);
 }
 
-/* GLib forgets the handler that decides what is fatal when a test ends. */
-static void
-pass_over_harmless (void)
-{
-  g_test_log_set_fatal_handler (is_fatal_cb, NULL);
-}
-
 /* Lets the test go on after messages that are like one of these patterns, which end with NULL. */
 void
 ui_fixture_ignore_warnings (const char *const *patterns)
 {
   ignored_warnings = patterns;
-  pass_over_harmless ();
+  g_test_log_set_fatal_handler (is_fatal_cb, NULL);
 }
 
 /* An AdwApplication does this by itself, and tests have none. */
@@ -112,6 +97,7 @@ ui_fixture_init (int *argc, char ***argv)
   log_others = g_log_set_default_handler (log_cb, NULL);
   adw_init ();
   gtk_source_init ();
+  g_type_class_ref (ELECTOR_TYPE_WINDOW); /* it mends the widgets of GTK */
   load_style ();
   g_object_set (gtk_settings_get_default (), "gtk-enable-animations", FALSE, NULL);
 }
@@ -132,7 +118,6 @@ ui_fixture_wait_until (gboolean (*condition) (gpointer), gpointer data)
   gboolean late = FALSE;
   guint timeout = g_timeout_add_seconds (PATIENCE_S, late_cb, &late);
 
-  pass_over_harmless ();
   while (!condition (data) && !late)
     g_main_context_iteration (NULL, TRUE);
   g_assert_false (late);
@@ -143,7 +128,6 @@ ui_fixture_wait_until (gboolean (*condition) (gpointer), gpointer data)
 void
 ui_fixture_iterate (void)
 {
-  pass_over_harmless ();
   for (guint i = 0; i < MAX_ITERATIONS && g_main_context_iteration (NULL, FALSE); i++)
     ;
 }
