@@ -118,11 +118,12 @@ gboolean
 elector_model_can_talk (const ElectorModel *self, const guint16 *words, guint node)
 {
   const ElectorModelClient *client = elector_model_get_client (self, words);
+  guint64 cut = self->search->first_cut | (client != NULL ? client->cut : 0);
   guint n = 0;
 
   for (guint i = 0; i < self->n_nodes; i++)
     n += elector_model_get_node (self, words, i)->condition == ELECTOR_CONDITION_UP
-         && (client->cut & (elector_model_get_link (node, i) | elector_model_get_link (i, node))) == 0;
+         && (cut & (elector_model_get_link (node, i) | elector_model_get_link (i, node))) == 0;
   return n > self->n_nodes / 2;
 }
 

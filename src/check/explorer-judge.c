@@ -13,6 +13,8 @@ typedef struct
   guint n_leaders;
   guint n_agreed;         /* live nodes that follow a live node */
   ElectorNodeId believed; /* the live node that they follow */
+  gboolean could_lead;    /* lockstep: a live node can talk with a majority */
+  gboolean is_led;        /* and such a node leads */
   gboolean disagree;
   gboolean timers;
   gboolean led_twice;   /* two have led the same term */
@@ -42,6 +44,11 @@ look (const ElectorModel *self, const guint16 *words, Overview *overview)
         continue;
       if (self->longest_wait > 0 && node->waited > self->longest_wait)
         overview->held_up = (ElectorNodeId) (i + 1);
+      if (self->is_timed && elector_model_can_talk (self, words, i))
+        {
+          overview->could_lead = TRUE;
+          overview->is_led |= node->role == ELECTOR_ROLE_LEADER;
+        }
       overview->n_up++;
       overview->n_leaders += node->role == ELECTOR_ROLE_LEADER;
       overview->timers |= node->timers != 0;
@@ -79,16 +86,16 @@ find_broken (const ElectorModel *self, const guint16 *words, const Overview *ove
   return broken & self->search->properties;
 }
 
-/* Returns whether the state is a goal, and whether a goal must be reachable from it. The goal is a leader, or
- * agreement. */
+/* Returns whether the state is a goal, and whether a goal must be reachable from it. The goal is agreement, or a leader
+ * that can talk with a majority, as in a run. */
 static guint
 get_ahead_flags (const ElectorModel *self, const Overview *overview, gboolean is_looked_at)
 {
   const ElectorSearch *search = self->search;
   gboolean is_there = elector_search_awaits_agreement (search)
                         ? overview->n_agreed == overview->n_up && !overview->disagree
-                        : overview->n_leaders > 0;
-  gboolean is_judged = is_looked_at && overview->n_up > self->n_nodes / 2
+                        : overview->is_led;
+  gboolean is_judged = is_looked_at && overview->could_lead
                        && overview->term + elector_search_get_terms_ahead (search)
                             <= elector_search_get_last_term (search);
 

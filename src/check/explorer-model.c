@@ -350,9 +350,7 @@ set_timer (ElectorModelNode *node, guint timer, gboolean runs, ElectorTime left)
 static void
 send (ElectorModelView *self, const ElectorModelStep *step, const ElectorMessage *message)
 {
-  const ElectorModel *model = self->model;
-
-  if ((model->past == NULL || elector_network_is_open (&model->start.network, message->from, message->to))
+  if ((self->model->search->first_cut & elector_model_get_link (message->from - 1u, message->to - 1u)) == 0
       && (!add_sent (self, step->sent, message) || self->sent->len - step->sent > G_MAXUINT8))
     g_atomic_int_set (&self->model->too_many, TRUE);
 }

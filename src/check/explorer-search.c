@@ -2,7 +2,7 @@
 
 /* The description of a search: its standard values, its checks and its words. */
 
-#include "explorer.h"
+#include "explorer-model.h"
 
 #include "core/units.h"
 #include "run/elector-run.h"
@@ -81,9 +81,13 @@ elector_search_init_from (ElectorSearch *self, ElectorScenario *start)
   elector_run_advance (run, elector_scenario_get_until (start));
   for (guint i = 0; i < self->config.n_nodes; i++)
     self->first_term = MAX (self->first_term, world->nodes[i].status.term);
+  for (guint from = 0; from < self->config.n_nodes; from++)
+    for (guint to = 0; to < self->config.n_nodes; to++)
+      if (!elector_network_is_open (&world->network, (ElectorNodeId) (from + 1), (ElectorNodeId) (to + 1)))
+        self->first_cut |= elector_model_get_link (from, to);
   self->first_pending = world->n_flights - world->n_free_slots;
   elector_search_set_assumption (self, self->assumption);
-  self->symmetry = elector_network_is_whole (&world->network);
+  self->symmetry = self->first_cut == 0;
 }
 
 /* When the first step of a search may come, in the time of the run. */
@@ -314,7 +318,7 @@ elector_search_check (const ElectorSearch *self, GError **error)
 }
 
 /* Whether the algorithm promises the property under the assumption of the search. Some promises need messages and
- * timers that keep their times. Only lockstep guarantees that, for availability and for agreement that may return. */
+ * timers that keep their times, and no cut link. Only lockstep can tell these: a leader comes, agreement returns. */
 gboolean
 elector_search_promises (const ElectorSearch *self, ElectorProperty property)
 {
@@ -323,7 +327,7 @@ elector_search_promises (const ElectorSearch *self, ElectorProperty property)
                                                              : property == ELECTOR_PROPERTY_AVAILABILITY;
 
   return kind == ELECTOR_PROMISE_ALWAYS
-         || (elector_search_looks_ahead (self) && is_ahead
+         || (elector_search_looks_ahead (self) && is_ahead && self->max_cuts == 0 && self->first_cut == 0
              && (kind == ELECTOR_PROMISE_ASSUMING || kind == ELECTOR_PROMISE_MAJORITY));
 }
 

@@ -96,7 +96,7 @@ format_finding (ElectorExplorer *self)
       return format_no_way (elector_explorer_get_search (self),
                             finding->broken == ELECTOR_PROPERTY_AGREEMENT
                               ? C_("no order of events leads to", "agreement")
-                              : C_("no order of events leads to", "a leader"),
+                              : C_("no order of events leads to", "a leader with a majority"),
                             finding->first_move);
     case ELECTOR_BREAK_HELD_UP:
       return g_strdup_printf (_("node %u is kept from standing for election for longer than the longest timeout"),

@@ -76,6 +76,7 @@ typedef struct
                            * borrowed */
   guint32 first_term;     /* the newest of that run, or 0 */
   guint first_pending;    /* the messages under way at its end */
+  guint64 first_cut;      /* the links that are closed then; see elector_model_get_link() */
   ElectorAssumption assumption;
   guint32 properties;   /* bit i: property i must hold */
   guint max_term;       /* no node enters a later one; 0: no bound */

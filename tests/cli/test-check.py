@@ -72,6 +72,15 @@ class Check(Case):
         for rule, length in ('forgets-vote', 12), ('counts-stale-votes', 11), ('majority-of-live-nodes', 4):
             self.assertEqual(len(self.find(*options, f'--rule={rule}', status=1)['steps']), length, rule)
 
+    def test_leader_that_hears_nobody(self):
+        """It is no leader for the majority, in a search as in a run. check-quorum makes it step down."""
+        system = ['--algorithm=raft', '--nodes=3', '--fault=2s cut 1>2', '--fault=2s cut 3>2']
+        options = [*system, '--until=2s', '--assume=lockstep', '--property=availability', '--crashes=0']
+        for rules, breaks in ([], 1), (['--rule=check-quorum'], 0):
+            self.find(*options, *rules, status=breaks)
+            lamps = {lamp['name']: lamp for lamp in self.run_json(*system, *rules)[1]['properties']}
+            self.assertEqual(lamps['availability']['breaks'], breaks)
+
     def test_coverage(self):
         """A search says what it never came to."""
         result = self.find('--algorithm=raft', status=0)
