@@ -33,7 +33,7 @@
       <range min="16" max="1048576"/>
       <default>1024</default>
       <summary>Memory for a run</summary>
-      <description>How many MiB the events of a run may take. When they take more, the oldest ones are forgotten.</description>
+      <description>How many MiB the events of a run may take. When they take more, the oldest ones are forgotten. The branch that was watched before may take as much again, and all other branches together 256 MiB.</description>
     </key>
     <key name="code-pane-width" type="i">
       <default>372</default>

@@ -133,7 +133,7 @@ parse_start (Options *options, ElectorSearch *search, GError **error)
       elector_search_init (search, elector_scenario_get_config (elector_run_get_scenario (run)));
       return TRUE;
     }
-  elector_run_advance (run, elector_scenario_get_until (elector_run_get_scenario (run)));
+  elector_cli_advance (run, elector_scenario_get_until (elector_run_get_scenario (run)));
   place = elector_run_get_place (run);
   elector_search_init_from (search, elector_run_make_scenario (run, &place));
   return TRUE;

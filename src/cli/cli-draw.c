@@ -116,16 +116,11 @@ find_times (const Options *options, ElectorExport *export, ElectorTime until, GE
 static gboolean
 write_out (const char *name, GBytes *bytes, GError **error)
 {
-  g_autoptr (GFile) file = NULL;
-  gsize size;
-  const char *data = g_bytes_get_data (bytes, &size);
+  g_autoptr (GFile) file = g_file_new_for_commandline_arg (name);
 
   if (strcmp (name, "-") != 0)
-    {
-      file = g_file_new_for_commandline_arg (name);
-      return g_file_replace_contents (file, data, size, NULL, FALSE, G_FILE_CREATE_NONE, NULL, NULL, error);
-    }
-  fwrite (data, 1, size, stdout); /* main() tells of a failure */
+    return elector_paper_save (bytes, file, error);
+  fwrite (g_bytes_get_data (bytes, NULL), 1, g_bytes_get_size (bytes), stdout); /* main() tells of a failure */
   return TRUE;
 }
 
@@ -143,7 +138,7 @@ elector_cli_draw (int argc, char **argv, GError **error)
   if (run == NULL
       || !find_times (&options, &export, elector_scenario_get_until (elector_run_get_scenario (run)), error))
     return ELECTOR_CLI_USAGE;
-  elector_run_advance (run, export.subject == ELECTOR_EXPORT_STAGE ? export.at : export.until);
+  elector_cli_advance (run, export.subject == ELECTOR_EXPORT_STAGE ? export.at : export.until);
   export.run = run;
   export.trace = elector_run_get_trace (run);
   bytes = elector_export_make (&export, error);

@@ -340,9 +340,19 @@ print_quantity (const ElectorQuantity *quantity, const ElectorCounts *counts, co
 }
 
 static void
-print_summary_text (const ElectorCliPrinter *self, const ElectorCounts *counts, const ElectorState *end)
+print_useless_faults (const ElectorCliPrinter *self, void (*print) (const char *format, ...))
 {
   g_autoptr (GPtrArray) late = list_late_faults (self->run);
+
+  for (guint i = 0; i < self->idle_faults->len; i++)
+    print (_("This fault changed nothing: %s\n"), (const char *) g_ptr_array_index (self->idle_faults, i));
+  for (guint i = 0; i < late->len; i++)
+    print (_("This fault comes after the end: %s\n"), (const char *) g_ptr_array_index (late, i));
+}
+
+static void
+print_summary_text (const ElectorCliPrinter *self, const ElectorCounts *counts, const ElectorState *end)
+{
   g_autofree char *headline = elector_state_format_headline (end);
   g_autofree char *clock = elector_format_clock (end->time);
   guint n;
@@ -362,10 +372,7 @@ print_summary_text (const ElectorCliPrinter *self, const ElectorCounts *counts, 
       if (elector_state_judges (end, (ElectorProperty) i))
         g_print ("%s %s\n", marks[finding.verdict], why);
     }
-  for (guint i = 0; i < self->idle_faults->len; i++)
-    g_print (_("This fault changed nothing: %s\n"), (const char *) g_ptr_array_index (self->idle_faults, i));
-  for (guint i = 0; i < late->len; i++)
-    g_print (_("This fault comes after the end: %s\n"), (const char *) g_ptr_array_index (late, i));
+  print_useless_faults (self, g_print);
 }
 
 /* --- Printing as it goes --- */
@@ -396,6 +403,19 @@ step (ElectorCliPrinter *self, ElectorTime until)
     g_ptr_array_add (self->idle_faults,
                      elector_scenario_format_fault (elector_run_get_scenario (self->run), &world->faults[i]));
   return happened;
+}
+
+/* Like elector_run_advance(), for commands without a summary: names the faults without effect on standard error. */
+void
+elector_cli_advance (ElectorRun *run, ElectorTime until)
+{
+  g_autoptr (GPtrArray) idle_faults = g_ptr_array_new_with_free_func (g_free);
+  ElectorCliPrinter printer = { .run = run, .idle_faults = idle_faults };
+
+  while (step (&printer, until))
+    ;
+  elector_run_advance (run, until);
+  print_useless_faults (&printer, g_printerr);
 }
 
 /* Says what is run, and starts counting. Everything before self->since must have happened, and nothing after. */
@@ -493,7 +513,7 @@ elector_cli_print_run (ElectorCliPrinter *self)
   self->idle_faults = idle_faults;
   if (self->beats)
     {
-      elector_run_advance (self->run, until);
+      elector_cli_advance (self->run, until);
       print_beats (self->run, self->since);
       return conclude (self->run);
     }

@@ -23,7 +23,7 @@ format_new_leaders (const ElectorFinding *self)
 
   if (span < MINUTE * 9 / 10)
     return g_strdup_printf (_("%u new leaders in %.0f s"), self->a, MAX (seconds, 1));
-  return g_strdup_printf (_("%.0f new leaders in a minute"), MAX (self->a * 60.0 / seconds, 1));
+  return g_strdup_printf (_("%.0f new leaders in a minute"), MAX (self->a * 60.0 / MAX (seconds, 60), 1));
 }
 
 static char *

@@ -134,6 +134,10 @@ get_spare_messages (const ElectorConfig *config)
 #define BREAKS_TERMS \
   (1u << RAFT_RULE_FORGETS_VOTE | 1u << RAFT_RULE_COUNTS_STALE_VOTES | 1u << RAFT_RULE_LIVE_MAJORITY)
 
+static const ElectorPromise leaders_of_one_term = {
+  ELECTOR_PROMISE_NEVER, N_("Raft does not rule out two leaders. With this changed rule, they can have the same term.")
+};
+
 static const ElectorPromise stability_with_switches = {
   ELECTOR_PROMISE_MAJORITY,
   N_("With pre-vote and leader-stickiness, Raft promises that a leader stays while it can talk with a majority and "
@@ -147,6 +151,8 @@ get_promise (const ElectorConfig *config, ElectorProperty property)
   if (property == ELECTOR_PROPERTY_STABILITY && elector_config_has_rule (config, RAFT_RULE_PRE_VOTE)
       && elector_config_has_rule (config, RAFT_RULE_STICKINESS))
     return &stability_with_switches;
+  if (property == ELECTOR_PROPERTY_SINGLE_LEADER && (config->rules & BREAKS_TERMS) != 0)
+    return &leaders_of_one_term;
   return &elector_raft.promises[property];
 }
 

@@ -141,6 +141,8 @@ class Json(Case):
         text = call('run', *faults)[1].decode()
         self.assertIn('This fault changed nothing: 2s crash 2\n', text)
         self.assertIn('This fault comes after the end: 25s crash 5\n', text)
+        for other in ['run', '--beats'], ['draw', '--format=text', '-o', '-'], ['check', '--crashes=0']:
+            self.assertEqual(call(*other, *faults)[2].decode().splitlines(), text.splitlines()[-3:])
 
     def test_delivery_to_crashed_node(self):
         """It has an effect: the message is gone."""
@@ -312,11 +314,17 @@ class Verdicts(Case):
             self.assertEqual(found['verdict'], 'broken')
             self.assertTrue(found['why'].endswith(f'The rule switch “{rule}” gives this up.'), found['why'])
 
+    def test_two_leaders_of_one_term(self):
+        """Neither of them is an old one."""
+        why = self.find(self.run_json('double-vote')[1], 'single-leader')['why']
+        self.assertTrue(why.endswith('the same term.'), why)
+
     def test_stability(self):
         arguments = ['--algorithm=raft', *(f'--fault=3s cut {node}>3' for node in (1, 2, 4, 5)), '--until=63s']
-        found = self.find(self.run_json(*arguments)[1], 'stability')
+        _, summary = self.run_json(*arguments)
+        found, n_new = self.find(summary, 'stability'), summary['leaders_elected'] - 1
         self.assertEqual(found['verdict'], 'broken')
-        self.assertRegex(found['why'], '^3[0-9] new leaders in a minute: no leader for 4[0-9]% of the time')
+        self.assertRegex(found['why'], f'^{n_new} new leaders in a minute: no leader for 4[0-9]% of the time')
         _, summary = self.run_json(*arguments, '--rule=pre-vote', '--rule=leader-stickiness')
         self.assertEqual(self.find(summary, 'stability')['verdict'], 'holds')
 
@@ -600,7 +608,7 @@ class Usage(Case):
                           ['check', '--algorithm=raft', '--pending=1'], ['experiment', 'raft-wan', '--runs=1'],
                           ['experiment', 'raft-wan', '--runs=1', '--shard=1/1']):
             with self.subTest(arguments=arguments), open('/dev/full', 'wb') as full:
-                result = subprocess.run([command.CLI, *arguments], stdout=full, stderr=subprocess.PIPE, check=False, timeout=60,
+                result = subprocess.run([command.CLI, *arguments], stdout=full, stderr=subprocess.PIPE, check=False,
                                         env={**os.environ, 'LC_ALL': 'C.UTF-8', 'LANGUAGE': '', 'ELECTOR_DATADIR': DATA})
                 self.assertEqual((result.returncode, result.stderr.decode()),
                                  (2, 'elector-cli: standard output could not be written to\n'))

@@ -102,9 +102,9 @@ format_tooltip (ElectorStagePointer *self, const ElectorLink *link)
     case ELECTOR_LINK_OPEN:
       return g_strdup_printf (_("Link between %u and %u. Click to cut it."), a, b);
     case ELECTOR_LINK_CLOSED_THERE:
-      return g_strdup_printf (_("Nothing gets from %u to %u. Click to restore the link."), a, b);
+      return g_strdup_printf (_("Node %u cannot reach node %u. Click to restore the link."), a, b);
     case ELECTOR_LINK_CLOSED_BACK:
-      return g_strdup_printf (_("Nothing gets from %u to %u. Click to restore the link."), b, a);
+      return g_strdup_printf (_("Node %u cannot reach node %u. Click to restore the link."), b, a);
     case ELECTOR_LINK_CLOSED:
       return g_strdup_printf (_("The link between %u and %u is cut. Click to restore it."), a, b);
     case ELECTOR_LINK_SEPARATED:
