@@ -212,7 +212,7 @@ elector_explorer_format_doubt (ElectorExplorer *self)
   elector_explorer_get_progress (self, &progress);
   full = elector_format_count (progress.n_full);
   if (search->exact)
-    g_string_append (text, _("Whole states were compared: no state was missed."));
+    g_string_append (text, _("Whole states were compared: none was mistaken for another."));
   else
     g_string_append_printf (text, _("Fingerprints of 64 bits were compared: the probability that a state was missed is "
                                     "below %.0e."),
@@ -220,7 +220,8 @@ elector_explorer_format_doubt (ElectorExplorer *self)
   if (!elector_search_counts_messages (search))
     g_string_append_printf (text, " %s",
                             _("Any number of messages may be under way; each may arrive at any time, never, or again. "
-                              "What behaves alike counts as one."));
+                              "States of a node that behave alike for ever count as one (bisimulation), and steps that "
+                              "no other node notices wait (partial-order reduction)."));
   if (elector_search_has_symmetry (search))
     g_string_append_printf (text, " %s", _("States that differ only in the names of nodes count as one."));
   if (!elector_explorer_get_finding (self)->elected)

@@ -380,6 +380,22 @@ update_actions (ElectorWindow *self)
                                                          == GTK_WIDGET (self->simulate));
 }
 
+/* The button by which one chooses a scenario says which one runs. On another page that would read as its title. */
+static void
+update_scenario_button (ElectorWindow *self)
+{
+  ElectorScenario *scenario = elector_simulation_get_scenario (self->simulation);
+  const char *title = elector_scenario_get_title (scenario), *description = elector_scenario_get_description (scenario);
+  gboolean is_shown = adw_view_stack_get_visible_child (self->pages) == GTK_WIDGET (self->simulate);
+
+  if (elector_fold_get_level (self->header_fold) < NARROW)
+    gtk_menu_button_set_icon_name (self->scenario_button, "document-open-symbolic");
+  else
+    gtk_menu_button_set_label (self->scenario_button, title != NULL && is_shown ? title : _("Scenarios"));
+  gtk_widget_set_tooltip_text (GTK_WIDGET (self->scenario_button),
+                               description != NULL ? description : _("Choose what happens"));
+}
+
 /* An offer to undo is about the page that one has left. */
 static void
 page_cb (ElectorWindow *self)
@@ -393,22 +409,8 @@ page_cb (ElectorWindow *self)
   gtk_label_set_label (self->page_label, adw_view_stack_page_get_title (adw_view_stack_get_page (self->pages, page)));
   gtk_widget_set_visible (self->back, FALSE);
   dismiss_undo_toast (self);
+  update_scenario_button (self);
   update_actions (self);
-}
-
-/* The button by which one chooses a scenario says which one runs, if it has a title. */
-static void
-update_scenario_button (ElectorWindow *self)
-{
-  ElectorScenario *scenario = elector_simulation_get_scenario (self->simulation);
-  const char *title = elector_scenario_get_title (scenario), *description = elector_scenario_get_description (scenario);
-
-  if (elector_fold_get_level (self->header_fold) < NARROW)
-    gtk_menu_button_set_icon_name (self->scenario_button, "document-open-symbolic");
-  else
-    gtk_menu_button_set_label (self->scenario_button, title != NULL ? title : _("Scenarios"));
-  gtk_widget_set_tooltip_text (GTK_WIDGET (self->scenario_button),
-                               description != NULL ? description : _("Choose what happens"));
 }
 
 /* The name of the file is beside the buttons, or below that of the page. */

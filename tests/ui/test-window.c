@@ -121,9 +121,39 @@ test_about (void)
   g_assert_true (gtk_widget_activate_action (GTK_WIDGET (window), "win.show-scenario", "s", "leader-crash"));
   g_assert_cmpstr (gtk_menu_button_get_label (GTK_MENU_BUTTON (button)), ==, "The leader crashes");
   g_assert_nonnull (strstr (gtk_widget_get_tooltip_text (button), "."));
+  g_assert_true (gtk_widget_activate_action (GTK_WIDGET (window), "win.show-page", "s", "lab"));
+  g_assert_cmpstr (gtk_menu_button_get_label (GTK_MENU_BUTTON (button)), ==, "Scenarios");
+  g_assert_true (gtk_widget_activate_action (GTK_WIDGET (window), "win.show-page", "s", "simulate"));
+  g_assert_cmpstr (gtk_menu_button_get_label (GTK_MENU_BUTTON (button)), ==, "The leader crashes");
   ui_fixture_act (window, "win.new");
   g_assert_cmpstr (gtk_menu_button_get_label (GTK_MENU_BUTTON (button)), ==, "Scenarios");
   ui_fixture_close (GTK_WINDOW (window));
+}
+
+/* The height that a person gave the diagram is kept, and one that the layout forces on it is not. */
+static void
+test_diagram_height (void)
+{
+  g_autoptr (GSettings) settings = g_settings_new ("org.elector.Elector");
+  ElectorWindow *window = ui_fixture_open_window ();
+  GtkPaned *paned = ui_fixture_get_child (ui_fixture_get_child (window, "simulate"), "timeline_paned");
+  int position, chosen;
+
+  g_settings_set_boolean (settings, "show-timeline", TRUE);
+  ui_fixture_wait_frame (GTK_WIDGET (window));
+  ui_fixture_wait_frame (GTK_WIDGET (window));
+  position = gtk_paned_get_position (paned) - 20;
+  ui_fixture_drag_handle (paned, position);
+  chosen = g_settings_get_int (settings, "timeline-pane-height");
+  g_assert_cmpint (chosen, ==, gtk_widget_get_height (GTK_WIDGET (paned)) - position);
+
+  gtk_widget_set_size_request (gtk_paned_get_start_child (paned), -1, position + 30);
+  ui_fixture_wait_frame (GTK_WIDGET (window));
+  g_assert_cmpint (gtk_paned_get_position (paned), >, position);
+  g_assert_cmpint (g_settings_get_int (settings, "timeline-pane-height"), ==, chosen);
+  ui_fixture_close (GTK_WINDOW (window));
+  g_settings_reset (settings, "show-timeline");
+  g_settings_reset (settings, "timeline-pane-height");
 }
 
 /* The share of the window that a part of it covers, or all parts of a type. */
@@ -474,6 +504,7 @@ main (int argc, char **argv)
   g_test_add_func ("/window/steps", test_steps);
   g_test_add_func ("/window/space", test_space);
   g_test_add_func ("/window/about", test_about);
+  g_test_add_func ("/window/diagram-height", test_diagram_height);
   g_test_add_func ("/window/layout", test_layout);
   g_test_add_func ("/window/panel", test_panel);
   g_test_add_func ("/window/menu", test_menu);

@@ -290,11 +290,9 @@ show_answer (ElectorQuestionView *self)
     method = g_strdup (_("It gives each node every message that the node could ever get, in every order. No node ever "
                          "does this."));
   else
-    method = g_strdup_printf (is_found (verdict)
-                                ? _("It tries every order in which messages can arrive, nodes can crash and waiting "
-                                    "can end. After %s situations it found this one.")
-                                : _("It tries every order in which messages can arrive, nodes can crash and waiting "
-                                    "can end. It has tried %s situations."), states);
+    method = g_strdup_printf (_("It tries every order in which messages can arrive, nodes can crash and waiting can "
+                                "end. A situation is what each node knows, and which messages are under way. It has "
+                                "tried %s."), states);
   gtk_label_set_label (self->method, method);
   show_promise (self);
   show_bounds (self);

@@ -59,8 +59,10 @@ elector_answer_explain (const ElectorSearch *search, const ElectorSearchVerdict 
   if (verdict->outcome == ELECTOR_OUTCOME_FOUND && verdict->how == ELECTOR_BREAK_HELD_UP)
     return g_strdup (_("The others keep a node from standing for election, again and again."));
   if (verdict->outcome == ELECTOR_OUTCOME_FOUND)
-    return g_strdup (_("This is the shortest way there. A step is a message that arrives, a wait that ends, or a node "
-                       "that crashes or comes back."));
+    return g_strjoin (" ", _("This is the shortest way there. A step is a message that arrives, a wait that ends, or a "
+                             "node that crashes or comes back."),
+                      search->assumption == ELECTOR_ASSUMPTION_LOCKSTEP
+                        ? NULL : _("Clocks may differ, so a node can give up on a leader that is still alive."), NULL);
   if (verdict->outcome != ELECTOR_OUTCOME_HOLDS)
     return g_strdup_printf (_("Not in %s situations. That is no proof: there are more, and they were not tried."),
                             states);
