@@ -616,7 +616,7 @@ elector_window_dispose (GObject *object)
   if (self->simulate != NULL)
     elector_view_set_simulation (self->simulate, NULL);
   if (self->lab != NULL)
-    elector_lab_page_set_simulation (self->lab, NULL);
+    elector_view_set_simulation (self->lab, NULL);
   if (self->branch_button != NULL)
     elector_view_set_simulation (self->branch_button, NULL);
   g_clear_weak_pointer (&self->left_from);
@@ -752,7 +752,7 @@ elector_window_init (ElectorWindow *self)
                            G_CONNECT_SWAPPED);
   elector_hall_init (&self->hall, GTK_WIDGET (self), GTK_WIDGET (self->header_fold), self->simulate, self->simulation);
   elector_view_set_simulation (self->simulate, self->simulation);
-  elector_lab_page_set_simulation (self->lab, self->simulation);
+  elector_view_set_simulation (self->lab, self->simulation);
   elector_view_set_simulation (self->branch_button, self->simulation);
   page_cb (self);
 }

@@ -57,16 +57,13 @@
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-block-symbolic.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-diagram-symbolic.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-more-symbolic.svg</file>
-    <file preprocess="xml-stripblanks">icons/scalable/actions/elector-go-symbolic.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-heartbeat-symbolic.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-hint-symbolic.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-holds-symbolic.svg</file>
-    <file preprocess="xml-stripblanks">icons/scalable/actions/elector-inspect-symbolic.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-lab-symbolic.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-open-symbolic.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-pin-symbolic.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-rename-symbolic.svg</file>
-    <file preprocess="xml-stripblanks">icons/scalable/actions/elector-reset-symbolic.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-showdown-symbolic.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-step-back-symbolic.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-step-forward-symbolic.svg</file>

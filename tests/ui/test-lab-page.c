@@ -34,7 +34,7 @@ static void
 lab_init (Lab *self, int width)
 {
   *self = (Lab) { .simulation = ui_fixture_simulate (SYSTEM, 0), .page = g_object_new (ELECTOR_TYPE_LAB_PAGE, NULL) };
-  elector_lab_page_set_simulation (ELECTOR_LAB_PAGE (self->page), self->simulation);
+  elector_view_set_simulation (self->page, self->simulation);
   g_signal_connect_swapped (self->page, "show-run", G_CALLBACK (show_run_cb), self);
   self->view = ui_fixture_get_child (self->page, "experiment");
   ui_fixture_show (self->page, width, 700);
@@ -560,7 +560,7 @@ test_narrow (void)
   ui_fixture_wait_until (is_done, lab.view);
   gtk_widget_measure (lab.page, GTK_ORIENTATION_HORIZONTAL, -1, &minimum, NULL, NULL, NULL);
   g_assert_cmpint (minimum, <=, 360);
-  leaflet = ADW_LEAFLET (adw_bin_get_child (ADW_BIN (lab.page)));
+  leaflet = ui_fixture_get_child (lab.page, "leaflet");
   g_assert_true (adw_leaflet_get_folded (leaflet));
   adw_leaflet_set_visible_child (leaflet, ui_fixture_get_child (lab.page, "list"));
   list = ui_fixture_get_child (lab.page, "experiments");

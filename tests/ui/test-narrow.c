@@ -307,7 +307,7 @@ test_lab (void)
       gtk_list_box_select_row (questions, row);
       assert_narrow (window);
     }
-  adw_leaflet_navigate (ADW_LEAFLET (adw_bin_get_child (get_page (window))), ADW_NAVIGATION_DIRECTION_BACK);
+  adw_leaflet_navigate (ui_fixture_get_child (get_page (window), "leaflet"), ADW_NAVIGATION_DIRECTION_BACK);
   assert_narrow (window);
   ui_fixture_close (GTK_WINDOW (window));
 }

@@ -27,9 +27,8 @@ typedef struct
 
 struct _ElectorExperimentView
 {
-  AdwBin parent_instance;
+  ElectorView parent_instance;
 
-  ElectorSimulation *simulation;
   GArray *entries;         /* of Entry */
   guint entry;             /* the one that is shown */
   const ElectorQuantity *own_quantity; /* what was last measured of the system that is simulated, or NULL */
@@ -57,7 +56,7 @@ struct _ElectorExperimentView
   AdwBin *table;
 };
 
-G_DEFINE_FINAL_TYPE (ElectorExperimentView, elector_experiment_view, ADW_TYPE_BIN)
+G_DEFINE_FINAL_TYPE (ElectorExperimentView, elector_experiment_view, ELECTOR_TYPE_VIEW)
 
 static Entry *
 get_entry (ElectorExperimentView *self)
@@ -157,7 +156,8 @@ show_run_action (GtkWidget *widget, const char *name, GVariant *parameter)
 static gboolean
 can_make (ElectorExperimentView *self)
 {
-  return get_entry (self)->preset != NULL || get_entry (self)->file != NULL || self->simulation != NULL;
+  return get_entry (self)->preset != NULL || get_entry (self)->file != NULL
+         || elector_view_get_simulation (self) != NULL;
 }
 
 /* As it is before anything is set. */
@@ -170,7 +170,7 @@ make_experiment (ElectorExperimentView *self)
     return elector_experiment_new_preset (entry->preset->id);
   if (entry->file != NULL) /* what could be read once can be read again */
     return elector_experiment_new_from_data (entry->file->text, -1, entry->file->id, NULL);
-  return elector_experiment_new_for_scenario (elector_simulation_get_scenario (self->simulation),
+  return elector_experiment_new_for_scenario (elector_simulation_get_scenario (elector_view_get_simulation (self)),
                                               elector_measures_get (self->measure));
 }
 
@@ -484,13 +484,6 @@ elector_experiment_view_answer (ElectorExperimentView *self)
   gtk_widget_activate_action (GTK_WIDGET (self), "experiment.run", NULL);
 }
 
-/* Where the system comes from that is somebody's own. simulation may be NULL. */
-void
-elector_experiment_view_set_simulation (ElectorExperimentView *self, ElectorSimulation *simulation)
-{
-  g_set_object (&self->simulation, simulation);
-}
-
 /* --- The widget --- */
 
 static void
@@ -499,8 +492,6 @@ elector_experiment_view_dispose (GObject *object)
   ElectorExperimentView *self = ELECTOR_EXPERIMENT_VIEW (object);
 
   stop (self);
-  g_clear_object (&self->simulation);
-  gtk_widget_dispose_template (GTK_WIDGET (self), ELECTOR_TYPE_EXPERIMENT_VIEW);
   G_OBJECT_CLASS (elector_experiment_view_parent_class)->dispose (object);
   g_clear_pointer (&self->entries, g_array_unref);
 }
@@ -518,7 +509,7 @@ elector_experiment_view_class_init (ElectorExperimentViewClass *klass)
   gtk_widget_class_install_action (widget_class, "experiment.save", NULL, save_action);
 
   ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_PLOT, ELECTOR_TYPE_WRAP);
-  gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-experiment-view.ui");
+  elector_view_class_set_template (klass, "/org/elector/Elector/elector-experiment-view.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorExperimentView, title, finding, description, parameters, runs, measure,
                          algorithms, run, progress, status, outcome, plot, curves, table);
   gtk_widget_class_bind_template_callback (widget_class, activated_cb);

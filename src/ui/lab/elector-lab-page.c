@@ -10,9 +10,10 @@
 
 struct _ElectorLabPage
 {
-  AdwBin parent_instance;
+  ElectorView parent_instance;
 
   /* Template children */
+  AdwLeaflet *leaflet;
   GtkWidget *list;
   GtkWidget *content;
   GtkListBox *experiments;
@@ -28,14 +29,7 @@ struct _ElectorLabPage
   const ElectorQuestion *asked; /* last, or NULL: another algorithm is asked the same */
 };
 
-G_DEFINE_FINAL_TYPE (ElectorLabPage, elector_lab_page, ADW_TYPE_BIN)
-
-/* No template child: GTK would take it away from the bin before this lets go of it. */
-static AdwLeaflet *
-get_leaflet (ElectorLabPage *self)
-{
-  return ADW_LEAFLET (adw_bin_get_child (ADW_BIN (self)));
-}
+G_DEFINE_FINAL_TYPE (ElectorLabPage, elector_lab_page, ELECTOR_TYPE_VIEW)
 
 static const ElectorProtocol *
 get_protocol (ElectorLabPage *self)
@@ -101,13 +95,13 @@ static void
 experiment_activated_cb (ElectorLabPage *self)
 {
   elector_experiment_view_answer (self->experiment);
-  adw_leaflet_set_visible_child (get_leaflet (self), self->content);
+  adw_leaflet_set_visible_child (self->leaflet, self->content);
 }
 
 static void
 choose_cb (ElectorLabPage *self)
 {
-  adw_leaflet_set_visible_child (get_leaflet (self), self->list);
+  adw_leaflet_set_visible_child (self->leaflet, self->list);
   gtk_widget_child_focus (self->list, GTK_DIR_TAB_FORWARD);
 }
 
@@ -115,7 +109,7 @@ static void
 select_row (ElectorLabPage *self, GtkListBox *list, int index)
 {
   gtk_list_box_select_row (list, gtk_list_box_get_row_at_index (list, index));
-  adw_leaflet_set_visible_child (get_leaflet (self), self->content);
+  adw_leaflet_set_visible_child (self->leaflet, self->content);
 }
 
 static void
@@ -222,8 +216,8 @@ elector_lab_page_class_init (ElectorLabPageClass *klass)
   gtk_widget_class_install_action (widget_class, "lab.ask", "(ui)", ask_action);
   gtk_widget_class_install_action (widget_class, "lab.show-experiment", NULL, show_experiment_action);
   ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_EXPERIMENT_VIEW, ELECTOR_TYPE_QUESTION_VIEW);
-  gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-lab-page.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorLabPage, list, content, experiments, algorithm, questions,
+  elector_view_class_set_template (klass, "/org/elector/Elector/elector-lab-page.ui");
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorLabPage, leaflet, list, content, experiments, algorithm, questions,
                          scroller, views, experiment, question, rules, table);
   ELECTOR_BIND_CALLBACKS (widget_class, algorithm_cb, choose_cb, experiment_selected_cb, experiment_activated_cb,
                           question_selected_cb);
@@ -241,7 +235,7 @@ elector_lab_page_init (ElectorLabPage *self)
   gtk_drop_down_set_model (self->algorithm, G_LIST_MODEL (names));
   for (guint i = 0; i < elector_experiment_view_get_n_entries (self->experiment); i++)
     show_row (self, i);
-  adw_leaflet_set_visible_child (get_leaflet (self), self->content);
+  adw_leaflet_set_visible_child (self->leaflet, self->content);
 }
 
 /* Answers the question that is open, if one is. */
@@ -286,7 +280,7 @@ elector_lab_page_ask_from (ElectorLabPage *self, ElectorScenario *run)
   gtk_list_box_unselect_all (self->questions);
   elector_question_view_ask (self->question, &search);
   show_view (self, self->question);
-  adw_leaflet_set_visible_child (get_leaflet (self), self->content);
+  adw_leaflet_set_visible_child (self->leaflet, self->content);
 }
 
 /* Shows what a rule of protocol is for: what happens without it, or else the table of all rules. */
@@ -308,17 +302,10 @@ elector_lab_page_find_purpose (ElectorLabPage *self, const ElectorProtocol *prot
       gtk_list_box_unselect_all (self->experiments);
       gtk_list_box_unselect_all (self->questions);
       ask (self, &questions[i], verdict.outcome == ELECTOR_OUTCOME_FOUND ? (int) rule : ELECTOR_RULE_NONE);
-      adw_leaflet_set_visible_child (get_leaflet (self), self->content);
+      adw_leaflet_set_visible_child (self->leaflet, self->content);
       return;
     }
   for (n = 0; gtk_list_box_get_row_at_index (self->questions, (int) n + 1) != NULL;)
     n++;
   select_row (self, self->questions, (int) n);
-}
-
-/* Whose system can be experimented with. simulation may be NULL. */
-void
-elector_lab_page_set_simulation (ElectorLabPage *self, ElectorSimulation *simulation)
-{
-  elector_experiment_view_set_simulation (self->experiment, simulation);
 }

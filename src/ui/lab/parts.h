@@ -9,7 +9,7 @@
 #include "check/results.h"
 #include "check/verdicts.h"
 #include "scene/plot-scene.h"
-#include "session/elector-simulation.h"
+#include "ui/widgets/elector-view.h"
 
 #include <adwaita.h>
 
@@ -22,9 +22,8 @@ void elector_checker_form_set_search (ElectorCheckerForm *self, const ElectorSea
 
 /* One experiment of the lab: what it is about, its parameters, and what came out: a plot and a table. */
 #define ELECTOR_TYPE_EXPERIMENT_VIEW (elector_experiment_view_get_type ())
-G_DECLARE_FINAL_TYPE (ElectorExperimentView, elector_experiment_view, ELECTOR, EXPERIMENT_VIEW, AdwBin)
+G_DECLARE_FINAL_TYPE (ElectorExperimentView, elector_experiment_view, ELECTOR, EXPERIMENT_VIEW, ElectorView)
 
-void elector_experiment_view_set_simulation (ElectorExperimentView *self, ElectorSimulation *simulation);
 guint elector_experiment_view_get_n_entries (ElectorExperimentView *self);
 const char *elector_experiment_view_get_entry_name (ElectorExperimentView *self, guint entry);
 guint elector_experiment_view_get_own_entry (ElectorExperimentView *self);
@@ -81,10 +80,9 @@ ElectorPlotScene *elector_plot_get_scene (ElectorPlot *self);
  * Signal "show-run" (ElectorScenario, gint64 time, gboolean plays): somebody wants to see a run, from about that time
  * on, or at rest, at that time. */
 #define ELECTOR_TYPE_LAB_PAGE (elector_lab_page_get_type ())
-G_DECLARE_FINAL_TYPE (ElectorLabPage, elector_lab_page, ELECTOR, LAB_PAGE, AdwBin)
+G_DECLARE_FINAL_TYPE (ElectorLabPage, elector_lab_page, ELECTOR, LAB_PAGE, ElectorView)
 
 void elector_lab_page_ask_from (ElectorLabPage *self, ElectorScenario *run);
 void elector_lab_page_find_purpose (ElectorLabPage *self, const ElectorProtocol *protocol, guint rule);
 void elector_lab_page_answer (ElectorLabPage *self);
 void elector_lab_page_open (ElectorLabPage *self, ElectorExperiment *experiment);
-void elector_lab_page_set_simulation (ElectorLabPage *self, ElectorSimulation *simulation);
