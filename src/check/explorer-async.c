@@ -390,21 +390,16 @@ make_move (Way *self, guint node, guint input)
   note_sent (self, step);
 }
 
-/* Makes the moves that end with this one, which the node took after it had waited. */
+/* Makes the moves of a node that have waited, up to this one. */
 static void
-make_moves (Way *self, guint node, const Successor *successor)
+make_waiting_moves (Way *self, guint node, guint wait)
 {
-  g_autoptr (GArray) inputs = g_array_new (FALSE, FALSE, sizeof (guint));
+  const Wait *last = &g_array_index (self->search->workers[0].waits, Wait, wait);
 
-  g_array_append_val (inputs, successor->input);
-  for (guint i = successor->wait; i != 0; i = g_array_index (self->search->workers[0].waits, Wait, i).before)
-    {
-      guint input = g_array_index (self->search->workers[0].waits, Wait, i).input;
-
-      g_array_append_val (inputs, input);
-    }
-  for (guint i = inputs->len; i > 0; i--)
-    make_move (self, node, g_array_index (inputs, guint, i - 1));
+  if (wait == 0)
+    return;
+  make_waiting_moves (self, node, last->before);
+  make_move (self, node, last->input);
 }
 
 /* Goes on from a state to the one with this fingerprint, which is depth steps away. */
@@ -423,7 +418,8 @@ go_on (Way *self, State *at, guint64 fingerprint, guint depth)
 
           if (successor->fingerprint != fingerprint || successor->depth != depth)
             continue;
-          make_moves (self, node, successor);
+          make_waiting_moves (self, node, successor->wait);
+          make_move (self, node, successor->input);
           memcpy (at, &successor->state, search->cluster->state_size);
           return;
         }

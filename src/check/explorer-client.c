@@ -34,12 +34,6 @@ pack_client (const ElectorModel *model, gconstpointer what, guint detail, guint 
   return ELECTOR_MODEL_PLACE_CLIENT;
 }
 
-static guint16
-number_client (ElectorModel *self, const ElectorModelClient *client)
-{
-  return (guint16) elector_numbering_number (&self->clients, pack_client, self, client, 0);
-}
-
 /* Returns the number, or 0 when there are too many different clients. */
 static guint16
 change_client (ElectorModel *self, const ElectorModelClient *client)
@@ -47,7 +41,7 @@ change_client (ElectorModel *self, const ElectorModelClient *client)
   guint16 number;
 
   g_mutex_lock (&self->mutex);
-  number = number_client (self, client);
+  number = (guint16) elector_numbering_number (&self->clients, pack_client, self, client, 0);
   g_mutex_unlock (&self->mutex);
   if (number == 0)
     g_atomic_int_set (&self->too_many, TRUE);
@@ -59,7 +53,7 @@ void
 elector_model_init_client (ElectorModel *self)
 {
   elector_numbering_init (&self->clients, (sizeof (ElectorModelClient) + 7) / 8 * 8, self->n_names);
-  number_client (self, &(ElectorModelClient) { 0 });
+  change_client (self, &(ElectorModelClient) { 0 });
 }
 
 static guint

@@ -139,6 +139,7 @@ elector_model_init (ElectorModel *self, const ElectorSearch *search)
   guint n = search->config.n_nodes;
 
   memset (self, 0, sizeof *self);
+  g_mutex_init (&self->mutex);
   self->search = search;
   self->n_nodes = n;
   if (search->max_writes > 0 || search->max_cuts > 0 || (search->properties >> ELECTOR_PROPERTY_STABILITY & 1) != 0)
@@ -154,7 +155,6 @@ elector_model_init (ElectorModel *self, const ElectorSearch *search)
   elector_numbering_init (&self->messages, sizeof (ElectorModelMessage), self->n_names);
   elector_model_init_client (self);
   run_start (self, search->start);
-  g_mutex_init (&self->mutex);
 }
 
 void
@@ -284,22 +284,6 @@ number_message (ElectorModel *self, const ElectorMessage *message)
   return self->is_timed ? elector_numbering_number (&self->messages, pack_message, self, message, TRUE) : number;
 }
 
-/* Adds a message to the sorted list of those that a step sends, which begins at first. */
-static gboolean
-add_sent (ElectorModelView *self, guint first, const ElectorMessage *message)
-{
-  guint16 number = (guint16) number_message (self->model, message);
-  guint i = self->sent->len;
-
-  if (number == 0)
-    return FALSE;
-  g_array_append_val (self->sent, number);
-  for (; i > first && elector_model_comes_before (self->model, number, g_array_index (self->sent, guint16, i - 1)); i--)
-    g_array_index (self->sent, guint16, i) = g_array_index (self->sent, guint16, i - 1);
-  g_array_index (self->sent, guint16, i) = number;
-  return TRUE;
-}
-
 /* Tells the client about an event, if there is one. */
 static void
 note_event (ElectorModelView *self, guint event)
@@ -350,8 +334,14 @@ set_timer (ElectorModelNode *node, guint timer, gboolean runs, ElectorTime left)
 static void
 send (ElectorModelView *self, const ElectorModelStep *step, const ElectorMessage *message)
 {
-  if ((self->model->search->first_cut & elector_model_get_link (message->from - 1u, message->to - 1u)) == 0
-      && (!add_sent (self, step->sent, message) || self->sent->len - step->sent > G_MAXUINT8))
+  guint16 number;
+
+  if ((self->model->search->first_cut & elector_model_get_link (message->from - 1u, message->to - 1u)) != 0)
+    return;
+  number = (guint16) number_message (self->model, message);
+  if (number != 0)
+    g_array_append_val (self->sent, number);
+  if (number == 0 || self->sent->len - step->sent > G_MAXUINT8)
     g_atomic_int_set (&self->model->too_many, TRUE);
 }
 

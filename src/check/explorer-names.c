@@ -6,16 +6,6 @@
 
 #define BITS_OF_A_RANK 3
 
-static guint64 *
-mark_items (guint n)
-{
-  guint64 *marks = g_new (guint64, n);
-
-  for (guint i = 0; i < n; i++)
-    marks[i] = elector_numbering_mix (i + 1);
-  return marks;
-}
-
 static void
 number_items (ElectorNames *self)
 {
@@ -26,6 +16,9 @@ number_items (ElectorNames *self)
     }
   self->first_message = self->n_items;
   self->n_items += self->machines->n_messages;
+  self->marks = g_new (guint64, self->n_items);
+  for (guint i = 0; i < self->n_items; i++)
+    self->marks[i] = elector_numbering_mix (i + 1);
 }
 
 /* --- Renamings --- */
@@ -126,7 +119,6 @@ elector_names_init (ElectorNames *self, const ElectorMachines *machines, const E
   memset (self, 0, sizeof *self);
   self->machines = machines;
   number_items (self);
-  self->marks = mark_items (self->n_items);
   self->names = model->names;
   self->n_names = model->n_all_names;
   follow_renamings (self, model);
@@ -284,19 +276,6 @@ elector_names_get_sum (const ElectorNames *self, const guint16 *states, const gu
   return smallest;
 }
 
-/* Returns the sum of the marks of those messages that are only in the first set. */
-static guint64
-sum_up (const ElectorNames *self, const guint64 *sent, const guint64 *other)
-{
-  const guint64 *marks = self->marks + self->first_message;
-  guint64 sum = 0;
-
-  for (guint w = 0; w < self->machines->n_words; w++)
-    for (guint64 left = sent[w] & ~other[w]; left != 0; left &= left - 1)
-      sum += marks[w * 64 + (guint) __builtin_ctzll (left)];
-  return sum;
-}
-
 /* Like elector_names_get_sum(). sum is that of the state before. Only this node and some messages have changed since:
  * where nodes cannot exchange their names, it looks at nothing else. */
 guint64
@@ -307,6 +286,12 @@ elector_names_get_next_sum (const ElectorNames *self, guint64 sum, const guint16
 
   if (self->n_names > 1)
     return elector_names_get_sum (self, states, sent);
-  return sum + marks[states[node]] - marks[states_before[node]] + sum_up (self, sent, sent_before)
-         - sum_up (self, sent_before, sent);
+  for (guint w = 0; w < self->machines->n_words; w++)
+    for (guint64 left = sent[w] ^ sent_before[w]; left != 0; left &= left - 1)
+      {
+        guint64 mark = self->marks[self->first_message + w * 64 + (guint) __builtin_ctzll (left)];
+
+        sum += (sent[w] & left & -left) != 0 ? mark : -mark; /* the message has come, or gone */
+      }
+  return sum + marks[states[node]] - marks[states_before[node]];
 }

@@ -2,8 +2,6 @@
 
 #include "explorer-store.h"
 
-#include <string.h>
-
 #define NUMBER_BITS ELECTOR_STORE_NUMBER_BITS
 #define MAX_NUMBER ((1u << NUMBER_BITS) - 2)
 #define NUMBER_MASK ((1u << NUMBER_BITS) - 1)

@@ -200,13 +200,39 @@ has_duplicate (ElectorExplorer *self)
   return has;
 }
 
+/* A line with the size of a search, translated. */
+char *
+elector_search_format_progress (const ElectorSearchProgress *self)
+{
+  g_autofree char *states = elector_format_count (self->n_states);
+  g_autofree char *transitions = elector_format_count (self->n_transitions);
+  g_autofree char *memory = g_format_size_full (self->memory, G_FORMAT_SIZE_IEC_UNITS);
+
+  return g_strdup_printf (_("%s states, %s steps taken, depth %u, %.2f s, %s.\n"), states, transitions, self->depth,
+                          (double) self->elapsed / G_USEC_PER_SEC, memory);
+}
+
+/* The steps of the algorithm that the search never reached: of const char *. */
+GPtrArray *
+elector_explorer_list_never_run (ElectorExplorer *self)
+{
+  const ElectorProtocol *protocol = elector_explorer_get_search (self)->config.protocol;
+  GPtrArray *labels = g_ptr_array_new_null_terminated (1, NULL, TRUE);
+
+  for (guint i = 0; i < protocol->n_steps; i++)
+    if ((elector_explorer_get_finding (self)->ran >> i & 1) == 0)
+      g_ptr_array_add (labels, (gpointer) protocol->steps[i].label);
+  return labels;
+}
+
 /* Says how far the verdict can be trusted, translated. */
 char *
 elector_explorer_format_doubt (ElectorExplorer *self)
 {
   const ElectorSearch *search = elector_explorer_get_search (self);
   GString *text = g_string_new (NULL);
-  g_autofree char *full = NULL;
+  g_autoptr (GPtrArray) labels = elector_explorer_list_never_run (self);
+  g_autofree char *never_run = g_strjoinv (", ", (char **) labels->pdata), *full = NULL;
   ElectorSearchProgress progress;
 
   elector_explorer_get_progress (self, &progress);
@@ -234,6 +260,9 @@ elector_explorer_format_doubt (ElectorExplorer *self)
     g_string_append_printf (text, " %s", _("Some steps were left out: too many messages would have been under way."));
   else if (progress.n_full > 0)
     g_string_append_printf (text, _(" In %s steps the network was full, and lost the messages of the step."), full);
+  if (labels->len > 0)
+    /* Translators: the names of steps of the algorithm follow */
+    g_string_append_printf (g_string_append_c (text, '\n'), _("These steps never ran: %s."), never_run);
   return g_string_free (text, FALSE);
 }
 

@@ -265,14 +265,9 @@ static void
 tell_progress (ElectorWalk *self)
 {
   ElectorSearchProgress progress = { .depth = self->depth, .n_states = elector_store_get_n_states (&self->store) };
-  const ElectorRows *waiting;
-  double expected;
+  double expected = expect (self);
   gsize others;
 
-  for (guint i = 0; i < ELECTOR_STORE_N_SHARDS; i++)
-    for (guint depth = self->depth; (waiting = elector_store_get_waiting (&self->store, i, depth)) != NULL; depth++)
-      progress.n_queued += waiting->n - (depth == self->depth ? MIN (waiting->n, self->row) : 0);
-  expected = expect (self);
   if (expected > 0)
     progress.n_expected = MAX ((guint64) expected + self->n_before, progress.n_states);
   self->kind->count (self->data, &progress);

@@ -116,7 +116,6 @@ typedef struct
   guint64 n_states;      /* different states */
   guint64 n_transitions; /* steps taken, including those to known states */
   guint64 n_full;        /* steps that sent more messages than there was room for */
-  guint64 n_queued;      /* states still to be searched */
   guint64 n_expected;    /* states in all, if each step goes on leading to ever fewer new ones; 0: it does not */
   guint64 memory;        /* bytes in use */
   guint depth;           /* distance from the start, in steps, of the states being searched */
@@ -179,6 +178,7 @@ gboolean elector_search_promises (const ElectorSearch *self, ElectorProperty pro
 gboolean elector_search_has_symmetry (const ElectorSearch *self);
 gboolean elector_search_counts_messages (const ElectorSearch *self);
 ElectorTime elector_search_get_begin (const ElectorSearch *self);
+char *elector_search_format_progress (const ElectorSearchProgress *self);
 char *elector_search_format_bounds (const ElectorSearch *self);
 
 ElectorExplorer *elector_explorer_new (const ElectorSearch *search, GError **error);
@@ -195,4 +195,5 @@ const ElectorSearchFinding *elector_explorer_get_finding (ElectorExplorer *self)
 ElectorScenario *elector_explorer_make_scenario (ElectorExplorer *self);
 char *elector_explorer_format_verdict (ElectorExplorer *self);
 char *elector_explorer_format_doubt (ElectorExplorer *self);
+GPtrArray *elector_explorer_list_never_run (ElectorExplorer *self);
 char *elector_move_format (const ElectorMove *self, const ElectorProtocol *protocol);

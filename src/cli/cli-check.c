@@ -247,19 +247,6 @@ run_search (ElectorExplorer *explorer)
 
 /* --- Printing --- */
 
-/* The steps of the algorithm that the search never reached: of const char *. */
-static GPtrArray *
-list_never_run (ElectorExplorer *explorer)
-{
-  const ElectorProtocol *protocol = elector_explorer_get_search (explorer)->config.protocol;
-  GPtrArray *labels = g_ptr_array_new_null_terminated (1, NULL, TRUE);
-
-  for (guint i = 0; i < protocol->n_steps; i++)
-    if ((elector_explorer_get_finding (explorer)->ran >> i & 1) == 0)
-      g_ptr_array_add (labels, (gpointer) protocol->steps[i].label);
-  return labels;
-}
-
 static void
 print_text (ElectorExplorer *explorer)
 {
@@ -267,16 +254,12 @@ print_text (ElectorExplorer *explorer)
   g_autofree char *limits = elector_search_format_bounds (search);
   g_autofree char *verdict = elector_explorer_format_verdict (explorer);
   g_autofree char *doubt = elector_explorer_format_doubt (explorer);
-  g_autoptr (GPtrArray) labels = list_never_run (explorer);
-  g_autofree char *never_run = g_strjoinv (", ", (char **) labels->pdata);
-  g_autofree char *states = NULL, *transitions = NULL, *memory = NULL;
+  g_autofree char *numbers = NULL;
   ElectorSearchProgress progress;
   const GArray *moves = elector_explorer_get_finding (explorer)->moves;
 
   elector_explorer_get_progress (explorer, &progress);
-  states = elector_format_count (progress.n_states);
-  transitions = elector_format_count (progress.n_transitions);
-  memory = g_format_size_full (progress.memory, G_FORMAT_SIZE_IEC_UNITS);
+  numbers = elector_search_format_progress (&progress);
   g_print ("%s: %s.\n%s\n", _(search->config.protocol->name), limits, verdict);
   for (guint i = 0; i < moves->len; i++)
     {
@@ -284,12 +267,7 @@ print_text (ElectorExplorer *explorer)
 
       g_print ("%4u  %s\n", i + 1, move);
     }
-  g_print ("%s\n", doubt);
-  if (labels->len > 0)
-    /* Translators: the names of steps of the algorithm follow */
-    g_print (_("These steps never ran: %s.\n"), never_run);
-  g_print (_("%s states, %s steps taken, depth %u, %.2f s, %s.\n"), states, transitions, progress.depth,
-           (double) progress.elapsed / G_USEC_PER_SEC, memory);
+  g_print ("%s\n%s", doubt, numbers);
 }
 
 static void
@@ -389,7 +367,7 @@ print_json (ElectorExplorer *explorer)
   g_autoptr (JsonBuilder) builder = json_builder_new ();
   const ElectorSearch *search = elector_explorer_get_search (explorer);
   g_autofree char *verdict = elector_explorer_format_verdict (explorer);
-  g_autoptr (GPtrArray) labels = list_never_run (explorer);
+  g_autoptr (GPtrArray) labels = elector_explorer_list_never_run (explorer);
   ElectorSearchProgress progress;
   const GArray *moves = elector_explorer_get_finding (explorer)->moves;
 

@@ -96,7 +96,6 @@ assert_nothing_found (const ElectorSearch *search, ElectorOutcome outcome)
 
   g_assert_cmpuint (progress.outcome, ==, outcome);
   g_assert_cmpint (progress.n_full > 0, ==, outcome == ELECTOR_OUTCOME_NO_ROOM);
-  g_assert_cmpuint (progress.n_queued, ==, 0);
   g_assert_null (elector_explorer_make_scenario (explorer));
   return progress.n_states;
 }
@@ -512,7 +511,6 @@ on_tick (gpointer data)
   g_assert_cmpuint (progress.outcome, ==, ELECTOR_OUTCOME_NONE);
   if (progress.n_states < 1000)
     return G_SOURCE_CONTINUE;
-  g_assert_cmpuint (progress.n_queued, >, 0);
   g_cancellable_cancel (watch->cancellable);
   return G_SOURCE_REMOVE;
 }
@@ -533,7 +531,6 @@ test_cancel (void)
   g_main_loop_run (loop);
   elector_explorer_get_progress (explorer, &progress);
   g_assert_cmpuint (progress.outcome, ==, ELECTOR_OUTCOME_CANCELLED);
-  g_assert_cmpuint (progress.n_queued, <=, progress.n_states);
   verdict = elector_explorer_format_verdict (explorer);
   g_assert_true (g_str_has_prefix (verdict, "Stopped at "));
 }

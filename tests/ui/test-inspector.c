@@ -19,6 +19,13 @@ typedef struct
   GtkWidget *window;
 } Fixture;
 
+static guint
+get_shown_node (GtkWidget *inspector)
+{
+  ui_fixture_wait_frame (inspector);
+  return gtk_drop_down_get_selected (ui_fixture_get_child (inspector, "chooser")) + 1;
+}
+
 static Fixture *
 fixture_new (const char *scenario, ElectorTime time, ElectorNodeId node)
 {
@@ -157,7 +164,7 @@ test_places (void)
   while (elector_simulation_get_time (fixture->simulation) != 50 * ELECTOR_MSEC)
     ui_fixture_iterate (); /* a button is pressed for a moment before it acts */
   gtk_drop_down_set_selected (ui_fixture_get_child (fixture->inspector, "chooser"), 3);
-  g_assert_cmpuint (elector_inspector_get_node (ELECTOR_INSPECTOR (fixture->inspector)), ==, 4);
+  g_assert_cmpuint (get_shown_node (fixture->inspector), ==, 4);
 }
 
 /* Fewer nodes, another algorithm, none at all. */
@@ -172,7 +179,7 @@ test_other_scenario (void)
   g_assert_no_error (error);
   elector_simulation_set_scenario (fixture->simulation, scenario);
   ui_fixture_wait_frame (fixture->inspector);
-  g_assert_cmpuint (elector_inspector_get_node (ELECTOR_INSPECTOR (fixture->inspector)), ==, 1);
+  g_assert_cmpuint (get_shown_node (fixture->inspector), ==, 1);
   assert_row (fixture, "persistent", 0, "Term: 0");
 }
 
@@ -187,7 +194,7 @@ test_choice_during_change (void)
   elector_simulation_set_scenario (fixture->simulation, elector_simulation_get_scenario (smaller));
   gtk_drop_down_set_selected (chooser, 1);
   ui_fixture_wait_frame (fixture->inspector);
-  g_assert_cmpuint (elector_inspector_get_node (ELECTOR_INSPECTOR (fixture->inspector)), ==, 2);
+  g_assert_cmpuint (get_shown_node (fixture->inspector), ==, 2);
   g_assert_cmpuint (g_list_model_get_n_items (gtk_drop_down_get_model (chooser)), ==, 3);
   g_assert_cmpuint (gtk_drop_down_get_selected (chooser), ==, 1);
 }
@@ -208,9 +215,9 @@ test_page (void)
   g_assert_false (gtk_widget_get_mapped (inspector));
   g_assert_true (gtk_widget_activate_action (node, "stage.tool", "(su)", "inspect", 2));
   g_assert_true (gtk_widget_get_mapped (inspector));
-  g_assert_cmpuint (elector_inspector_get_node (ELECTOR_INSPECTOR (inspector)), ==, 2);
+  g_assert_cmpuint (get_shown_node (inspector), ==, 2);
   gtk_widget_grab_focus (gtk_widget_get_next_sibling (node));
-  g_assert_cmpuint (elector_inspector_get_node (ELECTOR_INSPECTOR (inspector)), ==, 3);
+  g_assert_cmpuint (get_shown_node (inspector), ==, 3);
   g_assert_true (gtk_widget_activate_action (GTK_WIDGET (window), "win.show-inspector", NULL));
   g_assert_false (g_settings_get_boolean (settings, "show-inspector"));
   g_assert_false (gtk_widget_get_mapped (inspector));

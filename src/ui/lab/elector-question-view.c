@@ -203,17 +203,6 @@ step_cb (ElectorQuestionView *self, GtkListBoxRow *row)
   gtk_widget_activate_action (GTK_WIDGET (self), "question.watch", "(ixb)", QUESTION, time, FALSE);
 }
 
-static char *
-format_numbers (const ElectorSearchProgress *progress)
-{
-  g_autofree char *states = elector_format_count (progress->n_states);
-  g_autofree char *transitions = elector_format_count (progress->n_transitions);
-  g_autofree char *memory = g_format_size_full (progress->memory, G_FORMAT_SIZE_IEC_UNITS);
-
-  return g_strdup_printf (_("%s states, %s steps taken, depth %u, %.2f s, %s.\n"), states, transitions, progress->depth,
-                          (double) progress->elapsed / G_USEC_PER_SEC, memory);
-}
-
 /* What the search says of itself; a known answer has none until somebody looks here. */
 static void
 show_details (ElectorQuestionView *self)
@@ -228,7 +217,7 @@ show_details (ElectorQuestionView *self)
   elector_explorer_get_progress (self->done, &progress);
   verdict = elector_explorer_format_verdict (self->done);
   doubt = elector_explorer_format_doubt (self->done);
-  numbers = format_numbers (&progress);
+  numbers = elector_search_format_progress (&progress);
   text = g_strconcat (verdict, "\n", _(elector_assumptions[self->search.assumption].explanation), "\n", numbers, doubt,
                       NULL);
   gtk_label_set_label (self->details, text);
@@ -331,7 +320,7 @@ progress_cb (gpointer user_data)
   gtk_widget_set_visible (self->outcome, is_answered (self));
   if (self->rule != QUESTION)
     return G_SOURCE_CONTINUE;
-  numbers = format_numbers (&progress);
+  numbers = elector_search_format_progress (&progress);
   gtk_label_set_label (self->details, numbers);
   return G_SOURCE_CONTINUE;
 }

@@ -8,7 +8,6 @@
 #include "ui/widgets/template.h"
 
 #include <glib/gi18n.h>
-#include <string.h>
 
 /* More messages than this are counted only. */
 #define MAX_MESSAGES 8
@@ -373,12 +372,6 @@ elector_inspector_init (ElectorInspector *self)
   self->node = 1;
   elector_inspection_init (&self->inspection);
   gtk_widget_init_template (GTK_WIDGET (self));
-}
-
-ElectorNodeId
-elector_inspector_get_node (ElectorInspector *self)
-{
-  return self->node;
 }
 
 /* Shows another node, from the next frame on. One that is not there is taken for the first. */

@@ -99,7 +99,6 @@ ElectorBranch *elector_branch_row_get_branch (ElectorBranchRow *self);
 #define ELECTOR_TYPE_INSPECTOR (elector_inspector_get_type ())
 G_DECLARE_FINAL_TYPE (ElectorInspector, elector_inspector, ELECTOR, INSPECTOR, ElectorView)
 
-ElectorNodeId elector_inspector_get_node (ElectorInspector *self);
 void elector_inspector_set_node (ElectorInspector *self, ElectorNodeId node);
 
 /* The page on which a run is watched: headline, stage, code, controls and log, all at one cursor. */
