@@ -140,7 +140,7 @@ static const ElectorPromise leaders_of_one_term = {
 
 static const ElectorPromise stability_with_switches = {
   ELECTOR_PROMISE_MAJORITY,
-  N_("With pre-vote and leader-stickiness, Raft promises that a leader stays while it can talk with a majority and "
+  N_("With pre-vote and stickiness, Raft promises that a leader stays while it can talk with a majority and "
      "messages arrive in time."),
   BREAKS_TERMS | 1u << RAFT_RULE_EQUAL_TIMEOUTS
 };
@@ -284,7 +284,7 @@ const ElectorProtocol elector_raft = {
     [ELECTOR_PROPERTY_STABILITY] = {
       ELECTOR_PROMISE_NEVER,
       N_("Raft alone does not promise that the leader stays: a node that hears nobody deposes one leader after the "
-         "other. The rule switches pre-vote and leader-stickiness together prevent that.") },
+         "other. The rule switches for pre-vote and stickiness together prevent that.") },
   },
   .listing = "raft_election.py",
   /* One clean round: a request to each other node, and replies of all but the dead one; the first heartbeat, and as

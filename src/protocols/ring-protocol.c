@@ -102,6 +102,18 @@ get_settle_time (const ElectorConfig *config)
          + 2 * n * p[RING_PARAMETER_ELECTION_TIMEOUT].high;
 }
 
+static const ElectorPromise *
+get_promise (const ElectorConfig *config, ElectorProperty property)
+{
+  static const ElectorPromise apart = {
+    ELECTOR_PROMISE_NEVER, N_("With repair-ring there can be two leaders, and with non-replacing neither gives way.")
+  };
+  gboolean has_both = elector_config_has_rule (config, RING_RULE_REPAIR)
+                      && elector_config_has_rule (config, RING_RULE_NON_REPLACING);
+
+  return has_both && property == ELECTOR_PROPERTY_AGREEMENT ? &apart : &elector_ring.promises[property];
+}
+
 static guint32
 get_spare_messages (const ElectorConfig *config)
 {
@@ -199,6 +211,7 @@ const ElectorProtocol elector_ring = {
   .lowest = { "3n − 1", 0, 3, -1 },
   .highest = { "2n", 0, 2, 0 },
   .step = elector_ring_step,
+  .get_promise = get_promise,
   .get_spare_messages = get_spare_messages,
   .get_delay_bound = get_delay_bound,
   .get_settle_time = get_settle_time,

@@ -319,6 +319,20 @@ class Verdicts(Case):
         why = self.find(self.run_json('double-vote')[1], 'single-leader')['why']
         self.assertTrue(why.endswith('the same term.'), why)
 
+    def test_rings_that_stay_apart(self):
+        _, summary = self.run_json('--algorithm=ring', '--nodes=2', '--rule=repair-ring', '--rule=non-replacing',
+                                   '--fault=2s cut 1-2', '--fault=6s heal')
+        self.assertEqual(self.find(summary, 'agreement')['verdict'], 'broken')
+
+    def test_what_stickiness_is_for(self):
+        """Pre-vote protects a leader against a node that comes back, and only its description says so."""
+        descriptions = call('list')[1].decode()
+        for rule, protects in ('pre-vote', True), ('leader-stickiness', False):
+            _, summary = self.run_json('--algorithm=raft', f'--rule={rule}', '--fault=3s partition 1|2,3,4,5',
+                                       '--fault=9s heal')
+            self.assertEqual(summary['leaders_elected'] == 1, protects)
+            self.assertEqual('comes back' in descriptions.partition(f'    {rule} ')[2].splitlines()[1], protects)
+
     def test_stability(self):
         arguments = ['--algorithm=raft', *(f'--fault=3s cut {node}>3' for node in (1, 2, 4, 5)), '--until=63s']
         _, summary = self.run_json(*arguments)
