@@ -5,23 +5,26 @@
 Plays N random runs of each algorithm with `elector-cli run --format=json`, folds what the lines say as elector-cli(1)
 defines it, and compares every count, time and verdict with the summary. It shares no code with the program. A run that
 differs is printed as the command that repeats it.
+
+It does not read the lines of the kind "verdict". It knows the settling times of the standard parameters only.
 """
 
 import argparse
 import collections
+import itertools
 import json
 import random
+import re
 import shlex
 import subprocess
 import sys
 
+MILLISECOND = 1000
+SECOND = 1_000_000
 MINUTE = 60_000_000
 
 # How long a run takes.
 END = 16_000_000
-
-# No algorithm needs longer to settle, with the standard values.
-PATIENCE = 13_000_000
 
 # The models of Kafka and Kubernetes have longer timeouts: their runs take longer by this factor.
 SLOWNESS = collections.defaultdict(lambda: 1, kraft=4, lease=4)
@@ -41,8 +44,86 @@ ELECTION_STEPS = {
 RULES = {
     'bully': ['needs-majority', 'recovered-does-not-bully', 'believes-any-victory', 'no-wait-for-ok', 'wait-forever'],
     'raft': ['pre-vote', 'leader-stickiness', 'check-quorum', 'forgets-vote', 'majority-of-live-nodes', 'writes-alone'],
-    'ring': ['repair-ring'],
+    'ring': ['repair-ring', 'non-replacing'],
 }
+
+# What is judged, besides "writes".
+EVERYWHERE = ('single-leader', *PATIENT)
+JUDGED = {
+    'bully': (*EVERYWHERE, 'stability'),
+    'kraft': (*EVERYWHERE, 'term-leader', 'term-vote'),
+    'lease': EVERYWHERE,
+    'raft': (*EVERYWHERE, 'term-leader', 'term-vote', 'stability'),
+    'ring': (*EVERYWHERE, 'stability'),
+}
+
+# The promises that a rule switch gives up.
+GIVES_UP = {
+    'wait-forever': {*PATIENT, 'stability'},
+    'late-election-restarts': {*PATIENT, 'stability'},
+    'forgets-vote': {'term-leader', 'term-vote', 'writes', 'stability'},
+    'counts-stale-votes': {'term-leader', 'writes', 'stability'},
+    'majority-of-live-nodes': {'term-leader', 'writes', 'stability'},
+    'writes-alone': {'writes'},
+    'equal-timeouts': {*PATIENT, 'stability'},
+    'refusal-resets-timer': {*PATIENT},
+    'repair-ring': {'single-leader'},
+    'try-once': {*PATIENT},
+    'forward-everything': {'single-leader', 'agreement', 'stability'},
+}
+
+# These messages only pass the time.
+ROUTINE = {'HEARTBEAT', 'ACK', 'APPEND', 'APPEND-REPLY', 'BEGIN-EPOCH', 'FETCH', 'FETCH-REPLY', 'GET', 'RENEW', 'LEASE',
+           'WRITE'}
+
+# The faults other than those of the client.
+DISTURBING = {'hold', 'crash', 'recover', 'pause', 'resume', 'campaign', 'transfer', 'fire', 'cut', 'restore',
+              'partition', 'heal', 'loss', 'delay', 'duplication', 'postpone'}
+
+# With these lines an event begins.
+HEADS = DISTURBING | {'boot', 'writes', 'fencing', 'write', 'deliver', 'timer', 'drop'}
+
+# These lines are counted, and change no node.
+COUNTED = {'send', 'step', 'write', 'accept', 'refuse', 'drop'}
+
+# These lines cannot matter, and are not even parsed.
+NEEDLESS = re.compile(r'\n\{"time_us":\d+,"kind":"(?:(?:set-timer|stop-timer|content|log|commit|value|verdict)"'
+                      r'|step","node":\d+,"step":"(?!%s)).*' % '|'.join(set().union(*ELECTION_STEPS.values())))
+
+# The cluster after an event: who leads, whom each node that is up follows, and with how many of them it is connected.
+State = collections.namedtuple('State', 'time leaders follows reach')
+
+# A new leader without a reason, and for how long nobody had led in the run until then.
+Change = collections.namedtuple('Change', 'time leaderless')
+
+
+def parse_time(text):
+    number, unit = re.fullmatch(r'([\d.]+)([a-z]+)', text).groups()
+    return round(float(number) * {'us': 1, 'ms': MILLISECOND, 's': SECOND, 'min': MINUTE}[unit])
+
+
+def find_limits(algorithm, rules, n_nodes):
+    """The settling time, and the time that a message may take."""
+    settling, message = {
+        'bully': (3000 if 'needs-majority' in rules else 2000, 75),
+        'kraft': (20_000, 200),
+        'lease': (47_600, 1000),
+        'raft': (12_000, 120),
+        'ring': (200 + n_nodes * 1200, 75 if 'repair-ring' in rules else 133),
+    }[algorithm]
+    return settling * MILLISECOND, message * MILLISECOND
+
+
+class Failure:
+    """A stretch of time in which a property does not hold."""
+
+    def __init__(self, since, first):
+        self.since = since
+        self.until = None
+        self.verdict = 'waiting'
+        self.first = first      # the index of the state in which it began
+        self.last = None        # and of that in which it got its verdict, if it is broken
+        self.changes = []       # stability: the series
 
 
 class Node:
@@ -55,6 +136,7 @@ class Node:
         self.leader = None
         self.term = 0
         self.votes = {}
+        self.is_electing = False  # it has started an election, and nothing has come of it
 
     def works(self):
         return self.is_up and not self.is_paused
@@ -70,24 +152,36 @@ class Judge:
     def __init__(self, start):
         self.algorithm = start['algorithm']
         self.nodes = {i: Node() for i in range(1, start['nodes'] + 1)}
+        self.rules = set(start['rules'])
+        self.given_up = set().union(*(GIVES_UP.get(rule, ()) for rule in self.rules))
+        if {'repair-ring', 'non-replacing'} <= self.rules:
+            self.given_up.add('agreement')
+        self.settling, self.longest_delay = find_limits(self.algorithm, self.rules, len(self.nodes))
+        self.needs_majority = self.algorithm in ('raft', 'kraft') or 'needs-majority' in self.rules
+        self.handlers = {name[3:]: getattr(self, name) for name in dir(self) if name.startswith('on_')}
         self.time = 0
+        self.end = parse_time(start['until'])
+        self.disturbed = 0      # until when
+        self.is_held = False
         self.has_changed = True  # anything that properties depend on, since the last look
         self.leaderless = 0
         self.elections = 0
+        self.split_votes = 0
+        self.leaders_elected = 0
         self.messages = collections.Counter()
         self.writes = collections.Counter()
-        self.breaks = collections.Counter()
-        self.broken = set()
+        self.broken = set()     # of the properties that break at once
         self.term_leaders = {}
-        self.clashes = set()
+        self.clashes = {}       # what is broken for good, and the numbers that first showed it
         self.groups = {}
         self.cuts = set()
         self.elected = None     # the leader that has no reason to go
         self.begun = []         # who has begun to lead since the last look
         self.changes = []       # when a leader was replaced without a reason, each less than a minute after the last
-        self.missing = {}       # agreement and availability: since when they do not hold
-        self.longest = collections.Counter()
-        self.waits = collections.defaultdict(list)  # how long they had not held when the run called them broken
+        self.missing = set()    # agreement and availability, while they do not hold
+        self.failing = {}       # the failures that go on, by property
+        self.failures = collections.defaultdict(list)
+        self.states = []
 
     def leaders(self):
         return [i for i, node in self.nodes.items() if node.leads()]
@@ -96,10 +190,42 @@ class Judge:
         """Whether messages pass both ways."""
         return self.groups.get(a) == self.groups.get(b) and not {(a, b), (b, a)} & self.cuts
 
+    def find_state(self):
+        follows = {i: node.leader for i, node in self.nodes.items() if node.works()}
+        if self.groups or self.cuts:
+            reach = {a: sum(self.is_open(a, b) for b in follows) for a in follows}
+        else:
+            reach = dict.fromkeys(follows, len(follows))
+        return State(self.time, self.leaders(), follows, reach)
+
     def has_majority(self, a):
         """Whether a node is up and connected with more than half of all nodes, itself included, that are up."""
-        up = [i for i, node in self.nodes.items() if node.works()]
-        return a in up and sum(i == a or self.is_open(a, i) for i in up) > len(self.nodes) / 2
+        return self.states[-1].reach.get(a, 0) > len(self.nodes) / 2
+
+    def is_whole(self):
+        is_split = len({self.groups.get(i) for i in self.nodes}) > 1
+        return not (is_split or self.cuts or any(node.is_paused for node in self.nodes.values()))
+
+    def calm_promises(self):
+        """What the algorithm promises of the cluster as it is, if the run is calm."""
+        n_up, is_whole = len(self.states[-1].follows), self.is_whole()
+        can_agree = is_whole and (n_up > len(self.nodes) / 2 or not self.needs_majority)
+        if self.algorithm == 'bully':
+            return {'agreement': can_agree, 'availability': is_whole, 'stability': is_whole}
+        if self.algorithm in ('raft', 'kraft'):
+            return {'agreement': can_agree, 'availability': not self.cuts,
+                    'stability': {'pre-vote', 'leader-stickiness'} <= self.rules}
+        is_complete = is_whole and n_up == len(self.nodes)
+        return {'single-leader': is_whole, 'agreement': is_complete, 'availability': is_complete,
+                'stability': is_complete and self.algorithm == 'ring'}
+
+    def is_promised(self, name):
+        if name in self.given_up:
+            return False
+        if name in ('term-leader', 'term-vote', 'writes'):
+            return self.algorithm in ('raft', 'kraft')
+        is_calm = not self.is_held and self.time - self.disturbed >= self.settling
+        return is_calm and self.calm_promises().get(name, False)
 
     def agree(self):
         followed = {node.leader for node in self.nodes.values() if node.works()}
@@ -113,65 +239,97 @@ class Judge:
         """Which leader was replaced without a reason."""
         if self.elected and not self.has_majority(self.elected):
             self.elected = None
-        if self.changes and self.time - self.changes[-1] >= MINUTE:
+        if self.changes and self.time - self.changes[-1].time >= MINUTE:
             self.changes = []
         for node in self.begun:
             if self.nodes[node].leads() and self.has_majority(node):
                 if self.elected:
-                    self.changes.append(self.time)
+                    self.changes.append(Change(self.time, self.leaderless))
                 self.elected = node
         self.begun = []
 
     def look(self):
-        """Between two events: what holds, and for how long it has not."""
-        if not self.has_changed and not self.changes:
-            for name, since in self.missing.items():
-                self.longest[name] = max(self.longest[name], self.time - since)
+        """Between two events: what holds."""
+        if not self.has_changed:
             return
         self.has_changed = False
+        self.states.append(self.find_state())
         self.watch_leader()
-        now = set(self.clashes)
+        self.broken = set(self.clashes)
         if len(self.leaders()) > 1:
-            now.add('single-leader')
-        if self.writes['lost']:
-            now.add('writes')
+            self.broken.add('single-leader')
         if len(self.changes) >= 3:
-            now.add('stability')
-        for name, holds in (('agreement', self.agree()), ('availability', self.are_served())):
-            if holds:
-                self.missing.pop(name, None)
-            else:
-                since = self.missing.setdefault(name, self.time)
-                self.longest[name] = max(self.longest[name], self.time - since, 1)
-        for name in now - self.broken:
-            self.breaks[name] += 1
-        self.broken = now
+            self.broken.add('stability')
+        self.missing = {name for name, holds in zip(PATIENT, (self.agree(), self.are_served())) if not holds}
+        self.note_failures(self.broken | self.missing)
+        self.give_verdicts()
+
+    def note_failures(self, names):
+        for name in self.failing.keys() - names:
+            self.failing.pop(name).until = self.time
+        for name in names - self.failing.keys():
+            self.failing[name] = Failure(self.time, len(self.states) - 1)
+            self.failures[name].append(self.failing[name])
+
+    def give_verdicts(self):
+        """A failure that goes on can only get worse."""
+        for name, failure in self.failing.items():
+            if name in PATIENT and self.time - failure.since < self.settling:
+                continue
+            if name == 'stability':  # what was promised counts at a change, not in the minute after it
+                if len(failure.changes) == len(self.changes):
+                    continue
+                failure.changes = list(self.changes)
+            verdict = 'broken-promise' if self.is_promised(name) else 'broken'
+            if failure.verdict not in (verdict, 'broken-promise'):
+                failure.verdict, failure.last = verdict, len(self.states) - 1
 
     def pass_time(self, time):
-        if time == self.time:
-            return
         self.look()
-        if not self.leaders():
+        if not self.states[-1].leaders:
             self.leaderless += time - self.time
         self.time = time
-        self.look()
+        if self.changes and time - self.changes[-1].time >= MINUTE:
+            self.has_changed = True
+            self.look()
+        if self.failing:
+            self.give_verdicts()
+
+    def disturb(self, duration=0):
+        self.disturbed = max(self.disturbed, self.time + duration)
 
     def fold(self, line):
         """One line that is not the summary."""
-        self.pass_time(line['time_us'])
         kind = line['kind']
-        if kind in HEADS:
-            self.look()
-        handler = getattr(self, 'on_' + kind.replace('-', '_'), None)
+        if kind == 'verdict':
+            return
+        if kind in HEADS or line['time_us'] != self.time:
+            self.pass_time(line['time_us'])
+        if kind in DISTURBING or 'by_hand' in line:
+            self.disturb()
+        handler = self.handlers.get(kind)
         if handler:
             handler(line, self.nodes.get(line.get('node')))
             self.has_changed |= kind not in COUNTED
+
+    def breaks(self, name):
+        return [failure for failure in self.failures[name] if failure.verdict != 'waiting']
+
+    def worst(self, name):
+        """The failure that the summary has to tell of, if any."""
+        return max(self.breaks(name), key=lambda failure: (failure.verdict == 'broken-promise', len(failure.changes)),
+                   default=self.failing.get(name))
+
+    def verdicts(self):
+        names = JUDGED[self.algorithm] + (('writes',) if self.writes['asked'] else ())
+        return {name: self.worst(name).verdict if self.worst(name) else 'holds' for name in names}
 
     def on_crash(self, _line, node):
         node.is_up = False
         node.is_paused = False  # it comes back running
         node.role = 'follower'
         node.leader = None
+        node.is_electing = False
 
     def on_recover(self, _line, node):
         node.is_up = True
@@ -186,25 +344,41 @@ class Judge:
         node.role = line['role']
         if node.role == 'leader':
             self.begun.append(line['node'])
+            self.leaders_elected += 1
+            node.is_electing = False
         if node.role == 'leader' and node.term:
             if self.term_leaders.setdefault(node.term, line['node']) != line['node']:
-                self.clashes.add('term-leader')
+                self.clashes.setdefault('term-leader', [node.term, self.term_leaders[node.term], line['node']])
 
     def on_leader(self, line, node):
         node.leader = line['leader']
+        if node.leader:
+            node.is_electing = False
 
     def on_term(self, line, node):
         node.term = line['term']
 
     def on_vote(self, line, node):
         if node.votes.setdefault(line['term'], line['vote']) != line['vote']:
-            self.clashes.add('term-vote')
+            self.clashes.setdefault('term-vote', [line['node'], line['term'], node.votes[line['term']], line['vote']])
 
-    def on_step(self, line, _node):
-        self.elections += line['step'] in ELECTION_STEPS[self.algorithm]
+    def on_step(self, line, node):
+        if line['step'] in ELECTION_STEPS[self.algorithm]:
+            self.elections += 1
+            self.split_votes += node.is_electing
+            node.is_electing = True
 
     def on_send(self, line, _node):
         self.messages[line['message']] += 1
+        if line.get('delay_us', 0) > self.longest_delay:
+            self.disturb(line['delay_us'])
+
+    def on_drop(self, line, _node):
+        if line['why'] == 'lost' or (line['why'] == 'cut' and not self.needs_majority):
+            self.disturb()
+
+    def on_hold(self, line, _node):
+        self.is_held = line['on']
 
     def on_partition(self, _line, _node):
         self.groups = {}
@@ -221,29 +395,18 @@ class Judge:
     def on_heal(self, _line, _node):
         self.groups, self.cuts = {}, set()
 
-    def on_verdict(self, line, _node):
-        name = line['property']
-        if name in PATIENT and line['verdict'].startswith('broken'):
-            self.look()
-            self.waits[name].append(self.time - self.missing.get(name, self.time))
-
     def on_write(self, _line, _node):
         self.writes['asked'] += 1
 
     def on_accept(self, line, _node):
         self.writes['accepted'] += 1
-        self.writes['lost'] += 'lost' in line
+        if 'lost' in line:
+            self.writes['lost'] += 1
+            self.clashes.setdefault('writes', [line['peer'], line['lost'], line['node']])
+            self.has_changed = True
 
     def on_refuse(self, _line, _node):
         self.writes['refused'] += 1
-
-
-# These lines are counted, and change no node.
-COUNTED = {'send', 'step', 'write', 'refuse'}
-
-# With these lines an event begins.
-HEADS = {'boot', 'hold', 'crash', 'recover', 'pause', 'resume', 'campaign', 'transfer', 'fire', 'cut', 'restore', 'partition',
-         'heal', 'loss', 'delay', 'duplication', 'postpone', 'writes', 'fencing', 'write', 'deliver', 'timer', 'drop'}
 
 
 def make_fault(rng, n_nodes):
@@ -278,38 +441,140 @@ def judge_lines(lines):
     for line in lines[:-1]:
         judge.fold(line)
     judge.pass_time(lines[-1]['time_us'])
-    judge.look()
     return judge
 
 
-def compare(judge, summary):
-    """What the summary says differently, a line each."""
-    def check(what, said, found):
-        if said != found:
-            differences.append(f'{what}: the summary says {said}, the lines say {found}')
+def is_rounded(text, value, unit=SECOND):
+    """Whether a number in a sentence is the value, as nearly as its digits can say it."""
+    return abs(float(text) - value / unit) <= 0.5 / 10 ** len(text.partition('.')[2]) + 1e-9
 
-    differences, leaders = [], judge.leaders()
-    for message, n in summary['messages'].items():
-        check(message, n, judge.messages[message])
-    check('elections', summary['elections'], judge.elections)
-    check('leaders', summary['leaders'], leaders)
-    check('leader', summary['leader'], leaders[0] if len(leaders) == 1 else None)
-    check('leaderless_us', summary['leaderless_us'], judge.leaderless)
-    for name, n in summary.get('writes', {}).items():
-        check(name, n, judge.writes[name])
-    for item in summary['properties']:
+
+def find_numbers(text):
+    return re.findall(r'\d+(?:\.\d+)?', text)
+
+
+def true_since(judge, failure, is_true):
+    """The times of a failure from which some evidence was true until the verdict, the earliest first."""
+    states = judge.states[failure.first:None if failure.last is None else failure.last + 1]
+    return sorted({state.time for state in itertools.takewhile(is_true, reversed(states))})
+
+
+def is_belief(state, node, leader, does_not_lead):
+    """Whether "node 1 follows node 2, which does not lead", or the like, is true."""
+    node = int(node)
+    leader = node if leader == 'itself' else int(leader or 0)
+    follows = node in state.follows and (state.follows[node] or 0) == leader
+    return follows and not (does_not_lead and leader in state.leaders)
+
+
+# Each of these reads the evidence in a "why", and returns the times that may go with it: none if it is false.
+
+def date_leaders(judge, failure, text):
+    named = set(map(int, find_numbers(text.partition(':')[2])))
+    return true_since(judge, failure, lambda state: len(named) > 1 and named <= set(state.leaders))[:1]
+
+
+def date_agreement(judge, failure, text):
+    """Not only the earliest time: the manual does not say which evidence is named, nor when it counts as new."""
+    def is_true(state):
+        fits = bool(state.leaders) != text.startswith('There is no') or text.startswith('The nodes disagree')
+        return fits and beliefs and all(is_belief(state, *belief) for belief in beliefs)
+
+    beliefs = re.findall(r'node (\d+) (?:knows no|follows (?:node )?(itself|\d+)(, which does not lead)?)', text)
+    return true_since(judge, failure, is_true)
+
+
+def date_availability(judge, failure, text):
+    """The times are those of the whole failure. The nodes are counted at the verdict."""
+    match = re.fullmatch(r'No \w+ for ([\d.]+) s: (\d+) connected nodes? \w+ up', text)
+    until = judge.time if failure.until is None else failure.until
+    is_true = (match and is_rounded(match[1], until - failure.since)
+               and true_since(judge, failure, lambda state: int(match[2]) == max(state.reach.values())))
+    return [failure.since] if is_true else []
+
+
+def date_stability(_judge, failure, text):
+    """A series is said to take at least a second, and a long one is given as a rate."""
+    match = re.fullmatch(r'(\d+) new \w+ in (?:(\d+) s|a minute): no \w+ for (\d+)% of the time', text)
+    first, last = failure.changes[0], failure.changes[-1]
+    duration = last.time - first.time
+    if not match or not is_rounded(match[3], 100 * (last.leaderless - first.leaderless), duration or 1):
+        return []
+    if match[2]:
+        is_true = int(match[1]) == len(failure.changes) and is_rounded(match[2], max(duration, SECOND))
+    else:
+        is_true = duration >= 54 * SECOND and is_rounded(match[1], len(failure.changes) * MINUTE, max(duration, MINUTE))
+    return [first.time] if is_true else []
+
+
+def date_clash(failure, text, numbers):
+    return [failure.since] if find_numbers(text) == list(map(str, numbers)) else []
+
+
+def date_evidence(judge, name, text):
+    failure = judge.worst(name)
+    if name in judge.clashes:
+        return date_clash(failure, text, ([judge.writes['lost']] if name == 'writes' else []) + judge.clashes[name])
+    return {'single-leader': date_leaders, 'agreement': date_agreement, 'availability': date_availability,
+            'stability': date_stability}[name](judge, failure, text)
+
+
+def compare_why(judge, name, why):
+    match = re.match(r'(.*?), since ([\d.]+) s\.', why)
+    if not judge.worst(name):
+        return [f'{name} holds, and the summary says "{why}"'] if find_numbers(why) else []
+    times = date_evidence(judge, name, match[1]) if match else []
+    if any(is_rounded(match[2], time) for time in times):
+        return []
+    return [f'{name}: the summary says "{why}", the lines say ' + (f'since {times[0]} us' if times else 'otherwise')]
+
+
+def compare_members(said, found, passed_over, prefix=''):
+    """Also a member that only one side has is a difference."""
+    pairs = ((key, said.get(key, 'nothing'), found.get(key, 'nothing')) for key in sorted({*said, *found}))
+    return [f'{prefix}{key}: the summary says {a}, the lines say {b}' for key, a, b in pairs
+            if a != b and key not in passed_over]
+
+
+def summarize(judge, message_types):
+    """The summary as it should be, with only the names of the properties."""
+    leaders = judge.leaders()
+    summary = {
+        'kind': 'summary',
+        'time_us': judge.end,
+        'messages': {**dict.fromkeys(message_types, 0), **judge.messages},
+        'election_messages': sum(n for message, n in judge.messages.items() if message not in ROUTINE),
+        'elections': judge.elections,
+        'split_votes': judge.split_votes,
+        'leaders_elected': judge.leaders_elected,
+        'leaderless_us': judge.leaderless,
+        'leader': leaders[0] if len(leaders) == 1 else None,
+        'leaders': leaders,
+        'properties': sorted(judge.verdicts()),
+    }
+    if judge.writes['asked']:
+        summary['writes'] = {name: judge.writes[name] for name in ('asked', 'accepted', 'refused', 'lost')}
+    return summary
+
+
+def compare(judge, summary, status):
+    """What the summary and the exit status say differently, a line each."""
+    verdicts, items = judge.verdicts(), summary.get('properties', [])
+    differences = compare_members({**summary, 'properties': sorted(item['name'] for item in items)},
+                                  summarize(judge, summary.get('messages', ())), ('idle_faults', 'late_faults'))
+    for item in items:
         name = item['name']
-        if name not in PATIENT:
-            check(f'breaks of {name}', item['breaks'], judge.breaks[name])
-            check(f'{name} holds', item['verdict'] == 'holds', judge.breaks[name] == 0)
-            continue
-        waits = judge.waits[name]
-        check(f'{name} breaks', item['breaks'] > 0, bool(waits))
-        if waits and min(waits) <= 0:
-            differences.append(f'{name}: is said to be broken, and holds')
-        if not waits and judge.longest[name] > PATIENCE * SLOWNESS[judge.algorithm]:
-            differences.append(f'{name}: does not hold for {judge.longest[name]} us, and nobody says so')
+        found = {'verdict': verdicts.get(name), 'breaks': len(judge.breaks(name))}
+        differences += compare_members(item, found, ('name', 'why'), f'{name}, ')
+        differences += compare_why(judge, name, item['why'])
+    if status != ('broken-promise' in verdicts.values()):
+        differences.append(f'exit status {status}')
     return differences
+
+
+def parse_lines(output):
+    """The lines that can matter. As one array they are parsed much faster than one by one."""
+    return json.loads('[' + NEEDLESS.sub('', output.decode()).strip().replace('\n', ',') + ']')
 
 
 def play(command):
@@ -317,8 +582,8 @@ def play(command):
     output = subprocess.run(command, stdout=subprocess.PIPE, check=False)
     if output.returncode not in (0, 1):
         return [f'exit status {output.returncode}']
-    lines = [json.loads(line) for line in output.stdout.splitlines()]
-    return compare(judge_lines(lines), lines[-1])
+    lines = parse_lines(output.stdout)
+    return compare(judge_lines(lines), lines[-1], output.returncode)
 
 
 def main():
