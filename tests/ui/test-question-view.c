@@ -344,6 +344,20 @@ test_narrow (void)
   lab_clear (&lab);
 }
 
+/* An arrow key leads past what is for experts as long as that is closed. */
+static void
+test_closed_experts (void)
+{
+  Lab lab;
+  GtkWidget *experts;
+
+  lab_init (&lab, 1200);
+  experts = ui_fixture_get_child (lab.view, "experts");
+  g_assert_true (gtk_widget_grab_focus (experts));
+  g_assert_false (gtk_widget_child_focus (experts, GTK_DIR_DOWN));
+  lab_clear (&lab);
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -357,5 +371,6 @@ main (int argc, char *argv[])
   g_test_add_func ("/question-view/purpose", test_purpose);
   g_test_add_func ("/question-view/table", test_table);
   g_test_add_func ("/question-view/narrow", test_narrow);
+  g_test_add_func ("/question-view/closed-experts", test_closed_experts);
   return g_test_run ();
 }

@@ -60,7 +60,7 @@ elector_answer_explain (const ElectorSearch *search, const ElectorSearchVerdict 
     return g_strdup (_("The others keep a node from standing for election, again and again."));
   if (verdict->outcome == ELECTOR_OUTCOME_FOUND)
     return g_strjoin (" ", _("This is the shortest way there. A step is a message that arrives, a wait that ends, or a "
-                             "node that crashes or comes back."),
+                             "node that crashes or comes back. The small signs on the lines are messages."),
                       search->assumption == ELECTOR_ASSUMPTION_LOCKSTEP
                         ? NULL : _("Clocks may differ, so a node can give up on a leader that is still alive."), NULL);
   if (verdict->outcome != ELECTOR_OUTCOME_HOLDS)
