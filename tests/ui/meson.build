@@ -62,13 +62,17 @@ random_user = executable('test-random-user', 'test-random-user.c',
 # In a build with -Db_sanitize=address,undefined these find what is wrong with memory. They pass over leaks, since GTK 4.8
 # has some in its file chooser, its clipboard and its list of recent files.
 random_user_env = ui_test_env
-random_user_env.set('ASAN_OPTIONS', 'detect_leaks=0')
+random_user_env.set('ASAN_OPTIONS', 'detect_leaks=0:handle_sigtrap=1')
 random_user_env.set('UBSAN_OPTIONS', 'halt_on_error=1:print_stacktrace=1')
 random_user_env.set('G_SLICE', 'always-malloc')
 random_user_env.set('GDK_DEBUG', 'gl-disable')
 
+# GTK fails an assertion when a popover points to something outside the screen, and gives it any size. So the window
+# stands in the middle of a screen that has room for all that is scrolled away.
+random_user_args = ['-b', '-w', '-g', '6400x6000', random_user, '--tap']
+
 test('random-user', xrun,
-  args: ['-b', random_user, '--tap'],
+  args: random_user_args,
   env: random_user_env,
   protocol: 'tap',
   suite: 'ui',
@@ -78,7 +82,7 @@ test('random-user', xrun,
 # meson compile random-user: 100,000 actions, best in a build with -Db_sanitize=address,undefined.
 long_user_env = random_user_env
 long_user_env.set('ELECTOR_TEST_ACTIONS', '100000')
-run_target('random-user', command: [xrun, '-b', random_user, '--tap'], env: long_user_env)
+run_target('random-user', command: [xrun, random_user_args], env: long_user_env)
 
 # Words are longer in other languages.
 foreach language : ['', 'de']

@@ -49,13 +49,8 @@ let_window_work (void)
 
 /* --- What GTK complains of --- */
 
-/* Patterns. GTK prints these of itself when somebody is quicker than its layout. Each is harmless. */
+/* Patterns of warnings. GTK prints these when somebody is quicker than its layout. Each is harmless. */
 static const char *const harmless[] = {
-  /* A popover opens whose button lies outside the screen: the X11 backend asks for the size of no monitor. */
-  "gdk_monitor_get_geometry: assertion 'GDK_IS_MONITOR (monitor)' failed",
-  /* A page scrolls while a popover is open, and takes its button off the screen: the popover gets little room. */
-  "gtk_widget_size_allocate(): attempt to allocate GtkPopoverContent contents * with width * and height -*",
-  "gtk_widget_size_allocate(): attempt to allocate * with width -* and height -*",
   /* A list is scrolled before its new rows have a place. It stays where it is. */
   "GtkListView failed to scroll to given position. Ignoring...",
   "GtkColumnListView failed to scroll to given position. Ignoring...",
@@ -65,10 +60,6 @@ static const char *const harmless[] = {
   "gdk-frame-clock: layout continuously requested, giving up after 4 tries",
   /* A GtkGrid of wrapped texts says that it is never so low as it is at its width. GTK 4.18 notices. */
   "Trying to measure * for height of *, but it needs at least *",
-  /* The focus moves on while the widget that had it leaves the window. */
-  "gtk_root_get_focus: assertion 'GTK_IS_ROOT (self)' failed",
-  /* Something changes for screen readers while its widget moves to another place. */
-  "gtk_at_context_set_accessible_role: assertion '!self->realized' failed",
   /* Text is selected while the cursor blinks. The cursor stops. */
   "GtkText - unexpected blinking selection. Removing",
   NULL,
