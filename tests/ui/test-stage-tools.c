@@ -202,6 +202,7 @@ test_node_menu (void)
   g_assert_true (gtk_widget_is_sensitive (find_item (menu, "_Isolate")));
   g_assert_false (gtk_widget_is_sensitive (find_item (menu, "Isolate All Selec_ted Nodes")));
   g_assert_false (gtk_widget_is_sensitive (find_item (menu, "_Heal the Network")));
+  g_assert_false (gtk_widget_get_has_tooltip (view));
   click_label (menu, "_Pause");
   g_assert_cmpint (get_condition (self, 2), ==, ELECTOR_CONDITION_PAUSED);
   close_menu (view);

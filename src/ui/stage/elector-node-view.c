@@ -139,7 +139,7 @@ static void
 leave_cb (ElectorNodeView *self)
 {
   self->clicked = FALSE;
-  gtk_widget_set_has_tooltip (GTK_WIDGET (self), TRUE);
+  gtk_widget_set_has_tooltip (GTK_WIDGET (self), gtk_widget_get_first_child (GTK_WIDGET (self)) == NULL); /* no menu */
 }
 
 /* The other button, or a finger that stays. */
