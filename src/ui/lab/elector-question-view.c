@@ -280,8 +280,8 @@ show_answer (ElectorQuestionView *self)
                          "does this."));
   else
     method = g_strdup_printf (_("It tries every order in which messages can arrive, nodes can crash and waiting can "
-                                "end. A situation is what each node knows, and which messages are under way. It "
-                                "stops at the first yes, and has tried %s."), states);
+                                "end, and stops at the first yes. It has tried %s situations. A situation is what each "
+                                "node knows, and which messages are under way."), states);
   gtk_label_set_label (self->method, method);
   show_promise (self);
   show_bounds (self);
