@@ -129,7 +129,7 @@ const ElectorProtocol elector_kraft = {
          "paused.") },
     [ELECTOR_PROPERTY_AVAILABILITY] = {
       ELECTOR_PROMISE_MAJORITY,
-      N_("KRaft promises a leader to a majority whose messages arrive in time, whatever happens to the others.") },
+      N_("KRaft promises a leader to a majority whose messages arrive in time, as long as no single link is cut.") },
     [ELECTOR_PROPERTY_TERM_LEADER] = {
       ELECTOR_PROMISE_ALWAYS,
       N_("KRaft always promises at most one leader in each epoch, whatever the network and the clocks do.") },

@@ -267,7 +267,7 @@ const ElectorProtocol elector_raft = {
       1u << RAFT_RULE_REFUSAL_RESETS_TIMER | 1u << RAFT_RULE_EQUAL_TIMEOUTS },
     [ELECTOR_PROPERTY_AVAILABILITY] = {
       ELECTOR_PROMISE_MAJORITY,
-      N_("Raft promises a leader to a majority whose messages arrive in time, whatever happens to the others."),
+      N_("Raft promises a leader to a majority whose messages arrive in time, as long as no single link is cut."),
       1u << RAFT_RULE_REFUSAL_RESETS_TIMER | 1u << RAFT_RULE_EQUAL_TIMEOUTS },
     [ELECTOR_PROPERTY_TERM_LEADER] = {
       ELECTOR_PROMISE_ALWAYS,
