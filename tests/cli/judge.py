@@ -498,7 +498,8 @@ def date_stability(_judge, failure, text):
     match = re.fullmatch(r'(\d+) new \w+ in (?:(\d+) s|a minute): no \w+ for (\d+)% of the time', text)
     first, last = failure.changes[0], failure.changes[-1]
     duration = last.time - first.time
-    if not match or not is_rounded(match[3], 100 * (last.leaderless - first.leaderless), duration or 1):
+    leaderless = (last.leaderless - first.leaderless) // MILLISECOND * MILLISECOND
+    if not match or not is_rounded(match[3], 100 * leaderless, duration or 1):
         return []
     if match[2]:
         is_true = int(match[1]) == len(failure.changes) and is_rounded(match[2], max(duration, SECOND))
