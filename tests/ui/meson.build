@@ -55,7 +55,7 @@ locales = meson.current_build_dir() / 'locales'
 run_command('sh', '-c', 'mkdir -p "$0" && ln -sfn /usr/lib/locale/C.utf8 "$0/en_US.utf8"', locales, check: true)
 
 random_user = executable('test-random-user', 'test-random-user.c',
-  dependencies: [ui_dep, fixture_dep],
+  dependencies: [ui_dep, fixture_dep, dependency('x11')],
   link_with: [ui_fixture_lib, run_fixture_lib],
 )
 
@@ -69,7 +69,7 @@ random_user_env.set('GDK_DEBUG', 'gl-disable')
 
 # GTK fails an assertion when a popover points to something outside the screen, and gives it any size. So the window
 # stands in the middle of a screen that has room for all that is scrolled away.
-random_user_args = ['-b', '-w', '-g', '6400x6000', random_user, '--tap']
+random_user_args = ['-b', '-g', '6400x6000', random_user, '--tap']
 
 test('random-user', xrun,
   args: random_user_args,

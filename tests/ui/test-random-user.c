@@ -16,6 +16,7 @@
 #include "ui/timeline/elector-timeline.h"
 #include "ui-fixture.h"
 
+#include <gdk/x11/gdkx.h>
 #include <glib/gstdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -476,6 +477,20 @@ is_mapped (gpointer widget)
   return gtk_widget_get_mapped (widget);
 }
 
+/* Puts each window under the pointer, in the middle of the large screen. A window manager would do that, but it would
+ * also let a window fill that screen, which takes long to draw. */
+static gboolean
+place_cb (GSignalInvocationHint *hint, guint n_values, const GValue *values, gpointer user_data)
+{
+  gpointer widget = g_value_get_object (values);
+  Display *display = gdk_x11_display_get_xdisplay (gdk_display_get_default ());
+
+  if (GTK_IS_WINDOW (widget))
+    XMoveWindow (display, gdk_x11_surface_get_xid (gtk_native_get_surface (widget)),
+                 DisplayWidth (display, 0) / 2 - 500, DisplayHeight (display, 0) / 2 - 350);
+  return TRUE;
+}
+
 static void
 open_window (void)
 {
@@ -519,6 +534,7 @@ test_random_user (void)
 
   g_test_message ("To repeat this: ELECTOR_TEST_SEED=%u ELECTOR_TEST_ACTIONS=%u meson test -t 0 random-user", seed, n);
   ui_fixture_ignore_warnings (harmless);
+  g_signal_add_emission_hook (g_signal_lookup ("realize", GTK_TYPE_WIDGET), 0, place_cb, NULL, NULL);
   chance = g_rand_new_with_seed (seed);
   for (guint i = 0; i < n; i++)
     {
