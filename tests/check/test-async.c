@@ -55,9 +55,9 @@ assert_covers (ElectorSearch search, guint n_nodes)
 
   elector_search_set_nodes (&search, n_nodes);
   search.max_memory = MEMORY;
+  search.max_losses = search.max_duplicates = 1; /* the first one counts, too, if a node has too many states */
   length = find (&search, &any);
   search.bounded = TRUE;
-  search.max_losses = search.max_duplicates = 1;
   other = find (&search, &counted);
   if (counted.outcome != ELECTOR_OUTCOME_FOUND)
     return;
