@@ -91,10 +91,44 @@ unrealized_cb (GSignalInvocationHint *hint, guint n_values, const GValue *values
   return TRUE;
 }
 
-/* Mends widgets of GTK in all windows. Call this once. */
+/* How GdkPopupInterface begins from GTK 4.8 to 4.18. It is private, but no signal comes before a popover is placed. */
+static struct
+{
+  GTypeInterface parent;
+  gboolean (*present) (GdkPopup *popup, int width, int height, GdkPopupLayout *layout);
+} popup_of_gdk;
+
+/* A page may scroll a popover's button away. If that is off the screen, GDK finds no monitor, fails an assertion, and
+ * gives the popover any size. So the popover points to the nearest place in the window. */
+static gboolean
+present_popup (GdkPopup *popup, int width, int height, GdkPopupLayout *layout)
+{
+  GdkRectangle anchor = *gdk_popup_layout_get_anchor_rect (layout);
+
+  anchor.x = CLAMP (anchor.x, MIN (1 - anchor.width, 0), gdk_surface_get_width (gdk_popup_get_parent (popup)) - 1);
+  anchor.y = CLAMP (anchor.y, MIN (1 - anchor.height, 0), gdk_surface_get_height (gdk_popup_get_parent (popup)) - 1);
+  gdk_popup_layout_set_anchor_rect (layout, &anchor);
+  return popup_of_gdk.present (popup, width, height, layout);
+}
+
+static void
+interface_cb (gpointer user_data, gpointer interface)
+{
+  typeof (popup_of_gdk) *popup = interface;
+
+  if (g_str_equal (g_type_name (popup->parent.g_type), "GdkPopup") && popup_of_gdk.present == NULL)
+    {
+      popup_of_gdk = *popup;
+      popup->present = present_popup;
+    }
+}
+
+/* Mends widgets of GTK in all windows. Call this once, before any popover opens. */
 void
 elector_compat_mend_widgets (void)
 {
   g_signal_add_emission_hook (g_signal_lookup ("map", GTK_TYPE_WIDGET), 0, mapped_cb, NULL, NULL);
   g_signal_add_emission_hook (g_signal_lookup ("unrealize", GTK_TYPE_WIDGET), 0, unrealized_cb, NULL, NULL);
+  if (gtk_get_minor_version () <= 18)
+    g_type_add_interface_check (NULL, interface_cb);
 }

@@ -67,9 +67,8 @@ random_user_env.set('UBSAN_OPTIONS', 'halt_on_error=1:print_stacktrace=1')
 random_user_env.set('G_SLICE', 'always-malloc')
 random_user_env.set('GDK_DEBUG', 'gl-disable')
 
-# GTK fails an assertion when a popover points to something outside the screen, and gives it any size. So the window
-# stands in the middle of a screen that has room for all that is scrolled away.
-random_user_args = ['-b', '-g', '6400x6000', random_user, '--tap']
+# The screen has room for the largest window, and not for what is scrolled out of it.
+random_user_args = ['-b', '-g', '1600x1200', random_user, '--tap']
 
 test('random-user', xrun,
   args: random_user_args,

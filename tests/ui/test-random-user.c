@@ -477,8 +477,8 @@ is_mapped (gpointer widget)
   return gtk_widget_get_mapped (widget);
 }
 
-/* Puts each window under the pointer, in the middle of the large screen. A window manager would do that, but it would
- * also let a window fill that screen, which takes long to draw. */
+/* Puts each window under the pointer, in the middle of the screen. A window manager would do that, but it would also
+ * let a window fill the screen, which takes long to draw. */
 static gboolean
 place_cb (GSignalInvocationHint *hint, guint n_values, const GValue *values, gpointer user_data)
 {

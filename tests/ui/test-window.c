@@ -474,6 +474,48 @@ test_late_tooltip (void)
   ui_fixture_wait_asleep ();
 }
 
+static void
+assert_at_window (GtkWidget *popover, GtkWidget *window)
+{
+  GdkSurface *surface = gtk_native_get_surface (GTK_NATIVE (popover));
+  GdkSurface *parent = gtk_native_get_surface (GTK_NATIVE (window));
+  int y;
+
+  ui_fixture_wait_frame (window);
+  y = gdk_popup_get_position_y (GDK_POPUP (surface));
+  g_assert_true (gtk_widget_get_mapped (popover));
+  g_assert_cmpint (y + gdk_surface_get_height (surface), >=, 0);
+  g_assert_cmpint (y, <=, gdk_surface_get_height (parent) + gtk_widget_get_height (gtk_widget_get_parent (popover)));
+}
+
+/* A page may take a button far off the screen, before its popover opens or while it is open. */
+static void
+test_far_popover (void)
+{
+  GtkWidget *page = gtk_scrolled_window_new (), *button = gtk_menu_button_new (), *popover = gtk_popover_new ();
+  GtkAdjustment *adjustment = gtk_scrolled_window_get_vadjustment (GTK_SCROLLED_WINDOW (page));
+  GtkWidget *window;
+
+  gtk_popover_set_child (GTK_POPOVER (popover), gtk_label_new ("popover"));
+  gtk_menu_button_set_popover (GTK_MENU_BUTTON (button), popover);
+  gtk_widget_set_margin_bottom (button, 10000);
+  gtk_scrolled_window_set_child (GTK_SCROLLED_WINDOW (page), button);
+  window = ui_fixture_show (page, 200, 200);
+  gtk_menu_button_popup (GTK_MENU_BUTTON (button));
+  assert_at_window (popover, window);
+
+  gtk_adjustment_set_value (adjustment, 5000);
+  assert_at_window (popover, window);
+  gtk_menu_button_popdown (GTK_MENU_BUTTON (button));
+  gtk_menu_button_popup (GTK_MENU_BUTTON (button));
+  assert_at_window (popover, window);
+
+  gtk_widget_set_margin_top (button, 10000); /* what stands above it grows */
+  assert_at_window (popover, window);
+  gtk_menu_button_popdown (GTK_MENU_BUTTON (button));
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
 /* While nothing plays, there is no timer, and no frame callback that asks for another frame. GTK's own last
  * timers, like that of a scroll bar that fades, run out first. */
 static void
@@ -520,6 +562,7 @@ main (int argc, char **argv)
   g_test_add_func ("/window/close-while-saving", test_close_while_saving);
   g_test_add_func ("/window/closed-surface", test_closed_surface);
   g_test_add_func ("/window/late-tooltip", test_late_tooltip);
+  g_test_add_func ("/window/far-popover", test_far_popover);
   g_test_add_func ("/window/paused-costs-nothing", test_paused_costs_nothing);
   return g_test_run ();
 }
