@@ -187,12 +187,23 @@ close_menu (GtkWidget *view)
 }
 
 /* What would change nothing is shown, but cannot be chosen; and a menu that was closed is gone. */
+static gboolean
+shows_tooltip (GtkWidget *widget)
+{
+  g_autoptr (GObject) tooltip = g_object_new (GTK_TYPE_TOOLTIP, NULL);
+  gboolean shows = FALSE;
+
+  g_signal_emit_by_name (widget, "query-tooltip", 0, 0, FALSE, tooltip, &shows);
+  return shows && gtk_widget_get_has_tooltip (widget);
+}
+
 static void
 test_node_menu (void)
 {
   g_autoptr (Fixture) self = fixture_new (SYSTEM);
   GtkWidget *view = get_view (self, 2), *menu;
 
+  g_assert_true (shows_tooltip (view));
   ui_fixture_act (view, "node.menu");
   menu = gtk_widget_get_first_child (view);
   g_assert_true (GTK_IS_POPOVER_MENU (menu));
@@ -202,10 +213,13 @@ test_node_menu (void)
   g_assert_true (gtk_widget_is_sensitive (find_item (menu, "_Isolate")));
   g_assert_false (gtk_widget_is_sensitive (find_item (menu, "Isolate All Selec_ted Nodes")));
   g_assert_false (gtk_widget_is_sensitive (find_item (menu, "_Heal the Network")));
-  g_assert_false (gtk_widget_get_has_tooltip (view));
+  g_assert_false (shows_tooltip (view));
+  use (self, 2, "campaign"); /* the node changes while its menu is open */
+  g_assert_false (shows_tooltip (view));
   click_label (menu, "_Pause");
   g_assert_cmpint (get_condition (self, 2), ==, ELECTOR_CONDITION_PAUSED);
   close_menu (view);
+  g_assert_true (shows_tooltip (view));
 
   use (self, 2, "crash");
   use (self, 2, "isolate");

@@ -68,7 +68,14 @@ update (ElectorNodeView *self)
   update_accessible (self);
   gtk_accessible_update_property (GTK_ACCESSIBLE (self), GTK_ACCESSIBLE_PROPERTY_DESCRIPTION, description, -1);
   gtk_widget_set_tooltip_text (GTK_WIDGET (self), description);
-  gtk_widget_set_has_tooltip (GTK_WIDGET (self), !self->clicked);
+}
+
+/* A tooltip would cover the node's menu, which is its only child. */
+static gboolean
+elector_node_view_query_tooltip (GtkWidget *widget, int x, int y, gboolean keyboard, GtkTooltip *tooltip)
+{
+  gtk_tooltip_set_text (tooltip, gtk_widget_get_tooltip_text (widget));
+  return !ELECTOR_NODE_VIEW (widget)->clicked && gtk_widget_get_first_child (widget) == NULL;
 }
 
 static void
@@ -131,7 +138,6 @@ released_cb (GtkGestureClick *gesture, int n_press, double x, double y, ElectorN
   if (!gtk_widget_contains (GTK_WIDGET (self), x, y))
     return;
   self->clicked = TRUE;
-  gtk_widget_set_has_tooltip (GTK_WIDGET (self), FALSE);
   use (self, (state & (GDK_CONTROL_MASK | GDK_SHIFT_MASK)) != 0 ? "select" : "toggle-crash");
 }
 
@@ -139,7 +145,6 @@ static void
 leave_cb (ElectorNodeView *self)
 {
   self->clicked = FALSE;
-  gtk_widget_set_has_tooltip (GTK_WIDGET (self), gtk_widget_get_first_child (GTK_WIDGET (self)) == NULL); /* no menu */
 }
 
 /* The other button, or a finger that stays. */
@@ -228,6 +233,7 @@ elector_node_view_class_init (ElectorNodeViewClass *klass)
   widget_class->size_allocate = elector_node_view_size_allocate;
   widget_class->snapshot = elector_node_view_snapshot;
   widget_class->contains = elector_node_view_contains;
+  widget_class->query_tooltip = elector_node_view_query_tooltip;
 
   g_signal_new_class_handler ("activated", ELECTOR_TYPE_NODE_VIEW, G_SIGNAL_RUN_LAST | G_SIGNAL_ACTION,
                               G_CALLBACK (activated_cb), NULL, NULL, NULL, G_TYPE_NONE, 0);

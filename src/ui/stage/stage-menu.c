@@ -260,8 +260,7 @@ elector_stage_menu_popup_for_node (ElectorNodeView *view, ElectorSimulation *sim
   append (sections[3], _("Inspect"), inspect, "n");
   append_tool (sections[3], elector_node_view_get_selected (view) ? _("_Deselect") : _("_Select"), "select", node,
                "<Ctrl>space", TRUE);
-  g_object_bind_property (open_menu (GTK_WIDGET (view), menu, simulation, NULL, name), "visible", view, "has-tooltip",
-                          G_BINDING_SYNC_CREATE | G_BINDING_INVERT_BOOLEAN); /* it would cover the menu */
+  open_menu (GTK_WIDGET (view), menu, simulation, NULL, name);
 }
 
 /* Opens the menu of a link at a place on the stage. Returns the menu, borrowed: it is unparented when it was closed. */
