@@ -569,6 +569,32 @@ test_narrow (void)
   lab_clear (&lab);
 }
 
+/* What "For experts" opens comes into sight, although it ends the page. */
+static void
+test_experts (void)
+{
+  Lab lab;
+  GtkWidget *experts, *page;
+  GtkAdjustment *adjustment;
+  graphene_rect_t bounds;
+
+  lab_init (&lab, 1100);
+  start (&lab, 5);
+  ui_fixture_wait_until (is_done, lab.view);
+  ui_fixture_wait_frame (lab.page);
+  experts = ui_fixture_find (lab.view, GTK_TYPE_EXPANDER);
+  page = gtk_widget_get_ancestor (experts, GTK_TYPE_VIEWPORT);
+  adjustment = gtk_scrollable_get_vadjustment (GTK_SCROLLABLE (page));
+  gtk_widget_activate (experts);
+  ui_fixture_wait_frame (lab.page);
+  g_assert_true (gtk_widget_compute_bounds (experts, page, &bounds));
+  g_assert_cmpfloat (bounds.origin.y, >=, 0);
+  g_assert_cmpfloat (bounds.origin.y, <=, MAX (gtk_widget_get_height (page) / 2,
+                                               gtk_widget_get_height (page) - bounds.size.height));
+  g_assert_cmpfloat (gtk_adjustment_get_upper (adjustment), <, 10000);
+  lab_clear (&lab);
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -578,6 +604,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/lab-page/rows", test_rows);
   g_test_add_func ("/lab-page/show-run", test_show_run);
   g_test_add_func ("/lab-page/scrolling", test_scrolling);
+  g_test_add_func ("/lab-page/experts", test_experts);
   g_test_add_func ("/lab-page/keyboard", test_keyboard);
   g_test_add_func ("/lab-page/cancel", test_cancel);
   g_test_add_func ("/lab-page/algorithms", test_algorithms);

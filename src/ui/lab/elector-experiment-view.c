@@ -512,7 +512,7 @@ elector_experiment_view_class_init (ElectorExperimentViewClass *klass)
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-experiment-view.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorExperimentView, title, finding, description, parameters, runs, measure,
                          algorithms, run, progress, status, outcome, plot, curves, table);
-  gtk_widget_class_bind_template_callback (widget_class, activated_cb);
+  ELECTOR_BIND_CALLBACKS (widget_class, activated_cb, elector_lab_reveal);
 }
 
 static void

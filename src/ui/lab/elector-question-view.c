@@ -620,6 +620,7 @@ expanded_cb (ElectorQuestionView *self)
 
   if (gtk_expander_get_expanded (self->experts) && self->done == NULL && !searches)
     start (self, QUESTION);
+  elector_lab_reveal (self->experts);
 }
 
 /* --- The widget --- */

@@ -163,6 +163,21 @@ elector_lab_table_scroll (GtkWidget *table)
   return scrolled;
 }
 
+/* "For experts" ends its page. When it opens, the page scrolls until it stands in the upper half. */
+void
+elector_lab_reveal (GtkExpander *expander)
+{
+  gpointer page = gtk_widget_get_ancestor (GTK_WIDGET (expander), GTK_TYPE_VIEWPORT);
+  GtkAdjustment *adjustment = page != NULL ? gtk_scrollable_get_vadjustment (page) : NULL;
+  double y = 0;
+
+  if (page == NULL || !gtk_expander_get_expanded (expander))
+    return;
+  gtk_widget_translate_coordinates (GTK_WIDGET (expander), page, 0, -gtk_widget_get_height (page) / 2, NULL, &y);
+  gtk_adjustment_set_upper (adjustment, G_MAXINT); /* the next layout sets how long the page has become */
+  gtk_adjustment_set_value (adjustment, gtk_adjustment_get_value (adjustment) + MAX (y, 0));
+}
+
 /* results have at least one run of each setting; they are not needed afterwards. */
 GtkWidget *
 elector_lab_table_new (const ElectorResults *results)

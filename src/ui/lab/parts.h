@@ -61,6 +61,7 @@ GtkWidget *elector_answer_make_table (const ElectorProtocol *protocol);
  * "experiment.show-run" (setting, run). */
 GtkWidget *elector_lab_table_new (const ElectorResults *results);
 GtkWidget *elector_lab_table_scroll (GtkWidget *table);
+void elector_lab_reveal (GtkExpander *expander);
 
 /* A plot whose dots can be read and opened, with the pointer and with the keyboard.
  *
