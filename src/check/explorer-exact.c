@@ -1,5 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
+/* Searches a cluster whose states list each message under way.
+ *
+ * The search of explorer-async.c falls back to this one if it cannot build its machines. The network then stays the
+ * same: a delivery takes nothing away, so whatever was sent may arrive at any time, never, or again. */
+
 #include "explorer-model.h"
 #include "explorer-walk.h"
 
@@ -22,6 +27,7 @@ typedef struct
   Worker *workers;
   ElectorSuccessor at; /* the state to which the moves of the finding lead */
   int time;            /* when they do, in lockstep, in units; otherwise 0 */
+  GArray *spares;      /* guint16: for each move, the message of which it leaves a copy that nobody has needed, or 0 */
 } Exact;
 
 /* Whether the step is neither a fault nor a recovery. */
@@ -78,10 +84,31 @@ count (gpointer data, ElectorSearchProgress *progress)
 
 /* --- What was found --- */
 
+/* Takes a message for the next move. If only spare copies of it are left, the move that left the last one needs it. */
+static void
+take_message (Exact *self, guint16 number)
+{
+  guint n_left = 0, last = 0;
+
+  for (guint i = self->model.first_message; i < self->model.n_words; i++)
+    n_left += self->at.words[i] == number;
+  for (guint i = 0; i < self->spares->len; i++)
+    if (g_array_index (self->spares, guint16, i) == number)
+      {
+        n_left--;
+        last = i;
+      }
+  if (n_left > 0)
+    return;
+  g_array_index (self->spares, guint16, last) = 0;
+  g_array_index (self->walk->finding->moves, ElectorMove, last).kind = ELECTOR_MOVE_DUPLICATE;
+}
+
 static void
 add_move (Exact *self, const ElectorSuccessor *successor)
 {
-  ElectorMove move = { .kind = (ElectorMoveKind) successor->kind,
+  guint16 spare = successor->kind == ELECTOR_MOVE_DUPLICATE ? successor->what : 0;
+  ElectorMove move = { .kind = spare != 0 ? ELECTOR_MOVE_DELIVER : (ElectorMoveKind) successor->kind,
                        .node = (ElectorNodeId) (successor->node + 1),
                        .time = self->model.is_timed ? self->time : -1 };
 
@@ -91,6 +118,9 @@ add_move (Exact *self, const ElectorSuccessor *successor)
     move.peer = (ElectorNodeId) (successor->what + 1);
   else /* number 0 is empty */
     move.message = *(const ElectorMessage *) elector_numbering_get (&self->model.messages, successor->what);
+  if (move.message.from != ELECTOR_NO_NODE)
+    take_message (self, successor->what);
+  g_array_append_val (self->spares, spare);
   self->at = *successor;
   self->time += self->at.passed;
   g_array_append_val (self->walk->finding->moves, move);
@@ -227,6 +257,7 @@ end (gpointer data)
     }
   elector_walk_end (self->walk);
   elector_model_clear (&self->model);
+  g_array_unref (self->spares);
   g_free (self->workers);
   g_free (self);
 }
@@ -240,6 +271,7 @@ elector_exact_begin (ElectorWalk *walk)
   ElectorSuccessor start;
 
   self->walk = walk;
+  self->spares = g_array_new (FALSE, FALSE, sizeof (guint16));
   elector_model_init (&self->model, walk->search);
   elector_walk_begin (walk, &kind, self, (self->model.n_words + 3) / 4 * sizeof (guint64));
   self->workers = g_new0 (Worker, walk->n_workers);

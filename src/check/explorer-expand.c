@@ -222,10 +222,13 @@ list_changes_of_message (const ElectorModel *self, Expansion *expansion, guint16
   const ElectorSearch *search = self->search;
   const ElectorMessage *message = elector_numbering_get (&self->messages, number);
   guint node = message->to - 1u, used = expansion->used;
+  gboolean is_down = elector_model_get_node (self, expansion->words, node)->condition == ELECTOR_CONDITION_CRASHED;
 
-  if (!elector_model_is_due (self, number))
+  if (search->falls_back && !is_down) /* the message stays under way, whether it arrives or not */
+    add_change (expansion, ELECTOR_MOVE_DUPLICATE, node, number, number, 0, used);
+  if (search->falls_back || !elector_model_is_due (self, number))
     return;
-  if (elector_model_get_node (self, expansion->words, node)->condition == ELECTOR_CONDITION_CRASHED)
+  if (is_down)
     {
       add_change (expansion, ELECTOR_MOVE_MISS, node, number, 0, number, used);
       return;

@@ -64,7 +64,7 @@ look (const ElectorModel *self, const guint16 *words, Overview *overview)
 static guint32
 find_broken (const ElectorModel *self, const guint16 *words, const Overview *overview)
 {
-  gboolean at_rest = words[self->first_message] == 0;
+  gboolean at_rest = words[self->first_message] == 0 || self->search->falls_back; /* all may be lost then */
   const ElectorModelClient *client = elector_model_get_client (self, words);
   guint32 broken = 0;
 

@@ -47,7 +47,7 @@ list_names (ElectorModel *self)
         self->n_all_names += !known[get_code (made->of, n_nodes)];
         known[get_code (made->of, n_nodes)] = TRUE;
       }
-  self->n_names = elector_search_counts_messages (self->search) ? self->n_all_names : n_exchanges + 1;
+  self->n_names = elector_search_lists_messages (self->search) ? self->n_all_names : n_exchanges + 1;
 }
 
 /* Returns a seed with which every draw of a step has the outcome that number stands for. */

@@ -345,6 +345,13 @@ elector_search_counts_messages (const ElectorSearch *self)
          || (elector_search_has_terms (self) && self->max_term == 0);
 }
 
+/* Whether a state has a list of its messages, with room for max_pending. */
+gboolean
+elector_search_lists_messages (const ElectorSearch *self)
+{
+  return elector_search_counts_messages (self) || self->falls_back;
+}
+
 /* Whether states that differ only in the names of nodes are treated as one. */
 gboolean
 elector_search_has_symmetry (const ElectorSearch *self)
@@ -353,7 +360,7 @@ elector_search_has_symmetry (const ElectorSearch *self)
     if (self->config.protocol->rules[i].ranks && elector_config_has_rule (&self->config, i))
       return FALSE;
   return self->symmetry && !self->exact && self->config.protocol->rename != NULL
-         && (self->config.n_nodes <= ELECTOR_EXPLORER_MAX_SYMMETRIC_NODES || !elector_search_counts_messages (self));
+         && (self->config.n_nodes <= ELECTOR_EXPLORER_MAX_SYMMETRIC_NODES || !elector_search_lists_messages (self));
 }
 
 /* --- Words --- */
@@ -395,7 +402,7 @@ elector_search_format_bounds (const ElectorSearch *self)
   if (self->max_timeouts > 0)
     add (words, g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "at most %u timeout",
                                               "at most %u timeouts", self->max_timeouts), self->max_timeouts));
-  if (elector_search_counts_messages (self))
+  if (elector_search_lists_messages (self))
     add (words, g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "at most %u message under way",
                                               "at most %u messages under way", self->max_pending), self->max_pending));
   add (words, g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u crash",

@@ -243,11 +243,14 @@ elector_explorer_format_doubt (ElectorExplorer *self)
     g_string_append_printf (text, _("Fingerprints of 64 bits were compared: the probability that a state was missed is "
                                     "below %.0e."),
                             round_up (get_doubt (search, progress.n_states)));
-  if (!elector_search_counts_messages (search))
+  if (!elector_search_lists_messages (search))
     g_string_append_printf (text, " %s",
                             _("Any number of messages may be under way; each may arrive at any time, never, or again. "
                               "States of a node that behave alike for ever count as one (bisimulation), and steps that "
                               "no other node notices wait (partial-order reduction)."));
+  if (search->falls_back)
+    g_string_append_printf (text, " %s", _("A node has too many states to search without a bound on messages. Each "
+                                           "message may still arrive at any time, never, or again."));
   if (elector_search_has_symmetry (search))
     g_string_append_printf (text, " %s", _("States that differ only in the names of nodes count as one."));
   if (!elector_explorer_get_finding (self)->elected)

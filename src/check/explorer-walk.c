@@ -284,7 +284,7 @@ tell_progress (ElectorWalk *self)
 static void
 search_depth (ElectorWalk *self)
 {
-  gboolean ends_early = elector_search_counts_messages (self->search);
+  gboolean ends_early = elector_search_lists_messages (self->search);
 
   while (g_atomic_int_get (&self->stop) == 0 && !(ends_early && has_found (self, self->depth + 1))
          && plan_round (self))

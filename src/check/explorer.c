@@ -90,13 +90,15 @@ begin (ElectorExplorer *self)
 {
   ElectorOutcome outcome = ELECTOR_OUTCOME_TOO_MANY;
 
-  if (!elector_search_counts_messages (&self->search))
+  if (!elector_search_lists_messages (&self->search))
     {
       outcome = elector_async_begin (&self->walk);
-      self->search.bounded = outcome == ELECTOR_OUTCOME_TOO_MANY; /* only this keeps the number of states finite */
+      self->search.falls_back = outcome == ELECTOR_OUTCOME_TOO_MANY;
     }
   if (outcome != ELECTOR_OUTCOME_TOO_MANY)
     return outcome;
+  if (self->search.falls_back)
+    self->search.max_pending = ELECTOR_EXPLORER_MAX_PENDING;
   elector_exact_begin (&self->walk);
   if (self->walk.stop == ELECTOR_OUTCOME_NONE)
     return ELECTOR_OUTCOME_NONE;

@@ -94,6 +94,7 @@ typedef struct
   gboolean exact;       /* keep whole states: no collisions, but no symmetry either */
   gboolean symmetry;    /* treat states as one if they differ only in the names of nodes; some algorithms only */
   gboolean bounded;     /* count the messages under way even if the properties do not need it */
+  gboolean falls_back;  /* build no machines; the explorer sets it if a node has too many states for one */
   guint32 reductions;   /* ElectorReduction, where the search does not count messages */
   guint n_threads;      /* 0: one for each core */
   guint64 max_memory;   /* bytes */
@@ -177,6 +178,7 @@ guint elector_search_get_last_term (const ElectorSearch *self);
 gboolean elector_search_promises (const ElectorSearch *self, ElectorProperty property);
 gboolean elector_search_has_symmetry (const ElectorSearch *self);
 gboolean elector_search_counts_messages (const ElectorSearch *self);
+gboolean elector_search_lists_messages (const ElectorSearch *self);
 ElectorTime elector_search_get_begin (const ElectorSearch *self);
 char *elector_search_format_progress (const ElectorSearchProgress *self);
 char *elector_search_format_bounds (const ElectorSearch *self);

@@ -118,6 +118,7 @@ make_key (const ElectorSearch *self)
 {
   const ElectorProtocol *protocol = self->config.protocol;
   GString *key = g_string_new (protocol->id);
+  guint pending = elector_search_counts_messages (self) ? self->max_pending : 0;
 
   for (guint i = 0; i < protocol->n_rules; i++)
     if (elector_config_has_rule (&self->config, i))
@@ -127,7 +128,7 @@ make_key (const ElectorSearch *self)
     if ((self->properties >> i & 1) != 0)
       g_string_append_printf (key, " %s", elector_property_to_id ((ElectorProperty) i));
   g_string_append_printf (key, " nodes=%u terms=%u timeouts=%u pending=%u crashes=%u losses=%u duplicates=%u writes=%u",
-                          self->config.n_nodes, self->max_term, self->max_timeouts, self->max_pending,
+                          self->config.n_nodes, self->max_term, self->max_timeouts, pending,
                           self->max_crashes, self->max_losses, self->max_duplicates, self->max_writes);
   g_string_append_printf (key, " cuts=%u fencing=%d recover=%d rest=%d eventually=%d exact=%d bounded=%d symmetry=%d",
                           self->max_cuts, self->fencing != FALSE, self->can_recover != FALSE, self->at_rest != FALSE,

@@ -8,86 +8,143 @@
 #include "protocols/raft.h"
 #include "protocols/registry.h"
 
-/* Where one search has no reductions, it may not end; then it must not have got as far as the other one found
- * something. */
-#define MEMORY (G_GUINT64_CONSTANT (16) << 20)
+#include <string.h>
+
+/* A search without reductions may not end; then it must not have got as far as the other one found something. */
+#define MEMORY ((g_test_quick () ? G_GUINT64_CONSTANT (16) : G_GUINT64_CONSTANT (64)) << 20)
 
 /* With -m slow: all pairs, and more nodes. Otherwise one pair in so many. */
 #define SAMPLE 24
 
-/* Returns the length of the way, or 0 if nothing was found. */
-static guint
-find (const ElectorSearch *search, ElectorSearchProgress *progress)
+#define MAX_NODES 5
+
+typedef struct
+{
+  ElectorSearchProgress progress;
+  guint length; /* of the way, or 0 if nothing was found */
+} Result;
+
+/* How much was compared, for each number of nodes. */
+static struct
+{
+  guint n_ended;   /* both searches came to a verdict */
+  guint n_stopped; /* they were compared only as far as both got */
+  guint least_depth;
+} tally[MAX_NODES + 1];
+
+static Result
+find (const ElectorSearch *search)
 {
   g_autoptr (GError) error = NULL;
   g_autoptr (ElectorExplorer) explorer = elector_explorer_new (search, &error);
+  g_autoptr (ElectorScenario) run = NULL;
+  Result result;
 
   g_assert_no_error (error);
   elector_explorer_run (explorer, NULL);
-  elector_explorer_get_progress (explorer, progress);
-  return elector_explorer_get_finding (explorer)->moves->len;
+  run = elector_explorer_make_scenario (explorer); /* it asserts that each step can happen */
+  elector_explorer_get_progress (explorer, &result.progress);
+  result.length = elector_explorer_get_finding (explorer)->moves->len;
+  return result;
 }
 
-static void
-assert_same (ElectorSearch search, guint n_nodes, guint32 reductions)
+static gboolean
+has_ended (const Result *result)
 {
-  ElectorSearchProgress all, fewer;
-  guint length, other;
+  return result->progress.outcome == ELECTOR_OUTCOME_HOLDS || result->progress.outcome == ELECTOR_OUTCOME_FOUND;
+}
 
-  elector_search_set_nodes (&search, n_nodes);
-  search.max_memory = MEMORY;
-  length = find (&search, &all);
+/* all is what search comes to. */
+static void
+assert_same (ElectorSearch search, const Result *all, guint32 reductions)
+{
+  guint n = search.config.n_nodes;
+  Result fewer;
+
   search.reductions = reductions;
   search.symmetry = reductions != 0;
-  other = find (&search, &fewer);
-  if (fewer.outcome == ELECTOR_OUTCOME_MEMORY)
-    g_assert_true (length == 0 || length > fewer.depth);
-  else
-    g_assert_cmpuint (other, ==, length);
+  fewer = find (&search);
+  if (has_ended (&fewer))
+    {
+      g_assert_cmpint (fewer.progress.outcome, ==, all->progress.outcome);
+      g_assert_cmpuint (fewer.length, ==, all->length);
+      tally[n].n_ended++;
+      return;
+    }
+  g_assert_true (all->length == 0 || all->length > fewer.progress.depth);
+  if (tally[n].n_stopped++ == 0 || fewer.progress.depth < tally[n].least_depth)
+    tally[n].least_depth = fewer.progress.depth;
 }
 
-/* What a search finds that counts the messages under way, the one that does not finds too, and no later. */
+/* What another search finds, the one that came to any finds too, and no later. */
 static void
-assert_covers (ElectorSearch search, guint n_nodes)
+assert_covers (const Result *any, const Result *other)
 {
-  ElectorSearchProgress any, counted;
-  guint length, other;
+  if (other->progress.outcome != ELECTOR_OUTCOME_FOUND)
+    return;
+  g_assert_cmpint (any->progress.outcome, !=, ELECTOR_OUTCOME_HOLDS);
+  g_assert_cmpuint (has_ended (any) ? any->length : any->progress.depth, <=, other->length);
+}
+
+/* The search that counts messages finds nothing else. The one without machines finds the same, while it has room. */
+static void
+assert_like_exact (const ElectorSearch *search, const Result *all)
+{
+  ElectorSearch counting = *search, plain = *search;
+  Result other;
+
+  counting.bounded = TRUE;
+  counting.max_losses = counting.max_duplicates = 1;
+  other = find (&counting);
+  assert_covers (all, &other);
+  plain.falls_back = TRUE;
+  other = find (&plain);
+  assert_covers (all, &other);
+  if (other.progress.n_full == 0)
+    assert_covers (&other, all);
+}
+
+static void
+assert_with_nodes (ElectorSearch search, guint n_nodes)
+{
+  Result all;
 
   elector_search_set_nodes (&search, n_nodes);
-  search.max_memory = MEMORY;
-  search.max_losses = search.max_duplicates = 1; /* the first one counts, too, if a node has too many states */
-  length = find (&search, &any);
-  search.bounded = TRUE;
-  other = find (&search, &counted);
-  if (counted.outcome != ELECTOR_OUTCOME_FOUND)
-    return;
-  g_assert_cmpint (any.outcome, !=, ELECTOR_OUTCOME_HOLDS);
-  g_assert_cmpuint (any.outcome == ELECTOR_OUTCOME_FOUND ? length : any.depth, <=, other);
+  all = find (&search);
+  if (n_nodes <= 3)
+    assert_same (search, &all, 0);
+  if (n_nodes >= 3)
+    assert_same (search, &all, ELECTOR_REDUCTION_MERGE);
+  if (n_nodes == 3)
+    assert_like_exact (&search, &all);
 }
 
-/* For all properties that such a search can judge, alone. */
+/* For all properties that such a search can judge, alone. Pre-vote has so many states that one term is tried, too. */
 static void
 assert_reductions (const ElectorProtocol *protocol, guint32 rules)
 {
   const ElectorProperty properties[] = { ELECTOR_PROPERTY_SINGLE_LEADER, ELECTOR_PROPERTY_AVAILABILITY,
                                          ELECTOR_PROPERTY_TERM_LEADER, ELECTOR_PROPERTY_TERM_VOTE };
+  gboolean has_pre_vote = protocol == &elector_raft && (rules >> RAFT_RULE_PRE_VOTE & 1) != 0;
+  gboolean is_pair = (rules & (rules - 1)) != 0;
   ElectorConfig config;
   ElectorSearch search;
 
   elector_config_init (&config, protocol, 2);
   config.rules = rules;
-  elector_search_init (&search, &config);
+  g_test_message ("%s, rules 0x%x", protocol->id, rules);
   for (guint i = 0; i < G_N_ELEMENTS (properties); i++)
     {
-      search.properties = 1u << properties[i];
       if (!elector_protocol_knows (protocol, properties[i]))
         continue;
-      assert_same (search, 2, 0);
-      assert_same (search, 3, 0);
-      assert_same (search, 3, ELECTOR_REDUCTION_MERGE);
-      assert_covers (search, 3);
-      for (guint n = 4; n <= 5 && !g_test_quick (); n++)
-        assert_same (search, n, ELECTOR_REDUCTION_MERGE);
+      elector_search_init (&search, &config);
+      search.properties = 1u << properties[i];
+      search.max_memory = MEMORY;
+      for (guint n = 2; n <= (g_test_quick () || (has_pre_vote && is_pair) ? 3 : MAX_NODES); n++)
+        assert_with_nodes (search, n);
+      search.max_term = 1;
+      if (has_pre_vote)
+        assert_with_nodes (search, 3);
     }
 }
 
@@ -102,6 +159,13 @@ test_reductions (gconstpointer data)
     for (guint k = i; k < protocol->n_rules; k++)
       if (!g_test_quick () || g_test_rand_int_range (0, SAMPLE) == 0)
         assert_reductions (protocol, 1u << i | 1u << k);
+  for (guint n = 2; n <= MAX_NODES; n++)
+    if (tally[n].n_stopped > 0)
+      g_test_message ("%u nodes: %u comparisons to the end, %u to a depth of %u or more", n, tally[n].n_ended,
+                      tally[n].n_stopped, tally[n].least_depth);
+    else if (tally[n].n_ended > 0)
+      g_test_message ("%u nodes: %u comparisons, all to the end", n, tally[n].n_ended);
+  memset (tally, 0, sizeof tally);
 }
 
 int

@@ -323,6 +323,47 @@ test_refusal_resets_timer (void)
   assert_holds (&search);
 }
 
+static guint
+count_duplicates (const ElectorSearch *search)
+{
+  ElectorSearchProgress progress;
+  g_autoptr (ElectorExplorer) explorer = explore (search, &progress);
+  const GArray *moves = elector_explorer_get_finding (explorer)->moves;
+  guint n = 0;
+
+  g_assert_cmpuint (progress.outcome, ==, ELECTOR_OUTCOME_FOUND);
+  assert_happens_again (explorer);
+  for (guint i = 0; i < moves->len; i++)
+    n += g_array_index (moves, ElectorMove, i).kind == ELECTOR_MOVE_DUPLICATE;
+  return n;
+}
+
+/* A way names a copy of a message only if the copy arrives. */
+static void
+test_needless_copy (void)
+{
+  ElectorSearch search = make_search (&elector_raft, 3, 1u << RAFT_RULE_FORGETS_VOTE);
+
+  search.bounded = TRUE;
+  search.max_duplicates = 2;
+  g_assert_cmpuint (count_duplicates (&search), ==, 0);
+  search.config.rules = 1u << RAFT_RULE_COUNTS_STALE_VOTES;
+  g_assert_cmpuint (count_duplicates (&search), ==, 0);
+}
+
+/* A node of a ring that is repaired has too many states for a machine. The network stays the same for all that. */
+static void
+test_fall_back (void)
+{
+  ElectorSearch search = make_search (&elector_ring, 3, 1u << RING_RULE_REPAIR);
+
+  g_assert_cmpuint (assert_found (&search, ELECTOR_PROPERTY_SINGLE_LEADER, 15), ==, 5);
+  g_assert_cmpuint (count_duplicates (&search), ==, 0);
+  search.config.rules |= 1u << RING_RULE_TRY_ONCE;
+  search.properties = 1u << ELECTOR_PROPERTY_AVAILABILITY;
+  g_assert_cmpuint (assert_found (&search, ELECTOR_PROPERTY_AVAILABILITY, 15), ==, 5);
+}
+
 /* A ring with a crashed node never elects, unless it is repaired. Bully does. */
 static void
 test_lockstep (void)
@@ -818,6 +859,8 @@ main (int argc, char *argv[])
   g_test_add_func ("/explorer/threads", test_threads);
   g_test_add_func ("/explorer/stores", test_stores);
   g_test_add_func ("/explorer/memory", test_memory);
+  g_test_add_func ("/explorer/needless-copy", test_needless_copy);
+  g_test_add_func ("/explorer/fall-back", test_fall_back);
   g_test_add_func ("/explorer/cancel", test_cancel);
   g_test_add_func ("/explorer/nodes", test_nodes);
   g_test_add_func ("/explorer/go-on", test_go_on);

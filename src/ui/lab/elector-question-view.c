@@ -347,12 +347,7 @@ finished_cb (GObject *source, GAsyncResult *task, gpointer user_data)
       show_answer (self);
     }
   else if (self->rule != QUESTION && verdict.outcome != ELECTOR_OUTCOME_CANCELLED)
-    {
-      ElectorSearch other = get_search (self, self->rule);
-
-      /* One that came to another question than it was asked is not found again. */
-      ask_rules (self, (guint) self->rule + !elector_verdicts_look_up (&other, &verdict));
-    }
+    ask_rules (self, (guint) self->rule);
 }
 
 static void
