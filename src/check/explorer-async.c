@@ -538,10 +538,10 @@ elector_async_begin (ElectorWalk *walk)
   walk->finding->ran = self->model.ran;
   walk->finding->elected = self->model.elected;
   if (is_built)
-    begin (self);
-  else
-    free_async (self);
-  if (is_built)
-    return ELECTOR_OUTCOME_NONE;
+    {
+      begin (self);
+      return ELECTOR_OUTCOME_NONE;
+    }
+  free_async (self);
   return g_cancellable_is_cancelled (walk->cancellable) ? ELECTOR_OUTCOME_CANCELLED : ELECTOR_OUTCOME_TOO_MANY;
 }

@@ -375,58 +375,56 @@ const ElectorAssumptionWords elector_assumptions[ELECTOR_N_ASSUMPTIONS] = {
        "algorithm says.") },
 };
 
-/* Takes ownership of text. */
-static void
-add (GPtrArray *words, char *text)
+/* Adds an item to a list with commas. */
+G_GNUC_PRINTF (2, 3) static void
+add (GString *words, const char *format, ...)
 {
-  g_ptr_array_add (words, text);
+  va_list arguments;
+
+  va_start (arguments, format);
+  g_string_append_vprintf (g_string_append (words, words->len > 0 ? ", " : ""), format, arguments);
+  va_end (arguments);
 }
 
 /* Returns "3 nodes, asynchronous, terms up to 2, at most 6 messages under way, 1 crash", translated. */
 char *
 elector_search_format_bounds (const ElectorSearch *self)
 {
-  g_autoptr (GPtrArray) words = g_ptr_array_new_with_free_func (g_free);
+  GString *words = g_string_new (NULL);
   g_autofree char *begin = elector_config_format_clock (&self->config, elector_search_get_begin (self));
 
   if (self->start != NULL)
-    add (words, g_strdup_printf (_("from %s of a run on"), begin));
-  add (words, g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u node",
-                                            "%u nodes", self->config.n_nodes), self->config.n_nodes));
-  add (words, g_strdup (_(elector_assumptions[self->assumption].text)));
+    add (words, _("from %s of a run on"), begin);
+  add (words, g_dngettext (GETTEXT_PACKAGE, "%u node", "%u nodes", self->config.n_nodes), self->config.n_nodes);
+  add (words, "%s", _(elector_assumptions[self->assumption].text));
   for (guint i = 0; i < self->config.protocol->n_rules; i++)
     if (elector_config_has_rule (&self->config, i))
-      add (words, g_strdup_printf (_("rule %s"), self->config.protocol->rules[i].id));
+      add (words, _("rule %s"), self->config.protocol->rules[i].id);
   if (self->max_term > 0)
-    add (words, g_strdup_printf (_("terms up to %u"), self->max_term));
+    add (words, _("terms up to %u"), self->max_term);
   if (self->max_timeouts > 0)
-    add (words, g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "at most %u timeout",
-                                              "at most %u timeouts", self->max_timeouts), self->max_timeouts));
+    add (words, g_dngettext (GETTEXT_PACKAGE, "at most %u timeout", "at most %u timeouts",
+                             self->max_timeouts), self->max_timeouts);
   if (elector_search_lists_messages (self))
-    add (words, g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "at most %u message under way",
-                                              "at most %u messages under way", self->max_pending), self->max_pending));
-  add (words, g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u crash",
-                                            "%u crashes", self->max_crashes), self->max_crashes));
+    add (words, g_dngettext (GETTEXT_PACKAGE, "at most %u message under way", "at most %u messages under way",
+                             self->max_pending), self->max_pending);
+  add (words, g_dngettext (GETTEXT_PACKAGE, "%u crash", "%u crashes", self->max_crashes), self->max_crashes);
   if (self->max_cuts > 0)
-    add (words, g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u cut link",
-                                              "%u cut links", self->max_cuts), self->max_cuts));
+    add (words, g_dngettext (GETTEXT_PACKAGE, "%u cut link", "%u cut links", self->max_cuts), self->max_cuts);
   if (self->max_crashes > 0 && !self->can_recover)
-    add (words, g_strdup (_("no recovery")));
+    add (words, "%s", _("no recovery"));
   if (self->max_losses > 0 && elector_search_counts_messages (self))
-    add (words, g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u loss",
-                                              "%u losses", self->max_losses), self->max_losses));
+    add (words, g_dngettext (GETTEXT_PACKAGE, "%u loss", "%u losses", self->max_losses), self->max_losses);
   if (self->max_duplicates > 0 && elector_search_counts_messages (self))
-    add (words, g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u duplicate",
-                                              "%u duplicates", self->max_duplicates), self->max_duplicates));
+    add (words, g_dngettext (GETTEXT_PACKAGE, "%u duplicate", "%u duplicates",
+                             self->max_duplicates), self->max_duplicates);
   if (self->max_writes > 0)
-    add (words, g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u write",
-                                              "%u writes", self->max_writes), self->max_writes));
+    add (words, g_dngettext (GETTEXT_PACKAGE, "%u write", "%u writes", self->max_writes), self->max_writes);
   if (self->fencing)
-    add (words, g_strdup (_("fencing")));
+    add (words, "%s", _("fencing"));
   if (elector_search_awaits_agreement (self))
-    add (words, g_strdup (_("agreement may break if it can return")));
+    add (words, "%s", _("agreement may break if it can return"));
   if (self->at_rest)
-    add (words, g_strdup (_("judged only when no message is under way")));
-  g_ptr_array_add (words, NULL);
-  return g_strjoinv (", ", (char **) words->pdata);
+    add (words, "%s", _("judged only when no message is under way"));
+  return g_string_free (words, FALSE);
 }

@@ -23,7 +23,7 @@
 
 /* Fingerprints that one thread has come across lately, each in a slot of its own. Most steps lead to a state that
  * another one led to just before. NULL: none are noted. */
-#define ELECTOR_STORE_N_RECENT (1u << 16)
+#define ELECTOR_STORE_N_RECENT (G_MAXUINT16 + 1u) /* no fewer: see elector_recent_note() */
 
 static G_ALWAYS_INLINE inline void
 elector_recent_prefetch (guint64 *recent, guint64 fingerprint)
