@@ -46,8 +46,7 @@ read_system (Reader *self, ElectorLessonStep *step, GError **error)
   const ElectorProtocol *protocol = algorithm != NULL ? elector_registry_find_protocol (algorithm)
                                                       : get_config (self)->protocol;
   g_auto (GStrv) rules = elector_key_reader_split (&self->keys, "rules", ",");
-  ElectorScenarioParts parts = { 0 };
-  gboolean right = TRUE;
+  g_auto (ElectorScenarioParts) parts = { 0 };
 
   if (algorithm == NULL && get (self, "rules") == NULL)
     return TRUE;
@@ -57,12 +56,11 @@ read_system (Reader *self, ElectorLessonStep *step, GError **error)
   elector_scenario_parts_set_protocol (&parts, protocol);
   if (get (self, "rules") != NULL)
     parts.config.rules = 0;
-  for (guint i = 0; rules[i] != NULL && right; i++)
-    right = elector_scenario_parts_set_rule (&parts, rules[i], TRUE, error);
-  if (right)
-    self->scenario = step->scenario = elector_scenario_new (&parts);
-  elector_scenario_parts_clear (&parts);
-  return right || elector_key_reader_locate (&self->keys, "rules", error);
+  for (guint i = 0; rules[i] != NULL; i++)
+    if (!elector_scenario_parts_set_rule (&parts, rules[i], TRUE, error))
+      return elector_key_reader_locate (&self->keys, "rules", error);
+  self->scenario = step->scenario = elector_scenario_new (&parts);
+  return TRUE;
 }
 
 /* "crash 5; campaign 3" */
@@ -310,17 +308,16 @@ read_picture (Reader *self, GError **error)
   g_auto (GStrv) items = elector_key_reader_split (&self->keys, "picture", ";");
   guint n = g_strv_length (items);
   const char *time = get (self, "picture") == NULL ? PICTURE : n > 0 ? items[n - 1] : "";
-  ElectorScenarioParts parts = { 0 };
-  gboolean right = TRUE;
+  g_auto (ElectorScenarioParts) parts = { 0 };
 
   elector_scenario_parts_copy (&parts, self->lesson->scenario);
-  for (guint i = 0; right && i + 1 < n; i++)
-    right = elector_scenario_parts_add_fault (&parts, items[i], error);
-  right = right && elector_parse_duration (time, &self->lesson->picture_time, error);
-  if (right)
-    self->lesson->picture = elector_scenario_new (&parts);
-  elector_scenario_parts_clear (&parts);
-  return right || elector_key_reader_locate (&self->keys, "picture", error);
+  for (guint i = 0; i + 1 < n; i++)
+    if (!elector_scenario_parts_add_fault (&parts, items[i], error))
+      return elector_key_reader_locate (&self->keys, "picture", error);
+  if (!elector_parse_duration (time, &self->lesson->picture_time, error))
+    return elector_key_reader_locate (&self->keys, "picture", error);
+  self->lesson->picture = elector_scenario_new (&parts);
+  return TRUE;
 }
 
 static gboolean

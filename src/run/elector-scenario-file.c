@@ -154,8 +154,7 @@ ElectorScenario *
 elector_scenario_read (ElectorKeyReader *reader, guint newest, const char *const *beyond, GError **error)
 {
   const char *const network[] = { "delay", "loss", "duplicate", NULL };
-  ElectorScenarioParts parts = { 0 };
-  ElectorScenario *scenario = NULL;
+  g_auto (ElectorScenarioParts) parts = { 0 };
 
   if (check_header (reader, newest, error) && read_run (reader, &parts, error)
       && check_groups (reader, parts.config.protocol->id, beyond, error)
@@ -166,10 +165,9 @@ elector_scenario_read (ElectorKeyReader *reader, guint newest, const char *const
       parts.title = g_key_file_get_locale_string (reader->keys, "elector", "title", NULL, NULL);
       parts.description = g_key_file_get_locale_string (reader->keys, "elector", "description", NULL, NULL);
       parts.tag = g_key_file_get_string (reader->keys, "elector", "tag", NULL);
-      scenario = elector_scenario_new (&parts);
+      return elector_scenario_new (&parts);
     }
-  elector_scenario_parts_clear (&parts);
-  return scenario;
+  return NULL;
 }
 
 /* Reads a scenario from text. name is what complaints call the file: "FILE:LINE: what is wrong".
@@ -287,7 +285,7 @@ write_system (GKeyFile *keys, const ElectorScenarioParts *parts, gboolean comple
 void
 elector_scenario_write (ElectorScenario *self, GKeyFile *keys, gboolean is_run)
 {
-  ElectorScenarioParts parts;
+  g_auto (ElectorScenarioParts) parts = { 0 };
 
   elector_scenario_parts_copy (&parts, self);
   write_header (keys, &parts, is_run ? ELECTOR_RUN_VERSION : ELECTOR_SCENARIO_VERSION);
@@ -299,7 +297,6 @@ elector_scenario_write (ElectorScenario *self, GKeyFile *keys, gboolean is_run)
       elector_run_file_set (keys, "faults", key,
                             elector_scenario_format_fault (self, &g_array_index (parts.faults, ElectorFault, i)));
     }
-  elector_scenario_parts_clear (&parts);
 }
 
 /* The text of a file that elector_scenario_new_from_data() makes an equal scenario of. Owned. */

@@ -50,6 +50,7 @@ gboolean elector_scenario_parts_set_n_nodes (ElectorScenarioParts *self, guint n
 gboolean elector_scenario_parts_set (ElectorScenarioParts *self, const char *key, const char *value, GError **error);
 gboolean elector_scenario_parts_set_rule (ElectorScenarioParts *self, const char *id, gboolean on, GError **error);
 gboolean elector_scenario_parts_add_fault (ElectorScenarioParts *self, const char *text, GError **error);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (ElectorScenarioParts, elector_scenario_parts_clear)
 
 ElectorScenario *elector_scenario_new (ElectorScenarioParts *parts);
 ElectorScenario *elector_scenario_new_standard (const ElectorProtocol *protocol, guint n_nodes, guint64 seed);

@@ -182,14 +182,11 @@ elector_log_format_set_up (const ElectorLogFormat *self, ElectorScenarioParts *p
 ElectorRange
 elector_log_format_get_timeout (const ElectorLogFormat *self)
 {
-  ElectorScenarioParts parts;
-  ElectorRange timeout;
+  g_auto (ElectorScenarioParts) parts = { 0 };
 
   elector_scenario_parts_init (&parts, &elector_raft, 1);
   elector_log_format_set_up (self, &parts, NULL);
-  timeout = parts.config.parameters[RAFT_PARAMETER_ELECTION_TIMEOUT];
-  elector_scenario_parts_clear (&parts);
-  return timeout;
+  return parts.config.parameters[RAFT_PARAMETER_ELECTION_TIMEOUT];
 }
 
 /* --- Lines --- */
