@@ -238,21 +238,15 @@ match_messages (ElectorClusterLog *self, GHashTable *offers)
 
 /* --- Clocks --- */
 
-/* How far the clock of file b is ahead of that of a: between these two. */
-typedef struct
-{
-  ElectorTime low;
-  ElectorTime high;
-} Gap;
-
-/* What a message from a to b says: it took no less than no time. */
+/* How far the clock of file b is ahead of that of a: at most by most[a * n + b], and so at least by -most[b * n + a].
+ * That is what a message from a to b says: it took no less than no time. */
 static void
-compare_clocks (const ElectorClusterLog *self, Gap *gaps)
+compare_clocks (const ElectorClusterLog *self, ElectorTime *most)
 {
   guint n = self->files->len;
 
   for (guint i = 0; i < n * n; i++)
-    gaps[i] = (Gap) { -ELECTOR_NEVER, ELECTOR_NEVER };
+    most[i] = ELECTOR_NEVER;
   for (guint i = 0; i < self->moments->len; i++)
     {
       const ElectorLogMoment *moment = self->moments->pdata[i], *sent = moment->sent;
@@ -262,20 +256,19 @@ compare_clocks (const ElectorClusterLog *self, Gap *gaps)
         continue;
       difference = moment->time - sent->time + ROUNDING + get_file (self, sent->file)->resolution
                    + get_file (self, moment->file)->resolution;
-      gaps[sent->file * n + moment->file].high = MIN (gaps[sent->file * n + moment->file].high, difference);
-      gaps[moment->file * n + sent->file].low = MAX (gaps[moment->file * n + sent->file].low, -difference);
+      most[sent->file * n + moment->file] = MIN (most[sent->file * n + moment->file], difference);
     }
 }
 
 /* What is most likely: nothing if it is possible, or else the middle. */
 static ElectorTime
-guess_gap (const Gap *gap)
+guess_gap (ElectorTime low, ElectorTime high)
 {
-  if (gap->low <= 0 && gap->high >= 0)
+  if (low <= 0 && high >= 0)
     return 0;
-  if (gap->low == -ELECTOR_NEVER || gap->high == ELECTOR_NEVER)
-    return gap->low > 0 ? gap->low : gap->high;
-  return gap->low + (gap->high - gap->low) / 2;
+  if (low == -ELECTOR_NEVER || high == ELECTOR_NEVER)
+    return low > 0 ? low : high;
+  return low + (high - low) / 2;
 }
 
 static int
@@ -291,21 +284,22 @@ static void
 set_clocks (ElectorClusterLog *self)
 {
   guint n = self->files->len;
-  g_autofree Gap *gaps = g_new (Gap, n * n);
+  g_autofree ElectorTime *most = g_new (ElectorTime, n * n);
   g_autofree gboolean *known = g_new0 (gboolean, n);
   g_autofree ElectorTime *ahead = g_new0 (ElectorTime, n), *sorted = NULL;
 
-  compare_clocks (self, gaps);
+  compare_clocks (self, most);
   for (guint first = 0; first < n; first++)
     {
       known[first] = TRUE; /* or it has exchanged nothing with those before it */
       for (guint pass = 0; pass < n; pass++)
-        for (guint i = 0; i < n * n; i++)
-          if (known[i / n] && !known[i % n] && (gaps[i].low > -ELECTOR_NEVER || gaps[i].high < ELECTOR_NEVER))
-            {
-              known[i % n] = TRUE;
-              ahead[i % n] = ahead[i / n] + guess_gap (&gaps[i]);
-            }
+        for (guint a = 0; a < n; a++)
+          for (guint b = 0; b < n; b++)
+            if (known[a] && !known[b] && (most[a * n + b] < ELECTOR_NEVER || most[b * n + a] < ELECTOR_NEVER))
+              {
+                known[b] = TRUE;
+                ahead[b] = ahead[a] + guess_gap (-most[b * n + a], most[a * n + b]);
+              }
     }
   sorted = g_memdup2 (ahead, n * sizeof *sorted);
   qsort (sorted, n, sizeof *sorted, compare_times);
