@@ -205,15 +205,6 @@ elector_log_line_clear (ElectorLogLine *self)
 
 /* --- Times --- */
 
-static void
-take_time (ElectorLogLine *self, GDateTime *time)
-{
-  if (time == NULL)
-    return;
-  self->time = g_date_time_to_unix (time) * G_USEC_PER_SEC + g_date_time_get_microsecond (time);
-  self->offset = g_date_time_get_utc_offset (time);
-}
-
 /* "Dec 17 06:21:42", as a journal has it: without a year. It is the last such moment that is over. */
 static GDateTime *
 read_journal_time (const char *text)
@@ -252,7 +243,10 @@ find_time (ElectorLogLine *self, const char *text)
 
       g_strdelimit (found, "/", '-');
       time = g_ascii_isalpha (*found) ? read_journal_time (found) : g_date_time_new_from_iso8601 (found, utc);
-      take_time (self, time);
+      if (time == NULL)
+        continue;
+      self->time = g_date_time_to_unix (time) * G_USEC_PER_SEC + g_date_time_get_microsecond (time);
+      self->offset = g_date_time_get_utc_offset (time);
     }
 }
 
