@@ -366,9 +366,9 @@ elector_cluster_log_find_line (ElectorClusterLog *self, guint position, const El
 char *
 elector_cluster_log_load_text (ElectorClusterLog *self, const ElectorLogFile *file, guint64 offset)
 {
-  g_autofree char *line = elector_log_file_load_line (file, offset), *words = NULL;
+  g_autofree char *line = elector_log_file_load_line (file, offset);
   ElectorLogLine read;
-  GString *text;
+  g_autoptr (GString) text = NULL;
 
   if (line == NULL)
     return g_strdup (_("(This line is not in the file any more.)"));
@@ -386,6 +386,5 @@ elector_cluster_log_load_text (ElectorClusterLog *self, const ElectorLogFile *fi
         g_string_replace (text, id,
                           elector_config_name_node (elector_trace_get_config (self->trace), self->nodes[i]), 0);
     }
-  words = g_string_free (text, FALSE);
-  return g_utf8_make_valid (words, -1);
+  return g_utf8_make_valid (text->str, -1);
 }

@@ -141,7 +141,7 @@ try_once (ElectorScenario *system, const ElectorWhatIf *what_if, const char *con
 {
   ElectorScenarioParts parts;
   g_autoptr (ElectorScenario) scenario = NULL;
-  ElectorRun *run;
+  g_autoptr (ElectorRun) run = NULL;
 
   elector_scenario_parts_copy (&parts, system);
   parts.seed = outcome->seed;
@@ -152,14 +152,11 @@ try_once (ElectorScenario *system, const ElectorWhatIf *what_if, const char *con
   elector_run_advance (run, what_if->begins);
   outcome->leader = elector_state_find_agreed (elector_trace_get_end (elector_run_get_trace (run)));
   if (outcome->leader == ELECTOR_NO_NODE)
-    {
-      g_object_unref (run);
-      return NULL;
-    }
+    return NULL;
   outcome->victim = do_fault (run, what_if, outcome->leader, elector_scenario_get_config (system)->n_nodes);
   elector_run_advance (run, what_if->ends + AFTERMATH * get_timeout (system).high);
   note_losses (run, what_if, outcome);
-  return run;
+  return g_steal_pointer (&run);
 }
 
 /* --- Many of them --- */
@@ -375,13 +372,11 @@ elector_what_if_format_fault (const ElectorWhatIf *self, ElectorClusterLog *log)
 {
   ElectorTime real = elector_loss_get_length (&self->loss, log->trace);
   ElectorTime simulated = g_array_index (self->remedies, ElectorRemedy, 0).leaderless;
-  char *fault = format_fault (self, log);
-  g_autofree char *text = NULL;
+  g_autofree char *fault = format_fault (self, log);
 
   if (simulated == 0 || (real <= FAR * simulated && simulated <= FAR * real))
-    return fault;
-  text = fault;
+    return g_steal_pointer (&fault);
   return g_strdup_printf (_("%s. In the logs nobody led for %.1f s, in the simulation for %.1f s: compare the "
                             "settings, not the seconds"),
-                          text, (double) real / ELECTOR_SEC, (double) simulated / ELECTOR_SEC);
+                          fault, (double) real / ELECTOR_SEC, (double) simulated / ELECTOR_SEC);
 }
