@@ -135,8 +135,9 @@ arrive (ElectorLessonPlayer *self)
 }
 
 static void
-look_ahead (ElectorLessonPlayer *self, const ElectorGoal *goal, ElectorTime limit)
+look_ahead (ElectorLessonPlayer *self)
 {
+  const ElectorLessonStep *step = get_step (self);
   ElectorRun *run = elector_simulation_get_run (self->simulation);
   ElectorTrace *trace = elector_run_get_trace (run);
 
@@ -145,7 +146,7 @@ look_ahead (ElectorLessonPlayer *self, const ElectorGoal *goal, ElectorTime limi
     {
       self->from = CLAMP (self->from, elector_trace_find_time (trace, self->from_time - 1),
                           elector_trace_find_time (trace, self->from_time)); /* it may be another run by now */
-      self->stop = elector_goal_find (goal, run, self->from, self->from_time, limit);
+      self->stop = elector_goal_find (&step->until, run, self->from, self->from_time, self->from_time + step->limit);
     }
   set_state (self, self->stop != ELECTOR_NEVER ? ELECTOR_LESSON_RUNNING : ELECTOR_LESSON_MISSED);
   elector_simulation_set_stop (self->simulation, self->stop);
@@ -169,7 +170,7 @@ run_step (ElectorLessonPlayer *self, guint from)
     finish_step (self);
   else
     {
-      look_ahead (self, &step->until, self->from_time + step->limit);
+      look_ahead (self);
       if (has_arrived (self))
         arrive (self);
       else if (self->stop != ELECTOR_NEVER)
@@ -277,10 +278,8 @@ run_changed (ElectorLessonPlayer *self)
     run_step (self, elector_trace_find_event (self->trace, elector_simulation_get_position (self->simulation) - 1));
   else if (self->state == ELECTOR_LESSON_RUNNING || self->state == ELECTOR_LESSON_MISSED)
     {
-      const ElectorLessonStep *step = get_step (self);
-
       self->answer.is_run_changed |= added;
-      look_ahead (self, &step->until, self->from_time + step->limit);
+      look_ahead (self);
     }
   emit_changed (self);
 }
