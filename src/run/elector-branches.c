@@ -296,11 +296,9 @@ limit_memory (ElectorBranches *self)
 {
   ElectorRun *current = elector_branch_get_run (self->current);
   gsize memory = 0;
-  guint at;
 
   g_object_ref (current);
-  if (g_ptr_array_find (self->watched, current, &at))
-    g_ptr_array_remove_index (self->watched, at);
+  g_ptr_array_remove (self->watched, current);
   g_ptr_array_add (self->watched, current);
   for (guint i = self->watched->len - 1; i-- > 0;)
     {
@@ -351,8 +349,6 @@ elector_branches_init (ElectorBranches *self)
   self->watched = g_ptr_array_new_with_free_func (g_object_unref);
   self->names = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   self->memory = MEMORY_MAX;
-  g_queue_init (&self->undo);
-  g_queue_init (&self->redo);
 }
 
 /* A tree of these ElectorBranches, which are in order; the current one is watched. */
