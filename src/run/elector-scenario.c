@@ -214,13 +214,11 @@ elector_scenario_new_resized (ElectorScenario *other, guint n_nodes)
 {
   ElectorScenarioParts parts;
 
-  elector_scenario_parts_copy (&parts, other);
-  parts.until = ELECTOR_NEVER;
-  g_array_set_size (parts.faults, 0);
-  elector_scenario_parts_set_n_nodes (&parts, n_nodes, NULL); /* cannot fail: there are no faults */
-  g_clear_pointer (&parts.title, g_free);
-  g_clear_pointer (&parts.description, g_free);
-  g_clear_pointer (&parts.tag, g_free);
+  elector_scenario_parts_init (&parts, other->parts.config.protocol, n_nodes);
+  parts.config = other->parts.config;
+  parts.config.n_nodes = n_nodes;
+  parts.network = other->parts.network;
+  parts.seed = other->parts.seed;
   return elector_scenario_new (&parts);
 }
 
