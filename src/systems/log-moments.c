@@ -43,12 +43,11 @@ comes_by_message (guint kind)
 
 /* Whether the event belongs to the moment that the lines before it began. */
 static gboolean
-continues (const ElectorLogMoment *moment, const ElectorLogEvent *event, ElectorNodeId node, ElectorNodeId peer,
-           ElectorTime time)
+continues (const ElectorLogMoment *moment, const ElectorLogEvent *event, ElectorNodeId node, ElectorNodeId peer)
 {
   gboolean same_peer = moment->kind == ELECTOR_LOG_NEWER && moment->peer == peer;
 
-  if (moment->node != node || time > moment->time + MOMENT_MAX)
+  if (moment->node != node || event->time > moment->time + MOMENT_MAX)
     return FALSE;
   switch ((ElectorLogEventKind) event->kind)
     {
@@ -108,7 +107,7 @@ find_in_file (ElectorClusterLog *self, guint index)
       if (event->kind == ELECTOR_LOG_MEMBER || (comes_by_message (event->kind) && peer == node
                                                 && event->kind != ELECTOR_LOG_LEADER))
         continue; /* a vote for oneself is no message */
-      if (moment == NULL || !continues (moment, event, node, peer, event->time))
+      if (moment == NULL || !continues (moment, event, node, peer))
         moment = add_moment (self, index, i, node, event->time);
       note_cause (moment, event, peer);
       moment->n_events = i + 1 - moment->first;
