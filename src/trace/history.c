@@ -18,7 +18,6 @@ struct _ElectorHistory
   guint position;      /* how many records have been looked at */
 
   Node *nodes; /* node i at [i - 1] */
-  guint n_leaders;
   GArray *reigns; /* of ElectorHistoryReign, by time; the first is at 0 */
   GArray *marks;  /* of guint32: positions of what was done to the system from outside, and of the judge's verdicts */
   GArray *late;   /* of ElectorHistoryLate, by the end: messages that waited for a paused node */
@@ -86,30 +85,20 @@ add_span (Node *node, ElectorTime time)
   g_array_append_val (spans, span);
 }
 
-static ElectorNodeId
-find_leader (const ElectorHistory *self)
-{
-  guint n = elector_trace_get_config (self->trace)->n_nodes;
-
-  for (guint i = 0; i < n && self->n_leaders > 0; i++)
-    if (elector_status_leads (&self->nodes[i].status))
-      return (ElectorNodeId) (i + 1);
-  return ELECTOR_NO_NODE;
-}
-
+/* Of several leaders, a reign names the one with the lowest id. */
 static void
 add_reign (ElectorHistory *self, const ElectorRecord *record)
 {
-  ElectorNodeId leader = find_leader (self);
-  ElectorHistoryReign reign = {
-    .time = record->time,
-    .position = self->position,
-    .term = leader != ELECTOR_NO_NODE ? self->nodes[leader - 1].status.term : 0,
-    .leader = leader,
-    .n_leaders = (guint16) self->n_leaders,
-  };
   const ElectorHistoryReign *last = &g_array_index (self->reigns, ElectorHistoryReign, self->reigns->len - 1);
+  ElectorHistoryReign reign = { .time = record->time, .position = self->position };
 
+  for (guint id = elector_trace_get_config (self->trace)->n_nodes; id > 0; id--)
+    if (elector_status_leads (&self->nodes[id - 1].status))
+      {
+        reign.leader = (ElectorNodeId) id;
+        reign.term = self->nodes[id - 1].status.term;
+        reign.n_leaders++;
+      }
   if (last->leader != reign.leader || last->n_leaders != reign.n_leaders || last->term != reign.term)
     g_array_append_val (self->reigns, reign);
 }
@@ -146,14 +135,12 @@ look_at (ElectorHistory *self, const ElectorRecord *record)
   if (record->node != ELECTOR_NO_NODE && record->node <= elector_trace_get_config (self->trace)->n_nodes)
     {
       Node *node = &self->nodes[record->node - 1];
-      gboolean led = elector_status_leads (&node->status), leads;
+      gboolean led = elector_status_leads (&node->status);
 
       if (!elector_status_fold (&node->status, record))
         return;
-      leads = elector_status_leads (&node->status);
-      self->n_leaders = self->n_leaders + leads - led;
       add_span (node, record->time);
-      if (led || leads)
+      if (led || elector_status_leads (&node->status))
         add_reign (self, record);
     }
 }
