@@ -254,14 +254,9 @@ elector_beats_new_after (const ElectorBeats *past, ElectorTrace *trace)
       ElectorBeat *copy = g_memdup2 (past->all->pdata[i], sizeof *copy);
 
       copy->messages = copy->messages != NULL ? g_array_copy (copy->messages) : NULL;
+      copy->question = g_hash_table_lookup (copies, copy->question); /* it was found before its answer */
       g_ptr_array_add (self->all, copy);
       g_hash_table_insert (copies, past->all->pdata[i], copy);
-    }
-  for (guint i = 0; i < self->all->len; i++)
-    {
-      ElectorBeat *beat = self->all->pdata[i];
-
-      beat->question = g_hash_table_lookup (copies, beat->question);
     }
   for (guint i = 0; i < past->list->len; i++)
     g_ptr_array_add (self->list, g_hash_table_lookup (copies, past->list->pdata[i]));
