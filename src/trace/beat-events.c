@@ -7,20 +7,16 @@
 /* So many beats can be under way at once. */
 #define MAX_BESIDE 32
 
-static const ElectorRecord *
+static gboolean
 find_step (const ElectorBeats *self, guint step, guint *position)
 {
   for (guint i = 0; i < self->event.n_steps; i++)
-    {
-      const ElectorRecord *record = elector_trace_get_record (self->trace, self->event.steps[i]);
-
-      if (record->code == step)
-        {
-          *position = self->event.steps[i];
-          return record;
-        }
-    }
-  return NULL;
+    if (elector_trace_get_record (self->trace, self->event.steps[i])->code == step)
+      {
+        *position = self->event.steps[i];
+        return TRUE;
+      }
+  return FALSE;
 }
 
 static gboolean
@@ -34,8 +30,8 @@ fits (const ElectorBeats *self, const ElectorBeatText *text, guint *step)
   if (text->condition == ELECTOR_BEAT_IF_PASSED_ON
       && (self->event.question == NULL || self->event.question->question == NULL))
     return FALSE;
-  return (text->condition != ELECTOR_BEAT_IF_LED || self->event.led) && find_step (self, text->step, step) != NULL
-         && find_step (self, text->with, &other) != NULL;
+  return (text->condition != ELECTOR_BEAT_IF_LED || self->event.led) && find_step (self, text->step, step)
+         && find_step (self, text->with, &other);
 }
 
 static const ElectorBeatText *
