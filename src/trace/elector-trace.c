@@ -189,18 +189,17 @@ elector_trace_get_memory (ElectorTrace *self)
          + self->checkpoints_memory;
 }
 
-/* Forgets everything before the checkpoint at index. */
+/* Forgets everything before the second checkpoint. */
 static void
-forget (ElectorTrace *self, guint index)
+forget (ElectorTrace *self)
 {
-  guint first = g_array_index (self->checkpoints, Checkpoint, index).position;
+  guint first = g_array_index (self->checkpoints, Checkpoint, 1).position;
 
   self->forgotten_events = elector_trace_count_events (self, first);
   for (guint i = self->first / CHUNK_LENGTH; i < first / CHUNK_LENGTH; i++)
     g_clear_pointer (&self->chunks->pdata[i], g_free);
-  for (guint i = 0; i < index; i++)
-    self->checkpoints_memory -= elector_state_get_memory (&g_array_index (self->checkpoints, Checkpoint, i).state);
-  g_array_remove_range (self->checkpoints, 0, index);
+  self->checkpoints_memory -= elector_state_get_memory (&g_array_index (self->checkpoints, Checkpoint, 0).state);
+  g_array_remove_index (self->checkpoints, 0);
   self->first = first;
   self->forgotten = (ElectorRecord) { .kind = ELECTOR_RECORD_START,
                                       .time = elector_trace_get_record (self, first)->time };
@@ -213,7 +212,7 @@ hold_limit (ElectorTrace *self)
 
   if (elector_trace_get_memory (self) > limit)
     while (self->checkpoints->len > 2 && elector_trace_get_memory (self) > kept)
-      forget (self, 1);
+      forget (self);
 }
 
 void
