@@ -134,11 +134,12 @@ is_same_experiment (const ElectorExperiment *one, const ElectorExperiment *other
          && one->seed == other->seed;
 }
 
-/* Whether these are all the parts of one experiment, each once. by_part gets them in order. */
+/* Whether these are all the parts of one experiment, each once. */
 static gboolean
-check_parts (ElectorResults *const *parts, const char *const *names, guint n_parts, const ElectorResults **by_part,
-             GError **error)
+check_parts (ElectorResults *const *parts, const char *const *names, guint n_parts, GError **error)
 {
+  g_autofree gboolean *seen = g_new0 (gboolean, parts[0]->n_parts);
+
   for (guint i = 0; i < n_parts; i++)
     {
       const ElectorResults *part = parts[i];
@@ -146,13 +147,13 @@ check_parts (ElectorResults *const *parts, const char *const *names, guint n_par
       if (!is_same_experiment (parts[0]->experiment, part->experiment) || part->n_parts != parts[0]->n_parts)
         return elector_refuse (error, ELECTOR_ERROR_RANGE, _("%s: it is a part of another experiment than %s"),
                                names[i], names[0]);
-      if (by_part[part->part - 1] != NULL)
+      if (seen[part->part - 1])
         return elector_refuse (error, ELECTOR_ERROR_RANGE, _("%s: part %u of %u has come already"), names[i],
                                part->part, part->n_parts);
-      by_part[part->part - 1] = part;
+      seen[part->part - 1] = TRUE;
     }
   for (guint i = 0; i < parts[0]->n_parts; i++)
-    if (by_part[i] == NULL)
+    if (!seen[i])
       return elector_refuse (error, ELECTOR_ERROR_RANGE, _("part %u of %u is missing"), i + 1, parts[0]->n_parts);
   return TRUE;
 }
@@ -179,13 +180,12 @@ add_part (ElectorResults *self, const ElectorResults *part)
 ElectorResults *
 elector_results_merge (ElectorResults *const *parts, const char *const *names, guint n_parts, GError **error)
 {
-  g_autofree const ElectorResults **by_part = g_new0 (const ElectorResults *, parts[0]->n_parts);
   ElectorResults *self;
 
-  if (!check_parts (parts, names, n_parts, by_part, error))
+  if (!check_parts (parts, names, n_parts, error))
     return NULL;
   self = elector_results_new (parts[0]->experiment, 1, 1, error);
   for (guint i = 0; self != NULL && i < n_parts; i++)
-    add_part (self, by_part[i]);
+    add_part (self, parts[i]);
   return self;
 }
