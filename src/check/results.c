@@ -135,14 +135,12 @@ static int
 compare_runs (gconstpointer a, gconstpointer b, gpointer user_data)
 {
   const gint64 *values = user_data;
-  guint one = *(const guint *) a, other = *(const guint *) b;
+  gint64 one = values[*(const guint *) a], other = values[*(const guint *) b];
 
-  if (values[one] != values[other])
-    return values[one] < values[other] ? -1 : 1;
   return one < other ? -1 : one > other;
 }
 
-/* The runs of a setting by their values, equal ones by their numbers. Owned. */
+/* The runs of a setting by their values, equal ones by their numbers: the sort is stable. Owned. */
 guint *
 elector_results_sort (const ElectorResults *self, guint setting)
 {
