@@ -104,14 +104,12 @@ elector_cli_import (int argc, char **argv, GError **error)
   g_autoptr (ElectorRun) run = NULL;
   static Options options; /* its texts are needed to the end */
 
-  if (!parse_options (&options, TRUE, argc, argv, error) || (log = read_logs (&options, error)) == NULL
-      || (options.why && !explain (log, error)))
+  if (!parse_options (&options, TRUE, argc, argv, error) || (log = read_logs (&options, error)) == NULL)
     return ELECTOR_CLI_USAGE;
-  if (!options.why)
-    {
-      run = elector_cluster_log_make_run (log);
-      options.printer.run = run;
-      elector_cli_print_run (&options.printer);
-    }
+  if (options.why)
+    return explain (log, error) ? ELECTOR_CLI_OK : ELECTOR_CLI_USAGE;
+  run = elector_cluster_log_make_run (log);
+  options.printer.run = run;
+  elector_cli_print_run (&options.printer);
   return ELECTOR_CLI_OK;
 }
