@@ -144,12 +144,10 @@ print_row (const ElectorResults *results, guint i, guint width)
     return;
   g_print ("%-*s", (int) width, setting->name);
   print_value (s.mean, is_time, s.cut < G_MAXINT64);
-  for (guint k = 0; k < 4; k++)
-    {
-      gint64 value = (const gint64[]) { s.p50, s.p90, s.p99, s.max }[k];
-
-      print_value ((double) value, is_time, value >= s.cut);
-    }
+  print_value ((double) s.p50, is_time, s.p50 >= s.cut);
+  print_value ((double) s.p90, is_time, s.p90 >= s.cut);
+  print_value ((double) s.p99, is_time, s.p99 >= s.cut);
+  print_value ((double) s.max, is_time, s.max >= s.cut);
   g_print (" %10u%s%s\n", s.n_late, *statement != '\0' ? "  " : "", statement);
 }
 
