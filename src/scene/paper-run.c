@@ -220,16 +220,6 @@ lay_out_lanes (ElectorTimelineScene *scene, ElectorTrace *trace, ElectorTime sin
   elector_timeline_scene_update (scene, elector_trace_get_history (trace));
 }
 
-/* Their upper left corner is the origin. */
-static void
-paint_lanes (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConfig *config)
-{
-  elector_timeline_paint_ground (pen, scene, config);
-  elector_timeline_paint_arrows (pen, scene, config->protocol,
-                                 (const ElectorTimelineArrow *) (gpointer) scene->arrows->data, scene->arrows->len,
-                                 FALSE);
-}
-
 static void
 add_marks (Legend *legend, const ElectorTimelineScene *scene)
 {
@@ -253,16 +243,20 @@ add_marks (Legend *legend, const ElectorTimelineScene *scene)
       add_sign (legend, elector_sign_for_mark (i, MARK_SIZE), _(words[i]));
 }
 
-/* Paints the signs of the messages and marks that occur, in rows as wide as the lanes; y is the middle of the first
- * row. */
+/* Paints the lanes, whose upper left corner is at left and top. Below them come the signs of the messages and marks
+ * that occur, in rows as wide as the lanes. */
 static void
-paint_lanes_legend (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConfig *config,
-                                  double y)
+paint_lanes (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConfig *config, double left, double top)
 {
   guint8 meanings[ELECTOR_MAX_MESSAGE_TYPES] = { 0 };
-  double left = ELECTOR_PAPER_MARGIN;
-  Legend legend = { pen, left, left + scene->width, left, y };
+  Legend legend = { pen, left, left + scene->width, left, top + scene->height + ELECTOR_PAPER_LEGEND_HEIGHT * 0.75 };
 
+  pen->push (pen, left, top, 0);
+  elector_timeline_paint_ground (pen, scene, config);
+  elector_timeline_paint_arrows (pen, scene, config->protocol,
+                                 (const ElectorTimelineArrow *) (gpointer) scene->arrows->data, scene->arrows->len,
+                                 FALSE);
+  pen->pop (pen);
   for (guint i = 0; i < scene->arrows->len; i++)
     meanings[g_array_index (scene->arrows, ElectorTimelineArrow, i).type] = 1 << ELECTOR_MEANING_OTHER;
   add_messages (&legend, config->protocol, meanings);
@@ -497,18 +491,12 @@ paint_timelines (ElectorPen *pen, gpointer user_data)
   paint_head (pen, self, times);
   for (guint i = 0; i < self->shot->n_sides; i++)
     {
-      const ElectorTimelineScene *lanes = &self->lanes[i];
-      const ElectorConfig *config = self->states[i].config;
       g_autofree char *numbers = format_quantities (self, &self->counts[i]);
       double right = self->width - ELECTOR_PAPER_MARGIN, room = right - ELECTOR_PAPER_MARGIN;
 
       room -= elector_pen_write (pen, self->shot->sides[i].name, &name_ink, ELECTOR_PAPER_MARGIN, y + 10, 0, room);
       write_fitting (pen, numbers, &small_ink, right, y + 10, 1, room - 16);
-      pen->push (pen, ELECTOR_PAPER_MARGIN, y + LANES_HEAD_HEIGHT, 0);
-      paint_lanes (pen, lanes, config);
-      pen->pop (pen);
-      paint_lanes_legend (pen, lanes, config,
-                                        y + LANES_HEAD_HEIGHT + lanes->height + ELECTOR_PAPER_LEGEND_HEIGHT * 0.75);
+      paint_lanes (pen, &self->lanes[i], self->states[i].config, ELECTOR_PAPER_MARGIN, y + LANES_HEAD_HEIGHT);
       y += get_lanes_height (self, i) + LANES_GAP;
     }
 }
