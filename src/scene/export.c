@@ -69,34 +69,23 @@ make_hand_out (const ElectorExport *self, GError **error)
   return bytes;
 }
 
-/* Adds columns that say what was run to the log's table. Only a first row of their own fills them: they can be long. */
-static char *
-add_recipe (const ElectorExport *self, const char *table)
-{
-  g_auto (GStrv) rows = g_strsplit (table, "\n", -1);
-  g_autofree char *ids = elector_recipe_format_ids (), *blanks = g_strnfill (ELECTOR_N_RECIPE_ITEMS, ',');
-  g_autofree char *recipe = elector_recipe_format_run (self->run, self->until);
-  GString *text = g_string_new (NULL);
-
-  g_string_printf (text, "%s,%s\n%" G_GINT64_FORMAT ",,run,,,,,%s\n", rows[0], ids, self->since, recipe);
-  for (guint i = 1; rows[i + 1] != NULL; i++)
-    g_string_append_printf (text, "%s%s\n", rows[i], blanks);
-  return g_string_free (text, FALSE);
-}
-
 static char *
 make_log (const ElectorExport *self)
 {
   g_autoptr (ElectorLog) log = elector_log_new ();
   gboolean as_csv = self->format == ELECTOR_EXPORT_CSV;
-  g_autofree char *text = NULL;
+  g_autofree char *ids = NULL, *recipe = NULL;
 
   elector_log_set_trace (log, self->trace);
   elector_log_set_filter (log, self->all, ELECTOR_NO_NODE, NULL);
   elector_log_set_cursor (log, elector_trace_find_time (self->trace, self->until));
-  text = elector_log_format (log, as_csv, self->since);
   /* No recipe repeats what a real cluster did. */
-  return as_csv && elector_run_get_source (self->run) == NULL ? add_recipe (self, text) : g_steal_pointer (&text);
+  if (as_csv && elector_run_get_source (self->run) == NULL)
+    {
+      ids = elector_recipe_format_ids ();
+      recipe = elector_recipe_format_run (self->run, self->until);
+    }
+  return elector_log_format (log, as_csv, self->since, ids, recipe);
 }
 
 static char *

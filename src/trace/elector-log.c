@@ -263,6 +263,8 @@ elector_log_set_filter (ElectorLog *self, gboolean routine, ElectorNodeId node, 
 
 /* --- As a file --- */
 
+#define COLUMNS "time_us,node,kind,peer,message,term,text"
+
 /* Whether c is a term. */
 static gboolean
 has_term (const ElectorRecord *record, const ElectorProtocol *protocol)
@@ -277,7 +279,8 @@ has_term (const ElectorRecord *record, const ElectorProtocol *protocol)
 }
 
 static void
-append_row (GString *text, const ElectorRecord *record, const ElectorConfig *config, const char *sentence)
+append_row (GString *text, const ElectorRecord *record, const ElectorConfig *config, const char *sentence,
+            const char *blanks)
 {
   g_string_append_printf (text, "%" G_GINT64_FORMAT ",", record->time);
   if (record->node != ELECTOR_NO_NODE)
@@ -291,17 +294,24 @@ append_row (GString *text, const ElectorRecord *record, const ElectorConfig *con
     g_string_append_printf (text, "%u", record->c);
   g_string_append_c (text, ',');
   elector_csv_append_field (text, sentence);
-  g_string_append_c (text, '\n');
+  g_string_append_printf (text, "%s\n", blanks);
 }
 
 /* The rows that are not older than since, the oldest first, as one reads a file: a line each, or, as CSV, below names a
- * row with time in microseconds, node, kind, peer, message, term and a sentence; what a row has not is empty. */
+ * row with time in microseconds, node, kind, peer, message, term and a sentence; what a row has not is empty.
+ * ids and recipe: for CSV, the names and the fields of more columns that say what was run; or both NULL. Only a first
+ * row of their own fills them: they can be long. */
 char *
-elector_log_format (ElectorLog *self, gboolean as_csv, ElectorTime since)
+elector_log_format (ElectorLog *self, gboolean as_csv, ElectorTime since, const char *ids, const char *recipe)
 {
-  GString *text = g_string_new (as_csv ? "time_us,node,kind,peer,message,term,text\n" : NULL);
+  GString *text = g_string_new (as_csv ? COLUMNS "\n" : NULL);
+  g_autoptr (GString) blanks = g_string_new (NULL); /* an empty field for each of the ids */
   guint i = 0;
 
+  if (ids != NULL)
+    g_string_printf (text, COLUMNS ",%s\n%" G_GINT64_FORMAT ",,run,,,,,%s\n", ids, since, recipe);
+  for (const char *rest = ids; rest != NULL; rest = strchr (rest + 1, ','))
+    g_string_append_c (blanks, ',');
   while (i < self->rows->len
          && elector_trace_get_record (self->trace, g_array_index (self->rows, guint32, i))->time < since)
     i++;
@@ -313,7 +323,7 @@ elector_log_format (ElectorLog *self, gboolean as_csv, ElectorTime since)
       g_autofree char *sentence = elector_record_format (record, config);
 
       if (as_csv)
-        append_row (text, record, config, sentence);
+        append_row (text, record, config, sentence, blanks->str);
       else
         g_string_append_printf (text, "%s  %s\n", clock, sentence);
     }

@@ -37,7 +37,7 @@ ElectorLog *elector_log_new (void);
 void elector_log_set_trace (ElectorLog *self, ElectorTrace *trace);
 void elector_log_set_cursor (ElectorLog *self, guint position);
 void elector_log_set_filter (ElectorLog *self, gboolean routine, ElectorNodeId node, const char *text);
-char *elector_log_format (ElectorLog *self, gboolean as_csv, ElectorTime since);
+char *elector_log_format (ElectorLog *self, gboolean as_csv, ElectorTime since, const char *ids, const char *recipe);
 
 void elector_beat_rows_show (GListStore *rows, const ElectorBeats *beats, guint n_skipped, guint n, guint n_told,
                              const ElectorBeat *now, const char *text);

@@ -300,8 +300,8 @@ test_format (void)
   elector_run_advance (run, 970 * ELECTOR_MSEC);
   fixture_init (&fixture, elector_run_get_trace (run));
   set_cursor (&fixture, G_MAXUINT);
-  text = elector_log_format (fixture.log, FALSE, 800 * ELECTOR_MSEC);
-  csv = elector_log_format (fixture.log, TRUE, 700 * ELECTOR_MSEC);
+  text = elector_log_format (fixture.log, FALSE, 800 * ELECTOR_MSEC, NULL, NULL);
+  csv = elector_log_format (fixture.log, TRUE, 700 * ELECTOR_MSEC, NULL, NULL);
   g_assert_cmpstr (text, ==,
                    "0:00.800  Node 2 crashes.\n"
                    "0:00.900  The link from node 1 to node 2 is cut.\n"
@@ -317,7 +317,7 @@ test_format (void)
                             "959670,1,step,,,,Node 1 asks all nodes for a vote in term 1 (entries in its log: 0).\n"
                             "959670,1,send,2,VOTE,1,Node 1 sends VOTE (term 1) to node 2.\n");
   set_filter (&fixture, FALSE, 2, "crash");
-  filtered = elector_log_format (fixture.log, TRUE, 0);
+  filtered = elector_log_format (fixture.log, TRUE, 0, NULL, NULL);
   g_assert_cmpstr (filtered, ==, "time_us,node,kind,peer,message,term,text\n800000,2,crash,,,,Node 2 crashes.\n");
   fixture_clear (&fixture);
 }

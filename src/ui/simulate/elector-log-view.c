@@ -438,7 +438,7 @@ format (ElectorLogView *self)
   if (shows_all (self))
     {
       update_log (self, elector_view_get_simulation (self));
-      return elector_log_format (self->log, FALSE, 0);
+      return elector_log_format (self->log, FALSE, 0, NULL, NULL);
     }
   text = g_string_new (NULL);
   for (guint i = g_list_model_get_n_items (G_LIST_MODEL (self->beats)); i > 0; i--)
