@@ -217,6 +217,7 @@ elector_scenario_new_resized (ElectorScenario *other, guint n_nodes)
   elector_scenario_parts_init (&parts, other->parts.config.protocol, n_nodes);
   parts.config = other->parts.config;
   parts.config.n_nodes = n_nodes;
+  parts.config.names = NULL; /* there may be too few */
   parts.network = other->parts.network;
   parts.seed = other->parts.seed;
   return elector_scenario_new (&parts);

@@ -5,6 +5,7 @@
 #include "systems/loss-report.h"
 #include "ui/elector-window.h"
 #include "ui/logs/parts.h"
+#include "ui/simulate/parts.h"
 #include "ui-fixture.h"
 
 #include <adwaita.h>
@@ -133,6 +134,22 @@ test_what_if (void)
   ui_fixture_close (GTK_WINDOW (window));
 }
 
+/* Setup makes a simulation of it, which may have more nodes than the logs have names. */
+static void
+test_more_nodes (void)
+{
+  ElectorWindow *window = open_logs ();
+  ElectorSimulation *simulation = elector_window_get_simulation (window);
+  GtkWidget *setup = g_object_ref (GTK_WIDGET (elector_setup_window_new (simulation)));
+
+  gtk_spin_button_set_value (ui_fixture_get_child (setup, "nodes"), 40);
+  g_assert_cmpstr (elector_config_name_node (elector_simulation_get_state (simulation)->config, 40), ==, "40");
+  ui_fixture_wait_frame (GTK_WIDGET (window));
+  gtk_window_destroy (GTK_WINDOW (setup));
+  g_object_unref (setup);
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
 int
 main (int argc, char **argv)
 {
@@ -140,5 +157,6 @@ main (int argc, char **argv)
   g_test_add_func ("/logs/answer", test_answer);
   g_test_add_func ("/logs/recorded", test_recorded);
   g_test_add_func ("/logs/what-if", test_what_if);
+  g_test_add_func ("/logs/more-nodes", test_more_nodes);
   return g_test_run ();
 }
