@@ -43,6 +43,8 @@ parse_options (Options *self, gboolean imports, int argc, char **argv, GError **
 
   return elector_cli_parse (&argc, &argv, entries, imports ? NULL : &self->scenario, NULL, summary, error)
          && elector_cli_parse_format (self->format, FALSE, &self->printer.format, error)
+         && (!self->printer.beats || self->printer.format != ELECTOR_CLI_JSON
+             || elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("--beats prints text, and no JSON")))
          && (self->since == NULL || elector_parse_duration (self->since, &self->printer.since, error)
              || elector_cli_blame ("--since", error));
 }
@@ -59,8 +61,6 @@ elector_cli_run (int argc, char **argv, GError **error)
     return ELECTOR_CLI_USAGE;
   if (printer->since > elector_scenario_get_until (elector_run_get_scenario (run)))
     return elector_refuse (error, ELECTOR_ERROR_RANGE, _("--since: the run ends before that"));
-  if (printer->beats && printer->format == ELECTOR_CLI_JSON)
-    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("--beats prints text, and no JSON"));
   printer->run = run;
   return elector_cli_print_run (printer);
 }
