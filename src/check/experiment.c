@@ -187,7 +187,7 @@ static gboolean
 add_value (ElectorExperiment *self, const ElectorSweep *sweep, const ElectorProtocol *protocol, const char *value,
            GError **error)
 {
-  ElectorScenarioParts parts = { 0 };
+  g_auto (ElectorScenarioParts) parts = { 0 };
   ElectorSetting *setting;
   char *name = NULL;
   double x = 0;
@@ -195,10 +195,7 @@ add_value (ElectorExperiment *self, const ElectorSweep *sweep, const ElectorProt
   elector_scenario_parts_copy (&parts, sweep->scenario);
   elector_scenario_parts_set_protocol (&parts, protocol);
   if (!set_value (&parts, sweep, value, error))
-    {
-      elector_scenario_parts_clear (&parts);
-      return FALSE;
-    }
+    return FALSE;
   if (sweep->axis != NULL)
     {
       x = read_value (&parts, sweep->axis);

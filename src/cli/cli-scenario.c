@@ -186,17 +186,14 @@ elector_cli_scenario_make_run (const ElectorCliScenario *self, GError **error)
 {
   g_autoptr (ElectorScenario) scenario = NULL;
   g_autoptr (ElectorRun) done = NULL;
-  ElectorScenarioParts parts = { 0 };
-  ElectorIntervention *last = NULL;
+  g_auto (ElectorScenarioParts) parts = { 0 };
+  ElectorIntervention *last;
 
-  if (begin_parts (self, &parts, &done, error) && apply_options (self, &parts, error))
-    {
-      if (done != NULL)
-        last = elector_run_get_last (done);
-      if (last != NULL && self->until == NULL)
-        parts.until = MAX (parts.until, last->fault.time);
-      scenario = elector_scenario_new (&parts);
-    }
-  elector_scenario_parts_clear (&parts);
-  return scenario != NULL ? elector_run_new_planned (scenario, last) : NULL;
+  if (!begin_parts (self, &parts, &done, error) || !apply_options (self, &parts, error))
+    return NULL;
+  last = done != NULL ? elector_run_get_last (done) : NULL;
+  if (last != NULL && self->until == NULL)
+    parts.until = MAX (parts.until, last->fault.time);
+  scenario = elector_scenario_new (&parts);
+  return elector_run_new_planned (scenario, last);
 }

@@ -50,7 +50,7 @@ elector_what_if_free (ElectorWhatIf *self)
 static ElectorScenario *
 make_system (ElectorClusterLog *log, ElectorRemedyKind kind, GError **error)
 {
-  ElectorScenarioParts parts = { 0 };
+  g_auto (ElectorScenarioParts) parts = { 0 };
   ElectorRange *timeout = &parts.config.parameters[RAFT_PARAMETER_ELECTION_TIMEOUT];
 
   elector_scenario_parts_init (&parts, &elector_raft, elector_trace_get_config (log->trace)->n_nodes);
@@ -199,7 +199,7 @@ add_remedy (ElectorWhatIf *self, ElectorClusterLog *log, ElectorRemedyKind kind,
             GCancellable *cancellable)
 {
   g_autoptr (GArray) outcomes = g_array_new (FALSE, FALSE, sizeof (Outcome));
-  ElectorRemedy remedy = { .kind = kind, .option = format_option (log, kind, system) };
+  ElectorRemedy remedy = { .kind = kind };
   g_autofree const char **names = NULL;
   Outcome middle;
 
@@ -223,6 +223,7 @@ add_remedy (ElectorWhatIf *self, ElectorClusterLog *log, ElectorRemedyKind kind,
       remedy.leaderless = middle.leaderless;
       remedy.typical = try_once (system, self, names, &(Outcome) { .seed = middle.seed });
     }
+  remedy.option = format_option (log, kind, system);
   self->n_runs = MIN (self->n_runs, outcomes->len);
   g_array_append_val (self->remedies, remedy);
 }
