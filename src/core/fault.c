@@ -177,28 +177,19 @@ parse_switch (ElectorFault *self, const char *text, GError **error)
   return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("“%s” is neither “on” nor “off”"), text);
 }
 
-/* Takes the link from before a value, if there is one. Returns the value, or NULL. */
-static char *
-parse_own_link (ElectorFault *self, char *text, guint n_nodes, GError **error)
-{
-  char *value;
-
-  if (!begins_with_link (text))
-    return text;
-  value = elector_split_word (text);
-  return parse_link (self, text, n_nodes, error) ? value : NULL;
-}
-
 static gboolean
 parse_operand (ElectorFault *self, char *text, const ElectorConfig *config, GError **error)
 {
   Operand operand = grammar[self->kind].operand;
   char *value = text;
 
-  if (operand == OPERAND_SHARE || operand == OPERAND_DELAY)
-    value = parse_own_link (self, text, config->n_nodes, error);
-  if (value == NULL)
-    return FALSE;
+  /* Takes the link from before a value, if there is one. */
+  if ((operand == OPERAND_SHARE || operand == OPERAND_DELAY) && begins_with_link (text))
+    {
+      value = elector_split_word (text);
+      if (!parse_link (self, text, config->n_nodes, error))
+        return FALSE;
+    }
   switch (operand)
     {
     case OPERAND_NODE:
