@@ -115,10 +115,9 @@ parse_word (ElectorFault *self, const char *text, const ElectorWords *words, gbo
     }
   for (guint i = 0; i < words->length; i++)
     g_string_append_printf (known, "%s%s", i > 0 ? ", " : "", words->ids[i]);
-  g_set_error (error, ELECTOR_ERROR, ELECTOR_ERROR_SYNTAX,
-               is_timer ? _("the algorithm has no timer “%s”; it has: %s")
-                        : _("the algorithm has no message “%s”; it has: %s"), text, known->str);
-  return FALSE;
+  return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                         is_timer ? _("the algorithm has no timer “%s”; it has: %s")
+                                  : _("the algorithm has no message “%s”; it has: %s"), text, known->str);
 }
 
 /* "1>3 OK", with a number like "#2" or without, and for a delay with a duration. */

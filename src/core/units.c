@@ -183,11 +183,9 @@ elector_parse_number (const char *text, guint64 minimum, guint64 maximum, guint6
   if (g_ascii_string_to_unsigned (copy, 10, minimum, maximum, number, &problem))
     return TRUE;
   if (g_error_matches (problem, G_NUMBER_PARSER_ERROR, G_NUMBER_PARSER_ERROR_OUT_OF_BOUNDS))
-    g_set_error (error, ELECTOR_ERROR, ELECTOR_ERROR_RANGE,
-                 _("“%s” is not between %" PRIu64 " and %" PRIu64), copy, minimum, maximum);
-  else
-    g_set_error (error, ELECTOR_ERROR, ELECTOR_ERROR_SYNTAX, _("“%s” is not a whole number"), copy);
-  return FALSE;
+    return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                           _("“%s” is not between %" PRIu64 " and %" PRIu64), copy, minimum, maximum);
+  return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("“%s” is not a whole number"), copy);
 }
 
 /* "150ms", "1.5s": the shortest exact form, which elector_parse_duration() reads back. Not translated. */
