@@ -34,11 +34,9 @@ find (const ElectorConfig *config)
 }
 
 /* Instead of "node 3", its name. The highest number comes first: "node 1" is also in "node 12". */
-static char *
-name_nodes (const ElectorConfig *config, char *text)
+static void
+name_nodes (const ElectorConfig *config, GString *words)
 {
-  GString *words = g_string_new (text);
-
   for (guint i = config->n_nodes; i > 0; i--)
     for (guint j = 0; j < 2; j++)
       {
@@ -47,8 +45,6 @@ name_nodes (const ElectorConfig *config, char *text)
         node = g_strdup_printf (j == 0 ? _("Node %s") : _("node %s"), number);
         g_string_replace (words, node, config->names[i - 1], 0);
       }
-  g_free (text);
-  return g_string_free (words, FALSE);
 }
 
 /* Says a translated text in the words of the system, and with the names of its nodes. Takes text, and returns what to
@@ -57,17 +53,14 @@ char *
 elector_vocabulary_reword (const ElectorConfig *config, char *text)
 {
   int system = find (config);
+  GString *words = g_string_new (text);
 
   if (config->names != NULL)
-    text = name_nodes (config, text);
+    name_nodes (config, words);
   for (guint i = 0; system >= 0 && i < G_N_ELEMENTS (systems->words) && systems[system].words[i][0] != NULL; i++)
-    {
-      g_auto (GStrv) parts = g_strsplit (text, _(systems[system].words[i][0]), -1);
-
-      g_free (text);
-      text = g_strjoinv (_(systems[system].words[i][1]), parts);
-    }
-  return text;
+    g_string_replace (words, _(systems[system].words[i][0]), _(systems[system].words[i][1]), 0);
+  g_free (text);
+  return g_string_free (words, FALSE);
 }
 
 /* Likewise for one of the few words that stand alone, and last as long as the program. So does what is returned. */
