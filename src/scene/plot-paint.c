@@ -28,8 +28,9 @@ get_color (guint curve)
   return ELECTOR_COLOR_CURVE + curve % ELECTOR_N_CURVE_COLORS;
 }
 
+/* Strokes the path in the color and with the dashes of a curve. */
 static void
-set_curve_line (cairo_t *cr, const ElectorPalette *palette, guint curve)
+stroke_curve (cairo_t *cr, const ElectorPalette *palette, guint curve)
 {
   static const double dashes[][2] = { { 0, 0 }, { 7, 3 }, { 2, 3 } };
   const double *dash = dashes[curve / ELECTOR_N_CURVE_COLORS % G_N_ELEMENTS (dashes)];
@@ -38,6 +39,8 @@ set_curve_line (cairo_t *cr, const ElectorPalette *palette, guint curve)
   cairo_set_dash (cr, dash, dash[0] > 0 ? 2 : 0, 0);
   cairo_set_line_width (cr, LINE_WIDTH);
   cairo_set_line_join (cr, CAIRO_LINE_JOIN_ROUND);
+  cairo_stroke (cr);
+  cairo_set_dash (cr, NULL, 0, 0);
 }
 
 static double
@@ -156,9 +159,7 @@ paint_line (const ElectorPlotScene *scene, ElectorPen *pen, guint i)
     }
   if (curve->is_steps && curve->vertices->len > 0)
     cairo_line_to (cr, scene->left + scene->width, before);
-  set_curve_line (cr, &pen->palette, i);
-  cairo_stroke (cr);
-  cairo_set_dash (cr, NULL, 0, 0);
+  stroke_curve (cr, &pen->palette, i);
   if (scene->y.unit == ELECTOR_PLOT_ROW && curve->vertices->len > 0) /* the line of a row says where it is */
     {
       const ElectorPlotVertex *top = &g_array_index (curve->vertices, ElectorPlotVertex, curve->vertices->len - 1);
@@ -206,11 +207,9 @@ paint_marks (const ElectorPlotScene *scene, ElectorPen *pen, guint i)
 void
 elector_plot_paint_sample (cairo_t *cr, const ElectorPalette *palette, guint curve, double x, double y, double width)
 {
-  set_curve_line (cr, palette, curve);
   cairo_move_to (cr, x, y);
   cairo_line_to (cr, x + width, y);
-  cairo_stroke (cr);
-  cairo_set_dash (cr, NULL, 0, 0);
+  stroke_curve (cr, palette, curve);
 }
 
 typedef struct
@@ -254,11 +253,9 @@ paint_names (const ElectorPlotScene *scene, ElectorPen *pen)
       End *end = &ends[i - 1];
 
       end->name = MIN (end->name, next);
-      set_curve_line (pen->cr, &pen->palette, end->curve);
       cairo_move_to (pen->cr, right, end->end);
       cairo_line_to (pen->cr, right + NAME_GAP - 4, end->name);
-      cairo_stroke (pen->cr);
-      cairo_set_dash (pen->cr, NULL, 0, 0);
+      stroke_curve (pen->cr, &pen->palette, end->curve);
       write_text (pen, elector_plot_scene_get_curve (scene, end->curve)->name, right + NAME_GAP, end->name, 0);
     }
 }
