@@ -516,31 +516,24 @@ elector_stage_scene_extend (const ElectorStageScene *self, const ElectorSegment 
   return (ElectorSegment) { { line->start.x - dx, line->start.y - dy }, { line->start.x + dx, line->start.y + dy } };
 }
 
-/* Splits a vector into its part along a direction and its part across it. */
-static void
-split (ElectorDirection direction, double dx, double dy, double *along, double *aside)
-{
-  gboolean horizontal = direction == ELECTOR_DIRECTION_LEFT || direction == ELECTOR_DIRECTION_RIGHT;
-  gboolean backward = direction == ELECTOR_DIRECTION_LEFT || direction == ELECTOR_DIRECTION_UP;
-
-  *along = (horizontal ? dx : dy) * (backward ? -1 : 1);
-  *aside = fabs (horizontal ? dy : dx);
-}
-
 /* The node to which an arrow key moves: the nearest one in that direction, or ELECTOR_NO_NODE. Distance across the
  * direction counts double, so that the opposite key mostly leads back. */
 ElectorNodeId
 elector_stage_scene_get_neighbor (const ElectorStageScene *self, ElectorNodeId node, ElectorDirection direction)
 {
   ElectorPoint from = elector_stage_scene_get_node (self, node);
+  gboolean horizontal = direction == ELECTOR_DIRECTION_LEFT || direction == ELECTOR_DIRECTION_RIGHT;
+  gboolean backward = direction == ELECTOR_DIRECTION_LEFT || direction == ELECTOR_DIRECTION_UP;
   ElectorNodeId neighbor = ELECTOR_NO_NODE;
   double best = G_MAXDOUBLE;
 
   for (guint i = 0; i < self->n_nodes; i++)
     {
-      double along, aside;
+      /* Splits the way to the node into its part along the direction and its part across it. */
+      double dx = self->nodes[i].x - from.x, dy = self->nodes[i].y - from.y;
+      double along = (horizontal ? dx : dy) * (backward ? -1 : 1);
+      double aside = fabs (horizontal ? dy : dx);
 
-      split (direction, self->nodes[i].x - from.x, self->nodes[i].y - from.y, &along, &aside);
       /* Differences below half a pixel are rounding errors. If two nodes are equally far, the lower id wins. */
       if (along > 0.5 && along + 2 * aside < best - 0.001)
         {
