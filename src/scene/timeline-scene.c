@@ -240,17 +240,6 @@ paint_node (const ElectorTimelineScene *self, const ElectorHistory *history, Ele
     }
 }
 
-/* The band that a column belongs to, without its width. */
-static ElectorTimelineBand
-make_band (const ElectorTimelineScene *self, const ElectorHistory *history, guint row, guint column, guint32 value)
-{
-  ElectorTimelineBand band = { .row = row, .state = value >> COLUMN_SHIFT, .x = self->left + column };
-
-  if (self->nodes_per_row == 1 && band.state != ELECTOR_TIMELINE_NOTHING)
-    band.term = elector_history_get_spans (history, (ElectorNodeId) (row + 1), NULL)[COLUMN_INDEX (value)].term;
-  return band;
-}
-
 static void
 update_bands (ElectorTimelineScene *self, const ElectorHistory *history)
 {
@@ -266,13 +255,17 @@ update_bands (ElectorTimelineScene *self, const ElectorHistory *history)
         paint_node (self, history, (ElectorNodeId) (i + 1), columns);
       for (guint from = 0, to; from < n; from = to)
         {
-          ElectorTimelineBand band = make_band (self, history, row, from, columns[from]);
+          /* The band that the column belongs to. */
+          ElectorTimelineBand band = { .row = row, .state = columns[from] >> COLUMN_SHIFT, .x = self->left + from };
 
           for (to = from + 1; to < n && columns[to] == columns[from]; to++)
             ;
+          if (band.state == ELECTOR_TIMELINE_NOTHING)
+            continue;
           band.width = to - from;
-          if (band.state != ELECTOR_TIMELINE_NOTHING)
-            g_array_append_val (self->bands, band);
+          if (self->nodes_per_row == 1)
+            band.term = elector_history_get_spans (history, row + 1, NULL)[COLUMN_INDEX (columns[from])].term;
+          g_array_append_val (self->bands, band);
         }
     }
 }
