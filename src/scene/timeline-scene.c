@@ -35,21 +35,11 @@
 /* The scale before anybody has zoomed. */
 #define STANDARD_SCALE 1500.0
 
-static void
-make_lists (ElectorTimelineScene *self)
-{
-  self->bands = g_array_new (FALSE, FALSE, sizeof (ElectorTimelineBand));
-  self->reigns = g_array_new (FALSE, FALSE, sizeof (ElectorTimelineReign));
-  self->arrows = g_array_new (FALSE, FALSE, sizeof (ElectorTimelineArrow));
-  self->marks = g_array_new (FALSE, FALSE, sizeof (ElectorTimelineMark));
-  self->breaks = g_array_new (FALSE, FALSE, sizeof (ElectorTimelineBreak));
-}
-
 void
 elector_timeline_scene_init (ElectorTimelineScene *self)
 {
   *self = (ElectorTimelineScene) { .usec_per_pixel = STANDARD_SCALE, .left = LEFT, .top = TOP };
-  make_lists (self);
+  elector_timeline_scene_forget (self);
 }
 
 void
@@ -445,7 +435,11 @@ void
 elector_timeline_scene_forget (ElectorTimelineScene *self)
 {
   elector_timeline_scene_clear (self);
-  make_lists (self);
+  self->bands = g_array_new (FALSE, FALSE, sizeof (ElectorTimelineBand));
+  self->reigns = g_array_new (FALSE, FALSE, sizeof (ElectorTimelineReign));
+  self->arrows = g_array_new (FALSE, FALSE, sizeof (ElectorTimelineArrow));
+  self->marks = g_array_new (FALSE, FALSE, sizeof (ElectorTimelineMark));
+  self->breaks = g_array_new (FALSE, FALSE, sizeof (ElectorTimelineBreak));
 }
 
 /* Finds what is visible. */
