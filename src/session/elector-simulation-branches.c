@@ -95,15 +95,13 @@ elector_simulation_toggle_crash (ElectorSimulation *self, ElectorNodeId node)
 static guint
 find_position (ElectorSimulation *self, ElectorRun *run, const ElectorPlace *cursor)
 {
-  gint64 begin = self->clock (self->clock_data);
+  gint64 deadline = self->clock (self->clock_data) + PATIENCE_USEC;
   ElectorTrace *trace = elector_run_get_trace (run);
   guint position;
   guint64 events;
 
-  for (guint steps = 1; elector_run_step (run, cursor->time); steps++)
-    if (steps % ELECTOR_SIMULATION_BUDGET_STEPS == 0 && self->clock (self->clock_data) - begin > PATIENCE_USEC)
-      return elector_trace_get_length (trace);
-  elector_run_advance (run, cursor->time);
+  if (!elector_simulation_run_to (self, run, cursor->time, deadline))
+    return elector_trace_get_length (trace);
   position = elector_trace_find_time (trace, cursor->time);
   for (events = elector_run_count_events (run, position);
        events > cursor->n_events && position > elector_run_get_start (run); events--)

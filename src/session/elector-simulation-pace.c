@@ -33,7 +33,7 @@ get_reach (ElectorSimulation *self)
 static void
 look_ahead (ElectorSimulation *self)
 {
-  gint64 begin = self->clock (self->clock_data);
+  gint64 deadline = self->clock (self->clock_data) + AHEAD_BUDGET_USEC;
   ElectorTime reach = get_reach (self), target = self->state.time + reach;
   ElectorTrace *trace;
 
@@ -49,10 +49,7 @@ look_ahead (ElectorSimulation *self)
   if (elector_run_get_time (self->ahead) >= target - reach / 2 || elector_run_get_source (self->ahead) != NULL)
     return;
   g_clear_pointer (&self->table, elector_pace_free);
-  for (guint steps = 1; elector_run_step (self->ahead, target); steps++)
-    if (steps % ELECTOR_SIMULATION_BUDGET_STEPS == 0 && self->clock (self->clock_data) - begin > AHEAD_BUDGET_USEC)
-      return;
-  elector_run_advance (self->ahead, target);
+  elector_simulation_run_to (self, self->ahead, target, deadline);
 }
 
 /* The beats of the run, complete as far as they are known: the last ones may lie after the cursor. Borrowed, valid

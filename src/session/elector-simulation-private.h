@@ -55,6 +55,7 @@ struct _ElectorSimulation
 void elector_simulation_move (ElectorSimulation *self, guint position, ElectorTime time);
 void elector_simulation_show (ElectorSimulation *self, guint position, ElectorTime time);
 void elector_simulation_schedule (ElectorSimulation *self);
+gboolean elector_simulation_run_to (ElectorSimulation *self, ElectorRun *run, ElectorTime target, gint64 deadline);
 void elector_simulation_watch (ElectorSimulation *self);
 void elector_simulation_forget_ahead (ElectorSimulation *self);
 gboolean elector_simulation_follow_pace (ElectorSimulation *self, double seconds, ElectorTime *time);

@@ -427,18 +427,15 @@ elector_simulation_schedule (ElectorSimulation *self)
   self->timer = g_timeout_add ((guint) CLAMP (msec, TIMER_MSEC_MIN, TIMER_MSEC_MAX), timer_cb, self);
 }
 
-/* Runs on to target, or as far as the time for one update allows. Returns how far it came. */
-static ElectorTime
-run_to (ElectorSimulation *self, ElectorTime target)
+/* Lets a run go on to target. Returns FALSE if it is left on the way, because the real time has passed deadline. */
+gboolean
+elector_simulation_run_to (ElectorSimulation *self, ElectorRun *run, ElectorTime target, gint64 deadline)
 {
-  gint64 begin = self->clock (self->clock_data);
-
-  for (guint steps = 1; elector_run_step (self->run, target); steps++)
-    if (steps % ELECTOR_SIMULATION_BUDGET_STEPS == 0
-        && self->clock (self->clock_data) - begin > ELECTOR_SIMULATION_BUDGET_USEC)
-      return elector_run_get_time (self->run);
-  elector_run_advance (self->run, target);
-  return target;
+  for (guint steps = 1; elector_run_step (run, target); steps++)
+    if (steps % ELECTOR_SIMULATION_BUDGET_STEPS == 0 && self->clock (self->clock_data) > deadline)
+      return FALSE;
+  elector_run_advance (run, target);
+  return TRUE;
 }
 
 /* Whether it keeps up with the speed. One slow moment says little, so it is late for a while. */
@@ -502,7 +499,9 @@ elector_simulation_update (ElectorSimulation *self)
     target = until;
   if (target > elector_run_get_time (self->run))
     {
-      ElectorTime came_to = run_to (self, target);
+      gint64 deadline = self->clock (self->clock_data) + ELECTOR_SIMULATION_BUDGET_USEC;
+      ElectorTime came_to = elector_simulation_run_to (self, self->run, target, deadline)
+                              ? target : elector_run_get_time (self->run);
 
       reached = came_to == target;
       target = came_to;
