@@ -63,6 +63,17 @@ shown_free (Shown *self)
   g_free (self);
 }
 
+/* Lets algorithms compete again. Returns whether branches did. */
+static gboolean
+leave_branches (ElectorShowdown *self)
+{
+  gboolean left = self->names[0] != NULL;
+
+  for (guint i = 0; i < ELECTOR_SHOWDOWN_MIN; i++)
+    g_clear_pointer (&self->names[i], g_free);
+  return left;
+}
+
 static void
 elector_showdown_dispose (GObject *object)
 {
@@ -73,8 +84,7 @@ elector_showdown_dispose (GObject *object)
   g_clear_pointer (&self->contestants, g_ptr_array_unref);
   g_clear_object (&self->script);
   g_clear_pointer (&self->before, shown_free);
-  for (guint i = 0; i < ELECTOR_SHOWDOWN_MIN; i++)
-    g_clear_pointer (&self->names[i], g_free);
+  leave_branches (self);
   G_OBJECT_CLASS (elector_showdown_parent_class)->dispose (object);
 }
 
@@ -260,17 +270,6 @@ relay_cb (const ElectorFault *fault, gpointer user_data)
     }
   end_change (self, before);
   return changed;
-}
-
-/* Lets algorithms compete again. Returns whether branches did. */
-static gboolean
-leave_branches (ElectorShowdown *self)
-{
-  gboolean left = self->names[0] != NULL;
-
-  for (guint i = 0; i < ELECTOR_SHOWDOWN_MIN; i++)
-    g_clear_pointer (&self->names[i], g_free);
-  return left;
 }
 
 /* Starts another script from its beginning, paused. Undo brings back what was. */
