@@ -99,15 +99,15 @@ static struct
 } popup_of_gdk;
 
 /* A page may scroll a popover's button away. If that is off the screen, GDK finds no monitor, fails an assertion, and
- * gives the popover any size. So the popover points to the nearest place in the window. */
+ * gives the popover any size. So it points to the middle of the window then: the edge may be off the screen, too. */
 static gboolean
 present_popup (GdkPopup *popup, int width, int height, GdkPopupLayout *layout)
 {
-  GdkRectangle anchor = *gdk_popup_layout_get_anchor_rect (layout);
+  GdkSurface *parent = gdk_popup_get_parent (popup);
+  GdkRectangle window = { 0, 0, gdk_surface_get_width (parent), gdk_surface_get_height (parent) };
 
-  anchor.x = CLAMP (anchor.x, MIN (1 - anchor.width, 0), gdk_surface_get_width (gdk_popup_get_parent (popup)) - 1);
-  anchor.y = CLAMP (anchor.y, MIN (1 - anchor.height, 0), gdk_surface_get_height (gdk_popup_get_parent (popup)) - 1);
-  gdk_popup_layout_set_anchor_rect (layout, &anchor);
+  if (!gdk_rectangle_intersect (gdk_popup_layout_get_anchor_rect (layout), &window, NULL))
+    gdk_popup_layout_set_anchor_rect (layout, &(GdkRectangle) { window.width / 2, window.height / 2, 1, 1 });
   return popup_of_gdk.present (popup, width, height, layout);
 }
 

@@ -485,7 +485,7 @@ assert_at_window (GtkWidget *popover, GtkWidget *window)
   y = gdk_popup_get_position_y (GDK_POPUP (surface));
   g_assert_true (gtk_widget_get_mapped (popover));
   g_assert_cmpint (y + gdk_surface_get_height (surface), >=, 0);
-  g_assert_cmpint (y, <=, gdk_surface_get_height (parent) + gtk_widget_get_height (gtk_widget_get_parent (popover)));
+  g_assert_cmpint (y, <=, gdk_surface_get_height (parent));
 }
 
 /* A page may take a button far off the screen, before its popover opens or while it is open. */
