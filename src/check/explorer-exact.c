@@ -3,7 +3,7 @@
 /* Searches a cluster whose states list each message under way.
  *
  * The search of explorer-async.c falls back to this one if it cannot build its machines. The network then stays the
- * same: a delivery takes nothing away, so whatever was sent may arrive at any time, never, or again. */
+ * same: a set that only grows. Whatever was sent may arrive at any time, never, or again. */
 
 #include "explorer-model.h"
 #include "explorer-walk.h"
@@ -28,6 +28,7 @@ typedef struct
   ElectorSuccessor at; /* the state to which the moves of the finding lead */
   int time;            /* when they do, in lockstep, in units; otherwise 0 */
   GArray *spares;      /* guint16: for each move, the message of which it leaves a copy that nobody has needed, or 0 */
+  GArray *again;       /* guint16: see note_again() */
 } Exact;
 
 /* Whether the step is neither a fault nor a recovery. */
@@ -84,24 +85,44 @@ count (gpointer data, ElectorSearchProgress *progress)
 
 /* --- What was found --- */
 
+static guint
+count_in (const GArray *messages, guint16 number)
+{
+  return elector_model_count_message ((gconstpointer) messages->data, messages->len, number);
+}
+
+static guint
+count_listed (const Exact *self, guint16 number)
+{
+  return elector_model_count_message (self->at.words + self->model.first_message, self->walk->search->max_pending,
+                                      number);
+}
+
 /* Takes a message for the next move. If only spare copies of it are left, the move that left the last one needs it. */
 static void
 take_message (Exact *self, guint16 number)
 {
-  guint n_left = 0, last = 0;
+  guint16 *spares = (guint16 *) (gpointer) self->spares->data;
+  guint last = self->spares->len;
 
-  for (guint i = self->model.first_message; i < self->model.n_words; i++)
-    n_left += self->at.words[i] == number;
-  for (guint i = 0; i < self->spares->len; i++)
-    if (g_array_index (self->spares, guint16, i) == number)
-      {
-        n_left--;
-        last = i;
-      }
-  if (n_left > 0)
+  if (count_listed (self, number) + count_in (self->again, number) > count_in (self->spares, number))
     return;
-  g_array_index (self->spares, guint16, last) = 0;
+  while (spares[--last] != number)
+    ;
+  spares[last] = 0;
   g_array_index (self->walk->finding->moves, ElectorMove, last).kind = ELECTOR_MOVE_DUPLICATE;
+}
+
+/* Notes what the next move sends although it is under way: a search that falls back lists it only once. */
+static void
+note_again (Exact *self, const ElectorSuccessor *next)
+{
+  ElectorModelView *view = &self->workers[0].view;
+  const ElectorModelStep *step = elector_model_get_step (view, next->node, self->at.words[next->node], next->input, 0);
+
+  for (guint i = step->sent; i < step->sent + step->n_sent; i++)
+    if (count_listed (self, g_array_index (view->sent, guint16, i)) > 0)
+      g_array_append_val (self->again, g_array_index (view->sent, guint16, i));
 }
 
 static void
@@ -120,6 +141,8 @@ add_move (Exact *self, const ElectorSuccessor *successor)
     move.message = *(const ElectorMessage *) elector_numbering_get (&self->model.messages, successor->what);
   if (move.message.from != ELECTOR_NO_NODE)
     take_message (self, successor->what);
+  if (self->walk->search->falls_back)
+    note_again (self, successor);
   g_array_append_val (self->spares, spare);
   self->at = *successor;
   self->time += self->at.passed;
@@ -258,6 +281,7 @@ end (gpointer data)
   elector_walk_end (self->walk);
   elector_model_clear (&self->model);
   g_array_unref (self->spares);
+  g_array_unref (self->again);
   g_free (self->workers);
   g_free (self);
 }
@@ -272,6 +296,7 @@ elector_exact_begin (ElectorWalk *walk)
 
   self->walk = walk;
   self->spares = g_array_new (FALSE, FALSE, sizeof (guint16));
+  self->again = g_array_new (FALSE, FALSE, sizeof (guint16));
   elector_model_init (&self->model, walk->search);
   elector_walk_begin (walk, &kind, self, (self->model.n_words + 3) / 4 * sizeof (guint64));
   self->workers = g_new0 (Worker, walk->n_workers);

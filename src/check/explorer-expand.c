@@ -22,7 +22,7 @@ typedef struct
   guint n_draws;
   guint client_word;
   gboolean has_cuts;
-  gboolean is_timed;
+  gboolean is_late; /* the fingerprint is known only when the state has been made */
 } Shape;
 
 static const Shape plain = { .n_names = 1, .n_draws = 1 };
@@ -30,7 +30,8 @@ static const Shape plain = { .n_names = 1, .n_draws = 1 };
 static Shape
 get_shape (const ElectorModel *self)
 {
-  return (Shape) { self->n_names, self->n_draws, self->client_word, self->search->max_cuts > 0, self->is_timed };
+  return (Shape) { self->n_names, self->n_draws, self->client_word, self->search->max_cuts > 0,
+                   self->is_timed || self->search->falls_back };
 }
 
 /* --- States --- */
@@ -348,7 +349,7 @@ typedef struct
 {
   const Change *change;
   ElectorModelStep step;
-  guint64 fingerprint; /* but not in lockstep: time passes first */
+  guint64 fingerprint; /* unless it is known late */
   guint16 client;
 } Outcome;
 
@@ -387,7 +388,7 @@ list_outcomes (ElectorModelView *self, Shape shape, const Expansion *expansion, 
       if (shape.client_word > 0)
         outcome->client = elector_model_tell_client (self, outcome->client, change->node, &outcome->step,
                                                      change->kind == ELECTOR_MOVE_WRITE);
-      if (!shape.is_timed)
+      if (!shape.is_late)
         {
           if (!make_room (self, expansion, outcome))
             continue;
@@ -402,6 +403,18 @@ list_outcomes (ElectorModelView *self, Shape shape, const Expansion *expansion, 
   return outcome;
 }
 
+/* Copies those messages that are not under way yet. Returns their number. */
+static guint
+leave_out_listed (const Expansion *expansion, const guint16 *sent, guint n, guint16 *kept)
+{
+  guint n_kept = 0;
+
+  for (guint i = 0; i < n; i++)
+    if (elector_model_count_message (expansion->messages, expansion->n_messages, sent[i]) == 0)
+      kept[n_kept++] = sent[i];
+  return n_kept;
+}
+
 /* Adds the state after a step. */
 static G_ALWAYS_INLINE inline void
 add_successor (ElectorModelView *self, Shape shape, Expansion *expansion, Outcome *outcome)
@@ -413,15 +426,18 @@ add_successor (ElectorModelView *self, Shape shape, Expansion *expansion, Outcom
   const guint16 *sent = &g_array_index (self->sent, guint16, outcome->step.sent);
   guint16 kept[G_MAXUINT8];
 
-  if (shape.has_cuts)
+  if (shape.has_cuts || (shape.is_late && model->search->falls_back))
     {
-      outcome->step.n_sent = (guint8) elector_model_leave_out_cut (model, expansion->words, sent, outcome->step.n_sent,
-                                                                   kept);
+      guint n = outcome->step.n_sent;
+
+      n = shape.has_cuts ? elector_model_leave_out_cut (model, expansion->words, sent, n, kept)
+                         : leave_out_listed (expansion, sent, n, kept);
+      outcome->step.n_sent = (guint8) n;
       sent = kept;
     }
-  if (shape.is_timed && !make_room (self, expansion, outcome))
+  if (shape.is_late && !make_room (self, expansion, outcome))
     return;
-  if (!shape.is_timed && elector_recent_note (expansion->recent, outcome->fingerprint, 0))
+  if (!shape.is_late && elector_recent_note (expansion->recent, outcome->fingerprint, 0))
     {
       self->n_recent++;
       return;
@@ -431,7 +447,7 @@ add_successor (ElectorModelView *self, Shape shape, Expansion *expansion, Outcom
   words[model->n_nodes] = (guint16) change->used;
   words[change->node] = outcome->step.next;
   insert (model, messages, take_off (model, messages, change->gone), sent, outcome->step.n_sent);
-  if (!shape.is_timed)
+  if (!shape.is_late)
     successor->fingerprint = outcome->fingerprint;
   else
     {
@@ -439,12 +455,14 @@ add_successor (ElectorModelView *self, Shape shape, Expansion *expansion, Outcom
         elector_model_note_deposed (self, words);
       if (change->kind == ELECTOR_MOVE_CUT)
         elector_model_cut_link (self, words, change->node, change->what);
-      let_time_pass (self, words);
+      if (model->is_timed)
+        let_time_pass (self, words);
       successor->fingerprint = get_fingerprint (model, words);
     }
   successor->kind = (guint8) change->kind;
   successor->node = (guint8) change->node;
   successor->what = (guint16) change->what;
+  successor->input = (guint16) change->input;
   successor->passed = (guint16) self->passed;
   expansion->n_successors++;
 }
@@ -490,7 +508,7 @@ elector_model_expand (ElectorModelView *self, const guint16 *words, ElectorSucce
 {
   const ElectorModel *model = self->model;
 
-  if (model->n_names == 1 && model->client_word == 0 && !model->is_timed)
+  if (model->n_names == 1 && model->client_word == 0 && !get_shape (model).is_late)
     return expand (self, plain, words, successors, recent);
   return expand (self, get_shape (model), words, successors, recent);
 }

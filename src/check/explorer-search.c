@@ -345,6 +345,14 @@ elector_search_counts_messages (const ElectorSearch *self)
          || (elector_search_has_terms (self) && self->max_term == 0);
 }
 
+/* Lets a search that does not count messages do without machines. The explorer does so if they get too large. */
+void
+elector_search_fall_back (ElectorSearch *self)
+{
+  self->falls_back = TRUE;
+  self->max_pending = ELECTOR_EXPLORER_MAX_PENDING;
+}
+
 /* Whether a state has a list of its messages, with room for max_pending. */
 gboolean
 elector_search_lists_messages (const ElectorSearch *self)

@@ -88,17 +88,14 @@ cancelled_cb (GCancellable *cancellable, ElectorWalk *walk)
 static ElectorOutcome
 begin (ElectorExplorer *self)
 {
-  ElectorOutcome outcome = ELECTOR_OUTCOME_TOO_MANY;
-
   if (!elector_search_lists_messages (&self->search))
     {
-      outcome = elector_async_begin (&self->walk);
-      self->search.falls_back = outcome == ELECTOR_OUTCOME_TOO_MANY;
+      ElectorOutcome outcome = elector_async_begin (&self->walk);
+
+      if (outcome != ELECTOR_OUTCOME_TOO_MANY)
+        return outcome;
+      elector_search_fall_back (&self->search);
     }
-  if (outcome != ELECTOR_OUTCOME_TOO_MANY)
-    return outcome;
-  if (self->search.falls_back)
-    self->search.max_pending = ELECTOR_EXPLORER_MAX_PENDING;
   elector_exact_begin (&self->walk);
   if (self->walk.stop == ELECTOR_OUTCOME_NONE)
     return ELECTOR_OUTCOME_NONE;

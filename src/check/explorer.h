@@ -94,7 +94,7 @@ typedef struct
   gboolean exact;       /* keep whole states: no collisions, but no symmetry either */
   gboolean symmetry;    /* treat states as one if they differ only in the names of nodes; some algorithms only */
   gboolean bounded;     /* count the messages under way even if the properties do not need it */
-  gboolean falls_back;  /* build no machines; the explorer sets it if a node has too many states for one */
+  gboolean falls_back;  /* see elector_search_fall_back() */
   guint32 reductions;   /* ElectorReduction, where the search does not count messages */
   guint n_threads;      /* 0: one for each core */
   guint64 max_memory;   /* bytes */
@@ -167,6 +167,7 @@ void elector_search_init_from (ElectorSearch *self, ElectorScenario *start);
 void elector_search_set_nodes (ElectorSearch *self, guint n_nodes);
 void elector_search_set_properties (ElectorSearch *self, guint32 properties);
 void elector_search_set_assumption (ElectorSearch *self, ElectorAssumption assumption);
+void elector_search_fall_back (ElectorSearch *self);
 gboolean elector_search_check (const ElectorSearch *self, GError **error);
 void elector_search_get_node_config (const ElectorSearch *self, ElectorConfig *config);
 guint elector_search_count_draws (const ElectorConfig *config);

@@ -178,12 +178,25 @@ elector_verdicts_look_up (const ElectorSearch *search, ElectorSearchVerdict *ver
   return verdict->outcome != ELECTOR_OUTCOME_NONE;
 }
 
+/* Returns the search as it was made when its verdict was stored. */
+ElectorSearch
+elector_verdicts_get_search (const ElectorSearch *asked)
+{
+  g_autofree char *key = make_key (asked);
+  ElectorSearch search = *asked;
+
+  if (g_key_file_has_key (get_store (), key, "falls-back", NULL))
+    elector_search_fall_back (&search);
+  return search;
+}
+
 /* Returns the run that a search has found, or NULL. */
 ElectorScenario *
 elector_verdicts_load_run (const ElectorSearch *search, const char *title)
 {
   g_autofree char *key = make_key (search), *text = g_key_file_get_string (get_store (), key, "run", NULL);
   g_autoptr (ElectorScenario) run = text != NULL ? elector_scenario_new_from_data (text, -1, key, NULL) : NULL;
+  ElectorSearch made = elector_verdicts_get_search (search);
   ElectorScenarioParts parts;
 
   if (run == NULL)
@@ -192,7 +205,7 @@ elector_verdicts_load_run (const ElectorSearch *search, const char *title)
   g_free (parts.title);
   g_free (parts.description);
   parts.title = g_strdup (title);
-  parts.description = elector_search_format_bounds (search);
+  parts.description = elector_search_format_bounds (&made);
   return elector_scenario_new (&parts);
 }
 
@@ -215,6 +228,8 @@ elector_verdicts_write (ElectorExplorer *explorer, GKeyFile *store, ElectorSearc
     return;
   g_key_file_set_integer (store, key, "outcome", (int) verdict->outcome);
   g_key_file_set_uint64 (store, key, "states", verdict->n_states);
+  if (elector_explorer_get_search (explorer)->falls_back)
+    g_key_file_set_boolean (store, key, "falls-back", TRUE);
   if (verdict->vacant)
     g_key_file_set_boolean (store, key, "vacant", TRUE);
   if (run == NULL)

@@ -47,6 +47,7 @@ typedef struct
 } ElectorSearchVerdict;
 
 gboolean elector_verdicts_look_up (const ElectorSearch *search, ElectorSearchVerdict *verdict);
+ElectorSearch elector_verdicts_get_search (const ElectorSearch *asked);
 ElectorScenario *elector_verdicts_load_run (const ElectorSearch *search, const char *title);
 void elector_verdicts_write (ElectorExplorer *explorer, GKeyFile *store, ElectorSearchVerdict *verdict);
 gboolean elector_verdicts_differ (const ElectorSearchVerdict *one, const ElectorSearchVerdict *other);

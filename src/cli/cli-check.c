@@ -380,6 +380,8 @@ print_json (ElectorExplorer *explorer)
     add_break (builder, explorer);
   elector_cli_add_number (builder, "states", progress.n_states);
   elector_cli_add_number (builder, "transitions", progress.n_transitions);
+  if (search->falls_back)
+    elector_cli_add_number (builder, "room", search->max_pending);
   elector_cli_add_number (builder, "full", progress.n_full);
   elector_cli_add_number (builder, "depth", progress.depth);
   elector_cli_add_number (builder, "memory", progress.memory);

@@ -30,6 +30,7 @@ static struct
   guint n_ended;   /* both searches came to a verdict */
   guint n_stopped; /* they were compared only as far as both got */
   guint least_depth;
+  guint n_plain;   /* the search without machines came to a verdict */
 } tally[MAX_NODES + 1];
 
 static Result
@@ -97,11 +98,12 @@ assert_like_exact (const ElectorSearch *search, const Result *all)
   counting.max_losses = counting.max_duplicates = 1;
   other = find (&counting);
   assert_covers (all, &other);
-  plain.falls_back = TRUE;
+  elector_search_fall_back (&plain);
   other = find (&plain);
   assert_covers (all, &other);
   if (other.progress.n_full == 0)
     assert_covers (&other, all);
+  tally[3].n_plain += has_ended (&other);
 }
 
 static void
@@ -165,6 +167,7 @@ test_reductions (gconstpointer data)
                       tally[n].n_stopped, tally[n].least_depth);
     else if (tally[n].n_ended > 0)
       g_test_message ("%u nodes: %u comparisons, all to the end", n, tally[n].n_ended);
+  g_test_message ("3 nodes without machines: %u comparisons to the end", tally[3].n_plain);
   memset (tally, 0, sizeof tally);
 }
 

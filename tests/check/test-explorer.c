@@ -362,6 +362,12 @@ test_fall_back (void)
   search.config.rules |= 1u << RING_RULE_TRY_ONCE;
   search.properties = 1u << ELECTOR_PROPERTY_AVAILABILITY;
   g_assert_cmpuint (assert_found (&search, ELECTOR_PROPERTY_AVAILABILITY, 15), ==, 5);
+
+  /* A vote that is asked for again is answered again. That must not fill the network. */
+  search = make_search (&elector_raft, 3, 0);
+  search.max_timeouts = 1;
+  elector_search_fall_back (&search);
+  assert_holds (&search);
 }
 
 /* A ring with a crashed node never elects, unless it is repaired. Bully does. */

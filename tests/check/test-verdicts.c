@@ -171,6 +171,27 @@ test_same (void)
 #undef TRY
 }
 
+/* A search that has fallen back is found under its question, and still names its bound. */
+static void
+test_fallen_back (void)
+{
+  g_autoptr (ElectorExplorer) explorer = NULL;
+  g_autoptr (ElectorScenario) run = NULL;
+  ElectorConfig config;
+  ElectorSearch search;
+  ElectorSearchVerdict verdict;
+
+  elector_config_init (&config, elector_registry_find_protocol ("ring"), 3);
+  config.rules = 1u << elector_protocol_find_rule (config.protocol, "repair-ring");
+  elector_search_init (&search, &config);
+  explorer = elector_explorer_new (&search, NULL);
+  elector_explorer_run (explorer, NULL);
+  elector_verdicts_write (explorer, NULL, &verdict);
+  g_assert_true (elector_verdicts_look_up (&search, &verdict));
+  run = elector_verdicts_load_run (&search, NULL);
+  g_assert_nonnull (strstr (elector_scenario_get_description (run), "at most 24 messages"));
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -185,5 +206,6 @@ main (int argc, char *argv[])
   g_test_add_func ("/verdicts/known", test_known);
   g_test_add_func ("/verdicts/purposes", test_purposes);
   g_test_add_func ("/verdicts/same", test_same);
+  g_test_add_func ("/verdicts/fallen-back", test_fallen_back);
   return g_test_run ();
 }

@@ -548,7 +548,8 @@ elector_question_view_ask (ElectorQuestionView *self, const ElectorSearch *searc
   stop (self);
   g_clear_pointer (&self->done, elector_explorer_unref);
   g_set_object (&self->start, search->start);
-  self->search = self->answered = *search;
+  self->search = *search;
+  self->answered = elector_verdicts_get_search (search);
   show_question (self);
   gtk_widget_set_visible (self->waiting, FALSE);
   gtk_widget_set_sensitive (self->outcome, known);
