@@ -225,8 +225,7 @@ run_thread (GTask *task, gpointer source, gpointer data, GCancellable *cancellab
 static void
 stop (ElectorExperimentView *self)
 {
-  if (self->cancellable != NULL)
-    g_cancellable_cancel (self->cancellable);
+  g_cancellable_cancel (self->cancellable);
   g_clear_object (&self->cancellable);
   g_clear_handle_id (&self->progress_source, g_source_remove);
   g_clear_pointer (&self->pending, elector_results_unref);
@@ -275,7 +274,6 @@ run_action (GtkWidget *widget, const char *name, GVariant *parameter)
   progress_cb (self);
   task = g_task_new (self, self->cancellable, finished_cb, NULL);
   g_task_set_task_data (task, g_atomic_rc_box_acquire (self->pending), (GDestroyNotify) elector_results_unref);
-  g_task_set_return_on_cancel (task, FALSE);
   g_task_run_in_thread (task, run_thread);
   update_actions (self);
 }

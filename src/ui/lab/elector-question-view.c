@@ -251,8 +251,7 @@ static void ask_rules (ElectorQuestionView *self, guint first);
 static void
 stop (ElectorQuestionView *self)
 {
-  if (self->cancellable != NULL)
-    g_cancellable_cancel (self->cancellable);
+  g_cancellable_cancel (self->cancellable);
   g_clear_object (&self->cancellable);
   g_clear_handle_id (&self->progress_source, g_source_remove);
   g_clear_pointer (&self->explorer, elector_explorer_unref);
@@ -401,8 +400,7 @@ stop_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
   ElectorQuestionView *self = ELECTOR_QUESTION_VIEW (widget);
 
-  if (self->cancellable != NULL)
-    g_cancellable_cancel (self->cancellable);
+  g_cancellable_cancel (self->cancellable);
 }
 
 /* --- What the answer rests on --- */

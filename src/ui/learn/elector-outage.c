@@ -114,8 +114,7 @@ elector_outage_dispose (GObject *object)
 {
   ElectorOutage *self = ELECTOR_OUTAGE (object);
 
-  if (self->measuring != NULL)
-    g_cancellable_cancel (self->measuring);
+  g_cancellable_cancel (self->measuring);
   g_clear_object (&self->measuring);
   gtk_widget_dispose_template (GTK_WIDGET (self), ELECTOR_TYPE_OUTAGE);
   G_OBJECT_CLASS (elector_outage_parent_class)->dispose (object);

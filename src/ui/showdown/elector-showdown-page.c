@@ -233,7 +233,6 @@ begin_measuring (ElectorShowdownPage *self)
       return;
     }
   task = g_task_new (self, self->measuring, measured_cb, NULL);
-  g_task_set_return_on_cancel (task, FALSE);
   g_task_run_in_thread (task, measure_thread);
 }
 
@@ -247,8 +246,7 @@ unmap_cb (ElectorShowdownPage *self)
 static void
 unrealize_cb (ElectorShowdownPage *self)
 {
-  if (self->measuring != NULL)
-    g_cancellable_cancel (self->measuring);
+  g_cancellable_cancel (self->measuring);
 }
 
 static void
@@ -366,8 +364,7 @@ elector_showdown_page_dispose (GObject *object)
 {
   ElectorShowdownPage *self = ELECTOR_SHOWDOWN_PAGE (object);
 
-  if (self->measuring != NULL)
-    g_cancellable_cancel (self->measuring);
+  g_cancellable_cancel (self->measuring);
   g_clear_object (&self->measuring);
   elector_moves_set_player (&self->moves, NULL);
   gtk_widget_dispose_template (GTK_WIDGET (self), ELECTOR_TYPE_SHOWDOWN_PAGE);
