@@ -110,14 +110,13 @@ key_cb (ElectorHall *self, guint key, guint code, GdkModifierType state)
 
 /* --- What is shown --- */
 
-static gboolean
+static void
 hide_cb (gpointer user_data)
 {
   ElectorHall *self = user_data;
 
   self->hide = 0;
   elector_simulate_page_set_hall (self->page, TRUE, FALSE);
-  return G_SOURCE_REMOVE;
 }
 
 static void
@@ -131,7 +130,7 @@ motion_cb (ElectorHall *self, double x, double y)
   if (self->hide == 0)
     elector_simulate_page_set_hall (self->page, TRUE, TRUE);
   g_clear_handle_id (&self->hide, g_source_remove);
-  self->hide = g_timeout_add (SHOW_MSEC, hide_cb, self);
+  self->hide = g_timeout_add_once (SHOW_MSEC, hide_cb, self);
 }
 
 /* All letters grow with the picture. */

@@ -109,13 +109,6 @@ apply (ElectorQuality *self, Setting setting)
   elector_tools_set_quality (elector_view_get_simulation (self), &fault);
 }
 
-static gboolean
-settled_cb (gpointer user_data)
-{
-  elector_quality_apply (user_data);
-  return G_SOURCE_REMOVE;
-}
-
 /* Waits until the values stay. The shortest delay is never above the longest: the one that is changed takes the other
  * with it. */
 static void
@@ -125,7 +118,7 @@ changed_cb (ElectorQuality *self, gpointer changed)
     return;
   self->changed[changed == self->loss ? LOSS : changed == self->duplicate ? DUPLICATE : DELAY] = TRUE;
   g_clear_handle_id (&self->timer, g_source_remove);
-  self->timer = g_timeout_add (SETTLE_MSEC, settled_cb, self);
+  self->timer = g_timeout_add_once (SETTLE_MSEC, (GSourceOnceFunc) elector_quality_apply, self);
   if (changed == self->low && get_duration (self->high) < get_duration (self->low))
     gtk_spin_button_set_value (self->high, gtk_spin_button_get_value (self->low));
   if (changed == self->high && get_duration (self->low) > get_duration (self->high))

@@ -65,7 +65,7 @@ get_usual_delay (ElectorSimulation *simulation)
   return elector_scenario_get_network (elector_simulation_get_scenario (simulation))->delay;
 }
 
-static gboolean
+static void
 settled_cb (gpointer user_data)
 {
   ElectorTroubles *self = user_data;
@@ -80,7 +80,6 @@ settled_cb (gpointer user_data)
                                  (ElectorTime) ((double) usual.high * factor) };
   elector_tools_set_quality (simulation, &loss);
   elector_tools_set_quality (simulation, &delay);
-  return G_SOURCE_REMOVE;
 }
 
 /* Waits until the value stays. */
@@ -90,7 +89,7 @@ changed_cb (ElectorTroubles *self)
   if (elector_view_get_edited (self) == NULL)
     return;
   g_clear_handle_id (&self->timer, g_source_remove);
-  self->timer = g_timeout_add (SETTLE_MSEC, settled_cb, self);
+  self->timer = g_timeout_add_once (SETTLE_MSEC, settled_cb, self);
 }
 
 static char *
