@@ -3,7 +3,6 @@
 #include "parts.h"
 
 #include "ui/widgets/elector-fold.h"
-#include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 
 #include <glib/gi18n.h>
@@ -43,7 +42,6 @@ struct _ElectorControls
   GtkLabel *seed;
   GtkWidget *nodes_label;
   GtkSpinButton *nodes;
-  ElectorQuality *quality;
   GtkWidget *heal;
   GtkWidget *network;
   GtkWidget *diagram;
@@ -127,12 +125,6 @@ heal_cb (ElectorControls *self)
   elector_simulation_intervene (elector_view_get_simulation (self), &(ElectorFault) { .kind = ELECTOR_FAULT_HEAL });
 }
 
-static void
-network_closed_cb (ElectorControls *self)
-{
-  elector_quality_apply (self->quality);
-}
-
 /* There is a last button if something is behind it. */
 static void
 update_more (ElectorControls *self)
@@ -184,9 +176,9 @@ elector_controls_class_init (ElectorControlsClass *klass)
                         ELECTOR_TYPE_QUALITY, ELECTOR_TYPE_TROUBLES);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-controls.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorControls, fold, row, play, play_icon, play_label, speed, go, go_popover,
-                         go_label, clock, late, seed, nodes_label, nodes, quality, heal, network, diagram, previous,
-                         next, reset_label, more, rest, troubles);
-  ELECTOR_BIND_CALLBACKS (widget_class, speed_selected_cb, nodes_changed_cb, heal_cb, level_cb, network_closed_cb);
+                         go_label, clock, late, seed, nodes_label, nodes, heal, network, diagram, previous, next,
+                         reset_label, more, rest, troubles);
+  ELECTOR_BIND_CALLBACKS (widget_class, speed_selected_cb, nodes_changed_cb, heal_cb, level_cb, elector_quality_apply);
 }
 
 static void
