@@ -90,14 +90,6 @@ elector_node_view_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
 
 /* --- The widget --- */
 
-/* The stage decides how large it is. */
-static void
-elector_node_view_measure (GtkWidget *widget, GtkOrientation orientation, int for_size, int *minimum, int *natural,
-                           int *minimum_baseline, int *natural_baseline)
-{
-  *minimum = *natural = 0;
-}
-
 /* Round, and for small nodes somewhat larger than what one sees. */
 static gboolean
 elector_node_view_contains (GtkWidget *widget, double x, double y)
@@ -108,6 +100,7 @@ elector_node_view_contains (GtkWidget *widget, double x, double y)
   return hypot (x - gtk_widget_get_width (widget) / 2.0, y - gtk_widget_get_height (widget) / 2.0) <= reach;
 }
 
+/* The stage decides how large it is. */
 static void
 elector_node_view_size_allocate (GtkWidget *widget, int width, int height, int baseline)
 {
@@ -229,7 +222,6 @@ elector_node_view_class_init (ElectorNodeViewClass *klass)
 
   object_class->dispose = elector_node_view_dispose;
   object_class->finalize = elector_node_view_finalize;
-  widget_class->measure = elector_node_view_measure;
   widget_class->size_allocate = elector_node_view_size_allocate;
   widget_class->snapshot = elector_node_view_snapshot;
   widget_class->contains = elector_node_view_contains;
