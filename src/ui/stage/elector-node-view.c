@@ -156,10 +156,7 @@ menu_cb (GtkGesture *gesture)
 static gboolean
 key_cb (GtkWidget *widget, GVariant *args, gpointer user_data)
 {
-  const char *tool;
-
-  g_variant_get (args, "(&s)", &tool);
-  use (widget, tool);
+  use (widget, g_variant_get_string (args, NULL));
   return TRUE;
 }
 
@@ -211,7 +208,7 @@ install_keys (GtkWidgetClass *klass)
   };
 
   for (gsize i = 0; i < G_N_ELEMENTS (tools); i++)
-    gtk_widget_class_add_binding (klass, tools[i].key, tools[i].modifiers, key_cb, "(s)", tools[i].tool);
+    gtk_widget_class_add_binding (klass, tools[i].key, tools[i].modifiers, key_cb, "s", tools[i].tool);
 }
 
 static void
