@@ -19,7 +19,6 @@ struct _ElectorVignette
 
   ElectorScenario *scenario;
   ElectorTime moment;
-  gboolean plays;
 };
 
 G_DEFINE_FINAL_TYPE (ElectorVignette, elector_vignette, ELECTOR_TYPE_VIEW)
@@ -32,8 +31,8 @@ elector_vignette_update (ElectorView *view, ElectorSimulation *simulation)
 {
   ElectorVignette *self = ELECTOR_VIGNETTE (view);
 
-  if (self->plays && (elector_simulation_get_time (simulation) > self->moment + PLAYED
-                      || !elector_simulation_get_playing (simulation)))
+  if (self == playing_one && (elector_simulation_get_time (simulation) > self->moment + PLAYED
+                              || !elector_simulation_get_playing (simulation)))
     {
       elector_simulation_seek_time (simulation, self->moment);
       elector_simulation_set_playing (simulation, TRUE);
@@ -134,12 +133,11 @@ elector_vignette_set_playing (ElectorVignette *self, gboolean playing)
   ElectorSimulation *simulation = elector_view_get_simulation (self);
 
   playing = playing && elector_has_motion (GTK_WIDGET (self));
-  if (self->plays == playing || simulation == NULL)
+  if ((self == playing_one) == playing || simulation == NULL)
     return;
   if (playing && playing_one != NULL)
     elector_vignette_set_playing (playing_one, FALSE);
   playing_one = playing ? self : NULL;
-  self->plays = playing;
   if (playing)
     elector_simulation_set_playing (simulation, TRUE);
   else
