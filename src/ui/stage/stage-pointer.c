@@ -193,17 +193,14 @@ popup_menu (ElectorStagePointer *self, double x, double y)
   ElectorLink link;
 
   if (slot != G_MAXUINT)
+    popup_for_message (self, slot, x, y);
+  else if (find_link (self, x, y, &link))
     {
-      popup_for_message (self, slot, x, y);
-      return;
+      set_hover (self, &link, G_MAXUINT);
+      set_menu (self, elector_stage_menu_popup_for_link (self->stage, self->simulation, &link, x, y));
     }
-  if (!find_link (self, x, y, &link))
-    {
-      elector_stage_menu_popup_for_stage (self->stage, self->simulation, x, y);
-      return;
-    }
-  set_hover (self, &link, G_MAXUINT);
-  set_menu (self, elector_stage_menu_popup_for_link (self->stage, self->simulation, &link, x, y));
+  else
+    elector_stage_menu_popup_for_stage (self->stage, self->simulation, x, y);
 }
 
 static void
