@@ -287,7 +287,6 @@ elector_simulate_page_dispose (GObject *object)
   ElectorSimulatePage *self = ELECTOR_SIMULATE_PAGE (object);
 
   g_clear_weak_pointer (&self->setup);
-  elector_view_set_simulation (self, NULL);
   G_OBJECT_CLASS (elector_simulate_page_parent_class)->dispose (object);
   g_clear_handle_id (&self->panes_idle, g_source_remove);
 }

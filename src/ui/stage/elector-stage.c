@@ -729,7 +729,6 @@ elector_stage_dispose (GObject *object)
 
   stop_gliding (self);
   g_clear_weak_pointer (&self->first);
-  elector_view_set_simulation (self, NULL);
   G_OBJECT_CLASS (elector_stage_parent_class)->dispose (object);
 }
 
