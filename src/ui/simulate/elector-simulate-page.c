@@ -292,14 +292,6 @@ elector_simulate_page_dispose (GObject *object)
 }
 
 static void
-ensure_types (void)
-{
-  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_CONTROLS, ELECTOR_TYPE_FOLD, ELECTOR_TYPE_HEADLINE, ELECTOR_TYPE_LEGEND,
-                        ELECTOR_TYPE_CODE_VIEW, ELECTOR_TYPE_SIDE_PANEL, ELECTOR_TYPE_STAGE, ELECTOR_TYPE_TIME_BAR,
-                        ELECTOR_TYPE_TIMELINE, ELECTOR_TYPE_TROUBLES, ELECTOR_TYPE_WRAP);
-}
-
-static void
 elector_simulate_page_class_init (ElectorSimulatePageClass *klass)
 {
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
@@ -315,7 +307,9 @@ elector_simulate_page_class_init (ElectorSimulatePageClass *klass)
   gtk_widget_class_add_binding_action (widget_class, GDK_KEY_comma, GDK_CONTROL_MASK, "simulate.setup", NULL);
   elector_moves_install_actions (widget_class);
 
-  ensure_types ();
+  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_CONTROLS, ELECTOR_TYPE_FOLD, ELECTOR_TYPE_HEADLINE, ELECTOR_TYPE_LEGEND,
+                        ELECTOR_TYPE_CODE_VIEW, ELECTOR_TYPE_SIDE_PANEL, ELECTOR_TYPE_STAGE, ELECTOR_TYPE_TIME_BAR,
+                        ELECTOR_TYPE_TIMELINE, ELECTOR_TYPE_TROUBLES, ELECTOR_TYPE_WRAP);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-simulate-page.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorSimulatePage, fold, headline, side_paned, timeline_paned, stage, troubles,
                          legend, timeline, foot, foot_controls, line, controls, panel);
