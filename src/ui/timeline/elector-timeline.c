@@ -480,17 +480,15 @@ page_action (GtkWidget *widget, const char *name, GVariant *parameter)
 static void
 install_actions (GtkWidgetClass *klass)
 {
-  static const guint keys_in[] = { GDK_KEY_plus, GDK_KEY_KP_Add, GDK_KEY_equal };
-  static const guint keys_out[] = { GDK_KEY_minus, GDK_KEY_KP_Subtract };
-
   gtk_widget_class_install_action (klass, "timeline.zoom-in", NULL, zoom_action);
   gtk_widget_class_install_action (klass, "timeline.zoom-out", NULL, zoom_action);
   gtk_widget_class_install_action (klass, "timeline.fit", NULL, fit_action);
   gtk_widget_class_install_action (klass, "timeline.page", "i", page_action);
-  for (gsize i = 0; i < G_N_ELEMENTS (keys_in); i++)
-    gtk_widget_class_add_binding_action (klass, keys_in[i], 0, "timeline.zoom-in", NULL);
-  for (gsize i = 0; i < G_N_ELEMENTS (keys_out); i++)
-    gtk_widget_class_add_binding_action (klass, keys_out[i], 0, "timeline.zoom-out", NULL);
+  gtk_widget_class_add_binding_action (klass, GDK_KEY_plus, 0, "timeline.zoom-in", NULL);
+  gtk_widget_class_add_binding_action (klass, GDK_KEY_KP_Add, 0, "timeline.zoom-in", NULL);
+  gtk_widget_class_add_binding_action (klass, GDK_KEY_equal, 0, "timeline.zoom-in", NULL);
+  gtk_widget_class_add_binding_action (klass, GDK_KEY_minus, 0, "timeline.zoom-out", NULL);
+  gtk_widget_class_add_binding_action (klass, GDK_KEY_KP_Subtract, 0, "timeline.zoom-out", NULL);
   gtk_widget_class_add_binding_action (klass, GDK_KEY_0, 0, "timeline.fit", NULL);
   gtk_widget_class_add_binding_action (klass, GDK_KEY_KP_0, 0, "timeline.fit", NULL);
   gtk_widget_class_add_binding_action (klass, GDK_KEY_Page_Up, 0, "timeline.page", "i", -1);
