@@ -111,25 +111,22 @@ paint_related (ElectorTimeline *self, ElectorPen *pen, ElectorTrace *trace)
 {
   const ElectorHistory *history = elector_trace_get_history (trace);
   g_autoptr (GArray) arrows = g_array_new (FALSE, FALSE, sizeof (ElectorTimelineArrow));
+  g_autoptr (GArray) messages = g_array_copy (self->related);
   guint position = elector_simulation_get_position (self->simulation);
 
-  for (guint i = 0; i < self->related->len; i++)
+  if (messages->len == 0 && position > 0 && !elector_simulation_get_playing (self->simulation))
     {
-      ElectorTimelineArrow arrow = elector_timeline_scene_get_arrow (&self->scene, history,
-                                                                     g_array_index (self->related, guint32, i));
-
-      g_array_append_val (arrows, arrow);
-    }
-  if (arrows->len == 0 && position > 0 && !elector_simulation_get_playing (self->simulation))
-    {
-      guint sent = elector_history_find_sent (history, elector_trace_find_event (trace, position - 1));
+      guint32 sent = elector_history_find_sent (history, elector_trace_find_event (trace, position - 1));
 
       if (sent != ELECTOR_NO_RECORD)
-        {
-          ElectorTimelineArrow arrow = elector_timeline_scene_get_arrow (&self->scene, history, sent);
+        g_array_append_val (messages, sent);
+    }
+  for (guint i = 0; i < messages->len; i++)
+    {
+      ElectorTimelineArrow arrow = elector_timeline_scene_get_arrow (&self->scene, history,
+                                                                     g_array_index (messages, guint32, i));
 
-          g_array_append_val (arrows, arrow);
-        }
+      g_array_append_val (arrows, arrow);
     }
   elector_timeline_paint_arrows (pen, &self->scene, elector_trace_get_config (trace)->protocol,
                                  (const ElectorTimelineArrow *) (gpointer) arrows->data, arrows->len, TRUE);
