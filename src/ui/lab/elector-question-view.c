@@ -34,7 +34,6 @@ struct _ElectorQuestionView
   gboolean has_nodes;           /* somebody has chosen their number, which other questions keep; so the next two */
   gboolean has_crashes;
   gboolean has_assumption;
-  guint n_rules;                /* rows below the answer */
 
   /* During a search; otherwise NULL and 0. */
   ElectorExplorer *explorer;
@@ -288,7 +287,6 @@ show_answer (ElectorQuestionView *self)
   gtk_widget_set_visible (self->outcome, TRUE);
   gtk_widget_set_sensitive (self->outcome, TRUE);
   elector_children_remove (self->rules);
-  self->n_rules = 0;
   ask_rules (self, 0);
 }
 
@@ -421,7 +419,7 @@ add_rule (ElectorQuestionView *self, guint rule, const ElectorSearch *other, con
                                  "column-width", 170, NULL);
   GtkWidget *words = gtk_box_new (GTK_ORIENTATION_VERTICAL, 6), *label = elector_answer_make_label (text, "heading");
 
-  if (self->n_rules++ == 0)
+  if (gtk_widget_get_first_child (self->rules) == NULL)
     gtk_box_append (GTK_BOX (self->rules),
                     elector_answer_make_label (found ? _("This would prevent it")
                                                : self->verdict.outcome == ELECTOR_OUTCOME_HOLDS
