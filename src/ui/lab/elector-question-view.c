@@ -450,7 +450,7 @@ static void
 add_rest (ElectorQuestionView *self)
 {
   const ElectorProtocol *protocol = self->search.config.protocol;
-  GString *text = g_string_new (NULL);
+  g_autoptr (GString) text = g_string_new (NULL);
 
   for (guint rule = 0; rule < protocol->n_rules && !is_found (&self->verdict); rule++)
     {
@@ -464,7 +464,6 @@ add_rest (ElectorQuestionView *self)
     }
   if (text->len > 0)
     gtk_box_append (GTK_BOX (self->rules), elector_answer_make_label (text->str, "dim-label"));
-  g_string_free (text, TRUE);
 }
 
 /* Turns one rule switch after the other, from the first on, and asks again. Goes on when a search has ended. What would
@@ -501,7 +500,7 @@ show_question (ElectorQuestionView *self)
   const ElectorSearch *search = &self->search;
   const ElectorProtocol *protocol = search->config.protocol;
   g_autofree char *title = NULL;
-  GString *changes = g_string_new (NULL);
+  g_autoptr (GString) changes = g_string_new (NULL);
   guint n, n_changed = 0;
   const ElectorQuestion *questions = elector_questions_get (&n);
 
@@ -532,7 +531,6 @@ show_question (ElectorQuestionView *self)
   gtk_drop_down_set_selected (self->assumption, search->assumption);
   elector_checker_form_set_search (self->form, search);
   self->updating = FALSE;
-  g_string_free (changes, TRUE);
 }
 
 /* Shows the question, and its answer if that is known. Otherwise searches for it, as for the details of the answer. */
