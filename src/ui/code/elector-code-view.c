@@ -48,7 +48,6 @@ struct _ElectorCodeView
   /* State */
   const ElectorProtocol *protocol; /* whose text is shown, or NULL */
   guint32 rules;                   /* the switches that are on in it */
-  guint n_nodes;
   guint idle;       /* until the lights are shown */
   guint step;       /* the position of the step that is told, or 0 */
   gboolean told;    /* it has been scrolled to, and explained */
@@ -391,9 +390,9 @@ add_column (ElectorCodeView *self, GCallback query_cb)
 
 /* Of the column with the nodes. */
 static void
-update_width (ElectorCodeView *self)
+update_width (ElectorCodeView *self, guint n_nodes)
 {
-  g_autofree char *widest = format_badge (self->n_nodes, TRUE);
+  g_autofree char *widest = format_badge (n_nodes, TRUE);
   int badge;
 
   gtk_source_gutter_renderer_text_measure_markup (self->nodes, widest, &badge, NULL);
@@ -449,8 +448,7 @@ scenario_changed_cb (ElectorCodeView *self)
 
   if (simulation != NULL)
     config = elector_scenario_get_config (elector_simulation_get_scenario (simulation));
-  self->n_nodes = config->n_nodes;
-  update_width (self);
+  update_width (self, config->n_nodes);
   if (self->protocol == config->protocol && self->rules == config->rules)
     return;
   self->protocol = config->protocol;
