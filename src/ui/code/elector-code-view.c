@@ -207,9 +207,8 @@ scroll_to_line (ElectorCodeView *self)
   if (line < 0 || !self->follows)
     return;
   gtk_text_buffer_get_iter_at_line (GTK_TEXT_BUFFER (self->buffer), &iter, line);
-  if (is_line_visible (self, &iter))
-    return;
-  scroll_to (self, &iter);
+  if (!is_line_visible (self, &iter))
+    scroll_to (self, &iter);
 }
 
 /* Why the line has run, and what it does. */

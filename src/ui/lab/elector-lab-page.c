@@ -193,9 +193,8 @@ show_row (ElectorLabPage *self, guint entry)
   GtkWidget *label = row != NULL ? gtk_list_box_row_get_child (row) : elector_label_new (NULL, NULL);
 
   gtk_label_set_label (GTK_LABEL (label), elector_experiment_view_get_entry_name (self->experiment, entry));
-  if (row != NULL)
-    return label;
-  gtk_list_box_append (self->experiments, label);
+  if (row == NULL)
+    gtk_list_box_append (self->experiments, label);
   return label;
 }
 
