@@ -85,12 +85,6 @@ present_window (GApplication *application)
 }
 
 static void
-activate_cb (GApplication *application)
-{
-  present_window (application);
-}
-
-static void
 open_cb (GApplication *application, GFile **files, int n_files)
 {
   ElectorWindow *window = present_window (application);
@@ -142,7 +136,7 @@ main (int argc, char **argv)
   g_application_add_main_option_entries (application, options);
   g_signal_connect (application, "handle-local-options", G_CALLBACK (options_cb), NULL);
   g_signal_connect (application, "startup", G_CALLBACK (startup_cb), NULL);
-  g_signal_connect (application, "activate", G_CALLBACK (activate_cb), NULL);
+  g_signal_connect (application, "activate", G_CALLBACK (present_window), NULL);
   g_signal_connect (application, "open", G_CALLBACK (open_cb), NULL);
   return g_application_run (application, argc, argv);
 }
