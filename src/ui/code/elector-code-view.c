@@ -118,7 +118,6 @@ go_cb (GtkWidget *widget, const char *action_name, GVariant *parameter)
   position = g_str_equal (action_name, "line.next") ? self->runs.next : elector_code_runs_find_previous (&self->runs);
   if (position == ELECTOR_NO_RECORD)
     return;
-  elector_simulation_set_playing (simulation, FALSE);
   elector_simulation_seek (simulation, elector_trace_find_event_end (self->runs.trace, position));
 }
 

@@ -62,7 +62,6 @@ activate_cb (ElectorLogLines *self, guint i)
   ElectorSimulation *simulation = elector_view_get_simulation (self);
   const ElectorLogEvent *event = &g_array_index (self->file->events, ElectorLogEvent, i);
 
-  elector_simulation_set_playing (simulation, FALSE);
   elector_simulation_seek_time (simulation, event->time - self->file->ahead - self->log->start);
 }
 

@@ -26,7 +26,6 @@ ELECTOR_DEFINE_TEMPLATE_TYPE (ElectorLossList, elector_loss_list, ELECTOR_TYPE_V
 static void
 go_to_loss (ElectorSimulation *simulation, const ElectorLoss *loss)
 {
-  elector_simulation_set_playing (simulation, FALSE);
   elector_simulation_seek_time (simulation, elector_loss_get_moment (loss, elector_simulation_get_trace (simulation)));
 }
 

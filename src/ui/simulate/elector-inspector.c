@@ -338,7 +338,6 @@ clicked_cb (ElectorInspector *self, GtkWidget *button)
   if (simulation == NULL || position == ELECTOR_NO_RECORD
       || elector_simulation_get_trace (simulation) != self->inspection.trace)
     return;
-  elector_simulation_set_playing (simulation, FALSE);
   elector_simulation_seek (simulation, elector_trace_find_event_end (self->inspection.trace, position));
 }
 

@@ -381,7 +381,6 @@ activate_cb (ElectorLogView *self, guint index)
   if (simulation == NULL || row == NULL || elector_simulation_get_trace (simulation) != self->trace)
     return;
   item = get_item (row);
-  elector_simulation_set_playing (simulation, FALSE);
   if (GTK_IS_TREE_LIST_ROW (row) && gtk_tree_list_row_get_depth (GTK_TREE_LIST_ROW (row)) == 0)
     elector_simulation_seek_time (simulation, item->record.time);
   else
