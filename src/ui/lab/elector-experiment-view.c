@@ -510,7 +510,7 @@ elector_experiment_view_class_init (ElectorExperimentViewClass *klass)
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-experiment-view.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorExperimentView, title, finding, description, parameters, runs, measure,
                          algorithms, run, progress, status, outcome, plot, curves, table);
-  ELECTOR_BIND_CALLBACKS (widget_class, activated_cb, elector_lab_reveal);
+  ELECTOR_BIND_CALLBACKS (widget_class, activated_cb, cancel, elector_lab_reveal);
 }
 
 static void
@@ -525,7 +525,6 @@ elector_experiment_view_init (ElectorExperimentView *self)
   for (guint i = 0; i < n; i++)
     g_array_index (self->entries, Entry, i).preset = &presets[i];
   gtk_widget_init_template (GTK_WIDGET (self));
-  g_signal_connect (self, "unmap", G_CALLBACK (cancel), NULL);
   elector_wheel_ignore (self->runs);
   elector_experiment_view_select (self, 0);
 }

@@ -219,7 +219,7 @@ elector_lab_page_class_init (ElectorLabPageClass *klass)
   ELECTOR_BIND_CHILDREN (widget_class, ElectorLabPage, leaflet, list, content, experiments, algorithm, questions,
                          scroller, views, experiment, question, rules, table);
   ELECTOR_BIND_CALLBACKS (widget_class, algorithm_cb, choose_cb, experiment_selected_cb, experiment_activated_cb,
-                          question_selected_cb);
+                          map_cb, question_selected_cb);
 }
 
 static void
@@ -230,7 +230,6 @@ elector_lab_page_init (ElectorLabPage *self)
   for (guint i = 0; i < elector_registry_get_n_protocols (); i++)
     gtk_string_list_append (names, _(elector_registry_get_protocol (i)->name));
   gtk_widget_init_template (GTK_WIDGET (self));
-  g_signal_connect (self, "map", G_CALLBACK (map_cb), NULL);
   gtk_drop_down_set_model (self->algorithm, G_LIST_MODEL (names));
   for (guint i = 0; i < elector_experiment_view_get_n_entries (self->experiment); i++)
     show_row (self, i);

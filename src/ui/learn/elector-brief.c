@@ -141,7 +141,7 @@ elector_brief_class_init (ElectorBriefClass *klass)
   g_type_ensure (ELECTOR_TYPE_VIGNETTE);
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-brief.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorBrief, list, explanation, watch, bully, raft);
-  gtk_widget_class_bind_template_callback (widget_class, selected_cb);
+  ELECTOR_BIND_CALLBACKS (widget_class, map_cb, selected_cb);
 }
 
 static void
@@ -155,7 +155,6 @@ elector_brief_init (ElectorBrief *self)
   code = g_strsplit (elector_listing_get_text (self->listing), "\n", -1);
   for (guint i = 0; i < G_N_ELEMENTS (lines); i++)
     depth = add_line (self, code[find_line (self, lines[i])], depth);
-  g_signal_connect (self, "map", G_CALLBACK (map_cb), NULL);
   show_run (self->bully, "partition-bully", 2 * ELECTOR_SEC);
   show_run (self->raft, "partition-raft", 2 * ELECTOR_SEC);
 }

@@ -228,6 +228,7 @@ elector_learn_page_class_init (ElectorLearnPageClass *klass)
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-learn-page.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorLearnPage, stage, answer, sentence, start, start_content, progress,
                          lessons, reasons, systems, challenges);
+  ELECTOR_BIND_CALLBACKS (widget_class, update_playing);
 }
 
 static void
@@ -240,8 +241,6 @@ elector_learn_page_init (ElectorLearnPage *self)
                            G_CONNECT_SWAPPED);
   g_signal_connect_object (get_adjustment (self), "value-changed", G_CALLBACK (update_playing), self,
                            G_CONNECT_SWAPPED);
-  g_signal_connect (self, "map", G_CALLBACK (update_playing), NULL);
-  g_signal_connect (self, "unmap", G_CALLBACK (update_playing), NULL);
   update_start (self);
   gtk_widget_add_tick_callback (GTK_WIDGET (self), add_rest_cb, NULL, NULL);
 }

@@ -385,7 +385,8 @@ elector_showdown_page_class_init (ElectorShowdownPageClass *klass)
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-showdown-page.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorShowdownPage, scroller, about, reason, back, third, sides, contestants,
                          bars, claims_scroller, claims, controls);
-  ELECTOR_BIND_CALLBACKS (widget_class, nodes_requested_cb, back_cb, level_cb, third_toggled_cb);
+  ELECTOR_BIND_CALLBACKS (widget_class, nodes_requested_cb, back_cb, level_cb, third_toggled_cb, begin_measuring,
+                          unmap_cb, unrealize_cb);
 }
 
 static void
@@ -400,9 +401,6 @@ elector_showdown_page_init (ElectorShowdownPage *self)
   self->showdown = elector_showdown_new (script);
   timekeeper = elector_showdown_get_timekeeper (self->showdown);
   gtk_widget_init_template (GTK_WIDGET (self));
-  g_signal_connect (self, "map", G_CALLBACK (begin_measuring), NULL);
-  g_signal_connect (self, "unmap", G_CALLBACK (unmap_cb), NULL);
-  g_signal_connect (self, "unrealize", G_CALLBACK (unrealize_cb), NULL);
   elector_controls_set_are_several (self->controls);
   elector_moves_init (&self->moves, GTK_WIDGET (self), self->controls);
   elector_moves_set_player (&self->moves, ELECTOR_PLAYER (self->showdown));

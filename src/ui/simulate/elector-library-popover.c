@@ -202,8 +202,8 @@ elector_library_popover_class_init (ElectorLibraryPopoverClass *klass)
   G_OBJECT_CLASS (klass)->finalize = elector_library_popover_finalize;
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-library-popover.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorLibraryPopover, search, list);
-  ELECTOR_BIND_CALLBACKS (widget_class, activated_cb, first_cb, gtk_popover_popdown, gtk_widget_grab_focus, key_cb,
-                          search_cb, stop_cb);
+  ELECTOR_BIND_CALLBACKS (widget_class, activated_cb, closed_cb, first_cb, gtk_popover_popdown, gtk_widget_grab_focus,
+                          key_cb, search_cb, stop_cb);
 }
 
 static void
@@ -212,7 +212,6 @@ elector_library_popover_init (ElectorLibraryPopover *self)
   g_auto (GStrv) ids = elector_library_list ();
 
   gtk_widget_init_template (GTK_WIDGET (self));
-  g_signal_connect (self, "closed", G_CALLBACK (closed_cb), NULL);
   gtk_list_box_set_sort_func (self->list, sort_cb, NULL, NULL);
   gtk_list_box_set_filter_func (self->list, filter_cb, self, NULL);
   gtk_list_box_set_header_func (self->list, header_cb, NULL, NULL);
