@@ -87,15 +87,13 @@ show_log (ElectorLossList *self, ElectorClusterLog *log)
   GtkWidget *row;
 
   g_set_object (&self->log, log);
-  self->chosen = G_MAXUINT;
+  self->chosen = groups->len > 0 ? ((const ElectorLossGroup *) groups->pdata[0])->worst : G_MAXUINT;
   while ((row = gtk_widget_get_first_child (GTK_WIDGET (self->list))) != NULL)
     gtk_list_box_remove (self->list, row);
   for (guint i = 0; i < groups->len; i++)
     gtk_list_box_append (self->list, make_group_row (self, groups->pdata[i], i == 0));
   gtk_widget_set_visible (GTK_WIDGET (self->list), groups->len > 0);
   elector_label_tell (self->notes, notes);
-  if (groups->len > 0)
-    self->chosen = ((const ElectorLossGroup *) groups->pdata[0])->worst;
 }
 
 static void
