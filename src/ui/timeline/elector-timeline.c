@@ -295,10 +295,9 @@ begin_cb (ElectorTimeline *self, double x, double y, GtkGesture *gesture)
 {
   ElectorTimelineHit hit;
 
-  self->dragging = FALSE;
+  cancel_cb (self);
   self->dragged = 0;
   self->press = (ElectorPoint) { x, y };
-  self->drag = DRAG_NOTHING;
   if (self->simulation == NULL || gtk_widget_pick (GTK_WIDGET (self), x, y, GTK_PICK_DEFAULT) != GTK_WIDGET (self))
     {
       gtk_gesture_set_state (gesture, GTK_EVENT_SEQUENCE_DENIED); /* it is a button's */
@@ -531,7 +530,6 @@ elector_timeline_init (ElectorTimeline *self)
   gtk_widget_set_direction (self->tools, GTK_TEXT_DIR_LTR); /* at the end of time */
   self->related = g_array_new (FALSE, FALSE, sizeof (guint32));
   self->following = TRUE;
-  self->told_time = -1;
   elector_timeline_scene_init (&self->scene);
 }
 
