@@ -78,10 +78,15 @@ test('random-user', xrun,
   timeout: test_timeout,
 )
 
-# meson compile random-user: 100,000 actions, best in a build with -Db_sanitize=address,undefined.
+# meson compile random-user: 100,000 actions by four users, as many at once as there are cores; best in a build with
+# -Db_sanitize=address,undefined. It needs GNU parallel. Each line begins with the number of its user.
 long_user_env = random_user_env
-long_user_env.set('ELECTOR_TEST_ACTIONS', '100000')
-run_target('random-user', command: [xrun, random_user_args], env: long_user_env)
+long_user_env.set('ELECTOR_TEST_ACTIONS', '25000')
+run_target('random-user',
+  command: ['env', 'parallel', '--line-buffer', '--tagstring', '{#}', '--quote', '-N0', xrun, random_user_args,
+            ':::', '1', '2', '3', '4'],
+  env: long_user_env,
+)
 
 # Words are longer in other languages.
 foreach language : ['', 'de']
