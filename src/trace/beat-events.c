@@ -30,8 +30,8 @@ fits (const ElectorBeats *self, const ElectorBeatText *text, guint *step)
   if (text->condition == ELECTOR_BEAT_IF_PASSED_ON
       && (self->event.question == NULL || self->event.question->question == NULL))
     return FALSE;
-  return (text->condition != ELECTOR_BEAT_IF_LED || self->event.led) && find_step (self, text->step, step)
-         && find_step (self, text->with, &other);
+  return (text->condition != ELECTOR_BEAT_IF_LED || self->event.led) && find_step (self, text->with, &other)
+         && find_step (self, text->step, step);
 }
 
 static const ElectorBeatText *

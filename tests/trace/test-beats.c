@@ -4,6 +4,7 @@
 
 #include "run-fixture.h"
 
+#include "protocols/raft.h"
 #include "trace/beats.h"
 #include "run/elector-library.h"
 
@@ -224,6 +225,38 @@ test_cut_rounds (void)
                    "One more election goes the same way: nobody wins.");
 }
 
+/* A sentence that does not fit has no say in which step a beat is about. */
+static void
+test_unfit (void)
+{
+  static const ElectorBeatText texts[] = {
+    { .step = RAFT_STEP_START_ELECTION, .with = RAFT_STEP_TIMEOUT_NOW, .one = "Never." }, { .one = NULL },
+  };
+  guint steps[2];
+
+  for (guint i = 0; i < 2; i++)
+    {
+      ElectorProtocol protocol = elector_raft;
+      g_autoptr (ElectorScenario) plain = run_fixture_make ("[run]\nalgorithm=raft\nnodes=1\n"), scenario = NULL;
+      g_auto (ElectorScenarioParts) parts = { 0 };
+      g_autoptr (ElectorRun) run = NULL;
+      const ElectorBeats *beats;
+      guint at = 0;
+
+      protocol.beats = &texts[i];
+      elector_scenario_parts_copy (&parts, plain);
+      parts.config.protocol = &protocol;
+      scenario = elector_scenario_new (&parts);
+      run = elector_run_new (scenario);
+      elector_run_advance (run, ELECTOR_SEC);
+      beats = elector_trace_get_beats (elector_run_get_trace (run));
+      while (!elector_beats_get (beats, at)->crowns)
+        at++;
+      steps[i] = elector_beats_get (beats, at)->step;
+    }
+  g_assert_cmpuint (steps[0], ==, steps[1]);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -236,5 +269,6 @@ main (int argc, char **argv)
   g_test_add_data_func ("/beats/random/bully", "bully", test_random);
   g_test_add_data_func ("/beats/random/raft", "raft", test_random);
   g_test_add_data_func ("/beats/random/ring", "ring", test_random);
+  g_test_add_func ("/beats/unfit", test_unfit);
   return g_test_run ();
 }
