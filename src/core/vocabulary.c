@@ -47,6 +47,21 @@ name_nodes (const ElectorConfig *config, GString *words)
       }
 }
 
+/* Replaces a word, but not in the name of a node: "terminal-1" stays. No UTF-8 text has the mark, 0xff. */
+static void
+replace_word (const ElectorConfig *config, GString *words, const char *word, const char *instead)
+{
+  g_string_replace (words, word, "\xff", 0);
+  for (guint i = 0; config->names != NULL && i < config->n_nodes; i++)
+    {
+      g_autoptr (GString) marked = g_string_new (config->names[i]);
+
+      if (g_string_replace (marked, word, "\xff", 0) > 0)
+        g_string_replace (words, marked->str, config->names[i], 0);
+    }
+  g_string_replace (words, "\xff", instead, 0);
+}
+
 /* Says a translated text in the words of the system, and with the names of its nodes. Takes text, and returns what to
  * free instead. */
 char *
@@ -58,7 +73,7 @@ elector_vocabulary_reword (const ElectorConfig *config, char *text)
   if (config->names != NULL)
     name_nodes (config, words);
   for (guint i = 0; system >= 0 && i < G_N_ELEMENTS (systems->words) && systems[system].words[i][0] != NULL; i++)
-    g_string_replace (words, _(systems[system].words[i][0]), _(systems[system].words[i][1]), 0);
+    replace_word (config, words, _(systems[system].words[i][0]), _(systems[system].words[i][1]));
   g_free (text);
   return g_string_free (words, FALSE);
 }

@@ -5,6 +5,7 @@
 #include "core/judge.h"
 #include "fixture.h"
 #include "protocols/bully.h"
+#include "protocols/kraft.h"
 #include "protocols/raft.h"
 #include "protocols/ring.h"
 
@@ -284,6 +285,23 @@ test_notable (void)
     g_assert_false (elector_record_is_notable (&quiet[i], &elector_bully));
 }
 
+/* A system has its own words, but its nodes keep their names. */
+static void
+test_names (void)
+{
+  static const char *const names[] = { "terminal-1", "epochinal-1", "t", NULL };
+  ElectorRecord vote = { .kind = ELECTOR_RECORD_VOTE, .node = 1, .peer = 2, .c = 7 };
+  g_autofree char *text = NULL, *named = NULL;
+  ElectorConfig config;
+
+  elector_config_init (&config, &elector_kraft, 3);
+  config.names = names;
+  text = elector_record_format (&vote, &config);
+  g_assert_cmpstr (text, ==, "terminal-1 votes for epochinal-1 in epoch 7.");
+  named = elector_vocabulary_reword (&config, g_strdup ("terminal-1 and t lead two terms."));
+  g_assert_cmpstr (named, ==, "terminal-1 and t lead two epochs.");
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -294,5 +312,6 @@ main (int argc, char *argv[])
   g_test_add_func ("/record/kinds", test_kinds);
   g_test_add_func ("/record/by-hand", test_by_hand);
   g_test_add_func ("/record/notable", test_notable);
+  g_test_add_func ("/record/names", test_names);
   return g_test_run ();
 }
