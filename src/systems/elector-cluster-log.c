@@ -217,11 +217,12 @@ name_apart (GPtrArray *files)
         g_autoptr (GFile) folder = g_file_get_parent (file->file);
         g_autofree char *base = g_file_get_basename (file->file), *other_base = g_file_get_basename (other->file);
         g_autofree char *parent = folder != NULL ? g_file_get_basename (folder) : NULL;
+        g_autofree char *path = parent != NULL ? g_strconcat (parent, "/", base, NULL) : NULL;
 
-        if (i == j || parent == NULL || strcmp (base, other_base) != 0)
+        if (i == j || path == NULL || strcmp (base, other_base) != 0)
           continue;
         g_free (file->name);
-        file->name = g_strdup_printf ("%s/%s", parent, base);
+        file->name = g_filename_display_name (path);
         break;
       }
 }

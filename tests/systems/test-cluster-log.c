@@ -431,6 +431,27 @@ test_unknown (void)
   logs_clear (&logs);
 }
 
+/* Files of one name are called after their folders, whose names need not be UTF-8. */
+static void
+test_folders (void)
+{
+  static const char line[] = "2021-09-11 14:46:26.379658 I | raft: 305e became candidate at term 58\n";
+  g_autofree char *folder = NULL, *path = NULL;
+  g_autoptr (ElectorClusterLog) log = NULL;
+  Logs logs;
+
+  logs_write (&logs, (const char *[]) { line }, 1);
+  folder = g_build_filename (logs.folder, "Z\xfcrich", NULL);
+  path = g_build_filename (folder, "a.log", NULL);
+  g_mkdir (folder, 0700);
+  g_assert_true (g_file_set_contents (path, line, -1, NULL));
+  g_ptr_array_add (logs.files, g_file_new_for_path (path));
+  log = logs_read (&logs, NULL);
+  g_assert_cmpstr (((const ElectorLogFile *) log->files->pdata[1])->name, ==, "Z\uFFFDrich/a.log");
+  g_ptr_array_add (logs.files, g_file_new_for_path (folder));
+  logs_clear (&logs);
+}
+
 /* --- Members that end --- */
 
 #define KAFKA(time, id, text) "[2026-04-01 09:" time "] INFO [RaftManager id=" id "] " text " (org.apache.kafka.raft)\n"
@@ -566,6 +587,7 @@ main (int argc, char **argv)
   g_test_add_func ("/cluster-log/early-answer", test_early_answer);
   g_test_add_func ("/cluster-log/set-back", test_set_back);
   g_test_add_func ("/cluster-log/unknown", test_unknown);
+  g_test_add_func ("/cluster-log/folders", test_folders);
   g_test_add_func ("/cluster-log/killed", test_killed);
   g_test_add_func ("/cluster-log/missing", test_missing);
   g_test_add_func ("/cluster-log/hiccup", test_hiccup);
