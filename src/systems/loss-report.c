@@ -172,15 +172,15 @@ add_span (GString *text, ElectorClusterLog *log)
   ElectorTime end = elector_trace_get_end (log->trace)->time;
   g_autoptr (GDateTime) first = g_date_time_new_from_unix_utc (config->start / G_USEC_PER_SEC);
   g_autoptr (GDateTime) last = g_date_time_new_from_unix_utc ((config->start + end) / G_USEC_PER_SEC);
-  g_autofree char *from = g_date_time_format (first, "%Y-%m-%d %H:%M:%S"), *to = g_date_time_format (last, "%H:%M:%S");
-  g_autofree char *to_day = g_date_time_format (last, "%Y-%m-%d %H:%M:%S");
-  gboolean one_day = g_date_time_get_day_of_year (first) == g_date_time_get_day_of_year (last);
-  gint64 zone = log->zone / (60 * G_USEC_PER_SEC);
+  gboolean one_day = config->start / G_TIME_SPAN_DAY == (config->start + end) / G_TIME_SPAN_DAY;
+  g_autofree char *from = g_date_time_format (first, "%Y-%m-%d %H:%M:%S");
+  g_autofree char *to = g_date_time_format (last, one_day ? "%H:%M:%S" : "%Y-%m-%d %H:%M:%S");
+  int zone = (int) (log->zone / G_TIME_SPAN_MINUTE);
 
-  g_string_append_printf (text, _("%s to %s"), from, one_day ? to : to_day);
+  g_string_append_printf (text, _("%s to %s"), from, to);
   g_string_append (text, " UTC");
   if (zone != 0)
-    g_string_append_printf (text, "%+03d:%02d", (int) (zone / 60), (int) (ABS (zone) % 60));
+    g_string_append_printf (text, "%c%02d:%02d", zone < 0 ? '-' : '+', ABS (zone) / 60, ABS (zone) % 60);
   g_string_append (text, "\n\n");
 }
 

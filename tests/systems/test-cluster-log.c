@@ -575,6 +575,42 @@ test_stamps (void)
   g_assert_nonnull (strstr (ticket, "09:19:58, a led, then b (a.log, line 2, when it started again at 09:30:00)"));
 }
 
+static void
+assert_span (const char *from, const char *to, const char *span)
+{
+  g_autofree char *text = g_strdup_printf ("%s I  REPL     [rep] assuming primary role in term 1\n"
+                                           "%s I  REPL     [rep] assuming primary role in term 2\n", from, to);
+  g_autoptr (ElectorClusterLog) log = NULL;
+  g_autoptr (GPtrArray) groups = NULL;
+  g_autofree char *ticket = NULL;
+  Logs logs;
+
+  logs_write (&logs, (const char *[]) { text }, 1);
+  log = logs_read (&logs, NULL);
+  groups = elector_losses_group (log);
+  ticket = elector_losses_format_ticket (log, groups, NULL, NULL);
+  g_test_message ("%s", ticket);
+  g_assert_nonnull (strstr (ticket, span));
+  logs_clear (&logs);
+}
+
+/* A zone that is less than an hour behind has its sign, too. */
+static void
+test_zone (void)
+{
+  assert_span ("2026-04-01T09:00:00.000-0030", "2026-04-01T09:10:00.000-0030", " UTC-00:30\n");
+  assert_span ("2026-04-01T09:00:00.000-0330", "2026-04-01T09:10:00.000-0330", " UTC-03:30\n");
+  assert_span ("2026-04-01T09:00:00.000+0545", "2026-04-01T09:10:00.000+0545", " UTC+05:45\n");
+}
+
+/* The day on which the logs end is left out only if they began on it. */
+static void
+test_days (void)
+{
+  assert_span ("2026-04-01T09:00:00.000+0000", "2026-04-01T10:10:00.000+0000", " to 10:10:");
+  assert_span ("2025-04-01T09:00:00.000+0000", "2026-04-01T10:10:00.000+0000", " to 2026-04-01 10:10:");
+}
+
 int
 main (int argc, char **argv)
 {
@@ -593,5 +629,7 @@ main (int argc, char **argv)
   g_test_add_func ("/cluster-log/hiccup", test_hiccup);
   g_test_add_func ("/cluster-log/told-to-end", test_told_to_end);
   g_test_add_func ("/cluster-log/stamps", test_stamps);
+  g_test_add_func ("/cluster-log/zone", test_zone);
+  g_test_add_func ("/cluster-log/days", test_days);
   return g_test_run ();
 }
