@@ -45,6 +45,8 @@ parse_options (Options *self, gboolean imports, int argc, char **argv, GError **
          && elector_cli_parse_format (self->format, FALSE, &self->printer.format, error)
          && (!self->printer.beats || self->printer.format != ELECTOR_CLI_JSON
              || elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("--beats prints text, and no JSON")))
+         && (!self->why || self->printer.format != ELECTOR_CLI_JSON
+             || elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("--why prints text, and no JSON")))
          && (self->since == NULL || elector_parse_duration (self->since, &self->printer.since, error)
              || elector_cli_blame ("--since", error));
 }

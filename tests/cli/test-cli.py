@@ -737,6 +737,10 @@ class Import(Case):
     def test_why(self):
         self.assertIn('The leader was lost once in 10 s', self.read('--why').decode())
 
+    def test_why_is_no_json(self):
+        self.assertEqual(call('import', '--why', '--format=json', 'n1.log'),
+                         (2, b'', b'elector-cli: --why prints text, and no JSON\n'))
+
     def test_beats_are_no_json(self):
         self.assertEqual(call('import', '--beats', '--format=json', 'n1.log'),
                          (2, b'', b'elector-cli: --beats prints text, and no JSON\n'))
