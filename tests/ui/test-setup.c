@@ -231,6 +231,30 @@ test_rules (void)
   ui_fixture_close (window);
 }
 
+/* A screen reader is told what a rule does as plain text, and not as markup. */
+static void
+test_description (void)
+{
+  static const ElectorRule rule = { "rule", "a rule", "None.", "Breaks: a node's vote & more" };
+  g_autoptr (ElectorSimulation) simulation = ui_fixture_simulate (SYSTEM, 0);
+  ElectorProtocol protocol = *get_system (simulation)->protocol;
+  g_auto (ElectorScenarioParts) parts = { 0 };
+  g_autoptr (ElectorScenario) scenario = NULL;
+  g_autoptr (ElectorSimulation) other = NULL;
+  GtkWindow *window;
+
+  protocol.rules = &rule;
+  protocol.n_rules = 1;
+  elector_scenario_parts_copy (&parts, elector_simulation_get_scenario (simulation));
+  parts.config.protocol = &protocol;
+  scenario = elector_scenario_new (&parts);
+  other = elector_simulation_new (scenario);
+  window = open_setup (other);
+  gtk_test_accessible_assert_property (ui_fixture_find (ui_fixture_get_child (window, "rules"), GTK_TYPE_SWITCH),
+                                       GTK_ACCESSIBLE_PROPERTY_DESCRIPTION, rule.effect);
+  ui_fixture_close (window);
+}
+
 static void
 test_algorithms (void)
 {
@@ -365,6 +389,7 @@ main (int argc, char **argv)
   g_test_add_func ("/network/heal", test_heal);
   g_test_add_func ("/network/client", test_client);
   g_test_add_func ("/setup/rules", test_rules);
+  g_test_add_func ("/setup/description", test_description);
   g_test_add_func ("/setup/algorithms", test_algorithms);
   g_test_add_func ("/setup/done", test_done);
   g_test_add_func ("/setup/nodes", test_nodes);
