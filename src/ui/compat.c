@@ -98,8 +98,9 @@ static struct
   gboolean (*present) (GdkPopup *popup, int width, int height, GdkPopupLayout *layout);
 } popup_of_gdk;
 
-/* A page may scroll a popover's button away. If that is off the screen, GDK finds no monitor, fails an assertion, and
- * gives the popover any size. So it points to the middle of the window then: the edge may be off the screen, too. */
+/* Scrolling can move a popover's button off the screen. GDK then finds no monitor for the popover, fails an assertion,
+ * and gives it an arbitrary size. To prevent that, a popover whose button is outside the window points to the middle
+ * of the window instead. The nearest edge of the window would not do, because it may be off the screen as well. */
 static gboolean
 present_popup (GdkPopup *popup, int width, int height, GdkPopupLayout *layout)
 {
