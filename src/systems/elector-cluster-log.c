@@ -343,21 +343,13 @@ elector_cluster_log_make_run (ElectorClusterLog *self)
 const ElectorLogEvent *
 elector_cluster_log_find_line (ElectorClusterLog *self, guint position, const ElectorLogFile **file)
 {
-  guint low = 0, high = self->sources->len;
+  guint next = ELECTOR_BISECT (i, 0, self->sources->len,
+                               g_array_index (self->sources, ElectorLogSource, i).position <= position);
   const ElectorLogSource *source;
 
-  while (low < high)
-    {
-      guint middle = low + (high - low) / 2;
-
-      if (g_array_index (self->sources, ElectorLogSource, middle).position <= position)
-        low = middle + 1;
-      else
-        high = middle;
-    }
-  if (low <= self->members->len) /* the nodes' starts */
+  if (next <= self->members->len) /* the nodes' starts */
     return NULL;
-  source = &g_array_index (self->sources, ElectorLogSource, low - 1);
+  source = &g_array_index (self->sources, ElectorLogSource, next - 1);
   *file = self->files->pdata[source->file];
   return &g_array_index ((*file)->events, ElectorLogEvent, source->event);
 }

@@ -314,19 +314,10 @@ elector_trace_get_beats (ElectorTrace *self)
 static const Checkpoint *
 find_checkpoint (ElectorTrace *self, guint target, ElectorTime time)
 {
-  guint low = 0, high = self->checkpoints->len;
+  const Checkpoint *all = &g_array_index (self->checkpoints, Checkpoint, 0);
+  guint next = ELECTOR_BISECT (i, 1, self->checkpoints->len, all[i].position <= target && all[i].state.time <= time);
 
-  while (high - low > 1)
-    {
-      guint middle = low + (high - low) / 2;
-      const Checkpoint *checkpoint = &g_array_index (self->checkpoints, Checkpoint, middle);
-
-      if (checkpoint->position <= target && checkpoint->state.time <= time)
-        low = middle;
-      else
-        high = middle;
-    }
-  return &g_array_index (self->checkpoints, Checkpoint, low);
+  return &all[next - 1];
 }
 
 static void
@@ -370,18 +361,7 @@ elector_trace_seek (ElectorTrace *self, ElectorState *state, guint *position, gu
 guint
 elector_trace_find_time (ElectorTrace *self, ElectorTime time)
 {
-  guint low = self->first, high = self->length;
-
-  while (low < high)
-    {
-      guint middle = low + (high - low) / 2;
-
-      if (elector_trace_get_record (self, middle)->time <= time)
-        low = middle + 1;
-      else
-        high = middle;
-    }
-  return low;
+  return ELECTOR_BISECT (i, self->first, self->length, elector_trace_get_record (self, i)->time <= time);
 }
 
 /* Where the event begins to which the record at position belongs. */

@@ -194,18 +194,7 @@ elector_history_get_late (const ElectorHistory *self, guint *n)
 static guint
 find_row (const GArray *rows, gsize size, ElectorTime time)
 {
-  guint low = 0, high = rows->len;
-
-  while (high - low > 1)
-    {
-      guint middle = low + (high - low) / 2;
-
-      if (*(const ElectorTime *) (gpointer) (rows->data + middle * size) <= time)
-        low = middle;
-      else
-        high = middle;
-    }
-  return low;
+  return ELECTOR_BISECT (i, 1, rows->len, *(const ElectorTime *) (gpointer) (rows->data + i * size) <= time) - 1;
 }
 
 guint

@@ -228,21 +228,14 @@ elector_pace_get_start (const ElectorPace *self, guint beat)
 double
 elector_pace_get_playing_time (const ElectorPace *self, ElectorTime time)
 {
-  guint low = 0, high = self->stretches->len;
+  /* The first that ends then or later; it is asked for each dot of a bar. */
+  guint first = ELECTOR_BISECT (i, 0, self->stretches->len,
+                                g_array_index (self->stretches, ElectorPaceStretch, i).end < time);
   const ElectorPaceStretch *stretch;
 
-  while (low < high) /* finds the first that ends then or later; it is asked for each dot of a bar */
-    {
-      guint middle = low + (high - low) / 2;
-
-      if (g_array_index (self->stretches, ElectorPaceStretch, middle).end >= time)
-        high = middle;
-      else
-        low = middle + 1;
-    }
-  if (low == self->stretches->len)
+  if (first == self->stretches->len)
     return elector_pace_get_length (self);
-  stretch = &g_array_index (self->stretches, ElectorPaceStretch, low);
+  stretch = &g_array_index (self->stretches, ElectorPaceStretch, first);
   if (stretch->end == stretch->begin)
     return stretch->start;
   return stretch->start
