@@ -57,9 +57,8 @@ typedef enum
 
 typedef struct
 {
-  const char *id;      /* the stable word for files */
-  const char *name;    /* marked for translation */
-  const char *summary; /* what exactly is counted; marked for translation */
+  const char *id;   /* the stable word for files */
+  const char *name; /* marked for translation */
   ElectorUnit unit;
   ElectorWait wait;   /* it is the time until this comes, which only experiments measure */
   gsize offset;       /* otherwise: in ElectorCounts */
