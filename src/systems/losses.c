@@ -35,40 +35,39 @@ get_last (Finder *self)
 }
 
 static ElectorLoss *
-add_loss (Finder *self, ElectorLossCause cause, guint32 led)
+add_loss (Finder *self, ElectorLossCause cause)
 {
   ElectorLoss loss = { .cause = cause, .time = self->head->time, .until = ELECTOR_NEVER, .position = self->position,
-                       .leader = self->leader, .led = led, .away_since = ELECTOR_NEVER };
+                       .leader = self->leader, .away_since = ELECTOR_NEVER };
 
   g_array_append_val (self->losses, loss);
   self->leader = ELECTOR_NO_NODE;
   return get_last (self);
 }
 
-/* The leader itself shows that it leads no longer. before: what it was. */
+/* The leader itself shows that it leads no longer. */
 static void
-note_end (Finder *self, const ElectorStatus *before)
+note_end (Finder *self)
 {
   const ElectorRecord *head = self->head;
   ElectorLoss *loss;
 
   if (head->kind == ELECTOR_RECORD_CRASH)
-    add_loss (self, ELECTOR_LOSS_STOPPED, before->term);
+    add_loss (self, ELECTOR_LOSS_STOPPED);
   else if (head->kind == ELECTOR_RECORD_PAUSE)
-    add_loss (self, ELECTOR_LOSS_SILENT, before->term);
+    add_loss (self, ELECTOR_LOSS_SILENT);
   else if (head->kind == ELECTOR_RECORD_TIMER && head->detail == RAFT_TIMER_QUORUM)
-    add_loss (self, ELECTOR_LOSS_ALONE, before->term);
+    add_loss (self, ELECTOR_LOSS_ALONE);
   else if (self->hands_over)
-    add_loss (self, ELECTOR_LOSS_HANDED_OVER, before->term);
+    add_loss (self, ELECTOR_LOSS_HANDED_OVER);
   else if (head->kind == ELECTOR_RECORD_DELIVER)
     {
-      loss = add_loss (self, ELECTOR_LOSS_DEPOSED, before->term);
+      loss = add_loss (self, ELECTOR_LOSS_DEPOSED);
       loss->by = head->peer;
-      loss->term = head->c;
       loss->away_since = self->away_since[head->peer];
     }
   else
-    add_loss (self, ELECTOR_LOSS_UNKNOWN, before->term);
+    add_loss (self, ELECTOR_LOSS_UNKNOWN);
 }
 
 /* When the elections began that are still going on, or now. */
@@ -90,7 +89,7 @@ note_new_leader (Finder *self, ElectorNodeId node)
     {
       ElectorNodeId old = self->leader;
 
-      loss = add_loss (self, self->hands_over ? ELECTOR_LOSS_HANDED_OVER : ELECTOR_LOSS_SILENT, self->nodes[old].term);
+      loss = add_loss (self, self->hands_over ? ELECTOR_LOSS_HANDED_OVER : ELECTOR_LOSS_SILENT);
       if (loss->cause == ELECTOR_LOSS_SILENT)
         loss->time = MAX (find_missed (self) - self->patience, self->led_since);
       self->old = old;
@@ -201,7 +200,7 @@ elector_losses_find (ElectorTrace *trace)
         note_new_leader (&self, record->node);
       else if (elector_status_leads (&before) && !elector_status_leads (&self.nodes[record->node])
                && record->node == self.leader)
-        note_end (&self, &before);
+        note_end (&self);
       note_missing (&self);
     }
   g_free (self.nodes);

@@ -29,8 +29,6 @@ typedef struct
   guint position;         /* of the record that shows it */
   ElectorNodeId leader;
   ElectorNodeId by;       /* DEPOSED: whose term it was; otherwise who led next, or 0 */
-  guint32 led;            /* the term that it led */
-  guint32 term;           /* DEPOSED: the newer one */
   guint64 down;           /* TOO_FEW: who was down, of the first 64; bit i - 1 is node i */
   ElectorTime away_since; /* DEPOSED: since when the other had called elections that it could not win, or NEVER */
 } ElectorLoss;
