@@ -319,7 +319,7 @@ accept (ElectorStateClient *self, const ElectorRecord *record)
   for (guint i = 0; i < self->n_recent; i++)
     self->recent[i].lost |= self->recent[i].number == record->b;
   memmove (&self->recent[1], &self->recent[0], sizeof self->recent - sizeof self->recent[0]);
-  self->recent[0] = (ElectorStateWrite) { .number = record->a, .node = record->node };
+  self->recent[0] = (ElectorStateWrite) { .number = record->a };
   self->n_recent = MIN (self->n_recent + 1, ELECTOR_STATE_N_WRITES);
 }
 

@@ -60,7 +60,6 @@ typedef struct
 typedef struct
 {
   guint32 number;
-  ElectorNodeId node; /* who accepted it */
   gboolean lost;
 } ElectorStateWrite;
 
