@@ -16,8 +16,8 @@ static guint signals[N_SIGNALS];
 
 G_DEFINE_FINAL_TYPE (ElectorLessonPlayer, elector_lesson_player, G_TYPE_OBJECT)
 
-static const ElectorLessonStep *
-get_step (ElectorLessonPlayer *self)
+const ElectorLessonStep *
+elector_lesson_player_get_step (ElectorLessonPlayer *self)
 {
   return elector_lesson_get_step (self->lesson, self->step);
 }
@@ -42,7 +42,7 @@ static gboolean
 is_meant (ElectorLessonPlayer *self, const ElectorFault *fault)
 {
   guint n_nodes = elector_simulation_get_state (self->simulation)->config->n_nodes;
-  g_autofree char *wanted = elector_fault_format (&get_step (self)->wait, n_nodes);
+  g_autofree char *wanted = elector_fault_format (&elector_lesson_player_get_step (self)->wait, n_nodes);
   g_autofree char *found = elector_fault_format (fault, n_nodes);
 
   return strcmp (wanted, found) == 0;
@@ -56,7 +56,7 @@ relay_cb (const ElectorFault *fault, gpointer user_data)
 
   if (self->state == ELECTOR_LESSON_WAITING && is_meant (self, fault))
     return elector_simulation_intervene_here (self->simulation, fault);
-  if (get_step (self)->answer == ELECTOR_ANSWER_NODE
+  if (elector_lesson_player_get_step (self)->answer == ELECTOR_ANSWER_NODE
       && (fault->kind == ELECTOR_FAULT_CRASH || fault->kind == ELECTOR_FAULT_RECOVER))
     elector_lesson_player_answer (self, fault->node);
   return FALSE;
@@ -93,7 +93,7 @@ note_place (ElectorLessonPlayer *self, ElectorBranch **place)
 static void
 judge (ElectorLessonPlayer *self)
 {
-  const ElectorLessonStep *step = get_step (self);
+  const ElectorLessonStep *step = elector_lesson_player_get_step (self);
   const ElectorStretch stretch = { self->from, elector_branch_get_position (self->end), self->from_time,
                                   elector_branch_get_time (self->end) };
 
@@ -137,7 +137,7 @@ arrive (ElectorLessonPlayer *self)
 static void
 look_ahead (ElectorLessonPlayer *self)
 {
-  const ElectorLessonStep *step = get_step (self);
+  const ElectorLessonStep *step = elector_lesson_player_get_step (self);
   ElectorRun *run = elector_simulation_get_run (self->simulation);
   ElectorTrace *trace = elector_run_get_trace (run);
 
@@ -156,7 +156,7 @@ look_ahead (ElectorLessonPlayer *self)
 static void
 run_step (ElectorLessonPlayer *self, guint from)
 {
-  const ElectorLessonStep *step = get_step (self);
+  const ElectorLessonStep *step = elector_lesson_player_get_step (self);
 
   self->from = from;
   self->from_time = elector_simulation_get_time (self->simulation);
@@ -182,7 +182,7 @@ run_step (ElectorLessonPlayer *self, guint from)
 static void
 leave_question (ElectorLessonPlayer *self)
 {
-  if (get_step (self)->has_wait)
+  if (elector_lesson_player_get_step (self)->has_wait)
     set_state (self, ELECTOR_LESSON_WAITING);
   else
     run_step (self, elector_simulation_get_position (self->simulation));
@@ -240,7 +240,7 @@ begin_step (ElectorLessonPlayer *self, guint index)
   self->busy++;
   self->step = index;
   if (self->lesson->challenge == NULL)
-    step = get_step (self);
+    step = elector_lesson_player_get_step (self);
   self->answer = (ElectorLessonAnswer) { .is_run_changed = self->answer.is_run_changed };
   self->stop = ELECTOR_NEVER;
   if (self->begins[index] != NULL)
@@ -390,7 +390,7 @@ stand_in (ElectorLessonPlayer *self)
     leave_question (self);
   if (self->state == ELECTOR_LESSON_WAITING)
     {
-      elector_simulation_intervene_here (self->simulation, &get_step (self)->wait);
+      elector_simulation_intervene_here (self->simulation, &elector_lesson_player_get_step (self)->wait);
       run_step (self, elector_branch_get_position (self->begins[self->step]));
     }
 }

@@ -68,6 +68,7 @@ ElectorLessonPlayer *elector_lesson_player_new (ElectorSimulation *simulation);
 void elector_lesson_player_start (ElectorLessonPlayer *self, ElectorLesson *lesson, guint step);
 void elector_lesson_player_leave (ElectorLessonPlayer *self);
 
+const ElectorLessonStep *elector_lesson_player_get_step (ElectorLessonPlayer *self);
 guint elector_lesson_player_count_right (ElectorLessonPlayer *self, guint *n_questions);
 const char *elector_lesson_player_get_foul (ElectorLessonPlayer *self);
 char *elector_lesson_player_format_status (ElectorLessonPlayer *self);

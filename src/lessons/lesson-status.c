@@ -98,7 +98,7 @@ elector_lesson_player_format_status (ElectorLessonPlayer *player)
     return NULL;
   if (lesson->challenge != NULL)
     return format_challenge (player, lesson->challenge);
-  step = elector_lesson_get_step (lesson, player->step);
+  step = elector_lesson_player_get_step (player);
   switch (player->state)
     {
     case ELECTOR_LESSON_WAITING:

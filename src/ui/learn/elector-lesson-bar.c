@@ -49,13 +49,6 @@ is_challenge (ElectorLessonBar *self)
   return self->player->lesson->challenge != NULL;
 }
 
-static const ElectorLessonStep *
-get_step (ElectorLessonBar *self)
-{
-  return elector_lesson_get_step (self->player->lesson,
-                                  self->player->step);
-}
-
 /* --- Answers --- */
 
 static void
@@ -121,7 +114,7 @@ add_nodes (ElectorLessonBar *self)
 static void
 fill_answers (ElectorLessonBar *self)
 {
-  const ElectorLessonStep *step = get_step (self);
+  const ElectorLessonStep *step = elector_lesson_player_get_step (self->player);
 
   switch (step->answer)
     {
@@ -208,7 +201,7 @@ static void
 update_texts (ElectorLessonBar *self)
 {
   ElectorLesson *lesson = self->player->lesson;
-  const ElectorLessonStep *step = is_challenge (self) ? NULL : get_step (self);
+  const ElectorLessonStep *step = is_challenge (self) ? NULL : elector_lesson_player_get_step (self->player);
   const char *hint = NULL;
 
   if (self->player->state == ELECTOR_LESSON_ASKING)
@@ -416,7 +409,8 @@ elector_lesson_bar_get_lesson (ElectorLessonBar *self)
 const ElectorLessonStep *
 elector_lesson_bar_get_step (ElectorLessonBar *self)
 {
-  return elector_lesson_bar_get_lesson (self) != NULL && !is_challenge (self) ? get_step (self) : NULL;
+  return elector_lesson_bar_get_lesson (self) != NULL && !is_challenge (self)
+           ? elector_lesson_player_get_step (self->player) : NULL;
 }
 
 /* Whether a click on a node answers a question. */
