@@ -779,13 +779,6 @@ elector_window_open (ElectorWindow *self, GFile **files, int n_files)
 }
 
 /* Borrowed. */
-ElectorSimulation *
-elector_window_get_simulation (ElectorWindow *self)
-{
-  return self->simulation;
-}
-
-/* Borrowed. */
 ElectorFiles *
 elector_window_get_files (ElectorWindow *self)
 {

@@ -16,7 +16,6 @@ G_DECLARE_FINAL_TYPE (ElectorWindow, elector_window, ELECTOR, WINDOW, AdwApplica
 
 ElectorWindow *elector_window_new (GtkApplication *application);
 void elector_window_open (ElectorWindow *self, GFile **files, int n_files);
-ElectorSimulation *elector_window_get_simulation (ElectorWindow *self);
 
 /* What its files ask of it. */
 typedef struct _ElectorFiles ElectorFiles;

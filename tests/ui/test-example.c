@@ -55,7 +55,7 @@ static void
 test_simulate (void)
 {
   ElectorWindow *window = ui_fixture_open_window ();
-  ElectorSimulation *simulation = elector_window_get_simulation (window);
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
   GtkWidget *python;
 
   open_text (window, SCENARIO);

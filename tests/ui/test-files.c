@@ -42,7 +42,7 @@ make_file (const char *text)
 static ElectorBranches *
 get_branches (ElectorWindow *window)
 {
-  return elector_simulation_get_branches (elector_window_get_simulation (window));
+  return elector_simulation_get_branches (ui_fixture_get_simulation (window));
 }
 
 static void
@@ -59,7 +59,7 @@ static void
 test_open_and_save (void)
 {
   ElectorWindow *window = ui_fixture_open_window (), *other;
-  ElectorSimulation *simulation = elector_window_get_simulation (window);
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
   g_autoptr (GFile) file = make_file (RUN);
 
   g_assert_cmpstr (gtk_window_get_title (GTK_WINDOW (window)), ==, "Elector");
@@ -76,7 +76,7 @@ test_open_and_save (void)
 
   other = ui_fixture_open_window ();
   elector_window_open (other, &file, 1);
-  simulation = elector_window_get_simulation (other);
+  simulation = ui_fixture_get_simulation (other);
   g_assert_cmpint (elector_state_get_node (elector_simulation_get_state (simulation), 1)->status.condition, ==,
                    ELECTOR_CONDITION_CRASHED);
   ui_fixture_act (other, "win.new");
@@ -154,7 +154,7 @@ static void
 test_tree (void)
 {
   ElectorWindow *window = ui_fixture_open_window ();
-  ElectorSimulation *simulation = elector_window_get_simulation (window);
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
   GtkWidget *button = ui_fixture_get_child (window, "branch_button"), *row;
 
   g_assert_false (gtk_widget_get_visible (button));
@@ -266,7 +266,7 @@ static void
 test_experiment (void)
 {
   ElectorWindow *window = ui_fixture_open_window ();
-  ElectorScenario *scenario = elector_simulation_get_scenario (elector_window_get_simulation (window));
+  ElectorScenario *scenario = elector_simulation_get_scenario (ui_fixture_get_simulation (window));
   GtkWidget *lab = ui_fixture_get_child (window, "lab");
   g_autoptr (GFile) file = make_file ("[elector]\nversion=1\ntitle=Trial\n[experiment]\nmeasure=breaks\nruns=7\n");
   g_autoptr (GFile) bad = make_file ("[elector]\nversion=1\n[experiment]\nmeasure=mood\n");
@@ -283,7 +283,7 @@ test_experiment (void)
   g_assert_false (complains (window));
   g_assert_cmpstr (get_page (window), ==, "lab");
   g_assert_nonnull (ui_fixture_find_label (lab, "Trial"));
-  g_assert_true (elector_simulation_get_scenario (elector_window_get_simulation (window)) == scenario);
+  g_assert_true (elector_simulation_get_scenario (ui_fixture_get_simulation (window)) == scenario);
   elector_window_open (window, &bad, 1);
   g_assert_true (complains (window));
   g_assert_cmpstr (get_page (window), ==, "lab");
@@ -315,7 +315,7 @@ test_lesson (void)
 static guint
 count_nodes (ElectorWindow *window)
 {
-  return g_list_model_get_n_items (elector_simulation_get_nodes (elector_window_get_simulation (window)));
+  return g_list_model_get_n_items (elector_simulation_get_nodes (ui_fixture_get_simulation (window)));
 }
 
 /* As a presenter's remote does. */
@@ -334,7 +334,7 @@ static void
 test_no_programme (void)
 {
   ElectorWindow *window = ui_fixture_open_window ();
-  const ElectorState *state = elector_simulation_get_state (elector_window_get_simulation (window));
+  const ElectorState *state = elector_simulation_get_state (ui_fixture_get_simulation (window));
   guint n_up[] = { 4, 5 };
 
   ui_fixture_act (window, "win.present");
@@ -379,7 +379,7 @@ static void
 test_lesson_in_hall (void)
 {
   ElectorWindow *window = ui_fixture_open_window ();
-  ElectorSimulation *simulation = elector_window_get_simulation (window);
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
   ElectorTime time;
 
   g_assert_true (gtk_widget_activate_action (GTK_WIDGET (window), "win.start-lesson", "s", "why-a-leader"));

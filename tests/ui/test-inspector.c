@@ -207,7 +207,7 @@ test_page (void)
   ElectorWindow *window = elector_window_new (NULL);
   GtkWidget *node, *inspector;
 
-  elector_simulation_set_playing (elector_window_get_simulation (window), FALSE);
+  elector_simulation_set_playing (ui_fixture_get_simulation (window), FALSE);
   gtk_window_present (GTK_WINDOW (window));
   ui_fixture_wait_mapped (GTK_WIDGET (window));
   inspector = ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_INSPECTOR);

@@ -126,7 +126,7 @@ test_card (void)
   GtkWidget *page = open_page (&window);
   GtkWidget *card = gtk_widget_get_first_child (ui_fixture_get_child (page, "reasons"));
   ElectorSimulation *shown = elector_view_get_simulation (ui_fixture_find (card, ELECTOR_TYPE_VIGNETTE));
-  ElectorSimulation *simulation = elector_window_get_simulation (window);
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
   GtkWidget *back = ui_fixture_get_child (window, "back"), *lab;
 
   g_assert_false (gtk_widget_get_visible (back));

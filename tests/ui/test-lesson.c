@@ -37,7 +37,7 @@ init (Fixture *self, const char *lesson)
   g_settings_reset (settings, "lessons");
   g_settings_reset (settings, "challenges");
   self->window = elector_window_new (NULL);
-  self->simulation = elector_window_get_simulation (self->window);
+  self->simulation = ui_fixture_get_simulation (self->window);
   elector_simulation_set_playing (self->simulation, FALSE);
   gtk_window_present (GTK_WINDOW (self->window));
   ui_fixture_wait_mapped (GTK_WIDGET (self->window));
@@ -383,7 +383,7 @@ static void
 test_stage (void)
 {
   ElectorWindow *window = ui_fixture_open_window ();
-  Fixture self = { window, elector_window_get_simulation (window), NULL };
+  Fixture self = { window, ui_fixture_get_simulation (window), NULL };
   GtkWidget *stage = ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_STAGE), *back;
   graphene_point_t place = { 0 }, first;
   int width;

@@ -35,7 +35,7 @@ static const char *const logs[] = {
 static gboolean
 shows_log (gpointer window)
 {
-  ElectorSimulation *simulation = elector_window_get_simulation (window);
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
 
   return elector_run_get_source (elector_simulation_get_run (simulation)) != NULL;
 }
@@ -72,7 +72,7 @@ test_answer (void)
 {
   ElectorWindow *window = open_logs ();
   GtkWidget *widget = GTK_WIDGET (window), *lines = ui_fixture_find (widget, ELECTOR_TYPE_LOG_LINES);
-  ElectorSimulation *simulation = elector_window_get_simulation (window);
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
 
   g_assert_nonnull (ui_fixture_find_label (widget, "The leader was lost once in 9.0 s"));
   g_assert_nonnull (ui_fixture_find_label (widget, "A node came back and deposed a healthy leader."));
@@ -91,7 +91,7 @@ static void
 test_recorded (void)
 {
   ElectorWindow *window = open_logs ();
-  ElectorSimulation *simulation = elector_window_get_simulation (window);
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
   ElectorTime end = elector_trace_get_end (elector_simulation_get_trace (simulation))->time;
 
   g_assert_false (elector_simulation_toggle_crash (simulation, 1));
@@ -117,7 +117,7 @@ static void
 test_what_if (void)
 {
   ElectorWindow *window = open_logs ();
-  ElectorSimulation *simulation = elector_window_get_simulation (window);
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
   ElectorClusterLog *log = ELECTOR_CLUSTER_LOG (elector_run_get_source (elector_simulation_get_run (simulation)));
   ElectorWhatIfWindow *dialog = elector_what_if_window_present (GTK_WINDOW (window), log, 0, simulation);
   g_autoptr (GBytes) bytes = NULL;
@@ -139,7 +139,7 @@ static void
 test_more_nodes (void)
 {
   ElectorWindow *window = open_logs ();
-  ElectorSimulation *simulation = elector_window_get_simulation (window);
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
   GtkWidget *setup = g_object_ref (GTK_WIDGET (elector_setup_window_new (simulation)));
 
   gtk_spin_button_set_value (ui_fixture_get_child (setup, "nodes"), 40);

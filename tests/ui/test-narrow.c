@@ -117,7 +117,7 @@ open_window (const char *page)
 {
   ElectorWindow *window = elector_window_new (NULL);
 
-  elector_simulation_set_playing (elector_window_get_simulation (window), FALSE);
+  elector_simulation_set_playing (ui_fixture_get_simulation (window), FALSE);
   g_assert_true (gtk_widget_activate_action (GTK_WIDGET (window), "win.show-page", "s", page));
   gtk_window_set_default_size (GTK_WINDOW (window), WIDTH, HEIGHT);
   gtk_window_present (GTK_WINDOW (window));
@@ -145,7 +145,7 @@ get_page (ElectorWindow *window)
 static void
 set_scenario (ElectorWindow *window, const char *text, ElectorTime time)
 {
-  ElectorSimulation *simulation = elector_window_get_simulation (window);
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
   g_autoptr (ElectorSimulation) made = ui_fixture_simulate (text, 0);
 
   elector_simulation_set_scenario (simulation, elector_simulation_get_scenario (made));
@@ -317,7 +317,7 @@ static void
 test_bars (void)
 {
   ElectorWindow *window = open_window ("simulate");
-  ElectorSimulation *simulation = elector_window_get_simulation (window);
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
   g_autoptr (GFile) file = g_file_new_for_path ("/nonexistent/a-scenario-with-a-long-name-that-is-not-there.elector");
 
   elector_simulation_seek_time (simulation, ELECTOR_SEC);
@@ -382,7 +382,7 @@ static void
 test_dialogs (void)
 {
   ElectorWindow *window = open_window ("simulate");
-  ElectorSimulation *simulation = elector_window_get_simulation (window);
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
   assert_dialog_fits (GTK_WIDGET (elector_export_dialog_present (GTK_WINDOW (window), simulation, 0, ELECTOR_SEC)));
   assert_dialog_fits (GTK_WIDGET (elector_link_dialog_present (GTK_WIDGET (window), simulation, 1)));
   g_assert_true (gtk_widget_activate_action (get_page (window), "simulate.setup", NULL));

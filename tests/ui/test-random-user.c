@@ -379,7 +379,7 @@ resize (void)
 static void
 go_somewhere (void)
 {
-  elector_simulation_seek_time (elector_window_get_simulation (window),
+  elector_simulation_seek_time (ui_fixture_get_simulation (window),
                                 g_rand_int_range (chance, 0, 5 * (gint32) ELECTOR_SEC));
 }
 

@@ -33,7 +33,7 @@ static void
 test_crash (void)
 {
   ElectorWindow *window = ui_fixture_open_window ();
-  ElectorSimulation *simulation = elector_window_get_simulation (window);
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
   GtkWidget *node;
 
   elector_simulation_seek_time (simulation, 300 * ELECTOR_MSEC);
@@ -58,7 +58,7 @@ static void
 test_steps (void)
 {
   ElectorWindow *window = ui_fixture_open_window ();
-  ElectorSimulation *simulation = elector_window_get_simulation (window);
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
   guint start = elector_simulation_get_position (simulation);
 
   ui_fixture_act (window, "win.step-forward");
@@ -82,7 +82,7 @@ static void
 test_space (void)
 {
   ElectorWindow *window = ui_fixture_open_window ();
-  ElectorSimulation *simulation = elector_window_get_simulation (window);
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
 
   gtk_widget_grab_focus (find_node (window, 5));
   g_signal_emit_by_name (window, "activate-focus");
@@ -97,7 +97,7 @@ static void
 test_reset_and_undo (void)
 {
   ElectorWindow *window = ui_fixture_open_window ();
-  ElectorSimulation *simulation = elector_window_get_simulation (window);
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
 
   elector_simulation_seek_time (simulation, ELECTOR_SEC);
   ui_fixture_act (window, "win.reset");
@@ -238,7 +238,7 @@ test_panel (void)
 {
   static const int heights[] = { 500, 600, 700, 800 };
   ElectorWindow *window = ui_fixture_open_window ();
-  ElectorSimulation *simulation = elector_window_get_simulation (window);
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
   GtkWidget *panel = ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_SIDE_PANEL);
   GtkWidget *log = ui_fixture_get_child (panel, "lower"), *upper = ui_fixture_get_child (panel, "upper");
   GtkWidget *lines = ui_fixture_get_child (ui_fixture_get_child (panel, "code"), "scrolled");
@@ -313,7 +313,7 @@ test_bad_file (gconstpointer data)
 {
   const char *const *sample = data;
   ElectorWindow *window = ui_fixture_open_window ();
-  ElectorSimulation *simulation = elector_window_get_simulation (window);
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
   ElectorScenario *scenario = elector_simulation_get_scenario (simulation);
   g_autoptr (GFileIOStream) stream = NULL;
   g_autoptr (GError) error = NULL;
@@ -342,7 +342,7 @@ static void
 test_show_scenario (void)
 {
   ElectorWindow *window = ui_fixture_open_window ();
-  ElectorSimulation *simulation = elector_window_get_simulation (window);
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
 
   g_assert_true (gtk_widget_activate_action (GTK_WIDGET (window), "win.show-page", "s", "learn"));
   g_assert_true (gtk_widget_activate_action (GTK_WIDGET (window), "win.show-scenario", "s", "message-storm"));
@@ -523,7 +523,7 @@ test_paused_costs_nothing (void)
 {
   ElectorWindow *window = ui_fixture_open_window ();
 
-  elector_simulation_seek_time (elector_window_get_simulation (window), ELECTOR_SEC);
+  elector_simulation_seek_time (ui_fixture_get_simulation (window), ELECTOR_SEC);
   ui_fixture_wait_asleep ();
   ui_fixture_close (GTK_WINDOW (window));
 }

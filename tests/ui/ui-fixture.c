@@ -3,6 +3,7 @@
 #include "ui-fixture.h"
 
 #include "run-fixture.h"
+#include "ui/widgets/elector-view.h"
 
 #include <gtksourceview/gtksource.h>
 #include <string.h>
@@ -285,7 +286,7 @@ ui_fixture_open_window (void)
 {
   ElectorWindow *window = elector_window_new (NULL);
 
-  elector_simulation_set_playing (elector_window_get_simulation (window), FALSE);
+  elector_simulation_set_playing (ui_fixture_get_simulation (window), FALSE);
   gtk_window_present (GTK_WINDOW (window));
   ui_fixture_wait_mapped (GTK_WIDGET (window));
   return window;
@@ -362,6 +363,13 @@ ui_fixture_get_child (gpointer widget, const char *id)
 
   g_assert_nonnull (child);
   return child;
+}
+
+/* What the window shows on its page Simulate. Borrowed. */
+ElectorSimulation *
+ui_fixture_get_simulation (ElectorWindow *window)
+{
+  return elector_view_get_simulation (ui_fixture_get_child (window, "simulate"));
 }
 
 /* The first controller of that type that is at work. The widget keeps it. */
