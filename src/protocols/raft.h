@@ -58,7 +58,6 @@ typedef enum
 typedef enum
 {
   RAFT_VALUE_SUCCESSOR, /* leader: to whom it is handing over, or 0 */
-  RAFT_N_VALUES
 } RaftValue;
 
 typedef enum

@@ -112,7 +112,6 @@ struct _ElectorBeat
 ElectorBeats *elector_beats_new (ElectorTrace *trace);
 ElectorBeats *elector_beats_new_after (const ElectorBeats *past, ElectorTrace *trace);
 void elector_beats_free (ElectorBeats *self);
-G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorBeats, elector_beats_free)
 
 void elector_beats_update (ElectorBeats *self);
 ElectorTrace *elector_beats_get_trace (const ElectorBeats *self);

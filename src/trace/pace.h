@@ -25,7 +25,6 @@ typedef struct
 
 ElectorPace *elector_pace_new (const ElectorBeats *beats, ElectorTime end, gboolean live);
 void elector_pace_free (ElectorPace *self);
-G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorPace, elector_pace_free)
 
 double elector_pace_get_length (const ElectorPace *self);
 double elector_pace_get_reading_time (const char *sentence);

@@ -2,8 +2,6 @@
 
 #include "trace/quantity.h"
 
-#include "core/units.h"
-
 #include <glib/gi18n-lib.h>
 #include <inttypes.h>
 #include <string.h>

@@ -15,7 +15,6 @@ typedef enum
   STRETCH_ALL,
   STRETCH_CURSOR, /* up to it */
   STRETCH_SEEN,   /* what the timeline shows */
-  N_STRETCHES
 } Stretch;
 
 struct _ElectorExportDialog

@@ -7,9 +7,7 @@
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 
-#include <adwaita.h>
 #include <glib/gi18n-lib.h>
-#include <gtksourceview/gtksource.h>
 
 /* Where a line is put that has to be scrolled into view: a third from the top, so that what follows it shows. */
 #define SCROLL_ALIGN 0.33

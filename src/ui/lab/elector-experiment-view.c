@@ -3,7 +3,6 @@
 #include "parts.h"
 
 #include "scene/export.h"
-#include "scene/plot-scene.h"
 #include "ui/save.h"
 #include "ui/widgets/elector-wrap.h"
 #include "ui/widgets/helpers.h"

@@ -2,7 +2,6 @@
 
 #include "parts.h"
 
-#include "scene/plot-scene.h"
 #include "ui/widgets/screen-pen.h"
 #include "ui/widgets/template.h"
 

@@ -2,7 +2,6 @@
 
 #include "parts.h"
 
-#include "lessons/elector-lesson.h"
 #include "run/elector-library.h"
 #include "ui/stage/parts.h"
 #include "ui/widgets/helpers.h"

@@ -2,7 +2,6 @@
 
 #include "parts.h"
 
-#include "systems/elector-cluster-log.h"
 #include "ui/widgets/template.h"
 
 #include <glib/gi18n.h>

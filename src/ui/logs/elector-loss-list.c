@@ -6,7 +6,6 @@
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 
-#include <adwaita.h>
 #include <glib/gi18n.h>
 
 struct _ElectorLossList

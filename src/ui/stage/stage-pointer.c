@@ -2,7 +2,6 @@
 
 #include "stage-tools.h"
 
-#include "scene/stage-paint.h"
 #include "session/fault-tools.h"
 
 #include <glib/gi18n-lib.h>

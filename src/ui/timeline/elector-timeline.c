@@ -3,7 +3,6 @@
 #include "elector-timeline.h"
 
 #include "core/units.h"
-#include "scene/timeline-scene.h"
 #include "ui/widgets/template.h"
 
 #include <glib/gi18n-lib.h>
