@@ -622,6 +622,12 @@ elector_simulation_get_state (ElectorSimulation *self)
   return &self->state;
 }
 
+const ElectorNetwork *
+elector_simulation_get_network (ElectorSimulation *self)
+{
+  return &elector_simulation_get_state (self)->network;
+}
+
 guint
 elector_simulation_get_position (ElectorSimulation *self)
 {

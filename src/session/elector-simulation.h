@@ -48,6 +48,7 @@ void elector_simulation_set_clock (ElectorSimulation *self, ElectorClock clock, 
 void elector_simulation_update (ElectorSimulation *self);
 
 const ElectorState *elector_simulation_get_state (ElectorSimulation *self);
+const ElectorNetwork *elector_simulation_get_network (ElectorSimulation *self);
 guint elector_simulation_get_position (ElectorSimulation *self);
 
 const ElectorBeats *elector_simulation_get_beats (ElectorSimulation *self);

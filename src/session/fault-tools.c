@@ -4,12 +4,6 @@
 
 #include "core/world.h"
 
-static const ElectorNetwork *
-get_network (ElectorSimulation *simulation)
-{
-  return &elector_simulation_get_state (simulation)->network;
-}
-
 gboolean
 elector_tools_toggle_pause (ElectorSimulation *simulation, ElectorNodeId node)
 {
@@ -37,7 +31,7 @@ elector_tools_get_link (const ElectorNetwork *network, ElectorNodeId from, Elect
 gboolean
 elector_tools_toggle_link (ElectorSimulation *simulation, ElectorNodeId one, ElectorNodeId other)
 {
-  ElectorLinkState link = elector_tools_get_link (get_network (simulation), one, other);
+  ElectorLinkState link = elector_tools_get_link (elector_simulation_get_network (simulation), one, other);
   ElectorFault fault = { .kind = link == ELECTOR_LINK_OPEN ? ELECTOR_FAULT_CUT : ELECTOR_FAULT_RESTORE,
                          .node = one,
                          .peer = other };
@@ -50,7 +44,7 @@ elector_tools_toggle_link (ElectorSimulation *simulation, ElectorNodeId one, Ele
 gboolean
 elector_tools_isolate (ElectorSimulation *simulation, const gboolean *chosen, gboolean apply)
 {
-  const ElectorNetwork *network = get_network (simulation);
+  const ElectorNetwork *network = elector_simulation_get_network (simulation);
   guint n = network->n_nodes;
   g_autofree guint16 *groups = g_new (guint16, n);
 
@@ -67,7 +61,7 @@ elector_tools_isolate (ElectorSimulation *simulation, const gboolean *chosen, gb
 gboolean
 elector_tools_partition (ElectorSimulation *simulation, const guint16 *groups)
 {
-  guint n = get_network (simulation)->n_nodes;
+  guint n = elector_simulation_get_network (simulation)->n_nodes;
   g_autofree guint16 *numbered = g_new (guint16, n);
 
   elector_groups_number (groups, n, numbered);
@@ -80,7 +74,7 @@ elector_tools_partition (ElectorSimulation *simulation, const guint16 *groups)
 gboolean
 elector_tools_set_quality (ElectorSimulation *simulation, const ElectorFault *fault)
 {
-  const ElectorNetwork others = { .config = get_network (simulation)->config };
+  const ElectorNetwork others = { .config = elector_simulation_get_network (simulation)->config };
 
   return (fault->node != ELECTOR_NO_NODE || elector_network_would_change (&others, fault))
          && elector_simulation_intervene (simulation, fault);

@@ -98,7 +98,7 @@ static void
 elector_controls_update (ElectorView *view, ElectorSimulation *simulation)
 {
   ElectorControls *self = ELECTOR_CONTROLS (view);
-  const ElectorNetwork *network = &elector_simulation_get_state (simulation)->network;
+  const ElectorNetwork *network = elector_simulation_get_network (simulation);
   g_autofree char *clock = elector_config_format_seconds (elector_simulation_get_state (simulation)->config,
                                                           elector_simulation_get_time (simulation));
   gboolean late;

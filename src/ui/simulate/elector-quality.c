@@ -69,7 +69,7 @@ static void
 elector_quality_update (ElectorView *view, ElectorSimulation *simulation)
 {
   ElectorQuality *self = ELECTOR_QUALITY (view);
-  const ElectorNetwork *network = &elector_simulation_get_state (simulation)->network;
+  const ElectorNetwork *network = elector_simulation_get_network (simulation);
   const ElectorNetworkConfig *config = &network->config;
 
   if (MAX (self->from, self->to) > network->n_nodes)

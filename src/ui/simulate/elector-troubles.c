@@ -104,7 +104,7 @@ static void
 elector_troubles_update (ElectorView *view, ElectorSimulation *simulation)
 {
   ElectorTroubles *self = ELECTOR_TROUBLES (view);
-  const ElectorNetwork *network = &elector_simulation_get_state (simulation)->network;
+  const ElectorNetwork *network = elector_simulation_get_network (simulation);
   ElectorRange usual = get_usual_delay (simulation);
   double factor = usual.high > 0 ? (double) network->config.delay.high / (double) usual.high : 1;
   gboolean whole = elector_network_is_whole (network);

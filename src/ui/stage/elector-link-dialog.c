@@ -46,7 +46,7 @@ update_row (AdwActionRow *row, GtkSwitch *widget, ElectorNodeId from, ElectorNod
 static void
 update (ElectorLinkDialog *self)
 {
-  const ElectorNetwork *network = &elector_simulation_get_state (self->simulation)->network;
+  const ElectorNetwork *network = elector_simulation_get_network (self->simulation);
   gboolean separated;
 
   if (network->n_nodes < 2 || self->node > network->n_nodes)

@@ -249,7 +249,7 @@ stop_gliding (ElectorStage *self)
 static void
 arrange (ElectorStage *self)
 {
-  const ElectorNetwork *network = &elector_simulation_get_state (self->simulation)->network;
+  const ElectorNetwork *network = elector_simulation_get_network (self->simulation);
   gsize size = self->scene.n_nodes * sizeof *self->from;
   g_autofree ElectorPoint *from = g_memdup2 (self->scene.nodes, size);
   gboolean moved;
@@ -273,7 +273,7 @@ arrange (ElectorStage *self)
 static void
 update_groups (ElectorStage *self)
 {
-  const ElectorNetwork *network = &elector_simulation_get_state (self->simulation)->network;
+  const ElectorNetwork *network = elector_simulation_get_network (self->simulation);
   guint n = self->views->len;
   gsize size = n * sizeof *self->groups;
   g_autofree guint16 *numbered = NULL;
@@ -450,7 +450,7 @@ elector_stage_size_allocate (GtkWidget *widget, int width, int height, int basel
       stop_gliding (self);
       elector_stage_scene_clear (&self->scene);
       elector_stage_scene_init (&self->scene, n, width, height, label);
-      elector_stage_zones_arrange (&self->scene, &elector_simulation_get_state (self->simulation)->network);
+      elector_stage_zones_arrange (&self->scene, elector_simulation_get_network (self->simulation));
       self->label = label;
       elector_view_clear_pen (self);
       outline (self, FALSE);

@@ -269,7 +269,7 @@ elector_stage_menu_popup_for_link (GtkWidget *stage, ElectorSimulation *simulati
                                    double y)
 {
   ElectorNodeId a = link->from, b = link->to;
-  ElectorLinkState cut = elector_tools_get_link (&elector_simulation_get_state (simulation)->network, a, b);
+  ElectorLinkState cut = elector_tools_get_link (elector_simulation_get_network (simulation), a, b);
   gboolean whole = cut != ELECTOR_LINK_SEPARATED;
   g_autoptr (GMenu) menu = g_menu_new ();
   g_autofree char *there = g_strdup_printf (_("Cut One Way: %u to %u"), a, b);

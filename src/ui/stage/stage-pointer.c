@@ -14,18 +14,13 @@
 #define LABEL_DISTANCE 26.0
 #define LABEL_SIZE 14.0
 
-static const ElectorNetwork *
-get_network (ElectorStagePointer *self)
-{
-  return &elector_simulation_get_state (self->simulation)->network;
-}
-
 /* FALSE while the stage still has the layout of another number of nodes, and where nothing can be done. */
 static gboolean
 is_ready (ElectorStagePointer *self)
 {
   return self->simulation != NULL && elector_run_get_source (elector_simulation_get_run (self->simulation)) == NULL
-         && self->scene->n_nodes > 0 && get_network (self)->n_nodes == self->scene->n_nodes;
+         && self->scene->n_nodes > 0
+         && elector_simulation_get_network (self->simulation)->n_nodes == self->scene->n_nodes;
 }
 
 /* Whether there is no node at a place. */
@@ -41,7 +36,7 @@ static gboolean
 find_link (ElectorStagePointer *self, double x, double y, ElectorLink *link)
 {
   return is_ready (self) && is_empty (self, x, y)
-         && elector_stage_scene_hit_link (self->scene, get_network (self), x, y, link);
+         && elector_stage_scene_hit_link (self->scene, elector_simulation_get_network (self->simulation), x, y, link);
 }
 
 /* The message at a place; G_MAXUINT when there is none, or when a node lies there. */
@@ -96,7 +91,7 @@ format_tooltip (ElectorStagePointer *self, const ElectorLink *link)
 {
   guint a = link->from, b = link->to;
 
-  switch (elector_tools_get_link (get_network (self), link->from, link->to))
+  switch (elector_tools_get_link (elector_simulation_get_network (self->simulation), link->from, link->to))
     {
     case ELECTOR_LINK_OPEN:
       return g_strdup_printf (_("Link between %u and %u. Click to cut it."), a, b);
