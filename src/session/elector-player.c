@@ -35,6 +35,15 @@ elector_player_default_init (ElectorPlayerInterface *iface)
   g_signal_new ("replaced", ELECTOR_TYPE_PLAYER, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
 }
 
+void
+elector_player_override_properties (GObjectClass *klass)
+{
+  static const char *const names[] = { NULL, "playing", "speed", "pace", "can-step-back", "can-undo", "can-redo" };
+
+  for (guint i = ELECTOR_PLAYER_PROP_PLAYING; i < ELECTOR_PLAYER_N_PROPS; i++)
+    g_object_class_override_property (klass, i, names[i]);
+}
+
 static gboolean
 get_boolean (ElectorPlayer *self, const char *property)
 {

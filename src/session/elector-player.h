@@ -46,6 +46,19 @@ struct _ElectorPlayerInterface
   void (*redo) (ElectorPlayer *self);
 };
 
+/* The ids of the properties in a class that implements it. Its own follow. */
+enum
+{
+  ELECTOR_PLAYER_PROP_PLAYING = 1,
+  ELECTOR_PLAYER_PROP_SPEED,
+  ELECTOR_PLAYER_PROP_PACE,
+  ELECTOR_PLAYER_PROP_CAN_STEP_BACK,
+  ELECTOR_PLAYER_PROP_CAN_UNDO,
+  ELECTOR_PLAYER_PROP_CAN_REDO,
+  ELECTOR_PLAYER_N_PROPS
+};
+
+void elector_player_override_properties (GObjectClass *klass);
 gboolean elector_player_get_playing (ElectorPlayer *self);
 void elector_player_set_playing (ElectorPlayer *self, gboolean playing);
 const char *elector_player_get_speed_name (guint i);

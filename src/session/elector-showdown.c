@@ -25,18 +25,6 @@ struct _ElectorShowdown
   Shown *before; /* what undo brings back, or NULL */
 };
 
-/* All are the player's. */
-enum
-{
-  PROP_0,
-  PROP_PLAYING,
-  PROP_SPEED,
-  PROP_PACE,
-  PROP_CAN_STEP_BACK,
-  PROP_CAN_UNDO,
-  PROP_CAN_REDO
-};
-
 static void elector_showdown_player_init (ElectorPlayerInterface *iface);
 
 G_DEFINE_FINAL_TYPE_WITH_CODE (ElectorShowdown, elector_showdown, G_TYPE_OBJECT,
@@ -95,19 +83,19 @@ elector_showdown_get_property (GObject *object, guint prop_id, GValue *value, GP
 
   switch (prop_id)
     {
-    case PROP_PLAYING:
-    case PROP_SPEED:
-    case PROP_PACE:
+    case ELECTOR_PLAYER_PROP_PLAYING:
+    case ELECTOR_PLAYER_PROP_SPEED:
+    case ELECTOR_PLAYER_PROP_PACE:
       g_object_get_property (G_OBJECT (elector_showdown_get_timekeeper (self)), pspec->name, value);
       break;
-    case PROP_CAN_STEP_BACK:
+    case ELECTOR_PLAYER_PROP_CAN_STEP_BACK:
       for (guint i = 0; i < self->contestants->len && !g_value_get_boolean (value); i++)
         g_value_set_boolean (value, elector_player_can_step_back (self->contestants->pdata[i]));
       break;
-    case PROP_CAN_UNDO:
+    case ELECTOR_PLAYER_PROP_CAN_UNDO:
       g_value_set_boolean (value, self->before != NULL);
       break;
-    case PROP_CAN_REDO: /* never: undoing again does it */
+    case ELECTOR_PLAYER_PROP_CAN_REDO: /* never: undoing again does it */
       break;
     default:
       G_OBJECT_WARN_INVALID_PROPERTY_ID (object, prop_id, pspec);
@@ -118,7 +106,7 @@ elector_showdown_get_property (GObject *object, guint prop_id, GValue *value, GP
 static void
 elector_showdown_set_property (GObject *object, guint prop_id, const GValue *value, GParamSpec *pspec)
 {
-  if (prop_id == PROP_PLAYING && g_value_get_boolean (value)
+  if (prop_id == ELECTOR_PLAYER_PROP_PLAYING && g_value_get_boolean (value)
       && elector_simulation_has_told_all (elector_showdown_get_timekeeper (ELECTOR_SHOWDOWN (object))))
     elector_player_seek_time (ELECTOR_PLAYER (object), -1);
   g_object_set_property (G_OBJECT (elector_showdown_get_timekeeper (ELECTOR_SHOWDOWN (object))), pspec->name, value);
@@ -132,12 +120,7 @@ elector_showdown_class_init (ElectorShowdownClass *klass)
   object_class->dispose = elector_showdown_dispose;
   object_class->get_property = elector_showdown_get_property;
   object_class->set_property = elector_showdown_set_property;
-  g_object_class_override_property (object_class, PROP_PLAYING, "playing");
-  g_object_class_override_property (object_class, PROP_SPEED, "speed");
-  g_object_class_override_property (object_class, PROP_PACE, "pace");
-  g_object_class_override_property (object_class, PROP_CAN_STEP_BACK, "can-step-back");
-  g_object_class_override_property (object_class, PROP_CAN_UNDO, "can-undo");
-  g_object_class_override_property (object_class, PROP_CAN_REDO, "can-redo");
+  elector_player_override_properties (object_class);
   g_signal_new ("contestants-changed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE,
                 0);
 }

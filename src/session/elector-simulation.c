@@ -16,18 +16,10 @@
 
 enum
 {
-  PROP_0,
-  PROP_SCENARIO,
+  PROP_SCENARIO = ELECTOR_PLAYER_N_PROPS,
   PROP_TRACE,
   PROP_LATE,
-  PROP_FORGETS,
-  /* Of the player */
-  PROP_PLAYING,
-  PROP_SPEED,
-  PROP_PACE,
-  PROP_CAN_STEP_BACK,
-  PROP_CAN_UNDO,
-  PROP_CAN_REDO
+  PROP_FORGETS
 };
 
 static void elector_simulation_player_init (ElectorPlayerInterface *iface);
@@ -76,22 +68,22 @@ elector_simulation_get_property (GObject *object, guint prop_id, GValue *value, 
     case PROP_FORGETS:
       g_value_set_boolean (value, self->forgets);
       break;
-    case PROP_PACE:
+    case ELECTOR_PLAYER_PROP_PACE:
       g_value_set_double (value, self->pace);
       break;
-    case PROP_PLAYING:
+    case ELECTOR_PLAYER_PROP_PLAYING:
       g_value_set_boolean (value, self->playing);
       break;
-    case PROP_SPEED:
+    case ELECTOR_PLAYER_PROP_SPEED:
       g_value_set_double (value, self->speed);
       break;
-    case PROP_CAN_STEP_BACK:
+    case ELECTOR_PLAYER_PROP_CAN_STEP_BACK:
       g_value_set_boolean (value, elector_simulation_can_step_back (self));
       break;
-    case PROP_CAN_UNDO:
+    case ELECTOR_PLAYER_PROP_CAN_UNDO:
       g_value_set_boolean (value, self->branches != NULL && elector_branches_can_undo (self->branches));
       break;
-    case PROP_CAN_REDO:
+    case ELECTOR_PLAYER_PROP_CAN_REDO:
       g_value_set_boolean (value, self->branches != NULL && elector_branches_can_redo (self->branches));
       break;
     default:
@@ -129,13 +121,13 @@ elector_simulation_set_property (GObject *object, guint prop_id, const GValue *v
     case PROP_SCENARIO:
       elector_simulation_set_scenario (self, g_value_get_object (value));
       break;
-    case PROP_PACE:
+    case ELECTOR_PLAYER_PROP_PACE:
       set_rate (self, &self->pace, g_value_get_double (value), "pace");
       break;
-    case PROP_PLAYING:
+    case ELECTOR_PLAYER_PROP_PLAYING:
       elector_simulation_set_playing (self, g_value_get_boolean (value));
       break;
-    case PROP_SPEED:
+    case ELECTOR_PLAYER_PROP_SPEED:
       elector_simulation_set_speed (self, g_value_get_double (value));
       break;
     default:
@@ -161,12 +153,7 @@ elector_simulation_class_init (ElectorSimulationClass *klass)
   g_object_class_install_property (object_class, PROP_LATE, g_param_spec_boolean ("late", NULL, NULL, FALSE, readable));
   g_object_class_install_property (object_class, PROP_FORGETS,
                                    g_param_spec_boolean ("forgets", NULL, NULL, FALSE, readable));
-  g_object_class_override_property (object_class, PROP_PLAYING, "playing");
-  g_object_class_override_property (object_class, PROP_SPEED, "speed");
-  g_object_class_override_property (object_class, PROP_PACE, "pace");
-  g_object_class_override_property (object_class, PROP_CAN_STEP_BACK, "can-step-back");
-  g_object_class_override_property (object_class, PROP_CAN_UNDO, "can-undo");
-  g_object_class_override_property (object_class, PROP_CAN_REDO, "can-redo");
+  elector_player_override_properties (object_class);
 
   g_signal_new ("branched", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
 }
