@@ -61,7 +61,6 @@
   BEAT (LOST_WRITE, .one = N_("Write {a} was accepted, and is gone.")) \
   BEAT (TERM_LEADERS, .many = N_("{Nodes} both lead term {a}.")) \
   BEAT (TERM_VOTES, .one = N_("{Nodes} votes twice in term {a}.")) \
-  BEAT (UNSTABLE, .one = N_("The leader changes again and again.")) \
   BEAT (ROUND, .one = N_("One more election goes the same way: nobody wins.")) \
   BEAT (ROUNDS, .one = N_("{a} more elections go the same way: nobody wins.")) \
   BEAT (TERM_ROUND, .one = N_("Term {a} goes the same way: nobody wins.")) \
