@@ -12,6 +12,7 @@
 
 #include "explorer-machine.h"
 #include "explorer-walk.h"
+#include "explorer-way.h"
 
 #include <string.h>
 
@@ -77,6 +78,8 @@ typedef struct
   ElectorModelView view;
   Cluster cluster;
   Worker *workers;
+  ElectorWay way;                       /* to what was found */
+  guint at[ELECTOR_EXPLORER_MAX_NODES]; /* the states of the model to which it leads */
 } Async;
 
 /* Returns which properties a state breaks. What the members of a class differ in does not matter for that. */
@@ -299,102 +302,40 @@ boot (Async *self, State *state)
 
 /* --- The way to what was found --- */
 
-/* A message that was really sent on this way. */
-typedef struct
-{
-  guint16 number;   /* in the model */
-  guint n_left;     /* how many of it have not arrived yet */
-  guint last_move;  /* the move in which it last arrived */
-} Sent;
-
-/* The cluster as it really is on the way. */
-typedef struct
-{
-  Async *search;
-  guint states[ELECTOR_EXPLORER_MAX_NODES]; /* in the model */
-  GArray *sent;                             /* of Sent */
-  GArray *moves;                            /* of ElectorMove */
-} Way;
-
-static void
-note_sent (Way *self, const ElectorModelStep *step)
-{
-  for (guint i = 0; i < step->n_sent; i++)
-    {
-      Sent sent = { g_array_index (self->search->view.sent, guint16, step->sent + i), 1, 0 };
-      guint k = 0;
-
-      while (k < self->sent->len && g_array_index (self->sent, Sent, k).number != sent.number)
-        k++;
-      if (k < self->sent->len)
-        g_array_index (self->sent, Sent, k).n_left++;
-      else
-        g_array_append_val (self->sent, sent);
-    }
-}
-
-/* Returns a message of this class, if possible one that has not arrived yet. */
-static Sent *
-find_sent (const Way *self, guint class)
-{
-  Sent *found = NULL;
-
-  for (guint i = 0; i < self->sent->len; i++)
-    {
-      Sent *sent = &g_array_index (self->sent, Sent, i);
-
-      if (self->search->cluster.machines.classes[sent->number] == class && (found == NULL || found->n_left == 0))
-        found = sent;
-    }
-  g_assert (found != NULL);
-  return found;
-}
-
-/* Lets a message arrive. If it did before, then that was a copy of it. */
+/* Returns a message of this class that was sent on the way, if possible one that has not arrived yet. */
 static guint
-deliver (Way *self, guint class, ElectorMove *move)
+find_sent (const Async *self, guint class)
 {
-  Sent *sent = find_sent (self, class);
+  const GArray *lists[] = { self->way.under_way, self->way.arrived };
 
-  move->kind = ELECTOR_MOVE_DELIVER;
-  move->message = *(const ElectorMessage *) elector_numbering_get (&self->search->model.messages, sent->number);
-  if (sent->n_left > 0)
-    sent->n_left--;
-  else
-    g_array_index (self->moves, ElectorMove, sent->last_move).kind = ELECTOR_MOVE_DUPLICATE;
-  sent->last_move = self->moves->len;
-  return sent->number;
+  for (guint k = 0; k < G_N_ELEMENTS (lists); k++)
+    for (guint i = 0; i < lists[k]->len; i++)
+      if (self->cluster.machines.classes[g_array_index (lists[k], guint16, i)] == class)
+        return g_array_index (lists[k], guint16, i);
+  g_assert_not_reached ();
 }
 
 static void
-make_move (Way *self, guint node, guint input)
+make_move (Async *self, guint node, guint input)
 {
-  const ElectorMachine *machine = &self->search->cluster.machines.nodes[node];
-  ElectorMove move = { .node = (ElectorNodeId) (node + 1), .time = -1 };
-  const ElectorModelStep *step;
+  guint first = self->cluster.machines.nodes[node].first_message, *at = &self->at[node];
 
   if (input >= ELECTOR_MACHINE_N_OTHERS)
-    input = deliver (self, machine->first_message + input - ELECTOR_MACHINE_N_OTHERS + 1, &move);
+    *at = elector_way_add (&self->way, node, *at, ELECTOR_MOVE_DELIVER,
+                           find_sent (self, first + input - ELECTOR_MACHINE_N_OTHERS + 1));
+  else if (input >= ELECTOR_MACHINE_CRASH)
+    *at = elector_way_add (&self->way, node, *at,
+                           input == ELECTOR_MACHINE_CRASH ? ELECTOR_MOVE_CRASH : ELECTOR_MOVE_RECOVER, 0);
   else
-    {
-      move.kind = input == ELECTOR_MACHINE_CRASH     ? ELECTOR_MOVE_CRASH
-                  : input == ELECTOR_MACHINE_RECOVER ? ELECTOR_MOVE_RECOVER
-                                                     : ELECTOR_MOVE_TIMER;
-      move.timer = move.kind == ELECTOR_MOVE_TIMER ? input : 0;
-      input = elector_machine_get_model_input (input);
-    }
-  step = elector_model_get_step (&self->search->view, node, self->states[node], input, 0);
-  g_assert (step->next != 0);
-  self->states[node] = step->next;
-  g_array_append_val (self->moves, move);
-  note_sent (self, step);
+    *at = elector_way_add (&self->way, node, *at, ELECTOR_MOVE_TIMER, input);
+  g_assert (*at != 0);
 }
 
 /* Makes the moves of a node that have waited, up to this one. */
 static void
-make_waiting_moves (Way *self, guint node, guint wait)
+make_waiting_moves (Async *self, guint node, guint wait)
 {
-  const Wait *last = &g_array_index (self->search->workers[0].waits, Wait, wait);
+  const Wait *last = &g_array_index (self->workers[0].waits, Wait, wait);
 
   if (wait == 0)
     return;
@@ -404,23 +345,23 @@ make_waiting_moves (Way *self, guint node, guint wait)
 
 /* Goes on from a state to the one with this fingerprint, which is depth steps away. */
 static void
-go_on (Way *self, State *at, guint64 fingerprint, guint depth)
+go_on (Async *self, State *at, guint64 fingerprint, guint depth)
 {
-  Worker *search = &self->search->workers[0];
+  Worker *worker = &self->workers[0];
 
-  begin_expanding (search, at);
-  for (guint node = 0; node < self->search->model.n_nodes; node++)
+  begin_expanding (worker, at);
+  for (guint node = 0; node < self->model.n_nodes; node++)
     {
-      expand_node (search, at, node);
-      for (guint i = 0; i < search->n_successors; i++)
+      expand_node (worker, at, node);
+      for (guint i = 0; i < worker->n_successors; i++)
         {
-          const Successor *successor = get_successor (search, i);
+          const Successor *successor = get_successor (worker, i);
 
           if (successor->fingerprint != fingerprint || successor->depth != depth)
             continue;
           make_waiting_moves (self, node, successor->wait);
           make_move (self, node, successor->input);
-          memcpy (at, &successor->state, search->cluster->state_size);
+          memcpy (at, &successor->state, worker->cluster->state_size);
           return;
         }
     }
@@ -432,29 +373,24 @@ static void
 find_way (Async *self)
 {
   ElectorSearchFinding *finding = self->walk->finding;
-  Way way = { .search = self, .sent = g_array_new (FALSE, FALSE, sizeof (Sent)), .moves = finding->moves };
   guint32 found = elector_walk_get_found (self->walk);
   g_autoptr (GArray) states = elector_walk_list_way (self->walk, found);
   guint64 state[self->cluster.state_size / sizeof (guint64)];
   guint8 ahead;
 
+  elector_way_init (&self->way, &self->view, finding->moves);
   for (guint i = 0; i < self->model.n_nodes; i++)
-    {
-      const ElectorModelStep *step = elector_model_get_step (&self->view, i, 0, ELECTOR_MODEL_INPUT_BOOT, 0);
-
-      way.states[i] = step->next;
-      note_sent (&way, step);
-    }
+    self->at[i] = elector_model_get_step (&self->view, i, 0, ELECTOR_MODEL_INPUT_BOOT, 0)->next;
   boot (self, (State *) (gpointer) state);
   for (guint i = states->len - 1; i > 0; i--)
     {
       const ElectorKnown *before = &g_array_index (states, ElectorKnown, i), *after = before - 1;
 
-      go_on (&way, (State *) (gpointer) state, after->fingerprint, (guint) after->depth - before->depth);
+      go_on (self, (State *) (gpointer) state, after->fingerprint, (guint) after->depth - before->depth);
     }
   finding->broken = (ElectorProperty) g_bit_nth_lsf (judge (self, state, &ahead), -1);
   finding->first_move = finding->moves->len;
-  g_array_unref (way.sent);
+  elector_way_clear (&self->way);
 }
 
 /* --- The whole search --- */

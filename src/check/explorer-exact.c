@@ -5,8 +5,8 @@
  * The search of explorer-async.c falls back to this one if it cannot build its machines. The network then stays the
  * same: a set that only grows. Whatever was sent may arrive at any time, never, or again. */
 
-#include "explorer-model.h"
 #include "explorer-walk.h"
+#include "explorer-way.h"
 
 /* Longest example to show when no way leads to a leader. */
 #define MAX_SHOWN 40
@@ -25,10 +25,8 @@ typedef struct
   ElectorWalk *walk; /* borrowed */
   ElectorModel model;
   Worker *workers;
-  ElectorSuccessor at; /* the state to which the moves of the finding lead */
-  int time;            /* when they do, in lockstep, in units; otherwise 0 */
-  GArray *spares;      /* guint16: for each move, the message of which it leaves a copy that nobody has needed, or 0 */
-  GArray *again;       /* guint16: see note_again() */
+  ElectorWay way;      /* to what was found */
+  ElectorSuccessor at; /* the state to which it leads */
 } Exact;
 
 /* Whether the step is neither a fault nor a recovery. */
@@ -85,68 +83,12 @@ count (gpointer data, ElectorSearchProgress *progress)
 
 /* --- What was found --- */
 
-static guint
-count_in (const GArray *messages, guint16 number)
-{
-  return elector_model_count_message ((gconstpointer) messages->data, messages->len, number);
-}
-
-static guint
-count_listed (const Exact *self, guint16 number)
-{
-  return elector_model_count_message (self->at.words + self->model.first_message, self->walk->search->max_pending,
-                                      number);
-}
-
-/* Takes a message for the next move. If only spare copies of it are left, the move that left the last one needs it. */
 static void
-take_message (Exact *self, guint16 number)
+add_move (Exact *self, const ElectorSuccessor *next)
 {
-  guint16 *spares = (guint16 *) (gpointer) self->spares->data;
-  guint last = self->spares->len;
-
-  if (count_listed (self, number) + count_in (self->again, number) > count_in (self->spares, number))
-    return;
-  while (spares[--last] != number)
-    ;
-  spares[last] = 0;
-  g_array_index (self->walk->finding->moves, ElectorMove, last).kind = ELECTOR_MOVE_DUPLICATE;
-}
-
-/* Notes what the next move sends although it is under way: a search that falls back lists it only once. */
-static void
-note_again (Exact *self, const ElectorSuccessor *next)
-{
-  ElectorModelView *view = &self->workers[0].view;
-  const ElectorModelStep *step = elector_model_get_step (view, next->node, self->at.words[next->node], next->input, 0);
-
-  for (guint i = step->sent; i < step->sent + step->n_sent; i++)
-    if (count_listed (self, g_array_index (view->sent, guint16, i)) > 0)
-      g_array_append_val (self->again, g_array_index (view->sent, guint16, i));
-}
-
-static void
-add_move (Exact *self, const ElectorSuccessor *successor)
-{
-  guint16 spare = successor->kind == ELECTOR_MOVE_DUPLICATE ? successor->what : 0;
-  ElectorMove move = { .kind = spare != 0 ? ELECTOR_MOVE_DELIVER : (ElectorMoveKind) successor->kind,
-                       .node = (ElectorNodeId) (successor->node + 1),
-                       .time = self->model.is_timed ? self->time : -1 };
-
-  if (move.kind == ELECTOR_MOVE_TIMER)
-    move.timer = successor->what;
-  else if (move.kind == ELECTOR_MOVE_CUT)
-    move.peer = (ElectorNodeId) (successor->what + 1);
-  else /* number 0 is empty */
-    move.message = *(const ElectorMessage *) elector_numbering_get (&self->model.messages, successor->what);
-  if (move.message.from != ELECTOR_NO_NODE)
-    take_message (self, successor->what);
-  if (self->walk->search->falls_back)
-    note_again (self, successor);
-  g_array_append_val (self->spares, spare);
-  self->at = *successor;
-  self->time += self->at.passed;
-  g_array_append_val (self->walk->finding->moves, move);
+  elector_way_add (&self->way, next->node, self->at.words[next->node], (ElectorMoveKind) next->kind, next->what);
+  elector_way_wait (&self->way, next->passed);
+  self->at = *next;
 }
 
 /* Follows the fingerprints from the start to a state. */
@@ -154,18 +96,19 @@ static void
 go_to (Exact *self, guint32 id)
 {
   Worker *worker = &self->workers[0];
-  g_autoptr (GArray) way = elector_walk_list_way (self->walk, id);
+  g_autoptr (GArray) states = elector_walk_list_way (self->walk, id);
   guint choice = 0;
 
   while (elector_model_boot (&worker->view, choice, &self->at)
-         && self->at.fingerprint != g_array_index (way, ElectorKnown, way->len - 1).fingerprint)
+         && self->at.fingerprint != g_array_index (states, ElectorKnown, states->len - 1).fingerprint)
     choice++;
-  self->time = self->at.passed;
-  for (guint left = way->len - 1; left > 0; left--)
+  elector_way_init (&self->way, &worker->view, self->walk->finding->moves);
+  elector_way_wait (&self->way, self->at.passed);
+  for (guint left = states->len - 1; left > 0; left--)
     {
       guint n = elector_model_expand (&worker->view, self->at.words, worker->successors, NULL), i = 0;
 
-      while (i < n && worker->successors[i].fingerprint != g_array_index (way, ElectorKnown, left - 1).fingerprint)
+      while (i < n && worker->successors[i].fingerprint != g_array_index (states, ElectorKnown, left - 1).fingerprint)
         i++;
       g_assert (i < n);
       add_move (self, &worker->successors[i]);
@@ -280,8 +223,7 @@ end (gpointer data)
     }
   elector_walk_end (self->walk);
   elector_model_clear (&self->model);
-  g_array_unref (self->spares);
-  g_array_unref (self->again);
+  elector_way_clear (&self->way);
   g_free (self->workers);
   g_free (self);
 }
@@ -295,8 +237,6 @@ elector_exact_begin (ElectorWalk *walk)
   ElectorSuccessor start;
 
   self->walk = walk;
-  self->spares = g_array_new (FALSE, FALSE, sizeof (guint16));
-  self->again = g_array_new (FALSE, FALSE, sizeof (guint16));
   elector_model_init (&self->model, walk->search);
   elector_walk_begin (walk, &kind, self, (self->model.n_words + 3) / 4 * sizeof (guint64));
   self->workers = g_new0 (Worker, walk->n_workers);

@@ -410,8 +410,14 @@ leave_out_listed (const Expansion *expansion, const guint16 *sent, guint n, guin
   guint n_kept = 0;
 
   for (guint i = 0; i < n; i++)
-    if (elector_model_count_message (expansion->messages, expansion->n_messages, sent[i]) == 0)
-      kept[n_kept++] = sent[i];
+    {
+      gboolean is_listed = FALSE;
+
+      for (guint k = 0; k < expansion->n_messages; k++)
+        is_listed |= expansion->messages[k] == sent[i];
+      if (!is_listed)
+        kept[n_kept++] = sent[i];
+    }
   return n_kept;
 }
 
@@ -462,7 +468,6 @@ add_successor (ElectorModelView *self, Shape shape, Expansion *expansion, Outcom
   successor->kind = (guint8) change->kind;
   successor->node = (guint8) change->node;
   successor->what = (guint16) change->what;
-  successor->input = (guint16) change->input;
   successor->passed = (guint16) self->passed;
   expansion->n_successors++;
 }

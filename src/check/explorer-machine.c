@@ -64,8 +64,8 @@ count_inputs (const Node *self)
 }
 
 /* Returns what the model calls an input other than a message. */
-guint
-elector_machine_get_model_input (guint input)
+static guint
+get_model_input (guint input)
 {
   return input == ELECTOR_MACHINE_CRASH     ? ELECTOR_MODEL_INPUT_CRASH
          : input == ELECTOR_MACHINE_RECOVER ? ELECTOR_MODEL_INPUT_RECOVER
@@ -113,7 +113,7 @@ try_input (Builder *self, guint node, guint state, guint input)
   if (!is_possible (self, node, state, input))
     return (Step) { 0 };
   if (input < ELECTOR_MACHINE_N_OTHERS)
-    input = elector_machine_get_model_input (input);
+    input = get_model_input (input);
   else
     input = g_array_index (tried->messages, guint16, input - ELECTOR_MACHINE_N_OTHERS);
   elector_model_work_step_out (self->view, node, state, input, 0, &step);

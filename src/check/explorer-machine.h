@@ -95,7 +95,6 @@ elector_machines_send_only (const ElectorMachines *self, const ElectorMachineSte
 gboolean elector_machines_init (ElectorMachines *self, ElectorModelView *view, GCancellable *cancellable);
 gsize elector_machines_get_memory (const ElectorMachines *self);
 void elector_machines_clear (ElectorMachines *self);
-guint elector_machine_get_model_input (guint input);
 
 /* Gives states of the cluster that differ only in the names of nodes the same fingerprint.
  *

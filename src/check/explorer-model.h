@@ -148,7 +148,6 @@ typedef struct
   guint8 kind; /* ElectorMoveKind */
   guint8 node; /* from 0 */
   guint16 what; /* timer or message; 0: neither */
-  guint16 input; /* of the node; 0: none */
   guint16 passed; /* lockstep: units of time that pass after the step */
 } ElectorSuccessor;
 
@@ -164,17 +163,6 @@ static inline gboolean
 elector_model_comes_before (const ElectorModel *self, guint16 one, guint16 other)
 {
   return self->messages.hashes[one * self->n_names] < self->messages.hashes[other * self->n_names];
-}
-
-/* How often a message is in a list of n. */
-static inline guint
-elector_model_count_message (const guint16 *messages, guint n, guint16 message)
-{
-  guint count = 0;
-
-  for (guint i = 0; i < n; i++)
-    count += messages[i] == message;
-  return count;
 }
 
 /* Returns NULL if there is no client. */

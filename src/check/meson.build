@@ -18,6 +18,7 @@ check_sources = files(
   'explorer-store.c',
   'explorer-text.c',
   'explorer-walk.c',
+  'explorer-way.c',
   'explorer.c',
   'measure.c',
   'parts.c',

@@ -4,6 +4,7 @@ check_tests = [
   'experiment-file',
   'explorer',
   'explorer-ring',
+  'explorer-way',
   'measure',
   'results',
   'systems',
