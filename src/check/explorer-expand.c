@@ -22,7 +22,8 @@ typedef struct
   guint n_draws;
   guint client_word;
   gboolean has_cuts;
-  gboolean is_late; /* the fingerprint is known only when the state has been made */
+  gboolean only_grows; /* the network is a set: a message stays under way, whether it arrives or not */
+  gboolean is_late;    /* the fingerprint is known only when the state has been made */
 } Shape;
 
 static const Shape plain = { .n_names = 1, .n_draws = 1 };
@@ -31,7 +32,7 @@ static Shape
 get_shape (const ElectorModel *self)
 {
   return (Shape) { self->n_names, self->n_draws, self->client_word, self->search->max_cuts > 0,
-                   self->is_timed || self->search->falls_back };
+                   self->search->falls_back, self->is_timed || self->search->falls_back };
 }
 
 /* --- States --- */
@@ -218,16 +219,16 @@ add_change (Expansion *expansion, ElectorMoveKind kind, guint node, guint what, 
 }
 
 static G_ALWAYS_INLINE inline void
-list_changes_of_message (const ElectorModel *self, Expansion *expansion, guint16 number)
+list_changes_of_message (const ElectorModel *self, Shape shape, Expansion *expansion, guint16 number)
 {
   const ElectorSearch *search = self->search;
   const ElectorMessage *message = elector_numbering_get (&self->messages, number);
   guint node = message->to - 1u, used = expansion->used;
   gboolean is_down = elector_model_get_node (self, expansion->words, node)->condition == ELECTOR_CONDITION_CRASHED;
 
-  if (search->falls_back && !is_down) /* the message stays under way, whether it arrives or not */
+  if (shape.only_grows && !is_down)
     add_change (expansion, ELECTOR_MOVE_DUPLICATE, node, number, number, 0, used);
-  if (search->falls_back || !elector_model_is_due (self, number))
+  if (shape.only_grows || !elector_model_is_due (self, number))
     return;
   if (is_down)
     {
@@ -432,7 +433,7 @@ add_successor (ElectorModelView *self, Shape shape, Expansion *expansion, Outcom
   const guint16 *sent = &g_array_index (self->sent, guint16, outcome->step.sent);
   guint16 kept[G_MAXUINT8];
 
-  if (shape.has_cuts || (shape.is_late && model->search->falls_back))
+  if (shape.has_cuts || shape.only_grows)
     {
       guint n = outcome->step.n_sent;
 
@@ -491,7 +492,7 @@ expand (ElectorModelView *self, Shape shape, const guint16 *words, ElectorSucces
   timers_fire = is_time_for_timers (model, &expansion);
   for (guint i = 0; i < expansion.n_messages; i++)
     if (i == 0 || expansion.messages[i] != expansion.messages[i - 1])
-      list_changes_of_message (model, &expansion, expansion.messages[i]);
+      list_changes_of_message (model, shape, &expansion, expansion.messages[i]);
   for (guint node = 0; node < model->n_nodes; node++)
     list_changes_of_node (self, shape, &expansion, node, timers_fire);
   if (shape.has_cuts)

@@ -6,8 +6,9 @@
  * The explorer calls the same step() functions as the simulator. A state consists of what each node knows (without its
  * random generator), its condition and running timers, and the messages under way. The network keeps no order.
  *
- * An asynchronous search usually needs no bound on messages: explorer-async.c. The others count them, up to max_pending
- * under way at once: explorer-exact.c. n_full counts the steps for whose messages there was no room.
+ * An asynchronous search usually needs no bound on messages: explorer-async.c. The others list them, up to max_pending
+ * under way at once: explorer-exact.c. An asynchronous search falls back to such a list if a node has too many states.
+ * n_full counts the steps for whose messages there was no room.
  *
  * A client makes at most max_writes writes, each at a node that leads at that time; see core/client.h.
  *
