@@ -4,6 +4,7 @@ check_tests = [
   'experiment-file',
   'explorer',
   'explorer-ring',
+  'explorer-start',
   'explorer-way',
   'measure',
   'results',
@@ -11,11 +12,15 @@ check_tests = [
   'verdicts',
 ]
 
+explorer_fixture_lib = static_library('elector-explorer-fixture', 'explorer-fixture.c',
+  dependencies: check_dep,
+)
+
 check_programs = {}
 foreach name : check_tests
   program = executable('test-' + name, 'test-@0@.c'.format(name),
     dependencies: [check_dep, fixture_dep],
-    link_with: run_fixture_lib,
+    link_with: [run_fixture_lib, explorer_fixture_lib],
   )
   check_programs += {name: program}
   if name == 'verdicts'

@@ -3,114 +3,16 @@
 /* Checks that the explorer finds the shortest counterexample where there is one, and nothing elsewhere, and that the
  * counterexample runs again. brute-force.py counts the states a second time. */
 
-#include "check/explorer.h"
+#include "explorer-fixture.h"
 
 #include "core/units.h"
-#include "run/elector-run.h"
 #include "protocols/bully.h"
 #include "protocols/raft.h"
 #include "protocols/ring.h"
-#include "run-fixture.h"
 
 #include <string.h>
 
 #define MEBIBYTE (G_GUINT64_CONSTANT (1) << 20)
-
-static ElectorSearch
-make_search (const ElectorProtocol *protocol, guint n_nodes, guint32 rules)
-{
-  ElectorConfig config;
-  ElectorSearch search;
-
-  elector_config_init (&config, protocol, n_nodes);
-  config.rules = rules;
-  elector_search_init (&search, &config);
-  return search;
-}
-
-static ElectorExplorer *
-explore (const ElectorSearch *search, ElectorSearchProgress *progress)
-{
-  g_autoptr (GError) error = NULL;
-  ElectorExplorer *explorer = elector_explorer_new (search, &error);
-
-  g_assert_no_error (error);
-  elector_explorer_run (explorer, NULL);
-  elector_explorer_get_progress (explorer, progress);
-  return explorer;
-}
-
-/* Runs the counterexample. The judge must see the same break, and only at the last step. */
-static void
-assert_happens_again (ElectorExplorer *explorer)
-{
-  ElectorProperty property = elector_explorer_get_finding (explorer)->broken;
-  g_autoptr (ElectorScenario) made = elector_explorer_make_scenario (explorer);
-  g_autofree char *text = elector_scenario_to_data (made);
-  g_autoptr (GError) error = NULL;
-  g_autoptr (ElectorScenario) scenario = elector_scenario_new_from_data (text, -1, "NAME", &error);
-  g_autoptr (ElectorRun) run = NULL;
-  const ElectorState *end;
-  ElectorTime until;
-
-  g_assert_no_error (error);
-  run = elector_run_new (scenario);
-  until = elector_scenario_get_until (scenario);
-  elector_run_advance (run, until - 100 * ELECTOR_MSEC - 1);
-  end = elector_trace_get_end (elector_run_get_trace (run));
-  if (elector_explorer_get_search (explorer)->properties == 1u << property)
-    g_assert_cmpuint (end->judge.worst[property].verdict, <, ELECTOR_VERDICT_BROKEN);
-  elector_run_advance (run, until);
-  if (property == ELECTOR_PROPERTY_AGREEMENT || property == ELECTOR_PROPERTY_AVAILABILITY)
-    g_assert_cmpuint (end->judge.findings[property].verdict, !=, ELECTOR_VERDICT_HOLDS);
-  else
-    g_assert_cmpuint (end->judge.worst[property].verdict, >=, ELECTOR_VERDICT_BROKEN);
-}
-
-static guint
-assert_found (const ElectorSearch *search, ElectorProperty property, guint most_moves)
-{
-  ElectorSearchProgress progress;
-  g_autoptr (ElectorExplorer) explorer = explore (search, &progress);
-  const ElectorSearchFinding *finding = elector_explorer_get_finding (explorer);
-  guint n_moves = finding->moves->len;
-
-  g_assert_cmpuint (progress.outcome, ==, ELECTOR_OUTCOME_FOUND);
-  g_assert_cmpuint (finding->broken, ==, property);
-  g_assert_cmpuint (n_moves, <=, most_moves);
-  if (finding->how != ELECTOR_BREAK_NO_WAY)
-    {
-      g_assert_cmpuint (progress.depth, ==, n_moves);
-      g_assert_cmpuint (finding->first_move, ==, n_moves);
-    }
-  assert_happens_again (explorer);
-  return n_moves;
-}
-
-/* Checks that the search ends with this outcome and finds nothing. Returns the number of states. */
-static guint64
-assert_nothing_found (const ElectorSearch *search, ElectorOutcome outcome)
-{
-  ElectorSearchProgress progress;
-  g_autoptr (ElectorExplorer) explorer = explore (search, &progress);
-
-  g_assert_cmpuint (progress.outcome, ==, outcome);
-  g_assert_cmpint (progress.n_full > 0, ==, outcome == ELECTOR_OUTCOME_NO_ROOM);
-  g_assert_null (elector_explorer_make_scenario (explorer));
-  return progress.n_states;
-}
-
-static guint64
-assert_holds (const ElectorSearch *search)
-{
-  return assert_nothing_found (search, ELECTOR_OUTCOME_HOLDS);
-}
-
-static guint64
-assert_no_room (const ElectorSearch *search)
-{
-  return assert_nothing_found (search, ELECTOR_OUTCOME_NO_ROOM);
-}
 
 /* --- What is found --- */
 
@@ -582,15 +484,6 @@ test_cancel (void)
   g_assert_true (g_str_has_prefix (verdict, "Stopped at "));
 }
 
-static void
-assert_refused (ElectorSearch search)
-{
-  g_autoptr (GError) error = NULL;
-
-  g_assert_null (elector_explorer_new (&search, &error));
-  g_assert_error (error, ELECTOR_ERROR, ELECTOR_ERROR_RANGE);
-}
-
 /* Searches with too few or too many nodes are refused. */
 static void
 test_nodes (void)
@@ -644,27 +537,6 @@ test_go_on (void)
     }
 }
 
-/* That a way was found, and that a leader ceases to lead in its last step. Returns the number of steps. */
-static guint
-assert_deposed (const ElectorSearch *search)
-{
-  ElectorSearchProgress progress;
-  g_autoptr (ElectorExplorer) explorer = explore (search, &progress);
-  g_autoptr (ElectorScenario) scenario = elector_explorer_make_scenario (explorer);
-  g_autoptr (ElectorRun) run = elector_run_new (scenario);
-  const ElectorWorld *world = elector_run_get_world (run);
-  ElectorTime until = elector_scenario_get_until (scenario);
-  guint leader = 0;
-
-  elector_run_advance (run, until - ELECTOR_EXPLORER_STEP_TIME - 1);
-  while (leader < search->config.n_nodes && !elector_status_leads (&world->nodes[leader].status))
-    leader++;
-  g_assert_cmpuint (leader, <, search->config.n_nodes);
-  elector_run_advance (run, until);
-  g_assert_false (elector_status_leads (&world->nodes[leader].status));
-  return elector_explorer_get_finding (explorer)->moves->len;
-}
-
 /* In Raft a node that does not hear the leader, because a link is cut, deposes it, unless the others tell it to wait.
  * In bully a higher node does that when it comes back. */
 static void
@@ -686,120 +558,6 @@ test_stability (void)
   g_assert_cmpuint (assert_deposed (&search), ==, 23);
   search.config.rules = 1u << BULLY_RULE_RECOVERED_DOES_NOT_BULLY;
   assert_holds (&search);
-}
-
-/* --- Searches that begin with a run --- */
-
-/* The start of a run is no other start. */
-static void
-test_begins_with_boot (void)
-{
-  for (guint rule = 0; rule < elector_raft.n_rules; rule++)
-    {
-      ElectorSearch search = make_search (&elector_raft, 3, 1u << rule), other;
-      g_autofree char *text = g_strdup_printf ("[run]\nalgorithm=raft\nnodes=3\nuntil=1us\n[rules]\n%s=true\n",
-                                               elector_raft.rules[rule].id);
-      g_autoptr (ElectorScenario) start = run_fixture_make (text);
-      ElectorSearchProgress progress, same;
-      g_autoptr (ElectorExplorer) explorer = NULL, second = NULL;
-
-      elector_search_init_from (&other, start);
-      g_assert_cmpuint (other.max_term, ==, search.max_term);
-      search.max_memory = other.max_memory = ELECTOR_EXPLORER_MIN_MEMORY;
-      explorer = explore (&search, &progress);
-      second = explore (&other, &same);
-      g_assert_cmpuint (same.outcome, ==, progress.outcome);
-      g_assert_cmpuint (elector_explorer_get_finding (second)->moves->len, ==,
-                        elector_explorer_get_finding (explorer)->moves->len);
-      if (progress.outcome != ELECTOR_OUTCOME_MEMORY)
-        g_assert_cmpuint (same.n_states, ==, progress.n_states);
-    }
-}
-
-/* Whatever a cluster has come to, with crashed and frozen nodes and cut links: what is found from there on happens. */
-static void
-test_begins_with_run (void)
-{
-  guint n_found = 0;
-
-  for (guint64 seed = 1; seed <= 60; seed++)
-    {
-      g_autoptr (ElectorScenario) faults = run_fixture_make_random_of ("raft", seed, 3 + seed % 3, 3 * ELECTOR_SEC);
-      g_autoptr (ElectorScenario) start = NULL;
-      ElectorScenarioParts parts;
-      ElectorSearchProgress progress;
-      ElectorSearch search;
-      g_autoptr (ElectorExplorer) explorer = NULL;
-
-      g_test_message ("seed %" G_GUINT64_FORMAT, seed);
-      elector_scenario_parts_copy (&parts, faults);
-      parts.until = (ElectorTime) (1 + seed % 4) * ELECTOR_SEC;
-      parts.config.rules = seed % 2 == 0 ? 1u << RAFT_RULE_FORGETS_VOTE : 1u << RAFT_RULE_LIVE_MAJORITY;
-      start = elector_scenario_new (&parts);
-      elector_search_init_from (&search, start);
-      search.max_memory = ELECTOR_EXPLORER_MIN_MEMORY;
-      explorer = explore (&search, &progress);
-      if (elector_explorer_get_finding (explorer)->moves->len > 0)
-        assert_happens_again (explorer);
-      n_found += progress.outcome == ELECTOR_OUTCOME_FOUND;
-    }
-  g_assert_cmpuint (n_found, >, 30);
-}
-
-/* Nodes that stand differently are not taken for each other, and what was found once can be searched from again. */
-static void
-test_begins_alike (void)
-{
-  for (guint seed = 1; seed <= 12; seed++)
-    {
-      g_autofree char *text = g_strdup_printf ("[run]\nalgorithm=raft\nnodes=4\nseed=%u\nuntil=2s\n[rules]\n%s=true\n",
-                                               seed, elector_raft.rules[seed % elector_raft.n_rules].id);
-      g_autoptr (ElectorScenario) start = run_fixture_make (text), found = NULL;
-      g_autoptr (ElectorExplorer) explorer = NULL, other = NULL, again = NULL;
-      ElectorSearchProgress progress;
-      ElectorSearch search;
-
-      elector_search_init_from (&search, start);
-      search.max_memory = 2 * ELECTOR_EXPLORER_MIN_MEMORY;
-      explorer = explore (&search, &progress);
-      search.symmetry = FALSE;
-      other = explore (&search, &progress);
-      if (progress.outcome == ELECTOR_OUTCOME_MEMORY)
-        continue;
-      g_assert_cmpuint (elector_explorer_get_finding (other)->moves->len, ==,
-                        elector_explorer_get_finding (explorer)->moves->len);
-      found = elector_explorer_make_scenario (explorer);
-      if (found == NULL)
-        continue;
-      elector_search_init_from (&search, found);
-      again = explore (&search, &progress);
-      g_assert_cmpuint (progress.outcome, ==, ELECTOR_OUTCOME_FOUND);
-      g_object_unref (elector_explorer_make_scenario (again));
-    }
-}
-
-/* Two nodes cannot outvote three, and what has frozen may wake up and still believe that it leads. */
-static void
-test_begins_with_faults (void)
-{
-  g_autoptr (ElectorScenario) split = run_fixture_make ("[run]\nalgorithm=raft\nuntil=3s\n[rules]\n"
-                                                        "majority-of-live-nodes=true\n[faults]\n"
-                                                        "1=2s partition 1,2|3,4,5\n");
-  g_autoptr (ElectorScenario) frozen = run_fixture_make ("[run]\nnodes=3\nuntil=4s\n[faults]\n1=2s pause 3\n");
-  ElectorSearch search;
-
-  elector_search_init_from (&search, split);
-  g_assert_cmpuint (assert_found (&search, ELECTOR_PROPERTY_TERM_LEADER, 4), ==, 4);
-  elector_search_init_from (&search, frozen);
-  g_assert_cmpuint (assert_found (&search, ELECTOR_PROPERTY_SINGLE_LEADER, 1), ==, 1);
-  search.config.rules = 1;
-  assert_refused (search);
-  elector_search_init_from (&search, frozen);
-  search.max_writes = 2;
-  assert_refused (search);
-  elector_search_init_from (&search, split);
-  search.max_term = search.first_term;
-  assert_refused (search);
 }
 
 static void
@@ -871,10 +629,6 @@ main (int argc, char *argv[])
   g_test_add_func ("/explorer/nodes", test_nodes);
   g_test_add_func ("/explorer/go-on", test_go_on);
   g_test_add_func ("/explorer/stability", test_stability);
-  g_test_add_func ("/explorer/begins-with-boot", test_begins_with_boot);
-  g_test_add_func ("/explorer/begins-with-run", test_begins_with_run);
-  g_test_add_func ("/explorer/begins-alike", test_begins_alike);
-  g_test_add_func ("/explorer/begins-with-faults", test_begins_with_faults);
   g_test_add_func ("/explorer/bounds", test_bounds);
   return g_test_run ();
 }

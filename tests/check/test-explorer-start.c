@@ -1,0 +1,131 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Checks searches that begin where a run has come to. */
+
+#include "explorer-fixture.h"
+
+#include "protocols/raft.h"
+#include "run-fixture.h"
+
+/* The start of a run is no other start. */
+static void
+test_begins_with_boot (void)
+{
+  for (guint rule = 0; rule < elector_raft.n_rules; rule++)
+    {
+      ElectorSearch search = make_search (&elector_raft, 3, 1u << rule), other;
+      g_autofree char *text = g_strdup_printf ("[run]\nalgorithm=raft\nnodes=3\nuntil=1us\n[rules]\n%s=true\n",
+                                               elector_raft.rules[rule].id);
+      g_autoptr (ElectorScenario) start = run_fixture_make (text);
+      ElectorSearchProgress progress, same;
+      g_autoptr (ElectorExplorer) explorer = NULL, second = NULL;
+
+      elector_search_init_from (&other, start);
+      g_assert_cmpuint (other.max_term, ==, search.max_term);
+      search.max_memory = other.max_memory = ELECTOR_EXPLORER_MIN_MEMORY;
+      explorer = explore (&search, &progress);
+      second = explore (&other, &same);
+      g_assert_cmpuint (same.outcome, ==, progress.outcome);
+      g_assert_cmpuint (elector_explorer_get_finding (second)->moves->len, ==,
+                        elector_explorer_get_finding (explorer)->moves->len);
+      if (progress.outcome != ELECTOR_OUTCOME_MEMORY)
+        g_assert_cmpuint (same.n_states, ==, progress.n_states);
+    }
+}
+
+/* Whatever a cluster has come to, with crashed and frozen nodes and cut links: what is found from there on happens. */
+static void
+test_begins_with_run (void)
+{
+  guint n_found = 0;
+
+  for (guint64 seed = 1; seed <= 60; seed++)
+    {
+      g_autoptr (ElectorScenario) faults = run_fixture_make_random_of ("raft", seed, 3 + seed % 3, 3 * ELECTOR_SEC);
+      g_autoptr (ElectorScenario) start = NULL;
+      ElectorScenarioParts parts;
+      ElectorSearchProgress progress;
+      ElectorSearch search;
+      g_autoptr (ElectorExplorer) explorer = NULL;
+
+      g_test_message ("seed %" G_GUINT64_FORMAT, seed);
+      elector_scenario_parts_copy (&parts, faults);
+      parts.until = (ElectorTime) (1 + seed % 4) * ELECTOR_SEC;
+      parts.config.rules = seed % 2 == 0 ? 1u << RAFT_RULE_FORGETS_VOTE : 1u << RAFT_RULE_LIVE_MAJORITY;
+      start = elector_scenario_new (&parts);
+      elector_search_init_from (&search, start);
+      search.max_memory = ELECTOR_EXPLORER_MIN_MEMORY;
+      explorer = explore (&search, &progress);
+      if (elector_explorer_get_finding (explorer)->moves->len > 0)
+        assert_happens_again (explorer);
+      n_found += progress.outcome == ELECTOR_OUTCOME_FOUND;
+    }
+  g_assert_cmpuint (n_found, >, 30);
+}
+
+/* Nodes that stand differently are not taken for each other, and what was found once can be searched from again. */
+static void
+test_begins_alike (void)
+{
+  for (guint seed = 1; seed <= 12; seed++)
+    {
+      g_autofree char *text = g_strdup_printf ("[run]\nalgorithm=raft\nnodes=4\nseed=%u\nuntil=2s\n[rules]\n%s=true\n",
+                                               seed, elector_raft.rules[seed % elector_raft.n_rules].id);
+      g_autoptr (ElectorScenario) start = run_fixture_make (text), found = NULL;
+      g_autoptr (ElectorExplorer) explorer = NULL, other = NULL, again = NULL;
+      ElectorSearchProgress progress;
+      ElectorSearch search;
+
+      elector_search_init_from (&search, start);
+      search.max_memory = 2 * ELECTOR_EXPLORER_MIN_MEMORY;
+      explorer = explore (&search, &progress);
+      search.symmetry = FALSE;
+      other = explore (&search, &progress);
+      if (progress.outcome == ELECTOR_OUTCOME_MEMORY)
+        continue;
+      g_assert_cmpuint (elector_explorer_get_finding (other)->moves->len, ==,
+                        elector_explorer_get_finding (explorer)->moves->len);
+      found = elector_explorer_make_scenario (explorer);
+      if (found == NULL)
+        continue;
+      elector_search_init_from (&search, found);
+      again = explore (&search, &progress);
+      g_assert_cmpuint (progress.outcome, ==, ELECTOR_OUTCOME_FOUND);
+      g_object_unref (elector_explorer_make_scenario (again));
+    }
+}
+
+/* Two nodes cannot outvote three, and what has frozen may wake up and still believe that it leads. */
+static void
+test_begins_with_faults (void)
+{
+  g_autoptr (ElectorScenario) split = run_fixture_make ("[run]\nalgorithm=raft\nuntil=3s\n[rules]\n"
+                                                        "majority-of-live-nodes=true\n[faults]\n"
+                                                        "1=2s partition 1,2|3,4,5\n");
+  g_autoptr (ElectorScenario) frozen = run_fixture_make ("[run]\nnodes=3\nuntil=4s\n[faults]\n1=2s pause 3\n");
+  ElectorSearch search;
+
+  elector_search_init_from (&search, split);
+  g_assert_cmpuint (assert_found (&search, ELECTOR_PROPERTY_TERM_LEADER, 4), ==, 4);
+  elector_search_init_from (&search, frozen);
+  g_assert_cmpuint (assert_found (&search, ELECTOR_PROPERTY_SINGLE_LEADER, 1), ==, 1);
+  search.config.rules = 1;
+  assert_refused (search);
+  elector_search_init_from (&search, frozen);
+  search.max_writes = 2;
+  assert_refused (search);
+  elector_search_init_from (&search, split);
+  search.max_term = search.first_term;
+  assert_refused (search);
+}
+
+int
+main (int argc, char *argv[])
+{
+  g_test_init (&argc, &argv, NULL);
+  g_test_add_func ("/explorer/begins-with-boot", test_begins_with_boot);
+  g_test_add_func ("/explorer/begins-with-run", test_begins_with_run);
+  g_test_add_func ("/explorer/begins-alike", test_begins_alike);
+  g_test_add_func ("/explorer/begins-with-faults", test_begins_with_faults);
+  return g_test_run ();
+}
