@@ -10,7 +10,7 @@
 #include <glib/gi18n-lib.h>
 #include <inttypes.h>
 
-#define STANDARD_PENDING 4
+#define SPARE_PENDING 2 /* room for messages beyond those of one node to all the others */
 #define STANDARD_CRASHES 1
 #define STANDARD_WRITES 2
 #define MIN_WRITES_TO_LOSE 2
@@ -52,13 +52,12 @@ void
 elector_search_init (ElectorSearch *self, const ElectorConfig *config)
 {
   *self = (ElectorSearch) { .config = *config,
-                            .max_pending = STANDARD_PENDING,
                             .max_crashes = STANDARD_CRASHES,
                             .can_recover = TRUE,
                             .symmetry = TRUE,
                             .reductions = ELECTOR_REDUCTION_ALL,
                             .max_memory = STANDARD_MEMORY };
-  self->max_term = get_standard_term (self);
+  elector_search_set_assumption (self, ELECTOR_ASSUMPTION_ASYNCHRONOUS);
   for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
     if (elector_config_get_promise (config, (ElectorProperty) i)->kind == ELECTOR_PROMISE_ALWAYS
         && i != ELECTOR_PROPERTY_WRITES)
@@ -127,17 +126,21 @@ elector_search_set_assumption (ElectorSearch *self, ElectorAssumption assumption
   self->eventually &= assumption == ELECTOR_ASSUMPTION_LOCKSTEP;
   self->max_pending = ELECTOR_EXPLORER_MAX_PENDING;
   if (assumption == ELECTOR_ASSUMPTION_ASYNCHRONOUS)
-    self->max_pending = MIN (STANDARD_PENDING + self->first_pending, self->max_pending);
+    self->max_pending = MIN (self->config.n_nodes - 1 + SPARE_PENDING + self->first_pending, self->max_pending);
   self->max_term = get_standard_term (self);
 }
 
-/* Sets the number of nodes. Adapts the number of terms if it was the standard one. */
+/* Sets the number of nodes. Adapts the number of terms if it was the standard one. An asynchronous network gets room
+ * for one more message with each node. */
 void
 elector_search_set_nodes (ElectorSearch *self, guint n_nodes)
 {
   gboolean is_standard = self->max_term == get_standard_term (self);
+  int pending = (int) (self->max_pending + n_nodes) - (int) self->config.n_nodes;
   ElectorConfig config;
 
+  if (self->assumption == ELECTOR_ASSUMPTION_ASYNCHRONOUS)
+    self->max_pending = (guint) CLAMP (pending, 1, ELECTOR_EXPLORER_MAX_PENDING);
   elector_config_init (&config, self->config.protocol, n_nodes);
   config.rules = self->config.rules;
   self->config = config;

@@ -10,7 +10,6 @@
 
 #define RESOURCE "/org/elector/Elector/searches.verdicts"
 #define MEMORY (256 << 20)
-#define PENDING_WITH_WRITES 3
 
 /* --- Questions --- */
 
@@ -107,7 +106,7 @@ elector_question_assume (ElectorSearch *search, ElectorAssumption assumption)
   elector_search_set_assumption (search, assumption);
   search->eventually = assumption == ELECTOR_ASSUMPTION_LOCKSTEP;
   if (search->max_writes > 0 && assumption == ELECTOR_ASSUMPTION_ASYNCHRONOUS)
-    search->max_pending = PENDING_WITH_WRITES;
+    search->max_pending--; /* writes multiply the states */
 }
 
 /* --- Verdicts --- */

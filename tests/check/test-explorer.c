@@ -142,6 +142,32 @@ test_writes (void)
   assert_no_room (&search);
 }
 
+/* The standard room for messages grows with the nodes: a candidate can always ask all the others. */
+static void
+test_room_for_nodes (void)
+{
+  ElectorSearch grown = make_search (&elector_raft, 3, 1u << RAFT_RULE_WRITES_ALONE);
+
+  for (guint n = 1; n <= ELECTOR_EXPLORER_MAX_NODES; n++)
+    {
+      ElectorSearch search = make_search (&elector_raft, n, 0);
+      ElectorSearchProgress progress;
+      g_autoptr (ElectorExplorer) explorer = NULL;
+
+      elector_search_set_nodes (&grown, n);
+      g_assert_cmpuint (grown.max_pending, ==, search.max_pending);
+      search.bounded = TRUE;
+      search.max_timeouts = 1;
+      search.max_crashes = 0;
+      search.max_memory = ELECTOR_EXPLORER_MIN_MEMORY;
+      explorer = explore (&search, &progress);
+      g_assert_true (elector_explorer_get_finding (explorer)->elected);
+    }
+  elector_search_set_assumption (&grown, ELECTOR_ASSUMPTION_SYNCHRONOUS);
+  elector_search_set_nodes (&grown, 2);
+  g_assert_cmpuint (grown.max_pending, ==, ELECTOR_EXPLORER_MAX_PENDING);
+}
+
 /* Without a log, the leader counts the writes by itself. */
 static void
 test_writes_without_log (void)
@@ -612,6 +638,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/explorer/stuck", test_stuck);
   g_test_add_func ("/explorer/raft-holds", test_raft_holds);
   g_test_add_func ("/explorer/room", test_room);
+  g_test_add_func ("/explorer/room-for-nodes", test_room_for_nodes);
   g_test_add_func ("/explorer/writes", test_writes);
   g_test_add_func ("/explorer/writes-without-log", test_writes_without_log);
   g_test_add_func ("/explorer/equal-timeouts", test_equal_timeouts);
