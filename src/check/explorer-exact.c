@@ -175,7 +175,8 @@ static ElectorOutcome
 look_ahead (Exact *self)
 {
   ElectorSearchFinding *finding = self->walk->finding;
-  guint32 stuck = elector_walk_find_stuck (self->walk);
+  guint ahead = 0;
+  guint32 stuck = elector_walk_find_stuck (self->walk, &ahead);
   int stop = g_atomic_int_get (&self->walk->stop);
 
   if (stop != 0) /* there may be a nearer one */
@@ -184,8 +185,7 @@ look_ahead (Exact *self)
     return ELECTOR_OUTCOME_HOLDS;
   go_to (self, stuck);
   finding->first_move = finding->moves->len;
-  finding->broken = elector_search_awaits_agreement (self->walk->search) ? ELECTOR_PROPERTY_AGREEMENT
-                                                                         : ELECTOR_PROPERTY_AVAILABILITY;
+  finding->broken = (ahead & ELECTOR_AHEAD_AGREEMENT) == 0 ? ELECTOR_PROPERTY_AGREEMENT : ELECTOR_PROPERTY_AVAILABILITY;
   finding->how = ELECTOR_BREAK_NO_WAY;
   go_on (self);
   return ELECTOR_OUTCOME_FOUND;

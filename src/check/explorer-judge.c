@@ -86,20 +86,21 @@ find_broken (const ElectorModel *self, const guint16 *words, const Overview *ove
   return broken & self->search->properties;
 }
 
-/* Returns whether the state is a goal, and whether a goal must be reachable from it. The goal is agreement, or a leader
- * that can talk with a majority, as in a run. */
+/* Returns which goals the state reaches, and whether they must be reachable from it. The goals are agreement, and a
+ * leader that can talk with a majority, as in a run. */
 static guint
 get_ahead_flags (const ElectorModel *self, const Overview *overview, gboolean is_looked_at)
 {
   const ElectorSearch *search = self->search;
-  gboolean is_there = elector_search_awaits_agreement (search)
-                        ? overview->n_agreed == overview->n_up && !overview->disagree
-                        : overview->is_led;
+  gboolean is_led = (search->properties >> ELECTOR_PROPERTY_AVAILABILITY & 1) == 0 || overview->is_led;
+  gboolean agree = !elector_search_awaits_agreement (search)
+                   || (overview->n_agreed == overview->n_up && !overview->disagree);
   gboolean is_judged = is_looked_at && overview->could_lead
                        && overview->term + elector_search_get_terms_ahead (search)
                             <= elector_search_get_last_term (search);
 
-  return (is_there ? ELECTOR_AHEAD_WAY : 0) | (is_judged ? ELECTOR_AHEAD_JUDGED : 0);
+  return (is_led ? ELECTOR_AHEAD_LEADER : 0) | (agree ? ELECTOR_AHEAD_AGREEMENT : 0)
+         | (is_judged ? ELECTOR_AHEAD_JUDGED : 0);
 }
 
 void

@@ -66,8 +66,10 @@ typedef struct
 /* Whether a way leads from a state to a leader, or to agreement. */
 typedef enum
 {
-  ELECTOR_AHEAD_WAY = 1 << 0,    /* a way exists, or a bound may hide one */
-  ELECTOR_AHEAD_JUDGED = 1 << 1, /* a way must exist */
+  ELECTOR_AHEAD_LEADER = 1 << 0,    /* a way to a leader exists, or nobody asks for one, or a bound may hide one */
+  ELECTOR_AHEAD_AGREEMENT = 1 << 1, /* the same for agreement */
+  ELECTOR_AHEAD_WAYS = 3,
+  ELECTOR_AHEAD_JUDGED = 1 << 2, /* both ways must exist */
 } ElectorAheadFlags;
 
 /* A state that was seen. If the store is exact, the whole state follows. */

@@ -376,7 +376,7 @@ void
 elector_walk_mark_way (ElectorWalk *self, guint32 id)
 {
   if (self->looks_ahead)
-    *get_ahead (self, id) |= ELECTOR_AHEAD_WAY;
+    *get_ahead (self, id) |= ELECTOR_AHEAD_WAYS;
 }
 
 /* Follows the steps that lead to a shard backwards. Returns whether another state has got a way. */
@@ -392,9 +392,9 @@ spread_in_shard (ElectorWalk *self, guint shard)
 
       if (k % STEPS_BETWEEN_LOOKS == 0 && g_atomic_int_get (&self->stop))
         return FALSE;
-      if ((*from & ELECTOR_AHEAD_WAY) != 0 || (*get_ahead (self, step[1]) & ELECTOR_AHEAD_WAY) == 0)
+      if ((~*from & ELECTOR_AHEAD_WAYS) == 0 || (~*from & *get_ahead (self, step[1]) & ELECTOR_AHEAD_WAYS) == 0)
         continue;
-      *from |= ELECTOR_AHEAD_WAY;
+      *from |= *get_ahead (self, step[1]) & ELECTOR_AHEAD_WAYS;
       changed = TRUE;
     }
   return changed;
@@ -415,10 +415,10 @@ spread (ElectorWalk *self)
     }
 }
 
-/* Returns the state nearest to the start that must have a way but has none, or ELECTOR_STORE_NO_STATE. All states must
- * be known. */
+/* Returns the state nearest to the start that must have a way but has none, or ELECTOR_STORE_NO_STATE. Sets ahead to
+ * its ElectorAheadFlags. All states must be known. */
 guint32
-elector_walk_find_stuck (ElectorWalk *self)
+elector_walk_find_stuck (ElectorWalk *self, guint *ahead)
 {
   guint32 stuck = ELECTOR_STORE_NO_STATE;
   const ElectorKnown *best = NULL;
@@ -427,11 +427,13 @@ elector_walk_find_stuck (ElectorWalk *self)
   for (guint i = 0; i < ELECTOR_STORE_N_SHARDS && !g_atomic_int_get (&self->stop); i++)
     for (guint number = 0; number < self->store.shards[i].known.n; number++)
       {
-        guint32 id = elector_store_get_id (i, number);
+        guint32 id = elector_store_get_id (i, number), flags = *get_ahead (self, id);
         const ElectorKnown *known = elector_store_get_known (&self->store, id);
 
-        if (*get_ahead (self, id) == ELECTOR_AHEAD_JUDGED && (best == NULL || elector_known_is_before (known, best)))
+        if ((flags & ELECTOR_AHEAD_JUDGED) != 0 && (~flags & ELECTOR_AHEAD_WAYS) != 0
+            && (best == NULL || elector_known_is_before (known, best)))
           {
+            *ahead = flags;
             stuck = id;
             best = known;
           }

@@ -87,7 +87,7 @@ void elector_walk_stop (ElectorWalk *self, ElectorOutcome outcome);
 void elector_walk_go_on (ElectorWalk *self);
 ElectorOutcome elector_walk_run (ElectorWalk *self);
 guint32 elector_walk_get_found (const ElectorWalk *self);
-guint32 elector_walk_find_stuck (ElectorWalk *self);
+guint32 elector_walk_find_stuck (ElectorWalk *self, guint *ahead);
 GArray *elector_walk_list_way (const ElectorWalk *self, guint32 id);
 
 /* Begins to search an asynchronous cluster, whatever number of messages is under way: explorer-async.c. Returns

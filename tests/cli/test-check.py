@@ -81,6 +81,13 @@ class Check(Case):
             lamps = {lamp['name']: lamp for lamp in self.run_json(*system, *rules)[1]['properties']}
             self.assertEqual(lamps['availability']['breaks'], breaks)
 
+    def test_two_goals(self):
+        """That all agree on a leader that hears nobody does not make it a leader for the majority."""
+        options = ['--algorithm=raft', '--nodes=3', '--fault=2s cut 1>2', '--fault=2s cut 3>2', '--until=2s',
+                   '--assume=lockstep', '--crashes=0', '--eventually', '--property=agreement']
+        self.find(*options, status=0)
+        self.assertEqual(self.find(*options, '--property=availability', status=1)['property'], 'availability')
+
     def test_coverage(self):
         """A search says what it never came to."""
         result = self.find('--algorithm=raft', status=0)
