@@ -17,6 +17,7 @@ typedef struct
   ElectorModelView view;
   ElectorSuccessor *successors;
   guint64 n_transitions;
+  gboolean has_cut; /* a bound has left out a step */
   guint8 apart[ELECTOR_STORE_CACHE_LINE];
 } Worker;
 
@@ -45,6 +46,7 @@ expand (gpointer data, const ElectorWalkPlace *place, gconstpointer state)
                                   elector_walk_get_recent (self->walk, place->worker));
 
   worker->n_transitions += n + worker->view.n_recent;
+  worker->has_cut |= worker->view.cut;
   if (worker->view.cut)
     elector_walk_mark_way (self->walk, place->id);
   for (guint i = 0; i < n; i++)
@@ -197,15 +199,14 @@ static ElectorOutcome
 finish (gpointer data, ElectorOutcome outcome)
 {
   Exact *self = data;
-  ElectorSearchProgress progress = { 0 };
 
   if (outcome == ELECTOR_OUTCOME_FOUND)
     note_broken (self);
   else if (outcome == ELECTOR_OUTCOME_HOLDS && self->walk->looks_ahead)
     outcome = look_ahead (self);
-  count (self, &progress);
-  if (outcome == ELECTOR_OUTCOME_HOLDS && progress.n_full > 0)
-    outcome = ELECTOR_OUTCOME_NO_ROOM;
+  for (guint i = 0; i < self->walk->n_workers && outcome == ELECTOR_OUTCOME_HOLDS; i++)
+    if (self->workers[i].view.n_full > 0 || (self->workers[i].has_cut && self->walk->looks_ahead))
+      outcome = ELECTOR_OUTCOME_NO_ROOM;
   self->walk->finding->ran = self->model.ran;
   self->walk->finding->elected = self->model.elected;
   return outcome;

@@ -145,7 +145,8 @@ elector_explorer_format_verdict (ElectorExplorer *self)
       /* Translators: a number, then what was not found: "Searched all 1,234 states: no two leaders in a term." */
       return g_strdup_printf (_("Searched all %s states: %s."), states, claims);
     case ELECTOR_OUTCOME_NO_ROOM:
-      return g_strdup (_("Nothing found, but messages were left out for lack of room."));
+      return g_strdup (progress.n_full > 0 ? _("Nothing found, but messages were left out for lack of room.")
+                                           : _("Nothing found, but some ways end early at the bound on timeouts."));
     case ELECTOR_OUTCOME_FOUND:
       return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "Found in %u step: %s.", "Found in %u steps: %s.", n_moves),
                               n_moves, finding);

@@ -105,7 +105,7 @@ typedef enum
 {
   ELECTOR_OUTCOME_NONE,        /* the search has not ended */
   ELECTOR_OUTCOME_HOLDS,       /* all states within the bounds were searched, and none breaks a property */
-  ELECTOR_OUTCOME_NO_ROOM,     /* nothing was found, but messages were left out because max_pending were under way */
+  ELECTOR_OUTCOME_NO_ROOM,     /* nothing was found, but max_pending left messages out, or max_timeouts ended a way */
   ELECTOR_OUTCOME_FOUND,       /* a property breaks */
   ELECTOR_OUTCOME_MEMORY,      /* stopped at the memory limit */
   ELECTOR_OUTCOME_TOO_MANY,    /* stopped: too many different node states or messages to number them */

@@ -307,7 +307,6 @@ test_lockstep (void)
   assert_found (&search, ELECTOR_PROPERTY_AVAILABILITY, 40);
   assert_break (&search, ELECTOR_BREAK_NO_WAY, 1, 9);
   search.config.rules = 1u << RING_RULE_REPAIR;
-  search.max_timeouts = 12;
   assert_holds (&search);
   search = make_lockstep_search (&elector_bully, 3, 0, 2);
   assert_holds (&search);

@@ -88,6 +88,13 @@ class Check(Case):
         self.find(*options, status=0)
         self.assertEqual(self.find(*options, '--property=availability', status=1)['property'], 'availability')
 
+    def test_timeouts_hide_the_end(self):
+        """Equal timeouts never elect anybody. A search that allows only some of them cannot tell."""
+        result = self.find('--algorithm=raft', '--rule=equal-timeouts', '--assume=lockstep', '--property=availability',
+                           '--max-timeouts=12', '--crashes=0', status=3)
+        self.assertEqual(result['outcome'], 'no-room')
+        self.assertIn('bound on timeouts', result['verdict'])
+
     def test_coverage(self):
         """A search says what it never came to."""
         result = self.find('--algorithm=raft', status=0)
