@@ -96,8 +96,7 @@ get_ahead_flags (const ElectorModel *self, const Overview *overview, gboolean is
   gboolean agree = !elector_search_awaits_agreement (search)
                    || (overview->n_agreed == overview->n_up && !overview->disagree);
   gboolean is_judged = is_looked_at && overview->could_lead
-                       && overview->term + elector_search_get_terms_ahead (search)
-                            <= elector_search_get_last_term (search);
+                       && overview->term <= elector_search_get_judged_term (search);
 
   return (is_led ? ELECTOR_AHEAD_LEADER : 0) | (agree ? ELECTOR_AHEAD_AGREEMENT : 0)
          | (is_judged ? ELECTOR_AHEAD_JUDGED : 0);

@@ -162,6 +162,13 @@ elector_search_get_terms_ahead (const ElectorSearch *self)
   return self->config.n_nodes + 1;
 }
 
+/* Where the search looks ahead: the last term from which there must be a way. The later ones serve these ways. */
+guint
+elector_search_get_judged_term (const ElectorSearch *self)
+{
+  return elector_search_get_last_term (self) - elector_search_get_terms_ahead (self);
+}
+
 /* Whether agreement may break if it can return. */
 gboolean
 elector_search_awaits_agreement (const ElectorSearch *self)

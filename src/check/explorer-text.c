@@ -16,9 +16,9 @@ format_availability_claim (const ElectorSearch *search)
     return g_strdup (_("a majority never waits without a timer"));
   if (!elector_protocol_knows (search->config.protocol, ELECTOR_PROPERTY_TERM_VOTE))
     return g_strdup (_("a majority can always get a leader"));
-  return g_strdup_printf (_("a majority can always get a leader within %u terms, and no node is kept from standing for "
-                            "election"),
-                          elector_search_get_terms_ahead (search));
+  return g_strdup_printf (_("up to term %u, a majority can always get a leader within %u more terms, and no node is "
+                            "kept from standing for election"),
+                          elector_search_get_judged_term (search), elector_search_get_terms_ahead (search));
 }
 
 static char *
@@ -28,8 +28,8 @@ format_agreement_claim (const ElectorSearch *search)
     return g_strdup (_("no two believe in different leaders when no message is left to arrive"));
   if (!elector_search_has_terms (search))
     return g_strdup (_("all live nodes can always come to agree"));
-  return g_strdup_printf (_("all live nodes can always come to agree within %u terms"),
-                          elector_search_get_terms_ahead (search));
+  return g_strdup_printf (_("up to term %u, all live nodes can always come to agree within %u more terms"),
+                          elector_search_get_judged_term (search), elector_search_get_terms_ahead (search));
 }
 
 /* What a search that finds nothing has shown, and what one has found. */
@@ -258,6 +258,8 @@ elector_explorer_format_doubt (ElectorExplorer *self)
     g_string_append_printf (text, " %s", _("Nobody was ever elected in this search."));
   if (has_duplicate (self))
     g_string_append_printf (text, " %s", _("For this, a message has to arrive twice."));
+  if (elector_search_looks_ahead (search) && progress.outcome >= ELECTOR_OUTCOME_MEMORY)
+    g_string_append_printf (text, " %s", _("Only a complete search can find a state from which no way leads on."));
   if (search->at_rest)
     g_string_append_printf (text, " %s", _("States in which a message was under way were not judged."));
   if (progress.n_full > 0 && search->assumption != ELECTOR_ASSUMPTION_ASYNCHRONOUS)

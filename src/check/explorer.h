@@ -107,7 +107,7 @@ typedef enum
   ELECTOR_OUTCOME_HOLDS,       /* all states within the bounds were searched, and none breaks a property */
   ELECTOR_OUTCOME_NO_ROOM,     /* nothing was found, but max_pending left messages out, or max_timeouts ended a way */
   ELECTOR_OUTCOME_FOUND,       /* a property breaks */
-  ELECTOR_OUTCOME_MEMORY,      /* stopped at the memory limit */
+  ELECTOR_OUTCOME_MEMORY,      /* stopped at the memory limit; this one and those after it stopped early */
   ELECTOR_OUTCOME_TOO_MANY,    /* stopped: too many different node states or messages to number them */
   ELECTOR_OUTCOME_CANCELLED,
 } ElectorOutcome;
@@ -177,6 +177,7 @@ gboolean elector_search_looks_ahead (const ElectorSearch *self);
 gboolean elector_search_awaits_agreement (const ElectorSearch *self);
 guint elector_search_get_terms_ahead (const ElectorSearch *self);
 guint elector_search_get_last_term (const ElectorSearch *self);
+guint elector_search_get_judged_term (const ElectorSearch *self);
 gboolean elector_search_promises (const ElectorSearch *self, ElectorProperty property);
 gboolean elector_search_has_symmetry (const ElectorSearch *self);
 gboolean elector_search_counts_messages (const ElectorSearch *self);

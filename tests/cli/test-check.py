@@ -95,6 +95,17 @@ class Check(Case):
         self.assertEqual(result['outcome'], 'no-room')
         self.assertIn('bound on timeouts', result['verdict'])
 
+    def test_judged_terms(self):
+        """The last terms of a search only serve the ways that begin in its first ones."""
+        options = ['--algorithm=raft', '--nodes=2', '--assume=lockstep', '--property=availability']
+        self.assertIn(': up to term 1, a majority can always', self.find(*options, status=0)['verdict'])
+        self.assertIn(': up to term 3, a majority can always', self.find(*options, '--max-terms=6', status=0)['verdict'])
+
+    def test_stopped_before_looking_ahead(self):
+        _status, output, _errors = call('check', '--algorithm=raft', '--nodes=4', '--rule=equal-timeouts', '--crashes=2',
+                                        '--assume=lockstep', '--property=availability', '--memory=16')
+        self.assertIn(b'Only a complete search can find a state from which no way leads on.', output)
+
     def test_coverage(self):
         """A search says what it never came to."""
         result = self.find('--algorithm=raft', status=0)

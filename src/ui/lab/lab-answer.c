@@ -68,6 +68,10 @@ elector_answer_explain (const ElectorSearch *search, const ElectorSearchVerdict 
                             states);
   if (verdict->n_states == 1)
     return g_strdup (_("Not by anything that a node can be sent, in any order."));
+  if (elector_search_looks_ahead (search) && elector_search_has_terms (search))
+    return g_strdup_printf (_("Up to term %u, every situation has a way out. Later terms were searched only to find "
+                              "that way."),
+                            elector_search_get_judged_term (search));
   if (search->start != NULL && search->max_term > 0)
     return g_strdup_printf (_("Not in any of the %s situations that %u nodes can reach from here up to term %u."),
                             states, search->config.n_nodes, search->max_term);
