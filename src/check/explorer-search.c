@@ -410,6 +410,9 @@ elector_search_format_bounds (const ElectorSearch *self)
 {
   GString *words = g_string_new (NULL);
   g_autofree char *begin = elector_config_format_clock (&self->config, elector_search_get_begin (self));
+  gboolean counts = elector_search_counts_messages (self);
+  gboolean is_async = self->assumption == ELECTOR_ASSUMPTION_ASYNCHRONOUS;
+  guint n_closed = (guint) __builtin_popcountll (self->first_cut);
 
   if (self->start != NULL)
     add (words, _("from %s of a run on"), begin);
@@ -418,8 +421,8 @@ elector_search_format_bounds (const ElectorSearch *self)
   for (guint i = 0; i < self->config.protocol->n_rules; i++)
     if (elector_config_has_rule (&self->config, i))
       add (words, _("rule %s"), self->config.protocol->rules[i].id);
-  if (self->max_term > 0)
-    add (words, _("terms up to %u"), self->max_term);
+  if (self->max_term > 0 || elector_search_has_terms (self))
+    add (words, _("terms up to %u"), elector_search_get_last_term (self));
   if (self->max_timeouts > 0)
     add (words, g_dngettext (GETTEXT_PACKAGE, "at most %u timeout", "at most %u timeouts",
                              self->max_timeouts), self->max_timeouts);
@@ -429,11 +432,13 @@ elector_search_format_bounds (const ElectorSearch *self)
   add (words, g_dngettext (GETTEXT_PACKAGE, "%u crash", "%u crashes", self->max_crashes), self->max_crashes);
   if (self->max_cuts > 0)
     add (words, g_dngettext (GETTEXT_PACKAGE, "%u cut link", "%u cut links", self->max_cuts), self->max_cuts);
-  if (self->max_crashes > 0 && !self->can_recover)
+  if (n_closed > 0)
+    add (words, g_dngettext (GETTEXT_PACKAGE, "%u link that stays cut", "%u links that stay cut", n_closed), n_closed);
+  if ((self->max_crashes > 0 || self->start != NULL) && !self->can_recover)
     add (words, "%s", _("no recovery"));
-  if (self->max_losses > 0 && elector_search_counts_messages (self))
+  if (counts && (self->max_losses > 0 || is_async))
     add (words, g_dngettext (GETTEXT_PACKAGE, "%u loss", "%u losses", self->max_losses), self->max_losses);
-  if (self->max_duplicates > 0 && elector_search_counts_messages (self))
+  if (counts && (self->max_duplicates > 0 || is_async))
     add (words, g_dngettext (GETTEXT_PACKAGE, "%u duplicate", "%u duplicates",
                              self->max_duplicates), self->max_duplicates);
   if (self->max_writes > 0)

@@ -141,7 +141,7 @@ elector_explorer_format_verdict (ElectorExplorer *self)
     case ELECTOR_OUTCOME_HOLDS:
       if (progress.n_states == 1)
         /* Translators: then what was not found: "…: no two votes of one node in a term." */
-        return g_strdup_printf (_("No node can come to it, whatever it is sent: %s."), claims);
+        return g_strdup_printf (_("No node can come to it by anything that it can be sent: %s."), claims);
       /* Translators: a number, then what was not found: "Searched all 1,234 states: no two leaders in a term." */
       return g_strdup_printf (_("Searched all %s states: %s."), states, claims);
     case ELECTOR_OUTCOME_NO_ROOM:
@@ -252,6 +252,8 @@ elector_explorer_format_doubt (ElectorExplorer *self)
   if (search->falls_back)
     g_string_append_printf (text, " %s", _("A node has too many states to search without a bound on messages. Each "
                                            "message may still arrive at any time, never, or again."));
+  if (search->start != NULL && search->assumption != ELECTOR_ASSUMPTION_ASYNCHRONOUS)
+    g_string_append_printf (text, " %s", _("From here on, messages are in time, even if those of the run are not."));
   if (elector_search_has_symmetry (search))
     g_string_append_printf (text, " %s", _("States that differ only in the names of nodes count as one."));
   if (!elector_explorer_get_finding (self)->elected)

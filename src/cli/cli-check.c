@@ -32,14 +32,17 @@ static const struct
   gsize offset; /* of the member of ElectorSearch that it sets */
   const char *summary;
 } traits[] = {
-  { "max-terms", BOUND, MEMBER (max_term), N_("The last term, 0 for no bound (2)") },
+  { "max-terms", BOUND, MEMBER (max_term), N_("The last term, 0 for the highest possible (2)") },
   { "max-timeouts", BOUND, MEMBER (max_timeouts), N_("Timers that may fire, 0 for no bound (0)") },
   { "crashes", BOUND, MEMBER (max_crashes), N_("Crashes that may happen (1)") },
   { "cuts", BOUND, MEMBER (max_cuts), N_("In lockstep: links that may be cut, one way (0)") },
   { "writes", BOUND, MEMBER (max_writes), N_("Writes that a client may make (0)") },
-  { "pending", MESSAGE_BOUND, MEMBER (max_pending), N_("Messages that may be under way at once (any)") },
-  { "losses", MESSAGE_BOUND, MEMBER (max_losses), N_("Messages that the network may lose (any)") },
-  { "duplicates", MESSAGE_BOUND, MEMBER (max_duplicates), N_("Messages that may arrive twice (any)") },
+  { "pending", MESSAGE_BOUND, MEMBER (max_pending),
+    N_("Messages that may be under way at once (any, unless the search must count them)") },
+  { "losses", MESSAGE_BOUND, MEMBER (max_losses),
+    N_("Messages that the network may lose (any, unless the search must count them)") },
+  { "duplicates", MESSAGE_BOUND, MEMBER (max_duplicates),
+    N_("Messages that may arrive twice (any, unless the search must count them)") },
   { "at-rest", TURNS_ON, MEMBER (at_rest), N_("Judge states only when no message is under way") },
   { "no-recovery", TURNS_OFF, MEMBER (can_recover), N_("Crashed nodes stay down") },
   { "fencing", TURNS_ON, MEMBER (fencing), N_("The resource refuses the writes of old leaders") },

@@ -106,6 +106,17 @@ class Check(Case):
                                         '--assume=lockstep', '--property=availability', '--memory=16')
         self.assertIn(b'Only a complete search can find a state from which no way leads on.', output)
 
+    def test_bounds_are_named(self):
+        for options, words in [
+                ('-a ring -p agreement --max-timeouts=1', '0 losses, 0 duplicates'),
+                ('-a raft -n 2 --assume=sync --max-terms=0 --crashes=0', 'terms up to 63'),
+                ('-a raft -n 3 -u 1s --fault=0s_partition_1|2,3', '4 links that stay cut'),
+                ('-n 3 -u 4s --fault=2s_crash_3 --crashes=0 --no-recovery', 'no recovery'),
+                ('-n 3 -u 100ms --set=delay=400ms..900ms --assume=lockstep --crashes=0', 'even if those of the run'),
+        ]:
+            _status, output, _errors = call('check', *(option.replace('_', ' ') for option in options.split()))
+            self.assertIn(words, output.decode(), options)
+
     def test_coverage(self):
         """A search says what it never came to."""
         result = self.find('--algorithm=raft', status=0)
