@@ -82,7 +82,7 @@ typedef struct
   guint at[ELECTOR_EXPLORER_MAX_NODES]; /* the states of the model to which it leads */
 } Async;
 
-/* Returns which properties a state breaks. What the members of a class differ in does not matter for that. */
+/* Returns which properties a state breaks, and notes a leader. Any member of a class will do for that. */
 static guint32
 judge (gpointer data, gconstpointer state, guint8 *ahead)
 {
@@ -91,7 +91,15 @@ judge (gpointer data, gconstpointer state, guint8 *ahead)
   ElectorModelVerdict verdict;
 
   for (guint i = 0; i < self->model.n_nodes; i++)
-    words[i] = self->cluster.machines.nodes[i].members[((const State *) state)->states[i]];
+    {
+      const ElectorMachine *machine = &self->cluster.machines.nodes[i];
+      guint class = ((const State *) state)->states[i];
+
+      words[i] = machine->members[class];
+      if (!g_atomic_int_get (&self->walk->finding->elected)
+          && (machine->views[class].led != 0 || (machine->views[class].flags & ELECTOR_VIEW_LEADS) != 0))
+        g_atomic_int_set (&self->walk->finding->elected, TRUE);
+    }
   elector_model_judge (&self->model, words, &verdict);
   return verdict.broken;
 }
@@ -472,7 +480,8 @@ elector_async_begin (ElectorWalk *walk)
   elector_model_view_init (&self->view, &self->model);
   is_built = elector_machines_init (&self->cluster.machines, &self->view, walk->cancellable);
   walk->finding->ran = self->model.ran;
-  walk->finding->elected = self->model.elected;
+  /* If no property sees who leads, only the machines can tell whether anybody may. */
+  walk->finding->elected = self->model.elected && (walk->search->properties & ~(1u << ELECTOR_PROPERTY_TERM_VOTE)) == 0;
   if (is_built)
     {
       begin (self);

@@ -270,7 +270,11 @@ elector_explorer_format_doubt (ElectorExplorer *self)
     g_string_append_printf (text, _(" In %s steps the network was full, and lost the messages of the step."), full);
   if (labels->len > 0)
     /* Translators: the names of steps of the algorithm follow */
-    g_string_append_printf (g_string_append_c (text, '\n'), _("These steps never ran: %s."), never_run);
+    g_string_append_printf (g_string_append_c (text, '\n'),
+                            elector_search_lists_messages (search)
+                              ? _("These steps never ran: %s.")
+                              : _("These steps never ran, though each node was tried with every message: %s."),
+                            never_run);
   return g_string_free (text, FALSE);
 }
 

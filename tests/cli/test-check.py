@@ -117,6 +117,14 @@ class Check(Case):
             _status, output, _errors = call('check', *(option.replace('_', ' ') for option in options.split()))
             self.assertIn(words, output.decode(), options)
 
+    def test_nobody_elected(self):
+        """A node alone could be led to win, but this search has too few timeouts for it."""
+        options = ['--nodes=3', '--fault=0s crash 3', '--until=0s', '--no-recovery', '--crashes=0']
+        for timeouts, is_said in (1, True), (2, False):
+            for counting in [], ['--pending=24']:
+                _status, output, _errors = call('check', *options, *counting, f'--max-timeouts={timeouts}')
+                self.assertEqual(b'Nobody was ever elected' in output, is_said, (timeouts, counting))
+
     def test_coverage(self):
         """A search says what it never came to."""
         result = self.find('--algorithm=raft', status=0)

@@ -25,7 +25,7 @@ elector_answer_show (GtkWidget *widget, const ElectorSearch *search, const Elect
 
   elector_css_class_set (widget, "error", wrong);
   elector_css_class_set (widget, "warning", found && !wrong);
-  elector_css_class_set (widget, "success", verdict->outcome == ELECTOR_OUTCOME_HOLDS);
+  elector_css_class_set (widget, "success", verdict->outcome == ELECTOR_OUTCOME_HOLDS && !verdict->vacant);
 }
 
 /* Translated. */
@@ -66,6 +66,8 @@ elector_answer_explain (const ElectorSearch *search, const ElectorSearchVerdict 
   if (verdict->outcome != ELECTOR_OUTCOME_HOLDS)
     return g_strdup_printf (_("Not in %s situations. That is no proof: there are more, and they were not tried."),
                             states);
+  if (verdict->vacant)
+    return g_strdup_printf (_("But that says little: no node leads in any of the %s situations."), states);
   if (verdict->n_states == 1)
     return g_strdup (_("Not by anything that a node can be sent, in any order."));
   if (elector_search_looks_ahead (search) && elector_search_has_terms (search))
