@@ -301,7 +301,7 @@ list_cuts (const ElectorModel *self, Expansion *expansion)
     return;
   for (guint from = 0; from < self->n_nodes; from++)
     for (guint to = 0; to < self->n_nodes; to++)
-      if (from != to && (cut & elector_model_get_link (from, to)) == 0)
+      if (from != to && ((cut | self->search->first_cut) & elector_model_get_link (from, to)) == 0)
         add_change (expansion, ELECTOR_MOVE_CUT, from, to, 0, 0, expansion->used);
 }
 

@@ -448,6 +448,11 @@ begin (ElectorModelView *self, guint node, const ElectorModelStep *step)
   contents->leader = its->status.leader;
   contents->role = its->status.role;
   contents->condition = its->status.condition;
+  contents->settled = elector_status_leads (&its->status) ? (guint8) model->settling : 0;
+  for (guint i = 0; i < model->n_nodes; i++) /* a leader has to stay from now on, unless it has a rival */
+    if (i != node && world->nodes[i].status.role == ELECTOR_ROLE_LEADER
+        && world->nodes[i].status.term >= contents->term)
+      contents->settled = 0;
   self->model->elected |= contents->role == ELECTOR_ROLE_LEADER;
   memcpy (get_state (self), elector_world_get_state (world, (ElectorNodeId) (node + 1)), model->state_size);
   for (guint timer = 0; timer < ELECTOR_MAX_TIMERS; timer++)

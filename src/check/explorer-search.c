@@ -227,12 +227,8 @@ check_start (const ElectorSearch *self, GError **error)
 {
   const ElectorConfig *config = self->start != NULL ? elector_scenario_get_config (self->start) : &self->config;
 
-  gboolean is_known = (self->properties & get_bit (ELECTOR_PROPERTY_STABILITY)) == 0 && self->max_writes == 0
-                      && self->max_cuts == 0;
-
-  if (self->start != NULL && !is_known)
-    return elector_refuse (error, ELECTOR_ERROR_RANGE,
-                           _("a search with writes or cut links, or for leaders that stay, cannot begin with a run"));
+  if (self->start != NULL && self->max_writes > 0)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE, _("a search with writes cannot begin with a run"));
   if (self->start != NULL && elector_search_has_terms (self)
       && !is_within (_("terms"), elector_search_get_last_term (self),
                      self->first_term + (elector_search_looks_ahead (self) ? elector_search_get_terms_ahead (self) : 1),

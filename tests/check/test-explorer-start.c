@@ -5,6 +5,7 @@
 #include "explorer-fixture.h"
 
 #include "protocols/raft.h"
+#include "run/elector-run.h"
 #include "run-fixture.h"
 
 /* The start of a run is no other start. */
@@ -119,6 +120,65 @@ test_begins_with_faults (void)
   assert_refused (search);
 }
 
+/* A follower that was cut off comes back with a higher term, and deposes the leader. Pre-vote keeps its term low. */
+static void
+test_leader_stays (void)
+{
+  for (guint pre_vote = FALSE; pre_vote <= TRUE; pre_vote++)
+    {
+      g_autofree char *text = g_strdup_printf ("[run]\nalgorithm=raft\nnodes=3\nuntil=6s\n[rules]\npre-vote=%s\n"
+                                               "[faults]\n1=0s partition 1,2|3\n2=6s heal\n",
+                                               pre_vote ? "true" : "false");
+      g_autoptr (ElectorScenario) start = run_fixture_make (text);
+      ElectorSearch search;
+
+      elector_search_init_from (&search, start);
+      elector_search_set_properties (&search, 1u << ELECTOR_PROPERTY_STABILITY);
+      elector_search_set_assumption (&search, ELECTOR_ASSUMPTION_LOCKSTEP);
+      search.max_crashes = search.max_cuts = 0;
+      if (pre_vote)
+        assert_holds (&search);
+      else
+        g_assert_cmpuint (assert_deposed (&search), <=, 6);
+    }
+}
+
+/* Of two leaders that meet, the older one has to go. That is no break. */
+static void
+test_old_leader_goes (void)
+{
+  g_autoptr (ElectorScenario) start = run_fixture_make ("[run]\nalgorithm=raft\nnodes=3\nuntil=6s\n[faults]\n"
+                                                        "1=2s partition 2|1,3\n2=6s heal\n");
+  g_autoptr (ElectorRun) run = elector_run_new (start);
+  ElectorSearch search;
+
+  elector_run_advance (run, 6 * ELECTOR_SEC);
+  g_assert_cmpuint (elector_trace_get_end (elector_run_get_trace (run))->judge.findings[ELECTOR_PROPERTY_SINGLE_LEADER]
+                      .verdict, !=, ELECTOR_VERDICT_HOLDS);
+  elector_search_init_from (&search, start);
+  elector_search_set_properties (&search, 1u << ELECTOR_PROPERTY_STABILITY);
+  elector_search_set_assumption (&search, ELECTOR_ASSUMPTION_LOCKSTEP);
+  search.max_crashes = search.max_cuts = 0;
+  assert_holds (&search);
+}
+
+/* The search cuts only links that the run has left open. */
+static void
+test_cuts (void)
+{
+  g_autoptr (ElectorScenario) start = run_fixture_make ("[run]\nalgorithm=raft\nnodes=3\nuntil=2s\n[faults]\n"
+                                                        "1=2s cut 1>2\n");
+  ElectorSearch search;
+
+  elector_search_init_from (&search, start);
+  elector_search_set_properties (&search, 1u << ELECTOR_PROPERTY_AVAILABILITY);
+  elector_search_set_assumption (&search, ELECTOR_ASSUMPTION_LOCKSTEP);
+  search.max_crashes = 0;
+  assert_holds (&search);
+  search.max_cuts = 1;
+  assert_found (&search, ELECTOR_PROPERTY_AVAILABILITY, 41);
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -127,5 +187,8 @@ main (int argc, char *argv[])
   g_test_add_func ("/explorer/begins-with-run", test_begins_with_run);
   g_test_add_func ("/explorer/begins-alike", test_begins_alike);
   g_test_add_func ("/explorer/begins-with-faults", test_begins_with_faults);
+  g_test_add_func ("/explorer/leader-stays", test_leader_stays);
+  g_test_add_func ("/explorer/old-leader-goes", test_old_leader_goes);
+  g_test_add_func ("/explorer/cuts", test_cuts);
   return g_test_run ();
 }
