@@ -9,6 +9,9 @@
 
 #include <string.h>
 
+/* Of the 64 positions that the model knows, the run that a search begins with takes up at most these. */
+#define N_PAST_POSITIONS 48
+
 static guint64
 pack_client (const ElectorModel *model, gconstpointer what, guint detail, guint k, guint64 *contents)
 {
@@ -48,12 +51,49 @@ change_client (ElectorModel *self, const ElectorModelClient *client)
   return number;
 }
 
-/* Gives number 1 to a client that has written nothing. */
+/* Returns the bit of a position of the resource. A position that the model does not know stops the search. */
+guint64
+elector_model_get_position (ElectorModel *self, guint32 position)
+{
+  guint32 index = position - self->first_position - 1;
+
+  if (index >= 64)
+    g_atomic_int_set (&self->too_many, TRUE);
+  return G_GUINT64_CONSTANT (1) << index % 64;
+}
+
+/* Takes over what the client has written in the run that the search begins with, and what it still waits for. */
+static void
+take_over (ElectorModel *self, ElectorModelClient *client)
+{
+  const ElectorClient *past = &self->start.client;
+
+  self->first_position = past->written->len - MIN (past->written->len, N_PAST_POSITIONS);
+  client->term = self->search->fencing ? past->term : 0;
+  for (guint i = self->first_position; i < past->written->len; i++)
+    if (g_array_index (past->written, ElectorWritten, i).number != 0)
+      client->written |= elector_model_get_position (self, i + 1);
+  for (guint i = 0; i < past->pending->len; i++)
+    {
+      const ElectorPendingWrite *write = &g_array_index (past->pending, ElectorPendingWrite, i);
+
+      self->past[write->node - 1].pending |= elector_model_get_position (self, write->position);
+    }
+  for (guint i = 0; i < self->n_nodes; i++) /* a leader that is even further behind overwrites a write all the same */
+    if (self->start.nodes[i].status.role == ELECTOR_ROLE_LEADER)
+      client->seen[i] = (guint8) (MAX (self->start.nodes[i].n_seen, self->first_position) - self->first_position);
+}
+
+/* Gives number 1 to the client at the start. */
 void
 elector_model_init_client (ElectorModel *self)
 {
+  ElectorModelClient client = { 0 };
+
+  if (self->past != NULL && self->search->max_writes > 0)
+    take_over (self, &client);
   elector_numbering_init (&self->clients, (sizeof (ElectorModelClient) + 7) / 8 * 8, self->n_names);
-  change_client (self, &(ElectorModelClient) { 0 });
+  change_client (self, &client);
 }
 
 static guint

@@ -153,8 +153,8 @@ elector_model_init (ElectorModel *self, const ElectorSearch *search)
     elector_numbering_init (&self->nodes[i], sizeof (ElectorModelNode) + self->state_size - sizeof (ElectorRng),
                             self->n_names);
   elector_numbering_init (&self->messages, sizeof (ElectorModelMessage), self->n_names);
-  elector_model_init_client (self);
   run_start (self, search->start);
+  elector_model_init_client (self);
 }
 
 void
@@ -314,11 +314,14 @@ note_commit (ElectorModelView *self, ElectorModelNode *node, guint32 position)
     return;
   if (position == 0)
     note_event (self, ELECTOR_MODEL_EVENT_ACCEPTS);
-  for (guint i = 1; i <= position; i++)
-    if ((node->pending >> (i - 1) & 1) != 0)
-      note_event (self, ELECTOR_MODEL_EVENT_ACCEPTS + i);
-  if (position > 0)
-    node->pending &= ~G_GUINT64_CONSTANT (0) << (position - 1) << 1;
+  for (; node->pending != 0; node->pending &= node->pending - 1)
+    {
+      guint oldest = (guint) __builtin_ctzll (node->pending) + 1;
+
+      if (self->model->first_position + oldest > position)
+        return;
+      note_event (self, ELECTOR_MODEL_EVENT_ACCEPTS + oldest);
+    }
 }
 
 static void
@@ -383,7 +386,7 @@ apply_effect (ElectorModelView *self, const ElectorModelStep *step, guint input,
   else if (effect->kind == ELECTOR_RECORD_VOTE)
     note_vote (self->model->search, node, effect->peer);
   else if (effect->kind == ELECTOR_RECORD_LOG && input == ELECTOR_MODEL_INPUT_WRITE)
-    node->pending |= G_GUINT64_CONSTANT (1) << (effect->a - 1); /* the log is now this long */
+    node->pending |= elector_model_get_position (self->model, effect->a); /* the log is now this long */
   else if (effect->kind == ELECTOR_RECORD_COMMIT)
     note_commit (self, node, effect->a);
 }

@@ -105,6 +105,7 @@ struct _ElectorModel
   gsize state_size;  /* size of the protocol's state */
   ElectorWorld start; /* at the end of the run that the search begins with, if there is one */
   ElectorModelNode *past; /* what each node did in it, as far as properties see it; NULL: there is none */
+  guint32 first_position; /* of the resource: the model counts positions from the next one on */
   ElectorNumbering nodes[ELECTOR_EXPLORER_MAX_NODES];
   ElectorNumbering messages;
   ElectorNumbering clients;
@@ -243,5 +244,6 @@ guint elector_model_expand (ElectorModelView *self, const guint16 *words, Electo
 void elector_model_judge (const ElectorModel *self, const guint16 *words, ElectorModelVerdict *verdict);
 
 void elector_model_init_client (ElectorModel *self);
+guint64 elector_model_get_position (ElectorModel *self, guint32 position);
 guint16 elector_model_tell_client (ElectorModelView *self, guint16 client, guint node, const ElectorModelStep *step,
                                    gboolean is_write);

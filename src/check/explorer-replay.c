@@ -128,8 +128,8 @@ elector_explorer_make_scenario (ElectorExplorer *self)
   if (g_str_has_suffix (parts.title, "."))
     parts.title[strlen (parts.title) - 1] = '\0';
   parts.description = elector_search_format_bounds (replay.search);
-  if (replay.search->fencing && !replay.world.client.fencing)
-    apply (&replay, (ElectorFault) { .kind = ELECTOR_FAULT_FENCING, .on = TRUE });
+  if (!replay.search->fencing != !replay.world.client.fencing)
+    apply (&replay, (ElectorFault) { .kind = ELECTOR_FAULT_FENCING, .on = !replay.world.client.fencing });
   for (guint i = 0; i < moves->len; i++)
     {
       replay.time = elector_search_get_begin (replay.search) + (i + 1) * STEP_TIME;

@@ -85,6 +85,7 @@ elector_search_init_from (ElectorSearch *self, ElectorScenario *start)
       if (!elector_network_is_open (&world->network, (ElectorNodeId) (from + 1), (ElectorNodeId) (to + 1)))
         self->first_cut |= elector_model_get_link (from, to);
   self->first_pending = world->n_flights - world->n_free_slots;
+  self->fencing = world->client.fencing;
   elector_search_set_assumption (self, self->assumption);
   self->symmetry = self->first_cut == 0;
 }
@@ -227,8 +228,6 @@ check_start (const ElectorSearch *self, GError **error)
 {
   const ElectorConfig *config = self->start != NULL ? elector_scenario_get_config (self->start) : &self->config;
 
-  if (self->start != NULL && self->max_writes > 0)
-    return elector_refuse (error, ELECTOR_ERROR_RANGE, _("a search with writes cannot begin with a run"));
   if (self->start != NULL && elector_search_has_terms (self)
       && !is_within (_("terms"), elector_search_get_last_term (self),
                      self->first_term + (elector_search_looks_ahead (self) ? elector_search_get_terms_ahead (self) : 1),

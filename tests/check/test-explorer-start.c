@@ -112,9 +112,6 @@ test_begins_with_faults (void)
   g_assert_cmpuint (assert_found (&search, ELECTOR_PROPERTY_SINGLE_LEADER, 1), ==, 1);
   search.config.rules = 1;
   assert_refused (search);
-  elector_search_init_from (&search, frozen);
-  search.max_writes = 2;
-  assert_refused (search);
   elector_search_init_from (&search, split);
   search.max_term = search.first_term;
   assert_refused (search);
@@ -179,6 +176,91 @@ test_cuts (void)
   assert_found (&search, ELECTOR_PROPERTY_AVAILABILITY, 41);
 }
 
+static guint
+count_lost_writes (ElectorScenario *scenario, ElectorTime until)
+{
+  g_autoptr (ElectorRun) run = elector_run_new (scenario);
+  ElectorTrace *trace;
+  guint n = 0;
+
+  elector_run_advance (run, until);
+  trace = elector_run_get_trace (run);
+  for (guint i = 0; i < elector_trace_get_length (trace); i++)
+    n += elector_trace_get_record (trace, i)->kind == ELECTOR_RECORD_ACCEPT
+         && elector_trace_get_record (trace, i)->b != 0;
+  return n;
+}
+
+/* Asks whether a write can get lost after a run. Checks that the last step of what is found loses one, and no other
+ * step does. Returns the number of steps, or 0. */
+static guint
+lose_write (ElectorScenario *start)
+{
+  g_autoptr (ElectorExplorer) explorer = NULL;
+  g_autoptr (ElectorScenario) found = NULL;
+  guint before = count_lost_writes (start, elector_scenario_get_until (start));
+  ElectorSearchProgress progress;
+  ElectorSearch search;
+  ElectorTime until;
+
+  elector_search_init_from (&search, start);
+  elector_search_set_properties (&search, 1u << ELECTOR_PROPERTY_WRITES);
+  search.max_memory = ELECTOR_EXPLORER_MIN_MEMORY;
+  explorer = explore (&search, &progress);
+  found = elector_explorer_make_scenario (explorer);
+  if (found == NULL)
+    return 0;
+  until = elector_scenario_get_until (found);
+  g_assert_cmpuint (count_lost_writes (found, until - ELECTOR_EXPLORER_STEP_TIME - 1), ==, before);
+  g_assert_cmpuint (count_lost_writes (found, until), >, before);
+  return elector_explorer_get_finding (explorer)->moves->len;
+}
+
+/* After any number of writes, a leader that was cut off overwrites what the new one has stored, unless it is fenced. */
+static void
+test_old_writes (void)
+{
+  for (guint interval = 10; interval <= 1000; interval *= 10)
+    for (guint fences = FALSE; fences <= TRUE; fences++)
+      {
+        g_autofree char *text
+          = g_strdup_printf ("[run]\nalgorithm=raft\nnodes=3\nuntil=7s\n[rules]\nwrites-alone=true\n[faults]\n"
+                             "1=0s fencing %s\n2=1s writes %ums\n3=3s writes off\n4=3.5s partition 2|1,3\n"
+                             "5=6s write 1\n", fences ? "on" : "off", interval);
+        g_autoptr (ElectorScenario) start = run_fixture_make (text);
+
+        g_assert_cmpuint (lose_write (start), ==, fences ? 0 : 1);
+      }
+}
+
+/* Whatever was written, and whatever still waits in a log: what is found from there on happens. Raft loses nothing. */
+static void
+test_writes_after_any_run (void)
+{
+  guint n_found = 0;
+
+  for (guint64 seed = 1; seed <= 24; seed++)
+    {
+      g_autoptr (ElectorScenario) faults
+        = run_fixture_make_random_of (seed % 4 == 0 ? "bully" : "raft", seed, 3, 3 * ELECTOR_SEC);
+      g_autoptr (ElectorScenario) start = NULL;
+      ElectorFault writes = { .kind = ELECTOR_FAULT_WRITES, .delay = { 20 * ELECTOR_MSEC, 20 * ELECTOR_MSEC } };
+      ElectorScenarioParts parts;
+      guint n_moves;
+
+      g_test_message ("seed %" G_GUINT64_FORMAT, seed);
+      elector_scenario_parts_copy (&parts, faults);
+      g_array_prepend_val (parts.faults, writes);
+      parts.until = (ElectorTime) (2 + seed % 3) * ELECTOR_SEC;
+      parts.config.rules = seed % 2 == 1 ? 1u << RAFT_RULE_LIVE_MAJORITY : 0;
+      start = elector_scenario_new (&parts);
+      n_moves = lose_write (start);
+      g_assert_true (seed % 4 != 2 || n_moves == 0);
+      n_found += n_moves > 0;
+    }
+  g_assert_cmpuint (n_found, >, 8);
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -190,5 +272,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/explorer/leader-stays", test_leader_stays);
   g_test_add_func ("/explorer/old-leader-goes", test_old_leader_goes);
   g_test_add_func ("/explorer/cuts", test_cuts);
+  g_test_add_func ("/explorer/old-writes", test_old_writes);
+  g_test_add_func ("/explorer/writes-after-any-run", test_writes_after_any_run);
   return g_test_run ();
 }
