@@ -161,6 +161,8 @@ elector_explorer_format_verdict (ElectorExplorer *self)
       return g_strdup_printf (_("Stopped at %s states: nothing found so far in depth ≤ %u."), states, progress.depth);
     case ELECTOR_OUTCOME_NONE:
     default:
+      if (progress.n_states == 0)
+        return g_strdup (_("Preparing: each node is tried with every message."));
       if (progress.n_expected > 0)
         /* Translators: two numbers: “Searching: 1,234 states of perhaps 2,345, depth 12.” */
         return g_strdup_printf (_("Searching: %s states of perhaps %s, depth %u."), states, expected, progress.depth);
@@ -209,8 +211,9 @@ elector_search_format_progress (const ElectorSearchProgress *self)
   g_autofree char *transitions = elector_format_count (self->n_transitions);
   g_autofree char *memory = g_format_size_full (self->memory, G_FORMAT_SIZE_IEC_UNITS);
 
-  return g_strdup_printf (_("%s states, %s steps taken, depth %u, %.2f s, %s.\n"), states, transitions, self->depth,
-                          (double) self->elapsed / G_USEC_PER_SEC, memory);
+  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s state, %s steps taken, depth %u, %.2f s, %s.\n",
+                                       "%s states, %s steps taken, depth %u, %.2f s, %s.\n", self->n_states),
+                          states, transitions, self->depth, (double) self->elapsed / G_USEC_PER_SEC, memory);
 }
 
 /* The steps of the algorithm that the search never reached: of const char *. */
