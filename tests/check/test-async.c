@@ -3,19 +3,20 @@
 /* Checks the search that does not count messages: leaving out what cannot matter changes neither the verdict nor the
  * length of the way. */
 
-#include "check/explorer.h"
+#include "explorer-fixture.h"
 
+#include "check/explorer-crew.h"
 #include "protocols/raft.h"
 #include "protocols/registry.h"
-
-#include <string.h>
 
 /* A search without reductions may not end; then it must not have got as far as the other one found something. */
 #define MEMORY ((g_test_quick () ? G_GUINT64_CONSTANT (16) : G_GUINT64_CONSTANT (64)) << 20)
 
-/* With -m slow: all pairs, and more nodes. Otherwise one pair in so many. */
-#define SAMPLE 24
+/* Such a question is asked again with this bound on timeouts. */
+#define FEW_TIMEOUTS 2
 
+/* With -m slow: all pairs of rule switches, and up to MAX_NODES. Otherwise so many pairs, and up to 3 nodes. */
+#define SAMPLE 2
 #define MAX_NODES 5
 
 typedef struct
@@ -24,29 +25,44 @@ typedef struct
   guint length; /* of the way, or 0 if nothing was found */
 } Result;
 
-/* How much was compared, for each number of nodes. */
-static struct
+/* How far two searches were compared. */
+typedef enum
 {
-  guint n_ended;   /* both searches came to a verdict */
-  guint n_stopped; /* they were compared only as far as both got */
-  guint least_depth;
-  guint n_plain;   /* the search without machines came to a verdict */
-} tally[MAX_NODES + 1];
+  REACH_END,          /* both came to a verdict */
+  REACH_FEW_TIMEOUTS, /* as far as both got, and to a verdict with FEW_TIMEOUTS */
+  REACH_DEPTH,        /* only as far as both got */
+  N_REACHES
+} Reach;
+
+/* All combinations of rule switches that are tried for an algorithm. */
+typedef struct
+{
+  const ElectorProtocol *protocol;
+  GArray *rules;                       /* guint32 */
+  int tally[MAX_NODES + 1][N_REACHES]; /* atomic: the comparisons, for each number of nodes */
+  int n_plain;                         /* atomic: those in which the search without machines came to a verdict */
+} Trial;
 
 static Result
 find (const ElectorSearch *search)
 {
-  g_autoptr (GError) error = NULL;
-  g_autoptr (ElectorExplorer) explorer = elector_explorer_new (search, &error);
-  g_autoptr (ElectorScenario) run = NULL;
   Result result;
+  g_autoptr (ElectorExplorer) explorer = explore (search, &result.progress);
+  g_autoptr (ElectorScenario) run = elector_explorer_make_scenario (explorer); /* asserts that each step can happen */
 
-  g_assert_no_error (error);
-  elector_explorer_run (explorer, NULL);
-  run = elector_explorer_make_scenario (explorer); /* it asserts that each step can happen */
-  elector_explorer_get_progress (explorer, &result.progress);
   result.length = elector_explorer_get_finding (explorer)->moves->len;
   return result;
+}
+
+/* Several threads compare searches, so a failure has to name its own. */
+static void
+assert_agree (gboolean agree, const ElectorSearch *search, const Result *one, const Result *other)
+{
+  if (!agree)
+    g_error ("%s, %s, properties 0x%x, reductions %u: outcome %d, length %u, depth %u against %d, %u, %u",
+             search->config.protocol->id, elector_search_format_bounds (search), search->properties, search->reductions,
+             one->progress.outcome, one->length, one->progress.depth, other->progress.outcome, other->length,
+             other->progress.depth);
 }
 
 static gboolean
@@ -55,41 +71,51 @@ has_ended (const Result *result)
   return result->progress.outcome == ELECTOR_OUTCOME_HOLDS || result->progress.outcome == ELECTOR_OUTCOME_FOUND;
 }
 
-/* all is what search comes to. */
-static void
+/* all is what search comes to. Returns what it comes to with only these reductions. */
+static Result
 assert_same (ElectorSearch search, const Result *all, guint32 reductions)
 {
-  guint n = search.config.n_nodes;
   Result fewer;
 
   search.reductions = reductions;
   search.symmetry = reductions != 0;
   fewer = find (&search);
-  if (has_ended (&fewer))
-    {
-      g_assert_cmpint (fewer.progress.outcome, ==, all->progress.outcome);
-      g_assert_cmpuint (fewer.length, ==, all->length);
-      tally[n].n_ended++;
-      return;
-    }
-  g_assert_true (all->length == 0 || all->length > fewer.progress.depth);
-  if (tally[n].n_stopped++ == 0 || fewer.progress.depth < tally[n].least_depth)
-    tally[n].least_depth = fewer.progress.depth;
+  assert_agree (has_ended (&fewer) ? fewer.progress.outcome == all->progress.outcome && fewer.length == all->length
+                                   : all->length == 0 || all->length > fewer.progress.depth,
+                &search, all, &fewer);
+  return fewer;
 }
 
-/* What another search finds, the one that came to any finds too, and no later. */
-static void
-assert_covers (const Result *any, const Result *other)
+static Reach
+compare (ElectorSearch search, const Result *all, guint32 reductions)
 {
-  if (other->progress.outcome != ELECTOR_OUTCOME_FOUND)
-    return;
-  g_assert_cmpint (any->progress.outcome, !=, ELECTOR_OUTCOME_HOLDS);
-  g_assert_cmpuint (has_ended (any) ? any->length : any->progress.depth, <=, other->length);
+  g_autofree char *bounds = elector_search_format_bounds (&search);
+  Result fewer = assert_same (search, all, reductions), bounded;
+  guint depth = has_ended (all) ? fewer.progress.depth : MIN (fewer.progress.depth, all->progress.depth);
+
+  if (has_ended (&fewer))
+    return REACH_END;
+  search.max_timeouts = FEW_TIMEOUTS;
+  bounded = find (&search);
+  fewer = assert_same (search, &bounded, reductions);
+  if (has_ended (&fewer))
+    return REACH_FEW_TIMEOUTS;
+  g_test_message ("only to depth %u: %s, properties 0x%x, reductions %u", depth, bounds, search.properties, reductions);
+  return REACH_DEPTH;
+}
+
+/* Whether the search that came to any finds what another one has found, and no later. */
+static gboolean
+covers (const Result *any, const Result *other)
+{
+  return other->progress.outcome != ELECTOR_OUTCOME_FOUND
+         || (any->progress.outcome != ELECTOR_OUTCOME_HOLDS
+             && (has_ended (any) ? any->length : any->progress.depth) <= other->length);
 }
 
 /* The search that counts messages finds nothing else. The one without machines finds the same, while it has room. */
 static void
-assert_like_exact (const ElectorSearch *search, const Result *all)
+assert_like_exact (Trial *self, const ElectorSearch *search, const Result *all)
 {
   ElectorSearch counting = *search, plain = *search;
   Result other;
@@ -97,34 +123,35 @@ assert_like_exact (const ElectorSearch *search, const Result *all)
   counting.bounded = TRUE;
   counting.max_losses = counting.max_duplicates = 1;
   other = find (&counting);
-  assert_covers (all, &other);
+  assert_agree (covers (all, &other), &counting, all, &other);
   elector_search_fall_back (&plain);
   other = find (&plain);
-  assert_covers (all, &other);
-  if (other.progress.n_full == 0)
-    assert_covers (&other, all);
-  tally[3].n_plain += has_ended (&other);
+  assert_agree (covers (all, &other) && (other.progress.n_full > 0 || covers (&other, all)), &plain, all, &other);
+  g_atomic_int_add (&self->n_plain, has_ended (&other));
 }
 
 static void
-assert_with_nodes (ElectorSearch search, guint n_nodes)
+assert_with_nodes (Trial *self, ElectorSearch search, guint n_nodes)
 {
   Result all;
 
   elector_search_set_nodes (&search, n_nodes);
   all = find (&search);
   if (n_nodes <= 3)
-    assert_same (search, &all, 0);
+    g_atomic_int_inc (&self->tally[n_nodes][compare (search, &all, 0)]);
   if (n_nodes >= 3)
-    assert_same (search, &all, ELECTOR_REDUCTION_MERGE);
+    g_atomic_int_inc (&self->tally[n_nodes][compare (search, &all, ELECTOR_REDUCTION_MERGE)]);
   if (n_nodes == 3)
-    assert_like_exact (&search, &all);
+    assert_like_exact (self, &search, &all);
 }
 
 /* For all properties that such a search can judge, alone. Pre-vote has so many states that one term is tried, too. */
 static void
-assert_reductions (const ElectorProtocol *protocol, guint32 rules)
+assert_reductions (gpointer data, guint worker, guint item)
 {
+  Trial *self = data;
+  const ElectorProtocol *protocol = self->protocol;
+  guint32 rules = g_array_index (self->rules, guint32, item);
   const ElectorProperty properties[] = { ELECTOR_PROPERTY_SINGLE_LEADER, ELECTOR_PROPERTY_AVAILABILITY,
                                          ELECTOR_PROPERTY_TERM_LEADER, ELECTOR_PROPERTY_TERM_VOTE };
   gboolean has_pre_vote = protocol == &elector_raft && (rules >> RAFT_RULE_PRE_VOTE & 1) != 0;
@@ -134,7 +161,7 @@ assert_reductions (const ElectorProtocol *protocol, guint32 rules)
 
   elector_config_init (&config, protocol, 2);
   config.rules = rules;
-  g_test_message ("%s, rules 0x%x", protocol->id, rules);
+  g_test_message ("%s, %u of %u: rules 0x%x", protocol->id, item + 1, self->rules->len, rules);
   for (guint i = 0; i < G_N_ELEMENTS (properties); i++)
     {
       if (!elector_protocol_knows (protocol, properties[i]))
@@ -142,33 +169,34 @@ assert_reductions (const ElectorProtocol *protocol, guint32 rules)
       elector_search_init (&search, &config);
       search.properties = 1u << properties[i];
       search.max_memory = MEMORY;
+      search.n_threads = 1;
       for (guint n = 2; n <= (g_test_quick () || (has_pre_vote && is_pair) ? 3 : MAX_NODES); n++)
-        assert_with_nodes (search, n);
+        assert_with_nodes (self, search, n);
       search.max_term = 1;
       if (has_pre_vote)
-        assert_with_nodes (search, 3);
+        assert_with_nodes (self, search, 3);
     }
 }
 
-/* All rule switches, alone and in pairs. */
+/* All rule switches, alone and in pairs. Each core takes one of them at a time: only one builds the machines of a
+ * search. */
 static void
 test_reductions (gconstpointer data)
 {
-  const ElectorProtocol *protocol = data;
+  g_autoptr (GArray) all = g_array_set_size (g_array_new (FALSE, TRUE, sizeof (guint32)), 1);
+  Trial trial = { .protocol = data, .rules = all };
 
-  assert_reductions (protocol, 0);
-  for (guint i = 0; i < protocol->n_rules; i++)
-    for (guint k = i; k < protocol->n_rules; k++)
-      if (!g_test_quick () || g_test_rand_int_range (0, SAMPLE) == 0)
-        assert_reductions (protocol, 1u << i | 1u << k);
-  for (guint n = 2; n <= MAX_NODES; n++)
-    if (tally[n].n_stopped > 0)
-      g_test_message ("%u nodes: %u comparisons to the end, %u to a depth of %u or more", n, tally[n].n_ended,
-                      tally[n].n_stopped, tally[n].least_depth);
-    else if (tally[n].n_ended > 0)
-      g_test_message ("%u nodes: %u comparisons, all to the end", n, tally[n].n_ended);
-  g_test_message ("3 nodes without machines: %u comparisons to the end", tally[3].n_plain);
-  memset (tally, 0, sizeof tally);
+  for (guint i = 0; i < trial.protocol->n_rules; i++)
+    for (guint k = i; k < trial.protocol->n_rules; k++)
+      g_array_append_vals (all, &(guint32) { 1u << i | 1u << k }, 1);
+  while (g_test_quick () && all->len > 1 + SAMPLE)
+    g_array_remove_index (all, (guint) g_test_rand_int_range (1, (int) all->len));
+  elector_share_out (g_get_num_processors (), assert_reductions, &trial, all->len);
+  for (guint n = 2; n <= (g_test_quick () ? 3 : MAX_NODES); n++)
+    g_test_message ("%u nodes: %d comparisons to the end, %d to the end with %d timeouts, %d only to some depth", n,
+                    trial.tally[n][REACH_END], trial.tally[n][REACH_FEW_TIMEOUTS], FEW_TIMEOUTS,
+                    trial.tally[n][REACH_DEPTH]);
+  g_test_message ("3 nodes without machines: %d comparisons to the end", trial.n_plain);
 }
 
 int
