@@ -278,6 +278,23 @@ test_from_here (void)
   lab_clear (&lab);
 }
 
+/* The row with the focus goes when the list changes to the run's algorithm. The first row must not take over. */
+static void
+test_from_other_algorithm (void)
+{
+  g_autoptr (ElectorScenario) here = run_fixture_make ("[run]\nalgorithm=raft\nnodes=3\nuntil=3s\n");
+  Lab lab;
+
+  lab_init (&lab, 1200);
+  g_assert_true (gtk_widget_grab_focus (GTK_WIDGET (gtk_list_box_get_row_at_index (get_questions (&lab), 1))));
+  elector_lab_page_ask_from (ELECTOR_LAB_PAGE (lab.page), here);
+  for (guint i = 0; i < 3; i++)
+    ui_fixture_wait_frame (lab.page);
+  g_assert_cmpstr (get_text (&lab, "title"), ==, "Can it go wrong from here?");
+  g_assert_true (gtk_widget_is_ancestor (gtk_root_get_focus (gtk_widget_get_root (lab.page)), lab.view));
+  lab_clear (&lab);
+}
+
 /* --- What each rule is for --- */
 
 static void
@@ -305,6 +322,46 @@ test_purpose (void)
   g_assert_nonnull (ui_fixture_find_label (ui_fixture_get_child (lab.view, "rules"), "This would prevent it"));
   find_purpose (&lab, "ring", "downwards");
   g_assert_true (gtk_widget_get_mapped (ui_fixture_get_child (lab.page, "rules")));
+  lab_clear (&lab);
+}
+
+/* With equal timeouts no leader is deposed, because there never is one. The answer has to say so. */
+static void
+test_nobody_leads (void)
+{
+  const ElectorProtocol *raft = elector_registry_find_protocol ("raft");
+  guint n;
+  const ElectorQuestion *questions = elector_questions_get (&n);
+  ElectorSearch search;
+  Lab lab;
+
+  lab_init (&lab, 1200);
+  elector_question_init_search (&questions[n - 1], raft, elector_protocol_find_rule (raft, "equal-timeouts"), &search);
+  g_assert_cmpuint (search.properties, ==, 1u << ELECTOR_PROPERTY_STABILITY);
+  elector_question_view_ask (ELECTOR_QUESTION_VIEW (lab.view), &search);
+  g_assert_cmpstr (get_text (&lab, "answer"), ==, "No.");
+  g_assert_false (gtk_widget_has_css_class (ui_fixture_get_child (lab.view, "answer"), "success"));
+  g_assert_true (g_str_has_prefix (get_text (&lab, "sentence"), "But that says little"));
+  lab_clear (&lab);
+}
+
+/* Only two complete searches show that a rule is not needed. That for lost writes ends for lack of room. */
+static void
+test_not_needed (void)
+{
+  Lab lab;
+
+  lab_init (&lab, 1200);
+  for (int question = 2; question <= 4; question += 2)
+    {
+      GtkWidget *last;
+
+      ask (&lab, "raft", question);
+      last = gtk_widget_get_last_child (ui_fixture_get_child (lab.view, "rules"));
+      g_assert_cmpstr (get_text (&lab, "answer"), ==, question == 2 ? "No." : "Not found so far.");
+      g_assert_cmpint (GTK_IS_LABEL (last) && g_str_has_prefix (gtk_label_get_label (GTK_LABEL (last)), "Not needed"),
+                       ==, question == 2);
+    }
   lab_clear (&lab);
 }
 
@@ -368,6 +425,9 @@ main (int argc, char *argv[])
   g_test_add_func ("/question-view/stop", test_stop);
   g_test_add_func ("/question-view/nothing", test_nothing);
   g_test_add_func ("/question-view/from-here", test_from_here);
+  g_test_add_func ("/question-view/from-other-algorithm", test_from_other_algorithm);
+  g_test_add_func ("/question-view/nobody-leads", test_nobody_leads);
+  g_test_add_func ("/question-view/not-needed", test_not_needed);
   g_test_add_func ("/question-view/purpose", test_purpose);
   g_test_add_func ("/question-view/table", test_table);
   g_test_add_func ("/question-view/narrow", test_narrow);

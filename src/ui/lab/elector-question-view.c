@@ -452,13 +452,13 @@ add_rest (ElectorQuestionView *self)
   const ElectorProtocol *protocol = self->search.config.protocol;
   g_autoptr (GString) text = g_string_new (NULL);
 
-  for (guint rule = 0; rule < protocol->n_rules && !is_found (&self->verdict); rule++)
+  for (guint rule = 0; rule < protocol->n_rules && self->verdict.outcome == ELECTOR_OUTCOME_HOLDS; rule++)
     {
       ElectorSearch other = get_search (self, (int) rule);
       ElectorSearchVerdict verdict;
 
       if (g_str_has_prefix (protocol->rules[rule].effect, "Breaks") && elector_verdicts_look_up (&other, &verdict)
-          && !elector_verdicts_differ (&self->verdict, &verdict))
+          && verdict.outcome == ELECTOR_OUTCOME_HOLDS && !verdict.vacant)
         g_string_append_printf (text, "%s %s", text->len > 0 ? "" : _("Not needed for this:"),
                                 _(protocol->rules[rule].standard));
     }
@@ -471,7 +471,7 @@ add_rest (ElectorQuestionView *self)
 static void
 ask_rules (ElectorQuestionView *self, guint first)
 {
-  if (self->start != NULL)
+  if (self->start != NULL || self->verdict.vacant)
     return;
   for (guint rule = first; rule < self->search.config.protocol->n_rules; rule++)
     {
