@@ -265,6 +265,7 @@ test_from_here (void)
   elector_lab_page_ask_from (ELECTOR_LAB_PAGE (lab.page), here);
   ui_fixture_wait_until (is_answered, lab.view);
   g_assert_cmpstr (get_text (&lab, "title"), ==, "Can it go wrong from here?");
+  g_assert_nonnull (strstr (get_text (&lab, "changes"), "This must hold: At most one leader"));
   g_assert_cmpstr (get_text (&lab, "answer"), ==, "Yes, in 4 steps.");
   g_assert_false (gtk_widget_get_sensitive (ui_fixture_get_child (lab.view, "nodes")));
   g_assert_cmpuint (count_children (ui_fixture_get_child (lab.view, "rules")), ==, 0);

@@ -501,7 +501,7 @@ show_question (ElectorQuestionView *self)
   const ElectorProtocol *protocol = search->config.protocol;
   g_autofree char *title = NULL;
   g_autoptr (GString) changes = g_string_new (NULL);
-  guint n, n_changed = 0;
+  guint n, n_changed = 0, n_named = 0;
   const ElectorQuestion *questions = elector_questions_get (&n);
 
   if (search->start != NULL)
@@ -514,6 +514,10 @@ show_question (ElectorQuestionView *self)
   for (guint i = 0; i < n && title == NULL; i++)
     if (elector_question_is_of (&questions[i], search))
       title = elector_question_format (&questions[i], protocol);
+  for (guint i = 0; i < ELECTOR_N_PROPERTIES && (title == NULL || search->start != NULL); i++) /* it names none */
+    if ((search->properties >> i & 1) != 0)
+      g_string_append_printf (changes, "%s%s. ", n_named++ == 0 ? _("This must hold: ") : "",
+                              elector_property_to_text ((ElectorProperty) i));
   for (guint i = 0; i < protocol->n_rules; i++)
     if (elector_config_has_rule (&search->config, i))
       {
