@@ -360,7 +360,7 @@ test_not_needed (void)
       ask (&lab, "raft", question);
       last = gtk_widget_get_last_child (ui_fixture_get_child (lab.view, "rules"));
       g_assert_cmpstr (get_text (&lab, "answer"), ==, question == 2 ? "No." : "Not found so far.");
-      g_assert_cmpint (GTK_IS_LABEL (last) && g_str_has_prefix (gtk_label_get_label (GTK_LABEL (last)), "Not needed"),
+      g_assert_cmpint (GTK_IS_LABEL (last) && g_str_has_prefix (gtk_label_get_label (GTK_LABEL (last)), "The answer"),
                        ==, question == 2);
     }
   lab_clear (&lab);

@@ -162,12 +162,14 @@ show_promise (ElectorQuestionView *self)
 
   if (changed != NULL)
     text = g_strdup_printf (found ? _("Not of the algorithm. A changed rule made it worse: %s.")
-                                  : _("Not with a changed rule: %s."), _(changed->summary));
-  else if (found ? elector_search_promises (&self->search, property) : promise->kind != ELECTOR_PROMISE_NEVER)
+                                  : _("Nothing, because a rule is changed: %s."), _(changed->summary));
+  else if (!found)
+    text = g_strdup (_(promise->text));
+  else if (elector_search_promises (&self->search, property))
     text = g_strdup_printf (_("Yes. %s"), _(promise->text));
   else
     text = g_strdup_printf (_("No. %s"), _(promise->text));
-  gtk_label_set_label (self->promise_title, found ? _("Is that a mistake?") : _("Is that promised?"));
+  gtk_label_set_label (self->promise_title, found ? _("Is that a mistake?") : _("What is promised?"));
   gtk_label_set_label (self->promise, text);
 }
 
@@ -459,7 +461,8 @@ add_rest (ElectorQuestionView *self)
 
       if (g_str_has_prefix (protocol->rules[rule].effect, "Breaks") && elector_verdicts_look_up (&other, &verdict)
           && verdict.outcome == ELECTOR_OUTCOME_HOLDS && !verdict.vacant)
-        g_string_append_printf (text, "%s %s", text->len > 0 ? "" : _("Not needed for this:"),
+        g_string_append_printf (text, "%s %s",
+                                text->len > 0 ? "" : _("The answer stays No without any one of these rules:"),
                                 _(protocol->rules[rule].standard));
     }
   if (text->len > 0)

@@ -62,7 +62,7 @@ elector_answer_explain (const ElectorSearch *search, const ElectorSearchVerdict 
     return g_strjoin (" ", _("This is the shortest way there. A step is a message that arrives, a wait that ends, or a "
                              "node that crashes or comes back. The small signs on the lines are messages."),
                       search->assumption == ELECTOR_ASSUMPTION_LOCKSTEP
-                        ? NULL : _("Clocks may differ, so a node can give up on a leader that is still alive."), NULL);
+                        ? NULL : _("A wait may end at any time, even if the leader is alive."), NULL);
   if (verdict->outcome != ELECTOR_OUTCOME_HOLDS)
     return g_strdup_printf (_("Not in %s situations. That is no proof: there are more, and they were not tried."),
                             states);
