@@ -119,6 +119,8 @@ format_claims (const ElectorSearch *self)
 
         g_string_append_printf (text, "%s%s", text->len > 0 ? ", " : "", claim);
       }
+  if (self->at_rest)
+    g_string_append_printf (text, " (%s)", _("judged only when no message is under way"));
   return g_string_free (text, FALSE);
 }
 
@@ -265,8 +267,6 @@ elector_explorer_format_doubt (ElectorExplorer *self)
     g_string_append_printf (text, " %s", _("For this, a message has to arrive twice."));
   if (elector_search_looks_ahead (search) && progress.outcome >= ELECTOR_OUTCOME_MEMORY)
     g_string_append_printf (text, " %s", _("Only a complete search can find a state from which no way leads on."));
-  if (search->at_rest)
-    g_string_append_printf (text, " %s", _("States in which a message was under way were not judged."));
   if (progress.n_full > 0 && search->assumption != ELECTOR_ASSUMPTION_ASYNCHRONOUS)
     g_string_append_printf (text, " %s", _("Some steps were left out: too many messages would have been under way."));
   else if (progress.n_full > 0)
