@@ -263,6 +263,8 @@ elector_explorer_format_doubt (ElectorExplorer *self)
     g_string_append_printf (text, " %s", _("States that differ only in the names of nodes count as one."));
   if (!elector_explorer_get_finding (self)->elected)
     g_string_append_printf (text, " %s", _("Nobody was ever elected in this search."));
+  if (search->config.protocol->has_log && search->max_writes == 0)
+    g_string_append_printf (text, " %s", _("No client writes in this search."));
   if (has_duplicate (self))
     g_string_append_printf (text, " %s", _("For this, a message has to arrive twice."));
   if (elector_search_looks_ahead (search) && progress.outcome >= ELECTOR_OUTCOME_MEMORY)

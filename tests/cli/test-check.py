@@ -109,6 +109,7 @@ class Check(Case):
     def test_bounds_are_named(self):
         for options, words in [
                 ('-a ring -p agreement --max-timeouts=1', '0 losses, 0 duplicates'),
+                ('-a raft', 'No client writes in this search.'),
                 ('--assume=sync --at-rest', 'at once (judged only when no message is under way).'),
                 ('-a raft -n 2 --assume=sync --max-terms=0 --crashes=0', 'terms up to 63'),
                 ('-a raft -n 3 -u 1s --fault=0s_partition_1|2,3', '4 links that stay cut'),
