@@ -73,7 +73,8 @@ find_broken (const ElectorModel *self, const guint16 *words, const Overview *ove
   if (at_rest && overview->disagree && !self->search->eventually)
     broken |= 1u << ELECTOR_PROPERTY_AGREEMENT;
   if (overview->held_up != ELECTOR_NO_NODE
-      || (at_rest && !overview->timers && overview->n_leaders == 0 && overview->n_up > self->n_nodes / 2))
+      || (at_rest && !overview->timers && overview->n_leaders == 0
+          && (self->is_timed ? overview->could_lead : overview->n_up > self->n_nodes / 2)))
     broken |= 1u << ELECTOR_PROPERTY_AVAILABILITY;
   if (client != NULL && client->lost)
     broken |= 1u << ELECTOR_PROPERTY_WRITES;

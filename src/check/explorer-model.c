@@ -453,7 +453,7 @@ begin (ElectorModelView *self, guint node, const ElectorModelStep *step)
   contents->condition = its->status.condition;
   contents->settled = elector_status_leads (&its->status) ? (guint8) model->settling : 0;
   for (guint i = 0; i < model->n_nodes; i++) /* a leader has to stay from now on, unless it has a rival */
-    if (i != node && world->nodes[i].status.role == ELECTOR_ROLE_LEADER
+    if (i != node && elector_status_leads (&world->nodes[i].status)
         && world->nodes[i].status.term >= contents->term)
       contents->settled = 0;
   self->model->elected |= contents->role == ELECTOR_ROLE_LEADER;

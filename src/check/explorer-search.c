@@ -195,11 +195,12 @@ is_within (const char *what, guint64 value, guint64 low, guint64 high, GError **
                          high);
 }
 
-/* A write can only lose its place to another write. */
+/* A write can only lose its place to another write, which may be one of the run that the search begins with. */
 static gboolean
 check_writes (const ElectorSearch *self, GError **error)
 {
-  guint minimum = (self->properties & get_bit (ELECTOR_PROPERTY_WRITES)) != 0 ? MIN_WRITES_TO_LOSE : 0;
+  guint minimum = (self->properties & get_bit (ELECTOR_PROPERTY_WRITES)) != 0
+                    ? MIN_WRITES_TO_LOSE - (self->start != NULL) : 0;
 
   return is_within (_("writes"), self->max_writes, minimum, ELECTOR_EXPLORER_MAX_FAULTS, error)
          && (self->max_writes == 0 || !elector_search_has_terms (self)

@@ -143,7 +143,7 @@ elector_explorer_format_verdict (ElectorExplorer *self)
     case ELECTOR_OUTCOME_HOLDS:
       if (progress.n_states == 1)
         /* Translators: then what was not found: "…: no two votes of one node in a term." */
-        return g_strdup_printf (_("No node can come to it by anything that it can be sent: %s."), claims);
+        return g_strdup_printf (_("Nothing that can happen changes this: %s."), claims);
       /* Translators: a number, then what was not found: "Searched all 1,234 states: no two leaders in a term." */
       return g_strdup_printf (_("Searched all %s states: %s."), states, claims);
     case ELECTOR_OUTCOME_NO_ROOM:
@@ -156,8 +156,8 @@ elector_explorer_format_verdict (ElectorExplorer *self)
       /* Translators: %s is a size, like "2.0 GiB" */
       return g_strdup_printf (_("Stopped at %s: nothing found so far in depth ≤ %u."), size, progress.depth);
     case ELECTOR_OUTCOME_TOO_MANY:
-      return g_strdup_printf (_("Stopped at %s states: a node has too many different ones. Nothing found so far in "
-                                "depth ≤ %u."),
+      return g_strdup_printf (_("Stopped at %s states: a node has too many different ones, or too long a log. Nothing "
+                                "found so far in depth ≤ %u."),
                               states, progress.depth);
     case ELECTOR_OUTCOME_CANCELLED:
       return g_strdup_printf (_("Stopped at %s states: nothing found so far in depth ≤ %u."), states, progress.depth);

@@ -127,6 +127,21 @@ class Check(Case):
                 _status, output, _errors = call('check', *options, *counting, f'--max-timeouts={timeouts}')
                 self.assertEqual(b'Nobody was ever elected' in output, is_said, (timeouts, counting))
 
+    def test_paused_leader_deposes(self):
+        """A leader that is paused does not lead. So the one that has taken over has to stay."""
+        self.find('--nodes=3', '--until=20s', '--fault=1s pause 3', '--assume=lockstep', '--property=stability',
+                  '--crashes=0', status=1)
+
+    def test_cut_off_is_no_majority(self):
+        """Two nodes that cannot reach each other need no leader, in a search as in a run."""
+        self.find('--algorithm=ring', '--nodes=2', '--rule=try-once', '--assume=lockstep', '--property=availability',
+                  '--cuts=1', '--crashes=0', status=0)
+
+    def test_one_more_write(self):
+        result = self.find('--nodes=3', '--until=5s', '--fault=0s writes 200ms', '--fault=1s pause 3',
+                           '--property=writes', '--writes=1', status=1)
+        self.assertEqual([step['kind'] for step in result['steps']], ['write'])
+
     def test_coverage(self):
         """A search says what it never came to."""
         result = self.find('--algorithm=raft', status=0)
