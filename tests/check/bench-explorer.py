@@ -6,7 +6,8 @@ Prints how fast it is, on one core and on all, and what a state costs. Where Spi
 searches the same system in the same run: raft-election.pml. It has to find the same states; its own start is one more.
 The search for any number of messages under way stands beside Spin, too: it answers the same question, and more.
 Times are CPU seconds of the whole process, the median of three interleaved runs, but for the gain by more cores, which
-is of elapsed time.
+is of elapsed time. The comparison with Spin takes more runs and says how they spread: on a shared machine, single
+ratios are far apart.
 """
 
 import json
@@ -21,6 +22,7 @@ import time
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 ROUNDS = 3
+ROUNDS_WITH_SPIN = 31
 SHARED = ['--algorithm=raft', '--no-symmetry', '--property=term-leader', '--pending=3', '--memory=8192']
 SEEDED = ['--algorithm=raft', '--rule=forgets-vote', '--property=term-leader']
 TERM_LEADER = ['--algorithm=raft', '--property=term-leader']
@@ -80,7 +82,7 @@ def print_row(name, states, steps, cpu, size):
 def compare(cli, folder):
     program = build_spin(folder)
     ours, freed, spins, states, found = [], [], [], 0, None
-    for _ in range(ROUNDS):
+    for _ in range(ROUNDS_WITH_SPIN):
         cpu, _elapsed, _size, found = check(cli, SHARED + ['--threads=1'])
         ours.append(cpu)
         freed.append(check(cli, TERM_LEADER + ['--nodes=3', '--threads=1'])[0])
@@ -93,7 +95,8 @@ def compare(cli, folder):
     if states != found['states'] + 1:
         sys.exit(f'Spin finds {states} states, and not {found["states"]} and its start')
     print_row('Spin -DNOREDUCE, 3 nodes', states, found['transitions'] + 2, statistics.median(spins), size)
-    print(f'CPU of the checker by that of Spin: {statistics.median(ours) / statistics.median(spins):.2f}, for any number '
+    low, middle, high = statistics.quantiles(own / spin for own, spin in zip(ours, spins))
+    print(f'CPU of the checker by that of Spin: {middle:.2f} (half of the runs: {low:.2f} to {high:.2f}), for any number '
           f'of messages {statistics.median(freed) / statistics.median(spins):.3f}')
 
 
