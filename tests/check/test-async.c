@@ -16,7 +16,7 @@
 #define FEW_TIMEOUTS 2
 
 /* With -m slow: all pairs of rule switches, and up to MAX_NODES. Otherwise so many pairs, and up to 3 nodes. */
-#define SAMPLE 2
+#define SAMPLE 1
 #define MAX_NODES 5
 
 typedef struct

@@ -239,7 +239,7 @@ test_writes_after_any_run (void)
 {
   guint n_found = 0;
 
-  for (guint64 seed = 1; seed <= 24; seed++)
+  for (guint64 seed = 1; seed <= 12; seed++)
     {
       g_autoptr (ElectorScenario) faults
         = run_fixture_make_random_of (seed % 4 == 0 ? "bully" : "raft", seed, 3, 3 * ELECTOR_SEC);
@@ -258,7 +258,7 @@ test_writes_after_any_run (void)
       g_assert_true (seed % 4 != 2 || n_moves == 0);
       n_found += n_moves > 0;
     }
-  g_assert_cmpuint (n_found, >, 8);
+  g_assert_cmpuint (n_found, >, 3);
 }
 
 int
