@@ -2,22 +2,9 @@
 
 /* Runs the explorer on rings: Elector's own, and one whose number of states is published. */
 
-#include "check/explorer.h"
+#include "explorer-fixture.h"
 
 #include "protocols/ring.h"
-
-static ElectorOutcome
-explore (const ElectorSearch *search, ElectorSearchProgress *progress, guint *n_moves)
-{
-  g_autoptr (GError) error = NULL;
-  g_autoptr (ElectorExplorer) explorer = elector_explorer_new (search, &error);
-
-  g_assert_no_error (error);
-  elector_explorer_run (explorer, NULL);
-  elector_explorer_get_progress (explorer, progress);
-  *n_moves = elector_explorer_get_finding (explorer)->moves->len;
-  return progress->outcome;
-}
 
 /* --- ChangRoberts.tla of the TLA+ examples: the lowest id wins; some nodes start, the others only pass ids on --- */
 
@@ -110,17 +97,14 @@ test_published_count (void)
 
   for (guint32 starters = 0; starters < 8; starters++)
     {
-      ElectorConfig config;
-      ElectorSearch search;
+      ElectorSearch search = make_search (&model, 3, starters);
       ElectorSearchProgress progress;
-      guint n_moves;
+      g_autoptr (ElectorExplorer) explorer = NULL;
 
-      elector_config_init (&config, &model, 3);
-      config.rules = starters;
-      elector_search_init (&search, &config);
       search.max_crashes = 0;
       search.exact = TRUE;
-      g_assert_cmpuint (explore (&search, &progress, &n_moves), ==, ELECTOR_OUTCOME_HOLDS);
+      explorer = explore (&search, &progress);
+      g_assert_cmpuint (progress.outcome, ==, ELECTOR_OUTCOME_HOLDS);
       n_states += progress.n_states;
       depth = MAX (depth, progress.depth + 1);
     }
@@ -131,14 +115,10 @@ test_published_count (void)
 /* --- Elector's ring --- */
 
 static ElectorSearch
-make_search (guint32 rules)
+make_ring_search (guint32 rules)
 {
-  ElectorConfig config;
-  ElectorSearch search;
+  ElectorSearch search = make_search (&elector_ring, 3, rules);
 
-  elector_config_init (&config, &elector_ring, 3);
-  config.rules = rules;
-  elector_search_init (&search, &config);
   search.assumption = ELECTOR_ASSUMPTION_SYNCHRONOUS;
   search.max_pending = ELECTOR_EXPLORER_MAX_PENDING;
   search.at_rest = TRUE;
@@ -148,18 +128,17 @@ make_search (guint32 rules)
 static void
 test_ring (void)
 {
-  ElectorSearch search = make_search (0);
+  ElectorSearch search = make_ring_search (0);
   ElectorSearchProgress progress;
-  guint n_moves;
 
-  g_assert_cmpuint (explore (&search, &progress, &n_moves), ==, ELECTOR_OUTCOME_HOLDS);
-  search = make_search (1u << RING_RULE_FORWARD_EVERYTHING);
+  assert_holds (&search);
+  search = make_ring_search (1u << RING_RULE_FORWARD_EVERYTHING);
   search.max_crashes = 0;
-  g_assert_cmpuint (explore (&search, &progress, &n_moves), ==, ELECTOR_OUTCOME_FOUND);
-  search = make_search (1u << RING_RULE_TRY_ONCE);
+  elector_explorer_unref (explore (&search, &progress));
+  g_assert_cmpuint (progress.outcome, ==, ELECTOR_OUTCOME_FOUND);
+  search = make_ring_search (1u << RING_RULE_TRY_ONCE);
   search.properties = 1u << ELECTOR_PROPERTY_AVAILABILITY;
-  g_assert_cmpuint (explore (&search, &progress, &n_moves), ==, ELECTOR_OUTCOME_FOUND);
-  g_assert_cmpuint (n_moves, ==, 4);
+  g_assert_cmpuint (assert_found (&search, ELECTOR_PROPERTY_AVAILABILITY, 4), ==, 4);
 }
 
 int

@@ -180,15 +180,9 @@ static guint
 count_lost_writes (ElectorScenario *scenario, ElectorTime until)
 {
   g_autoptr (ElectorRun) run = elector_run_new (scenario);
-  ElectorTrace *trace;
-  guint n = 0;
 
   elector_run_advance (run, until);
-  trace = elector_run_get_trace (run);
-  for (guint i = 0; i < elector_trace_get_length (trace); i++)
-    n += elector_trace_get_record (trace, i)->kind == ELECTOR_RECORD_ACCEPT
-         && elector_trace_get_record (trace, i)->b != 0;
-  return n;
+  return elector_trace_get_end (elector_run_get_trace (run))->client.lost;
 }
 
 /* Asks whether a write can get lost after a run. Checks that the last step of what is found loses one, and no other
