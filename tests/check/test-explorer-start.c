@@ -227,13 +227,30 @@ test_old_writes (void)
       }
 }
 
+/* Two writes still wait in the leader's log. One more write is enough to lose one of them, once that is accepted. */
+static void
+test_waiting_writes (void)
+{
+  g_autoptr (ElectorScenario) start = run_fixture_make ("[run]\nalgorithm=raft\nnodes=3\nuntil=2s\n[rules]\n"
+                                                        "majority-of-live-nodes=true\n[faults]\n"
+                                                        "1=2s write 2\n2=2s write 2\n");
+  ElectorSearch search;
+
+  elector_search_init_from (&search, start);
+  elector_search_set_properties (&search, 1u << ELECTOR_PROPERTY_WRITES);
+  search.max_writes = 1;
+  search.max_crashes = 0;
+  search.max_memory = 4 * ELECTOR_EXPLORER_MIN_MEMORY;
+  g_assert_cmpuint (assert_found (&search, ELECTOR_PROPERTY_WRITES, 8), ==, 8);
+}
+
 /* Whatever was written, and whatever still waits in a log: what is found from there on happens. Raft loses nothing. */
 static void
 test_writes_after_any_run (void)
 {
   guint n_found = 0;
 
-  for (guint64 seed = 1; seed <= 12; seed++)
+  for (guint64 seed = 1; seed <= 24; seed++)
     {
       g_autoptr (ElectorScenario) faults
         = run_fixture_make_random_of (seed % 4 == 0 ? "bully" : "raft", seed, 3, 3 * ELECTOR_SEC);
@@ -252,7 +269,7 @@ test_writes_after_any_run (void)
       g_assert_true (seed % 4 != 2 || n_moves == 0);
       n_found += n_moves > 0;
     }
-  g_assert_cmpuint (n_found, >, 3);
+  g_assert_cmpuint (n_found, >, 8);
 }
 
 int
@@ -267,6 +284,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/explorer/old-leader-goes", test_old_leader_goes);
   g_test_add_func ("/explorer/cuts", test_cuts);
   g_test_add_func ("/explorer/old-writes", test_old_writes);
+  g_test_add_func ("/explorer/waiting-writes", test_waiting_writes);
   g_test_add_func ("/explorer/writes-after-any-run", test_writes_after_any_run);
   return g_test_run ();
 }
