@@ -34,19 +34,20 @@ elector_way_clear (ElectorWay *self)
 static void
 take (ElectorWay *self, guint number)
 {
-  guint last = self->arrived->len;
-
   for (guint i = 0; i < self->under_way->len; i++)
     if (g_array_index (self->under_way, guint16, i) == number)
       {
         g_array_remove_index (self->under_way, i);
         return;
       }
-  do
-    g_assert (last > 0);
-  while (g_array_index (self->arrived, guint16, --last) != number);
-  g_array_index (self->arrived, guint16, last) = 0;
-  g_array_index (self->moves, ElectorMove, last).kind = ELECTOR_MOVE_DUPLICATE;
+  for (guint i = self->arrived->len; i-- > 0;)
+    if (g_array_index (self->arrived, guint16, i) == number)
+      {
+        g_array_index (self->arrived, guint16, i) = 0;
+        g_array_index (self->moves, ElectorMove, i).kind = ELECTOR_MOVE_DUPLICATE;
+        return;
+      }
+  g_assert_not_reached ();
 }
 
 /* Adds a move of a node, counted from 0, that is in this state. what: the timer, the number of the message, or the

@@ -80,7 +80,7 @@ typedef struct
   guint64 first_cut;      /* the links that are closed then; see elector_model_get_link() */
   ElectorAssumption assumption;
   guint32 properties;   /* bit i: property i must hold */
-  guint max_term;       /* no node enters a later one; 0: no bound */
+  guint max_term;       /* no node enters a later one; 0: ELECTOR_EXPLORER_MAX_TERM */
   guint max_timeouts;   /* timers that fire in all nodes together; 0: no bound */
   guint max_pending;    /* messages under way at once */
   guint max_crashes;

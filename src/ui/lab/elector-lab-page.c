@@ -279,7 +279,8 @@ elector_lab_page_ask_from (ElectorLabPage *self, ElectorScenario *run)
   elector_question_view_ask (self->question, &search);
   show_view (self, self->question);
   adw_leaflet_set_visible_child (self->leaflet, self->content);
-  gtk_widget_child_focus (GTK_WIDGET (self->question), GTK_DIR_TAB_FORWARD); /* a new list would take it, and ask */
+  /* If the focused row went with the old list, GTK would focus the first new row, and so open its question. */
+  gtk_widget_child_focus (GTK_WIDGET (self->question), GTK_DIR_TAB_FORWARD);
 }
 
 /* Shows what a rule of protocol is for: what happens without it, or else the table of all rules. */

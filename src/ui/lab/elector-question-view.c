@@ -517,7 +517,8 @@ show_question (ElectorQuestionView *self)
   for (guint i = 0; i < n && title == NULL; i++)
     if (elector_question_is_of (&questions[i], search))
       title = elector_question_format (&questions[i], protocol);
-  for (guint i = 0; i < ELECTOR_N_PROPERTIES && (title == NULL || search->start != NULL); i++) /* it names none */
+  /* Names the properties where the title does not. */
+  for (guint i = 0; i < ELECTOR_N_PROPERTIES && (title == NULL || search->start != NULL); i++)
     if ((search->properties >> i & 1) != 0)
       g_string_append_printf (changes, "%s%s. ", n_named++ == 0 ? _("This must hold: ") : "",
                               elector_property_to_text ((ElectorProperty) i));
