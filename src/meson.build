@@ -1,19 +1,21 @@
-# Each folder is one library, each arrow of the design one entry in dependencies:
-#   ui -> lessons, scene -> session -> run -> trace -> protocols -> core
-#   cli -> scene -> check -> run
-#   ui, cli -> systems -> check, run
-# Only ui sees GTK. tests/check-style.py refuses an include against the arrows.
+# Each folder is one library. docs/architecture.md shows the layers, and tests/check-style.py refuses an include that
+# points upward or sideways. Only ui sees GTK.
 src_inc = include_directories('.')
 
+subdir('base')
 subdir('core')
 subdir('protocols')
+subdir('sim')
 subdir('trace')
 subdir('run')
 subdir('session')
+subdir('experiments')
+subdir('checker')
+subdir('import')
 subdir('lessons')
-subdir('check')
-subdir('systems')
 subdir('scene')
+subdir('diagnosis')
+subdir('export')
 subdir('cli')
 if get_option('gui')
   subdir('ui')

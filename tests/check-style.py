@@ -19,20 +19,19 @@ MAX_FUNCTION_LINES = 70
 
 SPDX = '/* SPDX-License-Identifier: GPL-3.0-or-later */'
 
-# Which folder of src may include which: no arrow points back.
-ARROWS = {
-    'core': {'core'},
-    'protocols': {'protocols', 'core'},
-    'trace': {'trace', 'protocols', 'core'},
-    'run': {'run', 'trace', 'protocols', 'core'},
-    'session': {'session', 'run', 'trace', 'protocols', 'core'},
-    'lessons': {'lessons', 'session', 'run', 'trace', 'protocols', 'core'},
-    'check': {'check', 'run', 'trace', 'protocols', 'core'},
-    'systems': {'systems', 'check', 'run', 'trace', 'protocols', 'core'},
-    'scene': {'scene', 'check', 'session', 'run', 'trace', 'protocols', 'core'},
-    'cli': {'cli', 'systems', 'scene', 'check', 'session', 'run', 'trace', 'protocols', 'core'},
-    'ui': {'ui', 'systems', 'scene', 'check', 'lessons', 'session', 'run', 'trace', 'protocols', 'core'},
-}
+# The layers of src, from the bottom up. A folder includes itself and the folders of lower rows.
+ROWS = [
+    {'base'},
+    {'core'},
+    {'protocols', 'sim'},
+    {'trace'},
+    {'run', 'script'},
+    {'session', 'experiments', 'checker', 'import'},
+    {'lessons', 'scene', 'diagnosis'},
+    {'export'},
+    {'ui', 'cli'},
+]
+ARROWS = {folder: {folder}.union(*ROWS[:i]) for i, row in enumerate(ROWS) for folder in row}
 
 GUI_HEADER = re.compile(r'(gtk|gdk|gsk|gtksourceview)/|(adwaita|libadwaita|adw|adw-.*)\.h$')
 INCLUDE = re.compile(r'\s*#\s*include\s*(["<])([^">]+)[">]')

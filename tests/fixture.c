@@ -2,7 +2,7 @@
 
 #include "fixture.h"
 
-#include "core/units.h"
+#include "base/units.h"
 
 #include <string.h>
 

@@ -5,7 +5,7 @@
 #pragma once
 
 #include "core/state.h"
-#include "core/world.h"
+#include "sim/world.h"
 
 typedef struct
 {

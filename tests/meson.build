@@ -17,13 +17,13 @@ test_env = environment({
 
 # What tests of more than one module do.
 fixture_lib = static_library('elector-fixture', 'fixture.c',
-  dependencies: protocols_dep,
+  dependencies: [protocols_dep, sim_dep],
   c_args: test_args,
 )
 
 fixture_dep = declare_dependency(
   link_with: fixture_lib,
-  dependencies: protocols_dep,
+  dependencies: [protocols_dep, sim_dep],
   include_directories: test_inc,
   compile_args: test_args,
 )
@@ -38,15 +38,20 @@ run_fixture_lib = static_library('elector-run-fixture', 'run-fixture.c',
 
 python = find_program('python3')
 
+subdir('base')
 subdir('core')
+subdir('sim')
 subdir('protocols')
 subdir('trace')
 subdir('run')
 subdir('session')
 subdir('lessons')
-subdir('check')
-subdir('systems')
+subdir('checker')
+subdir('experiments')
+subdir('import')
+subdir('diagnosis')
 subdir('scene')
+subdir('export')
 subdir('cli')
 subdir('benchmark')
 subdir('fuzz')

@@ -180,17 +180,20 @@ class CheckStyle(unittest.TestCase):
         self.assert_broken({'tests/core/a.c': '\n' + SPDX + 'int x;\n'}, ('tests/core/a.c:1', 'SPDX'))
 
     def test_arrows(self):
+        low = 'base core protocols sim trace'
+        middle = low + ' run script session experiments checker import'
+        high = middle + ' lessons scene diagnosis export'
         allowed = {
-            'core': 'core',
-            'protocols': 'protocols core',
-            'trace': 'trace protocols core',
-            'run': 'run trace protocols core',
-            'session': 'session run trace protocols core',
-            'lessons': 'lessons session run trace protocols core',
-            'check': 'check run trace protocols core',
-            'scene': 'scene check session run trace protocols core',
-            'cli': 'cli scene check session run trace protocols core',
-            'ui': 'ui scene check lessons session run trace protocols core',
+            'base': 'base',
+            'core': 'core base',
+            'protocols': 'protocols core base',
+            'sim': 'sim core base',
+            'trace': low,
+            'export': high,
+            **{folder: f'{folder} {low}' for folder in ('run', 'script')},
+            **{folder: f'{folder} run script {low}' for folder in ('session', 'experiments', 'checker', 'import')},
+            **{folder: f'{folder} {middle}' for folder in ('lessons', 'scene', 'diagnosis')},
+            **{folder: f'{folder} {high}' for folder in ('ui', 'cli')},
         }
         for folder, targets in allowed.items():
             for target in allowed:

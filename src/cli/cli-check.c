@@ -2,7 +2,7 @@
 
 #include "cli/cli.h"
 
-#include "core/units.h"
+#include "base/error.h"
 #include "protocols/registry.h"
 
 #include <glib-unix.h>

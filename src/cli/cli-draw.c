@@ -2,8 +2,9 @@
 
 #include "cli/cli.h"
 
-#include "core/units.h"
-#include "scene/export.h"
+#include "base/error.h"
+#include "base/units.h"
+#include "export/export.h"
 #include "scene/paper.h"
 
 #include <glib/gi18n.h>

@@ -2,7 +2,8 @@
 
 #include "cli/cli.h"
 
-#include "core/units.h"
+#include "base/error.h"
+#include "base/units.h"
 #include "trace/beats.h"
 
 #include <glib/gi18n.h>

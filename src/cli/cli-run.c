@@ -2,8 +2,9 @@
 
 #include "cli/cli.h"
 
-#include "core/units.h"
-#include "systems/loss-report.h"
+#include "base/error.h"
+#include "base/units.h"
+#include "diagnosis/loss-report.h"
 
 #include <glib/gi18n.h>
 
@@ -88,7 +89,7 @@ explain (ElectorClusterLog *log, GError **error)
   const ElectorLoss *loss = NULL;
 
   if (groups->len > 0)
-    loss = &g_array_index (log->losses, ElectorLoss, ((const ElectorLossGroup *) groups->pdata[0])->worst);
+    loss = &g_array_index (elector_losses_get (log), ElectorLoss, ((const ElectorLossGroup *) groups->pdata[0])->worst);
   if (loss != NULL && elector_what_if_is_possible (loss)
       && (what_if = elector_what_if_new (log, loss, ELECTOR_WHAT_IF_RUNS, NULL, error)) == NULL)
     return FALSE;

@@ -4,8 +4,8 @@
 
 #pragma once
 
-#include "check/explorer.h"
-#include "check/results.h"
+#include "checker/explorer.h"
+#include "experiments/results.h"
 #include "run/elector-run.h"
 #include "trace/quantity.h"
 

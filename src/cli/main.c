@@ -2,7 +2,8 @@
 
 #include "cli/cli.h"
 
-#include "core/units.h"
+#include "base/error.h"
+#include "base/units.h"
 #include "protocols/registry.h"
 #include "run/elector-library.h"
 

@@ -9,7 +9,7 @@ cli_sources = files(
   'main.c',
 )
 
-cli_deps = [systems_dep, check_dep, scene_dep, json_dep]
+cli_deps = [diagnosis_dep, checker_dep, export_dep, json_dep]
 cli_args = ['-DELECTOR_LOCALEDIR="@0@"'.format(localedir), '-DELECTOR_VERSION="@0@"'.format(meson.project_version())]
 
 elector_cli = executable('elector-cli', cli_sources,

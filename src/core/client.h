@@ -15,7 +15,7 @@
 
 #pragma once
 
-#include "core/types.h"
+#include "base/types.h"
 
 /* What stands at a position. */
 typedef struct

@@ -2,7 +2,9 @@
 
 #include "core/fault.h"
 
-#include "core/units.h"
+#include "base/error.h"
+#include "base/intern.h"
+#include "base/units.h"
 
 #include <glib/gi18n-lib.h>
 #include <inttypes.h>

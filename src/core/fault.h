@@ -16,8 +16,8 @@
 
 #pragma once
 
+#include "base/types.h"
 #include "core/protocol.h"
-#include "core/types.h"
 
 /* The word for each, and what has to be said with it: an Operand of fault.c. Two kinds share a word where the operand
  * tells them apart. */

@@ -2,7 +2,8 @@
 
 #include "core/protocol.h"
 
-#include "core/units.h"
+#include "base/intern.h"
+#include "base/units.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>

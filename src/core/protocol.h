@@ -13,8 +13,8 @@
 
 #pragma once
 
+#include "base/rng.h"
 #include "core/record.h"
-#include "core/rng.h"
 
 #define ELECTOR_MAX_PARAMETERS 16
 #define ELECTOR_MAX_TIMERS 6

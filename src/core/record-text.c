@@ -2,9 +2,10 @@
 
 /* Records in sentences: the log, the command line and the tests show the same text. */
 
+#include "base/text-template.h"
+#include "base/units.h"
 #include "core/client.h"
 #include "core/judge.h"
-#include "core/units.h"
 
 #include <glib/gi18n-lib.h>
 

@@ -8,7 +8,7 @@
 
 #pragma once
 
-#include "core/types.h"
+#include "base/types.h"
 
 /* Each with the stable word for files and JSON. */
 #define ELECTOR_RECORDS(RECORD) \

@@ -3,7 +3,8 @@
 /* Lesson files: a scenario with more groups, [lesson] or [challenge] and [step 1], [step 2], … Every complaint names
  * the file and the line. */
 
-#include "core/units.h"
+#include "base/error.h"
+#include "base/units.h"
 #include "lessons/elector-lesson.h"
 #include "protocols/registry.h"
 

@@ -2,7 +2,7 @@
 
 #include "lessons/elector-lesson.h"
 
-#include "core/units.h"
+#include "base/error.h"
 #include "run/elector-library.h"
 
 #include <glib/gi18n-lib.h>

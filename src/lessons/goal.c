@@ -2,7 +2,9 @@
 
 #include "lessons/goal.h"
 
-#include "core/units.h"
+#include "base/error.h"
+#include "base/text-template.h"
+#include "base/units.h"
 #include "trace/history.h"
 
 #include <glib/gi18n-lib.h>

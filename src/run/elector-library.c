@@ -2,7 +2,7 @@
 
 #include "run/elector-library.h"
 
-#include "core/units.h"
+#include "base/error.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>

@@ -2,7 +2,7 @@
 
 #include "run/elector-run.h"
 
-#include "core/units.h"
+#include "base/intern.h"
 
 #include <string.h>
 

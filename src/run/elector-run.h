@@ -6,9 +6,9 @@
 
 #pragma once
 
-#include "core/world.h"
 #include "run/elector-scenario.h"
 #include "run/intervention.h"
+#include "sim/world.h"
 #include "trace/elector-trace.h"
 
 #define ELECTOR_TYPE_RUN (elector_run_get_type ())

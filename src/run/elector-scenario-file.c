@@ -2,7 +2,8 @@
 
 /* Scenario files: key files, read strictly, and written in the same words. */
 
-#include "core/units.h"
+#include "base/error.h"
+#include "base/units.h"
 #include "protocols/registry.h"
 #include "run/run-file.h"
 

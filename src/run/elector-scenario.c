@@ -2,7 +2,8 @@
 
 #include "run/elector-scenario.h"
 
-#include "core/units.h"
+#include "base/error.h"
+#include "base/units.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>

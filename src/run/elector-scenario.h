@@ -4,11 +4,11 @@
 
 #pragma once
 
+#include "base/key-reader.h"
 #include "core/fault.h"
 #include "core/network.h"
 #include "core/protocol.h"
-#include "core/world.h"
-#include "run/key-reader.h"
+#include "sim/world.h"
 
 #include <gio/gio.h>
 

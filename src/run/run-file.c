@@ -2,7 +2,9 @@
 
 #include "run/run-file.h"
 
-#include "core/units.h"
+#include "base/csv.h"
+#include "base/error.h"
+#include "base/units.h"
 
 #include <glib/gi18n-lib.h>
 #include <glib/gstdio.h>

@@ -2,12 +2,9 @@
 cairo_dep = dependency('cairo')
 pangocairo_dep = dependency('pangocairo')
 
-scene_deps = [check_dep, session_dep, m_dep, cairo_dep, pangocairo_dep]
+scene_deps = [experiments_dep, session_dep, m_dep, cairo_dep, pangocairo_dep]
 
 scene_sources = files(
-  'export.c',
-  'hand-out.c',
-  'paper-run.c',
   'paper.c',
   'pen.c',
   'plot-paint.c',
@@ -25,10 +22,7 @@ scene_sources = files(
   'timeline-words.c',
 )
 
-# What is around the pictures of a web page.
-scene_resources = gnome.compile_resources('hand-out-frame', 'hand-out.gresource.xml', c_name: 'elector_hand_out')
-
-scene_lib = static_library('elector-scene', scene_sources, scene_resources,
+scene_lib = static_library('elector-scene', scene_sources,
   dependencies: scene_deps,
 )
 

@@ -6,7 +6,7 @@
 
 #pragma once
 
-#include "check/results.h"
+#include "experiments/results.h"
 #include "scene/paper.h"
 
 /* An axis whose values differ by more than this factor is logarithmic. */

@@ -2,7 +2,7 @@
 
 #include "scene/stage-paint.h"
 
-#include "core/units.h"
+#include "base/text-template.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>

@@ -4,7 +4,7 @@
 
 #include "scene/timeline-scene.h"
 
-#include "core/rng.h"
+#include "base/rng.h"
 
 /* Routine messages like heartbeats are faint if there is more than one on this many pixels. */
 #define ROUTINE_DISTANCE 6.0

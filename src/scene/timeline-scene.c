@@ -2,7 +2,7 @@
 
 #include "scene/timeline-scene.h"
 
-#include "core/units.h"
+#include "base/units.h"
 
 #include <math.h>
 #include <string.h>

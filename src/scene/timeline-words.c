@@ -4,7 +4,7 @@
 
 #include "scene/timeline-scene.h"
 
-#include "core/units.h"
+#include "base/units.h"
 
 #include <glib/gi18n-lib.h>
 

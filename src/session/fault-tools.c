@@ -2,7 +2,7 @@
 
 #include "fault-tools.h"
 
-#include "core/world.h"
+#include "sim/world.h"
 
 gboolean
 elector_tools_toggle_pause (ElectorSimulation *simulation, ElectorNodeId node)

@@ -8,7 +8,6 @@ session_sources = files(
   'elector-simulation-pace.c',
   'elector-simulation.c',
   'fault-tools.c',
-  'showdown-shot.c',
 )
 
 session_lib = static_library('elector-session', session_sources,

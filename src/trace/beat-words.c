@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "core/units.h"
+#include "base/text-template.h"
 #include "trace/beats-private.h"
 
 #include <glib/gi18n-lib.h>

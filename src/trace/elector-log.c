@@ -2,7 +2,7 @@
 
 #include "trace/elector-log.h"
 
-#include "core/units.h"
+#include "base/csv.h"
 
 #include <string.h>
 

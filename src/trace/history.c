@@ -2,7 +2,8 @@
 
 #include "trace/history.h"
 
-#include "core/units.h"
+#include "base/text-template.h"
+#include "base/units.h"
 
 #include <glib/gi18n-lib.h>
 

@@ -2,7 +2,7 @@
 
 #include "trace/inspection.h"
 
-#include "core/units.h"
+#include "base/units.h"
 #include "trace/history.h"
 
 #include <glib/gi18n-lib.h>

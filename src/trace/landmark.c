@@ -2,7 +2,8 @@
 
 #include "trace/landmark.h"
 
-#include "core/units.h"
+#include "base/text-template.h"
+#include "base/units.h"
 #include "trace/beats.h"
 #include "trace/history.h"
 

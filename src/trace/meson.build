@@ -12,7 +12,6 @@ trace_sources = files(
   'landmark.c',
   'pace.c',
   'quantity.c',
-  'sequence.c',
 )
 
 trace_lib = static_library('elector-trace', trace_sources,

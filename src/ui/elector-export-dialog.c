@@ -2,10 +2,10 @@
 
 #include "window-parts.h"
 
-#include "scene/export.h"
+#include "export/export.h"
+#include "save.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
-#include "save.h"
 
 #include <glib/gi18n.h>
 

@@ -4,10 +4,10 @@
 
 #pragma once
 
-#include "check/experiment.h"
+#include "experiments/experiment.h"
+#include "import/elector-cluster-log.h"
 #include "lessons/elector-lesson.h"
 #include "session/elector-simulation.h"
-#include "systems/elector-cluster-log.h"
 
 #include <adwaita.h>
 

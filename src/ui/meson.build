@@ -65,7 +65,7 @@ ui_resources = gnome.compile_resources('elector-resources', 'elector.gresource.x
   c_name: 'elector',
 )
 
-ui_deps = [systems_dep, lessons_dep, scene_dep, check_dep, gtk_dep, adw_dep, source_dep]
+ui_deps = [diagnosis_dep, lessons_dep, export_dep, checker_dep, gtk_dep, adw_dep, source_dep]
 
 # A library of its own, so that tests of widgets can link it.
 ui_lib = static_library('elector-ui', ui_sources,

@@ -6,9 +6,9 @@
  * Prints the CPU time in nanoseconds, the events that happened, the messages delivered, and how often a node became
  * leader. */
 
-#include "core/units.h"
-#include "core/world.h"
+#include "base/units.h"
 #include "protocols/registry.h"
+#include "sim/world.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -1,6 +1,6 @@
 # Tables for people: meson test --benchmark -v. Nothing passes or fails by a time. The environment of the tests would
 # make memory slow.
-bench_world = executable('bench-world', 'bench-world.c', dependencies: protocols_dep)
+bench_world = executable('bench-world', 'bench-world.c', dependencies: [protocols_dep, sim_dep])
 
 benchmark('speed', python,
   args: [files('benchmark.py'), bench_world, elector_cli],

@@ -1,19 +1,14 @@
-core_tests = [
-  'client',
+foreach name : [
   'fault',
   'judge',
-  'state',
   'network',
-  'queue',
   'record',
-  'rng',
-  'units',
-  'world',
+  'state',
 ]
-
-foreach name : core_tests
   test(name,
-    executable('test-' + name, 'test-@0@.c'.format(name), dependencies: fixture_dep),
+    executable('test-' + name, 'test-@0@.c'.format(name),
+      dependencies: fixture_dep,
+    ),
     env: test_env,
     protocol: 'tap',
     suite: 'core',

@@ -2,8 +2,10 @@
 
 #include "core/fault.h"
 
-#include "core/rng.h"
-#include "core/units.h"
+#include "base/error.h"
+#include "base/intern.h"
+#include "base/rng.h"
+#include "base/units.h"
 
 #include "fixture.h"
 

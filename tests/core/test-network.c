@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
+#include "base/rng.h"
 #include "core/network.h"
-#include "core/rng.h"
 
 #include <string.h>
 

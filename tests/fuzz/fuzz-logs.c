@@ -3,7 +3,7 @@
 /* Reads any text as the logs of a cluster, one log behind the other with a zero byte between them, and tells what
  * happened. */
 
-#include "systems/loss-report.h"
+#include "diagnosis/loss-report.h"
 #include "trace/beats.h"
 
 #include <glib/gstdio.h>

@@ -7,7 +7,7 @@
  *
  * A failing run prints its seed. ELECTOR_TEST_SEED=N repeats that run alone, and prints its trace. */
 
-#include "core/units.h"
+#include "base/units.h"
 #include "fixture.h"
 #include "protocols/bully.h"
 

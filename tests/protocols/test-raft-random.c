@@ -12,7 +12,7 @@
  * A failing run prints its seed. ELECTOR_TEST_SEED=N repeats that run alone, and prints its trace. ELECTOR_TEST_RUNS=N
  * makes it that many runs. */
 
-#include "core/units.h"
+#include "base/units.h"
 #include "fixture.h"
 #include "protocols/kraft.h"
 #include "protocols/raft.h"

@@ -3,10 +3,10 @@
 /* Election on a ring rule by rule, as one node of five sees it: what it is told, what follows, and why. */
 
 #include "core/record.h"
-#include "core/world.h"
 #include "fixture.h"
 #include "node-fixture.h"
 #include "protocols/ring.h"
+#include "sim/world.h"
 
 #include <string.h>
 

@@ -8,9 +8,9 @@
 
 #include "run-fixture.h"
 
-#include "core/units.h"
-#include "run/run-file.h"
+#include "base/units.h"
 #include "protocols/registry.h"
+#include "run/run-file.h"
 
 #include <glib/gstdio.h>
 #include <string.h>

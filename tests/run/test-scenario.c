@@ -4,7 +4,7 @@
 
 #include "run-fixture.h"
 
-#include "core/units.h"
+#include "base/error.h"
 #include "protocols/bully.h"
 
 #include <glib/gstdio.h>

@@ -2,7 +2,7 @@
 
 #include "scene/plot-scene.h"
 
-#include "core/rng.h"
+#include "base/rng.h"
 
 #include <math.h>
 

@@ -7,7 +7,7 @@ foreach name : [
 ]
   test(name,
     executable('test-' + name, 'test-@0@.c'.format(name),
-      dependencies: [session_dep, fixture_dep],
+      dependencies: [export_dep, fixture_dep],
       link_with: run_fixture_lib,
     ),
     env: run_env,

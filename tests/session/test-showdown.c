@@ -2,11 +2,11 @@
 
 #include "session/elector-showdown.h"
 
-#include "run-fixture.h"
-#include "trace/quantity.h"
-#include "run/run-file.h"
-#include "session/showdown-shot.h"
+#include "export/showdown-shot.h"
 #include "protocols/registry.h"
+#include "run-fixture.h"
+#include "run/run-file.h"
+#include "trace/quantity.h"
 
 #include <inttypes.h>
 #include <string.h>

@@ -6,7 +6,6 @@ foreach name : [
   'landmark',
   'log',
   'pace',
-  'sequence',
   'trace',
 ]
   test(name,

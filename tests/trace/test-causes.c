@@ -4,7 +4,7 @@
 
 #include "run-fixture.h"
 
-#include "core/units.h"
+#include "base/units.h"
 #include "run/elector-library.h"
 #include "trace/causes.h"
 

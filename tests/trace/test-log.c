@@ -2,9 +2,9 @@
 
 #include "run-fixture.h"
 
-#include "core/units.h"
-#include "trace/elector-log.h"
+#include "base/csv.h"
 #include "fixture.h"
+#include "trace/elector-log.h"
 
 #include <string.h>
 

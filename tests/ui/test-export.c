@@ -2,9 +2,9 @@
 
 /* The window that asks what is to be exported. */
 
-#include "ui/window-parts.h"
-#include "scene/export.h"
+#include "export/export.h"
 #include "ui-fixture.h"
+#include "ui/window-parts.h"
 
 #include <glib/gstdio.h>
 #include <string.h>

@@ -2,12 +2,12 @@
 
 /* What a window does with runs: files, text, branches, and what was lost. */
 
-#include "core/units.h"
+#include "base/units.h"
 #include "run/run-file.h"
 #include "session/elector-document.h"
+#include "ui-fixture.h"
 #include "ui/elector-window.h"
 #include "ui/simulate/parts.h"
-#include "ui-fixture.h"
 
 #include <glib/gstdio.h>
 #include <string.h>

@@ -2,11 +2,11 @@
 
 /* The logs of a real cluster, in the window. */
 
-#include "systems/loss-report.h"
+#include "diagnosis/loss-report.h"
+#include "ui-fixture.h"
 #include "ui/elector-window.h"
 #include "ui/logs/parts.h"
 #include "ui/simulate/parts.h"
-#include "ui-fixture.h"
 
 #include <adwaita.h>
 #include <glib/gstdio.h>

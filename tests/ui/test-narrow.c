@@ -3,9 +3,9 @@
 /* The window can be as narrow as 360 pixels, on every page, and then nothing in it is cut off. Words are longer in
  * other languages: the program runs once more in German. */
 
-#include "core/units.h"
+#include "base/units.h"
 #include "protocols/registry.h"
-#include "ui/window-parts.h"
+#include "ui-fixture.h"
 #include "ui/elector-window.h"
 #include "ui/lab/parts.h"
 #include "ui/learn/parts.h"
@@ -13,7 +13,7 @@
 #include "ui/stage/elector-stage.h"
 #include "ui/stage/parts.h"
 #include "ui/widgets/helpers.h"
-#include "ui-fixture.h"
+#include "ui/window-parts.h"
 
 #include <glib/gi18n.h>
 #include <locale.h>

@@ -4,10 +4,10 @@
 
 #include "ui/lab/parts.h"
 
-#include "check/verdicts.h"
+#include "checker/verdicts.h"
 #include "protocols/registry.h"
-#include "run/elector-run.h"
 #include "run-fixture.h"
+#include "run/elector-run.h"
 #include "ui-fixture.h"
 
 #include <string.h>

@@ -7,14 +7,14 @@
  * tried as well. ELECTOR_TEST_SEED=N does the same things again, as far as they do not depend on the time they take;
  * ELECTOR_TEST_ACTIONS=N does more or fewer. Unless it is told, a long run begins with any seed. */
 
-#include "core/units.h"
+#include "base/units.h"
 #include "run/elector-library.h"
+#include "ui-fixture.h"
 #include "ui/elector-window.h"
 #include "ui/lab/parts.h"
-#include "ui/stage/stage-tools.h"
 #include "ui/stage/elector-stage.h"
+#include "ui/stage/stage-tools.h"
 #include "ui/timeline/elector-timeline.h"
-#include "ui-fixture.h"
 
 #include <gdk/x11/gdkx.h>
 #include <glib/gstdio.h>

@@ -2,11 +2,11 @@
 
 #include "ui/showdown/parts.h"
 
-#include "ui/lab/parts.h"
-#include "check/claims.h"
-#include "ui/stage/elector-stage.h"
+#include "experiments/claims.h"
 #include "run-fixture.h"
 #include "ui-fixture.h"
+#include "ui/lab/parts.h"
+#include "ui/stage/elector-stage.h"
 
 #include <math.h>
 

@@ -2,10 +2,10 @@
 
 #include "ui/stage/elector-stage.h"
 
-#include "scene/paper-run.h"
-#include "ui/stage/stage-tools.h"
+#include "export/paper-run.h"
 #include "run-fixture.h"
 #include "ui-fixture.h"
+#include "ui/stage/stage-tools.h"
 
 #define WIDTH 800
 #define HEIGHT 600

@@ -2,13 +2,13 @@
 
 /* The window as a whole, in one process: what the actions do, and what is shown then. */
 
-#include "core/units.h"
-#include "ui/window-parts.h"
+#include "base/units.h"
+#include "ui-fixture.h"
 #include "ui/elector-window.h"
 #include "ui/simulate/elector-side-panel.h"
-#include "ui/stage/stage-tools.h"
 #include "ui/stage/elector-stage.h"
-#include "ui-fixture.h"
+#include "ui/stage/stage-tools.h"
+#include "ui/window-parts.h"
 
 #include <string.h>
 

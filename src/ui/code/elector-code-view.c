@@ -2,7 +2,7 @@
 
 #include "elector-code-view.h"
 
-#include "core/units.h"
+#include "base/units.h"
 #include "run/code-lights.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"

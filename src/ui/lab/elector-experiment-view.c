@@ -2,7 +2,7 @@
 
 #include "parts.h"
 
-#include "scene/export.h"
+#include "export/export.h"
 #include "ui/save.h"
 #include "ui/widgets/elector-wrap.h"
 #include "ui/widgets/helpers.h"

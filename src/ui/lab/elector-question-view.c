@@ -2,9 +2,9 @@
 
 #include "parts.h"
 
-#include "core/units.h"
+#include "base/units.h"
+#include "export/paper-run.h"
 #include "run/elector-run.h"
-#include "scene/paper-run.h"
 #include "trace/beats.h"
 #include "ui/save.h"
 #include "ui/widgets/elector-wrap.h"

@@ -2,7 +2,7 @@
 
 #include "parts.h"
 
-#include "core/units.h"
+#include "base/units.h"
 #include "protocols/registry.h"
 #include "ui/widgets/helpers.h"
 

@@ -4,10 +4,10 @@
 
 #pragma once
 
-#include "check/experiment.h"
-#include "check/explorer.h"
-#include "check/results.h"
-#include "check/verdicts.h"
+#include "checker/explorer.h"
+#include "checker/verdicts.h"
+#include "experiments/experiment.h"
+#include "experiments/results.h"
 #include "scene/plot-scene.h"
 #include "ui/widgets/elector-view.h"
 

@@ -2,8 +2,8 @@
 
 #include "parts.h"
 
-#include "check/results.h"
-#include "core/units.h"
+#include "base/units.h"
+#include "experiments/results.h"
 #include "run/elector-library.h"
 #include "ui/widgets/screen-pen.h"
 #include "ui/widgets/template.h"

@@ -166,9 +166,9 @@ show_line (ElectorLogLines *self, guint position)
 static guint
 find_loss (ElectorLogLines *self, ElectorTime time)
 {
-  for (guint i = 0; i < self->log->losses->len; i++)
+  for (guint i = 0; i < elector_losses_get (self->log)->len; i++)
     {
-      const ElectorLoss *loss = &g_array_index (self->log->losses, ElectorLoss, i);
+      const ElectorLoss *loss = &g_array_index (elector_losses_get (self->log), ElectorLoss, i);
 
       if (elector_loss_get_moment (loss, self->log->trace) == time)
         return loss->position;

@@ -2,7 +2,7 @@
 
 #include "parts.h"
 
-#include "systems/loss-report.h"
+#include "diagnosis/loss-report.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 
@@ -37,7 +37,7 @@ loss_cb (ElectorLossList *self, GtkWidget *row)
   if (elector_run_get_source (elector_simulation_get_run (simulation)) != G_OBJECT (self->log))
     return; /* another run is shown since the last frame */
   self->chosen = loss;
-  go_to_loss (simulation, &g_array_index (self->log->losses, ElectorLoss, loss));
+  go_to_loss (simulation, &g_array_index (elector_losses_get (self->log), ElectorLoss, loss));
 }
 
 /* --- The rows --- */
@@ -45,7 +45,7 @@ loss_cb (ElectorLossList *self, GtkWidget *row)
 static GtkWidget *
 make_loss_row (ElectorLossList *self, guint i)
 {
-  const ElectorLoss *loss = &g_array_index (self->log->losses, ElectorLoss, i);
+  const ElectorLoss *loss = &g_array_index (elector_losses_get (self->log), ElectorLoss, i);
   const ElectorConfig *config = elector_trace_get_config (self->log->trace);
   g_autofree char *clock = elector_config_format_clock (config, loss->time), *what = elector_loss_format (loss, config);
   g_autofree char *title = g_markup_printf_escaped ("%.8s   %s", clock, what);
@@ -110,7 +110,7 @@ elector_loss_list_show_worst (ElectorSimulation *simulation)
   g_autoptr (GPtrArray) groups = elector_losses_group (log);
 
   if (groups->len > 0)
-    go_to_loss (simulation, &g_array_index (log->losses, ElectorLoss,
+    go_to_loss (simulation, &g_array_index (elector_losses_get (log), ElectorLoss,
                                             ((const ElectorLossGroup *) groups->pdata[0])->worst));
 }
 

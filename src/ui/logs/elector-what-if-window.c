@@ -2,8 +2,8 @@
 
 #include "parts.h"
 
-#include "scene/paper-run.h"
-#include "systems/loss-report.h"
+#include "diagnosis/loss-report.h"
+#include "export/paper-run.h"
 #include "ui/save.h"
 #include "ui/simulate/parts.h"
 #include "ui/widgets/helpers.h"
@@ -107,7 +107,7 @@ show_remedies (ElectorWhatIfWindow *self)
 static void
 show_answer (ElectorWhatIfWindow *self)
 {
-  const ElectorLoss *loss = &g_array_index (self->log->losses, ElectorLoss, self->loss);
+  const ElectorLoss *loss = &g_array_index (elector_losses_get (self->log), ElectorLoss, self->loss);
   g_autoptr (GPtrArray) groups = elector_losses_group (self->log);
   g_autofree char *ticket = elector_losses_format_ticket (self->log, groups, loss, self->answer);
   g_autofree char *conclusion = elector_loss_format_conclusion (loss, elector_trace_get_config (self->log->trace),
@@ -129,7 +129,8 @@ simulate (GTask *task, gpointer source, gpointer data, GCancellable *cancellable
 {
   ElectorWhatIfWindow *self = source;
   GError *error = NULL;
-  ElectorWhatIf *answer = elector_what_if_new (self->log, &g_array_index (self->log->losses, ElectorLoss, self->loss),
+  ElectorWhatIf *answer = elector_what_if_new (self->log,
+                                               &g_array_index (elector_losses_get (self->log), ElectorLoss, self->loss),
                                                ELECTOR_WHAT_IF_RUNS, cancellable, &error);
 
   if (answer != NULL)
@@ -276,7 +277,7 @@ elector_what_if_window_present (GtkWindow *parent, ElectorClusterLog *log, guint
   self->simulation = g_object_ref (simulation);
   elector_dialog_fit (GTK_WINDOW (self));
   gtk_window_present (GTK_WINDOW (self));
-  if (elector_what_if_is_possible (&g_array_index (log->losses, ElectorLoss, loss)))
+  if (elector_what_if_is_possible (&g_array_index (elector_losses_get (log), ElectorLoss, loss)))
     g_task_run_in_thread (task, simulate);
   else
     show_answer (self);

@@ -4,8 +4,8 @@
 
 #pragma once
 
+#include "diagnosis/losses.h"
 #include "session/elector-simulation.h"
-#include "systems/elector-cluster-log.h"
 #include "ui/widgets/elector-view.h"
 
 #include <adwaita.h>

@@ -4,7 +4,7 @@
 
 #pragma once
 
-#include "check/claims.h"
+#include "experiments/claims.h"
 #include "session/elector-showdown.h"
 #include "ui/widgets/elector-view.h"
 

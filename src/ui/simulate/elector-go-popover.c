@@ -2,7 +2,7 @@
 
 #include "parts.h"
 
-#include "core/units.h"
+#include "base/units.h"
 #include "run/elector-listing.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"

@@ -2,7 +2,7 @@
 
 #include "parts.h"
 
-#include "systems/loss-report.h"
+#include "diagnosis/loss-report.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 

@@ -2,7 +2,7 @@
 
 #include "parts.h"
 
-#include "core/units.h"
+#include "base/units.h"
 #include "session/fault-tools.h"
 #include "ui/widgets/elector-wrap.h"
 #include "ui/widgets/helpers.h"

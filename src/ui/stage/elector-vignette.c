@@ -2,7 +2,7 @@
 
 #include "parts.h"
 
-#include "scene/paper-run.h"
+#include "export/paper-run.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/screen-pen.h"
 

@@ -2,7 +2,7 @@
 
 #include "stage-tools.h"
 
-#include "core/units.h"
+#include "base/units.h"
 #include "session/fault-tools.h"
 
 #include <glib/gi18n-lib.h>

@@ -2,7 +2,7 @@
 
 #include "elector-timeline.h"
 
-#include "core/units.h"
+#include "base/units.h"
 #include "ui/widgets/template.h"
 
 #include <glib/gi18n-lib.h>

@@ -1,0 +1,286 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "base/key-reader.h"
+
+#include "base/error.h"
+#include "base/units.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+#define BYTE_ORDER_MARK "\xef\xbb\xbf"
+#define COMPLAINT_LENGTH_MAX 300
+
+/* Where a key stands; where its group does, if the key is missing or NULL. */
+static guint
+find_line (const ElectorKeyReader *self, const char *key)
+{
+  g_autofree char *place = g_strconcat (self->group, "\n", key, NULL);
+  guint line = GPOINTER_TO_UINT (g_hash_table_lookup (self->lines, place));
+
+  return line != 0 ? line : GPOINTER_TO_UINT (g_hash_table_lookup (self->lines, self->group));
+}
+
+/* Says what is wrong with a key, or with its group if it is missing or NULL: "FILE:LINE: what is wrong". Returns
+ * FALSE. */
+gboolean
+elector_key_reader_complain (const ElectorKeyReader *self, const char *key, GError **error, const char *format, ...)
+{
+  guint line = self->line != 0 ? self->line : find_line (self, key);
+  g_autofree char *message = NULL, *shown = NULL;
+  glong length;
+  va_list args;
+
+  va_start (args, format);
+  message = g_strdup_vprintf (format, args);
+  va_end (args);
+  length = g_utf8_strlen (message, -1);
+  shown = g_utf8_substring (message, 0, MIN (length, COMPLAINT_LENGTH_MAX));
+  g_set_error (error, ELECTOR_ERROR, ELECTOR_ERROR_SYNTAX, "%s:%u: %s%s", self->name, MAX (line, 1), shown,
+               length > COMPLAINT_LENGTH_MAX ? "…" : "");
+  return FALSE;
+}
+
+/* Puts file and line before what *error says about the value of a key. Returns FALSE. */
+gboolean
+elector_key_reader_locate (const ElectorKeyReader *self, const char *key, GError **error)
+{
+  g_autoptr (GError) problem = error != NULL ? g_steal_pointer (error) : NULL;
+
+  return problem != NULL && elector_key_reader_complain (self, key, error, "%s", problem->message);
+}
+
+/* --- The first pass: lines --- */
+
+static gboolean
+note_place (const ElectorKeyReader *self, const char *group, const char *key, GError **error)
+{
+  g_autofree char *place = key != NULL ? g_strconcat (group, "\n", key, NULL) : g_strdup (group);
+  gpointer before;
+
+  if (g_hash_table_lookup_extended (self->lines, place, NULL, &before))
+    return elector_key_reader_complain (self, NULL, error, _("“%s” stands on line %u already"),
+                                        key != NULL ? key : group, GPOINTER_TO_UINT (before));
+  g_hash_table_insert (self->lines, g_steal_pointer (&place), GUINT_TO_POINTER (self->line));
+  return TRUE;
+}
+
+/* GKeyFile complains of a backslash only later, and then does not tell where. */
+static gboolean
+check_escapes (const ElectorKeyReader *self, const char *value, GError **error)
+{
+  for (const char *p = strchr (value, '\\'); p != NULL; p = strchr (p + 2, '\\'))
+    if (p[1] == '\0' || strchr ("sntr\\", p[1]) == NULL)
+      return elector_key_reader_complain (self, NULL, error, _("a backslash is written “\\\\”"));
+  return TRUE;
+}
+
+/* Looks at one line, stripped. *group is the group it is in, owned. */
+static gboolean
+scan_line (const ElectorKeyReader *self, const char *text, char **group, GError **error)
+{
+  gsize length = strlen (text);
+  const char *equals = strchr (text, '=');
+  g_autofree char *key = NULL;
+
+  if (length == 0 || text[0] == '#')
+    return TRUE;
+  if (text[0] == '[' && length > 2 && text[length - 1] == ']')
+    {
+      g_free (*group);
+      *group = g_strndup (text + 1, length - 2);
+      return note_place (self, *group, NULL, error);
+    }
+  if (equals == NULL || equals == text)
+    return elector_key_reader_complain (self, NULL, error, _("“%s” is neither a [group] nor a “key=value”"), text);
+  if (*group == NULL)
+    return elector_key_reader_complain (self, NULL, error, _("a [group] has to come before the first key"));
+  key = g_strchomp (g_strndup (text, (gsize) (equals - text)));
+  return note_place (self, *group, key, error) && check_escapes (self, equals + 1, error);
+}
+
+static gboolean
+scan (ElectorKeyReader *self, const char *data, gsize length, GError **error)
+{
+  g_auto (GStrv) lines = NULL;
+  g_autofree char *text = NULL, *group = NULL;
+  const char *bad;
+
+  self->line = 1;
+  if (!g_utf8_validate_len (data, length, &bad))
+    {
+      for (const char *p = data; p < bad; p++)
+        self->line += *p == '\n';
+      return elector_key_reader_complain (self, NULL, error, _("this is not a text file in UTF-8"));
+    }
+  text = g_strndup (data, length);
+  lines = g_strsplit (text, "\n", -1);
+  for (guint i = 0; lines[i] != NULL; i++, self->line++)
+    if (!scan_line (self, g_strstrip (lines[i]), &group, error))
+      return FALSE;
+  self->line = 0;
+  return TRUE;
+}
+
+/* --- Values --- */
+
+/* A text for people may have a language, "title[de]". */
+static char *
+get_base_key (const char *key)
+{
+  gboolean is_text = g_str_has_prefix (key, "title[") || g_str_has_prefix (key, "description[");
+
+  return g_strndup (key, is_text ? strcspn (key, "[") : strlen (key));
+}
+
+GStrv
+elector_key_reader_list (const ElectorKeyReader *self)
+{
+  GStrv keys = g_key_file_get_keys (self->keys, self->group, NULL, NULL);
+
+  return keys != NULL ? keys : g_new0 (char *, 1);
+}
+
+/* Whether the group has no keys but the known ones, NULL-terminated. */
+gboolean
+elector_key_reader_check_keys (const ElectorKeyReader *self, const char *const *known, GError **error)
+{
+  g_auto (GStrv) keys = elector_key_reader_list (self);
+
+  for (guint i = 0; keys[i] != NULL; i++)
+    {
+      g_autofree char *base = get_base_key (keys[i]);
+
+      if (!g_strv_contains (known, base))
+        return elector_key_reader_complain (self, keys[i], error, _("unknown key “%s” in [%s]"), keys[i], self->group);
+    }
+  return TRUE;
+}
+
+/* NULL when there is no such key. Borrowed, but may be changed: each call returns another copy. */
+char *
+elector_key_reader_get (const ElectorKeyReader *self, const char *key)
+{
+  g_autofree char *value = g_key_file_get_string (self->keys, self->group, key, NULL);
+
+  return value != NULL ? g_string_chunk_insert (self->values, value) : NULL;
+}
+
+/* "a, b" as words; none if there is no such key. Owned. */
+GStrv
+elector_key_reader_split (const ElectorKeyReader *self, const char *key, const char *separator)
+{
+  const char *text = elector_key_reader_get (self, key);
+  GStrv words = g_strsplit (text != NULL ? text : "", separator, -1);
+
+  for (guint i = 0; words[i] != NULL; i++)
+    g_strstrip (words[i]);
+  return words;
+}
+
+/* Reads a whole number; one that is not there stays as it is. */
+gboolean
+elector_key_reader_get_number (const ElectorKeyReader *self, const char *key, guint64 minimum, guint64 maximum,
+                               guint64 *number, GError **error)
+{
+  const char *text = elector_key_reader_get (self, key);
+
+  return text == NULL || elector_parse_number (text, minimum, maximum, number, error)
+         || elector_key_reader_locate (self, key, error);
+}
+
+/* Likewise. */
+gboolean
+elector_key_reader_get_boolean (const ElectorKeyReader *self, const char *key, gboolean *value, GError **error)
+{
+  g_autoptr (GError) problem = NULL;
+  gboolean found = g_key_file_get_boolean (self->keys, self->group, key, &problem);
+
+  if (problem == NULL)
+    *value = found;
+  return !g_error_matches (problem, G_KEY_FILE_ERROR, G_KEY_FILE_ERROR_INVALID_VALUE)
+         || elector_key_reader_complain (self, key, error, _("“%s” is either true or false"), key);
+}
+
+/* --- Groups --- */
+
+/* Reads from now on the keys of a group. Returns FALSE if the file has none of that name. */
+gboolean
+elector_key_reader_enter (ElectorKeyReader *self, const char *group)
+{
+  self->group = g_string_chunk_insert_const (self->values, group);
+  return g_key_file_has_group (self->keys, group);
+}
+
+/* Calls read in each of the groups that begin so, "step 1", "step 2" …: they have to be in order. */
+gboolean
+elector_key_reader_read_numbered (ElectorKeyReader *self, const char *beginning, ElectorGroupFunc read,
+                                  gpointer user_data, GError **error)
+{
+  g_auto (GStrv) groups = g_key_file_get_groups (self->keys, NULL);
+  guint n = 0;
+
+  for (guint i = 0; groups[i] != NULL; i++)
+    if (g_str_has_prefix (groups[i], beginning))
+      {
+        g_autofree char *expected = g_strdup_printf ("%s%u", beginning, ++n);
+
+        elector_key_reader_enter (self, groups[i]);
+        if (strcmp (groups[i], expected) != 0)
+          return elector_key_reader_complain (self, NULL, error,
+                                              _("groups are numbered in order: this has to be [%s]"), expected);
+        if (!read (user_data, error))
+          return FALSE;
+      }
+  return TRUE;
+}
+
+/* --- Loading --- */
+
+/* GKeyFile says what is wrong, and not where: then each line is tried alone. */
+static gboolean
+load_keys (ElectorKeyReader *self, const char *data, gsize size, GError **error)
+{
+  g_autofree char *text = g_strndup (data, size);
+  g_auto (GStrv) lines = NULL;
+  gboolean good = size == 0 || g_key_file_load_from_data (self->keys, data, size, G_KEY_FILE_KEEP_TRANSLATIONS, error);
+
+  if (good)
+    return TRUE;
+  lines = g_strsplit (text, "\n", -1);
+  for (good = TRUE; good && lines[self->line] != NULL; self->line++)
+    {
+      g_autoptr (GKeyFile) keys = g_key_file_new ();
+      g_autofree char *alone = g_strconcat ("[elector]\n", lines[self->line], "\n", NULL);
+
+      good = g_key_file_load_from_data (keys, alone, strlen (alone), G_KEY_FILE_NONE, NULL);
+    }
+  return elector_key_reader_locate (self, NULL, error);
+}
+
+/* Loads a text, whose values can then be asked for. name is what complaints call the file. length may be -1 for text
+ * that ends with a zero. Errors: ELECTOR_ERROR; self has to be cleared all the same. */
+gboolean
+elector_key_reader_init (ElectorKeyReader *self, const char *data, gssize length, const char *name, GError **error)
+{
+  gsize size = length < 0 ? strlen (data) : (gsize) length;
+
+  self->name = name;
+  self->keys = g_key_file_new ();
+  self->values = g_string_chunk_new (256);
+  self->lines = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  if (size >= strlen (BYTE_ORDER_MARK) && memcmp (data, BYTE_ORDER_MARK, strlen (BYTE_ORDER_MARK)) == 0)
+    {
+      data += strlen (BYTE_ORDER_MARK);
+      size -= strlen (BYTE_ORDER_MARK);
+    }
+  return scan (self, data, size, error) && load_keys (self, data, size, error);
+}
+
+void
+elector_key_reader_clear (ElectorKeyReader *self)
+{
+  g_clear_pointer (&self->keys, g_key_file_unref);
+  g_clear_pointer (&self->lines, g_hash_table_unref);
+  g_clear_pointer (&self->values, g_string_chunk_free);
+}

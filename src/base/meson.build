@@ -1,0 +1,20 @@
+base_sources = files(
+  'csv.c',
+  'error.c',
+  'explorer-crew.c',
+  'intern.c',
+  'key-reader.c',
+  'text-template.c',
+  'units.c',
+)
+
+base_lib = static_library('elector-base', base_sources,
+  dependencies: glib_dep,
+  include_directories: src_inc,
+)
+
+base_dep = declare_dependency(
+  link_with: base_lib,
+  dependencies: glib_dep,
+  include_directories: src_inc,
+)

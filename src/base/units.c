@@ -1,0 +1,214 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "base/units.h"
+
+#include "base/error.h"
+
+#include <glib/gi18n-lib.h>
+#include <inttypes.h>
+#include <locale.h>
+#include <string.h>
+
+/* Splits "  crash   5 " at its first gap. Returns the rest, inside text, which is changed. */
+char *
+elector_split_word (char *text)
+{
+  char *rest = text + strcspn (text, " \t");
+
+  if (*rest != '\0')
+    *rest++ = '\0';
+  return g_strstrip (rest);
+}
+
+typedef struct
+{
+  const char *name;
+  ElectorTime usec;
+} Unit;
+
+static const Unit units[] = {
+  { "us", ELECTOR_USEC },
+  { "µs", ELECTOR_USEC },
+  { "ms", ELECTOR_MSEC },
+  { "s", ELECTOR_SEC },
+  { "min", 60 * ELECTOR_SEC },
+};
+
+/* Reads "12", "12.5". Returns what follows after the number and any space, or NULL. */
+static const char *
+parse_decimal (const char *text, double *number)
+{
+  const char *rest = text + strspn (text, "0123456789.");
+  char *end;
+
+  *number = g_ascii_strtod (text, &end);
+  if (rest == text || rest != end || !g_ascii_isdigit (*text) || !g_ascii_isdigit (rest[-1])) /* "1e3", "0x1", "5." */
+    return NULL;
+  return rest + strspn (rest, " \t");
+}
+
+/* The whole number nearest to a product of decimals, up to most; -1 when it does not come out whole, or is larger. */
+static gint64
+make_whole (double product, gint64 most)
+{
+  gint64 whole = product <= (double) most ? (gint64) (product + 0.5) : -1;
+
+  return ABS (product - (double) whole) < 1e-5 ? whole : -1;
+}
+
+/* Reads "150ms", "1.5 s", "2min". 0 .. 1 hour, in whole microseconds; the unit may be left out only for 0. */
+gboolean
+elector_parse_duration (const char *text, ElectorTime *duration, GError **error)
+{
+  g_autofree char *copy = g_strstrip (g_strdup (text));
+  const Unit *unit = NULL;
+  double number;
+  const char *rest = parse_decimal (copy, &number);
+
+  for (guint i = 0; rest != NULL && i < G_N_ELEMENTS (units); i++)
+    if (strcmp (units[i].name, rest) == 0 || (*rest == '\0' && number <= 0))
+      unit = &units[i];
+  if (unit == NULL)
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                           _("“%s” is not a duration: write a number with its unit, like “150ms” or “2s”"), copy);
+  *duration = make_whole (number * (double) unit->usec, ELECTOR_MAX_DURATION);
+  if (*duration < 0)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                           _("“%s” is out of range: durations are whole microseconds, up to one hour"), copy);
+  return TRUE;
+}
+
+/* Reads "0:04.210", minutes and seconds as elector_format_clock() writes them; a duration, "4.2s"; or seconds, "4.2".
+ * 0 .. 1 hour, in whole microseconds. */
+gboolean
+elector_parse_clock (const char *text, ElectorTime *time, GError **error)
+{
+  g_autofree char *copy = g_strstrip (g_strdup (text));
+  double minutes = 0, seconds;
+  const char *rest = parse_decimal (copy, &seconds);
+
+  if (rest != NULL && *rest == ':')
+    {
+      minutes = seconds;
+      rest = parse_decimal (rest + 1, &seconds);
+      rest = seconds < 60 ? rest : NULL;
+    }
+  *time = -1;
+  if (rest != NULL && *rest == '\0')
+    *time = make_whole ((minutes * 60 + seconds) * (double) ELECTOR_SEC, ELECTOR_MAX_DURATION);
+  if (*time >= 0 || elector_parse_duration (copy, time, NULL))
+    return TRUE;
+  return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                         _("“%s” is not a time up to one hour: write it like “0:04.210” or “4.2s”"), copy);
+}
+
+/* Reads "10ms..20ms", or one duration for a range of that single value. */
+gboolean
+elector_parse_range (const char *text, ElectorRange *range, GError **error)
+{
+  g_auto (GStrv) ends = g_strsplit (text, "..", 2);
+
+  if (!elector_parse_duration (ends[0] != NULL ? ends[0] : "", &range->low, error))
+    return FALSE;
+  range->high = range->low;
+  if (ends[0] != NULL && ends[1] != NULL && !elector_parse_duration (ends[1], &range->high, error))
+    return FALSE;
+  if (range->low > range->high)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE, _("“%s” is empty: its end lies before its start"), text);
+  return TRUE;
+}
+
+/* Reads "20%", "0.5 %" into millionths of the whole: 0 .. ELECTOR_PER_MILLION. */
+gboolean
+elector_parse_share (const char *text, guint *per_million, GError **error)
+{
+  g_autofree char *copy = g_strstrip (g_strdup (text));
+  double number;
+  const char *rest = parse_decimal (copy, &number);
+
+  if (rest == NULL || (strcmp (rest, "%") != 0 && !(*rest == '\0' && number <= 0)))
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("“%s” is not a percentage, like “20%%”"), copy);
+  if (number > 100)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE, _("“%s” is more than 100%%"), copy);
+  *per_million = (guint) (number * (ELECTOR_PER_MILLION / 100) + 0.5);
+  return TRUE;
+}
+
+/* Reads a whole number in minimum .. maximum. */
+gboolean
+elector_parse_number (const char *text, guint64 minimum, guint64 maximum, guint64 *number, GError **error)
+{
+  g_autofree char *copy = g_strstrip (g_strdup (text));
+  g_autoptr (GError) problem = NULL;
+
+  if (g_ascii_string_to_unsigned (copy, 10, minimum, maximum, number, &problem))
+    return TRUE;
+  if (g_error_matches (problem, G_NUMBER_PARSER_ERROR, G_NUMBER_PARSER_ERROR_OUT_OF_BOUNDS))
+    return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                           _("“%s” is not between %" PRIu64 " and %" PRIu64), copy, minimum, maximum);
+  return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("“%s” is not a whole number"), copy);
+}
+
+/* "150ms", "1.5s": the shortest exact form, which elector_parse_duration() reads back. Not translated. */
+char *
+elector_format_duration (ElectorTime duration)
+{
+  const Unit *unit = &units[duration >= ELECTOR_SEC ? 3 : duration >= ELECTOR_MSEC ? 2 : 0];
+  char number[G_ASCII_DTOSTR_BUF_SIZE];
+
+  g_ascii_formatd (number, sizeof number, "%.15g", (double) duration / (double) unit->usec);
+  return g_strconcat (number, unit->name, NULL);
+}
+
+char *
+elector_format_range (const ElectorRange *range)
+{
+  g_autofree char *low = elector_format_duration (range->low);
+  g_autofree char *high = elector_format_duration (range->high);
+
+  return range->low == range->high ? g_steal_pointer (&low) : g_strconcat (low, "..", high, NULL);
+}
+
+char *
+elector_format_share (guint per_million)
+{
+  char number[G_ASCII_DTOSTR_BUF_SIZE];
+
+  return g_strconcat (g_ascii_formatd (number, sizeof number, "%.7g", per_million / 10000.0), "%", NULL);
+}
+
+/* Virtual time as the window and the log show it: "0:04.210", minutes, seconds, milliseconds. */
+char *
+elector_format_clock (ElectorTime time)
+{
+  gint64 msec = time / ELECTOR_MSEC;
+
+  return g_strdup_printf ("%" G_GINT64_FORMAT ":%02d.%03d", msec / 60000, (int) (msec / 1000 % 60),
+                          (int) (msec % 1000));
+}
+
+/* "4.21 s", or from a minute on "1:04.2": for people who do not measure. */
+char *
+elector_format_seconds (ElectorTime time)
+{
+  gint64 hundredths = time / (10 * ELECTOR_MSEC);
+
+  if (time < 60 * ELECTOR_SEC)
+    /* Translators: seconds, with two decimals */
+    return g_strdup_printf (_("%d.%02d s"), (int) (hundredths / 100), (int) (hundredths % 100));
+  return g_strdup_printf ("%" G_GINT64_FORMAT ":%02d.%d", hundredths / 6000, (int) (hundredths / 100 % 60),
+                          (int) (hundredths / 10 % 10));
+}
+
+/* "1,234,567", with the separator of the locale; a comma where it has none. */
+char *
+elector_format_count (guint64 count)
+{
+  const char *separator = localeconv ()->thousands_sep;
+  GString *text = g_string_new (NULL);
+
+  g_string_printf (text, "%" PRIu64, count);
+  for (gssize i = (gssize) text->len - 3; i > 0; i -= 3)
+    g_string_insert (text, i, *separator != '\0' ? separator : ",");
+  return g_string_free (text, FALSE);
+}

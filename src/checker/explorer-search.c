@@ -1,0 +1,449 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* The description of a search: its standard values, its checks and its words. */
+
+#include "explorer-model.h"
+
+#include "base/error.h"
+#include "run/elector-run.h"
+
+#include <glib/gi18n-lib.h>
+#include <inttypes.h>
+
+#define SPARE_PENDING 2 /* room for messages beyond those of one node to all the others */
+#define STANDARD_CRASHES 1
+#define STANDARD_WRITES 2
+#define MIN_WRITES_TO_LOSE 2
+/* Each leader and each write takes a place in the log, and an ElectorModelNode has one bit for each place. */
+#define MAX_TERM_WITH_WRITES (63 - ELECTOR_EXPLORER_MAX_FAULTS)
+#define STANDARD_MEMORY (G_GUINT64_CONSTANT (2) << 30)
+
+/* Limits in lockstep: the outcomes of what one node draws, and of what all nodes draw when they boot. */
+#define MAX_DRAWS 24
+#define MAX_STARTS 1000000
+
+static guint32
+get_bit (ElectorProperty property)
+{
+  return 1u << property;
+}
+
+/* Whether the algorithm has terms. */
+gboolean
+elector_search_has_terms (const ElectorSearch *self)
+{
+  return elector_protocol_knows (self->config.protocol, ELECTOR_PROPERTY_TERM_LEADER);
+}
+
+/* One more than the first. To see whether there is a way to a leader takes more. */
+static guint
+get_standard_term (const ElectorSearch *self)
+{
+  if (!elector_search_has_terms (self))
+    return 0;
+  return MAX (self->first_term, 1)
+         + (self->assumption == ELECTOR_ASSUMPTION_LOCKSTEP && self->properties != get_bit (ELECTOR_PROPERTY_STABILITY)
+              ? elector_search_get_terms_ahead (self) : 1);
+}
+
+/* Starts with an asynchronous network, one crash, and terms up to 2. The properties are those that the algorithm always
+ * promises, or else a single leader. Copies config. */
+void
+elector_search_init (ElectorSearch *self, const ElectorConfig *config)
+{
+  *self = (ElectorSearch) { .config = *config,
+                            .max_crashes = STANDARD_CRASHES,
+                            .can_recover = TRUE,
+                            .symmetry = TRUE,
+                            .reductions = ELECTOR_REDUCTION_ALL,
+                            .max_memory = STANDARD_MEMORY };
+  elector_search_set_assumption (self, ELECTOR_ASSUMPTION_ASYNCHRONOUS);
+  for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
+    if (elector_config_get_promise (config, (ElectorProperty) i)->kind == ELECTOR_PROMISE_ALWAYS
+        && i != ELECTOR_PROPERTY_WRITES)
+      self->properties |= get_bit ((ElectorProperty) i);
+  if (self->properties == 0)
+    self->properties = get_bit (ELECTOR_PROPERTY_SINGLE_LEADER);
+}
+
+/* The same for a search that begins at the end of a run, which is borrowed. */
+void
+elector_search_init_from (ElectorSearch *self, ElectorScenario *start)
+{
+  g_autoptr (ElectorRun) run = elector_run_new (start);
+  const ElectorWorld *world = elector_run_get_world (run);
+
+  elector_search_init (self, elector_scenario_get_config (start));
+  self->start = start;
+  if (self->config.n_nodes > ELECTOR_EXPLORER_MAX_NODES) /* it is going to be refused */
+    return;
+  elector_run_advance (run, elector_scenario_get_until (start));
+  for (guint i = 0; i < self->config.n_nodes; i++)
+    self->first_term = MAX (self->first_term, world->nodes[i].status.term);
+  for (guint from = 0; from < self->config.n_nodes; from++)
+    for (guint to = 0; to < self->config.n_nodes; to++)
+      if (!elector_network_is_open (&world->network, (ElectorNodeId) (from + 1), (ElectorNodeId) (to + 1)))
+        self->first_cut |= elector_model_get_link (from, to);
+  self->first_pending = world->n_flights - world->n_free_slots;
+  self->fencing = world->client.fencing;
+  elector_search_set_assumption (self, self->assumption);
+  self->symmetry = self->first_cut == 0;
+}
+
+/* When the first step of a search may come, in the time of the run. */
+ElectorTime
+elector_search_get_begin (const ElectorSearch *self)
+{
+  return self->start != NULL ? elector_scenario_get_until (self->start) : 0;
+}
+
+/* Sets the properties that must hold: bit i for property i. Adds a client if they are about its writes, and a cut link
+ * if the leader must stay. */
+void
+elector_search_set_properties (ElectorSearch *self, guint32 properties)
+{
+  gboolean is_standard = self->max_term == get_standard_term (self);
+
+  if ((self->properties & ~properties & get_bit (ELECTOR_PROPERTY_STABILITY)) != 0)
+    self->max_cuts = 0;
+  self->properties = properties;
+  if (is_standard)
+    self->max_term = get_standard_term (self);
+  if ((properties & get_bit (ELECTOR_PROPERTY_WRITES)) != 0 && self->max_writes == 0)
+    self->max_writes = STANDARD_WRITES;
+  if ((properties & get_bit (ELECTOR_PROPERTY_STABILITY)) != 0 && self->max_cuts == 0)
+    self->max_cuts = 1;
+}
+
+/* Sets the assumption, and the standard numbers of messages and terms that go with it. */
+void
+elector_search_set_assumption (ElectorSearch *self, ElectorAssumption assumption)
+{
+  self->assumption = assumption;
+  if (assumption != ELECTOR_ASSUMPTION_LOCKSTEP)
+    self->max_cuts = 0;
+  else if ((self->properties & get_bit (ELECTOR_PROPERTY_STABILITY)) != 0 && elector_search_has_terms (self))
+    self->max_cuts = MAX (self->max_cuts, 1);
+  self->eventually &= assumption == ELECTOR_ASSUMPTION_LOCKSTEP;
+  self->max_pending = ELECTOR_EXPLORER_MAX_PENDING;
+  if (assumption == ELECTOR_ASSUMPTION_ASYNCHRONOUS)
+    self->max_pending = MIN (self->config.n_nodes - 1 + SPARE_PENDING + self->first_pending, self->max_pending);
+  self->max_term = get_standard_term (self);
+}
+
+/* Sets the number of nodes. Adapts the number of terms if it was the standard one. An asynchronous network gets room
+ * for one more message with each node. */
+void
+elector_search_set_nodes (ElectorSearch *self, guint n_nodes)
+{
+  gboolean is_standard = self->max_term == get_standard_term (self);
+  int pending = (int) (self->max_pending + n_nodes) - (int) self->config.n_nodes;
+  ElectorConfig config;
+
+  if (self->assumption == ELECTOR_ASSUMPTION_ASYNCHRONOUS)
+    self->max_pending = (guint) CLAMP (pending, 1, ELECTOR_EXPLORER_MAX_PENDING);
+  elector_config_init (&config, self->config.protocol, n_nodes);
+  config.rules = self->config.rules;
+  self->config = config;
+  if (is_standard)
+    self->max_term = get_standard_term (self);
+}
+
+/* Returns the last term that a node may enter. */
+guint
+elector_search_get_last_term (const ElectorSearch *self)
+{
+  return self->max_term > 0 ? self->max_term : ELECTOR_EXPLORER_MAX_TERM;
+}
+
+/* Returns how many more terms a live majority may need to get a leader. */
+guint
+elector_search_get_terms_ahead (const ElectorSearch *self)
+{
+  return self->config.n_nodes + 1;
+}
+
+/* Where the search looks ahead: the last term from which there must be a way. The later ones serve these ways. */
+guint
+elector_search_get_judged_term (const ElectorSearch *self)
+{
+  return elector_search_get_last_term (self) - elector_search_get_terms_ahead (self);
+}
+
+/* Whether agreement may break if it can return. */
+gboolean
+elector_search_awaits_agreement (const ElectorSearch *self)
+{
+  return self->eventually && (self->properties & get_bit (ELECTOR_PROPERTY_AGREEMENT)) != 0;
+}
+
+/* Whether the search looks for states from which no way leads to a leader, or to agreement. */
+gboolean
+elector_search_looks_ahead (const ElectorSearch *self)
+{
+  return self->assumption == ELECTOR_ASSUMPTION_LOCKSTEP
+         && ((self->properties & get_bit (ELECTOR_PROPERTY_AVAILABILITY)) != 0
+             || elector_search_awaits_agreement (self));
+}
+
+static gboolean
+is_within (const char *what, guint64 value, guint64 low, guint64 high, GError **error)
+{
+  if (low <= value && value <= high)
+    return TRUE;
+  return elector_refuse (error, ELECTOR_ERROR_RANGE, _("%s: the checker takes %" PRIu64 " to %" PRIu64), what, low,
+                         high);
+}
+
+/* A write can only lose its place to another write, which may be one of the run that the search begins with. */
+static gboolean
+check_writes (const ElectorSearch *self, GError **error)
+{
+  guint minimum = (self->properties & get_bit (ELECTOR_PROPERTY_WRITES)) != 0
+                    ? MIN_WRITES_TO_LOSE - (self->start != NULL) : 0;
+
+  return is_within (_("writes"), self->max_writes, minimum, ELECTOR_EXPLORER_MAX_FAULTS, error)
+         && (self->max_writes == 0 || !elector_search_has_terms (self)
+             || is_within (_("terms, where a client writes"), self->max_term, 1, MAX_TERM_WITH_WRITES, error));
+}
+
+static gboolean
+check_ahead (const ElectorSearch *self, GError **error)
+{
+  /* Without a length of time there is always a way back: messages may take as long as needed. */
+  if (self->eventually && self->assumption != ELECTOR_ASSUMPTION_LOCKSTEP)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                           _("only a search in lockstep can tell whether agreement returns"));
+  if (((self->properties & get_bit (ELECTOR_PROPERTY_STABILITY)) != 0 || self->max_cuts > 0)
+      && self->assumption != ELECTOR_ASSUMPTION_LOCKSTEP)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                           _("only a search in lockstep can cut links, and tell whether a leader stays"));
+  return !elector_search_looks_ahead (self) || !elector_search_has_terms (self)
+         || is_within (_("terms, to see whether there is a way to a leader"), elector_search_get_last_term (self),
+                       elector_search_get_terms_ahead (self), ELECTOR_EXPLORER_MAX_TERM, error);
+}
+
+/* What a run was made with cannot be changed in it. */
+static gboolean
+check_start (const ElectorSearch *self, GError **error)
+{
+  const ElectorConfig *config = self->start != NULL ? elector_scenario_get_config (self->start) : &self->config;
+
+  if (self->start != NULL && elector_search_has_terms (self)
+      && !is_within (_("terms"), elector_search_get_last_term (self),
+                     self->first_term + (elector_search_looks_ahead (self) ? elector_search_get_terms_ahead (self) : 1),
+                     ELECTOR_EXPLORER_MAX_TERM, error))
+    return FALSE;
+  return (config->protocol == self->config.protocol && config->n_nodes == self->config.n_nodes
+          && config->rules == self->config.rules)
+         || elector_refuse (error, ELECTOR_ERROR_RANGE, _("a run keeps its nodes and its rules"));
+}
+
+/* --- Durations in lockstep --- */
+
+/* Copies the configuration. In lockstep its durations become whole units, rounded down, and at least one. */
+void
+elector_search_get_node_config (const ElectorSearch *self, ElectorConfig *config)
+{
+  ElectorTime unit = elector_config_get_delay_bound (&self->config);
+
+  *config = self->config;
+  if (self->assumption != ELECTOR_ASSUMPTION_LOCKSTEP || unit <= 0)
+    return;
+  for (guint i = 0; i < config->protocol->n_parameters; i++)
+    {
+      config->parameters[i].low = MAX (config->parameters[i].low / unit, 1);
+      config->parameters[i].high = MAX (config->parameters[i].high / unit, 1);
+    }
+}
+
+/* Returns how many numbers tell all outcomes of a node's draws apart: the least common multiple of the ranges' sizes.
+ * config comes from elector_search_get_node_config(). */
+guint
+elector_search_count_draws (const ElectorConfig *config)
+{
+  guint n = 1;
+
+  for (guint i = 0; i < config->protocol->n_parameters; i++)
+    {
+      gint64 n_outcomes = config->parameters[i].high - config->parameters[i].low + 1;
+      guint step = n;
+
+      while (n % n_outcomes != 0 && n <= MAX_DRAWS)
+        n += step;
+    }
+  return n;
+}
+
+/* Whether the algorithm's durations are short enough to be searched in lockstep. */
+static gboolean
+check_durations (const ElectorSearch *self, GError **error)
+{
+  const ElectorProtocol *protocol = self->config.protocol;
+  ElectorConfig config;
+  ElectorTime longest = 0;
+  double n_starts = 1;
+
+  if (self->assumption != ELECTOR_ASSUMPTION_LOCKSTEP)
+    return TRUE;
+  elector_search_get_node_config (self, &config);
+  for (guint i = 0; i < protocol->n_parameters; i++)
+    longest = MAX (longest, config.parameters[i].high);
+  for (guint i = 0; i < config.n_nodes; i++)
+    n_starts *= elector_search_count_draws (&config);
+  if (elector_config_get_delay_bound (&self->config) > 0 && elector_config_get_delay_bound (&config) > 0
+      && longest <= ELECTOR_EXPLORER_MAX_DURATION && elector_search_count_draws (&config) <= MAX_DRAWS
+      && n_starts <= MAX_STARTS)
+    return TRUE;
+  return elector_refuse (error, ELECTOR_ERROR_RANGE, _("with these durations, %s cannot be searched in lockstep"),
+                         _(protocol->name));
+}
+
+/* Whether the explorer can search this. Errors: ELECTOR_ERROR. */
+gboolean
+elector_search_check (const ElectorSearch *self, GError **error)
+{
+  for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
+    if ((self->properties & get_bit ((ElectorProperty) i)) != 0
+        && !elector_protocol_knows (self->config.protocol, (ElectorProperty) i))
+      return elector_refuse (error, ELECTOR_ERROR_RANGE, _("%s has no terms: “%s” says nothing about it"),
+                             _(self->config.protocol->name), elector_property_to_id ((ElectorProperty) i));
+  return is_within (_("nodes"), self->config.n_nodes, 1, ELECTOR_EXPLORER_MAX_NODES, error)
+         && is_within (_("terms"), self->max_term, 0, ELECTOR_EXPLORER_MAX_TERM, error)
+         && check_start (self, error)
+         && check_writes (self, error)
+         && check_durations (self, error)
+         && check_ahead (self, error)
+         && is_within (_("timeouts"), self->max_timeouts, 0, ELECTOR_EXPLORER_MAX_TIMEOUTS, error)
+         && is_within (_("messages under way"), self->max_pending, 1, ELECTOR_EXPLORER_MAX_PENDING, error)
+         && is_within (_("crashes"), self->max_crashes, 0, ELECTOR_EXPLORER_MAX_FAULTS, error)
+         && is_within (_("cut links"), self->max_cuts, 0, ELECTOR_EXPLORER_MAX_FAULTS, error)
+         && is_within (_("losses"), self->max_losses, 0, ELECTOR_EXPLORER_MAX_FAULTS, error)
+         && is_within (_("duplicates"), self->max_duplicates, 0, ELECTOR_EXPLORER_MAX_FAULTS, error)
+         && is_within (_("bytes of memory"), self->max_memory, ELECTOR_EXPLORER_MIN_MEMORY, G_MAXINT64, error);
+}
+
+/* Whether the algorithm promises the property under the assumption of the search. Some promises need messages and
+ * timers that keep their times, and no cut link. Only lockstep can tell these: a leader comes, agreement returns. */
+gboolean
+elector_search_promises (const ElectorSearch *self, ElectorProperty property)
+{
+  ElectorPromiseKind kind = elector_config_get_promise (&self->config, property)->kind;
+  gboolean is_ahead = property == ELECTOR_PROPERTY_AGREEMENT ? elector_search_awaits_agreement (self)
+                                                             : property == ELECTOR_PROPERTY_AVAILABILITY;
+
+  return kind == ELECTOR_PROMISE_ALWAYS
+         || (elector_search_looks_ahead (self) && is_ahead && self->max_cuts == 0 && self->first_cut == 0
+             && (kind == ELECTOR_PROMISE_ASSUMING || kind == ELECTOR_PROMISE_MAJORITY));
+}
+
+/* Whether the search depends on how many messages are under way; only then may a node have states without end.
+ * Otherwise what was sent may arrive at any time, never, or again, and the bounds on messages, losses and duplicates
+ * mean nothing. */
+gboolean
+elector_search_counts_messages (const ElectorSearch *self)
+{
+  guint32 any_time = get_bit (ELECTOR_PROPERTY_SINGLE_LEADER) | get_bit (ELECTOR_PROPERTY_AVAILABILITY)
+                     | get_bit (ELECTOR_PROPERTY_TERM_LEADER) | get_bit (ELECTOR_PROPERTY_TERM_VOTE);
+
+  return self->assumption != ELECTOR_ASSUMPTION_ASYNCHRONOUS || (self->properties & ~any_time) != 0 || self->at_rest
+         || self->exact || self->bounded || self->max_writes > 0 || self->config.protocol->is_endless
+         || (elector_search_has_terms (self) && self->max_term == 0);
+}
+
+/* Lets a search that does not count messages do without machines. The explorer does so if they get too large. */
+void
+elector_search_fall_back (ElectorSearch *self)
+{
+  self->falls_back = TRUE;
+  self->max_pending = ELECTOR_EXPLORER_MAX_PENDING;
+}
+
+/* Whether a state has a list of its messages, with room for max_pending. */
+gboolean
+elector_search_lists_messages (const ElectorSearch *self)
+{
+  return elector_search_counts_messages (self) || self->falls_back;
+}
+
+/* Whether states that differ only in the names of nodes are treated as one. */
+gboolean
+elector_search_has_symmetry (const ElectorSearch *self)
+{
+  for (guint i = 0; i < self->config.protocol->n_rules; i++)
+    if (self->config.protocol->rules[i].ranks && elector_config_has_rule (&self->config, i))
+      return FALSE;
+  return self->symmetry && !self->exact && self->config.protocol->rename != NULL
+         && (self->config.n_nodes <= ELECTOR_EXPLORER_MAX_SYMMETRIC_NODES || !elector_search_lists_messages (self));
+}
+
+/* --- Words --- */
+
+const ElectorAssumptionWords elector_assumptions[ELECTOR_N_ASSUMPTIONS] = {
+  [ELECTOR_ASSUMPTION_ASYNCHRONOUS] = { "async", N_("asynchronous"),
+    N_("Messages may take any time, or never arrive. So any timer may fire at any time.") },
+  [ELECTOR_ASSUMPTION_SYNCHRONOUS] = { "sync", N_("synchronous"),
+    N_("Every message and its answer are faster than any timer, so votes never split.") },
+  [ELECTOR_ASSUMPTION_LOCKSTEP] = { "lockstep", N_("in lockstep"),
+    N_("Every message takes one unit of time, the longest that the algorithm allows. Timers last as long as the "
+       "algorithm says.") },
+};
+
+/* Adds an item to a list with commas. */
+G_GNUC_PRINTF (2, 3) static void
+add (GString *words, const char *format, ...)
+{
+  va_list arguments;
+
+  va_start (arguments, format);
+  g_string_append_vprintf (g_string_append (words, words->len > 0 ? ", " : ""), format, arguments);
+  va_end (arguments);
+}
+
+/* Returns "3 nodes, asynchronous, terms up to 2, at most 6 messages under way, 1 crash", translated. */
+char *
+elector_search_format_bounds (const ElectorSearch *self)
+{
+  GString *words = g_string_new (NULL);
+  g_autofree char *begin = elector_config_format_clock (&self->config, elector_search_get_begin (self));
+  gboolean counts = elector_search_counts_messages (self);
+  gboolean is_async = self->assumption == ELECTOR_ASSUMPTION_ASYNCHRONOUS;
+  guint n_closed = (guint) __builtin_popcountll (self->first_cut);
+
+  if (self->start != NULL)
+    add (words, _("from %s of a run on"), begin);
+  add (words, g_dngettext (GETTEXT_PACKAGE, "%u node", "%u nodes", self->config.n_nodes), self->config.n_nodes);
+  add (words, "%s", _(elector_assumptions[self->assumption].text));
+  for (guint i = 0; i < self->config.protocol->n_rules; i++)
+    if (elector_config_has_rule (&self->config, i))
+      add (words, _("rule %s"), self->config.protocol->rules[i].id);
+  if (self->max_term > 0 || elector_search_has_terms (self))
+    add (words, _("terms up to %u"), elector_search_get_last_term (self));
+  if (self->max_timeouts > 0)
+    add (words, g_dngettext (GETTEXT_PACKAGE, "at most %u timeout", "at most %u timeouts",
+                             self->max_timeouts), self->max_timeouts);
+  if (elector_search_lists_messages (self))
+    add (words, g_dngettext (GETTEXT_PACKAGE, "at most %u message under way", "at most %u messages under way",
+                             self->max_pending), self->max_pending);
+  add (words, g_dngettext (GETTEXT_PACKAGE, "%u crash", "%u crashes", self->max_crashes), self->max_crashes);
+  if (self->max_cuts > 0)
+    add (words, g_dngettext (GETTEXT_PACKAGE, "%u cut link", "%u cut links", self->max_cuts), self->max_cuts);
+  if (n_closed > 0)
+    add (words, g_dngettext (GETTEXT_PACKAGE, "%u link that stays cut", "%u links that stay cut", n_closed), n_closed);
+  if ((self->max_crashes > 0 || self->start != NULL) && !self->can_recover)
+    add (words, "%s", _("no recovery"));
+  if (counts && (self->max_losses > 0 || is_async))
+    add (words, g_dngettext (GETTEXT_PACKAGE, "%u loss", "%u losses", self->max_losses), self->max_losses);
+  if (counts && (self->max_duplicates > 0 || is_async))
+    add (words, g_dngettext (GETTEXT_PACKAGE, "%u duplicate", "%u duplicates",
+                             self->max_duplicates), self->max_duplicates);
+  if (self->max_writes > 0)
+    add (words, g_dngettext (GETTEXT_PACKAGE, "%u write", "%u writes", self->max_writes), self->max_writes);
+  if (self->fencing)
+    add (words, "%s", _("fencing"));
+  if (elector_search_awaits_agreement (self))
+    add (words, "%s", _("agreement may break if it can return"));
+  if (self->at_rest)
+    add (words, "%s", _("judged only when no message is under way"));
+  return g_string_free (words, FALSE);
+}

@@ -1,0 +1,324 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Puts the result of a search into words. */
+
+#include "explorer.h"
+
+#include "base/text-template.h"
+#include "base/units.h"
+
+#include <glib/gi18n-lib.h>
+#include <math.h>
+
+static char *
+format_availability_claim (const ElectorSearch *search)
+{
+  if (!elector_search_looks_ahead (search))
+    return g_strdup (_("a majority never waits without a timer"));
+  if (!elector_protocol_knows (search->config.protocol, ELECTOR_PROPERTY_TERM_VOTE))
+    return g_strdup (_("a majority can always get a leader"));
+  return g_strdup_printf (_("up to term %u, a majority can always get a leader within %u more terms, and no node is "
+                            "kept from standing for election"),
+                          elector_search_get_judged_term (search), elector_search_get_terms_ahead (search));
+}
+
+static char *
+format_agreement_claim (const ElectorSearch *search)
+{
+  if (!elector_search_awaits_agreement (search))
+    return g_strdup (_("no two believe in different leaders when no message is left to arrive"));
+  if (!elector_search_has_terms (search))
+    return g_strdup (_("all live nodes can always come to agree"));
+  return g_strdup_printf (_("up to term %u, all live nodes can always come to agree within %u more terms"),
+                          elector_search_get_judged_term (search), elector_search_get_terms_ahead (search));
+}
+
+/* What a search that finds nothing has shown, and what one has found. */
+static const struct
+{
+  const char *claim; /* NULL: it depends on the search */
+  const char *finding;
+} texts[ELECTOR_N_PROPERTIES] = {
+  [ELECTOR_PROPERTY_SINGLE_LEADER] = { N_("no two nodes act as leader at once"),
+                                       N_("two nodes act as leader at once") },
+  [ELECTOR_PROPERTY_AGREEMENT]
+    = { NULL, N_("no message is left to arrive, and two nodes believe in different leaders") },
+  [ELECTOR_PROPERTY_AVAILABILITY] = { NULL, N_("a majority waits for a leader without a timer") },
+  [ELECTOR_PROPERTY_TERM_LEADER] = { N_("no two leaders in a term"), N_("two leaders in a term") },
+  [ELECTOR_PROPERTY_TERM_VOTE] = { N_("no two votes of one node in a term"), N_("a node votes twice in a term") },
+  [ELECTOR_PROPERTY_WRITES] = { N_("no accepted write is lost to another one"),
+                                N_("an accepted write is lost to another one") },
+  [ELECTOR_PROPERTY_STABILITY] = { N_("no leader that can talk with a majority is deposed"),
+                                   N_("a leader that can talk with a majority is deposed") },
+};
+
+static char *
+format_claim (const ElectorSearch *search, ElectorProperty property)
+{
+  if (property == ELECTOR_PROPERTY_AGREEMENT)
+    return format_agreement_claim (search);
+  if (property == ELECTOR_PROPERTY_AVAILABILITY)
+    return format_availability_claim (search);
+  return g_strdup (_(texts[property].claim));
+}
+
+/* Says that there is no way to a leader, or to agreement, after n steps. Where there are terms, the search knows only
+ * some of them. */
+static char *
+format_no_way (const ElectorSearch *search, const char *goal, guint n)
+{
+  guint terms = elector_search_get_terms_ahead (search);
+
+  /* Translators: %s is “a leader” or “agreement” in all of these */
+  if (!elector_search_has_terms (search) && n == 0)
+    return g_strdup_printf (_("from the start on, no order of events leads to %s; this is one"), goal);
+  if (!elector_search_has_terms (search))
+    return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE,
+                                         "after %u step, no order of events leads to %s any more",
+                                         "after %u steps, no order of events leads to %s any more", n), n, goal);
+  if (n == 0)
+    return g_strdup_printf (_("from the start on, no order of events leads to %s within %u terms; this is one"), goal,
+                            terms);
+  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE,
+                                       "after %u step, no order of events leads to %s within %u terms",
+                                       "after %u steps, no order of events leads to %s within %u terms", n),
+                          n, goal, terms);
+}
+
+/* Says what was found. */
+static char *
+format_finding (ElectorExplorer *self)
+{
+  const ElectorSearchFinding *finding = elector_explorer_get_finding (self);
+
+  switch (finding->how)
+    {
+    case ELECTOR_BREAK_NO_WAY:
+      return format_no_way (elector_explorer_get_search (self),
+                            finding->broken == ELECTOR_PROPERTY_AGREEMENT
+                              ? C_("no order of events leads to", "agreement")
+                              : C_("no order of events leads to", "a leader with a majority"),
+                            finding->first_move);
+    case ELECTOR_BREAK_HELD_UP:
+      return g_strdup_printf (_("node %u is kept from standing for election for longer than the longest timeout"),
+                              finding->held_up);
+    case ELECTOR_BREAK_AT_ONCE:
+    default:
+      return g_strdup (_(texts[finding->broken].finding));
+    }
+}
+
+static char *
+format_claims (const ElectorSearch *self)
+{
+  GString *text = g_string_new (NULL);
+
+  for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
+    if ((self->properties >> i & 1) != 0)
+      {
+        g_autofree char *claim = format_claim (self, (ElectorProperty) i);
+
+        g_string_append_printf (text, "%s%s", text->len > 0 ? ", " : "", claim);
+      }
+  if (self->at_rest)
+    g_string_append_printf (text, " (%s)", _("judged only when no message is under way"));
+  return g_string_free (text, FALSE);
+}
+
+/* Returns the result in a sentence, translated. */
+char *
+elector_explorer_format_verdict (ElectorExplorer *self)
+{
+  const ElectorSearch *search = elector_explorer_get_search (self);
+  g_autofree char *claims = format_claims (search), *finding = format_finding (self), *states = NULL;
+  g_autofree char *expected = NULL;
+  g_autofree char *size = g_format_size_full (search->max_memory, G_FORMAT_SIZE_IEC_UNITS);
+  guint n_moves = elector_explorer_get_finding (self)->moves->len;
+  ElectorSearchProgress progress;
+
+  elector_explorer_get_progress (self, &progress);
+  states = elector_format_count (progress.n_states);
+  expected = elector_format_count (progress.n_expected);
+  switch (progress.outcome)
+    {
+    case ELECTOR_OUTCOME_HOLDS:
+      if (progress.n_states == 1)
+        /* Translators: then what was not found: "…: no two votes of one node in a term." */
+        return g_strdup_printf (_("Nothing that can happen changes this: %s."), claims);
+      /* Translators: a number, then what was not found: "Searched all 1,234 states: no two leaders in a term." */
+      return g_strdup_printf (_("Searched all %s states: %s."), states, claims);
+    case ELECTOR_OUTCOME_NO_ROOM:
+      return g_strdup (progress.n_full > 0 ? _("Nothing found, but messages were left out for lack of room.")
+                                           : _("Nothing found, but some ways end early at the bound on timeouts."));
+    case ELECTOR_OUTCOME_FOUND:
+      return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "Found in %u step: %s.", "Found in %u steps: %s.", n_moves),
+                              n_moves, finding);
+    case ELECTOR_OUTCOME_MEMORY:
+      /* Translators: %s is a size, like "2.0 GiB" */
+      return g_strdup_printf (_("Stopped at %s: nothing found so far in depth ≤ %u."), size, progress.depth);
+    case ELECTOR_OUTCOME_TOO_MANY:
+      return g_strdup_printf (_("Stopped at %s states: a node has too many different ones, or too long a log. Nothing "
+                                "found so far in depth ≤ %u."),
+                              states, progress.depth);
+    case ELECTOR_OUTCOME_CANCELLED:
+      return g_strdup_printf (_("Stopped at %s states: nothing found so far in depth ≤ %u."), states, progress.depth);
+    case ELECTOR_OUTCOME_NONE:
+    default:
+      if (progress.n_states == 0)
+        return g_strdup (_("Preparing: each node is tried with every message."));
+      if (progress.n_expected > 0)
+        /* Translators: two numbers: “Searching: 1,234 states of perhaps 2,345, depth 12.” */
+        return g_strdup_printf (_("Searching: %s states of perhaps %s, depth %u."), states, expected, progress.depth);
+      return g_strdup_printf (_("Searching: %s states, depth %u."), states, progress.depth);
+    }
+}
+
+/* Returns how likely it is, at most, that two different states had the same fingerprint. With n states and k renamings,
+ * of which the smallest stands for all, n² k / 2⁶⁵ are expected. */
+static double
+get_doubt (const ElectorSearch *search, guint64 n_states)
+{
+  double n = (double) n_states, doubt = n * n / 0x1p65;
+
+  for (guint i = 2; i <= search->config.n_nodes && elector_search_has_symmetry (search); i++)
+    doubt *= i;
+  return MAX (doubt, 1e-18);
+}
+
+/* Rounds up to one digit. */
+static double
+round_up (double number)
+{
+  double unit = pow (10, floor (log10 (number)));
+
+  return ceil (number / unit) * unit;
+}
+
+/* Whether a message has to arrive twice. */
+static gboolean
+has_duplicate (ElectorExplorer *self)
+{
+  const GArray *moves = elector_explorer_get_finding (self)->moves;
+  gboolean has = FALSE;
+
+  for (guint i = 0; i < moves->len; i++)
+    has |= g_array_index (moves, ElectorMove, i).kind == ELECTOR_MOVE_DUPLICATE;
+  return has;
+}
+
+/* A line with the size of a search, translated. */
+char *
+elector_search_format_progress (const ElectorSearchProgress *self)
+{
+  g_autofree char *states = elector_format_count (self->n_states);
+  g_autofree char *transitions = elector_format_count (self->n_transitions);
+  g_autofree char *memory = g_format_size_full (self->memory, G_FORMAT_SIZE_IEC_UNITS);
+
+  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s state, %s steps taken, depth %u, %.2f s, %s.\n",
+                                       "%s states, %s steps taken, depth %u, %.2f s, %s.\n", self->n_states),
+                          states, transitions, self->depth, (double) self->elapsed / G_USEC_PER_SEC, memory);
+}
+
+/* The steps of the algorithm that the search never reached: of const char *. */
+GPtrArray *
+elector_explorer_list_never_run (ElectorExplorer *self)
+{
+  const ElectorProtocol *protocol = elector_explorer_get_search (self)->config.protocol;
+  GPtrArray *labels = g_ptr_array_new_null_terminated (1, NULL, TRUE);
+
+  for (guint i = 0; i < protocol->n_steps; i++)
+    if ((elector_explorer_get_finding (self)->ran >> i & 1) == 0)
+      g_ptr_array_add (labels, (gpointer) protocol->steps[i].label);
+  return labels;
+}
+
+/* Says how far the verdict can be trusted, translated. */
+char *
+elector_explorer_format_doubt (ElectorExplorer *self)
+{
+  const ElectorSearch *search = elector_explorer_get_search (self);
+  GString *text = g_string_new (NULL);
+  g_autoptr (GPtrArray) labels = elector_explorer_list_never_run (self);
+  g_autofree char *never_run = g_strjoinv (", ", (char **) labels->pdata), *full = NULL;
+  ElectorSearchProgress progress;
+
+  elector_explorer_get_progress (self, &progress);
+  full = elector_format_count (progress.n_full);
+  if (search->exact)
+    g_string_append (text, _("Whole states were compared: none was mistaken for another."));
+  else
+    g_string_append_printf (text, _("Fingerprints of 64 bits were compared: the probability that a state was missed is "
+                                    "below %.0e."),
+                            round_up (get_doubt (search, progress.n_states)));
+  if (!elector_search_lists_messages (search))
+    g_string_append_printf (text, " %s",
+                            _("Any number of messages may be under way; each may arrive at any time, never, or again. "
+                              "States of a node that behave alike for ever count as one (bisimulation), and steps that "
+                              "no other node notices wait (partial-order reduction)."));
+  if (search->falls_back)
+    g_string_append_printf (text, " %s", _("A node has too many states to search without a bound on messages. Each "
+                                           "message may still arrive at any time, never, or again."));
+  if (search->start != NULL && search->assumption != ELECTOR_ASSUMPTION_ASYNCHRONOUS)
+    g_string_append_printf (text, " %s", _("From here on, messages are in time, even if those of the run are not."));
+  if (elector_search_has_symmetry (search))
+    g_string_append_printf (text, " %s", _("States that differ only in the names of nodes count as one."));
+  if (!elector_explorer_get_finding (self)->elected)
+    g_string_append_printf (text, " %s", _("Nobody was ever elected in this search."));
+  if (search->config.protocol->has_log && search->max_writes == 0)
+    g_string_append_printf (text, " %s", _("No client writes in this search."));
+  if (has_duplicate (self))
+    g_string_append_printf (text, " %s", _("For this, a message has to arrive twice."));
+  if (elector_search_looks_ahead (search) && progress.outcome >= ELECTOR_OUTCOME_MEMORY)
+    g_string_append_printf (text, " %s", _("Only a complete search can find a state from which no way leads on."));
+  if (progress.n_full > 0 && search->assumption != ELECTOR_ASSUMPTION_ASYNCHRONOUS)
+    g_string_append_printf (text, " %s", _("Some steps were left out: too many messages would have been under way."));
+  else if (progress.n_full > 0)
+    g_string_append_printf (text, _(" In %s steps the network was full, and lost the messages of the step."), full);
+  if (labels->len > 0)
+    /* Translators: the names of steps of the algorithm follow */
+    g_string_append_printf (g_string_append_c (text, '\n'),
+                            elector_search_lists_messages (search)
+                              ? _("These steps never ran: %s.")
+                              : _("These steps never ran, though each node was tried with every message: %s."),
+                            never_run);
+  return g_string_free (text, FALSE);
+}
+
+/* They take the node, and then the message and its sender, or the timer. */
+static const char *const move_texts[ELECTOR_N_MOVES] = {
+  [ELECTOR_MOVE_DELIVER] = N_("node %u gets %s from node %u"),
+  [ELECTOR_MOVE_MISS] = N_("node %u is down, and misses %s from node %u"),
+  [ELECTOR_MOVE_TIMER] = N_("node %u: its %s timer fires"),
+  [ELECTOR_MOVE_CRASH] = N_("node %u crashes"),
+  [ELECTOR_MOVE_RECOVER] = N_("node %u recovers"),
+  [ELECTOR_MOVE_DUPLICATE] = N_("node %u gets a copy of %s from node %u"),
+  [ELECTOR_MOVE_WRITE] = N_("the client writes to node %u"),
+  [ELECTOR_MOVE_CUT] = N_("nothing gets from node %u to node %u any more"),
+};
+
+static char *
+format_move (const ElectorMove *self, const ElectorProtocol *protocol)
+{
+  const ElectorMessage *message = &self->message;
+  const char *type = protocol->messages.ids[message->type];
+
+  if (self->kind == ELECTOR_MOVE_LOSE)
+    return g_strdup_printf (_("%s from node %u to node %u is lost"), type, message->from, self->node);
+  if (self->kind == ELECTOR_MOVE_CUT)
+    return g_strdup_printf (elector_translate_format ("%u%u", move_texts[self->kind]), self->node, self->peer);
+  if (self->kind == ELECTOR_MOVE_TIMER)
+    type = elector_protocol_get_timer_name (protocol, self->timer);
+  return g_strdup_printf (elector_translate_format ("%u%s%u", move_texts[self->kind]), self->node, type, message->from);
+}
+
+/* Returns the step in words, translated. */
+char *
+elector_move_format (const ElectorMove *self, const ElectorProtocol *protocol)
+{
+  g_autofree char *text = format_move (self, protocol);
+
+  if (self->time < 0)
+    return g_steal_pointer (&text);
+  /* Translators: a number of units of time since the start, and what happens then */
+  return g_strdup_printf (_("time %d, %s"), self->time, text);
+}

@@ -1,0 +1,266 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "checker/verdicts.h"
+
+#include "base/text-template.h"
+#include "checker/elector-searches.h"
+
+#include <glib/gi18n-lib.h>
+#include <inttypes.h>
+
+#define RESOURCE "/org/elector/Elector/searches.verdicts"
+#define MEMORY (256 << 20)
+
+/* --- Questions --- */
+
+/* Translators: %s is the name of an algorithm. */
+static const ElectorQuestion questions[] = {
+  { ELECTOR_PROPERTY_SINGLE_LEADER, FALSE, N_("Two nodes lead at once"), N_("With %s, can two nodes lead at once?") },
+  { ELECTOR_PROPERTY_SINGLE_LEADER, TRUE, N_("Two leaders that stay"),
+    N_("With %s, can two nodes lead when no message is left to arrive?") },
+  { ELECTOR_PROPERTY_TERM_LEADER, FALSE, N_("Two lead in the same term"),
+    N_("With %s, can two nodes win the same election, and so lead in the same term?") },
+  { ELECTOR_PROPERTY_TERM_VOTE, FALSE, N_("A node votes twice in a term"),
+    N_("With %s, can a node vote twice in one election, that is, in one term?") },
+  { ELECTOR_PROPERTY_WRITES, FALSE, N_("A stored write gets lost"), N_("With %s, can a stored write get lost?") },
+  { ELECTOR_PROPERTY_AGREEMENT, FALSE, N_("Nodes disagree for good"),
+    N_("With %s, can nodes disagree about the leader for good?") },
+  { ELECTOR_PROPERTY_AVAILABILITY, FALSE, N_("No leader, ever again"),
+    N_("With %s, can there be no leader, ever again?") },
+  { ELECTOR_PROPERTY_STABILITY, FALSE, N_("A working leader is deposed"),
+    N_("With %s, can a leader be deposed that can talk with a majority?") },
+};
+
+/* All of them. Static. */
+const ElectorQuestion *
+elector_questions_get (guint *n_questions)
+{
+  *n_questions = G_N_ELEMENTS (questions);
+  return questions;
+}
+
+/* Whether the algorithm knows what the question is about. */
+gboolean
+elector_question_fits (const ElectorQuestion *self, const ElectorProtocol *protocol)
+{
+  ElectorSearch search;
+
+  elector_question_init_search (self, protocol, ELECTOR_RULE_NONE, &search);
+  return elector_search_check (&search, NULL)
+         && (!self->at_rest || !elector_search_promises (&search, self->property));
+}
+
+/* Whether the search answers this question, and no other besides. */
+gboolean
+elector_question_is_of (const ElectorQuestion *self, const ElectorSearch *search)
+{
+  return search->properties == 1u << self->property && !search->at_rest == !self->at_rest;
+}
+
+/* Translated. */
+char *
+elector_question_format (const ElectorQuestion *self, const ElectorProtocol *protocol)
+{
+  return g_strdup_printf (elector_translate_format ("%s", self->question), _(protocol->name));
+}
+
+/* Whether there will be a leader, and whether it stays, only lockstep tells. The other questions are asked for the
+ * network that the algorithm is made for. */
+static ElectorAssumption
+get_assumption (const ElectorQuestion *self, const ElectorProtocol *protocol)
+{
+  if (self->property == ELECTOR_PROPERTY_AVAILABILITY || self->property == ELECTOR_PROPERTY_AGREEMENT
+      || self->property == ELECTOR_PROPERTY_STABILITY)
+    return ELECTOR_ASSUMPTION_LOCKSTEP;
+  return elector_protocol_knows (protocol, ELECTOR_PROPERTY_TERM_LEADER) ? ELECTOR_ASSUMPTION_ASYNCHRONOUS
+                                                                         : ELECTOR_ASSUMPTION_SYNCHRONOUS;
+}
+
+/* One node may crash and recover, and a client is added if writes matter. With terms, what deposes a leader is a node
+ * that does not hear it: a link is cut instead. rule: the switch that is on. */
+void
+elector_question_init_search (const ElectorQuestion *self, const ElectorProtocol *protocol, int rule,
+                              ElectorSearch *search)
+{
+  ElectorConfig config;
+
+  elector_config_init (&config, protocol, ELECTOR_QUESTION_NODES);
+  if (rule != ELECTOR_RULE_NONE)
+    config.rules = 1u << rule;
+  elector_search_init (search, &config);
+  elector_search_set_properties (search, 1u << self->property);
+  search->at_rest = self->at_rest;
+  if (self->property == ELECTOR_PROPERTY_STABILITY)
+    {
+      search->max_cuts = elector_search_has_terms (search);
+      search->max_crashes = !search->max_cuts;
+    }
+  search->max_memory = MEMORY;
+  elector_question_assume (search, get_assumption (self, protocol));
+}
+
+/* In lockstep agreement may break if it can return. */
+void
+elector_question_assume (ElectorSearch *search, ElectorAssumption assumption)
+{
+  elector_search_set_assumption (search, assumption);
+  search->eventually = assumption == ELECTOR_ASSUMPTION_LOCKSTEP;
+  if (search->max_writes > 0 && assumption == ELECTOR_ASSUMPTION_ASYNCHRONOUS)
+    search->max_pending--; /* writes multiply the states */
+}
+
+/* --- Verdicts --- */
+
+/* Returns a text for the search. Searches with the same text come to the same verdict. */
+static char *
+make_key (const ElectorSearch *self)
+{
+  const ElectorProtocol *protocol = self->config.protocol;
+  GString *key = g_string_new (protocol->id);
+  guint pending = elector_search_counts_messages (self) ? self->max_pending : 0;
+
+  for (guint i = 0; i < protocol->n_rules; i++)
+    if (elector_config_has_rule (&self->config, i))
+      g_string_append_printf (key, "+%s", protocol->rules[i].id);
+  g_string_append_printf (key, " %s", elector_assumptions[self->assumption].id);
+  for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
+    if ((self->properties >> i & 1) != 0)
+      g_string_append_printf (key, " %s", elector_property_to_id ((ElectorProperty) i));
+  g_string_append_printf (key, " nodes=%u terms=%u timeouts=%u pending=%u crashes=%u losses=%u duplicates=%u writes=%u",
+                          self->config.n_nodes, self->max_term, self->max_timeouts, pending,
+                          self->max_crashes, self->max_losses, self->max_duplicates, self->max_writes);
+  g_string_append_printf (key, " cuts=%u fencing=%d recover=%d rest=%d eventually=%d exact=%d bounded=%d symmetry=%d",
+                          self->max_cuts, self->fencing != FALSE, self->can_recover != FALSE, self->at_rest != FALSE,
+                          self->eventually != FALSE, self->exact != FALSE, self->bounded != FALSE,
+                          self->symmetry != FALSE);
+  g_string_append_printf (key, " reductions=%u memory=%" PRIu64, self->reductions, self->max_memory);
+  if (self->start != NULL)
+    {
+      g_autofree char *run = elector_scenario_to_data (self->start);
+      g_autofree char *sum = g_compute_checksum_for_string (G_CHECKSUM_SHA256, run, -1);
+
+      g_string_append_printf (key, " start=%s", sum);
+    }
+  return g_string_free (key, FALSE);
+}
+
+/* A group for each search. Of the main thread. */
+static GKeyFile *
+get_store (void)
+{
+  static GKeyFile *store;
+  g_autoptr (GBytes) data = NULL;
+
+  if (store != NULL)
+    return store;
+  store = g_key_file_new ();
+  data = g_resource_lookup_data (elector_searches_get_resource (), RESOURCE, G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
+  g_key_file_load_from_bytes (store, data, G_KEY_FILE_NONE, NULL);
+  return store;
+}
+
+/* Returns FALSE if it is not known. */
+gboolean
+elector_verdicts_look_up (const ElectorSearch *search, ElectorSearchVerdict *verdict)
+{
+  g_autofree char *key = make_key (search);
+  GKeyFile *store = get_store ();
+
+  *verdict = (ElectorSearchVerdict) {
+    .outcome = (ElectorOutcome) g_key_file_get_integer (store, key, "outcome", NULL),
+    .n_states = g_key_file_get_uint64 (store, key, "states", NULL),
+    .n_moves = (guint) g_key_file_get_integer (store, key, "steps", NULL),
+    .how = (ElectorBreak) g_key_file_get_integer (store, key, "break", NULL),
+    .broken = (ElectorProperty) g_key_file_get_integer (store, key, "property", NULL),
+    .vacant = g_key_file_get_boolean (store, key, "vacant", NULL),
+  };
+  return verdict->outcome != ELECTOR_OUTCOME_NONE;
+}
+
+/* Returns the search as it was made when its verdict was stored. */
+ElectorSearch
+elector_verdicts_get_search (const ElectorSearch *asked)
+{
+  g_autofree char *key = make_key (asked);
+  ElectorSearch search = *asked;
+
+  if (g_key_file_has_key (get_store (), key, "falls-back", NULL))
+    elector_search_fall_back (&search);
+  return search;
+}
+
+/* Returns the run that a search has found, or NULL. */
+ElectorScenario *
+elector_verdicts_load_run (const ElectorSearch *search, const char *title)
+{
+  g_autofree char *key = make_key (search), *text = g_key_file_get_string (get_store (), key, "run", NULL);
+  g_autoptr (ElectorScenario) run = text != NULL ? elector_scenario_new_from_data (text, -1, key, NULL) : NULL;
+  ElectorSearch made = elector_verdicts_get_search (search);
+  ElectorScenarioParts parts;
+
+  if (run == NULL)
+    return NULL;
+  elector_scenario_parts_copy (&parts, run);
+  g_free (parts.title);
+  g_free (parts.description);
+  parts.title = g_strdup (title);
+  parts.description = elector_search_format_bounds (&made);
+  return elector_scenario_new (&parts);
+}
+
+/* Reads what a search came to. If it has ended, also writes that to store; NULL: to what is remembered. */
+void
+elector_verdicts_write (ElectorExplorer *explorer, GKeyFile *store, ElectorSearchVerdict *verdict)
+{
+  g_autofree char *key = make_key (elector_explorer_get_search (explorer)), *text = NULL;
+  g_autoptr (ElectorScenario) run = elector_explorer_make_scenario (explorer);
+  const ElectorSearchFinding *finding = elector_explorer_get_finding (explorer);
+  ElectorSearchProgress progress;
+
+  if (store == NULL)
+    store = get_store ();
+  elector_explorer_get_progress (explorer, &progress);
+  *verdict = (ElectorSearchVerdict) { progress.outcome, progress.n_states, finding->first_move, finding->how,
+                                      finding->broken,
+                                      progress.outcome == ELECTOR_OUTCOME_HOLDS && !finding->elected };
+  if (verdict->outcome == ELECTOR_OUTCOME_NONE || verdict->outcome == ELECTOR_OUTCOME_CANCELLED)
+    return;
+  g_key_file_set_integer (store, key, "outcome", (int) verdict->outcome);
+  g_key_file_set_uint64 (store, key, "states", verdict->n_states);
+  if (elector_explorer_get_search (explorer)->falls_back)
+    g_key_file_set_boolean (store, key, "falls-back", TRUE);
+  if (verdict->vacant)
+    g_key_file_set_boolean (store, key, "vacant", TRUE);
+  if (run == NULL)
+    return;
+  text = elector_scenario_to_data (run);
+  g_key_file_set_integer (store, key, "steps", (int) verdict->n_moves);
+  g_key_file_set_integer (store, key, "break", (int) verdict->how);
+  g_key_file_set_integer (store, key, "property", (int) verdict->broken);
+  g_key_file_set_string (store, key, "run", text);
+}
+
+/* Whether it can happen by one of them, and not by the other. That it cannot must be shown by a complete search in
+ * which somebody was elected. */
+gboolean
+elector_verdicts_differ (const ElectorSearchVerdict *one, const ElectorSearchVerdict *other)
+{
+  const ElectorSearchVerdict *rest = one->outcome == ELECTOR_OUTCOME_FOUND ? other : one;
+
+  return (one->outcome == ELECTOR_OUTCOME_FOUND) != (other->outcome == ELECTOR_OUTCOME_FOUND)
+         && (rest->outcome == ELECTOR_OUTCOME_HOLDS || rest->outcome == ELECTOR_OUTCOME_NO_ROOM) && !rest->vacant;
+}
+
+/* Reads the known answer to a question with a rule switch on, and returns whether it is another one than without. */
+gboolean
+elector_verdicts_find_purpose (const ElectorQuestion *question, const ElectorProtocol *protocol, int rule,
+                               ElectorSearch *search, ElectorSearchVerdict *verdict)
+{
+  ElectorSearch standard;
+  ElectorSearchVerdict without;
+
+  elector_question_init_search (question, protocol, rule, search);
+  elector_question_init_search (question, protocol, ELECTOR_RULE_NONE, &standard);
+  return elector_verdicts_look_up (search, verdict) && elector_verdicts_look_up (&standard, &without)
+         && elector_verdicts_differ (verdict, &without);
+}

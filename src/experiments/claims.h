@@ -1,0 +1,85 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* What people say when they compare the bully algorithm and Raft, claim by claim: what measuring it gives, what that
+ * makes of the claim, and the run that shows it. */
+
+#pragma once
+
+#include "experiments/results.h"
+#include "trace/elector-trace.h"
+
+#define ELECTOR_MEASURE_N_RUNS 100 /* with as many seeds */
+#define ELECTOR_MEASURE_N_NODES 5
+#define ELECTOR_MEASURE_N_FLAPS 10 /* how often the highest id crashes and recovers */
+
+typedef enum
+{
+  ELECTOR_CLAIM_UNKNOWN, /* not measured, or not to be measured */
+  ELECTOR_CLAIM_TRUE,
+  ELECTOR_CLAIM_PARTLY,
+  ELECTOR_CLAIM_FALSE,
+  ELECTOR_N_CLAIM_VERDICTS
+} ElectorClaimVerdict;
+
+/* What happened in ELECTOR_MEASURE_N_RUNS runs. */
+typedef struct
+{
+  guint split;   /* runs in which two nodes acted as leader at once, or at the end of it, as the measurement says */
+  guint clashes; /* runs in which two nodes led the same term */
+  guint elected; /* runs in which a node became the leader after it had begun */
+} ElectorTally;
+
+typedef struct
+{
+  const ElectorProtocol *protocol;
+  guint wins[ELECTOR_MEASURE_N_NODES + 1]; /* of node i, in ELECTOR_MEASURE_N_RUNS runs; [0]: nobody in time */
+  guint flapping_elections;                /* started while the highest id crashes and recovers again and again */
+  guint flapping_changes;                  /* how often a node became the leader meanwhile */
+  ElectorTally cut;                        /* 1 and 2 cut off from 3, 4 and 5; split: at the end of it */
+  ElectorTally rough;                      /* every third message is lost; split: ever */
+  gboolean leads_few;                      /* whether somebody leads when two of five are left */
+} ElectorMeasurement;
+
+typedef struct
+{
+  ElectorMeasurement *items; /* in the order of the registry: bully, Raft, … */
+  guint n_items;
+  ElectorResults *elections; /* their messages, by the number of nodes */
+} ElectorMeasurements;
+
+ElectorMeasurements *elector_measurements_new (guint n, GCancellable *cancellable);
+void elector_measurements_free (ElectorMeasurements *self);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorMeasurements, elector_measurements_free)
+
+/* Adds sentences to verdict, in short, and to measured, in detail; both are empty. */
+typedef ElectorClaimVerdict (*ElectorClaimJudge) (const ElectorMeasurements *measurements, GString *verdict,
+                                                  GString *measured);
+
+typedef struct
+{
+  const char *id;
+  const char *group; /* whom it is about; marked for translation */
+  gboolean against;  /* it speaks against it */
+  const char *text;  /* the claim; marked for translation */
+  ElectorClaimJudge judge;
+  gboolean has_chart; /* the curves belong to it */
+
+  /* The run that shows it, the question that it answers, and the answer: a sentence with the numbers of bully and Raft,
+   * for one and for any other number of the first, and one that says why. All texts are marked for translation. */
+  const char *question;
+  const char *quantity; /* that counts; NULL: what was measured is the answer */
+  const char *score[2];
+  const char *reason;
+  ElectorTime since;    /* from then on it is counted */
+  guint n_nodes;
+  guint64 seed;
+  ElectorTime until;
+  const char *faults[8]; /* "2s crash 5" */
+} ElectorShowdownClaim;
+
+const ElectorShowdownClaim *elector_showdown_claims_get (guint *n_claims);
+const ElectorShowdownClaim *elector_showdown_claims_find (const char *id);
+ElectorScenario *elector_showdown_claim_write_script (const ElectorShowdownClaim *self);
+gint64 elector_showdown_claim_count (const ElectorShowdownClaim *self, ElectorTrace *trace, const ElectorState *state);
+const char *elector_showdown_claim_get_count_name (const ElectorShowdownClaim *self);
+char *elector_showdown_claim_format_score (const ElectorShowdownClaim *self, gint64 bully, gint64 raft);

@@ -1,0 +1,229 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Experiment files: a scenario with one group more, [experiment]. Every complaint names the file and the line. */
+
+#include "base/error.h"
+#include "base/units.h"
+#include "experiments/experiment.h"
+#include "protocols/registry.h"
+#include "run/run-file.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+#define GROUP "experiment"
+#define VALUES_MAX 1000
+
+typedef struct
+{
+  ElectorKeyReader keys;
+  const ElectorQuantity *quantity;
+  guint64 n_runs;
+  ElectorSweep sweep;
+  GStrv values;
+} Reader;
+
+static const char *
+get (const Reader *self, const char *key)
+{
+  return elector_key_reader_get (&self->keys, key);
+}
+
+static gboolean
+read_measure (Reader *self, GError **error)
+{
+  const char *const known[] = { "measure", "algorithms", "sweep", "values", "keep-ratio", "crash", "starter", "runs",
+                                NULL };
+  const char *text;
+
+  if (!elector_key_reader_enter (&self->keys, GROUP))
+    return elector_key_reader_complain (&self->keys, "measure", error,
+                                        _("this is no experiment: it has no [experiment] group"));
+  if (!elector_key_reader_check_keys (&self->keys, known, error))
+    return FALSE;
+  text = get (self, "measure");
+  if (text == NULL)
+    return elector_key_reader_complain (&self->keys, "measure", error,
+                                        _("[experiment] has to say what to measure, like “measure=downtime”"));
+  self->quantity = elector_quantity_find (text);
+  if (self->quantity == NULL || (self->quantity->flags & ELECTOR_QUANTITY_LEVEL) != 0)
+    return elector_key_reader_complain (&self->keys, "measure", error, _("“%s” is nothing that can be measured"), text);
+  return TRUE;
+}
+
+static gboolean
+read_algorithms (Reader *self, GError **error)
+{
+  g_auto (GStrv) ids = elector_key_reader_split (&self->keys, "algorithms", ",");
+
+  if (get (self, "algorithms") == NULL)
+    self->sweep.protocols = elector_registry_get_bit (elector_scenario_get_config (self->sweep.scenario)->protocol);
+  for (guint i = 0; ids[i] != NULL; i++)
+    {
+      const ElectorProtocol *protocol = elector_registry_find_protocol (ids[i]);
+
+      if (protocol == NULL)
+        return elector_key_reader_complain (&self->keys, "algorithms", error, _("there is no algorithm “%s”"), ids[i]);
+      if ((self->sweep.protocols & elector_registry_get_bit (protocol)) != 0)
+        return elector_key_reader_complain (&self->keys, "algorithms", error, _("“%s” stands there twice"), ids[i]);
+      self->sweep.protocols |= elector_registry_get_bit (protocol);
+    }
+  return self->sweep.protocols != 0
+         || elector_key_reader_complain (&self->keys, "algorithms", error, _("name an algorithm"));
+}
+
+static gboolean
+read_sweep (Reader *self, GError **error)
+{
+  const char *axis = get (self, "sweep"), *text = get (self, "values");
+
+  if (axis == NULL && text == NULL)
+    return TRUE;
+  if (axis == NULL || text == NULL)
+    return elector_key_reader_complain (&self->keys, axis == NULL ? "values" : "sweep", error,
+                                        _("“sweep” and “values” belong together"));
+  self->values = elector_key_reader_split (&self->keys, "values", ",");
+  if (g_strv_length (self->values) > VALUES_MAX)
+    return elector_key_reader_complain (&self->keys, "values", error, _("these are more than 1000 values"));
+  for (guint i = 0; self->values[i] != NULL; i++)
+    for (guint k = 0; k < i; k++)
+      if (strcmp (self->values[i], self->values[k]) == 0)
+        return elector_key_reader_complain (&self->keys, "values", error,
+                                            _("“%s” stands there twice"), self->values[i]);
+  if (self->values[0] == NULL)
+    return elector_key_reader_complain (&self->keys, "values", error, _("name a value"));
+  self->sweep.axis = axis;
+  self->sweep.values = (const char *const *) self->values;
+  return TRUE;
+}
+
+static gboolean
+read_crash (Reader *self, GError **error)
+{
+  const char *crash = get (self, "crash"), *starter = get (self, "starter");
+
+  self->sweep.starter = ELECTOR_STARTER_TIMEOUT;
+  self->sweep.crashes = crash != NULL;
+  if (crash != NULL && !elector_parse_range (crash, &self->sweep.crash, error))
+    return elector_key_reader_locate (&self->keys, "crash", error);
+  if (crash != NULL && self->sweep.crash.low < 1)
+    return elector_key_reader_complain (&self->keys, "crash", error,
+                                        _("nobody leads at the start: the crash comes later"));
+  if (crash == NULL && (self->quantity->flags & ELECTOR_QUANTITY_NEEDS_CRASH) != 0)
+    return elector_key_reader_complain (&self->keys, "measure", error,
+                                        _("to measure “%s” the leader has to crash, like “crash=5s..6s”"),
+                                        self->quantity->id);
+  if (starter == NULL)
+    return TRUE;
+  if (crash == NULL)
+    return elector_key_reader_complain (&self->keys, "starter", error, _("“starter” belongs to “crash”"));
+  self->sweep.starter = ELECTOR_STARTER_LOWEST;
+  while (self->sweep.starter < ELECTOR_N_STARTERS && strcmp (elector_starters[self->sweep.starter], starter) != 0)
+    self->sweep.starter++;
+  if (self->sweep.starter == ELECTOR_N_STARTERS)
+    return elector_key_reader_complain (&self->keys, "starter", error,
+                                        _("“%s” is neither timeout, lowest nor highest"), starter);
+  return TRUE;
+}
+
+static ElectorExperiment *
+make (const Reader *self, const char *data, gsize length, GError **error)
+{
+  g_autoptr (ElectorExperiment) experiment = elector_experiment_new (self->keys.name, self->quantity);
+  const char *title = elector_scenario_get_title (self->sweep.scenario);
+  const char *description = elector_scenario_get_description (self->sweep.scenario);
+
+  experiment->title = g_strdup (title != NULL ? title : _(self->quantity->name));
+  experiment->description = g_strdup (description);
+  experiment->text = g_strndup (data, length);
+  experiment->n_runs = (guint) self->n_runs;
+  experiment->seed = elector_scenario_get_seed (self->sweep.scenario);
+  if (!elector_experiment_add_sweep (experiment, &self->sweep, error))
+    {
+      elector_key_reader_locate (&self->keys, "values", error);
+      return NULL;
+    }
+  return g_steal_pointer (&experiment);
+}
+
+/* Reads an experiment from text. name is what complaints call the file, and what the experiment is called. length may
+ * be -1 for text that ends with a zero. Returns NULL with ELECTOR_ERROR set when the text is bad. */
+ElectorExperiment *
+elector_experiment_new_from_data (const char *data, gssize length, const char *name, GError **error)
+{
+  gsize size = length < 0 ? strlen (data) : (gsize) length;
+  const char *const beyond[] = { GROUP, NULL };
+  Reader self = { .n_runs = 1000 };
+  ElectorExperiment *experiment = NULL;
+
+  if (elector_key_reader_init (&self.keys, data, (gssize) size, name, error))
+    self.sweep.scenario = elector_scenario_read (&self.keys, ELECTOR_SCENARIO_VERSION, beyond, error);
+  if (self.sweep.scenario != NULL && read_measure (&self, error) && read_algorithms (&self, error)
+      && read_sweep (&self, error) && read_crash (&self, error)
+      && elector_key_reader_get_boolean (&self.keys, "keep-ratio", &self.sweep.keeps_ratio, error)
+      && elector_key_reader_get_number (&self.keys, "runs", 1, ELECTOR_EXPERIMENT_RUNS_MAX, &self.n_runs, error))
+    experiment = make (&self, data, size, error);
+  g_clear_object (&self.sweep.scenario);
+  g_clear_pointer (&self.values, g_strfreev);
+  elector_key_reader_clear (&self.keys);
+  return experiment;
+}
+
+/* --- Writing --- */
+
+static char *
+format_protocols (guint32 protocols)
+{
+  GString *ids = g_string_new (NULL);
+
+  for (guint i = 0; i < elector_registry_get_n_protocols (); i++)
+    if ((protocols >> i & 1) != 0)
+      g_string_append_printf (ids, "%s%s", ids->len > 0 ? "," : "", elector_registry_get_protocol (i)->id);
+  return g_string_free (ids, FALSE);
+}
+
+/* The scenario as it is swept, called as the experiment is, with the seed of the first run. */
+static void
+write_scenario (const ElectorExperiment *self, GKeyFile *keys)
+{
+  g_autoptr (ElectorScenario) scenario = NULL;
+  ElectorScenarioParts parts;
+
+  elector_scenario_parts_copy (&parts, self->sweep->scenario);
+  parts.seed = self->seed;
+  if (parts.title == NULL)
+    parts.title = g_strdup (self->title);
+  if (parts.description == NULL)
+    parts.description = g_strdup (self->description);
+  scenario = elector_scenario_new (&parts);
+  elector_scenario_write (scenario, keys, FALSE);
+}
+
+/* The text of a file that elector_experiment_new_from_data() makes an equal experiment of. Title and description are
+ * written in the language that they are shown in. NULL if a file cannot say it: where the settings do not all come from
+ * one scenario. Owned. */
+char *
+elector_experiment_to_data (const ElectorExperiment *self)
+{
+  const ElectorSweep *sweep = self->sweep;
+  g_autoptr (GKeyFile) keys = g_key_file_new ();
+
+  if (sweep == NULL || self->settings->len == 0)
+    return NULL;
+  write_scenario (self, keys);
+  g_key_file_set_string (keys, GROUP, "measure", self->quantity->id);
+  elector_run_file_set (keys, GROUP, "algorithms", format_protocols (sweep->protocols));
+  if (sweep->axis != NULL)
+    {
+      g_key_file_set_string (keys, GROUP, "sweep", sweep->axis);
+      elector_run_file_set (keys, GROUP, "values", g_strjoinv (",", (GStrv) sweep->values));
+    }
+  if (sweep->keeps_ratio)
+    g_key_file_set_boolean (keys, GROUP, "keep-ratio", TRUE);
+  if (sweep->crashes)
+    elector_run_file_set (keys, GROUP, "crash", elector_format_range (&sweep->crash));
+  if (sweep->crashes && sweep->starter != ELECTOR_STARTER_TIMEOUT)
+    g_key_file_set_string (keys, GROUP, "starter", elector_starters[sweep->starter]);
+  g_key_file_set_integer (keys, GROUP, "runs", (int) self->n_runs);
+  return g_key_file_to_data (keys, NULL, NULL);
+}

@@ -1,0 +1,299 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "experiments/experiment.h"
+
+#include "base/error.h"
+#include "base/units.h"
+#include "protocols/registry.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+/* When the leader crashes, if nobody says otherwise: anywhere in a heartbeat interval, in a settled system. */
+#define STANDARD_CRASH (5 * ELECTOR_SEC)
+
+const char *const elector_starters[ELECTOR_N_STARTERS] = {
+  [ELECTOR_STARTER_LOWEST] = "lowest",
+  [ELECTOR_STARTER_HIGHEST] = "highest",
+  [ELECTOR_STARTER_TIMEOUT] = "timeout",
+};
+
+/* --- Points --- */
+
+static void
+free_setting (gpointer data)
+{
+  ElectorSetting *self = data;
+
+  g_free (self->name);
+  g_free (self->series);
+  g_free (self->x_text);
+  g_clear_object (&self->scenario);
+  g_free (self);
+}
+
+/* Adds a setting that runs what parts say. Takes over parts, which it zeroes, and name and series; where these are
+ * NULL, those of the algorithm stand. Borrowed. */
+ElectorSetting *
+elector_experiment_add (ElectorExperiment *self, ElectorScenarioParts *parts, char *name, char *series)
+{
+  ElectorSetting *setting = g_new0 (ElectorSetting, 1);
+
+  setting->name = name != NULL ? name : g_strdup (parts->config.protocol->id);
+  setting->series = series != NULL ? series : g_strdup (_(parts->config.protocol->name));
+  setting->quantity = self->quantity;
+  setting->starter = ELECTOR_STARTER_TIMEOUT;
+  setting->scenario = elector_scenario_new (parts);
+  g_ptr_array_add (self->settings, setting);
+  return setting;
+}
+
+const ElectorSetting *
+elector_experiment_get_setting (const ElectorExperiment *self, guint i)
+{
+  g_return_val_if_fail (i < self->settings->len, NULL);
+  return g_ptr_array_index (self->settings, i);
+}
+
+/* How long messages take when the leader crashes: what the last fault says that changes it, or the network. */
+ElectorRange
+elector_setting_get_latency (const ElectorSetting *self)
+{
+  ElectorRange latency = elector_scenario_get_network (self->scenario)->delay;
+  guint n;
+  const ElectorFault *faults = elector_scenario_get_faults (self->scenario, &n);
+
+  for (guint i = 0; i < n; i++)
+    if (faults[i].kind == ELECTOR_FAULT_DELAY && faults[i].node == ELECTOR_NO_NODE)
+      latency = faults[i].delay;
+  return latency;
+}
+
+/* --- What a sweep is made of --- */
+
+/* With everything that it borrows. */
+static ElectorSweep *
+copy_sweep (const ElectorSweep *sweep)
+{
+  ElectorSweep *copy = g_memdup2 (sweep, sizeof *sweep);
+
+  g_object_ref (copy->scenario);
+  copy->axis = g_strdup (sweep->axis);
+  copy->values = sweep->axis != NULL ? (const char *const *) g_strdupv ((GStrv) sweep->values) : NULL;
+  return copy;
+}
+
+static void
+free_sweep (ElectorSweep *sweep)
+{
+  g_object_unref (sweep->scenario);
+  g_free ((gpointer) sweep->axis);
+  g_strfreev ((GStrv) sweep->values);
+  g_free (sweep);
+}
+
+/* --- Experiments --- */
+
+/* An experiment without settings. */
+ElectorExperiment *
+elector_experiment_new (const char *id, const ElectorQuantity *quantity)
+{
+  ElectorExperiment *self = g_atomic_rc_box_new0 (ElectorExperiment);
+
+  self->id = g_strdup (id);
+  self->quantity = quantity;
+  self->settings = g_ptr_array_new_with_free_func (free_setting);
+  self->n_runs = 1000;
+  self->seed = 1;
+  return self;
+}
+
+static void
+clear_experiment (gpointer data)
+{
+  ElectorExperiment *self = data;
+
+  g_ptr_array_unref (self->settings);
+  g_clear_pointer (&self->sweep, free_sweep);
+  g_free (self->id);
+  g_free (self->title);
+  g_free (self->description);
+  g_free (self->text);
+  g_free (self->axis);
+}
+
+void
+elector_experiment_unref (ElectorExperiment *self)
+{
+  g_atomic_rc_box_release_full (self, clear_experiment);
+}
+
+/* --- Sweeps --- */
+
+/* The other durations of the algorithm grow or shrink with one. */
+static void
+scale_others (ElectorConfig *config, guint key, ElectorTime before)
+{
+  ElectorTime now = config->parameters[key].low;
+
+  for (guint i = 0; i < config->protocol->n_parameters; i++)
+    if (i != key && before > 0)
+      {
+        ElectorRange *range = &config->parameters[i];
+        ElectorTime minimum = config->protocol->parameters[i].minimum;
+
+        range->low = CLAMP (range->low * now / before, minimum, ELECTOR_MAX_DURATION);
+        range->high = CLAMP (range->high * now / before, minimum, ELECTOR_MAX_DURATION);
+      }
+}
+
+static gboolean
+set_value (ElectorScenarioParts *parts, const ElectorSweep *sweep, const char *value, GError **error)
+{
+  guint64 n_nodes;
+  int key;
+  ElectorTime before;
+
+  if (sweep->axis == NULL)
+    return TRUE;
+  if (strcmp (sweep->axis, "nodes") == 0)
+    return elector_parse_number (value, 1, ELECTOR_MAX_NODES, &n_nodes, error)
+           && elector_scenario_parts_set_n_nodes (parts, (guint) n_nodes, error);
+  key = elector_protocol_find_parameter (parts->config.protocol, sweep->axis);
+  before = key >= 0 ? parts->config.parameters[key].low : 0;
+  if (!elector_scenario_parts_set (parts, sweep->axis, value, error))
+    return FALSE;
+  if (sweep->keeps_ratio && key >= 0)
+    scale_others (&parts->config, (guint) key, before);
+  return TRUE;
+}
+
+/* The swept value as a number, as parts have it now. */
+static double
+read_value (const ElectorScenarioParts *parts, const char *axis)
+{
+  int key = elector_protocol_find_parameter (parts->config.protocol, axis);
+  const ElectorRange *range = key >= 0 ? &parts->config.parameters[key] : &parts->network.delay;
+
+  if (strcmp (axis, "nodes") == 0)
+    return parts->config.n_nodes;
+  if (strcmp (axis, "loss") == 0)
+    return parts->network.loss;
+  if (strcmp (axis, "duplicate") == 0)
+    return parts->network.duplicate;
+  return (double) (range->low + range->high) / 2;
+}
+
+static gboolean
+add_value (ElectorExperiment *self, const ElectorSweep *sweep, const ElectorProtocol *protocol, const char *value,
+           GError **error)
+{
+  g_auto (ElectorScenarioParts) parts = { 0 };
+  ElectorSetting *setting;
+  char *name = NULL;
+  double x = 0;
+
+  elector_scenario_parts_copy (&parts, sweep->scenario);
+  elector_scenario_parts_set_protocol (&parts, protocol);
+  if (!set_value (&parts, sweep, value, error))
+    return FALSE;
+  if (sweep->axis != NULL)
+    {
+      x = read_value (&parts, sweep->axis);
+      name = g_strdup_printf ("%s %s=%s", protocol->id, sweep->axis, value);
+    }
+  setting = elector_experiment_add (self, &parts, name, NULL);
+  setting->crashes = sweep->crashes;
+  setting->crash = sweep->crash;
+  setting->starter = sweep->starter;
+  setting->x = x;
+  setting->x_text = g_strdup (value);
+  return TRUE;
+}
+
+/* Adds a setting for each value. */
+static gboolean
+add_values (ElectorExperiment *self, const ElectorSweep *sweep, const ElectorProtocol *protocol, GError **error)
+{
+  if (sweep->axis == NULL)
+    return add_value (self, sweep, protocol, NULL, error);
+  for (guint i = 0; sweep->values[i] != NULL; i++)
+    if (!add_value (self, sweep, protocol, sweep->values[i], error))
+      return FALSE;
+  return TRUE;
+}
+
+static gboolean
+add_protocols (ElectorExperiment *self, const ElectorSweep *sweep, guint32 protocols, GError **error)
+{
+  for (guint i = 0; i < elector_registry_get_n_protocols (); i++)
+    if ((protocols >> i & 1) != 0 && !add_values (self, sweep, elector_registry_get_protocol (i), error))
+      return FALSE;
+  return TRUE;
+}
+
+/* Adds a setting for each algorithm, the scenario's own first, and each value. Errors: ELECTOR_ERROR; then settings may
+ * have been added. */
+gboolean
+elector_experiment_add_sweep (ElectorExperiment *self, const ElectorSweep *sweep, GError **error)
+{
+  guint32 own = elector_registry_get_bit (elector_scenario_get_config (sweep->scenario)->protocol);
+
+  g_clear_pointer (&self->sweep, free_sweep);
+  if (self->settings->len == 0)
+    self->sweep = copy_sweep (sweep);
+  g_free (self->axis);
+  self->axis = g_strdup (sweep->axis);
+  return add_protocols (self, sweep, sweep->protocols & own, error)
+         && add_protocols (self, sweep, sweep->protocols & ~own, error);
+}
+
+/* Makes the experiment with these algorithms, and with its quantity as it is now. If its settings do not come from one
+ * sweep, algorithms can only be taken away, not added. Errors: ELECTOR_ERROR, where an algorithm does not have what is
+ * swept; then the experiment is of no use. */
+gboolean
+elector_experiment_set_protocols (ElectorExperiment *self, guint32 protocols, GError **error)
+{
+  ElectorSweep *sweep = g_steal_pointer (&self->sweep);
+  gboolean success = TRUE;
+
+  for (guint i = self->settings->len; i > 0; i--)
+    {
+      ElectorScenario *scenario = elector_experiment_get_setting (self, i - 1)->scenario;
+      guint32 protocol = elector_registry_get_bit (elector_scenario_get_config (scenario)->protocol);
+
+      if (sweep != NULL || (protocols & protocol) == 0)
+        g_ptr_array_remove_index (self->settings, i - 1);
+    }
+  if (sweep != NULL)
+    {
+      sweep->protocols = protocols;
+      success = elector_experiment_add_sweep (self, sweep, error);
+      free_sweep (sweep);
+    }
+  return success;
+}
+
+/* What a system does with any seed, and what the other algorithms do in its place. Where the quantity is about an
+ * election the leader crashes, and what else the scenario does is left out; otherwise all happens as the scenario
+ * says. */
+ElectorExperiment *
+elector_experiment_new_for_scenario (ElectorScenario *scenario, const ElectorQuantity *quantity)
+{
+  ElectorExperiment *self = elector_experiment_new ("scenario", quantity);
+  const ElectorConfig *config = elector_scenario_get_config (scenario);
+  gboolean is_whole = (quantity->flags & ELECTOR_QUANTITY_WHOLE) != 0;
+  g_autoptr (ElectorScenario) quiet = elector_scenario_new_resized (scenario, config->n_nodes);
+  int heartbeat = elector_protocol_find_parameter (config->protocol, "heartbeat");
+  ElectorSweep sweep = { .scenario = is_whole ? scenario : quiet,
+                         .protocols = G_MAXUINT32,
+                         .crashes = !is_whole,
+                         .crash = { STANDARD_CRASH, STANDARD_CRASH },
+                         .starter = ELECTOR_STARTER_TIMEOUT };
+
+  if (heartbeat >= 0)
+    sweep.crash.high += config->parameters[heartbeat].high - 1;
+  self->title = g_strdup (_(quantity->name));
+  elector_experiment_add_sweep (self, &sweep, NULL); /* cannot fail: nothing is swept */
+  return self;
+}

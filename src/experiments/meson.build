@@ -1,0 +1,20 @@
+experiments_sources = files(
+  'claims.c',
+  'experiment-file.c',
+  'experiment-presets.c',
+  'experiment.c',
+  'measure.c',
+  'parts.c',
+  'results.c',
+  'trial.c',
+)
+
+experiments_lib = static_library('elector-experiments', experiments_sources,
+  dependencies: [run_dep, json_dep, m_dep],
+  c_args: '-DELECTOR_VERSION="@0@"'.format(meson.project_version()),
+)
+
+experiments_dep = declare_dependency(
+  link_with: experiments_lib,
+  dependencies: [run_dep, json_dep, m_dep],
+)

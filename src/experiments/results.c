@@ -1,0 +1,324 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "experiments/results.h"
+
+#include "base/csv.h"
+#include "base/error.h"
+#include "base/explorer-crew.h"
+#include "base/units.h"
+#include "run/run-file.h"
+
+#include <glib/gi18n-lib.h>
+#include <inttypes.h>
+
+/* Room for the runs of a part of an experiment, none made yet. The whole is part 1 of 1. Errors: ELECTOR_ERROR. */
+ElectorResults *
+elector_results_new (ElectorExperiment *experiment, guint part, guint n_parts, GError **error)
+{
+  guint64 n_settings = experiment->settings->len;
+  ElectorResults *self;
+
+  g_return_val_if_fail (part >= 1 && part <= n_parts && n_parts <= ELECTOR_RESULTS_PARTS_MAX, NULL);
+
+  if (n_settings * experiment->n_runs > ELECTOR_RESULTS_RUNS_MAX)
+    {
+      g_set_error (error, ELECTOR_ERROR, ELECTOR_ERROR_RANGE,
+                   _("that is more than %d runs in all: make fewer, or sweep fewer values"), ELECTOR_RESULTS_RUNS_MAX);
+      return NULL;
+    }
+  self = g_atomic_rc_box_new0 (ElectorResults);
+  self->experiment = g_atomic_rc_box_acquire (experiment);
+  self->part = part;
+  self->n_parts = n_parts;
+  self->first = (guint) ((guint64) experiment->n_runs * (part - 1) / n_parts);
+  self->n = (guint) ((guint64) experiment->n_runs * part / n_parts) - self->first;
+  self->values = g_new0 (gint64, n_settings * self->n);
+  self->late = g_new0 (guint8, n_settings * self->n);
+  self->by_type = g_new0 (guint64, n_settings * ELECTOR_MAX_MESSAGE_TYPES);
+  g_mutex_init (&self->lock);
+  return self;
+}
+
+static void
+clear_results (gpointer data)
+{
+  ElectorResults *self = data;
+
+  elector_experiment_unref (self->experiment);
+  g_free (self->values);
+  g_free (self->late);
+  g_free (self->by_type);
+  g_mutex_clear (&self->lock);
+}
+
+void
+elector_results_unref (ElectorResults *self)
+{
+  g_atomic_rc_box_release_full (self, clear_results);
+}
+
+/* --- Making the runs --- */
+
+/* Makes the i-th run of all. The settings take turns, because some take much longer than others: so what has been done
+ * tells how long the rest will take. Sums do not depend on the order of what is added. */
+static void
+make_run (gpointer data, guint worker, guint i)
+{
+  ElectorResults *self = data;
+  guint n_settings = self->experiment->settings->len, setting = i % n_settings, run = i / n_settings;
+  gsize place = (gsize) setting * self->n + run;
+  ElectorTrial trial;
+
+  if (g_cancellable_is_cancelled (self->cancellable)
+      || !elector_setting_run (elector_experiment_get_setting (self->experiment, setting),
+                               elector_results_get_seed (self, run), &trial, self->cancellable))
+    return;
+  self->values[place] = trial.value;
+  self->late[place] = trial.late != FALSE;
+  if ((self->experiment->quantity->flags & ELECTOR_QUANTITY_BY_TYPE) != 0)
+    {
+      g_mutex_lock (&self->lock);
+      for (guint type = 0; type < ELECTOR_MAX_MESSAGE_TYPES; type++)
+        self->by_type[setting * ELECTOR_MAX_MESSAGE_TYPES + type] += (guint64) trial.by_type[type];
+      g_mutex_unlock (&self->lock);
+    }
+  g_atomic_int_inc (&self->n_done);
+}
+
+/* Makes the runs, with n_jobs >= 1 threads, this one being one of them. Returns when all threads have ended: FALSE when
+ * it was canceled, and then some runs are missing. Call it once. */
+gboolean
+elector_results_run (ElectorResults *self, guint n_jobs, GCancellable *cancellable)
+{
+  self->cancellable = cancellable;
+  elector_share_out (n_jobs, make_run, self, elector_results_get_n_runs (self));
+  return elector_results_get_n_done (self) == elector_results_get_n_runs (self);
+}
+
+/* How many runs there are, of all settings. */
+guint
+elector_results_get_n_runs (const ElectorResults *self)
+{
+  return self->experiment->settings->len * self->n;
+}
+
+/* How many have been made. May be called from any thread. */
+guint
+elector_results_get_n_done (ElectorResults *self)
+{
+  return (guint) g_atomic_int_get (&self->n_done);
+}
+
+/* --- What they come to --- */
+
+/* Of run 0 .. n - 1. */
+gint64
+elector_results_get_value (const ElectorResults *self, guint setting, guint run)
+{
+  g_return_val_if_fail (setting < self->experiment->settings->len && run < self->n, 0);
+  return self->values[(gsize) setting * self->n + run];
+}
+
+gboolean
+elector_results_is_late (const ElectorResults *self, guint setting, guint run)
+{
+  g_return_val_if_fail (setting < self->experiment->settings->len && run < self->n, FALSE);
+  return self->late[(gsize) setting * self->n + run];
+}
+
+/* The seed that a run was made with. */
+guint64
+elector_results_get_seed (const ElectorResults *self, guint run)
+{
+  return self->experiment->seed + self->first + run;
+}
+
+static int
+compare_runs (gconstpointer a, gconstpointer b, gpointer user_data)
+{
+  const gint64 *values = user_data;
+  gint64 one = values[*(const guint *) a], other = values[*(const guint *) b];
+
+  return one < other ? -1 : one > other;
+}
+
+/* The runs of a setting by their values, equal ones by their numbers: the sort is stable. Owned. */
+guint *
+elector_results_sort (const ElectorResults *self, guint setting)
+{
+  guint *runs = g_new (guint, self->n);
+
+  for (guint i = 0; i < self->n; i++)
+    runs[i] = i;
+  g_qsort_with_data (runs, (int) self->n, sizeof *runs, compare_runs, self->values + (gsize) setting * self->n);
+  return runs;
+}
+
+/* Where among n >= 1 sorted values the smallest stands that percent of 100 of them do not exceed. */
+guint
+elector_results_get_rank (guint n, guint percent)
+{
+  return (guint) MAX (((guint64) n * percent + 99) / 100, 1) - 1;
+}
+
+/* Returns FALSE when there are no values. */
+gboolean
+elector_results_summarize (const ElectorResults *self, guint setting, ElectorSummary *summary)
+{
+  const gint64 *values = self->values + (gsize) setting * self->n;
+  gboolean is_time = self->experiment->quantity->unit == ELECTOR_UNIT_TIME;
+  g_autofree guint *runs = NULL;
+  guint n = self->n;
+
+  *summary = (ElectorSummary) { .n = n, .cut = G_MAXINT64 };
+  if (n == 0)
+    return FALSE;
+  runs = elector_results_sort (self, setting);
+  for (guint i = 0; i < n; i++)
+    {
+      gboolean late = self->late[(gsize) setting * n + i];
+
+      summary->sum += values[i];
+      summary->n_late += late;
+      if (late && is_time)
+        summary->cut = MIN (summary->cut, values[i]);
+    }
+  summary->mean = (double) summary->sum / n;
+  summary->min = values[runs[0]];
+  summary->p10 = values[runs[elector_results_get_rank (n, 10)]];
+  summary->p50 = values[runs[elector_results_get_rank (n, 50)]];
+  summary->p90 = values[runs[elector_results_get_rank (n, 90)]];
+  summary->p99 = values[runs[elector_results_get_rank (n, 99)]];
+  summary->max = values[runs[n - 1]];
+  return TRUE;
+}
+
+/* --- Words --- */
+
+/* A value with its unit, "176.3 ms", or a number. is_cut: it is only known to be larger, "> 20000.0 ms". */
+char *
+elector_results_format_value (const ElectorQuantity *quantity, double value, gboolean is_cut)
+{
+  if (quantity->unit == ELECTOR_UNIT_TIME)
+    /* Translators: a duration in milliseconds; the second one is a lower bound */
+    return g_strdup_printf (is_cut ? _("> %.1f ms") : _("%.1f ms"), value / (double) ELECTOR_MSEC);
+  return g_strdup_printf (value < 100 ? "%.4g" : "%.0f", value);
+}
+
+static void
+append_statement (GString *text, const char *word, gint64 value, const ElectorQuantity *quantity)
+{
+  gboolean is_time = quantity->unit == ELECTOR_UNIT_TIME;
+  g_autofree char *number = g_strdup_printf (is_time ? _("%.0f ms") : "%.0f",
+                                             (double) value / (is_time ? ELECTOR_MSEC : 1));
+
+  if (value != 0)
+    g_string_append_printf (text, "%s%s %s", text->len > 0 ? ", " : "", word, number);
+}
+
+/* What others say of a setting, in words; empty if nobody does. */
+char *
+elector_results_format_statement (const ElectorSetting *setting)
+{
+  const ElectorStatement *statement = &setting->statement;
+  GString *text = g_string_new (NULL);
+
+  append_statement (text, _("mean"), statement->mean, setting->quantity);
+  append_statement (text, _("median"), statement->p50, setting->quantity);
+  append_statement (text, _("worst"), statement->max, setting->quantity);
+  append_statement (text, _("at least"), statement->at_least, setting->quantity);
+  if (text->len > 0)
+    {
+      g_string_prepend (text, ": ");
+      g_string_prepend (text, _(statement->source));
+    }
+  return g_string_free (text, FALSE);
+}
+
+/* How many messages of each type there were on the average. */
+char *
+elector_results_format_types (const ElectorResults *results, guint i)
+{
+  const ElectorSetting *setting = elector_experiment_get_setting (results->experiment, i);
+  const ElectorProtocol *protocol = elector_scenario_get_config (setting->scenario)->protocol;
+  GString *text = g_string_new (NULL);
+
+  for (guint type = 0; type < protocol->messages.length; type++)
+    {
+      guint64 sum = results->by_type[i * ELECTOR_MAX_MESSAGE_TYPES + type];
+
+      if (sum > 0)
+        g_string_append_printf (text, "%s%s %.1f", text->len > 0 ? ", " : "", protocol->messages.ids[type],
+                                (double) sum / results->n);
+    }
+  return g_string_free (text, FALSE);
+}
+
+/* --- Tables for other programs --- */
+
+/* The columns of a table for other programs: what stands behind the recipe of a setting. Times are in microseconds. */
+GStrv
+elector_results_list_columns (const ElectorResults *self)
+{
+  gboolean is_time = self->experiment->quantity->unit == ELECTOR_UNIT_TIME;
+
+  return g_strsplit (is_time ? "crash,starter,name,measure,n,late,mean_us,min_us,p10_us,p50_us,p90_us,p99_us,max_us"
+                             : "crash,starter,name,measure,n,late,mean,min,p10,p50,p90,p99,max", ",", -1);
+}
+
+/* What stands there for a setting; nothing where a value is only known to be larger. NULL: it has no runs. */
+GStrv
+elector_results_list_row (const ElectorResults *self, guint i)
+{
+  const ElectorSetting *setting = elector_experiment_get_setting (self->experiment, i);
+  g_autoptr (GPtrArray) row = g_ptr_array_new ();
+  char mean[G_ASCII_DTOSTR_BUF_SIZE];
+  ElectorSummary s;
+
+  if (!elector_results_summarize (self, i, &s))
+    return NULL;
+  g_ascii_formatd (mean, sizeof mean, "%.3f", s.mean);
+  g_ptr_array_add (row, setting->crashes ? elector_format_range (&setting->crash) : g_strdup (""));
+  g_ptr_array_add (row, g_strdup (elector_starters[setting->starter]));
+  g_ptr_array_add (row, g_strdup (setting->name));
+  g_ptr_array_add (row, g_strdup (setting->quantity->id));
+  g_ptr_array_add (row, g_strdup_printf ("%u", s.n));
+  g_ptr_array_add (row, g_strdup_printf ("%u", s.n_late));
+  g_ptr_array_add (row, g_strdup (s.cut == G_MAXINT64 ? mean : ""));
+  for (guint k = 0; k < 6; k++)
+    {
+      gint64 value = (const gint64[]) { s.min, s.p10, s.p50, s.p90, s.p99, s.max }[k];
+
+      g_ptr_array_add (row, value < s.cut ? g_strdup_printf ("%" PRIi64, value) : g_strdup (""));
+    }
+  g_ptr_array_add (row, NULL);
+  return (GStrv) g_ptr_array_steal (row, NULL);
+}
+
+/* One row for each setting, below a row of names: RFC 4180, but with plain line ends. */
+char *
+elector_results_to_csv (const ElectorResults *self)
+{
+  g_auto (GStrv) columns = elector_results_list_columns (self);
+  g_autofree char *names = g_strjoinv (",", columns), *ids = elector_recipe_format_ids ();
+  GString *text = g_string_new (ids);
+
+  g_string_append_printf (text, ",%s\n", names);
+  for (guint i = 0; i < self->experiment->settings->len; i++)
+    {
+      g_auto (GStrv) row = elector_results_list_row (self, i);
+      g_autofree char *recipe = elector_recipe_format (elector_experiment_get_setting (self->experiment, i)->scenario,
+                                                       self->experiment->seed, NULL);
+
+      if (row == NULL)
+        continue;
+      g_string_append (text, recipe);
+      for (guint k = 0; row[k] != NULL; k++)
+        {
+          g_string_append_c (text, ',');
+          elector_csv_append_field (text, row[k]);
+        }
+      g_string_append_c (text, '\n');
+    }
+  return g_string_free (text, FALSE);
+}

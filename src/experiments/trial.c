@@ -1,0 +1,384 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* One run of an experiment. */
+
+#include "experiments/experiment.h"
+#include "run/elector-run.h"
+
+#include <glib/gi18n-lib.h>
+#include <inttypes.h>
+#include <string.h>
+
+/* How long a system goes on after an election, so that what is left of it has died away. */
+#define REST (3 * ELECTOR_SEC)
+
+/* How long the run goes on that shows a value, so that one sees what came of it. */
+#define EPILOGUE (2 * ELECTOR_SEC)
+
+/* After so many events somebody who wants to cancel is listened to. */
+#define EVENTS_BETWEEN_LOOKS 1024
+
+/* A world that counts. It keeps no trace: an experiment makes very many runs. */
+typedef struct
+{
+  const ElectorSetting *setting;
+  GCancellable *cancellable;
+  ElectorWorld world;
+  ElectorStatus *nodes;         /* by id */
+  guint n_leaders;              /* how many of them lead */
+  ElectorTime leaderless_since; /* valid while n_leaders is 0 */
+  gboolean news;                /* a node is not what it was */
+  guint n_events;
+  ElectorCounts counts; /* what only a trace tells is not in it */
+  ElectorCounts before; /* what had been counted when counting began */
+} Trial;
+
+/* Finds a node for which it holds, or 0. */
+typedef ElectorNodeId (*Condition) (const Trial *self);
+
+static void
+note_status (Trial *self, const ElectorRecord *record)
+{
+  ElectorStatus *node = &self->nodes[record->node];
+  guint before = self->n_leaders;
+
+  self->n_leaders -= elector_status_leads (node);
+  self->news |= elector_status_fold (node, record);
+  self->n_leaders += elector_status_leads (node);
+  if (before == 0 && self->n_leaders > 0)
+    self->counts.leaderless += record->time - self->leaderless_since;
+  else if (before > 0 && self->n_leaders == 0)
+    self->leaderless_since = record->time;
+  self->counts.leader_changes += record->kind == ELECTOR_RECORD_ROLE && record->detail == ELECTOR_ROLE_LEADER;
+}
+
+static guint32
+count_record (ElectorRecord *record, gpointer user_data)
+{
+  Trial *self = user_data;
+  const ElectorProtocol *protocol = self->world.config.protocol;
+
+  if (record->kind == ELECTOR_RECORD_SEND)
+    {
+      self->counts.messages[record->detail]++;
+      self->counts.election_messages += (protocol->quiet_messages >> record->detail & 1) == 0;
+    }
+  else if (record->kind != ELECTOR_RECORD_STEP)
+    note_status (self, record);
+  else if (protocol->steps[record->code].starts_election)
+    {
+      self->counts.elections++;
+      self->counts.split_votes += elector_status_start_election (&self->nodes[record->node]);
+    }
+  return 0;
+}
+
+static ElectorCounts
+read_counts (const Trial *self)
+{
+  ElectorCounts counts = self->counts;
+
+  if (self->n_leaders == 0)
+    counts.leaderless += self->world.time - self->leaderless_since;
+  return counts;
+}
+
+/* Adds what was counted since counting began, without messages that only pass the time if skips_quiet. */
+static void
+add_count (const Trial *self, gboolean skips_quiet, ElectorTrial *trial)
+{
+  guint32 skipped = skips_quiet ? self->world.config.protocol->quiet_messages : 0;
+  ElectorCounts counts = read_counts (self);
+
+  elector_counts_subtract (&counts, &self->before);
+  for (guint i = 0; i < ELECTOR_MAX_MESSAGE_TYPES; i++)
+    {
+      if ((skipped >> i & 1) != 0)
+        counts.messages[i] = 0;
+      trial->by_type[i] += counts.messages[i];
+    }
+  trial->value += elector_counts_get (&counts, self->setting->quantity);
+}
+
+/* --- Conditions --- */
+
+/* The leader that all live nodes follow, or 0. */
+static ElectorNodeId
+find_agreed (const Trial *self)
+{
+  return elector_status_find_agreed (self->nodes + 1, sizeof *self->nodes, self->world.config.n_nodes);
+}
+
+/* The leader with the lowest id, or 0. */
+static ElectorNodeId
+find_leading (const Trial *self)
+{
+  for (guint i = 1; self->n_leaders > 0 && i <= self->world.config.n_nodes; i++)
+    if (elector_status_leads (&self->nodes[i]))
+      return (ElectorNodeId) i;
+  return ELECTOR_NO_NODE;
+}
+
+/* A node that has heard of a leader other than itself, or 0. */
+static ElectorNodeId
+find_hearer (const Trial *self)
+{
+  for (guint i = 1; self->n_leaders > 0 && i <= self->world.config.n_nodes; i++)
+    if (self->nodes[i].leader != i && elector_status_leads (&self->nodes[self->nodes[i].leader]))
+      return (ElectorNodeId) i;
+  return ELECTOR_NO_NODE;
+}
+
+static ElectorNodeId
+find_leader (const Trial *self)
+{
+  ElectorNodeId agreed = find_agreed (self);
+
+  return agreed != ELECTOR_NO_NODE ? agreed : find_leading (self);
+}
+
+/* When an experiment has what it waits for; what is only counted is counted until all agree. */
+static const Condition conditions[] = {
+  [ELECTOR_WAIT_NONE] = find_agreed,
+  [ELECTOR_WAIT_LEADER] = find_leading,
+  [ELECTOR_WAIT_HEARD] = find_hearer,
+  [ELECTOR_WAIT_AGREED] = find_agreed,
+};
+
+/* --- Running --- */
+
+/* Like elector_world_step(). Returns FALSE, too, when it was canceled. */
+static gboolean
+step (Trial *self, ElectorTime until)
+{
+  return elector_world_step (&self->world, until)
+         && (++self->n_events % EVENTS_BETWEEN_LOOKS != 0 || !g_cancellable_is_cancelled (self->cancellable));
+}
+
+/* Lets everything happen up to and including until. */
+static void
+run_to (Trial *self, ElectorTime until)
+{
+  while (step (self, until))
+    ;
+  elector_world_set_time (&self->world, until);
+}
+
+/* Runs on until a condition holds, at most until a time. Returns for whom it does, or 0. */
+static ElectorNodeId
+run_until (Trial *self, Condition condition, ElectorTime until)
+{
+  ElectorNodeId found = condition (self);
+
+  self->news = FALSE;
+  while (found == ELECTOR_NO_NODE && step (self, until))
+    if (self->news)
+      {
+        self->news = FALSE;
+        found = condition (self);
+      }
+  if (found == ELECTOR_NO_NODE)
+    elector_world_set_time (&self->world, until);
+  return found;
+}
+
+/* Does something to a node before anything else that happens in that microsecond, as a fault of a scenario does. */
+static void
+apply (Trial *self, ElectorTime time, ElectorFaultKind kind, ElectorNodeId node, ElectorTrial *trial)
+{
+  ElectorFault *fault = &trial->faults[trial->n_faults++];
+
+  *fault = (ElectorFault) { .time = time, .kind = kind, .node = node };
+  elector_world_set_time (&self->world, time);
+  elector_world_apply (&self->world, fault);
+}
+
+/* Returns FALSE when there is none in time. */
+static gboolean
+crash_leader (Trial *self, guint64 seed, ElectorTrial *trial)
+{
+  const ElectorSetting *setting = self->setting;
+  ElectorTime time, last = setting->crash.high + ELECTOR_EXPERIMENT_LIMIT;
+  ElectorNodeId leader;
+  ElectorRng rng;
+
+  elector_rng_seed (&rng, seed, self->world.config.n_nodes + 1);
+  time = elector_rng_range (&rng, setting->crash);
+  run_to (self, time - 1);
+  while ((leader = find_leader (self)) == ELECTOR_NO_NODE)
+    {
+      if (run_until (self, find_leader, last) == ELECTOR_NO_NODE)
+        return FALSE;
+      time = self->world.time + 1;
+      run_to (self, time - 1);
+    }
+  apply (self, time, ELECTOR_FAULT_CRASH, leader, trial);
+  return TRUE;
+}
+
+/* What an election costs begins when the last heartbeats have arrived, and ends when nothing more comes of it. */
+static gboolean
+counts_messages (const ElectorSetting *setting)
+{
+  return setting->quantity->wait == ELECTOR_WAIT_NONE
+         && setting->quantity->offset <= G_STRUCT_OFFSET (ElectorCounts, election_messages);
+}
+
+/* Counts from a time on. Then somebody may be told to start an election. */
+static void
+start_election (Trial *self, ElectorTime time, ElectorTrial *trial)
+{
+  guint n = self->world.config.n_nodes, starter = n;
+  ElectorNodeId down = trial->faults[0].node; /* or 0 */
+
+  run_to (self, time - 1);
+  self->before = read_counts (self);
+  if (self->setting->starter == ELECTOR_STARTER_TIMEOUT || n < 2)
+    return;
+  if (self->setting->starter == ELECTOR_STARTER_LOWEST)
+    starter = down == 1 ? 2 : 1;
+  else if (down == n)
+    starter = n - 1;
+  apply (self, time, ELECTOR_FAULT_CAMPAIGN, (ElectorNodeId) starter, trial);
+}
+
+static void
+run_crash (Trial *self, guint64 seed, ElectorTrial *trial)
+{
+  const ElectorQuantity *quantity = self->setting->quantity;
+  ElectorTime crash;
+
+  if (!crash_leader (self, seed, trial))
+    {
+      trial->late = TRUE;
+      trial->value = quantity->wait != ELECTOR_WAIT_NONE ? ELECTOR_EXPERIMENT_LIMIT : 0;
+      return;
+    }
+  crash = self->world.time;
+  self->before = read_counts (self);
+  if (self->setting->starter != ELECTOR_STARTER_TIMEOUT || counts_messages (self->setting))
+    start_election (self, crash + self->world.network.config.delay.high + 1, trial);
+  trial->late = run_until (self, conditions[quantity->wait], crash + ELECTOR_EXPERIMENT_LIMIT) == ELECTOR_NO_NODE;
+  if (quantity->wait != ELECTOR_WAIT_NONE)
+    {
+      trial->value = self->world.time - crash;
+      return;
+    }
+  add_count (self, FALSE, trial);
+  if (!counts_messages (self->setting))
+    return;
+  self->before = read_counts (self); /* what still comes of it */
+  run_to (self, self->world.time + REST);
+  add_count (self, TRUE, trial);
+}
+
+/* Nobody crashes; somebody is asked for an election in a settled system. */
+static void
+run_asked (Trial *self, ElectorTrial *trial)
+{
+  ElectorTime settle_time = MAX (elector_config_get_settle_time (&self->world.config), REST);
+
+  run_until (self, find_agreed, ELECTOR_EXPERIMENT_LIMIT);
+  start_election (self, MAX (self->setting->crash.low, self->world.time + settle_time), trial);
+  run_to (self, self->world.time + settle_time);
+  add_count (self, TRUE, trial);
+  trial->late = find_agreed (self) == ELECTOR_NO_NODE;
+}
+
+/* --- Whole runs --- */
+
+static void
+run_whole (Trial *self, guint64 seed, ElectorTrial *trial)
+{
+  ElectorWait wait = self->setting->quantity->wait;
+  ElectorTime until = elector_scenario_get_until (self->setting->scenario);
+
+  if (wait != ELECTOR_WAIT_NONE)
+    {
+      trial->late = run_until (self, conditions[wait], ELECTOR_EXPERIMENT_LIMIT) == ELECTOR_NO_NODE;
+      trial->value = self->world.time;
+      return;
+    }
+  if (self->setting->crashes)
+    crash_leader (self, seed, trial);
+  if (until == ELECTOR_NEVER)
+    until = ELECTOR_EXPERIMENT_UNTIL;
+  run_to (self, MAX (until, self->world.time));
+  add_count (self, FALSE, trial);
+}
+
+/* Adds what the experiment did to the run to what the scenario does. It comes first in its microsecond. */
+static ElectorScenarioParts
+write_parts (const ElectorSetting *setting, guint64 seed, const ElectorTrial *trial)
+{
+  ElectorScenarioParts parts = { 0 };
+
+  elector_scenario_parts_copy (&parts, setting->scenario);
+  parts.seed = seed;
+  g_array_prepend_vals (parts.faults, trial->faults, trial->n_faults);
+  return parts;
+}
+
+/* What is known from a trace: only here one is kept. */
+static void
+read_trace (const ElectorSetting *setting, guint64 seed, ElectorTrial *trial)
+{
+  ElectorScenarioParts parts = write_parts (setting, seed, trial);
+  g_autoptr (ElectorScenario) scenario = elector_scenario_new (&parts);
+  g_autoptr (ElectorRun) run = elector_run_new (scenario);
+  ElectorCounts counts;
+
+  elector_run_advance (run, trial->end);
+  elector_counts_read (&counts, elector_trace_get_end (elector_run_get_trace (run)));
+  trial->value = elector_counts_get (&counts, setting->quantity);
+}
+
+/* Makes one run. The same seed gives the same one. Returns FALSE when it was canceled; trial then says nothing. */
+gboolean
+elector_setting_run (const ElectorSetting *self, guint64 seed, ElectorTrial *trial, GCancellable *cancellable)
+{
+  const ElectorConfig *config = elector_scenario_get_config (self->scenario);
+  Trial state = { .setting = self, .cancellable = cancellable };
+  guint n_faults;
+  const ElectorFault *faults = elector_scenario_get_faults (self->scenario, &n_faults);
+
+  memset (trial, 0, sizeof *trial);
+  state.nodes = g_new0 (ElectorStatus, config->n_nodes + 1);
+  elector_world_init (&state.world, config, elector_scenario_get_network (self->scenario), seed, count_record, &state);
+  elector_world_boot (&state.world);
+  elector_world_schedule (&state.world, faults, n_faults);
+  if (!self->crashes && self->starter != ELECTOR_STARTER_TIMEOUT)
+    run_asked (&state, trial);
+  else if (self->crashes && (self->quantity->flags & ELECTOR_QUANTITY_WHOLE) == 0)
+    run_crash (&state, seed, trial);
+  else
+    run_whole (&state, seed, trial);
+  trial->end = state.world.time;
+  g_free (state.nodes);
+  elector_world_clear (&state.world);
+  if (g_cancellable_is_cancelled (cancellable))
+    return FALSE;
+  if ((self->quantity->flags & (ELECTOR_QUANTITY_BY_PROPERTY | ELECTOR_QUANTITY_WRITES)) != 0)
+    read_trace (self, seed, trial);
+  return TRUE;
+}
+
+/* The run that this seed gives, as a scenario that shows it: what the experiment did is a fault in it. */
+ElectorScenario *
+elector_setting_write_scenario (const ElectorSetting *self, guint64 seed)
+{
+  ElectorScenarioParts parts;
+  ElectorTrial trial;
+
+  elector_setting_run (self, seed, &trial, NULL);
+  parts = write_parts (self, seed, &trial);
+  g_free (parts.title);
+  g_free (parts.description);
+  g_free (parts.tag);
+  parts.tag = g_strdup ("experiment");
+  /* Translators: a curve of an experiment, and the seed of one of its runs */
+  parts.title = g_strdup_printf (_("%s, seed %" PRIu64), self->x_text != NULL ? self->name : self->series, seed);
+  parts.description = g_strdup (_(self->quantity->name));
+  parts.until = trial.end + EPILOGUE;
+  return elector_scenario_new (&parts);
+}

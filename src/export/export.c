@@ -1,0 +1,134 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "export/export.h"
+
+#include "export/paper-run.h"
+#include "export/sequence.h"
+#include "run/run-file.h"
+#include "trace/elector-log.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+#define PICTURES                                                                                                      \
+  (1 << ELECTOR_EXPORT_STAGE | 1 << ELECTOR_EXPORT_TIMELINE | 1 << ELECTOR_EXPORT_STRIP | 1 << ELECTOR_EXPORT_STAGES  \
+   | 1 << ELECTOR_EXPORT_TIMELINES)
+
+const ElectorExportWords elector_export_formats[ELECTOR_N_EXPORT_FORMATS] = {
+  [ELECTOR_EXPORT_SVG] = { "svg", "svg", PICTURES, "SVG", N_("A drawing for web pages and drawing programs") },
+  [ELECTOR_EXPORT_PDF] = { "pdf", "pdf", PICTURES, "PDF", N_("A sheet to print, or for a paper") },
+  [ELECTOR_EXPORT_PNG] = { "png", "png", PICTURES, "PNG", N_("A picture made of pixels") },
+  [ELECTOR_EXPORT_HTML] = { "html", "html", 1 << ELECTOR_EXPORT_PAGE, "HTML", N_("One file that every browser shows") },
+  [ELECTOR_EXPORT_MERMAID] = { "mermaid", "mmd", 1 << ELECTOR_EXPORT_SEQUENCE, "Mermaid",
+                               N_("A text that many wikis and code hosts draw") },
+  [ELECTOR_EXPORT_PLANTUML] = { "plantuml", "puml", 1 << ELECTOR_EXPORT_SEQUENCE, "PlantUML",
+                                N_("A text that PlantUML draws") },
+  [ELECTOR_EXPORT_TEXT] = { "text", "txt", 1 << ELECTOR_EXPORT_LOG, N_("Text"), N_("A line for each event") },
+  [ELECTOR_EXPORT_CSV] = { "csv", "csv", 1 << ELECTOR_EXPORT_LOG | 1 << ELECTOR_EXPORT_MEASURES, "CSV",
+                           N_("A table for spreadsheets and programs") },
+};
+
+const char *const elector_export_subjects[ELECTOR_N_EXPORTS] = {
+  "stage", "timeline", "strip", "page", "sequence", "log", "stages", "timelines", "measures",
+};
+
+gboolean
+elector_export_has_format (ElectorExportSubject subject, ElectorExportFormat format)
+{
+  g_return_val_if_fail (format < ELECTOR_N_EXPORT_FORMATS, FALSE);
+  return (elector_export_formats[format].subjects >> subject & 1) != 0;
+}
+
+/* --- Making it --- */
+
+/* A run on paper is a showdown with one side. Its parts are borrowed. */
+static ElectorShowdownShot
+get_shot (const ElectorExport *self)
+{
+  const char *title = elector_scenario_get_title (elector_run_get_scenario (self->run));
+  const char *algorithm = _(elector_trace_get_config (self->trace)->protocol->name);
+
+  return (ElectorShowdownShot) { .title = (char *) (title != NULL ? title : algorithm), .n_sides = 1,
+                                 .sides = { { .name = (char *) (title != NULL ? algorithm : ""),
+                                              .run = self->run, .trace = self->trace } } };
+}
+
+static GBytes *
+make_hand_out (const ElectorExport *self, GError **error)
+{
+  gboolean is_page = self->subject == ELECTOR_EXPORT_PAGE;
+  ElectorHandOut hand_out;
+  GBytes *bytes;
+
+  if (!elector_hand_out_init (&hand_out, elector_run_get_scenario (self->run), self->trace, self->since, self->until,
+                              is_page ? ELECTOR_HAND_OUT_PAGE_MAX : ELECTOR_HAND_OUT_STRIP_MAX, error))
+    return NULL;
+  bytes = is_page ? elector_hand_out_make_page (&hand_out, error)
+                  : elector_hand_out_print_strip (&hand_out, self->format, error);
+  elector_hand_out_clear (&hand_out);
+  return bytes;
+}
+
+static char *
+make_log (const ElectorExport *self)
+{
+  g_autoptr (ElectorLog) log = elector_log_new ();
+  gboolean as_csv = self->format == ELECTOR_EXPORT_CSV;
+  g_autofree char *ids = NULL, *recipe = NULL;
+
+  elector_log_set_trace (log, self->trace);
+  elector_log_set_filter (log, self->all, ELECTOR_NO_NODE, NULL);
+  elector_log_set_cursor (log, elector_trace_find_time (self->trace, self->until));
+  /* No recipe repeats what a real cluster did. */
+  if (as_csv && elector_run_get_source (self->run) == NULL)
+    {
+      ids = elector_recipe_format_ids ();
+      recipe = elector_recipe_format_run (self->run, self->until);
+    }
+  return elector_log_format (log, as_csv, self->since, ids, recipe);
+}
+
+static char *
+make_sequence (const ElectorExport *self)
+{
+  const char *title = elector_scenario_get_title (elector_run_get_scenario (self->run));
+  ElectorSequenceLanguage language =
+    self->format == ELECTOR_EXPORT_MERMAID ? ELECTOR_SEQUENCE_MERMAID : ELECTOR_SEQUENCE_PLANTUML;
+
+  return elector_sequence_format (self->trace, language, title, self->since, self->until, self->all);
+}
+
+/* Returns the contents of the file. Errors: G_IO_ERROR_FAILED, if a picture cannot be drawn;
+ * G_IO_ERROR_NOT_FOUND, if nothing decisive happens. */
+GBytes *
+elector_export_make (const ElectorExport *self, GError **error)
+{
+  ElectorShowdownShot shot = self->shot != NULL ? *self->shot : get_shot (self);
+  char *text;
+
+  g_return_val_if_fail (elector_export_has_format (self->subject, self->format), NULL);
+
+  switch (self->subject)
+    {
+    case ELECTOR_EXPORT_STAGE:
+    case ELECTOR_EXPORT_STAGES:
+      return elector_paper_print_stages (self->format, &shot, self->at, error);
+    case ELECTOR_EXPORT_TIMELINE:
+    case ELECTOR_EXPORT_TIMELINES:
+      return elector_paper_print_timelines (self->format, &shot, self->since, self->until, error);
+    case ELECTOR_EXPORT_STRIP:
+    case ELECTOR_EXPORT_PAGE:
+      return make_hand_out (self, error);
+    case ELECTOR_EXPORT_SEQUENCE:
+      text = make_sequence (self);
+      break;
+    case ELECTOR_EXPORT_MEASURES:
+      text = elector_showdown_shot_to_csv (self->shot, self->at);
+      break;
+    case ELECTOR_EXPORT_LOG:
+    case ELECTOR_N_EXPORTS:
+    default:
+      text = make_log (self);
+    }
+  return g_bytes_new_take (text, strlen (text));
+}

@@ -1,0 +1,258 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "base/units.h"
+#include "export/hand-out-frame.h"
+#include "export/paper-run.h"
+#include "trace/beats.h"
+
+#include <glib/gi18n-lib.h>
+#include <math.h>
+
+#define MAX_WEIGHT 2
+
+/* How much a beat tells: most if it decides who leads, least if nobody acts towards others in it. */
+static int
+get_weight (const ElectorBeat *beat)
+{
+  static const ElectorCommonBeat decisive[] = {
+    ELECTOR_BEAT_LEADER_CRASHES, ELECTOR_BEAT_CRASHES,     ELECTOR_BEAT_FREEZES,      ELECTOR_BEAT_WAKES_LEADING,
+    ELECTOR_BEAT_SPLIT,          ELECTOR_BEAT_WHOLE,       ELECTOR_BEAT_TWO_LEADERS,  ELECTOR_BEAT_MANY_LEADERS,
+    ELECTOR_BEAT_OLD_LEADER,     ELECTOR_BEAT_LOST_WRITE,  ELECTOR_BEAT_LEADER_DOWN,  ELECTOR_BEAT_DOWN,
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (decisive); i++)
+    if (beat->text == &elector_common_beats[decisive[i]])
+      return MAX_WEIGHT;
+  return beat->crowns ? MAX_WEIGHT : beat->messages != NULL;
+}
+
+/* Finds the beats that begin from since to until. If there are more than max, takes those that tell most, and of equal
+ * ones the first. Free with elector_hand_out_clear(). Errors: G_IO_ERROR_NOT_FOUND, if there is none. */
+gboolean
+elector_hand_out_init (ElectorHandOut *self, ElectorScenario *scenario, ElectorTrace *trace, ElectorTime since,
+                       ElectorTime until, guint max, GError **error)
+{
+  const ElectorBeats *beats = elector_trace_get_beats (trace);
+  ElectorTime oldest = elector_trace_get_record (trace, elector_trace_get_first (trace))->time;
+  guint first = elector_beats_find (beats, 0, MAX (since, oldest)), end = elector_beats_find (beats, G_MAXUINT, until);
+  g_autofree gboolean *chosen = g_new0 (gboolean, end);
+  guint n = 0;
+
+  for (int weight = MAX_WEIGHT; weight >= 0; weight--)
+    for (guint i = first; i < end && n < max; i++)
+      if (get_weight (elector_beats_get (beats, i)) == weight)
+        {
+          chosen[i] = TRUE;
+          n++;
+        }
+  *self = (ElectorHandOut) { scenario, 0, g_new (const ElectorBeat *, n), g_new0 (ElectorState, n) };
+  for (guint i = first; i < end; i++)
+    if (chosen[i])
+      {
+        const ElectorBeat *beat = elector_beats_get (beats, i);
+        ElectorTime time = MIN (MAX (beat->last_time, (beat->time + beat->until) / 2), until);
+        guint position = G_MAXUINT;
+
+        elector_trace_seek (trace, &self->states[self->n], &position, elector_trace_find_time (trace, time), time);
+        self->beats[self->n++] = beat;
+      }
+  if (n == 0)
+    g_set_error_literal (error, G_IO_ERROR, G_IO_ERROR_NOT_FOUND, _("Nothing decisive happens in this time."));
+  return n > 0;
+}
+
+void
+elector_hand_out_clear (ElectorHandOut *self)
+{
+  for (guint i = 0; i < self->n; i++)
+    elector_state_clear (&self->states[i]);
+  g_free (self->states);
+  g_free (self->beats);
+}
+
+/* --- A strip --- */
+
+/* More pictures than these need a second row. */
+#define MAX_COLUMNS 5
+
+#define STRIP_WIDTH 344.0
+#define STRIP_HEIGHT 216.0
+#define GAP 20.0
+
+/* The stage is made smaller, or there would be no room for the words beside the nodes. */
+#define SCALE 0.8
+
+/* Left of a sentence is its number. */
+#define NUMBER_WIDTH 24.0
+
+typedef struct
+{
+  const ElectorHandOut *story;
+  guint n_columns;
+  double width;
+  double height; /* known when it has been painted */
+} Strip;
+
+/* Paints a picture and what stands below it. Returns where that ends. */
+static double
+paint_beat (ElectorPen *pen, const ElectorHandOut *story, guint i, double x, double y)
+{
+  const ElectorInk number_ink = { 22, TRUE, ELECTOR_COLOR_FOREGROUND, 0.5 };
+  const ElectorInk sentence_ink = { 13, TRUE, ELECTOR_COLOR_FOREGROUND, 1 };
+  const ElectorInk time_ink = { 11, FALSE, ELECTOR_COLOR_FOREGROUND, 0.7 };
+  const ElectorState *state = &story->states[i];
+  const ElectorBeat *beat = story->beats[i];
+  g_autofree char *number = g_strdup_printf ("%u", i + 1), *time = elector_format_seconds (beat->time);
+  double room = STRIP_WIDTH - NUMBER_WIDTH;
+
+  pen->box (pen, ELECTOR_COLOR_FOREGROUND, 0.25, x, y, STRIP_WIDTH, STRIP_HEIGHT, 10, TRUE);
+  pen->push (pen, x, y, 0);
+  cairo_scale (pen->cr, SCALE, SCALE);
+  elector_paper_paint_stage (pen, state, beat, state->time, STRIP_WIDTH / SCALE, STRIP_HEIGHT / SCALE);
+  pen->pop (pen);
+  y += STRIP_HEIGHT + 10;
+  elector_pen_write (pen, number, &number_ink, x, y + 9, 0, G_MAXDOUBLE);
+  x += NUMBER_WIDTH;
+  y += elector_pen_write_lines (pen, elector_beat_get_sentence (beat, state->config), &sentence_ink, x, y, room) + 2;
+  return y + elector_pen_write_lines (pen, time, &time_ink, x, y, room);
+}
+
+static void
+paint_strip (ElectorPen *pen, gpointer user_data)
+{
+  const ElectorInk title_ink = { 18, TRUE, ELECTOR_COLOR_FOREGROUND, 1 };
+  const ElectorInk caption_ink = { 11, FALSE, ELECTOR_COLOR_FOREGROUND, 0.75 };
+  Strip *self = user_data;
+  const ElectorHandOut *story = self->story;
+  g_autofree char *title = elector_paper_format_title (story->scenario);
+  g_autofree char *caption = elector_paper_format_caption (story->scenario);
+  double x = ELECTOR_PAPER_MARGIN, y = 16, room = self->width - 2 * ELECTOR_PAPER_MARGIN, bottom;
+
+  y += elector_pen_write_lines (pen, title, &title_ink, x, y, room) + 2;
+  if (elector_scenario_get_title (story->scenario) != NULL)
+    y += elector_pen_write_lines (pen, caption, &caption_ink, x, y, room);
+  bottom = y + 12 - GAP;
+  for (guint i = 0; i < story->n; i++)
+    {
+      guint column = i % self->n_columns;
+
+      if (column == 0)
+        y = bottom + GAP;
+      bottom = fmax (bottom, paint_beat (pen, story, i, x + column * (STRIP_WIDTH + GAP), y));
+    }
+  y = elector_paper_paint_stage_legend (pen, story->states, story->n, x, x + room,
+                                        bottom + GAP + ELECTOR_PAPER_LEGEND_HEIGHT / 2);
+  self->height = y + ELECTOR_PAPER_MARGIN;
+}
+
+/* Prints the beats side by side, and below them the signs that occur. Errors: see elector_paper_print(). */
+GBytes *
+elector_hand_out_print_strip (const ElectorHandOut *self, ElectorExportFormat format, GError **error)
+{
+  guint n_columns = self->n > MAX_COLUMNS ? (self->n + 1) / 2 : self->n;
+  Strip strip = { self, n_columns, 2 * ELECTOR_PAPER_MARGIN + n_columns * (STRIP_WIDTH + GAP) - GAP, 1 };
+  g_autofree char *title = elector_paper_format_title (self->scenario);
+  g_autoptr (GBytes) trial =
+    elector_paper_print (ELECTOR_EXPORT_SVG, strip.width, strip.height, title, paint_strip, &strip, error);
+
+  if (trial == NULL)
+    return NULL;
+  return elector_paper_print (format, strip.width, strip.height, title, paint_strip, &strip, error);
+}
+
+/* --- A page --- */
+
+/* A picture: the stage, and two rows of the legend. */
+#define PAGE_WIDTH 440.0
+#define PAGE_STAGE_HEIGHT 280.0
+#define PAGE_HEIGHT (PAGE_STAGE_HEIGHT + 2 * ELECTOR_PAPER_LEGEND_HEIGHT)
+
+/* Paints the first beat. */
+static void
+paint_picture (ElectorPen *pen, gpointer user_data)
+{
+  const ElectorHandOut *self = user_data;
+
+  pen->palette.colors[ELECTOR_COLOR_BACKGROUND].blue = 0.5f; /* no other color is like that: see fit_in() */
+  elector_paper_paint_stage (pen, self->states, self->beats[0], self->states->time, PAGE_WIDTH, PAGE_STAGE_HEIGHT);
+  elector_paper_paint_stage_legend (pen, self->states, 1, 8, PAGE_WIDTH,
+                                    PAGE_STAGE_HEIGHT + ELECTOR_PAPER_LEGEND_HEIGHT / 2);
+}
+
+/* Makes an SVG file a part of a page: its ids are its own; black, and what is behind all, have the page's colors. */
+static char *
+fit_in (GBytes *svg, guint number)
+{
+  g_autofree char *id = g_strdup_printf ("\\1p%u-", number);
+  const char *const changes[][2] = {
+    { "\\A<\\?xml[^>]*>\\s*<svg[^>]*>\\s*", "" },
+    { "<rect x=\"0\" y=\"0\"[^>]*rgb\\(100%, ?100%, ?100%\\)[^>]*>\\s*", "" }, /* the sheet */
+    { "rgb\\(0%, ?0%, ?0%\\)", "currentColor" },
+    { "rgb\\(100%, ?100%, ?50%\\)", "var(--ground)" },
+    { "( id=\"|href=\"#|url\\(#)", id },
+  };
+  char *text = g_strndup (g_bytes_get_data (svg, NULL), g_bytes_get_size (svg));
+
+  for (guint i = 0; i < G_N_ELEMENTS (changes); i++)
+    {
+      g_autoptr (GRegex) regex = g_regex_new (changes[i][0], G_REGEX_RAW, 0, NULL);
+      g_autofree char *old = text;
+
+      text = g_regex_replace (regex, old, -1, 0, changes[i][1], 0, NULL);
+    }
+  return text;
+}
+
+static gboolean
+add_beat (GString *page, const ElectorHandOut *self, guint i, GError **error)
+{
+  const ElectorBeat *beat = self->beats[i];
+  const ElectorState *state = &self->states[i];
+  ElectorHandOut rest = { .beats = &self->beats[i], .states = &self->states[i] };
+  g_autoptr (GBytes) svg =
+    elector_paper_print (ELECTOR_EXPORT_SVG, PAGE_WIDTH, PAGE_HEIGHT, "", paint_picture, &rest, error);
+  g_autofree char *time = elector_format_seconds (beat->time), *headline = elector_state_format_headline (state);
+  g_autofree char *drawing = NULL, *text = NULL;
+
+  if (svg == NULL)
+    return FALSE;
+  drawing = fit_in (svg, i + 1);
+  text = g_markup_printf_escaped ("<li>\n<small>%u / %u · %s</small>\n<p>%s</p>\n"
+                                  "<svg viewBox=\"0 0 %g %g\" role=\"img\" aria-label=\"%s\">\n",
+                                  i + 1, self->n, time, elector_beat_get_sentence (beat, state->config), PAGE_WIDTH,
+                                  PAGE_HEIGHT, headline);
+  g_string_append_printf (page, "%s%s</li>\n", text, drawing);
+  return TRUE;
+}
+
+/* Returns the contents of an HTML file. Errors: see elector_paper_print(). */
+GBytes *
+elector_hand_out_make_page (const ElectorHandOut *self, GError **error)
+{
+  g_autofree char *title = elector_paper_format_title (self->scenario);
+  g_autofree char *caption = elector_paper_format_caption (self->scenario);
+  const char *const words[][2] = {
+    /* Translators: the code of the language that you translate to, like "de" */
+    { "<!--LANGUAGE-->", C_("language", "en") },
+    { "<!--TITLE-->", title },
+    { "<!--CAPTION-->", elector_scenario_get_title (self->scenario) != NULL ? caption : "" },
+    { "<!--PREVIOUS-->", _("Previous") },
+    { "<!--NEXT-->", _("Next") },
+  };
+  g_autoptr (GBytes) frame =
+    g_resource_lookup_data (elector_hand_out_get_resource (), "/org/elector/Elector/hand-out.html", 0, NULL);
+  g_autoptr (GString) page = g_string_new_len (g_bytes_get_data (frame, NULL), (gssize) g_bytes_get_size (frame));
+  g_autoptr (GString) beats = g_string_new (NULL);
+
+  for (guint i = 0; i < self->n; i++)
+    if (!add_beat (beats, self, i, error))
+      return NULL;
+  for (guint i = 0; i < G_N_ELEMENTS (words); i++)
+    {
+      g_autofree char *text = g_markup_escape_text (words[i][1], -1);
+
+      g_string_replace (page, words[i][0], text, 0);
+    }
+  g_string_replace (page, "<!--BEATS-->", beats->str, 1);
+  return g_string_free_to_bytes (g_steal_pointer (&page));
+}

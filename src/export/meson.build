@@ -1,0 +1,19 @@
+export_sources = files(
+  'export.c',
+  'hand-out.c',
+  'paper-run.c',
+  'sequence.c',
+  'showdown-shot.c',
+)
+
+# What is around the pictures of a web page.
+export_resources = gnome.compile_resources('hand-out-frame', 'hand-out.gresource.xml', c_name: 'elector_hand_out')
+
+export_lib = static_library('elector-export', export_sources, export_resources,
+  dependencies: scene_dep,
+)
+
+export_dep = declare_dependency(
+  link_with: export_lib,
+  dependencies: scene_dep,
+)

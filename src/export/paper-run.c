@@ -1,0 +1,526 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "export/paper-run.h"
+
+#include "base/units.h"
+#include "scene/stage-paint.h"
+#include "scene/timeline-scene.h"
+#include "trace/quantity.h"
+
+#include <glib/gi18n-lib.h>
+
+/* The width of the lanes depends on how much time they show, within these limits. */
+#define USEC_PER_POINT 2500.0
+#define LANES_WIDTH_MIN 640.0
+#define LANES_WIDTH_MAX 1400.0
+
+/* The height of a lane, and of all lanes at most. */
+#define ROW_HEIGHT 34.0
+#define ROWS_HEIGHT_MAX 800.0
+
+/* Beside small nodes: the size of the squares of logs, and up to how many nodes have one. The ring stays at least this
+ * share of its height wide. */
+#define ENTRY_SIZE_MIN 10.0
+#define ENTRY_SIZE_MAX 14.0
+#define MAX_LOGS 5
+#define RING_SHARE 0.75
+
+/* The legend: the width of a sign, where its word begins; the gap between two of them; and the sizes of signs. */
+#define SIGN_ROOM 22.0
+#define ENTRY_GAP 16.0
+#define MESSAGE_SIZE 14.0
+#define MARK_SIZE 13.0
+#define NODE_RADIUS 7.0
+
+/* Returns "Bully, 5 nodes, seed 1", translated. */
+char *
+elector_paper_format_caption (ElectorScenario *scenario)
+{
+  const ElectorConfig *config = elector_scenario_get_config (scenario);
+  g_autofree char *seed = g_strdup_printf ("%" G_GUINT64_FORMAT, elector_scenario_get_seed (scenario));
+
+  /* Translators: an algorithm, how many nodes, a number */
+  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s, %u node, seed %s", "%s, %u nodes, seed %s",
+                                       config->n_nodes),
+                          _(config->protocol->name), config->n_nodes, seed);
+}
+
+/* The title of the scenario, or the caption if it has none. */
+char *
+elector_paper_format_title (ElectorScenario *scenario)
+{
+  const char *title = elector_scenario_get_title (scenario);
+
+  return title != NULL ? g_strdup (title) : elector_paper_format_caption (scenario);
+}
+
+/* --- The legend --- */
+
+/* The signs and their words, in rows from left to right. */
+typedef struct
+{
+  ElectorPen *pen;
+  double left;
+  double right;
+  double x; /* where the next sign goes */
+  double y; /* the middle of its row */
+} Legend;
+
+/* Adds a sign with its word, which is translated. */
+static void
+add_sign (Legend *self, ElectorSign sign, const char *word)
+{
+  const ElectorInk ink = { 10, FALSE, ELECTOR_COLOR_FOREGROUND, 1 };
+  double width = SIGN_ROOM + elector_pen_measure (self->pen, word, &ink, NULL);
+
+  if (self->x > self->left && self->x + width > self->right)
+    {
+      self->x = self->left;
+      self->y += ELECTOR_PAPER_LEGEND_HEIGHT;
+    }
+  self->pen->sign (self->pen, &sign, self->x + SIGN_ROOM / 2 - 2, self->y + (sign.mark == ELECTOR_MARK_CROWN ? 2 : 0));
+  elector_pen_write (self->pen, word, &ink, self->x + SIGN_ROOM, self->y, 0, G_MAXDOUBLE);
+  self->x += width + ENTRY_GAP;
+}
+
+/* Adds the signs of the messages of type i that say what is in meanings[i]: bit k stands for ElectorMeaning k, or OTHER
+ * for what the type says. */
+static void
+add_messages (Legend *self, const ElectorProtocol *protocol, const guint8 *meanings)
+{
+  for (guint i = 0; i < protocol->messages.length; i++)
+    for (guint meaning = 0; meaning < ELECTOR_N_MEANINGS; meaning++)
+      if ((meanings[i] >> meaning & 1) != 0)
+        add_sign (self,
+                  meaning == ELECTOR_MEANING_OTHER
+                    ? elector_sign_for_message (protocol, i, ELECTOR_ALL_FLAGS, MESSAGE_SIZE)
+                    : elector_sign_for_meaning ((ElectorMeaning) meaning, MESSAGE_SIZE),
+                  protocol->messages.ids[i]);
+}
+
+/* --- The stage --- */
+
+/* Paints the signs of the roles and messages that occur in any of the states, in rows between left and right; y is the
+ * middle of the first row. Returns that of the last one. */
+double
+elector_paper_paint_stage_legend (ElectorPen *pen, const ElectorState *states, guint n_states, double left,
+                                  double right, double y)
+{
+  gboolean conditions[ELECTOR_N_CONDITIONS] = { FALSE }, roles[ELECTOR_N_ROLES] = { FALSE };
+  guint8 meanings[ELECTOR_MAX_MESSAGE_TYPES] = { 0 };
+  Legend legend = { pen, left, right, left, y };
+
+  for (const ElectorState *state = states; state < states + n_states; state++)
+    {
+      for (guint i = 0; i < state->config->n_nodes; i++)
+        if (state->nodes[i].status.condition == ELECTOR_CONDITION_UP)
+          roles[state->nodes[i].status.role] = TRUE;
+        else
+          conditions[state->nodes[i].status.condition] = TRUE;
+      for (guint i = 0; i < state->n_flights; i++)
+        if (state->flights[i].from != ELECTOR_NO_NODE)
+          meanings[state->flights[i].type] |= (guint8) (1 << state->flights[i].meaning);
+    }
+  for (guint i = ELECTOR_N_ROLES; i > 0; i--)
+    if (roles[i - 1])
+      add_sign (&legend, elector_sign_for_node (i - 1, ELECTOR_CONDITION_UP, FALSE, NODE_RADIUS),
+                elector_vocabulary_get_role (states->config, 0, i - 1));
+  for (guint i = 0; i < ELECTOR_N_CONDITIONS; i++)
+    if (conditions[i])
+      add_sign (&legend, elector_sign_for_node (ELECTOR_ROLE_FOLLOWER, i, FALSE, NODE_RADIUS),
+                elector_condition_to_text (i));
+  add_messages (&legend, states->config->protocol, meanings);
+  return legend.y;
+}
+
+/* How large the squares of logs are beside nodes that have no room for words; 0: there are none. */
+static double
+get_entry_size (const ElectorState *state, double width, double height)
+{
+  double size = MIN (ENTRY_SIZE_MAX, (width - RING_SHARE * height) / 2 / ELECTOR_STAGE_MAX_ENTRIES);
+
+  return size >= ENTRY_SIZE_MIN && state->config->protocol->has_log && state->client.asked > 0
+             && state->config->n_nodes <= MAX_LOGS ? size : 0;
+}
+
+/* entry: the size of the squares of all logs; 0: only leaders show theirs, if there is room for words. */
+static void
+paint_nodes (ElectorPen *pen, const ElectorStageScene *scene, const ElectorState *state, const ElectorBeat *beat,
+             double entry)
+{
+  guint32 newest_term = elector_state_get_newest_term (state);
+  double reach = scene->node_radius + elector_stage_get_margin (scene->node_radius) + 2;
+
+  for (guint i = 0; i < scene->n_nodes; i++)
+    {
+      double side = scene->nodes[i].x < scene->center.x ? -1 : 1;
+      ElectorStageNode picture;
+
+      elector_stage_node_read (&picture, state, beat, newest_term, (ElectorNodeId) (i + 1), entry > 0);
+      if (entry > 0 && picture.has_log)
+        elector_stage_paint_log (pen, &picture, scene->nodes[i].x + side * reach, scene->nodes[i].y,
+                                 side < 0 ? 1 : 0, entry);
+      elector_stage_paint_node (pen, &picture, elector_stage_scene_get_label (scene, &state->nodes[i].status, i + 1),
+                                scene->node_radius, elector_pen_snap (pen, scene->nodes[i].x),
+                                elector_pen_snap (pen, scene->nodes[i].y));
+    }
+}
+
+/* Paints the nodes, the links and the messages under way. state: of the run at that time. beat: the one that is told
+ * then, or NULL. The upper left corner is the origin. */
+void
+elector_paper_paint_stage (ElectorPen *pen, const ElectorState *state, const ElectorBeat *beat, ElectorTime time,
+                           double width, double height)
+{
+  gboolean has_dots = elector_state_count_flights (state) > ELECTOR_STAGE_MAX_LETTERS;
+  ElectorStageScene scene;
+  double entry = 0;
+
+  if (beat != NULL && beat->messages == NULL) /* nobody acts towards others */
+    beat = NULL;
+  elector_stage_scene_init (&scene, state->config->n_nodes, width, height,
+                            elector_stage_measure_label (pen, state->config, FALSE));
+  if (scene.labels == NULL)
+    entry = get_entry_size (state, width, height);
+  if (entry > 0)
+    {
+      elector_stage_scene_clear (&scene);
+      elector_stage_scene_init (&scene, state->config->n_nodes, width - 2 * ELECTOR_STAGE_MAX_ENTRIES * entry, height,
+                                (ElectorPoint) { 0 });
+    }
+  pen->push (pen, ELECTOR_STAGE_MAX_ENTRIES * entry, 0, 0);
+  elector_stage_zones_arrange (&scene, &state->network);
+  elector_stage_zones_outline (&scene, state->config, pen);
+  elector_stage_links_paint (pen->cr, &scene, state, &pen->palette);
+  elector_stage_zones_write (pen, &scene, state->config);
+  elector_stage_paint_timers (pen, &scene, state, time);
+  if (has_dots) /* below the nodes, whose numbers they would hide */
+    elector_stage_paint_messages (pen, &scene, state, beat, time, FALSE);
+  paint_nodes (pen, &scene, state, beat, entry);
+  if (!has_dots)
+    elector_stage_paint_messages (pen, &scene, state, beat, time, FALSE);
+  pen->pop (pen);
+  elector_stage_scene_clear (&scene);
+}
+
+/* --- The timeline --- */
+
+/* Lays out the lanes of a run from since to until, which is later. Free with elector_timeline_scene_clear(). */
+static void
+lay_out_lanes (ElectorTimelineScene *scene, ElectorTrace *trace, ElectorTime since, ElectorTime until)
+{
+  guint n_nodes = elector_trace_get_config (trace)->n_nodes;
+  double width = CLAMP ((double) (until - since) / USEC_PER_POINT, LANES_WIDTH_MIN, LANES_WIDTH_MAX);
+
+  elector_timeline_scene_init (scene);
+  elector_timeline_scene_set_size (scene, n_nodes, scene->left + width,
+                                   scene->top + MIN (n_nodes * ROW_HEIGHT, ROWS_HEIGHT_MAX) + 4);
+  scene->end = elector_trace_get_end (trace)->time;
+  elector_timeline_scene_show (scene, since, MAX (until - since, 1));
+  elector_timeline_scene_update (scene, elector_trace_get_history (trace));
+}
+
+static void
+add_marks (Legend *legend, const ElectorTimelineScene *scene)
+{
+  const char *const words[ELECTOR_N_MARKS] = { [ELECTOR_MARK_MENDED] = N_("mended"),
+                                               [ELECTOR_MARK_FAULT] = N_("fault"),
+                                               [ELECTOR_MARK_BROKEN] = N_("broken, not promised"),
+                                               [ELECTOR_MARK_BROKEN_PROMISE] = N_("broken promise"),
+                                               [ELECTOR_MARK_LOST] = N_("lost") };
+  gboolean seen[ELECTOR_N_MARKS] = { FALSE };
+
+  for (guint i = 0; i < scene->marks->len; i++)
+    seen[g_array_index (scene->marks, ElectorTimelineMark, i).kind] = TRUE;
+  for (guint i = 0; i < scene->arrows->len; i++)
+    {
+      const ElectorTimelineArrow *arrow = &g_array_index (scene->arrows, ElectorTimelineArrow, i);
+
+      seen[ELECTOR_MARK_LOST] |= arrow->fate == ELECTOR_TIMELINE_LOST && !arrow->faint;
+    }
+  for (guint i = 0; i < ELECTOR_N_MARKS; i++)
+    if (seen[i])
+      add_sign (legend, elector_sign_for_mark (i, MARK_SIZE), _(words[i]));
+}
+
+/* Paints the lanes, whose upper left corner is at left and top. Below them come the signs of the messages and marks
+ * that occur, in rows as wide as the lanes. */
+static void
+paint_lanes (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConfig *config, double left, double top)
+{
+  guint8 meanings[ELECTOR_MAX_MESSAGE_TYPES] = { 0 };
+  Legend legend = { pen, left, left + scene->width, left, top + scene->height + ELECTOR_PAPER_LEGEND_HEIGHT * 0.75 };
+
+  pen->push (pen, left, top, 0);
+  elector_timeline_paint_ground (pen, scene, config);
+  elector_timeline_paint_arrows (pen, scene, config->protocol,
+                                 (const ElectorTimelineArrow *) (gpointer) scene->arrows->data, scene->arrows->len,
+                                 FALSE);
+  pen->pop (pen);
+  for (guint i = 0; i < scene->arrows->len; i++)
+    meanings[g_array_index (scene->arrows, ElectorTimelineArrow, i).type] = 1 << ELECTOR_MEANING_OTHER;
+  add_messages (&legend, config->protocol, meanings);
+  add_marks (&legend, scene);
+}
+
+/* --- Sheets --- */
+
+/* Above all: title and caption. */
+#define HEAD_HEIGHT 66.0
+
+/* Columns of the stages: from above, the name and the headline, the stage, the legend, the quantities. */
+#define COLUMN_GAP 32.0
+#define COLUMN_HEAD_HEIGHT 48.0
+#define STAGE_HEIGHT 340.0
+#define QUANTITY_HEIGHT 20.0
+#define QUANTITY_NAME_WIDTH 118.0
+#define QUANTITY_NUMBER_WIDTH 60.0
+
+/* Above the lanes of each timeline: the name and the quantities. */
+#define LANES_HEAD_HEIGHT 26.0
+#define LANES_GAP 14.0
+
+/* Text that does not fit is made smaller, down to this size. */
+#define SMALLEST_TEXT 7.0
+
+static const ElectorInk title_ink = { 18, TRUE, ELECTOR_COLOR_FOREGROUND, 1 };
+static const ElectorInk name_ink = { 15, TRUE, ELECTOR_COLOR_FOREGROUND, 1 };
+static const ElectorInk text_ink = { 12, FALSE, ELECTOR_COLOR_FOREGROUND, 1 };
+static const ElectorInk small_ink = { 11, FALSE, ELECTOR_COLOR_FOREGROUND, 0.75 };
+static const ElectorInk number_ink = { 12, TRUE, ELECTOR_COLOR_FOREGROUND, 1 };
+
+typedef struct
+{
+  const ElectorShowdownShot *shot;
+  double width;
+  double column_width;
+  guint n_legend_rows;
+  ElectorTime since; /* of timelines */
+  ElectorTime time;  /* of the stages, and where timelines end */
+  ElectorState states[ELECTOR_SHOWDOWN_MAX];
+  ElectorCounts counts[ELECTOR_SHOWDOWN_MAX];
+  GPtrArray *quantities; /* of ElectorQuantity: those of which there is anything to count in any of the runs */
+  ElectorTimelineScene lanes[ELECTOR_SHOWDOWN_MAX];
+} Sheet;
+
+static void
+init_states (Sheet *self)
+{
+  guint n;
+  const ElectorQuantity *quantities = elector_quantities_get (&n);
+
+  for (guint i = 0; i < self->shot->n_sides; i++)
+    {
+      elector_showdown_side_get_state (&self->shot->sides[i], self->time, &self->states[i]);
+      elector_counts_read (&self->counts[i], &self->states[i]);
+    }
+  self->quantities = g_ptr_array_new ();
+  for (guint i = 0; i < n; i++)
+    {
+      gboolean is_used = FALSE;
+
+      for (guint side = 0; side < self->shot->n_sides; side++)
+        is_used |= elector_counts_uses (&self->counts[side], &quantities[i]);
+      if (is_used && self->shot->n_sides > 1 && (quantities[i].flags & ELECTOR_QUANTITY_COMPARED) != 0)
+        g_ptr_array_add (self->quantities, (gpointer) &quantities[i]);
+    }
+}
+
+static void
+clear_states (Sheet *self)
+{
+  for (guint i = 0; i < self->shot->n_sides; i++)
+    elector_state_clear (&self->states[i]);
+  g_ptr_array_unref (self->quantities);
+}
+
+/* Writes text in the largest size that fits. Writes nothing if even the smallest does not. */
+static void
+write_fitting (ElectorPen *pen, const char *text, const ElectorInk *ink, double x, double y, double align,
+               double room)
+{
+  ElectorInk smaller = *ink;
+
+  while (elector_pen_write (pen, text, &smaller, x, y, align, room) == 0 && smaller.size > SMALLEST_TEXT)
+    smaller.size -= 0.5;
+}
+
+static const char *
+get_title (const Sheet *self)
+{
+  return self->shot->title != NULL ? self->shot->title : _("The same system, the same faults, the same time");
+}
+
+/* Writes what all runs have in common. when: the time or the times that are shown. */
+static void
+paint_head (ElectorPen *pen, const Sheet *self, const char *when)
+{
+  ElectorScenario *scenario = elector_run_get_scenario (self->shot->sides[0].run);
+  guint n_nodes = elector_scenario_get_config (scenario)->n_nodes;
+  g_autofree char *seed = g_strdup_printf ("%" G_GUINT64_FORMAT, elector_scenario_get_seed (scenario));
+  /* Translators: how many nodes, a number */
+  g_autofree char *caption = g_strdup_printf (
+    g_dngettext (GETTEXT_PACKAGE, "%u node, seed %s", "%u nodes, seed %s", n_nodes), n_nodes, seed);
+  double right = self->width - ELECTOR_PAPER_MARGIN, room;
+
+  room = right - ELECTOR_PAPER_MARGIN - 16 - elector_pen_write (pen, when, &text_ink, right, 30, 1, G_MAXDOUBLE);
+  write_fitting (pen, get_title (self), &title_ink, ELECTOR_PAPER_MARGIN, 30, 0, room);
+  elector_pen_write (pen, caption, &small_ink, ELECTOR_PAPER_MARGIN, 52, 0, G_MAXDOUBLE);
+}
+
+/* --- Stages --- */
+
+static void
+paint_quantities (ElectorPen *pen, const Sheet *self, guint side, double x, double y)
+{
+  double after_number = QUANTITY_NAME_WIDTH + QUANTITY_NUMBER_WIDTH;
+  double detail_width = self->column_width - after_number - 12;
+
+  if (self->quantities->len > 0)
+    elector_pen_fill (pen, ELECTOR_COLOR_FOREGROUND, 0.25, x, y, self->column_width, 1);
+  y += 4 + QUANTITY_HEIGHT / 2;
+  for (guint i = 0; i < self->quantities->len; i++, y += QUANTITY_HEIGHT)
+    {
+      const ElectorQuantity *quantity = self->quantities->pdata[i];
+      g_autofree char *number = elector_counts_format (&self->counts[side], quantity);
+      g_autofree char *detail = elector_counts_format_detail (&self->counts[side], quantity,
+                                                              self->states[side].config);
+
+      write_fitting (pen, _(quantity->name), &small_ink, x, y, 0, QUANTITY_NAME_WIDTH);
+      elector_pen_write (pen, number, &number_ink, x + after_number, y, 1, G_MAXDOUBLE);
+      if (detail != NULL)
+        write_fitting (pen, detail, &small_ink, x + after_number + 12, y, 0, detail_width);
+    }
+}
+
+static void
+paint_column (ElectorPen *pen, const Sheet *self, guint i)
+{
+  const ElectorState *state = &self->states[i];
+  g_autofree char *headline = elector_state_format_headline (state);
+  double x = ELECTOR_PAPER_MARGIN + i * (self->column_width + COLUMN_GAP), y = HEAD_HEIGHT;
+
+  write_fitting (pen, self->shot->sides[i].name, &name_ink, x, y + 12, 0, self->column_width);
+  write_fitting (pen, headline, &text_ink, x, y + 34, 0, self->column_width);
+  y += COLUMN_HEAD_HEIGHT;
+  pen->push (pen, x, y, 0);
+  elector_paper_paint_stage (pen, state, NULL, self->time, self->column_width, STAGE_HEIGHT);
+  pen->pop (pen);
+  y += STAGE_HEIGHT;
+  elector_paper_paint_stage_legend (pen, state, 1, x, x + self->column_width, y + ELECTOR_PAPER_LEGEND_HEIGHT / 2);
+  y += self->n_legend_rows * ELECTOR_PAPER_LEGEND_HEIGHT + 4;
+  paint_quantities (pen, self, i, x, y);
+}
+
+static double
+get_stages_height (const Sheet *self)
+{
+  return HEAD_HEIGHT + COLUMN_HEAD_HEIGHT + STAGE_HEIGHT + self->n_legend_rows * ELECTOR_PAPER_LEGEND_HEIGHT + 8
+         + self->quantities->len * QUANTITY_HEIGHT + ELECTOR_PAPER_MARGIN;
+}
+
+static void
+paint_stages (ElectorPen *pen, gpointer user_data)
+{
+  const Sheet *self = user_data;
+  g_autofree char *clock = elector_format_clock (self->time);
+
+  paint_head (pen, self, clock);
+  for (guint i = 0; i < self->shot->n_sides; i++)
+    {
+      double x = ELECTOR_PAPER_MARGIN + i * (self->column_width + COLUMN_GAP) - COLUMN_GAP / 2;
+
+      paint_column (pen, self, i);
+      if (i > 0)
+        elector_pen_fill (pen, ELECTOR_COLOR_FOREGROUND, 0.15, x - 0.5, HEAD_HEIGHT, 1,
+                          get_stages_height (self) - HEAD_HEIGHT - ELECTOR_PAPER_MARGIN);
+    }
+}
+
+/* Prints the stages at a time; all runs must be recorded up to it. Errors: see elector_paper_print(). */
+GBytes *
+elector_paper_print_stages (ElectorExportFormat format, const ElectorShowdownShot *shot, ElectorTime time,
+                            GError **error)
+{
+  static const double column_widths[] = { 750, 560, 430 };
+  Sheet self = { .shot = shot, .time = time, .column_width = column_widths[MIN (shot->n_sides, 3) - 1],
+                 .n_legend_rows = MAX (shot->n_sides, 2) };
+  GBytes *bytes;
+
+  self.width = 2 * ELECTOR_PAPER_MARGIN + shot->n_sides * (self.column_width + COLUMN_GAP) - COLUMN_GAP;
+  init_states (&self);
+  bytes = elector_paper_print (format, self.width, get_stages_height (&self), get_title (&self), paint_stages, &self,
+                               error);
+  clear_states (&self);
+  return bytes;
+}
+
+/* --- Timelines --- */
+
+/* "Messages sent 45 · Elections started 2". Owned. */
+static char *
+format_quantities (const Sheet *self, const ElectorCounts *counts)
+{
+  GString *text = g_string_new (NULL);
+
+  for (guint i = 0; i < self->quantities->len; i++)
+    {
+      const ElectorQuantity *quantity = self->quantities->pdata[i];
+      g_autofree char *number = elector_counts_format (counts, quantity);
+
+      g_string_append_printf (text, "%s%s %s", text->len > 0 ? " · " : "", _(quantity->name), number);
+    }
+  return g_string_free (text, FALSE);
+}
+
+static double
+get_lanes_height (const Sheet *self, guint i)
+{
+  return LANES_HEAD_HEIGHT + self->lanes[i].height + 2.5 * ELECTOR_PAPER_LEGEND_HEIGHT;
+}
+
+static void
+paint_timelines (ElectorPen *pen, gpointer user_data)
+{
+  const Sheet *self = user_data;
+  g_autofree char *from = elector_format_clock (self->since), *to = elector_format_clock (self->time);
+  /* Translators: from a time to a time */
+  g_autofree char *times = g_strdup_printf (_("%s to %s"), from, to);
+  double y = HEAD_HEIGHT;
+
+  paint_head (pen, self, times);
+  for (guint i = 0; i < self->shot->n_sides; i++)
+    {
+      g_autofree char *numbers = format_quantities (self, &self->counts[i]);
+      double right = self->width - ELECTOR_PAPER_MARGIN, room = right - ELECTOR_PAPER_MARGIN;
+
+      room -= elector_pen_write (pen, self->shot->sides[i].name, &name_ink, ELECTOR_PAPER_MARGIN, y + 10, 0, room);
+      write_fitting (pen, numbers, &small_ink, right, y + 10, 1, room - 16);
+      paint_lanes (pen, &self->lanes[i], self->states[i].config, ELECTOR_PAPER_MARGIN, y + LANES_HEAD_HEIGHT);
+      y += get_lanes_height (self, i) + LANES_GAP;
+    }
+}
+
+/* Prints the timelines from since to until, which is later; all runs must be recorded up to it. Errors: see
+ * elector_paper_print(). */
+GBytes *
+elector_paper_print_timelines (ElectorExportFormat format, const ElectorShowdownShot *shot, ElectorTime since,
+                               ElectorTime until, GError **error)
+{
+  Sheet self = { .shot = shot, .since = since, .time = until };
+  double height = HEAD_HEIGHT + ELECTOR_PAPER_MARGIN - LANES_GAP;
+  GBytes *bytes;
+
+  init_states (&self);
+  for (guint i = 0; i < shot->n_sides; i++)
+    {
+      lay_out_lanes (&self.lanes[i], shot->sides[i].trace, since, until);
+      self.width = MAX (self.width, self.lanes[i].width + 2 * ELECTOR_PAPER_MARGIN);
+      height += get_lanes_height (&self, i) + LANES_GAP;
+    }
+  bytes = elector_paper_print (format, self.width, height, get_title (&self), paint_timelines, &self, error);
+  for (guint i = 0; i < shot->n_sides; i++)
+    elector_timeline_scene_clear (&self.lanes[i]);
+  clear_states (&self);
+  return bytes;
+}

@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* What stands on sheets of paper: the stage at one moment, the timeline of a stretch of a run, and their legends. */
+
+#pragma once
+
+#include "export/showdown-shot.h"
+#include "run/elector-scenario.h"
+#include "scene/paper.h"
+#include "trace/beats.h"
+
+#define ELECTOR_PAPER_MARGIN 24.0
+
+/* The height of a row of the legend. */
+#define ELECTOR_PAPER_LEGEND_HEIGHT 24.0
+
+char *elector_paper_format_caption (ElectorScenario *scenario);
+char *elector_paper_format_title (ElectorScenario *scenario);
+
+void elector_paper_paint_stage (ElectorPen *pen, const ElectorState *state, const ElectorBeat *beat, ElectorTime time,
+                                double width, double height);
+double elector_paper_paint_stage_legend (ElectorPen *pen, const ElectorState *states, guint n_states, double left,
+                                         double right, double y);
+
+/* A showdown on paper: its stages side by side, with what each run has cost; or its timelines, one above the other, at
+ * the same scale. A run is a showdown with one side, which costs nothing worth a word. */
+GBytes *elector_paper_print_stages (ElectorExportFormat format, const ElectorShowdownShot *shot, ElectorTime time,
+                                    GError **error);
+GBytes *elector_paper_print_timelines (ElectorExportFormat format, const ElectorShowdownShot *shot, ElectorTime since,
+                                       ElectorTime until, GError **error);
+
+/* Hand-outs tell a run by its beats, each with a picture, a sentence and a time: side by side as a strip, or as a web
+ * page that is one file and needs nothing else. */
+
+/* More pictures than these nobody wants on a sheet, or in a page. */
+#define ELECTOR_HAND_OUT_STRIP_MAX 8
+#define ELECTOR_HAND_OUT_PAGE_MAX 50
+
+typedef struct
+{
+  ElectorScenario *scenario; /* borrowed, like the beats: until the trace grows */
+  guint n;
+  const ElectorBeat **beats;
+  ElectorState *states; /* of the run in beat i at [i], when its messages are half way */
+} ElectorHandOut;
+
+gboolean elector_hand_out_init (ElectorHandOut *self, ElectorScenario *scenario, ElectorTrace *trace, ElectorTime since,
+                                ElectorTime until, guint max, GError **error);
+void elector_hand_out_clear (ElectorHandOut *self);
+
+GBytes *elector_hand_out_print_strip (const ElectorHandOut *self, ElectorExportFormat format, GError **error);
+GBytes *elector_hand_out_make_page (const ElectorHandOut *self, GError **error);

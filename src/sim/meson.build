@@ -1,0 +1,16 @@
+sim_sources = files(
+  'queue.c',
+  'world-client.c',
+  'world-faults.c',
+  'world-flights.c',
+  'world.c',
+)
+
+sim_lib = static_library('elector-sim', sim_sources,
+  dependencies: core_dep,
+)
+
+sim_dep = declare_dependency(
+  link_with: sim_lib,
+  dependencies: core_dep,
+)

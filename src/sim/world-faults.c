@@ -1,0 +1,212 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "sim/world-private.h"
+
+#include <string.h>
+
+static void
+crash (ElectorWorld *self, ElectorNodeId node)
+{
+  guint32 cause = elector_world_change_status (self, &(ElectorRecord) { .kind = ELECTOR_RECORD_CRASH, .node = node });
+
+  for (guint i = 0; i < ELECTOR_MAX_TIMERS; i++)
+    self->nodes[node - 1].deadlines[i] = ELECTOR_NEVER;
+  self->nodes[node - 1].wake_time = ELECTOR_NEVER;
+  self->nodes[node - 1].wake_order = 0;
+  elector_world_note_role (self, node, ELECTOR_ROLE_FOLLOWER, cause);
+  elector_protocol_forget (self->config.protocol, elector_world_get_state (self, node), self->config.n_nodes);
+  elector_world_release_held (self, node);
+}
+
+/* Lets a timer run out before its time. Returns FALSE when it is not running. */
+static gboolean
+fire (ElectorWorld *self, const ElectorFault *fault)
+{
+  ElectorWorldNode *node = &self->nodes[fault->node - 1];
+  int timer = elector_words_find (&self->config.protocol->timers, fault->word);
+  guint32 cause;
+
+  if (timer < 0 || !elector_status_is_up (&node->status) || node->deadlines[timer] == ELECTOR_NEVER)
+    return FALSE;
+  node->deadlines[timer] = ELECTOR_NEVER;
+  cause = elector_world_emit (self, &(ElectorRecord) { .kind = ELECTOR_RECORD_FIRE,
+                                                       .detail = (guint8) timer,
+                                                       .node = fault->node });
+  elector_world_run_step (self, &(ElectorInput) { .kind = ELECTOR_INPUT_TIMER,
+                                                  .node = fault->node,
+                                                  .timer = (guint) timer }, cause);
+  return TRUE;
+}
+
+/* Asks every node that leads to hand over, or to stay if it is the target itself: one event, as for the directions of
+ * a link. */
+static gboolean
+transfer (ElectorWorld *self, const ElectorFault *fault)
+{
+  guint32 cause = 0;
+  gboolean asked = FALSE;
+
+  for (guint i = 1; i <= self->config.n_nodes && self->config.protocol->can_transfer; i++)
+    {
+      ElectorInput input = { .kind = ELECTOR_INPUT_TRANSFER, .node = (ElectorNodeId) i, .target = fault->node };
+
+      if (!elector_status_leads (&self->nodes[i - 1].status))
+        continue;
+      cause = elector_world_emit (self, &(ElectorRecord) { .kind = ELECTOR_RECORD_TRANSFER,
+                                                           .node = input.node,
+                                                           .peer = fault->node,
+                                                           .cause = cause });
+      elector_world_run_step (self, &input, cause);
+      asked = TRUE;
+    }
+  return asked;
+}
+
+/* What can be done to a node depends on its condition. */
+static gboolean
+apply_to_node (ElectorWorld *self, const ElectorFault *fault)
+{
+  static const guint8 fitting[ELECTOR_N_FAULTS] = {
+    [ELECTOR_FAULT_CRASH] = 1 << ELECTOR_CONDITION_UP | 1 << ELECTOR_CONDITION_PAUSED,
+    [ELECTOR_FAULT_RECOVER] = 1 << ELECTOR_CONDITION_CRASHED,
+    [ELECTOR_FAULT_PAUSE] = 1 << ELECTOR_CONDITION_UP,
+    [ELECTOR_FAULT_RESUME] = 1 << ELECTOR_CONDITION_PAUSED,
+    [ELECTOR_FAULT_CAMPAIGN] = 1 << ELECTOR_CONDITION_UP,
+  };
+  ElectorNodeId node = fault->node;
+
+  if ((fitting[fault->kind] >> elector_world_get_condition (self, node) & 1) == 0)
+    return FALSE;
+  if (fault->kind == ELECTOR_FAULT_CRASH)
+    crash (self, node);
+  else if (fault->kind == ELECTOR_FAULT_RECOVER)
+    elector_world_happen (self, ELECTOR_RECORD_RECOVER, ELECTOR_INPUT_RECOVER, node);
+  else if (fault->kind == ELECTOR_FAULT_CAMPAIGN)
+    elector_world_happen (self, ELECTOR_RECORD_CAMPAIGN, ELECTOR_INPUT_CAMPAIGN, node);
+  else if (fault->kind == ELECTOR_FAULT_PAUSE)
+    elector_world_change_status (self, &(ElectorRecord) { .kind = ELECTOR_RECORD_PAUSE, .node = node });
+  else
+    {
+      elector_world_change_status (self, &(ElectorRecord) { .kind = ELECTOR_RECORD_RESUME, .node = node });
+      elector_world_release_held (self, node);
+      elector_world_ensure_wake (self, node);
+    }
+  return TRUE;
+}
+
+/* What happens to one direction of a link, or with from and to 0 to all. Returns FALSE when that changes nothing. */
+static gboolean
+apply_to_direction (ElectorWorld *self, const ElectorFault *fault, ElectorNodeId from, ElectorNodeId to,
+                    guint32 *cause)
+{
+  static const guint8 kinds[ELECTOR_N_FAULTS] = {
+    [ELECTOR_FAULT_CUT] = ELECTOR_RECORD_CUT,     [ELECTOR_FAULT_RESTORE] = ELECTOR_RECORD_RESTORE,
+    [ELECTOR_FAULT_DELAY] = ELECTOR_RECORD_DELAY, [ELECTOR_FAULT_DUPLICATE] = ELECTOR_RECORD_DUPLICATION,
+    [ELECTOR_FAULT_LOSS] = ELECTOR_RECORD_LOSS,   [ELECTOR_FAULT_HEAL] = ELECTOR_RECORD_HEAL,
+  };
+  gboolean is_delay = fault->kind == ELECTOR_FAULT_DELAY;
+  ElectorRecord record = { .kind = kinds[fault->kind],
+                           .node = from,
+                           .peer = to,
+                           .a = is_delay ? (guint32) fault->delay.low : fault->per_million,
+                           .b = (guint32) fault->delay.high,
+                           .cause = *cause };
+
+  if (!elector_network_fold (&self->network, &record))
+    return FALSE;
+  *cause = elector_world_emit (self, &record);
+  return TRUE;
+}
+
+/* What is done to both directions is one event: the second has the first as its cause. */
+static gboolean
+apply_to_link (ElectorWorld *self, const ElectorFault *fault)
+{
+  guint32 cause = 0;
+  gboolean changed = apply_to_direction (self, fault, fault->node, fault->peer, &cause);
+
+  if (!fault->one_way && fault->node != ELECTOR_NO_NODE)
+    changed |= apply_to_direction (self, fault, fault->peer, fault->node, &cause);
+  return changed;
+}
+
+static gboolean
+partition (ElectorWorld *self, const ElectorFault *fault)
+{
+  guint16 before[ELECTOR_MAX_NODES], after[ELECTOR_MAX_NODES], n_groups = 0;
+  guint n = self->config.n_nodes;
+  guint32 cause;
+
+  elector_groups_number (self->network.groups, n, before);
+  elector_groups_number (fault->groups, n, after);
+  if (memcmp (before, after, n * sizeof *after) == 0)
+    return FALSE;
+  for (guint i = 0; i < n; i++)
+    n_groups = MAX (n_groups, after[i]);
+  cause = elector_world_emit (self, &(ElectorRecord) { .kind = ELECTOR_RECORD_PARTITION, .a = n_groups });
+  for (guint i = 0; i < n; i++)
+    {
+      ElectorRecord record = { .kind = ELECTOR_RECORD_GROUP,
+                               .node = (ElectorNodeId) (i + 1),
+                               .a = fault->groups[i],
+                               .cause = cause };
+
+      elector_network_fold (&self->network, &record);
+      elector_world_emit (self, &record);
+    }
+  return TRUE;
+}
+
+static gboolean
+hold (ElectorWorld *self, const ElectorFault *fault)
+{
+  if (self->is_held == fault->on)
+    return FALSE;
+  self->is_held = fault->on;
+  elector_world_emit (self, &(ElectorRecord) { .kind = ELECTOR_RECORD_HOLD, .a = self->is_held });
+  return TRUE;
+}
+
+static gboolean (*const appliers[ELECTOR_N_FAULTS]) (ElectorWorld *, const ElectorFault *) = {
+  [ELECTOR_FAULT_CRASH] = apply_to_node,     [ELECTOR_FAULT_RECOVER] = apply_to_node,
+  [ELECTOR_FAULT_PAUSE] = apply_to_node,     [ELECTOR_FAULT_RESUME] = apply_to_node,
+  [ELECTOR_FAULT_CAMPAIGN] = apply_to_node,  [ELECTOR_FAULT_TRANSFER] = transfer,
+  [ELECTOR_FAULT_FIRE] = fire,               [ELECTOR_FAULT_PARTITION] = partition,
+  [ELECTOR_FAULT_CUT] = apply_to_link,       [ELECTOR_FAULT_RESTORE] = apply_to_link,
+  [ELECTOR_FAULT_LOSS] = apply_to_link,      [ELECTOR_FAULT_DELAY] = apply_to_link,
+  [ELECTOR_FAULT_DUPLICATE] = apply_to_link, [ELECTOR_FAULT_HEAL] = apply_to_link,
+  [ELECTOR_FAULT_MESSAGE_DROP] = elector_world_apply_to_message,
+  [ELECTOR_FAULT_MESSAGE_DELIVER] = elector_world_apply_to_message,
+  [ELECTOR_FAULT_MESSAGE_DUPLICATE] = elector_world_apply_to_message,
+  [ELECTOR_FAULT_MESSAGE_DELAY] = elector_world_apply_to_message,
+  [ELECTOR_FAULT_WRITE] = elector_world_apply_to_client,
+  [ELECTOR_FAULT_WRITES] = elector_world_apply_to_client,
+  [ELECTOR_FAULT_FENCING] = elector_world_apply_to_client,
+  [ELECTOR_FAULT_HOLD] = hold,
+};
+
+/* Lets a fault happen now (its own time is not looked at). Returns FALSE when it changes nothing, like the
+ * crash of a node that is down or not there, or the loss of a message that is not on its way. */
+gboolean
+elector_world_apply (ElectorWorld *self, const ElectorFault *fault)
+{
+  if (MAX (fault->node, fault->peer) > self->config.n_nodes || !appliers[fault->kind](self, fault))
+    return FALSE;
+  self->n_events++;
+  return TRUE;
+}
+
+/* Whether a fault would change a network; TRUE for one that is done to something else. */
+gboolean
+elector_network_would_change (const ElectorNetwork *self, const ElectorFault *fault)
+{
+  ElectorWorld world = { .config.n_nodes = self->n_nodes };
+  gboolean changed;
+
+  if (fault->kind < ELECTOR_FAULT_CUT || fault->kind > ELECTOR_FAULT_DUPLICATE)
+    return TRUE;
+  elector_network_copy (&world.network, self);
+  changed = elector_world_apply (&world, fault);
+  elector_network_clear (&world.network);
+  return changed;
+}

@@ -1,0 +1,14 @@
+foreach name : [
+  'rng',
+  'units',
+]
+  test(name,
+    executable('test-' + name, 'test-@0@.c'.format(name),
+      dependencies: fixture_dep,
+    ),
+    env: test_env,
+    protocol: 'tap',
+    suite: 'base',
+    timeout: test_timeout,
+  )
+endforeach

@@ -1,0 +1,51 @@
+check_tests = [
+  'async',
+  'explorer',
+  'explorer-ring',
+  'explorer-start',
+  'explorer-way',
+  'verdicts',
+]
+
+explorer_fixture_lib = static_library('elector-explorer-fixture', 'explorer-fixture.c',
+  dependencies: checker_dep,
+)
+
+check_programs = {}
+foreach name : check_tests
+  program = executable('test-' + name, 'test-@0@.c'.format(name),
+    dependencies: [checker_dep, fixture_dep],
+    link_with: [run_fixture_lib, explorer_fixture_lib],
+  )
+  check_programs += {name: program}
+  if name == 'verdicts'
+    # meson compile verdicts: searches anew for all that the Lab knows, which takes minutes.
+    run_target('verdicts', command: [program, meson.project_source_root() / 'data/searches.verdicts'])
+  endif
+  test(name,
+    program,
+    env: run_env,
+    protocol: 'tap',
+    suite: 'checker',
+    timeout: test_timeout,
+  )
+endforeach
+
+# meson compile reductions: all pairs of rule switches with up to 5 nodes, instead of a sample with 3.
+run_target('reductions', command: [check_programs['async'], '-m', 'slow'])
+
+# In the suite of the listings, which are what searches here.
+test('brute-force', python,
+  args: [files('brute-force.py'), meson.project_source_root(), elector_cli],
+  env: test_env,
+  protocol: 'tap',
+  suite: 'listing',
+  timeout: test_timeout,
+)
+
+benchmark('explorer', python,
+  args: [files('bench-explorer.py'), elector_cli],
+  env: test_env,
+  suite: 'checker',
+  timeout: 600,
+)

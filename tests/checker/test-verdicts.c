@@ -1,0 +1,211 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Searches anew, and compares with the verdicts that come with the program. With the name of their file as an argument:
+ * makes all of them anew. */
+
+#include "checker/verdicts.h"
+
+#include "protocols/registry.h"
+
+#include <stdlib.h>
+
+typedef void (*Visit) (const ElectorSearch *search, gpointer data);
+
+/* Visits the searches of all questions, about all algorithms, with no rule switch on and with each. */
+static void
+visit_all (Visit visit, gpointer data)
+{
+  guint n;
+  const ElectorQuestion *questions = elector_questions_get (&n);
+
+  for (guint i = 0; i < elector_registry_get_n_protocols (); i++)
+    for (guint k = 0; k < n; k++)
+      {
+        const ElectorProtocol *protocol = elector_registry_get_protocol (i);
+
+        for (int rule = ELECTOR_RULE_NONE; rule < (int) protocol->n_rules; rule++)
+          {
+            ElectorSearch search;
+
+            elector_question_init_search (&questions[k], protocol, rule, &search);
+            if (elector_question_fits (&questions[k], protocol))
+              visit (&search, data);
+          }
+      }
+}
+
+static ElectorExplorer *
+run (const ElectorSearch *search)
+{
+  ElectorExplorer *explorer = elector_explorer_new (search, NULL);
+
+  elector_explorer_run (explorer, NULL);
+  return explorer;
+}
+
+static void
+write_verdict (const ElectorSearch *search, gpointer store)
+{
+  g_autofree char *bounds = elector_search_format_bounds (search);
+  g_autoptr (ElectorExplorer) explorer = run (search);
+  g_autofree char *text = elector_explorer_format_verdict (explorer);
+  ElectorSearchVerdict verdict;
+
+  elector_verdicts_write (explorer, store, &verdict);
+  g_print ("%s: %s: %s\n", search->config.protocol->id, bounds, text);
+}
+
+/* --- Tests --- */
+
+/* Searches of more states are not made anew: they take seconds. */
+#define QUICK 20000
+
+/* How many of the quick ones are made anew: every fifth. */
+#define SAMPLE 5
+
+static void
+compare (const ElectorSearch *search, gpointer data)
+{
+  guint *n = data;
+  ElectorSearchVerdict known, verdict;
+  g_autoptr (ElectorExplorer) explorer = NULL;
+  g_autoptr (GKeyFile) store = g_key_file_new ();
+  g_autoptr (ElectorScenario) run_known = NULL;
+
+  g_assert_true (elector_verdicts_look_up (search, &known));
+  run_known = elector_verdicts_load_run (search, "A title");
+  g_assert_cmpint (run_known != NULL, ==, known.outcome == ELECTOR_OUTCOME_FOUND);
+  if (run_known != NULL)
+    g_assert_cmpstr (elector_scenario_get_title (run_known), ==, "A title");
+  if (known.n_states > QUICK || (*n)++ % SAMPLE != 0)
+    return;
+  explorer = run (search);
+  elector_verdicts_write (explorer, store, &verdict);
+  g_assert_cmpint (verdict.outcome, ==, known.outcome);
+  g_assert_cmpuint (verdict.n_states, ==, known.n_states);
+  g_assert_cmpuint (verdict.n_moves, ==, known.n_moves);
+  g_assert_cmpint (verdict.broken, ==, known.broken);
+  g_assert_cmpint (verdict.vacant, ==, known.vacant);
+}
+
+/* Every question has an answer that comes with the program, and it is still the right one. If not: "meson compile
+ * verdicts" makes them anew. */
+static void
+test_known (void)
+{
+  guint n = 0;
+
+  visit_all (compare, &n);
+  g_assert_cmpuint (n, >, SAMPLE);
+}
+
+static void
+assert_purpose (const char *algorithm, const char *rule, ElectorProperty property, gboolean breaks_with)
+{
+  const ElectorProtocol *protocol = elector_registry_find_protocol (algorithm);
+  guint n;
+  const ElectorQuestion *question = elector_questions_get (&n);
+  ElectorSearch search;
+  ElectorSearchVerdict verdict;
+
+  while (question->property != property)
+    question++;
+  g_assert_true (elector_verdicts_find_purpose (question, protocol, elector_protocol_find_rule (protocol, rule),
+                                                &search, &verdict));
+  g_assert_cmpint (verdict.outcome == ELECTOR_OUTCOME_FOUND, ==, breaks_with);
+}
+
+/* These switches make the difference that their descriptions claim. */
+static void
+test_purposes (void)
+{
+  assert_purpose ("bully", "wait-forever", ELECTOR_PROPERTY_AGREEMENT, TRUE);
+  assert_purpose ("bully", "needs-majority", ELECTOR_PROPERTY_SINGLE_LEADER, FALSE);
+  assert_purpose ("ring", "forward-everything", ELECTOR_PROPERTY_SINGLE_LEADER, TRUE);
+  assert_purpose ("raft", "forgets-vote", ELECTOR_PROPERTY_TERM_VOTE, TRUE);
+  assert_purpose ("raft", "forgets-vote", ELECTOR_PROPERTY_TERM_LEADER, TRUE);
+  assert_purpose ("raft", "counts-stale-votes", ELECTOR_PROPERTY_TERM_LEADER, TRUE);
+  assert_purpose ("raft", "majority-of-live-nodes", ELECTOR_PROPERTY_TERM_LEADER, TRUE);
+  assert_purpose ("raft", "refusal-resets-timer", ELECTOR_PROPERTY_AVAILABILITY, TRUE);
+  assert_purpose ("raft", "equal-timeouts", ELECTOR_PROPERTY_AVAILABILITY, TRUE);
+  assert_purpose ("raft", "writes-alone", ELECTOR_PROPERTY_WRITES, TRUE);
+  assert_purpose ("raft", "pre-vote", ELECTOR_PROPERTY_STABILITY, FALSE);
+  assert_purpose ("raft", "leader-stickiness", ELECTOR_PROPERTY_STABILITY, FALSE);
+  assert_purpose ("bully", "recovered-does-not-bully", ELECTOR_PROPERTY_STABILITY, FALSE);
+}
+
+/* A verdict is only known for the very same search. */
+static void
+test_same (void)
+{
+  guint n;
+  ElectorSearch search;
+  ElectorSearchVerdict verdict;
+
+  elector_question_init_search (elector_questions_get (&n), elector_registry_find_protocol ("bully"),
+                                ELECTOR_RULE_NONE, &search);
+  g_assert_true (elector_verdicts_look_up (&search, &verdict));
+#define TRY(change) \
+  G_STMT_START { \
+    ElectorSearch other = search; \
+    other.change; \
+    g_assert_false (elector_verdicts_look_up (&other, &verdict)); \
+  } G_STMT_END
+  TRY (config.n_nodes = 4);
+  TRY (config.rules = 3);
+  TRY (properties = 3);
+  TRY (max_term = 9);
+  TRY (max_timeouts = 9);
+  TRY (max_pending = 9);
+  TRY (max_crashes = 5);
+  TRY (max_cuts = 5);
+  TRY (max_losses = 5);
+  TRY (max_duplicates = 5);
+  TRY (max_writes = 5);
+  TRY (fencing = TRUE);
+  TRY (eventually = TRUE);
+  TRY (can_recover = FALSE);
+  TRY (exact = TRUE);
+  TRY (symmetry = FALSE);
+  TRY (max_memory = 1 << 25);
+#undef TRY
+}
+
+/* A search that has fallen back is found under its question, and still names its bound. */
+static void
+test_fallen_back (void)
+{
+  g_autoptr (ElectorExplorer) explorer = NULL;
+  g_autoptr (ElectorScenario) run = NULL;
+  ElectorConfig config;
+  ElectorSearch search;
+  ElectorSearchVerdict verdict;
+
+  elector_config_init (&config, elector_registry_find_protocol ("ring"), 3);
+  config.rules = 1u << elector_protocol_find_rule (config.protocol, "repair-ring");
+  elector_search_init (&search, &config);
+  explorer = elector_explorer_new (&search, NULL);
+  elector_explorer_run (explorer, NULL);
+  elector_verdicts_write (explorer, NULL, &verdict);
+  g_assert_true (elector_verdicts_look_up (&search, &verdict));
+  run = elector_verdicts_load_run (&search, NULL);
+  g_assert_nonnull (strstr (elector_scenario_get_description (run), "at most 24 messages"));
+}
+
+int
+main (int argc, char *argv[])
+{
+  if (argc == 2 && argv[1][0] != '-')
+    {
+      g_autoptr (GKeyFile) store = g_key_file_new ();
+
+      visit_all (write_verdict, store);
+      return g_key_file_save_to_file (store, argv[1], NULL) ? EXIT_SUCCESS : EXIT_FAILURE;
+    }
+  g_test_init (&argc, &argv, NULL);
+  g_test_add_func ("/verdicts/known", test_known);
+  g_test_add_func ("/verdicts/purposes", test_purposes);
+  g_test_add_func ("/verdicts/same", test_same);
+  g_test_add_func ("/verdicts/fallen-back", test_fallen_back);
+  return g_test_run ();
+}

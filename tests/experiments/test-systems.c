@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* The scenarios of real systems take as long as those do. */
+
+#include "experiments/results.h"
+#include "run/elector-library.h"
+
+#define N_RUNS 200
+
+/* Seconds: between what half of the runs have to be, and what none may leave. */
+typedef struct
+{
+  const char *scenario;
+  const char *quantity;
+  double p50_min;
+  double p50_max;
+  double min;
+  double max;
+} System;
+
+static const System systems[] = {
+  /* 30 kills of the leader of five members: 0.86 to 1.50 s, half of them within 1.10 s. */
+  { "etcd", "elected", 0.9, 1.2, 0.8, 4 },
+  /* After five partitions: 1.26, 1.37, 2.47, 3.51 and 3.52 s. */
+  { "etcd-healed", "leaderless", 2.2, 2.8, 0.9, 6 },
+  /* From the defaults of client-go: 15 s after the last renewal, and until a node looks again and asks. */
+  { "kubernetes-lease", "elected", 15, 20, 13, 23.82 },
+  /* Not measured either: a fetch timeout after the last answer, and one more election if votes split. */
+  { "kafka", "elected", 2, 4, 1.5, 8 },
+  /* One kill of the primary of three members: 10.86 s. */
+  { "mongodb", "elected", 9, 11, 7.9, 20 },
+};
+
+static void
+test_system (gconstpointer data)
+{
+  const System *self = data;
+  g_autoptr (GError) error = NULL;
+  g_autoptr (ElectorScenario) scenario = elector_library_load (self->scenario, &error);
+  g_autoptr (ElectorExperiment) experiment = NULL;
+  g_autoptr (ElectorResults) results = NULL;
+  ElectorSummary summary;
+
+  g_assert_no_error (error);
+  experiment = elector_experiment_new_for_scenario (scenario, elector_quantity_find (self->quantity));
+  experiment->n_runs = N_RUNS;
+  results = elector_results_new (experiment, 1, 1, &error);
+  g_assert_no_error (error);
+  g_assert_true (elector_results_run (results, 1, NULL));
+  g_assert_true (elector_results_summarize (results, 0, &summary));
+  g_test_message ("%.2f to %.2f s, half of them within %.2f s", (double) summary.min / ELECTOR_SEC,
+                  (double) summary.max / ELECTOR_SEC, (double) summary.p50 / ELECTOR_SEC);
+  g_assert_cmpfloat ((double) summary.p50 / ELECTOR_SEC, >=, self->p50_min);
+  g_assert_cmpfloat ((double) summary.p50 / ELECTOR_SEC, <=, self->p50_max);
+  g_assert_cmpfloat ((double) summary.min / ELECTOR_SEC, >=, self->min);
+  g_assert_cmpfloat ((double) summary.max / ELECTOR_SEC, <=, self->max);
+}
+
+int
+main (int argc, char *argv[])
+{
+  g_test_init (&argc, &argv, NULL);
+  for (guint i = 0; i < G_N_ELEMENTS (systems); i++)
+    {
+      g_autofree char *path = g_strconcat ("/systems/", systems[i].scenario, NULL);
+
+      g_test_add_data_func (path, &systems[i], test_system);
+    }
+  return g_test_run ();
+}

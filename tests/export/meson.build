@@ -1,0 +1,16 @@
+foreach name : [
+  'hand-out',
+  'paper',
+  'sequence',
+]
+  test(name,
+    executable('test-' + name, 'test-@0@.c'.format(name),
+      dependencies: [export_dep, fixture_dep],
+      link_with: run_fixture_lib,
+    ),
+    env: run_env,
+    protocol: 'tap',
+    suite: 'export',
+    timeout: test_timeout,
+  )
+endforeach

@@ -1,0 +1,15 @@
+foreach name : [
+  'log-format',
+  'log-line',
+]
+  test(name,
+    executable('test-' + name, 'test-@0@.c'.format(name),
+      dependencies: [import_dep, session_dep, fixture_dep],
+      link_with: run_fixture_lib,
+    ),
+    env: run_env,
+    protocol: 'tap',
+    suite: 'import',
+    timeout: test_timeout,
+  )
+endforeach

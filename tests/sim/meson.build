@@ -1,0 +1,15 @@
+foreach name : [
+  'client',
+  'queue',
+  'world',
+]
+  test(name,
+    executable('test-' + name, 'test-@0@.c'.format(name),
+      dependencies: fixture_dep,
+    ),
+    env: test_env,
+    protocol: 'tap',
+    suite: 'sim',
+    timeout: test_timeout,
+  )
+endforeach
