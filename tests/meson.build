@@ -55,6 +55,12 @@ subdir('export')
 subdir('cli')
 subdir('benchmark')
 subdir('fuzz')
+if import('fs').exists('docs/meson.build')
+  subdir('docs')
+endif
+if import('fs').exists('lint/meson.build')
+  subdir('lint')
+endif
 if get_option('gui')
   subdir('ui')
 endif
