@@ -64,6 +64,23 @@ read_system (Reader *self, ElectorLessonStep *step, GError **error)
   return TRUE;
 }
 
+/* Describes what a step without a "task" waits for. The text is translated, and owned by the lesson. */
+static const char *
+describe_wait (Reader *self, const ElectorFault *wait)
+{
+  g_autofree char *fault = elector_fault_format (wait, get_config (self)->n_nodes);
+  g_autofree char *task = NULL;
+
+  if (wait->kind == ELECTOR_FAULT_CRASH)
+    task = g_strdup_printf (_("Click node %u to crash it."), wait->node);
+  else if (wait->kind == ELECTOR_FAULT_RECOVER)
+    task = g_strdup_printf (_("Click node %u to bring it back."), wait->node);
+  else
+    /* Translators: a fault as written in a scenario, like “pause 3” */
+    task = g_strdup_printf (_("Your turn: %s."), fault);
+  return g_string_chunk_insert (self->keys.values, task);
+}
+
 /* "crash 5; campaign 3" */
 static gboolean
 read_acts (Reader *self, ElectorLessonStep *step, GError **error)
@@ -75,6 +92,8 @@ read_acts (Reader *self, ElectorLessonStep *step, GError **error)
   if (wait != NULL && !elector_fault_parse (&step->wait, wait, get_config (self), error))
     return elector_key_reader_locate (&self->keys, "wait", error);
   step->task = get (self, "task");
+  if (wait != NULL && step->task == NULL)
+    step->task = describe_wait (self, &step->wait);
   for (guint i = 0; acts[i] != NULL; i++)
     {
       ElectorFault fault;
@@ -214,7 +233,7 @@ static gboolean
 read_step (gpointer reader, GError **error)
 {
   static const char *const needs[][2] = {
-    { "wait", "task" },  { "wait", "until" },  { "task", "wait" },   { "do", "until" },  { "limit", "until" },
+    { "wait", "until" }, { "task", "wait" },   { "do", "until" },    { "limit", "until" },
     { "ask", "until" },  { "ask", "answer" },  { "ask", "judge" },   { "ask", "right" }, { "ask", "wrong" },
     { "answer", "ask" }, { "choices", "ask" }, { "replies", "ask" }, { "judge", "ask" }, { "right", "ask" },
     { "wrong", "ask" },
