@@ -4,8 +4,11 @@
 
 #include "base/error.h"
 #include "base/units.h"
+#include "cli/cli-setting.h"
+#include "experiments/shards.h"
 
 #include <glib/gi18n.h>
+#include <stdio.h>
 #include <string.h>
 
 #define MAX_JOBS 1024
@@ -46,7 +49,7 @@ parse_options (Options *self, int *argc, char ***argv, GError **error)
     { "seed", 0, 0, G_OPTION_ARG_STRING, &self->seed, N_("the seed of the first run (1)"), N_("N") },
     { "jobs", 'j', 0, G_OPTION_ARG_STRING, &self->jobs, N_("how many threads make runs (one a processor)"), N_("N") },
     { "shard", 0, 0, G_OPTION_ARG_STRING, &self->shard,
-      N_("make only part K of N, and print it for “elector-cli merge”"), N_("K/N") },
+      N_("run only shard K of N, and print it as JSON for “elector-cli merge”"), N_("K/N") },
     { "format", 0, 0, G_OPTION_ARG_STRING, &self->format_text, N_("text, csv or json"),
       N_("FORMAT") },
     G_OPTION_ENTRY_NULL
@@ -85,7 +88,7 @@ read_options (Options *self, ElectorExperiment *experiment, GError **error)
   experiment->n_runs = (guint) n_runs;
   if (self->shard == NULL || self->format_text == NULL)
     return TRUE;
-  return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("a part has no format: give --format to “elector-cli merge”"));
+  return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("a shard is always JSON: give --format to “elector-cli merge”"));
 }
 
 /* A preset, unless there is a file of that name. */
@@ -245,6 +248,7 @@ print_json (const ElectorResults *results)
       add_row (builder, columns, row);
       if ((setting->quantity->flags & ELECTOR_QUANTITY_BY_TYPE) != 0)
         add_types (builder, results, i);
+      elector_cli_add_setting_numbers (builder, setting);
       json_builder_end_object (builder);
     }
   json_builder_end_array (builder);
@@ -283,8 +287,8 @@ make (ElectorExperiment *experiment, const Options *options, GError **error)
     print_results (results, options->format);
   else
     {
-      part = elector_results_to_part (results);
-      g_print ("%s\n", part);
+      part = elector_shard_write (results);
+      fputs (part, stdout); /* g_print() would convert it to the locale's encoding */
     }
   return ELECTOR_CLI_OK;
 }
@@ -319,11 +323,23 @@ load_part (const char *name, GError **error)
     return NULL;
   if (g_mapped_file_get_length (file) > PART_SIZE_MAX)
     {
-      g_set_error (error, G_FILE_ERROR, G_FILE_ERROR_INVAL, _("%s: no part is as large as that"), name);
+      g_set_error (error, G_FILE_ERROR, G_FILE_ERROR_INVAL, _("%s: the file is too large for a shard"), name);
       return NULL;
     }
-  return elector_results_new_from_part (g_mapped_file_get_contents (file), g_mapped_file_get_length (file), name,
-                                        error);
+  return elector_shard_read (g_mapped_file_get_contents (file), g_mapped_file_get_length (file), name, error);
+}
+
+/* Releases may simulate or measure differently. */
+static void
+warn_of_mixed_releases (ElectorResults *const *shards, char **names, guint n_shards)
+{
+  for (guint i = 1; i < n_shards; i++)
+    if (shards[i]->producer != shards[0]->producer)
+      {
+        g_printerr (_("elector-cli: warning: different releases wrote %s and %s; their runs may not be comparable\n"),
+                    names[0], names[i]);
+        return;
+      }
 }
 
 int
@@ -338,12 +354,12 @@ elector_cli_merge (int argc, char **argv, GError **error)
   g_autoptr (ElectorResults) results = NULL;
   ElectorCliFormat format;
 
-  if (!elector_cli_parse (&argc, &argv, entries, NULL, _("PART…"),
-                          _("Joins the parts that “elector-cli experiment --shard” made, and prints\n"
-                            "what one run of the whole would have printed."), error))
+  if (!elector_cli_parse (&argc, &argv, entries, NULL, _("SHARD…"),
+                          _("Merges the shards that “elector-cli experiment --shard” made, and prints\n"
+                            "what a single process would have printed."), error))
     return ELECTOR_CLI_USAGE;
   if (argc < 2)
-    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("name the parts: try “elector-cli merge --help”"));
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("name the shards: try “elector-cli merge --help”"));
   if (!elector_cli_parse_format (format_text, TRUE, &format, error))
     return ELECTOR_CLI_USAGE;
   for (int i = 1; i < argc; i++)
@@ -354,10 +370,11 @@ elector_cli_merge (int argc, char **argv, GError **error)
         return ELECTOR_CLI_USAGE;
       g_ptr_array_add (parts, part);
     }
-  results = elector_results_merge ((ElectorResults *const *) parts->pdata, (const char *const *) argv + 1, parts->len,
-                                   error);
+  results = elector_shards_merge ((ElectorResults *const *) parts->pdata, (const char *const *) argv + 1, parts->len,
+                                  error);
   if (results == NULL)
     return ELECTOR_CLI_USAGE;
+  warn_of_mixed_releases ((ElectorResults *const *) parts->pdata, argv + 1, parts->len);
   print_results (results, format);
   return ELECTOR_CLI_OK;
 }

@@ -6,6 +6,7 @@ cli_sources = files(
   'cli-print.c',
   'cli-run.c',
   'cli-scenario.c',
+  'cli-setting.c',
   'main.c',
 )
 

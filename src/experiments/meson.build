@@ -4,8 +4,12 @@ experiments_sources = files(
   'experiment-presets.c',
   'experiment.c',
   'measure.c',
-  'parts.c',
   'results.c',
+  'shard-data.c',
+  'shard-file.c',
+  'shard-json.c',
+  'shard-variant.c',
+  'shards.c',
   'trial.c',
 )
 

@@ -2,7 +2,7 @@
 
 /* What came out of an experiment, run by run, and what that comes to.
  *
- * A part of an experiment holds some of its runs; elector_results_merge() makes the whole of all parts, and that is
+ * A part of an experiment holds some of its runs; elector_shards_merge() makes the whole of all parts, and that is
  * the same, bit for bit, as if it had been made at once, by however many threads. */
 
 #pragma once
@@ -23,6 +23,7 @@ typedef struct
   gint64 *values;   /* of run first + k of setting i at [i * n + k] */
   guint8 *late;     /* likewise: what was waited for did not come in time */
   guint64 *by_type; /* of setting i at [i * ELECTOR_MAX_MESSAGE_TYPES + type]: sums over its runs */
+  const char *producer; /* of a shard that was read: identifies the release that wrote it; interned */
   int n_done;    /* how many have been made, atomic */
   GMutex lock;   /* of by_type */
   GCancellable *cancellable; /* borrowed while the runs are made */
@@ -69,7 +70,3 @@ char *elector_results_format_types (const ElectorResults *results, guint setting
 GStrv elector_results_list_columns (const ElectorResults *self);
 GStrv elector_results_list_row (const ElectorResults *self, guint setting);
 char *elector_results_to_csv (const ElectorResults *self);
-char *elector_results_to_part (const ElectorResults *self);
-ElectorResults *elector_results_new_from_part (const char *data, gsize length, const char *name, GError **error);
-ElectorResults *elector_results_merge (ElectorResults *const *parts, const char *const *names, guint n_parts,
-                                       GError **error);

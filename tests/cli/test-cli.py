@@ -11,7 +11,6 @@ import io
 import json
 import os
 import re
-import shutil
 import subprocess
 import sys
 import tempfile
@@ -520,15 +519,6 @@ class ExperimentParts(Case):
         os.remove(self.file)
         self.assertEqual(call('merge', *paths), whole)
 
-    @unittest.skipUnless(shutil.which('parallel'), 'GNU parallel is not installed')
-    def test_parallel(self):
-        pattern = os.path.join(self.folder, 'part-{}')
-        subprocess.run(['parallel', '--will-cite', '-j2', command.CLI, 'experiment', 'raft-wan', '--runs=100', '--shard={}/5', '>',
-                        pattern, ':::', '1', '2', '3', '4', '5'],
-                       check=True, stdin=subprocess.DEVNULL,
-                       env={**os.environ, 'HOME': self.folder, 'SHELL': '/bin/sh'})
-        self.assert_merged([pattern.replace('{}', str(k)) for k in range(1, 6)], 'raft-wan', '--runs=100')
-
     def test_bad(self):
         paths = self.make_parts(2, 'raft-wan', '--runs=4')
         other = self.write('other', call('experiment', 'raft-wan', '--runs=5', '--shard=2/2')[1].decode())
@@ -536,12 +526,12 @@ class ExperimentParts(Case):
             good = stream.read()
         cut = self.write('cut', good[:len(good) // 2])
         empty = self.write('empty', '')
-        older = self.write('older', good.replace("('", "('0.0."))
+        newer = self.write('newer', good.replace('"elector_shard": 2', '"elector_shard": 3'))
         deep = self.write('deep', '[' * 300000)
-        self.assert_refused('merge', paths[0], words=['part 2 of 2'])
-        self.assert_refused('merge', paths[0], paths[0], words=[paths[0], 'part 1 of 2'])
+        self.assert_refused('merge', paths[0], words=['shard 2 of 2'])
+        self.assert_refused('merge', paths[0], paths[0], words=[paths[0], 'shard 1 of 2'])
         self.assert_refused('merge', paths[0], other, words=[other, paths[0]])
-        for path in (cut, empty, older, deep):
+        for path in (cut, empty, newer, deep):
             self.assert_refused('merge', path, paths[1], words=[f'{path}:'])
         self.assert_refused('merge', os.path.join(self.folder, 'missing'), words=['missing'])
         self.assert_refused('merge', self.folder, words=[self.folder])

@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "cli/cli-setting.h"
+
+#include "cli/cli.h"
+
+/* For the name “election-timeout”, adds election_timeout_low_us and election_timeout_high_us. */
+static void
+add_range (JsonBuilder *builder, const char *name, ElectorRange range)
+{
+  g_autofree char *low = g_strconcat (name, "_low_us", NULL);
+  g_autofree char *high = g_strconcat (name, "_high_us", NULL);
+
+  elector_cli_add_number (builder, g_strdelimit (low, "-", '_'), range.low);
+  elector_cli_add_number (builder, g_strdelimit (high, "-", '_'), range.high);
+}
+
+/* Counts the crashes of the scenario and that of the leader. */
+static guint
+count_crashes (const ElectorSetting *setting)
+{
+  guint n_faults = 0;
+  const ElectorFault *faults = elector_scenario_get_faults (setting->scenario, &n_faults);
+  guint n_crashes = setting->crashes ? 1 : 0;
+
+  for (guint i = 0; i < n_faults; i++)
+    if (faults[i].kind == ELECTOR_FAULT_CRASH)
+      n_crashes++;
+  return n_crashes;
+}
+
+/* Adds the number of crashes, the algorithm's parameters, the latency and the loss rate to the open object. */
+void
+elector_cli_add_setting_numbers (JsonBuilder *builder, const ElectorSetting *setting)
+{
+  const ElectorConfig *config = elector_scenario_get_config (setting->scenario);
+
+  elector_cli_add_number (builder, "failed", count_crashes (setting));
+  for (guint i = 0; i < config->protocol->n_parameters; i++)
+    add_range (builder, config->protocol->parameters[i].id, config->parameters[i]);
+  add_range (builder, "latency", elector_setting_get_latency (setting));
+  elector_cli_add_number (builder, "loss_per_million", elector_scenario_get_network (setting->scenario)->loss);
+}

@@ -1,0 +1,341 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "experiments/shard-json.h"
+
+#include "base/error.h"
+
+#include <glib/gi18n-lib.h>
+#include <inttypes.h>
+#include <json-glib/json-glib.h>
+#include <string.h>
+
+#define FORMAT_VERSION 2
+
+/* --- Writing --- */
+
+/* Appends a JSON string, or null. */
+static void
+append_string (GString *text, const char *value)
+{
+  g_autoptr (JsonNode) node = json_node_new (JSON_NODE_NULL);
+  g_autofree char *quoted = NULL;
+
+  if (value != NULL)
+    json_node_init_string (node, value);
+  quoted = json_to_string (node, FALSE);
+  for (const char *c = quoted; *c != '\0'; c++)
+    {
+      /* JSON-GLib 1.6 escapes every control character except this one. */
+      if (*c == '\x1f')
+        g_string_append (text, "\\u001f");
+      else
+        g_string_append_c (text, *c);
+    }
+}
+
+static void
+append_string_member (GString *text, const char *name, const char *value)
+{
+  g_string_append_printf (text, "  \"%s\": ", name);
+  append_string (text, value);
+  g_string_append (text, ",\n");
+}
+
+/* Numbers above 2^63 - 1 are written as strings, as in the other JSON output. */
+static void
+append_number_member (GString *text, const char *name, guint64 value)
+{
+  const char *quote = value > G_MAXINT64 ? "\"" : "";
+
+  g_string_append_printf (text, "  \"%s\": %s%" PRIu64 "%s,\n", name, quote, value, quote);
+}
+
+static void
+append_setting (GString *text, const ElectorResults *results, guint index)
+{
+  const ElectorSetting *setting = elector_experiment_get_setting (results->experiment, index);
+  const ElectorProtocol *protocol = elector_scenario_get_config (setting->scenario)->protocol;
+  const char *separator = "";
+
+  g_string_append (text, "    {\n      \"name\": ");
+  append_string (text, setting->name);
+
+  g_string_append (text, ",\n      \"values\": [");
+  for (guint run = 0; run < results->n; run++)
+    g_string_append_printf (text, "%s%" PRIi64, run > 0 ? "," : "", elector_results_get_value (results, index, run));
+
+  g_string_append (text, "],\n      \"late\": [");
+  for (guint run = 0; run < results->n; run++)
+    if (elector_results_is_late (results, index, run))
+      {
+        g_string_append_printf (text, "%s%u", separator, run);
+        separator = ",";
+      }
+
+  g_string_append (text, "],\n      \"by_type\": {");
+  separator = "";
+  for (guint type = 0; type < protocol->messages.length; type++)
+    {
+      guint64 count = results->by_type[(gsize) index * ELECTOR_MAX_MESSAGE_TYPES + type];
+
+      if (count == 0)
+        continue;
+      g_string_append (text, separator);
+      append_string (text, protocol->messages.ids[type]);
+      g_string_append_printf (text, ": %" PRIu64, count);
+      separator = ", ";
+    }
+  g_string_append (text, "}\n    }");
+}
+
+/* The text is built directly, because a tree of JSON nodes for millions of runs would take gigabytes. */
+char *
+elector_shard_json_format (const ElectorResults *results)
+{
+  const ElectorExperiment *experiment = results->experiment;
+  GString *text = g_string_new ("{\n");
+
+  append_number_member (text, "elector_shard", FORMAT_VERSION);
+  append_string_member (text, "version", ELECTOR_VERSION);
+  append_string_member (text, "experiment", experiment->id);
+  append_string_member (text, "text", experiment->text);
+  append_string_member (text, "measure", experiment->quantity->id);
+  append_string_member (text, "unit", experiment->quantity->unit == ELECTOR_UNIT_TIME ? "us" : "count");
+  append_number_member (text, "runs", experiment->n_runs);
+  append_number_member (text, "seed", experiment->seed);
+  append_number_member (text, "shard", results->part);
+  append_number_member (text, "shards", results->n_parts);
+  append_number_member (text, "first_seed", elector_results_get_seed (results, 0));
+  g_string_append (text, "  \"settings\": [");
+  for (guint i = 0; i < experiment->settings->len; i++)
+    {
+      g_string_append (text, i > 0 ? ",\n" : "\n");
+      append_setting (text, results, i);
+    }
+  g_string_append (text, "\n  ]\n}\n");
+  return g_string_free (text, FALSE);
+}
+
+/* --- Reading --- */
+
+static gboolean
+holds (JsonNode *node, GType type)
+{
+  return node != NULL && json_node_get_value_type (node) == type;
+}
+
+static gboolean
+read_string (JsonObject *object, const char *name, char **value, GError **error)
+{
+  JsonNode *node = json_object_get_member (object, name);
+
+  if (!holds (node, G_TYPE_STRING) || !g_utf8_validate (json_node_get_string (node), -1, NULL))
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("%s: expected a string"), name);
+  *value = json_node_dup_string (node);
+  return TRUE;
+}
+
+static gboolean
+read_number (JsonObject *object, const char *name, guint64 *value, GError **error)
+{
+  JsonNode *node = json_object_get_member (object, name);
+
+  if (holds (node, G_TYPE_INT64) && json_node_get_int (node) >= 0)
+    {
+      *value = (guint64) json_node_get_int (node);
+      return TRUE;
+    }
+  if (holds (node, G_TYPE_STRING)
+      && g_ascii_string_to_unsigned (json_node_get_string (node), 10, 0, G_MAXUINT64, value, NULL))
+    return TRUE;
+  return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("%s: expected a non-negative integer"), name);
+}
+
+static gboolean
+append_integer (GArray *values, const char *name, JsonNode *node, GError **error)
+{
+  gint64 value;
+
+  if (!holds (node, G_TYPE_INT64))
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("%s[%u]: expected an integer"), name, values->len);
+  value = json_node_get_int (node);
+  g_array_append_val (values, value);
+  return TRUE;
+}
+
+/* The result is borrowed. */
+static JsonArray *
+get_array (JsonObject *object, const char *name, GError **error)
+{
+  JsonNode *node = json_object_get_member (object, name);
+
+  if (holds (node, JSON_TYPE_ARRAY))
+    return json_node_get_array (node);
+  elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("%s: expected an array"), name);
+  return NULL;
+}
+
+static gboolean
+read_integers (JsonObject *object, const char *name, GArray *values, GError **error)
+{
+  JsonArray *array = get_array (object, name, error);
+
+  if (array == NULL)
+    return FALSE;
+  for (guint i = 0; i < json_array_get_length (array); i++)
+    if (!append_integer (values, name, json_array_get_element (array, i), error))
+      return FALSE;
+  return TRUE;
+}
+
+static gboolean
+read_named_counts (JsonObject *object, ElectorShardSetting *setting, GError **error)
+{
+  JsonNode *node = json_object_get_member (object, "by_type");
+  g_autoptr (GList) types = NULL;
+
+  if (!holds (node, JSON_TYPE_OBJECT))
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("%s: expected an object"), "by_type");
+
+  setting->types = g_ptr_array_new_with_free_func (g_free);
+  types = json_object_get_members (json_node_get_object (node));
+  for (const GList *type = types; type != NULL; type = type->next)
+    {
+      JsonNode *count = json_object_get_member (json_node_get_object (node), type->data);
+
+      if (!append_integer (setting->counts, "by_type", count, error))
+        return FALSE;
+      g_ptr_array_add (setting->types, g_strdup (type->data));
+    }
+  return TRUE;
+}
+
+static gboolean
+read_setting (ElectorShardData *data, JsonObject *object, guint64 version, GError **error)
+{
+  g_autofree char *name = NULL;
+  ElectorShardSetting *setting;
+
+  if (!read_string (object, "name", &name, error))
+    return FALSE;
+  setting = elector_shard_data_add_setting (data, name);
+  if (!read_integers (object, "values", setting->values, error)
+      || !read_integers (object, "late", setting->late, error))
+    return FALSE;
+  if (version == 1)
+    return read_integers (object, "by_type", setting->counts, error);
+  return read_named_counts (object, setting, error);
+}
+
+static gboolean
+read_settings (ElectorShardData *data, JsonObject *root, guint64 version, GError **error)
+{
+  JsonArray *settings = get_array (root, "settings", error);
+
+  if (settings == NULL)
+    return FALSE;
+  for (guint i = 0; i < json_array_get_length (settings); i++)
+    {
+      JsonNode *node = json_array_get_element (settings, i);
+
+      if (!holds (node, JSON_TYPE_OBJECT))
+        return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("settings[%u]: expected an object"), i);
+      if (!read_setting (data, json_node_get_object (node), version, error))
+        {
+          g_prefix_error (error, "settings[%u].", i);
+          return FALSE;
+        }
+    }
+  return TRUE;
+}
+
+static gboolean
+read_experiment (ElectorShardData *data, JsonObject *root, GError **error)
+{
+  JsonNode *text = json_object_get_member (root, "text");
+  gboolean is_preset = text != NULL && JSON_NODE_HOLDS_NULL (text);
+
+  return read_string (root, "experiment", &data->experiment, error)
+         && (is_preset || read_string (root, "text", &data->text, error))
+         && read_number (root, "runs", &data->n_runs, error) && read_number (root, "seed", &data->seed, error);
+}
+
+static gboolean
+read_header_1 (ElectorShardData *data, JsonObject *root, GError **error)
+{
+  data->producer = g_strdup ("json-1");
+
+  /* This preset measured the time until all nodes follow the new leader. */
+  if (data->text == NULL && g_strcmp0 (data->experiment, "raft-timeouts") == 0)
+    data->measure = g_strdup ("downtime");
+  return read_number (root, "part", &data->number, error) && read_number (root, "parts", &data->n_shards, error);
+}
+
+static gboolean
+read_header_2 (ElectorShardData *data, JsonObject *root, GError **error)
+{
+  g_autofree char *program_version = NULL;
+
+  if (!read_string (root, "version", &program_version, error))
+    return FALSE;
+  data->producer = g_strconcat ("json-2 ", program_version, NULL);
+  return read_string (root, "measure", &data->measure, error) && read_number (root, "shard", &data->number, error)
+         && read_number (root, "shards", &data->n_shards, error);
+}
+
+static gboolean
+read_root (ElectorShardData *data, JsonObject *root, GError **error)
+{
+  const char *version_field = json_object_has_member (root, "elector_part") ? "elector_part" : "elector_shard";
+  guint64 version = 0;
+
+  if (!json_object_has_member (root, version_field))
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("not a shard: the field “elector_shard” is missing"));
+  if (!read_number (root, version_field, &version, error))
+    return FALSE;
+  if (version < 1 || version > FORMAT_VERSION)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                           _("the shard has format version %" PRIu64 ", and this release reads versions 1 to %d"),
+                           version, FORMAT_VERSION);
+  return read_experiment (data, root, error)
+         && (version == 1 ? read_header_1 (data, root, error) : read_header_2 (data, root, error))
+         && read_settings (data, root, version, error);
+}
+
+/* Version 1 wrote every seed as a number, but JSON-GLib only reads signed 64-bit integers. Returns a copy of the text
+ * with a seed of 19 or 20 digits in quotes. */
+static char *
+quote_large_seed (const char *text)
+{
+  g_autoptr (GRegex) regex = g_regex_new ("(?<!\\\\)(\"seed\"\\s*:\\s*)(\\d{19,20})(?=\\s*[,}])", 0, 0, NULL);
+
+  return g_regex_replace (regex, text, -1, 0, "\\1\"\\2\"", 0, NULL);
+}
+
+static void
+error_cb (JsonParser *parser, gpointer error, gpointer user_data)
+{
+  guint *line = user_data;
+
+  *line = json_parser_get_current_line (parser);
+}
+
+/* Parses UTF-8 text that is one JSON object. A syntax error sets line; any other error names the field. */
+ElectorShardData *
+elector_shard_json_parse (const char *text, guint *line, GError **error)
+{
+  g_autoptr (JsonParser) parser = json_parser_new ();
+  g_autoptr (ElectorShardData) data = elector_shard_data_new ();
+  g_autofree char *quoted = quote_large_seed (text);
+
+  g_signal_connect (parser, "error", G_CALLBACK (error_cb), line);
+  if (!json_parser_load_from_data (parser, quoted, -1, NULL)
+      || !holds (json_parser_get_root (parser), JSON_TYPE_OBJECT))
+    {
+      elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("not a whole shard: invalid JSON"));
+      return NULL;
+    }
+  if (!read_root (data, json_node_get_object (json_parser_get_root (parser)), error))
+    return NULL;
+  return g_steal_pointer (&data);
+}
