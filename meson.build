@@ -64,9 +64,14 @@ xrun = find_program('build-aux/xrun')
 # Ends a test that hangs. It is no measure of speed: with all cores busy a test may take many times as long.
 test_timeout = 1200
 
+test_fonts = meson.project_source_root() / 'tests/fonts'
+
 subdir('data')
+subdir('docs')
 subdir('src')
 if get_option('tests')
+  # Tests measure text, so all of them get the same fonts on every machine.
+  add_test_setup('default', env: {'FONTCONFIG_FILE': test_fonts / 'fonts.conf'}, is_default: true)
   subdir('tests')
 endif
 subdir('po')
