@@ -1,21 +1,15 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Checks what no compiler does: check-style.py SOURCE_ROOT
+"""Checks what neither the compiler nor build-aux/lint does: check-style.py SOURCE_ROOT
 
 Prints one "file:line: message" for each finding and exits with 1 if there is any. What is checked is written beside
-each function below. Files stay small, and no include points back.
+each function below.
 """
 
 import os
 import re
-import statistics
 import subprocess
 import sys
-
-MAX_COLUMNS = 120
-MAX_FILE_LINES = 900
-MAX_MEDIAN_LINES = 250
-MAX_FUNCTION_LINES = 70
 
 SPDX = '/* SPDX-License-Identifier: GPL-3.0-or-later */'
 
@@ -81,41 +75,18 @@ def collect(root):
 
 
 def check_whitespace(file, report):
-    """No tab, no space at the end of a line; no line of C beyond the last column."""
+    """No tab and no space at the end of a line, in the kinds of file that build-aux/lint does not read."""
     for number, line in enumerate(file.lines, 1):
         if '\t' in line:
             report(file.path, number, 'tab')
         if line != line.rstrip():
             report(file.path, number, 'space at the end of the line')
-        if file.is_c and len(line) > MAX_COLUMNS:
-            report(file.path, number, f'{len(line)} columns, more than {MAX_COLUMNS}')
-
-
-def check_file_length(file, report):
-    """No file beyond the limit."""
-    if len(file.lines) > MAX_FILE_LINES and file.path != 'po/scenarios.h':
-        report(file.path, len(file.lines), f'{len(file.lines)} lines, more than {MAX_FILE_LINES}')
 
 
 def check_header_comment(file, report):
     """The licence stands in the first line. Who holds the copyright stands in REUSE.toml."""
     if file.lines[:1] != [SPDX]:
         report(file.path, 1, f'does not begin with the SPDX line: {SPDX}')
-
-
-def check_function_length(file, report):
-    """No function beyond the limit, from its return type to its closing brace, both in the first column."""
-    lines = file.code().split('\n')
-    start = None
-    for i, line in enumerate(lines):
-        if line.startswith('{') or (line[:1].strip() not in ('', '#', '}') and re.search(r'\)\s*\{\s*$', line)):
-            start = i
-            while start > 0 and re.match(r'[^#}/][^;]*$', lines[start - 1]) and lines[start - 1].strip():
-                start -= 1
-        elif line.startswith('}'):
-            if start is not None and line.rstrip() == '}' and i - start + 1 > MAX_FUNCTION_LINES:
-                report(file.path, start + 1, f'function of {i - start + 1} lines, more than {MAX_FUNCTION_LINES}')
-            start = None
 
 
 def check_include(file, number, bracket, target, siblings, report):
@@ -247,14 +218,6 @@ def check_scenario_strings(root, report):
             report(path, 1, 'is out of date: run build-aux/scenario-strings > ' + path)
 
 
-def check_median(files, report):
-    """The files of code in src are small, as a rule."""
-    lengths = [len(file.lines) for file in files if file.top == 'src' and file.path.endswith('.c')]
-    if lengths and statistics.median(lengths) > MAX_MEDIAN_LINES:
-        report('src', 1, f'the median length of its .c files is {statistics.median(lengths):g} lines, '
-                         f'more than {MAX_MEDIAN_LINES}')
-
-
 def check(root):
     """All findings in a tree, as (path, line, message)."""
     findings, files = [], []
@@ -269,11 +232,10 @@ def check(root):
         except UnicodeDecodeError:
             report(path, 1, 'is not UTF-8')
     for file in files:
-        check_whitespace(file, report)
-        check_file_length(file, report)
+        if not file.path.endswith(('.c', '.h', '.py')):
+            check_whitespace(file, report)
         if file.is_c:
             check_header_comment(file, report)
-            check_function_length(file, report)
             check_includes(file, set(paths), report)
         if file.is_header:
             check_pragma_once(file, report)
@@ -281,7 +243,6 @@ def check(root):
                 check_public_names(file, report)
     check_potfiles(root, files, report)
     check_scenario_strings(root, report)
-    check_median(files, report)
     return sorted(set(findings))
 
 

@@ -66,23 +66,6 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorPart, elector_part_free)
 GOOD_SOURCE = SPDX + '''#include "core/elector-thing.h"
 #include "elector-thing.h"
 #include "elector-config.h"
-
-static const char *const words[] =
-{
-''' + '  "word",\n' * 100 + '''};
-
-typedef struct
-{
-''' + '  int field;\n' * 100 + '''} Record;
-
-/* A comment of many lines
-''' + ' * line\n' * 100 + ''' */
-static int
-sum (int left,
-     int right)
-{
-''' + '  left += right;\n' * 64 + '''  return left;
-}
 '''
 GOOD = {
     'src/core/elector-thing.h': GOOD_HEADER,
@@ -147,33 +130,12 @@ class CheckStyle(unittest.TestCase):
         self.assertEqual(result.returncode, 2)
 
     def test_whitespace(self):
-        for path in ('src/ui/a.css', 'src/ui/a.ui', 'src/ui/meson.build', 'tests/a.py', 'data/listings/a.py'):
+        for path in ('src/ui/a.css', 'src/ui/a.ui', 'src/ui/meson.build'):
             self.assert_broken({path: 'good\n\tbad\n'}, (path + ':2', 'tab'))
             self.assert_broken({path: 'good\nbad \n'}, (path + ':2', 'space at the end'))
-        self.assert_broken({'src/core/a.c': source('\tint x;\n')}, ('src/core/a.c:3', 'tab'))
-
-    def test_columns(self):
-        self.assert_good({'src/core/a.c': source('/* ' + 'ä' * 114 + ' */\n'), 'src/core/a.py': 'x' * 200 + '\n'})
-        self.assert_broken({'src/core/a.c': source('/* ' + 'ä' * 115 + ' */\n')}, ('src/core/a.c:3', '121 columns'))
 
     def test_not_utf8(self):
         self.assert_broken({'src/core/a.c': b'\xff\n'}, ('src/core/a.c:1', 'UTF-8'))
-
-    def test_file_length(self):
-        self.assert_good({'src/core/a.c': source('int x;\n' * 898)})
-        self.assert_broken({'src/core/a.c': source('int x;\n' * 899)}, ('src/core/a.c:901', '901 lines'))
-
-    def test_median(self):
-        long = {f'src/core/{name}.c': source('int x;\n' * 249) for name in 'abcd'}
-        self.assert_broken(long, ('src:1', 'median'))
-
-    def test_function_length(self):
-        body = '  x++;\n' * 66
-        self.assert_good({'src/core/a.c': source('static int\nf (int x)\n{\n' + body + '}\n')})
-        self.assert_broken({'src/core/a.c': source('static int\nf (int x)\n{\n  x++;\n' + body + '}\n')},
-                           ('src/core/a.c:3', 'function of 71 lines'))
-        self.assert_broken({'src/core/a.c': source('int f (int x) {\n  x++;\n  x++;\n  x++;\n' + body + '}\n')},
-                           ('src/core/a.c:3', 'function of 71 lines'))
 
     def test_header_comment(self):
         self.assert_broken({'src/core/a.c': 'int x;\n'}, ('src/core/a.c:1', 'SPDX'))

@@ -1,0 +1,6 @@
+test('lint', python,
+  args: files('test-lint.py'),
+  env: test_env,
+  suite: 'lint',
+  timeout: test_timeout,
+)
