@@ -1,0 +1,6 @@
+test('docs', python,
+  args: [files('test-docs.py'), meson.project_source_root(), elector_cli],
+  env: run_env,
+  suite: 'docs',
+  timeout: test_timeout,
+)

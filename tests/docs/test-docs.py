@@ -1,0 +1,197 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks the README, the manual and elector-cli(1) against the program: test-docs.py SOURCE_ROOT ELECTOR_CLI"""
+
+import os
+import re
+import shlex
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+from urllib.parse import unquote
+
+ROOT = Path(sys.argv[1]).resolve()
+CLI = Path(sys.argv[2]).resolve()
+README = ROOT / 'README.md'
+DOCS = ROOT / 'docs'
+PAGES = [README, *sorted(DOCS.rglob('*.md'))]
+
+FENCE = re.compile(r'^```(\w*)\n(.*?)^```$', re.MULTILINE | re.DOTALL)
+
+
+def read(path):
+    return path.read_text(encoding='utf-8')
+
+
+def call(*arguments, cwd=None):
+    return subprocess.run([CLI, *arguments], cwd=cwd, capture_output=True, encoding='utf-8', check=False)
+
+
+def find_links(text):
+    """Returns the targets of the inline links, images and link definitions outside code."""
+    prose = re.sub(r'`[^`\n]*`', '', FENCE.sub('', text))
+    return re.findall(r'\]\(([^)\s]+)[^)]*\)', prose) + re.findall(r'^\[[^]]+\]: +(\S+)', prose, re.MULTILINE)
+
+
+def find_anchors(text):
+    """Returns the anchors that GitHub and GitLab give to the headings."""
+    anchors = set()
+    for heading in re.findall(r'^#+ +(.*)', FENCE.sub('', text), re.MULTILINE):
+        anchor = slug = re.sub(r'[^\w -]', '', heading.strip().lower()).replace(' ', '-')
+        number = 0
+        while anchor in anchors:
+            number += 1
+            anchor = f'{slug}-{number}'
+        anchors.add(anchor)
+    return anchors
+
+
+def find_broken_links(page):
+    """Returns the links of a page whose file or heading does not exist. Links to other sites are not followed."""
+    broken = []
+    for link in find_links(read(page)):
+        if re.match(r'[a-z]+:', link):
+            continue
+        name, _, anchor = unquote(link).partition('#')
+        target = page.parent / name if name else page
+        if not target.exists() or (anchor and (target.suffix != '.md' or anchor not in find_anchors(read(target)))):
+            broken.append(link)
+    return broken
+
+
+def find_section(page, heading):
+    """Returns the text below a second-level heading, or an empty string if there is no such heading."""
+    return read(page).partition(f'\n## {heading}\n')[2].partition('\n## ')[0]
+
+
+def find_rows(section, first_column):
+    """Returns the rows of the table with the given first column, as a dict from first cell to second cell."""
+    table = section.partition(f'\n| {first_column} |')[2].partition('\n\n')[0]
+    return dict(re.findall(r'^\| `([^`]+)` \| (.*?) \|', table, re.MULTILINE))
+
+
+def find_examples(page):
+    """Returns (words, output) for each command in the sh blocks.
+
+    If a text block directly follows an sh block, it is the start of the output of the block's last command.
+    """
+    text = read(page)
+    examples = []
+    for block in FENCE.finditer(text):
+        if block.group(1) != 'sh':
+            continue
+        commands = [shlex.split(line, comments=True) for line in block.group(2).replace('\\\n', ' ').splitlines()]
+        examples += [(words, '') for words in commands if words]
+        following = FENCE.match(text, block.end() + len('\n\n'))
+        if following and following.group(1) == 'text':
+            examples[-1] = (examples[-1][0], following.group(2))
+    return examples
+
+
+class Links(unittest.TestCase):
+    def test_links_resolve(self):
+        for page in PAGES:
+            with self.subTest(page=page.name):
+                self.assertEqual(find_broken_links(page), [])
+
+    def test_broken_links_are_found(self):
+        with tempfile.TemporaryDirectory() as folder:
+            page = Path(folder, 'page.md')
+            page.write_text('# A `b`, c\n[1](#a-b-c) [2](page.md#d) ![3](no.png) `[4](code.md)`\n```sh\n# d\n```\n')
+            self.assertEqual(find_broken_links(page), ['page.md#d', 'no.png'])
+
+    def test_readme_links_to_every_page(self):
+        linked = {ROOT / link.partition('#')[0] for link in find_links(read(README))}
+        self.assertEqual(set(DOCS.glob('*.md')) - linked, set())
+
+
+class Examples(unittest.TestCase):
+    def run_examples(self, page):
+        """Runs the examples of a page in order in an empty folder, and returns how many ran."""
+        count = 0
+        with tempfile.TemporaryDirectory() as folder:
+            for words, output in find_examples(page):
+                with self.subTest(command=shlex.join(words)):
+                    if words[0].startswith('build-aux/'):
+                        # These scripts build the project and run this test, so they cannot be run from it.
+                        self.assertTrue(os.access(ROOT / words[0], os.X_OK))
+                        continue
+                    self.assertEqual(Path(words[0]).name, 'elector-cli')
+                    result = call(*words[1:], cwd=folder)
+                    # An example of check that saves a counterexample must find one.
+                    status = 1 if words[1] == 'check' and '-o' in words else 0
+                    self.assertEqual((result.returncode, result.stderr), (status, ''))
+                    self.assertEqual(result.stdout[:len(output)], output)
+                    if '-o' in words:
+                        self.assertGreater(Path(folder, words[words.index('-o') + 1]).stat().st_size, 0)
+                    else:
+                        self.assertNotEqual(result.stdout, '')
+                    count += 1
+        return count
+
+    def test_readme(self):
+        self.assertGreaterEqual(self.run_examples(README), 3)
+
+    def test_manual(self):
+        for name in ('user-guide.md', 'model-checking.md'):
+            self.assertGreater(self.run_examples(DOCS / name), 0, name)
+
+    def test_model_checker_results(self):
+        rows = find_rows(find_section(DOCS / 'model-checking.md', 'Examples'), 'Options')
+        self.assertTrue(rows)
+        for options, outcome in rows.items():
+            with self.subTest(options=options):
+                self.assertEqual(call('check', *options.split()).returncode, {'holds': 0, 'counterexample': 1}[outcome])
+
+
+class Reference(unittest.TestCase):
+    """The tables of algorithms.md must match "elector-cli list" in both directions."""
+
+    @classmethod
+    def setUpClass(cls):
+        cls.page = DOCS / 'algorithms.md'
+        algorithms, cls.network, cls.scenarios = re.split(r'^(?:Network parameters|Scenarios) .*', call('list').stdout,
+                                                          flags=re.MULTILINE)
+        cls.algorithms = dict(re.findall(r'^(\S+)  .*\n((?: .*\n)+)', algorithms, re.MULTILINE))
+
+    def test_algorithms(self):
+        self.assertIn('raft', self.algorithms)
+        self.assertEqual(re.findall(r'^## ([a-z]\S*)$', read(self.page), re.MULTILINE), list(self.algorithms))
+
+    def test_parameters_and_rules(self):
+        for name, text in self.algorithms.items():
+            with self.subTest(algorithm=name):
+                section = find_section(self.page, name)
+                parameters, rules = re.split(r'.*--rule NAME.*', text)
+                defaults = dict(re.findall(r'^    (\S+) +(\S+)', parameters, re.MULTILINE))
+                self.assertEqual(find_rows(section, 'Parameter'), defaults)
+                self.assertCountEqual(find_rows(section, 'Rule'), re.findall(r'^    (\S+)', rules, re.MULTILINE))
+
+    def test_network_parameters(self):
+        names = re.findall(r'^  (\S+)', self.network, re.MULTILINE)
+        self.assertIn('delay', names)
+        self.assertCountEqual(find_rows(find_section(self.page, 'Network parameters'), 'Parameter'), names)
+
+    def test_presets(self):
+        presets = set(find_rows(find_section(self.page, 'Presets'), 'Scenario'))
+        tagged = {path.stem for path in (ROOT / 'data/scenarios').glob('*.elector') if '\ntag=systems\n' in read(path)}
+        self.assertEqual(presets, tagged)
+        self.assertLessEqual(presets, set(re.findall(r'^  (\S+)', self.scenarios, re.MULTILINE)))
+
+    def test_manual_page_has_every_flag(self):
+        manual = read(ROOT / 'data/man/elector-cli.1')
+        documented = set(re.findall(r'\bFl -([a-z-]+)', manual))
+        commands = re.findall(r'^  ([a-z]+) ', call('--help').stdout, re.MULTILINE)
+        self.assertIn('run', commands)
+        for command in commands:
+            with self.subTest(command=command):
+                self.assertIn(f'\n.Cm {command}\n', manual)
+                flags = set(re.findall(r'^  (?:-\w, )?--([a-z-]+)', call(command, '--help').stdout, re.MULTILINE))
+                self.assertIn('help', flags)
+                self.assertEqual(flags - documented, set())
+
+
+if __name__ == '__main__':
+    unittest.main(argv=sys.argv[:1])
