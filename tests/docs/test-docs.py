@@ -102,6 +102,13 @@ class Links(unittest.TestCase):
             page.write_text('# A `b`, c\n[1](#a-b-c) [2](page.md#d) ![3](no.png) `[4](code.md)`\n```sh\n# d\n```\n')
             self.assertEqual(find_broken_links(page), ['page.md#d', 'no.png'])
 
+    def test_source_paths_exist(self):
+        """Source files are named rather than linked, because the installed manual does not include them."""
+        for page in PAGES:
+            with self.subTest(page=page.name):
+                paths = re.findall(r'`((?:src|tests|data|build-aux)/[\w./-]+)`', read(page))
+                self.assertEqual([path for path in paths if not (ROOT / path).exists()], [])
+
     def test_readme_links_to_every_page(self):
         linked = {ROOT / link.partition('#')[0] for link in find_links(read(README))}
         self.assertEqual(set(DOCS.glob('*.md')) - linked, set())
