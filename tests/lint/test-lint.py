@@ -106,7 +106,7 @@ class Lint(unittest.TestCase):
         for path, (text, _, _) in PLANTED.items():
             self.plant(path, text)
         output = self.lint(1)
-        self.assertEqual(sorted(re.findall(r'^lint: (\S+) fails on (\S+)$', output, re.MULTILINE)),
+        self.assertEqual(sorted(re.findall(r'^lint: (\S+?)(?:-19)? fails on (\S+)$', output, re.MULTILINE)),
                          sorted((tool, path) for path, (_, tool, _) in PLANTED.items()), output)
         for _, _, finding in PLANTED.values():
             self.assertIn(finding, output)
