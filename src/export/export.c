@@ -6,6 +6,7 @@
 #include "export/sequence.h"
 #include "run/run-file.h"
 #include "trace/elector-log.h"
+#include "trace/log-export.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -80,7 +81,7 @@ make_log (const ElectorExport *self)
   elector_log_set_filter (log, self->all, ELECTOR_NO_NODE, NULL);
   elector_log_set_cursor (log, elector_trace_find_time (self->trace, self->until));
   /* No recipe repeats what a real cluster did. */
-  if (as_csv && elector_run_get_source (self->run) == NULL)
+  if (as_csv && !elector_run_is_recorded (self->run))
     {
       ids = elector_recipe_format_ids ();
       recipe = elector_recipe_format_run (self->run, self->until);

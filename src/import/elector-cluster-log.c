@@ -13,7 +13,10 @@
 /* So much of an id is a name when nobody knows a better one. */
 #define ID_LENGTH 4
 
-G_DEFINE_FINAL_TYPE (ElectorClusterLog, elector_cluster_log, G_TYPE_OBJECT)
+static void recording_init (ElectorRecordingInterface *iface);
+
+G_DEFINE_FINAL_TYPE_WITH_CODE (ElectorClusterLog, elector_cluster_log, G_TYPE_OBJECT,
+                               G_IMPLEMENT_INTERFACE (ELECTOR_TYPE_RECORDING, recording_init))
 
 static void
 elector_cluster_log_finalize (GObject *object)
@@ -270,11 +273,17 @@ elector_cluster_log_new (GFile *const *files, guint n_files, GCancellable *cance
   return g_steal_pointer (&self);
 }
 
-ElectorRun *
-elector_cluster_log_make_run (ElectorClusterLog *self)
+static ElectorTrace *
+get_trace (ElectorRecording *recording)
 {
+  return ELECTOR_CLUSTER_LOG (recording)->trace;
+}
+
+static ElectorScenario *
+make_scenario (ElectorRecording *recording)
+{
+  ElectorClusterLog *self = ELECTOR_CLUSTER_LOG (recording);
   ElectorScenarioParts parts = { 0 };
-  g_autoptr (ElectorScenario) scenario = NULL;
   const ElectorConfig *config = elector_trace_get_config (self->trace);
 
   elector_scenario_parts_init (&parts, config->protocol, config->n_nodes);
@@ -283,8 +292,20 @@ elector_cluster_log_make_run (ElectorClusterLog *self)
   parts.tag = g_strdup ("systems");
   parts.config = *config;
   parts.until = elector_trace_get_end (self->trace)->time;
-  scenario = elector_scenario_new (&parts);
-  return elector_run_new_recorded (scenario, self->trace, G_OBJECT (self));
+  return elector_scenario_new (&parts);
+}
+
+static void
+recording_init (ElectorRecordingInterface *iface)
+{
+  iface->get_trace = get_trace;
+  iface->make_scenario = make_scenario;
+}
+
+ElectorRun *
+elector_cluster_log_make_run (ElectorClusterLog *self)
+{
+  return elector_run_new_recorded (ELECTOR_RECORDING (self));
 }
 
 /* The line that a record of the trace tells of, and its file; NULL when it comes before all lines. Borrowed. */

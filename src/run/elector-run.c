@@ -12,7 +12,7 @@ struct _ElectorRun
 
   ElectorScenario *scenario;
   ElectorIntervention *last; /* or NULL; it may be planned */
-  GObject *source;           /* what recorded it; NULL: it is simulated */
+  ElectorRecording *source;  /* what recorded it; NULL: it is simulated */
   gboolean unfaithful;       /* something did not happen as planned: after as many events, and with an effect */
 
   /* All that follows from the inputs is not there, or not up to date, until somebody asks for it by a function. */
@@ -88,14 +88,15 @@ elector_run_new_planned (ElectorScenario *scenario, ElectorIntervention *last)
   return self;
 }
 
-/* A run that has happened elsewhere: nothing is simulated, nobody can do anything in it, and it ends with its trace.
- * source: whatever knows more about it. */
+/* A run that has happened elsewhere: nothing is simulated, nobody can do anything in it, and it ends with its trace. */
 ElectorRun *
-elector_run_new_recorded (ElectorScenario *scenario, ElectorTrace *trace, GObject *source)
+elector_run_new_recorded (ElectorRecording *recording)
 {
+  g_autoptr (ElectorScenario) scenario = elector_recording_make_scenario (recording);
+  ElectorTrace *trace = elector_recording_get_trace (recording);
   ElectorRun *self = elector_run_new (scenario);
 
-  self->source = g_object_ref (source);
+  self->source = g_object_ref (recording);
   self->trace = g_object_ref (trace);
   self->interventions = g_ptr_array_new ();
   elector_world_init (&self->world, elector_trace_get_config (trace), elector_scenario_get_network (scenario),
@@ -191,9 +192,16 @@ elector_run_rewind (ElectorRun *self)
   self->unfaithful = FALSE;
 }
 
+/* Returns TRUE if the run comes from a recording, and FALSE if it is simulated. */
+gboolean
+elector_run_is_recorded (ElectorRun *self)
+{
+  return self->source != NULL;
+}
+
 /* What recorded it, or NULL: it is simulated. Borrowed. */
-GObject *
-elector_run_get_source (ElectorRun *self)
+ElectorRecording *
+elector_run_get_recording (ElectorRun *self)
 {
   return self->source;
 }

@@ -6,6 +6,7 @@
 
 #pragma once
 
+#include "run/elector-recording.h"
 #include "run/elector-scenario.h"
 #include "run/intervention.h"
 #include "sim/world.h"
@@ -17,11 +18,12 @@ G_DECLARE_FINAL_TYPE (ElectorRun, elector_run, ELECTOR, RUN, GObject)
 ElectorRun *elector_run_new (ElectorScenario *scenario);
 ElectorRun *elector_run_new_planned (ElectorScenario *scenario, ElectorIntervention *last);
 ElectorRun *elector_run_new_ahead (ElectorRun *other);
-ElectorRun *elector_run_new_recorded (ElectorScenario *scenario, ElectorTrace *trace, GObject *source);
+ElectorRun *elector_run_new_recorded (ElectorRecording *recording);
 ElectorRun *elector_run_new_until (ElectorRun *other, const ElectorPlace *place);
 ElectorScenario *elector_run_make_scenario (ElectorRun *self, const ElectorPlace *place);
 
-GObject *elector_run_get_source (ElectorRun *self);
+gboolean elector_run_is_recorded (ElectorRun *self);
+ElectorRecording *elector_run_get_recording (ElectorRun *self);
 ElectorScenario *elector_run_get_scenario (ElectorRun *self);
 ElectorTrace *elector_run_get_trace (ElectorRun *self);
 const ElectorWorld *elector_run_get_world (ElectorRun *self);

@@ -4,6 +4,7 @@ run_sources = files(
   'elector-branches.c',
   'elector-library.c',
   'elector-listing.c',
+  'elector-recording.c',
   'elector-run.c',
   'elector-scenario-file.c',
   'elector-scenario.c',

@@ -320,7 +320,7 @@ elector_document_get_modified (ElectorDocument *self)
 gboolean
 elector_document_is_simulated (ElectorDocument *self)
 {
-  return elector_run_get_source (elector_simulation_get_run (self->simulation)) == NULL;
+  return !elector_run_is_recorded (elector_simulation_get_run (self->simulation));
 }
 
 char *

@@ -67,7 +67,7 @@ elector_simulation_intervene_here (ElectorSimulation *self, const ElectorFault *
 {
   gboolean happened;
 
-  if (elector_run_get_source (self->run) != NULL)
+  if (elector_run_is_recorded (self->run))
     return FALSE;
   elector_simulation_update (self);
   happened = elector_simulation_is_at_end (self) ? intervene_at_end (self, fault) : intervene_in_past (self, fault);

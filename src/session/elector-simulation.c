@@ -345,7 +345,7 @@ elector_simulation_reset (ElectorPlayer *player)
 {
   ElectorSimulation *self = ELECTOR_SIMULATION (player);
 
-  if (elector_run_get_source (self->run) != NULL)
+  if (elector_run_is_recorded (self->run))
     elector_simulation_seek_time (self, 0);
   else
     start (self, elector_run_new (elector_simulation_get_scenario (self)), TRUE);
@@ -357,7 +357,7 @@ elector_simulation_reset (ElectorPlayer *player)
 void
 elector_simulation_take (ElectorSimulation *self, ElectorBranches *branches)
 {
-  gboolean tells = elector_branches_have_work (self->branches) || elector_run_get_source (self->run) != NULL;
+  gboolean tells = elector_branches_have_work (self->branches) || elector_run_is_recorded (self->run);
 
   elector_simulation_set_playing (self, FALSE);
   elector_branches_take (self->branches, branches);
@@ -479,7 +479,7 @@ elector_simulation_update (ElectorSimulation *self)
     }
   if (!moves)
     return;
-  if (elector_run_get_source (self->run) != NULL)
+  if (elector_run_is_recorded (self->run))
     target = MIN (target, elector_run_get_time (self->run));
   ends = self->state.time < until && until <= target;
   if (ends)

@@ -1,15 +1,18 @@
 trace_sources = files(
   'beat-events.c',
   'beat-rounds.c',
+  'beat-rows.c',
   'beat-system.c',
   'beat-words.c',
   'beats.c',
   'causes.c',
   'elector-log.c',
+  'elector-trace-item.c',
   'elector-trace.c',
   'history.c',
   'inspection.c',
   'landmark.c',
+  'log-export.c',
   'pace.c',
   'quantity.c',
 )

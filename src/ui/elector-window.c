@@ -354,7 +354,7 @@ ask_from_here_action (GtkWidget *widget, const char *name, GVariant *parameter)
   ElectorRun *run = elector_simulation_get_run (self->simulation);
   g_autoptr (ElectorScenario) here = NULL;
 
-  if (elector_run_get_source (run) != NULL)
+  if (elector_run_is_recorded (run))
     {
       gtk_widget_activate_action (widget, "win.tell", "s", _("This happened in a real cluster: it cannot be changed"));
       return;
@@ -541,9 +541,9 @@ elector_window_show_experiment (ElectorWindow *self, ElectorExperiment *experime
 
 /* The first picture answers why one has opened them. */
 void
-elector_window_show_logs (ElectorWindow *self, ElectorClusterLog *log)
+elector_window_show_logs (ElectorWindow *self, ElectorRecording *recording)
 {
-  g_autoptr (ElectorRun) run = elector_cluster_log_make_run (log);
+  g_autoptr (ElectorRun) run = elector_run_new_recorded (recording);
   g_autoptr (ElectorBranches) branches = elector_branches_new (run);
 
   elector_window_complain (self, NULL);

@@ -5,8 +5,8 @@
 #pragma once
 
 #include "experiments/experiment.h"
-#include "import/elector-cluster-log.h"
 #include "lessons/elector-lesson.h"
+#include "run/elector-recording.h"
 #include "session/elector-simulation.h"
 
 #include <adwaita.h>
@@ -24,7 +24,7 @@ ElectorFiles *elector_window_get_files (ElectorWindow *self);
 void elector_window_show_run (ElectorWindow *self, ElectorBranches *branches, GFile *file);
 void elector_window_show_experiment (ElectorWindow *self, ElectorExperiment *experiment);
 void elector_window_show_lesson (ElectorWindow *self, ElectorLesson *lesson);
-void elector_window_show_logs (ElectorWindow *self, ElectorClusterLog *log);
+void elector_window_show_logs (ElectorWindow *self, ElectorRecording *recording);
 void elector_window_complain (ElectorWindow *self, const GError *error);
 AdwToast *elector_window_tell (ElectorWindow *self, const char *text);
 void elector_window_offer_lost (ElectorWindow *self, const char *text);

@@ -2,6 +2,7 @@
 
 #include "window-parts.h"
 
+#include "import/elector-cluster-log.h"
 #include "run/run-file.h"
 #include "ui/widgets/helpers.h"
 #include "compat.h"
@@ -160,7 +161,7 @@ logs_read_cb (GObject *source, GAsyncResult *result, gpointer user_data)
   if (self->reads_logs != NULL)
     adw_toast_dismiss (self->reads_logs);
   if (log != NULL)
-    elector_window_show_logs (self->window, log);
+    elector_window_show_logs (self->window, ELECTOR_RECORDING (log));
   else
     elector_window_complain (self->window, error);
 }

@@ -5,6 +5,7 @@
 #include "base/csv.h"
 #include "fixture.h"
 #include "trace/elector-log.h"
+#include "trace/log-export.h"
 
 #include <string.h>
 

@@ -37,7 +37,7 @@ shows_log (gpointer window)
 {
   ElectorSimulation *simulation = ui_fixture_get_simulation (window);
 
-  return elector_run_get_source (elector_simulation_get_run (simulation)) != NULL;
+  return elector_run_is_recorded (elector_simulation_get_run (simulation));
 }
 
 static ElectorWindow *
@@ -118,7 +118,7 @@ test_what_if (void)
 {
   ElectorWindow *window = open_logs ();
   ElectorSimulation *simulation = ui_fixture_get_simulation (window);
-  ElectorClusterLog *log = ELECTOR_CLUSTER_LOG (elector_run_get_source (elector_simulation_get_run (simulation)));
+  ElectorClusterLog *log = ELECTOR_CLUSTER_LOG (elector_run_get_recording (elector_simulation_get_run (simulation)));
   ElectorWhatIfWindow *dialog = elector_what_if_window_present (GTK_WINDOW (window), log, 0, simulation);
   g_autoptr (GBytes) bytes = NULL;
   g_autoptr (GdkTexture) picture = NULL;

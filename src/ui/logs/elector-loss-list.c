@@ -34,7 +34,7 @@ loss_cb (ElectorLossList *self, GtkWidget *row)
   ElectorSimulation *simulation = elector_view_get_simulation (self);
   guint loss = GPOINTER_TO_UINT (g_object_get_data (G_OBJECT (row), "loss"));
 
-  if (elector_run_get_source (elector_simulation_get_run (simulation)) != G_OBJECT (self->log))
+  if (elector_run_get_recording (elector_simulation_get_run (simulation)) != ELECTOR_RECORDING (self->log))
     return; /* another run is shown since the last frame */
   self->chosen = loss;
   go_to_loss (simulation, &g_array_index (elector_losses_get (self->log), ElectorLoss, loss));
@@ -106,7 +106,7 @@ what_if_cb (ElectorLossList *self)
 void
 elector_loss_list_show_worst (ElectorSimulation *simulation)
 {
-  ElectorClusterLog *log = ELECTOR_CLUSTER_LOG (elector_run_get_source (elector_simulation_get_run (simulation)));
+  ElectorClusterLog *log = ELECTOR_CLUSTER_LOG (elector_run_get_recording (elector_simulation_get_run (simulation)));
   g_autoptr (GPtrArray) groups = elector_losses_group (log);
 
   if (groups->len > 0)
@@ -117,7 +117,7 @@ elector_loss_list_show_worst (ElectorSimulation *simulation)
 static void
 elector_loss_list_update (ElectorView *view, ElectorSimulation *simulation)
 {
-  GObject *source = elector_run_get_source (elector_simulation_get_run (simulation));
+  ElectorRecording *source = elector_run_get_recording (elector_simulation_get_run (simulation));
 
   if (source != NULL && ELECTOR_LOSS_LIST (view)->log != ELECTOR_CLUSTER_LOG (source))
     show_log (ELECTOR_LOSS_LIST (view), ELECTOR_CLUSTER_LOG (source));

@@ -2,7 +2,7 @@
 
 #include "parts.h"
 
-#include "diagnosis/loss-report.h"
+#include "ui/logs/loss-summary.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 
@@ -13,8 +13,8 @@ struct _ElectorHeadline
 {
   ElectorView parent_instance;
 
-  GObject *source;  /* of the recorded run whose sum was told last, a weak pointer */
-  ElectorTime told; /* at this time */
+  ElectorRecording *source; /* of the recorded run whose sum was told last, a weak pointer */
+  ElectorTime told;         /* at this time */
 
   /* Template children */
   GtkLabel *answer;
@@ -146,10 +146,9 @@ update_lamp (ElectorHeadline *self, const ElectorState *state)
 static gboolean
 tell_sum (ElectorHeadline *self, ElectorSimulation *simulation)
 {
-  GObject *source = elector_run_get_source (elector_simulation_get_run (simulation));
+  ElectorRecording *source = elector_run_get_recording (elector_simulation_get_run (simulation));
   ElectorTime time = elector_simulation_get_time (simulation);
   g_autofree char *headline = NULL, *answer = NULL, *clock = NULL, *text = NULL;
-  g_autoptr (GPtrArray) groups = NULL;
 
   if (source != NULL && g_set_weak_pointer (&self->source, source))
     self->told = time;
@@ -158,9 +157,8 @@ tell_sum (ElectorHeadline *self, ElectorSimulation *simulation)
       self->told = ELECTOR_NEVER;
       return FALSE;
     }
-  groups = elector_losses_group (ELECTOR_CLUSTER_LOG (source));
-  headline = elector_losses_format_headline (ELECTOR_CLUSTER_LOG (source));
-  answer = elector_losses_format_answer (groups);
+  headline = elector_loss_summary_format_headline (source);
+  answer = elector_loss_summary_format_answer (source);
   clock = elector_config_format_seconds (elector_simulation_get_state (simulation)->config, time);
   /* Translators: a sentence that says why the leader was lost, and a time */
   text = answer != NULL ? g_strdup_printf (_("%s This is how, at %s:"), answer, clock) : g_strdup ("\302\240");

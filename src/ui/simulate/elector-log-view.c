@@ -3,8 +3,10 @@
 #include "parts.h"
 
 #include "core/judge.h"
+#include "trace/beat-rows.h"
 #include "trace/causes.h"
 #include "trace/elector-log.h"
+#include "trace/log-export.h"
 #include "ui/save.h"
 #include "ui/widgets/elector-wrap.h"
 #include "ui/widgets/helpers.h"

@@ -84,7 +84,7 @@ static void
 elector_side_panel_update (ElectorView *view, ElectorSimulation *simulation)
 {
   ElectorSidePanel *self = ELECTOR_SIDE_PANEL (view);
-  gboolean recorded = elector_run_get_source (elector_simulation_get_run (simulation)) != NULL;
+  gboolean recorded = elector_run_is_recorded (elector_simulation_get_run (simulation));
 
   if (self->recorded == recorded)
     return;

@@ -65,7 +65,7 @@ is_recorded (ElectorSimulatePage *self)
 {
   ElectorSimulation *simulation = elector_view_get_simulation (self);
 
-  return simulation != NULL && elector_run_get_source (elector_simulation_get_run (simulation)) != NULL;
+  return simulation != NULL && elector_run_is_recorded (elector_simulation_get_run (simulation));
 }
 
 /* --- Panes: they have the size that was last chosen by moving their handle, as far as there is room --- */

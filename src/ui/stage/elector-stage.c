@@ -7,6 +7,7 @@
 #include "ui/compat.h"
 #include "ui/widgets/helpers.h"
 #include "parts.h"
+#include "stage-callout.h"
 #include "stage-tools.h"
 
 #include <adwaita.h>
@@ -183,7 +184,7 @@ tool_action (GtkWidget *widget, const char *name, GVariant *parameter)
   g_variant_get (parameter, "(&su)", &tool, &node);
   if (self->simulation == NULL || node > elector_simulation_get_state (self->simulation)->config->n_nodes)
     return; /* it has just gone, and is still on the screen */
-  recorded = elector_run_get_source (elector_simulation_get_run (self->simulation)) != NULL;
+  recorded = elector_run_is_recorded (elector_simulation_get_run (self->simulation));
   if (g_str_equal (tool, "inspect"))
     {
       gtk_widget_activate_action (widget, "simulate.inspect", "u", node);
@@ -514,48 +515,14 @@ find_invited (ElectorStage *self, const ElectorState *state)
 static void
 paint_invitation (ElectorStage *self, ElectorPen *pen, const ElectorState *state)
 {
-  const ElectorInk strong = { 0, TRUE, ELECTOR_COLOR_BACKGROUND, 1 }, weak = { 0, FALSE, ELECTOR_COLOR_BACKGROUND, 1 };
   const char *question = self->task == NULL && self->scene.width >= ROOMY_WIDTH ? _("What will the others do?") : "";
-  const ElectorStageLabel *label;
   g_autofree char *text = NULL;
   ElectorNodeId id = find_invited (self, state);
-  ElectorPoint node;
-  gboolean covers = FALSE; /* a node */
-  double width, height, x, y, all, pad = *question != '\0' ? 10 : 5;
 
   if (id == ELECTOR_NO_NODE)
     return;
-  node = elector_stage_scene_get_node (&self->scene, id);
   text = self->task != NULL ? g_strdup (self->task) : g_strdup_printf (_("Click node %u to crash it."), id);
-  width = elector_pen_measure (pen, text, &strong, &height);
-  width = MAX (width, elector_pen_measure (pen, question, &weak, NULL)) + 32;
-  all = (*question != '\0' ? 2 : 1) * height + 2 * pad;
-  x = CLAMP (node.x - width / 2, 4, MAX (4, self->scene.width - width - 4));
-  y = node.y - self->scene.node_radius * 1.7 - all - 14;
-  for (guint i = 0; i < self->scene.n_nodes; i++) /* rather further from its middle than at another node */
-    if (self->scene.nodes[i].x > node.x && self->scene.nodes[i].y < node.y)
-      x = CLAMP (self->scene.nodes[i].x - 1.2 * self->scene.node_radius - width - 4, MIN (4, x), x);
-  for (guint i = 0; i < self->scene.n_nodes; i++)
-    covers |= hypot (self->scene.nodes[i].x - CLAMP (self->scene.nodes[i].x, x, x + width),
-                     self->scene.nodes[i].y - CLAMP (self->scene.nodes[i].y, y, y + all)) < self->scene.node_radius;
-  label = elector_stage_scene_get_label (&self->scene, &state->nodes[id - 1].status, id);
-  if (y < 0 || covers || (label != NULL && label->align == 0.5 && label->y < 0)) /* below, and outwards */
-    {
-      y = node.y + self->scene.node_radius * 1.3 + pad;
-      x = node.x < self->scene.width / 2 ? MAX (4, node.x + self->scene.node_radius - width)
-                                         : MIN (node.x - self->scene.node_radius, self->scene.width - width - 4);
-    }
-  else
-    {
-      pen->clip (pen, x, round (y) + all, width, 12);
-      pen->push (pen, CLAMP (node.x, x + 16, x + width - 16), y + all - 1, G_PI / 4);
-      elector_pen_fill (pen, ELECTOR_COLOR_FOREGROUND, 1, -7, -7, 14, 14);
-      pen->pop (pen);
-      pen->unclip (pen);
-    }
-  pen->box (pen, ELECTOR_COLOR_FOREGROUND, 1, round (x), round (y), width, all, 8, FALSE);
-  elector_pen_write (pen, text, &strong, x + 16, y + pad + height / 2, 0, G_MAXDOUBLE);
-  elector_pen_write (pen, question, &weak, x + 16, y + pad + height * 1.5, 0, G_MAXDOUBLE);
+  elector_stage_callout_paint (pen, &self->scene, state, id, text, question);
 }
 
 static void

@@ -18,7 +18,7 @@
 static gboolean
 is_ready (ElectorStagePointer *self)
 {
-  return self->simulation != NULL && elector_run_get_source (elector_simulation_get_run (self->simulation)) == NULL
+  return self->simulation != NULL && !elector_run_is_recorded (elector_simulation_get_run (self->simulation))
          && self->scene->n_nodes > 0
          && elector_simulation_get_network (self->simulation)->n_nodes == self->scene->n_nodes;
 }

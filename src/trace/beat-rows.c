@@ -1,0 +1,86 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "trace/beat-rows.h"
+
+#include "trace/elector-log-private.h"
+
+#include <string.h>
+
+/* Shows the first n beats of a trace, without the first n_skipped. n_told have begun, and the last of them is told now,
+ * as now says; the others are still to come. Only those that contain text, whatever the case. What has not changed
+ * keeps its rows. */
+void
+elector_beat_rows_show (GListStore *rows, const ElectorBeats *beats, guint n_skipped, guint n, guint n_told,
+                        const ElectorBeat *now, const char *text)
+{
+  ElectorTrace *trace = elector_beats_get_trace (beats);
+  guint before = g_list_model_get_n_items (G_LIST_MODEL (rows)), kept = 0;
+  g_autoptr (GPtrArray) added = g_ptr_array_new_with_free_func (g_object_unref); /* the newest first */
+  g_autofree char *wanted = g_utf8_casefold (text, -1);
+
+  for (guint i = n_skipped; i < n; i++)
+    {
+      const ElectorBeat *beat = i + 1 == n_told ? now : elector_beats_get (beats, i);
+      const char *sentence = elector_beat_get_sentence (beat, elector_trace_get_config (trace));
+      g_autofree char *folded = *wanted != '\0' ? g_utf8_casefold (sentence, -1) : NULL;
+      g_autoptr (ElectorTraceItem) item = NULL;
+
+      if (folded != NULL && strstr (folded, wanted) == NULL)
+        continue;
+      if (added->len == 0 && kept < before)
+        item = g_list_model_get_item (G_LIST_MODEL (rows), before - 1 - kept);
+      /* A beat may still change, or be told together with others. */
+      if (item != NULL && item->position == beat->position && strcmp (item->text, sentence) == 0)
+        kept++;
+      else
+        {
+          g_clear_object (&item);
+          item = elector_trace_item_new_for_beat (beat, trace);
+          g_ptr_array_insert (added, 0, g_object_ref (item));
+        }
+      elector_trace_item_set_tense (item, i + 1 < n_told    ? ELECTOR_TENSE_PAST
+                                          : i + 1 == n_told ? ELECTOR_TENSE_PRESENT
+                                                            : ELECTOR_TENSE_FUTURE);
+    }
+  if (kept < before || added->len > 0)
+    g_list_store_splice (rows, 0, before - kept, added->pdata, added->len);
+}
+
+/* Shows these beats of a trace; the first one is told now. */
+void
+elector_beat_rows_show_only (GListStore *rows, GPtrArray *beats, ElectorTrace *trace)
+{
+  g_list_store_remove_all (rows);
+  for (guint i = 0; i < beats->len; i++)
+    {
+      g_autoptr (ElectorTraceItem) item = elector_trace_item_new_for_beat (beats->pdata[i], trace);
+
+      if (i == 0)
+        elector_trace_item_set_tense (item, ELECTOR_TENSE_PRESENT);
+      g_list_store_append (rows, item);
+    }
+}
+
+/* The records of a row, or NULL when it has none. */
+GListModel *
+elector_beat_rows_open (GListStore *rows, ElectorTraceItem *item, ElectorTrace *trace)
+{
+  guint begin = item->position, end = elector_trace_get_length (trace), row;
+  g_autoptr (ElectorTraceItem) next = NULL;
+  ElectorLog *log;
+
+  if (!g_list_store_find (rows, item, &row))
+    return NULL;
+  next = row > 0 ? g_list_model_get_item (G_LIST_MODEL (rows), row - 1) : NULL;
+  if (next != NULL)
+    end = MIN (end, next->position);
+  if (end <= begin)
+    return NULL;
+  log = elector_log_new ();
+  log->trace = g_object_ref (trace);
+  log->cursor = begin;
+  elector_log_set_cursor (log, end);
+  if (g_list_model_get_n_items (G_LIST_MODEL (log)) == 0)
+    g_clear_object (&log);
+  return (GListModel *) log;
+}

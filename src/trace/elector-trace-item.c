@@ -1,0 +1,73 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "trace/elector-trace-item.h"
+
+G_DEFINE_FINAL_TYPE (ElectorTraceItem, elector_trace_item, G_TYPE_OBJECT)
+
+static void
+elector_trace_item_finalize (GObject *object)
+{
+  ElectorTraceItem *self = ELECTOR_TRACE_ITEM (object);
+
+  g_clear_pointer (&self->time, g_free);
+  g_clear_pointer (&self->text, g_free);
+  G_OBJECT_CLASS (elector_trace_item_parent_class)->finalize (object);
+}
+
+static void
+elector_trace_item_get_property (GObject *object, guint prop_id, GValue *value, GParamSpec *pspec)
+{
+  g_value_set_uint (value, ELECTOR_TRACE_ITEM (object)->tense);
+}
+
+static void
+elector_trace_item_class_init (ElectorTraceItemClass *klass)
+{
+  GObjectClass *object_class = G_OBJECT_CLASS (klass);
+
+  object_class->finalize = elector_trace_item_finalize;
+  object_class->get_property = elector_trace_item_get_property;
+  g_object_class_install_property (object_class, 1,
+                                   g_param_spec_uint ("tense", NULL, NULL, 0, ELECTOR_TENSE_FUTURE, 0,
+                                                      G_PARAM_READABLE | G_PARAM_STATIC_STRINGS));
+}
+
+static void
+elector_trace_item_init (ElectorTraceItem *self)
+{
+}
+
+ElectorTraceItem *
+elector_trace_item_new (const ElectorRecord *record, guint position, const ElectorConfig *config)
+{
+  ElectorTraceItem *self = g_object_new (ELECTOR_TYPE_TRACE_ITEM, NULL);
+
+  self->record = *record;
+  self->position = position;
+  self->time = elector_config_format_clock (config, record->time);
+  self->text = elector_record_format (record, config);
+  return self;
+}
+
+/* beat is only read. The item has the record with which it begins, and the sentence of the whole. */
+ElectorTraceItem *
+elector_trace_item_new_for_beat (const ElectorBeat *beat, ElectorTrace *trace)
+{
+  ElectorTraceItem *self = g_object_new (ELECTOR_TYPE_TRACE_ITEM, NULL);
+
+  self->record = *elector_trace_get_record (trace, MIN (beat->position, elector_trace_get_length (trace) - 1));
+  self->record.time = beat->time;
+  self->position = beat->position;
+  self->time = elector_config_format_seconds (elector_trace_get_config (trace), beat->time);
+  self->text = g_strdup (elector_beat_get_sentence (beat, elector_trace_get_config (trace)));
+  return self;
+}
+
+void
+elector_trace_item_set_tense (ElectorTraceItem *self, ElectorTense tense)
+{
+  if (self->tense == tense)
+    return;
+  self->tense = tense;
+  g_object_notify (G_OBJECT (self), "tense");
+}

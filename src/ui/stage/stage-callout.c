@@ -1,0 +1,47 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "stage-callout.h"
+
+#include <math.h>
+
+void
+elector_stage_callout_paint (ElectorPen *pen, const ElectorStageScene *scene, const ElectorState *state,
+                             ElectorNodeId id, const char *text, const char *question)
+{
+  const ElectorInk strong = { 0, TRUE, ELECTOR_COLOR_BACKGROUND, 1 }, weak = { 0, FALSE, ELECTOR_COLOR_BACKGROUND, 1 };
+  const ElectorStageLabel *label;
+  ElectorPoint node;
+  gboolean covers = FALSE; /* a node */
+  double width, height, x, y, all, pad = *question != '\0' ? 10 : 5;
+
+  node = elector_stage_scene_get_node (scene, id);
+  width = elector_pen_measure (pen, text, &strong, &height);
+  width = MAX (width, elector_pen_measure (pen, question, &weak, NULL)) + 32;
+  all = (*question != '\0' ? 2 : 1) * height + 2 * pad;
+  x = CLAMP (node.x - width / 2, 4, MAX (4, scene->width - width - 4));
+  y = node.y - scene->node_radius * 1.7 - all - 14;
+  for (guint i = 0; i < scene->n_nodes; i++) /* rather further from its middle than at another node */
+    if (scene->nodes[i].x > node.x && scene->nodes[i].y < node.y)
+      x = CLAMP (scene->nodes[i].x - 1.2 * scene->node_radius - width - 4, MIN (4, x), x);
+  for (guint i = 0; i < scene->n_nodes; i++)
+    covers |= hypot (scene->nodes[i].x - CLAMP (scene->nodes[i].x, x, x + width),
+                     scene->nodes[i].y - CLAMP (scene->nodes[i].y, y, y + all)) < scene->node_radius;
+  label = elector_stage_scene_get_label (scene, &state->nodes[id - 1].status, id);
+  if (y < 0 || covers || (label != NULL && label->align == 0.5 && label->y < 0)) /* below, and outwards */
+    {
+      y = node.y + scene->node_radius * 1.3 + pad;
+      x = node.x < scene->width / 2 ? MAX (4, node.x + scene->node_radius - width)
+                                    : MIN (node.x - scene->node_radius, scene->width - width - 4);
+    }
+  else
+    {
+      pen->clip (pen, x, round (y) + all, width, 12);
+      pen->push (pen, CLAMP (node.x, x + 16, x + width - 16), y + all - 1, G_PI / 4);
+      elector_pen_fill (pen, ELECTOR_COLOR_FOREGROUND, 1, -7, -7, 14, 14);
+      pen->pop (pen);
+      pen->unclip (pen);
+    }
+  pen->box (pen, ELECTOR_COLOR_FOREGROUND, 1, round (x), round (y), width, all, 8, FALSE);
+  elector_pen_write (pen, text, &strong, x + 16, y + pad + height / 2, 0, G_MAXDOUBLE);
+  elector_pen_write (pen, question, &weak, x + 16, y + pad + height * 1.5, 0, G_MAXDOUBLE);
+}
