@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "window-parts.h"
+#include "elector-export-dialog.h"
 
 #include "export/export.h"
-#include "save.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
+#include "save.h"
 
 #include <glib/gi18n.h>
 

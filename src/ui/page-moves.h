@@ -11,7 +11,7 @@
 #pragma once
 
 #include "session/elector-player.h"
-#include "ui/simulate/parts.h"
+#include "ui/simulate/elector-controls.h"
 
 /* What one looks for is searched for so long, in virtual time. */
 #define ELECTOR_MOVES_LIMIT (60 * ELECTOR_SEC)

@@ -5,7 +5,7 @@
 #include "run/run-file.h"
 #include "scene/paper.h"
 #include "compat.h"
-#include "window-parts.h"
+#include "file-names.h"
 
 #include <glib/gi18n.h>
 #include <string.h>

@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "window-parts.h"
+#include "window-hall.h"
 
 #include "trace/landmark.h"
+#include "elector-window.h"
+#include "window-open.h"
 
 /* The controls stay for so long after the pointer has moved. */
 #define SHOW_MSEC 3000

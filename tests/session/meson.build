@@ -1,6 +1,7 @@
 foreach name : [
   'document',
   'player',
+  'recording',
   'showdown',
   'simulation',
   'simulation-undo',

@@ -4,9 +4,8 @@
  * simulation, the widgets and the drawing; with messages that fly, and with arrows for people who asked for no
  * motion. */
 
-#include "ui/showdown/parts.h"
-
-#include "ui/lab/parts.h"
+#include "ui/lab/elector-plot.h"
+#include "ui/showdown/elector-showdown-page.h"
 #include "run-fixture.h"
 #include "ui-fixture.h"
 

@@ -2,6 +2,8 @@
 
 #include "ui/code/elector-code-view.h"
 
+#include "ui/code/elector-code-buffer.h"
+
 #include "ui-fixture.h"
 
 #include <gtksourceview/gtksource.h>

@@ -4,7 +4,6 @@
 
 #include "ui/elector-window.h"
 #include "ui/simulate/elector-side-panel.h"
-#include "ui/simulate/parts.h"
 #include "ui-fixture.h"
 
 #include <string.h>

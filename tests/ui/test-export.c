@@ -3,8 +3,8 @@
 /* The window that asks what is to be exported. */
 
 #include "export/export.h"
+#include "ui/elector-export-dialog.h"
 #include "ui-fixture.h"
-#include "ui/window-parts.h"
 
 #include <glib/gstdio.h>
 #include <string.h>

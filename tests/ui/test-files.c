@@ -5,9 +5,9 @@
 #include "base/units.h"
 #include "run/run-file.h"
 #include "session/elector-document.h"
-#include "ui-fixture.h"
 #include "ui/elector-window.h"
-#include "ui/simulate/parts.h"
+#include "ui/simulate/elector-branch-row.h"
+#include "ui-fixture.h"
 
 #include <glib/gstdio.h>
 #include <string.h>

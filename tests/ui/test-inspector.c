@@ -3,11 +3,11 @@
 /* The inspector: what it says of a node, and how one gets to it. */
 
 #include "base/units.h"
-#include "ui-fixture.h"
 #include "ui/elector-window.h"
-#include "ui/simulate/parts.h"
+#include "ui/simulate/elector-inspector.h"
+#include "ui/stage/elector-node-view.h"
 #include "ui/stage/elector-stage.h"
-#include "ui/stage/stage-tools.h"
+#include "ui-fixture.h"
 
 #define BULLY "[run]\nnodes=5\n[network]\ndelay=50ms\n[faults]\n1=1s crash 5\n2=2.5s pause 1\n"
 #define RAFT "[run]\nalgorithm=raft\nnodes=5\n[faults]\n1=900ms writes 100ms\n2=1.3s pause 5\n"

@@ -1,12 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "ui/learn/parts.h"
+#include "ui/learn/elector-learn-page.h"
 
 #include "run/elector-library.h"
 #include "run/elector-run.h"
 #include "scene/stage-paint.h"
+#include "ui/learn/elector-brief.h"
+#include "ui/learn/elector-card.h"
+#include "ui/learn/elector-outage.h"
 #include "ui/stage/elector-stage.h"
-#include "ui/stage/parts.h"
+#include "ui/stage/elector-vignette.h"
 #include "ui/widgets/helpers.h"
 #include "ui-fixture.h"
 

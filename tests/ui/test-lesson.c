@@ -3,11 +3,12 @@
 /* Lessons in the window: the bar, its questions, the spotlight, and how far one is. */
 
 #include "protocols/registry.h"
-#include "ui/code/elector-code-view.h"
+#include "ui/code/elector-code-buffer.h"
 #include "ui/elector-window.h"
-#include "ui/learn/parts.h"
+#include "ui/learn/elector-learn-page.h"
+#include "ui/learn/elector-lesson-bar.h"
 #include "ui/simulate/elector-side-panel.h"
-#include "ui/stage/stage-tools.h"
+#include "ui/stage/elector-node-view.h"
 #include "ui/stage/elector-stage.h"
 #include "ui/widgets/elector-wrap.h"
 #include "ui-fixture.h"

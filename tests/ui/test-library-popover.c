@@ -4,7 +4,7 @@
 
 #include "run/elector-library.h"
 #include "ui/elector-window.h"
-#include "ui/simulate/parts.h"
+#include "ui/simulate/elector-library-popover.h"
 #include "ui-fixture.h"
 
 typedef struct

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "ui/simulate/parts.h"
+#include "ui/simulate/elector-log-view.h"
 
 #include "trace/elector-log.h"
+#include "ui/simulate/elector-log-row.h"
 #include "run-fixture.h"
 #include "ui-fixture.h"
 

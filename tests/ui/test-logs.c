@@ -3,10 +3,11 @@
 /* The logs of a real cluster, in the window. */
 
 #include "diagnosis/loss-report.h"
-#include "ui-fixture.h"
 #include "ui/elector-window.h"
-#include "ui/logs/parts.h"
-#include "ui/simulate/parts.h"
+#include "ui/logs/elector-log-lines.h"
+#include "ui/logs/elector-what-if-window.h"
+#include "ui/simulate/elector-setup-window.h"
+#include "ui-fixture.h"
 
 #include <adwaita.h>
 #include <glib/gstdio.h>

@@ -2,9 +2,10 @@
 
 /* Moving in time on the page: its actions, and the popover that asks where to go. */
 
-#include "ui/simulate/parts.h"
-
 #include "ui/page-moves.h"
+#include "ui/simulate/elector-go-popover.h"
+#include "ui/simulate/elector-simulate-page.h"
+#include "ui/simulate/elector-time-bar.h"
 #include "ui/timeline/elector-timeline.h"
 #include "run-fixture.h"
 #include "ui-fixture.h"

@@ -5,15 +5,14 @@
 
 #include "base/units.h"
 #include "protocols/registry.h"
-#include "ui-fixture.h"
+#include "ui/elector-export-dialog.h"
 #include "ui/elector-window.h"
-#include "ui/lab/parts.h"
-#include "ui/learn/parts.h"
-#include "ui/simulate/parts.h"
+#include "ui/learn/elector-learn-page.h"
+#include "ui/simulate/elector-setup-window.h"
+#include "ui/stage/elector-link-dialog.h"
 #include "ui/stage/elector-stage.h"
-#include "ui/stage/parts.h"
 #include "ui/widgets/helpers.h"
-#include "ui/window-parts.h"
+#include "ui-fixture.h"
 
 #include <glib/gi18n.h>
 #include <locale.h>

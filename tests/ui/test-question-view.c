@@ -2,12 +2,14 @@
 
 /* Tests "Can it happen?": the questions, their answers, and the table of rules. */
 
-#include "ui/lab/parts.h"
+#include "ui/lab/elector-question-view.h"
 
 #include "checker/verdicts.h"
 #include "protocols/registry.h"
-#include "run-fixture.h"
 #include "run/elector-run.h"
+#include "ui/lab/elector-checker-form.h"
+#include "ui/lab/elector-lab-page.h"
+#include "run-fixture.h"
 #include "ui-fixture.h"
 
 #include <string.h>

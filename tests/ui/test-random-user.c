@@ -9,12 +9,13 @@
 
 #include "base/units.h"
 #include "run/elector-library.h"
-#include "ui-fixture.h"
 #include "ui/elector-window.h"
-#include "ui/lab/parts.h"
+#include "ui/lab/elector-experiment-view.h"
+#include "ui/lab/elector-question-view.h"
+#include "ui/stage/elector-node-view.h"
 #include "ui/stage/elector-stage.h"
-#include "ui/stage/stage-tools.h"
 #include "ui/timeline/elector-timeline.h"
+#include "ui-fixture.h"
 
 #include <gdk/x11/gdkx.h>
 #include <glib/gstdio.h>

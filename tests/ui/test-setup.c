@@ -3,7 +3,10 @@
 /* The network's popover, and the window that says what is run. */
 
 #include "protocols/registry.h"
-#include "ui/simulate/parts.h"
+#include "ui/simulate/elector-client-box.h"
+#include "ui/simulate/elector-controls.h"
+#include "ui/simulate/elector-quality.h"
+#include "ui/simulate/elector-setup-window.h"
 #include "ui-fixture.h"
 
 #define SYSTEM \

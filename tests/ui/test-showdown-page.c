@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "ui/showdown/parts.h"
+#include "ui/showdown/elector-showdown-page.h"
 
 #include "experiments/claims.h"
+#include "ui/lab/elector-plot.h"
+#include "ui/showdown/elector-claim.h"
+#include "ui/stage/elector-stage.h"
 #include "run-fixture.h"
 #include "ui-fixture.h"
-#include "ui/lab/parts.h"
-#include "ui/stage/elector-stage.h"
 
 #include <math.h>
 

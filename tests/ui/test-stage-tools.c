@@ -2,12 +2,10 @@
 
 /* What one can do to a system on the stage, beyond a click on a node. */
 
-#include "session/fault-tools.h"
-#include "ui/stage/elector-stage.h"
-
 #include "scene/stage-paint.h"
-#include "ui/stage/parts.h"
-#include "ui/stage/stage-tools.h"
+#include "session/fault-tools.h"
+#include "ui/stage/elector-link-dialog.h"
+#include "ui/stage/elector-stage.h"
 #include "run-fixture.h"
 #include "ui-fixture.h"
 

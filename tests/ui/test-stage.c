@@ -3,9 +3,9 @@
 #include "ui/stage/elector-stage.h"
 
 #include "export/paper-run.h"
+#include "ui/stage/elector-node-view.h"
 #include "run-fixture.h"
 #include "ui-fixture.h"
-#include "ui/stage/stage-tools.h"
 
 #define WIDTH 800
 #define HEIGHT 600

@@ -3,12 +3,12 @@
 /* The window as a whole, in one process: what the actions do, and what is shown then. */
 
 #include "base/units.h"
-#include "ui-fixture.h"
+#include "ui/elector-export-dialog.h"
 #include "ui/elector-window.h"
 #include "ui/simulate/elector-side-panel.h"
+#include "ui/stage/elector-node-view.h"
 #include "ui/stage/elector-stage.h"
-#include "ui/stage/stage-tools.h"
-#include "ui/window-parts.h"
+#include "ui-fixture.h"
 
 #include <string.h>
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "elector-code-view.h"
+#include "elector-code-buffer.h"
 
 #include "run/code-lights.h"
 

@@ -6,6 +6,7 @@
 #include "run/code-lights.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
+#include "elector-code-buffer.h"
 
 #include <glib/gi18n-lib.h>
 

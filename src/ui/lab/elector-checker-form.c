@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "parts.h"
+#include "elector-checker-form.h"
 
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"

@@ -1,13 +1,18 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "parts.h"
+#include "elector-experiment-view.h"
 
 #include "export/export.h"
 #include "ui/save.h"
 #include "ui/widgets/elector-wrap.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
+#include "elector-lab-page.h"
+#include "elector-plot.h"
+#include "experiment-form.h"
+#include "lab-table.h"
 
+#include <adwaita.h>
 #include <glib/gi18n.h>
 
 #define PROGRESS_INTERVAL 100 /* ms */

@@ -1,11 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "parts.h"
+#include "elector-lab-page.h"
 
 #include "protocols/registry.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
+#include "elector-experiment-view.h"
+#include "elector-question-view.h"
+#include "lab-answer.h"
 
+#include <adwaita.h>
 #include <glib/gi18n.h>
 
 struct _ElectorLabPage

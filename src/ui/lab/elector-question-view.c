@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "parts.h"
+#include "elector-question-view.h"
 
 #include "base/units.h"
 #include "export/paper-run.h"
@@ -10,6 +10,10 @@
 #include "ui/widgets/elector-wrap.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
+#include "elector-checker-form.h"
+#include "elector-lab-page.h"
+#include "lab-answer.h"
+#include "lab-table.h"
 
 #include <glib/gi18n.h>
 

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "parts.h"
+#include "lab-answer.h"
 
 #include "base/units.h"
-#include "ui/stage/parts.h"
+#include "ui/stage/elector-vignette.h"
 #include "ui/widgets/helpers.h"
+#include "lab-table.h"
 
 #include <glib/gi18n.h>
 

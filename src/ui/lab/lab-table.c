@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "parts.h"
+#include "lab-table.h"
 
+#include "scene/plot-scene.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/screen-pen.h"
 

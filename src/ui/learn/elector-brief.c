@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "parts.h"
+#include "elector-brief.h"
 
 #include "protocols/bully.h"
 #include "run/elector-library.h"
 #include "run/elector-listing.h"
 #include "run/elector-run.h"
 #include "trace/landmark.h"
-#include "ui/stage/parts.h"
+#include "ui/stage/elector-vignette.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "parts.h"
+#include "elector-card.h"
 
 #include "run/elector-library.h"
-#include "ui/stage/parts.h"
+#include "ui/stage/elector-vignette.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 

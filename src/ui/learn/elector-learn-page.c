@@ -1,12 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "parts.h"
+#include "elector-learn-page.h"
 
 #include "run/elector-library.h"
 #include "ui/stage/elector-stage.h"
 #include "ui/widgets/elector-wrap.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
+#include "elector-brief.h"
+#include "elector-card.h"
+#include "elector-outage.h"
 
 #include <glib/gi18n.h>
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "parts.h"
+#include "elector-lesson-bar.h"
 
 #include "lessons/elector-lesson-player.h"
 #include "ui/stage/elector-stage.h"

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "parts.h"
+#include "elector-log-lines.h"
 
+#include "diagnosis/losses.h"
 #include "ui/widgets/template.h"
 
 #include <glib/gi18n.h>

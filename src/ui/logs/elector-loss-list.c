@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "parts.h"
+#include "elector-loss-list.h"
 
 #include "diagnosis/loss-report.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
+#include "elector-what-if-window.h"
 
+#include <adwaita.h>
 #include <glib/gi18n.h>
 
 struct _ElectorLossList

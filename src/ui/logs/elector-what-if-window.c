@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "parts.h"
+#include "elector-what-if-window.h"
 
 #include "diagnosis/loss-report.h"
 #include "export/paper-run.h"
 #include "ui/save.h"
-#include "ui/simulate/parts.h"
+#include "ui/simulate/elector-time-bar.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 

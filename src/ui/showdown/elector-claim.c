@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "parts.h"
+#include "elector-claim.h"
 
 #include "scene/plot-scene.h"
-#include "ui/lab/parts.h"
+#include "ui/lab/elector-plot.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "parts.h"
+#include "elector-contestant.h"
 
 #include "trace/quantity.h"
-#include "ui/simulate/parts.h"
+#include "ui/simulate/elector-headline.h"
 #include "ui/stage/elector-stage.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/screen-pen.h"

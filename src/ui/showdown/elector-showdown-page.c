@@ -1,14 +1,17 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "parts.h"
+#include "elector-showdown-page.h"
 
 #include "protocols/registry.h"
 #include "ui/page-moves.h"
-#include "ui/simulate/parts.h"
+#include "ui/simulate/elector-controls.h"
+#include "ui/simulate/elector-time-bar.h"
 #include "ui/widgets/elector-fold.h"
 #include "ui/widgets/elector-wrap.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
+#include "elector-claim.h"
+#include "elector-contestant.h"
 
 #include <glib/gi18n.h>
 

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "parts.h"
+#include "elector-branch-button.h"
 
 #include "ui/widgets/template.h"
+#include "elector-branch-row.h"
 
 #include <glib/gi18n.h>
 #include <string.h>

@@ -1,9 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "parts.h"
+#include "elector-controls.h"
 
 #include "ui/widgets/elector-fold.h"
 #include "ui/widgets/template.h"
+#include "elector-client-box.h"
+#include "elector-go-popover.h"
+#include "elector-quality.h"
+#include "elector-troubles.h"
 
 #include <glib/gi18n.h>
 #include <inttypes.h>

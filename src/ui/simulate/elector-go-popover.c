@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "parts.h"
+#include "elector-go-popover.h"
 
 #include "base/units.h"
 #include "run/elector-listing.h"
+#include "ui/widgets/elector-view.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 

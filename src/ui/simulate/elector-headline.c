@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "parts.h"
+#include "elector-headline.h"
 
 #include "ui/logs/loss-summary.h"
 #include "ui/widgets/helpers.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "parts.h"
+#include "elector-inspector.h"
 
 #include "base/units.h"
 #include "trace/inspection.h"

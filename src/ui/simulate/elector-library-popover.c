@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "parts.h"
+#include "elector-library-popover.h"
 
 #include "run/elector-library.h"
 #include "ui/widgets/helpers.h"

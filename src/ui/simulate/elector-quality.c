@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "parts.h"
+#include "elector-quality.h"
 
 #include "base/units.h"
 #include "session/fault-tools.h"

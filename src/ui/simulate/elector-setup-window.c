@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "parts.h"
+#include "elector-setup-window.h"
 
 #include "base/units.h"
 #include "protocols/registry.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
+#include "elector-client-box.h"
 
 #include <glib/gi18n.h>
 #include <inttypes.h>

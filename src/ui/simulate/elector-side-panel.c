@@ -2,9 +2,11 @@
 
 #include "elector-side-panel.h"
 
-#include "ui/logs/parts.h"
+#include "ui/logs/elector-log-lines.h"
+#include "ui/logs/elector-loss-list.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
+#include "elector-inspector.h"
 
 #include <adwaita.h>
 #include <glib/gi18n.h>

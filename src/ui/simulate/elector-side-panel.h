@@ -7,8 +7,8 @@
 #pragma once
 
 #include "ui/code/elector-code-view.h"
-#include "ui/learn/parts.h"
-#include "parts.h"
+#include "ui/learn/elector-lesson-bar.h"
+#include "elector-log-view.h"
 
 #define ELECTOR_TYPE_SIDE_PANEL (elector_side_panel_get_type ())
 G_DECLARE_FINAL_TYPE (ElectorSidePanel, elector_side_panel, ELECTOR, SIDE_PANEL, ElectorView)

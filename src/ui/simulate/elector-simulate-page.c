@@ -1,16 +1,24 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "parts.h"
+#include "elector-simulate-page.h"
 
+#include "ui/code/elector-code-view.h"
+#include "ui/learn/elector-lesson-bar.h"
 #include "ui/page-moves.h"
+#include "ui/stage/elector-legend.h"
 #include "ui/stage/elector-stage.h"
-#include "ui/stage/parts.h"
 #include "ui/timeline/elector-timeline.h"
 #include "ui/widgets/elector-fold.h"
 #include "ui/widgets/elector-wrap.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
+#include "elector-controls.h"
+#include "elector-headline.h"
+#include "elector-log-view.h"
+#include "elector-setup-window.h"
 #include "elector-side-panel.h"
+#include "elector-time-bar.h"
+#include "elector-troubles.h"
 
 #include <glib/gi18n.h>
 

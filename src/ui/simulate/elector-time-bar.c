@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "parts.h"
+#include "elector-time-bar.h"
 
 #include "scene/timeline-scene.h"
 #include "trace/pace.h"

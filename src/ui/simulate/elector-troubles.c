@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "parts.h"
+#include "elector-troubles.h"
 
 #include "base/units.h"
 #include "session/fault-tools.h"
 #include "ui/widgets/elector-wrap.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
+#include "elector-quality.h"
 
 #include <glib/gi18n.h>
 #include <math.h>

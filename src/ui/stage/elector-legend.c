@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "parts.h"
+#include "elector-legend.h"
 
 #include "ui/widgets/elector-wrap.h"
 #include "ui/widgets/helpers.h"

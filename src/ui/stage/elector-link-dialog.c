@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "parts.h"
+#include "elector-link-dialog.h"
 
 #include "session/fault-tools.h"
-#include "ui/simulate/parts.h"
+#include "ui/simulate/elector-quality.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 

@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
+#include "elector-node-view.h"
+
+#include "ui/widgets/elector-view.h"
 #include "ui/widgets/helpers.h"
-#include "stage-tools.h"
+#include "stage-menu.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>

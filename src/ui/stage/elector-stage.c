@@ -6,9 +6,11 @@
 #include "session/fault-tools.h"
 #include "ui/compat.h"
 #include "ui/widgets/helpers.h"
-#include "parts.h"
+#include "elector-link-dialog.h"
+#include "elector-node-view.h"
 #include "stage-callout.h"
-#include "stage-tools.h"
+#include "stage-menu.h"
+#include "stage-pointer.h"
 
 #include <adwaita.h>
 #include <glib/gi18n-lib.h>

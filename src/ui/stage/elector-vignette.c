@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "parts.h"
+#include "elector-vignette.h"
 
 #include "export/paper-run.h"
 #include "ui/widgets/helpers.h"

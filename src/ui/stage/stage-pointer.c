@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "stage-tools.h"
+#include "stage-pointer.h"
 
 #include "session/fault-tools.h"
+#include "stage-menu.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>

@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* The answers to "Can it happen?": how they look, and what each rule of an algorithm does to them. */
+
+#pragma once
+
+#include "checker/verdicts.h"
+
+#include <gtk/gtk.h>
+
+void elector_answer_show (GtkWidget *widget, const ElectorSearch *search, const ElectorSearchVerdict *verdict);
+const char *elector_answer_get_word (const ElectorSearchVerdict *verdict);
+char *elector_answer_format (const ElectorSearchVerdict *verdict);
+char *elector_answer_explain (const ElectorSearch *search, const ElectorSearchVerdict *verdict);
+GtkWidget *elector_answer_make_label (const char *text, const char *css_class);
+GtkWidget *elector_answer_make_picture (ElectorScenario *run, int rule, ElectorTime time, const char *sentence,
+                                        gboolean has_room);
+GtkWidget *elector_answer_make_table (const ElectorProtocol *protocol);

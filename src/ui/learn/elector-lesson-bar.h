@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Where a lesson speaks: the step's text, its question with the answers, what it waits for, and what the run said. The
+ * way back and on stands at the bottom, always in the same place. Not visible while there is no lesson. */
+
+#pragma once
+
+#include "lessons/elector-lesson.h"
+#include "ui/widgets/elector-view.h"
+
+#define ELECTOR_TYPE_LESSON_BAR (elector_lesson_bar_get_type ())
+G_DECLARE_FINAL_TYPE (ElectorLessonBar, elector_lesson_bar, ELECTOR, LESSON_BAR, ElectorView)
+
+/* Signal: "changed" (boolean: the lesson, or its step, is another one). */
+void elector_lesson_bar_start (ElectorLessonBar *self, ElectorLesson *lesson);
+ElectorLesson *elector_lesson_bar_get_lesson (ElectorLessonBar *self);
+const ElectorLessonStep *elector_lesson_bar_get_step (ElectorLessonBar *self);
+gboolean elector_lesson_bar_asks_for_node (ElectorLessonBar *self);
+const char *elector_lesson_bar_get_task (ElectorLessonBar *self, ElectorNodeId *node);
+void elector_lesson_bar_focus (ElectorLessonBar *self);

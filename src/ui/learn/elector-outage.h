@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* A real system, and how long it has no leader after a crash: in half of 40 simulated runs at most so long. They are
+ * made when it is seen first. All bars have one scale. */
+
+#pragma once
+
+#include <adwaita.h>
+
+#define ELECTOR_TYPE_OUTAGE (elector_outage_get_type ())
+G_DECLARE_FINAL_TYPE (ElectorOutage, elector_outage, ELECTOR, OUTAGE, AdwBin)
+
+GtkWidget *elector_outage_new (const char *name, const char *caption, const char *scenario, const char *text,
+                               const char *source);

@@ -1,0 +1,126 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "elector-log-row.h"
+
+#include "core/judge.h"
+#include "ui/widgets/template.h"
+
+#include <glib/gi18n-lib.h>
+
+/* How a row looks: its mark, and its style class. Neither is told by color alone. */
+typedef struct
+{
+  const char *icon_name;
+  const char *css_class;
+} Look;
+
+struct _ElectorLogRow
+{
+  GtkBox parent_instance;
+
+  GtkTreeExpander *expander;
+  GtkImage *icon;
+  GtkLabel *time;
+  GtkLabel *text;
+  GtkShortcut *why; /* the button does the same */
+
+  ElectorTraceItem *item; /* owned, or NULL */
+  const char *css_class; /* static; the look's, or NULL */
+};
+
+ELECTOR_DEFINE_TEMPLATE_TYPE (ElectorLogRow, elector_log_row, GTK_TYPE_BOX)
+
+static void
+elector_log_row_dispose (GObject *object)
+{
+  g_clear_object (&ELECTOR_LOG_ROW (object)->item);
+  G_OBJECT_CLASS (elector_log_row_parent_class)->dispose (object);
+}
+
+static void
+elector_log_row_class_init (ElectorLogRowClass *klass)
+{
+  GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
+
+  G_OBJECT_CLASS (klass)->dispose = elector_log_row_dispose;
+  gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-log-row.ui");
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorLogRow, expander, icon, time, text, why);
+}
+
+static Look
+get_look (const ElectorRecord *record)
+{
+  static const Look verdicts[] = {
+    [ELECTOR_VERDICT_HOLDS] = { "object-select-symbolic", "log-mended" },
+    [ELECTOR_VERDICT_WAITING] = { NULL, NULL },
+    [ELECTOR_VERDICT_BROKEN] = { "dialog-warning-symbolic", "log-broken" },
+    [ELECTOR_VERDICT_BROKEN_PROMISE] = { "dialog-error-symbolic", "log-broken-promise" },
+  };
+  static const char *const icons[ELECTOR_N_RECORDS] = {
+    [ELECTOR_RECORD_CRASH] = "window-close-symbolic",
+    [ELECTOR_RECORD_RECOVER] = "view-refresh-symbolic",
+    [ELECTOR_RECORD_PAUSE] = "media-playback-pause-symbolic",
+    [ELECTOR_RECORD_RESUME] = "media-playback-start-symbolic",
+  };
+
+  if (record->kind == ELECTOR_RECORD_VERDICT)
+    return verdicts[record->code];
+  if (record->kind == ELECTOR_RECORD_ROLE && record->detail == ELECTOR_ROLE_LEADER)
+    return (Look) { "elector-crown-symbolic", "log-leader" };
+  if (record->kind == ELECTOR_RECORD_CRASH)
+    return (Look) { icons[record->kind], "log-crash" };
+  return (Look) { icons[record->kind], elector_record_is_fault (record) ? "log-fault" : NULL };
+}
+
+/* Screen readers speak the list's own row around this one, and GTK before 4.12 gives no other way to name it. */
+static void
+set_spoken (ElectorLogRow *self, const char *label)
+{
+  for (GtkWidget *widget = GTK_WIDGET (self); widget != NULL; widget = gtk_widget_get_parent (widget))
+    {
+      GtkAccessibleRole role = gtk_accessible_get_accessible_role (GTK_ACCESSIBLE (widget));
+
+      if (role == GTK_ACCESSIBLE_ROLE_ROW || role == GTK_ACCESSIBLE_ROLE_LIST_ITEM)
+        {
+          gtk_accessible_update_property (GTK_ACCESSIBLE (widget), GTK_ACCESSIBLE_PROPERTY_LABEL, label, -1);
+          return;
+        }
+    }
+}
+
+/* Told apart by what they tell, and by whether that is still to come. */
+static void
+tense_cb (ElectorLogRow *self)
+{
+  static const char *const tenses[] = { [ELECTOR_TENSE_PAST] = "log-past", [ELECTOR_TENSE_PRESENT] = "log-now",
+                                        [ELECTOR_TENSE_FUTURE] = "log-future" };
+
+  gtk_widget_set_css_classes (GTK_WIDGET (self),
+                              (const char *[]) { "log-row", tenses[self->item->tense], self->css_class, NULL });
+}
+
+/* row: its place in the tree, or NULL. A beat needs no mark, since its sentence says it all. */
+void
+elector_log_row_set_item (ElectorLogRow *self, ElectorTraceItem *item, GtkTreeListRow *row)
+{
+  const char *time = item->time, *text = item->text;
+  gboolean is_beat = row != NULL && gtk_tree_list_row_get_depth (row) == 0;
+  GVariant *what = g_variant_new ("(us)", item->position, text);
+  Look look = is_beat ? (Look) { NULL, "log-beat" } : get_look (&item->record);
+  /* Translators: a row of the log as it is spoken: the time, then the sentence */
+  g_autofree char *spoken = g_strdup_printf (_("%s: %s"), time, text);
+
+  if (self->item != NULL)
+    g_signal_handlers_disconnect_by_func (self->item, tense_cb, self);
+  g_set_object (&self->item, item);
+  g_signal_connect_object (item, "notify::tense", G_CALLBACK (tense_cb), self, G_CONNECT_SWAPPED);
+  self->css_class = look.css_class;
+  tense_cb (self);
+  gtk_image_set_from_icon_name (self->icon, look.icon_name);
+  gtk_tree_expander_set_list_row (self->expander, row);
+  gtk_shortcut_set_arguments (self->why, what);
+  gtk_widget_set_visible (GTK_WIDGET (self->icon), !is_beat);
+  gtk_label_set_label (self->time, time);
+  gtk_label_set_label (self->text, text);
+  set_spoken (self, spoken);
+}

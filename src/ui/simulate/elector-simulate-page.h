@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* The page on which a run is watched: headline, stage, code, controls and log, all at one cursor. */
+
+#pragma once
+
+#include "lessons/elector-lesson.h"
+#include "ui/widgets/elector-view.h"
+
+#define ELECTOR_TYPE_SIMULATE_PAGE (elector_simulate_page_get_type ())
+G_DECLARE_FINAL_TYPE (ElectorSimulatePage, elector_simulate_page, ELECTOR, SIMULATE_PAGE, ElectorView)
+
+void elector_simulate_page_start_lesson (ElectorSimulatePage *self, ElectorLesson *lesson);
+GtkWidget *elector_simulate_page_get_lesson_bar (ElectorSimulatePage *self);
+void elector_simulate_page_get_seen (ElectorSimulatePage *self, ElectorTime *since, ElectorTime *until);
+void elector_simulate_page_set_hall (ElectorSimulatePage *self, gboolean hall, gboolean has_controls);

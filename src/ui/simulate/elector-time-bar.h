@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* The whole run in one bar: who led when, and a dot for each moment. It is drawn in playing time: there is room where
+ * much happens, and silence is short. */
+
+#pragma once
+
+#include "ui/widgets/elector-view.h"
+
+#define ELECTOR_TYPE_TIME_BAR (elector_time_bar_get_type ())
+G_DECLARE_FINAL_TYPE (ElectorTimeBar, elector_time_bar, ELECTOR, TIME_BAR, ElectorView)
+
+void elector_time_bar_set_even (ElectorTimeBar *self);

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* What a window does with files: open, open again, save runs, and the same as text through the clipboard and by
+ * dropping; and the offer of what was lost. */
+
+#pragma once
+
+#include "session/elector-document.h"
+#include "elector-window.h"
+
+#include <adwaita.h>
+
+struct _ElectorFiles
+{
+  ElectorWindow *window; /* borrowed */
+  ElectorDocument *document;
+  GMenu *recent;
+  char *folder;    /* where unsaved runs survive */
+  GFile *lost;     /* what is offered, or NULL */
+  guint reading;        /* a source, until logs have been read for so long that one waits */
+  AdwToast *reads_logs; /* weak */
+  GQueue later; /* of GFile: dropped together with one that was opened */
+  gboolean closed;
+};
+
+void elector_files_install_actions (GtkWidgetClass *klass);
+void elector_files_init (ElectorFiles *self, ElectorWindow *window, ElectorSimulation *simulation, GMenu *recent);
+void elector_files_clear (ElectorFiles *self);
+char *elector_files_format_title (ElectorFiles *self);

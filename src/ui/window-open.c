@@ -1,0 +1,125 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "window-open.h"
+
+#include "run/run-file.h"
+#include "compat.h"
+#include "file-names.h"
+#include "window-files.h"
+#include "window-logs.h"
+#include "window-recent.h"
+
+#include <glib/gi18n.h>
+
+/* Shows the run, the experiment or the lesson that a text is, or says what is wrong with it. file may be NULL; name is
+ * what complaints call the text. */
+gboolean
+elector_files_open_data (ElectorFiles *self, const char *data, gssize length, const char *name, GFile *file)
+{
+  g_autoptr (GError) error = NULL;
+  g_autoptr (ElectorBranches) branches = NULL;
+  g_autoptr (ElectorExperiment) experiment = NULL;
+  g_autoptr (ElectorLesson) lesson = NULL;
+
+  if (elector_run_file_has_group (data, length, "experiment"))
+    experiment = elector_experiment_new_from_data (data, length, name, &error);
+  else if (elector_run_file_has_group (data, length, "lesson")
+           || elector_run_file_has_group (data, length, "challenge"))
+    lesson = elector_lesson_new_from_data (data, length, name, &error);
+  else
+    branches = elector_run_file_parse (data, length, name, &error);
+  if (experiment != NULL)
+    elector_window_show_experiment (self->window, experiment);
+  else if (lesson != NULL)
+    elector_window_show_lesson (self->window, lesson);
+  else if (branches != NULL)
+    elector_window_show_run (self->window, branches, file);
+  else
+    elector_window_complain (self->window, error);
+  return error == NULL;
+}
+
+/* Shows what is in file, or says why that is impossible. */
+static void
+open_file (ElectorFiles *self, GFile *file)
+{
+  g_autoptr (GError) error = NULL;
+  g_autofree char *name = g_file_get_parse_name (file);
+  gsize length;
+  g_autofree char *data = elector_scenario_load_text (file, &length, &error);
+
+  if (data == NULL)
+    {
+      if (g_error_matches (error, G_IO_ERROR, G_IO_ERROR_NOT_FOUND))
+        elector_files_note_recent (self, file, FALSE);
+      elector_window_complain (self->window, error);
+    }
+  else if (elector_files_open_data (self, data, (gssize) length, name, file))
+    elector_files_note_recent (self, file, TRUE);
+}
+
+/* Shows what is in files. Logs that are given together are one run; of all others the first is opened now. */
+void
+elector_files_open_all (ElectorFiles *self, GFile *const *files, guint n_files)
+{
+  g_autoptr (GPtrArray) logs = g_ptr_array_new_with_free_func (g_object_unref);
+  gboolean opened = FALSE;
+
+  for (guint i = 0; i < n_files; i++)
+    if (elector_files_is_log (files[i]))
+      g_ptr_array_add (logs, g_object_ref (files[i]));
+    else if (opened)
+      g_queue_push_tail (&self->later, g_object_ref (files[i]));
+    else
+      {
+        open_file (self, files[i]);
+        opened = TRUE;
+      }
+  if (logs->len > 0)
+    elector_files_open_logs (self, logs);
+}
+
+/* Opens the next of those that were given together. Returns FALSE if there is none. */
+gboolean
+elector_files_open_next (ElectorFiles *self)
+{
+  g_autoptr (GFile) file = g_queue_pop_head (&self->later);
+
+  if (file != NULL)
+    elector_files_open_all (self, &file, 1);
+  return file != NULL;
+}
+
+static void
+open_chosen_cb (GFile *file, gpointer user_data)
+{
+  g_autoptr (GtkWidget) window = user_data;
+  ElectorFiles *self = elector_window_get_files (ELECTOR_WINDOW (window));
+
+  if (file != NULL && !self->closed)
+    elector_files_open_all (self, &file, 1);
+}
+
+static void
+open_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  g_autoptr (GtkFileFilter) filter = elector_files_make_filter ();
+
+  elector_compat_choose_file (GTK_WINDOW (widget), FALSE, _("Open"), NULL, filter, open_chosen_cb,
+                              g_object_ref (widget));
+}
+
+static void
+open_recent_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  g_autoptr (GFile) file = g_file_new_for_uri (g_variant_get_string (parameter, NULL));
+
+  open_file (elector_window_get_files (ELECTOR_WINDOW (widget)), file);
+}
+
+void
+elector_files_install_open_actions (GtkWidgetClass *klass)
+{
+  gtk_widget_class_install_action (klass, "win.open", NULL, open_action);
+  gtk_widget_class_install_action (klass, "win.open-recent", "s", open_recent_action);
+}

@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Opens runs, experiments and lessons in a window. Cluster logs are passed on to window-logs.h. */
+
+#pragma once
+
+#include "elector-window.h"
+
+gboolean elector_files_open_data (ElectorFiles *self, const char *data, gssize length, const char *name, GFile *file);
+void elector_files_open_all (ElectorFiles *self, GFile *const *files, guint n_files);
+gboolean elector_files_open_next (ElectorFiles *self);
+void elector_files_install_open_actions (GtkWidgetClass *klass);

@@ -1,0 +1,50 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "window-recent.h"
+
+#include "ui/widgets/helpers.h"
+#include "window-files.h"
+
+#include <string.h>
+
+#define RECENT_MAX 8
+
+void
+elector_files_fill_recent (ElectorFiles *self)
+{
+  g_auto (GStrv) uris = g_settings_get_strv (elector_settings_get (), "recent-files");
+
+  g_menu_remove_all (self->recent);
+  for (guint i = 0; uris[i] != NULL; i++)
+    {
+      g_autoptr (GFile) file = g_file_new_for_uri (uris[i]);
+      g_autofree char *name = g_file_get_basename (file);
+      g_autoptr (GMenuItem) item = NULL;
+
+      if (name == NULL || !g_utf8_validate (name, -1, NULL))
+        continue;
+      item = g_menu_item_new (name, NULL);
+      g_menu_item_set_action_and_target (item, "win.open-recent", "s", uris[i]);
+      g_menu_append_item (self->recent, item);
+    }
+}
+
+/* Puts a file to the top of the list, or takes it off. */
+void
+elector_files_note_recent (ElectorFiles *self, GFile *file, gboolean exists)
+{
+  g_auto (GStrv) uris = g_settings_get_strv (elector_settings_get (), "recent-files");
+  g_autoptr (GPtrArray) list = g_ptr_array_new ();
+  g_autofree char *uri = g_file_get_uri (file);
+
+  if (exists)
+    g_ptr_array_add (list, uri);
+  for (guint i = 0; uris[i] != NULL && list->len < RECENT_MAX; i++)
+    if (strcmp (uris[i], uri) != 0)
+      g_ptr_array_add (list, uris[i]);
+  g_ptr_array_add (list, NULL);
+  g_settings_set_strv (elector_settings_get (), "recent-files", (const char *const *) list->pdata);
+  if (exists)
+    gtk_recent_manager_add_item (gtk_recent_manager_get_default (), uri);
+  elector_files_fill_recent (self);
+}

@@ -1,0 +1,77 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "window-recovery.h"
+
+#include "run/run-file.h"
+#include "window-files.h"
+
+#include <glib/gi18n.h>
+
+static char *
+format_offer (GFile *file)
+{
+  g_autoptr (GFileInfo) info = g_file_query_info (file, G_FILE_ATTRIBUTE_TIME_MODIFIED, G_FILE_QUERY_INFO_NONE, NULL,
+                                                  NULL);
+  g_autoptr (GDateTime) utc = info != NULL ? g_file_info_get_modification_date_time (info) : NULL;
+  g_autoptr (GDateTime) local = utc != NULL ? g_date_time_to_local (utc) : NULL;
+  g_autofree char *when = local != NULL ? g_date_time_format (local, "%c") : NULL;
+
+  if (when == NULL)
+    return g_strdup (_("A run was not saved."));
+  /* Translators: date and time */
+  return g_strdup_printf (_("The run of %s was not saved."), when);
+}
+
+/* Offers the newest of the runs that programs left behind that do not live any more. */
+void
+elector_files_offer_lost (ElectorFiles *self)
+{
+  g_autofree char *text = NULL;
+
+  g_clear_object (&self->lost);
+  self->lost = elector_document_find_lost (self->folder);
+  if (self->lost != NULL)
+    text = format_offer (self->lost);
+  elector_window_offer_lost (self->window, text);
+}
+
+static void
+restore_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  ElectorFiles *self = elector_window_get_files (ELECTOR_WINDOW (widget));
+  g_autoptr (GError) error = NULL;
+  g_autoptr (ElectorBranches) branches = NULL;
+  g_autoptr (GFile) lost = NULL;
+
+  if (self->lost == NULL)
+    return;
+  lost = g_object_ref (self->lost); /* while the run is rescued, a second click may offer another one */
+  branches = elector_run_file_load (lost, &error);
+  if (branches == NULL)
+    {
+      elector_window_complain (self->window, error);
+      return;
+    }
+  elector_window_show_run (self->window, branches, NULL);
+  elector_document_rescue (self->document);
+  elector_document_discard (lost);
+  elector_files_offer_lost (self);
+}
+
+static void
+discard_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  ElectorFiles *self = elector_window_get_files (ELECTOR_WINDOW (widget));
+
+  if (self->lost == NULL)
+    return;
+  elector_document_discard (self->lost);
+  elector_files_offer_lost (self);
+}
+
+void
+elector_files_install_recovery_actions (GtkWidgetClass *klass)
+{
+  gtk_widget_class_install_action (klass, "win.restore-lost", NULL, restore_action);
+  gtk_widget_class_install_action (klass, "win.discard-lost", NULL, discard_action);
+}

@@ -1,0 +1,84 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "window-save.h"
+
+#include "compat.h"
+#include "file-names.h"
+#include "window-files.h"
+#include "window-recent.h"
+
+#include <glib/gi18n.h>
+
+/* A run that was recorded is in its logs. Says so, and returns FALSE, when there is nothing to save. */
+gboolean
+elector_files_can_save (ElectorFiles *self)
+{
+  if (elector_document_is_simulated (self->document))
+    return TRUE;
+  elector_window_tell (self->window, _("This run is in its logs: keep those"));
+  return FALSE;
+}
+
+static void
+save (ElectorFiles *self, GFile *file)
+{
+  g_autoptr (GError) error = NULL;
+  g_autofree char *name = g_file_get_basename (file), *text = NULL;
+
+  if (!elector_document_save (self->document, file, &error))
+    {
+      elector_window_complain (self->window, error);
+      return;
+    }
+  elector_files_note_recent (self, file, TRUE);
+  elector_window_complain (self->window, NULL);
+  /* Translators: a file's name */
+  text = g_strdup_printf (_("Saved as “%s”"), name);
+  elector_window_tell (self->window, text);
+}
+
+static void
+save_chosen_cb (GFile *file, gpointer user_data)
+{
+  g_autoptr (GtkWidget) window = user_data;
+  ElectorFiles *self = elector_window_get_files (ELECTOR_WINDOW (window));
+
+  if (file != NULL && !self->closed)
+    {
+      g_autoptr (GFile) complete = elector_files_complete_name (file);
+
+      save (self, complete);
+    }
+}
+
+static void
+save_as_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  ElectorFiles *self = elector_window_get_files (ELECTOR_WINDOW (widget));
+  GFile *file = elector_document_get_file (self->document);
+  g_autofree char *suggested = file != NULL ? g_file_get_basename (file) : g_strdup (_("Run.elector"));
+  g_autoptr (GtkFileFilter) filter = elector_files_make_filter ();
+
+  if (elector_files_can_save (self))
+    elector_compat_choose_file (GTK_WINDOW (widget), TRUE, _("Save Run"), suggested, filter, save_chosen_cb,
+                              g_object_ref (widget));
+}
+
+static void
+save_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  ElectorFiles *self = elector_window_get_files (ELECTOR_WINDOW (widget));
+  GFile *file = elector_document_get_file (self->document);
+
+  if (file != NULL)
+    save (self, file);
+  else
+    save_as_action (widget, name, parameter);
+}
+
+void
+elector_files_install_save_actions (GtkWidgetClass *klass)
+{
+  gtk_widget_class_install_action (klass, "win.save", NULL, save_action);
+  gtk_widget_class_install_action (klass, "win.save-as", NULL, save_as_action);
+}
