@@ -1,0 +1,117 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The interface between the harness and one system."""
+
+import shutil
+import signal
+import subprocess
+
+from network import Network
+from process import Process
+
+MEMBERS = ("n1", "n2", "n3")
+
+
+def number(member):
+    return MEMBERS.index(member) + 1
+
+
+class Cluster:
+    """Three members in a private network namespace. A subclass in systems/ supplies the commands and the API calls."""
+
+    faults = ()  # The names in faults.FAULTS that this system supports.
+    timeout = None  # Seconds of silence after which a member suspects the leader, with the default settings.
+    durations = None  # The range of a fault's duration in seconds, long enough for a failover.
+    quiet_period = 3.0  # Seconds without any change of role before the next fault.
+    poll_interval = 0.1
+    lower_layers = ()  # The processes that store the lock.
+    dated_logs = True  # Whether log lines carry a year.
+    undecidable = ()  # The causes that the member logs alone cannot show.
+    elects_during_setup = False  # Whether bootstrap() itself causes a leader change.
+    campaign = ((None, ()),)  # The number of faults (None: each kind once) and the settings of each parallel cluster.
+    member_logs = [f"{member}.log" for member in MEMBERS]
+
+    def __init__(self, data, logs, settings):
+        """`data` and `logs` are folders. `settings` are added to the configuration of each member."""
+        self.data = data
+        self.logs = logs
+        self.settings = settings
+        self.processes = {}
+        self.network = Network({host: self.ports(host) for host in (*MEMBERS, *self.lower_layers)})
+
+    @classmethod
+    def all_logs(cls):
+        return cls.member_logs + [f"{layer}.log" for layer in cls.lower_layers]
+
+    @classmethod
+    def logged_elections(cls, logs):
+        """Returns the time and the winner of each election in the folder `logs`, if polling can miss a tenure."""
+        return []
+
+    def ports(self, host):
+        """Returns the ports on which a member or a lower layer listens."""
+        raise NotImplementedError
+
+    def version(self):
+        raise NotImplementedError
+
+    def bootstrap(self):
+        """Configures and starts all processes."""
+        raise NotImplementedError
+
+    def probe(self, member):
+        """Returns whether `member` claims to lead, and its term or None. Raises OSError if it does not answer."""
+        raise NotImplementedError
+
+    def healthy(self, leader):
+        """Returns whether every member has caught up with `leader`."""
+        raise NotImplementedError
+
+    def aliases(self, member):
+        """Returns the other names by which the logs refer to `member`."""
+        return []
+
+    def transfer(self, leader, successor):
+        """Asks `leader` to transfer leadership, to `successor` if the system lets the caller choose."""
+        raise NotImplementedError
+
+    def prefer(self, member):
+        """Gives `member` the highest priority. None gives all members the same."""
+        raise NotImplementedError
+
+    def write(self, host):
+        """Makes `host` sync its disk, without waiting for the result."""
+        raise NotImplementedError
+
+    def has_pre_vote(self):
+        """Returns False if a member that rejoins with a higher term deposes the leader."""
+        return True
+
+    def start(self, host):
+        self.processes[host].start()
+
+    def send(self, host, signal_number):
+        self.processes[host].send(signal_number)
+
+    def stop(self):
+        """Freezes all processes before it kills any, so that no log reports the end of the recording as a fault."""
+        for host in self.processes:
+            self.send(host, signal.SIGSTOP)
+        for host, process in self.processes.items():
+            self.send(host, signal.SIGKILL)
+            process.wait()
+
+    def define(self, name, command, host=None, **options):
+        """Defines the process `name`, which logs to NAME.log and runs on `host` (by default a host of that name)."""
+        command = [program(command[0]), *command[1:]]
+        group = self.network.group(host or name)
+        self.processes[name] = Process(command, self.data, self.logs / f"{name}.log", group, **options)
+
+
+def program(name):
+    if path := shutil.which(name):
+        return path
+    raise FileNotFoundError(f"{name} is not on PATH")
+
+
+def first_line(*command):
+    return subprocess.run(command, capture_output=True, text=True, check=True).stdout.splitlines()[0]

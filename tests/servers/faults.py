@@ -1,0 +1,132 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The faults, and the cause that each one stands for."""
+
+import random
+import signal
+import subprocess
+import time
+from contextlib import contextmanager
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Callable
+
+from polling import wait_for
+
+BRIEF_SHARE = 0.15
+
+
+@contextmanager
+def ended_by(signal_number, cluster, hosts):
+    for host in hosts:
+        cluster.send(host, signal_number)
+    for host in hosts:
+        cluster.processes[host].wait()
+    yield
+    for host in hosts:
+        cluster.start(host)
+
+
+def killed(cluster, hosts):
+    return ended_by(signal.SIGKILL, cluster, hosts)
+
+
+def terminated(cluster, hosts):
+    return ended_by(signal.SIGTERM, cluster, hosts)
+
+
+@contextmanager
+def frozen(cluster, hosts):
+    for host in hosts:
+        cluster.send(host, signal.SIGSTOP)
+    yield
+    for host in hosts:
+        cluster.send(host, signal.SIGCONT)
+
+
+@contextmanager
+def isolated(cluster, hosts):
+    cluster.network.isolate(*hosts)
+    yield
+    cluster.network.heal()
+
+
+@contextmanager
+def disk_stalled(cluster, hosts):
+    """Holds every fdatasync of the process until strace detaches."""
+    pid = cluster.processes[hosts[0]].pid
+    tracer = subprocess.Popen(["strace", "-f", "-qq", "-o", "/dev/null", "-p", str(pid), "-e", "trace=fdatasync",
+                               "-e", "inject=fdatasync:delay_enter=600s"])
+    try:
+        wait_for("strace to attach", lambda: all(f"TracerPid:\t{tracer.pid}\n" in status.read_text()
+                                                 for status in Path(f"/proc/{pid}/task").glob("*/status")), 10)
+        cluster.write(hosts[0])
+        yield
+    finally:
+        tracer.terminate()
+        tracer.wait()
+
+
+@contextmanager
+def transferred(cluster, hosts):
+    cluster.transfer(*hosts)
+    yield
+
+
+@contextmanager
+def preferred(cluster, hosts):
+    cluster.prefer(*hosts)
+    yield
+    cluster.prefer(None)
+
+
+@dataclass(frozen=True)
+class Fault:
+    effect: Callable  # A context manager that applies the fault, and undoes it on exit.
+    targets: tuple  # "leader", "follower", "other-follower", or the name of a process.
+    cause: str | None  # Why the leader is lost while the fault lasts. None if it must not be lost.
+    may_be_brief: bool = False
+
+
+FAULTS = {
+    "kill": Fault(killed, ("leader",), "crash"),
+    "terminate": Fault(terminated, ("leader",), "shutdown"),
+    "freeze-leader": Fault(frozen, ("leader",), "stall", may_be_brief=True),
+    "freeze-followers": Fault(frozen, ("follower", "other-follower"), "quorum-loss", may_be_brief=True),
+    "transfer": Fault(transferred, ("leader", "follower"), "transfer"),
+    "isolate-leader": Fault(isolated, ("leader",), "partition"),
+    "isolate-follower": Fault(isolated, ("follower",), None),
+    "slow-disk": Fault(disk_stalled, ("leader",), "slow-disk", may_be_brief=True),
+    "kill-followers": Fault(killed, ("follower", "other-follower"), "quorum-loss"),
+    "kill-majority": Fault(killed, ("follower", "leader"), "quorum-loss"),
+    "kill-master-and-sentinels": Fault(killed, ("s1", "s2", "leader"), "quorum-loss"),
+    "raise-priority": Fault(preferred, ("follower",), "priority"),
+    "isolate-holder": Fault(isolated, ("leader",), "store-unreachable"),
+    "freeze-apiserver": Fault(frozen, ("apiserver",), "store-unreachable"),
+    "freeze-etcd": Fault(frozen, ("etcd",), "store-unreachable"),
+    "slow-etcd-disk": Fault(disk_stalled, ("etcd",), "store-unreachable"),
+}
+
+
+def plan(system, count, seed, kinds=None):
+    """Returns `count` pairs of kind and duration. Each kind occurs once, at full length, before any repeats."""
+    generator = random.Random(seed)
+    kinds = list(kinds or system.faults)
+    steps = []
+    while len(steps) < count:
+        first_round = not steps
+        for kind in generator.sample(kinds, len(kinds)):
+            brief = not first_round and FAULTS[kind].may_be_brief and generator.random() < BRIEF_SHARE
+            limits = (0.2 * system.timeout, 0.6 * system.timeout) if brief else system.durations
+            steps.append((kind, round(generator.uniform(*limits), 2)))
+    return steps[:count]
+
+
+def apply(cluster, kind, duration, leader, followers):
+    """Applies one fault, undoes it after `duration` seconds, and returns what was done."""
+    roles = {"leader": leader, "follower": followers[0], "other-follower": followers[1]}
+    targets = [roles.get(target, target) for target in FAULTS[kind].targets]
+    start = time.time()
+    with FAULTS[kind].effect(cluster, targets):
+        time.sleep(duration)
+        end = time.time()
+    return {"kind": kind, "duration": duration, "targets": targets, "leader_before": leader, "start": start, "end": end}

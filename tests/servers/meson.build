@@ -1,0 +1,16 @@
+test('real-server-scorer', python,
+  args: ['-B', files('test-scorer.py')],
+  env: test_env,
+  suite: 'diagnosis',
+  timeout: test_timeout,
+)
+
+# meson compile real-etcd, real-mongodb, ...: applies faults to a real cluster, and scores the diagnosis of its logs.
+# These need root and the system's programs on PATH. The recordings stay in this folder of the build directory.
+foreach system : ['etcd', 'mongodb', 'kubernetes', 'vault', 'zookeeper', 'sentinel', 'patroni']
+  run_target('real-' + system,
+    command: ['/usr/bin/python3', '-B', files('main.py'), 'campaign', elector_cli, system,
+              '--output', meson.current_build_dir() / 'recordings'],
+    env: cli_env,
+  )
+endforeach

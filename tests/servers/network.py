@@ -1,0 +1,57 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A private network namespace, with partitions between the processes in it."""
+
+import ctypes
+import os
+import subprocess
+
+CLONE_NEWNET = 0x40000000
+FIRST_GROUP = 61000
+
+
+class Network:
+    """Moves the calling process into a new network namespace. Create it before any thread or server.
+
+    All servers share 127.0.0.1, so addresses do not tell them apart. Each host runs under a group id of its own, and
+    nftables marks a new connection with the group that dialled and the host that owns the destination port.
+    """
+
+    def __init__(self, ports):
+        """`ports` maps the name of each host to the ports on which it listens."""
+        if ctypes.CDLL(None, use_errno=True).unshare(CLONE_NEWNET) != 0:
+            error = ctypes.get_errno()
+            raise OSError(error, f"cannot create a network namespace (run as root): {os.strerror(error)}")
+        subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
+        self._hosts = list(ports)
+        self._nft(
+            "add table ip faults",
+            "add chain ip faults output { type filter hook output priority 0; }",
+            "add chain ip faults input { type filter hook input priority 0; }",
+            *(
+                f"add rule ip faults output ct state new meta skgid {self.group(source)} tcp dport {port} "
+                f"ct mark set {self._mark(source, target)}"
+                for source in ports
+                for target in ports
+                for port in ports[target]
+            ),
+        )
+
+    def group(self, host):
+        """Returns the group id under which the processes of `host` must run."""
+        return FIRST_GROUP + self._hosts.index(host)
+
+    def isolate(self, host):
+        """Silently drops all packets between `host` and the other hosts. The harness still reaches all of them."""
+        others = [other for other in self._hosts if other != host]
+        marks = [self._mark(host, other) for other in others] + [self._mark(other, host) for other in others]
+        self._nft(*(f"add rule ip faults input ct mark {mark} drop" for mark in marks))
+
+    def heal(self):
+        self._nft("flush chain ip faults input")
+
+    def _mark(self, source, target):
+        return 1 + self._hosts.index(source) * len(self._hosts) + self._hosts.index(target)
+
+    @staticmethod
+    def _nft(*commands):
+        subprocess.run(["nft", "-f", "-"], input="\n".join(commands) + "\n", text=True, check=True)

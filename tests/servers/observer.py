@@ -1,0 +1,50 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Polls the API of each member, and records every change of its role. It never reads a log."""
+
+import threading
+import time
+
+from cluster import MEMBERS
+from polling import UNAVAILABLE
+
+
+class Observer:
+    """A role is "leader", "follower" (any member that denies leading), "down" or "silent" (running, but no answer)."""
+
+    def __init__(self, cluster):
+        self.observations = []
+        self._cluster = cluster
+        self._latest = {}
+        self._stopping = threading.Event()
+        self._threads = [threading.Thread(target=self._watch, args=(member,), daemon=True) for member in MEMBERS]
+
+    def __enter__(self):
+        for thread in self._threads:
+            thread.start()
+        return self
+
+    def __exit__(self, *exception):
+        self._stopping.set()
+        for thread in self._threads:
+            thread.join()
+
+    def stable_leader(self):
+        """Returns the leader if the others follow and nothing has changed for the cluster's quiet period."""
+        latest = list(self._latest.values())
+        if sorted(seen["role"] for seen in latest) != ["follower", "follower", "leader"]:
+            return None
+        if time.time() - max(seen["time"] for seen in latest) < self._cluster.quiet_period:
+            return None
+        return next(seen["member"] for seen in latest if seen["role"] == "leader")
+
+    def _watch(self, member):
+        while not self._stopping.wait(self._cluster.poll_interval):
+            try:
+                leads, term = self._cluster.probe(member)
+                role = "leader" if leads else "follower"
+            except UNAVAILABLE:
+                role, term = "silent" if self._cluster.processes[member].running else "down", None
+            previous = self._latest.get(member)
+            if previous is None or (previous["role"], previous["term"]) != (role, term):
+                self._latest[member] = {"time": time.time(), "member": member, "role": role, "term": term}
+                self.observations.append(self._latest[member])

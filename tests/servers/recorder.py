@@ -1,0 +1,67 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Runs one cluster through a list of faults, and keeps its logs with a record of what was done and observed."""
+
+import json
+import os
+import random
+import tempfile
+import time
+from contextlib import suppress
+from pathlib import Path
+
+import faults
+import labels
+from cluster import MEMBERS
+from observer import Observer
+from polling import wait_for
+from systems import SYSTEMS
+
+NICENESS = -15
+
+
+def settle(cluster, observer):
+    """Restarts the members that have exited, and returns the leader once the cluster is healthy."""
+    def healthy_leader():
+        for member in MEMBERS:
+            cluster.start(member)
+        leader = observer.stable_leader()
+        return leader if leader and cluster.healthy(leader) and observer.stable_leader() == leader else None
+
+    return wait_for("a healthy cluster", healthy_leader, 180)
+
+
+def run(cluster, steps, seed):
+    generator = random.Random(seed)
+    applied = []
+    cluster.bootstrap()
+    with Observer(cluster) as observer:
+        leader = settle(cluster, observer)
+        aliases = {member: cluster.aliases(member) for member in MEMBERS}
+        for kind, duration in steps:
+            followers = generator.sample([member for member in MEMBERS if member != leader], 2)
+            fault = faults.apply(cluster, kind, duration, leader, followers)
+            time.sleep(cluster.quiet_period)
+            leader = settle(cluster, observer)
+            applied.append({**fault, "leader_after": leader, "settled": time.time()})
+            print(f"{cluster.logs.name}: {kind} for {duration} s: {fault['leader_before']} -> {leader}", flush=True)
+    return {"aliases": aliases, "faults": applied,
+            "observations": sorted(observer.observations, key=lambda seen: seen["time"])}
+
+
+def record(system, folder, steps, seed=0, settings=()):
+    """Writes a recording to the new `folder`. Call it once per process: it enters a network namespace for good."""
+    folder = Path(folder).resolve()
+    folder.mkdir(parents=True)
+    with suppress(PermissionError):
+        os.setpriority(os.PRIO_PROCESS, 0, NICENESS)  # Other load on the machine must not cause elections.
+    with tempfile.TemporaryDirectory(prefix="elector-servers-", dir="/dev/shm") as data:
+        cluster = SYSTEMS[system](Path(data), folder, list(settings))
+        try:
+            recording = {"system": system, "version": cluster.version(), "seed": seed, "settings": list(settings),
+                         "pre_vote": cluster.has_pre_vote(), **run(cluster, steps, seed)}
+        finally:
+            cluster.stop()
+    recording["logged_elections"] = cluster.logged_elections(folder)
+    (folder / "record.json").write_text(json.dumps(recording, indent=1) + "\n")
+    labels.write(folder, recording)
+    return recording

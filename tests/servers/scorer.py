@@ -1,0 +1,98 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Compares a diagnosis with the record of what was done to the cluster, fault by fault."""
+
+from collections import Counter
+from dataclasses import dataclass, field
+from datetime import datetime, timezone
+
+import truth
+from labels import timestamp
+
+REQUIRED_PERCENT = 90
+VERDICTS = ("right", "unknown", "missed", "invented", "wrong")  # From best to worst.
+
+
+@dataclass
+class Score:
+    counts: Counter = field(default_factory=Counter)  # Faults by verdict, and clock shifts and violations.
+    findings: list = field(default_factory=list)
+
+    def passed(self):
+        faults = sum(self.counts[verdict] for verdict in VERDICTS)
+        false_claims = sum(self.counts[name] for name in ("wrong", "invented", "clock shifts", "violations"))
+        return faults > 0 and false_claims == 0 and 100 * self.counts["right"] >= REQUIRED_PERCENT * faults
+
+    def __str__(self):
+        return ", ".join(f"{self.counts[name]} {name}" for name in (*VERDICTS, "clock shifts", "violations"))
+
+
+def start_of(incident, recording):
+    """Returns the time of an incident in seconds, or None. A time without a year or zone is in the recording's."""
+    text = incident.get("start") or incident.get("end")
+    if text is None:
+        return None
+    if text.startswith("--"):
+        text = timestamp(recording["observations"][0]["time"])[:4] + text[1:]
+    moment = datetime.fromisoformat(text)
+    return moment.replace(tzinfo=moment.tzinfo or timezone.utc).timestamp()
+
+
+def judge(incident, loss, recording):
+    """A claim that contradicts the record is wrong. A claim that is left open is unknown."""
+    claims = [(incident.get("old_leader"), truth.names(recording, [loss.old_leader])),
+              (incident.get("new_leader"), truth.names(recording, loss.new_leaders))]
+    if loss.cause:
+        claims.append((None if incident["cause"] == "unknown" else incident["cause"], [loss.cause]))
+    if any(claim is not None and claim not in accepted for claim, accepted in claims):
+        return "wrong"
+    return "unknown" if any(claim is None for claim, _ in claims) else "right"
+
+
+def match(recording, answer):
+    """Returns each loss with its incident or None, and the incidents that match no loss."""
+    remaining = list(answer["incidents"])
+    pairs = []
+    for loss in truth.losses(recording):
+        candidates = [incident for incident in remaining
+                      if loss.earliest <= (start_of(incident, recording) or 0) <= loss.latest]
+        pairs.append((loss, candidates[0] if candidates else None))
+        if candidates:
+            remaining.remove(candidates[0])
+    return pairs, remaining
+
+
+def describe(incident):
+    return f"{incident.get('old_leader')} -> {incident.get('new_leader')}, {incident['cause']}"
+
+
+def score(recording, answer):
+    """Each fault gets the worst verdict of its losses. One that caused none is right if none is reported."""
+    result = Score()
+    faults = recording["faults"]
+    verdicts = ["right"] * len(faults)
+
+    def note(index, verdict, text):
+        verdicts[index] = max(verdicts[index], verdict, key=VERDICTS.index)
+        if verdict != "right":
+            fault = faults[index]
+            result.findings.append(f"{timestamp(fault['start'], dated=False)} {fault['kind']}: {verdict}: {text}")
+
+    pairs, unmatched = match(recording, answer)
+    for loss, incident in pairs:
+        if loss.fault is not None:
+            expected = f"observed {loss.old_leader} -> {loss.new_leaders[0]}, {loss.cause or 'unexplained'}"
+            if incident is not None:
+                note(loss.fault, judge(incident, loss, recording), f"{expected}; reported {describe(incident)}")
+            elif not loss.brief:
+                note(loss.fault, "missed", expected)
+    for incident in unmatched:
+        start = start_of(incident, recording)
+        if start is None or start >= recording["observations"][0]["time"]:  # Nothing was observed before that.
+            index = max((index for index, fault in enumerate(faults) if start and fault["start"] <= start), default=0)
+            note(index, "invented", f"reported {describe(incident)} at {incident.get('start')}")
+
+    result.counts.update(verdicts)
+    for key in ("clock_shifts", "violations"):  # All members share one clock, and no fault here breaks safety.
+        result.counts[key.replace("_", " ")] = len(answer[key])
+        result.findings += [f"{key}: {entry}" for entry in answer[key]]
+    return result

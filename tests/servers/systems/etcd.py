@@ -1,0 +1,109 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""etcd 3.4 and later."""
+
+import re
+from contextlib import suppress
+from datetime import datetime
+
+from cluster import MEMBERS, Cluster, first_line, number
+from polling import UNAVAILABLE, fetch, fetch_json
+
+KEY = "a2V5"  # The JSON gateway takes base64.
+
+
+def client_port(member):
+    return 23790 + number(member)
+
+
+def peer_port(member):
+    return 23800 + number(member)
+
+
+def metrics_port(member):
+    return 23810 + number(member)
+
+
+def command(name, client, peers):
+    """Returns the command of the member `name`. `peers` maps the name of each member to its peer port."""
+    client_url = f"http://127.0.0.1:{client}"
+    urls = {peer: f"http://127.0.0.1:{port}" for peer, port in peers.items()}
+    return ["etcd", f"--name={name}", f"--data-dir={name}", "--logger=zap", "--log-outputs=stderr",
+            f"--listen-client-urls={client_url}", f"--advertise-client-urls={client_url}",
+            f"--listen-peer-urls={urls[name]}", f"--initial-advertise-peer-urls={urls[name]}",
+            "--initial-cluster=" + ",".join(f"{peer}={url}" for peer, url in urls.items())]
+
+
+def version():
+    return first_line("etcd", "--version").replace(" Version:", "")
+
+
+def put(port):
+    """Starts a write, and does not wait for it to commit."""
+    with suppress(*UNAVAILABLE):
+        fetch_json(port, "/v3/kv/put", {"key": KEY, "value": KEY}, timeout=0.05)
+
+
+class Etcd(Cluster):
+    faults = ("kill", "terminate", "freeze-leader", "freeze-followers", "transfer", "isolate-leader",
+              "isolate-follower", "slow-disk", "kill-followers", "kill-majority")
+    timeout = 1.0
+    durations = (2.5, 7.0)
+    quiet_period = 2.5
+    campaign = ((25, ("--pre-vote=false",)),) * 2 + ((25, ("--pre-vote=true",)),) * 2
+
+    @classmethod
+    def logged_elections(cls, logs):
+        # Without pre-vote, the reply to its first message can depose a leader within a millisecond.
+        elections = []
+        for member in MEMBERS:
+            for line in (logs / f"{member}.log").read_text().splitlines():
+                if "became leader at term" in line:
+                    written = re.search(r"\d{4}[-/]\d\d[-/]\d\d[T ][\d:.]+", line)[0].replace("/", "-")
+                    elections.append({"time": datetime.fromisoformat(f"{written}Z").timestamp(), "member": member})
+        return sorted(elections, key=lambda election: election["time"])
+
+    def ports(self, host):
+        return [client_port(host), peer_port(host)]
+
+    def version(self):
+        return version()
+
+    def has_pre_vote(self):
+        flags = [setting for setting in self.settings if re.fullmatch("--pre-vote(=.*)?", setting)]
+        return not flags[-1].endswith("=false") if flags else not self.version().startswith("etcd 3.4.")
+
+    def bootstrap(self):
+        peers = {member: peer_port(member) for member in MEMBERS}
+        for member in MEMBERS:
+            metrics = f"--listen-metrics-urls=http://127.0.0.1:{metrics_port(member)}"
+            self.define(member, [*command(member, client_port(member), peers), metrics, *self.settings])
+            self.start(member)
+
+    def probe(self, member):
+        try:
+            status = self._status(member, timeout=0.1)
+        except UNAVAILABLE:
+            # A restarted member serves clients only after its first commit, but it may win an election before that.
+            return "\netcd_server_is_leader 1\n" in fetch(metrics_port(member), "/metrics"), None
+        return status.get("leader") == status["header"]["member_id"], int(status.get("raftTerm", 0))
+
+    def healthy(self, leader):
+        # A linearizable read succeeds only on a member that is in touch with the leader.
+        fetch_json(client_port(leader), "/v3/kv/put", {"key": KEY, "value": KEY})
+        return all(fetch_json(client_port(member), "/v3/kv/range", {"key": KEY}) for member in MEMBERS)
+
+    def aliases(self, member):
+        return [f"{self._id(member):x}"]
+
+    def transfer(self, leader, successor):
+        fetch_json(client_port(leader), "/v3/maintenance/transfer-leadership", {"targetID": str(self._id(successor))},
+                   timeout=10)
+
+    def write(self, host):
+        put(client_port(host))
+
+    def _status(self, member, timeout=5):
+        return fetch_json(client_port(member), "/v3/maintenance/status", {}, timeout=timeout)
+
+    def _id(self, member):
+        return int(self._status(member)["header"]["member_id"])

@@ -1,0 +1,73 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A MongoDB replica set. It needs pymongo."""
+
+import socket
+
+from cluster import MEMBERS, Cluster, first_line, number
+from polling import wait_for
+
+
+def port(member):
+    return 27010 + number(member)
+
+
+class MongoDB(Cluster):
+    faults = ("kill", "terminate", "freeze-leader", "freeze-followers", "transfer", "isolate-leader",
+              "kill-followers", "raise-priority")
+    timeout = 10.0
+    durations = (16.0, 22.0)
+    quiet_period = 5.0
+    poll_interval = 0.2
+
+    def ports(self, host):
+        return [port(host)]
+
+    def version(self):
+        return first_line("mongod", "--version").replace("db version v", "MongoDB ")
+
+    def bootstrap(self):
+        import pymongo  # Imported here, so that the other systems and the scorer work without it.
+
+        self._errors = pymongo.errors.PyMongoError
+        self._clients = {}
+        for member in MEMBERS:
+            (self.data / member).mkdir()
+            self.define(member, ["mongod", "--replSet=rs", f"--port={port(member)}", "--bind_ip=127.0.0.1",
+                                 "--nounixsocket", f"--dbpath={member}", "--wiredTigerCacheSizeGB=0.25",
+                                 "--oplogSize=50", "--setParameter=diagnosticDataCollectionEnabled=false",
+                                 *self.settings])
+            self.start(member)
+            self._clients[member] = pymongo.MongoClient("127.0.0.1", port(member), directConnection=True,
+                                                        serverSelectionTimeoutMS=1000, socketTimeoutMS=5000)
+        for member in MEMBERS:
+            wait_for(member, lambda: self._command(member, "ping"))
+        members = [{"_id": index, "host": f"127.0.0.1:{port(member)}"} for index, member in enumerate(MEMBERS)]
+        self._command("n1", "replSetInitiate", {"_id": "rs", "members": members})
+
+    def probe(self, member):
+        status = self._command(member, "replSetGetStatus")
+        return status["myState"] == 1, int(status["term"])
+
+    def healthy(self, leader):
+        views = [self._command(member, "replSetGetStatus")["members"] for member in MEMBERS]
+        return all(sorted(peer["stateStr"] for peer in view) == ["PRIMARY", "SECONDARY", "SECONDARY"] for view in views)
+
+    def aliases(self, member):
+        return [f"127.0.0.1:{port(member)}", f"{socket.gethostname()}:{port(member)}", str(port(member))]
+
+    def transfer(self, leader, successor):
+        self._command(leader, "replSetStepDown", 12, secondaryCatchUpPeriodSecs=4)
+
+    def prefer(self, member):
+        leader = wait_for("a primary", lambda: next((peer for peer in MEMBERS if self.probe(peer)[0]), None))
+        config = self._command(leader, "replSetGetConfig")["config"]
+        config["version"] += 1
+        for name, entry in zip(MEMBERS, config["members"]):
+            entry["priority"] = 2 if name == member else 1
+        self._command(leader, "replSetReconfig", config)
+
+    def _command(self, member, *arguments, **options):
+        try:
+            return self._clients[member].admin.command(*arguments, **options)
+        except self._errors as error:
+            raise ConnectionError(str(error)) from error

@@ -1,0 +1,102 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Three Patroni members with Debian's PostgreSQL, on one etcd, with the default timing."""
+
+import json
+import os
+import secrets
+import shutil
+import signal
+import urllib.error
+from contextlib import suppress
+from pathlib import Path
+
+from cluster import MEMBERS, Cluster, first_line, number
+from polling import fetch, fetch_json, wait_for
+from systems import etcd
+
+ETCD_CLIENT_PORT = 23790
+ETCD_PEER_PORT = 23800
+
+
+def api_port(member):
+    return 18000 + number(member)
+
+
+def database_port(member):
+    return 15430 + number(member)
+
+
+class Patroni(Cluster):
+    faults = ("kill", "terminate", "freeze-leader", "transfer", "isolate-holder", "freeze-etcd")
+    timeout = 11.0  # A leader is last heard at most one loop_wait before its fault.
+    durations = (42.0, 48.0)
+    quiet_period = 12.0
+    poll_interval = 0.3
+    lower_layers = ("etcd",)
+
+    def ports(self, host):
+        return [ETCD_CLIENT_PORT, ETCD_PEER_PORT] if host == "etcd" else [api_port(host), database_port(host)]
+
+    def version(self):
+        return f"{first_line('patroni', '--version')} on {etcd.version()}"
+
+    def bootstrap(self):
+        self.data.chmod(0o755)
+        self.define("etcd", etcd.command("etcd", ETCD_CLIENT_PORT, {"etcd": ETCD_PEER_PORT}))
+        self.start("etcd")
+        wait_for("etcd", lambda: fetch_json(ETCD_CLIENT_PORT, "/health"))
+        password = secrets.token_hex(16)
+        for member in MEMBERS:
+            (self.data / member).mkdir()
+            shutil.chown(self.data / member, "postgres")
+            (self.data / f"{member}.yml").write_text(json.dumps(self._configuration(member, password)))
+            self.define(member, ["patroni", f"{member}.yml"], user="postgres")
+            self.start(member)
+
+    def send(self, host, signal_number):
+        """SIGTERM goes to Patroni alone, which stops PostgreSQL. Other signals hit the whole host."""
+        super().send(host, signal_number)
+        if host in MEMBERS and signal_number != signal.SIGTERM:
+            for pid in self._database_processes(host):
+                with suppress(ProcessLookupError):
+                    os.kill(pid, signal_number)
+
+    def probe(self, member):
+        try:
+            return True, fetch_json(api_port(member), "/primary").get("timeline")
+        except urllib.error.HTTPError:
+            return False, None
+
+    def healthy(self, leader):
+        replicas = fetch_json(api_port(leader), "/patroni").get("replication", [])
+        return [replica["state"] for replica in replicas] == ["streaming"] * 2
+
+    def transfer(self, leader, successor):
+        fetch(api_port(leader), "/switchover", {"leader": leader, "candidate": successor}, timeout=60)
+
+    def _database_processes(self, member):
+        """PostgreSQL detaches from Patroni, but all its processes work in the member's data directory."""
+        for process in Path("/proc").glob("[0-9]*"):
+            with suppress(OSError):
+                if (process / "cwd").readlink() == self.data / member / "data":
+                    yield int(process.name)
+
+    def _configuration(self, member, password):
+        folder = self.data / member
+        api = f"127.0.0.1:{api_port(member)}"
+        database = f"127.0.0.1:{database_port(member)}"
+        binaries = max(Path("/usr/lib/postgresql").glob("*/bin/initdb")).parent
+        return {
+            "scope": "main", "name": member,
+            "restapi": {"listen": api, "connect_address": api},
+            "etcd3": {"host": f"127.0.0.1:{ETCD_CLIENT_PORT}"},
+            "watchdog": {"mode": "off"},
+            "bootstrap": {"dcs": {"postgresql": {"use_pg_rewind": True}}, "initdb": ["data-checksums"],
+                          "pg_hba": ["host all all 127.0.0.1/32 md5", "host replication all 127.0.0.1/32 md5"]},
+            "postgresql": {
+                "listen": database, "connect_address": database, "bin_dir": str(binaries),
+                "data_dir": str(folder / "data"), "pgpass": str(folder / "pgpass"),
+                "authentication": {"superuser": {"username": "postgres", "password": password},
+                                   "replication": {"username": "replicator", "password": password}},
+                "parameters": {"unix_socket_directories": str(folder), "shared_buffers": "16MB",
+                               "dynamic_shared_memory_type": "mmap"}}}

@@ -1,0 +1,99 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Tests the scorer of the real-server harness on a small made-up record. It starts no server."""
+
+import unittest
+
+import recommendations
+import scorer
+import truth
+from labels import timestamp
+
+EPOCH = 1_800_000_000
+
+
+def recording(pre_vote=False):
+    """n1 is frozen and n2 succeeds it. n3 is cut off, and deposes n2 when it returns. A brief freeze does nothing."""
+    roles = [(0, "n1", "leader"), (11, "n1", "silent"), (11.5, "n2", "leader"), (14, "n1", "leader"),
+             (14.1, "n1", "follower"), (25.2, "n2", "follower"), (26.5, "n2", "leader")]
+    elections = [(-0.1, "n1"), (11.4, "n2"), (26.4, "n2")]
+    faults = [("freeze-leader", 10, 14), ("isolate-follower", 20, 25), ("freeze-leader", 30, 30.5)]
+    return {"system": "etcd", "pre_vote": pre_vote, "settings": [], "aliases": {"n1": ["a1"], "n2": [], "n3": []},
+            "logged_elections": [{"time": EPOCH + time, "member": member} for time, member in elections],
+            "observations": [{"time": EPOCH + time, "member": member, "role": role} for time, member, role in roles],
+            "faults": [{"kind": kind, "start": EPOCH + start, "end": EPOCH + end, "duration": end - start}
+                       for kind, start, end in faults]}
+
+
+def incident(start, old_leader, new_leader, cause):
+    return {"start": timestamp(EPOCH + start), "old_leader": old_leader, "new_leader": new_leader, "cause": cause}
+
+
+def answer(**changes):
+    """Returns the right diagnosis, with `changes` to its first incident."""
+    return {"incidents": [incident(10, "n1", "n2", "stall") | changes, incident(25.1, "n2", "n2", "disruptive-member")],
+            "clock_shifts": [], "violations": []}
+
+
+class ScorerTest(unittest.TestCase):
+    def check(self, diagnosis, passed, counts):
+        score = scorer.score(recording(), diagnosis)
+        self.assertEqual((score.passed(), dict(+score.counts)), (passed, counts))
+
+    def test_a_stale_claim_is_no_leader_change(self):
+        self.assertEqual([(loss.fault, loss.old_leader, *loss.new_leaders, loss.cause)
+                          for loss in truth.losses(recording())],
+                         [(0, "n1", "n2", "stall"), (1, "n2", "n2", "disruptive-member")])
+
+    def test_with_pre_vote_a_rejoining_member_explains_nothing(self):
+        self.assertIsNone(truth.losses(recording(pre_vote=True))[1].cause)
+
+    def test_a_tenure_between_two_polls_may_be_reported_or_merged(self):
+        record = recording()
+        record["logged_elections"].append({"time": EPOCH + 25.6, "member": "n1"})
+        apart = answer()
+        apart["incidents"][1]["new_leader"] = "n1"
+        apart["incidents"].append(incident(25.6, "n1", "n2", "disruptive-member"))
+        self.assertEqual([scorer.score(record, diagnosis).findings for diagnosis in (answer(), apart)], [[], []])
+        self.assertFalse(scorer.score(recording(), apart).passed())
+
+    def test_right(self):
+        for changes in ({}, {"old_leader": "a1"}, {"start": "--01-15T08:00:10.000"}):
+            self.check(answer(**changes), True, {"right": 3})
+
+    def test_wrong(self):
+        for changes in ({"cause": "crash"}, {"new_leader": "n3"}, {"cause": "unknown", "old_leader": "n3"}):
+            self.check(answer(**changes), False, {"right": 2, "wrong": 1})
+
+    def test_unknown(self):
+        for changes in ({"cause": "unknown"}, {"old_leader": None}):
+            self.check(answer(**changes), False, {"right": 2, "unknown": 1})
+
+    def test_missed_and_invented(self):
+        self.check(answer(start=timestamp(EPOCH + 30.2)), False, {"right": 1, "missed": 1, "invented": 1})
+
+    def test_a_duplicate_is_invented(self):
+        self.check(answer() | {"incidents": answer()["incidents"] * 2}, False, {"right": 1, "invented": 2})
+
+    def test_clock_shifts_and_violations_fail(self):
+        self.check(answer() | {"clock_shifts": [{"seconds": 7}]}, False, {"right": 3, "clock shifts": 1})
+        self.check(answer() | {"violations": [{}]}, False, {"right": 3, "violations": 1})
+
+    def test_threshold(self):
+        for counts, passed in (({"right": 90, "unknown": 10}, True), ({"right": 89, "missed": 11}, False),
+                               ({"right": 99, "wrong": 1}, False), ({}, False)):
+            score = scorer.Score()
+            score.counts.update(counts)
+            self.assertEqual(score.passed(), passed, counts)
+
+    def test_a_recommendation_is_tried_once_with_its_fault(self):
+        advised = answer(advice=[{"settings": []}, {"settings": ["--election-timeout=5000"]}])
+        [trial] = recommendations.distinct(list(recommendations.trials(recording(), advised)) * 2)
+        self.assertEqual((trial.settings, trial.kind, trial.duration),
+                         (("--election-timeout=5000",), "freeze-leader", 4))
+        self.assertFalse(recommendations.survived(trial, recording()))
+        steady = recording() | {"observations": recording()["observations"][:1]}
+        self.assertTrue(recommendations.survived(trial, steady))
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,88 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Derives from a record which leaders were lost, and why."""
+
+from dataclasses import dataclass
+
+from faults import FAULTS
+from systems import SYSTEMS
+
+# The causes of those faults during which a running member campaigns in vain. None is an isolated follower.
+CAMPAIGNING = ("partition", "quorum-loss", None)
+
+
+@dataclass
+class Tenure:
+    leader: str
+    start: float
+    end: float = float("inf")
+
+
+@dataclass
+class Loss:
+    fault: int | None  # The index of the last fault before it. None while the cluster was being set up.
+    cause: str | None  # None if the fault does not explain it.
+    old_leader: str
+    new_leaders: list  # The successor and, if its tenure was too brief to be observed, those after it.
+    earliest: float  # The bounds of the time at which the old leader stopped acting.
+    latest: float
+    brief: bool  # Whether the tenure was too brief to be observed. A diagnosis may count it as a failing election.
+
+
+def names(recording, members):
+    """Returns all names by which a diagnosis may refer to any of `members`."""
+    return [name for member in members for name in (member, *recording["aliases"][member])]
+
+
+def tenures(observations):
+    """A tenure ends when its leader denies leading, exits, or is succeeded. A stale claim starts none."""
+    found = []
+    claiming = {}
+    for seen in observations:
+        member = seen["member"]
+        if seen["role"] == "leader" and member not in claiming:
+            if found:
+                found[-1].end = min(found[-1].end, seen["time"])
+            claiming[member] = Tenure(member, seen["time"])
+            found.append(claiming[member])
+        elif seen["role"] in ("follower", "down") and member in claiming:
+            tenure = claiming.pop(member)
+            tenure.end = min(tenure.end, seen["time"])
+    return found
+
+
+def explain(recording, fault, tenure):
+    """Returns the cause that ended `tenure`, and the time from which that cause was at work."""
+    cause = FAULTS[fault["kind"]].cause
+    if cause and tenure.start < fault["start"]:
+        return cause, fault["start"]
+    # Without pre-vote, a member that campaigned while it was cut off deposes the leader when it is heard again.
+    # Some logs have whole seconds only.
+    if not recording["pre_vote"] and cause in CAMPAIGNING and tenure.end >= int(fault["end"]):
+        return "disruptive-member", max(fault["end"], tenure.start)
+    return None, max(fault["start"], tenure.start)
+
+
+def unobserved(elections, history):
+    """Returns the tenures that the winner logged, but that ended before a poll could see them."""
+    remaining = list(elections)
+    for tenure in history:
+        if won := [entry for entry in remaining if entry["member"] == tenure.leader and entry["time"] <= tenure.start]:
+            remaining.remove(won[-1])
+    return [Tenure(entry["member"], entry["time"], entry["time"]) for entry in remaining]
+
+
+def losses(recording):
+    # A diagnosis estimates the start from a timeout, or from the last sign of life, so it may precede the fault.
+    margin = SYSTEMS[recording["system"]].timeout
+    history = tenures(recording["observations"])
+    brief = unobserved(recording["logged_elections"], history)
+    found = []
+    for old, new in zip(history, history[1:]):
+        earlier = [index for index, fault in enumerate(recording["faults"]) if fault["start"] <= old.end]
+        index = earlier[-1] if earlier else None
+        chain = [old, *(tenure for tenure in brief if old.start < tenure.start < new.start), new]
+        for position, tenure in enumerate(chain[:-1]):
+            cause, since = explain(recording, recording["faults"][index], tenure) if earlier else (None, old.start)
+            successors = list(dict.fromkeys(later.leader for later in chain[position + 1:]))
+            found.append(Loss(index, cause, tenure.leader, successors, since - margin, new.start, tenure is not old))
+    return found
