@@ -1,3 +1,5 @@
+subdir('lines')
+
 import_sources = files(
   'elector-cluster-log.c',
   'log-file.c',

@@ -1,3 +1,5 @@
+subdir('lines')
+
 foreach name : [
   'log-format',
   'log-line',

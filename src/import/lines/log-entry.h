@@ -19,6 +19,8 @@ typedef struct
   GString *program;
   /* The program's own timestamp. A wrapper's timestamp supplies what that one lacks. */
   ElectorLogTime time;
+  /* Private: buffers that are reused from record to record. */
+  struct ElectorLogEntryLayer *layers;
 } ElectorLogEntry;
 
 void elector_log_entry_init (ElectorLogEntry *self);

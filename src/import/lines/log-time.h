@@ -27,3 +27,4 @@ typedef struct
 } ElectorLogTime;
 
 gsize elector_log_time_parse (const char *text, gsize length, ElectorLogTime *time);
+void elector_log_time_complete (ElectorLogTime *time, const ElectorLogTime *wrapper);

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Limits on log input. docs/log-packaging.md lists them for users. */
+
+#pragma once
+
+#include <glib.h>
+
+/* Bytes in one import, after decompression. */
+#define ELECTOR_LOG_MAX_TOTAL_SIZE (G_GUINT64_CONSTANT (64) << 30)
+
+/* Bytes in one line or record. Longer ones are skipped. */
+#define ELECTOR_LOG_MAX_LINE_LENGTH ((gsize) 1 << 20)
+
+/* Files, folders and archive entries in one import. */
+#define ELECTOR_LOG_MAX_FILES 100000
+
+/* Layers of compression and archives around a log. A .tar.gz file has two. */
+#define ELECTOR_LOG_MAX_NESTING 8
+
+/* A file may expand to this multiple of its size. All files together may exceed that by the allowance. */
+#define ELECTOR_LOG_MAX_EXPANSION_RATIO 1000
+#define ELECTOR_LOG_EXPANSION_ALLOWANCE (G_GUINT64_CONSTANT (256) << 20)
+
+/* Nesting of arrays and objects. A record that nests more deeply is treated as text. */
+#define ELECTOR_LOG_MAX_JSON_DEPTH 64
+
+/* Notes in one import. Further ones are only counted. */
+#define ELECTOR_LOG_MAX_NOTES 100
