@@ -23,6 +23,7 @@ typedef struct
   ElectorKeyReader keys;
   ElectorLesson *lesson;
   ElectorScenario *scenario; /* what is run at the step that is read, borrowed */
+  gboolean has_legacy_syntax; /* a step has a form that only the first release documented */
 } Reader;
 
 static const ElectorConfig *
@@ -93,7 +94,10 @@ read_acts (Reader *self, ElectorLessonStep *step, GError **error)
     return elector_key_reader_locate (&self->keys, "wait", error);
   step->task = get (self, "task");
   if (wait != NULL && step->task == NULL)
-    step->task = describe_wait (self, &step->wait);
+    {
+      step->task = describe_wait (self, &step->wait);
+      self->has_legacy_syntax = TRUE;
+    }
   for (guint i = 0; acts[i] != NULL; i++)
     {
       ElectorFault fault;
@@ -221,6 +225,8 @@ read_question (Reader *self, ElectorLessonStep *step, GError **error)
   step->wrong = get (self, "wrong");
   if (!elector_gauge_parse (&step->judge, get (self, "judge"), get_config (self), error))
     return elector_key_reader_locate (&self->keys, "judge", error);
+  if (step->judge.quantity->old_id != NULL && strstr (get (self, "judge"), step->judge.quantity->old_id) != NULL)
+    self->has_legacy_syntax = TRUE;
   return read_answer (self, step, error)
          && read_choices (self, "replies", 0,
                           step->answer == ELECTOR_ANSWER_NODE     ? get_config (self)->n_nodes
@@ -340,11 +346,26 @@ read_picture (Reader *self, GError **error)
   return TRUE;
 }
 
+/* In the first release, "judge=messages" did not count heartbeats. The format version is the same, so such a lesson is
+ * recognized by its syntax. */
+static void
+migrate_message_counts (ElectorLesson *lesson)
+{
+  for (guint i = 0; i < lesson->steps->len; i++)
+    {
+      ElectorGauge *judge = &g_array_index (lesson->steps, ElectorLessonStep, i).judge;
+
+      if (judge->quantity == elector_quantity_find ("messages") && judge->part < 0)
+        judge->quantity = elector_quantity_find ("election-messages");
+    }
+}
+
 static gboolean
 read_all (Reader *self, GError **error)
 {
   const char *const known[] = { "order", "picture", NULL };
   gboolean is_lesson = elector_key_reader_enter (&self->keys, "lesson");
+  gboolean has_picture = is_lesson && get (self, "picture") != NULL;
   guint64 order = 0;
 
   if (elector_key_reader_enter (&self->keys, "challenge") && is_lesson)
@@ -360,6 +381,8 @@ read_all (Reader *self, GError **error)
     return FALSE;
   if (!elector_key_reader_read_numbered (&self->keys, STEP, read_step, self, error))
     return FALSE;
+  if (self->has_legacy_syntax && !has_picture)
+    migrate_message_counts (self->lesson);
   if (!is_lesson && self->lesson->steps->len > 0)
     return elector_key_reader_complain (&self->keys, NULL, error, _("a challenge has no steps"));
   if (is_lesson && self->lesson->steps->len == 0)

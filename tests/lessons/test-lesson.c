@@ -689,6 +689,31 @@ test_bad_files (void)
     }
 }
 
+/* Only a lesson with the syntax of the first release has its "messages" migrated. */
+static void
+test_first_release (void)
+{
+  static const char *const cases[][4] = {
+    { "", "wait=crash 5\n", "Click node 5 to crash it.", "election-messages" },
+    { "", "wait=recover 5\n", "Click node 5 to bring it back.", "election-messages" },
+    { "", "wait=pause 3\n", "Your turn: pause 3.", "election-messages" },
+    { "picture=1s\n", "wait=crash 5\n", "Click node 5 to crash it.", "messages" },
+    { "", "wait=crash 5\ntask=T\n", "T", "messages" },
+  };
+
+  for (gsize i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autofree char *text = g_strconcat (HEAD "[lesson]\n", cases[i][0], "[step 1]\ntext=A\n", cases[i][1],
+                                           "until=agreed\nask=B\nanswer=number\njudge=messages\nright=R\nwrong=W\n",
+                                           NULL);
+      g_autoptr (ElectorLesson) lesson = elector_lesson_new_from_data (text, -1, "test", NULL);
+
+      g_assert_nonnull (lesson);
+      g_assert_cmpstr (elector_lesson_get_step (lesson, 0)->task, ==, cases[i][2]);
+      g_assert_cmpstr (elector_lesson_get_step (lesson, 0)->judge.quantity->id, ==, cases[i][3]);
+    }
+}
+
 /* The manual page's example is a lesson. */
 static void
 test_manual (void)
@@ -770,6 +795,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/lesson/not-trivial", test_not_trivial);
   g_test_add_func ("/lesson/load-all", test_load_all);
   g_test_add_func ("/lesson/bad-files", test_bad_files);
+  g_test_add_func ("/lesson/first-release", test_first_release);
   g_test_add_func ("/lesson/manual", test_manual);
   g_test_add_func ("/lesson/spoiled-files", test_spoiled_files);
   return g_test_run ();
