@@ -1,0 +1,93 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Observes what a build of elector-cli offers. record.py stores the observations, and test-cli.py repeats them."""
+
+import configparser
+import csv
+import json
+import os
+import re
+import subprocess
+
+STATISTICS = ('mean', 'min', 'p10', 'p50', 'p90', 'p99', 'max')
+JSON_TYPES = {bool: 'boolean', int: 'number', float: 'number', str: 'string', list: 'array', dict: 'object'}
+
+
+class Program:
+    """A build of elector-cli, its data folder, and the folder that it runs in."""
+
+    def __init__(self, path, data, folder):
+        self.path, self.data, self.folder = os.path.abspath(path), os.path.abspath(data), folder
+
+    def call(self, *arguments):
+        environment = {**os.environ, 'LC_ALL': 'C.UTF-8', 'LANGUAGE': '', 'ELECTOR_DATADIR': self.data}
+        return subprocess.run([self.path, *arguments], capture_output=True, encoding='utf-8', env=environment,
+                              cwd=self.folder, stdin=subprocess.DEVNULL, check=False)
+
+    def output(self, *arguments):
+        """Returns what a command prints. Status 1, a violated guarantee, is no failure of the command."""
+        result = self.call(*arguments)
+        if result.returncode not in (0, 1):
+            raise AssertionError(f'{arguments} exited with {result.returncode}: {result.stderr}')
+        return result.stdout
+
+    def list_options(self, command):
+        """Returns the short and long options in a command's help."""
+        pairs = re.findall(r'^  (?:(-\w), )?(--[\w-]+)', self.output(command, '--help'), re.MULTILINE)
+        return sorted({option for pair in pairs for option in pair} - {'', '-h', '--help'})
+
+    def play(self, *arguments):
+        """Returns the faults that took effect in a run, and its final leaders."""
+        *records, summary = parse_json(self.output('run', '--format=json', *arguments))
+        faults = [f'{record["time_us"]} {record["kind"]} {record.get("node")}' for record in records
+                  if record['kind'] in ('crash', 'recover', 'pause', 'resume', 'partition', 'heal')]
+        return {'faults': faults, 'leaders': summary['leaders']}
+
+    def merge(self, paths):
+        """Returns the numbers that shards merge to, by the name of the setting."""
+        rows = json.loads(self.output('merge', '--format=json', *paths))
+        return {row['name']: {
+            'measure': row['measure'],
+            'n': row['n'],
+            'late': row['late'],
+            'statistics': [row[name] if name in row else row[name + '_us'] for name in STATISTICS],
+            'by_type': {name: mean for name, mean in row.get('mean_by_type', {}).items() if mean},
+        } for row in rows}
+
+
+def read_keys(path):
+    keys = configparser.ConfigParser(interpolation=None, delimiters='=')
+    keys.read_string(path.read_text(encoding='utf-8'))
+    return keys
+
+
+def parse_json(text):
+    """Returns the values of a text that is either one JSON value or one value per line."""
+    try:
+        return [json.loads(text)]
+    except json.JSONDecodeError:
+        return [json.loads(line) for line in text.splitlines()]
+
+
+def list_fields(value, path=''):
+    """Yields each field as "path: type". An object with a kind has that kind in its path."""
+    if isinstance(value, list):
+        for item in value:
+            yield from list_fields(item, path + '[]')
+    elif isinstance(value, dict):
+        if 'kind' in value:
+            path += f'<{value["kind"]}>'
+        for name, member in value.items():
+            if member is not None:
+                yield f'{path}.{name}: {JSON_TYPES[type(member)]}'
+            yield from list_fields(member, f'{path}.{name}')
+
+
+def observe(program, arguments):
+    """Runs a command line. Returns its result, its JSON fields and its CSV columns."""
+    result = program.call(*arguments)
+    fields, columns = set(), []
+    if result.stdout and '--format=json' in arguments:
+        fields = {field for value in parse_json(result.stdout) for field in list_fields(value)}
+    if result.stdout and '--format=csv' in arguments:
+        columns = next(csv.reader(result.stdout.splitlines()))
+    return result, fields, columns

@@ -1,0 +1,71 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "lesson-walk.h"
+
+#include "lessons/elector-lesson-player.h"
+#include "protocols/registry.h"
+
+#define FRAME_USEC 100000
+#define FRAMES_MAX 100000
+
+static gint64
+clock_cb (gpointer user_data)
+{
+  return *(const gint64 *) user_data;
+}
+
+static void
+play_step (ElectorLessonPlayer *player, const ElectorLessonStep *step, gint64 *now)
+{
+  if (step->answer != ELECTOR_ANSWER_NONE)
+    elector_lesson_player_answer (player, 0);
+  if (step->has_wait)
+    {
+      g_assert_nonnull (step->task);
+      g_assert_true (elector_simulation_intervene (player->simulation, &step->wait));
+    }
+  for (guint i = 0; i < FRAMES_MAX && player->state == ELECTOR_LESSON_RUNNING; i++)
+    {
+      *now += FRAME_USEC;
+      elector_simulation_update (player->simulation);
+    }
+  g_assert_cmpint (player->state, ==, ELECTOR_LESSON_DONE);
+}
+
+/* Opens a lesson and plays it to its end. Returns one word per step: the correct answer, or “-” if the step asks
+ * nothing. For a challenge, returns how many interventions it allows. */
+char *
+compat_walk_lesson (const char *path)
+{
+  g_autoptr (GError) error = NULL;
+  g_autofree char *text = NULL;
+  g_autoptr (ElectorLesson) lesson = NULL;
+  g_autoptr (ElectorScenario) scenario = elector_scenario_new_standard (elector_registry_get_protocol (0), 3, 1);
+  g_autoptr (ElectorSimulation) simulation = elector_simulation_new (scenario);
+  g_autoptr (ElectorLessonPlayer) player = elector_lesson_player_new (simulation);
+  GString *answers;
+  gint64 now = 0;
+
+  g_file_get_contents (path, &text, NULL, &error);
+  g_assert_no_error (error);
+  lesson = elector_lesson_new_from_data (text, -1, path, &error);
+  g_assert_no_error (error);
+  if (lesson->challenge != NULL)
+    return g_strdup_printf ("challenge %u", lesson->challenge->n_interventions);
+
+  answers = g_string_new (NULL);
+  elector_simulation_set_clock (simulation, clock_cb, &now);
+  elector_lesson_player_start (player, lesson, 0);
+  for (guint i = 0; i < lesson->steps->len; i++)
+    {
+      const ElectorLessonStep *step = elector_lesson_get_step (lesson, i);
+
+      play_step (player, step, &now);
+      if (step->answer != ELECTOR_ANSWER_NONE)
+        g_string_append_printf (answers, "%u ", player->answer.truth);
+      else
+        g_string_append (answers, "- ");
+      elector_lesson_player_next (player);
+    }
+  return g_strchomp (g_string_free (answers, FALSE));
+}

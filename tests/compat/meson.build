@@ -1,0 +1,36 @@
+compat_env = run_env
+compat_env.set('PYTHONPATH', meson.current_source_dir() / '../cli')
+compat_env.set('PYTHONDONTWRITEBYTECODE', '1')
+
+test('compat-cli', python,
+  args: [files('test-cli.py'), elector_cli],
+  env: compat_env,
+  protocol: 'tap',
+  suite: 'compat',
+  timeout: test_timeout,
+)
+
+compat_deps = [lessons_dep, experiments_dep, fixture_dep]
+
+test('compat-files', executable('test-files', 'test-files.c', 'lesson-walk.c', dependencies: compat_deps),
+  env: run_env,
+  protocol: 'tap',
+  suite: 'compat',
+  timeout: test_timeout,
+)
+
+foreach release : import('fs').read('releases/order.txt').split()
+  example = 'releases' / release / 'example.c'
+  if import('fs').exists(example)
+    test('compat-algorithm-' + release,
+      executable('test-algorithm-' + release, 'test-algorithm.c', example, dependencies: [run_dep, fixture_dep]),
+      env: run_env,
+      protocol: 'tap',
+      suite: 'compat',
+      timeout: test_timeout,
+    )
+  endif
+endforeach
+
+# record.py runs this program when a release is added.
+executable('write-files', 'write-files.c', 'lesson-walk.c', dependencies: compat_deps)

@@ -1,0 +1,158 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Records the fixtures of a release from its build, into releases/NAME. See docs/compatibility.md."""
+
+import argparse
+import json
+import os
+import pathlib
+import re
+import shlex
+import shutil
+import subprocess
+import sys
+import tempfile
+
+import contract
+
+HERE = pathlib.Path(__file__).resolve().parent
+
+# The name of a set of shards, their number, and the experiment. The seed of "file" is too large for a signed integer.
+SHARDS = (
+    ('file', 2, ['experiments/loss.elector', '--seed=18000000000000000000']),
+    ('heartbeat', 1, ['heartbeat', '--runs=1']),
+    ('messages', 1, ['messages', '--runs=1']),
+    ('raft-timeouts', 2, ['raft-timeouts', '--runs=3']),
+    ('raft-wan', 2, ['raft-wan', '--runs=5']),
+)
+
+# Between them, these use every group of the scenario format.
+SCENARIOS = ('double-vote', 'fencing', 'broken-ring', 'slow-network', 'kafka', 'kubernetes-lease')
+
+
+def write_files(program, source, writer, commands):
+    folder = program.folder
+    for name in 'runs', 'experiments', 'scenarios':
+        (folder / name).mkdir()
+    shutil.copytree(source / 'data/lessons', folder / 'lessons')
+    shutil.copy(HERE / 'inputs/loss.elector', folder / 'experiments')
+    for path in source.glob('data/scenarios/*.elector'):
+        if path.stem in SCENARIOS:
+            shutil.copy(path, folder / 'scenarios')
+    if (source / 'tests/protocols/example.c').exists():
+        shutil.copy(source / 'tests/protocols/example.c', folder)
+    if 'import' in commands:
+        shutil.copytree(HERE / 'inputs/systems', folder / 'systems')
+        shutil.copy(source / 'data/systems/etcd.format', folder / 'systems')
+    subprocess.run([writer.resolve()], cwd=folder, env={**os.environ, 'ELECTOR_DATADIR': program.data}, check=True)
+    program.output('check', '-a', 'raft', '--rule=forgets-vote', '-o', 'runs/counterexample.elector')
+    for name, count, arguments in SHARDS:
+        (folder / 'shards' / name).mkdir(parents=True)
+        for number in range(1, count + 1):
+            text = program.output('experiment', *arguments, f'--shard={number}/{count}')
+            (folder / 'shards' / name / str(number)).write_text(text, encoding='utf-8')
+
+
+def record_names(program, source):
+    """Reads the names from the text of "list", whose layout is no contract: adapt this when it changes."""
+    algorithms = {}
+    parameters, rules, section = {}, [], None
+    for line in program.output('list').splitlines():
+        if match := re.match(r'([a-z]+)  ', line):
+            parameters, rules = {}, []
+            algorithms[match[1]] = {'parameters': parameters, 'rules': rules}
+        elif match := re.match(r'  \S.*\((--set|--rule) ', line):
+            section = match[1]
+        elif match := re.match(r'    ([a-z-]+) +(\S+)', line):
+            if section == '--set':
+                parameters[match[1]] = match[2]
+            else:
+                rules.append(match[1])
+    page = (source / 'data/man/elector-experiment.5').read_text(encoding='utf-8')
+    items = page[page.index('.It Cm measure\n'):page.index('\n.El')].splitlines()[1:]
+    return {
+        'algorithms': algorithms,
+        'scenarios': sorted(path.stem for path in source.glob('data/scenarios/*.elector')),
+        'experiments': re.findall(r'^  ([a-z][a-z-]+)  ', program.output('experiment', '--help'), re.MULTILINE),
+        'measures': [name for item in items if item.startswith('.It Cm ') for name in item[7:].split(' , ')],
+    }
+
+
+def record_cases(program, options):
+    statuses, fields, columns = {}, {}, {}
+    unused = {(command, option) for command in options for option in options[command]}
+    for line in (HERE / 'cases.txt').read_text(encoding='utf-8').splitlines():
+        if line.startswith('#'):
+            continue
+        arguments = shlex.split(line)
+        result, case_fields, case_columns = contract.observe(program, arguments)
+        if result.returncode == 2:
+            print(f'not offered: {line}\n  {result.stderr.strip()}')
+            continue
+        statuses[line] = result.returncode
+        unused -= {(arguments[0], argument.split('=')[0]) for argument in arguments}
+        if case_fields:
+            fields[arguments[0]] = sorted(case_fields.union(fields.get(arguments[0], [])))
+        if case_columns:
+            columns[line] = case_columns
+    if unused:
+        sys.exit(f'cases.txt does not use {sorted(unused)}')
+    return {'statuses': statuses, 'fields': fields, 'columns': columns}
+
+
+def record_runs(program):
+    runs = {}
+    for path in sorted([*program.folder.glob('runs/*.elector'), *program.folder.glob('autosave/*.elector')]):
+        keys = contract.read_keys(path)
+        branches = [[f'--branch={keys[group]["name"]}'] for group in keys if group.startswith('branch ')]
+        for branch in branches or [[]]:
+            arguments = [str(path.relative_to(program.folder)), *branch, '--until=12s']
+            runs[shlex.join(arguments)] = program.play(*arguments)
+    return runs
+
+
+def format_json(value, depth=0):
+    """Puts the members of the three outer levels on lines of their own, to keep the file short and its diffs small."""
+    if not isinstance(value, dict) or depth == 3:
+        if isinstance(value, list) and len(value) > 40:
+            return json.dumps(value, indent=depth + 1)
+        return json.dumps(value)
+    members = [f'{" " * (depth + 1)}{json.dumps(name)}: {format_json(member, depth + 1)}'
+               for name, member in value.items()]
+    return '{\n' + ',\n'.join(members) + '\n' + ' ' * depth + '}'
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument('name', help='the name of the release')
+    parser.add_argument('source', type=pathlib.Path, help="the release's source tree")
+    parser.add_argument('cli', type=pathlib.Path, help="the release's elector-cli")
+    parser.add_argument('writer', type=pathlib.Path, help="write-files.c, built with the release's libraries")
+    arguments = parser.parse_args()
+    destination = HERE / 'releases' / arguments.name
+    if destination.exists():
+        sys.exit(f'{destination} exists, and recorded fixtures never change')
+
+    with tempfile.TemporaryDirectory() as scratch:
+        folder = pathlib.Path(scratch) / 'release'
+        folder.mkdir()
+        program = contract.Program(arguments.cli, arguments.source / 'data', folder)
+        commands = re.findall(r'^  ([a-z]+) ', program.output('--help'), re.MULTILINE)
+        write_files(program, arguments.source, arguments.writer, commands)
+        shutil.copytree(folder, destination)
+        shutil.copytree(HERE / 'inputs/logs', folder / 'logs')
+        options = {command: program.list_options(command) for command in commands}
+        recorded = {
+            'options': options,
+            **record_names(program, arguments.source),
+            **record_cases(program, options),
+            'runs': record_runs(program),
+            'shards': {name: program.merge(sorted(folder.glob(f'shards/{name}/*'))) for name, _, _ in SHARDS},
+        }
+    (destination / 'contract.json').write_text(format_json(recorded) + '\n', encoding='utf-8')
+    with open(HERE / 'releases/order.txt', 'a', encoding='utf-8') as stream:
+        print(arguments.name, file=stream)
+
+
+if __name__ == '__main__':
+    main()

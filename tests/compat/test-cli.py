@@ -1,0 +1,151 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks that elector-cli offers all that the recorded releases did: test-cli.py ELECTOR_CLI
+
+Where releases contradict each other about an exit status or the order of columns, the later one stands.
+"""
+
+import json
+import pathlib
+import shlex
+import shutil
+import tempfile
+import unittest
+
+import command
+import contract
+
+HERE = pathlib.Path(__file__).resolve().parent
+RELEASES = {name: json.loads((HERE / 'releases' / name / 'contract.json').read_text(encoding='utf-8'))
+            for name in (HERE / 'releases/order.txt').read_text(encoding='utf-8').split()}
+
+
+def get_latest(section, key):
+    return [recorded[section][key] for recorded in RELEASES.values() if key in recorded[section]][-1]
+
+
+class Compatibility(unittest.TestCase):
+    maxDiff = None
+
+    def setUp(self):
+        scratch = tempfile.TemporaryDirectory()
+        self.addCleanup(scratch.cleanup)
+        self.releases = []
+        for name, recorded in RELEASES.items():
+            folder = pathlib.Path(scratch.name) / name
+            shutil.copytree(HERE / 'releases' / name, folder)
+            shutil.copytree(HERE / 'inputs/logs', folder / 'logs')
+            self.releases.append((name, recorded, contract.Program(command.CLI, command.DATA, folder)))
+
+    def test_options(self):
+        for name, recorded, program in self.releases:
+            for word, options in recorded['options'].items():
+                with self.subTest(release=name, command=word):
+                    self.assertEqual(set(options) - set(program.list_options(word)), set())
+
+    def test_statuses_fields_and_columns(self):
+        for name, recorded, program in self.releases:
+            seen = {word: set() for word in recorded['fields']}
+            for line in recorded['statuses']:
+                with self.subTest(release=name, line=line):
+                    arguments = shlex.split(line)
+                    result, fields, columns = contract.observe(program, arguments)
+                    seen.get(arguments[0], set()).update(fields)
+                    self.assertEqual(result.returncode, get_latest('statuses', line), result.stderr)
+                    if line in recorded['columns']:
+                        order = get_latest('columns', line)
+                        self.assertEqual(columns[:len(order)], order)
+                        self.assertEqual(set(recorded['columns'][line]) - set(columns), set())
+            for word, fields in recorded['fields'].items():
+                with self.subTest(release=name, command=word):
+                    self.assertEqual(set(fields) - seen[word], set(), 'JSON fields are missing')
+
+    def test_bad_usage_has_status_2(self):
+        program = self.releases[0][2]
+        for line in 'no-such-command', 'run --no-such-option', 'run missing.elector', 'merge shards/raft-wan/1':
+            self.assertEqual(program.call(*line.split()).returncode, 2, line)
+
+    def test_names(self):
+        """Uses each algorithm, parameter, rule, scenario and experiment by its name."""
+        lines = set()
+        for recorded in RELEASES.values():
+            for algorithm, offered in recorded['algorithms'].items():
+                settings = ' '.join(f'--set={name}={value}' for name, value in offered['parameters'].items())
+                lines.add(f'run -u 1ms -a {algorithm} {settings}')
+                lines.update(f'run -u 1ms -a {algorithm} --rule={rule}' for rule in offered['rules'])
+            lines.update(f'run -u 1ms {scenario}' for scenario in recorded['scenarios'])
+            lines.update(f'experiment {experiment} --runs=1 --shard=1/2' for experiment in recorded['experiments'])
+        for line in sorted(lines):
+            with self.subTest(line=line):
+                self.assertTrue(self.releases[0][2].output(*line.split()))
+
+    def test_measures(self):
+        program = self.releases[0][2]
+        for measure in sorted({measure for recorded in RELEASES.values() for measure in recorded['measures']}):
+            with self.subTest(measure=measure):
+                text = f'[elector]\nversion=1\n[run]\nuntil=2s\n[experiment]\nmeasure={measure}\ncrash=1s\nruns=1\n'
+                (program.folder / 'measure.elector').write_text(text, encoding='utf-8')
+                rows = json.loads(program.output('experiment', 'measure.elector', '--format=json'))
+                self.assertEqual([row['measure'] for row in rows], [measure])
+
+    def test_scenarios(self):
+        for name, _, program in self.releases:
+            paths = sorted(program.folder.glob('scenarios/*.elector'))
+            self.assertTrue(paths)
+            for path in paths:
+                with self.subTest(release=name, file=path.name):
+                    recipe = contract.parse_json(program.output('run', path, '--format=json'))[0]
+                    keys = contract.read_keys(path)
+                    self.assertEqual(recipe['algorithm'], keys.get('run', 'algorithm', fallback='bully'))
+                    self.assertEqual(len(recipe['faults']), len(keys['faults']) if 'faults' in keys else 0)
+                    self.assertLessEqual(set(keys['rules'] if 'rules' in keys else ()), set(recipe['rules']))
+
+    def test_saved_runs(self):
+        """Each branch of the saved runs and autosaves replays as it did."""
+        for name, recorded, program in self.releases:
+            for line, expected in recorded['runs'].items():
+                with self.subTest(release=name, line=line):
+                    self.assertEqual(program.play(*shlex.split(line)), expected)
+
+    def test_shards(self):
+        for name, recorded, program in self.releases:
+            for experiment, rows in recorded['shards'].items():
+                with self.subTest(release=name, shards=experiment):
+                    merged = program.merge(sorted(program.folder.glob(f'shards/{experiment}/*')))
+                    self.assertEqual(set(merged), set(rows))
+                    for setting, row in rows.items():
+                        self.assert_same_row(merged[setting], row, setting)
+
+    def assert_same_row(self, row, expected, setting):
+        self.assertEqual({**row, 'statistics': None}, {**expected, 'statistics': None}, setting)
+        mean, *ranks = zip(row['statistics'], expected['statistics'])
+
+        # The first release truncated the mean, and printed lower bounds where late runs leave a statistic unknown.
+        if mean[0] is not None or row['late'] == 0:
+            self.assertAlmostEqual(*mean, delta=0.999, msg=setting)
+        for value, old in ranks:
+            if value is not None or row['late'] == 0:
+                self.assertEqual(value, old, setting)
+
+    def test_log_formats(self):
+        """The data folder holds nothing but the release's .format files."""
+        paths = [path for _, _, program in self.releases for path in program.folder.glob('systems/*.format')]
+        self.assertTrue(paths)
+        for path in paths:
+            with self.subTest(format=path.name):
+                folder = path.parents[1]
+                program = contract.Program(command.CLI, folder, folder)
+                logs = sorted(folder.glob(f'logs/{path.stem}-*.log'))
+                self.assertEqual(program.call('import', '--why', *logs).returncode, 0)
+                result = program.call('import', '--format=json', *logs)
+                self.assertEqual(result.returncode, 0, result.stderr)
+
+                # One node leads and stops; then another leads.
+                *records, summary = contract.parse_json(result.stdout)
+                leaders = [record['node'] for record in records if record.get('role') == 'leader']
+                self.assertEqual(len(set(leaders)), 2)
+                self.assertEqual(summary['leader'], leaders[-1])
+
+
+if __name__ == '__main__':
+    raise SystemExit(command.main())
