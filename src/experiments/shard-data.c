@@ -79,7 +79,7 @@ check_range (const char *field, guint64 value, guint64 minimum, guint64 maximum,
 {
   if (value >= minimum && value <= maximum)
     return TRUE;
-  return elector_refuse (error, ELECTOR_ERROR_RANGE, _("%s: %" PRIu64 " is not between %" PRIu64 " and %" PRIu64),
+  return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("%s: %" PRIu64 " is not between %" PRIu64 " and %" PRIu64),
                          field, value, minimum, maximum);
 }
 
@@ -91,7 +91,7 @@ set_measure (ElectorExperiment *experiment, const char *measure, GError **error)
 
   if (quantity == NULL || quantity->unit != experiment->quantity->unit
       || (experiment->text != NULL && quantity != experiment->quantity))
-    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("measure: the experiment does not measure “%s”"), measure);
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("measure: the experiment does not measure “%s”"), measure);
 
   experiment->quantity = quantity;
   for (guint i = 0; i < experiment->settings->len; i++)
@@ -125,7 +125,7 @@ elector_shard_data_load_experiment (const ElectorShardData *self, GError **error
     {
       experiment = elector_experiment_new_preset (self->experiment);
       if (experiment == NULL)
-        elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("there is no experiment “%s”"), self->experiment);
+        elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("there is no experiment “%s”"), self->experiment);
     }
   if (experiment == NULL || (self->measure != NULL && !set_measure (experiment, self->measure, error)))
     return NULL;
@@ -149,7 +149,7 @@ match_settings (const ElectorShardData *self, ElectorExperiment *experiment, GEr
 
       if (!g_hash_table_insert (unmatched, stored->name, stored))
         {
-          elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("setting “%s” appears twice"), stored->name);
+          elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("setting “%s” appears twice"), stored->name);
           return NULL;
         }
     }
@@ -165,7 +165,7 @@ match_settings (const ElectorShardData *self, ElectorExperiment *experiment, GEr
         g_ptr_array_remove_index (experiment->settings, matched->len);
       else
         {
-          elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("setting “%s” is missing"), name);
+          elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("setting “%s” is missing"), name);
           return NULL;
         }
     }
@@ -176,7 +176,7 @@ match_settings (const ElectorShardData *self, ElectorExperiment *experiment, GEr
 
       if (g_hash_table_contains (unmatched, stored->name))
         {
-          elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("the experiment has no setting “%s”"), stored->name);
+          elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("the experiment has no setting “%s”"), stored->name);
           return NULL;
         }
     }
@@ -193,7 +193,7 @@ check_elements (const char *field, const GArray *array, gint64 maximum, GError *
       gint64 value = g_array_index (array, gint64, i);
 
       if (value < 0 || value > maximum)
-        return elector_refuse (error, ELECTOR_ERROR_RANGE, _("%s[%u]: %" PRIi64 " is out of range"), field, i, value);
+        return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("%s[%u]: %" PRIi64 " is out of range"), field, i, value);
     }
   return TRUE;
 }
@@ -205,7 +205,7 @@ copy_runs (ElectorResults *results, guint index, const ElectorShardSetting *stor
   gsize offset = (gsize) index * results->n;
 
   if (stored->values->len != results->n)
-    return elector_refuse (error, ELECTOR_ERROR_RANGE, _("values: expected %u, found %u"), results->n,
+    return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("values: expected %u, found %u"), results->n,
                            stored->values->len);
   if (!check_elements ("values", stored->values, is_time ? 2 * ELECTOR_MAX_DURATION : G_MAXUINT32, error)
       || !check_elements ("late", stored->late, (gint64) results->n - 1, error))
@@ -239,7 +239,7 @@ copy_counts (ElectorResults *results, guint index, const ElectorShardSetting *st
   const ElectorProtocol *protocol = elector_scenario_get_config (setting->scenario)->protocol;
 
   if (stored->types == NULL && stored->counts->len != ELECTOR_SHARD_N_LEGACY_TYPES)
-    return elector_refuse (error, ELECTOR_ERROR_RANGE, _("by_type: expected %u counts, found %u"),
+    return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("by_type: expected %u counts, found %u"),
                            (guint) ELECTOR_SHARD_N_LEGACY_TYPES, stored->counts->len);
   if (!check_elements ("by_type", stored->counts, COUNT_MAX, error))
     return FALSE;
@@ -253,7 +253,7 @@ copy_counts (ElectorResults *results, guint index, const ElectorShardSetting *st
       if (type >= 0)
         results->by_type[(gsize) index * ELECTOR_MAX_MESSAGE_TYPES + (gsize) type] = (guint64) count;
       else if (count > 0)
-        return elector_refuse (error, ELECTOR_ERROR_RANGE, _("by_type[%u]: %s has no such message type"), i,
+        return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("by_type[%u]: %s has no such message type"), i,
                                protocol->id);
     }
   return TRUE;
@@ -282,7 +282,7 @@ elector_shard_data_to_results (const ElectorShardData *self, GError **error)
 
       if (!copy_runs (results, i, stored, error) || !copy_counts (results, i, stored, error))
         {
-          g_prefix_error (error, _("setting “%s”: "), stored->name);
+          g_prefix_error (error, _ ("setting “%s”: "), stored->name);
           return NULL;
         }
     }

@@ -58,7 +58,7 @@ decode (const char *data, gsize length, guint *line, GError **error)
   if (!g_utf8_validate_len (data, length, &invalid))
     {
       *line = get_line (data, invalid);
-      elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("not a whole shard: invalid UTF-8"));
+      elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("not a whole shard: invalid UTF-8"));
       return NULL;
     }
   if (length >= strlen (UTF8_BOM) && memcmp (data, UTF8_BOM, strlen (UTF8_BOM)) == 0)
@@ -76,9 +76,9 @@ find_framing_problem (const char *start, const char **position)
 
   *position = start;
   if (*start == '\0')
-    return _("the file is empty");
+    return _ ("the file is empty");
   if (*start != '{' && *start != '(')
-    return _("the file begins with other text");
+    return _ ("the file begins with other text");
 
   for (const char *c = start; *c != '\0'; c++)
     {
@@ -90,22 +90,22 @@ find_framing_problem (const char *start, const char **position)
           else if (*c == quote)
             quote = '\0';
           else if (*c == '\n' && c[1] != '\0')
-            return _("a string is not closed");
+            return _ ("a string is not closed");
         }
       else if (*c == '"' || *c == '\'')
         quote = *c;
       else if (*c == '{' || *c == '[' || *c == '(')
         {
           if (++depth > DEPTH_MAX)
-            return _("brackets are nested too deeply");
+            return _ ("brackets are nested too deeply");
         }
       else if ((*c == '}' || *c == ']' || *c == ')') && --depth == 0)
         {
           *position = c + 1 + strspn (c + 1, WHITESPACE);
-          return **position == '\0' ? NULL : _("other text follows the shard");
+          return **position == '\0' ? NULL : _ ("other text follows the shard");
         }
     }
-  return _("the file ends too early");
+  return _ ("the file ends too early");
 }
 
 static ElectorShardData *
@@ -118,7 +118,7 @@ parse (const char *text, guint *line, GError **error)
   if (problem != NULL)
     {
       *line = get_line (text, position);
-      elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("not a whole shard: %s"), problem);
+      elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("not a whole shard: %s"), problem);
       return NULL;
     }
   if (*start == '{')

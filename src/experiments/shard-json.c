@@ -130,7 +130,7 @@ read_string (JsonObject *object, const char *name, char **value, GError **error)
   JsonNode *node = json_object_get_member (object, name);
 
   if (!holds (node, G_TYPE_STRING) || !g_utf8_validate (json_node_get_string (node), -1, NULL))
-    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("%s: expected a string"), name);
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("%s: expected a string"), name);
   *value = json_node_dup_string (node);
   return TRUE;
 }
@@ -148,7 +148,7 @@ read_number (JsonObject *object, const char *name, guint64 *value, GError **erro
   if (holds (node, G_TYPE_STRING)
       && g_ascii_string_to_unsigned (json_node_get_string (node), 10, 0, G_MAXUINT64, value, NULL))
     return TRUE;
-  return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("%s: expected a non-negative integer"), name);
+  return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("%s: expected a non-negative integer"), name);
 }
 
 static gboolean
@@ -157,7 +157,7 @@ append_integer (GArray *values, const char *name, JsonNode *node, GError **error
   gint64 value;
 
   if (!holds (node, G_TYPE_INT64))
-    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("%s[%u]: expected an integer"), name, values->len);
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("%s[%u]: expected an integer"), name, values->len);
   value = json_node_get_int (node);
   g_array_append_val (values, value);
   return TRUE;
@@ -171,7 +171,7 @@ get_array (JsonObject *object, const char *name, GError **error)
 
   if (holds (node, JSON_TYPE_ARRAY))
     return json_node_get_array (node);
-  elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("%s: expected an array"), name);
+  elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("%s: expected an array"), name);
   return NULL;
 }
 
@@ -195,7 +195,7 @@ read_named_counts (JsonObject *object, ElectorShardSetting *setting, GError **er
   g_autoptr (GList) types = NULL;
 
   if (!holds (node, JSON_TYPE_OBJECT))
-    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("%s: expected an object"), "by_type");
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("%s: expected an object"), "by_type");
 
   setting->types = g_ptr_array_new_with_free_func (g_free);
   types = json_object_get_members (json_node_get_object (node));
@@ -239,7 +239,7 @@ read_settings (ElectorShardData *data, JsonObject *root, guint64 version, GError
       JsonNode *node = json_array_get_element (settings, i);
 
       if (!holds (node, JSON_TYPE_OBJECT))
-        return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("settings[%u]: expected an object"), i);
+        return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("settings[%u]: expected an object"), i);
       if (!read_setting (data, json_node_get_object (node), version, error))
         {
           g_prefix_error (error, "settings[%u].", i);
@@ -290,12 +290,12 @@ read_root (ElectorShardData *data, JsonObject *root, GError **error)
   guint64 version = 0;
 
   if (!json_object_has_member (root, version_field))
-    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("not a shard: the field “elector_shard” is missing"));
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("not a shard: the field “elector_shard” is missing"));
   if (!read_number (root, version_field, &version, error))
     return FALSE;
   if (version < 1 || version > FORMAT_VERSION)
     return elector_refuse (error, ELECTOR_ERROR_RANGE,
-                           _("the shard has format version %" PRIu64 ", and this release reads versions 1 to %d"),
+                           _ ("the shard has format version %" PRIu64 ", and this release reads versions 1 to %d"),
                            version, FORMAT_VERSION);
   return read_experiment (data, root, error)
          && (version == 1 ? read_header_1 (data, root, error) : read_header_2 (data, root, error))
@@ -332,7 +332,7 @@ elector_shard_json_parse (const char *text, guint *line, GError **error)
   if (!json_parser_load_from_data (parser, quoted, -1, NULL)
       || !holds (json_parser_get_root (parser), JSON_TYPE_OBJECT))
     {
-      elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("not a whole shard: invalid JSON"));
+      elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("not a whole shard: invalid JSON"));
       return NULL;
     }
   if (!read_root (data, json_node_get_object (json_parser_get_root (parser)), error))

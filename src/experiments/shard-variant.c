@@ -56,7 +56,7 @@ split_arrays (ElectorShardData *data, GVariant *value_array, GVariant *count_arr
   names = list_settings (experiment);
   if (names->len == 0 || n_values % names->len != 0 || n_counts != (gsize) names->len * ELECTOR_SHARD_N_LEGACY_TYPES)
     return elector_refuse (error, ELECTOR_ERROR_RANGE,
-                           _("the values and message counts do not fit the settings of the experiment"));
+                           _ ("the values and message counts do not fit the settings of the experiment"));
 
   for (gsize i = 0; i < names->len; i++)
     {
@@ -87,7 +87,7 @@ report_syntax_error (const char *text, const GError *parse_error, guint *line, G
           column = 1;
         }
     }
-  elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("not a whole shard: invalid text at column %u"), column);
+  elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("not a whole shard: invalid text at column %u"), column);
 }
 
 /* Parses UTF-8 text. A syntax error sets line. */

@@ -24,3 +24,15 @@ test('published-raft', python,
   suite: 'experiments',
   timeout: test_timeout,
 )
+
+shards_env = run_env
+shards_env.set('PYTHONPATH', meson.current_source_dir() / '../cli')
+shards_env.set('PYTHONDONTWRITEBYTECODE', '1')
+
+test('shards', python,
+  args: [files('test-shards.py'), elector_cli],
+  env: shards_env,
+  protocol: 'tap',
+  suite: 'experiments',
+  timeout: test_timeout,
+)
