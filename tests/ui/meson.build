@@ -10,6 +10,7 @@ ui_fixture_lib = static_library('elector-ui-fixture', 'ui-fixture.c',
 
 # With a display of its own; with a display and a bus of its own.
 # Without a bus GTK's test backend stands for the accessibility bus.
+ui_programs = {}
 foreach name, place : {
   'code-view': 'bus',
   'export': 'display',
@@ -36,6 +37,7 @@ foreach name, place : {
     dependencies: [ui_dep, fixture_dep],
     link_with: [ui_fixture_lib, run_fixture_lib],
   )
+  ui_programs += {name: program}
   test(name, xrun,
     args: {'display': ['-b', program, '--tap'], 'bus': [program, '--tap']}[place],
     env: ui_test_env,
@@ -73,6 +75,7 @@ random_user_args = ['-b', '-g', '1600x1200', random_user, '--tap']
 test('random-user', xrun,
   args: random_user_args,
   env: random_user_env,
+  priority: 2, # long tests start first, so that no core is idle at the end
   protocol: 'tap',
   suite: 'ui',
   timeout: test_timeout,
@@ -98,11 +101,28 @@ foreach language : ['', 'de']
   test('-'.join(['narrow', language]).strip('-'), xrun,
     args: ['-b', narrow, '--tap'],
     env: narrow_env,
+    priority: 1,
     protocol: 'tap',
     suite: 'ui',
     timeout: test_timeout,
   )
 endforeach
+
+# The layout with GNOME's default font, whose lines are taller than DejaVu's.
+cantarell_env = ui_test_env
+cantarell_env.set('XRUN_FONT', 'Cantarell 11')
+test('window-cantarell', xrun,
+  args: [
+    '-b', ui_programs['window'], '--tap',
+    '-p', '/window/diagram-height',
+    '-p', '/window/hall',
+    '-p', '/window/layout',
+  ],
+  env: cantarell_env,
+  protocol: 'tap',
+  suite: 'ui',
+  timeout: test_timeout,
+)
 
 # The window with an algorithm more.
 test('example-window', xrun,
@@ -131,6 +151,7 @@ end_to_end_env.set('G_DEBUG', 'gc-friendly') # not fatal: GTK 4.8 warns of scree
 test('end-to-end', xrun,
   args: ['-w', '/usr/bin/python3', files('test-end-to-end.py'), elector],
   env: end_to_end_env,
+  priority: 1,
   suite: 'ui',
   timeout: test_timeout,
 )
