@@ -3,3 +3,6 @@ run_target('fuzz-run', command: find_program('../../build-aux/fuzz'))
 
 # meson compile fuzz-logs: the same for the logs of real systems.
 run_target('fuzz-logs', command: [find_program('../../build-aux/fuzz'), 'logs'])
+
+# meson compile fuzz-lines: the same for the reader of log packaging.
+run_target('fuzz-lines', command: [find_program('../../build-aux/fuzz'), 'lines'])

@@ -57,7 +57,7 @@ elector_log_date_from_usec (gint64 usec)
 
   g_date_clear (&day, 1);
   g_date_set_julian (&day, (guint32) ((usec + EPOCH_DAY * G_TIME_SPAN_DAY) / G_TIME_SPAN_DAY));
-  return (ElectorLogDate){ g_date_get_year (&day), g_date_get_month (&day), g_date_get_day (&day) };
+  return (ElectorLogDate) { g_date_get_year (&day), g_date_get_month (&day), g_date_get_day (&day) };
 }
 
 /* Returns the month from 1 to 12, or 0. */

@@ -7,7 +7,7 @@
 void
 elector_log_cri_init (ElectorLogCri *self, ElectorLogOutput *output)
 {
-  *self = (ElectorLogCri){ output, { { g_string_new (NULL) }, { g_string_new (NULL) } } };
+  *self = (ElectorLogCri) { output, { { g_string_new (NULL) }, { g_string_new (NULL) } } };
 }
 
 static void
@@ -19,7 +19,7 @@ flush (ElectorLogCri *self, ElectorLogCriLine *joined)
     elector_log_job_note_long_line (self->output->job, self->output->name, joined->number);
   else
     elector_log_output_emit (self->output, &place, elector_span_of (joined->text));
-  *joined = (ElectorLogCriLine){ g_string_truncate (joined->text, 0) };
+  *joined = (ElectorLogCriLine) { g_string_truncate (joined->text, 0) };
 }
 
 /* Returns FALSE unless line is a part of a split line. */

@@ -18,7 +18,7 @@ typedef struct
 void
 elector_log_csv_init (ElectorLogCsv *self, ElectorLogOutput *output)
 {
-  *self = (ElectorLogCsv){ .output = output, .row = g_string_new (NULL) };
+  *self = (ElectorLogCsv) { .output = output, .row = g_string_new (NULL) };
   for (int i = 0; i < ELECTOR_LOG_CSV_N_FIELDS; i++)
     self->values[i] = g_string_new (NULL);
 }
@@ -121,7 +121,7 @@ unquote (Cell cell, GString *value)
   g_string_truncate (value, 0);
   while (cell.is_quoted && (quote = elector_span_find (cell.text, "\"\"")) != NULL)
     {
-      elector_span_append_to ((ElectorSpan){ cell.text.start, quote + 1 }, value);
+      elector_span_append_to ((ElectorSpan) { cell.text.start, quote + 1 }, value);
       cell.text.start = quote + 2;
     }
   elector_span_append_to (cell.text, value);
@@ -208,12 +208,12 @@ flush (ElectorLogCsv *self)
 }
 
 static gboolean
-ends_inside_cell (ElectorSpan line, char delimiter, gboolean is_inside)
+ends_inside_cell (const ElectorLogCsv *self, ElectorSpan line, gboolean is_inside)
 {
-  Cell cell = take_cell (&line, delimiter, is_inside);
+  Cell cell = take_cell (&line, self->delimiter, is_inside);
 
-  while (skip_delimiter (&line))
-    cell = take_cell (&line, delimiter, FALSE);
+  for (int column = 1; column < self->n_columns && skip_delimiter (&line); column++)
+    cell = take_cell (&line, self->delimiter, FALSE);
   return cell.is_open;
 }
 
@@ -225,7 +225,7 @@ elector_log_csv_add_line (ElectorLogCsv *self, guint32 number, ElectorSpan line)
     flush (self);
 
   gboolean is_continued = self->row->len > 0;
-  gboolean is_open = ends_inside_cell (line, self->delimiter, is_continued);
+  gboolean is_open = ends_inside_cell (self, line, is_continued);
 
   if (is_continued)
     g_string_append_c (self->row, '\n');

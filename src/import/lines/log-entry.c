@@ -23,7 +23,7 @@ static void parse_line (ElectorLogEntry *self, ElectorSpan line, guint depth);
 void
 elector_log_entry_init (ElectorLogEntry *self)
 {
-  *self = (ElectorLogEntry){
+  *self = (ElectorLogEntry) {
     .text = g_string_new (NULL),
     .origin = g_string_new (NULL),
     .program = g_string_new (NULL),
@@ -47,7 +47,7 @@ elector_log_entry_clear (ElectorLogEntry *self)
   g_string_free (self->text, TRUE);
   g_string_free (self->origin, TRUE);
   g_string_free (self->program, TRUE);
-  *self = (ElectorLogEntry){ 0 };
+  *self = (ElectorLogEntry) { 0 };
 }
 
 /* Wrappers are removed from the outside in, so each timestamp is closer to the program than the one before. */
@@ -94,6 +94,9 @@ parse_object (ElectorLogEntry *self, const ElectorLogObject *object, guint depth
       parse_line (self, elector_span_of (inner), depth + 1);
       return;
     }
+  /* Fluent Bit can merge the members of a JSON record into its own. */
+  if (object->has_collector_key)
+    set_name (self->origin, elector_json_get (elector_json_get (object->root, "kubernetes"), "pod_name"));
   /* An unknown collector has no level, and its message begins with the program's timestamp. */
   if (message != NULL && !elector_span_is (message->key, "msg")
       && (!object->has_level || object->time.detail == ELECTOR_LOG_TIME_NONE))
@@ -127,11 +130,17 @@ parse_json (ElectorLogEntry *self, ElectorSpan line, const char *brace, guint de
     }
   if (!is_complete && object.message == NULL)
     {
+      /* After a crash, the next record continues the line that was cut off. */
+      const char *next = elector_span_find ((ElectorSpan) { brace + 1, line.end }, "{\"");
+
+      if (next != NULL && parse_json (self, line, next, depth))
+        return TRUE;
       set_inner_time (self, object.time);
       return FALSE;
     }
   parse_object (self, &object, depth);
-  if (is_complete && !elector_span_is (after, ","))
+  /* The line may be an element of an array. */
+  if (is_complete && !elector_span_is (after, ",") && !elector_span_is (after, "]"))
     elector_span_append_to (after, self->text);
   return TRUE;
 }
@@ -190,7 +199,7 @@ elector_log_entry_parse (ElectorLogEntry *self, const ElectorLogRecord *record)
   g_string_truncate (self->text, 0);
   g_string_truncate (self->origin, 0);
   g_string_truncate (self->program, 0);
-  self->time = (ElectorLogTime){ 0 };
+  self->time = (ElectorLogTime) { 0 };
   if (record->origin != NULL)
     g_string_append (self->origin, record->origin);
   if (record->time != NULL)

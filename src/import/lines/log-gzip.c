@@ -7,7 +7,7 @@
 void
 elector_log_gzip_init (ElectorLogGzip *self, ElectorLogSource *source)
 {
-  *self = (ElectorLogGzip){
+  *self = (ElectorLogGzip) {
     .source = source,
     .converter = G_CONVERTER (g_zlib_decompressor_new (G_ZLIB_COMPRESSOR_FORMAT_GZIP)),
   };

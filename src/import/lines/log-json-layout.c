@@ -2,6 +2,8 @@
 
 #include "import/lines/log-json-layout.h"
 
+#include "import/lines/log-limits.h"
+
 /* Whether line is the first of a pretty-printed document: opening brackets, and nothing else. */
 gboolean
 elector_log_json_opens_document (ElectorSpan line)
@@ -44,24 +46,35 @@ elector_log_json_continues_document (ElectorSpan line)
   return TRUE;
 }
 
-/* Whether line begins like an array of records, or like a response from Loki, CloudWatch or Elasticsearch. */
+/* Whether text begins like a response from Loki, CloudWatch or Elasticsearch, or like a stream inside one. */
 gboolean
-elector_log_json_starts_list (ElectorSpan line)
+elector_log_json_starts_envelope (ElectorSpan text)
 {
   static const char *const first_keys[] = {
-    "status", "data", "streams", "stream", "events", "logEvents", "took", "hits", NULL,
+    "status", "data", "result", "resultType", "streams", "stream", "labels", "values", "events", "took", "hits", NULL,
   };
-  gboolean is_array = elector_span_skip (&line, "[");
 
+  text.end = text.start + MIN (elector_span_length (text), ELECTOR_LOG_MAX_NAME_LENGTH);
+  if (!elector_span_skip (&text, "{"))
+    return FALSE;
+  elector_span_skip_space (&text);
+  if (!elector_span_skip (&text, "\""))
+    return FALSE;
+  text.end = elector_span_find_byte (text, '"');
+  return text.end != NULL && elector_span_lookup (text, first_keys) >= 0;
+}
+
+/* Whether line begins like an array of objects, or is an array of strings. */
+gboolean
+elector_log_json_starts_array (ElectorSpan line)
+{
+  if (!elector_span_skip (&line, "["))
+    return FALSE;
   elector_span_skip_space (&line);
   if (!elector_span_skip (&line, "{"))
-    return is_array && elector_span_has_prefix (line, "\"") && line.end[-1] == ']'
-           && elector_log_json_continues_document (line);
+    return elector_span_has_prefix (line, "\"") && line.end[-1] == ']' && elector_log_json_continues_document (line);
   elector_span_skip_space (&line);
-  if (!elector_span_skip (&line, "\""))
-    return FALSE;
-  line.end = elector_span_find_byte (line, '"');
-  return is_array || (line.end != NULL && elector_span_lookup (line, first_keys) >= 0);
+  return elector_span_has_prefix (line, "\"");
 }
 
 /* Returns the start of the first object that directly follows the end of another, or NULL. */

@@ -8,5 +8,6 @@
 
 gboolean elector_log_json_opens_document (ElectorSpan line);
 gboolean elector_log_json_continues_document (ElectorSpan line);
-gboolean elector_log_json_starts_list (ElectorSpan line);
+gboolean elector_log_json_starts_envelope (ElectorSpan text);
+gboolean elector_log_json_starts_array (ElectorSpan line);
 const char *elector_log_json_find_joint (ElectorSpan line);

@@ -7,12 +7,16 @@
 #include "import/lines/log-limits.h"
 #include "import/lines/log-object.h"
 
+/* No key that the stream looks for is longer. */
+#define KEY_LENGTH_MAX 32
+
+/* The lists field has a bit for each depth. */
 G_STATIC_ASSERT (ELECTOR_LOG_MAX_JSON_DEPTH <= 64);
 
 void
 elector_log_json_stream_init (ElectorLogJsonStream *self, ElectorLogOutput *output)
 {
-  *self = (ElectorLogJsonStream){
+  *self = (ElectorLogJsonStream) {
     .output = output,
     .record = g_string_new (NULL),
     .prefix = g_string_new (NULL),
@@ -106,6 +110,9 @@ get_key (const ElectorLogJsonStream *self)
 {
   ElectorSpan key = { self->record->str + MIN (self->key_start + 1, self->record->len),
                       self->record->str + self->record->len };
+
+  key.end = key.start + MIN (elector_span_length (key), KEY_LENGTH_MAX);
+
   const char *quote = self->is_too_long ? NULL : elector_span_find_byte (key, '"');
 
   key.end = quote != NULL ? quote : key.start;
@@ -116,11 +123,10 @@ get_key (const ElectorLogJsonStream *self)
 static gboolean
 drop_envelope (ElectorLogJsonStream *self)
 {
-  static const char *const list_keys[] = {
-    "result", "streams", "values", "entries", "events", "logEvents", "hits", NULL
-  };
+  static const char *const list_keys[] = { "result", "streams", "values", "entries", "events", "hits", NULL };
 
-  if (self->previous != ':' || self->has_message || elector_span_lookup (get_key (self), list_keys) < 0)
+  if (self->previous != ':' || self->has_message || elector_span_lookup (get_key (self), list_keys) < 0
+      || !elector_log_json_starts_envelope (elector_span_of (self->record)))
     return FALSE;
 
   ElectorSpan envelope = elector_span_of (self->record);
@@ -198,7 +204,7 @@ add_string (ElectorLogJsonStream *self, ElectorSpan *piece)
       self->in_string = byte != '"' || self->is_escaped;
       self->is_escaped = byte == '\\' && !self->is_escaped;
     }
-  append (self, (ElectorSpan){ start, piece->start });
+  append (self, (ElectorSpan) { start, piece->start });
   if (!self->in_string && self->in_record && self->depth == self->record_depth)
     end_record (self);
 }
@@ -268,17 +274,19 @@ feed_glued (ElectorLogJsonStream *self, ElectorSpan line)
       /* Otherwise the joint is inside a record, or in a list that a text message quotes. */
       if (!elector_span_has_prefix (rest, "{\"") || (!elector_span_is_empty (before) && before.end[-1] == '['))
         return FALSE;
-      elector_span_assign_to (before, self->prefix);
-      elector_log_json_stream_feed (self, (ElectorSpan){ brace, line.end });
+      if (elector_span_length (before) <= ELECTOR_LOG_MAX_NAME_LENGTH)
+        elector_span_assign_to (before, self->prefix);
+      elector_log_json_stream_feed (self, (ElectorSpan) { brace, line.end });
       return TRUE;
     }
-  rest = (ElectorSpan){ joint, line.end };
-  if (!starts_with_record (self, &rest) || (elector_span_find (before, "[") == brace - 1 && brace < joint)
-      || (line.end[-1] == '}' && brace < joint && joint[-1] != '}'))
+  /* A comma between two objects that both begin on this line makes them a list inside a record. */
+  rest = (ElectorSpan) { joint, line.end };
+  if (!starts_with_record (self, &rest)
+      || (brace < joint && elector_span_trim ((ElectorSpan) { brace, joint }).end[-1] == ','))
     return FALSE;
   before.end = joint;
-  elector_log_output_emit (self->output, &(ElectorLogPlace){ self->number, before }, before);
-  elector_log_json_stream_feed (self, (ElectorSpan){ joint, line.end });
+  elector_log_output_emit (self->output, &(ElectorLogPlace) { self->number, before }, before);
+  elector_log_json_stream_feed (self, (ElectorSpan) { joint, line.end });
   return TRUE;
 }
 
@@ -295,7 +303,8 @@ elector_log_json_stream_take_line (ElectorLogJsonStream *self, guint32 number, E
     reset (self);
   if (!self->is_multiline && (first == '{' || first == '['))
     self->is_multiline = elector_log_json_opens_document (trimmed);
-  if (self->is_multiline || ((first == '{' || first == '[') && elector_log_json_starts_list (trimmed)))
+  if (self->is_multiline || elector_log_json_starts_array (trimmed)
+      || (elector_log_json_starts_envelope (trimmed) && !starts_with_record (self, &trimmed)))
     elector_log_json_stream_feed (self, line);
   else if (!feed_glued (self, line))
     return FALSE;
@@ -310,8 +319,8 @@ elector_log_json_stream_begin_long_line (ElectorLogJsonStream *self, guint32 num
   ElectorSpan trimmed = elector_span_trim (start);
 
   self->number = number;
-  if (!self->is_multiline && !elector_log_json_starts_list (trimmed) && !elector_span_has_prefix (trimmed, "{\"")
-      && !elector_span_has_prefix (trimmed, "[\""))
+  if (!self->is_multiline && !elector_log_json_starts_array (trimmed) && !elector_log_json_starts_envelope (trimmed)
+      && !elector_span_has_prefix (trimmed, "{\"") && !elector_span_has_prefix (trimmed, "[\""))
     return feed_glued (self, start);
   elector_log_json_stream_feed (self, start);
   return TRUE;

@@ -12,7 +12,7 @@ void
 elector_json_clear (ElectorJson *self)
 {
   g_free (self->tokens);
-  *self = (ElectorJson){ 0 };
+  *self = (ElectorJson) { 0 };
 }
 
 /* Returns the first quote or backslash, or end. Tests eight bytes at a time. */
@@ -49,7 +49,7 @@ scan_string (ElectorSpan *text, ElectorSpan *string, guint8 *has_escapes)
     {
       if (*position == '"')
         {
-          *string = (ElectorSpan){ text->start + 1, position };
+          *string = (ElectorSpan) { text->start + 1, position };
           text->start = position + 1;
           return TRUE;
         }
@@ -98,7 +98,7 @@ scan_scalar (ElectorSpan *text, ElectorJsonToken *token)
     token->type = ELECTOR_JSON_NUMBER;
   else
     return FALSE;
-  token->text = (ElectorSpan){ start, text->start };
+  token->text = (ElectorSpan) { start, text->start };
   return TRUE;
 }
 
@@ -145,7 +145,7 @@ scan_value (ElectorJson *self, ElectorSpan *text, ElectorSpan key, guint depth)
       self->tokens = g_renew (ElectorJsonToken, self->tokens, self->capacity);
     }
   elector_span_skip_space (text);
-  self->tokens[index] = (ElectorJsonToken){ .key = key, .text = { text->start, text->start }, .size = 1 };
+  self->tokens[index] = (ElectorJsonToken) { .key = key, .text = { text->start, text->start }, .size = 1 };
 
   char first = elector_span_at (*text, 0);
 
@@ -174,7 +174,7 @@ gboolean
 elector_json_scan (ElectorJson *self, ElectorSpan *text)
 {
   self->length = 0;
-  return scan_value (self, text, (ElectorSpan){ text->start, text->start }, 0);
+  return scan_value (self, text, (ElectorSpan) { text->start, text->start }, 0);
 }
 
 /* Returns a member of object, or NULL. object may be NULL or of another type. */
@@ -248,7 +248,7 @@ elector_json_append (const ElectorJsonToken *scalar, GString *text)
 
   while (scalar->has_escapes && (backslash = elector_span_find_byte (rest, '\\')) != NULL)
     {
-      elector_span_append_to ((ElectorSpan){ rest.start, backslash }, text);
+      elector_span_append_to ((ElectorSpan) { rest.start, backslash }, text);
       rest.start = backslash;
       append_escape (&rest, text);
     }

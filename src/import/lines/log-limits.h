@@ -22,8 +22,11 @@
 #define ELECTOR_LOG_MAX_EXPANSION_RATIO 1000
 #define ELECTOR_LOG_EXPANSION_ALLOWANCE (G_GUINT64_CONSTANT (256) << 20)
 
-/* Nesting of arrays and objects. A record that nests more deeply is treated as text. */
+/* Nesting of arrays and objects. A record that nests more deeply is treated as cut off there. */
 #define ELECTOR_LOG_MAX_JSON_DEPTH 64
+
+/* Bytes in the name of a host, pod or program, and in other metadata that applies to many records. */
+#define ELECTOR_LOG_MAX_NAME_LENGTH 512
 
 /* Notes in one import. Further ones are only counted. */
 #define ELECTOR_LOG_MAX_NOTES 100

@@ -21,10 +21,7 @@ typedef struct
   gboolean is_dropped; /* from the flattened text, at any depth; users' patterns depend on this */
 } Key;
 
-#define KEY(name, role, is_dropped) \
-  { \
-    name, sizeof (name) - 1, role, is_dropped \
-  }
+#define KEY(name, role, is_dropped) { name, sizeof (name) - 1, role, is_dropped }
 
 /* Among keys with the same role, the earlier one is preferred. */
 static const Key keys[] = {
@@ -109,9 +106,8 @@ elector_log_object_init (ElectorLogObject *self, const ElectorJsonToken *root)
 {
   const Key *message_key = NULL;
   const Key *time_key = NULL;
-  gboolean has_collector_key = FALSE;
 
-  *self = (ElectorLogObject){ .root = root };
+  *self = (ElectorLogObject) { .root = root };
   ELECTOR_JSON_FOREACH (member, root)
   {
     const Key *key = find_key (member->key);
@@ -128,8 +124,16 @@ elector_log_object_init (ElectorLogObject *self, const ElectorJsonToken *root)
     else if (key->role == KEY_LEVEL)
       self->has_level = TRUE;
     else if (key->role == KEY_COLLECTOR)
-      has_collector_key = TRUE;
+      self->has_collector_key = TRUE;
   }
+  /* Elasticsearch wraps each document in a search hit. */
+  const ElectorJsonToken *document = self->message == NULL ? elector_json_get (root, "_source") : NULL;
+
+  if (document != NULL && document->type == ELECTOR_JSON_OBJECT)
+    {
+      elector_log_object_init (self, document);
+      return;
+    }
   if (self->message == NULL || elector_span_is (self->message->key, "msg"))
     return;
 
@@ -140,7 +144,8 @@ elector_log_object_init (ElectorLogObject *self, const ElectorJsonToken *root)
   else if (elector_span_is (name, "MESSAGE"))
     self->is_wrapper = elector_json_get (root, "__REALTIME_TIMESTAMP") != NULL;
   else
-    self->is_wrapper = !self->has_level && (has_collector_key || elector_span_is (name, "log"));
+    self->is_wrapper = elector_span_is (name, "log") ? self->has_collector_key || !self->has_level
+                                                     : self->has_collector_key && !self->has_level;
 }
 
 static void

@@ -14,6 +14,7 @@ typedef struct
   const ElectorJsonToken *id;      /* an integer; or NULL */
   ElectorLogTime time;
   gboolean has_level;
+  gboolean has_collector_key;
   gboolean is_wrapper; /* the message is a whole log line, and the other members are a collector's metadata */
 } ElectorLogObject;
 

@@ -2,6 +2,7 @@
 
 #include "import/lines/log-output.h"
 
+#include "import/lines/log-limits.h"
 #include "import/lines/log-object.h"
 
 /* The escape character, and how rsyslog, JSON, C and "cat -v" spell it. */
@@ -24,7 +25,7 @@ may_have_colors (ElectorSpan text)
 }
 
 /* Removes a control sequence from the start of text. Where the escape character is spelled out, only sequences that
- * set a colour or erase the line count. */
+ * set a color or erase the line count. */
 static gboolean
 skip_sequence (ElectorSpan *text)
 {
@@ -61,14 +62,20 @@ strip_colors (ElectorSpan text, GString *plain)
 
       if ((*here == '\033' || *here == '#' || *here == '\\' || *here == '^') && skip_sequence (&text))
         {
-          elector_span_append_to ((ElectorSpan){ copied, here }, plain);
+          elector_span_append_to ((ElectorSpan) { copied, here }, plain);
           copied = text.start;
         }
       else
         text.start++;
     }
-  elector_span_append_to ((ElectorSpan){ copied, text.end }, plain);
+  elector_span_append_to ((ElectorSpan) { copied, text.end }, plain);
   return elector_span_of (plain);
+}
+
+static const char *
+check_length (const char *name)
+{
+  return name != NULL && strnlen (name, ELECTOR_LOG_MAX_NAME_LENGTH + 1) <= ELECTOR_LOG_MAX_NAME_LENGTH ? name : NULL;
 }
 
 void
@@ -87,8 +94,8 @@ elector_log_output_emit (ElectorLogOutput *self, const ElectorLogPlace *place, E
     .raw_length = elector_span_length (place->raw),
     .content = content.start,
     .content_length = elector_span_length (content),
-    .origin = place->origin,
-    .time = place->time,
+    .origin = check_length (place->origin),
+    .time = check_length (place->time),
   };
 
   if (!job->visitor->record (&record, job->data, &job->error) && job->error == NULL)

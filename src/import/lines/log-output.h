@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* Delivers the records of one file to the visitor, without colour codes. */
+/* Delivers the records of one file to the visitor, without color codes. */
 
 #pragma once
 

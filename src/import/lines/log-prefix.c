@@ -3,9 +3,7 @@
 #include "import/lines/log-prefix.h"
 
 #include "import/lines/log-fields.h"
-
-/* The longest host, pod, program or file name in a prefix. */
-#define NAME_LENGTH_MAX 512
+#include "import/lines/log-limits.h"
 
 static gboolean
 is_level (ElectorSpan word)
@@ -23,7 +21,7 @@ take_name (ElectorSpan *line, const char *extra)
 {
   ElectorSpan name = { line->start, line->start };
 
-  while (name.end < line->end && elector_span_length (name) < NAME_LENGTH_MAX
+  while (name.end < line->end && elector_span_length (name) < ELECTOR_LOG_MAX_NAME_LENGTH
          && (g_ascii_isalnum (*name.end) || *name.end == '-' || *name.end == '_' || *name.end == '.'
              || (*name.end != '\0' && strchr (extra, *name.end) != NULL)))
     name.end++;
@@ -106,7 +104,7 @@ elector_log_prefix_find_time (ElectorSpan line, ElectorLogTime *time)
       if (!skip_lead_in (&line))
         break;
     }
-  *time = (ElectorLogTime){ 0 };
+  *time = (ElectorLogTime) { 0 };
   return FALSE;
 }
 
@@ -190,7 +188,7 @@ take_labels (ElectorSpan *line, ElectorLogPrefix *prefix)
       if (rank > best_rank)
         {
           best_rank = rank;
-          origin = (ElectorSpan){ value, rest.start - 1 };
+          origin = (ElectorSpan) { value, rest.start - 1 };
         }
       elector_span_skip (&rest, ",");
       elector_span_skip_space (&rest);
@@ -215,7 +213,16 @@ take_timestamped (ElectorSpan *line, ElectorLogPrefix *prefix)
 
       return elector_span_is (tag, "F") || elector_span_is (tag, "P");
     }
-  return take_syslog_tag (line, prefix, has_month_name) || take_labels (line, prefix) || starts_record (*line);
+  if (take_syslog_tag (line, prefix, has_month_name) || take_labels (line, prefix))
+    return TRUE;
+
+  /* After a level, a second timestamp is the start of the message, unless the first one is a container runtime's. */
+  ElectorSpan word = *line;
+
+  elector_span_skip (&word, "[");
+  if (is_level (take_name (&word, "")) && !(prefix->time.has_zone && prefix->time.resolution == 1))
+    return FALSE;
+  return starts_record (*line);
 }
 
 /* journalctl -o short-monotonic: "[ 1234.567890] host program[812]: " */
@@ -235,7 +242,7 @@ take_syslog_field (ElectorSpan *line)
   ElectorSpan field = elector_span_take_word (line);
 
   elector_span_skip_space (line);
-  return elector_span_is (field, "-") ? (ElectorSpan){ 0 } : field;
+  return elector_span_is (field, "-") ? (ElectorSpan) { 0 } : field;
 }
 
 /* RFC 3164: "<30>" before a journal-like prefix. RFC 5424: "<30>1 time host program pid id [data] ". */
@@ -311,6 +318,18 @@ take_stern (ElectorSpan *line, ElectorLogPrefix *prefix)
   return FALSE;
 }
 
+static gboolean
+is_log_file_name (ElectorSpan name)
+{
+  while ((name.start = elector_span_find_byte (name, '.')) != NULL)
+    if (!elector_span_skip (&name, ".log") && !elector_span_skip (&name, ".txt"))
+      name.start++;
+    else if (elector_span_is_empty (name) || g_ascii_isdigit (elector_span_at (name, 1))
+             || elector_span_is (name, ".gz"))
+      return TRUE;
+  return FALSE;
+}
+
 /* grep: "file:123:", "file:", "123:", and "file-123-" for context lines */
 static gboolean
 take_grep (ElectorSpan *line, ElectorLogPrefix *prefix)
@@ -330,7 +349,7 @@ take_grep (ElectorSpan *line, ElectorLogPrefix *prefix)
 
       if (elector_span_skip_digits (&context) > 0 && elector_span_skip (&context, "-") && starts_record (context))
         {
-          prefix->origin = (ElectorSpan){ file.start, extension + strlen (".log") };
+          prefix->origin = (ElectorSpan) { file.start, extension + strlen (".log") };
           *line = context;
           return TRUE;
         }
@@ -346,9 +365,7 @@ take_grep (ElectorSpan *line, ElectorLogPrefix *prefix)
   *line = has_number ? after_number : rest;
   if (elector_span_skip_digits (&after_name) < elector_span_length (file))
     prefix->origin = file;
-  return starts_record (*line)
-         || ((has_number || elector_span_at (*line, 0) != ' ')
-             && (elector_span_find (file, ".log") != NULL || elector_span_find (file, ".txt") != NULL));
+  return starts_record (*line) || ((has_number || elector_span_at (*line, 0) != ' ') && is_log_file_name (file));
 }
 
 static gboolean
@@ -369,7 +386,7 @@ elector_log_prefix_take (ElectorSpan *line, ElectorLogPrefix *prefix)
     {
       ElectorSpan rest = *line;
 
-      *prefix = (ElectorLogPrefix){ 0 };
+      *prefix = (ElectorLogPrefix) { 0 };
       if (wrappers[i](&rest, prefix))
         {
           elector_span_skip_space (&rest);

@@ -80,7 +80,7 @@ read_path (ElectorLogJob *job, const char *name, const char *path)
       elector_log_job_note_unreadable (job, name, g_strerror (errno));
       return;
     }
-  read_input (&(Input){ .job = job, .fd = fd }, name);
+  read_input (&(Input) { .job = job, .fd = fd }, name);
   close (fd);
 }
 
@@ -88,7 +88,7 @@ static void
 read_item (ElectorLogJob *job, const ElectorLogListItem *item)
 {
   if (item->file == NULL)
-    read_input (&(Input){ .job = job, .stream = item->stream }, item->name);
+    read_input (&(Input) { .job = job, .stream = item->stream }, item->name);
   else if (g_file_is_native (item->file))
     read_path (job, item->name, g_file_peek_path (item->file));
   else
@@ -97,7 +97,7 @@ read_item (ElectorLogJob *job, const ElectorLogListItem *item)
       g_autoptr (GFileInputStream) stream = g_file_read (item->file, job->cancellable, &error);
 
       if (stream != NULL)
-        read_input (&(Input){ .job = job, .stream = G_INPUT_STREAM (stream) }, item->name);
+        read_input (&(Input) { .job = job, .stream = G_INPUT_STREAM (stream) }, item->name);
       else
         elector_log_job_note_unreadable (job, item->name, error->message);
     }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* Reads logs in any packaging as a stream of records: folders, archives, compression, encodings, line endings, colour
+/* Reads logs in any packaging as a stream of records: folders, archives, compression, encodings, line endings, color
  * codes, CSV exports and JSON records that share a line. Memory use does not depend on the size of the input. */
 
 #pragma once
@@ -22,7 +22,7 @@ typedef struct
   guint32 number;  /* the line in its file, from 1 */
   const char *raw; /* a verbatim part of that line, without the line ending; not NUL-terminated */
   gsize raw_length;
-  const char *content; /* raw without colour codes and CSV quoting; not NUL-terminated */
+  const char *content; /* raw without color codes and CSV quoting; not NUL-terminated. JSON escapes remain. */
   gsize content_length;
   const char *origin; /* the pod, container or host according to a CSV column, or NULL */
   const char *time;   /* the timestamp according to a CSV column, or NULL */

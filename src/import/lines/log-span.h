@@ -16,7 +16,7 @@ typedef struct
 static inline ElectorSpan
 elector_span (const char *start, gsize length)
 {
-  return (ElectorSpan){ start, start + length };
+  return (ElectorSpan) { start, start + length };
 }
 
 static inline ElectorSpan
@@ -123,7 +123,7 @@ elector_span_take_word (ElectorSpan *self)
 
   while (self->start < self->end && !g_ascii_isspace (*self->start))
     self->start++;
-  return (ElectorSpan){ start, self->start };
+  return (ElectorSpan) { start, self->start };
 }
 
 static inline ElectorSpan

@@ -10,7 +10,7 @@
 void
 elector_log_splitter_init (ElectorLogSplitter *self, ElectorLogJob *job, const char *name)
 {
-  *self = (ElectorLogSplitter){
+  *self = (ElectorLogSplitter) {
     .output = { job, name, g_string_new (NULL) },
     .line = g_string_new (NULL),
     .number = 1,
@@ -40,7 +40,7 @@ route_line (ElectorLogSplitter *self, ElectorSpan line)
     return;
   if (!elector_log_cri_take_line (&self->cri, self->number, line)
       && !elector_log_json_stream_take_line (&self->json, self->number, line))
-    elector_log_output_emit (&self->output, &(ElectorLogPlace){ self->number, line }, line);
+    elector_log_output_emit (&self->output, &(ElectorLogPlace) { self->number, line }, line);
 }
 
 static void

@@ -91,7 +91,7 @@ convert (GIConv converter, GString *input, ElectorLogSplitter *splitter)
       from += 2;
       left -= 2;
     }
-  elector_log_splitter_feed (splitter, (ElectorSpan){ output, to });
+  elector_log_splitter_feed (splitter, (ElectorSpan) { output, to });
   g_string_erase (input, 0, from - input->str);
 }
 

@@ -248,7 +248,7 @@ parse_time_of_day (ElectorSpan *text, ElectorLogTime *time)
   /* A fourth group would make it a hardware address. */
   if (!take_clock (text, time) || (elector_span_at (*text, 0) == ':' && g_ascii_isxdigit (elector_span_at (*text, 1))))
     return FALSE;
-  add_date (time, (ElectorLogDate){ 0, 1, 1 });
+  add_date (time, (ElectorLogDate) { 0, 1, 1 });
   time->detail = ELECTOR_LOG_TIME_OF_DAY;
   return TRUE;
 }
@@ -309,10 +309,10 @@ elector_log_time_parse (const char *text, gsize length, ElectorLogTime *time)
       {
         ElectorSpan rest = start;
 
-        *time = (ElectorLogTime){ 0 };
+        *time = (ElectorLogTime) { 0 };
         if (parsers[i](&rest, time))
           return (gsize) (rest.start - text);
       }
-  *time = (ElectorLogTime){ 0 };
+  *time = (ElectorLogTime) { 0 };
   return 0;
 }

@@ -97,8 +97,8 @@ read_entry (gpointer data, char *buffer, gsize size, GError **error)
   return (gssize) size;
 }
 
-/* Returns FALSE if the layer is damaged. */
-static gboolean
+/* must_drain reads the rest of a skipped file too, which libarchive would otherwise unpack without any limit. */
+static void
 unpack_layer (ElectorLogSource *outer, const char *name, ElectorLogReadFunc read, gpointer data, gboolean must_drain)
 {
   g_auto (ElectorLogSource) inner = {
@@ -112,7 +112,6 @@ unpack_layer (ElectorLogSource *outer, const char *name, ElectorLogReadFunc read
   elector_log_unpack (&inner);
   if (must_drain)
     elector_log_source_drain (&inner);
-  return inner.error == NULL;
 }
 
 static char *
@@ -147,10 +146,13 @@ read_entries (ElectorLogSource *source, struct archive *archive, gboolean is_con
         return;
       if (status != ARCHIVE_OK && status != ARCHIVE_WARN)
         {
-          /* A damaged entry already has its note. */
           if (is_intact && source->error == NULL)
             elector_log_job_note (source->job, _ ("%s: could be read only in part (%s)"), source->name,
                                   describe_error (archive));
+          is_intact = FALSE;
+          /* After a damaged header, libarchive looks for the next one. */
+          if (status == ARCHIVE_RETRY)
+            continue;
           return;
         }
       if (!is_container)
@@ -164,7 +166,7 @@ read_entries (ElectorLogSource *source, struct archive *archive, gboolean is_con
       g_autofree char *name = get_entry_name (source, header);
 
       if (archive_entry_filetype (header) == AE_IFREG)
-        is_intact = unpack_layer (source, name, read_entry, &entry, TRUE);
+        unpack_layer (source, name, read_entry, &entry, TRUE);
     }
 }
 

@@ -1,1 +1,25 @@
-# Tests of the line reader.
+lines_fixture_lib = static_library('elector-lines-fixture', 'lines-fixture.c',
+  dependencies: log_lines_dep,
+  c_args: test_args,
+)
+
+foreach name : [
+  'log-entry',
+  'log-files',
+  'log-limits',
+  'log-packaging',
+  'log-records',
+  'log-time',
+]
+  test('lines-' + name,
+    executable('test-' + name, 'test-@0@.c'.format(name),
+      dependencies: log_lines_dep,
+      link_with: lines_fixture_lib,
+      c_args: test_args,
+    ),
+    env: test_env,
+    protocol: 'tap',
+    suite: 'import',
+    timeout: test_timeout,
+  )
+endforeach
