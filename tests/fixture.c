@@ -240,6 +240,25 @@ elector_fixture_assert_same_records (ElectorFixture *self, ElectorFixture *other
                    other->records->len * sizeof (ElectorRecord));
 }
 
+/* Compares the nodes of two states: their timers by value, and all else byte by byte. */
+void
+elector_fixture_assert_same_nodes (const ElectorState *state, const ElectorState *other)
+{
+  gsize size = state->config->protocol->timers.length * sizeof (ElectorTime);
+
+  for (guint i = 0; i < state->config->n_nodes; i++)
+    {
+      ElectorNodeState node;
+
+      memcpy (&node, &state->nodes[i], sizeof node);
+      g_assert_cmpmem (node.deadlines, size, other->nodes[i].deadlines, size);
+      g_assert_cmpmem (node.started, size, other->nodes[i].started, size);
+      node.deadlines = other->nodes[i].deadlines;
+      node.started = other->nodes[i].started;
+      g_assert_cmpmem (&node, sizeof node, &other->nodes[i], sizeof node);
+    }
+}
+
 /* --- The test protocol --- */
 
 static void

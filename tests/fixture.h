@@ -42,6 +42,7 @@ char *elector_fixture_find_harm (ElectorFixture *self);
 void elector_fixture_assert_same_records (ElectorFixture *self, ElectorFixture *other);
 
 guint32 elector_fixture_sink (ElectorRecord *record, gpointer array);
+void elector_fixture_assert_same_nodes (const ElectorState *state, const ElectorState *other);
 void elector_fixture_advance_state (ElectorState *state, ElectorTime time);
 
 /* A protocol for tests of the machinery: on "campaign" a node sends PROBE to all others and starts its timers

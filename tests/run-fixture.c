@@ -2,6 +2,7 @@
 
 #include "run-fixture.h"
 
+#include "fixture.h"
 #include "protocols/registry.h"
 
 #include <string.h>
@@ -217,7 +218,7 @@ run_fixture_assert_same_states (const ElectorState *state, const ElectorState *o
 
   g_assert_cmpuint (state->config->n_nodes, ==, n);
   g_assert_cmpint (state->time, ==, other->time);
-  g_assert_cmpmem (state->nodes, n * sizeof *state->nodes, other->nodes, n * sizeof *other->nodes);
+  elector_fixture_assert_same_nodes (state, other);
   assert_same_flights (state, other);
   assert_same_networks (&state->network, &other->network);
   assert_same_judges (&state->judge, &other->judge);

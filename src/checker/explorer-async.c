@@ -121,11 +121,11 @@ is_within (guint one, guint other)
 }
 
 static guint
-add_used (const ElectorSearch *search, guint used, guint input)
+add_used (const ElectorSearch *search, const ElectorMachine *machine, guint used, guint input)
 {
-  if (input == ELECTOR_MACHINE_CRASH)
+  if (input == ELECTOR_MACHINE_CRASH (machine))
     return used + ONE_CRASH;
-  return input < ELECTOR_MACHINE_CRASH && search->max_timeouts > 0 ? used + ONE_TIMEOUT : used;
+  return input < ELECTOR_MACHINE_CRASH (machine) && search->max_timeouts > 0 ? used + ONE_TIMEOUT : used;
 }
 
 static Successor *
@@ -193,7 +193,7 @@ try_input (Worker *self, const State *from, guint node, guint wait, const Electo
 {
   const Wait *at = &g_array_index (self->waits, Wait, wait);
   const ElectorMachineStep *step = &steps[input];
-  guint used = add_used (self->cluster->search, at->used, input);
+  guint used = add_used (self->cluster->search, &self->cluster->machines.nodes[0], at->used, input);
 
   if (!is_allowed (self->cluster->search, used))
     return;
@@ -214,6 +214,7 @@ expand_node (Worker *self, const State *from, guint node)
 {
   const ElectorMachine *machine = &self->cluster->machines.nodes[node];
   guint end = machine->first_message + machine->n_messages;
+  guint to_input = ELECTOR_MACHINE_N_OTHERS (machine) - machine->first_message; /* from a message; may wrap around */
 
   self->n_successors = 0;
   self->n_waits = 0;
@@ -224,12 +225,12 @@ expand_node (Worker *self, const State *from, guint node)
       const ElectorMachineStep *steps = elector_machine_get_step (machine, state, 0);
       const guint64 *useful = machine->useful + state * self->cluster->machines.n_words;
 
-      for (guint left = machine->others[state]; left != 0; left &= left - 1)
-        try_input (self, from, node, wait, steps, (guint) __builtin_ctz (left));
+      for (guint64 left = machine->others[state]; left != 0; left &= left - 1)
+        try_input (self, from, node, wait, steps, (guint) __builtin_ctzll (left));
       for (guint w = machine->first_message / 64; w * 64 < end; w++)
         for (guint64 left = from->sent[w] & useful[w]; left != 0; left &= left - 1)
           try_input (self, from, node, wait, steps,
-                     ELECTOR_MACHINE_N_OTHERS + w * 64 + (guint) __builtin_ctzll (left) - machine->first_message);
+                     w * 64 + (guint) __builtin_ctzll (left) + to_input);
     }
 }
 
@@ -326,14 +327,15 @@ find_sent (const Async *self, guint class)
 static void
 make_move (Async *self, guint node, guint input)
 {
-  guint first = self->cluster.machines.nodes[node].first_message, *at = &self->at[node];
+  const ElectorMachine *machine = &self->cluster.machines.nodes[node];
+  guint first = machine->first_message, *at = &self->at[node];
 
-  if (input >= ELECTOR_MACHINE_N_OTHERS)
+  if (input >= ELECTOR_MACHINE_N_OTHERS (machine))
     *at = elector_way_add (&self->way, node, *at, ELECTOR_MOVE_DELIVER,
-                           find_sent (self, first + input - ELECTOR_MACHINE_N_OTHERS + 1));
-  else if (input >= ELECTOR_MACHINE_CRASH)
+                           find_sent (self, first + input - ELECTOR_MACHINE_N_OTHERS (machine) + 1));
+  else if (input >= ELECTOR_MACHINE_CRASH (machine))
     *at = elector_way_add (&self->way, node, *at,
-                           input == ELECTOR_MACHINE_CRASH ? ELECTOR_MOVE_CRASH : ELECTOR_MOVE_RECOVER, 0);
+                           input == ELECTOR_MACHINE_CRASH (machine) ? ELECTOR_MOVE_CRASH : ELECTOR_MOVE_RECOVER, 0);
   else
     *at = elector_way_add (&self->way, node, *at, ELECTOR_MOVE_TIMER, input);
   g_assert (*at != 0);
@@ -377,13 +379,14 @@ go_on (Async *self, State *at, guint64 fingerprint, guint depth)
 }
 
 /* Lists the moves that lead to the state that was found. */
-static void
+static ElectorOutcome
 find_way (Async *self)
 {
   ElectorSearchFinding *finding = self->walk->finding;
   guint32 found = elector_walk_get_found (self->walk);
   g_autoptr (GArray) states = elector_walk_list_way (self->walk, found);
   guint64 state[self->cluster.state_size / sizeof (guint64)];
+  ElectorOutcome outcome;
   guint8 ahead;
 
   elector_way_init (&self->way, &self->view, finding->moves);
@@ -396,9 +399,9 @@ find_way (Async *self)
 
       go_on (self, (State *) (gpointer) state, after->fingerprint, (guint) after->depth - before->depth);
     }
-  finding->broken = (ElectorProperty) g_bit_nth_lsf (judge (self, state, &ahead), -1);
-  finding->first_move = finding->moves->len;
+  outcome = elector_way_conclude (&self->way, judge (self, state, &ahead), finding);
   elector_way_clear (&self->way);
+  return outcome;
 }
 
 /* --- The whole search --- */
@@ -419,7 +422,7 @@ finish (gpointer data, ElectorOutcome outcome)
   Async *self = data;
 
   if (outcome == ELECTOR_OUTCOME_FOUND)
-    find_way (self);
+    return find_way (self);
   return outcome;
 }
 

@@ -157,19 +157,20 @@ go_on (Exact *self)
 }
 
 /* Keeps the moves to a state that breaks a property. */
-static void
+static ElectorOutcome
 note_broken (Exact *self)
 {
   ElectorSearchFinding *finding = self->walk->finding;
   ElectorModelVerdict verdict;
+  ElectorOutcome outcome;
 
   go_to (self, elector_walk_get_found (self->walk));
   elector_model_judge (&self->model, self->at.words, &verdict);
-  finding->first_move = finding->moves->len;
-  finding->broken = (ElectorProperty) g_bit_nth_lsf (verdict.broken, -1);
+  outcome = elector_way_conclude (&self->way, verdict.broken, finding);
   finding->held_up = verdict.held_up;
   if (finding->broken == ELECTOR_PROPERTY_AVAILABILITY && finding->held_up != ELECTOR_NO_NODE)
     finding->how = ELECTOR_BREAK_HELD_UP;
+  return outcome;
 }
 
 /* Looks for a state from which no way leads to a leader, or to agreement, and keeps the moves to it. */
@@ -201,7 +202,7 @@ finish (gpointer data, ElectorOutcome outcome)
   Exact *self = data;
 
   if (outcome == ELECTOR_OUTCOME_FOUND)
-    note_broken (self);
+    outcome = note_broken (self);
   else if (outcome == ELECTOR_OUTCOME_HOLDS && self->walk->looks_ahead)
     outcome = look_ahead (self);
   for (guint i = 0; i < self->walk->n_workers && outcome == ELECTOR_OUTCOME_HOLDS; i++)

@@ -143,9 +143,8 @@ get_pause (const ElectorModel *self, const guint16 *words)
     {
       const ElectorModelNode *node = elector_model_get_node (self, words, i);
 
-      for (guint timer = 0; node->timers >> timer != 0; timer++)
-        if ((node->timers >> timer & 1) != 0)
-          pause = MIN (pause, node->left[timer]);
+      for (guint64 timers = elector_model_node_get_timers (node); timers != 0; timers &= timers - 1)
+        pause = MIN (pause, elector_model_node_get_left (node, (guint) __builtin_ctzll (timers)));
     }
   return pause == G_MAXUINT ? 0 : MIN (pause, ELECTOR_EXPLORER_MAX_DURATION);
 }
@@ -264,9 +263,13 @@ list_timers (ElectorModelView *self, Expansion *expansion, guint node, const Ele
       self->cut = TRUE;
       return;
     }
-  for (guint timer = 0; contents->timers >> timer != 0; timer++)
-    if ((contents->timers >> timer & 1) != 0 && contents->left[timer] == 0)
-      add_change (expansion, ELECTOR_MOVE_TIMER, node, timer, ELECTOR_MODEL_INPUT_TIMER + timer, 0, fired);
+  for (guint64 timers = elector_model_node_get_timers (contents); timers != 0; timers &= timers - 1)
+    {
+      guint timer = (guint) __builtin_ctzll (timers);
+
+      if (elector_model_node_get_left (contents, timer) == 0)
+        add_change (expansion, ELECTOR_MOVE_TIMER, node, timer, ELECTOR_MODEL_INPUT_TIMER + timer, 0, fired);
+    }
 }
 
 static G_ALWAYS_INLINE inline void

@@ -103,6 +103,15 @@ get_ahead_flags (const ElectorModel *self, const Overview *overview, gboolean is
          | (is_judged ? ELECTOR_AHEAD_JUDGED : 0);
 }
 
+static gboolean
+has_failed_node (const ElectorModel *self, const guint16 *words)
+{
+  for (guint i = 0; i < self->n_nodes; i++)
+    if (elector_model_get_node (self, words, i)->failed)
+      return TRUE;
+  return FALSE;
+}
+
 void
 elector_model_judge (const ElectorModel *self, const guint16 *words, ElectorModelVerdict *verdict)
 {
@@ -110,6 +119,11 @@ elector_model_judge (const ElectorModel *self, const guint16 *words, ElectorMode
   Overview overview;
 
   *verdict = (ElectorModelVerdict) { 0 };
+  if (G_UNLIKELY (g_atomic_int_get (&self->has_failed)) && has_failed_node (self, words))
+    {
+      verdict->broken = ELECTOR_MODEL_FAILED;
+      return;
+    }
   if (!is_looked_at && !self->is_timed)
     return;
   look (self, words, &overview);

@@ -30,6 +30,7 @@ typedef struct
   GCancellable *cancellable;
   gboolean is_awaited; /* a leader must come: what a node ceases to be or do can break that, too */
   Node nodes[ELECTOR_EXPLORER_MAX_NODES];
+  guint n_timers; /* inputs for timers */
   guint n_messages_seen;
   guint n_steps;
   GHashTable *list_numbers; /* GBytes to number */
@@ -58,18 +59,18 @@ count_states (const Builder *self, guint node)
 }
 
 static guint
-count_inputs (const Node *self)
+count_inputs (const Builder *self, const Node *node)
 {
-  return ELECTOR_MACHINE_N_OTHERS + self->messages->len;
+  return ELECTOR_MACHINE_N_OTHERS (self) + node->messages->len;
 }
 
 /* Returns what the model calls an input other than a message. */
 static guint
-get_model_input (guint input)
+get_model_input (const Builder *self, guint input)
 {
-  return input == ELECTOR_MACHINE_CRASH     ? ELECTOR_MODEL_INPUT_CRASH
-         : input == ELECTOR_MACHINE_RECOVER ? ELECTOR_MODEL_INPUT_RECOVER
-                                            : ELECTOR_MODEL_INPUT_TIMER + input;
+  return input == ELECTOR_MACHINE_CRASH (self)     ? ELECTOR_MODEL_INPUT_CRASH
+         : input == ELECTOR_MACHINE_RECOVER (self) ? ELECTOR_MODEL_INPUT_RECOVER
+                                                   : ELECTOR_MODEL_INPUT_TIMER + input;
 }
 
 static gboolean
@@ -79,10 +80,10 @@ is_possible (const Builder *self, guint node, guint state, guint input)
   const ElectorSearch *search = self->model->search;
 
   if (contents->condition == ELECTOR_CONDITION_CRASHED)
-    return input == ELECTOR_MACHINE_RECOVER && search->can_recover;
-  if (input < ELECTOR_MACHINE_CRASH)
-    return (contents->timers >> input & 1) != 0;
-  return input == ELECTOR_MACHINE_CRASH ? search->max_crashes > 0 : input != ELECTOR_MACHINE_RECOVER;
+    return input == ELECTOR_MACHINE_RECOVER (self) && search->can_recover && !contents->failed;
+  if (input < ELECTOR_MACHINE_CRASH (self))
+    return (elector_model_node_get_timers (contents) >> input & 1) != 0;
+  return input == ELECTOR_MACHINE_CRASH (self) ? search->max_crashes > 0 : input != ELECTOR_MACHINE_RECOVER (self);
 }
 
 /* Returns the number of a list of messages. */
@@ -112,10 +113,10 @@ try_input (Builder *self, guint node, guint state, guint input)
 
   if (!is_possible (self, node, state, input))
     return (Step) { 0 };
-  if (input < ELECTOR_MACHINE_N_OTHERS)
-    input = get_model_input (input);
+  if (input < ELECTOR_MACHINE_N_OTHERS (self))
+    input = get_model_input (self, input);
   else
-    input = g_array_index (tried->messages, guint16, input - ELECTOR_MACHINE_N_OTHERS);
+    input = g_array_index (tried->messages, guint16, input - ELECTOR_MACHINE_N_OTHERS (self));
   elector_model_work_step_out (self->view, node, state, input, 0, &step);
   if (step.next == 0)
     return (Step) { 0 };
@@ -158,9 +159,9 @@ try_node (Builder *self, guint node)
       if (tried->rows->len < state)
         g_ptr_array_add (tried->rows, g_array_new (FALSE, FALSE, sizeof (Step)));
       row = g_ptr_array_index (tried->rows, state - 1);
-      any |= row->len < count_inputs (tried);
-      self->n_steps += count_inputs (tried) - row->len;
-      while (row->len < count_inputs (tried))
+      any |= row->len < count_inputs (self, tried);
+      self->n_steps += count_inputs (self, tried) - row->len;
+      while (row->len < count_inputs (self, tried))
         {
           Step step = try_input (self, node, state, row->len);
 
@@ -239,6 +240,8 @@ get_view (const Builder *self, guint node, guint state)
     view.flags |= ELECTOR_VIEW_LEADS;
   if ((properties & 1u << ELECTOR_PROPERTY_AVAILABILITY) != 0 && is_up)
     view.flags |= ELECTOR_VIEW_UP | (contents->timers != 0 ? ELECTOR_VIEW_TIMERS : 0);
+  if (contents->failed)
+    view.flags |= ELECTOR_VIEW_FAILED;
   return view;
 }
 
@@ -298,7 +301,7 @@ refine_messages (Builder *self)
 
         for (guint state = 1; state <= count_states (self, node); state++)
           {
-            guint64 result = mark_step (self, node, state, ELECTOR_MACHINE_N_OTHERS + i);
+            guint64 result = mark_step (self, node, state, ELECTOR_MACHINE_N_OTHERS (self) + i);
 
             is_useless &= result == self->classes[node][state];
             mark = mix_in (mark, result);
@@ -318,7 +321,7 @@ refine_messages (Builder *self)
 static void
 refine_states (Builder *self, guint node)
 {
-  guint n = count_states (self, node), n_inputs = count_inputs (&self->nodes[node]);
+  guint n = count_states (self, node), n_inputs = count_inputs (self, &self->nodes[node]);
   g_autofree guint64 *marks = g_new (guint64, n);
 
   for (guint state = 1; state <= n; state++)
@@ -444,7 +447,8 @@ may_break (const ElectorMachineView *before, const ElectorMachineView *after, gb
 {
   guint gained = after->flags & ~before->flags, lost = before->flags & ~after->flags;
 
-  return (after->led & ~before->led) != 0 || (gained & (ELECTOR_VIEW_VOTED_TWICE | ELECTOR_VIEW_LEADS)) != 0
+  return (after->led & ~before->led) != 0
+         || (gained & (ELECTOR_VIEW_VOTED_TWICE | ELECTOR_VIEW_LEADS | ELECTOR_VIEW_FAILED)) != 0
          || (is_awaited && ((lost & (ELECTOR_VIEW_LEADS | ELECTOR_VIEW_TIMERS)) != 0
                             || (gained & ELECTOR_VIEW_UP) != 0));
 }
@@ -453,7 +457,7 @@ static void
 fill_steps (Builder *self, guint node)
 {
   ElectorMachine *machine = &self->machines->nodes[node];
-  guint n_inputs = ELECTOR_MACHINE_N_OTHERS + machine->n_messages;
+  guint n_inputs = ELECTOR_MACHINE_N_OTHERS (machine) + machine->n_messages;
 
   machine->steps = g_new0 (ElectorMachineStep, (machine->n_states + 1) * n_inputs);
   machine->views = g_new0 (ElectorMachineView, machine->n_states + 1);
@@ -464,20 +468,20 @@ fill_steps (Builder *self, guint node)
       machine->members[machine->classes[state]] = (guint16) state;
     }
   for (guint state = 1; state <= count_states (self, node); state++)
-    for (guint i = 0; i < count_inputs (&self->nodes[node]); i++)
+    for (guint i = 0; i < count_inputs (self, &self->nodes[node]); i++)
       {
         Step step = get_step (self, node, state, i);
         guint class = machine->classes[state], input = i;
         ElectorMachineStep *its;
 
-        if (i >= ELECTOR_MACHINE_N_OTHERS)
+        if (i >= ELECTOR_MACHINE_N_OTHERS (machine))
           {
             guint number = self->message_classes[g_array_index (self->nodes[node].messages, guint16,
-                                                                i - ELECTOR_MACHINE_N_OTHERS)];
+                                                                i - ELECTOR_MACHINE_N_OTHERS (machine))];
 
             if (number == 0)
               continue;
-            input = ELECTOR_MACHINE_N_OTHERS + number - 1 - machine->first_message;
+            input = ELECTOR_MACHINE_N_OTHERS (machine) + number - 1 - machine->first_message;
           }
         its = &machine->steps[class * n_inputs + input];
         if (step.next == 0)
@@ -514,7 +518,7 @@ can_follow (const ElectorMachines *self, const ElectorMachine *machine, const gu
 static void
 find_idle (const ElectorMachines *self, ElectorMachine *machine, gboolean is_awaited)
 {
-  guint n = machine->n_states, n_inputs = ELECTOR_MACHINE_N_OTHERS + machine->n_messages;
+  guint n = machine->n_states, n_inputs = ELECTOR_MACHINE_N_OTHERS (machine) + machine->n_messages;
   g_autofree guint8 *weaker = g_new0 (guint8, (n + 1) * (n + 1)); /* for is_weaker() */
   gboolean more = TRUE;
 
@@ -553,20 +557,20 @@ find_idle (const ElectorMachines *self, ElectorMachine *machine, gboolean is_awa
 static void
 find_useful (const ElectorMachines *self, ElectorMachine *machine, gboolean leaves_out)
 {
-  machine->others = g_new0 (guint16, machine->n_states + 1);
+  machine->others = g_new0 (guint64, machine->n_states + 1);
   machine->useful = g_new0 (guint64, (machine->n_states + 1) * self->n_words);
   machine->dead = g_new0 (guint64, (machine->n_states + 1) * self->n_words);
   for (guint state = 1; state <= machine->n_states; state++)
-    for (guint i = 0; i < ELECTOR_MACHINE_N_OTHERS + machine->n_messages; i++)
+    for (guint i = 0; i < ELECTOR_MACHINE_N_OTHERS (machine) + machine->n_messages; i++)
       {
         const ElectorMachineStep *step = elector_machine_get_step (machine, state, i);
         gboolean is_useful = step->next != 0 && !(step->is_idle && elector_machines_send_only (self, step, self->sets));
 
-        if (i < ELECTOR_MACHINE_N_OTHERS)
-          machine->others[state] |= (guint16) (is_useful << i);
+        if (i < ELECTOR_MACHINE_N_OTHERS (machine))
+          machine->others[state] |= (guint64) is_useful << i;
         else if (is_useful || leaves_out)
           elector_machines_add_to_set ((is_useful ? machine->useful : machine->dead) + state * self->n_words,
-                                       machine->first_message + i - ELECTOR_MACHINE_N_OTHERS);
+                                       machine->first_message + i - ELECTOR_MACHINE_N_OTHERS (machine));
       }
 }
 
@@ -574,7 +578,7 @@ find_useful (const ElectorMachines *self, ElectorMachine *machine, gboolean leav
 static void
 find_dead (const ElectorMachines *self, ElectorMachine *machine)
 {
-  guint n_words = self->n_words, n_inputs = ELECTOR_MACHINE_N_OTHERS + machine->n_messages;
+  guint n_words = self->n_words, n_inputs = ELECTOR_MACHINE_N_OTHERS (machine) + machine->n_messages;
   gboolean more = TRUE;
 
   while (more)
@@ -610,6 +614,7 @@ build (Builder *self)
   for (guint node = 0; node < machines->n_nodes; node++)
     {
       machines->nodes[node].classes = self->classes[node];
+      machines->nodes[node].n_timers = self->n_timers;
       machines->nodes[node].n_states = self->n_classes[node];
       fill_steps (self, node);
       if (leaves_out)
@@ -633,6 +638,8 @@ elector_machines_init (ElectorMachines *self, ElectorModelView *view, GCancellab
   guint n_items = 0; /* ElectorNames numbers them all together, with 16 bits */
 
   memset (self, 0, sizeof *self);
+  /* Unused inputs enter the marks, and so decide between counterexamples of equal length. */
+  builder.n_timers = MAX (view->model->config.protocol->timers.length, ELECTOR_MODEL_INLINE_TIMERS);
   builder.list_numbers = g_hash_table_new_full (g_bytes_hash, g_bytes_equal, (GDestroyNotify) g_bytes_unref, NULL);
   builder.lists = g_ptr_array_new_with_free_func ((GDestroyNotify) g_bytes_unref);
   g_ptr_array_add (builder.lists, g_bytes_new (NULL, 0));
@@ -687,7 +694,7 @@ elector_machines_get_memory (const ElectorMachines *self)
       const ElectorMachine *machine = &self->nodes[i];
       gsize n = machine->n_states + 1;
 
-      memory += n * ((ELECTOR_MACHINE_N_OTHERS + machine->n_messages) * sizeof *machine->steps
+      memory += n * ((ELECTOR_MACHINE_N_OTHERS (machine) + machine->n_messages) * sizeof *machine->steps
                      + 2 * self->n_words * sizeof *machine->dead + sizeof *machine->views);
     }
   return memory;

@@ -14,10 +14,13 @@
 
 #include "explorer-model.h"
 
-/* The inputs of a node: its timers, a crash, a recovery, and then the messages to it. */
-#define ELECTOR_MACHINE_CRASH ELECTOR_MAX_TIMERS
-#define ELECTOR_MACHINE_RECOVER (ELECTOR_MAX_TIMERS + 1)
-#define ELECTOR_MACHINE_N_OTHERS (ELECTOR_MAX_TIMERS + 2)
+/* The inputs of a node: a crash and a recovery follow its timers, and then come the messages to it. The macros take
+ * anything that has the member n_timers. */
+#define ELECTOR_MACHINE_CRASH(self) ((self)->n_timers)
+#define ELECTOR_MACHINE_RECOVER(self) ((self)->n_timers + 1)
+#define ELECTOR_MACHINE_N_OTHERS(self) ((self)->n_timers + 2)
+
+G_STATIC_ASSERT (ELECTOR_MAX_TIMERS + 2 <= 64); /* see ElectorMachine.others */
 
 /* What a property sees of a node. */
 typedef enum
@@ -26,6 +29,7 @@ typedef enum
   ELECTOR_VIEW_LEADS = 1 << 1,
   ELECTOR_VIEW_UP = 1 << 2,
   ELECTOR_VIEW_TIMERS = 1 << 3,
+  ELECTOR_VIEW_FAILED = 1 << 4,
 } ElectorViewFlags;
 
 typedef struct
@@ -45,12 +49,13 @@ typedef struct
 typedef struct
 {
   guint n_states;      /* numbered from 1 on */
+  guint n_timers;      /* inputs for timers; the same in all machines */
   guint first_message; /* the messages to it have consecutive numbers */
   guint n_messages;
   ElectorMachineStep *steps; /* of input i in state s: s * (ELECTOR_MACHINE_N_OTHERS + n_messages) + i */
   guint64 *dead;             /* a set of messages for each state */
   guint64 *useful;           /* likewise: those that are worth trying in this very state */
-  guint16 *others;           /* the same for the other inputs: bit i is input i */
+  guint64 *others;           /* the same for the other inputs: bit i is input i */
   ElectorMachineView *views; /* one for each state */
   guint16 *classes;          /* for each state of the model: the state here */
   guint16 *members;          /* for each state: one of those in the model */
@@ -69,7 +74,7 @@ typedef struct
 static inline const ElectorMachineStep *
 elector_machine_get_step (const ElectorMachine *self, guint state, guint input)
 {
-  return &self->steps[state * (ELECTOR_MACHINE_N_OTHERS + self->n_messages) + input];
+  return &self->steps[state * (ELECTOR_MACHINE_N_OTHERS (self) + self->n_messages) + input];
 }
 
 static inline void

@@ -132,6 +132,17 @@ run_start (ElectorModel *self, ElectorScenario *start)
   elector_world_run (&self->start, elector_scenario_get_until (start));
 }
 
+/* Returns the size of an ElectorModelNode with its extra timers, a multiple of 8. */
+static gsize
+get_node_size (const ElectorProtocol *protocol)
+{
+  gsize n_extra = protocol->timers.length - MIN (protocol->timers.length, ELECTOR_MODEL_INLINE_TIMERS);
+
+  if (n_extra == 0)
+    return sizeof (ElectorModelNode);
+  return sizeof (ElectorModelNode) + sizeof (ElectorModelExtraTimers) + (n_extra * sizeof (guint16) + 7) / 8 * 8;
+}
+
 /* Borrows search, which must pass elector_search_check(). */
 void
 elector_model_init (ElectorModel *self, const ElectorSearch *search)
@@ -148,10 +159,10 @@ elector_model_init (ElectorModel *self, const ElectorSearch *search)
   self->n_words = self->first_message + search->max_pending;
   list_names (self);
   init_time (self);
+  self->node_size = get_node_size (search->config.protocol);
   self->state_size = elector_protocol_get_state_size (search->config.protocol, n);
   for (guint i = 0; i < n; i++)
-    elector_numbering_init (&self->nodes[i], sizeof (ElectorModelNode) + self->state_size - sizeof (ElectorRng),
-                            self->n_names);
+    elector_numbering_init (&self->nodes[i], self->node_size + self->state_size - sizeof (ElectorRng), self->n_names);
   elector_numbering_init (&self->messages, sizeof (ElectorModelMessage), self->n_names);
   run_start (self, search->start);
   elector_model_init_client (self);
@@ -193,7 +204,7 @@ elector_model_view_init (ElectorModelView *self, ElectorModel *model)
   self->sent = g_array_new (FALSE, FALSE, sizeof (guint16));
   self->events = g_array_new (FALSE, FALSE, sizeof (guint16));
   self->scratch = g_malloc0 (model->nodes[0].size + sizeof (ElectorRng));
-  elector_effects_init (&self->effects, model->n_nodes);
+  elector_effects_init_for (&self->effects, &model->config);
 }
 
 void
@@ -219,7 +230,7 @@ get_node (ElectorModelView *self)
 static gpointer
 get_state (ElectorModelView *self)
 {
-  return (guint8 *) self->scratch + sizeof (ElectorModelNode);
+  return (guint8 *) self->scratch + self->model->node_size;
 }
 
 static void
@@ -228,11 +239,11 @@ unpack_node (ElectorModelView *self, guint node, guint number)
   const ElectorNumbering *numbering = &self->model->nodes[node];
   const guint8 *contents = elector_numbering_get (numbering, number);
   guint8 *scratch = (guint8 *) self->scratch;
+  gsize node_size = self->model->node_size;
 
-  memcpy (scratch, contents, sizeof (ElectorModelNode));
-  memset (scratch + sizeof (ElectorModelNode), 0, sizeof (ElectorRng));
-  memcpy (scratch + sizeof (ElectorModelNode) + sizeof (ElectorRng), contents + sizeof (ElectorModelNode),
-          numbering->size - sizeof (ElectorModelNode));
+  memcpy (scratch, contents, node_size);
+  memset (scratch + node_size, 0, sizeof (ElectorRng));
+  memcpy (scratch + node_size + sizeof (ElectorRng), contents + node_size, numbering->size - node_size);
 }
 
 /* what: the scratch of a view. */
@@ -242,17 +253,16 @@ pack_node (const ElectorModel *model, gconstpointer what, guint node, guint k, g
   const ElectorNodeId *names = model->names[k].of;
   gsize size = model->nodes[node].size;
   guint64 copy[size / sizeof (guint64) + 1];
-  guint8 *state = (guint8 *) copy + sizeof (ElectorModelNode);
+  guint8 *state = (guint8 *) copy + model->node_size;
   ElectorModelNode *packed = (ElectorModelNode *) copy;
 
   memcpy (copy, what, sizeof copy);
   packed->vote = names[packed->vote];
   packed->leader = names[packed->leader];
-  if (k > 0)
+  if (k > 0 && !packed->failed)
     model->config.protocol->rename (state, model->n_nodes, names);
-  memcpy (contents, copy, sizeof (ElectorModelNode));
-  memcpy ((guint8 *) contents + sizeof (ElectorModelNode), state + sizeof (ElectorRng),
-          size - sizeof (ElectorModelNode));
+  memcpy (contents, copy, model->node_size);
+  memcpy ((guint8 *) contents + model->node_size, state + sizeof (ElectorRng), size - model->node_size);
   return names[node + 1];
 }
 
@@ -324,13 +334,24 @@ note_commit (ElectorModelView *self, ElectorModelNode *node, guint32 position)
     }
 }
 
+/* node is followed by its extra timers. */
 static void
 set_timer (ElectorModelNode *node, guint timer, gboolean runs, ElectorTime left)
 {
-  guint8 bit = (guint8) (1u << timer);
+  guint64 bit = G_GUINT64_CONSTANT (1) << timer;
 
-  node->timers = runs ? node->timers | bit : node->timers & (guint8) ~bit;
-  node->left[timer] = (guint16) left;
+  if (timer < ELECTOR_MODEL_INLINE_TIMERS)
+    node->left[timer] = (guint16) left;
+  else
+    {
+      ElectorModelExtraTimers *extra = (ElectorModelExtraTimers *) (node + 1);
+
+      extra->timers = runs ? extra->timers | bit : extra->timers & ~bit;
+      extra->left[timer - ELECTOR_MODEL_INLINE_TIMERS] = (guint16) left;
+      bit = ELECTOR_MODEL_EXTRA_TIMER_RUNS;
+      runs = extra->timers != 0;
+    }
+  node->timers = (guint8) (runs ? node->timers | bit : node->timers & ~bit);
 }
 
 /* The node sends a message, unless the link was cut in the run that the search begins with. */
@@ -367,7 +388,7 @@ apply_effect (ElectorModelView *self, const ElectorModelStep *step, guint input,
   ElectorMessage message;
 
   if (effect->kind == ELECTOR_RECORD_STEP)
-    self->model->ran |= G_GUINT64_CONSTANT (1) << effect->code;
+    self->model->ran.words[effect->code / 64] |= G_GUINT64_CONSTANT (1) << effect->code % 64;
   else if (effect->kind == ELECTOR_RECORD_SEND)
     {
       message = elector_effect_get_message (effect);
@@ -393,12 +414,13 @@ apply_effect (ElectorModelView *self, const ElectorModelStep *step, guint input,
 
 /* Returns FALSE if the step leaves the bounds. */
 static gboolean
-apply_effects (ElectorModelView *self, guint input, ElectorModelStep *step)
+apply_effects (ElectorModelView *self, guint node, guint input, ElectorModelStep *step)
 {
   guint32 last_term = elector_search_get_last_term (self->model->search);
 
   for (guint i = 0; i < self->effects.length; i++)
     {
+      self->effects.items[i].node = (ElectorNodeId) (node + 1); /* as in the world, whatever a message claims */
       apply_effect (self, step, input, &self->effects.items[i]);
       if (get_node (self)->term > last_term)
         return FALSE;
@@ -413,9 +435,12 @@ apply_effects (ElectorModelView *self, guint input, ElectorModelStep *step)
 static void
 wait (const ElectorModel *self, ElectorModelNode *node, guint units)
 {
-  for (guint timer = 0; node->timers >> timer != 0; timer++)
-    if ((node->timers >> timer & 1) != 0)
-      node->left[timer] = (guint16) (node->left[timer] - units);
+  for (guint64 timers = elector_model_node_get_timers (node); timers != 0; timers &= timers - 1)
+    {
+      guint timer = (guint) __builtin_ctzll (timers);
+
+      set_timer (node, timer, TRUE, elector_model_node_get_left (node, timer) - units);
+    }
   if (self->longest_wait > 0 && node->condition == ELECTOR_CONDITION_UP && node->role != ELECTOR_ROLE_LEADER)
     node->waited = (guint16) MIN (node->waited + units, self->longest_wait + 1);
   if (self->settling > 0 && node->condition == ELECTOR_CONDITION_UP && node->role == ELECTOR_ROLE_LEADER)
@@ -433,7 +458,19 @@ crash (ElectorModelView *self)
   node->timers = 0;
   node->waited = 0;
   memset (node->left, 0, sizeof node->left);
+  memset (node + 1, 0, self->model->node_size - sizeof *node);
   elector_protocol_forget (self->model->config.protocol, get_state (self), self->model->n_nodes);
+}
+
+/* Makes the node in scratch a failed one. The judge reports it, so a failure counts only where it is reachable. */
+static void
+fail (ElectorModelView *self)
+{
+  memset (self->scratch, 0, self->model->node_size + self->model->state_size);
+  get_node (self)->failed = TRUE;
+  get_node (self)->condition = ELECTOR_CONDITION_CRASHED;
+  self->effects.length = 0;
+  g_atomic_int_set (&self->model->has_failed, TRUE);
 }
 
 /* Makes the node in scratch what it was at the end of the run that the search begins with. It sends what was under way
@@ -458,7 +495,7 @@ begin (ElectorModelView *self, guint node, const ElectorModelStep *step)
       contents->settled = 0;
   self->model->elected |= contents->role == ELECTOR_ROLE_LEADER;
   memcpy (get_state (self), elector_world_get_state (world, (ElectorNodeId) (node + 1)), model->state_size);
-  for (guint timer = 0; timer < ELECTOR_MAX_TIMERS; timer++)
+  for (guint timer = 0; timer < model->config.protocol->timers.length; timer++)
     {
       ElectorTime left = CLAMP ((its->deadlines[timer] - world->time) / unit, 1, ELECTOR_EXPLORER_MAX_DURATION);
 
@@ -508,6 +545,8 @@ run (ElectorModelView *self, guint node, guint input)
     set_timer (get_node (self), in.timer, FALSE, 0);
   get_node (self)->condition = ELECTOR_CONDITION_UP;
   self->model->config.protocol->step (get_state (self), &in, &self->effects);
+  if (self->effects.failure != NULL)
+    fail (self);
 }
 
 /* Whether a step ends the wait for a leader: the node heard its leader, voted, stood or leads. In Raft nothing else may
@@ -534,6 +573,7 @@ work_out (ElectorModelView *self, guint node, guint input, guint32 sent, Elector
 
   step->sent = sent;
   self->effects.length = 0;
+  g_clear_pointer (&self->effects.failure, g_free);
   g_array_set_size (self->events, 0);
   if (input == ELECTOR_MODEL_INPUT_LOSE_TOUCH)
     get_node (self)->settled = 0;
@@ -541,6 +581,8 @@ work_out (ElectorModelView *self, guint node, guint input, guint32 sent, Elector
     wait (self->model, get_node (self), input - ELECTOR_MODEL_INPUT_WAIT);
   else if (input == ELECTOR_MODEL_INPUT_CRASH)
     crash (self);
+  else if (input == ELECTOR_MODEL_INPUT_BOOT && self->model->start.error != NULL)
+    fail (self);
   else if (input == ELECTOR_MODEL_INPUT_BOOT && self->model->past != NULL)
     begin (self, node, step);
   else if (input == ELECTOR_MODEL_INPUT_WRITE && !self->model->config.protocol->has_log)
@@ -550,7 +592,7 @@ work_out (ElectorModelView *self, guint node, guint input, guint32 sent, Elector
       run (self, node, input);
       steps = TRUE;
     }
-  if (!apply_effects (self, input, step))
+  if (!apply_effects (self, node, input, step))
     {
       g_array_set_size (self->sent, step->sent);
       return;
@@ -600,6 +642,23 @@ elector_model_work_step_out (ElectorModelView *self, guint node, guint number, g
   ((ElectorRng *) get_state (self))->state = self->model->seeds[draw];
   work_out (self, node, input, self->sent->len, step);
   g_mutex_unlock (&self->model->mutex);
+}
+
+/* Returns the error with which a step fails for some draw, or NULL. */
+GError *
+elector_model_find_error (ElectorModelView *self, guint node, guint number, guint input)
+{
+  if (self->model->start.error != NULL)
+    return g_error_copy (self->model->start.error);
+  for (guint draw = 0; draw < self->model->n_draws; draw++)
+    {
+      ElectorModelStep step;
+
+      elector_model_work_step_out (self, node, number, input, draw, &step);
+      if (self->effects.failure != NULL)
+        return elector_effects_take_error (&self->effects, &self->model->config, (ElectorNodeId) (node + 1));
+    }
+  return NULL;
 }
 
 /* See elector_model_get_step(). */

@@ -27,19 +27,27 @@
 
 /* Inputs other than messages. Their numbers are higher than those of all messages. */
 #define ELECTOR_MODEL_INPUT_TIMER 0xff00u /* + timer */
-#define ELECTOR_MODEL_INPUT_CRASH 0xff10u
-#define ELECTOR_MODEL_INPUT_RECOVER 0xff11u
-#define ELECTOR_MODEL_INPUT_BOOT 0xff12u
-#define ELECTOR_MODEL_INPUT_WRITE 0xff13u
-#define ELECTOR_MODEL_INPUT_WAIT 0xff14u /* + units of time */
-#define ELECTOR_MODEL_INPUT_LOSE_TOUCH 0xfff0u /* it cannot talk with a majority */
+#define ELECTOR_MODEL_INPUT_CRASH (ELECTOR_MODEL_INPUT_TIMER + ELECTOR_MAX_TIMERS)
+#define ELECTOR_MODEL_INPUT_RECOVER (ELECTOR_MODEL_INPUT_CRASH + 1)
+#define ELECTOR_MODEL_INPUT_BOOT (ELECTOR_MODEL_INPUT_CRASH + 2)
+#define ELECTOR_MODEL_INPUT_WRITE (ELECTOR_MODEL_INPUT_CRASH + 3)
+#define ELECTOR_MODEL_INPUT_WAIT (ELECTOR_MODEL_INPUT_CRASH + 4) /* + units of time */
+#define ELECTOR_MODEL_INPUT_LOSE_TOUCH 0xffffffu /* it cannot talk with a majority */
+
+/* Among the properties that a state breaks: a step has failed. */
+#define ELECTOR_MODEL_FAILED (1u << ELECTOR_N_PROPERTIES)
+
+/* An ElectorModelNode holds this many timers itself. Only protocols with more pay for an ElectorModelExtraTimers. */
+#define ELECTOR_MODEL_INLINE_TIMERS 6
+#define ELECTOR_MODEL_EXTRA_TIMER_RUNS (1u << ELECTOR_MODEL_INLINE_TIMERS)
 
 /* Events that matter to the client and its resource. */
 #define ELECTOR_MODEL_EVENT_LEADS 0u   /* the node begins to lead */
 #define ELECTOR_MODEL_EVENT_CEASES 1u  /* the node ceases to lead */
 #define ELECTOR_MODEL_EVENT_ACCEPTS 2u /* + the position of the write; 0: the node counts by itself */
 
-/* A node as world and judge see it. The protocol's state follows, without its generator. */
+/* A node as world and judge see it. Its extra timers follow, if any, and then the protocol's state, without its
+ * generator. */
 typedef struct
 {
   guint64 led;       /* bit i: it has led term i; only if needed */
@@ -48,17 +56,41 @@ typedef struct
   guint32 vote_term; /* term of its last vote, which follows; only if needed */
   ElectorNodeId vote;
   ElectorNodeId leader;
-  guint16 left[ELECTOR_MAX_TIMERS]; /* units until timer i fires; only in lockstep */
+  guint16 left[ELECTOR_MODEL_INLINE_TIMERS]; /* units until timer i fires; only in lockstep */
   guint16 waited;    /* units since it heard a leader, voted or stood; only if needed */
-  guint8 timers;     /* bit i: timer i runs */
+  guint8 timers;     /* bit i: inline timer i runs; and ELECTOR_MODEL_EXTRA_TIMER_RUNS */
   guint8 condition;  /* ElectorCondition */
   guint8 role;       /* ElectorRole */
   guint8 voted_twice;
   guint8 settled;    /* units for which it has led and could talk with a majority; only if needed */
-  guint8 padding;
+  guint8 failed;     /* its last step has failed; it counts as crashed, and all else is 0 */
 } ElectorModelNode;
 
 G_STATIC_ASSERT (sizeof (ElectorModelNode) == 48);
+
+typedef struct
+{
+  guint64 timers; /* bit i: timer i runs, for i >= ELECTOR_MODEL_INLINE_TIMERS */
+  guint16 left[]; /* of timer i at [i - ELECTOR_MODEL_INLINE_TIMERS] */
+} ElectorModelExtraTimers;
+
+/* Returns the timers that run: bit i for timer i. */
+static inline guint64
+elector_model_node_get_timers (const ElectorModelNode *self)
+{
+  if (G_LIKELY (self->timers < ELECTOR_MODEL_EXTRA_TIMER_RUNS))
+    return self->timers;
+  return (self->timers & ~ELECTOR_MODEL_EXTRA_TIMER_RUNS) | ((const ElectorModelExtraTimers *) (self + 1))->timers;
+}
+
+/* Returns the units until a running timer fires. */
+static inline guint
+elector_model_node_get_left (const ElectorModelNode *self, guint timer)
+{
+  if (G_LIKELY (timer < ELECTOR_MODEL_INLINE_TIMERS))
+    return self->left[timer];
+  return ((const ElectorModelExtraTimers *) (self + 1))->left[timer - ELECTOR_MODEL_INLINE_TIMERS];
+}
 
 typedef struct
 {
@@ -102,6 +134,7 @@ struct _ElectorModel
   ElectorRenaming *names; /* the first changes nothing, and the next ones exchange two neighbors */
   guint n_all_names;
   guint n_names;     /* how many of them make hashes: all, or none after those exchanges */
+  gsize node_size;   /* size of an ElectorModelNode with its extra timers */
   gsize state_size;  /* size of the protocol's state */
   ElectorWorld start; /* at the end of the run that the search begins with, if there is one */
   ElectorModelNode *past; /* what each node did in it, as far as properties see it; NULL: there is none */
@@ -109,7 +142,8 @@ struct _ElectorModel
   ElectorNumbering nodes[ELECTOR_EXPLORER_MAX_NODES];
   ElectorNumbering messages;
   ElectorNumbering clients;
-  guint64 ran;       /* bit i: step i of the algorithm has run */
+  ElectorStepSet ran; /* the steps of the algorithm that have run */
+  int has_failed;    /* atomic: some node state is a failed one */
   gboolean elected;  /* a node has led */
   int too_many;      /* atomic: there were more different contents than numbers */
   GMutex mutex;      /* held while a numbering is changed */
@@ -191,7 +225,7 @@ elector_model_get_node (const ElectorModel *self, const guint16 *words, guint no
 static inline guint64
 elector_model_get_key (guint node, guint number, guint input, guint draw)
 {
-  return (guint64) draw << 40 | (guint64) (node + 1) << 32 | (guint64) number << 16 | input;
+  return (guint64) draw << 48 | (guint64) (node + 1) << 40 | (guint64) number << 24 | input;
 }
 
 static inline guint
@@ -203,7 +237,7 @@ elector_model_get_slot (const ElectorModelView *self, guint64 key)
 /* What the judge says about a state. Only lockstep sets the members after broken. */
 typedef struct
 {
-  guint32 broken;        /* bit i: property i is wanted, and does not hold */
+  guint32 broken;        /* bit i: property i is wanted, and does not hold; or ELECTOR_MODEL_FAILED */
   guint ahead;           /* ElectorAheadFlags */
   ElectorNodeId held_up; /* the node that is kept from standing for election for too long, or ELECTOR_NO_NODE */
   guint32 term;          /* highest term of all nodes */
@@ -217,6 +251,7 @@ void elector_model_view_clear (ElectorModelView *self);
 
 void elector_model_work_step_out (ElectorModelView *self, guint node, guint number, guint input, guint draw,
                                   ElectorModelStep *step);
+GError *elector_model_find_error (ElectorModelView *self, guint node, guint number, guint input);
 const ElectorModelStep *elector_model_look_step_up (ElectorModelView *self, guint node, guint number, guint input,
                                                     guint draw);
 

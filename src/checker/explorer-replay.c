@@ -47,6 +47,8 @@ apply (Replay *self, ElectorFault fault)
 {
   gboolean happened;
 
+  if (self->world.error != NULL) /* the run ends with a step that fails */
+    return;
   fault.time = self->time;
   elector_world_set_time (&self->world, self->time);
   happened = elector_world_apply (&self->world, &fault);
@@ -67,6 +69,8 @@ apply_to_message (Replay *self, ElectorFaultKind kind, const ElectorMessage *mes
 {
   guint slot = 0, ordinal;
 
+  if (self->world.error != NULL)
+    return;
   while (self->world.flights[slot].order == 0 || !is_same (&self->world.flights[slot].message, message))
     {
       slot++;
@@ -107,7 +111,7 @@ make_move (Replay *self, const ElectorMove *move)
 }
 
 /* Returns a scenario in which exactly the steps of the counterexample happen, one every ELECTOR_EXPLORER_STEP_TIME, or
- * NULL when nothing was found. Its title is the verdict. */
+ * NULL when neither a violation nor a failing step was found. Its title is the verdict. */
 ElectorScenario *
 elector_explorer_make_scenario (ElectorExplorer *self)
 {
@@ -117,7 +121,7 @@ elector_explorer_make_scenario (ElectorExplorer *self)
   ElectorSearchProgress progress;
 
   elector_explorer_get_progress (self, &progress);
-  if (progress.outcome != ELECTOR_OUTCOME_FOUND)
+  if (progress.outcome != ELECTOR_OUTCOME_FOUND && progress.outcome != ELECTOR_OUTCOME_FAILED)
     return NULL;
   set_up (&replay);
   if (!replay.world.is_held)

@@ -144,6 +144,7 @@ elector_search_set_nodes (ElectorSearch *self, guint n_nodes)
     self->max_pending = (guint) CLAMP (pending, 1, ELECTOR_EXPLORER_MAX_PENDING);
   elector_config_init (&config, self->config.protocol, n_nodes);
   config.rules = self->config.rules;
+  config.vocabulary = self->config.vocabulary;
   self->config = config;
   if (is_standard)
     self->max_term = get_standard_term (self);

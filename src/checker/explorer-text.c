@@ -162,6 +162,11 @@ elector_explorer_format_verdict (ElectorExplorer *self)
                               states, progress.depth);
     case ELECTOR_OUTCOME_CANCELLED:
       return g_strdup_printf (_("Stopped at %s states: nothing found so far in depth ≤ %u."), states, progress.depth);
+    case ELECTOR_OUTCOME_FAILED:
+      /* Translators: %s is an error message */
+      return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "Error after %u step: %s", "Error after %u steps: %s",
+                                           n_moves),
+                              n_moves, elector_explorer_get_finding (self)->error->message);
     case ELECTOR_OUTCOME_NONE:
     default:
       if (progress.n_states == 0)
@@ -227,7 +232,7 @@ elector_explorer_list_never_run (ElectorExplorer *self)
   GPtrArray *labels = g_ptr_array_new_null_terminated (1, NULL, TRUE);
 
   for (guint i = 0; i < protocol->n_steps; i++)
-    if ((elector_explorer_get_finding (self)->ran >> i & 1) == 0)
+    if ((elector_explorer_get_finding (self)->ran.words[i / 64] >> i % 64 & 1) == 0)
       g_ptr_array_add (labels, (gpointer) protocol->steps[i].label);
   return labels;
 }

@@ -2,12 +2,18 @@
 
 #include "explorer-way.h"
 
+#include "core/protocol-error.h"
+
+#include <glib/gi18n-lib.h>
+
 /* Gives a node an input, and notes what it sends. Returns its next state. */
 static guint
 give (ElectorWay *self, guint node, guint state, guint input)
 {
   const ElectorModelStep *step = elector_model_get_step (self->view, node, state, input, 0);
 
+  if (self->view->model->has_failed && self->error == NULL)
+    self->error = elector_model_find_error (self->view, node, state, input);
   for (guint i = 0; i < step->n_sent; i++)
     g_array_append_val (self->under_way, g_array_index (self->view->sent, guint16, step->sent + i));
   return step->next;
@@ -28,6 +34,7 @@ elector_way_clear (ElectorWay *self)
 {
   g_clear_pointer (&self->under_way, g_array_unref);
   g_clear_pointer (&self->arrived, g_array_unref);
+  g_clear_error (&self->error);
 }
 
 /* Takes a message for the next move. If none like it is under way, its last delivery has to leave a copy. */
@@ -75,6 +82,23 @@ elector_way_add (ElectorWay *self, guint node, guint state, ElectorMoveKind kind
   g_array_append_val (self->moves, move);
   g_array_append_val (self->arrived, arrived);
   return inputs[move.kind] != 0 ? give (self, node, state, inputs[move.kind]) : state;
+}
+
+/* Completes the finding. broken is what the judge says about the state at the end of the path. */
+ElectorOutcome
+elector_way_conclude (ElectorWay *self, guint32 broken, ElectorSearchFinding *finding)
+{
+  finding->first_move = finding->moves->len;
+  if (broken != ELECTOR_MODEL_FAILED)
+    {
+      finding->broken = (ElectorProperty) g_bit_nth_lsf (broken, -1);
+      return ELECTOR_OUTCOME_FOUND;
+    }
+  finding->error = g_steal_pointer (&self->error);
+  if (finding->error == NULL)
+    g_set_error (&finding->error, ELECTOR_PROTOCOL_ERROR, ELECTOR_PROTOCOL_ERROR_STEP,
+                 _("a step failed once, but not when it was repeated: the algorithm is not deterministic"));
+  return ELECTOR_OUTCOME_FAILED;
 }
 
 /* Lets units of time pass in lockstep. What was sent before may then arrive. */

@@ -48,6 +48,7 @@ free_explorer (gpointer data)
   g_clear_object (&self->search.start);
   g_mutex_clear (&self->progress_mutex);
   g_array_unref (self->finding.moves);
+  g_clear_error (&self->finding.error);
 }
 
 void
@@ -134,7 +135,8 @@ elector_explorer_run (ElectorExplorer *self, GCancellable *cancellable)
     end (self);
   g_mutex_lock (&self->progress_mutex);
   self->progress.outcome = outcome;
-  if (outcome == ELECTOR_OUTCOME_FOUND && self->finding.how != ELECTOR_BREAK_NO_WAY)
+  if ((outcome == ELECTOR_OUTCOME_FOUND || outcome == ELECTOR_OUTCOME_FAILED)
+      && self->finding.how != ELECTOR_BREAK_NO_WAY)
     self->progress.depth = self->finding.moves->len;
   self->progress.elapsed = g_get_monotonic_time () - self->started;
   g_mutex_unlock (&self->progress_mutex);

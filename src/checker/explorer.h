@@ -110,6 +110,7 @@ typedef enum
   ELECTOR_OUTCOME_MEMORY,      /* stopped at the memory limit; this one and those after it stopped early */
   ELECTOR_OUTCOME_TOO_MANY,    /* stopped: too many different node states or messages to number them */
   ELECTOR_OUTCOME_CANCELLED,
+  ELECTOR_OUTCOME_FAILED,      /* a step of the algorithm fails; the finding has the error and the shortest path */
 } ElectorOutcome;
 
 typedef struct
@@ -149,6 +150,12 @@ typedef struct
   ElectorMessage message; /* deliver, miss, lose, duplicate */
 } ElectorMove;
 
+/* Steps of an algorithm: bit i % 64 of word i / 64 stands for step i. */
+typedef struct
+{
+  guint64 words[ELECTOR_MAX_STEPS / 64];
+} ElectorStepSet;
+
 /* What a search has found, and what it has tried. */
 typedef struct
 {
@@ -157,8 +164,9 @@ typedef struct
   ElectorBreak how;
   guint first_move;        /* ELECTOR_BREAK_NO_WAY: the number of moves after which there is no way any more */
   ElectorNodeId held_up;   /* ELECTOR_BREAK_HELD_UP: who */
-  guint64 ran;             /* bit i: step i of the algorithm may have run; the others did not */
+  ElectorStepSet ran;      /* the steps of the algorithm that may have run; the others did not */
   gboolean elected;        /* somebody may have led; otherwise nobody did */
+  GError *error;           /* ELECTOR_OUTCOME_FAILED: of the last move, or of the start if there is no move */
 } ElectorSearchFinding;
 
 typedef struct _ElectorExplorer ElectorExplorer;

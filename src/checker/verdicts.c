@@ -4,6 +4,7 @@
 
 #include "base/text-template.h"
 #include "checker/elector-searches.h"
+#include "protocols/registry.h"
 
 #include <glib/gi18n-lib.h>
 #include <inttypes.h>
@@ -118,7 +119,10 @@ make_key (const ElectorSearch *self)
   const ElectorProtocol *protocol = self->config.protocol;
   GString *key = g_string_new (protocol->id);
   guint pending = elector_search_counts_messages (self) ? self->max_pending : 0;
+  guint revision = elector_registry_get_revision (protocol);
 
+  if (revision > 0)
+    g_string_append_printf (key, "@%u", revision);
   for (guint i = 0; i < protocol->n_rules; i++)
     if (elector_config_has_rule (&self->config, i))
       g_string_append_printf (key, "+%s", protocol->rules[i].id);
@@ -223,7 +227,8 @@ elector_verdicts_write (ElectorExplorer *explorer, GKeyFile *store, ElectorSearc
   *verdict = (ElectorSearchVerdict) { progress.outcome, progress.n_states, finding->first_move, finding->how,
                                       finding->broken,
                                       progress.outcome == ELECTOR_OUTCOME_HOLDS && !finding->elected };
-  if (verdict->outcome == ELECTOR_OUTCOME_NONE || verdict->outcome == ELECTOR_OUTCOME_CANCELLED)
+  if (verdict->outcome == ELECTOR_OUTCOME_NONE || verdict->outcome == ELECTOR_OUTCOME_CANCELLED
+      || verdict->outcome == ELECTOR_OUTCOME_FAILED)
     return;
   g_key_file_set_integer (store, key, "outcome", (int) verdict->outcome);
   g_key_file_set_uint64 (store, key, "states", verdict->n_states);

@@ -309,6 +309,7 @@ add_move (JsonBuilder *builder, const ElectorMove *move, const ElectorProtocol *
 static const char *const outcomes[] = {
   [ELECTOR_OUTCOME_HOLDS] = "holds",    [ELECTOR_OUTCOME_NO_ROOM] = "no-room",  [ELECTOR_OUTCOME_FOUND] = "found",
   [ELECTOR_OUTCOME_MEMORY] = "stopped", [ELECTOR_OUTCOME_TOO_MANY] = "stopped", [ELECTOR_OUTCOME_CANCELLED] = "stopped",
+  [ELECTOR_OUTCOME_FAILED] = "error",
 };
 
 /* Adds which property breaks, and how. */
@@ -381,6 +382,8 @@ print_json (ElectorExplorer *explorer)
   elector_cli_add_string (builder, "verdict", verdict);
   if (progress.outcome == ELECTOR_OUTCOME_FOUND)
     add_break (builder, explorer);
+  if (progress.outcome == ELECTOR_OUTCOME_FAILED)
+    elector_cli_add_string (builder, "error", elector_explorer_get_finding (explorer)->error->message);
   elector_cli_add_number (builder, "states", progress.n_states);
   elector_cli_add_number (builder, "transitions", progress.n_transitions);
   if (search->falls_back)
@@ -421,6 +424,11 @@ search_and_print (const ElectorSearch *search, const Options *options, GError **
 
       if (!elector_scenario_save (scenario, file, error))
         return ELECTOR_CLI_USAGE;
+    }
+  if (outcome == ELECTOR_OUTCOME_FAILED)
+    {
+      g_propagate_error (error, g_error_copy (elector_explorer_get_finding (explorer)->error));
+      return ELECTOR_CLI_USAGE;
     }
   if (outcome == ELECTOR_OUTCOME_FOUND)
     return ELECTOR_CLI_BROKEN;

@@ -495,7 +495,13 @@ static int
 conclude (ElectorRun *run)
 {
   const ElectorState *end = elector_trace_get_end (elector_run_get_trace (run));
+  const GError *error = elector_run_get_error (run);
 
+  if (error != NULL)
+    {
+      g_printerr ("elector-cli: %s\n", error->message);
+      return ELECTOR_CLI_USAGE;
+    }
   if (!elector_run_is_faithful (run))
     g_printerr (_("elector-cli: what was done in this run does not fit what happens in it\n"));
   for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
@@ -528,6 +534,7 @@ elector_cli_print_run (ElectorCliPrinter *self)
   while (step (self, until));
   elector_run_advance (self->run, until);
   print_records (self);
-  print_summary (self);
+  if (elector_run_get_error (self->run) == NULL) /* otherwise it has not come to its end */
+    print_summary (self);
   return conclude (self->run);
 }

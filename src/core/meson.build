@@ -1,8 +1,11 @@
 core_sources = files(
+  'effects.c',
   'fault.c',
   'judge-text.c',
   'judge.c',
   'network.c',
+  'protocol-error.c',
+  'protocol-validate.c',
   'protocol.c',
   'record-text.c',
   'record.c',

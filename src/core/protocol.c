@@ -8,25 +8,6 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
-/* A step may send to every other node twice and change a few things besides. */
-#define EFFECTS_PER_NODE 2
-#define EFFECTS_BESIDES 64
-
-void
-elector_effects_init (ElectorEffects *self, guint n_nodes)
-{
-  self->length = 0;
-  self->capacity = n_nodes * EFFECTS_PER_NODE + EFFECTS_BESIDES;
-  self->items = g_new0 (ElectorRecord, self->capacity);
-}
-
-void
-elector_effects_clear (ElectorEffects *self)
-{
-  g_clear_pointer (&self->items, g_free);
-  self->length = self->capacity = 0;
-}
-
 /* Bytes that a node's state takes in a system of n_nodes: such that states can lie one behind the other. */
 gsize
 elector_protocol_get_state_size (const ElectorProtocol *self, guint n_nodes)

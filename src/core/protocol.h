@@ -9,17 +9,28 @@
  * A node's state is plain data without pointers: it may be copied, compared and hashed byte by byte.
  *   - It begins with an ElectorRng, the node's only source of randomness.
  *   - Its first persistent_size bytes (the generator included) survive a crash; the rest is zeroed by one.
- *   - It ends with peer_size bytes for each configured node, for what it knows of the others. */
+ *   - It ends with peer_size bytes for each configured node, for what it knows of the others.
+ *
+ * A step that cannot go on calls elector_effects_fail(). None of its effects are applied, and the run stops. */
 
 #pragma once
 
 #include "base/rng.h"
 #include "core/record.h"
+#include "core/vocabulary.h"
 
+/* The limits of a protocol, which elector_protocol_validate() enforces. */
 #define ELECTOR_MAX_PARAMETERS 16
-#define ELECTOR_MAX_TIMERS 6
-#define ELECTOR_MAX_MESSAGE_TYPES 8
+#define ELECTOR_MAX_RULES 32
+#define ELECTOR_MAX_TIMERS 60 /* The model checker keeps them in 64 bits, together with crash and recovery. */
+#define ELECTOR_MAX_MESSAGE_TYPES 64
+#define ELECTOR_MAX_STEPS 4096
 #define ELECTOR_MAX_VALUES 3
+#define ELECTOR_MAX_STATE_SIZE 4096 /* in bytes */
+#define ELECTOR_MAX_PEER_SIZE 256   /* in bytes */
+
+/* A call of step() fails if it has more effects than this. */
+#define ELECTOR_MAX_EFFECTS 8192
 
 /* What an algorithm is run with. */
 struct _ElectorConfig
@@ -30,6 +41,7 @@ struct _ElectorConfig
   ElectorRange parameters[ELECTOR_MAX_PARAMETERS]; /* by the protocol's own numbering */
   const char *const *names;                        /* of the nodes, interned; NULL: they have none */
   gint64 start; /* what a clock showed at time 0, in microseconds since 1970; 0: nothing, the run is simulated */
+  const ElectorVocabulary *vocabulary; /* NULL: the one that the protocol names */
 };
 
 static inline gboolean
@@ -90,16 +102,33 @@ elector_input_has_rule (const ElectorInput *self, guint rule)
 }
 
 /* What follows from a step, in the order in which it came about: records, to which whoever runs the step adds what the
- * algorithm does not know. Bounded: the owner sizes it for the largest step. */
+ * algorithm does not know. It grows up to ELECTOR_MAX_EFFECTS. */
 typedef struct
 {
   ElectorRecord *items;
   guint length;
   guint capacity;
+  char *failure; /* why the step failed, or NULL; owned */
+
+  /* An effect that names something beyond these counts makes the step fail. */
+  guint n_nodes;
+  guint n_timers;
+  guint n_message_types;
+  guint n_steps;
+  guint value_mask; /* bit i: the protocol has its own value i */
 } ElectorEffects;
 
 void elector_effects_init (ElectorEffects *self, guint n_nodes);
+void elector_effects_init_for (ElectorEffects *self, const ElectorConfig *config);
 void elector_effects_clear (ElectorEffects *self);
+void elector_effects_fail (ElectorEffects *self, const char *format, ...) G_GNUC_PRINTF (2, 3);
+GError *elector_effects_take_error (ElectorEffects *self, const ElectorConfig *config, ElectorNodeId node);
+
+/* The slow paths of the functions below. */
+ElectorRecord *elector_effects_grow (ElectorEffects *self) __attribute__ ((cold));
+void elector_effects_reject (ElectorEffects *self, ElectorRecordKind kind, guint number) __attribute__ ((cold));
+void elector_effects_reject_send (ElectorEffects *self) __attribute__ ((cold));
+void elector_effects_reject_node (ElectorEffects *self, guint node) __attribute__ ((cold));
 
 /* Several for each step: no calls. */
 
@@ -108,8 +137,7 @@ elector_effects_add (ElectorEffects *self, ElectorRecordKind kind, guint detail)
 {
   ElectorRecord *effect;
 
-  g_assert (self->length < self->capacity);
-  effect = &self->items[self->length++];
+  effect = G_LIKELY (self->length < self->capacity) ? &self->items[self->length++] : elector_effects_grow (self);
   *effect = (ElectorRecord) { .kind = (guint8) kind, .detail = (guint8) detail };
   return effect;
 }
@@ -125,6 +153,8 @@ elector_effects_step (ElectorEffects *self, guint step, guint line, guint32 a, g
   effect->a = a;
   effect->b = b;
   effect->c = c;
+  if (G_UNLIKELY (step >= self->n_steps))
+    elector_effects_reject (self, ELECTOR_RECORD_STEP, step);
 }
 
 static inline void
@@ -138,6 +168,8 @@ elector_effects_send (ElectorEffects *self, const ElectorMessage *message)
   effect->c = message->values[0]; /* where it stays; for slot and delay there is room later */
   effect->a = message->values[1];
   effect->b = message->values[2];
+  if (G_UNLIKELY (message->type >= self->n_message_types || message->to - 1u >= self->n_nodes))
+    elector_effects_reject_send (self);
 }
 
 /* The message that an effect sends. */
@@ -156,12 +188,25 @@ static inline void
 elector_effects_set_timer (ElectorEffects *self, guint timer, ElectorTime duration)
 {
   elector_effects_add (self, ELECTOR_RECORD_SET_TIMER, timer)->a = (guint32) MIN (duration, ELECTOR_MAX_DURATION);
+  if (G_UNLIKELY (timer >= self->n_timers))
+    elector_effects_reject (self, ELECTOR_RECORD_SET_TIMER, timer);
 }
 
 static inline void
 elector_effects_stop_timer (ElectorEffects *self, guint timer)
 {
   elector_effects_add (self, ELECTOR_RECORD_STOP_TIMER, timer);
+  if (G_UNLIKELY (timer >= self->n_timers))
+    elector_effects_reject (self, ELECTOR_RECORD_STOP_TIMER, timer);
+}
+
+/* Says what one of the protocol's own values is now; see ElectorValue. */
+static inline void
+elector_effects_value (ElectorEffects *self, guint which, guint32 value)
+{
+  elector_effects_add (self, ELECTOR_RECORD_VALUE, which)->a = value;
+  if (G_UNLIKELY (which >= ELECTOR_MAX_VALUES || (self->value_mask >> which & 1) == 0))
+    elector_effects_reject (self, ELECTOR_RECORD_VALUE, which);
 }
 
 /* These change what a node holds, and say so if it was something else before. */
@@ -171,6 +216,8 @@ elector_effects_role (ElectorEffects *self, guint8 *held, ElectorRole role)
 {
   if (*held != role)
     elector_effects_add (self, ELECTOR_RECORD_ROLE, role);
+  if (G_UNLIKELY ((guint) role >= ELECTOR_N_ROLES))
+    elector_effects_reject (self, ELECTOR_RECORD_ROLE, role);
   *held = (guint8) role;
 }
 
@@ -180,7 +227,9 @@ elector_effects_hold (ElectorEffects *self, ElectorRecordKind kind, guint detail
                       ElectorNodeId node)
 {
   if (*held != node && kind == ELECTOR_RECORD_VALUE)
-    elector_effects_add (self, kind, detail)->a = node;
+    elector_effects_value (self, detail, node);
+  else if (G_UNLIKELY (*held != node && node > self->n_nodes))
+    elector_effects_reject_node (self, node);
   else if (*held != node)
     elector_effects_add (self, kind, detail)->peer = node;
   *held = node;
@@ -214,13 +263,6 @@ static inline void
 elector_effects_commit (ElectorEffects *self, guint32 position)
 {
   elector_effects_add (self, ELECTOR_RECORD_COMMIT, 0)->a = position;
-}
-
-/* Says what one of the protocol's own values is now; see ElectorValue. */
-static inline void
-elector_effects_value (ElectorEffects *self, guint which, guint32 value)
-{
-  elector_effects_add (self, ELECTOR_RECORD_VALUE, which)->a = value;
 }
 
 /* What the judge can watch. */
@@ -286,6 +328,7 @@ typedef struct
   const char *standard; /* what it does when it is off: a sentence; marked for translation */
   const char *effect;   /* "Breaks: …" or "Adds: …": what the algorithm loses or gains by it; marked for translation */
   gboolean ranks;       /* it matters which id a node has */
+  const char *vocabulary; /* id of the default vocabulary while it is on; NULL: that of the protocol */
 } ElectorRule;
 
 /* A labeled statement. */
@@ -369,12 +412,12 @@ struct _ElectorProtocol
   const ElectorValue (*contents)[ELECTOR_MAX_VALUES]; /* what the messages of type i say; NULL: nothing */
   const guint8 *meanings; /* the ElectorMeaning of the messages of type i; NULL: OTHER */
   guint8 consent;         /* the flag without which a YES or a HEARD says no; 0: there is none */
-  guint32 quiet_messages; /* bit i: messages of type i only pass the time, like heartbeats */
+  guint64 quiet_messages; /* bit i: messages of type i only pass the time, like heartbeats */
   guint write_message;    /* the type by which the world passes a client's write to the leader; no step() gets it.
                            * 0: there is none, and only the leader itself takes writes */
   ElectorWords timers;
   const char *const *timer_texts; /* marked for translation, as many as timers; NULL: their ids */
-  guint32 quiet_timers;           /* bit i: nobody waits for timer i with suspense; it only keeps the order */
+  guint64 quiet_timers;           /* bit i: nobody waits for timer i with suspense; it only keeps the order */
   const ElectorStep *steps;
   guint n_steps;
 
@@ -403,7 +446,7 @@ struct _ElectorProtocol
   /* The fields that survive a crash, as bits; NULL: none does. */
   guint32 (*get_persistent_fields) (const ElectorConfig *config);
   /* The types of messages, as bits, that nobody sends with the rule switches of config, or only if somebody asks for
-   * more than an election; NULL: there are none. */
+   * more than an election; NULL: there are none. Only the first 32 types can be spare. */
   guint32 (*get_spare_messages) (const ElectorConfig *config);
 
   /* How long a message may take at most, so that the algorithm's assumption about time holds. NULL: a question and its
@@ -412,6 +455,9 @@ struct _ElectorProtocol
   /* Within which time after the last disturbance all is settled, while the assumptions hold. NULL: ten times the
    * longest of the parameters. */
   ElectorTime (*get_settle_time) (const ElectorConfig *config);
+
+  const char *vocabulary; /* id of its default vocabulary; NULL: "default" */
+  const char *server;     /* what node 1 is, if it never leads; marked for translation. Or NULL. */
 };
 
 int elector_words_find (const ElectorWords *self, const char *word);
@@ -449,8 +495,3 @@ void elector_protocol_forget (const ElectorProtocol *self, gpointer state, guint
 const char *elector_property_to_id (ElectorProperty property);
 gboolean elector_property_from_id (const char *id, ElectorProperty *property);
 const char *elector_property_to_text (ElectorProperty property);
-
-/* What those who run a system call things: a primary leads, and an epoch is a term. */
-char *elector_vocabulary_reword (const ElectorConfig *config, char *text);
-const char *elector_vocabulary_get_word (const ElectorConfig *config, const char *word);
-const char *elector_vocabulary_get_role (const ElectorConfig *config, guint node, ElectorRole role);

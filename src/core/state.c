@@ -5,15 +5,36 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+static gsize
+get_nodes_size (const ElectorConfig *config)
+{
+  return config->n_nodes * (sizeof (ElectorNodeState) + 2 * config->protocol->timers.length * sizeof (ElectorTime));
+}
+
+/* Points each node at its timers, which follow the last node. */
+static void
+link_timers (ElectorState *self)
+{
+  guint n_nodes = self->config->n_nodes, n_timers = self->config->protocol->timers.length;
+  ElectorTime *times = (ElectorTime *) (self->nodes + n_nodes);
+
+  for (guint i = 0; i < n_nodes; i++, times += 2 * n_timers)
+    {
+      self->nodes[i].deadlines = times;
+      self->nodes[i].started = times + n_timers;
+    }
+}
+
 /* Nothing has happened yet. config is borrowed. */
 void
 elector_state_init (ElectorState *self, const ElectorConfig *config, const ElectorNetworkConfig *network)
 {
   memset (self, 0, sizeof *self);
   self->config = config;
-  self->nodes = g_new0 (ElectorNodeState, config->n_nodes);
+  self->nodes = g_malloc0 (get_nodes_size (config));
+  link_timers (self);
   for (guint i = 0; i < config->n_nodes; i++)
-    for (guint timer = 0; timer < ELECTOR_MAX_TIMERS; timer++)
+    for (guint timer = 0; timer < config->protocol->timers.length; timer++)
       self->nodes[i].deadlines[timer] = ELECTOR_NEVER;
   elector_network_init (&self->network, network, config->n_nodes);
   elector_judge_init (&self->judge, config);
@@ -24,11 +45,12 @@ void
 elector_state_copy (ElectorState *self, const ElectorState *other)
 {
   ElectorState old = *self;
-  guint n = other->config->n_nodes;
+  gsize size = get_nodes_size (other->config);
 
   *self = *other;
-  self->nodes = g_renew (ElectorNodeState, old.nodes, n);
-  memcpy (self->nodes, other->nodes, n * sizeof *other->nodes);
+  self->nodes = g_realloc (old.nodes, size);
+  memcpy (self->nodes, other->nodes, size);
+  link_timers (self);
   self->flights_capacity = other->n_flights;
   self->flights = g_renew (ElectorStateFlight, old.flights, other->n_flights);
   if (other->n_flights > 0)
@@ -54,7 +76,7 @@ elector_state_clear (ElectorState *self)
 gsize
 elector_state_get_memory (const ElectorState *self)
 {
-  return sizeof *self + self->config->n_nodes * (sizeof *self->nodes + sizeof *self->network.groups)
+  return sizeof *self + get_nodes_size (self->config) + self->config->n_nodes * sizeof *self->network.groups
          + self->flights_capacity * sizeof *self->flights + self->n_terms * sizeof *self->term_leaders
          + self->network.cuts_capacity * sizeof *self->network.cuts
          + self->network.n_links * sizeof *self->network.links;
@@ -223,7 +245,7 @@ crash (const ElectorState *self, ElectorNodeState *node)
   for (guint i = 0; i < ELECTOR_MAX_VALUES; i++)
     if ((persistent >> (ELECTOR_FIELD_VALUES + i) & 1) == 0)
       node->values[i] = 0;
-  for (guint timer = 0; timer < ELECTOR_MAX_TIMERS; timer++)
+  for (guint timer = 0; timer < self->config->protocol->timers.length; timer++)
     node->deadlines[timer] = ELECTOR_NEVER;
 }
 
@@ -370,7 +392,8 @@ elector_state_fold (ElectorState *self, const ElectorRecord *record)
 const ElectorNodeState *
 elector_state_get_node (const ElectorState *self, ElectorNodeId node)
 {
-  static const ElectorNodeState gone;
+  static ElectorTime zeros[ELECTOR_MAX_TIMERS];
+  static const ElectorNodeState gone = { .deadlines = zeros, .started = zeros };
 
   return node >= 1 && node <= self->config->n_nodes ? &self->nodes[node - 1] : &gone;
 }
@@ -490,7 +513,7 @@ gboolean
 elector_state_uses_message (const ElectorState *self, guint type)
 {
   const ElectorProtocol *protocol = self->config->protocol;
-  guint32 spare = protocol->get_spare_messages != NULL ? protocol->get_spare_messages (self->config) : 0;
+  guint64 spare = protocol->get_spare_messages != NULL ? protocol->get_spare_messages (self->config) : 0;
 
   if (type != 0 && type == protocol->write_message)
     return self->client.asked > 0;

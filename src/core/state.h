@@ -13,8 +13,8 @@
 typedef struct
 {
   ElectorStatus status;
-  ElectorTime deadlines[ELECTOR_MAX_TIMERS]; /* ELECTOR_NEVER: not running */
-  ElectorTime started[ELECTOR_MAX_TIMERS];
+  ElectorTime *deadlines; /* one for each timer of the protocol; ELECTOR_NEVER: not running */
+  ElectorTime *started;   /* likewise */
   guint32 vote_term;    /* the last term in which it voted, or 0 */
   guint32 log_length;
   guint32 log_term;     /* of the last entry of its log */
@@ -83,7 +83,7 @@ typedef struct
 {
   const ElectorConfig *config; /* borrowed */
   ElectorTime time;
-  ElectorNodeState *nodes; /* node i at [i - 1] */
+  ElectorNodeState *nodes; /* node i at [i - 1]; their timers follow in the same allocation */
   ElectorStateFlight *flights;
   guint n_flights; /* slots; some may be free */
   guint flights_capacity;

@@ -1,36 +1,75 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
+#include "core/vocabulary.h"
+
 #include "core/protocol.h"
 
 #include <glib/gi18n-lib.h>
 
-/* The words of one algorithm, or of what it is with a rule switch on. A plural stands before its singular. */
-static const struct
+/* Pairs of a word and its replacement. A plural stands before its singular. */
+struct ElectorVocabulary
 {
-  const char *algorithm;
-  const char *rule;   /* NULL: whatever is on */
-  const char *server; /* what node 1 is, if it never leads; or NULL */
+  const char *id;
   const char *words[6][2];
-} systems[] = {
-  { "kraft", NULL, NULL,
+};
+
+static const ElectorVocabulary vocabularies[] = {
+  { "default" },
+  { "kafka",
     { { N_("terms"), N_("epochs") }, { N_("term"), N_("epoch") }, { N_("Terms"), N_("Epochs") },
       { N_("Term"), N_("Epoch") } } },
-  { "lease", NULL, N_("API server"), { { N_("leader"), N_("holder") }, { N_("Leader"), N_("Holder") } } },
-  { "raft", "priorities", NULL,
+  { "kubernetes", { { N_("leader"), N_("holder") }, { N_("Leader"), N_("Holder") } } },
+  { "mongodb",
     { { N_("leaders"), N_("primaries") }, { N_("leader"), N_("primary") }, { N_("Leader"), N_("Primary") },
       { N_("follower"), N_("secondary") }, { N_("Follower"), N_("Secondary") } } },
 };
 
-/* Returns the row of systems that describes a system, or -1. */
-static int
-find (const ElectorConfig *config)
+/* Returns the vocabulary with this id, or NULL. */
+const ElectorVocabulary *
+elector_vocabulary_find (const char *id)
 {
-  for (guint i = 0; i < G_N_ELEMENTS (systems); i++)
-    if (g_str_equal (systems[i].algorithm, config->protocol->id)
-        && (systems[i].rule == NULL
-            || elector_config_has_rule (config, elector_protocol_find_rule (config->protocol, systems[i].rule))))
-      return (int) i;
-  return -1;
+  for (guint i = 0; i < G_N_ELEMENTS (vocabularies); i++)
+    if (g_str_equal (vocabularies[i].id, id))
+      return &vocabularies[i];
+  return NULL;
+}
+
+const char *
+elector_vocabulary_get_id (const ElectorVocabulary *self)
+{
+  return self->id;
+}
+
+/* Returns all ids, separated by commas. Free with g_free(). */
+char *
+elector_vocabulary_list_ids (void)
+{
+  GString *ids = g_string_new (vocabularies[0].id);
+
+  for (guint i = 1; i < G_N_ELEMENTS (vocabularies); i++)
+    g_string_append_printf (ids, ", %s", vocabularies[i].id);
+  return g_string_free (ids, FALSE);
+}
+
+/* Returns the vocabulary that applies if the configuration names none: that of an enabled rule, or of the protocol. */
+const ElectorVocabulary *
+elector_config_get_default_vocabulary (const ElectorConfig *self)
+{
+  const ElectorProtocol *protocol = self->protocol;
+  const char *id = protocol->vocabulary;
+  const ElectorVocabulary *vocabulary;
+
+  for (guint i = 0; i < protocol->n_rules; i++)
+    if (elector_config_has_rule (self, i) && protocol->rules[i].vocabulary != NULL)
+      id = protocol->rules[i].vocabulary;
+  vocabulary = id != NULL ? elector_vocabulary_find (id) : NULL;
+  return vocabulary != NULL ? vocabulary : &vocabularies[0];
+}
+
+const ElectorVocabulary *
+elector_config_get_vocabulary (const ElectorConfig *self)
+{
+  return self->vocabulary != NULL ? self->vocabulary : elector_config_get_default_vocabulary (self);
 }
 
 /* Instead of "node 3", its name. The highest number comes first: "node 1" is also in "node 12". */
@@ -67,13 +106,13 @@ replace_word (const ElectorConfig *config, GString *words, const char *word, con
 char *
 elector_vocabulary_reword (const ElectorConfig *config, char *text)
 {
-  int system = find (config);
+  const ElectorVocabulary *vocabulary = elector_config_get_vocabulary (config);
   GString *words = g_string_new (text);
 
   if (config->names != NULL)
     name_nodes (config, words);
-  for (guint i = 0; system >= 0 && i < G_N_ELEMENTS (systems->words) && systems[system].words[i][0] != NULL; i++)
-    replace_word (config, words, _(systems[system].words[i][0]), _(systems[system].words[i][1]));
+  for (guint i = 0; i < G_N_ELEMENTS (vocabulary->words) && vocabulary->words[i][0] != NULL; i++)
+    replace_word (config, words, _(vocabulary->words[i][0]), _(vocabulary->words[i][1]));
   g_free (text);
   return g_string_free (words, FALSE);
 }
@@ -82,7 +121,8 @@ elector_vocabulary_reword (const ElectorConfig *config, char *text)
 const char *
 elector_vocabulary_get_word (const ElectorConfig *config, const char *word)
 {
-  g_autofree char *text = find (config) >= 0 ? elector_vocabulary_reword (config, g_strdup (word)) : NULL;
+  gboolean has_words = elector_config_get_vocabulary (config)->words[0][0] != NULL;
+  g_autofree char *text = has_words ? elector_vocabulary_reword (config, g_strdup (word)) : NULL;
 
   return text != NULL ? g_intern_string (text) : word;
 }
@@ -90,9 +130,7 @@ elector_vocabulary_get_word (const ElectorConfig *config, const char *word)
 const char *
 elector_vocabulary_get_role (const ElectorConfig *config, guint node, ElectorRole role)
 {
-  int system = find (config);
-
-  if (node == 1 && system >= 0 && systems[system].server != NULL)
-    return _(systems[system].server);
+  if (node == 1 && config->protocol->server != NULL)
+    return _(config->protocol->server);
   return elector_vocabulary_get_word (config, elector_role_to_text (role));
 }

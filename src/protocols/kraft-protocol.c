@@ -140,6 +140,7 @@ const ElectorProtocol elector_kraft = {
       ELECTOR_PROMISE_ALWAYS,
       N_("KRaft always promises to keep accepted writes: a majority has them, and no later leader wins without it.") },
   },
+  .vocabulary = "kafka",
   .listing = "kraft_election.py",
   .step = elector_kraft_step,
   .get_persistent_fields = get_persistent_fields,

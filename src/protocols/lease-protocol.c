@@ -118,6 +118,8 @@ const ElectorProtocol elector_lease = {
          "checks that.") },
   },
   .is_endless = TRUE, /* the versions of the lease */
+  .vocabulary = "kubernetes",
+  .server = N_("API server"),
   .listing = "lease_lock.py",
   .step = elector_lease_step,
   .get_promise = get_promise,

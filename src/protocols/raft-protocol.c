@@ -66,7 +66,7 @@ static const ElectorRule rules[RAFT_N_RULES] = {
   [RAFT_RULE_PRIORITIES] = { "priorities",
     N_("a higher node takes over from a lower one, and nobody refuses a pre-vote because of its leader"),
     N_("No node goes before another."),
-    N_("Adds: the highest node leads when it is up"), TRUE },
+    N_("Adds: the highest node leads when it is up"), TRUE, "mongodb" },
   [RAFT_RULE_FORGETS_VOTE] = { "forgets-vote",
     N_("a node forgets its vote in a crash"),
     N_("A node remembers its vote, even after a crash."),

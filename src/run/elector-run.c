@@ -251,6 +251,8 @@ elector_run_get_place (ElectorRun *self)
 static ElectorIntervention *
 get_planned (ElectorRun *self)
 {
+  if (self->world.error != NULL)
+    return NULL;
   return self->n_done < self->interventions->len ? g_ptr_array_index (self->interventions, self->n_done) : NULL;
 }
 
@@ -275,6 +277,14 @@ guint
 elector_run_get_n_planned (ElectorRun *self)
 {
   return elector_intervention_count (self->last) - self->n_done;
+}
+
+/* The error of the step at which the run has stopped, or NULL. Nothing happens after it. Borrowed. */
+const GError *
+elector_run_get_error (ElectorRun *self)
+{
+  ensure (self);
+  return self->world.error;
 }
 
 /* Whether all that was planned and has happened, happened as planned: after as many events, and with an effect. */

@@ -33,6 +33,7 @@ ElectorTime elector_run_get_next_time (ElectorRun *self);
 ElectorPlace elector_run_get_place (ElectorRun *self);
 ElectorIntervention *elector_run_get_last (ElectorRun *self);
 guint elector_run_get_n_planned (ElectorRun *self);
+const GError *elector_run_get_error (ElectorRun *self);
 gboolean elector_run_is_faithful (ElectorRun *self);
 guint64 elector_run_count_events (ElectorRun *self, guint position);
 gsize elector_run_get_memory (ElectorRun *self);

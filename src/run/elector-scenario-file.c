@@ -66,9 +66,25 @@ check_header (ElectorKeyReader *self, guint newest, GError **error)
 }
 
 static gboolean
+read_vocabulary (ElectorKeyReader *self, ElectorConfig *config, GError **error)
+{
+  const char *id = elector_key_reader_get (self, "vocabulary");
+  g_autofree char *ids = NULL;
+
+  if (id == NULL)
+    return TRUE;
+  config->vocabulary = elector_vocabulary_find (id);
+  if (config->vocabulary != NULL)
+    return TRUE;
+  ids = elector_vocabulary_list_ids ();
+  return elector_key_reader_complain (self, "vocabulary", error, _("there is no vocabulary “%s”; choose one of %s"), id,
+                                      ids);
+}
+
+static gboolean
 read_run (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **error)
 {
-  const char *const known[] = { "algorithm", "nodes", "seed", "until", NULL };
+  const char *const known[] = { "algorithm", "nodes", "seed", "until", "vocabulary", NULL };
   guint64 n_nodes = ELECTOR_STANDARD_NODES, seed = ELECTOR_STANDARD_SEED;
   const ElectorProtocol *protocol = elector_registry_get_protocol (0);
   const char *algorithm, *until;
@@ -87,6 +103,8 @@ read_run (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **error)
     return FALSE;
   elector_scenario_parts_init (parts, protocol, (guint) n_nodes);
   parts->seed = seed;
+  if (!read_vocabulary (self, &parts->config, error))
+    return FALSE;
   return until == NULL || elector_parse_duration (until, &parts->until, error)
          || elector_key_reader_locate (self, "until", error);
 }
@@ -266,6 +284,9 @@ write_system (GKeyFile *keys, const ElectorScenarioParts *parts, gboolean comple
 
   elector_network_config_init (&standard);
   g_key_file_set_string (keys, "run", "algorithm", protocol->id);
+  /* Earlier releases refuse the key, so it is left out where it changes nothing. */
+  if (elector_config_get_vocabulary (config) != elector_config_get_default_vocabulary (config))
+    g_key_file_set_string (keys, "run", "vocabulary", elector_vocabulary_get_id (config->vocabulary));
   g_key_file_set_integer (keys, "run", "nodes", (int) config->n_nodes);
   g_key_file_set_uint64 (keys, "run", "seed", parts->seed);
   if (parts->until != ELECTOR_NEVER)

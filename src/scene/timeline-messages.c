@@ -85,7 +85,7 @@ void
 elector_timeline_scene_update_messages (ElectorTimelineScene *self, const ElectorHistory *history)
 {
   ElectorTrace *trace = elector_history_get_trace (history);
-  guint32 routine = elector_trace_get_config (trace)->protocol->quiet_messages;
+  guint64 routine = elector_trace_get_config (trace)->protocol->quiet_messages;
   guint first = elector_trace_find_time (trace, self->start - elector_history_get_longest_flight (history) - 1);
   guint last = elector_trace_find_time (trace, elector_timeline_scene_get_time (self, self->width));
   guint stride = 1, begin;

@@ -86,7 +86,7 @@ take (ElectorWorld *self, ElectorNodeId node, guint32 number, gboolean by_hand, 
     }
   self->write = (ElectorPendingWrite) { .number = number, .node = node, .by_hand = by_hand };
   elector_world_run_step (self, &(ElectorInput) { .kind = ELECTOR_INPUT_WRITE, .node = node }, cause);
-  if (self->write.number != 0)
+  if (self->write.number != 0 && self->error == NULL)
     refuse (self, node, number, by_hand, ELECTOR_REFUSAL_BUSY, cause);
   self->write = (ElectorPendingWrite) { 0 };
 }

@@ -9,7 +9,7 @@ crash (ElectorWorld *self, ElectorNodeId node)
 {
   guint32 cause = elector_world_change_status (self, &(ElectorRecord) { .kind = ELECTOR_RECORD_CRASH, .node = node });
 
-  for (guint i = 0; i < ELECTOR_MAX_TIMERS; i++)
+  for (guint i = 0; i < self->config.protocol->timers.length; i++)
     self->nodes[node - 1].deadlines[i] = ELECTOR_NEVER;
   self->nodes[node - 1].wake_time = ELECTOR_NEVER;
   self->nodes[node - 1].wake_order = 0;
@@ -46,7 +46,7 @@ transfer (ElectorWorld *self, const ElectorFault *fault)
   guint32 cause = 0;
   gboolean asked = FALSE;
 
-  for (guint i = 1; i <= self->config.n_nodes && self->config.protocol->can_transfer; i++)
+  for (guint i = 1; i <= self->config.n_nodes && self->config.protocol->can_transfer && self->error == NULL; i++)
     {
       ElectorInput input = { .kind = ELECTOR_INPUT_TRANSFER, .node = (ElectorNodeId) i, .target = fault->node };
 
@@ -190,6 +190,8 @@ static gboolean (*const appliers[ELECTOR_N_FAULTS]) (ElectorWorld *, const Elect
 gboolean
 elector_world_apply (ElectorWorld *self, const ElectorFault *fault)
 {
+  if (self->error != NULL)
+    return FALSE;
   if (MAX (fault->node, fault->peer) > self->config.n_nodes || !appliers[fault->kind](self, fault))
     return FALSE;
   self->n_events++;

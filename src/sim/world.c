@@ -2,7 +2,24 @@
 
 #include "sim/world-private.h"
 
+#include <glib/gi18n-lib.h>
 #include <string.h>
+
+static gsize
+get_nodes_size (const ElectorConfig *config)
+{
+  return config->n_nodes * (sizeof (ElectorWorldNode) + config->protocol->timers.length * sizeof (ElectorTime));
+}
+
+/* Points each node at its deadlines, which follow the last node. */
+static void
+link_deadlines (ElectorWorld *self)
+{
+  ElectorTime *deadlines = (ElectorTime *) (self->nodes + self->config.n_nodes);
+
+  for (guint i = 0; i < self->config.n_nodes; i++)
+    self->nodes[i].deadlines = deadlines + i * self->config.protocol->timers.length;
+}
 
 /* Sets up a world of booted-to-be nodes at time 0; elector_world_boot() starts them. config and network are
  * copied. The sink, which may be NULL, gets every record; sink_data is borrowed. */
@@ -17,19 +34,20 @@ elector_world_init (ElectorWorld *self, const ElectorConfig *config, const Elect
   self->config = *config;
   elector_network_init (&self->network, network, config->n_nodes);
   elector_rng_seed (&self->rng, seed, 0);
-  self->nodes = g_new0 (ElectorWorldNode, config->n_nodes);
+  self->nodes = g_malloc0 (get_nodes_size (config));
+  link_deadlines (self);
   self->states = g_malloc0 (size * config->n_nodes);
   for (guint i = 0; i < config->n_nodes; i++)
     {
       elector_rng_seed ((ElectorRng *) (gpointer) (self->states + i * size), seed, i + 1);
       self->nodes[i].wake_time = self->nodes[i].quiet_until = ELECTOR_NEVER;
-      for (guint timer = 0; timer < ELECTOR_MAX_TIMERS; timer++)
+      for (guint timer = 0; timer < config->protocol->timers.length; timer++)
         self->nodes[i].deadlines[timer] = ELECTOR_NEVER;
     }
   self->client.written = g_array_new (FALSE, TRUE, sizeof (ElectorWritten));
   self->client.pending = g_array_new (FALSE, TRUE, sizeof (ElectorPendingWrite));
   self->held = g_array_new (FALSE, FALSE, sizeof (ElectorEvent));
-  elector_effects_init (&self->effects, config->n_nodes);
+  elector_effects_init_for (&self->effects, config);
   self->sink = sink;
   self->sink_data = sink_data;
 }
@@ -53,14 +71,16 @@ elector_world_copy (ElectorWorld *self, const ElectorWorld *other)
   memset (&self->network, 0, sizeof self->network);
   elector_network_copy (&self->network, &other->network);
   elector_queue_copy (&self->queue, &other->queue);
-  self->nodes = g_memdup2 (other->nodes, n * sizeof *other->nodes);
+  self->nodes = g_memdup2 (other->nodes, get_nodes_size (&other->config));
+  link_deadlines (self);
   self->states = g_memdup2 (other->states, n * other->state_size);
   self->flights = g_memdup2 (other->flights, other->flights_capacity * sizeof *other->flights);
   self->free_slots = g_memdup2 (other->free_slots, other->flights_capacity * sizeof *other->free_slots);
   self->client.written = g_array_copy (other->client.written);
   self->client.pending = g_array_copy (other->client.pending);
   self->held = g_array_copy (other->held);
-  elector_effects_init (&self->effects, n);
+  self->error = other->error != NULL ? g_error_copy (other->error) : NULL;
+  elector_effects_init_for (&self->effects, &self->config);
   self->sink = NULL;
   self->sink_data = NULL;
 }
@@ -73,6 +93,7 @@ elector_world_clear (ElectorWorld *self)
   g_clear_pointer (&self->client.written, g_array_unref);
   g_clear_pointer (&self->client.pending, g_array_unref);
   elector_effects_clear (&self->effects);
+  g_clear_error (&self->error);
   g_clear_pointer (&self->nodes, g_free);
   g_clear_pointer (&self->states, g_free);
   g_clear_pointer (&self->flights, g_free);
@@ -84,11 +105,12 @@ elector_world_clear (ElectorWorld *self)
  * does not touch the queue: the wake-up comes, finds nothing due, and is queued anew. --- */
 
 static ElectorTime
-earliest_deadline (const ElectorWorldNode *node, guint *timer)
+earliest_deadline (const ElectorWorld *self, const ElectorWorldNode *node, guint *timer)
 {
   ElectorTime earliest = ELECTOR_NEVER;
+  guint n_timers = self->config.protocol->timers.length;
 
-  for (guint i = 0; i < ELECTOR_MAX_TIMERS; i++)
+  for (guint i = 0; i < n_timers; i++)
     if (node->deadlines[i] < earliest)
       {
         earliest = node->deadlines[i];
@@ -103,7 +125,7 @@ elector_world_wake_sooner (ElectorWorld *self, ElectorNodeId id)
   ElectorWorldNode *node = &self->nodes[id - 1];
   guint timer;
 
-  node->quiet_until = earliest_deadline (node, &timer);
+  node->quiet_until = earliest_deadline (self, node, &timer);
   if (node->quiet_until == ELECTOR_NEVER || node->wake_time <= node->quiet_until)
     return;
   node->wake_time = MAX (node->quiet_until, self->time);
@@ -156,12 +178,28 @@ apply_effect (ElectorWorld *self, ElectorNodeId id, ElectorRecord *effect, guint
   elector_world_change_status (self, effect);
 }
 
+/* Stops the world because a step of this node has failed. */
+static G_GNUC_NO_INLINE void
+stop (ElectorWorld *self, ElectorNodeId node)
+{
+  g_autofree char *time = elector_config_format_clock (&self->config, self->time);
+
+  self->error = elector_effects_take_error (&self->effects, &self->config, node);
+  /* Translators: a time, followed by an error message */
+  g_prefix_error (&self->error, _("At %s, "), time);
+}
+
 void
 elector_world_run_step (ElectorWorld *self, ElectorInput *input, guint32 cause)
 {
   input->config = &self->config;
   self->effects.length = 0;
   self->config.protocol->step (elector_world_get_state (self, input->node), input, &self->effects);
+  if (G_UNLIKELY (self->effects.failure != NULL))
+    {
+      stop (self, input->node);
+      return;
+    }
   for (guint i = 0; i < self->effects.length; i++)
     apply_effect (self, input->node, &self->effects.items[i], cause);
   elector_world_ensure_wake (self, input->node);
@@ -181,7 +219,7 @@ void
 elector_world_boot (ElectorWorld *self)
 {
   elector_world_emit (self, &(ElectorRecord) { .kind = ELECTOR_RECORD_START, .a = self->config.n_nodes });
-  for (guint i = 1; i <= self->config.n_nodes; i++)
+  for (guint i = 1; i <= self->config.n_nodes && self->error == NULL; i++)
     elector_world_happen (self, ELECTOR_RECORD_BOOT, ELECTOR_INPUT_BOOT, (ElectorNodeId) i);
 }
 
@@ -199,7 +237,7 @@ wake (ElectorWorld *self, const ElectorEvent *event)
   node->wake_order = 0;
   if (!elector_status_is_up (&node->status))
     return FALSE;
-  if (earliest_deadline (node, &input.timer) > self->time)
+  if (earliest_deadline (self, node, &input.timer) > self->time)
     {
       elector_world_ensure_wake (self, event->node);
       return FALSE;
@@ -232,6 +270,8 @@ get_next_event_time (ElectorWorld *self)
 ElectorTime
 elector_world_get_next_time (ElectorWorld *self)
 {
+  if (self->error != NULL)
+    return ELECTOR_NEVER;
   return MIN (get_next_fault_time (self), get_next_event_time (self));
 }
 
@@ -257,6 +297,8 @@ process (ElectorWorld *self, const ElectorEvent *event)
 gboolean
 elector_world_step (ElectorWorld *self, ElectorTime until)
 {
+  if (G_UNLIKELY (self->error != NULL))
+    return FALSE;
   for (;;)
     {
       ElectorTime fault_time = get_next_fault_time (self), event_time = get_next_event_time (self);
@@ -283,7 +325,8 @@ elector_world_step (ElectorWorld *self, ElectorTime until)
 void
 elector_world_set_time (ElectorWorld *self, ElectorTime time)
 {
-  self->time = MAX (self->time, time);
+  if (self->error == NULL)
+    self->time = MAX (self->time, time);
 }
 
 void

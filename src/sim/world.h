@@ -3,7 +3,9 @@
 /* The complete state of a simulated system: nodes, links, what is on its way, generator and clock.
  *
  * A world is one value: elector_world_copy() gives a second one that goes on exactly like the first.
- * It is driven by events, never by ticks: what it costs depends on what happens. */
+ * It is driven by events, never by ticks: what it costs depends on what happens.
+ *
+ * If a step fails, the world sets its error and stops: nothing happens any more, and the clock stands still. */
 
 #pragma once
 
@@ -17,7 +19,7 @@
 
 typedef struct
 {
-  ElectorTime deadlines[ELECTOR_MAX_TIMERS]; /* ELECTOR_NEVER: not running */
+  ElectorTime *deadlines;                    /* one for each timer; ELECTOR_NEVER: not running */
   ElectorTime quiet_until;                   /* none of them comes before; it may be long past */
   ElectorTime wake_time;                     /* when the queued wake-up comes, or ELECTOR_NEVER */
   guint64 wake_order;                        /* how to recognize it; others are stale */
@@ -42,9 +44,10 @@ typedef struct
   ElectorTime time;
   guint64 n_events; /* how many have happened, faults included */
   gboolean is_held; /* only faults happen */
+  GError *error;    /* of the step that failed, or NULL; owned */
   ElectorRng rng;   /* the network's; each node has its own */
   ElectorQueue queue;
-  ElectorWorldNode *nodes; /* node i at [i - 1] */
+  ElectorWorldNode *nodes; /* node i at [i - 1]; their deadlines follow in the same allocation */
   guint8 *states;          /* the protocol's states, state_size each */
   gsize state_size;        /* elector_protocol_get_state_size() */
 

@@ -201,7 +201,7 @@ test_copy (void)
       elector_state_fold (&copy, record);
     }
   elector_fixture_advance_state (&copy, 4 * ELECTOR_SEC);
-  g_assert_cmpmem (copy.nodes, 5 * sizeof *copy.nodes, fixture->state.nodes, 5 * sizeof *copy.nodes);
+  elector_fixture_assert_same_nodes (&copy, &fixture->state);
   g_assert_cmpmem (copy.judge.findings, sizeof copy.judge.findings, fixture->state.judge.findings,
                    sizeof copy.judge.findings);
   g_assert_cmpint (copy.leaderless, ==, fixture->state.leaderless);

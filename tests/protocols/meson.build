@@ -61,6 +61,37 @@ test('example', python,
   timeout: test_timeout,
 )
 
+# A large protocol that is registered at run time.
+relay_lib = static_library('elector-relay', 'relay.c', dependencies: core_dep)
+
+foreach name, dependencies : {'registration': [], 'relay': [checker_dep, export_dep]}
+  test(name,
+    executable('test-' + name, 'test-@0@.c'.format(name),
+      dependencies: [fixture_dep, dependencies],
+      link_with: relay_lib,
+    ),
+    env: test_env,
+    protocol: 'tap',
+    suite: 'protocols',
+    timeout: test_timeout,
+  )
+endforeach
+
+test('relay-cli', python,
+  args: [
+    files('test-relay-cli.py'),
+    executable('elector-cli-relay', 'relay-register.c',
+      objects: elector_cli.extract_all_objects(recursive: false),
+      dependencies: cli_deps,
+      link_with: relay_lib,
+    ),
+  ],
+  env: test_env,
+  protocol: 'tap',
+  suite: 'protocols',
+  timeout: test_timeout,
+)
+
 # meson compile raft-100000: a hundred thousand random runs of Raft, instead of the ten thousand of the tests.
 run_target('raft-100000',
   command: ['env', 'ELECTOR_TEST_RUNS=100000', protocols_programs['raft-random'],

@@ -7,6 +7,7 @@ foreach name : [
   'run',
   'run-file',
   'scenario',
+  'vocabulary',
 ]
   test(name,
     executable('test-' + name, 'test-@0@.c'.format(name),

@@ -209,7 +209,8 @@ static void
 test_timers (void)
 {
   ElectorProtocol protocol = { .timers.length = 3, .quiet_timers = 1 << 2 };
-  ElectorNodeState node = { .deadlines = { ELECTOR_NEVER, 600, 100 }, .started = { 0, 200, 100 } };
+  ElectorNodeState node = { .deadlines = (ElectorTime[]) { ELECTOR_NEVER, 600, 100 },
+                            .started = (ElectorTime[]) { 0, 200, 100 } };
 
   g_assert_cmpfloat (elector_timer_find_fraction (&protocol, &node, 200), ==, 1);
   g_assert_cmpfloat (elector_timer_find_fraction (&protocol, &node, 500), ==, 0.25);
