@@ -46,7 +46,8 @@ look_ahead (ElectorSimulation *self)
     }
   if (self->ahead == NULL)
     self->ahead = elector_run_new_ahead (self->run);
-  if (elector_run_get_time (self->ahead) >= target - reach / 2 || elector_run_is_recorded (self->ahead))
+  if (elector_run_get_time (self->ahead) >= target - reach / 2 || elector_run_is_recorded (self->ahead)
+      || elector_run_get_error (self->ahead) != NULL)
     return;
   g_clear_pointer (&self->table, elector_pace_free);
   elector_simulation_run_to (self, self->ahead, target, deadline);
@@ -117,7 +118,7 @@ elector_simulation_has_next_beat (ElectorSimulation *self)
   look_ahead (self);
   beats = elector_simulation_get_beats (self);
   return elector_simulation_count_beats (self) < elector_beats_get_length (beats)
-         || (!elector_run_is_recorded (self->ahead)
+         || (!elector_run_is_recorded (self->ahead) && elector_run_get_error (self->ahead) == NULL
              && elector_run_get_time (self->ahead) < self->state.time + get_reach (self) / 2);
 }
 

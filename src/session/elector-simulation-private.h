@@ -50,6 +50,7 @@ struct _ElectorSimulation
   gpointer relay_data;
 
   gboolean forgets; /* as was last told */
+  gboolean failed;  /* the cursor is at a step that has failed */
 };
 
 void elector_simulation_move (ElectorSimulation *self, guint position, ElectorTime time);

@@ -19,7 +19,8 @@ enum
   PROP_SCENARIO = ELECTOR_PLAYER_N_PROPS,
   PROP_TRACE,
   PROP_LATE,
-  PROP_FORGETS
+  PROP_FORGETS,
+  PROP_ERROR
 };
 
 static void elector_simulation_player_init (ElectorPlayerInterface *iface);
@@ -67,6 +68,9 @@ elector_simulation_get_property (GObject *object, guint prop_id, GValue *value, 
       break;
     case PROP_FORGETS:
       g_value_set_boolean (value, self->forgets);
+      break;
+    case PROP_ERROR:
+      g_value_set_boxed (value, elector_simulation_get_error (self));
       break;
     case ELECTOR_PLAYER_PROP_PACE:
       g_value_set_double (value, self->pace);
@@ -153,6 +157,8 @@ elector_simulation_class_init (ElectorSimulationClass *klass)
   g_object_class_install_property (object_class, PROP_LATE, g_param_spec_boolean ("late", NULL, NULL, FALSE, readable));
   g_object_class_install_property (object_class, PROP_FORGETS,
                                    g_param_spec_boolean ("forgets", NULL, NULL, FALSE, readable));
+  g_object_class_install_property (object_class, PROP_ERROR,
+                                   g_param_spec_boxed ("error", NULL, NULL, G_TYPE_ERROR, readable));
   elector_player_override_properties (object_class);
 
   g_signal_new ("branched", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
@@ -197,6 +203,20 @@ note (ElectorSimulation *self, gboolean *told, gboolean value, const char *prope
   g_object_notify (G_OBJECT (self), property);
 }
 
+/* The error of the step that has failed at the cursor, or NULL. Borrowed. */
+const GError *
+elector_simulation_get_error (ElectorSimulation *self)
+{
+  return self->failed ? elector_run_get_error (self->run) : NULL;
+}
+
+/* Limits a time for the cursor to the end of a run that has failed. */
+static ElectorTime
+limit_time (ElectorSimulation *self, ElectorTime time)
+{
+  return elector_run_get_error (self->run) != NULL ? MIN (time, elector_run_get_time (self->run)) : time;
+}
+
 /* Puts the cursor after the first position records, at time; both fit each other. When another branch has just become
  * the current one, and its run is not shown yet, the branch keeps its own cursor. */
 static void
@@ -207,10 +227,12 @@ place (ElectorSimulation *self, guint position, ElectorTime time)
   guint before = self->state_position;
   gboolean could_step_back = elector_simulation_can_step_back (self);
 
-  elector_trace_seek (trace, &self->state, &self->state_position, position, time);
+  elector_trace_seek (trace, &self->state, &self->state_position, position, limit_time (self, time));
   if (elector_branch_get_run (branch) == self->run)
     elector_branch_move (branch, self->state_position, self->state.time);
   note (self, &self->forgets, elector_trace_get_first (trace) > 0, "forgets");
+  note (self, &self->failed,
+        elector_run_get_error (self->run) != NULL && self->state_position == elector_trace_get_length (trace), "error");
   if (before != position)
     update_nodes (self);
   if (could_step_back != elector_simulation_can_step_back (self))
@@ -254,13 +276,14 @@ elector_simulation_show (ElectorSimulation *self, guint position, ElectorTime ti
   elector_state_clear (&self->state);
   elector_state_init (&self->state, elector_trace_get_config (trace), elector_scenario_get_network (scenario));
   self->state_position = G_MAXUINT;
-  elector_trace_seek (trace, &self->state, &self->state_position, position, time);
+  elector_trace_seek (trace, &self->state, &self->state_position, position, limit_time (self, time));
   make_nodes (self, elector_scenario_get_config (scenario)->n_nodes);
 
   g_object_freeze_notify (G_OBJECT (self));
   if (other_scenario)
     g_object_notify (G_OBJECT (self), "scenario");
   g_object_notify (G_OBJECT (self), "trace");
+  note (self, &self->failed, FALSE, "error"); /* that was the error of another run */
   g_object_notify (G_OBJECT (self), "can-step-back");
   place (self, position, time);
   g_object_thaw_notify (G_OBJECT (self));
@@ -464,6 +487,8 @@ elector_simulation_update (ElectorSimulation *self)
   gboolean ends, reached = TRUE, moves;
   double passed;
 
+  if (self->playing && self->failed)
+    change_playing (self, FALSE);
   if (!self->playing)
     return;
   passed = (double) (self->clock (self->clock_data) - self->base_real);
@@ -497,7 +522,7 @@ elector_simulation_update (ElectorSimulation *self)
   note_late (self, !reached);
   if (!reached)
     rebase (self);
-  if (reached && ends)
+  if ((reached && ends) || self->failed)
     change_playing (self, FALSE);
 }
 

@@ -24,7 +24,8 @@ typedef gint64 (*ElectorClock) (gpointer user_data);
 typedef gboolean (*ElectorRelay) (const ElectorFault *fault, gpointer user_data);
 
 /* An ElectorPlayer. Properties: "scenario" (set it to start anew), "trace" (changes with the run), "late" (boolean: the
- * chosen speed is more than this computer manages), "forgets" (boolean: the beginning of the run is not kept any more).
+ * chosen speed is more than this computer manages), "forgets" (boolean: the beginning of the run is not kept any more),
+ * "error" (GError: of the step that has failed at the cursor, or NULL; the cursor cannot pass it).
  * Signal "branched" (): an intervention has made a branch. */
 ElectorSimulation *elector_simulation_new (ElectorScenario *scenario);
 
@@ -49,6 +50,7 @@ void elector_simulation_update (ElectorSimulation *self);
 
 const ElectorState *elector_simulation_get_state (ElectorSimulation *self);
 const ElectorNetwork *elector_simulation_get_network (ElectorSimulation *self);
+const GError *elector_simulation_get_error (ElectorSimulation *self);
 guint elector_simulation_get_position (ElectorSimulation *self);
 
 const ElectorBeats *elector_simulation_get_beats (ElectorSimulation *self);

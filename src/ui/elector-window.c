@@ -482,6 +482,12 @@ can_undo_cb (ElectorWindow *self)
 }
 
 static void
+step_error_cb (ElectorWindow *self)
+{
+  elector_window_complain (self, elector_simulation_get_error (self->simulation));
+}
+
+static void
 follow_player (ElectorWindow *self, ElectorPlayer *player)
 {
   g_signal_connect_object (player, "notify::can-step-back", G_CALLBACK (update_actions), self, G_CONNECT_SWAPPED);
@@ -753,6 +759,7 @@ elector_window_init (ElectorWindow *self)
 
   follow_player (self, ELECTOR_PLAYER (self->simulation));
   follow_player (self, ELECTOR_PLAYER (self->showdown));
+  g_signal_connect_object (self->simulation, "notify::error", G_CALLBACK (step_error_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (self->simulation, "notify::forgets", G_CALLBACK (forgets_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (self->simulation, "notify::scenario", G_CALLBACK (update_scenario_button), self,
                            G_CONNECT_SWAPPED);

@@ -142,6 +142,22 @@ test('example-window', xrun,
   timeout: test_timeout,
 )
 
+# The window with a large algorithm that is registered at run time, and whose steps can fail.
+test('relay-window', xrun,
+  args: [
+    '-b',
+    executable('test-relay-window', 'test-relay-window.c', '../protocols/relay-register.c',
+      dependencies: [ui_dep, fixture_dep],
+      link_with: [ui_fixture_lib, run_fixture_lib, relay_lib],
+    ),
+    '--tap',
+  ],
+  env: ui_test_env,
+  protocol: 'tap',
+  suite: 'ui',
+  timeout: test_timeout,
+)
+
 # The real program on a real bus.
 end_to_end_env = test_env
 end_to_end_env.set('GSETTINGS_SCHEMA_DIR', meson.project_build_root() / 'data')

@@ -263,11 +263,7 @@ elector_lab_page_open (ElectorLabPage *self, ElectorExperiment *experiment)
 static void
 choose_protocol (ElectorLabPage *self, const ElectorProtocol *protocol)
 {
-  guint i = 0;
-
-  while (elector_registry_get_protocol (i) != protocol)
-    i++;
-  gtk_drop_down_set_selected (self->algorithm, i);
+  gtk_drop_down_set_selected (self->algorithm, (guint) elector_registry_get_index (protocol));
 }
 
 /* Asks whether something can go wrong after the end of a run. */

@@ -267,7 +267,9 @@ show_answer (ElectorQuestionView *self)
 {
   const ElectorSearchVerdict *verdict = &self->verdict;
   g_autofree char *answer = elector_answer_format (verdict);
-  g_autofree char *sentence = elector_answer_explain (&self->search, verdict);
+  g_autofree char *sentence = verdict->outcome == ELECTOR_OUTCOME_FAILED
+                                ? elector_explorer_format_verdict (self->done)
+                                : elector_answer_explain (&self->search, verdict);
   g_autofree char *states = elector_format_count (verdict->n_states), *method = NULL;
 
   gtk_label_set_label (self->answer, answer);
@@ -349,6 +351,8 @@ finished_cb (GObject *source, GAsyncResult *task, gpointer user_data)
       self->done = g_steal_pointer (&explorer);
       show_answer (self);
     }
+  else if (self->rule != QUESTION && verdict.outcome == ELECTOR_OUTCOME_FAILED) /* it is not remembered */
+    ask_rules (self, (guint) self->rule + 1);
   else if (self->rule != QUESTION && verdict.outcome != ELECTOR_OUTCOME_CANCELLED)
     ask_rules (self, (guint) self->rule);
 }
@@ -478,7 +482,7 @@ add_rest (ElectorQuestionView *self)
 static void
 ask_rules (ElectorQuestionView *self, guint first)
 {
-  if (self->start != NULL || self->verdict.vacant)
+  if (self->start != NULL || self->verdict.vacant || self->verdict.outcome == ELECTOR_OUTCOME_FAILED)
     return;
   for (guint rule = first; rule < self->search.config.protocol->n_rules; rule++)
     {

@@ -24,7 +24,7 @@ elector_answer_show (GtkWidget *widget, const ElectorSearch *search, const Elect
   gboolean wrong = found && elector_search_promises (search, verdict->broken)
                    && elector_config_find_sacrifice (&search->config, verdict->broken) == NULL;
 
-  elector_css_class_set (widget, "error", wrong);
+  elector_css_class_set (widget, "error", wrong || verdict->outcome == ELECTOR_OUTCOME_FAILED);
   elector_css_class_set (widget, "warning", found && !wrong);
   elector_css_class_set (widget, "success", verdict->outcome == ELECTOR_OUTCOME_HOLDS && !verdict->vacant);
 }
@@ -46,6 +46,8 @@ elector_answer_format (const ElectorSearchVerdict *verdict)
     return g_strdup (_("Yes, from the start."));
   if (verdict->outcome == ELECTOR_OUTCOME_FOUND)
     return g_strdup_printf (ngettext ("Yes, in %u step.", "Yes, in %u steps.", verdict->n_moves), verdict->n_moves);
+  if (verdict->outcome == ELECTOR_OUTCOME_FAILED)
+    return g_strdup (_("Unknown: the algorithm fails."));
   return g_strdup (verdict->outcome == ELECTOR_OUTCOME_HOLDS ? _("No.") : _("Not found so far."));
 }
 

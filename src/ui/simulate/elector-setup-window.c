@@ -211,9 +211,8 @@ scenario_cb (ElectorSetupWindow *self)
   g_autofree char *seed = g_strdup_printf ("%" PRIu64, elector_scenario_get_seed (scenario));
 
   self->updating = TRUE;
-  for (guint i = 0; i < elector_registry_get_n_protocols (); i++)
-    if (elector_registry_get_protocol (i) == config->protocol)
-      adw_combo_row_set_selected (self->algorithm, i);
+  if (elector_registry_get_index (config->protocol) >= 0)
+    adw_combo_row_set_selected (self->algorithm, (guint) elector_registry_get_index (config->protocol));
   gtk_spin_button_set_range (self->nodes, 1, MAX (config->n_nodes, NODES_MAX));
   gtk_spin_button_set_value (self->nodes, config->n_nodes);
   adw_action_row_set_subtitle (ADW_ACTION_ROW (self->algorithm), _(config->protocol->summary));
