@@ -108,18 +108,19 @@ foreach language : ['', 'de']
   )
 endforeach
 
-# The layout with GNOME's default font, whose lines are taller than DejaVu's.
+# The layout with GNOME's default font, whose lines are taller than DejaVu's. It is skipped without that font. It does
+# not use TAP, because GLib prints a plan for each -p.
 cantarell_env = ui_test_env
 cantarell_env.set('XRUN_FONT', 'Cantarell 11')
+needs_cantarell = 'fc-list -q Cantarell || exit 77; exec "$@"'
 test('window-cantarell', xrun,
   args: [
-    '-b', ui_programs['window'], '--tap',
+    '-b', 'sh', '-c', needs_cantarell, 'sh', ui_programs['window'],
     '-p', '/window/diagram-height',
     '-p', '/window/hall',
     '-p', '/window/layout',
   ],
   env: cantarell_env,
-  protocol: 'tap',
   suite: 'ui',
   timeout: test_timeout,
 )
