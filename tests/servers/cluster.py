@@ -26,6 +26,7 @@ class Cluster:
     lower_layers = ()  # The processes that store the lock.
     dated_logs = True  # Whether log lines carry a year.
     undecidable = ()  # The causes that the member logs alone cannot show.
+    looks_like = {}  # Maps a cause to another one that leaves the same lines in every log.
     elects_during_setup = False  # Whether bootstrap() itself causes a leader change.
     campaign = ((None, ()),)  # The number of faults (None: each kind once) and the settings of each parallel cluster.
     member_logs = [f"{member}.log" for member in MEMBERS]

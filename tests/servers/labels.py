@@ -19,8 +19,9 @@ def timestamp(seconds, dated=True):
 
 def incident(recording, loss, undecidable):
     dated = SYSTEMS[recording["system"]].dated_logs
+    causes = truth.accepted_causes(recording, loss) + ["unknown"] * (loss.cause in undecidable)
     label = {"from": timestamp(loss.earliest, dated), "to": timestamp(loss.latest, dated),
-             "causes": [loss.cause] + ["unknown"] * (loss.cause in undecidable) if loss.cause else ANY_CAUSE,
+             "causes": causes if loss.cause else ANY_CAUSE,
              "old_leader": truth.names(recording, [loss.old_leader]),
              "new_leader": truth.names(recording, loss.new_leaders)}
     if loss.cause in NEEDS_NO_REMEDY:

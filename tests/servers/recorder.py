@@ -30,11 +30,23 @@ def settle(cluster, observer):
     return wait_for("a healthy cluster", healthy_leader, 180)
 
 
+def await_first_leader(cluster, observer):
+    """Fails at once if a member exits, as it does when it rejects a setting."""
+    def leader():
+        for member in MEMBERS:
+            if not cluster.processes[member].running:
+                raise RuntimeError(f"{member} did not start; see {cluster.logs / member}.log")
+        return observer.stable_leader()
+
+    wait_for("the first leader", leader, 180)
+
+
 def run(cluster, steps, seed):
     generator = random.Random(seed)
     applied = []
     cluster.bootstrap()
     with Observer(cluster) as observer:
+        await_first_leader(cluster, observer)
         leader = settle(cluster, observer)
         aliases = {member: cluster.aliases(member) for member in MEMBERS}
         for kind, duration in steps:

@@ -42,7 +42,8 @@ def judge(incident, loss, recording):
     claims = [(incident.get("old_leader"), truth.names(recording, [loss.old_leader])),
               (incident.get("new_leader"), truth.names(recording, loss.new_leaders))]
     if loss.cause:
-        claims.append((None if incident["cause"] == "unknown" else incident["cause"], [loss.cause]))
+        cause = None if incident["cause"] == "unknown" else incident["cause"]
+        claims.append((cause, truth.accepted_causes(recording, loss)))
     if any(claim is not None and claim not in accepted for claim, accepted in claims):
         return "wrong"
     return "unknown" if any(claim is None for claim, _ in claims) else "right"

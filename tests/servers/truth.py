@@ -33,6 +33,12 @@ def names(recording, members):
     return [name for member in members for name in (member, *recording["aliases"][member])]
 
 
+def accepted_causes(recording, loss):
+    """Returns the causes that count as right for an explained loss, the best one that the logs allow first."""
+    twin = SYSTEMS[recording["system"]].looks_like.get(loss.cause)
+    return [twin, loss.cause] if twin else [loss.cause]
+
+
 def tenures(observations):
     """A tenure ends when its leader denies leading, exits, or is succeeded. A stale claim starts none."""
     found = []

@@ -31,7 +31,7 @@ class Vault(Cluster):
 
     def version(self):
         settings = [f"{name}={value}" for name, value in ENVIRONMENT.items()]
-        return " ".join(first_line("env", *settings, "vault", "version").split()[:2])
+        return " ".join(first_line("env", *settings, "vault", "version").split()[:2]).rstrip(",")
 
     def bootstrap(self):
         for member in MEMBERS:

@@ -22,6 +22,7 @@ class ZooKeeper(Cluster):
     durations = (16.0, 22.0)
     quiet_period = 11.0
     poll_interval = 0.2
+    looks_like = {"shutdown": "crash"}  # ZooKeeper logs nothing on SIGTERM.
 
     def ports(self, host):
         """Returns the client, quorum and election ports."""
