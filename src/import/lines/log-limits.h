@@ -18,8 +18,9 @@
 /* Layers of compression and archives around a log. A .tar.gz file has two. */
 #define ELECTOR_LOG_MAX_NESTING 8
 
-/* A file may expand to this multiple of its size. All files together may exceed that by the allowance. */
-#define ELECTOR_LOG_MAX_EXPANSION_RATIO 1000
+/* A file may expand to this multiple of its size. All files together may exceed that by the allowance. The ratio
+ * must stay well below gzip's maximum of about 1030, or a gzip file of zeros would be refused only after gigabytes. */
+#define ELECTOR_LOG_MAX_EXPANSION_RATIO 700
 #define ELECTOR_LOG_EXPANSION_ALLOWANCE (G_GUINT64_CONSTANT (256) << 20)
 
 /* Nesting of arrays and objects. A record that nests more deeply is treated as cut off there. */

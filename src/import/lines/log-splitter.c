@@ -93,6 +93,19 @@ find_next (ElectorSpan block, char byte, const char *previous)
   return found != NULL ? found : block.end;
 }
 
+/* A shortcut for runs of empty lines, which matter only inside a record that spans lines. */
+static inline void
+skip_empty_lines (ElectorLogSplitter *self, ElectorSpan *block)
+{
+  const char *start = block->start;
+
+  if (self->json.in_record || self->csv.row->len > 0)
+    return;
+  while (elector_span_skip (block, "\n\n\n\n\n\n\n\n"))
+    continue;
+  self->number = (guint32) MIN ((guint64) self->number + (block->start - start), G_MAXUINT32);
+}
+
 /* LF, CRLF and CR end a line. A run of NUL bytes ends a record, but not the line. */
 void
 elector_log_splitter_feed (ElectorLogSplitter *self, ElectorSpan block)
@@ -127,6 +140,8 @@ elector_log_splitter_feed (ElectorLogSplitter *self, ElectorSpan block)
           block.start++;
       else if (self->number < G_MAXUINT32)
         self->number++;
+      if (piece.end == lf)
+        skip_empty_lines (self, &block);
     }
 }
 

@@ -82,7 +82,7 @@ test_expansion (void)
   g_autoptr (GString) data = compress_data (repeat (frame, 1000), ARCHIVE_FILTER_GZIP);
   g_autoptr (Reading) reading = read_data (data);
 
-  assert_refused (reading, "expansion limit of 1000 times");
+  assert_refused (reading, "expansion limit of 700 times");
 }
 
 static void

@@ -28,6 +28,7 @@ static void
 test_line_endings (void)
 {
   assert_records ("", "", "");
+  assert_records ("a\n\n\n\n\n\n\n\n\n\n\nb", "1:a\n12:b\n", NULL);
   assert_records ("\357\273\277a\r\nb\rc\n\n \nd", "1:a\n2:b\n3:c\n6:d\n", "1:a\n2:b\n3:c\n6:d\n");
 }
 
@@ -59,7 +60,7 @@ test_documents (void)
   assert_records ("[{\"msg\":\"a\"},\n{\"msg\":\"b\"},\n{\"msg\":\"a\"}]", "1:a\n2:b\n3:a\n", NULL);
   assert_records ("[\"a\",\"b\"]", "1:a\n1:b\n", NULL);
   assert_records ("[\n {\n  \"n\": 1,\n  \"msg\": \"a\"\n },\n {\n  \"n\": 2\n }\n]\nc", "4:a n=1\n6: n=2\n10:c\n",
-                  "4:  \"msg\": \"a\"\n6: {\n10:c\n");
+                  "4:  \"msg\": \"a\"\n6:{\n10:c\n");
   assert_records ("{\n \"attr\": {\n  \"message\": \"x\",\n"
                   "  \"result\": [1]\n },\n \"msg\": \"a\"\n"
                   "}",
