@@ -58,7 +58,7 @@ void
 elector_world_schedule (ElectorWorld *self, const ElectorFault *faults, guint n_faults)
 {
   self->faults = faults;
-  self->n_faults = n_faults;
+  self->n_faults = self->error == NULL ? n_faults : 0;
 }
 
 /* Makes self, which is zero or was cleared, a second world that goes on exactly like other, with no sink. */
@@ -178,7 +178,8 @@ apply_effect (ElectorWorld *self, ElectorNodeId id, ElectorRecord *effect, guint
   elector_world_change_status (self, effect);
 }
 
-/* Stops the world because a step of this node has failed. */
+/* Stops the world because a step of this node has failed. It is held and has no faults left, so the event loop needs no
+ * check of its own. */
 static G_GNUC_NO_INLINE void
 stop (ElectorWorld *self, ElectorNodeId node)
 {
@@ -187,6 +188,8 @@ stop (ElectorWorld *self, ElectorNodeId node)
   self->error = elector_effects_take_error (&self->effects, &self->config, node);
   /* Translators: a time, followed by an error message */
   g_prefix_error (&self->error, _("At %s, "), time);
+  self->is_held = TRUE;
+  self->n_faults = self->next_fault;
 }
 
 void
@@ -270,8 +273,6 @@ get_next_event_time (ElectorWorld *self)
 ElectorTime
 elector_world_get_next_time (ElectorWorld *self)
 {
-  if (self->error != NULL)
-    return ELECTOR_NEVER;
   return MIN (get_next_fault_time (self), get_next_event_time (self));
 }
 
@@ -297,8 +298,6 @@ process (ElectorWorld *self, const ElectorEvent *event)
 gboolean
 elector_world_step (ElectorWorld *self, ElectorTime until)
 {
-  if (G_UNLIKELY (self->error != NULL))
-    return FALSE;
   for (;;)
     {
       ElectorTime fault_time = get_next_fault_time (self), event_time = get_next_event_time (self);
