@@ -420,7 +420,8 @@ apply_effects (ElectorModelView *self, guint node, guint input, ElectorModelStep
 
   for (guint i = 0; i < self->effects.length; i++)
     {
-      self->effects.items[i].node = (ElectorNodeId) (node + 1); /* as in the world, whatever a message claims */
+      if (self->effects.items[i].node - 1u >= self->model->n_nodes) /* as in the world, the sender may be left out */
+        self->effects.items[i].node = (ElectorNodeId) (node + 1);
       apply_effect (self, step, input, &self->effects.items[i]);
       if (get_node (self)->term > last_term)
         return FALSE;
