@@ -140,6 +140,11 @@ elector_cli_draw (int argc, char **argv, GError **error)
       || !find_times (&options, &export, elector_scenario_get_until (elector_run_get_scenario (run)), error))
     return ELECTOR_CLI_USAGE;
   elector_cli_advance (run, export.subject == ELECTOR_EXPORT_STAGE ? export.at : export.until);
+  if (elector_run_get_error (run) != NULL)
+    {
+      g_propagate_error (error, g_error_copy (elector_run_get_error (run)));
+      return ELECTOR_CLI_USAGE;
+    }
   export.run = run;
   export.trace = elector_run_get_trace (run);
   bytes = elector_export_make (&export, error);

@@ -282,7 +282,11 @@ make (ElectorExperiment *experiment, const Options *options, GError **error)
 
   if (results == NULL)
     return ELECTOR_CLI_USAGE;
-  elector_results_run (results, (guint) options->n_jobs, NULL);
+  if (!elector_results_run (results, (guint) options->n_jobs, NULL))
+    {
+      g_propagate_error (error, g_error_copy (results->error));
+      return ELECTOR_CLI_USAGE;
+    }
   if (options->shard == NULL)
     print_results (results, options->format);
   else

@@ -120,6 +120,7 @@ typedef struct
   ElectorFault faults[2]; /* what the experiment did: the leader crashed, somebody was told to start an election */
   guint n_faults;
   ElectorTime end; /* when the value was known */
+  GError *error;   /* of a step that failed, or NULL; the caller frees it */
 } ElectorTrial;
 
 gboolean elector_setting_run (const ElectorSetting *self, guint64 seed, ElectorTrial *trial, GCancellable *cancellable);

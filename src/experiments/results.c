@@ -35,6 +35,7 @@ elector_results_new (ElectorExperiment *experiment, guint part, guint n_parts, G
   self->values = g_new0 (gint64, n_settings * self->n);
   self->late = g_new0 (guint8, n_settings * self->n);
   self->by_type = g_new0 (guint64, n_settings * ELECTOR_MAX_MESSAGE_TYPES);
+  self->failed = G_MAXUINT;
   g_mutex_init (&self->lock);
   return self;
 }
@@ -48,6 +49,7 @@ clear_results (gpointer data)
   g_free (self->values);
   g_free (self->late);
   g_free (self->by_type);
+  g_clear_error (&self->error);
   g_mutex_clear (&self->lock);
 }
 
@@ -59,6 +61,24 @@ elector_results_unref (ElectorResults *self)
 
 /* --- Making the runs --- */
 
+/* Takes the error of the i-th run of all. The first run counts, whichever thread is faster. */
+static void
+note_error (ElectorResults *self, guint i, GError *error)
+{
+  g_autofree char *seed = g_strdup_printf ("%" G_GUINT64_FORMAT,
+                                           elector_results_get_seed (self, i / self->experiment->settings->len));
+
+  g_mutex_lock (&self->lock);
+  if (i < self->failed)
+    {
+      g_clear_error (&self->error);
+      g_propagate_prefixed_error (&self->error, g_steal_pointer (&error), _("Seed %s: "), seed);
+      g_atomic_int_set (&self->failed, i);
+    }
+  g_mutex_unlock (&self->lock);
+  g_clear_error (&error);
+}
+
 /* Makes the i-th run of all. The settings take turns, because some take much longer than others: so what has been done
  * tells how long the rest will take. Sums do not depend on the order of what is added. */
 static void
@@ -69,10 +89,15 @@ make_run (gpointer data, guint worker, guint i)
   gsize place = (gsize) setting * self->n + run;
   ElectorTrial trial;
 
-  if (g_cancellable_is_cancelled (self->cancellable)
-      || !elector_setting_run (elector_experiment_get_setting (self->experiment, setting),
-                               elector_results_get_seed (self, run), &trial, self->cancellable))
+  if (g_cancellable_is_cancelled (self->cancellable) || i > (guint) g_atomic_int_get (&self->failed))
     return;
+  if (!elector_setting_run (elector_experiment_get_setting (self->experiment, setting),
+                            elector_results_get_seed (self, run), &trial, self->cancellable))
+    {
+      if (trial.error != NULL)
+        note_error (self, i, trial.error);
+      return;
+    }
   self->values[place] = trial.value;
   self->late[place] = trial.late != FALSE;
   if ((self->experiment->quantity->flags & ELECTOR_QUANTITY_BY_TYPE) != 0)
@@ -86,7 +111,7 @@ make_run (gpointer data, guint worker, guint i)
 }
 
 /* Makes the runs, with n_jobs >= 1 threads, this one being one of them. Returns when all threads have ended: FALSE when
- * it was canceled, and then some runs are missing. Call it once. */
+ * it was canceled or a step failed (see self->error), and then some runs are missing. Call it once. */
 gboolean
 elector_results_run (ElectorResults *self, guint n_jobs, GCancellable *cancellable)
 {

@@ -25,7 +25,9 @@ typedef struct
   guint64 *by_type; /* of setting i at [i * ELECTOR_MAX_MESSAGE_TYPES + type]: sums over its runs */
   const char *producer; /* of a shard that was read: identifies the release that wrote it; interned */
   int n_done;    /* how many have been made, atomic */
-  GMutex lock;   /* of by_type */
+  GError *error; /* of the first run in which a step failed, or NULL */
+  guint failed;  /* the number of that run among all, or G_MAXUINT; atomic */
+  GMutex lock;   /* of by_type and error */
   GCancellable *cancellable; /* borrowed while the runs are made */
 } ElectorResults;
 

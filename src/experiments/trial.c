@@ -87,7 +87,7 @@ read_counts (const Trial *self)
 static void
 add_count (const Trial *self, gboolean skips_quiet, ElectorTrial *trial)
 {
-  guint32 skipped = skips_quiet ? self->world.config.protocol->quiet_messages : 0;
+  guint64 skipped = skips_quiet ? self->world.config.protocol->quiet_messages : 0;
   ElectorCounts counts = read_counts (self);
 
   elector_counts_subtract (&counts, &self->before);
@@ -333,7 +333,8 @@ read_trace (const ElectorSetting *setting, guint64 seed, ElectorTrial *trial)
   trial->value = elector_counts_get (&counts, setting->quantity);
 }
 
-/* Makes one run. The same seed gives the same one. Returns FALSE when it was canceled; trial then says nothing. */
+/* Makes one run. The same seed gives the same one. Returns FALSE when it was canceled or a step failed; trial then has
+ * no value. */
 gboolean
 elector_setting_run (const ElectorSetting *self, guint64 seed, ElectorTrial *trial, GCancellable *cancellable)
 {
@@ -354,9 +355,10 @@ elector_setting_run (const ElectorSetting *self, guint64 seed, ElectorTrial *tri
   else
     run_whole (&state, seed, trial);
   trial->end = state.world.time;
+  trial->error = g_steal_pointer (&state.world.error);
   g_free (state.nodes);
   elector_world_clear (&state.world);
-  if (g_cancellable_is_cancelled (cancellable))
+  if (trial->error != NULL || g_cancellable_is_cancelled (cancellable))
     return FALSE;
   if ((self->quantity->flags & (ELECTOR_QUANTITY_BY_PROPERTY | ELECTOR_QUANTITY_WRITES)) != 0)
     read_trace (self, seed, trial);
@@ -371,6 +373,7 @@ elector_setting_write_scenario (const ElectorSetting *self, guint64 seed)
   ElectorTrial trial;
 
   elector_setting_run (self, seed, &trial, NULL);
+  g_clear_error (&trial.error); /* the scenario shows it */
   parts = write_parts (self, seed, &trial);
   g_free (parts.title);
   g_free (parts.description);

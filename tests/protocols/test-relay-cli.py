@@ -10,6 +10,7 @@ import tempfile
 CLI = sys.argv[1]
 RELAY = ('--algorithm=relay', '--nodes=2')
 FAILURE = 'Relay failed on node 1: dropped baton 39'
+EXPERIMENT = '[elector]\nversion=1\n[experiment]\nmeasure=messages\n[run]\nalgorithm=relay\nnodes=2\nuntil=20s\n'
 
 
 def run(*arguments):
@@ -45,6 +46,21 @@ def test_failed_check():
         result = json.loads(run_failing('check', *RELAY, '--rule=fail', '--format=json', f'--output={path}'))
         assert (result['outcome'], result['error'], len(result['steps'])) == ('error', FAILURE, 80), result
         run_failing('run', path)
+
+
+def test_failed_draw():
+    assert run_failing('draw', *RELAY, '--until=20s', '--rule=fail', '--format=svg', '--output=-') == ''
+
+
+def test_experiment():
+    """An experiment counts all types of messages. If a step fails, it prints no results."""
+    with tempfile.NamedTemporaryFile('w', suffix='.experiment') as file:
+        file.write(EXPERIMENT)
+        file.flush()
+        assert 'BATON-39' in run('experiment', file.name, '--runs=4', '--format=json')
+        file.write('[rules]\nfail=true\n')
+        file.flush()
+        assert run_failing('experiment', file.name, '--runs=4') == ''
 
 
 def main():

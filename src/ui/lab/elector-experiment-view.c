@@ -220,8 +220,12 @@ progress_cb (gpointer user_data)
 static void
 run_thread (GTask *task, gpointer source, gpointer data, GCancellable *cancellable)
 {
-  if (elector_results_run (data, g_get_num_processors (), cancellable))
+  ElectorResults *results = data;
+
+  if (elector_results_run (results, g_get_num_processors (), cancellable))
     g_task_return_boolean (task, TRUE);
+  else if (results->error != NULL)
+    g_task_return_error (task, g_error_copy (results->error));
   else
     g_task_return_error_if_cancelled (task);
 }
@@ -239,7 +243,8 @@ static void
 finished_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
   ElectorExperimentView *self = ELECTOR_EXPERIMENT_VIEW (source);
-  gboolean success = g_task_propagate_boolean (G_TASK (result), NULL);
+  g_autoptr (GError) error = NULL;
+  gboolean success = g_task_propagate_boolean (G_TASK (result), &error);
 
   if (self->pending == NULL || g_task_get_task_data (G_TASK (result)) != self->pending)
     return; /* it was canceled, and the view has gone on */
@@ -252,6 +257,8 @@ finished_cb (GObject *source, GAsyncResult *result, gpointer user_data)
   update_actions (self);
   if (success)
     show_results (self);
+  else
+    gtk_label_set_label (self->status, error->message);
 }
 
 static void
