@@ -56,12 +56,9 @@ subdir('cli')
 subdir('compat')
 subdir('benchmark')
 subdir('fuzz')
-if import('fs').exists('docs/meson.build')
-  subdir('docs')
-endif
-if import('fs').exists('lint/meson.build')
-  subdir('lint')
-endif
+subdir('docs')
+subdir('lint')
+subdir('servers')
 if get_option('gui')
   subdir('ui')
 endif

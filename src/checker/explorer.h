@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* Searches every order in which things can happen to a cluster, within bounds, for a state that breaks a property. What
- * each property and each assumption about time means here stands in elector-cli(1), under CHECKING.
+ * each property and each assumption about time means here stands in docs/model-checking.md.
  *
  * The explorer calls the same step() functions as the simulator. A state consists of what each node knows (without its
  * random generator), its condition and running timers, and the messages under way. The network keeps no order.

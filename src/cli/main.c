@@ -84,7 +84,7 @@ static const Command commands[] = {
   { "draw", elector_cli_draw, N_("draw the stage or the timeline of a run, or write it for other programs") },
   { "check", elector_cli_check, N_("search all orders of events for a broken property") },
   { "experiment", elector_cli_experiment, N_("make many runs and print what was measured in them") },
-  { "merge", elector_cli_merge, N_("join the parts of an experiment that was made on several machines") },
+  { "merge", elector_cli_merge, N_("merge the shards of an experiment") },
   { "list", list, N_("list algorithms, rule switches, parameters and scenarios") },
 };
 

@@ -1,5 +1,5 @@
 # The algorithms, one in a line: the name of its source file, and that of its Python listing, if there is one. The first is
-# run when nobody names one. README.md beside this file tells how to write one.
+# run when nobody names one. docs/writing-an-algorithm.md tells how to write one.
 algorithms = {
   'bully': 'bully_algorithm.py',
   'raft': 'raft_election.py',

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An independent judge: judge.py ELECTOR_CLI [--runs=N] [--algorithm=NAME]... [--first-seed=N]
 
-Plays N random runs of each algorithm with `elector-cli run --format=json`, folds what the lines say as elector-cli(1)
+Plays N random runs of each algorithm with `elector-cli run --format=json`, folds what the lines say as the manual
 defines it, and compares every count, time and verdict with the summary. It shares no code with the program. A run that
 differs is printed as the command that repeats it.
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* As small as an algorithm can be: the example of src/protocols/README.md.
+/* As small as an algorithm can be: the example of docs/writing-an-algorithm.md.
  *
  * A node that has heard nobody for a while says that it leads, again and again. Who hears that follows. Nothing keeps
  * two nodes from saying so at the same time. */
