@@ -1,6 +1,7 @@
 base_sources = files(
   'csv.c',
   'error.c',
+  'escape.c',
   'explorer-crew.c',
   'intern.c',
   'key-reader.c',

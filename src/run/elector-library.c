@@ -42,6 +42,14 @@ char **
 elector_library_list_files (const char *folder_name, const char *ending)
 {
   g_autofree char *folder = elector_library_get_folder (folder_name);
+
+  return elector_library_list_folder (folder, ending);
+}
+
+/* Like elector_library_list_files(), for any folder. */
+char **
+elector_library_list_folder (const char *folder, const char *ending)
+{
   g_autoptr (GDir) dir = g_dir_open (folder, 0, NULL);
   g_autoptr (GPtrArray) ids = g_ptr_array_new ();
   const char *name;

@@ -8,6 +8,7 @@
 
 char *elector_library_get_folder (const char *name);
 char **elector_library_list_files (const char *folder_name, const char *ending);
+char **elector_library_list_folder (const char *folder, const char *ending);
 char **elector_library_list (void);
 GFile *elector_library_find (const char *id);
 ElectorScenario *elector_library_load (const char *id, GError **error);
