@@ -73,7 +73,7 @@ get_regex (GKeyFile *keys, const char *group, const char *key, GError **error)
 {
   g_autofree char *text = g_key_file_get_value (keys, group, key, error);
 
-  return text != NULL ? g_regex_new (text, G_REGEX_OPTIMIZE | G_REGEX_RAW, 0, error) : NULL;
+  return text != NULL ? g_regex_new (text, G_REGEX_OPTIMIZE | G_REGEX_RAW | G_REGEX_DUPNAMES, 0, error) : NULL;
 }
 
 static gboolean
@@ -88,7 +88,7 @@ add_pattern (ElectorLogFormat *self, GKeyFile *keys, const char *group, GError *
     if (strcmp (events[i], event) == 0)
       pattern.kind = (ElectorLogEventKind) i;
   if (pattern.kind == ELECTOR_N_LOG_EVENTS)
-    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("there is no event “%s”"), event);
+    return TRUE;
   pattern.literal = g_key_file_get_value (keys, group, "Contains", error);
   pattern.regex = pattern.literal != NULL ? get_regex (keys, group, "Match", error) : NULL;
   g_array_append_val (self->patterns, pattern);
@@ -138,11 +138,10 @@ elector_log_formats_load (GError **error)
   for (guint i = 0; names[i] != NULL; i++)
     {
       g_autofree char *path = g_strconcat (folder, "/", names[i], ENDING, NULL);
-      ElectorLogFormat *format = load_format (path, error);
+      ElectorLogFormat *format = load_format (path, NULL);
 
-      if (format == NULL)
-        return NULL;
-      g_ptr_array_add (formats, format);
+      if (format != NULL)
+        g_ptr_array_add (formats, format);
     }
   return g_steal_pointer (&formats);
 }

@@ -1,18 +1,32 @@
 subdir('lines')
 
 import_sources = files(
+  'clock-shifts.c',
+  'cluster.c',
   'elector-cluster-log.c',
+  'fact-reader.c',
+  'fact.c',
+  'identities.c',
+  'literal-set.c',
   'log-file.c',
   'log-format.c',
+  'log-match.c',
   'log-moments.c',
+  'log-names.c',
+  'log-set.c',
+  'log-stream.c',
+  'log-system.c',
   'log-trace.c',
+  'membership.c',
+  'stream-order.c',
+  'text-store.c',
 )
 
 import_lib = static_library('elector-import', import_sources,
-  dependencies: [run_dep, json_dep],
+  dependencies: [run_dep, json_dep, log_lines_dep],
 )
 
 import_dep = declare_dependency(
   link_with: import_lib,
-  dependencies: [run_dep, json_dep],
+  dependencies: [run_dep, json_dep, log_lines_dep],
 )

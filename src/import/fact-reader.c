@@ -1,0 +1,505 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "import/fact-reader.h"
+
+#include "base/error.h"
+#include "import/lines/log-entry.h"
+#include "import/literal-set.h"
+#include "import/log-match.h"
+
+#include <glib/gi18n-lib.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* How many lines at each end of a file are searched for a timestamp. */
+#define HEAD_LINES 50
+#define TAIL_LINES 4
+
+/* A warning that repeats one of the last few facts within a second is only counted. */
+#define REPEAT_WINDOW 6
+#define REPEATING_KINDS \
+  (ELECTOR_FACT_BIT (SILENT) | ELECTOR_FACT_BIT (NO_LEADER) | ELECTOR_FACT_BIT (RENEWAL_FAILED) \
+   | ELECTOR_FACT_BIT (LATE_HEARTBEAT) | ELECTOR_FACT_BIT (CLOCK))
+
+/* What a literal of the literal set stands for. */
+typedef struct
+{
+  guint system;
+  const ElectorPattern *pattern; /* NULL: one of the system's "Lines" */
+} Candidate;
+
+/* A stream while its file is being read. */
+typedef struct
+{
+  ElectorLogStream *stream;
+  gboolean is_specific; /* a pattern matched that identifies the system */
+  guint32 term;         /* the last that a line named */
+  guint16 node;         /* likewise */
+  GHashTable *peers;    /* that MEMBER facts have named */
+} OpenStream;
+
+typedef struct
+{
+  ElectorLogContents *contents;
+  GPtrArray *systems;
+  ElectorLiteralSet *literals;
+  GArray *candidates; /* of Candidate, by literal */
+  ElectorProgressFunc progress;
+  gpointer progress_data;
+  ElectorLogEntry entry;
+  guint n_facts;
+  GHashTable *names; /* of the files that have been read */
+
+  ElectorLogSourceFile *file; /* NULL while a file is skipped */
+  GHashTable *open;           /* OpenStream by origin and system */
+  GPtrArray *open_order;      /* the same, owned */
+  ElectorFact head;
+  GString *tail[TAIL_LINES];
+  guint n_records;
+} Reader;
+
+static void
+free_open_stream (gpointer data)
+{
+  OpenStream *self = data;
+
+  g_clear_pointer (&self->stream, elector_log_stream_free);
+  g_hash_table_unref (self->peers);
+  g_free (self);
+}
+
+static guint16
+get_file_index (const Reader *self)
+{
+  return (guint16) (self->contents->files->len - 1);
+}
+
+/* Returns a fact that has nothing but the time and the file of the current entry. */
+static ElectorFact
+stamp_fact (Reader *self, guint32 line)
+{
+  const ElectorLogTime *time = &self->entry.time;
+  ElectorFact fact = { .line = line, .count = 1, .file = get_file_index (self) };
+
+  if (time->detail == ELECTOR_LOG_TIME_NONE)
+    return fact;
+  fact.time = time->usec;
+  fact.stamp = ELECTOR_STAMP_TIME;
+  if (time->detail >= ELECTOR_LOG_TIME_NO_YEAR)
+    fact.stamp |= ELECTOR_STAMP_DATE;
+  if (time->detail == ELECTOR_LOG_TIME_COMPLETE)
+    fact.stamp |= ELECTOR_STAMP_YEAR;
+  if (time->resolution >= ELECTOR_SEC)
+    fact.stamp |= ELECTOR_STAMP_COARSE;
+  if (time->has_zone)
+    {
+      fact.stamp |= ELECTOR_STAMP_ZONE;
+      if (!self->file->has_offset)
+        self->file->offset = time->offset;
+      self->file->has_offset = TRUE;
+    }
+  return fact;
+}
+
+/* --- Facts --- */
+
+static OpenStream *
+open_stream (Reader *self, guint system)
+{
+  guint16 origin = elector_log_identify_text (self->contents, self->entry.origin->str, self->entry.origin->len);
+  gpointer key = GUINT_TO_POINTER (system << 16 | origin);
+  OpenStream *open = g_hash_table_lookup (self->open, key);
+
+  if (open != NULL)
+    return open;
+  open = g_new0 (OpenStream, 1);
+  open->stream = elector_log_stream_new (self->systems->pdata[system], get_file_index (self),
+                                         self->contents->identifiers->pdata[origin]);
+  open->peers = g_hash_table_new (NULL, NULL);
+  g_hash_table_insert (self->open, key, open);
+  g_ptr_array_add (self->open_order, open);
+  return open;
+}
+
+static void
+append_fact (Reader *self, OpenStream *open, const ElectorFact *fact)
+{
+  g_array_append_vals (open->stream->facts, fact, 1);
+  self->n_facts++;
+}
+
+/* Counts a fact in an earlier one that it repeats, and returns whether there was one. */
+static gboolean
+count_repetition (ElectorLogStream *stream, const ElectorFact *fact)
+{
+  guint n = stream->facts->len;
+
+  if (!elector_fact_is (fact, REPEATING_KINDS) || !elector_fact_is_timed (fact))
+    return FALSE;
+  for (guint i = n; i > 0 && i + REPEAT_WINDOW > n; i--)
+    {
+      ElectorFact *earlier = elector_log_stream_get_fact (stream, i - 1);
+
+      if (!elector_fact_is (earlier, REPEATING_KINDS) || earlier->time / ELECTOR_SEC != fact->time / ELECTOR_SEC)
+        break;
+
+      /* A line with an earlier time comes from a log that lists the newest line first, and must be kept for its time.
+       */
+      if (elector_fact_is_like (earlier, fact) && earlier->time <= fact->time)
+        {
+          earlier->count++;
+          return TRUE;
+        }
+    }
+  return FALSE;
+}
+
+/* Whether a fact of a kind that only describes the cluster adds anything to what the stream has. */
+static gboolean
+is_informative (OpenStream *open, const ElectorFact *fact)
+{
+  gboolean is_new_peer = fact->peer != 0 && g_hash_table_add (open->peers, GUINT_TO_POINTER (fact->peer));
+
+  return is_new_peer || open->stream->facts->len == 0 || (fact->member != 0 && fact->member != open->node)
+         || (fact->term != 0 && fact->term != open->term);
+}
+
+/* Adds the facts for the groups that any pattern may have besides its event: names and settings. */
+static void
+add_attributes (Reader *self, OpenStream *open, const ElectorLogMatch *match, const ElectorFact *event)
+{
+  static const ElectorCapture names[] = {
+    [ELECTOR_NAME_DISPLAY] = ELECTOR_CAPTURE_NAME,
+    [ELECTOR_NAME_ADDRESS] = ELECTOR_CAPTURE_ADDRESS,
+    [ELECTOR_NAME_PORT] = ELECTOR_CAPTURE_PORT,
+  };
+  const ElectorFact blank = {
+    .time = event->time, .stamp = event->stamp, .file = event->file, .line = event->line, .member = event->member
+  };
+  guint16 version = elector_log_match_get_identifier (match, ELECTOR_CAPTURE_VERSION);
+
+  for (guint i = 0; i < G_N_ELEMENTS (names); i++)
+    {
+      ElectorFact fact = blank;
+
+      fact.kind = ELECTOR_FACT_NAME;
+      fact.previous = (guint16) i;
+      fact.peer = elector_log_match_get_identifier (match, names[i]);
+      if (fact.peer != 0)
+        append_fact (self, open, &fact);
+    }
+  for (guint i = 0; i < ELECTOR_N_SETTINGS; i++)
+    {
+      ElectorFact fact = blank;
+
+      fact.kind = ELECTOR_FACT_SETTING;
+      fact.previous = (guint16) i;
+      if (elector_log_match_get_setting (match, (ElectorTimerSetting) i, &fact.duration))
+        append_fact (self, open, &fact);
+    }
+  if (version != 0)
+    open->stream->version = self->contents->identifiers->pdata[version];
+  if (match->pattern->product != NULL)
+    open->stream->product = match->pattern->product;
+  elector_log_match_read_members (match, open->stream);
+}
+
+static gboolean
+check_limits (const Reader *self, guint32 line, GError **error)
+{
+  if (self->n_facts > ELECTOR_LOG_MAX_FACTS)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                           _ ("%s:%u: the logs have more than %u lines about leadership; pass a shorter period"),
+                           self->file->name, line, ELECTOR_LOG_MAX_FACTS);
+  if (self->contents->identifiers->len > ELECTOR_LOG_MAX_IDENTIFIERS)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("%s:%u: the logs have more than %u different names and ids"),
+                           self->file->name, line, ELECTOR_LOG_MAX_IDENTIFIERS);
+  return TRUE;
+}
+
+static gboolean
+add_match (Reader *self, const Candidate *candidate, const GMatchInfo *info, const ElectorLogRecord *record,
+           GError **error)
+{
+  const ElectorLogMatch match = { .pattern = candidate->pattern, .info = info, .contents = self->contents };
+  OpenStream *open = open_stream (self, candidate->system);
+  ElectorFact fact = stamp_fact (self, record->number);
+
+  open->is_specific = open->is_specific || !candidate->pattern->is_generic;
+  elector_log_match_fill_fact (&match, &fact);
+  if (fact.kind == ELECTOR_FACT_NAME || fact.kind == ELECTOR_FACT_SETTING)
+    fact.kind = ELECTOR_FACT_NONE; /* add_attributes() makes these */
+
+  if (!elector_fact_is (&fact, ELECTOR_FACTS_ACTIVITY))
+    {
+      if (is_informative (open, &fact))
+        append_fact (self, open, &fact);
+    }
+  else if (!count_repetition (open->stream, &fact))
+    {
+      if (!elector_text_store_add (self->contents->texts, record->raw, record->raw_length, &fact.text, error))
+        return FALSE;
+      append_fact (self, open, &fact);
+    }
+  add_attributes (self, open, &match, &fact);
+  if (fact.member != 0)
+    open->node = fact.member;
+  if (fact.term != 0)
+    open->term = fact.term;
+  return check_limits (self, record->number, error);
+}
+
+/* --- Records --- */
+
+/* Keeps what is needed to tell which period the file covers. */
+static void
+note_edges (Reader *self, const ElectorLogRecord *record)
+{
+  GString *last = self->tail[self->n_records++ % TAIL_LINES];
+
+  if (!elector_fact_is_timed (&self->head) && self->n_records <= HEAD_LINES)
+    {
+      elector_log_entry_parse (&self->entry, record);
+      self->head = stamp_fact (self, record->number);
+    }
+  g_string_truncate (last, 0);
+  g_string_append_len (last, record->content, (gssize) record->content_length);
+  self->file->n_lines = record->number;
+}
+
+/* Tries the candidates of one system, which begin at found[*next], and advances *next past them. Returns the first
+ * whose pattern matches, and its match; or NULL. */
+static const Candidate *
+try_system (Reader *self, const guint *found, guint n_found, guint *next, GMatchInfo **info)
+{
+  const Candidate *first = &g_array_index (self->candidates, Candidate, found[*next]), *matched = NULL;
+  const ElectorLogSystem *system = self->systems->pdata[first->system];
+  gboolean is_eligible = system->literals[0] == NULL || first->pattern == NULL;
+
+  for (; *next < n_found; (*next)++)
+    {
+      const Candidate *candidate = &g_array_index (self->candidates, Candidate, found[*next]);
+
+      if (candidate->system != first->system)
+        break;
+      if (matched != NULL || !is_eligible || candidate->pattern == NULL)
+        continue;
+      if (g_regex_match (candidate->pattern->regex, self->entry.text->str, 0, info))
+        matched = candidate;
+      else
+        g_clear_pointer (info, g_match_info_unref);
+    }
+  return matched;
+}
+
+/* Whether a line that nothing matched is about the elections of a system that the file has shown before. */
+static gboolean
+should_be_understood (const Reader *self)
+{
+  for (guint i = 0; i < MIN (self->open_order->len, self->systems->len); i++)
+    {
+      const OpenStream *open = self->open_order->pdata[i];
+      const GRegex *topic = open->stream->system->topic;
+
+      if (open->is_specific && topic != NULL && g_regex_match (topic, self->entry.text->str, 0, NULL))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+static gboolean
+read_record (const ElectorLogRecord *record, gpointer data, GError **error)
+{
+  Reader *self = data;
+  gboolean is_understood = FALSE;
+  const guint *found;
+  guint n_found;
+
+  if (self->file == NULL)
+    return TRUE;
+  note_edges (self, record);
+  found = elector_literal_set_search (self->literals, record->content, record->content_length, &n_found);
+  if (n_found == 0)
+    return TRUE;
+
+  elector_log_entry_parse (&self->entry, record);
+  for (guint next = 0; next < n_found;)
+    {
+      g_autoptr (GMatchInfo) info = NULL;
+      const Candidate *candidate = try_system (self, found, n_found, &next, &info);
+
+      if (candidate == NULL)
+        continue;
+      if (!add_match (self, candidate, info, record, error))
+        return FALSE;
+      is_understood = TRUE;
+      if (!candidate->pattern->is_generic)
+        break;
+    }
+  if (!is_understood && should_be_understood (self))
+    self->file->n_unknown++;
+  return TRUE;
+}
+
+/* --- Files --- */
+
+static void
+begin_file (const char *name, gpointer data)
+{
+  Reader *self = data;
+
+  self->file = NULL;
+  if (!g_hash_table_add (self->names, g_strdup (name)) || self->contents->files->len == G_MAXUINT16)
+    return;
+  self->file = g_new0 (ElectorLogSourceFile, 1);
+  self->file->name = g_utf8_make_valid (name, -1);
+  g_ptr_array_add (self->contents->files, self->file);
+  self->head = (ElectorFact) { 0 };
+  self->n_records = 0;
+}
+
+static ElectorFact
+stamp_last_line (Reader *self)
+{
+  ElectorFact fact = { 0 };
+
+  for (guint i = 1; i <= MIN (self->n_records, TAIL_LINES) && !elector_fact_is_timed (&fact); i++)
+    {
+      const GString *line = self->tail[(self->n_records - i) % TAIL_LINES];
+      const ElectorLogRecord record = {
+        .raw = line->str, .raw_length = line->len, .content = line->str, .content_length = line->len
+      };
+
+      elector_log_entry_parse (&self->entry, &record);
+      fact = stamp_fact (self, self->file->n_lines);
+    }
+  return fact;
+}
+
+/* Whether a stream has more than lines that other programs could have written. */
+static gboolean
+is_worth_keeping (const OpenStream *open)
+{
+  return open->is_specific && open->stream->facts->len > 0;
+}
+
+/* Some lines of a wrapped log, such as a banner, may lack the wrapper. They do not count as a second origin. */
+static guint
+count_origins (const Reader *self)
+{
+  g_autoptr (GHashTable) origins = g_hash_table_new (NULL, NULL);
+
+  for (guint i = 0; i < self->open_order->len; i++)
+    {
+      const OpenStream *open = self->open_order->pdata[i];
+
+      if (is_worth_keeping (open) && open->stream->origin != NULL)
+        g_hash_table_add (origins, (gpointer) open->stream->origin);
+    }
+  return g_hash_table_size (origins);
+}
+
+static void
+end_file (gpointer data)
+{
+  Reader *self = data;
+  ElectorFact tail;
+
+  if (self->file == NULL)
+    return;
+  tail = stamp_last_line (self);
+  self->file->n_origins = count_origins (self);
+  for (guint i = 0; i < self->open_order->len; i++)
+    {
+      OpenStream *open = self->open_order->pdata[i];
+
+      if (!is_worth_keeping (open))
+        continue;
+      if (self->file->n_origins <= 1)
+        {
+          open->stream->edges[0] = self->head;
+          open->stream->edges[1] = tail;
+        }
+      self->file->has_facts = TRUE;
+      g_ptr_array_add (self->contents->streams, g_steal_pointer (&open->stream));
+    }
+  g_hash_table_remove_all (self->open);
+  g_ptr_array_set_size (self->open_order, 0);
+}
+
+static void
+add_note (const char *message, gpointer data)
+{
+  Reader *self = data;
+
+  g_ptr_array_add (self->contents->notes, g_utf8_make_valid (message, -1));
+}
+
+static void
+report_progress (double fraction, gpointer data)
+{
+  Reader *self = data;
+
+  if (self->progress != NULL)
+    self->progress (fraction, self->progress_data);
+}
+
+/* The literals are numbered by system, and within a system "Lines" come first and the patterns follow in order. */
+static void
+index_literals (Reader *self)
+{
+  for (guint i = 0; i < self->systems->len; i++)
+    {
+      const ElectorLogSystem *system = self->systems->pdata[i];
+      Candidate candidate = { .system = i };
+
+      for (guint j = 0; system->literals[j] != NULL; j++)
+        {
+          elector_literal_set_add (self->literals, system->literals[j]);
+          g_array_append_val (self->candidates, candidate);
+        }
+      for (guint j = 0; j < system->patterns->len; j++)
+        {
+          candidate.pattern = system->patterns->pdata[j];
+          elector_literal_set_add (self->literals, candidate.pattern->literal);
+          g_array_append_val (self->candidates, candidate);
+        }
+    }
+}
+
+/* Reads the inputs into contents. That no line is understood is not an error here. */
+gboolean
+elector_facts_read (ElectorLogContents *contents, GPtrArray *systems, const ElectorLogInput *inputs, guint n_inputs,
+                    ElectorProgressFunc progress, gpointer progress_data, GCancellable *cancellable, GError **error)
+{
+  static const ElectorLogVisitor visitor = {
+    .begin_file = begin_file, .record = read_record, .end_file = end_file, .note = add_note, .progress = report_progress
+  };
+  g_autoptr (ElectorLiteralSet) literals = elector_literal_set_new ();
+  g_autoptr (GArray) candidates = g_array_new (FALSE, FALSE, sizeof (Candidate));
+  g_autoptr (GHashTable) names = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (GHashTable) open = g_hash_table_new (NULL, NULL);
+  g_autoptr (GPtrArray) open_order = g_ptr_array_new_with_free_func (free_open_stream);
+  Reader reader = {
+    .contents = contents,
+    .systems = systems,
+    .literals = literals,
+    .candidates = candidates,
+    .progress = progress,
+    .progress_data = progress_data,
+    .names = names,
+    .open = open,
+    .open_order = open_order,
+  };
+  gboolean is_read;
+
+  index_literals (&reader);
+  elector_log_entry_init (&reader.entry);
+  for (guint i = 0; i < TAIL_LINES; i++)
+    reader.tail[i] = g_string_new (NULL);
+  is_read = elector_log_read (inputs, n_inputs, &visitor, &reader, cancellable, error);
+  for (guint i = 0; i < TAIL_LINES; i++)
+    g_string_free (reader.tail[i], TRUE);
+  elector_log_entry_clear (&reader.entry);
+  return is_read;
+}

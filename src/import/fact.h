@@ -1,0 +1,151 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* A fact is what one log line says about leadership, in terms that do not depend on the system that wrote it. */
+
+#pragma once
+
+#include "base/types.h"
+
+/* docs/log-formats.md describes each kind under its name in a .format file. */
+typedef enum
+{
+  ELECTOR_FACT_NONE,           /* nothing beyond the member's identity and term */
+  ELECTOR_FACT_NAME,           /* peer is an identifier of the member; `previous` is an ElectorNameKind */
+  ELECTOR_FACT_MEMBER,         /* peer belongs to the cluster */
+  ELECTOR_FACT_SETTING,        /* the setting `previous` has the value `duration` */
+  ELECTOR_FACT_START,          /* the process started */
+  ELECTOR_FACT_SIGNAL,         /* it was told to stop */
+  ELECTOR_FACT_STOP,           /* it exited */
+  ELECTOR_FACT_DIED,           /* it was killed, or failed fatally */
+  ELECTOR_FACT_TIMEOUT,        /* it gave up waiting for the leader (peer) or for votes */
+  ELECTOR_FACT_ROLE,           /* it became follower, pre-candidate, candidate or leader */
+  ELECTOR_FACT_ANSWER,         /* it answered peer's vote request */
+  ELECTOR_FACT_VOTE,           /* it received peer's answer */
+  ELECTOR_FACT_NEWER,          /* it learned of a higher term from peer */
+  ELECTOR_FACT_LEADER,         /* it believes that peer leads, or itself if there is no peer */
+  ELECTOR_FACT_LOST,           /* it no longer believes that peer leads, or itself if there is no peer */
+  ELECTOR_FACT_NO_LEADER,      /* it knows of no leader */
+  ELECTOR_FACT_ALONE,          /* it led, and stepped down because it reached no majority */
+  ELECTOR_FACT_HAND_OVER,      /* the leader was asked to transfer leadership, to peer if there is one */
+  ELECTOR_FACT_TAKE_OVER,      /* it was told by the leader (peer) to take over */
+  ELECTOR_FACT_SILENT,         /* it cannot reach peer */
+  ELECTOR_FACT_REACHABLE,      /* it reaches peer again */
+  ELECTOR_FACT_SLOW_DISK,      /* a disk sync that took `duration` has just ended */
+  ELECTOR_FACT_LATE_HEARTBEAT, /* as leader, it sent a heartbeat late by `duration` */
+  ELECTOR_FACT_PAUSE,          /* the process was not scheduled for `duration` */
+  ELECTOR_FACT_RENEWAL_FAILED, /* a request to the store that holds the lock failed */
+  ELECTOR_FACT_CLOCK,          /* its clock and peer's differ by `duration` */
+  ELECTOR_N_FACT_KINDS
+} ElectorFactKind;
+
+/* Sets of kinds, as bits. */
+#define ELECTOR_FACT_BIT(kind) (1u << ELECTOR_FACT_##kind)
+#define ELECTOR_FACTS_ACTIVITY (~0u << ELECTOR_FACT_START)
+
+typedef enum
+{
+  ELECTOR_FACT_IS_YES = 1 << 0,        /* the vote is granted */
+  ELECTOR_FACT_IS_PRE = 1 << 1,        /* the vote is a pre-vote */
+  ELECTOR_FACT_IS_LOYAL = 1 << 2,      /* the vote is refused because the member has a leader */
+  ELECTOR_FACT_IS_ASKING = 1 << 3,     /* the role is pre-candidate */
+  ELECTOR_FACT_IS_CANDIDATE = 1 << 4,  /* the role is candidate */
+  ELECTOR_FACT_IS_LEADER = 1 << 5,     /* the role is leader */
+  ELECTOR_FACT_IS_WANTED = 1 << 6,     /* the election is a takeover by a preferred member, not a timeout */
+  ELECTOR_FACT_IS_ENDING = 1 << 7,     /* the transfer is part of a shutdown; such a line becomes a SIGNAL */
+  ELECTOR_FACT_IS_REFUSED = 1 << 8,    /* the connection was refused, so nothing listens on the peer's port */
+  ELECTOR_FACT_IS_IMMEDIATE = 1 << 9,  /* no known timeout elapsed before the member gave up on the leader */
+  ELECTOR_FACT_IS_TAKEN = 1 << 10,     /* the renewal failed because another member had changed the lock */
+  ELECTOR_FACT_IS_OBSERVER = 1 << 11,  /* the writer of the log watches the cluster, and never leads */
+  ELECTOR_FACT_IS_UNRENEWED = 1 << 12, /* the lock is given up because its renewal deadline has passed */
+} ElectorFactFlags;
+
+/* What the timestamp of a fact's line contains. */
+typedef enum
+{
+  ELECTOR_STAMP_TIME = 1 << 0, /* without this, the fact's time only gives its order */
+  ELECTOR_STAMP_DATE = 1 << 1,
+  ELECTOR_STAMP_YEAR = 1 << 2,
+  ELECTOR_STAMP_ZONE = 1 << 3,
+  ELECTOR_STAMP_COARSE = 1 << 4, /* whole seconds only, so the event may be up to a second later */
+} ElectorStamp;
+
+typedef enum
+{
+  ELECTOR_SETTING_TIMEOUT,   /* how long the others wait for a silent leader */
+  ELECTOR_SETTING_HEARTBEAT, /* how often the leader confirms its leadership */
+  ELECTOR_SETTING_DEADLINE,  /* how long at most it keeps leading without a confirmation */
+  ELECTOR_SETTING_PRE_VOTE,  /* 1 or 0 */
+  ELECTOR_N_SETTINGS
+} ElectorTimerSetting;
+
+typedef enum
+{
+  ELECTOR_NAME_DISPLAY, /* what people call the member; it need not be unique */
+  ELECTOR_NAME_ADDRESS,
+  ELECTOR_NAME_PORT,
+} ElectorNameKind;
+
+/* Members are numbered from 1 within their cluster, and 0 is none. Until the clusters are formed, the same fields hold
+ * the numbers of identifiers. */
+typedef struct
+{
+  gint64 time;      /* microseconds since 1970 */
+  guint64 text;     /* where its line is in the text store */
+  guint32 line;     /* in its file, from 1 */
+  guint32 term;     /* 0: the line names none */
+  guint32 duration; /* in milliseconds; 0: the line names none */
+  guint32 count;    /* how many equal lines within a second it stands for */
+  guint16 file;
+  guint16 member; /* who wrote the line */
+  guint16 peer;
+  guint16 previous; /* LEADER: who led before */
+  guint16 group;    /* the identifier of the lock or the monitored group that the line names */
+  guint16 flags;    /* ElectorFactFlags */
+  guint8 kind;      /* ElectorFactKind */
+  guint8 stamp;     /* ElectorStamp */
+} ElectorFact;
+
+static inline gboolean
+elector_fact_has (const ElectorFact *self, guint flags)
+{
+  return (self->flags & flags) != 0;
+}
+
+static inline gboolean
+elector_fact_is (const ElectorFact *self, guint32 kinds)
+{
+  return (kinds >> self->kind & 1) != 0;
+}
+
+static inline gboolean
+elector_fact_is_timed (const ElectorFact *self)
+{
+  return (self->stamp & ELECTOR_STAMP_TIME) != 0;
+}
+
+static inline ElectorTime
+elector_fact_get_duration (const ElectorFact *self)
+{
+  return self->duration * ELECTOR_MSEC;
+}
+
+/* The latest time at which the event can have happened, given the resolution of its timestamp. */
+static inline gint64
+elector_fact_get_latest (const ElectorFact *self)
+{
+  if ((self->stamp & ELECTOR_STAMP_COARSE) == 0)
+    return self->time;
+  return self->time + ELECTOR_SEC;
+}
+
+/* Whether two facts say the same, whenever and wherever they were logged. */
+static inline gboolean
+elector_fact_is_like (const ElectorFact *self, const ElectorFact *other)
+{
+  return self->kind == other->kind && self->member == other->member && self->peer == other->peer
+         && self->previous == other->previous && self->term == other->term && self->flags == other->flags
+         && self->duration == other->duration && self->group == other->group;
+}
+
+int elector_fact_compare_times (gconstpointer a, gconstpointer b);
+int elector_fact_compare_pointers (gconstpointer a, gconstpointer b);

@@ -1,0 +1,401 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Identifiers are merged in a union-find structure, from the strongest evidence to the weakest: aliases that a line
+ * states, rotated files of one log, a file named like a member, a port, and last by elimination. A log that names no
+ * member gets a placeholder identifier made from its file name. */
+
+#include "import/identities.h"
+
+#include "import/log-names.h"
+
+#include <string.h>
+
+struct _ElectorIdentities
+{
+  ElectorLogContents *contents;
+  GHashTable *parents;    /* identifier -> the identifier that it was merged into */
+  GHashTable *identities; /* key -> ElectorIdentity */
+};
+
+static void
+free_identity (gpointer data)
+{
+  ElectorIdentity *self = data;
+
+  g_hash_table_unref (self->peers);
+  g_free (self);
+}
+
+void
+elector_identities_free (ElectorIdentities *self)
+{
+  g_hash_table_unref (self->parents);
+  g_hash_table_unref (self->identities);
+  g_free (self);
+}
+
+static const char *
+get_text (const ElectorIdentities *self, guint16 identifier)
+{
+  return self->contents->identifiers->pdata[identifier];
+}
+
+/* Placeholders begin with a control character, which no identifier from a log contains. */
+static gboolean
+is_placeholder (const ElectorIdentities *self, guint16 identifier)
+{
+  return identifier == 0 || *get_text (self, identifier) == '\n';
+}
+
+/* Returns the identity that an identifier belongs to, and creates it if there is none. */
+ElectorIdentity *
+elector_identities_find (ElectorIdentities *self, guint16 identifier)
+{
+  gpointer key = GUINT_TO_POINTER (identifier), parent;
+  ElectorIdentity *identity;
+
+  while ((parent = g_hash_table_lookup (self->parents, key)) != NULL)
+    key = parent;
+  identity = g_hash_table_lookup (self->identities, key);
+  if (identity == NULL)
+    {
+      identity = g_new0 (ElectorIdentity, 1);
+      identity->key = identifier;
+      identity->id = is_placeholder (self, identifier) ? 0 : identifier;
+      identity->peers = g_hash_table_new (NULL, NULL);
+      g_hash_table_insert (self->identities, key, identity);
+    }
+  return identity;
+}
+
+static int
+compare_identities (gconstpointer a, gconstpointer b, gpointer data)
+{
+  const ElectorIdentity *first = *(const ElectorIdentity *const *) a, *second = *(const ElectorIdentity *const *) b;
+
+  return g_strcmp0 (get_text (data, first->key), get_text (data, second->key));
+}
+
+/* Returns the identities in an order that depends on their identifiers alone. They are borrowed. */
+GPtrArray *
+elector_identities_list (const ElectorIdentities *self)
+{
+  GPtrArray *list = g_ptr_array_new ();
+  GHashTableIter iter;
+  gpointer identity;
+
+  g_hash_table_iter_init (&iter, self->identities);
+  while (g_hash_table_iter_next (&iter, NULL, &identity))
+    g_ptr_array_add (list, identity);
+  g_ptr_array_sort_with_data (list, compare_identities, (gpointer) self);
+  return list;
+}
+
+/* Merges the second identity into the first, and frees it. */
+static void
+merge (ElectorIdentities *self, ElectorIdentity *kept, ElectorIdentity *other)
+{
+  GHashTableIter iter;
+  gpointer peer;
+
+  if (kept == other)
+    return;
+  kept->id = kept->id != 0 ? kept->id : other->id;
+  kept->name = kept->name != 0 ? kept->name : other->name;
+  kept->port = kept->port != 0 ? kept->port : other->port;
+  if (kept->stream == NULL)
+    {
+      kept->stream = other->stream;
+      kept->shares_stream = other->shares_stream;
+    }
+  kept->knows_own_id |= other->knows_own_id;
+  kept->is_listed |= other->is_listed;
+  kept->is_observer |= other->is_observer;
+  g_hash_table_iter_init (&iter, other->peers);
+  while (g_hash_table_iter_next (&iter, &peer, NULL))
+    g_hash_table_add (kept->peers, peer);
+  g_hash_table_insert (self->parents, GUINT_TO_POINTER (other->key), GUINT_TO_POINTER (kept->key));
+  g_hash_table_remove (self->identities, GUINT_TO_POINTER (other->key));
+}
+
+static void
+merge_identifiers (ElectorIdentities *self, guint16 kept, guint16 other)
+{
+  ElectorIdentity *first = elector_identities_find (self, kept);
+
+  merge (self, first, elector_identities_find (self, other));
+}
+
+/* --- Who wrote a fact --- */
+
+/* Returns the placeholder for a stream's writer. Rotated files of one log have the same. */
+static guint16
+get_placeholder (ElectorIdentities *self, const ElectorLogStream *stream, const char *suffix)
+{
+  const ElectorLogSourceFile *file = self->contents->files->pdata[stream->file];
+  g_autofree char *base = elector_log_name_get_base (file->name);
+  const char *origin = file->n_origins > 1 && stream->origin != NULL ? stream->origin : "";
+  g_autofree char *text = g_strdup_printf ("\n%s\n%s\n%u%s", base, origin, stream->part, suffix);
+
+  return elector_log_contents_identify (self->contents, text);
+}
+
+/* Counts the members that a stream names as its writer, and how often the writer changes. */
+static guint
+count_writers (const ElectorLogStream *stream, guint *n_changes, guint16 *last)
+{
+  g_autoptr (GHashTable) writers = g_hash_table_new (NULL, NULL);
+
+  *n_changes = 0;
+  *last = 0;
+  for (guint i = 0; i < stream->facts->len; i++)
+    {
+      guint16 member = elector_log_stream_get_fact (stream, i)->member;
+
+      if (member == 0 || member == *last)
+        continue;
+      *n_changes += *last != 0;
+      *last = member;
+      g_hash_table_add (writers, GUINT_TO_POINTER (member));
+    }
+  return g_hash_table_size (writers);
+}
+
+/* Assigns the facts without a writer in a stream whose writers follow one another. Between two writers, the later one
+ * gets the facts from its start on; who wrote the others is unknown. */
+static void
+assign_in_sequence (ElectorLogStream *stream, guint16 unknown)
+{
+  guint16 before = 0;
+
+  for (guint i = 0; i < stream->facts->len;)
+    {
+      guint end = i;
+      guint16 after, writer;
+
+      while (end < stream->facts->len && elector_log_stream_get_fact (stream, end)->member == 0)
+        end++;
+      after = end < stream->facts->len ? elector_log_stream_get_fact (stream, end)->member : before;
+      writer = before == 0 || before == after ? after : unknown;
+      for (; i < end; i++)
+        {
+          ElectorFact *fact = elector_log_stream_get_fact (stream, i);
+
+          if (fact->kind == ELECTOR_FACT_START)
+            writer = after;
+          fact->member = writer;
+        }
+      before = after;
+      i++;
+    }
+}
+
+/* Gives each fact of a stream a writer. Returns the writer if it is the same for all, and else 0. */
+static guint16
+assign_writers (ElectorIdentities *self, ElectorLogStream *stream)
+{
+  guint n_changes;
+  guint16 writer;
+  guint n_writers = count_writers (stream, &n_changes, &writer);
+
+  if (n_writers != 1)
+    writer = get_placeholder (self, stream, n_writers > 1 ? "\nunknown" : "");
+  if (n_writers > 1 && n_changes < n_writers)
+    assign_in_sequence (stream, writer);
+  for (guint i = 0; i < stream->facts->len; i++)
+    {
+      ElectorFact *fact = elector_log_stream_get_fact (stream, i);
+
+      if (fact->member == 0)
+        fact->member = writer;
+      if (n_writers > 1 && fact->member == writer)
+        fact->flags |= ELECTOR_FACT_IS_OBSERVER;
+    }
+  return n_writers > 1 ? 0 : writer;
+}
+
+/* --- What the lines state --- */
+
+static void
+read_name (ElectorIdentities *self, ElectorIdentity *writer, const ElectorFact *fact)
+{
+  if (writer->is_observer)
+    return;
+  if (fact->previous == ELECTOR_NAME_DISPLAY)
+    writer->name = fact->peer;
+  else if (fact->previous == ELECTOR_NAME_PORT)
+    writer->port = fact->peer;
+  else
+    merge (self, writer, elector_identities_find (self, fact->peer));
+}
+
+static void
+read_facts (ElectorIdentities *self, const ElectorLogStream *stream, gboolean is_shared)
+{
+  for (guint i = 0; i < stream->facts->len; i++)
+    {
+      const ElectorFact *fact = elector_log_stream_get_fact (stream, i);
+      ElectorIdentity *writer = elector_identities_find (self, fact->member);
+
+      if (writer->stream == NULL)
+        {
+          writer->stream = stream;
+          writer->shares_stream = is_shared;
+        }
+      writer->knows_own_id = writer->knows_own_id || !is_placeholder (self, fact->member);
+      writer->is_observer = writer->is_observer || elector_fact_has (fact, ELECTOR_FACT_IS_OBSERVER);
+      if (fact->kind == ELECTOR_FACT_NAME)
+        read_name (self, writer, fact);
+      else if (fact->peer != 0 && g_hash_table_add (writer->peers, GUINT_TO_POINTER (fact->peer)))
+        elector_identities_find (self, fact->peer);
+      if (fact->kind == ELECTOR_FACT_LEADER && fact->previous != 0)
+        elector_identities_find (self, fact->previous);
+    }
+}
+
+static void
+read_lists (ElectorIdentities *self, const ElectorLogStream *stream)
+{
+  GHashTableIter iter;
+  gpointer key;
+
+  g_hash_table_iter_init (&iter, stream->aliases);
+  while (g_hash_table_iter_next (&iter, &key, NULL))
+    merge_identifiers (self, (guint16) (GPOINTER_TO_UINT (key) >> 16), (guint16) GPOINTER_TO_UINT (key));
+  g_hash_table_iter_init (&iter, stream->voters);
+  while (g_hash_table_iter_next (&iter, &key, NULL))
+    elector_identities_find (self, (guint16) GPOINTER_TO_UINT (key))->is_listed = TRUE;
+}
+
+/* Joins a log that names no writer with the other files of its rotation, if those name exactly one. */
+static void
+join_rotated (ElectorIdentities *self, GPtrArray *streams, const guint16 *writers)
+{
+  g_autoptr (GHashTable) named = g_hash_table_new (NULL, NULL); /* placeholder -> writer, or 0 if there are several */
+
+  for (guint i = 0; i < streams->len; i++)
+    if (!is_placeholder (self, writers[i]))
+      {
+        gpointer key = GUINT_TO_POINTER (get_placeholder (self, streams->pdata[i], "")), known;
+        gpointer writer = GUINT_TO_POINTER (writers[i]);
+
+        if (g_hash_table_lookup_extended (named, key, NULL, &known) && known != writer)
+          writer = NULL;
+        g_hash_table_insert (named, key, writer);
+      }
+  for (guint i = 0; i < streams->len; i++)
+    {
+      guint16 writer = (guint16) GPOINTER_TO_UINT (g_hash_table_lookup (named, GUINT_TO_POINTER (writers[i])));
+
+      if (writer != 0)
+        merge_identifiers (self, writer, writers[i]);
+    }
+}
+
+/* --- Logs that do not say whose they are --- */
+
+typedef gboolean (*FitFunc) (ElectorIdentities *self, const ElectorIdentity *writer, const ElectorIdentity *other);
+
+/* Whether id is label, or an address whose host is called so. */
+static gboolean
+is_called (const char *id, const char *label)
+{
+  return label != NULL && g_str_has_prefix (id, label) && strchr (".:", id[strlen (label)]) != NULL;
+}
+
+static gboolean
+fits_by_name (ElectorIdentities *self, const ElectorIdentity *writer, const ElectorIdentity *other)
+{
+  const ElectorLogSourceFile *file = self->contents->files->pdata[writer->stream->file];
+  const char *id = get_text (self, other->id);
+  const char *name = strrchr (file->name, '/') != NULL ? strrchr (file->name, '/') + 1 : file->name;
+  g_autofree char *stem = g_strndup (name, strcspn (name, "."));
+
+  return is_called (id, get_text (self, writer->name)) || is_called (id, writer->stream->origin)
+         || (file->n_origins <= 1 && writer->stream->part == 0 && *stem != '\0' && is_called (id, stem));
+}
+
+static gboolean
+fits_by_port (ElectorIdentities *self, const ElectorIdentity *writer, const ElectorIdentity *other)
+{
+  const char *colon = strrchr (get_text (self, other->id), ':');
+
+  return colon != NULL && g_strcmp0 (colon + 1, get_text (self, writer->port)) == 0;
+}
+
+/* A member's log mentions its peers and not itself. Where leaders are appointed from outside, it mentions too few. */
+static gboolean
+fits_by_elimination (ElectorIdentities *self, const ElectorIdentity *writer, const ElectorIdentity *other)
+{
+  GHashTableIter iter;
+  gpointer peer;
+
+  if (writer->id != 0 || writer->stream->system->election != ELECTOR_ELECTION_VOTE
+      || g_hash_table_size (writer->peers) == 0 || (writer->port != 0 && !fits_by_port (self, writer, other)))
+    return FALSE;
+  g_hash_table_iter_init (&iter, writer->peers);
+  while (g_hash_table_iter_next (&iter, &peer, NULL))
+    if (elector_identities_find (self, (guint16) GPOINTER_TO_UINT (peer)) == other)
+      return FALSE;
+  return TRUE;
+}
+
+/* Merges each log that does not know its own id with the member without a log that fits it, if each of the two fits
+ * only the other. */
+static void
+join_unique_fits (ElectorIdentities *self, FitFunc fits)
+{
+  g_autoptr (GPtrArray) all = elector_identities_list (self);
+  g_autofree guint *n_fits = g_new0 (guint, all->len);
+  g_autofree guint *partners = g_new0 (guint, all->len);
+
+  for (guint i = 0; i < all->len; i++)
+    for (guint j = 0; j < all->len; j++)
+      {
+        const ElectorIdentity *writer = all->pdata[i], *other = all->pdata[j];
+
+        if (writer->stream == NULL || writer->knows_own_id || writer->is_observer)
+          break;
+        if (other->stream != NULL || other->id == 0 || !fits (self, writer, other))
+          continue;
+        n_fits[i]++;
+        n_fits[j]++;
+        partners[i] = j + 1;
+      }
+  for (guint i = 0; i < all->len; i++)
+    if (partners[i] != 0 && n_fits[i] == 1 && n_fits[partners[i] - 1] == 1)
+      {
+        ElectorIdentity *member = all->pdata[partners[i] - 1];
+
+        merge (self, member, all->pdata[i]);
+        member->knows_own_id = TRUE;
+      }
+}
+
+/* Identifies the members in streams of one system. Afterwards every fact in them has a writer. */
+ElectorIdentities *
+elector_identities_new (ElectorLogContents *contents, GPtrArray *streams)
+{
+  ElectorIdentities *self = g_new0 (ElectorIdentities, 1);
+  g_autofree guint16 *writers = g_new0 (guint16, streams->len);
+
+  self->contents = contents;
+  self->parents = g_hash_table_new (NULL, NULL);
+  self->identities = g_hash_table_new_full (NULL, NULL, NULL, free_identity);
+  for (guint i = 0; i < streams->len; i++)
+    read_lists (self, streams->pdata[i]);
+  for (guint i = 0; i < streams->len; i++)
+    {
+      writers[i] = assign_writers (self, streams->pdata[i]);
+      read_facts (self, streams->pdata[i], writers[i] == 0);
+    }
+  join_rotated (self, streams, writers);
+
+  /* The caller refuses so many members, and the search below is quadratic. */
+  if (g_hash_table_size (self->identities) > 4 * ELECTOR_LOG_MAX_MEMBERS)
+    return self;
+  join_unique_fits (self, fits_by_name);
+  join_unique_fits (self, fits_by_port);
+  join_unique_fits (self, fits_by_elimination);
+  return self;
+}

@@ -1,0 +1,53 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "import/log-names.h"
+
+#include <string.h>
+
+static char *
+remove_matches (const char *pattern, const char *text)
+{
+  g_autoptr (GRegex) regex = g_regex_new (pattern, G_REGEX_CASELESS, 0, NULL);
+
+  return g_regex_replace_literal (regex, text, -1, 0, "", 0, NULL);
+}
+
+/* Returns the path without the parts that differ between the rotated files of one log: "logs/n1" for "logs/n1.log",
+ * "logs/n1.log.2.gz" and "logs/n1-2031-03-11.log". In the layouts of must-gather and of the kubelet, the folder stands
+ * for the log. file_name must be valid UTF-8. */
+char *
+elector_log_name_get_base (const char *file_name)
+{
+  g_autofree char *plain = remove_matches ("(?<=[^/])\\.(?:log|txt|out|err|json|jsonl|ndjson|csv|tsv|gz|xz|zst|bz2)"
+                                           "(?:[-._][^/]*)?$",
+                                           file_name);
+  g_autofree char *undated =
+      remove_matches ("(?<=[^/])[-._](?:\\d{4}-?\\d\\d-?\\d\\d[-_T.:\\d]*Z?|previous|prev|old)$", plain);
+
+  if (strstr (undated, "pods/") != NULL)
+    return remove_matches ("(?:/logs)?(?:/rotated)?/(?:current|previous(?:\\.insecure)?|\\d+)$", undated);
+  return remove_matches ("(?:/logs)?/(?:current|previous)$", undated);
+}
+
+/* Whether a file or folder of this name could belong to any member. */
+gboolean
+elector_log_name_is_generic (const char *label)
+{
+  static const char *const generic[] = {
+    "-",      "current", "previous", "log",   "logs",  "messages", "syslog",    "journal", "output",
+    "stdout", "stderr",  "server",   "etcd",  "kafka", "mongod",   "mongodb",   "vault",   "consul",
+    "nomad",  "patroni", "redis",    "paste", ".",     "..",       "zookeeper", "",        NULL,
+  };
+
+  return g_strv_contains (generic, label);
+}
+
+/* Returns the last component of base for depth 0, the one before it for depth 1, and so on; or NULL. */
+char *
+elector_log_name_get_label (const char *base, guint depth)
+{
+  g_auto (GStrv) components = g_strsplit (base, "/", -1);
+  guint n = g_strv_length (components);
+
+  return depth < n ? g_strdup (components[n - 1 - depth]) : NULL;
+}

@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* What the name of a log file says about the member that wrote it. */
+
+#pragma once
+
+#include <glib.h>
+
+char *elector_log_name_get_base (const char *file_name);
+char *elector_log_name_get_label (const char *base, guint depth);
+gboolean elector_log_name_is_generic (const char *label);

@@ -1,0 +1,262 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "import/log-set.h"
+
+#include "base/error.h"
+#include "import/clock-shifts.h"
+#include "import/membership.h"
+#include "import/stream-order.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+/* A message names at most so many files. */
+#define NAMED_FILES_MAX 3
+
+struct _ElectorLogSet
+{
+  GObject parent_instance;
+
+  GPtrArray *systems;
+  ElectorLogContents contents;
+  GPtrArray *clusters;
+};
+
+G_DEFINE_FINAL_TYPE (ElectorLogSet, elector_log_set, G_TYPE_OBJECT)
+
+static void
+elector_log_set_finalize (GObject *object)
+{
+  ElectorLogSet *self = ELECTOR_LOG_SET (object);
+
+  g_clear_pointer (&self->clusters, g_ptr_array_unref);
+  elector_log_contents_clear (&self->contents);
+  g_clear_pointer (&self->systems, g_ptr_array_unref);
+  G_OBJECT_CLASS (elector_log_set_parent_class)->finalize (object);
+}
+
+static void
+elector_log_set_class_init (ElectorLogSetClass *klass)
+{
+  G_OBJECT_CLASS (klass)->finalize = elector_log_set_finalize;
+}
+
+static void
+elector_log_set_init (ElectorLogSet *self)
+{
+  elector_log_contents_init (&self->contents);
+}
+
+/* --- What was not understood --- */
+
+static int
+compare_strings (gconstpointer a, gconstpointer b)
+{
+  return strcmp (*(const char *const *) a, *(const char *const *) b);
+}
+
+/* Returns the names of the files without facts as a list for a sentence, or NULL if there are none. */
+static char *
+list_quiet_files (const ElectorLogContents *contents)
+{
+  g_autoptr (GPtrArray) names = g_ptr_array_new ();
+  GString *list;
+
+  for (guint i = 0; i < contents->files->len; i++)
+    {
+      const ElectorLogSourceFile *file = contents->files->pdata[i];
+
+      if (!file->has_facts)
+        g_ptr_array_add (names, strcmp (file->name, "-") == 0 ? (char *) _ ("standard input") : file->name);
+    }
+  if (names->len == 0)
+    return NULL;
+  g_ptr_array_sort (names, compare_strings);
+  list = g_string_new (NULL);
+  for (guint i = 0; i < MIN (names->len, NAMED_FILES_MAX); i++)
+    g_string_append_printf (list, "%s%s", i > 0 ? ", " : "", (const char *) names->pdata[i]);
+  if (names->len > NAMED_FILES_MAX)
+    g_string_append_printf (list, _ (" and %u more"), names->len - NAMED_FILES_MAX);
+  return g_string_free (list, FALSE);
+}
+
+static gboolean
+refuse_input (ElectorLogSet *self, GError **error)
+{
+  g_autofree char *files = list_quiet_files (&self->contents);
+  g_autoptr (GString) message = g_string_new (NULL);
+  g_autoptr (GString) systems = g_string_new (NULL);
+  guint n_lines = 0;
+
+  for (guint i = 0; i < self->contents.files->len; i++)
+    n_lines += ((const ElectorLogSourceFile *) self->contents.files->pdata[i])->n_lines;
+  for (guint i = 0; i < self->systems->len; i++)
+    g_string_append_printf (systems, "%s%s", i > 0 ? ", " : "", elector_log_system_get_name (self->systems->pdata[i]));
+
+  if (files == NULL)
+    g_string_append (message, _ ("the input holds no readable log file"));
+  else if (n_lines == 0)
+    g_string_append_printf (message, _ ("%s: there are no lines to read"), files);
+  else
+    g_string_append_printf (message, _ ("%s: no line is about leader election in a system that Elector knows (%s)"),
+                            files, systems->str);
+  for (guint i = 0; i < MIN (self->contents.notes->len, NAMED_FILES_MAX); i++)
+    g_string_append_printf (message, "; %s", (const char *) self->contents.notes->pdata[i]);
+  return elector_refuse (error, ELECTOR_ERROR_SYNTAX, "%s", message->str);
+}
+
+static void
+note_unread (ElectorLogContents *contents)
+{
+  g_autofree char *quiet = list_quiet_files (contents);
+
+  for (guint i = 0; i < contents->files->len; i++)
+    {
+      const ElectorLogSourceFile *file = contents->files->pdata[i];
+
+      if (file->n_unknown > 0)
+        g_ptr_array_add (
+            contents->notes,
+            g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s: %u line about elections was not understood",
+                                          "%s: %u lines about elections were not understood", file->n_unknown),
+                             file->name, file->n_unknown));
+    }
+  if (quiet != NULL)
+    g_ptr_array_add (contents->notes, g_strdup_printf (_ ("%s: no line is about leader election"), quiet));
+  g_ptr_array_sort (contents->notes, compare_strings);
+}
+
+/* --- Clocks --- */
+
+/* Parses a signed offset such as "-4h", "+5h30m", "90s", "250ms" or "-04:00". */
+static gboolean
+parse_offset (const char *text, ElectorTime *offset)
+{
+  static const struct
+  {
+    const char *suffix;
+    ElectorTime usec;
+  } units[] = {
+    { "ms", ELECTOR_MSEC },    { "s", ELECTOR_SEC },        { "min", 60 * ELECTOR_SEC },
+    { "m", 60 * ELECTOR_SEC }, { "h", 3600 * ELECTOR_SEC }, { ":", 3600 * ELECTOR_SEC },
+  };
+  const char *rest = text + (*text == '-' || *text == '+');
+  double total = 0, bare = ELECTOR_SEC;
+
+  if (!g_ascii_isdigit (*rest))
+    return FALSE;
+  while (g_ascii_isdigit (*rest))
+    {
+      char *end;
+      double number = g_ascii_strtod (rest, &end), unit = bare;
+
+      rest = end + strspn (end, " ");
+      for (guint i = 0; i < G_N_ELEMENTS (units); i++)
+        if (g_str_has_prefix (rest, units[i].suffix))
+          {
+            unit = (double) units[i].usec;
+            bare = unit / 60;
+            rest += strlen (units[i].suffix);
+            break;
+          }
+      total += number * unit;
+    }
+  if (*rest != '\0' || total > 366.0 * 86400 * ELECTOR_SEC)
+    return FALSE;
+  *offset = (ElectorTime) (total + 0.5) * (*text == '-' ? -1 : 1);
+  return TRUE;
+}
+
+static gboolean
+set_clock (ElectorLogSet *self, const char *setting, GError **error)
+{
+  const char *equals = strrchr (setting, '=');
+  g_autofree char *name = equals != NULL ? g_strndup (setting, (gsize) (equals - setting)) : NULL;
+  g_autoptr (GString) known = g_string_new (NULL);
+  gboolean is_found = FALSE;
+  ElectorTime offset;
+
+  if (equals == NULL || !parse_offset (equals + 1, &offset))
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                           _ ("“%s” is not a clock offset: write MEMBER=OFFSET, like “n3=-4h” or “n1=+2.5s”"), setting);
+  for (guint i = 0; i < self->clusters->len; i++)
+    {
+      ElectorCluster *cluster = self->clusters->pdata[i];
+      guint found = elector_cluster_find_member (cluster, name);
+
+      if (found != 0)
+        elector_member_shift_clock (elector_cluster_get_member (cluster, found), offset, ELECTOR_SHIFT_USER);
+      is_found = is_found || found != 0;
+      for (guint j = 1; j <= cluster->members->len; j++)
+        g_string_append_printf (known, "%s%s", known->len > 0 ? ", " : "",
+                                elector_cluster_get_member (cluster, j)->name);
+    }
+  return is_found
+         || elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("there is no member “%s”; the members are: %s"), name,
+                            known->str);
+}
+
+/* --- The import --- */
+
+/* Reads logs. This can take long, so a window calls it in a thread. It fails if no line is understood. */
+ElectorLogSet *
+elector_log_set_new (const ElectorLogInput *inputs, guint n_inputs, const ElectorImportOptions *options,
+                     GCancellable *cancellable, GError **error)
+{
+  static const ElectorImportOptions defaults = { 0 };
+  g_autoptr (ElectorLogSet) self = g_object_new (ELECTOR_TYPE_LOG_SET, NULL);
+
+  if (options == NULL)
+    options = &defaults;
+  self->systems = elector_log_systems_load (options->format_files, error);
+  if (self->systems == NULL
+      || !elector_facts_read (&self->contents, self->systems, inputs, n_inputs, options->progress,
+                              options->progress_data, cancellable, error))
+    return NULL;
+  if (self->contents.streams->len == 0)
+    {
+      refuse_input (self, error);
+      return NULL;
+    }
+  if (!elector_streams_put_in_order (&self->contents, error)
+      || g_cancellable_set_error_if_cancelled (cancellable, error))
+    return NULL;
+  self->clusters = elector_clusters_form (&self->contents, self->systems, error);
+  if (self->clusters == NULL)
+    return NULL;
+  for (guint i = 0; options->clocks != NULL && options->clocks[i] != NULL; i++)
+    if (!set_clock (self, options->clocks[i], error))
+      return NULL;
+  for (guint i = 0; !options->no_clock_correction && i < self->clusters->len; i++)
+    elector_cluster_correct_clocks (self->clusters->pdata[i]);
+  note_unread (&self->contents);
+  return g_steal_pointer (&self);
+}
+
+/* Returns the ElectorCluster array, lowest layer first. It has at least one element. */
+GPtrArray *
+elector_log_set_get_clusters (ElectorLogSet *self)
+{
+  return self->clusters;
+}
+
+/* Returns remarks on input that was skipped, repaired or not understood. Each begins with a file name. */
+GPtrArray *
+elector_log_set_get_notes (ElectorLogSet *self)
+{
+  return self->contents.notes;
+}
+
+const char *
+elector_log_set_get_file_name (ElectorLogSet *self, const ElectorFact *fact)
+{
+  return ((const ElectorLogSourceFile *) self->contents.files->pdata[fact->file])->name;
+}
+
+/* Returns the line of a fact of one of ELECTOR_FACTS_ACTIVITY verbatim, as valid UTF-8. It may contain control
+ * characters. Of a very long line it is the beginning. Free with g_free(). */
+char *
+elector_log_set_quote (ElectorLogSet *self, const ElectorFact *fact)
+{
+  return elector_text_store_get (self->contents.texts, fact->text);
+}

@@ -1,0 +1,66 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* The facts of the input before they are assigned to members. */
+
+#pragma once
+
+#include "import/log-system.h"
+#include "import/text-store.h"
+
+/* The limits of docs/log-diagnosis.md. */
+#define ELECTOR_LOG_MAX_FACTS 8000000
+#define ELECTOR_LOG_MAX_IDENTIFIERS 20000
+#define ELECTOR_LOG_MAX_STREAMS 20000
+#define ELECTOR_LOG_MAX_MEMBERS 200
+
+typedef struct
+{
+  char *name;
+  guint32 n_lines;
+  guint32 n_unknown; /* lines about elections that no pattern understood */
+  guint n_origins;   /* the pods, containers or hosts whose facts it holds */
+  gboolean has_facts;
+  gboolean has_offset; /* whether a timestamp in it names a zone */
+  gint32 offset;       /* of the first such zone from UTC, in seconds */
+} ElectorLogSourceFile;
+
+/* The facts about one system from one origin in one file, in the order of the file. */
+typedef struct
+{
+  const ElectorLogSystem *system;
+  const ElectorProduct *product; /* or NULL */
+  const char *version;           /* an identifier's text, or NULL */
+  const char *origin;            /* an identifier's text, or NULL */
+  guint16 file;
+  guint part; /* above 0: a further log that was appended to the same file */
+  GArray *facts;
+  GHashTable *aliases;  /* a set of two identifiers of one member each, the first in the upper 16 bits */
+  GHashTable *voters;   /* a set of identifiers */
+  guint n_voters;       /* in the longest list of voters */
+  ElectorFact edges[2]; /* the times of the first and the last line of the file, if it has one origin */
+} ElectorLogStream;
+
+/* Everything that was read. Identifiers are the ids, names and addresses in the logs, numbered from 1. */
+typedef struct
+{
+  GPtrArray *files;       /* of ElectorLogSourceFile */
+  GPtrArray *streams;     /* of ElectorLogStream */
+  GPtrArray *identifiers; /* of char *; the first is NULL */
+  GHashTable *numbers;    /* of the identifiers, by text */
+  ElectorTextStore *texts;
+  GPtrArray *notes; /* of char *: sentences about input that was skipped or repaired */
+} ElectorLogContents;
+
+ElectorLogStream *elector_log_stream_new (const ElectorLogSystem *system, guint16 file, const char *origin);
+ElectorLogStream *elector_log_stream_new_like (const ElectorLogStream *other);
+void elector_log_stream_free (ElectorLogStream *self);
+
+static inline ElectorFact *
+elector_log_stream_get_fact (const ElectorLogStream *self, guint i)
+{
+  return &g_array_index (self->facts, ElectorFact, i);
+}
+
+void elector_log_contents_init (ElectorLogContents *self);
+void elector_log_contents_clear (ElectorLogContents *self);
+guint16 elector_log_contents_identify (ElectorLogContents *self, const char *text);

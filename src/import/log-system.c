@@ -1,0 +1,496 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "import/log-system.h"
+
+#include "base/error.h"
+#include "base/units.h"
+#include "protocols/registry.h"
+#include "run/elector-library.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+#define SUFFIX ".format"
+#define FORMAT_GROUP "Format"
+#define PRODUCT_PREFIX "Product "
+
+static const char *const event_names[ELECTOR_N_FACT_KINDS + 1] = {
+  [ELECTOR_FACT_NONE] = "none",
+  [ELECTOR_FACT_NAME] = "name",
+  [ELECTOR_FACT_MEMBER] = "member",
+  [ELECTOR_FACT_SETTING] = "setting",
+  [ELECTOR_FACT_START] = "start",
+  [ELECTOR_FACT_SIGNAL] = "signal",
+  [ELECTOR_FACT_STOP] = "stop",
+  [ELECTOR_FACT_DIED] = "died",
+  [ELECTOR_FACT_TIMEOUT] = "timeout",
+  [ELECTOR_FACT_ROLE] = "role",
+  [ELECTOR_FACT_ANSWER] = "answer",
+  [ELECTOR_FACT_VOTE] = "vote",
+  [ELECTOR_FACT_NEWER] = "newer",
+  [ELECTOR_FACT_LEADER] = "leader",
+  [ELECTOR_FACT_LOST] = "lost",
+  [ELECTOR_FACT_NO_LEADER] = "no-leader",
+  [ELECTOR_FACT_ALONE] = "alone",
+  [ELECTOR_FACT_HAND_OVER] = "hand-over",
+  [ELECTOR_FACT_TAKE_OVER] = "take-over",
+  [ELECTOR_FACT_SILENT] = "silent",
+  [ELECTOR_FACT_REACHABLE] = "reachable",
+  [ELECTOR_FACT_SLOW_DISK] = "slow-disk",
+  [ELECTOR_FACT_LATE_HEARTBEAT] = "late-heartbeat",
+  [ELECTOR_FACT_PAUSE] = "pause",
+  [ELECTOR_FACT_RENEWAL_FAILED] = "renewal-failed",
+  [ELECTOR_FACT_CLOCK] = "clock",
+};
+
+static const char *const election_names[] = { "vote", "lock", "monitor", NULL };
+
+/* In the order of ElectorCapture, ElectorTimerSetting and ElectorFactFlags. */
+static const char *const capture_names[] = {
+  "node",    "address",   "port",   "name",     "peer",      "peeraddress", "previous", "group",
+  "term",    "duration",  "voters", "version",  "timeout",   "heartbeat",   "deadline", "prevote",
+  "yes",     "pre",       "loyal",  "asking",   "candidate", "leader",      "wanted",   "ending",
+  "refused", "immediate", "taken",  "observer", "unrenewed",
+};
+
+G_STATIC_ASSERT (G_N_ELEMENTS (capture_names) == ELECTOR_N_CAPTURES);
+
+const char *
+elector_capture_get_name (ElectorCapture capture)
+{
+  return capture_names[capture];
+}
+
+static void
+free_product (gpointer data)
+{
+  ElectorProduct *self = data;
+
+  g_free (self->name);
+  g_strfreev (self->timeout_options);
+  g_free (self);
+}
+
+static void
+free_pattern (gpointer data)
+{
+  ElectorPattern *self = data;
+
+  g_free (self->name);
+  g_free (self->literal);
+  g_clear_pointer (&self->regex, g_regex_unref);
+  g_clear_pointer (&self->each_voter, g_regex_unref);
+  g_free (self);
+}
+
+void
+elector_log_system_free (ElectorLogSystem *self)
+{
+  g_free (self->id);
+  g_free (self->vocabulary);
+  g_strfreev (self->settings);
+  g_strfreev (self->rules);
+  g_free (self->pre_vote_option);
+  g_free (self->pre_vote_since);
+  g_free (self->deadline_since);
+  g_strfreev (self->literals);
+  g_clear_pointer (&self->topic, g_regex_unref);
+  g_ptr_array_unref (self->products);
+  g_ptr_array_unref (self->patterns);
+  g_free (self);
+}
+
+const char *
+elector_log_system_get_name (const ElectorLogSystem *self)
+{
+  return ((const ElectorProduct *) self->products->pdata[0])->name;
+}
+
+/* Initializes parts with the system's model and its default settings. The system must have a model. */
+gboolean
+elector_log_system_set_up (const ElectorLogSystem *self, guint n_nodes, ElectorScenarioParts *parts, GError **error)
+{
+  elector_scenario_parts_init (parts, self->protocol, n_nodes);
+  for (guint i = 0; self->settings[i] != NULL; i++)
+    {
+      g_auto (GStrv) setting = g_strsplit (self->settings[i], "=", 2);
+
+      if (setting[0] != NULL
+          && !elector_scenario_parts_set (parts, setting[0], setting[1] != NULL ? setting[1] : "", error))
+        return FALSE;
+    }
+  for (guint i = 0; self->rules[i] != NULL; i++)
+    if (!elector_scenario_parts_set_rule (parts, self->rules[i], TRUE, error))
+      return FALSE;
+  return TRUE;
+}
+
+/* --- Keys --- */
+
+/* A group of a key file that is being read. After an error, key names the key at fault. */
+typedef struct
+{
+  GKeyFile *file;
+  const char *group;
+  const char *key;
+} Keys;
+
+/* Returns the value without surrounding spaces, or NULL if it is missing or empty. */
+static char *
+get_text (Keys *keys, const char *key)
+{
+  g_autofree char *text = g_key_file_get_value (keys->file, keys->group, key, NULL);
+
+  keys->key = key;
+  if (text == NULL || *g_strstrip (text) == '\0')
+    return NULL;
+  return g_steal_pointer (&text);
+}
+
+static gboolean
+refuse_missing (const Keys *keys, GError **error)
+{
+  return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("[%s] needs the key “%s”"), keys->group, keys->key);
+}
+
+static char **
+get_list (Keys *keys, const char *key)
+{
+  char **list = g_key_file_get_string_list (keys->file, keys->group, key, NULL, NULL);
+
+  return list != NULL ? list : g_new0 (char *, 1);
+}
+
+/* The readers below leave the result unchanged if the key is missing. */
+
+static gboolean
+read_choice (Keys *keys, const char *key, const char *const *choices, guint *choice, GError **error)
+{
+  g_autofree char *text = get_text (keys, key);
+  g_autofree char *all = NULL;
+
+  if (text == NULL)
+    return TRUE;
+  for (guint i = 0; choices[i] != NULL; i++)
+    if (g_ascii_strcasecmp (choices[i], text) == 0)
+      {
+        *choice = i;
+        return TRUE;
+      }
+  all = g_strjoinv (", ", (char **) choices);
+  return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("%s cannot be “%s”; use one of: %s"), key, text, all);
+}
+
+static gboolean
+read_boolean (Keys *keys, const char *key, gboolean *value, GError **error)
+{
+  static const char *const choices[] = { "false", "true", NULL };
+  guint choice = (guint) *value;
+  gboolean is_valid = read_choice (keys, key, choices, &choice, error);
+
+  *value = choice != 0;
+  return is_valid;
+}
+
+static gboolean
+read_duration (Keys *keys, const char *key, ElectorTime *duration, GError **error)
+{
+  g_autofree char *text = get_text (keys, key);
+
+  return text == NULL || elector_parse_duration (text, duration, error);
+}
+
+/* Expressions match bytes, because a log need not be valid UTF-8. Their backslashes are not key file escapes. */
+static gboolean
+read_regex (Keys *keys, const char *key, GRegex **regex, GError **error)
+{
+  g_autofree char *text = g_key_file_get_value (keys->file, keys->group, key, NULL);
+
+  keys->key = key;
+  if (text == NULL)
+    return TRUE;
+  *regex = g_regex_new (text, G_REGEX_OPTIMIZE | G_REGEX_RAW | G_REGEX_DUPNAMES, 0, error);
+  return *regex != NULL;
+}
+
+/* --- Groups --- */
+
+/* Reads a product. The settings that its group omits are those of base. */
+static gboolean
+read_product (ElectorLogSystem *self, Keys *keys, const char *name, const ElectorProduct *base, GError **error)
+{
+  ElectorProduct *product = g_new0 (ElectorProduct, 1);
+
+  *product = *base;
+  product->name = g_strdup (name);
+  product->timeout_options = get_list (keys, "Timeout");
+  g_ptr_array_add (self->products, product);
+  if (!read_duration (keys, "DefaultHeartbeat", &product->defaults[ELECTOR_SETTING_HEARTBEAT], error)
+      || !read_duration (keys, "DefaultDeadline", &product->defaults[ELECTOR_SETTING_DEADLINE], error)
+      || !read_duration (keys, "MaxTimeout", &product->timeout_max, error)
+      || !read_duration (keys, "DefaultTimeout", &product->defaults[ELECTOR_SETTING_TIMEOUT], error))
+    return FALSE;
+  return product->defaults[ELECTOR_SETTING_TIMEOUT] > 0 || refuse_missing (keys, error);
+}
+
+/* A format that simulates Raft need not repeat its settings as defaults. */
+static gboolean
+derive_defaults (const ElectorLogSystem *self, ElectorProduct *product, GError **error)
+{
+  g_auto (ElectorScenarioParts) parts = { 0 };
+  int timeout = elector_protocol_find_parameter (self->protocol, "election-timeout");
+  int heartbeat = elector_protocol_find_parameter (self->protocol, "heartbeat");
+
+  if (!elector_log_system_set_up (self, 3, &parts, error))
+    return FALSE;
+  if (timeout < 0 || heartbeat < 0)
+    return TRUE;
+  product->defaults[ELECTOR_SETTING_TIMEOUT] = parts.config.parameters[timeout].low;
+  product->defaults[ELECTOR_SETTING_HEARTBEAT] = parts.config.parameters[heartbeat].low;
+  product->defaults[ELECTOR_SETTING_PRE_VOTE] = g_strv_contains ((const char *const *) self->rules, "pre-vote");
+  if (g_strv_contains ((const char *const *) self->rules, "check-quorum"))
+    product->defaults[ELECTOR_SETTING_DEADLINE] = 2 * parts.config.parameters[timeout].low;
+  return TRUE;
+}
+
+static gboolean
+read_model (ElectorLogSystem *self, Keys *keys, ElectorProduct *defaults, GError **error)
+{
+  g_autofree char *protocol = get_text (keys, "Protocol");
+
+  self->settings = get_list (keys, "Settings");
+  self->rules = get_list (keys, "Rules");
+  if (g_strcmp0 (protocol, "none") == 0)
+    return TRUE;
+  self->protocol = elector_registry_find_protocol (protocol != NULL ? protocol : "raft");
+  if (self->protocol == NULL)
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("there is no algorithm “%s”"), protocol);
+  keys->key = "Settings";
+  return derive_defaults (self, defaults, error);
+}
+
+static gboolean
+read_format (ElectorLogSystem *self, Keys *keys, GError **error)
+{
+  static const char *const layers[] = { "0", "1", "2", "3", NULL };
+  ElectorProduct defaults = { .timeout_max = 5 * (60 * ELECTOR_SEC) };
+  g_autofree char *name = get_text (keys, "Name");
+  guint election = ELECTOR_ELECTION_VOTE;
+
+  if (name == NULL)
+    return refuse_missing (keys, error);
+  self->id = get_text (keys, "Id");
+  if (self->id == NULL)
+    self->id = g_utf8_strdown (name, -1);
+  self->vocabulary = get_text (keys, "Vocabulary");
+  self->pre_vote_option = get_text (keys, "PreVote");
+  self->pre_vote_since = get_text (keys, "PreVoteSince");
+  self->deadline_since = get_text (keys, "DeadlineSince");
+  self->literals = get_list (keys, "Lines");
+  if (!read_choice (keys, "Election", election_names, &election, error)
+      || !read_choice (keys, "Layer", layers, &self->layer, error) || !read_regex (keys, "Topic", &self->topic, error)
+      || !read_model (self, keys, &defaults, error))
+    return FALSE;
+  self->election = (ElectorElection) election;
+  return read_product (self, keys, name, &defaults, error);
+}
+
+static gboolean
+read_pattern_product (const ElectorLogSystem *self, Keys *keys, ElectorPattern *pattern, GError **error)
+{
+  g_autofree char *name = get_text (keys, "Product");
+
+  if (name == NULL)
+    return TRUE;
+  for (guint i = 0; i < self->products->len; i++)
+    if (strcmp (((const ElectorProduct *) self->products->pdata[i])->name, name) == 0)
+      {
+        pattern->product = self->products->pdata[i];
+        return TRUE;
+      }
+  return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("no group [Product %s] comes before this pattern"), name);
+}
+
+static guint32
+find_captures (const GRegex *regex)
+{
+  guint32 captures = 0;
+
+  /* g_regex_get_string_number() does not find a name that several groups share. */
+  for (guint i = 0; i < ELECTOR_N_CAPTURES; i++)
+    {
+      g_autofree char *angled = g_strdup_printf ("<%s>", capture_names[i]);
+
+      if (strstr (g_regex_get_pattern (regex), angled) != NULL
+          || g_regex_get_string_number (regex, capture_names[i]) >= 0)
+        captures |= 1u << i;
+    }
+  return captures;
+}
+
+static gboolean
+read_pattern (ElectorLogSystem *self, Keys *keys, GError **error)
+{
+  static const char *const unit_names[] = { "ms", "s", "ns", NULL };
+  static const ElectorTime units[] = { ELECTOR_MSEC, ELECTOR_SEC, 0 };
+  ElectorPattern *pattern = g_new0 (ElectorPattern, 1);
+  guint kind = ELECTOR_N_FACT_KINDS, unit = 0;
+
+  g_ptr_array_add (self->patterns, pattern);
+  pattern->name = g_strdup (keys->group);
+  if (!read_choice (keys, "Event", event_names, &kind, error))
+    return FALSE;
+  if (kind == ELECTOR_N_FACT_KINDS)
+    return refuse_missing (keys, error);
+  pattern->kind = (ElectorFactKind) kind;
+
+  keys->key = "Contains";
+  pattern->literal = g_key_file_get_value (keys->file, keys->group, keys->key, NULL);
+  if (pattern->literal == NULL)
+    return refuse_missing (keys, error);
+  if (!read_regex (keys, "Match", &pattern->regex, error))
+    return FALSE;
+  if (pattern->regex == NULL)
+    return refuse_missing (keys, error);
+  pattern->captures = find_captures (pattern->regex);
+
+  if (!read_choice (keys, "Unit", unit_names, &unit, error))
+    return FALSE;
+  pattern->unit = units[unit];
+  return read_regex (keys, "EachVoter", &pattern->each_voter, error)
+         && read_boolean (keys, "Generic", &pattern->is_generic, error)
+         && read_boolean (keys, "DecimalVoters", &pattern->has_decimal_ids, error)
+         && read_pattern_product (self, keys, pattern, error);
+}
+
+/* --- Files --- */
+
+/* Formats are read with GKeyFile, because released ones may contain what ElectorKeyReader refuses, such as a repeated
+ * group. GKeyFile has no line numbers, so this returns the line of the key, or else of its group, or else 1. */
+static guint
+find_line (const char *text, const Keys *keys)
+{
+  g_auto (GStrv) lines = g_strsplit (text, "\n", -1);
+  g_autofree char *header = g_strdup_printf ("[%s]", keys->group);
+  gsize length = strlen (keys->key);
+  guint found = 0;
+
+  for (guint i = 0; lines[i] != NULL; i++)
+    {
+      const char *line = g_strstrip (lines[i]);
+
+      if (found == 0 && strcmp (line, header) == 0)
+        found = i + 1;
+      else if (found != 0 && *line == '[')
+        break;
+      else if (found != 0 && strncmp (line, keys->key, length) == 0 && strchr ("= \t", line[length]) != NULL)
+        return i + 1;
+    }
+  return MAX (found, 1);
+}
+
+static gboolean
+read_groups (ElectorLogSystem *self, Keys *keys, char **groups, GError **error)
+{
+  if (!read_format (self, keys, error))
+    return FALSE;
+  for (guint i = 0; groups[i] != NULL; i++)
+    {
+      keys->group = groups[i];
+      if (g_str_has_prefix (groups[i], PRODUCT_PREFIX) && !g_key_file_has_key (keys->file, groups[i], "Event", NULL))
+        {
+          if (!read_product (self, keys, groups[i] + strlen (PRODUCT_PREFIX), self->products->pdata[0], error))
+            return FALSE;
+        }
+      else if (strcmp (groups[i], FORMAT_GROUP) != 0 && !read_pattern (self, keys, error))
+        return FALSE;
+    }
+  return TRUE;
+}
+
+/* Reads a .format file. An error names the file and the line. */
+ElectorLogSystem *
+elector_log_system_load (const char *path, GError **error)
+{
+  g_autoptr (ElectorLogSystem) self = g_new0 (ElectorLogSystem, 1);
+  g_autoptr (GKeyFile) key_file = g_key_file_new ();
+  g_autoptr (GFile) file = g_file_new_for_path (path);
+  g_autofree char *name = g_filename_display_name (path);
+  g_autofree char *text = NULL;
+  g_auto (GStrv) groups = NULL;
+  Keys keys = { .file = key_file, .group = FORMAT_GROUP, .key = "Name" };
+  const char *start;
+  gsize length;
+
+  self->products = g_ptr_array_new_with_free_func (free_product);
+  self->patterns = g_ptr_array_new_with_free_func (free_pattern);
+  text = elector_scenario_load_text (file, &length, error);
+  if (text == NULL)
+    return NULL;
+  start = g_str_has_prefix (text, "\xef\xbb\xbf") ? text + 3 : text;
+  if (!g_key_file_load_from_data (key_file, start, length - (gsize) (start - text), G_KEY_FILE_NONE, error))
+    {
+      g_prefix_error (error, "%s: ", name);
+      return NULL;
+    }
+  groups = g_key_file_get_groups (key_file, NULL);
+  if (!read_groups (self, &keys, groups, error))
+    {
+      g_prefix_error (error, "%s:%u: ", name, find_line (start, &keys));
+      return NULL;
+    }
+  return g_steal_pointer (&self);
+}
+
+/* Adds a system, unless one with its id has been added before. */
+static gboolean
+add_file (GPtrArray *systems, const char *path, GError **error)
+{
+  g_autoptr (ElectorLogSystem) system = elector_log_system_load (path, error);
+
+  if (system == NULL)
+    return FALSE;
+  for (guint i = 0; i < systems->len; i++)
+    if (strcmp (((const ElectorLogSystem *) systems->pdata[i])->id, system->id) == 0)
+      return TRUE;
+  g_ptr_array_add (systems, g_steal_pointer (&system));
+  return TRUE;
+}
+
+static gboolean
+add_folder (GPtrArray *systems, const char *folder, GError **error)
+{
+  g_auto (GStrv) names = elector_library_list_folder (folder, SUFFIX);
+
+  for (guint i = 0; names[i] != NULL; i++)
+    {
+      g_autofree char *path = g_strconcat (folder, G_DIR_SEPARATOR_S, names[i], SUFFIX, NULL);
+
+      if (!add_file (systems, path, error))
+        return FALSE;
+    }
+  return TRUE;
+}
+
+/* Returns the ElectorLogSystem array in the order of precedence: extra_paths, which may be NULL, then the user's data
+ * folder, then the systems that Elector ships. */
+GPtrArray *
+elector_log_systems_load (const char *const *extra_paths, GError **error)
+{
+  g_autoptr (GPtrArray) systems = g_ptr_array_new_with_free_func ((GDestroyNotify) elector_log_system_free);
+  g_autofree char *user_folder = g_build_filename (g_get_user_data_dir (), "elector", "systems", NULL);
+  g_autofree char *shipped_folder = elector_library_get_folder ("systems");
+
+  for (guint i = 0; extra_paths != NULL && extra_paths[i] != NULL; i++)
+    if (!add_file (systems, extra_paths[i], error))
+      return NULL;
+  if (!add_folder (systems, user_folder, error) || !add_folder (systems, shipped_folder, error))
+    return NULL;
+  if (systems->len == 0)
+    {
+      elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("%s holds no log formats; is Elector installed completely?"),
+                      shipped_folder);
+      return NULL;
+    }
+  return g_steal_pointer (&systems);
+}

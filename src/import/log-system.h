@@ -1,0 +1,87 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* A system whose logs Elector reads, as a .format file describes it. docs/log-formats.md is the reference. */
+
+#pragma once
+
+#include "import/fact.h"
+#include "run/elector-scenario.h"
+
+typedef enum
+{
+  ELECTOR_ELECTION_VOTE,    /* a majority of the members elects the leader */
+  ELECTOR_ELECTION_LOCK,    /* the leader holds a lock in an external store */
+  ELECTOR_ELECTION_MONITOR, /* external monitors appoint the leader */
+} ElectorElection;
+
+/* The named groups of a pattern that capture text. */
+typedef enum
+{
+  ELECTOR_CAPTURE_NODE,
+  ELECTOR_CAPTURE_ADDRESS,
+  ELECTOR_CAPTURE_PORT,
+  ELECTOR_CAPTURE_NAME,
+  ELECTOR_CAPTURE_PEER,
+  ELECTOR_CAPTURE_PEER_ADDRESS,
+  ELECTOR_CAPTURE_PREVIOUS,
+  ELECTOR_CAPTURE_GROUP,
+  ELECTOR_CAPTURE_TERM,
+  ELECTOR_CAPTURE_DURATION,
+  ELECTOR_CAPTURE_VOTERS,
+  ELECTOR_CAPTURE_VERSION,
+  ELECTOR_CAPTURE_SETTINGS,                                              /* + ElectorTimerSetting */
+  ELECTOR_CAPTURE_FLAGS = ELECTOR_CAPTURE_SETTINGS + ELECTOR_N_SETTINGS, /* + the number of a flag's bit */
+  ELECTOR_N_CAPTURES = ELECTOR_CAPTURE_FLAGS + 13
+} ElectorCapture;
+
+/* What differs between products that log the same messages, such as Vault and Consul. */
+typedef struct
+{
+  char *name;
+  ElectorTime defaults[ELECTOR_N_SETTINGS]; /* the deadline is 0 if an isolated leader never steps down */
+  char **timeout_options;                   /* templates of the options that set the timeout; may be empty */
+  ElectorTime timeout_max;                  /* the longest timeout that the product accepts */
+} ElectorProduct;
+
+typedef struct
+{
+  ElectorFactKind kind;
+  char *name;
+  char *literal; /* a line without it cannot match */
+  GRegex *regex;
+  guint32 captures;              /* bit i: the expression has the group for ElectorCapture i */
+  GRegex *each_voter;            /* finds the members in the text of the group "voters" */
+  ElectorTime unit;              /* of durations that are written without one */
+  gboolean is_generic;           /* other programs write such lines too, so a match does not identify the system */
+  gboolean has_decimal_ids;      /* the voters are written in decimal, and all other ids in hexadecimal */
+  const ElectorProduct *product; /* a match identifies this product; or NULL */
+} ElectorPattern;
+
+typedef struct
+{
+  char *id; /* in JSON */
+  ElectorElection election;
+  guint layer;                     /* a system may depend on those of lower layers */
+  char *vocabulary;                /* or NULL */
+  const ElectorProtocol *protocol; /* the model that simulates it, or NULL */
+  char **settings;                 /* of the model: "heartbeat=100ms" */
+  char **rules;                    /* of the model */
+  char *pre_vote_option;           /* or NULL */
+  char *pre_vote_since;            /* the first version that has this option, or NULL */
+  char *deadline_since;            /* the first version in which an isolated leader steps down, or NULL */
+  char **literals;                 /* a line without any of them is not of this system; may be empty */
+  GRegex *topic;                   /* finds lines that the patterns should understand; or NULL */
+  GPtrArray *products;             /* of ElectorProduct; the first applies unless a line identifies another */
+  GPtrArray *patterns;             /* of ElectorPattern; the first that matches a line applies */
+} ElectorLogSystem;
+
+ElectorLogSystem *elector_log_system_load (const char *path, GError **error);
+void elector_log_system_free (ElectorLogSystem *self);
+const char *elector_log_system_get_name (const ElectorLogSystem *self);
+gboolean elector_log_system_set_up (const ElectorLogSystem *self, guint n_nodes, ElectorScenarioParts *parts,
+                                    GError **error);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorLogSystem, elector_log_system_free)
+
+GPtrArray *elector_log_systems_load (const char *const *extra_paths, GError **error);
+
+const char *elector_capture_get_name (ElectorCapture capture);
