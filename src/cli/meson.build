@@ -1,7 +1,9 @@
 cli_sources = files(
   'cli-check.c',
+  'cli-diagnosis-json.c',
   'cli-draw.c',
   'cli-experiment.c',
+  'cli-import.c',
   'cli-json.c',
   'cli-print.c',
   'cli-run.c',
@@ -10,7 +12,7 @@ cli_sources = files(
   'main.c',
 )
 
-cli_deps = [diagnosis_dep, checker_dep, export_dep, json_dep]
+cli_deps = [diagnosis_dep, checker_dep, export_dep, json_dep, dependency('gio-unix-2.0')]
 cli_args = ['-DELECTOR_LOCALEDIR="@0@"'.format(localedir), '-DELECTOR_VERSION="@0@"'.format(meson.project_version())]
 
 elector_cli = executable('elector-cli', cli_sources,

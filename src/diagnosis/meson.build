@@ -1,7 +1,22 @@
 diagnosis_sources = files(
+  'cluster-text.c',
+  'elector-diagnosis.c',
+  'fault-model.c',
+  'incident-text.c',
+  'leadership.c',
   'loss-report.c',
   'losses.c',
+  'observations.c',
+  'root-causes.c',
+  'tenures.c',
+  'text-report.c',
+  'time-text.c',
+  'timers.c',
+  'vacancies.c',
+  'violations.c',
+  'warnings.c',
   'what-if.c',
+  'workarounds.c',
 )
 
 diagnosis_lib = static_library('elector-diagnosis', diagnosis_sources,

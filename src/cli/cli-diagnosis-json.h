@@ -1,0 +1,9 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Prints a diagnosis as one JSON object. elector-cli(1) lists its fields. */
+
+#pragma once
+
+#include "diagnosis/elector-diagnosis.h"
+
+void elector_cli_print_diagnosis_json (ElectorDiagnosis *diagnosis);

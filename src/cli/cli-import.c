@@ -1,0 +1,176 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* elector-cli import: diagnoses the logs of a real cluster, or prints them as a run. */
+
+#include "cli/cli.h"
+
+#include "base/error.h"
+#include "cli/cli-diagnosis-json.h"
+#include "diagnosis/text-report.h"
+#include "import/elector-cluster-log.h"
+
+#include <gio/gunixinputstream.h>
+#include <glib/gi18n.h>
+#include <stdio.h>
+#include <unistd.h>
+
+/* Progress is shown on a terminal once the import has taken this long. */
+#define PROGRESS_DELAY G_USEC_PER_SEC
+
+typedef struct
+{
+  char **logs;
+  char **clocks;
+  char **format_files;
+  char *format;
+  gboolean why;
+  gboolean no_clock_correction;
+  gboolean is_markdown;
+  ElectorCliPrinter printer;
+} Options;
+
+typedef struct
+{
+  gint64 began;
+  gboolean is_shown;
+} Progress;
+
+static void
+clear_options (Options *self)
+{
+  g_strfreev (self->logs);
+  g_strfreev (self->clocks);
+  g_strfreev (self->format_files);
+  g_free (self->format);
+}
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Options, clear_options)
+
+static gboolean
+parse_options (Options *self, int argc, char **argv, GError **error)
+{
+  const GOptionEntry entries[] = {
+    { "why", 0, 0, G_OPTION_ARG_NONE, &self->why, N_ ("Diagnose each leader change, with evidence and advice"), NULL },
+    { "format", 0, 0, G_OPTION_ARG_STRING, &self->format, N_ ("“text” or “json”; with --why also “markdown” (text)"),
+      N_ ("FORMAT") },
+    { "all", 0, 0, G_OPTION_ARG_NONE, &self->printer.all,
+      N_ ("Text: include routine events; with --why, list every incident"), NULL },
+    { "beats", 0, 0, G_OPTION_ARG_NONE, &self->printer.beats, N_ ("Print only the key events, a sentence each"), NULL },
+    { "clock", 0, 0, G_OPTION_ARG_STRING_ARRAY, &self->clocks, N_ ("Add an offset to a member's times, like n3=-4h"),
+      N_ ("MEMBER=OFFSET") },
+    { "no-clock-correction", 0, 0, G_OPTION_ARG_NONE, &self->no_clock_correction,
+      N_ ("Do not shift clocks that contradict causality"), NULL },
+    { "format-file", 0, 0, G_OPTION_ARG_FILENAME_ARRAY, &self->format_files,
+      N_ ("Also read logs with the patterns in this .format file"), N_ ("FILE") },
+    { G_OPTION_REMAINING, 0, 0, G_OPTION_ARG_FILENAME_ARRAY, &self->logs, NULL, N_ ("LOG…") },
+    G_OPTION_ENTRY_NULL,
+  };
+  const char *summary = _ ("Reads the logs of a real cluster. With --why it explains each leader change;\n"
+                           "otherwise it prints the elections as a run. LOG is a file, a folder, an archive,\n"
+                           "or “-” for standard input.");
+
+  if (!elector_cli_parse (&argc, &argv, entries, NULL, NULL, summary, error))
+    return FALSE;
+  self->is_markdown = self->why && g_strcmp0 (self->format, "markdown") == 0;
+  if (!self->is_markdown && !elector_cli_parse_format (self->format, FALSE, &self->printer.format, error))
+    return FALSE;
+  if (self->printer.beats && self->printer.format == ELECTOR_CLI_JSON && !self->why)
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("--beats prints text, and no JSON"));
+  if (self->logs == NULL)
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                           _ ("name a log file, a folder or an archive, or “-” for standard input"));
+  return TRUE;
+}
+
+static void
+show_progress (double fraction, gpointer data)
+{
+  Progress *progress = data;
+
+  if (fraction < 0 || g_get_monotonic_time () - progress->began < PROGRESS_DELAY)
+    return;
+  progress->is_shown = TRUE;
+  g_printerr ("\r");
+  g_printerr (_ ("Reading logs: %.0f%%"), fraction * 100);
+}
+
+static ElectorLogSet *
+read_logs (const Options *options, GError **error)
+{
+  guint n_inputs = g_strv_length (options->logs);
+  g_autofree ElectorLogInput *inputs = g_new0 (ElectorLogInput, n_inputs);
+  g_autoptr (GPtrArray) objects = g_ptr_array_new_with_free_func (g_object_unref);
+  Progress progress = { .began = g_get_monotonic_time () };
+  const ElectorImportOptions import_options = {
+    .format_files = (const char *const *) options->format_files,
+    .clocks = (const char *const *) options->clocks,
+    .no_clock_correction = options->no_clock_correction,
+    .progress = isatty (STDERR_FILENO) ? show_progress : NULL,
+    .progress_data = &progress,
+  };
+  ElectorLogSet *logs;
+
+  for (guint i = 0; i < n_inputs; i++)
+    {
+      inputs[i].name = options->logs[i];
+      if (g_str_equal (options->logs[i], "-"))
+        g_ptr_array_add (objects, inputs[i].stream = g_unix_input_stream_new (STDIN_FILENO, FALSE));
+      else
+        g_ptr_array_add (objects, inputs[i].file = g_file_new_for_commandline_arg (options->logs[i]));
+    }
+  logs = elector_log_set_new (inputs, n_inputs, &import_options, NULL, error);
+  if (progress.is_shown)
+    g_printerr ("\r\033[K");
+  return logs;
+}
+
+static int
+print_diagnosis (const Options *options, ElectorLogSet *logs, GError **error)
+{
+  g_autoptr (ElectorDiagnosis) diagnosis = elector_diagnosis_new (logs, NULL, error);
+  g_autofree char *text = NULL;
+
+  if (diagnosis == NULL)
+    return ELECTOR_CLI_USAGE;
+  if (options->printer.format == ELECTOR_CLI_JSON)
+    {
+      elector_cli_print_diagnosis_json (diagnosis);
+      return ELECTOR_CLI_OK;
+    }
+  text = elector_diagnosis_format_text (diagnosis, options->is_markdown ? ELECTOR_TEXT_MARKDOWN : ELECTOR_TEXT_PLAIN,
+                                        options->printer.all);
+  fputs (text, stdout);
+  return ELECTOR_CLI_OK;
+}
+
+static int
+print_replay (Options *options, GError **error)
+{
+  g_autoptr (GPtrArray) files = g_ptr_array_new_with_free_func (g_object_unref);
+  g_autoptr (ElectorClusterLog) log = NULL;
+  g_autoptr (ElectorRun) run = NULL;
+
+  for (guint i = 0; options->logs[i] != NULL; i++)
+    g_ptr_array_add (files, g_file_new_for_commandline_arg (options->logs[i]));
+  log = elector_cluster_log_new ((GFile **) files->pdata, files->len, NULL, error);
+  if (log == NULL)
+    return ELECTOR_CLI_USAGE;
+  run = elector_cluster_log_make_run (log);
+  options->printer.run = run;
+  elector_cli_print_run (&options->printer);
+  return ELECTOR_CLI_OK;
+}
+
+int
+elector_cli_import (int argc, char **argv, GError **error)
+{
+  g_auto (Options) options = { 0 };
+  g_autoptr (ElectorLogSet) logs = NULL;
+
+  if (!parse_options (&options, argc, argv, error))
+    return ELECTOR_CLI_USAGE;
+  if (!options.why)
+    return print_replay (&options, error);
+  logs = read_logs (&options, error);
+  return logs != NULL ? print_diagnosis (&options, logs, error) : ELECTOR_CLI_USAGE;
+}

@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Puts an incident into words. The text report, the JSON report and the window all use these sentences. They are plain,
+ * translated text that may contain names from the logs. Free the results with g_free(). */
+
+#pragma once
+
+#include "diagnosis/elector-diagnosis.h"
+
+char *elector_incident_format_time (const ElectorIncident *self);
+char *elector_incident_format_title (const ElectorIncident *self);
+char *elector_incident_format_cause (const ElectorIncident *self);
+char *elector_incident_format_underlying (const ElectorIncident *self);
+char *elector_incident_format_next_step (const ElectorIncident *self);
+char *elector_incident_format_fix (const ElectorIncident *self);
+char *elector_incident_format_workaround (const ElectorIncident *self);
+GPtrArray *elector_incident_list_evidence (const ElectorIncident *self);

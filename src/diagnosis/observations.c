@@ -1,0 +1,179 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "diagnosis/observations.h"
+
+/* Peers probe an unreachable member every few seconds, so they report it within this time. */
+#define PROBE_TIME (10 * ELECTOR_SEC)
+
+#define SLACK_MAX ELECTOR_SEC
+
+void
+elector_case_init (ElectorCase *self, const ElectorLeadership *leadership, const ElectorVacancy *vacancy)
+{
+  const ElectorVacancy *end = &g_array_index (leadership->vacancies, ElectorVacancy, 0) + leadership->vacancies->len;
+  const ElectorTenure *before = vacancy->before;
+
+  *self = (ElectorCase) {
+    .cluster = leadership->cluster,
+    .vacancy = vacancy,
+    .timeout = vacancy->timers->timeout,
+    .slack = MIN (vacancy->timers->timeout / 4, SLACK_MAX),
+    .earliest = before != NULL && !before->is_inherited ? before->start : vacancy->silent_since - 3600 * ELECTOR_SEC,
+    .latest = vacancy + 1 < end ? MAX (vacancy[1].silent_since, vacancy->horizon) : leadership->last,
+  };
+  if (before != NULL)
+    {
+      self->leader_number = before->leader;
+      self->leader = elector_cluster_get_member (self->cluster, before->leader);
+      self->step_down = before->step_down;
+    }
+}
+
+/* Returns the old leader's first fact of these kinds in a period, or NULL. */
+const ElectorFact *
+elector_case_find_own (const ElectorCase *self, guint32 kinds, gint64 from, gint64 to)
+{
+  return self->leader != NULL ? elector_member_find_first (self->leader, kinds, MAX (from, self->earliest), to) : NULL;
+}
+
+/* Returns the first line in a period in which another member reports that it cannot reach member, with these flags. */
+const ElectorFact *
+elector_case_find_report (const ElectorCase *self, guint member, guint flags, gint64 from, gint64 to)
+{
+  const ElectorFact *first = NULL;
+
+  for (guint i = 1; i <= self->cluster->members->len; i++)
+    {
+      const ElectorMember *reporter = elector_cluster_get_member (self->cluster, i);
+
+      for (guint j = elector_member_seek (reporter, from); i != member && j < reporter->facts->len; j++)
+        {
+          const ElectorFact *fact = elector_member_get_fact (reporter, j);
+
+          if (fact->time > to || (first != NULL && fact->time >= first->time))
+            break;
+          if (fact->kind == ELECTOR_FACT_SILENT && fact->peer == member && (fact->flags & flags) == flags)
+            first = fact;
+        }
+    }
+  return first;
+}
+
+/* Returns a member's longest measured delay that overlaps the silence, or ends at most two timeouts before it; or
+ * NULL. A delay is logged when it is over, which may be long after the election. One that is shorter than half a
+ * timeout cannot have caused it. */
+const ElectorFact *
+elector_case_find_longest (const ElectorCase *self, const ElectorMember *member, guint32 kinds)
+{
+  const ElectorVacancy *vacancy = self->vacancy;
+  gint64 from = MAX (vacancy->silent_since - 2 * self->timeout, self->earliest);
+  gint64 to = MAX (vacancy->horizon, self->step_down != NULL ? self->step_down->time : 0) + PROBE_TIME;
+  const ElectorFact *longest = NULL;
+
+  for (guint i = elector_member_seek (member, from); i < member->facts->len; i++)
+    {
+      const ElectorFact *fact = elector_member_get_fact (member, i);
+      ElectorTime duration = elector_fact_get_duration (fact);
+
+      if (fact->time > to || (fact->kind == ELECTOR_FACT_START && fact->time > vacancy->detected))
+        break;
+      if (elector_fact_is (fact, kinds) && duration >= self->timeout / 2 && fact->time - duration <= vacancy->detected
+          && (longest == NULL || fact->duration > longest->duration))
+        longest = fact;
+    }
+  return longest;
+}
+
+/* Whether a fact shows that a message of another member has arrived. */
+static gboolean
+is_contact (const ElectorFact *fact)
+{
+  const guint32 messages = ELECTOR_FACT_BIT (ANSWER) | ELECTOR_FACT_BIT (NEWER) | ELECTOR_FACT_BIT (TAKE_OVER);
+  const guint32 about_peers = ELECTOR_FACT_BIT (VOTE) | ELECTOR_FACT_BIT (LEADER) | ELECTOR_FACT_BIT (REACHABLE);
+
+  if (elector_fact_is (fact, about_peers))
+    return fact->peer != 0 && fact->peer != fact->member;
+  return elector_fact_is (fact, messages)
+         || (fact->kind == ELECTOR_FACT_ROLE && elector_fact_has (fact, ELECTOR_FACT_IS_LEADER));
+}
+
+/* Returns the old leader's first line from a time on which shows that it hears another member, or NULL. */
+const ElectorFact *
+elector_case_find_contact (const ElectorCase *self, gint64 from)
+{
+  gint64 to = MAX (self->latest, self->vacancy->horizon + 4 * self->timeout);
+
+  for (guint i = elector_member_seek (self->leader, from); i < self->leader->facts->len; i++)
+    {
+      const ElectorFact *fact = elector_member_get_fact (self->leader, i);
+
+      if (fact->time > to)
+        break;
+      if (is_contact (fact))
+        return fact;
+    }
+  return NULL;
+}
+
+/* Whether a member's log covers a period, and has no line about leadership or peers in it. */
+gboolean
+elector_case_is_silent (const ElectorCase *self, guint member, gint64 from, gint64 to)
+{
+  const ElectorMember *subject = elector_cluster_get_member (self->cluster, member);
+
+  return elector_member_covers (subject, from, to)
+         && elector_member_find_first (subject, ELECTOR_FACTS_ACTIVITY, from, to) == NULL;
+}
+
+/* Returns the refused connection that shows a member without a log of that time to be down, or NULL. */
+static const ElectorFact *
+find_refusal (const ElectorCase *self, guint member, gint64 moment)
+{
+  const ElectorVacancy *vacancy = self->vacancy;
+  gint64 from = MAX (vacancy->silent_since - PROBE_TIME, self->earliest);
+  gint64 to = MIN (MIN (moment + PROBE_TIME + self->timeout, vacancy->horizon + PROBE_TIME), self->latest);
+  const guint32 signs_of_life = ELECTOR_FACT_BIT (REACHABLE) | ELECTOR_FACT_BIT (LEADER) | ELECTOR_FACT_BIT (VOTE)
+                                | ELECTOR_FACT_BIT (ANSWER) | ELECTOR_FACT_BIT (NEWER);
+  const ElectorFact *refusal = elector_case_find_report (self, member, ELECTOR_FACT_IS_REFUSED,
+                                                         MAX (from, vacancy->silent_since - self->timeout), to);
+  const ElectorMember *reporter;
+
+  if (refusal == NULL)
+    refusal = elector_case_find_report (self, member, ELECTOR_FACT_IS_REFUSED, from, to);
+  if (refusal == NULL)
+    return NULL;
+
+  /* A prober may repeat its last error after the member is back. */
+  reporter = elector_cluster_get_member (self->cluster, refusal->member);
+  for (guint i = elector_member_seek (reporter, MIN (refusal->time, moment)); i < reporter->facts->len; i++)
+    {
+      const ElectorFact *fact = elector_member_get_fact (reporter, i);
+
+      if (fact->time > MAX (refusal->time, moment))
+        break;
+      if (fact->peer == member && elector_fact_is (fact, signs_of_life))
+        return NULL;
+    }
+  return refusal;
+}
+
+/* Returns a line which shows that a member's process was not running when the loss was noticed, or NULL. */
+const ElectorFact *
+elector_case_find_downtime (const ElectorCase *self, guint member)
+{
+  const ElectorMember *subject = elector_cluster_get_member (self->cluster, member);
+  const ElectorVacancy *vacancy = self->vacancy;
+  gint64 moment = vacancy->detected;
+  const ElectorFact *last = elector_member_find_last (subject, ELECTOR_FACTS_ACTIVITY, G_MININT64, moment - 1);
+  const ElectorFact *next = elector_member_find_first (subject, ELECTOR_FACTS_ACTIVITY, moment, G_MAXINT64);
+
+  if (next != NULL && next->kind != ELECTOR_FACT_START && last != NULL)
+    return NULL;
+  if (last != NULL && elector_fact_is (last, ELECTOR_FACT_BIT (STOP) | ELECTOR_FACT_BIT (DIED)))
+    return last;
+  if (next != NULL && next->kind == ELECTOR_FACT_START && last != NULL)
+    return next;
+  if (next != NULL && next->kind != ELECTOR_FACT_START && next->time <= vacancy->horizon + self->timeout)
+    return NULL;
+  return find_refusal (self, member, moment);
+}

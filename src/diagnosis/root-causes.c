@@ -1,0 +1,648 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Each rule looks for the evidence of one cause. The first rule of the table at the end that finds it decides. */
+
+#include "diagnosis/root-causes.h"
+
+#include "diagnosis/observations.h"
+
+#include <glib/gi18n-lib.h>
+
+/* A leader may wait this long for its successor to catch up before it steps down on request. */
+#define CATCH_UP_TIME (10 * ELECTOR_SEC)
+
+/* Independent random timeouts practically never expire within this time of each other. */
+#define SIMULTANEOUS (5 * ELECTOR_MSEC)
+
+#define CAUSE_BIT(cause) (1u << ELECTOR_ROOT_CAUSE_##cause)
+
+static void
+add_evidence (ElectorCauseFinding *self, const ElectorFact *fact)
+{
+  for (guint i = 0; i < self->n_evidence; i++)
+    if (self->evidence[i] == fact)
+      return;
+  if (fact != NULL && self->n_evidence < ELECTOR_CAUSE_FINDING_MAX_EVIDENCE)
+    self->evidence[self->n_evidence++] = fact;
+}
+
+static void
+add_culprit (ElectorCauseFinding *self, guint member)
+{
+  if (member != 0 && self->n_culprits < ELECTOR_CAUSE_FINDING_MAX_CULPRITS)
+    self->culprits[self->n_culprits++] = (guint16) member;
+}
+
+/* Records the decisive line. Returns TRUE. */
+static gboolean
+conclude (ElectorCauseFinding *self, ElectorSymptom symptom, ElectorConfidence confidence, guint culprit,
+          const ElectorFact *fact)
+{
+  self->symptom = symptom;
+  self->confidence = confidence;
+  add_culprit (self, culprit);
+  add_evidence (self, fact);
+  return TRUE;
+}
+
+static gboolean
+steps_down_by (const ElectorCase *loss, ElectorFactKind kind)
+{
+  return loss->step_down != NULL && loss->step_down->kind == kind;
+}
+
+/* --- Planned changes --- */
+
+static gboolean
+find_shutdown (const ElectorCase *loss, ElectorCauseFinding *finding)
+{
+  const ElectorFact *signal = loss->vacancy->signal;
+  const guint32 consequences = ELECTOR_FACT_BIT (STOP) | ELECTOR_FACT_BIT (HAND_OVER) | ELECTOR_FACT_BIT (LOST);
+  const ElectorFact *exit;
+
+  if (signal == NULL)
+    return FALSE;
+  exit = elector_case_find_own (loss, consequences, signal->time, loss->vacancy->horizon + loss->timeout);
+  conclude (finding, ELECTOR_SYMPTOM_SIGNALLED, exit != NULL ? ELECTOR_CONFIDENCE_CERTAIN : ELECTOR_CONFIDENCE_LIKELY,
+            loss->leader_number, signal);
+  add_evidence (finding, exit);
+  return TRUE;
+}
+
+/* Returns the request for a transfer: in the leader's log, or in that of a monitor. */
+static const ElectorFact *
+find_request (const ElectorCase *loss)
+{
+  const ElectorVacancy *vacancy = loss->vacancy;
+  gboolean is_monitored = loss->cluster->system->election == ELECTOR_ELECTION_MONITOR;
+  gint64 from = vacancy->detected - MAX (MIN (2 * loss->timeout, CATCH_UP_TIME), 2 * ELECTOR_SEC);
+
+  if (loss->cluster->system->election != ELECTOR_ELECTION_VOTE)
+    from = vacancy->detected - loss->timeout;
+  for (guint i = 1; i <= loss->cluster->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (loss->cluster, i);
+      const ElectorFact *request;
+
+      if (i != loss->leader_number && !(is_monitored && member->is_observer))
+        continue;
+      request = elector_member_find_last (member, ELECTOR_FACT_BIT (HAND_OVER), MAX (from, loss->earliest),
+                                          MIN (vacancy->detected + ELECTOR_SEC, vacancy->horizon + loss->slack));
+      if (request != NULL)
+        return request;
+    }
+  return NULL;
+}
+
+static gboolean
+find_transfer (const ElectorCase *loss, ElectorCauseFinding *finding)
+{
+  const ElectorFact *request = find_request (loss), *takeover = loss->vacancy->takeover;
+
+  if (takeover != NULL && takeover->kind != ELECTOR_FACT_TAKE_OVER)
+    takeover = NULL;
+
+  /* A leader that is asked to transfer and then dies, or loses its majority, has not handed over. */
+  if (request != NULL
+      && (takeover != NULL || !(steps_down_by (loss, ELECTOR_FACT_START) || steps_down_by (loss, ELECTOR_FACT_ALONE))
+          || request->member != loss->leader_number))
+    {
+      conclude (finding, ELECTOR_SYMPTOM_HANDED_OVER, ELECTOR_CONFIDENCE_CERTAIN, loss->leader_number, request);
+      add_evidence (finding, takeover);
+      return TRUE;
+    }
+  if (takeover == NULL || takeover->time > loss->vacancy->detected + ELECTOR_SEC + loss->slack)
+    return FALSE;
+  return conclude (finding, ELECTOR_SYMPTOM_TOLD_TO_TAKE_OVER, ELECTOR_CONFIDENCE_LIKELY, loss->leader_number,
+                   takeover);
+}
+
+static gboolean
+find_priority (const ElectorCase *loss, ElectorCauseFinding *finding)
+{
+  const ElectorFact *takeover = loss->vacancy->takeover;
+
+  if (takeover == NULL || takeover->kind != ELECTOR_FACT_TIMEOUT
+      || takeover->time > loss->vacancy->detected + ELECTOR_SEC + loss->slack)
+    return FALSE;
+  conclude (finding, ELECTOR_SYMPTOM_PREFERRED, ELECTOR_CONFIDENCE_CERTAIN, takeover->member, takeover);
+  add_evidence (finding, loss->step_down);
+  return TRUE;
+}
+
+/* --- Too few members --- */
+
+static guint
+count_minority (const ElectorCase *loss)
+{
+  return (elector_cluster_count_voters (loss->cluster) - 1) / 2;
+}
+
+/* Whether a running member would have logged something by now: the others have been without a leader for longer than
+ * any of its timeouts. */
+static gboolean
+is_unresponsive (const ElectorCase *loss, guint member)
+{
+  const ElectorVacancy *vacancy = loss->vacancy;
+  gint64 due = vacancy->detected + 3 * loss->timeout;
+
+  return vacancy->is_timed && vacancy->horizon > due && elector_case_is_silent (loss, member, vacancy->detected, due);
+}
+
+/* A majority was down. The leader may be one of them. */
+static gboolean
+find_members_down (const ElectorCase *loss, ElectorCauseFinding *finding)
+{
+  const ElectorVacancy *vacancy = loss->vacancy;
+  gboolean has_returned = vacancy->after == NULL;
+  guint n_down = 0, n_unresponsive = 0, n_unreachable = 0;
+
+  for (guint i = 1; i <= loss->cluster->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (loss->cluster, i);
+      const ElectorFact *sign = member->is_voter ? elector_case_find_downtime (loss, i) : NULL;
+
+      if (sign != NULL)
+        {
+          n_down++;
+          has_returned = has_returned || !elector_member_covers (member, vacancy->detected, vacancy->horizon)
+                         || elector_member_find_first (member, ELECTOR_FACT_BIT (START), vacancy->detected,
+                                                       vacancy->horizon + ELECTOR_SEC)
+                                != NULL;
+        }
+      else if (member->is_voter && is_unresponsive (loss, i))
+        {
+          n_unresponsive++;
+          has_returned = TRUE;
+        }
+      else if (steps_down_by (loss, ELECTOR_FACT_ALONE) && member->is_voter && !elector_member_has_log (member))
+        {
+          /* One refused connection shows that the leader's own network works. */
+          sign = elector_case_find_report (loss, i, 0, vacancy->silent_since - 2 * loss->timeout,
+                                           MIN (vacancy->detected + 5 * loss->timeout, vacancy->horizon));
+          if (sign == NULL)
+            continue;
+          n_unreachable++;
+        }
+      else
+        continue;
+      add_culprit (finding, i);
+      add_evidence (finding, sign);
+    }
+  if (n_down == 0 || n_down + n_unresponsive + n_unreachable <= count_minority (loss) || !has_returned)
+    return FALSE;
+
+  /* An election that succeeds at once had its majority. */
+  if (n_down + n_unresponsive + n_unreachable > 0 && vacancy->after != NULL && !steps_down_by (loss, ELECTOR_FACT_ALONE)
+      && vacancy->horizon - vacancy->detected < loss->slack && vacancy->doubt != NULL
+      && vacancy->horizon - vacancy->start < 3 * loss->timeout)
+    return FALSE;
+  add_evidence (finding, steps_down_by (loss, ELECTOR_FACT_ALONE) ? loss->step_down : vacancy->doubt);
+  return conclude (finding,
+                   n_down > count_minority (loss) ? ELECTOR_SYMPTOM_PEERS_DOWN : ELECTOR_SYMPTOM_PEERS_UNRESPONSIVE,
+                   ELECTOR_CONFIDENCE_LIKELY, 0, NULL);
+}
+
+/* The leader ran and reached no majority, and its peers did not react when running members would have. */
+static gboolean
+find_members_frozen (const ElectorCase *loss, ElectorCauseFinding *finding)
+{
+  const ElectorVacancy *vacancy = loss->vacancy;
+  guint n_frozen = 0;
+  gint64 due;
+
+  if (!steps_down_by (loss, ELECTOR_FACT_ALONE) || !vacancy->is_timed)
+    return FALSE;
+
+  /* Peers that stop hearing the leader time out within two timeouts. */
+  due = MAX (elector_fact_get_latest (loss->step_down) - vacancy->timers->deadline / 2 + 2 * loss->timeout,
+             loss->step_down->time)
+        + loss->slack / 2;
+  for (guint i = 1; i <= loss->cluster->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (loss->cluster, i);
+      const ElectorFact *delay;
+
+      if (i == loss->leader_number || !member->is_voter)
+        continue;
+      delay = elector_case_find_longest (loss, member, ELECTOR_FACT_BIT (SLOW_DISK) | ELECTOR_FACT_BIT (PAUSE));
+      if (delay == NULL && !elector_case_is_silent (loss, i, loss->step_down->time - loss->slack, due))
+        continue;
+      n_frozen++;
+      add_culprit (finding, i);
+      add_evidence (finding, delay);
+    }
+  if (n_frozen <= count_minority (loss))
+    return FALSE;
+  return conclude (finding, ELECTOR_SYMPTOM_PEERS_UNRESPONSIVE, ELECTOR_CONFIDENCE_LIKELY, 0, loss->step_down);
+}
+
+/* --- The leader failed --- */
+
+static gboolean
+find_crash (const ElectorCase *loss, ElectorCauseFinding *finding)
+{
+  const ElectorVacancy *vacancy = loss->vacancy;
+  const ElectorFact *refusal, *sign_of_life;
+
+  if (steps_down_by (loss, ELECTOR_FACT_DIED) && loss->step_down->time <= vacancy->horizon + loss->slack)
+    return conclude (finding, ELECTOR_SYMPTOM_DIED, ELECTOR_CONFIDENCE_CERTAIN, loss->leader_number, loss->step_down);
+
+  /* A leader that still logged after the others had missed it, or had stepped down itself, did not die first. */
+  sign_of_life = elector_case_find_own (loss, ELECTOR_FACTS_ACTIVITY, vacancy->detected + loss->slack,
+                                        loss->step_down != NULL ? loss->step_down->time : loss->latest);
+  if (sign_of_life != NULL && !elector_fact_is (sign_of_life, ELECTOR_FACT_BIT (START) | ELECTOR_FACT_BIT (DIED)))
+    return FALSE;
+
+  if (steps_down_by (loss, ELECTOR_FACT_START) && loss->step_down > elector_member_get_fact (loss->leader, 0))
+    {
+      /* A stall that was followed by a restart may have been answered by a watchdog. */
+      if (elector_case_find_own (loss, ELECTOR_FACT_BIT (SIGNAL), vacancy->silent_since, loss->step_down->time) != NULL)
+        return FALSE;
+      conclude (finding, ELECTOR_SYMPTOM_RESTARTED, ELECTOR_CONFIDENCE_LIKELY, loss->leader_number, loss->step_down);
+      add_evidence (finding, elector_case_find_report (loss, loss->leader_number, ELECTOR_FACT_IS_REFUSED,
+                                                       vacancy->silent_since - loss->timeout, loss->step_down->time));
+      return TRUE;
+    }
+  if (loss->step_down != NULL && loss->step_down->time <= vacancy->horizon + loss->slack)
+    return FALSE;
+  refusal = elector_case_find_downtime (loss, loss->leader_number);
+  if (refusal == NULL || refusal->kind != ELECTOR_FACT_SILENT)
+    return FALSE;
+  return conclude (finding, ELECTOR_SYMPTOM_REFUSED, ELECTOR_CONFIDENCE_LIKELY, loss->leader_number, refusal);
+}
+
+static gboolean
+find_slow_disk (const ElectorCase *loss, ElectorCauseFinding *finding)
+{
+  const ElectorFact *sync = elector_case_find_longest (loss, loss->leader, ELECTOR_FACT_BIT (SLOW_DISK));
+  const ElectorFact *late = elector_case_find_longest (loss, loss->leader, ELECTOR_FACT_BIT (LATE_HEARTBEAT));
+
+  if (sync == NULL)
+    return FALSE;
+  finding->measure = elector_fact_get_duration (sync);
+  finding->fault_length = MAX (finding->measure, late != NULL ? elector_fact_get_duration (late) : 0);
+  conclude (finding, ELECTOR_SYMPTOM_SLOW_SYNC, ELECTOR_CONFIDENCE_LIKELY, loss->leader_number, sync);
+  add_evidence (finding, late);
+  return TRUE;
+}
+
+/* Returns the leader's first line after a silence that lasted longer than a running leader could have kept it: it
+ * would have stepped down by its deadline. Otherwise returns NULL. */
+static const ElectorFact *
+find_overdue_line (const ElectorCase *loss)
+{
+  const ElectorVacancy *vacancy = loss->vacancy;
+  const ElectorFact *first;
+  gint64 since;
+
+  if (!vacancy->is_timed || vacancy->timers->deadline == 0 || vacancy->doubt == NULL || loss->step_down == NULL
+      || steps_down_by (loss, ELECTOR_FACT_START) || !elector_member_covers (loss->leader, vacancy->detected, 0))
+    return NULL;
+  since = elector_fact_get_latest (vacancy->doubt)
+          - (elector_fact_has (vacancy->doubt, ELECTOR_FACT_IS_IMMEDIATE) ? 0 : loss->timeout);
+  first = elector_case_find_own (loss, ELECTOR_FACTS_ACTIVITY, vacancy->doubt->time, loss->step_down->time);
+  if (first == NULL || first->time <= since + vacancy->timers->deadline + loss->slack)
+    return NULL;
+  return first;
+}
+
+static gboolean
+find_stall (const ElectorCase *loss, ElectorCauseFinding *finding)
+{
+  const guint32 delays = ELECTOR_FACT_BIT (PAUSE) | ELECTOR_FACT_BIT (LATE_HEARTBEAT);
+  const ElectorFact *delay = elector_case_find_longest (loss, loss->leader, delays);
+  const ElectorFact *overdue =
+      loss->cluster->system->election == ELECTOR_ELECTION_VOTE ? find_overdue_line (loss) : NULL;
+
+  if (delay != NULL)
+    {
+      finding->measure = elector_fact_get_duration (delay);
+      finding->fault_length =
+          finding->measure + (delay->kind == ELECTOR_FACT_PAUSE ? 0 : 2 * loss->vacancy->timers->heartbeat);
+      conclude (finding, delay->kind == ELECTOR_FACT_PAUSE ? ELECTOR_SYMPTOM_PAUSED : ELECTOR_SYMPTOM_LATE_HEARTBEAT,
+                ELECTOR_CONFIDENCE_LIKELY, loss->leader_number, delay);
+      add_evidence (finding, loss->step_down);
+      return TRUE;
+    }
+  if (overdue == NULL)
+    return FALSE;
+  finding->measure = overdue->time - loss->vacancy->silent_since;
+  finding->fault_length = elector_fact_get_latest (overdue) - loss->vacancy->silent_since + loss->timeout;
+  conclude (finding, ELECTOR_SYMPTOM_OVERDUE, ELECTOR_CONFIDENCE_LIKELY, loss->leader_number, loss->vacancy->doubt);
+  add_evidence (finding, loss->step_down);
+  return TRUE;
+}
+
+/* All members notice the loss in the same instant and none has reported a problem: their host stood still. */
+static gboolean
+find_common_stall (const ElectorCase *loss, ElectorCauseFinding *finding)
+{
+  gint64 moment = loss->vacancy->detected;
+  guint n_peers = 0;
+
+  if (!steps_down_by (loss, ELECTOR_FACT_ALONE) || !loss->vacancy->is_timed
+      || loss->step_down->time - moment > SIMULTANEOUS)
+    return FALSE;
+  add_evidence (finding, loss->step_down);
+  for (guint i = 1; i <= loss->cluster->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (loss->cluster, i);
+      const ElectorFact *first =
+          elector_member_find_first (member, ELECTOR_FACTS_ACTIVITY, moment - loss->timeout, moment + SIMULTANEOUS);
+
+      if (!member->is_voter || first == loss->step_down)
+        continue;
+      if (first == NULL || first->kind != ELECTOR_FACT_TIMEOUT || first->time < moment
+          || (first->stamp & ELECTOR_STAMP_COARSE) != 0)
+        return FALSE;
+      n_peers++;
+      add_evidence (finding, first);
+    }
+  if (n_peers < 2 || elector_case_find_report (loss, loss->leader_number, 0, moment, loss->vacancy->horizon) != NULL)
+    return FALSE;
+  return conclude (finding, ELECTOR_SYMPTOM_ALL_AT_ONCE, ELECTOR_CONFIDENCE_LIKELY, 0, NULL);
+}
+
+/* --- The network --- */
+
+/* The leader and its peers were running at the same time, and it did not hear them. */
+static gboolean
+find_partition (const ElectorCase *loss, ElectorCauseFinding *finding)
+{
+  const ElectorVacancy *vacancy = loss->vacancy;
+  const guint32 isolation = ELECTOR_FACT_BIT (ALONE) | ELECTOR_FACT_BIT (SILENT) | ELECTOR_FACT_BIT (TIMEOUT);
+  const ElectorFact *running, *contact, *later;
+  gint64 both;
+
+  if (vacancy->doubt == NULL || !vacancy->is_timed)
+    return FALSE;
+  running = steps_down_by (loss, ELECTOR_FACT_ALONE)
+                ? loss->step_down
+                : elector_case_find_own (loss, isolation, vacancy->silent_since, vacancy->horizon);
+  if (running == NULL || vacancy->doubt->time > running->time + 4 * loss->timeout)
+    return FALSE;
+
+  both = MAX (running->time, vacancy->doubt->time) + loss->slack;
+  contact = elector_case_find_contact (loss, MIN (running->time, vacancy->doubt->time));
+  if (contact != NULL && contact->time <= both)
+    return FALSE;
+
+  /* Some systems do not log what they hear, so the isolation must show in a later line. */
+  later = elector_case_find_own (loss, isolation, both, contact != NULL ? contact->time : loss->latest);
+  if (later == NULL)
+    later =
+        elector_case_find_report (loss, loss->leader_number, 0, both, contact != NULL ? contact->time : loss->latest);
+  if (later == NULL && (contact == NULL || contact->time <= vacancy->horizon + loss->slack))
+    return FALSE;
+  if (!steps_down_by (loss, ELECTOR_FACT_ALONE)
+      && elector_case_find_own (loss, isolation, both, contact != NULL ? contact->time : loss->latest) == NULL)
+    return FALSE;
+
+  conclude (finding, ELECTOR_SYMPTOM_CUT_OFF, ELECTOR_CONFIDENCE_LIKELY, loss->leader_number, running);
+  add_evidence (finding, vacancy->doubt);
+  add_evidence (finding, later);
+  return TRUE;
+}
+
+/* Returns the line in which a member became a candidate in the term that deposed the leader, or NULL. */
+static const ElectorFact *
+find_candidacy (const ElectorCase *loss, const ElectorFact *newer)
+{
+  for (guint i = 1; i <= loss->cluster->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (loss->cluster, i);
+
+      for (guint j = elector_member_seek (member, loss->earliest); j < member->facts->len; j++)
+        {
+          const ElectorFact *fact = elector_member_get_fact (member, j);
+
+          if (fact->time > elector_fact_get_latest (newer) + loss->slack)
+            break;
+          if (elector_fact_has (fact, ELECTOR_FACT_IS_CANDIDATE) && fact->term == newer->term)
+            return fact;
+        }
+    }
+  return NULL;
+}
+
+/* A higher term that nobody leads deposed a leader that still had its majority. */
+static gboolean
+find_disruption (const ElectorCase *loss, ElectorCauseFinding *finding)
+{
+  const ElectorVacancy *vacancy = loss->vacancy;
+  const ElectorFact *newer = loss->step_down, *candidacy, *learned;
+
+  if (!steps_down_by (loss, ELECTOR_FACT_NEWER) || newer->term == 0 || vacancy->n_doubters > count_minority (loss))
+    return FALSE;
+  if (vacancy->after != NULL && (vacancy->after->term <= newer->term || vacancy->after->start < newer->time))
+    return FALSE;
+
+  /* A leader that wakes from a stall logs the same line, and then hears from the leader of that term at once. */
+  learned = elector_case_find_own (loss, ELECTOR_FACTS_ACTIVITY, newer->time + loss->slack, G_MAXINT64);
+  candidacy = find_candidacy (loss, newer);
+  if (vacancy->after == NULL && learned == NULL
+      && (candidacy == NULL
+          || !elector_member_covers (elector_cluster_get_member (loss->cluster, candidacy->member), candidacy->time,
+                                     newer->time)))
+    return FALSE;
+
+  finding->fault_length = 3 * loss->timeout;
+  conclude (finding, ELECTOR_SYMPTOM_HIGHER_TERM, ELECTOR_CONFIDENCE_LIKELY,
+            candidacy != NULL ? candidacy->member : newer->peer, newer);
+  add_evidence (finding, candidacy);
+  return TRUE;
+}
+
+/* --- Locks --- */
+
+/* Returns the holder's first failed renewal in the period in which it must have renewed to keep the lock. */
+static const ElectorFact *
+find_failed_renewal (const ElectorCase *loss, gboolean wants_taken, gint64 to)
+{
+  gint64 from = loss->vacancy->detected - loss->timeout - loss->slack;
+
+  for (guint i = elector_member_seek (loss->leader, MAX (from, loss->earliest)); i < loss->leader->facts->len; i++)
+    {
+      const ElectorFact *fact = elector_member_get_fact (loss->leader, i);
+
+      if (fact->time > to)
+        break;
+      if (fact->kind == ELECTOR_FACT_RENEWAL_FAILED && elector_fact_has (fact, ELECTOR_FACT_IS_TAKEN) == wants_taken)
+        return fact;
+    }
+  return NULL;
+}
+
+/* A running holder gives up before its lock expires. This one noticed only after another member had taken it. */
+static gboolean
+find_lock_stall (const ElectorCase *loss, ElectorCauseFinding *finding)
+{
+  const ElectorVacancy *vacancy = loss->vacancy;
+  const ElectorFact *wake, *taken;
+
+  if (loss->step_down == NULL || steps_down_by (loss, ELECTOR_FACT_START)
+      || find_failed_renewal (loss, FALSE, MIN (vacancy->horizon, loss->step_down->time - loss->slack)) != NULL)
+    return FALSE;
+  if (vacancy->after != NULL && vacancy->is_timed && loss->step_down->time > vacancy->horizon + loss->slack)
+    {
+      wake = elector_case_find_own (loss, ELECTOR_FACTS_ACTIVITY, vacancy->horizon, loss->step_down->time);
+      finding->measure = loss->step_down->time - vacancy->horizon;
+      finding->fault_length = (wake != NULL ? wake : loss->step_down)->time - vacancy->silent_since + loss->timeout / 3;
+      conclude (finding, ELECTOR_SYMPTOM_LOCK_OVERDUE, ELECTOR_CONFIDENCE_LIKELY, loss->leader_number,
+                vacancy->after->elected != NULL ? vacancy->after->elected : vacancy->after->claim);
+      add_evidence (finding, loss->step_down);
+      return TRUE;
+    }
+  taken = find_failed_renewal (loss, TRUE, loss->step_down->time);
+  if (taken == NULL || vacancy->after != NULL)
+    return FALSE;
+  conclude (finding, ELECTOR_SYMPTOM_LOCK_TAKEN, ELECTOR_CONFIDENCE_LIKELY, loss->leader_number, taken);
+  add_evidence (finding, loss->step_down);
+  return TRUE;
+}
+
+static gboolean
+find_store_outage (const ElectorCase *loss, ElectorCauseFinding *finding)
+{
+  const ElectorVacancy *vacancy = loss->vacancy;
+  gint64 gave_up = loss->step_down != NULL ? MIN (loss->step_down->time, vacancy->horizon) : vacancy->horizon;
+  const ElectorFact *failure = find_failed_renewal (loss, FALSE, gave_up + loss->slack);
+
+  /* A holder that was frozen gives up with the same words, but logs no failed request before. That can only be told
+   * apart if the log goes back far enough. */
+  if (failure == NULL && steps_down_by (loss, ELECTOR_FACT_LOST)
+      && elector_fact_has (loss->step_down, ELECTOR_FACT_IS_UNRENEWED)
+      && !elector_member_covers (loss->leader, gave_up - vacancy->timers->deadline, gave_up))
+    return conclude (finding, ELECTOR_SYMPTOM_RENEWALS_FAILED, ELECTOR_CONFIDENCE_LIKELY, 0, loss->step_down);
+  if (failure == NULL
+      || (steps_down_by (loss, ELECTOR_FACT_START) && loss->step_down->time - failure->time < loss->slack))
+    return FALSE;
+
+  /* The store answered again by the time that anyone acquired the lock. */
+  if (vacancy->end != ELECTOR_UNKNOWN_TIME && vacancy->is_timed)
+    finding->fault_length = vacancy->end - MIN (failure->time, gave_up - vacancy->timers->deadline);
+  conclude (finding, ELECTOR_SYMPTOM_RENEWALS_FAILED,
+            steps_down_by (loss, ELECTOR_FACT_LOST) ? ELECTOR_CONFIDENCE_CERTAIN : ELECTOR_CONFIDENCE_LIKELY, 0,
+            failure);
+  add_evidence (finding, loss->step_down);
+  return TRUE;
+}
+
+/* --- The decision --- */
+
+#define VOTE (1u << ELECTOR_ELECTION_VOTE)
+#define LOCK (1u << ELECTOR_ELECTION_LOCK)
+#define ANY (~0u)
+
+static const struct
+{
+  ElectorRootCause cause;
+  guint elections; /* bit i: the rule applies to ElectorElection i */
+  gboolean needs_leader;
+  gboolean (*find) (const ElectorCase *loss, ElectorCauseFinding *finding);
+} rules[] = {
+  { ELECTOR_ROOT_CAUSE_SHUTDOWN, ANY, TRUE, find_shutdown },
+  { ELECTOR_ROOT_CAUSE_TRANSFER, ANY, FALSE, find_transfer },
+  { ELECTOR_ROOT_CAUSE_QUORUM_LOSS, VOTE, FALSE, find_members_down },
+  { ELECTOR_ROOT_CAUSE_STALL, LOCK, TRUE, find_lock_stall },
+  { ELECTOR_ROOT_CAUSE_STORE_UNREACHABLE, LOCK, TRUE, find_store_outage },
+  { ELECTOR_ROOT_CAUSE_CRASH, ANY, TRUE, find_crash },
+  { ELECTOR_ROOT_CAUSE_PRIORITY, VOTE, FALSE, find_priority },
+  { ELECTOR_ROOT_CAUSE_SLOW_DISK, ANY, TRUE, find_slow_disk },
+  { ELECTOR_ROOT_CAUSE_STALL, ANY, TRUE, find_stall },
+  { ELECTOR_ROOT_CAUSE_STALL, VOTE, TRUE, find_common_stall },
+  { ELECTOR_ROOT_CAUSE_PARTITION, VOTE, TRUE, find_partition },
+  { ELECTOR_ROOT_CAUSE_QUORUM_LOSS, VOTE, TRUE, find_members_frozen },
+  { ELECTOR_ROOT_CAUSE_DISRUPTIVE_MEMBER, VOTE, TRUE, find_disruption },
+};
+
+/* Names what remains possible, and quotes the lines that show the loss. */
+static void
+leave_open (const ElectorCase *loss, ElectorCauseFinding *finding)
+{
+  const ElectorVacancy *vacancy = loss->vacancy;
+  gboolean is_lock = loss->cluster->system->election == ELECTOR_ELECTION_LOCK;
+  guint32 cut_off = is_lock ? CAUSE_BIT (STORE_UNREACHABLE) : CAUSE_BIT (PARTITION);
+
+  if (vacancy->before == NULL)
+    {
+      finding->symptom = ELECTOR_SYMPTOM_ELECTIONS_FAIL;
+      if (vacancy->after == NULL)
+        finding->candidates = CAUSE_BIT (QUORUM_LOSS) | CAUSE_BIT (PARTITION);
+    }
+  else if (steps_down_by (loss, ELECTOR_FACT_ALONE))
+    {
+      finding->symptom = ELECTOR_SYMPTOM_STEPPED_DOWN_ALONE;
+      finding->candidates = CAUSE_BIT (QUORUM_LOSS) | CAUSE_BIT (PARTITION) | CAUSE_BIT (STALL);
+    }
+  else if (loss->step_down == NULL || steps_down_by (loss, ELECTOR_FACT_START))
+    finding->candidates = CAUSE_BIT (CRASH) | CAUSE_BIT (SHUTDOWN) | CAUSE_BIT (STALL) | cut_off;
+  else if (vacancy->doubt != NULL && vacancy->doubt->time < loss->step_down->time)
+    finding->candidates = CAUSE_BIT (STALL) | cut_off;
+  else
+    finding->candidates = CAUSE_BIT (STALL) | cut_off | CAUSE_BIT (TRANSFER);
+
+  add_evidence (finding, vacancy->doubt);
+  if (!steps_down_by (loss, ELECTOR_FACT_START))
+    add_evidence (finding, loss->step_down);
+  if (vacancy->after != NULL)
+    add_evidence (finding, vacancy->after->elected != NULL ? vacancy->after->elected : vacancy->after->claim);
+}
+
+void
+elector_cause_finding_decide (ElectorCauseFinding *self, const ElectorLeadership *leadership,
+                              const ElectorVacancy *vacancy)
+{
+  ElectorCase loss;
+
+  elector_case_init (&loss, leadership, vacancy);
+  for (guint i = 0; i < G_N_ELEMENTS (rules); i++)
+    {
+      *self = (ElectorCauseFinding) { .cause = rules[i].cause };
+      if ((rules[i].elections >> loss.cluster->system->election & 1) != 0
+          && (!rules[i].needs_leader || loss.leader != NULL) && rules[i].find (&loss, self))
+        return;
+    }
+  *self = (ElectorCauseFinding) { .cause = ELECTOR_ROOT_CAUSE_UNKNOWN };
+  leave_open (&loss, self);
+}
+
+static const struct
+{
+  const char *id;
+  const char *text;
+} causes[ELECTOR_N_ROOT_CAUSES] = {
+  [ELECTOR_ROOT_CAUSE_UNKNOWN] = { "unknown", NC_ ("cause", "unknown") },
+  [ELECTOR_ROOT_CAUSE_CRASH] = { "crash", NC_ ("cause", "crash") },
+  [ELECTOR_ROOT_CAUSE_SHUTDOWN] = { "shutdown", NC_ ("cause", "shutdown") },
+  [ELECTOR_ROOT_CAUSE_TRANSFER] = { "transfer", NC_ ("cause", "leadership transfer") },
+  [ELECTOR_ROOT_CAUSE_PRIORITY] = { "priority", NC_ ("cause", "priority takeover") },
+  [ELECTOR_ROOT_CAUSE_SLOW_DISK] = { "slow-disk", NC_ ("cause", "slow disk") },
+  [ELECTOR_ROOT_CAUSE_STALL] = { "stall", NC_ ("cause", "stalled process") },
+  [ELECTOR_ROOT_CAUSE_PARTITION] = { "partition", NC_ ("cause", "network partition") },
+  [ELECTOR_ROOT_CAUSE_DISRUPTIVE_MEMBER] = { "disruptive-member", NC_ ("cause", "disruptive member") },
+  [ELECTOR_ROOT_CAUSE_QUORUM_LOSS] = { "quorum-loss", NC_ ("cause", "quorum loss") },
+  [ELECTOR_ROOT_CAUSE_STORE_UNREACHABLE] = { "store-unreachable", NC_ ("cause", "lock store unreachable") },
+};
+
+const char *
+elector_root_cause_to_id (ElectorRootCause cause)
+{
+  return causes[cause].id;
+}
+
+/* Returns a translated noun phrase in lower case. */
+const char *
+elector_root_cause_to_text (ElectorRootCause cause)
+{
+  return g_dpgettext2 (GETTEXT_PACKAGE, "cause", causes[cause].text);
+}
+
+const char *
+elector_confidence_to_id (ElectorConfidence confidence)
+{
+  static const char *const ids[] = { "unknown", "likely", "certain" };
+
+  return ids[confidence];
+}

@@ -1,0 +1,370 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "diagnosis/tenures.h"
+
+/* How many later facts are searched for the term of a line that names none. */
+#define TERM_LOOKAHEAD 20
+
+/* What a member's log has shown so far. */
+typedef struct
+{
+  guint32 term;          /* the last that it named */
+  guint32 campaign_term; /* in which it is a candidate, or 0 */
+  guint32 leader_term;   /* the highest for which it named a leader */
+  ElectorTenure *view;   /* the last tenure that it knew of */
+  ElectorTenure *own;    /* its own latest tenure */
+  gboolean leads;        /* in its own opinion */
+} MemberState;
+
+typedef struct
+{
+  const ElectorCluster *cluster;
+  GArray *timers;
+  GPtrArray *tenures;
+  GHashTable *by_term;     /* the tenures of this era */
+  MemberState *members;    /* by number */
+  ElectorTenure *current;  /* the one with the highest rank */
+  ElectorTenure *previous; /* the one before that */
+  guint era;
+} Finder;
+
+/* Ranks leave room below each term for the tenures that are only known to come before it. */
+static gint64
+rank_term (guint32 term)
+{
+  return (gint64) term * 2;
+}
+
+static ElectorTenure *
+add_tenure (Finder *self, guint leader, guint32 term, gint64 rank, const ElectorFact *claim)
+{
+  ElectorTenure *tenure = g_new0 (ElectorTenure, 1);
+  MemberState *state = &self->members[leader];
+
+  *tenure = (ElectorTenure) {
+    .leader = leader, .term = term, .start = claim->time, .claim = claim, .era = self->era, .rank = rank
+  };
+  g_ptr_array_add (self->tenures, tenure);
+  if (term != 0 && !g_hash_table_contains (self->by_term, GUINT_TO_POINTER (term)))
+    g_hash_table_insert (self->by_term, GUINT_TO_POINTER (term), tenure);
+  if (self->current == NULL || rank >= self->current->rank)
+    {
+      self->previous = self->current;
+      self->current = tenure;
+    }
+  if (state->own == NULL || state->own->era < self->era || rank >= state->own->rank)
+    state->own = tenure;
+  return tenure;
+}
+
+/* Adds a tenure of unknown term after all that are known. */
+static ElectorTenure *
+append_tenure (Finder *self, guint leader, const ElectorFact *claim)
+{
+  gint64 rank = rank_term (self->members[claim->member].term);
+
+  if (self->current != NULL)
+    rank = MAX (rank, self->current->rank);
+  return add_tenure (self, leader, 0, rank, claim);
+}
+
+/* A member that names the leader of a lower term than before has been restored from a backup, or is a new cluster. */
+static void
+begin_era_if_reset (Finder *self, MemberState *state, guint32 term)
+{
+  if (term < state->leader_term)
+    {
+      self->era++;
+      self->current = self->previous = NULL;
+      g_hash_table_remove_all (self->by_term);
+      for (guint i = 1; i <= self->cluster->members->len; i++)
+        self->members[i].leader_term = 0;
+    }
+  state->leader_term = term;
+}
+
+/* Returns the tenure of a leader in a known term. */
+static ElectorTenure *
+find_by_term (Finder *self, guint leader, guint32 term, const ElectorFact *fact)
+{
+  ElectorTenure *tenure, *own = self->members[leader].own;
+
+  begin_era_if_reset (self, &self->members[fact->member], term);
+  tenure = g_hash_table_lookup (self->by_term, GUINT_TO_POINTER (term));
+  if (tenure != NULL && tenure->leader == leader)
+    return tenure;
+  if (own != NULL && own->era == self->era && own->term == term)
+    return own;
+
+  /* A follower that names no term may log the new leader before the leader does. */
+  if (own != NULL && own == self->current && own->term == 0 && own->elected == NULL && !own->is_inherited
+      && fact->time - own->start < elector_timers_find (self->timers, fact->time)->timeout)
+    {
+      own->term = term;
+      own->rank = rank_term (term);
+      g_hash_table_insert (self->by_term, GUINT_TO_POINTER (term), own);
+      return own;
+    }
+  return add_tenure (self, leader, term, rank_term (term), fact);
+}
+
+static void
+read_election (Finder *self, const ElectorFact *fact)
+{
+  MemberState *state = &self->members[fact->member];
+  guint32 term = fact->term != 0 ? fact->term : state->campaign_term;
+  ElectorTenure *tenure = state->own;
+
+  if (state->leads && (term == 0 || term == tenure->term))
+    return;
+  if (term != 0)
+    tenure = find_by_term (self, fact->member, term, fact);
+  else if (tenure == NULL || tenure != self->current || tenure->elected != NULL || tenure->claim->member == fact->member
+           || fact->time - tenure->start > elector_timers_find (self->timers, fact->time)->timeout)
+    tenure = append_tenure (self, fact->member, fact);
+  if (tenure->elected == NULL)
+    {
+      tenure->elected = fact;
+      tenure->start = fact->time;
+    }
+  state->view = state->own = tenure;
+  state->leads = TRUE;
+}
+
+/* Whether a belief without a term refers to a tenure that is over. */
+static gboolean
+is_stale (const Finder *self, guint leader, const ElectorFact *fact)
+{
+  const ElectorTenure *own = self->members[leader].own;
+
+  if (own == NULL || self->current == NULL)
+    return FALSE;
+  if (fact->member == leader)
+    return self->members[leader].leads;
+  if (fact->member == self->current->leader && self->members[fact->member].leads
+      && self->cluster->system->election == ELECTOR_ELECTION_VOTE)
+    return TRUE;
+
+  /* The leader's own log would show a new election. */
+  if (elector_member_covers (elector_cluster_get_member (self->cluster, leader), own->start, fact->time))
+    return TRUE;
+  return own == self->previous
+         && fact->time - self->current->start < elector_timers_find (self->timers, fact->time)->timeout / 4;
+}
+
+/* Returns the member's term at a fact, or else the next that it names, or 0. */
+static guint32
+estimate_term (const Finder *self, const ElectorFact *fact)
+{
+  const ElectorMember *member = elector_cluster_get_member (self->cluster, fact->member);
+  const ElectorFact *end = elector_member_get_fact (member, 0) + member->facts->len;
+
+  if (self->members[fact->member].term != 0)
+    return self->members[fact->member].term;
+  for (const ElectorFact *later = fact; later < MIN (end, fact + TERM_LOOKAHEAD); later++)
+    if (later->term != 0)
+      return later->term;
+  return 0;
+}
+
+/* Reads a line that presupposes that leader has led, such as the loss of that leader. */
+static void
+read_implied (Finder *self, guint leader, const ElectorFact *fact)
+{
+  MemberState *state = &self->members[fact->member];
+  ElectorTenure *own = self->members[leader].own, *tenure;
+  guint32 term = estimate_term (self, fact);
+  gboolean knows_later = own != NULL && state->view != NULL && state->view->leader != leader
+                         && state->view->era == own->era && state->view->rank >= own->rank
+                         && state->view->start > own->start;
+
+  /* A deposed leader goes on logging its end for a while. */
+  if (own != NULL && (!knows_later || fact->member == leader || term == 0 || rank_term (term) <= state->view->rank))
+    return;
+
+  if (term != 0)
+    tenure =
+        add_tenure (self, leader, 0, MAX (rank_term (term) - 1, state->view != NULL ? state->view->rank : 0), fact);
+  else if (self->tenures->len == 1 && state->view == NULL && !self->current->is_inherited)
+    tenure = add_tenure (self, leader, 0, self->current->rank - 1, fact);
+  else
+    tenure = append_tenure (self, leader, fact);
+  tenure->is_inherited = TRUE;
+  state->view = tenure;
+}
+
+static void
+read_belief (Finder *self, const ElectorFact *fact)
+{
+  MemberState *state = &self->members[fact->member];
+  guint leader = fact->peer != 0 ? fact->peer : fact->member;
+
+  if (fact->previous != 0 && fact->previous != leader)
+    read_implied (self, fact->previous, fact);
+  if (fact->term != 0)
+    state->view = find_by_term (self, leader, fact->term, fact);
+  else if (self->current != NULL && self->current->leader == leader)
+    state->view = self->current;
+  else if (!is_stale (self, leader, fact))
+    state->view = append_tenure (self, leader, fact);
+  else
+    return;
+  state->leads = leader == fact->member;
+}
+
+/* Whether a line of a member that led shows that it has stopped. */
+static gboolean
+ends_tenure (const ElectorCluster *cluster, const ElectorFact *fact)
+{
+  switch (fact->kind)
+    {
+    case ELECTOR_FACT_START:
+    case ELECTOR_FACT_STOP:
+    case ELECTOR_FACT_DIED:
+    case ELECTOR_FACT_ALONE:
+    case ELECTOR_FACT_NEWER:
+    case ELECTOR_FACT_TIMEOUT:
+      return TRUE;
+    case ELECTOR_FACT_ROLE:
+      return !elector_fact_has (fact, ELECTOR_FACT_IS_LEADER);
+    case ELECTOR_FACT_LOST:
+      return fact->peer == 0 || fact->peer == fact->member;
+    case ELECTOR_FACT_LEADER:
+      /* Without a term, a voter may only have heard what a deposed leader still believes. */
+      return fact->peer != 0 && fact->peer != fact->member
+             && (fact->term != 0 || cluster->system->election != ELECTOR_ELECTION_VOTE);
+    default:
+      return FALSE;
+    }
+}
+
+static void
+read_fact (Finder *self, const ElectorFact *fact)
+{
+  MemberState *state = &self->members[fact->member];
+  gboolean may_lead = !elector_cluster_get_member (self->cluster, fact->member)->is_observer;
+  gboolean names_other = fact->peer != 0 && fact->peer != fact->member;
+  const guint32 only_as_leader = ELECTOR_FACT_BIT (ALONE) | ELECTOR_FACT_BIT (LATE_HEARTBEAT);
+
+  if (fact->term != 0)
+    state->term = fact->term;
+  if (ends_tenure (self->cluster, fact))
+    state->leads = FALSE;
+
+  if (fact->kind == ELECTOR_FACT_ROLE && elector_fact_has (fact, ELECTOR_FACT_IS_LEADER) && may_lead)
+    read_election (self, fact);
+  else if (fact->kind == ELECTOR_FACT_LEADER && (may_lead || names_other))
+    read_belief (self, fact);
+  else if (names_other
+           && elector_fact_is (fact,
+                               ELECTOR_FACT_BIT (LOST) | ELECTOR_FACT_BIT (TIMEOUT) | ELECTOR_FACT_BIT (TAKE_OVER)))
+    read_implied (self, fact->peer, fact);
+  else if (may_lead && elector_fact_is (fact, only_as_leader | ELECTOR_FACT_BIT (LOST)))
+    read_implied (self, fact->member, fact);
+
+  if (fact->kind == ELECTOR_FACT_ROLE && !elector_fact_has (fact, ELECTOR_FACT_IS_LEADER))
+    state->campaign_term = elector_fact_has (fact, ELECTOR_FACT_IS_CANDIDATE) ? fact->term : 0;
+}
+
+/* --- How tenures end --- */
+
+/* Returns the leader's first fact that may end a tenure. */
+static const ElectorFact *
+find_first_candidate (const ElectorMember *leader, const ElectorTenure *tenure, ElectorTime timeout)
+{
+  const guint32 prelude = ELECTOR_FACT_BIT (NEWER) | ELECTOR_FACT_BIT (ROLE) | ELECTOR_FACT_BIT (ANSWER);
+  const ElectorFact *first = elector_member_get_fact (leader, 0), *fact = tenure->claim;
+
+  if (tenure->elected != NULL)
+    return tenure->elected;
+  if (fact->member != tenure->leader)
+    return first + elector_member_seek (leader, tenure->start - (tenure->is_inherited ? 3 * timeout : 0));
+
+  /* The line that reports the loss follows the one that gives the reason. */
+  while (tenure->claim->kind == ELECTOR_FACT_LOST && fact > first && elector_fact_is (fact - 1, prelude)
+         && tenure->start - fact[-1].time <= timeout)
+    fact--;
+  return fact;
+}
+
+static void
+find_step_downs (const Finder *self)
+{
+  g_autofree gint64 *next_starts = g_new (gint64, self->cluster->members->len + 1);
+
+  for (guint i = 0; i <= self->cluster->members->len; i++)
+    next_starts[i] = G_MAXINT64;
+  for (guint i = self->tenures->len; i > 0; i--)
+    {
+      ElectorTenure *tenure = self->tenures->pdata[i - 1];
+      const ElectorMember *leader = elector_cluster_get_member (self->cluster, tenure->leader);
+      const ElectorFact *fact, *end;
+
+      if (!elector_member_has_log (leader))
+        continue;
+
+      end = elector_member_get_fact (leader, 0) + leader->facts->len;
+      fact = find_first_candidate (leader, tenure, elector_timers_find (self->timers, tenure->start)->timeout);
+      for (; fact < end && fact->time <= next_starts[tenure->leader] && tenure->step_down == NULL; fact++)
+        if (ends_tenure (self->cluster, fact))
+          tenure->step_down = fact;
+      next_starts[tenure->leader] = tenure->start;
+    }
+}
+
+static int
+compare_tenures (gconstpointer a, gconstpointer b)
+{
+  const ElectorTenure *first = *(const ElectorTenure *const *) a, *second = *(const ElectorTenure *const *) b;
+
+  if (first->era != second->era)
+    return first->era < second->era ? -1 : 1;
+  return (first->rank > second->rank) - (first->rank < second->rank);
+}
+
+/* A tenure that a line only implies may turn out to be the same as the next, whose term a later line names. */
+static void
+merge_repeated (GPtrArray *tenures)
+{
+  guint n_kept = 0;
+
+  for (guint i = 0; i < tenures->len; i++)
+    {
+      ElectorTenure *tenure = g_steal_pointer (&tenures->pdata[i]);
+      ElectorTenure *last = n_kept > 0 ? tenures->pdata[n_kept - 1] : NULL;
+
+      if (last != NULL && last->leader == tenure->leader && last->term == 0 && last->elected == NULL
+          && tenure->elected == NULL && last->step_down == NULL && tenure->rank <= last->rank + 1)
+        {
+          last->term = tenure->term;
+          last->step_down = tenure->step_down;
+          g_free (tenure);
+        }
+      else
+        tenures->pdata[n_kept++] = tenure;
+    }
+  g_ptr_array_set_size (tenures, (gint) n_kept);
+}
+
+/* Returns the ElectorTenure array in order. */
+GPtrArray *
+elector_tenures_find (const ElectorCluster *cluster, GArray *timers)
+{
+  g_autoptr (GPtrArray) facts = elector_cluster_merge_facts (cluster, ELECTOR_FACTS_ACTIVITY | ELECTOR_FACT_BIT (NONE));
+  g_autoptr (GHashTable) by_term = g_hash_table_new (NULL, NULL);
+  g_autofree MemberState *members = g_new0 (MemberState, cluster->members->len + 1);
+  Finder finder = {
+    .cluster = cluster,
+    .timers = timers,
+    .tenures = g_ptr_array_new_with_free_func (g_free),
+    .by_term = by_term,
+    .members = members,
+  };
+
+  for (guint i = 0; i < facts->len; i++)
+    read_fact (&finder, facts->pdata[i]);
+  g_ptr_array_sort (finder.tenures, compare_tenures);
+  find_step_downs (&finder);
+  merge_repeated (finder.tenures);
+  return finder.tenures;
+}

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* A tenure is a period in which one member led. Tenures are ordered by term first and by the clock second. */
+
+#pragma once
+
+#include "diagnosis/timers.h"
+
+typedef struct
+{
+  guint leader;
+  guint32 term;                 /* 0: unknown */
+  gint64 start;                 /* of the election, or else of the first line that shows the tenure */
+  const ElectorFact *claim;     /* the first line that shows the tenure */
+  const ElectorFact *elected;   /* the leader's own line about winning, or NULL */
+  const ElectorFact *step_down; /* its first own line that shows that it no longer leads, or NULL */
+  gboolean is_inherited;        /* it began before the logs, which only show how it ends */
+  guint era;                    /* counts how often the terms have started over */
+  gint64 rank;                  /* orders the tenures of an era */
+} ElectorTenure;
+
+GPtrArray *elector_tenures_find (const ElectorCluster *cluster, GArray *timers);

@@ -1,0 +1,466 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "diagnosis/vacancies.h"
+
+/* All of the following are in election timeouts. */
+
+/* Signs of doubt that are further apart do not belong to the same loss of the leader. */
+#define DOUBT_GAP 4
+
+/* If one member misses the leader, a second one that could not hear it either follows within this time. */
+#define DOUBT_SPREAD 3
+
+/* A process may take this long, plus a few timeouts, to stop after a signal. */
+#define SHUTDOWN_TIME (60 * ELECTOR_SEC)
+
+/* Raft implementations number the first term 1 or 2. */
+#define INITIAL_TERM 1
+
+typedef struct
+{
+  const ElectorCluster *cluster;
+  GArray *timers;
+  gint64 first; /* the times of the first and the last line */
+  gint64 last;
+  guint majority;
+} Finder;
+
+/* Whether a fact shows that its writer tried to get elected. */
+gboolean
+elector_fact_is_campaign (const ElectorFact *fact)
+{
+  return fact->kind == ELECTOR_FACT_ROLE && elector_fact_has (fact, ELECTOR_FACT_IS_ASKING | ELECTOR_FACT_IS_CANDIDATE);
+}
+
+/* --- When the others missed the leader --- */
+
+static gboolean
+is_doubt (const ElectorFact *fact, guint leader, gboolean accepts_weak)
+{
+  if (fact->kind == ELECTOR_FACT_TIMEOUT)
+    return fact->peer == 0 || fact->peer == leader;
+  if (fact->kind == ELECTOR_FACT_LOST)
+    return fact->peer == leader;
+  return accepts_weak && (elector_fact_is_campaign (fact) || fact->kind == ELECTOR_FACT_NO_LEADER);
+}
+
+/* Returns the fact with which a member's last unbroken period without the leader begins, or NULL. */
+static const ElectorFact *
+find_member_doubt (const ElectorMember *member, const ElectorVacancy *vacancy, gboolean accepts_weak)
+{
+  const ElectorTenure *tenure = vacancy->before;
+  const ElectorFact *doubt = NULL;
+  ElectorTime timeout = vacancy->timers->timeout;
+  gint64 from = tenure->is_inherited ? tenure->start - DOUBT_GAP * timeout : tenure->start;
+  gboolean has_lost = FALSE;
+
+  for (guint i = elector_member_seek (member, from); i < member->facts->len; i++)
+    {
+      const ElectorFact *fact = elector_member_get_fact (member, i);
+
+      if (fact->time > vacancy->horizon)
+        break;
+      if (fact->kind == ELECTOR_FACT_LEADER && fact->peer == tenure->leader
+          && (fact->term == 0 || tenure->term == 0 || fact->term == tenure->term)
+          && (doubt == NULL || vacancy->after == NULL || vacancy->horizon - fact->time > timeout / 10
+              || fact->term != 0))
+        {
+          doubt = NULL;
+          has_lost = FALSE;
+        }
+      else if (is_doubt (fact, tenure->leader, accepts_weak) && (fact->term == 0 || fact->term >= tenure->term))
+        {
+          /* Some systems do not log that a member hears its leader again. Then the doubts just stop. */
+          if (doubt == NULL || (!has_lost && fact->time - from > DOUBT_GAP * timeout))
+            doubt = fact;
+          has_lost = has_lost || fact->kind == ELECTOR_FACT_LOST;
+          from = fact->time;
+        }
+    }
+  return doubt;
+}
+
+/* Returns the doubt of each member that has one, by time. */
+static GPtrArray *
+find_doubts (const Finder *self, const ElectorVacancy *vacancy)
+{
+  GPtrArray *doubts = g_ptr_array_new ();
+
+  for (guint pass = 0; pass < 2 && doubts->len == 0; pass++)
+    for (guint i = 1; i <= self->cluster->members->len; i++)
+      {
+        const ElectorMember *member = elector_cluster_get_member (self->cluster, i);
+        const ElectorFact *doubt = i != vacancy->before->leader ? find_member_doubt (member, vacancy, pass > 0) : NULL;
+
+        if (doubt != NULL)
+          g_ptr_array_add (doubts, (gpointer) doubt);
+      }
+  g_ptr_array_sort (doubts, elector_fact_compare_pointers);
+  return doubts;
+}
+
+/* Whether a member missed the leader only because it was cut off itself: the next member, which was running, missed
+ * the leader much later, and the leader's port was not closed. */
+static gboolean
+is_premature (const Finder *self, const ElectorVacancy *vacancy, const ElectorFact *doubt, const ElectorFact *next)
+{
+  const ElectorMember *doubter = elector_cluster_get_member (self->cluster, doubt->member);
+  ElectorTime spread = DOUBT_SPREAD * vacancy->timers->timeout;
+
+  if (next->time - doubt->time <= spread
+      || elector_member_find_first (elector_cluster_get_member (self->cluster, next->member), ELECTOR_FACT_BIT (START),
+                                    doubt->time - spread, next->time)
+             != NULL)
+    return FALSE;
+  for (guint i = elector_member_seek (doubter, doubt->time - spread); i < doubter->facts->len; i++)
+    {
+      const ElectorFact *fact = elector_member_get_fact (doubter, i);
+
+      if (fact->time > next->time - spread)
+        break;
+      if (fact->peer == vacancy->before->leader && elector_fact_has (fact, ELECTOR_FACT_IS_REFUSED))
+        return FALSE;
+    }
+  return TRUE;
+}
+
+/* Returns the leader's line about stepping down if that came before a successor took over. */
+static const ElectorFact *
+get_timely_step_down (const ElectorVacancy *vacancy)
+{
+  const ElectorFact *step_down = vacancy->before->step_down;
+
+  if (step_down == NULL || step_down->kind == ELECTOR_FACT_START)
+    return NULL;
+  if (vacancy->after != NULL && step_down->time > elector_fact_get_latest (vacancy->after->claim)
+      && step_down->time > vacancy->horizon)
+    return NULL;
+  return step_down;
+}
+
+static void
+choose_doubt (const Finder *self, ElectorVacancy *vacancy)
+{
+  g_autoptr (GPtrArray) doubts = find_doubts (self, vacancy);
+  const ElectorFact *step_down = get_timely_step_down (vacancy);
+  guint first = 0;
+
+  for (guint i = 0; i < doubts->len; i++)
+    if (step_down == NULL || elector_fact_get_latest (doubts->pdata[i]) < step_down->time - 10 * ELECTOR_MSEC)
+      vacancy->n_doubters++;
+  while (first + 1 < doubts->len && is_premature (self, vacancy, doubts->pdata[first], doubts->pdata[first + 1]))
+    first++;
+
+  /* A leader that keeps its majority is not lost because one member misses it. */
+  while (step_down != NULL && vacancy->n_doubters < self->majority && first < doubts->len
+         && ((const ElectorFact *) doubts->pdata[first])->time
+                < step_down->time - (step_down->kind == ELECTOR_FACT_NEWER ? 0 : DOUBT_GAP * vacancy->timers->timeout))
+    first++;
+  if (first < doubts->len)
+    vacancy->doubt = doubts->pdata[first];
+}
+
+/* --- When the leader stopped acting --- */
+
+/* Returns the successor's line about a takeover that no timeout preceded, or NULL. */
+static const ElectorFact *
+find_takeover (const Finder *self, const ElectorVacancy *vacancy)
+{
+  const guint32 kinds = ELECTOR_FACT_BIT (TAKE_OVER) | ELECTOR_FACT_BIT (TIMEOUT);
+  const ElectorFact *fact;
+
+  if (vacancy->after == NULL)
+    return NULL;
+  fact = elector_member_find_last (elector_cluster_get_member (self->cluster, vacancy->after->leader), kinds,
+                                   vacancy->horizon - vacancy->timers->timeout - ELECTOR_SEC, vacancy->horizon);
+  if (fact == NULL || (fact->kind == ELECTOR_FACT_TIMEOUT && !elector_fact_has (fact, ELECTOR_FACT_IS_WANTED)))
+    return NULL;
+  return fact;
+}
+
+static const ElectorFact *
+find_signal (const Finder *self, const ElectorVacancy *vacancy)
+{
+  const ElectorTenure *tenure = vacancy->before;
+  const ElectorMember *leader = elector_cluster_get_member (self->cluster, tenure->leader);
+  gint64 from = vacancy->detected - SHUTDOWN_TIME - DOUBT_SPREAD * vacancy->timers->timeout;
+  gint64 to = vacancy->detected;
+  const ElectorFact *fact;
+
+  if (tenure->step_down != NULL && tenure->step_down->time <= to + ELECTOR_SEC)
+    to = elector_fact_get_latest (tenure->step_down);
+  else if (vacancy->doubt != NULL)
+    to = elector_fact_get_latest (vacancy->doubt);
+  fact = elector_member_find_last (leader, ELECTOR_FACT_BIT (SIGNAL),
+                                   tenure->is_inherited ? from : MAX (from, tenure->start), to);
+  if (fact == NULL
+      || (tenure->step_down != NULL && tenure->step_down->kind == ELECTOR_FACT_START && tenure->step_down < fact))
+    return NULL;
+  return fact;
+}
+
+/* A peer notices at once when the leader's process closes its connections. That is more exact than a timeout. */
+static gint64
+refine_by_disconnection (const Finder *self, const ElectorVacancy *vacancy, gint64 estimate)
+{
+  gint64 earliest = estimate;
+
+  for (guint i = 1; i <= self->cluster->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (self->cluster, i);
+
+      for (guint j = elector_member_seek (member, MAX (estimate - vacancy->timers->timeout, vacancy->before->start));
+           j < member->facts->len && elector_member_get_fact (member, j)->time < earliest; j++)
+        {
+          const ElectorFact *fact = elector_member_get_fact (member, j);
+
+          if (fact->kind == ELECTOR_FACT_SILENT && fact->peer == vacancy->before->leader)
+            earliest = fact->time;
+        }
+    }
+  return earliest;
+}
+
+/* Returns when the leader fell silent at the latest, judging by when the others reacted; or ELECTOR_UNKNOWN_TIME. */
+static gint64
+estimate_silence (const Finder *self, const ElectorVacancy *vacancy)
+{
+  const ElectorFact *doubt = vacancy->doubt;
+  gint64 estimate;
+
+  if (doubt != NULL && elector_fact_has (doubt, ELECTOR_FACT_IS_IMMEDIATE | ELECTOR_FACT_IS_WANTED))
+    return doubt->time;
+  if (doubt != NULL)
+    estimate = refine_by_disconnection (self, vacancy, doubt->time - vacancy->timers->timeout);
+  else if (vacancy->after != NULL && self->cluster->system->election == ELECTOR_ELECTION_LOCK)
+    estimate = vacancy->horizon - vacancy->timers->timeout;
+  else
+    return ELECTOR_UNKNOWN_TIME;
+  return vacancy->before->is_inherited ? estimate : MAX (estimate, vacancy->before->start);
+}
+
+static void
+find_start (const Finder *self, ElectorVacancy *vacancy)
+{
+  const ElectorFact *step_down = get_timely_step_down (vacancy), *any_step_down = vacancy->before->step_down;
+  const ElectorFact *takeover = find_takeover (self, vacancy);
+  gint64 estimate = estimate_silence (self, vacancy);
+  const ElectorFact *logged = step_down;
+
+  vacancy->detected = vacancy->horizon;
+  if (vacancy->doubt != NULL)
+    vacancy->detected = MIN (vacancy->detected, vacancy->doubt->time);
+  if (any_step_down != NULL)
+    vacancy->detected = MIN (vacancy->detected, any_step_down->time);
+  vacancy->takeover = takeover;
+  vacancy->signal = find_signal (self, vacancy);
+
+  /* A leader that learns from the others that they have given up on it had stopped acting before. */
+  if (logged != NULL && logged->kind != ELECTOR_FACT_ALONE && vacancy->n_doubters >= self->majority && takeover == NULL)
+    logged = NULL;
+  if (logged == NULL && takeover != NULL && takeover->time <= vacancy->detected + ELECTOR_SEC)
+    logged = takeover;
+  if (logged == NULL)
+    logged = vacancy->signal;
+
+  vacancy->is_estimated = logged == NULL;
+  vacancy->start = logged != NULL ? MIN (logged->time, vacancy->horizon) : estimate;
+  if (logged == NULL && any_step_down != NULL && any_step_down->time <= vacancy->horizon)
+    vacancy->start = estimate == ELECTOR_UNKNOWN_TIME ? any_step_down->time : MIN (estimate, any_step_down->time);
+
+  vacancy->silent_since = vacancy->detected;
+  if (vacancy->doubt != NULL || logged == NULL)
+    vacancy->silent_since = estimate != ELECTOR_UNKNOWN_TIME ? MIN (estimate, vacancy->detected)
+                                                             : vacancy->detected - vacancy->timers->timeout;
+  if (step_down != NULL && step_down->kind == ELECTOR_FACT_ALONE)
+    vacancy->silent_since = MIN (vacancy->silent_since, step_down->time - vacancy->timers->deadline / 2);
+}
+
+/* --- Whether there is a vacancy --- */
+
+/* Whether the other logs show that the last leader was well after one member began to miss it. */
+static gboolean
+survives_doubt (const Finder *self, const ElectorVacancy *vacancy)
+{
+  gint64 from = vacancy->doubt->time, to = from + DOUBT_SPREAD * vacancy->timers->timeout;
+  guint n_content = 0;
+
+  if (vacancy->n_doubters >= self->majority)
+    return FALSE;
+  for (guint i = 1; i <= self->cluster->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (self->cluster, i);
+      const ElectorFact *last = elector_member_find_last (member, ELECTOR_FACTS_ACTIVITY, from, G_MAXINT64);
+
+      if (i == vacancy->doubt->member || !member->is_voter)
+        continue;
+      if (last != NULL && elector_fact_has (last, ELECTOR_FACT_IS_LOYAL)
+          && (i == vacancy->before->leader || last->time > from + vacancy->timers->timeout))
+        return TRUE;
+      if (elector_member_covers (member, from, to)
+          && elector_member_find_first (member, ELECTOR_FACT_BIT (TIMEOUT) | ELECTOR_FACT_BIT (START), from, G_MAXINT64)
+                 == NULL)
+        n_content++;
+    }
+  return n_content > 0;
+}
+
+/* Whether the logs end with every member being stopped on purpose, which loses no leader. */
+static gboolean
+is_whole_cluster_shut_down (const Finder *self)
+{
+  guint n_logs = 0;
+
+  for (guint i = 1; i <= self->cluster->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (self->cluster, i);
+      const ElectorFact *last = elector_member_find_last (member, ELECTOR_FACT_BIT (START) | ELECTOR_FACT_BIT (SIGNAL),
+                                                          G_MININT64, G_MAXINT64);
+
+      if (!elector_member_has_log (member) || member->is_observer)
+        continue;
+      if (last == NULL || last->kind != ELECTOR_FACT_SIGNAL)
+        return FALSE;
+      n_logs++;
+    }
+  return n_logs > 1;
+}
+
+static gboolean
+is_last_tenure_over (const Finder *self, const ElectorVacancy *vacancy)
+{
+  const ElectorTenure *tenure = vacancy->before;
+
+  if (vacancy->signal != NULL)
+    return !is_whole_cluster_shut_down (self);
+  if (tenure->step_down != NULL)
+    return TRUE;
+  return vacancy->doubt != NULL && !survives_doubt (self, vacancy);
+}
+
+static gboolean
+is_covered (const Finder *self, const ElectorVacancy *vacancy)
+{
+  const ElectorTenure *before = vacancy->before, *after = vacancy->after;
+  guint n_covering = 0;
+
+  if (before != NULL && after != NULL && before->term != 0 && after->term == before->term + 1)
+    return TRUE;
+  for (guint i = 1; i <= self->cluster->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (self->cluster, i);
+
+      if (self->cluster->system->election == ELECTOR_ELECTION_MONITOR ? member->is_observer : member->is_voter)
+        n_covering += elector_member_covers (member, vacancy->horizon, vacancy->detected);
+    }
+  switch (self->cluster->system->election)
+    {
+    case ELECTOR_ELECTION_VOTE:
+      return n_covering >= self->majority;
+    case ELECTOR_ELECTION_LOCK:
+      return before != NULL && after != NULL && before->step_down != NULL && after->elected != NULL;
+    default:
+      return n_covering > 0;
+    }
+}
+
+static ElectorVacancy
+begin_vacancy (const Finder *self, const ElectorTenure *before, const ElectorTenure *after)
+{
+  ElectorVacancy vacancy = {
+    .before = before,
+    .after = after,
+    .start = ELECTOR_UNKNOWN_TIME,
+    .end = after != NULL && !after->is_inherited ? after->start : ELECTOR_UNKNOWN_TIME,
+    .horizon = after != NULL ? after->start : self->last,
+  };
+
+  vacancy.timers = elector_timers_find (self->timers, before != NULL ? before->start : vacancy.horizon);
+  return vacancy;
+}
+
+static void
+finish_vacancy (const Finder *self, ElectorVacancy *vacancy, GArray *vacancies)
+{
+  const ElectorFact *step_down = vacancy->before != NULL ? vacancy->before->step_down : NULL;
+
+  vacancy->is_timed = (self->cluster->stamp & ELECTOR_STAMP_TIME) != 0
+                      && (vacancy->doubt == NULL || elector_fact_is_timed (vacancy->doubt))
+                      && (step_down == NULL || elector_fact_is_timed (step_down))
+                      && (vacancy->after == NULL || elector_fact_is_timed (vacancy->after->claim));
+  vacancy->is_covered = is_covered (self, vacancy) && (vacancy->after == NULL || !vacancy->after->is_inherited);
+  g_array_append_vals (vacancies, vacancy, 1);
+}
+
+/* What the logs show before the first known leader. */
+typedef struct
+{
+  const ElectorFact *first; /* sign that there was no leader */
+  gint64 last;              /* such sign */
+  gboolean is_start_up;     /* the cluster or a member has just started */
+  gboolean is_led;          /* a member refuses to vote because it has a leader */
+} Prelude;
+
+static void
+read_prelude (const ElectorMember *member, gint64 until, Prelude *prelude)
+{
+  for (guint i = 0; i < member->facts->len && elector_member_get_fact (member, i)->time <= until; i++)
+    {
+      const ElectorFact *fact = elector_member_get_fact (member, i);
+
+      if (fact->kind == ELECTOR_FACT_START || (fact->term != 0 && fact->term <= INITIAL_TERM))
+        prelude->is_start_up = TRUE;
+      if (elector_fact_has (fact, ELECTOR_FACT_IS_LOYAL))
+        prelude->is_led = TRUE;
+      if (fact->kind == ELECTOR_FACT_TIMEOUT || fact->kind == ELECTOR_FACT_NO_LEADER || elector_fact_is_campaign (fact))
+        {
+          if (prelude->first == NULL || fact->time < prelude->first->time)
+            prelude->first = fact;
+          prelude->last = MAX (prelude->last, fact->time);
+        }
+    }
+}
+
+/* Adds the vacancy in which the logs begin. A cluster's first election is one only if it never succeeds. */
+static void
+find_initial (const Finder *self, const ElectorTenure *first, GArray *vacancies)
+{
+  ElectorVacancy vacancy = begin_vacancy (self, NULL, first);
+  Prelude prelude = { .last = G_MININT64 };
+
+  if (self->cluster->system->election != ELECTOR_ELECTION_VOTE || (first != NULL && first->is_inherited))
+    return;
+  for (guint i = 1; i <= self->cluster->members->len; i++)
+    read_prelude (elector_cluster_get_member (self->cluster, i), vacancy.horizon, &prelude);
+  if (prelude.first == NULL || (prelude.is_led && (first == NULL || first->elected == NULL)))
+    return;
+  if (prelude.is_start_up && (first != NULL || prelude.last - prelude.first->time < 2 * vacancy.timers->timeout))
+    return;
+
+  vacancy.doubt = prelude.first;
+  vacancy.detected = vacancy.start = prelude.first->time;
+  vacancy.silent_since = vacancy.detected - vacancy.timers->timeout;
+  finish_vacancy (self, &vacancy, vacancies);
+}
+
+/* Returns the ElectorVacancy array in the order of the tenures. */
+GArray *
+elector_vacancies_find (const ElectorCluster *cluster, GPtrArray *tenures, GArray *timers)
+{
+  GArray *vacancies = g_array_new (FALSE, FALSE, sizeof (ElectorVacancy));
+  Finder finder = { .cluster = cluster, .timers = timers, .majority = elector_cluster_count_voters (cluster) / 2 + 1 };
+
+  elector_cluster_get_span (cluster, &finder.first, &finder.last);
+  find_initial (&finder, tenures->len > 0 ? tenures->pdata[0] : NULL, vacancies);
+  for (guint i = 0; i < tenures->len; i++)
+    {
+      ElectorVacancy vacancy =
+          begin_vacancy (&finder, tenures->pdata[i], i + 1 < tenures->len ? tenures->pdata[i + 1] : NULL);
+
+      choose_doubt (&finder, &vacancy);
+      find_start (&finder, &vacancy);
+      if (vacancy.after != NULL || is_last_tenure_over (&finder, &vacancy))
+        finish_vacancy (&finder, &vacancy, vacancies);
+    }
+  return vacancies;
+}

@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* A vacancy is one loss of the leader, together with the failing elections that follow it. */
+
+#pragma once
+
+#include "diagnosis/tenures.h"
+
+/* A time that the logs do not give. */
+#define ELECTOR_UNKNOWN_TIME G_MININT64
+
+typedef struct
+{
+  const ElectorTenure *before; /* NULL: the logs do not say who led */
+  const ElectorTenure *after;  /* NULL: they show no successor */
+  const ElectorTimers *timers;
+
+  gint64 start;          /* when the old leader stopped acting, or ELECTOR_UNKNOWN_TIME */
+  gint64 end;            /* when the successor took over, or ELECTOR_UNKNOWN_TIME */
+  gboolean is_estimated; /* start is derived from a timeout */
+  gboolean is_timed;     /* the times come from timestamps; otherwise they only give an order */
+  gboolean is_covered;   /* the logs show that no member led in between */
+
+  const ElectorFact *doubt;    /* the first sign that the other members missed the leader, or NULL */
+  const ElectorFact *signal;   /* the old leader's line about being told to stop, or NULL */
+  const ElectorFact *takeover; /* the successor's line about an election that no timeout started, or NULL */
+  guint n_doubters;            /* how many members missed it before it stepped down */
+  gint64 detected;             /* when any member first noticed the loss */
+  gint64 silent_since;         /* the latest time at which the fault can have begun */
+  gint64 horizon;              /* end, or else the last line */
+} ElectorVacancy;
+
+GArray *elector_vacancies_find (const ElectorCluster *cluster, GPtrArray *tenures, GArray *timers);
+gboolean elector_fact_is_campaign (const ElectorFact *fact);

@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Warnings are signs of trouble, whether or not an election followed. */
+
+#pragma once
+
+#include "diagnosis/leadership.h"
+
+typedef enum
+{
+  ELECTOR_WARNING_SLOW_DISK,
+  ELECTOR_WARNING_LATE_HEARTBEAT,
+  ELECTOR_WARNING_PAUSE,
+  ELECTOR_WARNING_FAILING_ELECTIONS,
+  ELECTOR_WARNING_RENEWAL_FAILED,
+  ELECTOR_WARNING_PEER_UNREACHABLE,
+  ELECTOR_WARNING_CLOCK,
+  ELECTOR_N_WARNINGS
+} ElectorWarningKind;
+
+/* All lines of one kind about one member. */
+typedef struct
+{
+  ElectorWarningKind kind;
+  guint member;             /* whom it is about, who need not be the writer of the lines */
+  guint count;              /* of lines, including repetitions that have no fact of their own */
+  GPtrArray *facts;         /* of ElectorFact, by time; never empty */
+  const ElectorFact *worst; /* the one with the longest duration, or else the first */
+} ElectorWarning;
+
+GPtrArray *elector_warnings_find (const ElectorLeadership *leadership);
+const char *elector_warning_kind_to_id (ElectorWarningKind kind);
