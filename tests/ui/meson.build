@@ -194,3 +194,7 @@ run_target('kill-test',
             files('../run/golden/bully.elector')],
   env: end_to_end_env,
 )
+
+if import('fs').exists('logs/meson.build')
+  subdir('logs')
+endif
