@@ -188,7 +188,7 @@ format_warning_claim (const ElectorClusterReport *self, const ElectorWarning *wa
       return is_measured ? g_strdup_printf (_ ("%s was paused for up to %s"), name, worst)
                          : g_strdup_printf (_ ("%s fell behind its schedule"), name);
     case ELECTOR_WARNING_FAILING_ELECTIONS:
-      return g_strdup_printf (_ ("%s timed out waiting for a leader, and no leader change followed"), name);
+      return g_strdup_printf (_ ("%s timed out waiting for a leader while the other members still had one"), name);
     case ELECTOR_WARNING_RENEWAL_FAILED:
       return g_strdup_printf (_ ("Requests from %s to the lock store failed"), name);
     case ELECTOR_WARNING_PEER_UNREACHABLE:

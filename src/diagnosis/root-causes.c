@@ -132,10 +132,24 @@ find_priority (const ElectorCase *loss, ElectorCauseFinding *finding)
 
 /* --- Too few members --- */
 
+/* Whether a member takes part in choosing the leader. */
+static gboolean
+is_elector (const ElectorCase *loss, const ElectorMember *member)
+{
+  return loss->cluster->system->election == ELECTOR_ELECTION_MONITOR ? member->is_observer : member->is_voter;
+}
+
+/* Returns how many of them may fail. */
 static guint
 count_minority (const ElectorCase *loss)
 {
-  return (elector_cluster_count_voters (loss->cluster) - 1) / 2;
+  guint n_monitors = 0;
+
+  if (loss->cluster->system->election != ELECTOR_ELECTION_MONITOR)
+    return (elector_cluster_count_voters (loss->cluster) - 1) / 2;
+  for (guint i = 1; i <= loss->cluster->members->len; i++)
+    n_monitors += elector_cluster_get_member (loss->cluster, i)->is_observer;
+  return (MAX (n_monitors, 3) - 1) / 2;
 }
 
 /* Whether a running member would have logged something by now: the others have been without a leader for longer than
@@ -160,7 +174,7 @@ find_members_down (const ElectorCase *loss, ElectorCauseFinding *finding)
   for (guint i = 1; i <= loss->cluster->members->len; i++)
     {
       const ElectorMember *member = elector_cluster_get_member (loss->cluster, i);
-      const ElectorFact *sign = member->is_voter ? elector_case_find_downtime (loss, i) : NULL;
+      const ElectorFact *sign = is_elector (loss, member) ? elector_case_find_downtime (loss, i) : NULL;
 
       if (sign != NULL)
         {
@@ -170,7 +184,7 @@ find_members_down (const ElectorCase *loss, ElectorCauseFinding *finding)
                                                        vacancy->horizon + ELECTOR_SEC)
                                 != NULL;
         }
-      else if (member->is_voter && is_unresponsive (loss, i))
+      else if (is_elector (loss, member) && is_unresponsive (loss, i))
         {
           n_unresponsive++;
           has_returned = TRUE;
@@ -193,7 +207,7 @@ find_members_down (const ElectorCase *loss, ElectorCauseFinding *finding)
     return FALSE;
 
   /* An election that succeeds at once had its majority. */
-  if (n_down + n_unresponsive + n_unreachable > 0 && vacancy->after != NULL && !steps_down_by (loss, ELECTOR_FACT_ALONE)
+  if (vacancy->after != NULL && !steps_down_by (loss, ELECTOR_FACT_ALONE)
       && vacancy->horizon - vacancy->detected < loss->slack && vacancy->doubt != NULL
       && vacancy->horizon - vacancy->start < 3 * loss->timeout)
     return FALSE;
@@ -214,10 +228,10 @@ find_members_frozen (const ElectorCase *loss, ElectorCauseFinding *finding)
   if (!steps_down_by (loss, ELECTOR_FACT_ALONE) || !vacancy->is_timed)
     return FALSE;
 
-  /* Peers that stop hearing the leader time out within two timeouts. */
-  due = MAX (elector_fact_get_latest (loss->step_down) - vacancy->timers->deadline / 2 + 2 * loss->timeout,
-             loss->step_down->time)
-        + loss->slack / 2;
+  /* Had the leader been cut off, its peers would have timed out by now. */
+  due = elector_fact_get_latest (loss->step_down) - MIN (vacancy->timers->deadline, loss->timeout)
+        + (ElectorTime) ((double) loss->timeout * loss->cluster->product->timeout_spread);
+  due = MAX (due, loss->step_down->time + loss->slack);
   for (guint i = 1; i <= loss->cluster->members->len; i++)
     {
       const ElectorMember *member = elector_cluster_get_member (loss->cluster, i);
@@ -302,7 +316,8 @@ find_overdue_line (const ElectorCase *loss)
   since = elector_fact_get_latest (vacancy->doubt)
           - (elector_fact_has (vacancy->doubt, ELECTOR_FACT_IS_IMMEDIATE) ? 0 : loss->timeout);
   first = elector_case_find_own (loss, ELECTOR_FACTS_ACTIVITY, vacancy->doubt->time, loss->step_down->time);
-  if (first == NULL || first->time <= since + vacancy->timers->deadline + loss->slack)
+  if (first == NULL || first->time <= since + vacancy->timers->deadline
+      || loss->step_down->time <= since + vacancy->timers->deadline + loss->slack)
     return NULL;
   return first;
 }
@@ -388,6 +403,13 @@ find_partition (const ElectorCase *loss, ElectorCauseFinding *finding)
   if (contact != NULL && contact->time <= both)
     return FALSE;
 
+  /* Peers that miss the leader only after it has stepped down may just have woken up. Then it takes part in the next
+   * election. */
+  if (vacancy->doubt->time > running->time + loss->timeout / 2
+      && (vacancy->after == NULL || vacancy->after->leader == loss->leader_number
+          || (contact != NULL && contact->time <= elector_fact_get_latest (vacancy->after->claim) + loss->slack)))
+    return FALSE;
+
   /* Some systems do not log what they hear, so the isolation must show in a later line. */
   later = elector_case_find_own (loss, isolation, both, contact != NULL ? contact->time : loss->latest);
   if (later == NULL)
@@ -435,7 +457,13 @@ find_disruption (const ElectorCase *loss, ElectorCauseFinding *finding)
 
   if (!steps_down_by (loss, ELECTOR_FACT_NEWER) || newer->term == 0 || vacancy->n_doubters > count_minority (loss))
     return FALSE;
-  if (vacancy->after != NULL && (vacancy->after->term <= newer->term || vacancy->after->start < newer->time))
+  if (vacancy->after != NULL && (vacancy->after->term < newer->term || vacancy->after->start < newer->time))
+    return FALSE;
+
+  /* Another member may still win that very term later. */
+  if (vacancy->after != NULL && vacancy->after->term == newer->term
+      && (vacancy->after->elected == NULL || vacancy->after->leader == newer->peer || newer->peer == 0
+          || vacancy->after->start < elector_fact_get_latest (newer) + 2 * loss->slack))
     return FALSE;
 
   /* A leader that wakes from a stall logs the same line, and then hears from the leader of that term at once. */
@@ -533,6 +561,7 @@ find_store_outage (const ElectorCase *loss, ElectorCauseFinding *finding)
 
 #define VOTE (1u << ELECTOR_ELECTION_VOTE)
 #define LOCK (1u << ELECTOR_ELECTION_LOCK)
+#define MONITOR (1u << ELECTOR_ELECTION_MONITOR)
 #define ANY (~0u)
 
 static const struct
@@ -544,7 +573,7 @@ static const struct
 } rules[] = {
   { ELECTOR_ROOT_CAUSE_SHUTDOWN, ANY, TRUE, find_shutdown },
   { ELECTOR_ROOT_CAUSE_TRANSFER, ANY, FALSE, find_transfer },
-  { ELECTOR_ROOT_CAUSE_QUORUM_LOSS, VOTE, FALSE, find_members_down },
+  { ELECTOR_ROOT_CAUSE_QUORUM_LOSS, VOTE | MONITOR, FALSE, find_members_down },
   { ELECTOR_ROOT_CAUSE_STALL, LOCK, TRUE, find_lock_stall },
   { ELECTOR_ROOT_CAUSE_STORE_UNREACHABLE, LOCK, TRUE, find_store_outage },
   { ELECTOR_ROOT_CAUSE_CRASH, ANY, TRUE, find_crash },

@@ -5,15 +5,19 @@
 /* How many later facts are searched for the term of a line that names none. */
 #define TERM_LOOKAHEAD 20
 
+/* A leader that is replaced within this time of its restart has not resumed: the failover was already under way. */
+#define RESUMPTION_MIN (3 * ELECTOR_SEC)
+
 /* What a member's log has shown so far. */
 typedef struct
 {
-  guint32 term;          /* the last that it named */
-  guint32 campaign_term; /* in which it is a candidate, or 0 */
-  guint32 leader_term;   /* the highest for which it named a leader */
-  ElectorTenure *view;   /* the last tenure that it knew of */
-  ElectorTenure *own;    /* its own latest tenure */
-  gboolean leads;        /* in its own opinion */
+  guint32 term;           /* the last that it named */
+  guint32 campaign_term;  /* in which it is a candidate, or 0 */
+  guint32 leader_term;    /* the highest for which it named a leader */
+  ElectorTenure *view;    /* the last tenure that it knew of */
+  ElectorTenure *own;     /* its own latest tenure */
+  gboolean leads;         /* in its own opinion */
+  gboolean has_restarted; /* since its latest tenure began */
 } MemberState;
 
 typedef struct
@@ -45,6 +49,7 @@ add_tenure (Finder *self, guint leader, guint32 term, gint64 rank, const Elector
     .leader = leader, .term = term, .start = claim->time, .claim = claim, .era = self->era, .rank = rank
   };
   g_ptr_array_add (self->tenures, tenure);
+  state->has_restarted = FALSE;
   if (term != 0 && !g_hash_table_contains (self->by_term, GUINT_TO_POINTER (term)))
     g_hash_table_insert (self->by_term, GUINT_TO_POINTER (term), tenure);
   if (self->current == NULL || rank >= self->current->rank)
@@ -193,6 +198,17 @@ read_implied (Finder *self, guint leader, const ElectorFact *fact)
   state->view = tenure;
 }
 
+/* Whether a line shows that the current leader has kept its role across a restart, which an outside lock or monitor
+ * allows. */
+static gboolean
+resumes_after_restart (const Finder *self, const ElectorFact *fact)
+{
+  guint leader = self->current->leader;
+
+  return self->members[leader].has_restarted && self->cluster->system->election != ELECTOR_ELECTION_VOTE
+         && (fact->member == leader || elector_cluster_get_member (self->cluster, fact->member)->is_observer);
+}
+
 static void
 read_belief (Finder *self, const ElectorFact *fact)
 {
@@ -204,7 +220,7 @@ read_belief (Finder *self, const ElectorFact *fact)
   if (fact->term != 0)
     state->view = find_by_term (self, leader, fact->term, fact);
   else if (self->current != NULL && self->current->leader == leader)
-    state->view = self->current;
+    state->view = resumes_after_restart (self, fact) ? append_tenure (self, leader, fact) : self->current;
   else if (!is_stale (self, leader, fact))
     state->view = append_tenure (self, leader, fact);
   else
@@ -250,6 +266,13 @@ read_fact (Finder *self, const ElectorFact *fact)
     state->term = fact->term;
   if (ends_tenure (self->cluster, fact))
     state->leads = FALSE;
+  if (fact->kind == ELECTOR_FACT_START)
+    state->has_restarted = TRUE;
+
+  /* Several monitors report the same restart. */
+  if (fact->kind == ELECTOR_FACT_RESTARTED && self->current != NULL && self->current->leader == fact->peer
+      && fact->time - self->current->start > RESUMPTION_MIN)
+    self->members[fact->peer].has_restarted = TRUE;
 
   if (fact->kind == ELECTOR_FACT_ROLE && elector_fact_has (fact, ELECTOR_FACT_IS_LEADER) && may_lead)
     read_election (self, fact);
@@ -322,7 +345,8 @@ compare_tenures (gconstpointer a, gconstpointer b)
   return (first->rank > second->rank) - (first->rank < second->rank);
 }
 
-/* A tenure that a line only implies may turn out to be the same as the next, whose term a later line names. */
+/* A tenure that a line only implies may turn out to be the same as the next, whose term a later line names, or to be
+ * no tenure at all. */
 static void
 merge_repeated (GPtrArray *tenures)
 {
@@ -340,6 +364,10 @@ merge_repeated (GPtrArray *tenures)
           last->step_down = tenure->step_down;
           g_free (tenure);
         }
+      else if (last != NULL && last->leader == tenure->leader && tenure->term == 0 && tenure->elected == NULL
+               && i + 1 < tenures->len
+               && ((ElectorTenure *) tenures->pdata[i + 1])->start - tenure->start < RESUMPTION_MIN)
+        g_free (tenure);
       else
         tenures->pdata[n_kept++] = tenure;
     }

@@ -44,6 +44,20 @@ is_doubt (const ElectorFact *fact, guint leader, gboolean accepts_weak)
   return accepts_weak && (elector_fact_is_campaign (fact) || fact->kind == ELECTOR_FACT_NO_LEADER);
 }
 
+/* Whether a fact shows that its writer has found the same leader again. */
+static gboolean
+ends_doubt (const ElectorVacancy *vacancy, const ElectorFact *doubt, const ElectorFact *fact)
+{
+  const ElectorTenure *tenure = vacancy->before;
+
+  /* Without a term, a line shortly before the successor's election is already part of the change. */
+  if (fact->term == 0 && vacancy->after != NULL && vacancy->horizon - fact->time <= vacancy->timers->timeout / 10)
+    return FALSE;
+  if (fact->kind == ELECTOR_FACT_LEADER)
+    return fact->peer == tenure->leader && (fact->term == 0 || tenure->term == 0 || fact->term == tenure->term);
+  return fact->kind == ELECTOR_FACT_ROLE && fact->flags == 0 && elector_fact_has (doubt, ELECTOR_FACT_IS_IMMEDIATE);
+}
+
 /* Returns the fact with which a member's last unbroken period without the leader begins, or NULL. */
 static const ElectorFact *
 find_member_doubt (const ElectorMember *member, const ElectorVacancy *vacancy, gboolean accepts_weak)
@@ -60,10 +74,7 @@ find_member_doubt (const ElectorMember *member, const ElectorVacancy *vacancy, g
 
       if (fact->time > vacancy->horizon)
         break;
-      if (fact->kind == ELECTOR_FACT_LEADER && fact->peer == tenure->leader
-          && (fact->term == 0 || tenure->term == 0 || fact->term == tenure->term)
-          && (doubt == NULL || vacancy->after == NULL || vacancy->horizon - fact->time > timeout / 10
-              || fact->term != 0))
+      if (doubt != NULL && ends_doubt (vacancy, doubt, fact))
         {
           doubt = NULL;
           has_lost = FALSE;
@@ -278,6 +289,19 @@ find_start (const Finder *self, ElectorVacancy *vacancy)
 
 /* --- Whether there is a vacancy --- */
 
+/* Whether a member's log names the old leader as its leader. */
+static gboolean
+knew_leader (const ElectorMember *member, const ElectorVacancy *vacancy)
+{
+  const guint32 kinds = ELECTOR_FACT_BIT (LEADER) | ELECTOR_FACT_BIT (LOST) | ELECTOR_FACT_BIT (TIMEOUT);
+
+  for (guint i = elector_member_seek (member, vacancy->before->start - ELECTOR_SEC); i < member->facts->len; i++)
+    if (elector_fact_is (elector_member_get_fact (member, i), kinds)
+        && elector_member_get_fact (member, i)->peer == vacancy->before->leader)
+      return TRUE;
+  return FALSE;
+}
+
 /* Whether the other logs show that the last leader was well after one member began to miss it. */
 static gboolean
 survives_doubt (const Finder *self, const ElectorVacancy *vacancy)
@@ -287,6 +311,8 @@ survives_doubt (const Finder *self, const ElectorVacancy *vacancy)
 
   if (vacancy->n_doubters >= self->majority)
     return FALSE;
+  if (!knew_leader (elector_cluster_get_member (self->cluster, vacancy->doubt->member), vacancy))
+    return TRUE;
   for (guint i = 1; i <= self->cluster->members->len; i++)
     {
       const ElectorMember *member = elector_cluster_get_member (self->cluster, i);
@@ -297,7 +323,7 @@ survives_doubt (const Finder *self, const ElectorVacancy *vacancy)
       if (last != NULL && elector_fact_has (last, ELECTOR_FACT_IS_LOYAL)
           && (i == vacancy->before->leader || last->time > from + vacancy->timers->timeout))
         return TRUE;
-      if (elector_member_covers (member, from, to)
+      if (elector_member_covers (member, from, to) && (i == vacancy->before->leader || knew_leader (member, vacancy))
           && elector_member_find_first (member, ELECTOR_FACT_BIT (TIMEOUT) | ELECTOR_FACT_BIT (START), from, G_MAXINT64)
                  == NULL)
         n_content++;

@@ -35,6 +35,7 @@ typedef enum
   ELECTOR_FACT_PAUSE,          /* the process was not scheduled for `duration` */
   ELECTOR_FACT_RENEWAL_FAILED, /* a request to the store that holds the lock failed */
   ELECTOR_FACT_CLOCK,          /* its clock and peer's differ by `duration` */
+  ELECTOR_FACT_RESTARTED,      /* it noticed that the process of peer has restarted */
   ELECTOR_N_FACT_KINDS
 } ElectorFactKind;
 

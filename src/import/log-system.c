@@ -41,6 +41,7 @@ static const char *const event_names[ELECTOR_N_FACT_KINDS + 1] = {
   [ELECTOR_FACT_PAUSE] = "pause",
   [ELECTOR_FACT_RENEWAL_FAILED] = "renewal-failed",
   [ELECTOR_FACT_CLOCK] = "clock",
+  [ELECTOR_FACT_RESTARTED] = "restarted",
 };
 
 static const char *const election_names[] = { "vote", "lock", "monitor", NULL };
@@ -246,6 +247,8 @@ derive_defaults (const ElectorLogSystem *self, ElectorProduct *product, GError *
   if (timeout < 0 || heartbeat < 0)
     return TRUE;
   product->defaults[ELECTOR_SETTING_TIMEOUT] = parts.config.parameters[timeout].low;
+  product->timeout_spread =
+      (double) parts.config.parameters[timeout].high / (double) parts.config.parameters[timeout].low;
   product->defaults[ELECTOR_SETTING_HEARTBEAT] = parts.config.parameters[heartbeat].low;
   product->defaults[ELECTOR_SETTING_PRE_VOTE] = g_strv_contains ((const char *const *) self->rules, "pre-vote");
   if (g_strv_contains ((const char *const *) self->rules, "check-quorum"))
@@ -273,7 +276,7 @@ static gboolean
 read_format (ElectorLogSystem *self, Keys *keys, GError **error)
 {
   static const char *const layers[] = { "0", "1", "2", "3", NULL };
-  ElectorProduct defaults = { .timeout_max = 5 * (60 * ELECTOR_SEC) };
+  ElectorProduct defaults = { .timeout_max = 5 * (60 * ELECTOR_SEC), .timeout_spread = 1 };
   g_autofree char *name = get_text (keys, "Name");
   guint election = ELECTOR_ELECTION_VOTE;
 

@@ -41,6 +41,7 @@ typedef struct
   ElectorTime defaults[ELECTOR_N_SETTINGS]; /* the deadline is 0 if an isolated leader never steps down */
   char **timeout_options;                   /* templates of the options that set the timeout; may be empty */
   ElectorTime timeout_max;                  /* the longest timeout that the product accepts */
+  double timeout_spread;                    /* a member draws its timeout between the setting and this multiple of it */
 } ElectorProduct;
 
 typedef struct
