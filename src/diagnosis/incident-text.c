@@ -117,16 +117,21 @@ append_placeholder (GString *text, const char *name, gconstpointer data)
                               elector_cluster_get_member (get_cluster (self), finding->culprits[i])->name);
 }
 
-/* Returns when the incident began, or else when it was noticed; NULL if the lines have no timestamps. */
+/* Returns when the incident began, or else by when it was noticed; NULL if the lines have no timestamps. */
 char *
 elector_incident_format_time (const ElectorIncident *self)
 {
   const ElectorVacancy *vacancy = self->vacancy;
+  g_autofree char *time = NULL;
 
   if (!vacancy->is_timed)
     return NULL;
-  return elector_cluster_report_format_time (self->report, vacancy->start != ELECTOR_UNKNOWN_TIME ? vacancy->start
+  time = elector_cluster_report_format_time (self->report, vacancy->start != ELECTOR_UNKNOWN_TIME ? vacancy->start
                                                                                                   : vacancy->detected);
+  if (vacancy->start == ELECTOR_UNKNOWN_TIME || vacancy->may_start_earlier)
+    /* Translators: something happened at this time or earlier */
+    return g_strdup_printf (_ ("By %s"), time);
+  return g_steal_pointer (&time);
 }
 
 /* Returns for how long there was no leader, as far as the logs show it; or NULL. */
@@ -137,14 +142,16 @@ format_downtime (const ElectorIncident *self)
   const ElectorFact *bound = vacancy->after != NULL ? vacancy->after->claim : NULL;
   g_autofree char *length = NULL;
 
-  if (!vacancy->is_timed || vacancy->start == ELECTOR_UNKNOWN_TIME || vacancy->horizon <= vacancy->start
-      || (vacancy->after != NULL && vacancy->end == ELECTOR_UNKNOWN_TIME))
+  if (!vacancy->is_timed || vacancy->may_start_earlier || vacancy->start == ELECTOR_UNKNOWN_TIME
+      || vacancy->horizon <= vacancy->start || (vacancy->after != NULL && vacancy->end == ELECTOR_UNKNOWN_TIME))
     return NULL;
   length = elector_format_elapsed (vacancy->horizon - vacancy->start);
   if (vacancy->after == NULL)
     return g_strdup_printf (_ ("the logs end %s later"), length);
   if (!vacancy->is_covered)
     return g_strdup_printf (_ ("no known leader for about %s"), length);
+  if (vacancy->may_end_earlier)
+    return g_strdup_printf (_ ("successor first seen %s later"), length);
   if (vacancy->before == NULL
       || (vacancy->is_estimated && vacancy->doubt != NULL && vacancy->start == vacancy->doubt->time))
     return g_strdup_printf (_ ("no leader for at least %s"), length);

@@ -138,9 +138,14 @@ find_refusal (const ElectorCase *self, guint member, gint64 moment)
                                                          MAX (from, vacancy->silent_since - self->timeout), to);
   const ElectorMember *reporter;
 
-  if (refusal == NULL)
+  if (refusal == NULL && member != self->leader_number)
     refusal = elector_case_find_report (self, member, ELECTOR_FACT_IS_REFUSED, from, to);
   if (refusal == NULL)
+    return NULL;
+
+  /* If connections still timed out after the loss was noticed, the process ended later, for another reason. */
+  if (refusal->time > moment + self->timeout
+      && elector_case_find_report (self, member, 0, moment + self->slack, refusal->time - self->timeout) != NULL)
     return NULL;
 
   /* A prober may repeat its last error after the member is back. */

@@ -283,6 +283,14 @@ find_crash (const ElectorCase *loss, ElectorCauseFinding *finding)
   refusal = elector_case_find_downtime (loss, loss->leader_number);
   if (refusal == NULL || refusal->kind != ELECTOR_FACT_SILENT)
     return FALSE;
+
+  /* A leader that hands over before it exits is also refused afterwards. Then no member has timed out, and it was
+   * reachable until the election. */
+  if ((vacancy->doubt == NULL || vacancy->doubt->kind != ELECTOR_FACT_TIMEOUT)
+      && elector_case_find_report (loss, loss->leader_number, 0, vacancy->silent_since - loss->timeout,
+                                   vacancy->detected - loss->slack)
+             == NULL)
+    return FALSE;
   return conclude (finding, ELECTOR_SYMPTOM_REFUSED, ELECTOR_CONFIDENCE_LIKELY, loss->leader_number, refusal);
 }
 
@@ -312,6 +320,10 @@ find_overdue_line (const ElectorCase *loss)
 
   if (!vacancy->is_timed || vacancy->timers->deadline == 0 || vacancy->doubt == NULL || loss->step_down == NULL
       || steps_down_by (loss, ELECTOR_FACT_START) || !elector_member_covers (loss->leader, vacancy->detected, 0))
+    return NULL;
+  /* One member that misses the leader may have a problem of its own. */
+  if (vacancy->n_doubters <= count_minority (loss)
+      && (vacancy->after == NULL || vacancy->horizon >= loss->step_down->time))
     return NULL;
   since = elector_fact_get_latest (vacancy->doubt)
           - (elector_fact_has (vacancy->doubt, ELECTOR_FACT_IS_IMMEDIATE) ? 0 : loss->timeout);
@@ -512,13 +524,14 @@ find_lock_stall (const ElectorCase *loss, ElectorCauseFinding *finding)
   if (loss->step_down == NULL || steps_down_by (loss, ELECTOR_FACT_START)
       || find_failed_renewal (loss, FALSE, MIN (vacancy->horizon, loss->step_down->time - loss->slack)) != NULL)
     return FALSE;
-  if (vacancy->after != NULL && vacancy->is_timed && loss->step_down->time > vacancy->horizon + loss->slack)
+  if (vacancy->after != NULL && vacancy->after->elected != NULL && vacancy->is_timed
+      && loss->step_down->time > vacancy->horizon + loss->slack)
     {
       wake = elector_case_find_own (loss, ELECTOR_FACTS_ACTIVITY, vacancy->horizon, loss->step_down->time);
       finding->measure = loss->step_down->time - vacancy->horizon;
       finding->fault_length = (wake != NULL ? wake : loss->step_down)->time - vacancy->silent_since + loss->timeout / 3;
       conclude (finding, ELECTOR_SYMPTOM_LOCK_OVERDUE, ELECTOR_CONFIDENCE_LIKELY, loss->leader_number,
-                vacancy->after->elected != NULL ? vacancy->after->elected : vacancy->after->claim);
+                vacancy->after->elected);
       add_evidence (finding, loss->step_down);
       return TRUE;
     }

@@ -177,16 +177,22 @@ choose_doubt (const Finder *self, ElectorVacancy *vacancy)
 static const ElectorFact *
 find_takeover (const Finder *self, const ElectorVacancy *vacancy)
 {
-  const guint32 kinds = ELECTOR_FACT_BIT (TAKE_OVER) | ELECTOR_FACT_BIT (TIMEOUT);
-  const ElectorFact *fact;
+  gint64 from = vacancy->horizon - vacancy->timers->timeout - ELECTOR_SEC;
+  const ElectorMember *successor;
+  const ElectorFact *order, *timeout;
 
   if (vacancy->after == NULL)
     return NULL;
-  fact = elector_member_find_last (elector_cluster_get_member (self->cluster, vacancy->after->leader), kinds,
-                                   vacancy->horizon - vacancy->timers->timeout - ELECTOR_SEC, vacancy->horizon);
-  if (fact == NULL || (fact->kind == ELECTOR_FACT_TIMEOUT && !elector_fact_has (fact, ELECTOR_FACT_IS_WANTED)))
-    return NULL;
-  return fact;
+  if (vacancy->before != NULL && !vacancy->before->is_inherited)
+    from = MAX (from, vacancy->before->start);
+  successor = elector_cluster_get_member (self->cluster, vacancy->after->leader);
+  order = elector_member_find_last (successor, ELECTOR_FACT_BIT (TAKE_OVER), from, vacancy->horizon);
+  timeout = elector_member_find_last (successor, ELECTOR_FACT_BIT (TIMEOUT), from, vacancy->horizon);
+
+  /* Some versions announce the election that an order starts with the words of a timeout. */
+  if (order != NULL && (timeout == NULL || timeout <= order + 1))
+    return order;
+  return timeout != NULL && elector_fact_has (timeout, ELECTOR_FACT_IS_WANTED) ? timeout : NULL;
 }
 
 static const ElectorFact *
@@ -250,6 +256,35 @@ estimate_silence (const Finder *self, const ElectorVacancy *vacancy)
   return vacancy->before->is_inherited ? estimate : MAX (estimate, vacancy->before->start);
 }
 
+/* A leader that is replaced while it is down or stalled finds out afterwards. With no other log, only a delay that it
+ * has measured tells when that began. */
+static void
+backdate_start (const Finder *self, ElectorVacancy *vacancy)
+{
+  const guint32 delays = ELECTOR_FACT_BIT (SLOW_DISK) | ELECTOR_FACT_BIT (LATE_HEARTBEAT) | ELECTOR_FACT_BIT (PAUSE);
+  const ElectorFact *step_down = vacancy->before->step_down, *delay;
+  ElectorTime timeout = vacancy->timers->timeout;
+
+  if (vacancy->doubt != NULL || vacancy->takeover != NULL || vacancy->signal != NULL || step_down == NULL
+      || vacancy->start != step_down->time)
+    return;
+  if (step_down->kind == ELECTOR_FACT_START)
+    vacancy->is_estimated = vacancy->may_start_earlier = TRUE;
+  if (step_down->kind != ELECTOR_FACT_NEWER)
+    return;
+  delay = elector_member_find_last (elector_cluster_get_member (self->cluster, step_down->member), delays,
+                                    step_down->time - timeout, elector_fact_get_latest (step_down) + timeout / 4);
+  if (delay != NULL && elector_fact_is_timed (delay) && elector_fact_get_duration (delay) >= timeout / 2)
+    {
+      vacancy->start = MIN (vacancy->start, delay->time - elector_fact_get_duration (delay));
+      if (!vacancy->before->is_inherited)
+        vacancy->start = MAX (vacancy->start, vacancy->before->start);
+      vacancy->is_estimated = TRUE;
+    }
+  else if (vacancy->after != NULL && vacancy->after->term <= step_down->term && vacancy->after->elected == NULL)
+    vacancy->is_estimated = vacancy->may_start_earlier = TRUE;
+}
+
 static void
 find_start (const Finder *self, ElectorVacancy *vacancy)
 {
@@ -285,6 +320,7 @@ find_start (const Finder *self, ElectorVacancy *vacancy)
                                                              : vacancy->detected - vacancy->timers->timeout;
   if (step_down != NULL && step_down->kind == ELECTOR_FACT_ALONE)
     vacancy->silent_since = MIN (vacancy->silent_since, step_down->time - vacancy->timers->deadline / 2);
+  backdate_start (self, vacancy);
 }
 
 /* --- Whether there is a vacancy --- */
@@ -405,6 +441,18 @@ begin_vacancy (const Finder *self, const ElectorTenure *before, const ElectorTen
   return vacancy;
 }
 
+/* Whether the first line about the successor was written when it was elected. */
+static gboolean
+is_election_witnessed (const Finder *self, const ElectorVacancy *vacancy)
+{
+  const ElectorFact *claim = vacancy->after->claim;
+
+  return vacancy->after->elected != NULL || self->cluster->system->election == ELECTOR_ELECTION_MONITOR
+         || elector_member_find_last (elector_cluster_get_member (self->cluster, claim->member),
+                                      ELECTOR_FACT_BIT (ANSWER), claim->time - vacancy->timers->timeout, claim->time)
+                != NULL;
+}
+
 static void
 finish_vacancy (const Finder *self, ElectorVacancy *vacancy, GArray *vacancies)
 {
@@ -415,6 +463,7 @@ finish_vacancy (const Finder *self, ElectorVacancy *vacancy, GArray *vacancies)
                       && (step_down == NULL || elector_fact_is_timed (step_down))
                       && (vacancy->after == NULL || elector_fact_is_timed (vacancy->after->claim));
   vacancy->is_covered = is_covered (self, vacancy) && (vacancy->after == NULL || !vacancy->after->is_inherited);
+  vacancy->may_end_earlier = vacancy->after != NULL && !is_election_witnessed (self, vacancy);
   g_array_append_vals (vacancies, vacancy, 1);
 }
 

@@ -15,11 +15,13 @@ typedef struct
   const ElectorTenure *after;  /* NULL: they show no successor */
   const ElectorTimers *timers;
 
-  gint64 start;          /* when the old leader stopped acting, or ELECTOR_UNKNOWN_TIME */
-  gint64 end;            /* when the successor took over, or ELECTOR_UNKNOWN_TIME */
-  gboolean is_estimated; /* start is derived from a timeout */
-  gboolean is_timed;     /* the times come from timestamps; otherwise they only give an order */
-  gboolean is_covered;   /* the logs show that no member led in between */
+  gint64 start;               /* when the old leader stopped acting, or ELECTOR_UNKNOWN_TIME */
+  gint64 end;                 /* when the successor took over, or ELECTOR_UNKNOWN_TIME */
+  gboolean is_estimated;      /* start is derived from a timeout */
+  gboolean may_start_earlier; /* start is only when the old leader found out */
+  gboolean may_end_earlier;   /* end is only when a member that took no part in the election found out */
+  gboolean is_timed;          /* the times come from timestamps; otherwise they only give an order */
+  gboolean is_covered;        /* the logs show that no member led in between */
 
   const ElectorFact *doubt;    /* the first sign that the other members missed the leader, or NULL */
   const ElectorFact *signal;   /* the old leader's line about being told to stop, or NULL */

@@ -390,6 +390,34 @@ finish_member (const Draft *draft)
   merge_facts (member);
 }
 
+/* A list of voters may date from before the cluster grew. A member that campaigns or leads votes, listed or not, and
+ * then the size of the cluster is unknown. */
+static void
+revise_voters (ElectorCluster *cluster)
+{
+  for (guint i = 1; i <= cluster->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (cluster, i);
+
+      for (guint j = 0; j < member->facts->len; j++)
+        {
+          const ElectorFact *fact = elector_member_get_fact (member, j);
+          guint proven = fact->kind == ELECTOR_FACT_LEADER ? fact->peer : 0;
+          ElectorMember *voter;
+
+          if (fact->kind == ELECTOR_FACT_ROLE
+              && elector_fact_has (fact, ELECTOR_FACT_IS_CANDIDATE | ELECTOR_FACT_IS_LEADER))
+            proven = i;
+          voter = proven != 0 ? elector_cluster_get_member (cluster, proven) : NULL;
+          if (voter != NULL && !voter->is_voter && !voter->is_observer)
+            {
+              voter->is_voter = TRUE;
+              cluster->n_voters = 0;
+            }
+        }
+    }
+}
+
 static int
 compare_starts (gconstpointer a, gconstpointer b)
 {
@@ -550,6 +578,8 @@ elector_clusters_form (ElectorLogContents *contents, GPtrArray *systems, GError 
 
       if (!elector_cluster_get_span (clusters->pdata[i - 1], &first, &last))
         g_ptr_array_remove_index (clusters, i - 1);
+      else
+        revise_voters (clusters->pdata[i - 1]);
     }
   g_ptr_array_sort (clusters, compare_layers);
   return g_steal_pointer (&clusters);
