@@ -419,6 +419,22 @@ elector_cli_advance (ElectorRun *run, ElectorTime until)
   print_useless_faults (&printer, g_printerr);
 }
 
+/* Like elector_cli_advance(), for output that needs every record: stops with an error as soon as the run passes the
+ * trace limit. */
+gboolean
+elector_cli_advance_complete (ElectorRun *run, ElectorTime until, GError **error)
+{
+  g_autoptr (GPtrArray) idle_faults = g_ptr_array_new_with_free_func (g_free);
+  ElectorCliPrinter printer = { .run = run, .idle_faults = idle_faults };
+
+  while (step (&printer, until))
+    if (!elector_trace_check_complete (elector_run_get_trace (run), error))
+      return FALSE;
+  elector_run_advance (run, until);
+  print_useless_faults (&printer, g_printerr);
+  return TRUE;
+}
+
 /* Says what is run, and starts counting. Everything before self->since must have happened, and nothing after. */
 static void
 begin (ElectorCliPrinter *self)

@@ -71,6 +71,7 @@ void elector_cli_add_recipe (JsonBuilder *builder, ElectorScenario *scenario, gu
 
 gboolean elector_cli_parse_format (const char *text, gboolean is_table, ElectorCliFormat *format, GError **error);
 void elector_cli_advance (ElectorRun *run, ElectorTime until);
+gboolean elector_cli_advance_complete (ElectorRun *run, ElectorTime until, GError **error);
 int elector_cli_print_run (ElectorCliPrinter *self);
 
 /* The commands. Each returns the exit status; where it sets an error, what it returns does not matter. */

@@ -261,7 +261,7 @@ check_beats (const ElectorProtocol *self, GError **error)
     {
       gboolean is_about_message = beat->condition == ELECTOR_BEAT_IF_LOST;
 
-      if (!check_value ("beats.condition", beat->condition <= ELECTOR_BEAT_IF_LOST, error)
+      if (!check_value ("beats.condition", beat->condition < ELECTOR_N_BEAT_CONDITIONS, error)
           || !check_value ("beats.step", beat->step < (is_about_message ? self->messages.length : self->n_steps), error)
           || !check_value ("beats.with", is_about_message || beat->with < self->n_steps, error)
           || !check_optional_text ("beats.one", beat->one, error)

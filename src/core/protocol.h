@@ -351,6 +351,10 @@ typedef enum
   ELECTOR_BEAT_IF_LED,  /* likewise, and the node led before */
   ELECTOR_BEAT_IF_PASSED_ON, /* likewise, and whoever asked was itself answering another node */
   ELECTOR_BEAT_IF_LOST, /* a message of type step reached nobody, because its receiver has crashed */
+  ELECTOR_BEAT_IF_SELF_VOTED,  /* like IF_RUN, and the node has voted for itself in its term */
+  ELECTOR_BEAT_IF_ANSWER_LOST, /* like IF_RUN, and a "yes" to the node was dropped since it last started an election */
+  ELECTOR_BEAT_IF_ANSWER_SENT, /* like IF_RUN, and a "yes" was sent to the node since then */
+  ELECTOR_N_BEAT_CONDITIONS
 } ElectorBeatCondition;
 
 /* The sentence that tells an event at a node, with at most 14 words. {Nodes} are those that act and {peers} those that
@@ -364,6 +368,7 @@ typedef struct
   const char *one;
   const char *many; /* for several nodes; NULL: they are never told in one sentence */
   const char *all;  /* for all nodes; NULL: as for several */
+  const char *asserts; /* what the sentence claims, like "becomes-leader term={c}" (docs/captions.md); may be NULL */
 } ElectorBeatText;
 
 /* What a message says, whatever it is called. All algorithms draw messages of one meaning alike. */

@@ -2,8 +2,12 @@
 
 #include "trace/elector-trace.h"
 
+#include "base/error.h"
+#include "base/units.h"
 #include "trace/beats.h"
 #include "trace/history.h"
+
+#include <glib/gi18n-lib.h>
 
 /* Records lie in chunks, so that they never move. A checkpoint is a copy of the state at its position; there is
  * one wherever the records since the last one are worth its memory, so that together they stay below 6 bytes a
@@ -33,6 +37,8 @@ struct _ElectorTrace
   guint first;              /* what comes before it is forgotten */
   guint64 forgotten_events; /* how many events that were, apart from the start of the system and of its nodes */
   ElectorRecord forgotten;  /* stands for each of them */
+  gboolean has_forgotten;
+  ElectorTime full_since;   /* when it first had to forget */
   ElectorTrace *past;       /* has what comes before first, or NULL */
 
   ElectorState end;
@@ -210,9 +216,14 @@ hold_limit (ElectorTrace *self)
 {
   gsize kept = (gsize) ((double) limit * KEPT_SHARE);
 
-  if (elector_trace_get_memory (self) > limit)
-    while (self->checkpoints->len > 2 && elector_trace_get_memory (self) > kept)
-      forget (self);
+  if (elector_trace_get_memory (self) <= limit || self->checkpoints->len <= 2)
+    return;
+  elector_trace_get_beats (self); /* They have to read every record before it goes. */
+  if (!self->has_forgotten)
+    self->full_since = self->end.time;
+  self->has_forgotten = TRUE;
+  while (self->checkpoints->len > 2 && elector_trace_get_memory (self) > kept)
+    forget (self);
 }
 
 void
@@ -255,6 +266,22 @@ guint
 elector_trace_get_first (ElectorTrace *self)
 {
   return self->first;
+}
+
+/* Returns TRUE if the trace still has every record. Otherwise sets an error that names the limit. It takes constant
+ * time, so that it can be called after each event. */
+gboolean
+elector_trace_check_complete (ElectorTrace *self, GError **error)
+{
+  g_autofree char *size = NULL, *clock = NULL;
+
+  if (!self->has_forgotten)
+    return TRUE;
+  size = g_format_size_full (limit, G_FORMAT_SIZE_IEC_UNITS);
+  clock = elector_format_clock (self->full_since);
+  return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                         _("at %s the run passes the trace limit of %s; use a shorter run or fewer nodes"), clock,
+                         size);
 }
 
 /* How many events happened among the first records, apart from the start of the system and of its nodes. */

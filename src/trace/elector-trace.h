@@ -6,7 +6,8 @@
  * events are event ends; at any other, an event is only half told.
  *
  * A trace holds its memory below a limit: it forgets its oldest records. They are still counted, so positions stay
- * what they are; and a run can always be played again. */
+ * what they are; and a run can always be played again. The beats cover the whole run all the same. Whatever needs
+ * every record calls elector_trace_check_complete() while the run advances, and stops when that fails. */
 
 #pragma once
 
@@ -53,6 +54,7 @@ void elector_trace_advance (ElectorTrace *self, ElectorTime time);
 const ElectorConfig *elector_trace_get_config (ElectorTrace *self);
 guint elector_trace_get_length (ElectorTrace *self);
 guint elector_trace_get_first (ElectorTrace *self);
+gboolean elector_trace_check_complete (ElectorTrace *self, GError **error);
 guint64 elector_trace_count_events (ElectorTrace *self, guint position);
 const ElectorRecord *elector_trace_get_record (ElectorTrace *self, guint position);
 const ElectorState *elector_trace_get_end (ElectorTrace *self);
