@@ -85,6 +85,11 @@ typedef enum
   ELECTOR_INPUT_TRANSFER, /* somebody asks this node, which leads, to hand over to target */
 } ElectorInputKind;
 
+/* The node is shut down gracefully: it may send its last messages, and stops after this step. Only a protocol with
+ * handles_shutdown gets this input. It is not a member of the enumeration, so that a switch over all members in any
+ * other protocol stays complete. */
+#define ELECTOR_INPUT_SHUTDOWN ((ElectorInputKind) (ELECTOR_INPUT_TRANSFER + 1))
+
 typedef struct
 {
   ElectorInputKind kind;
@@ -463,6 +468,9 @@ struct _ElectorProtocol
 
   const char *vocabulary; /* id of its default vocabulary; NULL: "default" */
   const char *server;     /* what node 1 is, if it never leads; marked for translation. Or NULL. */
+
+  gboolean handles_shutdown; /* whether step() gets ELECTOR_INPUT_SHUTDOWN; otherwise a node just stops */
+  guint revision;            /* raised when a correction changes the runs of existing scenarios; saved runs store it */
 };
 
 int elector_words_find (const ElectorWords *self, const char *word);

@@ -14,6 +14,7 @@
 static const char *const texts[ELECTOR_N_RECORDS][ELECTOR_N_REFUSALS] = {
   [ELECTOR_RECORD_BOOT] = { N_("Node {node} starts.") },
   [ELECTOR_RECORD_CRASH] = { N_("Node {node} crashes."), N_("Node {node} goes down.") },
+  [ELECTOR_RECORD_SHUTDOWN] = { N_("Node {node} is told to shut down.") },
   [ELECTOR_RECORD_RECOVER] = { N_("Node {node} recovers.") },
   [ELECTOR_RECORD_PAUSE] = { N_("Node {node} is paused.") },
   [ELECTOR_RECORD_RESUME] = { N_("Node {node} resumes.") },
@@ -85,7 +86,8 @@ get_case (const ElectorRecord *self, const ElectorConfig *config)
   switch ((int) self->kind)
     {
     case ELECTOR_RECORD_CRASH:
-      return config->start != 0; /* a log does not tell a crash from a stop */
+      /* A log does not tell a crash from a stop. */
+      return config->start != 0 || (self->code & ELECTOR_RECORD_GRACEFUL) != 0;
     case ELECTOR_RECORD_LOSS:
     case ELECTOR_RECORD_DELAY:
     case ELECTOR_RECORD_DUPLICATION:

@@ -59,7 +59,8 @@
   RECORD (REFUSE, "refuse")        /* node, in term c, does not accept write a; code: ElectorRefusal, BY_HAND; b: */ \
                                    /* the newest term that the resource has seen */ \
   RECORD (VERDICT, "verdict")      /* property detail: the judge's verdict is code; node, peer, a, b: its evidence, */ \
-                                   /* c: for how many microseconds it has been so */
+                                   /* c: for how many microseconds it has been so */ \
+  RECORD (SHUTDOWN, "shutdown")    /* node is shut down gracefully; its last step and a GRACEFUL CRASH follow */
 
 typedef enum
 {
@@ -80,6 +81,9 @@ typedef enum
 /* Set in the code of a DELIVER or a DUPLICATE that somebody brought about: it is a fault, and a head. Also set in that
  * of a write that somebody asked for. */
 #define ELECTOR_RECORD_BY_HAND (1 << 8)
+
+/* Set in the code of the CRASH that completes a SHUTDOWN, which is its cause. */
+#define ELECTOR_RECORD_GRACEFUL (1 << 9)
 
 typedef struct
 {
@@ -110,7 +114,8 @@ elector_record_is_fault (const ElectorRecord *self)
     return TRUE;
   if (self->kind == ELECTOR_RECORD_DELIVER || self->kind == ELECTOR_RECORD_DUPLICATE)
     return (self->code & ELECTOR_RECORD_BY_HAND) != 0;
-  return self->kind == ELECTOR_RECORD_DROP && self->code == ELECTOR_DROP_TAKEN;
+  return self->kind == ELECTOR_RECORD_SHUTDOWN
+         || (self->kind == ELECTOR_RECORD_DROP && self->code == ELECTOR_DROP_TAKEN);
 }
 
 /* Whether it tells of a message: sent, doubled, postponed, delivered, dropped. */

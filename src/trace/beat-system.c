@@ -181,7 +181,8 @@ elector_beats_tell_fault (ElectorBeats *self, const ElectorRecord *record, guint
   gboolean is_network = elector_record_is_network (record);
   ElectorCommonBeat kind = ends ? kinds[record->kind].ends : kinds[record->kind].begins;
 
-  if (record->kind == ELECTOR_RECORD_CRASH && elector_trace_get_config (self->trace)->start != 0)
+  if (record->kind == ELECTOR_RECORD_CRASH
+      && (elector_trace_get_config (self->trace)->start != 0 || (record->code & ELECTOR_RECORD_GRACEFUL) != 0))
     kind = self->event.led ? ELECTOR_BEAT_LEADER_DOWN : ELECTOR_BEAT_DOWN;
   else if (record->kind == ELECTOR_RECORD_CRASH && self->event.led)
     kind = ELECTOR_BEAT_LEADER_CRASHES;

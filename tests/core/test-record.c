@@ -22,6 +22,8 @@ static const Sentence sentences[] = {
   { { .kind = ELECTOR_RECORD_START, .a = 1 }, "System started: 1 node, Bully." },
   { { .kind = ELECTOR_RECORD_BOOT, .node = 3 }, "Node 3 starts." },
   { { .kind = ELECTOR_RECORD_CRASH, .node = 5 }, "Node 5 crashes." },
+  { { .kind = ELECTOR_RECORD_SHUTDOWN, .node = 5 }, "Node 5 is told to shut down." },
+  { { .kind = ELECTOR_RECORD_CRASH, .node = 5, .code = ELECTOR_RECORD_GRACEFUL }, "Node 5 goes down." },
   { { .kind = ELECTOR_RECORD_RECOVER, .node = 5 }, "Node 5 recovers." },
   { { .kind = ELECTOR_RECORD_PAUSE, .node = 1000 }, "Node 1000 is paused." },
   { { .kind = ELECTOR_RECORD_RESUME, .node = 3 }, "Node 3 resumes." },
@@ -201,7 +203,7 @@ test_kinds (void)
 {
   g_autoptr (GHashTable) ids = g_hash_table_new (g_str_hash, g_str_equal);
   static const ElectorRecordKind heads[] = { ELECTOR_RECORD_START, ELECTOR_RECORD_BOOT, ELECTOR_RECORD_CRASH,
-                                             ELECTOR_RECORD_RECOVER,
+                                             ELECTOR_RECORD_RECOVER, ELECTOR_RECORD_SHUTDOWN,
                                              ELECTOR_RECORD_PAUSE, ELECTOR_RECORD_RESUME, ELECTOR_RECORD_CAMPAIGN,
                                              ELECTOR_RECORD_TRANSFER, ELECTOR_RECORD_FIRE, ELECTOR_RECORD_HOLD,
                                              ELECTOR_RECORD_POSTPONE,
