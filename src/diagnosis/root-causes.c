@@ -217,6 +217,20 @@ find_members_down (const ElectorCase *loss, ElectorCauseFinding *finding)
                    ELECTOR_CONFIDENCE_LIKELY, 0, NULL);
 }
 
+/* Whether the old leader still reached nobody after the others had elected a successor. */
+static gboolean
+stays_isolated (const ElectorCase *loss)
+{
+  const ElectorVacancy *vacancy = loss->vacancy;
+  const ElectorFact *contact = elector_case_find_contact (loss, loss->step_down->time);
+
+  return vacancy->after != NULL && vacancy->after->leader != loss->leader_number
+         && elector_case_find_own (loss, ELECTOR_FACT_BIT (SILENT),
+                                   elector_fact_get_latest (vacancy->after->claim) + loss->timeout,
+                                   contact != NULL ? contact->time : loss->latest)
+                != NULL;
+}
+
 /* The leader ran and reached no majority, and its peers did not react when running members would have. */
 static gboolean
 find_members_frozen (const ElectorCase *loss, ElectorCauseFinding *finding)
@@ -225,7 +239,7 @@ find_members_frozen (const ElectorCase *loss, ElectorCauseFinding *finding)
   guint n_frozen = 0;
   gint64 due;
 
-  if (!steps_down_by (loss, ELECTOR_FACT_ALONE) || !vacancy->is_timed)
+  if (!steps_down_by (loss, ELECTOR_FACT_ALONE) || !vacancy->is_timed || stays_isolated (loss))
     return FALSE;
 
   /* Had the leader been cut off, its peers would have timed out by now. */
@@ -393,6 +407,21 @@ find_common_stall (const ElectorCase *loss, ElectorCauseFinding *finding)
 
 /* --- The network --- */
 
+/* Whether the member that missed the leader did so as soon as a running member must have. */
+static gboolean
+has_peer_kept_running (const ElectorCase *loss, const ElectorFact *running)
+{
+  const ElectorFact *doubt = loss->vacancy->doubt;
+  ElectorTime patience = (ElectorTime) ((double) loss->timeout * (loss->cluster->product->timeout_spread + 0.5));
+
+  if (elector_fact_has (doubt, ELECTOR_FACT_IS_IMMEDIATE))
+    patience = 0;
+  return doubt->time <= elector_fact_get_latest (running) + patience + loss->slack
+         && elector_member_find_first (elector_cluster_get_member (loss->cluster, doubt->member),
+                                       ELECTOR_FACT_BIT (START), loss->vacancy->silent_since, doubt->time)
+                == NULL;
+}
+
 /* The leader and its peers were running at the same time, and it did not hear them. */
 static gboolean
 find_partition (const ElectorCase *loss, ElectorCauseFinding *finding)
@@ -407,7 +436,7 @@ find_partition (const ElectorCase *loss, ElectorCauseFinding *finding)
   running = steps_down_by (loss, ELECTOR_FACT_ALONE)
                 ? loss->step_down
                 : elector_case_find_own (loss, isolation, vacancy->silent_since, vacancy->horizon);
-  if (running == NULL || vacancy->doubt->time > running->time + 4 * loss->timeout)
+  if (running == NULL || !has_peer_kept_running (loss, running))
     return FALSE;
 
   both = MAX (running->time, vacancy->doubt->time) + loss->slack;

@@ -208,7 +208,8 @@ elector_log_set_new (const ElectorLogInput *inputs, guint n_inputs, const Electo
 
   if (options == NULL)
     options = &defaults;
-  self->systems = elector_log_systems_load (options->format_files, error);
+  self->systems = options->systems != NULL ? g_ptr_array_ref (options->systems)
+                                           : elector_log_systems_load (options->format_files, error);
   if (self->systems == NULL
       || !elector_facts_read (&self->contents, self->systems, inputs, n_inputs, options->progress,
                               options->progress_data, cancellable, error))

@@ -15,6 +15,7 @@ G_DECLARE_FINAL_TYPE (ElectorLogSet, elector_log_set, ELECTOR, LOG_SET, GObject)
 typedef struct
 {
   const char *const *format_files; /* .format files that take precedence over the installed ones */
+  GPtrArray *systems;              /* of ElectorLogSystem, used instead of loading any */
   const char *const *clocks;       /* "MEMBER=OFFSET": the offset is added to that member's times */
   gboolean no_clock_correction;
   ElectorProgressFunc progress;
