@@ -13,3 +13,19 @@ foreach name : [
     timeout: test_timeout,
   )
 endforeach
+
+foreach name : ['properties', 'recordings', 'rules']
+  test('diagnosis-' + name, python,
+    args: ['-B', files('test-@0@.py'.format(name)), elector_cli],
+    env: run_env,
+    suite: 'diagnosis',
+    timeout: test_timeout,
+  )
+endforeach
+
+benchmark('import', python,
+  args: [files('bench-import.py'), elector_cli],
+  env: {'LC_ALL': 'C.UTF-8', 'ELECTOR_DATADIR': meson.project_source_root() / 'data'},
+  suite: 'diagnosis',
+  timeout: 900,
+)

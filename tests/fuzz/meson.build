@@ -6,3 +6,6 @@ run_target('fuzz-logs', command: [find_program('../../build-aux/fuzz'), 'logs'])
 
 # meson compile fuzz-lines: the same for the reader of log packaging.
 run_target('fuzz-lines', command: [find_program('../../build-aux/fuzz'), 'lines'])
+
+# meson compile fuzz-diagnosis: the same for the log patterns and the diagnosis.
+run_target('fuzz-diagnosis', command: [find_program('../../build-aux/fuzz'), 'diagnosis'])

@@ -66,6 +66,13 @@ def describe(incident):
     return f"{incident.get('old_leader')} -> {incident.get('new_leader')}, {incident['cause']}"
 
 
+def false_violations(recording, answer):
+    """No fault breaks safety, except that a frozen lock holder overlaps with its successor once it wakes."""
+    freezes = sum(fault["kind"] == "freeze-leader" for fault in recording["faults"])
+    overlaps = [entry for entry in answer["violations"] if entry.get("kind") == "two-lock-holders"][:freezes]
+    return [entry for entry in answer["violations"] if entry not in overlaps]
+
+
 def score(recording, answer):
     """Each fault gets the worst verdict of its losses. One that caused none is right if none is reported."""
     result = Score()
@@ -93,7 +100,8 @@ def score(recording, answer):
             note(index, "invented", f"reported {describe(incident)} at {incident.get('start')}")
 
     result.counts.update(verdicts)
-    for key in ("clock_shifts", "violations"):  # All members share one clock, and no fault here breaks safety.
-        result.counts[key.replace("_", " ")] = len(answer[key])
-        result.findings += [f"{key}: {entry}" for entry in answer[key]]
+    claims = {"clock shifts": answer["clock_shifts"], "violations": false_violations(recording, answer)}
+    for name, entries in claims.items():  # All members share one clock.
+        result.counts[name] = len(entries)
+        result.findings += [f"{name}: {entry}" for entry in entries]
     return result

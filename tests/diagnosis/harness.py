@@ -1,0 +1,60 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the tests of the log diagnosis share. They take the path of elector-cli as their first argument."""
+
+import json
+import os
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+CLI = os.path.abspath(sys.argv.pop(1))
+HERE = Path(__file__).resolve().parent
+RECORDINGS = HERE / "recordings"
+
+
+def read_recording(name):
+    """Returns the logs of a recording by file name."""
+    return {path.name: path.read_text() for path in sorted((RECORDINGS / name).glob("*.log"))}
+
+
+def call(files, *arguments, stdin=b""):
+    """Runs `import --why` in a folder with these files. Without arguments that name logs, it passes all of them."""
+    if all(argument.startswith("--") for argument in arguments):
+        arguments += tuple(files)
+    with tempfile.TemporaryDirectory() as folder:
+        for name, content in files.items():
+            path = Path(folder, name)
+            path.parent.mkdir(parents=True, exist_ok=True)
+            path.write_bytes(content if isinstance(content, bytes) else content.encode())
+        environment = {**os.environ, "XDG_DATA_HOME": str(Path(folder, "data"))}
+        result = subprocess.run([CLI, "import", "--why", *arguments], cwd=folder, env=environment, input=stdin,
+                                capture_output=True, check=False)
+    return result.returncode, result.stdout.decode(), result.stderr.decode()
+
+
+class DiagnosisTest(unittest.TestCase):
+    maxDiff = None
+
+    def text(self, files, *arguments, stdin=b""):
+        status, output, errors = call(files, *arguments, stdin=stdin)
+        self.assertEqual((status, errors), (0, ""))
+        return output
+
+    def diagnose(self, files, *arguments, stdin=b""):
+        return json.loads(self.text(files, "--format=json", *arguments, stdin=stdin))
+
+    def refusal(self, files, *arguments):
+        status, output, errors = call(files, *arguments)
+        self.assertEqual((status, output), (2, ""))
+        return errors
+
+
+def changes(answer):
+    return [(incident["old_leader"], incident["new_leader"], incident["cause"]) for incident in answer["incidents"]]
+
+
+def settings(answer):
+    return [setting for incident in answer["incidents"] for advice in incident["advice"]
+            for setting in advice["settings"]]

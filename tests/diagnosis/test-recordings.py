@@ -1,0 +1,60 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Scores the diagnosis of recorded real clusters against what was done to them: test-recordings.py ELECTOR_CLI"""
+
+import json
+import sys
+import unittest
+
+from harness import HERE, RECORDINGS, DiagnosisTest, read_recording
+
+sys.path.insert(0, str(HERE.parent / "servers"))
+import scorer  # noqa: E402
+
+# Redis logs nothing that tells a frozen master from an isolated one.
+UNKNOWN_FAULTS = {"sentinel": 2}
+
+
+class Recordings(DiagnosisTest):
+    def test_causes_and_evidence(self):
+        folders = [path for path in sorted(RECORDINGS.iterdir()) if path.is_dir()]
+        self.assertGreater(len(folders), 7)
+        for folder in folders:
+            with self.subTest(folder.name):
+                files = read_recording(folder.name)
+                recording = json.loads((folder / "record.json").read_text())
+                answer = self.diagnose(files)
+                result = scorer.score(recording, answer)
+                self.assertEqual(result.counts["right"] + result.counts["unknown"], len(recording["faults"]),
+                                 result.findings)
+                self.assertLessEqual(result.counts["unknown"], UNKNOWN_FAULTS.get(folder.name, 0), result.findings)
+                self.assertEqual((result.counts["clock shifts"], result.counts["violations"]), (0, 0))
+                for entry in answer["incidents"] + answer["warnings"] + answer["violations"]:
+                    self.assertTrue(entry["evidence"])
+                    for quote in entry["evidence"]:
+                        self.assertIn(quote["text"], files[quote["file"]].split("\n")[quote["line"] - 1])
+
+    def test_lower_layer_is_linked(self):
+        answer = self.diagnose(read_recording("kubernetes"))
+        linked = [incident["underlying"] for incident in answer["incidents"] if incident["underlying"]]
+        self.assertEqual(answer["system"], "etcd")
+        self.assertEqual([(entry["system"], entry["cause"]) for entry in linked], [("etcd", "slow-disk")])
+
+    def test_frozen_holder_overlaps_with_its_successor(self):
+        answer = self.diagnose(read_recording("kubernetes"))
+        self.assertEqual([violation["kind"] for violation in answer["violations"]], ["two-lock-holders"])
+
+    def test_text_and_json_agree(self):
+        files = read_recording("etcd")
+        answer, text = self.diagnose(files), self.text(files, "--all")
+        self.assertIn(f"{len(answer['incidents'])} leader changes", text.split("\n")[0])
+        for incident in answer["incidents"]:
+            self.assertIn(incident["explanation"], text)
+            for advice in incident["advice"]:
+                self.assertIn(advice["text"], text)
+        for warning in answer["warnings"]:
+            self.assertIn(warning["text"], text)
+
+
+if __name__ == "__main__":
+    unittest.main()
