@@ -6,25 +6,11 @@
 
 #include <glib/gi18n-lib.h>
 
-#define MINUTE (60 * ELECTOR_SEC)
-
 static const char *const stray_texts[] = {
   [ELECTOR_STRAY_FOR_NOW] = N_("Not all nodes know the leader yet"),
   [ELECTOR_STRAY_NO_LEADER] = N_("There is no leader to follow"),
   [ELECTOR_STRAY_CUT_OFF] = N_("The leader does not reach all nodes"),
 };
-
-/* "5 new leaders in 12 s"; from a minute on, how many there were in a minute. */
-static char *
-format_new_leaders (const ElectorFinding *self)
-{
-  ElectorTime span = MAX (self->time - self->since, 1);
-  double seconds = (double) span / (double) ELECTOR_SEC;
-
-  if (span < MINUTE * 9 / 10)
-    return g_strdup_printf (_("%u new leaders in %.0f s"), self->a, MAX (seconds, 1));
-  return g_strdup_printf (_("%.0f new leaders in a minute"), MAX (self->a * 60.0 / MAX (seconds, 60), 1));
-}
 
 static char *
 format_words (const ElectorFinding *self, ElectorProperty property)
@@ -41,7 +27,9 @@ format_words (const ElectorFinding *self, ElectorProperty property)
       return g_strdup (self->verdict == ELECTOR_VERDICT_WAITING ? _("Not all nodes know the leader yet")
                                                                 : _("The nodes disagree about the leader"));
     case ELECTOR_PROPERTY_AVAILABILITY:
-      return g_strdup_printf (_("No leader for %.1f s"), (double) (self->time - self->since) / (double) ELECTOR_SEC);
+      return g_strdup_printf (self->node != ELECTOR_NO_NODE ? _("No leader with a majority for %.1f s")
+                                                            : _("No leader for %.1f s"),
+                              (double) (self->time - self->since) / (double) ELECTOR_SEC);
     case ELECTOR_PROPERTY_TERM_LEADER:
       return g_strdup_printf (_("Two leaders in term %u"), self->a);
     case ELECTOR_PROPERTY_TERM_VOTE:
@@ -50,7 +38,9 @@ format_words (const ElectorFinding *self, ElectorProperty property)
       return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u accepted write lost", "%u accepted writes lost",
                                            self->b), self->b);
     case ELECTOR_PROPERTY_STABILITY:
-      return format_new_leaders (self);
+      if (self->a == 1)
+        return g_strdup (_("A healthy leader was deposed"));
+      return g_strdup_printf (_("A healthy leader was deposed %u times"), self->a);
     case ELECTOR_N_PROPERTIES:
     default:
       g_return_val_if_reached (NULL);
@@ -88,12 +78,28 @@ format_disagreement (const ElectorFinding *self)
   return g_strdup_printf (_("%s, %s"), one, other);
 }
 
+/* Says what made the first leader of a series step down. */
+static char *
+format_deposal (const ElectorFinding *self)
+{
+  g_autofree char *text = NULL;
+
+  if (self->peer == ELECTOR_NO_NODE)
+    text = g_strdup_printf (_("node %u reached a majority, but stepped down by itself"), self->node);
+  else if (self->b == 0)
+    text = g_strdup_printf (_("node %u reached a majority, but stepped down on a message from node %u"), self->node,
+                            self->peer);
+  else
+    text = g_strdup_printf (_("node %u reached a majority, but learned from node %u of term %u"), self->node,
+                            self->peer, self->b);
+  /* Translators: %s says how the first of several leaders was deposed */
+  return self->a > 1 ? g_strdup_printf (_("the first time, %s"), text) : g_steal_pointer (&text);
+}
+
 /* Which nodes, writes or numbers the verdict rests on, or NULL if the words say all. */
 static char *
 format_evidence (const ElectorFinding *self, ElectorProperty property)
 {
-  ElectorTime span = MAX (self->time - self->since, 1);
-
   switch ((int) property)
     {
     case ELECTOR_PROPERTY_SINGLE_LEADER:
@@ -103,6 +109,9 @@ format_evidence (const ElectorFinding *self, ElectorProperty property)
     case ELECTOR_PROPERTY_AGREEMENT:
       return format_disagreement (self);
     case ELECTOR_PROPERTY_AVAILABILITY:
+      if (self->node != ELECTOR_NO_NODE)
+        return g_strdup_printf (_("%u connected nodes are up, and node %u led a minority of %u"), self->a, self->node,
+                                self->b);
       return g_strdup_printf (_("%u connected nodes are up"), self->a);
     case ELECTOR_PROPERTY_TERM_LEADER:
       return g_strdup_printf (_("nodes %u and %u"), self->node, self->peer);
@@ -112,9 +121,17 @@ format_evidence (const ElectorFinding *self, ElectorProperty property)
       return g_strdup_printf (_("node %u had accepted write %u, and node %u overwrote it"), self->peer, self->a,
                               self->node);
     default:
-      return g_strdup_printf (_("no leader for %.0f%% of the time"),
-                              100.0 * self->b * (double) ELECTOR_MSEC / (double) span);
+      return format_deposal (self);
     }
+}
+
+/* Whether the algorithm has the option check-quorum, and it is off. */
+static gboolean
+lacks_check_quorum (const ElectorConfig *config)
+{
+  int rule = elector_protocol_find_rule (config->protocol, "check-quorum");
+
+  return rule >= 0 && !elector_config_has_rule (config, (guint) rule);
 }
 
 static char *
@@ -127,6 +144,9 @@ format_promise (const ElectorFinding *self, ElectorProperty property, const Elec
     return g_strdup_printf (_("The rule switch “%s” gives this up."), sacrifice->id);
   if (self->verdict == ELECTOR_VERDICT_BROKEN_PROMISE)
     return g_strdup_printf (_("This breaks a promise. %s"), promise);
+  if (property == ELECTOR_PROPERTY_AVAILABILITY && self->node != ELECTOR_NO_NODE && lacks_check_quorum (config))
+    /* Translators: %s says what the algorithm guarantees */
+    return g_strdup_printf (_("%s With the option “check-quorum”, a leader without a majority steps down."), promise);
   return g_strdup (promise);
 }
 

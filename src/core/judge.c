@@ -9,9 +9,6 @@
 /* A leader that stays for so long is stable. */
 #define MINUTE (60 * ELECTOR_SEC)
 
-/* So many new leaders without a reason, each within a minute of the one before, are too many. */
-#define MAX_CHANGES 3
-
 const char *const elector_verdict_ids[] = { "holds", "waiting", "broken", "broken-promise" };
 
 void
@@ -24,6 +21,22 @@ elector_judge_init (ElectorJudge *self, const ElectorConfig *config)
     self->only_majority
       |= elector_config_get_promise (config, (ElectorProperty) i)->kind == ELECTOR_PROMISE_MAJORITY;
   self->dirty = TRUE;
+}
+
+static void
+fold_stability (ElectorStability *self, const ElectorRecord *record)
+{
+  if (elector_record_is_head (record))
+    self->sender = record->kind == ELECTOR_RECORD_DELIVER ? record->peer : ELECTOR_NO_NODE;
+  if (record->kind == ELECTOR_RECORD_TRANSFER)
+    {
+      self->asked = record->node;
+      self->asked_at = record->time;
+    }
+  else if (record->kind == ELECTOR_RECORD_ROLE && record->node == self->leader)
+    self->trigger = self->sender;
+  if (record->kind == ELECTOR_RECORD_ROLE && record->node == self->asked && record->detail == ELECTOR_ROLE_LEADER)
+    self->asked = ELECTOR_NO_NODE; /* the request concerned its previous leadership */
 }
 
 /* Notes what a record means for the properties; the verdicts follow at the next look. */
@@ -47,8 +60,7 @@ elector_judge_fold (ElectorJudge *self, const ElectorRecord *record)
     self->disturbed = MAX (self->disturbed, until);
   if (record->kind == ELECTOR_RECORD_HOLD) /* nothing can settle as long as nothing happens by itself */
     self->disturbed = record->a != 0 ? ELECTOR_NEVER / 2 : record->time;
-  if (record->kind == ELECTOR_RECORD_ROLE && record->detail == ELECTOR_ROLE_LEADER)
-    self->stability.elected = record->node;
+  fold_stability (&self->stability, record);
 
   /* Messages alone change no verdict; they only move the time from which on a break would be a broken promise. */
   if (!elector_record_is_message (record))
@@ -196,35 +208,68 @@ look_for_missing_leader (const ElectorState *state, ElectorFinding *finding)
 
         if (reach > n / 2 && elector_status_leads (&state->nodes[i].status))
           return TRUE;
+        if (finding->node == ELECTOR_NO_NODE && elector_status_leads (&state->nodes[i].status))
+          {
+            finding->node = (ElectorNodeId) (i + 1);
+            finding->b = reach;
+          }
         largest = MAX (largest, reach);
       }
   finding->a = largest;
   return largest <= n / 2;
 }
 
-/* Notices a new leader that replaces one which had no reason to go. */
+/* Whether a node leads a majority, and all live nodes that it is connected with follow it. */
+static gboolean
+is_acknowledged (const ElectorState *state, ElectorNodeId node)
+{
+  if (!elector_status_leads (&state->nodes[node - 1].status))
+    return FALSE;
+  for (guint i = 0; i < state->config->n_nodes; i++)
+    {
+      ElectorNodeId other = (ElectorNodeId) (i + 1);
+
+      if (other != node && is_up (state, i) && state->nodes[i].status.leader != node
+          && elector_network_is_open (&state->network, node, other)
+          && elector_network_is_open (&state->network, other, node))
+        return FALSE;
+    }
+  return elector_state_reaches_majority (state, node);
+}
+
+static void
+note_deposed (ElectorStability *self, const ElectorState *state)
+{
+  guint32 term = state->nodes[self->leader - 1].status.term;
+
+  if (self->series.a == 0)
+    self->series = (ElectorFinding) { .since = state->time, .node = self->leader, .peer = self->trigger,
+                                      .b = term > self->term ? term : 0 };
+  self->series.a++;
+  self->series.time = state->time;
+  self->n_deposed++;
+}
+
+/* Notices when a leader becomes healthy, and when a healthy one is deposed. */
 static void
 watch_leader (ElectorStability *self, const ElectorState *state)
 {
-  ElectorNodeId elected = self->elected;
-
-  self->elected = ELECTOR_NO_NODE;
+  if (self->series.a > 0 && state->time - self->series.time >= MINUTE)
+    self->series.a = 0;
   if (self->leader != ELECTOR_NO_NODE && !elector_state_reaches_majority (state, self->leader))
     self->leader = ELECTOR_NO_NODE;
-  if (self->n_changes > 0 && state->time - self->last >= MINUTE)
-    self->n_changes = 0;
-  if (elected == ELECTOR_NO_NODE || !elector_state_reaches_majority (state, elected))
-    return;
-  if (self->leader != ELECTOR_NO_NODE)
+  if (self->leader != ELECTOR_NO_NODE && !elector_status_leads (&state->nodes[self->leader - 1].status))
     {
-      if (self->n_changes++ == 0)
-        {
-          self->first = state->time;
-          self->leaderless = state->leaderless;
-        }
-      self->last = state->time;
+      if (self->asked != self->leader || state->time - self->asked_at > state->judge.settle_time)
+        note_deposed (self, state);
+      self->leader = ELECTOR_NO_NODE;
     }
-  self->leader = elected;
+  for (guint i = 0; i < state->config->n_nodes && self->leader == ELECTOR_NO_NODE && state->n_leaders > 0; i++)
+    if (is_acknowledged (state, (ElectorNodeId) (i + 1)))
+      {
+        self->leader = (ElectorNodeId) (i + 1);
+        self->term = state->nodes[i].status.term;
+      }
 }
 
 /* Whether a property holds; if not, finding gets the evidence. */
@@ -263,10 +308,8 @@ look (const ElectorState *state, ElectorProperty property, ElectorFinding *findi
     case ELECTOR_PROPERTY_STABILITY:
     case ELECTOR_N_PROPERTIES:
     default:
-      finding->since = stability->first;
-      finding->a = stability->n_changes;
-      finding->b = (guint32) ((state->leaderless - stability->leaderless) / ELECTOR_MSEC);
-      return stability->n_changes < MAX_CHANGES;
+      *finding = stability->series;
+      return stability->series.a == 0;
     }
 }
 
@@ -335,7 +378,14 @@ note (ElectorJudge *self, ElectorProperty property, const ElectorFinding *found)
                   || (property == ELECTOR_PROPERTY_WRITES && found->b > worst->b)))))
     *worst = *found;
   if (property == ELECTOR_PROPERTY_AVAILABILITY && was_broken && finding->since == worst->since)
-    worst->time = found->time;
+    {
+      worst->time = found->time;
+      if (is_broken)
+        {
+          worst->node = found->node;
+          worst->b = found->b;
+        }
+    }
   if (is_broken && !was_broken)
     self->breaks[property]++;
   if (was_broken != is_broken || (is_broken && finding->verdict != found->verdict))
@@ -368,6 +418,15 @@ judge (ElectorJudge *self, const ElectorState *state, ElectorProperty property)
       else if (is_same_evidence (property, before, &found))
         found.since = before->since;
       found.verdict = weigh (self, state, property, self->failing[property]);
+      /* The guarantee counts as it was when a leader was deposed, not in the minute afterwards. */
+      if (property == ELECTOR_PROPERTY_STABILITY && !held)
+        found.verdict = found.a == before->a ? before->verdict : MAX (found.verdict, before->verdict);
+      /* A leader without a majority remains part of the evidence after it has stepped down. */
+      if (property == ELECTOR_PROPERTY_AVAILABILITY && !held && before->node != ELECTOR_NO_NODE)
+        {
+          found.node = before->node;
+          found.b = before->b;
+        }
     }
   note (self, property, &found);
 }
@@ -394,7 +453,7 @@ elector_judge_get_next_deadline (const ElectorJudge *self)
       ElectorTime deadline = ELECTOR_NEVER;
 
       if (i == ELECTOR_PROPERTY_STABILITY && finding->verdict != ELECTOR_VERDICT_HOLDS)
-        deadline = self->stability.last + MINUTE;
+        deadline = self->stability.series.time + MINUTE;
       else if (is_liveness ((ElectorProperty) i) && finding->verdict == ELECTOR_VERDICT_WAITING)
         deadline = self->failing[i] + self->settle_time;
       else if (is_liveness ((ElectorProperty) i) && finding->verdict == ELECTOR_VERDICT_BROKEN)

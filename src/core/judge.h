@@ -6,9 +6,10 @@
  * time has passed. A break is a broken promise only if the algorithm promised the property, no rule switch gives the
  * promise up, the assumptions held, and nothing had disturbed the system for the settle time.
  *
- * Stability: a leader that can talk with a majority of all nodes, in both directions, has no reason to go. If another
- * election replaces it all the same, the new leader counts. The property breaks at the third such leader, if less than
- * a minute passed between each and the next, and holds again after a minute without one. */
+ * Stability: a leader is healthy from the moment at which it is connected with a majority and all live nodes that it is
+ * connected with follow it, until it loses that majority, crashes or is paused. The property is violated when a healthy
+ * leader stops leading, unless it was asked to transfer leadership within the settle time. It holds again after a minute
+ * without a violation. The model checker applies the same definition to its states. */
 
 #pragma once
 
@@ -35,11 +36,13 @@ typedef enum
  *   single leader: node and peer both lead; a: how many do
  *   agreement: node follows a, which does not lead, or follows nobody (a is 0); if peer is not 0, node follows a and
  *     peer follows b; otherwise b is an ElectorStray
- *   availability: a nodes are up and connected, and have no leader
+ *   availability: a nodes are up and connected, and have no leader; if node is not 0, it led meanwhile, but was
+ *     connected with only b nodes, itself included
  *   one leader a term: node and peer both led term a
  *   one vote a term: node voted for peer and for b in term a
  *   writes: write a, accepted by peer, lost its place to one of node's; b: how many were lost
- *   stability: a new leaders since then; b: for how many milliseconds nobody led */
+ *   stability: a healthy leaders were deposed since then. The first was node, by a message from peer (0: not by a
+ *     message), and it entered term b (0: it kept its term) */
 typedef struct
 {
   ElectorTime since; /* when that which the evidence shows began */
@@ -51,15 +54,17 @@ typedef struct
   guint32 b;
 } ElectorFinding;
 
-/* How often a leader was replaced without a reason. */
+/* The healthy leader, and the current series of deposed ones. */
 typedef struct
 {
-  ElectorNodeId leader;   /* the leader that has no reason to go, or 0 */
-  ElectorNodeId elected;  /* a node that has begun to lead since the last look, or 0 */
-  guint32 n_changes;      /* new leaders without a reason, each less than a minute after the one before */
-  ElectorTime first;      /* when the first of them began to lead */
-  ElectorTime last;
-  ElectorTime leaderless; /* for how long nobody had led by then */
+  ElectorNodeId leader;    /* the healthy leader, or 0 */
+  ElectorNodeId sender;    /* of the message that is being handled, or 0 */
+  ElectorNodeId trigger;   /* the sender when the healthy leader last changed its role */
+  ElectorNodeId asked;     /* the leader that was last asked to transfer leadership, or 0 */
+  ElectorTime asked_at;
+  guint32 term;            /* of the healthy leader */
+  guint32 n_deposed;       /* healthy leaders deposed in the whole run */
+  ElectorFinding series;   /* the evidence: leaders deposed less than a minute apart; time is that of the last */
 } ElectorStability;
 
 typedef struct

@@ -93,8 +93,8 @@ NEEDLESS = re.compile(r'\n\{"time_us":\d+,"kind":"(?:(?:set-timer|stop-timer|con
 # The cluster after an event: who leads, whom each node that is up follows, and with how many of them it is connected.
 State = collections.namedtuple('State', 'time leaders follows reach')
 
-# A new leader without a reason, and for how long nobody had led in the run until then.
-Change = collections.namedtuple('Change', 'time leaderless')
+# A healthy leader that was deposed: by a message from which node, and which term it entered.
+Change = collections.namedtuple('Change', 'time node sender term')
 
 
 def parse_time(text):
@@ -123,6 +123,7 @@ class Failure:
         self.verdict = 'waiting'
         self.first = first      # the index of the state in which it began
         self.last = None        # and of that in which it got its verdict, if it is broken
+        self.end = None         # and of the first one after it
         self.changes = []       # stability: the series
 
 
@@ -175,9 +176,12 @@ class Judge:
         self.clashes = {}       # what is broken for good, and the numbers that first showed it
         self.groups = {}
         self.cuts = set()
-        self.elected = None     # the leader that has no reason to go
-        self.begun = []         # who has begun to lead since the last look
-        self.changes = []       # when a leader was replaced without a reason, each less than a minute after the last
+        self.healthy = None     # the healthy leader
+        self.healthy_term = 0
+        self.sender = None      # of the message that is being handled
+        self.triggers = {}      # the sender when each node last changed its role
+        self.asked = (None, 0)  # the leader that was asked to transfer leadership, and when
+        self.changes = []       # the healthy leaders that were deposed, each less than a minute after the last
         self.missing = set()    # agreement and availability, while they do not hold
         self.failing = {}       # the failures that go on, by property
         self.failures = collections.defaultdict(list)
@@ -235,18 +239,25 @@ class Judge:
         able = [i for i in self.nodes if self.has_majority(i)]
         return not able or any(self.nodes[i].leads() for i in able)
 
+    def is_acknowledged(self, a):
+        follows = self.states[-1].follows
+        return self.has_majority(a) and all(follows[b] == a for b in follows if b != a and self.is_open(a, b))
+
     def watch_leader(self):
-        """Which leader was replaced without a reason."""
-        if self.elected and not self.has_majority(self.elected):
-            self.elected = None
+        """Which healthy leader was deposed."""
         if self.changes and self.time - self.changes[-1].time >= MINUTE:
             self.changes = []
-        for node in self.begun:
-            if self.nodes[node].leads() and self.has_majority(node):
-                if self.elected:
-                    self.changes.append(Change(self.time, self.leaderless))
-                self.elected = node
-        self.begun = []
+        if self.healthy and not self.has_majority(self.healthy):
+            self.healthy = None
+        if self.healthy and not self.nodes[self.healthy].leads():
+            term = self.nodes[self.healthy].term
+            if self.asked[0] != self.healthy or self.time - self.asked[1] > self.settling:
+                self.changes.append(Change(self.time, self.healthy, self.triggers[self.healthy],
+                                           term if term > self.healthy_term else None))
+            self.healthy = None
+        if not self.healthy:
+            self.healthy = next(filter(self.is_acknowledged, self.leaders()), None)
+            self.healthy_term = self.healthy and self.nodes[self.healthy].term
 
     def look(self):
         """Between two events: what holds."""
@@ -258,7 +269,7 @@ class Judge:
         self.broken = set(self.clashes)
         if len(self.leaders()) > 1:
             self.broken.add('single-leader')
-        if len(self.changes) >= 3:
+        if self.changes:
             self.broken.add('stability')
         self.missing = {name for name, holds in zip(PATIENT, (self.agree(), self.are_served())) if not holds}
         self.note_failures(self.broken | self.missing)
@@ -266,7 +277,8 @@ class Judge:
 
     def note_failures(self, names):
         for name in self.failing.keys() - names:
-            self.failing.pop(name).until = self.time
+            failure = self.failing.pop(name)
+            failure.until, failure.end = self.time, len(self.states) - 1
         for name in names - self.failing.keys():
             self.failing[name] = Failure(self.time, len(self.states) - 1)
             self.failures[name].append(self.failing[name])
@@ -305,6 +317,8 @@ class Judge:
             return
         if kind in HEADS or line['time_us'] != self.time:
             self.pass_time(line['time_us'])
+        if kind in HEADS:
+            self.sender = line['peer'] if kind == 'deliver' else None
         if kind in DISTURBING or 'by_hand' in line:
             self.disturb()
         handler = self.handlers.get(kind)
@@ -340,10 +354,15 @@ class Judge:
     def on_resume(self, _line, node):
         node.is_paused = False
 
+    def on_transfer(self, line, _node):
+        self.asked = (line['node'], self.time)
+
     def on_role(self, line, node):
         node.role = line['role']
+        self.triggers[line['node']] = self.sender
         if node.role == 'leader':
-            self.begun.append(line['node'])
+            if self.asked[0] == line['node']:
+                self.asked = (None, 0)
             self.leaders_elected += 1
             node.is_electing = False
         if node.role == 'leader' and node.term:
@@ -409,7 +428,7 @@ class Judge:
         self.writes['refused'] += 1
 
 
-def make_fault(rng, n_nodes):
+def make_fault(rng, n_nodes, can_transfer):
     """One fault in the words of a scenario."""
     a, b = rng.sample(range(1, n_nodes + 1), 2)
     side = rng.sample(range(1, n_nodes + 1), rng.randint(1, n_nodes - 1))
@@ -418,7 +437,7 @@ def make_fault(rng, n_nodes):
         f'crash {a}', f'crash {a}', f'recover {a}', f'recover {a}', f'pause {a}', f'resume {a}', f'cut {a}-{b}',
         f'cut {a}>{b}', f'restore {a}-{b}', 'heal', 'heal', f'campaign {a}', f'loss {rng.randint(0, 30)}%',
         'partition ' + '|'.join(','.join(map(str, group)) for group in (side, rest)),
-        'writes 150ms', 'writes off', f'write {a}', 'fencing on'])
+        'writes 150ms', 'writes off', f'write {a}', 'fencing on', *[f'transfer {a}'] * can_transfer])
 
 
 def make_command(program, algorithm, seed):
@@ -431,7 +450,7 @@ def make_command(program, algorithm, seed):
     time = 0
     for _ in range(rng.randint(0, 14)):
         time += rng.randint(0, 1500)
-        command.append(f'--fault={time}ms {make_fault(rng, n_nodes)}')
+        command.append(f'--fault={time}ms {make_fault(rng, n_nodes, algorithm == "raft")}')
     return command
 
 
@@ -486,26 +505,27 @@ def date_agreement(judge, failure, text):
 
 def date_availability(judge, failure, text):
     """The times are those of the whole failure. The nodes are counted at the verdict."""
-    match = re.fullmatch(r'No \w+ for ([\d.]+) s: (\d+) connected nodes? \w+ up', text)
+    match = re.fullmatch(r'No \w+ (with a majority )?for ([\d.]+) s: (\d+) connected nodes? \w+ up'
+                         r'(?:, and node (\d+) led a minority of (\d+))?', text)
     until = judge.time if failure.until is None else failure.until
-    is_true = (match and is_rounded(match[1], until - failure.since)
-               and true_since(judge, failure, lambda state: int(match[2]) == max(state.reach.values())))
+    is_true = (match and is_rounded(match[2], until - failure.since)
+               and true_since(judge, failure, lambda state: int(match[3]) == max(state.reach.values())))
+    led = [(state.leaders[0], state.reach[state.leaders[0]])
+           for state in judge.states[failure.first:failure.end] if state.leaders]
+    if is_true and led:
+        is_true = match[1] and match[4] and (int(match[4]), int(match[5])) == led[0]
+    elif is_true:
+        is_true = not match[1] and not match[4]
     return [failure.since] if is_true else []
 
 
 def date_stability(_judge, failure, text):
-    """A series is said to take at least a second, and a long one is given as a rate."""
-    match = re.fullmatch(r'(\d+) new \w+ in (?:(\d+) s|a minute): no \w+ for (\d+)% of the time', text)
-    first, last = failure.changes[0], failure.changes[-1]
-    duration = last.time - first.time
-    leaderless = (last.leaderless - first.leaderless) // MILLISECOND * MILLISECOND
-    if not match or not is_rounded(match[3], 100 * leaderless, duration or 1):
-        return []
-    if match[2]:
-        is_true = int(match[1]) == len(failure.changes) and is_rounded(match[2], max(duration, SECOND))
-    else:
-        is_true = duration >= 54 * SECOND and is_rounded(match[1], len(failure.changes) * MINUTE, max(duration, MINUTE))
-    return [first.time] if is_true else []
+    """The number of deposed leaders, and how the first one was deposed."""
+    first, count = failure.changes[0], len(failure.changes)
+    numbers = [count] * (count > 1) + [first.node]
+    if first.sender:
+        numbers += [first.sender] + [first.term] * bool(first.term)
+    return [first.time] if 'was deposed' in text and find_numbers(text) == list(map(str, numbers)) else []
 
 
 def date_clash(failure, text, numbers):

@@ -81,6 +81,30 @@ class Check(Case):
             lamps = {lamp['name']: lamp for lamp in self.run_json(*system, *rules)[1]['properties']}
             self.assertEqual(lamps['availability']['breaks'], breaks)
 
+    def find_property(self, name, *arguments):
+        return next(item for item in self.run_json(*arguments)[1]['properties'] if item['name'] == name)
+
+    def test_deposed_leader(self):
+        """One deposed leader violates stability, and the explanation names the nodes and the term of this run."""
+        self.assertRegex(self.find_property('stability', 'flaky-follower')['why'],
+                         '^A healthy leader was deposed: node 5 reached a majority, but learned from node 3 of term 3,')
+        for arguments in ['etcd-healed'], ['flaky-follower', '--rule=leader-stickiness']:
+            self.assertEqual(self.find_property('stability', *arguments)['verdict'], 'broken', arguments)
+        self.assertEqual(self.find_property('stability', 'pre-vote')['verdict'], 'holds')
+
+    def test_requested_transfers(self):
+        faults = ['10ms campaign 1', '5s transfer 2', '20s transfer 3', '35s transfer 1']
+        arguments = ['--algorithm=raft', '--nodes=3', '--until=40s', *(f'--fault={fault}' for fault in faults)]
+        self.assertEqual(self.run_json(*arguments)[1]['leaders_elected'], 4)
+        self.assertEqual(self.find_property('stability', *arguments)['verdict'], 'holds')
+
+    def test_leader_without_majority(self):
+        faults = ['10ms campaign 4', '3s crash 5', '3s cut 4-1', '3s cut 4-3']
+        arguments = ['--algorithm=raft', '--rule=pre-vote', '--until=60s', *(f'--fault={fault}' for fault in faults)]
+        self.assertRegex(self.find_property('availability', *arguments)['why'],
+                         '^No leader with a majority for 57.0 s: .* node 4 led a minority of 2, .*check-quorum')
+        self.assertEqual(self.find_property('availability', *arguments, '--rule=check-quorum')['verdict'], 'holds')
+
     def test_two_goals(self):
         """That all agree on a leader that hears nobody does not make it a leader for the majority."""
         options = ['--algorithm=raft', '--nodes=3', '--fault=2s cut 1>2', '--fault=2s cut 3>2', '--until=2s',
@@ -205,12 +229,8 @@ class Check(Case):
                 self.assertEqual(lines[-1].get('idle_faults', []), [])
                 judge = judge_lines(lines)
                 verdicts = {lamp['name']: lamp['verdict'] for lamp in lines[-1]['properties']}
-                if result['property'] == 'stability':  # the search ends at the first change, a lamp waits for the third
-                    self.assertIsNotNone(judge.elected)
-                    self.assertNotIn(judge.elected, judge.leaders())
-                else:
-                    self.assertIn(result['property'], judge.broken | set(judge.missing))
-                    self.assertNotEqual(verdicts[result['property']], 'holds')
+                self.assertIn(result['property'], judge.broken | set(judge.missing))
+                self.assertNotEqual(verdicts[result['property']], 'holds')
                 self.assertEqual(status, 'broken-promise' in verdicts.values())
 
     def test_properties(self):

@@ -376,12 +376,12 @@ test_stability (void)
 
   assert_verdict (restless, ELECTOR_PROPERTY_STABILITY, ELECTOR_VERDICT_BROKEN, NULL);
   g_assert_cmpuint (finding->a, >, 20);
-  g_assert_cmpuint (finding->b, >, 10000);
+  g_assert_cmpuint (finding->peer, ==, 3);
   assert_verdict (stable, ELECTOR_PROPERTY_STABILITY, ELECTOR_VERDICT_HOLDS, "The leader stays.");
   g_assert_cmpint (elector_config_get_promise (&stable->config, ELECTOR_PROPERTY_STABILITY)->kind, ==,
                    ELECTOR_PROMISE_MAJORITY);
-  g_assert_cmpuint (failover->state.judge.stability.n_changes, ==, 0);
-  g_assert_cmpuint (calm->state.judge.stability.n_changes, ==, 0);
+  g_assert_cmpuint (failover->state.judge.stability.n_deposed, ==, 0);
+  g_assert_cmpuint (calm->state.judge.stability.n_deposed, ==, 0);
 
   /* A minute with one leader, and all is well again. */
   elector_fixture_do (restless, "heal");
@@ -427,12 +427,11 @@ test_sentences (void)
     { ELECTOR_PROPERTY_AVAILABILITY,
       { .since = ELECTOR_SEC, .time = 4200 * ELECTOR_MSEC, .verdict = ELECTOR_VERDICT_WAITING, .a = 3 },
       "No leader for 3.2 s: 3 connected nodes are up, since 1.00 s." },
-    { ELECTOR_PROPERTY_STABILITY,
-      { .time = 120 * ELECTOR_SEC, .verdict = ELECTOR_VERDICT_BROKEN, .a = 60, .b = 30000 },
-      "30 new leaders in a minute: no leader for 25% of the time, since 0.00 s. The bully" },
-    { ELECTOR_PROPERTY_STABILITY,
-      { .time = 12 * ELECTOR_SEC, .verdict = ELECTOR_VERDICT_BROKEN, .a = 5, .b = 6000 },
-      "5 new leaders in 12 s: no leader for 50% of the time, since 0.00 s. The bully" },
+    { ELECTOR_PROPERTY_STABILITY, { .verdict = ELECTOR_VERDICT_BROKEN, .node = 4, .peer = 5, .a = 1 },
+      "A healthy leader was deposed: node 4 reached a majority, but stepped down on a message from node 5, since" },
+    { ELECTOR_PROPERTY_STABILITY, { .verdict = ELECTOR_VERDICT_BROKEN, .node = 4, .peer = 3, .a = 5, .b = 7 },
+      "A healthy leader was deposed 5 times: the first time, node 4 reached a majority, but learned from node 3 of "
+      "term 7, since" },
   };
   ElectorConfig config;
 
