@@ -3,16 +3,17 @@ class Node:                                                                     
         self.id = node_id                                                       #: own-id
         self.peers = peers                                                      #: peers
         self.network = network                                                  #: network
-        self.epoch = 0  # these four survive a crash                            #: first-epoch
+        self.epoch = 0  # these five survive a crash                            #: first-epoch
         self.voted_for = None                                                   #: first-vote
         self.log = ()  # the epoch of each entry                                #: first-log
         self.led = False                                                        #: first-led
+        self.stored_leader = None                                               #: first-stored-leader
         self.forget()                                                           #: init-forgets
 
     def forget(self):                                                           #: forget
         self.state = 'FOLLOWER'                                                 #: first-state
         self.current_leader = None                                              #: first-leader
-        self.fetched = False                                                    #: first-fetched
+        self.fetched = self.backs_off = False                                   #: first-fetched
         self.granted, self.refused = set(), set()                               #: first-votes
         self.fetching, self.active = set(), set()                               #: first-fetching
         self.match = {}                                                         #: first-match
@@ -23,7 +24,14 @@ class Node:                                                                     
 
     def recover(self):                                                          #: recover-def
         self.forget()                                                           #: recover
-        self.start_timer('election')                                            #: recover-waits
+        if self.stored_leader:                                                  #: if-stored-leader
+            self.follow(self.stored_leader)                                     #: rejoin
+        else:                                                                   #: else-no-stored-leader
+            self.start_timer('election')                                        #: recover-waits
+
+    def shutdown(self):  # SIGTERM                                              #: shutdown-def
+        if self.state == 'LEADER':                                              #: if-leads
+            self.end_epoch()                                                    #: shut-down
 
     def check_leader(self):  # the election timer ran out                       #: check-leader
         if self.state == 'PRE-CANDIDATE':                                       #: if-pre-candidate
@@ -34,7 +42,10 @@ class Node:                                                                     
             self.ask_pre_votes()                                                #: no-leader
 
     def check_fetch(self):  # the leader does not answer                        #: check-fetch
-        self.ask_pre_votes()                                                    #: no-fetch
+        if self.backs_off:                                                      #: if-backs-off
+            self.ask_pre_votes()                                                #: no-successor
+        else:                                                                   #: else-no-fetch
+            self.ask_pre_votes()                                                #: no-fetch
 
     def campaign(self):                                                         #: campaign
         if self.state == 'LEADER':                                              #: if-leader
@@ -91,7 +102,13 @@ class Node:                                                                     
         self.start_timer('announce')                                            #: next-announce
 
     def check_quorum(self):  # too few nodes fetch                              #: check-quorum
-        self.wait_for_leader()                                                  #: resign
+        self.end_epoch()                                                        #: resign
+        self.wait_for_leader()                                                  #: resign-waits
+
+    def end_epoch(self):                                                        #: end-epoch
+        ranked = sorted(self.peers, key=lambda p: -self.match.get(p, 0))        #: rank-successors
+        for p in self.peers:                                                    #: for-successors
+            self.send_message(p, "END-EPOCH", rank=ranked.index(p) + 1)         #: send-end
 
     def receive_message(self, type, sender_id, epoch, **content):               #: receive-message
         if epoch > self.epoch:                                                  #: if-higher-epoch
@@ -106,6 +123,8 @@ class Node:                                                                     
                 self.send_message(sender_id, "FENCED")                          #: fence
         elif type == "BEGIN-EPOCH":                                             #: if-begin
             self.receive_begin(sender_id)                                       #: call-receive-begin
+        elif type == "END-EPOCH":                                               #: if-end
+            self.receive_end(sender_id, **content)                              #: call-receive-end
         elif type == "FETCH":                                                   #: if-fetch
             self.receive_fetch(sender_id, **content)                            #: call-receive-fetch
         elif type == "FETCH-REPLY":                                             #: if-fetch-reply
@@ -153,8 +172,20 @@ class Node:                                                                     
         if self.state != 'FOLLOWER' or self.current_leader != sender_id:        #: if-news
             self.follow(sender_id)                                              #: follow
 
+    def receive_end(self, sender_id, rank):                                     #: receive-end
+        if not self.current_leader:                                             #: if-no-leader
+            self.follow(sender_id)                                              #: learn-leader
+        if self.state != 'FOLLOWER':                                            #: if-asks-already
+            return                                                              #: asks-already
+        if rank == 1:                                                           #: if-preferred
+            self.ask_pre_votes()                                                #: succeed
+        else:                                                                   #: else-back-off
+            self.fetched, self.backs_off = False, True                          #: back-off
+            self.start_timer('fetch')  # shortened, by rank                     #: start-backoff
+
     def follow(self, leader_id):                                                #: follow-def
         self.become('FOLLOWER', leader_id)                                      #: become-follower
+        self.stored_leader = leader_id                                          #: store-leader
         self.start_timer('fetch')                                               #: start-fetch-timer
         self.fetch()                                                            #: call-fetch
 
@@ -179,7 +210,7 @@ class Node:                                                                     
     def receive_fetch_reply(self, sender_id, log):                              #: receive-fetch-reply
         if self.state != 'FOLLOWER' or sender_id != self.current_leader:        #: if-other-leader
             return                                                              #: return-other-leader
-        self.fetched = True                                                     #: hear-leader
+        self.fetched, self.backs_off = True, False                              #: hear-leader
         self.start_timer('fetch')                                               #: fetch-timer-anew
         if log[-1:] != self.log[-1:] or len(log) > len(self.log):               #: if-other-log
             self.log = log                                                      #: copy-log
@@ -202,6 +233,7 @@ class Node:                                                                     
         self.epoch = epoch                                                      #: new-epoch
         self.voted_for = None                                                   #: new-vote
         self.led = False                                                        #: has-not-led
+        self.stored_leader = None                                               #: no-stored-leader
 
     def become(self, state, leader_id):                                         #: become
         for name in ('election', 'fetch', 'next-fetch', 'announce', 'quorum'):  #: all-timers

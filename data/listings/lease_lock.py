@@ -22,30 +22,38 @@ class Node:  # competes for the lease                                           
         self.look()                                                             #: recover
 
     def look(self):  # again and again                                          #: look-def
-        if self.state == 'LEADER':                                              #: if-leader
+        if self.is_holder():                                                    #: if-leader
             self.renew(self.version)                                            #: call-renew
         else:                                                                   #: else-look
             self.ask("GET")                                                     #: look
-        self.start_timer('retry')                                               #: next-look
-
-    def renew(self, version):                                                   #: renew-def
-        self.ask("RENEW", version)                                              #: renew
         if self.state == 'LEADER' and not self.renewing:                        #: if-first-try
             self.renewing = True                                                #: set-renewing
             self.start_timer('renewal')                                         #: start-renewal-timer
+        self.start_timer('retry')                                               #: next-look
+
+    def is_holder(self):                                                        #: is-holder
+        return self.state == 'LEADER' and self.holder == self.id                #: leads-and-holds
+
+    def renew(self, version):                                                   #: renew-def
+        self.ask("RENEW", version)                                              #: renew
 
     def receive_message(self, type, sender_id, version, holder, granted):       #: receive-message
         is_mine = self.asked and holder == self.id                              #: is-mine
         if version > self.version and is_mine and not granted:                  #: if-answer-lost
             self.renew(version)                                                 #: answer-lost
+        elif version >= self.version and holder is None:                        #: if-free
+            self.version, self.holder = version, None                           #: see-free
+            if self.state != 'LEADER':                                          #: if-stands-by
+                self.current_leader = None                                      #: free-leader
+            self.acquire()  # nobody holds it                                   #: acquire
         elif version > self.version:                                            #: if-changed
             self.version, self.holder = version, holder                         #: see-lease
             if is_mine:                                                         #: if-mine
                 self.hold()                                                     #: call-hold
+            elif self.state == 'LEADER':                                        #: if-lost
+                pass  # it leads until its renew deadline                       #: lost
             else:                                                               #: else-follow
                 self.follow()                                                   #: call-follow
-        elif version == self.version == 0:                                      #: if-free
-            self.acquire()  # nobody has ever held it                           #: acquire
         elif version == self.version and self.expired:                          #: if-expired
             self.acquire()  # nobody has renewed it                             #: take-over
 
@@ -72,23 +80,20 @@ class Node:  # competes for the lease                                           
             pass  # a new leader                                                #: follow
         else:                                                                   #: else-same-leader
             pass  # still the same                                              #: see-renewal
-        self.stop_leading()                                                     #: follow-stops-leading
         self.current_leader = leader                                            #: follow-leader
         self.expired = False                                                    #: follow-not-expired
         self.start_timer('lease')  # by my own clock                            #: start-lease-timer
-
-    def stop_leading(self):                                                     #: stop-leading
-        self.state = 'FOLLOWER'                                                 #: follower-state
-        self.renewing = False                                                   #: follower-not-renewing
-        self.stop_timer('renewal')                                              #: follower-stops-timer
 
     def check_lease(self):  # nobody has renewed it                             #: check-lease
         self.expired = True                                                     #: expire
         self.current_leader = None                                              #: expire-leader
 
     def check_renewal(self):  # no renewal has succeeded                        #: check-renewal
-        self.stop_leading()                                                     #: give-up
-        self.forget()                                                           #: give-up-forgets
+        self.forget()  # it stops leading                                       #: give-up
+
+    def shutdown(self):  # SIGTERM                                              #: shutdown-def
+        if self.is_holder():                                                    #: if-holder
+            self.ask("RELEASE", self.version)                                   #: release
 
     def ask(self, type, version=0):                                             #: ask
         self.network.send(self.id, self.server_id, type, version)               #: network-send
@@ -110,8 +115,13 @@ class Server:  # keeps the lease, and never leads                               
         granted = False                                                         #: not-granted
         if type == "GET":                                                       #: if-get
             pass  # it only looks                                               #: show
-        elif version != self.version:                                           #: if-conflict
-            pass  # another node was faster                                     #: conflict
+        elif version != self.version and self.holder not in (None, sender_id):  #: if-conflict
+            pass  # another node holds it                                       #: conflict
+        elif version != self.version:                                           #: if-outdated
+            pass  # the lease has changed since                                 #: outdated
+        elif type == "RELEASE":                                                 #: if-release
+            granted = True                                                      #: clear
+            self.version, self.holder = self.version + 1, None                  #: clear-holder
         else:                                                                   #: else-grant
             granted = True                                                      #: grant
             self.version += 1                                                   #: next-version

@@ -4,6 +4,7 @@
  * line, the log.
  *
  *   crash 5 · recover 5 · pause 3 · resume 3 · campaign 3 · transfer 3 (the leader hands over to node 3)
+ *   shutdown 5 (graceful: the node may send its last messages; “recover 5” starts it again)
  *   fire 3 election (this timer of node 3 runs out now)
  *   cut 1-2 (both ways) · cut 1>2 (one way) · restore 1-2 · restore 1>2
  *   partition 1,2|3,4,5 (nodes that are not named stay together) · heal (ends partitions and cuts)
@@ -43,7 +44,8 @@
   FAULT (WRITE, "write", TURN) \
   FAULT (WRITES, "writes", PERIOD) \
   FAULT (FENCING, "fencing", SWITCH) \
-  FAULT (HOLD, "hold", SWITCH)
+  FAULT (HOLD, "hold", SWITCH) \
+  FAULT (SHUTDOWN, "shutdown", NODE)
 
 typedef enum
 {

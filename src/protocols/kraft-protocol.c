@@ -9,14 +9,14 @@
 static const char *const messages[KRAFT_N_MESSAGES] = {
   [KRAFT_VOTE] = "VOTE",   [KRAFT_VOTE_REPLY] = "VOTE-REPLY",   [KRAFT_BEGIN] = "BEGIN-EPOCH",
   [KRAFT_FETCH] = "FETCH", [KRAFT_FETCH_REPLY] = "FETCH-REPLY", [KRAFT_FENCED] = "FENCED",
-  [KRAFT_WRITE] = "WRITE",
+  [KRAFT_WRITE] = "WRITE", [KRAFT_END] = "END-EPOCH",
 };
 
 static const guint8 meanings[KRAFT_N_MESSAGES] = {
   [KRAFT_VOTE] = ELECTOR_MEANING_QUESTION,  [KRAFT_VOTE_REPLY] = ELECTOR_MEANING_YES,
   [KRAFT_BEGIN] = ELECTOR_MEANING_ALIVE,    [KRAFT_FETCH] = ELECTOR_MEANING_QUESTION,
   [KRAFT_FETCH_REPLY] = ELECTOR_MEANING_ALIVE, [KRAFT_FENCED] = ELECTOR_MEANING_NO,
-  [KRAFT_WRITE] = ELECTOR_MEANING_WRITE,
+  [KRAFT_WRITE] = ELECTOR_MEANING_WRITE,    [KRAFT_END] = ELECTOR_MEANING_OTHER,
 };
 
 #define EPOCH { "epoch", N_("epoch"), ELECTOR_VALUE_TERM }
@@ -26,6 +26,7 @@ static const guint8 meanings[KRAFT_N_MESSAGES] = {
 static const ElectorValue contents[KRAFT_N_MESSAGES][ELECTOR_MAX_VALUES] = {
   [KRAFT_VOTE] = { EPOCH, LOG },  [KRAFT_VOTE_REPLY] = { EPOCH },       [KRAFT_BEGIN] = { EPOCH },
   [KRAFT_FETCH] = { EPOCH, LOG }, [KRAFT_FETCH_REPLY] = { EPOCH, LOG }, [KRAFT_FENCED] = { EPOCH },
+  [KRAFT_END] = { EPOCH, { "rank", N_("successor rank"), ELECTOR_VALUE_NUMBER } },
 };
 
 static const char *const timers[KRAFT_N_TIMERS] = {
@@ -58,6 +59,10 @@ static const ElectorBeatText beats[] = {
         N_("Most would vote for {nodes}, so it starts epoch {a}."),
         N_("{Nodes} start epoch {a}, and ask for votes."),
         N_("All {n} nodes start epoch {a}, and ask for votes.")),
+  BEAT (SUCCEED, SUCCEED, N_("{Nodes} is the preferred successor, and asks for pre-votes at once.")),
+  BEAT (BACK_OFF, BACK_OFF,
+        N_("{Nodes} hears of the resignation, and backs off."),
+        N_("{Nodes} hear of the resignation, and back off.")),
   BEAT (ASK_PRE_VOTES, NO_FETCH,
         N_("{Nodes} gets no answer, and asks who would vote for it."),
         N_("{Nodes} get no answer, and ask who would vote for them.")),
@@ -77,6 +82,8 @@ static const ElectorBeatText beats[] = {
         N_("{Nodes} says no: {peers} has missed a write."),
         N_("{Nodes} say no: {peers} has missed a write.")),
   BEAT (RESIGN, RESIGN, N_("Too few nodes fetch from {nodes}, so it resigns.")),
+  BEAT (SHUT_DOWN, SHUT_DOWN, N_("{Nodes} resigns from epoch {a} before it stops.")),
+  BEAT (REJOIN, REJOIN, N_("{Nodes} comes back and follows its stored leader, node {a}.")),
   BEAT (RECOVER, RECOVER,
         N_("{Nodes} comes back and looks for a leader."),
         N_("{Nodes} come back and look for a leader.")),
@@ -99,7 +106,7 @@ get_persistent_fields (const ElectorConfig *config)
 const ElectorProtocol elector_kraft = {
   .id = "kraft",
   .name = N_("KRaft"),
-  .summary = N_("Raft, but the followers fetch; the node with a majority of votes leads the epoch."),
+  .summary = N_("Raft, but the followers fetch; from Kafka’s source, never compared with a running Kafka."),
   .state_size = sizeof (KraftState),
   .peer_size = sizeof (KraftPeer),
   .persistent_size = G_STRUCT_OFFSET (KraftState, role),
@@ -140,6 +147,8 @@ const ElectorProtocol elector_kraft = {
       ELECTOR_PROMISE_ALWAYS,
       N_("KRaft always promises to keep accepted writes: a majority has them, and no later leader wins without it.") },
   },
+  .handles_shutdown = TRUE,
+  .revision = 1,
   .vocabulary = "kafka",
   .listing = "kraft_election.py",
   .step = elector_kraft_step,

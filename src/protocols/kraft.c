@@ -72,7 +72,7 @@ become (KraftState *self, const ElectorInput *input, ElectorEffects *effects, El
   for (guint timer = 0; timer < KRAFT_N_TIMERS; timer++)
     elector_effects_stop_timer (effects, timer);
   memset (self->peers, 0, input->config->n_nodes * sizeof *self->peers);
-  self->fetched = FALSE;
+  self->fetched = self->backs_off = FALSE;
   self->first = self->commit = 0;
   elector_effects_role (effects, &self->role, role);
   elector_effects_leader (effects, &self->leader, leader);
@@ -89,7 +89,7 @@ static void
 enter_epoch (KraftState *self, ElectorEffects *effects, guint32 epoch)
 {
   self->epoch = epoch;
-  self->vote = ELECTOR_NO_NODE;
+  self->vote = self->stored_leader = ELECTOR_NO_NODE;
   self->led = FALSE;
   elector_effects_term (effects, epoch);
 }
@@ -106,6 +106,7 @@ static void
 follow (KraftState *self, const ElectorInput *input, ElectorEffects *effects, ElectorNodeId leader)
 {
   become (self, input, effects, ELECTOR_ROLE_FOLLOWER, leader);
+  self->stored_leader = leader;
   start_timer (self, input, effects, KRAFT_TIMER_FETCH);
   fetch (self, input, effects);
 }
@@ -153,6 +154,30 @@ become_leader (KraftState *self, const ElectorInput *input, ElectorEffects *effe
   if (!is_majority (input, 1))
     start_timer (self, input, effects, KRAFT_TIMER_QUORUM);
   commit (self, input, effects, self->log_length);
+}
+
+/* A follower's place among the successors, from 1: the longest log first, then the lowest id. */
+static guint
+get_rank (const KraftState *self, const ElectorInput *input, guint follower)
+{
+  guint32 match = self->peers[follower - 1].match;
+  guint rank = 1;
+
+  for (guint id = 1; id <= input->config->n_nodes; id++)
+    if (id != input->node)
+      rank += self->peers[id - 1].match > match || (self->peers[id - 1].match == match && id < follower);
+  return rank;
+}
+
+static void
+end_epoch (const KraftState *self, const ElectorInput *input, ElectorEffects *effects)
+{
+  for (guint id = 1; id <= input->config->n_nodes; id++)
+    if (id != input->node)
+      elector_effects_send (effects, &(ElectorMessage) { .type = KRAFT_END,
+                                                         .from = input->node,
+                                                         .to = (ElectorNodeId) id,
+                                                         .values = { self->epoch, get_rank (self, input, id) } });
 }
 
 /* --- Asking for votes --- */
@@ -294,6 +319,36 @@ receive_begin (KraftState *self, const ElectorInput *input, ElectorEffects *effe
   follow (self, input, effects, input->message.from);
 }
 
+/* The backoff doubles with each rank, up to half of Kafka's election.backoff.max.ms. That is 1 s by default, like the
+ * shortest election timeout, which stands in for it. */
+static ElectorTime
+get_backoff (const ElectorConfig *config, guint rank)
+{
+  return config->parameters[KRAFT_PARAMETER_ELECTION_TIMEOUT].low >> MIN (config->n_nodes - rank, 62);
+}
+
+static void
+receive_end (KraftState *self, const ElectorInput *input, ElectorEffects *effects)
+{
+  const ElectorMessage *message = &input->message;
+  guint rank = message->values[KRAFT_RANK];
+
+  if (self->leader == ELECTOR_NO_NODE)
+    follow (self, input, effects, message->from);
+  if (self->role != ELECTOR_ROLE_FOLLOWER)
+    return;
+  if (rank == 1)
+    {
+      STEP (SUCCEED, message->from, 0, 0);
+      ask_pre_votes (self, input, effects);
+      return;
+    }
+  STEP (BACK_OFF, message->from, rank, 0);
+  self->fetched = FALSE;
+  self->backs_off = TRUE;
+  elector_effects_set_timer (effects, KRAFT_TIMER_FETCH, get_backoff (input->config, rank));
+}
+
 /* Whose last entry is of this epoch, has got all before it from this leader, too. */
 static void
 receive_fetch (KraftState *self, const ElectorInput *input, ElectorEffects *effects)
@@ -327,6 +382,7 @@ receive_fetch_reply (KraftState *self, const ElectorInput *input, ElectorEffects
     return;
   STEP (HEAR_LEADER, message->from, 0, 0);
   self->fetched = TRUE;
+  self->backs_off = FALSE;
   start_timer (self, input, effects, KRAFT_TIMER_FETCH);
   if (message->values[KRAFT_LOG_EPOCH] == self->log_epoch && message->values[KRAFT_LOG_LENGTH] <= self->log_length)
     return;
@@ -353,7 +409,7 @@ receive_message (KraftState *self, const ElectorInput *input, ElectorEffects *ef
 {
   static void (*const receivers[]) (KraftState *, const ElectorInput *, ElectorEffects *) = {
     [KRAFT_VOTE] = receive_vote,   [KRAFT_VOTE_REPLY] = receive_vote_reply,   [KRAFT_BEGIN] = receive_begin,
-    [KRAFT_FETCH] = receive_fetch, [KRAFT_FETCH_REPLY] = receive_fetch_reply,
+    [KRAFT_FETCH] = receive_fetch, [KRAFT_FETCH_REPLY] = receive_fetch_reply, [KRAFT_END] = receive_end,
   };
   const ElectorMessage *message = &input->message;
   guint32 epoch = message->values[KRAFT_EPOCH];
@@ -389,6 +445,7 @@ receive_timeout (KraftState *self, const ElectorInput *input, ElectorEffects *ef
   else if (input->timer == KRAFT_TIMER_QUORUM)
     {
       STEP (RESIGN, self->epoch, 0, 0);
+      end_epoch (self, input, effects);
       wait_for_leader (self, input, effects);
     }
   else if (self->role == ELECTOR_ROLE_PRE_CANDIDATE)
@@ -397,7 +454,9 @@ receive_timeout (KraftState *self, const ElectorInput *input, ElectorEffects *ef
     }
   else
     {
-      if (input->timer == KRAFT_TIMER_FETCH)
+      if (input->timer == KRAFT_TIMER_FETCH && self->backs_off)
+        STEP (NO_SUCCESSOR, self->leader, 0, 0);
+      else if (input->timer == KRAFT_TIMER_FETCH)
         STEP (NO_FETCH, self->leader, 0, 0);
       else if (self->role == ELECTOR_ROLE_CANDIDATE)
         STEP (NO_MAJORITY, 0, 0, 0);
@@ -405,6 +464,28 @@ receive_timeout (KraftState *self, const ElectorInput *input, ElectorEffects *ef
         STEP (NO_LEADER, 0, 0, 0);
       ask_pre_votes (self, input, effects);
     }
+}
+
+static void
+recover (KraftState *self, const ElectorInput *input, ElectorEffects *effects)
+{
+  STEP (RECOVER, self->epoch, self->log_length, 0);
+  if (self->stored_leader == ELECTOR_NO_NODE)
+    {
+      start_timer (self, input, effects, KRAFT_TIMER_ELECTION);
+      return;
+    }
+  STEP (REJOIN, self->stored_leader, self->epoch, 0);
+  follow (self, input, effects, self->stored_leader);
+}
+
+static void
+shut_down (const KraftState *self, const ElectorInput *input, ElectorEffects *effects)
+{
+  if (self->role != ELECTOR_ROLE_LEADER)
+    return;
+  STEP (SHUT_DOWN, self->epoch, 0, 0);
+  end_epoch (self, input, effects);
 }
 
 /* The contract of core/protocol.h. */
@@ -433,12 +514,17 @@ elector_kraft_step (gpointer state, const ElectorInput *input, ElectorEffects *e
     {
       ask_pre_votes (self, input, effects);
     }
+  else if (input->kind == ELECTOR_INPUT_RECOVER)
+    {
+      recover (self, input, effects);
+    }
+  else if (input->kind == ELECTOR_INPUT_SHUTDOWN)
+    {
+      shut_down (self, input, effects);
+    }
   else
     {
-      if (input->kind == ELECTOR_INPUT_RECOVER)
-        STEP (RECOVER, self->epoch, self->log_length, 0);
-      else
-        STEP (BOOT, 0, 0, 0);
+      STEP (BOOT, 0, 0, 0);
       start_timer (self, input, effects, KRAFT_TIMER_ELECTION);
     }
 }

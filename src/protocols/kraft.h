@@ -8,7 +8,14 @@
  * follower that has fetched from its own leader.
  *
  * In Kafka a leader that has nothing new keeps the question for a while; here the follower waits before it asks again,
- * which takes as long. A leader that resigns tells nobody. Logs are as in raft.h. */
+ * which takes as long. Logs are as in raft.h.
+ *
+ * A leader that resigns or is shut down sends EndQuorumEpoch, which ranks the followers by how much of its log they
+ * have. The first asks for pre-votes at once; the others back off by rank. Here the message is sent once, and it makes
+ * a follower willing to grant pre-votes. That stands in for the pre-vote of the old leader, which Kafka keeps running
+ * during a shutdown until the next election.
+ *
+ * The model follows Kafka's source code. It has not been compared with a running Kafka. */
 
 #pragma once
 
@@ -23,6 +30,7 @@ typedef enum
   KRAFT_FETCH_REPLY, /* "this is my log" */
   KRAFT_FENCED,      /* "your epoch is over" */
   KRAFT_WRITE,       /* a client's write on its way to the leader; the world's */
+  KRAFT_END,         /* "I resign from this epoch" */
   KRAFT_N_MESSAGES
 } KraftMessage;
 
@@ -32,6 +40,7 @@ typedef enum
   KRAFT_EPOCH,
   KRAFT_LOG_LENGTH,
   KRAFT_LOG_EPOCH, /* of the last entry */
+  KRAFT_RANK = 1,  /* in KRAFT_END: the receiver's place among the preferred successors, from 1 */
 } KraftContent;
 
 /* ElectorMessage.flags */
@@ -92,6 +101,11 @@ typedef enum
   STEP (NO_LEADER, "no-leader", N_("has heard of no leader for its whole election timeout")) \
   STEP (NO_MAJORITY, "no-majority", N_("did not get the votes of a majority in time")) \
   STEP (RESIGN, "resign", N_("has been asked by too few nodes, and resigns from epoch {a}")) \
+  STEP (SHUT_DOWN, "shut-down", N_("resigns from epoch {a} before it stops")) \
+  STEP (SUCCEED, "succeed", N_("hears that node {a} has resigned, and is its preferred successor")) \
+  STEP (BACK_OFF, "back-off", N_("hears that node {a} has resigned, and backs off as successor number {b}")) \
+  STEP (NO_SUCCESSOR, "no-successor", N_("has heard of no successor of node {a} during its backoff")) \
+  STEP (REJOIN, "rejoin", N_("follows node {a}, its stored leader of epoch {b}")) \
   STEP (BOOT, "boot", N_("starts, and knows no leader"), .quiet = TRUE) \
   STEP (RECOVER, "recover", N_("comes back in epoch {a} with its vote and its log (entries: {b})"))
 
@@ -119,10 +133,12 @@ typedef struct
   guint32 log_length;
   guint32 log_epoch;    /* of the last entry, 0 when there is none */
   ElectorNodeId vote;   /* for whom it voted in this epoch, or 0 */
+  ElectorNodeId stored_leader; /* whom it has followed in this epoch, or 0 */
   guint8 led;           /* it leads this epoch, or did; the last that survives a crash */
   guint8 role;          /* ElectorRole */
   ElectorNodeId leader; /* whom it believes to lead this epoch, or 0 */
   guint8 fetched;       /* follower: its leader has answered it */
+  guint8 backs_off;     /* follower: its leader has resigned, and the fetch timer measures the backoff */
   guint32 first;        /* leader: where its own entries begin */
   guint32 commit;       /* leader: how many entries a majority has, from there on */
   KraftPeer peers[];

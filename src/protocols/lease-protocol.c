@@ -8,11 +8,13 @@
 
 static const char *const messages[LEASE_N_MESSAGES] = {
   [LEASE_GET] = "GET", [LEASE_ACQUIRE] = "ACQUIRE", [LEASE_RENEW] = "RENEW", [LEASE_RECORD] = "LEASE",
+  [LEASE_RELEASE] = "RELEASE",
 };
 
 static const guint8 meanings[LEASE_N_MESSAGES] = {
   [LEASE_GET] = ELECTOR_MEANING_QUESTION, [LEASE_ACQUIRE] = ELECTOR_MEANING_QUESTION,
   [LEASE_RENEW] = ELECTOR_MEANING_ALIVE, [LEASE_RECORD] = ELECTOR_MEANING_YES,
+  [LEASE_RELEASE] = ELECTOR_MEANING_OTHER,
 };
 
 #define VERSION { "version", N_("version"), ELECTOR_VALUE_NUMBER }
@@ -20,6 +22,7 @@ static const guint8 meanings[LEASE_N_MESSAGES] = {
 
 static const ElectorValue contents[LEASE_N_MESSAGES][ELECTOR_MAX_VALUES] = {
   [LEASE_ACQUIRE] = { VERSION }, [LEASE_RENEW] = { VERSION }, [LEASE_RECORD] = { VERSION, HOLDER },
+  [LEASE_RELEASE] = { VERSION },
 };
 
 static const char *const timers[LEASE_N_TIMERS] = {
@@ -49,7 +52,11 @@ static const ElectorBeatText beats[] = {
   BEAT (TAKE_OVER,
         N_("{Nodes} has seen no renewal for too long, and asks for the lease."),
         N_("{Nodes} have seen no renewal for too long, and ask for the lease.")),
-  BEAT (CONFLICT, N_("{Nodes} refuses {peers}: another node was faster.")),
+  BEAT (CONFLICT, N_("{Nodes} rejects {peers}: another node holds the lease.")),
+  BEAT (OUTDATED, N_("{Nodes} rejects {peers}: the request names an outdated version.")),
+  BEAT (LOST, N_("{Nodes} sees another holder, but leads until its renew deadline.")),
+  BEAT (RELEASE, N_("{Nodes} asks to release the lease.")),
+  BEAT (CLEAR, N_("{Nodes} clears the lease: nobody holds it now.")),
   BEAT (GIVE_UP, N_("{Nodes} cannot renew the lease, and stops leading.")),
   BEAT (OLD_NAME, N_("{Nodes} comes back under a new name, and has to wait.")),
   { .one = NULL },
@@ -103,7 +110,7 @@ const ElectorProtocol elector_lease = {
     [ELECTOR_PROPERTY_SINGLE_LEADER] = {
       ELECTOR_PROMISE_ASSUMING,
       N_("A lease promises at most one leader only while all clocks run equally fast and no node is paused: a leader "
-         "that sleeps through the end of its lease does not know it.") },
+         "that sleeps through the end of its lease goes on leading until its renew deadline.") },
     [ELECTOR_PROPERTY_AGREEMENT] = {
       ELECTOR_PROMISE_ALL_UP,
       N_("A lease promises agreement only while all nodes are up, above all the server that keeps it, and all of them "
@@ -118,6 +125,8 @@ const ElectorProtocol elector_lease = {
          "checks that.") },
   },
   .is_endless = TRUE, /* the versions of the lease */
+  .handles_shutdown = TRUE,
+  .revision = 1,
   .vocabulary = "kubernetes",
   .server = N_("API server"),
   .listing = "lease_lock.py",

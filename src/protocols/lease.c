@@ -44,9 +44,20 @@ serve (LeaseState *self, const ElectorInput *input, ElectorEffects *effects)
     {
       STEP (SHOW, record.to, self->version, 0);
     }
-  else if (version != self->version)
+  else if (version != self->version && self->holder != record.to && self->holder != ELECTOR_NO_NODE)
     {
       STEP (CONFLICT, record.to, version, self->version);
+    }
+  else if (version != self->version)
+    {
+      STEP (OUTDATED, record.to, version, self->version);
+    }
+  else if (input->message.type == LEASE_RELEASE)
+    {
+      STEP (CLEAR, record.to, version + 1, 0);
+      set_lease (self, effects, version + 1, ELECTOR_NO_NODE);
+      elector_effects_leader (effects, &self->leader, ELECTOR_NO_NODE);
+      record.flags = LEASE_FLAG_GRANTED;
     }
   else
     {
@@ -63,27 +74,34 @@ serve (LeaseState *self, const ElectorInput *input, ElectorEffects *effects)
 /* --- All others --- */
 
 static void
-renew (LeaseState *self, const ElectorInput *input, ElectorEffects *effects, guint32 version)
+renew (const ElectorInput *input, ElectorEffects *effects, guint32 version)
 {
   STEP (RENEW, version, 0, 0);
   send (input, effects, LEASE_RENEW, LEASE_SERVER, version);
-  if (self->role != ELECTOR_ROLE_LEADER || self->renewing)
-    return;
-  self->renewing = TRUE;
-  start_timer (self, input, effects, LEASE_TIMER_RENEW);
+}
+
+static gboolean
+is_holder (const LeaseState *self, const ElectorInput *input)
+{
+  return self->role == ELECTOR_ROLE_LEADER && self->holder == input->node;
 }
 
 static void
 look (LeaseState *self, const ElectorInput *input, ElectorEffects *effects)
 {
-  if (self->role == ELECTOR_ROLE_LEADER)
+  if (is_holder (self, input))
     {
-      renew (self, input, effects, self->version);
+      renew (input, effects, self->version);
     }
   else
     {
       STEP (LOOK, self->version, 0, 0);
       send (input, effects, LEASE_GET, LEASE_SERVER, 0);
+    }
+  if (self->role == ELECTOR_ROLE_LEADER && !self->renewing)
+    {
+      self->renewing = TRUE;
+      start_timer (self, input, effects, LEASE_TIMER_RENEW);
     }
   start_timer (self, input, effects, LEASE_TIMER_RETRY);
 }
@@ -107,14 +125,6 @@ hold (LeaseState *self, const ElectorInput *input, ElectorEffects *effects)
   start_timer (self, input, effects, LEASE_TIMER_RETRY);
 }
 
-static void
-stop_leading (LeaseState *self, ElectorEffects *effects)
-{
-  self->renewing = FALSE;
-  elector_effects_stop_timer (effects, LEASE_TIMER_RENEW);
-  elector_effects_role (effects, &self->role, ELECTOR_ROLE_FOLLOWER);
-}
-
 /* Another node holds the lease: from now on it has to change within its duration. */
 static void
 follow (LeaseState *self, const ElectorInput *input, ElectorEffects *effects)
@@ -125,7 +135,6 @@ follow (LeaseState *self, const ElectorInput *input, ElectorEffects *effects)
     STEP (FOLLOW, self->holder, 0, 0);
   else
     STEP (SEE_RENEWAL, self->holder, 0, 0);
-  stop_leading (self, effects);
   self->expired = FALSE;
   elector_effects_leader (effects, &self->leader, self->holder != input->node ? self->holder : ELECTOR_NO_NODE);
   start_timer (self, input, effects, LEASE_TIMER_LEASE);
@@ -148,20 +157,26 @@ receive_record (LeaseState *self, const ElectorInput *input, ElectorEffects *eff
 
   if (version > self->version && is_mine && message->flags != LEASE_FLAG_GRANTED)
     {
-      renew (self, input, effects, version); /* the answer that said so was lost */
+      renew (input, effects, version); /* the answer that said so was lost */
+    }
+  else if (version >= self->version && holder == ELECTOR_NO_NODE)
+    {
+      STEP (ACQUIRE, 0, 0, 0);
+      if (version > self->version)
+        set_lease (self, effects, version, holder);
+      if (self->role != ELECTOR_ROLE_LEADER)
+        elector_effects_leader (effects, &self->leader, ELECTOR_NO_NODE);
+      acquire (self, input, effects);
     }
   else if (version > self->version)
     {
       set_lease (self, effects, version, holder);
       if (is_mine)
         hold (self, input, effects);
+      else if (self->role == ELECTOR_ROLE_LEADER)
+        STEP (LOST, holder, 0, 0);
       else
         follow (self, input, effects);
-    }
-  else if (version == 0 && self->version == 0)
-    {
-      STEP (ACQUIRE, 0, 0, 0);
-      acquire (self, input, effects);
     }
   else if (version == self->version && self->expired)
     {
@@ -195,9 +210,19 @@ receive_timeout (LeaseState *self, const ElectorInput *input, ElectorEffects *ef
   else
     {
       STEP (GIVE_UP, 0, 0, 0);
-      stop_leading (self, effects);
+      self->renewing = FALSE;
+      elector_effects_role (effects, &self->role, ELECTOR_ROLE_FOLLOWER);
       forget (self, effects);
     }
+}
+
+static void
+shut_down (const LeaseState *self, const ElectorInput *input, ElectorEffects *effects)
+{
+  if (!is_holder (self, input))
+    return;
+  STEP (RELEASE, self->version, 0, 0);
+  send (input, effects, LEASE_RELEASE, LEASE_SERVER, self->version);
 }
 
 /* The contract of core/protocol.h. */
@@ -206,7 +231,11 @@ elector_lease_step (gpointer state, const ElectorInput *input, ElectorEffects *e
 {
   LeaseState *self = state;
 
-  if (input->node == LEASE_SERVER && input->kind == ELECTOR_INPUT_MESSAGE)
+  if (input->kind == ELECTOR_INPUT_SHUTDOWN)
+    {
+      shut_down (self, input, effects);
+    }
+  else if (input->node == LEASE_SERVER && input->kind == ELECTOR_INPUT_MESSAGE)
     {
       serve (self, input, effects);
     }

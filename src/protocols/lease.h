@@ -9,7 +9,10 @@
  *
  * All other nodes look at the lease again and again. A node takes it when it has not changed for a whole lease
  * duration. Each measures that by its own clock, from when it saw the last change: clocks may differ, but they have to
- * run equally fast. */
+ * run equally fast.
+ *
+ * A leader stops only at its renew deadline, even if it has seen another holder: client-go treats that like any other
+ * failed renewal. A leader that is shut down releases the lease, as kube-scheduler does (ReleaseOnCancel). */
 
 #pragma once
 
@@ -26,6 +29,7 @@ typedef enum
   LEASE_ACQUIRE, /* "I take it, if it is still of this version" */
   LEASE_RENEW,   /* "I keep it", likewise */
   LEASE_RECORD,  /* what it says now: the answer to all of them */
+  LEASE_RELEASE, /* "I give it up, if it is still of this version" */
   LEASE_N_MESSAGES
 } LeaseMessage;
 
@@ -56,6 +60,8 @@ typedef enum
 #define ELECTOR_LEASE_STEPS(STEP) \
   STEP (SHOW, "show", N_("tells node {a} what the lease says, in version {b}"), .quiet = TRUE) \
   STEP (CONFLICT, "conflict", N_("refuses the lease to node {a}, which knows version {b}, not {c}")) \
+  STEP (OUTDATED, "outdated", N_("rejects the request of node {a}, which names version {b}, not {c}")) \
+  STEP (CLEAR, "clear", N_("removes node {a} as the holder, in version {b}")) \
   STEP (GRANT, "grant", N_("writes down node {a} as the holder, in version {b}"), .quiet = TRUE) \
   STEP (RENEW, "renew", N_("renews version {a} of the lease"), .quiet = TRUE) \
   STEP (LOOK, "look", N_("looks at the lease, and knows version {a}"), .quiet = TRUE) \
@@ -64,11 +70,13 @@ typedef enum
   STEP (OLD_NAME, "old-name", N_("finds the lease under its old name, and has to wait like all others")) \
   STEP (FOLLOW, "follow", N_("sees that node {a} holds the lease")) \
   STEP (SEE_RENEWAL, "see-renewal", N_("sees that node {a} has renewed the lease"), .quiet = TRUE) \
+  STEP (LOST, "lost", N_("sees that node {a} holds the lease, but leads until its renew deadline")) \
   STEP (ACQUIRE, "acquire", N_("finds that nobody holds the lease, and asks for it"), .starts_election = TRUE) \
   STEP (TAKE_OVER, "take-over", \
         N_("asks for the lease, because node {a} has not renewed it in time"), .starts_election = TRUE) \
   STEP (EXPIRE, "expire", N_("has seen no change of the lease for its whole duration"), .quiet = TRUE) \
-  STEP (GIVE_UP, "give-up", N_("could not renew the lease, and stops leading"))
+  STEP (GIVE_UP, "give-up", N_("could not renew the lease, and stops leading")) \
+  STEP (RELEASE, "release", N_("asks to release version {a} of the lease before it stops"))
 
 typedef enum
 {
@@ -86,7 +94,7 @@ typedef struct
   guint8 expired;       /* the lease has not changed for its whole duration */
   ElectorNodeId leader; /* whom it believes to lead, or 0 */
   guint8 asked;         /* it has asked for the lease since it started, so its own name there means itself */
-  guint8 renewing;      /* leader: it has asked for a renewal, and not got it yet */
+  guint8 renewing;      /* leader: its renew deadline is running */
 } LeaseState;
 
 extern const ElectorProtocol elector_lease;

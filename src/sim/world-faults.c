@@ -4,10 +4,12 @@
 
 #include <string.h>
 
+/* Takes a node down. record is its CRASH. */
 static void
-crash (ElectorWorld *self, ElectorNodeId node)
+crash (ElectorWorld *self, ElectorRecord *record)
 {
-  guint32 cause = elector_world_change_status (self, &(ElectorRecord) { .kind = ELECTOR_RECORD_CRASH, .node = node });
+  ElectorNodeId node = record->node;
+  guint32 cause = elector_world_change_status (self, record);
 
   for (guint i = 0; i < self->config.protocol->timers.length; i++)
     self->nodes[node - 1].deadlines[i] = ELECTOR_NEVER;
@@ -16,6 +18,22 @@ crash (ElectorWorld *self, ElectorNodeId node)
   elector_world_note_role (self, node, ELECTOR_ROLE_FOLLOWER, cause);
   elector_protocol_forget (self->config.protocol, elector_world_get_state (self, node), self->config.n_nodes);
   elector_world_release_held (self, node);
+}
+
+/* Lets a node take a last step, if its protocol has one, and then takes it down. Both are one event. */
+static void
+shut_down (ElectorWorld *self, ElectorNodeId node)
+{
+  guint32 cause = elector_world_emit (self, &(ElectorRecord) { .kind = ELECTOR_RECORD_SHUTDOWN, .node = node });
+  ElectorRecord record = { .kind = ELECTOR_RECORD_CRASH,
+                           .node = node,
+                           .code = ELECTOR_RECORD_GRACEFUL,
+                           .cause = cause };
+
+  if (self->config.protocol->handles_shutdown)
+    elector_world_run_step (self, &(ElectorInput) { .kind = ELECTOR_INPUT_SHUTDOWN, .node = node }, cause);
+  if (self->error == NULL)
+    crash (self, &record);
 }
 
 /* Lets a timer run out before its time. Returns FALSE when it is not running. */
@@ -72,13 +90,16 @@ apply_to_node (ElectorWorld *self, const ElectorFault *fault)
     [ELECTOR_FAULT_PAUSE] = 1 << ELECTOR_CONDITION_UP,
     [ELECTOR_FAULT_RESUME] = 1 << ELECTOR_CONDITION_PAUSED,
     [ELECTOR_FAULT_CAMPAIGN] = 1 << ELECTOR_CONDITION_UP,
+    [ELECTOR_FAULT_SHUTDOWN] = 1 << ELECTOR_CONDITION_UP,
   };
   ElectorNodeId node = fault->node;
 
   if ((fitting[fault->kind] >> elector_world_get_condition (self, node) & 1) == 0)
     return FALSE;
   if (fault->kind == ELECTOR_FAULT_CRASH)
-    crash (self, node);
+    crash (self, &(ElectorRecord) { .kind = ELECTOR_RECORD_CRASH, .node = node });
+  else if (fault->kind == ELECTOR_FAULT_SHUTDOWN)
+    shut_down (self, node);
   else if (fault->kind == ELECTOR_FAULT_RECOVER)
     elector_world_happen (self, ELECTOR_RECORD_RECOVER, ELECTOR_INPUT_RECOVER, node);
   else if (fault->kind == ELECTOR_FAULT_CAMPAIGN)
@@ -183,6 +204,7 @@ static gboolean (*const appliers[ELECTOR_N_FAULTS]) (ElectorWorld *, const Elect
   [ELECTOR_FAULT_WRITES] = elector_world_apply_to_client,
   [ELECTOR_FAULT_FENCING] = elector_world_apply_to_client,
   [ELECTOR_FAULT_HOLD] = hold,
+  [ELECTOR_FAULT_SHUTDOWN] = apply_to_node,
 };
 
 /* Lets a fault happen now (its own time is not looked at). Returns FALSE when it changes nothing, like the

@@ -219,7 +219,8 @@ make_random (ElectorFault *fault, guint16 *groups, ElectorRng *rng, guint n)
 
   *fault = (ElectorFault) { .kind = (ElectorFaultKind) elector_rng_below (rng, ELECTOR_N_FAULTS) };
   about_message = fault->kind >= ELECTOR_FAULT_MESSAGE_DROP && fault->kind <= ELECTOR_FAULT_MESSAGE_DELAY;
-  if (elector_rng_chance (rng, 500000) || fault->kind <= ELECTOR_FAULT_RESTORE || about_message)
+  if (elector_rng_chance (rng, 500000) || fault->kind <= ELECTOR_FAULT_RESTORE || about_message
+      || fault->kind == ELECTOR_FAULT_SHUTDOWN)
     fault->node = (ElectorNodeId) (1 + elector_rng_below (rng, n));
   fault->peer = (ElectorNodeId) (fault->node % n + 1);
   fault->one_way = about_message || elector_rng_chance (rng, 500000);

@@ -158,7 +158,7 @@ test_lead (void)
   tell (self, message (KRAFT_FETCH, 2, 4, 6, 3, 0), "fence FENCED:5>2");
 
   /* It may not lead or vote in this epoch again, neither now nor after a crash. */
-  tell (self, timeout (KRAFT_TIMER_QUORUM), "resign " STOP "role:follower leader:0 +election");
+  tell (self, timeout (KRAFT_TIMER_QUORUM), "resign END-EPOCH:5>1 END-EPOCH:5>2 " STOP "role:follower leader:0 +election");
   assert_reasons (self, "Node 3 has been asked by too few nodes, and resigns from epoch 5.");
   tell (self, message (KRAFT_VOTE, 2, 5, 9, 5, 0), "already-voted VOTE-REPLY:5>2");
   elector_protocol_forget (&elector_kraft, self->state, N);
@@ -214,6 +214,68 @@ test_resign (void)
 }
 
 static void
+test_end_epoch (void)
+{
+  g_autoptr (Subject) self = subject_new ();
+  g_autoptr (Subject) leader = subject_new ();
+  const ElectorInput shut_down = { .kind = ELECTOR_INPUT_SHUTDOWN };
+
+  follow (self);
+  tell (self, shut_down, "");
+  tell (self, message (KRAFT_FETCH_REPLY, 1, 4, 6, 3, 0), "hear-leader +fetch");
+  tell (self, message (KRAFT_END, 1, 3, 1, 0, 0), "");
+  tell (self, message (KRAFT_END, 1, 4, 2, 0, 0), "back-off +fetch");
+  tell (self, pre_vote (2, 4), "grant-pre-vote VOTE-REPLY?+:4>2");
+  tell (self, timeout (KRAFT_TIMER_FETCH),
+        "no-successor ask-pre-votes " STOP "role:pre-candidate +election VOTE?:4>1 VOTE?:4>2");
+  tell (self, message (KRAFT_END, 1, 4, 1, 0, 0), "");
+  tell (self, timeout (KRAFT_TIMER_ELECTION), "no-chance " STOP "role:follower +fetch fetch FETCH:4>1 +next-fetch");
+  tell (self, message (KRAFT_END, 1, 4, 1, 0, 0),
+        "succeed ask-pre-votes " STOP "role:pre-candidate +election VOTE?:4>1 VOTE?:4>2");
+  become_leader (leader);
+  tell (leader, shut_down, "shut-down END-EPOCH:5>1 END-EPOCH:5>2");
+}
+
+/* A restarted follower fetches from its stored leader at once, but only in that leader's epoch. */
+static void
+test_rejoin (void)
+{
+  g_autoptr (Subject) self = subject_new ();
+
+  follow (self);
+  elector_protocol_forget (&elector_kraft, self->state, N);
+  tell (self, recover, "recover rejoin " STOP "leader:1 +fetch fetch FETCH:4>1 +next-fetch");
+  tell (self, vote (2, 4), "already-voted VOTE-REPLY:4>2");
+  tell (self, message (KRAFT_FENCED, 1, 5, 0, 0, 0), "higher-epoch term:5 " STOP "leader:0 +election");
+  elector_protocol_forget (&elector_kraft, self->state, N);
+  tell (self, recover, "recover +election");
+}
+
+/* The follower with the longest log succeeds a leader that is shut down, without waiting for any timeout. */
+static void
+test_shutdown (void)
+{
+  for (guint64 seed = 1; seed <= 50; seed++)
+    {
+      g_autoptr (ElectorFixture) self = elector_fixture_new (&elector_kraft, 5, "2ms..4ms", seed);
+      ElectorNodeId leader;
+
+      elector_fixture_follow (self);
+      elector_fixture_boot (self);
+      elector_fixture_do (self, "campaign 1");
+      elector_fixture_run (self, "1s");
+      elector_fixture_do (self, "cut 1-2");
+      elector_fixture_do (self, "write 1");
+      elector_fixture_run (self, "1200ms");
+      elector_fixture_do (self, "heal");
+      elector_fixture_do (self, "shutdown 1");
+      elector_fixture_run (self, "1230ms");
+      g_assert_cmpuint (elector_state_find_leaders (&self->state, &leader, 1), ==, 1);
+      g_assert_cmpuint (leader, ==, 3);
+    }
+}
+
+static void
 test_all_steps (void)
 {
   subject_assert_all_steps_run (&elector_kraft);
@@ -228,6 +290,9 @@ main (int argc, char *argv[])
   g_test_add_func ("/kraft/lead", test_lead);
   g_test_add_func ("/kraft/lose", test_lose);
   g_test_add_func ("/kraft/resign", test_resign);
+  g_test_add_func ("/kraft/end-epoch", test_end_epoch);
+  g_test_add_func ("/kraft/rejoin", test_rejoin);
+  g_test_add_func ("/kraft/shutdown", test_shutdown);
   g_test_add_func ("/kraft/all-steps", test_all_steps);
   return g_test_run ();
 }

@@ -45,6 +45,7 @@ timeout (LeaseTimer timer)
 static const ElectorInput boot = { .kind = ELECTOR_INPUT_BOOT };
 static const ElectorInput recover = { .kind = ELECTOR_INPUT_RECOVER };
 static const ElectorInput campaign = { .kind = ELECTOR_INPUT_CAMPAIGN };
+static const ElectorInput shut_down = { .kind = ELECTOR_INPUT_SHUTDOWN };
 
 /* Of those that know the same version the first one changes it. A crash of the server changes nothing. */
 static void
@@ -62,6 +63,12 @@ test_serve (void)
   elector_protocol_forget (&elector_lease, self->state, N);
   tell (self, recover, "leader:2");
   tell (self, request (LEASE_GET, 3, 0), "show LEASE:2>3");
+  /* No other node is involved when the holder repeats a request. */
+  tell (self, request (LEASE_RENEW, 2, 1), "outdated LEASE:2>2");
+  tell (self, request (LEASE_RELEASE, 2, 1), "outdated LEASE:2>2");
+  tell (self, request (LEASE_RELEASE, 2, 2), "clear version:3 holder:0 leader:0 LEASE+:3>2");
+  tell (self, request (LEASE_ACQUIRE, 3, 2), "outdated LEASE:3>3");
+  tell (self, shut_down, "");
 }
 
 static void
@@ -78,9 +85,9 @@ test_lead (void)
   /* Further tries do not move the deadline. */
   tell (self, timeout (LEASE_TIMER_RETRY), "renew RENEW:2>1 +renewal +retry");
   tell (self, timeout (LEASE_TIMER_RETRY), "renew RENEW:2>1 +retry");
-  tell (self, timeout (LEASE_TIMER_RENEW), "give-up -renewal role:follower version:0 holder:0 leader:0");
+  tell (self, timeout (LEASE_TIMER_RENEW), "give-up role:follower version:0 holder:0 leader:0");
   /* It is another one now, and does not take its old lease for its own. */
-  tell (self, record (3, ME, TRUE), "version:3 holder:3 old-name -renewal +lease");
+  tell (self, record (3, ME, TRUE), "version:3 holder:3 old-name +lease");
 }
 
 /* Nobody asks the holder: only a change of the lease counts, and when this node saw it. */
@@ -90,8 +97,8 @@ test_take_over (void)
   g_autoptr (Subject) self = subject_new_in (&style, ME, N, 0);
 
   tell (self, boot, "look GET:0>1 +retry");
-  tell (self, record (7, 2, FALSE), "version:7 holder:2 follow -renewal leader:2 +lease");
-  tell (self, record (8, 2, FALSE), "version:8 see-renewal -renewal +lease");
+  tell (self, record (7, 2, FALSE), "version:7 holder:2 follow leader:2 +lease");
+  tell (self, record (8, 2, FALSE), "version:8 see-renewal +lease");
   tell (self, record (8, 2, FALSE), "");
   tell (self, record (7, 2, FALSE), "");
   tell (self, timeout (LEASE_TIMER_LEASE), "expire leader:0");
@@ -102,9 +109,23 @@ test_take_over (void)
   tell (self, record (9, ME, FALSE), "renew RENEW:9>1");
   tell (self, record (10, ME, TRUE), "version:10 holder:3 -renewal lead -lease role:leader leader:3 +retry");
   /* Another one has taken it, while this one slept. */
-  tell (self, record (12, 2, FALSE), "version:12 holder:2 follow -renewal role:follower leader:2 +lease");
+  tell (self, record (12, 2, FALSE), "version:12 holder:2 lost");
+  tell (self, timeout (LEASE_TIMER_RETRY), "look GET:0>1 +renewal +retry");
+  tell (self, shut_down, "");
   elector_protocol_forget (&elector_lease, self->state, N);
   tell (self, recover, "version:0 holder:0 look GET:0>1 +retry");
+}
+
+static void
+test_release (void)
+{
+  g_autoptr (Subject) self = subject_new_in (&style, ME, N, 0);
+
+  tell (self, record (7, 2, FALSE), "version:7 holder:2 follow leader:2 +lease");
+  tell (self, shut_down, "");
+  tell (self, record (8, 0, FALSE), "acquire version:8 holder:0 leader:0 ACQUIRE:8>1");
+  tell (self, record (9, ME, TRUE), "version:9 holder:3 -renewal lead -lease role:leader leader:3 +retry");
+  tell (self, shut_down, "release RELEASE:9>1");
 }
 
 /* --- With the defaults of Kubernetes --- */
@@ -178,6 +199,49 @@ test_cut (void)
     }
 }
 
+/* kube-scheduler 1.34, frozen for 24 s, went on for 10.0 s after it woke: its renew deadline. */
+static void
+test_wake (void)
+{
+  for (guint64 seed = 1; seed <= 50; seed++)
+    {
+      ElectorNodeId leader;
+      g_autoptr (ElectorFixture) self = new_settled (4, seed, &leader);
+      g_autofree char *pause = g_strdup_printf ("pause %u", leader);
+      g_autofree char *resume = g_strdup_printf ("resume %u", leader);
+      gboolean was_renewing = ((LeaseState *) elector_world_get_state (&self->world, leader))->renewing;
+
+      elector_fixture_do (self, pause);
+      elector_fixture_run (self, "60s");
+      g_assert_cmpuint (self->state.n_leaders, ==, 1);
+      elector_fixture_do (self, resume);
+      g_assert_cmpuint (self->state.n_leaders, ==, 2);
+      if (!was_renewing) /* Otherwise its deadline has passed during the pause. */
+        g_assert_cmpint (wait_for_leaders (self, 1), ==, 10 * ELECTOR_SEC);
+      elector_fixture_run (self, "90s");
+      g_assert_cmpuint (self->state.n_leaders, ==, 1);
+      g_assert_false (elector_status_leads (&elector_state_get_node (&self->state, leader)->status));
+    }
+}
+
+/* After a release, the next standby that looks takes the lease: within one retry period and a few messages. */
+static void
+test_shutdown (void)
+{
+  for (guint64 seed = 1; seed <= 50; seed++)
+    {
+      ElectorNodeId leader;
+      g_autoptr (ElectorFixture) self = new_settled (4, seed, &leader);
+      g_autofree char *fault = g_strdup_printf ("shutdown %u", leader);
+      gboolean was_renewing = ((LeaseState *) elector_world_get_state (&self->world, leader))->renewing;
+
+      elector_fixture_do (self, fault);
+      g_assert_cmpuint (self->state.n_leaders, ==, 0);
+      if (!was_renewing) /* Otherwise the release names an outdated version. */
+        g_assert_cmpint (wait_for_leaders (self, 1), <=, 4420 * ELECTOR_MSEC);
+    }
+}
+
 static void
 test_all_steps (void)
 {
@@ -193,6 +257,9 @@ main (int argc, char *argv[])
   g_test_add_func ("/lease/take-over", test_take_over);
   g_test_add_func ("/lease/crash", test_crash);
   g_test_add_func ("/lease/cut", test_cut);
+  g_test_add_func ("/lease/release", test_release);
+  g_test_add_func ("/lease/wake", test_wake);
+  g_test_add_func ("/lease/shutdown", test_shutdown);
   g_test_add_func ("/lease/all-steps", test_all_steps);
   return g_test_run ();
 }

@@ -29,7 +29,7 @@ NOTE_TEXT = re.compile(r'^([a-z0-9-]+)=', re.MULTILINE)
 STEP_CALL = re.compile(r'\bSTEP \(([A-Z_]+),')
 
 # What a record is the beginning of: something that a method is called for.
-INPUTS = {'boot', 'recover', 'deliver', 'timer', 'campaign', 'transfer', 'write'}
+INPUTS = {'boot', 'recover', 'deliver', 'timer', 'campaign', 'transfer', 'write', 'shutdown'}
 EFFECTS = {'step', 'send', 'duplicate', 'set-timer', 'stop-timer', 'role', 'leader', 'term', 'vote', 'log', 'commit', 'value', 'content',
            'verdict', 'group', 'accept', 'refuse'}
 
@@ -226,7 +226,7 @@ class Lease:
     campaign = 'look'
     timers = {'retry': 'look', 'lease': 'check_lease', 'renewal': 'check_renewal'}
     rules = []
-    faults = ['campaign']
+    faults = ['campaign', 'shutdown']
     survives = True
     settings = ['retry-period=200ms..440ms', 'lease-duration=1500ms', 'renew-deadline=1s']  # a tenth: it takes ages
     server = 1
@@ -242,6 +242,7 @@ class Lease:
         yield [f'2s crash {top}', f'2400ms recover {top}', '5s campaign 2'], 6000
         yield [f'2s crash {node}' for node in range(3, n_nodes + 1)], 6000
         yield ['2s pause 2', '5s resume 2', '6s crash 1', '6100ms recover 1'], 9000
+        yield [f'{node}s shutdown {node}' for node in range(2, n_nodes + 1)], 8000
         if n_nodes >= 2:
             yield ['1s cut 1>2', '4s heal', '5s partition 1|2', '8s heal', '9s loss 50%'], 20000
 
@@ -272,7 +273,7 @@ class Kraft(Raft):
     timers = {'election': 'check_leader', 'fetch': 'check_fetch', 'next-fetch': 'fetch', 'announce': 'announce',
               'quorum': 'check_quorum'}
     rules = []
-    faults = ['campaign', 'write', 'write']
+    faults = ['campaign', 'write', 'write', 'shutdown']
     settings = ['election-timeout=500ms..1s', 'fetch-timeout=1s', 'fetch-wait=250ms']
     tells_length = tells_log_term = {'VOTE', 'FETCH', 'FETCH-REPLY'}
 
@@ -284,6 +285,8 @@ class Kraft(Raft):
         yield ['3s pause 1', '5s resume 1', '6s pause 2', '8s resume 2'], 10000
         yield ['2s delay 10ms..200ms'] + [f'{time}ms campaign {node}' for time in range(2000, 8000, 1000)
                                           for node in range(1, n_nodes + 1)], 9000
+        yield ['0s campaign 1', '2s crash 2', '2s shutdown 1', '4s recover 1', '5s recover 2'], 7000
+        yield ['0s campaign 1', '2s cut 1>2', '2100ms shutdown 1'], 4000
         yield ['2s writes 50ms', '4s crash 1', '6s recover 1', '7s writes off'], 8000
         if n_nodes >= 2:
             yield ['3s partition 1|2', '5s heal', '6s delay 10ms..500ms', '8s campaign 1'], 12000
@@ -701,7 +704,7 @@ class Tests:
     def is_possible(fault, n_nodes):
         """Whether there are all nodes that it names."""
         words = fault.split()
-        names_node = words[1] in ('crash', 'recover', 'pause', 'resume', 'campaign', 'transfer')
+        names_node = words[1] in ('crash', 'recover', 'pause', 'resume', 'campaign', 'transfer', 'shutdown')
         return not names_node or int(words[2]) <= n_nodes
 
     def test_scenarios(self):

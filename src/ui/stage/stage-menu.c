@@ -250,6 +250,8 @@ elector_stage_menu_popup_for_node (ElectorNodeView *view, ElectorSimulation *sim
     }
   append_tool (sections[0], crashed ? _("_Recover") : _("_Crash"), crashed ? "recover" : "crash", node,
                paused ? NULL : "Return", TRUE);
+  append_fault (sections[0], _("Shut Down _Gracefully"),
+                (ElectorFault) { .kind = ELECTOR_FAULT_SHUTDOWN, .node = node }, up);
   append_tool (sections[0], paused ? _("Re_sume") : _("_Pause"), paused ? "resume" : "pause", node, "p", !crashed);
   append_tool (sections[0], _("Start an _Election"), "campaign", node, "c", up);
   append_tool (sections[1], _("_Isolate"), "isolate", node, "i", can_isolate);
