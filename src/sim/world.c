@@ -2,6 +2,9 @@
 
 #include "sim/world-private.h"
 
+#include "base/error.h"
+#include "base/units.h"
+
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
@@ -178,14 +181,27 @@ apply_effect (ElectorWorld *self, ElectorNodeId id, ElectorRecord *effect, guint
   elector_world_change_status (self, effect);
 }
 
-/* Stops the world because a step of this node has failed. It is held and has no faults left, so the event loop needs no
- * check of its own. */
+/* A message storm grows exponentially, and would exhaust the memory. */
+#define FLIGHTS_MAX 2000000
+
+static G_GNUC_NO_INLINE GError *
+new_flights_error (void)
+{
+  g_autofree char *limit = elector_format_count (FLIGHTS_MAX);
+
+  return g_error_new (ELECTOR_ERROR, ELECTOR_ERROR_RANGE,
+                      _("the run exceeds the limit of %s messages in flight; use fewer nodes, or end it earlier"),
+                      limit);
+}
+
+/* Stops the world, and takes ownership of error. It is held and has no faults left, so the event loop needs no check of
+ * its own. */
 static G_GNUC_NO_INLINE void
-stop (ElectorWorld *self, ElectorNodeId node)
+stop (ElectorWorld *self, GError *error)
 {
   g_autofree char *time = elector_config_format_clock (&self->config, self->time);
 
-  self->error = elector_effects_take_error (&self->effects, &self->config, node);
+  self->error = error;
   /* Translators: a time, followed by an error message */
   g_prefix_error (&self->error, _("At %s, "), time);
   self->is_held = TRUE;
@@ -200,12 +216,14 @@ elector_world_run_step (ElectorWorld *self, ElectorInput *input, guint32 cause)
   self->config.protocol->step (elector_world_get_state (self, input->node), input, &self->effects);
   if (G_UNLIKELY (self->effects.failure != NULL))
     {
-      stop (self, input->node);
+      stop (self, elector_effects_take_error (&self->effects, &self->config, input->node));
       return;
     }
   for (guint i = 0; i < self->effects.length; i++)
     apply_effect (self, input->node, &self->effects.items[i], cause);
   elector_world_ensure_wake (self, input->node);
+  if (G_UNLIKELY (self->n_flights > FLIGHTS_MAX) && self->error == NULL)
+    stop (self, new_flights_error ());
 }
 
 /* Something happens to a node from outside: a record, and the step that follows from it. */
