@@ -32,6 +32,7 @@ struct _ElectorBranches
   GQueue redo;
   GPtrArray *watched; /* of ElectorRun, the last one at the end */
   gsize memory; /* how much the runs may take that are not watched, in bytes */
+  gboolean migrated; /* read from a file that was saved with another revision of the protocol */
 };
 
 static guint changed_signal;
@@ -472,6 +473,19 @@ elector_branches_fork (ElectorBranches *self, ElectorRun *run)
   add (self, branches, branch);
   arrange (self, branches);
   changed (self);
+}
+
+void
+elector_branches_set_migrated (ElectorBranches *self, gboolean migrated)
+{
+  self->migrated = migrated;
+}
+
+/* Whether the tree was read from a file that was saved with another revision of its protocol. */
+gboolean
+elector_branches_get_migrated (ElectorBranches *self)
+{
+  return self->migrated;
 }
 
 /* Takes the branches of another tree, which is not used any more, in the place of what there is. */

@@ -14,6 +14,9 @@
 /* The latest time in a run. Durations end earlier, but a run can go on. */
 #define TIME_MAX (1000 * ELECTOR_MAX_DURATION)
 
+/* Holds the revision of the protocol that a run was saved with. Runs without it have revision 0. */
+#define MODEL_GROUP "model"
+
 /* --- Reading --- */
 
 /* A file while it is read, and the branch that is. */
@@ -197,25 +200,65 @@ read_branch (gpointer reader, GError **error)
   return TRUE;
 }
 
+/* Finds out whether the file is a saved run of another revision of its protocol. */
+static gboolean
+read_revision (Reader *self, gboolean *differs, GError **error)
+{
+  const char *const known[] = { "revision", NULL };
+  guint64 version = 0, revision = 0;
+
+  elector_key_reader_enter (&self->keys, "elector");
+  if (!elector_key_reader_get_number (&self->keys, "version", 0, G_MAXUINT32, &version, error))
+    return FALSE;
+  elector_key_reader_enter (&self->keys, MODEL_GROUP);
+  if (!elector_key_reader_check_keys (&self->keys, known, error)
+      || !elector_key_reader_get_number (&self->keys, "revision", 0, G_MAXUINT32, &revision, error))
+    return FALSE;
+  *differs = version == ELECTOR_RUN_VERSION
+             && revision != elector_scenario_get_config (self->scenario)->protocol->revision;
+  return TRUE;
+}
+
+/* Drops the event counts, which describe the run of another revision. Interventions and cursors keep their times and
+ * their order. */
+static void
+place_by_time (GPtrArray *branches)
+{
+  for (guint i = 0; i < branches->len; i++)
+    {
+      ElectorBranch *branch = g_ptr_array_index (branches, i);
+      ElectorPlace cursor = { elector_branch_get_time (branch), ELECTOR_ALL_EVENTS };
+
+      for (ElectorIntervention *it = elector_branch_get_last (branch); it != NULL; it = it->before)
+        it->n_events = ELECTOR_ALL_EVENTS;
+      if (cursor.time > 0)
+        elector_branch_set_cursor (branch, cursor, ELECTOR_POSITION_UNKNOWN);
+    }
+}
+
 /* Reads a run, or a scenario. name is what complaints call the file: "FILE:LINE: what is wrong". length may be -1 for
  * text that ends with a zero. Costs as much as the text is long: nothing is run yet. Returns NULL with ELECTOR_ERROR
  * set when the text is bad. */
 ElectorBranches *
 elector_run_file_parse (const char *data, gssize length, const char *name, GError **error)
 {
-  const char *const beyond[] = { ELECTOR_BRANCH_GROUP_PREFIX, NULL };
+  const char *const beyond[] = { ELECTOR_BRANCH_GROUP_PREFIX, MODEL_GROUP, NULL };
   Reader self = { .current = -1 };
   ElectorBranches *branches = NULL;
+  gboolean is_migrated = FALSE;
 
   self.branches = g_ptr_array_new_with_free_func (g_object_unref);
   if (elector_key_reader_init (&self.keys, data, length, name, error))
     self.scenario = elector_scenario_read (&self.keys, ELECTOR_RUN_VERSION, beyond, error);
-  if (self.scenario != NULL
+  if (self.scenario != NULL && read_revision (&self, &is_migrated, error)
       && elector_key_reader_read_numbered (&self.keys, ELECTOR_BRANCH_GROUP_PREFIX, read_branch, &self, error))
     {
       if (self.branches->len == 0)
         add_branch (&self, _("Original"), (ElectorPlace) { 0 });
+      if (is_migrated)
+        place_by_time (self.branches);
       branches = elector_branches_new_of (self.branches, (guint) MAX (self.current, 0));
+      elector_branches_set_migrated (branches, is_migrated);
     }
   elector_intervention_unref (self.last);
   g_ptr_array_unref (self.branches);
@@ -233,6 +276,20 @@ elector_run_file_load (GFile *file, GError **error)
   g_autofree char *data = elector_scenario_load_text (file, &length, error);
 
   return data != NULL ? elector_run_file_parse (data, (gssize) length, name, error) : NULL;
+}
+
+/* Returns what the user has to be told about a run that was just read, or NULL. Free with g_free(). */
+char *
+elector_run_file_format_notice (ElectorBranches *branches)
+{
+  ElectorRun *run = elector_branch_get_run (elector_branches_get_current (branches));
+  ElectorScenario *scenario = elector_run_get_scenario (run);
+
+  if (!elector_branches_get_migrated (branches))
+    return NULL;
+  /* Translators: %s is the name of an algorithm */
+  return g_strdup_printf (_("The %s model was corrected: faults keep their times, but the run may differ"),
+                          _(elector_scenario_get_config (scenario)->protocol->name));
 }
 
 /* Whether a text has a group, which says what kind of file it is, right or wrong. length may be -1. */
@@ -309,8 +366,11 @@ elector_run_file_format (ElectorBranches *branches)
   g_autoptr (GKeyFile) keys = g_key_file_new ();
   ElectorRun *run = elector_branch_get_run (elector_branches_get_current (branches));
   ElectorScenario *scenario = elector_run_get_scenario (run);
+  guint revision = elector_scenario_get_config (scenario)->protocol->revision;
 
   elector_scenario_write (scenario, keys, TRUE);
+  if (revision > 0)
+    g_key_file_set_uint64 (keys, MODEL_GROUP, "revision", revision);
   for (guint i = 0; i < elector_branches_get_n (branches); i++)
     write_branch (keys, branches, i, elector_scenario_get_config (scenario)->n_nodes);
   return g_key_file_to_data (keys, NULL, NULL);

@@ -11,6 +11,17 @@
 
 #include <glib/gi18n.h>
 
+/* Shows a run that was read from file, which may be NULL, and tells the user if it was migrated. */
+void
+elector_files_show_run (ElectorFiles *self, ElectorBranches *branches, GFile *file)
+{
+  g_autofree char *notice = elector_run_file_format_notice (branches);
+
+  elector_window_show_run (self->window, branches, file);
+  if (notice != NULL)
+    elector_window_tell (self->window, notice);
+}
+
 /* Shows the run, the experiment or the lesson that a text is, or says what is wrong with it. file may be NULL; name is
  * what complaints call the text. */
 gboolean
@@ -33,7 +44,7 @@ elector_files_open_data (ElectorFiles *self, const char *data, gssize length, co
   else if (lesson != NULL)
     elector_window_show_lesson (self->window, lesson);
   else if (branches != NULL)
-    elector_window_show_run (self->window, branches, file);
+    elector_files_show_run (self, branches, file);
   else
     elector_window_complain (self->window, error);
   return error == NULL;

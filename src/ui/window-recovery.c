@@ -4,6 +4,7 @@
 
 #include "run/run-file.h"
 #include "window-files.h"
+#include "window-open.h"
 
 #include <glib/gi18n.h>
 
@@ -52,7 +53,7 @@ restore_action (GtkWidget *widget, const char *name, GVariant *parameter)
       elector_window_complain (self->window, error);
       return;
     }
-  elector_window_show_run (self->window, branches, NULL);
+  elector_files_show_run (self, branches, NULL);
   elector_document_rescue (self->document);
   elector_document_discard (lost);
   elector_files_offer_lost (self);

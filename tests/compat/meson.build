@@ -10,6 +10,14 @@ test('compat-cli', python,
   timeout: test_timeout,
 )
 
+test('compat-models', python,
+  args: [files('test-models.py'), elector_cli],
+  env: compat_env,
+  protocol: 'tap',
+  suite: 'compat',
+  timeout: test_timeout,
+)
+
 compat_deps = [lessons_dep, experiments_dep, fixture_dep]
 
 test('compat-files', executable('test-files', 'test-files.c', 'lesson-walk.c', dependencies: compat_deps),

@@ -9,6 +9,7 @@
 #include "session/elector-document.h"
 
 #include <glib/gstdio.h>
+#include <string.h>
 
 static char *
 read_text (const char *path)
@@ -62,6 +63,7 @@ assert_run_opens_whole (GFile *file)
   g_autofree char *saved = NULL;
 
   g_assert_no_error (error);
+  g_assert_null (elector_run_file_format_notice (branches));
   g_assert_cmpuint (elector_branches_get_n (branches), ==, 3);
   saved = elector_run_file_format (branches);
   assert_nothing_lost (original, saved);
@@ -97,6 +99,33 @@ test_autosave (gconstpointer release)
   assert_run_opens_whole (found);
   elector_document_discard (found);
   g_assert_cmpint (g_rmdir (copy), ==, 0);
+}
+
+/* Every branch keeps its faults at their times, and replays faithfully. Saving it again ends the notice. */
+static void
+test_corrected_model (gconstpointer name)
+{
+  g_autofree char *path = g_test_build_filename (G_TEST_DIST, "compat", "inputs", "runs", name, NULL);
+  g_autofree char *original = read_text (path);
+  g_autoptr (ElectorBranches) branches = elector_run_file_parse (original, -1, path, NULL);
+  g_autofree char *notice = elector_run_file_format_notice (branches);
+  g_autofree char *saved = elector_run_file_format (branches);
+  g_autoptr (ElectorBranches) reopened = elector_run_file_parse (saved, -1, path, NULL);
+  g_autoptr (GRegex) counts = g_regex_new (" #[0-9]+", 0, 0, NULL);
+  g_autofree char *by_time = g_regex_replace_literal (counts, original, -1, 0, "", 0, NULL);
+
+  g_assert_nonnull (strstr (notice, "model was corrected"));
+  assert_nothing_lost (by_time, saved);
+  g_assert_null (elector_run_file_format_notice (reopened));
+  g_assert_cmpuint (elector_branches_get_n (branches), ==, 3);
+  for (guint i = 0; i < elector_branches_get_n (branches); i++)
+    {
+      ElectorRun *run = elector_branch_get_run (elector_branches_get (branches, i));
+
+      elector_run_advance (run, 60 * ELECTOR_SEC);
+      g_assert_cmpuint (elector_run_get_n_planned (run), ==, 0);
+      g_assert_true (elector_run_is_faithful (run));
+    }
 }
 
 static void
@@ -162,5 +191,7 @@ main (int argc, char *argv[])
       add_test (releases[i], "experiment", test_experiment);
       add_test (releases[i], "lessons", test_lessons);
     }
+  g_test_add_data_func ("/compat/corrected-model/lease", "lease.elector", test_corrected_model);
+  g_test_add_data_func ("/compat/corrected-model/kraft", "kraft.elector", test_corrected_model);
   return g_test_run ();
 }
