@@ -10,7 +10,7 @@
 
 #include <glib/gi18n.h>
 
-#define N_RUNS 40
+#define N_RUNS 200
 
 /* The scale of all bars, and when the leader crashes on it. */
 #define SPAN (20 * ELECTOR_SEC)
@@ -23,7 +23,7 @@ struct _ElectorOutage
 {
   AdwBin parent_instance;
 
-  const char *scenario;
+  ElectorScenario *scenario; /* NULL: its file is missing or invalid */
   GCancellable *measuring; /* NULL: not begun */
   gint64 outage;           /* -1: not known yet */
 
@@ -41,17 +41,33 @@ G_DEFINE_FINAL_TYPE (ElectorOutage, elector_outage, ADW_TYPE_BIN)
 
 /* --- Measuring --- */
 
+/* The leader crashes once the first election, and any takeover that follows it, has settled. The moment is drawn from
+ * a long interval, so that it falls anywhere between two heartbeats or renewals. */
+static ElectorExperiment *
+new_experiment (ElectorScenario *scenario)
+{
+  const ElectorConfig *config = elector_scenario_get_config (scenario);
+  g_autoptr (ElectorScenario) quiet = elector_scenario_new_resized (scenario, config->n_nodes);
+  ElectorTime settled = elector_config_get_settle_time (config);
+  ElectorExperiment *experiment = elector_experiment_new ("scenario", elector_quantity_find ("elected"));
+  ElectorSweep sweep = { .scenario = quiet,
+                         .protocols = G_MAXUINT32,
+                         .crashes = TRUE,
+                         .crash = { settled, 2 * settled },
+                         .starter = ELECTOR_STARTER_TIMEOUT };
+
+  elector_experiment_add_sweep (experiment, &sweep, NULL); /* cannot fail: nothing is swept */
+  experiment->n_runs = N_RUNS;
+  return experiment;
+}
+
 static void
 measure_thread (GTask *task, gpointer source, gpointer data, GCancellable *cancellable)
 {
-  g_autoptr (ElectorScenario) scenario = elector_library_load (data, NULL);
-  g_autoptr (ElectorExperiment) experiment = NULL;
-  g_autoptr (ElectorResults) results = NULL;
+  g_autoptr (ElectorExperiment) experiment = new_experiment (data);
+  g_autoptr (ElectorResults) results = elector_results_new (experiment, 1, 1, NULL);
   ElectorSummary summary;
 
-  experiment = elector_experiment_new_for_scenario (scenario, elector_quantity_find ("elected"));
-  experiment->n_runs = N_RUNS;
-  results = elector_results_new (experiment, 1, 1, NULL);
   if (elector_results_run (results, 1, cancellable) && elector_results_summarize (results, 0, &summary))
     g_task_return_int (task, summary.p50);
   else
@@ -78,12 +94,12 @@ measure (ElectorOutage *self)
 {
   g_autoptr (GTask) task = NULL;
 
-  if (self->measuring != NULL)
+  if (self->measuring != NULL || self->scenario == NULL)
     return;
   self->measuring = g_cancellable_new ();
   task = g_task_new (self, self->measuring, measured_cb, NULL);
   g_task_set_check_cancellable (task, FALSE);
-  g_task_set_task_data (task, (gpointer) self->scenario, NULL);
+  g_task_set_task_data (task, g_object_ref (self->scenario), g_object_unref);
   g_task_run_in_thread (task, measure_thread);
 }
 
@@ -116,6 +132,7 @@ elector_outage_dispose (GObject *object)
 
   g_cancellable_cancel (self->measuring);
   g_clear_object (&self->measuring);
+  g_clear_object (&self->scenario);
   gtk_widget_dispose_template (GTK_WIDGET (self), ELECTOR_TYPE_OUTAGE);
   G_OBJECT_CLASS (elector_outage_parent_class)->dispose (object);
 }
@@ -156,23 +173,34 @@ format_settings (const ElectorConfig *config, const char *source)
                           N_RUNS, config->n_nodes, source, settings->str);
 }
 
-/* scenario is the name of one that comes with the program, and static; source is the address of a page about its
+/* scenario is the name of one that comes with the program; source is the address of a page about its
  * settings. */
 GtkWidget *
 elector_outage_new (const char *name, const char *caption, const char *scenario, const char *text, const char *source)
 {
   ElectorOutage *self = g_object_new (ELECTOR_TYPE_OUTAGE, NULL);
-  g_autoptr (ElectorScenario) run = elector_library_load (scenario, NULL);
-  g_autofree char *settings = format_settings (elector_scenario_get_config (run), source);
+  g_autoptr (GError) error = NULL;
+  g_autofree char *settings = NULL;
+  const ElectorFault *faults;
   guint n;
-  const ElectorFault *faults = elector_scenario_get_faults (run, &n);
 
-  self->scenario = scenario;
   gtk_label_set_label (self->name, name);
   gtk_label_set_label (self->caption, caption);
   gtk_label_set_label (self->text, text);
+  self->scenario = elector_library_load (scenario, &error);
+  if (self->scenario == NULL)
+    {
+      gtk_label_set_text (self->value, _("Not available"));
+      gtk_label_set_text (self->settings, error->message);
+      gtk_widget_set_visible (self->bar, FALSE);
+      gtk_widget_set_visible (GTK_WIDGET (self->watch), FALSE);
+      return GTK_WIDGET (self);
+    }
+  settings = format_settings (elector_scenario_get_config (self->scenario), source);
+  faults = elector_scenario_get_faults (self->scenario, &n);
   gtk_label_set_markup (self->settings, settings);
-  gtk_actionable_set_action_target (self->watch, "(sxb)", scenario, faults[n - 1].time - PROLOGUE, TRUE);
+  gtk_actionable_set_action_target (self->watch, "(sxb)", scenario, n > 0 ? MAX (faults[n - 1].time - PROLOGUE, 0) : 0,
+                                    TRUE);
   gtk_actionable_set_action_name (self->watch, "win.show-moment");
   return GTK_WIDGET (self);
 }
