@@ -82,7 +82,7 @@ static const ElectorBeatText beats[] = {
         N_("{Nodes} says no: {peers} has missed a write."),
         N_("{Nodes} say no: {peers} has missed a write.")),
   BEAT (RESIGN, RESIGN, N_("Too few nodes fetch from {nodes}, so it resigns.")),
-  BEAT (SHUT_DOWN, SHUT_DOWN, N_("{Nodes} resigns from epoch {a} before it stops.")),
+  BEAT (SHUT_DOWN, SHUT_DOWN, N_("{Nodes} tells its followers that epoch {a} ends.")),
   BEAT (REJOIN, REJOIN, N_("{Nodes} comes back and follows its stored leader, node {a}.")),
   BEAT (RECOVER, RECOVER,
         N_("{Nodes} comes back and looks for a leader."),
