@@ -286,7 +286,8 @@ class Kraft(Raft):
         yield ['2s delay 10ms..200ms'] + [f'{time}ms campaign {node}' for time in range(2000, 8000, 1000)
                                           for node in range(1, n_nodes + 1)], 9000
         yield ['0s campaign 1', '2s crash 2', '2s shutdown 1', '4s recover 1', '5s recover 2'], 7000
-        yield ['0s campaign 1', '2s cut 1>2', '2100ms shutdown 1'], 4000
+        if n_nodes >= 2:
+            yield ['0s campaign 1', '2s cut 1>2', '2100ms shutdown 1'], 4000
         yield ['2s writes 50ms', '4s crash 1', '6s recover 1', '7s writes off'], 8000
         if n_nodes >= 2:
             yield ['3s partition 1|2', '5s heal', '6s delay 10ms..500ms', '8s campaign 1'], 12000
