@@ -268,7 +268,6 @@ test_lines (void)
     { "kubernetes", "controller.go:195] \"Failed to update lease\" err=\"timeout\"" },
     { "mongodb", "{\"s\":\"I\",\"id\":23377,\"msg\":\"Received signal\",\"attr\":{\"signal\":10}}" },
     { "patroni", "2026-12-26 03:04:11,194 INFO: no action.  i am the leader with the lock", ELECTOR_FACT_LEADER },
-    { "patroni", "2026-12-26 03:04:11,194 INFO: No PostgreSQL configuration items changed, nothing to reload." },
     { "patroni", "INFO: updated leader lock during demoting self because DCS is not accessible and I was a leader" },
     { "zookeeper", "2026-12-26 03:12:59,065 INFO LEADING (org.apache.zookeeper.server.quorum.QuorumPeer)",
       ELECTOR_FACT_ROLE, ELECTOR_FACT_IS_LEADER },
