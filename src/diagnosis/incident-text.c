@@ -88,8 +88,11 @@ append_timeout (GString *text, const ElectorIncident *self)
 
   if (timers->is_logged)
     g_string_append_printf (text, _ ("The others wait %s for the leader."), timeout);
-  else
+  else if (timers->timeout == get_cluster (self)->product->defaults[ELECTOR_SETTING_TIMEOUT])
     g_string_append_printf (text, _ ("By default, the others wait %s for the leader."), timeout);
+  else
+    g_string_append_printf (text, _ ("Judging by the heartbeat interval, the others wait about %s for the leader."),
+                            timeout);
 }
 
 static void
@@ -311,7 +314,7 @@ elector_incident_format_workaround (const ElectorIncident *self)
   if (workaround->assumes_defaults)
     g_string_append_printf (text,
                             _ ("Set %s on all members. In %u simulated runs with %s, the leader survived every time, "
-                               "against %u times with the default settings."),
+                               "against %u times with the presumed current settings."),
                             settings, n_runs, fault, n_kept);
   else
     g_string_append_printf (text,

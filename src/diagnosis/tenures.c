@@ -232,6 +232,8 @@ read_belief (Finder *self, const ElectorFact *fact)
 static gboolean
 ends_tenure (const ElectorCluster *cluster, const ElectorFact *fact)
 {
+  if (elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE))
+    return FALSE;
   switch (fact->kind)
     {
     case ELECTOR_FACT_START:
@@ -254,6 +256,20 @@ ends_tenure (const ElectorCluster *cluster, const ElectorFact *fact)
     }
 }
 
+/* Whether a line that may lag behind the others names a leader that is already known to be outdated. */
+static gboolean
+is_overruled (const Finder *self, const ElectorFact *fact)
+{
+  guint leader = fact->peer != 0 ? fact->peer : fact->member;
+
+  if (!elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE)
+      || !elector_fact_is (fact, ELECTOR_FACT_BIT (LEADER) | ELECTOR_FACT_BIT (ROLE)))
+    return FALSE;
+  if (fact->term != 0)
+    return fact->term < self->members[fact->member].term;
+  return self->current != NULL && self->current->leader != leader;
+}
+
 static void
 read_fact (Finder *self, const ElectorFact *fact)
 {
@@ -262,6 +278,10 @@ read_fact (Finder *self, const ElectorFact *fact)
   gboolean names_other = fact->peer != 0 && fact->peer != fact->member;
   const guint32 only_as_leader = ELECTOR_FACT_BIT (ALONE) | ELECTOR_FACT_BIT (LATE_HEARTBEAT);
 
+  if (is_overruled (self, fact))
+    return;
+  if (fact->kind == ELECTOR_FACT_ROLE && fact->previous != 0)
+    read_implied (self, fact->previous, fact);
   if (fact->term != 0)
     state->term = fact->term;
   if (ends_tenure (self->cluster, fact))

@@ -38,7 +38,12 @@ complete (const ElectorCluster *cluster, const ElectorTime *logged, const Behavi
     .has_pre_vote = pre_vote != NOT_LOGGED ? pre_vote > 0 : behaviour->asks_first || defaults[ELECTOR_SETTING_PRE_VOTE],
   };
 
-  /* Voting systems derive both from one setting. */
+  /* Operators lengthen the timeout together with the heartbeat interval, and some systems insist on it. */
+  if (system->election == ELECTOR_ELECTION_VOTE && timeout <= 0 && deadline <= 0
+      && heartbeat > defaults[ELECTOR_SETTING_HEARTBEAT])
+    timeout = timers.timeout = scale (timers.timeout, heartbeat, defaults[ELECTOR_SETTING_HEARTBEAT]);
+
+  /* Voting systems derive the timeout and the deadline from one setting. */
   if (system->election == ELECTOR_ELECTION_VOTE && timeout > 0 && deadline <= 0)
     timers.deadline = scale (timers.deadline, timeout, defaults[ELECTOR_SETTING_TIMEOUT]);
   if (system->election == ELECTOR_ELECTION_VOTE && timeout <= 0 && deadline > 0)

@@ -41,6 +41,8 @@ is_doubt (const ElectorFact *fact, guint leader, gboolean accepts_weak)
     return fact->peer == 0 || fact->peer == leader;
   if (fact->kind == ELECTOR_FACT_LOST)
     return fact->peer == leader;
+  if (elector_fact_is_campaign (fact) && fact->previous == leader)
+    return TRUE;
   return accepts_weak && (elector_fact_is_campaign (fact) || fact->kind == ELECTOR_FACT_NO_LEADER);
 }
 
@@ -332,9 +334,13 @@ knew_leader (const ElectorMember *member, const ElectorVacancy *vacancy)
   const guint32 kinds = ELECTOR_FACT_BIT (LEADER) | ELECTOR_FACT_BIT (LOST) | ELECTOR_FACT_BIT (TIMEOUT);
 
   for (guint i = elector_member_seek (member, vacancy->before->start - ELECTOR_SEC); i < member->facts->len; i++)
-    if (elector_fact_is (elector_member_get_fact (member, i), kinds)
-        && elector_member_get_fact (member, i)->peer == vacancy->before->leader)
-      return TRUE;
+    {
+      const ElectorFact *fact = elector_member_get_fact (member, i);
+
+      if ((elector_fact_is (fact, kinds) && fact->peer == vacancy->before->leader)
+          || elector_fact_get_previous_leader (fact) == vacancy->before->leader)
+        return TRUE;
+    }
   return FALSE;
 }
 

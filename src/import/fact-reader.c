@@ -204,6 +204,16 @@ add_attributes (Reader *self, OpenStream *open, const ElectorLogMatch *match, co
   elector_log_match_read_members (match, open->stream);
 }
 
+/* Adds the flags of a continuation line, such as a Java exception, to the fact of the line before it. */
+static void
+continue_fact (ElectorLogStream *stream, const ElectorFact *continuation)
+{
+  ElectorFact *last = stream->facts->len > 0 ? elector_log_stream_get_fact (stream, stream->facts->len - 1) : NULL;
+
+  if (last != NULL && last->line + 1 == continuation->line)
+    last->flags |= continuation->flags;
+}
+
 static gboolean
 check_limits (const Reader *self, guint32 line, GError **error)
 {
@@ -227,6 +237,11 @@ add_match (Reader *self, const Candidate *candidate, const GMatchInfo *info, con
 
   open->is_specific = open->is_specific || !candidate->pattern->is_generic;
   elector_log_match_fill_fact (&match, &fact);
+  if (candidate->pattern->continues)
+    {
+      continue_fact (open->stream, &fact);
+      return TRUE;
+    }
   if (fact.kind == ELECTOR_FACT_NAME || fact.kind == ELECTOR_FACT_SETTING)
     fact.kind = ELECTOR_FACT_NONE; /* add_attributes() makes these */
 
@@ -307,6 +322,24 @@ should_be_understood (const Reader *self)
   return FALSE;
 }
 
+/* Whether a line can tell at most which system wrote the file, and that is known. Such lines are not even parsed. */
+static gboolean
+is_redundant (const Reader *self, const guint *found, guint n_found)
+{
+  const OpenStream *open = self->open_order->len > 0 ? self->open_order->pdata[0] : NULL;
+
+  for (guint i = 0; i < n_found; i++)
+    {
+      const Candidate *candidate = &g_array_index (self->candidates, Candidate, found[i]);
+      const ElectorPattern *pattern = candidate->pattern;
+
+      if (pattern == NULL || pattern->kind != ELECTOR_FACT_NONE || pattern->captures != 0 || pattern->product != NULL
+          || open == NULL || !open->is_specific || open->stream->system != self->systems->pdata[candidate->system])
+        return FALSE;
+    }
+  return TRUE;
+}
+
 static gboolean
 read_record (const ElectorLogRecord *record, gpointer data, GError **error)
 {
@@ -319,7 +352,7 @@ read_record (const ElectorLogRecord *record, gpointer data, GError **error)
     return TRUE;
   note_edges (self, record);
   found = elector_literal_set_search (self->literals, record->content, record->content_length, &n_found);
-  if (n_found == 0)
+  if (is_redundant (self, found, n_found))
     return TRUE;
 
   elector_log_entry_parse (&self->entry, record);

@@ -58,6 +58,7 @@ typedef enum
   ELECTOR_FACT_IS_TAKEN = 1 << 10,     /* the renewal failed because another member had changed the lock */
   ELECTOR_FACT_IS_OBSERVER = 1 << 11,  /* the writer of the log watches the cluster, and never leads */
   ELECTOR_FACT_IS_UNRENEWED = 1 << 12, /* the lock is given up because its renewal deadline has passed */
+  ELECTOR_FACT_IS_TENTATIVE = 1 << 13, /* the line usually means this, but other lines may overrule it */
 } ElectorFactFlags;
 
 /* What the timestamp of a fact's line contains. */
@@ -99,7 +100,7 @@ typedef struct
   guint16 file;
   guint16 member; /* who wrote the line */
   guint16 peer;
-  guint16 previous; /* LEADER: who led before */
+  guint16 previous; /* LEADER, ROLE: who led before */
   guint16 group;    /* the identifier of the lock or the monitored group that the line names */
   guint16 flags;    /* ElectorFactFlags */
   guint8 kind;      /* ElectorFactKind */
@@ -122,6 +123,13 @@ static inline gboolean
 elector_fact_is_timed (const ElectorFact *self)
 {
   return (self->stamp & ELECTOR_STAMP_TIME) != 0;
+}
+
+/* Returns the member that a line names as the previous leader, or 0. */
+static inline guint16
+elector_fact_get_previous_leader (const ElectorFact *self)
+{
+  return self->kind == ELECTOR_FACT_LEADER || self->kind == ELECTOR_FACT_ROLE ? self->previous : 0;
 }
 
 static inline ElectorTime

@@ -248,7 +248,7 @@ read_facts (ElectorIdentities *self, const ElectorLogStream *stream, gboolean is
         read_name (self, writer, fact);
       else if (fact->peer != 0 && g_hash_table_add (writer->peers, GUINT_TO_POINTER (fact->peer)))
         elector_identities_find (self, fact->peer);
-      if (fact->kind == ELECTOR_FACT_LEADER && fact->previous != 0)
+      if (elector_fact_get_previous_leader (fact) != 0)
         elector_identities_find (self, fact->previous);
     }
 }

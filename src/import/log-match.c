@@ -146,7 +146,7 @@ elector_log_match_fill_fact (const ElectorLogMatch *self, ElectorFact *fact)
     }
   if (elector_log_match_get_text (self, ELECTOR_CAPTURE_DURATION, &text, &length))
     fact->duration = parse_duration (text, length, self->pattern->unit);
-  for (guint i = ELECTOR_CAPTURE_FLAGS; i < ELECTOR_N_CAPTURES; i++)
+  for (guint i = ELECTOR_CAPTURE_FLAGS; self->pattern->captures >> i != 0; i++)
     if (elector_log_match_get_text (self, (ElectorCapture) i, &text, &length))
       fact->flags |= 1u << (i - ELECTOR_CAPTURE_FLAGS);
   if (fact->kind == ELECTOR_FACT_HAND_OVER && elector_fact_has (fact, ELECTOR_FACT_IS_ENDING))

@@ -51,7 +51,7 @@ static const char *const capture_names[] = {
   "node",    "address",   "port",   "name",     "peer",      "peeraddress", "previous", "group",
   "term",    "duration",  "voters", "version",  "timeout",   "heartbeat",   "deadline", "prevote",
   "yes",     "pre",       "loyal",  "asking",   "candidate", "leader",      "wanted",   "ending",
-  "refused", "immediate", "taken",  "observer", "unrenewed",
+  "refused", "immediate", "taken",  "observer", "unrenewed", "tentative",
 };
 
 G_STATIC_ASSERT (G_N_ELEMENTS (capture_names) == ELECTOR_N_CAPTURES);
@@ -362,6 +362,7 @@ read_pattern (ElectorLogSystem *self, Keys *keys, GError **error)
   pattern->unit = units[unit];
   return read_regex (keys, "EachVoter", &pattern->each_voter, error)
          && read_boolean (keys, "Generic", &pattern->is_generic, error)
+         && read_boolean (keys, "Continues", &pattern->continues, error)
          && read_boolean (keys, "DecimalVoters", &pattern->has_decimal_ids, error)
          && read_pattern_product (self, keys, pattern, error);
 }

@@ -31,7 +31,7 @@ typedef enum
   ELECTOR_CAPTURE_VERSION,
   ELECTOR_CAPTURE_SETTINGS,                                              /* + ElectorTimerSetting */
   ELECTOR_CAPTURE_FLAGS = ELECTOR_CAPTURE_SETTINGS + ELECTOR_N_SETTINGS, /* + the number of a flag's bit */
-  ELECTOR_N_CAPTURES = ELECTOR_CAPTURE_FLAGS + 13
+  ELECTOR_N_CAPTURES = ELECTOR_CAPTURE_FLAGS + 14
 } ElectorCapture;
 
 /* What differs between products that log the same messages, such as Vault and Consul. */
@@ -54,6 +54,7 @@ typedef struct
   GRegex *each_voter;            /* finds the members in the text of the group "voters" */
   ElectorTime unit;              /* of durations that are written without one */
   gboolean is_generic;           /* other programs write such lines too, so a match does not identify the system */
+  gboolean continues;            /* the line only adds flags to the fact of the line before it */
   gboolean has_decimal_ids;      /* the voters are written in decimal, and all other ids in hexadecimal */
   const ElectorProduct *product; /* a match identifies this product; or NULL */
 } ElectorPattern;

@@ -3,6 +3,7 @@
 #include "import/membership.h"
 
 #include "base/error.h"
+#include "import/false-signals.h"
 #include "import/identities.h"
 #include "import/log-match.h"
 #include "import/log-names.h"
@@ -266,7 +267,7 @@ renumber (const Former *self, ElectorFact *fact)
     }
   if (fact->peer != 0)
     fact->peer = (guint16) find_draft (self, fact->peer)->number;
-  if (fact->kind == ELECTOR_FACT_LEADER && fact->previous != 0)
+  if (elector_fact_get_previous_leader (fact) != 0)
     {
       const Draft *previous = find_draft (self, fact->previous);
 
@@ -388,6 +389,7 @@ finish_member (const Draft *draft)
 
   member->is_voter = !member->is_observer && (draft->cluster->n_voters == 0 || draft->identity->is_listed);
   merge_facts (member);
+  elector_member_drop_false_signals (member, draft->cluster->product->defaults[ELECTOR_SETTING_TIMEOUT]);
 }
 
 /* A list of voters may date from before the cluster grew. A member that campaigns or leads votes, listed or not, and

@@ -6,6 +6,7 @@ import_sources = files(
   'elector-cluster-log.c',
   'fact-reader.c',
   'fact.c',
+  'false-signals.c',
   'identities.c',
   'literal-set.c',
   'log-file.c',

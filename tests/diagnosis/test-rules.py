@@ -158,6 +158,11 @@ class Advice(DiagnosisTest):
         start_up = [(0, "embed: heartbeat = 500ms"), (0, "embed: election = 5000ms")]
         self.assertGreater(self.timeout(stalled_leader(sync(9), wake=34, start_up=start_up)), 9000)
 
+    def test_timeout_suits_the_only_logged_heartbeat(self):
+        late = LIKELY_DISK.replace("100ms", "500ms").replace("2.9s", "6s")
+        self.assertGreater(self.timeout(stalled_leader(late)), 5 * 500)
+        self.assertEqual(settings(self.diagnose(stalled_leader(late.replace("6s", "1.2s"), wake=31.1))), [])
+
     def test_no_setting_that_etcd_refuses(self):
         answer = self.diagnose(stalled_leader(sync(60), wake=90))
         self.assertEqual((changes(answer), settings(answer)), ([("a", "b", "slow-disk")], []))

@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "import/false-signals.h"
+
+#define OWN_REASONS \
+  (ELECTOR_FACT_BIT (LOST) | ELECTOR_FACT_BIT (HAND_OVER) | ELECTOR_FACT_BIT (RENEWAL_FAILED) | ELECTOR_FACT_BIT (DIED))
+
+/* Whether the same process logs a reason of its own around the signal, or goes on leading after it. */
+static gboolean
+is_false (const ElectorMember *self, guint index, ElectorTime timeout)
+{
+  gint64 time = elector_member_get_fact (self, index)->time;
+
+  for (guint i = index; i > 0; i--)
+    {
+      const ElectorFact *fact = elector_member_get_fact (self, i - 1);
+
+      if (fact->kind == ELECTOR_FACT_START || time - fact->time > timeout)
+        break;
+      if (elector_fact_is (fact, OWN_REASONS))
+        return TRUE;
+    }
+  for (guint i = index + 1; i < self->facts->len; i++)
+    {
+      const ElectorFact *fact = elector_member_get_fact (self, i);
+
+      if (fact->kind == ELECTOR_FACT_START || fact->time - time > 2 * timeout)
+        break;
+      if ((elector_fact_is (fact, OWN_REASONS) && fact->time - time <= timeout)
+          || (fact->kind == ELECTOR_FACT_LEADER && (fact->peer == 0 || fact->peer == fact->member)))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Takes the meaning from each tentative signal that the lines around it explain otherwise. */
+void
+elector_member_drop_false_signals (ElectorMember *self, ElectorTime timeout)
+{
+  for (guint i = 0; i < self->facts->len; i++)
+    {
+      ElectorFact *fact = &g_array_index (self->facts, ElectorFact, i);
+
+      if (fact->kind == ELECTOR_FACT_SIGNAL && elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE)
+          && is_false (self, i, timeout))
+        fact->kind = ELECTOR_FACT_NONE;
+    }
+}
