@@ -5,6 +5,7 @@
 #include "base/error.h"
 #include "base/units.h"
 #include "export/export.h"
+#include "export/paper-run.h"
 #include "scene/paper.h"
 
 #include <glib/gi18n.h>
@@ -20,6 +21,8 @@ typedef struct
   char *what;
   char *format;
   char *output;
+  char *paper;
+  char *events;
   gboolean all;
 } Options;
 
@@ -37,6 +40,9 @@ parse_options (Options *self, int *argc, char ***argv, GError **error)
     { "since", 0, 0, G_OPTION_ARG_STRING, &self->since, N_("Begin with what happens then (0s)"), N_("TIME") },
     { "all", 0, 0, G_OPTION_ARG_NONE, &self->all,
       N_("Sequence and log: also heartbeats, timers and all that passes the time"), NULL },
+    { "paper", 0, 0, G_OPTION_ARG_STRING, &self->paper, N_("Strip: a4 or 16:9 (a4)"), N_("SIZE") },
+    { "events", 0, 0, G_OPTION_ARG_STRING, &self->events,
+      N_("Strip and page: the key events to show, like 1,4-6 (the most decisive ones)"), N_("LIST") },
     G_OPTION_ENTRY_NULL
   };
 
@@ -99,6 +105,49 @@ find_form (const Options *options, ElectorExport *export, GError **error)
                          _("--at: that is for the stage; others have --since and --until"));
 }
 
+static gboolean
+find_sheet (const Options *options, ElectorExport *export, GError **error)
+{
+  if (options->paper == NULL)
+    return TRUE;
+  if (export->subject != ELECTOR_EXPORT_STRIP)
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("--paper: only a strip has a paper size"));
+  for (export->sheet = 0; export->sheet < ELECTOR_N_SHEET_SIZES; export->sheet++)
+    if (g_ascii_strcasecmp (elector_sheet_sizes[export->sheet].id, options->paper) == 0)
+      return TRUE;
+  return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("--paper: “%s” is neither a4 nor 16:9"), options->paper);
+}
+
+/* Reads a list like "1,4-6" into numbers, which export then borrows. */
+static gboolean
+find_events (const Options *options, ElectorExport *export, GArray *numbers, GError **error)
+{
+  g_auto (GStrv) items = NULL;
+
+  if (options->events == NULL)
+    return TRUE;
+  if (export->subject != ELECTOR_EXPORT_STRIP && export->subject != ELECTOR_EXPORT_PAGE)
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("--events: only a strip and a page show key events"));
+  items = g_strsplit (options->events, ",", -1);
+  for (guint i = 0; i == 0 || items[i] != NULL; i++)
+    {
+      g_auto (GStrv) ends = g_strsplit (items[i] != NULL ? items[i] : "", "-", 2);
+      guint64 low, high;
+
+      if (ends[0] == NULL || !g_ascii_string_to_unsigned (g_strstrip (ends[0]), 10, 1, G_MAXINT, &low, NULL)
+          || !g_ascii_string_to_unsigned (g_strstrip (ends[ends[1] != NULL]), 10, low, G_MAXINT, &high, NULL))
+        return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("--events: “%s” is not a list like 1,4-6"),
+                               options->events);
+      if (numbers->len + high - low >= ELECTOR_HAND_OUT_PAGE_MAX)
+        return elector_refuse (error, ELECTOR_ERROR_RANGE, _("--events: at most %d key events can be shown"),
+                               ELECTOR_HAND_OUT_PAGE_MAX);
+      for (guint number = (guint) low; number <= high; number++)
+        g_array_append_val (numbers, number);
+    }
+  export->events = numbers;
+  return TRUE;
+}
+
 /* until: when the run ends. */
 static gboolean
 find_times (const Options *options, ElectorExport *export, ElectorTime until, GError **error)
@@ -132,8 +181,10 @@ elector_cli_draw (int argc, char **argv, GError **error)
   ElectorExport export = { 0 };
   g_autoptr (ElectorRun) run = NULL;
   g_autoptr (GBytes) bytes = NULL;
+  g_autoptr (GArray) events = g_array_new (FALSE, FALSE, sizeof (guint));
 
-  if (!parse_options (&options, &argc, &argv, error) || !find_form (&options, &export, error))
+  if (!parse_options (&options, &argc, &argv, error) || !find_form (&options, &export, error)
+      || !find_sheet (&options, &export, error) || !find_events (&options, &export, events, error))
     return ELECTOR_CLI_USAGE;
   run = elector_cli_scenario_make_run (&options.scenario, error);
   if (run == NULL

@@ -4,6 +4,7 @@
 
 #include "export/paper-run.h"
 #include "export/sequence.h"
+#include "export/strip.h"
 #include "run/run-file.h"
 #include "trace/elector-log.h"
 #include "trace/log-export.h"
@@ -61,11 +62,12 @@ make_hand_out (const ElectorExport *self, GError **error)
   ElectorHandOut hand_out;
   GBytes *bytes;
 
-  if (!elector_hand_out_init (&hand_out, elector_run_get_scenario (self->run), self->trace, self->since, self->until,
-                              is_page ? ELECTOR_HAND_OUT_PAGE_MAX : ELECTOR_HAND_OUT_STRIP_MAX, error))
+  if (!elector_hand_out_init_chosen (&hand_out, elector_run_get_scenario (self->run), self->trace, self->since,
+                                     self->until, is_page ? ELECTOR_HAND_OUT_PAGE_MAX : ELECTOR_HAND_OUT_STRIP_MAX,
+                                     self->events, error))
     return NULL;
   bytes = is_page ? elector_hand_out_make_page (&hand_out, error)
-                  : elector_hand_out_print_strip (&hand_out, self->format, error);
+                  : elector_strip_print (&hand_out, self->format, self->sheet, error);
   elector_hand_out_clear (&hand_out);
   return bytes;
 }

@@ -36,6 +36,8 @@ typedef struct
   ElectorTime since; /* of everything else; since < until */
   ElectorTime until;
   gboolean all; /* sequence and log: include heartbeats and other routine */
+  ElectorSheetSize sheet; /* of a strip */
+  const GArray *events;   /* of guint: the key events of a strip or a page, from 1; NULL: the most decisive ones */
 } ElectorExport;
 
 typedef struct

@@ -6,7 +6,6 @@
 #include "trace/beats.h"
 
 #include <glib/gi18n-lib.h>
-#include <math.h>
 
 #define MAX_WEIGHT 2
 
@@ -26,26 +25,52 @@ get_weight (const ElectorBeat *beat)
   return beat->crowns ? MAX_WEIGHT : beat->messages != NULL;
 }
 
-/* Finds the beats that begin from since to until. If there are more than max, takes those that tell most, and of equal
- * ones the first. Free with elector_hand_out_clear(). Errors: G_IO_ERROR_NOT_FOUND, if there is none. */
-gboolean
-elector_hand_out_init (ElectorHandOut *self, ElectorScenario *scenario, ElectorTrace *trace, ElectorTime since,
-                       ElectorTime until, guint max, GError **error)
+/* Returns how many beats begin from since to until, and in first the index of the first one. */
+guint
+elector_hand_out_find_beats (ElectorTrace *trace, ElectorTime since, ElectorTime until, guint *first)
 {
   const ElectorBeats *beats = elector_trace_get_beats (trace);
   ElectorTime oldest = elector_trace_get_record (trace, elector_trace_get_first (trace))->time;
-  guint first = elector_beats_find (beats, 0, MAX (since, oldest)), end = elector_beats_find (beats, G_MAXUINT, until);
+  guint end = elector_beats_find (beats, G_MAXUINT, until);
+
+  *first = MIN (elector_beats_find (beats, 0, MAX (since, oldest)), end);
+  return end - *first;
+}
+
+/* Finds the beats that begin from since to until. numbers, of guint, says which of them to take, counted from 1. If it
+ * is NULL, takes at most max: those that tell most, and of equal ones the first. Free with elector_hand_out_clear().
+ * Errors: G_IO_ERROR_NOT_FOUND, if there is none, or none of such a number. */
+gboolean
+elector_hand_out_init_chosen (ElectorHandOut *self, ElectorScenario *scenario, ElectorTrace *trace, ElectorTime since,
+                              ElectorTime until, guint max, const GArray *numbers, GError **error)
+{
+  const ElectorBeats *beats = elector_trace_get_beats (trace);
+  guint first, n_all = elector_hand_out_find_beats (trace, since, until, &first), end = first + n_all;
   g_autofree gboolean *chosen = g_new0 (gboolean, end);
   guint n = 0;
 
-  for (int weight = MAX_WEIGHT; weight >= 0; weight--)
+  for (guint i = 0; numbers != NULL && i < numbers->len; i++)
+    {
+      guint number = g_array_index (numbers, guint, i);
+
+      if (number < 1 || number > n_all)
+        {
+          g_set_error (error, G_IO_ERROR, G_IO_ERROR_NOT_FOUND, _("There is no key event %u: this time span has %u."),
+                       number, n_all);
+          return FALSE;
+        }
+      n += !chosen[first + number - 1];
+      chosen[first + number - 1] = TRUE;
+    }
+  for (int weight = MAX_WEIGHT; numbers == NULL && weight >= 0; weight--)
     for (guint i = first; i < end && n < max; i++)
       if (get_weight (elector_beats_get (beats, i)) == weight)
         {
           chosen[i] = TRUE;
           n++;
         }
-  *self = (ElectorHandOut) { scenario, 0, g_new (const ElectorBeat *, n), g_new0 (ElectorState, n) };
+  *self = (ElectorHandOut) { scenario, 0, g_new (const ElectorBeat *, n), g_new0 (ElectorState, n), g_new (guint, n),
+                             n_all };
   for (guint i = first; i < end; i++)
     if (chosen[i])
       {
@@ -54,11 +79,20 @@ elector_hand_out_init (ElectorHandOut *self, ElectorScenario *scenario, ElectorT
         guint position = G_MAXUINT;
 
         elector_trace_seek (trace, &self->states[self->n], &position, elector_trace_find_time (trace, time), time);
+        self->numbers[self->n] = i - first + 1;
         self->beats[self->n++] = beat;
       }
   if (n == 0)
     g_set_error_literal (error, G_IO_ERROR, G_IO_ERROR_NOT_FOUND, _("Nothing decisive happens in this time."));
   return n > 0;
+}
+
+/* The same with the default choice. */
+gboolean
+elector_hand_out_init (ElectorHandOut *self, ElectorScenario *scenario, ElectorTrace *trace, ElectorTime since,
+                       ElectorTime until, guint max, GError **error)
+{
+  return elector_hand_out_init_chosen (self, scenario, trace, since, until, max, NULL, error);
 }
 
 void
@@ -68,96 +102,22 @@ elector_hand_out_clear (ElectorHandOut *self)
     elector_state_clear (&self->states[i]);
   g_free (self->states);
   g_free (self->beats);
+  g_free (self->numbers);
 }
 
-/* --- A strip --- */
-
-/* More pictures than these need a second row. */
-#define MAX_COLUMNS 5
-
-#define STRIP_WIDTH 344.0
-#define STRIP_HEIGHT 216.0
-#define GAP 20.0
-
-/* The stage is made smaller, or there would be no room for the words beside the nodes. */
-#define SCALE 0.8
-
-/* Left of a sentence is its number. */
-#define NUMBER_WIDTH 24.0
-
-typedef struct
+/* Returns the line below the title: the system, unless the title names it, and whether key events are left out. */
+char *
+elector_hand_out_format_caption (const ElectorHandOut *self)
 {
-  const ElectorHandOut *story;
-  guint n_columns;
-  double width;
-  double height; /* known when it has been painted */
-} Strip;
+  g_autofree char *system = elector_paper_format_caption (self->scenario);
+  GString *text = g_string_new (elector_scenario_get_title (self->scenario) != NULL ? system : "");
 
-/* Paints a picture and what stands below it. Returns where that ends. */
-static double
-paint_beat (ElectorPen *pen, const ElectorHandOut *story, guint i, double x, double y)
-{
-  const ElectorInk number_ink = { 22, TRUE, ELECTOR_COLOR_FOREGROUND, 0.5 };
-  const ElectorInk sentence_ink = { 13, TRUE, ELECTOR_COLOR_FOREGROUND, 1 };
-  const ElectorInk time_ink = { 11, FALSE, ELECTOR_COLOR_FOREGROUND, 0.7 };
-  const ElectorState *state = &story->states[i];
-  const ElectorBeat *beat = story->beats[i];
-  g_autofree char *number = g_strdup_printf ("%u", i + 1), *time = elector_format_seconds (beat->time);
-  double room = STRIP_WIDTH - NUMBER_WIDTH;
-
-  pen->box (pen, ELECTOR_COLOR_FOREGROUND, 0.25, x, y, STRIP_WIDTH, STRIP_HEIGHT, 10, TRUE);
-  pen->push (pen, x, y, 0);
-  cairo_scale (pen->cr, SCALE, SCALE);
-  elector_paper_paint_stage (pen, state, beat, state->time, STRIP_WIDTH / SCALE, STRIP_HEIGHT / SCALE);
-  pen->pop (pen);
-  y += STRIP_HEIGHT + 10;
-  elector_pen_write (pen, number, &number_ink, x, y + 9, 0, G_MAXDOUBLE);
-  x += NUMBER_WIDTH;
-  y += elector_pen_write_lines (pen, elector_beat_get_sentence (beat, state->config), &sentence_ink, x, y, room) + 2;
-  return y + elector_pen_write_lines (pen, time, &time_ink, x, y, room);
-}
-
-static void
-paint_strip (ElectorPen *pen, gpointer user_data)
-{
-  const ElectorInk title_ink = { 18, TRUE, ELECTOR_COLOR_FOREGROUND, 1 };
-  const ElectorInk caption_ink = { 11, FALSE, ELECTOR_COLOR_FOREGROUND, 0.75 };
-  Strip *self = user_data;
-  const ElectorHandOut *story = self->story;
-  g_autofree char *title = elector_paper_format_title (story->scenario);
-  g_autofree char *caption = elector_paper_format_caption (story->scenario);
-  double x = ELECTOR_PAPER_MARGIN, y = 16, room = self->width - 2 * ELECTOR_PAPER_MARGIN, bottom;
-
-  y += elector_pen_write_lines (pen, title, &title_ink, x, y, room) + 2;
-  if (elector_scenario_get_title (story->scenario) != NULL)
-    y += elector_pen_write_lines (pen, caption, &caption_ink, x, y, room);
-  bottom = y + 12 - GAP;
-  for (guint i = 0; i < story->n; i++)
+  if (self->n < self->n_all)
     {
-      guint column = i % self->n_columns;
-
-      if (column == 0)
-        y = bottom + GAP;
-      bottom = fmax (bottom, paint_beat (pen, story, i, x + column * (STRIP_WIDTH + GAP), y));
+      g_string_append (text, text->len > 0 ? " · " : "");
+      g_string_append_printf (text, _("%u of %u key events"), self->n, self->n_all);
     }
-  y = elector_paper_paint_stage_legend (pen, story->states, story->n, x, x + room,
-                                        bottom + GAP + ELECTOR_PAPER_LEGEND_HEIGHT / 2);
-  self->height = y + ELECTOR_PAPER_MARGIN;
-}
-
-/* Prints the beats side by side, and below them the signs that occur. Errors: see elector_paper_print(). */
-GBytes *
-elector_hand_out_print_strip (const ElectorHandOut *self, ElectorExportFormat format, GError **error)
-{
-  guint n_columns = self->n > MAX_COLUMNS ? (self->n + 1) / 2 : self->n;
-  Strip strip = { self, n_columns, 2 * ELECTOR_PAPER_MARGIN + n_columns * (STRIP_WIDTH + GAP) - GAP, 1 };
-  g_autofree char *title = elector_paper_format_title (self->scenario);
-  g_autoptr (GBytes) trial =
-    elector_paper_print (ELECTOR_EXPORT_SVG, strip.width, strip.height, title, paint_strip, &strip, error);
-
-  if (trial == NULL)
-    return NULL;
-  return elector_paper_print (format, strip.width, strip.height, title, paint_strip, &strip, error);
+  return g_string_free (text, FALSE);
 }
 
 /* --- A page --- */
@@ -230,12 +190,12 @@ GBytes *
 elector_hand_out_make_page (const ElectorHandOut *self, GError **error)
 {
   g_autofree char *title = elector_paper_format_title (self->scenario);
-  g_autofree char *caption = elector_paper_format_caption (self->scenario);
+  g_autofree char *caption = elector_hand_out_format_caption (self);
   const char *const words[][2] = {
     /* Translators: the code of the language that you translate to, like "de" */
     { "<!--LANGUAGE-->", C_("language", "en") },
     { "<!--TITLE-->", title },
-    { "<!--CAPTION-->", elector_scenario_get_title (self->scenario) != NULL ? caption : "" },
+    { "<!--CAPTION-->", caption },
     { "<!--PREVIOUS-->", _("Previous") },
     { "<!--NEXT-->", _("Next") },
   };

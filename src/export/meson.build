@@ -4,6 +4,7 @@ export_sources = files(
   'paper-run.c',
   'sequence.c',
   'showdown-shot.c',
+  'strip.c',
 )
 
 # What is around the pictures of a web page.

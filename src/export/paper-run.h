@@ -32,7 +32,7 @@ GBytes *elector_paper_print_timelines (ElectorExportFormat format, const Elector
 /* Hand-outs tell a run by its beats, each with a picture, a sentence and a time: side by side as a strip, or as a web
  * page that is one file and needs nothing else. */
 
-/* More pictures than these nobody wants on a sheet, or in a page. */
+/* How many key events a strip and a web page show by default. The latter is also the most that can be chosen. */
 #define ELECTOR_HAND_OUT_STRIP_MAX 8
 #define ELECTOR_HAND_OUT_PAGE_MAX 50
 
@@ -42,11 +42,17 @@ typedef struct
   guint n;
   const ElectorBeat **beats;
   ElectorState *states; /* of the run in beat i at [i], when its messages are half way */
+  guint *numbers;       /* of beat i at [i], among all beats of the time span, from 1 */
+  guint n_all;          /* beats in the time span */
 } ElectorHandOut;
 
 gboolean elector_hand_out_init (ElectorHandOut *self, ElectorScenario *scenario, ElectorTrace *trace, ElectorTime since,
                                 ElectorTime until, guint max, GError **error);
+gboolean elector_hand_out_init_chosen (ElectorHandOut *self, ElectorScenario *scenario, ElectorTrace *trace,
+                                       ElectorTime since, ElectorTime until, guint max, const GArray *numbers,
+                                       GError **error);
+char *elector_hand_out_format_caption (const ElectorHandOut *self);
+guint elector_hand_out_find_beats (ElectorTrace *trace, ElectorTime since, ElectorTime until, guint *first);
 void elector_hand_out_clear (ElectorHandOut *self);
 
-GBytes *elector_hand_out_print_strip (const ElectorHandOut *self, ElectorExportFormat format, GError **error);
 GBytes *elector_hand_out_make_page (const ElectorHandOut *self, GError **error);

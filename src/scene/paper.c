@@ -14,6 +14,11 @@
 
 /* --- The sheet --- */
 
+const ElectorSheet elector_sheet_sizes[ELECTOR_N_SHEET_SIZES] = {
+  [ELECTOR_SHEET_A4] = { "a4", 842, 595 },
+  [ELECTOR_SHEET_SLIDE] = { "16:9", 960, 540 },
+};
+
 static cairo_status_t
 write_cb (void *closure, const unsigned char *data, unsigned int length)
 {

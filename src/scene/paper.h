@@ -27,6 +27,23 @@ typedef enum
   ELECTOR_N_EXPORT_FORMATS
 } ElectorExportFormat;
 
+/* Standard sizes of a sheet, in landscape orientation. */
+typedef enum
+{
+  ELECTOR_SHEET_A4,
+  ELECTOR_SHEET_SLIDE,
+  ELECTOR_N_SHEET_SIZES
+} ElectorSheetSize;
+
+typedef struct
+{
+  const char *id; /* on the command line */
+  double width;
+  double height;
+} ElectorSheet;
+
+extern const ElectorSheet elector_sheet_sizes[ELECTOR_N_SHEET_SIZES];
+
 typedef void (*ElectorPaperPaint) (ElectorPen *pen, gpointer user_data);
 
 GBytes *elector_paper_print (ElectorExportFormat format, double width, double height, const char *title,
