@@ -2,14 +2,20 @@
 
 #include "base/key-reader.h"
 
+#include "base/encoding.h"
 #include "base/error.h"
+#include "base/key-text.h"
+#include "base/spelling.h"
 #include "base/units.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
-#define BYTE_ORDER_MARK "\xef\xbb\xbf"
 #define COMPLAINT_LENGTH_MAX 300
+
+/* These limits bound the memory that a file can take once it is parsed. */
+#define LINES_MAX 500000
+#define LINE_LENGTH_MAX 1000000
 
 /* Where a key stands; where its group does, if the key is missing or NULL. */
 static guint
@@ -75,7 +81,7 @@ check_escapes (const ElectorKeyReader *self, const char *value, GError **error)
   return TRUE;
 }
 
-/* Looks at one line, stripped. *group is the group it is in, owned. */
+/* Looks at one normalized line. *group is the group it is in, owned. */
 static gboolean
 scan_line (const ElectorKeyReader *self, const char *text, char **group, GError **error)
 {
@@ -83,7 +89,7 @@ scan_line (const ElectorKeyReader *self, const char *text, char **group, GError 
   const char *equals = strchr (text, '=');
   g_autofree char *key = NULL;
 
-  if (length == 0 || text[0] == '#')
+  if (length == 0)
     return TRUE;
   if (text[0] == '[' && length > 2 && text[length - 1] == ']')
     {
@@ -100,24 +106,19 @@ scan_line (const ElectorKeyReader *self, const char *text, char **group, GError 
 }
 
 static gboolean
-scan (ElectorKeyReader *self, const char *data, gsize length, GError **error)
+scan (ElectorKeyReader *self, const char *text, GError **error)
 {
-  g_auto (GStrv) lines = NULL;
-  g_autofree char *text = NULL, *group = NULL;
-  const char *bad;
+  g_autofree char *group = NULL;
 
-  self->line = 1;
-  if (!g_utf8_validate_len (data, length, &bad))
+  for (self->line = 1; *text != '\0'; self->line++)
     {
-      for (const char *p = data; p < bad; p++)
-        self->line += *p == '\n';
-      return elector_key_reader_complain (self, NULL, error, _("this is not a text file in UTF-8"));
+      gsize length = strcspn (text, "\n");
+      g_autofree char *line = g_strndup (text, length);
+
+      if (!scan_line (self, line, &group, error))
+        return FALSE;
+      text += length + 1; /* every normalized line ends with a newline */
     }
-  text = g_strndup (data, length);
-  lines = g_strsplit (text, "\n", -1);
-  for (guint i = 0; lines[i] != NULL; i++, self->line++)
-    if (!scan_line (self, g_strstrip (lines[i]), &group, error))
-      return FALSE;
   self->line = 0;
   return TRUE;
 }
@@ -193,13 +194,16 @@ elector_key_reader_get_number (const ElectorKeyReader *self, const char *key, gu
 gboolean
 elector_key_reader_get_boolean (const ElectorKeyReader *self, const char *key, gboolean *value, GError **error)
 {
-  g_autoptr (GError) problem = NULL;
-  gboolean found = g_key_file_get_boolean (self->keys, self->group, key, &problem);
+  static const char *const yes[] = { "true", "yes", "on", "1", NULL };
+  static const char *const no[] = { "false", "no", "off", "0", NULL };
+  const char *text = elector_key_reader_get (self, key);
 
-  if (problem == NULL)
-    *value = found;
-  return !g_error_matches (problem, G_KEY_FILE_ERROR, G_KEY_FILE_ERROR_INVALID_VALUE)
-         || elector_key_reader_complain (self, key, error, _("“%s” is either true or false"), key);
+  if (text == NULL)
+    return TRUE;
+  if (!g_strv_contains (yes, text) && !g_strv_contains (no, text))
+    return elector_key_reader_complain (self, key, error, _("“%s” is either true or false"), key);
+  *value = g_strv_contains (yes, text);
+  return TRUE;
 }
 
 /* --- Groups --- */
@@ -208,8 +212,10 @@ elector_key_reader_get_boolean (const ElectorKeyReader *self, const char *key, g
 gboolean
 elector_key_reader_enter (ElectorKeyReader *self, const char *group)
 {
-  self->group = g_string_chunk_insert_const (self->values, group);
-  return g_key_file_has_group (self->keys, group);
+  g_autofree char *name = elector_spelling_normalize_name (group);
+
+  self->group = g_string_chunk_insert_const (self->values, name);
+  return g_key_file_has_group (self->keys, name);
 }
 
 /* Calls read in each of the groups that begin so, "step 1", "step 2" …: they have to be in order. */
@@ -237,13 +243,33 @@ elector_key_reader_read_numbered (ElectorKeyReader *self, const char *beginning,
 
 /* --- Loading --- */
 
+static gboolean
+check_size (ElectorKeyReader *self, GError **error)
+{
+  const char *newline = strchr (self->text, '\n') != NULL ? "\n" : "\r";
+  const char *p = self->text;
+
+  for (self->line = 1; *p != '\0'; self->line++)
+    {
+      gsize length = strcspn (p, newline);
+
+      if (self->line > LINES_MAX)
+        return elector_key_reader_complain (self, NULL, error, _("the file exceeds the limit of %u lines"), LINES_MAX);
+      if (length > LINE_LENGTH_MAX)
+        return elector_key_reader_complain (self, NULL, error, _("the line exceeds the limit of %u bytes"),
+                                            LINE_LENGTH_MAX);
+      p += length + (p[length] != '\0');
+    }
+  return TRUE;
+}
+
 /* GKeyFile says what is wrong, and not where: then each line is tried alone. */
 static gboolean
-load_keys (ElectorKeyReader *self, const char *data, gsize size, GError **error)
+load_keys (ElectorKeyReader *self, const char *text, GError **error)
 {
-  g_autofree char *text = g_strndup (data, size);
+  gsize size = strlen (text);
   g_auto (GStrv) lines = NULL;
-  gboolean good = size == 0 || g_key_file_load_from_data (self->keys, data, size, G_KEY_FILE_KEEP_TRANSLATIONS, error);
+  gboolean good = size == 0 || g_key_file_load_from_data (self->keys, text, size, G_KEY_FILE_KEEP_TRANSLATIONS, error);
 
   if (good)
     return TRUE;
@@ -264,22 +290,25 @@ gboolean
 elector_key_reader_init (ElectorKeyReader *self, const char *data, gssize length, const char *name, GError **error)
 {
   gsize size = length < 0 ? strlen (data) : (gsize) length;
+  g_autofree char *normal = NULL;
 
   self->name = name;
   self->keys = g_key_file_new ();
   self->values = g_string_chunk_new (256);
   self->lines = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  if (size >= strlen (BYTE_ORDER_MARK) && memcmp (data, BYTE_ORDER_MARK, strlen (BYTE_ORDER_MARK)) == 0)
-    {
-      data += strlen (BYTE_ORDER_MARK);
-      size -= strlen (BYTE_ORDER_MARK);
-    }
-  return scan (self, data, size, error) && load_keys (self, data, size, error);
+  self->text = elector_decode_text (data, size, &self->line);
+  if (self->text == NULL)
+    return elector_key_reader_complain (self, NULL, error, _("this is not a text file in UTF-8"));
+  if (!check_size (self, error))
+    return FALSE;
+  normal = elector_key_text_normalize (self->text);
+  return scan (self, normal, error) && load_keys (self, normal, error);
 }
 
 void
 elector_key_reader_clear (ElectorKeyReader *self)
 {
+  g_clear_pointer (&self->text, g_free);
   g_clear_pointer (&self->keys, g_key_file_unref);
   g_clear_pointer (&self->lines, g_hash_table_unref);
   g_clear_pointer (&self->values, g_string_chunk_free);

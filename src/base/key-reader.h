@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* Key files, read strictly. Every complaint names the file and the line.
+/* Key files, read after key-text.h has normalized them. Every complaint names the file and the line.
  *
  * GKeyFile reads the values; where each of them stands is noted beforehand, because GKeyFile does not tell, and accepts
  * some things that can only be mistakes. */
@@ -14,6 +14,7 @@ typedef struct
   const char *name;  /* of the file, borrowed */
   const char *group; /* that is read now: all keys are its keys */
   guint line;        /* that is looked at, as long as the text is not loaded */
+  char *text;        /* the file as it was written, in UTF-8 */
   GKeyFile *keys;
   GHashTable *lines;    /* "group" or "group\nkey" -> line number */
   GStringChunk *values; /* that were asked for */

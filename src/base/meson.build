@@ -1,10 +1,13 @@
 base_sources = files(
   'csv.c',
+  'encoding.c',
   'error.c',
   'escape.c',
   'explorer-crew.c',
   'intern.c',
   'key-reader.c',
+  'key-text.c',
+  'spelling.c',
   'text-template.c',
   'units.c',
 )

@@ -3,6 +3,7 @@
 #include "base/units.h"
 
 #include "base/error.h"
+#include "base/spelling.h"
 
 #include <glib/gi18n-lib.h>
 #include <inttypes.h>
@@ -32,7 +33,49 @@ static const Unit units[] = {
   { "ms", ELECTOR_MSEC },
   { "s", ELECTOR_SEC },
   { "min", 60 * ELECTOR_SEC },
+  { "μs", ELECTOR_USEC }, /* the Greek letter; above is the micro sign */
+  { "usec", ELECTOR_USEC },
+  { "msec", ELECTOR_MSEC },
+  { "millisecond", ELECTOR_MSEC },
+  { "milliseconds", ELECTOR_MSEC },
+  { "sec", ELECTOR_SEC },
+  { "secs", ELECTOR_SEC },
+  { "second", ELECTOR_SEC },
+  { "seconds", ELECTOR_SEC },
+  { "mins", 60 * ELECTOR_SEC },
+  { "minute", 60 * ELECTOR_SEC },
+  { "minutes", 60 * ELECTOR_SEC },
 };
+
+static const Unit *
+find_unit (const char *word)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (units); i++)
+    if (g_ascii_strcasecmp (units[i].name, word) == 0)
+      return &units[i];
+  return NULL;
+}
+
+gboolean
+elector_is_time_unit (const char *word)
+{
+  return find_unit (word) != NULL;
+}
+
+/* Turns the decimal comma of the number that text begins with into a point. Refuses "1,500", which may be 1500. */
+static gboolean
+replace_decimal_comma (char *text, GError **error)
+{
+  char *comma = text + strspn (text, "0123456789");
+
+  if (comma == text || *comma != ',' || !g_ascii_isdigit (comma[1]))
+    return TRUE;
+  if (*text != '0' && strspn (comma + 1, "0123456789") == 3)
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                           _("the comma in “%s” is ambiguous: write a decimal point, or leave it out"), text);
+  *comma = '.';
+  return TRUE;
+}
 
 /* Reads "12", "12.5". Returns what follows after the number and any space, or NULL. */
 static const char *
@@ -60,14 +103,16 @@ make_whole (double product, gint64 most)
 gboolean
 elector_parse_duration (const char *text, ElectorTime *duration, GError **error)
 {
-  g_autofree char *copy = g_strstrip (g_strdup (text));
+  g_autofree char *copy = elector_spelling_normalize (text);
   const Unit *unit = NULL;
   double number;
-  const char *rest = parse_decimal (copy, &number);
+  const char *rest;
 
-  for (guint i = 0; rest != NULL && i < G_N_ELEMENTS (units); i++)
-    if (strcmp (units[i].name, rest) == 0 || (*rest == '\0' && number <= 0))
-      unit = &units[i];
+  if (!replace_decimal_comma (copy, error))
+    return FALSE;
+  rest = parse_decimal (copy, &number);
+  if (rest != NULL)
+    unit = *rest == '\0' && number <= 0 ? units : find_unit (rest);
   if (unit == NULL)
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
                            _("“%s” is not a duration: write a number with its unit, like “150ms” or “2s”"), copy);
@@ -102,17 +147,42 @@ elector_parse_clock (const char *text, ElectorTime *time, GError **error)
                          _("“%s” is not a time up to one hour: write it like “0:04.210” or “4.2s”"), copy);
 }
 
-/* Reads "10ms..20ms", or one duration for a range of that single value. */
+/* Splits a range, which is changed, at "..", "-" or " to ". Returns its second end, or NULL. */
+static char *
+split_range (char *text)
+{
+  static const char *const separators[] = { "..", "-", " to " };
+
+  for (guint i = 0; i < G_N_ELEMENTS (separators); i++)
+    {
+      char *separator = strstr (text, separators[i]);
+
+      if (separator != NULL && separator > text)
+        {
+          *separator = '\0';
+          g_strchomp (text);
+          return g_strchug (separator + strlen (separators[i]));
+        }
+    }
+  return NULL;
+}
+
+/* Reads "10ms..20ms" or "10-20 ms", or one duration for a range of that single value. */
 gboolean
 elector_parse_range (const char *text, ElectorRange *range, GError **error)
 {
-  g_auto (GStrv) ends = g_strsplit (text, "..", 2);
+  g_autofree char *first = elector_spelling_normalize (text);
+  const char *second = split_range (first);
+  gboolean shares_unit = second != NULL && first[strspn (first, "0123456789.,")] == '\0';
+  g_autofree char *low = NULL;
 
-  if (!elector_parse_duration (ends[0] != NULL ? ends[0] : "", &range->low, error))
+  if (second != NULL && !elector_parse_duration (second, &range->high, error))
     return FALSE;
-  range->high = range->low;
-  if (ends[0] != NULL && ends[1] != NULL && !elector_parse_duration (ends[1], &range->high, error))
+  low = g_strconcat (first, shares_unit ? second + strspn (second, "0123456789.,") : "", NULL);
+  if (!elector_parse_duration (low, &range->low, error))
     return FALSE;
+  if (second == NULL)
+    range->high = range->low;
   if (range->low > range->high)
     return elector_refuse (error, ELECTOR_ERROR_RANGE, _("“%s” is empty: its end lies before its start"), text);
   return TRUE;
@@ -122,10 +192,13 @@ elector_parse_range (const char *text, ElectorRange *range, GError **error)
 gboolean
 elector_parse_share (const char *text, guint *per_million, GError **error)
 {
-  g_autofree char *copy = g_strstrip (g_strdup (text));
+  g_autofree char *copy = elector_spelling_normalize (text);
   double number;
-  const char *rest = parse_decimal (copy, &number);
+  const char *rest;
 
+  if (!replace_decimal_comma (copy, error))
+    return FALSE;
+  rest = parse_decimal (copy, &number);
   if (rest == NULL || (strcmp (rest, "%") != 0 && !(*rest == '\0' && number <= 0)))
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("“%s” is not a percentage, like “20%%”"), copy);
   if (number > 100)

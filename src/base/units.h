@@ -9,6 +9,7 @@
 #define ELECTOR_PER_MILLION 1000000u
 
 char *elector_split_word (char *text);
+gboolean elector_is_time_unit (const char *word);
 gboolean elector_parse_duration (const char *text, ElectorTime *duration, GError **error);
 gboolean elector_parse_clock (const char *text, ElectorTime *time, GError **error);
 gboolean elector_parse_range (const char *text, ElectorRange *range, GError **error);

@@ -7,12 +7,16 @@
 #include "experiments/experiment.h"
 #include "protocols/registry.h"
 #include "run/run-file.h"
+#include "run/scenario-names.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
 #define GROUP "experiment"
 #define VALUES_MAX 1000
+
+/* Each setting has its own copy of the scenario's faults. */
+#define FAULTS_MAX 2000000
 
 typedef struct
 {
@@ -60,16 +64,31 @@ read_algorithms (Reader *self, GError **error)
     self->sweep.protocols = elector_registry_get_bit (elector_scenario_get_config (self->sweep.scenario)->protocol);
   for (guint i = 0; ids[i] != NULL; i++)
     {
-      const ElectorProtocol *protocol = elector_registry_find_protocol (ids[i]);
+      const ElectorProtocol *protocol = elector_names_find_protocol (ids[i], error);
 
       if (protocol == NULL)
-        return elector_key_reader_complain (&self->keys, "algorithms", error, _("there is no algorithm “%s”"), ids[i]);
+        return elector_key_reader_locate (&self->keys, "algorithms", error);
       if ((self->sweep.protocols & elector_registry_get_bit (protocol)) != 0)
         return elector_key_reader_complain (&self->keys, "algorithms", error, _("“%s” stands there twice"), ids[i]);
       self->sweep.protocols |= elector_registry_get_bit (protocol);
     }
   return self->sweep.protocols != 0
          || elector_key_reader_complain (&self->keys, "algorithms", error, _("name an algorithm"));
+}
+
+/* Returns the id of the parameter that axis names in one of the swept algorithms, or else axis. */
+static const char *
+resolve_axis (const Reader *self, const char *axis)
+{
+  for (guint i = 0; i < elector_registry_get_n_protocols (); i++)
+    {
+      const ElectorProtocol *protocol = elector_registry_get_protocol (i);
+      int parameter = elector_names_find_parameter (protocol, axis, NULL);
+
+      if ((self->sweep.protocols & elector_registry_get_bit (protocol)) != 0 && parameter >= 0)
+        return protocol->parameters[parameter].id;
+    }
+  return axis;
 }
 
 static gboolean
@@ -92,7 +111,7 @@ read_sweep (Reader *self, GError **error)
                                             _("“%s” stands there twice"), self->values[i]);
   if (self->values[0] == NULL)
     return elector_key_reader_complain (&self->keys, "values", error, _("name a value"));
-  self->sweep.axis = axis;
+  self->sweep.axis = resolve_axis (self, axis);
   self->sweep.values = (const char *const *) self->values;
   return TRUE;
 }
@@ -126,8 +145,20 @@ read_crash (Reader *self, GError **error)
   return TRUE;
 }
 
+static gboolean
+check_faults (const Reader *self, GError **error)
+{
+  guint64 n_values = self->values != NULL ? g_strv_length (self->values) : 1;
+  guint n_faults;
+
+  elector_scenario_get_faults (self->sweep.scenario, &n_faults);
+  return n_values * (guint) __builtin_popcount (self->sweep.protocols) * n_faults <= FAULTS_MAX
+         || elector_key_reader_complain (&self->keys, "values", error,
+                                         _("the settings together exceed the limit of %u faults"), FAULTS_MAX);
+}
+
 static ElectorExperiment *
-make (const Reader *self, const char *data, gsize length, GError **error)
+make (const Reader *self, GError **error)
 {
   g_autoptr (ElectorExperiment) experiment = elector_experiment_new (self->keys.name, self->quantity);
   const char *title = elector_scenario_get_title (self->sweep.scenario);
@@ -135,7 +166,7 @@ make (const Reader *self, const char *data, gsize length, GError **error)
 
   experiment->title = g_strdup (title != NULL ? title : _(self->quantity->name));
   experiment->description = g_strdup (description);
-  experiment->text = g_strndup (data, length);
+  experiment->text = g_strdup (self->keys.text);
   experiment->n_runs = (guint) self->n_runs;
   experiment->seed = elector_scenario_get_seed (self->sweep.scenario);
   if (!elector_experiment_add_sweep (experiment, &self->sweep, error))
@@ -151,18 +182,17 @@ make (const Reader *self, const char *data, gsize length, GError **error)
 ElectorExperiment *
 elector_experiment_new_from_data (const char *data, gssize length, const char *name, GError **error)
 {
-  gsize size = length < 0 ? strlen (data) : (gsize) length;
   const char *const beyond[] = { GROUP, NULL };
   Reader self = { .n_runs = 1000 };
   ElectorExperiment *experiment = NULL;
 
-  if (elector_key_reader_init (&self.keys, data, (gssize) size, name, error))
+  if (elector_key_reader_init (&self.keys, data, length, name, error))
     self.sweep.scenario = elector_scenario_read (&self.keys, ELECTOR_SCENARIO_VERSION, beyond, error);
   if (self.sweep.scenario != NULL && read_measure (&self, error) && read_algorithms (&self, error)
-      && read_sweep (&self, error) && read_crash (&self, error)
+      && read_sweep (&self, error) && read_crash (&self, error) && check_faults (&self, error)
       && elector_key_reader_get_boolean (&self.keys, "keep-ratio", &self.sweep.keeps_ratio, error)
       && elector_key_reader_get_number (&self.keys, "runs", 1, ELECTOR_EXPERIMENT_RUNS_MAX, &self.n_runs, error))
-    experiment = make (&self, data, size, error);
+    experiment = make (&self, error);
   g_clear_object (&self.sweep.scenario);
   g_clear_pointer (&self.values, g_strfreev);
   elector_key_reader_clear (&self.keys);

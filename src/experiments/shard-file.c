@@ -4,6 +4,7 @@
 
 #include "experiments/shards.h"
 
+#include "base/encoding.h"
 #include "base/error.h"
 #include "experiments/shard-json.h"
 #include "experiments/shard-variant.h"
@@ -14,7 +15,6 @@
 /* Shards nest four levels deep. The limit protects the recursive parsers. */
 #define DEPTH_MAX 16
 
-#define UTF8_BOM "\xef\xbb\xbf"
 #define WHITESPACE " \t\r\n"
 
 /* Returns the text of a shard file, which ends with a newline. */
@@ -39,31 +39,11 @@ get_line (const char *text, const char *position)
 static char *
 decode (const char *data, gsize length, guint *line, GError **error)
 {
-  g_autofree char *converted = NULL;
-  const char *invalid = NULL;
+  char *text = elector_decode_text (data, length, line);
 
-  if (length == 0)
-    return g_strdup ("");
-  if (length >= 2 && (memcmp (data, "\xff\xfe", 2) == 0 || memcmp (data, "\xfe\xff", 2) == 0))
-    {
-      gsize converted_length = 0;
-
-      converted = g_convert (data, (gssize) length, "UTF-8", "UTF-16", NULL, &converted_length, NULL);
-      if (converted != NULL)
-        {
-          data = converted;
-          length = converted_length;
-        }
-    }
-  if (!g_utf8_validate_len (data, length, &invalid))
-    {
-      *line = get_line (data, invalid);
-      elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("not a whole shard: invalid UTF-8"));
-      return NULL;
-    }
-  if (length >= strlen (UTF8_BOM) && memcmp (data, UTF8_BOM, strlen (UTF8_BOM)) == 0)
-    return g_strndup (data + strlen (UTF8_BOM), length - strlen (UTF8_BOM));
-  return g_strndup (data, length);
+  if (text == NULL)
+    elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("not a whole shard: invalid UTF-8"));
+  return text;
 }
 
 /* Finds what batch jobs do to their output: a file that is empty or truncated, or other text around the shard. Returns

@@ -4,9 +4,10 @@
  * the file and the line. */
 
 #include "base/error.h"
+#include "base/spelling.h"
 #include "base/units.h"
 #include "lessons/elector-lesson.h"
-#include "protocols/registry.h"
+#include "run/scenario-names.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -45,7 +46,7 @@ static gboolean
 read_system (Reader *self, ElectorLessonStep *step, GError **error)
 {
   const char *algorithm = get (self, "algorithm");
-  const ElectorProtocol *protocol = algorithm != NULL ? elector_registry_find_protocol (algorithm)
+  const ElectorProtocol *protocol = algorithm != NULL ? elector_names_find_protocol (algorithm, error)
                                                       : get_config (self)->protocol;
   g_auto (GStrv) rules = elector_key_reader_split (&self->keys, "rules", ",");
   g_auto (ElectorScenarioParts) parts = { 0 };
@@ -53,7 +54,7 @@ read_system (Reader *self, ElectorLessonStep *step, GError **error)
   if (algorithm == NULL && get (self, "rules") == NULL)
     return TRUE;
   if (protocol == NULL)
-    return elector_key_reader_complain (&self->keys, "algorithm", error, _("there is no algorithm “%s”"), algorithm);
+    return elector_key_reader_locate (&self->keys, "algorithm", error);
   elector_scenario_parts_copy (&parts, self->lesson->scenario);
   elector_scenario_parts_set_protocol (&parts, protocol);
   if (get (self, "rules") != NULL)
@@ -152,11 +153,14 @@ static gboolean
 read_looks (Reader *self, ElectorLessonStep *step, GError **error)
 {
   const char *line = get (self, "line"), *speed = get (self, "speed");
+  const ElectorProtocol *protocol = get_config (self)->protocol;
   char *end = NULL;
 
-  if (line != NULL && elector_protocol_find_step (get_config (self)->protocol, line) < 0)
+  for (guint i = 0; line != NULL && i < protocol->n_steps; i++)
+    if (elector_spelling_is_same_name (protocol->steps[i].label, line))
+      step->line = g_string_chunk_insert (self->keys.values, protocol->steps[i].label);
+  if (line != NULL && step->line == NULL)
     return elector_key_reader_complain (&self->keys, "line", error, _("the algorithm has no step “%s”"), line);
-  step->line = line;
   if (speed == NULL)
     return TRUE;
   step->speed = g_ascii_strtod (speed, &end);

@@ -1,34 +1,53 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* Scenario files: key files, read strictly, and written in the same words. */
+/* Scenario files: key files, read and written in the same words. */
 
 #include "base/error.h"
+#include "base/spelling.h"
 #include "base/units.h"
 #include "protocols/registry.h"
 #include "run/run-file.h"
+#include "run/scenario-names.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* --- Reading --- */
 
+/* Refuses the current group, and names the cause if it belongs to another algorithm or another kind of file. */
+static gboolean
+refuse_group (const ElectorKeyReader *self, const char *protocol, GError **error)
+{
+  const char *group = self->group;
+
+  if (strcmp (group, "experiment") == 0)
+    return elector_key_reader_complain (self, NULL, error,
+                                        _("this is an experiment: run it with “elector-cli experiment”"));
+  if (strcmp (group, "lesson") == 0 || strcmp (group, "challenge") == 0)
+    return elector_key_reader_complain (self, NULL, error, _("this is a lesson: open it with “elector”"));
+  if (elector_names_find_protocol (group, NULL) != NULL)
+    return elector_key_reader_complain (self, NULL, error, _("[%s] needs “algorithm=%s” in [run]; the algorithm is %s"),
+                                        group, group, protocol);
+  return elector_key_reader_complain (self, NULL, error, _("unknown group [%s]"), group);
+}
+
 /* beyond: the groups that somebody else reads, or how they begin, with a space at the end; NULL-terminated. */
 static gboolean
 check_groups (ElectorKeyReader *self, const char *protocol, const char *const *beyond, GError **error)
 {
-  const char *const known[] = { "elector", "run", "network", "rules", "faults", protocol, NULL };
+  const char *const known[] = { "elector", "run", "network", "rules", "faults", NULL };
   g_auto (GStrv) groups = g_key_file_get_groups (self->keys, NULL);
 
   for (guint i = 0; groups[i] != NULL; i++)
     {
-      gboolean is_known = g_strv_contains (known, groups[i]);
+      gboolean is_known = g_strv_contains (known, groups[i]) || elector_spelling_is_same_name (protocol, groups[i]);
 
       for (guint k = 0; beyond[k] != NULL; k++)
         is_known |= g_str_has_suffix (beyond[k], " ") ? g_str_has_prefix (groups[i], beyond[k])
                                                       : strcmp (groups[i], beyond[k]) == 0;
       elector_key_reader_enter (self, groups[i]);
       if (!is_known)
-        return elector_key_reader_complain (self, NULL, error, _("unknown group [%s]"), groups[i]);
+        return refuse_group (self, protocol, error);
     }
   return TRUE;
 }
@@ -95,9 +114,9 @@ read_run (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **error)
   algorithm = elector_key_reader_get (self, "algorithm");
   until = elector_key_reader_get (self, "until");
   if (algorithm != NULL)
-    protocol = elector_registry_find_protocol (algorithm);
+    protocol = elector_names_find_protocol (algorithm, error);
   if (protocol == NULL)
-    return elector_key_reader_complain (self, "algorithm", error, _("there is no algorithm “%s”"), algorithm);
+    return elector_key_reader_locate (self, "algorithm", error);
   if (!elector_key_reader_get_number (self, "nodes", 1, ELECTOR_MAX_NODES, &n_nodes, error)
       || !elector_key_reader_get_number (self, "seed", 0, G_MAXUINT64, &seed, error))
     return FALSE;
@@ -121,7 +140,7 @@ read_parameters (ElectorKeyReader *self, const char *group, const char *const *k
   for (guint i = 0; keys[i] != NULL; i++)
     {
       if (known != NULL ? !g_strv_contains (known, keys[i])
-                        : elector_protocol_find_parameter (parts->config.protocol, keys[i]) < 0)
+                        : elector_names_find_parameter (parts->config.protocol, keys[i], NULL) < 0)
         return elector_key_reader_complain (self, keys[i], error, _("unknown key “%s” in [%s]"), keys[i], group);
       if (!elector_scenario_parts_set (parts, keys[i], elector_key_reader_get (self, keys[i]), error))
         return elector_key_reader_locate (self, keys[i], error);
@@ -302,6 +321,29 @@ write_system (GKeyFile *keys, const ElectorScenarioParts *parts, gboolean comple
       g_key_file_set_boolean (keys, "rules", protocol->rules[i].id, TRUE);
 }
 
+/* GKeyFile searches the group for each key that is set, but not for one that is loaded. So the faults are loaded as
+ * text, which takes linear time. A fault needs no escaping. */
+static void
+write_faults (ElectorScenario *self, GKeyFile *keys)
+{
+  g_autofree char *head = g_key_file_to_data (keys, NULL, NULL);
+  g_autoptr (GString) text = g_string_new (head);
+  guint n_faults;
+  const ElectorFault *faults = elector_scenario_get_faults (self, &n_faults);
+
+  if (n_faults == 0)
+    return;
+  g_string_append (text, "[faults]\n");
+  for (guint i = 0; i < n_faults; i++)
+    {
+      g_autofree char *fault = elector_scenario_format_fault (self, &faults[i]);
+
+      g_string_append_printf (text, "%u=%s\n", i + 1, fault);
+    }
+  if (!g_key_file_load_from_data (keys, text->str, text->len, G_KEY_FILE_KEEP_TRANSLATIONS, NULL))
+    g_warn_if_reached ();
+}
+
 /* Writes a scenario into keys: for a run all of its values, so that the run stays what it is when the standard ones
  * change; otherwise only those that differ from these. */
 void
@@ -312,13 +354,7 @@ elector_scenario_write (ElectorScenario *self, GKeyFile *keys, gboolean is_run)
   elector_scenario_parts_copy (&parts, self);
   write_header (keys, &parts, is_run ? ELECTOR_RUN_VERSION : ELECTOR_SCENARIO_VERSION);
   write_system (keys, &parts, is_run);
-  for (guint i = 0; i < parts.faults->len; i++)
-    {
-      g_autofree char *key = g_strdup_printf ("%u", i + 1);
-
-      elector_run_file_set (keys, "faults", key,
-                            elector_scenario_format_fault (self, &g_array_index (parts.faults, ElectorFault, i)));
-    }
+  write_faults (self, keys);
 }
 
 /* The text of a file that elector_scenario_new_from_data() makes an equal scenario of. Owned. */

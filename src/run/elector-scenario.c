@@ -3,7 +3,9 @@
 #include "run/elector-scenario.h"
 
 #include "base/error.h"
+#include "base/spelling.h"
 #include "base/units.h"
+#include "run/scenario-names.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -136,26 +138,25 @@ set_parameter (ElectorScenarioParts *self, guint i, const char *value, GError **
 gboolean
 elector_scenario_parts_set (ElectorScenarioParts *self, const char *key, const char *value, GError **error)
 {
-  int parameter = elector_protocol_find_parameter (self->config.protocol, key);
+  int parameter;
 
-  if (strcmp (key, "delay") == 0)
+  if (elector_spelling_is_same_name (key, "delay"))
     return elector_parse_range (value, &self->network.delay, error);
-  if (strcmp (key, "loss") == 0)
+  if (elector_spelling_is_same_name (key, "loss"))
     return elector_parse_share (value, &self->network.loss, error);
-  if (strcmp (key, "duplicate") == 0)
+  if (elector_spelling_is_same_name (key, "duplicate"))
     return elector_parse_share (value, &self->network.duplicate, error);
-  if (parameter >= 0)
-    return set_parameter (self, (guint) parameter, value, error);
-  return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("there is no parameter “%s”"), key);
+  parameter = elector_names_find_parameter (self->config.protocol, key, error);
+  return parameter >= 0 && set_parameter (self, (guint) parameter, value, error);
 }
 
 gboolean
 elector_scenario_parts_set_rule (ElectorScenarioParts *self, const char *id, gboolean on, GError **error)
 {
-  int rule = elector_protocol_find_rule (self->config.protocol, id);
+  int rule = elector_names_find_rule (self->config.protocol, id, error);
 
   if (rule < 0)
-    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("the algorithm has no rule switch “%s”"), id);
+    return FALSE;
   self->config.rules &= ~(1u << rule);
   if (on)
     self->config.rules |= 1u << rule;
@@ -166,9 +167,10 @@ elector_scenario_parts_set_rule (ElectorScenarioParts *self, const char *id, gbo
 gboolean
 elector_scenario_parts_add_fault (ElectorScenarioParts *self, const char *text, GError **error)
 {
+  g_autofree char *normal = elector_spelling_normalize_fault (text);
   ElectorFault fault;
 
-  if (!elector_fault_parse_timed (&fault, text, &self->config, error))
+  if (!elector_fault_parse_timed (&fault, normal, &self->config, error))
     return FALSE;
   g_array_append_val (self->faults, fault);
   return TRUE;

@@ -10,6 +10,7 @@ run_sources = files(
   'elector-scenario.c',
   'intervention.c',
   'run-file.c',
+  'scenario-names.c',
 )
 
 # The two texts of every algorithm: what people read, and what runs.

@@ -1,10 +1,12 @@
 foreach name : [
+  'csv',
+  'key-text',
   'rng',
   'units',
 ]
   test(name,
     executable('test-' + name, 'test-@0@.c'.format(name),
-      dependencies: fixture_dep,
+      dependencies: [fixture_dep, lessons_dep],
     ),
     env: test_env,
     protocol: 'tap',

@@ -109,7 +109,7 @@ test_scenario (void)
   g_autoptr (ElectorScenario) scenario = elector_scenario_new_from_data (HEAD "measure=breaks\n", -1, "f", &error);
 
   g_assert_null (scenario);
-  g_assert_cmpstr (error->message, ==, "f:3: unknown group [experiment]");
+  g_assert_cmpstr (error->message, ==, "f:3: this is an experiment: run it with “elector-cli experiment”");
 }
 
 /* --- Writing --- */

@@ -226,14 +226,13 @@ static const Bad bad_files[] = {
   { HEADER "junk\n", 3, "junk" },
   { HEADER "=5\n", 3, "=5" },
   { HEADER "[]\n", 3, "[]" },
-  { HEADER "[run] # comment\n", 3, "[run]" },
   { HEADER "[run]x\n", 3, "[run]x" },
   { HEADER "\n[a]b]\n", 4, "[a]b]" },
   { HEADER "\n[a\x01]\n", 4, "group" },
   { HEADER "[run]\nno]des=5\n", 4, "no]des" },
   { HEADER "[run]\nnodes[=5\n", 4, "nodes[" },
   { "version=1\n[elector]\n", 1, "[group]" },
-  { HEADER "Encoding=latin1\n", 3, "latin1" },
+  { HEADER "Encoding=latin1\n", 3, "encoding" },
   /* Doubles. */
   { HEADER "[run]\nseed=1\n# again\nseed=2\n", 6, "line 4" },
   { HEADER "[run]\n[network]\n[run]\n", 5, "line 3" },
@@ -311,7 +310,7 @@ test_rubbish (void)
   static const char nuls[] = HEADER "[run]\nseed=1\0" "2\n";
   static const char latin1[] = HEADER "title=Gr\xf6\xdf" "e\n";
   static const char binary[] = "\x7f" "ELF\2\1\1\0\0\n[elector]\n";
-  static const char utf16[] = "\xff\xfe[\0e\0";
+  static const char utf16[] = "[\0e\0";
 
   assert_bad_data (nuls, sizeof nuls - 1, 4, "UTF-8");
   assert_bad_data (latin1, sizeof latin1 - 1, 3, "UTF-8");

@@ -1,0 +1,214 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "base/key-text.h"
+
+#include "base/encoding.h"
+#include "base/spelling.h"
+
+#include <string.h>
+
+#define DIGITS "0123456789"
+
+typedef enum
+{
+  VALUE_NAMES, /* Names and numbers, in any case. */
+  VALUE_PROSE, /* Taken literally, including "#" and quotation marks. */
+  VALUE_GOAL,  /* A keyword in any case, followed by an argument. */
+  VALUE_FAULT, /* Faults or a position in a run, where "#2" is an ordinal. */
+} ValueKind;
+
+/* The keys are those of scenarios, saved runs, lessons and experiments. Numbered keys hold faults. */
+static ValueKind
+get_value_kind (const char *key)
+{
+  static const char *const prose[] = {
+    "title", "description", "tag", "name", "text", "task", "ask", "choices", "replies", "right", "wrong", "hint", NULL,
+  };
+  static const char *const goals[] = { "until", "goal", "judge", NULL };
+  static const char *const faults[] = { "do", "wait", "picture", "from", "cursor", NULL };
+
+  if (g_strv_contains (prose, key))
+    return VALUE_PROSE;
+  if (g_strv_contains (goals, key))
+    return VALUE_GOAL;
+  if (g_strv_contains (faults, key) || key[strspn (key, DIGITS)] == '\0')
+    return VALUE_FAULT;
+  return VALUE_NAMES;
+}
+
+/* Whether the "#" at p may begin an ordinal. "# 2" at the end is ambiguous, so it is left for the parser to refuse. */
+static gboolean
+is_ordinal (const char *p)
+{
+  const char *number = p[1] == ' ' ? p + 2 : p + 1;
+  const char *end = number + strspn (number, DIGITS);
+
+  return end > number && (number == p + 1 || *end == '\0' || *end == ';');
+}
+
+/* Returns normalized text without its trailing comment. */
+static char *
+remove_comment (const char *text, gboolean has_ordinals)
+{
+  g_autofree char *plain = elector_spelling_normalize (text);
+
+  for (char *p = strchr (plain, '#'); p != NULL; p = strchr (p + 1, '#'))
+    if ((p == plain || p[-1] == ' ') && !(has_ordinals && is_ordinal (p)))
+      {
+        *p = '\0';
+        break;
+      }
+  return elector_spelling_normalize (plain);
+}
+
+static char *
+normalize_value (const char *value, ValueKind kind)
+{
+  char *plain = NULL;
+
+  if (kind == VALUE_PROSE)
+    return elector_spelling_trim (g_strdup (value));
+  plain = remove_comment (value, kind == VALUE_FAULT);
+  if (kind == VALUE_FAULT)
+    {
+      char *fault = elector_spelling_normalize_fault (plain);
+
+      g_free (plain);
+      return fault;
+    }
+  for (char *p = plain; *p != '\0' && !(kind == VALUE_GOAL && *p == ' '); p++)
+    *p = g_ascii_tolower (*p);
+  return plain;
+}
+
+/* Returns the "=" of "key=value", the ":" of "key: value", or NULL. */
+static const char *
+find_separator (const char *line)
+{
+  const char *p = line;
+
+  while (g_ascii_isalnum (*p) || *p == '-' || *p == '_')
+    p++;
+  return p > line && p[0] == ':' && p[1] == ' ' ? p : strchr (line, '=');
+}
+
+static void
+append_entry (GString *text, const char *line, const char *separator)
+{
+  g_autofree char *key = elector_spelling_trim (g_strndup (line, (gsize) (separator - line)));
+  const char *locale = key + strcspn (key, "["); /* as in "title[pt_BR]", which keeps its case */
+  g_autofree char *base = g_strndup (key, (gsize) (locale - key));
+  g_autofree char *name = elector_spelling_normalize_name (base);
+  g_autofree char *value = normalize_value (separator + 1, get_value_kind (name));
+
+  g_string_append (text, name);
+  g_string_append (text, locale);
+  g_string_append_c (text, '=');
+  g_string_append (text, value);
+}
+
+static void
+append_group (GString *text, const char *line)
+{
+  g_autofree char *header = remove_comment (line, FALSE);
+  g_autofree char *name = NULL;
+
+  if (!g_str_has_suffix (header, "]"))
+    {
+      g_string_append (text, line);
+      return;
+    }
+  header[strlen (header) - 1] = '\0';
+  name = elector_spelling_normalize_name (header + 1);
+  g_string_append_printf (text, "[%s]", name);
+}
+
+static gboolean
+is_fence (const char *line)
+{
+  return strncmp (line, "```", 3) == 0 || strncmp (line, "~~~", 3) == 0;
+}
+
+static gboolean
+is_comment (const char *line)
+{
+  return line[0] == '#' || line[0] == ';' || strncmp (line, "//", 2) == 0;
+}
+
+/* Whether a line outside a Markdown code block looks like a part of the file, and so must not be skipped. */
+static gboolean
+is_key_file_syntax (const char *line)
+{
+  const char *rest = line + strcspn (line, " =");
+
+  return (line[0] == '[' && g_str_has_suffix (line, "]")) || rest[strspn (rest, " ")] == '=';
+}
+
+/* Returns the trimmed line at *cursor, and moves the cursor to the next one; NULL at the end. */
+static char *
+take_line (const char **cursor, const char *newline)
+{
+  const char *start = *cursor;
+  gsize length = strcspn (start, newline);
+
+  if (*start == '\0')
+    return NULL;
+  *cursor = start[length] != '\0' ? start + length + 1 : start + length;
+  return elector_spelling_trim (g_strndup (start, length));
+}
+
+static gboolean
+has_fence (const char *text, const char *newline)
+{
+  for (;;)
+    {
+      g_autofree char *line = take_line (&text, newline);
+
+      if (line == NULL || is_fence (line))
+        return line != NULL;
+    }
+}
+
+/* Returns the normalized file. text must be valid UTF-8. A line that is not understood stays, for the reader to refuse.
+ */
+char *
+elector_key_text_normalize (const char *text)
+{
+  const char *newline = strchr (text, '\n') != NULL ? "\n" : "\r";
+  GString *normal = g_string_sized_new (strlen (text));
+  gboolean is_outside = has_fence (text, newline);
+
+  for (;;)
+    {
+      g_autofree char *line = take_line (&text, newline);
+
+      if (line == NULL)
+        return g_string_free (normal, FALSE);
+      if (is_fence (line))
+        is_outside = !is_outside;
+      else if (!is_comment (line) && (!is_outside || is_key_file_syntax (line)))
+        {
+          const char *separator = find_separator (line);
+
+          if (line[0] == '[')
+            append_group (normal, line);
+          else if (separator != NULL)
+            append_entry (normal, line, separator);
+          else
+            g_string_append (normal, line);
+        }
+      g_string_append_c (normal, '\n');
+    }
+}
+
+/* Whether a file has a group, even if it is otherwise invalid. length may be -1. */
+gboolean
+elector_key_text_has_group (const char *data, gssize length, const char *group)
+{
+  guint bad_line = 0;
+  g_autofree char *text = elector_decode_text (data, length < 0 ? strlen (data) : (gsize) length, &bad_line);
+  g_autofree char *normal = text != NULL ? elector_key_text_normalize (text) : NULL;
+  g_autofree char *header = g_strdup_printf ("\n[%s]\n", group);
+
+  return normal != NULL && (g_str_has_prefix (normal, header + 1) || strstr (normal, header) != NULL);
+}

@@ -1,0 +1,113 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "run/scenario-names.h"
+
+#include "base/error.h"
+#include "base/spelling.h"
+#include "protocols/registry.h"
+
+#include <glib/gi18n-lib.h>
+
+/* Returns an array of borrowed ids that ends with NULL. Free it with g_free(). */
+typedef const char **(*ListIds) (const ElectorProtocol *protocol);
+
+static const char **
+list_rules (const ElectorProtocol *protocol)
+{
+  const char **ids = g_new0 (const char *, protocol->n_rules + 1);
+
+  for (guint i = 0; i < protocol->n_rules; i++)
+    ids[i] = protocol->rules[i].id;
+  return ids;
+}
+
+static const char **
+list_parameters (const ElectorProtocol *protocol)
+{
+  const char **ids = g_new0 (const char *, protocol->n_parameters + 1);
+
+  for (guint i = 0; i < protocol->n_parameters; i++)
+    ids[i] = protocol->parameters[i].id;
+  return ids;
+}
+
+/* Returns the index of the id that name stands for, or -1. An exact match wins. */
+static int
+find (const char *const *ids, const char *name)
+{
+  for (int i = 0; ids[i] != NULL; i++)
+    if (g_str_equal (ids[i], name))
+      return i;
+  for (int i = 0; ids[i] != NULL; i++)
+    if (elector_spelling_is_same_name (ids[i], name))
+      return i;
+  return -1;
+}
+
+/* Adds a hint to *error: the algorithm that has this name, or else a similar name among ids. */
+static void
+add_hint (GError **error, const char *name, const char *const *ids, ListIds list)
+{
+  for (guint i = 0; error != NULL && i < elector_registry_get_n_protocols (); i++)
+    {
+      const ElectorProtocol *other = elector_registry_get_protocol (i);
+      g_autofree const char **other_ids = list (other);
+
+      if (find (other_ids, name) >= 0)
+        {
+          g_autofree char *message = (*error)->message;
+
+          /* Translators: an error message about a rule or parameter, and three times the id of an algorithm */
+          (*error)->message = g_strdup_printf (_ ("%s; %s has it: use “-a %s”, or “algorithm=%s” in a file"), message,
+                                               other->id, other->id, other->id);
+          return;
+        }
+    }
+  elector_spelling_suggest (error, name, ids);
+}
+
+/* Returns NULL with ELECTOR_ERROR set if there is no such algorithm. */
+const ElectorProtocol *
+elector_names_find_protocol (const char *name, GError **error)
+{
+  guint n = elector_registry_get_n_protocols ();
+  g_autofree const char **ids = g_new0 (const char *, n + 1);
+  int found = -1;
+
+  for (guint i = 0; i < n; i++)
+    ids[i] = elector_registry_get_protocol (i)->id;
+  found = find (ids, name);
+  if (found >= 0)
+    return elector_registry_get_protocol ((guint) found);
+  elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("there is no algorithm “%s”"), name);
+  elector_spelling_suggest (error, name, ids);
+  return NULL;
+}
+
+/* Returns the index of a rule, or -1 with ELECTOR_ERROR set. */
+int
+elector_names_find_rule (const ElectorProtocol *protocol, const char *name, GError **error)
+{
+  g_autofree const char **ids = list_rules (protocol);
+  int found = find (ids, name);
+
+  if (found >= 0)
+    return found;
+  elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("the algorithm has no rule switch “%s”"), name);
+  add_hint (error, name, ids, list_rules);
+  return -1;
+}
+
+/* Returns the index of a parameter of the algorithm, or -1 with ELECTOR_ERROR set. */
+int
+elector_names_find_parameter (const ElectorProtocol *protocol, const char *name, GError **error)
+{
+  g_autofree const char **ids = list_parameters (protocol);
+  int found = find (ids, name);
+
+  if (found >= 0)
+    return found;
+  elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("there is no parameter “%s”"), name);
+  add_hint (error, name, ids, list_parameters);
+  return -1;
+}

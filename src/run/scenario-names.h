@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Looks up algorithms, rules and parameters by the names that users type. Case does not matter, and an error suggests
+ * what may have been meant. */
+
+#pragma once
+
+#include "core/protocol.h"
+
+const ElectorProtocol *elector_names_find_protocol (const char *name, GError **error);
+int elector_names_find_rule (const ElectorProtocol *protocol, const char *name, GError **error);
+int elector_names_find_parameter (const ElectorProtocol *protocol, const char *name, GError **error);
