@@ -190,7 +190,11 @@ elector_cli_draw (int argc, char **argv, GError **error)
   if (run == NULL
       || !find_times (&options, &export, elector_scenario_get_until (elector_run_get_scenario (run)), error))
     return ELECTOR_CLI_USAGE;
-  elector_cli_advance (run, export.subject == ELECTOR_EXPORT_STAGE ? export.at : export.until);
+  /* A stage or a later part can be drawn although the trace has dropped its oldest records. */
+  if (export.subject == ELECTOR_EXPORT_STAGE || export.since > 0)
+    elector_cli_advance (run, export.subject == ELECTOR_EXPORT_STAGE ? export.at : export.until);
+  else if (!elector_cli_advance_complete (run, export.until, error))
+    return ELECTOR_CLI_USAGE;
   if (elector_run_get_error (run) != NULL)
     {
       g_propagate_error (error, g_error_copy (elector_run_get_error (run)));

@@ -2,6 +2,7 @@
 
 #include "export/export.h"
 
+#include "export/export-limits.h"
 #include "export/paper-run.h"
 #include "export/sequence.h"
 #include "export/strip.h"
@@ -102,7 +103,7 @@ make_sequence (const ElectorExport *self)
 }
 
 /* Returns the contents of the file. Errors: G_IO_ERROR_FAILED, if a picture cannot be drawn;
- * G_IO_ERROR_NOT_FOUND, if nothing decisive happens. */
+ * G_IO_ERROR_NOT_FOUND, if nothing decisive happens; ELECTOR_ERROR_RANGE, if the file would be incomplete or too long. */
 GBytes *
 elector_export_make (const ElectorExport *self, GError **error)
 {
@@ -111,6 +112,8 @@ elector_export_make (const ElectorExport *self, GError **error)
 
   g_return_val_if_fail (elector_export_has_format (self->subject, self->format), NULL);
 
+  if (!elector_export_check_limits (self, &shot, error))
+    return NULL;
   switch (self->subject)
     {
     case ELECTOR_EXPORT_STAGE:

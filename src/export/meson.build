@@ -1,4 +1,5 @@
 export_sources = files(
+  'export-limits.c',
   'export.c',
   'hand-out.c',
   'paper-run.c',

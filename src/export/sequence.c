@@ -2,6 +2,7 @@
 
 #include "export/sequence.h"
 
+#include "base/escape.h"
 #include "base/text-template.h"
 #include "base/units.h"
 #include "trace/history.h"
@@ -32,6 +33,7 @@ typedef struct
   const char *after_title;
   Escape title;
   Escape text;
+  Escape name;
   const char *indent;
   const char *quote; /* around a name */
   const char *arrows[3];
@@ -51,16 +53,21 @@ typedef struct
 
 static const Language languages[ELECTOR_N_SEQUENCES] = {
   [ELECTOR_SEQUENCE_MERMAID] = { "sequenceDiagram\n", "---\ntitle: \"", "\"\n---\nsequenceDiagram\n",
-                                 { "\"\\", "", "\\%c" }, { "#;<>", "", "#%d;" }, "  ", "",
+                                 { "\"\\", "", "\\%c" }, { "#;<>", "%$", "#%d;" },
+                                 { "#;<>%$:@`\"", "", "#%d;" }, "  ", "",
                                  { "->>", "-x", "-)" }, "Note over ", ": ", "" },
   [ELECTOR_SEQUENCE_PLANTUML] = { "@startuml\n", "@startuml\ntitle ", "\n",
-                                  { "<\\~%", "*/_-\"[]", "<U+%04X>" }, { "<\\~%", "*/_-\"[]", "<U+%04X>" }, "", "\"",
+                                  { "<\\~%", "*/_-\"[]", "<U+%04X>" }, { "<\\~%", "*/_-\"[]", "<U+%04X>" },
+                                  { "<\\~%\"&$=#*|", "/_-[]", "<U+%04X>" }, "", "\"",
                                   { " -> ", " ->x ", " ->> " }, "note over ", " : ", "@enduml\n" },
 };
 
 static void
-append_escaped (GString *text, const char *plain, const Escape *escape)
+append_escaped (GString *text, const char *raw, const Escape *escape)
 {
+  g_autofree char *line = g_strdelimit (g_strdup (raw), "\t\n\r", ' ');
+  g_autofree char *plain = elector_escape_terminal (line);
+
   for (const char *p = plain; *p != '\0'; p++)
     {
       gboolean doubled = p[1] == *p || (p > plain && p[-1] == *p);
@@ -68,7 +75,7 @@ append_escaped (GString *text, const char *plain, const Escape *escape)
       if (strchr (escape->always, *p) != NULL || (doubled && strchr (escape->doubled, *p) != NULL))
         g_string_append_printf (text, elector_translate_format ("%d", escape->code), *p);
       else
-        g_string_append_c (text, g_ascii_iscntrl (*p) ? ' ' : *p);
+        g_string_append_c (text, *p);
     }
 }
 
@@ -89,8 +96,9 @@ append_participants (Sequence *self)
     {
       g_autofree char *name = elector_config_title_node (self->config, i);
 
-      g_string_append_printf (self->text, "%sparticipant n%u as %s%s%s\n", self->language->indent, i, quote, name,
-                              quote);
+      g_string_append_printf (self->text, "%sparticipant n%u as %s", self->language->indent, i, quote);
+      append_escaped (self->text, name, &self->language->name);
+      g_string_append_printf (self->text, "%s\n", quote);
     }
 }
 

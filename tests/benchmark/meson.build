@@ -7,3 +7,9 @@ benchmark('speed', python,
   env: {'LC_ALL': 'C.UTF-8', 'ELECTOR_DATADIR': meson.project_source_root() / 'data'},
   timeout: 600,
 )
+
+benchmark('scaling', python,
+  args: [files('scaling.py'), elector_cli],
+  env: {'LC_ALL': 'C.UTF-8', 'ELECTOR_DATADIR': meson.project_source_root() / 'data'},
+  timeout: 600,
+)

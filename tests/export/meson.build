@@ -1,4 +1,5 @@
 foreach name : [
+  'export-safety',
   'hand-out',
   'paper',
   'sequence',
