@@ -88,3 +88,10 @@ if fs.is_dir('lessons')
   install_subdir('lessons', install_dir: get_option('datadir') / 'elector')
 endif
 install_subdir('systems', install_dir: get_option('datadir') / 'elector')
+
+install_data('completion/elector-cli.bash',
+  rename: 'elector-cli',
+  install_dir: get_option('datadir') / 'bash-completion' / 'completions',
+)
+install_data('completion/elector-cli.fish', install_dir: get_option('datadir') / 'fish' / 'vendor_completions.d')
+install_data('completion/_elector-cli', install_dir: get_option('datadir') / 'zsh' / 'site-functions')

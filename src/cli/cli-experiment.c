@@ -3,8 +3,11 @@
 #include "cli/cli.h"
 
 #include "base/error.h"
+#include "base/escape.h"
+#include "base/spelling.h"
 #include "base/units.h"
 #include "cli/cli-setting.h"
+#include "cli/cli-terminal.h"
 #include "experiments/shards.h"
 
 #include <glib/gi18n.h>
@@ -91,6 +94,20 @@ read_options (Options *self, ElectorExperiment *experiment, GError **error)
   return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("a shard is always JSON: give --format to “elector-cli merge”"));
 }
 
+static void
+refuse_name (const char *name, GError **error)
+{
+  guint n;
+  const ElectorPreset *presets = elector_experiment_get_presets (&n);
+  g_autofree const char **ids = g_new0 (const char *, n + 1);
+
+  for (guint i = 0; i < n; i++)
+    ids[i] = presets[i].id;
+  elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("there is no experiment “%s” (see “elector-cli experiment --help”)"),
+                  name);
+  elector_spelling_suggest (error, name, ids);
+}
+
 /* A preset, unless there is a file of that name. */
 static ElectorExperiment *
 load (const char *name, GError **error)
@@ -107,8 +124,7 @@ load (const char *name, GError **error)
     }
   experiment = elector_experiment_new_preset (name);
   if (experiment == NULL)
-    elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("there is no experiment “%s”: try “elector-cli experiment --help”"),
-                    name);
+    refuse_name (name, error);
   return experiment;
 }
 
@@ -161,9 +177,10 @@ print_text (const ElectorResults *results)
   const ElectorExperiment *experiment = results->experiment;
   ElectorRange range = elector_setting_get_latency (elector_experiment_get_setting (experiment, 0));
   g_autofree char *latency = elector_format_range (&range);
+  g_autofree char *title = elector_escape_terminal (experiment->title);
   guint width = get_name_width (experiment);
 
-  g_print ("%s\n", experiment->title);
+  g_print ("%s\n", title);
   if (g_strcmp0 (experiment->axis, "delay") != 0)
     g_print (_("Latency one way: %s, evenly distributed."), latency);
   else
@@ -278,7 +295,7 @@ make (ElectorExperiment *experiment, const Options *options, GError **error)
 {
   g_autoptr (ElectorResults) results = elector_results_new (experiment, (guint) options->part,
                                                             (guint) options->n_parts, error);
-  g_autofree char *part = NULL;
+  g_autofree char *part = NULL, *escaped = NULL;
 
   if (results == NULL)
     return ELECTOR_CLI_USAGE;
@@ -292,7 +309,8 @@ make (ElectorExperiment *experiment, const Options *options, GError **error)
   else
     {
       part = elector_shard_write (results);
-      fputs (part, stdout); /* g_print() would convert it to the locale's encoding */
+      escaped = elector_cli_escape_controls (part);
+      fputs (escaped, stdout); /* g_print() would convert it to the locale's encoding */
     }
   return ELECTOR_CLI_OK;
 }

@@ -3,17 +3,21 @@
 #include "cli/cli.h"
 
 #include "base/error.h"
+#include "base/spelling.h"
 #include "base/units.h"
+#include "cli/cli-words.h"
 #include "protocols/registry.h"
 #include "run/elector-library.h"
 #include "run/run-file.h"
+#include "run/scenario-names.h"
 
 #include <glib/gi18n.h>
+#include <string.h>
 
 #define DEFAULT_UNTIL (20 * ELECTOR_SEC)
 
-static void
-add_options (ElectorCliScenario *self, GOptionContext *context)
+static GOptionEntry *
+list_options (ElectorCliScenario *self)
 {
   const GOptionEntry entries[] = {
     { "algorithm", 'a', 0, G_OPTION_ARG_STRING, &self->algorithm, N_("Algorithm to run (bully)"), N_("NAME") },
@@ -33,7 +37,7 @@ add_options (ElectorCliScenario *self, GOptionContext *context)
     G_OPTION_ENTRY_NULL
   };
 
-  g_option_context_add_main_entries (context, entries, GETTEXT_PACKAGE);
+  return g_memdup2 (entries, sizeof entries);
 }
 
 /* Reads the options of a command, and those of a scenario unless that is NULL. rest: what the help says of all else. */
@@ -42,13 +46,12 @@ elector_cli_parse (int *argc, char ***argv, const GOptionEntry *entries, Elector
                    const char *summary, GError **error)
 {
   g_autoptr (GOptionContext) context = g_option_context_new (rest);
+  g_autofree GOptionEntry *shared = scenario != NULL ? list_options (scenario) : NULL;
+  const GOptionEntry *const tables[] = { shared, entries, NULL };
 
   g_option_context_set_translation_domain (context, GETTEXT_PACKAGE);
   g_option_context_set_summary (context, summary);
-  if (scenario != NULL)
-    add_options (scenario, context);
-  g_option_context_add_main_entries (context, entries, GETTEXT_PACKAGE);
-  return g_option_context_parse (context, argc, argv, error);
+  return elector_cli_words_parse (context, shared != NULL ? tables : tables + 1, argc, argv, error);
 }
 
 /* Puts the name of the option before what was wrong with it. Returns FALSE. */
@@ -68,13 +71,45 @@ elector_cli_parse_number (const char *option, const char *text, guint64 minimum,
          || elector_cli_blame (option, error);
 }
 
+/* Whether a word names a file or a bundled scenario. */
+static gboolean
+is_scenario (const char *name)
+{
+  g_autoptr (GFile) file = g_file_new_for_commandline_arg (name);
+  g_autoptr (GFile) known = elector_library_find (name);
+
+  return known != NULL || g_file_query_exists (file, NULL);
+}
+
 static ElectorBranches *
 load (const char *name, GError **error)
 {
   g_autoptr (GFile) file = g_file_new_for_commandline_arg (name);
   g_autoptr (GFile) known = elector_library_find (name);
+  g_auto (GStrv) ids = NULL;
 
-  return elector_run_file_load (known != NULL && !g_file_query_exists (file, NULL) ? known : file, error);
+  if (is_scenario (name) || strpbrk (name, "./") != NULL)
+    return elector_run_file_load (known != NULL && !g_file_query_exists (file, NULL) ? known : file, error);
+  ids = elector_library_list ();
+  elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("there is no file or scenario “%s” (see “elector-cli list”)"), name);
+  elector_spelling_suggest (error, name, (const char *const *) ids);
+  return NULL;
+}
+
+/* Refuses more than one scenario, and what is left over from a value with spaces and without quotes. */
+static gboolean
+check_rest (const ElectorCliScenario *options, GError **error)
+{
+  gboolean has_strays = options->rest[1] != NULL;
+
+  for (guint i = 0; options->faults != NULL && options->faults[i] != NULL; i++)
+    has_strays |= strchr (options->faults[i], ' ') == NULL;
+  for (guint i = 0; has_strays && options->rest[i] != NULL; i++)
+    if (!is_scenario (options->rest[i]))
+      return elector_cli_words_refuse_stray (options->rest[i], error);
+  return options->rest[1] == NULL
+         || elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("stray word “%s”: only one scenario can be run at a time"),
+                            options->rest[1]);
 }
 
 /* The run of the branch that is asked for. Borrowed, or NULL. */
@@ -116,8 +151,8 @@ begin_parts (const ElectorCliScenario *options, ElectorScenarioParts *parts, Ele
       elector_scenario_parts_init (parts, elector_registry_get_protocol (0), ELECTOR_STANDARD_NODES);
       return TRUE;
     }
-  if (options->rest[1] != NULL)
-    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("only one scenario can be run at a time"));
+  if (!check_rest (options, error))
+    return FALSE;
   branches = load (options->rest[0], error);
   chosen = branches != NULL ? choose_branch (options, branches, error) : NULL;
   if (chosen == NULL || !check_changes (options, chosen, error))
@@ -135,9 +170,9 @@ apply_algorithm (const ElectorCliScenario *options, ElectorScenarioParts *parts,
 
   if (options->algorithm == NULL)
     return TRUE;
-  protocol = elector_registry_find_protocol (options->algorithm);
+  protocol = elector_names_find_protocol (options->algorithm, error);
   if (protocol == NULL)
-    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("there is no algorithm “%s”"), options->algorithm);
+    return FALSE;
   if (protocol != parts->config.protocol)
     elector_config_init (&parts->config, protocol, parts->config.n_nodes);
   return TRUE;
@@ -146,7 +181,8 @@ apply_algorithm (const ElectorCliScenario *options, ElectorScenarioParts *parts,
 static gboolean
 apply_setting (ElectorScenarioParts *parts, const char *setting, GError **error)
 {
-  g_auto (GStrv) words = g_strsplit (setting, "=", 2);
+  g_autofree char *plain = elector_spelling_normalize (setting);
+  g_auto (GStrv) words = g_strsplit (plain, "=", 2);
 
   if (words[0] != NULL && words[1] != NULL)
     return elector_scenario_parts_set (parts, words[0], words[1], error);

@@ -3,7 +3,13 @@
 #include "cli/cli.h"
 
 #include "base/error.h"
+#include "base/escape.h"
+#include "base/spelling.h"
 #include "base/units.h"
+#include "cli/cli-complete.h"
+#include "cli/cli-list.h"
+#include "cli/cli-terminal.h"
+#include "cli/cli-words.h"
 #include "protocols/registry.h"
 #include "run/elector-library.h"
 
@@ -41,21 +47,34 @@ print_scenarios (void)
       g_autoptr (GError) error = NULL;
       g_autoptr (ElectorScenario) scenario = elector_library_load (ids[i], &error);
       const char *title = scenario != NULL ? elector_scenario_get_title (scenario) : NULL;
+      g_autofree char *line = elector_escape_terminal (error != NULL ? error->message : title != NULL ? title : "");
 
-      g_print ("  %-22s %s\n", ids[i], error != NULL ? error->message : title != NULL ? title : "");
+      g_print ("  %-22s %s\n", ids[i], line);
     }
 }
 
 static int
 list (int argc, char **argv, GError **error)
 {
-  const GOptionEntry entries[] = { G_OPTION_ENTRY_NULL };
+  g_autofree char *format_text = NULL;
+  const GOptionEntry entries[] = {
+    { "format", 0, 0, G_OPTION_ARG_STRING, &format_text, N_("“text” or “json” (text)"), N_("FORMAT") },
+    G_OPTION_ENTRY_NULL
+  };
+  ElectorCliFormat format;
 
   if (!elector_cli_parse (&argc, &argv, entries, NULL, NULL,
                           _("Lists algorithms, rule switches, parameters and scenarios."), error))
     return ELECTOR_CLI_USAGE;
   if (argc > 1)
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("“list” takes nothing after it"));
+  if (!elector_cli_parse_format (format_text, FALSE, &format, error))
+    return ELECTOR_CLI_USAGE;
+  if (format == ELECTOR_CLI_JSON)
+    {
+      elector_cli_print_list_json ();
+      return ELECTOR_CLI_OK;
+    }
 
   g_print ("%s\n\n", _("Algorithms"));
   for (guint i = 0; i < elector_registry_get_n_protocols (); i++)
@@ -94,14 +113,16 @@ print_help (void)
   g_print (_("Usage: elector-cli COMMAND [OPTION…]\n\nCommands:\n"));
   for (gsize i = 0; i < G_N_ELEMENTS (commands); i++)
     g_print ("  %-10s %s\n", commands[i].name, _(commands[i].summary));
-  g_print (_("\n“elector-cli COMMAND --help” tells of a command’s options.\n"));
+  g_print (_("\n“elector-cli help COMMAND” lists the options of a command.\n"));
 }
 
 /* Says what was wrong, on standard error. Returns the exit status for it. */
 static int
 fail (const char *message)
 {
-  g_printerr ("elector-cli: %s\n", message);
+  g_autofree char *line = elector_escape_terminal (message);
+
+  g_printerr ("elector-cli: %s\n", line);
   return ELECTOR_CLI_USAGE;
 }
 
@@ -115,20 +136,82 @@ check_output (void)
   _exit (ELECTOR_CLI_USAGE);
 }
 
+static const Command *
+find_command (const char *name, GError **error)
+{
+  const char *names[G_N_ELEMENTS (commands) + 1] = { NULL };
+
+  for (gsize i = 0; i < G_N_ELEMENTS (commands); i++)
+    {
+      if (strcmp (commands[i].name, name) == 0)
+        return &commands[i];
+      names[i] = commands[i].name;
+    }
+  elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("there is no command “%s” (see “elector-cli --help”)"), name);
+  elector_spelling_suggest (error, name, names);
+  return NULL;
+}
+
+/* argv begins with the name of the command. */
+static int
+run_command (int argc, char **argv)
+{
+  g_autoptr (GError) error = NULL;
+  const Command *command = find_command (argv[0], &error);
+  g_autofree char *program = g_strconcat ("elector-cli ", argv[0], NULL);
+  int status;
+
+  if (command == NULL)
+    return fail (error->message);
+  g_set_prgname (program); /* for the usage line */
+  status = command->run (argc, argv, &error);
+  return error == NULL ? status : fail (error->message);
+}
+
+/* Prints the candidates for the last of the words; see cli-complete.h. */
+static void
+complete (int n_words, char **words)
+{
+  const Command *command = n_words > 1 ? find_command (words[0], NULL) : NULL;
+
+  if (command != NULL)
+    {
+      elector_cli_words_set_completing ();
+      command->run (n_words, words, NULL);
+    }
+  else if (n_words == 1 || (n_words == 2 && strcmp (words[0], "help") == 0))
+    for (gsize i = 0; i < G_N_ELEMENTS (commands); i++)
+      elector_cli_complete_offer (words[n_words - 1], commands[i].name, _(commands[i].summary));
+  if (n_words != 1)
+    return;
+  elector_cli_complete_offer (words[0], "help", _("list the options of a command"));
+  if (words[0][0] != '-')
+    return;
+  elector_cli_complete_offer (words[0], "--help", NULL);
+  elector_cli_complete_offer (words[0], "--version", NULL);
+}
+
 int
 main (int argc, char **argv)
 {
   const char *name = argc > 1 ? argv[1] : NULL;
-  g_autoptr (GError) error = NULL;
 
   setlocale (LC_ALL, "");
   bindtextdomain (GETTEXT_PACKAGE, ELECTOR_LOCALEDIR);
   bind_textdomain_codeset (GETTEXT_PACKAGE, "UTF-8");
   textdomain (GETTEXT_PACKAGE);
+  elector_cli_guard_terminal ();
   atexit (check_output);
 
   if (name == NULL)
     return fail (_("say what to do: try “elector-cli --help”"));
+  if (strcmp (name, "--complete") == 0)
+    {
+      complete (argc - 2, argv + 2);
+      return ELECTOR_CLI_OK;
+    }
+  if (strcmp (name, "help") == 0 && argc > 2 && argv[2][0] != '-' && strcmp (argv[2], "help") != 0)
+    return run_command (2, (char *[]) { argv[2], (char[]) { "--help" }, NULL });
   if (strcmp (name, "--help") == 0 || strcmp (name, "-h") == 0 || strcmp (name, "help") == 0)
     {
       print_help ();
@@ -139,13 +222,5 @@ main (int argc, char **argv)
       g_print ("elector-cli %s\n", ELECTOR_VERSION);
       return ELECTOR_CLI_OK;
     }
-  for (gsize i = 0; i < G_N_ELEMENTS (commands); i++)
-    if (strcmp (commands[i].name, name) == 0)
-      {
-        int status = commands[i].run (argc - 1, argv + 1, &error);
-
-        return error == NULL ? status : fail (error->message);
-      }
-  elector_refuse (&error, ELECTOR_ERROR_SYNTAX, _("there is no command “%s”: try “elector-cli --help”"), name);
-  return fail (error->message);
+  return run_command (argc - 1, argv + 1);
 }

@@ -1,14 +1,18 @@
 cli_sources = files(
   'cli-check.c',
+  'cli-complete.c',
   'cli-diagnosis-json.c',
   'cli-draw.c',
   'cli-experiment.c',
   'cli-import.c',
   'cli-json.c',
+  'cli-list.c',
   'cli-print.c',
   'cli-run.c',
   'cli-scenario.c',
   'cli-setting.c',
+  'cli-terminal.c',
+  'cli-words.c',
   'main.c',
 )
 

@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Shell completion. The scripts in data/completion call "elector-cli --complete WORD…" with the words after the
+ * program's name, up to the one at the cursor, which may be empty. Each line of the answer is a replacement for that
+ * word, a tab and a description; the line ":files" asks the shell to offer file names too.
+ *
+ * Options come from the GOptionEntry tables that the commands parse with, so a new option needs no change here. */
+
+#pragma once
+
+#include <glib.h>
+
+void elector_cli_complete_offer (const char *word, const char *candidate, const char *description);
+void elector_cli_complete_options (const GOptionEntry *const *tables, char **words);
