@@ -43,6 +43,7 @@
     <file alias="lab.css">lab/lab.css</file>
     <file alias="learn.css">learn/learn.css</file>
     <file alias="lesson.css">learn/lesson.css</file>
+    <file alias="logs.css">logs/logs.css</file>
     <file>panels.css</file>
     <file alias="showdown.css">showdown/showdown.css</file>
     <file alias="stage.css">stage/stage.css</file>
