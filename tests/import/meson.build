@@ -3,6 +3,7 @@ subdir('lines')
 foreach name : [
   'log-format',
   'log-line',
+  'log-system',
 ]
   test(name,
     executable('test-' + name, 'test-@0@.c'.format(name),

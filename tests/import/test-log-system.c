@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
+#include "import/fact-reader.h"
 #include "import/lines/log-entry.h"
 #include "import/log-match.h"
+#include "import/membership.h"
 #include "run/elector-library.h"
 
 #include <glib/gstdio.h>
@@ -289,6 +291,56 @@ test_lines (void)
     }
 }
 
+/* Imports a log of one cluster, and counts the facts of a kind that have all these flags. */
+static guint
+count_facts (const char *log, ElectorFactKind kind, guint flags)
+{
+  g_autoptr (GPtrArray) systems = elector_log_systems_load (NULL, NULL);
+  g_autoptr (GInputStream) stream = g_memory_input_stream_new_from_data (log, -1, NULL);
+  const ElectorLogInput input = { .name = "n1.log", .stream = stream };
+  g_autoptr (GPtrArray) clusters = NULL;
+  g_autoptr (GPtrArray) facts = NULL;
+  ElectorLogContents contents;
+  guint count = 0;
+
+  elector_log_contents_init (&contents);
+  g_assert_true (elector_facts_read (&contents, systems, &input, 1, NULL, NULL, NULL, NULL));
+  clusters = elector_clusters_form (&contents, systems, NULL);
+  g_assert_cmpuint (clusters->len, ==, 1);
+  facts = elector_cluster_merge_facts (clusters->pdata[0], 1u << kind);
+  for (guint i = 0; i < facts->len; i++)
+    count += (((const ElectorFact *) facts->pdata[i])->flags & flags) == flags;
+  elector_log_contents_clear (&contents);
+  return count;
+}
+
+#define MANAGER_STOPS \
+  "2026-12-26T01:00:00.000Z INFO successfully acquired lease shop/operator\n" \
+  "2026-12-26T02:00:00.000Z INFO Stopping and waiting for non leader election runnables\n"
+
+static void
+test_tentative_signal (void)
+{
+  g_assert_cmpuint (count_facts (MANAGER_STOPS, ELECTOR_FACT_SIGNAL, 0), ==, 1);
+  g_assert_cmpuint (
+      count_facts (MANAGER_STOPS "2026-12-26T02:00:00.100Z ERROR problem running manager\n", ELECTOR_FACT_SIGNAL, 0),
+      ==, 0);
+}
+
+#define CHANNEL_FAILS \
+  "2026-12-26 03:12:59,065 [myid:1] - WARN - Cannot open channel to 3 at election address /192.0.2.3:3888\n"
+#define REFUSAL "java.net.ConnectException: Connection refused\n"
+
+static void
+test_continuation (void)
+{
+  g_assert_cmpuint (count_facts (CHANNEL_FAILS REFUSAL, ELECTOR_FACT_SILENT, ELECTOR_FACT_IS_REFUSED), ==, 1);
+  g_assert_cmpuint (count_facts (CHANNEL_FAILS
+                                 "2026-12-26 03:12:59,066 [myid:1] - WARN - Unexpected exception\n" REFUSAL,
+                                 ELECTOR_FACT_SILENT, ELECTOR_FACT_IS_REFUSED),
+                    ==, 0);
+}
+
 static void
 test_released_formats (void)
 {
@@ -353,6 +405,8 @@ main (int argc, char **argv)
   g_test_add_func ("/log-system/systems-are-distinct", test_systems_are_distinct);
   g_test_add_func ("/log-system/literals", test_literals);
   g_test_add_func ("/log-system/lines", test_lines);
+  g_test_add_func ("/log-system/tentative-signal", test_tentative_signal);
+  g_test_add_func ("/log-system/continuation", test_continuation);
   g_test_add_func ("/log-system/released-formats", test_released_formats);
   g_test_add_func ("/log-system/faulty-files", test_faulty_files);
   return g_test_run ();
