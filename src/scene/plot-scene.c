@@ -9,6 +9,9 @@
 #define DIGITS_BETWEEN_TICKS 9.0
 #define LINES_BETWEEN_TICKS 1.9
 
+/* On a logarithmic axis of counts, 0 stands where this value would. */
+#define ZERO_PLACE 0.4
+
 #define GAP 8.0
 #define AREA_MIN 20.0
 
@@ -191,15 +194,21 @@ scale_linear (ElectorPlotAxis *self, guint n_max)
     add_tick (self, self->low + i * step);
 }
 
-/* Chooses the ends of an axis, and at most about n_max ticks. */
+/* Chooses the ends of an axis, and at most about n_max ticks. counts: a value of 0 does not keep it linear. */
 static void
-scale_axis (ElectorPlotAxis *self, guint n_max)
+scale_axis (ElectorPlotAxis *self, guint n_max, gboolean counts)
 {
   g_array_set_size (self->ticks, 0);
   if (self->low > self->high) /* no data */
     {
       self->low = 0;
       self->high = 1;
+    }
+  self->has_zero = counts && self->low == 0 && self->high > ELECTOR_PLOT_LOG_FACTOR;
+  if (self->has_zero)
+    {
+      self->low = 1;
+      add_tick (self, 0);
     }
   self->is_log = self->unit != ELECTOR_PLOT_SHARE && self->low > 0 && self->high / self->low > ELECTOR_PLOT_LOG_FACTOR;
   if (self->is_log)
@@ -257,15 +266,18 @@ elector_plot_scene_place (ElectorPlotScene *self, double width, double height, d
   if (self->y.unit == ELECTOR_PLOT_ROW)
     scale_rows (self);
   else
-    scale_axis (&self->y, (guint) (self->height / (LINES_BETWEEN_TICKS * line_height)));
+    scale_axis (&self->y, (guint) (self->height / (LINES_BETWEEN_TICKS * line_height)),
+                self->y.unit == ELECTOR_PLOT_NUMBER && self->curves->len > 1);
   self->left = get_label_width (self, digit_width) + 2 * GAP;
   self->width = MAX (width - self->left - legend_width - 2 * GAP, AREA_MIN);
-  scale_axis (&self->x, (guint) (self->width / (DIGITS_BETWEEN_TICKS * digit_width)));
+  scale_axis (&self->x, (guint) (self->width / (DIGITS_BETWEEN_TICKS * digit_width)), FALSE);
 }
 
 static double
 get_share (const ElectorPlotAxis *self, double value)
 {
+  if (self->has_zero)
+    return log (MAX (value, ZERO_PLACE) / ZERO_PLACE) / log (self->high / ZERO_PLACE);
   if (self->is_log)
     return log (MAX (value, self->low) / self->low) / log (self->high / self->low);
   return (value - self->low) / (self->high - self->low);

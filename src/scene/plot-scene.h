@@ -28,6 +28,7 @@ typedef struct
   double low;
   double high;
   gboolean is_log;
+  gboolean has_zero; /* a logarithmic axis of counts: 0 has a tick of its own, below low */
   GArray *ticks; /* of double, ascending, low .. high */
 } ElectorPlotAxis;
 

@@ -172,6 +172,24 @@ test_degenerate (void)
   g_assert_false (elector_plot_scene_find (scene, 0, 0, 1e9, &pick));
 }
 
+/* A curve of zeros does not let a large curve flatten the others. */
+static void
+test_zero (void)
+{
+  static const double counts[] = { 0, 50, 200, 11000 };
+  g_autoptr (ElectorPlotScene) scene = elector_plot_scene_new ("x", ELECTOR_PLOT_NUMBER, "y", ELECTOR_PLOT_NUMBER);
+
+  for (guint i = 0; i < G_N_ELEMENTS (counts); i++)
+    g_array_append_vals (elector_plot_scene_add_curve (scene, "curve")->dots, &(ElectorPlotDot) { 1, counts[i] }, 1);
+  elector_plot_scene_place (scene, 600, 400, 0, 8, 16);
+  for (guint i = 1; i < G_N_ELEMENTS (counts); i++)
+    g_assert_cmpfloat (elector_plot_scene_get_y (scene, counts[i - 1]) - elector_plot_scene_get_y (scene, counts[i]), >,
+                       30);
+  g_assert_cmpfloat (g_array_index (scene->y.ticks, double, 0), ==, 0);
+  g_assert_cmpfloat_with_epsilon (elector_plot_scene_get_y (scene, 0), scene->top + scene->height, 0.01);
+  g_assert_cmpfloat (elector_plot_scene_get_y (scene, 1), <, elector_plot_scene_get_y (scene, 0) - 16);
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -181,5 +199,6 @@ main (int argc, char *argv[])
   g_test_add_func ("/plot-scene/find", test_find);
   g_test_add_func ("/plot-scene/move", test_move);
   g_test_add_func ("/plot-scene/degenerate", test_degenerate);
+  g_test_add_func ("/plot-scene/zero", test_zero);
   return g_test_run ();
 }
