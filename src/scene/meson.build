@@ -9,6 +9,7 @@ scene_sources = files(
   'pen.c',
   'plot-paint.c',
   'plot-scene.c',
+  'resource-scene.c',
   'results-plot.c',
   'signs.c',
   'stage-labels.c',

@@ -2,6 +2,7 @@
 
 #include "elector-stage.h"
 
+#include "scene/resource-scene.h"
 #include "scene/stage-paint.h"
 #include "session/fault-tools.h"
 #include "ui/compat.h"
@@ -54,6 +55,7 @@ struct _ElectorStage
   GskRenderNode *links;    /* a picture of them, or NULL */
   guint links_hash;        /* of the network that it shows */
   ElectorStagePointer pointer;
+  gboolean has_resource; /* the shared resource is drawn below the scene */
 };
 
 G_DEFINE_FINAL_TYPE (ElectorStage, elector_stage, ELECTOR_TYPE_VIEW)
@@ -349,6 +351,16 @@ announce (ElectorStage *self, ElectorSimulation *simulation)
   self->answer = g_steal_pointer (&answer);
 }
 
+/* The resource is shown once a client writes, unless the stage is one of several or has no room for it. */
+static gboolean
+shows_resource (ElectorStage *self, int height)
+{
+  const ElectorStateClient *client = &elector_simulation_get_state (self->simulation)->client;
+
+  return (client->interval > 0 || client->asked > 0) && self->first == NULL
+         && height >= MIN_HEIGHT + ELECTOR_RESOURCE_HEIGHT;
+}
+
 static void
 elector_stage_update (ElectorView *view, ElectorSimulation *simulation)
 {
@@ -358,6 +370,8 @@ elector_stage_update (ElectorView *view, ElectorSimulation *simulation)
   update_actions (self);
   update_pictures (self);
   announce (self, simulation);
+  if (self->has_resource != shows_resource (self, gtk_widget_get_height (GTK_WIDGET (self))))
+    gtk_widget_queue_allocate (GTK_WIDGET (self));
   gtk_widget_queue_draw (GTK_WIDGET (self));
 }
 
@@ -445,6 +459,9 @@ elector_stage_size_allocate (GtkWidget *widget, int width, int height, int basel
   label = elector_stage_measure_label (elector_view_get_pen (self, NULL),
                                        elector_simulation_get_state (self->simulation)->config,
                                        self->first != NULL); /* beside other algorithms */
+  self->has_resource = shows_resource (self, height);
+  if (self->has_resource)
+    height -= (int) ELECTOR_RESOURCE_HEIGHT;
   if (self->first != NULL && self->first != widget)
     width = gtk_widget_get_width (self->first); /* one pixel more, and all words could be elsewhere */
   if (self->scene.n_nodes != n || self->scene.width != width || self->scene.height != height
@@ -528,6 +545,16 @@ paint_invitation (ElectorStage *self, ElectorPen *pen, const ElectorState *state
 }
 
 static void
+paint_resource (ElectorStage *self, ElectorPen *pen, const ElectorState *state)
+{
+  ElectorResourceScene resource;
+
+  elector_resource_scene_read (&resource, elector_simulation_get_trace (self->simulation),
+                               elector_simulation_get_position (self->simulation));
+  elector_resource_scene_paint (&resource, pen, state->client.lost, self->scene.height, self->scene.width);
+}
+
+static void
 elector_stage_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
 {
   ElectorStage *self = ELECTOR_STAGE (widget);
@@ -549,6 +576,8 @@ elector_stage_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
     return;
   elector_view_get_pen (self, snapshot); /* the nodes were painted with it, too */
   elector_stage_paint_messages (pen, &self->scene, state, get_beat (self), time, !elector_has_motion (widget));
+  if (self->has_resource)
+    paint_resource (self, pen, state);
   paint_invitation (self, pen, state);
   elector_stage_pointer_snapshot_line (&self->pointer, pen);
 }

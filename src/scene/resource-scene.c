@@ -1,0 +1,123 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "scene/resource-scene.h"
+
+#include <glib/gi18n-lib.h>
+#include <math.h>
+
+/* Limits the cost of a frame. Older writes are not shown. */
+#define MAX_RECORDS 20000u
+
+#define MARGIN 16.0
+#define GAP 4.0
+#define PADDING 8.0
+#define LINE_HEIGHT 18.0
+#define BOX_HEIGHT (2 * LINE_HEIGHT + PADDING)
+
+/* Below this width the entries need the room of the heading. */
+#define HEADING_MIN_WIDTH 480.0
+
+static const ElectorInk heading_ink = { 13, TRUE, ELECTOR_COLOR_FOREGROUND, 1 };
+static const ElectorInk write_ink = { 12, FALSE, ELECTOR_COLOR_FOREGROUND, 1 };
+static const ElectorInk lost_ink = { 12, FALSE, ELECTOR_COLOR_CUT, 1 };
+
+/* Reads the entries as they are after the records before position. */
+void
+elector_resource_scene_read (ElectorResourceScene *self, ElectorTrace *trace, guint position)
+{
+  ElectorResourceEntry newest[ELECTOR_RESOURCE_MAX_ENTRIES];
+  guint first = MAX (elector_trace_get_first (trace), position - MIN (position, MAX_RECORDS));
+  g_autoptr (GHashTable) gone = g_hash_table_new (NULL, NULL);
+  guint n = 0;
+
+  for (guint i = position; i > first && n < ELECTOR_RESOURCE_MAX_ENTRIES; i--)
+    {
+      const ElectorRecord *record = elector_trace_get_record (trace, i - 1);
+
+      if (record->kind != ELECTOR_RECORD_ACCEPT)
+        continue;
+      if (g_hash_table_add (gone, GUINT_TO_POINTER (record->a)))
+        newest[n++] = (ElectorResourceEntry) { { record->a, record->node }, { record->b, record->peer } };
+      g_hash_table_add (gone, GUINT_TO_POINTER (record->b));
+    }
+  self->n_entries = n;
+  for (guint i = 0; i < n; i++)
+    self->entries[i] = newest[n - 1 - i];
+}
+
+static char *
+format_write (const ElectorResourceWrite *write)
+{
+  /* Translators: the number of a write, and the node that accepted it; keep it short */
+  return g_strdup_printf (_ ("#%u by node %u"), write->number, write->node);
+}
+
+static double
+measure_entries (const ElectorResourceScene *self, ElectorPen *pen)
+{
+  double width = 0;
+
+  for (guint i = 0; i < self->n_entries; i++)
+    {
+      g_autofree char *text = format_write (&self->entries[i].write);
+      g_autofree char *old = format_write (&self->entries[i].overwritten);
+
+      width = fmax (width, elector_pen_measure (pen, text, &write_ink, NULL));
+      width = fmax (width, elector_pen_measure (pen, old, &lost_ink, NULL));
+    }
+  return ceil (width) + 2 * PADDING;
+}
+
+/* An overwritten write is struck out above the one that replaced it. */
+static void
+paint_entry (const ElectorResourceEntry *entry, ElectorPen *pen, double x, double y, double width)
+{
+  gboolean conflicts = entry->overwritten.number != 0;
+  ElectorColor color = conflicts ? ELECTOR_COLOR_CUT : ELECTOR_COLOR_FOREGROUND;
+  g_autofree char *text = format_write (&entry->write);
+  double middle = y + BOX_HEIGHT / 2;
+
+  pen->box (pen, color, 0.07, x, y, width, BOX_HEIGHT, 6, FALSE);
+  pen->box (pen, color, conflicts ? 1 : 0.25, x, y, width, BOX_HEIGHT, 6, TRUE);
+  if (conflicts)
+    {
+      g_autofree char *old = format_write (&entry->overwritten);
+      double line = middle - LINE_HEIGHT / 2;
+      double length = elector_pen_write (pen, old, &lost_ink, x + width / 2, line, 0.5, width);
+
+      elector_pen_fill (pen, ELECTOR_COLOR_CUT, 1, x + (width - length) / 2, elector_pen_snap (pen, line), length, 1);
+      middle += LINE_HEIGHT / 2;
+    }
+  elector_pen_write (pen, text, &write_ink, x + width / 2, middle, 0.5, width);
+}
+
+/* Paints the heading, and returns its width. */
+static double
+paint_heading (ElectorPen *pen, guint n_lost, double y)
+{
+  g_autofree char *lost =
+      g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u write lost", "%u writes lost", n_lost), n_lost);
+  double middle = y + BOX_HEIGHT / 2;
+
+  return fmax (
+      elector_pen_write (pen, _ ("Shared resource"), &heading_ink, MARGIN, middle - LINE_HEIGHT / 2, 0, G_MAXDOUBLE),
+      elector_pen_write (pen, lost, n_lost > 0 ? &lost_ink : &write_ink, MARGIN, middle + LINE_HEIGHT / 2, 0,
+                         G_MAXDOUBLE));
+}
+
+/* Paints as many of the newest entries as fit in a band of ELECTOR_RESOURCE_HEIGHT that begins at y. n_lost counts the
+ * overwritten writes of the whole run. */
+void
+elector_resource_scene_paint (const ElectorResourceScene *self, ElectorPen *pen, guint n_lost, double y, double width)
+{
+  double entry_width = measure_entries (self, pen);
+  double top = y + (ELECTOR_RESOURCE_HEIGHT - BOX_HEIGHT) / 2;
+  double left = MARGIN;
+  guint n;
+
+  if (width >= HEADING_MIN_WIDTH)
+    left += ceil (paint_heading (pen, n_lost, top)) + MARGIN;
+  n = MIN (self->n_entries, (guint) fmax (0, (width - MARGIN - left + GAP) / (entry_width + GAP)));
+  for (guint i = 0; i < n; i++)
+    paint_entry (&self->entries[self->n_entries - n + i], pen, left + i * (entry_width + GAP), top, entry_width);
+}

@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* The shared resource that the client writes to: its newest entries, and the writes that they have overwritten. */
+
+#pragma once
+
+#include "scene/pen.h"
+#include "trace/elector-trace.h"
+
+#define ELECTOR_RESOURCE_HEIGHT 56.0
+#define ELECTOR_RESOURCE_MAX_ENTRIES 12
+
+typedef struct
+{
+  guint32 number;     /* 0: there is no such write */
+  ElectorNodeId node; /* the leader that accepted it */
+} ElectorResourceWrite;
+
+typedef struct
+{
+  ElectorResourceWrite write;
+  ElectorResourceWrite overwritten; /* what the entry held before */
+} ElectorResourceEntry;
+
+typedef struct
+{
+  guint n_entries;
+  ElectorResourceEntry entries[ELECTOR_RESOURCE_MAX_ENTRIES]; /* the most recently written ones, by age */
+} ElectorResourceScene;
+
+void elector_resource_scene_read (ElectorResourceScene *self, ElectorTrace *trace, guint position);
+void elector_resource_scene_paint (const ElectorResourceScene *self, ElectorPen *pen, guint n_lost, double y,
+                                   double width);

@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "scene/resource-scene.h"
+
+#include "run-fixture.h"
+
+/* Writes 1 and 2 reach the only leader. Then both sides of a partition have a leader, and each gets a write. */
+#define SPLIT_BRAIN \
+  "[run]\nalgorithm=bully\nnodes=5\n[faults]\n1=1s write 5\n2=1100ms write 5\n3=2s partition 1,2|3,4,5\n" \
+  "4=4s write 2\n5=5s write 5\n6=6s write 5\n7=7s write 2\n"
+
+static void
+assert_entries (ElectorRun *run, ElectorTime time, const char *expected)
+{
+  ElectorTrace *trace = elector_run_get_trace (run);
+  g_autoptr (GString) text = g_string_new (NULL);
+  ElectorResourceScene scene;
+
+  elector_resource_scene_read (&scene, trace, elector_trace_find_time (trace, time));
+  for (guint i = 0; i < scene.n_entries; i++)
+    {
+      const ElectorResourceEntry *entry = &scene.entries[i];
+
+      g_string_append_printf (text, "[%u by %u", entry->write.number, entry->write.node);
+      if (entry->overwritten.number != 0)
+        g_string_append_printf (text, " over %u by %u", entry->overwritten.number, entry->overwritten.node);
+      g_string_append_c (text, ']');
+    }
+  g_assert_cmpstr (text->str, ==, expected);
+}
+
+static void
+test_conflicts (void)
+{
+  g_autoptr (ElectorScenario) scenario = run_fixture_make (SPLIT_BRAIN);
+  g_autoptr (ElectorRun) run = elector_run_new (scenario);
+
+  elector_run_advance (run, 8 * ELECTOR_SEC);
+  assert_entries (run, 500 * ELECTOR_MSEC, "");
+  assert_entries (run, 4500 * ELECTOR_MSEC, "[1 by 5][2 by 5][3 by 2]");
+  assert_entries (run, 5500 * ELECTOR_MSEC, "[1 by 5][2 by 5][4 by 5 over 3 by 2]");
+  assert_entries (run, 7500 * ELECTOR_MSEC, "[1 by 5][2 by 5][4 by 5 over 3 by 2][6 by 2 over 5 by 5]");
+}
+
+int
+main (int argc, char *argv[])
+{
+  g_test_init (&argc, &argv, NULL);
+  g_test_add_func ("/resource-scene/conflicts", test_conflicts);
+  return g_test_run ();
+}
