@@ -485,14 +485,18 @@ elector_lesson_player_next (ElectorLessonPlayer *self)
   emit_changed (self);
 }
 
-/* To the next step, whatever this one still waits for; at the last step only to its end. */
+/* To the next step, whatever this one still waits for; only to its end if it is the last one, or if the
+ * verdict on the learner's answer has not been shown yet. */
 void
 elector_lesson_player_skip (ElectorLessonPlayer *self)
 {
+  gboolean owes_verdict = self->answer.has_guess && self->state != ELECTOR_LESSON_DONE
+                          && self->state != ELECTOR_LESSON_MISSED;
+
   if (self->lesson == NULL || self->lesson->steps->len == 0)
     return;
   rush (self);
-  if (self->step + 1 < self->lesson->steps->len)
+  if (!owes_verdict && self->step + 1 < self->lesson->steps->len)
     elector_lesson_player_next (self);
   else
     emit_changed (self);

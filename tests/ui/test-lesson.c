@@ -3,6 +3,7 @@
 /* Lessons in the window: the bar, its questions, the spotlight, and how far one is. */
 
 #include "protocols/registry.h"
+#include "scene/resource-scene.h"
 #include "ui/code/elector-code-buffer.h"
 #include "ui/elector-window.h"
 #include "ui/learn/elector-learn-page.h"
@@ -304,6 +305,7 @@ test_progress (void)
   for (guint i = 0; i < 6; i++)
     g_assert_true (gtk_widget_activate_action (self.bar, "lesson.skip", NULL));
   g_assert_cmpstr (get_text (&self, "status"), ==, "0 of 3 right at the first try");
+  g_assert_true (is_on_learn_page ("0 of 3 right")); /* done, however the learner leaves it */
   elector_lesson_bar_focus (ELECTOR_LESSON_BAR (self.bar));
   g_assert_cmpstr (gtk_button_get_label (GTK_BUTTON (get_focus (&self))), ==, "_Next lesson");
   press_enter (&self);
@@ -407,6 +409,80 @@ test_stage (void)
   ui_fixture_close (GTK_WINDOW (window));
 }
 
+static void
+test_skip_shows_verdict (void)
+{
+  Fixture self;
+
+  init (&self, "split-brain-and-terms");
+  ui_fixture_act (self.bar, "lesson.skip");
+  g_assert_true (gtk_widget_activate_action (self.bar, "lesson.answer", "u", 0));
+  ui_fixture_act (self.bar, "lesson.skip");
+  g_assert_true (g_str_has_suffix (get_text (&self, "title"), "step 2 of 10"));
+  g_assert_true (g_str_has_prefix (get_text (&self, "status"), "Not quite."));
+  ui_fixture_act (self.bar, "lesson.skip");
+  g_assert_true (g_str_has_suffix (get_text (&self, "title"), "step 3 of 10"));
+  ui_fixture_close (GTK_WINDOW (self.window));
+}
+
+/* The explanation of the line that a step is about can be read to its end without scrolling. */
+static void
+test_explanations (void)
+{
+  static const char *const lessons[] = { "bully-step-by-step", "what-breaks-bully", "raft-election" };
+  guint n_seen = 0;
+  GtkWidget *code, *pane;
+  Fixture self;
+
+  init (&self, "why-a-leader");
+  code = ui_fixture_get_child (ui_fixture_find (GTK_WIDGET (self.window), ELECTOR_TYPE_SIDE_PANEL), "code");
+  pane = ui_fixture_get_child (code, "pane");
+  for (guint i = 0; i < G_N_ELEMENTS (lessons); i++)
+    {
+      start (&self, lessons[i]);
+      for (guint step = 0; step < elector_lesson_bar_get_lesson (ELECTOR_LESSON_BAR (self.bar))->steps->len; step++)
+        {
+          graphene_rect_t text;
+
+          elector_simulation_set_playing (self.simulation, FALSE);
+          ui_fixture_wait_frame (self.bar);
+          if (gtk_widget_get_mapped (pane))
+            {
+              g_assert_true (gtk_widget_compute_bounds (ui_fixture_get_child (code, "explanation"), pane, &text));
+              g_test_message ("%s, step %u: %g", lessons[i], step + 1, text.origin.y + text.size.height);
+              g_assert_cmpfloat (text.origin.y + text.size.height, <=, gtk_widget_get_height (pane));
+              n_seen++;
+            }
+          ui_fixture_act (self.bar, "lesson.skip");
+        }
+    }
+  g_assert_cmpuint (n_seen, >=, G_N_ELEMENTS (lessons));
+  ui_fixture_close (GTK_WINDOW (self.window));
+}
+
+/* Where the lesson says that writes are overwritten, the resource shows each leader overwriting the other. */
+static void
+test_conflicting_writes (void)
+{
+  ElectorResourceScene resource;
+  guint writers = 0;
+  Fixture self;
+
+  init (&self, "split-brain-and-terms");
+  ui_fixture_act (self.bar, "lesson.skip");
+  ui_fixture_act (self.bar, "lesson.skip");
+  ui_fixture_act (self.bar, "lesson.show");
+  pass (&self);
+  g_assert_nonnull (strstr (get_text (&self, "status"), "Each leader overwrites"));
+  elector_resource_scene_read (&resource, elector_simulation_get_trace (self.simulation),
+                               elector_simulation_get_position (self.simulation));
+  for (guint i = resource.n_entries - 3; i < resource.n_entries; i++)
+    if (resource.entries[i].overwritten.number != 0)
+      writers |= 1u << resource.entries[i].write.node;
+  g_assert_cmphex (writers, ==, 1u << 2 | 1u << 5);
+  ui_fixture_close (GTK_WINDOW (self.window));
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -421,5 +497,8 @@ main (int argc, char *argv[])
   g_test_add_func ("/lesson/challenge", test_challenge);
   g_test_add_func ("/lesson/small", test_small);
   g_test_add_func ("/lesson/stage", test_stage);
+  g_test_add_func ("/lesson/skip-shows-verdict", test_skip_shows_verdict);
+  g_test_add_func ("/lesson/explanations", test_explanations);
+  g_test_add_func ("/lesson/conflicting-writes", test_conflicting_writes);
   return g_test_run ();
 }

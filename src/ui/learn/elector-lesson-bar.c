@@ -20,7 +20,6 @@ struct _ElectorLessonBar
   ElectorLesson *lesson;       /* as shown last, like the next two; borrowed: only to be compared */
   guint step;
   ElectorLessonState state;
-  guint n_right;               /* questions that were answered right at the first try */
   GtkSpinButton *number;       /* among the answers, borrowed, or NULL */
 
   /* Template children */
@@ -297,11 +296,13 @@ keep_progress (ElectorLessonBar *self)
 
   if (self->lesson->challenge == NULL)
     {
-      guint n_questions;
+      guint n_questions, n_steps = self->lesson->steps->len;
+      guint n_right = elector_lesson_player_count_right (self->player, &n_questions);
+      gboolean is_done = self->step + 1 == n_steps && self->state == ELECTOR_LESSON_DONE;
 
-      self->n_right = elector_lesson_player_count_right (self->player, &n_questions);
       if (is_under_way (self->lesson))
-        elector_lesson_progress_set (elector_settings_get (), self->lesson, (int) self->step);
+        elector_lesson_progress_set (elector_settings_get (), self->lesson,
+                                     (int) (is_done ? n_steps + n_right : self->step));
     }
   else if (self->state == ELECTOR_LESSON_DONE)
     {
@@ -319,9 +320,6 @@ finished_cb (ElectorLessonBar *self, ElectorLesson *lesson)
   g_autoptr (ElectorLesson) next = elector_lesson_load_next (lesson);
   gboolean compares = lesson->challenge == NULL && lesson->id != NULL;
 
-  if (is_under_way (lesson))
-    elector_lesson_progress_set (elector_settings_get (), lesson,
-                                 (int) (lesson->steps->len + self->n_right));
   gtk_widget_activate_action (GTK_WIDGET (self), next != NULL ? "win.start-lesson" : "win.show-page", "s",
                               next != NULL ? next->id
                               : compares   ? "showdown"
