@@ -18,13 +18,27 @@ typedef struct
 } Fixture;
 
 static Fixture *
-fixture_new (const char *scenario, ElectorTime time)
+fixture_new_unzoomed (const char *scenario, ElectorTime time)
 {
   Fixture *self = g_new0 (Fixture, 1);
 
   self->simulation = ui_fixture_simulate (scenario, time);
   self->timeline = g_object_new (ELECTOR_TYPE_TIMELINE, "simulation", self->simulation, NULL);
   self->window = ui_fixture_show (self->timeline, WIDTH, HEIGHT);
+  ui_fixture_wait_frame (self->timeline);
+  return self;
+}
+
+/* With more than a second in view. */
+static Fixture *
+fixture_new (const char *scenario, ElectorTime time)
+{
+  Fixture *self = fixture_new_unzoomed (scenario, 0);
+
+  for (guint i = 0; i < 3; i++)
+    ui_fixture_act (self->timeline, "timeline.zoom-out");
+  if (time > 0)
+    elector_simulation_seek_time (self->simulation, time);
   ui_fixture_wait_frame (self->timeline);
   return self;
 }
@@ -387,6 +401,24 @@ test_accessible (void)
   g_assert_true (gtk_widget_get_focusable (self->timeline));
 }
 
+/* The messages of an election are apart until the user chooses a scale, which then stays. */
+static void
+test_scale (void)
+{
+  g_autoptr (Fixture) self = fixture_new_unzoomed (SYSTEM, ELECTOR_SEC);
+  g_autoptr (ElectorScenario) fast = run_fixture_make ("[network]\ndelay=2ms\n");
+  g_autoptr (ElectorScenario) slow = run_fixture_make (SYSTEM);
+  double chosen;
+
+  g_assert_cmpfloat_with_epsilon (40 * ELECTOR_MSEC / get_scene (self)->usec_per_pixel, 110, 1);
+  elector_simulation_set_scenario (self->simulation, fast);
+  g_assert_cmpfloat_with_epsilon (2 * ELECTOR_MSEC / get_scene (self)->usec_per_pixel, 110, 1);
+  g_assert_true (gtk_widget_activate_action (self->timeline, "timeline.zoom-out", NULL));
+  chosen = get_scene (self)->usec_per_pixel;
+  elector_simulation_set_scenario (self->simulation, slow);
+  g_assert_cmpfloat (get_scene (self)->usec_per_pixel, ==, chosen);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -405,5 +437,6 @@ main (int argc, char **argv)
   g_test_add_func ("/timeline/hover", test_hover);
   g_test_add_func ("/timeline/nodes", test_nodes);
   g_test_add_func ("/timeline/accessible", test_accessible);
+  g_test_add_func ("/timeline/scale", test_scale);
   return g_test_run ();
 }

@@ -26,6 +26,9 @@
 /* The opacity of the other messages then. */
 #define PALE 0.22
 
+/* Until the user zooms, a message of average delay spans this many pixels, so that those of an election stay apart. */
+#define FLIGHT_WIDTH 110.0
+
 typedef enum
 {
   DRAG_NOTHING,
@@ -42,6 +45,7 @@ struct _ElectorTimeline
 
   ElectorTimelineScene scene;
   guint read_length;  /* of the trace when it was read last; 0: another part of it is in view since */
+  gboolean zoomed;    /* the user has chosen the scale */
   gboolean following; /* the cursor is kept in view while time runs on */
 
   Drag drag;          /* what a press would drag, or drags */
@@ -206,11 +210,22 @@ playing_cb (ElectorTimeline *self)
   self->following = TRUE;
 }
 
+/* Chooses the scale by the delay of the scenario's network. A recorded run has none. */
+static void
+choose_scale (ElectorTimeline *self)
+{
+  ElectorRange delay = elector_scenario_get_network (elector_simulation_get_scenario (self->simulation))->delay;
+
+  if (!self->zoomed && delay.high > 0 && !elector_run_is_recorded (elector_simulation_get_run (self->simulation)))
+    self->scene.usec_per_pixel = (double) (delay.low + delay.high) / 2 / FLIGHT_WIDTH;
+}
+
 static void
 trace_cb (ElectorTimeline *self)
 {
   g_array_set_size (self->related, 0);
   elector_timeline_scene_forget (&self->scene);
+  choose_scale (self);
   self->read_length = 0;
   self->told_time = -1;
   self->scene.end = elector_trace_get_end (get_trace (self))->time;
@@ -361,6 +376,7 @@ scroll_cb (ElectorTimeline *self, double dx, double dy, GtkEventControllerScroll
 {
   GdkModifierType state = gtk_event_controller_get_current_event_state (GTK_EVENT_CONTROLLER (controller));
 
+  self->zoomed |= (state & GDK_CONTROL_MASK) != 0;
   if ((state & GDK_CONTROL_MASK) != 0)
     elector_timeline_scene_zoom (&self->scene, self->pointer_x, pow (WHEEL_ZOOM, -dy));
   else
@@ -384,6 +400,7 @@ pinch_cb (ElectorTimeline *self, double scale, GtkGesture *gesture)
     return;
   elector_timeline_scene_zoom (&self->scene, x, scale / self->pinch_scale);
   self->pinch_scale = scale;
+  self->zoomed = TRUE;
   view_changed (self);
 }
 
@@ -448,6 +465,7 @@ zoom_action (GtkWidget *widget, const char *name, GVariant *parameter)
   if (x < self->scene.left || x > self->scene.width)
     x = (self->scene.left + self->scene.width) / 2;
   elector_timeline_scene_zoom (&self->scene, x, g_str_equal (name, "timeline.zoom-in") ? ZOOM_STEP : 1 / ZOOM_STEP);
+  self->zoomed = TRUE;
   view_changed (self);
 }
 
@@ -459,6 +477,7 @@ fit_action (GtkWidget *widget, const char *name, GVariant *parameter)
   if (self->simulation == NULL)
     return;
   elector_timeline_scene_fit (&self->scene, elector_trace_get_end (get_trace (self))->time);
+  self->zoomed = TRUE;
   view_changed (self);
 }
 
