@@ -2,12 +2,19 @@
 
 #include "elector-export-dialog.h"
 
+#include "base/units.h"
 #include "export/export.h"
+#include "export/paper-run.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 #include "save.h"
 
 #include <glib/gi18n.h>
+
+/* Of a time span with more key events, only these and the ones that are chosen by default are listed. */
+#define MAX_LISTED_EVENTS 200
+
+#define NUMBER_KEY "elector-event-number"
 
 /* What a picture or a text is about. */
 typedef enum
@@ -27,6 +34,7 @@ struct _ElectorExportDialog
   ElectorShowdownShot *shot; /* in place of these two: a showdown is exported */
   ElectorTime time;
   ElectorTime end;
+  guint n_events; /* key events in the chosen time span */
   ElectorTime seen_since; /* not before seen_until: nothing is seen */
   ElectorTime seen_until;
 
@@ -35,6 +43,9 @@ struct _ElectorExportDialog
   GtkStringList *showdown_subjects;
   AdwComboRow *format;
   AdwComboRow *stretch;
+  AdwComboRow *sheet;
+  AdwExpanderRow *events_row;
+  GtkBox *events; /* a check button for each key event */
   AdwActionRow *all_row;
   GtkSwitch *all;
 };
@@ -76,7 +87,88 @@ set_times (ElectorExportDialog *self, ElectorExport *export)
     }
 }
 
+static gboolean
+shows_events (ElectorExportDialog *self)
+{
+  return get_subject (self) == ELECTOR_EXPORT_STRIP || get_subject (self) == ELECTOR_EXPORT_PAGE;
+}
+
+/* Returns the numbers of the key events that are checked. */
+static GArray *
+get_events (ElectorExportDialog *self)
+{
+  GArray *numbers = g_array_new (FALSE, FALSE, sizeof (guint));
+
+  for (GtkWidget *check = gtk_widget_get_first_child (GTK_WIDGET (self->events)); check != NULL;
+       check = gtk_widget_get_next_sibling (check))
+    {
+      guint number = GPOINTER_TO_UINT (g_object_get_data (G_OBJECT (check), NUMBER_KEY));
+
+      if (gtk_check_button_get_active (GTK_CHECK_BUTTON (check)))
+        g_array_append_val (numbers, number);
+    }
+  return numbers;
+}
+
 /* --- What can be had --- */
+
+static void
+count_events (ElectorExportDialog *self)
+{
+  g_autoptr (GArray) numbers = get_events (self);
+  gboolean too_many = numbers->len > ELECTOR_HAND_OUT_PAGE_MAX;
+  g_autofree char *text = too_many ? g_strdup_printf (_("Choose at most %d"), ELECTOR_HAND_OUT_PAGE_MAX)
+                                   : g_strdup_printf (_("%u of %u key events"), numbers->len, self->n_events);
+
+  adw_expander_row_set_subtitle (self->events_row, text);
+  gtk_widget_action_set_enabled (GTK_WIDGET (self), "export.choose-file",
+                                 !shows_events (self) || (numbers->len > 0 && !too_many));
+}
+
+static void
+add_event (ElectorExportDialog *self, const ElectorBeat *beat, guint number, gboolean chosen)
+{
+  const ElectorConfig *config = elector_trace_get_config (self->trace);
+  g_autofree char *time = elector_config_format_seconds (config, beat->time);
+  g_autofree char *text = g_strdup_printf ("%s · %s", time, elector_beat_get_sentence (beat, config));
+  GtkWidget *label = g_object_new (GTK_TYPE_LABEL, "label", text, "wrap", TRUE, "xalign", 0.0, "max-width-chars", 1,
+                                   "hexpand", TRUE, "margin-start", 6, NULL);
+  GtkWidget *check = g_object_new (GTK_TYPE_CHECK_BUTTON, "child", label, "active", chosen, NULL);
+
+  gtk_accessible_update_property (GTK_ACCESSIBLE (check), GTK_ACCESSIBLE_PROPERTY_LABEL, text, -1);
+  g_object_set_data (G_OBJECT (check), NUMBER_KEY, GUINT_TO_POINTER (number));
+  g_signal_connect_object (check, "toggled", G_CALLBACK (count_events), self, G_CONNECT_SWAPPED);
+  gtk_box_append (self->events, check);
+}
+
+/* Lists the key events of the chosen time span, with the most decisive ones checked. */
+static void
+list_events (ElectorExportDialog *self)
+{
+  guint max = get_subject (self) == ELECTOR_EXPORT_STRIP ? ELECTOR_HAND_OUT_STRIP_MAX : ELECTOR_HAND_OUT_PAGE_MAX;
+  ElectorExport span = { 0 };
+  ElectorHandOut story;
+  guint first;
+
+  elector_children_remove (self->events);
+  if (shows_events (self))
+    {
+      set_times (self, &span);
+      self->n_events = elector_hand_out_find_beats (self->trace, span.since, span.until, &first);
+      elector_hand_out_init (&story, elector_run_get_scenario (self->run), self->trace, span.since, span.until, max,
+                             NULL);
+      for (guint i = 0, next = 0; i < self->n_events; i++)
+        {
+          gboolean chosen = next < story.n && story.numbers[next] == i + 1;
+
+          next += chosen;
+          if (chosen || i < MAX_LISTED_EVENTS)
+            add_event (self, elector_beats_get (elector_trace_get_beats (self->trace), first + i), i + 1, chosen);
+        }
+      elector_hand_out_clear (&story);
+    }
+  count_events (self);
+}
 
 static void
 format_cb (ElectorExportDialog *self)
@@ -99,6 +191,9 @@ subject_cb (ElectorExportDialog *self)
                           && subject != ELECTOR_EXPORT_MEASURES);
   gtk_widget_set_visible (GTK_WIDGET (self->all_row),
                           subject == ELECTOR_EXPORT_SEQUENCE || subject == ELECTOR_EXPORT_LOG);
+  gtk_widget_set_visible (GTK_WIDGET (self->sheet), subject == ELECTOR_EXPORT_STRIP);
+  gtk_widget_set_visible (GTK_WIDGET (self->events_row), shows_events (self));
+  list_events (self);
   format_cb (self);
 }
 
@@ -108,9 +203,11 @@ subject_cb (ElectorExportDialog *self)
 GBytes *
 elector_export_dialog_make (ElectorExportDialog *self, GError **error)
 {
+  g_autoptr (GArray) events = get_events (self);
   ElectorExport export = { .run = self->run, .trace = self->trace, .shot = self->shot,
                            .subject = get_subject (self), .format = get_format (self),
-                           .all = gtk_switch_get_active (self->all) };
+                           .all = gtk_switch_get_active (self->all),
+                           .sheet = adw_combo_row_get_selected (self->sheet), .events = events };
 
   set_times (self, &export);
   return elector_export_make (&export, error);
@@ -170,8 +267,9 @@ elector_export_dialog_class_init (ElectorExportDialogClass *klass)
   gtk_widget_class_install_action (widget_class, "export.choose-file", NULL, choose_file_action);
   gtk_widget_class_add_binding_action (widget_class, GDK_KEY_Escape, 0, "window.close", NULL);
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-export-dialog.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorExportDialog, subject, showdown_subjects, format, stretch, all_row, all);
-  ELECTOR_BIND_CALLBACKS (widget_class, subject_cb, format_cb);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorExportDialog, subject, showdown_subjects, format, stretch, sheet,
+                         events_row, events, all_row, all);
+  ELECTOR_BIND_CALLBACKS (widget_class, subject_cb, format_cb, list_events);
 }
 
 static void
@@ -179,6 +277,9 @@ present (ElectorExportDialog *self)
 {
   if (self->seen_since >= self->seen_until)
     gtk_string_list_remove (GTK_STRING_LIST (adw_combo_row_get_model (self->stretch)), STRETCH_SEEN);
+  /* A simulation is computed ahead of the cursor, and the user has not seen that part. */
+  if (self->time > 0 && (self->run == NULL || !elector_run_is_recorded (self->run)))
+    adw_combo_row_set_selected (self->stretch, STRETCH_CURSOR);
   if (self->shot != NULL)
     adw_combo_row_set_model (self->subject, G_LIST_MODEL (self->showdown_subjects));
   subject_cb (self);

@@ -114,7 +114,7 @@ test_offers (void)
   g_assert_true (is_offered (self, "all_row"));
 }
 
-/* All, up to the cursor, what the timeline shows; and as it was when the window was opened. */
+/* All, up to the cursor (the default), what the timeline shows; and as it was when the window was opened. */
 static void
 test_times (void)
 {
@@ -122,6 +122,8 @@ test_times (void)
   g_autofree char *all = NULL, *cursor = NULL, *seen = NULL, *later = NULL;
 
   choose (self, "subject", ELECTOR_EXPORT_LOG);
+  g_assert_cmpuint (adw_combo_row_get_selected (ui_fixture_get_child (self->dialog, "stretch")), ==, 1);
+  choose (self, "stretch", 0);
   all = save (self);
   choose (self, "stretch", 1);
   cursor = save (self);
@@ -201,6 +203,44 @@ test_showdown (void)
   g_assert_cmpstr (measures, ==, again);
 }
 
+static guint
+count_matches (const char *text, const char *part)
+{
+  g_auto (GStrv) pieces = g_strsplit (text, part, -1);
+
+  return g_strv_length (pieces) - 1;
+}
+
+/* A strip has a standard size. It and the web page show the checked key events, and say if there are more. */
+static void
+test_key_events (void)
+{
+  g_autoptr (Fixture) self = fixture_new ();
+  g_autofree char *a4 = NULL, *slide = NULL, *all = NULL, *fewer = NULL, *note = NULL;
+  GtkWidget *events = ui_fixture_get_child (self->dialog, "events");
+  guint n;
+
+  choose (self, "subject", ELECTOR_EXPORT_STRIP);
+  choose (self, "stretch", 0);
+  a4 = save (self);
+  g_assert_nonnull (strstr (a4, "viewBox=\"0 0 842 595\""));
+  choose (self, "sheet", ELECTOR_SHEET_SLIDE);
+  slide = save (self);
+  g_assert_nonnull (strstr (slide, "viewBox=\"0 0 960 540\""));
+
+  choose (self, "subject", ELECTOR_EXPORT_PAGE);
+  all = save (self);
+  n = count_matches (all, "<li>");
+  g_assert_cmpuint (n, >, 2);
+  g_assert_null (strstr (all, " key events"));
+  gtk_check_button_set_active (GTK_CHECK_BUTTON (gtk_widget_get_first_child (events)), FALSE);
+  fewer = save (self);
+  note = g_strdup_printf ("%u of %u key events", n - 1, n);
+  g_assert_cmpuint (count_matches (fewer, "<li>"), ==, n - 1);
+  g_assert_nonnull (strstr (fewer, note));
+  g_assert_cmpstr (adw_expander_row_get_subtitle (ui_fixture_get_child (self->dialog, "events_row")), ==, note);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -211,5 +251,6 @@ main (int argc, char **argv)
   g_test_add_func ("/export/recipe", test_recipe);
   g_test_add_func ("/export/heartbeats", test_heartbeats);
   g_test_add_func ("/export/showdown", test_showdown);
+  g_test_add_func ("/export/key-events", test_key_events);
   return g_test_run ();
 }
