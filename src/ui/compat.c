@@ -61,6 +61,84 @@ elector_compat_announce (GtkAccessible *accessible, const char *text)
 #endif
 }
 
+/* A text view that is allocated before GTK's idle handler has measured its text measures it then, and asks for a new
+ * size in the middle of the layout. Ancestors that are being allocated drop that request, but those in between keep
+ * it. From then on they ignore all requests and are not drawn ("Trying to snapshot … without a current allocation").
+ * The view's adjustment changes when that happens, and allocating all its ancestors again clears the request. */
+typedef struct
+{
+  GtkWidget *view;
+  GdkFrameClock *clock;
+  GtkAdjustment *adjustment;
+  guint n_passes; /* of the layout, in this frame */
+  gboolean changed;
+} TextGuard;
+
+/* GDK gives up after four passes of the layout. */
+#define MAX_LAYOUT_PASSES 4
+
+static void
+guard_changed_cb (TextGuard *self)
+{
+  self->changed = TRUE;
+}
+
+static void
+guard_before_paint_cb (TextGuard *self)
+{
+  self->changed = FALSE;
+  self->n_passes = 0;
+}
+
+static void
+guard_reallocate (TextGuard *self)
+{
+  if (!self->changed)
+    return;
+  self->changed = FALSE;
+  for (GtkWidget *widget = gtk_widget_get_parent (self->view); widget != NULL; widget = gtk_widget_get_parent (widget))
+    gtk_widget_queue_allocate (widget);
+}
+
+static void
+guard_layout_cb (TextGuard *self)
+{
+  if (++self->n_passes < MAX_LAYOUT_PASSES)
+    guard_reallocate (self);
+}
+
+static void
+guard_unmap_cb (TextGuard *self)
+{
+  g_signal_handlers_disconnect_by_data (self->view, self);
+  g_signal_handlers_disconnect_by_data (self->clock, self);
+  g_signal_handlers_disconnect_by_data (self->adjustment, self);
+  g_object_unref (self->clock);
+  g_object_unref (self->adjustment);
+  g_free (self);
+}
+
+static gboolean
+guard_text_view_cb (GSignalInvocationHint *hint, guint n_values, const GValue *values, gpointer user_data)
+{
+  GtkWidget *view = g_value_get_object (values);
+  TextGuard *self;
+
+  if (!GTK_IS_TEXT_VIEW (view))
+    return TRUE;
+  self = g_new0 (TextGuard, 1);
+  self->view = view;
+  self->clock = g_object_ref (gtk_widget_get_frame_clock (view));
+  self->adjustment = g_object_ref (gtk_scrollable_get_vadjustment (GTK_SCROLLABLE (view)));
+  g_signal_connect_swapped (self->adjustment, "changed", G_CALLBACK (guard_changed_cb), self);
+  g_signal_connect_swapped (self->clock, "before-paint", G_CALLBACK (guard_before_paint_cb), self);
+  g_signal_connect_data (self->clock, "layout", G_CALLBACK (guard_layout_cb), self, NULL,
+                         G_CONNECT_SWAPPED | G_CONNECT_AFTER);
+  g_signal_connect_swapped (self->clock, "after-paint", G_CALLBACK (guard_reallocate), self);
+  g_signal_connect_swapped (view, "unmap", G_CALLBACK (guard_unmap_cb), self);
+  return TRUE;
+}
+
 /* Lets screen readers know what the items of menus are called, which GTK 4.18 keeps from them. */
 static gboolean
 mapped_cb (GSignalInvocationHint *hint, guint n_values, const GValue *values, gpointer user_data)
@@ -129,6 +207,7 @@ void
 elector_compat_mend_widgets (void)
 {
   g_signal_add_emission_hook (g_signal_lookup ("map", GTK_TYPE_WIDGET), 0, mapped_cb, NULL, NULL);
+  g_signal_add_emission_hook (g_signal_lookup ("map", GTK_TYPE_WIDGET), 0, guard_text_view_cb, NULL, NULL);
   g_signal_add_emission_hook (g_signal_lookup ("unrealize", GTK_TYPE_WIDGET), 0, unrealized_cb, NULL, NULL);
   if (gtk_get_minor_version () <= 18)
     g_type_add_interface_check (NULL, interface_cb);

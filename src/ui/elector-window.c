@@ -29,6 +29,9 @@
 #define TINY_WIDTH 360
 #define NARROW_WIDTH 860
 
+/* What a panel and the shadow of a window take of a monitor. */
+#define SCREEN_RESERVE 96
+
 /* The levels of the fold that begin there. */
 #define NARROW 1
 #define WIDE 2
@@ -113,13 +116,25 @@ focus_page (ElectorWindow *self)
     gtk_widget_child_focus (page, GTK_DIR_TAB_FORWARD);
 }
 
+/* Shows a page, also one that has been hidden so far, and returns it. */
+GtkWidget *
+elector_window_show_page (ElectorWindow *self, const char *name)
+{
+  GtkWidget *page = adw_view_stack_get_child_by_name (self->pages, name);
+
+  adw_view_stack_page_set_visible (adw_view_stack_get_page (self->pages, page), TRUE);
+  adw_view_stack_set_visible_child (self->pages, page);
+  return page;
+}
+
 /* There is a way back to where a run was opened. */
 static void
 show_simulate (ElectorWindow *self)
 {
   const char *page = adw_view_stack_get_visible_child_name (self->pages);
-  gboolean learns = g_str_equal (page, "learn"), leaves = learns || g_str_equal (page, "lab");
-  const char *text = learns ? _("Back to Learn") : _("Back to the Lab");
+  gboolean learns = g_str_equal (page, "learn"), diagnoses = g_str_equal (page, "logs");
+  gboolean leaves = learns || diagnoses || g_str_equal (page, "lab");
+  const char *text = learns ? _("Back to Learn") : diagnoses ? _("Back to the Diagnosis") : _("Back to the Lab");
 
   if (leaves)
     {
@@ -439,6 +454,7 @@ level_cb (ElectorWindow *self)
   guint level = elector_fold_get_level (self->header_fold);
 
   update_scenario_button (self);
+  elector_css_class_set (self->toasts, "above-controls", level == WIDE);
   adw_header_bar_set_centering_policy (self->header, level < WIDE ? ADW_CENTERING_POLICY_LOOSE
                                                                   : ADW_CENTERING_POLICY_STRICT);
   update_titles (self);
@@ -598,6 +614,36 @@ add_settings_actions (ElectorWindow *self)
   g_action_map_add_action (G_ACTION_MAP (self), inspector);
 }
 
+/* Under X11, GTK keeps a window within the work area. Under Wayland it does not know the work area, and some
+ * compositors let the window extend past the screen. So a window that may not fit starts maximized. Which monitor it
+ * opens on is not known yet. */
+static void
+fit_monitors (ElectorWindow *self)
+{
+  GdkDisplay *display = gtk_widget_get_display (GTK_WIDGET (self));
+  GListModel *monitors = gdk_display_get_monitors (display);
+  g_autoptr (GVariant) chosen = g_settings_get_user_value (self->settings, "window-height");
+  int reserve = chosen != NULL ? 0 : SCREEN_RESERVE;
+
+  if (!g_str_equal (G_OBJECT_TYPE_NAME (display), "GdkWaylandDisplay"))
+    return;
+  for (guint i = 0; i < g_list_model_get_n_items (monitors); i++)
+    {
+      g_autoptr (GdkMonitor) monitor = g_list_model_get_item (monitors, i);
+      GdkRectangle area;
+      int width, height;
+
+      gdk_monitor_get_geometry (monitor, &area);
+      gtk_window_get_default_size (GTK_WINDOW (self), &width, &height);
+      if (MIN (area.width, area.height) <= SCREEN_RESERVE
+          || (width <= area.width - reserve && height <= area.height - reserve))
+        continue;
+      gtk_window_set_default_size (GTK_WINDOW (self), MIN (width, area.width - SCREEN_RESERVE),
+                                   MIN (height, area.height - SCREEN_RESERVE));
+      gtk_window_maximize (GTK_WINDOW (self));
+    }
+}
+
 static gboolean
 elector_window_close_request (GtkWindow *window)
 {
@@ -750,6 +796,7 @@ elector_window_init (ElectorWindow *self)
                    G_SETTINGS_BIND_DEFAULT | G_SETTINGS_BIND_NO_SENSITIVITY);
   g_settings_bind (self->settings, "window-maximized", self, "maximized",
                    G_SETTINGS_BIND_DEFAULT | G_SETTINGS_BIND_NO_SENSITIVITY);
+  fit_monitors (self);
   elector_fold_set_breaks (self->header_fold, 2, (const int[]) { TINY_WIDTH, NARROW_WIDTH });
   add_settings_actions (self);
   elector_files_init (&self->files, self, self->simulation, self->recent_menu);

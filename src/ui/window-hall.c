@@ -52,7 +52,16 @@ go_on (ElectorHall *self)
   gboolean ends = !elector_simulation_has_next_beat (self->simulation);
 
   if (ends && elector_files_open_next (elector_window_get_files (ELECTOR_WINDOW (self->window))))
-    return;
+    {
+      /* It waits below its title, as the first file does. A lesson sets its own pace. */
+      if (!gtk_widget_get_visible (elector_simulate_page_get_lesson_bar (self->page))
+          && elector_simulation_get_playing (self->simulation))
+        {
+          elector_simulation_set_playing (self->simulation, FALSE);
+          elector_simulation_seek_time (self->simulation, -1);
+        }
+      return;
+    }
   if (ends && make_news (self))
     elector_simulation_set_playing (self->simulation, FALSE);
   else if (ends || elector_simulation_get_playing (self->simulation))

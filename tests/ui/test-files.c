@@ -111,7 +111,7 @@ test_copy_and_paste (void)
   ui_fixture_wait_until (has_two_branches, other);
   g_assert_cmpstr (gtk_window_get_title (GTK_WINDOW (other)), ==, "Elector");
 
-  gdk_clipboard_set_text (gtk_widget_get_clipboard (GTK_WIDGET (other)), "[x]\n");
+  gdk_clipboard_set_text (gtk_widget_get_clipboard (GTK_WIDGET (other)), "[run]\n");
   ui_fixture_act (other, "win.paste-run");
   ui_fixture_wait_until (has_complaint, other);
   g_assert_true (has_two_branches (other));

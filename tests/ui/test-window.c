@@ -8,6 +8,7 @@
 #include "ui/simulate/elector-side-panel.h"
 #include "ui/stage/elector-node-view.h"
 #include "ui/stage/elector-stage.h"
+#include "ui/widgets/helpers.h"
 #include "ui-fixture.h"
 
 #include <string.h>
@@ -528,6 +529,123 @@ test_paused_costs_nothing (void)
   ui_fixture_close (GTK_WINDOW (window));
 }
 
+/* The code is wrapped anew during a layout in which the page's parent is allocated and the page is not. The page must
+ * go on being drawn: under Wayland GTK's warning ends the test, and under X11 the wait for a frame does. */
+static void
+test_rewrapped_code (void)
+{
+  ElectorWindow *window = ui_fixture_open_window ();
+  GtkPaned *paned = ui_fixture_get_child (ui_fixture_get_child (window, "simulate"), "side_paned");
+
+  elector_simulation_seek_time (ui_fixture_get_simulation (window), ELECTOR_SEC);
+  ui_fixture_wait_asleep ();
+  gtk_paned_set_position (paned, gtk_paned_get_position (paned) - 150);
+  gtk_widget_queue_allocate (gtk_widget_get_parent (ui_fixture_get_child (window, "pages")));
+  ui_fixture_wait_frame (GTK_WIDGET (window));
+  g_assert_true (gtk_widget_activate (find_node (window, 5)));
+  assert_says (window, "Nobody is in charge");
+  ui_fixture_close (GTK_WINDOW (window));
+  g_settings_reset (elector_settings_get (), "code-pane-width");
+}
+
+/* Tab reaches a node right after the controls, and Shift+Tab leads back. */
+static void
+test_tab_order (void)
+{
+  ElectorWindow *window = ui_fixture_open_window ();
+  GtkWidget *controls = ui_fixture_get_child (ui_fixture_get_child (window, "simulate"), "controls");
+  guint n = 0;
+
+  for (; gtk_widget_is_ancestor (gtk_root_get_focus (GTK_ROOT (window)), controls); n++)
+    g_assert_true (gtk_widget_child_focus (GTK_WIDGET (window), GTK_DIR_TAB_FORWARD));
+  g_assert_true (gtk_root_get_focus (GTK_ROOT (window)) == find_node (window, 1));
+  g_test_message ("%u Tabs", n);
+  g_assert_cmpuint (n, <, 8);
+  g_assert_true (gtk_widget_child_focus (GTK_WIDGET (window), GTK_DIR_TAB_BACKWARD));
+  g_assert_true (gtk_widget_is_ancestor (gtk_root_get_focus (GTK_ROOT (window)), controls));
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
+/* The handle above the diagram takes no clicks from its buttons. */
+static void
+test_zoom_buttons (void)
+{
+  ElectorWindow *window = ui_fixture_open_window ();
+  GtkWidget *timeline = ui_fixture_get_child (ui_fixture_get_child (window, "simulate"), "timeline");
+
+  g_settings_set_boolean (elector_settings_get (), "show-timeline", TRUE);
+  ui_fixture_wait_asleep ();
+  for (GtkWidget *button = gtk_widget_get_first_child (ui_fixture_get_child (timeline, "tools")); button != NULL;
+       button = gtk_widget_get_next_sibling (button))
+    {
+      graphene_rect_t bounds;
+      graphene_point_t center;
+      GtkWidget *picked;
+
+      g_assert_true (gtk_widget_compute_bounds (button, GTK_WIDGET (window), &bounds));
+      graphene_rect_get_center (&bounds, &center);
+      picked = gtk_widget_pick (GTK_WIDGET (window), center.x, center.y, GTK_PICK_DEFAULT);
+      g_assert_true (gtk_widget_get_ancestor (picked, GTK_TYPE_BUTTON) == button);
+    }
+  ui_fixture_close (GTK_WINDOW (window));
+  g_settings_reset (elector_settings_get (), "show-timeline");
+}
+
+static void
+test_toast (void)
+{
+  ElectorWindow *window = ui_fixture_open_window ();
+  GtkWidget *controls = ui_fixture_get_child (ui_fixture_get_child (window, "simulate"), "foot");
+  graphene_rect_t toast, foot;
+
+  elector_window_tell (window, "A message");
+  ui_fixture_wait_frame (GTK_WIDGET (window));
+  g_assert_true (gtk_widget_compute_bounds (gtk_widget_get_last_child (ui_fixture_get_child (window, "toasts")),
+                                            GTK_WIDGET (window), &toast));
+  g_assert_true (gtk_widget_compute_bounds (controls, GTK_WIDGET (window), &foot));
+  g_assert_cmpfloat (toast.size.height, >, 0);
+  g_assert_cmpfloat (toast.origin.y + toast.size.height, <=, foot.origin.y);
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
+/* In presentation mode the next file waits at its start, below its title. */
+static void
+test_next_file (void)
+{
+  ElectorWindow *window = ui_fixture_open_window ();
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
+  GtkLabel *title = ui_fixture_get_child (ui_fixture_get_child (window, "simulate"), "title");
+  g_autoptr (GFile) first = g_file_new_build_filename (g_getenv ("ELECTOR_DATADIR"), "scenarios",
+                                                       "leader-crash.elector", NULL);
+  g_autoptr (GFile) second = g_file_new_build_filename (g_getenv ("ELECTOR_DATADIR"), "scenarios",
+                                                        "split-vote.elector", NULL);
+  g_autoptr (GListModel) controllers = gtk_widget_observe_controllers (GTK_WIDGET (window));
+
+  elector_window_open (window, (GFile *[]) { first, second }, 2);
+  ui_fixture_act (window, "win.present");
+  g_assert_cmpstr (gtk_label_get_label (title), ==, "The leader crashes");
+  elector_simulation_seek_time (simulation, 60 * ELECTOR_SEC);
+  for (guint i = 0; i < g_list_model_get_n_items (controllers); i++)
+    {
+      g_autoptr (GtkEventController) controller = g_list_model_get_item (controllers, i);
+      gboolean handled;
+
+      if (GTK_IS_EVENT_CONTROLLER_KEY (controller) && gtk_event_controller_get_name (controller) == NULL
+          && gtk_event_controller_get_propagation_phase (controller) == GTK_PHASE_CAPTURE)
+        {
+          g_signal_emit_by_name (controller, "key-pressed", GDK_KEY_Page_Down, 0, 0, &handled);
+          break;
+        }
+    }
+  g_assert_cmpstr (gtk_label_get_label (title), ==, "A split vote");
+  g_assert_true (gtk_widget_get_visible (GTK_WIDGET (title)));
+  g_assert_false (elector_simulation_get_playing (simulation));
+  g_assert_cmpint (elector_simulation_get_time (simulation), ==, 0);
+  ui_fixture_act (window, "win.hall");
+  g_assert_false (gtk_widget_get_visible (GTK_WIDGET (title)));
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
 int
 main (int argc, char **argv)
 {
@@ -564,5 +682,10 @@ main (int argc, char **argv)
   g_test_add_func ("/window/late-tooltip", test_late_tooltip);
   g_test_add_func ("/window/far-popover", test_far_popover);
   g_test_add_func ("/window/paused-costs-nothing", test_paused_costs_nothing);
+  g_test_add_func ("/window/rewrapped-code", test_rewrapped_code);
+  g_test_add_func ("/window/tab-order", test_tab_order);
+  g_test_add_func ("/window/zoom-buttons", test_zoom_buttons);
+  g_test_add_func ("/window/toast", test_toast);
+  g_test_add_func ("/window/next-file", test_next_file);
   return g_test_run ();
 }

@@ -46,6 +46,7 @@ struct _ElectorSimulatePage
 
   /* Template children */
   ElectorFold *fold;
+  GtkLabel *title;
   ElectorHeadline *headline;
   GtkPaned *side_paned;
   GtkPaned *timeline_paned;
@@ -167,6 +168,9 @@ update_tools (ElectorSimulatePage *self)
   elector_stage_set_inviting (self->stage, simple && !lesson && !self->hall);
   elector_stage_set_task (self->stage, task, node);
   gtk_widget_set_visible (self->troubles, !lesson && !is_narrow (self) && !self->hall && !recorded);
+  elector_label_tell (self->title, self->hall && simulation != NULL
+                                     ? elector_scenario_get_title (elector_simulation_get_scenario (simulation))
+                                     : NULL);
   if (simulation != NULL)
     elector_legend_set_config (self->legend, elector_simulation_get_state (simulation)->config);
   gtk_widget_set_visible (GTK_WIDGET (self->legend), !lesson || !is_narrow (self));
@@ -289,6 +293,27 @@ note_click_action (GtkWidget *widget, const char *name, GVariant *parameter)
 
 /* --- The class --- */
 
+/* The focus starts in the controls, so Tab leads from them to the nodes, and only then to the side panel. */
+static gboolean
+elector_simulate_page_focus (GtkWidget *widget, GtkDirectionType direction)
+{
+  ElectorSimulatePage *self = ELECTOR_SIMULATE_PAGE (widget);
+  gpointer parts[] = { self->foot, self->stage, self->troubles, self->legend, self->timeline, self->headline,
+                       self->panel };
+  GtkWidget *focus = gtk_root_get_focus (gtk_widget_get_root (widget));
+  int n = G_N_ELEMENTS (parts), step = direction == GTK_DIR_TAB_FORWARD ? 1 : -1, current = step > 0 ? 0 : n - 1;
+
+  if (direction != GTK_DIR_TAB_FORWARD && direction != GTK_DIR_TAB_BACKWARD)
+    return GTK_WIDGET_CLASS (elector_simulate_page_parent_class)->focus (widget, direction);
+  for (int i = 0; i < n && focus != NULL; i++)
+    if (focus == parts[i] || gtk_widget_is_ancestor (focus, parts[i]))
+      current = i;
+  for (int i = current; i >= 0 && i < n; i += step)
+    if (gtk_widget_get_mapped (parts[i]) && gtk_widget_child_focus (parts[i], direction))
+      return TRUE;
+  return FALSE;
+}
+
 static void
 elector_simulate_page_dispose (GObject *object)
 {
@@ -306,6 +331,7 @@ elector_simulate_page_class_init (ElectorSimulatePageClass *klass)
 
   G_OBJECT_CLASS (klass)->dispose = elector_simulate_page_dispose;
   ELECTOR_VIEW_CLASS (klass)->changed = elector_simulate_page_changed;
+  widget_class->focus = elector_simulate_page_focus;
 
   gtk_widget_class_install_action (widget_class, "simulate.setup", NULL, setup_action);
   gtk_widget_class_install_action (widget_class, "simulate.inspect", "u", inspect_action);
@@ -319,8 +345,8 @@ elector_simulate_page_class_init (ElectorSimulatePageClass *klass)
                         ELECTOR_TYPE_CODE_VIEW, ELECTOR_TYPE_SIDE_PANEL, ELECTOR_TYPE_STAGE, ELECTOR_TYPE_TIME_BAR,
                         ELECTOR_TYPE_TIMELINE, ELECTOR_TYPE_TROUBLES, ELECTOR_TYPE_WRAP);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-simulate-page.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorSimulatePage, fold, headline, side_paned, timeline_paned, stage, troubles,
-                         legend, timeline, foot, foot_controls, line, controls, panel);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorSimulatePage, fold, title, headline, side_paned, timeline_paned, stage,
+                         troubles, legend, timeline, foot, foot_controls, line, controls, panel);
   ELECTOR_BIND_CALLBACKS (widget_class, current_cb, level_cb, position_cb, queue_place_panes);
 }
 
