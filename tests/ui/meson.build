@@ -174,6 +174,30 @@ test('end-to-end', xrun,
   timeout: test_timeout,
 )
 
+# Under Wayland, on a small screen.
+wayland_args = ['-W', '-b', '-g', '1366x768']
+wayland_start = ['/usr/bin/python3', files('test-wayland.py'), elector]
+
+test('wayland-start', xrun,
+  args: wayland_args + wayland_start,
+  env: end_to_end_env,
+  suite: 'ui',
+  timeout: test_timeout,
+)
+
+test('wayland-layout', xrun,
+  args: wayland_args + [ui_programs['window'], '-p', '/window/crash', '-p', '/window/rewrapped-code'],
+  env: ui_test_env,
+  suite: 'ui',
+  timeout: test_timeout,
+)
+
+# meson compile wayland-starts: 50 starts while every processor is busy.
+run_target('wayland-starts',
+  command: [xrun, wayland_args, wayland_start, '50', '--load'],
+  env: end_to_end_env,
+)
+
 foreach name : ['showdown', 'stage', 'timeline']
   benchmark(name, xrun,
     args: ['-b',

@@ -35,7 +35,8 @@ ui_fixture_matches (const char *const *patterns, const char *message)
 }
 
 /* While GTK waits for the X server to resize a window, it skips the layout but not the painting, and warns that widgets
- * have no allocation. How long that takes depends on the server, so it must not end a test. */
+ * have no allocation. How long that takes depends on the server, so it must not end a test. Wayland has no such wait, and
+ * there the warning is fatal. */
 static GLogWriterOutput
 write_log_cb (GLogLevelFlags level, const GLogField *fields, gsize n_fields, gpointer user_data)
 {
@@ -43,7 +44,8 @@ write_log_cb (GLogLevelFlags level, const GLogField *fields, gsize n_fields, gpo
     {
       if (!g_str_equal (fields[i].key, "MESSAGE"))
         continue;
-      if (g_str_has_suffix (fields[i].value, " without a current allocation"))
+      if (g_str_has_suffix (fields[i].value, " without a current allocation")
+          && g_strcmp0 (g_getenv ("GDK_BACKEND"), "wayland") != 0)
         {
           painted_early = TRUE;
           return G_LOG_WRITER_HANDLED;
