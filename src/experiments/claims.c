@@ -4,7 +4,8 @@
 
 #include "protocols/registry.h"
 #include "run/elector-listing.h"
-#include "trace/quantity.h"
+#include "run/elector-run.h"
+#include "run/equal-timers.h"
 
 #include <glib/gi18n-lib.h>
 #include <inttypes.h>
@@ -22,6 +23,40 @@ static void
 begin_line (GString *text, const ElectorMeasurement *measurement)
 {
   g_string_append_printf (text, "%s%s: ", text->len > 0 ? "\n" : "", _(measurement->protocol->name));
+}
+
+/* Adds the score that the headline shows at the end of the claim's run. */
+static void
+append_score (GString *text, const ElectorMeasurements *m, const char *id)
+{
+  const ElectorShowdownClaim *claim = elector_showdown_claims_find (id);
+  gint64 bully = elector_showdown_claim_play (claim, m->items[BULLY].protocol, claim->seed, NULL);
+  gint64 raft = elector_showdown_claim_play (claim, m->items[RAFT].protocol, claim->seed, NULL);
+  g_autofree char *score = elector_showdown_claim_format_score (claim, bully, raft);
+
+  g_string_append (text, score);
+}
+
+static void
+begin_tallies (GString *text)
+{
+  g_string_append_printf (text, _("The same script with %u seeds, including the one shown:"), ELECTOR_MEASURE_N_RUNS);
+}
+
+/* Starts a line with the range of an algorithm's scores in a claim. */
+static void
+append_range (GString *text, const ElectorMeasurement *measurement, const ElectorTally *tally, const char *id)
+{
+  const ElectorShowdownClaim *claim = elector_showdown_claims_find (id);
+  const char *unit = _(claim->unit[tally->min != 1 || tally->max != 1]);
+
+  begin_line (text, measurement);
+  if (tally->min == tally->max)
+    /* Translators: a number and its unit: “6 new leaders in every run” */
+    g_string_append_printf (text, _("%u %s in every run"), (guint) tally->max, unit);
+  else
+    /* Translators: a range and its unit: “0 to 2 new leaders” */
+    g_string_append_printf (text, _("%u to %u %s"), (guint) tally->min, (guint) tally->max, unit);
 }
 
 /* --- The judges: what follows from the measurements, and what was measured --- */
@@ -61,7 +96,8 @@ judge_predictable (const ElectorMeasurements *m, GString *verdict, GString *meas
 {
   guint wins = m->items[BULLY].wins[ELECTOR_MEASURE_N_NODES];
 
-  g_string_append_printf (verdict, _("In %u of %u elections."), wins, ELECTOR_MEASURE_N_RUNS);
+  append_score (verdict, m, "predictable");
+  begin_tallies (measured);
   for (guint i = 0; i < m->n_items; i++)
     {
       begin_line (measured, &m->items[i]);
@@ -91,13 +127,15 @@ count_messages (const ElectorMeasurements *m, guint item, ElectorStarter starter
 static ElectorClaimVerdict
 judge_traffic (const ElectorMeasurements *m, GString *verdict, GString *measured)
 {
-  guint worst = count_messages (m, BULLY, ELECTOR_STARTER_LOWEST, 10);
   guint best = count_messages (m, BULLY, ELECTOR_STARTER_HIGHEST, 10);
   const char *series = NULL;
 
-  g_string_append_printf (verdict, _("10 nodes: %u at worst, %u at best."), worst, best);
+  append_score (verdict, m, "traffic");
+  g_string_append_c (verdict, ' ');
+  g_string_append_printf (verdict, _("At best, bully needs %u."), best);
   g_string_append (measured, _("Messages of one election after the leader has crashed; where that needs all nodes, "
-                              "none crashes. It is started by the lowest node, the highest, or any that notices:"));
+                              "none crashes. It is started by the lowest node, the highest, or any that notices by its "
+                              "default timeout:"));
   for (guint i = 0; i < m->elections->experiment->settings->len; i++)
     {
       const ElectorSetting *setting = elector_experiment_get_setting (m->elections->experiment, i);
@@ -112,100 +150,103 @@ judge_traffic (const ElectorMeasurements *m, GString *verdict, GString *measured
 static ElectorClaimVerdict
 judge_ping_pong (const ElectorMeasurements *m, GString *verdict, GString *measured)
 {
-  guint bully = m->items[BULLY].flapping_changes, raft = m->items[RAFT].flapping_changes;
-
-  g_string_append_printf (verdict, _("After %u crashes: %u new leaders, Raft %u."), ELECTOR_MEASURE_N_FLAPS, bully,
-                          raft);
-  g_string_append_printf (measured, _("Node %u crashes and recovers %u times:"), ELECTOR_MEASURE_N_NODES,
-                          ELECTOR_MEASURE_N_FLAPS);
+  append_score (verdict, m, "ping-pong");
+  begin_tallies (measured);
   for (guint i = 0; i < m->n_items; i++)
-    {
-      begin_line (measured, &m->items[i]);
-      g_string_append_printf (measured, _("%u changes of the leader, %u elections started"),
-                              m->items[i].flapping_changes, m->items[i].flapping_elections);
-    }
-  return bully > raft ? ELECTOR_CLAIM_TRUE : ELECTOR_CLAIM_FALSE;
+    append_range (measured, &m->items[i], &m->items[i].flapping, "ping-pong");
+  return m->items[BULLY].flapping.min > m->items[RAFT].flapping.max ? ELECTOR_CLAIM_TRUE : ELECTOR_CLAIM_FALSE;
 }
 
 /* Two leaders at once are told of all; two of one term only of those that have terms. */
 static void
-tell_tally (const ElectorMeasurement *measurement, const ElectorTally *tally, GString *text)
+tell_tally (const ElectorMeasurement *measurement, const ElectorTally *tally, const char *id, GString *text)
 {
-  begin_line (text, measurement);
-  g_string_append_printf (text, _("two leaders at once in %u of %u runs"), tally->split, ELECTOR_MEASURE_N_RUNS);
+  append_range (text, measurement, tally, id);
+  g_string_append_printf (text, _("; two leaders at once in %u of %u runs"), tally->split, ELECTOR_MEASURE_N_RUNS);
   if (elector_protocol_knows (measurement->protocol, ELECTOR_PROPERTY_TERM_LEADER))
     g_string_append_printf (text, _(", of one term in %u"), tally->clashes);
-  if (tally->elected == 0)
-    g_string_append (text, _(", since nobody is elected at all"));
 }
 
+/* Raft is safe if no term has two leaders, and robust if it also keeps a healthy leader. */
 static ElectorClaimVerdict
 judge_robust (const ElectorMeasurements *m, GString *verdict, GString *measured)
 {
-  guint clashes = m->items[RAFT].rough.clashes + m->items[RAFT].cut.clashes;
+  const ElectorTally *raft = &m->items[RAFT].rough;
 
-  g_string_append_printf (verdict, _("In %u of %u runs a term had two leaders."), clashes, 2 * ELECTOR_MEASURE_N_RUNS);
-  g_string_append (measured, _("Every third message is lost, for twenty seconds:"));
+  append_score (verdict, m, "robust");
+  g_string_append_c (verdict, ' ');
+  g_string_append_printf (verdict, _("Bully had two leaders in %u of %u runs, a Raft term in %u."),
+                          m->items[BULLY].rough.split, ELECTOR_MEASURE_N_RUNS, raft->clashes);
+  begin_tallies (measured);
   for (guint i = 0; i < m->n_items; i++)
-    tell_tally (&m->items[i], &m->items[i].rough, measured);
-  return clashes == 0 ? ELECTOR_CLAIM_TRUE : ELECTOR_CLAIM_FALSE;
+    tell_tally (&m->items[i], &m->items[i].rough, "robust", measured);
+  if (raft->clashes > 0)
+    return ELECTOR_CLAIM_FALSE;
+  return raft->nonzero > 0 ? ELECTOR_CLAIM_PARTLY : ELECTOR_CLAIM_TRUE;
 }
 
 static ElectorClaimVerdict
 judge_partitions (const ElectorMeasurements *m, GString *verdict, GString *measured)
 {
-  const ElectorTally *bully = &m->items[BULLY].cut, *raft = &m->items[RAFT].cut;
+  const ElectorTally *raft = &m->items[RAFT].cut;
 
-  g_string_append (verdict, _("Only the side with a majority can elect and store."));
-  g_string_append (measured, _("In other runs, nodes 1 and 2 were cut off. Five seconds later:"));
+  append_score (verdict, m, "partitions");
+  begin_tallies (measured);
   for (guint i = 0; i < m->n_items; i++)
-    tell_tally (&m->items[i], &m->items[i].cut, measured);
-  g_string_append (measured, _("\nAn old Raft leader on the small side leads on for a while, but stores nothing. The "
-                               "rule switch “check-quorum” lets it step down."));
-  return raft->clashes == 0 && raft->split < bully->split ? ELECTOR_CLAIM_TRUE : ELECTOR_CLAIM_FALSE;
+    tell_tally (&m->items[i], &m->items[i].cut, "partitions", measured);
+  g_string_append (measured, _("\nAn old Raft leader in the minority goes on leading, but commits nothing. The option "
+                               "“check-quorum” makes it step down."));
+  return raft->clashes == 0 && raft->max == 0 ? ELECTOR_CLAIM_TRUE : ELECTOR_CLAIM_FALSE;
 }
 
-/* The generator at the start of each state belongs to the simulation, not to the algorithm. */
-static guint
-count_persistent (const ElectorProtocol *protocol)
+/* The fields that survive a crash with all rules off, as bits. */
+static guint32
+get_persistent_fields (const ElectorProtocol *protocol)
 {
-  return (guint) (protocol->persistent_size - MIN (sizeof (ElectorRng), protocol->persistent_size));
+  ElectorConfig config;
+
+  elector_config_init (&config, protocol, ELECTOR_MEASURE_N_NODES);
+  return elector_config_get_persistent_fields (&config);
 }
 
 static ElectorClaimVerdict
 judge_complex (const ElectorMeasurements *m, GString *verdict, GString *measured)
 {
-  guint bully = count_persistent (m->items[BULLY].protocol), raft = count_persistent (m->items[RAFT].protocol);
+  const guint32 needed = 1u << ELECTOR_FIELD_TERM | 1u << ELECTOR_FIELD_VOTE | 1u << ELECTOR_FIELD_LOG_LENGTH;
+  gboolean holds = (get_persistent_fields (m->items[RAFT].protocol) & needed) == needed
+                   && get_persistent_fields (m->items[BULLY].protocol) == 0;
 
-  g_string_append_printf (verdict, _("A node must keep %u bytes on its disk, with bully %u."), raft, bully);
-  g_string_append (measured, _("It writes down its term, its vote and its log before it answers. That is what its "
-                               "promise costs."));
+  g_string_append (verdict, _("Raft must persist its term, vote and log; bully persists nothing."));
+  g_string_append (measured, _("A Raft node writes them to disk before it answers. Term and vote have a fixed size; "
+                               "the log grows with every write."));
   for (guint i = 0; i < m->n_items; i++)
     {
       begin_line (measured, &m->items[i]);
-      g_string_append_printf (measured, _("%u steps, %u bytes that must survive a crash"),
-                              count_steps (m->items[i].protocol), count_persistent (m->items[i].protocol));
+      g_string_append_printf (measured, _("%u steps of code"), count_steps (m->items[i].protocol));
     }
-  return raft > bully ? ELECTOR_CLAIM_TRUE : ELECTOR_CLAIM_FALSE;
+  return holds ? ELECTOR_CLAIM_TRUE : ELECTOR_CLAIM_FALSE;
 }
 
 static ElectorClaimVerdict
 judge_standard (const ElectorMeasurements *m, GString *verdict, GString *measured)
 {
-  g_string_append (verdict, _("Kubernetes, Kafka and MongoDB elect like this."));
-  g_string_append (measured, _("The Learn page shows how long each of them has no leader after a crash."));
+  g_string_append (verdict, _("etcd uses Raft; Kafka’s controllers and MongoDB use variants of it."));
+  g_string_append (measured, _("Kubernetes stores its state in etcd, but its scheduler and controllers do not vote: "
+                               "they compete for a lease. The Learn page shows the failover time of each."));
   return ELECTOR_CLAIM_UNKNOWN;
 }
 
 static ElectorClaimVerdict
 judge_few (const ElectorMeasurements *m, GString *verdict, GString *measured)
 {
-  gboolean holds = m->items[BULLY].leads_few && !m->items[RAFT].leads_few;
-
-  g_string_append (verdict, _("Two of five nodes are left: bully has a leader, Raft has none."));
-  g_string_append (measured, _("Where nodes crash but the network does not split, and two leaders would do no harm, "
+  append_score (verdict, m, "few");
+  begin_tallies (measured);
+  for (guint i = 0; i < m->n_items; i++)
+    append_range (measured, &m->items[i], &m->items[i].few, "few");
+  g_string_append (measured, _("\nA Raft leader that survives keeps its role, but commits nothing."));
+  g_string_append (measured, _("\nWhere nodes crash but the network does not split, and two leaders would do no harm, "
                                "the bully algorithm is the better choice."));
-  return holds ? ELECTOR_CLAIM_TRUE : ELECTOR_CLAIM_FALSE;
+  return m->items[BULLY].few.min > 0 && m->items[RAFT].few.min == 0 ? ELECTOR_CLAIM_TRUE : ELECTOR_CLAIM_FALSE;
 }
 
 static ElectorClaimVerdict
@@ -214,7 +255,7 @@ judge_cheapest (const ElectorMeasurements *m, GString *verdict, GString *measure
   guint bully = count_messages (m, BULLY, ELECTOR_STARTER_HIGHEST, 5);
   guint raft = count_messages (m, RAFT, ELECTOR_STARTER_LOWEST, 5);
 
-  g_string_append_printf (verdict, _("%u messages, Raft needs %u."), bully, raft);
+  append_score (verdict, m, "cheapest");
   g_string_append_printf (measured, _("That is when the highest node that is left notices first: it asks one dead "
                                       "node, and tells the others. With 50 nodes: %u and %u."),
                           count_messages (m, BULLY, ELECTOR_STARTER_HIGHEST, 50),
@@ -233,6 +274,7 @@ static const ElectorShowdownClaim claims[] = {
   { .id = "predictable", .group = bully, .text = N_("The highest node always wins"), .judge = judge_predictable,
     .question = N_("Who wins the first election?"), .quantity = "winner",
     .score = { N_("Bully elects node {bully}, Raft node {raft}."), N_("Bully elects node {bully}, Raft node {raft}.") },
+    .unit = { N_("is the leader"), N_("is the leader") },
     .reason = N_("With bully the highest node wins. With Raft it is the one that first gets more than "
                  "half of the votes."),
     .n_nodes = 5, .seed = 3, .until = 5 * ELECTOR_SEC },
@@ -240,6 +282,7 @@ static const ElectorShowdownClaim claims[] = {
     .has_chart = TRUE, .question = N_("How many messages does an election take?"), .quantity = "messages",
     .score = { N_("Bully has needed {bully} message, Raft {raft}."),
                N_("Bully has needed {bully} messages, Raft {raft}.") },
+    .unit = { N_("message in one election"), N_("messages in one election") },
     .reason = N_("With bully each node that is asked asks all higher ones in turn. With Raft one node asks all, once."),
     .since = 3100 * ELECTOR_MSEC, .n_nodes = 10, .seed = 13, .until = 6 * ELECTOR_SEC,
     .faults = { "3s crash 10", "3.1s campaign 1" } },
@@ -247,19 +290,23 @@ static const ElectorShowdownClaim claims[] = {
     .judge = judge_ping_pong, .question = N_("How often does the leader change?"), .quantity = "leaders-elected",
     .score = { N_("Bully has had {bully} new leader, Raft {raft}."),
                N_("Bully has had {bully} new leaders, Raft {raft}.") },
+    .unit = { N_("new leader"), N_("new leaders") },
     .reason = N_("With bully node 5 takes the lead back each time it returns. With Raft it follows the new leader."),
     .since = 3 * ELECTOR_SEC, .n_nodes = 5, .seed = 1, .until = 13 * ELECTOR_SEC,
     .faults = { "3s crash 5", "5s recover 5", "6.5s crash 5", "8.5s recover 5", "10s crash 5", "12s recover 5" } },
   { .id = "robust", .group = raft, .text = N_("Robust and safe"), .judge = judge_robust,
-    .question = N_("Who stays calm when every third message is lost?"), .quantity = "elections",
-    .score = { N_("Bully has started {bully} election, Raft {raft}."),
-               N_("Bully has started {bully} elections, Raft {raft}.") },
-    .reason = N_("Bully takes two or three lost heartbeats in a row for a crash. Raft sends more of them, and waits "
-                 "for longer."),
-    .since = 3 * ELECTOR_SEC, .n_nodes = 5, .seed = 1, .until = 12 * ELECTOR_SEC, .faults = { "3s loss 33%" } },
+    .question = N_("Who keeps a healthy leader when every third message is lost?"), .quantity = ELECTOR_CLAIM_DEPOSED,
+    .score = { N_("Bully has deposed {bully} healthy leader, Raft {raft}."),
+               N_("Bully has deposed {bully} healthy leaders, Raft {raft}.") },
+    .unit = { N_("healthy leader deposed"), N_("healthy leaders deposed") },
+    .reason = N_("Both mistake lost heartbeats for a crash. With bully that can add a second leader; with Raft the new "
+                 "term deposes the old one."),
+    .since = 3 * ELECTOR_SEC, .short_timers = TRUE, .n_nodes = 5, .seed = 1, .until = 12 * ELECTOR_SEC,
+    .faults = { "3s loss 33%" } },
   { .id = "partitions", .group = raft, .text = N_("Copes with a split network"), .judge = judge_partitions,
     .question = N_("Who loses writes when the network splits?"), .quantity = "writes-lost",
     .score = { N_("Bully has lost {bully} write, Raft {raft}."), N_("Bully has lost {bully} writes, Raft {raft}.") },
+    .unit = { N_("write lost"), N_("writes lost") },
     .reason = N_("With bully both sides store, and one overwrites the other. With Raft only the side with a majority "
                  "stores."),
     .n_nodes = 5, .seed = 1, .until = 10 * ELECTOR_SEC,
@@ -274,14 +321,16 @@ static const ElectorShowdownClaim claims[] = {
   { .id = "few", .group = also, .text = N_("Bully needs no majority"), .judge = judge_few,
     .question = N_("Who has a leader when three of five nodes crash?"), .quantity = "leaders",
     .score = { N_("Bully has {bully} leader, Raft has {raft}."), N_("Bully has {bully} leaders, Raft has {raft}.") },
+    .unit = { N_("leader"), N_("leaders") },
     .reason = N_("With Raft three of the five nodes must vote for a leader. With bully the highest that is left "
                  "leads."),
-    .since = 3 * ELECTOR_SEC, .n_nodes = 5, .seed = 1, .until = 9 * ELECTOR_SEC,
-    .faults = { "3s crash 5", "3s crash 4", "3s crash 3", "7s recover 3" } },
+    .since = 3 * ELECTOR_SEC, .n_nodes = 5, .seed = 1, .until = 7 * ELECTOR_SEC,
+    .faults = { "3s crash 5", "3s crash 4", "3s crash 3" } },
   { .id = "cheapest", .group = also, .text = N_("Bully is cheapest at its best"), .judge = judge_cheapest,
     .question = N_("How cheap can an election be?"), .quantity = "messages",
     .score = { N_("Bully has needed {bully} message, Raft {raft}."),
                N_("Bully has needed {bully} messages, Raft {raft}.") },
+    .unit = { N_("message in one election"), N_("messages in one election") },
     .reason = N_("With bully node 4 asks only node 5, and tells the others that it leads. With Raft it asks all "
                  "first."),
     .since = 3100 * ELECTOR_MSEC, .n_nodes = 5, .seed = 1, .until = 5 * ELECTOR_SEC,
@@ -306,20 +355,31 @@ elector_showdown_claims_find (const char *id)
   return NULL;
 }
 
-/* The run that shows the claim. */
-ElectorScenario *
-elector_showdown_claim_write_script (const ElectorShowdownClaim *self)
+static ElectorScenario *
+write_script (const ElectorShowdownClaim *self, guint64 seed)
 {
   ElectorScenarioParts parts;
+  ElectorConfig defaults;
+  ElectorTimers timers;
 
-  elector_scenario_parts_init (&parts, elector_registry_get_protocol (0), self->n_nodes);
+  elector_config_init (&defaults, elector_registry_get_protocol (self->short_timers ? BULLY : RAFT), self->n_nodes);
+  timers = elector_timers_read (&defaults);
+  elector_scenario_parts_init (&parts, elector_registry_get_protocol (BULLY), self->n_nodes);
+  elector_timers_apply (&timers, &parts.config);
   parts.title = g_strdup (self->text);
-  parts.seed = self->seed;
+  parts.seed = seed;
   parts.until = self->until;
   for (guint i = 0; i < G_N_ELEMENTS (self->faults) && self->faults[i] != NULL; i++)
     if (!elector_scenario_parts_add_fault (&parts, self->faults[i], NULL))
       g_assert_not_reached ();
   return elector_scenario_new (&parts);
+}
+
+/* The run that shows the claim. */
+ElectorScenario *
+elector_showdown_claim_write_script (const ElectorShowdownClaim *self)
+{
+  return write_script (self, self->seed);
 }
 
 /* What counts is what one election costs, and not all messages there are. */
@@ -329,10 +389,33 @@ counts_election (const ElectorShowdownClaim *self)
   return (elector_quantity_find (self->quantity)->flags & ELECTOR_QUANTITY_BY_TYPE) != 0;
 }
 
-const char *
-elector_showdown_claim_get_count_name (const ElectorShowdownClaim *self)
+static gboolean
+counts_winner (const ElectorShowdownClaim *self)
 {
-  return counts_election (self) ? _("Messages of one election") : _(elector_quantity_find (self->quantity)->name);
+  return strcmp (self->quantity, "winner") == 0;
+}
+
+/* The translated words that follow elector_showdown_claim_format_count(). */
+const char *
+elector_showdown_claim_get_count_name (const ElectorShowdownClaim *self, gint64 count)
+{
+  return counts_winner (self) && count == ELECTOR_NO_NODE ? _("no single leader") : _(self->unit[count != 1]);
+}
+
+/* The number on a stage. Free with g_free(). */
+char *
+elector_showdown_claim_format_count (const ElectorShowdownClaim *self, gint64 count)
+{
+  return counts_winner (self) && count == ELECTOR_NO_NODE ? g_strdup ("–") : g_strdup_printf ("%" PRIi64, count);
+}
+
+/* Makes state, which is zeroed and has to be cleared, that just before a time. */
+static void
+seek_before (ElectorTrace *trace, ElectorTime time, ElectorState *state)
+{
+  guint position = G_MAXUINT;
+
+  elector_trace_seek (trace, state, &position, elector_trace_find_time (trace, time - 1), time - 1);
 }
 
 /* What has been counted from a time up to a state of the run. */
@@ -341,15 +424,28 @@ count_since (ElectorTrace *trace, ElectorTime time, const ElectorState *state, E
 {
   ElectorState old = { 0 };
   ElectorCounts before;
-  guint position = G_MAXUINT;
 
   elector_counts_read (counts, state);
   if (time <= 0)
     return;
-  elector_trace_seek (trace, &old, &position, elector_trace_find_time (trace, time - 1), time - 1);
+  seek_before (trace, time, &old);
   elector_counts_read (&before, &old);
   elector_counts_subtract (counts, &before);
   elector_state_clear (&old);
+}
+
+static gint64
+count_deposed (ElectorTrace *trace, ElectorTime time, const ElectorState *state)
+{
+  ElectorState old = { 0 };
+  gint64 count = state->judge.stability.n_deposed;
+
+  if (time <= 0)
+    return count;
+  seek_before (trace, time, &old);
+  count -= old.judge.stability.n_deposed;
+  elector_state_clear (&old);
+  return count;
 }
 
 /* How much of what counts there has been up to a state of the run. Once all nodes agree, an election is over, and
@@ -362,6 +458,8 @@ elector_showdown_claim_count (const ElectorShowdownClaim *self, ElectorTrace *tr
   ElectorCounts counts, later;
   gint64 count;
 
+  if (strcmp (self->quantity, ELECTOR_CLAIM_DEPOSED) == 0)
+    return count_deposed (trace, MIN (self->since, state->time), state);
   count_since (trace, MIN (self->since, state->time), state, &counts);
   count = elector_counts_get (&counts, quantity);
   if (!counts_election (self) || agreement->verdict != ELECTOR_VERDICT_HOLDS || agreement->since <= self->since)
@@ -370,12 +468,42 @@ elector_showdown_claim_count (const ElectorShowdownClaim *self, ElectorTrace *tr
   return count - elector_counts_get (&later, quantity) + later.election_messages;
 }
 
+/* Plays the claim's script with a seed to its end, as the stage does, and returns the score. counts, which may be NULL,
+ * gets all that was counted since the claim began to count. */
+gint64
+elector_showdown_claim_play (const ElectorShowdownClaim *self, const ElectorProtocol *protocol, guint64 seed,
+                             ElectorCounts *counts)
+{
+  g_autoptr (ElectorScenario) script = write_script (self, seed);
+  g_autoptr (ElectorScenario) scenario = elector_scenario_new_with_equal_timers (script, protocol);
+  g_autoptr (ElectorRun) run = elector_run_new (scenario);
+  ElectorTrace *trace = elector_run_get_trace (run);
+
+  elector_run_advance (run, self->until);
+  if (counts != NULL)
+    count_since (trace, self->since, elector_trace_get_end (trace), counts);
+  return elector_showdown_claim_count (self, trace, elector_trace_get_end (trace));
+}
+
+/* Node 0 is no node, so it needs other sentences. */
+static const char *
+get_score_text (const ElectorShowdownClaim *self, gint64 bully_count, gint64 raft_count)
+{
+  if (!counts_winner (self) || (bully_count != ELECTOR_NO_NODE && raft_count != ELECTOR_NO_NODE))
+    return _(self->score[bully_count != 1]);
+  if (bully_count != ELECTOR_NO_NODE)
+    return _("Bully elects node {bully}; Raft has no single leader.");
+  if (raft_count != ELECTOR_NO_NODE)
+    return _("Raft elects node {raft}; bully has no single leader.");
+  return _("Neither has a single leader.");
+}
+
 /* "Bully has lost 4 writes, Raft none.", translated. */
 char *
 elector_showdown_claim_format_score (const ElectorShowdownClaim *self, gint64 bully_count, gint64 raft_count)
 {
   g_autofree char *one = g_strdup_printf ("%" PRIi64, bully_count), *other = g_strdup_printf ("%" PRIi64, raft_count);
-  GString *text = g_string_new (_(self->score[bully_count != 1]));
+  GString *text = g_string_new (get_score_text (self, bully_count, raft_count));
 
   g_string_replace (text, "{bully}", one, 0);
   /* Translators: what Raft has not had: “Bully has lost 4 writes, Raft none.” */

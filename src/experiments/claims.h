@@ -7,10 +7,13 @@
 
 #include "experiments/results.h"
 #include "trace/elector-trace.h"
+#include "trace/quantity.h"
 
 #define ELECTOR_MEASURE_N_RUNS 100 /* with as many seeds */
 #define ELECTOR_MEASURE_N_NODES 5
-#define ELECTOR_MEASURE_N_FLAPS 10 /* how often the highest id crashes and recovers */
+
+/* Counts violations of stability, as the monitor defines it: healthy leaders that were deposed. */
+#define ELECTOR_CLAIM_DEPOSED "deposed"
 
 typedef enum
 {
@@ -21,23 +24,24 @@ typedef enum
   ELECTOR_N_CLAIM_VERDICTS
 } ElectorClaimVerdict;
 
-/* What happened in ELECTOR_MEASURE_N_RUNS runs. */
+/* A claim's script with the seeds 1 to ELECTOR_MEASURE_N_RUNS. The run on the stage is one of them. */
 typedef struct
 {
-  guint split;   /* runs in which two nodes acted as leader at once, or at the end of it, as the measurement says */
+  gint64 min;    /* of the claim's score */
+  gint64 max;
+  guint nonzero; /* runs whose score is not 0 */
+  guint split;   /* runs in which two nodes led at once after the claim began to count */
   guint clashes; /* runs in which two nodes led the same term */
-  guint elected; /* runs in which a node became the leader after it had begun */
 } ElectorTally;
 
 typedef struct
 {
   const ElectorProtocol *protocol;
-  guint wins[ELECTOR_MEASURE_N_NODES + 1]; /* of node i, in ELECTOR_MEASURE_N_RUNS runs; [0]: nobody in time */
-  guint flapping_elections;                /* started while the highest id crashes and recovers again and again */
-  guint flapping_changes;                  /* how often a node became the leader meanwhile */
-  ElectorTally cut;                        /* 1 and 2 cut off from 3, 4 and 5; split: at the end of it */
-  ElectorTally rough;                      /* every third message is lost; split: ever */
-  gboolean leads_few;                      /* whether somebody leads when two of five are left */
+  guint wins[ELECTOR_MEASURE_N_NODES + 1]; /* of node i, in the claim "predictable"; [0]: nobody in time */
+  ElectorTally flapping;                   /* "ping-pong" */
+  ElectorTally rough;                      /* "robust" */
+  ElectorTally cut;                        /* "partitions" */
+  ElectorTally few;                        /* "few" */
 } ElectorMeasurement;
 
 typedef struct
@@ -67,10 +71,12 @@ typedef struct
   /* The run that shows it, the question that it answers, and the answer: a sentence with the numbers of bully and Raft,
    * for one and for any other number of the first, and one that says why. All texts are marked for translation. */
   const char *question;
-  const char *quantity; /* that counts; NULL: what was measured is the answer */
+  const char *quantity; /* that counts, or ELECTOR_CLAIM_DEPOSED; NULL: what was measured is the answer */
   const char *score[2];
+  const char *unit[2];  /* what the number on a stage counts: for one, and for any other number */
   const char *reason;
   ElectorTime since;    /* from then on it is counted */
+  gboolean short_timers; /* all have bully's default timers, instead of Raft's */
   guint n_nodes;
   guint64 seed;
   ElectorTime until;
@@ -81,5 +87,8 @@ const ElectorShowdownClaim *elector_showdown_claims_get (guint *n_claims);
 const ElectorShowdownClaim *elector_showdown_claims_find (const char *id);
 ElectorScenario *elector_showdown_claim_write_script (const ElectorShowdownClaim *self);
 gint64 elector_showdown_claim_count (const ElectorShowdownClaim *self, ElectorTrace *trace, const ElectorState *state);
-const char *elector_showdown_claim_get_count_name (const ElectorShowdownClaim *self);
+gint64 elector_showdown_claim_play (const ElectorShowdownClaim *self, const ElectorProtocol *protocol, guint64 seed,
+                                    ElectorCounts *counts);
+const char *elector_showdown_claim_get_count_name (const ElectorShowdownClaim *self, gint64 count);
+char *elector_showdown_claim_format_count (const ElectorShowdownClaim *self, gint64 count);
 char *elector_showdown_claim_format_score (const ElectorShowdownClaim *self, gint64 bully, gint64 raft);

@@ -8,6 +8,7 @@ run_sources = files(
   'elector-run.c',
   'elector-scenario-file.c',
   'elector-scenario.c',
+  'equal-timers.c',
   'intervention.c',
   'run-file.c',
   'scenario-names.c',

@@ -3,6 +3,7 @@
 #include "session/elector-showdown.h"
 
 #include "protocols/registry.h"
+#include "run/equal-timers.h"
 #include "session/elector-simulation-private.h"
 
 /* What was shown at some time. */
@@ -142,20 +143,6 @@ elector_showdown_new (ElectorScenario *script)
   return self;
 }
 
-/* --- The script --- */
-
-/* The script for one algorithm. Its parameters and rule switches are those of the script, if that was written for it,
- * and otherwise the standard ones. */
-static ElectorScenario *
-write_part (ElectorScenario *script, const ElectorProtocol *protocol)
-{
-  ElectorScenarioParts parts;
-
-  elector_scenario_parts_copy (&parts, script);
-  elector_scenario_parts_set_protocol (&parts, protocol);
-  return elector_scenario_new (&parts);
-}
-
 /* --- Locked time --- */
 
 /* Brings everybody to where the timekeeper is. */
@@ -268,7 +255,7 @@ elector_showdown_set_script (ElectorShowdown *self, ElectorScenario *script)
     {
       ElectorSimulation *contestant = elector_showdown_get_contestant (self, i);
       const ElectorProtocol *protocol = elector_registry_get_protocol (i);
-      g_autoptr (ElectorScenario) part = write_part (script, protocol);
+      g_autoptr (ElectorScenario) part = elector_scenario_new_with_equal_timers (script, protocol);
 
       elector_simulation_show_run (contestant, elector_run_new (part));
     }
@@ -323,7 +310,7 @@ static void
 add_contestant (ElectorShowdown *self)
 {
   const ElectorProtocol *protocol = elector_registry_get_protocol (self->contestants->len);
-  g_autoptr (ElectorScenario) part = write_part (self->script, protocol);
+  g_autoptr (ElectorScenario) part = elector_scenario_new_with_equal_timers (self->script, protocol);
   ElectorSimulation *contestant = elector_simulation_new (part);
 
   contestant->group = self->contestants; /* time stands still for the moments of all */

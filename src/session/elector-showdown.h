@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* Two or three algorithms under one script, in locked time: the same number of nodes, seed, network and faults.
+/* Two or three algorithms under one script, in locked time: the same number of nodes, seed, network, faults and
+ * timers.
  *
  * The first contestant keeps the time: all others are always where it is. What a
  * person does to one of them is done to all, at the same time. Only what an algorithm knows nothing of, like handing

@@ -5,8 +5,13 @@
 #include "experiments/claims.h"
 
 #include "protocols/bully.h"
+#include "protocols/lease.h"
 #include "protocols/raft.h"
 #include "protocols/ring.h"
+#include "run/elector-run.h"
+#include "run/equal-timers.h"
+
+#include <string.h>
 
 static ElectorMeasurements *measured;
 
@@ -20,11 +25,11 @@ test_bully (void)
   g_assert_true (bully->protocol == &elector_bully);
   g_assert_cmpuint (bully->wins[5], ==, ELECTOR_MEASURE_N_RUNS);
   g_assert_cmpuint (bully->cut.split, ==, ELECTOR_MEASURE_N_RUNS);
-  g_assert_cmpuint (bully->cut.elected, ==, ELECTOR_MEASURE_N_RUNS);
-  g_assert_cmpuint (bully->rough.split, >, ELECTOR_MEASURE_N_RUNS / 2);
-  g_assert_cmpuint (bully->flapping_changes, ==, 2 * ELECTOR_MEASURE_N_FLAPS);
-  g_assert_cmpuint (bully->flapping_elections, >=, 2 * ELECTOR_MEASURE_N_FLAPS);
-  g_assert_true (bully->leads_few);
+  g_assert_cmpint (bully->cut.min, >, 0);
+  g_assert_cmpuint (bully->rough.split, >, ELECTOR_MEASURE_N_RUNS / 4);
+  g_assert_cmpint (bully->flapping.min, ==, 6); /* three crashes and three recoveries */
+  g_assert_cmpint (bully->flapping.max, ==, 6);
+  g_assert_cmpint (bully->few.min, ==, 1);
 }
 
 /* Anybody may win. There are never two leaders in a term, but one that is cut off goes on believing. Whoever comes back
@@ -40,9 +45,10 @@ test_raft (void)
     g_assert_cmpuint (raft->wins[node], >, 0);
   g_assert_cmpuint (raft->cut.clashes + raft->rough.clashes, ==, 0);
   g_assert_cmpuint (raft->cut.split, >, 0);
-  g_assert_cmpuint (raft->cut.split, <, ELECTOR_MEASURE_N_RUNS / 2);
-  g_assert_cmpuint (raft->flapping_changes, <=, 1);
-  g_assert_false (raft->leads_few);
+  g_assert_cmpint (raft->cut.max, ==, 0);
+  g_assert_cmpuint (raft->rough.nonzero, >, ELECTOR_MEASURE_N_RUNS / 2); /* with equal timers it is not calmer */
+  g_assert_cmpint (raft->flapping.max, <, 6);
+  g_assert_cmpint (raft->few.min, ==, 0);
 }
 
 /* The ring elects nobody while a node is down. */
@@ -53,10 +59,8 @@ test_ring (void)
 
   g_assert_true (ring->protocol == &elector_ring);
   g_assert_cmpuint (ring->wins[ELECTOR_MEASURE_N_NODES], ==, ELECTOR_MEASURE_N_RUNS);
-  g_assert_cmpuint (ring->cut.split + ring->rough.split, ==, 0);
-  g_assert_cmpuint (ring->cut.elected, ==, 0);
-  g_assert_cmpuint (ring->rough.elected, >, 0);
-  g_assert_false (ring->leads_few);
+  g_assert_cmpuint (ring->cut.split, ==, 0);
+  g_assert_cmpint (ring->few.max, ==, 0);
 }
 
 /* What everybody says of the two algorithms, and what is left of it. */
@@ -64,7 +68,7 @@ static void
 test_verdicts (void)
 {
   static const ElectorClaimVerdict verdicts[] = {
-    ELECTOR_CLAIM_PARTLY, ELECTOR_CLAIM_TRUE, ELECTOR_CLAIM_PARTLY, ELECTOR_CLAIM_TRUE,    ELECTOR_CLAIM_TRUE,
+    ELECTOR_CLAIM_PARTLY, ELECTOR_CLAIM_TRUE, ELECTOR_CLAIM_PARTLY, ELECTOR_CLAIM_TRUE,    ELECTOR_CLAIM_PARTLY,
     ELECTOR_CLAIM_TRUE,   ELECTOR_CLAIM_TRUE, ELECTOR_CLAIM_UNKNOWN, ELECTOR_CLAIM_TRUE, ELECTOR_CLAIM_TRUE,
   };
   guint n;
@@ -78,10 +82,88 @@ test_verdicts (void)
       g_assert_cmpint (claims[i].judge (measured, verdict, detail), ==, verdicts[i]);
       g_test_message ("%s: %s\n%s", claims[i].text, verdict->str, detail->str);
       if (g_str_equal (claims[i].id, "traffic"))
-        g_assert_cmpstr (verdict->str, ==, "10 nodes: 89 at worst, 9 at best.");
+        g_assert_cmpstr (verdict->str, ==, "Bully has needed 89 messages, Raft 34. At best, bully needs 9.");
       if (g_str_equal (claims[i].id, "cheapest"))
-        g_assert_cmpstr (verdict->str, ==, "4 messages, Raft needs 14.");
+        g_assert_cmpstr (verdict->str, ==, "Bully has needed 4 messages, Raft 14.");
+      if (g_str_equal (claims[i].id, "robust"))
+        {
+          g_assert_nonnull (strstr (verdict->str, "of 100 runs, a Raft term in 0."));
+          g_assert_nonnull (strstr (detail->str, "of 100 runs"));
+        }
+      g_assert_null (strstr (verdict->str, "bytes"));
+      g_assert_null (strstr (verdict->str, "Kubernetes"));
+      g_assert_cmpuint (claims[i].seed, <=, ELECTOR_MEASURE_N_RUNS);
     }
+}
+
+/* The durations to which a timer is set once the first election is over. */
+static ElectorRange
+observe_timer (ElectorScenario *script, const ElectorProtocol *protocol, const char *timer)
+{
+  g_autoptr (ElectorScenario) scenario = elector_scenario_new_with_equal_timers (script, protocol);
+  g_autoptr (ElectorRun) run = elector_run_new (scenario);
+  ElectorTrace *trace = elector_run_get_trace (run);
+  ElectorRange range = { G_MAXINT64, 0 };
+
+  elector_run_advance (run, 5 * ELECTOR_SEC);
+  for (guint i = 0; i < elector_trace_get_length (trace); i++)
+    {
+      const ElectorRecord *record = elector_trace_get_record (trace, i);
+
+      if (record->kind == ELECTOR_RECORD_SET_TIMER && record->time > 2 * ELECTOR_SEC
+          && g_ascii_strcasecmp (protocol->timers.ids[record->detail], timer) == 0)
+        range = (ElectorRange) { MIN (range.low, record->a), MAX (range.high, record->a) };
+    }
+  return range;
+}
+
+/* Every contestant sets its timers to the durations of the script, whichever algorithm that was written for. */
+static void
+test_equal_timers (void)
+{
+  const ElectorProtocol *const protocols[] = { &elector_bully, &elector_raft, &elector_ring };
+  const char *const timeouts[] = { "leader", "election", "leader" };
+  const struct
+  {
+    const ElectorProtocol *protocol;
+    ElectorTime heartbeat, low, high; /* in milliseconds */
+  } scripts[] = { { &elector_bully, 200, 500, 700 },
+                  { &elector_raft, 100, 600, 1200 },
+                  { &elector_ring, 200, 900, 1200 },
+                  { &elector_lease, 100, 600, 1200 } };
+
+  for (guint i = 0; i < G_N_ELEMENTS (scripts); i++)
+    for (guint k = 0; k < G_N_ELEMENTS (protocols); k++)
+      {
+        g_autoptr (ElectorScenario) script = elector_scenario_new_standard (scripts[i].protocol, 3, 1);
+        ElectorRange heartbeat = observe_timer (script, protocols[k], "heartbeat");
+        ElectorRange timeout = observe_timer (script, protocols[k], timeouts[k]);
+        ElectorTime margin = (scripts[i].high - scripts[i].low) / 4;
+
+        g_assert_cmpint (heartbeat.high, ==, scripts[i].heartbeat * ELECTOR_MSEC);
+        g_assert_cmpint (ABS (timeout.low / ELECTOR_MSEC - scripts[i].low), <=, margin);
+        g_assert_cmpint (ABS (timeout.high / ELECTOR_MSEC - scripts[i].high), <=, margin);
+      }
+}
+
+static void
+assert_score (const char *id, gint64 bully, gint64 raft, const char *expected)
+{
+  g_autofree char *score = elector_showdown_claim_format_score (elector_showdown_claims_find (id), bully, raft);
+
+  g_assert_cmpstr (score, ==, expected);
+}
+
+static void
+test_sentences (void)
+{
+  const ElectorShowdownClaim *ping_pong = elector_showdown_claims_find ("ping-pong");
+
+  assert_score ("predictable", 5, 2, "Bully elects node 5, Raft node 2.");
+  assert_score ("predictable", 5, 0, "Bully elects node 5; Raft has no single leader.");
+  assert_score ("predictable", 0, 2, "Raft elects node 2; bully has no single leader.");
+  g_assert_cmpstr (elector_showdown_claim_get_count_name (ping_pong, 1), ==, "new leader");
+  g_assert_cmpstr (elector_showdown_claim_get_count_name (ping_pong, 2), ==, "new leaders");
 }
 
 static void
@@ -104,6 +186,8 @@ main (int argc, char **argv)
   g_test_add_func ("/measure/raft", test_raft);
   g_test_add_func ("/measure/ring", test_ring);
   g_test_add_func ("/measure/verdicts", test_verdicts);
+  g_test_add_func ("/measure/equal-timers", test_equal_timers);
+  g_test_add_func ("/measure/sentences", test_sentences);
   g_test_add_func ("/measure/cancel", test_cancel);
   status = g_test_run ();
   elector_measurements_free (measured);

@@ -140,7 +140,7 @@ test_bad (void)
     { HEADER "[branch 1]\n1=2s crash 5\n2=1s crash 4\n", "test:5: this comes before what stands above it" },
     { HEADER "[branch 1]\n1=2s #9 crash 5\n2=3s #8 crash 4\n", "test:5: this comes before what stands above it" },
     { HEADER "[branch 1]\n1=2s #9 crash 5\n[branch 2]\nfrom=3s\n1=1s heal\n", "test:7: this comes before" },
-    { HEADER "[branch 1]\ncurrent=yes\n", "test:4: “current” is either true or false" },
+    { HEADER "[branch 1]\ncurrent=maybe\n", "test:4: “current” is either true or false" },
     { HEADER "[branch 1]\ncurrent=true\n[branch 2]\ncurrent=true\n", "test:6: another branch is the current one" },
     { HEADER "[branch 1]\nname=a\\nb\n", "test:4: a name is one line" },
     { HEADER "[branch 1]\n1=99999999999999999999us crash 1\n", "test:4: “99999999999999999999us”" },

@@ -75,6 +75,80 @@ test_cancel (void)
   close_page (page, showdown);
 }
 
+static ElectorClaim *
+find_claim (GtkWidget *page, guint i)
+{
+  GtkWidget *child = gtk_widget_get_first_child (ui_fixture_get_child (page, "claims"));
+
+  while (!ELECTOR_IS_CLAIM (child) || i-- > 0)
+    child = gtk_widget_get_next_sibling (child);
+  return ELECTOR_CLAIM (child);
+}
+
+static void
+count_cb (guint *count)
+{
+  (*count)++;
+}
+
+static gboolean
+press_space (ElectorClaim *claim)
+{
+  GtkWidget *button = ui_fixture_get_child (claim, "show");
+  g_autoptr (GListModel) controllers = gtk_widget_observe_controllers (button);
+  gboolean handled = FALSE;
+
+  for (guint i = 0; i < g_list_model_get_n_items (controllers) && !handled; i++)
+    {
+      g_autoptr (GtkEventController) controller = g_list_model_get_item (controllers, i);
+
+      if (GTK_IS_EVENT_CONTROLLER_KEY (controller))
+        g_signal_emit_by_name (controller, "key-pressed", GDK_KEY_space, 0, 0, &handled);
+    }
+  return handled;
+}
+
+/* Space on the claim that is playing pauses it. On any other claim it is left to the button. */
+static void
+test_space (void)
+{
+  ElectorShowdown *showdown;
+  GtkWidget *page = show_page (&showdown, 1280);
+  g_autoptr (GSimpleActionGroup) actions = g_simple_action_group_new ();
+  g_autoptr (GSimpleAction) toggle = g_simple_action_new ("toggle-play", NULL);
+  guint n_toggles = 0;
+
+  g_signal_connect_swapped (toggle, "activate", G_CALLBACK (count_cb), &n_toggles);
+  g_action_map_add_action (G_ACTION_MAP (actions), G_ACTION (toggle));
+  gtk_widget_insert_action_group (page, "win", G_ACTION_GROUP (actions));
+  g_signal_emit_by_name (ui_fixture_get_child (find_claim (page, 1), "show"), "clicked");
+  g_assert_true (press_space (find_claim (page, 1)));
+  g_assert_false (press_space (find_claim (page, 0)));
+  g_assert_cmpuint (n_toggles, ==, 1);
+  close_page (page, showdown);
+}
+
+/* Wherever the ring is offered, the claims stay beside the contestants, and nothing has to be scrolled sideways. */
+static void
+test_third (void)
+{
+  for (int width = 1080; width <= 1280; width += 100)
+    {
+      ElectorShowdown *showdown;
+      GtkWidget *page = show_page (&showdown, width);
+      GtkAdjustment *sideways = gtk_scrolled_window_get_hadjustment (ui_fixture_get_child (page, "scroller"));
+
+      ui_fixture_wait_mapped (ui_fixture_get_child (page, "third"));
+      gtk_toggle_button_set_active (ui_fixture_get_child (page, "third"), TRUE);
+      for (guint frame = 0; frame < 3; frame++)
+        ui_fixture_wait_frame (page);
+      g_assert_cmpuint (elector_showdown_get_n_contestants (showdown), ==, 3);
+      g_assert_true (gtk_widget_get_mapped (ui_fixture_get_child (page, "claims_scroller")));
+      g_assert_cmpfloat (gtk_adjustment_get_upper (sideways), <=, gtk_adjustment_get_page_size (sideways));
+      close_page (page, showdown);
+    }
+}
+
 /* A claim plays its script in all, asks its question, and answers it with the numbers that were counted. */
 static void
 test_show_claims (void)
@@ -94,6 +168,7 @@ test_show_claims (void)
   guint n;
   const ElectorShowdownClaim *claims = elector_showdown_claims_get (&n);
 
+  ui_fixture_wait_until (is_measured, page);
   for (guint i = 0; i < n; i++)
     {
       GtkLabel *about = ui_fixture_get_child (page, "about");
@@ -103,6 +178,8 @@ test_show_claims (void)
       g_assert_cmpstr (gtk_label_get_label (about), ==, claims[i].question);
       elector_player_seek_time (ELECTOR_PLAYER (showdown), claims[i].until);
       ui_fixture_iterate ();
+      if (claims[i].quantity != NULL) /* The card has the score of the run on the stage. */
+        g_assert_nonnull (strstr (elector_claim_get_verdict (find_claim (page, i)), gtk_label_get_label (about)));
       for (guint k = 0; k < G_N_ELEMENTS (answers); k++)
         if (strcmp (claims[i].id, answers[k].id) == 0)
           {
@@ -275,6 +352,8 @@ main (int argc, char **argv)
   g_test_add_func ("/showdown-page/cancel", test_cancel);
   g_test_add_func ("/showdown-page/show-claims", test_show_claims);
   g_test_add_func ("/showdown-page/partition", test_partition);
+  g_test_add_func ("/showdown-page/space", test_space);
+  g_test_add_func ("/showdown-page/third", test_third);
   g_test_add_func ("/showdown-page/pause", test_pause);
   g_test_add_func ("/showdown-page/menu", test_menu);
   g_test_add_func ("/showdown-page/narrow", test_narrow);

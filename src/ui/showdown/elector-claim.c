@@ -37,6 +37,16 @@ static const char *const words[ELECTOR_N_CLAIM_VERDICTS] = {
   [ELECTOR_CLAIM_FALSE] = N_("Not so."),
 };
 
+/* A click leaves the focus on the claim. Space then plays and pauses, as everywhere; Enter restarts the claim. */
+static gboolean
+key_pressed_cb (ElectorClaim *self, guint keyval, guint keycode, GdkModifierType modifiers)
+{
+  if ((keyval != GDK_KEY_space && keyval != GDK_KEY_KP_Space) || !gtk_revealer_get_reveal_child (self->more)
+      || (modifiers & gtk_accelerator_get_default_mod_mask ()) != 0)
+    return FALSE;
+  return gtk_widget_activate_action (GTK_WIDGET (self), "win.toggle-play", NULL);
+}
+
 static void
 elector_claim_class_init (ElectorClaimClass *klass)
 {
@@ -44,6 +54,7 @@ elector_claim_class_init (ElectorClaimClass *klass)
 
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-claim.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorClaim, sign, text, verdict, measured, more, details, show, systems);
+  gtk_widget_class_bind_template_callback (widget_class, key_pressed_cb);
 }
 
 /* Not judged yet. claim is static. */

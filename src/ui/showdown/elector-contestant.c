@@ -10,7 +10,6 @@
 #include "ui/widgets/template.h"
 
 #include <glib/gi18n.h>
-#include <inttypes.h>
 #include <math.h>
 #include <string.h>
 
@@ -144,11 +143,11 @@ elector_contestant_new (ElectorSimulation *simulation, const char *name, Elector
 void
 elector_contestant_show_count (ElectorContestant *self, const ElectorShowdownClaim *claim, gint64 value)
 {
-  g_autofree char *text = g_strdup_printf ("%" PRIi64, value);
+  g_autofree char *text = claim != NULL ? elector_showdown_claim_format_count (claim, value) : g_strdup ("");
   gboolean loses = claim != NULL && strcmp (claim->quantity, "writes-lost") == 0;
 
-  gtk_label_set_label (self->count, claim != NULL ? text : "");
-  gtk_label_set_label (self->count_name, claim != NULL ? elector_showdown_claim_get_count_name (claim) : "");
+  gtk_label_set_label (self->count, text);
+  gtk_label_set_label (self->count_name, claim != NULL ? elector_showdown_claim_get_count_name (claim, value) : "");
   elector_css_class_set (self->count, "error", loses && value > 0);
   elector_css_class_set (self->count, "success", loses && value == 0);
 }

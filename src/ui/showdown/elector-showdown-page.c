@@ -3,6 +3,7 @@
 #include "elector-showdown-page.h"
 
 #include "protocols/registry.h"
+#include "run/equal-timers.h"
 #include "ui/page-moves.h"
 #include "ui/simulate/elector-controls.h"
 #include "ui/simulate/elector-time-bar.h"
@@ -20,7 +21,8 @@
 #define CONTESTANT_WIDTH_MIN 160
 #define CONTESTANT_WIDTH_ROOMY 300
 
-/* The claims stand beside the contestants where these have at least this much each; otherwise below. */
+/* The claims stand beside the contestants where two of these have at least this much each; otherwise below. A third
+ * contestant shares their room, so that the claims stay where they are. */
 #define CONTESTANT_WIDTH 340
 #define CLAIMS_WIDTH 372
 
@@ -46,6 +48,7 @@ struct _ElectorShowdownPage
   GtkScrolledWindow *scroller;
   GtkLabel *about;
   GtkLabel *reason;
+  GtkLabel *timers;
   GtkButton *back;
   GtkToggleButton *third;
   GtkBox *sides;
@@ -123,12 +126,13 @@ static void
 level_cb (ElectorShowdownPage *self)
 {
   guint level = elector_fold_get_level (get_fold (self));
+  gboolean has_third = elector_showdown_get_n_contestants (self->showdown) > ELECTOR_SHOWDOWN_MIN;
 
   place_claims (self, level < WIDE);
   gtk_orientable_set_orientation (GTK_ORIENTABLE (self->sides),
                                   level < WIDE ? GTK_ORIENTATION_VERTICAL : GTK_ORIENTATION_HORIZONTAL);
   stack_contestants (self, level < ABREAST);
-  elector_css_class_set (self, "narrow", level < ROOMY);
+  elector_css_class_set (self, "narrow", level < ROOMY || (level == WIDE && has_third));
   elector_css_class_set (self->about, level < ROOMY ? "title-3" : "title-1", TRUE);
   elector_css_class_set (self->about, level < ROOMY ? "title-1" : "title-3", FALSE);
   update_third (self);
@@ -138,7 +142,9 @@ static void
 update_breaks (ElectorShowdownPage *self)
 {
   int n = (int) elector_showdown_get_n_contestants (self->showdown);
-  int breaks[] = { n * CONTESTANT_WIDTH_MIN, n * CONTESTANT_WIDTH_ROOMY, n * CONTESTANT_WIDTH + CLAIMS_WIDTH }, dpi;
+  int wide = ELECTOR_SHOWDOWN_MIN * CONTESTANT_WIDTH + CLAIMS_WIDTH;
+  int breaks[] = { n * CONTESTANT_WIDTH_MIN, n * CONTESTANT_WIDTH_ROOMY, wide };
+  int dpi;
 
   g_object_get (gtk_widget_get_settings (GTK_WIDGET (self)), "gtk-xft-dpi", &dpi, NULL);
   for (guint i = 0; i < G_N_ELEMENTS (breaks) && dpi > STANDARD_DPI; i++) /* larger letters need more room */
@@ -255,10 +261,15 @@ unrealize_cb (ElectorShowdownPage *self)
 static void
 scenario_cb (ElectorShowdownPage *self)
 {
-  const char *title = elector_scenario_get_title (elector_showdown_get_script (self->showdown));
+  ElectorScenario *script = elector_showdown_get_script (self->showdown);
+  const char *title = elector_scenario_get_title (script);
   guint n;
   const ElectorShowdownClaim *claims = elector_showdown_claims_get (&n);
+  ElectorTimers timers = elector_timers_read (elector_scenario_get_config (script));
+  g_autofree char *timers_text = elector_timers_format (&timers);
 
+  gtk_label_set_label (self->timers, timers_text);
+  gtk_widget_set_visible (GTK_WIDGET (self->timers), elector_showdown_get_branch_name (self->showdown, 0) == NULL);
   if (elector_showdown_get_branch_name (self->showdown, 0) != NULL)
     title = _("Two branches of one run, at the same time");
   self->claim = NULL;
@@ -386,8 +397,8 @@ elector_showdown_page_class_init (ElectorShowdownPageClass *klass)
 
   ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_CONTROLS, ELECTOR_TYPE_FOLD, ELECTOR_TYPE_WRAP);
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-showdown-page.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorShowdownPage, scroller, about, reason, back, third, sides, contestants,
-                         bars, claims_scroller, claims, controls);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorShowdownPage, scroller, about, reason, timers, back, third, sides,
+                         contestants, bars, claims_scroller, claims, controls);
   ELECTOR_BIND_CALLBACKS (widget_class, nodes_requested_cb, back_cb, level_cb, third_toggled_cb, begin_measuring,
                           unmap_cb, unrealize_cb);
 }
