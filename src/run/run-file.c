@@ -4,6 +4,7 @@
 
 #include "base/csv.h"
 #include "base/error.h"
+#include "base/key-text.h"
 #include "base/units.h"
 
 #include <glib/gi18n-lib.h>
@@ -296,10 +297,7 @@ elector_run_file_format_notice (ElectorBranches *branches)
 gboolean
 elector_run_file_has_group (const char *data, gssize length, const char *group)
 {
-  g_autofree char *text = g_strndup (data, length < 0 ? strlen (data) : (gsize) length);
-  g_autofree char *head = g_strdup_printf ("^[ \t\r]*\\[%s\\][ \t\r]*$", group);
-
-  return g_regex_match_simple (head, text, G_REGEX_MULTILINE | G_REGEX_RAW, 0);
+  return elector_key_text_has_group (data, length, group);
 }
 
 /* --- Writing --- */
@@ -321,23 +319,29 @@ format_point (ElectorTime time, guint64 n_events)
 }
 
 /* All interventions up to the last one but the first, which somebody shares. */
-static void
-write_interventions (GKeyFile *keys, const char *group, ElectorIntervention *last, guint shared, guint n_nodes)
+static GStrv
+list_interventions (ElectorIntervention *last, guint shared, guint n_nodes)
 {
+  g_autoptr (GStrvBuilder) lines = g_strv_builder_new ();
+
   for (guint i = shared + 1; i <= elector_intervention_count (last); i++)
     {
       const ElectorIntervention *intervention = elector_intervention_find (last, i);
-      g_autofree char *key = g_strdup_printf ("%u", i - shared);
       g_autofree char *point = format_point (intervention->fault.time, intervention->n_events);
       g_autofree char *fault = elector_fault_format (&intervention->fault, n_nodes);
+      g_autofree char *line = g_strconcat (point, " ", fault, NULL);
 
-      elector_run_file_set (keys, group, key, g_strconcat (point, " ", fault, NULL));
+      g_strv_builder_add (lines, line);
     }
+  return g_strv_builder_end (lines);
 }
 
 static void
-write_branch (GKeyFile *keys, ElectorBranches *branches, guint i, guint n_nodes)
+write_branch (GString *text, ElectorBranches *branches, guint i, guint n_nodes)
 {
+  g_autoptr (GKeyFile) keys = g_key_file_new ();
+  g_autofree char *head = NULL;
+  g_auto (GStrv) lines = NULL;
   ElectorBranch *branch = elector_branches_get (branches, i), *parent = elector_branch_get_parent (branch);
   g_autofree char *group = g_strdup_printf (ELECTOR_BRANCH_GROUP_PREFIX "%u", i + 1);
   const ElectorPlace *cursor = elector_branch_get_cursor (branch);
@@ -356,8 +360,12 @@ write_branch (GKeyFile *keys, ElectorBranches *branches, guint i, guint n_nodes)
   elector_run_file_set (keys, group, "cursor", format_point (cursor->time, cursor->n_events));
   if (branch == elector_branches_get_current (branches) && elector_branches_get_n (branches) > 1)
     g_key_file_set_boolean (keys, group, "current", TRUE);
-  /* Everything that was done is written once. */
-  write_interventions (keys, group, elector_branch_get_last (branch), shared, n_nodes);
+  head = g_key_file_to_data (keys, NULL, NULL);
+  g_string_append_printf (text, "\n%s", head);
+  /* Everything that was done is written once, and as text: adding many keys to a GKeyFile takes quadratic time. */
+  lines = list_interventions (elector_branch_get_last (branch), shared, n_nodes);
+  for (guint k = 0; lines[k] != NULL; k++)
+    g_string_append_printf (text, "%u=%s\n", k + 1, lines[k]);
 }
 
 char *
@@ -367,13 +375,17 @@ elector_run_file_format (ElectorBranches *branches)
   ElectorRun *run = elector_branch_get_run (elector_branches_get_current (branches));
   ElectorScenario *scenario = elector_run_get_scenario (run);
   guint revision = elector_scenario_get_config (scenario)->protocol->revision;
+  g_autofree char *head = NULL;
+  GString *text;
 
   elector_scenario_write (scenario, keys, TRUE);
   if (revision > 0)
     g_key_file_set_uint64 (keys, MODEL_GROUP, "revision", revision);
+  head = g_key_file_to_data (keys, NULL, NULL);
+  text = g_string_new (head);
   for (guint i = 0; i < elector_branches_get_n (branches); i++)
-    write_branch (keys, branches, i, elector_scenario_get_config (scenario)->n_nodes);
-  return g_key_file_to_data (keys, NULL, NULL);
+    write_branch (text, branches, i, elector_scenario_get_config (scenario)->n_nodes);
+  return g_string_free (text, FALSE);
 }
 
 static gboolean
@@ -454,11 +466,11 @@ elector_recipe_list (ElectorRecipeItem item, ElectorScenario *scenario, guint64 
   g_autoptr (GStrvBuilder) words = g_strv_builder_new ();
   g_auto (GStrv) keys = NULL;
 
+  if (item == ELECTOR_RECIPE_INTERVENTIONS)
+    return list_interventions (run != NULL ? elector_run_get_last (run) : NULL, 0, config->n_nodes);
   elector_scenario_write (scenario, file, TRUE);
   g_key_file_set_string (file, PROGRAM, "version", ELECTOR_VERSION);
   g_key_file_set_uint64 (file, "run", "seed", seed);
-  if (run != NULL)
-    write_interventions (file, "interventions", elector_run_get_last (run), 0, config->n_nodes);
   keys = g_key_file_get_keys (file, group, NULL, NULL);
   for (guint i = 0; keys != NULL && keys[i] != NULL; i++)
     {

@@ -314,7 +314,8 @@ test_script (void)
 static void
 test_partition (void)
 {
-  g_autoptr (ElectorShowdown) showdown = new_showdown (SCRIPT);
+  /* With Raft's default timers, its leader is on the side of the majority. */
+  g_autoptr (ElectorShowdown) showdown = new_showdown (SCRIPT "[bully]\nheartbeat=100ms\nleader-timeout=600ms..1.2s\n");
 
   elector_player_seek_time (ELECTOR_PLAYER (showdown), 5500 * ELECTOR_MSEC);
   g_assert_cmpuint (get_state (showdown, 0)->n_leaders, ==, 2);
