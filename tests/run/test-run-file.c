@@ -130,7 +130,7 @@ test_bad (void)
     { HEADER "[branch 1]\nparent=1\n", "test:4: the first branch departs from nothing" },
     { HEADER "[branch 1]\n[branch 2]\nparent=2\n", "test:5: “2” is not between 1 and 1" },
     { HEADER "[branch 1]\n[branch 2]\nfrom=now\n", "test:5: “now” is not a duration" },
-    { HEADER "[branch 1]\n[branch 2]\nfrom=1s #x\n", "test:5: “x” is not a whole number" },
+    { HEADER "[branch 1]\n[branch 2]\nfrom=1s #1x\n", "test:5: “1x” is not a whole number" },
     { HEADER "[branch 1]\ncursor=1s #4 5\n", "test:4: “5” stands behind the place" },
     { HEADER "[branch 1]\n[branch 2]\nshared=1\n", "test:5: “1” is not between 0 and 0" },
     { HEADER "[branch 1]\ncolor=red\n", "test:4: unknown key “color” in [branch 1]" },
