@@ -335,9 +335,9 @@ class Verdicts(Case):
     def test_stability(self):
         arguments = ['--algorithm=raft', *(f'--fault=3s cut {node}>3' for node in (1, 2, 4, 5)), '--until=63s']
         _, summary = self.run_json(*arguments)
-        found, n_new = self.find(summary, 'stability'), summary['leaders_elected'] - 1
+        found = self.find(summary, 'stability')
         self.assertEqual(found['verdict'], 'broken')
-        self.assertRegex(found['why'], f'^{n_new} new leaders in a minute: no leader for 4[0-9]% of the time')
+        self.assertRegex(found['why'], r'^A healthy leader was deposed \d\d times: .* from node 3 of term 2,')
         _, summary = self.run_json(*arguments, '--rule=pre-vote', '--rule=leader-stickiness')
         self.assertEqual(self.find(summary, 'stability')['verdict'], 'holds')
 
