@@ -7,6 +7,7 @@ base_sources = files(
   'intern.c',
   'key-reader.c',
   'key-text.c',
+  'memory.c',
   'spelling.c',
   'text-template.c',
   'units.c',

@@ -10,6 +10,10 @@
 #define MINUS_SIGN 0x2212
 #define ELLIPSIS 0x2026
 
+/* The full-width forms of "!" to "~", which East Asian input methods produce. */
+#define FULL_WIDTH_FIRST 0xff01
+#define FULL_WIDTH_LAST 0xff5e
+
 /* Longer words get no suggestion. */
 #define WORD_LENGTH_MAX 64
 
@@ -67,7 +71,7 @@ unquote (char *text)
   g_strstrip (text);
 }
 
-/* Returns text with single ASCII spaces, ASCII dashes and dots, and no quotation marks around it. Case is kept. */
+/* Returns text with single ASCII spaces, ASCII for typographic signs, and no quotation marks around it. Case is kept. */
 char *
 elector_spelling_normalize (const char *text)
 {
@@ -85,6 +89,8 @@ elector_spelling_normalize (const char *text)
         }
       else if (c == MINUS_SIGN || g_unichar_type (c) == G_UNICODE_DASH_PUNCTUATION)
         g_string_append_c (plain, '-');
+      else if (c >= FULL_WIDTH_FIRST && c <= FULL_WIDTH_LAST)
+        g_string_append_c (plain, (char) (c - FULL_WIDTH_FIRST + '!'));
       else if (c == ELLIPSIS)
         g_string_append (plain, "..");
       else if (!is_invisible (c))

@@ -144,6 +144,7 @@ static gboolean
 begin_parts (const ElectorCliScenario *options, ElectorScenarioParts *parts, ElectorRun **run, GError **error)
 {
   g_autoptr (ElectorBranches) branches = NULL;
+  g_autofree char *notice = NULL;
   ElectorRun *chosen;
 
   if (options->rest == NULL)
@@ -157,6 +158,9 @@ begin_parts (const ElectorCliScenario *options, ElectorScenarioParts *parts, Ele
   chosen = branches != NULL ? choose_branch (options, branches, error) : NULL;
   if (chosen == NULL || !check_changes (options, chosen, error))
     return FALSE;
+  notice = elector_run_file_format_notice (branches);
+  if (notice != NULL)
+    g_printerr ("elector-cli: %s\n", notice);
   elector_scenario_parts_copy (parts, elector_run_get_scenario (chosen));
   *run = g_object_ref (chosen);
   return TRUE;

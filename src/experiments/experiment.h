@@ -123,5 +123,6 @@ typedef struct
   GError *error;   /* of a step that failed, or NULL; the caller frees it */
 } ElectorTrial;
 
+gboolean elector_experiment_needs_trace (const ElectorQuantity *quantity);
 gboolean elector_setting_run (const ElectorSetting *self, guint64 seed, ElectorTrial *trial, GCancellable *cancellable);
 ElectorScenario *elector_setting_write_scenario (const ElectorSetting *self, guint64 seed);

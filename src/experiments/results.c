@@ -5,11 +5,16 @@
 #include "base/csv.h"
 #include "base/error.h"
 #include "base/explorer-crew.h"
+#include "base/memory.h"
 #include "base/units.h"
 #include "run/run-file.h"
+#include "trace/elector-trace.h"
 
 #include <glib/gi18n-lib.h>
 #include <inttypes.h>
+
+/* The address space of a thread whose run reaches the limit on messages in flight. */
+#define THREAD_MEMORY ((guint64) 512 * 1024 * 1024)
 
 /* Room for the runs of a part of an experiment, none made yet. The whole is part 1 of 1. Errors: ELECTOR_ERROR. */
 ElectorResults *
@@ -115,8 +120,11 @@ make_run (gpointer data, guint worker, guint i)
 gboolean
 elector_results_run (ElectorResults *self, guint n_jobs, GCancellable *cancellable)
 {
+  gboolean has_trace = elector_experiment_needs_trace (self->experiment->quantity);
+  guint64 memory = THREAD_MEMORY + (has_trace ? ELECTOR_TRACE_LIMIT : 0);
+
   self->cancellable = cancellable;
-  elector_share_out (n_jobs, make_run, self, elector_results_get_n_runs (self));
+  elector_share_out (elector_memory_limit_threads (n_jobs, memory), make_run, self, elector_results_get_n_runs (self));
   return elector_results_get_n_done (self) == elector_results_get_n_runs (self);
 }
 

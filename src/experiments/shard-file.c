@@ -6,6 +6,7 @@
 
 #include "base/encoding.h"
 #include "base/error.h"
+#include "base/memory.h"
 #include "experiments/shard-json.h"
 #include "experiments/shard-variant.h"
 
@@ -14,6 +15,9 @@
 
 /* Shards nest four levels deep. The limit protects the recursive parsers. */
 #define DEPTH_MAX 16
+
+/* An upper estimate of what the parsers allocate for each value. */
+#define BYTES_PER_VALUE 200
 
 #define WHITESPACE " \t\r\n"
 
@@ -88,6 +92,27 @@ find_framing_problem (const char *start, const char **position)
   return _ ("the file ends too early");
 }
 
+static gboolean
+check_memory (gsize bytes, GError **error)
+{
+  g_autofree char *size = g_format_size (bytes);
+
+  return elector_memory_is_available (bytes)
+         || elector_refuse (error, ELECTOR_ERROR_RANGE,
+                            _ ("reading the shard takes about %s, which exceeds the memory limit; use more shards"), size);
+}
+
+/* Estimates the memory for parsing: the values, and a few copies of the text. */
+static gsize
+estimate_memory (const char *text)
+{
+  guint64 bytes = (guint64) 4 * strlen (text);
+
+  for (const char *c = strchr (text, ','); c != NULL; c = strchr (c + 1, ','))
+    bytes += BYTES_PER_VALUE;
+  return (gsize) MIN (bytes, G_MAXSIZE);
+}
+
 static ElectorShardData *
 parse (const char *text, guint *line, GError **error)
 {
@@ -101,6 +126,8 @@ parse (const char *text, guint *line, GError **error)
       elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("not a whole shard: %s"), problem);
       return NULL;
     }
+  if (!check_memory (estimate_memory (text), error))
+    return NULL;
   if (*start == '{')
     return elector_shard_json_parse (text, line, error);
   return elector_shard_variant_parse (text, line, error);
@@ -112,7 +139,7 @@ ElectorResults *
 elector_shard_read (const char *data, gsize length, const char *name, GError **error)
 {
   guint line = 0;
-  g_autofree char *text = decode (data, length, &line, error);
+  g_autofree char *text = check_memory (2 * length, error) ? decode (data, length, &line, error) : NULL;
   g_autoptr (ElectorShardData) shard = text != NULL ? parse (text, &line, error) : NULL;
   ElectorResults *results = shard != NULL ? elector_shard_data_to_results (shard, error) : NULL;
 

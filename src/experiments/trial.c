@@ -319,6 +319,13 @@ write_parts (const ElectorSetting *setting, guint64 seed, const ElectorTrial *tr
   return parts;
 }
 
+/* Whether a run must keep a trace to measure a quantity. */
+gboolean
+elector_experiment_needs_trace (const ElectorQuantity *quantity)
+{
+  return (quantity->flags & (ELECTOR_QUANTITY_BY_PROPERTY | ELECTOR_QUANTITY_WRITES)) != 0;
+}
+
 /* What is known from a trace: only here one is kept. */
 static void
 read_trace (const ElectorSetting *setting, guint64 seed, ElectorTrial *trial)
@@ -360,7 +367,7 @@ elector_setting_run (const ElectorSetting *self, guint64 seed, ElectorTrial *tri
   elector_world_clear (&state.world);
   if (trial->error != NULL || g_cancellable_is_cancelled (cancellable))
     return FALSE;
-  if ((self->quantity->flags & (ELECTOR_QUANTITY_BY_PROPERTY | ELECTOR_QUANTITY_WRITES)) != 0)
+  if (elector_experiment_needs_trace (self->quantity))
     read_trace (self, seed, trial);
   return TRUE;
 }

@@ -186,11 +186,11 @@ read_choices (Reader *self, const char *key, guint least, guint most, ElectorLes
       char *colon = strchr (parts[i], ':');
       guint64 value;
 
-      if (colon == NULL || *g_strstrip (colon + 1) == '\0')
+      if (colon == NULL || *elector_spelling_trim (colon + 1) == '\0')
         return elector_key_reader_complain (&self->keys, key, error,
                                             _("each part of “%s” has a number and a text, like “1:One node”"), key);
       *colon = '\0';
-      if (!elector_parse_number (parts[i], 0, most, &value, error))
+      if (!elector_parse_number (elector_spelling_trim (parts[i]), 0, most, &value, error))
         return elector_key_reader_locate (&self->keys, key, error);
       choices[i] = (ElectorLessonChoice) { (guint) value, g_string_chunk_insert (self->keys.values, colon + 1) };
       ++*n_choices;

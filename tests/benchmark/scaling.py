@@ -37,7 +37,7 @@ def write(text):
 
 
 def list_faults(count):
-    return ''.join(f'{i + 1}={i + 1}ms {"recover" if i % 2 else "crash"} 1\n' for i in range(count))
+    return ''.join(f'{i + 1}={i + 1}ms loss {i % 2 + 1}%\n' for i in range(count))
 
 
 def write_scenario(n_faults):
@@ -58,14 +58,19 @@ def write_experiment(n_values, n_faults):
                  f'sweep=delay\nvalues={values}\n')
 
 
+def write_shard(n_runs):
+    """Returns a well-formed file with this many values, which is too large to be read."""
+    return write('{"elector_shard": 2, "settings": [{"values": [' + '1,' * n_runs + '1]}]}')
+
+
 def raft(size):
-    return ['-a', 'raft', '-n', '50', '-u', f'{size * 60}s']
+    return ['-a', 'raft', '-n', '40', '-u', f'{size * 60}s']
 
 
 GROWTH = {
-    'run --beats, 1 min of 50 nodes': lambda size: ['run', *raft(size), '--beats'],
-    'run --format=json, 6 s of 50 nodes': lambda size: ['run', *raft(size / 10), '--format=json'],
-    'draw, timeline, 1 min of 50 nodes': lambda size: ['draw', *raft(size), '-o', 'x.svg'],
+    'run --beats, 1 min of 40 nodes': lambda size: ['run', *raft(size), '--beats'],
+    'run --format=json, 6 s of 40 nodes': lambda size: ['run', *raft(size / 10), '--format=json'],
+    'draw, timeline, 1 min of 40 nodes': lambda size: ['draw', *raft(size), '-o', 'x.svg'],
     'draw, web page, same run': lambda size: ['draw', *raft(size), '-o', 'x.html'],
     'draw --all, CSV, same run': lambda size: ['draw', *raft(size), '--all', '-o', 'x.csv'],
     'draw --all, Mermaid, same run': lambda size: ['draw', *raft(size), '--all', '-o', 'x.mmd'],
@@ -92,6 +97,7 @@ PAST_LIMITS = {
               '[experiment]\nmeasure=messages\ncrash=1s\n')],
     'lines of a file': lambda: ['run', write(HEADER + '\n' * 90_000_000)],
     'length of a line': lambda: ['run', write(f'{HEADER}[faults]\n1=1s partition {"," * 90_000_000}')],
+    'memory for a shard': lambda: ['merge', write_shard(20_000_000)],
     'faults of an experiment': lambda: ['experiment', write_experiment(1000, 100_000)],
 }
 

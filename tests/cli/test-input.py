@@ -145,6 +145,12 @@ class Limits(FileCase):
         path = self.write(f'{HEADER}[faults]\n{faults}[experiment]\nmeasure=elections\nsweep=delay\nvalues={values}\n')
         self.assert_refused('experiment', path, words=['limit of 2000000 faults'])
 
+    def test_message_storm(self):
+        path = self.folder / 'storm.svg'
+        self.assert_refused('draw', '-n', '30', '--rule=restart-while-running', '-f', '1s crash 30', '-o', str(path),
+                            words=['limit of 2,000,000 messages'])
+        self.assertFalse(path.exists())
+
     def test_events_in_an_export(self):
         path = self.folder / 'log.csv'
         run = ['draw', '-a', 'raft', '-n', '50', '--set=heartbeat=10ms', '-u', '100s', '--all', '-o', str(path)]

@@ -31,6 +31,7 @@ class Models(command.Case):
                 self.assertEqual(status, 0)
                 self.assertEqual(list_faults(command.parse(output)), faults)
                 self.assertNotIn(b'does not fit', errors)
+                self.assertIn(b'model was corrected', errors)
 
     def test_woken_holder_leads_until_its_renew_deadline(self):
         for deadline in 10, 6:
