@@ -16,8 +16,9 @@
 /* Shards nest four levels deep. The limit protects the recursive parsers. */
 #define DEPTH_MAX 16
 
-/* An upper estimate of what the parsers allocate for each value. */
-#define BYTES_PER_VALUE 200
+/* What the parsers allocate for each value, rounded up. */
+#define JSON_VALUE_BYTES 100
+#define VARIANT_VALUE_BYTES 280
 
 #define WHITESPACE " \t\r\n"
 
@@ -109,7 +110,7 @@ estimate_memory (const char *text)
   guint64 bytes = (guint64) 4 * strlen (text);
 
   for (const char *c = strchr (text, ','); c != NULL; c = strchr (c + 1, ','))
-    bytes += BYTES_PER_VALUE;
+    bytes += *text == '{' ? JSON_VALUE_BYTES : VARIANT_VALUE_BYTES;
   return (gsize) MIN (bytes, G_MAXSIZE);
 }
 
@@ -126,7 +127,7 @@ parse (const char *text, guint *line, GError **error)
       elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("not a whole shard: %s"), problem);
       return NULL;
     }
-  if (!check_memory (estimate_memory (text), error))
+  if (!check_memory (estimate_memory (start), error))
     return NULL;
   if (*start == '{')
     return elector_shard_json_parse (text, line, error);
