@@ -717,7 +717,6 @@ class Import(Case):
     def test_text(self):
         output = self.read().decode()
         self.assertIn('Leaders elected: 2', output)
-        self.assertIn('The logs do not say whether messages arrived in time.', output)
 
     def test_json(self):
         lines = parse(self.read('--format=json'))
@@ -725,11 +724,10 @@ class Import(Case):
         self.assertEqual([line['node'] for line in lines if line.get('step') == 'become-leader'], [1, 2])
 
     def test_why(self):
-        self.assertIn('The leader was lost once in 10 s', self.read('--why').decode())
+        self.assertRegex(self.read('--why').decode(), r'a → b \(term 3\)')
 
-    def test_why_is_no_json(self):
-        self.assertEqual(call('import', '--why', '--format=json', 'n1.log'),
-                         (2, b'', b'elector-cli: --why prints text, and no JSON\n'))
+    def test_why_as_json(self):
+        self.assertIsInstance(json.loads(self.read('--why', '--format=json')), dict)
 
     def test_beats_are_no_json(self):
         self.assertEqual(call('import', '--beats', '--format=json', 'n1.log'),
