@@ -71,7 +71,8 @@ unquote (char *text)
   g_strstrip (text);
 }
 
-/* Returns text with single ASCII spaces, ASCII for typographic signs, and no quotation marks around it. Case is kept. */
+/* Returns text with single ASCII spaces, ASCII for typographic signs, and no quotation marks around it. Case is kept.
+ */
 char *
 elector_spelling_normalize (const char *text)
 {

@@ -100,7 +100,8 @@ check_memory (gsize bytes, GError **error)
 
   return elector_memory_is_available (bytes)
          || elector_refuse (error, ELECTOR_ERROR_RANGE,
-                            _ ("reading the shard takes about %s, which exceeds the memory limit; use more shards"), size);
+                            _ ("reading the shard takes about %s, which exceeds the memory limit; use more shards"),
+                            size);
 }
 
 /* Estimates the memory for parsing: the values, and a few copies of the text. */

@@ -60,8 +60,8 @@ test_lesson (void)
                              "Picture = 800 ms Crash 5; 1,25 s\r\n[Step 1] # only\r\nText = Watch node #5. \r\n"
                              "Algorithm = Raft \r\nRules = Pre_Vote\r\nDo = Crash 5; Cut 1 – 2 # both\r\n"
                              "Until = Agreed \r\nLimit = 2 seconds\r\nSpeed = 0.5 \r\n"
- "Ask = Who?\r\nAnswer = Choice\r\nChoices = 0:\u00a0None\u00a0|\u00a05: Five\r\n"
- "Judge = Winner\r\nRight = Yes\r\nWrong = No\r\n```\r\n";
+                             "Ask = Who?\r\nAnswer = Choice\r\nChoices = 0:\u00a0None\u00a0|\u00a05: Five\r\n"
+                             "Judge = Winner\r\nRight = Yes\r\nWrong = No\r\n```\r\n";
   g_autoptr (GError) error = NULL;
   g_autoptr (ElectorLesson) lesson = elector_lesson_new_from_data (text, -1, "typed", &error);
   const ElectorLessonStep *step = NULL;
@@ -76,7 +76,7 @@ test_lesson (void)
   g_assert_cmpuint (step->acts->len, ==, 2);
   g_assert_cmpuint (g_array_index (step->acts, ElectorFault, 1).peer, ==, 2);
   g_assert_cmpint (step->until.kind, ==, ELECTOR_GOAL_AGREED);
-  g_assert_cmpstr (step->choices[0].text, ==, "None");
+  g_assert_cmpstr (step->choices[0].label, ==, "None");
   g_assert_cmpuint (step->choices[1].value, ==, 5);
   g_assert_cmpint (step->limit, ==, 2 * ELECTOR_SEC);
 }
