@@ -65,7 +65,7 @@ elector_timers_format (const ElectorTimers *self)
   g_autofree char *heartbeat = elector_format_range (&self->heartbeat);
   g_autofree char *timeout = elector_format_range (&self->timeout);
 
-  return g_strdup_printf (_("Equal timers: heartbeat %s, timeout %s."), heartbeat, timeout);
+  return g_strdup_printf (_ ("Equal timers: heartbeat %s, timeout %s."), heartbeat, timeout);
 }
 
 /* Returns other for a protocol. A protocol that other was not written for gets its timers, and otherwise defaults. */
