@@ -8,7 +8,7 @@
 
 /* In timeouts: how long a run may take to elect its first leader, and how long it is watched after the fault. */
 #define SETTLING_MAX 20
-#define AFTERMATH 5
+#define AFTERMATH 3
 
 /* In the lease model, node 1 is the store. */
 #define STORE_NODE 1

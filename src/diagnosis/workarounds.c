@@ -9,13 +9,15 @@
 /* Faults are rounded up to a multiple of this part of the timeout, so that similar incidents share a simulation. */
 #define LENGTH_STEPS_PER_TIMEOUT 2
 
-/* At most so many different faults are simulated for one cluster. Further incidents get the operational remedy only. */
+/* At most so many different faults are simulated for one cluster, and no further one once their lengths add up to so
+ * many heartbeats, which takes a few seconds. Further incidents get the operational remedy only. */
 #define CASES_MAX 24
+#define HEARTBEATS_MAX 1500
 
 /* The simulation reproduces an incident if at least one run in so many loses the leader. */
 #define REPRODUCTION_RATIO 10
 
-#define COST_RUNS 101
+#define COST_RUNS (ELECTOR_WORKAROUND_RUNS / 2 + 1)
 
 /* By how much a recommended timeout exceeds the fault, in the order in which they are tried. Real processes need time
  * to recover that the model does not have. */
@@ -33,6 +35,7 @@ struct _ElectorWorkarounds
 {
   const ElectorCluster *cluster;
   GArray *cases;
+  gint64 n_heartbeats;
 };
 
 static void
@@ -247,8 +250,10 @@ elector_workarounds_find (ElectorWorkarounds *self, const ElectorVacancy *vacanc
       if (known->timers == subject.timers && known->fault == subject.fault && known->length == subject.length)
         return known->workaround;
     }
-  if (self->cases->len == CASES_MAX)
+  if (self->cases->len == CASES_MAX || self->n_heartbeats >= HEARTBEATS_MAX)
     return NULL;
+  if (subject.timers->heartbeat > 0)
+    self->n_heartbeats += MIN (subject.length, self->cluster->product->timeout_max) / subject.timers->heartbeat;
   subject.workaround = simulate (self->cluster, &subject, cancellable);
   g_array_append_val (self->cases, subject);
   return subject.workaround;

@@ -8,7 +8,10 @@
 #include "diagnosis/fault-model.h"
 #include "diagnosis/root-causes.h"
 
+/* The fuzzer lowers this. */
+#ifndef ELECTOR_WORKAROUND_RUNS
 #define ELECTOR_WORKAROUND_RUNS 200
+#endif
 
 typedef struct
 {
