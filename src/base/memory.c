@@ -13,15 +13,20 @@ elector_memory_is_available (gsize bytes)
   return block != NULL;
 }
 
-/* Returns n_threads, or fewer if the limit on the address space ("ulimit -v") has no room for them; at least 1. */
+/* Returns the limit on the address space ("ulimit -v") in bytes, or G_MAXUINT64 if there is none. */
+guint64
+elector_memory_get_limit (void)
+{
+  struct rlimit limit = { 0 };
+
+  return getrlimit (RLIMIT_AS, &limit) == 0 && limit.rlim_cur != RLIM_INFINITY ? limit.rlim_cur : G_MAXUINT64;
+}
+
+/* Returns n_threads, or fewer if the address space has no room for them; at least 1. */
 guint
 elector_memory_limit_threads (guint n_threads, guint64 bytes_per_thread)
 {
-  struct rlimit limit = { 0 };
-  guint64 room = 0;
+  guint64 room = MAX (elector_memory_get_limit () / bytes_per_thread, 1);
 
-  if (getrlimit (RLIMIT_AS, &limit) != 0 || limit.rlim_cur == RLIM_INFINITY)
-    return n_threads;
-  room = MAX (limit.rlim_cur / bytes_per_thread, 1);
   return (guint) MIN (room, n_threads);
 }
