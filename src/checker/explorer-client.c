@@ -22,6 +22,7 @@ pack_client (const ElectorModel *model, gconstpointer what, guint detail, guint 
   memset (contents, 0, model->clients.size);
   packed->written = client->written;
   packed->deposed = client->deposed;
+  packed->healed = client->healed;
   for (guint64 left = client->cut; left != 0; left &= left - 1)
     {
       guint link = (guint) __builtin_ctzll (left);
@@ -179,21 +180,93 @@ elector_model_leave_out_cut (const ElectorModel *self, const guint16 *words, con
   return n_kept;
 }
 
-/* Cuts a link. What is under way on it never arrives. */
-void
-elector_model_cut_link (ElectorModelView *self, guint16 *words, guint from, guint to)
+/* Cuts links. What is under way on them never arrives. */
+static void
+cut_links (ElectorModelView *self, guint16 *words, guint64 links)
 {
   const ElectorModel *model = self->model;
   guint16 *messages = words + model->first_message;
   ElectorModelClient client = *elector_model_get_client (model, words);
   guint n = 0;
 
-  client.cut |= elector_model_get_link (from, to);
+  client.cut |= links;
   words[model->client_word] = change_client (self->model, &client);
   while (n < model->search->max_pending && messages[n] != 0)
     n++;
   for (guint kept = elector_model_leave_out_cut (model, words, messages, n, messages); kept < n; kept++)
     messages[kept] = 0;
+}
+
+void
+elector_model_cut_link (ElectorModelView *self, guint16 *words, guint from, guint to)
+{
+  cut_links (self, words, elector_model_get_link (from, to));
+}
+
+/* Cuts all links between a group, which has bit i for node i, and the other nodes. */
+void
+elector_model_partition (ElectorModelView *self, guint16 *words, guint group)
+{
+  guint64 links = 0;
+
+  for (guint from = 0; from < self->model->n_nodes; from++)
+    for (guint to = 0; to < self->model->n_nodes; to++)
+      if ((group >> from & 1) != (group >> to & 1))
+        links |= elector_model_get_link (from, to);
+  cut_links (self, words, links);
+}
+
+void
+elector_model_heal (ElectorModelView *self, guint16 *words)
+{
+  ElectorModelClient client = *elector_model_get_client (self->model, words);
+
+  client.cut = 0;
+  client.healed = TRUE;
+  words[self->model->client_word] = change_client (self->model, &client);
+}
+
+/* --- Stability, as core/judge.h defines it --- */
+
+/* Whether a node leads a majority, and all live nodes that it is connected with follow it. */
+static gboolean
+is_acknowledged (const ElectorModel *self, const guint16 *words, guint node)
+{
+  guint64 cut = self->search->first_cut | elector_model_get_client (self, words)->cut;
+  const ElectorModelNode *leader = elector_model_get_node (self, words, node);
+
+  if (leader->role != ELECTOR_ROLE_LEADER || leader->condition != ELECTOR_CONDITION_UP)
+    return FALSE;
+  for (guint i = 0; i < self->n_nodes; i++)
+    {
+      const ElectorModelNode *other = elector_model_get_node (self, words, i);
+
+      if (i != node && other->condition == ELECTOR_CONDITION_UP && other->leader != node + 1
+          && (cut & (elector_model_get_link (node, i) | elector_model_get_link (i, node))) == 0)
+        return FALSE;
+    }
+  return elector_model_can_talk (self, words, node);
+}
+
+/* Updates which node is the healthy leader after a step. */
+void
+elector_model_watch_leader (ElectorModelView *self, guint16 *words)
+{
+  const ElectorModel *model = self->model;
+
+  for (guint i = 0; i < model->n_nodes; i++)
+    if (elector_model_get_node (model, words, i)->healthy)
+      {
+        if (elector_model_can_talk (model, words, i))
+          return;
+        words[i] = elector_model_get_step (self, i, words[i], ELECTOR_MODEL_INPUT_LOSE_TOUCH, 0)->next;
+      }
+  for (guint i = 0; i < model->n_nodes; i++)
+    if (is_acknowledged (model, words, i))
+      {
+        words[i] = elector_model_get_step (self, i, words[i], ELECTOR_MODEL_INPUT_ACKNOWLEDGED, 0)->next;
+        return;
+      }
 }
 
 void

@@ -31,8 +31,10 @@ static const Shape plain = { .n_names = 1, .n_draws = 1 };
 static Shape
 get_shape (const ElectorModel *self)
 {
-  return (Shape) { self->n_names, self->n_draws, self->client_word, self->search->max_cuts > 0,
-                   self->search->falls_back, self->is_timed || self->search->falls_back };
+  gboolean has_cuts = self->search->max_cuts > 0 || self->search->partition;
+
+  return (Shape) { self->n_names, self->n_draws, self->client_word, has_cuts,
+                   self->search->falls_back, self->is_timed || self->search->falls_back || has_cuts };
 }
 
 /* --- States --- */
@@ -167,9 +169,6 @@ let_time_pass (ElectorModelView *self, guint16 *words)
       for (; n < model->search->max_pending && messages[n] != 0; n++)
         messages[n]--;
       insert (model, messages, 0, messages, n);
-      for (guint i = 0; i < model->n_nodes && model->settling > 0; i++)
-        if (elector_model_get_node (model, words, i)->settled > 0 && !elector_model_can_talk (model, words, i))
-          words[i] = elector_model_get_step (self, i, words[i], ELECTOR_MODEL_INPUT_LOSE_TOUCH, 0)->next;
       self->passed += pause;
     }
 }
@@ -188,7 +187,8 @@ typedef struct
 } Change;
 
 #define MAX_CHANGES (3 * ELECTOR_EXPLORER_MAX_PENDING + ELECTOR_EXPLORER_MAX_NODES * (ELECTOR_MAX_TIMERS + 3) \
-                     + ELECTOR_EXPLORER_MAX_NODES * (ELECTOR_EXPLORER_MAX_NODES - 1))
+                     + ELECTOR_EXPLORER_MAX_NODES * (ELECTOR_EXPLORER_MAX_NODES - 1) \
+                     + (1 << (ELECTOR_EXPLORER_MAX_NODES - 1)))
 
 /* The state being expanded, and room for its successors. */
 typedef struct
@@ -298,8 +298,16 @@ list_changes_of_node (ElectorModelView *self, Shape shape, Expansion *expansion,
 static void
 list_cuts (const ElectorModel *self, Expansion *expansion)
 {
-  guint64 cut = elector_model_get_client (self, expansion->words)->cut;
+  const ElectorModelClient *client = elector_model_get_client (self, expansion->words);
+  guint64 cut = client->cut;
 
+  if (client->healed)
+    return;
+  if (self->search->heal && cut != 0)
+    add_change (expansion, ELECTOR_MOVE_HEAL, 0, 0, 0, 0, expansion->used);
+  /* The last node is never in the group, so each partition is listed once. */
+  for (guint group = 1; self->search->partition && cut == 0 && group < 1u << (self->n_nodes - 1); group++)
+    add_change (expansion, ELECTOR_MOVE_PARTITION, 0, group, 0, 0, expansion->used);
   if ((guint) __builtin_popcountll (cut) >= self->search->max_cuts)
     return;
   for (guint from = 0; from < self->n_nodes; from++)
@@ -337,15 +345,13 @@ get_changed_fingerprint (const ElectorModel *self, Shape shape, const Expansion 
   return spread (shape, smallest);
 }
 
-/* Whether a leader ceased to lead that has led for long, and could talk with a majority. */
+/* Whether the healthy leader ceased to lead. */
 static gboolean
 is_deposed (const ElectorModel *self, const Expansion *expansion, const guint16 *words, guint node)
 {
   const ElectorModelNode *before = elector_model_get_node (self, expansion->words, node);
 
-  return self->settling > 0 && before->settled >= self->settling
-         && elector_model_get_node (self, words, node)->role != ELECTOR_ROLE_LEADER
-         && elector_model_can_talk (self, words, node);
+  return before->healthy && elector_model_get_node (self, words, node)->role != ELECTOR_ROLE_LEADER;
 }
 
 /* A step that follows, and what its state is known by. */
@@ -465,6 +471,12 @@ add_successor (ElectorModelView *self, Shape shape, Expansion *expansion, Outcom
         elector_model_note_deposed (self, words);
       if (change->kind == ELECTOR_MOVE_CUT)
         elector_model_cut_link (self, words, change->node, change->what);
+      else if (change->kind == ELECTOR_MOVE_PARTITION)
+        elector_model_partition (self, words, change->what);
+      else if (change->kind == ELECTOR_MOVE_HEAL)
+        elector_model_heal (self, words);
+      if (model->watches_leader)
+        elector_model_watch_leader (self, words);
       if (model->is_timed)
         let_time_pass (self, words);
       successor->fingerprint = get_fingerprint (model, words);
@@ -562,6 +574,8 @@ elector_model_boot (ElectorModelView *self, guint choice, ElectorSuccessor *star
     memcpy (start->words + model->first_message, messages, n * sizeof *messages);
   else
     self->n_full++;
+  if (model->watches_leader)
+    elector_model_watch_leader (self, start->words);
   if (model->is_timed)
     let_time_pass (self, start->words);
   start->passed = (guint16) self->passed;

@@ -80,9 +80,7 @@ init_time (ElectorModel *self)
     self->seeds[i] = find_seed (i, self->n_draws);
   for (guint i = 0; i < self->config.protocol->n_parameters && self->is_timed; i++)
     longest = MAX (longest, (guint) self->config.parameters[i].high);
-  if ((search->properties >> ELECTOR_PROPERTY_STABILITY & 1) != 0)
-    self->settling = longest;
-  if ((search->properties >> ELECTOR_PROPERTY_AVAILABILITY & 1) != 0
+  if ((search->properties >> ELECTOR_PROPERTY_AVAILABILITY & 1) != 0 && !search->eventually
       && elector_protocol_knows (self->config.protocol, ELECTOR_PROPERTY_TERM_VOTE))
     self->longest_wait = longest;
 }
@@ -153,7 +151,8 @@ elector_model_init (ElectorModel *self, const ElectorSearch *search)
   g_mutex_init (&self->mutex);
   self->search = search;
   self->n_nodes = n;
-  if (search->max_writes > 0 || search->max_cuts > 0 || (search->properties >> ELECTOR_PROPERTY_STABILITY & 1) != 0)
+  self->watches_leader = (search->properties >> ELECTOR_PROPERTY_STABILITY & 1) != 0;
+  if (search->max_writes > 0 || elector_search_changes_links (search) || self->watches_leader)
     self->client_word = n + 1;
   self->first_message = n + 1 + (self->client_word > 0);
   self->n_words = self->first_message + search->max_pending;
@@ -310,7 +309,7 @@ note_role (ElectorModelView *self, ElectorModelNode *node, guint role)
   if ((role == ELECTOR_ROLE_LEADER) != (node->role == ELECTOR_ROLE_LEADER))
     note_event (self, role == ELECTOR_ROLE_LEADER ? ELECTOR_MODEL_EVENT_LEADS : ELECTOR_MODEL_EVENT_CEASES);
   if (role != ELECTOR_ROLE_LEADER)
-    node->pending = node->settled = 0;
+    node->pending = node->healthy = 0;
   node->role = (guint8) role;
   self->model->elected |= role == ELECTOR_ROLE_LEADER;
   if (role == ELECTOR_ROLE_LEADER)
@@ -444,8 +443,6 @@ wait (const ElectorModel *self, ElectorModelNode *node, guint units)
     }
   if (self->longest_wait > 0 && node->condition == ELECTOR_CONDITION_UP && node->role != ELECTOR_ROLE_LEADER)
     node->waited = (guint16) MIN (node->waited + units, self->longest_wait + 1);
-  if (self->settling > 0 && node->condition == ELECTOR_CONDITION_UP && node->role == ELECTOR_ROLE_LEADER)
-    node->settled = (guint8) MIN (node->settled + units, self->settling);
 }
 
 static void
@@ -489,11 +486,7 @@ begin (ElectorModelView *self, guint node, const ElectorModelStep *step)
   contents->leader = its->status.leader;
   contents->role = its->status.role;
   contents->condition = its->status.condition;
-  contents->settled = elector_status_leads (&its->status) ? (guint8) model->settling : 0;
-  for (guint i = 0; i < model->n_nodes; i++) /* a leader has to stay from now on, unless it has a rival */
-    if (i != node && elector_status_leads (&world->nodes[i].status)
-        && world->nodes[i].status.term >= contents->term)
-      contents->settled = 0;
+  contents->healthy = model->watches_leader && model->search->first_healthy == node + 1;
   self->model->elected |= contents->role == ELECTOR_ROLE_LEADER;
   memcpy (get_state (self), elector_world_get_state (world, (ElectorNodeId) (node + 1)), model->state_size);
   for (guint timer = 0; timer < model->config.protocol->timers.length; timer++)
@@ -576,8 +569,8 @@ work_out (ElectorModelView *self, guint node, guint input, guint32 sent, Elector
   self->effects.length = 0;
   g_clear_pointer (&self->effects.failure, g_free);
   g_array_set_size (self->events, 0);
-  if (input == ELECTOR_MODEL_INPUT_LOSE_TOUCH)
-    get_node (self)->settled = 0;
+  if (input == ELECTOR_MODEL_INPUT_LOSE_TOUCH || input == ELECTOR_MODEL_INPUT_ACKNOWLEDGED)
+    get_node (self)->healthy = input == ELECTOR_MODEL_INPUT_ACKNOWLEDGED;
   else if (input >= ELECTOR_MODEL_INPUT_WAIT)
     wait (self->model, get_node (self), input - ELECTOR_MODEL_INPUT_WAIT);
   else if (input == ELECTOR_MODEL_INPUT_CRASH)

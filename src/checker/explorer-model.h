@@ -32,6 +32,7 @@
 #define ELECTOR_MODEL_INPUT_BOOT (ELECTOR_MODEL_INPUT_CRASH + 2)
 #define ELECTOR_MODEL_INPUT_WRITE (ELECTOR_MODEL_INPUT_CRASH + 3)
 #define ELECTOR_MODEL_INPUT_WAIT (ELECTOR_MODEL_INPUT_CRASH + 4) /* + units of time */
+#define ELECTOR_MODEL_INPUT_ACKNOWLEDGED 0xfffffeu /* it becomes the healthy leader */
 #define ELECTOR_MODEL_INPUT_LOSE_TOUCH 0xffffffu /* it cannot talk with a majority */
 
 /* Among the properties that a state breaks: a step has failed. */
@@ -62,7 +63,7 @@ typedef struct
   guint8 condition;  /* ElectorCondition */
   guint8 role;       /* ElectorRole */
   guint8 voted_twice;
-  guint8 settled;    /* units for which it has led and could talk with a majority; only if needed */
+  guint8 healthy;    /* it is the healthy leader (see core/judge.h); only if needed */
   guint8 failed;     /* its last step has failed; it counts as crashed, and all else is 0 */
 } ElectorModelNode;
 
@@ -107,6 +108,7 @@ typedef struct
   guint8 n_writes; /* writes made so far */
   guint8 lost;     /* a write has taken the place of another one */
   guint8 deposed;  /* a leader was deposed that could talk with a majority */
+  guint8 healed;   /* the links have healed, and stay open */
   guint8 seen[ELECTOR_EXPLORER_MAX_NODES]; /* how far each leader has counted by itself */
 } ElectorModelClient;
 
@@ -130,7 +132,7 @@ struct _ElectorModel
   guint n_draws;        /* number of outcomes when a node draws */
   guint64 *seeds;       /* of the generator, one for each outcome */
   guint longest_wait;   /* longest time, in units, that a node may be kept from standing for election; 0: any */
-  guint settling;       /* for how many units a leader must have led before it has to stay; 0: for ever */
+  gboolean watches_leader; /* stability is checked */
   ElectorRenaming *names; /* the first changes nothing, and the next ones exchange two neighbors */
   guint n_all_names;
   guint n_names;     /* how many of them make hashes: all, or none after those exchanges */
@@ -271,6 +273,9 @@ gboolean elector_model_can_talk (const ElectorModel *self, const guint16 *words,
 guint elector_model_leave_out_cut (const ElectorModel *self, const guint16 *words, const guint16 *sent, guint n,
                                    guint16 *kept);
 void elector_model_cut_link (ElectorModelView *self, guint16 *words, guint from, guint to);
+void elector_model_partition (ElectorModelView *self, guint16 *words, guint group);
+void elector_model_heal (ElectorModelView *self, guint16 *words);
+void elector_model_watch_leader (ElectorModelView *self, guint16 *words);
 void elector_model_note_deposed (ElectorModelView *self, guint16 *words);
 gboolean elector_model_boot (ElectorModelView *self, guint choice, ElectorSuccessor *start);
 guint elector_model_get_max_successors (const ElectorModel *self);

@@ -2,17 +2,21 @@
 
 /* Turns a counterexample into an ordinary run.
  *
- * In this run nothing happens by itself: the scenario has one fault for each step of the counterexample. So messages
- * that the network lost because too many were under way need no fault: they never arrive. A world is run alongside,
- * because a fault must say which message it means where several look alike. */
+ * The run is on hold until its last step: the scenario has one fault for each step of the counterexample. So messages
+ * that the network lost because too many were under way need no fault. Then the run is released, and goes on normally.
+ * A world is run alongside, because a fault must say which message it means where several look alike. */
 
 #include "explorer.h"
 
+#include "run/elector-run.h"
 #include "sim/world.h"
 
 #include <string.h>
 
 #define STEP_TIME ELECTOR_EXPLORER_STEP_TIME
+
+/* How long a run goes on after its release, unless it has to show that a violation persists. */
+#define AFTERMATH (3 * ELECTOR_SEC)
 
 typedef struct
 {
@@ -71,7 +75,8 @@ apply_to_message (Replay *self, ElectorFaultKind kind, const ElectorMessage *mes
 
   if (self->world.error != NULL)
     return;
-  while (self->world.flights[slot].order == 0 || !is_same (&self->world.flights[slot].message, message))
+  while (self->world.flights[slot].order == 0 || self->world.flights[slot].doomed == 1 + ELECTOR_DROP_CUT
+         || !is_same (&self->world.flights[slot].message, message))
     {
       slot++;
       g_assert (slot < self->world.n_flights);
@@ -86,6 +91,22 @@ apply_to_message (Replay *self, ElectorFaultKind kind, const ElectorMessage *mes
 }
 
 static void
+partition (Replay *self, guint group)
+{
+  g_autoptr (GString) text = g_string_new ("partition");
+  ElectorFault fault;
+  gboolean is_valid;
+
+  for (guint side = 2; side-- > 0;)
+    for (guint i = 0, n = 0; i < self->search->config.n_nodes; i++)
+      if ((group >> i & 1) == side)
+        g_string_append_printf (text, "%c%u", n++ > 0 ? ',' : side == 1 ? ' ' : '|', i + 1);
+  is_valid = elector_fault_parse (&fault, text->str, &self->search->config, NULL);
+  g_assert (is_valid);
+  apply (self, fault);
+}
+
+static void
 make_move (Replay *self, const ElectorMove *move)
 {
   static const ElectorFaultKind kinds[ELECTOR_N_MOVES] = {
@@ -97,6 +118,12 @@ make_move (Replay *self, const ElectorMove *move)
   };
   ElectorFault fault = { .kind = kinds[move->kind], .node = move->node, .peer = move->peer, .one_way = TRUE };
 
+  if (move->kind == ELECTOR_MOVE_PARTITION)
+    partition (self, move->group);
+  if (move->kind == ELECTOR_MOVE_HEAL)
+    apply (self, (ElectorFault) { .kind = ELECTOR_FAULT_HEAL });
+  if (move->node == ELECTOR_NO_NODE)
+    return;
   if (elector_world_get_condition (&self->world, move->node) == ELECTOR_CONDITION_PAUSED)
     apply (self, (ElectorFault) { .kind = ELECTOR_FAULT_RESUME, .node = move->node });
   if (move->message.from != ELECTOR_NO_NODE)
@@ -110,8 +137,100 @@ make_move (Replay *self, const ElectorMove *move)
   apply (self, fault);
 }
 
-/* Returns a scenario in which exactly the steps of the counterexample happen, one every ELECTOR_EXPLORER_STEP_TIME, or
- * NULL when neither a violation nor a failing step was found. Its title is the verdict. */
+/* Drops the messages that an asynchronous network has lost on the way to a state with none in flight. */
+static void
+drop_lost_messages (Replay *self)
+{
+  for (guint slot = 0; slot < self->world.n_flights; slot++)
+    while (self->world.flights[slot].order != 0 && !self->world.flights[slot].doomed)
+      {
+        ElectorMessage message = self->world.flights[slot].message;
+
+        apply_to_message (self, ELECTOR_FAULT_MESSAGE_DROP, &message);
+      }
+}
+
+/* Returns the time at which all running timers have expired, and at least the time of the step. */
+static ElectorTime
+find_last_deadline (const Replay *self)
+{
+  ElectorTime last = self->time;
+
+  for (guint i = 0; i < self->search->config.n_nodes; i++)
+    for (guint timer = 0; timer < self->search->config.protocol->timers.length; timer++)
+      if (self->world.nodes[i].deadlines[timer] != ELECTOR_NEVER)
+        last = MAX (last, self->world.nodes[i].deadlines[timer]);
+  return last;
+}
+
+/* Returns the scenario with a release at a time, after which it goes on for a duration. */
+static ElectorScenario *
+release (ElectorScenario *held, ElectorTime time, ElectorTime duration)
+{
+  ElectorFault fault = { .time = time, .kind = ELECTOR_FAULT_HOLD, .on = FALSE };
+  ElectorScenarioParts parts;
+
+  elector_scenario_parts_copy (&parts, held);
+  g_array_append_val (parts.faults, fault);
+  parts.until = time + duration;
+  return elector_scenario_new (&parts);
+}
+
+/* Whether the monitor sees a property fail from a time to the end of the scenario. */
+static gboolean
+persists (ElectorScenario *scenario, ElectorProperty property, ElectorTime since)
+{
+  g_autoptr (ElectorRun) run = elector_run_new (scenario);
+  const ElectorJudge *judge;
+
+  elector_run_advance (run, elector_scenario_get_until (scenario));
+  judge = &elector_trace_get_end (elector_run_get_trace (run))->judge;
+  return judge->findings[property].verdict != ELECTOR_VERDICT_HOLDS && judge->failing[property] <= since;
+}
+
+/* Ends the replay with its release. Steps take longer here than in lockstep, which pulls timers apart that expire
+ * together there. If that ends a violation that should persist, the release waits until they have all expired. */
+static ElectorScenario *
+finish (Replay *self, const ElectorSearchFinding *finding)
+{
+  gboolean is_liveness
+    = finding->broken == ELECTOR_PROPERTY_AGREEMENT || finding->broken == ELECTOR_PROPERTY_AVAILABILITY;
+  gboolean is_lasting = finding->how == ELECTOR_BREAK_NO_WAY
+                        || (finding->broken == ELECTOR_PROPERTY_AVAILABILITY && finding->how == ELECTOR_BREAK_AT_ONCE);
+  g_autoptr (ElectorScenario) held = NULL, prompt = NULL, late = NULL;
+
+  self->time += STEP_TIME;
+  self->parts->until = self->time;
+  if (self->world.error != NULL)
+    return elector_scenario_new (self->parts);
+  if (self->search->assumption == ELECTOR_ASSUMPTION_ASYNCHRONOUS && (is_liveness || self->search->at_rest))
+    drop_lost_messages (self);
+  held = elector_scenario_new (self->parts);
+  prompt = release (held, self->time, is_lasting ? ELECTOR_EXPLORER_FOREVER : AFTERMATH);
+  if (finding->how != ELECTOR_BREAK_NO_WAY || persists (prompt, finding->broken, self->time))
+    return g_steal_pointer (&prompt);
+  late = release (held, find_last_deadline (self), ELECTOR_EXPLORER_FOREVER);
+  return persists (late, finding->broken, self->time) ? g_steal_pointer (&late) : g_steal_pointer (&prompt);
+}
+
+/* Returns the time of the last step in a scenario from elector_explorer_make_scenario(). */
+ElectorTime
+elector_counterexample_get_last_step (ElectorScenario *scenario)
+{
+  guint n;
+  const ElectorFault *faults = elector_scenario_get_faults (scenario, &n);
+
+  if (n == 0 || faults[n - 1].kind != ELECTOR_FAULT_HOLD || faults[n - 1].on)
+    return elector_scenario_get_until (scenario) - STEP_TIME;
+  for (ElectorTime released = faults[n - 1].time; n > 0; n--)
+    if (faults[n - 1].time < released)
+      return faults[n - 1].time;
+  return 0;
+}
+
+/* Returns a scenario in which exactly the steps of the counterexample happen, one every ELECTOR_EXPLORER_STEP_TIME, and
+ * which then goes on normally; or NULL when neither a violation nor a failing step was found. Its title is the
+ * verdict. */
 ElectorScenario *
 elector_explorer_make_scenario (ElectorExplorer *self)
 {
@@ -119,6 +238,7 @@ elector_explorer_make_scenario (ElectorExplorer *self)
   Replay replay = { .search = elector_explorer_get_search (self), .parts = &parts };
   const GArray *moves = elector_explorer_get_finding (self)->moves;
   ElectorSearchProgress progress;
+  ElectorScenario *scenario;
 
   elector_explorer_get_progress (self, &progress);
   if (progress.outcome != ELECTOR_OUTCOME_FOUND && progress.outcome != ELECTOR_OUTCOME_FAILED)
@@ -139,7 +259,7 @@ elector_explorer_make_scenario (ElectorExplorer *self)
       replay.time = elector_search_get_begin (replay.search) + (i + 1) * STEP_TIME;
       make_move (&replay, &g_array_index (moves, ElectorMove, i));
     }
-  parts.until = replay.time + STEP_TIME;
+  scenario = finish (&replay, elector_explorer_get_finding (self));
   elector_world_clear (&replay.world);
-  return elector_scenario_new (&parts);
+  return scenario;
 }

@@ -85,6 +85,7 @@ elector_search_init_from (ElectorSearch *self, ElectorScenario *start)
       if (!elector_network_is_open (&world->network, (ElectorNodeId) (from + 1), (ElectorNodeId) (to + 1)))
         self->first_cut |= elector_model_get_link (from, to);
   self->first_pending = world->n_flights - world->n_free_slots;
+  self->first_healthy = elector_trace_get_end (elector_run_get_trace (run))->judge.stability.leader;
   self->fencing = world->client.fencing;
   elector_search_set_assumption (self, self->assumption);
   self->symmetry = self->first_cut == 0;
@@ -111,7 +112,7 @@ elector_search_set_properties (ElectorSearch *self, guint32 properties)
     self->max_term = get_standard_term (self);
   if ((properties & get_bit (ELECTOR_PROPERTY_WRITES)) != 0 && self->max_writes == 0)
     self->max_writes = STANDARD_WRITES;
-  if ((properties & get_bit (ELECTOR_PROPERTY_STABILITY)) != 0 && self->max_cuts == 0)
+  if ((properties & get_bit (ELECTOR_PROPERTY_STABILITY)) != 0 && self->max_cuts == 0 && !self->partition)
     self->max_cuts = 1;
 }
 
@@ -224,6 +225,17 @@ check_ahead (const ElectorSearch *self, GError **error)
                        elector_search_get_terms_ahead (self), ELECTOR_EXPLORER_MAX_TERM, error);
 }
 
+static gboolean
+check_links (const ElectorSearch *self, GError **error)
+{
+  if (self->partition && self->max_cuts > 0)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE, _("a search can cut links or partition the network, not both"));
+  if (self->first_cut != 0 && (self->partition || (self->heal && self->max_cuts > 0)))
+    return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                           _("a search can partition or heal the network only if the run leaves it whole"));
+  return TRUE;
+}
+
 /* What a run was made with cannot be changed in it. */
 static gboolean
 check_start (const ElectorSearch *self, GError **error)
@@ -315,6 +327,7 @@ elector_search_check (const ElectorSearch *self, GError **error)
          && check_writes (self, error)
          && check_durations (self, error)
          && check_ahead (self, error)
+         && check_links (self, error)
          && is_within (_("timeouts"), self->max_timeouts, 0, ELECTOR_EXPLORER_MAX_TIMEOUTS, error)
          && is_within (_("messages under way"), self->max_pending, 1, ELECTOR_EXPLORER_MAX_PENDING, error)
          && is_within (_("crashes"), self->max_crashes, 0, ELECTOR_EXPLORER_MAX_FAULTS, error)
@@ -334,8 +347,16 @@ elector_search_promises (const ElectorSearch *self, ElectorProperty property)
                                                              : property == ELECTOR_PROPERTY_AVAILABILITY;
 
   return kind == ELECTOR_PROMISE_ALWAYS
-         || (elector_search_looks_ahead (self) && is_ahead && self->max_cuts == 0 && self->first_cut == 0
+         || (elector_search_looks_ahead (self) && is_ahead && !elector_search_changes_links (self)
+             && self->first_cut == 0
              && (kind == ELECTOR_PROMISE_ASSUMING || kind == ELECTOR_PROMISE_MAJORITY));
+}
+
+/* Whether cut links or a partition are steps of the search. */
+gboolean
+elector_search_changes_links (const ElectorSearch *self)
+{
+  return self->max_cuts > 0 || self->partition;
 }
 
 /* Whether the search depends on how many messages are under way; only then may a node have states without end.
@@ -349,7 +370,7 @@ elector_search_counts_messages (const ElectorSearch *self)
 
   return self->assumption != ELECTOR_ASSUMPTION_ASYNCHRONOUS || (self->properties & ~any_time) != 0 || self->at_rest
          || self->exact || self->bounded || self->max_writes > 0 || self->config.protocol->is_endless
-         || (elector_search_has_terms (self) && self->max_term == 0);
+         || self->partition || (elector_search_has_terms (self) && self->max_term == 0);
 }
 
 /* Lets a search that does not count messages do without machines. The explorer does so if they get too large. */
@@ -429,6 +450,14 @@ elector_search_format_bounds (const ElectorSearch *self)
   add (words, g_dngettext (GETTEXT_PACKAGE, "%u crash", "%u crashes", self->max_crashes), self->max_crashes);
   if (self->max_cuts > 0)
     add (words, g_dngettext (GETTEXT_PACKAGE, "%u cut link", "%u cut links", self->max_cuts), self->max_cuts);
+  if (self->partition)
+    add (words, "%s", _("1 partition"));
+  if (self->heal && elector_search_changes_links (self))
+    add (words, "%s", _("which may heal"));
+  if (!counts)
+    add (words, "%s", _("any loss or partition"));
+  else if (!elector_search_changes_links (self) && n_closed == 0)
+    add (words, "%s", _("no partition"));
   if (n_closed > 0)
     add (words, g_dngettext (GETTEXT_PACKAGE, "%u link that stays cut", "%u links that stay cut", n_closed), n_closed);
   if ((self->max_crashes > 0 || self->start != NULL) && !self->can_recover)

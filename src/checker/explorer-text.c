@@ -17,6 +17,9 @@ format_availability_claim (const ElectorSearch *search)
     return g_strdup (_("a majority never waits without a timer"));
   if (!elector_protocol_knows (search->config.protocol, ELECTOR_PROPERTY_TERM_VOTE))
     return g_strdup (_("a majority can always get a leader"));
+  if (search->eventually)
+    return g_strdup_printf (_("up to term %u, a majority can always get a leader within %u more terms"),
+                            elector_search_get_judged_term (search), elector_search_get_terms_ahead (search));
   return g_strdup_printf (_("up to term %u, a majority can always get a leader within %u more terms, and no node is "
                             "kept from standing for election"),
                           elector_search_get_judged_term (search), elector_search_get_terms_ahead (search));
@@ -48,8 +51,7 @@ static const struct
   [ELECTOR_PROPERTY_TERM_VOTE] = { N_("no two votes of one node in a term"), N_("a node votes twice in a term") },
   [ELECTOR_PROPERTY_WRITES] = { N_("no accepted write is lost to another one"),
                                 N_("an accepted write is lost to another one") },
-  [ELECTOR_PROPERTY_STABILITY] = { N_("no leader that can talk with a majority is deposed"),
-                                   N_("a leader that can talk with a majority is deposed") },
+  [ELECTOR_PROPERTY_STABILITY] = { N_("no healthy leader is deposed"), N_("a healthy leader is deposed") },
 };
 
 static char *
@@ -148,8 +150,10 @@ elector_explorer_format_verdict (ElectorExplorer *self)
       /* Translators: a number, then what was not found: "Searched all 1,234 states: no two leaders in a term." */
       return g_strdup_printf (_("Searched all %s states: %s."), states, claims);
     case ELECTOR_OUTCOME_NO_ROOM:
-      return g_strdup (progress.n_full > 0 ? _("Nothing found, but messages were left out for lack of room.")
-                                           : _("Nothing found, but some ways end early at the bound on timeouts."));
+      if (progress.n_full > 0 && !elector_search_looks_ahead (search))
+        return g_strdup (_("No violation within these bounds. Runs with more messages in flight were not searched."));
+      return g_strdup (progress.n_full > 0 ? _("Not decided: some paths end early at the bound on messages.")
+                                           : _("Not decided: some paths end early at the bound on timeouts."));
     case ELECTOR_OUTCOME_FOUND:
       return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "Found in %u step: %s.", "Found in %u steps: %s.", n_moves),
                               n_moves, finding);
@@ -243,8 +247,7 @@ elector_explorer_format_doubt (ElectorExplorer *self)
 {
   const ElectorSearch *search = elector_explorer_get_search (self);
   GString *text = g_string_new (NULL);
-  g_autoptr (GPtrArray) labels = elector_explorer_list_never_run (self);
-  g_autofree char *never_run = g_strjoinv (", ", (char **) labels->pdata), *full = NULL;
+  g_autofree char *full = NULL;
   ElectorSearchProgress progress;
 
   elector_explorer_get_progress (self, &progress);
@@ -279,14 +282,23 @@ elector_explorer_format_doubt (ElectorExplorer *self)
     g_string_append_printf (text, " %s", _("Some steps were left out: too many messages would have been under way."));
   else if (progress.n_full > 0)
     g_string_append_printf (text, _(" In %s steps the network was full, and lost the messages of the step."), full);
-  if (labels->len > 0)
-    /* Translators: the names of steps of the algorithm follow */
-    g_string_append_printf (g_string_append_c (text, '\n'),
-                            elector_search_lists_messages (search)
-                              ? _("These steps never ran: %s.")
-                              : _("These steps never ran, though each node was tried with every message: %s."),
-                            never_run);
   return g_string_free (text, FALSE);
+}
+
+/* Names the steps of the algorithm that the search never reached, translated. */
+char *
+elector_explorer_format_coverage (ElectorExplorer *self)
+{
+  g_autoptr (GPtrArray) labels = elector_explorer_list_never_run (self);
+  g_autofree char *never_run = g_strjoinv (", ", (char **) labels->pdata);
+
+  if (labels->len == 0)
+    return g_strdup (_("Every step of the algorithm ran."));
+  /* Translators: the names of steps of the algorithm follow */
+  return g_strdup_printf (elector_search_lists_messages (elector_explorer_get_search (self))
+                            ? _("These steps never ran: %s.")
+                            : _("These steps never ran, though each node was tried with every message: %s."),
+                          never_run);
 }
 
 /* They take the node, and then the message and its sender, or the timer. */
@@ -302,11 +314,29 @@ static const char *const move_texts[ELECTOR_N_MOVES] = {
 };
 
 static char *
+format_partition (guint group)
+{
+  g_autoptr (GString) nodes = g_string_new (NULL);
+
+  for (guint i = 0; i < ELECTOR_EXPLORER_MAX_NODES; i++)
+    if ((group >> i & 1) != 0)
+      g_string_append_printf (nodes, "%s%u", nodes->len > 0 ? ", " : "", i + 1);
+  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "a partition separates node %s from the others",
+                                       "a partition separates nodes %s from the others",
+                                       (gulong) __builtin_popcount (group)),
+                          nodes->str);
+}
+
+static char *
 format_move (const ElectorMove *self, const ElectorProtocol *protocol)
 {
   const ElectorMessage *message = &self->message;
   const char *type = protocol->messages.ids[message->type];
 
+  if (self->kind == ELECTOR_MOVE_PARTITION)
+    return format_partition (self->group);
+  if (self->kind == ELECTOR_MOVE_HEAL)
+    return g_strdup (_("the network heals"));
   if (self->kind == ELECTOR_MOVE_LOSE)
     return g_strdup_printf (_("%s from node %u to node %u is lost"), type, message->from, self->node);
   if (self->kind == ELECTOR_MOVE_CUT)

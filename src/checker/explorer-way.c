@@ -58,7 +58,8 @@ take (ElectorWay *self, guint number)
 }
 
 /* Adds a move of a node, counted from 0, that is in this state. what: the timer, the number of the message, or the
- * other node; 0 if there is none. Returns the next state of the node, with the first outcome of what it draws. */
+ * other node or group; 0 if there is none. Returns the next state of the node, with the first outcome of what it
+ * draws. */
 guint
 elector_way_add (ElectorWay *self, guint node, guint state, ElectorMoveKind kind, guint what)
 {
@@ -74,6 +75,11 @@ elector_way_add (ElectorWay *self, guint node, guint state, ElectorMoveKind kind
     move.timer = what;
   else if (kind == ELECTOR_MOVE_CUT)
     move.peer = (ElectorNodeId) (what + 1);
+  else if (kind == ELECTOR_MOVE_PARTITION || kind == ELECTOR_MOVE_HEAL)
+    {
+      move.node = ELECTOR_NO_NODE;
+      move.group = what;
+    }
   else if (what != 0)
     {
       move.message = *(const ElectorMessage *) elector_numbering_get (&self->view->model->messages, what);

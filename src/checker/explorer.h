@@ -35,6 +35,7 @@
 #define ELECTOR_EXPLORER_MAX_DURATION 200 /* of a timer in lockstep, in units */
 #define ELECTOR_EXPLORER_MIN_MEMORY (16 << 20)
 #define ELECTOR_EXPLORER_STEP_TIME (100 * ELECTOR_MSEC) /* step i of a counterexample runs at i times this */
+#define ELECTOR_EXPLORER_FOREVER (60 * ELECTOR_SEC) /* how long a replay shows that a violation persists */
 
 typedef enum
 {
@@ -78,6 +79,7 @@ typedef struct
   guint32 first_term;     /* the newest of that run, or 0 */
   guint first_pending;    /* the messages under way at its end */
   guint64 first_cut;      /* the links that are closed then; see elector_model_get_link() */
+  ElectorNodeId first_healthy; /* the healthy leader then (see core/judge.h), or 0 */
   ElectorAssumption assumption;
   guint32 properties;   /* bit i: property i must hold */
   guint max_term;       /* no node enters a later one; 0: ELECTOR_EXPLORER_MAX_TERM */
@@ -88,8 +90,10 @@ typedef struct
   guint max_losses;     /* messages that the network loses although there is room */
   guint max_duplicates;
   guint max_writes;
+  gboolean partition;   /* the network may be partitioned into two groups, once */
+  gboolean heal;        /* the partition or the cut links may heal, once; the network then stays whole */
   gboolean fencing;     /* the resource refuses a leader whose term is older than one it has seen */
-  gboolean eventually;  /* lockstep: agreement may break if it can return */
+  gboolean eventually;  /* lockstep: agreement and availability are violated only if they cannot return */
   gboolean at_rest;     /* judge a state only when no message is under way */
   gboolean can_recover; /* crashed nodes may come back */
   gboolean exact;       /* keep whole states: no collisions, but no symmetry either */
@@ -136,6 +140,8 @@ typedef enum
   ELECTOR_MOVE_DUPLICATE, /* a copy of the message arrives; the message is still under way */
   ELECTOR_MOVE_WRITE,
   ELECTOR_MOVE_CUT,       /* the link from node to peer */
+  ELECTOR_MOVE_PARTITION, /* between group and the other nodes */
+  ELECTOR_MOVE_HEAL,
   ELECTOR_N_MOVES
 } ElectorMoveKind;
 
@@ -146,6 +152,7 @@ typedef struct
   ElectorNodeId node;     /* the node that it happens to */
   guint timer;            /* ELECTOR_MOVE_TIMER */
   ElectorNodeId peer;     /* ELECTOR_MOVE_CUT */
+  guint group;            /* ELECTOR_MOVE_PARTITION: bit i for node i + 1 */
   int time;               /* lockstep: units since the start; otherwise -1 */
   ElectorMessage message; /* deliver, miss, lose, duplicate */
 } ElectorMove;
@@ -187,6 +194,7 @@ guint elector_search_get_terms_ahead (const ElectorSearch *self);
 guint elector_search_get_last_term (const ElectorSearch *self);
 guint elector_search_get_judged_term (const ElectorSearch *self);
 gboolean elector_search_promises (const ElectorSearch *self, ElectorProperty property);
+gboolean elector_search_changes_links (const ElectorSearch *self);
 gboolean elector_search_has_symmetry (const ElectorSearch *self);
 gboolean elector_search_counts_messages (const ElectorSearch *self);
 gboolean elector_search_lists_messages (const ElectorSearch *self);
@@ -206,7 +214,9 @@ void elector_explorer_get_progress (ElectorExplorer *self, ElectorSearchProgress
 const ElectorSearch *elector_explorer_get_search (ElectorExplorer *self);
 const ElectorSearchFinding *elector_explorer_get_finding (ElectorExplorer *self);
 ElectorScenario *elector_explorer_make_scenario (ElectorExplorer *self);
+ElectorTime elector_counterexample_get_last_step (ElectorScenario *scenario);
 char *elector_explorer_format_verdict (ElectorExplorer *self);
 char *elector_explorer_format_doubt (ElectorExplorer *self);
+char *elector_explorer_format_coverage (ElectorExplorer *self);
 GPtrArray *elector_explorer_list_never_run (ElectorExplorer *self);
 char *elector_move_format (const ElectorMove *self, const ElectorProtocol *protocol);

@@ -11,13 +11,14 @@
 
 #define RESOURCE "/org/elector/Elector/searches.verdicts"
 #define MEMORY (256 << 20)
+#define BIT(property) (1u << ELECTOR_PROPERTY_##property)
 
 /* --- Questions --- */
 
 /* Translators: %s is the name of an algorithm. */
 static const ElectorQuestion questions[] = {
   { ELECTOR_PROPERTY_SINGLE_LEADER, FALSE, N_("Two nodes lead at once"), N_("With %s, can two nodes lead at once?") },
-  { ELECTOR_PROPERTY_SINGLE_LEADER, TRUE, N_("Two leaders that stay"),
+  { ELECTOR_PROPERTY_SINGLE_LEADER, TRUE, N_("Two leaders, no message in flight"),
     N_("With %s, can two nodes lead when no message is left to arrive?") },
   { ELECTOR_PROPERTY_TERM_LEADER, FALSE, N_("Two lead in the same term"),
     N_("With %s, can two nodes win the same election, and so lead in the same term?") },
@@ -28,8 +29,8 @@ static const ElectorQuestion questions[] = {
     N_("With %s, can nodes disagree about the leader for good?") },
   { ELECTOR_PROPERTY_AVAILABILITY, FALSE, N_("No leader, ever again"),
     N_("With %s, can there be no leader, ever again?") },
-  { ELECTOR_PROPERTY_STABILITY, FALSE, N_("A working leader is deposed"),
-    N_("With %s, can a leader be deposed that can talk with a majority?") },
+  { ELECTOR_PROPERTY_STABILITY, FALSE, N_("A healthy leader is deposed"),
+    N_("With %s, can a healthy leader be deposed?") },
 };
 
 /* All of them. Static. */
@@ -77,8 +78,56 @@ get_assumption (const ElectorQuestion *self, const ElectorProtocol *protocol)
                                                                          : ELECTOR_ASSUMPTION_SYNCHRONOUS;
 }
 
-/* One node may crash and recover, and a client is added if writes matter. With terms, what deposes a leader is a node
- * that does not hear it: a link is cut instead. rule: the switch that is on. */
+/* The searches that do not finish with the usual bounds and memory. 0 keeps the usual number of terms or messages. */
+static const struct
+{
+  const char *protocol;
+  const char *rule; /* NULL: none */
+  guint32 properties;
+  guint max_crashes;
+  guint max_term;
+  guint max_pending;
+  guint mebibytes;
+  guint max_timeouts;
+} limits[] = {
+  { "raft", "pre-vote", BIT (WRITES) | BIT (STABILITY), 1, 0, 0, 1024 },
+  { "raft", "pre-vote", BIT (AGREEMENT) | BIT (AVAILABILITY), 0, 0, 0, 256 },
+  { "raft", "priorities", BIT (WRITES), 1, 0, 0, 1024 },
+  { "raft", "priorities", BIT (AGREEMENT) | BIT (AVAILABILITY), 0, 0, 0, 256 },
+  { "kraft", NULL, BIT (TERM_LEADER), 1, 1, 2, 512 },
+  { "kraft", NULL, BIT (WRITES), 0, 0, 2, 512, .max_timeouts = 8 },
+  { "kraft", NULL, BIT (AGREEMENT) | BIT (AVAILABILITY), 0, 0, 0, 1024 },
+};
+
+/* Gives a search the bounds and the memory with which it finishes, if it is known to need others than the usual. */
+void
+elector_question_limit (ElectorSearch *search)
+{
+  const ElectorProtocol *protocol = search->config.protocol;
+
+  for (guint i = 0; i < G_N_ELEMENTS (limits); i++)
+    {
+      int rule = limits[i].rule != NULL ? elector_protocol_find_rule (protocol, limits[i].rule) : ELECTOR_RULE_NONE;
+
+      if (!g_str_equal (protocol->id, limits[i].protocol) || (search->properties & limits[i].properties) == 0
+          || search->config.rules != (rule != ELECTOR_RULE_NONE ? 1u << rule : 0))
+        continue;
+      search->max_crashes = MIN (search->max_crashes, limits[i].max_crashes);
+      if (limits[i].max_term > 0)
+        search->max_term = limits[i].max_term;
+      if (limits[i].max_pending > 0)
+        {
+          search->max_pending = limits[i].max_pending;
+          search->bounded = TRUE;
+        }
+      search->max_timeouts = limits[i].max_timeouts;
+      search->max_memory = (guint64) limits[i].mebibytes << 20;
+    }
+}
+
+/* One node may crash and recover, and a client is added if writes matter. Questions about split brain include a
+ * partition. With terms, what deposes a leader is a node that does not hear it: instead of the crash, a link is cut and
+ * may heal. rule: the switch that is on. */
 void
 elector_question_init_search (const ElectorQuestion *self, const ElectorProtocol *protocol, int rule,
                               ElectorSearch *search)
@@ -95,16 +144,29 @@ elector_question_init_search (const ElectorQuestion *self, const ElectorProtocol
     {
       search->max_cuts = elector_search_has_terms (search);
       search->max_crashes = !search->max_cuts;
+      search->heal = search->max_cuts > 0;
     }
   search->max_memory = MEMORY;
   elector_question_assume (search, get_assumption (self, protocol));
+  elector_question_limit (search);
 }
 
-/* In lockstep agreement may break if it can return. */
+/* Whether a search is about split brain, and needs a partition as a step. An asynchronous network can delay or lose any
+ * message, which has the same effect, except that no message may then be in flight for a verdict at rest. */
+static gboolean
+needs_partition (const ElectorSearch *search)
+{
+  if ((search->properties & ~(BIT (SINGLE_LEADER) | BIT (WRITES))) != 0 || search->first_cut != 0)
+    return FALSE;
+  return search->assumption != ELECTOR_ASSUMPTION_ASYNCHRONOUS || search->at_rest;
+}
+
+/* In lockstep, agreement and availability are violated only if they cannot return. */
 void
 elector_question_assume (ElectorSearch *search, ElectorAssumption assumption)
 {
   elector_search_set_assumption (search, assumption);
+  search->partition = search->max_cuts == 0 && needs_partition (search);
   search->eventually = assumption == ELECTOR_ASSUMPTION_LOCKSTEP;
   if (search->max_writes > 0 && assumption == ELECTOR_ASSUMPTION_ASYNCHRONOUS)
     search->max_pending--; /* writes multiply the states */
@@ -113,8 +175,8 @@ elector_question_assume (ElectorSearch *search, ElectorAssumption assumption)
 /* --- Verdicts --- */
 
 /* Returns a text for the search. Searches with the same text come to the same verdict. */
-static char *
-make_key (const ElectorSearch *self)
+char *
+elector_verdicts_make_key (const ElectorSearch *self)
 {
   const ElectorProtocol *protocol = self->config.protocol;
   GString *key = g_string_new (protocol->id);
@@ -138,6 +200,10 @@ make_key (const ElectorSearch *self)
                           self->eventually != FALSE, self->exact != FALSE, self->bounded != FALSE,
                           self->symmetry != FALSE);
   g_string_append_printf (key, " reductions=%u memory=%" PRIu64, self->reductions, self->max_memory);
+  if (self->partition)
+    g_string_append (key, " partition");
+  if (self->heal)
+    g_string_append (key, " heal");
   if (self->start != NULL)
     {
       g_autofree char *run = elector_scenario_to_data (self->start);
@@ -163,11 +229,19 @@ get_store (void)
   return store;
 }
 
+/* Whether an outcome means "no, within the bounds". Where a path to a leader is sought, a bound may hide a dead end. */
+static gboolean
+means_no (const ElectorSearch *search, ElectorOutcome outcome)
+{
+  return outcome == ELECTOR_OUTCOME_HOLDS
+         || (outcome == ELECTOR_OUTCOME_NO_ROOM && !elector_search_looks_ahead (search));
+}
+
 /* Returns FALSE if it is not known. */
 gboolean
 elector_verdicts_look_up (const ElectorSearch *search, ElectorSearchVerdict *verdict)
 {
-  g_autofree char *key = make_key (search);
+  g_autofree char *key = elector_verdicts_make_key (search);
   GKeyFile *store = get_store ();
 
   *verdict = (ElectorSearchVerdict) {
@@ -176,8 +250,10 @@ elector_verdicts_look_up (const ElectorSearch *search, ElectorSearchVerdict *ver
     .n_moves = (guint) g_key_file_get_integer (store, key, "steps", NULL),
     .how = (ElectorBreak) g_key_file_get_integer (store, key, "break", NULL),
     .broken = (ElectorProperty) g_key_file_get_integer (store, key, "property", NULL),
+    .depth = (guint) g_key_file_get_integer (store, key, "depth", NULL),
     .vacant = g_key_file_get_boolean (store, key, "vacant", NULL),
   };
+  verdict->is_no = means_no (search, verdict->outcome);
   return verdict->outcome != ELECTOR_OUTCOME_NONE;
 }
 
@@ -185,7 +261,7 @@ elector_verdicts_look_up (const ElectorSearch *search, ElectorSearchVerdict *ver
 ElectorSearch
 elector_verdicts_get_search (const ElectorSearch *asked)
 {
-  g_autofree char *key = make_key (asked);
+  g_autofree char *key = elector_verdicts_make_key (asked);
   ElectorSearch search = *asked;
 
   if (g_key_file_has_key (get_store (), key, "falls-back", NULL))
@@ -197,7 +273,7 @@ elector_verdicts_get_search (const ElectorSearch *asked)
 ElectorScenario *
 elector_verdicts_load_run (const ElectorSearch *search, const char *title)
 {
-  g_autofree char *key = make_key (search), *text = g_key_file_get_string (get_store (), key, "run", NULL);
+  g_autofree char *key = elector_verdicts_make_key (search), *text = g_key_file_get_string (get_store (), key, "run", NULL);
   g_autoptr (ElectorScenario) run = text != NULL ? elector_scenario_new_from_data (text, -1, key, NULL) : NULL;
   ElectorSearch made = elector_verdicts_get_search (search);
   ElectorScenarioParts parts;
@@ -216,7 +292,7 @@ elector_verdicts_load_run (const ElectorSearch *search, const char *title)
 void
 elector_verdicts_write (ElectorExplorer *explorer, GKeyFile *store, ElectorSearchVerdict *verdict)
 {
-  g_autofree char *key = make_key (elector_explorer_get_search (explorer)), *text = NULL;
+  g_autofree char *key = elector_verdicts_make_key (elector_explorer_get_search (explorer)), *text = NULL;
   g_autoptr (ElectorScenario) run = elector_explorer_make_scenario (explorer);
   const ElectorSearchFinding *finding = elector_explorer_get_finding (explorer);
   ElectorSearchProgress progress;
@@ -225,13 +301,15 @@ elector_verdicts_write (ElectorExplorer *explorer, GKeyFile *store, ElectorSearc
     store = get_store ();
   elector_explorer_get_progress (explorer, &progress);
   *verdict = (ElectorSearchVerdict) { progress.outcome, progress.n_states, finding->first_move, finding->how,
-                                      finding->broken,
-                                      progress.outcome == ELECTOR_OUTCOME_HOLDS && !finding->elected };
+                                      finding->broken, progress.depth };
+  verdict->is_no = means_no (elector_explorer_get_search (explorer), progress.outcome);
+  verdict->vacant = verdict->is_no && !finding->elected;
   if (verdict->outcome == ELECTOR_OUTCOME_NONE || verdict->outcome == ELECTOR_OUTCOME_CANCELLED
       || verdict->outcome == ELECTOR_OUTCOME_FAILED)
     return;
   g_key_file_set_integer (store, key, "outcome", (int) verdict->outcome);
   g_key_file_set_uint64 (store, key, "states", verdict->n_states);
+  g_key_file_set_integer (store, key, "depth", (int) verdict->depth);
   if (elector_explorer_get_search (explorer)->falls_back)
     g_key_file_set_boolean (store, key, "falls-back", TRUE);
   if (verdict->vacant)
@@ -253,7 +331,7 @@ elector_verdicts_differ (const ElectorSearchVerdict *one, const ElectorSearchVer
   const ElectorSearchVerdict *rest = one->outcome == ELECTOR_OUTCOME_FOUND ? other : one;
 
   return (one->outcome == ELECTOR_OUTCOME_FOUND) != (other->outcome == ELECTOR_OUTCOME_FOUND)
-         && (rest->outcome == ELECTOR_OUTCOME_HOLDS || rest->outcome == ELECTOR_OUTCOME_NO_ROOM) && !rest->vacant;
+         && rest->is_no && !rest->vacant;
 }
 
 /* Reads the known answer to a question with a rule switch on, and returns whether it is another one than without. */

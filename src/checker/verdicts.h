@@ -32,6 +32,7 @@ gboolean elector_question_is_of (const ElectorQuestion *self, const ElectorSearc
 char *elector_question_format (const ElectorQuestion *self, const ElectorProtocol *protocol);
 void elector_question_init_search (const ElectorQuestion *self, const ElectorProtocol *protocol, int rule,
                                    ElectorSearch *search);
+void elector_question_limit (ElectorSearch *search);
 void elector_question_assume (ElectorSearch *search, ElectorAssumption assumption);
 
 /* --- Verdicts --- */
@@ -43,9 +44,12 @@ typedef struct
   guint n_moves; /* after so many steps it is broken; more may follow that show how it stays so */
   ElectorBreak how;
   ElectorProperty broken;
+  guint depth;     /* how far the search came, in steps */
+  gboolean is_no;  /* it has searched all states within its bounds, and found nothing */
   gboolean vacant; /* nobody was ever elected, so that nothing was found says little */
 } ElectorSearchVerdict;
 
+char *elector_verdicts_make_key (const ElectorSearch *search);
 gboolean elector_verdicts_look_up (const ElectorSearch *search, ElectorSearchVerdict *verdict);
 ElectorSearch elector_verdicts_get_search (const ElectorSearch *asked);
 ElectorScenario *elector_verdicts_load_run (const ElectorSearch *search, const char *title);

@@ -46,11 +46,14 @@ static const struct
   { "at-rest", TURNS_ON, MEMBER (at_rest), N_("Judge states only when no message is under way") },
   { "no-recovery", TURNS_OFF, MEMBER (can_recover), N_("Crashed nodes stay down") },
   { "fencing", TURNS_ON, MEMBER (fencing), N_("The resource refuses the writes of old leaders") },
-  { "eventually", TURNS_ON, MEMBER (eventually), N_("In lockstep: agreement may break if it can return") },
+  { "eventually", TURNS_ON, MEMBER (eventually),
+    N_("In lockstep: report only a loss of leader or agreement that lasts") },
   { "exact", TURNS_ON, MEMBER (exact), N_("Compare whole states, not fingerprints") },
   { "no-symmetry", TURNS_OFF, MEMBER (symmetry), N_("Tell states apart that differ only in the names of nodes") },
   { "no-reductions", TURNS_OFF, MEMBER (reductions),
     N_("Tell all states and messages apart, also those that behave alike") },
+  { "partition", TURNS_ON, MEMBER (partition), N_("The network may be partitioned into two groups, once") },
+  { "heal", TURNS_ON, MEMBER (heal), N_("The partition or the cut links may heal, once") },
 };
 
 typedef struct
@@ -60,6 +63,7 @@ typedef struct
   char *format;
   char *output;
   char **properties;
+  gboolean coverage;
   int threads;
   int memory; /* in MiB */
   int given[G_N_ELEMENTS (traits)];
@@ -86,6 +90,8 @@ parse_options (Options *self, int *argc, char ***argv, GError **error)
     { "property", 'p', 0, G_OPTION_ARG_STRING_ARRAY, &self->properties, properties, N_("NAME") },
     { "assume", 0, 0, G_OPTION_ARG_STRING, &self->assumption, N_("“async”, “sync” or “lockstep” (async)"),
       N_("ASSUMPTION") },
+    { "coverage", 0, 0, G_OPTION_ARG_NONE, &self->coverage, N_("List the steps of the algorithm that never ran"),
+      NULL },
     { "threads", 0, 0, G_OPTION_ARG_INT, &self->threads, N_("Cores to use (all)"), N_("N") },
     { "memory", 0, 0, G_OPTION_ARG_INT, &self->memory, N_("Memory limit in MiB (2048)"), N_("N") },
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &self->output, N_("Write a counterexample as a scenario"), N_("FILE") },
@@ -182,6 +188,15 @@ parse_assumption (const Options *options, ElectorSearch *search, GError **error)
 }
 
 static gboolean
+gives_cuts (const Options *options)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (traits); i++)
+    if (traits[i].offset == MEMBER (max_cuts))
+      return options->given[i] != STANDARD;
+  return FALSE;
+}
+
+static gboolean
 parse_search (Options *options, ElectorSearch *search, GError **error)
 {
   if (!parse_start (options, search, error) || !parse_assumption (options, search, error)
@@ -193,6 +208,8 @@ parse_search (Options *options, ElectorSearch *search, GError **error)
         G_STRUCT_MEMBER (int, search, traits[i].offset) = traits[i].effect != TURNS_OFF ? options->given[i] : FALSE;
         search->bounded |= traits[i].effect == MESSAGE_BOUND;
       }
+  if (search->partition && !gives_cuts (options)) /* the partition replaces the default cut of stability */
+    search->max_cuts = 0;
   if (options->memory != 0)
     search->max_memory = (guint64) options->memory << 20;
   search->n_threads = MIN ((guint) options->threads, g_get_num_processors ());
@@ -251,13 +268,13 @@ run_search (ElectorExplorer *explorer)
 /* --- Printing --- */
 
 static void
-print_text (ElectorExplorer *explorer)
+print_text (ElectorExplorer *explorer, gboolean with_coverage)
 {
   const ElectorSearch *search = elector_explorer_get_search (explorer);
   g_autofree char *limits = elector_search_format_bounds (search);
   g_autofree char *verdict = elector_explorer_format_verdict (explorer);
   g_autofree char *doubt = elector_explorer_format_doubt (explorer);
-  g_autofree char *numbers = NULL;
+  g_autofree char *coverage = elector_explorer_format_coverage (explorer), *numbers = NULL;
   ElectorSearchProgress progress;
   const GArray *moves = elector_explorer_get_finding (explorer)->moves;
 
@@ -270,7 +287,10 @@ print_text (ElectorExplorer *explorer)
 
       g_print ("%4u  %s\n", i + 1, move);
     }
-  g_print ("%s\n%s", doubt, numbers);
+  g_print ("%s\n", doubt);
+  if (with_coverage)
+    g_print ("%s\n", coverage);
+  g_print ("%s", numbers);
 }
 
 static void
@@ -278,7 +298,7 @@ add_move (JsonBuilder *builder, const ElectorMove *move, const ElectorProtocol *
 {
   /* The same words as for the records of a run. */
   static const char *const kinds[ELECTOR_N_MOVES]
-    = { "deliver", "drop", "fire", "crash", "recover", "drop", "duplicate", "write", "cut" };
+    = { "deliver", "drop", "fire", "crash", "recover", "drop", "duplicate", "write", "cut", "partition", "heal" };
   g_autofree char *text = elector_move_format (move, protocol);
 
   json_builder_begin_object (builder);
@@ -286,6 +306,15 @@ add_move (JsonBuilder *builder, const ElectorMove *move, const ElectorProtocol *
   elector_cli_add_number (builder, "node", move->node);
   if (move->kind == ELECTOR_MOVE_CUT)
     elector_cli_add_number (builder, "peer", move->peer);
+  if (move->kind == ELECTOR_MOVE_PARTITION)
+    {
+      json_builder_set_member_name (builder, "group");
+      json_builder_begin_array (builder);
+      for (guint i = 0; i < ELECTOR_EXPLORER_MAX_NODES; i++)
+        if ((move->group >> i & 1) != 0)
+          json_builder_add_int_value (builder, i + 1);
+      json_builder_end_array (builder);
+    }
   if (move->time >= 0)
     elector_cli_add_number (builder, "time", move->time);
   if (move->kind == ELECTOR_MOVE_TIMER)
@@ -416,7 +445,7 @@ search_and_print (const ElectorSearch *search, const Options *options, GError **
   if (format == ELECTOR_CLI_JSON)
     print_json (explorer);
   else
-    print_text (explorer);
+    print_text (explorer, options->coverage);
   scenario = elector_explorer_make_scenario (explorer);
   if (scenario != NULL && options->output != NULL)
     {

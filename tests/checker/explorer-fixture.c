@@ -44,7 +44,7 @@ assert_happens_again (ElectorExplorer *explorer)
 
   g_assert_no_error (error);
   run = elector_run_new (scenario);
-  until = elector_scenario_get_until (scenario);
+  until = elector_counterexample_get_last_step (scenario) + ELECTOR_EXPLORER_STEP_TIME - 1;
   elector_run_advance (run, until - 100 * ELECTOR_MSEC - 1);
   end = elector_trace_get_end (elector_run_get_trace (run));
   if (elector_explorer_get_search (explorer)->properties == 1u << property)
@@ -119,7 +119,7 @@ assert_deposed (const ElectorSearch *search)
   g_autoptr (ElectorScenario) scenario = elector_explorer_make_scenario (explorer);
   g_autoptr (ElectorRun) run = elector_run_new (scenario);
   const ElectorWorld *world = elector_run_get_world (run);
-  ElectorTime until = elector_scenario_get_until (scenario);
+  ElectorTime until = elector_counterexample_get_last_step (scenario) + ELECTOR_EXPLORER_STEP_TIME - 1;
   guint leader = 0;
 
   elector_run_advance (run, until - ELECTOR_EXPLORER_STEP_TIME - 1);
@@ -128,5 +128,6 @@ assert_deposed (const ElectorSearch *search)
   g_assert_cmpuint (leader, <, search->config.n_nodes);
   elector_run_advance (run, until);
   g_assert_false (elector_status_leads (&world->nodes[leader].status));
+  g_assert_cmpuint (elector_trace_get_end (elector_run_get_trace (run))->judge.stability.n_deposed, >, 0);
   return elector_explorer_get_finding (explorer)->moves->len;
 }

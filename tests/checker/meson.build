@@ -4,6 +4,7 @@ check_tests = [
   'explorer-ring',
   'explorer-start',
   'explorer-way',
+  'stored-verdicts',
   'verdicts',
 ]
 
@@ -19,7 +20,8 @@ foreach name : check_tests
   )
   check_programs += {name: program}
   if name == 'verdicts'
-    # meson compile verdicts: searches anew for all that the Lab knows, which takes minutes.
+    # meson compile verdicts: searches anew for all that the Lab knows, which takes minutes. With
+    # ELECTOR_VERDICTS=REGEX, only for the verdicts whose key matches.
     run_target('verdicts', command: [program, meson.project_source_root() / 'data/searches.verdicts'])
   endif
   test(name,
@@ -33,6 +35,9 @@ endforeach
 
 # meson compile reductions: all pairs of rule switches with up to 5 nodes, instead of a sample with 3.
 run_target('reductions', command: [check_programs['async'], '-m', 'slow'])
+
+# meson compile verdict-simulations: 100 random simulations for each stored "No", instead of a sample.
+run_target('verdict-simulations', command: [check_programs['stored-verdicts'], '-m', 'slow'])
 
 # In the suite of the listings, which are what searches here.
 test('brute-force', python,

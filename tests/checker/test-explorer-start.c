@@ -204,7 +204,7 @@ lose_write (ElectorScenario *start)
   found = elector_explorer_make_scenario (explorer);
   if (found == NULL)
     return 0;
-  until = elector_scenario_get_until (found);
+  until = elector_counterexample_get_last_step (found) + ELECTOR_EXPLORER_STEP_TIME - 1;
   g_assert_cmpuint (count_lost_writes (found, until - ELECTOR_EXPLORER_STEP_TIME - 1), ==, before);
   g_assert_cmpuint (count_lost_writes (found, until), >, before);
   return elector_explorer_get_finding (explorer)->moves->len;

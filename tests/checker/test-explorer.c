@@ -116,7 +116,8 @@ test_room (void)
   explorer = explore (&search, &progress);
   g_assert_cmpuint (progress.outcome, ==, ELECTOR_OUTCOME_NO_ROOM);
   verdict = elector_explorer_format_verdict (explorer);
-  g_assert_cmpstr (verdict, ==, "Nothing found, but messages were left out for lack of room.");
+  g_assert_cmpstr (verdict, ==,
+                   "No violation within these bounds. Runs with more messages in flight were not searched.");
   search.max_pending = 4;
   assert_found (&search, ELECTOR_PROPERTY_TERM_LEADER, 8);
 }
@@ -573,15 +574,17 @@ test_stability (void)
   assert_refused (search);
   elector_search_set_assumption (&search, ELECTOR_ASSUMPTION_LOCKSTEP);
   search.max_crashes = 0;
-  g_assert_cmpuint (assert_deposed (&search), ==, 34);
+  g_assert_cmpuint (assert_deposed (&search), ==, 18);
   search.config.rules = 1u << RAFT_RULE_STICKINESS;
   assert_holds (&search);
+  search.heal = TRUE; /* the node comes back with a higher term */
+  g_assert_cmpuint (assert_deposed (&search), ==, 25);
   search = make_search (&elector_bully, 3, 0);
   elector_search_set_properties (&search, 1u << ELECTOR_PROPERTY_STABILITY);
   elector_search_set_assumption (&search, ELECTOR_ASSUMPTION_LOCKSTEP);
   search.max_cuts = 0;
-  g_assert_cmpuint (assert_deposed (&search), ==, 23);
-  search.config.rules = 1u << BULLY_RULE_RECOVERED_DOES_NOT_BULLY;
+  g_assert_cmpuint (assert_deposed (&search), ==, 13);
+  search.max_crashes = 0;
   assert_holds (&search);
 }
 

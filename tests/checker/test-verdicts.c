@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* Searches anew, and compares with the verdicts that come with the program. With the name of their file as an argument:
- * makes all of them anew. */
+ * makes all of them anew, or, if ELECTOR_VERDICTS is set, those whose key it matches as a regular expression. */
 
 #include "checker/verdicts.h"
 
@@ -43,15 +43,42 @@ run (const ElectorSearch *search)
   return explorer;
 }
 
-static void
-write_verdict (const ElectorSearch *search, gpointer store)
+typedef struct
 {
-  g_autofree char *bounds = elector_search_format_bounds (search);
-  g_autoptr (ElectorExplorer) explorer = run (search);
-  g_autofree char *text = elector_explorer_format_verdict (explorer);
+  GKeyFile *before;
+  GKeyFile *after;
+  const char *path;
+  const char *selection; /* a regular expression */
+} Update;
+
+static void
+write_verdict (const ElectorSearch *search, gpointer data)
+{
+  Update *update = data;
+  g_autofree char *key = elector_verdicts_make_key (search), *bounds = elector_search_format_bounds (search);
+  g_auto (GStrv) names = g_key_file_get_keys (update->before, key, NULL, NULL);
+  g_autoptr (ElectorExplorer) explorer = NULL;
+  g_autofree char *text = NULL;
+  ElectorSearch single = *search;
   ElectorSearchVerdict verdict;
 
-  elector_verdicts_write (explorer, store, &verdict);
+  if (!g_regex_match_simple (update->selection, key, 0, 0))
+    {
+      for (guint i = 0; names != NULL && names[i] != NULL; i++)
+        {
+          g_autofree char *value = g_key_file_get_value (update->before, key, names[i], NULL);
+
+          g_key_file_set_value (update->after, key, names[i], value);
+        }
+      return;
+    }
+  single.n_threads = 1; /* where a search stops at its memory limit depends on the number of threads */
+  explorer = run (&single);
+  text = elector_explorer_format_verdict (explorer);
+  elector_verdicts_write (explorer, update->after, &verdict);
+  g_key_file_remove_group (update->before, key, NULL); /* an interrupted update keeps what it has done */
+  elector_verdicts_write (explorer, update->before, &verdict);
+  g_key_file_save_to_file (update->before, update->path, NULL);
   g_print ("%s: %s: %s\n", search->config.protocol->id, bounds, text);
 }
 
@@ -120,18 +147,45 @@ static void
 test_purposes (void)
 {
   assert_purpose ("bully", "wait-forever", ELECTOR_PROPERTY_AGREEMENT, TRUE);
-  assert_purpose ("bully", "needs-majority", ELECTOR_PROPERTY_SINGLE_LEADER, FALSE);
   assert_purpose ("ring", "forward-everything", ELECTOR_PROPERTY_SINGLE_LEADER, TRUE);
   assert_purpose ("raft", "forgets-vote", ELECTOR_PROPERTY_TERM_VOTE, TRUE);
   assert_purpose ("raft", "forgets-vote", ELECTOR_PROPERTY_TERM_LEADER, TRUE);
   assert_purpose ("raft", "counts-stale-votes", ELECTOR_PROPERTY_TERM_LEADER, TRUE);
   assert_purpose ("raft", "majority-of-live-nodes", ELECTOR_PROPERTY_TERM_LEADER, TRUE);
-  assert_purpose ("raft", "refusal-resets-timer", ELECTOR_PROPERTY_AVAILABILITY, TRUE);
   assert_purpose ("raft", "equal-timeouts", ELECTOR_PROPERTY_AVAILABILITY, TRUE);
   assert_purpose ("raft", "writes-alone", ELECTOR_PROPERTY_WRITES, TRUE);
   assert_purpose ("raft", "pre-vote", ELECTOR_PROPERTY_STABILITY, FALSE);
-  assert_purpose ("raft", "leader-stickiness", ELECTOR_PROPERTY_STABILITY, FALSE);
-  assert_purpose ("bully", "recovered-does-not-bully", ELECTOR_PROPERTY_STABILITY, FALSE);
+  assert_purpose ("raft", "forgets-vote", ELECTOR_PROPERTY_WRITES, TRUE);
+  assert_purpose ("raft", "counts-stale-votes", ELECTOR_PROPERTY_WRITES, TRUE);
+  assert_purpose ("raft", "majority-of-live-nodes", ELECTOR_PROPERTY_WRITES, TRUE);
+}
+
+static gboolean
+can_happen (const char *algorithm, const char *rule, ElectorProperty property, gboolean at_rest)
+{
+  const ElectorProtocol *protocol = elector_registry_find_protocol (algorithm);
+  guint n;
+  const ElectorQuestion *question = elector_questions_get (&n);
+  ElectorSearch search;
+  ElectorSearchVerdict verdict;
+
+  while (question->property != property || question->at_rest != at_rest)
+    question++;
+  elector_question_init_search (question, protocol,
+                                rule != NULL ? elector_protocol_find_rule (protocol, rule) : ELECTOR_RULE_NONE,
+                                &search);
+  g_assert_true (elector_verdicts_look_up (&search, &verdict));
+  return !verdict.is_no;
+}
+
+/* The answers agree with what the scenarios show. */
+static void
+test_answers (void)
+{
+  g_assert_true (can_happen ("bully", NULL, ELECTOR_PROPERTY_SINGLE_LEADER, TRUE));
+  g_assert_true (can_happen ("raft", "leader-stickiness", ELECTOR_PROPERTY_STABILITY, FALSE));
+  g_assert_false (can_happen ("raft", "refusal-resets-timer", ELECTOR_PROPERTY_AVAILABILITY, FALSE));
+  g_assert_false (can_happen ("raft", NULL, ELECTOR_PROPERTY_WRITES, FALSE));
 }
 
 /* A verdict is only known for the very same search. */
@@ -162,6 +216,8 @@ test_same (void)
   TRY (max_losses = 5);
   TRY (max_duplicates = 5);
   TRY (max_writes = 5);
+  TRY (partition = FALSE);
+  TRY (heal = TRUE);
   TRY (fencing = TRUE);
   TRY (eventually = TRUE);
   TRY (can_recover = FALSE);
@@ -197,14 +253,17 @@ main (int argc, char *argv[])
 {
   if (argc == 2 && argv[1][0] != '-')
     {
-      g_autoptr (GKeyFile) store = g_key_file_new ();
+      g_autoptr (GKeyFile) before = g_key_file_new (), after = g_key_file_new ();
+      const char *selection = g_getenv ("ELECTOR_VERDICTS");
 
-      visit_all (write_verdict, store);
-      return g_key_file_save_to_file (store, argv[1], NULL) ? EXIT_SUCCESS : EXIT_FAILURE;
+      g_key_file_load_from_file (before, argv[1], G_KEY_FILE_NONE, NULL);
+      visit_all (write_verdict, &(Update) { before, after, argv[1], selection != NULL ? selection : "" });
+      return g_key_file_save_to_file (after, argv[1], NULL) ? EXIT_SUCCESS : EXIT_FAILURE;
     }
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/verdicts/known", test_known);
   g_test_add_func ("/verdicts/purposes", test_purposes);
+  g_test_add_func ("/verdicts/answers", test_answers);
   g_test_add_func ("/verdicts/same", test_same);
   g_test_add_func ("/verdicts/fallen-back", test_fallen_back);
   return g_test_run ();

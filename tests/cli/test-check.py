@@ -14,7 +14,7 @@ from command import DATA, Case, call, main, parse_object, start
 from judge import judge_lines
 
 # What happens in a counterexample, and searches that find one under each assumption.
-STEP_KINDS = {'deliver', 'fire', 'crash', 'recover', 'drop', 'duplicate', 'write', 'cut'}
+STEP_KINDS = {'deliver', 'fire', 'crash', 'recover', 'drop', 'duplicate', 'write', 'cut', 'partition', 'heal'}
 COUNTEREXAMPLES = [
     '--algorithm=bully --property=single-leader',
     '--algorithm=bully --property=agreement',
@@ -36,6 +36,8 @@ COUNTEREXAMPLES = [
     '--assume=lockstep --algorithm=raft --property=availability --rule=equal-timeouts',
     '--assume=lockstep --algorithm=raft --property=availability --rule=refusal-resets-timer',
     '--assume=lockstep --algorithm=raft --property=stability --crashes=0',
+    '--assume=sync --algorithm=bully --property=single-leader --at-rest --partition',
+    '--assume=lockstep --algorithm=raft --property=stability --crashes=0 --rule=leader-stickiness --heal',
     '--assume=lockstep --algorithm=ring --property=availability',
 ]
 
@@ -61,7 +63,7 @@ class Check(Case):
         options = ['--algorithm=raft', '--nodes=5', '--rule=forgets-vote', '--property=term-leader']
         result = self.find(*options, '--pending=4', status=3)
         self.assertEqual((result['outcome'], result['steps']), ('no-room', []))
-        self.assertEqual(result['verdict'], 'Nothing found, but messages were left out for lack of room.')
+        self.assertRegex(result['verdict'], '^No violation within these bounds. Runs with more messages')
 
     def test_any_number_of_messages(self):
         """Wrong rules are found with five nodes, and the right ones hold."""
@@ -104,6 +106,23 @@ class Check(Case):
         self.assertRegex(self.find_property('availability', *arguments)['why'],
                          '^No leader with a majority for 57.0 s: .* node 4 led a minority of 2, .*check-quorum')
         self.assertEqual(self.find_property('availability', *arguments, '--rule=check-quorum')['verdict'], 'holds')
+
+    def test_delay_is_not_forever(self):
+        """With refusal-resets-timer an election takes longer, but it comes, also in the replay."""
+        options = ['--algorithm=raft', '--rule=refusal-resets-timer', '--assume=lockstep', '--property=availability',
+                   '--crashes=0']
+        self.find(*options, '--eventually', status=0)
+        with tempfile.TemporaryDirectory() as folder:
+            path = os.path.join(folder, 'found.elector')
+            self.assertEqual(self.find(*options, '-o', path, status=1)['break'], 'held-up')
+            self.assertIsNotNone(self.run_json(path)[1]['leader'])
+
+    def test_partition(self):
+        options = ['--algorithm=bully', '--assume=sync', '--at-rest']
+        self.find(*options, status=0)
+        steps = self.find(*options, '--partition', status=1)['steps']
+        self.assertEqual(sum(step['kind'] == 'partition' and bool(step['group']) for step in steps), 1)
+        self.assert_refused('check', '--assume=lockstep', '--partition', '--cuts=1', words=['not both'])
 
     def test_two_goals(self):
         """That all agree on a leader that hears nobody does not make it a leader for the majority."""
@@ -172,6 +191,8 @@ class Check(Case):
         self.assertIn('grant-pre-vote', result['never_ran'])
         self.assertNotIn('become-leader', result['never_ran'])
         _status, output, _errors = call('check', '--algorithm=raft', '--nodes=5', '--pending=1')
+        self.assertNotIn(b'become-leader', output)
+        _status, output, _errors = call('check', '--algorithm=raft', '--nodes=5', '--pending=1', '--coverage')
         self.assertIn(b'Nobody was ever elected in this search.', output)
         self.assertRegex(output.decode(), r'These steps never ran: .*\bbecome-leader,')
 
@@ -207,8 +228,9 @@ class Check(Case):
         """That in the run which was saved exactly these steps happen, each at its own time."""
         status, output, errors = call('run', path, '--format=json')
         self.assertEqual(errors, b'')
-        happened = [(line['time_us'] // 100000, line['kind'], line['node'], line.get('timer') or line.get('message'),
-                     line.get('peer')) for line in map(json.loads, output.splitlines()) if line['kind'] in STEP_KINDS]
+        happened = [(line['time_us'] // 100000, line['kind'], line.get('node', 0), line.get('timer') or line.get('message'),
+                     line.get('peer')) for line in map(json.loads, output.splitlines())
+                    if line['kind'] in STEP_KINDS and line['time_us'] <= len(steps) * 100000]
         expected = []
         for number, step in enumerate(steps, 1):
             what, sender = step.get('timer') or step.get('message'), step.get('from') or step.get('peer')
@@ -227,10 +249,14 @@ class Check(Case):
                 self.assertEqual(result['outcome'], 'found')
                 status, lines = self.assert_saved_run(path, result['steps'])
                 self.assertEqual(lines[-1].get('idle_faults', []), [])
-                judge = judge_lines(lines)
+                last_step = len(result['steps']) * 100000
+                judge = judge_lines([line for line in lines[:-1] if line.get('time_us', 0) <= last_step]
+                                    + [{'time_us': last_step}])
+                self.assertEqual([line['on'] for line in lines if line['kind'] == 'hold'], [True, False])
                 verdicts = {lamp['name']: lamp['verdict'] for lamp in lines[-1]['properties']}
                 self.assertIn(result['property'], judge.broken | set(judge.missing))
-                self.assertNotEqual(verdicts[result['property']], 'holds')
+                if result['break'] == 'no-way' or result['property'] not in ('agreement', 'availability'):
+                    self.assertIn(verdicts[result['property']], ('broken', 'broken-promise'))
                 self.assertEqual(status, 'broken-promise' in verdicts.values())
 
     def test_properties(self):
@@ -258,8 +284,9 @@ class Check(Case):
         status, output, errors = call('check', '--algorithm=bully', '--assume=sync')
         self.assertEqual((status, errors), (1, b''))
         lines = output.decode().splitlines()
-        self.assertEqual(lines[:2], ['Bully: 3 nodes, synchronous, at most 24 messages under way, 1 crash.',
-                                     'Found in 7 steps: two nodes act as leader at once.'])
+        self.assertEqual(lines[:2],
+                         ['Bully: 3 nodes, synchronous, at most 24 messages under way, 1 crash, no partition.',
+                          'Found in 7 steps: two nodes act as leader at once.'])
         self.assertEqual(lines[8], '   7  node 3 recovers')
 
     def test_limit(self):

@@ -109,7 +109,7 @@ test_yes (void)
   g_assert_true (g_str_has_prefix (get_text (&lab, "promise"), "No. The bully algorithm does not"));
   g_assert_true (gtk_widget_has_css_class (ui_fixture_get_child (lab.view, "answer"), "warning"));
   strip = ui_fixture_get_child (lab.view, "strip");
-  g_assert_cmpuint (count_children (strip), >=, 5);
+  g_assert_cmpuint (count_children (strip), >=, verdict.n_moves);
   g_signal_emit_by_name (ui_fixture_get_child (lab.view, "watch"), "clicked");
   g_assert_nonnull (lab.shown);
   g_assert_cmpint (lab.time, ==, 0);
@@ -129,8 +129,10 @@ test_no (void)
 
   lab_init (&lab, 1200);
   ask (&lab, "ring", 0);
-  g_assert_cmpstr (get_text (&lab, "answer"), ==, "No.");
+  g_assert_cmpstr (get_text (&lab, "answer"), ==, "No, within these bounds.");
   g_assert_true (g_str_has_prefix (get_text (&lab, "sentence"), "Not in any of the "));
+  g_assert_nonnull (strstr (get_text (&lab, "sentence"), "Bounds: 3 nodes, synchronous, "));
+  g_assert_nonnull (strstr (get_text (&lab, "sentence"), "1 crash, 1 partition."));
   g_assert_true (gtk_widget_has_css_class (ui_fixture_get_child (lab.view, "answer"), "success"));
   g_assert_false (gtk_widget_get_visible (ui_fixture_get_child (lab.view, "watch")));
   rules = ui_fixture_get_child (lab.view, "rules");
@@ -166,7 +168,7 @@ test_blanks (void)
   g_assert_cmpuint (elector_checker_form_get_search (form)->config.n_nodes, ==, 4);
   g_assert_true (g_str_has_prefix (get_text (&lab, "answer"), "Yes, in "));
   steps = ui_fixture_get_child (lab.view, "steps");
-  g_assert_nonnull (gtk_list_box_get_row_at_index (steps, 6));
+  g_assert_nonnull (gtk_list_box_get_row_at_index (steps, 2));
   g_assert_nonnull (strstr (get_text (&lab, "details"), "the probability that a state was missed"));
   g_signal_emit_by_name (steps, "row-activated", gtk_list_box_get_row_at_index (steps, 1));
   g_assert_cmpint (lab.time, ==, 2 * ELECTOR_EXPLORER_STEP_TIME);
@@ -222,7 +224,7 @@ test_stop (void)
         break;
       g_assert_true (gtk_widget_activate_action (lab.view, "question.stop", NULL));
       ui_fixture_wait_until (is_answered, lab.view);
-      g_assert_cmpstr (get_text (&lab, "answer"), ==, "Not found so far.");
+      g_assert_cmpstr (get_text (&lab, "answer"), ==, "Not decided.");
       g_assert_true (gtk_widget_activate_action (lab.view, "question.go-on", NULL));
       ui_fixture_wait_until (has_threads, NULL);
       g_assert_true (gtk_widget_activate_action (lab.view, "question.stop", NULL));
@@ -320,7 +322,7 @@ test_purpose (void)
   g_assert_true (g_str_has_prefix (get_text (&lab, "answer"), "Yes, "));
   g_assert_nonnull (strstr (get_text (&lab, "changes"), "waits for a VICTORY without end"));
   g_assert_nonnull (strstr (get_text (&lab, "promise"), "A changed rule made it worse"));
-  find_purpose (&lab, "bully", "needs-majority");
+  find_purpose (&lab, "raft", "pre-vote");
   g_assert_false (gtk_widget_get_visible (ui_fixture_get_child (lab.view, "changes")));
   g_assert_nonnull (ui_fixture_find_label (ui_fixture_get_child (lab.view, "rules"), "This would prevent it"));
   find_purpose (&lab, "ring", "downwards");
@@ -342,13 +344,13 @@ test_nobody_leads (void)
   elector_question_init_search (&questions[n - 1], raft, elector_protocol_find_rule (raft, "equal-timeouts"), &search);
   g_assert_cmpuint (search.properties, ==, 1u << ELECTOR_PROPERTY_STABILITY);
   elector_question_view_ask (ELECTOR_QUESTION_VIEW (lab.view), &search);
-  g_assert_cmpstr (get_text (&lab, "answer"), ==, "No.");
+  g_assert_cmpstr (get_text (&lab, "answer"), ==, "No, within these bounds.");
   g_assert_false (gtk_widget_has_css_class (ui_fixture_get_child (lab.view, "answer"), "success"));
   g_assert_true (g_str_has_prefix (get_text (&lab, "sentence"), "But that says little"));
   lab_clear (&lab);
 }
 
-/* Only two complete searches show that a rule is not needed. That for lost writes ends for lack of room. */
+/* A rule is not needed if the answer is no with and without it, also where the number of messages is bounded. */
 static void
 test_not_needed (void)
 {
@@ -361,10 +363,25 @@ test_not_needed (void)
 
       ask (&lab, "raft", question);
       last = gtk_widget_get_last_child (ui_fixture_get_child (lab.view, "rules"));
-      g_assert_cmpstr (get_text (&lab, "answer"), ==, question == 2 ? "No." : "Not found so far.");
-      g_assert_cmpint (GTK_IS_LABEL (last) && g_str_has_prefix (gtk_label_get_label (GTK_LABEL (last)), "The answer"),
-                       ==, question == 2);
+      g_assert_cmpstr (get_text (&lab, "answer"), ==, "No, within these bounds.");
+      g_assert_true (g_str_has_prefix (gtk_label_get_label (GTK_LABEL (last)), "Within these bounds, the answer"));
     }
+  lab_clear (&lab);
+}
+
+/* A search from a run that finds nothing has checked only some properties, and names the others. */
+static void
+test_partial_answer (void)
+{
+  g_autoptr (ElectorScenario) here = run_fixture_make ("[run]\nalgorithm=raft\nnodes=3\nuntil=3s\n");
+  Lab lab;
+
+  lab_init (&lab, 1200);
+  elector_lab_page_ask_from (ELECTOR_LAB_PAGE (lab.page), here);
+  ui_fixture_wait_until (is_answered, lab.view);
+  g_assert_cmpstr (get_text (&lab, "answer"), ==, "2 properties hold within these bounds.");
+  g_assert_false (gtk_widget_has_css_class (ui_fixture_get_child (lab.view, "answer"), "success"));
+  g_assert_nonnull (strstr (get_text (&lab, "sentence"), "Not checked: At most one leader at a time."));
   lab_clear (&lab);
 }
 
@@ -431,6 +448,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/question-view/from-other-algorithm", test_from_other_algorithm);
   g_test_add_func ("/question-view/nobody-leads", test_nobody_leads);
   g_test_add_func ("/question-view/not-needed", test_not_needed);
+  g_test_add_func ("/question-view/partial-answer", test_partial_answer);
   g_test_add_func ("/question-view/purpose", test_purpose);
   g_test_add_func ("/question-view/table", test_table);
   g_test_add_func ("/question-view/narrow", test_narrow);

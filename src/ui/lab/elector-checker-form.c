@@ -31,7 +31,7 @@ static const Field fields[] = {
   { FIELD (max_writes), 0, ELECTOR_EXPLORER_MAX_FAULTS },
   { FIELD (max_pending), 1, ELECTOR_EXPLORER_MAX_PENDING, TRUE },
   { FIELD (can_recover) }, { FIELD (at_rest) }, { FIELD (bounded) }, { FIELD (eventually) }, { FIELD (fencing) },
-  { FIELD (exact) },
+  { FIELD (partition) }, { FIELD (heal) }, { FIELD (exact) },
 };
 
 /* The properties that must hold and the rule switches are bits of one number. */

@@ -83,10 +83,15 @@ static ElectorSearch
 get_search (ElectorQuestionView *self, int rule)
 {
   ElectorSearch search = rule == QUESTION ? self->answered : self->search;
+  ElectorSearch stored;
+  ElectorSearchVerdict verdict;
 
-  if (rule != QUESTION)
-    search.config.rules ^= 1u << rule;
-  return search;
+  if (rule == QUESTION)
+    return search;
+  search.config.rules ^= 1u << rule;
+  stored = search;
+  elector_question_limit (&stored); /* the stored search may have needed other limits */
+  return elector_verdicts_look_up (&stored, &verdict) ? stored : search;
 }
 
 /* --- Runs and their pictures --- */
@@ -123,7 +128,7 @@ add_pictures (ElectorQuestionView *self, GtkWidget *parent, int rule, gboolean o
 
   if (run == NULL)
     return;
-  until = elector_scenario_get_until (scenario) - ELECTOR_EXPLORER_STEP_TIME;
+  until = elector_counterexample_get_last_step (scenario);
   elector_run_advance (run, until);
   if (elector_hand_out_init (&story, scenario, elector_run_get_trace (run), since, until, ELECTOR_HAND_OUT_PAGE_MAX,
                              NULL))
@@ -212,7 +217,7 @@ step_cb (ElectorQuestionView *self, GtkListBoxRow *row)
 static void
 show_details (ElectorQuestionView *self)
 {
-  g_autofree char *verdict = NULL, *doubt = NULL, *numbers = NULL, *text = NULL;
+  g_autofree char *verdict = NULL, *doubt = NULL, *numbers = NULL, *coverage = NULL, *text = NULL;
   ElectorSearchProgress progress;
 
   show_steps (self);
@@ -223,8 +228,9 @@ show_details (ElectorQuestionView *self)
   verdict = elector_explorer_format_verdict (self->done);
   doubt = elector_explorer_format_doubt (self->done);
   numbers = elector_search_format_progress (&progress);
+  coverage = elector_explorer_format_coverage (self->done);
   text = g_strconcat (verdict, "\n", _(elector_assumptions[self->search.assumption].explanation), "\n", numbers, doubt,
-                      NULL);
+                      "\n", coverage, NULL);
   gtk_label_set_label (self->details, text);
 }
 
@@ -266,10 +272,10 @@ static void
 show_answer (ElectorQuestionView *self)
 {
   const ElectorSearchVerdict *verdict = &self->verdict;
-  g_autofree char *answer = elector_answer_format (verdict);
+  g_autofree char *answer = elector_answer_format (&self->search, verdict);
   g_autofree char *sentence = verdict->outcome == ELECTOR_OUTCOME_FAILED
                                 ? elector_explorer_format_verdict (self->done)
-                                : elector_answer_explain (&self->search, verdict);
+                                : elector_answer_explain (&self->answered, verdict);
   g_autofree char *states = elector_format_count (verdict->n_states), *method = NULL;
 
   gtk_label_set_label (self->answer, answer);
@@ -421,7 +427,7 @@ add_rule (ElectorQuestionView *self, guint rule, const ElectorSearch *other, con
   const ElectorRule *it = &self->search.config.protocol->rules[rule];
   g_autofree char *summary = elector_text_capitalize (_(it->summary));
   g_autofree char *changed = g_strdup_printf ("%s (%s).", summary, it->id);
-  g_autofree char *answer = elector_answer_format (verdict), *bounds = elector_answer_explain (other, verdict);
+  g_autofree char *answer = elector_answer_format (other, verdict), *bounds = elector_answer_explain (other, verdict);
   /* Translators: the answer to the same question, if nodes do what stands beside it, or do not */
   g_autofree char *text = g_strdup_printf (found ? _("With it: %s") : _("Without it: %s"), answer);
   gboolean on = elector_config_has_rule (found ? &other->config : &self->search.config, rule);
@@ -432,7 +438,7 @@ add_rule (ElectorQuestionView *self, guint rule, const ElectorSearch *other, con
   if (gtk_widget_get_first_child (self->rules) == NULL)
     gtk_box_append (GTK_BOX (self->rules),
                     elector_answer_make_label (found ? _("This would prevent it")
-                                               : self->verdict.outcome == ELECTOR_OUTCOME_HOLDS
+                                               : self->verdict.is_no
                                                  ? _("It rests on these rules") : _("These rules matter"), "title-4"));
   gtk_box_append (GTK_BOX (self->rules), gtk_separator_new (GTK_ORIENTATION_HORIZONTAL));
   gtk_widget_insert_before (elector_answer_make_label (on ? changed : _(it->standard), "heading"), row, NULL);
@@ -462,15 +468,16 @@ add_rest (ElectorQuestionView *self)
   const ElectorProtocol *protocol = self->search.config.protocol;
   g_autoptr (GString) text = g_string_new (NULL);
 
-  for (guint rule = 0; rule < protocol->n_rules && self->verdict.outcome == ELECTOR_OUTCOME_HOLDS; rule++)
+  for (guint rule = 0; rule < protocol->n_rules && self->verdict.is_no; rule++)
     {
       ElectorSearch other = get_search (self, (int) rule);
       ElectorSearchVerdict verdict;
 
       if (g_str_has_prefix (protocol->rules[rule].effect, "Breaks") && elector_verdicts_look_up (&other, &verdict)
-          && verdict.outcome == ELECTOR_OUTCOME_HOLDS && !verdict.vacant)
+          && verdict.is_no && !verdict.vacant)
         g_string_append_printf (text, "%s %s",
-                                text->len > 0 ? "" : _("The answer stays No without any one of these rules:"),
+                                text->len > 0 ? "" : _("Within these bounds, the answer stays No without any one of these "
+                                                       "rules:"),
                                 _(protocol->rules[rule].standard));
     }
   if (text->len > 0)

@@ -11,9 +11,31 @@
 
 #define RULE_CHARS 24
 #define QUESTION_CHARS 10
+#define BOUNDS_CHARS 14
 #define PICTURE_WIDTH 140
 #define PICTURE_HEIGHT 130
 #define PICTURE_HEIGHT_ALONE 104
+
+/* Lists the properties that the algorithm has and a search does not check, or returns NULL if there are none. */
+static char *
+format_unchecked (const ElectorSearch *search)
+{
+  g_autoptr (GString) text = g_string_new (NULL);
+
+  for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
+    if ((search->properties >> i & 1) == 0 && elector_protocol_knows (search->config.protocol, (ElectorProperty) i))
+      g_string_append_printf (text, "%s%s.", text->len > 0 ? " " : "", elector_property_to_text ((ElectorProperty) i));
+  return text->len > 0 ? g_strdup (text->str) : NULL;
+}
+
+/* Whether the question is "Can it go wrong from here?", and the search answers only a part of it. */
+static gboolean
+is_partial (const ElectorSearch *search)
+{
+  g_autofree char *unchecked = search->start != NULL ? format_unchecked (search) : NULL;
+
+  return unchecked != NULL;
+}
 
 /* Gives widget the color of an answer. What was found is wrong if the algorithm promised that it does not happen, and
  * no changed rule gives the promise up. */
@@ -26,7 +48,7 @@ elector_answer_show (GtkWidget *widget, const ElectorSearch *search, const Elect
 
   elector_css_class_set (widget, "error", wrong || verdict->outcome == ELECTOR_OUTCOME_FAILED);
   elector_css_class_set (widget, "warning", found && !wrong);
-  elector_css_class_set (widget, "success", verdict->outcome == ELECTOR_OUTCOME_HOLDS && !verdict->vacant);
+  elector_css_class_set (widget, "success", verdict->is_no && !verdict->vacant && !is_partial (search));
 }
 
 /* Translated. */
@@ -35,58 +57,78 @@ elector_answer_get_word (const ElectorSearchVerdict *verdict)
 {
   if (verdict->outcome == ELECTOR_OUTCOME_FOUND)
     return _("Yes");
-  return verdict->outcome == ELECTOR_OUTCOME_HOLDS ? _("No") : "?";
+  return verdict->is_no ? _("No") : _("Not decided");
 }
 
 /* "Yes, in 7 steps.", translated. */
 char *
-elector_answer_format (const ElectorSearchVerdict *verdict)
+elector_answer_format (const ElectorSearch *search, const ElectorSearchVerdict *verdict)
 {
+  guint n_checked = (guint) __builtin_popcount (search->properties);
+
   if (verdict->outcome == ELECTOR_OUTCOME_FOUND && verdict->n_moves == 0)
     return g_strdup (_("Yes, from the start."));
   if (verdict->outcome == ELECTOR_OUTCOME_FOUND)
     return g_strdup_printf (ngettext ("Yes, in %u step.", "Yes, in %u steps.", verdict->n_moves), verdict->n_moves);
   if (verdict->outcome == ELECTOR_OUTCOME_FAILED)
     return g_strdup (_("Unknown: the algorithm fails."));
-  return g_strdup (verdict->outcome == ELECTOR_OUTCOME_HOLDS ? _("No.") : _("Not found so far."));
+  if (verdict->is_no && is_partial (search))
+    return g_strdup_printf (ngettext ("%u property holds within these bounds.",
+                                      "%u properties hold within these bounds.", n_checked), n_checked);
+  return g_strdup (verdict->is_no ? _("No, within these bounds.") : _("Not decided."));
 }
 
-/* Says what the answer means, and how far it goes. Translated. */
-char *
-elector_answer_explain (const ElectorSearch *search, const ElectorSearchVerdict *verdict)
+static char *
+explain (const ElectorSearch *search, const ElectorSearchVerdict *verdict)
 {
   g_autofree char *states = elector_format_count (verdict->n_states);
 
   if (verdict->outcome == ELECTOR_OUTCOME_FOUND && verdict->how == ELECTOR_BREAK_NO_WAY)
-    return g_strdup (_("After that, nothing mends it by itself. The last pictures show one example."));
+    return elector_search_has_terms (search)
+             ? g_strdup_printf (_("After that, no order of events repairs it within %u more terms. The last pictures "
+                                  "show one example."), elector_search_get_terms_ahead (search))
+             : g_strdup (_("After that, no order of events repairs it. The last pictures show one example."));
   if (verdict->outcome == ELECTOR_OUTCOME_FOUND && verdict->how == ELECTOR_BREAK_HELD_UP)
     return g_strdup (_("The others keep a node from standing for election, again and again."));
   if (verdict->outcome == ELECTOR_OUTCOME_FOUND)
     return g_strjoin (" ", _("This is the shortest way there. A step is a message that arrives, a wait that ends, or a "
-                             "node that crashes or comes back. The small signs on the lines are messages."),
+                             "fault, such as a crash or a partition. The small signs on the lines are messages."),
                       search->assumption == ELECTOR_ASSUMPTION_LOCKSTEP
                         ? NULL : _("A wait may end at any time, even if the leader is alive."), NULL);
-  if (verdict->outcome != ELECTOR_OUTCOME_HOLDS)
-    return g_strdup_printf (_("Not in %s situations. That is no proof: there are more, and they were not tried."),
-                            states);
+  if (!verdict->is_no)
+    return g_strdup_printf (_("No violation was found in %s states, up to a depth of %u steps. That is no proof: the "
+                              "search did not finish."), states, verdict->depth);
   if (verdict->vacant)
-    return g_strdup_printf (_("But that says little: no node leads in any of the %s situations."), states);
+    return g_strdup_printf (_("But that says little: no node leads in any of the %s states."), states);
   if (verdict->n_states == 1)
     return g_strdup (_("Not by anything that a node can be sent, in any order."));
   if (elector_search_looks_ahead (search) && elector_search_has_terms (search))
-    return g_strdup_printf (_("Up to term %u, every situation has a way out. Later terms were searched only to find "
-                              "that way."),
+    return g_strdup_printf (_("Up to term %u, every state has a path to recovery. Later terms were searched only to "
+                              "find that path."),
                             elector_search_get_judged_term (search));
-  if (search->start != NULL && search->max_term > 0)
-    return g_strdup_printf (_("Not in any of the %s situations that %u nodes can reach from here up to term %u."),
-                            states, search->config.n_nodes, search->max_term);
-  if (search->max_term == 0)
-    return g_strdup_printf (_("Not in any of the %s situations that %u nodes can reach."), states,
-                            search->config.n_nodes);
-  return g_strdup_printf (ngettext ("Not in any of the %s situations that %u nodes can reach in %u term.",
-                                    "Not in any of the %s situations that %u nodes can reach in %u terms.",
-                                    search->max_term),
-                          states, search->config.n_nodes, search->max_term);
+  if (verdict->outcome == ELECTOR_OUTCOME_NO_ROOM)
+    return g_strdup_printf (_("Not in any of the %s states within the bounds. Runs with more messages in flight were "
+                              "not searched."), states);
+  return g_strdup_printf (_("Not in any of the %s states within the bounds."), states);
+}
+
+/* Says what the answer means. Unless it is a "Yes", adds what was assumed and what was left out. Translated. */
+char *
+elector_answer_explain (const ElectorSearch *search, const ElectorSearchVerdict *verdict)
+{
+  g_autofree char *meaning = explain (search, verdict), *bounds = elector_search_format_bounds (search);
+  g_autofree char *unchecked = search->start != NULL ? format_unchecked (search) : NULL;
+  GString *text = g_string_new (meaning);
+
+  if (verdict->outcome == ELECTOR_OUTCOME_FOUND)
+    return g_string_free (text, FALSE);
+  g_string_append_printf (g_string_append_c (text, '\n'), _("Bounds: %s."), bounds);
+  g_string_append_printf (g_string_append_c (text, '\n'), _("Assumption: %s"),
+                          _(elector_assumptions[search->assumption].explanation));
+  if (unchecked != NULL)
+    /* Translators: %s is a list of properties, each a sentence */
+    g_string_append_printf (g_string_append_c (text, '\n'), _("Not checked: %s"), unchecked);
+  return g_string_free (text, FALSE);
 }
 
 /* A text that wraps. */
@@ -151,16 +193,46 @@ make_cell (const ElectorProtocol *protocol, guint question, int rule)
                           : verdict.outcome == ELECTOR_OUTCOME_FOUND ? g_strdup_printf (_("Worse: %s"), word)
                                                                        : g_strdup_printf (_("Better: %s"), word);
   g_autofree char *bounds = elector_search_format_bounds (&search), *states = elector_format_count (verdict.n_states);
-  g_autofree char *tooltip = g_strdup_printf (_("%s: %s, in %s situations (%s)"), _(questions[question].event), word,
+  g_autofree char *tooltip = g_strdup_printf (_("%s: %s, in %s states (%s)"), _(questions[question].event), word,
                                               states, bounds);
-  GtkWidget *button = gtk_button_new_with_label (text);
+  GtkWidget *button;
+  ElectorSearch column;
 
+  elector_question_init_search (&questions[question], protocol, ELECTOR_RULE_NONE, &column);
+  if (verdict.is_no && search.max_crashes < column.max_crashes)
+    {
+      g_free (text);
+      text = g_strdup_printf (ngettext ("No, with\n%u crash", "No, with\n%u crashes", search.max_crashes),
+                              search.max_crashes);
+    }
+  if (!verdict.is_no && verdict.outcome != ELECTOR_OUTCOME_FOUND && verdict.outcome != ELECTOR_OUTCOME_NONE)
+    {
+      g_free (text);
+      text = g_strdup_printf (_("Not decided\nat depth %u"), verdict.depth);
+    }
+  button = gtk_button_new_with_label (text);
   elector_answer_show (button, &search, &verdict);
   gtk_widget_add_css_class (button, tells ? "heading" : "flat");
   gtk_widget_set_tooltip_text (button, tooltip);
   gtk_actionable_set_action_target (GTK_ACTIONABLE (button), "(ui)", question, rule);
   gtk_actionable_set_action_name (GTK_ACTIONABLE (button), "lab.ask");
   return button;
+}
+
+/* The assumption and the bounds of a column. A cell that allows fewer crashes says so. */
+static GtkWidget *
+make_bounds (const ElectorQuestion *question, const ElectorProtocol *protocol)
+{
+  ElectorSearch search;
+  g_autofree char *bounds = NULL;
+  GtkWidget *label;
+
+  elector_question_init_search (question, protocol, ELECTOR_RULE_NONE, &search);
+  bounds = elector_search_format_bounds (&search);
+  label = make_cell_label (bounds, BOUNDS_CHARS, "caption");
+  gtk_label_set_yalign (GTK_LABEL (label), 0);
+  gtk_widget_set_tooltip_text (label, _(elector_assumptions[search.assumption].explanation));
+  return label;
 }
 
 /* A row for each rule, a column for each question. */
@@ -174,6 +246,7 @@ elector_answer_make_table (const ElectorProtocol *protocol)
   gtk_grid_set_column_spacing (grid, 6);
   gtk_grid_set_row_spacing (grid, 6);
   gtk_widget_add_css_class (GTK_WIDGET (grid), "lab-table");
+  gtk_grid_attach (grid, make_cell_label (_("Assumptions and bounds"), RULE_CHARS, "dim-label"), 0, 1, 1, 1);
   for (int rule = ELECTOR_RULE_NONE; rule < (int) protocol->n_rules; rule++)
     {
       const ElectorRule *it = rule != ELECTOR_RULE_NONE ? &protocol->rules[rule] : NULL;
@@ -188,6 +261,7 @@ elector_answer_make_table (const ElectorProtocol *protocol)
       if (!elector_question_fits (&questions[i], protocol))
         continue;
       gtk_grid_attach (grid, make_cell_label (_(questions[i].event), QUESTION_CHARS, "heading"), (int) column, 0, 1, 1);
+      gtk_grid_attach (grid, make_bounds (&questions[i], protocol), (int) column, 1, 1, 1);
       for (int rule = ELECTOR_RULE_NONE; rule < (int) protocol->n_rules; rule++)
         gtk_grid_attach (grid, make_cell (protocol, i, rule), (int) column, rule + 2, 1, 1);
       column++;
