@@ -43,11 +43,11 @@ class Node:                                                            #: class
             #+pre-vote self.ask_pre_votes()                            #: call-ask-pre-votes
 
     #+pre-vote def ask_pre_votes(self):                                #: ask-pre-votes-def
-        #+pre-vote self.state = 'PRE-CANDIDATE'                        #: ask-pre-votes
+        #+pre-vote self.state = 'PRE-CANDIDATE'                        #: become-pre-candidate
         #+pre-vote self.end_lease()                                    #: pre-vote-ends-lease
         #+pre-vote self.votes = {self.id}                              #: own-pre-vote
         #+pre-vote self.start_timer('election')                        #: pre-vote-timer
-        #+pre-vote for p in self.peers:                                #: for-pre-vote
+        #+pre-vote for p in self.peers:                                #: ask-pre-votes
             #+pre-vote self.send_message(p, "PRE-VOTE", term=self.term + 1, last=self.last())  #: send-pre-vote
         #+pre-vote if self.is_majority(self.votes):                    #: if-alone-pre-vote
             #+pre-vote self.start_election()                           #: alone-starts

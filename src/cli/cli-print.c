@@ -3,8 +3,8 @@
 #include "cli/cli.h"
 
 #include "base/error.h"
+#include "base/escape.h"
 #include "base/units.h"
-#include "trace/beats.h"
 
 #include <glib/gi18n.h>
 #include <inttypes.h>
@@ -321,6 +321,15 @@ print_summary_json (const ElectorCliPrinter *self, const ElectorCounts *counts, 
   elector_cli_print_json (builder, FALSE);
 }
 
+/* Prints a line whose text may contain names that a user chose. */
+static void
+print_escaped (const char *prefix, const char *separator, const char *text)
+{
+  g_autofree char *escaped = elector_escape_terminal (text);
+
+  g_print ("%s%s%s\n", prefix, separator, escaped);
+}
+
 static void
 print_quantity (const ElectorQuantity *quantity, const ElectorCounts *counts, const ElectorState *end)
 {
@@ -359,7 +368,9 @@ print_summary_text (const ElectorCliPrinter *self, const ElectorCounts *counts, 
   guint n;
   const ElectorQuantity *quantities = elector_quantities_get (&n);
 
-  g_print ("\n%s  %s\n\n", clock, headline);
+  g_print ("\n");
+  print_escaped (clock, "  ", headline);
+  g_print ("\n");
   for (guint i = 0; i < n; i++)
     if ((quantities[i].flags & (ELECTOR_QUANTITY_COMPARED | ELECTOR_QUANTITY_WRITES)) != 0
         && (quantities[i].flags & ELECTOR_QUANTITY_BY_PROPERTY) == 0 && elector_counts_uses (counts, &quantities[i]))
@@ -371,7 +382,7 @@ print_summary_text (const ElectorCliPrinter *self, const ElectorCounts *counts, 
       g_autofree char *why = elector_finding_format (&finding, (ElectorProperty) i, end->config);
 
       if (elector_state_judges (end, (ElectorProperty) i))
-        g_print ("%s %s\n", marks[finding.verdict], why);
+        print_escaped (marks[finding.verdict], " ", why);
     }
   print_useless_faults (self, g_print);
 }
@@ -469,7 +480,7 @@ print_records (ElectorCliPrinter *self)
         {
           clock = elector_format_clock (record->time);
           text = elector_record_format (record, config);
-          g_print ("%s  %s\n", clock, text);
+          print_escaped (clock, "  ", text);
         }
     }
 }
@@ -488,40 +499,26 @@ print_summary (ElectorCliPrinter *self)
     print_summary_text (self, &counts, end);
 }
 
-/* Prints the decisive moments of a run up to now, one a line: its time, and what happens. */
-static void
-print_beats (ElectorRun *run, ElectorTime since)
-{
-  ElectorTrace *trace = elector_run_get_trace (run);
-  const ElectorBeats *beats = elector_trace_get_beats (trace);
-
-  for (guint i = 0; i < elector_beats_get_length (beats); i++)
-    {
-      const ElectorBeat *beat = elector_beats_get (beats, i);
-      g_autofree char *clock = elector_config_format_clock (elector_trace_get_config (trace), beat->time);
-      const char *sentence = elector_beat_get_sentence (beat, elector_trace_get_config (trace));
-
-      if (beat->time >= since)
-        g_print ("%s  %s\n", clock, sentence);
-    }
-}
-
 /* The exit status for a run that has come to its end. */
 static int
-conclude (ElectorRun *run)
+conclude (const ElectorCliPrinter *self)
 {
+  ElectorRun *run = self->run;
   const ElectorState *end = elector_trace_get_end (elector_run_get_trace (run));
   const GError *error = elector_run_get_error (run);
 
   if (error != NULL)
     {
-      g_printerr ("elector-cli: %s\n", error->message);
+      g_autofree char *message = elector_escape_terminal (error->message);
+
+      g_printerr ("elector-cli: %s\n", message);
       return ELECTOR_CLI_USAGE;
     }
   if (!elector_run_is_faithful (run))
     g_printerr (_("elector-cli: what was done in this run does not fit what happens in it\n"));
   for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
-    if (end->judge.worst[i].verdict == ELECTOR_VERDICT_BROKEN_PROMISE)
+    if (end->judge.worst[i].verdict == ELECTOR_VERDICT_BROKEN_PROMISE
+        || ((self->fail_on >> i & 1) != 0 && end->judge.worst[i].verdict == ELECTOR_VERDICT_BROKEN))
       return ELECTOR_CLI_BROKEN;
   return ELECTOR_CLI_OK;
 }
@@ -537,8 +534,10 @@ elector_cli_print_run (ElectorCliPrinter *self)
   if (self->beats)
     {
       elector_cli_advance (self->run, until);
-      print_beats (self->run, self->since);
-      return conclude (self->run);
+      if (self->format == ELECTOR_CLI_JSON)
+        print_recipe_json (self);
+      elector_cli_print_beats (elector_run_get_trace (self->run), self->since, self->format);
+      return conclude (self);
     }
   while (self->since > 0 && step (self, self->since - 1))
     ;
@@ -552,5 +551,5 @@ elector_cli_print_run (ElectorCliPrinter *self)
   print_records (self);
   if (elector_run_get_error (self->run) == NULL) /* otherwise it has not come to its end */
     print_summary (self);
-  return conclude (self->run);
+  return conclude (self);
 }

@@ -49,14 +49,15 @@ gboolean elector_cli_parse_number (const char *option, const char *text, guint64
 ElectorRun *elector_cli_scenario_make_run (const ElectorCliScenario *self, GError **error);
 gboolean elector_cli_blame (const char *option, GError **error);
 
-/* Prints the records of a run, and its summary, to standard output. The first five are wishes. */
+/* Prints the records of a run, and its summary, to standard output. The first six are wishes. */
 typedef struct
 {
   ElectorRun *run; /* borrowed */
   ElectorCliFormat format;
   gboolean all;          /* text: also what only passes the time */
-  gboolean beats;        /* text: in place of records, only the decisive moments */
+  gboolean beats;        /* in place of records, only the decisive moments */
   ElectorTime since;     /* nothing before it is printed or counted */
+  guint fail_on;         /* bit i: any violation of property i makes the exit status 1 */
   guint printed;         /* records that have been dealt with */
   ElectorCounts before; /* what had been counted when since came */
   GPtrArray *idle_faults; /* of char *: faults of the scenario that changed nothing */
@@ -72,6 +73,7 @@ void elector_cli_add_recipe (JsonBuilder *builder, ElectorScenario *scenario, gu
 gboolean elector_cli_parse_format (const char *text, gboolean is_table, ElectorCliFormat *format, GError **error);
 void elector_cli_advance (ElectorRun *run, ElectorTime until);
 gboolean elector_cli_advance_complete (ElectorRun *run, ElectorTime until, GError **error);
+void elector_cli_print_beats (ElectorTrace *trace, ElectorTime since, ElectorCliFormat format);
 int elector_cli_print_run (ElectorCliPrinter *self);
 
 /* The commands. Each returns the exit status; where it sets an error, what it returns does not matter. */

@@ -1,4 +1,5 @@
 cli_sources = files(
+  'cli-beats.c',
   'cli-check.c',
   'cli-complete.c',
   'cli-diagnosis-json.c',

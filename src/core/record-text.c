@@ -12,7 +12,7 @@
 /* What a record says. Where a kind has several sentences, get_case() chooses one. Names in braces stand for what
  * append_value() puts there. */
 static const char *const texts[ELECTOR_N_RECORDS][ELECTOR_N_REFUSALS] = {
-  [ELECTOR_RECORD_BOOT] = { N_("Node {node} starts.") },
+  [ELECTOR_RECORD_BOOT] = { N_("Node {node} starts."), N_("Node {node} appears in the logs.") },
   [ELECTOR_RECORD_CRASH] = { N_("Node {node} crashes."), N_("Node {node} goes down.") },
   [ELECTOR_RECORD_SHUTDOWN] = { N_("Node {node} is told to shut down.") },
   [ELECTOR_RECORD_RECOVER] = { N_("Node {node} recovers.") },
@@ -39,12 +39,14 @@ static const char *const texts[ELECTOR_N_RECORDS][ELECTOR_N_REFUSALS] = {
   [ELECTOR_RECORD_WRITE] = { N_("The client gives write {a} to node {node}.") },
   [ELECTOR_RECORD_DELIVER] = { N_("Node {node} receives {message} from node {peer}."),
                                N_("The {message} from node {peer} reaches node {node} at once.") },
-  [ELECTOR_RECORD_TIMER] = { N_("Node {node}: the {timer} timer runs out.") },
+  [ELECTOR_RECORD_TIMER] = { N_("Node {node}: the {timer} timer runs out."),
+                             N_("Node {node}: an event in the logs.") },
   [ELECTOR_RECORD_DROP] = {
     [ELECTOR_DROP_CRASHED] = N_("Node {node} has crashed, and misses the {message} from node {peer}."),
     [ELECTOR_DROP_CUT] = N_("The {message} from node {peer} does not reach node {node}: the link is cut."),
     [ELECTOR_DROP_LOST] = N_("The {message} from node {peer} to node {node} gets lost."),
     [ELECTOR_DROP_TAKEN] = N_("The {message} from node {peer} to node {node} is taken away."),
+    [ELECTOR_N_DROPS] = N_("Node {node} is down, and misses the {message} from node {peer}."),
   },
   [ELECTOR_RECORD_SEND] = { N_("Node {node} sends {message} to node {peer}.") },
   [ELECTOR_RECORD_DUPLICATE] = { N_("The network doubles the {message} from node {node} to node {peer}."),
@@ -105,7 +107,12 @@ get_case (const ElectorRecord *self, const ElectorConfig *config)
       return self->peer == ELECTOR_NO_NODE ? 2 : self->peer == self->node;
     case ELECTOR_RECORD_ACCEPT:
       return self->b != 0;
+    case ELECTOR_RECORD_BOOT:
+      return config->start != 0;
+    case ELECTOR_RECORD_TIMER:
+      return config->start != 0 && g_str_equal (config->protocol->timers.ids[self->detail], "log");
     case ELECTOR_RECORD_DROP:
+      return config->start != 0 && self->code == ELECTOR_DROP_CRASHED ? ELECTOR_N_DROPS : (guint8) self->code;
     case ELECTOR_RECORD_REFUSE:
       return (guint8) self->code;
     default:
@@ -183,7 +190,10 @@ elector_record_format (const ElectorRecord *self, const ElectorConfig *config)
 
   if (self->kind == ELECTOR_RECORD_VERDICT)
     return format_verdict (self, config);
-  if (self->kind == ELECTOR_RECORD_START)
+  if (self->kind == ELECTOR_RECORD_START && config->start != 0)
+    text = g_dngettext (GETTEXT_PACKAGE, "The logs name {a} member ({algorithm}).",
+                        "The logs name {a} members ({algorithm}).", self->a);
+  else if (self->kind == ELECTOR_RECORD_START)
     text = g_dngettext (GETTEXT_PACKAGE, "System started: {a} node, {algorithm}.",
                         "System started: {a} nodes, {algorithm}.", self->a);
   else if (self->kind == ELECTOR_RECORD_PARTITION)

@@ -538,6 +538,9 @@ elector_state_format_headline (const ElectorState *self)
       names[i] = elector_config_name_node (self->config, leaders[i]);
       terms[i] = self->nodes[leaders[i] - 1].status.term;
     }
+  if (n == 1 && self->judge.findings[ELECTOR_PROPERTY_AVAILABILITY].verdict >= ELECTOR_VERDICT_BROKEN
+      && !elector_state_reaches_majority (self, leaders[0]))
+    return g_strdup_printf (_("Node %s leads, but cannot reach a majority"), names[0]);
   if (n == 1)
     return g_strdup_printf (_("Node %s is in charge"), names[0]);
   if (terms[0] == terms[1])

@@ -13,6 +13,32 @@ elector_code_lights_find (const GArray *lights, guint line)
   return NULL;
 }
 
+/* Whether the step at a position sends a message before the next step begins. */
+static gboolean
+sends (ElectorTrace *trace, guint step)
+{
+  for (guint i = step + 1; i < elector_trace_get_length (trace); i++)
+    {
+      const ElectorRecord *record = elector_trace_get_record (trace, i);
+
+      if (record->kind == ELECTOR_RECORD_STEP || elector_record_is_head (record))
+        break;
+      if (record->kind == ELECTOR_RECORD_SEND)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* The line to light for the STEP record at a position, or -1. For a loop that has sent messages, it is the line that
+ * sends them. */
+int
+elector_code_lights_find_line (ElectorListing *listing, ElectorTrace *trace, guint position)
+{
+  int line = elector_listing_find_record (listing, elector_trace_get_record (trace, position));
+
+  return line >= 0 && sends (trace, position) ? (int) elector_listing_find_send (listing, (guint) line) : line;
+}
+
 /* Adds the lines that ran between begin and end. The strong one keeps its node. */
 static void
 collect_event (GArray *lights, ElectorListing *listing, ElectorTrace *trace, guint begin, guint end, guint step)
@@ -20,7 +46,7 @@ collect_event (GArray *lights, ElectorListing *listing, ElectorTrace *trace, gui
   for (guint i = begin; i < end; i++)
     {
       const ElectorRecord *record = elector_trace_get_record (trace, i);
-      int line = record->kind == ELECTOR_RECORD_STEP ? elector_listing_find_record (listing, record) : -1;
+      int line = record->kind == ELECTOR_RECORD_STEP ? elector_code_lights_find_line (listing, trace, i) : -1;
       ElectorCodeLight light = { (guint) line, record->node, i == step }, *other;
 
       if (line < 0)

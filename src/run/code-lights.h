@@ -16,6 +16,7 @@ typedef struct
 } ElectorCodeLight;
 
 ElectorCodeLight *elector_code_lights_find (const GArray *lights, guint line);
+int elector_code_lights_find_line (ElectorListing *listing, ElectorTrace *trace, guint position);
 void elector_code_lights_collect (GArray *lights, ElectorListing *listing, ElectorTrace *trace, guint position,
                                   guint step);
 

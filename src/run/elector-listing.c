@@ -13,6 +13,7 @@
 #define ADDED_MARK "#+"
 #define DROPPED_MARK " -"
 #define STEP_MARK "STEP ("
+#define SEND_MARK "self.send_message("
 
 typedef struct
 {
@@ -20,6 +21,9 @@ typedef struct
   int step;    /* the step that this line stands for, or -1 */
   gboolean ends_function;
   gboolean leads_on; /* in C: a condition, which leads to the step that follows */
+  gboolean is_loop;
+  gboolean sends;
+  gsize indentation;
   int rule;          /* the rule switch that has changed this line, or -1 */
   ElectorListingChange change;
 } Line;
@@ -190,6 +194,9 @@ add_line (ElectorListing *self, char *text, int *removed)
     }
   if (*text != '\0')
     *removed = -1;
+  line.indentation = strspn (text, " ");
+  line.is_loop = g_str_has_prefix (text + line.indentation, "for ");
+  line.sends = strstr (text, SEND_MARK) != NULL;
   if (line.label != NULL)
     line.step = elector_protocol_find_step (self->protocol, line.label);
   if (line.step >= 0)
@@ -397,6 +404,20 @@ elector_listing_explain_change (ElectorListing *self, guint line)
                             ? _("This line is here because the rule switch “%s” is on.")
                             : _("Before this line something is left out because the rule switch “%s” is on."),
                           self->protocol->rules[rule].id);
+}
+
+/* If line begins a loop that sends messages, returns the line that sends them; otherwise line itself. */
+guint
+elector_listing_find_send (ElectorListing *self, guint line)
+{
+  const Line *lines = (const Line *) (gpointer) self->lines->data;
+
+  if (line >= self->lines->len || !lines[line].is_loop)
+    return line;
+  for (guint i = line + 1; i < self->lines->len && lines[i].indentation > lines[line].indentation; i++)
+    if (lines[i].sends)
+      return i;
+  return line;
 }
 
 /* Where a STEP record of this protocol shows: a line counted from 0, or -1. */

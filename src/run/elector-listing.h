@@ -44,4 +44,5 @@ char *elector_listing_tell (ElectorListing *self, const ElectorRecord *step, gsi
 ElectorListingChange elector_listing_get_change (ElectorListing *self, guint line, int *rule);
 char *elector_listing_explain_change (ElectorListing *self, guint line); /* translated, or NULL; free with g_free() */
 int elector_listing_find_record (ElectorListing *self, const ElectorRecord *step);
+guint elector_listing_find_send (ElectorListing *self, guint line);
 int elector_listing_get_step (ElectorListing *self, guint line); /* the step that line stands for, or -1 */

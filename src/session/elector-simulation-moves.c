@@ -91,14 +91,15 @@ elector_simulation_seek_previous (ElectorPlayer *player, const ElectorLandmark *
   elector_simulation_set_playing (self, FALSE);
   trace = elector_run_get_trace (self->run);
   found = elector_landmark_find_previous (landmark, trace, self->state_position);
-  while (found != ELECTOR_NO_RECORD && get_landing (self, found) >= self->state_position
+  while (found != ELECTOR_NO_RECORD
+         && get_landing (self, elector_landmark_find_end (landmark, trace, found)) >= self->state_position
          && elector_trace_get_record (trace, found)->time >= self->state.time)
     found = elector_landmark_find_previous (landmark, trace, found);
   /* The first beat may belong to the start, and is seen there. */
   if (found == ELECTOR_NO_RECORD || !elector_simulation_can_step_back (self)
       || (found < elector_run_get_start (self->run) && landmark->kind != ELECTOR_LANDMARK_BEAT))
     return FALSE;
-  elector_simulation_seek (self, found + 1);
+  elector_simulation_seek (self, elector_landmark_find_end (landmark, trace, found) + 1);
   return TRUE;
 }
 
@@ -120,7 +121,10 @@ elector_simulation_search (ElectorPlayer *player, const ElectorLandmark *landmar
         found = elector_landmark_find_next (landmark, trace, searched);
       if (found != ELECTOR_NO_RECORD && elector_trace_get_record (trace, found)->time <= until)
         {
-          elector_simulation_seek (self, found + 1);
+          if (landmark->kind == ELECTOR_LANDMARK_BEAT) /* Simultaneous events may belong to it. */
+            elector_run_advance (self->run, MAX (elector_trace_get_record (trace, found)->time,
+                                                 elector_run_get_time (self->run)));
+          elector_simulation_seek (self, elector_landmark_find_end (landmark, trace, found) + 1);
           return ELECTOR_SEARCH_FOUND;
         }
       searched = elector_trace_get_length (trace);

@@ -86,7 +86,8 @@ elector_simulation_get_beat (ElectorSimulation *self)
   guint n = elector_simulation_count_beats (self);
   const ElectorBeat *beat = n > 0 ? elector_beats_get (beats, n - 1) : NULL;
 
-  if (beat == NULL || beat->last_time <= self->state.time)
+  if (beat == NULL || elector_beat_has_lasted (beat)
+      || (beat->last_time <= self->state.time && elector_beat_get_last_record (beat) < self->state_position))
     return beat;
   elector_beats_cut (beats, beat, self->state_position, &self->beat);
   return &self->beat;

@@ -20,6 +20,37 @@ find_step (const ElectorBeats *self, guint step, guint *position)
 }
 
 static gboolean
+meets_condition (const ElectorBeats *self, guint condition)
+{
+  ElectorNodeId id = self->event.head->node;
+  const ElectorNodeState *node = elector_state_get_node (&self->state, id);
+
+  switch (condition)
+    {
+    case ELECTOR_BEAT_IF_LED:
+      return self->event.led;
+    case ELECTOR_BEAT_IF_PASSED_ON:
+      return self->event.question != NULL && self->event.question->question != NULL;
+    case ELECTOR_BEAT_IF_SELF_VOTED:
+      return node->vote == id && node->vote_term == node->status.term;
+    case ELECTOR_BEAT_IF_ANSWER_LOST:
+      return elector_node_set_has (&self->answer_lost, id);
+    case ELECTOR_BEAT_IF_ANSWER_SENT:
+      return elector_node_set_has (&self->answer_sent, id);
+    default:
+      return TRUE;
+    }
+}
+
+static gboolean
+steps_down (const ElectorBeats *self)
+{
+  const ElectorStatus *status = &elector_state_get_node (&self->state, self->event.head->node)->status;
+
+  return self->event.led && elector_status_is_up (status) && !elector_status_leads (status);
+}
+
+static gboolean
 fits (const ElectorBeats *self, const ElectorBeatText *text, guint *step)
 {
   const ElectorRecord *head = self->event.head;
@@ -27,10 +58,7 @@ fits (const ElectorBeats *self, const ElectorBeatText *text, guint *step)
 
   if (text->condition == ELECTOR_BEAT_IF_LOST)
     return head->kind == ELECTOR_RECORD_DROP && head->code == ELECTOR_DROP_CRASHED && head->detail == text->step;
-  if (text->condition == ELECTOR_BEAT_IF_PASSED_ON
-      && (self->event.question == NULL || self->event.question->question == NULL))
-    return FALSE;
-  return (text->condition != ELECTOR_BEAT_IF_LED || self->event.led) && find_step (self, text->with, &other)
+  return meets_condition (self, text->condition) && find_step (self, text->with, &other)
          && find_step (self, text->step, step);
 }
 
@@ -44,7 +72,7 @@ find_text (const ElectorBeats *self, guint *step)
       return text;
   if (self->event.crowns)
     return &elector_common_beats[ELECTOR_BEAT_LEADS];
-  if (self->event.led && !elector_record_is_fault (self->event.head) && self->state.n_leaders == 0)
+  if (steps_down (self))
     return &elector_common_beats[ELECTOR_BEAT_LEADS_NO_MORE];
   return NULL;
 }
@@ -111,18 +139,19 @@ is_latest (const ElectorBeats *self, const ElectorBeat *beat)
 /* The beat to which the event belongs, told by the same sentence, or NULL. Nothing is said twice in a row. What
  * somebody brings about happens one after the other. */
 static ElectorBeat *
-find_beat (const ElectorBeats *self, const ElectorBeatText *text, guint32 term, ElectorNodeId peer)
+find_beat (const ElectorBeats *self, const ElectorBeatText *text, guint step, guint32 term, ElectorNodeId peer)
 {
   const ElectorBeatEvent *event = &self->event;
   const ElectorBeat *last = self->list->len > 0 ? self->list->pdata[self->list->len - 1] : NULL;
   guint oldest = self->all->len - MIN (self->all->len, MAX_BESIDE);
 
-  for (guint i = self->all->len; i > oldest && !event->crowns; i--)
+  for (guint i = self->all->len; i > oldest && !event->crowns && !steps_down (self); i--)
     {
       ElectorBeat *beat = self->all->pdata[i - 1];
       gboolean follows = !elector_record_is_fault (event->head) || is_latest (self, beat);
 
       if (beat->text == text && beat->term == term && (!names_peers (text) || elector_node_set_has (&beat->peers, peer))
+          && (step == 0 || elector_beat_has_numbers (beat, elector_trace_get_record (self->trace, step)))
           && (text->many != NULL || elector_node_set_has (&beat->nodes, event->head->node))
           && ((follows && is_beside (beat, event->question, event->head->time)) || (beat == last && !event->starts)
               || was_said (self, beat)))
@@ -191,10 +220,11 @@ elector_beats_tell_event (ElectorBeats *self)
     elector_beats_tell (self, ELECTOR_BEAT_RETURNS, event->position, head->node, ELECTOR_NO_NODE);
   if (text == NULL || *text->one == '\0' || is_late (self))
     return;
-  beat = find_beat (self, text, term, head->peer);
+  beat = find_beat (self, text, step, term, head->peer);
   if (beat == NULL)
     beat = begin_beat (self, text, step, term);
   g_hash_table_insert (self->events, GUINT_TO_POINTER (event->position), beat);
+  g_array_append_val (beat->records, event->position);
   beat->n_events++;
   beat->sentence = NULL;
   beat->last_time = head->time;

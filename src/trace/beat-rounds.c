@@ -36,7 +36,8 @@ look_back (const ElectorBeats *self, Past *past)
     {
       ElectorBeat *beat = self->list->pdata[i - 1];
 
-      if (elector_beat_is (beat, ELECTOR_BEAT_NO_LEADER) || elector_beat_is (beat, ELECTOR_BEAT_DISAGREE))
+      if (elector_beat_is (beat, ELECTOR_BEAT_NO_LEADER) || elector_beat_is (beat, ELECTOR_BEAT_NO_MAJORITY_LEADER)
+          || elector_beat_is (beat, ELECTOR_BEAT_DISAGREE))
         continue;
       if (past->rounds == NULL && tells_rounds (beat))
         {
@@ -92,10 +93,14 @@ tell_together (ElectorBeats *self, guint begin, ElectorBeat *rounds)
                                 .position = first->position,
                                 .step = first->step,
                                 .term = term,
-                                .numbers = { term } };
+                                .numbers = { term },
+                                .records = g_array_new (FALSE, FALSE, sizeof (guint)) };
       g_ptr_array_add (self->all, rounds);
       g_ptr_array_insert (self->list, (int) begin++, rounds);
     }
+  for (guint i = begin; i < self->list->len; i++)
+    if (((const ElectorBeat *) self->list->pdata[i])->starts)
+      g_array_append_val (rounds->records, ((ElectorBeat *) self->list->pdata[i])->position);
   rounds->sentence = NULL;
   rounds->n_events += n;
   rounds->last_time = last->last_time;

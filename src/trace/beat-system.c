@@ -15,7 +15,14 @@ elector_beats_look_for_agreement (ElectorBeats *self, guint position)
 
   if (agreed != ELECTOR_NO_NODE && agreed != self->agreed && self->news && up > 1)
     {
-      elector_beats_tell (self, up == n ? ELECTOR_BEAT_AGREED : ELECTOR_BEAT_ALIVE_AGREED, position, agreed, 0);
+      ElectorCommonBeat kind = up == n ? ELECTOR_BEAT_AGREED : ELECTOR_BEAT_ALIVE_AGREED;
+      ElectorBeat *beat;
+
+      if (self->state.config->start != 0) /* The logs need not cover the whole cluster. */
+        kind = ELECTOR_BEAT_LOGS_AGREE;
+      beat = elector_beats_tell (self, kind, position, agreed, ELECTOR_NO_NODE);
+      if (self->event.leader_step != 0)
+        beat->step = self->event.leader_step;
       self->news = FALSE;
     }
   self->agreed = agreed;
@@ -89,7 +96,9 @@ tell_cut (ElectorBeats *self, const ElectorRecord *record, guint position, Elect
     {
       last->text = &elector_common_beats[both];
       last->sentence = NULL;
+      g_array_append_val (last->records, position);
       elector_node_set_add (&last->nodes, record->node);
+      elector_node_set_add (&last->peers, record->peer);
     }
   else
     elector_beats_tell (self, one, position, record->node, record->peer);
@@ -111,15 +120,22 @@ elector_beats_tell_passing_on (ElectorBeats *self, const ElectorRecord *record, 
   elector_beats_note_messages (self, beat);
 }
 
+/* A leader with a log accepts a write when it commits the entry; without a commit, it has asked nobody. */
+static ElectorCommonBeat
+choose_acceptance (const ElectorBeats *self)
+{
+  if (!self->state.config->protocol->has_log)
+    return ELECTOR_BEAT_ACCEPTS;
+  return self->event.commits ? ELECTOR_BEAT_ACCEPTS_SAFE : ELECTOR_BEAT_ACCEPTS_ALONE;
+}
+
 void
 elector_beats_tell_client (ElectorBeats *self, const ElectorRecord *record, guint position)
 {
-  ElectorCommonBeat accepts = self->state.config->protocol->has_log ? ELECTOR_BEAT_ACCEPTS_SAFE : ELECTOR_BEAT_ACCEPTS;
-
   if (record->kind == ELECTOR_RECORD_ACCEPT)
     {
       if (!elector_node_set_has (&self->accepted, record->node))
-        elector_beats_tell (self, accepts, position, record->node, ELECTOR_NO_NODE);
+        elector_beats_tell (self, choose_acceptance (self), position, record->node, ELECTOR_NO_NODE);
       elector_node_set_add (&self->accepted, record->node);
       self->refusing = FALSE;
     }
@@ -130,6 +146,12 @@ elector_beats_tell_client (ElectorBeats *self, const ElectorRecord *record, guin
       elector_beats_tell (self, ELECTOR_BEAT_REFUSED, position, 0, 0);
       self->refusing = TRUE;
     }
+}
+
+static gboolean
+leads_term (const ElectorBeats *self, ElectorNodeId node, guint32 term)
+{
+  return elector_beats_leads (self, node) && elector_state_get_node (&self->state, node)->status.term == term;
 }
 
 void
@@ -143,13 +165,20 @@ elector_beats_tell_verdict (ElectorBeats *self, const ElectorRecord *record, gui
     [ELECTOR_PROPERTY_WRITES] = ELECTOR_BEAT_LOST_WRITE,
   };
   guint bit = 1u << record->detail, before = self->broken;
+  ElectorCommonBeat kind = kinds[record->detail];
   ElectorBeat *beat;
 
   self->broken = record->code < ELECTOR_VERDICT_BROKEN ? before & ~bit : before | bit;
-  if ((self->broken & ~before) == 0 || kinds[record->detail] == 0
+  if ((self->broken & ~before) == 0 || kind == 0
       || (record->detail == ELECTOR_PROPERTY_AGREEMENT && self->state.n_leaders != 1))
     return;
-  beat = elector_beats_tell (self, kinds[record->detail], position, record->node, ELECTOR_NO_NODE);
+  if (kind == ELECTOR_BEAT_NO_LEADER && self->state.n_leaders > 0)
+    kind = ELECTOR_BEAT_NO_MAJORITY_LEADER;
+  if (kind == ELECTOR_BEAT_TERM_LEADERS
+      && !(leads_term (self, record->node, record->a) && leads_term (self, record->peer, record->a)))
+    kind = ELECTOR_BEAT_TERM_WINNERS;
+  beat = elector_beats_tell (self, kind, position, kind == ELECTOR_BEAT_NO_LEADER ? ELECTOR_NO_NODE : record->node,
+                             ELECTOR_NO_NODE);
   if (record->detail == ELECTOR_PROPERTY_TERM_LEADER)
     elector_node_set_add (&beat->nodes, record->peer);
 }
@@ -162,27 +191,36 @@ elector_beats_tell_fault (ElectorBeats *self, const ElectorRecord *record, guint
   {
     ElectorCommonBeat begins;
     ElectorCommonBeat ends; /* where record->a and b are 0, if that is told in other words */
+    ElectorCommonBeat link; /* where it applies to one link only */
   } kinds[ELECTOR_N_RECORDS] = {
     [ELECTOR_RECORD_CRASH] = { ELECTOR_BEAT_CRASHES },
+    [ELECTOR_RECORD_SHUTDOWN] = { ELECTOR_BEAT_SHUTS_DOWN },
     [ELECTOR_RECORD_PAUSE] = { ELECTOR_BEAT_FREEZES },
     [ELECTOR_RECORD_RESUME] = { ELECTOR_BEAT_WAKES },
     [ELECTOR_RECORD_FIRE] = { ELECTOR_BEAT_TIMER },
     [ELECTOR_RECORD_PARTITION] = { ELECTOR_BEAT_SPLIT },
     [ELECTOR_RECORD_HEAL] = { ELECTOR_BEAT_WHOLE },
-    [ELECTOR_RECORD_LOSS] = { ELECTOR_BEAT_LOSS, ELECTOR_BEAT_NO_LOSS },
-    [ELECTOR_RECORD_DELAY] = { ELECTOR_BEAT_DELAY, ELECTOR_BEAT_NO_DELAY },
-    [ELECTOR_RECORD_DUPLICATION] = { ELECTOR_BEAT_DUPLICATION, ELECTOR_BEAT_NO_DUPLICATION },
+    [ELECTOR_RECORD_LOSS] = { ELECTOR_BEAT_LOSS, ELECTOR_BEAT_NO_LOSS, ELECTOR_BEAT_LINK_LOSS },
+    [ELECTOR_RECORD_DELAY] = { ELECTOR_BEAT_DELAY, ELECTOR_BEAT_NO_DELAY, ELECTOR_BEAT_LINK_DELAY },
+    [ELECTOR_RECORD_DUPLICATION] = { ELECTOR_BEAT_DUPLICATION, ELECTOR_BEAT_NO_DUPLICATION,
+                                     ELECTOR_BEAT_LINK_DUPLICATION },
     [ELECTOR_RECORD_POSTPONE] = { ELECTOR_BEAT_POSTPONED },
     [ELECTOR_RECORD_DROP] = { ELECTOR_BEAT_TAKEN },
     [ELECTOR_RECORD_WRITES] = { ELECTOR_BEAT_CLIENT, ELECTOR_BEAT_NO_CLIENT },
     [ELECTOR_RECORD_FENCING] = { ELECTOR_BEAT_FENCING, ELECTOR_BEAT_NO_FENCING },
   };
   gboolean ends = record->a == 0 && record->b == 0 && kinds[record->kind].ends != 0;
-  gboolean is_network = elector_record_is_network (record);
   ElectorCommonBeat kind = ends ? kinds[record->kind].ends : kinds[record->kind].begins;
 
-  if (record->kind == ELECTOR_RECORD_CRASH
-      && (elector_trace_get_config (self->trace)->start != 0 || (record->code & ELECTOR_RECORD_GRACEFUL) != 0))
+  if (record->kind == ELECTOR_RECORD_CRASH && (record->code & ELECTOR_RECORD_GRACEFUL) != 0)
+    return; /* Its shutdown has a beat. */
+  if (record->kind == ELECTOR_RECORD_SHUTDOWN && self->event.led)
+    kind = ELECTOR_BEAT_LEADER_SHUTS_DOWN;
+  else if (record->kind == ELECTOR_RECORD_PARTITION && record->a != 2)
+    kind = record->a > 2 ? ELECTOR_BEAT_PARTITIONED : ELECTOR_BEAT_ONE_GROUP;
+  else if (kinds[record->kind].link != 0 && record->node != ELECTOR_NO_NODE)
+    kind = kinds[record->kind].link;
+  else if (record->kind == ELECTOR_RECORD_CRASH && elector_trace_get_config (self->trace)->start != 0)
     kind = self->event.led ? ELECTOR_BEAT_LEADER_DOWN : ELECTOR_BEAT_DOWN;
   else if (record->kind == ELECTOR_RECORD_CRASH && self->event.led)
     kind = ELECTOR_BEAT_LEADER_CRASHES;
@@ -193,5 +231,5 @@ elector_beats_tell_fault (ElectorBeats *self, const ElectorRecord *record, guint
   else if (record->kind == ELECTOR_RECORD_RESTORE)
     tell_cut (self, record, position, ELECTOR_BEAT_RESTORED, ELECTOR_BEAT_RESTORED_BOTH);
   else if (kind != 0)
-    elector_beats_tell (self, kind, position, is_network ? 0 : record->node, is_network ? 0 : record->peer);
+    elector_beats_tell (self, kind, position, record->node, record->peer);
 }

@@ -102,6 +102,40 @@ format (const ElectorBeat *beat, const ElectorConfig *config, gboolean briefly)
   return elector_vocabulary_reword (config, elector_fill_in (_(text), append_value, &(Told) { beat, config, briefly }));
 }
 
+/* Whether the beat's sentence would be the same with the numbers and the message of a record. Events that differ in
+ * them must not share a beat. */
+gboolean
+elector_beat_has_numbers (const ElectorBeat *self, const ElectorRecord *record)
+{
+  const char *text = self->text->many != NULL ? self->text->many : self->text->one;
+  gboolean has_message = strstr (text, "{message}") != NULL;
+
+  return (strstr (text, "{a") == NULL || self->numbers[0] == record->a)
+         && (strstr (text, "{b") == NULL || self->numbers[1] == record->b)
+         && ((strstr (text, "{c") == NULL && !has_message) || self->numbers[2] == record->c)
+         && (!has_message || self->message == record->detail);
+}
+
+static void
+append_asserted_value (GString *text, const char *name, gconstpointer data)
+{
+  const Told *told = data;
+
+  if (g_str_has_prefix (name, "message"))
+    g_string_append (text, told->config->protocol->messages.ids[told->beat->message]);
+  else
+    g_string_append_printf (text, "%u", told->beat->numbers[CLAMP (*name - 'a', 0, 2)]);
+}
+
+/* What the beat asserts, as "name" and "name=value" separated by spaces (docs/captions.md). Free with g_free(). */
+char *
+elector_beat_format_assertions (const ElectorBeat *self, const ElectorConfig *config)
+{
+  const char *asserts = self->text->asserts != NULL ? self->text->asserts : "";
+
+  return elector_fill_in (asserts, append_asserted_value, &(Told) { self, config, FALSE });
+}
+
 guint
 elector_beat_count_words (const char *sentence)
 {

@@ -22,9 +22,21 @@ typedef struct
   gboolean starts;
   gboolean tells_status; /* a node is not what it was, or believes in another leader */
   gboolean drops; /* the node has given up entries that it could not bring to a majority */
+  gboolean commits;   /* the node has committed entries */
+  guint32 log_length; /* of the node, before it */
+  guint32 log_term;   /* likewise */
+  guint leader_step;  /* position of the step in which the node came to know a leader, or 0 */
   guint n_steps;
   guint steps[ELECTOR_BEAT_MAX_STEPS]; /* positions */
 } ElectorBeatEvent;
+
+/* The log to which the leader of a term appended its first entry. */
+typedef struct
+{
+  guint32 term;
+  guint32 log_length;
+  guint32 log_term;
+} ElectorBeatLogBase;
 
 struct _ElectorBeats
 {
@@ -36,6 +48,7 @@ struct _ElectorBeats
   GPtrArray *all;      /* of ElectorBeat, owned, in the order in which they were found */
   GPtrArray *list;     /* those that are told, by time */
   GPtrArray *flights;  /* the beat to which the message in slot i belongs, or NULL */
+  GArray *log_bases;   /* of ElectorBeatLogBase, oldest first */
   GHashTable *events;  /* the beat that tells an event, by the position of its head */
 
   gboolean news;       /* something has changed since all agreed */
@@ -47,13 +60,9 @@ struct _ElectorBeats
   ElectorNodeSet accepted;  /* who has accepted a write since it began to lead */
   ElectorNodeSet passed_on; /* who is said to have passed one on, since a node last began to lead */
   ElectorNodeSet unsafe;    /* who has stored one that it could not bring to a majority */
+  ElectorNodeSet answer_sent; /* to whom a "yes" was sent since it last started an election */
+  ElectorNodeSet answer_lost; /* to whom one was dropped since then */
 };
-
-static inline gboolean
-elector_node_set_has (const ElectorNodeSet *self, guint node)
-{
-  return (self->bits[node / 32] >> node % 32 & 1) != 0;
-}
 
 static inline void
 elector_node_set_add (ElectorNodeSet *self, guint node)
@@ -90,6 +99,7 @@ elector_beats_leads (const ElectorBeats *self, ElectorNodeId node)
   return node != ELECTOR_NO_NODE && elector_status_leads (&self->state.nodes[node - 1].status);
 }
 
+gboolean elector_beat_has_numbers (const ElectorBeat *self, const ElectorRecord *record);
 ElectorBeat *elector_beats_add (ElectorBeats *self, const ElectorBeatText *text, ElectorTime time, guint position);
 ElectorBeat *elector_beats_tell (ElectorBeats *self, ElectorCommonBeat kind, guint position, ElectorNodeId node,
                                        ElectorNodeId peer);

@@ -15,6 +15,7 @@ beat_free (gpointer data)
   ElectorBeat *self = data;
 
   g_clear_pointer (&self->messages, g_array_unref);
+  g_clear_pointer (&self->records, g_array_unref);
   g_free (self);
 }
 
@@ -36,7 +37,8 @@ elector_beats_add (ElectorBeats *self, const ElectorBeatText *text, ElectorTime 
   ElectorBeat *beat = g_new0 (ElectorBeat, 1);
 
   *beat = (ElectorBeat) { .time = time, .last_time = time, .until = time, .position = position, .n_events = 1,
-                          .text = text, .step = find_last_step (self) };
+                          .text = text, .step = find_last_step (self),
+                          .records = g_array_new (FALSE, FALSE, sizeof (guint)) };
   g_ptr_array_add (self->all, beat);
   g_ptr_array_add (self->list, beat);
   self->news = TRUE;
@@ -55,7 +57,8 @@ elector_beats_tell (ElectorBeats *self, ElectorCommonBeat kind, guint position, 
   /* What is done at the same time to several nodes is one beat, and so is what happens to one node again. */
   if (beat == NULL || beat->text != text || beat->time != record->time
       || !(text->many != NULL || elector_node_set_has (&beat->nodes, node))
-      || (peer != ELECTOR_NO_NODE && !elector_node_set_has (&beat->peers, peer)))
+      || (peer != ELECTOR_NO_NODE && !elector_node_set_has (&beat->peers, peer))
+      || !elector_beat_has_numbers (beat, record))
     beat = elector_beats_add (self, text, record->time, position);
   else
     beat->n_events++;
@@ -63,6 +66,7 @@ elector_beats_tell (ElectorBeats *self, ElectorCommonBeat kind, guint position, 
     beat->step = 0;
   if (elector_record_is_fault (record) && !g_hash_table_contains (self->events, GUINT_TO_POINTER (position)))
     g_hash_table_insert (self->events, GUINT_TO_POINTER (position), beat);
+  g_array_append_val (beat->records, position);
   elector_node_set_add (&beat->nodes, node);
   elector_node_set_add (&beat->peers, peer);
   beat->sentence = NULL;
@@ -78,7 +82,11 @@ elector_beats_tell (ElectorBeats *self, ElectorCommonBeat kind, guint position, 
 static void
 begin_event (ElectorBeats *self, const ElectorRecord *record, guint position)
 {
+  const ElectorNodeState *node = elector_state_get_node (&self->state, record->node);
+
   self->event = (ElectorBeatEvent) { .head = record,
+                                     .log_length = node->log_length,
+                                     .log_term = node->log_term,
                                      .position = position,
                                      .led = elector_beats_leads (self, record->node) };
   g_array_set_size (self->sent, 0);
@@ -107,6 +115,22 @@ end_event (ElectorBeats *self)
   self->event.head = NULL;
 }
 
+/* Whether a log, given by its length and its last term, still has every entry that the node had before the event. */
+static gboolean
+keeps_entries (const ElectorBeats *self, guint32 length, guint32 term)
+{
+  for (guint i = self->log_bases->len; i > 0 && term > self->event.log_term; i--)
+    {
+      const ElectorBeatLogBase *base = &g_array_index (self->log_bases, ElectorBeatLogBase, i - 1);
+
+      if (base->term != term)
+        continue;
+      length = base->log_length;
+      term = base->log_term;
+    }
+  return term == self->event.log_term && length >= self->event.log_length;
+}
+
 /* A leader that is cut off stores what no majority will have; later its log gives way to that of another leader. */
 static void
 note_log (ElectorBeats *self, const ElectorRecord *record, guint position)
@@ -115,6 +139,12 @@ note_log (ElectorBeats *self, const ElectorRecord *record, guint position)
 
   if (elector_beats_leads (self, node))
     {
+      if (self->event.crowns)
+        {
+          ElectorBeatLogBase base = { record->c, self->event.log_length, self->event.log_term };
+
+          g_array_append_val (self->log_bases, base);
+        }
       if (!self->event.crowns && !elector_node_set_has (&self->unsafe, node)
           && !elector_state_reaches_majority (&self->state, node))
         {
@@ -124,7 +154,7 @@ note_log (ElectorBeats *self, const ElectorRecord *record, guint position)
     }
   else if (elector_node_set_has (&self->unsafe, node))
     {
-      self->event.drops = TRUE;
+      self->event.drops = !keeps_entries (self, record->a, record->c);
       elector_node_set_remove (&self->unsafe, node);
     }
 }
@@ -141,6 +171,11 @@ note_record (ElectorBeats *self, const ElectorRecord *record, guint position)
     {
     case ELECTOR_RECORD_STEP:
       event->starts |= protocol->steps[record->code].starts_election;
+      if (protocol->steps[record->code].starts_election)
+        {
+          elector_node_set_remove (&self->answer_sent, record->node);
+          elector_node_set_remove (&self->answer_lost, record->node);
+        }
       if (event->n_steps < ELECTOR_BEAT_MAX_STEPS)
         event->steps[event->n_steps++] = position;
       break;
@@ -151,7 +186,18 @@ note_record (ElectorBeats *self, const ElectorRecord *record, guint position)
       elector_node_set_remove (&self->accepted, record->node);
       self->passed_on = (ElectorNodeSet) { 0 };
       break;
+    case ELECTOR_RECORD_LEADER:
+      if (record->peer != ELECTOR_NO_NODE && event->n_steps > 0)
+        event->leader_step = event->steps[event->n_steps - 1];
+      break;
+    case ELECTOR_RECORD_DROP:
+      if (elector_protocol_get_meaning (protocol, record->detail, self->state.flights[record->a].flags)
+          == ELECTOR_MEANING_YES)
+        elector_node_set_add (&self->answer_lost, record->node);
+      break;
     case ELECTOR_RECORD_SEND:
+      if (elector_protocol_get_meaning (protocol, record->detail, (guint8) record->code) == ELECTOR_MEANING_YES)
+        elector_node_set_add (&self->answer_sent, record->peer);
       if (event->crowns || (protocol->quiet_messages >> record->detail & 1) == 0)
         g_array_append_val (self->sent, position);
       if (event->head->kind == ELECTOR_RECORD_WRITE && !elector_beats_leads (self, record->node))
@@ -161,6 +207,7 @@ note_record (ElectorBeats *self, const ElectorRecord *record, guint position)
       note_log (self, record, position);
       break;
     case ELECTOR_RECORD_COMMIT:
+      event->commits |= record->a > 0;
       elector_node_set_remove (&self->unsafe, record->node);
       break;
     case ELECTOR_RECORD_ACCEPT:
@@ -217,6 +264,7 @@ make_like (const ElectorBeats *past, ElectorTrace *trace)
   self->all = g_ptr_array_new_with_free_func (beat_free);
   self->list = g_ptr_array_new ();
   self->flights = g_ptr_array_new ();
+  self->log_bases = g_array_new (FALSE, FALSE, sizeof (ElectorBeatLogBase));
   self->events = g_hash_table_new (NULL, NULL);
   return self;
 }
@@ -234,6 +282,7 @@ elector_beats_free (ElectorBeats *self)
   g_array_unref (self->sent);
   g_ptr_array_unref (self->list);
   g_ptr_array_unref (self->flights);
+  g_array_unref (self->log_bases);
   g_hash_table_unref (self->events);
   g_ptr_array_unref (self->all);
   g_free (self);
@@ -254,6 +303,7 @@ elector_beats_new_after (const ElectorBeats *past, ElectorTrace *trace)
       ElectorBeat *copy = g_memdup2 (past->all->pdata[i], sizeof *copy);
 
       copy->messages = copy->messages != NULL ? g_array_copy (copy->messages) : NULL;
+      copy->records = g_array_copy (copy->records);
       copy->question = g_hash_table_lookup (copies, copy->question); /* it was found before its answer */
       g_ptr_array_add (self->all, copy);
       g_hash_table_insert (copies, past->all->pdata[i], copy);
@@ -262,6 +312,7 @@ elector_beats_new_after (const ElectorBeats *past, ElectorTrace *trace)
     g_ptr_array_add (self->list, g_hash_table_lookup (copies, past->list->pdata[i]));
   for (guint i = 0; i < past->flights->len; i++)
     g_ptr_array_add (self->flights, g_hash_table_lookup (copies, past->flights->pdata[i]));
+  g_array_append_vals (self->log_bases, past->log_bases->data, past->log_bases->len);
   g_hash_table_iter_init (&iter, past->events);
   while (g_hash_table_iter_next (&iter, &event, &told))
     g_hash_table_insert (self->events, event, g_hash_table_lookup (copies, told));
@@ -291,6 +342,13 @@ elector_beats_get (const ElectorBeats *self, guint index)
   return self->list->pdata[index];
 }
 
+/* The position of the last record that the beat reports; where it begins, if it reports a state. */
+guint
+elector_beat_get_last_record (const ElectorBeat *self)
+{
+  return self->records->len > 0 ? g_array_index (self->records, guint, self->records->len - 1) : self->position;
+}
+
 /* Whether a node acts in the beat, or is acted upon, or gets one of its messages. */
 gboolean
 elector_beat_concerns (const ElectorBeat *self, ElectorNodeId node)
@@ -318,7 +376,9 @@ elector_beat_has_lasted (const ElectorBeat *self)
 guint
 elector_beats_find (const ElectorBeats *self, guint position, ElectorTime time)
 {
-  for (guint i = self->list->len; i > 0; i--)
+  guint n = ELECTOR_BISECT (at, 0, self->list->len, ((const ElectorBeat *) self->list->pdata[at])->time <= time);
+
+  for (guint i = n; i > 0; i--)
     {
       const ElectorBeat *beat = self->list->pdata[i - 1];
 

@@ -14,57 +14,96 @@
  * happened. LEADS and LEADS_NO_MORE: where the algorithm has no words of its own for it. DOWN: a log does not tell a
  * crash from a stop. ROUND and what follows: rounds that went like others. */
 #define ELECTOR_COMMON_BEATS(BEAT) \
-  BEAT (LEADS, .one = N_("{Nodes} takes the lead.")) \
-  BEAT (LEADS_NO_MORE, .one = N_("{Nodes} stops leading.")) \
-  BEAT (LEADER_CRASHES, .one = N_("{Nodes}, the leader, crashes.")) \
-  BEAT (CRASHES, .one = N_("{Nodes} crashes."), .many = N_("{Nodes} crash.")) \
-  BEAT (LEADER_DOWN, .one = N_("{Nodes}, the leader, goes down.")) \
-  BEAT (DOWN, .one = N_("{Nodes} goes down."), .many = N_("{Nodes} go down.")) \
-  BEAT (FREEZES, .one = N_("{Nodes} freezes."), .many = N_("{Nodes} freeze.")) \
-  BEAT (WAKES, .one = N_("{Nodes} wakes up."), .many = N_("{Nodes} wake up.")) \
-  BEAT (WAKES_LEADING, .one = N_("{Nodes} wakes up, and still believes that it leads.")) \
-  BEAT (RETURNS, .one = N_("{Nodes} comes back."), .many = N_("{Nodes} come back.")) \
-  BEAT (SPLIT, .one = N_("The network splits: neither side hears the other.")) \
-  BEAT (WHOLE, .one = N_("The network is whole again.")) \
-  BEAT (CUT, .one = N_("Nothing gets from {nodes} to {peers}."), .many = N_("Nothing gets from {nodes} to {peers}.")) \
-  BEAT (CUT_BOTH, .many = N_("{Nodes} cannot hear each other.")) \
-  BEAT (RESTORED, .one = N_("{Nodes} reaches {peers} again."), .many = N_("{Nodes} reach {peers} again.")) \
-  BEAT (RESTORED_BOTH, .many = N_("{Nodes} hear each other again.")) \
-  BEAT (AGREED, .one = N_("Everyone follows {nodes}.")) \
-  BEAT (ALIVE_AGREED, .one = N_("All live nodes follow {nodes}.")) \
-  BEAT (TWO_LEADERS, .many = N_("{Nodes} both lead: two leaders at once.")) \
-  BEAT (MANY_LEADERS, .many = N_("{Nodes} all lead: {a} leaders at once.")) \
-  BEAT (OLD_LEADER, .one = N_("{Nodes} still leads term {a}: two leaders at once.")) \
-  BEAT (NO_LEADER, .one = N_("There is still no leader.")) \
-  BEAT (DISAGREE, .one = N_("Some nodes still do not follow the leader.")) \
-  BEAT (LOSS, .one = N_("The network now loses {a:percent} of the messages.")) \
-  BEAT (NO_LOSS, .one = N_("The network loses no more messages.")) \
-  BEAT (DELAY, .one = N_("Messages now take {a:time} to {b:time}.")) \
-  BEAT (NO_DELAY, .one = N_("Messages now arrive at once.")) \
-  BEAT (DUPLICATION, .one = N_("The network now doubles {a:percent} of the messages.")) \
-  BEAT (NO_DUPLICATION, .one = N_("The network doubles no more messages.")) \
-  BEAT (TAKEN, .one = N_("The {message} from {peers} to {nodes} gets lost.")) \
-  BEAT (POSTPONED, .one = N_("The {message} from {peers} to {nodes} is held up.")) \
-  BEAT (TIMER, .one = N_("A timer of {nodes} runs out early.")) \
-  BEAT (CLIENT, .one = N_("A client writes every {a:time}.")) \
-  BEAT (NO_CLIENT, .one = N_("The client stops writing.")) \
-  BEAT (FENCING, .one = N_("From now on, writes of older terms are turned away.")) \
-  BEAT (NO_FENCING, .one = N_("Writes of older terms are accepted again.")) \
-  BEAT (PASSES_ON, .one = N_("{Nodes} passes the write on to {peers}.")) \
-  BEAT (ACCEPTS, .one = N_("{Nodes} accepts a write.")) \
-  BEAT (ACCEPTS_SAFE, .one = N_("{Nodes} accepts a write: a majority has it.")) \
-  BEAT (REFUSED, .one = N_("Nobody can take the client’s write.")) \
-  BEAT (FENCED, .one = N_("A write of {nodes} is turned away: its term is over.")) \
-  BEAT (UNSAFE, .one = N_("{Nodes} stores a write, but too few nodes have it.")) \
-  BEAT (DROPS_ENTRIES, .one = N_("{Nodes} drops entries that no majority had."), \
-        .many = N_("{Nodes} drop entries that no majority had.")) \
-  BEAT (LOST_WRITE, .one = N_("Write {a} was accepted, and is gone.")) \
-  BEAT (TERM_LEADERS, .many = N_("{Nodes} both lead term {a}.")) \
-  BEAT (TERM_VOTES, .one = N_("{Nodes} votes twice in term {a}.")) \
-  BEAT (ROUND, .one = N_("One more election goes the same way: nobody wins.")) \
-  BEAT (ROUNDS, .one = N_("{a} more elections go the same way: nobody wins.")) \
-  BEAT (TERM_ROUND, .one = N_("Term {a} goes the same way: nobody wins.")) \
-  BEAT (TERM_ROUNDS, .one = N_("Terms {a} to {b} go the same way: nobody wins."))
+  BEAT (LEADS, .one = N_("{Nodes} takes the lead."), .asserts = "becomes-leader") \
+  BEAT (LEADS_NO_MORE, .one = N_("{Nodes} stops leading."), .asserts = "steps-down") \
+  BEAT (LEADER_CRASHES, .one = N_("{Nodes}, the leader, crashes."), .asserts = "record=crash was-leader") \
+  BEAT (CRASHES, .one = N_("{Nodes} crashes."), .many = N_("{Nodes} crash."), .asserts = "record=crash") \
+  BEAT (LEADER_DOWN, .one = N_("{Nodes}, the leader, goes down."), .asserts = "record=crash was-leader") \
+  BEAT (DOWN, .one = N_("{Nodes} goes down."), .many = N_("{Nodes} go down."), .asserts = "record=crash") \
+  BEAT (LEADER_SHUTS_DOWN, .one = N_("{Nodes}, the leader, shuts down gracefully."), \
+        .asserts = "record=shutdown was-leader") \
+  BEAT (SHUTS_DOWN, .one = N_("{Nodes} shuts down gracefully."), \
+        .many = N_("{Nodes} shut down gracefully."), \
+        .asserts = "record=shutdown") \
+  BEAT (FREEZES, .one = N_("{Nodes} freezes."), .many = N_("{Nodes} freeze."), .asserts = "record=pause") \
+  BEAT (WAKES, .one = N_("{Nodes} wakes up."), .many = N_("{Nodes} wake up."), .asserts = "record=resume") \
+  BEAT (WAKES_LEADING, .one = N_("{Nodes} wakes up, and still believes that it leads."), \
+        .asserts = "record=resume role=leader") \
+  BEAT (RETURNS, .one = N_("{Nodes} comes back."), .many = N_("{Nodes} come back."), .asserts = "record=recover") \
+  BEAT (SPLIT, .one = N_("The network splits: neither side hears the other."), .asserts = "record=partition groups=2") \
+  BEAT (PARTITIONED, .one = N_("The network is partitioned into {a} groups."), \
+        .asserts = "record=partition groups={a}") \
+  BEAT (ONE_GROUP, .one = N_("No partition separates the nodes now."), .asserts = "record=partition groups=1") \
+  BEAT (WHOLE, .one = N_("The network is whole again."), .asserts = "record=heal") \
+  BEAT (CUT, .one = N_("Nothing gets from {nodes} to {peers}."), \
+        .many = N_("Nothing gets from {nodes} to {peers}."), \
+        .asserts = "record=cut") \
+  BEAT (CUT_BOTH, .many = N_("{Nodes} cannot hear each other."), .asserts = "record=cut both-ways") \
+  BEAT (RESTORED, .one = N_("The link from {nodes} to {peers} is restored."), \
+        .many = N_("The links from {nodes} to {peers} are restored."), \
+        .asserts = "record=restore") \
+  BEAT (RESTORED_BOTH, .many = N_("The link between {nodes} is restored."), .asserts = "record=restore both-ways") \
+  BEAT (AGREED, .one = N_("Everyone follows {nodes}."), .asserts = "all-follow all-up") \
+  BEAT (ALIVE_AGREED, .one = N_("All live nodes follow {nodes}."), .asserts = "all-follow") \
+  BEAT (LOGS_AGREE, .one = N_("The logs agree that {nodes} leads."), .asserts = "all-follow") \
+  BEAT (TWO_LEADERS, .many = N_("{Nodes} both lead: two leaders at once."), .asserts = "leaders=2 all-lead") \
+  BEAT (MANY_LEADERS, .many = N_("{Nodes} all lead: {a} leaders at once."), .asserts = "leaders={a} all-lead") \
+  BEAT (OLD_LEADER, .one = N_("{Nodes} still leads term {a}: two leaders at once."), \
+        .asserts = "leaders=2 all-lead old-term={a}") \
+  BEAT (NO_LEADER, .one = N_("There is still no leader."), .asserts = "violation=availability leaders=0") \
+  BEAT (NO_MAJORITY_LEADER, .one = N_("A connected majority still has no working leader."), \
+        .asserts = "violation=availability") \
+  BEAT (DISAGREE, .one = N_("Some nodes still do not follow the leader."), \
+        .asserts = "violation=agreement leaders=1 dissent") \
+  BEAT (LOSS, .one = N_("The network now loses {a:percent} of the messages."), \
+        .asserts = "record=loss all-links per-million={a}") \
+  BEAT (NO_LOSS, .one = N_("The network loses no more messages."), .asserts = "record=loss all-links per-million=0") \
+  BEAT (LINK_LOSS, .one = N_("The link from {nodes} to {peers} now loses {a:percent} of messages."), \
+        .asserts = "record=loss per-million={a}") \
+  BEAT (DELAY, .one = N_("Messages now take {a:time} to {b:time}."), \
+        .asserts = "record=delay all-links low-us={a} high-us={b}") \
+  BEAT (NO_DELAY, .one = N_("Messages now arrive at once."), .asserts = "record=delay all-links low-us=0 high-us=0") \
+  BEAT (LINK_DELAY, .one = N_("Messages from {nodes} to {peers} now take {a:time} to {b:time}."), \
+        .asserts = "record=delay low-us={a} high-us={b}") \
+  BEAT (DUPLICATION, .one = N_("The network now doubles {a:percent} of the messages."), \
+        .asserts = "record=duplication all-links per-million={a}") \
+  BEAT (NO_DUPLICATION, .one = N_("The network doubles no more messages."), \
+        .asserts = "record=duplication all-links per-million=0") \
+  BEAT (LINK_DUPLICATION, .one = N_("The link from {nodes} to {peers} now duplicates {a:percent} of messages."), \
+        .asserts = "record=duplication per-million={a}") \
+  BEAT (TAKEN, .one = N_("The {message} from {peers} to {nodes} gets lost."), \
+        .asserts = "record=drop message={message} content={c}") \
+  BEAT (POSTPONED, .one = N_("The {message} from {peers} to {nodes} is held up."), \
+        .asserts = "record=postpone message={message} content={c}") \
+  BEAT (TIMER, .one = N_("A timer of {nodes} runs out early."), .asserts = "record=fire") \
+  BEAT (CLIENT, .one = N_("A client writes every {a:time}."), .asserts = "record=writes interval-us={a}") \
+  BEAT (NO_CLIENT, .one = N_("The client stops writing."), .asserts = "record=writes interval-us=0") \
+  BEAT (FENCING, .one = N_("From now on, writes of older terms are turned away."), .asserts = "record=fencing on=1") \
+  BEAT (NO_FENCING, .one = N_("Writes of older terms are accepted again."), .asserts = "record=fencing on=0") \
+  BEAT (PASSES_ON, .one = N_("{Nodes} passes the write on to {peers}."), .asserts = "record=send message=WRITE") \
+  BEAT (ACCEPTS, .one = N_("{Nodes} accepts a write."), .asserts = "record=accept") \
+  BEAT (ACCEPTS_SAFE, .one = N_("{Nodes} accepts a write: a majority has it."), .asserts = "record=accept replicated") \
+  BEAT (ACCEPTS_ALONE, .one = N_("{Nodes} accepts a write without replicating it."), \
+        .asserts = "record=accept silent") \
+  BEAT (REFUSED, .one = N_("Nobody can take the client’s write."), .asserts = "record=refuse leaders=0") \
+  BEAT (FENCED, .one = N_("A write of {nodes} is turned away: its term is over."), \
+        .asserts = "record=refuse why=fenced superseded") \
+  BEAT (UNSAFE, .one = N_("{Nodes} stores a write, but too few nodes have it."), \
+        .asserts = "record=log role=leader unreplicated") \
+  BEAT (DROPS_ENTRIES, .one = N_("{Nodes} discards uncommitted log entries."), \
+        .many = N_("{Nodes} discard uncommitted log entries."), \
+        .asserts = "discards-entries") \
+  BEAT (LOST_WRITE, .one = N_("Write {a} was accepted, and is gone."), .asserts = "violation=writes lost-write={a}") \
+  BEAT (TERM_LEADERS, .many = N_("{Nodes} both lead term {a}."), \
+        .asserts = "violation=term-leader all-lead won-term={a}") \
+  BEAT (TERM_WINNERS, .many = N_("{Nodes} have both won term {a}."), .asserts = "violation=term-leader won-term={a}") \
+  BEAT (TERM_VOTES, .one = N_("{Nodes} votes twice in term {a}."), .asserts = "violation=term-vote voted-twice={a}") \
+  BEAT (ROUND, .one = N_("One more election goes the same way: nobody wins."), .asserts = "no-winner elections=1") \
+  BEAT (ROUNDS, .one = N_("{a} more elections go the same way: nobody wins."), .asserts = "no-winner elections={a}") \
+  BEAT (TERM_ROUND, .one = N_("Term {a} goes the same way: nobody wins."), \
+        .asserts = "no-winner first-term={a} last-term={a}") \
+  BEAT (TERM_ROUNDS, .one = N_("Terms {a} to {b} go the same way: nobody wins."), \
+        .asserts = "no-winner first-term={a} last-term={b}")
 
 typedef enum
 {
@@ -80,6 +119,12 @@ typedef struct
   guint32 bits[ELECTOR_MAX_NODES / 32 + 1]; /* bit i % 32 of [i / 32]: node i is in the set */
   guint n;
 } ElectorNodeSet;
+
+static inline gboolean
+elector_node_set_has (const ElectorNodeSet *self, guint node)
+{
+  return (self->bits[node / 32] >> node % 32 & 1) != 0;
+}
 
 typedef struct _ElectorBeat ElectorBeat;
 
@@ -98,6 +143,7 @@ struct _ElectorBeat
   guint8 message;              /* the type of {message} */
   guint32 numbers[3];          /* in the sentence, as {a}, {b} and {c} */
   guint32 term;                /* 0: the algorithm has none */
+  GArray *records;             /* positions of the records that it reports, in order; empty if it reports a state */
   GArray *messages;            /* positions of what was sent in it, the heartbeats of a new leader included; or NULL */
   gboolean crowns;             /* a node begins to lead */
   gboolean starts;             /* an election begins, and not as an answer to another node */
@@ -119,6 +165,8 @@ const ElectorBeat *elector_beats_get (const ElectorBeats *self, guint index);
 guint elector_beats_find (const ElectorBeats *self, guint position, ElectorTime time);
 void elector_beats_cut (const ElectorBeats *self, const ElectorBeat *beat, guint position, ElectorBeat *part);
 
+guint elector_beat_get_last_record (const ElectorBeat *self);
+char *elector_beat_format_assertions (const ElectorBeat *self, const ElectorConfig *config);
 gboolean elector_beat_concerns (const ElectorBeat *self, ElectorNodeId node);
 gboolean elector_beat_is_told (const ElectorBeat *self, ElectorTime time);
 gboolean elector_beat_has_lasted (const ElectorBeat *self);

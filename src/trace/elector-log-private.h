@@ -15,6 +15,7 @@ struct _ElectorLog
   guint cursor; /* records before it have been looked at */
 
   gboolean routine;
+  gboolean messages_only;
   ElectorNodeId node;
   char *text; /* case-folded, or NULL */
 };

@@ -80,7 +80,8 @@ passes (ElectorLog *self, const ElectorRecord *record)
   gboolean has_peer = elector_record_is_message (record) || elector_record_is_network (record)
                       || record->kind == ELECTOR_RECORD_VERDICT;
 
-  if (!self->routine && !elector_record_is_notable (record, config->protocol))
+  if (self->messages_only ? !elector_record_is_message (record)
+                          : !self->routine && !elector_record_is_notable (record, config->protocol))
     return FALSE;
   if (self->node != ELECTOR_NO_NODE && record->node != self->node && !(has_peer && record->peer == self->node))
     return FALSE;
@@ -155,6 +156,20 @@ elector_log_set_cursor (ElectorLog *self, guint position)
   else
     look_on (self, position);
   forget (self);
+}
+
+/* Shows each message as it is sent, delivered or dropped, heartbeats included, and nothing else. The filters by node
+ * and by text still apply. */
+void
+elector_log_set_messages_only (ElectorLog *self, gboolean messages_only)
+{
+  guint cursor = self->cursor;
+
+  if (self->messages_only == messages_only)
+    return;
+  self->messages_only = messages_only;
+  take_back (self, 0);
+  look_on (self, cursor);
 }
 
 /* routine: also heartbeats, timers and all else that only passes the time. node: only what concerns it; 0: all.

@@ -13,4 +13,5 @@ G_DECLARE_FINAL_TYPE (ElectorLog, elector_log, ELECTOR, LOG, GObject)
 ElectorLog *elector_log_new (void);
 void elector_log_set_trace (ElectorLog *self, ElectorTrace *trace);
 void elector_log_set_cursor (ElectorLog *self, guint position);
+void elector_log_set_messages_only (ElectorLog *self, gboolean messages_only);
 void elector_log_set_filter (ElectorLog *self, gboolean routine, ElectorNodeId node, const char *text);

@@ -67,6 +67,8 @@ elector_landmark_matches (const ElectorLandmark *self, ElectorTrace *trace, guin
       return record->kind == ELECTOR_RECORD_STEP && record->code == self->type;
     case ELECTOR_LANDMARK_BEAT:
       return find_beat (trace, position, TRUE) == position;
+    case ELECTOR_LANDMARK_ARRIVAL:
+      return record->kind == ELECTOR_RECORD_DELIVER || record->kind == ELECTOR_RECORD_DROP;
     case ELECTOR_N_LANDMARKS:
     default:
       g_return_val_if_reached (FALSE);
@@ -101,6 +103,33 @@ elector_landmark_find_previous (const ElectorLandmark *self, ElectorTrace *trace
   return ELECTOR_NO_RECORD;
 }
 
+/* The last record of the landmark that was found at a position. A beat can report several simultaneous events, and its
+ * caption is only complete after all of them. It ends early where the next beat begins. */
+guint
+elector_landmark_find_end (const ElectorLandmark *self, ElectorTrace *trace, guint found)
+{
+  const ElectorBeats *beats;
+  const ElectorBeat *beat;
+  guint n, next;
+
+  if (self->kind != ELECTOR_LANDMARK_BEAT)
+    return found;
+  beats = elector_trace_get_beats (trace);
+  n = elector_beats_find (beats, found + 1, elector_trace_get_record (trace, found)->time);
+  if (n == 0)
+    return found;
+  beat = elector_beats_get (beats, n - 1);
+  next = n < elector_beats_get_length (beats) ? elector_beats_get (beats, n)->position : ELECTOR_NO_RECORD;
+  for (guint i = 0; i < beat->records->len; i++)
+    {
+      guint position = g_array_index (beat->records, guint, i);
+
+      if (position < next && elector_trace_get_record (trace, position)->time == beat->time)
+        found = MAX (found, position);
+    }
+  return found;
+}
+
 /* That it was not found up to a time, in a sentence, translated. */
 char *
 elector_landmark_format_missing (const ElectorLandmark *self, const ElectorConfig *config, ElectorTime until)
@@ -113,6 +142,7 @@ elector_landmark_format_missing (const ElectorLandmark *self, const ElectorConfi
     [ELECTOR_LANDMARK_LAMP] = N_("No lamp turns up to %s"),
     [ELECTOR_LANDMARK_STEP] = N_("This line does not run up to %s"),
     [ELECTOR_LANDMARK_BEAT] = N_("Nothing more happens by itself"),
+    [ELECTOR_LANDMARK_ARRIVAL] = N_("No message arrives up to %s"),
   };
   g_autofree char *clock = elector_format_clock (until);
 

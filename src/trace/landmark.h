@@ -17,6 +17,7 @@ typedef enum
   ELECTOR_LANDMARK_MESSAGE,  /* a message of type is sent */
   ELECTOR_LANDMARK_STEP,     /* a node runs step type */
   ELECTOR_LANDMARK_BEAT,     /* a beat begins */
+  ELECTOR_LANDMARK_ARRIVAL,  /* any message is delivered or dropped */
   ELECTOR_N_LANDMARKS
 } ElectorLandmarkKind;
 
@@ -30,4 +31,5 @@ typedef struct
 gboolean elector_landmark_matches (const ElectorLandmark *self, ElectorTrace *trace, guint position);
 guint elector_landmark_find_next (const ElectorLandmark *self, ElectorTrace *trace, guint from);
 guint elector_landmark_find_previous (const ElectorLandmark *self, ElectorTrace *trace, guint to);
+guint elector_landmark_find_end (const ElectorLandmark *self, ElectorTrace *trace, guint found);
 char *elector_landmark_format_missing (const ElectorLandmark *self, const ElectorConfig *config, ElectorTime until);

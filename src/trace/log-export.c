@@ -3,6 +3,7 @@
 #include "trace/log-export.h"
 
 #include "base/csv.h"
+#include "base/escape.h"
 #include "trace/elector-log-private.h"
 
 #include <string.h>
@@ -41,6 +42,14 @@ append_row (GString *text, const ElectorRecord *record, const ElectorConfig *con
   g_string_append_printf (text, "%s\n", blanks);
 }
 
+static void
+append_line (GString *text, const char *clock, const char *sentence)
+{
+  g_autofree char *escaped = elector_escape_terminal (sentence);
+
+  g_string_append_printf (text, "%s  %s\n", clock, escaped);
+}
+
 /* The rows that are not older than since, the oldest first, as one reads a file: a line each, or, as CSV, below names a
  * row with time in microseconds, node, kind, peer, message, term and a sentence; what a row has not is empty.
  * ids and recipe: for CSV, the names and the fields of more columns that say what was run; or both NULL. Only a first
@@ -69,7 +78,7 @@ elector_log_format (ElectorLog *self, gboolean as_csv, ElectorTime since, const 
       if (as_csv)
         append_row (text, record, config, sentence, blanks->str);
       else
-        g_string_append_printf (text, "%s  %s\n", clock, sentence);
+        append_line (text, clock, sentence);
     }
   return g_string_free (text, FALSE);
 }

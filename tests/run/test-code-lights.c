@@ -3,6 +3,9 @@
 #include "run/code-lights.h"
 #include "protocols/bully.h"
 #include "run-fixture.h"
+#include "trace/beats.h"
+
+#include <string.h>
 
 /* Two nodes and a crash, with fixed durations: node 2 leads, falls silent, and node 1 takes over. */
 #define SCENARIO "[run]\nnodes=2\n[network]\ndelay=10ms\n[bully]\nheartbeat=100ms\nleader-timeout=500ms\n" \
@@ -101,9 +104,11 @@ test_lights (gconstpointer language)
   g_autoptr (ElectorScenario) scenario = run_fixture_make (SCENARIO);
   g_autoptr (Fixture) self = fixture_new (scenario, GPOINTER_TO_INT (language), 3 * ELECTOR_SEC);
   guint silent = find_event_end (self, BULLY_STEP_LEADER_SILENT, 0);
+  gboolean is_python = GPOINTER_TO_INT (language) == ELECTOR_LISTING_PYTHON;
 
   light (self, find_event_end (self, BULLY_STEP_BOOT_ANNOUNCE, 0), BULLY_STEP_BOOT_ANNOUNCE);
-  assert_lights (self, 2, "boot-announce* become-leader announce");
+  assert_lights (self, 2, is_python ? "boot-announce* become-leader send-victory"
+                                    : "boot-announce* become-leader announce");
   light (self, find_event_end (self, BULLY_STEP_FOLLOW, 0), BULLY_STEP_FOLLOW);
   assert_lights (self, 1, "follow*");
   light (self, silent, BULLY_STEP_ASK_HIGHER);
@@ -130,6 +135,45 @@ test_told (void)
   g_assert_cmpuint (self->lights->len, ==, 0);
 }
 
+/* A step that has sent messages never lights the head of its loop, and agreement lights the line that brought it. */
+static void
+test_right_line (gconstpointer data)
+{
+  g_autoptr (ElectorScenario) scenario = run_fixture_make (data);
+  g_autoptr (Fixture) self = fixture_new (scenario, ELECTOR_LISTING_PYTHON, 5 * ELECTOR_SEC);
+  const ElectorConfig *config = elector_trace_get_config (self->trace);
+  g_autoptr (ElectorListing) listing = elector_listing_new (config->protocol, ELECTOR_LISTING_PYTHON, config->rules);
+  g_auto (GStrv) lines = g_strsplit (elector_listing_get_text (listing), "\n", -1);
+  const ElectorBeats *beats = elector_trace_get_beats (self->trace);
+  guint step = 0, n_sends = 0, n_agreements = 0;
+
+  for (guint i = 0; i < elector_trace_get_length (self->trace); i++)
+    {
+      const ElectorRecord *record = elector_trace_get_record (self->trace, i);
+      const char *line;
+
+      if (record->kind == ELECTOR_RECORD_STEP)
+        step = i;
+      if (record->kind != ELECTOR_RECORD_SEND)
+        continue;
+      line = lines[elector_code_lights_find_line (listing, self->trace, step)];
+      g_assert_null (strstr (line, "for p in"));
+      n_sends += strstr (line, "send_message") != NULL;
+    }
+  g_assert_cmpuint (n_sends, >, 0);
+  for (guint i = 0; i < elector_beats_get_length (beats); i++)
+    {
+      const ElectorBeat *beat = elector_beats_get (beats, i);
+
+      if (beat->text != &elector_common_beats[ELECTOR_BEAT_AGREED])
+        continue;
+      g_assert_cmpstr (config->protocol->steps[elector_trace_get_record (self->trace, beat->step)->code].label, ==,
+                       "follow");
+      n_agreements++;
+    }
+  g_assert_cmpuint (n_agreements, >, 0);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -138,5 +182,8 @@ main (int argc, char **argv)
   g_test_add_data_func ("/code-lights/lights/python", GINT_TO_POINTER (ELECTOR_LISTING_PYTHON), test_lights);
   g_test_add_data_func ("/code-lights/lights/c", GINT_TO_POINTER (ELECTOR_LISTING_C), test_lights);
   g_test_add_func ("/code-lights/told", test_told);
+  g_test_add_data_func ("/code-lights/right-line/bully", "[run]\nnodes=3\n", test_right_line);
+  g_test_add_data_func ("/code-lights/right-line/raft", "[run]\nalgorithm=raft\n", test_right_line);
+  g_test_add_data_func ("/code-lights/right-line/kraft", "[run]\nalgorithm=kraft\n", test_right_line);
   return g_test_run ();
 }

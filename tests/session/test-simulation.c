@@ -4,6 +4,7 @@
 
 #include "run-fixture.h"
 
+#include "run/elector-library.h"
 #include "trace/elector-log.h"
 #include "session/elector-node.h"
 #include "session/fault-tools.h"
@@ -49,6 +50,71 @@ test_sentence (void)
       most = beat->starts ? MAX (most, beat->nodes.n) : most;
     }
   g_assert_cmpuint (most, >, 1);
+}
+
+static void
+assert_candidates (ElectorSimulation *simulation, guint32 term, guint n)
+{
+  const ElectorState *state = elector_simulation_get_state (simulation);
+  const ElectorBeat *beat = elector_simulation_get_beat (simulation);
+
+  g_assert_cmpuint (beat->term, ==, term);
+  g_assert_cmpuint (beat->nodes.n, ==, n);
+  for (guint node = 1; node <= 5; node++)
+    g_assert_cmpint (elector_node_set_has (&beat->nodes, node), ==, state->nodes[node - 1].status.term == term);
+}
+
+/* In split-vote all five nodes time out at 0.6 s. The caption names those that the stage shows in the new term. */
+static void
+test_simultaneous (void)
+{
+  g_autoptr (ElectorScenario) scenario = elector_library_load ("split-vote", NULL);
+  gint64 clock = 0;
+  g_autoptr (ElectorSimulation) simulation = make_simulation (scenario, &clock);
+  ElectorPlayer *player = ELECTOR_PLAYER (simulation);
+  const ElectorLandmark beat = { .kind = ELECTOR_LANDMARK_BEAT };
+
+  elector_simulation_seek_time (simulation, 599 * ELECTOR_MSEC);
+  g_assert_cmpint (elector_player_search (player, &beat, UNTIL), ==, ELECTOR_SEARCH_FOUND);
+  assert_candidates (simulation, 2, 5);
+  g_assert_cmpint (elector_player_search (player, &beat, UNTIL), ==, ELECTOR_SEARCH_FOUND);
+  g_assert_true (elector_player_seek_previous (player, &beat));
+  assert_candidates (simulation, 2, 5);
+  for (guint n = 4; n > 0; n--)
+    {
+      elector_player_step_back (player);
+      assert_candidates (simulation, 2, n);
+    }
+}
+
+/* Stepping by message visits each delivery and each drop once, in both directions. */
+static void
+test_step_by_message (void)
+{
+  g_autoptr (ElectorScenario) scenario = run_fixture_make ("[run]\nalgorithm=raft\n[network]\nloss=20%\n");
+  gint64 clock = 0;
+  g_autoptr (ElectorSimulation) simulation = make_simulation (scenario, &clock);
+  ElectorPlayer *player = ELECTOR_PLAYER (simulation);
+  ElectorTrace *trace = elector_simulation_get_trace (simulation);
+  const ElectorLandmark arrival = { .kind = ELECTOR_LANDMARK_ARRIVAL };
+  guint positions[41] = { 0 };
+
+  for (guint n = 1; n < G_N_ELEMENTS (positions); n++)
+    {
+      guint n_passed = 0;
+
+      g_assert_cmpint (elector_player_search (player, &arrival, UNTIL), ==, ELECTOR_SEARCH_FOUND);
+      positions[n] = elector_simulation_get_position (simulation);
+      for (guint i = positions[n - 1]; i < positions[n]; i++)
+        n_passed += elector_trace_get_record (trace, i)->kind == ELECTOR_RECORD_DELIVER
+                    || elector_trace_get_record (trace, i)->kind == ELECTOR_RECORD_DROP;
+      g_assert_cmpuint (n_passed, ==, 1);
+    }
+  for (guint n = G_N_ELEMENTS (positions) - 2; n > 0; n--)
+    {
+      g_assert_true (elector_player_seek_previous (player, &arrival));
+      g_assert_cmpuint (elector_simulation_get_position (simulation), ==, positions[n]);
+    }
 }
 
 /* After a jump beyond what the guided pace has seen ahead, the sentence is that of the new time. */
@@ -579,5 +645,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/simulation/forgets", test_forgets);
   g_test_add_func ("/simulation/nodes", test_nodes);
   g_test_add_func ("/simulation/quality", test_quality);
+  g_test_add_func ("/simulation/simultaneous", test_simultaneous);
+  g_test_add_func ("/simulation/step-by-message", test_step_by_message);
   return g_test_run ();
 }

@@ -257,6 +257,31 @@ test_unfit (void)
   g_assert_cmpuint (steps[0], ==, steps[1]);
 }
 
+/* The beats of a run that passes the trace limit are those of the whole run, and the trace says that it is short. */
+static void
+test_limit (void)
+{
+  g_autoptr (ElectorScenario) scenario
+    = run_fixture_make ("[run]\nalgorithm=raft\nnodes=9\n[faults]\n1=2s crash 5\n2=60s campaign 1\n3=99s recover 5\n");
+  g_autoptr (GString) whole = g_string_new (NULL), limited = g_string_new (NULL);
+
+  for (guint is_limited = 0; is_limited < 2; is_limited++)
+    {
+      g_autoptr (ElectorRun) run = elector_run_new (scenario);
+      ElectorTrace *trace = elector_run_get_trace (run);
+      g_autoptr (GError) error = NULL;
+
+      elector_trace_set_limit (is_limited ? 512 * 1024 : ELECTOR_TRACE_LIMIT);
+      elector_run_advance (run, 120 * ELECTOR_SEC);
+      append_beats (is_limited ? limited : whole, elector_trace_get_beats (trace), elector_trace_get_config (trace));
+      g_assert_cmpint (elector_trace_check_complete (trace, &error), ==, !is_limited);
+      g_assert_true (!is_limited || strstr (error->message, "trace limit of 512.0") != NULL);
+    }
+  elector_trace_set_limit (ELECTOR_TRACE_LIMIT);
+  g_assert_nonnull (strstr (whole->str, "crashes"));
+  g_assert_cmpstr (limited->str, ==, whole->str);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -270,5 +295,6 @@ main (int argc, char **argv)
   g_test_add_data_func ("/beats/random/raft", "raft", test_random);
   g_test_add_data_func ("/beats/random/ring", "ring", test_random);
   g_test_add_func ("/beats/unfit", test_unfit);
+  g_test_add_func ("/beats/limit", test_limit);
   return g_test_run ();
 }

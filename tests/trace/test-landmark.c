@@ -130,15 +130,15 @@ test_find (void)
 
 /* --- Going there --- */
 
-/* The landmark's event is the last that is shown, with nothing of what came later. */
+/* The landmark's event is the last that is shown, with nothing of what came later. A beat may have several events. */
 static void
-assert_at (ElectorSimulation *simulation, guint found)
+assert_at (ElectorSimulation *simulation, guint found, guint last)
 {
   ElectorTrace *trace = elector_simulation_get_trace (simulation);
   guint position = elector_simulation_get_position (simulation);
 
-  g_assert_cmpuint (position, >, found);
-  g_assert_cmpuint (position, <=, elector_trace_find_event_end (trace, found));
+  g_assert_cmpuint (position, >, last);
+  g_assert_cmpuint (position, <=, elector_trace_find_event_end (trace, last));
   g_assert_cmpint (elector_simulation_get_time (simulation), ==, elector_trace_get_record (trace, found)->time);
   if (position < elector_trace_get_length (trace))
     g_assert_true (elector_record_is_head (elector_trace_get_record (trace, position))
@@ -169,7 +169,7 @@ check_moves (ElectorScenario *scenario, const ElectorLandmark *landmark)
     {
       guint found = elector_landmark_find_next (landmark, trace, position);
 
-      assert_at (simulation, found);
+      assert_at (simulation, found, elector_landmark_find_end (landmark, trace, found));
       position = elector_simulation_get_position (simulation);
       g_array_append_val (visited, position);
     }

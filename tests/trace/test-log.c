@@ -323,6 +323,31 @@ test_format (void)
   fixture_clear (&fixture);
 }
 
+/* The list of messages has a row for each record of a message, heartbeats included, and no other. */
+static void
+test_messages (void)
+{
+  g_autoptr (ElectorScenario) scenario = run_fixture_make ("[run]\nalgorithm=raft\n[network]\nloss=10%\n");
+  g_autoptr (ElectorRun) run = elector_run_new (scenario);
+  ElectorTrace *trace = elector_run_get_trace (run);
+  Fixture fixture;
+  guint row = 0, n_notable;
+
+  elector_run_advance (run, 3 * ELECTOR_SEC);
+  fixture_init (&fixture, trace);
+  elector_log_set_cursor (fixture.log, G_MAXUINT);
+  n_notable = fixture.shadow->len;
+  elector_log_set_messages_only (fixture.log, TRUE);
+  for (guint i = elector_trace_get_length (trace); i > 0; i--)
+    if (elector_record_is_message (elector_trace_get_record (trace, i - 1)))
+      g_assert_cmpuint (get_position (fixture.log, row++), ==, i - 1);
+  g_assert_cmpuint (fixture.shadow->len, ==, row);
+  g_assert_cmpuint (row, >, n_notable);
+  elector_log_set_messages_only (fixture.log, FALSE);
+  g_assert_cmpuint (fixture.shadow->len, ==, n_notable);
+  fixture_clear (&fixture);
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -334,5 +359,6 @@ main (int argc, char *argv[])
   g_test_add_func ("/log/other-trace", test_other_trace);
   g_test_add_func ("/log/csv", test_csv);
   g_test_add_func ("/log/format", test_format);
+  g_test_add_func ("/log/messages", test_messages);
   return g_test_run ();
 }

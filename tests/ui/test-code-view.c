@@ -149,7 +149,6 @@ test_select (void)
   assert_hint (self, FALSE);
   g_assert_cmpstr (get_pane_text (self, "heading"), ==, "self.become_leader()");
   g_assert_true (g_str_has_prefix (get_pane_text (self, "caption"), "Line "));
-  g_assert_true (g_str_has_suffix (get_pane_text (self, "caption"), " · no-answer"));
   g_assert_cmpstr (get_pane_text (self, "last_run"), ==, "It has not run yet.");
   g_assert_true (gtk_widget_activate_action (self->view, "code.deselect", NULL));
   assert_hint (self, TRUE);
@@ -258,7 +257,7 @@ test_languages (void)
       selected = elector_code_buffer_get_selected (ELECTOR_CODE_BUFFER (get_buffer (self)));
       g_assert_cmpint (selected, >=, 0);
       g_assert_cmpint (elector_listing_get_step (get_listing (self), (guint) selected), ==, step);
-      g_assert_true (g_str_has_suffix (get_pane_text (self, "caption"), " · stand-down"));
+      g_assert_null (strstr (get_pane_text (self, "caption"), "stand-down"));
     }
 }
 

@@ -132,22 +132,17 @@ static void
 explain_line (ElectorCodeView *self, int line)
 {
   ElectorListing *listing = get_listing (self);
-  const char *label = elector_listing_get_label (listing, (guint) line);
   g_autofree char *source = get_source (listing, line);
   g_autofree char *explanation = elector_listing_explain (listing, (guint) line);
   g_autofree char *change = elector_listing_explain_change (listing, (guint) line);
-  g_autofree char *caption = NULL;
+  g_autofree char *caption = g_strdup_printf (_("Line %d"), line + 1);
 
-  if (label != NULL)
-    /* Translators: the number of a line, and the name that it has in the documentation */
-    caption = g_strdup_printf (_("Line %d · %s"), line + 1, label);
-  else
-    caption = g_strdup_printf (_("Line %d"), line + 1);
   gtk_label_set_label (self->caption, caption);
   elector_label_tell (self->heading, source);
   elector_label_tell (self->change, change);
   gtk_label_set_label (self->explanation, explanation);
-  gtk_widget_set_visible (self->runs_box, elector_listing_get_step (listing, (guint) line) >= 0);
+  gtk_widget_set_visible (self->runs_box, elector_listing_get_step (listing, (guint) line) >= 0
+                                            && !gtk_widget_get_visible (GTK_WIDGET (self->status_code)));
 }
 
 /* --- What is lit --- */
@@ -162,6 +157,16 @@ get_step (ElectorCodeView *self)
   return step > 0 ? elector_trace_get_record (elector_simulation_get_trace (simulation), step) : NULL;
 }
 
+/* The line of the step that get_step() returns, which must not be NULL. */
+static int
+find_step_line (ElectorCodeView *self)
+{
+  ElectorSimulation *simulation = elector_view_get_simulation (self);
+
+  return elector_code_lights_find_line (get_listing (self), elector_simulation_get_trace (simulation),
+                                        elector_simulation_get_step (simulation));
+}
+
 /* The line to look at: the selected one if it just ran, or else the one that is told. -1: none. */
 static int
 find_line_to_show (ElectorCodeView *self)
@@ -171,7 +176,7 @@ find_line_to_show (ElectorCodeView *self)
 
   if (selected >= 0 && elector_code_lights_find (self->lights, (guint) selected) != NULL)
     return selected;
-  return step != NULL ? elector_listing_find_record (get_listing (self), step) : -1;
+  return step != NULL ? find_step_line (self) : -1;
 }
 
 static gboolean
@@ -218,7 +223,7 @@ update_status (ElectorCodeView *self)
 
   if (step != NULL)
     {
-      int line = elector_listing_find_record (get_listing (self), step);
+      int line = find_step_line (self);
 
       /* Translators: the number of a line, and that of a node */
       title = g_strdup_printf (_("Line %d · node %u ran it"), line + 1, step->node);
@@ -228,7 +233,7 @@ update_status (ElectorCodeView *self)
   gtk_label_set_label (self->status_title, title != NULL ? title : _("No line of code"));
   gtk_label_set_label (self->status_code, code != NULL ? code : "");
   gtk_label_set_label (self->status,
-                       text != NULL ? text : _("This happens to the system. No node runs anything for it."));
+                       text != NULL ? text : _("External event: no code runs."));
 }
 
 static gboolean

@@ -31,6 +31,7 @@ struct _ElectorLogView
   GtkToggleButton *search_button;
   GtkToggleButton *all;
   GtkDropDown *node;
+  GtkToggleButton *messages;
   GtkToggleButton *routine;
   GtkStack *stack;
   GtkLabel *placeholder;
@@ -162,6 +163,7 @@ filter_changed_cb (ElectorLogView *self)
   if (self->log == NULL)
     return;
   show_rows (self, elector_view_get_simulation (self)); /* the list of nodes must stay while it changes its selection */
+  elector_log_set_messages_only (self->log, gtk_toggle_button_get_active (self->messages));
   elector_log_set_filter (self->log, gtk_toggle_button_get_active (self->routine),
                           selected == GTK_INVALID_LIST_POSITION ? ELECTOR_NO_NODE : (ElectorNodeId) selected,
                           gtk_editable_get_text (GTK_EDITABLE (self->search)));
@@ -379,8 +381,8 @@ elector_log_view_class_init (ElectorLogViewClass *klass)
   gtk_widget_class_add_binding_action (widget_class, GDK_KEY_f, GDK_CONTROL_MASK, "log.search", NULL);
   g_type_ensure (ELECTOR_TYPE_WRAP);
   elector_view_class_set_template (widget_class, "/org/elector/Elector/elector-log-view.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorLogView, bar, question, search, search_button, all, node, routine, stack,
-                         placeholder, scrolled, list);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorLogView, bar, question, search, search_button, all, node, messages,
+                         routine, stack, placeholder, scrolled, list);
   ELECTOR_BIND_CALLBACKS (widget_class, activate_cb, all_toggled_cb, bind_cb, close_cb, filter_changed_cb,
                           search_toggled_cb, setup_cb, stop_search_cb, update_bar);
 }

@@ -1,0 +1,21 @@
+caption_runs = files('runs.py')
+
+test('captions', python,
+  args: ['-B', files('test-captions.py'), elector_cli],
+  env: run_env,
+  suite: 'captions',
+  timeout: test_timeout,
+)
+
+test('captions-random', python,
+  args: ['-B', caption_runs, elector_cli, '--runs=' + (get_option('b_sanitize') == 'none' ? '5' : '1')],
+  env: run_env,
+  suite: 'captions',
+  timeout: test_timeout,
+)
+
+# meson compile captions-200: 200 random faulty runs of each algorithm with each option.
+run_target('captions-200',
+  command: [python, '-B', caption_runs, elector_cli, '--runs=200'],
+  env: run_env,
+)

@@ -1,0 +1,170 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The state of a cluster, folded from the JSON trace of a run."""
+
+import collections
+
+HEADS = {'start', 'boot', 'crash', 'shutdown', 'recover', 'pause', 'resume', 'campaign', 'transfer', 'fire', 'cut',
+         'restore', 'partition', 'heal', 'loss', 'delay', 'duplication', 'hold', 'postpone', 'writes', 'fencing',
+         'write', 'deliver', 'timer', 'drop', 'verdict'}
+
+Before = collections.namedtuple('Before', 'leads role leader term log timers sent_to')
+
+
+def says_yes(record):
+    return record.get('flags', 0) & 1 == 1
+
+
+def split_events(records):
+    """Yields the position of each event, and its records. A verdict counts as an event."""
+    begin = 0
+    for i, record in enumerate(records):
+        ends_shutdown = (record['kind'] == 'crash' and records[begin]['kind'] == 'shutdown'
+                         and records[begin]['node'] == record['node'])
+        is_head = record['kind'] in HEADS or record.get('by_hand')
+        if i > 0 and is_head and not ends_shutdown:
+            yield begin, records[begin:i]
+            begin = i
+    yield begin, records[begin:]
+
+
+class Node:
+    def __init__(self, number):
+        self.number = number
+        self.condition = 'up'
+        self.role = 'follower'
+        self.leader = 0
+        self.term = 0
+        self.votes = collections.defaultdict(list)  # by term
+        self.log = ()  # the term of each entry
+        self.stored = set()  # (index, term) of each entry that it has ever had
+        self.committed = set()
+        self.timers = {}  # the position at which each running timer was started
+        self.expired = set()
+        self.values = {}
+        self.sent_to = frozenset()
+        self.highest_id = 0
+        self.asked_at = 0
+        self.counted_at = 0
+        self.term_at = {0: 0}  # the position at which it entered each term
+        self.inbox = []  # (position, record) of each send, delivery and drop of a message to it
+
+    def leads(self):
+        return self.condition == 'up' and self.role == 'leader'
+
+    def last_entry(self):
+        return len(self.log), self.log[-1] if self.log else 0
+
+    def messages(self, kind, message, since=0):
+        return [record for position, record in self.inbox
+                if position >= since and record['kind'] == kind and record['message'] == message]
+
+
+class Cluster:
+    def __init__(self, run):
+        self.run = run
+        self.size = run['nodes']
+        self.nodes = {i: Node(i) for i in range(1, self.size + 1)}
+        self.winners = collections.defaultdict(set)  # by term
+        self.logs = {}  # each log that a leader has made, by its last entry
+        self.requests = collections.defaultdict(list)  # the logs that went with (sender, receiver, type, term)
+        self.accepted = set()
+        self.lost = set()
+        self.event = []
+        self.before = None
+
+    def is_majority(self, count):
+        return 2 * count > self.size
+
+    def leaders(self):
+        return [node.number for node in self.nodes.values() if node.leads()]
+
+    def live(self):
+        return [node for node in self.nodes.values() if node.condition == 'up']
+
+    def fold(self, position, event):
+        self.event = event
+        node = self.nodes.get(event[0].get('node'))
+        self.before = node and Before(node.leads(), node.role, node.leader, node.term, node.log, dict(node.timers),
+                                      node.sent_to)
+        for i, record in enumerate(event, position):
+            handler = getattr(self, 'on_' + record['kind'].replace('-', '_'), None)
+            if handler:
+                handler(self.nodes[record['node']], record, i)
+
+    def on_crash(self, node, _record, _position):
+        node.condition, node.role, node.leader, node.timers = 'down', 'follower', 0, {}
+
+    def on_pause(self, node, _record, _position):
+        node.condition = 'paused'
+
+    def on_recover(self, node, _record, _position):
+        node.condition = 'up'
+
+    on_resume = on_recover
+
+    def on_role(self, node, record, _position):
+        node.role = record['role']
+        if node.role == 'leader':
+            self.winners[node.term].add(node.number)
+
+    def on_leader(self, node, record, _position):
+        node.leader = record['leader']
+
+    def on_term(self, node, record, position):
+        node.term = record['term']
+        node.term_at[node.term] = position
+
+    def on_vote(self, node, record, _position):
+        node.votes[record['term']].append(record['vote'])
+
+    def on_value(self, node, record, _position):
+        node.values.update(record)
+
+    def on_set_timer(self, node, record, position):
+        node.timers[record['timer']] = position
+
+    def on_stop_timer(self, node, record, _position):
+        node.timers.pop(record['timer'], None)
+
+    def on_timer(self, node, record, _position):
+        node.timers.pop(record['timer'], None)
+        node.expired.add(record['timer'])
+
+    on_fire = on_timer
+
+    def on_step(self, node, record, position):
+        if record['step'] == 'ask-higher':
+            node.asked_at = position
+        elif record['step'] in ('count', 'send-heartbeat'):
+            node.counted_at = position
+
+    def on_send(self, node, record, position):
+        self.nodes[record['peer']].inbox.append((position, record))
+        if record['peer'] not in node.sent_to:
+            node.sent_to |= {record['peer']}
+        if record['message'] == 'ELECTION':
+            node.highest_id = max(node.highest_id, record.get('id', 0))
+        if record['message'] in ('VOTE', 'PRE-VOTE'):
+            term = record.get('term', record.get('epoch', 0))
+            self.requests[node.number, record['peer'], record['message'], term].append(node.last_entry())
+
+    def on_deliver(self, node, record, position):
+        node.inbox.append((position, record))
+
+    on_drop = on_deliver
+
+    def on_log(self, node, record, _position):
+        """A leader appends to its log; any other node takes over a log that a leader has made."""
+        last = record['log_length'], record['log_term']
+        if node.role == 'leader':
+            node.log = self.logs[last] = node.log + (record['log_term'],)
+        else:
+            node.log = self.logs[last] if last[0] else ()
+        node.stored.update(enumerate(node.log, 1))
+
+    def on_commit(self, node, record, _position):
+        node.committed.update(enumerate(node.log[:record['safe_entries']], 1))
+
+    def on_accept(self, _node, record, _position):
+        self.accepted.add(record['write'])
+        self.lost.add(record.get('lost'))

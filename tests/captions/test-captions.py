@@ -1,0 +1,150 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Checks the captions of every scenario and of particular runs: test-captions.py ELECTOR_CLI"""
+
+import os
+import re
+import subprocess
+import sys
+import unittest
+from pathlib import Path
+
+import checker
+import runs
+
+ROOT = Path(__file__).resolve().parents[2]
+CLI = os.path.abspath(sys.argv[1])
+
+
+class Case(unittest.TestCase):
+    def play(self, *arguments):
+        """Checks the captions of a run, and returns their sentences."""
+        self.description, self.records, self.captions = runs.play(CLI, *arguments)
+        self.assertEqual(self.problems(), [], arguments)
+        return [caption['text'] for caption in self.captions]
+
+    def problems(self):
+        return checker.check(self.description, self.records, self.captions)
+
+    def find(self, words):
+        return next(caption for caption in self.captions if words in caption['text'])
+
+    def assert_found(self, words):
+        self.assertIn(words, '\n'.join(self.problems()))
+
+
+class Captions(Case):
+    def test_scenarios(self):
+        names = sorted(path.stem for path in (ROOT / 'data' / 'scenarios').glob('*.elector'))
+        self.assertGreaterEqual(len(names), 30)
+        for name in names:
+            with self.subTest(name):
+                self.assertTrue(self.play(name))
+
+    def test_text_and_json_agree(self):
+        lines = runs.call(CLI, 'run', 'cascade', '--beats').splitlines()
+        self.assertEqual([line.split('  ', 1)[1] for line in lines], self.play('cascade'))
+
+    def test_single_node(self):
+        for algorithm in 'bully', 'raft', 'ring', 'kraft':
+            self.assertIn('leads', ' '.join(self.play('-a', algorithm, '-n', '1', '-u', '5s')))
+
+    def test_write_without_replication(self):
+        for name in 'no-fencing', 'fencing':
+            texts = self.play(name)
+            self.assertIn('Node 2 accepts a write without replicating it.', texts)
+            self.assertNotIn('a majority has it', ' '.join(texts))
+        self.assertIn('Node 5 accepts a write: a majority has it.', self.play('same-order'))
+
+    def test_rejections_name_the_candidate(self):
+        for arguments in ('-n', '50', '-u', '1s'), ('-f', '1.2s partition 5|1,2,3,4', '-u', '4s'):
+            self.assertNotIn('Everyone says no', ' '.join(self.play('-a', 'raft', *arguments)))
+        self.assertRegex(' '.join(self.play('-a', 'raft', '-n', '50', '-u', '1s')), r'\d+ nodes reject node 5:')
+
+    def test_lost_answer(self):
+        texts = self.play('one-way-link')
+        self.assertIn('An OK to node 4 was lost, so it times out and leads.', texts)
+        self.assertNotIn('No higher node answers', ' '.join(texts))
+
+    def test_lease_with_one_contender(self):
+        texts = self.play('-a', 'lease', '-n', '2', '-f', '20s pause 1', '-f', '33s resume 1', '-u', '70s')
+        self.assertIn('The API server rejects node 2: the request names an outdated version.', texts)
+        self.assertNotIn('another node', ' '.join(texts))
+
+    def test_answer_without_election(self):
+        texts = self.play('-f', '60ms crash 5', '-f', '70ms campaign 2', '-u', '2s')
+        self.assertIn('Nodes 3 and 4 just accepted a leader: they answer OK, without an election.', texts)
+
+    def test_leader_of_a_minority(self):
+        texts = self.play('-a', 'raft', '--rule', 'pre-vote', '-f', '10ms campaign 4', '-f', '3s crash 5', '-f',
+                          '3s cut 4-1', '-f', '3s cut 4-3', '-u', '20s')
+        self.assertIn('A connected majority still has no working leader.', texts)
+
+    def test_every_assertion_is_documented_and_checked(self):
+        tables = [ROOT / 'src' / 'trace' / 'beats.h', *(ROOT / 'src' / 'protocols').glob('*-protocol.c')]
+        used = {word.split('=')[0] for path in tables
+                for text in re.findall(r'\.asserts = "(.*?)"', path.read_text(encoding='utf-8'))
+                for word in text.split()}
+        checked = {name.replace('_', '-') for name in vars(checker.Assertions) if not name.startswith('_')}
+        self.assertEqual(used, checked)
+        page = (ROOT / 'docs' / 'captions.md').read_text(encoding='utf-8')
+        self.assertEqual([name for name in used if not re.search(f'`{name}[`=]', page)], [])
+
+
+class PlantedFaults(Case):
+    def test_majority_has_it(self):
+        self.play('no-fencing')
+        caption = self.find('Node 2 accepts a write')
+        caption['text'] = 'Node 2 accepts a write: a majority has it.'
+        self.assert_found("needs one of ['replicated']")
+        caption['assertions'] = {'record': 'accept', 'replicated': True}
+        self.assert_found('replicated=True is false')
+
+    def test_everyone_says_no(self):
+        self.play('-a', 'raft', '-n', '50', '-u', '1s')
+        caption = self.find('nodes reject node 5')
+        rejections = [other for other in self.captions if 'rejects' in other['assertions']]
+        for field in 'records', 'nodes', 'peers':
+            caption[field] = sorted({item for other in rejections for item in other[field]})
+        caption['text'] = 'Everyone says no: nobody has a vote left.'
+        self.assert_found('does not say who is rejected')
+
+    def test_wrong_node_and_number(self):
+        self.play('raft-election')
+        self.find('vote for node 5')['text'] = 'Nodes 1 to 4 vote for node 3.'
+        self.assert_found('"node 3" is not in its data')
+        caption = self.find('3 of 5 votes')
+        caption['assertions']['votes'] = 4
+        self.assert_found('votes=4 is false')
+
+    def test_missing_caption(self):
+        self.play('leader-crash')
+        self.captions.remove(self.find('so node 4 leads'))
+        self.assert_found('has no caption')
+
+
+class FailOn(unittest.TestCase):
+    def call(self, *arguments):
+        return subprocess.run([CLI, 'run', *arguments], capture_output=True, encoding='utf-8', check=False)
+
+    def test_status(self):
+        for arguments, status in (
+                (['split-brain'], 0),
+                (['split-brain', '--fail-on=single-leader'], 1),
+                (['split-brain', '--fail-on=single-leader', '--beats'], 1),
+                (['split-brain', '--fail-on=any', '--format=json'], 1),
+                (['split-brain', '--fail-on=writes'], 0),
+                (['partition-bully', '--fail-on=writes', '--fail-on=availability'], 1),
+                (['partition-raft', '--fail-on=writes'], 0),
+                (['raft-election', '--fail-on=any'], 0)):
+            self.assertEqual(self.call(*arguments).returncode, status, arguments)
+
+    def test_unknown_property(self):
+        for name in 'leader', 'term-leader':
+            result = self.call('split-brain', f'--fail-on={name}')
+            self.assertEqual((result.returncode, result.stdout), (2, ''))
+            self.assertIn('choose from any, single-leader', result.stderr)
+
+
+if __name__ == '__main__':
+    unittest.main(argv=sys.argv[:1] + sys.argv[2:])
