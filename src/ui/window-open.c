@@ -11,6 +11,9 @@
 
 #include <glib/gi18n.h>
 
+/* Long enough to outlast a slow start of the window. */
+#define NOTICE_SECONDS 15
+
 /* Shows a run that was read from file, which may be NULL, and tells the user if it was migrated. */
 void
 elector_files_show_run (ElectorFiles *self, ElectorBranches *branches, GFile *file)
@@ -19,7 +22,7 @@ elector_files_show_run (ElectorFiles *self, ElectorBranches *branches, GFile *fi
 
   elector_window_show_run (self->window, branches, file);
   if (notice != NULL)
-    elector_window_tell (self->window, notice);
+    adw_toast_set_timeout (elector_window_tell (self->window, notice), NOTICE_SECONDS);
 }
 
 /* Shows the run, the experiment or the lesson that a text is, or says what is wrong with it. file may be NULL; name is
