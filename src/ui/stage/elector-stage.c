@@ -351,14 +351,11 @@ announce (ElectorStage *self, ElectorSimulation *simulation)
   self->answer = g_steal_pointer (&answer);
 }
 
-/* The resource is shown once a client writes, unless the stage is one of several or has no room for it. */
+/* The resource is shown once a client writes, unless the stage is one of several. */
 static gboolean
-shows_resource (ElectorStage *self, int height)
+shows_resource (ElectorStage *self, const ElectorStateClient *client)
 {
-  const ElectorStateClient *client = &elector_simulation_get_state (self->simulation)->client;
-
-  return (client->interval > 0 || client->asked > 0) && self->first == NULL
-         && height >= MIN_HEIGHT + ELECTOR_RESOURCE_HEIGHT;
+  return (client->interval > 0 || client->asked > 0) && self->first == NULL;
 }
 
 static void
@@ -370,8 +367,11 @@ elector_stage_update (ElectorView *view, ElectorSimulation *simulation)
   update_actions (self);
   update_pictures (self);
   announce (self, simulation);
-  if (self->has_resource != shows_resource (self, gtk_widget_get_height (GTK_WIDGET (self))))
-    gtk_widget_queue_allocate (GTK_WIDGET (self));
+  if (self->has_resource != shows_resource (self, &elector_simulation_get_state (simulation)->client))
+    {
+      self->has_resource = !self->has_resource;
+      gtk_widget_queue_resize (GTK_WIDGET (self));
+    }
   gtk_widget_queue_draw (GTK_WIDGET (self));
 }
 
@@ -429,6 +429,8 @@ elector_stage_measure (GtkWidget *widget, GtkOrientation orientation, int for_si
 {
   *minimum = orientation == GTK_ORIENTATION_HORIZONTAL ? MIN_WIDTH : MIN_HEIGHT;
   *natural = orientation == GTK_ORIENTATION_HORIZONTAL ? NATURAL_WIDTH : NATURAL_HEIGHT;
+  if (orientation == GTK_ORIENTATION_VERTICAL && ELECTOR_STAGE (widget)->has_resource)
+    *minimum += (int) ELECTOR_RESOURCE_HEIGHT;
 }
 
 static void
@@ -459,7 +461,6 @@ elector_stage_size_allocate (GtkWidget *widget, int width, int height, int basel
   label = elector_stage_measure_label (elector_view_get_pen (self, NULL),
                                        elector_simulation_get_state (self->simulation)->config,
                                        self->first != NULL); /* beside other algorithms */
-  self->has_resource = shows_resource (self, height);
   if (self->has_resource)
     height -= (int) ELECTOR_RESOURCE_HEIGHT;
   if (self->first != NULL && self->first != widget)
