@@ -62,10 +62,14 @@ find_time (int step)
 {
   const ElectorLandmark landmark = { .kind = ELECTOR_LANDMARK_STEP, .type = (guint) step };
   g_autoptr (ElectorScenario) scenario = elector_library_load (RUN, NULL);
-  g_autoptr (ElectorRun) run = elector_run_new (scenario);
-  ElectorTrace *trace = elector_run_get_trace (run);
+  g_autoptr (ElectorRun) run = NULL;
+  ElectorTrace *trace;
   guint found;
 
+  if (scenario == NULL)
+    return ELECTOR_NEVER;
+  run = elector_run_new (scenario);
+  trace = elector_run_get_trace (run);
   elector_run_advance (run, elector_scenario_get_until (scenario));
   found = step >= 0 ? elector_landmark_find_next (&landmark, trace, 0) : ELECTOR_NO_RECORD;
   return found != ELECTOR_NO_RECORD ? elector_trace_get_record (trace, found)->time : ELECTOR_NEVER;
