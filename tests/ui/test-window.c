@@ -566,27 +566,24 @@ test_tab_order (void)
   ui_fixture_close (GTK_WINDOW (window));
 }
 
-/* The handle above the diagram takes no clicks from its buttons. */
+/* GtkPaned takes the clicks near a narrow handle, even those that a button there would be picked for. So the handle
+ * above the diagram must be a wide one, which does not reach into the buttons. */
 static void
 test_zoom_buttons (void)
 {
   ElectorWindow *window = ui_fixture_open_window ();
   GtkWidget *timeline = ui_fixture_get_child (ui_fixture_get_child (window, "simulate"), "timeline");
+  GtkWidget *paned = gtk_widget_get_parent (timeline), *handle = gtk_widget_get_first_child (paned);
+  graphene_rect_t handle_bounds, tools;
 
   g_settings_set_boolean (elector_settings_get (), "show-timeline", TRUE);
   ui_fixture_wait_asleep ();
-  for (GtkWidget *button = gtk_widget_get_first_child (ui_fixture_get_child (timeline, "tools")); button != NULL;
-       button = gtk_widget_get_next_sibling (button))
-    {
-      graphene_rect_t bounds;
-      graphene_point_t center;
-      GtkWidget *picked;
-
-      g_assert_true (gtk_widget_compute_bounds (button, GTK_WIDGET (window), &bounds));
-      graphene_rect_get_center (&bounds, &center);
-      picked = gtk_widget_pick (GTK_WIDGET (window), center.x, center.y, GTK_PICK_DEFAULT);
-      g_assert_true (gtk_widget_get_ancestor (picked, GTK_TYPE_BUTTON) == button);
-    }
+  while (!g_str_equal (gtk_widget_get_css_name (handle), "separator"))
+    handle = gtk_widget_get_next_sibling (handle);
+  g_assert_true (gtk_paned_get_wide_handle (GTK_PANED (paned)));
+  g_assert_true (gtk_widget_compute_bounds (handle, paned, &handle_bounds));
+  g_assert_true (gtk_widget_compute_bounds (ui_fixture_get_child (timeline, "tools"), paned, &tools));
+  g_assert_false (graphene_rect_intersection (&handle_bounds, &tools, NULL));
   ui_fixture_close (GTK_WINDOW (window));
   g_settings_reset (elector_settings_get (), "show-timeline");
 }
