@@ -33,7 +33,7 @@ is_false (const ElectorMember *self, guint index, ElectorTime timeout)
   return FALSE;
 }
 
-/* Takes the meaning from each tentative signal that the lines around it explain otherwise. */
+/* Takes the meaning from each tentative signal or start that the lines around it explain otherwise. */
 void
 elector_member_drop_false_signals (ElectorMember *self, ElectorTime timeout)
 {
@@ -43,6 +43,13 @@ elector_member_drop_false_signals (ElectorMember *self, ElectorTime timeout)
 
       if (fact->kind == ELECTOR_FACT_SIGNAL && elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE)
           && is_false (self, i, timeout))
+        fact->kind = ELECTOR_FACT_NONE;
+      if (fact->kind != ELECTOR_FACT_START || !elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE))
+        continue;
+
+      /* A process that logged a moment ago has only reloaded its configuration. */
+      fact->flags &= ~ELECTOR_FACT_IS_TENTATIVE;
+      if (i > 0 && fact->time - fact[-1].time < timeout / 2 && fact[-1].kind == ELECTOR_FACT_LEADER)
         fact->kind = ELECTOR_FACT_NONE;
     }
 }
