@@ -210,7 +210,7 @@ list_incidents (Printer *self)
 
       begin_element (self);
       add_time (self, "start", vacancy->start, vacancy->is_timed);
-      add_time (self, "end", vacancy->end, vacancy->is_timed);
+      add_time (self, "end", vacancy->end, vacancy->after != NULL && elector_fact_is_timed (vacancy->after->claim));
       elector_cli_add_boolean (self->builder, "start_estimated", vacancy->is_estimated);
       add_string (self, "old_leader", get_name (self->report, vacancy->before != NULL ? vacancy->before->leader : 0));
       add_string (self, "new_leader", get_name (self->report, vacancy->after != NULL ? vacancy->after->leader : 0));

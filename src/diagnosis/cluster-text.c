@@ -279,7 +279,8 @@ elector_cluster_report_list_caveats (const ElectorClusterReport *self)
   if (self->cluster->has_clock_conflict)
     g_strv_builder_add (list, _ ("The timestamps of the members contradict each other in a way that no shift resolves, "
                                  "so none was applied."));
-  if (!self->leadership->is_known_throughout && self->incidents->len > 0)
+  if (!self->leadership->is_known_throughout && self->incidents->len > 0
+      && elector_cluster_report_get_incident (self, 0)->vacancy->after != NULL)
     g_strv_builder_add (list, _ ("These logs do not show who led at all times."));
   return g_strv_builder_end (list);
 }

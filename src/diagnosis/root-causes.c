@@ -640,7 +640,8 @@ leave_open (const ElectorCase *loss, ElectorCauseFinding *finding)
     {
       finding->symptom = ELECTOR_SYMPTOM_ELECTIONS_FAIL;
       if (vacancy->after == NULL)
-        finding->candidates = CAUSE_BIT (QUORUM_LOSS) | CAUSE_BIT (PARTITION);
+        finding->candidates = CAUSE_BIT (QUORUM_LOSS);
+      finding->candidates |= CAUSE_BIT (CRASH) | CAUSE_BIT (STALL) | CAUSE_BIT (PARTITION);
     }
   else if (steps_down_by (loss, ELECTOR_FACT_ALONE))
     {
@@ -649,7 +650,8 @@ leave_open (const ElectorCase *loss, ElectorCauseFinding *finding)
     }
   else if (loss->step_down == NULL || steps_down_by (loss, ELECTOR_FACT_START))
     finding->candidates = CAUSE_BIT (CRASH) | CAUSE_BIT (SHUTDOWN) | CAUSE_BIT (STALL) | cut_off;
-  else if (vacancy->doubt != NULL && vacancy->doubt->time < loss->step_down->time)
+  else if ((vacancy->doubt != NULL && vacancy->doubt->time < loss->step_down->time)
+           || !elector_log_system_logs (loss->cluster->system, ELECTOR_FACT_HAND_OVER))
     finding->candidates = CAUSE_BIT (STALL) | cut_off;
   else
     finding->candidates = CAUSE_BIT (STALL) | cut_off | CAUSE_BIT (TRANSFER);

@@ -13,9 +13,6 @@
 /* A process may take this long, plus a few timeouts, to stop after a signal. */
 #define SHUTDOWN_TIME (60 * ELECTOR_SEC)
 
-/* Raft implementations number the first term 1 or 2. */
-#define INITIAL_TERM 1
-
 typedef struct
 {
   const ElectorCluster *cluster;
@@ -483,13 +480,14 @@ typedef struct
 } Prelude;
 
 static void
-read_prelude (const ElectorMember *member, gint64 until, Prelude *prelude)
+read_prelude (const ElectorMember *member, guint first_term, gint64 until, Prelude *prelude)
 {
   for (guint i = 0; i < member->facts->len && elector_member_get_fact (member, i)->time <= until; i++)
     {
       const ElectorFact *fact = elector_member_get_fact (member, i);
 
-      if (fact->kind == ELECTOR_FACT_START || (fact->term != 0 && fact->term <= INITIAL_TERM))
+      if (fact->kind == ELECTOR_FACT_START || (fact->term != 0 && fact->term < first_term)
+          || (fact->term == first_term && elector_fact_has (fact, ELECTOR_FACT_IS_CANDIDATE | ELECTOR_FACT_IS_LEADER)))
         prelude->is_start_up = TRUE;
       if (elector_fact_has (fact, ELECTOR_FACT_IS_LOYAL))
         prelude->is_led = TRUE;
@@ -512,7 +510,8 @@ find_initial (const Finder *self, const ElectorTenure *first, GArray *vacancies)
   if (self->cluster->system->election != ELECTOR_ELECTION_VOTE || (first != NULL && first->is_inherited))
     return;
   for (guint i = 1; i <= self->cluster->members->len; i++)
-    read_prelude (elector_cluster_get_member (self->cluster, i), vacancy.horizon, &prelude);
+    read_prelude (elector_cluster_get_member (self->cluster, i), self->cluster->system->first_term, vacancy.horizon,
+                  &prelude);
   if (prelude.first == NULL || (prelude.is_led && (first == NULL || first->elected == NULL)))
     return;
   if (prelude.is_start_up && (first != NULL || prelude.last - prelude.first->time < 2 * vacancy.timers->timeout))

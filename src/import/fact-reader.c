@@ -74,11 +74,10 @@ get_file_index (const Reader *self)
   return (guint16) (self->contents->files->len - 1);
 }
 
-/* Returns a fact that has nothing but the time and the file of the current entry. */
+/* Returns a fact that has nothing but a time and a place in the current file. */
 static ElectorFact
-stamp_fact (Reader *self, guint32 line)
+stamp_fact (Reader *self, const ElectorLogTime *time, guint32 line)
 {
-  const ElectorLogTime *time = &self->entry.time;
   ElectorFact fact = { .line = line, .count = 1, .file = get_file_index (self) };
 
   if (time->detail == ELECTOR_LOG_TIME_NONE)
@@ -98,6 +97,24 @@ stamp_fact (Reader *self, guint32 line)
         self->file->offset = time->offset;
       self->file->has_offset = TRUE;
     }
+  return fact;
+}
+
+/* Like stamp_fact(), with the time of a recent record: 1 is the current one, 2 the one before it, and so on. */
+static ElectorFact
+stamp_recent (Reader *self, guint age, guint32 line)
+{
+  const GString *text = self->tail[(self->n_records + TAIL_LINES - age) % TAIL_LINES];
+  const ElectorLogRecord record = {
+    .raw = text->str, .raw_length = text->len, .content = text->str, .content_length = text->len
+  };
+  ElectorLogEntry entry;
+  ElectorFact fact;
+
+  elector_log_entry_init (&entry);
+  elector_log_entry_parse (&entry, &record);
+  fact = stamp_fact (self, &entry.time, line);
+  elector_log_entry_clear (&entry);
   return fact;
 }
 
@@ -233,8 +250,12 @@ add_match (Reader *self, const Candidate *candidate, const GMatchInfo *info, con
 {
   const ElectorLogMatch match = { .pattern = candidate->pattern, .info = info, .contents = self->contents };
   OpenStream *open = open_stream (self, candidate->system);
-  ElectorFact fact = stamp_fact (self, record->number);
+  ElectorFact fact = stamp_fact (self, &self->entry.time, record->number);
 
+  /* The text of an exception follows the line that has its timestamp. A crash may come long after the last line. */
+  if (!elector_fact_is_timed (&fact) && elector_fact_is_timed (&self->head)
+      && candidate->pattern->kind != ELECTOR_FACT_DIED)
+    fact = stamp_recent (self, 2, record->number);
   open->is_specific = open->is_specific || !candidate->pattern->is_generic;
   elector_log_match_fill_fact (&match, &fact);
   if (candidate->pattern->continues)
@@ -275,7 +296,7 @@ note_edges (Reader *self, const ElectorLogRecord *record)
   if (!elector_fact_is_timed (&self->head) && self->n_records <= HEAD_LINES)
     {
       elector_log_entry_parse (&self->entry, record);
-      self->head = stamp_fact (self, record->number);
+      self->head = stamp_fact (self, &self->entry.time, record->number);
     }
   g_string_truncate (last, 0);
   g_string_append_len (last, record->content, (gssize) record->content_length);
@@ -397,15 +418,7 @@ stamp_last_line (Reader *self)
   ElectorFact fact = { 0 };
 
   for (guint i = 1; i <= MIN (self->n_records, TAIL_LINES) && !elector_fact_is_timed (&fact); i++)
-    {
-      const GString *line = self->tail[(self->n_records - i) % TAIL_LINES];
-      const ElectorLogRecord record = {
-        .raw = line->str, .raw_length = line->len, .content = line->str, .content_length = line->len
-      };
-
-      elector_log_entry_parse (&self->entry, &record);
-      fact = stamp_fact (self, self->file->n_lines);
-    }
+    fact = stamp_recent (self, i, self->file->n_lines);
   return fact;
 }
 

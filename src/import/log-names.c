@@ -34,9 +34,9 @@ gboolean
 elector_log_name_is_generic (const char *label)
 {
   static const char *const generic[] = {
-    "-",      "current", "previous", "log",   "logs",  "messages", "syslog",    "journal", "output",
-    "stdout", "stderr",  "server",   "etcd",  "kafka", "mongod",   "mongodb",   "vault",   "consul",
-    "nomad",  "patroni", "redis",    "paste", ".",     "..",       "zookeeper", "",        NULL,
+    "-",      "current", "previous", "log",     "logs",   "messages", "syslog",    "journal", "output", "stdout",
+    "stderr", "server",  "etcd",     "kafka",   "mongod", "mongodb",  "vault",     "consul",  "nomad",  "patroni",
+    "redis",  "paste",   "excerpt",  "snippet", ".",      "..",       "zookeeper", "",        NULL,
   };
 
   return g_strv_contains (generic, label);

@@ -107,6 +107,16 @@ elector_log_system_get_name (const ElectorLogSystem *self)
   return ((const ElectorProduct *) self->products->pdata[0])->name;
 }
 
+/* Whether any pattern of the system yields facts of a kind. */
+gboolean
+elector_log_system_logs (const ElectorLogSystem *self, ElectorFactKind kind)
+{
+  for (guint i = 0; i < self->patterns->len; i++)
+    if (((const ElectorPattern *) self->patterns->pdata[i])->kind == kind)
+      return TRUE;
+  return FALSE;
+}
+
 /* Initializes parts with the system's model and its default settings. The system must have a model. */
 gboolean
 elector_log_system_set_up (const ElectorLogSystem *self, guint n_nodes, ElectorScenarioParts *parts, GError **error)
@@ -210,6 +220,9 @@ read_regex (Keys *keys, const char *key, GRegex **regex, GError **error)
   keys->key = key;
   if (text == NULL)
     return TRUE;
+  /* Spaces at the end are invisible in an editor, and far more often an accident than part of the expression. */
+  if (!g_str_has_suffix (text, "\\ "))
+    g_strchomp (text);
   *regex = g_regex_new (text, G_REGEX_OPTIMIZE | G_REGEX_RAW | G_REGEX_DUPNAMES, 0, error);
   return *regex != NULL;
 }
@@ -275,7 +288,7 @@ read_model (ElectorLogSystem *self, Keys *keys, ElectorProduct *defaults, GError
 static gboolean
 read_format (ElectorLogSystem *self, Keys *keys, GError **error)
 {
-  static const char *const layers[] = { "0", "1", "2", "3", NULL };
+  static const char *const numbers[] = { "0", "1", "2", "3", NULL };
   ElectorProduct defaults = { .timeout_max = 5 * (60 * ELECTOR_SEC), .timeout_spread = 1 };
   g_autofree char *name = get_text (keys, "Name");
   guint election = ELECTOR_ELECTION_VOTE;
@@ -290,9 +303,11 @@ read_format (ElectorLogSystem *self, Keys *keys, GError **error)
   self->pre_vote_since = get_text (keys, "PreVoteSince");
   self->deadline_since = get_text (keys, "DeadlineSince");
   self->literals = get_list (keys, "Lines");
+  self->first_term = 2;
   if (!read_choice (keys, "Election", election_names, &election, error)
-      || !read_choice (keys, "Layer", layers, &self->layer, error) || !read_regex (keys, "Topic", &self->topic, error)
-      || !read_model (self, keys, &defaults, error))
+      || !read_choice (keys, "Layer", numbers, &self->layer, error)
+      || !read_choice (keys, "FirstTerm", numbers, &self->first_term, error)
+      || !read_regex (keys, "Topic", &self->topic, error) || !read_model (self, keys, &defaults, error))
     return FALSE;
   self->election = (ElectorElection) election;
   return read_product (self, keys, name, &defaults, error);
@@ -351,6 +366,7 @@ read_pattern (ElectorLogSystem *self, Keys *keys, GError **error)
   pattern->literal = g_key_file_get_value (keys->file, keys->group, keys->key, NULL);
   if (pattern->literal == NULL)
     return refuse_missing (keys, error);
+  g_strchomp (pattern->literal);
   if (!read_regex (keys, "Match", &pattern->regex, error))
     return FALSE;
   if (pattern->regex == NULL)
@@ -391,6 +407,25 @@ find_line (const char *text, const Keys *keys)
         return i + 1;
     }
   return MAX (found, 1);
+}
+
+/* Returns the first line that is neither a comment, a group, nor a key inside a group; or else 1. */
+static guint
+find_malformed_line (const char *text)
+{
+  g_auto (GStrv) lines = g_strsplit (text, "\n", -1);
+  gboolean is_in_group = FALSE;
+
+  for (guint i = 0; lines[i] != NULL; i++)
+    {
+      const char *line = g_strstrip (lines[i]);
+
+      if (*line == '[' && g_str_has_suffix (line, "]"))
+        is_in_group = TRUE;
+      else if (*line != '\0' && *line != '#' && (!is_in_group || *line == '=' || strchr (line, '=') == NULL))
+        return i + 1;
+    }
+  return 1;
 }
 
 static gboolean
@@ -434,7 +469,7 @@ elector_log_system_load (const char *path, GError **error)
   start = g_str_has_prefix (text, "\xef\xbb\xbf") ? text + 3 : text;
   if (!g_key_file_load_from_data (key_file, start, length - (gsize) (start - text), G_KEY_FILE_NONE, error))
     {
-      g_prefix_error (error, "%s: ", name);
+      g_prefix_error (error, "%s:%u: ", name, find_malformed_line (start));
       return NULL;
     }
   groups = g_key_file_get_groups (key_file, NULL);

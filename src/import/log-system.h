@@ -64,6 +64,7 @@ typedef struct
   char *id; /* in JSON */
   ElectorElection election;
   guint layer;                     /* a system may depend on those of lower layers */
+  guint first_term;                /* of a new cluster's first leader, if its first election succeeds */
   char *vocabulary;                /* or NULL */
   const ElectorProtocol *protocol; /* the model that simulates it, or NULL */
   char **settings;                 /* of the model: "heartbeat=100ms" */
@@ -80,6 +81,7 @@ typedef struct
 ElectorLogSystem *elector_log_system_load (const char *path, GError **error);
 void elector_log_system_free (ElectorLogSystem *self);
 const char *elector_log_system_get_name (const ElectorLogSystem *self);
+gboolean elector_log_system_logs (const ElectorLogSystem *self, ElectorFactKind kind);
 gboolean elector_log_system_set_up (const ElectorLogSystem *self, guint n_nodes, ElectorScenarioParts *parts,
                                     GError **error);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorLogSystem, elector_log_system_free)

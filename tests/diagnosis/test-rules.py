@@ -91,6 +91,13 @@ class Causes(DiagnosisTest):
         self.assertEqual(changes(answer), [(A, B, "slow-disk")])
         self.assertEqual((answer["incidents"][0]["start"], answer["incidents"][0]["end"]), (None, None))
 
+    def test_first_election_depends_on_the_system(self):
+        self.assertEqual(changes(self.diagnose({"a.log": log(*wins(1, A, 2, B))})), [])
+        mongodb = ("Starting an election, since we've seen no PRIMARY in the past 10000ms\n"
+                   "election succeeded, assuming primary role in term {}\n")
+        self.assertEqual(changes(self.diagnose({"m.log": mongodb.format(1)})), [])
+        self.assertEqual(changes(self.diagnose({"m.log": mongodb.format(2)})), [(None, "m", "unknown")])
+
     def test_no_year_and_no_zone_are_invented(self):
         files = {name: re.sub(r"(?m)^2031-03-11", "Mar 11", text) for name, text in stalled_leader(sync(3)).items()}
         self.assertEqual(self.diagnose(files)["incidents"][0]["end"], "--03-11T12:00:31.002")
@@ -212,6 +219,9 @@ class Input(DiagnosisTest):
         for path, options in (("data/elector/systems/toy.format", ()), ("toy.format", ("--format-file=toy.format",))):
             answer = self.diagnose({path: own, "toy.log": toy}, *options, "toy.log")
             self.assertEqual((answer["system"], changes(answer)), ("toy", [("x", "y", "unknown")]))
+        padded = self.diagnose({"toy.format": own.replace("\n", "  \r\n"), "toy.log": toy}, *options, "toy.log")
+        self.assertEqual(changes(padded), changes(answer))
+        self.assertIn("toy.format:7:", self.refusal({"toy.format": own.replace("Contains=", "Contains ")}, *options, "-"))
 
     def test_many_lines_are_quoted_from_the_temporary_file(self):
         padding = " " + "x" * 1500

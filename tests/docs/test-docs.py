@@ -119,6 +119,7 @@ class Examples(unittest.TestCase):
         """Runs the examples of a page in order in an empty folder, and returns how many ran."""
         count = 0
         with tempfile.TemporaryDirectory() as folder:
+            Path(folder, 'tests').symlink_to(ROOT / 'tests')  # for examples that read the recorded logs
             for words, output in find_examples(page):
                 with self.subTest(command=shlex.join(words)):
                     if words[0].startswith('build-aux/'):
