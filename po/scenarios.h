@@ -52,7 +52,8 @@ N_("Garbage collection pauses node 5, and node 4 takes over. Node 5 wakes up, an
 N_("Apache Kafka: the controllers lose their leader")
 /* Translators: description of the scenario kafka */
 N_("Three controllers manage a cluster. Two of them fetch what the third one decides. When it crashes, "
-   "nobody answers, and both notice at the same time.")
+   "nobody answers, and both notice at the same time. The model follows Kafka’s source code, and has "
+   "never been compared with a running Kafka.")
 /* Translators: title of the scenario kubernetes-lease */
 N_("Kubernetes: the scheduler in charge crashes")
 /* Translators: description of the scenario kubernetes-lease */
@@ -317,8 +318,8 @@ N_("Split brain and terms")
 /* Translators: description of [elector] in the lesson split-brain-and-terms */
 N_("Two leaders lose a client’s writes, and a number prevents it.")
 /* Translators: text of [step 1] in the lesson split-brain-and-terms */
-N_("Node 5 leads a bully cluster, and a client writes five times a second. The event log tells which "
-   "leaders accept writes.")
+N_("Node 5 leads a bully cluster, and a client writes five times a second. The shared resource below the"
+   " nodes shows each accepted write.")
 /* Translators: text of [step 2] in the lesson split-brain-and-terms */
 N_("The network is about to split. Nodes 1 and 2 will no longer hear the other three. All five nodes "
    "stay alive.")
@@ -331,16 +332,18 @@ N_("Right, the answer is “{answer}”. Each side follows the highest node that
 /* Translators: wrong of [step 2] in the lesson split-brain-and-terms */
 N_("The answer is “{answer}”. Each side follows the highest node that it can hear.")
 /* Translators: text of [step 3] in the lesson split-brain-and-terms */
-N_("Both leaders accept writes, and both go on counting from the same number.")
+N_("Both leaders accept writes, and each stores them in what it takes for the next free entry of the "
+   "shared resource.")
 /* Translators: ask of [step 3] in the lesson split-brain-and-terms */
 N_("Will an accepted write be lost within the next second?")
 /* Translators: replies of [step 3] in the lesson split-brain-and-terms */
 N_("You said no: node 5 overwrites write 7, which node 2 had accepted.")
 /* Translators: right of [step 3] in the lesson split-brain-and-terms */
-N_("Right, the answer is “{answer}”. Each leader overwrites what the other has accepted. That is split "
-   "brain.")
+N_("Right, the answer is “{answer}”. Each leader overwrites what the other has accepted: those writes "
+   "are struck out. That is split brain.")
 /* Translators: wrong of [step 3] in the lesson split-brain-and-terms */
-N_("The answer is “{answer}”. Each leader overwrites what the other has accepted. That is split brain.")
+N_("The answer is “{answer}”. Each leader overwrites what the other has accepted: those writes are "
+   "struck out. That is split brain.")
 /* Translators: text of [step 4] in the lesson split-brain-and-terms */
 N_("The network is whole again. Node 2 hears of node 5, and follows it. But nobody brings the lost "
    "writes back.")
@@ -399,7 +402,8 @@ N_("Node 1 is the highest live node when all others are down.")
 /* Translators: title of [elector] in the lesson two-leaders */
 N_("Two leaders")
 /* Translators: description of [elector] in the lesson two-leaders */
-N_("Let two nodes of a Raft cluster lead at the same time. You have at most three interventions.")
+N_("Let two nodes of a Raft cluster lead at the same time. Right-click a node for more faults than a "
+   "crash. You have at most three interventions.")
 /* Translators: hint of [challenge] in the lesson two-leaders */
 N_("An old leader leads on until it hears of a newer one.")
 /* Translators: title of [elector] in the lesson what-breaks-bully */
@@ -1023,7 +1027,7 @@ N_("All nodes begin as followers.")
 /* Translators: first-leader of the listing kraft_election */
 N_("It knows of no leader.")
 /* Translators: first-fetched of the listing kraft_election */
-N_("Whether its leader has answered it.")
+N_("Whether its leader has answered it, and whether that leader has resigned.")
 /* Translators: first-votes of the listing kraft_election */
 N_("The nodes that would vote for it, and those that would not.")
 /* Translators: first-fetching of the listing kraft_election */
@@ -1385,7 +1389,63 @@ N_("It is cut off, and others may have elected a new leader already.")
 /* Translators: boot of the listing kraft_election */
 N_("There is no leader to fetch from yet.")
 /* Translators: recover of the listing kraft_election */
-N_("Epoch, vote and log are on its disk, and so is whether it has led.")
+N_("Epoch, vote and log are on its disk, and so is the leader of the epoch.")
+/* Translators: first-stored-leader of the listing kraft_election */
+N_("The leader that it has followed in this epoch. Kafka keeps it in the quorum-state file.")
+/* Translators: if-stored-leader of the listing kraft_election */
+N_("Did it follow a leader in this epoch?")
+/* Translators: rejoin of the listing kraft_election */
+N_("It fetches at once. If that leader is gone, the fetch timeout will tell.")
+/* Translators: else-no-stored-leader of the listing kraft_election */
+N_("It knew no leader, or was the leader itself.")
+/* Translators: shutdown-def of the listing kraft_election */
+N_("Called on a graceful shutdown. The node stops afterwards.")
+/* Translators: if-leads of the listing kraft_election */
+N_("Only a leader has something to announce.")
+/* Translators: shut-down of the listing kraft_election */
+N_("The followers need not wait for their fetch timeout.")
+/* Translators: if-backs-off of the listing kraft_election */
+N_("Has the leader resigned?")
+/* Translators: no-successor of the listing kraft_election */
+N_("No node of a better rank has won in time, so this one tries.")
+/* Translators: else-no-fetch of the listing kraft_election */
+N_("The leader has fallen silent.")
+/* Translators: resign-waits of the listing kraft_election */
+N_("It may not lead this epoch again.")
+/* Translators: end-epoch of the listing kraft_election */
+N_("Called when the leader resigns or is shut down.")
+/* Translators: rank-successors of the listing kraft_election */
+N_("Followers that have more of the log come first: they can get the most votes.")
+/* Translators: for-successors of the listing kraft_election */
+N_("All other nodes are told.")
+/* Translators: send-end of the listing kraft_election */
+N_("Kafka calls it EndQuorumEpoch, and repeats it until it is acknowledged. Here it is sent once.")
+/* Translators: if-end of the listing kraft_election */
+N_("The leader resigns.")
+/* Translators: call-receive-end of the listing kraft_election */
+N_("See receive_end.")
+/* Translators: receive-end of the listing kraft_election */
+N_("Called when the leader of this epoch resigns.")
+/* Translators: if-no-leader of the listing kraft_election */
+N_("Has it missed who led this epoch?")
+/* Translators: learn-leader of the listing kraft_election */
+N_("Now it knows.")
+/* Translators: if-asks-already of the listing kraft_election */
+N_("Is it asking for pre-votes already?")
+/* Translators: asks-already of the listing kraft_election */
+N_("Then it goes on with that.")
+/* Translators: if-preferred of the listing kraft_election */
+N_("Is it the preferred successor?")
+/* Translators: succeed of the listing kraft_election */
+N_("It does not wait at all.")
+/* Translators: else-back-off of the listing kraft_election */
+N_("Another node should try first.")
+/* Translators: back-off of the listing kraft_election */
+N_("It no longer defends the old leader, and grants pre-votes.")
+/* Translators: start-backoff of the listing kraft_election */
+N_("The backoff doubles with each rank, so that the successors do not split the vote.")
+/* Translators: no-stored-leader of the listing kraft_election */
+N_("It knows no leader of the new epoch.")
 /* Translators: class of the listing lease_lock */
 N_("A controller, like a scheduler of Kubernetes. Several of them run, and only the one that holds the "
    "lease works.")
@@ -1452,11 +1512,11 @@ N_("Did it make the change itself?")
 /* Translators: call-hold of the listing lease_lock */
 N_("It leads, or goes on leading.")
 /* Translators: else-follow of the listing lease_lock */
-N_("Another node did.")
+N_("Another node changed it, and this node is a standby.")
 /* Translators: call-follow of the listing lease_lock */
 N_("It waits on.")
 /* Translators: if-free of the listing lease_lock */
-N_("Has nobody ever held the lease?")
+N_("Is the lease free? It is before its first holder, and after a release.")
 /* Translators: if-expired of the listing lease_lock */
 N_("Is the lease still as it was when its time ran out here?")
 /* Translators: acquire-def of the listing lease_lock */
@@ -1491,8 +1551,6 @@ N_("Is it the name that this node had before it started anew?")
 N_("Is it another leader than before?")
 /* Translators: else-same-leader of the listing lease_lock */
 N_("It is the one that it knows.")
-/* Translators: follow-stops-leading of the listing lease_lock */
-N_("If it led, another node has taken its place.")
 /* Translators: follow-leader of the listing lease_lock */
 N_("It believes the lease.")
 /* Translators: follow-not-expired of the listing lease_lock */
@@ -1500,22 +1558,12 @@ N_("The duration begins anew.")
 /* Translators: start-lease-timer of the listing lease_lock */
 N_("It counts from when it has seen the change, not from a time that the holder wrote down. So it does "
    "not matter if the clocks differ.")
-/* Translators: stop-leading of the listing lease_lock */
-N_("Called when it does not hold the lease, or no longer.")
-/* Translators: follower-state of the listing lease_lock */
-N_("It does nothing but look.")
-/* Translators: follower-not-renewing of the listing lease_lock */
-N_("There is nothing to renew.")
-/* Translators: follower-stops-timer of the listing lease_lock */
-N_("There is no deadline to keep.")
 /* Translators: check-lease of the listing lease_lock */
 N_("Called when the lease has not changed for its whole duration.")
 /* Translators: expire-leader of the listing lease_lock */
 N_("Whoever held the lease no longer counts.")
 /* Translators: check-renewal of the listing lease_lock */
 N_("Called when the leader has tried for too long to renew the lease.")
-/* Translators: give-up-forgets of the listing lease_lock */
-N_("In Kubernetes the program ends here, and is started again.")
 /* Translators: ask of the listing lease_lock */
 N_("Sends a request to the server.")
 /* Translators: network-send of the listing lease_lock */
@@ -1543,7 +1591,7 @@ N_("Until it is.")
 /* Translators: if-get of the listing lease_lock */
 N_("Does the node only want to see the lease?")
 /* Translators: if-conflict of the listing lease_lock */
-N_("Does the node know an old version?")
+N_("Does the request name an old version, while another node holds the lease?")
 /* Translators: else-grant of the listing lease_lock */
 N_("It knows what it changes.")
 /* Translators: next-version of the listing lease_lock */
@@ -1576,15 +1624,45 @@ N_("This node stands by, and leaves the work to the leader.")
 /* Translators: see-renewal of the listing lease_lock */
 N_("The leader was alive a moment ago.")
 /* Translators: acquire of the listing lease_lock */
-N_("All nodes that start try this. The first one gets it.")
+N_("A free lease can be taken at once. The first request gets it.")
 /* Translators: take-over of the listing lease_lock */
 N_("It does not know what has become of the old leader. That one has to have noticed by itself that its "
    "time is over.")
 /* Translators: expire of the listing lease_lock */
 N_("15 s after the last change that it saw. A crash is noticed no sooner, whatever happens.")
 /* Translators: give-up of the listing lease_lock */
-N_("It stops after 10 s, before the others take the lease after 15 s. But if it sleeps through this "
-   "moment, there are two leaders for a while.")
+N_("It stops after 10 s, before the others take the lease after 15 s. In Kubernetes the process exits "
+   "and is restarted. The deadline counts from the first failed attempt, so a leader that wakes from a "
+   "long pause leads for another 10 s.")
+/* Translators: is-holder of the listing lease_lock */
+N_("Called before a renewal or a release.")
+/* Translators: leads-and-holds of the listing lease_lock */
+N_("A leader that has seen another holder still leads, but must not overwrite that holder.")
+/* Translators: see-free of the listing lease_lock */
+N_("It remembers the version that it has to name.")
+/* Translators: if-stands-by of the listing lease_lock */
+N_("Is this node a standby?")
+/* Translators: free-leader of the listing lease_lock */
+N_("The previous holder no longer leads.")
+/* Translators: if-lost of the listing lease_lock */
+N_("Does this node still lead, although another node holds the lease?")
+/* Translators: lost of the listing lease_lock */
+N_("To client-go this is just a failed renewal, which it retries until the renew deadline. Until then "
+   "there are two leaders.")
+/* Translators: if-holder of the listing lease_lock */
+N_("Only the holder has a lease to release.")
+/* Translators: release of the listing lease_lock */
+N_("The next standby that looks can take the lease, instead of waiting for it to expire.")
+/* Translators: if-outdated of the listing lease_lock */
+N_("Does the request name an old version for another reason?")
+/* Translators: outdated of the listing lease_lock */
+N_("An earlier request of the same node has changed the lease, or the lease was released.")
+/* Translators: if-release of the listing lease_lock */
+N_("Does the holder give the lease up?")
+/* Translators: clear of the listing lease_lock */
+N_("A release is an update like any other, and needs the current version.")
+/* Translators: clear-holder of the listing lease_lock */
+N_("Nobody holds the lease now.")
 /* Translators: class of the listing raft_election */
 N_("A node of the system: one program on one computer. All of them run the same code.")
 /* Translators: own-id of the listing raft_election */
@@ -1634,6 +1712,8 @@ N_("It has given its leader up.")
 N_("It would vote for itself.")
 /* Translators: pre-vote-timer of the listing raft_election */
 N_("When this runs out, it asks again.")
+/* Translators: become-pre-candidate of the listing raft_election */
+N_("A pre-candidate keeps its term and its vote.")
 /* Translators: send-pre-vote of the listing raft_election */
 N_("The question is about the next term. Nobody enters that term by it.")
 /* Translators: if-alone-pre-vote of the listing raft_election */
