@@ -329,7 +329,7 @@ elector_search_check (const ElectorSearch *self, GError **error)
          && check_ahead (self, error)
          && check_links (self, error)
          && is_within (_("timeouts"), self->max_timeouts, 0, ELECTOR_EXPLORER_MAX_TIMEOUTS, error)
-         && is_within (_("messages under way"), self->max_pending, 1, ELECTOR_EXPLORER_MAX_PENDING, error)
+         && is_within (_("messages in flight"), self->max_pending, 1, ELECTOR_EXPLORER_MAX_PENDING, error)
          && is_within (_("crashes"), self->max_crashes, 0, ELECTOR_EXPLORER_MAX_FAULTS, error)
          && is_within (_("cut links"), self->max_cuts, 0, ELECTOR_EXPLORER_MAX_FAULTS, error)
          && is_within (_("losses"), self->max_losses, 0, ELECTOR_EXPLORER_MAX_FAULTS, error)
@@ -422,7 +422,7 @@ add (GString *words, const char *format, ...)
   va_end (arguments);
 }
 
-/* Returns "3 nodes, asynchronous, terms up to 2, at most 6 messages under way, 1 crash", translated. */
+/* Returns "3 nodes, asynchronous, terms up to 2, at most 6 messages in flight, 1 crash", translated. */
 char *
 elector_search_format_bounds (const ElectorSearch *self)
 {
@@ -445,7 +445,7 @@ elector_search_format_bounds (const ElectorSearch *self)
     add (words, g_dngettext (GETTEXT_PACKAGE, "at most %u timeout", "at most %u timeouts",
                              self->max_timeouts), self->max_timeouts);
   if (elector_search_lists_messages (self))
-    add (words, g_dngettext (GETTEXT_PACKAGE, "at most %u message under way", "at most %u messages under way",
+    add (words, g_dngettext (GETTEXT_PACKAGE, "at most %u message in flight", "at most %u messages in flight",
                              self->max_pending), self->max_pending);
   add (words, g_dngettext (GETTEXT_PACKAGE, "%u crash", "%u crashes", self->max_crashes), self->max_crashes);
   if (self->max_cuts > 0)
@@ -474,6 +474,6 @@ elector_search_format_bounds (const ElectorSearch *self)
   if (elector_search_awaits_agreement (self))
     add (words, "%s", _("agreement may break if it can return"));
   if (self->at_rest)
-    add (words, "%s", _("judged only when no message is under way"));
+    add (words, "%s", _("judged only when no message is in flight"));
   return g_string_free (words, FALSE);
 }

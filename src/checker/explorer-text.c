@@ -123,7 +123,7 @@ format_claims (const ElectorSearch *self)
         g_string_append_printf (text, "%s%s", text->len > 0 ? ", " : "", claim);
       }
   if (self->at_rest)
-    g_string_append_printf (text, " (%s)", _("judged only when no message is under way"));
+    g_string_append_printf (text, " (%s)", _("judged only when no message is in flight"));
   return g_string_free (text, FALSE);
 }
 
@@ -260,7 +260,7 @@ elector_explorer_format_doubt (ElectorExplorer *self)
                             round_up (get_doubt (search, progress.n_states)));
   if (!elector_search_lists_messages (search))
     g_string_append_printf (text, " %s",
-                            _("Any number of messages may be under way; each may arrive at any time, never, or again. "
+                            _("Any number of messages may be in flight; each may arrive at any time, never, or again. "
                               "States of a node that behave alike for ever count as one (bisimulation), and steps that "
                               "no other node notices wait (partial-order reduction)."));
   if (search->falls_back)
@@ -279,7 +279,7 @@ elector_explorer_format_doubt (ElectorExplorer *self)
   if (elector_search_looks_ahead (search) && progress.outcome >= ELECTOR_OUTCOME_MEMORY)
     g_string_append_printf (text, " %s", _("Only a complete search can find a state from which no way leads on."));
   if (progress.n_full > 0 && search->assumption != ELECTOR_ASSUMPTION_ASYNCHRONOUS)
-    g_string_append_printf (text, " %s", _("Some steps were left out: too many messages would have been under way."));
+    g_string_append_printf (text, " %s", _("Some steps were left out: too many messages would have been in flight."));
   else if (progress.n_full > 0)
     g_string_append_printf (text, _(" In %s steps the network was full, and lost the messages of the step."), full);
   return g_string_free (text, FALSE);

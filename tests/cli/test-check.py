@@ -153,7 +153,7 @@ class Check(Case):
         for options, words in [
                 ('-a ring -p agreement --max-timeouts=1', '0 losses, 0 duplicates'),
                 ('-a raft', 'No client writes in this search.'),
-                ('--assume=sync --at-rest', 'at once (judged only when no message is under way).'),
+                ('--assume=sync --at-rest', 'at once (judged only when no message is in flight).'),
                 ('-a raft -n 2 --assume=sync --max-terms=0 --crashes=0', 'terms up to 63'),
                 ('-a raft -n 3 -u 1s --fault=0s_partition_1|2,3', '4 links that stay cut'),
                 ('-n 3 -u 4s --fault=2s_crash_3 --crashes=0 --no-recovery', 'no recovery'),
@@ -285,7 +285,7 @@ class Check(Case):
         self.assertEqual((status, errors), (1, b''))
         lines = output.decode().splitlines()
         self.assertEqual(lines[:2],
-                         ['Bully: 3 nodes, synchronous, at most 24 messages under way, 1 crash, no partition.',
+                         ['Bully: 3 nodes, synchronous, at most 24 messages in flight, 1 crash, no partition.',
                           'Found in 7 steps: two nodes act as leader at once.'])
         self.assertEqual(lines[8], '   7  node 3 recovers')
 
@@ -314,7 +314,7 @@ class Check(Case):
                 (['--algorithm=raft', '--writes=1', '--max-terms=0'], ['terms', 'writes']),
                 (['--algorithm=raft', '--assume=lockstep', '--property=availability', '--max-terms=3'], ['terms', '4']),
                 (['--rule=beauty'], ['--rule', 'beauty']),
-                (['--pending=0'], ['messages under way']),
+                (['--pending=0'], ['messages in flight']),
                 (['--crashes=8'], ['crashes']),
                 (['--memory=1'], ['memory']),
                 (['--format=xml'], ['--format', 'xml']),

@@ -144,11 +144,14 @@ add_question (ElectorLabPage *self, const ElectorQuestion *question)
   GtkWidget *event = elector_label_new (_(question->event), NULL);
   ElectorSearch search;
   ElectorSearchVerdict verdict;
+  g_autofree char *bounds = NULL;
 
   elector_verdicts_find_purpose (question, get_protocol (self), ELECTOR_RULE_NONE, &search, &verdict);
   answer = gtk_label_new (elector_answer_get_word (&verdict));
   elector_answer_show (answer, &search, &verdict);
   gtk_widget_add_css_class (answer, "heading");
+  bounds = elector_search_format_bounds (&search);
+  gtk_widget_set_tooltip_text (box, bounds);
   gtk_widget_set_hexpand (event, TRUE);
   gtk_box_append (GTK_BOX (box), event);
   gtk_box_append (GTK_BOX (box), answer);

@@ -292,8 +292,8 @@ show_answer (ElectorQuestionView *self)
                          "does this."));
   else
     method = g_strdup_printf (_("It tries every order in which messages can arrive, nodes can crash and waiting can "
-                                "end, and stops at the first yes. It has tried %s situations. A situation is what each "
-                                "node knows, and which messages are under way."), states);
+                                "end, and stops at the first yes. It has tried %s states. A state is what each "
+                                "node knows, and which messages are in flight."), states);
   gtk_label_set_label (self->method, method);
   show_promise (self);
   show_bounds (self);
@@ -322,10 +322,10 @@ progress_cb (gpointer user_data)
   states = elector_format_count (progress.n_states);
   expected = elector_format_count (progress.n_expected);
   if (self->rule == QUESTION && progress.n_expected > 0)
-    text = g_strdup_printf (_("%s situations tried, of perhaps %s"), states, expected);
+    text = g_strdup_printf (_("%s states tried, of perhaps %s"), states, expected);
   else
-    text = g_strdup_printf (self->rule == QUESTION ? _("%s situations tried")
-                                                   : _("The same again without a rule: %s situations tried"), states);
+    text = g_strdup_printf (self->rule == QUESTION ? _("%s states tried")
+                                                   : _("The same again without a rule: %s states tried"), states);
   gtk_label_set_label (self->tried, text);
   gtk_widget_set_visible (self->waiting, TRUE);
   gtk_widget_set_visible (self->outcome, is_answered (self));

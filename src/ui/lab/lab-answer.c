@@ -11,7 +11,7 @@
 
 #define RULE_CHARS 24
 #define QUESTION_CHARS 10
-#define BOUNDS_CHARS 14
+#define BOUNDS_CHARS 11
 #define PICTURE_WIDTH 140
 #define PICTURE_HEIGHT 130
 #define PICTURE_HEIGHT_ALONE 104
@@ -254,7 +254,7 @@ elector_answer_make_table (const ElectorProtocol *protocol)
       GtkWidget *label = make_cell_label (title, RULE_CHARS, it != NULL ? "body" : "heading");
 
       gtk_widget_set_tooltip_text (label, it != NULL ? _(it->effect) : NULL);
-      gtk_grid_attach (grid, label, 0, rule + 2, 1, 1);
+      gtk_grid_attach (grid, label, 0, rule + 3, 1, 1);
     }
   for (guint i = 0, column = 1; i < n; i++)
     {
@@ -263,7 +263,7 @@ elector_answer_make_table (const ElectorProtocol *protocol)
       gtk_grid_attach (grid, make_cell_label (_(questions[i].event), QUESTION_CHARS, "heading"), (int) column, 0, 1, 1);
       gtk_grid_attach (grid, make_bounds (&questions[i], protocol), (int) column, 1, 1, 1);
       for (int rule = ELECTOR_RULE_NONE; rule < (int) protocol->n_rules; rule++)
-        gtk_grid_attach (grid, make_cell (protocol, i, rule), (int) column, rule + 2, 1, 1);
+        gtk_grid_attach (grid, make_cell (protocol, i, rule), (int) column, rule + 3, 1, 1);
       column++;
     }
   return elector_lab_table_scroll (GTK_WIDGET (grid));
