@@ -196,6 +196,8 @@ add_keys (GtkWidgetClass *klass)
     { GDK_KEY_Right, 0, "win.step-forward", -1 },
     { GDK_KEY_Page_Up, 0, "moves.previous", ELECTOR_LANDMARK_BEAT },
     { GDK_KEY_Page_Down, 0, "moves.next", ELECTOR_LANDMARK_BEAT },
+    { GDK_KEY_Left, GDK_ALT_MASK, "moves.previous", ELECTOR_LANDMARK_ARRIVAL },
+    { GDK_KEY_Right, GDK_ALT_MASK, "moves.next", ELECTOR_LANDMARK_ARRIVAL },
     { GDK_KEY_Home, 0, "moves.go-to-start", -1 },
     { GDK_KEY_End, 0, "moves.go-to-end", -1 },
     { GDK_KEY_Left, GDK_SHIFT_MASK, "moves.previous", ELECTOR_LANDMARK_ELECTION },
