@@ -22,7 +22,7 @@ ROWS = [
     {'run', 'script'},
     {'session', 'experiments', 'checker', 'import'},
     {'lessons', 'scene', 'diagnosis'},
-    {'export'},
+    {'export', 'replay'},
     {'ui', 'cli'},
 ]
 ARROWS = {folder: {folder}.union(*ROWS[:i]) for i, row in enumerate(ROWS) for folder in row}

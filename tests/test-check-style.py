@@ -144,18 +144,18 @@ class CheckStyle(unittest.TestCase):
     def test_arrows(self):
         low = 'base core protocols sim trace'
         middle = low + ' run script session experiments checker import'
-        high = middle + ' lessons scene diagnosis export'
+        high = middle + ' lessons scene diagnosis'
         allowed = {
             'base': 'base',
             'core': 'core base',
             'protocols': 'protocols core base',
             'sim': 'sim core base',
             'trace': low,
-            'export': high,
+            **{folder: f'{folder} {high}' for folder in ('export', 'replay')},
             **{folder: f'{folder} {low}' for folder in ('run', 'script')},
             **{folder: f'{folder} run script {low}' for folder in ('session', 'experiments', 'checker', 'import')},
             **{folder: f'{folder} {middle}' for folder in ('lessons', 'scene', 'diagnosis')},
-            **{folder: f'{folder} {high}' for folder in ('ui', 'cli')},
+            **{folder: f'{folder} export replay {high}' for folder in ('ui', 'cli')},
         }
         for folder, targets in allowed.items():
             for target in allowed:

@@ -5,9 +5,11 @@
 #include "cli/cli.h"
 
 #include "base/error.h"
+#include "base/escape.h"
 #include "cli/cli-diagnosis-json.h"
+#include "diagnosis/cluster-text.h"
 #include "diagnosis/text-report.h"
-#include "import/elector-cluster-log.h"
+#include "replay/elector-replay.h"
 
 #include <gio/gunixinputstream.h>
 #include <glib/gi18n.h>
@@ -124,41 +126,99 @@ read_logs (const Options *options, GError **error)
   return logs;
 }
 
-static int
-print_diagnosis (const Options *options, ElectorLogSet *logs, GError **error)
+static void
+print_diagnosis (const Options *options, ElectorDiagnosis *diagnosis)
 {
-  g_autoptr (ElectorDiagnosis) diagnosis = elector_diagnosis_new (logs, NULL, error);
   g_autofree char *text = NULL;
 
-  if (diagnosis == NULL)
-    return ELECTOR_CLI_USAGE;
   if (options->printer.format == ELECTOR_CLI_JSON)
     {
       elector_cli_print_diagnosis_json (diagnosis);
-      return ELECTOR_CLI_OK;
+      return;
     }
   text = elector_diagnosis_format_text (diagnosis, options->is_markdown ? ELECTOR_TEXT_MARKDOWN : ELECTOR_TEXT_PLAIN,
                                         options->printer.all);
   fputs (text, stdout);
-  return ELECTOR_CLI_OK;
 }
 
-static int
-print_replay (Options *options, GError **error)
+static void
+print_note (const char *note)
 {
-  g_autoptr (GPtrArray) files = g_ptr_array_new_with_free_func (g_object_unref);
-  g_autoptr (ElectorClusterLog) log = NULL;
-  g_autoptr (ElectorRun) run = NULL;
+  g_autofree char *escaped = elector_escape_terminal (note);
 
-  for (guint i = 0; options->logs[i] != NULL; i++)
-    g_ptr_array_add (files, g_file_new_for_commandline_arg (options->logs[i]));
-  log = elector_cluster_log_new ((GFile **) files->pdata, files->len, NULL, error);
-  if (log == NULL)
-    return ELECTOR_CLI_USAGE;
-  run = elector_cluster_log_make_run (log);
-  options->printer.run = run;
-  elector_cli_print_run (&options->printer);
-  return ELECTOR_CLI_OK;
+  g_printerr ("elector-cli: %s\n", escaped);
+}
+
+static gboolean
+has_gaps (const ElectorLeadership *leadership)
+{
+  for (guint i = 0; i < leadership->periods->len; i++)
+    if (g_array_index (leadership->periods, ElectorPeriod, i).state == ELECTOR_PERIOD_NOT_COVERED)
+      return TRUE;
+  return FALSE;
+}
+
+static void
+print_line (const char *text)
+{
+  g_autofree char *escaped = elector_escape_terminal (text);
+
+  g_print ("%s\n", escaped);
+}
+
+/* Says what a replay is of, and where its times are not those of the logs. JSON has no place for that, so with JSON the
+ * notes on times go to standard error. */
+static void
+print_preface (const ElectorClusterReport *report, gboolean is_json)
+{
+  void (*print) (const char *) = is_json ? print_note : print_line;
+  g_autofree char *subject = elector_cluster_report_format_subject (report);
+
+  if (!is_json)
+    print_line (subject);
+  if ((report->cluster->stamp & ELECTOR_STAMP_TIME) == 0)
+    print (_ ("The logs have no timestamps. Times in the replay only give the order of the lines."));
+  for (guint i = 1; i <= report->cluster->members->len; i++)
+    {
+      g_autofree char *shift = elector_cluster_report_format_shift (report, i);
+
+      if (shift != NULL)
+        print (shift);
+    }
+  if (!is_json && has_gaps (report->leadership))
+    print_line (_ ("Where the logs do not show who led, the replay shows no leader."));
+  if (!is_json)
+    g_print ("\n");
+}
+
+/* Prints each cluster as a run of its own. */
+static gboolean
+print_replays (const Options *options, ElectorDiagnosis *diagnosis, GError **error)
+{
+  GPtrArray *reports = elector_diagnosis_get_reports (diagnosis);
+  GPtrArray *notes = elector_log_set_get_notes (elector_diagnosis_get_logs (diagnosis));
+
+  for (guint i = 0; i < notes->len; i++)
+    print_note (notes->pdata[i]);
+  for (guint i = 0; i < reports->len; i++)
+    {
+      g_autoptr (ElectorReplay) replay = elector_replay_new (diagnosis, reports->pdata[i], error);
+      g_autoptr (ElectorRun) run = NULL;
+      ElectorCliPrinter printer = options->printer;
+
+      if (replay == NULL)
+        {
+          g_prefix_error_literal (error, _ ("use --why for these logs: "));
+          return FALSE;
+        }
+      if (i > 0 && printer.format != ELECTOR_CLI_JSON)
+        g_print ("\n");
+      print_preface (reports->pdata[i], printer.format == ELECTOR_CLI_JSON);
+      run = elector_run_new_recorded (ELECTOR_RECORDING (replay));
+      printer.run = run;
+      elector_cli_print_run (&printer);
+    }
+  return TRUE;
 }
 
 int
@@ -166,11 +226,16 @@ elector_cli_import (int argc, char **argv, GError **error)
 {
   g_auto (Options) options = { 0 };
   g_autoptr (ElectorLogSet) logs = NULL;
+  g_autoptr (ElectorDiagnosis) diagnosis = NULL;
 
   if (!parse_options (&options, argc, argv, error))
     return ELECTOR_CLI_USAGE;
-  if (!options.why)
-    return print_replay (&options, error);
   logs = read_logs (&options, error);
-  return logs != NULL ? print_diagnosis (&options, logs, error) : ELECTOR_CLI_USAGE;
+  diagnosis = logs != NULL ? elector_diagnosis_new (logs, NULL, error) : NULL;
+  if (diagnosis == NULL)
+    return ELECTOR_CLI_USAGE;
+  if (!options.why)
+    return print_replays (&options, diagnosis, error) ? ELECTOR_CLI_OK : ELECTOR_CLI_USAGE;
+  print_diagnosis (&options, diagnosis);
+  return ELECTOR_CLI_OK;
 }

@@ -4,8 +4,6 @@ diagnosis_sources = files(
   'fault-model.c',
   'incident-text.c',
   'leadership.c',
-  'loss-report.c',
-  'losses.c',
   'observations.c',
   'root-causes.c',
   'tenures.c',
@@ -15,7 +13,6 @@ diagnosis_sources = files(
   'vacancies.c',
   'violations.c',
   'warnings.c',
-  'what-if.c',
   'workarounds.c',
 )
 

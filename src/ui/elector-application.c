@@ -25,6 +25,7 @@ static const struct
   { "win.show-page::simulate", { "<Alt>2" } },
   { "win.show-page::showdown", { "<Alt>3" } },
   { "win.show-page::lab", { "<Alt>4" } },
+  { "win.show-logs", { "<Alt>5" } },
   { "win.show-help-overlay", { "<Ctrl>question", "F1" } },
   { "app.quit", { "<Ctrl>q" } },
   { "win.hall", { "F11" } },

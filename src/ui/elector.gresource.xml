@@ -24,7 +24,8 @@
     <file preprocess="xml-stripblanks" alias="elector-link-dialog.ui">stage/elector-link-dialog.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-log-lines.ui">logs/elector-log-lines.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-loss-list.ui">logs/elector-loss-list.ui</file>
-    <file preprocess="xml-stripblanks" alias="elector-what-if-window.ui">logs/elector-what-if-window.ui</file>
+    <file preprocess="xml-stripblanks" alias="elector-logs-page.ui">logs/elector-logs-page.ui</file>
+    <file preprocess="xml-stripblanks" alias="elector-report-view.ui">logs/elector-report-view.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-log-row.ui">simulate/elector-log-row.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-log-view.ui">simulate/elector-log-view.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-quality.ui">simulate/elector-quality.ui</file>

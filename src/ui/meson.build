@@ -22,10 +22,19 @@ ui_sources = files(
   'learn/elector-learn-page.c',
   'learn/elector-lesson-bar.c',
   'learn/elector-outage.c',
+  'logs/chart-paint.c',
+  'logs/elector-index-model.c',
+  'logs/elector-leadership-chart.c',
   'logs/elector-log-lines.c',
+  'logs/elector-logs-page.c',
   'logs/elector-loss-list.c',
-  'logs/elector-what-if-window.c',
+  'logs/elector-report-view.c',
+  'logs/elector-topic-view.c',
+  'logs/import-job.c',
+  'logs/lanes.c',
   'logs/loss-summary.c',
+  'logs/quotes.c',
+  'logs/topic.c',
   'page-moves.c',
   'save.c',
   'showdown/elector-claim.c',
@@ -75,7 +84,7 @@ ui_resources = gnome.compile_resources('elector-resources', 'elector.gresource.x
   c_name: 'elector',
 )
 
-ui_deps = [diagnosis_dep, lessons_dep, export_dep, checker_dep, gtk_dep, adw_dep, source_dep]
+ui_deps = [replay_dep, lessons_dep, export_dep, checker_dep, gtk_dep, adw_dep, source_dep]
 
 # A library of its own, so that tests of widgets can link it.
 ui_lib = static_library('elector-ui', ui_sources,

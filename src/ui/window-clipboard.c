@@ -3,6 +3,7 @@
 #include "window-clipboard.h"
 
 #include "window-files.h"
+#include "window-logs.h"
 #include "window-open.h"
 #include "window-save.h"
 
@@ -27,6 +28,11 @@ open_text (ElectorFiles *self, const char *text)
 {
   g_autoptr (GError) error = NULL;
 
+  if (elector_files_is_log_text (text))
+    {
+      elector_files_open_log_text (self, text);
+      return;
+    }
   if (strlen (text) <= ELECTOR_FILE_SIZE_MAX)
     {
       /* Translators: what a text is called that has no file, in front of the line where something is wrong */
@@ -93,6 +99,7 @@ elector_files_install_clipboard_actions (GtkWidgetClass *klass)
 {
   gtk_widget_class_install_action (klass, "win.copy-run", NULL, copy_action);
   gtk_widget_class_install_action (klass, "win.paste-run", NULL, paste_action);
+  elector_files_install_log_actions (klass);
 
   /* Bound here and not as accelerators: what has the focus may have something else to copy, or want to be pasted. */
   gtk_widget_class_add_binding_action (klass, GDK_KEY_c, GDK_CONTROL_MASK, "win.copy-run", NULL);

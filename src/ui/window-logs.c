@@ -2,16 +2,12 @@
 
 #include "window-logs.h"
 
-#include "import/elector-cluster-log.h"
+#include "run/run-file.h"
+#include "ui/logs/elector-logs-page.h"
 #include "file-names.h"
 #include "window-files.h"
 
-#include <adwaita.h>
-#include <glib/gi18n.h>
 #include <string.h>
-
-/* In milliseconds: up to then nobody asks what takes so long. */
-#define PATIENCE 1000
 
 /* Our own files begin with one of these groups, perhaps after comments. */
 gboolean
@@ -23,6 +19,8 @@ elector_files_is_log (GFile *file)
   char start[4096 + 1];
   gsize length;
 
+  if (g_file_query_file_type (file, G_FILE_QUERY_INFO_NONE, NULL) == G_FILE_TYPE_DIRECTORY)
+    return TRUE;
   if (stream == NULL || g_str_has_suffix (name, ELECTOR_FILE_SUFFIX) || g_str_has_suffix (name, ".lesson")
       || !g_input_stream_read_all (G_INPUT_STREAM (stream), start, sizeof start - 1, &length, NULL, NULL))
     return FALSE;
@@ -33,53 +31,55 @@ elector_files_is_log (GFile *file)
   return TRUE;
 }
 
-static void
-read_logs (GTask *task, gpointer source, gpointer data, GCancellable *cancellable)
+/* A text with the heading of one of our groups is meant to be a run, even if it has mistakes. */
+gboolean
+elector_files_is_log_text (const char *text)
 {
-  GPtrArray *files = data;
-  GError *error = NULL;
-  ElectorClusterLog *log = elector_cluster_log_new ((GFile **) files->pdata, files->len, cancellable, &error);
+  static const char *const groups[] = { "elector", "run", "faults", "lesson", "challenge", "experiment" };
+  g_autofree char *start = g_strndup (text, ELECTOR_FILE_SIZE_MAX);
 
-  if (log != NULL)
-    g_task_return_pointer (task, log, g_object_unref);
-  else
-    g_task_return_error (task, error);
+  for (guint i = 0; i < G_N_ELEMENTS (groups); i++)
+    if (elector_run_file_has_group (start, -1, groups[i]))
+      return FALSE;
+  return TRUE;
 }
 
-static void
-logs_read_cb (GObject *source, GAsyncResult *result, gpointer user_data)
+static ElectorLogsPage *
+show_page (ElectorWindow *window)
 {
-  ElectorFiles *self = elector_window_get_files (ELECTOR_WINDOW (source));
-  g_autoptr (GError) error = NULL;
-  g_autoptr (ElectorClusterLog) log = g_task_propagate_pointer (G_TASK (result), &error);
-
-  if (self->closed)
-    return;
-  g_clear_handle_id (&self->reading, g_source_remove);
-  if (self->reads_logs != NULL)
-    adw_toast_dismiss (self->reads_logs);
-  if (log != NULL)
-    elector_window_show_logs (self->window, ELECTOR_RECORDING (log));
-  else
-    elector_window_complain (self->window, error);
-}
-
-static void
-still_reading_cb (gpointer data)
-{
-  ElectorFiles *self = data;
-
-  self->reading = 0;
-  g_set_weak_pointer (&self->reads_logs, elector_window_tell (self->window, _("Reading the logs…")));
+  elector_window_complain (window, NULL);
+  return ELECTOR_LOGS_PAGE (elector_window_show_page (window, "logs"));
 }
 
 void
 elector_files_open_logs (ElectorFiles *self, GPtrArray *files)
 {
-  g_autoptr (GTask) task = g_task_new (self->window, NULL, logs_read_cb, NULL);
+  elector_logs_page_open_files (show_page (self->window), (GFile **) files->pdata, files->len);
+}
 
-  g_task_set_task_data (task, g_ptr_array_ref (files), (GDestroyNotify) g_ptr_array_unref);
-  g_clear_handle_id (&self->reading, g_source_remove);
-  self->reading = g_timeout_add_once (PATIENCE, still_reading_cb, self);
-  g_task_run_in_thread (task, read_logs);
+void
+elector_files_open_log_text (ElectorFiles *self, const char *text)
+{
+  elector_logs_page_open_text (show_page (self->window), text);
+}
+
+static void
+diagnose_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  elector_logs_page_ask (show_page (ELECTOR_WINDOW (widget)));
+}
+
+static void
+show_logs_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  show_page (ELECTOR_WINDOW (widget));
+  gtk_widget_activate_action (widget, "win.show-page", "s", "logs");
+}
+
+void
+elector_files_install_log_actions (GtkWidgetClass *klass)
+{
+  g_type_ensure (ELECTOR_TYPE_LOGS_PAGE);
+  gtk_widget_class_install_action (klass, "win.diagnose-logs", NULL, diagnose_action);
+  gtk_widget_class_install_action (klass, "win.show-logs", NULL, show_logs_action);
 }

@@ -1,20 +1,15 @@
-foreach name : [
-  'cluster-log',
-  'losses',
-]
-  test(name,
-    executable('test-' + name, 'test-@0@.c'.format(name),
-      dependencies: [diagnosis_dep, session_dep, fixture_dep],
-      link_with: run_fixture_lib,
-    ),
-    env: run_env,
-    protocol: 'tap',
-    suite: 'diagnosis',
-    timeout: test_timeout,
-  )
-endforeach
+test('replay',
+  executable('test-replay', 'test-replay.c',
+    dependencies: [replay_dep, session_dep, fixture_dep],
+    link_with: run_fixture_lib,
+  ),
+  env: run_env,
+  protocol: 'tap',
+  suite: 'diagnosis',
+  timeout: test_timeout,
+)
 
-foreach name : ['properties', 'recordings', 'rules']
+foreach name : ['properties', 'recordings', 'replay', 'rules']
   test('diagnosis-' + name, python,
     args: ['-B', files('test-@0@.py'.format(name)), elector_cli],
     env: run_env,

@@ -1,59 +1,49 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* Reads any text as the logs of a cluster, one log behind the other with a zero byte between them, and tells what
- * happened. */
+/* Reads any text as the logs of a cluster, replays it as a whole and by incident, and puts each replay into words. */
 
-#include "diagnosis/loss-report.h"
+#include "replay/elector-replay.h"
 #include "trace/beats.h"
 
-#include <glib/gstdio.h>
 #include <stdint.h>
-#include <string.h>
 
-#define LOGS_MAX 4
+#define INCIDENTS_MAX 4
 
 int LLVMFuzzerTestOneInput (const uint8_t *data, size_t size);
 
+/* Takes over the replay, which may be NULL. */
 static void
-tell (ElectorClusterLog *log)
+tell (ElectorReplay *replay)
 {
-  ElectorTrace *trace = log->trace;
-  const ElectorBeats *beats = elector_trace_get_beats (trace);
-  g_autoptr (GPtrArray) groups = elector_losses_group (log);
-  g_autofree char *ticket = elector_losses_format_ticket (log, groups, NULL, NULL);
-  g_autofree char *notes = elector_cluster_log_format_notes (log);
+  ElectorTrace *trace;
+  const ElectorBeats *beats;
 
+  if (replay == NULL)
+    return;
+  trace = elector_recording_get_trace (ELECTOR_RECORDING (replay));
+  beats = elector_trace_get_beats (trace);
   for (guint i = 0; i < elector_beats_get_length (beats); i++)
     elector_beat_get_sentence (elector_beats_get (beats, i), elector_trace_get_config (trace));
   for (guint i = 0; i < elector_trace_get_length (trace); i++)
     g_free (elector_record_format (elector_trace_get_record (trace, i), elector_trace_get_config (trace)));
+  g_object_unref (replay);
 }
 
 int
 LLVMFuzzerTestOneInput (const uint8_t *data, size_t size)
 {
-  static char folder[] = "/tmp/elector-fuzz-XXXXXX";
-  static gboolean made;
-  g_autoptr (GPtrArray) files = g_ptr_array_new_with_free_func (g_object_unref);
-  g_autoptr (ElectorClusterLog) log = NULL;
+  g_autoptr (GInputStream) stream = g_memory_input_stream_new_from_data (data, (gssize) size, NULL);
+  const ElectorLogInput input = { .name = "input", .stream = stream };
+  g_autoptr (ElectorLogSet) logs = elector_log_set_new (&input, 1, &(ElectorImportOptions) { 0 }, NULL, NULL);
+  g_autoptr (ElectorDiagnosis) diagnosis = logs != NULL ? elector_diagnosis_new (logs, NULL, NULL) : NULL;
 
-  if (!made)
-    made = g_mkdtemp (folder) != NULL;
-  while (size > 0 && files->len < LOGS_MAX)
+  for (guint i = 0; diagnosis != NULL && i < elector_diagnosis_get_reports (diagnosis)->len; i++)
     {
-      const uint8_t *end = memchr (data, 0, size);
-      size_t length = end != NULL ? (size_t) (end - data) : size;
-      g_autofree char *name = g_strdup_printf ("%s/n%u.log", folder, files->len);
+      const ElectorClusterReport *report = elector_diagnosis_get_reports (diagnosis)->pdata[i];
 
-      g_unlink (name); /* what replaces nothing need not wait for the disk */
-      g_file_set_contents (name, (const char *) data, (gssize) length, NULL);
-      g_ptr_array_add (files, g_file_new_for_path (name));
-      length = MIN (length + 1, size);
-      data += length;
-      size -= length;
+      tell (elector_replay_new (diagnosis, report, NULL));
+      for (guint j = 0; j < MIN (report->incidents->len, INCIDENTS_MAX); j++)
+        tell (elector_replay_new_for_incident (diagnosis, elector_cluster_report_get_incident (report, j), NULL));
     }
-  log = elector_cluster_log_new ((GFile **) files->pdata, files->len, NULL, NULL);
-  if (log != NULL)
-    tell (log);
   return 0;
 }

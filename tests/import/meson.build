@@ -1,8 +1,6 @@
 subdir('lines')
 
 foreach name : [
-  'log-format',
-  'log-line',
   'log-system',
 ]
   test(name,

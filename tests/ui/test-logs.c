@@ -1,11 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The logs of a real cluster, in the window. */
+/* The diagnosis of cluster logs, in the window. */
 
-#include "diagnosis/loss-report.h"
 #include "ui/elector-window.h"
+#include "ui/logs/chart-paint.h"
+#include "ui/logs/elector-leadership-chart.h"
 #include "ui/logs/elector-log-lines.h"
-#include "ui/logs/elector-what-if-window.h"
+#include "ui/logs/elector-logs-page.h"
+#include "ui/logs/elector-report-view.h"
+#include "ui/logs/elector-topic-view.h"
 #include "ui/simulate/elector-setup-window.h"
 #include "ui-fixture.h"
 
@@ -13,7 +16,10 @@
 #include <glib/gstdio.h>
 #include <string.h>
 
-/* Node b leads term 2, is cut off from nobody, and hears of term 4 all the same: a has been away. */
+#define DEPOSING_LINE "bb [term: 2] received a MsgAppResp message with higher term from aa [term: 4]"
+#define SLOW_LINE "W | wal: sync duration of 1.5s, expected less than 1s <b>&amp;"
+
+/* n2 leads term 2, and is deposed by n1, which has been away. n3 takes over, and later has a slow disk. */
 static const char *const logs[] = {
   "2026-12-17 06:21:40.000000 I | raft: aa became follower at term 2\n"
   "2026-12-17 06:21:40.100000 I | raft: raft.node: aa elected leader bb at term 2\n"
@@ -21,117 +27,288 @@ static const char *const logs[] = {
   "2026-12-17 06:21:45.000100 I | raft: aa became candidate at term 3\n"
   "2026-12-17 06:21:46.500000 I | raft: aa is starting a new election at term 3\n"
   "2026-12-17 06:21:46.500100 I | raft: aa became candidate at term 4\n",
-  "2026-12-17 06:21:39.000000 I | raft: bb became candidate at term 2\n"
-  "2026-12-17 06:21:39.010000 I | raft: bb received MsgVoteResp from cc at term 2\n"
   "2026-12-17 06:21:39.010100 I | raft: bb became leader at term 2\n"
-  "2026-12-17 06:21:47.000000 I | raft: bb [term: 2] received a MsgAppResp message with higher term from aa "
-  "[term: 4]\n"
+  "2026-12-17 06:21:47.000000 I | raft: " DEPOSING_LINE "\n"
   "2026-12-17 06:21:47.000100 I | raft: bb became follower at term 4\n",
-  "2026-12-17 06:21:39.005000 I | raft: cc [logterm: 1, index: 3, vote: 0] cast MsgVote for bb [logterm: 1, index: 3] "
-  "at term 2\n"
+  "2026-12-17 06:21:39.020000 I | raft: raft.node: cc elected leader bb at term 2\n"
   "2026-12-17 06:21:48.000000 I | raft: cc became candidate at term 5\n"
-  "2026-12-17 06:21:48.010000 I | raft: cc became leader at term 5\n",
+  "2026-12-17 06:21:48.010000 I | raft: cc became leader at term 5\n"
+  "2026-12-17 06:21:59.000000 " SLOW_LINE "\n",
 };
 
-static gboolean
-shows_log (gpointer window)
+static GtkWidget *
+find (gpointer window, GType type)
 {
-  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
-
-  return elector_run_is_recorded (elector_simulation_get_run (simulation));
+  return ui_fixture_find (window, type);
 }
 
+static const char *
+get_state (gpointer window)
+{
+  return gtk_stack_get_visible_child_name (ui_fixture_get_child (find (window, ELECTOR_TYPE_LOGS_PAGE), "stack"));
+}
+
+static gboolean
+shows_report (gpointer window)
+{
+  return g_str_equal (get_state (window), "report");
+}
+
+static gboolean
+shows_error (gpointer window)
+{
+  return ui_fixture_is_shown (ui_fixture_get_child (find (window, ELECTOR_TYPE_LOGS_PAGE), "error"));
+}
+
+static gboolean
+shows_replay (gpointer window)
+{
+  return elector_run_is_recorded (elector_simulation_get_run (ui_fixture_get_simulation (window)));
+}
+
+static const char *
+get_label (gpointer window, const char *id)
+{
+  return gtk_label_get_label (ui_fixture_get_child (find (window, ELECTOR_TYPE_REPORT_VIEW), id));
+}
+
+/* Whether a label in the widget shows this as part of its text. */
+static gboolean
+shows_text (GtkWidget *widget, const char *text)
+{
+  if (GTK_IS_LABEL (widget))
+    return strstr (gtk_label_get_text (GTK_LABEL (widget)), text) != NULL;
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL;
+       child = gtk_widget_get_next_sibling (child))
+    if (shows_text (child, text))
+      return TRUE;
+  return FALSE;
+}
+
+static gboolean
+topic_shows (gpointer window, const char *text)
+{
+  return shows_text (find (window, ELECTOR_TYPE_TOPIC_VIEW), text);
+}
+
+/* Opens the logs as a folder. */
 static ElectorWindow *
 open_logs (void)
 {
   ElectorWindow *window = ui_fixture_open_window ();
-  g_autofree char *folder = g_dir_make_tmp ("elector-logs-XXXXXX", NULL);
-  GFile *files[G_N_ELEMENTS (logs)];
+  g_autofree char *path = g_dir_make_tmp ("elector-logs-XXXXXX", NULL);
+  g_autoptr (GFile) folder = g_file_new_for_path (path);
+  g_autoptr (GPtrArray) files = g_ptr_array_new_with_free_func (g_free);
 
   for (guint i = 0; i < G_N_ELEMENTS (logs); i++)
     {
-      g_autofree char *name = g_strdup_printf ("n%u.log", i + 1), *path = g_build_filename (folder, name, NULL);
-
-      g_assert_true (g_file_set_contents (path, logs[i], -1, NULL));
-      files[i] = g_file_new_for_path (path);
+      g_ptr_array_add (files, g_strdup_printf ("%s/n%u.log", path, i + 1));
+      g_assert_true (g_file_set_contents (files->pdata[i], logs[i], -1, NULL));
     }
-  elector_window_open (window, files, G_N_ELEMENTS (files));
-  ui_fixture_wait_until (shows_log, window);
+  elector_window_open (window, &folder, 1);
+  ui_fixture_wait_until (shows_report, window);
   ui_fixture_wait_frame (GTK_WIDGET (window));
-  for (guint i = 0; i < G_N_ELEMENTS (logs); i++)
-    {
-      g_file_delete (files[i], NULL, NULL);
-      g_object_unref (files[i]);
-    }
-  g_rmdir (folder);
+  for (guint i = 0; i < files->len; i++)
+    g_unlink (files->pdata[i]);
+  g_rmdir (path);
   return window;
 }
 
-/* The first picture answers the question with which one comes: how often, why, and at which line. */
+static void
+paste (ElectorWindow *window, const char *text)
+{
+  gdk_clipboard_set_text (gtk_widget_get_clipboard (GTK_WIDGET (window)), text);
+  ui_fixture_act (window, "win.paste-run");
+}
+
+static void
+text_read_cb (GObject *clipboard, GAsyncResult *result, gpointer text)
+{
+  *(char **) text = gdk_clipboard_read_text_finish (GDK_CLIPBOARD (clipboard), result, NULL);
+}
+
+static gboolean
+is_set (gpointer text)
+{
+  return *(char **) text != NULL;
+}
+
+static char *
+read_clipboard (ElectorWindow *window)
+{
+  char *text = NULL;
+
+  gdk_clipboard_read_text_async (gtk_widget_get_clipboard (GTK_WIDGET (window)), NULL, text_read_cb, &text);
+  ui_fixture_wait_until (is_set, &text);
+  return text;
+}
+
+/* The first screen has the answer, the cause, its line and the advice, and all of it can be copied. */
 static void
 test_answer (void)
 {
   ElectorWindow *window = open_logs ();
-  GtkWidget *widget = GTK_WIDGET (window), *lines = ui_fixture_find (widget, ELECTOR_TYPE_LOG_LINES);
-  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
+  GtkWidget *topic = find (window, ELECTOR_TYPE_TOPIC_VIEW);
+  g_autofree char *report = NULL, *settings = NULL;
 
-  g_assert_nonnull (ui_fixture_find_label (widget, "The leader was lost once in 9.0 s"));
-  g_assert_nonnull (ui_fixture_find_label (widget, "A node came back and deposed a healthy leader."));
-  g_assert_cmpstr (gtk_label_get_label (ui_fixture_get_child (lines, "place")), ==, "n2.log, line 4");
-  g_assert_true (ui_fixture_is_shown (lines));
-
-  elector_simulation_seek_time (simulation, 0);
-  ui_fixture_wait_frame (widget);
-  g_assert_null (ui_fixture_find_label (widget, "The leader was lost once in 9.0 s"));
-  g_assert_null (ui_fixture_find_label (widget, "Reading the logs…"));
+  g_assert_true (ui_fixture_is_shown (topic));
+  g_assert_cmpstr (get_label (window, "answer"), ==, "1 leader change");
+  g_assert_true (topic_shows (window, "n2 → n3 (term 5)"));
+  g_assert_true (topic_shows (window, "n2.log:2"));
+  g_assert_true (topic_shows (window, DEPOSING_LINE));
+  ui_fixture_act (topic, "logs.copy");
+  report = read_clipboard (window);
+  g_assert_true (g_str_has_prefix (report, "## etcd"));
+  g_assert_nonnull (strstr (report, DEPOSING_LINE));
+  ui_fixture_act (topic, "logs.copy-settings");
+  settings = read_clipboard (window);
+  g_assert_nonnull (strstr (settings, "--pre-vote"));
   ui_fixture_close (GTK_WINDOW (window));
 }
 
-/* What has happened cannot be changed, nor saved as a run; and it ends where the logs end. */
+/* Each kind of mark can be reached with the keys, and shows its lines as text. */
+static void
+test_timeline (void)
+{
+  ElectorWindow *window = open_logs ();
+  GtkWidget *chart = find (window, ELECTOR_TYPE_LEADERSHIP_CHART);
+  double right = gtk_widget_get_width (chart) - 8, lane_height = ELECTOR_CHART_LANE_HEIGHT;
+  double top = ELECTOR_CHART_AXIS_HEIGHT + lane_height / 2;
+  ElectorLeadershipChart *picker = ELECTOR_LEADERSHIP_CHART (chart);
+
+  g_assert_cmpint (elector_leadership_chart_pick (picker, right, top)->kind, ==, ELECTOR_TOPIC_TENURE);
+  g_assert_cmpint (elector_leadership_chart_pick (picker, right, top + lane_height)->kind, ==, ELECTOR_TOPIC_GAP);
+  g_assert_cmpint (elector_leadership_chart_pick (picker, right, top + 3 * lane_height)->kind, ==,
+                   ELECTOR_TOPIC_WARNING);
+  gtk_widget_activate_action (chart, "chart.step", "i", 1);
+  g_assert_true (topic_shows (window, "n3 led in term 5"));
+  g_assert_true (topic_shows (window, "cc became leader at term 5"));
+  gtk_widget_activate_action (chart, "chart.lane", "i", 1);
+  g_assert_true (topic_shows (window, "The log of n1 has no relevant lines"));
+  g_assert_true (topic_shows (window, "aa became candidate at term 4"));
+  gtk_widget_activate_action (chart, "chart.lane", "i", 1);
+  gtk_widget_activate_action (chart, "chart.lane", "i", 1);
+  gtk_widget_activate_action (chart, "chart.jump", "i", 1);
+  g_assert_true (topic_shows (window, SLOW_LINE));
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
+/* Pasted text that is no log gets a message, and does not replace the diagnosis. */
+static void
+test_paste (void)
+{
+  ElectorWindow *window = ui_fixture_open_window ();
+
+  ui_fixture_act (window, "win.diagnose-logs");
+  g_assert_cmpstr (get_state (window), ==, "start");
+  paste (window, logs[1]);
+  ui_fixture_wait_until (shows_report, window);
+  g_assert_true (topic_shows (window, "pasted text:2"));
+  g_assert_nonnull (strstr (get_label (window, "caveats"), "Missing: "));
+  paste (window, "Dear diary\n");
+  ui_fixture_wait_until (shows_error, window);
+  ui_fixture_act (find (window, ELECTOR_TYPE_LOGS_PAGE), "logs.resume");
+  g_assert_true (shows_report (window));
+  g_assert_true (topic_shows (window, "pasted text:2"));
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
+/* The result of a cancelled import is dropped, also if the window has closed. */
+static void
+test_cancel (void)
+{
+  ElectorWindow *window = ui_fixture_open_window ();
+  ElectorLogsPage *page = ELECTOR_LOGS_PAGE (elector_window_show_page (window, "logs"));
+
+  elector_logs_page_open_text (page, logs[1]);
+  g_assert_cmpstr (get_state (window), ==, "progress");
+  ui_fixture_act (page, "logs.resume");
+  g_assert_cmpstr (get_state (window), ==, "start");
+  elector_logs_page_open_text (page, "Dear diary\n");
+  ui_fixture_wait_until (shows_error, window);
+  g_assert_null (elector_report_view_get_diagnosis (ui_fixture_get_child (page, "report")));
+  elector_logs_page_open_text (page, logs[1]);
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
+/* Only the rows in view have widgets. */
+static void
+test_many_incidents (void)
+{
+  ElectorWindow *window = ui_fixture_open_window ();
+  g_autoptr (GString) text = g_string_new (NULL);
+  GtkWidget *list;
+  guint n_rows = 0;
+
+  for (guint i = 0; i <= 20000; i++)
+    g_string_append_printf (text, "2026-12-17 %02u:%02u:%02u.000000 I | raft: raft.node: aa elected leader %s at term %u\n",
+                            i / 1800, i / 30 % 60, i % 30 * 2, i % 2 == 0 ? "bb" : "cc", i + 1);
+  elector_logs_page_open_text (ELECTOR_LOGS_PAGE (elector_window_show_page (window, "logs")), text->str);
+  ui_fixture_wait_until (shows_report, window);
+  ui_fixture_wait_frame (GTK_WIDGET (window));
+  g_assert_cmpstr (get_label (window, "answer"), ==, "20000 leader changes");
+  gtk_widget_activate_action (find (window, ELECTOR_TYPE_LEADERSHIP_CHART), "chart.jump", "i", 1);
+  ui_fixture_wait_frame (GTK_WIDGET (window));
+  g_assert_true (topic_shows (window, "term 20001"));
+  list = ui_fixture_get_child (find (window, ELECTOR_TYPE_REPORT_VIEW), "list");
+  for (GtkWidget *row = gtk_widget_get_first_child (list); row != NULL; row = gtk_widget_get_next_sibling (row))
+    n_rows++;
+  g_assert_cmpuint (n_rows, <, 1000);
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
+/* The example of a workaround keeps its leader, and that of the current settings does not. */
+static void
+test_examples (void)
+{
+  ElectorWindow *window = open_logs ();
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
+  guint32 terms[2];
+
+  for (guint i = 0; i < G_N_ELEMENTS (terms); i++)
+    {
+      gtk_widget_activate_action (find (window, ELECTOR_TYPE_TOPIC_VIEW), "logs.watch-example", "b", i);
+      g_assert_true (elector_simulation_get_playing (simulation));
+      g_autoptr (ElectorRun) run = elector_run_new (elector_simulation_get_scenario (simulation));
+
+      elector_run_advance (run, elector_scenario_get_until (elector_run_get_scenario (run)));
+      terms[i] = elector_state_get_node (elector_trace_get_end (elector_run_get_trace (run)), 1)->status.term;
+    }
+  g_assert_cmpuint (terms[1], <, terms[0]);
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
+static ElectorWindow *
+play_incident (void)
+{
+  ElectorWindow *window = open_logs ();
+
+  ui_fixture_act (find (window, ELECTOR_TYPE_TOPIC_VIEW), "logs.play-incident");
+  g_assert_true (shows_replay (window));
+  ui_fixture_wait_frame (GTK_WIDGET (window));
+  return window;
+}
+
+/* What has happened cannot be changed, nor saved as a run; and it ends where the incident ends. */
 static void
 test_recorded (void)
 {
-  ElectorWindow *window = open_logs ();
+  ElectorWindow *window = play_incident ();
   ElectorSimulation *simulation = ui_fixture_get_simulation (window);
   ElectorTime end = elector_trace_get_end (elector_simulation_get_trace (simulation))->time;
 
+  g_assert_true (ui_fixture_is_shown (find (window, ELECTOR_TYPE_LOG_LINES)));
+  g_assert_true (shows_text (find (window, ELECTOR_TYPE_LOG_LINES), DEPOSING_LINE));
   g_assert_false (elector_simulation_toggle_crash (simulation, 1));
   ui_fixture_act (window, "win.save");
   ui_fixture_act (window, "win.reset");
-  g_assert_true (shows_log (window));
+  g_assert_true (shows_replay (window));
   g_assert_cmpint (elector_simulation_get_time (simulation), ==, 0);
   elector_simulation_seek_time (simulation, end + ELECTOR_SEC);
   g_assert_cmpint (elector_simulation_get_time (simulation), <=, end);
+  ui_fixture_wait_frame (GTK_WIDGET (window));
   ui_fixture_act (window, "win.new");
-  g_assert_false (shows_log (window));
-  ui_fixture_close (GTK_WINDOW (window));
-}
-
-static gboolean
-is_answered (gpointer dialog)
-{
-  return g_str_equal (gtk_stack_get_visible_child_name (ui_fixture_get_child (dialog, "stack")), "answer");
-}
-
-/* What would have helped can be pasted as text, and saved as a picture. */
-static void
-test_what_if (void)
-{
-  ElectorWindow *window = open_logs ();
-  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
-  ElectorClusterLog *log = ELECTOR_CLUSTER_LOG (elector_run_get_recording (elector_simulation_get_run (simulation)));
-  ElectorWhatIfWindow *dialog = elector_what_if_window_present (GTK_WINDOW (window), log, 0, simulation);
-  g_autoptr (GBytes) bytes = NULL;
-  g_autoptr (GdkTexture) picture = NULL;
-  const char *ticket;
-
-  ui_fixture_wait_until (is_answered, dialog);
-  ticket = gtk_label_get_label (ui_fixture_get_child (dialog, "ticket"));
-  g_assert_nonnull (strstr (ticket, "Pre-vote would have prevented it."));
-  bytes = elector_what_if_window_print (dialog, NULL);
-  picture = gdk_texture_new_from_bytes (bytes, NULL);
-  g_assert_cmpint (gdk_texture_get_width (picture), >, 400);
-  ui_fixture_close (GTK_WINDOW (dialog));
+  g_assert_false (shows_replay (window));
   ui_fixture_close (GTK_WINDOW (window));
 }
 
@@ -139,7 +316,7 @@ test_what_if (void)
 static void
 test_more_nodes (void)
 {
-  ElectorWindow *window = open_logs ();
+  ElectorWindow *window = play_incident ();
   ElectorSimulation *simulation = ui_fixture_get_simulation (window);
   GtkWidget *setup = g_object_ref (GTK_WIDGET (elector_setup_window_new (simulation)));
 
@@ -156,8 +333,12 @@ main (int argc, char **argv)
 {
   ui_fixture_init (&argc, &argv);
   g_test_add_func ("/logs/answer", test_answer);
+  g_test_add_func ("/logs/timeline", test_timeline);
+  g_test_add_func ("/logs/paste", test_paste);
+  g_test_add_func ("/logs/cancel", test_cancel);
+  g_test_add_func ("/logs/many-incidents", test_many_incidents);
+  g_test_add_func ("/logs/examples", test_examples);
   g_test_add_func ("/logs/recorded", test_recorded);
-  g_test_add_func ("/logs/what-if", test_what_if);
   g_test_add_func ("/logs/more-nodes", test_more_nodes);
   return g_test_run ();
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The log of a member, at the line that decided what is told: for a run that was recorded, in the place of the code. */
+/* The log lines of a replay, with the one behind the current event selected. They take the place of the code. */
 
 #pragma once
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* Why the leader was lost, in a run that was recorded: the causes, the costliest open, each with its cases. */
+/* Why the leader was lost in the incident that is being replayed. */
 
 #pragma once
 

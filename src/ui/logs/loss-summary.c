@@ -2,19 +2,26 @@
 
 #include "loss-summary.h"
 
-#include "diagnosis/loss-report.h"
-#include "import/elector-cluster-log.h"
+#include "diagnosis/cluster-text.h"
+#include "diagnosis/incident-text.h"
+#include "diagnosis/text-report.h"
+#include "replay/elector-replay.h"
 
 char *
 elector_loss_summary_format_headline (ElectorRecording *recording)
 {
-  return elector_losses_format_headline (ELECTOR_CLUSTER_LOG (recording));
+  const ElectorIncident *incident = elector_replay_get_incident (ELECTOR_REPLAY (recording));
+
+  if (incident != NULL)
+    return elector_incident_format_title (incident);
+  return elector_cluster_report_format_answer (elector_replay_get_report (ELECTOR_REPLAY (recording)));
 }
 
 char *
 elector_loss_summary_format_answer (ElectorRecording *recording)
 {
-  g_autoptr (GPtrArray) groups = elector_losses_group (ELECTOR_CLUSTER_LOG (recording));
+  const ElectorIncident *incident = elector_replay_get_incident (ELECTOR_REPLAY (recording));
+  g_autofree char *label = incident != NULL ? elector_cause_finding_format_label (&incident->finding) : NULL;
 
-  return elector_losses_format_answer (groups);
+  return label != NULL ? g_strconcat (label, ".", NULL) : NULL;
 }

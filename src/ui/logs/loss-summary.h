@@ -6,8 +6,8 @@
 
 #include "run/elector-recording.h"
 
-/* Returns how often leadership was lost. The caller frees the string. */
+/* Returns what happened. The caller frees the string. */
 char *elector_loss_summary_format_headline (ElectorRecording *recording);
 
-/* Returns the worst outage and its cause, or NULL if leadership was never lost. The caller frees the string. */
+/* Returns the cause, or NULL if the recording is not of one incident. The caller frees the string. */
 char *elector_loss_summary_format_answer (ElectorRecording *recording);

@@ -1,0 +1,262 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "elector-logs-page.h"
+
+#include "diagnosis/text-report.h"
+#include "elector-report-view.h"
+#include "import-job.h"
+#include "replay/elector-replay.h"
+#include "ui/compat.h"
+#include "ui/elector-window.h"
+#include "ui/widgets/elector-wrap.h"
+#include "ui/widgets/helpers.h"
+
+#include <glib/gi18n.h>
+
+#define PROGRESS_INTERVAL_MS 100
+
+struct _ElectorLogsPage
+{
+  AdwBin parent_instance;
+
+  ElectorImportJob *job; /* that is running, or NULL */
+  guint progress_source;
+  GtkNativeDialog *chooser; /* the latest; GTK 4.18 crashes if one is freed before it has read its folder */
+
+  /* Template children */
+  GtkStack *stack;
+  GtkLabel *error;
+  GtkWidget *open_button;
+  GtkWidget *resume_button;
+  GtkProgressBar *progress;
+  GtkWidget *cancel_button;
+  ElectorReportView *report;
+};
+
+G_DEFINE_FINAL_TYPE (ElectorLogsPage, elector_logs_page, ADW_TYPE_BIN)
+
+static guint show_run_signal;
+
+/* --- States --- */
+
+/* The focus moves along only if the user is looking at this page. */
+static void
+show_state (ElectorLogsPage *self, const char *name, GtkWidget *focus)
+{
+  gtk_stack_set_visible_child_name (self->stack, name);
+  if (gtk_widget_get_child_visible (GTK_WIDGET (self)))
+    gtk_widget_grab_focus (focus);
+}
+
+static void
+show_start (ElectorLogsPage *self, const GError *error)
+{
+  elector_label_tell (self->error, error != NULL ? error->message : NULL);
+  gtk_widget_set_visible (self->resume_button, elector_report_view_get_diagnosis (self->report) != NULL);
+  show_state (self, "start", self->open_button);
+}
+
+static void
+stop_job (ElectorLogsPage *self)
+{
+  g_clear_handle_id (&self->progress_source, g_source_remove);
+  if (self->job != NULL)
+    elector_import_job_cancel (self->job);
+  g_clear_object (&self->job);
+}
+
+/* Cancels the import, if there is one, and returns to the last diagnosis. */
+static void
+resume_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  ElectorLogsPage *self = ELECTOR_LOGS_PAGE (widget);
+
+  stop_job (self);
+  if (elector_report_view_get_diagnosis (self->report) != NULL)
+    show_state (self, "report", GTK_WIDGET (self->report));
+  else
+    show_start (self, NULL);
+}
+
+/* Asks the user for logs, unless an import is running. */
+void
+elector_logs_page_ask (ElectorLogsPage *self)
+{
+  if (self->job == NULL)
+    show_start (self, NULL);
+}
+
+/* --- Importing --- */
+
+static gboolean
+update_progress (gpointer data)
+{
+  ElectorLogsPage *self = data;
+  gboolean is_reading = elector_import_job_is_reading (self->job);
+  double fraction = elector_import_job_get_fraction (self->job);
+
+  gtk_progress_bar_set_text (self->progress, is_reading ? _ ("Reading logs…") : _ ("Finding causes and workarounds…"));
+  if (is_reading && fraction >= 0)
+    gtk_progress_bar_set_fraction (self->progress, fraction);
+  else
+    gtk_progress_bar_pulse (self->progress);
+  return G_SOURCE_CONTINUE;
+}
+
+static void
+imported_cb (GObject *source, GAsyncResult *result, gpointer user_data)
+{
+  g_autoptr (GError) error = NULL;
+  g_autoptr (ElectorDiagnosis) diagnosis = elector_import_job_run_finish (ELECTOR_IMPORT_JOB (source), result, &error);
+  ElectorLogsPage *self = user_data;
+
+  /* The page cancels its job before it goes away, so it must not be touched then. */
+  if (g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CANCELLED))
+    return;
+  stop_job (self);
+  if (diagnosis == NULL)
+    {
+      show_start (self, error);
+      elector_compat_announce (GTK_ACCESSIBLE (self), error->message);
+      return;
+    }
+  elector_report_view_set_diagnosis (self->report, diagnosis);
+  show_state (self, "report", GTK_WIDGET (self->report));
+}
+
+/* Takes over the job. */
+static void
+start_job (ElectorLogsPage *self, ElectorImportJob *job)
+{
+  stop_job (self);
+  self->job = job;
+  self->progress_source = g_timeout_add (PROGRESS_INTERVAL_MS, update_progress, self);
+  update_progress (self);
+  show_state (self, "progress", self->cancel_button);
+  elector_import_job_run_async (job, imported_cb, self);
+}
+
+/* Diagnoses files, folders and archives together. */
+void
+elector_logs_page_open_files (ElectorLogsPage *self, GFile *const *files, guint n_files)
+{
+  start_job (self, elector_import_job_new_for_files (files, n_files));
+}
+
+void
+elector_logs_page_open_text (ElectorLogsPage *self, const char *text)
+{
+  start_job (self, elector_import_job_new_for_text (text));
+}
+
+static void
+chosen_cb (ElectorLogsPage *self, int response, GtkFileChooser *chooser)
+{
+  g_autoptr (GListModel) chosen = response == GTK_RESPONSE_ACCEPT ? gtk_file_chooser_get_files (chooser) : NULL;
+  g_autoptr (GPtrArray) files = g_ptr_array_new_with_free_func (g_object_unref);
+
+  for (guint i = 0; chosen != NULL && i < g_list_model_get_n_items (chosen); i++)
+    g_ptr_array_add (files, g_list_model_get_item (chosen, i));
+  if (files->len > 0)
+    elector_logs_page_open_files (self, (GFile **) files->pdata, files->len);
+}
+
+static void
+choose_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  ElectorLogsPage *self = ELECTOR_LOGS_PAGE (widget);
+  gboolean is_folder = g_str_equal (name, "logs.open-folder");
+
+  g_clear_object (&self->chooser);
+  self->chooser = GTK_NATIVE_DIALOG (gtk_file_chooser_native_new (
+      is_folder ? _ ("Open a Folder of Logs") : _ ("Open Logs"), GTK_WINDOW (gtk_widget_get_root (widget)),
+      is_folder ? GTK_FILE_CHOOSER_ACTION_SELECT_FOLDER : GTK_FILE_CHOOSER_ACTION_OPEN, NULL, NULL));
+  gtk_file_chooser_set_select_multiple (GTK_FILE_CHOOSER (self->chooser), TRUE);
+  gtk_native_dialog_set_modal (self->chooser, TRUE);
+  g_signal_connect_object (self->chooser, "response", G_CALLBACK (chosen_cb), self, G_CONNECT_SWAPPED);
+  gtk_native_dialog_show (self->chooser);
+}
+
+/* --- Using the result --- */
+
+static void
+copy_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  ElectorDiagnosis *diagnosis = elector_report_view_get_diagnosis (ELECTOR_LOGS_PAGE (widget)->report);
+  g_autofree char *text = NULL;
+
+  if (diagnosis == NULL)
+    return;
+  text = elector_diagnosis_format_text (diagnosis, ELECTOR_TEXT_MARKDOWN, FALSE);
+  gdk_clipboard_set_text (gtk_widget_get_clipboard (widget), text);
+  gtk_widget_activate_action (widget, "win.tell", "s", _ ("Report copied as Markdown"));
+}
+
+static void
+play_incident_cb (ElectorLogsPage *self, const ElectorIncident *incident)
+{
+  ElectorWindow *window = ELECTOR_WINDOW (gtk_widget_get_root (GTK_WIDGET (self)));
+  g_autoptr (GError) error = NULL;
+  g_autoptr (ElectorReplay) replay =
+      elector_replay_new_for_incident (elector_report_view_get_diagnosis (self->report), incident, &error);
+
+  if (replay != NULL)
+    elector_window_show_logs (window, ELECTOR_RECORDING (replay));
+  else
+    elector_window_complain (window, error);
+}
+
+static void
+show_run_cb (ElectorLogsPage *self, ElectorScenario *scenario, gint64 time, gboolean plays)
+{
+  g_signal_emit (self, show_run_signal, 0, scenario, time, plays);
+}
+
+/* --- The widget --- */
+
+static void
+elector_logs_page_dispose (GObject *object)
+{
+  ElectorLogsPage *self = ELECTOR_LOGS_PAGE (object);
+
+  stop_job (self);
+  g_clear_object (&self->chooser);
+  adw_bin_set_child (ADW_BIN (self), NULL); /* AdwBin must not find it unparented */
+  gtk_widget_dispose_template (GTK_WIDGET (self), ELECTOR_TYPE_LOGS_PAGE);
+  G_OBJECT_CLASS (elector_logs_page_parent_class)->dispose (object);
+}
+
+static void
+elector_logs_page_class_init (ElectorLogsPageClass *klass)
+{
+  GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
+
+  G_OBJECT_CLASS (klass)->dispose = elector_logs_page_dispose;
+  show_run_signal = g_signal_new ("show-run", ELECTOR_TYPE_LOGS_PAGE, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
+                                  G_TYPE_NONE, 3, ELECTOR_TYPE_SCENARIO, G_TYPE_INT64, G_TYPE_BOOLEAN);
+  gtk_widget_class_install_action (widget_class, "logs.open-files", NULL, choose_action);
+  gtk_widget_class_install_action (widget_class, "logs.open-folder", NULL, choose_action);
+  gtk_widget_class_install_action (widget_class, "logs.resume", NULL, resume_action);
+  gtk_widget_class_install_action (widget_class, "logs.copy", NULL, copy_action);
+  gtk_widget_class_add_binding_action (widget_class, GDK_KEY_c, GDK_CONTROL_MASK, "logs.copy", NULL);
+  gtk_widget_class_add_binding_action (widget_class, GDK_KEY_Escape, 0, "logs.resume", NULL);
+
+  g_type_ensure (ELECTOR_TYPE_REPORT_VIEW);
+  g_type_ensure (ELECTOR_TYPE_WRAP);
+  gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-logs-page.ui");
+  gtk_widget_class_bind_template_child (widget_class, ElectorLogsPage, stack);
+  gtk_widget_class_bind_template_child (widget_class, ElectorLogsPage, error);
+  gtk_widget_class_bind_template_child (widget_class, ElectorLogsPage, open_button);
+  gtk_widget_class_bind_template_child (widget_class, ElectorLogsPage, resume_button);
+  gtk_widget_class_bind_template_child (widget_class, ElectorLogsPage, progress);
+  gtk_widget_class_bind_template_child (widget_class, ElectorLogsPage, cancel_button);
+  gtk_widget_class_bind_template_child (widget_class, ElectorLogsPage, report);
+  gtk_widget_class_bind_template_callback (widget_class, play_incident_cb);
+  gtk_widget_class_bind_template_callback (widget_class, show_run_cb);
+}
+
+static void
+elector_logs_page_init (ElectorLogsPage *self)
+{
+  gtk_widget_init_template (GTK_WIDGET (self));
+}

@@ -1,0 +1,196 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "elector-topic-view.h"
+
+#include "diagnosis/incident-text.h"
+#include "quotes.h"
+#include "ui/widgets/elector-wrap.h"
+#include "ui/widgets/helpers.h"
+
+#include <glib/gi18n.h>
+
+/* Lines are cut after so many characters. */
+#define EVIDENCE_LENGTH_MAX 800
+#define CONTEXT_LENGTH_MAX 400
+
+#define NOTES_MAX 200
+#define TITLE_WIDTH_MIN 240
+
+struct _ElectorTopicView
+{
+  AdwBin parent_instance;
+
+  ElectorLogSet *logs;
+  GPtrArray *context; /* of ElectorFact; quoted when the user expands them */
+  GtkBox *box;
+};
+
+G_DEFINE_FINAL_TYPE (ElectorTopicView, elector_topic_view, ADW_TYPE_BIN)
+
+static void
+add_heading (ElectorTopicView *self, const char *text)
+{
+  gtk_box_append (self->box, elector_label_new (text, "topic-heading"));
+}
+
+/* Adds a paragraph, under a heading unless that is NULL. Takes over the text, and does nothing if it is NULL. */
+static void
+add_paragraph (ElectorTopicView *self, const char *heading, char *text)
+{
+  g_autofree char *owned = text;
+  GtkWidget *label;
+
+  if (owned == NULL)
+    return;
+  if (heading != NULL)
+    add_heading (self, heading);
+  label = elector_label_new (owned, NULL);
+  gtk_label_set_selectable (GTK_LABEL (label), TRUE);
+  gtk_widget_set_focusable (label, FALSE);
+  gtk_box_append (self->box, label);
+}
+
+static GtkWidget *
+add_button (GtkWidget *parent, const char *label, const char *action)
+{
+  GtkWidget *button = gtk_button_new_with_label (label);
+
+  gtk_actionable_set_detailed_action_name (GTK_ACTIONABLE (button), action);
+  gtk_widget_set_valign (button, GTK_ALIGN_CENTER);
+  gtk_widget_set_parent (button, parent);
+  return button;
+}
+
+static GtkWidget *
+add_row (ElectorTopicView *self)
+{
+  GtkWidget *row = g_object_new (ELECTOR_TYPE_WRAP, "spacing", 6, "line-spacing", 6, NULL);
+
+  gtk_box_append (self->box, row);
+  return row;
+}
+
+static void
+add_title (ElectorTopicView *self, const ElectorClusterReport *report, const ElectorTopic *topic)
+{
+  g_autofree char *title = elector_topic_format_title (topic, report);
+  g_autofree char *subtitle = elector_topic_format_subtitle (topic, report);
+  GtkWidget *row = add_row (self), *titles = gtk_box_new (GTK_ORIENTATION_VERTICAL, 2);
+
+  gtk_box_append (GTK_BOX (titles), elector_label_new (title, "title-4"));
+  if (subtitle != NULL)
+    gtk_box_append (GTK_BOX (titles), elector_label_new (subtitle, "dim-label"));
+  gtk_widget_set_hexpand (titles, TRUE);
+  gtk_widget_set_size_request (titles, TITLE_WIDTH_MIN, -1);
+  gtk_widget_set_parent (titles, row);
+  if (topic->kind == ELECTOR_TOPIC_INCIDENT && (report->cluster->stamp & ELECTOR_STAMP_TIME) != 0)
+    add_button (row, _ ("Play Incident"), "logs.play-incident");
+}
+
+static void
+add_workaround_buttons (ElectorTopicView *self, const ElectorWorkaround *workaround)
+{
+  GtkWidget *row = add_row (self);
+
+  add_button (row, _ ("Copy Settings"), "logs.copy-settings");
+  if (workaround->before.example != NULL)
+    add_button (row, _ ("Watch Current Settings"), "logs.watch-example(false)");
+  if (workaround->after.example != NULL)
+    add_button (row, _ ("Watch Workaround"), "logs.watch-example(true)");
+}
+
+static void
+add_advice (ElectorTopicView *self, const ElectorIncident *incident)
+{
+  add_paragraph (self, _ ("To find out"), elector_incident_format_next_step (incident));
+  add_paragraph (self, _ ("Fix"), elector_incident_format_fix (incident));
+  add_paragraph (self, _ ("Workaround"), elector_incident_format_workaround (incident));
+  if (incident->workaround != NULL)
+    add_workaround_buttons (self, incident->workaround);
+}
+
+static void
+add_notes (ElectorTopicView *self, ElectorDiagnosis *diagnosis, const ElectorClusterReport *report)
+{
+  g_auto (GStrv) notes = elector_topic_list_notes (diagnosis, report);
+  guint n = g_strv_length (notes);
+
+  for (guint i = 0; i < MIN (n, NOTES_MAX); i++)
+    add_paragraph (self, NULL, g_strdup (notes[i]));
+  if (n > NOTES_MAX)
+    add_paragraph (self, NULL, g_strdup (_ ("The copied report lists all notes.")));
+}
+
+static void
+expanded_cb (GtkExpander *expander, GParamSpec *pspec, ElectorTopicView *self)
+{
+  if (gtk_expander_get_child (expander) == NULL)
+    gtk_expander_set_child (expander, elector_quotes_new (self->logs, self->context, CONTEXT_LENGTH_MAX));
+}
+
+static void
+add_context (ElectorTopicView *self, guint n_all)
+{
+  guint n = self->context->len;
+  g_autofree char *label = n < n_all ? g_strdup_printf (_ ("Related lines (%u of %u)"), n, n_all)
+                                     : g_strdup_printf (_ ("Related lines (%u)"), n);
+  GtkWidget *expander = gtk_expander_new (label);
+
+  g_signal_connect_object (expander, "notify::expanded", G_CALLBACK (expanded_cb), self, G_CONNECT_DEFAULT);
+  gtk_box_append (self->box, expander);
+}
+
+/* Shows nothing if topic is NULL. */
+void
+elector_topic_view_show (ElectorTopicView *self, ElectorDiagnosis *diagnosis, const ElectorClusterReport *report,
+                         const ElectorTopic *topic)
+{
+  g_autoptr (GPtrArray) evidence = NULL;
+  guint n_related;
+
+  self->box = GTK_BOX (gtk_box_new (GTK_ORIENTATION_VERTICAL, 6));
+  adw_bin_set_child (ADW_BIN (self), GTK_WIDGET (self->box));
+  g_clear_pointer (&self->context, g_ptr_array_unref);
+  g_clear_object (&self->logs);
+  if (topic == NULL)
+    return;
+  self->logs = g_object_ref (elector_diagnosis_get_logs (diagnosis));
+  add_title (self, report, topic);
+  if (topic->kind == ELECTOR_TOPIC_INCIDENT)
+    {
+      add_paragraph (self, NULL, elector_incident_format_cause (topic->subject));
+      add_paragraph (self, NULL, elector_incident_format_underlying (topic->subject));
+    }
+  else if (topic->kind == ELECTOR_TOPIC_NOTES)
+    add_notes (self, diagnosis, report);
+  evidence = elector_topic_list_evidence (topic, report);
+  if (evidence->len > 0)
+    gtk_box_append (self->box, elector_quotes_new (self->logs, evidence, EVIDENCE_LENGTH_MAX));
+  if (topic->kind == ELECTOR_TOPIC_INCIDENT)
+    add_advice (self, topic->subject);
+  self->context = elector_topic_list_context (topic, report, &n_related);
+  if (n_related > 1)
+    add_context (self, n_related);
+}
+
+static void
+elector_topic_view_finalize (GObject *object)
+{
+  ElectorTopicView *self = ELECTOR_TOPIC_VIEW (object);
+
+  g_clear_pointer (&self->context, g_ptr_array_unref);
+  g_clear_object (&self->logs);
+  G_OBJECT_CLASS (elector_topic_view_parent_class)->finalize (object);
+}
+
+static void
+elector_topic_view_class_init (ElectorTopicViewClass *klass)
+{
+  G_OBJECT_CLASS (klass)->finalize = elector_topic_view_finalize;
+  gtk_widget_class_set_css_name (GTK_WIDGET_CLASS (klass), "topicview");
+}
+
+static void
+elector_topic_view_init (ElectorTopicView *self)
+{
+}

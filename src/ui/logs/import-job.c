@@ -1,0 +1,167 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "import-job.h"
+
+#include <glib/gi18n.h>
+#include <string.h>
+
+#define PROGRESS_STEPS 1000
+
+struct _ElectorImportJob
+{
+  GObject parent_instance;
+
+  GArray *inputs; /* of ElectorLogInput, whose members it owns */
+  GCancellable *cancellable;
+  int progress;   /* atomic; of PROGRESS_STEPS, or negative if unknown */
+  int is_reading; /* atomic */
+};
+
+G_DEFINE_FINAL_TYPE (ElectorImportJob, elector_import_job, G_TYPE_OBJECT)
+
+static void
+clear_input (gpointer data)
+{
+  ElectorLogInput *input = data;
+
+  g_free ((char *) input->name);
+  g_clear_object (&input->file);
+  g_clear_object (&input->stream);
+}
+
+static void
+elector_import_job_finalize (GObject *object)
+{
+  ElectorImportJob *self = ELECTOR_IMPORT_JOB (object);
+
+  g_array_unref (self->inputs);
+  g_object_unref (self->cancellable);
+  G_OBJECT_CLASS (elector_import_job_parent_class)->finalize (object);
+}
+
+static void
+elector_import_job_class_init (ElectorImportJobClass *klass)
+{
+  G_OBJECT_CLASS (klass)->finalize = elector_import_job_finalize;
+}
+
+static void
+elector_import_job_init (ElectorImportJob *self)
+{
+  self->inputs = g_array_new (FALSE, FALSE, sizeof (ElectorLogInput));
+  g_array_set_clear_func (self->inputs, clear_input);
+  self->cancellable = g_cancellable_new ();
+  self->progress = -1;
+  self->is_reading = TRUE;
+}
+
+/* Returns the innermost folder that contains all files, or NULL. */
+static GFile *
+find_common_folder (GFile *const *files, guint n_files)
+{
+  GFile *folder = g_file_get_parent (files[0]);
+
+  for (guint i = 1; i < n_files; i++)
+    while (folder != NULL && !g_file_has_prefix (files[i], folder))
+      {
+        g_autoptr (GFile) child = folder;
+
+        folder = g_file_get_parent (child);
+      }
+  return folder;
+}
+
+/* The files are named relative to their common folder, which keeps quotes short and private paths out of a ticket. */
+ElectorImportJob *
+elector_import_job_new_for_files (GFile *const *files, guint n_files)
+{
+  ElectorImportJob *self = g_object_new (ELECTOR_TYPE_IMPORT_JOB, NULL);
+  g_autoptr (GFile) folder = n_files > 0 ? find_common_folder (files, n_files) : NULL;
+
+  for (guint i = 0; i < n_files; i++)
+    {
+      g_autofree char *path = folder != NULL ? g_file_get_relative_path (folder, files[i]) : NULL;
+      ElectorLogInput input = {
+        .name = path != NULL ? g_filename_display_name (path) : g_file_get_parse_name (files[i]),
+        .file = g_object_ref (files[i]),
+      };
+
+      g_array_append_val (self->inputs, input);
+    }
+  return self;
+}
+
+ElectorImportJob *
+elector_import_job_new_for_text (const char *text)
+{
+  ElectorImportJob *self = g_object_new (ELECTOR_TYPE_IMPORT_JOB, NULL);
+  ElectorLogInput input = {
+    .name = g_strdup (_ ("pasted text")),
+    .stream = g_memory_input_stream_new_from_data (g_strdup (text), (gssize) strlen (text), g_free),
+  };
+
+  g_array_append_val (self->inputs, input);
+  return self;
+}
+
+static void
+note_progress (double fraction, gpointer data)
+{
+  ElectorImportJob *self = data;
+
+  g_atomic_int_set (&self->progress, (int) (fraction * PROGRESS_STEPS));
+}
+
+static void
+run_in_thread (GTask *task, gpointer source, gpointer data, GCancellable *cancellable)
+{
+  ElectorImportJob *self = source;
+  const ElectorImportOptions options = { .progress = note_progress, .progress_data = self };
+  GError *error = NULL;
+  g_autoptr (ElectorLogSet) logs = elector_log_set_new (&g_array_index (self->inputs, ElectorLogInput, 0),
+                                                        self->inputs->len, &options, cancellable, &error);
+  ElectorDiagnosis *diagnosis;
+
+  g_atomic_int_set (&self->is_reading, FALSE);
+  diagnosis = logs != NULL ? elector_diagnosis_new (logs, cancellable, &error) : NULL;
+  if (diagnosis != NULL)
+    g_task_return_pointer (task, diagnosis, g_object_unref);
+  else
+    g_task_return_error (task, error);
+}
+
+/* A job runs once. */
+void
+elector_import_job_run_async (ElectorImportJob *self, GAsyncReadyCallback callback, gpointer user_data)
+{
+  g_autoptr (GTask) task = g_task_new (self, self->cancellable, callback, user_data);
+
+  g_task_run_in_thread (task, run_in_thread);
+}
+
+/* Fails with G_IO_ERROR_CANCELLED if the job was cancelled, even after its work was done. */
+ElectorDiagnosis *
+elector_import_job_run_finish (ElectorImportJob *self, GAsyncResult *result, GError **error)
+{
+  return g_task_propagate_pointer (G_TASK (result), error);
+}
+
+void
+elector_import_job_cancel (ElectorImportJob *self)
+{
+  g_cancellable_cancel (self->cancellable);
+}
+
+/* Returns FALSE once the logs have been read, and the diagnosis has begun. */
+gboolean
+elector_import_job_is_reading (ElectorImportJob *self)
+{
+  return g_atomic_int_get (&self->is_reading);
+}
+
+/* Returns how much of the input has been read, from 0 to 1; or a negative number if that is unknown. */
+double
+elector_import_job_get_fraction (ElectorImportJob *self)
+{
+  return (double) g_atomic_int_get (&self->progress) / PROGRESS_STEPS;
+}
