@@ -219,12 +219,11 @@ static void
 update_status (ElectorCodeView *self)
 {
   const ElectorRecord *step = get_step (self);
+  int line = step != NULL ? find_step_line (self) : -1; /* The steps of a log replay have no line in the C source. */
   g_autofree char *title = NULL, *text = NULL, *code = NULL;
 
-  if (step != NULL)
+  if (line >= 0)
     {
-      int line = find_step_line (self);
-
       /* Translators: the number of a line, and that of a node */
       title = g_strdup_printf (_("Line %d · node %u ran it"), line + 1, step->node);
       code = get_source (get_listing (self), line);
