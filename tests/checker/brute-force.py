@@ -279,7 +279,8 @@ class System:
 
     def wait(self, node, pause):
         waited = 0
-        if self.longest and node.is_up and node.values[self.algorithm.attributes.index('state')] != 'LEADER':
+        is_watched = self.longest and not self.bounds['eventually']
+        if is_watched and node.is_up and node.values[self.algorithm.attributes.index('state')] != 'LEADER':
             waited = min(node.waited + pause, self.longest + 1)
         return node._replace(timers=frozenset((name, left - pause) for name, left in node.timers), waited=waited)
 
