@@ -3,6 +3,7 @@
 #include "cli/cli.h"
 
 #include "base/error.h"
+#include "base/memory.h"
 #include "protocols/registry.h"
 
 #include <glib-unix.h>
@@ -212,6 +213,8 @@ parse_search (Options *options, ElectorSearch *search, GError **error)
     search->max_cuts = 0;
   if (options->memory != 0)
     search->max_memory = (guint64) options->memory << 20;
+  /* Half of the address space is left for threads and for memory that the search does not count. */
+  search->max_memory = MIN (search->max_memory, elector_memory_get_limit () / 2);
   search->n_threads = MIN ((guint) options->threads, g_get_num_processors ());
   return TRUE;
 }
