@@ -13,6 +13,7 @@
 #include "ui/widgets/helpers.h"
 #include "ui-fixture.h"
 
+#include <glib/gstdio.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -241,8 +242,29 @@ test_systems (void)
   g_assert_cmpfloat (fabs (seconds[0] - 1.2), <=, 0.3);
   g_assert_cmpfloat (fabs (seconds[1] - 16.6), <=, 1.5);
   g_assert_cmpfloat (fabs (seconds[2] - 3.1), <=, 0.3);
-  g_assert_cmpfloat (fabs (seconds[3] - 10), <=, 1.5);
+  g_assert_cmpfloat (fabs (seconds[3] - 9.3), <=, 0.3); /* as measured with MongoDB 8.3 */
   ui_fixture_close (GTK_WINDOW (window));
+}
+
+/* Without any scenario file the page is shown all the same, and says what is missing. */
+static void
+test_missing_scenarios (void)
+{
+  g_autofree char *datadir = g_strdup (g_getenv ("ELECTOR_DATADIR"));
+  g_autofree char *empty = g_dir_make_tmp ("elector-learn-XXXXXX", NULL);
+  ElectorWindow *window;
+  GtkWidget *page;
+  GtkWidget *system;
+
+  g_setenv ("ELECTOR_DATADIR", empty, TRUE);
+  page = open_page (&window);
+  ui_fixture_wait_frame (page);
+  system = ui_fixture_find (page, ELECTOR_TYPE_OUTAGE);
+  g_assert_cmpstr (gtk_label_get_text (ui_fixture_get_child (system, "value")), ==, "Not available");
+  g_assert_nonnull (strstr (gtk_label_get_text (ui_fixture_get_child (system, "settings")), "etcd"));
+  ui_fixture_close (GTK_WINDOW (window));
+  g_setenv ("ELECTOR_DATADIR", datadir, TRUE);
+  g_assert_cmpint (g_rmdir (empty), ==, 0);
 }
 
 /* The window closes while a line of code is selected. */
@@ -267,6 +289,7 @@ main (int argc, char **argv)
   g_test_add_func ("/learn/card", test_card);
   g_test_add_func ("/learn/reasons", test_reasons);
   g_test_add_func ("/learn/systems", test_systems);
+  g_test_add_func ("/learn/missing-scenarios", test_missing_scenarios);
   g_test_add_func ("/learn/close", test_close);
   return g_test_run ();
 }

@@ -2,6 +2,7 @@
 
 #include "elector-learn-page.h"
 
+#include "protocols/bully.h"
 #include "run/elector-library.h"
 #include "ui/stage/elector-stage.h"
 #include "ui/widgets/elector-wrap.h"
@@ -108,7 +109,8 @@ static void
 make_cluster (ElectorLearnPage *self)
 {
   g_autoptr (ElectorScenario) story = elector_library_load ("leader-crash", NULL);
-  g_autoptr (ElectorScenario) scenario = elector_scenario_new_resized (story, 5);
+  g_autoptr (ElectorScenario) scenario = story != NULL ? elector_scenario_new_resized (story, 5)
+                                                       : elector_scenario_new_standard (&elector_bully, 5, 1);
 
   self->simulation = elector_simulation_new (scenario);
   g_object_set (self->simulation, "pace", 1.0, NULL);
@@ -168,6 +170,7 @@ update_start (ElectorLearnPage *self)
 
       adw_button_content_set_label (self->start_content, n_done > 0 ? text : _("Start the first lesson"));
       gtk_actionable_set_action_target (self->start, "s", next->id);
+      gtk_actionable_set_action_name (self->start, "win.start-lesson");
     }
 }
 
