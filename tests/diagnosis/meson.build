@@ -1,6 +1,6 @@
 test('replay',
   executable('test-replay', 'test-replay.c',
-    dependencies: [replay_dep, session_dep, fixture_dep],
+    dependencies: [replay_dep, export_dep, session_dep, fixture_dep],
     link_with: run_fixture_lib,
   ),
   env: run_env,

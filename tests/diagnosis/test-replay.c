@@ -4,6 +4,7 @@
 
 #include "run-fixture.h"
 
+#include "export/export.h"
 #include "protocols/raft.h"
 #include "replay/elector-replay.h"
 #include "trace/beats.h"
@@ -381,6 +382,36 @@ test_set_back (void)
   logs_clear (&logs);
 }
 
+/* A member's name is text in every export, whatever it contains. */
+static void
+test_names (void)
+{
+  static const ElectorExportFormat formats[] = { ELECTOR_EXPORT_MERMAID, ELECTOR_EXPORT_PLANTUML, ELECTOR_EXPORT_CSV };
+  const char *texts[] = { "{\"ts\":\"2026-12-17T06:21:41.000Z\",\"msg\":\"starting an etcd server\","
+                          "\"etcd-version\":\"3.4.23\",\"name\":\"=1+1<b>x\"}\n"
+                          "{\"ts\":\"2026-12-17T06:21:42.000Z\",\"msg\":\"aa became candidate at term 2\"}\n"
+                          "{\"ts\":\"2026-12-17T06:21:43.000Z\",\"msg\":\"aa became leader at term 2\"}\n" };
+  g_autoptr (ElectorReplay) replay = NULL;
+  g_autoptr (ElectorRun) run = NULL;
+  Logs logs;
+
+  logs_write (&logs, texts, 1);
+  replay = logs_read (&logs, NULL);
+  run = elector_run_new_recorded (ELECTOR_RECORDING (replay));
+  for (guint i = 0; i < G_N_ELEMENTS (formats); i++)
+    {
+      gboolean is_csv = formats[i] == ELECTOR_EXPORT_CSV;
+      ElectorExport export = { .run = run, .trace = get_trace (replay), .format = formats[i], .until = 3 * ELECTOR_SEC,
+                               .subject = is_csv ? ELECTOR_EXPORT_LOG : ELECTOR_EXPORT_SEQUENCE };
+      g_autoptr (GBytes) bytes = elector_export_make (&export, NULL);
+      g_autofree char *text = g_strndup (g_bytes_get_data (bytes, NULL), g_bytes_get_size (bytes));
+
+      g_assert_nonnull (strstr (text, "1+1"));
+      g_assert_false (g_regex_match_simple (is_csv ? ",\"?=" : "(?<!~)<b>", text, 0, 0));
+    }
+  logs_clear (&logs);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -390,5 +421,6 @@ main (int argc, char **argv)
   g_test_add_func ("/replay/incident", test_incident);
   g_test_add_func ("/replay/early-answer", test_early_answer);
   g_test_add_func ("/replay/set-back", test_set_back);
+  g_test_add_func ("/replay/names", test_names);
   return g_test_run ();
 }
