@@ -44,8 +44,6 @@ void
 elector_files_clear (ElectorFiles *self)
 {
   self->closed = TRUE;
-  g_clear_handle_id (&self->reading, g_source_remove);
-  g_clear_weak_pointer (&self->reads_logs);
   g_clear_object (&self->document);
   g_clear_object (&self->recent);
   g_clear_object (&self->lost);

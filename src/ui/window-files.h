@@ -17,8 +17,6 @@ struct _ElectorFiles
   GMenu *recent;
   char *folder;    /* where unsaved runs survive */
   GFile *lost;     /* what is offered, or NULL */
-  guint reading;        /* a source, until logs have been read for so long that one waits */
-  AdwToast *reads_logs; /* weak */
   GQueue later; /* of GFile: dropped together with one that was opened */
   gboolean closed;
 };
