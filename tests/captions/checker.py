@@ -324,7 +324,7 @@ class Assertions:
         return bool(indexes) and self.majority(self._holders((indexes[0], self._node.log[indexes[0] - 1])))
 
     def unreplicated(self, _value):
-        return self.minority(self._holders(self._node.last_entry()))
+        return self.minority(self._holders((len(self._node.log), self._node.log[-1])))
 
     def discards_entries(self, _value):
         old = self._before.log

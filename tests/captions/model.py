@@ -35,8 +35,8 @@ class Node:
         self.leader = 0
         self.term = 0
         self.votes = collections.defaultdict(list)  # by term
-        self.log = ()  # the term of each entry
-        self.stored = set()  # (index, term) of each entry that it has ever had
+        self.log = ()  # (term, author) of each entry; with a bug option, a term can have two authors
+        self.stored = set()  # (index, entry) of each entry that it has ever had
         self.committed = set()
         self.timers = {}  # the position at which each running timer was started
         self.expired = set()
@@ -52,7 +52,7 @@ class Node:
         return self.condition == 'up' and self.role == 'leader'
 
     def last_entry(self):
-        return len(self.log), self.log[-1] if self.log else 0
+        return len(self.log), self.log[-1][0] if self.log else 0
 
     def messages(self, kind, message, since=0):
         return [record for position, record in self.inbox
@@ -65,7 +65,7 @@ class Cluster:
         self.size = run['nodes']
         self.nodes = {i: Node(i) for i in range(1, self.size + 1)}
         self.winners = collections.defaultdict(set)  # by term
-        self.logs = {}  # each log that a leader has made, by its last entry
+        self.logs = {}  # each log that a leader has made, by its length, its last term and its author
         self.requests = collections.defaultdict(list)  # the logs that went with (sender, receiver, type, term)
         self.accepted = set()
         self.lost = set()
@@ -154,12 +154,12 @@ class Cluster:
     on_drop = on_deliver
 
     def on_log(self, node, record, _position):
-        """A leader appends to its log; any other node takes over a log that a leader has made."""
+        """A leader appends to its log; any other node takes over a log that the sender has made."""
         last = record['log_length'], record['log_term']
         if node.role == 'leader':
-            node.log = self.logs[last] = node.log + (record['log_term'],)
+            node.log = self.logs[last, node.number] = node.log + ((record['log_term'], node.number),)
         else:
-            node.log = self.logs[last] if last[0] else ()
+            node.log = self.logs[last, self.event[0]['peer']]
         node.stored.update(enumerate(node.log, 1))
 
     def on_commit(self, node, record, _position):
