@@ -263,11 +263,65 @@ elector_cluster_report_list_missing (const ElectorClusterReport *self)
   return g_strv_builder_end (list);
 }
 
+/* Returns the recommended timeouts that cover all incidents if several differ, or else NULL. */
+static char *
+format_longest_workaround (const ElectorClusterReport *self)
+{
+  const ElectorWorkaround *longest = NULL;
+  g_autofree char *settings = NULL;
+  gboolean differ = FALSE;
+
+  for (guint i = 0; i < self->incidents->len; i++)
+    {
+      const ElectorWorkaround *workaround = elector_cluster_report_get_incident (self, i)->workaround;
+
+      if (workaround == NULL || workaround->fault == ELECTOR_MODEL_FOLLOWER_CUT_OFF)
+        continue;
+      differ =
+          differ
+          || (longest != NULL
+              && !g_strv_equal ((const char *const *) longest->settings, (const char *const *) workaround->settings));
+      if (longest == NULL || workaround->failover_after > longest->failover_after)
+        longest = workaround;
+    }
+  if (!differ)
+    return NULL;
+  settings = g_strjoinv (" ", longest->settings);
+  return g_strdup_printf (_ ("Each workaround below suits one incident. The most tolerant of them is %s, but it also "
+                             "slows failover most, so try the fixes first."),
+                          settings);
+}
+
+/* Says which id belongs to each named member if others appear by their id alone. */
+static void
+add_ids (const ElectorClusterReport *self, GStrvBuilder *list)
+{
+  g_autoptr (GString) pairs = g_string_new (NULL);
+  gboolean has_bare_id = FALSE;
+
+  for (guint i = 1; i <= self->cluster->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (self->cluster, i);
+
+      if (g_strcmp0 (member->id, member->name) == 0)
+        has_bare_id = TRUE;
+      else if (member->id != NULL)
+        g_string_append_printf (pairs, "%s%s = %s", pairs->len > 0 ? ", " : "", member->name, member->id);
+    }
+  if (has_bare_id && pairs->len > 0)
+    {
+      g_autofree char *sentence = g_strdup_printf (_ ("In the logs, %s."), pairs->str);
+
+      g_strv_builder_add (list, sentence);
+    }
+}
+
 /* Lists what a reader must know to trust the result, a sentence each. Shifted clocks come first. */
 char **
 elector_cluster_report_list_caveats (const ElectorClusterReport *self)
 {
   g_autoptr (GStrvBuilder) list = g_strv_builder_new ();
+  g_autofree char *longest = format_longest_workaround (self);
 
   for (guint i = 1; i <= self->cluster->members->len; i++)
     {
@@ -282,5 +336,8 @@ elector_cluster_report_list_caveats (const ElectorClusterReport *self)
   if (!self->leadership->is_known_throughout && self->incidents->len > 0
       && elector_cluster_report_get_incident (self, 0)->vacancy->after != NULL)
     g_strv_builder_add (list, _ ("These logs do not show who led at all times."));
+  add_ids (self, list);
+  if (longest != NULL)
+    g_strv_builder_add (list, longest);
   return g_strv_builder_end (list);
 }

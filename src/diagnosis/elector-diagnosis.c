@@ -124,7 +124,8 @@ link_to_lower_layer (ElectorDiagnosis *self, ElectorIncident *incident)
       incident->underlying = underlying;
 
       /* The first request after the stall may have to wait for the next retry. */
-      if (underlying.stall != NULL && incident->finding.fault_length == 0)
+      if (underlying.stall != NULL
+          && (incident->finding.fault_length == 0 || elector_fact_get_duration (underlying.stall) > to - from))
         incident->finding.fault_length = elector_fact_get_duration (underlying.stall) + vacancy->timers->heartbeat;
       return;
     }

@@ -36,9 +36,12 @@ static const char *const symptoms[] = {
                                   "leadership. A running leader would have stepped down sooner."),
   [ELECTOR_SYMPTOM_ALL_AT_ONCE] =
       N_ ("All members timed out in the same instant, so they were probably suspended together."),
-  [ELECTOR_SYMPTOM_LOCK_OVERDUE] =
-      N_ ("{leader} gave up the lock only {measure} after its successor had acquired it. A "
-          "running holder gives it up before it expires."),
+  [ELECTOR_SYMPTOM_LOCK_OVERDUE] = N_ ("{leader} did not give up the lock until {measure} after its successor had "
+                                       "acquired it. A running holder gives it up before it expires."),
+  [ELECTOR_SYMPTOM_STORE_DOWN] = N_ ("{leader} could not renew its lock. Requests from other members failed too, which "
+                                     "points to the store."),
+  [ELECTOR_SYMPTOM_HOLDER_CUT_OFF] = N_ ("{leader} could not renew its lock. No other member logged a failed request, "
+                                         "which points to the network or the host of {leader}."),
   [ELECTOR_SYMPTOM_LOCK_TAKEN] =
       N_ ("{leader} found that another member had taken the lock, although none of its requests "
           "had failed."),
@@ -189,11 +192,29 @@ elector_incident_format_title (const ElectorIncident *self)
   return g_string_free (text, FALSE);
 }
 
+/* Many programs exit when they lose their lock. Returns a sentence if this one started again right afterwards. */
+static char *
+format_restart (const ElectorIncident *self)
+{
+  const ElectorFact *step_down = self->vacancy->before != NULL ? self->vacancy->before->step_down : NULL;
+
+  if (get_cluster (self)->system->election != ELECTOR_ELECTION_LOCK || step_down == NULL
+      || step_down->kind != ELECTOR_FACT_LOST || self->vacancy->signal != NULL
+      || elector_member_find_first (elector_cluster_get_member (get_cluster (self), step_down->member),
+                                    ELECTOR_FACT_BIT (START), step_down->time,
+                                    step_down->time + 2 * self->vacancy->timers->timeout)
+             == NULL)
+    return NULL;
+  return g_strdup (_ ("Its process then restarted, which is how such programs give up leadership."));
+}
+
 /* Returns the sentences that explain the cause. The cause's name and confidence are not part of them. */
 char *
 elector_incident_format_cause (const ElectorIncident *self)
 {
-  g_autofree char *sentence = elector_fill_in (_ (symptoms[self->finding.symptom]), append_placeholder, self);
+  g_autofree char *symptom = elector_fill_in (_ (symptoms[self->finding.symptom]), append_placeholder, self);
+  g_autofree char *restart = format_restart (self);
+  g_autofree char *sentence = g_strjoin (" ", symptom, restart, NULL);
   g_autoptr (GString) candidates = g_string_new (NULL);
 
   for (guint i = 0; i < ELECTOR_N_ROOT_CAUSES; i++)
@@ -206,21 +227,33 @@ elector_incident_format_cause (const ElectorIncident *self)
   return g_strdup_printf (_ ("%s Candidates: %s."), sentence, candidates->str);
 }
 
+/* Returns the member of the lower layer whose disk stalled: "etcd on cp1", or "etcd" if it has no other name. */
+static char *
+format_stalled_member (const ElectorUnderlyingCause *underlying)
+{
+  const ElectorCluster *cluster = underlying->report->cluster;
+  const char *name = elector_cluster_get_member (cluster, underlying->stall->member)->name;
+
+  if (g_ascii_strcasecmp (name, cluster->product->name) == 0)
+    return g_strdup (name);
+  /* Translators: a program and a host, as in "etcd on cp1" */
+  return g_strdup_printf (_ ("%s on %s"), cluster->product->name, name);
+}
+
 /* Returns what happened in a lower layer at the same time, or NULL. */
 char *
 elector_incident_format_underlying (const ElectorIncident *self)
 {
   const ElectorUnderlyingCause *underlying = &self->underlying;
-  g_autofree char *detail = NULL;
+  g_autofree char *detail = NULL, *member = NULL;
 
   if (underlying->report == NULL)
     return NULL;
   if (underlying->stall != NULL)
     {
       detail = elector_format_elapsed (elector_fact_get_duration (underlying->stall));
-      return g_strdup_printf (
-          _ ("At that time, %s on %s stalled on its disk for %s."), underlying->report->cluster->product->name,
-          elector_cluster_get_member (underlying->report->cluster, underlying->stall->member)->name, detail);
+      member = format_stalled_member (underlying);
+      return g_strdup_printf (_ ("At that time, %s stalled on its disk for %s."), member, detail);
     }
   detail = elector_incident_format_cause (underlying->incident);
   return g_strdup_printf (_ ("At that time, %s had no leader itself. %s"), underlying->report->cluster->product->name,
@@ -268,11 +301,17 @@ elector_incident_format_fix (const ElectorIncident *self)
   const char *fix = fixes[self->finding.cause];
 
   if (underlying->stall != NULL)
-    return g_strdup_printf (_ ("Move the data directory of %s on %s to a faster or dedicated disk."),
-                            underlying->report->cluster->product->name,
-                            elector_cluster_get_member (underlying->report->cluster, underlying->stall->member)->name);
+    {
+      g_autofree char *member = format_stalled_member (underlying);
+
+      return g_strdup_printf (_ ("Move the data directory of %s to a faster or dedicated disk."), member);
+    }
   if (underlying->incident != NULL && fixes[underlying->incident->finding.cause] != NULL)
     return elector_fill_in (_ (fixes[underlying->incident->finding.cause]), append_placeholder, underlying->incident);
+  if (self->finding.symptom == ELECTOR_SYMPTOM_STORE_DOWN)
+    return g_strdup (_ ("Check the store that holds the lock, and what it depends on, at that time."));
+  if (self->finding.symptom == ELECTOR_SYMPTOM_HOLDER_CUT_OFF)
+    fix = N_ ("Check the network from {leader} to the store, and the load on its host.");
   return fix != NULL ? elector_fill_in (_ (fix), append_placeholder, self) : NULL;
 }
 
@@ -297,6 +336,7 @@ char *
 elector_incident_format_workaround (const ElectorIncident *self)
 {
   const ElectorWorkaround *workaround = self->workaround;
+  g_autofree char *current = elector_format_elapsed (self->vacancy->timers->timeout);
   g_autofree char *settings = NULL, *fault = NULL, *before = NULL, *after = NULL;
   guint n_runs, n_kept;
   GString *text;
@@ -314,8 +354,8 @@ elector_incident_format_workaround (const ElectorIncident *self)
   if (workaround->assumes_defaults)
     g_string_append_printf (text,
                             _ ("Set %s on all members. In %u simulated runs with %s, the leader survived every time, "
-                               "against %u times with the presumed current settings."),
-                            settings, n_runs, fault, n_kept);
+                               "against %u times with a timeout of %s, which the logs do not confirm."),
+                            settings, n_runs, fault, n_kept, current);
   else
     g_string_append_printf (text,
                             _ ("Set %s on all members. In %u simulated runs with %s, the leader survived every time, "

@@ -572,12 +572,40 @@ find_lock_stall (const ElectorCase *loss, ElectorCauseFinding *finding)
   return TRUE;
 }
 
+/* Tells from the other members' logs whether the store or the holder's path to it failed. Also returns their last
+ * failed request, or NULL. */
+static ElectorSymptom
+compare_other_members (const ElectorCase *loss, gint64 began, const ElectorFact **last_failure)
+{
+  const ElectorVacancy *vacancy = loss->vacancy;
+  gint64 to = vacancy->after != NULL ? vacancy->horizon : vacancy->detected + loss->timeout;
+
+  *last_failure = NULL;
+  for (guint i = 1; i <= loss->cluster->members->len; i++)
+    {
+      const ElectorFact *failure = elector_member_find_last (elector_cluster_get_member (loss->cluster, i),
+                                                             ELECTOR_FACT_BIT (RENEWAL_FAILED), began, to);
+
+      if (i != loss->leader_number && failure != NULL && !elector_fact_has (failure, ELECTOR_FACT_IS_TAKEN)
+          && (*last_failure == NULL || failure->time > (*last_failure)->time))
+        *last_failure = failure;
+    }
+  if (*last_failure != NULL)
+    return ELECTOR_SYMPTOM_STORE_DOWN;
+  if (vacancy->after != NULL && vacancy->after->leader != loss->leader_number && vacancy->is_timed
+      && elector_member_covers (elector_cluster_get_member (loss->cluster, vacancy->after->leader), began, to))
+    return ELECTOR_SYMPTOM_HOLDER_CUT_OFF;
+  return ELECTOR_SYMPTOM_RENEWALS_FAILED;
+}
+
 static gboolean
 find_store_outage (const ElectorCase *loss, ElectorCauseFinding *finding)
 {
   const ElectorVacancy *vacancy = loss->vacancy;
   gint64 gave_up = loss->step_down != NULL ? MIN (loss->step_down->time, vacancy->horizon) : vacancy->horizon;
-  const ElectorFact *failure = find_failed_renewal (loss, FALSE, gave_up + loss->slack);
+  const ElectorFact *failure = find_failed_renewal (loss, FALSE, gave_up + loss->slack), *other;
+  ElectorSymptom symptom;
+  gint64 began;
 
   /* A holder that was frozen gives up with the same words, but logs no failed request before. That can only be told
    * apart if the log goes back far enough. */
@@ -589,13 +617,17 @@ find_store_outage (const ElectorCase *loss, ElectorCauseFinding *finding)
       || (steps_down_by (loss, ELECTOR_FACT_START) && loss->step_down->time - failure->time < loss->slack))
     return FALSE;
 
-  /* The store answered again by the time that anyone acquired the lock. */
-  if (vacancy->end != ELECTOR_UNKNOWN_TIME && vacancy->is_timed)
-    finding->fault_length = vacancy->end - MIN (failure->time, gave_up - vacancy->timers->deadline);
-  conclude (finding, ELECTOR_SYMPTOM_RENEWALS_FAILED,
-            steps_down_by (loss, ELECTOR_FACT_LOST) ? ELECTOR_CONFIDENCE_CERTAIN : ELECTOR_CONFIDENCE_LIKELY, 0,
-            failure);
+  began = MIN (failure->time, gave_up - vacancy->timers->deadline);
+  symptom = compare_other_members (loss, began, &other);
+
+  /* The outage ended before the next request after the last failed one timed out, and before anyone got the lock. */
+  if (other != NULL && vacancy->end != ELECTOR_UNKNOWN_TIME && vacancy->is_timed)
+    finding->fault_length = MIN (MAX (other->time, gave_up) + vacancy->timers->deadline, vacancy->end) - began;
+  conclude (finding, symptom,
+            steps_down_by (loss, ELECTOR_FACT_LOST) ? ELECTOR_CONFIDENCE_CERTAIN : ELECTOR_CONFIDENCE_LIKELY,
+            symptom == ELECTOR_SYMPTOM_HOLDER_CUT_OFF ? loss->leader_number : 0, failure);
   add_evidence (finding, loss->step_down);
+  add_evidence (finding, other);
   return TRUE;
 }
 
@@ -650,11 +682,23 @@ leave_open (const ElectorCase *loss, ElectorCauseFinding *finding)
     }
   else if (loss->step_down == NULL || steps_down_by (loss, ELECTOR_FACT_START))
     finding->candidates = CAUSE_BIT (CRASH) | CAUSE_BIT (SHUTDOWN) | CAUSE_BIT (STALL) | cut_off;
-  else if ((vacancy->doubt != NULL && vacancy->doubt->time < loss->step_down->time)
-           || !elector_log_system_logs (loss->cluster->system, ELECTOR_FACT_HAND_OVER))
-    finding->candidates = CAUSE_BIT (STALL) | cut_off;
   else
-    finding->candidates = CAUSE_BIT (STALL) | cut_off | CAUSE_BIT (TRANSFER);
+    finding->candidates = CAUSE_BIT (STALL) | cut_off;
+
+  /* Unless a member is seen to time out, the change may have been planned. */
+  if (finding->symptom == ELECTOR_SYMPTOM_NONE && !steps_down_by (loss, ELECTOR_FACT_START)
+      && (vacancy->doubt == NULL || vacancy->doubt->kind != ELECTOR_FACT_TIMEOUT))
+    {
+      if (elector_log_system_logs (loss->cluster->system, ELECTOR_FACT_HAND_OVER, 0))
+        finding->candidates |= CAUSE_BIT (TRANSFER);
+      if (elector_log_system_logs (loss->cluster->system, ELECTOR_FACT_TIMEOUT, ELECTOR_FACT_IS_WANTED))
+        finding->candidates |= CAUSE_BIT (PRIORITY);
+    }
+
+  /* Only the leader's own log shows that it stepped down for lack of a majority. */
+  if (loss->step_down == NULL && vacancy->before != NULL && loss->cluster->system->election == ELECTOR_ELECTION_VOTE
+      && vacancy->after != NULL && vacancy->after->leader == loss->leader_number)
+    finding->candidates |= CAUSE_BIT (QUORUM_LOSS);
 
   add_evidence (finding, vacancy->doubt);
   if (!steps_down_by (loss, ELECTOR_FACT_START))

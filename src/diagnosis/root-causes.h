@@ -57,6 +57,8 @@ typedef enum
   ELECTOR_SYMPTOM_CUT_OFF,
   ELECTOR_SYMPTOM_HIGHER_TERM,
   ELECTOR_SYMPTOM_RENEWALS_FAILED,
+  ELECTOR_SYMPTOM_STORE_DOWN,     /* for the other members too */
+  ELECTOR_SYMPTOM_HOLDER_CUT_OFF, /* while the other members reached the store */
 } ElectorSymptom;
 
 typedef struct

@@ -11,13 +11,14 @@
 /* What a member's log has shown so far. */
 typedef struct
 {
-  guint32 term;           /* the last that it named */
-  guint32 campaign_term;  /* in which it is a candidate, or 0 */
-  guint32 leader_term;    /* the highest for which it named a leader */
-  ElectorTenure *view;    /* the last tenure that it knew of */
-  ElectorTenure *own;     /* its own latest tenure */
-  gboolean leads;         /* in its own opinion */
-  gboolean has_restarted; /* since its latest tenure began */
+  guint32 term;            /* the last that it named */
+  guint32 campaign_term;   /* in which it is a candidate, or 0 */
+  guint32 leader_term;     /* the highest for which it named a leader */
+  ElectorTenure *view;     /* the last tenure that it knew of */
+  ElectorTenure *own;      /* its own latest tenure */
+  gboolean leads;          /* in its own opinion */
+  const ElectorFact *vote; /* the last that it granted, or NULL */
+  gboolean has_restarted;  /* since its latest tenure began */
 } MemberState;
 
 typedef struct
@@ -103,7 +104,8 @@ find_by_term (Finder *self, guint leader, guint32 term, const ElectorFact *fact)
 
   /* A follower that names no term may log the new leader before the leader does. */
   if (own != NULL && own == self->current && own->term == 0 && own->elected == NULL && !own->is_inherited
-      && fact->time - own->start < elector_timers_find (self->timers, fact->time)->timeout)
+      && fact->time - own->start < elector_timers_find (self->timers, fact->time)->timeout
+      && (self->members[fact->member].vote == NULL || self->members[fact->member].vote->time <= own->start))
     {
       own->term = term;
       own->rank = rank_term (term);
@@ -209,16 +211,31 @@ resumes_after_restart (const Finder *self, const ElectorFact *fact)
          && (fact->member == leader || elector_cluster_get_member (self->cluster, fact->member)->is_observer);
 }
 
+/* Returns the term in which a member believes leader to lead. A line without one has that of the vote just before it,
+ * which tells a re-election from an unbroken tenure. */
+static guint32
+find_belief_term (const Finder *self, guint leader, const ElectorFact *fact)
+{
+  const MemberState *state = &self->members[fact->member];
+  const ElectorFact *vote = state->vote;
+
+  if (fact->term == 0 && vote != NULL && vote->peer == leader && vote->term == state->term
+      && fact->time - vote->time <= elector_timers_find (self->timers, fact->time)->timeout)
+    return vote->term;
+  return fact->term;
+}
+
 static void
 read_belief (Finder *self, const ElectorFact *fact)
 {
   MemberState *state = &self->members[fact->member];
   guint leader = fact->peer != 0 ? fact->peer : fact->member;
+  guint32 term = find_belief_term (self, leader, fact);
 
   if (fact->previous != 0 && fact->previous != leader)
     read_implied (self, fact->previous, fact);
-  if (fact->term != 0)
-    state->view = find_by_term (self, leader, fact->term, fact);
+  if (term != 0)
+    state->view = find_by_term (self, leader, term, fact);
   else if (self->current != NULL && self->current->leader == leader)
     state->view = resumes_after_restart (self, fact) ? append_tenure (self, leader, fact) : self->current;
   else if (!is_stale (self, leader, fact))
@@ -288,6 +305,8 @@ read_fact (Finder *self, const ElectorFact *fact)
     state->leads = FALSE;
   if (fact->kind == ELECTOR_FACT_START)
     state->has_restarted = TRUE;
+  if (elector_fact_is_grant (fact) && fact->kind == ELECTOR_FACT_ANSWER)
+    state->vote = fact;
 
   /* Several monitors report the same restart. */
   if (fact->kind == ELECTOR_FACT_RESTARTED && self->current != NULL && self->current->leader == fact->peer
@@ -378,7 +397,8 @@ merge_repeated (GPtrArray *tenures)
       ElectorTenure *last = n_kept > 0 ? tenures->pdata[n_kept - 1] : NULL;
 
       if (last != NULL && last->leader == tenure->leader && last->term == 0 && last->elected == NULL
-          && tenure->elected == NULL && last->step_down == NULL && tenure->rank <= last->rank + 1)
+          && tenure->elected == NULL && last->step_down == NULL && tenure->rank <= last->rank + 1
+          && tenure->term == tenure->claim->term)
         {
           last->term = tenure->term;
           last->step_down = tenure->step_down;

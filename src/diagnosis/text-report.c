@@ -14,8 +14,9 @@
 #define INCIDENTS_PER_CAUSE 3
 #define VIOLATIONS_MAX 5
 
-/* A quoted line is cut after so many characters. What remains can still be searched for. */
-#define QUOTE_MAX 320
+/* Of a long line, so many characters are quoted from each end. The reason for an error usually comes last. */
+#define QUOTE_HEAD 200
+#define QUOTE_TAIL 120
 
 typedef struct
 {
@@ -23,7 +24,7 @@ typedef struct
   ElectorLogSet *logs;
   gboolean is_markdown;
   gboolean lists_all;
-  GHashTable *advice; /* that has been given for this cluster */
+  GHashTable *advice; /* that has been given for this cluster, with the time of its incident */
 } Writer;
 
 /* Returns the name of a cause with its confidence: "Likely cause: slow disk". */
@@ -70,34 +71,52 @@ write_item (Writer *self, const char *label, const char *sentence)
   g_string_append_printf (self->text, "%s\n", escaped);
 }
 
+static char *
+escape_code (const Writer *self, const char *text)
+{
+  return self->is_markdown ? elector_escape_markdown_code (text) : elector_escape_terminal (text);
+}
+
 static void
 write_quote (Writer *self, const ElectorFact *fact)
 {
   g_autofree char *line = elector_log_set_quote (self->logs, fact);
   g_autofree char *place = g_strdup_printf ("%s:%u", elector_log_set_get_file_name (self->logs, fact), fact->line);
-  g_autofree char *escaped_place = NULL, *escaped_line = NULL;
-  gboolean is_cut = g_utf8_strlen (line, -1) > QUOTE_MAX;
+  g_autofree char *escaped_place = escape_code (self, place), *head = NULL, *tail = NULL;
+  glong length = g_utf8_strlen (line, -1);
 
-  if (is_cut)
-    *g_utf8_offset_to_pointer (line, QUOTE_MAX) = '\0';
-  escaped_place = self->is_markdown ? elector_escape_markdown_code (place) : elector_escape_terminal (place);
-  escaped_line = self->is_markdown ? elector_escape_markdown_code (line) : elector_escape_terminal (line);
-  g_string_append_printf (self->text, "%s%s  %s%s\n", self->is_markdown ? "  - " : "    ", escaped_place, escaped_line,
-                          is_cut ? " …" : "");
+  if (length > QUOTE_HEAD + QUOTE_TAIL)
+    {
+      tail = escape_code (self, g_utf8_offset_to_pointer (line, length - QUOTE_TAIL));
+      *g_utf8_offset_to_pointer (line, QUOTE_HEAD) = '\0';
+    }
+  head = escape_code (self, line);
+  g_string_append_printf (self->text, "%s%s  %s%s%s\n", self->is_markdown ? "  - " : "    ", escaped_place, head,
+                          tail != NULL ? " … " : "", tail != NULL ? tail : "");
 }
 
-/* Writes advice, unless an earlier incident had the same. Takes over the sentence, which may be NULL. */
+/* Writes advice, or refers to the incident that had the same. Takes over the sentence, which may be NULL. */
 static void
-write_advice (Writer *self, const char *label, char *sentence)
+write_advice (Writer *self, const char *label, char *sentence, const char *time)
 {
-  if (sentence != NULL && g_hash_table_add (self->advice, sentence))
-    write_item (self, label, sentence);
+  const char *earlier = sentence != NULL ? g_hash_table_lookup (self->advice, sentence) : NULL;
+  g_autofree char *reference =
+      earlier != NULL ? g_strdup_printf (_ ("The same as for the incident at %s."), earlier) : NULL;
+
+  write_item (self, label, reference != NULL ? reference : sentence);
+  if (sentence != NULL && earlier == NULL && time != NULL)
+    g_hash_table_insert (self->advice, sentence, g_strdup (time));
+  else
+    g_free (sentence);
 }
 
 static void
 write_incident (Writer *self, const ElectorIncident *incident)
 {
   g_autofree char *time = elector_incident_format_time (incident);
+  g_autofree char *clock = time != NULL && incident->vacancy->start != ELECTOR_UNKNOWN_TIME
+                               ? elector_cluster_report_format_time (incident->report, incident->vacancy->start)
+                               : NULL;
   g_autofree char *title = elector_incident_format_title (incident);
   g_autofree char *heading = time != NULL ? g_strconcat (time, "  ", title, NULL) : g_strdup (title);
   g_autofree char *name = elector_cause_finding_format_label (&incident->finding);
@@ -111,9 +130,9 @@ write_incident (Writer *self, const ElectorIncident *incident)
   write_item (self, label, explanation);
   for (guint i = 0; i < evidence->len; i++)
     write_quote (self, evidence->pdata[i]);
-  write_advice (self, _ ("To find out:"), elector_incident_format_next_step (incident));
-  write_advice (self, _ ("Fix:"), elector_incident_format_fix (incident));
-  write_advice (self, _ ("Workaround:"), elector_incident_format_workaround (incident));
+  write_advice (self, _ ("To find out:"), elector_incident_format_next_step (incident), clock);
+  write_advice (self, _ ("Fix:"), elector_incident_format_fix (incident), clock);
+  write_advice (self, _ ("Workaround:"), elector_incident_format_workaround (incident), clock);
 }
 
 static void
@@ -209,7 +228,7 @@ write_report (Writer *self, const ElectorClusterReport *report)
 char *
 elector_diagnosis_format_text (ElectorDiagnosis *self, ElectorTextStyle style, gboolean lists_all)
 {
-  g_autoptr (GHashTable) advice = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (GHashTable) advice = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
   Writer writer = {
     .text = g_string_new (NULL),
     .logs = elector_diagnosis_get_logs (self),

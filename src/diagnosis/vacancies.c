@@ -250,6 +250,15 @@ estimate_silence (const Finder *self, const ElectorVacancy *vacancy)
     estimate = refine_by_disconnection (self, vacancy, doubt->time - vacancy->timers->timeout);
   else if (vacancy->after != NULL && self->cluster->system->election == ELECTOR_ELECTION_LOCK)
     estimate = vacancy->horizon - vacancy->timers->timeout;
+  else if (vacancy->after != NULL && vacancy->before->step_down == NULL)
+    {
+      /* The member that timed out is not in the logs, but another one may have lost its connection. */
+      gint64 due = vacancy->horizon - vacancy->timers->timeout / 2;
+
+      estimate = refine_by_disconnection (self, vacancy, due);
+      if (estimate == due)
+        return ELECTOR_UNKNOWN_TIME;
+    }
   else
     return ELECTOR_UNKNOWN_TIME;
   return vacancy->before->is_inherited ? estimate : MAX (estimate, vacancy->before->start);

@@ -56,8 +56,7 @@ check_votes (const ElectorMember *member, GArray *violations)
       /* A member whose term goes down has lost its state, and with it the vote. */
       if (last != NULL && fact->kind == ELECTOR_FACT_START && fact->term < last->term)
         last = NULL;
-      if (fact->kind != ELECTOR_FACT_ANSWER || fact->term == 0 || fact->peer == 0
-          || (fact->flags & (ELECTOR_FACT_IS_YES | ELECTOR_FACT_IS_PRE)) != ELECTOR_FACT_IS_YES)
+      if (fact->kind != ELECTOR_FACT_ANSWER || fact->term == 0 || fact->peer == 0 || !elector_fact_is_grant (fact))
         continue;
       if (last != NULL && last->term == fact->term && last->peer != fact->peer && fact->time - last->time < SAME_RUN)
         add_violation (violations, ELECTOR_VIOLATION_DOUBLE_VOTE, fact->term, last, fact);

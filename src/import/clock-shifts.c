@@ -55,12 +55,6 @@ get_sent (const Bounds *self, guint member, Sent what)
   return self->sent[(member - 1) * N_SENT + what];
 }
 
-static gboolean
-is_grant (const ElectorFact *fact)
-{
-  return (fact->flags & (ELECTOR_FACT_IS_YES | ELECTOR_FACT_IS_PRE)) == ELECTOR_FACT_IS_YES;
-}
-
 static void
 index_fact (Bounds *self, const ElectorFact *fact)
 {
@@ -71,7 +65,7 @@ index_fact (Bounds *self, const ElectorFact *fact)
     table = get_sent (self, fact->member, SENT_REQUEST);
   else if (fact->kind == ELECTOR_FACT_ROLE && elector_fact_has (fact, ELECTOR_FACT_IS_LEADER))
     table = get_sent (self, fact->member, SENT_VICTORY);
-  else if (fact->kind == ELECTOR_FACT_ANSWER && is_grant (fact))
+  else if (fact->kind == ELECTOR_FACT_ANSWER && elector_fact_is_grant (fact))
     table = get_sent (self, fact->member, SENT_GRANT);
   else
     return;
@@ -96,13 +90,13 @@ find_cause (const Bounds *self, const ElectorFact *fact)
     {
     case ELECTOR_FACT_ANSWER:
       /* A refusal may name the term of the voter instead of that of the request. */
-      return is_grant (fact) ? find_sent (self, fact->peer, SENT_REQUEST, fact->term) : NULL;
+      return elector_fact_is_grant (fact) ? find_sent (self, fact->peer, SENT_REQUEST, fact->term) : NULL;
     case ELECTOR_FACT_NEWER:
       return find_sent (self, fact->peer, SENT_REQUEST, fact->term);
     case ELECTOR_FACT_LEADER:
       return find_sent (self, fact->peer, SENT_VICTORY, fact->term);
     case ELECTOR_FACT_VOTE:
-      grant = is_grant (fact) ? find_sent (self, fact->peer, SENT_GRANT, fact->term) : NULL;
+      grant = elector_fact_is_grant (fact) ? find_sent (self, fact->peer, SENT_GRANT, fact->term) : NULL;
       return grant != NULL && grant->peer == fact->member ? grant : NULL;
     default:
       return NULL;

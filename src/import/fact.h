@@ -125,6 +125,13 @@ elector_fact_is_timed (const ElectorFact *self)
   return (self->stamp & ELECTOR_STAMP_TIME) != 0;
 }
 
+/* Whether an ANSWER or a VOTE grants a binding vote. */
+static inline gboolean
+elector_fact_is_grant (const ElectorFact *self)
+{
+  return (self->flags & (ELECTOR_FACT_IS_YES | ELECTOR_FACT_IS_PRE)) == ELECTOR_FACT_IS_YES;
+}
+
 /* Returns the member that a line names as the previous leader, or 0. */
 static inline guint16
 elector_fact_get_previous_leader (const ElectorFact *self)

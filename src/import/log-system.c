@@ -107,13 +107,17 @@ elector_log_system_get_name (const ElectorLogSystem *self)
   return ((const ElectorProduct *) self->products->pdata[0])->name;
 }
 
-/* Whether any pattern of the system yields facts of a kind. */
+/* Whether any pattern of the system yields facts of a kind that can have these flags. */
 gboolean
-elector_log_system_logs (const ElectorLogSystem *self, ElectorFactKind kind)
+elector_log_system_logs (const ElectorLogSystem *self, ElectorFactKind kind, guint flags)
 {
   for (guint i = 0; i < self->patterns->len; i++)
-    if (((const ElectorPattern *) self->patterns->pdata[i])->kind == kind)
-      return TRUE;
+    {
+      const ElectorPattern *pattern = self->patterns->pdata[i];
+
+      if (pattern->kind == kind && (pattern->captures >> ELECTOR_CAPTURE_FLAGS & flags) == flags)
+        return TRUE;
+    }
   return FALSE;
 }
 

@@ -81,7 +81,7 @@ typedef struct
 ElectorLogSystem *elector_log_system_load (const char *path, GError **error);
 void elector_log_system_free (ElectorLogSystem *self);
 const char *elector_log_system_get_name (const ElectorLogSystem *self);
-gboolean elector_log_system_logs (const ElectorLogSystem *self, ElectorFactKind kind);
+gboolean elector_log_system_logs (const ElectorLogSystem *self, ElectorFactKind kind, guint flags);
 gboolean elector_log_system_set_up (const ElectorLogSystem *self, guint n_nodes, ElectorScenarioParts *parts,
                                     GError **error);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorLogSystem, elector_log_system_free)

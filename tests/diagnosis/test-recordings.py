@@ -40,6 +40,14 @@ class Recordings(DiagnosisTest):
         self.assertEqual(answer["system"], "etcd")
         self.assertEqual([(entry["system"], entry["cause"]) for entry in linked], [("etcd", "slow-disk")])
 
+    def test_store_outage_is_told_from_an_isolated_holder(self):
+        recording = json.loads((RECORDINGS / "kubernetes" / "record.json").read_text())
+        incidents = self.diagnose(read_recording("kubernetes"))["incidents"]
+        self.assertEqual(len(incidents), len(recording["faults"]))
+        for fault, incident in zip(recording["faults"], incidents):
+            if incident["cause"] == "store-unreachable":
+                self.assertEqual(incident["culprits"], fault["targets"] if fault["kind"] == "isolate-holder" else [])
+
     def test_frozen_holder_overlaps_with_its_successor(self):
         answer = self.diagnose(read_recording("kubernetes"))
         self.assertEqual([violation["kind"] for violation in answer["violations"]], ["two-lock-holders"])

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The rules against invention, the advice, the options and the limits, on short logs: test-rules.py ELECTOR_CLI"""
 
+import json
 import re
 import unittest
 from datetime import datetime, timedelta
@@ -97,6 +98,19 @@ class Causes(DiagnosisTest):
                    "election succeeded, assuming primary role in term {}\n")
         self.assertEqual(changes(self.diagnose({"m.log": mongodb.format(1)})), [])
         self.assertEqual(changes(self.diagnose({"m.log": mongodb.format(2)})), [(None, "m", "unknown")])
+
+    def test_vote_reveals_a_re_election(self):
+        def line(second, number, attributes):
+            return json.dumps({"t": {"$date": f"2031-03-11T12:00:{second:02}.000Z"}, "id": number, "msg": "",
+                               "attr": attributes}) + "\n"
+        primary = {"hostAndPort": "db1:27017", "newState": "PRIMARY"}
+        vote = {"request": "{ dryRun: false, term: 9, candidateIndex: 0, }", "response": "{ voteGranted: true }",
+                "replicaSetStatus": '{ members: [ { _id: 0, name: "db1:27017" } ] }'}
+        repeated = line(1, 21215, primary) + line(30, 21215, primary)
+        self.assertEqual(changes(self.diagnose({"m.log": repeated})), [])
+        re_elected = line(1, 21215, primary) + line(30, 23980, vote).replace('""', '"Responding to vote request"') \
+            + line(30, 21215, primary)
+        self.assertEqual(changes(self.diagnose({"m.log": re_elected})), [("db1:27017", "db1:27017", "unknown")])
 
     def test_no_year_and_no_zone_are_invented(self):
         files = {name: re.sub(r"(?m)^2031-03-11", "Mar 11", text) for name, text in stalled_leader(sync(3)).items()}
