@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """How fast runs and experiments are: benchmark.py BENCH_WORLD ELECTOR_CLI
 
-Prints four tables: the plain event loop, its peers, the crash experiment, and the reading of logs. Times are CPU times, medians of
+Prints three tables: the plain event loop, its peers, and the crash experiment. Times are CPU times, medians of
 interleaved rounds. Where SimPy (Debian: python3-simpy3) or SimGrid (libsimgrid-dev, and a C++ compiler) is installed it
 does the same work in the same rounds, and where valgrind is, it counts instructions: these do not depend on what else the
 machine does. A peer that delivers another number of messages would not be worth comparing with: that is an error.
@@ -30,7 +30,6 @@ WORLDS = [('bully', 5, 5000, (50, 150)), ('bully', 50, 500, (10, 30)), ('bully',
 # Of Raft: nodes, virtual seconds of a peer.
 PEER_WORLDS = [(5, 500), (50, 50), (500, 20)]
 SAME_WORK = 1.25  # how many times the messages of the other one of two may deliver: elections are a matter of luck
-LOG_LINES = [100000, 1000000]
 RANGES = [('150-300', 150, 300), ('12-24', 12, 24), ('150-155', 150, 155)]
 
 # How it is called, and the command that runs it, before the number of nodes and of seconds.
@@ -184,39 +183,12 @@ def print_crashes(cli, simpy):
         print('%-14s %12.1f %14s %14s' % (name, median, *theirs))
 
 
-def write_log(path, lines):
-    """What a member of etcd writes: mostly of requests, and in every thousandth line of an election."""
-    with open(path, 'w', encoding='utf-8') as stream:
-        for i in range(lines):
-            time = f'2026-03-01T{i // 180000 % 24:02}:{i // 3000 % 60:02}:{i // 50 % 60:02}.{i % 50 * 20:03}Z'
-            if i % 1000 == 0:
-                level, caller = 'info', 'raft/raft.go:865'
-                message = f'"msg":"8e9e05c52164694d became candidate at term {i // 1000 + 2}"'
-            else:
-                level, caller = 'warn', 'etcdserver/util.go:163'
-                message = (f'"msg":"apply request took too long","took":"{100 + i % 900}ms","expected-duration":"100ms",'
-                           f'"prefix":"read-only range ","request":"key:\\"/registry/pods/default/web-{i % 97}\\" "')
-            stream.write(f'{{"level":"{level}","ts":"{time}","caller":"{caller}",{message}}}\n')
-
-
-def print_logs(cli, folder):
-    print('\nReading a log of etcd: CPU time, beside grep for one word in the same file')
-    print('%-14s %12s %12s %12s %14s' % ('lines', 'MB', 'lines/s', 'grep lines/s', 'Elector/grep'))
-    path = os.path.join(folder, 'member.log')
-    for lines in LOG_LINES:
-        write_log(path, lines)
-        rounds = [(measure_cpu(cli, 'import', path), measure_cpu('grep', '-c', 'candidate', path)) for _ in range(ROUNDS)]
-        ours, grep = (statistics.median(times) for times in zip(*rounds))
-        print('%-14d %12.0f %12.0f %12.0f %14.0f' % (lines, os.path.getsize(path) / 1e6, lines / ours, lines / grep, ours / grep))
-
-
 def main(program, cli):
     with tempfile.TemporaryDirectory() as folder:
         peers = find_peers(folder)
         print_worlds(program)
         if peers:
             print_peers(program, peers)
-        print_logs(cli, folder)
     print_crashes(cli, has_simpy())
 
 

@@ -219,6 +219,4 @@ run_target('kill-test',
   env: end_to_end_env,
 )
 
-if import('fs').exists('logs/meson.build')
-  subdir('logs')
-endif
+subdir('logs')
