@@ -218,5 +218,3 @@ run_target('kill-test',
             files('../run/golden/bully.elector')],
   env: end_to_end_env,
 )
-
-subdir('logs')
