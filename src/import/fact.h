@@ -59,6 +59,7 @@ typedef enum
   ELECTOR_FACT_IS_OBSERVER = 1 << 11,  /* the writer of the log watches the cluster, and never leads */
   ELECTOR_FACT_IS_UNRENEWED = 1 << 12, /* the lock is given up because its renewal deadline has passed */
   ELECTOR_FACT_IS_TENTATIVE = 1 << 13, /* the line usually means this, but other lines may overrule it */
+  ELECTOR_FACT_IS_BOOTSTRAP = 1 << 14, /* the stop is a step in setting up a new cluster */
 } ElectorFactFlags;
 
 /* What the timestamp of a fact's line contains. */

@@ -33,7 +33,25 @@ is_false (const ElectorMember *self, guint index, ElectorTime timeout)
   return FALSE;
 }
 
-/* Takes the meaning from each tentative signal or start that the lines around it explain otherwise. */
+/* A member that sets up a new cluster elects itself once, before it serves anyone. That election does not count. */
+static void
+drop_bootstrap (ElectorMember *self, guint index)
+{
+  for (guint i = index + 1; i > 0; i--)
+    {
+      ElectorFact *fact = &g_array_index (self->facts, ElectorFact, i - 1);
+
+      if (fact->kind == ELECTOR_FACT_START || (i <= index && elector_fact_has (fact, ELECTOR_FACT_IS_BOOTSTRAP)))
+        break;
+      if (elector_fact_is (fact, ELECTOR_FACTS_ACTIVITY))
+        {
+          fact->kind = ELECTOR_FACT_NONE;
+          fact->term = 0;
+        }
+    }
+}
+
+/* Takes the meaning from each signal or start that the lines around it explain otherwise. */
 void
 elector_member_drop_false_signals (ElectorMember *self, ElectorTime timeout)
 {
@@ -41,6 +59,8 @@ elector_member_drop_false_signals (ElectorMember *self, ElectorTime timeout)
     {
       ElectorFact *fact = &g_array_index (self->facts, ElectorFact, i);
 
+      if (fact->kind == ELECTOR_FACT_SIGNAL && elector_fact_has (fact, ELECTOR_FACT_IS_BOOTSTRAP))
+        drop_bootstrap (self, i);
       if (fact->kind == ELECTOR_FACT_SIGNAL && elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE)
           && is_false (self, i, timeout))
         fact->kind = ELECTOR_FACT_NONE;

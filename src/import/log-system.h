@@ -31,7 +31,7 @@ typedef enum
   ELECTOR_CAPTURE_VERSION,
   ELECTOR_CAPTURE_SETTINGS,                                              /* + ElectorTimerSetting */
   ELECTOR_CAPTURE_FLAGS = ELECTOR_CAPTURE_SETTINGS + ELECTOR_N_SETTINGS, /* + the number of a flag's bit */
-  ELECTOR_N_CAPTURES = ELECTOR_CAPTURE_FLAGS + 14
+  ELECTOR_N_CAPTURES = ELECTOR_CAPTURE_FLAGS + 15
 } ElectorCapture;
 
 /* What differs between products that log the same messages, such as Vault and Consul. */

@@ -52,6 +52,11 @@ class Recordings(DiagnosisTest):
         answer = self.diagnose(read_recording("kubernetes"))
         self.assertEqual([violation["kind"] for violation in answer["violations"]], ["two-lock-holders"])
 
+    def test_initializing_vault_is_no_incident(self):
+        incidents = self.diagnose(read_recording("vault"))["incidents"]
+        self.assertEqual((incidents[0]["cause"], incidents[0]["old_leader"], incidents[0]["new_leader"]),
+                         ("shutdown", "n1", "n2"))
+
     def test_text_and_json_agree(self):
         files = read_recording("etcd")
         answer, text = self.diagnose(files), self.text(files, "--all")
