@@ -330,13 +330,25 @@ print_escaped (const char *prefix, const char *separator, const char *text)
   g_print ("%s%s%s\n", prefix, separator, escaped);
 }
 
+/* Logs may begin after an election, and may not show who led. */
+static const char *
+get_quantity_name (const ElectorCliPrinter *self, const ElectorQuantity *quantity)
+{
+  if (elector_run_is_recorded (self->run) && g_str_equal (quantity->id, "leaderless"))
+    return _("Time without a known leader");
+  if (elector_run_is_recorded (self->run) && g_str_equal (quantity->id, "leaders-elected"))
+    return _("Leadership periods");
+  return _(quantity->name);
+}
+
 static void
-print_quantity (const ElectorQuantity *quantity, const ElectorCounts *counts, const ElectorState *end)
+print_quantity (const ElectorCliPrinter *self, const ElectorQuantity *quantity, const ElectorCounts *counts,
+                const ElectorState *end)
 {
   gint64 value = elector_counts_get (counts, quantity);
   g_autofree char *duration = elector_format_duration (value);
 
-  g_print ("%s:", _(quantity->name));
+  g_print ("%s:", get_quantity_name (self, quantity));
   if ((quantity->flags & ELECTOR_QUANTITY_BY_TYPE) == 0 && quantity->unit == ELECTOR_UNIT_TIME)
     g_print (" %s", duration);
   else if ((quantity->flags & ELECTOR_QUANTITY_BY_TYPE) == 0)
@@ -374,7 +386,7 @@ print_summary_text (const ElectorCliPrinter *self, const ElectorCounts *counts, 
   for (guint i = 0; i < n; i++)
     if ((quantities[i].flags & (ELECTOR_QUANTITY_COMPARED | ELECTOR_QUANTITY_WRITES)) != 0
         && (quantities[i].flags & ELECTOR_QUANTITY_BY_PROPERTY) == 0 && elector_counts_uses (counts, &quantities[i]))
-      print_quantity (&quantities[i], counts, end);
+      print_quantity (self, &quantities[i], counts, end);
   for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
     {
       static const char *const marks[] = { "✓", "–", "✗", "✗" }; /* by verdict */

@@ -124,6 +124,9 @@ elector_beats_fold_rounds (ElectorBeats *self)
 {
   Past past;
 
+  /* A protocol without a step function was only observed, so its trace may lack a winner. */
+  if (self->state.config->protocol->step == NULL)
+    return;
   look_back (self, &past);
   for (guint length = 1; length <= MAX_ROUND; length++)
     if (repeats (self, &past, length))

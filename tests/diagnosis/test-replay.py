@@ -46,6 +46,16 @@ class Replay(unittest.TestCase):
                     if fault["kind"] not in SPLITTING_FAULTS:
                         self.assertFalse([sentence for sentence in during if "at once" in sentence], fault)
 
+    def test_partial_logs_do_not_say_that_nobody_wins(self):
+        output = replay("--beats", RECORDINGS / "vault" / "n2.log").stdout
+        self.assertIn("n2 becomes leader in term 9.", output)
+        self.assertNotIn("nobody wins", output)
+
+    def test_summary_counts_only_what_the_logs_show(self):
+        output = replay(RECORDINGS / "vault" / "n2.log").stdout
+        self.assertIn("Time without a known leader: ", output)
+        self.assertIn("Leadership periods: 7", output)
+
     def test_every_system(self):
         for folder in sorted(path for path in RECORDINGS.iterdir() if path.is_dir()):
             with self.subTest(folder.name):
