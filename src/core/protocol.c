@@ -305,7 +305,7 @@ static const char *const role_texts[ELECTOR_N_ROLES] = {
 };
 
 static const char *const condition_texts[ELECTOR_N_CONDITIONS] = {
-  N_("Up"), N_("Crashed"), N_("Paused")
+  N_("Up"), N_("Down"), N_("Paused")
 };
 
 const char *

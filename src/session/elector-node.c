@@ -52,7 +52,7 @@ static char *
 describe (ElectorNode *self, const ElectorConfig *config)
 {
   if (self->status.condition == ELECTOR_CONDITION_CRASHED)
-    return g_strdup_printf (_("Node %s has crashed. Click to bring it back."), self->name);
+    return g_strdup_printf (_("Node %s is down. Click to bring it back."), self->name);
   if (self->status.condition == ELECTOR_CONDITION_PAUSED)
     return g_strdup_printf (_("Node %s is paused. Click to let it go on."), self->name);
   if (self->status.role == ELECTOR_ROLE_LEADER)

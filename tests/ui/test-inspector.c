@@ -97,7 +97,7 @@ test_bully (void)
 
   elector_inspector_set_node (ELECTOR_INSPECTOR (fixture->inspector), 5);
   go_to (fixture, 1200 * ELECTOR_MSEC);
-  assert_label (fixture, "condition", "Crashed");
+  assert_label (fixture, "condition", "Down");
   assert_label (fixture, "belief_text", "Node 5 crashes.");
   g_assert_true (ui_fixture_is_shown (ui_fixture_get_child (fixture->inspector, "no_timers")));
 }

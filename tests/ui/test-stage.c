@@ -304,7 +304,7 @@ test_accessible (void)
   ui_fixture_do (self->simulation, "pause 2");
   assert_told (self, 2, "Node 2, Paused", "Node 2 is paused. Click to let it go on.", FALSE);
   ui_fixture_do (self->simulation, "crash 5");
-  assert_told (self, 5, "Node 5, Crashed", "Node 5 has crashed. Click to bring it back.", TRUE);
+  assert_told (self, 5, "Node 5, Down", "Node 5 is down. Click to bring it back.", TRUE);
   ui_fixture_do (self->simulation, "campaign 4");
   assert_told (self, 4, "Node 4, Candidate", "Node 4 knows no leader. Click to crash it.", FALSE);
   ui_fixture_do (self->simulation, "recover 5");

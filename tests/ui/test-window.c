@@ -44,7 +44,7 @@ test_crash (void)
   gtk_test_accessible_assert_property (GTK_ACCESSIBLE (node), GTK_ACCESSIBLE_PROPERTY_LABEL, "Node 5, Leader");
 
   g_assert_true (gtk_widget_activate (node));
-  gtk_test_accessible_assert_property (GTK_ACCESSIBLE (node), GTK_ACCESSIBLE_PROPERTY_LABEL, "Node 5, Crashed");
+  gtk_test_accessible_assert_property (GTK_ACCESSIBLE (node), GTK_ACCESSIBLE_PROPERTY_LABEL, "Node 5, Down");
   assert_says (window, "Nobody is in charge");
   elector_simulation_seek_time (simulation, 2 * ELECTOR_SEC);
   assert_says (window, "Node 4 is in charge");
