@@ -575,4 +575,7 @@ elector_code_view_set_folded (ElectorCodeView *self, gboolean folded)
 {
   gtk_widget_set_visible (GTK_WIDGET (self->status_code), folded);
   elector_css_class_set (self->status_box, "folded", folded);
+  /* Without the listing, the explanation takes its room. */
+  gtk_widget_set_vexpand (self->pane, folded);
+  gtk_widget_set_vexpand (self->status_box, folded);
 }
