@@ -164,7 +164,8 @@ focus_play_action (GtkWidget *widget, const char *name, GVariant *parameter)
   elector_controls_focus_play (get_moves (widget)->controls);
 }
 
-/* Arrow keys move in time, unless they move the focus among nodes, or anything in a popover. */
+/* Keys move in time, unless they move the focus among nodes, or anything in a popover. The stage has already taken
+ * those with a modifier that it uses. */
 static gboolean
 arrow_cb (GtkWidget *widget, GVariant *args, gpointer user_data)
 {
@@ -174,7 +175,7 @@ arrow_cb (GtkWidget *widget, GVariant *args, gpointer user_data)
 
   g_variant_get (args, "(&si)", &action, &kind);
   if (focus != NULL
-      && (gtk_widget_get_ancestor (focus, ELECTOR_TYPE_STAGE) != NULL
+      && ((kind < 0 && gtk_widget_get_ancestor (focus, ELECTOR_TYPE_STAGE) != NULL)
           || gtk_widget_get_ancestor (focus, GTK_TYPE_POPOVER) != NULL))
     return FALSE;
   if (kind < 0)

@@ -397,6 +397,11 @@ class Keyboard(unittest.TestCase):
         program.wait_for('Node 4 is in charge')
         program.wait_for('Node 5, Down')
 
+        # The keys that move in time work while the clicked node has the focus.
+        hands.press('ctrl+Left')
+        hands.press('ctrl+Left')
+        program.wait_for_part('Nobody is in charge')
+
     def test_menu_of_a_node(self):
         program, hands = self.program, self.hands
         hands.press('space')
