@@ -64,9 +64,12 @@ static gint64
 find_end (const ElectorIncident *incident)
 {
   const ElectorVacancy *vacancy = incident->vacancy;
+  const ElectorFact *step_down = vacancy->before->step_down;
 
-  if (has_overlap (incident))
-    return vacancy->before->step_down->time;
+  if (step_down != NULL && has_overlap (incident))
+    return step_down->time;
+  if (step_down != NULL && step_down->kind != ELECTOR_FACT_START)
+    return MAX (MIN (step_down->time, vacancy->horizon), vacancy->before->start);
   if (vacancy->start != ELECTOR_UNKNOWN_TIME)
     return MAX (vacancy->start, vacancy->before->start);
   return vacancy->after != NULL ? MAX (vacancy->horizon, vacancy->before->start) : G_MAXINT64;
