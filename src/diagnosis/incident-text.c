@@ -22,16 +22,16 @@ static const char *const symptoms[] = {
       N_ ("The new leader was told to take over. A leader that is shutting down does the "
           "same; only its own log tells the two apart."),
   [ELECTOR_SYMPTOM_PREFERRED] = N_ ("{culprits} is the preferred leader and took over."),
-  [ELECTOR_SYMPTOM_PEERS_DOWN] = N_ ("Too many members were down for a majority: {culprits}."),
+  [ELECTOR_SYMPTOM_PEERS_DOWN] = N_ ("There was no majority, because these members were down: {culprits}."),
   [ELECTOR_SYMPTOM_PEERS_UNRESPONSIVE] =
-      N_ ("Too many members were down or did not respond for a majority: {culprits}."),
+      N_ ("There was no majority, because these members were down or did not respond: {culprits}."),
   [ELECTOR_SYMPTOM_DIED] = N_ ("The process of {leader} died."),
   [ELECTOR_SYMPTOM_RESTARTED] = N_ ("{leader} started again without having logged a shutdown."),
   [ELECTOR_SYMPTOM_REFUSED] = N_ ("Connections to {leader} were refused, so its process was no longer running."),
   [ELECTOR_SYMPTOM_SLOW_SYNC] = N_ ("One disk sync on {leader} took {measure}. {timeout}"),
   [ELECTOR_SYMPTOM_PAUSED] = N_ ("{leader} was paused for {measure}. {timeout}"),
   [ELECTOR_SYMPTOM_LATE_HEARTBEAT] =
-      N_ ("{leader} sent a heartbeat {measure} late, and logged no slow disk sync. {timeout}"),
+      N_ ("{leader} sent a heartbeat {measure} late, but measured no slow disk sync that would explain it. {timeout}"),
   [ELECTOR_SYMPTOM_OVERDUE] = N_ ("{leader} was silent for about {measure} and only then noticed that it had lost "
                                   "leadership. A running leader would have stepped down sooner."),
   [ELECTOR_SYMPTOM_ALL_AT_ONCE] =
@@ -90,9 +90,9 @@ append_timeout (GString *text, const ElectorIncident *self)
   g_autofree char *timeout = elector_format_elapsed (timers->timeout);
 
   if (timers->is_logged)
-    g_string_append_printf (text, _ ("The others wait %s for the leader."), timeout);
+    g_string_append_printf (text, _ ("The others time out after %s."), timeout);
   else if (timers->timeout == get_cluster (self)->product->defaults[ELECTOR_SETTING_TIMEOUT])
-    g_string_append_printf (text, _ ("By default, the others wait %s for the leader."), timeout);
+    g_string_append_printf (text, _ ("By default, the others time out after %s."), timeout);
   else
     g_string_append_printf (text, _ ("Judging by the heartbeat interval, the others wait about %s for the leader."),
                             timeout);

@@ -2,6 +2,7 @@
 
 #include "import/log-names.h"
 
+#include <glib/gi18n-lib.h>
 #include <string.h>
 
 static char *
@@ -29,6 +30,13 @@ elector_log_name_get_base (const char *file_name)
   return remove_matches ("(?:/logs)?/(?:current|previous)$", undated);
 }
 
+/* Returns the name of an input that came from the clipboard. */
+const char *
+elector_log_name_for_pasted_text (void)
+{
+  return _ ("pasted text");
+}
+
 /* Whether a file or folder of this name could belong to any member. */
 gboolean
 elector_log_name_is_generic (const char *label)
@@ -39,7 +47,7 @@ elector_log_name_is_generic (const char *label)
     "redis",  "paste",   "excerpt",  "snippet", ".",      "..",       "zookeeper", "",        NULL,
   };
 
-  return g_strv_contains (generic, label);
+  return g_strv_contains (generic, label) || strcmp (label, elector_log_name_for_pasted_text ()) == 0;
 }
 
 /* Returns the last component of base for depth 0, the one before it for depth 1, and so on; or NULL. */

@@ -8,4 +8,5 @@
 
 char *elector_log_name_get_base (const char *file_name);
 char *elector_log_name_get_label (const char *base, guint depth);
+const char *elector_log_name_for_pasted_text (void);
 gboolean elector_log_name_is_generic (const char *label);

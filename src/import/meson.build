@@ -14,6 +14,7 @@ import_sources = files(
   'log-stream.c',
   'log-system.c',
   'membership.c',
+  'repetitions.c',
   'stream-order.c',
   'text-store.c',
 )

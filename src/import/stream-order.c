@@ -3,6 +3,7 @@
 #include "import/stream-order.h"
 
 #include "base/error.h"
+#include "import/repetitions.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -304,10 +305,12 @@ overlap (const ElectorLogStream *one, const ElectorLogStream *other)
 static gboolean
 split_parts (ElectorLogContents *contents, ElectorLogStream *stream, GError **error)
 {
-  g_autoptr (GArray) starts = find_parts (contents, stream);
+  g_autoptr (GArray) starts = NULL;
   g_autoptr (GArray) facts = NULL;
   const ElectorLogStream *before = stream;
 
+  elector_facts_drop_repetitions (stream->facts, JITTER);
+  starts = find_parts (contents, stream);
   if (starts->len == 0)
     return TRUE;
   if (contents->streams->len + starts->len > ELECTOR_LOG_MAX_STREAMS)

@@ -123,6 +123,16 @@ class Properties(DiagnosisTest):
         files = read_recording("etcd")
         self.assertEqual(essence(self.diagnose({"all.log": "".join(files.values())})), essence(self.diagnose(files)))
 
+    def test_concatenated_exports_that_overlap(self):
+        for name in "etcd", "mongodb", "vault", "zookeeper", "sentinel":
+            files = read_recording(name)
+            expected = essence(self.diagnose(files))
+            for form, repeat in (("twice", lambda lines: lines + lines),
+                                 ("overlap", lambda lines: lines[:len(lines) * 2 // 3] + lines[len(lines) // 3:])):
+                with self.subTest(recording=name, form=form):
+                    repeated = each(files, lambda text: "".join(repeat(text.splitlines(True))))
+                    self.assertEqual(essence(self.diagnose(repeated)), expected)
+
     def test_time_zone_of_one_member(self):
         chance = random.Random(SEED)
         for name in ("etcd", "etcd-capnslog", "mongodb"):

@@ -2,6 +2,8 @@
 
 #include "import-job.h"
 
+#include "import/log-names.h"
+
 #include <glib/gi18n.h>
 #include <string.h>
 
@@ -96,7 +98,7 @@ elector_import_job_new_for_text (const char *text)
 {
   ElectorImportJob *self = g_object_new (ELECTOR_TYPE_IMPORT_JOB, NULL);
   ElectorLogInput input = {
-    .name = g_strdup (_ ("pasted text")),
+    .name = g_strdup (elector_log_name_for_pasted_text ()),
     .stream = g_memory_input_stream_new_from_data (g_strdup (text), (gssize) strlen (text), g_free),
   };
 
