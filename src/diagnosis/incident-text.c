@@ -94,7 +94,7 @@ append_timeout (GString *text, const ElectorIncident *self)
   else if (timers->timeout == get_cluster (self)->product->defaults[ELECTOR_SETTING_TIMEOUT])
     g_string_append_printf (text, _ ("By default, the others time out after %s."), timeout);
   else
-    g_string_append_printf (text, _ ("Judging by the heartbeat interval, the others wait about %s for the leader."),
+    g_string_append_printf (text, _ ("Judging by the heartbeat interval, the others time out after about %s."),
                             timeout);
 }
 
@@ -105,9 +105,10 @@ append_placeholder (GString *text, const char *name, gconstpointer data)
   const ElectorCauseFinding *finding = &self->finding;
   g_autofree char *measure = NULL;
 
-  if (g_str_has_prefix (name, "leader"))
-    g_string_append (text,
-                     self->vacancy->before != NULL ? get_leader_name (self, self->vacancy->before) : _ ("The leader"));
+  if (g_str_has_prefix (name, "leader") && self->vacancy->before != NULL)
+    g_string_append (text, get_leader_name (self, self->vacancy->before));
+  else if (g_str_has_prefix (name, "leader"))
+    g_string_append (text, text->len == 0 ? _ ("The leader") : _ ("the leader"));
   else if (g_str_has_prefix (name, "timeout"))
     append_timeout (text, self);
   else if (g_str_has_prefix (name, "measure"))
@@ -116,7 +117,7 @@ append_placeholder (GString *text, const char *name, gconstpointer data)
       g_string_append (text, measure);
     }
   else if (finding->n_culprits == 0)
-    g_string_append (text, _ ("A member"));
+    g_string_append (text, text->len == 0 ? _ ("A member") : _ ("a member"));
   else
     for (guint i = 0; i < finding->n_culprits; i++)
       g_string_append_printf (text, "%s%s", i > 0 ? ", " : "",
