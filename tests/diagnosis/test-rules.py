@@ -235,7 +235,8 @@ class Input(DiagnosisTest):
             self.assertEqual((answer["system"], changes(answer)), ("toy", [("x", "y", "unknown")]))
         padded = self.diagnose({"toy.format": own.replace("\n", "  \r\n"), "toy.log": toy}, *options, "toy.log")
         self.assertEqual(changes(padded), changes(answer))
-        self.assertIn("toy.format:7:", self.refusal({"toy.format": own.replace("Contains=", "Contains ")}, *options, "-"))
+        broken = own.replace("Contains=", "Contains ")
+        self.assertIn("toy.format:7:", self.refusal({"toy.format": broken}, *options, "-"))
 
     def test_many_lines_are_quoted_from_the_temporary_file(self):
         padding = " " + "x" * 1500

@@ -400,7 +400,9 @@ test_faulty_files (void)
 int
 main (int argc, char **argv)
 {
-  g_test_init (&argc, &argv, G_TEST_OPTION_ISOLATE_DIRS, NULL);
+  /* The user's own formats must not be loaded. */
+  g_setenv ("XDG_DATA_HOME", "/dev/null", TRUE);
+  g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/log-system/examples", test_examples);
   g_test_add_func ("/log-system/systems-are-distinct", test_systems_are_distinct);
   g_test_add_func ("/log-system/literals", test_literals);

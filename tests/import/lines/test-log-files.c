@@ -6,11 +6,29 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-/* Returns a path in the test's private folder, which GLib removes afterwards. */
+/* G_TEST_OPTION_ISOLATE_DIRS would provide this, but leaks on purpose, which the sanitizer reports. */
+static char *temporary_folder;
+
+static void
+remove_tree (const char *path)
+{
+  g_autoptr (GDir) folder = g_file_test (path, G_FILE_TEST_IS_SYMLINK) ? NULL : g_dir_open (path, 0, NULL);
+  const char *name;
+
+  while (folder != NULL && (name = g_dir_read_name (folder)) != NULL)
+    {
+      g_autofree char *child = g_build_filename (path, name, NULL);
+
+      remove_tree (child);
+    }
+  g_assert_no_errno (g_remove (path));
+}
+
+/* Returns a path in the test's private folder. */
 static char *
 make_path (const char *name)
 {
-  char *path = g_build_filename (g_get_user_cache_dir (), name, NULL);
+  char *path = g_build_filename (temporary_folder, g_test_get_path (), name, NULL);
   g_autofree char *parent = g_path_get_dirname (path);
 
   g_assert_no_errno (g_mkdir_with_parents (parent, 0700));
@@ -229,7 +247,11 @@ test_visitor_stops (void)
 int
 main (int argc, char **argv)
 {
-  g_test_init (&argc, &argv, G_TEST_OPTION_ISOLATE_DIRS, NULL);
+  int status;
+
+  g_test_init (&argc, &argv, NULL);
+  temporary_folder = g_dir_make_tmp ("elector-logs-XXXXXX", NULL);
+  g_assert_nonnull (temporary_folder);
   g_test_add_func ("/log-files/folder", test_folder);
   g_test_add_func ("/log-files/missing", test_missing);
   g_test_add_func ("/log-files/fifo", test_fifo);
@@ -240,5 +262,8 @@ main (int argc, char **argv)
   g_test_add_func ("/log-files/gzip-members", test_gzip_members);
   g_test_add_func ("/log-files/gzip-checksum", test_gzip_checksum);
   g_test_add_func ("/log-files/visitor-stops", test_visitor_stops);
-  return g_test_run ();
+  status = g_test_run ();
+  remove_tree (temporary_folder);
+  g_free (temporary_folder);
+  return status;
 }
