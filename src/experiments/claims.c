@@ -127,12 +127,13 @@ count_messages (const ElectorMeasurements *m, guint item, ElectorStarter starter
 static ElectorClaimVerdict
 judge_traffic (const ElectorMeasurements *m, GString *verdict, GString *measured)
 {
-  guint best = count_messages (m, BULLY, ELECTOR_STARTER_HIGHEST, 10);
+  guint n_nodes = elector_showdown_claims_find ("traffic")->n_nodes;
+  guint best = count_messages (m, BULLY, ELECTOR_STARTER_HIGHEST, n_nodes);
   const char *series = NULL;
 
   append_score (verdict, m, "traffic");
   g_string_append_c (verdict, ' ');
-  g_string_append_printf (verdict, _("At best, bully needs %u."), best);
+  g_string_append_printf (verdict, _("That is with %u nodes, where bully needs %u at best."), n_nodes, best);
   g_string_append (measured, _("Messages of one election after the leader has crashed; where that needs all nodes, "
                               "none crashes. It is started by the lowest node, the highest, or any that notices by its "
                               "default timeout:"));
@@ -144,7 +145,7 @@ judge_traffic (const ElectorMeasurements *m, GString *verdict, GString *measured
         g_string_append_printf (measured, "\n%s: %s", setting->series, setting->statement.source);
       series = setting->series;
     }
-  return best < count_messages (m, RAFT, ELECTOR_STARTER_LOWEST, 10) ? ELECTOR_CLAIM_PARTLY : ELECTOR_CLAIM_TRUE;
+  return best < count_messages (m, RAFT, ELECTOR_STARTER_LOWEST, n_nodes) ? ELECTOR_CLAIM_PARTLY : ELECTOR_CLAIM_TRUE;
 }
 
 static ElectorClaimVerdict
@@ -175,8 +176,13 @@ judge_robust (const ElectorMeasurements *m, GString *verdict, GString *measured)
 
   append_score (verdict, m, "robust");
   g_string_append_c (verdict, ' ');
-  g_string_append_printf (verdict, _("Bully had two leaders in %u of %u runs, a Raft term in %u."),
-                          m->items[BULLY].rough.split, ELECTOR_MEASURE_N_RUNS, raft->clashes);
+  g_string_append_printf (verdict, _("Bully had two leaders at once in %u of %u runs."), m->items[BULLY].rough.split,
+                          ELECTOR_MEASURE_N_RUNS);
+  g_string_append_c (verdict, ' ');
+  if (raft->clashes == 0)
+    g_string_append (verdict, _("Raft never had two in the same term."));
+  else
+    g_string_append_printf (verdict, _("Raft had two in the same term in %u of them."), raft->clashes);
   begin_tallies (measured);
   for (guint i = 0; i < m->n_items; i++)
     tell_tally (&m->items[i], &m->items[i].rough, "robust", measured);
@@ -252,10 +258,13 @@ judge_few (const ElectorMeasurements *m, GString *verdict, GString *measured)
 static ElectorClaimVerdict
 judge_cheapest (const ElectorMeasurements *m, GString *verdict, GString *measured)
 {
-  guint bully = count_messages (m, BULLY, ELECTOR_STARTER_HIGHEST, 5);
-  guint raft = count_messages (m, RAFT, ELECTOR_STARTER_LOWEST, 5);
+  guint n_nodes = elector_showdown_claims_find ("cheapest")->n_nodes;
+  guint bully = count_messages (m, BULLY, ELECTOR_STARTER_HIGHEST, n_nodes);
+  guint raft = count_messages (m, RAFT, ELECTOR_STARTER_LOWEST, n_nodes);
 
   append_score (verdict, m, "cheapest");
+  g_string_append_c (verdict, ' ');
+  g_string_append_printf (verdict, _("That is with %u nodes."), n_nodes);
   g_string_append_printf (measured, _("That is when the highest node that is left notices first: it asks one dead "
                                       "node, and tells the others. With 50 nodes: %u and %u."),
                           count_messages (m, BULLY, ELECTOR_STARTER_HIGHEST, 50),
@@ -386,7 +395,9 @@ elector_showdown_claim_write_script (const ElectorShowdownClaim *self)
 static gboolean
 counts_election (const ElectorShowdownClaim *self)
 {
-  return (elector_quantity_find (self->quantity)->flags & ELECTOR_QUANTITY_BY_TYPE) != 0;
+  const ElectorQuantity *quantity = elector_quantity_find (self->quantity);
+
+  return quantity != NULL && (quantity->flags & ELECTOR_QUANTITY_BY_TYPE) != 0;
 }
 
 static gboolean
@@ -395,11 +406,25 @@ counts_winner (const ElectorShowdownClaim *self)
   return strcmp (self->quantity, "winner") == 0;
 }
 
-/* The translated words that follow elector_showdown_claim_format_count(). */
-const char *
-elector_showdown_claim_get_count_name (const ElectorShowdownClaim *self, gint64 count)
+/* Whether all nodes have come to agree on a leader since the claim began to count. */
+static gboolean
+is_election_over (const ElectorShowdownClaim *self, const ElectorState *state)
 {
-  return counts_winner (self) && count == ELECTOR_NO_NODE ? _("no single leader") : _(self->unit[count != 1]);
+  const ElectorFinding *agreement = &state->judge.findings[ELECTOR_PROPERTY_AGREEMENT];
+
+  return agreement->verdict == ELECTOR_VERDICT_HOLDS && agreement->since > self->since;
+}
+
+/* The translated words that follow elector_showdown_claim_format_count(), for the count in a state. */
+const char *
+elector_showdown_claim_get_count_name (const ElectorShowdownClaim *self, gint64 count, const ElectorState *state)
+{
+  if (counts_winner (self) && count == ELECTOR_NO_NODE)
+    return state->n_leaders == 0 ? _("no leader") : _("several leaders");
+  if (counts_election (self) && !is_election_over (self, state))
+    /* Translators: follows a number of messages */
+    return _("sent, election unfinished");
+  return _(self->unit[count != 1]);
 }
 
 /* The number on a stage. Free with g_free(). */
@@ -462,7 +487,7 @@ elector_showdown_claim_count (const ElectorShowdownClaim *self, ElectorTrace *tr
     return count_deposed (trace, MIN (self->since, state->time), state);
   count_since (trace, MIN (self->since, state->time), state, &counts);
   count = elector_counts_get (&counts, quantity);
-  if (!counts_election (self) || agreement->verdict != ELECTOR_VERDICT_HOLDS || agreement->since <= self->since)
+  if (!counts_election (self) || !is_election_over (self, state))
     return count;
   count_since (trace, agreement->since + 1, state, &later);
   return count - elector_counts_get (&later, quantity) + later.election_messages;
@@ -492,10 +517,10 @@ get_score_text (const ElectorShowdownClaim *self, gint64 bully_count, gint64 raf
   if (!counts_winner (self) || (bully_count != ELECTOR_NO_NODE && raft_count != ELECTOR_NO_NODE))
     return _(self->score[bully_count != 1]);
   if (bully_count != ELECTOR_NO_NODE)
-    return _("Bully elects node {bully}; Raft has no single leader.");
+    return _("Bully elects node {bully}; Raft is still undecided.");
   if (raft_count != ELECTOR_NO_NODE)
-    return _("Raft elects node {raft}; bully has no single leader.");
-  return _("Neither has a single leader.");
+    return _("Raft elects node {raft}; bully is still undecided.");
+  return _("Both are still undecided.");
 }
 
 /* "Bully has lost 4 writes, Raft none.", translated. */

@@ -89,6 +89,7 @@ ElectorScenario *elector_showdown_claim_write_script (const ElectorShowdownClaim
 gint64 elector_showdown_claim_count (const ElectorShowdownClaim *self, ElectorTrace *trace, const ElectorState *state);
 gint64 elector_showdown_claim_play (const ElectorShowdownClaim *self, const ElectorProtocol *protocol, guint64 seed,
                                     ElectorCounts *counts);
-const char *elector_showdown_claim_get_count_name (const ElectorShowdownClaim *self, gint64 count);
+const char *elector_showdown_claim_get_count_name (const ElectorShowdownClaim *self, gint64 count,
+                                                   const ElectorState *state);
 char *elector_showdown_claim_format_count (const ElectorShowdownClaim *self, gint64 count);
 char *elector_showdown_claim_format_score (const ElectorShowdownClaim *self, gint64 bully, gint64 raft);

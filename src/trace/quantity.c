@@ -32,7 +32,7 @@ static const ElectorQuantity quantities[] = {
   { "split-votes", N_("Elections that came to nothing"), NUMBER (split_votes), 0 },
   { "leaders-elected", N_("Leaders elected"), NUMBER (leader_changes), COMPARED },
   { "leaderless", N_("Time without a leader"), TIME (leaderless), COMPARED | WHOLE },
-  { "breaks", N_("Breaks"), NUMBER (breaks), BY_PROPERTY | COMPARED | WHOLE },
+  { "breaks", N_("Violations"), NUMBER (breaks), BY_PROPERTY | COMPARED | WHOLE },
   { "writes-asked", N_("Writes"), NUMBER (writes_asked), WRITES },
   { "writes-accepted", N_("Writes accepted"), NUMBER (writes_accepted), WRITES | COMPARED, "accepted-writes" },
   { "writes-refused", N_("Writes refused"), NUMBER (writes_refused), WRITES },
@@ -166,7 +166,7 @@ elector_counts_format (const ElectorCounts *self, const ElectorQuantity *quantit
   return g_strdup_printf (_("%.2f s"), (double) value / (double) ELECTOR_SEC);
 }
 
-/* What a number is made of, translated; NULL if it is of one piece. */
+/* What a number is made of, translated; NULL if it has no parts. */
 char *
 elector_counts_format_detail (const ElectorCounts *self, const ElectorQuantity *quantity, const ElectorConfig *config)
 {
@@ -186,15 +186,18 @@ elector_counts_format_detail (const ElectorCounts *self, const ElectorQuantity *
 
       if (by_type && (config->protocol->quiet_messages >> i & 1) != 0)
         quiet += value;
+      else if (value > 0 && by_type)
+        g_string_append_printf (text, "%s%s %" PRIi64, text->len > 0 ? " · " : "", config->protocol->messages.ids[i],
+                                value);
       else if (value > 0)
-        g_string_append_printf (text, "%s%s %" PRIi64, text->len > 0 ? " · " : "",
-                                by_type ? config->protocol->messages.ids[i]
-                                        : elector_property_to_text ((ElectorProperty) i), value);
+        /* Translators: a separator, how often a guarantee was violated, and the guarantee */
+        g_string_append_printf (text, _("%s%u× “%s”"), text->len > 0 ? " · " : "", (guint) value,
+                                elector_property_to_text ((ElectorProperty) i));
     }
   if (quiet > 0)
     g_string_append_printf (text, "%s%s %" PRIi64, text->len > 0 ? " · " : "",
                             self->writes_asked > 0 ? _("heartbeats and writes") : _("heartbeats"), quiet);
   if (text->len == 0 && !by_type)
     g_string_append (text, _("everything has held"));
-  return g_string_free (text, FALSE);
+  return g_string_free (text, text->len == 0);
 }

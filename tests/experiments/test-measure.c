@@ -82,12 +82,13 @@ test_verdicts (void)
       g_assert_cmpint (claims[i].judge (measured, verdict, detail), ==, verdicts[i]);
       g_test_message ("%s: %s\n%s", claims[i].text, verdict->str, detail->str);
       if (g_str_equal (claims[i].id, "traffic"))
-        g_assert_cmpstr (verdict->str, ==, "Bully has needed 89 messages, Raft 34. At best, bully needs 9.");
+        g_assert_cmpstr (verdict->str, ==,
+                         "Bully has needed 89 messages, Raft 34. That is with 10 nodes, where bully needs 9 at best.");
       if (g_str_equal (claims[i].id, "cheapest"))
-        g_assert_cmpstr (verdict->str, ==, "Bully has needed 4 messages, Raft 14.");
+        g_assert_cmpstr (verdict->str, ==, "Bully has needed 4 messages, Raft 14. That is with 5 nodes.");
       if (g_str_equal (claims[i].id, "robust"))
         {
-          g_assert_nonnull (strstr (verdict->str, "of 100 runs, a Raft term in 0."));
+          g_assert_nonnull (strstr (verdict->str, "of 100 runs. Raft never had two in the same term."));
           g_assert_nonnull (strstr (detail->str, "of 100 runs"));
         }
       g_assert_null (strstr (verdict->str, "bytes"));
@@ -158,12 +159,16 @@ static void
 test_sentences (void)
 {
   const ElectorShowdownClaim *ping_pong = elector_showdown_claims_find ("ping-pong");
+  const ElectorShowdownClaim *predictable = elector_showdown_claims_find ("predictable");
+  const ElectorState leaderless = { 0 }, split = { .n_leaders = 2 };
 
   assert_score ("predictable", 5, 2, "Bully elects node 5, Raft node 2.");
-  assert_score ("predictable", 5, 0, "Bully elects node 5; Raft has no single leader.");
-  assert_score ("predictable", 0, 2, "Raft elects node 2; bully has no single leader.");
-  g_assert_cmpstr (elector_showdown_claim_get_count_name (ping_pong, 1), ==, "new leader");
-  g_assert_cmpstr (elector_showdown_claim_get_count_name (ping_pong, 2), ==, "new leaders");
+  assert_score ("predictable", 5, 0, "Bully elects node 5; Raft is still undecided.");
+  assert_score ("predictable", 0, 2, "Raft elects node 2; bully is still undecided.");
+  g_assert_cmpstr (elector_showdown_claim_get_count_name (ping_pong, 1, &split), ==, "new leader");
+  g_assert_cmpstr (elector_showdown_claim_get_count_name (ping_pong, 2, &split), ==, "new leaders");
+  g_assert_cmpstr (elector_showdown_claim_get_count_name (predictable, 0, &leaderless), ==, "no leader");
+  g_assert_cmpstr (elector_showdown_claim_get_count_name (predictable, 0, &split), ==, "several leaders");
 }
 
 static void

@@ -379,6 +379,8 @@ test_count_text (void)
   g_autoptr (ElectorShowdown) showdown = new_showdown ("[run]\nnodes=3\nseed=1\n[network]\ndelay=10ms\n");
   g_autofree char *messages = NULL, *types = NULL, *elections = NULL, *leaderless = NULL, *breaks = NULL;
 
+  g_assert_null (elector_counts_format_detail (&(ElectorCounts) { 0 }, elector_quantity_find ("messages"),
+                                               get_state (showdown, 0)->config));
   elector_player_seek_time (ELECTOR_PLAYER (showdown), 50 * ELECTOR_MSEC);
   messages = format_quantity (showdown, 0, "messages");
   types = format_detail (showdown, 0, "messages");

@@ -5,6 +5,7 @@
 #include "experiments/claims.h"
 #include "ui/lab/elector-plot.h"
 #include "ui/showdown/elector-claim.h"
+#include "ui/simulate/elector-time-bar.h"
 #include "ui/stage/elector-stage.h"
 #include "run-fixture.h"
 #include "ui-fixture.h"
@@ -147,6 +148,39 @@ test_third (void)
       g_assert_cmpfloat (gtk_adjustment_get_upper (sideways), <=, gtk_adjustment_get_page_size (sideways));
       close_page (page, showdown);
     }
+}
+
+/* The ring never elects again, so stepping records it to another time than the others. */
+static void
+test_unfinished_election (void)
+{
+  static const char *const units[] = { "messages in one election", "messages in one election",
+                                       "sent, election unfinished" };
+  ElectorShowdown *showdown;
+  GtkWidget *page = show_page (&showdown, 1280), *row, *contestant;
+  double x[G_N_ELEMENTS (units)];
+
+  elector_showdown_set_n_contestants (showdown, G_N_ELEMENTS (units));
+  g_assert_true (gtk_widget_activate_action (page, "showdown.show-claim", "s", "traffic"));
+  elector_player_set_playing (ELECTOR_PLAYER (showdown), FALSE);
+  elector_player_seek_time (ELECTOR_PLAYER (showdown), 7 * ELECTOR_SEC);
+  elector_player_step_forward (ELECTOR_PLAYER (showdown));
+  elector_run_advance (elector_simulation_get_run (elector_showdown_get_contestant (showdown, 1)), 60 * ELECTOR_SEC);
+  elector_player_step_forward (ELECTOR_PLAYER (showdown));
+  for (guint frame = 0; frame < 3; frame++)
+    ui_fixture_wait_frame (page);
+  row = gtk_widget_get_first_child (ui_fixture_get_child (page, "bars"));
+  contestant = gtk_widget_get_first_child (ui_fixture_get_child (page, "contestants"));
+  for (guint i = 0; i < G_N_ELEMENTS (units); i++)
+    {
+      x[i] = elector_time_bar_get_x (ELECTOR_TIME_BAR (gtk_widget_get_last_child (row)), 7 * ELECTOR_SEC);
+      g_assert_cmpfloat (x[i], >, 0);
+      g_assert_cmpfloat_with_epsilon (x[i], x[0], 1);
+      g_assert_cmpstr (gtk_label_get_label (ui_fixture_get_child (contestant, "count_name")), ==, units[i]);
+      row = gtk_widget_get_next_sibling (row);
+      contestant = gtk_widget_get_next_sibling (contestant);
+    }
+  close_page (page, showdown);
 }
 
 /* A claim plays its script in all, asks its question, and answers it with the numbers that were counted. */
@@ -354,6 +388,7 @@ main (int argc, char **argv)
   g_test_add_func ("/showdown-page/partition", test_partition);
   g_test_add_func ("/showdown-page/space", test_space);
   g_test_add_func ("/showdown-page/third", test_third);
+  g_test_add_func ("/showdown-page/unfinished-election", test_unfinished_election);
   g_test_add_func ("/showdown-page/pause", test_pause);
   g_test_add_func ("/showdown-page/menu", test_menu);
   g_test_add_func ("/showdown-page/narrow", test_narrow);

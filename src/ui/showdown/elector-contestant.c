@@ -145,9 +145,11 @@ elector_contestant_show_count (ElectorContestant *self, const ElectorShowdownCla
 {
   g_autofree char *text = claim != NULL ? elector_showdown_claim_format_count (claim, value) : g_strdup ("");
   gboolean loses = claim != NULL && strcmp (claim->quantity, "writes-lost") == 0;
+  const ElectorState *state = elector_simulation_get_state (elector_view_get_simulation (self));
 
   gtk_label_set_label (self->count, text);
-  gtk_label_set_label (self->count_name, claim != NULL ? elector_showdown_claim_get_count_name (claim, value) : "");
+  gtk_label_set_label (self->count_name,
+                       claim != NULL ? elector_showdown_claim_get_count_name (claim, value, state) : "");
   elector_css_class_set (self->count, "error", loses && value > 0);
   elector_css_class_set (self->count, "success", loses && value == 0);
 }

@@ -297,7 +297,7 @@ add_bar (ElectorShowdownPage *self, ElectorSimulation *simulation, const char *n
   gtk_label_set_width_chars (GTK_LABEL (label), 6);
   gtk_label_set_ellipsize (GTK_LABEL (label), PANGO_ELLIPSIZE_END);
   gtk_widget_add_css_class (label, "heading");
-  elector_time_bar_set_even (ELECTOR_TIME_BAR (bar));
+  elector_time_bar_set_showdown (ELECTOR_TIME_BAR (bar), self->showdown);
   gtk_box_append (GTK_BOX (row), label);
   gtk_box_append (GTK_BOX (row), bar);
   gtk_box_append (self->bars, row);

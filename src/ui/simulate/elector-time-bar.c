@@ -26,8 +26,9 @@ struct _ElectorTimeBar
   ElectorTime end;   /* of what is recorded */
   double length;     /* in playing time; where time stands still at the end, until it begins to */
   guint n_beats;     /* that have dots */
-  gboolean even;     /* whatever the run is; there are no dots */
   double start_x;    /* of a drag */
+
+  ElectorShowdown *showdown; /* whose bars share one linear scale and have no dots, or NULL */
 };
 
 ELECTOR_DEFINE_TEMPLATE_TYPE (ElectorTimeBar, elector_time_bar, ELECTOR_TYPE_VIEW)
@@ -51,6 +52,25 @@ is_about_time (ElectorScenario *scenario)
   return tag != NULL && g_strv_contains (tags, tag);
 }
 
+/* The end of what is recorded. */
+static ElectorTime
+get_end (ElectorSimulation *simulation)
+{
+  return MAX (elector_trace_get_end (elector_simulation_get_trace (simulation))->time,
+              elector_simulation_get_time (simulation));
+}
+
+/* Contestants are recorded to different times, because each looks ahead for its own next event. */
+static ElectorTime
+get_latest_end (ElectorShowdown *showdown)
+{
+  ElectorTime end = 0;
+
+  for (guint i = 0; i < elector_showdown_get_n_contestants (showdown); i++)
+    end = MAX (end, get_end (elector_showdown_get_contestant (showdown, i)));
+  return end;
+}
+
 static void
 elector_time_bar_update (ElectorView *view, ElectorSimulation *simulation)
 {
@@ -58,22 +78,23 @@ elector_time_bar_update (ElectorView *view, ElectorSimulation *simulation)
   ElectorScenario *scenario = elector_simulation_get_scenario (simulation);
   ElectorTrace *trace = elector_simulation_get_trace (simulation);
   const ElectorBeats *beats = elector_simulation_get_beats (simulation);
-  ElectorTime end = MAX (elector_trace_get_end (trace)->time, elector_simulation_get_time (simulation));
+  ElectorTime end = get_end (simulation);
 
   self->end = end;
   g_clear_pointer (&self->pace, elector_pace_free);
-  if (self->even || is_about_time (scenario))
+  if (self->showdown != NULL || is_about_time (scenario))
     {
       ElectorTime until = elector_scenario_get_until (scenario);
+      ElectorTime latest = self->showdown != NULL ? get_latest_end (self->showdown) : end;
 
-      self->length = (double) MAX (end, until != ELECTOR_NEVER ? until : 0);
+      self->length = (double) MAX (latest, until != ELECTOR_NEVER ? until : 0);
     }
   else
     {
       self->pace = elector_pace_new (beats, end, FALSE);
       self->length = elector_pace_get_playing_time (self->pace, end);
     }
-  self->n_beats = self->even ? 0 : elector_beats_find (beats, elector_trace_get_length (trace), end);
+  self->n_beats = self->showdown != NULL ? 0 : elector_beats_find (beats, elector_trace_get_length (trace), end);
   gtk_widget_queue_draw (GTK_WIDGET (self));
 }
 
@@ -186,6 +207,7 @@ elector_time_bar_dispose (GObject *object)
   ElectorTimeBar *self = ELECTOR_TIME_BAR (object);
 
   g_clear_pointer (&self->pace, elector_pace_free);
+  g_clear_object (&self->showdown);
   G_OBJECT_CLASS (elector_time_bar_parent_class)->dispose (object);
 }
 
@@ -203,11 +225,19 @@ elector_time_bar_class_init (ElectorTimeBarClass *klass)
   gtk_widget_class_set_accessible_role (widget_class, GTK_ACCESSIBLE_ROLE_IMG);
 }
 
-/* Lets a second be as long as any other, so that bars can be compared. Then one cannot go anywhere by it. */
-void
-elector_time_bar_set_even (ElectorTimeBar *self)
+/* The horizontal position of a time, in pixels. */
+double
+elector_time_bar_get_x (ElectorTimeBar *self, ElectorTime time)
 {
-  self->even = TRUE;
+  return get_x (self, time);
+}
+
+/* Uses the linear scale that all bars of showdown share, so that they can be compared. The bar then ignores clicks. */
+void
+elector_time_bar_set_showdown (ElectorTimeBar *self, ElectorShowdown *showdown)
+{
+  g_set_object (&self->showdown, showdown);
+  g_signal_connect_object (showdown, "moved", G_CALLBACK (elector_view_queue_update), self, G_CONNECT_SWAPPED);
   gtk_widget_add_css_class (GTK_WIDGET (self), "even");
   gtk_widget_set_can_target (GTK_WIDGET (self), FALSE);
 }

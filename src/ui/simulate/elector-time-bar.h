@@ -5,9 +5,11 @@
 
 #pragma once
 
+#include "session/elector-showdown.h"
 #include "ui/widgets/elector-view.h"
 
 #define ELECTOR_TYPE_TIME_BAR (elector_time_bar_get_type ())
 G_DECLARE_FINAL_TYPE (ElectorTimeBar, elector_time_bar, ELECTOR, TIME_BAR, ElectorView)
 
-void elector_time_bar_set_even (ElectorTimeBar *self);
+void elector_time_bar_set_showdown (ElectorTimeBar *self, ElectorShowdown *showdown);
+double elector_time_bar_get_x (ElectorTimeBar *self, ElectorTime time);
