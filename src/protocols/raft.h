@@ -104,7 +104,7 @@ typedef enum
   STEP (PRE_VOTE_LOG, "pre-vote-log", \
         N_("would not vote for node {a}, whose log is older (entries: {b}, last term: {c})")) \
   STEP (GRANT_PRE_VOTE, "grant-pre-vote", N_("would vote for node {a} in term {b}")) \
-  STEP (STAND_BY_LEADER, "stand-by-leader", N_("ignores node {a}, because it has just heard its leader")) \
+  STEP (STAND_BY_LEADER, "stand-by-leader", N_("ignores node {a}, because it leads or has just heard a leader")) \
   STEP (OLD_CANDIDATE, "old-candidate", N_("refuses its vote to node {a}, because term {b} is over")) \
   STEP (ALREADY_VOTED, "already-voted", \
         N_("refuses its vote to node {a}, because it has voted for node {b} in term {c}")) \

@@ -27,7 +27,7 @@ PHRASES = {
     r'votes are enough|, a majority': {'majority'},
     r'steps down|stops leading': {'steps-down'},
     r'takes the lead|(and|so node \d+) leads': {'becomes-leader', 'role'},
-    r', the (leader|primary|holder),': {'was-leader'},
+    r', the (leader|primary|holder),|was acting as leader': {'was-leader'},
     r'highest number': {'highest'},
     r'every higher node|asks? higher': {'asks-higher'},
     r'asks? for votes|who would vote': {'asks-all'},

@@ -15,6 +15,10 @@ import runs
 ROOT = Path(__file__).resolve().parents[2]
 CLI = os.path.abspath(sys.argv[1])
 
+# Node 2 resumes, ignores a queued RequestVote and steps down, all at the same time.
+STALE_LEADER = ('-a', 'raft', '-n', '3', '--rule', 'leader-stickiness', '-f', '10ms campaign 2', '-f', '2s pause 2',
+                '-f', '5s resume 2', '-u', '6s')
+
 
 class Case(unittest.TestCase):
     def play(self, *arguments):
@@ -80,6 +84,10 @@ class Captions(Case):
                           '3s cut 4-1', '-f', '3s cut 4-3', '-u', '20s')
         self.assertIn('A connected majority still has no working leader.', texts)
 
+    def test_stale_leader_ignores_a_candidate(self):
+        texts = self.play(*STALE_LEADER)
+        self.assertIn('Node 2 was acting as leader when asked, so it ignores node 1.', texts)
+
     def test_every_assertion_is_documented_and_checked(self):
         tables = [ROOT / 'src' / 'trace' / 'beats.h', *(ROOT / 'src' / 'protocols').glob('*-protocol.c')]
         used = {word.split('=')[0] for path in tables
@@ -116,6 +124,14 @@ class PlantedFaults(Case):
         caption = self.find('3 of 5 votes')
         caption['assertions']['votes'] = 4
         self.assert_found('votes=4 is false')
+
+    def test_follower_acting_as_leader(self):
+        self.play(*STALE_LEADER)
+        caption = self.find('Node 3 votes for node 1')
+        caption['text'] = 'Node 3 was acting as leader when asked, so it ignores node 1.'
+        self.assert_found("needs one of ['was-leader']")
+        caption['assertions'] = self.find('Node 2 was acting as leader')['assertions']
+        self.assert_found('was-leader=True is false')
 
     def test_missing_caption(self):
         self.play('leader-crash')

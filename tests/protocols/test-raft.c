@@ -334,7 +334,7 @@ test_stickiness (void)
   tell (self, message (RAFT_APPEND, 2, 4, 6, 3, 0),
         "Node 3 follows node 2, the leader of term 4.\nleader 2\nstart election\nstart lease\nAPPEND-REPLY+>2 4\n");
   /* No answer, and no new term. */
-  tell (self, vote (1, 9, 60, 8), "Node 3 ignores node 1, because it has just heard its leader.\n");
+  tell (self, vote (1, 9, 60, 8), "Node 3 ignores node 1, because it leads or has just heard a leader.\n");
   g_assert_cmpuint (get_state (self)->term, ==, 4);
   tell (self, message (RAFT_VOTE, 1, 5, 6, 3, RAFT_FLAG_TRANSFER),
         "Node 3 hears of term 5 from node 1, and joins it.\nterm 5\nleader 0\n"
