@@ -127,6 +127,13 @@ elector_window_show_page (ElectorWindow *self, const char *name)
   return page;
 }
 
+/* The visible page. Borrowed. */
+GtkWidget *
+elector_window_get_page (ElectorWindow *self)
+{
+  return adw_view_stack_get_visible_child (self->pages);
+}
+
 /* There is a way back to where a run was opened. */
 static void
 show_simulate (ElectorWindow *self)

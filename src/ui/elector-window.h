@@ -23,6 +23,7 @@ typedef struct _ElectorFiles ElectorFiles;
 ElectorFiles *elector_window_get_files (ElectorWindow *self);
 void elector_window_show_run (ElectorWindow *self, ElectorBranches *branches, GFile *file);
 void elector_window_show_experiment (ElectorWindow *self, ElectorExperiment *experiment);
+GtkWidget *elector_window_get_page (ElectorWindow *self);
 GtkWidget *elector_window_show_page (ElectorWindow *self, const char *name);
 void elector_window_show_lesson (ElectorWindow *self, ElectorLesson *lesson);
 void elector_window_show_logs (ElectorWindow *self, ElectorRecording *recording);

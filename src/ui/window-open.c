@@ -117,8 +117,12 @@ open_chosen_cb (GFile *file, gpointer user_data)
 static void
 open_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
-  g_autoptr (GtkFileFilter) filter = elector_files_make_filter ();
+  g_autoptr (GtkFileFilter) filter = NULL;
 
+  /* The Logs page has its own chooser: it hides no files, and takes several. */
+  if (gtk_widget_activate_action (elector_window_get_page (ELECTOR_WINDOW (widget)), "logs.open-files", NULL))
+    return;
+  filter = elector_files_make_filter ();
   elector_compat_choose_file (GTK_WINDOW (widget), FALSE, _("Open"), NULL, filter, open_chosen_cb,
                               g_object_ref (widget));
 }
