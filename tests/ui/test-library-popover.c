@@ -96,7 +96,7 @@ test_list (void)
   g_assert_nonnull (ui_fixture_find_label (fixture->popover, "_New System"));
 }
 
-/* By title, sentence, algorithm and tag, in whatever case. */
+/* By title, sentence, algorithm, tag and fault, in whatever case. */
 static void
 test_search (void)
 {
@@ -107,6 +107,7 @@ test_search (void)
   } searches[] = { { "PING-pong", 1 }, { "  fencing token ", 2 }, { "ring repair", 1 }, { "no such thing", 0 } };
   g_autoptr (Fixture) fixture = fixture_new ();
   guint all = count_shown (fixture), raft, bully;
+  GtkWidget *minority = ui_fixture_find_label (fixture->popover, "Minority and majority");
 
   for (guint i = 0; i < G_N_ELEMENTS (searches); i++)
     {
@@ -114,6 +115,8 @@ test_search (void)
       g_test_message ("%s", searches[i].text);
       g_assert_cmpuint (count_shown (fixture), ==, searches[i].n);
     }
+  search (fixture, "partition"); /* only its faults say so */
+  g_assert_true (gtk_widget_get_child_visible (gtk_widget_get_ancestor (minority, GTK_TYPE_LIST_BOX_ROW)));
   search (fixture, "raft");
   raft = count_shown (fixture);
   search (fixture, "bully");

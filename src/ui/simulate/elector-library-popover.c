@@ -55,6 +55,22 @@ create_content (const char *title, const char *sentence, const char *algorithm)
   return content;
 }
 
+/* The names of the faults in a scenario, one per line: its description may not use the term, such as "partition". */
+static char *
+list_faults (ElectorScenario *scenario)
+{
+#define FAULT_WORD(name, word, operand) word,
+  static const char *const words[] = { ELECTOR_FAULTS (FAULT_WORD) };
+#undef FAULT_WORD
+  GString *text = g_string_new (NULL);
+  guint n;
+  const ElectorFault *faults = elector_scenario_get_faults (scenario, &n);
+
+  for (guint i = 0; i < n; i++)
+    g_string_append_printf (text, "%s\n", words[faults[i].kind]);
+  return g_string_free (text, FALSE);
+}
+
 /* A scenario whose file cannot be read is listed by its id all the same: who chooses it is told what is wrong. */
 static GtkWidget *
 create_row (const char *id)
@@ -65,6 +81,7 @@ create_row (const char *id)
   const char *sentence = scenario != NULL ? elector_scenario_get_description (scenario) : NULL;
   const char *tag = scenario != NULL ? elector_scenario_get_tag (scenario) : NULL;
   const char *algorithm = scenario != NULL ? _(elector_scenario_get_config (scenario)->protocol->name) : "";
+  g_autofree char *faults = scenario != NULL ? list_faults (scenario) : g_strdup ("");
   g_autofree char *label = NULL, *words = NULL;
 
   title = title != NULL ? title : id;
@@ -72,7 +89,7 @@ create_row (const char *id)
   tag = tag != NULL ? tag : "";
   /* Translators: a scenario's title and its description */
   label = g_strdup_printf (_("%s: %s"), title, sentence);
-  words = g_strjoin ("\n", title, sentence, algorithm, id, elector_library_tag_to_text (tag), NULL);
+  words = g_strjoin ("\n", title, sentence, algorithm, id, elector_library_tag_to_text (tag), faults, NULL);
   g_object_set_data_full (G_OBJECT (row), "id", g_strdup (id), g_free);
   g_object_set_data_full (G_OBJECT (row), "tag", g_strdup (tag), g_free);
   g_object_set_data_full (G_OBJECT (row), "words", g_utf8_casefold (words, -1), g_free);
