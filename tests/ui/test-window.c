@@ -605,6 +605,37 @@ test_toast (void)
   ui_fixture_close (GTK_WINDOW (window));
 }
 
+static gboolean
+is_paused (gpointer simulation)
+{
+  return !elector_simulation_get_playing (simulation);
+}
+
+/* The end of a scenario is announced only on the page that shows it. */
+static void
+test_end_toast (void)
+{
+  static const char *const pages[] = { "learn", "simulate" };
+
+  for (guint i = 0; i < G_N_ELEMENTS (pages); i++)
+    {
+      ElectorWindow *window = ui_fixture_open_window ();
+      ElectorSimulation *simulation = ui_fixture_get_simulation (window);
+      GtkWidget *toast;
+
+      gtk_widget_activate_action (GTK_WIDGET (window), "win.show-scenario", "s", "leader-crash");
+      elector_simulation_seek_time (simulation,
+                                    elector_scenario_get_until (elector_simulation_get_scenario (simulation)) - 1);
+      elector_window_show_page (window, pages[i]);
+      ui_fixture_wait_frame (GTK_WIDGET (window));
+      elector_simulation_set_playing (simulation, TRUE);
+      ui_fixture_wait_until (is_paused, simulation);
+      toast = ui_fixture_find_label (GTK_WIDGET (window), "The scenario ends here. You can go on.");
+      g_assert_cmpint (toast != NULL, ==, g_str_equal (pages[i], "simulate"));
+      ui_fixture_close (GTK_WINDOW (window));
+    }
+}
+
 /* In presentation mode the next file waits at its start, below its title. */
 static void
 test_next_file (void)
@@ -683,6 +714,7 @@ main (int argc, char **argv)
   g_test_add_func ("/window/tab-order", test_tab_order);
   g_test_add_func ("/window/zoom-buttons", test_zoom_buttons);
   g_test_add_func ("/window/toast", test_toast);
+  g_test_add_func ("/window/end-toast", test_end_toast);
   g_test_add_func ("/window/next-file", test_next_file);
   return g_test_run ();
 }

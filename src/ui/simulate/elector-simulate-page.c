@@ -209,14 +209,14 @@ level_cb (ElectorSimulatePage *self)
   update_tools (self);
 }
 
-/* Says why the run stands still when nobody has stopped it. */
+/* Says why the run stands still when nobody has stopped it, unless another page is shown. */
 static void
 playing_cb (ElectorSimulatePage *self)
 {
   ElectorSimulation *simulation = elector_view_get_simulation (self);
 
   if (simulation != NULL && !elector_simulation_get_playing (simulation) && !is_recorded (self)
-      && elector_lesson_bar_get_lesson (self->lesson_bar) == NULL
+      && gtk_widget_get_mapped (GTK_WIDGET (self)) && elector_lesson_bar_get_lesson (self->lesson_bar) == NULL
       && elector_simulation_get_time (simulation)
            == elector_scenario_get_until (elector_simulation_get_scenario (simulation)))
     gtk_widget_activate_action (GTK_WIDGET (self), "win.tell", "s", _("The scenario ends here. You can go on."));

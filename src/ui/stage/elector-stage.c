@@ -516,6 +516,17 @@ append_links (ElectorStage *self, GtkSnapshot *snapshot, const ElectorState *sta
   gtk_snapshot_append_node (snapshot, self->links);
 }
 
+/* Whether it has a title, an end or faults of its own, unlike a system that is only there to be played with. */
+static gboolean
+is_scripted (ElectorScenario *scenario)
+{
+  guint n_faults;
+
+  elector_scenario_get_faults (scenario, &n_faults);
+  return elector_scenario_get_title (scenario) != NULL || elector_scenario_get_until (scenario) != ELECTOR_NEVER
+         || n_faults > 0;
+}
+
 /* The node at which a note stands: that of a lesson's task; or the leader, as an invitation to the first discovery, but
  * not while a scenario tells its own story. */
 static ElectorNodeId
@@ -527,7 +538,7 @@ find_invited (ElectorStage *self, const ElectorState *state)
     return self->task_node <= self->scene.n_nodes ? self->task_node : ELECTOR_NO_NODE;
   return self->inviting && elector_network_is_whole (&state->network)
              && elector_state_find_leaders (state, &leader, 1) == 1
-             && elector_scenario_get_title (elector_simulation_get_scenario (self->simulation)) == NULL
+             && !is_scripted (elector_simulation_get_scenario (self->simulation))
            ? leader
            : ELECTOR_NO_NODE;
 }
