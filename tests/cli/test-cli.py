@@ -716,7 +716,7 @@ class Import(Case):
 
     def test_text(self):
         output = self.read().decode()
-        self.assertIn('Leaders elected: 2', output)
+        self.assertIn('Leadership periods: 2', output)
 
     def test_json(self):
         lines = parse(self.read('--format=json'))
