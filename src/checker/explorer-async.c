@@ -18,8 +18,12 @@
 
 /* The used-up bounds. */
 #define ONE_CRASH 1u
+#define ONE_WRITE (1u << 4)
 #define ONE_TIMEOUT (1u << 8)
-#define MASK 0xffu
+#define CRASHES 0x0fu
+#define WRITES 0xf0u
+
+G_STATIC_ASSERT (ELECTOR_EXPLORER_MAX_FAULTS < CRASHES);
 
 typedef struct
 {
@@ -109,7 +113,7 @@ judge (gpointer data, gconstpointer state, guint8 *ahead)
 static gboolean
 is_allowed (const ElectorSearch *search, guint used)
 {
-  return (used & MASK) <= search->max_crashes
+  return (used & CRASHES) <= search->max_crashes && (used & WRITES) / ONE_WRITE <= search->max_writes
          && (search->max_timeouts == 0 || used / ONE_TIMEOUT <= search->max_timeouts);
 }
 
@@ -117,7 +121,8 @@ is_allowed (const ElectorSearch *search, guint used)
 static gboolean
 is_within (guint one, guint other)
 {
-  return (one & MASK) <= (other & MASK) && one / ONE_TIMEOUT <= other / ONE_TIMEOUT;
+  return (one & CRASHES) <= (other & CRASHES) && (one & WRITES) <= (other & WRITES)
+         && one / ONE_TIMEOUT <= other / ONE_TIMEOUT;
 }
 
 static guint
@@ -125,6 +130,8 @@ add_used (const ElectorSearch *search, const ElectorMachine *machine, guint used
 {
   if (input == ELECTOR_MACHINE_CRASH (machine))
     return used + ONE_CRASH;
+  if (ELECTOR_MACHINE_IS_WRITE (machine, input))
+    return used + ONE_WRITE;
   return input < ELECTOR_MACHINE_CRASH (machine) && search->max_timeouts > 0 ? used + ONE_TIMEOUT : used;
 }
 
@@ -333,6 +340,8 @@ make_move (Async *self, guint node, guint input)
   if (input >= ELECTOR_MACHINE_N_OTHERS (machine))
     *at = elector_way_add (&self->way, node, *at, ELECTOR_MOVE_DELIVER,
                            find_sent (self, first + input - ELECTOR_MACHINE_N_OTHERS (machine) + 1));
+  else if (ELECTOR_MACHINE_IS_WRITE (machine, input))
+    *at = elector_way_add (&self->way, node, *at, ELECTOR_MOVE_WRITE, 0);
   else if (input >= ELECTOR_MACHINE_CRASH (machine))
     *at = elector_way_add (&self->way, node, *at,
                            input == ELECTOR_MACHINE_CRASH (machine) ? ELECTOR_MOVE_CRASH : ELECTOR_MOVE_RECOVER, 0);
@@ -476,6 +485,7 @@ ElectorOutcome
 elector_async_begin (ElectorWalk *walk)
 {
   Async *self = g_new0 (Async, 1);
+  guint32 blind = 1u << ELECTOR_PROPERTY_TERM_VOTE | 1u << ELECTOR_PROPERTY_WRITES;
   gboolean is_built;
 
   self->walk = walk;
@@ -484,7 +494,7 @@ elector_async_begin (ElectorWalk *walk)
   is_built = elector_machines_init (&self->cluster.machines, &self->view, walk->cancellable);
   walk->finding->ran = self->model.ran;
   /* If no property sees who leads, only the machines can tell whether anybody may. */
-  walk->finding->elected = self->model.elected && (walk->search->properties & ~(1u << ELECTOR_PROPERTY_TERM_VOTE)) == 0;
+  walk->finding->elected = self->model.elected && (walk->search->properties & ~blind) == 0;
   if (is_built)
     {
       begin (self);

@@ -2,6 +2,7 @@
 
 /* Judges a state. */
 
+#include "explorer-commits.h"
 #include "explorer-model.h"
 #include "explorer-store.h"
 
@@ -76,7 +77,7 @@ find_broken (const ElectorModel *self, const guint16 *words, const Overview *ove
       || (at_rest && !overview->timers && overview->n_leaders == 0
           && (self->is_timed ? overview->could_lead : overview->n_up > self->n_nodes / 2)))
     broken |= 1u << ELECTOR_PROPERTY_AVAILABILITY;
-  if (client != NULL && client->lost)
+  if (self->commits_offset != 0 ? elector_commits_conflict (self, words) : client != NULL && client->lost)
     broken |= 1u << ELECTOR_PROPERTY_WRITES;
   if (client != NULL && client->deposed)
     broken |= 1u << ELECTOR_PROPERTY_STABILITY;

@@ -2,6 +2,8 @@
 
 #include "explorer-machine.h"
 
+#include "explorer-commits.h"
+
 #include <string.h>
 
 /* Beyond this a node may have any number of states, and its machine is no help. */
@@ -20,6 +22,7 @@ typedef struct
 {
   GArray *messages; /* guint16: those that can be sent to it */
   GPtrArray *rows;  /* for each state, from 1 on: a GArray of Step, one for each input */
+  guint n_writable; /* the states up to this one are tried with a write; see try_writes() */
 } Node;
 
 typedef struct
@@ -31,6 +34,7 @@ typedef struct
   gboolean is_awaited; /* a leader must come: what a node ceases to be or do can break that, too */
   Node nodes[ELECTOR_EXPLORER_MAX_NODES];
   guint n_timers; /* inputs for timers */
+  guint has_client;
   guint n_messages_seen;
   guint n_steps;
   GHashTable *list_numbers; /* GBytes to number */
@@ -68,6 +72,8 @@ count_inputs (const Builder *self, const Node *node)
 static guint
 get_model_input (const Builder *self, guint input)
 {
+  if (ELECTOR_MACHINE_IS_WRITE (self, input))
+    return ELECTOR_MODEL_INPUT_WRITE;
   return input == ELECTOR_MACHINE_CRASH (self)     ? ELECTOR_MODEL_INPUT_CRASH
          : input == ELECTOR_MACHINE_RECOVER (self) ? ELECTOR_MODEL_INPUT_RECOVER
                                                    : ELECTOR_MODEL_INPUT_TIMER + input;
@@ -81,6 +87,8 @@ is_possible (const Builder *self, guint node, guint state, guint input)
 
   if (contents->condition == ELECTOR_CONDITION_CRASHED)
     return input == ELECTOR_MACHINE_RECOVER (self) && search->can_recover && !contents->failed;
+  if (ELECTOR_MACHINE_IS_WRITE (self, input))
+    return contents->role == ELECTOR_ROLE_LEADER && state <= self->nodes[node].n_writable;
   if (input < ELECTOR_MACHINE_CRASH (self))
     return (elector_model_node_get_timers (contents) >> input & 1) != 0;
   return input == ELECTOR_MACHINE_CRASH (self) ? search->max_crashes > 0 : input != ELECTOR_MACHINE_RECOVER (self);
@@ -171,20 +179,47 @@ try_node (Builder *self, guint node)
   return any;
 }
 
-/* Returns FALSE if it had to stop. */
-static gboolean
-try_all (Builder *self)
+/* Tries inputs until there is no new state or message. */
+static void
+try_nodes (Builder *self)
 {
   gboolean more = TRUE;
 
-  for (guint i = 0; i < self->model->n_nodes; i++)
-    elector_model_get_step (self->view, i, 0, ELECTOR_MODEL_INPUT_BOOT, 0);
   while (more && !must_stop (self))
     {
       more = FALSE;
       share_messages_out (self);
       for (guint i = 0; i < self->model->n_nodes; i++)
         more |= try_node (self, i);
+    }
+}
+
+/* Tries a write in each state known so far. After k rounds of this, all states are known that a run with k writes can
+ * reach. Those that the last round adds need no write, because the client has none left. So logs stay finite. */
+static void
+try_writes (Builder *self, guint node)
+{
+  Node *tried = &self->nodes[node];
+  guint first = tried->n_writable + 1, input = ELECTOR_MACHINE_WRITE (self);
+
+  tried->n_writable = tried->rows->len;
+  for (guint state = first; state <= tried->n_writable; state++)
+    g_array_index ((GArray *) g_ptr_array_index (tried->rows, state - 1), Step, input)
+      = try_input (self, node, state, input);
+}
+
+/* Returns FALSE if it had to stop. */
+static gboolean
+try_all (Builder *self)
+{
+  for (guint i = 0; i < self->model->n_nodes; i++)
+    elector_model_get_step (self->view, i, 0, ELECTOR_MODEL_INPUT_BOOT, 0);
+  try_nodes (self);
+  for (guint round = 0; round < self->model->search->max_writes && !must_stop (self); round++)
+    {
+      for (guint i = 0; i < self->model->n_nodes; i++)
+        try_writes (self, i);
+      try_nodes (self);
     }
   return !must_stop (self);
 }
@@ -233,7 +268,8 @@ get_view (const Builder *self, guint node, guint state)
   const ElectorModelNode *contents = get_node (self, node, state);
   guint32 properties = self->model->search->properties;
   gboolean is_up = contents->condition == ELECTOR_CONDITION_UP;
-  ElectorMachineView view = { contents->led, contents->voted_twice ? ELECTOR_VIEW_VOTED_TWICE : 0 };
+  ElectorCommits commits = elector_commits_get (self->model, contents);
+  ElectorMachineView view = { contents->led, contents->voted_twice ? ELECTOR_VIEW_VOTED_TWICE : 0, commits.indices };
 
   if ((properties & (1u << ELECTOR_PROPERTY_SINGLE_LEADER | 1u << ELECTOR_PROPERTY_AVAILABILITY)) != 0 && is_up
       && contents->role == ELECTOR_ROLE_LEADER)
@@ -242,6 +278,8 @@ get_view (const Builder *self, guint node, guint state)
     view.flags |= ELECTOR_VIEW_UP | (contents->timers != 0 ? ELECTOR_VIEW_TIMERS : 0);
   if (contents->failed)
     view.flags |= ELECTOR_VIEW_FAILED;
+  if (commits.overwrote)
+    view.flags |= ELECTOR_VIEW_OVERWROTE;
   return view;
 }
 
@@ -350,6 +388,8 @@ begin_classes (Builder *self)
           ElectorMachineView view = get_view (self, node, state);
 
           marks[state - 1] = elector_numbering_mix (elector_numbering_mix (view.led) ^ view.flags);
+          if (view.committed != 0)
+            marks[state - 1] = mix_in (marks[state - 1], view.committed);
         }
       self->classes[node] = g_new0 (guint16, n + 1);
       self->n_classes[node] = sort_into_classes (marks, n, self->classes[node] + 1);
@@ -447,8 +487,9 @@ may_break (const ElectorMachineView *before, const ElectorMachineView *after, gb
 {
   guint gained = after->flags & ~before->flags, lost = before->flags & ~after->flags;
 
-  return (after->led & ~before->led) != 0
+  return (after->led & ~before->led) != 0 || (after->committed & ~before->committed) != 0
          || (gained & (ELECTOR_VIEW_VOTED_TWICE | ELECTOR_VIEW_LEADS | ELECTOR_VIEW_FAILED)) != 0
+         || (gained & ELECTOR_VIEW_OVERWROTE) != 0
          || (is_awaited && ((lost & (ELECTOR_VIEW_LEADS | ELECTOR_VIEW_TIMERS)) != 0
                             || (gained & ELECTOR_VIEW_UP) != 0));
 }
@@ -527,7 +568,7 @@ find_idle (const ElectorMachines *self, ElectorMachine *machine, gboolean is_awa
       {
         const ElectorMachineView *its = &machine->views[a], *other = &machine->views[b];
 
-        weaker[a * (n + 1) + b] = (its->led & ~other->led) == 0
+        weaker[a * (n + 1) + b] = (its->led & ~other->led) == 0 && (its->committed & ~other->committed) == 0
                                   && (is_awaited ? its->flags == other->flags : (its->flags & ~other->flags) == 0);
       }
   while (more)
@@ -615,6 +656,7 @@ build (Builder *self)
     {
       machines->nodes[node].classes = self->classes[node];
       machines->nodes[node].n_timers = self->n_timers;
+      machines->nodes[node].has_client = self->has_client;
       machines->nodes[node].n_states = self->n_classes[node];
       fill_steps (self, node);
       if (leaves_out)
@@ -633,6 +675,7 @@ elector_machines_init (ElectorMachines *self, ElectorModelView *view, GCancellab
                       .view = view,
                       .model = view->model,
                       .cancellable = cancellable,
+                      .has_client = view->model->search->max_writes > 0,
                       .is_awaited = (properties >> ELECTOR_PROPERTY_AVAILABILITY & 1) != 0 };
   gboolean is_done;
   guint n_items = 0; /* ElectorNames numbers them all together, with 16 bits */

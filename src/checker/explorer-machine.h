@@ -14,13 +14,15 @@
 
 #include "explorer-model.h"
 
-/* The inputs of a node: a crash and a recovery follow its timers, and then come the messages to it. The macros take
- * anything that has the member n_timers. */
+/* The inputs of a node: a crash, a recovery and, if there is a client, a write follow its timers, and then come the
+ * messages to it. The macros take anything that has the members n_timers and has_client. */
 #define ELECTOR_MACHINE_CRASH(self) ((self)->n_timers)
 #define ELECTOR_MACHINE_RECOVER(self) ((self)->n_timers + 1)
-#define ELECTOR_MACHINE_N_OTHERS(self) ((self)->n_timers + 2)
+#define ELECTOR_MACHINE_WRITE(self) ((self)->n_timers + 2)
+#define ELECTOR_MACHINE_IS_WRITE(self, input) ((self)->has_client && (input) == ELECTOR_MACHINE_WRITE (self))
+#define ELECTOR_MACHINE_N_OTHERS(self) ((self)->n_timers + 2 + (self)->has_client)
 
-G_STATIC_ASSERT (ELECTOR_MAX_TIMERS + 2 <= 64); /* see ElectorMachine.others */
+G_STATIC_ASSERT (ELECTOR_MAX_TIMERS + 3 <= 64); /* see ElectorMachine.others */
 
 /* What a property sees of a node. */
 typedef enum
@@ -30,12 +32,14 @@ typedef enum
   ELECTOR_VIEW_UP = 1 << 2,
   ELECTOR_VIEW_TIMERS = 1 << 3,
   ELECTOR_VIEW_FAILED = 1 << 4,
+  ELECTOR_VIEW_OVERWROTE = 1 << 5,
 } ElectorViewFlags;
 
 typedef struct
 {
   guint64 led; /* bit i: it has led term i */
   guint8 flags;
+  guint64 committed; /* see ElectorCommits.indices */
 } ElectorMachineView;
 
 typedef struct
@@ -50,6 +54,7 @@ typedef struct
 {
   guint n_states;      /* numbered from 1 on */
   guint n_timers;      /* inputs for timers; the same in all machines */
+  guint has_client;    /* 1 if there is an input for writes, otherwise 0; likewise */
   guint first_message; /* the messages to it have consecutive numbers */
   guint n_messages;
   ElectorMachineStep *steps; /* of input i in state s: s * (ELECTOR_MACHINE_N_OTHERS + n_messages) + i */

@@ -2,6 +2,8 @@
 
 #include "explorer-model.h"
 
+#include "explorer-commits.h"
+
 #include <string.h>
 
 #define N_STEPS_AT_FIRST (1u << 12)
@@ -159,6 +161,11 @@ elector_model_init (ElectorModel *self, const ElectorSearch *search)
   list_names (self);
   init_time (self);
   self->node_size = get_node_size (search->config.protocol);
+  if ((search->properties >> ELECTOR_PROPERTY_WRITES & 1) != 0 && !elector_search_lists_messages (search))
+    {
+      self->commits_offset = self->node_size;
+      self->node_size += sizeof (ElectorCommits);
+    }
   self->state_size = elector_protocol_get_state_size (search->config.protocol, n);
   for (guint i = 0; i < n; i++)
     elector_numbering_init (&self->nodes[i], self->node_size + self->state_size - sizeof (ElectorRng), self->n_names);
@@ -317,19 +324,26 @@ note_role (ElectorModelView *self, ElectorModelNode *node, guint role)
 }
 
 static void
+note_accepted (ElectorModelView *self, ElectorModelNode *node, guint position)
+{
+  note_event (self, ELECTOR_MODEL_EVENT_ACCEPTS + position);
+  elector_commits_note_commit (self->model, node, position);
+}
+
+static void
 note_commit (ElectorModelView *self, ElectorModelNode *node, guint32 position)
 {
   if (self->model->search->max_writes == 0)
     return;
   if (position == 0)
-    note_event (self, ELECTOR_MODEL_EVENT_ACCEPTS);
+    note_accepted (self, node, 0);
   for (; node->pending != 0; node->pending &= node->pending - 1)
     {
       guint oldest = (guint) __builtin_ctzll (node->pending) + 1;
 
       if (self->model->first_position + oldest > position)
         return;
-      note_event (self, ELECTOR_MODEL_EVENT_ACCEPTS + oldest);
+      note_accepted (self, node, oldest);
     }
 }
 
@@ -456,7 +470,7 @@ crash (ElectorModelView *self)
   node->timers = 0;
   node->waited = 0;
   memset (node->left, 0, sizeof node->left);
-  memset (node + 1, 0, self->model->node_size - sizeof *node);
+  memset (node + 1, 0, get_node_size (self->model->config.protocol) - sizeof *node);
   elector_protocol_forget (self->model->config.protocol, get_state (self), self->model->n_nodes);
 }
 

@@ -136,7 +136,8 @@ struct _ElectorModel
   ElectorRenaming *names; /* the first changes nothing, and the next ones exchange two neighbors */
   guint n_all_names;
   guint n_names;     /* how many of them make hashes: all, or none after those exchanges */
-  gsize node_size;   /* size of an ElectorModelNode with its extra timers */
+  gsize node_size;   /* size of an ElectorModelNode with its extra timers and its ElectorCommits */
+  gsize commits_offset; /* where these begin; 0: nodes have none */
   gsize state_size;  /* size of the protocol's state */
   ElectorWorld start; /* at the end of the run that the search begins with, if there is one */
   ElectorModelNode *past; /* what each node did in it, as far as properties see it; NULL: there is none */

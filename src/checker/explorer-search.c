@@ -366,10 +366,14 @@ gboolean
 elector_search_counts_messages (const ElectorSearch *self)
 {
   guint32 any_time = get_bit (ELECTOR_PROPERTY_SINGLE_LEADER) | get_bit (ELECTOR_PROPERTY_AVAILABILITY)
-                     | get_bit (ELECTOR_PROPERTY_TERM_LEADER) | get_bit (ELECTOR_PROPERTY_TERM_VOTE);
+                     | get_bit (ELECTOR_PROPERTY_TERM_LEADER) | get_bit (ELECTOR_PROPERTY_TERM_VOTE)
+                     | get_bit (ELECTOR_PROPERTY_WRITES);
+  gboolean needs_client = self->max_writes > 0
+                          && (!self->unbounded || !self->config.protocol->has_log || self->fencing
+                              || self->start != NULL);
 
   return self->assumption != ELECTOR_ASSUMPTION_ASYNCHRONOUS || (self->properties & ~any_time) != 0 || self->at_rest
-         || self->exact || self->bounded || self->max_writes > 0 || self->config.protocol->is_endless
+         || self->exact || self->bounded || needs_client || self->config.protocol->is_endless
          || self->partition || (elector_search_has_terms (self) && self->max_term == 0);
 }
 

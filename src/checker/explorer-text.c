@@ -263,7 +263,11 @@ elector_explorer_format_doubt (ElectorExplorer *self)
                             _("Any number of messages may be in flight; each may arrive at any time, never, or again. "
                               "States of a node that behave alike for ever count as one (bisimulation), and steps that "
                               "no other node notices wait (partial-order reduction)."));
-  if (search->falls_back)
+  if (search->falls_back && search->max_writes > 0)
+    g_string_append_printf (text, " %s", _("This search needs a bound on messages: a node has too many states, or "
+                                           "accepts writes that bypass its log. Each message may still arrive at any "
+                                           "time, never, or again."));
+  else if (search->falls_back)
     g_string_append_printf (text, " %s", _("A node has too many states to search without a bound on messages. Each "
                                            "message may still arrive at any time, never, or again."));
   if (search->start != NULL && search->assumption != ELECTOR_ASSUMPTION_ASYNCHRONOUS)

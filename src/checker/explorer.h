@@ -99,6 +99,7 @@ typedef struct
   gboolean exact;       /* keep whole states: no collisions, but no symmetry either */
   gboolean symmetry;    /* treat states as one if they differ only in the names of nodes; some algorithms only */
   gboolean bounded;     /* count the messages under way even if the properties do not need it */
+  gboolean unbounded;   /* do not count them for the sake of a client, if possible; see explorer-commits.h */
   gboolean falls_back;  /* see elector_search_fall_back() */
   guint32 reductions;   /* ElectorReduction, where the search does not count messages */
   guint n_threads;      /* 0: one for each core */

@@ -1,6 +1,7 @@
 checker_sources = files(
   'explorer-async.c',
   'explorer-client.c',
+  'explorer-commits.c',
   'explorer-exact.c',
   'explorer-expand.c',
   'explorer-judge.c',

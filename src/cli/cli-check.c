@@ -55,6 +55,7 @@ static const struct
     N_("Tell all states and messages apart, also those that behave alike") },
   { "partition", TURNS_ON, MEMBER (partition), N_("The network may be partitioned into two groups, once") },
   { "heal", TURNS_ON, MEMBER (heal), N_("The partition or the cut links may heal, once") },
+  { "unbounded", TURNS_ON, MEMBER (unbounded), N_("Check writes with any number of messages in flight") },
 };
 
 typedef struct
@@ -211,6 +212,10 @@ parse_search (Options *options, ElectorSearch *search, GError **error)
       }
   if (search->partition && !gives_cuts (options)) /* the partition replaces the default cut of stability */
     search->max_cuts = 0;
+  if (search->unbounded && elector_search_counts_messages (search))
+    return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                           _("--unbounded: with this algorithm and these options, the search needs a bound on "
+                             "messages"));
   if (options->memory != 0)
     search->max_memory = (guint64) options->memory << 20;
   /* Half of the address space is left for threads and for memory that the search does not count. */

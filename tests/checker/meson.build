@@ -1,5 +1,6 @@
 check_tests = [
   'async',
+  'commits',
   'explorer',
   'explorer-ring',
   'explorer-start',

@@ -22,6 +22,7 @@ COUNTEREXAMPLES = [
     '--algorithm=raft --property=term-leader --rule=forgets-vote',
     '--algorithm=raft --property=term-leader --rule=counts-stale-votes --pending=3 --losses=1 --duplicates=1',
     '--algorithm=raft --property=writes --rule=writes-alone',
+    '--algorithm=raft --property=writes --rule=forgets-vote --unbounded',
     '--algorithm=raft --property=term-leader --rule=majority-of-live-nodes --nodes=5',
     '--algorithm=kraft --property=single-leader',
     '--algorithm=lease --property=single-leader',
@@ -152,6 +153,8 @@ class Check(Case):
     def test_bounds_are_named(self):
         for options, words in [
                 ('-a ring -p agreement --max-timeouts=1', '0 losses, 0 duplicates'),
+                ('-a raft -p writes --unbounded', 'terms up to 2, 1 crash, any loss or partition, 2 writes'),
+                ('-a raft -p writes --unbounded --rule=writes-alone', 'at most 24 messages in flight'),
                 ('-a raft', 'No client writes in this search.'),
                 ('--assume=sync --at-rest', 'at once (judged only when no message is in flight).'),
                 ('-a raft -n 2 --assume=sync --max-terms=0 --crashes=0', 'terms up to 63'),
@@ -211,6 +214,7 @@ class Check(Case):
         for options in ('-a raft -p stability --assume=lockstep --cuts=2 --crashes=0 --max-terms=1',
                         '-a raft --rule=forgets-vote -p term-vote -p term-leader --crashes=2 --pending=3',
                         '-a raft --rule=forgets-vote -p term-leader --nodes=4 --no-reductions --max-terms=1',
+                        '-a raft -p writes --unbounded --crashes=0',
                         '-a bully --nodes=2 --assume=sync --at-rest -p agreement --no-recovery --losses=1'):
             first = self.find(*options.split(), status=call('check', '--format=json', *options.split())[0])
             again = [f'--{name}={first[name]}' for name in (
@@ -219,7 +223,7 @@ class Check(Case):
             again += [f'--rule={name}' for name in first['rules']] + [f'--property={name}' for name in first['properties']]
             again += [f'--{name}' for name in (
                 'at-rest', 'no-recovery', 'fencing', 'eventually', 'exact', 'no-symmetry',
-                'no-reductions') if first[name]]
+                'no-reductions', 'unbounded') if first[name]]
             second = self.find(*again, status=call('check', '--format=json', *again)[0])
             for name in set(first) - {'elapsed_us', 'memory'}:
                 self.assertEqual(first[name], second[name], name)
@@ -310,6 +314,7 @@ class Check(Case):
                 (['--property=writes', '--writes=1'], ['writes', '2']),
                 (['--algorithm=ring', '--nodes=0', '--assume=lockstep'], ['nodes']),
                 (['--writes=8'], ['writes']),
+                (['-a', 'raft', '--property=writes', '--unbounded', '--until=1s', '-n', '3'], ['bound on messages']),
                 (['--eventually'], ['lockstep']),
                 (['--algorithm=raft', '--writes=1', '--max-terms=0'], ['terms', 'writes']),
                 (['--algorithm=raft', '--assume=lockstep', '--property=availability', '--max-terms=3'], ['terms', '4']),
