@@ -90,9 +90,8 @@ static const struct
   guint mebibytes;
   guint max_timeouts;
 } limits[] = {
-  { "raft", "pre-vote", BIT (WRITES) | BIT (STABILITY), 1, 0, 0, 1024 },
-  { "raft", "pre-vote", BIT (AGREEMENT) | BIT (AVAILABILITY), 0, 0, 0, 256 },
-  { "raft", "priorities", BIT (WRITES), 1, 0, 0, 1024 },
+  { "raft", "pre-vote", BIT (STABILITY), 1, 0, 0, 1024 },
+  { "raft", "pre-vote", BIT (WRITES) | BIT (AGREEMENT) | BIT (AVAILABILITY), 0, 0, 0, 256 },
   { "raft", "priorities", BIT (AGREEMENT) | BIT (AVAILABILITY), 0, 0, 0, 256 },
   { "kraft", NULL, BIT (TERM_LEADER), 1, 1, 2, 512 },
   { "kraft", NULL, BIT (WRITES), 0, 0, 2, 512, .max_timeouts = 8 },
@@ -140,6 +139,7 @@ elector_question_init_search (const ElectorQuestion *self, const ElectorProtocol
   elector_search_init (search, &config);
   elector_search_set_properties (search, 1u << self->property);
   search->at_rest = self->at_rest;
+  search->unbounded = TRUE;
   if (self->property == ELECTOR_PROPERTY_STABILITY)
     {
       search->max_cuts = elector_search_has_terms (search);

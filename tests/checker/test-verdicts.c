@@ -188,6 +188,32 @@ test_answers (void)
   g_assert_false (can_happen ("raft", NULL, ELECTOR_PROPERTY_WRITES, FALSE));
 }
 
+/* The answer about lost writes in Raft holds for any number of messages in flight, whichever option is on. */
+static void
+test_unbounded_writes (void)
+{
+  const ElectorProtocol *raft = elector_registry_find_protocol ("raft");
+  guint n;
+  const ElectorQuestion *question = elector_questions_get (&n);
+
+  while (question->property != ELECTOR_PROPERTY_WRITES)
+    question++;
+  for (int rule = ELECTOR_RULE_NONE; rule < (int) raft->n_rules; rule++)
+    {
+      ElectorSearch search;
+      ElectorSearchVerdict verdict;
+
+      elector_question_init_search (question, raft, rule, &search);
+      g_assert_true (elector_verdicts_look_up (&search, &verdict));
+      if (verdict.outcome == ELECTOR_OUTCOME_FOUND)
+        continue;
+      search = elector_verdicts_get_search (&search);
+      g_assert_cmpint (verdict.outcome, ==, ELECTOR_OUTCOME_HOLDS);
+      g_assert_false (elector_search_lists_messages (&search));
+      g_assert_false (verdict.vacant);
+    }
+}
+
 /* A verdict is only known for the very same search. */
 static void
 test_same (void)
@@ -264,6 +290,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/verdicts/known", test_known);
   g_test_add_func ("/verdicts/purposes", test_purposes);
   g_test_add_func ("/verdicts/answers", test_answers);
+  g_test_add_func ("/verdicts/unbounded-writes", test_unbounded_writes);
   g_test_add_func ("/verdicts/same", test_same);
   g_test_add_func ("/verdicts/fallen-back", test_fallen_back);
   return g_test_run ();
