@@ -161,7 +161,8 @@ format (const ElectorFinding *self, ElectorProperty property, const ElectorConfi
   evidence = format_evidence (self, property);
   /* Translators: a time since the start of the run, in seconds */
   since = g_strdup_printf (_("%.2f s"), (double) self->since / (double) ELECTOR_SEC);
-  if (self->verdict == ELECTOR_VERDICT_WAITING)
+  /* Replayed logs have no algorithm that could guarantee anything. */
+  if (self->verdict == ELECTOR_VERDICT_WAITING || elector_config_get_promise (config, property)->text == NULL)
     /* Translators: what is not so yet, the evidence, and since when: "Not all nodes know the leader yet: node 1 knows
      * no leader, since 0.80 s." */
     return g_strdup_printf (_("%s: %s, since %s."), words, evidence, since);

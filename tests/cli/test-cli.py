@@ -717,6 +717,7 @@ class Import(Case):
     def test_text(self):
         output = self.read().decode()
         self.assertIn('Leadership periods: 2', output)
+        self.assertNotIn('(null)', output)
 
     def test_json(self):
         lines = parse(self.read('--format=json'))
