@@ -193,6 +193,27 @@ test_timeline (void)
   ui_fixture_close (GTK_WINDOW (window));
 }
 
+/* An added log joins the pasted one. */
+static void
+test_add (void)
+{
+  ElectorWindow *window = ui_fixture_open_window ();
+  g_autoptr (GFileIOStream) stream = NULL;
+  g_autoptr (GFile) file = g_file_new_tmp ("elector-log-XXXXXX", &stream, NULL);
+
+  g_assert_true (g_file_set_contents (g_file_peek_path (file), logs[2], -1, NULL));
+  ui_fixture_act (window, "win.diagnose-logs");
+  paste (window, logs[1]);
+  ui_fixture_wait_until (shows_report, window);
+  g_assert_true (topic_shows (window, "bb → no known successor"));
+  elector_logs_page_add_files (ELECTOR_LOGS_PAGE (find (window, ELECTOR_TYPE_LOGS_PAGE)), &file, 1);
+  ui_fixture_wait_until (shows_report, window);
+  g_assert_true (topic_shows (window, "bb → elector-log-"));
+  g_assert_true (topic_shows (window, "pasted text:2"));
+  g_file_delete (file, NULL, NULL);
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
 /* Pasted text that is no log gets a message, and does not replace the diagnosis. */
 static void
 test_paste (void)
@@ -335,6 +356,7 @@ main (int argc, char **argv)
   g_test_add_func ("/logs/answer", test_answer);
   g_test_add_func ("/logs/timeline", test_timeline);
   g_test_add_func ("/logs/paste", test_paste);
+  g_test_add_func ("/logs/add", test_add);
   g_test_add_func ("/logs/cancel", test_cancel);
   g_test_add_func ("/logs/many-incidents", test_many_incidents);
   g_test_add_func ("/logs/examples", test_examples);

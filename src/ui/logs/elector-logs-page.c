@@ -19,7 +19,9 @@ struct _ElectorLogsPage
 {
   AdwBin parent_instance;
 
-  ElectorImportJob *job; /* that is running, or NULL */
+  ElectorImportJob *job;       /* that is running, or NULL */
+  ElectorImportJob *shown_job; /* whose diagnosis is shown, or NULL */
+  gboolean is_adding;          /* the chosen files join those of shown_job */
   guint progress_source;
   GtkNativeDialog *chooser; /* the latest; GTK 4.18 crashes if one is freed before it has read its folder */
 
@@ -113,6 +115,8 @@ imported_cb (GObject *source, GAsyncResult *result, gpointer user_data)
   /* The page cancels its job before it goes away, so it must not be touched then. */
   if (g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CANCELLED))
     return;
+  if (diagnosis != NULL)
+    g_set_object (&self->shown_job, self->job);
   stop_job (self);
   if (diagnosis == NULL)
     {
@@ -143,6 +147,16 @@ elector_logs_page_open_files (ElectorLogsPage *self, GFile *const *files, guint 
   start_job (self, elector_import_job_new_for_files (files, n_files));
 }
 
+/* Diagnoses further files together with the logs that are shown. */
+void
+elector_logs_page_add_files (ElectorLogsPage *self, GFile *const *files, guint n_files)
+{
+  if (self->shown_job == NULL)
+    elector_logs_page_open_files (self, files, n_files);
+  else
+    start_job (self, elector_import_job_new_extended (self->shown_job, files, n_files));
+}
+
 void
 elector_logs_page_open_text (ElectorLogsPage *self, const char *text)
 {
@@ -157,7 +171,9 @@ chosen_cb (ElectorLogsPage *self, int response, GtkFileChooser *chooser)
 
   for (guint i = 0; chosen != NULL && i < g_list_model_get_n_items (chosen); i++)
     g_ptr_array_add (files, g_list_model_get_item (chosen, i));
-  if (files->len > 0)
+  if (files->len > 0 && self->is_adding)
+    elector_logs_page_add_files (self, (GFile **) files->pdata, files->len);
+  else if (files->len > 0)
     elector_logs_page_open_files (self, (GFile **) files->pdata, files->len);
 }
 
@@ -167,6 +183,7 @@ choose_action (GtkWidget *widget, const char *name, GVariant *parameter)
   ElectorLogsPage *self = ELECTOR_LOGS_PAGE (widget);
   gboolean is_folder = g_str_equal (name, "logs.open-folder");
 
+  self->is_adding = g_str_equal (name, "logs.add-files");
   g_clear_object (&self->chooser);
   self->chooser = GTK_NATIVE_DIALOG (gtk_file_chooser_native_new (
       is_folder ? _ ("Open a Folder of Logs") : _ ("Open Logs"), GTK_WINDOW (gtk_widget_get_root (widget)),
@@ -220,6 +237,7 @@ elector_logs_page_dispose (GObject *object)
   ElectorLogsPage *self = ELECTOR_LOGS_PAGE (object);
 
   stop_job (self);
+  g_clear_object (&self->shown_job);
   g_clear_object (&self->chooser);
   adw_bin_set_child (ADW_BIN (self), NULL); /* AdwBin must not find it unparented */
   gtk_widget_dispose_template (GTK_WIDGET (self), ELECTOR_TYPE_LOGS_PAGE);
@@ -236,6 +254,7 @@ elector_logs_page_class_init (ElectorLogsPageClass *klass)
                                   G_TYPE_NONE, 3, ELECTOR_TYPE_SCENARIO, G_TYPE_INT64, G_TYPE_BOOLEAN);
   gtk_widget_class_install_action (widget_class, "logs.open-files", NULL, choose_action);
   gtk_widget_class_install_action (widget_class, "logs.open-folder", NULL, choose_action);
+  gtk_widget_class_install_action (widget_class, "logs.add-files", NULL, choose_action);
   gtk_widget_class_install_action (widget_class, "logs.resume", NULL, resume_action);
   gtk_widget_class_install_action (widget_class, "logs.copy", NULL, copy_action);
   gtk_widget_class_add_binding_action (widget_class, GDK_KEY_c, GDK_CONTROL_MASK, "logs.copy", NULL);

@@ -13,4 +13,5 @@ G_DECLARE_FINAL_TYPE (ElectorLogsPage, elector_logs_page, ELECTOR, LOGS_PAGE, Ad
 
 void elector_logs_page_ask (ElectorLogsPage *self);
 void elector_logs_page_open_files (ElectorLogsPage *self, GFile *const *files, guint n_files);
+void elector_logs_page_add_files (ElectorLogsPage *self, GFile *const *files, guint n_files);
 void elector_logs_page_open_text (ElectorLogsPage *self, const char *text);

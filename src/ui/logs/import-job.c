@@ -14,6 +14,7 @@ struct _ElectorImportJob
   GObject parent_instance;
 
   GArray *inputs; /* of ElectorLogInput, whose members it owns */
+  char *text;     /* that was pasted, or NULL */
   GCancellable *cancellable;
   int progress;   /* atomic; of PROGRESS_STEPS, or negative if unknown */
   int is_reading; /* atomic */
@@ -37,6 +38,7 @@ elector_import_job_finalize (GObject *object)
   ElectorImportJob *self = ELECTOR_IMPORT_JOB (object);
 
   g_array_unref (self->inputs);
+  g_free (self->text);
   g_object_unref (self->cancellable);
   G_OBJECT_CLASS (elector_import_job_parent_class)->finalize (object);
 }
@@ -93,16 +95,41 @@ elector_import_job_new_for_files (GFile *const *files, guint n_files)
   return self;
 }
 
+static void
+set_text (ElectorImportJob *self, const char *text)
+{
+  ElectorLogInput input = { .name = g_strdup (elector_log_name_for_pasted_text ()) };
+
+  self->text = g_strdup (text);
+  input.stream = g_memory_input_stream_new_from_data (self->text, (gssize) strlen (text), NULL);
+  g_array_append_val (self->inputs, input);
+}
+
 ElectorImportJob *
 elector_import_job_new_for_text (const char *text)
 {
   ElectorImportJob *self = g_object_new (ELECTOR_TYPE_IMPORT_JOB, NULL);
-  ElectorLogInput input = {
-    .name = g_strdup (elector_log_name_for_pasted_text ()),
-    .stream = g_memory_input_stream_new_from_data (g_strdup (text), (gssize) strlen (text), g_free),
-  };
 
-  g_array_append_val (self->inputs, input);
+  set_text (self, text);
+  return self;
+}
+
+/* Returns a job for the inputs of an earlier one and further files. */
+ElectorImportJob *
+elector_import_job_new_extended (ElectorImportJob *earlier, GFile *const *files, guint n_files)
+{
+  g_autoptr (GPtrArray) all = g_ptr_array_new ();
+  ElectorImportJob *self;
+
+  for (guint i = 0; i < earlier->inputs->len; i++)
+    if (g_array_index (earlier->inputs, ElectorLogInput, i).file != NULL)
+      g_ptr_array_add (all, g_array_index (earlier->inputs, ElectorLogInput, i).file);
+  for (guint i = 0; i < n_files; i++)
+    if (!g_ptr_array_find_with_equal_func (all, files[i], (GEqualFunc) g_file_equal, NULL))
+      g_ptr_array_add (all, files[i]);
+  self = elector_import_job_new_for_files ((GFile **) all->pdata, all->len);
+  if (earlier->text != NULL)
+    set_text (self, earlier->text);
   return self;
 }
 
