@@ -142,6 +142,7 @@ replay_period (ElectorDiagnosis *diagnosis, const ElectorClusterReport *report, 
   self->report = report;
   configure (&config, report, from);
   self->trace = elector_trace_new (&config, &(ElectorNetworkConfig) { 0 });
+  elector_trace_mark_partial (self->trace);
   events = elector_replay_events_collect (report, from, to);
   elector_replay_trace_write (self->trace, report, events, from, self->sources);
   if (elector_trace_get_first (self->trace) > 0)

@@ -124,8 +124,8 @@ elector_beats_fold_rounds (ElectorBeats *self)
 {
   Past past;
 
-  /* A protocol without a step function was only observed, so its trace may lack a winner. */
-  if (self->state.config->protocol->step == NULL)
+  /* The winner may be missing. */
+  if (elector_trace_is_partial (self->trace))
     return;
   look_back (self, &past);
   for (guint length = 1; length <= MAX_ROUND; length++)

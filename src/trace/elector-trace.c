@@ -32,6 +32,7 @@ struct _ElectorTrace
   GObject parent_instance;
 
   ElectorConfig config;
+  gboolean is_partial;
   GPtrArray *chunks; /* of ElectorRecord[CHUNK_LENGTH]; NULL: forgotten */
   guint length;
   guint first;              /* what comes before it is forgotten */
@@ -142,14 +143,15 @@ store (ElectorTrace *self, const ElectorRecord *record)
   self->length++;
 }
 
-/* Records the verdicts that have changed. Returns whether there were any. */
+/* Records the verdicts that have changed; in a partial trace, only those that its protocol can judge. Returns whether
+ * any have changed. */
 static gboolean
 store_verdicts (ElectorTrace *self)
 {
   guint changes = elector_judge_take_changes (&self->end.judge);
 
   for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
-    if ((changes >> i & 1) != 0)
+    if ((changes >> i & 1) != 0 && (!self->is_partial || elector_state_judges (&self->end, (ElectorProperty) i)))
       {
         const ElectorFinding *finding = &self->end.judge.findings[i];
 
@@ -248,6 +250,19 @@ elector_trace_append (ElectorTrace *self, ElectorRecord *record)
   elector_state_fold (&self->end, record);
   store (self, record);
   return self->length - 1;
+}
+
+/* Says that events may be missing, as in a trace that was made from logs. */
+void
+elector_trace_mark_partial (ElectorTrace *self)
+{
+  self->is_partial = TRUE;
+}
+
+gboolean
+elector_trace_is_partial (ElectorTrace *self)
+{
+  return self->is_partial;
 }
 
 const ElectorConfig *

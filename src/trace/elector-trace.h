@@ -51,6 +51,8 @@ guint32 elector_trace_append (ElectorTrace *self, ElectorRecord *record);
 void elector_trace_set_limit (gsize bytes);
 void elector_trace_advance (ElectorTrace *self, ElectorTime time);
 
+void elector_trace_mark_partial (ElectorTrace *self);
+gboolean elector_trace_is_partial (ElectorTrace *self);
 const ElectorConfig *elector_trace_get_config (ElectorTrace *self);
 guint elector_trace_get_length (ElectorTrace *self);
 guint elector_trace_get_first (ElectorTrace *self);

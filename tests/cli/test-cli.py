@@ -718,6 +718,7 @@ class Import(Case):
         output = self.read().decode()
         self.assertIn('Leadership periods: 2', output)
         self.assertNotIn('(null)', output)
+        self.assertNotIn('deposed', output)
 
     def test_json(self):
         lines = parse(self.read('--format=json'))
