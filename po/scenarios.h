@@ -2003,8 +2003,8 @@ N_("A real vote needs the same. A node with an older log could not win.")
 /* Translators: grant-pre-vote of the listing raft_election */
 N_("This promises nothing. The node has not voted, keeps its timer, and may say the same to other nodes.")
 /* Translators: stand-by-leader of the listing raft_election */
-N_("With leader stickiness a node that has just heard its leader does not even look at the term of a "
-   "request. So a node that is heard, but hears nobody, cannot depose the leader.")
+N_("With leader stickiness a node that leads, or has just heard its leader, does not even look at the "
+   "term of a request. So a node that is heard, but hears nobody, cannot depose the leader.")
 /* Translators: old-candidate of the listing raft_election */
 N_("That election is over. The refusal names the newer term, so the candidate gives up.")
 /* Translators: already-voted of the listing raft_election */
