@@ -25,3 +25,10 @@ elector_cli = executable('elector-cli', cli_sources,
   c_args: cli_args,
   install: true,
 )
+
+# Lets the program find its data while it runs from the build folder. Not installed.
+configure_file(
+  input: 'elector-cli.datadir.in',
+  output: 'elector-cli.datadir',
+  configuration: {'datadir': meson.project_source_root() / 'data'},
+)

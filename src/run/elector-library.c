@@ -21,14 +21,29 @@ static const struct
   { "mistake", N_("Mistakes") },
 };
 
-/* Where things that come with the program are, like "scenarios": below ELECTOR_DATADIR if it is set, as it is for a
- * program that is not installed. Free with g_free(). */
+/* Returns the data folder of the source tree if the program runs from its build folder, or NULL. The path is in a
+ * file beside the program, so that an installed program contains no build path. */
+static char *
+find_uninstalled_datadir (void)
+{
+  g_autofree char *program = g_file_read_link ("/proc/self/exe", NULL);
+  g_autofree char *pointer = program != NULL ? g_strconcat (program, ".datadir", NULL) : NULL;
+  char *datadir = NULL;
+
+  return pointer != NULL && g_file_get_contents (pointer, &datadir, NULL, NULL) ? g_strchomp (datadir) : NULL;
+}
+
+/* Where things that come with the program are, like "scenarios": below ELECTOR_DATADIR if it is set. Free with
+ * g_free(). */
 char *
 elector_library_get_folder (const char *name)
 {
   const char *datadir = g_getenv ("ELECTOR_DATADIR");
+  g_autofree char *uninstalled = datadir == NULL ? find_uninstalled_datadir () : NULL;
 
-  return g_build_filename (datadir != NULL ? datadir : ELECTOR_PKGDATADIR, name, NULL);
+  if (datadir == NULL)
+    datadir = uninstalled != NULL ? uninstalled : ELECTOR_PKGDATADIR;
+  return g_build_filename (datadir, name, NULL);
 }
 
 static int

@@ -691,6 +691,15 @@ class Page(html.parser.HTMLParser):
         return [attributes for name, attributes in self.elements if name == tag]
 
 
+class BuildFolder(Case):
+    def test_finds_its_data(self):
+        environment = {name: value for name, value in os.environ.items() if name != 'ELECTOR_DATADIR'}
+        logs = os.path.join(HERE, '..', 'diagnosis', 'recordings', 'etcd', 'n1.log')
+        for arguments in ('run', 'leader-crash'), ('import', '--why', logs):
+            result = subprocess.run([command.CLI, *arguments], env=environment, capture_output=True, check=False)
+            self.assertEqual((result.returncode, result.stderr), (0, b''))
+
+
 class Import(Case):
     """Two logs of etcd: a leads until it is stopped, then b wins an election."""
 
