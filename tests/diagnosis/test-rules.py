@@ -59,6 +59,9 @@ class Causes(DiagnosisTest):
         self.assertEqual(changes(self.diagnose(stalled_leader(sync(3), LIKELY_DISK))), [("a", "b", "slow-disk")])
         self.assertEqual(changes(self.diagnose(stalled_leader(LIKELY_DISK))), [("a", "b", "stall")])
 
+    def test_explanation_states_the_measurement(self):
+        self.assertIn("One disk sync on a took 3.0 s.", self.text(stalled_leader(sync(3), LIKELY_DISK)))
+
     def test_an_earlier_sync_is_only_a_warning(self):
         files = stalled_leader(wake=31.1)
         files["a.log"] = log(*wins(1, A, 2, B), (20, sync(1.5)), *deposed(31.1, A, 3, B))
