@@ -2,6 +2,8 @@
 
 #include "compat.h"
 
+#include <adwaita.h>
+
 typedef struct
 {
   ElectorFileChosen callback;
@@ -64,34 +66,37 @@ elector_compat_announce (GtkAccessible *accessible, const char *text)
 /* A text view that is allocated before GTK's idle handler has measured its text measures it then, and asks for a new
  * size in the middle of the layout. Ancestors that are being allocated drop that request, but those in between keep
  * it. From then on they ignore all requests and are not drawn ("Trying to snapshot … without a current allocation").
- * The view's adjustment changes when that happens, and allocating all its ancestors again clears the request. */
+ * Allocating all its ancestors again clears the request. For a text view, a change of its adjustment shows that
+ * this is needed. Other widgets give no such sign, so the stack of pages is guarded after the first passes of every
+ * layout. That is cheap, because widgets that keep their size are skipped. */
 typedef struct
 {
   GtkWidget *view;
   GdkFrameClock *clock;
-  GtkAdjustment *adjustment;
+  GtkAdjustment *adjustment; /* NULL for a stack */
   guint n_passes; /* of the layout, in this frame */
   gboolean changed;
-} TextGuard;
+} LayoutGuard;
 
 /* GDK gives up after four passes of the layout. */
 #define MAX_LAYOUT_PASSES 4
+#define GUARDED_PASSES 2
 
 static void
-guard_changed_cb (TextGuard *self)
+guard_changed_cb (LayoutGuard *self)
 {
   self->changed = TRUE;
 }
 
 static void
-guard_before_paint_cb (TextGuard *self)
+guard_before_paint_cb (LayoutGuard *self)
 {
   self->changed = FALSE;
   self->n_passes = 0;
 }
 
 static void
-guard_reallocate (TextGuard *self)
+guard_reallocate (LayoutGuard *self)
 {
   if (!self->changed)
     return;
@@ -101,36 +106,43 @@ guard_reallocate (TextGuard *self)
 }
 
 static void
-guard_layout_cb (TextGuard *self)
+guard_layout_cb (LayoutGuard *self)
 {
-  if (++self->n_passes < MAX_LAYOUT_PASSES)
+  self->n_passes++;
+  if (self->adjustment == NULL && (self->n_passes <= GUARDED_PASSES || self->n_passes == MAX_LAYOUT_PASSES))
+    self->changed = TRUE;
+  if (self->n_passes < MAX_LAYOUT_PASSES)
     guard_reallocate (self);
 }
 
 static void
-guard_unmap_cb (TextGuard *self)
+guard_unmap_cb (LayoutGuard *self)
 {
   g_signal_handlers_disconnect_by_data (self->view, self);
   g_signal_handlers_disconnect_by_data (self->clock, self);
-  g_signal_handlers_disconnect_by_data (self->adjustment, self);
+  if (self->adjustment != NULL)
+    g_signal_handlers_disconnect_by_data (self->adjustment, self);
   g_object_unref (self->clock);
-  g_object_unref (self->adjustment);
+  g_clear_object (&self->adjustment);
   g_free (self);
 }
 
 static gboolean
-guard_text_view_cb (GSignalInvocationHint *hint, guint n_values, const GValue *values, gpointer user_data)
+guard_mapped_cb (GSignalInvocationHint *hint, guint n_values, const GValue *values, gpointer user_data)
 {
   GtkWidget *view = g_value_get_object (values);
-  TextGuard *self;
+  LayoutGuard *self;
 
-  if (!GTK_IS_TEXT_VIEW (view))
+  if (!GTK_IS_TEXT_VIEW (view) && !ADW_IS_VIEW_STACK (view))
     return TRUE;
-  self = g_new0 (TextGuard, 1);
+  self = g_new0 (LayoutGuard, 1);
   self->view = view;
   self->clock = g_object_ref (gtk_widget_get_frame_clock (view));
-  self->adjustment = g_object_ref (gtk_scrollable_get_vadjustment (GTK_SCROLLABLE (view)));
-  g_signal_connect_swapped (self->adjustment, "changed", G_CALLBACK (guard_changed_cb), self);
+  if (GTK_IS_TEXT_VIEW (view))
+    {
+      self->adjustment = g_object_ref (gtk_scrollable_get_vadjustment (GTK_SCROLLABLE (view)));
+      g_signal_connect_swapped (self->adjustment, "changed", G_CALLBACK (guard_changed_cb), self);
+    }
   g_signal_connect_swapped (self->clock, "before-paint", G_CALLBACK (guard_before_paint_cb), self);
   g_signal_connect_data (self->clock, "layout", G_CALLBACK (guard_layout_cb), self, NULL,
                          G_CONNECT_SWAPPED | G_CONNECT_AFTER);
@@ -207,7 +219,7 @@ void
 elector_compat_mend_widgets (void)
 {
   g_signal_add_emission_hook (g_signal_lookup ("map", GTK_TYPE_WIDGET), 0, mapped_cb, NULL, NULL);
-  g_signal_add_emission_hook (g_signal_lookup ("map", GTK_TYPE_WIDGET), 0, guard_text_view_cb, NULL, NULL);
+  g_signal_add_emission_hook (g_signal_lookup ("map", GTK_TYPE_WIDGET), 0, guard_mapped_cb, NULL, NULL);
   g_signal_add_emission_hook (g_signal_lookup ("unrealize", GTK_TYPE_WIDGET), 0, unrealized_cb, NULL, NULL);
   if (gtk_get_minor_version () <= 18)
     g_type_add_interface_check (NULL, interface_cb);
