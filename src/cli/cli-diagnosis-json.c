@@ -65,21 +65,11 @@ print_string_element (Printer *self, const char *text)
   print_element (self, json_node_init_string (json_node_alloc (), text));
 }
 
-static void
-add_string (Printer *self, const char *name, const char *value)
-{
-  json_builder_set_member_name (self->builder, name);
-  if (value != NULL)
-    json_builder_add_string_value (self->builder, value);
-  else
-    json_builder_add_null_value (self->builder);
-}
-
 /* Adds a string, which may be NULL, and frees it. */
 static void
 take_string (Printer *self, const char *name, char *value)
 {
-  add_string (self, name, value);
+  elector_cli_add_string (self->builder, name, value);
   g_free (value);
 }
 
@@ -89,7 +79,7 @@ add_term (Printer *self, guint32 term)
   if (term != 0)
     elector_cli_add_number (self->builder, "term", term);
   else
-    add_string (self, "term", NULL);
+    elector_cli_add_string (self->builder, "term", NULL);
 }
 
 static void
@@ -107,20 +97,13 @@ get_name (const ElectorClusterReport *report, guint member)
 }
 
 static void
-begin_array (Printer *self, const char *name)
-{
-  json_builder_set_member_name (self->builder, name);
-  json_builder_begin_array (self->builder);
-}
-
-static void
 add_evidence (Printer *self, const ElectorFact *const *facts, guint n_facts)
 {
-  begin_array (self, "evidence");
+  elector_cli_begin_array (self->builder, "evidence");
   for (guint i = 0; i < n_facts; i++)
     {
       json_builder_begin_object (self->builder);
-      add_string (self, "file", elector_log_set_get_file_name (self->logs, facts[i]));
+      elector_cli_add_string (self->builder, "file", elector_log_set_get_file_name (self->logs, facts[i]));
       elector_cli_add_number (self->builder, "line", facts[i]->line);
       take_string (self, "text", elector_log_set_quote (self->logs, facts[i]));
       json_builder_end_object (self->builder);
@@ -133,9 +116,9 @@ static void
 begin_element (Printer *self)
 {
   json_builder_begin_object (self->builder);
-  add_string (self, "system", self->report->cluster->system->id);
+  elector_cli_add_string (self->builder, "system", self->report->cluster->system->id);
   if (self->report->cluster->group != NULL)
-    add_string (self, "group", self->report->cluster->group);
+    elector_cli_add_string (self->builder, "group", self->report->cluster->group);
 }
 
 static void
@@ -157,7 +140,7 @@ take_advice (Printer *self, const char *kind, char *text, char **settings)
   if (text == NULL)
     return;
   json_builder_begin_object (self->builder);
-  add_string (self, "kind", kind);
+  elector_cli_add_string (self->builder, "kind", kind);
   take_string (self, "text", text);
   elector_cli_add_strings (self->builder, "settings", settings != NULL ? settings : none);
   json_builder_end_object (self->builder);
@@ -170,15 +153,15 @@ add_underlying (Printer *self, const ElectorIncident *incident)
 
   if (underlying->report == NULL)
     {
-      add_string (self, "underlying", NULL);
+      elector_cli_add_string (self->builder, "underlying", NULL);
       return;
     }
   json_builder_set_member_name (self->builder, "underlying");
   json_builder_begin_object (self->builder);
-  add_string (self, "system", underlying->report->cluster->system->id);
-  add_string (self, "cause",
-              elector_root_cause_to_id (underlying->incident != NULL ? underlying->incident->finding.cause
-                                                                     : ELECTOR_ROOT_CAUSE_SLOW_DISK));
+  elector_cli_add_string (self->builder, "system", underlying->report->cluster->system->id);
+  elector_cli_add_string (self->builder, "cause",
+                          elector_root_cause_to_id (underlying->incident != NULL ? underlying->incident->finding.cause
+                                                                                 : ELECTOR_ROOT_CAUSE_SLOW_DISK));
   take_string (self, "text", elector_incident_format_underlying (incident));
   json_builder_end_object (self->builder);
 }
@@ -186,13 +169,13 @@ add_underlying (Printer *self, const ElectorIncident *incident)
 static void
 add_finding (Printer *self, const ElectorCauseFinding *finding)
 {
-  add_string (self, "cause", elector_root_cause_to_id (finding->cause));
-  begin_array (self, "culprits");
+  elector_cli_add_string (self->builder, "cause", elector_root_cause_to_id (finding->cause));
+  elector_cli_begin_array (self->builder, "culprits");
   for (guint i = 0; i < finding->n_culprits; i++)
     json_builder_add_string_value (self->builder, get_name (self->report, finding->culprits[i]));
   json_builder_end_array (self->builder);
-  add_string (self, "confidence", elector_confidence_to_id (finding->confidence));
-  begin_array (self, "candidates");
+  elector_cli_add_string (self->builder, "confidence", elector_confidence_to_id (finding->confidence));
+  elector_cli_begin_array (self->builder, "candidates");
   for (guint i = 0; i < ELECTOR_N_ROOT_CAUSES; i++)
     if ((finding->candidates >> i & 1) != 0)
       json_builder_add_string_value (self->builder, elector_root_cause_to_id ((ElectorRootCause) i));
@@ -212,14 +195,16 @@ list_incidents (Printer *self)
       add_time (self, "start", vacancy->start, vacancy->is_timed);
       add_time (self, "end", vacancy->end, vacancy->after != NULL && elector_fact_is_timed (vacancy->after->claim));
       elector_cli_add_boolean (self->builder, "start_estimated", vacancy->is_estimated);
-      add_string (self, "old_leader", get_name (self->report, vacancy->before != NULL ? vacancy->before->leader : 0));
-      add_string (self, "new_leader", get_name (self->report, vacancy->after != NULL ? vacancy->after->leader : 0));
+      elector_cli_add_string (self->builder, "old_leader",
+                              get_name (self->report, vacancy->before != NULL ? vacancy->before->leader : 0));
+      elector_cli_add_string (self->builder, "new_leader",
+                              get_name (self->report, vacancy->after != NULL ? vacancy->after->leader : 0));
       add_term (self, vacancy->after != NULL ? vacancy->after->term : 0);
       add_finding (self, &incident->finding);
       take_string (self, "explanation", elector_incident_format_cause (incident));
       add_underlying (self, incident);
       add_evidence (self, (const ElectorFact *const *) evidence->pdata, evidence->len);
-      begin_array (self, "advice");
+      elector_cli_begin_array (self->builder, "advice");
       take_advice (self, "next-step", elector_incident_format_next_step (incident), NULL);
       take_advice (self, "fix", elector_incident_format_fix (incident), NULL);
       take_advice (self, "workaround", elector_incident_format_workaround (incident),
@@ -234,7 +219,7 @@ list_incidents (Printer *self)
 static void
 add_members (Printer *self)
 {
-  begin_array (self, "members");
+  elector_cli_begin_array (self->builder, "members");
   for (guint i = 1; i <= self->report->cluster->members->len; i++)
     json_builder_add_string_value (self->builder, get_name (self->report, i));
   json_builder_end_array (self->builder);
@@ -253,8 +238,8 @@ list_cluster (Printer *self)
   const ElectorLeadership *leadership = self->report->leadership;
 
   begin_element (self);
-  add_string (self, "product", self->report->cluster->product->name);
-  add_string (self, "product_version", self->report->cluster->version);
+  elector_cli_add_string (self->builder, "product", self->report->cluster->product->name);
+  elector_cli_add_string (self->builder, "product_version", self->report->cluster->version);
   add_members (self);
   add_time (self, "first", leadership->first, TRUE);
   add_time (self, "last", leadership->last, TRUE);
@@ -277,13 +262,13 @@ list_shifts (Printer *self)
       if (member->shift_reason == ELECTOR_SHIFT_NONE)
         continue;
       begin_element (self);
-      add_string (self, "member", member->name);
+      elector_cli_add_string (self->builder, "member", member->name);
       json_builder_set_member_name (self->builder, "seconds");
       if (member->shift % ELECTOR_SEC == 0)
         json_builder_add_int_value (self->builder, member->shift / ELECTOR_SEC);
       else
         json_builder_add_double_value (self->builder, (double) member->shift / ELECTOR_SEC);
-      add_string (self, "reason", reasons[member->shift_reason]);
+      elector_cli_add_string (self->builder, "reason", reasons[member->shift_reason]);
       end_element (self);
     }
 }
@@ -298,8 +283,8 @@ list_warnings (Printer *self)
       const ElectorFact *evidence[] = { first, warning->worst };
 
       begin_element (self);
-      add_string (self, "kind", elector_warning_kind_to_id (warning->kind));
-      add_string (self, "member", get_name (self->report, warning->member));
+      elector_cli_add_string (self->builder, "kind", elector_warning_kind_to_id (warning->kind));
+      elector_cli_add_string (self->builder, "member", get_name (self->report, warning->member));
       elector_cli_add_number (self->builder, "count", warning->count);
       add_time (self, "first", first->time, elector_fact_is_timed (first));
       add_time (self, "last", last->time, elector_fact_is_timed (last));
@@ -317,7 +302,7 @@ list_violations (Printer *self)
       const ElectorViolation *violation = &g_array_index (self->report->violations, ElectorViolation, i);
 
       begin_element (self);
-      add_string (self, "kind", elector_violation_kind_to_id (violation->kind));
+      elector_cli_add_string (self->builder, "kind", elector_violation_kind_to_id (violation->kind));
       add_term (self, violation->term);
       take_string (self, "text", elector_cluster_report_format_violation (self->report, violation));
       add_evidence (self, violation->evidence, G_N_ELEMENTS (violation->evidence));

@@ -15,6 +15,7 @@ elector_cli_add_number (JsonBuilder *builder, const char *name, gint64 value)
   json_builder_add_int_value (builder, value);
 }
 
+/* A value of NULL becomes null. */
 void
 elector_cli_add_string (JsonBuilder *builder, const char *name, const char *value)
 {
@@ -29,12 +30,18 @@ elector_cli_add_boolean (JsonBuilder *builder, const char *name, gboolean value)
   json_builder_add_boolean_value (builder, value);
 }
 
+void
+elector_cli_begin_array (JsonBuilder *builder, const char *name)
+{
+  json_builder_set_member_name (builder, name);
+  json_builder_begin_array (builder);
+}
+
 /* values: NULL-terminated. */
 void
 elector_cli_add_strings (JsonBuilder *builder, const char *name, char **values)
 {
-  json_builder_set_member_name (builder, name);
-  json_builder_begin_array (builder);
+  elector_cli_begin_array (builder, name);
   for (guint i = 0; values[i] != NULL; i++)
     json_builder_add_string_value (builder, values[i]);
   json_builder_end_array (builder);

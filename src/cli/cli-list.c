@@ -9,13 +9,6 @@
 
 #include <glib/gi18n.h>
 
-static void
-begin_array (JsonBuilder *builder, const char *name)
-{
-  json_builder_set_member_name (builder, name);
-  json_builder_begin_array (builder);
-}
-
 /* Opens the object of an array item. */
 static void
 begin_item (JsonBuilder *builder, const char *id)
@@ -27,7 +20,7 @@ begin_item (JsonBuilder *builder, const char *id)
 static void
 add_parameters (JsonBuilder *builder, const ElectorProtocol *protocol)
 {
-  begin_array (builder, "parameters");
+  elector_cli_begin_array (builder, "parameters");
   for (guint i = 0; i < protocol->n_parameters; i++)
     {
       const ElectorParameter *parameter = &protocol->parameters[i];
@@ -45,7 +38,7 @@ add_parameters (JsonBuilder *builder, const ElectorProtocol *protocol)
 static void
 add_rules (JsonBuilder *builder, const ElectorProtocol *protocol)
 {
-  begin_array (builder, "rules");
+  elector_cli_begin_array (builder, "rules");
   for (guint i = 0; i < protocol->n_rules; i++)
     {
       begin_item (builder, protocol->rules[i].id);
@@ -59,7 +52,7 @@ add_rules (JsonBuilder *builder, const ElectorProtocol *protocol)
 static void
 add_algorithms (JsonBuilder *builder)
 {
-  begin_array (builder, "algorithms");
+  elector_cli_begin_array (builder, "algorithms");
   for (guint i = 0; i < elector_registry_get_n_protocols (); i++)
     {
       const ElectorProtocol *protocol = elector_registry_get_protocol (i);
@@ -98,7 +91,7 @@ add_scenarios (JsonBuilder *builder)
 {
   g_auto (GStrv) ids = elector_library_list ();
 
-  begin_array (builder, "scenarios");
+  elector_cli_begin_array (builder, "scenarios");
   for (guint i = 0; ids[i] != NULL; i++)
     {
       g_autoptr (GError) error = NULL;
@@ -125,7 +118,7 @@ add_experiments (JsonBuilder *builder)
   guint n = 0;
   const ElectorPreset *presets = elector_experiment_get_presets (&n);
 
-  begin_array (builder, "experiments");
+  elector_cli_begin_array (builder, "experiments");
   for (guint i = 0; i < n; i++)
     {
       begin_item (builder, presets[i].id);

@@ -66,6 +66,7 @@ typedef struct
 void elector_cli_add_number (JsonBuilder *builder, const char *name, gint64 value);
 void elector_cli_add_boolean (JsonBuilder *builder, const char *name, gboolean value);
 void elector_cli_add_string (JsonBuilder *builder, const char *name, const char *value);
+void elector_cli_begin_array (JsonBuilder *builder, const char *name);
 void elector_cli_add_strings (JsonBuilder *builder, const char *name, char **values);
 void elector_cli_print_json (JsonBuilder *builder, gboolean pretty);
 void elector_cli_add_recipe (JsonBuilder *builder, ElectorScenario *scenario, guint64 seed, ElectorRun *run);
