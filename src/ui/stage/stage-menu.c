@@ -224,7 +224,7 @@ append_inner_items (GMenu *menu, const ElectorState *state, ElectorNodeId node)
   if (state->config->protocol->can_transfer && state->n_leaders > 0
       && elector_state_get_node (state, node)->status.role != ELECTOR_ROLE_LEADER)
     append_tool (menu, _("Let the Leader Hand O_ver"), "transfer", node, NULL, TRUE);
-  append_tool (menu, _("_Write to This Node"), "write", node, "w", TRUE);
+  append_tool (menu, _("Send a _Write to This Node"), "write", node, "w", TRUE);
 }
 
 /* Opens the menu of a node at its view. */
