@@ -11,6 +11,7 @@ import tempfile
 import unittest
 
 HERE = os.path.dirname(os.path.abspath(__file__))
+RELEASES = os.path.join(HERE, '..', 'compat', 'releases')
 sys.path.insert(0, os.path.join(HERE, '..', 'script', 'host'))
 
 from driver import Child, ChildError, main  # noqa: E402
@@ -36,11 +37,21 @@ class Adapter:
         shipped = glob.glob(os.path.join(HERE, '..', '..', 'data', 'adapters', cls.__name__.lower(), '*'))
         for path in shipped + [os.path.join(HERE, cls.probe_source)]:
             shutil.copy(path, cls.folder)
-        subprocess.run(cls.build.split(), cwd=cls.folder, check=True,
-                       env={**os.environ, 'GOCACHE': os.environ.get('GOCACHE', os.path.join(cls.folder, 'cache'))})
+        cls.compile(cls.build, cls.folder)
         cls.is_isolated = can_isolate()
         cls.probe = Child('isolated' if cls.is_isolated else 'plain', *cls.probe_command.split(), cwd=cls.folder)
         cls.addClassCleanup(cls.probe.__exit__)
+
+    @classmethod
+    def compile(cls, command, folder):
+        subprocess.run(command.split(), cwd=folder, check=True,
+                       env={**os.environ, 'GOCACHE': os.environ.get('GOCACHE', os.path.join(cls.folder, 'cache'))})
+
+    def play(self, command, *arguments, cwd):
+        result = subprocess.run([os.path.abspath(os.environ['ELECTOR_CLI']), 'run', '-a', f'exec:{command}',
+                                 '--format=json', *arguments], cwd=cwd, capture_output=True, text=True)
+        self.assertEqual(result.returncode, 0, result.stderr)
+        return [json.loads(line) for line in result.stdout.splitlines()]
 
     def setUp(self):
         self.description = self.probe.hello()
@@ -56,6 +67,16 @@ class Adapter:
                                 cwd=self.folder, capture_output=True, text=True)
         self.assertEqual(result.returncode, 0, result.stdout + result.stderr)
         self.assertTrue(json.loads(result.stdout)[0]['passed'])
+
+    def test_the_examples_of_earlier_releases_still_run(self):
+        folders = glob.glob(os.path.join(RELEASES, '*', 'adapters', type(self).__name__.lower()))
+        self.assertTrue(folders)
+        for original in folders:
+            with self.subTest(original), tempfile.TemporaryDirectory() as folder:
+                shutil.copytree(original, folder, dirs_exist_ok=True)
+                self.compile(self.old_build, folder)
+                *_, summary = self.play(self.old_example, '-u', '5s', '-f', '2s crash 5', cwd=folder)
+                self.assertEqual(summary['leaders'], [4])
 
     def test_description(self):
         self.assertEqual({key: self.description[key] for key in ('name', 'based_on', 'messages', 'routine_messages')},
@@ -113,6 +134,8 @@ class Java(Adapter, unittest.TestCase):
     probe_source = 'Probe.java'
     probe_command = 'java Probe'
     example = 'java Bully.java'
+    old_build = 'javac -J-XX:TieredStopAtLevel=1 Bully.java'
+    old_example = 'java Bully'
     last_mistakes = '`anything` cannot be kept', 'changes the static field `calls`'
 
 
@@ -121,6 +144,8 @@ class Go(Adapter, unittest.TestCase):
     probe_source = 'probe.go'
     probe_command = './probe'
     example = 'go run bully.go elector.go'
+    old_build = 'go build -o bully bully.go elector.go'
+    old_example = './bully'
     last_mistakes = 'An interface can hold only', 'Begin `unexported` with a capital.'
 
 

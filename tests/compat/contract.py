@@ -9,6 +9,8 @@ import re
 import subprocess
 
 STATISTICS = ('mean', 'min', 'p10', 'p50', 'p90', 'p99', 'max')
+FOLLOWED = {'remark': ['text'], 'error': [], 'role': ['role'], 'term': ['term'], 'vote': ['vote'], 'accept': ['write'],
+            'log': ['log_length', 'log_term']}
 JSON_TYPES = {bool: 'boolean', int: 'number', float: 'number', str: 'string', list: 'array', dict: 'object'}
 
 
@@ -41,6 +43,17 @@ class Program:
         faults = [f'{record["time_us"]} {record["kind"]} {record.get("node")}' for record in records
                   if record['kind'] in ('crash', 'recover', 'pause', 'resume', 'partition', 'heal')]
         return {'faults': faults, 'leaders': summary['leaders']}
+
+    def follow(self, *arguments):
+        """Returns what a program's nodes print, their errors and accepted writes, and each change of status."""
+        records = parse_json(self.output('run', '--format=json', *arguments))[1:-1]
+        return [' '.join(str(record[name]) for name in ('time_us', 'node', 'kind', *FOLLOWED[record['kind']]))
+                for record in records if record['kind'] in FOLLOWED]
+
+    def grade(self, *arguments):
+        """Returns the verdict of each check, for each submission."""
+        rows = json.loads(self.output('grade', '--format=json', *arguments))
+        return {row['submission']: {check['name']: check['passed'] for check in row['checks']} for row in rows}
 
     def merge(self, paths):
         """Returns the numbers that shards merge to, by the name of the setting."""

@@ -29,6 +29,12 @@ SHARDS = (
 # Between them, these use every group of the scenario format.
 SCENARIOS = ('double-vote', 'fencing', 'broken-ring', 'slow-network', 'kafka', 'kubernetes-lease')
 
+# They cause every event of the Python API and of the pipe protocol. No delay or timeout is random.
+PROGRAM_ARGUMENTS = [
+    '--ids=4,2,9', '--set=delay=10ms', '--set=beat=400ms', '--until=12s', '--fault=2s write 2', '--fault=3s transfer 4',
+    '--fault=4s write 4', '--fault=5s shutdown 4', '--fault=8s recover 4', '--fault=10s campaign 9',
+]
+
 
 def write_files(program, source, writer, commands):
     folder = program.folder
@@ -44,8 +50,13 @@ def write_files(program, source, writer, commands):
     if 'import' in commands:
         shutil.copytree(HERE / 'inputs/systems', folder / 'systems')
         shutil.copy(source / 'data/systems/etcd.format', folder / 'systems')
+    shutil.copytree(HERE / 'inputs/programs', folder / 'programs')
+    for name in 'assignments', 'adapters':
+        shutil.copytree(source / 'data' / name, folder / name, ignore=shutil.ignore_patterns('meson.build'))
     subprocess.run([writer.resolve()], cwd=folder, env={**os.environ, 'ELECTOR_DATADIR': program.data}, check=True)
     program.output('check', '-a', 'raft', '--rule=forgets-vote', '-o', 'runs/counterexample.elector')
+    program.output('grade', 'raft', 'assignments/raft-starter.py', '--effort=1%', '--save-failures=failures')
+    shutil.copy(HERE / 'inputs/hand-in.elector', folder / 'runs')
     for name, count, arguments in SHARDS:
         (folder / 'shards' / name).mkdir(parents=True)
         for number in range(1, count + 1):
@@ -54,20 +65,12 @@ def write_files(program, source, writer, commands):
 
 
 def record_names(program, source):
-    """Reads the names from the text of "list", whose layout is no contract: adapt this when it changes."""
-    algorithms = {}
-    parameters, rules, section = {}, [], None
-    for line in program.output('list').splitlines():
-        if match := re.match(r'([a-z]+)  ', line):
-            parameters, rules = {}, []
-            algorithms[match[1]] = {'parameters': parameters, 'rules': rules}
-        elif match := re.match(r'  \S.*\((--set|--rule) ', line):
-            section = match[1]
-        elif match := re.match(r'    ([a-z-]+) +(\S+)', line):
-            if section == '--set':
-                parameters[match[1]] = match[2]
-            else:
-                rules.append(match[1])
+    algorithms = {
+        algorithm['id']: {
+            'parameters': {parameter['id']: parameter['default'] for parameter in algorithm['parameters']},
+            'rules': [rule['id'] for rule in algorithm['rules']],
+        } for algorithm in json.loads(program.output('list', '--format=json'))['algorithms']
+    }
     page = (source / 'data/man/elector-experiment.5').read_text(encoding='utf-8')
     items = page[page.index('.It Cm measure\n'):page.index('\n.El')].splitlines()[1:]
     return {
@@ -102,13 +105,30 @@ def record_cases(program, options):
 
 def record_runs(program):
     runs = {}
-    for path in sorted([*program.folder.glob('runs/*.elector'), *program.folder.glob('autosave/*.elector')]):
+    paths = [path for name in ('runs', 'autosave', 'failures') for path in program.folder.glob(f'{name}/*.elector')]
+    for path in sorted(paths):
         keys = contract.read_keys(path)
+        # The replies of a command end with the run.
+        until = [] if keys.has_option('program', 'command') else ['--until=12s']
         branches = [[f'--branch={keys[group]["name"]}'] for group in keys if group.startswith('branch ')]
         for branch in branches or [[]]:
-            arguments = [str(path.relative_to(program.folder)), *branch, '--until=12s']
+            arguments = [str(path.relative_to(program.folder)), *branch, *until]
             runs[shlex.join(arguments)] = program.play(*arguments)
     return runs
+
+
+def record_programs(program):
+    lines = [['-a', name, *PROGRAM_ARGUMENTS] for name in ('programs/api.py', 'exec:python3 programs/pipe.py')]
+    return {shlex.join(arguments): program.follow(*arguments) for arguments in lines}
+
+
+def record_grades(program):
+    grades = {}
+    for path in sorted(program.folder.glob('assignments/*.assignment')):
+        arguments = [f'assignments/{path.name}', f'assignments/{path.stem}-reference.py',
+                     f'assignments/{path.stem}-starter.py', '--effort=1%']
+        grades[shlex.join(arguments)] = program.grade(*arguments)
+    return grades
 
 
 def format_json(value, depth=0):
@@ -147,6 +167,8 @@ def main():
             **record_names(program, arguments.source),
             **record_cases(program, options),
             'runs': record_runs(program),
+            'programs': record_programs(program),
+            'grades': record_grades(program),
             'shards': {name: program.merge(sorted(folder.glob(f'shards/{name}/*'))) for name, _, _ in SHARDS},
         }
     (destination / 'contract.json').write_text(format_json(recorded) + '\n', encoding='utf-8')

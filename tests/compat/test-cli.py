@@ -107,6 +107,35 @@ class Compatibility(unittest.TestCase):
                 with self.subTest(release=name, line=line):
                     self.assertEqual(program.play(*shlex.split(line)), expected)
 
+    def list_recorded(self, section):
+        """Returns the command lines and results of a section that older releases lack."""
+        cases = [(name, program, line, expected) for name, recorded, program in self.releases
+                 for line, expected in recorded.get(section, {}).items()]
+        self.assertTrue(cases)
+        return cases
+
+    def test_programs(self):
+        """The programs use the whole Python API and pipe protocol, and their runs have no randomness."""
+        for name, program, line, expected in self.list_recorded('programs'):
+            with self.subTest(release=name, line=line):
+                self.assertEqual(program.follow(*shlex.split(line)), expected)
+
+    def test_assignments(self):
+        """Each check gives the reference solution and the starter code the verdict that it did."""
+        for name, program, line, expected in self.list_recorded('grades'):
+            with self.subTest(release=name, line=line):
+                self.assertEqual(program.grade(*shlex.split(line)), expected)
+
+    def test_drafts_survive_a_crash_of_the_leader(self):
+        drafts = [(program, path) for _, _, program in self.releases for path in program.folder.glob('drafts/*.py')]
+        self.assertTrue(drafts)
+        for program, path in drafts:
+            with self.subTest(release=program.folder.name, draft=path.name):
+                [leader] = program.play('-a', path, '-n', '3', '-u', '5s')['leaders']
+                arguments = '-a', path, '-n', '3', '-u', '30s', '-f', f'5s crash {leader}', '-f', f'8s recover {leader}'
+                self.assertEqual(len(program.play(*arguments)['leaders']), 1)
+                self.assertEqual([line for line in program.follow(*arguments) if line.endswith(' error')], [])
+
     def test_shards(self):
         for name, recorded, program in self.releases:
             for experiment, rows in recorded['shards'].items():

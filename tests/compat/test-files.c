@@ -6,10 +6,16 @@
 
 #include "experiments/experiment.h"
 #include "run/run-file.h"
+#include "script/shipped/shipped.h"
+#include "session/draft-folder.h"
 #include "session/elector-document.h"
+#include "session/elector-draft.h"
 
 #include <glib/gstdio.h>
 #include <string.h>
+
+/* The position in order.txt of the first release that ran users' programs. */
+#define FIRST_WITH_PROGRAMS 2
 
 static char *
 read_text (const char *path)
@@ -31,7 +37,8 @@ parse_keys (const char *text)
   return keys;
 }
 
-/* A file has opened whole if saving it again keeps every value. Only the format version may change. */
+/* A file has opened whole if saving it again keeps every value. Only the format version may change, and the
+ * description of a Python program, which is derived from its source. */
 static void
 assert_nothing_lost (const char *original_text, const char *saved_text)
 {
@@ -40,6 +47,8 @@ assert_nothing_lost (const char *original_text, const char *saved_text)
   g_auto (GStrv) groups = g_key_file_get_groups (original, NULL);
 
   g_assert_true (g_key_file_remove_key (original, "elector", "version", NULL));
+  if (g_key_file_has_key (original, "program", "source", NULL))
+    g_assert_true (g_key_file_remove_key (original, "program", "description", NULL));
   for (guint i = 0; groups[i] != NULL; i++)
     {
       g_auto (GStrv) keys = g_key_file_get_keys (original, groups[i], NULL, NULL);
@@ -54,19 +63,52 @@ assert_nothing_lost (const char *original_text, const char *saved_text)
     }
 }
 
-static void
-assert_run_opens_whole (GFile *file)
+/* Every branch replays faithfully, with all its faults. The run of a model that was corrected since then loses only its
+ * event counts, and has a notice until it is saved again. Returns whether the model was corrected. */
+static gboolean
+assert_run_opens_whole (GFile *file, ElectorTime until)
 {
   g_autoptr (GError) error = NULL;
   g_autoptr (ElectorBranches) branches = elector_run_file_load (file, &error);
+  g_autoptr (ElectorBranches) reopened = NULL;
   g_autofree char *original = read_text (g_file_peek_path (file));
+  g_autoptr (GKeyFile) keys = parse_keys (original);
+  g_autofree char *notice = NULL;
   g_autofree char *saved = NULL;
+  ElectorScenario *scenario = NULL;
+  gboolean is_corrected = FALSE;
 
   g_assert_no_error (error);
-  g_assert_null (elector_run_file_format_notice (branches));
   g_assert_cmpuint (elector_branches_get_n (branches), ==, 3);
+  scenario = elector_run_get_scenario (elector_branch_get_run (elector_branches_get (branches, 0)));
+  is_corrected = g_key_file_get_uint64 (keys, "model", "revision", NULL)
+                 != elector_scenario_get_config (scenario)->protocol->revision;
+  notice = elector_run_file_format_notice (branches);
+  g_assert_cmpint (notice != NULL, ==, is_corrected);
+  if (is_corrected)
+    {
+      g_autoptr (GRegex) counts = g_regex_new (" #[0-9]+|^revision=.*", G_REGEX_MULTILINE, 0, NULL);
+      g_autofree char *counted = g_steal_pointer (&original);
+
+      g_assert_nonnull (strstr (notice, "model was corrected"));
+      original = g_regex_replace_literal (counts, counted, -1, 0, "", 0, NULL);
+    }
   saved = elector_run_file_format (branches);
   assert_nothing_lost (original, saved);
+  reopened = elector_run_file_parse (saved, -1, "saved", &error);
+  g_assert_no_error (error);
+  g_assert_null (elector_run_file_format_notice (reopened));
+
+  for (guint i = 0; i < elector_branches_get_n (branches); i++)
+    {
+      ElectorRun *run = elector_branch_get_run (elector_branches_get (branches, i));
+
+      elector_run_advance (run, until);
+      g_assert_null (elector_run_get_error (run));
+      g_assert_cmpuint (elector_run_get_n_planned (run), ==, 0);
+      g_assert_true (elector_run_is_faithful (run));
+    }
+  return is_corrected;
 }
 
 static void
@@ -74,7 +116,53 @@ test_saved_run (gconstpointer release)
 {
   g_autoptr (GFile) file = g_file_new_build_filename (release, "runs", "branches.elector", NULL);
 
-  assert_run_opens_whole (file);
+  assert_run_opens_whole (file, 12 * ELECTOR_SEC);
+}
+
+/* The file of the exec: program has replies for 6 s, and its command would fail in this folder. */
+static void
+test_algorithm_runs (gconstpointer release)
+{
+  static const char *const names[] = { "raft", "kraft", "zookeeper", "python", "exec" };
+
+  for (gsize i = 0; i < G_N_ELEMENTS (names); i++)
+    {
+      g_autofree char *name = g_strconcat (names[i], ".elector", NULL);
+      g_autoptr (GFile) file = g_file_new_build_filename (release, "runs", name, NULL);
+
+      g_test_message ("%s", name);
+      assert_run_opens_whole (file, 6 * ELECTOR_SEC);
+    }
+}
+
+/* Each draft keeps its text, and knows the algorithm and the options that it started from. */
+static void
+test_drafts (gconstpointer release)
+{
+  g_autofree char *folder = g_build_filename (release, "drafts", NULL);
+  g_auto (GStrv) names = elector_draft_folder_list (folder);
+
+  g_assert_cmpuint (g_strv_length (names), ==, 6);
+  for (guint i = 0; names[i] != NULL; i++)
+    {
+      g_autofree char *path = g_build_filename (folder, names[i], NULL);
+      g_autofree char *text = read_text (path);
+      g_autoptr (GError) error = NULL;
+      g_autoptr (ElectorDraft) draft = elector_draft_new_stored (folder, names[i], &error);
+      g_autofree char *name = NULL;
+      const ElectorProtocol *origin = NULL;
+      guint32 rules = 0;
+      int rule = 0;
+
+      g_assert_no_error (error);
+      g_assert_cmpstr (elector_draft_get_text (draft), ==, text);
+      origin = elector_draft_get_origin (draft, &rules);
+      g_assert_nonnull (origin);
+      name = g_strdup_printf ("my-%s.py", origin->id);
+      g_assert_cmpstr (name, ==, names[i]);
+      rule = elector_protocol_find_rule (origin, "pre-vote");
+      g_assert_cmpuint (rules, ==, rule >= 0 ? 1U << rule : 0);
+    }
 }
 
 /* The search for autosaves deletes stray files, so it works on a copy. */
@@ -96,36 +184,18 @@ test_autosave (gconstpointer release)
     }
   found = elector_document_find_lost (copy);
   g_assert_nonnull (found);
-  assert_run_opens_whole (found);
+  assert_run_opens_whole (found, 12 * ELECTOR_SEC);
   elector_document_discard (found);
   g_assert_cmpint (g_rmdir (copy), ==, 0);
 }
 
-/* Every branch keeps its faults at their times, and replays faithfully. Saving it again ends the notice. */
 static void
 test_corrected_model (gconstpointer name)
 {
   g_autofree char *path = g_test_build_filename (G_TEST_DIST, "compat", "inputs", "runs", name, NULL);
-  g_autofree char *original = read_text (path);
-  g_autoptr (ElectorBranches) branches = elector_run_file_parse (original, -1, path, NULL);
-  g_autofree char *notice = elector_run_file_format_notice (branches);
-  g_autofree char *saved = elector_run_file_format (branches);
-  g_autoptr (ElectorBranches) reopened = elector_run_file_parse (saved, -1, path, NULL);
-  g_autoptr (GRegex) counts = g_regex_new (" #[0-9]+", 0, 0, NULL);
-  g_autofree char *by_time = g_regex_replace_literal (counts, original, -1, 0, "", 0, NULL);
+  g_autoptr (GFile) file = g_file_new_for_path (path);
 
-  g_assert_nonnull (strstr (notice, "model was corrected"));
-  assert_nothing_lost (by_time, saved);
-  g_assert_null (elector_run_file_format_notice (reopened));
-  g_assert_cmpuint (elector_branches_get_n (branches), ==, 3);
-  for (guint i = 0; i < elector_branches_get_n (branches); i++)
-    {
-      ElectorRun *run = elector_branch_get_run (elector_branches_get (branches, i));
-
-      elector_run_advance (run, 60 * ELECTOR_SEC);
-      g_assert_cmpuint (elector_run_get_n_planned (run), ==, 0);
-      g_assert_true (elector_run_is_faithful (run));
-    }
+  g_assert_true (assert_run_opens_whole (file, 60 * ELECTOR_SEC));
 }
 
 static void
@@ -181,6 +251,7 @@ main (int argc, char *argv[])
   g_auto (GStrv) releases = NULL;
 
   g_test_init (&argc, &argv, NULL);
+  elector_shipped_register ();
   path = g_test_build_filename (G_TEST_DIST, "compat", "releases", "order.txt", NULL);
   order = read_text (path);
   releases = g_strsplit (g_strstrip (order), "\n", -1);
@@ -190,6 +261,11 @@ main (int argc, char *argv[])
       add_test (releases[i], "autosave", test_autosave);
       add_test (releases[i], "experiment", test_experiment);
       add_test (releases[i], "lessons", test_lessons);
+      if (i >= FIRST_WITH_PROGRAMS)
+        {
+          add_test (releases[i], "algorithm-runs", test_algorithm_runs);
+          add_test (releases[i], "drafts", test_drafts);
+        }
     }
   g_test_add_data_func ("/compat/corrected-model/lease", "lease.elector", test_corrected_model);
   g_test_add_data_func ("/compat/corrected-model/kraft", "kraft.elector", test_corrected_model);

@@ -1,13 +1,18 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* Writes the fixtures that only the window writes, through the same library calls: a saved run with branches, an
- * autosave and an experiment. Also records the answers of the lessons. record.py runs it in a release's folder. */
+/* Writes the fixtures that only the window writes, through the same library calls: saved runs with branches, an
+ * autosave, drafts and an experiment. Also records the answers of the lessons. record.py runs it in a release's
+ * folder. */
 
 #include "lesson-walk.h"
 
 #include "experiments/experiment.h"
+#include "protocols/registry.h"
 #include "run/elector-library.h"
+#include "script/script.h"
+#include "script/shipped/shipped.h"
 #include "session/elector-document.h"
+#include "session/elector-draft.h"
 
 static void
 intervene (ElectorSimulation *simulation, ElectorTime time, const char *text)
@@ -45,6 +50,68 @@ write_runs (void)
   elector_document_close (document);
 }
 
+static ElectorSimulation *
+simulate (const char *algorithm)
+{
+  const ElectorProtocol *protocol = elector_script_is_argument (algorithm)
+                                        ? elector_script_open_argument (algorithm, NULL)
+                                        : elector_registry_find_protocol (algorithm);
+  g_auto (ElectorScenarioParts) parts = { 0 };
+  g_autoptr (ElectorScenario) scenario = NULL;
+
+  g_assert_nonnull (protocol);
+  elector_scenario_parts_init (&parts, protocol, 3);
+  elector_scenario_parts_end (&parts, 6 * ELECTOR_SEC);
+  scenario = elector_scenario_new (&parts);
+  return elector_simulation_new (scenario);
+}
+
+static void
+save (ElectorSimulation *simulation, const char *path)
+{
+  g_autoptr (ElectorDocument) document = elector_document_new (simulation, "autosave");
+  g_autoptr (GFile) file = g_file_new_for_path (path);
+
+  g_assert_true (elector_document_save (document, file, NULL));
+  elector_document_close (document);
+}
+
+/* Each branch is played to the end, so that the file of an exec: program has all its replies. */
+static void
+write_run_of (const char *algorithm, const char *path)
+{
+  static const char *const failures[] = { "crash 1", "pause 2", "shutdown 3" };
+  g_autoptr (ElectorSimulation) simulation = simulate (algorithm);
+
+  intervene (simulation, 1500 * ELECTOR_MSEC, "writes 700ms");
+  for (guint i = 0; i < G_N_ELEMENTS (failures); i++)
+    {
+      intervene (simulation, (3000 - 200 * (ElectorTime) i) * ELECTOR_MSEC, failures[i]);
+      elector_run_advance (elector_simulation_get_run (simulation), 6 * ELECTOR_SEC);
+    }
+  save (simulation, path);
+}
+
+static void
+write_drafts (void)
+{
+  static const char *const ids[] = { "bully", "ring", "raft", "lease", "kraft", "zookeeper" };
+
+  for (guint i = 0; i < G_N_ELEMENTS (ids); i++)
+    {
+      const ElectorProtocol *protocol = elector_registry_find_protocol (ids[i]);
+      int rule = elector_protocol_find_rule (protocol, "pre-vote");
+      guint32 rules = rule >= 0 ? 1U << rule : 0;
+      g_autofree char *name = g_strdup_printf ("my-%s.py", ids[i]);
+      g_autofree char *listing = elector_draft_get_listing_text (protocol, rules);
+      g_autofree char *text = g_strconcat (listing, "# Edited.\n", NULL);
+      g_autoptr (ElectorDraft) draft = elector_draft_new ("drafts", name, listing, protocol, rules);
+
+      elector_draft_set_text (draft, text);
+      g_assert_true (elector_draft_flush (draft));
+    }
+}
+
 static void
 write_experiment (void)
 {
@@ -73,7 +140,14 @@ write_answers (void)
 int
 main (void)
 {
+  elector_shipped_register ();
   write_runs ();
+  write_drafts ();
+  write_run_of ("raft", "runs/raft.elector");
+  write_run_of ("kraft", "runs/kraft.elector");
+  write_run_of ("zookeeper", "runs/zookeeper.elector");
+  write_run_of ("drafts/my-raft.py", "runs/python.elector");
+  write_run_of ("exec:python3 programs/pipe.py", "runs/exec.elector");
   write_experiment ();
   write_answers ();
   return 0;
