@@ -291,6 +291,7 @@ pack_message (const ElectorModel *model, gconstpointer what, guint is_later, gui
   packed->from = names[message->from];
   packed->to = names[message->to];
   memcpy (packed->values, message->values, sizeof packed->values);
+  memcpy (packed->extra, message->extra, sizeof packed->extra);
   all->is_later = is_later;
   return ELECTOR_MODEL_PLACE_MESSAGE;
 }

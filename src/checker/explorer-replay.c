@@ -65,7 +65,8 @@ static gboolean
 is_same (const ElectorMessage *one, const ElectorMessage *other)
 {
   return one->type == other->type && one->flags == other->flags && one->from == other->from && one->to == other->to
-         && memcmp (one->values, other->values, sizeof one->values) == 0;
+         && memcmp (one->values, other->values, sizeof one->values) == 0
+         && memcmp (one->extra, other->extra, sizeof one->extra) == 0;
 }
 
 /* Applies a fault to a message that says the same as this one. */

@@ -62,7 +62,7 @@ elector_search_init (ElectorSearch *self, const ElectorConfig *config)
   elector_search_set_assumption (self, ELECTOR_ASSUMPTION_ASYNCHRONOUS);
   for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
     if (elector_config_get_promise (config, (ElectorProperty) i)->kind == ELECTOR_PROMISE_ALWAYS
-        && i != ELECTOR_PROPERTY_WRITES)
+        && i != ELECTOR_PROPERTY_WRITES && (ELECTOR_LOG_PROPERTIES >> i & 1) == 0)
       self->properties |= get_bit ((ElectorProperty) i);
   if (self->properties == 0)
     self->properties = get_bit (ELECTOR_PROPERTY_SINGLE_LEADER);

@@ -53,6 +53,12 @@ static const struct
   [ELECTOR_PROPERTY_WRITES] = { N_("no accepted write is overwritten by another"),
                                 N_("an accepted write is overwritten by another") },
   [ELECTOR_PROPERTY_STABILITY] = { N_("no healthy leader is deposed"), N_("a healthy leader is deposed") },
+  [ELECTOR_PROPERTY_COMMIT_MAJORITY] = { N_("no entry is committed without a majority"),
+                                         N_("a node commits an entry that no majority stores") },
+  [ELECTOR_PROPERTY_LEADER_COMPLETENESS] = { N_("no leader lacks an entry committed in an earlier term"),
+                                             N_("a leader lacks an entry committed in an earlier term") },
+  [ELECTOR_PROPERTY_LOG_MATCHING] = { N_("logs that share an entry are identical up to it"),
+                                      N_("two logs share an entry but differ before it") },
 };
 
 static char *

@@ -335,12 +335,12 @@ add_move (JsonBuilder *builder, const ElectorMove *move, const ElectorConfig *co
     {
       elector_cli_add_string (builder, "message", protocol->messages.ids[move->message.type]);
       elector_cli_add_node (builder, "from", config, move->message.from);
-      for (guint i = 0; i < ELECTOR_MAX_VALUES; i++)
+      for (guint i = 0; i < ELECTOR_MAX_MESSAGE_VALUES; i++)
         {
           const ElectorValue *content = elector_protocol_get_content (protocol, move->message.type, i);
 
-          if (content != NULL && move->message.values[i] > 0)
-            elector_cli_add_value (builder, content, config, move->message.values[i]);
+          if (content != NULL && elector_message_get_value (&move->message, i) > 0)
+            elector_cli_add_value (builder, content, config, elector_message_get_value (&move->message, i));
         }
     }
   elector_cli_add_string (builder, "text", text);

@@ -114,6 +114,8 @@ static const struct
   [ELECTOR_RECORD_TERM] = { .c = "term" },
   [ELECTOR_RECORD_VOTE] = { .peer = "vote", .c = "term" },
   [ELECTOR_RECORD_LOG] = { .a = "log_length", .c = "log_term" },
+  [ELECTOR_RECORD_ENTRIES] = { .a = "log_length", .c = "log_term" },
+  [ELECTOR_RECORD_NEXT_INDEX] = { .peer = "peer", .a = "next_index" },
   [ELECTOR_RECORD_COMMIT] = { .a = "safe_entries" },
   [ELECTOR_RECORD_WRITES] = { .a = "interval_us" },
 };
@@ -164,6 +166,13 @@ add_details (JsonBuilder *builder, const ElectorRecord *record, const ElectorCon
       add_content (builder, record, config, 1, record->b);
       add_content (builder, record, config, 2, record->c);
       break;
+    case ELECTOR_RECORD_EXTRA:
+      elector_cli_add_node (builder, "peer", config, record->peer);
+      elector_cli_add_string (builder, "message", protocol->messages.ids[record->detail]);
+      add_content (builder, record, config, ELECTOR_MAX_VALUES, record->a);
+      add_content (builder, record, config, ELECTOR_MAX_VALUES + 1, record->b);
+      add_content (builder, record, config, ELECTOR_MAX_VALUES + 2, record->c);
+      break;
     case ELECTOR_RECORD_REMARK:
       elector_cli_add_string (builder, "text", protocol->get_text (protocol, record->a));
       break;
@@ -192,7 +201,25 @@ add_details (JsonBuilder *builder, const ElectorRecord *record, const ElectorCon
 }
 
 static void
-print_record_json (const ElectorRecord *record, const ElectorConfig *config)
+add_log_terms (JsonBuilder *builder, ElectorEntries log)
+{
+  g_autoptr (GArray) runs = elector_entries_list_runs (log);
+
+  json_builder_set_member_name (builder, "log_terms");
+  json_builder_begin_array (builder);
+  for (guint i = 0; i < runs->len; i++)
+    {
+      json_builder_begin_array (builder);
+      json_builder_add_int_value (builder, g_array_index (runs, ElectorTermRun, i).term);
+      json_builder_add_int_value (builder, g_array_index (runs, ElectorTermRun, i).count);
+      json_builder_end_array (builder);
+    }
+  json_builder_end_array (builder);
+}
+
+/* safety has folded the record. */
+static void
+print_record_json (const ElectorRecord *record, const ElectorConfig *config, const ElectorSafety *safety)
 {
   g_autoptr (JsonBuilder) builder = json_builder_new ();
 
@@ -202,6 +229,8 @@ print_record_json (const ElectorRecord *record, const ElectorConfig *config)
   if (record->node != ELECTOR_NO_NODE && record->kind != ELECTOR_RECORD_VERDICT)
     elector_cli_add_node (builder, "node", config, record->node);
   add_details (builder, record, config);
+  if (record->kind == ELECTOR_RECORD_LOG && !safety->logs.is_unknown)
+    add_log_terms (builder, safety->nodes[record->node - 1].log);
   json_builder_end_object (builder);
   elector_cli_print_json (builder, FALSE);
 }
@@ -481,7 +510,11 @@ begin (ElectorCliPrinter *self)
   if (self->format == ELECTOR_CLI_JSON)
     print_recipe_json (self);
   if (self->since == 0)
-    return;
+    {
+      elector_safety_init (&self->safety, end->config);
+      return;
+    }
+  elector_safety_copy (&self->safety, &end->safety);
   elector_counts_read (&self->before, end);
   self->before.leaderless += end->n_leaders == 0 ? self->since - end->time : 0;
   self->printed = elector_trace_get_length (trace);
@@ -500,7 +533,10 @@ print_records (ElectorCliPrinter *self)
       g_autofree char *clock = NULL, *text = NULL;
 
       if (self->format == ELECTOR_CLI_JSON)
-        print_record_json (record, config);
+        {
+          elector_safety_fold (&self->safety, record);
+          print_record_json (record, config, &self->safety);
+        }
       else if (self->all || elector_record_is_notable (record, config->protocol))
         {
           clock = elector_format_clock (record->time);
@@ -583,6 +619,7 @@ elector_cli_print_run (ElectorCliPrinter *self)
   while (step (self, until));
   elector_run_advance (self->run, until);
   print_records (self);
+  elector_safety_clear (&self->safety);
   if (elector_run_get_error (self->run) == NULL) /* otherwise it has not come to its end */
     print_summary (self);
   return conclude (self);

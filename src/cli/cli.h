@@ -63,6 +63,7 @@ typedef struct
   guint printed;         /* records that have been dealt with */
   ElectorCounts before; /* what had been counted when since came */
   GPtrArray *idle_faults; /* of char *: faults of the scenario that changed nothing */
+  ElectorSafety safety; /* the logs after the last record that was printed as JSON */
 } ElectorCliPrinter;
 
 void elector_cli_add_number (JsonBuilder *builder, const char *name, gint64 value);

@@ -43,6 +43,12 @@ format_words (const ElectorFinding *self, ElectorProperty property, const Electo
       if (self->a == 1)
         return g_strdup (_("A healthy leader was deposed"));
       return g_strdup_printf (_("A healthy leader was deposed %u times"), self->a);
+    case ELECTOR_PROPERTY_COMMIT_MAJORITY:
+      return g_strdup_printf (_("Entry %u committed without a majority"), self->a);
+    case ELECTOR_PROPERTY_LEADER_COMPLETENESS:
+      return g_strdup_printf (_("A leader lacks committed entry %u"), self->a);
+    case ELECTOR_PROPERTY_LOG_MATCHING:
+      return g_strdup (_("Two logs do not match"));
     case ELECTOR_N_PROPERTIES:
     default:
       g_return_val_if_reached (NULL);
@@ -101,7 +107,7 @@ format_deposal (const ElectorFinding *self, const ElectorConfig *config)
   return self->a > 1 ? g_strdup_printf (_("the first time, %s"), text) : g_steal_pointer (&text);
 }
 
-/* Which nodes, writes or numbers the verdict rests on, or NULL if the words say all. */
+/* Which nodes, writes or numbers the verdict rests on. */
 static char *
 format_evidence (const ElectorFinding *self, ElectorProperty property, const ElectorConfig *config)
 {
@@ -125,7 +131,18 @@ format_evidence (const ElectorFinding *self, ElectorProperty property, const Ele
     case ELECTOR_PROPERTY_TERM_VOTE:
       return g_strdup_printf (_("for node %u and for node %u"), peer, elector_config_get_id (config, self->b));
     case ELECTOR_PROPERTY_WRITES:
-      return g_strdup_printf (_("node %u had accepted write %u, and node %u overwrote it"), peer, self->a, node);
+      return g_strdup_printf (config->protocol->has_log ? _("node %u had accepted write %u, and node %u led without it")
+                                                        : _("node %u had accepted write %u, and node %u overwrote it"),
+                              peer, self->a, node);
+    case ELECTOR_PROPERTY_COMMIT_MAJORITY:
+      return g_strdup_printf (_("node %u committed it when only %u of %u nodes stored it"), node, self->b,
+                              config->n_nodes);
+    case ELECTOR_PROPERTY_LEADER_COMPLETENESS:
+      return g_strdup_printf (_("node %u had committed it in term %u, and node %u led a later term without it"), peer,
+                              self->b, node);
+    case ELECTOR_PROPERTY_LOG_MATCHING:
+      return g_strdup_printf (_("nodes %u and %u had the same term at index %u, but not at index %u"), node, peer,
+                              self->a, self->b);
     default:
       return format_deposal (self, config);
     }

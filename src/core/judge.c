@@ -64,8 +64,7 @@ elector_judge_fold (ElectorJudge *self, const ElectorRecord *record)
 
   /* Messages alone change no verdict; they only move the time from which on a break would be a broken promise. */
   if (!elector_record_is_message (record))
-    self->dirty |= disturbs || record->kind == ELECTOR_RECORD_ROLE || record->kind == ELECTOR_RECORD_LEADER
-                   || (record->kind == ELECTOR_RECORD_ACCEPT && record->b != 0);
+    self->dirty |= disturbs || record->kind == ELECTOR_RECORD_ROLE || record->kind == ELECTOR_RECORD_LEADER;
 }
 
 static gboolean
@@ -83,19 +82,6 @@ assumptions_hold (const ElectorState *state)
     if (state->nodes[i].status.condition == ELECTOR_CONDITION_PAUSED)
       return FALSE;
   return TRUE;
-}
-
-static gboolean
-look_for_two_leaders (const ElectorState *state, ElectorFinding *finding)
-{
-  ElectorNodeId leaders[2];
-
-  finding->a = elector_state_find_leaders (state, leaders, 2);
-  if (finding->a < 2)
-    return TRUE;
-  finding->node = leaders[0];
-  finding->peer = leaders[1];
-  return FALSE;
 }
 
 static gboolean
@@ -276,41 +262,22 @@ watch_leader (ElectorStability *self, const ElectorState *state)
 static gboolean
 look (const ElectorState *state, ElectorProperty property, ElectorFinding *finding)
 {
-  const ElectorStability *stability = &state->judge.stability;
-  const ElectorTermClash *leaders = &state->leader_clash, *votes = &state->vote_clash;
-  const ElectorStateClient *client = &state->client;
+  const ElectorWitness *violation = &state->safety.violations[property];
 
-  switch (property)
+  if (property == ELECTOR_PROPERTY_AGREEMENT)
+    return look_for_disagreement (state, finding);
+  if (property == ELECTOR_PROPERTY_AVAILABILITY)
+    return look_for_missing_leader (state, finding);
+  if (property == ELECTOR_PROPERTY_STABILITY)
     {
-    case ELECTOR_PROPERTY_SINGLE_LEADER:
-      return look_for_two_leaders (state, finding);
-    case ELECTOR_PROPERTY_AGREEMENT:
-      return look_for_disagreement (state, finding);
-    case ELECTOR_PROPERTY_AVAILABILITY:
-      return look_for_missing_leader (state, finding);
-    case ELECTOR_PROPERTY_TERM_LEADER:
-      finding->node = leaders->one;
-      finding->peer = leaders->other;
-      finding->a = leaders->term;
-      return leaders->term == 0;
-    case ELECTOR_PROPERTY_TERM_VOTE:
-      finding->node = votes->node;
-      finding->peer = votes->one;
-      finding->a = votes->term;
-      finding->b = votes->other;
-      return votes->term == 0;
-    case ELECTOR_PROPERTY_WRITES:
-      finding->node = client->first_to;
-      finding->peer = client->first_from;
-      finding->a = client->first_lost;
-      finding->b = client->lost;
-      return client->lost == 0;
-    case ELECTOR_PROPERTY_STABILITY:
-    case ELECTOR_N_PROPERTIES:
-    default:
-      *finding = stability->series;
-      return stability->series.a == 0;
+      *finding = state->judge.stability.series;
+      return finding->a == 0;
     }
+  finding->node = violation->node;
+  finding->peer = violation->peer;
+  finding->a = violation->a;
+  finding->b = violation->b;
+  return (state->safety.violated >> property & 1) == 0;
 }
 
 static gboolean
@@ -389,7 +356,7 @@ note (ElectorJudge *self, ElectorProperty property, const ElectorFinding *found)
   if (is_broken && !was_broken)
     self->breaks[property]++;
   if (was_broken != is_broken || (is_broken && finding->verdict != found->verdict))
-    self->changed |= (guint8) (1 << property);
+    self->changed |= 1u << property;
   *finding = *found;
 }
 
@@ -409,6 +376,12 @@ judge (ElectorJudge *self, const ElectorState *state, ElectorProperty property)
   gboolean held = before->verdict == ELECTOR_VERDICT_HOLDS;
   ElectorFinding found = { .since = state->time, .time = state->time };
 
+  /* Most safety properties hold most of the time. */
+  if (held && ((ELECTOR_SAFETY_PROPERTIES & ~state->safety.violated) >> property & 1) != 0)
+    {
+      self->findings[property].time = state->time;
+      return;
+    }
   if (look (state, property, &found))
     found = (ElectorFinding) { .since = held ? before->since : state->time, .time = state->time };
   else
@@ -445,10 +418,13 @@ elector_state_judge (ElectorState *self)
 ElectorTime
 elector_judge_get_next_deadline (const ElectorJudge *self)
 {
+  static const guint8 timed[] = { ELECTOR_PROPERTY_AGREEMENT, ELECTOR_PROPERTY_AVAILABILITY,
+                                  ELECTOR_PROPERTY_STABILITY };
   ElectorTime next = ELECTOR_NEVER;
 
-  for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
+  for (guint k = 0; k < G_N_ELEMENTS (timed); k++)
     {
+      guint i = timed[k];
       const ElectorFinding *finding = &self->findings[i];
       ElectorTime deadline = ELECTOR_NEVER;
 

@@ -32,15 +32,11 @@ typedef enum
   ELECTOR_STRAY_CUT_OFF, /* none gets through to it */
 } ElectorStray;
 
-/* The verdict on one property, with its evidence:
- *   single leader: node and peer both lead; a: how many do
+/* The verdict on one property, with its evidence. That of a safety property is an ElectorWitness.
  *   agreement: node follows a, which does not lead, or follows nobody (a is 0); if peer is not 0, node follows a and
  *     peer follows b; otherwise b is an ElectorStray
  *   availability: a nodes are up and connected, and have no leader; if node is not 0, it led meanwhile, but was
  *     connected with only b nodes, itself included
- *   one leader a term: node and peer both led term a
- *   one vote a term: node voted for peer and for b in term a
- *   writes: write a, accepted by peer, lost its place to one of node's; b: how many were lost
  *   stability: a healthy leaders were deposed since then. The first was node, by a message from peer (0: not by a
  *     message), and it entered term b (0: it kept its term) */
 typedef struct
@@ -80,7 +76,7 @@ typedef struct
   ElectorTime settle_time;
   gboolean only_majority; /* the algorithm promises something to any majority, whatever is cut elsewhere */
   gboolean dirty;  /* something was folded since the last look */
-  guint8 changed;  /* bit i: finding i broke or was mended since the last elector_judge_take_changes() */
+  guint32 changed; /* bit i: finding i broke or was mended since the last elector_judge_take_changes() */
 } ElectorJudge;
 
 void elector_judge_init (ElectorJudge *self, const ElectorConfig *config);

@@ -129,6 +129,8 @@ check_words (const char *member, const ElectorWords *words, GError **error)
   return TRUE;
 }
 
+G_STATIC_ASSERT (ELECTOR_MAX_EXTRA_VALUES == ELECTOR_MAX_VALUES);
+
 static gboolean
 check_values (const char *member, const ElectorValue *values, GError **error)
 {
@@ -151,6 +153,8 @@ check_messages (const ElectorProtocol *self, GError **error)
   for (guint i = 0; i < self->messages.length; i++)
     {
       if (self->contents != NULL && !check_values ("contents", self->contents[i], error))
+        return FALSE;
+      if (self->extra_contents != NULL && !check_values ("extra_contents", self->extra_contents[i], error))
         return FALSE;
       if (self->meanings != NULL && !check_value ("meanings", self->meanings[i] < ELECTOR_N_MEANINGS, error))
         return FALSE;

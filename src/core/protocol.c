@@ -5,6 +5,7 @@
 #include "base/intern.h"
 #include "base/units.h"
 #include "core/node-text.h"
+#include "core/property.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -90,10 +91,26 @@ elector_config_format_seconds (const ElectorConfig *self, ElectorTime time)
   return text;
 }
 
+/* Whether a log property applies although the protocol does not mention it. */
+static gboolean
+is_implied (const ElectorProtocol *self, ElectorProperty property)
+{
+  guint32 fields = 1u << ELECTOR_FIELD_TERM | 1u << ELECTOR_FIELD_LOG_LENGTH;
+
+  return (ELECTOR_LOG_PROPERTIES >> property & 1) != 0 && self->promises[property].kind == ELECTOR_PROMISE_NONE
+         && (self->fields & fields) == fields;
+}
+
 /* What the algorithm says about a property, with the rule switches that are on. Borrowed. */
 const ElectorPromise *
 elector_config_get_promise (const ElectorConfig *self, ElectorProperty property)
 {
+  static const ElectorPromise unstated = {
+    ELECTOR_PROMISE_NEVER, N_("Elector does not know whether this algorithm is meant to guarantee that.")
+  };
+
+  if (is_implied (self->protocol, property))
+    return &unstated;
   if (self->protocol->get_promise != NULL)
     return self->protocol->get_promise (self, property);
   return &self->protocol->promises[property];
@@ -112,7 +129,7 @@ elector_config_find_sacrifice (const ElectorConfig *self, ElectorProperty proper
 gboolean
 elector_protocol_knows (const ElectorProtocol *self, ElectorProperty property)
 {
-  return self->promises[property].kind != ELECTOR_PROMISE_NONE;
+  return self->promises[property].kind != ELECTOR_PROMISE_NONE || is_implied (self, property);
 }
 
 guint32
@@ -186,27 +203,6 @@ elector_protocol_find_step (const ElectorProtocol *self, const char *label)
   return -1;
 }
 
-static const char *const property_ids[ELECTOR_N_PROPERTIES] = {
-  "single-leader", "agreement", "availability", "term-leader", "term-vote", "writes", "stability"
-};
-
-static const char *const property_texts[ELECTOR_N_PROPERTIES] = {
-  [ELECTOR_PROPERTY_SINGLE_LEADER] = N_("At most one leader at a time"),
-  [ELECTOR_PROPERTY_AGREEMENT] = N_("All live nodes follow the same leader"),
-  [ELECTOR_PROPERTY_AVAILABILITY] = N_("A connected majority has a leader"),
-  [ELECTOR_PROPERTY_TERM_LEADER] = N_("At most one leader per term"),
-  [ELECTOR_PROPERTY_TERM_VOTE] = N_("One vote per node per term"),
-  [ELECTOR_PROPERTY_WRITES] = N_("No accepted write is lost"),
-  [ELECTOR_PROPERTY_STABILITY] = N_("The leader is stable"),
-};
-
-const char *
-elector_property_to_id (ElectorProperty property)
-{
-  g_return_val_if_fail (property < ELECTOR_N_PROPERTIES, NULL);
-  return property_ids[property];
-}
-
 /* The translated name, or NULL when nodes of this protocol have no such field. */
 const char *
 elector_protocol_get_field_name (const ElectorProtocol *self, ElectorField field)
@@ -252,11 +248,17 @@ elector_protocol_get_meaning (const ElectorProtocol *self, guint type, guint fla
   return meaning;
 }
 
-/* The meaning of value i in messages of this type, or NULL when they have none. */
+/* The meaning of value i in messages of this type, or NULL when they have none. The extra values follow the others. */
 const ElectorValue *
 elector_protocol_get_content (const ElectorProtocol *self, guint type, guint i)
 {
-  g_return_val_if_fail (type < self->messages.length && i < ELECTOR_MAX_VALUES, NULL);
+  g_return_val_if_fail (type < self->messages.length && i < ELECTOR_MAX_MESSAGE_VALUES, NULL);
+  if (i >= ELECTOR_MAX_VALUES)
+    {
+      i -= ELECTOR_MAX_VALUES;
+      return self->extra_contents != NULL && self->extra_contents[type][i].id != NULL ? &self->extra_contents[type][i]
+                                                                                      : NULL;
+    }
   return self->contents != NULL && self->contents[type][i].id != NULL ? &self->contents[type][i] : NULL;
 }
 
@@ -311,25 +313,6 @@ const char *
 elector_protocol_get_timer_name (const ElectorProtocol *self, guint timer)
 {
   return self->timer_texts != NULL ? _(self->timer_texts[timer]) : self->timers.ids[timer];
-}
-
-gboolean
-elector_property_from_id (const char *id, ElectorProperty *property)
-{
-  for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
-    if (strcmp (property_ids[i], id) == 0)
-      {
-        *property = (ElectorProperty) i;
-        return TRUE;
-      }
-  return FALSE;
-}
-
-const char *
-elector_property_to_text (ElectorProperty property)
-{
-  g_return_val_if_fail (property < ELECTOR_N_PROPERTIES, NULL);
-  return _(property_texts[property]);
 }
 
 const char *const elector_role_ids[ELECTOR_N_ROLES] = { "follower", "pre-candidate", "candidate", "leader" };

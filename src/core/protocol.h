@@ -26,6 +26,8 @@
 #define ELECTOR_MAX_MESSAGE_TYPES 64
 #define ELECTOR_MAX_STEPS 4096
 #define ELECTOR_MAX_VALUES 3
+#define ELECTOR_MAX_EXTRA_VALUES 3
+#define ELECTOR_MAX_MESSAGE_VALUES (ELECTOR_MAX_VALUES + ELECTOR_MAX_EXTRA_VALUES)
 #define ELECTOR_MAX_STATE_SIZE 4096 /* in bytes */
 #define ELECTOR_MAX_PEER_SIZE 256   /* in bytes */
 
@@ -44,6 +46,7 @@ struct _ElectorConfig
   const ElectorVocabulary *vocabulary; /* NULL: the one that the protocol names */
   const struct ElectorNodeIds *ids;    /* what users call the nodes, and the ring order; NULL: 1 .. n. core/node-ids.h */
   ElectorTime time_unit;               /* for scripts in a lockstep search: the length of a round; otherwise 0 */
+  const struct ElectorGiven *given;    /* the state that the nodes begin with, or NULL; core/given.h */
 };
 
 static inline gboolean
@@ -74,7 +77,15 @@ typedef struct
   ElectorNodeId from;
   ElectorNodeId to;
   guint32 values[ELECTOR_MAX_VALUES]; /* what it says; the protocol's contents name them. 0: nothing */
+  guint32 extra[ELECTOR_MAX_EXTRA_VALUES]; /* further values, which extra_contents name */
 } ElectorMessage;
+
+/* Returns value i of a message; the extra values follow the others. */
+static inline guint32
+elector_message_get_value (const ElectorMessage *self, guint i)
+{
+  return i < ELECTOR_MAX_VALUES ? self->values[i] : self->extra[i - ELECTOR_MAX_VALUES];
+}
 
 typedef enum
 {
@@ -91,6 +102,10 @@ typedef enum
  * handles_shutdown gets this input. It is not a member of the enumeration, so that a switch over all members in any
  * other protocol stays complete. */
 #define ELECTOR_INPUT_SHUTDOWN ((ElectorInputKind) (ELECTOR_INPUT_TRANSFER + 1))
+
+/* Before it boots, the node takes its persistent state from config->given, and reports it. It sends nothing and sets no
+ * timer. Only a protocol with loads_log or loads_zxid gets this input, and only if that is given. */
+#define ELECTOR_INPUT_LOAD ((ElectorInputKind) (ELECTOR_INPUT_TRANSFER + 2))
 
 typedef struct
 {
@@ -178,6 +193,9 @@ elector_effects_send (ElectorEffects *self, const ElectorMessage *message)
   effect->c = message->values[0]; /* where it stays; for slot and delay there is room later */
   effect->a = message->values[1];
   effect->b = message->values[2];
+  /* An effect has no time and no cause yet. */
+  effect->time = (ElectorTime) ((guint64) message->extra[1] << 32 | message->extra[0]);
+  effect->cause = message->extra[2];
   if (G_UNLIKELY (message->type >= self->n_message_types || message->to - 1u >= self->n_nodes))
     elector_effects_reject_send (self);
 }
@@ -190,7 +208,9 @@ elector_effect_get_message (const ElectorRecord *effect)
                             .flags = (guint8) effect->code,
                             .from = effect->node,
                             .to = effect->peer,
-                            .values = { effect->c, effect->a, effect->b } };
+                            .values = { effect->c, effect->a, effect->b },
+                            .extra = { (guint32) effect->time, (guint32) ((guint64) effect->time >> 32),
+                                       effect->cause } };
 }
 
 /* Starts a timer, or starts it anew. duration in microseconds, >= 0. */
@@ -257,7 +277,8 @@ elector_effects_term (ElectorEffects *self, guint32 term)
   elector_effects_add (self, ELECTOR_RECORD_TERM, 0)->c = term;
 }
 
-/* The node's log is now this long, and its last entry is of this term. */
+/* The node's log is now this long, and its last entry is of this term. A leader has appended to its own log; any other
+ * node has a prefix of the log of that term's leader. */
 static inline void
 elector_effects_log (ElectorEffects *self, guint32 length, guint32 last_term)
 {
@@ -267,15 +288,43 @@ elector_effects_log (ElectorEffects *self, guint32 length, guint32 last_term)
   effect->c = last_term;
 }
 
-/* The node's log is safe up to a position, and what is in it may be accepted. 0: it accepts the write that it has just
- * got, as if it had no log. */
+/* The first n_kept entries of the node's log stay, and are followed by entries of this term up to length. If there are
+ * none, term is that of the last entry. Consecutive calls describe one change of the log. */
+static inline void
+elector_effects_entries (ElectorEffects *self, guint32 n_kept, guint32 length, guint32 term)
+{
+  ElectorRecord *effect = self->length > 0 ? &self->items[self->length - 1] : NULL;
+
+  if (effect != NULL && effect->kind == ELECTOR_RECORD_LOG && effect->code == ELECTOR_RECORD_EXACT)
+    effect->kind = ELECTOR_RECORD_ENTRIES;
+  effect = elector_effects_add (self, ELECTOR_RECORD_LOG, 0);
+  effect->code = ELECTOR_RECORD_EXACT;
+  effect->a = length;
+  effect->b = n_kept;
+  effect->c = term;
+}
+
+/* The leader's nextIndex for a follower. It is only shown. */
+static inline void
+elector_effects_next_index (ElectorEffects *self, ElectorNodeId peer, guint32 index)
+{
+  ElectorRecord *effect = elector_effects_add (self, ELECTOR_RECORD_NEXT_INDEX, 0);
+
+  effect->peer = peer;
+  effect->a = index;
+  if (G_UNLIKELY (peer - 1u >= self->n_nodes))
+    elector_effects_reject_node (self, peer);
+}
+
+/* The node's commit index has risen to a position; a leader then accepts the writes up to there. 0: it accepts the write
+ * that it has just got, as if it had no log. */
 static inline void
 elector_effects_commit (ElectorEffects *self, guint32 position)
 {
   elector_effects_add (self, ELECTOR_RECORD_COMMIT, 0)->a = position;
 }
 
-/* What the judge can watch. */
+/* What the monitor can watch; core/property.h has the definitions. */
 typedef enum
 {
   ELECTOR_PROPERTY_SINGLE_LEADER, /* no two nodes act as leader at once */
@@ -285,6 +334,9 @@ typedef enum
   ELECTOR_PROPERTY_TERM_VOTE,     /* nobody ever votes for two candidates in one term */
   ELECTOR_PROPERTY_WRITES,        /* no write that was accepted is ever lost */
   ELECTOR_PROPERTY_STABILITY,     /* a leader in touch with a majority stays the leader */
+  ELECTOR_PROPERTY_COMMIT_MAJORITY,     /* no node commits an entry that no majority stores */
+  ELECTOR_PROPERTY_LEADER_COMPLETENESS, /* a leader has every entry that was committed in an earlier term */
+  ELECTOR_PROPERTY_LOG_MATCHING,        /* logs with an entry of the same index and term are equal before it */
   ELECTOR_N_PROPERTIES
 } ElectorProperty;
 
@@ -340,6 +392,7 @@ typedef struct
   const char *effect;   /* "Breaks: …" or "Adds: …": what the algorithm loses or gains by it; marked for translation */
   gboolean ranks;       /* it matters which id a node has */
   const char *vocabulary; /* id of the default vocabulary while it is on; NULL: that of the protocol */
+  guint32 implies;        /* bit i: it works as if rule i were on too */
 } ElectorRule;
 
 /* A labeled statement. */
@@ -490,6 +543,10 @@ struct _ElectorProtocol
 
   /* What the literature calls the messages of type i, like "RequestVote"; not translated. NULL: their ids. */
   const char *const *message_names;
+
+  const ElectorValue (*extra_contents)[ELECTOR_MAX_EXTRA_VALUES]; /* like contents, for the extra values; or NULL */
+  gboolean loads_log;  /* whether it can begin with given logs; see ELECTOR_INPUT_LOAD */
+  gboolean loads_zxid; /* likewise with given zxids */
 };
 
 #define ELECTOR_FIELDS_VALUE 2

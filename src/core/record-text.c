@@ -55,6 +55,7 @@ static const char *const texts[ELECTOR_N_RECORDS][ELECTOR_N_REFUSALS] = {
   [ELECTOR_RECORD_DUPLICATE] = { N_("The network duplicates the {message} from node {node} to node {peer}."),
                                  N_("The {message} from node {node} to node {peer} is sent a second time.") },
   [ELECTOR_RECORD_CONTENT] = { N_("From node {node} to node {peer}: {message}.") },
+  [ELECTOR_RECORD_EXTRA] = { N_("From node {node} to node {peer}: {message}.") },
   [ELECTOR_RECORD_SET_TIMER] = { N_("Node {node} starts its {timer} timer: {a:time}.") },
   [ELECTOR_RECORD_STOP_TIMER] = { N_("Node {node} stops its {timer} timer.") },
   [ELECTOR_RECORD_STEP] = { N_("Node {node} {reason}.") },
@@ -69,6 +70,8 @@ static const char *const texts[ELECTOR_N_RECORDS][ELECTOR_N_REFUSALS] = {
   [ELECTOR_RECORD_TERM] = { N_("Node {node} is in term {c}.") },
   [ELECTOR_RECORD_VOTE] = { N_("Node {node} votes for node {peer} in term {c}.") },
   [ELECTOR_RECORD_LOG] = { N_("Node {node} has a log of length {a}, whose last entry is from term {c}.") },
+  [ELECTOR_RECORD_ENTRIES] = { N_("Node {node} stores entries of term {c} up to index {a}.") },
+  [ELECTOR_RECORD_NEXT_INDEX] = { N_("Node {node} sets its nextIndex for node {peer} to {a}.") },
   [ELECTOR_RECORD_COMMIT] = { N_("Node {node} has committed its log up to entry {a}.") },
   [ELECTOR_RECORD_VALUE] = { N_("Node {node}: {name}: {value}.") },
   [ELECTOR_RECORD_ACCEPT] = {
@@ -142,6 +145,10 @@ append_value (GString *text, const char *name, gconstpointer data)
 
   if (g_str_has_prefix (name, "node") || g_str_has_prefix (name, "peer"))
     value = g_strdup_printf ("%u", elector_config_get_id (config, *name == 'n' ? record->node : record->peer));
+  else if (g_str_has_prefix (name, "message") && record->kind == ELECTOR_RECORD_EXTRA)
+    value = elector_config_format_message (config, record->detail,
+                                           (guint32[]) { 0, 0, 0, record->a, record->b, record->c },
+                                           ELECTOR_MAX_MESSAGE_VALUES);
   else if (g_str_has_prefix (name, "message"))
     value = record->kind == ELECTOR_RECORD_CONTENT
               ? elector_config_format_message (config, record->detail, (guint32[]) { 0, record->b, record->c }, 3)

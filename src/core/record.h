@@ -51,8 +51,9 @@
   RECORD (LEADER, "leader")        /* node believes that peer leads */ \
   RECORD (TERM, "term")            /* node is in term c */ \
   RECORD (VOTE, "vote")            /* node votes for peer in its term c */ \
-  RECORD (LOG, "log")              /* node's log has a entries, the last one of term c */ \
-  RECORD (COMMIT, "commit")        /* node, which leads, knows that the first a entries of its log are safe */ \
+  RECORD (LOG, "log")              /* node's log has a entries, the last one of term c. code: EXACT if the */ \
+                                   /* first b entries are as before, and all others are of term c */ \
+  RECORD (COMMIT, "commit")        /* node knows that the first a entries of its log are committed */ \
   RECORD (VALUE, "value")          /* node's own value detail (see ElectorValue) is a */ \
   RECORD (ACCEPT, "accept")        /* node, in term c, accepts write a, which takes the place of peer's write b, if */ \
                                    /* any; code: BY_HAND */ \
@@ -63,7 +64,10 @@
   RECORD (SHUTDOWN, "shutdown")    /* node is shut down gracefully; its last step and a GRACEFUL CRASH follow */ \
   RECORD (REMARK, "remark")        /* node printed text a; see get_text in ElectorProtocol */ \
   RECORD (ERROR, "error")          /* node's program raised error text a in line b (0: unknown); c: the text of the */ \
-                                   /* values involved, or 0. A FAILED CRASH follows */
+                                   /* values involved, or 0. A FAILED CRASH follows */ \
+  RECORD (ENTRIES, "entries")      /* like an EXACT LOG, but only a part of the change, which a LOG completes */ \
+  RECORD (NEXT_INDEX, "next-index") /* node, which leads, will send entry a to peer next */ \
+  RECORD (EXTRA, "extra")          /* like CONTENT, which it follows; a, b, c: the message's extra values */
 
 typedef enum
 {
@@ -93,6 +97,9 @@ typedef enum
 
 /* Set in the code of a SET_TIMER if the timer is routine this time; see routine_timers in ElectorProtocol. */
 #define ELECTOR_RECORD_ROUTINE (1 << 11)
+
+/* Set in the code of a LOG or ENTRIES that says which entries have changed. */
+#define ELECTOR_RECORD_EXACT (1 << 12)
 
 typedef struct
 {

@@ -38,6 +38,7 @@ elector_state_init (ElectorState *self, const ElectorConfig *config, const Elect
       self->nodes[i].deadlines[timer] = ELECTOR_NEVER;
   elector_network_init (&self->network, network, config->n_nodes);
   elector_judge_init (&self->judge, config);
+  elector_safety_init (&self->safety, config);
 }
 
 /* Makes self, which is initialized or zero, equal to other. */
@@ -55,9 +56,8 @@ elector_state_copy (ElectorState *self, const ElectorState *other)
   self->flights = g_renew (ElectorStateFlight, old.flights, other->n_flights);
   if (other->n_flights > 0)
     memcpy (self->flights, other->flights, other->n_flights * sizeof *other->flights);
-  self->term_leaders = g_renew (ElectorNodeId, old.term_leaders, other->n_terms);
-  if (other->n_terms > 0)
-    memcpy (self->term_leaders, other->term_leaders, other->n_terms * sizeof *other->term_leaders);
+  self->safety = old.safety;
+  elector_safety_copy (&self->safety, &other->safety);
   self->network = old.network;
   elector_network_copy (&self->network, &other->network);
 }
@@ -67,8 +67,7 @@ elector_state_clear (ElectorState *self)
 {
   g_clear_pointer (&self->nodes, g_free);
   g_clear_pointer (&self->flights, g_free);
-  g_clear_pointer (&self->term_leaders, g_free);
-  self->n_terms = 0;
+  elector_safety_clear (&self->safety);
   elector_network_clear (&self->network);
   self->n_flights = self->flights_capacity = 0;
 }
@@ -77,15 +76,36 @@ gsize
 elector_state_get_memory (const ElectorState *self)
 {
   return sizeof *self + get_nodes_size (self->config) + self->config->n_nodes * sizeof *self->network.groups
-         + self->flights_capacity * sizeof *self->flights + self->n_terms * sizeof *self->term_leaders
+         + self->flights_capacity * sizeof *self->flights + elector_safety_get_memory (&self->safety)
          + self->network.cuts_capacity * sizeof *self->network.cuts
          + self->network.n_links * sizeof *self->network.links;
+}
+
+static void
+count_lost_writes (ElectorState *self)
+{
+  ElectorStateClient *client = &self->client;
+
+  if (client->lost == self->safety.violations[ELECTOR_PROPERTY_WRITES].b)
+    return;
+  client->lost = self->safety.violations[ELECTOR_PROPERTY_WRITES].b;
+  for (guint i = 0; i < client->n_recent; i++)
+    {
+      const ElectorLoggedWrite *write = elector_logs_find_number (&self->safety.logs, client->recent[i].number);
+
+      client->recent[i].lost |= write != NULL && write->is_lost;
+    }
 }
 
 /* Lets the judge look, if anything was folded since it last did. Call at the end of an event, not within. */
 void
 elector_state_look (ElectorState *self)
 {
+  if (self->safety.unchecked != 0 && elector_safety_check (&self->safety))
+    {
+      self->judge.dirty = TRUE;
+      count_lost_writes (self);
+    }
   if (self->judge.dirty)
     elector_state_judge (self);
 }
@@ -193,40 +213,9 @@ postpone (ElectorStateFlight *flight, const ElectorRecord *record)
     flight->sent = record->time - (ElectorTime) MIN (gone / left * (left + record->b), 1e15);
 }
 
-/* A node begins to lead: it has to be the only one that ever leads in its term. */
 static void
-note_term_leader (ElectorState *self, ElectorNodeId id, guint32 term)
+note_vote (ElectorNodeState *node, const ElectorRecord *record)
 {
-  if (term == 0)
-    return;
-  if (term >= self->n_terms)
-    {
-      guint old = self->n_terms;
-
-      self->n_terms = MAX (term + 1, old + old / 2);
-      self->term_leaders = g_renew (ElectorNodeId, self->term_leaders, self->n_terms);
-      memset (self->term_leaders + old, 0, (self->n_terms - old) * sizeof *self->term_leaders);
-    }
-  if (self->term_leaders[term] == ELECTOR_NO_NODE)
-    self->term_leaders[term] = id;
-  else if (self->term_leaders[term] != id && self->leader_clash.term == 0)
-    {
-      self->leader_clash = (ElectorTermClash) { .term = term, .one = self->term_leaders[term], .other = id };
-      self->judge.dirty = TRUE;
-    }
-}
-
-static void
-note_vote (ElectorState *self, ElectorNodeState *node, const ElectorRecord *record)
-{
-  if (node->vote_term == record->c && node->vote != record->peer && self->vote_clash.term == 0)
-    {
-      self->vote_clash = (ElectorTermClash) { .term = record->c,
-                                              .node = record->node,
-                                              .one = node->vote,
-                                              .other = record->peer };
-      self->judge.dirty = TRUE;
-    }
   if (record->peer == record->node && record->node <= ELECTOR_STATE_N_VOTERS)
     node->yes |= (guint16) (1u << (record->node - 1));
   node->vote_term = record->c;
@@ -279,7 +268,7 @@ fold_node (ElectorState *self, const ElectorRecord *record)
         }
       break;
     case ELECTOR_RECORD_ROLE:
-      node->commit = node->no = 0;
+      node->no = 0;
       /* To be a candidate at all, it asks itself first. */
       node->yes = (guint16) (record->detail == ELECTOR_ROLE_PRE_CANDIDATE && record->node <= ELECTOR_STATE_N_VOTERS
                                ? 1u << (record->node - 1) : 0);
@@ -287,15 +276,15 @@ fold_node (ElectorState *self, const ElectorRecord *record)
         {
           node->led_since = record->time;
           self->leader_changes++;
-          note_term_leader (self, record->node, node->status.term);
         }
       break;
     case ELECTOR_RECORD_VOTE:
-      note_vote (self, node, record);
+      note_vote (node, record);
       break;
     case ELECTOR_RECORD_LOG:
       node->log_length = record->a;
       node->log_term = record->c;
+      node->commit = self->safety.nodes[record->node - 1].commit;
       break;
     case ELECTOR_RECORD_COMMIT:
       node->commit = record->a;
@@ -331,13 +320,6 @@ static void
 accept (ElectorStateClient *self, const ElectorRecord *record)
 {
   self->accepted++;
-  self->lost += record->b != 0;
-  if (record->b != 0 && self->first_lost == 0)
-    {
-      self->first_lost = record->b;
-      self->first_from = record->peer;
-      self->first_to = record->node;
-    }
   for (guint i = 0; i < self->n_recent; i++)
     self->recent[i].lost |= self->recent[i].number == record->b;
   memmove (&self->recent[1], &self->recent[0], sizeof self->recent - sizeof self->recent[0]);
@@ -375,10 +357,17 @@ fold_client (ElectorStateClient *self, const ElectorRecord *record)
 void
 elector_state_fold (ElectorState *self, const ElectorRecord *record)
 {
+  elector_safety_fold (&self->safety, record);
   if (elector_record_is_message (record))
     fold_message (self, record);
   else if (record->kind == ELECTOR_RECORD_CONTENT)
-    memcpy (&self->flights[record->a].values[1], (guint32[]) { record->b, record->c }, 2 * sizeof (guint32));
+    {
+      self->content_slot = record->a;
+      memcpy (&self->flights[record->a].values[1], (guint32[]) { record->b, record->c }, 2 * sizeof (guint32));
+    }
+  else if (record->kind == ELECTOR_RECORD_EXTRA)
+    memcpy (&self->flights[self->content_slot].values[ELECTOR_MAX_VALUES],
+            (guint32[]) { record->a, record->b, record->c }, ELECTOR_MAX_EXTRA_VALUES * sizeof (guint32));
   else if (record->kind == ELECTOR_RECORD_VERDICT)
     return;
   else if (elector_record_is_network (record))
@@ -500,12 +489,13 @@ elector_state_get_worst (const ElectorState *self, ElectorProperty property)
   return worst;
 }
 
-/* Whether there is anything to judge: the algorithm has no terms, perhaps, or no client has written yet. */
+/* Whether there is anything to judge: the algorithm has no terms, perhaps, or nothing was written or committed yet. */
 gboolean
 elector_state_judges (const ElectorState *self, ElectorProperty property)
 {
   return elector_protocol_knows (self->config->protocol, property)
-         && (property != ELECTOR_PROPERTY_WRITES || self->client.asked > 0);
+         && (property != ELECTOR_PROPERTY_WRITES || self->client.asked > 0)
+         && elector_safety_has_evidence (&self->safety, property);
 }
 
 /* Whether messages of this type belong to an election here, or have been needed for something else. */

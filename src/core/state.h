@@ -8,6 +8,7 @@
 #include "core/network.h"
 #include "core/protocol.h"
 #include "core/record.h"
+#include "core/safety.h"
 #include "core/status.h"
 
 typedef struct
@@ -18,7 +19,7 @@ typedef struct
   guint32 vote_term;    /* the last term in which it voted, or 0 */
   guint32 log_length;
   guint32 log_term;     /* of the last entry of its log */
-  guint32 commit;       /* so many entries of its log are safe, as far as it knows: while it leads */
+  guint32 commit;       /* its commit index */
   guint32 values[ELECTOR_MAX_VALUES]; /* the protocol's own */
   ElectorNodeId vote;   /* for whom it did */
   guint8 forgot_vote;   /* it has crashed since it voted, and has not kept the vote */
@@ -34,7 +35,7 @@ typedef struct
   ElectorNodeId from; /* 0: the slot is free */
   ElectorNodeId to;
   ElectorNodeId id; /* of the node that it is about, or 0 */
-  guint32 values[ELECTOR_MAX_VALUES]; /* what it says; of quiet messages only the first is known */
+  guint32 values[ELECTOR_MAX_MESSAGE_VALUES]; /* of a quiet message without extra values only the first is known */
   guint8 type;
   guint8 flags;
   guint8 is_first; /* the first of its type in the run */
@@ -44,15 +45,6 @@ typedef struct
 
 /* So many voters are known one by one. */
 #define ELECTOR_STATE_N_VOTERS 16
-
-/* What must never happen in a term, and did: two nodes that led it, or a node that voted for two. */
-typedef struct
-{
-  guint32 term; /* 0: it has not happened */
-  ElectorNodeId node;
-  ElectorNodeId one;
-  ElectorNodeId other;
-} ElectorTermClash;
 
 /* How many of the newest writes a state knows. */
 #define ELECTOR_STATE_N_WRITES 48
@@ -74,9 +66,6 @@ typedef struct
   guint32 lost;
   ElectorStateWrite recent[ELECTOR_STATE_N_WRITES]; /* the newest that were accepted, the newest first */
   guint n_recent;
-  guint32 first_lost;       /* the number of the first write that was lost, or 0 */
-  ElectorNodeId first_from; /* who had accepted it */
-  ElectorNodeId first_to;   /* whose write took its place */
 } ElectorStateClient;
 
 typedef struct
@@ -90,10 +79,8 @@ typedef struct
   ElectorNetwork network;
   ElectorStateClient client;
   ElectorJudge judge;
-  ElectorNodeId *term_leaders; /* the first node that led term i at [i], or 0 */
-  guint n_terms;
-  ElectorTermClash leader_clash; /* the first one: one and other both led term */
-  ElectorTermClash vote_clash;   /* the first one: node voted for one and for other */
+  ElectorSafety safety; /* has the whole logs */
+  guint32 content_slot; /* of the last CONTENT record */
 
   /* Counted from the start. */
   guint64 sent[ELECTOR_MAX_MESSAGE_TYPES];

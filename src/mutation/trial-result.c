@@ -66,6 +66,9 @@ elector_line_trial_format_violation (guint line, ElectorProperty property)
     [ELECTOR_PROPERTY_TERM_VOTE] = N_ ("a node votes twice in a term"),
     [ELECTOR_PROPERTY_WRITES] = N_ ("an accepted write is lost"),
     [ELECTOR_PROPERTY_STABILITY] = N_ ("a healthy leader is deposed"),
+    [ELECTOR_PROPERTY_COMMIT_MAJORITY] = N_ ("an entry is committed without a majority"),
+    [ELECTOR_PROPERTY_LEADER_COMPLETENESS] = N_ ("a leader lacks a committed entry"),
+    [ELECTOR_PROPERTY_LOG_MATCHING] = N_ ("two logs do not match"),
   };
 
   return elector_line_trial_format_headline (line, _ (effects[property]));

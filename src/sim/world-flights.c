@@ -48,15 +48,17 @@ schedule (ElectorWorld *self, guint32 slot, ElectorTime time)
 }
 
 /* A record of a message has room for the first of its values; what else it says has one of its own. Heartbeats, which
- * are most of what is sent, do without. */
+ * are most of what is sent, do without, unless they have extra values. */
 static void
 tell_content (ElectorWorld *self, const ElectorMessage *message, guint32 slot, guint32 sent)
 {
   const ElectorProtocol *protocol = self->config.protocol;
+  gboolean has_extra = (message->extra[0] | message->extra[1] | message->extra[2]) != 0;
 
-  if ((protocol->quiet_messages >> message->type & 1) == 0
-      && (elector_protocol_get_content (protocol, message->type, 1) != NULL
-          || (protocol->script != NULL && message->values[ELECTOR_FIELDS_VALUE] != message->values[0])))
+  if (has_extra
+      || ((protocol->quiet_messages >> message->type & 1) == 0
+          && (elector_protocol_get_content (protocol, message->type, 1) != NULL
+              || (protocol->script != NULL && message->values[ELECTOR_FIELDS_VALUE] != message->values[0]))))
     elector_world_emit (self, &(ElectorRecord) { .kind = ELECTOR_RECORD_CONTENT,
                                                  .detail = message->type,
                                                  .node = message->from,
@@ -64,6 +66,15 @@ tell_content (ElectorWorld *self, const ElectorMessage *message, guint32 slot, g
                                                  .a = slot,
                                                  .b = message->values[1],
                                                  .c = message->values[2],
+                                                 .cause = sent });
+  if (has_extra)
+    elector_world_emit (self, &(ElectorRecord) { .kind = ELECTOR_RECORD_EXTRA,
+                                                 .detail = message->type,
+                                                 .node = message->from,
+                                                 .peer = message->to,
+                                                 .a = message->extra[0],
+                                                 .b = message->extra[1],
+                                                 .c = message->extra[2],
                                                  .cause = sent });
 }
 

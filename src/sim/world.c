@@ -144,13 +144,15 @@ apply_effect (ElectorWorld *self, ElectorNodeId id, ElectorRecord *effect, guint
   ElectorMessage message;
 
   effect->node = id;
-  effect->cause = cause;
-  switch ((int) effect->kind)
+  if (effect->kind == ELECTOR_RECORD_SEND)
     {
-    case ELECTOR_RECORD_SEND:
       message = elector_effect_get_message (effect);
       elector_world_send (self, &message, cause);
       return;
+    }
+  effect->cause = cause;
+  switch ((int) effect->kind)
+    {
     case ELECTOR_RECORD_SET_TIMER:
       node->deadlines[effect->detail] = self->time + effect->a;
       node->quiet_until = MIN (node->quiet_until, self->time + effect->a);

@@ -347,7 +347,9 @@ elector_history_format_message (const ElectorHistory *self, guint sent)
   guint length = elector_trace_get_length (self->trace), position = elector_history_find_end (self, sent);
   const ElectorRecord *content = elector_trace_get_record (self->trace, MIN (sent + 1, length - 1));
   gboolean has_more = content->kind == ELECTOR_RECORD_CONTENT;
-  const guint32 values[] = { record->c, has_more ? content->b : 0, has_more ? content->c : 0 };
+  const ElectorRecord *next = elector_trace_get_record (self->trace, MIN (sent + 2, length - 1));
+  const ElectorRecord extra = has_more && next->kind == ELECTOR_RECORD_EXTRA ? *next : (ElectorRecord) { 0 };
+  const guint32 values[] = { record->c, has_more ? content->b : 0, has_more ? content->c : 0, extra.a, extra.b, extra.c };
   g_autofree char *id = elector_config_format_message (config, record->detail, values, G_N_ELEMENTS (values));
   g_autofree char *from = elector_format_clock (record->time), *to = NULL;
   const char *text = N_("%s from node %s to node %s, sent at %s, in flight");

@@ -133,7 +133,7 @@ test_double_vote (void)
 
   g_assert_cmpint (trial->result, ==, ELECTOR_LINE_RESULT_COUNTEREXAMPLE);
   g_assert_true (g_str_has_suffix (trial->headline, "a node votes twice in a term"));
-  g_assert_cmpuint (play (run, trial->time)->vote_clash.term, ==, 1);
+  g_assert_cmpuint (play (run, trial->time)->safety.violations[ELECTOR_PROPERTY_TERM_VOTE].a, ==, 1);
 }
 
 /* Counts the election messages of the trial's runs once more, from their traces. */

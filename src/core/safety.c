@@ -1,0 +1,349 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "core/safety.h"
+
+#define BIT ELECTOR_PROPERTY_BIT
+
+void
+elector_safety_init (ElectorSafety *self, const ElectorConfig *config)
+{
+  *self = (ElectorSafety) {
+    .protocol = config->protocol,
+    .nodes = g_new0 (ElectorNodeView, config->n_nodes),
+    .n_nodes = config->n_nodes,
+    .leaders = g_array_new (FALSE, FALSE, sizeof (ElectorTermLeader)),
+  };
+  elector_logs_init (&self->logs, config->n_nodes);
+}
+
+/* Makes self, which is initialized or zero, equal to other. */
+void
+elector_safety_copy (ElectorSafety *self, const ElectorSafety *other)
+{
+  elector_safety_clear (self);
+  *self = *other;
+  self->nodes = g_memdup2 (other->nodes, other->n_nodes * sizeof *other->nodes);
+  self->leaders = g_array_copy (other->leaders);
+  self->logs = (ElectorLogs) { 0 };
+  elector_logs_copy (&self->logs, &other->logs);
+}
+
+void
+elector_safety_clear (ElectorSafety *self)
+{
+  g_clear_pointer (&self->nodes, g_free);
+  g_clear_pointer (&self->leaders, g_array_unref);
+  elector_logs_clear (&self->logs);
+}
+
+gsize
+elector_safety_get_memory (const ElectorSafety *self)
+{
+  return self->n_nodes * sizeof *self->nodes + self->leaders->len * sizeof (ElectorTermLeader)
+         + elector_logs_get_memory (&self->logs);
+}
+
+/* --- Folding --- */
+
+static void
+note_actor (ElectorSafety *self, ElectorNodeId node, guint32 properties)
+{
+  self->actor = !self->has_actor || self->actor == node ? node : ELECTOR_NO_NODE;
+  self->has_actor = TRUE;
+  self->unchecked |= properties;
+}
+
+/* A leader has to be compared with all that was committed. */
+static void
+suspect_leader (ElectorSafety *self)
+{
+  self->unchecked |= BIT (LEADER_COMPLETENESS);
+  self->new_commit.node = ELECTOR_NO_NODE;
+}
+
+static void
+note_leader (ElectorSafety *self, ElectorNodeId node)
+{
+  ElectorTermLeader leader = { self->nodes[node - 1].status.term, node };
+  guint place = self->leaders->len;
+
+  suspect_leader (self);
+  if (leader.term == 0)
+    return;
+  while (place > 0 && g_array_index (self->leaders, ElectorTermLeader, place - 1).term > leader.term)
+    place--;
+  if (place > 0 && g_array_index (self->leaders, ElectorTermLeader, place - 1).term == leader.term
+      && g_array_index (self->leaders, ElectorTermLeader, place - 1).node == node)
+    return;
+  g_array_insert_val (self->leaders, place, leader);
+  self->first_new_leader = MIN (self->first_new_leader, place);
+  self->unchecked |= BIT (TERM_LEADER);
+}
+
+static void
+set_log (ElectorSafety *self, const ElectorRecord *record, ElectorEntries before, ElectorEntries after)
+{
+  ElectorNodeView *node = &self->nodes[record->node - 1];
+  guint32 n_kept = elector_logs_note_change (&self->logs, record->node, before, after, record->time);
+
+  node->log = after;
+  if (n_kept < before.length)
+    {
+      node->commit = MIN (node->commit, n_kept);
+      self->on_majority = elector_entries_get_prefix (self->on_majority, n_kept);
+      if (node->status.role == ELECTOR_ROLE_LEADER)
+        suspect_leader (self);
+    }
+  if (self->logs.store.has_twins)
+    note_actor (self, record->node, BIT (LOG_MATCHING));
+}
+
+static void
+fold_log (ElectorSafety *self, const ElectorRecord *record)
+{
+  ElectorNodeView *node = &self->nodes[record->node - 1];
+
+  if (!self->is_partial)
+    self->old_log = node->log;
+  self->is_partial = record->kind == ELECTOR_RECORD_ENTRIES;
+  node->log = elector_logs_apply (&self->logs, node, record, self->sender);
+  if (self->is_partial)
+    return;
+  set_log (self, record, self->old_log, node->log);
+  if (self->write != 0)
+    {
+      ElectorLoggedWrite write = { self->write, node->log.length, record->c, record->node };
+
+      g_array_append_val (self->logs.writes, write);
+      self->write = 0;
+    }
+}
+
+static void
+fold_commit (ElectorSafety *self, const ElectorRecord *record)
+{
+  ElectorNodeView *node = &self->nodes[record->node - 1];
+  ElectorCommit commit = { elector_entries_get_prefix (node->log, record->a), node->status.term, record->node };
+
+  if (commit.entries.length == 0)
+    return;
+  node->commit = commit.entries.length;
+  if (elector_entries_count_common (commit.entries, self->on_majority) < node->commit)
+    {
+      self->committer = record->node;
+      self->unchecked |= BIT (COMMIT_MAJORITY);
+    }
+  if (elector_logs_note_commit (&self->logs, &commit) == NULL)
+    return;
+  if ((self->unchecked & BIT (LEADER_COMPLETENESS)) != 0)
+    suspect_leader (self);
+  else
+    self->new_commit = commit;
+  self->unchecked |= BIT (LEADER_COMPLETENESS);
+}
+
+static void
+fold_next_index (ElectorSafety *self, const ElectorRecord *record)
+{
+  ElectorNodeLog *follower = &self->logs.nodes[record->peer - 1];
+  guint32 term = self->nodes[record->node - 1].status.term;
+
+  if (term < follower->next_term)
+    return;
+  follower->next_index = record->a;
+  follower->next_leader = record->node;
+  follower->next_term = term;
+}
+
+/* Counts a lost write. The first one is the evidence. */
+static void
+lose_write (ElectorSafety *self, ElectorWitness loss)
+{
+  ElectorWitness *known = &self->violations[ELECTOR_PROPERTY_WRITES];
+
+  if ((self->violated & BIT (WRITES)) == 0)
+    *known = loss;
+  else
+    known->b++;
+  self->violated |= BIT (WRITES);
+}
+
+/* A write that is accepted while the leader is still being given it bypasses the log. */
+static void
+fold_accept (ElectorSafety *self, const ElectorRecord *record)
+{
+  ElectorLoggedWrite *accepted = self->write != record->a ? elector_logs_find_number (&self->logs, record->a) : NULL;
+  ElectorLoggedWrite *replaced = record->b != 0 ? elector_logs_find_number (&self->logs, record->b) : NULL;
+
+  self->write = self->write == record->a ? 0 : self->write;
+  if (accepted != NULL)
+    accepted->is_accepted = TRUE;
+  if (record->b == 0 || (replaced != NULL && replaced->is_lost))
+    return;
+  if (replaced != NULL)
+    replaced->is_lost = TRUE;
+  lose_write (self, (ElectorWitness) { record->node, record->peer, record->b, 1 });
+  self->unchecked |= BIT (WRITES);
+}
+
+static void
+fold_status (ElectorSafety *self, const ElectorRecord *record)
+{
+  ElectorNodeView *node = &self->nodes[record->node - 1];
+  gboolean led = elector_status_leads (&node->status);
+
+  elector_status_fold (&node->status, record);
+  if (led != elector_status_leads (&node->status))
+    self->unchecked |= BIT (SINGLE_LEADER);
+  if (node->status.role == ELECTOR_ROLE_LEADER && record->kind == ELECTOR_RECORD_ROLE)
+    note_leader (self, record->node);
+  else if (node->status.role == ELECTOR_ROLE_LEADER && record->kind != ELECTOR_RECORD_LEADER)
+    suspect_leader (self);
+  if (record->kind != ELECTOR_RECORD_CRASH)
+    return;
+  self->write = 0;
+  node->commit = 0;
+}
+
+/* The slow path of elector_safety_fold(). */
+void
+elector_safety_fold_change (ElectorSafety *self, const ElectorRecord *record)
+{
+  ElectorNodeView *node = &self->nodes[record->node - 1];
+
+  switch ((int) record->kind)
+    {
+    case ELECTOR_RECORD_DELIVER:
+      self->sender = record->peer;
+      if (record->detail != 0 && elector_status_leads (&node->status))
+        self->write = record->c;
+      break;
+    case ELECTOR_RECORD_WRITE:
+      self->write = elector_status_leads (&node->status) ? record->a : 0;
+      break;
+    case ELECTOR_RECORD_REFUSE:
+      self->write = self->write == record->a ? 0 : self->write;
+      break;
+    case ELECTOR_RECORD_ACCEPT:
+      fold_accept (self, record);
+      break;
+    case ELECTOR_RECORD_VOTE:
+      elector_ballot_cast (&node->ballot, record->c, record->peer);
+      if (node->ballot.earlier != ELECTOR_NO_NODE)
+        note_actor (self, record->node, BIT (TERM_VOTE));
+      break;
+    case ELECTOR_RECORD_ENTRIES:
+    case ELECTOR_RECORD_LOG:
+      fold_log (self, record);
+      break;
+    case ELECTOR_RECORD_COMMIT:
+      fold_commit (self, record);
+      break;
+    case ELECTOR_RECORD_NEXT_INDEX:
+      fold_next_index (self, record);
+      break;
+    default:
+      fold_status (self, record);
+    }
+}
+
+/* --- Checking --- */
+
+static ElectorClusterView
+get_view (const ElectorSafety *self)
+{
+  guint first_leader = MAX (self->first_new_leader, 1) - 1;
+  gboolean needs_all = self->new_commit.node == ELECTOR_NO_NODE;
+
+  return (ElectorClusterView) {
+    .nodes = self->nodes,
+    .n_nodes = self->n_nodes,
+    .actor = self->actor,
+    .committer = self->committer,
+    .leaders =
+        first_leader < self->leaders->len ? &g_array_index (self->leaders, ElectorTermLeader, first_leader) : NULL,
+    .n_leaders = self->leaders->len - first_leader,
+    .commits = needs_all ? (gconstpointer) self->logs.commits->data : &self->new_commit,
+    .n_commits = needs_all ? self->logs.commits->len : 1,
+  };
+}
+
+/* Counts each accepted write that a leader lacks, once. */
+static void
+check_writes (ElectorSafety *self, ElectorClusterView view)
+{
+  view.n_writes = 1;
+  for (guint i = 0; i < self->logs.writes->len; i++)
+    {
+      ElectorLoggedWrite *write = &g_array_index (self->logs.writes, ElectorLoggedWrite, i);
+      ElectorWitness loss;
+
+      view.writes = write;
+      if (write->is_accepted && !write->is_lost && !elector_property_holds (ELECTOR_PROPERTY_WRITES, &view, &loss))
+        {
+          write->is_lost = TRUE;
+          lose_write (self, loss);
+        }
+    }
+}
+
+/* Returns whether the property holds now. */
+static gboolean
+check (ElectorSafety *self, ElectorProperty property, const ElectorClusterView *view)
+{
+  ElectorWitness violation;
+
+  if ((self->unchecked >> property & 1) == 0 || elector_property_holds (property, view, &violation))
+    return TRUE;
+  if ((self->violated >> property & 1) == 0)
+    self->violations[property] = violation;
+  self->violated |= 1U << property;
+  return FALSE;
+}
+
+gboolean
+elector_safety_check (ElectorSafety *self)
+{
+  guint32 violated = self->violated;
+  ElectorClusterView view;
+  gboolean has_news = FALSE;
+
+  if (self->unchecked == 0)
+    return FALSE;
+  view = get_view (self);
+  has_news = (self->unchecked & (BIT (SINGLE_LEADER) | BIT (WRITES))) != 0;
+  if ((self->unchecked & BIT (SINGLE_LEADER)) != 0)
+    self->violated &= ~BIT (SINGLE_LEADER);
+  if (self->logs.is_unknown)
+    self->unchecked &= ~ELECTOR_LOG_PROPERTIES;
+  check (self, ELECTOR_PROPERTY_SINGLE_LEADER, &view);
+  check (self, ELECTOR_PROPERTY_TERM_LEADER, &view);
+  check (self, ELECTOR_PROPERTY_TERM_VOTE, &view);
+  check (self, ELECTOR_PROPERTY_LOG_MATCHING, &view);
+  if (check (self, ELECTOR_PROPERTY_COMMIT_MAJORITY, &view) && self->committer != ELECTOR_NO_NODE)
+    self->on_majority =
+        elector_entries_get_prefix (self->nodes[self->committer - 1].log, self->nodes[self->committer - 1].commit);
+  /* An accepted write is committed, so only an incomplete leader can lack one. */
+  if (!check (self, ELECTOR_PROPERTY_LEADER_COMPLETENESS, &view))
+    {
+      check_writes (self, view);
+      has_news = TRUE;
+    }
+  self->unchecked = 0;
+  self->actor = self->committer = self->new_commit.node = ELECTOR_NO_NODE;
+  self->has_actor = FALSE;
+  self->first_new_leader = self->leaders->len;
+  return has_news || self->violated != violated;
+}
+
+gboolean
+elector_safety_has_evidence (const ElectorSafety *self, ElectorProperty property)
+{
+  if ((self->violated >> property & 1) != 0)
+    return TRUE;
+  if (self->logs.is_unknown)
+    return ((ELECTOR_LOG_PROPERTIES | BIT (WRITES)) >> property & 1) == 0;
+  if (property == ELECTOR_PROPERTY_LOG_MATCHING)
+    return self->logs.store.newest != NULL;
+  return (ELECTOR_LOG_PROPERTIES >> property & 1) == 0 || self->logs.commits->len > 0;
+}

@@ -1,0 +1,68 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Folds the records of a run into the view of core/property.h, and keeps the violations of the safety properties. The
+ * monitor and the grader each have one.
+ *
+ * A violation stays, except that of single-leader. A property is checked only after an event that can violate it. */
+
+#pragma once
+
+#include "core/logs.h"
+
+typedef struct
+{
+  const ElectorProtocol *protocol;
+  ElectorNodeView *nodes; /* node i at [i - 1] */
+  guint n_nodes;
+  GArray *leaders; /* of ElectorTermLeader, sorted by term */
+  ElectorLogs logs;
+
+  guint32 violated; /* bit i: property i */
+  ElectorWitness violations[ELECTOR_N_PROPERTIES];
+
+  /* The present event. */
+  guint32 unchecked; /* bit i: it may have violated property i */
+  ElectorNodeId sender;
+  ElectorNodeId actor; /* see ElectorClusterView */
+  gboolean has_actor;
+  ElectorNodeId committer;
+  guint32 write;              /* the write that a leader is being given, or 0 */
+  gboolean is_partial;        /* ENTRIES records have begun to change a log */
+  ElectorEntries old_log;     /* that log before them */
+  guint first_new_leader;     /* in leaders */
+  ElectorCommit new_commit;   /* the only commit to check; its node is 0 if all need a check */
+  ElectorEntries on_majority; /* committed entries that a majority is known to store */
+} ElectorSafety;
+
+void elector_safety_init (ElectorSafety *self, const ElectorConfig *config);
+void elector_safety_copy (ElectorSafety *self, const ElectorSafety *other);
+void elector_safety_clear (ElectorSafety *self);
+gsize elector_safety_get_memory (const ElectorSafety *self);
+
+void elector_safety_fold_change (ElectorSafety *self, const ElectorRecord *record);
+
+static inline void
+elector_safety_fold (ElectorSafety *self, const ElectorRecord *record)
+{
+#define ELECTOR_KIND(name) (G_GUINT64_CONSTANT (1) << ELECTOR_RECORD_##name)
+  const guint64 changes = ELECTOR_KIND (CRASH) | ELECTOR_KIND (RECOVER) | ELECTOR_KIND (PAUSE) | ELECTOR_KIND (RESUME)
+                          | ELECTOR_KIND (ROLE) | ELECTOR_KIND (LEADER) | ELECTOR_KIND (TERM) | ELECTOR_KIND (VOTE)
+                          | ELECTOR_KIND (ENTRIES) | ELECTOR_KIND (LOG) | ELECTOR_KIND (COMMIT)
+                          | ELECTOR_KIND (NEXT_INDEX) | ELECTOR_KIND (WRITE) | ELECTOR_KIND (ACCEPT)
+                          | ELECTOR_KIND (REFUSE) | ELECTOR_KIND (DELIVER);
+#undef ELECTOR_KIND
+
+  if ((changes >> record->kind & 1) == 0)
+    return;
+  if (record->kind == ELECTOR_RECORD_DELIVER && record->detail != self->protocol->write_message)
+    self->sender = record->peer;
+  else
+    elector_safety_fold_change (self, record);
+}
+
+/* Checks what the last event may have violated. Call it between events. Returns whether violated or its evidence may
+ * have changed. */
+gboolean elector_safety_check (ElectorSafety *self);
+
+/* Whether the run has shown anything that could violate a log property, and all entries are known. */
+gboolean elector_safety_has_evidence (const ElectorSafety *self, ElectorProperty property);
