@@ -101,6 +101,9 @@ typedef enum
 /* Set in the code of a LOG or ENTRIES that says which entries have changed. */
 #define ELECTOR_RECORD_EXACT (1 << 12)
 
+/* Set in the code of the CRASH of a node that begins crashed. It is part of the START event. */
+#define ELECTOR_RECORD_GIVEN (1 << 13)
+
 typedef struct
 {
   ElectorTime time;
@@ -148,7 +151,7 @@ static inline gboolean
 elector_record_is_head (const ElectorRecord *self)
 {
   if (elector_record_is_fault (self) && !elector_record_is_message (self))
-    return self->cause == 0;
+    return self->cause == 0 && (self->code & ELECTOR_RECORD_GIVEN) == 0;
   return self->kind <= ELECTOR_RECORD_DROP || elector_record_is_fault (self);
 }
 
