@@ -67,11 +67,10 @@ class Node:                                           #: class
         self.become(False, self.id)                   #: become-leader
         self.disk.leader = self.id                    #: has-led
         self.disk.log.append(self.disk.term)          #: append-first
-        self.first = len(self.disk.log)               #: first-entry
         self.announce()                               #: call-announce
         if self.peers:                                #: if-has-peers
             self.watch_quorum()                       #: first-quorum
-        self.try_commit(self.first)                   #: commit-first
+        self.try_commit()                             #: commit-first
 
     def announce(self):                               #: def-announce
         for peer in self.peers:                       #: announce
@@ -132,10 +131,11 @@ class Node:                                           #: class
             self.watch_quorum()                       #: quorum
         last_epoch, length = tail                     #: unpack-tail
         if last_epoch == epoch:                       #: if-same-epoch
-            self.match[sender] = length               #: note-match
+            known = self.match.get(sender, 0)         #: known-match
+            self.match[sender] = max(known, length)   #: note-match
         self.tell(sender, "FETCH-REPLY",              #: answer-fetch
                   log=self.disk.log)                  #: answer-fetch
-        self.try_commit(self.match.get(sender, 0))    #: call-try-commit
+        self.try_commit()                             #: call-try-commit
 
     def on_fetch_reply(self, sender, epoch, log):     #: def-on-fetch-reply
         self.observe(epoch)                           #: fetch-reply-observes
@@ -155,16 +155,19 @@ class Node:                                           #: class
         for peer in sorted(self.match):               #: for-waiting
             self.tell(peer, "FETCH-REPLY",            #: answer-waiting
                       log=self.disk.log)              #: answer-waiting
-        self.try_commit(len(self.disk.log))           #: commit-write
+        self.try_commit()                             #: commit-write
 
-    def try_commit(self, index):                      #: def-try-commit
-        if index < self.first:                        #: if-old-entry
+    def try_commit(self):                             #: def-try-commit
+        log = self.disk.log                           #: own-log
+        sizes = sorted(self.match.get(peer, 0)        #: sort-matches
+                       for peer in self.peers)        #: sort-matches
+        sizes.append(len(log))                        #: own-size
+        index = sizes[len(self.peers) // 2]           #: majority-index
+        if index <= self.commit_index:                #: if-committed
+            return                                    #: return-committed
+        if log[index - 1] != self.disk.term:          #: if-old-entry
             return  # It is not from my epoch.        #: old-entry
-        copies = 1 + sum(n >= index for n             #: copies
-                         in self.match.values())      #: copies
-        news = index > self.commit_index              #: news
-        if news and self.is_majority(copies):         #: if-commit
-            self.commit_index = index                 #: commit
+        self.commit_index = index                     #: commit
 
     # Resigning                                       #: section-resigning
 

@@ -39,9 +39,10 @@ class Node:                                           #: class
         elif disk.voted_for not in (None, sender):    #: if-already-voted -priorities
         #+priorities elif disk.voted_for is not None:  #: if-voted-ever
             pass  # I vote only once per term.        #: already-voted
-        elif tail < tail_of(disk.log):                #: if-stale-log
-            pass  # Its log is behind mine.           #: stale-log
+        elif tail < tail_of(disk.log):                #: if-stale-log -ignores-log
+            pass  # Its log is behind mine.           #: stale-log -ignores-log
         else:                                         #: else-grant
+            #+ignores-log # Bug: the logs are not compared.  #: ignore-log
             disk.voted_for, granted = sender, True    #: grant-vote
             self.reset_election_timer()               #: grant-waits
         #+refusal-resets-timer if not granted and self.leader != self.id:  #: if-refused
@@ -73,24 +74,30 @@ class Node:                                           #: class
         self.leader, self.candidate = self.id, False  #: become-leader
         self.cancel(self.election_timeout)            #: leader-stops-timer
         self.disk.log.append(self.disk.term)          #: append-noop
-        self.first = len(self.disk.log)               #: first-entry
-        self.votes, self.match = set(), {}            #: first-match
+        self.votes = set()                            #: votes-done
+        self.match_index = dict.fromkeys(             #: first-match
+            self.peers, 0)                            #: first-match
+        #+log-repair self.next_index = dict.fromkeys(  #: first-next
+            #+log-repair self.peers, len(self.disk.log))  #: first-next
         self.heartbeat()                              #: first-heartbeat
         #+check-quorum self.watch_quorum()            #: first-quorum
-        self.try_commit(self.first)                   #: commit-noop
+        self.try_commit()                             #: commit-noop
 
     def observe(self, term):                          #: def-observe
         if term > self.disk.term:                     #: if-higher-term
             self.disk.term = term                     #: higher-term
             self.disk.voted_for = None                #: new-vote
             self.become_follower(None)                #: observe-follows
+            #+pre-vote|leader-stickiness self.lease = False  #: term-ends-lease
+            #+pre-vote|leader-stickiness self.cancel(self.end_lease)  #: term-cancels-lease
 
     def become_follower(self, leader):                #: def-become-follower
         if self.leader == self.id:                    #: if-deposed
             self.reset_election_timer()               #: deposed-waits
         self.leader, self.candidate = leader, False   #: follower-state
         self.votes, self.successor = set(), None      #: follower-forgets
-        self.commit_index = 0                         #: follower-commit
+        self.match_index, self.commit_index = {}, 0   #: follower-commit -log-repair
+        #+log-repair self.match_index, self.next_index = {}, {}  #: follower-indexes
         self.cancel(self.heartbeat)                   #: stop-heartbeats
         self.cancel(self.abort_transfer)              #: stop-transfer
         #+check-quorum self.cancel(self.check_quorum)  #: stop-quorum
@@ -127,8 +134,8 @@ class Node:                                           #: class
             #+pre-vote pass  # I stand by my leader.  #: pre-vote-leader
         #+pre-vote elif term <= disk.term:            #: if-pre-vote-term
             #+pre-vote pass  # That term has begun.   #: pre-vote-term
-        #+pre-vote elif tail < tail_of(disk.log):     #: if-pre-vote-log
-            #+pre-vote pass  # Its log is behind mine.  #: pre-vote-log
+        #+pre-vote elif tail < tail_of(disk.log):     #: if-pre-vote-log -ignores-log
+            #+pre-vote pass  # Its log is behind mine.  #: pre-vote-log -ignores-log
         #+pre-vote else:                              #: else-grant-pre-vote
             #+pre-vote granted = True                 #: grant-pre-vote
         #+pre-vote term = term if granted else disk.term  #: pre-vote-reply-term
@@ -156,15 +163,35 @@ class Node:                                           #: class
     # Heartbeats and log replication                  #: section-log
 
     def heartbeat(self):                              #: def-heartbeat
-        self.broadcast("APPEND", log=self.disk.log,   #: heartbeat
-                       term=self.disk.term)           #: heartbeat
+        self.broadcast("APPEND", log=self.disk.log,   #: heartbeat -log-repair
+                       term=self.disk.term)           #: heartbeat -log-repair
+        #+log-repair for peer in self.peers:          #: heartbeat
+            #+log-repair self.replicate(peer)         #: call-replicate
         self.after(HEARTBEAT, self.heartbeat,         #: next-heartbeat
                    routine=True)                      #: next-heartbeat
 
-    def on_append(self, sender, term, log):           #: def-on-append
+    #+log-repair def replicate(self, peer):           #: def-replicate
+        #+log-repair log = self.disk.log              #: own-log
+        #+log-repair prev = self.next_index[peer] - 1  #: previous-index
+        #+log-repair entries = log[prev:]             #: missing-entries
+        #+log-repair if entries:                      #: if-entries
+            #+log-repair del entries[entries.count(entries[0]):]  #: one-term
+        #+log-repair self.send(peer, "APPEND",        #: send-entries
+                  #+log-repair term=self.disk.term,   #: send-entries
+                  #+log-repair prev_log_index=prev,   #: send-entries
+                  #+log-repair prev_log_term=term_at(log, prev),  #: send-entries
+                  #+log-repair entries=entries,       #: send-entries
+                  #+log-repair leader_commit=self.commit_index)  #: send-entries
+
+    def on_append(self, sender, term, log):           #: def-on-append -log-repair
+    #+log-repair def on_append(self, sender, term,    #: def-on-append
+                  #+log-repair prev_log_index, prev_log_term,  #: def-on-append
+                  #+log-repair entries, leader_commit):  #: def-on-append
         self.observe(term)                            #: append-observes
         if term < self.disk.term:                     #: if-old-leader
-            self.acknowledge(sender, success=False)   #: old-leader
+            self.acknowledge(sender, success=False)   #: old-leader -log-repair
+            #+log-repair self.acknowledge(sender, False,  #: old-leader
+                             #+log-repair len(self.disk.log))  #: old-leader
             return                                    #: return-old-leader
         if sender == self.leader:                     #: if-same-leader
             self.reset_election_timer()               #: hear-leader
@@ -175,15 +202,43 @@ class Node:                                           #: class
         #+pre-vote|leader-stickiness self.lease = True  #: start-lease
         #+pre-vote|leader-stickiness self.after(min(ELECTION_TIMEOUT),  #: lease-timer
                    #+pre-vote|leader-stickiness self.end_lease)  #: lease-timer
-        if tail_of(log) > tail_of(self.disk.log):     #: if-newer-log
-            self.disk.log = log                       #: copy-log
-        self.acknowledge(sender, success=True)        #: acknowledge-log
+        if tail_of(log) > tail_of(self.disk.log):     #: if-newer-log -log-repair
+            self.disk.log = log                       #: copy-log -log-repair
+        self.acknowledge(sender, success=True)        #: acknowledge-log -log-repair
+        #+log-repair log, prev = self.disk.log, prev_log_index  #: log-and-previous
+        #+log-repair if prev > len(log):              #: if-missing-entry
+            #+log-repair self.acknowledge(sender, False,  #: missing-entry
+                             #+log-repair len(log))   #: missing-entry
+        #+log-repair elif term_at(log, prev) != prev_log_term:  #: if-wrong-term
+            #+log-repair before = log.index(log[prev - 1])  #: skip-term
+            #+log-repair self.acknowledge(sender, False, before)  #: wrong-term
+        #+log-repair else:                            #: else-consistent
+            #+log-repair self.store(prev, entries, leader_commit)  #: call-store
+            #+log-repair self.acknowledge(sender, True,  #: acknowledge-entries
+                             #+log-repair prev + len(entries))  #: acknowledge-entries
 
-    def acknowledge(self, leader, success):           #: def-acknowledge
-        self.send(leader, "APPEND-REPLY",             #: send-append-reply
-                  term=self.disk.term,                #: send-append-reply
-                  success=success,                    #: send-append-reply
-                  length=len(self.disk.log))          #: send-append-reply
+    #+log-repair def store(self, prev, entries, leader_commit):  #: def-store
+        #+log-repair # Nothing is compacted, so no snapshots.  #: install-snapshot
+        #+log-repair log = self.disk.log              #: follower-log
+        #+log-repair last = prev + len(entries)       #: last-new-entry
+        #+log-repair mine = log[prev:last]            #: own-entries
+        #+log-repair if mine != entries[:len(mine)]:  #: if-conflict
+            #+log-repair del log[prev:]  # They conflict.  #: delete-entries
+        #+log-repair if len(log) < last:              #: if-new-entries
+            #+log-repair log.extend(entries[len(log) - prev:])  #: append-entries
+        #+log-repair known = min(leader_commit, last)  #: known-commit
+        #+log-repair if known > self.commit_index:    #: if-leader-commit
+            #+log-repair self.commit_index = known    #: learn-commit
+
+    def acknowledge(self, leader, success):           #: def-acknowledge -log-repair
+    #+log-repair def acknowledge(self, leader, success, length):  #: def-acknowledge
+        self.send(leader, "APPEND-REPLY",             #: send-append-reply -log-repair
+                  term=self.disk.term,                #: send-append-reply -log-repair
+                  success=success,                    #: send-append-reply -log-repair
+                  length=len(self.disk.log))          #: send-append-reply -log-repair
+        #+log-repair self.send(leader, "APPEND-REPLY",  #: send-entries-reply
+                  #+log-repair term=self.disk.term,   #: send-entries-reply
+                  #+log-repair success=success, length=length)  #: send-entries-reply
 
     def on_append_reply(self, sender, term,           #: def-on-append-reply
                         success, length):             #: def-on-append-reply
@@ -191,13 +246,32 @@ class Node:                                           #: class
         stale = term < self.disk.term                 #: stale-reply
         if stale or self.leader != self.id:           #: if-late-reply
             return  # I no longer lead that term.     #: late-reply
-        self.match[sender] = length                   #: hear-follower
         #+check-quorum self.active.add(sender)        #: add-active
-        self.try_commit(length)                       #: call-try-commit
-        caught_up = length >= len(self.disk.log)      #: caught-up
-        if caught_up and sender == self.successor:    #: if-successor-ready
-            self.send(sender, "TIMEOUT-NOW",          #: hand-over
-                      term=term)                      #: hand-over
+        if success:                                   #: if-success
+            self.record_match(sender, length)         #: call-record-match
+        else:                                         #: else-rejected
+            pass  # A rejection proves no match.      #: rejected
+            #+counts-rejections self.record_match(sender, length)  # bug  #: count-rejection
+            #+log-repair self.back_up(sender, length)  #: call-back-up
+
+    #+log-repair def back_up(self, peer, length):     #: def-back-up
+        #+log-repair prev = max(length, self.match_index[peer])  #: lower-previous
+        #+log-repair if prev + 1 < self.next_index[peer]:  #: if-lower-next
+            #+log-repair self.next_index[peer] = prev + 1  #: back-up
+            #+log-repair self.replicate(peer)         #: retry
+
+    def record_match(self, peer, length):             #: def-record-match
+        last = len(self.disk.log)                     #: last-index
+        match = min(length, last)                     #: hear-follower
+        if match > self.match_index[peer]:            #: if-higher-match
+            self.match_index[peer] = match            #: raise-match
+            self.try_commit()                         #: call-try-commit
+            #+log-repair self.next_index[peer] = match + 1  #: raise-next
+            #+log-repair if match < last:             #: if-more-entries
+                #+log-repair self.replicate(peer)     #: send-more
+        if match == last and peer == self.successor:  #: if-successor-ready
+            self.send(peer, "TIMEOUT-NOW",            #: hand-over
+                      term=self.disk.term)            #: hand-over
 
     def client_write(self):                           #: def-client-write
         if self.successor is not None:                #: if-transferring
@@ -205,16 +279,18 @@ class Node:                                           #: class
         #+writes-alone return True  # Bug: accepted at once.  #: accept-alone
         self.disk.log.append(self.disk.term)          #: append-write -writes-alone
         self.heartbeat()                              #: replicate -writes-alone
-        self.try_commit(len(self.disk.log))           #: commit-write -writes-alone
+        self.try_commit()                             #: commit-write -writes-alone
 
-    def try_commit(self, index):                      #: def-try-commit
-        if index < self.first:                        #: if-old-entry
-            return  # It is not from my term.         #: old-entry
-        copies = 1 + sum(n >= index for n             #: copies
-                         in self.match.values())      #: copies
-        news = index > self.commit_index              #: news
-        if news and self.is_majority(copies):         #: if-commit
-            self.commit_index = index                 #: commit
+    def try_commit(self):                             #: def-try-commit
+        log, match = self.disk.log, self.match_index  #: log-and-match
+        sizes = sorted([len(log), *match.values()])   #: sort-matches
+        index = sizes[len(self.peers) // 2]           #: majority-index
+        if index <= self.commit_index:                #: if-committed
+            return                                    #: return-committed
+        if log[index - 1] != self.disk.term:          #: if-old-entry
+            return  # It is not from my term.         #: old-entry -commits-old-terms
+            #+commits-old-terms pass  # Bug: any term will do.  #: commit-old
+        self.commit_index = index                     #: commit
 
     #+check-quorum def watch_quorum(self):            #: def-watch-quorum
         #+check-quorum self.active = {self.id}        #: first-active
@@ -239,9 +315,10 @@ class Node:                                           #: class
         self.successor = target                       #: transfer
         self.after(min(ELECTION_TIMEOUT),             #: transfer-timer
                    self.abort_transfer)               #: transfer-timer
-        self.send(target, "APPEND",                   #: send-successor
-                  term=self.disk.term,                #: send-successor
-                  log=self.disk.log)                  #: send-successor
+        self.send(target, "APPEND",                   #: send-successor -log-repair
+                  term=self.disk.term,                #: send-successor -log-repair
+                  log=self.disk.log)                  #: send-successor -log-repair
+        #+log-repair self.replicate(target)           #: send-successor
 
     def abort_transfer(self):                         #: def-abort-transfer
         self.successor = None                         #: transfer-failed
@@ -270,6 +347,8 @@ class Node:                                           #: class
     def __init__(self):                               #: def-init
         self.candidate, self.votes = False, set()     #: first-state
         self.commit_index, self.successor = 0, None   #: first-leader-state
+        self.match_index = {}                         #: no-match
+        #+log-repair self.next_index = {}             #: no-next
         #+pre-vote|leader-stickiness self.lease = False  #: first-lease
         #+majority-of-live-nodes self.live = set()    #: first-live
         if self.disk.term is None:                    #: if-first-boot
@@ -295,6 +374,10 @@ def tail_of(log):                                     #: def-tail-of
     return log[-1] if log else 0, len(log)            #: term-and-length
 
 
+#+log-repair def term_at(log, index):                 #: def-term-at
+    #+log-repair return log[index - 1] if index else 0  #: entry-term
+
+
 BASED_ON = "raft"                                     #: based-on
 #+pre-vote BASED_ON += " pre-vote"                    #: based-on-option
 #+leader-stickiness BASED_ON += " leader-stickiness"  #: based-on-option
@@ -306,5 +389,9 @@ BASED_ON = "raft"                                     #: based-on
 #+refusal-resets-timer BASED_ON += " refusal-resets-timer"  #: based-on-option
 #+equal-timeouts BASED_ON += " equal-timeouts"        #: based-on-option
 #+writes-alone BASED_ON += " writes-alone"            #: based-on-option
+#+log-repair BASED_ON += " log-repair"                #: based-on-option
+#+ignores-log BASED_ON += " ignores-log"              #: based-on-option
+#+counts-rejections BASED_ON += " counts-rejections"  #: based-on-option
+#+commits-old-terms BASED_ON += " commits-old-terms"  #: based-on-option
 HEARTBEAT = 0.1  # time between heartbeats            #: heartbeat-interval
 ELECTION_TIMEOUT = 0.6, 1.2  # wait for a leader      #: election-timeout

@@ -137,6 +137,7 @@ const ElectorProtocol elector_kraft = {
   .peer_size = sizeof (KraftPeer),
   .persistent_size = G_STRUCT_OFFSET (KraftState, role),
   .has_log = TRUE,
+  .loads_log = TRUE,
   .fields = (1u << ELECTOR_FIELD_VALUES) - 1,
   .write_message = KRAFT_WRITE,
   .messages = { messages, KRAFT_N_MESSAGES },
@@ -175,9 +176,18 @@ const ElectorProtocol elector_kraft = {
       ELECTOR_PROMISE_ALWAYS,
       N_("KRaft always guarantees that accepted writes are kept: a majority stores them, and no later leader can win "
          "without that majority.") },
+    [ELECTOR_PROPERTY_COMMIT_MAJORITY] = {
+      ELECTOR_PROMISE_ALWAYS,
+      N_("KRaft always guarantees that an entry is committed only when a majority stores it.") },
+    [ELECTOR_PROPERTY_LEADER_COMPLETENESS] = {
+      ELECTOR_PROMISE_ALWAYS,
+      N_("KRaft always guarantees that a leader has every entry that was committed in an earlier epoch.") },
+    [ELECTOR_PROPERTY_LOG_MATCHING] = {
+      ELECTOR_PROMISE_ALWAYS,
+      N_("KRaft always guarantees that two logs with the same epoch at an index are equal up to that index.") },
   },
   .handles_shutdown = TRUE,
-  .revision = 1,
+  .revision = 2,
   .vocabulary = "kafka",
   .listing = "kraft_election.py",
   .step = elector_kraft_step,

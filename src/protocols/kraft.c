@@ -2,6 +2,8 @@
 
 #include "protocols/kraft.h"
 
+#include "core/given.h"
+
 #include <string.h>
 
 /* A labeled statement: what follows it is what this step does. a, b and c are the numbers in its reason. */
@@ -30,6 +32,15 @@ start_timer (KraftState *self, const ElectorInput *input, ElectorEffects *effect
   else if (timer == KRAFT_TIMER_QUORUM)
     duration += duration / 2;
   elector_effects_set_timer (effects, timer, duration);
+}
+
+/* Appends entries of an epoch. */
+static void
+append (KraftState *self, ElectorEffects *effects, guint32 n_entries, guint32 epoch)
+{
+  elector_effects_entries (effects, self->log_length, self->log_length + n_entries, epoch);
+  self->log_length += n_entries;
+  self->log_epoch = epoch;
 }
 
 static void
@@ -113,19 +124,30 @@ follow (KraftState *self, const ElectorInput *input, ElectorEffects *effects, El
 
 /* --- The leader --- */
 
-/* Entries of earlier epochs become safe with the first of the leader's own. */
+/* Commits the highest entry up to index that a majority has. An entry of an earlier epoch is committed only together
+ * with one of the leader's own. */
 static void
-commit (KraftState *self, const ElectorInput *input, ElectorEffects *effects, guint32 length)
+commit (KraftState *self, const ElectorInput *input, ElectorEffects *effects, guint32 index)
 {
-  guint n = 1; /* itself */
+  while (index > self->commit && index >= self->first)
+    {
+      guint32 lower = 0;
+      guint n = 1; /* itself */
 
-  for (guint i = 0; i < input->config->n_nodes; i++)
-    n += self->peers[i].match >= length;
-  if (length <= self->commit || length < self->first || !is_majority (input, n))
-    return;
-  STEP (COMMIT, length, n, input->config->n_nodes);
-  self->commit = length;
-  elector_effects_commit (effects, length);
+      for (guint i = 0; i < input->config->n_nodes; i++)
+        if (self->peers[i].match >= index)
+          n++;
+        else
+          lower = MAX (lower, self->peers[i].match);
+      if (is_majority (input, n))
+        {
+          STEP (COMMIT, index, n, input->config->n_nodes);
+          self->commit = index;
+          elector_effects_commit (effects, index);
+          return;
+        }
+      index = lower;
+    }
 }
 
 /* Whoever fetches knows its leader already. */
@@ -148,7 +170,7 @@ become_leader (KraftState *self, const ElectorInput *input, ElectorEffects *effe
   STEP (BECOME_LEADER, self->epoch, self->log_length + 1, 0);
   become (self, input, effects, ELECTOR_ROLE_LEADER, input->node);
   self->led = TRUE;
-  set_log (self, effects, self->log_length + 1, self->epoch);
+  append (self, effects, 1, self->epoch);
   self->first = self->log_length;
   announce (self, input, effects);
   if (!is_majority (input, 1))
@@ -366,8 +388,8 @@ receive_fetch (KraftState *self, const ElectorInput *input, ElectorEffects *effe
         self->peers[i].active = FALSE;
       start_timer (self, input, effects, KRAFT_TIMER_QUORUM);
     }
-  if (message->values[KRAFT_LOG_EPOCH] == self->epoch)
-    peer->match = message->values[KRAFT_LOG_LENGTH];
+  if (message->values[KRAFT_LOG_EPOCH] == self->epoch) /* fetches can be reordered */
+    peer->match = MAX (peer->match, message->values[KRAFT_LOG_LENGTH]);
   send (self, input, effects, KRAFT_FETCH_REPLY, 0, message->from);
   commit (self, input, effects, peer->match);
 }
@@ -395,7 +417,7 @@ static void
 write_entry (KraftState *self, const ElectorInput *input, ElectorEffects *effects)
 {
   STEP (APPEND_WRITE, self->log_length + 1, self->epoch, 0);
-  set_log (self, effects, self->log_length + 1, self->epoch);
+  append (self, effects, 1, self->epoch);
   for (guint id = 1; id <= input->config->n_nodes; id++)
     if (self->peers[id - 1].match > 0) /* it waits for an answer */
       send (self, input, effects, KRAFT_FETCH_REPLY, 0, id);
@@ -488,6 +510,18 @@ shut_down (const KraftState *self, const ElectorInput *input, ElectorEffects *ef
   end_epoch (self, input, effects);
 }
 
+/* Takes the log that the scenario gives this node. */
+static void
+load (KraftState *self, const ElectorInput *input, ElectorEffects *effects)
+{
+  const ElectorGivenNode *given = &input->config->given->nodes[input->node - 1];
+
+  if (input->config->given->term > 0)
+    enter_epoch (self, effects, input->config->given->term);
+  for (guint i = 0; i < given->n_runs; i++)
+    append (self, effects, given->runs[i].count, given->runs[i].term);
+}
+
 /* The contract of core/protocol.h. */
 void
 elector_kraft_step (gpointer state, const ElectorInput *input, ElectorEffects *effects)
@@ -521,6 +555,10 @@ elector_kraft_step (gpointer state, const ElectorInput *input, ElectorEffects *e
   else if (input->kind == ELECTOR_INPUT_SHUTDOWN)
     {
       shut_down (self, input, effects);
+    }
+  else if (input->kind == ELECTOR_INPUT_LOAD)
+    {
+      load (self, input, effects);
     }
   else
     {

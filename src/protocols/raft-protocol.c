@@ -41,6 +41,12 @@ static const ElectorValue contents[RAFT_N_MESSAGES][ELECTOR_MAX_VALUES] = {
   [RAFT_TIMEOUT_NOW] = { TERM },
 };
 
+static const ElectorValue extra_contents[RAFT_N_MESSAGES][ELECTOR_MAX_EXTRA_VALUES] = {
+  [RAFT_APPEND] = { [RAFT_PREV_LOG_INDEX] = { "prev_log_index", N_("prevLogIndex"), ELECTOR_VALUE_NUMBER },
+                    [RAFT_PREV_LOG_TERM] = { "prev_log_term", N_("prevLogTerm"), ELECTOR_VALUE_TERM },
+                    [RAFT_LEADER_COMMIT] = { "leader_commit", N_("leaderCommit"), ELECTOR_VALUE_NUMBER } },
+};
+
 /* Words for files; people read them translated. */
 static const char *const timers[RAFT_N_TIMERS] = {
   [RAFT_TIMER_ELECTION] = N_("election"), [RAFT_TIMER_HEARTBEAT] = N_("heartbeat"), [RAFT_TIMER_LEASE] = N_("lease"),
@@ -100,6 +106,22 @@ static const ElectorRule rules[RAFT_N_RULES] = {
     N_("a leader accepts writes before a majority has them"),
     N_("A leader accepts a write only when a majority has it."),
     N_("Breaks: every later leader has all accepted writes") },
+  [RAFT_RULE_LOG_REPAIR] = { "log-repair",
+    N_("a leader finds where a follower’s log diverges and sends only the entries from there on"),
+    N_("Each AppendEntries carries the leader’s whole log."),
+    N_("Adds: the paper’s consistency check, nextIndex and leaderCommit") },
+  [RAFT_RULE_IGNORES_LOG] = { "ignores-log",
+    N_("a node also votes for a candidate whose log is out of date"),
+    N_("A node votes only for a candidate whose log is at least as up to date as its own."),
+    N_("Breaks: every later leader has all committed entries") },
+  [RAFT_RULE_COUNTS_REJECTIONS] = { "counts-rejections",
+    N_("a leader counts a rejected AppendEntries as a success"),
+    N_("A leader counts only the followers that have accepted its entries."),
+    N_("Breaks: a majority stores every committed entry") },
+  [RAFT_RULE_COMMITS_OLD_TERMS] = { "commits-old-terms",
+    N_("a leader commits entries of earlier terms by counting replicas; implies log-repair"),
+    N_("A leader commits entries of earlier terms only together with one of its own."),
+    N_("Breaks: every later leader has all committed entries"), .implies = 1u << RAFT_RULE_LOG_REPAIR },
 };
 
 /* A heartbeat has to come before the shortest timeout runs out, and a question and its answer have to fit into what
@@ -143,6 +165,11 @@ get_spare_messages (const ElectorConfig *config)
 #define BREAKS_TERMS \
   (1u << RAFT_RULE_FORGETS_VOTE | 1u << RAFT_RULE_COUNTS_STALE_VOTES | 1u << RAFT_RULE_LIVE_MAJORITY)
 
+/* The rule switches with which a committed entry can be overwritten. That can also happen while an acknowledgment is in
+ * flight, so each of them can make a leader commit an entry that a majority no longer stores. */
+#define BREAKS_COMMITS \
+  (BREAKS_TERMS | 1u << RAFT_RULE_IGNORES_LOG | 1u << RAFT_RULE_COUNTS_REJECTIONS | 1u << RAFT_RULE_COMMITS_OLD_TERMS)
+
 static const ElectorPromise leaders_of_one_term = {
   ELECTOR_PROMISE_NEVER, N_("Raft does not rule out two leaders. With this bug, they can even have the same term.")
 };
@@ -175,6 +202,8 @@ static const ElectorStep steps[RAFT_N_STEPS] = { ELECTOR_RAFT_STEPS (ELECTOR_STE
   { .condition = ELECTOR_BEAT_IF_##condition_, .step = RAFT_STEP_##step_, .with = RAFT_STEP_##with_, __VA_ARGS__ }
 
 static const ElectorBeatText beats[] = {
+  BEAT_IF (LED, DELETE_ENTRIES, DELETE_ENTRIES, N_("{Nodes} steps down and overwrites its log from entry {b} on."),
+           .asserts = "receives=APPEND steps-down overwrites={b}"),
   BEAT_IF (LED, HIGHER_TERM, HIGHER_TERM, N_("{Nodes} learns of term {b} and steps down."),
            .asserts = "message-term={b} term={b} steps-down"),
   BEAT (MAJORITY, MAJORITY, N_("{a} of {b} votes are enough, so {nodes} leads term {c}."),
@@ -214,6 +243,9 @@ static const ElectorBeatText beats[] = {
   BEAT (ASK_PRE_VOTES, ASK_PRE_VOTES, N_("{Nodes} requests pre-votes."),
         N_("{Nodes} request pre-votes."),
         .asserts = "asks-all=PRE-VOTE"),
+  BEAT (GRANT_VOTE, IGNORE_LOG, N_("{Nodes} votes for {peers}, whose log is out of date."),
+        N_("{Nodes} vote for {peers}, whose log is out of date."),
+        .asserts = "grants=VOTE-REPLY voted-for-peer peer-log-behind"),
   BEAT (GRANT_VOTE, GRANT_VOTE, N_("{Nodes} votes for {peers}."),
         N_("{Nodes} vote for {peers}."),
         .asserts = "grants=VOTE-REPLY voted-for-peer"),
@@ -258,6 +290,24 @@ static const ElectorBeatText beats[] = {
   BEAT (HAND_OVER, HAND_OVER, N_("{Nodes} tells {peers} to take over."), .asserts = "replies=TIMEOUT-NOW"),
   BEAT (TRANSFER_FAILED, TRANSFER_FAILED, N_("The leadership transfer times out; {nodes} remains the leader."),
         .asserts = "timeout=transfer role=leader"),
+  BEAT_IF (LED, FOLLOW, FOLLOW, N_("{Nodes} finds another leader in term {b} and steps down."),
+           .asserts = "receives=APPEND message-term={b} term={b} steps-down"),
+  BEAT (MISSING_ENTRY, MISSING_ENTRY, N_("{Nodes} rejects AppendEntries from {peers}: it has no entry {b}."),
+        N_("{Nodes} reject AppendEntries from {peers}: they have no entry {b}."),
+        .asserts = "rejects=APPEND-REPLY previous-entry={b} lacks-entry={b}"),
+  BEAT (WRONG_TERM, WRONG_TERM, N_("{Nodes} rejects AppendEntries from {peers}: entry {b} has another term."),
+        N_("{Nodes} reject AppendEntries from {peers}: entry {b} has another term."),
+        .asserts = "rejects=APPEND-REPLY previous-entry={b} other-term={b}"),
+  BEAT (DELETE_ENTRIES, DELETE_ENTRIES, N_("{Nodes} overwrites its conflicting entries from index {b} on."),
+        N_("{Nodes} overwrite their conflicting entries from index {b} on."),
+        .asserts = "receives=APPEND overwrites={b}"),
+  BEAT (INSTALL_SNAPSHOT, INSTALL_SNAPSHOT, N_("{Nodes} replaces its log with a snapshot from {peers}."),
+        N_("{Nodes} replace their logs with a snapshot from {peers}."),
+        .asserts = "receives=APPEND grants=APPEND-REPLY copies-log"),
+  BEAT (COMMIT, COUNT_REJECTION, N_("{Nodes} mistakes a rejection for a success and commits entry {a}."),
+        .asserts = "receives=APPEND-REPLY says-no commits={a}"),
+  BEAT (COMMIT_OLD, COMMIT_OLD, N_("{Nodes} commits entry {a} from old term {b} by counting replicas."),
+        .asserts = "role=leader commits={a} committed-term={b} term-after={b}"),
   { .one = NULL },
 };
 
@@ -270,6 +320,7 @@ const ElectorProtocol elector_raft = {
   .persistent_size = G_STRUCT_OFFSET (RaftState, role),
   .can_transfer = TRUE,
   .has_log = TRUE,
+  .loads_log = TRUE,
   .fields = (1u << ELECTOR_FIELD_VALUES) - 1,
   .values = { [RAFT_VALUE_SUCCESSOR] = { "successor", N_("Successor"), ELECTOR_VALUE_NODE } },
   .write_message = RAFT_WRITE,
@@ -278,6 +329,7 @@ const ElectorProtocol elector_raft = {
   .meanings = meanings,
   .consent = RAFT_FLAG_GRANTED,
   .contents = contents,
+  .extra_contents = extra_contents,
   .quiet_messages = 1u << RAFT_APPEND | 1u << RAFT_APPEND_REPLY | 1u << RAFT_WRITE,
   .timers = { timers, RAFT_N_TIMERS },
   .quiet_timers = 1u << RAFT_TIMER_HEARTBEAT | 1u << RAFT_TIMER_LEASE | 1u << RAFT_TIMER_QUORUM
@@ -315,11 +367,24 @@ const ElectorProtocol elector_raft = {
       ELECTOR_PROMISE_ALWAYS,
       N_("Raft always guarantees that accepted writes are kept: a majority stores them, and no later leader can win "
          "without that majority."),
-      BREAKS_TERMS | 1u << RAFT_RULE_WRITES_ALONE },
+      BREAKS_COMMITS | 1u << RAFT_RULE_WRITES_ALONE },
     [ELECTOR_PROPERTY_STABILITY] = {
       ELECTOR_PROMISE_NEVER,
       N_("Plain Raft does not guarantee a stable leader; with pre-vote and leader stickiness it does.") },
+    [ELECTOR_PROPERTY_COMMIT_MAJORITY] = {
+      ELECTOR_PROMISE_ALWAYS,
+      N_("Raft always guarantees that an entry is committed only when a majority stores it."),
+      BREAKS_COMMITS },
+    [ELECTOR_PROPERTY_LEADER_COMPLETENESS] = {
+      ELECTOR_PROMISE_ALWAYS,
+      N_("Raft always guarantees that a leader has every entry that was committed in an earlier term."),
+      BREAKS_COMMITS },
+    [ELECTOR_PROPERTY_LOG_MATCHING] = {
+      ELECTOR_PROMISE_ALWAYS,
+      N_("Raft always guarantees that two logs with the same term at an index are equal up to that index."),
+      BREAKS_TERMS },
   },
+  .revision = 1,
   .listing = "raft_election.py",
   /* One clean round: a request to each other node, and replies of all but the dead one; the first heartbeat, and as
    * many replies to it until the last survivor has heard of it. */

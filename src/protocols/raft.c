@@ -2,6 +2,8 @@
 
 #include "protocols/raft.h"
 
+#include "core/given.h"
+
 #include <string.h>
 
 /* A labeled statement: what follows it is what this step does. a, b and c are the numbers in its reason. */
@@ -14,6 +16,12 @@ static gboolean
 is_majority (const ElectorInput *input, guint n)
 {
   return n > input->config->n_nodes / 2;
+}
+
+static gboolean
+repairs_log (const ElectorInput *input)
+{
+  return (input->config->rules & RAFT_REPAIR_RULES) != 0;
 }
 
 static void
@@ -35,6 +43,25 @@ set_log (RaftState *self, ElectorEffects *effects, guint32 length, guint32 term)
   self->log_length = length;
   self->log_term = term;
   elector_effects_log (effects, length, term);
+}
+
+/* Keeps the first kept entries, and fills the log up to length with entries of term. */
+static void
+put_entries (RaftState *self, const ElectorInput *input, ElectorEffects *effects, guint32 kept, guint32 length,
+             guint32 term)
+{
+  if (repairs_log (input))
+    elector_raft_runs_replace (&self->runs, kept, term);
+  self->log_length = length;
+  self->log_term = term;
+  elector_effects_entries (effects, kept, length, term);
+}
+
+/* With log-repair only. */
+static guint32
+get_entry_term (const RaftState *self, guint32 index)
+{
+  return elector_raft_runs_find (&self->runs, index).term;
 }
 
 static void
@@ -111,7 +138,9 @@ become_follower (RaftState *self, const ElectorInput *input, ElectorEffects *eff
   set_successor (self, effects, ELECTOR_NO_NODE);
   if (self->role != ELECTOR_ROLE_FOLLOWER)
     forget_answers (self, input);
-  self->first = self->commit = 0; /* what only a leader needs does not tell followers apart */
+  self->first = 0; /* what only a leader needs does not tell followers apart */
+  if (!repairs_log (input))
+    self->commit = 0;
   if (self->role == ELECTOR_ROLE_LEADER)
     start_timer (self, input, effects, RAFT_TIMER_ELECTION);
   elector_effects_role (effects, &self->role, ELECTOR_ROLE_FOLLOWER);
@@ -127,34 +156,85 @@ adopt_term (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
   self->vote = ELECTOR_NO_NODE;
   elector_effects_term (effects, self->term);
   become_follower (self, input, effects, ELECTOR_NO_NODE);
+  if (self->lease)
+    end_lease (self, effects);
 }
 
 /* --- The leader --- */
 
 static void
+set_next_index (RaftState *self, ElectorEffects *effects, ElectorNodeId peer, guint32 index)
+{
+  self->peers[peer - 1].next = index;
+  elector_effects_next_index (effects, peer, index);
+}
+
+/* Sends the entries from nextIndex on that are of one term. A snapshot covers all entries before the leader's own. */
+static void
+send_entries (const RaftState *self, const ElectorInput *input, ElectorEffects *effects, ElectorNodeId to,
+              gboolean needs_snapshot)
+{
+  guint32 prev = self->peers[to - 1].next - 1, last;
+  gboolean is_snapshot = needs_snapshot || !elector_raft_runs_know (&self->runs, prev);
+
+  if (is_snapshot)
+    prev = self->first - 1;
+  last = elector_raft_runs_find_end (&self->runs, prev + 1, self->log_length);
+  elector_effects_send (effects, &(ElectorMessage) { .type = RAFT_APPEND,
+                                                     .flags = is_snapshot ? RAFT_FLAG_SNAPSHOT : 0,
+                                                     .from = input->node,
+                                                     .to = to,
+                                                     .values = { self->term, last, get_entry_term (self, last) },
+                                                     .extra = { [RAFT_PREV_LOG_INDEX] = prev,
+                                                                [RAFT_PREV_LOG_TERM] = get_entry_term (self, prev),
+                                                                [RAFT_LEADER_COMMIT] = self->commit } });
+}
+
+static void
+replicate (const RaftState *self, const ElectorInput *input, ElectorEffects *effects, ElectorNodeId to)
+{
+  if (repairs_log (input))
+    send_entries (self, input, effects, to, FALSE);
+  else
+    send (self, input, effects, RAFT_APPEND, self->term, 0, to);
+}
+
+static void
 send_heartbeats (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
 {
   STEP (HEARTBEAT, input->node, self->term, 0);
-  send_to_all (self, input, effects, RAFT_APPEND, self->term, 0);
+  for (guint id = 1; id <= input->config->n_nodes; id++)
+    if (id != input->node)
+      replicate (self, input, effects, (ElectorNodeId) id);
   start_timer (self, input, effects, RAFT_TIMER_HEARTBEAT);
 }
 
-/* What one follower has, a majority may have by now. Entries of earlier terms become safe with the first of the
- * leader's own. */
+/* Commits the highest entry up to index that a majority has. An entry of an earlier term is committed only together
+ * with one of the leader's own (section 3.6.2). */
 static void
-commit (RaftState *self, const ElectorInput *input, ElectorEffects *effects, guint32 length)
+commit (RaftState *self, const ElectorInput *input, ElectorEffects *effects, guint32 index)
 {
-  guint n = 1; /* itself */
+  while (index > self->commit && (index >= self->first || elector_input_has_rule (input, RAFT_RULE_COMMITS_OLD_TERMS)))
+    {
+      guint32 lower = 0;
+      guint n = 1; /* itself */
 
-  if (length <= self->commit || length < self->first)
-    return;
-  for (guint i = 0; i < input->config->n_nodes; i++)
-    n += self->peers[i].match >= length;
-  if (!is_majority (input, n))
-    return;
-  STEP (COMMIT, length, n, input->config->n_nodes);
-  self->commit = length;
-  elector_effects_commit (effects, length);
+      for (guint i = 0; i < input->config->n_nodes; i++)
+        if (self->peers[i].match >= index)
+          n++;
+        else
+          lower = MAX (lower, self->peers[i].match);
+      if (is_majority (input, n))
+        {
+          if (index < self->first)
+            STEP (COMMIT_OLD, index, get_entry_term (self, index), 0);
+          STEP (COMMIT, index, n, input->config->n_nodes);
+          self->commit = index;
+          elector_effects_commit (effects, index);
+          return;
+        }
+      index = lower;
+    }
 }
 
 static void
@@ -165,10 +245,12 @@ become_leader (RaftState *self, const ElectorInput *input, ElectorEffects *effec
   elector_effects_role (effects, &self->role, ELECTOR_ROLE_LEADER);
   elector_effects_leader (effects, &self->leader, input->node);
   STEP (APPEND_NOOP, self->log_length + 1, self->term, 0);
-  set_log (self, effects, self->log_length + 1, self->term);
+  put_entries (self, input, effects, self->log_length, self->log_length + 1, self->term);
   forget_answers (self, input);
   self->first = self->log_length;
-  self->commit = 0;
+  for (guint id = 1; repairs_log (input) && id <= input->config->n_nodes; id++)
+    if (id != input->node)
+      set_next_index (self, effects, (ElectorNodeId) id, self->first);
   send_heartbeats (self, input, effects);
   if (elector_input_has_rule (input, RAFT_RULE_CHECK_QUORUM))
     start_timer (self, input, effects, RAFT_TIMER_QUORUM);
@@ -265,7 +347,7 @@ receive_pre_vote (RaftState *self, const ElectorInput *input, ElectorEffects *ef
     {
       STEP (PRE_VOTE_TERM, message->from, message->values[RAFT_TERM], self->term);
     }
-  else if (!is_up_to_date (self, message))
+  else if (!is_up_to_date (self, message) && !elector_input_has_rule (input, RAFT_RULE_IGNORES_LOG))
     {
       STEP (PRE_VOTE_LOG, message->from, message->values[RAFT_LOG_LENGTH], message->values[RAFT_LOG_TERM]);
     }
@@ -308,12 +390,14 @@ receive_vote (RaftState *self, const ElectorInput *input, ElectorEffects *effect
     {
       STEP (ALREADY_VOTED, message->from, self->vote, self->term);
     }
-  else if (!is_up_to_date (self, message))
+  else if (!is_up_to_date (self, message) && !elector_input_has_rule (input, RAFT_RULE_IGNORES_LOG))
     {
       STEP (STALE_LOG, message->from, message->values[RAFT_LOG_LENGTH], message->values[RAFT_LOG_TERM]);
     }
   else
     {
+      if (!is_up_to_date (self, message))
+        STEP (IGNORE_LOG, message->from, message->values[RAFT_LOG_LENGTH], message->values[RAFT_LOG_TERM]);
       STEP (GRANT_VOTE, message->from, self->term, 0);
       elector_effects_hold (effects, ELECTOR_RECORD_VOTE, 0, &self->vote, message->from);
       start_timer (self, input, effects, RAFT_TIMER_ELECTION);
@@ -390,6 +474,107 @@ copy_log (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
 }
 
 static void
+reply_to_entries (const RaftState *self, const ElectorInput *input, ElectorEffects *effects, guint flags, guint32 index)
+{
+  elector_effects_send (effects, &(ElectorMessage) { .type = RAFT_APPEND_REPLY,
+                                                     .flags = (guint8) flags,
+                                                     .from = input->node,
+                                                     .to = input->message.from,
+                                                     .values = { self->term, index } });
+}
+
+static gboolean
+has_previous_entry (const RaftState *self, const ElectorMessage *message)
+{
+  guint32 prev = message->extra[RAFT_PREV_LOG_INDEX];
+
+  return prev <= self->log_length && elector_raft_runs_know (&self->runs, prev)
+         && get_entry_term (self, prev) == message->extra[RAFT_PREV_LOG_TERM];
+}
+
+/* The consistency check has failed. The reply says how many entries may still match. */
+static void
+reject_entries (const RaftState *self, const ElectorInput *input, ElectorEffects *effects)
+{
+  const ElectorMessage *message = &input->message;
+  guint32 prev = message->extra[RAFT_PREV_LOG_INDEX];
+
+  if (prev > self->log_length)
+    {
+      STEP (MISSING_ENTRY, message->from, prev, 0);
+      reply_to_entries (self, input, effects, 0, self->log_length);
+    }
+  else if (elector_raft_runs_know (&self->runs, prev))
+    {
+      STEP (WRONG_TERM, message->from, prev, message->extra[RAFT_PREV_LOG_TERM]);
+      reply_to_entries (self, input, effects, 0, elector_raft_runs_find (&self->runs, prev).first - 1);
+    }
+  else
+    {
+      reply_to_entries (self, input, effects, RAFT_FLAG_SNAPSHOT, 0);
+    }
+}
+
+/* Only a conflict deletes entries: a message that was overtaken must not shorten the log. */
+static void
+append_entries (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
+{
+  const ElectorMessage *message = &input->message;
+  guint32 kept = message->extra[RAFT_PREV_LOG_INDEX];
+  guint32 last = message->values[RAFT_LOG_LENGTH], term = message->values[RAFT_LOG_TERM];
+
+  if (kept < self->log_length && get_entry_term (self, kept + 1) == term)
+    kept = elector_raft_runs_find_end (&self->runs, kept + 1, self->log_length);
+  if (kept >= last)
+    return;
+  if (kept < self->log_length)
+    STEP (DELETE_ENTRIES, message->from, kept + 1, 0);
+  STEP (APPEND_ENTRIES, message->from, last, term);
+  put_entries (self, input, effects, kept, last, term);
+}
+
+static void
+install_snapshot (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
+{
+  const ElectorMessage *message = &input->message;
+
+  STEP (INSTALL_SNAPSHOT, message->from, message->values[RAFT_LOG_LENGTH], 0);
+  elector_raft_runs_reset (&self->runs, message->extra[RAFT_PREV_LOG_INDEX], message->extra[RAFT_PREV_LOG_TERM]);
+  elector_raft_runs_replace (&self->runs, message->extra[RAFT_PREV_LOG_INDEX], message->values[RAFT_LOG_TERM]);
+  set_log (self, effects, message->values[RAFT_LOG_LENGTH], message->values[RAFT_LOG_TERM]);
+}
+
+/* AppendEntries with log-repair, as in Figure 2 of the paper. Entries beyond those of the message may be stale, so they
+ * are neither committed nor acknowledged. */
+static void
+receive_entries (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
+{
+  const ElectorMessage *message = &input->message;
+  guint32 last = message->values[RAFT_LOG_LENGTH], committed = MIN (message->extra[RAFT_LEADER_COMMIT], last);
+
+  if (has_previous_entry (self, message))
+    {
+      append_entries (self, input, effects);
+    }
+  else if ((message->flags & RAFT_FLAG_SNAPSHOT) != 0)
+    {
+      install_snapshot (self, input, effects);
+    }
+  else
+    {
+      reject_entries (self, input, effects);
+      return;
+    }
+  if (committed > self->commit)
+    {
+      STEP (LEARN_COMMIT, message->from, committed, 0);
+      self->commit = committed;
+      elector_effects_commit (effects, committed);
+    }
+  reply_to_entries (self, input, effects, RAFT_FLAG_GRANTED, last);
+}
+
+static void
 receive_append (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
 {
   const ElectorMessage *message = &input->message;
@@ -417,6 +602,11 @@ receive_append (RaftState *self, const ElectorInput *input, ElectorEffects *effe
       self->lease = TRUE;
       start_timer (self, input, effects, RAFT_TIMER_LEASE);
     }
+  if (repairs_log (input))
+    {
+      receive_entries (self, input, effects);
+      return;
+    }
   copy_log (self, input, effects);
   reply (self, input, effects, RAFT_APPEND_REPLY, TRUE);
 }
@@ -438,12 +628,60 @@ write_entry (RaftState *self, const ElectorInput *input, ElectorEffects *effects
       return;
     }
   STEP (APPEND_WRITE, self->log_length + 1, self->term, 0);
-  set_log (self, effects, self->log_length + 1, self->term);
+  put_entries (self, input, effects, self->log_length, self->log_length + 1, self->term);
   send_heartbeats (self, input, effects);
   commit (self, input, effects, self->log_length);
 }
 
 /* --- Leading on: the quorum, and handing over (sections 6.2 and 3.10) --- */
+
+/* Only a rejection that lowers nextIndex causes a retry, so duplicates of it cause none. */
+static void
+back_up (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
+{
+  const ElectorMessage *message = &input->message;
+  const RaftPeer *peer = &self->peers[message->from - 1];
+  guint32 next = MAX (message->values[RAFT_LOG_LENGTH], peer->match) + 1;
+
+  if ((message->flags & RAFT_FLAG_SNAPSHOT) != 0)
+    {
+      if (peer->match < self->first)
+        send_entries (self, input, effects, message->from, TRUE);
+    }
+  else if (next < peer->next)
+    {
+      STEP (BACK_UP, message->from, next, 0);
+      set_next_index (self, effects, message->from, next);
+      send_entries (self, input, effects, message->from, FALSE);
+    }
+}
+
+/* matchIndex only grows, because replies can be reordered. */
+static void
+record_match (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
+{
+  ElectorNodeId from = input->message.from;
+  guint32 match = MIN (input->message.values[RAFT_LOG_LENGTH], self->log_length); /* only a bug makes it longer */
+
+  STEP (HEAR_FOLLOWER, from, match, self->log_length);
+  if (match > self->peers[from - 1].match)
+    {
+      self->peers[from - 1].match = match;
+      commit (self, input, effects, match);
+      if (repairs_log (input))
+        set_next_index (self, effects, from, match + 1);
+      if (repairs_log (input) && match < self->log_length)
+        {
+          STEP (SEND_MORE, from, match + 1, 0);
+          send_entries (self, input, effects, from, FALSE);
+        }
+    }
+  if (self->successor == from && match == self->log_length)
+    {
+      STEP (HAND_OVER, from, self->log_length, 0);
+      send (self, input, effects, RAFT_TIMEOUT_NOW, self->term, 0, from);
+    }
+}
 
 static void
 receive_append_reply (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
@@ -455,15 +693,20 @@ receive_append_reply (RaftState *self, const ElectorInput *input, ElectorEffects
       STEP (LATE_REPLY, message->from, message->values[RAFT_TERM], self->term);
       return;
     }
-  STEP (HEAR_FOLLOWER, message->from, message->values[RAFT_LOG_LENGTH], self->log_length);
   self->peers[message->from - 1].active = elector_input_has_rule (input, RAFT_RULE_CHECK_QUORUM);
-  self->peers[message->from - 1].match = message->values[RAFT_LOG_LENGTH];
-  commit (self, input, effects, message->values[RAFT_LOG_LENGTH]);
-  if (self->successor == message->from && message->values[RAFT_LOG_LENGTH] >= self->log_length)
+  if ((message->flags & RAFT_FLAG_GRANTED) != 0)
     {
-      STEP (HAND_OVER, message->from, self->log_length, 0);
-      send (self, input, effects, RAFT_TIMEOUT_NOW, self->term, 0, message->from);
+      record_match (self, input, effects);
+      return;
     }
+  STEP (REJECTED, message->from, 0, 0);
+  if (elector_input_has_rule (input, RAFT_RULE_COUNTS_REJECTIONS))
+    {
+      STEP (COUNT_REJECTION, message->from, 0, 0);
+      record_match (self, input, effects);
+    }
+  if (repairs_log (input))
+    back_up (self, input, effects);
 }
 
 static void
@@ -503,7 +746,7 @@ transfer (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
   STEP (TRANSFER, input->target, input->node, 0);
   set_successor (self, effects, input->target);
   start_timer (self, input, effects, RAFT_TIMER_TRANSFER);
-  send (self, input, effects, RAFT_APPEND, self->term, 0, input->target);
+  replicate (self, input, effects, input->target);
 }
 
 static void
@@ -612,13 +855,26 @@ recover (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
   start_timer (self, input, effects, RAFT_TIMER_ELECTION);
 }
 
+/* Takes the log that the scenario gives this node. */
+static void
+load (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
+{
+  const ElectorGivenNode *given = &input->config->given->nodes[input->node - 1];
+
+  self->term = input->config->given->term;
+  if (self->term > 0)
+    elector_effects_term (effects, self->term);
+  for (guint i = 0; i < given->n_runs; i++)
+    put_entries (self, input, effects, self->log_length, self->log_length + given->runs[i].count, given->runs[i].term);
+}
+
 /* The contract of core/protocol.h. */
 void
 elector_raft_step (gpointer state, const ElectorInput *input, ElectorEffects *effects)
 {
   RaftState *self = state;
 
-  switch (input->kind)
+  switch ((int) input->kind)
     {
     case ELECTOR_INPUT_BOOT:
       STEP (BOOT, input->node, 0, 0);
@@ -641,6 +897,9 @@ elector_raft_step (gpointer state, const ElectorInput *input, ElectorEffects *ef
       break;
     case ELECTOR_INPUT_TRANSFER:
       transfer (self, input, effects);
+      break;
+    case ELECTOR_INPUT_LOAD:
+      load (self, input, effects);
       break;
     default:
       g_assert_not_reached ();

@@ -5,15 +5,20 @@
  * Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm", USENIX ATC 2014; Ongaro,
  * "Consensus: Bridging Theory and Practice", dissertation, Stanford 2014, chapters 3, 4.2.3, 6.2 and 9.6.
  *
- * Of the log there is what an election compares: its length and the term of its last entry; what an entry says, a
- * client's write, is not the algorithm's business. A leader's first
- * entry is of its own term, and its messages carry its whole log. So a receiver whose last entry is of the same
- * term has a part of it or more, and keeps the longer one; any other receiver ends with the leader's log. This is
- * what section 3.5 comes to when nothing has to be sent again. */
+ * A log entry is just its term; the content of a client's write does not matter here. There are two kinds of
+ * replication:
+ *
+ *   - By default, each AppendEntries stands for the leader's whole log, whose last entry is of the leader's term. A
+ *     node then stores only its log's length and last term. A receiver with the same last term keeps the longer log,
+ *     and any other receiver takes the leader's.
+ *   - With log-repair, it is that of Figure 2 of the paper. One AppendEntries carries entries of one term, and a
+ *     rejection skips a whole conflicting term (section 5.3). If leader or follower has compacted the entry that is to
+ *     be compared (see raft-log.h), the leader sends a snapshot. */
 
 #pragma once
 
 #include "core/protocol.h"
+#include "protocols/raft-log.h"
 
 typedef enum
 {
@@ -22,13 +27,14 @@ typedef enum
   RAFT_VOTE,           /* "vote for me in this term" */
   RAFT_VOTE_REPLY,     /* "you have my vote", or not */
   RAFT_APPEND,         /* "I lead this term, and this is my log" */
-  RAFT_APPEND_REPLY,   /* "I have it", or "your term is over" */
+  RAFT_APPEND_REPLY,   /* "I have it", "your term is over", or "my log does not match" */
   RAFT_TIMEOUT_NOW,    /* "start an election at once" */
   RAFT_WRITE,          /* a client's write on its way to the leader; the world's */
   RAFT_N_MESSAGES
 } RaftMessage;
 
-/* ElectorMessage.values */
+/* ElectorMessage.values. With log-repair, an AppendEntries describes the leader's log up to the last entry that it
+ * carries. Its reply has the number of entries that match or, if it is a rejection, that may still match. */
 typedef enum
 {
   RAFT_TERM,
@@ -36,11 +42,20 @@ typedef enum
   RAFT_LOG_TERM, /* of the last entry */
 } RaftContent;
 
+/* ElectorMessage.extra, of an AppendEntries with log-repair */
+typedef enum
+{
+  RAFT_PREV_LOG_INDEX,
+  RAFT_PREV_LOG_TERM,
+  RAFT_LEADER_COMMIT,
+} RaftExtraContent;
+
 /* ElectorMessage.flags */
 typedef enum
 {
   RAFT_FLAG_GRANTED = 1 << 0,  /* a reply says yes */
   RAFT_FLAG_TRANSFER = 1 << 1, /* a request for a vote that the leader itself asked for */
+  RAFT_FLAG_SNAPSHOT = 1 << 2, /* an AppendEntries includes all entries up to prevLogIndex; a reply asks for that */
 } RaftFlag;
 
 typedef enum
@@ -79,10 +94,17 @@ typedef enum
   RAFT_RULE_REFUSAL_RESETS_TIMER,
   RAFT_RULE_EQUAL_TIMEOUTS,
   RAFT_RULE_WRITES_ALONE,
+  RAFT_RULE_LOG_REPAIR,
+  RAFT_RULE_IGNORES_LOG,
+  RAFT_RULE_COUNTS_REJECTIONS,
+  RAFT_RULE_COMMITS_OLD_TERMS,
   RAFT_N_RULES
 } RaftRule;
 
-/* In the order of the source: what each step is called in the listing, and why it runs. What it is good for stands in
+/* The rules with which logs are replicated entry by entry. */
+#define RAFT_REPAIR_RULES (1u << RAFT_RULE_LOG_REPAIR | 1u << RAFT_RULE_COMMITS_OLD_TERMS)
+
+/* What each step is called in the listing, and why it runs. Its explanation is in
  * data/listings/raft_election.notes. */
 #define ELECTOR_RAFT_STEPS(STEP) \
   STEP (HIGHER_TERM, "higher-term", N_("learns of term {b} from node {a} and moves to it")) \
@@ -140,7 +162,21 @@ typedef enum
   STEP (TAKE_OVER, "take-over", N_("has a higher priority than its leader, node {a}, and challenges it")) \
   STEP (BOOT, "boot", N_("starts as a follower"), .quiet = TRUE) \
   STEP (RECOVER, "recover", N_("recovers in term {a} with its vote and its log (length {c})")) \
-  STEP (FORGET_VOTE, "forget-vote", N_("has forgotten that it voted for node {a} in term {b}"))
+  STEP (FORGET_VOTE, "forget-vote", N_("has forgotten that it voted for node {a} in term {b}")) \
+  STEP (IGNORE_LOG, "ignore-log", \
+        N_("ignores that the log of node {a} is out of date (length {b}, last term {c})")) \
+  STEP (MISSING_ENTRY, "missing-entry", N_("rejects AppendEntries from node {a}: it has no entry {b}")) \
+  STEP (WRONG_TERM, "wrong-term", N_("rejects AppendEntries from node {a}: its entry {b} is not from term {c}")) \
+  STEP (DELETE_ENTRIES, "delete-entries", \
+        N_("deletes its entries from index {b} on, which conflict with the log of node {a}")) \
+  STEP (APPEND_ENTRIES, "append-entries", N_("appends entries of term {c} from node {a}, up to index {b}")) \
+  STEP (INSTALL_SNAPSHOT, "install-snapshot", N_("replaces its log with a snapshot from node {a} (length {b})")) \
+  STEP (LEARN_COMMIT, "learn-commit", N_("learns from node {a} that entry {b} is committed"), .quiet = TRUE) \
+  STEP (REJECTED, "rejected", N_("learns that node {a} has rejected an AppendEntries"), .quiet = TRUE) \
+  STEP (BACK_UP, "back-up", N_("lowers nextIndex for node {a} to {b} and tries again")) \
+  STEP (SEND_MORE, "send-more", N_("sends node {a} the next entries, from index {b}"), .quiet = TRUE) \
+  STEP (COUNT_REJECTION, "count-rejection", N_("mistakes the rejection from node {a} for a success")) \
+  STEP (COMMIT_OLD, "commit-old", N_("counts the replicas of entry {a}, although it is from the earlier term {b}"))
 
 typedef enum
 {
@@ -156,7 +192,8 @@ typedef struct
   guint8 answered; /* majority-of-live-nodes: it has answered this node's request in this term */
   guint8 active;   /* check-quorum, leader: it has answered since the last count */
   guint8 padding;
-  guint32 match;   /* leader: how long its log is */
+  guint32 match;   /* leader: matchIndex, the number of entries that it is known to share with the leader */
+  guint32 next;    /* log-repair, leader: nextIndex, the first entry to send to it */
 } RaftPeer;
 
 typedef struct
@@ -165,13 +202,14 @@ typedef struct
   guint32 term;
   guint32 log_length;
   guint32 log_term;   /* of the last entry, 0 when there is none */
+  RaftRuns runs;      /* log-repair: the terms of the entries */
   ElectorNodeId vote; /* for whom it voted in this term, or 0; the last that survives a crash */
   guint8 role;        /* ElectorRole */
   guint8 lease;       /* it has heard a leader less than the shortest election timeout ago */
   ElectorNodeId leader; /* whom it believes to lead this term, or 0 */
   ElectorNodeId successor; /* leader: to whom it is handing over, or 0 */
   guint32 first;  /* leader: where its own entries begin */
-  guint32 commit; /* leader: how many entries a majority has, from there on */
+  guint32 commit; /* commitIndex; without log-repair, only a leader has one */
   RaftPeer peers[];
 } RaftState;
 

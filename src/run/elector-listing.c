@@ -260,6 +260,9 @@ create (const ElectorProtocol *protocol, ElectorListingLanguage language, guint3
   self->protocol = protocol;
   self->language = language;
   self->rules = rules;
+  for (guint i = 0; i < protocol->n_rules; i++)
+    if ((rules >> i & 1) != 0)
+      self->rules |= protocol->rules[i].implies;
   self->step_lines = g_new (int, protocol->n_steps);
   for (guint i = 0; i < protocol->n_steps; i++)
     self->step_lines[i] = -1;

@@ -199,6 +199,7 @@ class Raft(Node):
         if term > self.term:
             self.term, self.voted_for = term, None
             self.become_follower(None)
+            self.stop_timers('lease')
 
     def on_pre_vote(self, sender, term, last):
         has_leader = self.state == 'LEADER' or 'lease' in self.network.timers
@@ -248,8 +249,10 @@ class Raft(Node):
         if self.state == 'LEADER' and term == self.term:
             if 'check-quorum' in self.rules:
                 self.active.add(sender)
-            self.match[sender] = length
-            self.commit(length)
+            if granted:
+                self.match[sender] = max(self.match.get(sender, 0), min(length, len(self.log)))
+                for index in range(len(self.log), 0, -1):
+                    self.commit(index)
 
     def write(self):
         if 'writes-alone' in self.rules:

@@ -73,6 +73,7 @@ append_word (const Subject *self, GString *text, const ElectorRecord *effect)
     case ELECTOR_RECORD_VOTE:
       g_string_append_printf (text, "vote:%u", effect->peer);
       break;
+    case ELECTOR_RECORD_ENTRIES:
     case ELECTOR_RECORD_LOG:
       g_string_append_printf (text, "log:%u/%u", effect->a, effect->c);
       break;

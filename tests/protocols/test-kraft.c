@@ -2,6 +2,7 @@
 
 /* KRaft's rules as node 3 of 3 sees them: who gets a pre-vote, who a vote, and who is still heard. */
 
+#include "core/given.h"
 #include "fixture.h"
 #include "node-fixture.h"
 #include "protocols/kraft.h"
@@ -166,6 +167,37 @@ test_lead (void)
   tell (self, message (KRAFT_VOTE, 2, 5, 9, 5, 0), "already-voted VOTE-REPLY:5>2");
 }
 
+/* Of five nodes, one has entry 7 and another one entry 8; a delayed fetch changes nothing. */
+static void
+test_commit (void)
+{
+  g_autoptr (Subject) self = subject_new_in (&style, ME, 5, 0);
+  KraftState *state = self->state;
+
+  state->role = ELECTOR_ROLE_LEADER;
+  state->epoch = state->log_epoch = 5;
+  state->first = 7;
+  state->log_length = 8;
+  tell (self, message (KRAFT_FETCH, 1, 5, 7, 5, 0), "answer-fetch FETCH-REPLY:5>1");
+  tell (self, message (KRAFT_FETCH, 2, 5, 8, 5, 0), "answer-fetch +quorum FETCH-REPLY:5>2 commit commit:7");
+  tell (self, message (KRAFT_FETCH, 2, 5, 7, 5, 0), "answer-fetch FETCH-REPLY:5>2");
+  tell (self, message (KRAFT_FETCH, 1, 5, 8, 5, 0), "answer-fetch +quorum FETCH-REPLY:5>1 commit commit:8");
+}
+
+static void
+test_load (void)
+{
+  g_autoptr (Subject) self = subject_new_in (&style, ME, N, 0);
+  g_autofree ElectorGiven *given = g_malloc0 (sizeof *given + N * sizeof *given->nodes);
+  const ElectorTermRun runs[] = { { 1, 2 }, { 3, 5 } };
+
+  *given = (ElectorGiven) { .n_nodes = N, .term = 4, .has_logs = TRUE };
+  given->nodes[ME - 1] = (ElectorGivenNode) { .runs = runs, .n_runs = G_N_ELEMENTS (runs) };
+  self->config.given = given;
+  tell (self, (ElectorInput) { .kind = ELECTOR_INPUT_LOAD }, "term:4 log:2/1 log:7/3");
+  tell (self, vote (2, 4), "stale-log VOTE-REPLY:4>2");
+}
+
 static void
 test_lose (void)
 {
@@ -288,6 +320,8 @@ main (int argc, char *argv[])
   g_test_add_func ("/kraft/pre-vote", test_pre_vote);
   g_test_add_func ("/kraft/vote", test_vote);
   g_test_add_func ("/kraft/lead", test_lead);
+  g_test_add_func ("/kraft/commit", test_commit);
+  g_test_add_func ("/kraft/load", test_load);
   g_test_add_func ("/kraft/lose", test_lose);
   g_test_add_func ("/kraft/resign", test_resign);
   g_test_add_func ("/kraft/end-epoch", test_end_epoch);

@@ -2,6 +2,7 @@
 
 /* Raft's rules one by one: node 3 of 5 is told what happens to it, and what it does and says is expected. */
 
+#include "core/given.h"
 #include "core/record.h"
 #include "fixture.h"
 #include "node-fixture.h"
@@ -26,10 +27,23 @@ append_effect (const Subject *self, GString *text, const ElectorRecord *effect)
       g_string_append_printf (text, "%s\n", sentence);
       break;
     case ELECTOR_RECORD_SEND:
-      g_string_append_printf (text, "%s%s%s>%u %u\n", elector_raft.messages.ids[message.type],
+      g_string_append_printf (text, "%s%s%s%s>%u %u", elector_raft.messages.ids[message.type],
                               (message.flags & RAFT_FLAG_GRANTED) != 0 ? "+" : "",
-                              (message.flags & RAFT_FLAG_TRANSFER) != 0 ? "!" : "", message.to,
+                              (message.flags & RAFT_FLAG_TRANSFER) != 0 ? "!" : "",
+                              (message.flags & RAFT_FLAG_SNAPSHOT) != 0 ? "*" : "", message.to,
                               message.values[RAFT_TERM]);
+      if ((self->config.rules & RAFT_REPAIR_RULES) != 0 && message.type == RAFT_APPEND)
+        g_string_append_printf (text, " after %u/%u to %u/%u commit %u", message.extra[RAFT_PREV_LOG_INDEX],
+                                message.extra[RAFT_PREV_LOG_TERM], message.values[RAFT_LOG_LENGTH],
+                                message.values[RAFT_LOG_TERM], message.extra[RAFT_LEADER_COMMIT]);
+      else if ((self->config.rules & RAFT_REPAIR_RULES) != 0 && message.type == RAFT_APPEND_REPLY)
+        g_string_append_printf (text, " length %u", message.values[RAFT_LOG_LENGTH]);
+      else
+        g_assert_cmpuint (message.extra[0] | message.extra[1] | message.extra[2], ==, 0);
+      g_string_append_c (text, '\n');
+      break;
+    case ELECTOR_RECORD_NEXT_INDEX:
+      g_string_append_printf (text, "next %u: %u\n", effect->peer, effect->a);
       break;
     case ELECTOR_RECORD_SET_TIMER:
       g_string_append_printf (text, "start %s\n", elector_raft.timers.ids[effect->detail]);
@@ -46,6 +60,7 @@ append_effect (const Subject *self, GString *text, const ElectorRecord *effect)
     case ELECTOR_RECORD_TERM:
       g_string_append_printf (text, "term %u\n", effect->c);
       break;
+    case ELECTOR_RECORD_ENTRIES:
     case ELECTOR_RECORD_LOG:
       g_string_append_printf (text, "log %u/%u\n", effect->a, effect->c);
       break;
@@ -398,6 +413,9 @@ test_stickiness (void)
         "vote 1\n"
         "start election\n"
         "VOTE-REPLY+>1 5\n");
+  /* It has no leader in the new term, so it defends none. */
+  g_assert_false (get_state (self)->lease);
+  tell (self, vote (4, 5, 6, 3), "Node 3 rejects node 4: it already voted for node 1 in term 5.\nVOTE-REPLY>4 5\n");
 }
 
 static void
@@ -655,9 +673,7 @@ test_writes (void)
   tell (self, message (RAFT_APPEND_REPLY, 4, 5, 8, 0, RAFT_FLAG_GRANTED),
         "Node 3 learns that node 4 has 8 of 9 entries.\n");
   tell (self, message (RAFT_APPEND_REPLY, 5, 5, 9, 0, RAFT_FLAG_GRANTED),
-        "Node 3 learns that node 5 has 9 of 9 entries.\n"); /* 9 has two, 8 has three: the next answer tells */
-  tell (self, message (RAFT_APPEND_REPLY, 4, 5, 8, 0, RAFT_FLAG_GRANTED),
-        "Node 3 learns that node 4 has 8 of 9 entries.\n"
+        "Node 3 learns that node 5 has 9 of 9 entries.\n" /* two nodes have entry 9, and three have entry 8 */
         "Node 3 commits entry 8, which 3 of 5 nodes have.\n"
         "commit 8\n");
   tell (self, transfer (2),
@@ -678,6 +694,262 @@ test_writes_alone (void)
   tell (self, (ElectorInput) { .kind = ELECTOR_INPUT_WRITE },
         "Node 3 accepts the write in term 5 without replicating it.\n"
         "commit 0\n");
+}
+
+static ElectorInput
+success (ElectorNodeId from, guint32 term, guint32 length)
+{
+  return message (RAFT_APPEND_REPLY, from, term, length, 0, RAFT_FLAG_GRANTED);
+}
+
+static ElectorInput
+rejection (ElectorNodeId from, guint32 term, guint32 length)
+{
+  return message (RAFT_APPEND_REPLY, from, term, length, 0, 0);
+}
+
+#define REJECTED_BY(node) "Node 3 learns that node " #node " has rejected an AppendEntries.\n"
+
+/* A rejection can have the leader's own term, if it answers a message of an earlier one. */
+static void
+test_rejection (void)
+{
+  g_autoptr (Subject) self = subject_new (0);
+
+  become_leader (self);
+  tell (self, success (1, 5, 7), "Node 3 learns that node 1 has 7 of 7 entries.\n");
+  tell (self, transfer (4),
+        "Node 3 starts to transfer leadership to node 4 and sends its log.\nsuccessor 4\nstart transfer\nAPPEND>4 5\n");
+  tell (self, rejection (4, 5, 49), REJECTED_BY (4)); /* neither a commit nor TimeoutNow */
+  g_assert_cmpuint (get_state (self)->peers[3].match, ==, 0);
+}
+
+static void
+test_reordered_reply (void)
+{
+  g_autoptr (Subject) self = subject_new (0);
+
+  become_leader (self);
+  tell (self, success (1, 5, 7), "Node 3 learns that node 1 has 7 of 7 entries.\n");
+  tell (self, success (1, 5, 6), "Node 3 learns that node 1 has 6 of 7 entries.\n");
+  tell (self, success (2, 5, 7),
+        "Node 3 learns that node 2 has 7 of 7 entries.\nNode 3 commits entry 7, which 3 of 5 nodes have.\ncommit 7\n");
+}
+
+static void
+test_counts_rejections (void)
+{
+  g_autoptr (Subject) self = subject_new (1u << RAFT_RULE_COUNTS_REJECTIONS);
+
+  become_leader (self);
+  tell (self, success (1, 5, 7), "Node 3 learns that node 1 has 7 of 7 entries.\n");
+  tell (self, rejection (4, 5, 49),
+        REJECTED_BY (4) "Node 3 mistakes the rejection from node 4 for a success.\n"
+                        "Node 3 learns that node 4 has 7 of 7 entries.\n"
+                        "Node 3 commits entry 7, which 3 of 5 nodes have.\ncommit 7\n");
+}
+
+static void
+test_ignores_log (void)
+{
+  g_autoptr (Subject) self = subject_new (1u << RAFT_RULE_IGNORES_LOG);
+
+  tell (self, message (RAFT_PRE_VOTE, 1, 5, 0, 0, 0), "Node 3 would vote for node 1 in term 5.\nPRE-VOTE-REPLY+>1 5\n");
+  tell (self, vote (2, 4, 5, 3),
+        "Node 3 ignores that the log of node 2 is out of date (length 5, last term 3).\n"
+        "Node 3 votes for node 2 in term 4.\nstart election\nVOTE-REPLY+>2 4\n");
+}
+
+/* --- Log repair --- */
+
+#define REPAIR (1u << RAFT_RULE_LOG_REPAIR)
+#define HEARS "Node 3 receives a heartbeat from its leader, node 1.\nstart election\n"
+
+/* Node 3 of 3 with a given log, in the given term. */
+static Subject *
+subject_new_with_log (guint32 rules, guint32 term, const ElectorTermRun *runs, guint n_runs)
+{
+  Subject *self = subject_new_in (&style, ME, ME, rules);
+  g_autofree ElectorGiven *given = g_malloc0 (sizeof *given + ME * sizeof *given->nodes);
+  g_autoptr (GString) expected = g_string_new (NULL);
+  guint32 length = 0;
+
+  *given = (ElectorGiven) { .n_nodes = ME, .term = term, .has_logs = TRUE };
+  given->nodes[ME - 1] = (ElectorGivenNode) { .runs = runs, .n_runs = n_runs };
+  g_string_append_printf (expected, "term %u\n", term);
+  for (guint i = 0; i < n_runs; i++)
+    g_string_append_printf (expected, "log %u/%u\n", length += runs[i].count, runs[i].term);
+  self->config.given = given;
+  tell (self, (ElectorInput) { .kind = ELECTOR_INPUT_LOAD }, expected->str);
+  self->config.given = NULL;
+  return self;
+}
+
+/* Its log is 1 1 2 2 2, and it is in term 4. */
+static Subject *
+subject_new_repairing (guint32 rules)
+{
+  return subject_new_with_log (rules, 4, (ElectorTermRun[]) { { 1, 2 }, { 2, 3 } }, 2);
+}
+
+/* Its log is 1 2 … 20, of which it knows the terms from entry 5 on, and it is in term 30. */
+static Subject *
+subject_new_compacted (void)
+{
+  ElectorTermRun runs[RAFT_MAX_RUNS + 4];
+
+  for (guint i = 0; i < G_N_ELEMENTS (runs); i++)
+    runs[i] = (ElectorTermRun) { i + 1, 1 };
+  return subject_new_with_log (REPAIR, 30, runs, G_N_ELEMENTS (runs));
+}
+
+/* An AppendEntries from node 1 with the entries after prev up to last. */
+static ElectorInput
+entries (guint32 term, guint32 prev, guint32 prev_term, guint32 last, guint32 last_term, guint32 leader_commit)
+{
+  ElectorInput input = message (RAFT_APPEND, 1, term, last, last_term, 0);
+
+  memcpy (input.message.extra, (guint32[]) { prev, prev_term, leader_commit }, sizeof input.message.extra);
+  return input;
+}
+
+/* Makes it the leader of the next term. Other tests check what it says meanwhile. */
+static void
+elect (Subject *self)
+{
+  ElectorInput input = { .kind = ELECTOR_INPUT_CAMPAIGN, .node = ME, .config = &self->config };
+
+  elector_raft_step (self->state, &input, &self->effects);
+  input.kind = ELECTOR_INPUT_MESSAGE;
+  input.message = answer (RAFT_VOTE_REPLY, 1, get_state (self)->term, TRUE).message;
+  elector_raft_step (self->state, &input, &self->effects);
+  g_assert_cmpuint (get_state (self)->role, ==, ELECTOR_ROLE_LEADER);
+}
+
+static void
+test_load_plain (void)
+{
+  g_autoptr (Subject) self = subject_new_repairing (0);
+
+  tell (self, vote (1, 4, 4, 2),
+        "Node 3 rejects node 1, whose log is out of date (length 4, last term 2).\nVOTE-REPLY>1 4\n");
+  g_assert_cmpuint (get_state (self)->runs.length, ==, 0);
+}
+
+/* The leader's log is 1 1 2 3 3 4 4. */
+static void
+test_repair_follower (void)
+{
+  g_autoptr (Subject) self = subject_new_repairing (REPAIR);
+
+  tell (self, entries (4, 6, 4, 7, 4, 7),
+        "Node 3 follows node 1, the leader of term 4.\nleader 1\nstart election\n"
+        "Node 3 rejects AppendEntries from node 1: it has no entry 6.\nAPPEND-REPLY>1 4 length 5\n");
+  tell (self, entries (4, 5, 3, 7, 4, 7),
+        HEARS "Node 3 rejects AppendEntries from node 1: its entry 5 is not from term 3.\nAPPEND-REPLY>1 4 length 2\n");
+
+  /* No conflict yet: entries 4 and 5 stay, but are neither committed nor acknowledged. */
+  tell (self, entries (4, 2, 1, 3, 2, 7),
+        HEARS "Node 3 learns from node 1 that entry 3 is committed.\ncommit 3\nAPPEND-REPLY+>1 4 length 3\n");
+  tell (self, entries (4, 3, 2, 5, 3, 3),
+        HEARS "Node 3 deletes its entries from index 4 on, which conflict with the log of node 1.\n"
+              "Node 3 appends entries of term 3 from node 1, up to index 5.\nlog 5/3\nAPPEND-REPLY+>1 4 length 5\n");
+  tell (self, entries (4, 5, 3, 6, 4, 0),
+        HEARS "Node 3 appends entries of term 4 from node 1, up to index 6.\nlog 6/4\nAPPEND-REPLY+>1 4 length 6\n");
+  tell (self, entries (4, 5, 3, 7, 4, 6),
+        HEARS "Node 3 appends entries of term 4 from node 1, up to index 7.\nlog 7/4\n"
+              "Node 3 learns from node 1 that entry 6 is committed.\ncommit 6\nAPPEND-REPLY+>1 4 length 7\n");
+
+  /* A delayed message shortens neither the log nor the committed part. */
+  tell (self, entries (4, 2, 1, 3, 2, 7), HEARS "APPEND-REPLY+>1 4 length 3\n");
+  g_assert_cmpuint (get_state (self)->log_length, ==, 7);
+  g_assert_cmpuint (get_state (self)->commit, ==, 6);
+  elector_protocol_forget (&elector_raft, self->state, ME);
+  g_assert_cmpuint (get_state (self)->commit, ==, 0);
+  g_assert_cmpuint (get_state (self)->runs.length, ==, 4);
+}
+
+#define MATCH(node, length) "Node 3 learns that node " #node " has " #length " of 6 entries.\n"
+
+static void
+test_repair_leader (void)
+{
+  g_autoptr (Subject) self = subject_new_repairing (REPAIR);
+
+  elect (self);
+  tell (self, timeout (RAFT_TIMER_HEARTBEAT),
+        "Node 3 sends its heartbeat for term 5.\n"
+        "APPEND>1 5 after 5/2 to 6/5 commit 0\nAPPEND>2 5 after 5/2 to 6/5 commit 0\nstart heartbeat\n");
+  tell (self, rejection (1, 5, 1),
+        REJECTED_BY (1) "Node 3 lowers nextIndex for node 1 to 2 and tries again.\n"
+                        "next 1: 2\nAPPEND>1 5 after 1/1 to 2/1 commit 0\n");
+  tell (self, rejection (1, 5, 1), REJECTED_BY (1));
+  tell (self, success (1, 5, 2),
+        MATCH (1, 2) "next 1: 3\nNode 3 sends node 1 the next entries, from index 3.\n"
+                     "APPEND>1 5 after 2/1 to 5/2 commit 0\n");
+  tell (self, success (1, 5, 2), MATCH (1, 2));
+  tell (self, rejection (1, 5, 0), REJECTED_BY (1));
+
+  /* A majority has entry 5, but it is from term 2. */
+  tell (self, success (1, 5, 5),
+        MATCH (1, 5) "next 1: 6\nNode 3 sends node 1 the next entries, from index 6.\n"
+                     "APPEND>1 5 after 5/2 to 6/5 commit 0\n");
+  tell (self, success (1, 5, 6), MATCH (1, 6) "Node 3 commits entry 6, which 2 of 3 nodes have.\ncommit 6\nnext 1: 7\n");
+  tell (self, success (1, 5, 5), MATCH (1, 5));
+  tell (self, timeout (RAFT_TIMER_HEARTBEAT),
+        "Node 3 sends its heartbeat for term 5.\n"
+        "APPEND>1 5 after 6/5 to 6/5 commit 6\nAPPEND>2 5 after 5/2 to 6/5 commit 6\nstart heartbeat\n");
+}
+
+/* This bug alone turns log repair on. */
+static void
+test_commits_old_terms (void)
+{
+  g_autoptr (Subject) self = subject_new_repairing (1u << RAFT_RULE_COMMITS_OLD_TERMS);
+
+  elect (self);
+  tell (self, success (1, 5, 5),
+        MATCH (1, 5) "Node 3 counts the replicas of entry 5, although it is from the earlier term 2.\n"
+                     "Node 3 commits entry 5, which 2 of 3 nodes have.\ncommit 5\n"
+                     "next 1: 6\nNode 3 sends node 1 the next entries, from index 6.\n"
+                     "APPEND>1 5 after 5/2 to 6/5 commit 5\n");
+}
+
+static void
+test_snapshot_follower (void)
+{
+  g_autoptr (Subject) self = subject_new_compacted ();
+  ElectorInput snapshot = entries (30, 8, 25, 9, 30, 8);
+
+  snapshot.message.flags = RAFT_FLAG_SNAPSHOT;
+  tell (self, entries (30, 5, 5, 6, 6, 0),
+        "Node 3 follows node 1, the leader of term 30.\nleader 1\nstart election\nAPPEND-REPLY+>1 30 length 6\n");
+  tell (self, entries (30, 4, 4, 5, 5, 0), HEARS "APPEND-REPLY*>1 30 length 0\n");
+  tell (self, entries (30, 0, 0, 1, 1, 0), HEARS "APPEND-REPLY*>1 30 length 0\n");
+  tell (self, snapshot,
+        HEARS "Node 3 replaces its log with a snapshot from node 1 (length 9).\nlog 9/30\n"
+              "Node 3 learns from node 1 that entry 8 is committed.\ncommit 8\nAPPEND-REPLY+>1 30 length 9\n");
+  tell (self, entries (30, 9, 30, 10, 30, 8),
+        HEARS "Node 3 appends entries of term 30 from node 1, up to index 10.\nlog 10/30\n"
+              "APPEND-REPLY+>1 30 length 10\n");
+  tell (self, snapshot, HEARS "APPEND-REPLY+>1 30 length 9\n");
+  g_assert_cmpuint (get_state (self)->log_length, ==, 10);
+}
+
+static void
+test_snapshot_leader (void)
+{
+  g_autoptr (Subject) self = subject_new_compacted ();
+
+  elect (self); /* Its no-op displaces entry 5. */
+  tell (self, rejection (1, 31, 6),
+        REJECTED_BY (1) "Node 3 lowers nextIndex for node 1 to 7 and tries again.\n"
+                        "next 1: 7\nAPPEND>1 31 after 6/6 to 7/7 commit 0\n");
+  tell (self, rejection (1, 31, 5),
+        REJECTED_BY (1) "Node 3 lowers nextIndex for node 1 to 6 and tries again.\n"
+                        "next 1: 6\nAPPEND*>1 31 after 20/20 to 21/31 commit 0\n");
+  tell (self, message (RAFT_APPEND_REPLY, 2, 31, 0, 0, RAFT_FLAG_SNAPSHOT),
+        REJECTED_BY (2) "APPEND*>2 31 after 20/20 to 21/31 commit 0\n");
 }
 
 /* Messages of a clean round in which the old leader is dead: 2n - 3 for the vote, and as many for the first round of
@@ -740,6 +1012,16 @@ main (int argc, char *argv[])
   g_test_add_func ("/raft/majority-of-live-nodes", test_live_majority);
   g_test_add_func ("/raft/refusal-resets-timer", test_refusal_resets_timer);
   g_test_add_func ("/raft/equal-timeouts", test_equal_timeouts);
+  g_test_add_func ("/raft/rejection", test_rejection);
+  g_test_add_func ("/raft/reordered-reply", test_reordered_reply);
+  g_test_add_func ("/raft/counts-rejections", test_counts_rejections);
+  g_test_add_func ("/raft/ignores-log", test_ignores_log);
+  g_test_add_func ("/raft/load-plain", test_load_plain);
+  g_test_add_func ("/raft/repair-follower", test_repair_follower);
+  g_test_add_func ("/raft/repair-leader", test_repair_leader);
+  g_test_add_func ("/raft/commits-old-terms", test_commits_old_terms);
+  g_test_add_func ("/raft/snapshot-follower", test_snapshot_follower);
+  g_test_add_func ("/raft/snapshot-leader", test_snapshot_leader);
   g_test_add_func ("/raft/messages", test_messages);
   g_test_add_func ("/raft/all-steps", test_all_steps);
   return g_test_run ();
