@@ -85,3 +85,15 @@ run_target('raft-100000',
   command: ['env', 'ELECTOR_TEST_RUNS=100000', protocols_programs['raft-random'],
             '-p', '/raft-random/promises'],
 )
+
+raft_oracle = executable('test-raft-oracle', 'test-raft-oracle.c', 'raft-oracle.c', dependencies: fixture_dep)
+
+test('raft-oracle', raft_oracle,
+  env: test_env,
+  protocol: 'tap',
+  suite: 'protocols',
+  timeout: test_timeout,
+)
+
+# meson compile raft-oracle-10000: the monitor against the oracle in 10,000 random runs with log-repair.
+run_target('raft-oracle-10000', command: ['env', 'ELECTOR_TEST_RUNS=10000', raft_oracle])
