@@ -136,7 +136,8 @@ parse_start (Options *options, ElectorSearch *search, GError **error)
   g_autoptr (ElectorRun) run = NULL;
   ElectorPlace place;
 
-  if (!has_run (&options->scenario) && options->scenario.nodes == NULL && options->scenario.ids == NULL)
+  if (!has_run (&options->scenario) && options->scenario.nodes == NULL && options->scenario.ids == NULL
+      && options->scenario.given[ELECTOR_GIVEN_LOGS] == NULL && options->scenario.given[ELECTOR_GIVEN_ZXIDS] == NULL)
     options->scenario.nodes = g_strdup (STANDARD_NODES);
   run = elector_cli_scenario_make_run (&options->scenario, error);
   if (run == NULL)

@@ -5,6 +5,7 @@
 #include "cli/cli.h"
 
 #include "cli/cli-nodes.h"
+#include "core/given.h"
 #include "core/node-ids.h"
 #include "run/run-file.h"
 
@@ -107,6 +108,41 @@ add_count (JsonBuilder *builder, const char *name, const char *word)
     elector_cli_add_string (builder, name, word);
 }
 
+static void
+add_terms (JsonBuilder *builder, const ElectorGivenNode *node)
+{
+  json_builder_begin_array (builder);
+  for (guint i = 0; i < node->n_runs; i++)
+    for (guint32 k = 0; k < node->runs[i].count; k++)
+      json_builder_add_int_value (builder, node->runs[i].term);
+  json_builder_end_array (builder);
+}
+
+/* Adds the parts of the state that are given, in ring order: "logs" as lists of terms, "zxids", and the ids in "down". */
+void
+elector_cli_add_given (JsonBuilder *builder, const ElectorConfig *config)
+{
+  for (ElectorGivenPart part = 0; part < ELECTOR_N_GIVEN_PARTS; part++)
+    {
+      if (!elector_config_has_given (config, part))
+        continue;
+      elector_cli_begin_array (builder, elector_given_part_to_id (part));
+      for (guint position = 0; position < config->n_nodes; position++)
+        {
+          guint node = elector_config_get_ring_node (config, position);
+          const ElectorGivenNode *given = &config->given->nodes[node - 1];
+
+          if (part == ELECTOR_GIVEN_LOGS)
+            add_terms (builder, given);
+          else if (part == ELECTOR_GIVEN_ZXIDS)
+            json_builder_add_int_value (builder, (gint64) given->zxid);
+          else if (given->is_down)
+            json_builder_add_int_value (builder, elector_config_get_id (config, node));
+        }
+      json_builder_end_array (builder);
+    }
+}
+
 /* Adds members that say what was run. run may be NULL. */
 void
 elector_cli_add_recipe (JsonBuilder *builder, ElectorScenario *scenario, guint64 seed, ElectorRun *run)
@@ -127,6 +163,7 @@ elector_cli_add_recipe (JsonBuilder *builder, ElectorScenario *scenario, guint64
       else
         elector_cli_add_string (builder, name, words[0]); /* null if there is none */
     }
+  elector_cli_add_given (builder, config);
   if (!elector_config_has_ids (config))
     return;
   elector_cli_begin_array (builder, "ids");

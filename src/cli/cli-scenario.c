@@ -26,6 +26,12 @@ list_options (ElectorCliScenario *self)
     { "nodes", 'n', 0, G_OPTION_ARG_STRING, &self->nodes, N_("Number of nodes (5; to check: 3)"), N_("N") },
     { "ids", 0, 0, G_OPTION_ARG_STRING, &self->ids,
       N_("Ids of the nodes in ring order, like “3,32,5” or “0..7” (1..N)"), N_("LIST") },
+    { "logs", 0, 0, G_OPTION_ARG_STRING, &self->given[ELECTOR_GIVEN_LOGS],
+      N_("The nodes’ logs at the start, as terms, like “1 1 2 | 1 | -” (empty)"), N_("LOGS") },
+    { "zxids", 0, 0, G_OPTION_ARG_STRING, &self->given[ELECTOR_GIVEN_ZXIDS],
+      N_("The nodes’ last zxids at the start, like “8,8,7” (0)"), N_("LIST") },
+    { "down", 0, 0, G_OPTION_ARG_STRING, &self->given[ELECTOR_GIVEN_DOWN], N_("The nodes that begin crashed (none)"),
+      N_("LIST") },
     { "seed", 's', 0, G_OPTION_ARG_STRING, &self->seed, N_("Random seed (1)"), N_("N") },
     { "fault", 'f', 0, G_OPTION_ARG_STRING_ARRAY, &self->faults,
       N_("Inject a fault, like “2s crash 5”; can be repeated"),
@@ -64,6 +70,13 @@ gboolean
 elector_cli_blame (const char *option, GError **error)
 {
   g_prefix_error (error, "%s: ", option);
+  return FALSE;
+}
+
+gboolean
+elector_cli_blame_given (ElectorGivenPart part, GError **error)
+{
+  g_prefix_error (error, "--%s: ", elector_given_part_to_id (part));
   return FALSE;
 }
 
@@ -137,7 +150,9 @@ check_changes (const ElectorCliScenario *options, ElectorRun *run, GError **erro
 {
   if (elector_run_get_last (run) == NULL
       || (options->algorithm == NULL && options->nodes == NULL && options->ids == NULL && options->seed == NULL
-          && options->settings == NULL && options->rules == NULL && options->faults == NULL))
+          && options->settings == NULL && options->rules == NULL && options->faults == NULL
+          && options->given[ELECTOR_GIVEN_LOGS] == NULL && options->given[ELECTOR_GIVEN_ZXIDS] == NULL
+          && options->given[ELECTOR_GIVEN_DOWN] == NULL))
     return TRUE;
   return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
                          _("%s is a saved run, which is replayed unchanged: only --until, --since and --branch apply"),
@@ -185,16 +200,22 @@ static gboolean
 apply_algorithm (const ElectorCliScenario *options, ElectorScenarioParts *parts, GError **error)
 {
   const ElectorProtocol *protocol = parts->config.protocol;
-  const struct ElectorNodeIds *ids = parts->config.ids;
+  const ElectorConfig old = parts->config;
 
   if (options->algorithm == NULL)
     return TRUE;
   protocol = elector_cli_find_algorithm (options->algorithm, error);
   if (protocol == NULL)
     return FALSE;
-  if (protocol != parts->config.protocol)
-    elector_config_init (&parts->config, protocol, parts->config.n_nodes);
-  parts->config.ids = ids;
+  for (ElectorGivenPart part = 0; part < ELECTOR_N_GIVEN_PARTS; part++)
+    if (elector_config_has_given (&old, part) && !elector_protocol_accepts_given (protocol, part))
+      return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                             _("%s cannot start from the scenario’s “%s”; remove them with --%s=none"), protocol->id,
+                             elector_given_part_to_id (part), elector_given_part_to_id (part));
+  if (protocol != old.protocol)
+    elector_config_init (&parts->config, protocol, old.n_nodes);
+  parts->config.ids = old.ids;
+  parts->config.given = old.given;
   return TRUE;
 }
 
@@ -227,11 +248,27 @@ apply_nodes (const ElectorCliScenario *options, ElectorScenarioParts *parts, GEr
 }
 
 static gboolean
+apply_given (const ElectorCliScenario *options, ElectorScenarioParts *parts, GError **error)
+{
+  gboolean may_resize = options->nodes == NULL && options->ids == NULL;
+
+  for (ElectorGivenPart part = 0; part < ELECTOR_N_GIVEN_PARTS; part++)
+    if (options->given[part] != NULL
+        && !elector_scenario_parts_set_given (parts, part, options->given[part], may_resize, error))
+      return elector_cli_blame_given (part, error);
+  return TRUE;
+}
+
+static gboolean
 apply_options (const ElectorCliScenario *options, ElectorScenarioParts *parts, GError **error)
 {
+  /* What an option replaces need not suit the new algorithm or the new nodes. */
+  for (ElectorGivenPart part = 0; part < ELECTOR_N_GIVEN_PARTS; part++)
+    if (options->given[part] != NULL)
+      elector_config_parse_given (&parts->config, part, "", NULL);
   if (!apply_algorithm (options, parts, error))
     return elector_cli_blame ("--algorithm", error);
-  if (!apply_nodes (options, parts, error)
+  if (!apply_nodes (options, parts, error) || !apply_given (options, parts, error)
       || !elector_cli_parse_number ("--seed", options->seed, 0, G_MAXUINT64, &parts->seed, error))
     return FALSE;
   for (guint i = 0; options->settings != NULL && options->settings[i] != NULL; i++)

@@ -34,6 +34,7 @@ typedef struct
   char *algorithm;
   char *nodes;
   char *ids;
+  char *given[ELECTOR_N_GIVEN_PARTS]; /* --logs, --zxids and --down */
   char *seed;
   char *until;
   char *branch;
@@ -50,6 +51,7 @@ gboolean elector_cli_parse_number (const char *option, const char *text, guint64
 ElectorRun *elector_cli_scenario_make_run (const ElectorCliScenario *self, GError **error);
 const ElectorProtocol *elector_cli_find_algorithm (const char *argument, GError **error);
 gboolean elector_cli_blame (const char *option, GError **error);
+gboolean elector_cli_blame_given (ElectorGivenPart part, GError **error);
 
 /* Prints the records of a run, and its summary, to standard output. The first six are wishes. */
 typedef struct
@@ -72,6 +74,7 @@ void elector_cli_add_string (JsonBuilder *builder, const char *name, const char 
 void elector_cli_begin_array (JsonBuilder *builder, const char *name);
 void elector_cli_add_strings (JsonBuilder *builder, const char *name, char **values);
 void elector_cli_print_json (JsonBuilder *builder, gboolean pretty);
+void elector_cli_add_given (JsonBuilder *builder, const ElectorConfig *config);
 void elector_cli_add_recipe (JsonBuilder *builder, ElectorScenario *scenario, guint64 seed, ElectorRun *run);
 
 gboolean elector_cli_parse_format (const char *text, gboolean is_table, ElectorCliFormat *format, GError **error);

@@ -23,3 +23,11 @@ typedef struct ElectorGiven
   gboolean has_zxids;
   ElectorGivenNode nodes[]; /* node i at [i - 1] */
 } ElectorGiven;
+
+guint32 elector_given_node_get_length (const ElectorGivenNode *self);
+
+/* Returns 0 for an empty log. */
+guint32 elector_given_node_get_last_term (const ElectorGivenNode *self);
+
+/* Its runs are interned. */
+ElectorEntries elector_given_node_get_log (const ElectorGivenNode *self);

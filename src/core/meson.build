@@ -2,6 +2,8 @@ core_sources = files(
   'effects.c',
   'entries.c',
   'fault.c',
+  'given-text.c',
+  'given.c',
   'judge-text.c',
   'judge.c',
   'logs.c',

@@ -5,6 +5,7 @@
 #include "base/error.h"
 #include "base/intern.h"
 #include "base/units.h"
+#include "core/given-text.h"
 
 #include <glib/gi18n-lib.h>
 #include <inttypes.h>
@@ -153,6 +154,7 @@ elector_config_parse_node (const ElectorConfig *self, const char *text, ElectorN
 void
 elector_config_resize (ElectorConfig *self, guint n_nodes)
 {
+  const ElectorConfig old = *self;
   g_autofree guint32 *ids = g_new (guint32, n_nodes);
   guint32 next = elector_config_get_id (self, self->n_nodes);
 
@@ -167,4 +169,5 @@ elector_config_resize (ElectorConfig *self, guint n_nodes)
         ids[i] = next;
       }
   elector_config_set_ids (self, ids, n_nodes);
+  elector_config_carry_given (self, &old);
 }

@@ -14,7 +14,8 @@
  * append_value() puts there. */
 static const char *const texts[ELECTOR_N_RECORDS][ELECTOR_N_REFUSALS] = {
   [ELECTOR_RECORD_BOOT] = { N_("Node {node} starts."), N_("Node {node} appears in the logs.") },
-  [ELECTOR_RECORD_CRASH] = { N_("Node {node} crashes."), N_("Node {node} goes down.") },
+  [ELECTOR_RECORD_CRASH] = { N_("Node {node} crashes."), N_("Node {node} goes down."),
+                             N_("Node {node} is down from the start.") },
   [ELECTOR_RECORD_SHUTDOWN] = { N_("Node {node} is told to shut down.") },
   [ELECTOR_RECORD_RECOVER] = { N_("Node {node} recovers.") },
   [ELECTOR_RECORD_PAUSE] = { N_("Node {node} is paused.") },
@@ -95,6 +96,8 @@ get_case (const ElectorRecord *self, const ElectorConfig *config)
   switch ((int) self->kind)
     {
     case ELECTOR_RECORD_CRASH:
+      if ((self->code & ELECTOR_RECORD_GIVEN) != 0)
+        return 2;
       /* A log does not tell a crash from a stop. */
       return config->start != 0 || (self->code & (ELECTOR_RECORD_GRACEFUL | ELECTOR_RECORD_FAILED)) != 0;
     case ELECTOR_RECORD_LOSS:

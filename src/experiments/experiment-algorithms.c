@@ -51,6 +51,12 @@ sweep_again (const ElectorExperiment *other, const ElectorProtocol *const *proto
         elector_scenario_parts_adopt_protocol (&parts, protocols[i]);
     }
   sweep.scenario = scenario = elector_scenario_new (&parts);
+  if (elector_scenario_get_config (scenario)->given != elector_scenario_get_config (other->sweep->scenario)->given)
+    {
+      elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("%s cannot start from the given state of this experiment"),
+                      elector_scenario_get_config (scenario)->protocol->id);
+      return NULL;
+    }
   if (!elector_experiment_add_sweep (self, &sweep, error))
     return NULL;
   self->text = n_own <= 1 ? elector_experiment_to_data (self) : NULL;

@@ -2,6 +2,7 @@
 
 /* One run of an experiment. */
 
+#include "core/given.h"
 #include "experiments/experiment.h"
 #include "run/elector-run.h"
 
@@ -224,6 +225,14 @@ counts_messages (const ElectorSetting *setting)
          && setting->quantity->offset <= G_STRUCT_OFFSET (ElectorCounts, election_messages);
 }
 
+static gboolean
+is_still_down (const Trial *self, guint node)
+{
+  const ElectorGiven *given = self->world.config.given;
+
+  return given != NULL && given->nodes[node - 1].is_down && !elector_status_is_up (&self->nodes[node]);
+}
+
 /* Counts from a time on. Then somebody may be told to start an election. */
 static void
 start_election (Trial *self, ElectorTime time, ElectorTrial *trial)
@@ -236,9 +245,11 @@ start_election (Trial *self, ElectorTime time, ElectorTrial *trial)
   if (self->setting->starter == ELECTOR_STARTER_TIMEOUT || n < 2)
     return;
   if (self->setting->starter == ELECTOR_STARTER_LOWEST)
-    starter = down == 1 ? 2 : 1;
-  else if (down == n)
-    starter = n - 1;
+    for (starter = 1; starter < n && (starter == down || is_still_down (self, starter));)
+      starter++;
+  else
+    while (starter > 1 && (starter == down || is_still_down (self, starter)))
+      starter--;
   apply (self, time, ELECTOR_FAULT_CAMPAIGN, (ElectorNodeId) starter, trial);
 }
 

@@ -119,9 +119,26 @@ read_ids (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **error)
 }
 
 static gboolean
+read_given (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **error)
+{
+  gboolean may_resize = elector_key_reader_get (self, "nodes") == NULL && elector_key_reader_get (self, "ids") == NULL;
+
+  for (ElectorGivenPart part = 0; part < ELECTOR_N_GIVEN_PARTS; part++)
+    {
+      const char *key = elector_given_part_to_id (part);
+      const char *text = elector_key_reader_get (self, key);
+
+      if (text != NULL && !elector_scenario_parts_set_given (parts, part, text, may_resize, error))
+        return elector_key_reader_locate (self, key, error);
+    }
+  return TRUE;
+}
+
+static gboolean
 read_run (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **error)
 {
-  const char *const known[] = { "algorithm", "nodes", "ids", "seed", "until", "vocabulary", NULL };
+  const char *const known[] = { "algorithm", "nodes", "ids", "seed", "until", "vocabulary", "logs", "zxids", "down",
+                                NULL };
   guint64 n_nodes = ELECTOR_STANDARD_NODES, seed = ELECTOR_STANDARD_SEED;
   const ElectorProtocol *protocol = elector_registry_get_protocol (0);
   const ElectorProtocol *program = NULL;
@@ -148,7 +165,8 @@ read_run (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **error)
     return FALSE;
   elector_scenario_parts_init (parts, protocol, (guint) n_nodes);
   parts->seed = seed;
-  if (!read_ids (self, parts, error) || !read_vocabulary (self, &parts->config, error))
+  if (!read_ids (self, parts, error) || !read_given (self, parts, error)
+      || !read_vocabulary (self, &parts->config, error))
     return FALSE;
   return until == NULL || elector_parse_duration (until, &parts->until, error)
          || elector_key_reader_locate (self, "until", error);
@@ -335,6 +353,9 @@ write_system (GKeyFile *keys, const ElectorScenarioParts *parts, gboolean comple
   g_key_file_set_integer (keys, "run", "nodes", (int) config->n_nodes);
   if (elector_config_has_ids (config))
     elector_run_file_set (keys, "run", "ids", elector_config_format_ids (config));
+  for (ElectorGivenPart part = 0; part < ELECTOR_N_GIVEN_PARTS; part++)
+    if (elector_config_has_given (config, part))
+      elector_run_file_set (keys, "run", elector_given_part_to_id (part), elector_config_format_given (config, part));
   g_key_file_set_uint64 (keys, "run", "seed", parts->seed);
   if (parts->until != ELECTOR_NEVER)
     elector_run_file_set (keys, "run", "until", elector_format_duration (parts->until));

@@ -102,14 +102,33 @@ carry_faults_over (const ElectorScenarioParts *self, const ElectorConfig *config
   return g_steal_pointer (&faults);
 }
 
-/* Faults stay with the ids that they name. If one of these is gone and there are as many nodes as before, the nodes
- * have been renamed: a fault of the highest node stays with the highest, and so on. */
+/* Sets the given state of config, which has another number of nodes. Fails if any of it would be lost or made up. */
 static gboolean
-replace_nodes (ElectorScenarioParts *self, const ElectorConfig *config, GError **error)
+carry_given_over (const ElectorScenarioParts *self, ElectorConfig *config, GError **error)
+{
+  g_autofree char *down = elector_config_format_given (&self->config, ELECTOR_GIVEN_DOWN);
+
+  for (ElectorGivenPart part = 0; part < ELECTOR_GIVEN_DOWN; part++)
+    if (elector_config_has_given (&self->config, part))
+      return elector_refuse (error, ELECTOR_ERROR_RANGE, _("the scenario gives “%s” for %u nodes, not for %u"),
+                             elector_given_part_to_id (part), self->config.n_nodes, config->n_nodes);
+  config->given = NULL;
+  return down == NULL || elector_config_parse_given (config, ELECTOR_GIVEN_DOWN, down, error);
+}
+
+/* Faults stay with the ids that they name. If one of these is gone and there are as many nodes as before, the nodes
+ * have been renamed: a fault of the highest node stays with the highest, and so on. With a given state, as many nodes
+ * as before are always renamed, so that each keeps both its state and its faults. */
+static gboolean
+replace_nodes (ElectorScenarioParts *self, ElectorConfig *config, GError **error)
 {
   gboolean can_rename = config->n_nodes == self->config.n_nodes;
-  GArray *faults = carry_faults_over (self, config, can_rename ? NULL : error);
+  GArray *faults = NULL;
 
+  if (!can_rename && !carry_given_over (self, config, error))
+    return FALSE;
+  if (!can_rename || config->given == NULL)
+    faults = carry_faults_over (self, config, can_rename ? NULL : error);
   if (faults == NULL && !can_rename)
     return FALSE;
   if (faults != NULL)
@@ -148,16 +167,34 @@ elector_scenario_parts_set_n_nodes (ElectorScenarioParts *self, guint n_nodes, G
   return replace_nodes (self, &config, error);
 }
 
+/* Sets one part of the given state; see core/given-text.h. If may_resize, logs and zxids set the number of nodes.
+ * Errors: ELECTOR_ERROR. */
+gboolean
+elector_scenario_parts_set_given (ElectorScenarioParts *self, ElectorGivenPart part, const char *text,
+                                  gboolean may_resize, GError **error)
+{
+  guint n_nodes = may_resize ? elector_given_count_nodes (part, text) : 0;
+
+  if (n_nodes != 0 && n_nodes != self->config.n_nodes)
+    {
+      elector_config_parse_given (&self->config, part, "", NULL);
+      if (!elector_scenario_parts_set_n_nodes (self, n_nodes, error))
+        return FALSE;
+    }
+  return elector_config_parse_given (&self->config, part, text, error);
+}
+
 /* Changes the algorithm; another one than before gets its standard values. Faults that mean nothing to it are left
- * out. */
+ * out, and so are logs and zxids that it cannot load. */
 void
 elector_scenario_parts_set_protocol (ElectorScenarioParts *self, const ElectorProtocol *protocol)
 {
-  const struct ElectorNodeIds *ids = self->config.ids;
+  const ElectorConfig old = self->config;
 
-  if (self->config.protocol != protocol)
-    elector_config_init (&self->config, protocol, self->config.n_nodes);
-  self->config.ids = ids;
+  if (old.protocol != protocol)
+    elector_config_init (&self->config, protocol, old.n_nodes);
+  self->config.ids = old.ids;
+  elector_config_carry_given (&self->config, &old);
   for (guint i = self->faults->len; i > 0; i--)
     if (!elector_fault_is_known_to (&g_array_index (self->faults, ElectorFault, i - 1), protocol))
       g_array_remove_index (self->faults, i - 1);
@@ -251,7 +288,8 @@ elector_scenario_new_standard (const ElectorProtocol *protocol, guint n_nodes, g
   return elector_scenario_new (&parts);
 }
 
-/* The system of another scenario with another number of nodes, and without what that does to it. */
+/* The system of another scenario with another number of nodes, and without what that does to it. The nodes that
+ * remain keep their given state. */
 ElectorScenario *
 elector_scenario_new_resized (ElectorScenario *other, guint n_nodes)
 {

@@ -6,6 +6,7 @@
 
 #include "base/key-reader.h"
 #include "core/fault.h"
+#include "core/given-text.h"
 #include "core/network.h"
 #include "core/protocol.h"
 #include "sim/world.h"
@@ -48,6 +49,8 @@ void elector_scenario_parts_end (ElectorScenarioParts *self, ElectorTime until);
 void elector_scenario_parts_set_protocol (ElectorScenarioParts *self, const ElectorProtocol *protocol);
 gboolean elector_scenario_parts_set_ids (ElectorScenarioParts *self, const char *text, GError **error);
 gboolean elector_scenario_parts_set_n_nodes (ElectorScenarioParts *self, guint n_nodes, GError **error);
+gboolean elector_scenario_parts_set_given (ElectorScenarioParts *self, ElectorGivenPart part, const char *text,
+                                           gboolean may_resize, GError **error);
 gboolean elector_scenario_parts_set (ElectorScenarioParts *self, const char *key, const char *value, GError **error);
 gboolean elector_scenario_parts_set_rule (ElectorScenarioParts *self, const char *id, gboolean on, GError **error);
 gboolean elector_scenario_parts_add_fault (ElectorScenarioParts *self, const char *text, GError **error);

@@ -495,6 +495,19 @@ elector_recipe_format_ids (void)
   return g_string_free (csv, FALSE);
 }
 
+/* In CSV, the given state follows the parameters, so that all tables have the same columns. */
+static void
+append_given (GString *field, const ElectorConfig *config)
+{
+  for (ElectorGivenPart part = 0; part < ELECTOR_N_GIVEN_PARTS; part++)
+    {
+      g_autofree char *text = elector_config_format_given (config, part);
+
+      if (text != NULL)
+        g_string_append_printf (field, "%s%s=%s", field->len > 0 ? "; " : "", elector_given_part_to_id (part), text);
+    }
+}
+
 /* Returns a field of CSV for each item; semicolons separate its words. */
 char *
 elector_recipe_format (ElectorScenario *scenario, guint64 seed, ElectorRun *run)
@@ -504,10 +517,13 @@ elector_recipe_format (ElectorScenario *scenario, guint64 seed, ElectorRun *run)
   for (guint i = 0; i < ELECTOR_N_RECIPE_ITEMS; i++)
     {
       g_auto (GStrv) words = elector_recipe_list ((ElectorRecipeItem) i, scenario, seed, run);
-      g_autofree char *field = g_strjoinv ("; ", words);
+      g_autofree char *joined = g_strjoinv ("; ", words);
+      g_autoptr (GString) field = g_string_new (joined);
 
+      if (i == ELECTOR_RECIPE_PARAMETERS)
+        append_given (field, elector_scenario_get_config (scenario));
       g_string_append (csv, i > 0 ? "," : "");
-      elector_csv_append_field (csv, field);
+      elector_csv_append_field (csv, field->str);
     }
   return g_string_free (csv, FALSE);
 }

@@ -4,6 +4,7 @@
 
 #include "base/error.h"
 #include "base/units.h"
+#include "core/given.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -269,13 +270,35 @@ elector_world_happen (ElectorWorld *self, ElectorRecordKind kind, ElectorInputKi
   elector_world_run_step (self, &(ElectorInput) { .kind = input_kind, .node = node }, cause);
 }
 
-/* Starts all nodes, in the order of their ids, at time 0. Call once, first. */
+/* Gives the nodes their logs or zxids, and takes those down that begin crashed. All of it is part of the START event. */
+static void
+load_given (ElectorWorld *self)
+{
+  const ElectorGiven *given = self->config.given;
+  const ElectorProtocol *protocol = self->config.protocol;
+  gboolean loads = (given->has_logs && protocol->loads_log) || (given->has_zxids && protocol->loads_zxid);
+
+  g_return_if_fail (given->n_nodes == self->config.n_nodes);
+
+  for (guint i = 1; loads && i <= given->n_nodes && self->error == NULL; i++)
+    elector_world_run_step (self, &(ElectorInput) { .kind = ELECTOR_INPUT_LOAD, .node = (ElectorNodeId) i }, 0);
+  for (guint i = 1; i <= given->n_nodes && self->error == NULL; i++)
+    if (given->nodes[i - 1].is_down && elector_status_is_up (&self->nodes[i - 1].status))
+      elector_world_crash (self, &(ElectorRecord) { .kind = ELECTOR_RECORD_CRASH,
+                                                    .node = (ElectorNodeId) i,
+                                                    .code = ELECTOR_RECORD_GIVEN });
+}
+
+/* Starts all nodes that do not begin crashed, in the order of their ids, at time 0. Call once, first. */
 void
 elector_world_boot (ElectorWorld *self)
 {
   elector_world_emit (self, &(ElectorRecord) { .kind = ELECTOR_RECORD_START, .a = self->config.n_nodes });
+  if (self->config.given != NULL)
+    load_given (self);
   for (guint i = 1; i <= self->config.n_nodes && self->error == NULL; i++)
-    elector_world_happen (self, ELECTOR_RECORD_BOOT, ELECTOR_INPUT_BOOT, (ElectorNodeId) i);
+    if (elector_status_is_up (&self->nodes[i - 1].status))
+      elector_world_happen (self, ELECTOR_RECORD_BOOT, ELECTOR_INPUT_BOOT, (ElectorNodeId) i);
 }
 
 /* Returns whether a timer fired: a wake-up may be stale, or too early. */
