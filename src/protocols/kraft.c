@@ -34,15 +34,6 @@ start_timer (KraftState *self, const ElectorInput *input, ElectorEffects *effect
   elector_effects_set_timer (effects, timer, duration);
 }
 
-/* Appends entries of an epoch. */
-static void
-append (KraftState *self, ElectorEffects *effects, guint32 n_entries, guint32 epoch)
-{
-  elector_effects_entries (effects, self->log_length, self->log_length + n_entries, epoch);
-  self->log_length += n_entries;
-  self->log_epoch = epoch;
-}
-
 static void
 set_log (KraftState *self, ElectorEffects *effects, guint32 length, guint32 epoch)
 {
@@ -170,7 +161,7 @@ become_leader (KraftState *self, const ElectorInput *input, ElectorEffects *effe
   STEP (BECOME_LEADER, self->epoch, self->log_length + 1, 0);
   become (self, input, effects, ELECTOR_ROLE_LEADER, input->node);
   self->led = TRUE;
-  append (self, effects, 1, self->epoch);
+  set_log (self, effects, self->log_length + 1, self->epoch);
   self->first = self->log_length;
   announce (self, input, effects);
   if (!is_majority (input, 1))
@@ -417,7 +408,7 @@ static void
 write_entry (KraftState *self, const ElectorInput *input, ElectorEffects *effects)
 {
   STEP (APPEND_WRITE, self->log_length + 1, self->epoch, 0);
-  append (self, effects, 1, self->epoch);
+  set_log (self, effects, self->log_length + 1, self->epoch);
   for (guint id = 1; id <= input->config->n_nodes; id++)
     if (self->peers[id - 1].match > 0) /* it waits for an answer */
       send (self, input, effects, KRAFT_FETCH_REPLY, 0, id);
@@ -519,7 +510,11 @@ load (KraftState *self, const ElectorInput *input, ElectorEffects *effects)
   if (input->config->given->term > 0)
     enter_epoch (self, effects, input->config->given->term);
   for (guint i = 0; i < given->n_runs; i++)
-    append (self, effects, given->runs[i].count, given->runs[i].term);
+    {
+      elector_effects_entries (effects, self->log_length, self->log_length + given->runs[i].count, given->runs[i].term);
+      self->log_length += given->runs[i].count;
+      self->log_epoch = given->runs[i].term;
+    }
 }
 
 /* The contract of core/protocol.h. */

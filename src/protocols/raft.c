@@ -57,6 +57,16 @@ put_entries (RaftState *self, const ElectorInput *input, ElectorEffects *effects
   elector_effects_entries (effects, kept, length, term);
 }
 
+/* Without log-repair, logs are reported as they are replicated: by length and last term. */
+static void
+append_own_entry (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
+{
+  if (repairs_log (input))
+    put_entries (self, input, effects, self->log_length, self->log_length + 1, self->term);
+  else
+    set_log (self, effects, self->log_length + 1, self->term);
+}
+
 /* With log-repair only. */
 static guint32
 get_entry_term (const RaftState *self, guint32 index)
@@ -245,7 +255,7 @@ become_leader (RaftState *self, const ElectorInput *input, ElectorEffects *effec
   elector_effects_role (effects, &self->role, ELECTOR_ROLE_LEADER);
   elector_effects_leader (effects, &self->leader, input->node);
   STEP (APPEND_NOOP, self->log_length + 1, self->term, 0);
-  put_entries (self, input, effects, self->log_length, self->log_length + 1, self->term);
+  append_own_entry (self, input, effects);
   forget_answers (self, input);
   self->first = self->log_length;
   for (guint id = 1; repairs_log (input) && id <= input->config->n_nodes; id++)
@@ -628,7 +638,7 @@ write_entry (RaftState *self, const ElectorInput *input, ElectorEffects *effects
       return;
     }
   STEP (APPEND_WRITE, self->log_length + 1, self->term, 0);
-  put_entries (self, input, effects, self->log_length, self->log_length + 1, self->term);
+  append_own_entry (self, input, effects);
   send_heartbeats (self, input, effects);
   commit (self, input, effects, self->log_length);
 }
