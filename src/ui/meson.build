@@ -62,7 +62,7 @@ ui_sources = files(
   'simulate/elector-troubles.c',
   'stage/elector-legend.c',
   'stage/elector-link-dialog.c',
-  'stage/elector-node-view.c',
+  'stage/elector-node-disc.c',
   'stage/elector-stage.c',
   'stage/elector-vignette.c',
   'stage/stage-callout.c',

@@ -5,7 +5,7 @@
 #include "base/units.h"
 #include "ui/elector-window.h"
 #include "ui/simulate/elector-inspector.h"
-#include "ui/stage/elector-node-view.h"
+#include "ui/stage/elector-node-disc.h"
 #include "ui/stage/elector-stage.h"
 #include "ui-fixture.h"
 
@@ -211,7 +211,7 @@ test_page (void)
   gtk_window_present (GTK_WINDOW (window));
   ui_fixture_wait_mapped (GTK_WIDGET (window));
   inspector = ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_INSPECTOR);
-  node = gtk_widget_get_next_sibling (ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_NODE_VIEW));
+  node = gtk_widget_get_next_sibling (ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_NODE_DISC));
   g_assert_false (gtk_widget_get_mapped (inspector));
   g_assert_true (gtk_widget_activate_action (node, "stage.tool", "(su)", "inspect", 2));
   g_assert_true (gtk_widget_get_mapped (inspector));

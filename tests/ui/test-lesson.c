@@ -9,7 +9,7 @@
 #include "ui/learn/elector-learn-page.h"
 #include "ui/learn/elector-lesson-bar.h"
 #include "ui/simulate/elector-side-panel.h"
-#include "ui/stage/elector-node-view.h"
+#include "ui/stage/elector-node-disc.h"
 #include "ui/stage/elector-stage.h"
 #include "ui/widgets/elector-wrap.h"
 #include "ui-fixture.h"
@@ -103,7 +103,7 @@ get_answer (Fixture *self, guint i)
 static GtkWidget *
 find_node (Fixture *self, guint id)
 {
-  GtkWidget *node = ui_fixture_find (GTK_WIDGET (self->window), ELECTOR_TYPE_NODE_VIEW);
+  GtkWidget *node = ui_fixture_find (GTK_WIDGET (self->window), ELECTOR_TYPE_NODE_DISC);
 
   while (--id > 0)
     node = gtk_widget_get_next_sibling (node);

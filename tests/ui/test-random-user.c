@@ -12,7 +12,7 @@
 #include "ui/elector-window.h"
 #include "ui/lab/elector-experiment-view.h"
 #include "ui/lab/elector-question-view.h"
-#include "ui/stage/elector-node-view.h"
+#include "ui/stage/elector-node-disc.h"
 #include "ui/stage/elector-stage.h"
 #include "ui/timeline/elector-timeline.h"
 #include "ui-fixture.h"
@@ -273,7 +273,7 @@ use_node (void)
 {
   static const char *const tools[] = { "crash", "recover", "pause", "resume", "toggle-pause", "campaign", "write",
                                        "isolate", "links", "select", "inspect", "menu" };
-  GtkWidget *node = pick (ELECTOR_TYPE_NODE_VIEW);
+  GtkWidget *node = pick (ELECTOR_TYPE_NODE_DISC);
 
   if (node == NULL)
     return;
@@ -281,7 +281,7 @@ use_node (void)
     gtk_widget_activate (node);
   else
     gtk_widget_activate_action (node, "stage.tool", "(su)", tools[choose (G_N_ELEMENTS (tools))],
-                                elector_node_get_id (elector_node_view_get_node (ELECTOR_NODE_VIEW (node))));
+                                elector_node_get_id (elector_node_disc_get_node (ELECTOR_NODE_DISC (node))));
 }
 
 static void

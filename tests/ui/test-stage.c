@@ -3,7 +3,7 @@
 #include "ui/stage/elector-stage.h"
 
 #include "export/paper-run.h"
-#include "ui/stage/elector-node-view.h"
+#include "ui/stage/elector-node-disc.h"
 #include "run-fixture.h"
 #include "ui-fixture.h"
 
@@ -78,9 +78,9 @@ assert_views (Fixture *self, guint n_nodes)
     {
       GtkWidget *view = get_view (self, i);
 
-      g_assert_true (ELECTOR_IS_NODE_VIEW (view));
+      g_assert_true (ELECTOR_IS_NODE_DISC (view));
       g_assert_true (ui_fixture_is_shown (view));
-      g_assert_cmpuint (elector_node_get_id (elector_node_view_get_node (ELECTOR_NODE_VIEW (view))), ==, i);
+      g_assert_cmpuint (elector_node_get_id (elector_node_disc_get_node (ELECTOR_NODE_DISC (view))), ==, i);
     }
   g_assert_null (get_view (self, n_nodes + 1));
 }
@@ -150,9 +150,9 @@ get_focus (Fixture *self)
 {
   GtkWidget *focus = gtk_window_get_focus (GTK_WINDOW (self->window));
 
-  if (focus == NULL || !ELECTOR_IS_NODE_VIEW (focus))
+  if (focus == NULL || !ELECTOR_IS_NODE_DISC (focus))
     return 0;
-  return elector_node_get_id (elector_node_view_get_node (ELECTOR_NODE_VIEW (focus)));
+  return elector_node_get_id (elector_node_disc_get_node (ELECTOR_NODE_DISC (focus)));
 }
 
 static void

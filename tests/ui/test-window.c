@@ -6,7 +6,7 @@
 #include "ui/elector-export-dialog.h"
 #include "ui/elector-window.h"
 #include "ui/simulate/elector-side-panel.h"
-#include "ui/stage/elector-node-view.h"
+#include "ui/stage/elector-node-disc.h"
 #include "ui/stage/elector-stage.h"
 #include "ui/widgets/helpers.h"
 #include "ui-fixture.h"
@@ -23,7 +23,7 @@ assert_says (ElectorWindow *window, const char *text)
 static GtkWidget *
 find_node (ElectorWindow *window, guint id)
 {
-  GtkWidget *first = ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_NODE_VIEW);
+  GtkWidget *first = ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_NODE_DISC);
 
   while (--id > 0)
     first = gtk_widget_get_next_sibling (first);
@@ -184,7 +184,7 @@ count_controls (GtkWidget *widget)
 {
   guint n = 0;
 
-  if (!gtk_widget_get_mapped (widget) || !gtk_widget_get_can_target (widget) || ELECTOR_IS_NODE_VIEW (widget)
+  if (!gtk_widget_get_mapped (widget) || !gtk_widget_get_can_target (widget) || ELECTOR_IS_NODE_DISC (widget)
       || gtk_widget_has_css_class (widget, "lamp") || GTK_IS_WINDOW_CONTROLS (widget))
     return 0;
   if (GTK_IS_BUTTON (widget) || GTK_IS_DROP_DOWN (widget) || GTK_IS_EDITABLE (widget))
@@ -201,7 +201,7 @@ has_room_for_picture (gpointer window)
   GtkWidget *stage = ui_fixture_find (window, ELECTOR_TYPE_STAGE);
 
   return get_share (window, gtk_widget_get_parent (stage), G_TYPE_INVALID) >= 0.48
-         && get_share (window, stage, ELECTOR_TYPE_NODE_VIEW) >= 0.24;
+         && get_share (window, stage, ELECTOR_TYPE_NODE_DISC) >= 0.24;
 }
 
 /* The picture is what people came for; beside it, the code needs 52 columns. The window may need some frames until
@@ -227,7 +227,7 @@ test_layout (void)
       ui_fixture_wait_until (has_room_for_picture, widget);
       g_test_message ("state %u: stage %.3f, nodes %.3f, controls %u", state,
                       get_share (widget, gtk_widget_get_parent (stage), G_TYPE_INVALID),
-                      get_share (widget, stage, ELECTOR_TYPE_NODE_VIEW), count_controls (widget));
+                      get_share (widget, stage, ELECTOR_TYPE_NODE_DISC), count_controls (widget));
       g_assert_cmpuint (count_controls (widget), <=, state == 0 ? 13 : 30);
     }
   g_settings_reset (settings, "has-crashed-node");

@@ -9,7 +9,7 @@
 #include "ui/compat.h"
 #include "ui/widgets/helpers.h"
 #include "elector-link-dialog.h"
-#include "elector-node-view.h"
+#include "elector-node-disc.h"
 #include "stage-callout.h"
 #include "stage-menu.h"
 #include "stage-pointer.h"
@@ -38,7 +38,7 @@ struct _ElectorStage
   GSignalGroup *nodes_signals;
   guint tick_id;
 
-  GPtrArray *views;     /* of ElectorNodeView, borrowed; node i at [i - 1] */
+  GPtrArray *views;     /* of ElectorNodeDisc, borrowed; node i at [i - 1] */
   ElectorNodeId entry;  /* the node that last had the focus, or 0: where Tab enters */
   gboolean inviting;    /* a note says that the leader can be clicked */
   char *task;           /* what is to be done with task_node, or NULL */
@@ -98,7 +98,7 @@ get_selected (ElectorStage *self, gboolean *chosen)
 
   for (guint i = 0; i < self->views->len; i++)
     {
-      chosen[i] = elector_node_view_get_selected (g_ptr_array_index (self->views, i));
+      chosen[i] = elector_node_disc_get_selected (g_ptr_array_index (self->views, i));
       n += chosen[i];
     }
   return n;
@@ -133,9 +133,9 @@ update_actions (ElectorStage *self)
 }
 
 static void
-set_selected (ElectorStage *self, ElectorNodeView *view, gboolean selected)
+set_selected (ElectorStage *self, ElectorNodeDisc *view, gboolean selected)
 {
-  elector_node_view_set_selected (view, selected);
+  elector_node_disc_set_selected (view, selected);
   elector_view_update (self);
 }
 
@@ -159,7 +159,7 @@ fault_action (GtkWidget *widget, const char *name, GVariant *parameter)
 static void
 use_tool (ElectorStage *self, const char *tool, ElectorNodeId node)
 {
-  ElectorNodeView *view = g_ptr_array_index (self->views, node - 1);
+  ElectorNodeDisc *view = g_ptr_array_index (self->views, node - 1);
   const ElectorConfig *config = elector_simulation_get_state (self->simulation)->config;
   g_autofree char *fault = g_strdup_printf ("%s %u", tool, elector_config_get_id (config, node));
 
@@ -172,7 +172,7 @@ use_tool (ElectorStage *self, const char *tool, ElectorNodeId node)
   else if (g_str_equal (tool, "links"))
     elector_link_dialog_present (GTK_WIDGET (self), self->simulation, node);
   else if (g_str_equal (tool, "select"))
-    set_selected (self, view, !elector_node_view_get_selected (view));
+    set_selected (self, view, !elector_node_disc_get_selected (view));
   else if (g_str_equal (tool, "menu"))
     elector_stage_menu_popup_for_node (view, self->simulation, isolate (self, node, FALSE));
   else
@@ -214,7 +214,7 @@ deselect_action (GtkWidget *widget, const char *name, GVariant *parameter)
   ElectorStage *self = ELECTOR_STAGE (widget);
 
   for (guint i = 0; i < self->views->len; i++)
-    elector_node_view_set_selected (g_ptr_array_index (self->views, i), FALSE);
+    elector_node_disc_set_selected (g_ptr_array_index (self->views, i), FALSE);
   elector_view_update (self);
 }
 
@@ -296,7 +296,7 @@ update_groups (ElectorStage *self)
       self->groups = g_memdup2 (network->groups, size);
     }
   for (guint i = 0; i < n; i++)
-    elector_node_view_set_group (g_ptr_array_index (self->views, i), numbered[i]);
+    elector_node_disc_set_group (g_ptr_array_index (self->views, i), numbered[i]);
   arrange (self);
 }
 
@@ -326,7 +326,7 @@ update_pictures (ElectorStage *self)
       ElectorStageNode picture;
 
       elector_stage_node_read (&picture, state, beat, newest_term, id, all_logs);
-      elector_node_view_set_picture (g_ptr_array_index (self->views, i), &picture,
+      elector_node_disc_set_picture (g_ptr_array_index (self->views, i), &picture,
                                      elector_stage_scene_get_label (&self->scene, &state->nodes[i].status, id),
                                      self->scene.node_radius);
     }
@@ -392,7 +392,7 @@ static void
 add_view (ElectorStage *self, GListModel *nodes, guint position)
 {
   g_autoptr (ElectorNode) node = g_list_model_get_item (nodes, position);
-  GtkWidget *view = elector_node_view_new (node);
+  GtkWidget *view = elector_node_disc_new (node);
   GtkWidget *before = position > 0 ? g_ptr_array_index (self->views, position - 1) : NULL;
 
   gtk_widget_insert_after (view, GTK_WIDGET (self), before);

@@ -2,7 +2,7 @@
 
 /* The stage: a simulation's nodes, what they send each other, and what they wait for, at the cursor.
  *
- * Every node is a child widget (ElectorNodeView); links, timers and messages are drawn. While the simulation plays,
+ * Every node is a child widget (ElectorNodeDisc); links, timers and messages are drawn. While the simulation plays,
  * the stage moves with the display's frames, and moves the simulation; while it does not, nothing wakes up.
  *
  * Tab goes through the nodes in their order, the arrow keys go where they point to. Clicking a node, or pressing

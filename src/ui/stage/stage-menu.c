@@ -232,10 +232,10 @@ append_inner_items (GMenu *menu, const ElectorState *state, ElectorNodeId node)
 
 /* Opens the menu of a node at its view. */
 void
-elector_stage_menu_popup_for_node (ElectorNodeView *view, ElectorSimulation *simulation, gboolean can_isolate)
+elector_stage_menu_popup_for_node (ElectorNodeDisc *view, ElectorSimulation *simulation, gboolean can_isolate)
 {
   const ElectorState *state = elector_simulation_get_state (simulation);
-  ElectorNodeId node = elector_node_get_id (elector_node_view_get_node (view));
+  ElectorNodeId node = elector_node_get_id (elector_node_disc_get_node (view));
   ElectorCondition condition = (ElectorCondition) elector_state_get_node (state, node)->status.condition;
   gboolean up = condition == ELECTOR_CONDITION_UP, crashed = condition == ELECTOR_CONDITION_CRASHED;
   gboolean paused = condition == ELECTOR_CONDITION_PAUSED;
@@ -263,7 +263,7 @@ elector_stage_menu_popup_for_node (ElectorNodeView *view, ElectorSimulation *sim
   append_inner_items (sections[2], state, node);
   append (sections[3], _("Wh_y?"), why, NULL);
   append (sections[3], _("Inspect"), inspect, "n");
-  append_tool (sections[3], elector_node_view_get_selected (view) ? _("_Deselect") : _("_Select"), "select", node,
+  append_tool (sections[3], elector_node_disc_get_selected (view) ? _("_Deselect") : _("_Select"), "select", node,
                "<Ctrl>space", TRUE);
   open_menu (GTK_WIDGET (view), menu, simulation, NULL, name);
 }

@@ -6,11 +6,11 @@
 #pragma once
 
 #include "session/elector-simulation.h"
-#include "elector-node-view.h"
+#include "elector-node-disc.h"
 
 void elector_stage_menu_allocate (GtkWidget *parent);
 gboolean elector_stage_menu_is_outside (GtkEventController *controller);
-void elector_stage_menu_popup_for_node (ElectorNodeView *view, ElectorSimulation *simulation, gboolean can_isolate);
+void elector_stage_menu_popup_for_node (ElectorNodeDisc *view, ElectorSimulation *simulation, gboolean can_isolate);
 GtkWidget *elector_stage_menu_popup_for_link (GtkWidget *stage, ElectorSimulation *simulation, const ElectorLink *link,
                                               double x, double y);
 GtkWidget *elector_stage_menu_popup_for_message (GtkWidget *stage, ElectorSimulation *simulation, guint slot, double x,

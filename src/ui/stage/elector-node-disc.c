@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "elector-node-view.h"
+#include "elector-node-disc.h"
 
 #include "ui/widgets/elector-view.h"
 #include "ui/widgets/helpers.h"
@@ -10,7 +10,7 @@
 #include <math.h>
 #include <string.h>
 
-struct _ElectorNodeView
+struct _ElectorNodeDisc
 {
   GtkWidget parent_instance;
 
@@ -24,13 +24,13 @@ struct _ElectorNodeView
   double radius;
 };
 
-G_DEFINE_FINAL_TYPE (ElectorNodeView, elector_node_view, GTK_TYPE_WIDGET)
+G_DEFINE_FINAL_TYPE (ElectorNodeDisc, elector_node_disc, GTK_TYPE_WIDGET)
 
 /* --- What it shows --- */
 
 /* Returns the label with what only the view knows. */
 static char *
-format_full_label (ElectorNodeView *self)
+format_full_label (ElectorNodeDisc *self)
 {
   const char *label = elector_node_get_label (self->node);
   g_autofree char *group = elector_group_format (self->group);
@@ -47,7 +47,7 @@ format_full_label (ElectorNodeView *self)
 
 /* Screen readers are told of changes only: each of these calls costs a message on their bus. */
 static void
-update_accessible (ElectorNodeView *self)
+update_accessible (ElectorNodeDisc *self)
 {
   g_autofree char *label = format_full_label (self);
   gboolean crashed = elector_node_get_condition (self->node) == ELECTOR_CONDITION_CRASHED;
@@ -64,7 +64,7 @@ update_accessible (ElectorNodeView *self)
 
 /* The node is another than it was. */
 static void
-update (ElectorNodeView *self)
+update (ElectorNodeDisc *self)
 {
   const char *description = elector_node_get_description (self->node);
 
@@ -75,16 +75,16 @@ update (ElectorNodeView *self)
 
 /* A tooltip would cover the node's menu, which is its only child. */
 static gboolean
-elector_node_view_query_tooltip (GtkWidget *widget, int x, int y, gboolean keyboard, GtkTooltip *tooltip)
+elector_node_disc_query_tooltip (GtkWidget *widget, int x, int y, gboolean keyboard, GtkTooltip *tooltip)
 {
   gtk_tooltip_set_text (tooltip, gtk_widget_get_tooltip_text (widget));
-  return !ELECTOR_NODE_VIEW (widget)->clicked && gtk_widget_get_first_child (widget) == NULL;
+  return !ELECTOR_NODE_DISC (widget)->clicked && gtk_widget_get_first_child (widget) == NULL;
 }
 
 static void
-elector_node_view_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
+elector_node_disc_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
 {
-  ElectorNodeView *self = ELECTOR_NODE_VIEW (widget);
+  ElectorNodeDisc *self = ELECTOR_NODE_DISC (widget);
 
   elector_stage_paint_node (elector_view_get_pen (gtk_widget_get_parent (widget), snapshot), &self->picture,
                             self->has_label ? &self->label : NULL, self->radius, gtk_widget_get_width (widget) / 2.0,
@@ -95,9 +95,9 @@ elector_node_view_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
 
 /* Round, and for small nodes somewhat larger than what one sees. */
 static gboolean
-elector_node_view_contains (GtkWidget *widget, double x, double y)
+elector_node_disc_contains (GtkWidget *widget, double x, double y)
 {
-  ElectorNodeView *self = ELECTOR_NODE_VIEW (widget);
+  ElectorNodeDisc *self = ELECTOR_NODE_DISC (widget);
   double radius = self->radius, reach = radius >= ELECTOR_STAGE_TARGET_RADIUS ? radius : radius * 1.2 + 1;
 
   return hypot (x - gtk_widget_get_width (widget) / 2.0, y - gtk_widget_get_height (widget) / 2.0) <= reach;
@@ -105,7 +105,7 @@ elector_node_view_contains (GtkWidget *widget, double x, double y)
 
 /* The stage decides how large it is. */
 static void
-elector_node_view_size_allocate (GtkWidget *widget, int width, int height, int baseline)
+elector_node_disc_size_allocate (GtkWidget *widget, int width, int height, int baseline)
 {
   elector_stage_menu_allocate (widget);
 }
@@ -114,17 +114,17 @@ static void
 use (gpointer self, const char *tool)
 {
   gtk_widget_activate_action (self, "stage.tool", "(su)", tool,
-                              (guint) elector_node_get_id (ELECTOR_NODE_VIEW (self)->node));
+                              (guint) elector_node_get_id (ELECTOR_NODE_DISC (self)->node));
 }
 
 static void
-activated_cb (ElectorNodeView *self)
+activated_cb (ElectorNodeDisc *self)
 {
   use (self, "toggle-crash");
 }
 
 static void
-released_cb (GtkGestureClick *gesture, int n_press, double x, double y, ElectorNodeView *self)
+released_cb (GtkGestureClick *gesture, int n_press, double x, double y, ElectorNodeDisc *self)
 {
   GdkModifierType state = gtk_event_controller_get_current_event_state (GTK_EVENT_CONTROLLER (gesture));
 
@@ -138,7 +138,7 @@ released_cb (GtkGestureClick *gesture, int n_press, double x, double y, ElectorN
 }
 
 static void
-leave_cb (ElectorNodeView *self)
+leave_cb (ElectorNodeDisc *self)
 {
   self->clicked = FALSE;
 }
@@ -171,20 +171,20 @@ tool_action (GtkWidget *widget, const char *name, GVariant *parameter)
 }
 
 static void
-elector_node_view_dispose (GObject *object)
+elector_node_disc_dispose (GObject *object)
 {
   elector_children_remove (object);
-  G_OBJECT_CLASS (elector_node_view_parent_class)->dispose (object);
+  G_OBJECT_CLASS (elector_node_disc_parent_class)->dispose (object);
 }
 
 static void
-elector_node_view_finalize (GObject *object)
+elector_node_disc_finalize (GObject *object)
 {
-  ElectorNodeView *self = ELECTOR_NODE_VIEW (object);
+  ElectorNodeDisc *self = ELECTOR_NODE_DISC (object);
 
   g_clear_object (&self->node);
   g_free (self->spoken);
-  G_OBJECT_CLASS (elector_node_view_parent_class)->finalize (object);
+  G_OBJECT_CLASS (elector_node_disc_parent_class)->finalize (object);
 }
 
 static void
@@ -215,19 +215,19 @@ install_keys (GtkWidgetClass *klass)
 }
 
 static void
-elector_node_view_class_init (ElectorNodeViewClass *klass)
+elector_node_disc_class_init (ElectorNodeDiscClass *klass)
 {
   GObjectClass *object_class = G_OBJECT_CLASS (klass);
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
-  object_class->dispose = elector_node_view_dispose;
-  object_class->finalize = elector_node_view_finalize;
-  widget_class->size_allocate = elector_node_view_size_allocate;
-  widget_class->snapshot = elector_node_view_snapshot;
-  widget_class->contains = elector_node_view_contains;
-  widget_class->query_tooltip = elector_node_view_query_tooltip;
+  object_class->dispose = elector_node_disc_dispose;
+  object_class->finalize = elector_node_disc_finalize;
+  widget_class->size_allocate = elector_node_disc_size_allocate;
+  widget_class->snapshot = elector_node_disc_snapshot;
+  widget_class->contains = elector_node_disc_contains;
+  widget_class->query_tooltip = elector_node_disc_query_tooltip;
 
-  g_signal_new_class_handler ("activated", ELECTOR_TYPE_NODE_VIEW, G_SIGNAL_RUN_LAST | G_SIGNAL_ACTION,
+  g_signal_new_class_handler ("activated", ELECTOR_TYPE_NODE_DISC, G_SIGNAL_RUN_LAST | G_SIGNAL_ACTION,
                               G_CALLBACK (activated_cb), NULL, NULL, NULL, G_TYPE_NONE, 0);
   gtk_widget_class_set_activate_signal_from_name (widget_class, "activated");
   install_keys (widget_class);
@@ -241,7 +241,7 @@ elector_node_view_class_init (ElectorNodeViewClass *klass)
 }
 
 static void
-elector_node_view_init (ElectorNodeView *self)
+elector_node_disc_init (ElectorNodeDisc *self)
 {
   GtkGesture *click = gtk_gesture_click_new (), *secondary = gtk_gesture_click_new ();
   GtkGesture *long_press = gtk_gesture_long_press_new ();
@@ -266,9 +266,9 @@ elector_node_view_init (ElectorNodeView *self)
 
 /* It is painted with the pen of its parent, a view. */
 GtkWidget *
-elector_node_view_new (ElectorNode *node)
+elector_node_disc_new (ElectorNode *node)
 {
-  ElectorNodeView *self = g_object_new (ELECTOR_TYPE_NODE_VIEW, NULL);
+  ElectorNodeDisc *self = g_object_new (ELECTOR_TYPE_NODE_DISC, NULL);
 
   self->node = g_object_ref (node);
   g_signal_connect_object (node, "notify::description", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
@@ -277,7 +277,7 @@ elector_node_view_new (ElectorNode *node)
 }
 
 ElectorNode *
-elector_node_view_get_node (ElectorNodeView *self)
+elector_node_disc_get_node (ElectorNodeDisc *self)
 {
   return self->node;
 }
@@ -285,7 +285,7 @@ elector_node_view_get_node (ElectorNodeView *self)
 /* What to paint, apart from what the view itself knows: whether it is selected. label may be NULL. The radius of its
  * circle is in logical pixels. It does not ask for a new layout; the stage calls this while it lays out. */
 void
-elector_node_view_set_picture (ElectorNodeView *self, const ElectorStageNode *picture, const ElectorStageLabel *label,
+elector_node_disc_set_picture (ElectorNodeDisc *self, const ElectorStageNode *picture, const ElectorStageLabel *label,
                                double radius)
 {
   ElectorStageNode full = *picture;
@@ -303,13 +303,13 @@ elector_node_view_set_picture (ElectorNodeView *self, const ElectorStageNode *pi
 }
 
 gboolean
-elector_node_view_get_selected (ElectorNodeView *self)
+elector_node_disc_get_selected (ElectorNodeDisc *self)
 {
   return self->picture.selected;
 }
 
 void
-elector_node_view_set_selected (ElectorNodeView *self, gboolean selected)
+elector_node_disc_set_selected (ElectorNodeDisc *self, gboolean selected)
 {
   if (self->picture.selected == selected)
     return;
@@ -320,7 +320,7 @@ elector_node_view_set_selected (ElectorNodeView *self, gboolean selected)
 
 /* The group of a partition, counted from 1, that it is in; 0 when there is no partition. */
 void
-elector_node_view_set_group (ElectorNodeView *self, guint group)
+elector_node_disc_set_group (ElectorNodeDisc *self, guint group)
 {
   if (self->group == group)
     return;

@@ -12,14 +12,14 @@
 
 #include <gtk/gtk.h>
 
-#define ELECTOR_TYPE_NODE_VIEW (elector_node_view_get_type ())
-G_DECLARE_FINAL_TYPE (ElectorNodeView, elector_node_view, ELECTOR, NODE_VIEW, GtkWidget)
+#define ELECTOR_TYPE_NODE_DISC (elector_node_disc_get_type ())
+G_DECLARE_FINAL_TYPE (ElectorNodeDisc, elector_node_disc, ELECTOR, NODE_DISC, GtkWidget)
 
 /* What one does with it, by a click or a key, is up to the action "stage.tool" (string, uint) of its stage. */
-GtkWidget *elector_node_view_new (ElectorNode *node);
-ElectorNode *elector_node_view_get_node (ElectorNodeView *self);
-void elector_node_view_set_picture (ElectorNodeView *self, const ElectorStageNode *picture,
+GtkWidget *elector_node_disc_new (ElectorNode *node);
+ElectorNode *elector_node_disc_get_node (ElectorNodeDisc *self);
+void elector_node_disc_set_picture (ElectorNodeDisc *self, const ElectorStageNode *picture,
                                     const ElectorStageLabel *label, double radius);
-gboolean elector_node_view_get_selected (ElectorNodeView *self);
-void elector_node_view_set_selected (ElectorNodeView *self, gboolean selected);
-void elector_node_view_set_group (ElectorNodeView *self, guint group);
+gboolean elector_node_disc_get_selected (ElectorNodeDisc *self);
+void elector_node_disc_set_selected (ElectorNodeDisc *self, gboolean selected);
+void elector_node_disc_set_group (ElectorNodeDisc *self, guint group);
