@@ -76,6 +76,21 @@ read_flags (JsonObject *root, const char *member, const Flag *flags, guint32 *bi
   return TRUE;
 }
 
+static gboolean
+read_loads (ElectorDescription *self, GError **error)
+{
+  static const Flag flags[] = { { "log", BIT (0) }, { "zxid", BIT (1) }, { NULL } };
+  guint32 bits = 0;
+
+  if (!read_flags (self->root, "loads", flags, &bits, error))
+    return FALSE;
+  self->loads_log = (bits & BIT (0)) != 0;
+  self->loads_zxid = (bits & BIT (1)) != 0;
+  if (bits != 0)
+    self->events |= BIT (ELECTOR_INPUT_LOAD);
+  return TRUE;
+}
+
 /* A constant stays a constant if its name is taken by the network or by another parameter. */
 static gboolean
 is_free_name (const ElectorDescription *self, const char *name)
@@ -179,8 +194,8 @@ elector_description_read (ElectorDescription *self, JsonObject *root, GError **e
          && read_names (root, "timers", ELECTOR_MAX_TIMERS, self->timers, error)
          && read_flags (root, "events", event_flags, &self->events, error)
          && read_flags (root, "shows", field_flags, &self->shows, error)
-         && read_flags (root, "persists", field_flags, &self->persists, error) && read_durations (self, error)
-         && elector_wire_get_array (root, "statements", &self->statements, error);
+         && read_flags (root, "persists", field_flags, &self->persists, error) && read_loads (self, error)
+         && read_durations (self, error) && elector_wire_get_array (root, "statements", &self->statements, error);
 }
 
 void

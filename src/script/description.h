@@ -21,6 +21,8 @@ typedef struct
   guint32 events;        /* bit i: it handles ElectorInputKind i */
   guint32 shows;         /* bit i: its nodes have ElectorField i; ELECTOR_FIELD_VALUES is the number of votes */
   guint32 persists;      /* the fields that survive a crash */
+  gboolean loads_log;    /* it takes a given log and term in the load event */
+  gboolean loads_zxid;   /* likewise a given zxid */
   GArray *parameters;    /* of ElectorParameter */
   GArray *durations;     /* of ElectorRange: the literal ones */
   JsonObject *comments;  /* strings by line number, or NULL */

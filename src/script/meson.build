@@ -6,6 +6,7 @@ script_sources = files(
   'description.c',
   'discovery.c',
   'json-text.c',
+  'log-report.c',
   'message-fields.c',
   'reply.c',
   'request.c',

@@ -160,6 +160,16 @@ read_timer (ElectorReply *self, JsonObject *object, GError **error)
   return TRUE;
 }
 
+static gboolean
+check_length (JsonArray *array, const char *name, guint maximum, GError **error)
+{
+  if (elector_wire_count (array) <= maximum)
+    return TRUE;
+  g_set_error (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_LIMIT, _ ("one step has more than %u entries in “%s”"),
+               maximum, name);
+  return FALSE;
+}
+
 typedef gboolean (*ReadObject) (ElectorReply *self, JsonObject *object, GError **error);
 
 static gboolean
@@ -167,14 +177,8 @@ read_objects (ElectorReply *self, const char *name, guint maximum, ReadObject re
 {
   JsonArray *array = NULL;
 
-  if (!elector_wire_get_array (self->root, name, &array, error))
+  if (!elector_wire_get_array (self->root, name, &array, error) || !check_length (array, name, maximum, error))
     return FALSE;
-  if (elector_wire_count (array) > maximum)
-    {
-      g_set_error (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_LIMIT,
-                   _ ("one step has more than %u entries in “%s”"), maximum, name);
-      return FALSE;
-    }
   for (guint i = 0; i < elector_wire_count (array); i++)
     {
       if (!JSON_NODE_HOLDS_OBJECT (json_array_get_element (array, i)))
@@ -200,6 +204,104 @@ read_candidacy (ElectorReply *self, GError **error)
 }
 
 static gboolean
+is_count (JsonNode *node)
+{
+  return elector_wire_is_integer (node) && json_node_get_int (node) >= 0
+         && json_node_get_int (node) <= ELECTOR_REPLY_TERM_MAX;
+}
+
+/* Appends a run to the log, and updates its length and last term. */
+static gboolean
+read_run (ElectorReply *self, JsonNode *node, GError **error)
+{
+  JsonArray *pair = JSON_NODE_HOLDS_ARRAY (node) ? json_node_get_array (node) : NULL;
+  ElectorTermRun run;
+
+  if (elector_wire_count (pair) != 2 || !is_count (json_array_get_element (pair, 0))
+      || !is_count (json_array_get_element (pair, 1)) || json_array_get_int_element (pair, 1) == 0)
+    return elector_wire_refuse ("log_terms", _ ("an array of pairs [term, count], with counts of at least 1"), error);
+  run.term = (guint32) json_array_get_int_element (pair, 0);
+  run.count = (guint32) json_array_get_int_element (pair, 1);
+  if (run.count > ELECTOR_REPLY_TERM_MAX - self->log_length)
+    {
+      g_set_error (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_LIMIT, _ ("a log may have at most %d entries"),
+                   ELECTOR_REPLY_TERM_MAX);
+      return FALSE;
+    }
+  if (self->runs->len > 0 && run.term == self->log_term)
+    g_array_index (self->runs, ElectorTermRun, self->runs->len - 1).count += run.count;
+  else
+    g_array_append_val (self->runs, run);
+  self->log_length += run.count;
+  self->log_term = run.term;
+  return TRUE;
+}
+
+static gboolean
+read_runs (ElectorReply *self, GError **error)
+{
+  JsonArray *array = NULL;
+
+  if (!elector_wire_get_array (self->root, "log_terms", &array, error)
+      || !check_length (array, "log_terms", ELECTOR_REPLY_RUNS_MAX, error))
+    return FALSE;
+  if (array != NULL)
+    self->runs = g_array_new (FALSE, FALSE, sizeof (ElectorTermRun));
+  for (guint i = 0; i < elector_wire_count (array); i++)
+    if (!read_run (self, json_array_get_element (array, i), error))
+      return FALSE;
+  return TRUE;
+}
+
+/* Reads log_length or log_term into *value, which log_terms may have set already. */
+static gboolean
+read_log_summary (ElectorReply *self, const char *name, guint32 *value, GError **error)
+{
+  guint32 implied = *value;
+
+  if (!elector_wire_get_count (self->root, name, ELECTOR_REPLY_TERM_MAX, value, error))
+    return FALSE;
+  if (self->runs == NULL || *value == implied)
+    return TRUE;
+  g_set_error (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_REPLY,
+               _ ("“%s” is %u, but according to “log_terms” it is %u"), name, *value, implied);
+  return FALSE;
+}
+
+static int
+compare_ids (gconstpointer a, gconstpointer b)
+{
+  guint32 one = ((const ElectorReplyNextIndex *) a)->id;
+  guint32 other = ((const ElectorReplyNextIndex *) b)->id;
+
+  return (one > other) - (one < other);
+}
+
+static gboolean
+read_next_indexes (ElectorReply *self, GError **error)
+{
+  JsonNode *node = elector_wire_get (self->root, "next_index");
+  gboolean is_valid = node == NULL || JSON_NODE_HOLDS_OBJECT (node);
+  g_autoptr (GList) names = node != NULL && is_valid ? json_object_get_members (json_node_get_object (node)) : NULL;
+
+  for (const GList *name = names; name != NULL && is_valid; name = name->next)
+    {
+      JsonNode *index = json_object_get_member (json_node_get_object (node), name->data);
+      guint64 id = 0;
+
+      is_valid = g_ascii_string_to_unsigned (name->data, 10, 0, ELECTOR_MAX_ID, &id, NULL) && is_count (index);
+      if (is_valid)
+        {
+          ElectorReplyNextIndex item = { (guint32) id, (guint32) json_node_get_int (index) };
+
+          g_array_append_val (self->next_indexes, item);
+        }
+    }
+  g_array_sort (self->next_indexes, compare_ids);
+  return is_valid || elector_wire_refuse ("next_index", _ ("an object with a log index for each id"), error);
+}
+
+static gboolean
 read_status (ElectorReply *self, GError **error)
 {
   JsonObject *root = self->root;
@@ -210,9 +312,9 @@ read_status (ElectorReply *self, GError **error)
          && elector_wire_get_count (root, "leader", ELECTOR_MAX_ID, &self->leader, error)
          && elector_wire_get_count (root, "vote", ELECTOR_MAX_ID, &self->vote, error)
          && elector_wire_get_count (root, "term", ELECTOR_REPLY_TERM_MAX, &self->term, error)
-         && elector_wire_get_count (root, "votes", G_MAXINT32, &self->votes, error)
-         && elector_wire_get_count (root, "log_length", ELECTOR_REPLY_TERM_MAX, &self->log_length, error)
-         && elector_wire_get_count (root, "log_term", ELECTOR_REPLY_TERM_MAX, &self->log_term, error)
+         && elector_wire_get_count (root, "votes", G_MAXINT32, &self->votes, error) && read_runs (self, error)
+         && read_log_summary (self, "log_length", &self->log_length, error)
+         && read_log_summary (self, "log_term", &self->log_term, error) && read_next_indexes (self, error)
          && elector_wire_get_count (root, "commit", ELECTOR_REPLY_TERM_MAX, &self->commit, error)
          && read_candidacy (self, error);
 }
@@ -226,6 +328,7 @@ elector_reply_parse (ElectorReply *self, const char *line, GError **error)
     .remarks = g_ptr_array_new (),
     .leader = ELECTOR_REPLY_NO_ID,
     .vote = ELECTOR_REPLY_NO_ID,
+    .next_indexes = g_array_new (FALSE, FALSE, sizeof (ElectorReplyNextIndex)),
     .sends = g_array_new (FALSE, FALSE, sizeof (ElectorReplySend)),
     .timers = g_array_new (FALSE, FALSE, sizeof (ElectorReplyTimer)),
   };
@@ -244,6 +347,8 @@ elector_reply_clear (ElectorReply *self)
   g_clear_pointer (&self->root, json_object_unref);
   g_clear_pointer (&self->lines, g_array_unref);
   g_clear_pointer (&self->remarks, g_ptr_array_unref);
+  g_clear_pointer (&self->runs, g_array_unref);
+  g_clear_pointer (&self->next_indexes, g_array_unref);
   g_clear_pointer (&self->sends, g_array_unref);
   g_clear_pointer (&self->timers, g_array_unref);
 }
@@ -252,8 +357,8 @@ char *
 elector_reply_format_essence (const ElectorReply *self)
 {
   static const char *const members[] = {
-    "state",      "disk",     "leader", "candidate", "term",   "vote",   "votes",
-    "log_length", "log_term", "commit", "send",      "timers", "accept",
+    "state",    "disk",   "leader", "candidate", "term",   "vote",      "votes",      "log_length",
+    "log_term", "commit", "send",   "timers",    "accept", "log_terms", "next_index",
   };
   GString *text = g_string_new (self->error.text != NULL ? "error" : "");
 

@@ -4,7 +4,7 @@
 
 #pragma once
 
-#include "base/types.h"
+#include "core/entries.h"
 
 #include <json-glib/json-glib.h>
 
@@ -13,9 +13,10 @@
 /* The monitor keeps a table with an entry for each term. */
 #define ELECTOR_REPLY_TERM_MAX 10000000
 
-/* For each reply. Together with the lines they stay below ELECTOR_MAX_EFFECTS. */
+/* For each reply. */
 #define ELECTOR_REPLY_SENDS_MAX 3000
 #define ELECTOR_REPLY_TIMERS_MAX 500
+#define ELECTOR_REPLY_RUNS_MAX 500
 
 /* The largest factor of a timer's duration. */
 #define ELECTOR_REPLY_TIMES_MAX 10000
@@ -37,6 +38,12 @@ typedef struct
   ElectorRange duration;
   guint32 times; /* multiplies the duration after it is drawn */
 } ElectorReplyTimer;
+
+typedef struct
+{
+  guint32 id;
+  guint32 index;
+} ElectorReplyNextIndex;
 
 typedef struct
 {
@@ -65,10 +72,12 @@ typedef struct
   guint32 votes;
   guint32 log_length;
   guint32 log_term;
+  GArray *runs; /* of ElectorTermRun, whose neighbors differ in term; NULL: only length and last term are known */
   guint32 commit;
-  gboolean accepts; /* The write of this step is accepted at once, without a log. */
-  GArray *sends;    /* of ElectorReplySend */
-  GArray *timers;   /* of ElectorReplyTimer */
+  GArray *next_indexes; /* of ElectorReplyNextIndex, by ascending id */
+  gboolean accepts;     /* The write of this step is accepted at once, without a log. */
+  GArray *sends;        /* of ElectorReplySend */
+  GArray *timers;       /* of ElectorReplyTimer */
 } ElectorReply;
 
 /* Errors: ELECTOR_SCRIPT_ERROR_REPLY. Clear self in either case. */

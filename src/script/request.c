@@ -2,6 +2,7 @@
 
 /* The request for one step; docs/pipe-protocol.md. */
 
+#include "core/given.h"
 #include "core/node-ids.h"
 #include "core/parameter.h"
 #include "script/json-text.h"
@@ -56,13 +57,33 @@ append_parameters (GString *request, const ElectorConfig *config)
     g_string_append_c (request, '}');
 }
 
+/* Returns a number for the members of a node's load event: what is given, as far as the program takes it. */
+guint32
+elector_script_encode_given (ElectorScript *self, const ElectorConfig *config, ElectorNodeId node)
+{
+  const ElectorGiven *given = config->given;
+  const ElectorGivenNode *own = &given->nodes[node - 1];
+  g_autoptr (GString) members = g_string_new (NULL);
+
+  if (given->has_logs && self->protocol.loads_log)
+    {
+      g_string_append_printf (members, ",\"term\":%u,\"log_terms\":[", given->term);
+      for (guint i = 0; i < own->n_runs; i++)
+        g_string_append_printf (members, "%s[%u,%u]", i > 0 ? "," : "", own->runs[i].term, own->runs[i].count);
+      g_string_append_c (members, ']');
+    }
+  if (given->has_zxids && self->protocol.loads_zxid)
+    g_string_append_printf (members, ",\"zxid\":%" G_GUINT64_FORMAT, own->zxid);
+  return elector_text_table_add (self->texts, members->str);
+}
+
 static void
 append_event (GString *request, ElectorScript *self, const ElectorConfig *config, const ElectorScriptKey *key)
 {
   static const char *const kinds[] = {
     [ELECTOR_INPUT_BOOT] = "start",        [ELECTOR_INPUT_RECOVER] = "recover",   [ELECTOR_INPUT_MESSAGE] = "message",
     [ELECTOR_INPUT_TIMER] = "timer",       [ELECTOR_INPUT_CAMPAIGN] = "election", [ELECTOR_INPUT_WRITE] = "write",
-    [ELECTOR_INPUT_TRANSFER] = "transfer", [ELECTOR_INPUT_SHUTDOWN] = "shutdown",
+    [ELECTOR_INPUT_TRANSFER] = "transfer", [ELECTOR_INPUT_SHUTDOWN] = "shutdown", [ELECTOR_INPUT_LOAD] = "load",
   };
 
   g_string_append_printf (request, ",\"event\":{\"kind\":\"%s\"", kinds[key->kind]);
@@ -76,6 +97,8 @@ append_event (GString *request, ElectorScript *self, const ElectorConfig *config
     elector_wire_append_string (g_string_append (request, ",\"name\":"), self->timers[key->which]);
   else if (key->kind == ELECTOR_INPUT_TRANSFER)
     g_string_append_printf (request, ",\"to\":%u", elector_config_get_id (config, key->peer));
+  else if (key->kind == ELECTOR_INPUT_LOAD)
+    g_string_append (request, elector_text_table_get (self->texts, key->fields));
   g_string_append_c (request, '}');
 }
 

@@ -22,9 +22,11 @@ typedef struct
   guint32 term;
   guint32 log_length;
   guint32 log_term;
+  guint32 log_runs; /* a text; 0 if the log is empty, or only its length and last term were reported */
   guint32 vote;
   guint32 state; /* From here on, a crash zeroes all. */
   guint32 commit;
+  guint32 next_indexes; /* a text; 0 unless it leads */
   guint32 votes;
   ElectorNodeId leader;
   guint16 role;
@@ -41,7 +43,7 @@ typedef struct
 {
   ElectorScriptNode node;
   guint32 setup;  /* the number of the ids and parameters */
-  guint32 fields; /* of the message */
+  guint32 fields; /* of the message, or the given state of a load event */
   ElectorNodeId id;
   ElectorNodeId peer; /* the sender, or the target of a transfer */
   guint16 kind;       /* ElectorInputKind */
@@ -118,6 +120,7 @@ void elector_script_init_cache (ElectorScript *self);
 void elector_script_step (gpointer state, const ElectorInput *input, ElectorEffects *effects);
 
 /* request.c */
+guint32 elector_script_encode_given (ElectorScript *self, const ElectorConfig *config, ElectorNodeId node);
 char *elector_script_format_request (ElectorScript *self, const ElectorConfig *config, const ElectorScriptKey *key);
 
 /* transition.c */

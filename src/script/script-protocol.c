@@ -377,6 +377,13 @@ expect_guarantees (ElectorScript *self)
     promises[ELECTOR_PROPERTY_TERM_LEADER] = has_votes ? always : none;
   if (has_votes)
     promises[ELECTOR_PROPERTY_TERM_VOTE] = always;
+  if (shows (self, ELECTOR_FIELD_LOG_LENGTH))
+    {
+      promises[ELECTOR_PROPERTY_COMMIT_MAJORITY] = has_votes ? always : none;
+      promises[ELECTOR_PROPERTY_LOG_MATCHING] = has_votes ? always : none;
+      if (shows (self, ELECTOR_FIELD_TERM))
+        promises[ELECTOR_PROPERTY_LEADER_COMPLETENESS] = has_votes ? always : none;
+    }
 }
 
 static void
@@ -402,6 +409,7 @@ elector_script_show_fields (ElectorScript *self)
   if (!shows (self, ELECTOR_FIELD_TERM))
     fields &= ~(1U << ELECTOR_FIELD_VOTE); /* A vote belongs to a term. */
   self->protocol.fields = fields | 1U << ELECTOR_FIELD_ROLE | 1U << ELECTOR_FIELD_LEADER;
+  self->protocol.loads_log = self->description.loads_log && shows (self, ELECTOR_FIELD_LOG_LENGTH);
   if (shows (self, ELECTOR_FIELD_VALUES) && (fields >> ELECTOR_FIELD_VOTE & 1) == 0)
     self->protocol.values[0] = votes_value;
   for (guint type = 0; type < self->protocol.messages.length; type++)
@@ -448,6 +456,7 @@ elector_script_build_protocol (ElectorScript *self, const char *id, const char *
     .can_transfer = elector_script_handles (self, ELECTOR_INPUT_TRANSFER),
     .has_log = elector_script_handles (self, ELECTOR_INPUT_WRITE),
     .handles_shutdown = elector_script_handles (self, ELECTOR_INPUT_SHUTDOWN),
+    .loads_zxid = self->description.loads_zxid,
     .parameters = (const ElectorParameter *) (gpointer) self->description.parameters->data,
     .n_parameters = self->description.parameters->len,
     .get_persistent_fields = get_persistent_fields,

@@ -12,7 +12,7 @@
 #define CACHE_SIZE_MAX ((gsize) 128 << 20)
 #define TEXTS_SIZE_MAX ((gsize) 256 << 20)
 
-G_STATIC_ASSERT (sizeof (ElectorScriptKey) == 13 * sizeof (guint32));
+G_STATIC_ASSERT (sizeof (ElectorScriptKey) == 15 * sizeof (guint32));
 
 static guint
 hash_key (gconstpointer key)
@@ -80,6 +80,8 @@ make_key (ElectorScript *self, const ElectorScriptNode *node, const ElectorInput
     key.which = (guint16) input->timer;
   else if (input->kind == ELECTOR_INPUT_TRANSFER)
     key.peer = input->target;
+  else if (input->kind == ELECTOR_INPUT_LOAD)
+    key.fields = elector_script_encode_given (self, input->config, input->node);
   return key;
 }
 
@@ -92,7 +94,7 @@ note_fields (ElectorScript *self, JsonObject *root)
     self->seen_fields |= 1U << ELECTOR_FIELD_VOTE;
   if (elector_wire_get (root, "votes") != NULL)
     self->seen_fields |= 1U << ELECTOR_FIELD_VALUES;
-  if (elector_wire_get (root, "log_length") != NULL)
+  if (elector_wire_get (root, "log_length") != NULL || elector_wire_get (root, "log_terms") != NULL)
     self->seen_fields |= 1U << ELECTOR_FIELD_LOG_LENGTH | 1U << ELECTOR_FIELD_LOG_TERM | 1U << ELECTOR_FIELD_COMMIT;
 }
 

@@ -4,6 +4,7 @@
 
 #include "core/node-ids.h"
 #include "script/json-text.h"
+#include "script/log-report.h"
 #include "script/script-private.h"
 
 #include <glib/gi18n-lib.h>
@@ -115,18 +116,24 @@ add_vote (Builder *self, gboolean is_new_term)
 }
 
 static void
-add_log (Builder *self)
+add_log (Builder *self, gboolean is_new_term)
 {
-  const ElectorReply *reply = self->reply;
-  guint32 commit = self->next.role == ELECTOR_ROLE_LEADER ? MIN (reply->commit, reply->log_length) : 0;
+  if (is_new_term)
+    self->next.next_indexes = 0; /* Each term's leader reports them anew. */
+  elector_script_report_log (self->script, self->reply, &self->next, &self->effects);
+  elector_script_report_commit (self->reply, &self->next, &self->effects);
+  elector_script_report_next_indexes (self->script, self->config, self->reply, &self->next, &self->effects);
+}
 
-  if (reply->log_length != self->next.log_length || reply->log_term != self->next.log_term)
-    elector_effects_log (&self->effects, reply->log_length, reply->log_term);
-  if (commit > self->next.commit)
-    elector_effects_commit (&self->effects, commit);
-  self->next.log_length = reply->log_length;
-  self->next.log_term = reply->log_term;
-  self->next.commit = commit;
+/* Returns whether the term has changed. */
+static gboolean
+add_term (Builder *self)
+{
+  if (!shows (self, ELECTOR_FIELD_TERM) || self->reply->term == self->next.term)
+    return FALSE;
+  elector_effects_term (&self->effects, self->reply->term);
+  self->next.term = self->reply->term;
+  return TRUE;
 }
 
 /* Adds what has changed in the fields that are drawn. */
@@ -134,18 +141,13 @@ static void
 add_status (Builder *self)
 {
   const ElectorReply *reply = self->reply;
-  gboolean is_new_term = shows (self, ELECTOR_FIELD_TERM) && reply->term != self->next.term;
+  gboolean is_new_term = add_term (self);
 
-  if (is_new_term)
-    {
-      elector_effects_term (&self->effects, reply->term);
-      self->next.term = reply->term;
-    }
   add_role (self, is_new_term);
   if (shows (self, ELECTOR_FIELD_VOTE))
     add_vote (self, is_new_term);
   if (shows (self, ELECTOR_FIELD_LOG_LENGTH))
-    add_log (self);
+    add_log (self, is_new_term);
   else if (self->key->kind == ELECTOR_INPUT_WRITE)
     elector_effects_commit (&self->effects, 0); /* Without a log there is nothing to wait for. */
   if (self->script->protocol.values[0].id != NULL && reply->votes != self->next.votes)
@@ -226,8 +228,28 @@ add_effects (Builder *self, GError **error)
     if (!add_timer (self, &g_array_index (reply->timers, ElectorReplyTimer, i), error))
       return FALSE;
   mark_routine_steps (self);
-  self->next.state = add_json (self, reply->state);
-  self->next.disk = add_json (self, reply->disk);
+  return TRUE;
+}
+
+/* A node that loads its given state has not booted: it runs no lines, sends nothing and has no role yet. */
+static void
+add_loaded_state (Builder *self)
+{
+  self->n_lines = self->reply->lines->len;
+  add_term (self);
+  if (shows (self, ELECTOR_FIELD_LOG_LENGTH))
+    elector_script_report_log (self->script, self->reply, &self->next, &self->effects);
+}
+
+static gboolean
+add_reply (Builder *self, GError **error)
+{
+  if (self->key->kind == ELECTOR_INPUT_LOAD)
+    add_loaded_state (self);
+  else if (!add_effects (self, error))
+    return FALSE;
+  self->next.state = add_json (self, self->reply->state);
+  self->next.disk = add_json (self, self->reply->disk);
   return TRUE;
 }
 
@@ -250,6 +272,13 @@ find_error (Builder *self)
       problem.text = text = g_strdup_printf (_ ("%s is sent to %u, but no node has that id."), send->name, send->to);
       problem.line = send->line;
     }
+  for (guint i = 0; i < reply->next_indexes->len && problem.text == NULL; i++)
+    {
+      guint32 id = g_array_index (reply->next_indexes, ElectorReplyNextIndex, i).id;
+
+      if (find_node (self, id) == ELECTOR_NO_NODE)
+        problem.text = text = g_strdup_printf (_ ("nextIndex is set for %u, but no node has that id."), id);
+    }
   if (problem.text == NULL)
     return (ElectorRecord) { 0 };
   return (ElectorRecord) {
@@ -258,6 +287,17 @@ find_error (Builder *self)
     .b = problem.line,
     .c = add_text (self, problem.values != NULL && *problem.values != '\0' ? problem.values : NULL),
   };
+}
+
+/* Adds the remaining lines and the remarks. Fails if the step has too many effects in all. */
+static gboolean
+finish (Builder *self, GError **error)
+{
+  add_lines (self, 0);
+  add_remarks (self);
+  if (self->effects.failure != NULL)
+    g_set_error_literal (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_LIMIT, self->effects.failure);
+  return self->effects.failure == NULL;
 }
 
 ElectorTransition *
@@ -269,10 +309,8 @@ elector_transition_new (ElectorScript *script, const ElectorConfig *config, cons
   ElectorTransition *self = NULL;
 
   elector_effects_init (&builder.effects, config->n_nodes);
-  if (problem.kind == ELECTOR_RECORD_ERROR || add_effects (&builder, error))
+  if ((problem.kind == ELECTOR_RECORD_ERROR || add_reply (&builder, error)) && finish (&builder, error))
     {
-      add_lines (&builder, 0);
-      add_remarks (&builder);
       self = g_malloc0 (sizeof *self + builder.effects.length * sizeof (ElectorRecord));
       self->key = *key;
       self->next = builder.next;

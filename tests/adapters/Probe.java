@@ -11,7 +11,7 @@ public class Probe extends Node {
     static class Disk {
         int term;
         int votedFor = NONE;
-        List<Integer> log = new ArrayList<>();
+        List<Ballot> log = new ArrayList<>();
     }
 
     class Peer {
@@ -47,6 +47,7 @@ public class Probe extends Node {
     private double[][] numbers;
     private String text;
     private Object anything;
+    private Map<Integer, Integer> nextIndex;
 
     public static void main(String[] arguments) {
         run(Probe.class);
@@ -56,7 +57,7 @@ public class Probe extends Node {
         boots++;
         disk.term++;
         disk.votedFor = next;
-        disk.log.add(disk.term);
+        disk.log.add(new Ballot(disk.term, List.of()));
         votes.addAll(Set.of(id, previous));
         preCandidate = true;
         role = Role.LEADER;
@@ -87,7 +88,14 @@ public class Probe extends Node {
     void onPing(int sender) { }
 
     boolean clientWrite() {
+        leader = id;
+        nextIndex = Map.of(1, 2, 7, 1, 99, 1);
         return true;
+    }
+
+    void loadLog(int term, List<Integer> terms) {
+        disk.term = term;
+        terms.forEach(entryTerm -> disk.log.add(new Ballot(entryTerm, List.of())));
     }
 
     void transferLeadership(int mistake) {

@@ -22,7 +22,7 @@ type Probe struct {
 	counters
 	disk struct {
 		term, votedFor int
-		log            []int
+		log            []ballot
 	}
 	votes    map[int]bool
 	role     role
@@ -34,6 +34,8 @@ type Probe struct {
 	large    uint64
 	small    int64
 	anything []any
+
+	nextIndex map[int]int
 }
 
 var (
@@ -51,7 +53,7 @@ func (p *Probe) Start() {
 	p.boots++
 	p.disk.term++
 	p.disk.votedFor = p.Next
-	p.disk.log = append(p.disk.log, p.disk.term)
+	p.disk.log = append(p.disk.log, ballot{Term: p.disk.term})
 	p.votes[p.ID], p.votes[p.Previous] = true, true
 	p.PreCandidate = true
 	p.role += "é😀\"\\\t"
@@ -79,7 +81,18 @@ func (p *Probe) OnRequestVote(sender int, fields ballot) {
 
 func (p *Probe) OnPing(sender int) {}
 
-func (p *Probe) ClientWrite() bool { return true }
+func (p *Probe) ClientWrite() bool {
+	p.Leader = p.ID
+	p.nextIndex = map[int]int{1: 2, 7: 1, 99: 1}
+	return true
+}
+
+func (p *Probe) LoadLog(term int, terms []int) {
+	p.disk.term = term
+	for _, entryTerm := range terms {
+		p.disk.log = append(p.disk.log, ballot{Term: entryTerm})
+	}
+}
 
 func (p *Probe) TransferLeadership(mistake int) {
 	switch mistake {

@@ -111,6 +111,18 @@ class Adapter:
         reply = self.probe.step('recover')
         self.assertEqual((reply['state']['boots'], reply['term'], reply['log_length'], reply['log_term']), (1, 2, 2, 2))
 
+    def test_logs(self):
+        self.assertEqual((self.description['loads'], self.first['log_terms']), (['log'], [[1, 1]]))
+        self.assertNotIn('next_index', self.first)
+        self.assertEqual(self.probe.step('write')['next_index'], {'1': 2, '7': 1})
+        for runs in [], [[1, 2], [4, 3]], [[term, 1] for term in range(500)]:
+            self.probe.hello()
+            reply = self.probe.step('load', term=600, log_terms=runs)
+            self.assertEqual((reply['state'], reply['term'], reply['log_terms']), (None, 600, runs))
+            reply = self.probe.step()
+            self.assertEqual(reply.get('log_terms'), runs + [[601, 1]] if len(runs) < 500 else None)
+            self.assertEqual((reply['log_length'], reply['log_term']), (sum(count for _, count in runs) + 1, 601))
+
     def test_parameters(self):
         reply = self.probe.step(parameters={'timeout': [1, 2.5], 'retries': 5})
         self.assertEqual((reply['timers'][0]['seconds'], self.output(reply)[0][:6]), ([1, 2.5], '[1, 5,'))

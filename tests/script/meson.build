@@ -1,11 +1,11 @@
 subdir('host')
 
-foreach name, file : {'script': 'test-script.py', 'script-captions': 'test-captions.py'}
+foreach name, file : {'script': 'test-script.py', 'script-captions': 'test-captions.py', 'script-logs': 'test-logs.py'}
   test(name, python,
     args: [files(file), elector_cli],
     env: cli_env,
     protocol: 'tap',
-    suite: name == 'script' ? 'script' : ['script', 'unsanitized'],
+    suite: name == 'script-captions' ? ['script', 'unsanitized'] : 'script',
     timeout: test_timeout,
   )
 endforeach

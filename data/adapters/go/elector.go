@@ -151,6 +151,8 @@ type electorRequest struct {
 		Kind, Name string
 		From, To   int
 		Fields     electorObject
+		Term       int
+		LogTerms   [][2]int `json:"log_terms"`
 	}
 }
 
@@ -279,7 +281,7 @@ type electorProgram struct {
 
 var electorEventMethods = map[string]string{
 	"start": "Start", "recover": "Recover", "election": "StartElection",
-	"write": "ClientWrite", "transfer": "TransferLeadership", "shutdown": "Shutdown",
+	"write": "ClientWrite", "transfer": "TransferLeadership", "shutdown": "Shutdown", "load": "LoadLog",
 }
 
 var electorWordBoundary = regexp.MustCompile(`([\p{Ll}\d])(\p{Lu})`)
@@ -395,6 +397,9 @@ func (p *electorProgram) describe() electorObject {
 	description := electorObject{"type": "hello", "version": 1, "name": p.pointer.Elem().Name(), "based_on": p.basedOn,
 		"messages": messages, "routine_messages": routine, "events": events, "shows": shows, "persists": persists,
 		"parameters": parameters}
+	if p.handles("load") {
+		description["loads"] = []string{"log"}
+	}
 	if len(p.timers) <= 60 {
 		description["timers"] = p.timers
 	}
@@ -441,6 +446,14 @@ func (p *electorProgram) dispatch(instance reflect.Value, request *electorReques
 		name = event.Name
 	case event.Kind == "transfer":
 		arguments = append(arguments, reflect.ValueOf(event.To))
+	case event.Kind == "load":
+		terms := []int{}
+		for _, run := range event.LogTerms {
+			for i := 0; i < run[1]; i++ {
+				terms = append(terms, run[0])
+			}
+		}
+		arguments = append(arguments, reflect.ValueOf(event.Term), reflect.ValueOf(terms))
 	case event.Kind == "recover" && !p.handles("recover"):
 		name = "Start"
 	}
@@ -479,7 +492,51 @@ func (p *electorProgram) step(request *electorRequest) electorObject {
 		reply["candidate"] = "pre"
 	}
 	n.electorAddShownValues(reply, state)
+	if request.Event.Kind == "load" {
+		reply["state"] = nil // The node has not booted, so it keeps only its disk.
+	}
 	return reply
+}
+
+func electorCount(value any) (count int64, isCount bool) {
+	count, isInteger := value.(int64)
+	return count, isInteger && 0 <= count && count <= 10_000_000
+}
+
+// electorAddLog describes a log whose entries are terms, or structs with a field named term.
+func electorAddLog(reply electorObject, log []any) {
+	runs, lastTerm, hasTerm, allHaveTerms := [][2]int64{}, int64(0), true, true
+	for _, entry := range log {
+		if fields, isStruct := entry.(electorObject); isStruct {
+			entry = fields["term"]
+		}
+		lastTerm, hasTerm = electorCount(entry)
+		allHaveTerms = allHaveTerms && hasTerm
+		if len(runs) == 0 || runs[len(runs)-1][0] != lastTerm {
+			runs = append(runs, [2]int64{lastTerm, 0})
+		}
+		runs[len(runs)-1][1]++
+	}
+	if hasTerm {
+		reply["log_length"], reply["log_term"] = len(log), lastTerm
+	}
+	if allHaveTerms && len(runs) <= 500 {
+		reply["log_terms"] = runs
+	}
+}
+
+// electorNextIndexes takes the pairs of an encoded map from ids to indexes.
+func (n *Node) electorNextIndexes(pairs []any) electorObject {
+	indexes := electorObject{}
+	for _, item := range pairs {
+		if pair, _ := item.([]any); len(pair) == 2 {
+			peer, isInteger := pair[0].(int64)
+			if index, isCount := electorCount(pair[1]); isInteger && isCount && n.electorHasID(int(peer)) {
+				indexes[strconv.FormatInt(peer, 10)] = index
+			}
+		}
+	}
+	return indexes
 }
 
 func (n *Node) electorAddShownValues(reply, state electorObject) {
@@ -490,13 +547,10 @@ func (n *Node) electorAddShownValues(reply, state electorObject) {
 		}
 		return disk[name]
 	}
-	addCount := func(name string, value any) bool {
-		count, isInteger := value.(int64)
-		isCount := isInteger && 0 <= count && count <= 10_000_000
-		if isCount {
+	addCount := func(name string, value any) {
+		if count, isCount := electorCount(value); isCount {
 			reply[name] = count
 		}
-		return isCount
 	}
 
 	addCount("term", find("term"))
@@ -504,8 +558,11 @@ func (n *Node) electorAddShownValues(reply, state electorObject) {
 	if vote, isInteger := find("votedFor").(int64); isInteger && n.electorHasID(int(vote)) {
 		reply["vote"] = vote
 	}
-	if log, isList := find("log").([]any); isList && (len(log) == 0 || addCount("log_term", log[len(log)-1])) {
-		reply["log_length"] = len(log)
+	if log, isList := find("log").([]any); isList {
+		electorAddLog(reply, log)
+	}
+	if pairs, isList := state["nextIndex"].([]any); isList && n.Leader == n.ID {
+		reply["next_index"] = n.electorNextIndexes(pairs)
 	}
 	if votes, isList := state["votes"].([]any); isList {
 		reply["votes"] = len(votes)

@@ -24,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -198,7 +199,8 @@ public abstract class Node {
         private static final int TIMERS_MAX = 60;
         private static final Map<String, String> EVENT_METHODS = Map.of(
                 "start", "start", "recover", "recover", "election", "startElection",
-                "write", "clientWrite", "transfer", "transferLeadership", "shutdown", "shutdown");
+                "write", "clientWrite", "transfer", "transferLeadership", "shutdown", "shutdown", "load", "loadLog");
+        private static final Map<String, Integer> EVENT_ARGUMENTS = Map.of("transfer", 1, "load", 2);
 
         final Constructor<? extends Node> constructor;
         final Map<String, Field> fields;
@@ -244,7 +246,7 @@ public abstract class Node {
                 handlers.putIfAbsent(messageKey(name.substring(2)), method);
             }
             EVENT_METHODS.forEach((event, wanted) -> {
-                if (name.equals(wanted) && types.length == (event.equals("transfer") ? 1 : 0)) {
+                if (name.equals(wanted) && types.length == EVENT_ARGUMENTS.getOrDefault(event, 0)) {
                     events.putIfAbsent(event, method);
                 }
             });
@@ -343,7 +345,8 @@ public abstract class Node {
                     "messages", handlers.values().stream().map(Program::messageName).toList(),
                     "routine_messages", routine,
                     "timers", timers.size() <= TIMERS_MAX ? timers.keySet() : null,
-                    "events", events.keySet().stream().filter(name -> !name.matches("start|recover")).toList(),
+                    "events", events.keySet().stream().filter(name -> !name.matches("start|recover|load")).toList(),
+                    "loads", events.containsKey("load") ? List.of("log") : List.of(),
                     "shows", shows, "persists", persists, "parameters", described);
         }
 
@@ -394,6 +397,7 @@ public abstract class Node {
     /** The surroundings and the effects of one step. */
     private static final class Step {
         private static final int COUNT_MAX = 10_000_000;
+        private static final int RUNS_MAX = 500;
 
         final Program program;
         final int id;
@@ -457,6 +461,9 @@ public abstract class Node {
                 reply.put("accept", true);
             }
             addShownValues(reply, state, disk instanceof Map ? asObject(disk) : Map.of());
+            if (asObject(request.get("event")).get("kind").equals("load")) {
+                reply.put("state", null);  // The node has not booted, so it keeps only its disk.
+            }
             return reply;
         }
 
@@ -474,6 +481,12 @@ public abstract class Node {
                 }
             } else if (kind.equals("timer")) {
                 program.timers.get((String) event.get("name")).invoke(node);
+            } else if (kind.equals("load")) {
+                List<Integer> terms = new ArrayList<>();
+                for (int[] run : (int[][]) Codec.decode(event.get("log_terms"), int[][].class)) {
+                    terms.addAll(Collections.nCopies(run[1], run[0]));
+                }
+                program.events.get(kind).invoke(node, ((Number) event.get("term")).intValue(), terms);
             } else if (kind.equals("transfer")) {
                 program.events.get(kind).invoke(node, ((Number) event.get("to")).intValue());
             } else {
@@ -488,6 +501,31 @@ public abstract class Node {
             return value instanceof Long number && 0 <= number && number <= COUNT_MAX;
         }
 
+        /** An entry is a term, or an object with a field named term. Returns -1 for anything else. */
+        private static long termOf(Object entry) {
+            Object term = entry instanceof Map<?, ?> fields ? fields.get("term") : entry;
+            return isCount(term) ? (Long) term : -1;
+        }
+
+        private static void addLog(Map<String, Object> reply, List<Long> terms) {
+            long lastTerm = terms.isEmpty() ? 0 : terms.get(terms.size() - 1);
+            if (lastTerm < 0) {
+                return;
+            }
+            reply.put("log_length", terms.size());
+            reply.put("log_term", lastTerm);
+            List<Object> runs = new ArrayList<>();
+            for (int start = 0, end = 1; end <= terms.size(); end++) {
+                if (end == terms.size() || !terms.get(end).equals(terms.get(start))) {
+                    runs.add(List.of(terms.get(start), end - start));
+                    start = end;
+                }
+            }
+            if (!terms.contains(-1L) && runs.size() <= RUNS_MAX) {
+                reply.put("log_terms", runs);
+            }
+        }
+
         private void addShownValues(Map<String, Object> reply, Map<String, Object> state, Map<String, Object> disk) {
             Object term = state.getOrDefault("term", disk.get("term"));
             if (isCount(term)) {
@@ -497,10 +535,18 @@ public abstract class Node {
                     && ring.contains(vote.intValue())) {
                 reply.put("vote", vote);
             }
-            if (Codec.untag(state.getOrDefault("log", disk.get("log"))) instanceof List<?> log
-                    && (log.isEmpty() || isCount(log.get(log.size() - 1)))) {
-                reply.put("log_length", log.size());
-                reply.put("log_term", log.isEmpty() ? 0 : log.get(log.size() - 1));
+            if (Codec.untag(state.getOrDefault("log", disk.get("log"))) instanceof List<?> log) {
+                addLog(reply, log.stream().map(Step::termOf).toList());
+            }
+            if (node.leader == id && Codec.untag(state.get("nextIndex")) instanceof List<?> pairs) {
+                Map<String, Object> indexes = new TreeMap<>();
+                for (Object item : pairs) {
+                    if (item instanceof List<?> pair && pair.size() == 2 && pair.get(0) instanceof Long peer
+                            && ring.contains(peer.intValue()) && isCount(pair.get(1))) {
+                        indexes.put(peer.toString(), pair.get(1));
+                    }
+                }
+                reply.put("next_index", indexes);
             }
             if (isCount(state.get("commitIndex"))) {
                 reply.put("commit", state.get("commitIndex"));

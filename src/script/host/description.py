@@ -6,7 +6,6 @@ from __future__ import annotations
 from instrument import find_reported_lines
 from node_class import EVENT_METHODS
 from problems import Problem, show
-from source_index import ast, last_name
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
@@ -34,25 +33,10 @@ def _find_routine_messages(evaluation: Evaluation) -> list[str]:
     return list(dict.fromkeys(messages))
 
 
-def _find_attributes(evaluation: Evaluation) -> tuple[set[str], set[str]]:
-    """Returns the attributes that the source gives to self, and those that it gives to the disk."""
-    node_class = evaluation.node_class
-    own = {*node_class.members, *node_class.members.get('__dataclass_fields__', ())} - node_class.methods.keys()
-    on_disk = set()
-    for node in evaluation.index.nodes('Attribute'):
-        if type(node.ctx) is ast.Store:
-            if last_name(node.value) == 'disk':
-                on_disk.add(node.attr)
-            elif last_name(node.value) == 'self':
-                own.add(node.attr)
-    return own, on_disk
-
-
 def describe(program: Program) -> dict[str, Any]:
     evaluation = program.evaluate()
     node_class = evaluation.node_class
-    own, on_disk = _find_attributes(evaluation)
-    on_disk.discard('votes')
+    own, on_disk = node_class.own_attributes, node_class.disk_attributes - {'votes'}
     description = {
         'type': 'hello',
         'version': VERSION,
@@ -63,6 +47,7 @@ def describe(program: Program) -> dict[str, Any]:
                    if EVENT_METHODS[event][0] in node_class.methods],
         'shows': [name for name, attribute in _SHOWN.items() if attribute in own or attribute in on_disk],
         'persists': [name for name, attribute in _SHOWN.items() if attribute in on_disk],
+        'loads': [name for name in ('log', 'zxid') if name in own or name in on_disk],
         'parameters': [{
             'name': parameter.name,
             'value': parameter.default if parameter.is_range else [parameter.default] * 2,

@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from plain_data import FunctionType
 from problems import MODULE_NAME, Problem, closest, join_names, show
-from source_index import SourceIndex, last_name
+from source_index import SourceIndex, ast, last_name
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
@@ -134,6 +134,7 @@ class NodeClass:
         self._check(index)
         self.handlers = self._find_handlers(index)
         self.timers = self._find_timers(index)
+        self.own_attributes, self.disk_attributes = self._find_attributes(index)
         self._handlers_by_spelling: dict[str, Handler] = {}
 
     def _check(self, index: SourceIndex) -> None:
@@ -164,6 +165,18 @@ class NodeClass:
                 raise Problem(f'Elector calls `{name}` with other arguments. '
                               f'Write `def {name}({", ".join(("self", *arguments))})`.{hint}',
                               index.line_of_definition(name) or index.line_of_definition('Node'))
+
+    def _find_attributes(self, index: SourceIndex) -> tuple[set[str], set[str]]:
+        """Returns the attributes that the source gives to self, and those that it gives to the disk."""
+        own = {*self.members, *self.members.get('__dataclass_fields__', ())} - self.methods.keys()
+        on_disk = set()
+        for node in index.nodes('Attribute'):
+            if type(node.ctx) is ast.Store:
+                if last_name(node.value) == 'disk':
+                    on_disk.add(node.attr)
+                elif last_name(node.value) == 'self':
+                    own.add(node.attr)
+        return own, on_disk
 
     def _find_handlers(self, index: SourceIndex) -> dict[str, Handler]:
         # A message is shown in capitals, unless the source sends it under a name like "RequestVote".

@@ -18,10 +18,15 @@ _remaining = 0
 
 def begin(nodes: int) -> None:
     """Starts a step. The budget allows nested loops over all nodes."""
-    global _budget, _remaining, _output_size
+    global _budget, _remaining
     _budget = _remaining = 100_000 + 1000 * nodes
-    _output_size = 0
     _lines.clear()
+    clear_output()
+
+
+def clear_output() -> None:
+    global _output_size
+    _output_size = 0
     _output.clear()
 
 

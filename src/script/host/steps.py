@@ -3,11 +3,13 @@
 
 from __future__ import annotations
 
+import given_state
 import hidden_state
 import node_api
 import recorder
 from explanation import explain
 from instrument import LINE_HOOK
+from log_entries import describe_log, is_count
 from node_class import EVENT_METHODS
 from plain_data import Decoder, Encoder, NotPlain
 from problems import Problem, show
@@ -18,12 +20,7 @@ if TYPE_CHECKING:
 
     from program import Evaluation, Program
 
-_COUNT_MAX = 10_000_000  # ELECTOR_REPLY_TERM_MAX
 _SHOWN_ATTRIBUTES = ('term', 'voted_for', 'log', 'commit_index', 'votes')
-
-
-def _is_count(value: object) -> bool:
-    return type(value) is int and 0 <= value <= _COUNT_MAX
 
 
 def _dispatch(node: Any, event: dict[str, Any], evaluation: Evaluation) -> object:
@@ -51,6 +48,32 @@ def _dispatch(node: Any, event: dict[str, Any], evaluation: Evaluation) -> objec
     return getattr(node, name)(*arguments, **fields)
 
 
+def _initialize(node: Any, evaluation: Evaluation) -> None:
+    vars(node).update(evaluation.node_class.initial_values)
+    node.__init__()
+
+
+def _load(node: Any, event: dict[str, Any], evaluation: Evaluation) -> None:
+    """Prepares the disk. The attributes of self serve only for the reply; the first event initializes them again."""
+    _initialize(node, evaluation)
+    given_state.assign(node, node.disk, evaluation.node_class.disk_attributes, event, evaluation)
+    given_state.assign(node, node, evaluation.node_class.own_attributes, event, evaluation)
+    recorder.clear_output()
+
+
+def _dispatch_after_load(node: Any, load: dict[str, Any], event: dict[str, Any], evaluation: Evaluation) -> object:
+    given = given_state.measure(node)
+    _initialize(node, evaluation)
+    given_state.assign(node, node, evaluation.node_class.own_attributes, load, evaluation)
+    given = {**given_state.measure(node), **given}
+    if event['kind'] == 'start':
+        _dispatch(node, event, evaluation)
+    given_state.check_kept(node, given, evaluation, recorder.executed_lines())
+
+    # A textbook exercise has no start event, and its first message may truncate the log with good reason.
+    return None if event['kind'] == 'start' else _dispatch(node, event, evaluation)
+
+
 def _encode(owner: str, attributes: dict[str, Any], encoder: Encoder, evaluation: Evaluation) -> dict[str, Any]:
     try:
         return encoder.encode_fields(attributes)
@@ -65,19 +88,20 @@ def _add_shown_values(reply: dict[str, Any], node: object, step: node_api.Step) 
     reply['candidate'] = 'pre' if candidate == 'pre' else candidate is True
     disk = vars(step.disk)
     term, vote, log, commit, votes = [getattr(node, name, None) for name in _SHOWN_ATTRIBUTES]
-    if _is_count(term) or _is_count(term := disk.get('term')):
+    if is_count(term) or is_count(term := disk.get('term')):
         reply['term'] = term
     if step.is_id(vote) or step.is_id(vote := disk.get('voted_for')):
         reply['vote'] = vote
     if isinstance(log, (list, tuple)) or isinstance(log := disk.get('log'), (list, tuple)):
-        if not log or _is_count(log[-1]):
-            reply['log_length'] = len(log)
-            reply['log_term'] = log[-1] if log else 0
-    if _is_count(commit):
+        reply.update(describe_log(log))
+    if is_count(commit):
         reply['commit'] = commit
+    if reply['leader'] == step.id and isinstance(indexes := getattr(node, 'next_index', None), dict):
+        reply['next_index'] = {str(peer): index for peer, index in indexes.items()
+                               if step.is_id(peer) and is_count(index)}
     if isinstance(votes, (set, frozenset, list, tuple, dict)):
         reply['votes'] = len(votes)
-    elif _is_count(votes):
+    elif is_count(votes):
         reply['votes'] = votes
 
 
@@ -121,12 +145,18 @@ class Stepper:
         node = object.__new__(evaluation.cls)
         if request.get('disk'):
             vars(step.disk).update(Decoder(definitions).decode_fields(request['disk']))
-        if request.get('state') is None:
-            vars(node).update(evaluation.node_class.initial_values)
-            node.__init__()
+        state, event = request.get('state'), request['event']
+        result = None
+        if event['kind'] == 'load':
+            _load(node, event, evaluation)
+        elif state is None:
+            _initialize(node, evaluation)
+            result = _dispatch(node, event, evaluation)
+        elif given_state.PENDING in state:
+            result = _dispatch_after_load(node, state[given_state.PENDING], event, evaluation)
         else:
-            vars(node).update(Decoder(definitions, node).decode_fields(request['state']))
-        result = _dispatch(node, request['event'], evaluation)
+            vars(node).update(Decoder(definitions, node).decode_fields(state))
+            result = _dispatch(node, event, evaluation)
 
         leader = getattr(node, 'leader', None)
         if leader is not None and not step.is_id(leader):
@@ -141,7 +171,9 @@ class Stepper:
             'send': step.sends,
             'timers': step.timers,
         }
-        if result is True and request['event']['kind'] == 'write':
+        if event['kind'] == 'load':
+            reply.update(state={given_state.PENDING: event}, send=[], timers=[])
+        if result is True and event['kind'] == 'write':
             reply['accept'] = True
         _add_shown_values(reply, node, step)
         return reply

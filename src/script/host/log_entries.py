@@ -1,0 +1,55 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Reads the terms of a program's log, whose entries may have several forms."""
+
+from __future__ import annotations
+
+TYPE_CHECKING = False
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+    from typing import Any
+
+_COUNT_MAX = 10_000_000  # ELECTOR_REPLY_TERM_MAX
+_RUNS_MAX = 500  # ELECTOR_REPLY_RUNS_MAX
+
+
+def is_count(value: object) -> bool:
+    return type(value) is int and 0 <= value <= _COUNT_MAX
+
+
+def get_term(entry: Any) -> int | None:
+    """An entry is a term, or has one as its attribute `term`, under the key "term", or as its first item."""
+    if isinstance(entry, dict):
+        entry = entry.get('term')
+    elif hasattr(entry, 'term'):
+        entry = entry.term
+    elif isinstance(entry, (list, tuple)) and entry:
+        entry = entry[0]
+    return entry if is_count(entry) else None
+
+
+def _list_runs(log: Sequence[Any]) -> list[list[int]] | None:
+    """Returns [term, count] for each run of equal terms, or None if an entry has no term or there are too many."""
+    runs: list[list[int]] = []
+    run = [-1, 0]
+    for entry in log:
+        if type(entry) is not int or entry != run[0] or not runs:
+            term = get_term(entry)
+            if term is None:
+                return None
+            if term != run[0]:
+                run = [term, 0]
+                runs.append(run)
+        run[1] += 1
+    return runs if len(runs) <= _RUNS_MAX else None
+
+
+def describe_log(log: Sequence[Any]) -> dict[str, Any]:
+    """Returns the members of a reply that describe a log. There are none if its last entry has no term."""
+    last_term = get_term(log[-1]) if log else 0
+    if last_term is None:
+        return {}
+    members: dict[str, Any] = {'log_length': len(log), 'log_term': last_term}
+    runs = _list_runs(log)
+    if runs is not None:
+        members['log_terms'] = runs
+    return members
