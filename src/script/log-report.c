@@ -88,7 +88,9 @@ elector_script_report_commit (const ElectorReply *reply, ElectorScriptNode *node
 
   if (commit > node->commit)
     elector_effects_commit (effects, commit);
-  node->commit = commit;
+
+  /* A node that loses committed entries, and gets others in their place, does not commit anew. */
+  node->commit = CLAMP (node->commit, commit, reply->commit);
 }
 
 void

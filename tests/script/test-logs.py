@@ -79,6 +79,12 @@ class Replies(LogCase):
         records, _ = self.play({1: [log, {**log, 'commit': 2}], 2: [log, {**log, 'commit': 1}, {**log, 'commit': 9}]})
         self.assertEqual(select(records, 'commit', 'node', 'safe_entries'), [(1, 2), (2, 1), (2, 2)])
 
+    def test_only_a_rising_commit_index_commits(self):
+        logs = [[1, 2]], [], [[2, 2]]
+        records, _ = self.play({node: [{'log_terms': log, 'commit': 2} for log in logs] for node in (1, 2, 3)},
+                               shows=['log'])
+        self.assertEqual(select(records, 'commit', 'time_us', 'safe_entries'), [(0, 2)] * 3)
+
     def test_next_index(self):
         def lead(term, indexes):
             return {'term': term, 'leader': 7, 'log_terms': [[1, 2]], 'next_index': indexes}
