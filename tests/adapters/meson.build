@@ -7,6 +7,7 @@ if get_option('b_sanitize') == 'none'
         env: {'ELECTOR_CLI': elector_cli.full_path(), 'ELECTOR_DATADIR': meson.project_source_root() / 'data',
               'LANGUAGE': '', 'LC_ALL': 'C.UTF-8'},
         depends: elector_cli,
+        priority: 1,
         protocol: 'tap',
         suite: 'adapters',
         timeout: test_timeout,

@@ -44,6 +44,7 @@ run_target('verdict-simulations', command: [check_programs['stored-verdicts'], '
 test('brute-force', python,
   args: ['-B', files('brute-force.py'), elector_cli],
   env: test_env,
+  priority: 1,
   protocol: 'tap',
   suite: 'listing',
   timeout: test_timeout,

@@ -5,6 +5,7 @@ compat_env.set('PYTHONDONTWRITEBYTECODE', '1')
 test('compat-cli', python,
   args: [files('test-cli.py'), elector_cli],
   env: compat_env,
+  priority: 1,
   protocol: 'tap',
   suite: 'compat',
   timeout: test_timeout,

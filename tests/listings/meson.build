@@ -13,6 +13,7 @@ foreach name : ['runs', 'searches', 'texts']
   listing_programs += {name: program}
   test('listing-' + name, program,
     env: run_env,
+    priority: 1,
     protocol: 'tap',
     suite: 'listing',
     timeout: test_timeout,
