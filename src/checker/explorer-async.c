@@ -22,8 +22,10 @@
 #define ONE_TIMEOUT (1u << 8)
 #define CRASHES 0x0fu
 #define WRITES 0xf0u
+#define COMMITS_EARLY 0x8000u /* not a bound: the last step has violated commit-majority */
 
 G_STATIC_ASSERT (ELECTOR_EXPLORER_MAX_FAULTS < CRASHES);
+G_STATIC_ASSERT ((ELECTOR_EXPLORER_MAX_TIMEOUTS + 1) * ONE_TIMEOUT < COMMITS_EARLY);
 
 typedef struct
 {
@@ -54,6 +56,7 @@ typedef struct
 typedef struct
 {
   const ElectorSearch *search; /* borrowed */
+  const ElectorModel *model;   /* borrowed */
   ElectorMachines machines;
   ElectorNames names;
   gsize state_size;
@@ -105,6 +108,8 @@ judge (gpointer data, gconstpointer state, guint8 *ahead)
         g_atomic_int_set (&self->walk->finding->elected, TRUE);
     }
   elector_model_judge (&self->model, words, &verdict);
+  if (verdict.broken != ELECTOR_MODEL_FAILED && (((const State *) state)->used & COMMITS_EARLY) != 0)
+    verdict.broken |= ELECTOR_PROPERTY_BIT (COMMIT_MAJORITY);
   return verdict.broken;
 }
 
@@ -147,6 +152,16 @@ make_fingerprint (guint64 sum, guint used)
   return elector_numbering_mix (sum ^ elector_numbering_mix (used));
 }
 
+static G_GNUC_NO_INLINE gboolean
+commits_early (const Cluster *self, const State *state, guint node, guint index)
+{
+  guint16 words[ELECTOR_EXPLORER_MAX_NODES];
+
+  for (guint i = 0; i < self->machines.n_nodes; i++)
+    words[i] = self->machines.nodes[i].members[state->states[i]];
+  return elector_model_logs_commits_early (self->model, words, node, index);
+}
+
 static void
 add_successor (Worker *self, const State *from, guint node, guint wait, guint input, guint used,
                const ElectorMachineStep *step)
@@ -167,6 +182,8 @@ add_successor (Worker *self, const State *from, guint node, guint wait, guint in
   state = &successor->state;
   elector_store_copy (state, from, self->cluster->state_size);
   state->states[node] = step->next;
+  if (step->commit != 0 && commits_early (self->cluster, state, node, step->commit))
+    used |= COMMITS_EARLY;
   state->used = (guint16) used;
   for (guint w = 0; w < n_words; w++)
     state->sent[w] = (state->sent[w] | (sent[w] & ~self->missed[w])) & ~dead[w];
@@ -462,6 +479,7 @@ begin (Async *self)
 
   elector_names_init (&cluster->names, &cluster->machines, &self->model);
   cluster->search = self->walk->search;
+  cluster->model = &self->model;
   cluster->state_size = sizeof (State) + cluster->machines.n_words * sizeof (guint64);
   elector_walk_begin (self->walk, &kind, self, cluster->state_size);
   self->workers = g_new0 (Worker, self->walk->n_workers);
@@ -481,18 +499,33 @@ begin (Async *self)
   elector_walk_add_start (self->walk, make_fingerprint (sum, 0), start);
 }
 
-ElectorOutcome
-elector_async_begin (ElectorWalk *walk)
+static Async *
+build (ElectorWalk *walk, gboolean logs_travel, gboolean *is_built)
 {
   Async *self = g_new0 (Async, 1);
-  guint32 blind = 1u << ELECTOR_PROPERTY_TERM_VOTE | 1u << ELECTOR_PROPERTY_WRITES;
-  gboolean is_built;
 
   self->walk = walk;
   elector_model_init (&self->model, walk->search);
+  self->model.logs.travel = logs_travel;
   elector_model_view_init (&self->view, &self->model);
-  is_built = elector_machines_init (&self->cluster.machines, &self->view, walk->cancellable);
+  *is_built = elector_machines_init (&self->cluster.machines, &self->view, walk->cancellable);
+  return self;
+}
+
+ElectorOutcome
+elector_async_begin (ElectorWalk *walk)
+{
+  guint32 blind = 1u << ELECTOR_PROPERTY_TERM_VOTE | 1u << ELECTOR_PROPERTY_WRITES | ELECTOR_LOG_PROPERTIES;
+  gboolean is_built;
+  Async *self = build (walk, FALSE, &is_built);
+
+  if (self->model.logs.must_travel)
+    {
+      free_async (self);
+      self = build (walk, TRUE, &is_built);
+    }
   walk->finding->ran = self->model.ran;
+  walk->finding->committed = self->model.committed;
   /* If no property sees who leads, only the machines can tell whether anybody may. */
   walk->finding->elected = self->model.elected && (walk->search->properties & ~blind) == 0;
   if (is_built)

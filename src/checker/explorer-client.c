@@ -33,6 +33,8 @@ pack_client (const ElectorModel *model, gconstpointer what, guint detail, guint 
   packed->term = client->term;
   packed->n_writes = client->n_writes;
   packed->lost = client->lost;
+  packed->commits_early = client->commits_early;
+  memcpy (packed->terms, client->terms, sizeof packed->terms);
   for (guint i = 0; i < model->n_nodes; i++)
     packed->seen[names[i + 1] - 1] = client->seen[i];
   return ELECTOR_MODEL_PLACE_CLIENT;
@@ -74,6 +76,13 @@ take_over (ElectorModel *self, ElectorModelClient *client)
   for (guint i = self->first_position; i < past->written->len; i++)
     if (g_array_index (past->written, ElectorWritten, i).number != 0)
       client->written |= elector_model_get_position (self, i + 1);
+  for (guint i = 0; i < self->start_safety.logs.writes->len && self->logs.offset != 0; i++)
+    {
+      const ElectorLoggedWrite *write = &g_array_index (self->start_safety.logs.writes, ElectorLoggedWrite, i);
+
+      if (write->is_accepted && !write->is_lost && write->index > self->first_position)
+        client->terms[write->index - self->first_position - 1] = (guint8) write->term;
+    }
   for (guint i = 0; i < past->pending->len; i++)
     {
       const ElectorPendingWrite *write = &g_array_index (past->pending, ElectorPendingWrite, i);
@@ -91,7 +100,7 @@ elector_model_init_client (ElectorModel *self)
 {
   ElectorModelClient client = { 0 };
 
-  if (self->past != NULL && self->search->max_writes > 0)
+  if (self->past != NULL && elector_search_follows_writes (self->search))
     take_over (self, &client);
   elector_numbering_init (&self->clients, (sizeof (ElectorModelClient) + 7) / 8 * 8, self->n_names);
   change_client (self, &client);
@@ -105,14 +114,16 @@ get_length (const ElectorModelClient *self)
 
 /* Does the same as world-client.c. */
 static void
-accept (ElectorModelClient *self, const ElectorSearch *search, guint node, guint32 term, guint position)
+accept (ElectorModelClient *self, const ElectorModel *model, guint node, guint32 term, guint position)
 {
   guint64 bit;
 
-  if (search->fencing && term < self->term)
+  if (model->search->fencing && term < self->term)
     return;
   if (position == 0)
     position = ++self->seen[node];
+  else if (model->logs.offset != 0)
+    self->terms[position - 1] = (guint8) term;
   bit = G_GUINT64_CONSTANT (1) << (position - 1);
   self->lost |= (self->written & bit) != 0;
   self->written |= bit;
@@ -136,8 +147,10 @@ elector_model_tell_client (ElectorModelView *self, guint16 client, guint node, c
     {
       guint event = g_array_index (self->sent, guint16, step->sent + step->n_sent + i);
 
+      if (event >= ELECTOR_MODEL_EVENT_COMMITS)
+        break;
       if (event >= ELECTOR_MODEL_EVENT_ACCEPTS)
-        accept (&changed, search, node, contents->term, event - ELECTOR_MODEL_EVENT_ACCEPTS);
+        accept (&changed, model, node, contents->term, event - ELECTOR_MODEL_EVENT_ACCEPTS);
       else
         changed.seen[node] = event == ELECTOR_MODEL_EVENT_LEADS ? (guint8) get_length (&changed) : 0;
       if (search->fencing && event != ELECTOR_MODEL_EVENT_CEASES)
@@ -275,5 +288,14 @@ elector_model_note_deposed (ElectorModelView *self, guint16 *words)
   ElectorModelClient client = *elector_model_get_client (self->model, words);
 
   client.deposed = TRUE;
+  words[self->model->client_word] = change_client (self->model, &client);
+}
+
+void
+elector_model_note_early_commit (ElectorModelView *self, guint16 *words)
+{
+  ElectorModelClient client = *elector_model_get_client (self->model, words);
+
+  client.commits_early = TRUE;
   words[self->model->client_word] = change_client (self->model, &client);
 }

@@ -49,7 +49,7 @@ expand (gpointer data, const ElectorWalkPlace *place, gconstpointer state)
   worker->has_cut |= worker->view.cut;
   if (worker->view.cut)
     elector_walk_mark_way (self->walk, place->id);
-  for (guint i = 0; i < n; i++)
+  for (guint i = 0; i < n && !g_atomic_int_get (&self->model.too_many); i++)
     elector_walk_add (self->walk, place, worker->successors[i].fingerprint, 1, !is_step (&worker->successors[i]),
                       worker->successors[i].words);
   if (g_atomic_int_get (&self->model.too_many))
@@ -201,6 +201,8 @@ finish (gpointer data, ElectorOutcome outcome)
 {
   Exact *self = data;
 
+  if (outcome == ELECTOR_OUTCOME_HOLDS && self->model.too_many)
+    outcome = ELECTOR_OUTCOME_TOO_MANY;
   if (outcome == ELECTOR_OUTCOME_FOUND)
     outcome = note_broken (self);
   else if (outcome == ELECTOR_OUTCOME_HOLDS && self->walk->looks_ahead)
@@ -210,6 +212,7 @@ finish (gpointer data, ElectorOutcome outcome)
       outcome = ELECTOR_OUTCOME_NO_ROOM;
   self->walk->finding->ran = self->model.ran;
   self->walk->finding->elected = self->model.elected;
+  self->walk->finding->committed = self->model.committed;
   return outcome;
 }
 
@@ -249,5 +252,6 @@ elector_exact_begin (ElectorWalk *walk)
     }
   for (guint choice = 0;
        elector_model_boot (&self->workers[0].view, choice, &start) && g_atomic_int_get (&walk->stop) == 0; choice++)
-    elector_walk_add_start (walk, start.fingerprint, start.words);
+    if (!self->model.too_many)
+      elector_walk_add_start (walk, start.fingerprint, start.words);
 }

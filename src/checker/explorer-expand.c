@@ -2,7 +2,7 @@
 
 /* Lists the states that follow a state. */
 
-#include "explorer-model.h"
+#include "explorer-logs.h"
 #include "explorer-store.h"
 
 #include <string.h>
@@ -32,9 +32,10 @@ static Shape
 get_shape (const ElectorModel *self)
 {
   gboolean has_cuts = self->search->max_cuts > 0 || self->search->partition;
+  gboolean judges_commits = (self->search->properties & ELECTOR_PROPERTY_BIT (COMMIT_MAJORITY)) != 0;
 
   return (Shape) { self->n_names, self->n_draws, self->client_word, has_cuts,
-                   self->search->falls_back, self->is_timed || self->search->falls_back || has_cuts };
+                   self->search->falls_back, self->is_timed || self->search->falls_back || has_cuts || judges_commits };
 }
 
 /* --- States --- */
@@ -440,6 +441,7 @@ add_successor (ElectorModelView *self, Shape shape, Expansion *expansion, Outcom
   ElectorSuccessor *successor = &expansion->successors[expansion->n_successors];
   guint16 *words = successor->words, *messages = words + model->first_message;
   const guint16 *sent = &g_array_index (self->sent, guint16, outcome->step.sent);
+  guint commit = shape.is_late ? elector_model_get_commit (self, &outcome->step) : 0;
   guint16 kept[G_MAXUINT8];
 
   if (shape.has_cuts || shape.only_grows)
@@ -469,6 +471,8 @@ add_successor (ElectorModelView *self, Shape shape, Expansion *expansion, Outcom
     {
       if (change->kind != ELECTOR_MOVE_CRASH && is_deposed (model, expansion, words, change->node))
         elector_model_note_deposed (self, words);
+      if (commit != 0 && elector_model_logs_commits_early (model, words, change->node, commit))
+        elector_model_note_early_commit (self, words);
       if (change->kind == ELECTOR_MOVE_CUT)
         elector_model_cut_link (self, words, change->node, change->what);
       else if (change->kind == ELECTOR_MOVE_PARTITION)

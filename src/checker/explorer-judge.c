@@ -2,8 +2,7 @@
 
 /* Judges a state. */
 
-#include "explorer-commits.h"
-#include "explorer-model.h"
+#include "explorer-logs.h"
 #include "explorer-store.h"
 
 #include <string.h>
@@ -18,8 +17,6 @@ typedef struct
   gboolean is_led;        /* and such a node leads */
   gboolean disagree;
   gboolean timers;
-  gboolean led_twice;   /* two have led the same term */
-  gboolean voted_twice;
   ElectorNodeId held_up; /* a node that is kept from standing for election for too long */
   guint32 term;          /* highest term */
 } Overview;
@@ -27,10 +24,8 @@ typedef struct
 static void
 look (const ElectorModel *self, const guint16 *words, Overview *overview)
 {
-  guint32 terms = 1u << ELECTOR_PROPERTY_TERM_LEADER | 1u << ELECTOR_PROPERTY_TERM_VOTE;
-  gboolean counts_nodes = self->is_timed || (self->search->properties & ~terms) != 0;
+  gboolean counts_nodes = self->is_timed || (self->search->properties & ~ELECTOR_SAFETY_PROPERTIES) != 0;
   gboolean counts_followers = self->is_timed || (self->search->properties >> ELECTOR_PROPERTY_AGREEMENT & 1) != 0;
-  guint64 led = 0;
 
   memset (overview, 0, sizeof *overview);
   for (guint i = 0; i < self->n_nodes; i++)
@@ -38,9 +33,6 @@ look (const ElectorModel *self, const guint16 *words, Overview *overview)
       const ElectorModelNode *node = elector_model_get_node (self, words, i);
 
       overview->term = MAX (overview->term, node->term);
-      overview->led_twice |= (led & node->led) != 0;
-      overview->voted_twice |= node->voted_twice;
-      led |= node->led;
       if (!counts_nodes || node->condition != ELECTOR_CONDITION_UP)
         continue;
       if (self->longest_wait > 0 && node->waited > self->longest_wait)
@@ -62,29 +54,67 @@ look (const ElectorModel *self, const guint16 *words, Overview *overview)
     }
 }
 
+/* Lists who has led which term, sorted by term. Returns their number. */
+static guint
+list_leaders (const ElectorModelNode *const *nodes, guint n_nodes, ElectorTermLeader *leaders)
+{
+  guint64 terms = 0;
+  guint n = 0;
+
+  for (guint i = 0; i < n_nodes; i++)
+    terms |= nodes[i]->led;
+  for (; terms != 0; terms &= terms - 1)
+    for (guint i = 0, term = (guint) __builtin_ctzll (terms); i < n_nodes; i++)
+      if ((nodes[i]->led >> term & 1) != 0)
+        leaders[n++] = (ElectorTermLeader) { term, (ElectorNodeId) (i + 1) };
+  return n;
+}
+
+/* Asks the predicates of core/property.h. */
+static guint32
+find_unsafe (const ElectorModel *self, const guint16 *words)
+{
+  guint32 wanted = self->search->properties & ELECTOR_SAFETY_PROPERTIES, broken = 0;
+  guint32 reads_logs = wanted & (ELECTOR_LOG_PROPERTIES | ELECTOR_PROPERTY_BIT (WRITES));
+  const ElectorModelNode *nodes[ELECTOR_EXPLORER_MAX_NODES];
+  ElectorNodeView views[ELECTOR_EXPLORER_MAX_NODES];
+  ElectorTermLeader leaders[ELECTOR_EXPLORER_MAX_NODES * (ELECTOR_EXPLORER_MAX_TERM + 1)];
+  ElectorClusterView view = { .nodes = views, .n_nodes = self->n_nodes, .leaders = leaders };
+  ElectorWitness witness;
+
+  if (wanted == 0)
+    return 0;
+  for (guint i = 0; i < self->n_nodes; i++)
+    {
+      const ElectorModelNode *node = nodes[i] = elector_model_get_node (self, words, i);
+
+      views[i] = (ElectorNodeView) { .status = { node->term, node->leader, node->role, node->condition },
+                                     .ballot = { node->vote_term, node->vote, node->earlier_vote } };
+    }
+  view.n_leaders = list_leaders (nodes, self->n_nodes, leaders);
+  for (guint32 left = wanted & ~reads_logs; left != 0; left &= left - 1)
+    if (!elector_property_holds ((ElectorProperty) __builtin_ctz (left), &view, &witness))
+      broken |= left & -left;
+  return reads_logs != 0 ? broken | elector_model_logs_judge (self, words, views) : broken;
+}
+
 static guint32
 find_broken (const ElectorModel *self, const guint16 *words, const Overview *overview)
 {
   gboolean at_rest = words[self->first_message] == 0 || self->search->falls_back; /* all may be lost then */
   const ElectorModelClient *client = elector_model_get_client (self, words);
-  guint32 broken = 0;
+  guint32 broken = find_unsafe (self, words);
 
-  if (overview->n_leaders >= 2)
-    broken |= 1u << ELECTOR_PROPERTY_SINGLE_LEADER;
   if (at_rest && overview->disagree && !self->search->eventually)
     broken |= 1u << ELECTOR_PROPERTY_AGREEMENT;
   if (overview->held_up != ELECTOR_NO_NODE
       || (at_rest && !overview->timers && overview->n_leaders == 0
           && (self->is_timed ? overview->could_lead : overview->n_up > self->n_nodes / 2)))
     broken |= 1u << ELECTOR_PROPERTY_AVAILABILITY;
-  if (self->commits_offset != 0 ? elector_commits_conflict (self, words) : client != NULL && client->lost)
-    broken |= 1u << ELECTOR_PROPERTY_WRITES;
+  if (client != NULL && client->commits_early)
+    broken |= 1u << ELECTOR_PROPERTY_COMMIT_MAJORITY;
   if (client != NULL && client->deposed)
     broken |= 1u << ELECTOR_PROPERTY_STABILITY;
-  if (overview->led_twice)
-    broken |= 1u << ELECTOR_PROPERTY_TERM_LEADER;
-  if (overview->voted_twice)
-    broken |= 1u << ELECTOR_PROPERTY_TERM_VOTE;
   return broken & self->search->properties;
 }
 

@@ -2,8 +2,6 @@
 
 #include "explorer-machine.h"
 
-#include "explorer-commits.h"
-
 #include <string.h>
 
 /* Beyond this a node may have any number of states, and its machine is no help. */
@@ -15,6 +13,7 @@ typedef struct
 {
   guint16 next; /* 0: it cannot happen */
   guint16 sent; /* number of the list of messages that it sends; 0: none */
+  guint16 commit; /* see elector_model_get_commit() */
 } Step;
 
 /* A node tried with everything that can happen to it. */
@@ -116,7 +115,7 @@ try_input (Builder *self, guint node, guint state, guint input)
 {
   const Node *tried = &self->nodes[node];
   GArray *sent = self->view->sent;
-  guint before = sent->len, list;
+  guint before = sent->len, list, commit;
   ElectorModelStep step;
 
   if (!is_possible (self, node, state, input))
@@ -129,8 +128,9 @@ try_input (Builder *self, guint node, guint state, guint input)
   if (step.next == 0)
     return (Step) { 0 };
   list = number_list (self, &g_array_index (sent, guint16, step.sent), step.n_sent);
+  commit = elector_model_get_commit (self->view, &step);
   g_array_set_size (sent, before);
-  return (Step) { step.next, (guint16) list };
+  return (Step) { step.next, (guint16) list, (guint16) commit };
 }
 
 /* Gives each new message to its receiver. */
@@ -268,8 +268,8 @@ get_view (const Builder *self, guint node, guint state)
   const ElectorModelNode *contents = get_node (self, node, state);
   guint32 properties = self->model->search->properties;
   gboolean is_up = contents->condition == ELECTOR_CONDITION_UP;
-  ElectorCommits commits = elector_commits_get (self->model, contents);
-  ElectorMachineView view = { contents->led, contents->voted_twice ? ELECTOR_VIEW_VOTED_TWICE : 0, commits.indices };
+  ElectorMachineView view = { contents->led, contents->earlier_vote != ELECTOR_NO_NODE ? ELECTOR_VIEW_VOTED_TWICE : 0,
+                              elector_model_logs_get_marks (self->model, contents) };
 
   if ((properties & (1u << ELECTOR_PROPERTY_SINGLE_LEADER | 1u << ELECTOR_PROPERTY_AVAILABILITY)) != 0 && is_up
       && contents->role == ELECTOR_ROLE_LEADER)
@@ -278,8 +278,6 @@ get_view (const Builder *self, guint node, guint state)
     view.flags |= ELECTOR_VIEW_UP | (contents->timers != 0 ? ELECTOR_VIEW_TIMERS : 0);
   if (contents->failed)
     view.flags |= ELECTOR_VIEW_FAILED;
-  if (commits.overwrote)
-    view.flags |= ELECTOR_VIEW_OVERWROTE;
   return view;
 }
 
@@ -320,7 +318,7 @@ mark_step (const Builder *self, guint node, guint state, guint input)
   Step step = get_step (self, node, state, input);
   guint next = step.next != 0 ? step.next : state;
 
-  return self->classes[node][next] + self->list_marks[step.sent];
+  return self->classes[node][next] + self->list_marks[step.sent] + ((guint64) step.commit << 16);
 }
 
 /* Divides the messages by what they do to each state of their receivers. */
@@ -388,8 +386,7 @@ begin_classes (Builder *self)
           ElectorMachineView view = get_view (self, node, state);
 
           marks[state - 1] = elector_numbering_mix (elector_numbering_mix (view.led) ^ view.flags);
-          if (view.committed != 0)
-            marks[state - 1] = mix_in (marks[state - 1], view.committed);
+          marks[state - 1] = mix_in (mix_in (marks[state - 1], view.logs.log), view.logs.history);
         }
       self->classes[node] = g_new0 (guint16, n + 1);
       self->n_classes[node] = sort_into_classes (marks, n, self->classes[node] + 1);
@@ -481,15 +478,22 @@ make_sets (Builder *self)
     }
 }
 
+/* Whether the logs in one view can violate no property that those in the other do not. */
+static gboolean
+are_logs_within (const ElectorMachineView *one, const ElectorMachineView *other)
+{
+  return (one->logs.log == 0 || one->logs.log == other->logs.log)
+         && (one->logs.history == 0 || one->logs.history == other->logs.history);
+}
+
 /* Whether what a property sees may break it, if it was otherwise before. */
 static gboolean
 may_break (const ElectorMachineView *before, const ElectorMachineView *after, gboolean is_awaited)
 {
   guint gained = after->flags & ~before->flags, lost = before->flags & ~after->flags;
 
-  return (after->led & ~before->led) != 0 || (after->committed & ~before->committed) != 0
+  return (after->led & ~before->led) != 0 || !are_logs_within (after, before)
          || (gained & (ELECTOR_VIEW_VOTED_TWICE | ELECTOR_VIEW_LEADS | ELECTOR_VIEW_FAILED)) != 0
-         || (gained & ELECTOR_VIEW_OVERWROTE) != 0
          || (is_awaited && ((lost & (ELECTOR_VIEW_LEADS | ELECTOR_VIEW_TIMERS)) != 0
                             || (gained & ELECTOR_VIEW_UP) != 0));
 }
@@ -529,7 +533,8 @@ fill_steps (Builder *self, guint node)
           continue;
         its->next = machine->classes[step.next];
         its->sent = step.sent;
-        its->is_seen = may_break (&machine->views[class], &machine->views[its->next], self->is_awaited);
+        its->commit = step.commit;
+        its->is_seen = step.commit != 0 || may_break (&machine->views[class], &machine->views[its->next], self->is_awaited);
       }
 }
 
@@ -549,9 +554,10 @@ can_follow (const ElectorMachines *self, const ElectorMachine *machine, const gu
   const ElectorMachineStep *other = elector_machine_get_step (machine, b, input);
 
   return its->next == 0
-         || (other->next != 0 && is_weaker (machine, weaker, its->next, other->next)
+         || (other->next != 0 && its->commit == other->commit && is_weaker (machine, weaker, its->next, other->next)
              && elector_machines_send_only (self, its, self->sets + other->sent * self->n_words))
-         || (is_weaker (machine, weaker, its->next, b) && elector_machines_send_only (self, its, self->sets));
+         || (is_weaker (machine, weaker, its->next, b) && its->commit == 0
+             && elector_machines_send_only (self, its, self->sets));
 }
 
 /* Finds the states that can do nothing which another one cannot do in as many steps. A node that is in the other one
@@ -568,7 +574,7 @@ find_idle (const ElectorMachines *self, ElectorMachine *machine, gboolean is_awa
       {
         const ElectorMachineView *its = &machine->views[a], *other = &machine->views[b];
 
-        weaker[a * (n + 1) + b] = (its->led & ~other->led) == 0 && (its->committed & ~other->committed) == 0
+        weaker[a * (n + 1) + b] = (its->led & ~other->led) == 0 && are_logs_within (its, other)
                                   && (is_awaited ? its->flags == other->flags : (its->flags & ~other->flags) == 0);
       }
   while (more)
@@ -590,7 +596,7 @@ find_idle (const ElectorMachines *self, ElectorMachine *machine, gboolean is_awa
       {
         ElectorMachineStep *step = &machine->steps[state * n_inputs + i];
 
-        step->is_idle = step->next != 0 && is_weaker (machine, weaker, step->next, state);
+        step->is_idle = step->next != 0 && is_weaker (machine, weaker, step->next, state) && step->commit == 0;
       }
 }
 

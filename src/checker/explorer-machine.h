@@ -12,7 +12,7 @@
 
 #pragma once
 
-#include "explorer-model.h"
+#include "explorer-logs.h"
 
 /* The inputs of a node: a crash, a recovery and, if there is a client, a write follow its timers, and then come the
  * messages to it. The macros take anything that has the members n_timers and has_client. */
@@ -32,20 +32,20 @@ typedef enum
   ELECTOR_VIEW_UP = 1 << 2,
   ELECTOR_VIEW_TIMERS = 1 << 3,
   ELECTOR_VIEW_FAILED = 1 << 4,
-  ELECTOR_VIEW_OVERWROTE = 1 << 5,
 } ElectorViewFlags;
 
 typedef struct
 {
   guint64 led; /* bit i: it has led term i */
   guint8 flags;
-  guint64 committed; /* see ElectorCommits.indices */
+  ElectorModelLogMarks logs;
 } ElectorMachineView;
 
 typedef struct
 {
   guint16 next;   /* 0: it cannot happen */
   guint16 sent;   /* number of the set of messages that it sends */
+  guint16 commit; /* see elector_model_get_commit() */
   guint8 is_seen; /* it may break a property */
   guint8 is_idle; /* the next state can do nothing that the present one cannot do as fast */
 } ElectorMachineStep;

@@ -2,7 +2,8 @@
 
 #include "explorer-model.h"
 
-#include "explorer-commits.h"
+#include "core/given.h"
+#include "explorer-logs.h"
 #include "script/script.h"
 
 #include <string.h>
@@ -94,12 +95,14 @@ init_time (ElectorModel *self)
 static void
 note_vote (const ElectorSearch *search, ElectorModelNode *node, ElectorNodeId vote)
 {
-  if ((search->properties >> ELECTOR_PROPERTY_TERM_VOTE & 1) == 0)
+  ElectorBallot ballot = { node->vote_term, node->vote };
+
+  if ((search->properties >> ELECTOR_PROPERTY_TERM_VOTE & 1) == 0 || node->earlier_vote != ELECTOR_NO_NODE)
     return;
-  if (node->vote_term == node->term && node->vote != vote)
-    node->voted_twice = TRUE;
-  node->vote_term = node->term;
-  node->vote = vote;
+  elector_ballot_cast (&ballot, node->term, vote);
+  node->vote_term = ballot.term;
+  node->vote = ballot.vote;
+  node->earlier_vote = (guint8) ballot.earlier;
 }
 
 static void
@@ -116,6 +119,9 @@ note_record (ElectorRecord *record, gpointer data)
   ElectorModel *self = data;
   ElectorModelNode *node = &self->past[MAX (record->node, 1) - 1];
 
+  if (elector_record_is_head (record))
+    elector_safety_check (&self->start_safety);
+  elector_safety_fold (&self->start_safety, record);
   if (record->kind == ELECTOR_RECORD_TERM)
     node->term = record->c;
   else if (record->kind == ELECTOR_RECORD_VOTE)
@@ -132,8 +138,11 @@ run_start (ElectorModel *self, ElectorScenario *start)
   if (start == NULL)
     return;
   self->past = g_new0 (ElectorModelNode, self->n_nodes);
+  elector_safety_init (&self->start_safety, elector_scenario_get_config (start));
   elector_scenario_begin (start, &self->start, note_record, self);
   elector_world_run (&self->start, elector_scenario_get_until (start));
+  elector_safety_check (&self->start_safety);
+  self->committed = self->start_safety.logs.commits->len > 0;
 }
 
 /* Returns the size of an ElectorModelNode with its extra timers, a multiple of 8. */
@@ -158,23 +167,21 @@ elector_model_init (ElectorModel *self, const ElectorSearch *search)
   self->search = search;
   self->n_nodes = n;
   self->watches_leader = (search->properties >> ELECTOR_PROPERTY_STABILITY & 1) != 0;
-  if (search->max_writes > 0 || elector_search_changes_links (search) || self->watches_leader)
+  if (search->max_writes > 0 || elector_search_changes_links (search) || self->watches_leader
+      || (search->properties & ELECTOR_PROPERTY_BIT (COMMIT_MAJORITY)) != 0)
     self->client_word = n + 1;
   self->first_message = n + 1 + (self->client_word > 0);
   self->n_words = self->first_message + search->max_pending;
   list_names (self);
   init_time (self);
   self->node_size = get_node_size (search->config.protocol);
-  if ((search->properties >> ELECTOR_PROPERTY_WRITES & 1) != 0 && !elector_search_lists_messages (search))
-    {
-      self->commits_offset = self->node_size;
-      self->node_size += sizeof (ElectorCommits);
-    }
+  run_start (self, search->start);
+  elector_model_logs_plan (self);
   self->state_size = elector_protocol_get_state_size (search->config.protocol, n);
   for (guint i = 0; i < n; i++)
     elector_numbering_init (&self->nodes[i], self->node_size + self->state_size - sizeof (ElectorRng), self->n_names);
-  elector_numbering_init (&self->messages, sizeof (ElectorModelMessage), self->n_names);
-  run_start (self, search->start);
+  elector_numbering_init (&self->messages, (sizeof (ElectorModelMessage) + self->logs.n_words * sizeof (guint32) + 7) / 8 * 8,
+                          self->n_names);
   elector_model_init_client (self);
 }
 
@@ -187,6 +194,7 @@ elector_model_clear (ElectorModel *self)
   elector_numbering_clear (&self->clients);
   if (self->past != NULL)
     elector_world_clear (&self->start);
+  elector_safety_clear (&self->start_safety);
   g_free (self->past);
   g_free (self->names);
   g_free (self->seeds);
@@ -268,6 +276,7 @@ pack_node (const ElectorModel *model, gconstpointer what, guint node, guint k, g
 
   memcpy (copy, what, sizeof copy);
   packed->vote = names[packed->vote];
+  packed->earlier_vote = (guint8) names[packed->earlier_vote];
   packed->leader = names[packed->leader];
   if (k > 0 && !packed->failed)
     model->config.protocol->rename (state, model->n_nodes, names);
@@ -276,11 +285,18 @@ pack_node (const ElectorModel *model, gconstpointer what, guint node, guint k, g
   return names[node + 1];
 }
 
+/* A message, and the node that sends it. */
+typedef struct
+{
+  const ElectorMessage *message;
+  const ElectorModelNode *sender;
+} Sent;
+
 static guint64
 pack_message (const ElectorModel *model, gconstpointer what, guint is_later, guint k, guint64 *contents)
 {
   const ElectorNodeId *names = model->names[k].of;
-  const ElectorMessage *message = what;
+  const ElectorMessage *message = ((const Sent *) what)->message;
   ElectorModelMessage *all = (ElectorModelMessage *) contents;
   ElectorMessage *packed = &all->message;
 
@@ -293,16 +309,19 @@ pack_message (const ElectorModel *model, gconstpointer what, guint is_later, gui
   memcpy (packed->values, message->values, sizeof packed->values);
   memcpy (packed->extra, message->extra, sizeof packed->extra);
   all->is_later = is_later;
+  elector_model_logs_attach (model, ((const Sent *) what)->sender, all);
   return ELECTOR_MODEL_PLACE_MESSAGE;
 }
 
 /* Returns the number of a message that has just been sent; see elector_model_is_due(). */
 static guint
-number_message (ElectorModel *self, const ElectorMessage *message)
+number_message (ElectorModelView *self, const ElectorMessage *message)
 {
-  guint number = elector_numbering_number (&self->messages, pack_message, self, message, FALSE);
+  ElectorModel *model = self->model;
+  Sent sent = { message, get_node (self) };
+  guint number = elector_numbering_number (&model->messages, pack_message, model, &sent, FALSE);
 
-  return self->is_timed ? elector_numbering_number (&self->messages, pack_message, self, message, TRUE) : number;
+  return model->is_timed ? elector_numbering_number (&model->messages, pack_message, model, &sent, TRUE) : number;
 }
 
 /* Tells the client about an event, if there is one. */
@@ -311,7 +330,7 @@ note_event (ElectorModelView *self, guint event)
 {
   guint16 number = (guint16) event;
 
-  if (self->model->search->max_writes > 0)
+  if (elector_search_follows_writes (self->model->search))
     g_array_append_val (self->events, number);
 }
 
@@ -332,13 +351,15 @@ static void
 note_accepted (ElectorModelView *self, ElectorModelNode *node, guint position)
 {
   note_event (self, ELECTOR_MODEL_EVENT_ACCEPTS + position);
-  elector_commits_note_commit (self->model, node, position);
+  elector_model_logs_accept (self->model, node, position);
 }
 
 static void
 note_commit (ElectorModelView *self, ElectorModelNode *node, guint32 position)
 {
-  if (self->model->search->max_writes == 0)
+  if (position != 0)
+    self->commit = elector_model_logs_commit (self->model, node, position);
+  if (!elector_search_follows_writes (self->model->search))
     return;
   if (position == 0)
     note_accepted (self, node, 0);
@@ -350,6 +371,18 @@ note_commit (ElectorModelView *self, ElectorModelNode *node, guint32 position)
         return;
       note_accepted (self, node, oldest);
     }
+}
+
+static void
+note_log (ElectorModelView *self, ElectorModelNode *node, guint input, const ElectorRecord *effect)
+{
+  ElectorModel *model = self->model;
+
+  elector_model_logs_apply (model, node, effect,
+                            input < ELECTOR_MODEL_INPUT_TIMER ? elector_numbering_get (&model->messages, input) : NULL);
+  if (effect->kind == ELECTOR_RECORD_LOG && input == ELECTOR_MODEL_INPUT_WRITE
+      && elector_search_follows_writes (model->search))
+    node->pending |= elector_model_get_position (model, effect->a); /* the log is now this long */
 }
 
 /* node is followed by its extra timers. */
@@ -380,7 +413,7 @@ send (ElectorModelView *self, const ElectorModelStep *step, const ElectorMessage
 
   if ((self->model->search->first_cut & elector_model_get_link (message->from - 1u, message->to - 1u)) != 0)
     return;
-  number = (guint16) number_message (self->model, message);
+  number = (guint16) number_message (self, message);
   if (number != 0)
     g_array_append_val (self->sent, number);
   if (number == 0 || self->sent->len - step->sent > G_MAXUINT8)
@@ -391,7 +424,7 @@ send (ElectorModelView *self, const ElectorModelStep *step, const ElectorMessage
 static gboolean
 is_sent (ElectorModelView *self, const ElectorModelStep *step, const ElectorMessage *message)
 {
-  guint number = number_message (self->model, message);
+  guint number = number_message (self, message);
   gboolean is = FALSE;
 
   for (guint i = step->sent; i < self->sent->len; i++)
@@ -424,8 +457,8 @@ apply_effect (ElectorModelView *self, const ElectorModelStep *step, guint input,
     node->term = effect->c;
   else if (effect->kind == ELECTOR_RECORD_VOTE)
     note_vote (self->model->search, node, effect->peer);
-  else if (effect->kind == ELECTOR_RECORD_LOG && input == ELECTOR_MODEL_INPUT_WRITE)
-    node->pending |= elector_model_get_position (self->model, effect->a); /* the log is now this long */
+  else if (effect->kind == ELECTOR_RECORD_LOG || effect->kind == ELECTOR_RECORD_ENTRIES)
+    note_log (self, node, input, effect);
   else if (effect->kind == ELECTOR_RECORD_COMMIT)
     note_commit (self, node, effect->a);
 }
@@ -444,6 +477,8 @@ apply_effects (ElectorModelView *self, guint node, guint input, ElectorModelStep
       if (get_node (self)->term > last_term)
         return FALSE;
     }
+  if (self->commit != 0)
+    g_array_append_val (self->events, (guint16) { (guint16) (ELECTOR_MODEL_EVENT_COMMITS + self->commit) });
   step->n_sent = (guint8) (self->sent->len - step->sent);
   step->n_events = (guint8) self->events->len;
   g_array_append_vals (self->sent, self->events->data, self->events->len);
@@ -506,6 +541,7 @@ begin (ElectorModelView *self, guint node, const ElectorModelStep *step)
   contents->role = its->status.role;
   contents->condition = its->status.condition;
   contents->healthy = model->watches_leader && model->search->first_healthy == node + 1;
+  elector_model_logs_begin (self->model, contents, node);
   self->model->elected |= contents->role == ELECTOR_ROLE_LEADER;
   memcpy (get_state (self), elector_world_get_state (world, (ElectorNodeId) (node + 1)), model->state_size);
   for (guint timer = 0; timer < model->config.protocol->timers.length; timer++)
@@ -548,6 +584,22 @@ get_input (const ElectorModel *self, guint node, guint input)
   return in;
 }
 
+/* Gives a node its given state. Returns whether it then boots. */
+static gboolean
+load (ElectorModelView *self, ElectorInput input)
+{
+  const ElectorGiven *given = input.config->given;
+  const ElectorProtocol *protocol = input.config->protocol;
+
+  input.kind = ELECTOR_INPUT_LOAD;
+  if ((given->has_logs && protocol->loads_log) || (given->has_zxids && protocol->loads_zxid))
+    protocol->step (get_state (self), &input, &self->effects);
+  if (!given->nodes[input.node - 1].is_down)
+    return TRUE;
+  crash (self);
+  return FALSE;
+}
+
 /* Runs the protocol's step(). */
 static void
 run (ElectorModelView *self, guint node, guint input)
@@ -557,7 +609,8 @@ run (ElectorModelView *self, guint node, guint input)
   if (in.kind == ELECTOR_INPUT_TIMER)
     set_timer (get_node (self), in.timer, FALSE, 0);
   get_node (self)->condition = ELECTOR_CONDITION_UP;
-  self->model->config.protocol->step (get_state (self), &in, &self->effects);
+  if (in.kind != ELECTOR_INPUT_BOOT || in.config->given == NULL || load (self, in))
+    self->model->config.protocol->step (get_state (self), &in, &self->effects);
   if (self->effects.failure != NULL)
     fail (self);
 }
@@ -588,6 +641,7 @@ work_out (ElectorModelView *self, guint node, guint input, guint32 sent, Elector
   self->effects.length = 0;
   g_clear_pointer (&self->effects.failure, g_free);
   g_array_set_size (self->events, 0);
+  self->commit = 0;
   if (input == ELECTOR_MODEL_INPUT_LOSE_TOUCH || input == ELECTOR_MODEL_INPUT_ACKNOWLEDGED)
     get_node (self)->healthy = input == ELECTOR_MODEL_INPUT_ACKNOWLEDGED;
   else if (input >= ELECTOR_MODEL_INPUT_WAIT)

@@ -14,6 +14,7 @@
 
 #pragma once
 
+#include "core/safety.h"
 #include "explorer-numbering.h"
 #include "explorer.h"
 #include "sim/world.h"
@@ -46,6 +47,7 @@
 #define ELECTOR_MODEL_EVENT_LEADS 0u   /* the node begins to lead */
 #define ELECTOR_MODEL_EVENT_CEASES 1u  /* the node ceases to lead */
 #define ELECTOR_MODEL_EVENT_ACCEPTS 2u /* + the position of the write; 0: the node counts by itself */
+#define ELECTOR_MODEL_EVENT_COMMITS 0x8000u /* + the index; only for commit-majority, and always the last event */
 
 /* A node as world and judge see it. Its extra timers follow, if any, and then the protocol's state, without its
  * generator. */
@@ -62,7 +64,7 @@ typedef struct
   guint8 timers;     /* bit i: inline timer i runs; and ELECTOR_MODEL_EXTRA_TIMER_RUNS */
   guint8 condition;  /* ElectorCondition */
   guint8 role;       /* ElectorRole */
-  guint8 voted_twice;
+  guint8 earlier_vote; /* see ElectorBallot */
   guint8 healthy;    /* it is the healthy leader (see core/judge.h); only if needed */
   guint8 failed;     /* its last step has failed; it counts as crashed, and all else is 0 */
 } ElectorModelNode;
@@ -97,6 +99,7 @@ typedef struct
 {
   ElectorMessage message;
   guint32 is_later; /* lockstep: it arrives only after the next unit */
+  guint32 log[];    /* of its sender, or zeros; see explorer-logs.h */
 } ElectorModelMessage;
 
 /* What no node knows: the client and its resource (core/client.h), as far as it matters for lost writes, and links. */
@@ -110,6 +113,8 @@ typedef struct
   guint8 deposed;  /* a leader was deposed that could talk with a majority */
   guint8 healed;   /* the links have healed, and stay open */
   guint8 seen[ELECTOR_EXPLORER_MAX_NODES]; /* how far each leader has counted by itself */
+  guint8 commits_early; /* the last step has violated commit-majority */
+  guint8 terms[64];     /* of the log entry at position i + 1, or 0; only if needed */
 } ElectorModelClient;
 
 typedef struct
@@ -136,11 +141,20 @@ struct _ElectorModel
   ElectorRenaming *names; /* the first changes nothing, and the next ones exchange two neighbors */
   guint n_all_names;
   guint n_names;     /* how many of them make hashes: all, or none after those exchanges */
-  gsize node_size;   /* size of an ElectorModelNode with its extra timers and its ElectorCommits */
-  gsize commits_offset; /* where these begin; 0: nodes have none */
+  gsize node_size;   /* size of an ElectorModelNode with its extra timers and the variables of explorer-logs.h */
+  struct
+  {
+    gsize offset;    /* where these variables begin; 0: nodes have none */
+    guint n_words;   /* of a packed log */
+    guint n_commits; /* room for so many */
+    guint n_writes;
+    gboolean travel;      /* a leader's messages carry its log */
+    gboolean must_travel; /* the model has given up because they do not */
+  } logs;
   gsize state_size;  /* size of the protocol's state */
   ElectorWorld start; /* at the end of the run that the search begins with, if there is one */
   ElectorModelNode *past; /* what each node did in it, as far as properties see it; NULL: there is none */
+  ElectorSafety start_safety; /* at its end, or zeros */
   guint32 first_position; /* of the resource: the model counts positions from the next one on */
   ElectorNumbering nodes[ELECTOR_EXPLORER_MAX_NODES];
   ElectorNumbering messages;
@@ -148,6 +162,7 @@ struct _ElectorModel
   ElectorStepSet ran; /* the steps of the algorithm that have run */
   int has_failed;    /* atomic: some node state is a failed one */
   gboolean elected;  /* a node has led */
+  gboolean committed; /* a node has committed, if a property reads logs */
   int too_many;      /* atomic: there were more different contents than numbers */
   GMutex mutex;      /* held while a numbering is changed */
 };
@@ -171,6 +186,7 @@ typedef struct
   guint steps_capacity; /* a power of two */
   GArray *sent;         /* of guint16 */
   GArray *events;       /* of guint16, of one step */
+  guint commit;         /* of one step; see elector_model_get_commit() */
   ElectorEffects effects;
   guint64 *scratch;     /* an ElectorModelNode and the protocol's state */
   guint64 n_full;
@@ -270,6 +286,15 @@ elector_model_get_step (ElectorModelView *self, guint node, guint number, guint 
   return step->key == key ? step : elector_model_look_step_up (self, node, number, input, draw);
 }
 
+/* Returns the index that a step commits, if commit-majority is checked, or 0. */
+static inline guint
+elector_model_get_commit (const ElectorModelView *self, const ElectorModelStep *step)
+{
+  guint event = step->n_events > 0 ? g_array_index (self->sent, guint16, step->sent + step->n_sent + step->n_events - 1) : 0;
+
+  return event >= ELECTOR_MODEL_EVENT_COMMITS ? event - ELECTOR_MODEL_EVENT_COMMITS : 0;
+}
+
 gboolean elector_model_can_talk (const ElectorModel *self, const guint16 *words, guint node);
 guint elector_model_leave_out_cut (const ElectorModel *self, const guint16 *words, const guint16 *sent, guint n,
                                    guint16 *kept);
@@ -278,6 +303,7 @@ void elector_model_partition (ElectorModelView *self, guint16 *words, guint grou
 void elector_model_heal (ElectorModelView *self, guint16 *words);
 void elector_model_watch_leader (ElectorModelView *self, guint16 *words);
 void elector_model_note_deposed (ElectorModelView *self, guint16 *words);
+void elector_model_note_early_commit (ElectorModelView *self, guint16 *words);
 gboolean elector_model_boot (ElectorModelView *self, guint choice, ElectorSuccessor *start);
 guint elector_model_get_max_successors (const ElectorModel *self);
 guint elector_model_expand (ElectorModelView *self, const guint16 *words, ElectorSuccessor *successors,

@@ -5,6 +5,8 @@
 #include "explorer-model.h"
 
 #include "base/error.h"
+#include "core/given-text.h"
+#include "core/given.h"
 #include "core/node-ids.h"
 #include "run/elector-run.h"
 #include "script/script.h"
@@ -15,7 +17,8 @@
 #define SPARE_PENDING 2 /* room for messages beyond those of one node to all the others */
 #define STANDARD_CRASHES 1
 #define STANDARD_WRITES 2
-#define MIN_WRITES_TO_LOSE 2
+#define STANDARD_WRITES_FOR_LOGS 1
+#define MIN_WRITES_TO_OVERWRITE 2
 /* Each leader and each write takes a place in the log, and an ElectorModelNode has one bit for each place. */
 #define MAX_TERM_WITH_WRITES (63 - ELECTOR_EXPLORER_MAX_FAULTS)
 #define STANDARD_MEMORY (G_GUINT64_CONSTANT (2) << 30)
@@ -37,12 +40,15 @@ elector_search_has_terms (const ElectorSearch *self)
   return elector_protocol_knows (self->config.protocol, ELECTOR_PROPERTY_TERM_LEADER);
 }
 
-/* One more than the first. To see whether there is a way to a leader takes more. */
+/* One more than the first. To see whether there is a way to a leader takes more. So does a message that outlives its
+ * sender's term, until that node leads again and commits. */
 static guint
 get_standard_term (const ElectorSearch *self)
 {
   if (!elector_search_has_terms (self))
     return 0;
+  if ((self->properties & ELECTOR_LOG_PROPERTIES) != 0 && self->assumption != ELECTOR_ASSUMPTION_LOCKSTEP)
+    return MAX (self->first_term, 1) + 2;
   return MAX (self->first_term, 1)
          + (self->assumption == ELECTOR_ASSUMPTION_LOCKSTEP && self->properties != get_bit (ELECTOR_PROPERTY_STABILITY)
               ? elector_search_get_terms_ahead (self) : 1);
@@ -54,6 +60,7 @@ void
 elector_search_init (ElectorSearch *self, const ElectorConfig *config)
 {
   *self = (ElectorSearch) { .config = *config,
+                            .first_term = config->given != NULL ? config->given->term : 0,
                             .max_crashes = STANDARD_CRASHES,
                             .can_recover = TRUE,
                             .symmetry = TRUE,
@@ -100,6 +107,29 @@ elector_search_get_begin (const ElectorSearch *self)
   return self->start != NULL ? elector_scenario_get_until (self->start) : 0;
 }
 
+/* Whether followers get a log piece by piece, which multiplies the states. */
+gboolean
+elector_search_repairs_logs (const ElectorSearch *self)
+{
+  const ElectorProtocol *protocol = self->config.protocol;
+  int repair = elector_protocol_find_rule (protocol, "log-repair");
+  guint32 rules = self->config.rules;
+
+  for (guint i = 0; i < protocol->n_rules; i++)
+    if (elector_config_has_rule (&self->config, i))
+      rules |= protocol->rules[i].implies;
+  return repair >= 0 && (rules >> repair & 1) != 0;
+}
+
+/* The log properties need logs that differ in length. A write provides them, unless the start does, or the search
+ * would not finish with it. */
+static gboolean
+needs_write_for_logs (const ElectorSearch *self)
+{
+  return (self->properties & ELECTOR_LOG_PROPERTIES) != 0 && self->config.protocol->has_log && self->first_term == 0
+         && !elector_search_repairs_logs (self);
+}
+
 /* Sets the properties that must hold: bit i for property i. Adds a client if they are about its writes, and a cut link
  * if the leader must stay. */
 void
@@ -114,6 +144,8 @@ elector_search_set_properties (ElectorSearch *self, guint32 properties)
     self->max_term = get_standard_term (self);
   if ((properties & get_bit (ELECTOR_PROPERTY_WRITES)) != 0 && self->max_writes == 0)
     self->max_writes = STANDARD_WRITES;
+  if (needs_write_for_logs (self) && self->max_writes == 0)
+    self->max_writes = STANDARD_WRITES_FOR_LOGS;
   if ((properties & get_bit (ELECTOR_PROPERTY_STABILITY)) != 0 && self->max_cuts == 0 && !self->partition)
     self->max_cuts = 1;
 }
@@ -147,9 +179,12 @@ elector_search_set_nodes (ElectorSearch *self, guint n_nodes)
     self->max_pending = (guint) CLAMP (pending, 1, ELECTOR_EXPLORER_MAX_PENDING);
   elector_config_init (&config, self->config.protocol, self->config.n_nodes);
   config.ids = self->config.ids;
+  config.given = self->config.given;
   elector_config_resize (&config, n_nodes);
   config.rules = self->config.rules;
   config.vocabulary = self->config.vocabulary;
+  if (self->start == NULL)
+    self->first_term = config.given != NULL ? config.given->term : 0;
   self->config = config;
   if (is_standard)
     self->max_term = get_standard_term (self);
@@ -201,12 +236,15 @@ is_within (const char *what, guint64 value, guint64 low, guint64 high, GError **
                          high);
 }
 
-/* A write can only lose its place to another write, which may be one of the run that the search begins with. */
+/* Without a log, a write can only lose its place to another write, which may be one of the run that the search begins
+ * with. */
 static gboolean
 check_writes (const ElectorSearch *self, GError **error)
 {
+  gboolean needs_two = self->start == NULL
+                       && !elector_protocol_knows (self->config.protocol, ELECTOR_PROPERTY_LEADER_COMPLETENESS);
   guint minimum = (self->properties & get_bit (ELECTOR_PROPERTY_WRITES)) != 0
-                    ? MIN_WRITES_TO_LOSE - (self->start != NULL) : 0;
+                    ? MIN_WRITES_TO_OVERWRITE - !needs_two : 0;
 
   return is_within (_("writes"), self->max_writes, minimum, ELECTOR_EXPLORER_MAX_FAULTS, error)
          && (self->max_writes == 0 || !elector_search_has_terms (self)
@@ -247,7 +285,7 @@ check_start (const ElectorSearch *self, GError **error)
 {
   const ElectorConfig *config = self->start != NULL ? elector_scenario_get_config (self->start) : &self->config;
 
-  if (self->start != NULL && elector_search_has_terms (self)
+  if ((self->start != NULL || self->first_term > 0) && elector_search_has_terms (self)
       && !is_within (_("terms"), elector_search_get_last_term (self),
                      self->first_term + (elector_search_looks_ahead (self) ? elector_search_get_terms_ahead (self) : 1),
                      ELECTOR_EXPLORER_MAX_TERM, error))
@@ -331,7 +369,9 @@ elector_search_check (const ElectorSearch *self, GError **error)
   for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
     if ((self->properties & get_bit ((ElectorProperty) i)) != 0
         && !elector_protocol_knows (self->config.protocol, (ElectorProperty) i))
-      return elector_refuse (error, ELECTOR_ERROR_RANGE, _("%s has no terms, so “%s” does not apply to it"),
+      return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                             (ELECTOR_LOG_PROPERTIES >> i & 1) != 0 ? _("%s has no log, so “%s” does not apply to it")
+                                                                    : _("%s has no terms, so “%s” does not apply to it"),
                              _(self->config.protocol->name), elector_property_to_id ((ElectorProperty) i));
   return is_within (_("nodes"), self->config.n_nodes, 1, ELECTOR_EXPLORER_MAX_NODES, error)
          && is_within (_("terms"), self->max_term, 0, ELECTOR_EXPLORER_MAX_TERM, error)
@@ -371,16 +411,32 @@ elector_search_changes_links (const ElectorSearch *self)
   return self->max_cuts > 0 || self->partition;
 }
 
+/* Whether it matters what becomes of the writes. The log properties only need them to make logs grow. */
+gboolean
+elector_search_follows_writes (const ElectorSearch *self)
+{
+  return self->max_writes > 0
+         && ((self->properties & get_bit (ELECTOR_PROPERTY_WRITES)) != 0
+             || (self->properties & ELECTOR_LOG_PROPERTIES) == 0);
+}
+
+/* Whether a search that has found nothing never met what its properties are about. */
+gboolean
+elector_search_is_vacuous (const ElectorSearch *self, const ElectorSearchFinding *finding)
+{
+  guint32 of_commits = get_bit (ELECTOR_PROPERTY_COMMIT_MAJORITY) | get_bit (ELECTOR_PROPERTY_LEADER_COMPLETENESS);
+
+  return !finding->elected || ((self->properties & of_commits) != 0 && !finding->committed);
+}
+
 /* Whether the search depends on how many messages are under way; only then may a node have states without end.
  * Otherwise what was sent may arrive at any time, never, or again, and the bounds on messages, losses and duplicates
  * mean nothing. */
 gboolean
 elector_search_counts_messages (const ElectorSearch *self)
 {
-  guint32 any_time = get_bit (ELECTOR_PROPERTY_SINGLE_LEADER) | get_bit (ELECTOR_PROPERTY_AVAILABILITY)
-                     | get_bit (ELECTOR_PROPERTY_TERM_LEADER) | get_bit (ELECTOR_PROPERTY_TERM_VOTE)
-                     | get_bit (ELECTOR_PROPERTY_WRITES);
-  gboolean needs_client = self->max_writes > 0
+  guint32 any_time = ELECTOR_SAFETY_PROPERTIES | get_bit (ELECTOR_PROPERTY_AVAILABILITY);
+  gboolean needs_client = elector_search_follows_writes (self)
                           && (!self->unbounded || !self->config.protocol->has_log || self->fencing
                               || self->start != NULL);
 
@@ -438,6 +494,21 @@ add (GString *words, const char *format, ...)
   va_end (arguments);
 }
 
+static void
+add_given (GString *words, const ElectorConfig *config)
+{
+  g_autofree char *logs = elector_config_format_given (config, ELECTOR_GIVEN_LOGS);
+  g_autofree char *zxids = elector_config_format_given (config, ELECTOR_GIVEN_ZXIDS);
+  g_autofree char *down = elector_config_format_given (config, ELECTOR_GIVEN_DOWN);
+
+  if (logs != NULL)
+    add (words, _("starting with the logs “%s”"), logs);
+  if (zxids != NULL)
+    add (words, _("starting with the zxids “%s”"), zxids);
+  if (down != NULL)
+    add (words, _("down at the start: “%s”"), down);
+}
+
 /* Returns "3 nodes, asynchronous, terms up to 2, at most 6 messages in flight, 1 crash", translated. */
 char *
 elector_search_format_bounds (const ElectorSearch *self)
@@ -451,6 +522,8 @@ elector_search_format_bounds (const ElectorSearch *self)
   if (self->start != NULL)
     add (words, _("starting at %s of a run"), begin);
   add (words, g_dngettext (GETTEXT_PACKAGE, "%u node", "%u nodes", self->config.n_nodes), self->config.n_nodes);
+  if (self->start == NULL)
+    add_given (words, &self->config);
   add (words, "%s", _(elector_assumptions[self->assumption].text));
   for (guint i = 0; i < self->config.protocol->n_rules; i++)
     if (elector_config_has_rule (&self->config, i))

@@ -50,8 +50,7 @@ static const struct
   [ELECTOR_PROPERTY_AVAILABILITY] = { NULL, N_("a majority waits for a leader without a timer") },
   [ELECTOR_PROPERTY_TERM_LEADER] = { N_("no two leaders in a term"), N_("two leaders in a term") },
   [ELECTOR_PROPERTY_TERM_VOTE] = { N_("no node votes twice in a term"), N_("a node votes twice in a term") },
-  [ELECTOR_PROPERTY_WRITES] = { N_("no accepted write is overwritten by another"),
-                                N_("an accepted write is overwritten by another") },
+  [ELECTOR_PROPERTY_WRITES] = { N_("no accepted write is lost"), N_("an accepted write is lost") },
   [ELECTOR_PROPERTY_STABILITY] = { N_("no healthy leader is deposed"), N_("a healthy leader is deposed") },
   [ELECTOR_PROPERTY_COMMIT_MAJORITY] = { N_("no entry is committed without a majority"),
                                          N_("a node commits an entry that no majority stores") },
@@ -169,8 +168,8 @@ elector_explorer_format_verdict (ElectorExplorer *self)
       /* Translators: %s is a size, like "2.0 GiB" */
       return g_strdup_printf (_("Stopped at %s: no violation found up to depth %u."), size, progress.depth);
     case ELECTOR_OUTCOME_TOO_MANY:
-      return g_strdup_printf (_("Stopped at %s states: a node has too many distinct states, or its log is too long. No "
-                                "violation found up to depth %u."),
+      return g_strdup_printf (_("Stopped at %s states: a node has too many distinct states, or its log is too long or "
+                                "unknown. No violation found up to depth %u."),
                               states, progress.depth);
     case ELECTOR_OUTCOME_CANCELLED:
       return g_strdup_printf (_("Stopped at %s states: no violation found up to depth %u."), states, progress.depth);
@@ -286,6 +285,8 @@ elector_explorer_format_doubt (ElectorExplorer *self)
     g_string_append_printf (text, " %s", _("States that differ only in node ids are merged (symmetry reduction)."));
   if (!elector_explorer_get_finding (self)->elected)
     g_string_append_printf (text, " %s", _("No leader was ever elected in this search."));
+  else if (elector_search_is_vacuous (search, elector_explorer_get_finding (self)))
+    g_string_append_printf (text, " %s", _("No entry was ever committed in this search."));
   if (search->config.protocol->has_log && search->max_writes == 0)
     g_string_append_printf (text, " %s", _("There are no client writes in this search."));
   if (has_duplicate (self))

@@ -21,7 +21,7 @@
 
 #pragma once
 
-#include "core/protocol.h"
+#include "core/property.h"
 #include "run/elector-scenario.h"
 
 #include <gio/gio.h>
@@ -76,7 +76,7 @@ typedef struct
   ElectorConfig config; /* only lockstep uses the parameters */
   ElectorScenario *start; /* it begins at the end of this run, which has the same config; NULL: when all have booted;
                            * borrowed */
-  guint32 first_term;     /* the newest of that run, or 0 */
+  guint32 first_term;     /* the newest of that run or of the given logs, or 0 */
   guint first_pending;    /* the messages under way at its end */
   guint64 first_cut;      /* the links that are closed then; see elector_model_get_link() */
   ElectorNodeId first_healthy; /* the healthy leader then (see core/judge.h), or 0 */
@@ -99,7 +99,7 @@ typedef struct
   gboolean exact;       /* keep whole states: no collisions, but no symmetry either */
   gboolean symmetry;    /* treat states as one if they differ only in the names of nodes; some algorithms only */
   gboolean bounded;     /* count the messages under way even if the properties do not need it */
-  gboolean unbounded;   /* do not count them for the sake of a client, if possible; see explorer-commits.h */
+  gboolean unbounded;   /* do not count them for the sake of a client, if possible; see explorer-logs.h */
   gboolean falls_back;  /* see elector_search_fall_back() */
   guint32 reductions;   /* ElectorReduction, where the search does not count messages */
   guint n_threads;      /* 0: one for each core */
@@ -174,6 +174,7 @@ typedef struct
   ElectorNodeId held_up;   /* ELECTOR_BREAK_HELD_UP: who */
   ElectorStepSet ran;      /* the steps of the algorithm that may have run; the others did not */
   gboolean elected;        /* somebody may have led; otherwise nobody did */
+  gboolean committed;      /* likewise for a commit, if a property reads logs */
   GError *error;           /* ELECTOR_OUTCOME_FAILED: of the last move, or of the start if there is no move */
 } ElectorSearchFinding;
 
@@ -189,6 +190,7 @@ gboolean elector_search_check (const ElectorSearch *self, GError **error);
 void elector_search_get_node_config (const ElectorSearch *self, ElectorConfig *config);
 guint elector_search_count_draws (const ElectorConfig *config);
 gboolean elector_search_has_terms (const ElectorSearch *self);
+gboolean elector_search_is_vacuous (const ElectorSearch *self, const ElectorSearchFinding *finding);
 gboolean elector_search_looks_ahead (const ElectorSearch *self);
 gboolean elector_search_awaits_agreement (const ElectorSearch *self);
 guint elector_search_get_terms_ahead (const ElectorSearch *self);
@@ -197,6 +199,8 @@ guint elector_search_get_judged_term (const ElectorSearch *self);
 gboolean elector_search_promises (const ElectorSearch *self, ElectorProperty property);
 gboolean elector_search_changes_links (const ElectorSearch *self);
 gboolean elector_search_has_symmetry (const ElectorSearch *self);
+gboolean elector_search_repairs_logs (const ElectorSearch *self);
+gboolean elector_search_follows_writes (const ElectorSearch *self);
 gboolean elector_search_counts_messages (const ElectorSearch *self);
 gboolean elector_search_lists_messages (const ElectorSearch *self);
 ElectorTime elector_search_get_begin (const ElectorSearch *self);

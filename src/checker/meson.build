@@ -1,10 +1,10 @@
 checker_sources = files(
   'explorer-async.c',
   'explorer-client.c',
-  'explorer-commits.c',
   'explorer-exact.c',
   'explorer-expand.c',
   'explorer-judge.c',
+  'explorer-logs.c',
   'explorer-machine.c',
   'explorer-model.c',
   'explorer-names.c',

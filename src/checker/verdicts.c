@@ -4,6 +4,8 @@
 
 #include "base/text-template.h"
 #include "checker/elector-searches.h"
+#include "core/given-text.h"
+#include "core/given.h"
 #include "core/node-ids.h"
 #include "protocols/registry.h"
 
@@ -32,6 +34,12 @@ static const ElectorQuestion questions[] = {
     N_("With %s, can the cluster stay without a leader forever?") },
   { ELECTOR_PROPERTY_STABILITY, FALSE, N_("A healthy leader is deposed"),
     N_("With %s, can a healthy leader be deposed?") },
+  { ELECTOR_PROPERTY_COMMIT_MAJORITY, FALSE, N_("A commit without a majority"),
+    N_("With %s, can a node commit an entry that no majority stores?") },
+  { ELECTOR_PROPERTY_LEADER_COMPLETENESS, FALSE, N_("A leader lacks a committed entry"),
+    N_("With %s, can a leader lack an entry that was committed in an earlier term?") },
+  { ELECTOR_PROPERTY_LOG_MATCHING, FALSE, N_("Two logs do not match"),
+    N_("With %s, can two logs share an entry but differ before it?") },
 };
 
 /* All of them. Static. */
@@ -79,7 +87,8 @@ get_assumption (const ElectorQuestion *self, const ElectorProtocol *protocol)
                                                                          : ELECTOR_ASSUMPTION_SYNCHRONOUS;
 }
 
-/* The searches that do not finish with the usual bounds and memory. 0 keeps the usual number of terms or messages. */
+/* The searches that do not finish with the usual bounds and memory. 0 keeps the usual number of terms, messages or
+ * writes. */
 static const struct
 {
   const char *protocol;
@@ -90,6 +99,7 @@ static const struct
   guint max_pending;
   guint mebibytes;
   guint max_timeouts;
+  guint max_writes;
 } limits[] = {
   { "raft", "pre-vote", BIT (STABILITY), 1, 0, 0, 1024 },
   { "raft", "pre-vote", BIT (WRITES) | BIT (AGREEMENT) | BIT (AVAILABILITY), 0, 0, 0, 256 },
@@ -99,12 +109,29 @@ static const struct
   { "kraft", NULL, BIT (AGREEMENT) | BIT (AVAILABILITY), 0, 0, 0, 1024 },
 };
 
+/* Figure 8 of the Raft paper takes four terms, which are too many with log repair. So these searches begin after the
+ * first two, in which nodes 1 and 3 have each appended an entry that no other node has. */
+#define FIGURE_8_LOGS "1 | - | 2"
+
+static void
+skip_two_terms (ElectorSearch *search)
+{
+  if ((search->properties & ~ELECTOR_LOG_PROPERTIES) != 0 || !elector_search_repairs_logs (search)
+      || search->start != NULL || search->config.given != NULL
+      || !elector_config_parse_given (&search->config, ELECTOR_GIVEN_LOGS, FIGURE_8_LOGS, NULL))
+    return;
+  search->first_term = search->config.given->term;
+  search->max_term = search->first_term + 2;
+  search->max_writes = 0;
+}
+
 /* Gives a search the bounds and the memory with which it finishes, if it is known to need others than the usual. */
 void
 elector_question_limit (ElectorSearch *search)
 {
   const ElectorProtocol *protocol = search->config.protocol;
 
+  skip_two_terms (search);
   for (guint i = 0; i < G_N_ELEMENTS (limits); i++)
     {
       int rule = limits[i].rule != NULL ? elector_protocol_find_rule (protocol, limits[i].rule) : ELECTOR_RULE_NONE;
@@ -120,6 +147,8 @@ elector_question_limit (ElectorSearch *search)
           search->max_pending = limits[i].max_pending;
           search->bounded = TRUE;
         }
+      if (limits[i].max_writes > 0)
+        search->max_writes = limits[i].max_writes;
       search->max_timeouts = limits[i].max_timeouts;
       search->max_memory = (guint64) limits[i].mebibytes << 20;
     }
@@ -169,7 +198,7 @@ elector_question_assume (ElectorSearch *search, ElectorAssumption assumption)
   elector_search_set_assumption (search, assumption);
   search->partition = search->max_cuts == 0 && needs_partition (search);
   search->eventually = assumption == ELECTOR_ASSUMPTION_LOCKSTEP;
-  if (search->max_writes > 0 && assumption == ELECTOR_ASSUMPTION_ASYNCHRONOUS)
+  if (elector_search_follows_writes (search) && assumption == ELECTOR_ASSUMPTION_ASYNCHRONOUS)
     search->max_pending--; /* writes multiply the states */
 }
 
@@ -205,6 +234,13 @@ elector_verdicts_make_key (const ElectorSearch *self)
       g_autofree char *ids = elector_config_format_ids (&self->config);
 
       g_string_append_printf (key, " ids=%s", ids);
+    }
+  for (guint part = 0; part < ELECTOR_N_GIVEN_PARTS; part++)
+    {
+      g_autofree char *given = elector_config_format_given (&self->config, (ElectorGivenPart) part);
+
+      if (given != NULL)
+        g_string_append_printf (key, " %s=%s", elector_given_part_to_id ((ElectorGivenPart) part), given);
     }
   g_string_append_printf (key, " reductions=%u memory=%" PRIu64, self->reductions, self->max_memory);
   if (self->partition)
@@ -310,7 +346,7 @@ elector_verdicts_write (ElectorExplorer *explorer, GKeyFile *store, ElectorSearc
   *verdict = (ElectorSearchVerdict) { progress.outcome, progress.n_states, finding->first_move, finding->how,
                                       finding->broken, progress.depth };
   verdict->is_no = means_no (elector_explorer_get_search (explorer), progress.outcome);
-  verdict->vacant = verdict->is_no && !finding->elected;
+  verdict->vacant = verdict->is_no && elector_search_is_vacuous (elector_explorer_get_search (explorer), finding);
   if (verdict->outcome == ELECTOR_OUTCOME_NONE || verdict->outcome == ELECTOR_OUTCOME_CANCELLED
       || verdict->outcome == ELECTOR_OUTCOME_FAILED)
     return;
