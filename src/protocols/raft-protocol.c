@@ -202,8 +202,6 @@ static const ElectorStep steps[RAFT_N_STEPS] = { ELECTOR_RAFT_STEPS (ELECTOR_STE
   { .condition = ELECTOR_BEAT_IF_##condition_, .step = RAFT_STEP_##step_, .with = RAFT_STEP_##with_, __VA_ARGS__ }
 
 static const ElectorBeatText beats[] = {
-  BEAT_IF (LED, DELETE_ENTRIES, DELETE_ENTRIES, N_("{Nodes} steps down and overwrites its log from entry {b} on."),
-           .asserts = "receives=APPEND steps-down overwrites={b}"),
   BEAT_IF (LED, HIGHER_TERM, HIGHER_TERM, N_("{Nodes} learns of term {b} and steps down."),
            .asserts = "message-term={b} term={b} steps-down"),
   BEAT (MAJORITY, MAJORITY, N_("{a} of {b} votes are enough, so {nodes} leads term {c}."),
@@ -298,14 +296,11 @@ static const ElectorBeatText beats[] = {
   BEAT (WRONG_TERM, WRONG_TERM, N_("{Nodes} rejects AppendEntries from {peers}: entry {b} has another term."),
         N_("{Nodes} reject AppendEntries from {peers}: entry {b} has another term."),
         .asserts = "rejects=APPEND-REPLY previous-entry={b} other-term={b}"),
-  BEAT (DELETE_ENTRIES, DELETE_ENTRIES, N_("{Nodes} overwrites its conflicting entries from index {b} on."),
-        N_("{Nodes} overwrite their conflicting entries from index {b} on."),
-        .asserts = "receives=APPEND overwrites={b}"),
   BEAT (INSTALL_SNAPSHOT, INSTALL_SNAPSHOT, N_("{Nodes} replaces its log with a snapshot from {peers}."),
         N_("{Nodes} replace their logs with a snapshot from {peers}."),
         .asserts = "receives=APPEND grants=APPEND-REPLY copies-log"),
   BEAT (COMMIT, COUNT_REJECTION, N_("{Nodes} mistakes a rejection for a success and commits entry {a}."),
-        .asserts = "receives=APPEND-REPLY says-no commits={a}"),
+        .asserts = "was-rejected=APPEND-REPLY commits={a}"),
   BEAT (COMMIT_OLD, COMMIT_OLD, N_("{Nodes} commits entry {a} from old term {b} by counting replicas."),
         .asserts = "role=leader commits={a} committed-term={b} term-after={b}"),
   { .one = NULL },

@@ -120,13 +120,26 @@ elector_beats_tell_passing_on (ElectorBeats *self, const ElectorRecord *record, 
   elector_beats_note_messages (self, beat);
 }
 
+static gboolean
+is_commit_on_majority (const ElectorSafety *safety, ElectorNodeId node)
+{
+  guint32 index = safety->nodes[node - 1].commit, term = elector_entries_get_term (safety->nodes[node - 1].log, index);
+  guint n = 0;
+
+  for (guint i = 0; i < safety->n_nodes && term > 0; i++)
+    n += elector_entries_get_term (safety->nodes[i].log, index) == term;
+  return n > safety->n_nodes / 2;
+}
+
 /* A leader with a log accepts a write when it commits the entry; without a commit, it has asked nobody. */
 static ElectorCommonBeat
-choose_acceptance (const ElectorBeats *self)
+choose_acceptance (const ElectorBeats *self, ElectorNodeId node)
 {
   if (!self->state.config->protocol->has_log)
     return ELECTOR_BEAT_ACCEPTS;
-  return self->event.commits ? ELECTOR_BEAT_ACCEPTS_SAFE : ELECTOR_BEAT_ACCEPTS_ALONE;
+  if (!self->event.commits)
+    return ELECTOR_BEAT_ACCEPTS_ALONE;
+  return is_commit_on_majority (&self->state.safety, node) ? ELECTOR_BEAT_ACCEPTS_SAFE : ELECTOR_BEAT_ACCEPTS;
 }
 
 void
@@ -135,7 +148,7 @@ elector_beats_tell_client (ElectorBeats *self, const ElectorRecord *record, guin
   if (record->kind == ELECTOR_RECORD_ACCEPT)
     {
       if (!elector_node_set_has (&self->accepted, record->node))
-        elector_beats_tell (self, choose_acceptance (self), position, record->node, ELECTOR_NO_NODE);
+        elector_beats_tell (self, choose_acceptance (self, record->node), position, record->node, ELECTOR_NO_NODE);
       elector_node_set_add (&self->accepted, record->node);
       self->refusing = FALSE;
     }
@@ -163,6 +176,9 @@ elector_beats_tell_verdict (ElectorBeats *self, const ElectorRecord *record, gui
     [ELECTOR_PROPERTY_TERM_LEADER] = ELECTOR_BEAT_TERM_LEADERS,
     [ELECTOR_PROPERTY_TERM_VOTE] = ELECTOR_BEAT_TERM_VOTES,
     [ELECTOR_PROPERTY_WRITES] = ELECTOR_BEAT_LOST_WRITE,
+    [ELECTOR_PROPERTY_COMMIT_MAJORITY] = ELECTOR_BEAT_MINORITY_COMMIT,
+    [ELECTOR_PROPERTY_LEADER_COMPLETENESS] = ELECTOR_BEAT_INCOMPLETE_LEADER,
+    [ELECTOR_PROPERTY_LOG_MATCHING] = ELECTOR_BEAT_LOG_MISMATCH,
   };
   guint bit = 1u << record->detail, before = self->broken;
   ElectorCommonBeat kind = kinds[record->detail];
@@ -179,7 +195,7 @@ elector_beats_tell_verdict (ElectorBeats *self, const ElectorRecord *record, gui
     kind = ELECTOR_BEAT_TERM_WINNERS;
   beat = elector_beats_tell (self, kind, position, kind == ELECTOR_BEAT_NO_LEADER ? ELECTOR_NO_NODE : record->node,
                              ELECTOR_NO_NODE);
-  if (record->detail == ELECTOR_PROPERTY_TERM_LEADER)
+  if (record->detail == ELECTOR_PROPERTY_TERM_LEADER || record->detail == ELECTOR_PROPERTY_LOG_MATCHING)
     elector_node_set_add (&beat->nodes, record->peer);
 }
 

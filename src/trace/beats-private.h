@@ -22,22 +22,14 @@ typedef struct
   gboolean starts;
   gboolean fails;        /* the node's program has raised an error */
   gboolean tells_status; /* a node is not what it was, or believes in another leader */
-  gboolean drops; /* the node has given up entries that it could not bring to a majority */
+  gboolean drops; /* the node has lost entries, and that is worth a caption */
   gboolean commits;   /* the node has committed entries */
-  guint32 log_length; /* of the node, before it */
-  guint32 log_term;   /* likewise */
+  ElectorEntries log; /* of the node, before it */
+  guint32 overwritten_commit; /* the first committed entry that the node has lost, or 0 */
   guint leader_step;  /* position of the step in which the node came to know a leader, or 0 */
   guint n_steps;
   guint steps[ELECTOR_BEAT_MAX_STEPS]; /* positions */
 } ElectorBeatEvent;
-
-/* The log to which the leader of a term appended its first entry. */
-typedef struct
-{
-  guint32 term;
-  guint32 log_length;
-  guint32 log_term;
-} ElectorBeatLogBase;
 
 struct _ElectorBeats
 {
@@ -49,7 +41,6 @@ struct _ElectorBeats
   GPtrArray *all;      /* of ElectorBeat, owned, in the order in which they were found */
   GPtrArray *list;     /* those that are told, by time */
   GPtrArray *flights;  /* the beat to which the message in slot i belongs, or NULL */
-  GArray *log_bases;   /* of ElectorBeatLogBase, oldest first */
   GHashTable *events;  /* the beat that tells an event, by the position of its head */
 
   gboolean news;       /* something has changed since all agreed */

@@ -84,13 +84,11 @@ elector_beats_tell (ElectorBeats *self, ElectorCommonBeat kind, guint position, 
 static void
 begin_event (ElectorBeats *self, const ElectorRecord *record, guint position)
 {
-  const ElectorNodeState *node = elector_state_get_node (&self->state, record->node);
-
   self->event = (ElectorBeatEvent) { .head = record,
-                                     .log_length = node->log_length,
-                                     .log_term = node->log_term,
                                      .position = position,
                                      .led = elector_beats_leads (self, record->node) };
+  if (record->node != ELECTOR_NO_NODE)
+    self->event.log = self->state.safety.nodes[record->node - 1].log;
   g_array_set_size (self->sent, 0);
   if ((record->kind == ELECTOR_RECORD_DELIVER || record->kind == ELECTOR_RECORD_DROP)
       && record->a < self->flights->len)
@@ -110,27 +108,30 @@ end_event (ElectorBeats *self)
     return;
   if (self->event.head->node != ELECTOR_NO_NODE)
     elector_beats_tell_event (self);
-  if (self->event.drops)
+  if (self->event.overwritten_commit > 0)
+    elector_beats_tell (self, ELECTOR_BEAT_DROPS_COMMITTED, self->event.position, self->event.head->node, 0)
+      ->numbers[0] = self->event.overwritten_commit;
+  else if (self->event.drops)
     elector_beats_tell (self, ELECTOR_BEAT_DROPS_ENTRIES, self->event.position, self->event.head->node, 0);
   if (self->event.tells_status)
     elector_beats_look_for_agreement (self, self->event.position);
   self->event.head = NULL;
 }
 
-/* Whether a log, given by its length and its last term, still has every entry that the node had before the event. */
-static gboolean
-keeps_entries (const ElectorBeats *self, guint32 length, guint32 term)
+/* The loss of a committed entry is always reported. That of other entries is if the algorithm deletes them one by one,
+ * or if a caption has said that too few nodes have them. */
+static void
+note_overwriting (ElectorBeats *self, const ElectorRecord *record)
 {
-  for (guint i = self->log_bases->len; i > 0 && term > self->event.log_term; i--)
-    {
-      const ElectorBeatLogBase *base = &g_array_index (self->log_bases, ElectorBeatLogBase, i - 1);
+  const ElectorSafety *safety = &self->state.safety;
+  ElectorBeatEvent *event = &self->event;
+  guint32 n_kept = elector_entries_count_common (event->log, safety->nodes[record->node - 1].log);
 
-      if (base->term != term)
-        continue;
-      length = base->log_length;
-      term = base->log_term;
-    }
-  return term == self->event.log_term && length >= self->event.log_length;
+  if (n_kept == event->log.length || safety->logs.is_unknown)
+    return;
+  if (elector_logs_count_committed (&safety->logs, event->log) > n_kept)
+    event->overwritten_commit = n_kept + 1;
+  event->drops = record->code == ELECTOR_RECORD_EXACT || elector_node_set_has (&self->unsafe, record->node);
 }
 
 /* A leader that is cut off stores what no majority will have; later its log gives way to that of another leader. */
@@ -139,25 +140,16 @@ note_log (ElectorBeats *self, const ElectorRecord *record, guint position)
 {
   ElectorNodeId node = record->node;
 
-  if (elector_beats_leads (self, node))
+  note_overwriting (self, record);
+  if (!elector_beats_leads (self, node))
     {
-      if (self->event.crowns)
-        {
-          ElectorBeatLogBase base = { record->c, self->event.log_length, self->event.log_term };
-
-          g_array_append_val (self->log_bases, base);
-        }
-      if (!self->event.crowns && !elector_node_set_has (&self->unsafe, node)
-          && !elector_state_reaches_majority (&self->state, node))
-        {
-          elector_beats_tell (self, ELECTOR_BEAT_UNSAFE, position, node, ELECTOR_NO_NODE);
-          elector_node_set_add (&self->unsafe, node);
-        }
-    }
-  else if (elector_node_set_has (&self->unsafe, node))
-    {
-      self->event.drops = !keeps_entries (self, record->a, record->c);
       elector_node_set_remove (&self->unsafe, node);
+    }
+  else if (!self->event.crowns && !elector_node_set_has (&self->unsafe, node)
+           && !elector_state_reaches_majority (&self->state, node))
+    {
+      elector_beats_tell (self, ELECTOR_BEAT_UNSAFE, position, node, ELECTOR_NO_NODE);
+      elector_node_set_add (&self->unsafe, node);
     }
 }
 
@@ -213,7 +205,8 @@ note_record (ElectorBeats *self, const ElectorRecord *record, guint position)
       break;
     case ELECTOR_RECORD_COMMIT:
       event->commits |= record->a > 0;
-      elector_node_set_remove (&self->unsafe, record->node);
+      if (elector_beats_leads (self, record->node))
+        elector_node_set_remove (&self->unsafe, record->node);
       break;
     case ELECTOR_RECORD_ACCEPT:
     case ELECTOR_RECORD_REFUSE:
@@ -269,7 +262,6 @@ make_like (const ElectorBeats *past, ElectorTrace *trace)
   self->all = g_ptr_array_new_with_free_func (beat_free);
   self->list = g_ptr_array_new ();
   self->flights = g_ptr_array_new ();
-  self->log_bases = g_array_new (FALSE, FALSE, sizeof (ElectorBeatLogBase));
   self->events = g_hash_table_new (NULL, NULL);
   return self;
 }
@@ -287,7 +279,6 @@ elector_beats_free (ElectorBeats *self)
   g_array_unref (self->sent);
   g_ptr_array_unref (self->list);
   g_ptr_array_unref (self->flights);
-  g_array_unref (self->log_bases);
   g_hash_table_unref (self->events);
   g_ptr_array_unref (self->all);
   g_free (self);
@@ -317,7 +308,6 @@ elector_beats_new_after (const ElectorBeats *past, ElectorTrace *trace)
     g_ptr_array_add (self->list, g_hash_table_lookup (copies, past->list->pdata[i]));
   for (guint i = 0; i < past->flights->len; i++)
     g_ptr_array_add (self->flights, g_hash_table_lookup (copies, past->flights->pdata[i]));
-  g_array_append_vals (self->log_bases, past->log_bases->data, past->log_bases->len);
   g_hash_table_iter_init (&iter, past->events);
   while (g_hash_table_iter_next (&iter, &event, &told))
     g_hash_table_insert (self->events, event, g_hash_table_lookup (copies, told));

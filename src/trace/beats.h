@@ -94,6 +94,14 @@
   BEAT (DROPS_ENTRIES, .one = N_("{Nodes} discards uncommitted log entries."), \
         .many = N_("{Nodes} discard uncommitted log entries."), \
         .asserts = "discards-entries") \
+  BEAT (DROPS_COMMITTED, .one = N_("{Nodes} discards entry {a}, although it was committed."), \
+        .asserts = "discards-committed={a}") \
+  BEAT (MINORITY_COMMIT, .one = N_("No majority stores entry {a}, which {nodes} has committed."), \
+        .asserts = "violation=commit-majority minority-commit={a}") \
+  BEAT (INCOMPLETE_LEADER, .one = N_("{Nodes} is a leader but lacks committed entry {a}."), \
+        .asserts = "violation=leader-completeness lacks-committed={a}") \
+  BEAT (LOG_MISMATCH, .many = N_("{Nodes} share entry {a} but differ at entry {b}."), \
+        .asserts = "violation=log-matching share-entry={a} differ-at={b}") \
   BEAT (LOST_WRITE, .one = N_("Write {a} was accepted but is now " \
                               "lost."), .asserts = "violation=writes lost-write={a}") \
   BEAT (TERM_LEADERS, .many = N_("{Nodes} both lead term {a}."), \

@@ -2,6 +2,7 @@
 """Checks captions against the JSON trace of their run. docs/captions.md defines every assertion."""
 
 import collections
+import itertools
 import re
 
 from model import Cluster, says_yes, split_events
@@ -12,6 +13,13 @@ ABOUT_CLUSTER = {'all-follow', 'all-lead', 'violation', 'no-winner'}
 # A sentence with one of these phrases must have one of these assertions.
 PHRASES = {
     r'a majority has it': {'replicated'},
+    r'No majority stores': {'minority-commit'},
+    r'was committed': {'discards-committed'},
+    r'lacks committed': {'lacks-committed'},
+    r'uncommitted': {'discards-entries'},
+    r'commits entry': {'commits'},
+    r'has no entry|have no entry': {'lacks-entry'},
+    r'has another term': {'other-term'},
     r'too few nodes have it': {'unreplicated'},
     r'without replicating': {'silent'},
     r'Everyone': {'all-up'},
@@ -75,6 +83,11 @@ class Assertions:
 
     def _holders(self, entry):
         return sum(entry in node.stored for node in self._cluster.nodes.values())
+
+    def _discarded(self):
+        """The (index, term) of the node's old entries, from the first one that the event has changed."""
+        old = list(enumerate(self._before.log, 1))
+        return list(itertools.dropwhile(lambda entry: self._node.has(*entry), old))
 
     def _vote(self):
         return (self._node.votes[self._node.term] or [None])[-1]
@@ -156,6 +169,11 @@ class Assertions:
 
     def from_leader(self, _value):
         return any(self._peer in winners for winners in self._cluster.winners.values())
+
+    def was_rejected(self, message):
+        return self.receives(message) and any(record['node'] == self._peer and not says_yes(record)
+                                              and self._message_term(record) == self._message_term(self._record)
+                                              for record in self._node.messages('send', message))
 
     def sends(self, message):
         return bool(self._sent(message))
@@ -327,8 +345,31 @@ class Assertions:
         return self.minority(self._holders((len(self._node.log), self._node.log[-1])))
 
     def discards_entries(self, _value):
-        old = self._before.log
-        return self._node.log[:len(old)] != old and (len(old), old[-1]) not in self._node.committed
+        return bool(self._discarded()) and self._cluster.committed.keys().isdisjoint(self._discarded())
+
+    def discards_committed(self, index):
+        return any(entry[0] == index and entry in self._cluster.committed for entry in self._discarded())
+
+    def commits(self, index):
+        return any(record['safe_entries'] == index for record in self._of_kind('commit'))
+
+    def committed_term(self, term):
+        return self._node.has(self._node.commit, term)
+
+    def previous_entry(self, index):
+        return self.record('deliver') and index in dict(self._cluster.previous[self._peer, self._node.number])
+
+    def lacks_entry(self, index):
+        return len(self._node.log) < index
+
+    def other_term(self, index):
+        return not self.lacks_entry(index) and any(
+            entry[0] == index and not self._node.has(*entry)
+            for entry in self._cluster.previous[self._peer, self._node.number])
+
+    def copies_log(self, _value):
+        stored = self._cluster.nodes[self._peer].stored
+        return self._node.log != self._before.log and stored.issuperset(enumerate(self._node.log, 1))
 
     # The cluster
 
@@ -361,7 +402,30 @@ class Assertions:
         return len(set(self._named[0].votes[term])) >= 2
 
     def lost_write(self, number):
-        return number in self._cluster.accepted and number in self._cluster.lost
+        if number not in self._cluster.accepted:
+            return False
+        entry = self._cluster.accepted[number]
+        return number in self._cluster.lost or entry is not None and any(
+            node.role == 'leader' and node.term > entry[1] and not node.has(*entry)
+            for node in self._cluster.nodes.values())
+
+    def minority_commit(self, index):
+        node, = self._named
+        return node.commit >= index and self.minority(
+            sum(other.has(index, node.log[index - 1]) for other in self._cluster.nodes.values()))
+
+    def lacks_committed(self, index):
+        node, = self._named
+        return node.role == 'leader' and any(entry[0] == index and term < node.term and not node.has(*entry)
+                                             for entry, term in self._cluster.committed.items())
+
+    def share_entry(self, index):
+        one, other = self._named
+        return index <= len(one.log) and other.has(index, one.log[index - 1])
+
+    def differ_at(self, index):
+        one, other = self._named
+        return one.log[index - 1] != other.log[index - 1]
 
     def no_winner(self, _value):
         return not self._is_first() or all(record.get('role') != 'leader' for record in self._until_end())

@@ -35,9 +35,9 @@ class Node:
         self.leader = 0
         self.term = 0
         self.votes = collections.defaultdict(list)  # by term
-        self.log = ()  # (term, author) of each entry; with a bug option, a term can have two authors
-        self.stored = set()  # (index, entry) of each entry that it has ever had
-        self.committed = set()
+        self.log = ()  # the term of each entry
+        self.stored = set()  # (index, term) of each entry that it has ever had
+        self.commit = 0
         self.timers = {}  # the position at which each running timer was started
         self.expired = set()
         self.values = {}
@@ -52,7 +52,10 @@ class Node:
         return self.condition == 'up' and self.role == 'leader'
 
     def last_entry(self):
-        return len(self.log), self.log[-1][0] if self.log else 0
+        return len(self.log), self.log[-1] if self.log else 0
+
+    def has(self, index, term):
+        return self.log[index - 1:index] == (term,)
 
     def messages(self, kind, message, since=0):
         return [record for position, record in self.inbox
@@ -65,9 +68,10 @@ class Cluster:
         self.size = run['nodes']
         self.nodes = {i: Node(i) for i in range(1, self.size + 1)}
         self.winners = collections.defaultdict(set)  # by term
-        self.logs = {}  # each log that a leader has made, by its length, its last term and its author
+        self.committed = {}  # the earliest term in which each (index, term) was committed
+        self.previous = collections.defaultdict(set)  # (prevLogIndex, prevLogTerm) by (sender, receiver)
         self.requests = collections.defaultdict(list)  # the logs that went with (sender, receiver, type, term)
-        self.accepted = set()
+        self.accepted = {}  # the (index, term) of each accepted write, or None if it bypassed the log
         self.lost = set()
         self.event = []
         self.before = None
@@ -154,17 +158,20 @@ class Cluster:
     on_drop = on_deliver
 
     def on_log(self, node, record, _position):
-        """A leader appends to its log; any other node takes over a log that the sender has made."""
-        last = record['log_length'], record['log_term']
-        if node.role == 'leader':
-            node.log = self.logs[last, node.number] = node.log + ((record['log_term'], node.number),)
-        else:
-            node.log = self.logs[last, self.event[0]['peer']]
+        node.log = tuple(term for term, count in record['log_terms'] for _ in range(count))
         node.stored.update(enumerate(node.log, 1))
 
-    def on_commit(self, node, record, _position):
-        node.committed.update(enumerate(node.log[:record['safe_entries']], 1))
+    def on_extra(self, node, record, _position):
+        self.previous[node.number, record['peer']].add((record.get('prev_log_index'), record.get('prev_log_term')))
 
-    def on_accept(self, _node, record, _position):
-        self.accepted.add(record['write'])
+    def on_commit(self, node, record, _position):
+        node.commit = record['safe_entries']
+        for entry in enumerate(node.log[:node.commit], 1):
+            self.committed[entry] = min(self.committed.get(entry, node.term), node.term)
+
+    def on_accept(self, node, record, _position):
+        """The writes that a commit accepts are the last entries before the commit index."""
+        n_later = sum(other['kind'] == 'accept' for other in self.event[self.event.index(record) + 1:])
+        is_logged = any(other['kind'] == 'commit' for other in self.event)
+        self.accepted[record['write']] = (node.commit - n_later, node.term) if is_logged else None
         self.lost.add(record.get('lost'))
