@@ -246,8 +246,11 @@ class Node:                                           #: class
         self.become(False, None)                      #: unattached
         self.after(ELECTION_TIMEOUT, self.time_out)   #: wait-timer
 
+    def __init__(self):                               #: def-init
+        if self.disk.term is None:                    #: if-first-boot
+            self.disk.term, self.disk.log = 0, []     #: first-disk
+
     def start(self):                                  #: def-start
-        self.disk.term, self.disk.log = 0, []         #: first-disk
         self.wait_for_leader()                        #: boot
 
     def recover(self):                                #: def-recover

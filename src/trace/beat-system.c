@@ -236,6 +236,8 @@ elector_beats_tell_fault (ElectorBeats *self, const ElectorRecord *record, guint
     kind = record->a > 2 ? ELECTOR_BEAT_PARTITIONED : ELECTOR_BEAT_ONE_GROUP;
   else if (kinds[record->kind].link != 0 && record->node != ELECTOR_NO_NODE)
     kind = kinds[record->kind].link;
+  else if (record->kind == ELECTOR_RECORD_CRASH && (record->code & ELECTOR_RECORD_GIVEN) != 0)
+    kind = ELECTOR_BEAT_STARTS_DOWN;
   else if (record->kind == ELECTOR_RECORD_CRASH && elector_trace_get_config (self->trace)->start != 0)
     kind = self->event.led ? ELECTOR_BEAT_LEADER_DOWN : ELECTOR_BEAT_DOWN;
   else if (record->kind == ELECTOR_RECORD_CRASH && self->event.led)

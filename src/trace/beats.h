@@ -18,6 +18,8 @@
   BEAT (LEADS_NO_MORE, .one = N_("{Nodes} steps down."), .asserts = "steps-down") \
   BEAT (LEADER_CRASHES, .one = N_("{Nodes}, the leader, crashes."), .asserts = "record=crash was-leader") \
   BEAT (CRASHES, .one = N_("{Nodes} crashes."), .many = N_("{Nodes} crash."), .asserts = "record=crash") \
+  BEAT (STARTS_DOWN, .one = N_("{Nodes} is down from the start."), .many = N_("{Nodes} are down from the start."), \
+        .asserts = "record=crash") \
   BEAT (LEADER_DOWN, .one = N_("{Nodes}, the leader, goes down."), .asserts = "record=crash was-leader") \
   BEAT (DOWN, .one = N_("{Nodes} goes down."), .many = N_("{Nodes} go down."), .asserts = "record=crash") \
   BEAT (LEADER_SHUTS_DOWN, .one = N_("{Nodes}, the leader, shuts down gracefully."), \

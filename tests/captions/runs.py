@@ -73,6 +73,8 @@ def make_arguments(algorithm, option, seed):
     arguments = [f'--algorithm={algorithm}', f'--nodes={size}', f'--seed={seed}', f'--until={7 * slowness}s']
     if option:
         arguments.append(f'--rule={option}')
+    if algorithm == 'raft' and option and seed % 3 == 0 and option != 'log-repair':
+        arguments.append('--rule=log-repair')
     times = sorted(rng.randint(0, 5000 * slowness) for _ in range(rng.randint(2, 12)))
     return arguments + [f'--fault={time}ms {make_fault(rng, algorithm, size)}' for time in times]
 

@@ -93,6 +93,36 @@ class Captions(Case):
         texts = self.play(*STALE_LEADER)
         self.assertIn('Node 2 was acting as leader when asked, so it ignores node 1.', texts)
 
+    def test_log_bugs(self):
+        for name, bug, sentences in (
+                ('rejection-counts-as-match', 'counts-rejections',
+                 ['Node 1 mistakes a rejection for a success and commits entry 3.',
+                  'No majority stores entry 3, which node 1 has committed.', 'Write 3 was accepted but is now lost.']),
+                ('stale-candidate', 'ignores-log',
+                 ['Node 2 votes for node 3, whose log is out of date.',
+                  'Node 3 is a leader but lacks committed entry 1.',
+                  'Node 2 discards entry 1, although it was committed.']),
+                ('figure-8-five-nodes', 'commits-old-terms',
+                 ['Node 3 rejects AppendEntries from node 1: it has no entry 2.',
+                  'Node 1 commits entry 2 from old term 2 by counting replicas.',
+                  'Nodes 2 and 3 reject AppendEntries from node 5: entry 2 has another term.'])):
+            path = str(ROOT / 'tests' / 'protocols' / 'runs' / f'{name}.elector')
+            self.assertLessEqual(set(sentences), set(self.play(path, '--rule', bug)))
+            self.assertNotIn('committed.', ' '.join(self.play(path)).replace('uncommitted', ''))
+        self.assertIn('Node 3 discards uncommitted log entries.', [caption['text'] for caption in self.captions])
+
+    def test_given_state(self):
+        texts = self.play('-a', 'raft', '--rule', 'log-repair', '--logs', '1 3 | 1 2 2 | - | 1 | 1', '--down', '4,5',
+                          '-f', '1ms campaign 1', '-u', '2s')
+        self.assertIn('Nodes 4 and 5 are down from the start.', texts)
+        self.assertIn('Node 2 discards uncommitted log entries.', texts)
+
+    def test_snapshot(self):
+        elections = [f'--fault={i}s campaign {1 + i % 2}' for i in range(1, 20)]
+        texts = self.play('-a', 'raft', '-n', '3', '--rule', 'log-repair', '--down', '3', *elections,
+                          '-f', '20s recover 3', '-u', '21s')
+        self.assertIn('Node 3 replaces its log with a snapshot from node 2.', texts)
+
     def test_every_assertion_is_documented_and_checked(self):
         tables = [ROOT / 'src' / 'trace' / 'beats.h', *(ROOT / 'src' / 'protocols').glob('*-protocol.c')]
         used = {word.split('=')[0] for path in tables

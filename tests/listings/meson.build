@@ -4,7 +4,7 @@ twin_lib = static_library('elector-twin', 'twin.c',
 )
 
 listing_programs = {}
-foreach name : ['runs', 'searches', 'texts']
+foreach name : ['log-bugs', 'runs', 'searches', 'texts']
   program = executable('test-' + name, 'test-@0@.c'.format(name),
     dependencies: [run_dep, checker_dep],
     link_with: twin_lib,

@@ -7,9 +7,9 @@
 
 #include "core/node-ids.h"
 #include "protocols/bully.h"
+#include "protocols/raft.h"
 #include "run/elector-library.h"
 #include "run/elector-run.h"
-#include "run/scenario-program.h"
 #include "script/shipped/shipped.h"
 
 #include <string.h>
@@ -127,6 +127,32 @@ draw_fault (ElectorRng *rng, const ElectorConfig *config, ElectorTime timeout)
     }
 }
 
+/* Each log is a prefix of one history, and then perhaps has entries of an even term that no other log has. */
+static void
+draw_logs (ElectorRng *rng, ElectorScenarioParts *parts)
+{
+  static const guint history[] = { 1, 1, 3, 3, 3, 5, 7, 7 };
+  g_autoptr (GString) text = g_string_new (NULL);
+  g_autoptr (GError) error = NULL;
+  guint used = 0;
+
+  for (guint node = 0; node < parts->config.n_nodes; node++)
+    {
+      guint length = draw (rng, G_N_ELEMENTS (history) + 1);
+      guint own = length > 0 ? history[length - 1] + 1 : 0;
+
+      g_string_append (text, node > 0 ? " |" : "");
+      g_string_append (text, length == 0 ? " -" : "");
+      for (guint i = 0; i < length; i++)
+        g_string_append_printf (text, " %u", history[i]);
+      for (guint i = draw (rng, 4); i > 0 && own > 0 && (used >> own & 1) == 0; i--)
+        g_string_append_printf (text, " %u", own);
+      used |= 1U << own;
+    }
+  elector_scenario_parts_set_given (parts, ELECTOR_GIVEN_LOGS, text->str, FALSE, &error);
+  g_assert_no_error (error);
+}
+
 static ElectorScenario *
 draw_scenario (const ElectorProtocol *protocol, guint run)
 {
@@ -145,6 +171,11 @@ draw_scenario (const ElectorProtocol *protocol, guint run)
     draw_ids (&rng, &parts.config);
   if (draw (&rng, 2) == 0)
     draw_parameters (&rng, &parts.config);
+  if (protocol->loads_log && draw (&rng, 3) == 0)
+    draw_logs (&rng, &parts);
+  if (protocol->loads_log && draw (&rng, 5) == 0)
+    g_assert_true (elector_scenario_parts_set_given (&parts, ELECTOR_GIVEN_DOWN,
+                                                     elector_config_name_node (&parts.config, 1), FALSE, NULL));
 
   /* With a fixed delay, many events fall on the same microsecond. */
   if (draw (&rng, 3) == 0)
@@ -193,10 +224,15 @@ append_nodes (GString *text, const ElectorState *state, const ElectorConfig *con
   for (guint i = 0; i < config->n_nodes; i++)
     {
       const ElectorNodeState *node = &state->nodes[i];
+      g_autoptr (GArray) runs = elector_entries_list_runs (state->safety.nodes[i].log);
 
-      g_string_append_printf (text, "node %u: role %u leader %u term %u vote %u in %u log %u/%u commit %u\n", i + 1,
+      g_string_append_printf (text, "node %u: role %u leader %u term %u vote %u in %u log %u/%u commit %u", i + 1,
                               node->status.role, node->status.leader, node->status.term, node->vote, node->vote_term,
                               node->log_length, node->log_term, node->commit);
+      for (guint k = 0; k < runs->len; k++)
+        g_string_append_printf (text, " %u×%u", g_array_index (runs, ElectorTermRun, k).count,
+                                g_array_index (runs, ElectorTermRun, k).term);
+      g_string_append_printf (text, " next %u\n", state->safety.logs.nodes[i].next_index);
     }
 }
 
@@ -226,29 +262,22 @@ describe (ElectorRun *run, guint from, const ElectorProtocol *twin)
   return g_string_free (text, FALSE);
 }
 
-static ElectorScenario *
-adopt (ElectorScenario *scenario, ElectorScript *script)
-{
-  g_auto (ElectorScenarioParts) parts = { 0 };
-
-  elector_scenario_parts_copy (&parts, scenario);
-  elector_scenario_parts_adopt_protocol (&parts, elector_script_get_protocol (script));
-  return elector_scenario_new (&parts);
-}
-
-/* If a bug gives a term two leaders, one of them can count followers that have more entries than it has itself. A
- * script's commit index is limited to its log, so the runs cannot be compared from there on. */
+/* Two things have no counterpart in Raft's listing, so the runs cannot be compared from there on. It never compacts its
+ * log. And if a bug deletes committed entries, the commit index of a script is limited to its log. */
 static gboolean
-commits_beyond_log (ElectorTrace *trace)
+has_left_listing (ElectorRun *run)
 {
-  const ElectorState *state = elector_trace_get_end (trace);
+  const ElectorWorld *world = elector_run_get_world (run);
 
-  for (guint i = 0; i < elector_trace_get_config (trace)->n_nodes; i++)
-    if (state->nodes[i].commit > state->nodes[i].log_length)
-      {
-        g_assert_cmpuint (elector_trace_get_config (trace)->rules, !=, 0);
+  for (guint node = 1; world->config.protocol == &elector_raft && node <= world->config.n_nodes; node++)
+    {
+      const RaftState *state = elector_world_get_state (world, (ElectorNodeId) node);
+
+      if (state->commit > state->log_length)
+        g_assert_nonnull (elector_config_find_sacrifice (&world->config, ELECTOR_PROPERTY_LEADER_COMPLETENESS));
+      if (state->commit > state->log_length || !elector_raft_runs_know (&state->runs, 0))
         return TRUE;
-      }
+    }
   return FALSE;
 }
 
@@ -257,7 +286,7 @@ static void
 compare (ElectorScenario *scenario, ElectorScript *script, ElectorTime until, guint *steps)
 {
   const ElectorProtocol *protocol = elector_scenario_get_config (scenario)->protocol;
-  g_autoptr (ElectorScenario) adopted = adopt (scenario, script);
+  g_autoptr (ElectorScenario) adopted = twin_adopt (scenario, script);
   g_autoptr (ElectorRun) c = elector_run_new (scenario);
   g_autoptr (ElectorRun) python = elector_run_new (adopted);
   ElectorTrace *trace = elector_run_get_trace (c);
@@ -272,7 +301,7 @@ compare (ElectorScenario *scenario, ElectorScript *script, ElectorTime until, gu
       g_autofree char *actual = describe (python, python_from, protocol);
 
       g_assert_no_error (elector_run_get_error (python));
-      if (commits_beyond_log (trace))
+      if (has_left_listing (c))
         break;
       if (strcmp (expected, actual) != 0 || c_continues != python_continues)
         g_error ("The runs differ.\nC:\n%s\nPython:\n%s\nScenario:\n%s", expected, actual,

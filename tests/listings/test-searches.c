@@ -141,6 +141,7 @@ static const struct
   { "raft", "writes-alone", { 3, SYNC, ELECTOR_PROPERTY_WRITES } },
   { "raft", "equal-timeouts", { 3, LOCKSTEP, ELECTOR_PROPERTY_AVAILABILITY } },
   { "raft", "pre-vote", { 2, LOCKSTEP, ELECTOR_PROPERTY_TERM_LEADER } },
+  { "raft", "log-repair", { 2, ASYNC, ELECTOR_PROPERTY_TERM_LEADER, 1 } },
   { "ring", NULL, { 3, ASYNC, ELECTOR_PROPERTY_SINGLE_LEADER } },
   { "ring", NULL, { 3, SYNC, ELECTOR_PROPERTY_AGREEMENT } },
   { "ring", NULL, { 3, LOCKSTEP, ELECTOR_PROPERTY_AVAILABILITY } },

@@ -4,6 +4,7 @@
 
 #include "protocols/registry.h"
 #include "run/elector-listing.h"
+#include "run/scenario-program.h"
 
 ElectorScript *
 twin_new (const ElectorProtocol *protocol, guint32 rules)
@@ -15,6 +16,16 @@ twin_new (const ElectorProtocol *protocol, guint32 rules)
 
   g_assert_no_error (error);
   return script;
+}
+
+ElectorScenario *
+twin_adopt (ElectorScenario *scenario, ElectorScript *script)
+{
+  g_auto (ElectorScenarioParts) parts = { 0 };
+
+  elector_scenario_parts_copy (&parts, scenario);
+  elector_scenario_parts_adopt_protocol (&parts, elector_script_get_protocol (script));
+  return elector_scenario_new (&parts);
 }
 
 char *

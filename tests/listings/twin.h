@@ -4,9 +4,13 @@
 
 #pragma once
 
+#include "run/elector-scenario.h"
 #include "script/script.h"
 
 ElectorScript *twin_new (const ElectorProtocol *protocol, guint32 rules);
+
+/* Returns the scenario with the script as its algorithm. */
+ElectorScenario *twin_adopt (ElectorScenario *scenario, ElectorScript *script);
 
 /* Returns a description like "raft +pre-vote". */
 char *twin_describe (const ElectorProtocol *protocol, guint32 rules);

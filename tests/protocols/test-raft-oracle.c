@@ -343,12 +343,12 @@ heal (Run *self)
 static void
 check_result (const Run *self, gboolean is_correct, Tally *tally)
 {
+  g_autofree char *broken = elector_fixture_find_broken_promise (self->fixture);
+
+  if (broken != NULL)
+    fail (self, "guarantee", broken);
   for (gsize i = 0; i < G_N_ELEMENTS (properties); i++)
-    {
-      tally->n_violated[properties[i]] += raft_oracle_is_violated (self->oracle, properties[i]);
-      if (self->fixture->state.judge.worst[properties[i]].verdict == ELECTOR_VERDICT_BROKEN_PROMISE)
-        fail (self, elector_property_to_id (properties[i]), "violated, although no option gives it up");
-    }
+    tally->n_violated[properties[i]] += raft_oracle_is_violated (self->oracle, properties[i]);
   if (is_correct && !raft_oracle_has_converged (self->oracle))
     fail (self, "logs", "they have not converged after healing");
   tally->n_runs++;
