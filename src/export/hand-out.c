@@ -4,14 +4,25 @@
 #include "export/hand-out-frame.h"
 #include "export/paper-run.h"
 #include "trace/beats.h"
+#include "trace/log-comparisons.h"
 
 #include <glib/gi18n-lib.h>
 
 #define MAX_WEIGHT 2
 
+/* Whether a vote is refused in a beat because of the candidate's log. */
+static gboolean
+compares_logs (ElectorTrace *trace, const ElectorBeat *beat)
+{
+  guint end = beat->messages != NULL && beat->messages->len > 0 ? g_array_index (beat->messages, guint, 0) + 1 : 0;
+  g_autoptr (GArray) refusals = elector_trace_list_log_refusals (trace, end);
+
+  return refusals->len > 0 && g_array_index (refusals, ElectorLogRefusal, refusals->len - 1).position + 1 == end;
+}
+
 /* How much a beat tells: most if it decides who leads, least if nobody acts towards others in it. */
 static int
-get_weight (const ElectorBeat *beat)
+get_weight (ElectorTrace *trace, const ElectorBeat *beat)
 {
   static const ElectorCommonBeat decisive[] = {
     ELECTOR_BEAT_LEADER_CRASHES, ELECTOR_BEAT_CRASHES,     ELECTOR_BEAT_FREEZES,      ELECTOR_BEAT_WAKES_LEADING,
@@ -23,7 +34,7 @@ get_weight (const ElectorBeat *beat)
   for (guint i = 0; i < G_N_ELEMENTS (decisive); i++)
     if (beat->text == &elector_common_beats[decisive[i]])
       return MAX_WEIGHT;
-  return beat->crowns ? MAX_WEIGHT : beat->messages != NULL;
+  return beat->crowns || compares_logs (trace, beat) ? MAX_WEIGHT : beat->messages != NULL;
 }
 
 /* Returns how many beats begin from since to until, and in first the index of the first one. */
@@ -65,13 +76,15 @@ elector_hand_out_init_chosen (ElectorHandOut *self, ElectorScenario *scenario, E
     }
   for (int weight = MAX_WEIGHT; numbers == NULL && weight >= 0; weight--)
     for (guint i = first; i < end && n < max; i++)
-      if (get_weight (elector_beats_get (beats, i)) == weight)
+      if (get_weight (trace, elector_beats_get (beats, i)) == weight)
         {
           chosen[i] = TRUE;
           n++;
         }
   *self = (ElectorHandOut) { scenario, 0, g_new (const ElectorBeat *, n), g_new0 (ElectorState, n), g_new (guint, n),
-                             n_all };
+                             n_all, NULL };
+  if (elector_log_grid_is_wanted (scenario, trace, elector_trace_find_time (trace, until)))
+    self->grids = g_new0 (ElectorLogGrid, n);
   for (guint i = first; i < end; i++)
     if (chosen[i])
       {
@@ -80,6 +93,8 @@ elector_hand_out_init_chosen (ElectorHandOut *self, ElectorScenario *scenario, E
         guint position = G_MAXUINT;
 
         elector_trace_seek (trace, &self->states[self->n], &position, elector_trace_find_time (trace, time), time);
+        if (self->grids != NULL)
+          elector_log_grid_init_for (&self->grids[self->n], &self->states[self->n], trace, position);
         self->numbers[self->n] = i - first + 1;
         self->beats[self->n++] = beat;
       }
@@ -101,6 +116,9 @@ elector_hand_out_clear (ElectorHandOut *self)
 {
   for (guint i = 0; i < self->n; i++)
     elector_state_clear (&self->states[i]);
+  for (guint i = 0; i < self->n && self->grids != NULL; i++)
+    elector_log_grid_clear (&self->grids[i]);
+  g_free (self->grids);
   g_free (self->states);
   g_free (self->beats);
   g_free (self->numbers);
@@ -125,8 +143,15 @@ elector_hand_out_format_caption (const ElectorHandOut *self)
 
 /* A picture: the stage, and two rows of the legend. */
 #define PAGE_WIDTH 440.0
+#define PAGE_WIDTH_WITH_LOGS 720.0
 #define PAGE_STAGE_HEIGHT 280.0
 #define PAGE_HEIGHT (PAGE_STAGE_HEIGHT + 2 * ELECTOR_PAPER_LEGEND_HEIGHT)
+
+static double
+get_page_width (const ElectorHandOut *self)
+{
+  return self->grids != NULL ? PAGE_WIDTH_WITH_LOGS : PAGE_WIDTH;
+}
 
 /* Paints the first beat. */
 static void
@@ -135,8 +160,9 @@ paint_picture (ElectorPen *pen, gpointer user_data)
   const ElectorHandOut *self = user_data;
 
   pen->palette.colors[ELECTOR_COLOR_BACKGROUND].blue = 0.5f; /* no other color is like that: see fit_in() */
-  elector_paper_paint_stage (pen, self->states, self->beats[0], self->states->time, PAGE_WIDTH, PAGE_STAGE_HEIGHT);
-  elector_paper_paint_stage_legend (pen, self->states, 1, 8, PAGE_WIDTH,
+  elector_paper_paint_stage (pen, self->states, self->grids, self->beats[0], self->states->time, get_page_width (self),
+                             PAGE_STAGE_HEIGHT);
+  elector_paper_paint_stage_legend (pen, self->states, 1, 8, get_page_width (self),
                                     PAGE_STAGE_HEIGHT + ELECTOR_PAPER_LEGEND_HEIGHT / 2);
 }
 
@@ -169,10 +195,13 @@ add_beat (GString *page, const ElectorHandOut *self, guint i, GError **error)
 {
   const ElectorBeat *beat = self->beats[i];
   const ElectorState *state = &self->states[i];
-  ElectorHandOut rest = { .beats = &self->beats[i], .states = &self->states[i] };
+  ElectorHandOut rest = { .beats = &self->beats[i], .states = &self->states[i],
+                          .grids = self->grids != NULL ? &self->grids[i] : NULL };
   g_autoptr (GBytes) svg =
-    elector_paper_print (ELECTOR_EXPORT_SVG, PAGE_WIDTH, PAGE_HEIGHT, "", paint_picture, &rest, error);
+    elector_paper_print (ELECTOR_EXPORT_SVG, get_page_width (self), PAGE_HEIGHT, "", paint_picture, &rest, error);
   g_autofree char *time = elector_format_seconds (beat->time), *headline = elector_state_format_headline (state);
+  g_autofree char *logs = rest.grids != NULL ? elector_log_grid_describe (rest.grids) : NULL;
+  g_autofree char *label = g_strjoin (". ", headline, logs, NULL);
   g_autofree char *drawing = NULL, *text = NULL;
 
   if (svg == NULL)
@@ -180,8 +209,8 @@ add_beat (GString *page, const ElectorHandOut *self, guint i, GError **error)
   drawing = fit_in (svg, i + 1);
   text = g_markup_printf_escaped ("<li>\n<small>%u / %u · %s</small>\n<p>%s</p>\n"
                                   "<svg viewBox=\"0 0 %g %g\" role=\"img\" aria-label=\"%s\">\n",
-                                  i + 1, self->n, time, elector_beat_get_sentence (beat, state->config), PAGE_WIDTH,
-                                  PAGE_HEIGHT, headline);
+                                  i + 1, self->n, time, elector_beat_get_sentence (beat, state->config),
+                                  get_page_width (self), PAGE_HEIGHT, label);
   g_string_append_printf (page, "%s%s</li>\n", text, drawing);
   return TRUE;
 }

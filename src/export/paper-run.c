@@ -4,6 +4,7 @@
 
 #include "base/units.h"
 #include "core/node-text.h"
+#include "scene/log-paint.h"
 #include "scene/stage-paint.h"
 #include "scene/timeline-scene.h"
 #include "trace/quantity.h"
@@ -18,13 +19,6 @@
 /* The height of a lane, and of all lanes at most. */
 #define ROW_HEIGHT 34.0
 #define ROWS_HEIGHT_MAX 800.0
-
-/* Beside small nodes: the size of the squares of logs, and up to how many nodes have one. The ring stays at least this
- * share of its height wide. */
-#define ENTRY_SIZE_MIN 10.0
-#define ENTRY_SIZE_MAX 14.0
-#define MAX_LOGS 5
-#define RING_SHARE 0.75
 
 /* The legend: the width of a sign, where its word begins; the gap between two of them; and the sizes of signs. */
 #define SIGN_ROOM 22.0
@@ -138,62 +132,43 @@ elector_paper_paint_stage_legend (ElectorPen *pen, const ElectorState *states, g
   return legend.y;
 }
 
-/* How large the squares of logs are beside nodes that have no room for words; 0: there are none. */
-static double
-get_entry_size (const ElectorState *state, double width, double height)
-{
-  double size = MIN (ENTRY_SIZE_MAX, (width - RING_SHARE * height) / 2 / ELECTOR_STAGE_MAX_ENTRIES);
-
-  return size >= ENTRY_SIZE_MIN && state->config->protocol->has_log && state->client.asked > 0
-             && state->config->n_nodes <= MAX_LOGS ? size : 0;
-}
-
-/* entry: the size of the squares of all logs; 0: only leaders show theirs, if there is room for words. */
 static void
-paint_nodes (ElectorPen *pen, const ElectorStageScene *scene, const ElectorState *state, const ElectorBeat *beat,
-             double entry)
+paint_nodes (ElectorPen *pen, const ElectorStageScene *scene, const ElectorState *state, const ElectorBeat *beat)
 {
   guint32 newest_term = elector_state_get_newest_term (state);
-  double reach = scene->node_radius + elector_stage_get_margin (scene->node_radius) + 2;
 
   for (guint i = 0; i < scene->n_nodes; i++)
     {
-      double side = scene->nodes[i].x < scene->center.x ? -1 : 1;
       ElectorStageNode picture;
 
-      elector_stage_node_read (&picture, state, beat, newest_term, (ElectorNodeId) (i + 1), entry > 0);
-      if (entry > 0 && picture.has_log)
-        elector_stage_paint_log (pen, &picture, scene->nodes[i].x + side * reach, scene->nodes[i].y,
-                                 side < 0 ? 1 : 0, entry);
+      elector_stage_node_read (&picture, state, beat, newest_term, (ElectorNodeId) (i + 1));
       elector_stage_paint_node (pen, &picture, elector_stage_scene_get_label (scene, &state->nodes[i].status, i + 1),
                                 scene->node_radius, elector_pen_snap (pen, scene->nodes[i].x),
                                 elector_pen_snap (pen, scene->nodes[i].y));
     }
 }
 
-/* Paints the nodes, the links and the messages under way. state: of the run at that time. beat: the one that is told
- * then, or NULL. The upper left corner is the origin. */
+/* Paints the nodes, the links and the messages under way. state: of the run at that time. grid: its logs, or NULL.
+ * beat: the one that is told then, or NULL. The upper left corner is the origin. */
 void
-elector_paper_paint_stage (ElectorPen *pen, const ElectorState *state, const ElectorBeat *beat, ElectorTime time,
-                           double width, double height)
+elector_paper_paint_stage (ElectorPen *pen, const ElectorState *state, const ElectorLogGrid *grid,
+                           const ElectorBeat *beat, ElectorTime time, double width, double height)
 {
   gboolean has_dots = elector_state_count_flights (state) > ELECTOR_STAGE_MAX_LETTERS;
+  ElectorPoint size = { width, height };
   ElectorStageScene scene;
-  double entry = 0;
 
   if (beat != NULL && beat->messages == NULL) /* nobody acts towards others */
     beat = NULL;
-  elector_stage_scene_init_for (&scene, state->config, width, height,
-                                elector_stage_measure_label (pen, state->config, FALSE));
-  if (scene.labels == NULL)
-    entry = get_entry_size (state, width, height);
-  if (entry > 0)
+  if (grid != NULL)
     {
-      elector_stage_scene_clear (&scene);
-      elector_stage_scene_init_for (&scene, state->config, width - 2 * ELECTOR_STAGE_MAX_ENTRIES * entry, height,
-                                    (ElectorPoint) { 0 });
+      double font_size = elector_pen_get_font_size (pen);
+      ElectorBox area = elector_log_layout_split_stage (state->config->n_nodes, font_size, &size);
+
+      elector_log_grid_paint (grid, pen, font_size, area.x, area.y, area.width, area.height);
     }
-  pen->push (pen, ELECTOR_STAGE_MAX_ENTRIES * entry, 0, 0);
+  elector_stage_scene_init_for (&scene, state->config, size.x, size.y,
+                                elector_stage_measure_label (pen, state->config, FALSE, grid != NULL));
   elector_stage_zones_arrange (&scene, &state->network);
   elector_stage_zones_outline (&scene, state->config, pen);
   elector_stage_links_paint (pen->cr, &scene, state, &pen->palette);
@@ -201,10 +176,9 @@ elector_paper_paint_stage (ElectorPen *pen, const ElectorState *state, const Ele
   elector_stage_paint_timers (pen, &scene, state, time);
   if (has_dots) /* below the nodes, whose numbers they would hide */
     elector_stage_paint_messages (pen, &scene, state, beat, time, FALSE);
-  paint_nodes (pen, &scene, state, beat, entry);
+  paint_nodes (pen, &scene, state, beat);
   if (!has_dots)
     elector_stage_paint_messages (pen, &scene, state, beat, time, FALSE);
-  pen->pop (pen);
   elector_stage_scene_clear (&scene);
 }
 
@@ -278,6 +252,8 @@ paint_lanes (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorCo
 #define COLUMN_GAP 32.0
 #define COLUMN_HEAD_HEIGHT 48.0
 #define STAGE_HEIGHT 340.0
+#define STAGE_HEIGHT_WITH_LOGS 640.0
+#define SINGLE_WIDTH_WITH_LOGS 900.0
 #define QUANTITY_HEIGHT 20.0
 #define QUANTITY_NAME_WIDTH 118.0
 #define QUANTITY_NUMBER_WIDTH 60.0
@@ -300,6 +276,8 @@ typedef struct
   const ElectorShowdownShot *shot;
   double width;
   double column_width;
+  double stage_height;
+  gboolean has_logs; /* in any of the runs; then all have a grid */
   guint n_legend_rows;
   ElectorTime since; /* of timelines */
   ElectorTime time;  /* of the stages, and where timelines end */
@@ -404,15 +382,19 @@ paint_column (ElectorPen *pen, const Sheet *self, guint i)
 {
   const ElectorState *state = &self->states[i];
   g_autofree char *headline = elector_state_format_headline (state);
+  ElectorTrace *trace = self->shot->sides[i].trace;
+  g_auto (ElectorLogGrid) grid = { 0 };
   double x = ELECTOR_PAPER_MARGIN + i * (self->column_width + COLUMN_GAP), y = HEAD_HEIGHT;
 
+  elector_log_grid_init_for (&grid, state, trace, elector_trace_find_time (trace, self->time));
   write_fitting (pen, self->shot->sides[i].name, &name_ink, x, y + 12, 0, self->column_width);
   write_fitting (pen, headline, &text_ink, x, y + 34, 0, self->column_width);
   y += COLUMN_HEAD_HEIGHT;
   pen->push (pen, x, y, 0);
-  elector_paper_paint_stage (pen, state, NULL, self->time, self->column_width, STAGE_HEIGHT);
+  elector_paper_paint_stage (pen, state, self->has_logs ? &grid : NULL, NULL, self->time, self->column_width,
+                             self->stage_height);
   pen->pop (pen);
-  y += STAGE_HEIGHT;
+  y += self->stage_height;
   elector_paper_paint_stage_legend (pen, state, 1, x, x + self->column_width, y + ELECTOR_PAPER_LEGEND_HEIGHT / 2);
   y += self->n_legend_rows * ELECTOR_PAPER_LEGEND_HEIGHT + 4;
   paint_quantities (pen, self, i, x, y);
@@ -421,8 +403,8 @@ paint_column (ElectorPen *pen, const Sheet *self, guint i)
 static double
 get_stages_height (const Sheet *self)
 {
-  return HEAD_HEIGHT + COLUMN_HEAD_HEIGHT + STAGE_HEIGHT + self->n_legend_rows * ELECTOR_PAPER_LEGEND_HEIGHT + 8
-         + self->quantities->len * QUANTITY_HEIGHT + ELECTOR_PAPER_MARGIN;
+  return HEAD_HEIGHT + COLUMN_HEAD_HEIGHT + self->stage_height + self->n_legend_rows * ELECTOR_PAPER_LEGEND_HEIGHT
+         + 8 + self->quantities->len * QUANTITY_HEIGHT + ELECTOR_PAPER_MARGIN;
 }
 
 static void
@@ -453,6 +435,13 @@ elector_paper_print_stages (ElectorExportFormat format, const ElectorShowdownSho
                  .n_legend_rows = MAX (shot->n_sides, 2) };
   GBytes *bytes;
 
+  for (const ElectorShowdownSide *side = shot->sides; side < shot->sides + shot->n_sides; side++)
+    self.has_logs |= elector_log_grid_is_wanted (elector_run_get_scenario (side->run), side->trace,
+                                                 elector_trace_find_time (side->trace, time));
+  /* A single stage has its grid beside the nodes, and several have theirs below. */
+  self.stage_height = self.has_logs && shot->n_sides > 1 ? STAGE_HEIGHT_WITH_LOGS : STAGE_HEIGHT;
+  if (self.has_logs && shot->n_sides == 1)
+    self.column_width = SINGLE_WIDTH_WITH_LOGS;
   self.width = 2 * ELECTOR_PAPER_MARGIN + shot->n_sides * (self.column_width + COLUMN_GAP) - COLUMN_GAP;
   init_states (&self);
   bytes = elector_paper_print (format, self.width, get_stages_height (&self), get_title (&self), paint_stages, &self,

@@ -6,6 +6,7 @@
 
 #include "export/showdown-shot.h"
 #include "run/elector-scenario.h"
+#include "scene/log-grid.h"
 #include "scene/paper.h"
 #include "trace/beats.h"
 
@@ -17,8 +18,8 @@
 char *elector_paper_format_caption (ElectorScenario *scenario);
 char *elector_paper_format_title (ElectorScenario *scenario);
 
-void elector_paper_paint_stage (ElectorPen *pen, const ElectorState *state, const ElectorBeat *beat, ElectorTime time,
-                                double width, double height);
+void elector_paper_paint_stage (ElectorPen *pen, const ElectorState *state, const ElectorLogGrid *grid,
+                                const ElectorBeat *beat, ElectorTime time, double width, double height);
 double elector_paper_paint_stage_legend (ElectorPen *pen, const ElectorState *states, guint n_states, double left,
                                          double right, double y);
 
@@ -44,6 +45,7 @@ typedef struct
   ElectorState *states; /* of the run in beat i at [i], when its messages are half way */
   guint *numbers;       /* of beat i at [i], among all beats of the time span, from 1 */
   guint n_all;          /* beats in the time span */
+  ElectorLogGrid *grids; /* of the states; NULL if the run calls for none */
 } ElectorHandOut;
 
 gboolean elector_hand_out_init (ElectorHandOut *self, ElectorScenario *scenario, ElectorTrace *trace, ElectorTime since,

@@ -10,14 +10,15 @@
 /* The layout's units, before it is scaled to the sheet. */
 #define PICTURE_WIDTH 344.0
 #define PICTURE_HEIGHT 216.0
+#define PICTURE_HEIGHT_WITH_LOGS 360.0
 #define NUMBER_WIDTH 36.0
 #define GAP 20.0
 
 /* The stage is drawn smaller, to leave room for the labels beside the nodes. */
 #define STAGE_SCALE 0.8
 
-/* The height of a typical row, and of title and legend. They only serve to choose the number of columns. */
-#define TYPICAL_ROW_HEIGHT 320.0
+/* The height of a typical caption, and of title and legend. They only serve to choose the number of columns. */
+#define TYPICAL_CAPTION_HEIGHT 104.0
 #define TYPICAL_FRAME_HEIGHT 120.0
 
 typedef struct
@@ -28,6 +29,12 @@ typedef struct
   guint per_page;
   guint n_columns;
 } Strip;
+
+static double
+get_picture_height (const ElectorHandOut *story)
+{
+  return story->grids != NULL ? PICTURE_HEIGHT_WITH_LOGS : PICTURE_HEIGHT;
+}
 
 /* Paints a picture and its caption. Returns the y coordinate of the caption's end. */
 static double
@@ -40,15 +47,17 @@ paint_event (ElectorPen *pen, const ElectorHandOut *story, guint i, double x, do
   const ElectorBeat *beat = story->beats[i];
   g_autofree char *number = g_strdup_printf ("%u", story->numbers[i]);
   g_autofree char *time = elector_format_seconds (beat->time);
+  double height = get_picture_height (story);
   double indent;
 
-  pen->box (pen, ELECTOR_COLOR_FOREGROUND, 0.25, x, y, PICTURE_WIDTH, PICTURE_HEIGHT, 10, TRUE);
+  pen->box (pen, ELECTOR_COLOR_FOREGROUND, 0.25, x, y, PICTURE_WIDTH, height, 10, TRUE);
   pen->push (pen, x, y, 0);
   cairo_scale (pen->cr, STAGE_SCALE, STAGE_SCALE);
-  elector_paper_paint_stage (pen, state, beat, state->time, PICTURE_WIDTH / STAGE_SCALE, PICTURE_HEIGHT / STAGE_SCALE);
+  elector_paper_paint_stage (pen, state, story->grids != NULL ? &story->grids[i] : NULL, beat, state->time,
+                             PICTURE_WIDTH / STAGE_SCALE, height / STAGE_SCALE);
   pen->pop (pen);
 
-  y += PICTURE_HEIGHT + 10;
+  y += height + 10;
   indent = fmax (NUMBER_WIDTH, elector_pen_write (pen, number, &number_ink, x, y + 9, 0, G_MAXDOUBLE) + 6);
   y += elector_pen_write_lines (pen, elector_beat_get_sentence (beat, state->config), &sentence_ink, x + indent, y,
                                 PICTURE_WIDTH - indent);
@@ -140,12 +149,13 @@ choose_columns (const Strip *self)
 {
   guint best = 1;
   double best_scale = 0;
+  double row_height = get_picture_height (self->story) + TYPICAL_CAPTION_HEIGHT;
 
   for (guint n_columns = 1; n_columns <= self->per_page; n_columns++)
     {
       guint n_rows = (self->per_page + n_columns - 1) / n_columns;
       double scale = fmin (self->width / get_layout_width (n_columns),
-                           self->height / (TYPICAL_FRAME_HEIGHT + n_rows * TYPICAL_ROW_HEIGHT));
+                           self->height / (TYPICAL_FRAME_HEIGHT + n_rows * row_height));
 
       if (scale > best_scale)
         {

@@ -7,6 +7,9 @@ scene_deps = [experiments_dep, session_dep, textbook_dep, m_dep, cairo_dep, pang
 scene_sources = files(
   'exercise-diagram.c',
   'exercise-paint.c',
+  'log-grid.c',
+  'log-layout.c',
+  'log-paint.c',
   'paper.c',
   'pen.c',
   'plot-paint.c',

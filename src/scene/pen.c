@@ -153,6 +153,16 @@ elector_pen_arrow (ElectorPen *self, const ElectorSign *message, const ElectorSe
 
 /* --- Text --- */
 
+/* Returns the size of text whose ink has none. */
+double
+elector_pen_get_font_size (ElectorPen *self)
+{
+  const PangoFontDescription *font = pango_context_get_font_description (pango_layout_get_context (self->layout));
+  double size = pango_font_description_get_size (font) / (double) PANGO_SCALE;
+
+  return pango_font_description_get_size_is_absolute (font) ? size : size * 96 / 72;
+}
+
 /* Lays out a text. Returns its width, and its height unless that is NULL. */
 double
 elector_pen_measure (ElectorPen *self, const char *text, const ElectorInk *ink, double *height)

@@ -59,6 +59,7 @@ void elector_pen_frame (ElectorPen *self, ElectorColor color, double alpha, doub
 void elector_pen_arrow (ElectorPen *self, const ElectorSign *message, const ElectorSegment *way, double width,
                         double alpha, gboolean has_head);
 
+double elector_pen_get_font_size (ElectorPen *self);
 double elector_pen_measure (ElectorPen *self, const char *text, const ElectorInk *ink, double *height);
 double elector_pen_write (ElectorPen *self, const char *text, const ElectorInk *ink, double x, double y, double align,
                           double room);

@@ -13,6 +13,7 @@
 /* Up to so many voters a ballot has a place for each; it is this wide at most. */
 #define MAX_PLACES 7
 #define BALLOT_WIDTH 120.0
+#define NARROW_BALLOT_WIDTH 88.0
 
 /* A vote with a longer id than this shows a tick instead. */
 #define MAX_VOTER_ID 99
@@ -28,25 +29,11 @@ has_field (const ElectorProtocol *protocol, ElectorField field)
   return (protocol->fields >> field & 1) != 0;
 }
 
-/* What a node has in its log, of which as much is safe as its leader knows. Logs that end in the same term are equal as
- * far as both of them reach. */
-static void
-read_log (ElectorStageNode *self, const ElectorState *state, const ElectorNodeState *node, ElectorNodeId leader)
-{
-  const ElectorNodeState *other = leader != ELECTOR_NO_NODE ? elector_state_get_node (state, leader) : NULL;
-
-  if (other == NULL || !elector_status_leads (&other->status) || other->log_term != node->log_term)
-    return;
-  self->has_log = TRUE;
-  self->log_length = node->log_length;
-  self->commit = other->commit;
-}
-
-/* beat: the one that is told, or NULL. newest_term: of all leaders. all_logs: not only those of leaders. Whether the
- * node is selected, and its group, is not read. */
+/* beat: the one that is told, or NULL. newest_term: of all leaders. Whether the node is selected, and its group, is not
+ * read. */
 void
 elector_stage_node_read (ElectorStageNode *self, const ElectorState *state, const ElectorBeat *beat,
-                         guint32 newest_term, ElectorNodeId id, gboolean all_logs)
+                         guint32 newest_term, ElectorNodeId id)
 {
   const ElectorNodeState *node = elector_state_get_node (state, id);
   const ElectorProtocol *protocol = state->config->protocol;
@@ -74,8 +61,6 @@ elector_stage_node_read (ElectorStageNode *self, const ElectorState *state, cons
       self->yes = node->yes;
       self->no = node->no;
     }
-  if (protocol->has_log && state->client.asked > 0 && (leads || all_logs))
-    read_log (self, state, node, leads ? id : node->status.leader);
 }
 
 static void
@@ -122,9 +107,9 @@ static const ElectorInk strong = { 0, TRUE, ELECTOR_COLOR_FOREGROUND, 1 };
 static const ElectorInk weak = { 0, FALSE, ELECTOR_COLOR_FOREGROUND, 0.65 };
 
 static double
-get_place_size (guint n_voters, double line)
+get_place_size (guint n_voters, double line, double width)
 {
-  return MIN (line * 0.9, BALLOT_WIDTH / n_voters - 2);
+  return MIN (line * 0.9, MIN (width, BALLOT_WIDTH) / n_voters - 2);
 }
 
 /* A place for each voter, and a line behind the last vote that is needed. Votes come from the left, refusals from the
@@ -159,9 +144,9 @@ paint_places (ElectorPen *pen, const ElectorStageNode *node, double left, double
 }
 
 static void
-paint_ballot (ElectorPen *pen, const ElectorStageNode *node, double x, double y, double align, double line)
+paint_ballot (ElectorPen *pen, const ElectorStageNode *node, const ElectorStageLabel *label, double y, double line)
 {
-  double size = get_place_size (node->n_voters, line);
+  double x = label->x, align = label->align, size = get_place_size (node->n_voters, line, label->width);
   g_autofree char *text = NULL;
 
   if (node->n_voters <= MAX_PLACES)
@@ -172,27 +157,6 @@ paint_ballot (ElectorPen *pen, const ElectorStageNode *node, double x, double y,
   /* Translators: how many votes a candidate has, and how many there are */
   text = g_strdup_printf (_("%u of %u votes"), node->n_votes, node->n_voters);
   elector_pen_write (pen, text, &weak, x, y, align, G_MAXDOUBLE);
-}
-
-/* The newest entries of a log, in squares of this size: those that a majority has are green, the others dashed. */
-void
-elector_stage_paint_log (ElectorPen *pen, const ElectorStageNode *node, double x, double y, double align, double size)
-{
-  guint n = MIN (node->log_length, ELECTOR_STAGE_MAX_ENTRIES);
-  double left = x - align * n * size;
-
-  for (guint i = 0; i < n; i++)
-    {
-      guint32 entry = node->log_length - n + i + 1;
-      ElectorSign sign = elector_sign_for_meaning (ELECTOR_MEANING_WRITE, size);
-
-      elector_sign_set_number (&sign, entry);
-      if (entry <= node->commit)
-        sign.color = ELECTOR_COLOR_ANSWER;
-      else
-        sign.hollow = TRUE;
-      pen->sign (pen, &sign, left + size * (i + 0.5), y);
-    }
 }
 
 /* Returns the label of a failed node as two lines of similar length; the second may be NULL. */
@@ -222,10 +186,12 @@ paint_failure (ElectorPen *pen, const ElectorStageLabel *label)
     elector_pen_write (pen, lines[i], &ink, label->x, label->y + (i - 0.5) * line, label->align, G_MAXDOUBLE);
 }
 
-/* How much room the words about a node of this system need, in the pen's font; or as much as those of any system. */
+/* How much room the words about a node of this system need, in the pen's font; or as much as those of any system.
+ * is_narrow: the nodes share the stage with the log grid, so ballots are smaller. */
 ElectorPoint
-elector_stage_measure_label (ElectorPen *pen, const ElectorConfig *config, gboolean of_any)
+elector_stage_measure_label (ElectorPen *pen, const ElectorConfig *config, gboolean of_any, gboolean is_narrow)
 {
+  double ballot_width = is_narrow ? NARROW_BALLOT_WIDTH : BALLOT_WIDTH;
   ElectorPoint size = { 0 };
   double line, width;
   const char *text;
@@ -244,7 +210,7 @@ elector_stage_measure_label (ElectorPen *pen, const ElectorConfig *config, gbool
   if (of_any || has_field (config->protocol, ELECTOR_FIELD_VOTE))
     {
       if (config->n_nodes <= MAX_PLACES)
-        size.x = MAX (size.x, config->n_nodes * (get_place_size (config->n_nodes, line) + 2));
+        size.x = MAX (size.x, config->n_nodes * (get_place_size (config->n_nodes, line, ballot_width) + 2));
       size.y += line * 1.2;
     }
   if (config->protocol->script != NULL && !of_any) /* only its nodes can fail */
@@ -258,7 +224,7 @@ elector_stage_measure_label (ElectorPen *pen, const ElectorConfig *config, gbool
   return size;
 }
 
-/* Writes what the node is, its term, and its ballot or its log. */
+/* Writes what the node is, its term, and its ballot. */
 static void
 paint_label (ElectorPen *pen, const ElectorStageNode *node, const ElectorStageLabel *label)
 {
@@ -267,7 +233,7 @@ paint_label (ElectorPen *pen, const ElectorStageNode *node, const ElectorStageLa
                        : elector_condition_to_text ((ElectorCondition) node->condition);
   g_autofree char *text = g_strdup_printf (elector_translate_format ("%u", node->term_text), node->term);
   const char *term = node->term > 0 ? text : NULL;
-  gboolean has_more = node->n_voters > 0 || node->has_log;
+  gboolean has_more = node->n_voters > 0;
   double line, y = label->y;
   ElectorInk ink = strong;
 
@@ -278,9 +244,7 @@ paint_label (ElectorPen *pen, const ElectorStageNode *node, const ElectorStageLa
   if (term != NULL)
     elector_pen_write (pen, term, &weak, label->x, y += line, label->align, G_MAXDOUBLE);
   if (node->n_voters > 0)
-    paint_ballot (pen, node, label->x, y + 1.2 * line, label->align, line);
-  else if (node->has_log)
-    elector_stage_paint_log (pen, node, label->x, y + 1.2 * line, label->align, line * 0.87); /* as wide as a ballot */
+    paint_ballot (pen, node, label, y + 1.2 * line, line);
 }
 
 /* Paints a node. x and y are its middle; label may be NULL. Of a small node only what can be read is painted. */

@@ -9,9 +9,6 @@
 #include "scene/pen.h"
 #include "trace/beats.h"
 
-/* Of a log so many of the newest entries are shown. */
-#define ELECTOR_STAGE_MAX_ENTRIES 6
-
 /* What is painted of a node. Has no padding that differs: pictures are compared byte by byte. */
 typedef struct
 {
@@ -26,24 +23,20 @@ typedef struct
   guint8 failed;   /* its program raised an error */
   guint8 pale;
   guint8 selected;
-  guint8 has_log;  /* a client writes, and the node leads or has what its leader has: its log is shown */
   guint32 term;    /* 0: there are none */
   guint32 n_voters; /* whose votes it wants; 0: it is no candidate, or the algorithm has no votes */
   guint32 n_votes;
   guint16 yes;     /* who of the first voters has answered: bit i for node i + 1 */
   guint16 no;
-  guint32 log_length;
-  guint32 commit;  /* so many entries of its log are safe */
 } ElectorStageNode;
 
 void elector_stage_node_read (ElectorStageNode *self, const ElectorState *state, const ElectorBeat *beat,
-                              guint32 newest_term, ElectorNodeId id, gboolean all_logs);
-ElectorPoint elector_stage_measure_label (ElectorPen *pen, const ElectorConfig *config, gboolean of_any);
+                              guint32 newest_term, ElectorNodeId id);
+ElectorPoint elector_stage_measure_label (ElectorPen *pen, const ElectorConfig *config, gboolean of_any,
+                                          gboolean is_narrow);
 
 void elector_stage_links_paint (cairo_t *cr, const ElectorStageScene *scene, const ElectorState *state,
                                 const ElectorPalette *palette);
-void elector_stage_paint_log (ElectorPen *pen, const ElectorStageNode *node, double x, double y, double align,
-                              double size);
 void elector_stage_paint_node (ElectorPen *pen, const ElectorStageNode *node, const ElectorStageLabel *label,
                                double radius, double x, double y);
 void elector_stage_paint_timers (ElectorPen *pen, const ElectorStageScene *scene, const ElectorState *state,

@@ -15,9 +15,10 @@
 
 /* How small the ring may get for the sake of labels, and in which steps. */
 #define SQUEEZE_MIN 0.7
+#define SQUEEZE_LAST_RESORT 0.54
 #define SQUEEZE_STEP 0.05
 
-/* How much of a label most nodes need: only few have votes or a log to show. */
+/* How much of a label most nodes need: only few have votes to show. */
 #define SHORT_LABEL 0.6
 
 /* The longer half axis is at most this many times the shorter one: flatter rings do not look like rings. */
@@ -221,6 +222,9 @@ place_labels (ElectorStageScene *self)
       if (elector_stage_labels_place (self) < ELECTOR_STAGE_LABEL_OUTSIDE)
         return;
   self->label_size.y = height;
+  for (double share = SQUEEZE_MIN; share > SQUEEZE_LAST_RESORT && squeeze (self, share); share -= SQUEEZE_STEP)
+    if (elector_stage_labels_place (self) < ELECTOR_STAGE_LABEL_OUTSIDE)
+      return;
   squeeze (self, 1);
   self->labels_all = elector_stage_labels_place (self) < ELECTOR_STAGE_LABEL_NONE;
 }

@@ -72,6 +72,7 @@ typedef struct
   double x;
   double y;
   double align;
+  double width; /* that it may take */
 } ElectorStageLabel;
 
 /* One side of a split network. */

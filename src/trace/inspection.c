@@ -10,6 +10,12 @@
 
 #define NONE ELECTOR_NO_RECORD
 
+/* Longer runs of one term are written with a count. */
+#define MAX_SPELLED_RUN 5
+
+/* Of a log with more terms, only the end is written. */
+#define MAX_RUNS 200
+
 void
 elector_inspection_init (ElectorInspection *self)
 {
@@ -204,6 +210,29 @@ elector_inspection_format_value (const ElectorInspection *self, ElectorField fie
     return g_strdup (_("Nobody"));
   return value == self->node ? g_strdup (_("Itself"))
                              : elector_config_title_node (config, value);
+}
+
+/* Returns the terms of a log's entries: "1 1 4 4 4", or "1 4×20" for a long run. */
+char *
+elector_format_log_terms (ElectorEntries log)
+{
+  g_autoptr (GArray) runs = elector_entries_list_runs (log);
+  guint first = runs->len - MIN (runs->len, MAX_RUNS);
+  GString *text;
+
+  if (runs->len == 0)
+    return g_strdup (C_("log", "empty"));
+  text = g_string_new (first > 0 ? "… " : "");
+  for (guint i = first; i < runs->len; i++)
+    {
+      const ElectorTermRun *run = &g_array_index (runs, ElectorTermRun, i);
+
+      if (run->count > MAX_SPELLED_RUN)
+        g_string_append_printf (text, "%u×%u ", run->term, run->count);
+      for (guint k = 0; k < run->count && run->count <= MAX_SPELLED_RUN; k++)
+        g_string_append_printf (text, "%u ", run->term);
+    }
+  return g_string_free (g_string_truncate (text, text->len - 1), FALSE);
 }
 
 /* "Believes in node 5 since 0:02.100". */

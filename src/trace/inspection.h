@@ -46,5 +46,6 @@ void elector_inspection_unpin (ElectorInspection *self);
 
 gboolean elector_inspection_has_changed (const ElectorInspection *self, ElectorField field);
 char *elector_inspection_format_value (const ElectorInspection *self, ElectorField field);
+char *elector_format_log_terms (ElectorEntries log);
 char *elector_inspection_format_belief (const ElectorInspection *self);
 char *elector_inspection_format_reason (const ElectorInspection *self);

@@ -13,6 +13,7 @@ trace_sources = files(
   'history.c',
   'inspection.c',
   'landmark.c',
+  'log-comparisons.c',
   'log-export.c',
   'pace.c',
   'quantity.c',

@@ -62,6 +62,7 @@ ui_sources = files(
   'simulate/elector-troubles.c',
   'stage/elector-legend.c',
   'stage/elector-link-dialog.c',
+  'stage/elector-log-grid-view.c',
   'stage/elector-node-disc.c',
   'stage/elector-stage.c',
   'stage/elector-vignette.c',

@@ -119,7 +119,7 @@ paint_run (const char *text, double width, double height)
   ElectorStageScene scene;
 
   elector_stage_scene_init_for (&scene, config, width, height,
-                                elector_stage_measure_label (&notes->pen, config, FALSE));
+                                elector_stage_measure_label (&notes->pen, config, FALSE, FALSE));
   for (ElectorTime time = 0; time < 1400 * ELECTOR_MSEC; time += 7 * ELECTOR_MSEC)
     {
       elector_run_advance (run, time);
@@ -185,7 +185,7 @@ paint_node_after (ElectorState *state, ElectorRecord record)
   ElectorStageNode node;
 
   elector_state_fold (state, &record);
-  elector_stage_node_read (&node, state, NULL, 0, record.node, FALSE);
+  elector_stage_node_read (&node, state, NULL, 0, record.node);
   elector_stage_paint_node (&notes->pen, &node, &(ElectorStageLabel) { 0 }, 40, 0, 0);
   return g_strdup (notes->words->str);
 }

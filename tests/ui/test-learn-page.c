@@ -4,7 +4,7 @@
 
 #include "run/elector-library.h"
 #include "run/elector-run.h"
-#include "scene/stage-paint.h"
+#include "scene/log-grid.h"
 #include "ui/learn/elector-brief.h"
 #include "ui/learn/elector-card.h"
 #include "ui/learn/elector-outage.h"
@@ -170,16 +170,14 @@ test_reasons (void)
   for (guint i = 0; i < state->n_flights; i++)
     n_under_way += state->flights[i].from == 5 && state->flights[i].entry == 5;
   g_assert_cmpuint (n_under_way, ==, 4);
+  g_assert_true (elector_log_grid_is_wanted (elector_simulation_get_scenario (shown), elector_simulation_get_trace (shown),
+                                             elector_simulation_get_position (shown)));
   for (ElectorNodeId id = 1; id <= 5; id++)
     {
-      ElectorStageNode node;
+      ElectorEntries log = state->safety.nodes[id - 1].log;
 
-      elector_stage_node_read (&node, state, NULL, 0, id, TRUE);
-      g_assert_true (node.has_log);
-      g_assert_cmpuint (node.log_length, ==, id == 5 ? 5 : 4);
-      g_assert_cmpuint (node.commit, ==, 4);
-      elector_stage_node_read (&node, state, NULL, 0, id, FALSE);
-      g_assert_cmpint (node.has_log, ==, id == 5);
+      g_assert_cmpuint (log.length, ==, id == 5 ? 5 : 4);
+      g_assert_cmpuint (elector_logs_count_committed (&state->safety.logs, log), ==, 4);
     }
   shown = elector_view_get_simulation (ui_fixture_find (gtk_widget_get_next_sibling (card), ELECTOR_TYPE_VIGNETTE));
   state = elector_simulation_get_state (shown);

@@ -36,7 +36,7 @@ fixture_new (const char *scenario)
   elector_screen_pen_init (&pen, self->stage);
   elector_stage_scene_init (&self->scene, config->n_nodes, gtk_widget_get_width (self->stage),
                             gtk_widget_get_height (self->stage),
-                            elector_stage_measure_label (elector_screen_pen_begin (&pen, NULL), config, FALSE));
+                            elector_stage_measure_label (elector_screen_pen_begin (&pen, NULL), config, FALSE, FALSE));
   elector_screen_pen_clear (&pen);
   return self;
 }

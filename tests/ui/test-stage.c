@@ -412,7 +412,7 @@ draw_paper (Fixture *self)
   pen.snaps = TRUE;
   if (beat != NULL && (beat->messages == NULL || !elector_beat_is_told (beat, time)))
     beat = NULL;
-  elector_paper_paint_stage (&pen, elector_simulation_get_state (self->simulation), beat, time, width, height);
+  elector_paper_paint_stage (&pen, elector_simulation_get_state (self->simulation), NULL, beat, time, width, height);
   elector_pen_clear (&pen);
   cairo_surface_flush (picture);
   cairo_destroy (cr);

@@ -95,6 +95,20 @@ format_counters (const ElectorCounts *counts, const ElectorConfig *config)
   return g_strdup (text->str);
 }
 
+/* If one of the contestants shows its logs, all do. */
+static void
+share_grid (ElectorContestant *self)
+{
+  GtkWidget *parent = gtk_widget_get_parent (GTK_WIDGET (self));
+  GtkWidget *first = parent != NULL ? gtk_widget_get_first_child (parent) : NULL;
+  gboolean has_logs = FALSE;
+
+  for (GtkWidget *other = first; other != NULL; other = gtk_widget_get_next_sibling (other))
+    has_logs = has_logs || elector_stage_has_logs (ELECTOR_CONTESTANT (other)->stage);
+  for (GtkWidget *other = first; other != NULL; other = gtk_widget_get_next_sibling (other))
+    elector_stage_set_needs_grid (ELECTOR_CONTESTANT (other)->stage, has_logs);
+}
+
 static void
 elector_contestant_update (ElectorView *view, ElectorSimulation *simulation)
 {
@@ -112,6 +126,7 @@ elector_contestant_update (ElectorView *view, ElectorSimulation *simulation)
   gtk_label_set_label (self->stored, counts.writes_asked > 0 ? stored : "");
   gtk_label_set_label (self->counters, counters);
   gtk_widget_queue_draw (GTK_WIDGET (self->writes));
+  share_grid (self);
 }
 
 static void

@@ -13,6 +13,8 @@
 /* More messages than this are counted only. */
 #define MAX_MESSAGES 8
 
+#define MAX_MESSAGE_LINES 4
+
 /* A name and a value, which may be marked as changed, or have a bar that shrinks. */
 #define ROW_TYPE (elector_inspector_row_get_type ())
 G_DECLARE_FINAL_TYPE (ElectorInspectorRow, elector_inspector_row, ELECTOR, INSPECTOR_ROW, GtkBox)
@@ -148,9 +150,23 @@ list_nodes (ElectorInspector *self, const ElectorConfig *config)
   gtk_drop_down_set_model (self->chooser, G_LIST_MODEL (list));
 }
 
+/* The terms of all entries. A log changes together with its length or its last term. */
 static void
-show_fields (ElectorInspector *self, const ElectorConfig *config)
+show_log (ElectorInspector *self, const ElectorState *state, GtkBox *list, guint i)
 {
+  g_autofree char *terms = elector_format_log_terms (state->safety.nodes[self->node - 1].log);
+
+  show_row (list, i, elector_vocabulary_get_word (state->config, _("Terms in the log")),
+            state->safety.logs.is_unknown ? _("Unknown") : terms,
+            elector_inspection_has_changed (&self->inspection, ELECTOR_FIELD_LOG_LENGTH)
+              || elector_inspection_has_changed (&self->inspection, ELECTOR_FIELD_LOG_TERM),
+            FALSE);
+}
+
+static void
+show_fields (ElectorInspector *self, const ElectorState *state)
+{
+  const ElectorConfig *config = state->config;
   guint32 persistent = elector_config_get_persistent_fields (config);
   guint n_persistent = 0, n_fleeting = 0;
 
@@ -165,6 +181,8 @@ show_fields (ElectorInspector *self, const ElectorConfig *config)
       changed = elector_inspection_has_changed (&self->inspection, field);
       show_row (survives ? self->persistent : self->fleeting, survives ? n_persistent++ : n_fleeting++, name, value,
                 changed, FALSE);
+      if (field == ELECTOR_FIELD_LOG_TERM)
+        show_log (self, state, survives ? self->persistent : self->fleeting, survives ? n_persistent++ : n_fleeting++);
     }
   end_list (self->persistent, n_persistent);
   end_list (self->fleeting, n_fleeting);
@@ -243,13 +261,14 @@ show_messages (ElectorInspector *self, const ElectorState *state)
     {
       const ElectorStateFlight *item = &g_array_index (self->inspection.inbox, ElectorStateFlight, i);
       g_autofree char *type = elector_config_format_message (state->config, item->type, item->values,
-                                                             ELECTOR_MAX_VALUES);
+                                                             ELECTOR_MAX_MESSAGE_VALUES);
       g_autofree char *name = g_strdup_printf (_("%s from node %u"), type,
                                                elector_config_get_id (state->config, item->from));
       g_autofree char *left = format_left (MAX (0, item->due - state->time));
       g_autofree char *when = item->due <= state->time ? g_strdup (_("waiting")) : g_strdup_printf (_("in %s"), left);
 
-      show_row (self->inbox, i, name, when, FALSE, playing);
+      /* A message with many values takes several lines. */
+      gtk_label_set_lines (show_row (self->inbox, i, name, when, FALSE, playing)->name, MAX_MESSAGE_LINES);
     }
   end_list (self->inbox, MIN (n, MAX_MESSAGES));
   gtk_label_set_label (self->no_messages, more != NULL ? more : _("None."));
@@ -291,7 +310,7 @@ elector_inspector_update (ElectorView *view, ElectorSimulation *simulation)
   elector_inspection_update (&self->inspection, state, elector_simulation_get_position (simulation));
   gtk_drop_down_set_selected (self->chooser, self->node - 1u);
   gtk_toggle_button_set_active (self->pin, self->inspection.pinned);
-  show_fields (self, state->config);
+  show_fields (self, state);
   show_values (self);
   show_reasons (self);
   show_timers (self, state);

@@ -2,6 +2,7 @@
 
 #include "elector-legend.h"
 
+#include "scene/log-paint.h"
 #include "ui/widgets/elector-wrap.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/screen-pen.h"
@@ -38,9 +39,19 @@ draw_cb (GtkDrawingArea *area, cairo_t *cr, int width, int height, gpointer user
   elector_sign_draw (sign, cr, &palette);
 }
 
-/* Adds a sign and its word, which is returned. Screen readers read only the word. */
+static void
+draw_log_mark_cb (GtkDrawingArea *area, cairo_t *cr, int width, int height, gpointer user_data)
+{
+  ElectorPen pen;
+
+  elector_drawing_begin (&pen, GTK_WIDGET (area), cairo_reference (cr));
+  elector_log_mark_paint (*(const ElectorLogMark *) user_data, &pen, 0, (height - width) / 2.0 + 1, width - 1);
+  elector_drawing_end (&pen);
+}
+
+/* Adds a picture and its word, which is returned. Takes data. Screen readers read only the word. */
 static GtkLabel *
-add_entry (GtkWidget *entries, ElectorSign sign, const char *word)
+add_picture (GtkWidget *entries, GtkDrawingAreaDrawFunc draw, gpointer data, const char *word)
 {
   GtkWidget *entry = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 4);
   GtkLabel *label = g_object_new (GTK_TYPE_LABEL, "label", word, "wrap", strchr (word, ' ') != NULL, "xalign", 0.0,
@@ -48,12 +59,18 @@ add_entry (GtkWidget *entries, ElectorSign sign, const char *word)
   GtkWidget *area = g_object_new (GTK_TYPE_DRAWING_AREA, "content-width", SIGN_WIDTH, "content-height", SIGN_SIZE,
                                   "valign", GTK_ALIGN_CENTER, NULL);
 
-  gtk_drawing_area_set_draw_func (GTK_DRAWING_AREA (area), draw_cb, g_memdup2 (&sign, sizeof sign), g_free);
+  gtk_drawing_area_set_draw_func (GTK_DRAWING_AREA (area), draw, data, g_free);
   gtk_accessible_update_state (GTK_ACCESSIBLE (area), GTK_ACCESSIBLE_STATE_HIDDEN, TRUE, -1);
   gtk_box_append (GTK_BOX (entry), area);
   gtk_box_append (GTK_BOX (entry), GTK_WIDGET (label));
   gtk_widget_set_parent (entry, entries);
   return label;
+}
+
+static GtkLabel *
+add_entry (GtkWidget *entries, ElectorSign sign, const char *word)
+{
+  return add_picture (entries, draw_cb, g_memdup2 (&sign, sizeof sign), word);
 }
 
 static void
@@ -121,7 +138,19 @@ elector_legend_present_signs (GtkWindow *parent)
     { ELECTOR_MEANING_LEADS, N_("A new leader’s announcement, such as VICTORY or its first AppendEntries") },
     { ELECTOR_MEANING_ALIVE, N_("A heartbeat, such as an empty AppendEntries") },
     { ELECTOR_MEANING_HEARD, N_("The acknowledgment of a heartbeat") },
-    { ELECTOR_MEANING_WRITE, N_("A client’s write; numbered in the leader’s log, green when it is committed") },
+    { ELECTOR_MEANING_WRITE, N_("A client’s write, or a message that carries the log entry with this index") },
+  };
+  static const struct
+  {
+    ElectorLogMark mark;
+    const char *text;
+  } marks[] = {
+    { ELECTOR_LOG_MARK_COMMITTED, N_("A committed log entry; number and color are its term, and #2 means write 2") },
+    { ELECTOR_LOG_MARK_UNCOMMITTED, N_("A log entry that is not committed") },
+    { ELECTOR_LOG_MARK_NEXT, N_("The leader’s nextIndex for this follower") },
+    { ELECTOR_LOG_MARK_COMPARED, N_("The last entries that were compared when a vote was refused") },
+    { ELECTOR_LOG_MARK_OVERWRITTEN, N_("An entry that has just been overwritten") },
+    { ELECTOR_LOG_MARK_LOST, N_("A committed entry that is lost: a later leader does not have it") },
   };
   GtkWidget *entries = g_object_new (ELECTOR_TYPE_WRAP, "max-columns", 1, "column-width", 300, "line-spacing", 6, NULL);
   GtkWidget *window = g_object_new (GTK_TYPE_WINDOW, "title", _("Legend"), "transient-for", parent, "child", entries,
@@ -140,6 +169,8 @@ elector_legend_present_signs (GtkWindow *parent)
   add_entry (entries, elector_sign_for_failed_node (NODE_RADIUS), _("A node that an error in its program has stopped"));
   for (gsize i = 0; i < G_N_ELEMENTS (messages); i++)
     add_entry (entries, elector_sign_for_meaning (messages[i].meaning, SIGN_SIZE - 7), _(messages[i].text));
+  for (gsize i = 0; i < G_N_ELEMENTS (marks); i++)
+    add_picture (entries, draw_log_mark_cb, g_memdup2 (&marks[i].mark, sizeof marks[i].mark), _(marks[i].text));
   gtk_widget_add_css_class (entries, "signs");
   gtk_shortcut_controller_add_shortcut (GTK_SHORTCUT_CONTROLLER (keys),
                                         gtk_shortcut_new (gtk_keyval_trigger_new (GDK_KEY_Escape, 0),

@@ -3,12 +3,14 @@
 #include "elector-stage.h"
 
 #include "core/node-ids.h"
+#include "scene/log-layout.h"
 #include "scene/resource-scene.h"
 #include "scene/stage-paint.h"
 #include "session/fault-tools.h"
 #include "ui/compat.h"
 #include "ui/widgets/helpers.h"
 #include "elector-link-dialog.h"
+#include "elector-log-grid-view.h"
 #include "elector-node-disc.h"
 #include "stage-callout.h"
 #include "stage-menu.h"
@@ -57,6 +59,8 @@ struct _ElectorStage
   guint links_hash;        /* of the network that it shows */
   ElectorStagePointer pointer;
   gboolean has_resource; /* the shared resource is drawn below the scene */
+  GtkWidget *grid;       /* an ElectorLogGridView after the node views, or NULL */
+  gboolean needs_grid;   /* because a stage beside this one has a grid */
 };
 
 G_DEFINE_FINAL_TYPE (ElectorStage, elector_stage, ELECTOR_TYPE_VIEW)
@@ -317,15 +321,13 @@ update_pictures (ElectorStage *self)
   const ElectorState *state = elector_simulation_get_state (self->simulation);
   const ElectorBeat *beat = get_beat (self);
   guint32 newest_term = elector_state_get_newest_term (state);
-  g_autofree gboolean *chosen = g_new0 (gboolean, self->views->len);
-  gboolean all_logs = get_selected (self, chosen) > 0;
 
   for (guint i = 0; i < self->views->len && self->scene.n_nodes == state->config->n_nodes; i++)
     {
       ElectorNodeId id = (ElectorNodeId) (i + 1);
       ElectorStageNode picture;
 
-      elector_stage_node_read (&picture, state, beat, newest_term, id, all_logs);
+      elector_stage_node_read (&picture, state, beat, newest_term, id);
       elector_node_disc_set_picture (g_ptr_array_index (self->views, i), &picture,
                                      elector_stage_scene_get_label (&self->scene, &state->nodes[i].status, id),
                                      self->scene.node_radius);
@@ -361,6 +363,22 @@ shows_resource (ElectorStage *self, const ElectorStateClient *client)
 }
 
 static void
+update_grid (ElectorStage *self)
+{
+  gboolean wanted = self->needs_grid || elector_stage_has_logs (self);
+
+  if (wanted && self->grid == NULL)
+    {
+      self->grid = g_object_new (ELECTOR_TYPE_LOG_GRID_VIEW, NULL);
+      gtk_widget_set_parent (self->grid, GTK_WIDGET (self));
+    }
+  else if (wanted)
+    elector_log_grid_view_update (ELECTOR_LOG_GRID_VIEW (self->grid), self->simulation);
+  else
+    g_clear_pointer (&self->grid, gtk_widget_unparent);
+}
+
+static void
 elector_stage_update (ElectorView *view, ElectorSimulation *simulation)
 {
   ElectorStage *self = ELECTOR_STAGE (view);
@@ -370,6 +388,7 @@ elector_stage_update (ElectorView *view, ElectorSimulation *simulation)
   update_groups (self);
   update_actions (self);
   update_pictures (self);
+  update_grid (self);
   announce (self, simulation);
   if (self->has_resource != shows_resource (self, &elector_simulation_get_state (simulation)->client))
     {
@@ -424,6 +443,8 @@ elector_stage_restyled (ElectorView *view)
   g_clear_pointer (&self->links, gsk_render_node_unref);
   for (guint i = 0; i < self->views->len; i++)
     gtk_widget_queue_draw (g_ptr_array_index (self->views, i));
+  if (self->grid != NULL)
+    gtk_widget_queue_draw (self->grid);
   gtk_widget_queue_allocate (GTK_WIDGET (self));
 }
 
@@ -452,6 +473,23 @@ allocate_view (ElectorStage *self, guint i)
                                                                             (float) round (place.y - size / 2.0))));
 }
 
+/* Gives the grid its part of an area, and leaves the rest to the nodes. */
+static void
+allocate_grid (ElectorStage *self, guint n_nodes, int *width, int *height)
+{
+  ElectorPoint rest = { *width, *height };
+  ElectorBox area = elector_log_layout_split_stage (n_nodes,
+                                                    elector_pen_get_font_size (elector_view_get_pen (self, NULL)),
+                                                    &rest);
+
+  gtk_widget_measure (self->grid, GTK_ORIENTATION_HORIZONTAL, -1, NULL, NULL, NULL, NULL);
+  gtk_widget_size_allocate (self->grid,
+                            &(GtkAllocation) { (int) area.x, (int) area.y, (int) area.width, (int) area.height }, -1);
+  elector_log_grid_view_update (ELECTOR_LOG_GRID_VIEW (self->grid), self->simulation);
+  *width = (int) rest.x;
+  *height = (int) rest.y;
+}
+
 static void
 elector_stage_size_allocate (GtkWidget *widget, int width, int height, int baseline)
 {
@@ -466,11 +504,14 @@ elector_stage_size_allocate (GtkWidget *widget, int width, int height, int basel
   config = elector_simulation_get_state (self->simulation)->config;
   n = MIN (n, config->n_nodes);
   label = elector_stage_measure_label (elector_view_get_pen (self, NULL), config,
-                                       self->first != NULL); /* beside other algorithms */
+                                       self->first != NULL, /* beside other algorithms */
+                                       self->grid != NULL);
   if (self->has_resource)
     height -= (int) ELECTOR_RESOURCE_HEIGHT;
   if (self->first != NULL && self->first != widget)
     width = gtk_widget_get_width (self->first); /* one pixel more, and all words could be elsewhere */
+  if (self->grid != NULL)
+    allocate_grid (self, config->n_nodes, &width, &height);
   if (!elector_stage_scene_is_for (&self->scene, config) || self->scene.width != width || self->scene.height != height
       || self->label.x != label.x || self->label.y != label.y)
     {
@@ -571,7 +612,9 @@ paint_resource (ElectorStage *self, ElectorPen *pen, const ElectorState *state)
 
   elector_resource_scene_read (&resource, elector_simulation_get_trace (self->simulation),
                                elector_simulation_get_position (self->simulation));
-  elector_resource_scene_paint (&resource, pen, state->client.lost, self->scene.height, self->scene.width);
+  elector_resource_scene_paint (&resource, pen, state->client.lost,
+                                gtk_widget_get_height (GTK_WIDGET (self)) - ELECTOR_RESOURCE_HEIGHT,
+                                gtk_widget_get_width (GTK_WIDGET (self)));
 }
 
 static void
@@ -594,6 +637,8 @@ elector_stage_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
     gtk_widget_snapshot_child (widget, g_ptr_array_index (self->views, i), snapshot);
   if (!ready)
     return;
+  if (self->grid != NULL)
+    gtk_widget_snapshot_child (widget, self->grid, snapshot);
   elector_view_get_pen (self, snapshot); /* the nodes were painted with it, too */
   elector_stage_paint_messages (pen, &self->scene, state, get_beat (self), time, !elector_has_motion (widget));
   if (self->has_resource)
@@ -723,6 +768,7 @@ elector_stage_changed (ElectorView *view, ElectorSimulation *simulation)
   self->simulation = simulation;
   g_signal_group_set_target (self->nodes_signals, nodes);
   remove_views (self, 0, self->views->len);
+  g_clear_pointer (&self->grid, gtk_widget_unparent);
   if (nodes != NULL)
     items_changed_cb (self, 0, 0, g_list_model_get_n_items (nodes), nodes);
   elector_stage_pointer_set_simulation (&self->pointer, simulation);
@@ -846,6 +892,26 @@ void
 elector_stage_set_first (ElectorStage *self, ElectorStage *first)
 {
   g_set_weak_pointer (&self->first, GTK_WIDGET (first));
+}
+
+/* Whether its run calls for the log grid, as far as the run is known. */
+gboolean
+elector_stage_has_logs (ElectorStage *self)
+{
+  ElectorTrace *trace = self->simulation != NULL ? elector_simulation_get_trace (self->simulation) : NULL;
+
+  return trace != NULL && elector_log_grid_is_wanted (elector_simulation_get_scenario (self->simulation), trace,
+                                                      elector_trace_get_length (trace));
+}
+
+/* Shows the log grid even if its own run does not call for it: stages beside each other are divided alike. */
+void
+elector_stage_set_needs_grid (ElectorStage *self, gboolean needs_grid)
+{
+  if (self->needs_grid == needs_grid)
+    return;
+  self->needs_grid = needs_grid;
+  elector_view_update (self);
 }
 
 /* The node that has the focus or last had it; 0: none. */

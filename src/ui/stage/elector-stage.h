@@ -2,8 +2,9 @@
 
 /* The stage: a simulation's nodes, what they send each other, and what they wait for, at the cursor.
  *
- * Every node is a child widget (ElectorNodeDisc); links, timers and messages are drawn. While the simulation plays,
- * the stage moves with the display's frames, and moves the simulation; while it does not, nothing wakes up.
+ * Every node is a child widget (ElectorNodeDisc), and so is the log grid; links, timers and messages are drawn. While
+ * the simulation plays, the stage moves with the display's frames, and moves the simulation; while it does not, nothing
+ * wakes up.
  *
  * Tab goes through the nodes in their order, the arrow keys go where they point to. Clicking a node, or pressing
  * Enter on it, lets it crash or recover; its menu has what else can be done to it. Clicking a link cuts or restores it,
@@ -23,4 +24,6 @@ void elector_stage_set_inviting (ElectorStage *self, gboolean inviting);
 void elector_stage_set_task (ElectorStage *self, const char *task, ElectorNodeId node);
 void elector_stage_set_spotlight (ElectorStage *self, const ElectorNodeId *nodes, guint n_nodes);
 void elector_stage_set_first (ElectorStage *self, ElectorStage *first);
+gboolean elector_stage_has_logs (ElectorStage *self);
+void elector_stage_set_needs_grid (ElectorStage *self, gboolean needs_grid);
 guint elector_stage_get_current (ElectorStage *self);

@@ -40,6 +40,20 @@ elector_vignette_update (ElectorView *view, ElectorSimulation *simulation)
   gtk_widget_queue_draw (GTK_WIDGET (self));
 }
 
+/* Returns grid, or NULL if the run calls for none. */
+static const ElectorLogGrid *
+read_grid (ElectorVignette *self, ElectorLogGrid *grid)
+{
+  ElectorSimulation *simulation = elector_view_get_simulation (self);
+  ElectorTrace *trace = elector_simulation_get_trace (simulation);
+
+  if (!elector_log_grid_is_wanted (self->scenario, trace, elector_trace_get_length (trace)))
+    return NULL;
+  elector_log_grid_init_for (grid, elector_simulation_get_state (simulation), trace,
+                             elector_simulation_get_position (simulation));
+  return grid;
+}
+
 static void
 elector_vignette_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
 {
@@ -48,6 +62,7 @@ elector_vignette_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
   double width = gtk_widget_get_width (widget), height = gtk_widget_get_height (widget), top = 0;
   const ElectorState *state;
   const ElectorBeat *beat;
+  g_auto (ElectorLogGrid) grid = { 0 };
   ElectorPen pen;
 
   if (simulation == NULL)
@@ -65,7 +80,8 @@ elector_vignette_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
                                  SENTENCE_MARGIN, width - 2 * SENTENCE_MARGIN);
     }
   cairo_translate (pen.cr, 0, top);
-  elector_paper_paint_stage (&pen, state, beat, elector_simulation_get_time (simulation), width, height - top);
+  elector_paper_paint_stage (&pen, state, read_grid (ELECTOR_VIGNETTE (widget), &grid), beat,
+                             elector_simulation_get_time (simulation), width, height - top);
   elector_drawing_end (&pen);
 }
 

@@ -116,7 +116,7 @@ format_message_tooltip (ElectorStagePointer *self, guint slot)
   const ElectorState *state = elector_simulation_get_state (self->simulation);
   const ElectorStateFlight *flight = &state->flights[slot];
   g_autofree char *type = elector_config_format_message (state->config, flight->type, flight->values,
-                                                         ELECTOR_MAX_VALUES);
+                                                         ELECTOR_MAX_MESSAGE_VALUES);
   guint32 from = elector_config_get_id (state->config, flight->from);
   guint32 to = elector_config_get_id (state->config, flight->to);
 
@@ -410,8 +410,7 @@ elector_stage_pointer_snapshot_line (ElectorStagePointer *self, ElectorPen *pen)
     {
       ElectorStageNode picture;
 
-      elector_stage_node_read (&picture, elector_simulation_get_state (self->simulation), NULL, 0, self->carried,
-                               FALSE);
+      elector_stage_node_read (&picture, elector_simulation_get_state (self->simulation), NULL, 0, self->carried);
       elector_stage_paint_node (pen, &picture, NULL, self->scene->node_radius,
                                 elector_pen_snap (pen, self->line.end.x), elector_pen_snap (pen, self->line.end.y));
       return;

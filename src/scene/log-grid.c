@@ -1,0 +1,277 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "scene/log-grid.h"
+
+#include "trace/inspection.h"
+#include "trace/log-comparisons.h"
+
+#include <glib/gi18n-lib.h>
+
+/* Only the newest of the commits that have lost entries are marked. */
+#define MAX_LOSSES 32
+
+/* The description for screen readers names at most this many nodes. */
+#define MAX_DESCRIBED 12
+
+/* A committed log whose entries after the first n_kept are lost. */
+typedef struct
+{
+  ElectorEntries entries;
+  guint32 n_kept;
+} Loss;
+
+static gboolean
+plans_writes (ElectorScenario *scenario)
+{
+  guint n_faults;
+  const ElectorFault *faults = elector_scenario_get_faults (scenario, &n_faults);
+
+  for (guint i = 0; i < n_faults; i++)
+    if (faults[i].kind == ELECTOR_FAULT_WRITE || (faults[i].kind == ELECTOR_FAULT_WRITES && faults[i].delay.high > 0))
+      return TRUE;
+  return FALSE;
+}
+
+/* Returns whether the pictures of a run up to position have a grid. The answer holds for all of them, also for those
+ * from before the logs began to matter, so that the grid does not come and go. */
+gboolean
+elector_log_grid_is_wanted (ElectorScenario *scenario, ElectorTrace *trace, guint position)
+{
+  return elector_protocol_shows_log (elector_trace_get_config (trace)->protocol)
+         && (plans_writes (scenario) || elector_trace_logs_matter (trace, position));
+}
+
+/* --- Filling a grid --- */
+
+/* Makes a grid without rows. Free with elector_log_grid_clear(). */
+void
+elector_log_grid_init (ElectorLogGrid *self)
+{
+  *self = (ElectorLogGrid) {
+    .rows = g_array_new (FALSE, FALSE, sizeof (ElectorLogRow)),
+    .losses = g_array_new (FALSE, FALSE, sizeof (Loss)),
+  };
+}
+
+/* Adds the log of a follower that is up. Returns the row, which the caller may change until the next call. */
+ElectorLogRow *
+elector_log_grid_add_row (ElectorLogGrid *self, const char *name, const ElectorTermRun *runs, guint n_runs)
+{
+  ElectorLogRow row = { .name = g_intern_string (name) };
+
+  for (guint i = 0; i < n_runs; i++)
+    row.log = elector_entry_store_extend (&self->store, row.log, row.log.length + runs[i].count, runs[i].term,
+                                          (ElectorNodeId) (self->rows->len + 1));
+  g_array_append_val (self->rows, row);
+  return &g_array_index (self->rows, ElectorLogRow, self->rows->len - 1);
+}
+
+static void
+read_row (ElectorLogGrid *self, const ElectorState *state, ElectorNodeId id, guint32 newest_term)
+{
+  const ElectorNodeView *node = &state->safety.nodes[id - 1];
+  const ElectorNodeLog *history = &self->logs->nodes[id - 1];
+  const ElectorStatus *leader = &elector_state_get_node (state, history->next_leader)->status;
+  ElectorLogRow row = {
+    .name = elector_config_name_node (state->config, id),
+    .role = (ElectorRole) node->status.role,
+    .condition = (ElectorCondition) node->status.condition,
+    .is_old = elector_status_leads (&node->status) && node->status.term < newest_term,
+    .log = node->log,
+  };
+
+  if (history->overwritten.length > 0 && state->time - history->overwritten_at <= ELECTOR_LOG_MARK_TIME)
+    {
+      row.overwritten = history->overwritten;
+      row.n_kept = history->n_kept;
+    }
+  if (leader->role == ELECTOR_ROLE_LEADER && leader->term == history->next_term && history->next_leader != id)
+    row.next_index = history->next_index;
+  g_array_append_val (self->rows, row);
+}
+
+static void
+read_refusals (ElectorLogGrid *self, ElectorTrace *trace, guint position, ElectorTime time)
+{
+  g_autoptr (GArray) refusals = elector_trace_list_log_refusals (trace, position);
+
+  for (guint i = 0; i < refusals->len; i++)
+    {
+      const ElectorLogRefusal *refusal = &g_array_index (refusals, ElectorLogRefusal, i);
+      ElectorLogRow *candidate = &g_array_index (self->rows, ElectorLogRow, refusal->candidate - 1);
+      ElectorLogRow *voter = &g_array_index (self->rows, ElectorLogRow, refusal->voter - 1);
+
+      if (time - refusal->time > ELECTOR_LOG_MARK_TIME)
+        continue;
+      candidate->is_compared = voter->is_compared = TRUE;
+      candidate->compared = refusal->candidate_index;
+      voter->compared = refusal->voter_index;
+    }
+}
+
+/* Finds the log of the newest leader and returns its term. If that leader is gone, a log that ends in its term stands
+ * in: it has all the entries that the leader had from earlier terms. */
+static guint32
+find_newest_log (const ElectorSafety *safety, ElectorEntries *log)
+{
+  guint32 newest = 0;
+
+  for (const ElectorNodeView *node = safety->nodes; node < safety->nodes + safety->n_nodes; node++)
+    {
+      guint32 term = node->status.role == ELECTOR_ROLE_LEADER ? node->status.term
+                                                              : elector_entries_get_term (node->log, node->log.length);
+
+      if (term > newest)
+        {
+          newest = term;
+          *log = node->log;
+        }
+    }
+  return newest;
+}
+
+static void
+read_losses (ElectorLogGrid *self, const ElectorSafety *safety)
+{
+  const GArray *commits = safety->logs.commits;
+  ElectorEntries log = { 0 };
+  guint32 term = find_newest_log (safety, &log);
+
+  for (guint i = commits->len; i > 0 && self->losses->len < MAX_LOSSES; i--)
+    {
+      const ElectorCommit *commit = &g_array_index (commits, ElectorCommit, i - 1);
+      Loss loss = { commit->entries, elector_entries_count_common (commit->entries, log) };
+
+      if (commit->term >= term || loss.n_kept == loss.entries.length)
+        continue;
+      g_array_append_val (self->losses, loss);
+      self->first_lost = self->first_lost == 0 ? loss.n_kept + 1 : MIN (self->first_lost, loss.n_kept + 1);
+      self->last_lost = MAX (self->last_lost, loss.entries.length);
+    }
+}
+
+/* Reads the logs of a state, which is that of the trace at position and must outlive the grid. The grid of an algorithm
+ * without a log has no rows. Free with elector_log_grid_clear(). */
+void
+elector_log_grid_init_for (ElectorLogGrid *self, const ElectorState *state, ElectorTrace *trace, guint position)
+{
+  guint32 newest_term = elector_state_get_newest_term (state);
+
+  elector_log_grid_init (self);
+  self->config = state->config;
+  self->logs = &state->safety.logs;
+  if (!elector_protocol_shows_log (state->config->protocol))
+    return;
+  for (guint id = 1; id <= state->config->n_nodes; id++)
+    read_row (self, state, (ElectorNodeId) id, newest_term);
+  read_refusals (self, trace, position, state->time);
+  if ((state->safety.violated & ELECTOR_PROPERTY_BIT (LEADER_COMPLETENESS)) != 0)
+    read_losses (self, &state->safety);
+}
+
+void
+elector_log_grid_clear (ElectorLogGrid *self)
+{
+  g_clear_pointer (&self->rows, g_array_unref);
+  g_clear_pointer (&self->losses, g_array_unref);
+  elector_entry_store_clear (&self->store);
+}
+
+/* --- Entries --- */
+
+/* log is one of the grid's logs, present or overwritten. */
+ElectorLogEntry
+elector_log_grid_get_entry (const ElectorLogGrid *self, ElectorEntries log, guint32 index)
+{
+  ElectorLogEntry entry = { .term = elector_entries_get_term (log, index) };
+  const ElectorLoggedWrite *write;
+
+  if (entry.term == 0 || self->logs == NULL)
+    return entry;
+  log = elector_entries_get_prefix (log, index);
+  write = elector_logs_find_write (self->logs, index, entry.term);
+  entry.write = write != NULL ? write->number : 0;
+  entry.is_committed = elector_logs_count_committed (self->logs, log) == index;
+  for (guint i = 0; i < self->losses->len; i++)
+    {
+      const Loss *loss = &g_array_index (self->losses, Loss, i);
+
+      entry.is_lost |= index > loss->n_kept && elector_entries_count_common (log, loss->entries) == index;
+    }
+  return entry;
+}
+
+/* Returns the committed entry that was most recently lost at an index; its term is 0 if there is none. */
+ElectorLogEntry
+elector_log_grid_get_lost (const ElectorLogGrid *self, guint32 index)
+{
+  for (guint i = 0; i < self->losses->len; i++)
+    {
+      const Loss *loss = &g_array_index (self->losses, Loss, i);
+
+      if (index > loss->n_kept && index <= loss->entries.length)
+        return elector_log_grid_get_entry (self, loss->entries, index);
+    }
+  return (ElectorLogEntry) { 0 };
+}
+
+/* --- In words --- */
+
+/* Returns a translated, static text in the vocabulary of the grid's system. */
+const char *
+elector_log_grid_get_word (const ElectorLogGrid *self, const char *word)
+{
+  return self->config != NULL ? elector_vocabulary_get_word (self->config, word) : word;
+}
+
+static void
+describe_row (const ElectorLogGrid *self, const ElectorLogRow *row, GString *text)
+{
+  g_autofree char *terms = elector_format_log_terms (row->log);
+  guint32 n_committed = self->logs != NULL ? elector_logs_count_committed (self->logs, row->log) : 0;
+
+  g_string_append_printf (text, _ ("Node %s"), row->name);
+  if (row->condition != ELECTOR_CONDITION_UP)
+    g_string_append_printf (text, " (%s)", elector_condition_to_text (row->condition));
+  else if (row->role != ELECTOR_ROLE_FOLLOWER)
+    g_string_append_printf (text, " (%s)", elector_log_grid_get_word (self, elector_role_to_text (row->role)));
+  g_string_append_printf (text, ": %s", terms);
+  if (n_committed > 0)
+    g_string_append_printf (text, _ ("; committed up to index %u"), n_committed);
+  if (row->overwritten.length > 0)
+    g_string_append_printf (text, _ ("; overwritten from index %u"), row->n_kept + 1);
+  if (row->next_index > 0)
+    g_string_append_printf (text, "; nextIndex %u", row->next_index);
+  if (row->is_compared)
+    g_string_append_printf (text, "; %s", C_ ("log entry", "compared for a vote"));
+  g_string_append_c (text, '.');
+}
+
+/* Returns what the grid shows, for screen readers. */
+char *
+elector_log_grid_describe (const ElectorLogGrid *self)
+{
+  guint n_omitted = self->rows->len - MIN (self->rows->len, MAX_DESCRIBED);
+  GString *text;
+
+  if (self->rows->len == 0)
+    return g_strdup (_ ("This algorithm keeps no log."));
+  text = g_string_new (elector_log_grid_get_word (self, _ ("The terms of the entries in each log.")));
+  if (self->first_lost != 0)
+    {
+      g_string_append_c (text, ' ');
+      g_string_append_printf (text, _ ("Committed entries are lost, beginning at index %u."), self->first_lost);
+    }
+  for (guint i = 0; i + n_omitted < self->rows->len; i++)
+    {
+      g_string_append_c (text, ' ');
+      describe_row (self, &g_array_index (self->rows, ElectorLogRow, i), text);
+    }
+  if (n_omitted > 0)
+    {
+      g_string_append (text, " … ");
+      g_string_append_printf (text, g_dngettext (GETTEXT_PACKAGE, "and %u more node", "and %u more nodes", n_omitted),
+                              n_omitted);
+    }
+  return g_string_free (text, FALSE);
+}

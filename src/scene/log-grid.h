@@ -1,0 +1,62 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* The content of the log grid: one row for each node's log, and the marks on its entries. It is read from a run, or
+ * built from a list of logs. log-layout.h has its geometry, and log-paint.h its painter. */
+
+#pragma once
+
+#include "run/elector-scenario.h"
+#include "trace/elector-trace.h"
+
+/* An overwritten entry and a refused vote stay marked for at most this long. */
+#define ELECTOR_LOG_MARK_TIME (3 * ELECTOR_SEC)
+
+typedef struct
+{
+  guint32 term;          /* 0: there is no entry */
+  guint32 write;         /* the number of the client's write that it holds, or 0 */
+  gboolean is_committed; /* by any node, whether or not this one knows */
+  gboolean is_lost;      /* It was committed, and the newest leader lacks it. */
+} ElectorLogEntry;
+
+typedef struct
+{
+  const char *name; /* interned */
+  ElectorRole role;
+  ElectorCondition condition;
+  gboolean is_old; /* It leads, but there is a leader of a newer term. */
+  ElectorEntries log;
+  ElectorEntries overwritten; /* its log before it recently lost entries, or empty */
+  guint32 n_kept;             /* how many entries of that log stayed */
+  guint32 next_index;         /* the leader's nextIndex for it, or 0 */
+  gboolean is_compared;       /* Its last entry decided a vote. */
+  guint32 compared;           /* the index of that entry; 0 if the log was empty */
+} ElectorLogRow;
+
+typedef struct
+{
+  GArray *rows;                /* of ElectorLogRow */
+  const ElectorConfig *config; /* borrowed, like the next one; both are NULL for a plain list of logs */
+  const ElectorLogs *logs;
+  guint32 first_lost; /* the range of indices that has lost entries; 0 if there are none */
+  guint32 last_lost;
+
+  /*< private >*/
+  GArray *losses;
+  ElectorEntryStore store;
+} ElectorLogGrid;
+
+gboolean elector_log_grid_is_wanted (ElectorScenario *scenario, ElectorTrace *trace, guint position);
+
+void elector_log_grid_init (ElectorLogGrid *self);
+ElectorLogRow *elector_log_grid_add_row (ElectorLogGrid *self, const char *name, const ElectorTermRun *runs,
+                                         guint n_runs);
+void elector_log_grid_init_for (ElectorLogGrid *self, const ElectorState *state, ElectorTrace *trace, guint position);
+void elector_log_grid_clear (ElectorLogGrid *self);
+
+ElectorLogEntry elector_log_grid_get_entry (const ElectorLogGrid *self, ElectorEntries log, guint32 index);
+ElectorLogEntry elector_log_grid_get_lost (const ElectorLogGrid *self, guint32 index);
+const char *elector_log_grid_get_word (const ElectorLogGrid *self, const char *word);
+char *elector_log_grid_describe (const ElectorLogGrid *self);
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (ElectorLogGrid, elector_log_grid_clear)

@@ -1,0 +1,429 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "scene/log-paint.h"
+
+#include <glib/gi18n-lib.h>
+#include <math.h>
+#include <string.h>
+
+/* Smaller text is left out. */
+#define SMALLEST_TEXT 7.5
+
+/* The width of a bold digit, as a share of the font size. */
+#define DIGIT_WIDTH 0.7
+
+/* The share of a cell that an overwritten entry takes beside its replacement. */
+#define OVERWRITTEN_SHARE 0.46
+
+/* The term in the samples of the key. */
+#define SAMPLE_TERM 1
+
+/* Red and orange are left out: red means lost. */
+static ElectorColor
+get_color (const ElectorLogEntry *entry)
+{
+  static const ElectorColor colors[] = { ELECTOR_COLOR_CURVE + 5, ELECTOR_COLOR_CURVE, ELECTOR_COLOR_CURVE + 2,
+                                         ELECTOR_COLOR_CURVE + 3, ELECTOR_COLOR_LEADER };
+
+  return entry->is_lost ? ELECTOR_COLOR_CUT : colors[entry->term % G_N_ELEMENTS (colors)];
+}
+
+/* Returns white or a dark color, whichever has more contrast. Neither changes with the theme. */
+static ElectorColor
+get_color_on (const ElectorPen *pen, ElectorColor ground)
+{
+  const ElectorRgba *rgba = &pen->palette.colors[ground];
+  double luminance = 0.2126 * pow (rgba->red, 2.2) + 0.7152 * pow (rgba->green, 2.2) + 0.0722 * pow (rgba->blue, 2.2);
+
+  return luminance > 0.24 ? ELECTOR_COLOR_ON_LEADER : ELECTOR_COLOR_ON_MESSAGE;
+}
+
+static double
+get_corner (const ElectorBox *box)
+{
+  return round (fmin (box->width, box->height) * 0.14);
+}
+
+static ElectorBox
+grow (ElectorBox box, double distance)
+{
+  return (ElectorBox) { box.x - distance, box.y - distance, box.width + 2 * distance, box.height + 2 * distance };
+}
+
+static void
+fill_box (ElectorPen *pen, ElectorColor color, double alpha, ElectorBox box, double corner)
+{
+  pen->box (pen, color, alpha, box.x, box.y, box.width, box.height, fmax (corner, 0), FALSE);
+}
+
+/* Paints a border of this thickness inside a box, and clears the rest. */
+static void
+outline_box (ElectorPen *pen, ElectorColor color, ElectorBox box, double corner, double thickness)
+{
+  fill_box (pen, color, 1, box, corner);
+  fill_box (pen, ELECTOR_COLOR_BACKGROUND, 1, grow (box, -thickness), corner - thickness);
+}
+
+/* --- Cells --- */
+
+/* Writes the term, and the number of the write below or beside it if there is room. */
+static void
+write_entry (ElectorPen *pen, const ElectorLogEntry *entry, const ElectorBox *box, ElectorColor color, double size)
+{
+  g_autofree char *term = g_strdup_printf ("%u", entry->term);
+  g_autofree char *write = g_strdup_printf ("#%u", entry->write);
+  double term_width = DIGIT_WIDTH * (double) strlen (term); /* at size 1, like the next one */
+  double write_width = DIGIT_WIDTH * (double) strlen (write) + 0.1;
+  ElectorInk ink = { fmin (fmin (size, box->height * 0.85), (box->width - 2) / term_width), TRUE, color, 1 };
+  double below = fmin (fmin (size * 0.62, box->height - ink.size - 5), (box->width - 3) / write_width);
+  double beside = fmin (ink.size * 0.75, (box->width - 6 - (term_width + 0.2) * ink.size) / write_width);
+  ElectorInk small = { below >= SMALLEST_TEXT ? below : beside, FALSE, color, 1 };
+  double x = box->x + box->width / 2;
+  double y = box->y + box->height / 2;
+
+  if (entry->write != 0 && below >= SMALLEST_TEXT)
+    {
+      elector_pen_write (pen, write, &small, x, y + ink.size * 0.5, 0.5, G_MAXDOUBLE);
+      y -= small.size * 0.55;
+    }
+  else if (entry->write != 0 && beside >= SMALLEST_TEXT)
+    {
+      elector_pen_write (pen, write, &small, x + (term_width + 0.2) * ink.size / 2, y, 0.5, G_MAXDOUBLE);
+      x -= (write_width * small.size + 0.2 * ink.size) / 2;
+    }
+  elector_pen_write (pen, term, &ink, x, y, 0.5, G_MAXDOUBLE);
+}
+
+/* The line runs from corner to corner, so that the number stays legible. */
+static void
+strike_out (ElectorPen *pen, const ElectorBox *box, ElectorColor color)
+{
+  double length = hypot (box->width, box->height) - get_corner (box);
+  double thickness = fmax (1.2, fmin (box->width, box->height) * 0.055);
+
+  pen->push (pen, box->x + box->width / 2, box->y + box->height / 2, -atan2 (box->height, box->width));
+  elector_pen_fill (pen, color, 0.85, -length / 2, -thickness / 2, length, thickness);
+  pen->pop (pen);
+}
+
+/* A lost entry has a badge with a cross, which does not depend on its color. */
+static void
+paint_lost_badge (ElectorPen *pen, const ElectorBox *box)
+{
+  ElectorSign badge = elector_sign_for_mark (ELECTOR_MARK_CROSS, round (fmin (box->width, box->height) * 0.36));
+
+  pen->sign (pen, &badge, round (box->x + box->width - badge.size * 0.25), round (box->y + badge.size * 0.25));
+}
+
+/* A committed entry is filled, any other is hollow. */
+static void
+paint_entry (ElectorPen *pen, const ElectorLogEntry *entry, ElectorBox box, double size)
+{
+  ElectorColor color = get_color (entry);
+  double corner = get_corner (&box);
+
+  if (entry->is_committed || entry->is_lost)
+    {
+      fill_box (pen, color, 1, box, corner);
+      write_entry (pen, entry, &box, get_color_on (pen, color), size);
+    }
+  else
+    {
+      outline_box (pen, color, box, corner, fmax (1, round (fmin (box.width, box.height) * 0.07)));
+      fill_box (pen, color, 0.13, box, corner);
+      write_entry (pen, entry, &box, ELECTOR_COLOR_FOREGROUND, size);
+    }
+  if (entry->is_lost)
+    paint_lost_badge (pen, &box);
+}
+
+static void
+paint_overwritten (ElectorPen *pen, const ElectorLogEntry *entry, ElectorBox box, double size)
+{
+  ElectorColor color = entry->is_lost ? ELECTOR_COLOR_CUT : ELECTOR_COLOR_FOREGROUND;
+
+  fill_box (pen, ELECTOR_COLOR_BACKGROUND, 1, box, get_corner (&box));
+  fill_box (pen, color, 0.1, box, get_corner (&box));
+  pen->box (pen, color, entry->is_lost ? 1 : 0.35, box.x, box.y, box.width, box.height, get_corner (&box), TRUE);
+  write_entry (pen, entry, &box, color, size * 0.85);
+  strike_out (pen, &box, color);
+}
+
+/* The overwritten entry is above its replacement, or before it in a flat cell. */
+static void
+paint_replacement (ElectorPen *pen, const ElectorLogCell *cell, ElectorBox box, double size)
+{
+  ElectorBox old = box;
+
+  if (box.height >= box.width)
+    {
+      old.height = round (box.height * OVERWRITTEN_SHARE);
+      box.y += old.height;
+      box.height -= old.height;
+    }
+  else
+    {
+      old.width = round (box.width * OVERWRITTEN_SHARE);
+      box.x += old.width;
+      box.width -= old.width;
+    }
+  paint_overwritten (pen, &cell->overwritten, old, size);
+  paint_entry (pen, &cell->entry, box, size);
+}
+
+static void
+draw_pointer (const ElectorSign *self, cairo_t *cr, const ElectorPalette *palette)
+{
+  cairo_move_to (cr, 0, -self->size * 0.4);
+  cairo_line_to (cr, self->size / 2, self->size * 0.4);
+  cairo_line_to (cr, -self->size / 2, self->size * 0.4);
+  cairo_close_path (cr);
+  elector_palette_set_source (palette, cr, ELECTOR_COLOR_BACKGROUND, 1);
+  cairo_set_line_width (cr, 3);
+  cairo_stroke_preserve (cr);
+  elector_palette_set_source (palette, cr, self->color, 1);
+  cairo_fill (cr);
+}
+
+/* x and y are its center. */
+static void
+paint_pointer (ElectorPen *pen, double x, double y, double size)
+{
+  ElectorSign sign = { .draw = draw_pointer, .size = size, .reach = size / 2 + 2, .color = ELECTOR_COLOR_FOREGROUND };
+
+  pen->sign (pen, &sign, elector_pen_snap (pen, x), elector_pen_snap (pen, y));
+}
+
+/* Paints a frame around a cell that is painted afterwards. Returns the box that is left for the cell. */
+static ElectorBox
+paint_frame (ElectorPen *pen, ElectorBox box)
+{
+  double thickness = fmax (2, round (fmin (box.width, box.height) * 0.12));
+  ElectorBox outer = grow (box, thickness);
+
+  outline_box (pen, ELECTOR_COLOR_FOREGROUND, outer, get_corner (&outer) + 1, thickness);
+  return grow (box, -round (thickness / 2));
+}
+
+static void
+paint_cell (ElectorPen *pen, const ElectorLogCell *cell, ElectorBox box, double size)
+{
+  double pointer_size = round (fmin (box.width * 0.55, box.height * 0.42));
+  double pointer_y = box.y + box.height * 1.17 - pointer_size * 0.4;
+
+  if (cell->is_compared)
+    box = paint_frame (pen, box);
+  if (cell->entry.term != 0 && cell->overwritten.term != 0)
+    paint_replacement (pen, cell, box, size);
+  else if (cell->entry.term != 0)
+    paint_entry (pen, &cell->entry, box, size);
+  else if (cell->overwritten.term != 0)
+    paint_overwritten (pen, &cell->overwritten, box, size);
+  else if (cell->is_compared)
+    elector_pen_write (pen, "–", &(ElectorInk) { size, TRUE, ELECTOR_COLOR_FOREGROUND, 1 }, box.x + box.width / 2,
+                       box.y + box.height / 2, 0.5, G_MAXDOUBLE);
+  if (cell->is_next)
+    paint_pointer (pen, box.x + box.width / 2, pointer_y, pointer_size);
+}
+
+/* Paints a sample of a mark in a square; x and y are its upper left corner. */
+void
+elector_log_mark_paint (ElectorLogMark mark, ElectorPen *pen, double x, double y, double size)
+{
+  static const ElectorLogCell samples[ELECTOR_N_LOG_MARKS] = {
+    [ELECTOR_LOG_MARK_LOST] = { .entry = { .term = SAMPLE_TERM, .is_lost = TRUE } },
+    [ELECTOR_LOG_MARK_OVERWRITTEN] = { .overwritten = { .term = SAMPLE_TERM } },
+    [ELECTOR_LOG_MARK_COMMITTED] = { .entry = { .term = SAMPLE_TERM, .is_committed = TRUE } },
+    [ELECTOR_LOG_MARK_UNCOMMITTED] = { .entry = { .term = SAMPLE_TERM } },
+  };
+  ElectorBox box = { elector_pen_snap (pen, x), elector_pen_snap (pen, y), round (size), round (size) };
+
+  if (mark == ELECTOR_LOG_MARK_NEXT)
+    paint_pointer (pen, x + size / 2, y + size / 2, round (size * 0.7));
+  else if (mark == ELECTOR_LOG_MARK_COMPARED)
+    paint_frame (pen, grow (box, -2));
+  else
+    paint_cell (pen, &samples[mark], box, size * 0.7);
+}
+
+/* --- Headings and key --- */
+
+/* Where the numbers are wider than the columns, some are skipped, counted from the end. */
+static void
+paint_indices (const ElectorLogLayout *self, ElectorPen *pen)
+{
+  ElectorInk ink = { fmin (self->text_size, self->column_pitch * 0.52), FALSE, ELECTOR_COLOR_FOREGROUND, 0.75 };
+  double y = self->table.y - self->text_size * 0.7;
+  double limit = self->width;
+
+  for (guint i = self->n_columns; i > 0; i--)
+    {
+      g_autofree char *text = g_strdup_printf ("%u", self->indices[i - 1]);
+      double width = elector_pen_measure (pen, text, &ink, NULL);
+      double left = fmin (self->table.x + (i - 0.5) * self->column_pitch - width / 2, self->width - width);
+
+      if (self->indices[i - 1] == ELECTOR_LOG_GAP || left + width > limit)
+        continue;
+      elector_pen_write (pen, text, &ink, left, y, 0, G_MAXDOUBLE);
+      limit = left - ink.size * 0.4;
+    }
+  /* Translators: the position of an entry in a log; keep it short */
+  elector_pen_write (pen, C_ ("log", "index"), &ink, self->head_x, y, 0, limit - self->head_x);
+}
+
+static void
+paint_head (const ElectorLogLayout *self, ElectorPen *pen, guint i)
+{
+  const ElectorLogLine *line = &self->lines[i];
+  ElectorInk ink = { self->text_size * 1.1, TRUE, ELECTOR_COLOR_FOREGROUND, 1 };
+  ElectorBox box = elector_log_layout_get_box (self, i, 0);
+  double y = box.y + box.height / 2;
+
+  ink.size = fmin (ink.size, self->line_pitch * 0.8);
+  if (line->n_nodes == 0)
+    ink.color = ELECTOR_COLOR_CUT;
+  else if (line->condition == ELECTOR_CONDITION_CRASHED)
+    ink.alpha = 0.65;
+  if (line->n_nodes > 0 && self->sign_width > 0)
+    {
+      double radius = floor (fmin (self->sign_width * 0.34, self->line_pitch * 0.3));
+      ElectorSign sign = elector_sign_for_node (line->role, line->condition, line->is_old, radius);
+
+      pen->sign (pen, &sign, elector_pen_snap (pen, self->head_x + self->sign_width * 0.4),
+                 elector_pen_snap (pen, y + (sign.mark == ELECTOR_MARK_CROWN ? radius * 0.3 : 0)));
+    }
+  elector_pen_write (pen, line->name, &ink, self->table.x - self->text_size * 0.4, y, 1, G_MAXDOUBLE);
+}
+
+static void
+paint_line (const ElectorLogLayout *self, ElectorPen *pen, guint line)
+{
+  const ElectorInk dots = { self->digit_size * 0.8, FALSE, ELECTOR_COLOR_FOREGROUND, 0.6 };
+
+  paint_head (self, pen, line);
+  for (guint i = 0; i < self->n_columns; i++)
+    {
+      const ElectorLogCell *cell = elector_log_layout_get_cell (self, line, i);
+      ElectorBox box = elector_log_layout_get_box (self, line, i);
+
+      if (self->indices[i] == ELECTOR_LOG_GAP && cell->entry.term != 0)
+        elector_pen_write (pen, "…", &dots, box.x + box.width / 2, box.y + box.height * 0.4, 0.5, G_MAXDOUBLE);
+      else if (self->indices[i] != ELECTOR_LOG_GAP && cell->entry.term == 0 && self->lines[line].n_nodes > 0)
+        fill_box (pen, ELECTOR_COLOR_FOREGROUND, 0.045, box, get_corner (&box));
+    }
+  /* Frames reach into the neighbors' margins, so the marked cells come last. */
+  for (int is_compared = FALSE; is_compared <= TRUE; is_compared++)
+    for (guint i = 0; i < self->n_columns; i++)
+      if (self->indices[i] != ELECTOR_LOG_GAP
+          && elector_log_layout_get_cell (self, line, i)->is_compared == is_compared)
+        paint_cell (pen, elector_log_layout_get_cell (self, line, i), elector_log_layout_get_box (self, line, i),
+                    self->digit_size);
+}
+
+static void
+find_marks (const ElectorLogLayout *self, gboolean *used)
+{
+  for (guint i = 0; i < self->n_lines * self->n_columns; i++)
+    {
+      const ElectorLogCell *cell = &self->cells[i];
+
+      used[ELECTOR_LOG_MARK_LOST] |= cell->entry.is_lost || cell->overwritten.is_lost;
+      used[ELECTOR_LOG_MARK_COMPARED] |= cell->is_compared;
+      used[ELECTOR_LOG_MARK_OVERWRITTEN] |= cell->overwritten.term != 0;
+      used[ELECTOR_LOG_MARK_NEXT] |= cell->is_next;
+    }
+  used[ELECTOR_LOG_MARK_COMMITTED] = used[ELECTOR_LOG_MARK_UNCOMMITTED] = self->knows_commits;
+}
+
+/* Explains the marks that are in use, as far as there is room. */
+static void
+paint_key (const ElectorLogLayout *self, ElectorPen *pen, double top)
+{
+  const char *const words[ELECTOR_N_LOG_MARKS] = {
+    [ELECTOR_LOG_MARK_LOST] = C_ ("log entry", "committed, but lost"),
+    [ELECTOR_LOG_MARK_COMPARED] = C_ ("log entry", "compared for a vote"),
+    [ELECTOR_LOG_MARK_OVERWRITTEN] = C_ ("log entry", "overwritten"),
+    [ELECTOR_LOG_MARK_NEXT] = "nextIndex",
+    [ELECTOR_LOG_MARK_COMMITTED] = C_ ("log entry", "committed"),
+    [ELECTOR_LOG_MARK_UNCOMMITTED] = C_ ("log entry", "not committed"),
+  };
+  const ElectorInk ink = { self->text_size * 0.92, FALSE, ELECTOR_COLOR_FOREGROUND, 0.8 };
+  gboolean used[ELECTOR_N_LOG_MARKS] = { FALSE };
+  double sample = self->text_size * 1.2;
+  double pitch = self->text_size * ELECTOR_LOG_TEXT_PITCH;
+  double x = self->head_x;
+  guint line = 0;
+
+  find_marks (self, used);
+  for (ElectorLogMark mark = 0; mark < ELECTOR_N_LOG_MARKS; mark++)
+    {
+      double width = sample * 1.3 + elector_pen_measure (pen, words[mark], &ink, NULL);
+
+      if (!used[mark] || self->head_x + width > self->width)
+        continue;
+      if (x + width > self->width)
+        {
+          x = self->head_x;
+          line++;
+        }
+      if (line >= self->n_key_lines)
+        break;
+      elector_log_mark_paint (mark, pen, x, top + (line + 0.6) * pitch - sample / 2, sample);
+      elector_pen_write (pen, words[mark], &ink, x + sample * 1.3, top + (line + 0.6) * pitch, 0, G_MAXDOUBLE);
+      x += width + self->text_size * 0.9;
+    }
+}
+
+static void
+paint_title (const ElectorLogLayout *self, ElectorPen *pen)
+{
+  const ElectorInk strong = { self->text_size * 1.1, TRUE, ELECTOR_COLOR_FOREGROUND, 1 };
+  const ElectorInk weak = { self->text_size * 0.92, FALSE, ELECTOR_COLOR_FOREGROUND, 0.8 };
+  double y = self->table.y - self->text_size * (ELECTOR_LOG_TEXT_PITCH + 0.7);
+  double x = self->head_x;
+
+  x += elector_pen_write (pen, C_ ("replicated", "Logs"), &strong, x, y, 0, self->width - x) + self->text_size * 0.7;
+  elector_pen_write (pen, self->subtitle, &weak, x, y + self->text_size * 0.06, 0, self->width - x);
+}
+
+/* Paints a layout; the upper left corner of its area is the origin. */
+void
+elector_log_layout_paint (const ElectorLogLayout *self, ElectorPen *pen)
+{
+  double bottom = self->table.y + self->table.height;
+
+  if (self->has_no_logs)
+    elector_pen_write (pen, _ ("This algorithm keeps no log."),
+                       &(ElectorInk) { self->text_size, FALSE, ELECTOR_COLOR_FOREGROUND, 0.65 }, self->width / 2,
+                       self->height / 2, 0.5, self->width);
+  if (self->n_lines == 0)
+    return;
+  if (self->has_title)
+    paint_title (self, pen);
+  paint_indices (self, pen);
+  for (guint i = 0; i < self->n_lines; i++)
+    paint_line (self, pen, i);
+  if (self->n_omitted > 0)
+    {
+      const ElectorInk ink = { fmin (self->text_size, self->line_pitch * 0.8), FALSE, ELECTOR_COLOR_FOREGROUND, 0.8 };
+      g_autofree char *text = g_strdup_printf (
+          g_dngettext (GETTEXT_PACKAGE, "and %u more node", "and %u more nodes", self->n_omitted), self->n_omitted);
+
+      elector_pen_write (pen, text, &ink, self->head_x, bottom + self->line_pitch / 2, 0, self->width - self->head_x);
+      bottom += self->line_pitch;
+    }
+  paint_key (self, pen, bottom);
+}
+
+/* Lays out a grid in an area and paints it. font_size is that of the surrounding text. */
+void
+elector_log_grid_paint (const ElectorLogGrid *grid, ElectorPen *pen, double font_size, double x, double y, double width,
+                        double height)
+{
+  g_auto (ElectorLogLayout) layout = { 0 };
+
+  elector_log_layout_init (&layout, grid, pen, font_size, width, height);
+  pen->push (pen, x, y, 0);
+  elector_log_layout_paint (&layout, pen);
+  pen->pop (pen);
+}
