@@ -170,6 +170,9 @@ get_spare_messages (const ElectorConfig *config)
 #define BREAKS_COMMITS \
   (BREAKS_TERMS | 1u << RAFT_RULE_IGNORES_LOG | 1u << RAFT_RULE_COUNTS_REJECTIONS | 1u << RAFT_RULE_COMMITS_OLD_TERMS)
 
+/* A leader accepts only writes of its own term, and those are safe even if it also commits older entries. */
+#define BREAKS_WRITES ((BREAKS_COMMITS & ~(1u << RAFT_RULE_COMMITS_OLD_TERMS)) | 1u << RAFT_RULE_WRITES_ALONE)
+
 static const ElectorPromise leaders_of_one_term = {
   ELECTOR_PROMISE_NEVER, N_("Raft does not rule out two leaders. With this bug, they can even have the same term.")
 };
@@ -362,7 +365,7 @@ const ElectorProtocol elector_raft = {
       ELECTOR_PROMISE_ALWAYS,
       N_("Raft always guarantees that accepted writes are kept: a majority stores them, and no later leader can win "
          "without that majority."),
-      BREAKS_COMMITS | 1u << RAFT_RULE_WRITES_ALONE },
+      BREAKS_WRITES },
     [ELECTOR_PROPERTY_STABILITY] = {
       ELECTOR_PROMISE_NEVER,
       N_("Plain Raft does not guarantee a stable leader; with pre-vote and leader stickiness it does.") },

@@ -17,6 +17,7 @@ typedef struct
   guint32 commit;
   guint32 answered; /* leader: the entries after this one are writes that it has not accepted yet */
   gboolean leads;
+  gboolean is_paused; /* A paused leader does not act as one. */
 } Server;
 
 /* An entry, and the earliest term in which it was committed or accepted. */
@@ -182,7 +183,7 @@ static gboolean
 later_leader_lacks (const RaftOracle *self, const GArray *facts)
 {
   for (const Server *server = self->servers; server < self->servers + self->n_nodes; server++)
-    for (guint i = 0; server->leads && i < facts->len; i++)
+    for (guint i = 0; server->leads && !server->is_paused && i < facts->len; i++)
       {
         const Fact *fact = &g_array_index (facts, Fact, i);
 
@@ -228,8 +229,15 @@ raft_oracle_observe (RaftOracle *self, const ElectorWorld *world, ElectorNodeId 
   gboolean has_changed = FALSE;
 
   for (guint i = 0; i < self->n_nodes; i++)
-    has_changed |= observe_node (self, &self->servers[i], elector_world_get_state (world, (ElectorNodeId) (i + 1)),
-                                 snapshot_from > 0 ? &self->servers[snapshot_from - 1] : NULL);
+    {
+      Server *server = &self->servers[i];
+      gboolean is_paused = elector_world_get_condition (world, (ElectorNodeId) (i + 1)) == ELECTOR_CONDITION_PAUSED;
+
+      has_changed |= is_paused != server->is_paused;
+      server->is_paused = is_paused;
+      has_changed |= observe_node (self, server, elector_world_get_state (world, (ElectorNodeId) (i + 1)),
+                                   snapshot_from > 0 ? &self->servers[snapshot_from - 1] : NULL);
+    }
   if (!has_changed)
     return;
   self->violated[ELECTOR_PROPERTY_LEADER_COMPLETENESS] |= later_leader_lacks (self, self->committed);

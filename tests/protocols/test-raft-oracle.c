@@ -11,7 +11,7 @@
 #include "protocols/raft.h"
 #include "raft-oracle.h"
 
-#define DEFAULT_RUNS 600
+#define DEFAULT_RUNS 750
 
 static const ElectorProperty properties[] = { ELECTOR_PROPERTY_COMMIT_MAJORITY, ELECTOR_PROPERTY_LEADER_COMPLETENESS,
                                               ELECTOR_PROPERTY_LOG_MATCHING, ELECTOR_PROPERTY_WRITES };
@@ -74,6 +74,15 @@ fail (const Run *self, const char *subject, const char *problem)
       g_autofree char *trace = elector_fixture_print (self->fixture, 0);
 
       g_print ("%s", trace);
+      for (guint node = 1; node <= self->n_nodes; node++)
+        {
+          const GArray *log = raft_oracle_get_log (self->oracle, (ElectorNodeId) node);
+
+          g_print ("Log of node %u:", node);
+          for (guint i = 0; i < log->len; i++)
+            g_print (" %u", g_array_index (log, guint32, i));
+          g_print ("\n");
+        }
     }
   g_error ("%s: %s\nRepeat it alone: ELECTOR_TEST_SEED=%" G_GUINT64_FORMAT " %s", subject, problem, self->seed,
            g_get_prgname ());
@@ -127,9 +136,15 @@ compare (Run *self)
     {
       gboolean reported = fixture->state.judge.worst[properties[i]].verdict >= ELECTOR_VERDICT_BROKEN;
 
-      if (reported != raft_oracle_is_violated (self->oracle, properties[i]))
-        fail (self, elector_property_to_id (properties[i]),
-              reported ? "only the monitor sees a violation" : "only the oracle sees a violation");
+      if (reported && !raft_oracle_is_violated (self->oracle, properties[i]))
+        {
+          g_autofree char *text =
+              elector_finding_format (&fixture->state.judge.worst[properties[i]], properties[i], &fixture->config);
+
+          fail (self, "only the monitor sees a violation", text);
+        }
+      if (!reported && raft_oracle_is_violated (self->oracle, properties[i]))
+        fail (self, "only the oracle sees a violation", elector_property_to_id (properties[i]));
     }
 }
 

@@ -209,7 +209,7 @@ static const Wrong wrongs[] = {
   { "/raft-random/forgets-vote", RAFT_RULE_FORGETS_VOTE, "voted twice" },
   { "/raft-random/counts-stale-votes", RAFT_RULE_COUNTS_STALE_VOTES, "Two leaders in term" },
   { "/raft-random/majority-of-live-nodes", RAFT_RULE_LIVE_MAJORITY, "Two leaders in term" },
-  { "/raft-random/writes-alone", RAFT_RULE_WRITES_ALONE, "overwrote" },
+  { "/raft-random/writes-alone", RAFT_RULE_WRITES_ALONE, "had accepted write" },
   { "/raft-random/equal-timeouts", RAFT_RULE_EQUAL_TIMEOUTS, "equal-timeouts" },
 };
 
