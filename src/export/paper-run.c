@@ -20,6 +20,9 @@
 #define ROW_HEIGHT 34.0
 #define ROWS_HEIGHT_MAX 800.0
 
+/* A narrower picture, in multiples of the font size, is a thumbnail without the log grid. */
+#define GRID_MIN_WIDTH 15.0
+
 /* The legend: the width of a sign, where its word begins; the gap between two of them; and the sizes of signs. */
 #define SIGN_ROOM 22.0
 #define ENTRY_GAP 16.0
@@ -155,14 +158,16 @@ elector_paper_paint_stage (ElectorPen *pen, const ElectorState *state, const Ele
                            const ElectorBeat *beat, ElectorTime time, double width, double height)
 {
   gboolean has_dots = elector_state_count_flights (state) > ELECTOR_STAGE_MAX_LETTERS;
+  double font_size = elector_pen_get_font_size (pen);
   ElectorPoint size = { width, height };
   ElectorStageScene scene;
 
   if (beat != NULL && beat->messages == NULL) /* nobody acts towards others */
     beat = NULL;
+  if (width < GRID_MIN_WIDTH * font_size)
+    grid = NULL;
   if (grid != NULL)
     {
-      double font_size = elector_pen_get_font_size (pen);
       ElectorBox area = elector_log_layout_split_stage (state->config->n_nodes, font_size, &size);
 
       elector_log_grid_paint (grid, pen, font_size, area.x, area.y, area.width, area.height);

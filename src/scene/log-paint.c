@@ -155,7 +155,7 @@ paint_replacement (ElectorPen *pen, const ElectorLogCell *cell, ElectorBox box, 
 {
   ElectorBox old = box;
 
-  if (box.height >= box.width)
+  if (box.height >= box.width * 0.75)
     {
       old.height = round (box.height * OVERWRITTEN_SHARE);
       box.y += old.height;

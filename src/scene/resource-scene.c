@@ -48,6 +48,15 @@ elector_resource_scene_read (ElectorResourceScene *self, ElectorTrace *trace, gu
     self->entries[i] = newest[n - 1 - i];
 }
 
+/* client is that of the state at the position that was read. */
+void
+elector_resource_scene_mark_lost (ElectorResourceScene *self, const ElectorStateClient *client)
+{
+  for (guint i = 0; i < self->n_entries; i++)
+    for (guint k = 0; k < client->n_recent; k++)
+      self->entries[i].is_lost |= client->recent[k].lost && client->recent[k].number == self->entries[i].write.number;
+}
+
 static char *
 format_write (const ElectorResourceScene *self, const ElectorResourceWrite *write)
 {
@@ -71,28 +80,38 @@ measure_entries (const ElectorResourceScene *self, ElectorPen *pen)
   return ceil (width) + 2 * PADDING;
 }
 
+/* x and y are the center of the text. */
+static void
+write_lost (ElectorPen *pen, const char *text, double x, double y, double room)
+{
+  double length = elector_pen_write (pen, text, &lost_ink, x, y, 0.5, room);
+
+  elector_pen_fill (pen, ELECTOR_COLOR_CUT, 1, x - length / 2, elector_pen_snap (pen, y), length, 1);
+}
+
 /* An overwritten write is struck out above the one that replaced it. */
 static void
 paint_entry (const ElectorResourceScene *self, const ElectorResourceEntry *entry, ElectorPen *pen, double x, double y,
              double width)
 {
   gboolean conflicts = entry->overwritten.number != 0;
-  ElectorColor color = conflicts ? ELECTOR_COLOR_CUT : ELECTOR_COLOR_FOREGROUND;
+  ElectorColor color = conflicts || entry->is_lost ? ELECTOR_COLOR_CUT : ELECTOR_COLOR_FOREGROUND;
   g_autofree char *text = format_write (self, &entry->write);
   double middle = y + BOX_HEIGHT / 2;
 
   pen->box (pen, color, 0.07, x, y, width, BOX_HEIGHT, 6, FALSE);
-  pen->box (pen, color, conflicts ? 1 : 0.25, x, y, width, BOX_HEIGHT, 6, TRUE);
+  pen->box (pen, color, color == ELECTOR_COLOR_CUT ? 1 : 0.25, x, y, width, BOX_HEIGHT, 6, TRUE);
   if (conflicts)
     {
       g_autofree char *old = format_write (self, &entry->overwritten);
-      double line = middle - LINE_HEIGHT / 2;
-      double length = elector_pen_write (pen, old, &lost_ink, x + width / 2, line, 0.5, width);
 
-      elector_pen_fill (pen, ELECTOR_COLOR_CUT, 1, x + (width - length) / 2, elector_pen_snap (pen, line), length, 1);
+      write_lost (pen, old, x + width / 2, middle - LINE_HEIGHT / 2, width);
       middle += LINE_HEIGHT / 2;
     }
-  elector_pen_write (pen, text, &write_ink, x + width / 2, middle, 0.5, width);
+  if (entry->is_lost)
+    write_lost (pen, text, x + width / 2, middle, width);
+  else
+    elector_pen_write (pen, text, &write_ink, x + width / 2, middle, 0.5, width);
 }
 
 /* Paints the heading, and returns its width. */
@@ -110,7 +129,7 @@ paint_heading (ElectorPen *pen, guint n_lost, double y)
 }
 
 /* Paints as many of the newest entries as fit in a band of ELECTOR_RESOURCE_HEIGHT that begins at y. n_lost counts the
- * overwritten writes of the whole run. */
+ * lost writes of the whole run. */
 void
 elector_resource_scene_paint (const ElectorResourceScene *self, ElectorPen *pen, guint n_lost, double y, double width)
 {

@@ -20,6 +20,7 @@ typedef struct
 {
   ElectorResourceWrite write;
   ElectorResourceWrite overwritten; /* what the entry held before */
+  gboolean is_lost;                 /* A leader lacks the write, although nothing has replaced it yet. */
 } ElectorResourceEntry;
 
 typedef struct
@@ -30,5 +31,6 @@ typedef struct
 } ElectorResourceScene;
 
 void elector_resource_scene_read (ElectorResourceScene *self, ElectorTrace *trace, guint position);
+void elector_resource_scene_mark_lost (ElectorResourceScene *self, const ElectorStateClient *client);
 void elector_resource_scene_paint (const ElectorResourceScene *self, ElectorPen *pen, guint n_lost, double y,
                                    double width);

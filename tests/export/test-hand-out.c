@@ -94,6 +94,32 @@ test_messages (void)
   elector_hand_out_clear (&all);
 }
 
+/* A vote that is refused for its log is among the few pictures of a strip, and all of them have the grid. */
+static void
+test_logs (void)
+{
+  g_autoptr (ElectorScenario) scenario =
+    run_fixture_make ("[run]\nalgorithm=raft\nnodes=3\n[faults]\n1=10ms campaign 1\n2=200ms partition 1,2|3\n"
+                      "3=250ms write 1\n4=400ms crash 1\n5=410ms heal\n6=420ms campaign 3\n");
+  g_autoptr (ElectorRun) run = elector_run_new (scenario), without_log = make_run ();
+  g_autoptr (GBytes) page = NULL;
+  ElectorHandOut few;
+
+  elector_run_advance (run, 600 * ELECTOR_MSEC);
+  g_assert_true (init (&few, run, 0, 600 * ELECTOR_MSEC, 5, NULL));
+  g_assert_cmpstr (elector_beat_get_sentence (few.beats[4], few.states[4].config), ==,
+                   "Node 2 rejects node 3, whose log is out of date.");
+  for (guint i = 0; i < few.n; i++)
+    g_assert_cmpint (g_array_index (few.grids[i].rows, ElectorLogRow, 2).is_compared, ==, i == 4);
+  page = elector_hand_out_make_page (&few, NULL);
+  g_assert_nonnull (g_strstr_len (g_bytes_get_data (page, NULL), (gssize) g_bytes_get_size (page),
+                                  "Node 2: 1 1; committed up to index 2; compared for a vote."));
+  elector_hand_out_clear (&few);
+  g_assert_true (init (&few, without_log, 0, UNTIL, 5, NULL));
+  g_assert_null (few.grids);
+  elector_hand_out_clear (&few);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -101,5 +127,6 @@ main (int argc, char **argv)
   g_test_add_func ("/hand-out/choice", test_choice);
   g_test_add_func ("/hand-out/stretch", test_stretch);
   g_test_add_func ("/hand-out/messages", test_messages);
+  g_test_add_func ("/hand-out/logs", test_logs);
   return g_test_run ();
 }

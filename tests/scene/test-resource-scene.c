@@ -42,10 +42,32 @@ test_conflicts (void)
   assert_entries (run, 7500 * ELECTOR_MSEC, "[1 by 5][2 by 5][4 by 5 over 3 by 2][6 by 2 over 5 by 5]");
 }
 
+/* Node 3 wins without write 1, and no other write takes its place. */
+static void
+test_lost_in_election (void)
+{
+  g_autoptr (ElectorScenario) scenario = run_fixture_make (
+      "[run]\nalgorithm=raft\nnodes=3\n[rules]\nignores-log=true\n[faults]\n1=10ms campaign 1\n"
+      "2=200ms partition 1,2|3\n3=250ms write 1\n4=400ms crash 1\n5=410ms heal\n6=420ms campaign 3\n");
+  g_autoptr (ElectorRun) run = elector_run_new (scenario);
+  ElectorTrace *trace = elector_run_get_trace (run);
+  ElectorResourceScene scene;
+
+  for (int is_lost = FALSE; is_lost <= TRUE; is_lost++)
+    {
+      elector_run_advance (run, (is_lost ? 800 : 420) * ELECTOR_MSEC);
+      elector_resource_scene_read (&scene, trace, elector_trace_get_length (trace));
+      elector_resource_scene_mark_lost (&scene, &elector_trace_get_end (trace)->client);
+      g_assert_cmpuint (scene.n_entries, ==, 1);
+      g_assert_cmpint (scene.entries[0].is_lost, ==, is_lost);
+    }
+}
+
 int
 main (int argc, char *argv[])
 {
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/resource-scene/conflicts", test_conflicts);
+  g_test_add_func ("/resource-scene/lost-in-election", test_lost_in_election);
   return g_test_run ();
 }

@@ -111,6 +111,7 @@ test_raft (void)
   g_assert_false (ui_fixture_is_shown (ui_fixture_get_child (fixture->inspector, "nothing_persistent")));
   assert_row (fixture, "persistent", 0, "Term: 1");
   assert_row (fixture, "persistent", 1, "Vote: Itself");
+  assert_row (fixture, "persistent", 4, "Terms in the log: 1 1 1");
   assert_row (fixture, "fleeting", 0, "Role: Leader");
   assert_row (fixture, "fleeting", 1, "Leader: Itself");
   assert_row (fixture, "fleeting", 2, "Committed entries: 2");

@@ -3,6 +3,7 @@
 #include "ui/stage/elector-stage.h"
 
 #include "export/paper-run.h"
+#include "ui/stage/elector-log-grid-view.h"
 #include "ui/stage/elector-node-disc.h"
 #include "run-fixture.h"
 #include "ui-fixture.h"
@@ -394,6 +395,37 @@ test_bounds (void)
     }
 }
 
+/* The grid comes with the first write, stays when the cursor goes back, and covers no node. */
+static void
+test_log_grid (void)
+{
+  g_autoptr (Fixture) self = fixture_new ("[run]\nalgorithm=raft\nnodes=3\n[faults]\n1=10ms campaign 1\n", ELECTOR_SEC,
+                                          WIDTH, HEIGHT);
+  ElectorLogGridView *grid;
+  graphene_rect_t area, node;
+
+  g_assert_null (ui_fixture_find (self->stage, ELECTOR_TYPE_LOG_GRID_VIEW));
+  g_assert_true (run_fixture_intervene (self->simulation, "write 1"));
+  elector_simulation_seek_time (self->simulation, 2 * ELECTOR_SEC);
+  ui_fixture_wait_frame (self->stage);
+  grid = ELECTOR_LOG_GRID_VIEW (ui_fixture_find (self->stage, ELECTOR_TYPE_LOG_GRID_VIEW));
+  g_assert_nonnull (strstr (elector_log_grid_view_get_description (grid), "Node 3: 1 1; committed up to index 2."));
+  g_assert_true (gtk_widget_compute_bounds (GTK_WIDGET (grid), self->stage, &area));
+  g_assert_cmpfloat (area.size.width, >, WIDTH / 3);
+  for (guint id = 1; id <= 3; id++)
+    {
+      g_assert_true (gtk_widget_compute_bounds (get_view (self, id), self->stage, &node));
+      g_assert_false (graphene_rect_intersection (&area, &node, NULL));
+    }
+
+  elector_simulation_seek_time (self->simulation, 0);
+  ui_fixture_wait_frame (self->stage);
+  g_assert_true (ui_fixture_find (self->stage, ELECTOR_TYPE_LOG_GRID_VIEW) == GTK_WIDGET (grid));
+  g_assert_nonnull (strstr (elector_log_grid_view_get_description (grid), "Node 3: empty."));
+  set_n_nodes (self, 4);
+  g_assert_null (ui_fixture_find (self->stage, ELECTOR_TYPE_LOG_GRID_VIEW));
+}
+
 /* What paper would show, in the font of the stage. */
 static cairo_surface_t *
 draw_paper (Fixture *self)
@@ -540,6 +572,7 @@ main (int argc, char **argv)
   g_test_add_func ("/stage/accessible", test_accessible);
   g_test_add_func ("/stage/own-words", test_own_words);
   g_test_add_func ("/stage/bounds", test_bounds);
+  g_test_add_func ("/stage/log-grid", test_log_grid);
   g_test_add_func ("/stage/paper", test_paper);
   g_test_add_func ("/stage/tick", test_tick);
   return g_test_run ();

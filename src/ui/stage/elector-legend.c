@@ -14,6 +14,7 @@
 #define SIGN_SIZE 22
 #define SIGN_WIDTH 18
 #define NODE_RADIUS 7.0
+#define LEGEND_WIDTH 720
 
 struct _ElectorLegend
 {
@@ -152,9 +153,9 @@ elector_legend_present_signs (GtkWindow *parent)
     { ELECTOR_LOG_MARK_OVERWRITTEN, N_("An entry that has just been overwritten") },
     { ELECTOR_LOG_MARK_LOST, N_("A committed entry that is lost: a later leader does not have it") },
   };
-  GtkWidget *entries = g_object_new (ELECTOR_TYPE_WRAP, "max-columns", 1, "column-width", 300, "line-spacing", 6, NULL);
+  GtkWidget *entries = g_object_new (ELECTOR_TYPE_WRAP, "max-columns", 2, "column-width", 300, "line-spacing", 6, NULL);
   GtkWidget *window = g_object_new (GTK_TYPE_WINDOW, "title", _("Legend"), "transient-for", parent, "child", entries,
-                                    "destroy-with-parent", TRUE, NULL);
+                                    "destroy-with-parent", TRUE, "default-width", LEGEND_WIDTH, NULL);
   GtkEventController *keys = gtk_shortcut_controller_new ();
 
   add_entry (entries, elector_sign_for_node (ELECTOR_ROLE_LEADER, ELECTOR_CONDITION_UP, FALSE, NODE_RADIUS),

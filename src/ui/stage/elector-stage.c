@@ -612,6 +612,7 @@ paint_resource (ElectorStage *self, ElectorPen *pen, const ElectorState *state)
 
   elector_resource_scene_read (&resource, elector_simulation_get_trace (self->simulation),
                                elector_simulation_get_position (self->simulation));
+  elector_resource_scene_mark_lost (&resource, &state->client);
   elector_resource_scene_paint (&resource, pen, state->client.lost,
                                 gtk_widget_get_height (GTK_WIDGET (self)) - ELECTOR_RESOURCE_HEIGHT,
                                 gtk_widget_get_width (GTK_WIDGET (self)));

@@ -40,16 +40,36 @@ elector_vignette_update (ElectorView *view, ElectorSimulation *simulation)
   gtk_widget_queue_draw (GTK_WIDGET (self));
 }
 
+static gboolean
+has_logs (ElectorVignette *self)
+{
+  ElectorSimulation *simulation = elector_view_get_simulation (self);
+  ElectorTrace *trace = simulation != NULL ? elector_simulation_get_trace (simulation) : NULL;
+
+  return trace != NULL && elector_log_grid_is_wanted (self->scenario, trace, elector_trace_get_length (trace));
+}
+
+/* A width request is that of the nodes. The log grid takes as much again. */
+static void
+elector_vignette_measure (GtkWidget *widget, GtkOrientation orientation, int for_size, int *minimum, int *natural,
+                          int *minimum_baseline, int *natural_baseline)
+{
+  int width;
+
+  gtk_widget_get_size_request (widget, &width, NULL);
+  if (orientation == GTK_ORIENTATION_HORIZONTAL && width > 0 && has_logs (ELECTOR_VIGNETTE (widget)))
+    *minimum = *natural = 2 * width;
+}
+
 /* Returns grid, or NULL if the run calls for none. */
 static const ElectorLogGrid *
 read_grid (ElectorVignette *self, ElectorLogGrid *grid)
 {
   ElectorSimulation *simulation = elector_view_get_simulation (self);
-  ElectorTrace *trace = elector_simulation_get_trace (simulation);
 
-  if (!elector_log_grid_is_wanted (self->scenario, trace, elector_trace_get_length (trace)))
+  if (!has_logs (self))
     return NULL;
-  elector_log_grid_init_for (grid, elector_simulation_get_state (simulation), trace,
+  elector_log_grid_init_for (grid, elector_simulation_get_state (simulation), elector_simulation_get_trace (simulation),
                              elector_simulation_get_position (simulation));
   return grid;
 }
@@ -95,6 +115,7 @@ map_cb (ElectorVignette *self)
       g_object_set (simulation, "pace", 1.0, NULL);
       elector_simulation_seek_time (simulation, self->moment);
       elector_view_set_simulation (self, simulation);
+      gtk_widget_queue_resize (GTK_WIDGET (self));
     }
 }
 
@@ -121,6 +142,7 @@ elector_vignette_class_init (ElectorVignetteClass *klass)
 
   ELECTOR_VIEW_CLASS (klass)->update = elector_vignette_update;
   G_OBJECT_CLASS (klass)->dispose = elector_vignette_dispose;
+  widget_class->measure = elector_vignette_measure;
   widget_class->snapshot = elector_vignette_snapshot;
   gtk_widget_class_set_css_name (widget_class, "electorvignette");
   gtk_widget_class_set_accessible_role (widget_class, GTK_ACCESSIBLE_ROLE_PRESENTATION);
