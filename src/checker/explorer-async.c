@@ -526,6 +526,7 @@ elector_async_begin (ElectorWalk *walk)
     }
   walk->finding->ran = self->model.ran;
   walk->finding->committed = self->model.committed;
+  walk->finding->merged_ticks = self->model.merged_ticks;
   /* If no property sees who leads, only the machines can tell whether anybody may. */
   walk->finding->elected = self->model.elected && (walk->search->properties & ~blind) == 0;
   if (is_built)

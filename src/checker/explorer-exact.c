@@ -213,6 +213,7 @@ finish (gpointer data, ElectorOutcome outcome)
   self->walk->finding->ran = self->model.ran;
   self->walk->finding->elected = self->model.elected;
   self->walk->finding->committed = self->model.committed;
+  self->walk->finding->merged_ticks = self->model.merged_ticks;
   return outcome;
 }
 

@@ -3,6 +3,7 @@
 #include "explorer-model.h"
 
 #include "core/given.h"
+#include "core/ticks.h"
 #include "explorer-logs.h"
 #include "script/script.h"
 
@@ -615,6 +616,54 @@ run (ElectorModelView *self, guint node, guint input)
     fail (self);
 }
 
+/* Whether the step that has just run is a silent tick of a timer, and leaves all other timers as they were. */
+static gboolean
+is_silent_tick (ElectorModelView *self, guint timer)
+{
+  guint64 before = elector_model_node_get_timers (get_node (self)), timers = before;
+
+  for (guint i = 0; i < self->effects.length; i++)
+    {
+      const ElectorRecord *effect = &self->effects.items[i];
+
+      if (elector_effect_is_visible (effect))
+        return FALSE;
+      if (effect->kind == ELECTOR_RECORD_SET_TIMER)
+        timers |= G_GUINT64_CONSTANT (1) << effect->detail;
+      else if (effect->kind == ELECTOR_RECORD_STOP_TIMER)
+        timers &= ~(G_GUINT64_CONSTANT (1) << effect->detail);
+    }
+  return timers == (before | G_GUINT64_CONSTANT (1) << timer);
+}
+
+/* Fires a timer until a tick is not silent, or changes nothing. The effects of the last tick are left to apply. */
+static void
+run_ticks (ElectorModelView *self, guint node, guint input, const ElectorModelStep *step)
+{
+  gsize size = self->model->state_size - sizeof (ElectorRng);
+  const guint8 *state = (const guint8 *) get_state (self) + sizeof (ElectorRng);
+  guint8 before[size + 1];
+
+  for (;; self->n_silent_ticks++)
+    {
+      memcpy (before, state, size);
+      run (self, node, input);
+      if (!is_silent_tick (self, input - ELECTOR_MODEL_INPUT_TIMER)
+          || self->n_silent_ticks + 1 == ELECTOR_MAX_SILENT_TICKS)
+        break;
+      if (memcmp (before, state, size) == 0)
+        {
+          self->n_silent_ticks -= self->n_silent_ticks > 0; /* This tick was needless. */
+          break;
+        }
+      for (guint i = 0; i < self->effects.length; i++)
+        apply_effect (self, step, input, &self->effects.items[i]);
+      self->effects.length = 0;
+    }
+  if (self->n_silent_ticks > 0)
+    g_atomic_int_set (&self->model->merged_ticks, TRUE);
+}
+
 /* Whether a step ends the wait for a leader: the node heard its leader, voted, stood or leads. In Raft nothing else may
  * prolong a follower's wait (Ongaro and Ousterhout 2014, figure 2). */
 static gboolean
@@ -642,6 +691,7 @@ work_out (ElectorModelView *self, guint node, guint input, guint32 sent, Elector
   g_clear_pointer (&self->effects.failure, g_free);
   g_array_set_size (self->events, 0);
   self->commit = 0;
+  self->n_silent_ticks = 0;
   if (input == ELECTOR_MODEL_INPUT_LOSE_TOUCH || input == ELECTOR_MODEL_INPUT_ACKNOWLEDGED)
     get_node (self)->healthy = input == ELECTOR_MODEL_INPUT_ACKNOWLEDGED;
   else if (input >= ELECTOR_MODEL_INPUT_WAIT)
@@ -656,7 +706,10 @@ work_out (ElectorModelView *self, guint node, guint input, guint32 sent, Elector
     note_event (self, ELECTOR_MODEL_EVENT_ACCEPTS);
   else
     {
-      run (self, node, input);
+      if (self->model->search->merges_ticks && input >= ELECTOR_MODEL_INPUT_TIMER && input < ELECTOR_MODEL_INPUT_CRASH)
+        run_ticks (self, node, input, step);
+      else
+        run (self, node, input);
       steps = TRUE;
     }
   if (!apply_effects (self, node, input, step))

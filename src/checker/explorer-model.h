@@ -163,6 +163,7 @@ struct _ElectorModel
   int has_failed;    /* atomic: some node state is a failed one */
   gboolean elected;  /* a node has led */
   gboolean committed; /* a node has committed, if a property reads logs */
+  int merged_ticks;  /* atomic: some step stood for several ticks */
   int too_many;      /* atomic: there were more different contents than numbers */
   GMutex mutex;      /* held while a numbering is changed */
 };
@@ -187,6 +188,7 @@ typedef struct
   GArray *sent;         /* of guint16 */
   GArray *events;       /* of guint16, of one step */
   guint commit;         /* of one step; see elector_model_get_commit() */
+  guint n_silent_ticks; /* of one step; see ElectorMove */
   ElectorEffects effects;
   guint64 *scratch;     /* an ElectorModelNode and the protocol's state */
   guint64 n_full;

@@ -137,7 +137,8 @@ make_move (Replay *self, const ElectorMove *move)
     return;
   if (move->kind == ELECTOR_MOVE_TIMER)
     fault.word = self->search->config.protocol->timers.ids[move->timer];
-  apply (self, fault);
+  for (guint i = 0; i <= move->n_silent_ticks; i++)
+    apply (self, fault);
 }
 
 /* Drops the messages that an asynchronous network has lost on the way to a state with none in flight. */

@@ -160,6 +160,7 @@ elector_search_set_assumption (ElectorSearch *self, ElectorAssumption assumption
   else if ((self->properties & get_bit (ELECTOR_PROPERTY_STABILITY)) != 0 && elector_search_has_terms (self))
     self->max_cuts = MAX (self->max_cuts, 1);
   self->eventually &= assumption == ELECTOR_ASSUMPTION_LOCKSTEP;
+  self->merges_ticks &= assumption != ELECTOR_ASSUMPTION_LOCKSTEP;
   self->max_pending = ELECTOR_EXPLORER_MAX_PENDING;
   if (assumption == ELECTOR_ASSUMPTION_ASYNCHRONOUS)
     self->max_pending = MIN (self->config.n_nodes - 1 + SPARE_PENDING + self->first_pending, self->max_pending);
@@ -262,6 +263,8 @@ check_ahead (const ElectorSearch *self, GError **error)
       && self->assumption != ELECTOR_ASSUMPTION_LOCKSTEP)
     return elector_refuse (error, ELECTOR_ERROR_RANGE,
                            _("only a lockstep search can cut links or check that a leader is stable"));
+  if (self->merges_ticks && self->assumption == ELECTOR_ASSUMPTION_LOCKSTEP)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE, _("a lockstep search cannot merge ticks: each takes time"));
   return !elector_search_looks_ahead (self) || !elector_search_has_terms (self)
          || is_within (_("the highest term of a liveness search"), elector_search_get_last_term (self),
                        elector_search_get_terms_ahead (self), ELECTOR_EXPLORER_MAX_TERM, error);
@@ -533,6 +536,8 @@ elector_search_format_bounds (const ElectorSearch *self)
   if (self->max_timeouts > 0)
     add (words, g_dngettext (GETTEXT_PACKAGE, "at most %u timeout", "at most %u timeouts",
                              self->max_timeouts), self->max_timeouts);
+  if (self->merges_ticks)
+    add (words, "%s", _("silent ticks merged"));
   if (elector_search_lists_messages (self))
     add (words, g_dngettext (GETTEXT_PACKAGE, "at most %u message in flight", "at most %u messages in flight",
                              self->max_pending), self->max_pending);

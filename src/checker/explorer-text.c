@@ -134,9 +134,8 @@ format_claims (const ElectorSearch *self)
   return g_string_free (text, FALSE);
 }
 
-/* Returns the result in a sentence, translated. */
-char *
-elector_explorer_format_verdict (ElectorExplorer *self)
+static char *
+format_outcome (ElectorExplorer *self)
 {
   const ElectorSearch *search = elector_explorer_get_search (self);
   g_autofree char *claims = format_claims (search), *finding = format_finding (self), *states = NULL;
@@ -188,6 +187,24 @@ elector_explorer_format_verdict (ElectorExplorer *self)
                                   "%u."), states, expected, progress.depth);
       return g_strdup_printf (_("Searching: %s states, depth %u."), states, progress.depth);
     }
+}
+
+/* Returns the result in a sentence, translated. If nothing was found, further sentences say what was left out. */
+char *
+elector_explorer_format_verdict (ElectorExplorer *self)
+{
+  g_autofree char *outcome = format_outcome (self);
+  GString *text = g_string_new (outcome);
+  ElectorSearchProgress progress;
+
+  elector_explorer_get_progress (self, &progress);
+  if (progress.outcome == ELECTOR_OUTCOME_NONE || progress.outcome == ELECTOR_OUTCOME_FOUND
+      || progress.outcome == ELECTOR_OUTCOME_FAILED)
+    return g_string_free (text, FALSE);
+  if (elector_explorer_get_finding (self)->merged_ticks)
+    g_string_append_printf (text, " %s", _("Silent ticks were merged: runs in which something else happens to a node "
+                                           "between them were not searched."));
+  return g_string_free (text, FALSE);
 }
 
 /* Returns how likely it is, at most, that two different states had the same fingerprint. With n states and k renamings,
@@ -363,6 +380,10 @@ format_move (const ElectorMove *self, const ElectorConfig *config)
                             elector_config_get_id (config, self->peer));
   if (self->kind == ELECTOR_MOVE_TIMER)
     type = elector_protocol_get_timer_name (config->protocol, self->timer);
+  if (self->n_silent_ticks > 0)
+    return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "node %u: its %s timer fires %u time",
+                                         "node %u: its %s timer fires %u times", self->n_silent_ticks + 1),
+                            node, type, self->n_silent_ticks + 1);
   return g_strdup_printf (elector_translate_format ("%u%s%u", move_texts[self->kind]), node, type, from);
 }
 

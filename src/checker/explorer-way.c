@@ -57,6 +57,17 @@ take (ElectorWay *self, guint number)
   g_assert_not_reached ();
 }
 
+static guint
+count_silent_ticks (ElectorWay *self, guint node, guint state, guint input)
+{
+  ElectorModelStep step;
+
+  if (!self->view->model->merged_ticks)
+    return 0;
+  elector_model_work_step_out (self->view, node, state, input, 0, &step);
+  return self->view->n_silent_ticks;
+}
+
 /* Adds a move of a node, counted from 0, that is in this state. what: the timer, the number of the message, or the
  * other node or group; 0 if there is none. Returns the next state of the node, with the first outcome of what it
  * draws. */
@@ -72,7 +83,10 @@ elector_way_add (ElectorWay *self, guint node, guint state, ElectorMoveKind kind
   guint16 arrived = move.kind == ELECTOR_MOVE_DELIVER ? (guint16) what : 0;
 
   if (kind == ELECTOR_MOVE_TIMER)
-    move.timer = what;
+    {
+      move.timer = what;
+      move.n_silent_ticks = count_silent_ticks (self, node, state, inputs[kind]);
+    }
   else if (kind == ELECTOR_MOVE_CUT)
     move.peer = (ElectorNodeId) (what + 1);
   else if (kind == ELECTOR_MOVE_PARTITION || kind == ELECTOR_MOVE_HEAL)

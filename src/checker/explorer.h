@@ -104,6 +104,7 @@ typedef struct
   guint32 reductions;   /* ElectorReduction, where the search does not count messages */
   guint n_threads;      /* 0: one for each core */
   guint64 max_memory;   /* bytes */
+  gboolean merges_ticks; /* a timer fires until the node does something visible, as one step; see core/ticks.h */
 } ElectorSearch;
 
 typedef enum
@@ -156,6 +157,7 @@ typedef struct
   guint group;            /* ELECTOR_MOVE_PARTITION: bit i for node i + 1 */
   int time;               /* lockstep: units since the start; otherwise -1 */
   ElectorMessage message; /* deliver, miss, lose, duplicate */
+  guint n_silent_ticks;   /* ELECTOR_MOVE_TIMER: how often it fires before its last time */
 } ElectorMove;
 
 /* Steps of an algorithm: bit i % 64 of word i / 64 stands for step i. */
@@ -175,6 +177,7 @@ typedef struct
   ElectorStepSet ran;      /* the steps of the algorithm that may have run; the others did not */
   gboolean elected;        /* somebody may have led; otherwise nobody did */
   gboolean committed;      /* likewise for a commit, if a property reads logs */
+  gboolean merged_ticks;   /* some step stood for several ticks, so runs were left out */
   GError *error;           /* ELECTOR_OUTCOME_FAILED: of the last move, or of the start if there is no move */
 } ElectorSearchFinding;
 

@@ -247,6 +247,8 @@ elector_verdicts_make_key (const ElectorSearch *self)
     g_string_append (key, " partition");
   if (self->heal)
     g_string_append (key, " heal");
+  if (self->merges_ticks)
+    g_string_append (key, " merge-ticks");
   if (self->start != NULL)
     {
       g_autofree char *run = elector_scenario_to_data (self->start);

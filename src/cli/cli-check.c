@@ -58,6 +58,8 @@ static const struct
   { "partition", TURNS_ON, MEMBER (partition), N_("The network may be partitioned into two groups, once") },
   { "heal", TURNS_ON, MEMBER (heal), N_("The partition or the cut links may heal, once") },
   { "unbounded", TURNS_ON, MEMBER (unbounded), N_("Check writes with any number of messages in flight") },
+  { "merge-ticks", TURNS_ON, MEMBER (merges_ticks),
+    N_("Fire a timer until the node does something visible, as one step") },
 };
 
 typedef struct
@@ -330,6 +332,8 @@ add_move (JsonBuilder *builder, const ElectorMove *move, const ElectorConfig *co
     }
   if (move->time >= 0)
     elector_cli_add_number (builder, "time", move->time);
+  if (move->n_silent_ticks > 0)
+    elector_cli_add_number (builder, "times", move->n_silent_ticks + 1);
   if (move->kind == ELECTOR_MOVE_TIMER)
     elector_cli_add_string (builder, "timer", protocol->timers.ids[move->timer]);
   else if (move->message.from != ELECTOR_NO_NODE)

@@ -25,6 +25,7 @@ struct ElectorConnection
   GHashTable *replies; /* of the transcript, by request */
 
   ElectorChild *child;
+  gint64 cpu_time; /* of earlier children */
   guint64 n_steps;
   char *sample_request; /* an earlier step, to be asked again */
   char *sample_essence;
@@ -70,9 +71,16 @@ elector_connection_get_transcript (ElectorConnection *self)
   return self->transcript;
 }
 
+gint64
+elector_connection_get_cpu_time (ElectorConnection *self)
+{
+  return self->cpu_time + (self->child != NULL ? elector_child_get_cpu_time (self->child) : 0);
+}
+
 void
 elector_connection_close (ElectorConnection *self)
 {
+  self->cpu_time = elector_connection_get_cpu_time (self);
   g_clear_pointer (&self->child, elector_child_free);
 }
 

@@ -25,5 +25,8 @@ JsonObject *elector_connection_open (ElectorConnection *self, GError **error);
 /* Ends the child. The next request starts it again. */
 void elector_connection_close (ElectorConnection *self);
 
+/* Of all children so far, in microseconds. */
+gint64 elector_connection_get_cpu_time (ElectorConnection *self);
+
 /* Asks one step. Returns the line of the reply, which is parsed into reply; standard error is added to its remarks. */
 char *elector_connection_ask (ElectorConnection *self, const char *request, ElectorReply *reply, GError **error);

@@ -357,6 +357,22 @@ elector_script_dup_failure (ElectorScript *self)
   return self->failure != NULL ? g_error_copy (self->failure) : NULL;
 }
 
+void
+elector_script_clear_failure (ElectorScript *self)
+{
+  g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->mutex);
+
+  g_clear_error (&self->failure);
+}
+
+gint64
+elector_script_get_cpu_time (ElectorScript *self)
+{
+  g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->mutex);
+
+  return elector_connection_get_cpu_time (self->connection);
+}
+
 /* --- What files store --- */
 
 char *

@@ -65,6 +65,13 @@ gboolean elector_script_handles (ElectorScript *self, ElectorInputKind kind);
 /* Why the program can run no further steps at all (it hung, exited, or cannot be started), or NULL. Owned. */
 GError *elector_script_dup_failure (ElectorScript *self);
 
+/* The CPU time that all child processes of the script have used so far, in microseconds; its resolution is 10 ms. It
+ * reads /proc, so do not call it for every step. It waits for a step that another thread has begun. */
+gint64 elector_script_get_cpu_time (ElectorScript *self);
+
+/* Lets the program be started again after a failure. The step that failed is tried again if a run comes to it. */
+void elector_script_clear_failure (ElectorScript *self);
+
 /* A file never starts a command, so a saved run of an exec: program carries the replies that were used since this call,
  * and opens without the program. Call it, play the run, and then save it. */
 void elector_script_begin_transcript (ElectorScript *self);

@@ -1,6 +1,11 @@
 subdir('host')
 
-foreach name, file : {'script': 'test-script.py', 'script-captions': 'test-captions.py', 'script-logs': 'test-logs.py'}
+foreach name, file : {
+  'script': 'test-script.py',
+  'script-captions': 'test-captions.py',
+  'script-logs': 'test-logs.py',
+  'script-ticks': 'test-ticks.py',
+}
   test(name, python,
     args: [files(file), elector_cli],
     env: cli_env,

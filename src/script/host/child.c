@@ -31,6 +31,7 @@ struct ElectorChild
   ElectorSpawned process; /* The pid is 0 once it has been reaped, and a descriptor is -1 once it is closed. */
   ElectorChildLimits limits;
   gboolean has_replied;
+  gint64 cpu_time; /* once it has ended */
   ElectorWatchdog *watchdog; /* or NULL */
   GString *output;           /* what has been read, but not yet returned */
   GString *remarks;
@@ -91,7 +92,7 @@ stop (ElectorChild *self)
 
   /* The process group misses descendants that have left it, and the tree misses orphans. */
   pids = g_array_new (FALSE, FALSE, sizeof (GPid));
-  elector_usage_measure (self->process.pid, pids);
+  self->cpu_time = elector_usage_measure (self->process.pid, pids).cpu_time;
   kill (-self->process.pid, SIGKILL);
   for (guint i = 0; i < pids->len; i++)
     kill (g_array_index (pids, GPid, i), SIGKILL);
@@ -327,6 +328,12 @@ GPid
 elector_child_get_pid (ElectorChild *self)
 {
   return self->process.pid;
+}
+
+gint64
+elector_child_get_cpu_time (ElectorChild *self)
+{
+  return self->process.pid != 0 ? elector_usage_measure (self->process.pid, NULL).cpu_time : self->cpu_time;
 }
 
 void

@@ -33,5 +33,8 @@ char *elector_child_ask (ElectorChild *self, const char *request, GError **error
 /* Returns the start of what was written to standard error since the last call, as valid UTF-8; or NULL. */
 char *elector_child_take_remarks (ElectorChild *self);
 
+/* The CPU time of the process and its descendants, in microseconds; also after it has ended. */
+gint64 elector_child_get_cpu_time (ElectorChild *self);
+
 /* Whether bubblewrap is installed and works here. The error says what to install. */
 gboolean elector_child_can_isolate (GError **error);
