@@ -4,6 +4,7 @@
 
 #include "base/error.h"
 #include "base/escape.h"
+#include "cli/cli-candidates.h"
 #include "cli/cli-words.h"
 #include "core/node-ids.h"
 #include "export/export.h"
@@ -23,7 +24,9 @@ typedef struct
   char *algorithm;
   char *ids;
   char *nodes;
+  char *given[ELECTOR_GIVEN_DOWN]; /* --logs and --zxids */
   char **crashed;
+  char **down;
   char **initiators;
   gboolean known_crashed;
   char **rules;
@@ -42,8 +45,13 @@ parse_options (Options *self, int *argc, char ***argv, GError **error)
     { "ids", 0, 0, G_OPTION_ARG_STRING, &self->ids, N_ ("The nodes’ ids in ring order, like 3,32,5 or 0..7"),
       N_ ("LIST") },
     { "nodes", 'n', 0, G_OPTION_ARG_STRING, &self->nodes, N_ ("Short for --ids=1..N (5)"), N_ ("N") },
-    { "crashed", 0, 0, G_OPTION_ARG_STRING_ARRAY, &self->crashed, N_ ("The nodes that have crashed (none)"),
-      N_ ("LIST") },
+    { "logs", 0, 0, G_OPTION_ARG_STRING, &self->given[ELECTOR_GIVEN_LOGS],
+      N_ ("The nodes’ logs, as terms, like “1 1 2 | 1 | -”; asks who can win"), N_ ("LOGS") },
+    { "zxids", 0, 0, G_OPTION_ARG_STRING, &self->given[ELECTOR_GIVEN_ZXIDS],
+      N_ ("The nodes’ last zxids, like 8,8,7 (0)"), N_ ("LIST") },
+    { "crashed", 0, 0, G_OPTION_ARG_STRING_ARRAY, &self->crashed,
+      N_ ("The nodes that have crashed; 4@2 crashes node 4 before round 2 (none)"), N_ ("LIST") },
+    { "down", 0, 0, G_OPTION_ARG_STRING_ARRAY, &self->down, N_ ("The same as --crashed"), N_ ("LIST") },
     { "initiators", 0, 0, G_OPTION_ARG_STRING_ARRAY, &self->initiators, N_ ("The nodes that start an election (all)"),
       N_ ("LIST") },
     { "known-crashed", 0, 0, G_OPTION_ARG_NONE, &self->known_crashed,
@@ -60,7 +68,9 @@ parse_options (Options *self, int *argc, char ***argv, GError **error)
   if (!elector_cli_parse (
           argc, argv, entries, NULL, NULL,
           _ ("Solves a textbook exercise: lists the messages of one election round by round, and counts "
-             "them.\nExample: elector-cli solve -a bully --ids=0..7 --crashed=7 --initiators=4"),
+             "them.\nWith --logs, says who can win and why.\n"
+             "Examples: elector-cli solve -a bully --ids=0..7 --crashed=7 --initiators=4\n"
+             "          elector-cli solve -a raft --logs='1 1 2 | 1 1 | 1' --crashed=1"),
           error))
     return FALSE;
   return *argc <= 1 || elector_cli_words_refuse_stray ((*argv)[1], error);
@@ -98,16 +108,37 @@ static gboolean
 read_ids (const Options *options, const ElectorProtocol *protocol, ElectorExercise *exercise, GError **error)
 {
   guint64 n_nodes = ELECTOR_STANDARD_NODES;
+  ElectorGivenPart source = ELECTOR_GIVEN_LOGS; /* of the number of nodes, if no option states it */
   g_autofree char *range = NULL;
 
+  for (ElectorGivenPart part = 0; part < ELECTOR_GIVEN_DOWN; part++)
+    if (options->given[part] != NULL && elector_given_count_nodes (part, options->given[part]) > 0)
+      {
+        n_nodes = elector_given_count_nodes (part, options->given[part]);
+        source = part;
+      }
   if (!elector_cli_parse_number ("--nodes", options->nodes, 1, ELECTOR_EXERCISE_MAX_NODES, &n_nodes, error))
     return FALSE;
   range = g_strdup_printf ("1..%u", (guint) n_nodes);
   if (!elector_exercise_init (exercise, protocol, options->ids != NULL ? options->ids : range, error))
-    return elector_cli_blame ("--ids", error);
+    return options->ids != NULL ? elector_cli_blame ("--ids", error) : elector_cli_blame_given (source, error);
   return options->nodes == NULL || n_nodes == exercise->config.n_nodes
          || elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("--nodes is %u, but --ids names %u nodes"), (guint) n_nodes,
                             exercise->config.n_nodes);
+}
+
+static char *
+join_crashed (const Options *options)
+{
+  g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
+  g_auto (GStrv) lists = NULL;
+
+  if (options->crashed != NULL)
+    g_strv_builder_addv (builder, (const char **) options->crashed);
+  if (options->down != NULL)
+    g_strv_builder_addv (builder, (const char **) options->down);
+  lists = g_strv_builder_end (builder);
+  return g_strjoinv (",", lists);
 }
 
 static gboolean
@@ -115,13 +146,19 @@ read_exercise (const Options *options, ElectorExercise *exercise, GError **error
 {
   const ElectorProtocol *protocol = options->algorithm != NULL ? elector_cli_find_algorithm (options->algorithm, error)
                                                                : elector_registry_get_protocol (0);
-  g_autofree char *crashed = options->crashed != NULL ? g_strjoinv (",", options->crashed) : g_strdup ("none");
+  g_autofree char *crashed = join_crashed (options);
   g_autofree char *initiators = options->initiators != NULL ? g_strjoinv (",", options->initiators) : g_strdup ("all");
 
   if (protocol == NULL || !elector_exercise_accepts (protocol, error))
     return elector_cli_blame ("--algorithm", error);
   if (!read_ids (options, protocol, exercise, error))
     return FALSE;
+  for (ElectorGivenPart part = 0; part < ELECTOR_GIVEN_DOWN; part++)
+    if (options->given[part] != NULL
+        && !elector_config_parse_given (&exercise->config, part, options->given[part], error))
+      return elector_cli_blame_given (part, error);
+  if (elector_exercise_needs_logs (protocol) && !elector_exercise_has_logs (exercise))
+    return elector_exercise_validate (exercise, error) || elector_cli_blame_given (ELECTOR_GIVEN_LOGS, error);
   if (!elector_exercise_set_crashed (exercise, crashed, error))
     return elector_cli_blame ("--crashed", error);
   if (!elector_exercise_set_initiators (exercise, initiators, error))
@@ -175,7 +212,7 @@ print_round (const ElectorSolution *solution, guint index)
                        elector_solution_get_type_name (solution, message->type));
       if (message->content != NULL)
         g_string_append_printf (line, " (%s)", message->content);
-      if (solution->exercise.crashed[message->to])
+      if (elector_exercise_is_down (&solution->exercise, message->to, index + 2))
         g_string_append_printf (line, "  %s", _ ("[to a crashed node]"));
       print_line (line->str);
     }
@@ -197,8 +234,15 @@ print_text (const ElectorSolution *solution, const ElectorCountFormula *formula)
   g_autofree char *conventions = elector_exercise_format_conventions (&solution->exercise);
   g_autofree char *headline = elector_solution_format_headline (solution);
   g_autofree char *footnote = g_strdup_printf (_ ("Conventions: %s"), conventions);
+  g_autofree char *epilogue = elector_solution_format_epilogue (solution);
 
   print_line (question);
+  if (solution->candidates != NULL)
+    {
+      elector_cli_print_candidates (solution);
+      print_line (footnote);
+      return;
+    }
   for (guint i = 0; i < solution->rounds->len; i++)
     print_round (solution, i);
   g_print ("\n%s\n", _ ("Messages"));
@@ -213,6 +257,8 @@ print_text (const ElectorSolution *solution, const ElectorCountFormula *formula)
     }
   print_count (solution, solution->messages->len, _ ("in total"), formula->total);
   g_print ("\n%s.\n", headline);
+  if (epilogue != NULL)
+    print_line (epilogue);
   if (formula->explanation != NULL)
     print_line (formula->explanation);
   if (formula->bounds != NULL)
@@ -221,20 +267,6 @@ print_text (const ElectorSolution *solution, const ElectorCountFormula *formula)
 }
 
 /* --- JSON --- */
-
-static void
-add_nodes (JsonBuilder *builder, const char *name, const ElectorExercise *exercise, const guint8 *members)
-{
-  elector_cli_begin_array (builder, name);
-  for (guint position = 0; position < exercise->config.n_nodes; position++)
-    {
-      guint node = elector_config_get_ring_node (&exercise->config, position);
-
-      if (members == NULL || members[node])
-        json_builder_add_int_value (builder, elector_config_get_id (&exercise->config, node));
-    }
-  json_builder_end_array (builder);
-}
 
 static void
 add_exercise (JsonBuilder *builder, const ElectorExercise *exercise)
@@ -247,10 +279,26 @@ add_exercise (JsonBuilder *builder, const ElectorExercise *exercise)
     if (elector_config_has_rule (&exercise->config, rule))
       json_builder_add_string_value (builder, protocol->rules[rule].id);
   json_builder_end_array (builder);
-  add_nodes (builder, "ids", exercise, NULL);
-  add_nodes (builder, "crashed", exercise, exercise->crashed);
-  add_nodes (builder, "initiators", exercise, exercise->initiators);
+  elector_cli_add_exercise_nodes (builder, "ids", exercise, NULL);
+  elector_cli_add_exercise_nodes (builder, "crashed", exercise, exercise->crashed);
+  elector_cli_add_exercise_nodes (builder, "initiators", exercise, exercise->initiators);
   elector_cli_add_boolean (builder, "known_crashed", exercise->known_crashed || elector_exercise_is_ring (exercise));
+  elector_cli_add_given (builder, &exercise->config);
+  if (!elector_exercise_has_late_crashes (exercise))
+    return;
+  elector_cli_begin_array (builder, "crashes");
+  for (guint position = 0; position < exercise->config.n_nodes; position++)
+    {
+      guint node = elector_config_get_ring_node (&exercise->config, position);
+
+      if (exercise->crash_rounds[node] == 0)
+        continue;
+      json_builder_begin_object (builder);
+      elector_cli_add_number (builder, "id", elector_config_get_id (&exercise->config, node));
+      elector_cli_add_number (builder, "before_round", exercise->crash_rounds[node]);
+      json_builder_end_object (builder);
+    }
+  json_builder_end_array (builder);
 }
 
 static void
@@ -275,14 +323,10 @@ add_messages (JsonBuilder *builder, const ElectorSolution *solution)
 }
 
 static void
-print_json (const ElectorSolution *solution, const ElectorCountFormula *formula)
+add_election (JsonBuilder *builder, const ElectorSolution *solution, const ElectorCountFormula *formula)
 {
-  g_autoptr (JsonBuilder) builder = json_builder_new ();
-  g_autofree char *conventions = elector_exercise_format_conventions (&solution->exercise);
   ElectorNodeId winner = elector_solution_get_winner (solution);
 
-  json_builder_begin_object (builder);
-  add_exercise (builder, &solution->exercise);
   if (winner != ELECTOR_NO_NODE)
     elector_cli_add_number (builder, "leader", elector_solution_get_id (solution, winner));
   else
@@ -302,8 +346,23 @@ print_json (const ElectorSolution *solution, const ElectorCountFormula *formula)
     elector_cli_add_string (builder, "formula", formula->total);
   else
     json_builder_add_null_value (json_builder_set_member_name (builder, "formula"));
+}
+
+static void
+print_json (const ElectorSolution *solution, const ElectorCountFormula *formula)
+{
+  g_autoptr (JsonBuilder) builder = json_builder_new ();
+  g_autofree char *conventions = elector_exercise_format_conventions (&solution->exercise);
+
+  json_builder_begin_object (builder);
+  add_exercise (builder, &solution->exercise);
+  if (solution->candidates != NULL)
+    elector_cli_add_candidates (builder, solution);
+  else
+    add_election (builder, solution, formula);
   elector_cli_add_string (builder, "conventions", conventions);
-  add_messages (builder, solution);
+  if (solution->candidates == NULL)
+    add_messages (builder, solution);
   json_builder_end_object (builder);
   elector_cli_print_json (builder, TRUE);
 }

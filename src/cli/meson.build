@@ -1,5 +1,6 @@
 cli_sources = files(
   'cli-beats.c',
+  'cli-candidates.c',
   'cli-check.c',
   'cli-complete.c',
   'cli-diagnosis-json.c',

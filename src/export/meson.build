@@ -4,6 +4,7 @@ export_sources = files(
   'hand-out.c',
   'paper-run.c',
   'sequence.c',
+  'sheet-candidates.c',
   'sheet.c',
   'showdown-shot.c',
   'strip.c',

@@ -3,7 +3,9 @@
 #include "export/sheet.h"
 
 #include "base/error.h"
+#include "export/sheet-candidates.h"
 #include "scene/exercise-paint.h"
+#include "textbook/candidates-wording.h"
 #include "textbook/formula.h"
 #include "textbook/wording.h"
 
@@ -27,7 +29,7 @@ static const ElectorInk bold_ink = { 9, TRUE, ELECTOR_COLOR_FOREGROUND, 1 };
 static const ElectorInk text_ink = { 9, FALSE, ELECTOR_COLOR_FOREGROUND, 1 };
 static const ElectorInk small_ink = { 7.5, FALSE, ELECTOR_COLOR_FOREGROUND, 1 };
 
-/* A row of diagrams. */
+/* A row of diagrams, or one candidate. */
 typedef struct
 {
   guint first;
@@ -108,9 +110,25 @@ paint_paragraph (ElectorPen *pen, const char *text, const ElectorInk *ink, doubl
   return text != NULL ? y + elector_pen_write_lines (pen, text, ink, MARGIN, y, WIDTH) + GAP : y;
 }
 
-/* Returns its height. */
 static double
-paint_summary (const ElectorSolution *solution, ElectorPen *pen)
+paint_candidates_summary (const ElectorSolution *solution, ElectorPen *pen)
+{
+  g_autofree char *question = elector_exercise_format_question (&solution->exercise);
+  g_autofree char *headline = elector_solution_format_headline (solution);
+  g_autofree char *bound = elector_exercise_format_commit_bound (&solution->exercise);
+  g_autofree char *conventions = elector_exercise_format_conventions (&solution->exercise);
+  g_autofree char *footnote = g_strdup_printf (_ ("Conventions: %s"), conventions);
+  double y = paint_paragraph (pen, question, &question_ink, MARGIN);
+
+  y += elector_sheet_paint_logs (&solution->exercise, pen, MARGIN, y, WIDTH) + GAP;
+  y = paint_paragraph (pen, headline, &headline_ink, y);
+  y = paint_paragraph (pen, bound, &text_ink, y);
+  y = paint_paragraph (pen, footnote, &small_ink, y);
+  return y - MARGIN;
+}
+
+static double
+paint_rounds_summary (const ElectorSolution *solution, ElectorPen *pen)
 {
   g_auto (ElectorCountFormula) formula = { 0 };
   g_autofree char *question = elector_exercise_format_question (&solution->exercise);
@@ -120,6 +138,7 @@ paint_summary (const ElectorSolution *solution, ElectorPen *pen)
   g_autofree char *legend =
       g_strjoin (" ", _ ("A candidate has a dashed rim, the leader a crown, and a crashed node a cross."),
                  elector_solution_get_label_legend (solution), NULL);
+  g_autofree char *epilogue = elector_solution_format_epilogue (solution);
   g_autofree char *explanation = NULL;
   g_autofree char *bounds = NULL;
   double y = MARGIN;
@@ -129,12 +148,20 @@ paint_summary (const ElectorSolution *solution, ElectorPen *pen)
   bounds = elector_count_formula_bind_operators (formula.bounds);
   y = paint_paragraph (pen, question, &question_ink, y);
   y = paint_paragraph (pen, headline, &headline_ink, y);
+  y = paint_paragraph (pen, epilogue, &text_ink, y);
   y = paint_table (solution, &formula, pen, y) + GAP;
   y = paint_paragraph (pen, explanation, &text_ink, y);
   y = paint_paragraph (pen, bounds, &text_ink, y);
   y = paint_paragraph (pen, footnote, &small_ink, y);
   y = paint_paragraph (pen, legend, &small_ink, y);
   return y - MARGIN;
+}
+
+/* Returns its height. */
+static double
+paint_summary (const ElectorSolution *solution, ElectorPen *pen)
+{
+  return solution->candidates != NULL ? paint_candidates_summary (solution, pen) : paint_rounds_summary (solution, pen);
 }
 
 /* --- The rounds --- */
@@ -189,11 +216,17 @@ paint_frames (ElectorAnswerSheet *self, const Row *row, ElectorPen *pen, double 
     }
 }
 
-static void
+/* Returns the height that the row needs. */
+static double
 paint_row (ElectorAnswerSheet *self, const Row *row, ElectorPen *pen, double y)
 {
-  paint_diagrams (self, row, pen, y);
+  double height = 0;
+
+  if (self->diagrams->solution->candidates != NULL)
+    return elector_sheet_paint_candidate (self->diagrams->solution, row->first, pen, MARGIN, y, WIDTH);
+  height = paint_diagrams (self, row, pen, y);
   paint_frames (self, row, pen, y);
+  return height;
 }
 
 /* --- Pages --- */
@@ -204,8 +237,9 @@ paginate (ElectorAnswerSheet *self)
 {
   cairo_surface_t *surface = cairo_image_surface_create (CAIRO_FORMAT_A8, 0, 0);
   cairo_t *cr = cairo_create (surface);
-  guint n_diagrams = self->diagrams->items->len;
-  guint n_columns = self->diagrams->circle.n_columns;
+  const GArray *candidates = self->diagrams->solution->candidates;
+  guint n_panels = candidates != NULL ? candidates->len : self->diagrams->items->len;
+  guint n_columns = candidates != NULL ? 1 : self->diagrams->circle.n_columns;
   ElectorPen pen;
   double y = 0;
 
@@ -213,11 +247,11 @@ paginate (ElectorAnswerSheet *self)
   self->summary_height = paint_summary (self->diagrams->solution, &pen);
   self->n_pages = 1;
   y = MARGIN + self->summary_height;
-  for (guint first = 0; first < n_diagrams; first += n_columns)
+  for (guint first = 0; first < n_panels; first += n_columns)
     {
-      Row row = { .first = first, .end = MIN (first + n_columns, n_diagrams) };
+      Row row = { .first = first, .end = MIN (first + n_columns, n_panels) };
 
-      row.height = paint_diagrams (self, &row, &pen, 0);
+      row.height = paint_row (self, &row, &pen, 0);
       if (y + row.height > BOTTOM)
         {
           self->n_pages++;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The answer sheet of a textbook exercise: the question, the totals, the conventions, and a panel for each round. */
+/* The answer sheet of a textbook exercise: the question, the totals, the conventions, and a panel for each round.
+ * An exercise with logs has the log grid instead of totals, and a panel for each candidate. */
 
 #pragma once
 

@@ -186,7 +186,7 @@ is_free (const ElectorDiagrams *self, const ElectorDiagram *diagram, guint index
       if (get_distance (label, center) < radius + LABEL_GAP
           || (round->roles[node] == ELECTOR_ROLE_LEADER
               && get_distance (label, move (center, -G_PI_2, radius * 1.2)) < radius * 0.8)
-          || (self->solution->exercise.crashed[node]
+          || (elector_exercise_is_down (&self->solution->exercise, node, diagram->round + 1)
               && get_distance (label, move (center, -G_PI_4, radius)) < radius * 0.6))
         return FALSE;
     }

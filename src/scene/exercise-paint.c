@@ -152,12 +152,13 @@ paint_label (const ElectorArrow *arrow, const Style *style, ElectorPen *pen)
 }
 
 static void
-paint_nodes (const ElectorCircle *circle, const ElectorExercise *exercise, const guint8 *roles, ElectorPen *pen)
+paint_nodes (const ElectorCircle *circle, const ElectorExercise *exercise, const guint8 *roles, guint round,
+             ElectorPen *pen)
 {
   for (guint node = 1; node <= exercise->config.n_nodes; node++)
     {
       g_autofree char *id = g_strdup_printf ("%u", elector_config_get_id (&exercise->config, node));
-      gboolean is_crashed = exercise->crashed[node];
+      gboolean is_crashed = elector_exercise_is_down (exercise, node, round);
       ElectorSign sign = { .draw = draw_node,
                            .size = 2 * circle->node_radius,
                            .reach = 2 * circle->node_radius,
@@ -184,7 +185,7 @@ elector_circle_paint (const ElectorCircle *circle, const ElectorExercise *exerci
   for (guint node = 1; node <= exercise->config.n_nodes; node++)
     roles[node] =
         exercise->initiators[node] && !exercise->crashed[node] ? ELECTOR_ROLE_CANDIDATE : ELECTOR_ROLE_FOLLOWER;
-  paint_nodes (circle, exercise, roles, pen);
+  paint_nodes (circle, exercise, roles, 1, pen);
 }
 
 void
@@ -193,7 +194,7 @@ elector_diagram_paint (const ElectorDiagrams *diagrams, const ElectorDiagram *di
   const ElectorSolution *solution = diagrams->solution;
 
   paint_nodes (&diagrams->circle, &solution->exercise, elector_solution_get_round (solution, diagram->round)->roles,
-               pen);
+               diagram->round + 1, pen);
   for (guint i = 0; i < diagram->n_arrows; i++)
     {
       const ElectorArrow *arrow = &diagram->arrows[i];

@@ -6,6 +6,7 @@ scene_deps = [experiments_dep, session_dep, textbook_dep, m_dep, cairo_dep, pang
 
 scene_sources = files(
   'exercise-diagram.c',
+  'exercise-logs.c',
   'exercise-paint.c',
   'log-grid.c',
   'log-layout.c',

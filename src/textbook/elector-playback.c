@@ -13,6 +13,7 @@ struct _ElectorPlayback
 {
   GObject parent_instance;
 
+  ElectorExercise exercise;
   char *question;
   ElectorTrace *trace;
 };
@@ -41,14 +42,16 @@ make_scenario (ElectorRecording *recording)
   parts.config = *config;
   parts.until = elector_trace_get_end (self->trace)->time;
 
-  /* An edit or a change in Setup simulates this scenario, and the crashed nodes must stay down in that run. */
-  for (guint node = 1; node <= config->n_nodes; node++)
-    if (elector_trace_get_end (self->trace)->nodes[node - 1].status.condition == ELECTOR_CONDITION_CRASHED)
-      {
-        ElectorFault crash = { .kind = ELECTOR_FAULT_CRASH, .node = (ElectorNodeId) node };
+  /* An edit or a change in Setup simulates this scenario, and the same nodes must crash in that run. */
+  elector_exercise_set_down (&self->exercise, &parts.config);
+  for (guint i = 0; i < elector_trace_get_length (self->trace); i++)
+    {
+      const ElectorRecord *record = elector_trace_get_record (self->trace, i);
+      ElectorFault crash = { .time = record->time, .kind = ELECTOR_FAULT_CRASH, .node = record->node };
 
+      if (record->kind == ELECTOR_RECORD_CRASH && record->time > 0)
         g_array_append_val (parts.faults, crash);
-      }
+    }
   return elector_scenario_new (&parts);
 }
 
@@ -89,6 +92,7 @@ elector_playback_new (ElectorSolution *solution)
   ElectorTime end = 0;
 
   elector_network_config_init (&network);
+  self->exercise = solution->exercise;
   self->question = elector_exercise_format_question (&solution->exercise);
   self->trace = elector_trace_new (&solution->run_config, &network);
 
@@ -103,4 +107,22 @@ elector_playback_new (ElectorSolution *solution)
     }
   elector_trace_advance (self->trace, end + EPILOGUE);
   return self;
+}
+
+ElectorScenario *
+elector_playback_make_election (const ElectorSolution *solution)
+{
+  const ElectorExercise *exercise = &solution->exercise;
+  ElectorFault campaign = { .kind = ELECTOR_FAULT_CAMPAIGN,
+                            .node = elector_solution_get_candidate (solution, 0)->node };
+  ElectorScenarioParts parts;
+
+  elector_scenario_parts_init (&parts, exercise->config.protocol, exercise->config.n_nodes);
+  parts.title = g_strdup (_ ("Textbook Exercise"));
+  parts.description = elector_exercise_format_question (exercise);
+  parts.config = exercise->config;
+  elector_exercise_set_down (exercise, &parts.config);
+  if (solution->candidates->len == 1)
+    g_array_append_val (parts.faults, campaign);
+  return elector_scenario_new (&parts);
 }

@@ -3,6 +3,7 @@
 #include "textbook/exercise.h"
 
 #include "base/error.h"
+#include "base/spelling.h"
 #include "core/node-ids.h"
 #include "script/script.h"
 
@@ -16,7 +17,7 @@ elector_exercise_accepts (const ElectorProtocol *protocol, GError **error)
     return elector_refuse (error, ELECTOR_ERROR_RANGE,
                            _ ("%s has no start_election(), so the initiators cannot start an election"),
                            _ (protocol->name));
-  if (protocol->script == NULL && (protocol->has_log || protocol->server != NULL))
+  if (protocol->script == NULL && ((protocol->has_log && !protocol->loads_log) || protocol->server != NULL))
     return elector_refuse (error, ELECTOR_ERROR_RANGE,
                            _ ("%s is driven by timeouts and heartbeats, which the round-based model of textbook "
                               "exercises leaves out; simulate it instead"),
@@ -123,10 +124,67 @@ check_initiators (const ElectorExercise *self, GError **error)
                             _ ("no node starts the election; name at least one initiator, or “all”"));
 }
 
+static gboolean
+check_late_crashes (const ElectorExercise *self, GError **error)
+{
+  return !elector_exercise_has_logs (self) || !elector_exercise_has_late_crashes (self)
+         || elector_refuse (error, ELECTOR_ERROR_RANGE,
+                            _ ("an exercise with logs has no rounds, so nodes can only crash before it"));
+}
+
+/* Reads "4@2" into rounds, which is indexed by node. */
+static gboolean
+parse_late_crash (const ElectorConfig *config, const char *word, guint16 *rounds, GError **error)
+{
+  g_auto (GStrv) halves = g_strsplit (word, "@", 2);
+  guint8 members[ELECTOR_EXERCISE_MAX_NODES + 1];
+  guint64 round = 0;
+
+  if (*halves[0] == '\0'
+      || !g_ascii_string_to_unsigned (halves[1], 10, 1, ELECTOR_EXERCISE_MAX_CRASH_ROUND, &round, NULL))
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                           _ ("“%s” is not an id and a round from 1 to %d; “4@2” crashes node 4 before round 2"), word,
+                           ELECTOR_EXERCISE_MAX_CRASH_ROUND);
+  if (!parse_nodes (config, halves[0], members, error))
+    return FALSE;
+  for (guint node = 1; node <= config->n_nodes; node++)
+    {
+      if (members[node] && rounds[node] != 0)
+        return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("node %u cannot crash twice"),
+                               elector_config_get_id (config, node));
+      if (members[node])
+        rounds[node] = (guint16) round;
+    }
+  return TRUE;
+}
+
 gboolean
 elector_exercise_set_crashed (ElectorExercise *self, const char *text, GError **error)
 {
-  return parse_nodes (&self->config, text, self->crashed, error) && check_crashed (self, error);
+  g_autoptr (GRegex) late = g_regex_new ("([^,; @]*) ?@ ?([^,; ]*)[,; ]*", 0, 0, NULL);
+  g_autofree char *plain = elector_spelling_normalize (text);
+  g_autofree char *early = g_regex_replace_literal (late, plain, -1, 0, "", 0, NULL);
+  g_autoptr (GMatchInfo) match = NULL;
+  guint8 crashed[ELECTOR_EXERCISE_MAX_NODES + 1];
+  guint16 rounds[ELECTOR_EXERCISE_MAX_NODES + 1] = { 0 };
+
+  if (!parse_nodes (&self->config, early, crashed, error))
+    return FALSE;
+  for (guint node = 1; node <= self->config.n_nodes; node++)
+    rounds[node] = crashed[node];
+  for (g_regex_match (late, plain, 0, &match); g_match_info_matches (match); g_match_info_next (match, NULL))
+    {
+      g_autofree char *word = g_match_info_expand_references (match, "\\1@\\2", NULL);
+
+      if (!parse_late_crash (&self->config, word, rounds, error))
+        return FALSE;
+    }
+  for (guint node = 1; node <= self->config.n_nodes; node++)
+    {
+      self->crashed[node] = rounds[node] == 1;
+      self->crash_rounds[node] = rounds[node] > 1 ? rounds[node] : 0;
+    }
+  return check_crashed (self, error) && check_late_crashes (self, error);
 }
 
 gboolean
@@ -158,7 +216,18 @@ format_members (const ElectorExercise *self, const guint8 *members)
 char *
 elector_exercise_format_crashed (const ElectorExercise *self)
 {
-  return format_members (self, self->crashed);
+  g_autofree char *early = format_members (self, self->crashed);
+  GString *text = g_string_new (early);
+
+  for (guint position = 0; position < self->config.n_nodes; position++)
+    {
+      guint node = elector_config_get_ring_node (&self->config, position);
+
+      if (self->crash_rounds[node] != 0)
+        g_string_append_printf (text, "%s%u@%u", text->len > 0 ? ", " : "", elector_config_get_id (&self->config, node),
+                                self->crash_rounds[node]);
+    }
+  return g_string_free (text, FALSE);
 }
 
 char *
@@ -178,14 +247,95 @@ elector_exercise_cycle_node (ElectorExercise *self, guint node)
   gboolean was_initiator = self->initiators[node];
 
   self->crashed[node] = was_initiator;
+  if (was_initiator)
+    self->crash_rounds[node] = 0;
   self->initiators[node] = !was_crashed && !was_initiator;
 }
 
 gboolean
 elector_exercise_validate (const ElectorExercise *self, GError **error)
 {
-  return elector_exercise_accepts (self->config.protocol, error) && check_crashed (self, error)
+  const ElectorProtocol *protocol = self->config.protocol;
+
+  if (elector_exercise_needs_logs (protocol) && !elector_exercise_has_logs (self))
+    return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                           _ ("%s is driven by timeouts and heartbeats, which the round-based model leaves out; give "
+                              "the nodes’ logs, like “1 1 2 | 1 | -”, to see who can win"),
+                           _ (protocol->name));
+  if (self->known_crashed && elector_exercise_has_logs (self))
+    return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                           _ ("crashed nodes count towards the majority, so an exercise with logs cannot skip them"));
+  return elector_exercise_accepts (protocol, error) && check_crashed (self, error) && check_late_crashes (self, error)
          && check_initiators (self, error);
+}
+
+gboolean
+elector_exercise_needs_logs (const ElectorProtocol *protocol)
+{
+  return protocol->script == NULL && protocol->loads_log;
+}
+
+gboolean
+elector_exercise_has_logs (const ElectorExercise *self)
+{
+  return elector_config_has_given (&self->config, ELECTOR_GIVEN_LOGS);
+}
+
+ElectorEntries
+elector_exercise_get_log (const ElectorExercise *self, guint node)
+{
+  return elector_given_node_get_log (&self->config.given->nodes[node - 1]);
+}
+
+guint32
+elector_exercise_get_length (const ElectorExercise *self, guint node)
+{
+  return elector_given_node_get_length (&self->config.given->nodes[node - 1]);
+}
+
+guint32
+elector_exercise_get_last_term (const ElectorExercise *self, guint node)
+{
+  return elector_given_node_get_last_term (&self->config.given->nodes[node - 1]);
+}
+
+void
+elector_exercise_set_down (const ElectorExercise *self, ElectorConfig *config)
+{
+  g_autofree char *down = format_members (self, self->crashed);
+
+  if (config->n_nodes == self->config.n_nodes) /* Otherwise it omits the crashed nodes. */
+    elector_config_parse_given (config, ELECTOR_GIVEN_DOWN, down, NULL);
+}
+
+gboolean
+elector_exercise_has_late_crashes (const ElectorExercise *self)
+{
+  for (guint node = 1; node <= self->config.n_nodes; node++)
+    if (self->crash_rounds[node] != 0)
+      return TRUE;
+  return FALSE;
+}
+
+gboolean
+elector_exercise_skips_late_crashes (const ElectorExercise *self)
+{
+  int repair = elector_protocol_find_rule (self->config.protocol, "repair-ring");
+
+  return elector_exercise_has_late_crashes (self) && elector_exercise_is_ring (self)
+         && (repair < 0 || !elector_config_has_rule (&self->config, (guint) repair));
+}
+
+gboolean
+elector_exercise_is_down (const ElectorExercise *self, guint node, guint round)
+{
+  return self->crashed[node] || (self->crash_rounds[node] != 0 && self->crash_rounds[node] <= round);
+}
+
+guint
+elector_exercise_get_majority (const ElectorExercise *self)
+{
+  return self->config.n_nodes / 2 + 1;
 }
 
 gboolean

@@ -185,7 +185,7 @@ elector_count_formula_init (ElectorCountFormula *self, const ElectorSolution *so
   const ElectorExercise *exercise = &solution->exercise;
 
   memset (self, 0, sizeof *self);
-  if (exercise->config.rules != 0 || solution->run_config.n_nodes < 2)
+  if (exercise->config.rules != 0 || solution->run_config.n_nodes < 2 || elector_exercise_has_late_crashes (exercise))
     return;
   if (elector_exercise_is_algorithm (exercise, "bully"))
     find_for_bully (self, solution);
@@ -219,7 +219,7 @@ elector_count_formula_find (const ElectorCountFormula *self, const char *type)
 char *
 elector_count_formula_bind_operators (const char *text)
 {
-  g_autoptr (GRegex) operator_regex = g_regex_new (" ([+−=]) ", 0, 0, NULL);
+  g_autoptr (GRegex) operator_regex = g_regex_new (" ([+−=>]) ", 0, 0, NULL);
   g_autofree char *spaced = NULL;
   GString *bound = NULL;
 

@@ -1,4 +1,6 @@
 textbook_sources = files(
+  'candidates-wording.c',
+  'candidates.c',
   'elector-playback.c',
   'exercise.c',
   'formula.c',

@@ -40,6 +40,7 @@ typedef struct
   guint8 *states;
   gsize state_size;
   ElectorEffects effects;
+  gboolean skips_crashing;
 
   GArray *flights; /* of Flight: every message so far; the index is its slot */
   guint n_arrived;
@@ -126,15 +127,37 @@ count_message (Model *self, const ElectorMessage *message)
   self->round.n_messages++;
 }
 
+/* Returns the first node on the ring, from the receiver on, that will be able to forward a message that is sent now. */
+static ElectorNodeId
+skip_crashing (Model *self, const ElectorMessage *message)
+{
+  guint n = self->config->n_nodes;
+  guint position = elector_config_get_ring_position (self->config, message->to);
+  guint step = (elector_config_get_ring_position (self->config, message->from) + 1) % n == position ? 1 : n - 1;
+
+  for (guint i = 0; i < n; i++)
+    {
+      ElectorNodeId node = elector_config_get_ring_node (self->config, (position + i * step) % n);
+
+      if (!elector_exercise_is_down (&self->solution->exercise, self->exercise_nodes[node],
+                                     self->solution->rounds->len + 2))
+        return node;
+    }
+  return message->to;
+}
+
 /* The delay in the SEND record is filled in when the message arrives. */
 static void
-send_message (Model *self, const ElectorRecord *effect)
+send_message (Model *self, const ElectorRecord *effect, guint32 cause)
 {
   const ElectorProtocol *protocol = self->config->protocol;
   Flight flight = { .message = elector_effect_get_message (effect) };
   ElectorRecord record = *effect;
 
+  if (self->skips_crashing)
+    record.peer = flight.message.to = skip_crashing (self, &flight.message);
   record.a = self->flights->len;
+  record.cause = cause;
   flight.sent = emit (self, record);
   g_array_append_val (self->flights, flight);
   if (is_routine_message (protocol, effect->detail))
@@ -189,40 +212,37 @@ change_timer (Model *self, ElectorRecord effect)
 }
 
 static void
-apply_effect (Model *self, ElectorRecord effect)
+apply_effect (Model *self, ElectorRecord effect, guint32 cause)
 {
+  if (effect.kind != ELECTOR_RECORD_SEND) /* It keeps a value of its message there. */
+    effect.cause = cause;
   if (effect.kind == ELECTOR_RECORD_VOTE)
     effect.c = self->statuses[effect.node].term;
   if (effect.kind == ELECTOR_RECORD_SEND)
-    send_message (self, &effect);
+    send_message (self, &effect, cause);
   else if (effect.kind == ELECTOR_RECORD_SET_TIMER || effect.kind == ELECTOR_RECORD_STOP_TIMER)
     change_timer (self, effect);
   else if (effect.kind != ELECTOR_RECORD_COMMIT || effect.a != 0)
     emit (self, effect);
 }
 
-/* Records an event, and runs the step that follows from it. */
 static gboolean
-run_step (Model *self, ElectorRecord head, ElectorInput input, GError **error)
+give_input (Model *self, ElectorInput input, guint32 cause, GError **error)
 {
-  guint32 cause = emit (self, head);
-
-  input.node = head.node;
   input.config = self->config;
   self->effects.length = 0;
-  self->config->protocol->step (self->states + (head.node - 1) * self->state_size, &input, &self->effects);
+  self->config->protocol->step (self->states + (input.node - 1) * self->state_size, &input, &self->effects);
   if (self->effects.failure != NULL)
     {
-      g_propagate_error (error, elector_effects_take_error (&self->effects, self->config, head.node));
+      g_propagate_error (error, elector_effects_take_error (&self->effects, self->config, input.node));
       return FALSE;
     }
   for (guint i = 0; i < self->effects.length; i++)
     {
       ElectorRecord effect = self->effects.items[i];
 
-      effect.node = head.node;
-      effect.cause = cause;
-      apply_effect (self, effect);
+      effect.node = input.node;
+      apply_effect (self, effect, cause);
     }
   if (self->flights->len > ELECTOR_SOLUTION_MAX_MESSAGES)
     {
@@ -234,6 +254,14 @@ run_step (Model *self, ElectorRecord head, ElectorInput input, GError **error)
   return TRUE;
 }
 
+/* Records an event, and runs the step that follows from it. */
+static gboolean
+run_step (Model *self, ElectorRecord head, ElectorInput input, GError **error)
+{
+  input.node = head.node;
+  return give_input (self, input, emit (self, head), error);
+}
+
 /* --- Rounds --- */
 
 static gboolean
@@ -242,6 +270,10 @@ start_initiators (Model *self, GError **error)
   const ElectorExercise *exercise = &self->solution->exercise;
 
   emit (self, (ElectorRecord) { .kind = ELECTOR_RECORD_START, .a = self->config->n_nodes });
+  for (guint node = 1; node <= self->config->n_nodes; node++)
+    if (elector_config_has_given (self->config, ELECTOR_GIVEN_ZXIDS)
+        && !give_input (self, (ElectorInput) { .kind = ELECTOR_INPUT_LOAD, .node = (ElectorNodeId) node }, 0, error))
+      return FALSE;
   for (guint node = 1; node <= self->config->n_nodes; node++)
     if (exercise->crashed[self->exercise_nodes[node]])
       emit (self, (ElectorRecord) { .kind = ELECTOR_RECORD_CRASH, .node = (ElectorNodeId) node });
@@ -259,6 +291,14 @@ start_initiators (Model *self, GError **error)
 }
 
 static void
+crash (Model *self, guint node)
+{
+  for (guint i = 0; i < self->config->protocol->timers.length; i++)
+    end_timer (self, get_timer (self, node, i), ROUND_TIME);
+  emit (self, (ElectorRecord) { .kind = ELECTOR_RECORD_CRASH, .node = (ElectorNodeId) node });
+}
+
+static void
 close_round (Model *self)
 {
   if (self->round.n_messages == 0)
@@ -267,6 +307,9 @@ close_round (Model *self)
     self->round.roles[self->exercise_nodes[node]] = self->statuses[node].role;
   g_array_append_val (self->solution->rounds, self->round);
   self->round = (ElectorRound) { .first = self->solution->messages->len };
+  for (guint node = 1; node <= self->config->n_nodes; node++)
+    if (self->solution->exercise.crash_rounds[self->exercise_nodes[node]] == self->solution->rounds->len + 1)
+      crash (self, node);
 }
 
 static gboolean
@@ -306,8 +349,11 @@ run_round (Model *self, GCancellable *cancellable, GError **error)
 
       return elector_refuse (
           error, ELECTOR_ERROR_RANGE,
-          _ ("the election has not ended after %s rounds, which is the limit: nodes keep sending %s"), limit,
-          self->config->protocol->messages.ids[g_array_index (self->flights, Flight, first).message.type]);
+          self->skips_crashing
+              ? _ ("the election has not ended after %s rounds: nodes keep sending %s; a message that only a crashed "
+                   "node would take off the ring goes round forever")
+              : _ ("the election has not ended after %s rounds, which is the limit: nodes keep sending %s"),
+          limit, self->config->protocol->messages.ids[g_array_index (self->flights, Flight, first).message.type]);
     }
   close_round (self);
   self->n_arrived += n;
@@ -404,6 +450,7 @@ configure (ElectorSolution *self)
         ids[n++] = elector_config_get_id (config, node);
     }
   elector_config_set_ids (&self->run_config, ids, n);
+  elector_config_carry_given (&self->run_config, config);
 }
 
 static void
@@ -413,6 +460,7 @@ model_init (Model *self, ElectorSolution *solution)
 
   self->solution = solution;
   self->config = config;
+  self->skips_crashing = elector_exercise_skips_late_crashes (&solution->exercise);
   self->state_size = elector_protocol_get_state_size (config->protocol, config->n_nodes);
   self->states = g_malloc0_n (config->n_nodes, self->state_size);
   self->timers = g_new0 (Timer, (gsize) config->n_nodes * ELECTOR_MAX_TIMERS);
@@ -455,6 +503,11 @@ elector_solution_new (const ElectorExercise *exercise, GCancellable *cancellable
   self->records = g_array_new (FALSE, FALSE, sizeof (ElectorRecord));
   self->contents = g_string_chunk_new (256);
   configure (self);
+  if (elector_exercise_has_logs (exercise))
+    {
+      self->candidates = elector_candidates_find (exercise, cancellable, error);
+      return self->candidates != NULL ? g_steal_pointer (&self) : NULL;
+    }
   model_init (&model, self);
   if (!run (&model, cancellable, error))
     return NULL;
@@ -479,6 +532,7 @@ solution_clear (gpointer data)
   g_array_unref (self->messages);
   g_array_unref (self->rounds);
   g_array_unref (self->records);
+  g_clear_pointer (&self->candidates, g_array_unref);
   g_string_chunk_free (self->contents);
 }
 

@@ -4,10 +4,14 @@
  *
  * The initiators start in ring order. Every message takes one round, and messages arrive in the order of sending.
  * Routine timers never fire. Other timers stand still while messages are in flight; otherwise the earliest fires.
- * Routine messages are delivered but not counted, and a round without counted messages is no round. */
+ * Routine messages are delivered but not counted, and a round without counted messages is no round. A node
+ * that crashes before a round does so as soon as the messages of the round before have been sent.
+ *
+ * The solution of an exercise with logs has candidates instead, and no rounds, messages, leaders or records. */
 
 #pragma once
 
+#include "textbook/candidates.h"
 #include "textbook/exercise.h"
 
 #include <gio/gio.h>
@@ -53,6 +57,8 @@ typedef struct
   ElectorConfig run_config; /* what the algorithm ran with; it may omit the crashed nodes */
   GArray *records;          /* of ElectorRecord, with the nodes of run_config; a cause is an index */
 
+  GArray *candidates; /* of ElectorCandidate; NULL unless the exercise has logs */
+
   GStringChunk *contents;
 } ElectorSolution;
 
@@ -79,6 +85,12 @@ static inline const ElectorRound *
 elector_solution_get_round (const ElectorSolution *self, guint index)
 {
   return &g_array_index (self->rounds, ElectorRound, index);
+}
+
+static inline const ElectorCandidate *
+elector_solution_get_candidate (const ElectorSolution *self, guint index)
+{
+  return &g_array_index (self->candidates, ElectorCandidate, index);
 }
 
 static inline const char *

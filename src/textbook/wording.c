@@ -3,6 +3,7 @@
 #include "textbook/wording.h"
 
 #include "core/node-ids.h"
+#include "textbook/candidates-wording.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -15,9 +16,8 @@
 
 typedef guint8 NodeSet[ELECTOR_EXERCISE_MAX_NODES + 1];
 
-/* Returns "0 to 4, 6 and 7", in ring order, and the number of members. */
-static char *
-format_nodes (const ElectorConfig *config, const guint8 *members, guint *n_members)
+char *
+elector_wording_format_nodes (const ElectorConfig *config, const guint8 *members, guint *n_members)
 {
   g_autoptr (GPtrArray) items = g_ptr_array_new_with_free_func (g_free);
   g_autofree char *last = NULL;
@@ -76,6 +76,30 @@ add_options (GString *text, const ElectorConfig *config)
                     _ (config->protocol->rules[rule].summary));
 }
 
+static void
+add_zxids (GString *text, const ElectorConfig *config)
+{
+  g_autofree char *zxids = elector_config_format_given (config, ELECTOR_GIVEN_ZXIDS);
+  g_autoptr (GString) spaced = g_string_new (zxids);
+
+  g_string_replace (spaced, ",", ", ", 0);
+  if (zxids != NULL)
+    add_sentence (text, ngettext ("Its last zxid is %s.", "Their last zxids are %s.", config->n_nodes), spaced->str);
+}
+
+static void
+add_late_crashes (GString *text, const ElectorExercise *self)
+{
+  for (guint position = 0; position < self->config.n_nodes; position++)
+    {
+      guint node = elector_config_get_ring_node (&self->config, position);
+
+      if (self->crash_rounds[node] != 0)
+        add_sentence (text, _ ("Node %u crashes before round %u."), elector_config_get_id (&self->config, node),
+                      self->crash_rounds[node]);
+    }
+}
+
 char *
 elector_exercise_format_question (const ElectorExercise *self)
 {
@@ -85,15 +109,16 @@ elector_exercise_format_question (const ElectorExercise *self)
   guint n = 0;
   guint n_crashed = 0;
   guint n_initiators = 0;
-  g_autofree char *nodes = format_nodes (config, memset (all, TRUE, sizeof all), &n);
-  g_autofree char *crashed = format_nodes (config, self->crashed, &n_crashed);
-  g_autofree char *initiators = format_nodes (config, self->initiators, &n_initiators);
+  g_autofree char *nodes = elector_wording_format_nodes (config, memset (all, TRUE, sizeof all), &n);
+  g_autofree char *crashed = elector_wording_format_nodes (config, self->crashed, &n_crashed);
+  g_autofree char *initiators = elector_wording_format_nodes (config, self->initiators, &n_initiators);
 
   if (n > 1 && elector_exercise_is_ring (self))
     /* Translators: an algorithm, and a list of ids */
     add_sentence (text, _ ("%s: nodes %s form a ring, in this order."), _ (config->protocol->name), nodes);
   else
     add_sentence (text, ngettext ("%s: node %s.", "%s: nodes %s.", n), _ (config->protocol->name), nodes);
+  add_zxids (text, config);
   if (n_crashed > 0 && self->known_crashed)
     add_sentence (text,
                   ngettext ("Node %s has crashed, and the others know it.",
@@ -101,25 +126,55 @@ elector_exercise_format_question (const ElectorExercise *self)
                   crashed);
   else if (n_crashed > 0)
     add_sentence (text, ngettext ("Node %s has crashed.", "Nodes %s have crashed.", n_crashed), crashed);
-  if (n_initiators > 1 && n_initiators == n - n_crashed)
+  if (elector_exercise_has_logs (self) && (n_initiators == 0 || n_initiators == n - n_crashed))
+    add_sentence (text, "%s", _ ("With these logs, who can win the next election?"));
+  else if (elector_exercise_has_logs (self))
+    add_sentence (text,
+                  ngettext ("With these logs, can node %s win the next election?",
+                            "With these logs, which of nodes %s can win the next election?", n_initiators),
+                  initiators);
+  else if (n_initiators > 1 && n_initiators == n - n_crashed)
     add_sentence (text, "%s",
                   n_crashed > 0 ? _ ("All live nodes start an election.") : _ ("All nodes start an election."));
   else if (n_initiators > 0)
     add_sentence (text, ngettext ("Node %s starts an election.", "Nodes %s start an election.", n_initiators),
                   initiators);
+  add_late_crashes (text, self);
   add_options (text, config);
   return g_string_free (text, FALSE);
+}
+
+static char *
+format_vote_conventions (const ElectorExercise *self)
+{
+  return elector_vocabulary_reword (
+      &self->config,
+      g_strdup_printf (
+          _ ("Each candidate stands alone, in a new term, and reaches all live nodes. It votes for itself. "
+             "A majority is %u of %u; crashed nodes count, but do not vote."),
+          elector_exercise_get_majority (self), self->config.n_nodes));
 }
 
 char *
 elector_exercise_format_conventions (const ElectorExercise *self)
 {
-  GString *text = g_string_new (_ ("Every message takes one round, and messages arrive in the order of sending."));
+  GString *text = NULL;
 
+  if (elector_exercise_has_logs (self) || elector_exercise_needs_logs (self->config.protocol))
+    return format_vote_conventions (self);
+  text = g_string_new (_ ("Every message takes one round, and messages arrive in the order of sending."));
   if (elector_exercise_omits_crashed (self))
     add_sentence (text, "%s", _ ("Crashed nodes are skipped, and get no messages."));
   else if (!elector_exercise_is_ring (self) && !self->known_crashed)
     add_sentence (text, "%s", _ ("A message to a crashed node counts."));
+  if (elector_exercise_skips_late_crashes (self))
+    add_sentence (text, "%s",
+                  _ ("A node that crashes before a round sends nothing from that round on, and messages that it would "
+                     "have to forward then skip it."));
+  else if (elector_exercise_has_late_crashes (self))
+    add_sentence (text, "%s",
+                  _ ("A node that crashes before a round sends nothing from that round on, but its earlier messages "
+                     "arrive. The others are not told, and their messages to it count."));
   if (!elector_exercise_is_ring (self))
     add_sentence (text, "%s", _ ("A timeout expires only when no message is in flight."));
   if (elector_exercise_is_algorithm (self, "ring") && self->config.rules == 0)
@@ -155,13 +210,35 @@ elector_solution_format_headline (const ElectorSolution *self)
       total > 0 ? g_strdup_printf (_ ("after %s in %s"), messages, rounds) : g_strdup (_ ("without any messages"));
   g_autofree char *nodes = NULL;
 
+  if (self->candidates != NULL)
+    return elector_candidates_format_headline (self);
   for (guint i = 0; i < self->n_leaders; i++)
     leaders[self->leaders[i]] = TRUE;
-  nodes = format_nodes (&self->exercise.config, leaders, &n);
+  nodes = elector_wording_format_nodes (&self->exercise.config, leaders, &n);
   /* Translators: the last %s is "after 15 messages in 4 rounds" or "without any messages" */
   if (n == 0)
     return g_strdup_printf (_ ("The election ends with no leader %s"), cost);
   return g_strdup_printf (n == 1 ? _ ("Node %s wins %s") : _ ("Nodes %s each claim to lead %s"), nodes, cost);
+}
+
+char *
+elector_solution_format_epilogue (const ElectorSolution *self)
+{
+  GString *text = g_string_new (NULL);
+
+  for (guint position = 0; position < self->exercise.config.n_nodes; position++)
+    {
+      guint node = elector_config_get_ring_node (&self->exercise.config, position);
+      guint round = self->exercise.crash_rounds[node];
+
+      if (round == self->rounds->len + 1)
+        add_sentence (text, _ ("Node %u crashes after the last messages have been sent."),
+                      elector_solution_get_id (self, node));
+      else if (round > self->rounds->len)
+        add_sentence (text, _ ("The election ends before round %u, so node %u does not crash during it."), round,
+                      elector_solution_get_id (self, node));
+    }
+  return g_string_free (text, text->len == 0);
 }
 
 char *
@@ -199,6 +276,7 @@ elector_solution_format_numbers (const ElectorSolution *self, guint type)
 /* In the order in which they are reported. */
 typedef enum
 {
+  EVENT_CRASHES,
   EVENT_DISCARDS,
   EVENT_DROPS_OUT,
   EVENT_TIMES_OUT,
@@ -218,11 +296,13 @@ add_event (Caption *caption, const ElectorConfig *config, Event event, const gui
 {
   GString *text = caption->text;
   guint n = 0;
-  g_autofree char *nodes = format_nodes (config, members, &n);
+  g_autofree char *nodes = elector_wording_format_nodes (config, members, &n);
 
   if (n == 0)
     return;
-  if (event == EVENT_DISCARDS)
+  if (event == EVENT_CRASHES)
+    add_sentence (text, ngettext ("Node %s crashes.", "Nodes %s crash.", n), nodes);
+  else if (event == EVENT_DISCARDS)
     add_sentence (text, ngettext ("Node %s discards a lower id.", "Nodes %s each discard a lower id.", n), nodes);
   else if (event == EVENT_DROPS_OUT)
     add_sentence (text, ngettext ("Node %s drops out.", "Nodes %s drop out.", n), nodes);
@@ -250,7 +330,7 @@ find_discarders (const ElectorSolution *self, guint round, guint8 *members)
       const ElectorSolutionMessage *message = elector_solution_get_message (self, i);
 
       if (g_str_equal (elector_solution_get_type_name (self, message->type), "ELECTION"))
-        members[message->to] = TRUE;
+        members[message->to] = !elector_exercise_is_down (&self->exercise, message->to, round + 1);
     }
   for (guint i = now->first; i < now->first + now->n_messages; i++)
     members[elector_solution_get_message (self, i)->from] = FALSE;
@@ -267,6 +347,9 @@ add_events (Caption *caption, const ElectorSolution *self, guint round)
     {
       guint before = round > 0 ? elector_solution_get_round (self, round - 1)->roles[node] : ELECTOR_ROLE_FOLLOWER;
 
+      members[EVENT_CRASHES][node] = self->exercise.crash_rounds[node] == round + 1;
+      if (members[EVENT_CRASHES][node])
+        continue;
       members[EVENT_DROPS_OUT][node] = before != ELECTOR_ROLE_FOLLOWER && now->roles[node] == ELECTOR_ROLE_FOLLOWER;
       if (before != ELECTOR_ROLE_LEADER && now->roles[node] == ELECTOR_ROLE_LEADER)
         members[now->timed_out[node] ? EVENT_TIMES_OUT_AND_LEADS : EVENT_LEADS][node] = TRUE;
@@ -307,8 +390,8 @@ add_senders (Caption *caption, const ElectorSolution *self, guint first, guint e
       if (message->type == type)
         from[message->from] = to[message->to] = TRUE;
     }
-  senders = format_nodes (&self->exercise.config, from, &n_senders);
-  receiver_ids = format_nodes (&self->exercise.config, to, &n_receivers);
+  senders = elector_wording_format_nodes (&self->exercise.config, from, &n_senders);
+  receiver_ids = elector_wording_format_nodes (&self->exercise.config, to, &n_receivers);
   receivers = g_strdup_printf (ngettext ("node %s", "nodes %s", n_receivers), receiver_ids);
   is_same_subject = memcmp (caption->subject, from, sizeof from) == 0;
   memcpy (caption->subject, from, sizeof from);

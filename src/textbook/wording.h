@@ -6,6 +6,9 @@
 
 #include "textbook/solution.h"
 
+/* Returns "0 to 4, 6 and 7", in ring order, and the number of members, which is indexed by node. */
+char *elector_wording_format_nodes (const ElectorConfig *config, const guint8 *members, guint *n_members);
+
 /* "Bully: nodes 0 to 7. Node 7 has crashed. Node 4 starts the election." */
 char *elector_exercise_format_question (const ElectorExercise *self);
 
@@ -14,6 +17,9 @@ char *elector_exercise_format_conventions (const ElectorExercise *self);
 
 /* "Node 6 wins after 15 messages in 4 rounds" */
 char *elector_solution_format_headline (const ElectorSolution *self);
+
+/* What becomes of crashes that no round shows, because they come too late; or NULL. */
+char *elector_solution_format_epilogue (const ElectorSolution *self);
 
 /* The name of a type of message, followed by its name in the textbooks if that differs. */
 char *elector_solution_format_type (const ElectorSolution *self, guint type);

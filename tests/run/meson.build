@@ -2,6 +2,7 @@ foreach name : [
   'branches',
   'code-runs',
   'code-lights',
+  'given',
   'library',
   'listing',
   'run',

@@ -1,4 +1,5 @@
 foreach name, sources : {
+  'candidates': [],
   'counts': [],
   'diagrams': [],
   'solution': ['reference-model.c'],

@@ -16,6 +16,11 @@ import xml.etree.ElementTree
 CLI = os.path.abspath(sys.argv.pop(1))
 EXAMPLE = ['--ids=0..7', '--crashed=7', '--initiators=4']
 
+# The leader, and then (a) to (f).
+FIGURE_7 = ['--algorithm=raft', '--crashed=1',
+            '--logs=1 1 1 4 4 5 5 6 6 6 | 1 1 1 4 4 5 5 6 6 | 1 1 1 4 | 1 1 1 4 4 5 5 6 6 6 6 | '
+            '1 1 1 4 4 5 5 6 6 6 7 7 | 1 1 1 4 4 4 4 | 1 1 1 2 2 2 3 3 3 3 3']
+
 # A node that hears no objection leads, and then sends heartbeats.
 CLAIM = '''
     class Node:
@@ -127,6 +132,106 @@ class Solve(unittest.TestCase):
             self.refused('round-based model', '-a', algorithm)
         self.assertEqual(os.listdir(self.folder), [])
 
+    def winners(self, *words):
+        return [candidate['id'] for candidate in self.answer(*words)['candidates'] if candidate['can_win']]
+
+    def test_figure_7(self):
+        answer = self.answer(*FIGURE_7)
+        self.assertEqual(answer['candidates'], [
+            {'id': 2, 'voters': [2, 3, 6, 7], 'can_win': True},
+            {'id': 3, 'voters': [3, 7], 'can_win': False},
+            {'id': 4, 'voters': [2, 3, 4, 6, 7], 'can_win': True},
+            {'id': 5, 'voters': [2, 3, 4, 5, 6, 7], 'can_win': True},
+            {'id': 6, 'voters': [3, 6, 7], 'can_win': False},
+            {'id': 7, 'voters': [7], 'can_win': False}])
+        self.assertEqual(answer['rejections'][:2], [{'candidate': 2, 'voter': 4, 'reason': 'length'},
+                                                    {'candidate': 2, 'voter': 5, 'reason': 'last-term'}])
+        self.assertEqual((answer['majority'], answer['safe_index'], answer['logs'][2]), (4, 9, [1, 1, 1, 4]))
+        text = self.output(*FIGURE_7).decode()
+        for part in ['Node 2 can win: 4 of 7 votes\n  Nodes 2, 3, 6 and 7 vote for it.\n',
+                     'Node 4 rejects it, having the same last term and a longer log (11 > 9).',
+                     'Nodes 2 and 4 reject it, having a later last term (6 > 4).', 'Nodes 2, 4 and 5 can win.']:
+            self.assertIn(part, text)
+        self.assertTrue(self.sheet('a.pdf', *FIGURE_7).startswith(b'%PDF'))
+        many = '--logs=' + '|'.join('1 ' * length for length in range(1, 25))
+        self.assertGreater(self.sheet('b.pdf', '-a', 'raft', many).count(b'/MediaBox'), 1)
+
+    def test_other_logs(self):
+        self.assertEqual(self.winners('-a', 'raft', '--logs=1 1 | 1 1 | 1 | 1'), [1, 2])
+        self.assertEqual(self.winners('-a', 'raft', '--logs=- | - | -', '--down=2'), [1, 3])
+        self.assertEqual(self.winners('-a', 'kraft', '--ids=9,0,4', '--logs=1 2 | 1 1 1 | -'), [9, 0])
+        self.assertEqual(self.winners(*FIGURE_7, '--initiators=3,4'), [4])
+        self.assertIn(b'later last epoch (2 > 1)', self.output('-a', 'kraft', '--logs=1 2 | 1'))
+        self.assertIn(b'No node can win: only 2 nodes are up, and a majority is 3.',
+                      self.output('-a', 'raft', '--logs=1 | 1 | 1 | 1', '--crashed=1,2'))
+
+    def test_bugs_change_the_answer(self):
+        self.assertEqual(self.winners(*FIGURE_7, '--rule=ignores-log'), [2, 3, 4, 5, 6, 7])
+        self.assertIsNone(self.answer(*FIGURE_7, '--rule=ignores-log')['safe_index'])
+        self.assertEqual(self.winners('-a', 'raft', '--logs=1 | 1 | 1', '--crashed=2,3',
+                                      '--rule=majority-of-live-nodes'), [1])
+
+    def test_zxids(self):
+        zxids = ['-a', 'zookeeper', '--zxids=8,8,8,7,7']
+        self.assertEqual(self.answer(*zxids)['leader'], 3)
+        self.assertEqual(self.answer(*zxids, '--crashed=3,5')['leader'], 2)
+        self.assertEqual(self.answer(*zxids, '--crashed=1,3', '--known-crashed')['leader'], 2)
+        answer = self.answer('-a', 'zookeeper', '--ids=5,9,7', '--zxids=0x200000001, 0x100000009, 3')
+        self.assertEqual((answer['leader'], answer['zxids']), (5, [0x200000001, 0x100000009, 3]))
+
+    def test_crash_during_the_election(self):
+        answer = self.answer('--crashed=5,4@2', '--initiators=1')
+        self.assertEqual((answer['crashed'], answer['crashes']), ([5], [{'id': 4, 'before_round': 2}]))
+        self.assertEqual((answer['leader'], answer['formula']), (3, None))
+        self.assertEqual(answer['counts'], {'ELECTION': 9, 'OK': 3, 'VICTORY': 2})
+        self.assertEqual(self.answer('--crashed=5,4@1'), self.answer('--crashed=4,5'))
+
+        # Node 4 answers and then crashes, so the others wait for its victory in vain, and start again.
+        later = self.answer('--crashed=5, 4 @ 3', '--initiators=1')
+        self.assertEqual({message['round'] for message in later['messages'] if message['from'] == 4}, {2})
+        self.assertEqual(later['leader'], 3)
+        self.assertIn(b'The election ends before round 99', self.output('--crashed=4@99'))
+        self.assertTrue(self.sheet('a.pdf', '--crashed=5,4@2').startswith(b'%PDF'))
+
+    def test_crash_on_a_ring(self):
+        answer = self.answer('-a', 'ring', '--crashed=3@4', '--initiators=1')
+        self.assertEqual([message['to'] for message in answer['messages']],
+                         [2, 3, 4, 5, 1, 2, 4, 5, 1, 2, 4, 5])
+        self.assertEqual(answer['leader'], 5)
+        self.refused('goes round forever', '-a', 'ring', '--crashed=5@2')
+
+        # With this option the nodes find out for themselves that a node has crashed.
+        repaired = self.answer('-a', 'ring', '--rule=repair-ring', '--crashed=3@2', '--initiators=1')
+        self.assertIn((2, 3), [(message['from'], message['to']) for message in repaired['messages']])
+        self.assertEqual(repaired['leader'], 5)
+
+    def test_wrong_given_state(self):
+        self.refused('--logs: the log of node 1: the term falls', '-a', 'raft', '--logs=2 1')
+        self.refused('--logs: the number of logs is 2, but that of nodes is 3', '-a', 'raft', '-n', '3', '--logs=1|1')
+        self.refused('--logs: an exercise can have at most 100', '-a', 'raft', '--logs=' + '|'.join('1' * 101))
+        self.refused('--logs: bully cannot start', '--logs=1|1')
+        self.refused('--zxids: “-1” is not a zxid', '-a', 'zookeeper', '--zxids=1,-1')
+        self.refused('--zxids: “000” is not a zxid', '-a', 'zookeeper', '--zxids=1,000')
+        self.refused('has no rounds', *FIGURE_7, '--crashed=2@2')
+        self.refused('cannot skip', *FIGURE_7, '--known-crashed')
+        self.refused('cannot crash twice', '--crashed=4,4@2')
+        for word in ['4@0', '4@', '@2', '4@x', '4@2@3']:
+            self.refused('an id and a round', '--crashed=' + word)
+
+    def test_run_from_a_given_state(self):
+        def start(*words):
+            result = self.call('run', '--format=json', '--until=1ms', *words)
+            return json.loads(result.stdout.splitlines()[0]) if result.returncode == 0 else result.stderr.decode()
+        with open(os.path.join(self.folder, 'a.elector'), 'w', encoding='utf-8') as stream:
+            stream.write('[elector]\nversion=1\n[run]\nalgorithm=raft\nlogs=1 2 | 1 | -\ndown=1\n')
+        run = start('a.elector', '-a', 'kraft')
+        self.assertEqual((run['nodes'], run['logs'], run['down']), (3, [[1, 2], [1], []], [1]))
+        run = start('a.elector', '--logs=1|1', '--down=none')
+        self.assertEqual((run['nodes'], run['logs'], 'down' in run), (2, [[1], [1]], False))
+        self.assertIn('remove them with --logs=none', start('a.elector', '-a', 'bully'))
+        self.assertEqual(start('a.elector', '-a', 'bully', '--logs=none')['down'], [1])
+        self.assertIn('gives “logs” for 3 nodes, not for 5', start('a.elector', '-n', '5'))
+
     def test_script(self):
         answer = self.answer(self.script(CLAIM), '--ids=9,4,7', '--crashed=9')
         self.assertEqual((answer['leader'], answer['rounds']), (7, 2))
@@ -165,7 +270,8 @@ class Solve(unittest.TestCase):
             lines = self.call('--complete', 'solve', word).stdout.decode().splitlines()
             return [line.split('\t')[0] for line in lines]
         self.assertEqual(offers('--kn'), ['--known-crashed'])
-        self.assertEqual(offers('--algorithm=r'), ['--algorithm=ring', '--algorithm=ring-list'])
+        self.assertEqual(offers('--algorithm=r'), ['--algorithm=raft', '--algorithm=ring', '--algorithm=ring-list'])
+        self.assertEqual(offers('--lo') + offers('--zx'), ['--logs', '--zxids'])
         self.assertEqual(offers('--initiators='), ['--initiators=all'])
 
 

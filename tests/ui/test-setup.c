@@ -377,6 +377,37 @@ test_ids (void)
 }
 
 static void
+test_given (void)
+{
+  g_autoptr (ElectorSimulation) simulation = ui_fixture_simulate (SYSTEM, 300 * ELECTOR_MSEC);
+  GtkWindow *window = open_setup (simulation);
+  GtkEditable *logs = ui_fixture_get_child (window, "logs"), *down = ui_fixture_get_child (window, "down");
+  AdwComboRow *algorithm = ui_fixture_get_child (window, "algorithm");
+  GtkSpinButton *nodes = ui_fixture_get_child (window, "nodes");
+  GtkLabel *error = ui_fixture_get_child (window, "given_error");
+
+  g_assert_false (gtk_widget_get_visible (GTK_WIDGET (logs)));
+  apply_text (down, "2");
+  assert_kept (simulation, 42);
+  g_assert_false (elector_status_is_up (&elector_simulation_get_state (simulation)->nodes[1].status));
+  adw_combo_row_set_selected (algorithm, 1);
+  g_assert_true (gtk_widget_get_visible (GTK_WIDGET (logs)));
+  apply_text (logs, "2 1 | 1");
+  g_assert_true (g_str_has_prefix (gtk_label_get_label (error), "The log of node 1: the term falls"));
+  g_assert_cmpfloat (gtk_spin_button_get_value (nodes), ==, 7);
+  apply_text (logs, "1,2|1|-");
+  g_assert_false (gtk_widget_get_visible (GTK_WIDGET (error)));
+  g_assert_cmpfloat (gtk_spin_button_get_value (nodes), ==, 3);
+  g_assert_cmpuint (elector_simulation_get_state (simulation)->nodes[2].status.term, ==, 2);
+  gtk_spin_button_set_value (nodes, 4);
+  g_assert_cmpstr (gtk_editable_get_text (logs), ==, "1 2 | 1 | - | -");
+  adw_combo_row_set_selected (algorithm, 0);
+  g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (window), "This algorithm starts without the logs"));
+  g_assert_cmpstr (gtk_editable_get_text (down), ==, "2");
+  ui_fixture_close (window);
+}
+
+static void
 run_protocol (ElectorSimulation *simulation, const ElectorProtocol *protocol)
 {
   g_autoptr (ElectorScenario) scenario = elector_scenario_new_standard (protocol, 3, 1);
@@ -478,6 +509,7 @@ main (int argc, char **argv)
   g_test_add_func ("/setup/seed", test_seed);
   g_test_add_func ("/setup/purpose", test_purpose);
   g_test_add_func ("/setup/ids", test_ids);
+  g_test_add_func ("/setup/given", test_given);
   g_test_add_func ("/setup/new-algorithm", test_new_algorithm);
   return g_test_run ();
 }

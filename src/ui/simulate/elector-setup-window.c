@@ -32,6 +32,11 @@ struct _ElectorSetupWindow
   AdwEntryRow *ids;
   GtkLabel *ids_error;
   AdwEntryRow *seed;
+  AdwPreferencesGroup *given;
+  AdwEntryRow *logs;
+  AdwEntryRow *zxids;
+  AdwEntryRow *down;
+  GtkLabel *given_error;
   AdwPreferencesGroup *parameters;
   GtkLabel *parameter_error;
   ElectorClientBox *client;
@@ -65,17 +70,30 @@ copy_parts (ElectorSetupWindow *self, ElectorScenarioParts *parts)
   elector_scenario_parts_copy (parts, elector_simulation_get_scenario (self->simulation));
 }
 
+static AdwEntryRow *
+get_given_row (ElectorSetupWindow *self, ElectorGivenPart part)
+{
+  return part == ELECTOR_GIVEN_LOGS ? self->logs : part == ELECTOR_GIVEN_ZXIDS ? self->zxids : self->down;
+}
+
 static void
 algorithm_selected_cb (ElectorSetupWindow *self)
 {
   guint selected = adw_combo_row_get_selected (self->algorithm);
   ElectorScenarioParts parts = { 0 };
+  ElectorConfig old;
 
   if (self->updating || selected >= elector_registry_get_n_protocols ()
       || (int) selected == elector_registry_get_index (self->rows_protocol))
     return;
   copy_parts (self, &parts);
+  old = parts.config;
   elector_scenario_parts_set_protocol (&parts, elector_registry_get_protocol (selected));
+  if (parts.config.given != old.given)
+    adw_preferences_window_add_toast (ADW_PREFERENCES_WINDOW (self),
+                                      adw_toast_new (elector_config_has_given (&old, ELECTOR_GIVEN_LOGS)
+                                                       ? _("This algorithm starts without the logs")
+                                                       : _("This algorithm starts without the zxids")));
   run (self, &parts);
 }
 
@@ -116,6 +134,8 @@ refuse (ElectorSetupWindow *self, gpointer row, const GError *error)
   g_autofree char *text = elector_text_capitalize (error->message);
   GtkLabel *label = row == self->ids ? self->ids_error : self->parameter_error;
 
+  if (gtk_widget_is_ancestor (row, GTK_WIDGET (self->given)))
+    label = self->given_error;
   mark_entry (row, FALSE);
   elector_label_tell (label, text);
 }
@@ -144,6 +164,42 @@ ids_applied_cb (ElectorSetupWindow *self)
   if (resized == NULL)
     {
       if (parts.config.ids != elector_scenario_get_config (old)->ids)
+        run (self, &parts);
+      scenario_cb (self);
+      return;
+    }
+  scenario = elector_scenario_new (&parts);
+  elector_simulation_set_scenario (self->simulation, scenario);
+  elector_simulation_set_playing (self->simulation, playing);
+}
+
+/* Logs and zxids set the number of nodes. Another number starts without faults, as above. */
+static void
+given_applied_cb (ElectorSetupWindow *self, AdwEntryRow *row)
+{
+  const char *text = gtk_editable_get_text (GTK_EDITABLE (row));
+  ElectorScenario *old = elector_simulation_get_scenario (self->simulation);
+  gboolean playing = elector_simulation_get_playing (self->simulation);
+  ElectorGivenPart part = 0;
+  g_autoptr (GError) error = NULL;
+  g_autoptr (ElectorScenario) resized = NULL, scenario = NULL;
+  g_auto (ElectorScenarioParts) parts = { 0 };
+  guint n_nodes;
+
+  while (get_given_row (self, part) != row)
+    part++;
+  n_nodes = elector_given_count_nodes (part, text);
+  if (n_nodes != 0 && n_nodes != elector_scenario_get_config (old)->n_nodes)
+    resized = elector_scenario_new_resized (old, n_nodes);
+  elector_scenario_parts_copy (&parts, resized != NULL ? resized : old);
+  if (!elector_config_parse_given (&parts.config, part, text, &error))
+    {
+      refuse (self, row, error);
+      return;
+    }
+  if (resized == NULL)
+    {
+      if (parts.config.given != elector_scenario_get_config (old)->given)
         run (self, &parts);
       scenario_cb (self);
       return;
@@ -369,6 +425,22 @@ show_text (AdwEntryRow *row, const char *text)
 }
 
 static void
+show_given (ElectorSetupWindow *self, const ElectorConfig *config)
+{
+  for (ElectorGivenPart part = 0; part < ELECTOR_N_GIVEN_PARTS; part++)
+    {
+      g_autofree char *text = elector_config_format_given (config, part);
+      AdwEntryRow *row = get_given_row (self, part);
+
+      show_text (row, text != NULL ? text : "");
+      gtk_widget_set_visible (GTK_WIDGET (row), elector_protocol_accepts_given (config->protocol, part));
+    }
+  adw_preferences_group_set_description (
+    self->given, config->protocol->loads_log ? _("Write logs as terms, like “1 1 2 | 1 | -” for three nodes.") : NULL);
+  elector_label_tell (self->given_error, NULL);
+}
+
+static void
 scenario_cb (ElectorSetupWindow *self)
 {
   ElectorScenario *scenario = elector_simulation_get_scenario (self->simulation);
@@ -385,6 +457,7 @@ scenario_cb (ElectorSetupWindow *self)
   adw_action_row_set_subtitle (ADW_ACTION_ROW (self->algorithm), summary);
   show_text (self->ids, ids);
   show_text (self->seed, seed);
+  show_given (self, config);
   elector_label_tell (self->ids_error, NULL);
   elector_label_tell (self->parameter_error, NULL);
   for (guint i = 0; i < self->entries->len; i++)
@@ -421,10 +494,10 @@ elector_setup_window_class_init (ElectorSetupWindowClass *klass)
   G_OBJECT_CLASS (klass)->dispose = elector_setup_window_dispose;
   g_type_ensure (ELECTOR_TYPE_CLIENT_BOX);
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-setup-window.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorSetupWindow, algorithm, nodes, ids, ids_error, seed, parameters,
-                         parameter_error, client, rules);
-  ELECTOR_BIND_CALLBACKS (widget_class, active_cb, algorithm_selected_cb, entry_changed_cb, ids_applied_cb,
-                          nodes_changed_cb, seed_applied_cb, seed_changed_cb);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorSetupWindow, algorithm, nodes, ids, ids_error, seed, given, logs, zxids,
+                         down, given_error, parameters, parameter_error, client, rules);
+  ELECTOR_BIND_CALLBACKS (widget_class, active_cb, algorithm_selected_cb, entry_changed_cb, given_applied_cb,
+                          ids_applied_cb, nodes_changed_cb, seed_applied_cb, seed_changed_cb);
 }
 
 static void

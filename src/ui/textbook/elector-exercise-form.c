@@ -9,16 +9,28 @@
 #include <glib/gi18n.h>
 #include <string.h>
 
+/* Figure 7 of the Raft paper: the leader, and then (a) to (f). */
+static const char example_logs[] = "1 1 1 4 4 5 5 6 6 6\n"
+                                   "1 1 1 4 4 5 5 6 6\n"
+                                   "1 1 1 4\n"
+                                   "1 1 1 4 4 5 5 6 6 6 6\n"
+                                   "1 1 1 4 4 5 5 6 6 6 7 7\n"
+                                   "1 1 1 4 4 4 4\n"
+                                   "1 1 1 2 2 2 3 3 3 3 3";
+
 struct _ElectorExerciseForm
 {
   AdwBin parent_instance;
 
   GPtrArray *protocols; /* of const ElectorProtocol, as in the drop-down list */
-  gboolean is_example;  /* The crashed nodes and the initiators are still those of the first exercise. */
+  gboolean is_example;  /* The crashed nodes and the initiators are still those of an example. */
 
   /* Template children */
   GtkDropDown *algorithm;
   GtkEditable *ids;
+  GtkWidget *logs_frame;
+  GtkTextView *logs;
+  GtkEditable *zxids;
   GtkEditable *crashed;
   GtkEditable *initiators;
   GtkCheckButton *known;
@@ -61,6 +73,84 @@ elector_exercise_form_get_protocol (ElectorExerciseForm *self)
   return self->protocols->pdata[selected < self->protocols->len ? selected : 0];
 }
 
+/* Returns "" for a part that the algorithm lacks, although its hidden field keeps the text. */
+static char *
+read_given (ElectorExerciseForm *self, ElectorGivenPart part)
+{
+  char *text = NULL;
+
+  if (!elector_protocol_accepts_given (elector_exercise_form_get_protocol (self), part))
+    return g_strdup ("");
+  if (part == ELECTOR_GIVEN_ZXIDS)
+    return g_strdup (gtk_editable_get_text (self->zxids));
+  g_object_get (gtk_text_view_get_buffer (self->logs), "text", &text, NULL);
+  return text;
+}
+
+/* Ids that merely count the nodes, from 0 or from 1, follow the number of logs or zxids. */
+static void
+given_changed (ElectorExerciseForm *self, ElectorGivenPart part)
+{
+  g_autofree char *text = read_given (self, part);
+  g_autoptr (GArray) ids = elector_ids_parse (gtk_editable_get_text (self->ids), NULL);
+  guint n_nodes = elector_given_count_nodes (part, text);
+  guint32 first = ids != NULL ? g_array_index (ids, guint32, 0) : G_MAXUINT32;
+  gboolean only_count = first <= 1;
+
+  for (guint i = 0; only_count && i < ids->len; i++)
+    only_count = g_array_index (ids, guint32, i) == first + i;
+  if (only_count && n_nodes > 0 && n_nodes != ids->len)
+    {
+      guint32 from = self->is_example ? 1 : first;
+      g_autofree char *range = g_strdup_printf ("%u..%u", from, from + n_nodes - 1);
+
+      gtk_editable_set_text (self->ids, range);
+    }
+  if (n_nodes == 0) /* The user has deleted the example's logs, to type others. */
+    ids_changed_cb (self);
+  else
+    changed_cb (self);
+}
+
+static void
+logs_changed_cb (ElectorExerciseForm *self)
+{
+  given_changed (self, ELECTOR_GIVEN_LOGS);
+  self->is_example = FALSE;
+}
+
+static void
+zxids_changed_cb (ElectorExerciseForm *self)
+{
+  given_changed (self, ELECTOR_GIVEN_ZXIDS);
+  self->is_example = FALSE;
+}
+
+static void
+write_example (ElectorExerciseForm *self)
+{
+  gboolean has_logs = elector_exercise_form_get_protocol (self)->loads_log;
+
+  gtk_editable_set_text (self->ids, has_logs ? "1..7" : "0..7");
+  gtk_text_buffer_set_text (gtk_text_view_get_buffer (self->logs), has_logs ? example_logs : "", -1);
+  gtk_editable_set_text (self->crashed, has_logs ? "1" : "7");
+  gtk_editable_set_text (self->initiators, has_logs ? "all" : "4");
+  self->is_example = TRUE;
+}
+
+static void
+algorithm_changed_cb (ElectorExerciseForm *self)
+{
+  const ElectorProtocol *protocol = elector_exercise_form_get_protocol (self);
+
+  gtk_widget_set_visible (self->logs_frame, protocol->loads_log);
+  gtk_widget_set_visible (GTK_WIDGET (self->zxids), protocol->loads_zxid);
+  gtk_widget_set_visible (GTK_WIDGET (self->known), !protocol->loads_log);
+  if (self->is_example)
+    write_example (self);
+  changed_cb (self);
+}
+
 /* Lists the algorithms again, because the user may have written or changed one. */
 static void
 update_algorithms (ElectorExerciseForm *self)
@@ -88,11 +178,11 @@ update_algorithms (ElectorExerciseForm *self)
   self->protocols = g_steal_pointer (&protocols);
   gtk_drop_down_set_model (self->algorithm, G_LIST_MODEL (names));
   gtk_drop_down_set_selected (self->algorithm, selected);
-  changed_cb (self);
+  algorithm_changed_cb (self);
 }
 
 static gboolean
-mark (GtkEditable *field, gboolean is_valid, const char *name, GError **error)
+mark (gpointer field, gboolean is_valid, const char *name, GError **error)
 {
   elector_css_class_set (field, "error", !is_valid);
   gtk_accessible_update_state (GTK_ACCESSIBLE (field), GTK_ACCESSIBLE_STATE_INVALID,
@@ -102,6 +192,18 @@ mark (GtkEditable *field, gboolean is_valid, const char *name, GError **error)
   return is_valid;
 }
 
+static gboolean
+parse_given (ElectorExerciseForm *self, ElectorExercise *exercise, GError **error)
+{
+  g_autofree char *logs = read_given (self, ELECTOR_GIVEN_LOGS);
+  g_autofree char *zxids = read_given (self, ELECTOR_GIVEN_ZXIDS);
+  ElectorConfig *config = &exercise->config;
+
+  return mark (self->logs, elector_config_parse_given (config, ELECTOR_GIVEN_LOGS, logs, error), _ ("Logs"), error)
+         && mark (self->zxids, elector_config_parse_given (config, ELECTOR_GIVEN_ZXIDS, zxids, error), _ ("Zxids"),
+                  error);
+}
+
 gboolean
 elector_exercise_form_read (ElectorExerciseForm *self, ElectorExercise *exercise, GError **error)
 {
@@ -109,13 +211,22 @@ elector_exercise_form_read (ElectorExerciseForm *self, ElectorExercise *exercise
   const char *initiators = gtk_editable_get_text (self->initiators);
 
   memset (exercise, 0, sizeof *exercise);
+  mark (self->logs, TRUE, NULL, NULL);
+  mark (self->zxids, TRUE, NULL, NULL);
   mark (self->crashed, TRUE, NULL, NULL);
   mark (self->initiators, TRUE, NULL, NULL);
   if (!mark (self->ids, elector_exercise_init (exercise, protocol, gtk_editable_get_text (self->ids), error), _ ("Ids"),
              error))
     return FALSE;
   gtk_widget_set_sensitive (GTK_WIDGET (self->known), !elector_exercise_is_ring (exercise));
-  exercise->known_crashed = gtk_check_button_get_active (self->known) && !elector_exercise_is_ring (exercise);
+  exercise->known_crashed =
+      gtk_check_button_get_active (self->known) && !elector_exercise_is_ring (exercise) && !protocol->loads_log;
+  if (!parse_given (self, exercise, error))
+    {
+      elector_exercise_set_crashed (exercise, gtk_editable_get_text (self->crashed), NULL);
+      elector_exercise_set_initiators (exercise, initiators, NULL);
+      return FALSE;
+    }
   if (mark (self->crashed, elector_exercise_set_crashed (exercise, gtk_editable_get_text (self->crashed), error),
             _ ("Crashed"), error))
     return mark (self->initiators, elector_exercise_set_initiators (exercise, initiators, error), _ ("Initiators"),
@@ -138,7 +249,13 @@ void
 elector_exercise_form_write (ElectorExerciseForm *self, const ElectorExercise *exercise)
 {
   g_autofree char *ids = elector_config_format_ids (&exercise->config);
+  g_autofree char *logs = elector_config_format_given (&exercise->config, ELECTOR_GIVEN_LOGS);
+  g_autofree char *zxids = elector_config_format_given (&exercise->config, ELECTOR_GIVEN_ZXIDS);
+  g_autoptr (GString) lines = g_string_new (logs);
 
+  g_string_replace (lines, " | ", "\n", 0);
+  gtk_text_buffer_set_text (gtk_text_view_get_buffer (self->logs), lines->str, -1);
+  gtk_editable_set_text (self->zxids, zxids != NULL ? zxids : "");
   gtk_editable_set_text (self->ids, ids);
   write_nodes (self, exercise);
   gtk_check_button_set_active (self->known, exercise->known_crashed);
@@ -180,8 +297,10 @@ elector_exercise_form_class_init (ElectorExerciseFormClass *klass)
   changed_signal =
       g_signal_new ("changed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-exercise-form.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorExerciseForm, algorithm, ids, crashed, initiators, known);
-  ELECTOR_BIND_CALLBACKS (widget_class, changed_cb, ids_changed_cb, nodes_changed_cb);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorExerciseForm, algorithm, ids, logs_frame, logs, zxids, crashed,
+                         initiators, known);
+  ELECTOR_BIND_CALLBACKS (widget_class, algorithm_changed_cb, changed_cb, ids_changed_cb, logs_changed_cb,
+                          nodes_changed_cb, zxids_changed_cb);
 }
 
 static void
@@ -190,8 +309,5 @@ elector_exercise_form_init (ElectorExerciseForm *self)
   gtk_widget_init_template (GTK_WIDGET (self));
   update_algorithms (self);
   g_signal_connect (self, "map", G_CALLBACK (update_algorithms), NULL);
-  gtk_editable_set_text (self->ids, "0..7");
-  gtk_editable_set_text (self->crashed, "7");
-  gtk_editable_set_text (self->initiators, "4");
-  self->is_example = TRUE;
+  write_example (self);
 }

@@ -10,6 +10,7 @@
 #include "ui/widgets/elector-wrap.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
+#include "candidate-cards.h"
 #include "elector-exercise-form.h"
 #include "elector-exercise-quiz.h"
 #include "exercise-cards.h"
@@ -50,6 +51,7 @@ struct _ElectorExercisePage
 G_DEFINE_FINAL_TYPE (ElectorExercisePage, elector_exercise_page, ADW_TYPE_BIN)
 
 static guint play_signal;
+static guint simulate_signal;
 
 /* --- What is shown --- */
 
@@ -75,6 +77,13 @@ enable_actions (ElectorExercisePage *self, gboolean can_play, gboolean has_sheet
   gtk_widget_action_set_enabled (GTK_WIDGET (self), "exercise.print", has_sheet);
 }
 
+static gboolean
+has_circle (const ElectorExercise *exercise)
+{
+  return exercise->config.n_nodes > 0 && exercise->config.n_nodes <= ELECTOR_DIAGRAMS_MAX_NODES
+         && !elector_exercise_has_logs (exercise) && !elector_exercise_needs_logs (exercise->config.protocol);
+}
+
 /* Shows the question, and nothing of the answer. */
 static void
 clear_answer (ElectorExercisePage *self)
@@ -88,11 +97,12 @@ clear_answer (ElectorExercisePage *self)
   gtk_label_set_label (self->question, question != NULL ? question : " ");
   elector_label_tell (self->conventions, footnote);
   elector_label_tell (self->hint,
-                      n_nodes > 0 && n_nodes <= ELECTOR_DIAGRAMS_MAX_NODES
+                      has_circle (&self->exercise)
                           ? _ ("Type your exercise, or click a node: once to make it an initiator, again to "
                                "crash it, and again to reset it.")
                           : NULL);
-  set_card (self->totals, NULL);
+  set_card (self->totals,
+            elector_exercise_has_logs (&self->exercise) ? elector_exercise_logs_new (&self->exercise) : NULL);
   set_card (self->formula, NULL);
   while ((card = gtk_flow_box_get_child_at_index (self->rounds, 0)) != NULL)
     gtk_flow_box_remove (self->rounds, GTK_WIDGET (card));
@@ -102,7 +112,7 @@ clear_answer (ElectorExercisePage *self)
 static void
 add_question_card (ElectorExercisePage *self)
 {
-  if (self->exercise.config.n_nodes > 0 && self->exercise.config.n_nodes <= ELECTOR_DIAGRAMS_MAX_NODES)
+  if (has_circle (&self->exercise))
     gtk_flow_box_append (self->rounds, elector_exercise_question_card_new (&self->exercise, self->context));
 }
 
@@ -115,8 +125,22 @@ show_question (ElectorExercisePage *self, const char *headline, const char *css_
 }
 
 static void
-show_answer (ElectorExercisePage *self)
+show_candidates (ElectorExercisePage *self)
 {
+  g_autofree char *headline = elector_solution_format_headline (self->solution);
+
+  clear_answer (self);
+  set_headline (self, headline, "warning");
+  set_card (self->formula, elector_exercise_commit_bound_new (&self->exercise));
+  enable_actions (self, TRUE, self->exercise.config.n_nodes <= ELECTOR_DIAGRAMS_MAX_NODES);
+  for (guint i = 0; i < self->solution->candidates->len; i++)
+    gtk_flow_box_append (self->rounds, elector_exercise_candidate_card_new (self->solution, i));
+}
+
+static void
+show_rounds (ElectorExercisePage *self)
+{
+  g_autofree char *epilogue = elector_solution_format_epilogue (self->solution);
   g_autoptr (GError) error = NULL;
   g_autoptr (ElectorDiagrams) diagrams = elector_diagrams_new (self->solution, self->context, &error);
   g_autofree char *headline = elector_solution_format_headline (self->solution);
@@ -128,6 +152,8 @@ show_answer (ElectorExercisePage *self)
   set_card (self->totals, elector_exercise_totals_new (self->solution, &formula));
   set_card (self->formula, elector_exercise_formula_new (&formula));
   enable_actions (self, TRUE, diagrams != NULL);
+  if (epilogue != NULL)
+    elector_label_tell (self->hint, epilogue);
   for (guint i = 0; diagrams != NULL && i < diagrams->items->len; i++)
     gtk_flow_box_append (self->rounds, elector_exercise_round_card_new (diagrams, i, self->context));
   if (diagrams == NULL || diagrams->items->len == 0)
@@ -147,6 +173,19 @@ show_answer (ElectorExercisePage *self)
     }
 }
 
+static void
+show_answer (ElectorExercisePage *self)
+{
+  gboolean has_candidates = self->solution->candidates != NULL;
+
+  gtk_accessible_update_property (GTK_ACCESSIBLE (self->rounds), GTK_ACCESSIBLE_PROPERTY_LABEL,
+                                  has_candidates ? _ ("Candidates") : _ ("Rounds"), -1);
+  if (has_candidates)
+    show_candidates (self);
+  else
+    show_rounds (self);
+}
+
 /* Takes the solution. Either that or error is NULL. */
 static void
 show_result (ElectorExercisePage *self, ElectorSolution *solution, const GError *error)
@@ -162,6 +201,8 @@ show_result (ElectorExercisePage *self, ElectorSolution *solution, const GError 
 
       show_question (self, reason, "error");
     }
+  else if (practices && solution->candidates != NULL)
+    show_question (self, _ ("How many votes does each candidate get?"), NULL);
   else if (practices)
     show_question (self, _ ("Who wins, and how many messages are sent?"), NULL);
   else
@@ -333,9 +374,20 @@ cycle_node_action (GtkWidget *widget, const char *name, GVariant *parameter)
 static void
 play_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
-  g_autoptr (ElectorPlayback) playback = elector_playback_new (ELECTOR_EXERCISE_PAGE (widget)->solution);
+  ElectorSolution *solution = ELECTOR_EXERCISE_PAGE (widget)->solution;
 
-  g_signal_emit (widget, play_signal, 0, playback);
+  if (solution->candidates != NULL)
+    {
+      g_autoptr (ElectorScenario) scenario = elector_playback_make_election (solution);
+
+      g_signal_emit (widget, simulate_signal, 0, scenario);
+    }
+  else
+    {
+      g_autoptr (ElectorPlayback) playback = elector_playback_new (solution);
+
+      g_signal_emit (widget, play_signal, 0, playback);
+    }
 }
 
 static void
@@ -413,6 +465,8 @@ elector_exercise_page_class_init (ElectorExercisePageClass *klass)
   G_OBJECT_CLASS (klass)->dispose = elector_exercise_page_dispose;
   play_signal = g_signal_new ("play", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 1,
                               ELECTOR_TYPE_RECORDING);
+  simulate_signal = g_signal_new ("simulate", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL,
+                                  G_TYPE_NONE, 1, ELECTOR_TYPE_SCENARIO);
   gtk_widget_class_install_action (widget_class, "exercise.cycle-node", "u", cycle_node_action);
   gtk_widget_class_install_action (widget_class, "exercise.draw", NULL, draw_action);
   gtk_widget_class_install_action (widget_class, "exercise.play", NULL, play_action);

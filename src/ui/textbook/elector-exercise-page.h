@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* States a textbook exercise, and shows its answer at once, or after the user has tried it in practice mode.
- * Emits "play" with an ElectorRecording of the solution. */
+ * Emits "play" with an ElectorRecording of the solution, or "simulate" with an ElectorScenario if it has logs. */
 
 #pragma once
 

@@ -19,7 +19,7 @@ struct _ElectorExerciseQuiz
 {
   AdwBin parent_instance;
 
-  Question questions[ELECTOR_MAX_MESSAGE_TYPES + 1];
+  Question questions[MAX (ELECTOR_MAX_MESSAGE_TYPES, ELECTOR_EXERCISE_MAX_NODES) + 1];
   guint n_questions;
 
   /* Template children */
@@ -89,6 +89,23 @@ add_question (ElectorExerciseQuiz *self, const char *text, guint answer)
   gtk_grid_attach (self->grid, verdict, 2, row, 1, 1);
 }
 
+static void
+ask_votes (ElectorExerciseQuiz *self, const ElectorSolution *solution)
+{
+  guint n_winners = 0;
+
+  for (guint i = 0; i < solution->candidates->len; i++)
+    {
+      const ElectorCandidate *candidate = elector_solution_get_candidate (solution, i);
+      g_autofree char *text =
+          g_strdup_printf (_ ("Votes for node %u"), elector_solution_get_id (solution, candidate->node));
+
+      add_question (self, text, candidate->n_voters);
+      n_winners += candidate->can_win;
+    }
+  add_question (self, _ ("How many can win"), n_winners);
+}
+
 void
 elector_exercise_quiz_ask (ElectorExerciseQuiz *self, const ElectorSolution *solution)
 {
@@ -97,7 +114,9 @@ elector_exercise_quiz_ask (ElectorExerciseQuiz *self, const ElectorSolution *sol
   gtk_widget_set_sensitive (self->check, solution != NULL);
   if (solution == NULL)
     return;
-  if (solution->n_leaders == 1)
+  if (solution->candidates != NULL)
+    ask_votes (self, solution);
+  else if (solution->n_leaders == 1)
     add_question (self, _ ("Winner’s id"), elector_solution_get_id (solution, elector_solution_get_winner (solution)));
   else
     add_question (self, _ ("Number of leaders"), solution->n_leaders);

@@ -139,8 +139,8 @@ add_text (GtkWidget *card, const char *text, const char *css_class)
   gtk_box_append (GTK_BOX (card), label);
 }
 
-static GtkWidget *
-card_new (const char *title, const char *detail, GtkWidget *figure)
+GtkWidget *
+elector_exercise_card_new (const char *title, const char *detail, GtkWidget *content)
 {
   GtkWidget *card = gtk_box_new (GTK_ORIENTATION_VERTICAL, 2);
   GtkWidget *header = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 6);
@@ -151,7 +151,7 @@ card_new (const char *title, const char *detail, GtkWidget *figure)
   gtk_box_append (GTK_BOX (header), heading);
   gtk_box_append (GTK_BOX (header), elector_label_new (detail, "dim-label"));
   gtk_box_append (GTK_BOX (card), header);
-  gtk_box_append (GTK_BOX (card), figure);
+  gtk_box_append (GTK_BOX (card), content);
   return card;
 }
 
@@ -172,8 +172,8 @@ elector_exercise_round_card_new (ElectorDiagrams *diagrams, guint index, PangoCo
   g_autofree char *title =
       g_strdup_printf (diagram->part == 0 ? _ ("Round %u") : _ ("Round %u, continued"), diagram->round + 1);
   g_autofree char *count = g_strdup_printf (ngettext ("%u message", "%u messages", n_messages), n_messages);
-  GtkWidget *card =
-      card_new (title, diagram->part == 0 ? count : "", elector_exercise_figure_new (diagrams, index, context));
+  GtkWidget *card = elector_exercise_card_new (title, diagram->part == 0 ? count : "",
+                                               elector_exercise_figure_new (diagrams, index, context));
 
   elector_css_class_set (card, "decisive", has_new_leader (diagrams->solution, diagram->round));
   add_text (card, diagram->caption, NULL);
@@ -185,8 +185,8 @@ elector_exercise_round_card_new (ElectorDiagrams *diagrams, guint index, PangoCo
 GtkWidget *
 elector_exercise_question_card_new (const ElectorExercise *exercise, PangoContext *context)
 {
-  GtkWidget *card =
-      card_new (_ ("Before the election"), "", elector_exercise_figure_new_for_question (exercise, context));
+  GtkWidget *card = elector_exercise_card_new (_ ("Before the election"), "",
+                                               elector_exercise_figure_new_for_question (exercise, context));
 
   add_text (card, _ ("An initiator has a dashed rim, and a crashed node a cross."), NULL);
   return card;

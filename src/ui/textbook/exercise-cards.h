@@ -14,5 +14,6 @@ GtkWidget *elector_exercise_totals_new (ElectorSolution *solution, const Elector
 /* Returns NULL if there is neither a formula nor a bound. */
 GtkWidget *elector_exercise_formula_new (const ElectorCountFormula *formula);
 
+GtkWidget *elector_exercise_card_new (const char *title, const char *detail, GtkWidget *content);
 GtkWidget *elector_exercise_round_card_new (ElectorDiagrams *diagrams, guint index, PangoContext *context);
 GtkWidget *elector_exercise_question_card_new (const ElectorExercise *exercise, PangoContext *context);

@@ -11,6 +11,12 @@ play_cb (ElectorWindow *window, ElectorRecording *recording)
   elector_window_show_logs (window, recording);
 }
 
+static void
+simulate_cb (ElectorWindow *window, ElectorScenario *scenario)
+{
+  elector_window_show_scenario (window, scenario, 0, TRUE);
+}
+
 /* Shows the Learn tab, and returns its stack of the Learn page and the exercise, which is made on first use. */
 static GtkStack *
 show_stack (ElectorWindow *window)
@@ -25,6 +31,7 @@ show_stack (ElectorWindow *window)
   stack = g_object_new (GTK_TYPE_STACK, "hhomogeneous", FALSE, "vhomogeneous", FALSE, NULL);
   page = g_object_new (ELECTOR_TYPE_EXERCISE_PAGE, NULL);
   g_signal_connect_object (page, "play", G_CALLBACK (play_cb), window, G_CONNECT_SWAPPED);
+  g_signal_connect_object (page, "simulate", G_CALLBACK (simulate_cb), window, G_CONNECT_SWAPPED);
   gtk_root_set_focus (GTK_ROOT (window), NULL);
   adw_bin_set_child (bin, GTK_WIDGET (stack));
   gtk_stack_add_named (stack, child, "learn");

@@ -1,4 +1,5 @@
 ui_sources += files(
+  'candidate-cards.c',
   'elector-exercise-figure.c',
   'elector-exercise-form.c',
   'elector-exercise-page.c',

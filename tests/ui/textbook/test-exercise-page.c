@@ -162,6 +162,60 @@ test_play (Fixture *self, gconstpointer data)
 }
 
 static void
+set_logs (Fixture *self, const char *text)
+{
+  gtk_text_buffer_set_text (gtk_text_view_get_buffer (ui_fixture_get_child (self->form, "logs")), text, -1);
+}
+
+static void
+test_logs (Fixture *self, gconstpointer data)
+{
+  ElectorSimulation *simulation = ui_fixture_get_simulation (self->window);
+  g_autofree char *logs = NULL;
+
+  /* The example is Figure 7. */
+  choose (self, "Raft");
+  g_assert_cmpstr (get_headline (self), ==, "Nodes 2, 4 and 5 can win");
+  g_assert_cmpuint (count_cards (self), ==, 6);
+  choose (self, "Bully");
+  g_assert_cmpstr (get_headline (self), ==, "Node 6 wins after 15 messages in 4 rounds");
+
+  choose (self, "Raft");
+  set_logs (self, "1 2\n2 1\n-");
+  g_assert_cmpstr (get_field (self, "crashed"), ==, "");
+  g_assert_true (g_str_has_prefix (get_headline (self), "Logs: the log of node 2: the term falls"));
+  g_assert_true (gtk_widget_has_css_class (ui_fixture_get_child (self->form, "logs"), "error"));
+  set_logs (self, "1 2\n1 1\n-\n");
+  set_field (self, "crashed", "1");
+  g_assert_cmpstr (get_field (self, "ids"), ==, "1..3");
+  g_assert_cmpstr (get_headline (self), ==, "Node 2 can win");
+  ui_fixture_wait_frame (GTK_WIDGET (self->page));
+
+  ui_fixture_act (self->page, "exercise.play");
+  logs = elector_config_format_given (elector_simulation_get_state (simulation)->config, ELECTOR_GIVEN_LOGS);
+  g_assert_cmpstr (logs, ==, "1 2 | 1 1 | -");
+  elector_simulation_seek_time (simulation, 10 * ELECTOR_SEC);
+  g_assert_true (elector_status_leads (&elector_simulation_get_state (simulation)->nodes[1].status));
+}
+
+static void
+test_zxids (Fixture *self, gconstpointer data)
+{
+  choose (self, "ZooKeeper");
+  set_field (self, "zxids", "8, 8, 8, 7, 7");
+  set_field (self, "crashed", "3, 5");
+  g_assert_true (g_str_has_prefix (get_headline (self), "Node 2 wins"));
+
+  /* The hidden field does not apply to another algorithm. */
+  choose (self, "Bully");
+  set_field (self, "crashed", "5, 4@2");
+  set_field (self, "initiators", "1");
+  g_assert_cmpstr (get_headline (self), ==, "Node 3 wins after 14 messages in 4 rounds");
+  click_node (self, 2);
+  g_assert_cmpstr (get_field (self, "crashed"), ==, "5, 4@2");
+}
+
+static void
 answer (GtkGrid *grid, int row, guint number)
 {
   g_autofree char *text = g_strdup_printf (" %u", number);
@@ -192,6 +246,26 @@ test_practice (Fixture *self, gconstpointer data)
 
   ui_fixture_act (self->page, "exercise.draw");
   g_assert_cmpstr (get_headline (self), ==, "Who wins, and how many messages are sent?");
+}
+
+static void
+test_practice_with_logs (Fixture *self, gconstpointer data)
+{
+  GtkWidget *quiz = ui_fixture_get_child (self->page, "quiz");
+  const ElectorSolution *solution = NULL;
+  g_autofree char *expected = NULL;
+
+  choose (self, "Raft");
+  gtk_toggle_button_set_active (ui_fixture_get_child (self->page, "practice"), TRUE);
+  g_assert_cmpstr (get_headline (self), ==, "How many votes does each candidate get?");
+  g_assert_cmpuint (count_cards (self), ==, 0);
+  solution = elector_exercise_page_get_solution (self->page);
+  for (guint i = 0; i < solution->candidates->len; i++)
+    answer (ui_fixture_get_child (quiz, "grid"), (int) i, elector_solution_get_candidate (solution, i)->n_voters);
+  g_signal_emit_by_name (ui_fixture_get_child (quiz, "check"), "clicked");
+  expected = g_strdup_printf ("%u of %u correct.", solution->candidates->len, solution->candidates->len + 1);
+  g_assert_true (g_str_has_prefix (get_headline (self), expected));
+  g_assert_cmpuint (count_cards (self), ==, solution->candidates->len);
 }
 
 static void
@@ -236,6 +310,9 @@ main (int argc, char **argv)
   g_test_add ("/exercise/clicking", Fixture, NULL, set_up, test_clicking, tear_down);
   g_test_add ("/exercise/play", Fixture, NULL, set_up, test_play, tear_down);
   g_test_add ("/exercise/practice", Fixture, NULL, set_up, test_practice, tear_down);
+  g_test_add ("/exercise/logs", Fixture, NULL, set_up, test_logs, tear_down);
+  g_test_add ("/exercise/zxids", Fixture, NULL, set_up, test_zxids, tear_down);
+  g_test_add ("/exercise/practice-with-logs", Fixture, NULL, set_up, test_practice_with_logs, tear_down);
   g_test_add ("/exercise/print", Fixture, NULL, set_up, test_print, tear_down);
   return g_test_run ();
 }

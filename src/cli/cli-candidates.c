@@ -1,0 +1,152 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "cli/cli-candidates.h"
+
+#include "cli/cli.h"
+#include "textbook/candidates-wording.h"
+
+#include <glib/gi18n.h>
+
+/* --- Text --- */
+
+static char *
+format_row_name (const ElectorExercise *exercise, guint node)
+{
+  guint32 id = elector_config_get_id (&exercise->config, node);
+
+  return g_strdup_printf (exercise->crashed[node] ? _ ("node %u (crashed)") : _ ("node %u"), id);
+}
+
+static void
+print_row_name (const char *name, glong width)
+{
+  g_print ("  %s%*s ", name, (int) (width - g_utf8_strlen (name, -1)), "");
+}
+
+static void
+print_logs (const ElectorExercise *exercise)
+{
+  const ElectorConfig *config = &exercise->config;
+  glong name_width = g_utf8_strlen (_ ("index"), -1);
+  guint32 length = 1;
+  guint32 last_term = 0;
+  int width = 0;
+
+  for (guint node = 1; node <= config->n_nodes; node++)
+    {
+      g_autofree char *name = format_row_name (exercise, node);
+
+      name_width = MAX (name_width, g_utf8_strlen (name, -1));
+      length = MAX (length, elector_exercise_get_length (exercise, node));
+      last_term = MAX (last_term, elector_exercise_get_last_term (exercise, node));
+    }
+  width = g_snprintf (NULL, 0, " %u", MAX (length, last_term));
+  print_row_name (_ ("index"), name_width);
+  for (guint32 index = 1; index <= length; index++)
+    g_print ("%*u", width, index);
+  g_print ("\n");
+  for (guint position = 0; position < config->n_nodes; position++)
+    {
+      guint node = elector_config_get_ring_node (config, position);
+      ElectorEntries log = elector_exercise_get_log (exercise, node);
+      g_autofree char *name = format_row_name (exercise, node);
+
+      print_row_name (name, name_width);
+      for (guint32 index = 1; index <= log.length; index++)
+        g_print ("%*u", width, elector_entries_get_term (log, index));
+      if (log.length == 0)
+        g_print ("%*s", width, "-");
+      g_print ("\n");
+    }
+}
+
+void
+elector_cli_print_candidates (const ElectorSolution *solution)
+{
+  const ElectorExercise *exercise = &solution->exercise;
+  g_autofree char *headline = elector_candidates_format_headline (solution);
+  g_autofree char *bound = elector_exercise_format_commit_bound (exercise);
+
+  g_print ("\n");
+  print_logs (exercise);
+  for (guint i = 0; i < solution->candidates->len; i++)
+    {
+      const ElectorCandidate *candidate = elector_solution_get_candidate (solution, i);
+      g_autofree char *verdict = elector_candidate_format_verdict (exercise, candidate);
+      g_autofree char *tally = elector_candidate_format_tally (exercise, candidate);
+      g_autofree char *votes = elector_candidate_format_votes (exercise, candidate);
+      g_autoptr (GString) lines = g_string_new (votes);
+
+      g_string_replace (lines, "\n", "\n  ", 0);
+      g_print ("\n%s: %s\n  %s\n", verdict, tally, lines->str);
+    }
+  g_print ("\n%s.\n", headline);
+  if (bound != NULL)
+    g_print ("%s\n", bound);
+}
+
+/* --- JSON --- */
+
+void
+elector_cli_add_exercise_nodes (JsonBuilder *builder, const char *name, const ElectorExercise *exercise,
+                                const guint8 *members)
+{
+  elector_cli_begin_array (builder, name);
+  for (guint position = 0; position < exercise->config.n_nodes; position++)
+    {
+      guint node = elector_config_get_ring_node (&exercise->config, position);
+
+      if (members == NULL || members[node])
+        json_builder_add_int_value (builder, elector_config_get_id (&exercise->config, node));
+    }
+  json_builder_end_array (builder);
+}
+
+static void
+add_rejections (JsonBuilder *builder, const ElectorSolution *solution, const ElectorCandidate *candidate)
+{
+  const ElectorExercise *exercise = &solution->exercise;
+
+  for (guint position = 0; position < exercise->config.n_nodes; position++)
+    {
+      guint voter = elector_config_get_ring_node (&exercise->config, position);
+
+      if (candidate->voters[voter] || exercise->crashed[voter])
+        continue;
+      json_builder_begin_object (builder);
+      elector_cli_add_number (builder, "candidate", elector_solution_get_id (solution, candidate->node));
+      elector_cli_add_number (builder, "voter", elector_solution_get_id (solution, voter));
+      elector_cli_add_string (builder, "reason", elector_candidate_get_rejection_id (exercise, candidate, voter));
+      json_builder_end_object (builder);
+    }
+}
+
+void
+elector_cli_add_candidates (JsonBuilder *builder, const ElectorSolution *solution)
+{
+  const ElectorExercise *exercise = &solution->exercise;
+  ElectorCommitBound bound;
+
+  elector_cli_add_number (builder, "majority", elector_exercise_get_majority (exercise));
+  elector_cli_begin_array (builder, "candidates");
+  for (guint i = 0; i < solution->candidates->len; i++)
+    {
+      const ElectorCandidate *candidate = elector_solution_get_candidate (solution, i);
+
+      json_builder_begin_object (builder);
+      elector_cli_add_number (builder, "id", elector_solution_get_id (solution, candidate->node));
+      elector_cli_add_exercise_nodes (builder, "voters", exercise, candidate->voters);
+      elector_cli_add_boolean (builder, "can_win", candidate->can_win);
+      json_builder_end_object (builder);
+    }
+  json_builder_end_array (builder);
+  elector_cli_begin_array (builder, "rejections");
+  for (guint i = 0; i < solution->candidates->len; i++)
+    add_rejections (builder, solution, elector_solution_get_candidate (solution, i));
+  json_builder_end_array (builder);
+  if (elector_commit_bound_init (&bound, exercise))
+    elector_cli_add_number (builder, "safe_index", bound.n_safe);
+  else
+    json_builder_add_null_value (json_builder_set_member_name (builder, "safe_index"));
+  elector_cli_add_number (builder, "majority_index", bound.n_replicated);
+}

@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "scene/exercise-logs.h"
+
+void
+elector_log_grid_init_for_exercise (ElectorLogGrid *self, const ElectorExercise *exercise)
+{
+  const ElectorConfig *config = &exercise->config;
+
+  elector_log_grid_init (self);
+  self->config = config;
+  for (guint position = 0; position < config->n_nodes; position++)
+    {
+      guint node = elector_config_get_ring_node (config, position);
+      const ElectorGivenNode *given = &config->given->nodes[node - 1];
+      ElectorLogRow *row =
+          elector_log_grid_add_row (self, elector_config_name_node (config, node), given->runs, given->n_runs);
+
+      row->condition = exercise->crashed[node] ? ELECTOR_CONDITION_CRASHED : ELECTOR_CONDITION_UP;
+    }
+}

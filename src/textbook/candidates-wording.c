@@ -1,0 +1,177 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "textbook/candidates-wording.h"
+
+#include "textbook/wording.h"
+
+#include <glib/gi18n-lib.h>
+
+typedef guint8 NodeSet[ELECTOR_EXERCISE_MAX_NODES + 1];
+
+typedef enum
+{
+  REASON_LAST_TERM,
+  REASON_LENGTH,
+  REASON_OTHER,
+} Reason;
+
+/* The numbers that were compared. */
+typedef struct
+{
+  Reason reason;
+  guint32 voter;
+  guint32 candidate;
+} Rejection;
+
+/* Describes a rejection that has happened; it does not decide one. */
+static Rejection
+explain (const ElectorExercise *exercise, guint candidate, guint voter)
+{
+  guint32 term = elector_exercise_get_last_term (exercise, candidate);
+  guint32 voter_term = elector_exercise_get_last_term (exercise, voter);
+  guint32 length = elector_exercise_get_length (exercise, candidate);
+  guint32 voter_length = elector_exercise_get_length (exercise, voter);
+
+  if (voter_term > term)
+    return (Rejection) { REASON_LAST_TERM, voter_term, term };
+  if (voter_term == term && voter_length > length)
+    return (Rejection) { REASON_LENGTH, voter_length, length };
+  return (Rejection) { REASON_OTHER, 0, 0 };
+}
+
+const char *
+elector_candidate_get_rejection_id (const ElectorExercise *exercise, const ElectorCandidate *self, guint voter)
+{
+  static const char *const ids[] = { "last-term", "length", "other" };
+
+  return ids[explain (exercise, self->node, voter).reason];
+}
+
+char *
+elector_candidates_format_headline (const ElectorSolution *solution)
+{
+  const ElectorExercise *exercise = &solution->exercise;
+  guint n_live = elector_exercise_count_live (exercise);
+  guint majority = elector_exercise_get_majority (exercise);
+  NodeSet winners = { 0 };
+  guint n = 0;
+  g_autofree char *nodes = NULL;
+
+  for (guint i = 0; i < solution->candidates->len; i++)
+    winners[elector_solution_get_candidate (solution, i)->node] = elector_solution_get_candidate (solution, i)->can_win;
+  nodes = elector_wording_format_nodes (&exercise->config, winners, &n);
+  if (n > 0)
+    return g_strdup_printf (ngettext ("Node %s can win", "Nodes %s can win", n), nodes);
+  if (n_live < majority)
+    return g_strdup_printf (ngettext ("No node can win: only %u node is up, and a majority is %u",
+                                      "No node can win: only %u nodes are up, and a majority is %u", n_live),
+                            n_live, majority);
+  if (solution->candidates->len == 1)
+    return elector_candidate_format_verdict (exercise, elector_solution_get_candidate (solution, 0));
+  return g_strdup (_ ("None of the candidates can win"));
+}
+
+char *
+elector_candidate_format_verdict (const ElectorExercise *exercise, const ElectorCandidate *self)
+{
+  return g_strdup_printf (self->can_win ? _ ("Node %u can win") : _ ("Node %u cannot win"),
+                          elector_config_get_id (&exercise->config, self->node));
+}
+
+char *
+elector_candidate_format_tally (const ElectorExercise *exercise, const ElectorCandidate *self)
+{
+  guint n = exercise->config.n_nodes;
+
+  return g_strdup_printf (ngettext ("%u of %u vote", "%u of %u votes", n), self->n_voters, n);
+}
+
+static char *
+format_rejection (const ElectorExercise *exercise, const guint8 *voters, Rejection rejection)
+{
+  guint n = 0;
+  g_autofree char *nodes = elector_wording_format_nodes (&exercise->config, voters, &n);
+
+  if (rejection.reason == REASON_LAST_TERM && rejection.candidate == 0)
+    return g_strdup_printf (ngettext ("Node %s rejects it, because the candidate’s log is empty.",
+                                      "Nodes %s reject it, because the candidate’s log is empty.", n),
+                            nodes);
+  if (rejection.reason == REASON_LAST_TERM)
+    return g_strdup_printf (ngettext ("Node %s rejects it, having a later last term (%u > %u).",
+                                      "Nodes %s reject it, having a later last term (%u > %u).", n),
+                            nodes, rejection.voter, rejection.candidate);
+  if (rejection.reason == REASON_LENGTH)
+    return g_strdup_printf (ngettext ("Node %s rejects it, having the same last term and a longer log (%u > %u).",
+                                      "Nodes %s reject it, having the same last term and a longer log (%u > %u).", n),
+                            nodes, rejection.voter, rejection.candidate);
+  return g_strdup_printf (ngettext ("Node %s does not vote for it.", "Nodes %s do not vote for it.", n), nodes);
+}
+
+char *
+elector_candidate_format_votes (const ElectorExercise *exercise, const ElectorCandidate *self)
+{
+  const ElectorConfig *config = &exercise->config;
+  g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
+  g_auto (GStrv) lines = NULL;
+  NodeSet pending = { 0 };
+  guint n = 0;
+  g_autofree char *voters = elector_wording_format_nodes (config, self->voters, &n);
+  g_autofree char *first =
+      n == 1 ? g_strdup (_ ("It gets only its own vote.")) : g_strdup_printf (_ ("Nodes %s vote for it."), voters);
+
+  g_strv_builder_add (builder, first);
+  for (guint node = 1; node <= config->n_nodes; node++)
+    pending[node] = !self->voters[node] && !exercise->crashed[node];
+
+  /* Nodes with the same reason share a line. */
+  for (guint position = 0; position < config->n_nodes; position++)
+    {
+      guint voter = elector_config_get_ring_node (config, position);
+      Rejection rejection = explain (exercise, self->node, voter);
+      gboolean is_empty = elector_exercise_get_length (exercise, self->node) == 0;
+      NodeSet group = { 0 };
+      g_autofree char *line = NULL;
+
+      if (!pending[voter])
+        continue;
+      for (guint node = 1; node <= config->n_nodes; node++)
+        {
+          Rejection other = explain (exercise, self->node, node);
+
+          group[node] =
+              pending[node] && other.reason == rejection.reason && (is_empty || other.voter == rejection.voter);
+          pending[node] &= !group[node];
+        }
+      line = format_rejection (exercise, group, rejection);
+      g_strv_builder_add (builder, line);
+    }
+  lines = g_strv_builder_end (builder);
+  return elector_vocabulary_reword (config, g_strjoinv ("\n", lines));
+}
+
+char *
+elector_exercise_format_commit_bound (const ElectorExercise *self)
+{
+  ElectorCommitBound bound;
+  g_autofree char *safe = NULL;
+  g_autofree char *rest = NULL;
+
+  if (!elector_commit_bound_init (&bound, self))
+    return NULL;
+  if (bound.n_replicated == 0)
+    return g_strdup (_ ("No entry is stored on a majority, so none is committed."));
+  if (bound.n_safe == 0)
+    safe = g_strdup (_ ("No entry can have been committed."));
+  else if (bound.n_safe == 1)
+    safe = g_strdup (_ ("Entry 1 is safe: a majority stores it, and every future leader will have it. "
+                        "No later entry can have been committed."));
+  else
+    safe = g_strdup_printf (_ ("The first %u entries are safe: a majority stores them, and every future leader will "
+                               "have them. No later entry can have been committed."),
+                            bound.n_safe);
+  if (bound.rival == ELECTOR_NO_NODE)
+    return g_steal_pointer (&safe);
+  rest = g_strdup_printf (_ ("A majority stores entry %u, but node %u lacks it and has an entry of a later term."),
+                          bound.n_safe + 1, elector_config_get_id (&self->config, bound.rival));
+  return elector_vocabulary_reword (&self->config, g_strjoin (" ", safe, rest, NULL));
+}

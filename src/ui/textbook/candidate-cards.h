@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Builds the parts of an exercise with logs, and of its answer. */
+
+#pragma once
+
+#include "textbook/solution.h"
+
+#include <gtk/gtk.h>
+
+GtkWidget *elector_exercise_logs_new (const ElectorExercise *exercise);
+
+/* Returns NULL if it is unknown which entries are safe. */
+GtkWidget *elector_exercise_commit_bound_new (const ElectorExercise *exercise);
+
+GtkWidget *elector_exercise_candidate_card_new (const ElectorSolution *solution, guint index);
