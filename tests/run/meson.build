@@ -5,6 +5,7 @@ foreach name : [
   'given',
   'library',
   'listing',
+  'log-scenarios',
   'run',
   'run-file',
   'scenario',

@@ -33,12 +33,17 @@ static const Expected expected[] = {
   { "etcd", 5, 4, { HOLDS }, { 0 }, 1 },
   { "etcd-healed", 3, 2, { [ELECTOR_PROPERTY_STABILITY] = BROKEN }, { [ELECTOR_PROPERTY_STABILITY] = 1 }, 0 },
   { "fencing", 5, 2, { BROKEN }, { 1 }, 0 },
+  { "figure-7", 7, 1, { HOLDS }, { 0 }, 0 },
+  { "figure-8", 5, 5, { HOLDS }, { 0 }, 0 },
+  { "figure-8e", 5, 3, { HOLDS }, { 0 }, 1 },
   { "flaky-follower", 5, 5, { [ELECTOR_PROPERTY_STABILITY] = BROKEN }, { [ELECTOR_PROPERTY_STABILITY] = 1 }, 0 },
   { "gc-pause", 5, 5, { BROKEN, [ELECTOR_PROPERTY_STABILITY] = BROKEN }, { 1, [ELECTOR_PROPERTY_STABILITY] = 1 }, 0 },
   { "half-connected", 5, 3, { [ELECTOR_PROPERTY_STABILITY] = BROKEN }, { [ELECTOR_PROPERTY_STABILITY] = 1 }, 0 },
   { "kafka", 3, 2, { HOLDS }, { 0 }, 1 },
   { "kubernetes-lease", 4, 4, { HOLDS }, { 0 }, 1 },
   { "leader-crash", 5, 5, { BROKEN, [ELECTOR_PROPERTY_STABILITY] = BROKEN }, { 1, [ELECTOR_PROPERTY_STABILITY] = 1 }, 0 },
+  { "lost-commit", 5, 5, { [ELECTOR_PROPERTY_WRITES] = BROKEN, [ELECTOR_PROPERTY_LEADER_COMPLETENESS] = BROKEN },
+    { [ELECTOR_PROPERTY_WRITES] = 1, [ELECTOR_PROPERTY_LEADER_COMPLETENESS] = 1 }, 1 },
   { "lost-victory", 5, 4, { HOLDS }, { 0 }, 1 },
   { "majority-minority", 5, 3, { BROKEN }, { 1 }, 0 },
   { "message-storm", 8, 8, { HOLDS }, { 0 }, 0 },
@@ -122,7 +127,8 @@ static ElectorVerdict
 get_last_verdict (const Expected *one, guint property)
 {
   gboolean lasting = property == ELECTOR_PROPERTY_TERM_LEADER || property == ELECTOR_PROPERTY_TERM_VOTE
-                     || property == ELECTOR_PROPERTY_WRITES || property == ELECTOR_PROPERTY_STABILITY;
+                     || property == ELECTOR_PROPERTY_WRITES || property == ELECTOR_PROPERTY_STABILITY
+                     || (ELECTOR_LOG_PROPERTIES >> property & 1) != 0;
 
   return lasting ? one->worst[property] : HOLDS;
 }
