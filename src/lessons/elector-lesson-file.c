@@ -8,6 +8,7 @@
 #include "base/units.h"
 #include "core/node-ids.h"
 #include "lessons/elector-lesson.h"
+#include "run/elector-library.h"
 #include "run/scenario-names.h"
 
 #include <glib/gi18n-lib.h>
@@ -42,27 +43,58 @@ get (const Reader *self, const char *key)
 
 /* --- A step --- */
 
-/* "algorithm" and "rules" start the lesson's system anew. */
+/* Applies the step's "algorithm", "rules" and "logs" to the scenario that it starts. */
+static gboolean
+read_changes (Reader *self, ElectorScenarioParts *parts, GError **error)
+{
+  const char *algorithm = get (self, "algorithm"), *logs = get (self, "logs");
+  const ElectorProtocol *protocol = get (self, "scenario") != NULL ? parts->config.protocol
+                                                                   : get_config (self)->protocol;
+  g_auto (GStrv) rules = elector_key_reader_split (&self->keys, "rules", ",");
+
+  if (algorithm != NULL)
+    protocol = elector_names_find_protocol (algorithm, error);
+  if (protocol == NULL)
+    return elector_key_reader_locate (&self->keys, "algorithm", error);
+  elector_scenario_parts_set_protocol (parts, protocol);
+  if (get (self, "rules") != NULL)
+    parts->config.rules = 0;
+  for (guint i = 0; rules[i] != NULL; i++)
+    if (!elector_scenario_parts_set_rule (parts, rules[i], TRUE, error))
+      return elector_key_reader_locate (&self->keys, "rules", error);
+  return logs == NULL || elector_scenario_parts_set_given (parts, ELECTOR_GIVEN_LOGS, logs, FALSE, error)
+         || elector_key_reader_locate (&self->keys, "logs", error);
+}
+
+/* Reads the keys with which a step starts a new run. */
 static gboolean
 read_system (Reader *self, ElectorLessonStep *step, GError **error)
 {
-  const char *algorithm = get (self, "algorithm");
-  const ElectorProtocol *protocol = algorithm != NULL ? elector_names_find_protocol (algorithm, error)
-                                                      : get_config (self)->protocol;
-  g_auto (GStrv) rules = elector_key_reader_split (&self->keys, "rules", ",");
+  const char *id = get (self, "scenario"), *start = get (self, "start");
+  g_autoptr (ElectorScenario) base = NULL;
   g_auto (ElectorScenarioParts) parts = { 0 };
 
-  if (algorithm == NULL && get (self, "rules") == NULL)
+  if (id == NULL && get (self, "algorithm") == NULL && get (self, "rules") == NULL && get (self, "logs") == NULL)
     return TRUE;
-  if (protocol == NULL)
-    return elector_key_reader_locate (&self->keys, "algorithm", error);
-  elector_scenario_parts_copy (&parts, self->lesson->scenario);
-  elector_scenario_parts_set_protocol (&parts, protocol);
-  if (get (self, "rules") != NULL)
-    parts.config.rules = 0;
-  for (guint i = 0; rules[i] != NULL; i++)
-    if (!elector_scenario_parts_set_rule (&parts, rules[i], TRUE, error))
-      return elector_key_reader_locate (&self->keys, "rules", error);
+  base = id != NULL ? elector_library_load (id, error) : g_object_ref (self->lesson->scenario);
+  if (base == NULL)
+    return elector_key_reader_locate (&self->keys, "scenario", error);
+  if (start != NULL && !elector_parse_duration (start, &step->start, error))
+    return elector_key_reader_locate (&self->keys, "start", error);
+  if (step->start > elector_scenario_get_until (base))
+    return elector_key_reader_complain (&self->keys, "start", error, _("“start” is after the end of the scenario"));
+  elector_scenario_parts_copy (&parts, base);
+  if (id != NULL)
+    {
+      /* Like the lesson's own scenario, it must not stop playback, nor describe what the learner is to predict. */
+      parts.until = ELECTOR_NEVER;
+      g_free (parts.title);
+      g_free (parts.description);
+      parts.title = g_strdup (elector_scenario_get_title (self->lesson->scenario));
+      parts.description = g_strdup (elector_scenario_get_description (self->lesson->scenario));
+    }
+  if (!read_changes (self, &parts, error))
+    return FALSE;
   self->scenario = step->scenario = elector_scenario_new (&parts);
   return TRUE;
 }
@@ -247,7 +279,8 @@ read_question (Reader *self, ElectorLessonStep *step, GError **error)
   step->wrong = get (self, "wrong");
   if (!elector_gauge_parse (&step->judge, get (self, "judge"), get_config (self), error))
     return elector_key_reader_locate (&self->keys, "judge", error);
-  if (step->judge.quantity->old_id != NULL && strstr (get (self, "judge"), step->judge.quantity->old_id) != NULL)
+  if (step->judge.quantity != NULL && step->judge.quantity->old_id != NULL
+      && strstr (get (self, "judge"), step->judge.quantity->old_id) != NULL)
     self->has_legacy_syntax = TRUE;
   return read_answer (self, step, error)
          && read_choices (self, "replies", 0, step->answer, step->replies, &step->n_replies, error);
@@ -260,10 +293,11 @@ read_step (gpointer reader, GError **error)
     { "wait", "until" }, { "task", "wait" },   { "do", "until" },    { "limit", "until" },
     { "ask", "until" },  { "ask", "answer" },  { "ask", "judge" },   { "ask", "right" }, { "ask", "wrong" },
     { "answer", "ask" }, { "choices", "ask" }, { "replies", "ask" }, { "judge", "ask" }, { "right", "ask" },
-    { "wrong", "ask" },
+    { "wrong", "ask" },  { "start", "scenario" },
   };
   const char *const known[] = { "text", "algorithm", "rules", "wait", "task", "do", "until", "limit", "speed", "nodes",
-                                "line", "ask", "answer", "choices", "replies", "judge", "right", "wrong", NULL };
+                                "line", "ask", "answer", "choices", "replies", "judge", "right", "wrong", "scenario", "logs",
+                                "start", NULL };
   Reader *self = reader;
   GArray *steps = self->lesson->steps;
   ElectorLessonStep *step;

@@ -246,7 +246,11 @@ begin_step (ElectorLessonPlayer *self, guint index)
   if (self->begins[index] != NULL)
     elector_simulation_return_to (self->simulation, self->begins[index]);
   else if (step != NULL && step->scenario != NULL)
-    elector_simulation_show_run (self->simulation, elector_run_new (step->scenario));
+    {
+      elector_simulation_show_run (self->simulation, elector_run_new (step->scenario));
+      if (step->start > 0)
+        elector_simulation_seek_time (self->simulation, step->start);
+    }
   note_place (self, &self->begins[index]);
   if (step == NULL)
     {

@@ -38,6 +38,7 @@ typedef struct
 {
   const char *text;
   ElectorScenario *scenario; /* what is run from here on, or NULL: it goes on */
+  ElectorTime start;         /* the time at which the step joins that run */
   gboolean has_wait;
   ElectorFault wait; /* what the learner is to do, */
   const char *task;  /* in words */

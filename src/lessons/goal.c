@@ -284,12 +284,14 @@ gboolean
 elector_gauge_parse (ElectorGauge *self, const char *text, const ElectorConfig *config, GError **error)
 {
   g_autofree char *copy = g_strstrip (g_strdup (text));
-  const char *part;
+  char *part;
 
   *self = (ElectorGauge) { .part = -1 };
   if (!parse_comparison (self, copy, error))
     return FALSE;
   part = elector_split_word (copy);
+  if (elector_log_measure_find (copy, &self->log.kind))
+    return elector_log_measure_parse_arguments (&self->log, part, config, error);
   self->quantity = elector_quantity_find (copy);
   if (self->quantity != NULL && self->quantity->wait == ELECTOR_WAIT_NONE)
     {
@@ -324,21 +326,38 @@ read_counts (ElectorCounts *self, ElectorTrace *trace, guint position, ElectorTi
   elector_state_clear (&state);
 }
 
-/* What it shows for a stretch of a trace. */
-guint
-elector_gauge_measure (const ElectorGauge *self, ElectorTrace *trace, const ElectorStretch *stretch)
+static guint
+measure_logs (const ElectorGauge *self, ElectorTrace *trace, const ElectorStretch *stretch)
+{
+  ElectorState state = { 0 };
+  guint state_position = G_MAXUINT, value;
+
+  elector_trace_seek (trace, &state, &state_position, stretch->to, stretch->to_time);
+  value = elector_log_measure_read (&self->log, &state.safety);
+  elector_state_clear (&state);
+  return value;
+}
+
+static guint
+measure_quantity (const ElectorGauge *self, ElectorTrace *trace, const ElectorStretch *stretch)
 {
   ElectorCounts from, to;
-  guint value;
 
   read_counts (&from, trace, stretch->from, stretch->from_time);
   read_counts (&to, trace, stretch->to, stretch->to_time);
   elector_counts_subtract (&to, &from);
   if (self->quantity->offset == G_STRUCT_OFFSET (ElectorCounts, leaders))
-    value = find_most_leaders (trace, stretch);
-  else
-    value = (guint) (self->part < 0 ? elector_counts_get (&to, self->quantity)
-                                    : elector_counts_get_part (&to, self->quantity, (guint) self->part));
+    return find_most_leaders (trace, stretch);
+  return (guint) (self->part < 0 ? elector_counts_get (&to, self->quantity)
+                                 : elector_counts_get_part (&to, self->quantity, (guint) self->part));
+}
+
+/* What it shows for a stretch of a trace. */
+guint
+elector_gauge_measure (const ElectorGauge *self, ElectorTrace *trace, const ElectorStretch *stretch)
+{
+  guint value = (self->quantity != NULL ? measure_quantity : measure_logs) (self, trace, stretch);
+
   if (self->compare == '>')
     return value > self->limit;
   if (self->compare == '<')

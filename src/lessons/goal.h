@@ -11,6 +11,7 @@
 
 #pragma once
 
+#include "lessons/log-measure.h"
 #include "run/elector-run.h"
 #include "trace/landmark.h"
 #include "trace/quantity.h"
@@ -46,10 +47,11 @@ char *elector_goal_format (const ElectorGoal *self, const ElectorConfig *config)
  * < and =. */
 typedef struct
 {
-  const ElectorQuantity *quantity;
+  const ElectorQuantity *quantity; /* or NULL: log is measured */
   int part;     /* of it, or -1 for all */
   char compare; /* '>', '<', '=', or 0 for the number itself */
   guint limit;
+  ElectorLogMeasure log;
 } ElectorGauge;
 
 /* Part of a trace. */

@@ -4,6 +4,7 @@ lessons_sources = files(
   'elector-lesson.c',
   'goal.c',
   'lesson-status.c',
+  'log-measure.c',
 )
 
 lessons_lib = static_library('elector-lessons', lessons_sources,

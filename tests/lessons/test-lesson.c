@@ -3,6 +3,7 @@
 #include "lessons/elector-lesson-player.h"
 #include "lessons/elector-lesson-player.h"
 
+#include "log-fixture.h"
 #include "run-fixture.h"
 
 #include <string.h>
@@ -107,7 +108,8 @@ find_answer (const char *id, guint step)
 }
 
 static const char *const lesson_ids[] = {
-  "why-a-leader", "bully-step-by-step", "what-breaks-bully", "raft-election", "split-brain-and-terms", "which-one",
+  "why-a-leader", "bully-step-by-step", "what-breaks-bully", "raft-election", "split-brain-and-terms",
+  "who-may-lead", "repairing-logs", "which-one",
 };
 
 /* --- Walking --- */
@@ -197,6 +199,20 @@ test_answers (void)
     { "split-brain-and-terms", 3, TRUE },
     { "split-brain-and-terms", 7, 2 },
     { "split-brain-and-terms", 8, FALSE },
+    { "who-may-lead", 3, FALSE },
+    { "who-may-lead", 4, TRUE },
+    { "who-may-lead", 6, FALSE },
+    { "who-may-lead", 8, 1 },
+    { "who-may-lead", 9, FALSE },
+    { "who-may-lead", 10, 2 },
+    { "repairing-logs", 1, TRUE },
+    { "repairing-logs", 2, 0 },
+    { "repairing-logs", 3, 4 },
+    { "repairing-logs", 7, FALSE },
+    { "repairing-logs", 8, TRUE },
+    { "repairing-logs", 10, FALSE },
+    { "repairing-logs", 11, 3 },
+    { "repairing-logs", 12, FALSE },
     { "which-one", 2, TRUE },
     { "which-one", 4, FALSE },
     { "which-one", 5, TRUE },
@@ -215,6 +231,53 @@ test_answers (void)
         n += elector_lesson_get_step (lesson, k)->answer != ELECTOR_ANSWER_NONE;
     }
   g_assert_cmpuint (n, ==, G_N_ELEMENTS (answers));
+}
+
+/* What the texts of the log lessons say about the logs and the monitor at the end of a step. */
+static void
+test_log_texts (void)
+{
+  static const struct
+  {
+    const char *id;
+    guint step; /* from 1 */
+    const char *logs;
+    gboolean is_entry_lost;
+  } ends[] = {
+    { "who-may-lead", 1, "1|1|1|1|1", FALSE },
+    { "who-may-lead", 3, "111|111|11|11|11", FALSE },
+    { "who-may-lead", 6, "111|111|111|11|11", FALSE },
+    { "who-may-lead", 8, "111|1113|1113|1113|1113", FALSE },
+    { "who-may-lead", 10, "111|112|112|112|112", TRUE },
+    { "repairing-logs", 1, "11144556668|111445566|1114|11144556666|111445566677|1114444|11122233333", FALSE },
+    { "repairing-logs", 2, "11144556668|111445566|1114|11144556668|11144556668|1114444|11122233333", FALSE },
+    { "repairing-logs", 4, "11144556668|11144556668|11144556668|11144556668|11144556668|11144556668|11144556668",
+      FALSE },
+    { "repairing-logs", 5, "12|12|1|1|1", FALSE },
+    { "repairing-logs", 6, "12|12|1|1|13", FALSE },
+    { "repairing-logs", 7, "124|124|12|1|13", FALSE },
+    { "repairing-logs", 8, "124|124|12|1|135", FALSE },
+    { "repairing-logs", 9, "135|135|135|135|135", FALSE },
+    { "repairing-logs", 10, "124|13|13|13|135", TRUE },
+    { "repairing-logs", 12, "124|124|124|1|13", FALSE },
+  };
+
+  for (gsize i = 0; i < G_N_ELEMENTS (ends); i++)
+    {
+      g_autofree char *logs = NULL;
+      const ElectorState *state;
+      Walk walk;
+
+      walk_init (&walk, ends[i].id);
+      elector_lesson_player_start (walk.player, walk.lesson, ends[i].step - 1);
+      do_step (&walk, 0, 16000);
+      state = elector_simulation_get_state (walk.simulation);
+      logs = log_fixture_format (state);
+      g_assert_cmpstr (logs, ==, ends[i].logs);
+      g_assert_cmpint ((state->safety.violated & ELECTOR_PROPERTY_BIT (LEADER_COMPLETENESS)) != 0, ==,
+                       ends[i].is_entry_lost);
+      walk_clear (&walk);
+    }
 }
 
 /* The values that a learner can choose from as an answer. */
@@ -666,6 +729,19 @@ static const char *const bad_files[][2] = {
     ":13: each item of “replies” needs a number and a text, like “1:One node”" },
   { HEAD "[lesson]\n[step 1]\ntext=A\nuntil=agreed\nask=B\njudge=winner\nright=R\nwrong=W\nanswer=node\n"
          "replies=6:B\n", NULL },
+  { HEAD "[lesson]\n[step 1]\ntext=A\nscenario=figure-9\n", ":7: there is no scenario “figure-9”" },
+  { HEAD "[lesson]\n[step 1]\ntext=A\nstart=1s\n", ":7: “start” needs “scenario”" },
+  { HEAD "[lesson]\n[step 1]\ntext=A\nscenario=figure-8\nstart=soon\n", NULL },
+  { HEAD "[lesson]\n[step 1]\ntext=A\nscenario=figure-8\nstart=8s\n",
+    ":8: “start” is after the end of the scenario" },
+  { HEAD "[lesson]\n[step 1]\ntext=A\nlogs=1|1|1|1|1\n", NULL },
+  { HEAD "[lesson]\n[step 1]\ntext=A\nalgorithm=raft\nlogs=1|1\n", NULL },
+  { HEAD "[lesson]\n[step 1]\ntext=A\nuntil=agreed\nask=B\njudge=entry-term 3\nright=R\nwrong=W\nanswer=number\n",
+    ":9: wrong number of arguments: write it like “entry-term 3 2”" },
+  { HEAD "[lesson]\n[step 1]\ntext=A\nuntil=agreed\nask=B\njudge=committed 3\nright=R\nwrong=W\nanswer=number\n",
+    ":9: wrong number of arguments: write it like “committed”" },
+  { HEAD "[lesson]\n[step 1]\ntext=A\nuntil=agreed\nask=B\njudge=next-index 6\nright=R\nwrong=W\nanswer=number\n",
+    ":9: there is no node 6: the nodes are 1 to 5" },
   { HEAD "[challenge]\n", ":4: [challenge] needs a “goal”" },
   { HEAD "[challenge]\ngoal=leaders 2\nallow=bribe\n", ":6: “bribe” is not one of: crash, pause, cut, campaign" },
   { HEAD "[challenge]\ngoal=leaders 2\ninterventions=0\n", NULL },
@@ -781,6 +857,7 @@ main (int argc, char *argv[])
   add_lessons ("back", test_back);
   add_lessons ("resume", test_resume);
   g_test_add_func ("/lesson/answers", test_answers);
+  g_test_add_func ("/lesson/log-texts", test_log_texts);
   g_test_add_func ("/lesson/kept-answer", test_kept_answer);
   g_test_add_func ("/lesson/result", test_result);
   g_test_add_func ("/lesson/question", test_question);
