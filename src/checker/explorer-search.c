@@ -95,6 +95,7 @@ elector_search_init_from (ElectorSearch *self, ElectorScenario *start)
         self->first_cut |= elector_model_get_link (from, to);
   self->first_pending = world->n_flights - world->n_free_slots;
   self->first_healthy = elector_trace_get_end (elector_run_get_trace (run))->judge.stability.leader;
+  self->first_logs_unknown = elector_trace_get_end (elector_run_get_trace (run))->safety.logs.is_unknown;
   self->fencing = world->client.fencing;
   elector_search_set_assumption (self, self->assumption);
   self->symmetry = self->first_cut == 0;

@@ -80,6 +80,7 @@ typedef struct
   guint first_pending;    /* the messages under way at its end */
   guint64 first_cut;      /* the links that are closed then; see elector_model_get_link() */
   ElectorNodeId first_healthy; /* the healthy leader then (see core/judge.h), or 0 */
+  gboolean first_logs_unknown; /* the entries of some log are unknown then (see core/logs.h) */
   ElectorAssumption assumption;
   guint32 properties;   /* bit i: property i must hold */
   guint max_term;       /* no node enters a later one; 0: ELECTOR_EXPLORER_MAX_TERM */

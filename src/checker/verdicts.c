@@ -14,6 +14,7 @@
 
 #define RESOURCE "/org/elector/Elector/searches.verdicts"
 #define MEMORY (256 << 20)
+#define MAX_NODES_FOR_LOGS 5
 #define BIT(property) (1u << ELECTOR_PROPERTY_##property)
 
 /* --- Questions --- */
@@ -103,9 +104,13 @@ static const struct
 } limits[] = {
   { "raft", "pre-vote", BIT (STABILITY), 1, 0, 0, 1024 },
   { "raft", "pre-vote", BIT (WRITES) | BIT (AGREEMENT) | BIT (AVAILABILITY), 0, 0, 0, 256 },
+  { "raft", "pre-vote", ELECTOR_LOG_PROPERTIES, 0, 2, 0, 256 },
+  { "raft", "log-repair", BIT (WRITES), 1, 0, 0, 256, .max_writes = 1 },
+  { "raft", "commits-old-terms", BIT (WRITES), 1, 0, 0, 256, .max_writes = 1 },
   { "raft", "priorities", BIT (AGREEMENT) | BIT (AVAILABILITY), 0, 0, 0, 256 },
   { "kraft", NULL, BIT (TERM_LEADER), 1, 1, 2, 512 },
   { "kraft", NULL, BIT (WRITES), 0, 0, 2, 512, .max_timeouts = 8 },
+  { "kraft", NULL, ELECTOR_LOG_PROPERTIES, 0, 2, 2, 256, .max_timeouts = 8 },
   { "kraft", NULL, BIT (AGREEMENT) | BIT (AVAILABILITY), 0, 0, 0, 1024 },
 };
 
@@ -179,6 +184,38 @@ elector_question_init_search (const ElectorQuestion *self, const ElectorProtocol
   search->max_memory = MEMORY;
   elector_question_assume (search, get_assumption (self, protocol));
   elector_question_limit (search);
+}
+
+/* Whether the log properties add little to a search from a run. The algorithms and options that need smaller bounds for
+ * them have too many states. */
+static gboolean
+can_afford_logs (const ElectorSearch *search)
+{
+  const ElectorConfig *config = &search->config;
+
+  for (guint i = 0; i < G_N_ELEMENTS (limits); i++)
+    {
+      if (!g_str_equal (config->protocol->id, limits[i].protocol) || (limits[i].properties & ELECTOR_LOG_PROPERTIES) == 0)
+        continue;
+      if (limits[i].rule == NULL
+          || (elector_config_has_rule (config, (guint) elector_protocol_find_rule (config->protocol, limits[i].rule))
+              && config->n_nodes > ELECTOR_QUESTION_NODES))
+        return FALSE;
+    }
+  return config->n_nodes <= MAX_NODES_FOR_LOGS;
+}
+
+/* "Can it go wrong from here?" The log properties get no more terms than the others: one is enough for a leader that
+ * lacks what the run has committed. start is borrowed. */
+void
+elector_question_init_search_from (ElectorSearch *search, ElectorScenario *start)
+{
+  elector_search_init_from (search, start);
+  if (search->first_logs_unknown || !can_afford_logs (search))
+    return;
+  for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
+    if ((ELECTOR_LOG_PROPERTIES >> i & 1) != 0 && elector_search_promises (search, (ElectorProperty) i))
+      search->properties |= 1u << i;
 }
 
 /* Whether a search is about split brain, and needs a partition as a step. An asynchronous network can delay or lose any
@@ -297,6 +334,7 @@ elector_verdicts_look_up (const ElectorSearch *search, ElectorSearchVerdict *ver
     .broken = (ElectorProperty) g_key_file_get_integer (store, key, "property", NULL),
     .depth = (guint) g_key_file_get_integer (store, key, "depth", NULL),
     .vacant = g_key_file_get_boolean (store, key, "vacant", NULL),
+    .lacks_commit = g_key_file_get_boolean (store, key, "lacks-commit", NULL),
   };
   verdict->is_no = means_no (search, verdict->outcome);
   return verdict->outcome != ELECTOR_OUTCOME_NONE;
@@ -349,6 +387,7 @@ elector_verdicts_write (ElectorExplorer *explorer, GKeyFile *store, ElectorSearc
                                       finding->broken, progress.depth };
   verdict->is_no = means_no (elector_explorer_get_search (explorer), progress.outcome);
   verdict->vacant = verdict->is_no && elector_search_is_vacuous (elector_explorer_get_search (explorer), finding);
+  verdict->lacks_commit = verdict->vacant && finding->elected;
   if (verdict->outcome == ELECTOR_OUTCOME_NONE || verdict->outcome == ELECTOR_OUTCOME_CANCELLED
       || verdict->outcome == ELECTOR_OUTCOME_FAILED)
     return;
@@ -359,6 +398,8 @@ elector_verdicts_write (ElectorExplorer *explorer, GKeyFile *store, ElectorSearc
     g_key_file_set_boolean (store, key, "falls-back", TRUE);
   if (verdict->vacant)
     g_key_file_set_boolean (store, key, "vacant", TRUE);
+  if (verdict->lacks_commit)
+    g_key_file_set_boolean (store, key, "lacks-commit", TRUE);
   if (run == NULL)
     return;
   text = elector_scenario_to_data (run);
@@ -368,8 +409,8 @@ elector_verdicts_write (ElectorExplorer *explorer, GKeyFile *store, ElectorSearc
   g_key_file_set_string (store, key, "run", text);
 }
 
-/* Whether it can happen by one of them, and not by the other. That it cannot must be shown by a complete search in
- * which somebody was elected. */
+/* Whether it can happen by one of them, and not by the other. That it cannot must be shown by a complete search that
+ * is not vacuous. */
 gboolean
 elector_verdicts_differ (const ElectorSearchVerdict *one, const ElectorSearchVerdict *other)
 {

@@ -32,6 +32,7 @@ gboolean elector_question_is_of (const ElectorQuestion *self, const ElectorSearc
 char *elector_question_format (const ElectorQuestion *self, const ElectorProtocol *protocol);
 void elector_question_init_search (const ElectorQuestion *self, const ElectorProtocol *protocol, int rule,
                                    ElectorSearch *search);
+void elector_question_init_search_from (ElectorSearch *search, ElectorScenario *start);
 void elector_question_limit (ElectorSearch *search);
 void elector_question_assume (ElectorSearch *search, ElectorAssumption assumption);
 
@@ -46,7 +47,8 @@ typedef struct
   ElectorProperty broken;
   guint depth;     /* how far the search came, in steps */
   gboolean is_no;  /* it has searched all states within its bounds, and found nothing */
-  gboolean vacant; /* nobody was ever elected, so that nothing was found says little */
+  gboolean vacant; /* the "No" says little; see elector_search_is_vacuous() */
+  gboolean lacks_commit; /* vacant, although a leader was elected: no entry was ever committed */
 } ElectorSearchVerdict;
 
 char *elector_verdicts_make_key (const ElectorSearch *search);

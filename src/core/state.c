@@ -137,12 +137,27 @@ elector_state_advance (ElectorState *self, ElectorTime time)
     set_time (self, time);
 }
 
+/* Returns the entry that a leader's message brings to a follower, or 0. If the algorithm reports a nextIndex, that is
+ * the first entry that the message carries; only the newest leader's is known. Otherwise it is the leader's last. */
+static guint32
+find_new_entry (const ElectorState *self, const ElectorStateFlight *flight)
+{
+  const ElectorNodeState *from = &self->nodes[flight->from - 1], *to = &self->nodes[flight->to - 1];
+  const ElectorNodeLog *log = &self->safety.logs.nodes[flight->to - 1];
+
+  if (log->next_leader == ELECTOR_NO_NODE)
+    return to->log_length < from->log_length ? from->log_length : 0;
+  if (log->next_leader != flight->from || log->next_term != from->status.term || log->next_index > from->log_length)
+    return 0;
+  return log->next_index;
+}
+
 /* The first messages of a leader say that it leads. Later ones may bring an entry that the receiver does not have. A
  * write on its way to the leader has its own number, unless there is a log that will give it another. */
 static void
 interpret (const ElectorState *self, ElectorStateFlight *flight)
 {
-  const ElectorNodeState *from = &self->nodes[flight->from - 1], *to = &self->nodes[flight->to - 1];
+  const ElectorNodeState *from = &self->nodes[flight->from - 1];
 
   flight->meaning = (guint8) elector_protocol_get_meaning (self->config->protocol, flight->type, flight->flags);
   if (flight->meaning == ELECTOR_MEANING_WRITE && !self->config->protocol->has_log)
@@ -151,11 +166,8 @@ interpret (const ElectorState *self, ElectorStateFlight *flight)
     return;
   if (from->led_since == flight->sent)
     flight->meaning = ELECTOR_MEANING_LEADS;
-  else if (self->config->protocol->has_log && to->log_length < from->log_length)
-    {
-      flight->meaning = ELECTOR_MEANING_WRITE;
-      flight->entry = from->log_length;
-    }
+  else if (self->config->protocol->has_log && (flight->entry = find_new_entry (self, flight)) != 0)
+    flight->meaning = ELECTOR_MEANING_WRITE;
 }
 
 static void

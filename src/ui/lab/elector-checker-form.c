@@ -98,8 +98,11 @@ add_check (ElectorCheckerForm *self, guint bit, const char *title, const char *s
 static void
 list_checks (ElectorCheckerForm *self, const ElectorProtocol *protocol)
 {
+  ElectorConfig original;
+
   if (self->protocol == protocol)
     return;
+  elector_config_init (&original, protocol, self->search.config.n_nodes);
   for (guint i = 0; i < self->checks->len; i++)
     {
       gpointer check = g_ptr_array_index (self->checks, i);
@@ -109,7 +112,8 @@ list_checks (ElectorCheckerForm *self, const ElectorProtocol *protocol)
   g_ptr_array_set_size (self->checks, 0);
   for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
     if (elector_protocol_knows (protocol, (ElectorProperty) i))
-      add_check (self, i, elector_property_to_text ((ElectorProperty) i), _(protocol->promises[i].text));
+      add_check (self, i, elector_property_to_text ((ElectorProperty) i),
+                 _(elector_config_get_promise (&original, (ElectorProperty) i)->text));
   for (guint i = 0; i < protocol->n_rules; i++)
     {
       g_autofree char *title = elector_text_capitalize (_(protocol->rules[i].summary));

@@ -337,7 +337,7 @@ elector_lab_page_ask_from (ElectorLabPage *self, ElectorScenario *run)
 {
   ElectorSearch search;
 
-  elector_search_init_from (&search, run);
+  elector_question_init_search_from (&search, run);
   choose_protocol (self, search.config.protocol);
   gtk_list_box_unselect_all (self->experiments);
   gtk_list_box_unselect_all (self->questions);

@@ -3,6 +3,7 @@
 #include "elector-question-view.h"
 
 #include "base/units.h"
+#include "core/given-text.h"
 #include "export/paper-run.h"
 #include "run/elector-run.h"
 #include "trace/beats.h"
@@ -88,6 +89,9 @@ get_search (ElectorQuestionView *self, int rule)
 
   if (rule == QUESTION)
     return search;
+  /* An option that is turned off leaves those on that it implied. */
+  if (elector_config_has_rule (&search.config, (guint) rule))
+    search.config.rules |= search.config.protocol->rules[rule].implies;
   search.config.rules ^= 1u << rule;
   stored = search;
   elector_question_limit (&stored); /* the stored search may have needed other limits */
@@ -432,6 +436,7 @@ add_rule (ElectorQuestionView *self, guint rule, const ElectorSearch *other, con
   g_autofree char *answer = elector_answer_format (other, verdict), *bounds = elector_answer_explain (other, verdict);
   /* Translators: the answer to the same question, if nodes do what stands beside it, or do not */
   g_autofree char *text = g_strdup_printf (found ? _("With it: %s") : _("Without it: %s"), answer);
+  g_autofree char *difference = elector_answer_format_difference (other, &self->search);
   gboolean on = elector_config_has_rule (found ? &other->config : &self->search.config, rule);
   GtkWidget *row = g_object_new (ELECTOR_TYPE_WRAP, "spacing", 24, "line-spacing", 6, "max-columns", found ? 2 : 3,
                                  "column-width", 170, NULL);
@@ -451,6 +456,12 @@ add_rule (ElectorQuestionView *self, guint rule, const ElectorSearch *other, con
   gtk_box_append (GTK_BOX (words), label);
   gtk_box_append (GTK_BOX (words),
                   elector_answer_make_label (found ? bounds : on ? _(it->standard) : changed, "lab-plain"));
+  if (!found && difference != NULL)
+    {
+      g_autofree char *own = elector_search_format_bounds (other), *note = g_strdup_printf (_("Bounds: %s."), own);
+
+      gtk_box_append (GTK_BOX (words), elector_answer_make_label (note, "dim-label"));
+    }
   if (!found)
     {
       GtkWidget *watch = gtk_button_new_with_mnemonic (_("_Watch"));
@@ -474,14 +485,18 @@ add_rest (ElectorQuestionView *self)
   for (guint rule = 0; rule < protocol->n_rules && self->verdict.is_no; rule++)
     {
       ElectorSearch other = get_search (self, (int) rule);
+      g_autofree char *difference = elector_answer_format_difference (&other, &self->search);
       ElectorSearchVerdict verdict;
 
-      if (g_str_has_prefix (protocol->rules[rule].effect, "Breaks") && elector_verdicts_look_up (&other, &verdict)
-          && verdict.is_no && !verdict.vacant)
-        g_string_append_printf (text, "%s %s",
-                                text->len > 0 ? "" : _("Within these bounds, the answer is still No without any one of "
-                                                       "these rules:"),
-                                _(protocol->rules[rule].standard));
+      if (!g_str_has_prefix (protocol->rules[rule].effect, "Breaks") || !elector_verdicts_look_up (&other, &verdict)
+          || !verdict.is_no || verdict.vacant)
+        continue;
+      if (text->len == 0)
+        g_string_append (text, _("Within these bounds, the answer is still No without any one of these rules:"));
+      g_string_append_printf (text, " %s", _(protocol->rules[rule].standard));
+      if (difference != NULL)
+        /* Translators: %s is "with 1 write" or "from given logs" */
+        g_string_append_printf (g_string_append_c (text, ' '), _("(That rule was checked %s.)"), difference);
     }
   if (text->len > 0)
     gtk_box_append (GTK_BOX (self->rules), elector_answer_make_label (text->str, "dim-label"));
@@ -520,7 +535,7 @@ show_question (ElectorQuestionView *self)
 {
   const ElectorSearch *search = &self->search;
   const ElectorProtocol *protocol = search->config.protocol;
-  g_autofree char *title = NULL;
+  g_autofree char *title = NULL, *logs = elector_config_format_given (&search->config, ELECTOR_GIVEN_LOGS);
   g_autoptr (GString) changes = g_string_new (NULL);
   guint n, n_changed = 0, n_named = 0;
   const ElectorQuestion *questions = elector_questions_get (&n);
@@ -532,6 +547,10 @@ show_question (ElectorQuestionView *self)
       title = g_strdup (_("Can it go wrong from here?"));
       g_string_append_printf (changes, _("The run in Simulate, starting at %s. "), clock);
     }
+  else if (logs != NULL)
+    /* Translators: %s is a list of logs, like "1 | - | 2" */
+    g_string_append_printf (changes, _("The nodes start with the logs “%s”: the term of each entry, or “-” for none. "),
+                            logs);
   for (guint i = 0; i < n && title == NULL; i++)
     if (elector_question_is_of (&questions[i], search))
       title = elector_question_format (&questions[i], protocol);

@@ -98,6 +98,8 @@ explain (const ElectorSearch *search, const ElectorSearchVerdict *verdict)
   if (!verdict->is_no)
     return g_strdup_printf (_("No violation was found in %s states, up to a depth of %u steps. That is not a proof: "
                               "the search did not finish."), states, verdict->depth);
+  if (verdict->lacks_commit)
+    return g_strdup_printf (_("That means little, though: no entry is committed in any of the %s states."), states);
   if (verdict->vacant)
     return g_strdup_printf (_("That means little, though: no node is the leader in any of the %s states."), states);
   if (verdict->n_states == 1)
@@ -129,6 +131,24 @@ elector_answer_explain (const ElectorSearch *search, const ElectorSearchVerdict 
     /* Translators: %s is a list of properties, each a sentence */
     g_string_append_printf (g_string_append_c (text, '\n'), _("Not checked: %s"), unchecked);
   return g_string_free (text, FALSE);
+}
+
+/* Says in a few words how the start or the bounds of a search differ from those of the one that it is compared with,
+ * as in "No, with 0 crashes". Returns NULL if they are the same. Translated. */
+char *
+elector_answer_format_difference (const ElectorSearch *search, const ElectorSearch *usual)
+{
+  if (search->config.given != usual->config.given)
+    return g_strdup (C_("qualifies an answer", "from given logs"));
+  if (search->max_term != usual->max_term || search->max_timeouts != usual->max_timeouts
+      || search->max_pending != usual->max_pending || search->bounded != usual->bounded
+      || (search->max_writes != usual->max_writes && search->max_crashes != usual->max_crashes))
+    return g_strdup (C_("qualifies an answer", "with smaller bounds"));
+  if (search->max_writes != usual->max_writes)
+    return g_strdup_printf (ngettext ("with %u write", "with %u writes", search->max_writes), search->max_writes);
+  if (search->max_crashes != usual->max_crashes)
+    return g_strdup_printf (ngettext ("with %u crash", "with %u crashes", search->max_crashes), search->max_crashes);
+  return NULL;
 }
 
 /* A text that wraps. */
@@ -178,6 +198,50 @@ make_cell_label (const char *text, int chars, const char *css_class)
   return label;
 }
 
+/* tells: the option changes the answer. */
+static char *
+format_cell (const ElectorSearchVerdict *verdict, gboolean tells)
+{
+  const char *word = elector_answer_get_word (verdict);
+
+  if (!verdict->is_no && verdict->outcome != ELECTOR_OUTCOME_FOUND && verdict->outcome != ELECTOR_OUTCOME_NONE)
+    return g_strdup_printf (_("Not decided\nat depth %u"), verdict->depth);
+  if (!tells)
+    return g_strdup (word);
+  /* Translators: an answer that is worse, or better, because of a changed rule */
+  return g_strdup_printf (verdict->outcome == ELECTOR_OUTCOME_FOUND ? _("Worse: %s") : _("Better: %s"), word);
+}
+
+/* Says what qualifies the answer in a cell, or returns NULL. */
+static char *
+format_cell_note (const ElectorQuestion *question, const ElectorSearch *search, const ElectorSearchVerdict *verdict)
+{
+  ElectorSearch column;
+
+  if (verdict->vacant)
+    return g_strdup (verdict->lacks_commit ? C_("qualifies an answer", "but nothing is committed")
+                                           : C_("qualifies an answer", "but no node ever leads"));
+  elector_question_init_search (question, search->config.protocol, ELECTOR_RULE_NONE, &column);
+  return elector_answer_format_difference (search, &column);
+}
+
+/* A button with an answer, and a note in small print. */
+static GtkWidget *
+make_cell_button (const char *answer, const char *note)
+{
+  GtkWidget *box, *small;
+
+  if (note == NULL)
+    return gtk_button_new_with_label (answer);
+  box = g_object_new (GTK_TYPE_BOX, "orientation", GTK_ORIENTATION_VERTICAL, "valign", GTK_ALIGN_CENTER, NULL);
+  small = g_object_new (GTK_TYPE_LABEL, "label", note, "wrap", TRUE, "justify", GTK_JUSTIFY_CENTER, "width-chars",
+                        BOUNDS_CHARS, "max-width-chars", BOUNDS_CHARS, NULL);
+  gtk_widget_add_css_class (small, "caption");
+  gtk_box_append (GTK_BOX (box), gtk_label_new (answer));
+  gtk_box_append (GTK_BOX (box), small);
+  return g_object_new (GTK_TYPE_BUTTON, "child", box, NULL);
+}
+
 /* A button that asks the question with the rule switch on. */
 static GtkWidget *
 make_cell (const ElectorProtocol *protocol, guint question, int rule)
@@ -188,29 +252,15 @@ make_cell (const ElectorProtocol *protocol, guint question, int rule)
   ElectorSearchVerdict verdict;
   gboolean tells = elector_verdicts_find_purpose (&questions[question], protocol, rule, &search, &verdict);
   const char *word = elector_answer_get_word (&verdict);
-  /* Translators: an answer that is worse, or better, because of a changed rule */
-  g_autofree char *text = !tells                                        ? g_strdup (word)
-                          : verdict.outcome == ELECTOR_OUTCOME_FOUND ? g_strdup_printf (_("Worse: %s"), word)
-                                                                       : g_strdup_printf (_("Better: %s"), word);
+  g_autofree char *text = format_cell (&verdict, tells);
+  g_autofree char *note = format_cell_note (&questions[question], &search, &verdict);
+  g_autofree char *name = g_strjoin (", ", text, note, NULL);
   g_autofree char *bounds = elector_search_format_bounds (&search), *states = elector_format_count (verdict.n_states);
   g_autofree char *tooltip = g_strdup_printf (_("%s: %s, in %s states (%s)"), _(questions[question].event), word,
                                               states, bounds);
-  GtkWidget *button;
-  ElectorSearch column;
+  GtkWidget *button = make_cell_button (text, note);
 
-  elector_question_init_search (&questions[question], protocol, ELECTOR_RULE_NONE, &column);
-  if (verdict.is_no && search.max_crashes < column.max_crashes)
-    {
-      g_free (text);
-      text = g_strdup_printf (ngettext ("No, with\n%u crash", "No, with\n%u crashes", search.max_crashes),
-                              search.max_crashes);
-    }
-  if (!verdict.is_no && verdict.outcome != ELECTOR_OUTCOME_FOUND && verdict.outcome != ELECTOR_OUTCOME_NONE)
-    {
-      g_free (text);
-      text = g_strdup_printf (_("Not decided\nat depth %u"), verdict.depth);
-    }
-  button = gtk_button_new_with_label (text);
+  gtk_accessible_update_property (GTK_ACCESSIBLE (button), GTK_ACCESSIBLE_PROPERTY_LABEL, name, -1);
   elector_answer_show (button, &search, &verdict);
   gtk_widget_add_css_class (button, tells ? "heading" : "flat");
   gtk_widget_set_tooltip_text (button, tooltip);
@@ -219,7 +269,7 @@ make_cell (const ElectorProtocol *protocol, guint question, int rule)
   return button;
 }
 
-/* The assumption and the bounds of a column. A cell that allows fewer crashes says so. */
+/* The assumption and the bounds of a column. A cell with another start or other bounds says so. */
 static GtkWidget *
 make_bounds (const ElectorQuestion *question, const ElectorProtocol *protocol)
 {
