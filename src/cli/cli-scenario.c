@@ -30,8 +30,7 @@ list_options (ElectorCliScenario *self)
       N_("The nodes’ logs at the start, as terms, like “1 1 2 | 1 | -” (empty)"), N_("LOGS") },
     { "zxids", 0, 0, G_OPTION_ARG_STRING, &self->given[ELECTOR_GIVEN_ZXIDS],
       N_("The nodes’ last zxids at the start, like “8,8,7” (0)"), N_("LIST") },
-    { "down", 0, 0, G_OPTION_ARG_STRING, &self->given[ELECTOR_GIVEN_DOWN], N_("The nodes that begin crashed (none)"),
-      N_("LIST") },
+    { "down", 0, 0, G_OPTION_ARG_STRING_ARRAY, &self->down, N_("The nodes that begin crashed (none)"), N_("LIST") },
     { "seed", 's', 0, G_OPTION_ARG_STRING, &self->seed, N_("Random seed (1)"), N_("N") },
     { "fault", 'f', 0, G_OPTION_ARG_STRING_ARRAY, &self->faults,
       N_("Inject a fault, like “2s crash 5”; can be repeated"),
@@ -62,7 +61,11 @@ elector_cli_parse (int *argc, char ***argv, const GOptionEntry *entries, Elector
 
   g_option_context_set_translation_domain (context, GETTEXT_PACKAGE);
   g_option_context_set_summary (context, summary);
-  return elector_cli_words_parse (context, shared != NULL ? tables : tables + 1, argc, argv, error);
+  if (!elector_cli_words_parse (context, shared != NULL ? tables : tables + 1, argc, argv, error))
+    return FALSE;
+  if (scenario != NULL && scenario->down != NULL)
+    scenario->given[ELECTOR_GIVEN_DOWN] = g_strjoinv (",", scenario->down);
+  return TRUE;
 }
 
 /* Puts the name of the option before what was wrong with it. Returns FALSE. */

@@ -38,6 +38,7 @@ typedef struct
   char *seed;
   char *until;
   char *branch;
+  char **down; /* each --down; elector_cli_parse() joins them */
   char **faults;
   char **rules;
   char **settings;

@@ -116,14 +116,14 @@ is_none (const char *text)
   return *plain == '\0' || g_str_equal (plain, "none");
 }
 
-/* Splits a list at commas and spaces. Brackets around it are ignored. */
+/* Splits a list at commas and spaces. Brackets around it and a comma at its end are ignored. */
 static GStrv
 split_words (const char *text)
 {
-  g_autofree char *bare = replace (text, "^ *[[({]|[])}] *$", "");
-  g_autofree char *spaced = replace (bare, "[, ]+", " ");
+  g_autofree char *bare = replace (text, "^ *[[({]|,? *[])}]? *$", "");
+  g_autofree char *spaced = replace (g_strstrip (bare), " ?, ?| ", " ");
 
-  return g_strsplit (g_strstrip (spaced), " ", -1);
+  return g_strsplit (spaced, " ", -1);
 }
 
 /* Returns the text for each node. Logs may also be written one on each line, or each in brackets. */
@@ -133,11 +133,13 @@ split_nodes (ElectorGivenPart part, const char *text)
   g_autofree char *valid = g_utf8_make_valid (text, -1);
   g_autofree char *line = replace (elector_spelling_trim (valid), "(*UCP)\\|\\s*+|\\n\\s*+\\|?\\s*+", "|");
   g_autofree char *plain = elector_spelling_normalize (line);
+  g_autofree char *inner = NULL;
   g_autofree char *list = NULL;
 
   if (part == ELECTOR_GIVEN_ZXIDS)
     return split_words (g_strdelimit (plain, "|", ','));
-  list = replace (plain, "(?<=\\]),? ?(?=\\[)", "|");
+  inner = replace (plain, "^\\[ ?(?=\\[)|(?<=\\]) ?\\]$", "");
+  list = replace (inner, "(?<=\\]),? ?(?=\\[)", "|");
   return g_strsplit (list, "|", -1);
 }
 
@@ -168,7 +170,7 @@ parse_term (const char *word, guint32 *term, GError **error)
 {
   guint64 number = 0;
 
-  if (word[strspn (word, "0123456789")] != '\0')
+  if (*word == '\0' || word[strspn (word, "0123456789")] != '\0')
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
                            _ ("“%s” is not a term; write logs like “1 1 2 | 1 | -”, where “-” is an empty log"), word);
   if (!g_ascii_string_to_unsigned (word, 10, 0, ELECTOR_GIVEN_MAX_TERM, &number, NULL))

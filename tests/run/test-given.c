@@ -59,9 +59,10 @@ static void
 test_spellings (void)
 {
   static const char *const spellings[] = {
-    "1 1 2 | 1 | -",         "1,1,2|1|-",         " 1, 1, 2 |1| – ",
-    "[1,1,2], [1], []",      "[1 1 2] | [1] | ∅", "1 1 2\n1\n-\n",
-    "1 1 2 |\r\n1\r\n\r\n-", "1\t1\t2\n| 1\n| -", "“1 1 2 | 1 | -”",
+    "1 1 2 | 1 | -",         "1,1,2|1|-",          " 1, 1, 2 |1| – ",
+    "[1,1,2], [1], []",      "[1 1 2] | [1] | ∅",  "1 1 2\n1\n-\n",
+    "1 1 2 |\r\n1\r\n\r\n-", "1\t1\t2\n| 1\n| -",  "“1 1 2 | 1 | -”",
+    "[[1, 1, 2], [1], []]",  "1 , 1 , 2, | 1 | -",
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (spellings); i++)
@@ -91,6 +92,7 @@ test_refusals (void)
   assert_refused ("algorithm=raft\nlogs=1 2 | 1 1 2", "term 2 begins at index 2 in the log of node 1, but at index 3");
   assert_refused ("algorithm=raft\nlogs=0 1", "the first term is 1");
   assert_refused ("algorithm=raft\nlogs=1 x", "“x” is not a term");
+  assert_refused ("algorithm=raft\nlogs=1,,2", "“” is not a term");
   assert_refused ("algorithm=raft\nlogs=1 - 2", "“-” is not a term");
   assert_refused ("algorithm=raft\nlogs=1 || 1", "the log of node 2: it is missing");
   assert_refused ("algorithm=raft\nlogs=112 | 1", "separate the terms");
