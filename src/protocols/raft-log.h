@@ -9,7 +9,10 @@
 
 #include <glib.h>
 
-#define RAFT_MAX_RUNS 16
+enum
+{
+  RAFT_MAX_RUNS = 16
+};
 
 /* A run ends where the next one begins, or with the log. */
 typedef struct

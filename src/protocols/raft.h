@@ -102,7 +102,10 @@ typedef enum
 } RaftRule;
 
 /* The rules with which logs are replicated entry by entry. */
-#define RAFT_REPAIR_RULES (1u << RAFT_RULE_LOG_REPAIR | 1u << RAFT_RULE_COMMITS_OLD_TERMS)
+enum
+{
+  RAFT_REPAIR_RULES = 1 << RAFT_RULE_LOG_REPAIR | 1 << RAFT_RULE_COMMITS_OLD_TERMS
+};
 
 /* What each step is called in the listing, and why it runs. Its explanation is in
  * data/listings/raft_election.notes. */

@@ -117,6 +117,11 @@ class Captions(Case):
         self.assertIn('Nodes 4 and 5 are down from the start.', texts)
         self.assertIn('Node 2 discards uncommitted log entries.', texts)
 
+    def test_logs_that_do_not_match(self):
+        texts = self.play('-a', 'raft', '--rule', 'majority-of-live-nodes', '--logs', '1 | 2', '-f', '0s partition 1|2',
+                          '-u', '3s')
+        self.assertIn('Nodes 1 and 2 share entry 2 but differ at entry 1.', texts)
+
     def test_snapshot(self):
         elections = [f'--fault={i}s campaign {1 + i % 2}' for i in range(1, 20)]
         texts = self.play('-a', 'raft', '-n', '3', '--rule', 'log-repair', '--down', '3', *elections,
