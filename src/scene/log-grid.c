@@ -160,6 +160,7 @@ elector_log_grid_init_for (ElectorLogGrid *self, const ElectorState *state, Elec
   elector_log_grid_init (self);
   self->config = state->config;
   self->logs = &state->safety.logs;
+  self->has_rival_leaders = (state->safety.violated & ELECTOR_PROPERTY_BIT (TERM_LEADER)) != 0;
   if (!elector_protocol_shows_log (state->config->protocol))
     return;
   for (guint id = 1; id <= state->config->n_nodes; id++)
@@ -179,18 +180,33 @@ elector_log_grid_clear (ElectorLogGrid *self)
 
 /* --- Entries --- */
 
+/* Returns the number of the write in an entry, or 0. Two leaders of one term can put different writes at one index;
+ * it is then unknown which of them a log has. */
+static guint32
+find_write (const ElectorLogGrid *self, guint32 index, guint32 term)
+{
+  const ElectorLoggedWrite *write = elector_logs_find_write (self->logs, index, term);
+
+  for (guint i = 0; write != NULL && self->has_rival_leaders && i < self->logs->writes->len; i++)
+    {
+      const ElectorLoggedWrite *other = &g_array_index (self->logs->writes, ElectorLoggedWrite, i);
+
+      if (other->term == term && other->node != write->node && other->index >= index)
+        return 0;
+    }
+  return write != NULL ? write->number : 0;
+}
+
 /* log is one of the grid's logs, present or overwritten. */
 ElectorLogEntry
 elector_log_grid_get_entry (const ElectorLogGrid *self, ElectorEntries log, guint32 index)
 {
   ElectorLogEntry entry = { .term = elector_entries_get_term (log, index) };
-  const ElectorLoggedWrite *write;
 
   if (entry.term == 0 || self->logs == NULL)
     return entry;
   log = elector_entries_get_prefix (log, index);
-  write = elector_logs_find_write (self->logs, index, entry.term);
-  entry.write = write != NULL ? write->number : 0;
+  entry.write = find_write (self, index, entry.term);
   entry.is_committed = elector_logs_count_committed (self->logs, log) == index;
   for (guint i = 0; i < self->losses->len; i++)
     {

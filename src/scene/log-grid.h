@@ -43,6 +43,7 @@ typedef struct
 
   /*< private >*/
   GArray *losses;
+  gboolean has_rival_leaders;
   ElectorEntryStore store;
 } ElectorLogGrid;
 

@@ -17,9 +17,10 @@
 /* A title and a key must leave each line this much. */
 #define ROOMY_LINE_PITCH 1.9
 
-/* Text shrinks in an area with fewer lines of text than the first, and grows in one with more than the second. */
-#define FEW_TEXT_LINES 13.0
-#define MANY_TEXT_LINES 36.0
+/* In multiples of the font size: text shrinks in a narrower area than the first, and grows in a larger one than the
+ * second. */
+#define NARROW_AREA 11.0
+#define LARGE_AREA 36.0
 #define SMALLEST_TEXT 8.0
 
 /* Room for so many columns is kept from the start, so that the cells do not shrink with each new entry. */
@@ -288,6 +289,16 @@ get_margin (double text_size)
   return round (text_size * 0.5);
 }
 
+/* Text shrinks until the heading and six lines have ample room. */
+static double
+choose_text_size (guint n_rows, double font_size, double width, double height)
+{
+  double wanted = fmax (font_size, fmin (height, width * 1.2) / LARGE_AREA);
+  double fitting = fmin (width / NARROW_AREA, height / (ELECTOR_LOG_TEXT_PITCH + MIN (n_rows, 6) * ROOMY_LINE_PITCH));
+
+  return fmax (fmin (wanted, fitting), SMALLEST_TEXT);
+}
+
 /* Wide enough for the newest term. */
 static double
 get_min_column_pitch (const ElectorLogGrid *grid, double text_size)
@@ -395,15 +406,13 @@ void
 elector_log_layout_init (ElectorLogLayout *self, const ElectorLogGrid *grid, ElectorPen *pen, double font_size,
                          double width, double height)
 {
-  double text_lines = fmin (height, width * 1.2) / font_size;
   Groups groups = { 0 };
   ElectorBox box;
 
   memset (self, 0, sizeof *self);
   self->width = width;
   self->height = height;
-  self->text_size = font_size * fmin (text_lines / FEW_TEXT_LINES, fmax (1, text_lines / MANY_TEXT_LINES));
-  self->text_size = fmax (self->text_size, SMALLEST_TEXT);
+  self->text_size = choose_text_size (grid->rows->len, font_size, width, height);
   self->knows_commits = grid->logs != NULL;
   self->subtitle = elector_log_grid_get_word (grid, _ ("each entry shows its term"));
   if (grid->logs != NULL && grid->logs->is_unknown)
@@ -558,7 +567,7 @@ elector_log_layout_measure (const ElectorLogGrid *grid, ElectorPen *pen, double 
     head = fmax (head, measure_head (pen, get_row (grid, i)->name, font_size * 1.9, font_size));
   return (ElectorPoint) {
     2 * get_margin (font_size) + head + CLAMP (get_last_index (grid), MIN_COLUMNS, MAX_COLUMNS) * pitch,
-    ceil (font_size * fmax (FEW_TEXT_LINES, n_text_lines * ELECTOR_LOG_TEXT_PITCH + n_lines * NATURAL_PITCH)),
+    ceil (font_size * (n_text_lines * ELECTOR_LOG_TEXT_PITCH + n_lines * NATURAL_PITCH)),
   };
 }
 

@@ -77,16 +77,18 @@ write_entry (ElectorPen *pen, const ElectorLogEntry *entry, const ElectorBox *bo
   ElectorInk ink = { fmin (fmin (size, box->height * 0.85), (box->width - 2) / term_width), TRUE, color, 1 };
   double below = fmin (fmin (size * 0.62, box->height - ink.size - 5), (box->width - 3) / write_width);
   double beside = fmin (ink.size * 0.75, (box->width - 6 - (term_width + 0.2) * ink.size) / write_width);
-  ElectorInk small = { below >= SMALLEST_TEXT ? below : beside, FALSE, color, 1 };
+  gboolean is_below = below >= 0.8 * beside;
+  ElectorInk small = { is_below ? below : beside, FALSE, color, 1 };
+  gboolean has_write = entry->write != 0 && small.size >= fmax (SMALLEST_TEXT, size * 0.4);
   double x = box->x + box->width / 2;
   double y = box->y + box->height / 2;
 
-  if (entry->write != 0 && below >= SMALLEST_TEXT)
+  if (has_write && is_below)
     {
       elector_pen_write (pen, write, &small, x, y + ink.size * 0.5, 0.5, G_MAXDOUBLE);
       y -= small.size * 0.55;
     }
-  else if (entry->write != 0 && beside >= SMALLEST_TEXT)
+  else if (has_write)
     {
       elector_pen_write (pen, write, &small, x + (term_width + 0.2) * ink.size / 2, y, 0.5, G_MAXDOUBLE);
       x -= (write_width * small.size + 0.2 * ink.size) / 2;
@@ -110,7 +112,8 @@ strike_out (ElectorPen *pen, const ElectorBox *box, ElectorColor color)
 static void
 paint_lost_badge (ElectorPen *pen, const ElectorBox *box)
 {
-  ElectorSign badge = elector_sign_for_mark (ELECTOR_MARK_CROSS, round (fmin (box->width, box->height) * 0.36));
+  ElectorSign badge =
+      elector_sign_for_mark (ELECTOR_MARK_CROSS, fmax (8, round (fmin (box->width, box->height) * 0.36)));
 
   pen->sign (pen, &badge, round (box->x + box->width - badge.size * 0.25), round (box->y + badge.size * 0.25));
 }

@@ -536,6 +536,18 @@ test_lost (void)
   assert_run (run, 5 * ELECTOR_SEC, "index 1 2\n1: [1] !1#1!\n2: [1] [2]\n3: [1] [2]\nlost: - !1#1!");
 }
 
+/* Node 3 forgets its vote, so nodes 1 and 2 both lead term 1. Each has its own write at index 2. */
+static void
+test_rival_writes (void)
+{
+  g_autoptr (ElectorRun) run =
+      make_run (RAFT "[rules]\nforgets-vote=true\n[faults]\n1=0s hold on\n2=1ms campaign 1\n3=2ms campaign 2\n"
+                     "4=3ms deliver 1>3 VOTE\n5=4ms deliver 3>1 VOTE-REPLY\n6=5ms crash 3\n7=6ms recover 3\n"
+                     "8=7ms deliver 2>3 VOTE\n9=8ms deliver 3>2 VOTE-REPLY\n10=9ms write 1\n11=10ms write 2\n");
+
+  assert_run (run, 11 * ELECTOR_MSEC, "index 1 2\n1: (1) (1)\n2: (1) (1)\n3: - -");
+}
+
 /* --- When there is a grid --- */
 
 static void
@@ -590,6 +602,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/log-grid/overwritten", test_overwritten);
   g_test_add_func ("/log-grid/next-index", test_next_index);
   g_test_add_func ("/log-grid/lost", test_lost);
+  g_test_add_func ("/log-grid/rival-writes", test_rival_writes);
   g_test_add_func ("/log-grid/wanted", test_wanted);
   return g_test_run ();
 }
