@@ -5,6 +5,7 @@ check_tests = [
   'explorer-ring',
   'explorer-start',
   'explorer-way',
+  'log-properties',
   'stored-verdicts',
   'verdicts',
 ]

@@ -113,6 +113,7 @@ compare (const ElectorSearch *search, gpointer data)
   g_assert_cmpuint (verdict.n_moves, ==, known.n_moves);
   g_assert_cmpint (verdict.broken, ==, known.broken);
   g_assert_cmpint (verdict.vacant, ==, known.vacant);
+  g_assert_cmpint (verdict.lacks_commit, ==, known.lacks_commit);
 }
 
 /* Every question has an answer that comes with the program, and it is still the right one. If not: "meson compile
@@ -158,6 +159,11 @@ test_purposes (void)
   assert_purpose ("raft", "forgets-vote", ELECTOR_PROPERTY_WRITES, TRUE);
   assert_purpose ("raft", "counts-stale-votes", ELECTOR_PROPERTY_WRITES, TRUE);
   assert_purpose ("raft", "majority-of-live-nodes", ELECTOR_PROPERTY_WRITES, TRUE);
+  assert_purpose ("raft", "ignores-log", ELECTOR_PROPERTY_WRITES, TRUE);
+  assert_purpose ("raft", "ignores-log", ELECTOR_PROPERTY_LEADER_COMPLETENESS, TRUE);
+  assert_purpose ("raft", "counts-rejections", ELECTOR_PROPERTY_COMMIT_MAJORITY, TRUE);
+  assert_purpose ("raft", "commits-old-terms", ELECTOR_PROPERTY_LEADER_COMPLETENESS, TRUE);
+  assert_purpose ("raft", "majority-of-live-nodes", ELECTOR_PROPERTY_LOG_MATCHING, TRUE);
 }
 
 static gboolean
@@ -186,6 +192,12 @@ test_answers (void)
   g_assert_true (can_happen ("raft", "leader-stickiness", ELECTOR_PROPERTY_STABILITY, FALSE));
   g_assert_false (can_happen ("raft", "refusal-resets-timer", ELECTOR_PROPERTY_AVAILABILITY, FALSE));
   g_assert_false (can_happen ("raft", NULL, ELECTOR_PROPERTY_WRITES, FALSE));
+  for (guint i = ELECTOR_PROPERTY_COMMIT_MAJORITY; i <= ELECTOR_PROPERTY_LOG_MATCHING; i++)
+    {
+      g_assert_false (can_happen ("raft", NULL, (ElectorProperty) i, FALSE));
+      g_assert_false (can_happen ("raft", "log-repair", (ElectorProperty) i, FALSE));
+      g_assert_false (can_happen ("kraft", NULL, (ElectorProperty) i, FALSE));
+    }
 }
 
 /* The answer about lost writes in Raft holds for any number of messages in flight, whichever option is on. */

@@ -43,11 +43,12 @@ ELECTION_STEPS = {
 
 RULES = {
     'bully': ['needs-majority', 'recovered-does-not-bully', 'believes-any-victory', 'no-wait-for-ok', 'wait-forever'],
-    'raft': ['pre-vote', 'leader-stickiness', 'check-quorum', 'forgets-vote', 'majority-of-live-nodes', 'writes-alone'],
+    'raft': ['pre-vote', 'leader-stickiness', 'check-quorum', 'forgets-vote', 'majority-of-live-nodes', 'writes-alone',
+             'log-repair', 'ignores-log', 'counts-rejections', 'commits-old-terms'],
     'ring': ['repair-ring', 'non-replacing'],
 }
 
-# What is judged, besides "writes".
+# What is judged, besides "writes" and the log properties.
 EVERYWHERE = ('single-leader', *PATIENT)
 JUDGED = {
     'bully': (*EVERYWHERE, 'stability'),
@@ -57,13 +58,19 @@ JUDGED = {
     'ring': (*EVERYWHERE, 'stability'),
 }
 
+OF_COMMITS = ('commit-majority', 'leader-completeness')
+OF_LOGS = (*OF_COMMITS, 'log-matching')
+
 # The promises that a rule switch gives up.
 GIVES_UP = {
     'wait-forever': {*PATIENT, 'stability'},
     'late-election-restarts': {*PATIENT, 'stability'},
-    'forgets-vote': {'term-leader', 'term-vote', 'writes', 'stability'},
-    'counts-stale-votes': {'term-leader', 'writes', 'stability'},
-    'majority-of-live-nodes': {'term-leader', 'writes', 'stability'},
+    'forgets-vote': {'term-leader', 'term-vote', 'writes', 'stability', *OF_LOGS},
+    'counts-stale-votes': {'term-leader', 'writes', 'stability', *OF_LOGS},
+    'majority-of-live-nodes': {'term-leader', 'writes', 'stability', *OF_LOGS},
+    'ignores-log': {'writes', *OF_COMMITS},
+    'counts-rejections': {'writes', *OF_COMMITS},
+    'commits-old-terms': {*OF_COMMITS},
     'writes-alone': {'writes'},
     'equal-timeouts': {*PATIENT, 'stability'},
     'refusal-resets-timer': {*PATIENT},
@@ -84,17 +91,31 @@ DISTURBING = {'hold', 'crash', 'recover', 'pause', 'resume', 'campaign', 'transf
 HEADS = DISTURBING | {'boot', 'writes', 'fencing', 'write', 'deliver', 'timer', 'drop'}
 
 # These lines are counted, and change no node.
-COUNTED = {'send', 'step', 'write', 'accept', 'refuse', 'drop'}
+COUNTED = {'send', 'step', 'write', 'accept', 'refuse', 'drop', 'log', 'commit'}
 
 # These lines cannot matter, and are not even parsed.
-NEEDLESS = re.compile(r'\n\{"time_us":\d+,"kind":"(?:(?:set-timer|stop-timer|content|log|commit|value|verdict)"'
-                      r'|step","node":\d+,"step":"(?!%s)).*' % '|'.join(set().union(*ELECTION_STEPS.values())))
+NEEDLESS = re.compile(r'\n\{"time_us":\d+,"kind":"(?:(?:set-timer|stop-timer|content|extra|entries|next-index|value'
+                      r'|verdict)"|step","node":\d+,"step":"(?!%s)).*' % '|'.join(set().union(*ELECTION_STEPS.values())))
 
 # The cluster after an event: who leads, whom each node that is up follows, and with how many of them it is connected.
 State = collections.namedtuple('State', 'time leaders follows reach')
 
 # A healthy leader that was deposed: by a message from which node, and which term it entered.
 Change = collections.namedtuple('Change', 'time node sender term')
+
+
+# A node, which was in a term, has committed these entries. Entries are given as a tuple of their terms.
+Commit = collections.namedtuple('Commit', 'term node entries')
+
+# Where a leader has appended a write, and how many writes were appended before it.
+Entry = collections.namedtuple('Entry', 'order index term node')
+
+
+def find_difference(log, other):
+    """The first index at which a log lacks the entry of the other one, or None."""
+    if log[:len(other)] == other:
+        return None
+    return next(i + 1 for i, term in enumerate(other) if log[i:i + 1] != (term,))
 
 
 def parse_time(text):
@@ -137,6 +158,8 @@ class Node:
         self.leader = None
         self.term = 0
         self.votes = {}
+        self.log = ()
+        self.pending = []  # the Entry of each write that it has appended as leader, and not yet answered
         self.is_electing = False  # it has started an election, and nothing has come of it
 
     def works(self):
@@ -174,6 +197,14 @@ class Judge:
         self.broken = set()     # of the properties that break at once
         self.term_leaders = {}
         self.clashes = {}       # what is broken for good, and the numbers that first showed it
+        self.has_entries = False  # some log has had one
+        self.commits = []
+        self.committed = None   # the commit of this event
+        self.appender = None    # the node whose log this event has changed
+        self.is_offered = False  # this event gives a node a write, which it has not appended yet
+        self.order = itertools.count()
+        self.accepted = {}      # the Entry of each accepted write that is in a log
+        self.lost = set()
         self.groups = {}
         self.cuts = set()
         self.healthy = None     # the healthy leader
@@ -226,7 +257,7 @@ class Judge:
     def is_promised(self, name):
         if name in self.given_up:
             return False
-        if name in ('term-leader', 'term-vote', 'writes'):
+        if name in ('term-leader', 'term-vote', 'writes', *OF_LOGS):
             return self.algorithm in ('raft', 'kraft')
         is_calm = not self.is_held and self.time - self.disturbed >= self.settling
         return is_calm and self.calm_promises().get(name, False)
@@ -259,8 +290,56 @@ class Judge:
             self.healthy = next(filter(self.is_acknowledged, self.leaders()), None)
             self.healthy_term = self.healthy and self.nodes[self.healthy].term
 
+    def clash(self, name, numbers):
+        self.has_changed |= name not in self.clashes
+        self.clashes.setdefault(name, numbers)
+
+    def lose(self, write, acceptor, leader):
+        self.lost.add(write)
+        self.writes['lost'] = len(self.lost)
+        self.clash('writes', [acceptor, write, leader])
+
+    def check_majority(self, commit):
+        for index, term in reversed(list(enumerate(commit.entries, 1))):
+            copies = sum(node.log[index - 1:index] == (term,) for node in self.nodes.values())
+            if copies <= len(self.nodes) / 2:
+                self.clash('commit-majority', [index, commit.node, copies, len(self.nodes)])
+
+    def check_matching(self, a):
+        for b, node in self.nodes.items():
+            pairs = list(enumerate(zip(self.nodes[a].log, node.log), 1))
+            last_same = max((index for index, (one, other) in pairs if one == other), default=0)
+            first_other = min((index for index, (one, other) in pairs if one != other), default=last_same)
+            if first_other < last_same:
+                self.clash('log-matching', [min(a, b), max(a, b), last_same, first_other])
+
+    def check_leaders(self):
+        """Whether each leader has what was committed, and accepted, in earlier terms."""
+        leaders = {i: self.nodes[i] for i in self.leaders()}
+        for i, node in leaders.items():
+            gaps = [(find_difference(node.log, commit.entries), commit) for commit in self.commits
+                    if commit.term < node.term]
+            gaps = [gap for gap in gaps if gap[0]]
+            if gaps:
+                index, commit = min(gaps, key=lambda gap: (gap[0], gap[1].term))
+                self.clash('leader-completeness', [index, commit.node, commit.term, i])
+        for write, entry in sorted(self.accepted.items(), key=lambda item: item[1]):
+            for i, node in leaders.items():
+                if entry.term < node.term and node.log[entry.index - 1:entry.index] != (entry.term,):
+                    self.lose(write, entry.node, i)
+
+    def look_at_logs(self):
+        if self.committed:
+            self.check_majority(self.committed)
+        if self.appender:
+            self.check_matching(self.appender)
+        if self.committed or self.appender or self.has_changed:
+            self.check_leaders()
+        self.committed = self.appender = None
+
     def look(self):
         """Between two events: what holds."""
+        self.look_at_logs()
         if not self.has_changed:
             return
         self.has_changed = False
@@ -319,6 +398,7 @@ class Judge:
             self.pass_time(line['time_us'])
         if kind in HEADS:
             self.sender = line['peer'] if kind == 'deliver' else None
+            self.is_offered = kind == 'write' or (kind == 'deliver' and line['message'] == 'WRITE')
         if kind in DISTURBING or 'by_hand' in line:
             self.disturb()
         handler = self.handlers.get(kind)
@@ -336,6 +416,7 @@ class Judge:
 
     def verdicts(self):
         names = JUDGED[self.algorithm] + (('writes',) if self.writes['asked'] else ())
+        names += OF_COMMITS * bool(self.commits) + ('log-matching',) * self.has_entries
         return {name: self.worst(name).verdict if self.worst(name) else 'holds' for name in names}
 
     def on_crash(self, _line, node):
@@ -359,6 +440,7 @@ class Judge:
 
     def on_role(self, line, node):
         node.role = line['role']
+        node.pending = []
         self.triggers[line['node']] = self.sender
         if node.role == 'leader':
             if self.asked[0] == line['node']:
@@ -380,6 +462,21 @@ class Judge:
     def on_vote(self, line, node):
         if node.votes.setdefault(line['term'], line['vote']) != line['vote']:
             self.clashes.setdefault('term-vote', [line['node'], line['term'], node.votes[line['term']], line['vote']])
+
+    def on_log(self, line, node):
+        node.log = tuple(term for term, count in line['log_terms'] for _ in range(count))
+        assert (len(node.log), node.log[-1] if node.log else 0) == (line['log_length'], line['log_term']), line
+        self.has_entries |= bool(node.log)
+        self.appender = line['node']
+        if self.is_offered and node.leads():
+            node.pending.append(Entry(next(self.order), len(node.log), node.log[-1], line['node']))
+        self.is_offered = False
+
+    def on_commit(self, line, node):
+        entries = node.log[:line['safe_entries']]
+        if entries:
+            self.committed = Commit(node.term, line['node'], entries)
+            self.commits.append(self.committed)
 
     def on_step(self, line, node):
         if line['step'] in ELECTION_STEPS[self.algorithm]:
@@ -417,15 +514,19 @@ class Judge:
     def on_write(self, _line, _node):
         self.writes['asked'] += 1
 
-    def on_accept(self, line, _node):
+    def on_accept(self, line, node):
         self.writes['accepted'] += 1
+        if not self.is_offered and node.pending:  # otherwise it bypasses the log
+            self.accepted[line['write']] = node.pending.pop(0)
+        self.is_offered = False
         if 'lost' in line:
-            self.writes['lost'] += 1
-            self.clashes.setdefault('writes', [line['peer'], line['lost'], line['node']])
-            self.has_changed = True
+            self.lose(line['lost'], line['peer'], line['node'])
 
-    def on_refuse(self, _line, _node):
+    def on_refuse(self, line, node):
         self.writes['refused'] += 1
+        if line['why'] == 'fenced' and not self.is_offered and node.pending:
+            node.pending.pop(0)
+        self.is_offered = False
 
 
 def make_fault(rng, n_nodes, can_transfer):

@@ -24,6 +24,10 @@ COUNTEREXAMPLES = [
     '--algorithm=raft --property=writes --rule=writes-alone',
     '--algorithm=raft --property=writes --rule=forgets-vote --unbounded',
     '--algorithm=raft --property=term-leader --rule=majority-of-live-nodes --nodes=5',
+    '--algorithm=raft --property=leader-completeness --rule=ignores-log',
+    '--algorithm=raft --property=commit-majority --rule=counts-rejections',
+    '--algorithm=raft --property=leader-completeness --rule=commits-old-terms --logs=1|-|2',
+    '--algorithm=raft --property=log-matching --rule=majority-of-live-nodes',
     '--algorithm=kraft --property=single-leader',
     '--algorithm=lease --property=single-leader',
     '--assume=sync --algorithm=bully --property=single-leader',
@@ -59,6 +63,33 @@ class Check(Case):
         result = self.find('--algorithm=raft', '--assume=sync', status=0)
         self.assertEqual((result['outcome'], result['full'], result['steps']), ('holds', 0, []))
         self.assertRegex(result['verdict'], r'^Searched all [0-9,]+ states: no two leaders in a term, ')
+
+    def test_default_properties(self):
+        """The log properties are checked only on request."""
+        result = self.find('--algorithm=raft', '--rule=ignores-log', status=0)
+        self.assertEqual((result['properties'], result['max-terms'], result['writes']),
+                         (['term-leader', 'term-vote'], 2, 0))
+
+    def test_listing_without_election_restriction(self):
+        with open(os.path.join(DATA, 'listings', 'raft_election.py'), encoding='utf-8') as file:
+            listing = file.read()
+        broken = re.sub(r'.*#: (if-)?stale-log .*\n', '', listing)
+        self.assertEqual(listing.count('\n') - broken.count('\n'), 2)
+        with tempfile.TemporaryDirectory() as folder:
+            path, found = os.path.join(folder, 'mine.py'), os.path.join(folder, 'found.elector')
+            options = [f'--algorithm={path}', '--property=leader-completeness', '--max-terms=2', '--crashes=0',
+                       '--writes=0']
+            with open(path, 'w', encoding='utf-8') as file:
+                file.write(listing)
+            self.find(*options, status=0)
+            with open(path, 'w', encoding='utf-8') as file:
+                file.write(broken)
+            self.assertEqual(len(self.find(*options, '-o', found, status=1)['steps']), 8)
+            verdicts = {item['name']: item['verdict'] for item in self.run_json(found, status=1)[1]['properties']}
+            self.assertEqual(verdicts['leader-completeness'], 'broken-promise')
+
+    def test_no_log(self):
+        self.assert_refused('check', '--algorithm=bully', '--property=log-matching', words=['has no log'])
 
     def test_no_room(self):
         options = ['--algorithm=raft', '--nodes=5', '--rule=forgets-vote', '--property=term-leader']

@@ -23,7 +23,8 @@ heartbeat=50ms
 pre-vote=true
 '''
 SCENARIO = f'{HEADER}{SYSTEM}[faults]\n1=1s crash 3\n2=1.5s cut 1>2\n'
-RUN = f'[elector]\nversion=2\n{SYSTEM}[branch 1]\n1=1s crash 3\n[branch 2]\nfrom=2s\ncurrent=true\n1=2s recover 3\n'
+RUN = (f'[elector]\nversion=2\n{SYSTEM}[model]\nrevision=1\n'
+       '[branch 1]\n1=1s crash 3\n[branch 2]\nfrom=2s\ncurrent=true\n1=2s recover 3\n')
 EXPERIMENT = f'{HEADER}{SYSTEM}[experiment]\nmeasure=downtime\ncrash=1s..2s\nsweep=nodes\nvalues=3,5\nruns=3\n'
 
 VARIANTS = {

@@ -1,8 +1,10 @@
 foreach name : [
+  'entries',
   'fault',
   'judge',
   'network',
   'record',
+  'safety',
   'state',
 ]
   test(name,

@@ -32,6 +32,9 @@ static const Sentence sentences[] = {
   { { .kind = ELECTOR_RECORD_VOTE, .node = 2, .peer = 3, .c = 7 }, "Node 2 votes for node 3 in term 7." },
   { { .kind = ELECTOR_RECORD_LOG, .node = 2, .a = 4, .c = 7 },
     "Node 2 has a log of length 4, whose last entry is from term 7." },
+  { { .kind = ELECTOR_RECORD_ENTRIES, .node = 2, .a = 5, .b = 3, .c = 4 },
+    "Node 2 stores entries of term 4 up to index 5." },
+  { { .kind = ELECTOR_RECORD_NEXT_INDEX, .node = 2, .peer = 3, .a = 6 }, "Node 2 sets its nextIndex for node 3 to 6." },
   { { .kind = ELECTOR_RECORD_COMMIT, .node = 2, .a = 4 }, "Node 2 has committed its log up to entry 4." },
   { { .kind = ELECTOR_RECORD_CUT, .node = 1, .peer = 2 }, "The link from node 1 to node 2 is cut." },
   { { .kind = ELECTOR_RECORD_RESTORE, .node = 2, .peer = 1 }, "The link from node 2 to node 1 is restored." },
@@ -149,8 +152,11 @@ test_sentences (void)
   const ElectorRecord successor = { .kind = ELECTOR_RECORD_VALUE, .node = 2, .detail = RAFT_VALUE_SUCCESSOR, .a = 4 };
   const ElectorRecord vote = { .kind = ELECTOR_RECORD_CONTENT, .node = 2, .peer = 3, .detail = RAFT_VOTE, .b = 7,
                                .c = 4 };
-  gboolean seen[ELECTOR_N_RECORDS] = { [ELECTOR_RECORD_VALUE] = TRUE, [ELECTOR_RECORD_CONTENT] = TRUE };
-  g_autofree char *value = NULL, *content = NULL;
+  const ElectorRecord append = { .kind = ELECTOR_RECORD_EXTRA, .node = 2, .peer = 3, .detail = RAFT_APPEND, .a = 7,
+                                 .b = 4, .c = 5 };
+  gboolean seen[ELECTOR_N_RECORDS] = { [ELECTOR_RECORD_VALUE] = TRUE, [ELECTOR_RECORD_CONTENT] = TRUE,
+                                       [ELECTOR_RECORD_EXTRA] = TRUE };
+  g_autofree char *value = NULL, *content = NULL, *extra = NULL;
   ElectorConfig config;
 
   elector_config_init (&config, &elector_raft, 5); /* bully has no values of its own */
@@ -158,6 +164,8 @@ test_sentences (void)
   g_assert_cmpstr (value, ==, "Node 2: Successor: node 4.");
   content = elector_record_format (&vote, &config);
   g_assert_cmpstr (content, ==, "From node 2 to node 3: RequestVote (log entries 7, last entry’s term 4).");
+  extra = elector_record_format (&append, &config);
+  g_assert_cmpstr (extra, ==, "From node 2 to node 3: AppendEntries (prevLogIndex 7, prevLogTerm 4, leaderCommit 5).");
   elector_config_init (&config, &elector_bully, 5);
   for (guint i = 0; i < G_N_ELEMENTS (sentences); i++)
     {

@@ -2,8 +2,10 @@
 
 #include "core/state.h"
 
+#include "core/given-text.h"
 #include "fixture.h"
 #include "protocols/bully.h"
+#include "protocols/raft.h"
 
 #include <string.h>
 
@@ -286,6 +288,40 @@ test_headline (void)
   assert_headline (fixture, NULL, "9.65s", "Nobody is in charge");
 }
 
+/* With log repair, an AppendEntries shows the first entry that it carries, and a heartbeat shows none. */
+static void
+test_entries_in_flight (void)
+{
+  ElectorNetworkConfig network = { .delay = { 40 * ELECTOR_MSEC, 70 * ELECTOR_MSEC } };
+  g_autoptr (ElectorFixture) fixture = NULL;
+  guint n_old = 0, n_empty = 0;
+  ElectorConfig config;
+
+  elector_config_init (&config, &elector_raft, 3);
+  config.rules = 1u << RAFT_RULE_LOG_REPAIR;
+  g_assert_true (elector_config_parse_given (&config, ELECTOR_GIVEN_LOGS, "1 1 4 4 5 | 1 | 1 1 2 2 2 2 2", NULL));
+  fixture = elector_fixture_new_with (&config, &network, 1);
+  elector_fixture_follow (fixture);
+  elector_fixture_boot (fixture);
+  elector_fixture_do (fixture, "campaign 1");
+  while (elector_fixture_step (fixture, 2 * ELECTOR_SEC))
+    for (guint i = 0; i < fixture->state.n_flights; i++)
+      {
+        const ElectorStateFlight *flight = &fixture->state.flights[i];
+        guint32 prev = flight->values[ELECTOR_MAX_VALUES + RAFT_PREV_LOG_INDEX];
+        gboolean is_empty = prev == flight->values[RAFT_LOG_LENGTH];
+
+        if (flight->from != 1 || flight->type != RAFT_APPEND || flight->meaning == ELECTOR_MEANING_LEADS)
+          continue;
+        g_assert_cmpuint (flight->entry, ==, is_empty ? 0 : prev + 1);
+        g_assert_cmpuint (flight->meaning, ==, is_empty ? ELECTOR_MEANING_ALIVE : ELECTOR_MEANING_WRITE);
+        n_old += prev < 5;
+        n_empty += is_empty;
+      }
+  g_assert_cmpuint (n_old, >, 0);
+  g_assert_cmpuint (n_empty, >, 0);
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -294,5 +330,6 @@ main (int argc, char *argv[])
   g_test_add_func ("/state/copy", test_copy);
   g_test_add_func ("/state/counters", test_counters);
   g_test_add_func ("/state/headline", test_headline);
+  g_test_add_func ("/state/entries-in-flight", test_entries_in_flight);
   return g_test_run ();
 }

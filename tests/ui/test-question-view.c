@@ -341,12 +341,78 @@ test_nobody_leads (void)
   Lab lab;
 
   lab_init (&lab, 1200);
-  elector_question_init_search (&questions[n - 1], raft, elector_protocol_find_rule (raft, "equal-timeouts"), &search);
+  while (questions->property != ELECTOR_PROPERTY_STABILITY)
+    questions++;
+  elector_question_init_search (questions, raft, elector_protocol_find_rule (raft, "equal-timeouts"), &search);
   g_assert_cmpuint (search.properties, ==, 1u << ELECTOR_PROPERTY_STABILITY);
   elector_question_view_ask (ELECTOR_QUESTION_VIEW (lab.view), &search);
   g_assert_cmpstr (get_text (&lab, "answer"), ==, "No, within these bounds.");
   g_assert_false (gtk_widget_has_css_class (ui_fixture_get_child (lab.view, "answer"), "success"));
   g_assert_true (g_str_has_prefix (get_text (&lab, "sentence"), "That means little"));
+  lab_clear (&lab);
+}
+
+/* A leader that is cut off at once commits nothing, which is another reason why a "No" means little. */
+static void
+test_nothing_committed (void)
+{
+  g_autoptr (ElectorScenario) here = run_fixture_make ("[run]\nalgorithm=raft\nnodes=3\nuntil=2s\n[faults]\n"
+                                                       "1=0s hold on\n2=100ms campaign 1\n3=200ms deliver 1>2 VOTE\n"
+                                                       "4=300ms deliver 2>1 VOTE-REPLY\n5=400ms partition 1|2|3\n"
+                                                       "6=500ms hold off\n");
+  ElectorSearch search;
+  Lab lab;
+
+  lab_init (&lab, 1200);
+  elector_search_init_from (&search, here);
+  search.properties = 1u << ELECTOR_PROPERTY_COMMIT_MAJORITY;
+  elector_question_view_ask (ELECTOR_QUESTION_VIEW (lab.view), &search);
+  ui_fixture_wait_until (is_answered, lab.view);
+  g_assert_false (gtk_widget_has_css_class (ui_fixture_get_child (lab.view, "answer"), "success"));
+  g_assert_true (g_str_has_prefix (get_text (&lab, "sentence"), "That means little, though: no entry is committed"));
+  lab_clear (&lab);
+}
+
+/* Figure 8 is found from given logs. The answer, the row under the original's answer and the table all say so. */
+static void
+test_given_logs (void)
+{
+  Lab lab;
+  GtkWidget *table;
+
+  lab_init (&lab, 1200);
+  find_purpose (&lab, "raft", "commits-old-terms");
+  g_assert_true (g_str_has_prefix (get_text (&lab, "answer"), "Yes, "));
+  g_assert_true (g_str_has_prefix (get_text (&lab, "changes"), "The nodes start with the logs “1 | - | 2”"));
+  g_assert_nonnull (ui_fixture_find_label (ui_fixture_get_child (lab.view, "rules"), "This would prevent it"));
+  ask (&lab, "raft", 9);
+  g_assert_cmpstr (get_text (&lab, "answer"), ==, "No, within these bounds.");
+  g_assert_nonnull (ui_fixture_find_label (ui_fixture_get_child (lab.view, "rules"),
+                                           "Bounds: 3 nodes, starting with the logs “1 | - | 2”, asynchronous, option "
+                                           "commits-old-terms, terms up to 4, 1 crash, any loss or partition."));
+  ask (&lab, "raft", 11);
+  table = ui_fixture_get_child (lab.page, "table");
+  g_assert_nonnull (ui_fixture_find_label (table, "from given logs"));
+  g_assert_nonnull (ui_fixture_find_label (table, "with 1 write"));
+  g_assert_nonnull (ui_fixture_find_label (table, "with 0 crashes"));
+  g_assert_nonnull (ui_fixture_find_label (table, "with smaller bounds"));
+  lab_clear (&lab);
+}
+
+/* Without the election restriction, one more term is enough to lose what the run has committed. */
+static void
+test_logs_from_here (void)
+{
+  g_autoptr (ElectorScenario) here = run_fixture_make ("[run]\nalgorithm=raft\nnodes=3\nuntil=500ms\n"
+                                                       "[rules]\nignores-log=true\n"
+                                                       "[faults]\n1=0s crash 3\n2=10ms campaign 1\n");
+  Lab lab;
+
+  lab_init (&lab, 1200);
+  elector_lab_page_ask_from (ELECTOR_LAB_PAGE (lab.page), here);
+  ui_fixture_wait_until (is_answered, lab.view);
+  g_assert_cmpstr (get_text (&lab, "answer"), ==, "Yes, in 4 steps.");
+  g_assert_nonnull (strstr (get_text (&lab, "details"), "a leader lacks an entry"));
   lab_clear (&lab);
 }
 
@@ -379,7 +445,7 @@ test_partial_answer (void)
   lab_init (&lab, 1200);
   elector_lab_page_ask_from (ELECTOR_LAB_PAGE (lab.page), here);
   ui_fixture_wait_until (is_answered, lab.view);
-  g_assert_cmpstr (get_text (&lab, "answer"), ==, "2 properties hold within these bounds.");
+  g_assert_cmpstr (get_text (&lab, "answer"), ==, "5 properties hold within these bounds.");
   g_assert_false (gtk_widget_has_css_class (ui_fixture_get_child (lab.view, "answer"), "success"));
   g_assert_nonnull (strstr (get_text (&lab, "sentence"), "Not checked: At most one leader at a time."));
   lab_clear (&lab);
@@ -447,6 +513,9 @@ main (int argc, char *argv[])
   g_test_add_func ("/question-view/from-here", test_from_here);
   g_test_add_func ("/question-view/from-other-algorithm", test_from_other_algorithm);
   g_test_add_func ("/question-view/nobody-leads", test_nobody_leads);
+  g_test_add_func ("/question-view/nothing-committed", test_nothing_committed);
+  g_test_add_func ("/question-view/given-logs", test_given_logs);
+  g_test_add_func ("/question-view/logs-from-here", test_logs_from_here);
   g_test_add_func ("/question-view/not-needed", test_not_needed);
   g_test_add_func ("/question-view/partial-answer", test_partial_answer);
   g_test_add_func ("/question-view/purpose", test_purpose);
