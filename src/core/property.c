@@ -90,7 +90,7 @@ keeps_writes (const ElectorClusterView *view, ElectorWitness *violation)
   return TRUE;
 }
 
-/* A node stores an entry if its log is the same up to there. A crashed node still stores what is on its disk. */
+/* To commit an entry is to commit all before it. A crashed node still stores what is on its disk. */
 static gboolean
 commits_with_majority (const ElectorClusterView *view, ElectorWitness *violation)
 {
@@ -106,8 +106,22 @@ commits_with_majority (const ElectorClusterView *view, ElectorWitness *violation
     if (elector_entries_count_common (view->nodes[i].log, committed) == committed.length
         && ++n_copies > view->n_nodes / 2)
       return TRUE;
-  *violation = (ElectorWitness) { .node = view->committer, .a = committed.length, .b = n_copies };
-  return FALSE;
+
+  /* If logs do not match, each entry can still be on a majority of its own. */
+  for (guint32 index = committed.length; index > 0; index--)
+    {
+      guint32 term = elector_entries_get_term (committed, index);
+
+      n_copies = 0;
+      for (guint i = 0; i < view->n_nodes; i++)
+        n_copies += elector_entries_get_term (view->nodes[i].log, index) == term;
+      if (n_copies <= view->n_nodes / 2)
+        {
+          *violation = (ElectorWitness) { .node = view->committer, .a = index, .b = n_copies };
+          return FALSE;
+        }
+    }
+  return TRUE;
 }
 
 /* Reports the first entry that the leader lacks, with the earliest commit of it. */
