@@ -91,13 +91,24 @@ parse_groups (ElectorFault *self, const char *text, const ElectorConfig *config,
   return TRUE;
 }
 
+/* Returns the timer that a fault names, or -1. A program's timers have the names of their methods, so "election" also
+ * stands for "election_timeout": Raft's scenarios then work with its listing. */
+int
+elector_fault_find_timer (const ElectorProtocol *protocol, const char *word)
+{
+  int timer = elector_words_find (&protocol->timers, word);
+  g_autofree char *method = timer < 0 ? g_strconcat (word, "_timeout", NULL) : NULL;
+
+  return timer >= 0 ? timer : elector_words_find (&protocol->timers, method);
+}
+
 /* A timer or a type of message, taken over as the protocol's own id. */
 static gboolean
 parse_word (ElectorFault *self, const char *text, const ElectorProtocol *protocol, gboolean is_timer, GError **error)
 {
   const ElectorWords *words = is_timer ? &protocol->timers : &protocol->messages;
   g_autoptr (GString) known = g_string_new (NULL);
-  int found = is_timer ? elector_words_find (words, text) : elector_protocol_find_message (protocol, text);
+  int found = is_timer ? elector_fault_find_timer (protocol, text) : elector_protocol_find_message (protocol, text);
 
   if (found >= 0)
     {
@@ -367,7 +378,7 @@ elector_fault_is_known_to (const ElectorFault *self, const ElectorProtocol *prot
   Operand operand = grammar[self->kind].operand;
 
   if (operand == OPERAND_TIMER)
-    return elector_words_find (&protocol->timers, self->word) >= 0;
+    return elector_fault_find_timer (protocol, self->word) >= 0;
   if (operand == OPERAND_MESSAGE || operand == OPERAND_LATER)
     return elector_words_find (&protocol->messages, self->word) >= 0;
   return self->kind != ELECTOR_FAULT_TRANSFER || protocol->can_transfer;

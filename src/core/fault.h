@@ -73,5 +73,6 @@ typedef struct
 gboolean elector_fault_parse (ElectorFault *fault, const char *text, const ElectorConfig *config, GError **error);
 gboolean elector_fault_parse_timed (ElectorFault *fault, const char *text, const ElectorConfig *config,
                                     GError **error);
+int elector_fault_find_timer (const ElectorProtocol *protocol, const char *word);
 gboolean elector_fault_is_known_to (const ElectorFault *self, const ElectorProtocol *protocol);
 char *elector_fault_format (const ElectorFault *self, const ElectorConfig *config);

@@ -47,22 +47,18 @@ static const Case cases[] = {
   { "figure-8-five-nodes", COMMITS_OLD_TERMS, 130, NEVER, 670, NEVER },
 };
 
-/* The listing has other names for its timers, so a node campaigns instead of timing out, to the same effect. */
 static ElectorScenario *
 load (const Case *test)
 {
   g_autofree char *path =
       g_strdup_printf ("%s/tests/protocols/runs/%s.elector", g_getenv ("ELECTOR_TEST_SOURCE_ROOT"), test->file);
-  g_autoptr (GRegex) timeout = g_regex_new ("fire (\\d) election", G_REGEX_DEFAULT, G_REGEX_MATCH_DEFAULT, NULL);
   g_auto (ElectorScenarioParts) parts = { 0 };
   g_autoptr (ElectorScenario) scenario = NULL;
   g_autoptr (GError) error = NULL;
-  g_autofree char *original = NULL;
   g_autofree char *text = NULL;
 
-  g_file_get_contents (path, &original, NULL, &error);
+  g_file_get_contents (path, &text, NULL, &error);
   g_assert_no_error (error);
-  text = g_regex_replace (timeout, original, -1, 0, "campaign \\1", G_REGEX_MATCH_DEFAULT, NULL);
   scenario = elector_scenario_new_from_data (text, -1, path, &error);
   g_assert_no_error (error);
   elector_scenario_parts_copy (&parts, scenario);
