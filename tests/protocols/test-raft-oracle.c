@@ -11,7 +11,7 @@
 #include "protocols/raft.h"
 #include "raft-oracle.h"
 
-#define DEFAULT_RUNS 750
+#define DEFAULT_RUNS 800
 
 static const ElectorProperty properties[] = { ELECTOR_PROPERTY_COMMIT_MAJORITY, ELECTOR_PROPERTY_LEADER_COMPLETENESS,
                                               ELECTOR_PROPERTY_LOG_MATCHING, ELECTOR_PROPERTY_WRITES };
