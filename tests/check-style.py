@@ -21,8 +21,8 @@ ROWS = [
     {'trace', 'script'},
     {'run'},
     {'session', 'experiments', 'checker', 'import', 'textbook'},
-    {'lessons', 'scene', 'diagnosis', 'mutation'},
-    {'export', 'replay', 'grading'},
+    {'lessons', 'scene', 'diagnosis', 'search'},
+    {'export', 'replay', 'grading', 'mutation'},
     {'ui', 'cli'},
 ]
 ARROWS = {folder: {folder}.union(*ROWS[:i]) for i, row in enumerate(ROWS) for folder in row}

@@ -76,8 +76,8 @@ typedef struct
 } Options;
 
 /* Returns "single-leader, agreement, …". */
-static char *
-list_properties (void)
+char *
+elector_cli_list_properties (void)
 {
   GString *text = g_string_new (NULL);
 
@@ -89,7 +89,7 @@ list_properties (void)
 static gboolean
 parse_options (Options *self, int *argc, char ***argv, GError **error)
 {
-  g_autofree char *names = list_properties ();
+  g_autofree char *names = elector_cli_list_properties ();
   /* Translators: a list of words for the command line */
   g_autofree char *properties = g_strdup_printf (_("Property to check: %s; can be repeated"), names);
   const GOptionEntry others[] = {
@@ -125,8 +125,8 @@ parse_options (Options *self, int *argc, char ***argv, GError **error)
 /* --- Parsing --- */
 
 /* Whether the search begins with a run, and not with nodes that have just started. */
-static gboolean
-has_run (const ElectorCliScenario *self)
+gboolean
+elector_cli_scenario_has_run (const ElectorCliScenario *self)
 {
   return self->rest != NULL || self->faults != NULL || self->until != NULL;
 }
@@ -138,13 +138,13 @@ parse_start (Options *options, ElectorSearch *search, GError **error)
   g_autoptr (ElectorRun) run = NULL;
   ElectorPlace place;
 
-  if (!has_run (&options->scenario) && options->scenario.nodes == NULL && options->scenario.ids == NULL
+  if (!elector_cli_scenario_has_run (&options->scenario) && options->scenario.nodes == NULL && options->scenario.ids == NULL
       && options->scenario.given[ELECTOR_GIVEN_LOGS] == NULL && options->scenario.given[ELECTOR_GIVEN_ZXIDS] == NULL)
     options->scenario.nodes = g_strdup (STANDARD_NODES);
   run = elector_cli_scenario_make_run (&options->scenario, error);
   if (run == NULL)
     return FALSE;
-  if (!has_run (&options->scenario))
+  if (!elector_cli_scenario_has_run (&options->scenario))
     {
       elector_search_init (search, elector_scenario_get_config (elector_run_get_scenario (run)));
       return TRUE;
@@ -155,24 +155,32 @@ parse_start (Options *options, ElectorSearch *search, GError **error)
   return TRUE;
 }
 
+/* Adds the values of --property, which may be NULL, as bits. */
+gboolean
+elector_cli_parse_properties (char **ids, guint32 *properties, GError **error)
+{
+  for (guint i = 0; ids != NULL && ids[i] != NULL; i++)
+    {
+      ElectorProperty property;
+
+      if (!elector_property_from_id (ids[i], &property))
+        {
+          g_autofree char *names = elector_cli_list_properties ();
+
+          return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("--property: “%s” is not one of %s"), ids[i], names);
+        }
+      *properties |= 1u << property;
+    }
+  return TRUE;
+}
+
 static gboolean
 parse_properties (const Options *options, ElectorSearch *search, GError **error)
 {
   guint32 properties = 0;
 
-  for (guint i = 0; options->properties != NULL && options->properties[i] != NULL; i++)
-    {
-      ElectorProperty property;
-
-      if (!elector_property_from_id (options->properties[i], &property))
-        {
-          g_autofree char *names = list_properties ();
-
-          return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("--property: “%s” is not one of %s"),
-                                 options->properties[i], names);
-        }
-      properties |= 1u << property;
-    }
+  if (!elector_cli_parse_properties (options->properties, &properties, error))
+    return FALSE;
   if (properties != 0)
     elector_search_set_properties (search, properties);
   return TRUE;

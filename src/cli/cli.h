@@ -51,6 +51,9 @@ gboolean elector_cli_parse_number (const char *option, const char *text, guint64
                                    guint64 *number, GError **error);
 ElectorRun *elector_cli_scenario_make_run (const ElectorCliScenario *self, GError **error);
 const ElectorProtocol *elector_cli_find_algorithm (const char *argument, GError **error);
+gboolean elector_cli_parse_properties (char **ids, guint32 *properties, GError **error);
+char *elector_cli_list_properties (void);
+gboolean elector_cli_scenario_has_run (const ElectorCliScenario *self);
 gboolean elector_cli_blame (const char *option, GError **error);
 gboolean elector_cli_blame_given (ElectorGivenPart part, GError **error);
 
@@ -88,8 +91,10 @@ int elector_cli_print_run (ElectorCliPrinter *self);
 int elector_cli_check (int argc, char **argv, GError **error);
 int elector_cli_draw (int argc, char **argv, GError **error);
 int elector_cli_experiment (int argc, char **argv, GError **error);
+int elector_cli_fuzz (int argc, char **argv, GError **error);
 int elector_cli_grade (int argc, char **argv, GError **error);
 int elector_cli_import (int argc, char **argv, GError **error);
 int elector_cli_merge (int argc, char **argv, GError **error);
 int elector_cli_run (int argc, char **argv, GError **error);
+int elector_cli_shrink (int argc, char **argv, GError **error);
 int elector_cli_solve (int argc, char **argv, GError **error);

@@ -103,6 +103,8 @@ static const Command commands[] = {
   { "import", elector_cli_import, N_("read the logs of a real cluster and explain its leader changes") },
   { "draw", elector_cli_draw, N_("draw the stage or the timeline of a run, or export it") },
   { "check", elector_cli_check, N_("model-check an algorithm: search all orders of events for a violation") },
+  { "fuzz", elector_cli_fuzz, N_("search runs with faults for a violation, and shrink each run that has one") },
+  { "shrink", elector_cli_shrink, N_("reduce a failing run to the faults that it needs") },
   { "solve", elector_cli_solve, N_("solve a textbook exercise: the messages of an election, round by round") },
   { "experiment", elector_cli_experiment, N_("simulate many runs and print statistics") },
   { "merge", elector_cli_merge, N_("merge the shards of an experiment") },

@@ -6,6 +6,7 @@ cli_sources = files(
   'cli-diagnosis-json.c',
   'cli-draw.c',
   'cli-experiment.c',
+  'cli-fuzz.c',
   'cli-grade-report.c',
   'cli-grade.c',
   'cli-import.c',

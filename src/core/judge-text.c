@@ -2,7 +2,7 @@
 
 /* What the judge says: the words of a lamp, and the sentence behind it. */
 
-#include "core/judge.h"
+#include "core/judge-text.h"
 
 #include "core/node-ids.h"
 
@@ -146,6 +146,12 @@ format_evidence (const ElectorFinding *self, ElectorProperty property, const Ele
     default:
       return format_deposal (self, config);
     }
+}
+
+char *
+elector_finding_format_evidence (const ElectorFinding *self, ElectorProperty property, const ElectorConfig *config)
+{
+  return elector_vocabulary_reword (config, format_evidence (self, property, config));
 }
 
 /* Whether the algorithm has the option check-quorum, and it is off. */

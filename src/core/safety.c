@@ -68,7 +68,7 @@ note_leader (ElectorSafety *self, ElectorNodeId node)
   guint place = self->leaders->len;
 
   suspect_leader (self);
-  if (leader.term == 0)
+  if (leader.term == 0 && !self->counts_term_zero)
     return;
   while (place > 0 && g_array_index (self->leaders, ElectorTermLeader, place - 1).term > leader.term)
     place--;

@@ -14,7 +14,8 @@ typedef struct
   const ElectorProtocol *protocol;
   ElectorNodeView *nodes; /* node i at [i - 1] */
   guint n_nodes;
-  GArray *leaders; /* of ElectorTermLeader, sorted by term */
+  GArray *leaders;           /* of ElectorTermLeader, sorted by term */
+  gboolean counts_term_zero; /* Otherwise a leader of term 0 is taken to have no term. */
   ElectorLogs logs;
 
   guint32 violated; /* bit i: property i */

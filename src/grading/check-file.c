@@ -18,17 +18,23 @@
 
 #define SHARED_KEYS "nodes", "ids", "delay", "loss", "duplicate", "seeds", "effort", "partitions", "within", "watch"
 
-/* The message budget has a key of its own, so its place ends the list. */
-static const char *const requirement_ids[ELECTOR_N_REQUIREMENTS] = {
-  [ELECTOR_REQUIRE_HIGHEST_LEADER] = "highest-leader",
-  [ELECTOR_REQUIRE_AGREED_LEADER] = "agreed-leader",
-  [ELECTOR_REQUIRE_ONLY_HIGHEST] = "only-highest-takes-lead",
-  [ELECTOR_REQUIRE_SINGLE_LEADER] = "single-leader",
-  [ELECTOR_REQUIRE_TERM_LEADER] = "one-leader-per-term",
-  [ELECTOR_REQUIRE_TERM_ORDER] = "terms-never-decrease",
-  [ELECTOR_REQUIRE_MAJORITY] = "no-minority-election",
-  [ELECTOR_REQUIRE_NEIGHBORS] = "ring-neighbors",
-  [ELECTOR_REQUIRE_BUDGET] = NULL,
+/* The words of "require" besides the ids of the safety properties. The message budget has a key of its own. */
+static const struct
+{
+  const char *id;
+  guint32 requirements;
+  guint32 invariants;
+} requirement_words[] = {
+  { "highest-leader", 1u << ELECTOR_REQUIRE_HIGHEST_LEADER },
+  { "agreed-leader", 1u << ELECTOR_REQUIRE_AGREED_LEADER },
+  { "agreement", 1u << ELECTOR_REQUIRE_AGREED_LEADER },
+  { "availability", 1u << ELECTOR_REQUIRE_AVAILABILITY },
+  { "stability", 1u << ELECTOR_REQUIRE_STABILITY },
+  { "only-highest-takes-lead", 1u << ELECTOR_REQUIRE_ONLY_HIGHEST },
+  { "terms-never-decrease", 1u << ELECTOR_REQUIRE_TERM_ORDER },
+  { "no-minority-election", 1u << ELECTOR_REQUIRE_MAJORITY },
+  { "ring-neighbors", 1u << ELECTOR_REQUIRE_NEIGHBORS },
+  { "one-leader-per-term", 0, ELECTOR_PROPERTY_BIT (TERM_LEADER) },
 };
 
 /* Listed faults have numbered keys, so their place ends the list. */
@@ -113,8 +119,8 @@ read_nodes (ElectorCheck *self, const ElectorKeyReader *reader, GError **error)
     return TRUE;
   if (n_bounds < 1 || n_bounds > 2)
     return elector_key_reader_complain (reader, "nodes", error, _ ("write a number of nodes, or a range like “2..7”"));
-  if (!elector_parse_number (bounds[0], 1, ELECTOR_CHECK_NODES_MAX, &low, error)
-      || !elector_parse_number (bounds[n_bounds - 1], low, ELECTOR_CHECK_NODES_MAX, &high, error))
+  if (!elector_parse_number (bounds[0], 1, ELECTOR_PLAN_MAX_NODES, &low, error)
+      || !elector_parse_number (bounds[n_bounds - 1], low, ELECTOR_PLAN_MAX_NODES, &high, error))
     return elector_key_reader_locate (reader, "nodes", error);
   self->min_nodes = (guint) low;
   self->max_nodes = (guint) high;
@@ -133,9 +139,9 @@ read_ids (ElectorCheck *self, const ElectorKeyReader *reader, GError **error)
   self->ids = elector_ids_parse (text, error);
   if (self->ids == NULL)
     return elector_key_reader_locate (reader, "ids", error);
-  if (self->ids->len > ELECTOR_CHECK_NODES_MAX)
+  if (self->ids->len > ELECTOR_PLAN_MAX_NODES)
     return elector_key_reader_complain (reader, "ids", error, _ ("a check has at most %u nodes"),
-                                        ELECTOR_CHECK_NODES_MAX);
+                                        ELECTOR_PLAN_MAX_NODES);
   if (has_key (reader, "nodes") && (self->min_nodes != self->ids->len || self->max_nodes != self->ids->len))
     return elector_key_reader_complain (reader, "ids", error, _ ("the number of ids differs from “nodes”"));
   self->min_nodes = self->max_nodes = self->ids->len;
@@ -258,7 +264,7 @@ read_budget (ElectorCheck *self, const ElectorKeyReader *reader, GError **error)
 static gboolean
 is_neutral (const ElectorFault *fault)
 {
-  return (fault->kind <= ELECTOR_FAULT_CAMPAIGN
+  return (fault->kind <= ELECTOR_FAULT_CAMPAIGN || fault->kind == ELECTOR_FAULT_WRITE
           || (fault->kind >= ELECTOR_FAULT_CUT && fault->kind <= ELECTOR_FAULT_DUPLICATE))
          && fault->n_events == 0;
 }
@@ -291,6 +297,36 @@ read_fault (ElectorCheck *self, const ElectorKeyReader *reader, const char *key,
 }
 
 static gboolean
+read_requirements (ElectorCheck *self, const ElectorKeyReader *reader, GError **error)
+{
+  const char *names[G_N_ELEMENTS (requirement_words) + ELECTOR_N_PROPERTIES + 1] = { NULL };
+  guint32 invariants[G_N_ELEMENTS (names)] = { 0 };
+  guint32 chosen = 0;
+  guint n = 0;
+
+  for (; n < G_N_ELEMENTS (requirement_words); n++)
+    {
+      names[n] = requirement_words[n].id;
+      invariants[n] = requirement_words[n].invariants;
+    }
+  for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
+    if ((ELECTOR_SAFETY_PROPERTIES >> i & 1) != 0)
+      {
+        names[n] = elector_property_to_id ((ElectorProperty) i);
+        invariants[n++] = 1u << i;
+      }
+  if (!read_names (reader, "require", names, &chosen, error))
+    return FALSE;
+  for (guint i = 0; i < n; i++)
+    if ((chosen >> i & 1) != 0)
+      {
+        self->invariants |= invariants[i];
+        self->requirements |= i < G_N_ELEMENTS (requirement_words) ? requirement_words[i].requirements : 0;
+      }
+  return TRUE;
+}
+
+static gboolean
 read_runs (ElectorCheck *self, const ElectorKeyReader *reader, GError **error)
 {
   static const char *const known[] = { "name", "hint", "require", "max-messages", "faults", SHARED_KEYS, NULL };
@@ -309,10 +345,10 @@ read_runs (ElectorCheck *self, const ElectorKeyReader *reader, GError **error)
           return FALSE;
         }
     }
-  if (!read_names (reader, "require", requirement_ids, &self->requirements, error)
-      || !read_names (reader, "faults", schedule_ids, &self->schedules, error) || !read_budget (self, reader, error))
+  if (!read_requirements (self, reader, error) || !read_names (reader, "faults", schedule_ids, &self->schedules, error)
+      || !read_budget (self, reader, error))
     return FALSE;
-  if (self->requirements == 0)
+  if (self->requirements == 0 && self->invariants == 0)
     return elector_key_reader_complain (reader, NULL, error, _ ("a check needs “require”, “max-messages” or “verify”"));
   if (self->schedules == 0)
     return elector_key_reader_complain (reader, NULL, error,

@@ -5,44 +5,23 @@
 
 #pragma once
 
-#include "checker/explorer.h"
-#include "core/network.h"
+#include "search/plan.h"
 
-#define ELECTOR_CHECK_NODES_MAX 16
-
+/* What a check can require besides the safety properties. Each is the criterion ELECTOR_CRITERION_CUSTOM plus its
+ * number. */
 typedef enum
 {
   ELECTOR_REQUIRE_HIGHEST_LEADER,
   ELECTOR_REQUIRE_AGREED_LEADER,
   ELECTOR_REQUIRE_ONLY_HIGHEST,
-  ELECTOR_REQUIRE_SINGLE_LEADER,
-  ELECTOR_REQUIRE_TERM_LEADER,
   ELECTOR_REQUIRE_TERM_ORDER,
   ELECTOR_REQUIRE_MAJORITY,
   ELECTOR_REQUIRE_NEIGHBORS,
+  ELECTOR_REQUIRE_AVAILABILITY,
+  ELECTOR_REQUIRE_STABILITY,
   ELECTOR_REQUIRE_BUDGET,
   ELECTOR_N_REQUIREMENTS
 } ElectorRequirement;
-
-typedef enum
-{
-  ELECTOR_SCHEDULE_NONE,   /* The nodes boot, and nothing fails. */
-  ELECTOR_SCHEDULE_SINGLE, /* Each fault comes after the cluster has settled. */
-  ELECTOR_SCHEDULE_DOUBLE, /* A second fault comes at every moment of the election that follows the first. */
-  ELECTOR_SCHEDULE_RANDOM, /* Long sequences of faults. */
-  ELECTOR_SCHEDULE_LISTED, /* The faults that the check lists. */
-  ELECTOR_N_SCHEDULES
-} ElectorSchedule;
-
-/* A model checker query. */
-typedef struct
-{
-  guint32 properties; /* Bit i stands for ElectorProperty i. It is 0 if the check is not a query. */
-  ElectorAssumption assumption;
-  guint max_crashes;
-  guint max_term;
-  guint max_timeouts;
-} ElectorQuery;
 
 typedef struct
 {
@@ -61,12 +40,13 @@ typedef struct
   gboolean has_partitions;
   GArray *faults; /* The ElectorFault items of ELECTOR_SCHEDULE_LISTED, by time. */
 
+  guint32 invariants;    /* Bit i stands for ElectorProperty i. */
   guint32 requirements;  /* Bit i stands for ElectorRequirement i. */
   ElectorTime within;    /* How long the cluster may take to settle after boot or a fault. */
   ElectorTime watch;     /* How long the longest runs go on after that. */
   ElectorFormula budget; /* Its text is not used. */
 
-  ElectorQuery query;
+  ElectorQuery query; /* It has no properties unless the check is a query. */
 } ElectorCheck;
 
 static inline gboolean

@@ -3,13 +3,16 @@
 #include "grading/grader.h"
 
 #include "base/error.h"
-#include "grading/query.h"
-#include "grading/shrink.h"
-#include "grading/sweep.h"
+#include "core/node-ids.h"
+#include "grading/monitor.h"
 #include "run/run-file.h"
 #include "script/script.h"
+#include "search/fuzzer.h"
 
 #include <glib/gi18n-lib.h>
+
+/* A check of the logs needs a client. */
+#define WRITES_PER_SETTLING_TIME 10
 
 /* The grading of one submission. */
 typedef struct
@@ -42,73 +45,102 @@ attach_run (const Grader *self, ElectorCheckResult *result, ElectorScenario *sce
   result->run = elector_run_file_format (branches);
 }
 
-/* A flood may never leave its microsecond, so its run is held where the trial has stopped. */
-static ElectorScenario *
-make_scenario (const ElectorTrial *trial, guint number)
+static void
+plan_check (const Grader *self, const ElectorCheck *check, ElectorPlan *plan)
 {
-  ElectorScenarioParts parts;
+  guint32 of_logs = ELECTOR_LOG_PROPERTIES | ELECTOR_PROPERTY_BIT (WRITES);
+  guint percent = self->options->effort;
 
-  elector_scenario_parts_init (&parts, trial->setup.config.protocol, trial->setup.config.n_nodes);
-  parts.title = g_strdup_printf (_ ("Failed check %u"), number);
-  parts.description = g_strdup_printf ("%s: %s", _ (trial->monitor.check->name), trial->reason);
-  parts.config = trial->setup.config;
-  parts.network = trial->setup.network;
-  parts.seed = trial->setup.seed;
-  parts.until = trial->world.time;
-  g_array_append_vals (parts.faults, trial->faults->data, trial->faults->len);
-  if (trial->status == ELECTOR_TRIAL_FLOOD)
+  *plan = (ElectorPlan) {
+    .min_nodes = check->min_nodes,
+    .max_nodes = check->max_nodes,
+    .varies_ids = check->ids == NULL && check->faults->len == 0,
+    .network = check->network,
+    .seed = self->options->seed,
+    .invariants = check->invariants,
+    .monitored = check->requirements << ELECTOR_CRITERION_CUSTOM,
+    .demands_terms = TRUE,
+    .monitor = &elector_requirement_monitor,
+    .monitor_data = check,
+    .within = check->within,
+    .watch = check->watch,
+    .write_interval = (check->invariants & of_logs) != 0 ? check->within / WRITES_PER_SETTLING_TIME : 0,
+    .schedules = check->schedules,
+    .listed = check->faults,
+    .n_variants = check->n_seeds * MAX (percent, 100) / 100,
+    .effort = (guint) MIN ((guint64) percent * check->effort, G_MAXUINT),
+    .fault_classes =
+        ELECTOR_FAULT_CLASS_BIT (CRASH) | (check->has_partitions ? ELECTOR_FAULT_CLASS_BIT (PARTITION) : 0),
+    .stops_at_first = TRUE,
+    .n_threads = 1,
+  };
+  elector_config_init (&plan->config, elector_script_get_protocol (self->script), check->min_nodes);
+  if (check->ids != NULL)
+    elector_config_set_ids (&plan->config, &g_array_index (check->ids, guint32, 0), check->ids->len);
+  if (check->query.properties != 0)
     {
-      ElectorFault hold = {
-        .time = trial->world.time, .n_events = trial->world.n_events, .kind = ELECTOR_FAULT_HOLD, .on = TRUE
-      };
-
-      g_array_append_val (parts.faults, hold);
+      plan->invariants = check->query.properties;
+      plan->queries[plan->n_queries++] = check->query;
+      plan->max_query_nodes = check->max_nodes;
     }
-  return elector_scenario_new (&parts);
+  plan->demanded = plan->invariants | plan->monitored;
 }
 
-/* These two return FALSE, and add no result, if they were aborted. */
+static void
+add_failure (Grader *self, const ElectorCheck *check, const ElectorFailure *failure)
+{
+  ElectorCheckResult *result = elector_grade_add (self->grade, check->name, FALSE, failure->reason);
+  g_autoptr (ElectorScenario) scenario = NULL;
+  ElectorScenarioParts parts;
+
+  elector_scenario_parts_copy (&parts, failure->scenario);
+  g_free (parts.title);
+  g_free (parts.description);
+  parts.title = g_strdup_printf (_ ("Failed check %u"), self->grade->results->len);
+  parts.description = g_strdup_printf ("%s: %s", _ (check->name), failure->reason);
+  scenario = elector_scenario_new (&parts);
+  result->is_error = failure->criterion == ELECTOR_CRITERION_NO_ERROR;
+  attach_run (self, result, scenario, failure->time);
+}
 
 static gboolean
-grade_runs (Grader *self, const ElectorCheck *check)
+is_exhaustive (const ElectorFuzzResult *result)
 {
-  g_autoptr (ElectorTrial) failure = elector_sweep (check, elector_script_get_protocol (self->script),
-                                                    self->options->seed, self->options->effort, &self->effort);
-  g_autoptr (ElectorScenario) scenario = NULL;
-  ElectorCheckResult *result = NULL;
-
-  g_debug ("%s, %s: %" G_GINT64_FORMAT " events and %" G_GINT64_FORMAT " distinct steps so far",
-           elector_script_get_file_name (self->script), check->name, self->effort.spent.n_events,
-           self->effort.spent.n_new_steps);
-  if (failure == NULL)
-    {
-      elector_grade_add (self->grade, check->name, TRUE, NULL);
-      return TRUE;
-    }
-  if (failure->status == ELECTOR_TRIAL_ABORTED)
-    return FALSE;
-  failure = elector_shrink (failure);
-  scenario = make_scenario (failure, self->grade->results->len + 1);
-  result = elector_grade_add (self->grade, check->name, FALSE, failure->reason);
-  result->is_error = failure->status == ELECTOR_TRIAL_EXCEPTION || failure->status == ELECTOR_TRIAL_BROKEN;
-  attach_run (self, result, scenario, failure->world.time);
+  for (guint i = 0; i < result->queries->len; i++)
+    if (!g_array_index (result->queries, ElectorQueryReport, i).is_complete)
+      return FALSE;
   return TRUE;
 }
 
+/* Returns FALSE, and adds no result, if it was aborted. */
 static gboolean
-grade_query (Grader *self, const ElectorCheck *check)
+grade_check (Grader *self, const ElectorCheck *check)
 {
-  ElectorQueryResult result;
-  gboolean is_aborted = FALSE;
+  g_autoptr (ElectorFuzzResult) result = NULL;
+  g_autofree char *reason = NULL;
+  ElectorPlan plan;
 
-  elector_query_run (check, elector_script_get_protocol (self->script), &self->effort, &result);
-  is_aborted = result.passed && elector_effort_is_over (&self->effort);
-  if (!is_aborted)
-    attach_run (self, elector_grade_add (self->grade, check->name, result.passed, result.reason), result.scenario,
-                result.time);
-  g_clear_object (&result.scenario);
-  g_free (result.reason);
-  return !is_aborted;
+  plan_check (self, check, &plan);
+  result = elector_fuzz (&plan, &self->effort, NULL, NULL);
+  g_debug ("%s, %s: %" G_GINT64_FORMAT " events and %" G_GINT64_FORMAT " distinct steps so far",
+           elector_script_get_file_name (self->script), check->name, self->effort.spent.n_events,
+           self->effort.spent.n_new_steps);
+  if (result->outcome == ELECTOR_FUZZ_VIOLATED)
+    {
+      add_failure (self, check, result->failures->pdata[0]);
+      return TRUE;
+    }
+  if (result->is_cut_short)
+    return FALSE;
+  if (result->refusal != NULL)
+    reason = g_strdup_printf (_ ("The model checker cannot run this query: %s"), result->refusal);
+  else if (result->outcome == ELECTOR_FUZZ_UNDECIDED)
+    reason = elector_fuzz_result_format_verdict (result, &plan);
+  else if (!is_exhaustive (result))
+    reason = g_strdup (_ ("The model checker found no counterexample, but its search was incomplete."));
+  elector_grade_add (self->grade, check->name, result->refusal == NULL && result->outcome == ELECTOR_FUZZ_NOTHING_FOUND,
+                     reason);
+  return TRUE;
 }
 
 static void
@@ -127,12 +159,12 @@ grade_script (const ElectorAssignment *assignment, ElectorScript *script, const 
   g_autofree char *reason = NULL;
   Grader self = { .options = options, .script = script, .grade = grade };
 
-  elector_effort_init (&self.effort, options->timeout, cancellable);
+  elector_effort_init (&self.effort, elector_script_get_protocol (script), options->timeout * ELECTOR_SEC, cancellable);
   for (guint i = 0; i < assignment->checks->len && failure == NULL; i++)
     {
       const ElectorCheck *check = elector_assignment_get_check (assignment, i);
 
-      if (!(check->query.properties != 0 ? grade_query (&self, check) : grade_runs (&self, check)))
+      if (!grade_check (&self, check))
         break;
       failure = elector_script_dup_failure (script);
     }

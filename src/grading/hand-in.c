@@ -2,8 +2,8 @@
 
 #include "grading/hand-in.h"
 
-#include "grading/monitor.h"
 #include "run/run-file.h"
+#include "search/execution.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -118,7 +118,7 @@ check_goal (ElectorLesson *lesson, ElectorRun *run)
   position = MAX (elector_run_get_start (run), elector_trace_find_time (elector_run_get_trace (run), begin - 1));
   if (elector_goal_find (&lesson->challenge->goal, run, position, begin, end) != ELECTOR_NEVER)
     return NULL;
-  end_text = elector_monitor_format_time (end);
+  end_text = elector_execution_format_time (end);
   return g_strdup_printf (_ ("The goal is not reached by the deadline at %s."), end_text);
 }
 

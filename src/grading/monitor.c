@@ -3,22 +3,56 @@
 #include "grading/monitor.h"
 
 #include "core/node-ids.h"
+#include "search/execution.h"
 
 #include <glib/gi18n-lib.h>
-#include <string.h>
 
 /* How long votes that were cast before a node lost its majority may still elect it. */
 #define MINORITY_GRACE ELECTOR_SEC
 
-void
-elector_monitor_init (ElectorMonitor *self, const ElectorCheck *check)
+typedef struct
 {
+  ElectorTime down_until;     /* When it last came back, ELECTOR_NEVER while it is down, or -1. */
+  ElectorTime minority_since; /* Since when it cannot reach a majority, or ELECTOR_NEVER. */
+  guint32 term;               /* Its highest term so far. */
+  gboolean leads;
+} MonitorNode;
+
+/* It is plain data, so a copy forks it. */
+typedef struct
+{
+  const ElectorCheck *check;
+  MonitorNode nodes[ELECTOR_PLAN_MAX_NODES + 1]; /* Indexed by node. */
+
+  gboolean is_isolated; /* Whether the last fault came after a full settling time. */
+  gboolean was_settled; /* Whether that time had passed again at the last inspection. */
+  ElectorNodeId agreed; /* The leader that the nodes have settled on, if any. */
+  gint64 n_messages;    /* Messages other than HEARTBEAT since the last fault. */
+
+  guint n_types; /* The message types that were looked at. */
+  int heartbeat; /* The type of HEARTBEAT among them, or -1. */
+
+  gboolean is_dirty;   /* Whether there is news since the last inspection. */
+  ElectorRecord stray; /* A SEND to a node that is no neighbor; its node is 0 if there is none. */
+} Monitor;
+
+static gpointer
+begin (const ElectorExecution *execution)
+{
+  const ElectorCheck *check = execution->plan->monitor_data;
+  Monitor *self = g_new (Monitor, 1);
+
   /* Without faults, a message budget applies to the election at boot. */
-  *self = (ElectorMonitor) { .check = check,
-                             .heartbeat = -1,
-                             .is_isolated = check->schedules == 1u << ELECTOR_SCHEDULE_NONE };
-  for (guint node = 1; node <= ELECTOR_CHECK_NODES_MAX; node++)
-    self->nodes[node] = (ElectorMonitorNode) { .down_until = -1, .minority_since = ELECTOR_NEVER };
+  *self = (Monitor) { .check = check, .heartbeat = -1, .is_isolated = check->schedules == 1u << ELECTOR_SCHEDULE_NONE };
+  for (guint node = 1; node <= ELECTOR_PLAN_MAX_NODES; node++)
+    self->nodes[node] = (MonitorNode) { .down_until = -1, .minority_since = ELECTOR_NEVER };
+  return self;
+}
+
+static gpointer
+copy (gconstpointer other)
+{
+  return g_memdup2 (other, sizeof (Monitor));
 }
 
 /* --- The cluster --- */
@@ -70,7 +104,7 @@ has_majority (const ElectorWorld *world, guint node)
 
 /* Whether every node between two nodes, in ring order, is down or was down within the settling time. */
 static gboolean
-can_skip (const ElectorMonitor *self, const ElectorWorld *world, guint from, guint to)
+can_skip (const Monitor *self, const ElectorWorld *world, guint from, guint to)
 {
   const ElectorConfig *config = &world->config;
   guint position = elector_config_get_ring_position (config, from);
@@ -90,7 +124,7 @@ can_skip (const ElectorMonitor *self, const ElectorWorld *world, guint from, gui
 /* --- Input --- */
 
 static gboolean
-is_heartbeat (ElectorMonitor *self, const ElectorWorld *world, const ElectorRecord *record)
+is_heartbeat (Monitor *self, const ElectorWorld *world, const ElectorRecord *record)
 {
   /* A program may name further messages while it runs. */
   for (; self->n_types <= record->detail; self->n_types++)
@@ -100,7 +134,7 @@ is_heartbeat (ElectorMonitor *self, const ElectorWorld *world, const ElectorReco
 }
 
 static gboolean
-fold_send (ElectorMonitor *self, const ElectorWorld *world, const ElectorRecord *record)
+fold_send (Monitor *self, const ElectorWorld *world, const ElectorRecord *record)
 {
   if (elector_check_requires (self->check, ELECTOR_REQUIRE_NEIGHBORS) && self->stray.node == ELECTOR_NO_NODE
       && record->node != record->peer && !can_skip (self, world, record->node, record->peer)
@@ -116,9 +150,12 @@ fold_send (ElectorMonitor *self, const ElectorWorld *world, const ElectorRecord 
   return TRUE;
 }
 
-gboolean
-elector_monitor_fold (ElectorMonitor *self, const ElectorWorld *world, const ElectorRecord *record)
+static gboolean
+fold (gpointer data, const ElectorExecution *execution, const ElectorRecord *record)
 {
+  Monitor *self = data;
+  const ElectorWorld *world = &execution->world;
+
   switch ((int) record->kind)
     {
     case ELECTOR_RECORD_SEND:
@@ -147,18 +184,15 @@ elector_monitor_fold (ElectorMonitor *self, const ElectorWorld *world, const Ele
     }
 }
 
-void
-elector_monitor_note_fault (ElectorMonitor *self, const ElectorWorld *world, const ElectorFault *fault)
+static void
+note_fault (gpointer data, const ElectorExecution *execution, const ElectorFault *fault)
 {
-  /* Delays at time 0 only set up the links. */
-  if (fault->kind == ELECTOR_FAULT_DELAY && fault->time == 0)
-    return;
-  self->is_isolated = fault->time >= elector_monitor_get_deadline (self);
-  self->is_settled = FALSE;
+  Monitor *self = data;
+  const ElectorWorld *world = &execution->world;
+
+  self->is_isolated = fault->time >= elector_execution_get_deadline (execution);
   self->is_dirty = TRUE;
   self->agreed = ELECTOR_NO_NODE;
-  self->fault = *fault;
-  self->n_faults++;
   if (fault->kind != ELECTOR_FAULT_RECOVER && fault->kind != ELECTOR_FAULT_CAMPAIGN)
     self->n_messages = 0;
   for (guint node = 1; node <= world->config.n_nodes; node++)
@@ -169,72 +203,49 @@ elector_monitor_note_fault (ElectorMonitor *self, const ElectorWorld *world, con
     }
 }
 
-ElectorTime
-elector_monitor_get_deadline (const ElectorMonitor *self)
-{
-  return self->fault.time + self->check->within;
-}
-
-void
-elector_monitor_settle (ElectorMonitor *self)
-{
-  self->is_settled = TRUE;
-  self->is_dirty = TRUE;
-}
-
 /* --- Sentences --- */
-
-char *
-elector_monitor_format_time (ElectorTime time)
-{
-  gint64 milliseconds = (time + ELECTOR_MSEC / 2) / ELECTOR_MSEC;
-  g_autofree char *digits =
-      g_strdup_printf ("%" G_GINT64_FORMAT ".%03d", milliseconds / 1000, (int) (milliseconds % 1000));
-  char *end = digits + strlen (digits);
-
-  while (end[-1] == '0')
-    *--end = '\0';
-  if (end[-1] == '.')
-    end[-1] = '\0';
-  return g_strconcat (digits, " s", NULL);
-}
 
 /* Names the last fault, like "the crash of node 5". */
 static char *
-format_fault (const ElectorMonitor *self, const ElectorWorld *world)
+format_fault (const ElectorExecution *execution)
 {
-  if (self->fault.kind == ELECTOR_FAULT_CRASH)
-    return g_strdup_printf (_ ("the crash of node %u"), get_id (world, self->fault.node));
-  if (self->fault.kind == ELECTOR_FAULT_RECOVER)
-    return g_strdup_printf (_ ("the recovery of node %u"), get_id (world, self->fault.node));
-  if (self->fault.kind == ELECTOR_FAULT_PARTITION)
+  const ElectorFault *fault = &execution->fault;
+
+  if (fault->kind == ELECTOR_FAULT_CRASH)
+    return g_strdup_printf (_ ("the crash of node %u"), get_id (&execution->world, fault->node));
+  if (fault->kind == ELECTOR_FAULT_RECOVER)
+    return g_strdup_printf (_ ("the recovery of node %u"), get_id (&execution->world, fault->node));
+  if (fault->kind == ELECTOR_FAULT_PARTITION)
     return g_strdup (_ ("the partition"));
-  if (self->fault.kind == ELECTOR_FAULT_HEAL)
+  if (fault->kind == ELECTOR_FAULT_HEAL)
     return g_strdup (_ ("the network healed"));
   return g_strdup (_ ("the last fault"));
 }
 
-/* Completes a clause to a sentence that says when it happened. */
-static G_GNUC_PRINTF (3, 4) char *report (const ElectorMonitor *self, const ElectorWorld *world, const char *format,
-                                          ...);
+/* Ends the execution, with a clause completed to a sentence that says when it happened. */
+static G_GNUC_PRINTF (3, 4) void report (ElectorExecution *execution, ElectorRequirement requirement,
+                                         const char *format, ...);
 
-static char *
-report (const ElectorMonitor *self, const ElectorWorld *world, const char *format, ...)
+static void
+report (ElectorExecution *execution, ElectorRequirement requirement, const char *format, ...)
 {
-  g_autofree char *now = elector_monitor_format_time (world->time);
-  g_autofree char *elapsed = elector_monitor_format_time (world->time - self->fault.time);
-  g_autofree char *fault = format_fault (self, world);
+  g_autofree char *now = elector_execution_format_time (execution->world.time);
+  g_autofree char *elapsed = elector_execution_format_time (execution->world.time - execution->fault.time);
+  g_autofree char *fault = format_fault (execution);
   g_autofree char *clause = NULL;
+  char *sentence = NULL;
   va_list args;
 
   va_start (args, format);
   clause = g_strdup_vprintf (format, args);
   va_end (args);
-  if (self->n_faults == 0)
+  if (execution->n_faults == 0)
     /* Translators: a time, and a clause like "node 2 follows node 3" */
-    return g_strdup_printf (_ ("At %s, before any fault, %s."), now, clause);
-  /* Translators: a time, a duration, "the crash of node 5", and a clause like "node 2 follows node 3" */
-  return g_strdup_printf (_ ("At %s, %s after %s, %s."), now, elapsed, fault, clause);
+    sentence = g_strdup_printf (_ ("At %s, before any fault, %s."), now, clause);
+  else
+    /* Translators: a time, a duration, "the crash of node 5", and a clause like "node 2 follows node 3" */
+    sentence = g_strdup_printf (_ ("At %s, %s after %s, %s."), now, elapsed, fault, clause);
+  elector_execution_fail (execution, ELECTOR_CRITERION_CUSTOM + requirement, sentence);
 }
 
 /* Says whom a node follows. */
@@ -255,174 +266,146 @@ format_belief (const ElectorWorld *world, guint node)
 
 /* --- Requirements --- */
 
-static char *
-inspect_highest (const ElectorMonitor *self, const ElectorWorld *world)
+static void
+inspect_highest (ElectorExecution *execution)
 {
+  const ElectorWorld *world = &execution->world;
   guint highest = find_highest_live (world);
 
-  if (!elector_network_is_whole (&world->network))
-    return NULL;
-  for (guint node = highest; node > 0; node--)
+  for (guint node = highest; node > 0 && elector_network_is_whole (&world->network); node--)
     if (is_live (world, node) && get_status (world, node)->leader != highest)
       {
         g_autofree char *belief = format_belief (world, node);
 
         /* Translators: the first part is a clause like "node 2 follows node 3" */
-        return report (self, world, _ ("%s; its leader must be %u, the highest live id"), belief,
-                       get_id (world, highest));
+        report (execution, ELECTOR_REQUIRE_HIGHEST_LEADER, _ ("%s; its leader must be %u, the highest live id"), belief,
+                get_id (world, highest));
+        return;
       }
-  return NULL;
 }
 
-static char *
-inspect_agreed (ElectorMonitor *self, const ElectorWorld *world)
+/* agreed-leader has three parts, of which availability and stability are also requirements of their own. */
+static void
+inspect_majority (Monitor *self, ElectorExecution *execution)
 {
+  const ElectorWorld *world = &execution->world;
+  gboolean wants_agreement = elector_check_requires (self->check, ELECTOR_REQUIRE_AGREED_LEADER);
   gboolean was_agreed = self->agreed != ELECTOR_NO_NODE;
+  guint leader = ELECTOR_NO_NODE;
   guint32 majority = 0;
 
   if (world->network.n_cuts > 0)
-    return NULL;
+    return;
   for (guint node = 1; node <= world->config.n_nodes; node++)
     if (is_live (world, node) && has_majority (world, node))
       {
         majority |= 1u << node;
-        if (!was_agreed && get_status (world, node)->leader == node)
-          self->agreed = (ElectorNodeId) node;
+        leader = get_status (world, node)->leader == node ? node : leader;
       }
-  if (majority != 0 && self->agreed == ELECTOR_NO_NODE)
-    return report (self, world, _ ("a majority of the nodes is live and connected, but none of them leads"));
+  if (!was_agreed)
+    self->agreed = (ElectorNodeId) leader;
+  if (majority != 0 && leader == ELECTOR_NO_NODE && !(wants_agreement && was_agreed))
+    report (execution, wants_agreement ? ELECTOR_REQUIRE_AGREED_LEADER : ELECTOR_REQUIRE_AVAILABILITY,
+            _ ("a majority of the nodes is live and connected, but none of them leads"));
+  if (self->agreed != ELECTOR_NO_NODE)
+    execution->exercised |= 1u << (ELECTOR_CRITERION_CUSTOM + ELECTOR_REQUIRE_STABILITY);
+  if (!wants_agreement)
+    majority &= 1u << self->agreed;
   for (guint node = 1; node <= world->config.n_nodes; node++)
     if ((majority >> node & 1) != 0 && get_status (world, node)->leader != self->agreed)
       {
         g_autofree char *belief = format_belief (world, node);
 
         if (was_agreed)
-          /* Translators: the first part is a clause like "node 2 follows node 3" */
-          return report (self, world, _ ("%s; its leader must remain %u, because nothing has failed since"), belief,
-                         get_id (world, self->agreed));
-        /* Translators: the first part is a clause like "node 2 follows node 3" */
-        return report (self, world, _ ("%s, while node %u leads; they must agree on one leader"), belief,
-                       get_id (world, self->agreed));
+          report (execution, wants_agreement ? ELECTOR_REQUIRE_AGREED_LEADER : ELECTOR_REQUIRE_STABILITY,
+                  /* Translators: the first part is a clause like "node 2 follows node 3" */
+                  _ ("%s; its leader must remain %u, because nothing has failed since"), belief,
+                  get_id (world, self->agreed));
+        else
+          report (execution, ELECTOR_REQUIRE_AGREED_LEADER,
+                  /* Translators: the first part is a clause like "node 2 follows node 3" */
+                  _ ("%s, while node %u leads; they must agree on one leader"), belief, get_id (world, self->agreed));
+        return;
       }
-  return NULL;
 }
 
-static char *
-inspect_new_leader (const ElectorMonitor *self, const ElectorWorld *world, guint node)
+static void
+inspect_new_leader (const Monitor *self, ElectorExecution *execution, guint node)
 {
+  const ElectorWorld *world = &execution->world;
   guint highest = find_highest_live (world);
 
-  if (elector_check_requires (self->check, ELECTOR_REQUIRE_ONLY_HIGHEST) && self->n_faults > 0 && self->is_isolated
-      && self->fault.kind == ELECTOR_FAULT_CRASH && node != highest && elector_network_is_whole (&world->network))
-    return report (self, world, _ ("node %u takes the lead; only node %u, the highest live node, may do so"),
-                   get_id (world, node), get_id (world, highest));
+  if (elector_check_requires (self->check, ELECTOR_REQUIRE_ONLY_HIGHEST) && execution->n_faults > 0 && self->is_isolated
+      && execution->fault.kind == ELECTOR_FAULT_CRASH && node != highest && elector_network_is_whole (&world->network))
+    report (execution, ELECTOR_REQUIRE_ONLY_HIGHEST,
+            _ ("node %u takes the lead; only node %u, the highest live node, may do so"), get_id (world, node),
+            get_id (world, highest));
   if (elector_check_requires (self->check, ELECTOR_REQUIRE_MAJORITY)
       && self->nodes[node].minority_since <= world->time - MINORITY_GRACE)
     {
-      g_autofree char *since = elector_monitor_format_time (self->nodes[node].minority_since);
+      g_autofree char *since = elector_execution_format_time (self->nodes[node].minority_since);
 
-      return report (self, world,
-                     _ ("node %u takes the lead, although it has been unable to reach a majority since %s"),
-                     get_id (world, node), since);
+      report (execution, ELECTOR_REQUIRE_MAJORITY,
+              _ ("node %u takes the lead, although it has been unable to reach a majority since %s"),
+              get_id (world, node), since);
     }
-  return NULL;
 }
 
-/* Records that a node leads its current term. */
-static char *
-inspect_reign (ElectorMonitor *self, const ElectorWorld *world, guint node)
+static void
+inspect_node (Monitor *self, ElectorExecution *execution, guint node)
 {
-  guint32 term = get_status (world, node)->term;
-  guint slot = self->n_reigns % ELECTOR_MONITOR_REIGNS;
-
-  for (guint i = 0; i < MIN (self->n_reigns, ELECTOR_MONITOR_REIGNS); i++)
-    if (self->reigns[i].term == term)
-      {
-        g_autofree char *then = NULL;
-
-        if (self->reigns[i].node == node)
-          return NULL;
-        then = elector_monitor_format_time (self->reigns[i].time);
-        return report (self, world,
-                       _ ("node %u leads term %u, which node %u won at %s; a term may have only one leader"),
-                       get_id (world, node), term, get_id (world, self->reigns[i].node), then);
-      }
-  self->reigns[slot].term = term;
-  self->reigns[slot].node = (ElectorNodeId) node;
-  self->reigns[slot].time = world->time;
-  self->n_reigns++;
-  return NULL;
-}
-
-static char *
-inspect_node (ElectorMonitor *self, const ElectorWorld *world, guint node)
-{
+  const ElectorWorld *world = &execution->world;
   const ElectorStatus *status = get_status (world, node);
-  ElectorMonitorNode *known = &self->nodes[node];
+  MonitorNode *known = &self->nodes[node];
   gboolean led = known->leads;
-  char *violation = NULL;
 
   known->leads = status->leader == node;
   if (!is_live (world, node))
-    return NULL;
+    return;
   if (elector_check_requires (self->check, ELECTOR_REQUIRE_TERM_ORDER) && status->term < known->term)
-    return report (self, world, _ ("node %u is in term %u, but was in term %u before; a term must never decrease"),
-                   get_id (world, node), status->term, known->term);
+    report (execution, ELECTOR_REQUIRE_TERM_ORDER,
+            _ ("node %u is in term %u, but was in term %u before; a term must never decrease"), get_id (world, node),
+            status->term, known->term);
   known->term = status->term;
   if (known->leads && !led)
-    violation = inspect_new_leader (self, world, node);
-  if (violation == NULL && known->leads && elector_check_requires (self->check, ELECTOR_REQUIRE_TERM_LEADER))
-    violation = inspect_reign (self, world, node);
-  return violation;
+    inspect_new_leader (self, execution, node);
 }
 
-static char *
-inspect_single (const ElectorMonitor *self, const ElectorWorld *world)
+static void
+inspect_messages (const Monitor *self, ElectorExecution *execution)
 {
-  guint first = ELECTOR_NO_NODE;
-
-  for (guint node = 1; node <= world->config.n_nodes; node++)
-    if (is_live (world, node) && self->nodes[node].leads)
-      {
-        if (first != ELECTOR_NO_NODE)
-          return report (self, world, _ ("nodes %u and %u both lead; there may be only one leader"),
-                         get_id (world, first), get_id (world, node));
-        first = node;
-      }
-  return NULL;
-}
-
-static char *
-inspect_messages (const ElectorMonitor *self, const ElectorWorld *world)
-{
+  const ElectorWorld *world = &execution->world;
   gint64 budget = elector_check_get_budget (self->check, world->config.n_nodes);
 
   if (self->stray.node != ELECTOR_NO_NODE)
-    return report (self, world, _ ("node %u sends %s to node %u, which is not its neighbor on the ring"),
-                   get_id (world, self->stray.node), world->config.protocol->messages.ids[self->stray.detail],
-                   get_id (world, self->stray.peer));
+    report (execution, ELECTOR_REQUIRE_NEIGHBORS,
+            _ ("node %u sends %s to node %u, which is not its neighbor on the ring"), get_id (world, self->stray.node),
+            world->config.protocol->messages.ids[self->stray.detail], get_id (world, self->stray.peer));
   if (elector_check_requires (self->check, ELECTOR_REQUIRE_BUDGET) && self->is_isolated && self->n_messages > budget)
-    return report (self, world, _ ("the %u nodes exceed their budget of %u messages other than HEARTBEAT"),
-                   world->config.n_nodes, (guint) budget);
-  return NULL;
+    report (execution, ELECTOR_REQUIRE_BUDGET,
+            _ ("the %u nodes exceed their budget of %u messages other than HEARTBEAT"), world->config.n_nodes,
+            (guint) budget);
 }
 
-char *
-elector_monitor_inspect (ElectorMonitor *self, const ElectorWorld *world)
+static void
+inspect (gpointer data, ElectorExecution *execution)
 {
-  char *violation = NULL;
+  Monitor *self = data;
+  guint32 of_majority =
+      1u << ELECTOR_REQUIRE_AGREED_LEADER | 1u << ELECTOR_REQUIRE_AVAILABILITY | 1u << ELECTOR_REQUIRE_STABILITY;
 
-  if (!self->is_dirty)
-    return NULL;
+  if (!self->is_dirty && self->was_settled == execution->is_settled)
+    return;
   self->is_dirty = FALSE;
-  violation = inspect_messages (self, world);
-  for (guint node = 1; node <= world->config.n_nodes && violation == NULL; node++)
-    violation = inspect_node (self, world, node);
-  if (violation == NULL && elector_check_requires (self->check, ELECTOR_REQUIRE_SINGLE_LEADER))
-    violation = inspect_single (self, world);
-  if (violation == NULL && self->is_settled && elector_check_requires (self->check, ELECTOR_REQUIRE_HIGHEST_LEADER))
-    violation = inspect_highest (self, world);
-  if (violation == NULL && self->is_settled && elector_check_requires (self->check, ELECTOR_REQUIRE_AGREED_LEADER))
-    violation = inspect_agreed (self, world);
-  return violation;
+  self->was_settled = execution->is_settled;
+  execution->exercised |= (self->check->requirements & ~(1u << ELECTOR_REQUIRE_STABILITY)) << ELECTOR_CRITERION_CUSTOM;
+  inspect_messages (self, execution);
+  for (guint node = 1; node <= execution->world.config.n_nodes; node++)
+    inspect_node (self, execution, node);
+  if (execution->is_settled && elector_check_requires (self->check, ELECTOR_REQUIRE_HIGHEST_LEADER))
+    inspect_highest (execution);
+  if (execution->is_settled && (self->check->requirements & of_majority) != 0)
+    inspect_majority (self, execution);
 }
+
+const ElectorMonitorClass elector_requirement_monitor = { begin, copy, g_free, fold, note_fault, inspect };

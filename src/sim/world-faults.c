@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
+#include "sim/world-moves.h"
 #include "sim/world-private.h"
 
 #include <string.h>
@@ -38,21 +39,34 @@ shut_down (ElectorWorld *self, ElectorNodeId node)
 
 /* Lets a timer run out before its time. Returns FALSE when it is not running. */
 static gboolean
-fire (ElectorWorld *self, const ElectorFault *fault)
+fire_timer (ElectorWorld *self, ElectorNodeId id, guint timer)
 {
-  ElectorWorldNode *node = &self->nodes[fault->node - 1];
-  int timer = elector_words_find (&self->config.protocol->timers, fault->word);
+  ElectorWorldNode *node = &self->nodes[id - 1];
   guint32 cause;
 
-  if (timer < 0 || !elector_status_is_up (&node->status) || node->deadlines[timer] == ELECTOR_NEVER)
+  if (!elector_status_is_up (&node->status) || node->deadlines[timer] == ELECTOR_NEVER)
     return FALSE;
   node->deadlines[timer] = ELECTOR_NEVER;
-  cause = elector_world_emit (self, &(ElectorRecord) { .kind = ELECTOR_RECORD_FIRE,
-                                                       .detail = (guint8) timer,
-                                                       .node = fault->node });
-  elector_world_run_step (self, &(ElectorInput) { .kind = ELECTOR_INPUT_TIMER,
-                                                  .node = fault->node,
-                                                  .timer = (guint) timer }, cause);
+  cause = elector_world_emit (self,
+                              &(ElectorRecord) { .kind = ELECTOR_RECORD_FIRE, .detail = (guint8) timer, .node = id });
+  elector_world_run_step (self, &(ElectorInput) { .kind = ELECTOR_INPUT_TIMER, .node = id, .timer = timer }, cause);
+  return TRUE;
+}
+
+static gboolean
+fire (ElectorWorld *self, const ElectorFault *fault)
+{
+  int timer = elector_fault_find_timer (self->config.protocol, fault->word);
+
+  return timer >= 0 && fire_timer (self, fault->node, (guint) timer);
+}
+
+gboolean
+elector_world_fire (ElectorWorld *self, ElectorNodeId node, guint timer)
+{
+  if (self->error != NULL || !fire_timer (self, node, timer))
+    return FALSE;
+  self->n_events++;
   return TRUE;
 }
 

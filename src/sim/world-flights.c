@@ -3,6 +3,7 @@
 /* Messages on their way. Each lies in a slot, and one queued event takes it further; an event that is not its
  * flight's own any more is stale, and passes unseen. */
 
+#include "sim/world-moves.h"
 #include "sim/world-private.h"
 
 static guint32
@@ -216,9 +217,8 @@ elector_world_get_ordinal (const ElectorWorld *self, guint32 slot)
   return ordinal;
 }
 
-/* The slot of the message that the fault names, or G_MAXUINT32 when it is not on its way. */
-static guint32
-find_flight (const ElectorWorld *self, const ElectorFault *fault)
+guint32
+elector_world_find_flight (const ElectorWorld *self, const ElectorFault *fault)
 {
   int type = elector_words_find (&self->config.protocol->messages, fault->word);
 
@@ -251,16 +251,12 @@ postpone (ElectorWorld *self, guint32 slot, ElectorTime delay)
   schedule (self, slot, flight->due);
 }
 
-/* Returns FALSE when there is no such message, or when it cannot arrive because its node is paused. */
-gboolean
-elector_world_apply_to_message (ElectorWorld *self, const ElectorFault *fault)
+/* Returns FALSE when the message cannot arrive because its node is paused. */
+static gboolean
+apply_to_slot (ElectorWorld *self, const ElectorFault *fault, guint32 slot)
 {
-  guint32 slot = find_flight (self, fault);
-  ElectorMessage message;
+  ElectorMessage message = self->flights[slot].message;
 
-  if (slot == G_MAXUINT32)
-    return FALSE;
-  message = self->flights[slot].message;
   switch ((int) fault->kind)
     {
     case ELECTOR_FAULT_MESSAGE_DROP:
@@ -280,4 +276,21 @@ elector_world_apply_to_message (ElectorWorld *self, const ElectorFault *fault)
       deliver (self, slot, ELECTOR_RECORD_BY_HAND);
       return TRUE;
     }
+}
+
+gboolean
+elector_world_apply_to_message (ElectorWorld *self, const ElectorFault *fault)
+{
+  guint32 slot = elector_world_find_flight (self, fault);
+
+  return slot != G_MAXUINT32 && apply_to_slot (self, fault, slot);
+}
+
+gboolean
+elector_world_apply_to_slot (ElectorWorld *self, const ElectorFault *fault, guint32 slot)
+{
+  if (self->error != NULL || !apply_to_slot (self, fault, slot))
+    return FALSE;
+  self->n_events++;
+  return TRUE;
 }

@@ -1,23 +1,57 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "grading/effort.h"
+#include "search/effort.h"
+
+#include "script/script.h"
 
 #include <string.h>
+#include <time.h>
 
 #define INITIAL_CAPACITY 4096
 
 /* At first, every step of any program is new. */
 #define WARM_UP_STEPS 500
 
+/* Reading the clock of a program's process is a system call or two. */
+#define POLLS_PER_READING 64
+
+ElectorTime
+elector_get_thread_time (void)
+{
+  struct timespec now = { 0 };
+
+  clock_gettime (CLOCK_THREAD_CPUTIME_ID, &now);
+  return now.tv_sec * ELECTOR_SEC + now.tv_nsec / 1000;
+}
+
+ElectorTime
+elector_effort_get_cpu_time (const ElectorEffort *self)
+{
+  return self->cpu_offset + elector_get_thread_time ()
+         + (self->script != NULL ? elector_script_get_cpu_time (self->script) : 0);
+}
+
 void
-elector_effort_init (ElectorEffort *self, guint timeout_seconds, GCancellable *cancellable)
+elector_effort_init (ElectorEffort *self, const ElectorProtocol *protocol, ElectorTime cpu_limit,
+                     GCancellable *cancellable)
 {
   *self = (ElectorEffort) {
     .fingerprints = g_new0 (guint64, INITIAL_CAPACITY),
     .capacity = INITIAL_CAPACITY,
-    .deadline = g_get_monotonic_time () + (gint64) timeout_seconds * G_USEC_PER_SEC,
+    .cpu_limit = cpu_limit,
+    .script = protocol->script,
     .cancellable = cancellable,
   };
+  self->cpu_offset = -elector_effort_get_cpu_time (self);
+}
+
+void
+elector_effort_merge (ElectorEffort *self, const ElectorEffort *other)
+{
+  self->spent.n_events += other->spent.n_events;
+  self->n_runs += other->n_runs;
+  self->exercised |= other->exercised;
+  self->cpu_offset += other->cpu_offset;
 }
 
 void
@@ -65,7 +99,7 @@ elector_effort_count_step (ElectorEffort *self, const ElectorWorld *world, const
   guint64 *slot = NULL;
 
   hash = mix (hash, (guint64) world->config.n_nodes << 48 | (guint64) record->node << 32 | (guint64) record->peer << 16
-                        | (guint64) record->kind << 8 | record->detail);
+                        | (guint64) (record->kind == ELECTOR_RECORD_DELIVER) << 8 | record->detail);
   if (record->kind == ELECTOR_RECORD_DELIVER)
     {
       const guint32 *values = world->flights[record->a].message.values;
@@ -89,23 +123,23 @@ elector_effort_count_step (ElectorEffort *self, const ElectorWorld *world, const
     grow (self);
 }
 
-ElectorCost
-elector_effort_add (const ElectorEffort *self, ElectorCost allowance)
+ElectorWork
+elector_effort_add (const ElectorEffort *self, ElectorWork allowance)
 {
-  return (ElectorCost) { self->spent.n_events + allowance.n_events, self->spent.n_new_steps + allowance.n_new_steps };
+  return (ElectorWork) { self->spent.n_events + allowance.n_events, self->spent.n_new_steps + allowance.n_new_steps };
 }
 
-ElectorCost
-elector_effort_share (const ElectorEffort *self, ElectorCost limit, guint n_parts)
+ElectorWork
+elector_effort_share (const ElectorEffort *self, ElectorWork limit, guint n_parts)
 {
-  return (ElectorCost) {
+  return (ElectorWork) {
     .n_events = self->spent.n_events + (limit.n_events - self->spent.n_events) / n_parts,
     .n_new_steps = self->spent.n_new_steps + (limit.n_new_steps - self->spent.n_new_steps) / n_parts,
   };
 }
 
 gboolean
-elector_effort_is_below (const ElectorEffort *self, ElectorCost limit)
+elector_effort_is_below (const ElectorEffort *self, ElectorWork limit)
 {
   return self->spent.n_events < limit.n_events && self->spent.n_new_steps < limit.n_new_steps;
 }
@@ -117,7 +151,17 @@ elector_effort_is_mostly_new_steps (const ElectorEffort *self)
 }
 
 gboolean
-elector_effort_is_over (const ElectorEffort *self)
+elector_effort_is_over (ElectorEffort *self)
 {
-  return g_cancellable_is_cancelled (self->cancellable) || g_get_monotonic_time () > self->deadline;
+  self->is_over = self->is_over || g_cancellable_is_cancelled (self->cancellable)
+                  || (self->cpu_limit > 0 && elector_effort_get_cpu_time (self) > self->cpu_limit);
+  return self->is_over;
+}
+
+gboolean
+elector_effort_poll (ElectorEffort *self)
+{
+  if (self->n_polls++ % POLLS_PER_READING == 0 || g_cancellable_is_cancelled (self->cancellable))
+    return elector_effort_is_over (self);
+  return self->is_over;
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "grading/setups.h"
+#include "search/setups.h"
 
 #include "core/node-ids.h"
 
@@ -55,7 +55,7 @@ choose_ids (ElectorConfig *config, guint64 seed, guint index)
 {
   guint n_nodes = config->n_nodes;
   Layout layout = n_nodes <= SMALL_CLUSTER ? (Layout) (index % N_LAYOUTS) : LAYOUT_SCATTERED;
-  guint32 ids[ELECTOR_CHECK_NODES_MAX] = { 0 };
+  guint32 ids[ELECTOR_PLAN_MAX_NODES] = { 0 };
   ElectorRng rng;
 
   elector_rng_seed (&rng, seed, n_nodes);
@@ -70,39 +70,45 @@ choose_ids (ElectorConfig *config, guint64 seed, guint index)
 }
 
 static void
-slow_down_links (ElectorTrial *trial, ElectorTime delay, ElectorRng *rng)
+slow_down_links (ElectorExecution *execution, ElectorTime delay, ElectorRng *rng)
 {
-  guint n_nodes = trial->setup.config.n_nodes;
+  guint n_nodes = execution->setup.config.n_nodes;
   ElectorFault fault = { .kind = ELECTOR_FAULT_DELAY, .one_way = TRUE, .delay = { delay, delay } };
 
   for (fault.node = 1; fault.node <= n_nodes; fault.node++)
     for (fault.peer = 1; fault.peer <= n_nodes; fault.peer++)
       if (fault.node != fault.peer && elector_rng_below (rng, 2) == 0)
-        elector_trial_inject (trial, &fault);
+        elector_execution_inject (execution, &fault);
 }
 
-ElectorTrial *
-elector_setups_boot (const ElectorCheck *check, const ElectorProtocol *protocol, guint n_nodes, guint64 seed,
-                     guint index, ElectorEffort *effort)
+void
+elector_setups_resize (ElectorConfig *config, guint n_nodes)
+{
+  if (n_nodes != config->n_nodes)
+    elector_config_resize (config, n_nodes);
+}
+
+ElectorExecution *
+elector_setups_boot (const ElectorPlan *plan, guint n_nodes, guint index, guint32 criteria, ElectorEffort *effort)
 {
   Delays delays = delay_cycle[index % G_N_ELEMENTS (delay_cycle)];
-  ElectorTrialSetup setup = { .network = check->network };
-  ElectorTrial *trial = NULL;
+  ElectorSetup setup = { .config = plan->config, .network = plan->network, .criteria = criteria };
+  ElectorFault writes = { .kind = ELECTOR_FAULT_WRITES, .delay = { plan->write_interval, plan->write_interval } };
+  ElectorExecution *execution = NULL;
   ElectorRng rng;
 
-  elector_rng_seed (&rng, seed, (guint64) (index + 1) << 8 | n_nodes);
+  elector_rng_seed (&rng, plan->seed, (guint64) (index + 1) << 8 | n_nodes);
   setup.seed = 1 + elector_rng_below (&rng, RUN_SEEDS);
-  elector_config_init (&setup.config, protocol, n_nodes);
-  if (check->ids != NULL)
-    elector_config_set_ids (&setup.config, &g_array_index (check->ids, guint32, 0), check->ids->len);
-  else if (check->faults->len == 0)
-    choose_ids (&setup.config, seed, index);
+  elector_setups_resize (&setup.config, n_nodes);
+  if (plan->varies_ids)
+    choose_ids (&setup.config, plan->seed, index);
   if (delays == DELAYS_SLOWEST)
-    setup.network.delay.low = check->network.delay.high;
+    setup.network.delay.low = plan->network.delay.high;
   else if (delays != DELAYS_RANDOM)
-    setup.network.delay.high = check->network.delay.low;
-  trial = elector_trial_new (check, &setup, effort);
+    setup.network.delay.high = plan->network.delay.low;
+  execution = elector_execution_new (plan, &setup, effort, ELECTOR_EXECUTION_KEEPS_FAULTS);
   if (delays == DELAYS_BY_LINK)
-    slow_down_links (trial, check->network.delay.high, &rng);
-  return trial;
+    slow_down_links (execution, plan->network.delay.high, &rng);
+  elector_execution_inject (execution, &writes);
+  return execution;
 }

@@ -1,0 +1,489 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* The commands "fuzz" and "shrink". Shrinking is a search that tries only the given run. */
+
+#include "cli/cli.h"
+
+#include "base/error.h"
+#include "base/escape.h"
+#include "base/units.h"
+#include "run/run-file.h"
+#include "script/script.h"
+#include "search/fuzzer.h"
+
+#include <errno.h>
+#include <glib-unix.h>
+#include <glib/gi18n.h>
+#include <string.h>
+#include <unistd.h>
+
+#define DEFAULT_NODES "3..5"
+#define MAX_RUNS 1000000000000
+#define MAX_THREADS 1024
+#define PROGRESS_INTERVAL (500 * ELECTOR_MSEC)
+
+/* Longer runs are only counted in the text. */
+#define MAX_FAULTS_SHOWN 40
+
+typedef struct
+{
+  ElectorCliScenario scenario;
+  char **properties;
+  char *runs;
+  char *time;
+  char *threads;
+  char *output;
+  char *format;
+} Options;
+
+typedef struct
+{
+  gboolean only_shrinks;
+  ElectorCliFormat format;
+  ElectorScenario *start; /* the options as a scenario */
+  ElectorPlan plan;
+  ElectorTime cpu_limit;
+  GCancellable *cancellable;
+  GMainLoop *loop;
+  gint64 shown_at; /* when the progress was last shown */
+  ElectorFuzzResult *result;
+  ElectorTime cpu_time;
+  GPtrArray *paths; /* where each failure was saved */
+} Job;
+
+static void
+job_clear (Job *self)
+{
+  g_clear_pointer (&self->result, elector_fuzz_result_free);
+  g_clear_pointer (&self->paths, g_ptr_array_unref);
+  g_clear_object (&self->start);
+}
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Job, job_clear)
+
+/* --- Options --- */
+
+static gboolean
+parse_options (Options *self, gboolean only_shrinks, int argc, char **argv, GError **error)
+{
+  g_autofree char *names = elector_cli_list_properties ();
+  /* Translators: a list of words for the command line */
+  g_autofree char *properties = g_strdup_printf (_ ("Property to check: %s; can be repeated"), names);
+  GOptionEntry entries[] = {
+    { "property", 'p', 0, G_OPTION_ARG_STRING_ARRAY, &self->properties, properties, N_ ("NAME") },
+    { "time", 0, 0, G_OPTION_ARG_STRING, &self->time, N_ ("Stop after this much CPU time, like “60s” (no limit)"),
+      N_ ("TIME") },
+    { "format", 0, 0, G_OPTION_ARG_STRING, &self->format, N_ ("“text” or “json” (text)"), N_ ("FORMAT") },
+    { "output", 'o', 0, G_OPTION_ARG_FILENAME, &self->output,
+      only_shrinks ? N_ ("Write the shrunk run to this file") : N_ ("Write each failing run into this folder"),
+      only_shrinks ? N_ ("FILE") : N_ ("FOLDER") },
+    { "runs", 0, 0, G_OPTION_ARG_STRING, &self->runs, N_ ("Random runs and walks (64000; for a program, 2400)"),
+      N_ ("N") },
+    { "threads", 0, 0, G_OPTION_ARG_STRING, &self->threads, N_ ("Cores to use (all)"), N_ ("N") },
+    G_OPTION_ENTRY_NULL,
+  };
+  const char *summary = only_shrinks
+                            ? _ ("Removes faults and nodes from a run that violates a property, as long as it\n"
+                                 "still violates the same one.")
+                            : _ ("Searches for a run that violates a property, and shrinks it: systematic\n"
+                                 "schedules, timed random runs, random walks, and the model checker. --nodes\n"
+                                 "may be a range (3..5). A run that SCENARIO or --fault describe is tried first.");
+
+  if (only_shrinks)
+    entries[G_N_ELEMENTS (entries) - 3] = (GOptionEntry) G_OPTION_ENTRY_NULL;
+  return elector_cli_parse (&argc, &argv, entries, &self->scenario, NULL, summary, error);
+}
+
+/* Leaves the largest number in options->nodes. *min_nodes stays 0 unless that is a range. */
+static gboolean
+parse_node_range (ElectorCliScenario *options, guint64 *min_nodes, GError **error)
+{
+  g_auto (GStrv) bounds = NULL;
+  guint64 max_nodes = 0;
+  gboolean is_fixed = elector_cli_scenario_has_run (options) || options->ids != NULL;
+
+  for (guint part = 0; part < ELECTOR_N_GIVEN_PARTS; part++)
+    is_fixed |= options->given[part] != NULL;
+  if (options->nodes == NULL && !is_fixed)
+    options->nodes = g_strdup (DEFAULT_NODES);
+  if (options->nodes == NULL || strstr (options->nodes, "..") == NULL)
+    return TRUE;
+  bounds = g_strsplit (options->nodes, "..", 2);
+  if (!elector_cli_parse_number ("--nodes", bounds[0], 1, ELECTOR_PLAN_MAX_NODES, min_nodes, error)
+      || !elector_cli_parse_number ("--nodes", bounds[1], *min_nodes, ELECTOR_PLAN_MAX_NODES, &max_nodes, error))
+    return FALSE;
+  g_free (options->nodes);
+  options->nodes = g_strdup (bounds[1]);
+  return TRUE;
+}
+
+static ElectorScenario *
+make_start (const ElectorCliScenario *options, GError **error)
+{
+  g_autoptr (ElectorRun) run = elector_cli_scenario_make_run (options, error);
+  ElectorPlace place;
+
+  if (run == NULL)
+    return NULL;
+  if (elector_run_get_last (run) == NULL)
+    return g_object_ref (elector_run_get_scenario (run));
+  elector_cli_advance (run, elector_scenario_get_until (elector_run_get_scenario (run)));
+  place = elector_run_get_place (run);
+  return elector_run_make_scenario (run, &place);
+}
+
+static gboolean
+check_properties (const ElectorProtocol *protocol, guint32 properties, GError **error)
+{
+  for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
+    if ((properties >> i & 1) != 0 && !elector_protocol_knows (protocol, (ElectorProperty) i))
+      return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("--property: “%s” does not apply to %s"),
+                             elector_property_to_id ((ElectorProperty) i), protocol->id);
+  return TRUE;
+}
+
+static gboolean
+make_plan (Job *self, Options *options, GError **error)
+{
+  const ElectorConfig *config = NULL;
+  guint64 min_nodes = 0;
+  guint64 n_runs = 0;
+  guint64 n_threads = 0;
+  guint32 properties = 0;
+
+  if (self->only_shrinks && !elector_cli_scenario_has_run (&options->scenario))
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("“shrink” needs a scenario or a saved run"));
+  if (!elector_cli_parse_format (options->format, FALSE, &self->format, error)
+      || !elector_cli_parse_properties (options->properties, &properties, error)
+      || !elector_cli_parse_number ("--runs", options->runs, 1, MAX_RUNS, &n_runs, error)
+      || !elector_cli_parse_number ("--threads", options->threads, 0, MAX_THREADS, &n_threads, error)
+      || (!self->only_shrinks && !parse_node_range (&options->scenario, &min_nodes, error)))
+    return FALSE;
+  if (options->time != NULL && !elector_parse_duration (options->time, &self->cpu_limit, error))
+    return elector_cli_blame ("--time", error);
+  self->cpu_limit = options->time != NULL ? MAX (self->cpu_limit, 1) : 0;
+  self->start = make_start (&options->scenario, error);
+  if (self->start == NULL)
+    return FALSE;
+  config = elector_scenario_get_config (self->start);
+  if (!self->only_shrinks && config->n_nodes > ELECTOR_PLAN_MAX_NODES)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("a search for failures takes at most %u nodes"),
+                           ELECTOR_PLAN_MAX_NODES);
+  elector_plan_init (&self->plan, config, elector_scenario_get_network (self->start),
+                     min_nodes > 0 ? (guint) min_nodes : config->n_nodes, config->n_nodes, properties, n_runs);
+  self->plan.seed = elector_scenario_get_seed (self->start);
+  self->plan.n_threads = MIN ((guint) n_threads, g_get_num_processors ());
+  if (elector_cli_scenario_has_run (&options->scenario))
+    self->plan.given_run = self->start;
+  if (self->only_shrinks)
+    elector_plan_keep_to_given_run (&self->plan);
+  return check_properties (config->protocol, properties, error);
+}
+
+/* --- Searching --- */
+
+static void
+show_progress (const ElectorFuzzResult *result, gpointer data)
+{
+  Job *self = data;
+  g_autofree char *work = NULL;
+
+  if (g_get_monotonic_time () - self->shown_at < PROGRESS_INTERVAL)
+    return;
+  self->shown_at = g_get_monotonic_time ();
+  work = elector_fuzz_result_format_work (result);
+  g_printerr ("\r\033[K%s", work);
+}
+
+static gboolean
+quit_cb (gpointer loop)
+{
+  g_main_loop_quit (loop);
+  return G_SOURCE_REMOVE;
+}
+
+static gpointer
+search_thread (gpointer data)
+{
+  Job *self = data;
+  g_auto (ElectorEffort) effort = { 0 };
+
+  elector_effort_init (&effort, self->plan.config.protocol, self->cpu_limit, self->cancellable);
+  self->result = elector_fuzz (&self->plan, &effort, isatty (STDERR_FILENO) ? show_progress : NULL, self);
+  self->cpu_time = elector_effort_get_cpu_time (&effort);
+  g_idle_add (quit_cb, self->loop);
+  return NULL;
+}
+
+static gboolean
+interrupt_cb (gpointer cancellable)
+{
+  g_cancellable_cancel (cancellable);
+  return G_SOURCE_CONTINUE;
+}
+
+/* Ctrl+C ends the search, which then still reports what it has found. */
+static void
+search (Job *self)
+{
+  g_autoptr (GCancellable) cancellable = g_cancellable_new ();
+  g_autoptr (GMainLoop) loop = g_main_loop_new (NULL, FALSE);
+  guint signal = g_unix_signal_add (SIGINT, interrupt_cb, cancellable);
+  GThread *thread = NULL;
+
+  self->cancellable = cancellable;
+  self->loop = loop;
+  self->shown_at = g_get_monotonic_time ();
+  thread = g_thread_new ("search", search_thread, self);
+  g_main_loop_run (loop);
+  g_thread_join (thread);
+  g_source_remove (signal);
+  if (isatty (STDERR_FILENO))
+    g_printerr ("\r\033[K");
+}
+
+/* --- Results --- */
+
+static const ElectorFailure *
+get_failure (const Job *self, guint index)
+{
+  return self->result->failures->pdata[index];
+}
+
+/* The file of a command's run carries the replies that the run needs. */
+static gboolean
+save_failure (const ElectorFailure *failure, const char *path, GError **error)
+{
+  g_autoptr (GFile) file = g_file_new_for_commandline_arg (path);
+  ElectorScript *script = elector_scenario_get_config (failure->scenario)->protocol->script;
+
+  if (script != NULL && elector_script_get_command (script) != NULL)
+    {
+      g_autoptr (ElectorRun) run = NULL;
+
+      elector_script_begin_transcript (script);
+      run = elector_run_new (failure->scenario);
+      elector_run_advance (run, elector_scenario_get_until (failure->scenario));
+    }
+  return elector_scenario_save (failure->scenario, file, error);
+}
+
+static gboolean
+save_failures (Job *self, const char *output, GError **error)
+{
+  self->paths = g_ptr_array_new_with_free_func (g_free);
+  for (guint i = 0; i < self->result->failures->len && output != NULL; i++)
+    {
+      g_autofree char *name =
+          g_strdup_printf ("%s-seed-%" G_GUINT64_FORMAT ".elector",
+                           elector_criterion_to_id (get_failure (self, i)->criterion), self->plan.seed);
+      g_autofree char *path = self->only_shrinks ? g_strdup (output) : g_build_filename (output, name, NULL);
+
+      if (!save_failure (get_failure (self, i), path, error))
+        return FALSE;
+      g_ptr_array_add (self->paths, g_steal_pointer (&path));
+    }
+  return TRUE;
+}
+
+/* Consecutive equal faults, which are ticks, take one line. */
+static GPtrArray *
+list_faults (ElectorScenario *scenario, gboolean merges)
+{
+  GPtrArray *texts = g_ptr_array_new_null_terminated (1, g_free, TRUE);
+  guint n_faults = 0;
+  const ElectorFault *faults = elector_scenario_get_faults (scenario, &n_faults);
+
+  for (guint i = 0, n = 1; i < n_faults; i++, n++)
+    {
+      g_autofree char *text = elector_scenario_format_fault (scenario, &faults[i]);
+      g_autofree char *next = i + 1 < n_faults ? elector_scenario_format_fault (scenario, &faults[i + 1]) : NULL;
+
+      if (merges && g_strcmp0 (text, next) == 0)
+        continue;
+      g_ptr_array_add (texts, n > 1 ? g_strdup_printf ("%s (%u×)", text, n) : g_steal_pointer (&text));
+      n = 0;
+    }
+  return texts;
+}
+
+static G_GNUC_PRINTF (1, 2) void print_line (const char *format, ...);
+
+/* The text may quote a program. */
+static void
+print_line (const char *format, ...)
+{
+  g_autofree char *text = NULL;
+  g_autofree char *escaped = NULL;
+  va_list arguments;
+
+  va_start (arguments, format);
+  text = g_strdup_vprintf (format, arguments);
+  va_end (arguments);
+  escaped = elector_escape_terminal (text);
+  g_print ("%s\n", escaped);
+}
+
+static void
+print_failure (const Job *self, guint index)
+{
+  const ElectorFailure *failure = get_failure (self, index);
+  g_autoptr (GPtrArray) faults = list_faults (failure->scenario, TRUE);
+  guint n_faults = 0;
+
+  elector_scenario_get_faults (failure->scenario, &n_faults);
+  g_print ("\n");
+  print_line ("✗ %s. %s", elector_criterion_to_id (failure->criterion), failure->reason);
+  g_print ("  ");
+  print_line (_ ("Nodes: %u. Faults: %u, of %u before shrinking."),
+              elector_scenario_get_config (failure->scenario)->n_nodes, n_faults, failure->n_faults_found);
+  for (guint i = 0; i < faults->len && faults->len <= MAX_FAULTS_SHOWN; i++)
+    print_line ("    %s", (const char *) faults->pdata[i]);
+  if (index >= self->paths->len)
+    return;
+  g_print ("  ");
+  print_line (_ ("Saved as %s"), (const char *) self->paths->pdata[index]);
+}
+
+static void
+print_text (const Job *self)
+{
+  const ElectorFuzzResult *result = self->result;
+  g_autofree char *criteria = elector_criteria_format (self->plan.invariants | self->plan.monitored);
+  g_autofree char *unexercised = elector_criteria_format (result->unexercised);
+  g_autofree char *verdict = elector_fuzz_result_format_verdict (result, &self->plan);
+
+  /* Translators: the name of an algorithm, and the names of properties */
+  print_line (_ ("%s: checking %s."), _ (self->plan.config.protocol->name), *criteria != '\0' ? criteria : "no-error");
+  for (guint i = 0; i < result->failures->len; i++)
+    print_failure (self, i);
+  g_print ("\n");
+  print_line ("%s", verdict);
+  if (result->unexercised != 0 && result->outcome == ELECTOR_FUZZ_NOTHING_FOUND)
+    print_line (_ ("Not tested, because no run came to a point where it could violate them: %s."), unexercised);
+  for (guint i = 0; i < result->queries->len; i++)
+    {
+      g_autofree char *text = elector_query_report_format (&g_array_index (result->queries, ElectorQueryReport, i));
+
+      print_line ("%s", text);
+    }
+}
+
+static void
+add_criteria (JsonBuilder *builder, const char *name, guint32 criteria)
+{
+  elector_cli_begin_array (builder, name);
+  for (guint criterion = 0; criterion < ELECTOR_CRITERION_CUSTOM; criterion++)
+    if ((criteria >> criterion & 1) != 0)
+      json_builder_add_string_value (builder, elector_criterion_to_id (criterion));
+  json_builder_end_array (builder);
+}
+
+static void
+add_failure (JsonBuilder *builder, const Job *self, guint index)
+{
+  const ElectorFailure *failure = get_failure (self, index);
+
+  json_builder_begin_object (builder);
+  elector_cli_add_string (builder, "property", elector_criterion_to_id (failure->criterion));
+  elector_cli_add_string (builder, "reason", failure->reason);
+  elector_cli_add_string (builder, "stage", elector_fuzz_stage_to_id (failure->stage));
+  elector_cli_add_number (builder, "time_us", failure->time);
+  elector_cli_add_number (builder, "faults_before_shrinking", failure->n_faults_found);
+  elector_cli_add_string (builder, "file", index < self->paths->len ? self->paths->pdata[index] : NULL);
+  elector_cli_add_recipe (builder, failure->scenario, elector_scenario_get_seed (failure->scenario), NULL);
+  json_builder_end_object (builder);
+}
+
+static void
+add_work (JsonBuilder *builder, const ElectorFuzzResult *result)
+{
+  json_builder_set_member_name (builder, "runs");
+  json_builder_begin_object (builder);
+  for (guint stage = 0; stage < ELECTOR_N_FUZZ_STAGES; stage++)
+    elector_cli_add_number (builder, elector_fuzz_stage_to_id ((ElectorFuzzStage) stage),
+                            (gint64) result->n_runs[stage]);
+  json_builder_end_object (builder);
+  elector_cli_add_number (builder, "events", (gint64) result->n_events);
+  elector_cli_begin_array (builder, "searches");
+  for (guint i = 0; i < result->queries->len; i++)
+    {
+      const ElectorQueryReport *report = &g_array_index (result->queries, ElectorQueryReport, i);
+
+      json_builder_begin_object (builder);
+      add_criteria (builder, "properties", report->properties);
+      elector_cli_add_string (builder, "bounds", report->bounds);
+      elector_cli_add_number (builder, "states", (gint64) report->n_states);
+      elector_cli_add_boolean (builder, "exhaustive", report->is_complete);
+      json_builder_end_object (builder);
+    }
+  json_builder_end_array (builder);
+}
+
+static void
+print_json (const Job *self)
+{
+  g_autoptr (JsonBuilder) builder = json_builder_new ();
+  g_autofree char *verdict = elector_fuzz_result_format_verdict (self->result, &self->plan);
+
+  json_builder_begin_object (builder);
+  elector_cli_add_recipe (builder, self->start, self->plan.seed, NULL);
+  elector_cli_add_number (builder, "min_nodes", self->plan.min_nodes);
+  add_criteria (builder, "properties", self->plan.invariants | self->plan.monitored);
+  elector_cli_add_string (builder, "outcome", elector_fuzz_outcome_to_id (self->result->outcome));
+  elector_cli_add_string (builder, "verdict", verdict);
+  elector_cli_add_boolean (builder, "finished", !self->result->is_cut_short);
+  add_criteria (builder, "not_tested", self->result->unexercised);
+  elector_cli_begin_array (builder, "failures");
+  for (guint i = 0; i < self->result->failures->len; i++)
+    add_failure (builder, self, i);
+  json_builder_end_array (builder);
+  add_work (builder, self->result);
+  elector_cli_add_number (builder, "cpu_us", self->cpu_time);
+  json_builder_end_object (builder);
+  elector_cli_print_json (builder, TRUE);
+}
+
+/* A folder that cannot be made is refused before the search. */
+static gboolean
+make_folder (const char *path, GError **error)
+{
+  return path == NULL || g_mkdir_with_parents (path, 0777) == 0
+         || elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("--output: cannot create the folder %s: %s"), path,
+                            g_strerror (errno));
+}
+
+static int
+run_command (gboolean only_shrinks, int argc, char **argv, GError **error)
+{
+  static Options options; /* Its texts are needed to the end. */
+  g_auto (Job) self = { .only_shrinks = only_shrinks };
+
+  if (!parse_options (&options, only_shrinks, argc, argv, error) || !make_plan (&self, &options, error)
+      || (!only_shrinks && !make_folder (options.output, error)))
+    return ELECTOR_CLI_USAGE;
+  search (&self);
+  if (only_shrinks && self.result->failures->len == 0 && !self.result->is_cut_short)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                           _ ("the run violates no guarantee, so there is nothing to shrink; "
+                              "--property names another property"));
+
+  /* What was found is printed even if it cannot be saved. */
+  save_failures (&self, options.output, error);
+  (self.format == ELECTOR_CLI_JSON ? print_json : print_text) (&self);
+  if (self.result->outcome == ELECTOR_FUZZ_UNDECIDED || (only_shrinks && self.result->is_cut_short))
+    return ELECTOR_CLI_STOPPED;
+  return self.result->outcome == ELECTOR_FUZZ_VIOLATED && !only_shrinks ? ELECTOR_CLI_BROKEN : ELECTOR_CLI_OK;
+}
+
+int
+elector_cli_fuzz (int argc, char **argv, GError **error)
+{
+  return run_command (FALSE, argc, argv, error);
+}
+
+int
+elector_cli_shrink (int argc, char **argv, GError **error)
+{
+  return run_command (TRUE, argc, argv, error);
+}

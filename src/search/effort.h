@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Measures the work that a search has done.
+ *
+ * A search decides by these counts how many optional runs it can afford. They depend only on the algorithm and the
+ * seed, never on a clock, so results are reproducible. A limit on CPU time can only leave a search undecided. */
+
+#pragma once
+
+#include "sim/world.h"
+
+#include <gio/gio.h>
+
+typedef struct
+{
+  gint64 n_events;
+  gint64 n_new_steps; /* Distinct steps of a program. It must compute these, which costs hundreds of times more. */
+} ElectorWork;
+
+/* It belongs to the thread that has initialized it. */
+typedef struct
+{
+  ElectorWork spent;
+  guint64 n_runs;        /* executions that have ended */
+  guint32 exercised;     /* the criteria that they have exercised; see ElectorExecution */
+  guint64 *fingerprints; /* An open-addressing set of the steps seen so far. */
+  gsize capacity;
+
+  ElectorTime cpu_limit;        /* 0: none */
+  ElectorTime cpu_offset;       /* what other threads have used, minus the clocks at the start */
+  struct ElectorScript *script; /* Borrowed. Its process counts too. May be NULL. */
+  GCancellable *cancellable;    /* Borrowed; may be NULL. */
+  guint n_polls;
+  gboolean is_over;
+} ElectorEffort;
+
+void elector_effort_init (ElectorEffort *self, const ElectorProtocol *protocol, ElectorTime cpu_limit,
+                          GCancellable *cancellable);
+void elector_effort_clear (ElectorEffort *self);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (ElectorEffort, elector_effort_clear)
+
+/* Adds what another thread has done with an effort that began as zeros. Its cpu_offset is the time that it has used. */
+void elector_effort_merge (ElectorEffort *self, const ElectorEffort *other);
+
+/* Counts the step of a program that follows a DELIVER, TIMER or FIRE record. Call it before the step runs. */
+void elector_effort_count_step (ElectorEffort *self, const ElectorWorld *world, const ElectorRecord *record);
+
+/* Returns the limit that is reached after spending an allowance from now on. */
+ElectorWork elector_effort_add (const ElectorEffort *self, ElectorWork allowance);
+
+/* Returns the limit that is reached after one of n_parts equal parts of what remains until limit. */
+ElectorWork elector_effort_share (const ElectorEffort *self, ElectorWork limit, guint n_parts);
+gboolean elector_effort_is_below (const ElectorEffort *self, ElectorWork limit);
+
+/* Whether so few steps have repeated that the cache of replies is of little use. */
+gboolean elector_effort_is_mostly_new_steps (const ElectorEffort *self);
+
+/* The CPU time of the calling thread. */
+ElectorTime elector_get_thread_time (void);
+
+ElectorTime elector_effort_get_cpu_time (const ElectorEffort *self);
+
+/* Whether the search was cancelled or has used up its time. The second reads the clocks only now and then. */
+gboolean elector_effort_is_over (ElectorEffort *self);
+gboolean elector_effort_poll (ElectorEffort *self);

@@ -1,0 +1,328 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "search/faults.h"
+
+#include "base/intern.h"
+
+#define MIN_FAULTS 3
+#define MAX_FAULTS 10
+
+/* A slow link takes up to so many times the delay that the algorithm tolerates. */
+#define MAX_SLOWDOWN 12
+
+#define MAX_LOSS_PERCENT 60
+#define MAX_DUPLICATION_PERCENT 20
+#define MAX_WRITES_IN_A_ROW 3
+
+/* The client that probes for progress asks each node so often within the settling time. */
+#define N_PROBE_ROUNDS 4
+
+ElectorFault
+elector_faults_make_toggle (const ElectorExecution *execution, guint node, ElectorTime time)
+{
+  static const ElectorFaultKind kinds[ELECTOR_N_CONDITIONS] = {
+    [ELECTOR_CONDITION_UP] = ELECTOR_FAULT_CRASH,
+    [ELECTOR_CONDITION_CRASHED] = ELECTOR_FAULT_RECOVER,
+    [ELECTOR_CONDITION_PAUSED] = ELECTOR_FAULT_RESUME,
+  };
+
+  return (ElectorFault) { .time = time,
+                          .kind = kinds[elector_world_get_condition (&execution->world, (ElectorNodeId) node)],
+                          .node = (ElectorNodeId) node };
+}
+
+ElectorFault
+elector_faults_make_split (const ElectorExecution *execution, guint first, guint size, ElectorTime time)
+{
+  guint n_nodes = execution->setup.config.n_nodes;
+  guint16 sides[ELECTOR_PLAN_MAX_NODES] = { 0 };
+  guint16 groups[ELECTOR_PLAN_MAX_NODES] = { 0 };
+
+  if (execution->world.network.partitioned)
+    return (ElectorFault) { .time = time, .kind = ELECTOR_FAULT_HEAL };
+  for (guint i = 0; i < size; i++)
+    sides[(first - 1 + i) % n_nodes] = 1;
+  elector_groups_number (sides, n_nodes, groups);
+  return (ElectorFault) { .time = time,
+                          .kind = ELECTOR_FAULT_PARTITION,
+                          .groups = elector_intern (groups, n_nodes * sizeof *groups) };
+}
+
+/* --- When --- */
+
+ElectorTime
+elector_faults_draw_duration (ElectorRng *rng, ElectorTime maximum)
+{
+  return (1 + (ElectorTime) elector_rng_below (rng, (guint64) MAX (maximum / ELECTOR_MSEC, 1))) * ELECTOR_MSEC;
+}
+
+ElectorTime
+elector_faults_settle (ElectorExecution *execution, ElectorRng *rng)
+{
+  ElectorTime time = MAX (elector_execution_get_deadline (execution), execution->world.time)
+                     + elector_faults_draw_duration (rng, execution->within / 10);
+
+  elector_execution_run (execution, time - 1);
+  return time;
+}
+
+/* Runs to just after one of the next steps of an election, and returns the time. */
+static ElectorTime
+await_election_step (ElectorExecution *execution, ElectorRng *rng)
+{
+  guint64 n_steps = 1 + elector_rng_below (rng, 2 * (guint64) execution->setup.config.n_nodes);
+  ElectorTime until = execution->world.time + execution->within / 2;
+
+  while (n_steps > 0 && elector_execution_step (execution, until))
+    n_steps -= execution->actor != ELECTOR_NO_NODE;
+  return (n_steps == 0 ? execution->world.time : until) + 1;
+}
+
+static ElectorTime
+draw_time (ElectorExecution *execution, ElectorRng *rng)
+{
+  switch (elector_rng_below (rng, 6))
+    {
+    case 0:
+      return elector_faults_settle (execution, rng);
+    case 1:
+      return execution->world.time + elector_faults_draw_duration (rng, execution->plan->network.delay.high);
+    case 2:
+      return execution->world.time + elector_faults_draw_duration (rng, execution->within / 3);
+    default:
+      return await_election_step (execution, rng);
+    }
+}
+
+/* --- What --- */
+
+static guint
+find_highest_up (const ElectorExecution *execution)
+{
+  guint node = execution->setup.config.n_nodes;
+
+  while (node > 1 && !elector_execution_is_up (execution, node))
+    node--;
+  return node;
+}
+
+/* Returns the leader of the highest term, or otherwise. */
+static guint
+find_leader (const ElectorExecution *execution, guint otherwise)
+{
+  const ElectorWorldNode *nodes = execution->world.nodes;
+  guint leader = ELECTOR_NO_NODE;
+
+  for (guint node = 1; node <= execution->setup.config.n_nodes; node++)
+    if (elector_status_leads (&nodes[node - 1].status)
+        && (leader == ELECTOR_NO_NODE || nodes[node - 1].status.term > nodes[leader - 1].status.term))
+      leader = node;
+  return leader != ELECTOR_NO_NODE ? leader : otherwise;
+}
+
+/* Prefers the nodes that matter: the leader or the highest, the last to act, and the one that the last fault hit. */
+static guint
+choose_victim (const ElectorExecution *execution, guint choice, guint any)
+{
+  if (choice == 0)
+    return find_leader (execution, find_highest_up (execution));
+  if (choice == 1 && execution->actor != ELECTOR_NO_NODE)
+    return execution->actor;
+  if (choice == 2 && execution->fault.node != ELECTOR_NO_NODE)
+    return execution->fault.node;
+  return any;
+}
+
+static ElectorFault
+draw_link_fault (const ElectorExecution *execution, ElectorRng *rng, ElectorFaultClass class, ElectorFault fault)
+{
+  const ElectorNetwork *network = &execution->world.network;
+  guint n_nodes = execution->setup.config.n_nodes;
+  ElectorNodeId other = (ElectorNodeId) ((fault.node + elector_rng_below (rng, n_nodes - 1)) % n_nodes + 1);
+  ElectorTime tolerated = MAX (elector_config_get_delay_bound (&execution->setup.config), ELECTOR_MSEC);
+
+  fault.one_way = elector_rng_below (rng, 3) > 0;
+  fault.peer = other;
+  if (elector_rng_below (rng, 2) == 0)
+    {
+      fault.peer = fault.node;
+      fault.node = other;
+    }
+  if (class == ELECTOR_FAULT_CLASS_CUT)
+    {
+      fault.kind = elector_network_is_cut (network, fault.node, fault.peer) ? ELECTOR_FAULT_RESTORE : ELECTOR_FAULT_CUT;
+      return fault;
+    }
+  fault.kind = ELECTOR_FAULT_DELAY;
+  fault.delay.low = elector_faults_draw_duration (rng, MAX_SLOWDOWN * tolerated / 2);
+  fault.delay.high = fault.delay.low + elector_faults_draw_duration (rng, MAX_SLOWDOWN * tolerated / 2);
+  return fault;
+}
+
+/* Turns loss or duplication on, or back to what the network began with. */
+static ElectorFault
+draw_share (const ElectorExecution *execution, ElectorRng *rng, gboolean is_loss, ElectorTime time)
+{
+  const ElectorNetworkConfig *now = &execution->world.network.config;
+  guint usual = is_loss ? execution->setup.network.loss : execution->setup.network.duplicate;
+  guint percent = 1 + (guint) elector_rng_below (rng, is_loss ? MAX_LOSS_PERCENT : MAX_DUPLICATION_PERCENT);
+
+  return (ElectorFault) { .time = time,
+                          .kind = is_loss ? ELECTOR_FAULT_LOSS : ELECTOR_FAULT_DUPLICATE,
+                          .per_million = (is_loss ? now->loss : now->duplicate) != usual ? usual : percent * 10000 };
+}
+
+static ElectorFault
+draw_request (const ElectorExecution *execution, ElectorRng *rng, guint any, ElectorTime time)
+{
+  const ElectorProtocol *protocol = execution->setup.config.protocol;
+  guint64 choice = elector_rng_below (rng, 3);
+  ElectorFault fault = { .time = time, .kind = ELECTOR_FAULT_CAMPAIGN, .node = (ElectorNodeId) any };
+
+  if (choice > 0 && protocol->can_transfer)
+    fault.kind = ELECTOR_FAULT_TRANSFER;
+  if (choice > 1 && protocol->handles_shutdown)
+    {
+      fault.kind = ELECTOR_FAULT_SHUTDOWN;
+      fault.node = (ElectorNodeId) find_leader (execution, any);
+    }
+  return fault;
+}
+
+static ElectorFaultClass
+draw_class (ElectorRng *rng, guint32 classes)
+{
+  guint weights[ELECTOR_N_FAULT_CLASSES] = { 0 };
+  guint total = 0;
+  guint class = 0;
+
+  for (guint i = 0; i < ELECTOR_N_FAULT_CLASSES; i++)
+    total += weights[i] = (classes >> i & 1) * (i == ELECTOR_FAULT_CLASS_CRASH ? 5 : 3);
+  for (guint64 choice = elector_rng_below (rng, total); choice >= weights[class]; class ++)
+    choice -= weights[class];
+  return (ElectorFaultClass) class;
+}
+
+static void
+inject_one (ElectorExecution *execution, ElectorRng *rng, guint32 classes)
+{
+  guint n_nodes = execution->setup.config.n_nodes;
+  ElectorTime time = draw_time (execution, rng);
+  guint any = 1 + (guint) elector_rng_below (rng, n_nodes);
+  guint victim = choose_victim (execution, (guint) elector_rng_below (rng, 5), any);
+  ElectorFaultClass class = draw_class (rng, classes);
+  ElectorFault fault = elector_faults_make_toggle (execution, victim, time);
+  guint64 n_copies = 1;
+
+  if (class == ELECTOR_FAULT_CLASS_PARTITION)
+    fault = elector_faults_make_split (execution, victim, 1 + (guint) elector_rng_below (rng, n_nodes / 2), time);
+  else if (class == ELECTOR_FAULT_CLASS_PAUSE && fault.kind == ELECTOR_FAULT_CRASH)
+    fault.kind = ELECTOR_FAULT_PAUSE;
+  else if (class == ELECTOR_FAULT_CLASS_CUT || class == ELECTOR_FAULT_CLASS_SLOW_LINK)
+    fault = draw_link_fault (execution, rng, class, fault);
+  else if (class == ELECTOR_FAULT_CLASS_LOSS || class == ELECTOR_FAULT_CLASS_DUPLICATION)
+    fault = draw_share (execution, rng, class == ELECTOR_FAULT_CLASS_LOSS, time);
+  else if (class == ELECTOR_FAULT_CLASS_TRANSFER)
+    fault = draw_request (execution, rng, any, time);
+  else if (class == ELECTOR_FAULT_CLASS_WRITE)
+    {
+      fault.kind = ELECTOR_FAULT_WRITE;
+      n_copies += elector_rng_below (rng, MAX_WRITES_IN_A_ROW);
+    }
+  for (; n_copies > 0; n_copies--)
+    elector_execution_inject (execution, &fault);
+}
+
+void
+elector_faults_inject_sequence (ElectorExecution *execution, ElectorRng *rng, guint32 classes)
+{
+  guint64 n_faults = MIN_FAULTS + elector_rng_below (rng, MAX_FAULTS - MIN_FAULTS + 1);
+
+  if (execution->setup.config.n_nodes == 1)
+    classes &=
+        ~(ELECTOR_FAULT_CLASS_BIT (PARTITION) | ELECTOR_FAULT_CLASS_BIT (CUT) | ELECTOR_FAULT_CLASS_BIT (SLOW_LINK));
+  for (guint i = 0; i < n_faults && classes != 0 && !elector_execution_has_ended (execution); i++)
+    inject_one (execution, rng, classes);
+}
+
+/* --- A whole run --- */
+
+static void
+repair_network (ElectorExecution *execution, ElectorTime time)
+{
+  const ElectorNetworkConfig *usual = &execution->setup.network;
+  const ElectorNetwork *network = &execution->world.network;
+  ElectorFault delay = { .time = time, .kind = ELECTOR_FAULT_DELAY, .one_way = TRUE, .delay = usual->delay };
+
+  elector_execution_inject (execution, &(ElectorFault) { .time = time, .kind = ELECTOR_FAULT_HEAL });
+  elector_execution_inject (execution,
+                            &(ElectorFault) { .time = time, .kind = ELECTOR_FAULT_LOSS, .per_million = usual->loss });
+  elector_execution_inject (
+      execution, &(ElectorFault) { .time = time, .kind = ELECTOR_FAULT_DUPLICATE, .per_million = usual->duplicate });
+  for (delay.node = 1; delay.node <= network->n_nodes; delay.node++)
+    for (delay.peer = 1; delay.peer <= network->n_nodes; delay.peer++)
+      if (elector_network_get_config (network, delay.node, delay.peer)->delay.high
+          > execution->plan->network.delay.high)
+        elector_execution_inject (execution, &delay);
+}
+
+/* Resumes all paused nodes, and recovers crashed ones or crashes others until n_down are down. */
+static void
+choose_survivors (ElectorExecution *execution, ElectorRng *rng, guint n_down, ElectorTime time)
+{
+  guint n_nodes = execution->setup.config.n_nodes;
+  guint first = (guint) elector_rng_below (rng, n_nodes);
+
+  if (elector_rng_below (rng, 2) == 0)
+    first = find_leader (execution, first + 1) - 1;
+  for (guint i = 0; i < n_nodes; i++)
+    {
+      ElectorFault fault = elector_faults_make_toggle (execution, (first + i) % n_nodes + 1, time);
+
+      if (i < n_down)
+        fault.kind = ELECTOR_FAULT_CRASH;
+      if (i < n_down || fault.kind != ELECTOR_FAULT_CRASH)
+        elector_execution_inject (execution, &fault);
+    }
+}
+
+static void
+probe (ElectorExecution *execution)
+{
+  ElectorTime interval = execution->within / (N_PROBE_ROUNDS * (ElectorTime) execution->setup.config.n_nodes);
+  ElectorFault writes = { .time = execution->world.time + 1, .kind = ELECTOR_FAULT_WRITES };
+  ElectorTime until = writes.time + execution->within + interval;
+  guint n_accepted = execution->n_accepted;
+
+  writes.delay.low = writes.delay.high = MAX (interval / ELECTOR_MSEC, 1) * ELECTOR_MSEC;
+  elector_execution_inject (execution, &writes);
+  while (execution->n_accepted == n_accepted && elector_execution_step (execution, until))
+    continue;
+}
+
+void
+elector_faults_run_timed (ElectorExecution *execution, ElectorRng *rng)
+{
+  const ElectorPlan *plan = execution->plan;
+  const ElectorConfig *config = &execution->setup.config;
+  guint32 classes = plan->fault_classes;
+  guint32 subset = 0;
+  ElectorTime time = 0;
+
+  if (!config->protocol->has_log && (elector_plan_get_criteria (plan) & ELECTOR_PROPERTY_BIT (WRITES)) == 0)
+    classes &= ~ELECTOR_FAULT_CLASS_BIT (WRITE);
+  while (subset == 0 && classes != 0)
+    subset = (guint32) elector_rng_next (rng) & classes;
+  elector_faults_inject_sequence (execution, rng, subset);
+  time = draw_time (execution, rng);
+  repair_network (execution, time);
+  choose_survivors (execution, rng, (guint) elector_rng_below (rng, (config->n_nodes + 1) / 2), time);
+  if (execution->monitor == NULL)
+    {
+      elector_execution_run_to (execution, time + execution->within / 3);
+      return;
+    }
+  elector_execution_finish (execution, execution->within / 3);
+  if ((execution->setup.criteria & plan->monitored & ELECTOR_CRITERION_BIT (PROGRESS)) != 0)
+    probe (execution);
+}

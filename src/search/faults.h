@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* The generator of faults. It chooses each one from what the execution has done so far. */
+
+#pragma once
+
+#include "search/execution.h"
+
+/* Crashes a live node, or brings one back that is crashed or paused. */
+ElectorFault elector_faults_make_toggle (const ElectorExecution *execution, guint node, ElectorTime time);
+
+/* Cuts off size nodes from first on, or heals the partition that exists. */
+ElectorFault elector_faults_make_split (const ElectorExecution *execution, guint first, guint size, ElectorTime time);
+
+/* Returns whole milliseconds from 1 ms to maximum. */
+ElectorTime elector_faults_draw_duration (ElectorRng *rng, ElectorTime maximum);
+
+/* Runs to a moment soon after the cluster must have settled, and returns the time for the next fault. */
+ElectorTime elector_faults_settle (ElectorExecution *execution, ElectorRng *rng);
+
+/* Injects a random sequence of faults of these classes. */
+void elector_faults_inject_sequence (ElectorExecution *execution, ElectorRng *rng, guint32 classes);
+
+/* A timed random run from boot: a sequence from a random subset of the plan's classes, and then a calm time in which
+ * the network is whole and at most a minority is down. In the end, a client writes until one write is accepted. */
+void elector_faults_run_timed (ElectorExecution *execution, ElectorRng *rng);

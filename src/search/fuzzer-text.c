@@ -1,0 +1,95 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* The result of a search in words. */
+
+#include "search/fuzzer.h"
+
+#include "base/units.h"
+
+#include <glib/gi18n-lib.h>
+
+const char *
+elector_fuzz_outcome_to_id (ElectorFuzzOutcome outcome)
+{
+  static const char *const ids[] = { "nothing-found", "violated", "undecided" };
+
+  return ids[outcome];
+}
+
+char *
+elector_criteria_format (guint32 criteria)
+{
+  GString *text = g_string_new (NULL);
+
+  for (guint criterion = 0; criterion < ELECTOR_CRITERION_CUSTOM; criterion++)
+    if ((criteria >> criterion & 1) != 0)
+      g_string_append_printf (text, "%s%s", text->len > 0 ? ", " : "", elector_criterion_to_id (criterion));
+  return g_string_free (text, FALSE);
+}
+
+static char *
+format_count (ElectorFuzzStage stage, guint64 n)
+{
+  g_autofree char *count = elector_format_count (n);
+
+  if (stage == ELECTOR_STAGE_GIVEN_RUN)
+    return g_strdup (_ ("the given run"));
+  if (stage == ELECTOR_STAGE_SCHEDULES)
+    return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s systematic run", "%s systematic runs", n), count);
+  if (stage == ELECTOR_STAGE_TIMED_RUNS)
+    return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s timed random run", "%s timed random runs", n), count);
+  if (stage == ELECTOR_STAGE_WALKS)
+    return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s random walk", "%s random walks", n), count);
+  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s model checker search", "%s model checker searches", n),
+                          count);
+}
+
+char *
+elector_fuzz_result_format_work (const ElectorFuzzResult *self)
+{
+  g_autoptr (GString) text = g_string_new (NULL);
+
+  for (guint stage = 0; stage < ELECTOR_N_FUZZ_STAGES; stage++)
+    if (self->n_runs[stage] > 0)
+      {
+        g_autofree char *count = format_count ((ElectorFuzzStage) stage, self->n_runs[stage]);
+
+        g_string_append_printf (text, "%s%s", text->len > 0 ? ", " : "", count);
+      }
+  return g_strdup (text->len > 0 ? text->str : _ ("no complete run"));
+}
+
+char *
+elector_fuzz_result_format_verdict (const ElectorFuzzResult *self, const ElectorPlan *plan)
+{
+  g_autofree char *work = elector_fuzz_result_format_work (self);
+  g_autofree char *criteria = NULL;
+  guint32 violated = 0;
+
+  for (guint i = 0; i < self->failures->len; i++)
+    violated |= 1U << ((const ElectorFailure *) self->failures->pdata[i])->criterion;
+  criteria = elector_criteria_format (violated != 0 ? violated : self->unexercised);
+  /* Translators: here and below, “Tried” precedes a list like “120 systematic runs, 2,000 random walks” */
+  if (self->outcome == ELECTOR_FUZZ_VIOLATED)
+    return g_strdup_printf (_ ("Violated: %s. Tried: %s."), criteria, work);
+  if (self->outcome == ELECTOR_FUZZ_NOTHING_FOUND)
+    return g_strdup_printf (_ ("Nothing found. Tried: %s. That is not a proof."), work);
+  if (self->is_cut_short)
+    return g_strdup_printf (_ ("Undecided: the search was stopped before it had finished. Tried: %s."), work);
+  if ((plan->invariants | plan->monitored) == 0)
+    return g_strdup_printf (_ ("Undecided: the algorithm guarantees no property. Tried: %s."), work);
+  return g_strdup_printf (_ ("Undecided: no run came to a point where it could violate %s. Tried: %s."), criteria,
+                          work);
+}
+
+char *
+elector_query_report_format (const ElectorQueryReport *self)
+{
+  g_autofree char *criteria = elector_criteria_format (self->properties);
+  g_autofree char *states = elector_format_count (self->n_states);
+
+  /* Translators: names of properties, the bounds of a search, and a number */
+  return g_strdup_printf (self->is_complete ? _ ("Exhaustive for %s with %s (states: %s).")
+                                            : _ ("Not exhaustive for %s with %s (states: %s)."),
+                          criteria, self->bounds, states);
+}

@@ -1,0 +1,417 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "search/fuzzer.h"
+
+#include "base/explorer-crew.h"
+#include "search/faults.h"
+#include "search/query.h"
+#include "search/schedules.h"
+#include "search/setups.h"
+#include "search/shrink.h"
+#include "search/walk.h"
+
+#include <glib/gi18n-lib.h>
+
+/* Random runs are made in rounds. The criteria change only between rounds, so no thread can influence another. */
+#define TIMED_RUNS_PER_ROUND 128
+#define WALKS_PER_ROUND 2048
+#define RUNS_OF_PROGRAM_PER_ROUND 8
+
+/* Bounds the second search of a query, which is made if the first one runs out of steps. */
+#define FALLBACK_TIMEOUTS 3
+
+typedef struct
+{
+  const ElectorPlan *plan;
+  ElectorEffort *effort;
+  ElectorFuzzProgress progress;
+  gpointer user_data;
+  ElectorFuzzResult *result;
+  guint32 criteria; /* those that are not violated yet */
+  gboolean is_done;
+} Fuzzer;
+
+static gboolean
+goes_on (Fuzzer *self)
+{
+  if (self->progress != NULL)
+    self->progress (self->result, self->user_data);
+  if (self->is_done)
+    return FALSE;
+  self->result->is_cut_short = elector_effort_is_over (self->effort);
+  return !self->result->is_cut_short;
+}
+
+static void
+free_failure (gpointer data)
+{
+  ElectorFailure *self = data;
+
+  g_free (self->reason);
+  g_object_unref (self->scenario);
+  g_free (self);
+}
+
+static void
+add_failure (Fuzzer *self, const ElectorFailure *failure)
+{
+  g_ptr_array_add (self->result->failures, g_memdup2 (failure, sizeof *failure));
+  self->criteria &= ~(1U << failure->criterion);
+
+  /* A program that has broken down cannot run again. */
+  self->is_done = self->plan->stops_at_first || failure->status == ELECTOR_EXECUTION_BROKEN
+                  || (self->criteria & (self->plan->invariants | self->plan->monitored)) == 0;
+}
+
+/* Takes over an execution that has come to its end. Returns whether it has failed. */
+static gboolean
+conclude (Fuzzer *self, ElectorExecution *execution)
+{
+  g_autoptr (ElectorExecution) owned = execution;
+  ElectorFailure failure = { .stage = self->result->stage };
+  g_autofree char *title = NULL;
+
+  if (owned != NULL && owned->status == ELECTOR_EXECUTION_ABORTED)
+    self->is_done = self->result->is_cut_short = TRUE;
+  if (owned == NULL || !elector_execution_has_failed (owned))
+    return FALSE;
+  failure.n_faults_found = owned->faults->len;
+  owned = elector_shrink (owned);
+  self->result->is_cut_short |= self->effort->is_over;
+  failure.criterion = owned->criterion;
+  failure.status = owned->status;
+  failure.reason = g_strdup (owned->reason);
+  failure.time = owned->world.time;
+  if (owned->criterion < ELECTOR_CRITERION_CUSTOM)
+    /* Translators: the title of a run; %s is the name of a property, like "term-leader" */
+    title = g_strdup_printf (_ ("Violation of %s"), elector_criterion_to_id (owned->criterion));
+  failure.scenario = elector_execution_make_scenario (owned, title, owned->reason);
+  add_failure (self, &failure);
+  return TRUE;
+}
+
+/* --- Given runs --- */
+
+static ElectorExecution *
+replay (Fuzzer *self, ElectorScenario *scenario, ElectorTime until)
+{
+  ElectorSetup setup = { *elector_scenario_get_config (scenario), *elector_scenario_get_network (scenario),
+                         elector_scenario_get_seed (scenario), self->criteria };
+  ElectorExecution *execution =
+      elector_execution_new (self->plan, &setup, self->effort, ELECTOR_EXECUTION_KEEPS_FAULTS);
+  guint n_faults = 0;
+  const ElectorFault *faults = elector_scenario_get_faults (scenario, &n_faults);
+
+  for (guint i = 0; i < n_faults && faults[i].time <= until; i++)
+    elector_execution_inject (execution, &faults[i]);
+  if (until == ELECTOR_NEVER)
+    elector_execution_finish (execution, execution->watch);
+  else
+    elector_execution_run_to (execution, until);
+  return execution;
+}
+
+static void
+try_given_run (Fuzzer *self)
+{
+  ElectorScenario *run = self->plan->given_run;
+
+  self->result->n_runs[ELECTOR_STAGE_GIVEN_RUN] = run != NULL;
+  while (run != NULL && goes_on (self) && conclude (self, replay (self, run, elector_scenario_get_until (run))))
+    continue;
+}
+
+/* --- Schedules --- */
+
+static void
+try_schedules (Fuzzer *self)
+{
+  ElectorExecution *failure = NULL;
+
+  do
+    {
+      guint64 n_runs = self->effort->n_runs;
+
+      failure = elector_schedules_try (self->plan, self->criteria, self->effort);
+      self->result->n_runs[ELECTOR_STAGE_SCHEDULES] += self->effort->n_runs - n_runs + (failure != NULL);
+    }
+  while (conclude (self, failure) && goes_on (self));
+}
+
+/* --- Random runs --- */
+
+/* A run depends only on the plan, the stage and its index. */
+static ElectorExecution *
+run_randomly (const Fuzzer *self, guint64 index, ElectorEffort *effort, ElectorExecutionFlags flags)
+{
+  const ElectorPlan *plan = self->plan;
+  ElectorExecution *execution = NULL;
+  ElectorSetup setup = { .config = plan->config, .network = plan->network };
+  guint n_nodes = plan->min_nodes;
+  ElectorRng rng;
+
+  elector_rng_seed (&rng, plan->seed, index << 3 | self->result->stage);
+  if (self->result->stage == ELECTOR_STAGE_TIMED_RUNS)
+    {
+      n_nodes += (guint) (index % (plan->max_nodes - plan->min_nodes + 1));
+      execution = elector_setups_boot (plan, n_nodes, (guint) (elector_rng_next (&rng) >> 40), self->criteria, effort);
+      elector_faults_run_timed (execution, &rng);
+      return execution;
+    }
+
+  /* The steps of a walk go furthest in the smallest cluster. */
+  if (elector_rng_below (&rng, 4) == 0)
+    n_nodes += (guint) elector_rng_below (&rng, plan->max_nodes - plan->min_nodes + 1);
+  elector_setups_resize (&setup.config, n_nodes);
+  setup.seed = plan->seed;
+  setup.criteria = self->criteria & ~plan->monitored;
+  setup.network.loss = setup.network.duplicate = 0;
+  execution = elector_execution_new (plan, &setup, effort, flags | ELECTOR_EXECUTION_LISTS_MESSAGES);
+  elector_random_walk (execution, &rng);
+  return execution;
+}
+
+typedef struct
+{
+  ElectorExecutionStatus status;
+  guint criterion;
+  gboolean has_failed;
+} Outcome;
+
+typedef struct
+{
+  const Fuzzer *fuzzer;
+  guint64 first;
+  Outcome *outcomes;
+  ElectorEffort *efforts; /* one for each thread, or NULL if there is only the search's own */
+} Round;
+
+#define RUNS_PER_JOB 16
+
+static void
+run_one (const Round *round, guint item, ElectorEffort *effort)
+{
+  g_autoptr (ElectorExecution) execution = run_randomly (round->fuzzer, round->first + item, effort, 0);
+
+  round->outcomes[item] =
+      (Outcome) { execution->status, execution->criterion, elector_execution_has_failed (execution) };
+}
+
+static void
+run_job (gpointer data, guint worker, guint item)
+{
+  const Round *round = data;
+  ElectorEffort *effort = &round->efforts[worker];
+  ElectorTime start = elector_get_thread_time ();
+
+  for (guint i = 0; i < RUNS_PER_JOB; i++)
+    run_one (round, item * RUNS_PER_JOB + i, effort);
+  effort->cpu_offset += elector_get_thread_time () - start;
+}
+
+/* Returns how many runs it has made. A program's runs end with the first that fails. */
+static guint
+run_round (Fuzzer *self, Round *round, guint n_runs)
+{
+  guint n_threads = self->plan->n_threads > 0 ? self->plan->n_threads : g_get_num_processors ();
+  gboolean is_program = self->plan->config.protocol->script != NULL;
+  guint n_done = 0;
+
+  if (n_threads > 1 && !is_program)
+    {
+      g_autofree ElectorEffort *efforts = round->efforts = g_new0 (ElectorEffort, n_threads);
+      ElectorTime start = elector_get_thread_time ();
+
+      n_done = n_runs / RUNS_PER_JOB * RUNS_PER_JOB;
+      elector_share_out (n_threads, run_job, round, n_runs / RUNS_PER_JOB);
+      self->effort->cpu_offset -= elector_get_thread_time () - start; /* This thread is one of the workers. */
+      for (guint i = 0; i < n_threads; i++)
+        elector_effort_merge (self->effort, &efforts[i]);
+      round->efforts = NULL;
+    }
+  for (; n_done < n_runs && !self->effort->is_over; n_done++)
+    {
+      run_one (round, n_done, self->effort);
+      if (is_program && round->outcomes[n_done].has_failed)
+        return n_done + 1;
+    }
+  return n_done;
+}
+
+static void
+try_random_runs (Fuzzer *self, guint64 n_runs, guint round_size)
+{
+  guint64 *n_done = &self->result->n_runs[self->result->stage];
+  g_autofree Outcome *outcomes = g_new (Outcome, round_size);
+  gboolean is_walk = self->result->stage == ELECTOR_STAGE_WALKS;
+
+  if (self->plan->config.protocol->script != NULL)
+    round_size = RUNS_OF_PROGRAM_PER_ROUND;
+  while (*n_done < n_runs && (!is_walk || (self->criteria & self->plan->invariants) != 0) && goes_on (self))
+    {
+      Round round = { .fuzzer = self, .first = *n_done, .outcomes = outcomes };
+      guint n = run_round (self, &round, (guint) MIN (round_size, n_runs - *n_done));
+
+      *n_done += n;
+
+      /* Only a run that fails is made again, with its faults. */
+      for (guint i = 0; i < n && !self->is_done; i++)
+        if (outcomes[i].status == ELECTOR_EXECUTION_ABORTED)
+          self->is_done = self->result->is_cut_short = TRUE;
+        else if (outcomes[i].has_failed && (self->criteria >> outcomes[i].criterion & 1) != 0)
+          conclude (self, run_randomly (self, round.first + i, self->effort, ELECTOR_EXECUTION_KEEPS_FAULTS));
+    }
+}
+
+/* --- The model checker --- */
+
+static void
+take_counterexample (Fuzzer *self, const ElectorQueryRun *run)
+{
+  ElectorExplorer *explorer = elector_query_run_get_explorer (run);
+  gboolean is_error = elector_query_run_get_outcome (run) == ELECTOR_OUTCOME_FAILED;
+  g_autoptr (ElectorScenario) scenario = elector_query_run_make_scenario (run);
+  ElectorFailure failure = {
+    .criterion = is_error ? ELECTOR_CRITERION_NO_ERROR : (guint) elector_explorer_get_finding (explorer)->broken,
+    .status = is_error ? ELECTOR_EXECUTION_EXCEPTION : ELECTOR_EXECUTION_VIOLATION,
+    .stage = ELECTOR_STAGE_MODEL_CHECKER,
+    .time = elector_counterexample_get_last_step (scenario),
+  };
+  ElectorScenarioParts parts;
+
+  if ((self->criteria >> failure.criterion & 1) == 0)
+    return;
+  elector_scenario_parts_copy (&parts, scenario);
+
+  /* A violation that depends on time shows only in what follows the last step. */
+  if (((ELECTOR_SAFETY_PROPERTIES | ELECTOR_CRITERION_BIT (NO_ERROR)) >> failure.criterion & 1) != 0)
+    elector_scenario_parts_end (&parts, failure.time);
+  failure.n_faults_found = parts.faults->len;
+  failure.scenario = elector_scenario_new (&parts);
+  failure.reason = elector_query_format_finding (explorer);
+  add_failure (self, &failure);
+}
+
+/* Returns ELECTOR_OUTCOME_NONE if the model checker refuses the search. */
+static ElectorOutcome
+run_search (Fuzzer *self, const ElectorSearch *search)
+{
+  g_autoptr (GError) error = NULL;
+  g_autoptr (ElectorQueryRun) run = elector_query_run_new (search, self->effort, &error);
+  ElectorQueryReport report = { .properties = search->properties };
+  ElectorExplorer *explorer = NULL;
+  ElectorSearchProgress progress;
+
+  if (run == NULL)
+    {
+      g_free (self->result->refusal);
+      self->result->refusal = g_strdup (error->message);
+      return ELECTOR_OUTCOME_NONE;
+    }
+  explorer = elector_query_run_get_explorer (run);
+  elector_explorer_get_progress (explorer, &progress);
+  self->result->n_runs[ELECTOR_STAGE_MODEL_CHECKER]++;
+  if (progress.outcome == ELECTOR_OUTCOME_FOUND || progress.outcome == ELECTOR_OUTCOME_FAILED)
+    {
+      take_counterexample (self, run);
+      return progress.outcome;
+    }
+  if (self->effort->is_over || g_cancellable_is_cancelled (self->effort->cancellable))
+    self->is_done = self->result->is_cut_short = TRUE;
+  report.bounds = elector_search_format_bounds (elector_explorer_get_search (explorer));
+  report.n_states = progress.n_states;
+  report.is_complete = progress.outcome == ELECTOR_OUTCOME_HOLDS;
+  g_array_append_val (self->result->queries, report);
+  if (progress.n_states > 0 && !elector_search_is_vacuous (search, elector_explorer_get_finding (explorer)))
+    self->effort->exercised |= search->properties;
+  return progress.outcome;
+}
+
+static void
+try_query (Fuzzer *self, ElectorQuery query, guint n_nodes)
+{
+  ElectorConfig config = self->plan->config;
+  ElectorOutcome outcome = ELECTOR_OUTCOME_FOUND;
+  ElectorSearch search;
+
+  elector_setups_resize (&config, n_nodes);
+  while (outcome == ELECTOR_OUTCOME_FOUND && (query.properties &= self->criteria) != 0 && goes_on (self))
+    {
+      elector_query_init_search (&query, &config, &search);
+      outcome = run_search (self, &search);
+      if (outcome != ELECTOR_OUTCOME_CANCELLED || self->is_done)
+        continue;
+
+      /* A search that counts messages asks only for the steps that it reaches. */
+      search.bounded = TRUE;
+      if (search.max_timeouts == 0 || search.max_timeouts > FALLBACK_TIMEOUTS)
+        search.max_timeouts = FALLBACK_TIMEOUTS;
+      outcome = run_search (self, &search);
+    }
+}
+
+static void
+try_queries (Fuzzer *self)
+{
+  for (guint n_nodes = self->plan->min_nodes; n_nodes <= self->plan->max_query_nodes; n_nodes++)
+    for (guint i = 0; i < self->plan->n_queries; i++)
+      try_query (self, self->plan->queries[i], n_nodes);
+}
+
+/* --- The whole search --- */
+
+static void
+run_stage (Fuzzer *self)
+{
+  if (self->result->stage == ELECTOR_STAGE_GIVEN_RUN)
+    try_given_run (self);
+  else if (self->result->stage == ELECTOR_STAGE_SCHEDULES && self->plan->schedules != 0 && goes_on (self))
+    try_schedules (self);
+  else if (self->result->stage == ELECTOR_STAGE_TIMED_RUNS)
+    try_random_runs (self, self->plan->n_timed_runs, TIMED_RUNS_PER_ROUND);
+  else if (self->result->stage == ELECTOR_STAGE_WALKS)
+    try_random_runs (self, self->plan->n_walks, WALKS_PER_ROUND);
+  else if (self->result->stage == ELECTOR_STAGE_MODEL_CHECKER)
+    try_queries (self);
+}
+
+static void
+clear_report (gpointer data)
+{
+  g_free (((ElectorQueryReport *) data)->bounds);
+}
+
+ElectorFuzzResult *
+elector_fuzz (const ElectorPlan *plan, ElectorEffort *effort, ElectorFuzzProgress progress, gpointer user_data)
+{
+  ElectorFuzzResult *result = g_new0 (ElectorFuzzResult, 1);
+  Fuzzer self = { plan, effort, progress, user_data, result, elector_plan_get_criteria (plan) };
+  gint64 n_events = effort->spent.n_events;
+
+  result->failures = g_ptr_array_new_with_free_func (free_failure);
+  result->queries = g_array_new (FALSE, FALSE, sizeof (ElectorQueryReport));
+  g_array_set_clear_func (result->queries, clear_report);
+  effort->exercised = 0;
+  for (guint stage = 0; stage < ELECTOR_N_FUZZ_STAGES && !self.is_done && !result->is_cut_short; stage++)
+    {
+      result->stage = (ElectorFuzzStage) stage;
+      run_stage (&self);
+    }
+  result->n_events = (guint64) (effort->spent.n_events - n_events);
+  result->unexercised = self.criteria & (plan->invariants | plan->monitored) & ~effort->exercised;
+  if (result->failures->len > 0)
+    result->outcome = ELECTOR_FUZZ_VIOLATED;
+  else if (result->is_cut_short || (result->unexercised & plan->demanded) != 0
+           || result->unexercised == (plan->invariants | plan->monitored))
+    result->outcome = ELECTOR_FUZZ_UNDECIDED;
+  return result;
+}
+
+void
+elector_fuzz_result_free (ElectorFuzzResult *self)
+{
+  g_ptr_array_unref (self->failures);
+  g_array_unref (self->queries);
+  g_free (self->refusal);
+  g_free (self);
+}

@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* The search for failures. It goes through the stages of a plan, and shrinks one run for each violated criterion.
+ *
+ * Its result depends only on the plan: not on the machine, its load, or the number of threads. */
+
+#pragma once
+
+#include "search/execution.h"
+
+typedef enum
+{
+  ELECTOR_FUZZ_NOTHING_FOUND, /* All planned work was done. */
+  ELECTOR_FUZZ_VIOLATED,
+  ELECTOR_FUZZ_UNDECIDED, /* Nothing was found, but the work was not finished, or a demanded criterion was not
+                             exercised. */
+} ElectorFuzzOutcome;
+
+typedef struct
+{
+  guint criterion;
+  ElectorExecutionStatus status;
+  ElectorFuzzStage stage;    /* that found it */
+  char *reason;              /* a translated sentence */
+  ElectorScenario *scenario; /* It violates the criterion, and borrows the plan's protocol. */
+  ElectorTime time;          /* of the violation */
+  guint n_faults_found;      /* before shrinking */
+} ElectorFailure;
+
+/* A search of the model checker that has found nothing. */
+typedef struct
+{
+  guint32 properties;
+  char *bounds; /* translated */
+  guint64 n_states;
+  gboolean is_complete;
+} ElectorQueryReport;
+
+typedef struct
+{
+  ElectorFuzzOutcome outcome;
+  GPtrArray *failures; /* of ElectorFailure, in the order in which they were found */
+  GArray *queries;     /* of ElectorQueryReport */
+  char *refusal;       /* why the model checker could not run a query, or NULL */
+
+  ElectorFuzzStage stage;                /* the last one that has begun */
+  guint64 n_runs[ELECTOR_N_FUZZ_STAGES]; /* for the model checker: searches */
+  guint64 n_events;
+  guint32 unexercised;   /* the criteria that no run could have violated, like commit-majority without a commit */
+  gboolean is_cut_short; /* by cancellation, or by the limit on CPU time */
+} ElectorFuzzResult;
+
+/* Called on the search's thread with the result so far. */
+typedef void (*ElectorFuzzProgress) (const ElectorFuzzResult *result, gpointer user_data);
+
+/* Blocks until the search has ended. progress may be NULL. */
+ElectorFuzzResult *elector_fuzz (const ElectorPlan *plan, ElectorEffort *effort, ElectorFuzzProgress progress,
+                                 gpointer user_data);
+
+void elector_fuzz_result_free (ElectorFuzzResult *self);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorFuzzResult, elector_fuzz_result_free)
+
+/* "nothing-found", "violated" or "undecided". */
+const char *elector_fuzz_outcome_to_id (ElectorFuzzOutcome outcome);
+
+/* These return translated text: "120 schedules, 2,000 timed runs and 60,000 random walks", and a sentence each. */
+char *elector_fuzz_result_format_work (const ElectorFuzzResult *self);
+char *elector_fuzz_result_format_verdict (const ElectorFuzzResult *self, const ElectorPlan *plan);
+char *elector_query_report_format (const ElectorQueryReport *self);
+
+/* Returns "term-leader, term-vote" for criteria below ELECTOR_CRITERION_CUSTOM. */
+char *elector_criteria_format (guint32 criteria);

@@ -1,0 +1,23 @@
+search_sources = files(
+  'effort.c',
+  'execution.c',
+  'faults.c',
+  'fuzzer-text.c',
+  'fuzzer.c',
+  'guarantees.c',
+  'plan.c',
+  'query.c',
+  'schedules.c',
+  'setups.c',
+  'shrink.c',
+  'walk.c',
+)
+
+search_lib = static_library('elector-search', search_sources,
+  dependencies: checker_dep,
+)
+
+search_dep = declare_dependency(
+  link_with: search_lib,
+  dependencies: checker_dep,
+)

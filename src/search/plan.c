@@ -1,0 +1,132 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "search/plan.h"
+
+#include "search/guarantees.h"
+
+#include <glib/gi18n-lib.h>
+
+#define BIT ELECTOR_PROPERTY_BIT
+
+/* A program computes a step some hundred times more slowly than an algorithm in C. */
+#define DEFAULT_RUNS 64000
+#define DEFAULT_RUNS_OF_PROGRAM 2400
+
+/* A timed run costs about as much as ten walks. One run in so many is timed. */
+#define RUNS_PER_TIMED_RUN 24
+
+/* With fewer nodes, a majority tolerates no fault. */
+#define SMALLEST_CLUSTER 3
+
+#define N_VARIANTS 6
+#define SCHEDULE_EFFORT 5000
+
+static void
+choose_criteria (ElectorPlan *self, guint32 properties)
+{
+  ElectorConfig sound = elector_config_without_bugs (&self->config);
+  const ElectorProtocol *protocol = sound.protocol;
+
+  for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
+    {
+      ElectorPromiseKind kind = elector_config_get_promise (&sound, (ElectorProperty) i)->kind;
+      gboolean is_guaranteed = kind != ELECTOR_PROMISE_NONE && kind != ELECTOR_PROMISE_NEVER
+                               && elector_config_find_sacrifice (&sound, (ElectorProperty) i) == NULL;
+
+      if (properties != 0 ? (properties >> i & 1) == 0 : !is_guaranteed)
+        continue;
+      if ((ELECTOR_SAFETY_PROPERTIES >> i & 1) != 0 && (properties != 0 || kind == ELECTOR_PROMISE_ALWAYS))
+        self->invariants |= 1U << i;
+      else
+        self->monitored |= 1U << i;
+    }
+  if (protocol->has_log && (self->monitored & BIT (AVAILABILITY)) != 0)
+    self->monitored |= ELECTOR_CRITERION_BIT (PROGRESS);
+  self->demanded = properties;
+}
+
+static void
+add_query (ElectorPlan *self, guint32 properties, guint n_crashes, guint n_terms, guint n_writes)
+{
+  ElectorSearch search;
+
+  elector_search_init (&search, &self->config);
+  if ((properties & self->invariants) != 0)
+    self->queries[self->n_queries++] = (ElectorQuery) {
+      .properties = properties & self->invariants,
+      .max_crashes = n_crashes,
+      .max_term = elector_search_has_terms (&search) ? search.first_term + n_terms : 0,
+      .max_writes = n_writes,
+    };
+}
+
+void
+elector_plan_init (ElectorPlan *self, const ElectorConfig *config, const ElectorNetworkConfig *network, guint min_nodes,
+                   guint max_nodes, guint32 properties, guint64 n_runs)
+{
+  *self = (ElectorPlan) {
+    .config = *config,
+    .min_nodes = min_nodes,
+    .max_nodes = max_nodes,
+    .varies_ids = config->ids == NULL && config->given == NULL,
+    .network = *network,
+    .seed = ELECTOR_STANDARD_SEED,
+    .monitor = &elector_guarantee_monitor,
+    .schedules = 1U << ELECTOR_SCHEDULE_NONE | 1U << ELECTOR_SCHEDULE_SINGLE | 1U << ELECTOR_SCHEDULE_DOUBLE,
+    .n_variants = N_VARIANTS,
+    .effort = SCHEDULE_EFFORT,
+    .fault_classes = ELECTOR_ALL_FAULT_CLASSES,
+    .max_query_nodes = MIN (min_nodes, ELECTOR_EXPLORER_MAX_NODES),
+  };
+  choose_criteria (self, properties);
+  if (n_runs == 0)
+    n_runs = config->protocol->script != NULL ? DEFAULT_RUNS_OF_PROGRAM : DEFAULT_RUNS;
+  self->n_timed_runs = (n_runs + RUNS_PER_TIMED_RUN - 1) / RUNS_PER_TIMED_RUN;
+  if (self->invariants != 0)
+    self->n_walks = n_runs - self->n_timed_runs;
+  add_query (self, BIT (SINGLE_LEADER) | BIT (TERM_LEADER) | BIT (TERM_VOTE), 1, 2, 0);
+  add_query (self, ELECTOR_LOG_PROPERTIES, 0, 2, 0);
+}
+
+void
+elector_plan_keep_to_given_run (ElectorPlan *self)
+{
+  self->min_nodes = MIN (self->min_nodes, SMALLEST_CLUSTER);
+  self->varies_ids = TRUE;
+  self->schedules = 0;
+  self->n_timed_runs = self->n_walks = self->n_queries = 0;
+  self->stops_at_first = TRUE;
+}
+
+const char *
+elector_criterion_to_id (guint criterion)
+{
+  static const char *const ids[] = { "progress", "no-error", "no-flood" };
+
+  g_return_val_if_fail (criterion < ELECTOR_CRITERION_CUSTOM, NULL);
+  return criterion < ELECTOR_N_PROPERTIES ? elector_property_to_id ((ElectorProperty) criterion)
+                                          : ids[criterion - ELECTOR_N_PROPERTIES];
+}
+
+const char *
+elector_criterion_to_text (guint criterion)
+{
+  static const char *const texts[] = {
+    N_ ("A connected majority accepts writes"),
+    N_ ("The program has no error"),
+    N_ ("Messages and steps do not multiply"),
+  };
+
+  g_return_val_if_fail (criterion < ELECTOR_CRITERION_CUSTOM, NULL);
+  return criterion < ELECTOR_N_PROPERTIES ? elector_property_to_text ((ElectorProperty) criterion)
+                                          : _ (texts[criterion - ELECTOR_N_PROPERTIES]);
+}
+
+const char *
+elector_fuzz_stage_to_id (ElectorFuzzStage stage)
+{
+  static const char *const ids[ELECTOR_N_FUZZ_STAGES] = { "given-run", "schedules", "timed-runs", "walks",
+                                                          "model-checker" };
+
+  return ids[stage];
+}

@@ -1,0 +1,151 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* What a search for failures tries, and what must hold meanwhile. */
+
+#pragma once
+
+#include "checker/explorer.h"
+
+#define ELECTOR_PLAN_MAX_NODES 16
+
+/* What a run can violate. The first criteria are the properties, with their numbers. */
+typedef enum
+{
+  ELECTOR_CRITERION_PROGRESS = ELECTOR_N_PROPERTIES, /* A calm majority accepts a write within the settling time. */
+  ELECTOR_CRITERION_NO_ERROR,                        /* No step raises an error, and the program keeps running. */
+  ELECTOR_CRITERION_NO_FLOOD,                        /* Messages and steps do not multiply. */
+  ELECTOR_CRITERION_CUSTOM,                          /* This and the following ones, up to 31, are a monitor's own. */
+} ElectorCriterion;
+
+#define ELECTOR_CRITERION_BIT(name) (1U << ELECTOR_CRITERION_##name)
+
+/* The stages of a search, in their order. */
+typedef enum
+{
+  ELECTOR_STAGE_GIVEN_RUN,
+  ELECTOR_STAGE_SCHEDULES,
+  ELECTOR_STAGE_TIMED_RUNS,
+  ELECTOR_STAGE_WALKS,
+  ELECTOR_STAGE_MODEL_CHECKER,
+  ELECTOR_N_FUZZ_STAGES
+} ElectorFuzzStage;
+
+typedef enum
+{
+  ELECTOR_SCHEDULE_NONE,   /* The nodes boot, and nothing fails. */
+  ELECTOR_SCHEDULE_SINGLE, /* Each fault comes after the cluster has settled. */
+  ELECTOR_SCHEDULE_DOUBLE, /* A second fault comes at every moment of the election that follows the first. */
+  ELECTOR_SCHEDULE_RANDOM, /* Long sequences of faults. */
+  ELECTOR_SCHEDULE_LISTED, /* The faults that the plan lists. */
+  ELECTOR_N_SCHEDULES
+} ElectorSchedule;
+
+typedef enum
+{
+  ELECTOR_FAULT_CLASS_CRASH,
+  ELECTOR_FAULT_CLASS_PARTITION,
+  ELECTOR_FAULT_CLASS_PAUSE,
+  ELECTOR_FAULT_CLASS_CUT,
+  ELECTOR_FAULT_CLASS_SLOW_LINK,
+  ELECTOR_FAULT_CLASS_LOSS,
+  ELECTOR_FAULT_CLASS_DUPLICATION,
+  ELECTOR_FAULT_CLASS_TRANSFER, /* and an early election, and a graceful shutdown */
+  ELECTOR_FAULT_CLASS_WRITE,
+  ELECTOR_N_FAULT_CLASSES
+} ElectorFaultClass;
+
+#define ELECTOR_FAULT_CLASS_BIT(name) (1U << ELECTOR_FAULT_CLASS_##name)
+#define ELECTOR_ALL_FAULT_CLASSES ((1U << ELECTOR_N_FAULT_CLASSES) - 1)
+
+/* A search of the model checker. The bounds are those of ElectorSearch. */
+typedef struct
+{
+  guint32 properties; /* Bit i stands for ElectorProperty i. */
+  ElectorAssumption assumption;
+  guint max_crashes;
+  guint max_term;
+  guint max_timeouts;
+  guint max_writes;
+} ElectorQuery;
+
+#define ELECTOR_PLAN_MAX_QUERIES 4
+
+typedef struct ElectorExecution ElectorExecution;
+
+/* Watches the criteria of an execution that depend on time. Its state is created for each execution. */
+typedef struct
+{
+  gpointer (*begin) (const ElectorExecution *execution);
+  gpointer (*copy) (gconstpointer state);
+  GDestroyNotify free;
+
+  /* Returns whether the record is part of an election. */
+  gboolean (*fold) (gpointer state, const ElectorExecution *execution, const ElectorRecord *record);
+
+  /* Called right after a fault, which the execution has not counted yet. May be NULL. */
+  void (*note_fault) (gpointer state, const ElectorExecution *execution, const ElectorFault *fault);
+
+  /* Called between events. It reports a violation with elector_execution_fail(), and adds to execution->exercised. */
+  void (*inspect) (gpointer state, ElectorExecution *execution);
+} ElectorMonitorClass;
+
+/* All pointers are borrowed. */
+typedef struct
+{
+  ElectorConfig config; /* resized for each execution */
+  guint min_nodes;
+  guint max_nodes;
+  gboolean varies_ids; /* Executions get various ids and ring orders. */
+  ElectorNetworkConfig network;
+  guint64 seed;
+
+  guint32 invariants;     /* the safety properties that must hold at all times */
+  guint32 monitored;      /* the criteria of the monitor */
+  guint32 demanded;       /* The search is undecided if no run has exercised one of these criteria. */
+  gboolean demands_terms; /* Term 0 may have only one leader too, so an algorithm without terms fails term-leader. */
+  const ElectorMonitorClass *monitor;
+  gconstpointer monitor_data;
+  ElectorTime within; /* how long the cluster may take to settle after boot or a fault; 0: the algorithm's own time */
+  ElectorTime watch;  /* how long the longest runs go on after that; 0: as long again */
+  ElectorTime write_interval; /* A client writes so often from the start; 0: it does not. */
+
+  ElectorScenario *given_run; /* or NULL */
+
+  guint32 schedules;     /* Bit i stands for ElectorSchedule i. */
+  const GArray *listed;  /* the ElectorFault items of ELECTOR_SCHEDULE_LISTED, by time; or NULL */
+  guint n_variants;      /* of each cluster size */
+  guint effort;          /* the work for optional schedules, in hundredths of a percent of the default */
+  guint32 fault_classes; /* Bit i stands for ElectorFaultClass i. Schedules use only crashes and partitions. */
+
+  guint64 n_timed_runs;
+  guint64 n_walks;
+  const ElectorQuery *walk_bounds; /* Walks keep to its crashes, terms and timeouts; or NULL. */
+
+  ElectorQuery queries[ELECTOR_PLAN_MAX_QUERIES];
+  guint n_queries;
+  guint max_query_nodes; /* The queries are made for the sizes up to this one. */
+
+  gboolean stops_at_first; /* Otherwise the search goes on for the other criteria. */
+  guint n_threads;         /* 0: one for each core. A program always gets one. */
+} ElectorPlan;
+
+/* Plans the search of "elector-cli fuzz". properties are those to check, or 0 for all that the algorithm guarantees
+ * with its bugs off. n_runs is the number of timed runs and walks together, or 0 for the default. */
+void elector_plan_init (ElectorPlan *self, const ElectorConfig *config, const ElectorNetworkConfig *network,
+                        guint min_nodes, guint max_nodes, guint32 properties, guint64 n_runs);
+
+/* Leaves only the given run to be tried, and lets the shrinker take it down to the smallest sensible cluster. */
+void elector_plan_keep_to_given_run (ElectorPlan *self);
+
+/* Returns all criteria of the plan, as bits. */
+static inline guint32
+elector_plan_get_criteria (const ElectorPlan *self)
+{
+  return self->invariants | self->monitored | ELECTOR_CRITERION_BIT (NO_ERROR) | ELECTOR_CRITERION_BIT (NO_FLOOD);
+}
+
+/* For a criterion below ELECTOR_CRITERION_CUSTOM: its stable name, and a translated sentence that states it. */
+const char *elector_criterion_to_id (guint criterion);
+const char *elector_criterion_to_text (guint criterion);
+
+const char *elector_fuzz_stage_to_id (ElectorFuzzStage stage);

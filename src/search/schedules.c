@@ -1,0 +1,461 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Each schedule has a core of runs that every algorithm gets, in the first variant of each cluster size. Further runs
+ * go on until they are exhausted or the allowance is spent; what a small cluster does not need goes to the larger ones.
+ */
+
+#include "search/schedules.h"
+
+#include "search/faults.h"
+#include "search/setups.h"
+
+/* Clusters up to this size get second faults in their core. */
+#define CORE_NODES 4
+
+/* Smaller clusters get boot and single faults in this many variants, which cover all layouts and the slowest network.
+ */
+#define CORE_VARIANTS 3
+
+#define RANDOM_RUNS 40
+#define RANDOM_CORE_RUNS 2
+#define SCHEDULED_CLASSES (ELECTOR_FAULT_CLASS_BIT (CRASH) | ELECTOR_FAULT_CLASS_BIT (PARTITION))
+
+/* Bounds the memory of a search in a large cluster, or in an election that does not end. */
+#define STARTS_MAX 1024
+#define MOMENTS_MAX 200
+
+static const ElectorWork allowances[ELECTOR_N_SCHEDULES] = {
+  [ELECTOR_SCHEDULE_NONE] = { 100000, 1000 },
+  [ELECTOR_SCHEDULE_SINGLE] = { 400000, 1500 },
+  [ELECTOR_SCHEDULE_DOUBLE] = { 1400000, 4000 },
+  [ELECTOR_SCHEDULE_RANDOM] = { 400000, 2000 },
+  [ELECTOR_SCHEDULE_LISTED] = { G_MAXINT32, G_MAXINT32 },
+};
+
+/* The limit for the second faults in the core of one size. Only elections that never end, or costly programs, reach it.
+ */
+static const ElectorWork core_allowance = { 200000, 2000 };
+
+/* The search in one variant of one cluster size. */
+typedef struct
+{
+  const ElectorPlan *plan;
+  guint32 criteria;
+  ElectorEffort *effort;
+  ElectorWork limit;
+  gboolean has_core; /* Whether the core runs regardless of the limit. */
+  gboolean is_first; /* Whether this is the first variant of its size. */
+  ElectorRng rng;
+  ElectorExecution *failure;
+} Sweep;
+
+/* An execution right after boot or after a fault in a settled cluster. */
+typedef struct
+{
+  ElectorExecution *execution;
+  gboolean is_core;
+} Start;
+
+/* A second fault. */
+typedef struct
+{
+  const Start *start;
+  ElectorFault fault;
+  ElectorTime downtime; /* If it is not 0, the node recovers after this time. */
+  gboolean is_core;
+} Interruption;
+
+static gboolean
+may_run (const Sweep *self, gboolean is_core)
+{
+  return self->failure == NULL && ((is_core && self->has_core) || elector_effort_is_below (self->effort, self->limit));
+}
+
+/* Takes over an execution that has ended. */
+static void
+conclude (Sweep *self, ElectorExecution *execution)
+{
+  if (self->failure == NULL
+      && (elector_execution_has_failed (execution) || execution->status == ELECTOR_EXECUTION_ABORTED))
+    self->failure = execution;
+  else
+    elector_execution_free (execution);
+}
+
+static ElectorTime
+get_short_watch (const ElectorExecution *execution)
+{
+  return MIN (execution->watch, execution->within / 3);
+}
+
+static gboolean
+has_partitions (const Sweep *self)
+{
+  return (self->plan->fault_classes & ELECTOR_FAULT_CLASS_BIT (PARTITION)) != 0;
+}
+
+/* Slow failures, like periodic messages that use up a budget, show soonest in the smallest clusters. */
+static ElectorTime
+get_watch (const Sweep *self, const ElectorExecution *execution, gboolean is_core)
+{
+  gboolean is_small = execution->setup.config.n_nodes <= self->plan->min_nodes + 1;
+
+  return is_core && is_small && self->is_first ? execution->watch : get_short_watch (execution);
+}
+
+/* --- Faults --- */
+
+static GArray *
+list_faults (const Sweep *self, const ElectorExecution *execution, ElectorTime time)
+{
+  guint n_nodes = execution->setup.config.n_nodes;
+  GArray *faults = g_array_new (FALSE, FALSE, sizeof (ElectorFault));
+
+  for (guint node = n_nodes; node > 0; node--)
+    {
+      ElectorFault toggle = elector_faults_make_toggle (execution, node, time);
+
+      g_array_append_val (faults, toggle);
+    }
+  for (guint node = 1; has_partitions (self) && node <= n_nodes; node++)
+    {
+      ElectorFault split = elector_faults_make_split (execution, node, 1, time);
+
+      g_array_append_val (faults, split);
+      if (split.kind == ELECTOR_FAULT_HEAL)
+        break;
+      split = elector_faults_make_split (execution, node, n_nodes / 2, time);
+      if (n_nodes / 2 > 1)
+        g_array_append_val (faults, split);
+    }
+  return faults;
+}
+
+/* Identifies which nodes are down and how the network is partitioned. */
+static guint32
+get_condition (const ElectorExecution *execution)
+{
+  const guint16 *groups = execution->world.network.groups;
+  guint32 condition = 0;
+
+  for (guint i = 0; i < execution->setup.config.n_nodes; i++)
+    condition |=
+        (guint32) !elector_execution_is_up (execution, i + 1) << i | (guint32) (groups[i] != groups[0]) << (16 + i);
+  return condition;
+}
+
+/* --- Single faults --- */
+
+static void
+clear_start (gpointer data)
+{
+  elector_execution_free (((Start *) data)->execution);
+}
+
+/* Takes over an execution right after a fault, and watches a fork of it. */
+static void
+add_start (Sweep *self, GArray *starts, ElectorExecution *execution, gboolean is_core, gboolean is_watched)
+{
+  Start start = { execution, is_core };
+  ElectorExecution *fork = elector_execution_fork (execution);
+
+  g_array_append_val (starts, start);
+  if (is_watched)
+    elector_execution_finish (fork, get_watch (self, fork, is_core));
+  conclude (self, fork);
+}
+
+/* Tries every fault in every condition of the cluster, breadth first. The core consists of every fault in the intact
+ * cluster, and the fault that undoes it. Returns the Start of each, after that of boot. */
+static GArray *
+explore (Sweep *self, const ElectorExecution *booted, gboolean is_watched)
+{
+  GArray *starts = g_array_new (FALSE, FALSE, sizeof (Start));
+  g_autoptr (GHashTable) seen = g_hash_table_new (NULL, NULL);
+
+  g_array_set_clear_func (starts, clear_start);
+  add_start (self, starts, elector_execution_fork (booted), TRUE, is_watched);
+  for (guint i = 0; i < starts->len && starts->len < STARTS_MAX; i++)
+    {
+      const ElectorExecution *start = g_array_index (starts, Start, i).execution;
+      guint depth = start->n_faults;
+      g_autoptr (GArray) faults = NULL;
+      ElectorExecution *base = NULL;
+
+      if (!may_run (self, depth <= 1) || !g_hash_table_add (seen, GUINT_TO_POINTER (get_condition (start))))
+        continue;
+      base = elector_execution_fork (start);
+      faults = list_faults (self, base, elector_faults_settle (base, &self->rng));
+      for (guint k = 0; k < faults->len && !elector_execution_has_ended (base); k++)
+        {
+          const ElectorFault *fault = &g_array_index (faults, ElectorFault, k);
+          gboolean is_repair = fault->kind == ELECTOR_FAULT_RECOVER || fault->kind == ELECTOR_FAULT_HEAL;
+          gboolean is_core = depth == 0 || (depth == 1 && is_repair);
+          ElectorExecution *execution = NULL;
+
+          if (!may_run (self, is_core))
+            continue;
+          execution = elector_execution_fork (base);
+          elector_execution_inject (execution, fault);
+          add_start (self, starts, execution, is_core, is_watched);
+        }
+      conclude (self, base);
+    }
+  return starts;
+}
+
+/* Crashes all nodes from the highest down, recovers them from the lowest up, and crashes the highest again. This
+ * reaches the slowest elections, and state that is left over from earlier ones. */
+static void
+run_staircase (Sweep *self, const ElectorExecution *booted)
+{
+  guint n_nodes = booted->setup.config.n_nodes;
+  ElectorExecution *execution = elector_execution_fork (booted);
+
+  for (guint i = 0; i <= 2 * n_nodes; i++)
+    {
+      guint node = i < n_nodes ? n_nodes - i : MIN (i - n_nodes + 1, n_nodes);
+      ElectorFault fault = elector_faults_make_toggle (execution, node, elector_faults_settle (execution, &self->rng));
+
+      elector_execution_inject (execution, &fault);
+    }
+  elector_execution_finish (execution, get_short_watch (execution));
+  conclude (self, execution);
+}
+
+static void
+sweep_single (Sweep *self, const ElectorExecution *booted)
+{
+  guint n_nodes = booted->setup.config.n_nodes;
+  gboolean has_staircase = may_run (self, n_nodes < CORE_NODES || n_nodes == self->plan->max_nodes);
+
+  g_array_unref (explore (self, booted, TRUE));
+  if (has_staircase && self->failure == NULL)
+    run_staircase (self, booted);
+}
+
+/* --- Second faults --- */
+
+/* Adds the faults that are worth trying right after a step of actor, or of any node if actor is 0. A crash has the same
+ * effect anywhere between two steps of its node, so only the actor crashes. */
+static void
+add_interruptions (Sweep *self, GArray *list, const Start *start, guint actor, ElectorTime time)
+{
+  const ElectorExecution *execution = start->execution;
+  guint n_nodes = execution->setup.config.n_nodes;
+  gboolean is_core = start->is_core && n_nodes <= CORE_NODES;
+
+  for (guint node = n_nodes; node > 0; node--)
+    {
+      Interruption item = { .start = start,
+                            .fault = elector_faults_make_toggle (execution, node, time),
+                            .is_core = is_core };
+
+      if (actor != ELECTOR_NO_NODE && actor != node && elector_execution_is_up (execution, node))
+        continue;
+      g_array_append_val (list, item);
+      if (!elector_execution_is_up (execution, node))
+        continue;
+      item.is_core = is_core && n_nodes < CORE_NODES;
+      item.downtime = ELECTOR_USEC;
+      g_array_append_val (list, item);
+      item.is_core = FALSE;
+      item.downtime = elector_faults_draw_duration (&self->rng, execution->within / 5);
+      g_array_append_val (list, item);
+    }
+  if (has_partitions (self) && actor != ELECTOR_NO_NODE)
+    {
+      Interruption item = { .start = start, .fault = elector_faults_make_split (execution, actor, 1, time) };
+
+      g_array_append_val (list, item);
+    }
+}
+
+/* Derives the moments of an election from the algorithm's own events. */
+static void
+list_interruptions (Sweep *self, GArray *list, const Start *start)
+{
+  ElectorExecution *execution = elector_execution_fork (start->execution);
+  ElectorTime deadline = elector_execution_get_deadline (execution);
+  ElectorTime delay = self->plan->network.delay.high;
+  ElectorTime previous = execution->world.time;
+  guint32 actors = 0; /* The nodes that have acted at the time previous. */
+
+  add_interruptions (self, list, start, ELECTOR_NO_NODE, previous + 1);
+  for (guint n_moments = 0; n_moments < MOMENTS_MAX && elector_execution_step (execution, deadline - 1);)
+    {
+      ElectorTime now = execution->world.time;
+
+      if (execution->actor == ELECTOR_NO_NODE || (now == previous && (actors >> execution->actor & 1) != 0))
+        continue;
+      /* A fault can come at any time while the nodes wait. Shortly before the timeout, messages race with it. */
+      if (now - previous > delay + ELECTOR_MSEC)
+        {
+          add_interruptions (self, list, start, ELECTOR_NO_NODE,
+                             previous + elector_faults_draw_duration (&self->rng, now - previous));
+          add_interruptions (self, list, start, ELECTOR_NO_NODE,
+                             now - elector_faults_draw_duration (&self->rng, delay));
+        }
+      add_interruptions (self, list, start, execution->actor, now + 1);
+      actors = (now == previous ? actors : 0) | 1u << execution->actor;
+      previous = now;
+      n_moments++;
+    }
+  conclude (self, execution);
+}
+
+static void
+run_interruption (Sweep *self, const Interruption *item)
+{
+  ElectorExecution *execution = elector_execution_fork (item->start->execution);
+
+  elector_execution_inject (execution, &item->fault);
+  if (item->downtime > 0)
+    {
+      ElectorFault recovery =
+          elector_faults_make_toggle (execution, item->fault.node, item->fault.time + item->downtime);
+
+      elector_execution_inject (execution, &recovery);
+    }
+  elector_execution_finish (execution, get_short_watch (execution));
+  conclude (self, execution);
+}
+
+static void
+sweep_double (Sweep *self, const ElectorExecution *booted)
+{
+  g_autoptr (GArray) list = g_array_new (FALSE, FALSE, sizeof (Interruption));
+  g_autoptr (GArray) starts = NULL;
+  ElectorWork limit = self->limit;
+  ElectorWork core_limit = { 0 };
+
+  /* Most of the allowance is kept for the second faults. */
+  self->limit = elector_effort_share (self->effort, limit, 8);
+  starts = explore (self, booted, FALSE);
+  self->limit = elector_effort_share (self->effort, limit, 3);
+  for (guint i = 0; i < starts->len; i++)
+    if (may_run (self, g_array_index (starts, Start, i).is_core))
+      list_interruptions (self, list, &g_array_index (starts, Start, i));
+  self->limit = limit;
+  core_limit = elector_effort_add (self->effort, core_allowance);
+
+  /* The order is random, so that the allowance ends with an even sample. */
+  while (list->len > 0 && self->failure == NULL)
+    {
+      guint index = (guint) elector_rng_below (&self->rng, list->len);
+      const Interruption *item = &g_array_index (list, Interruption, index);
+
+      if (may_run (self, item->is_core && elector_effort_is_below (self->effort, core_limit)))
+        run_interruption (self, item);
+      g_array_remove_index_fast (list, index);
+    }
+}
+
+/* --- Random sequences --- */
+
+/* Crashes the highest nodes at once, which makes the survivors wait longest. */
+static void
+run_outage (Sweep *self, const ElectorExecution *booted, guint n_survivors)
+{
+  ElectorExecution *execution = elector_execution_fork (booted);
+  ElectorTime time = elector_faults_settle (execution, &self->rng);
+
+  for (guint node = booted->setup.config.n_nodes; node > n_survivors; node--)
+    {
+      ElectorFault fault = elector_faults_make_toggle (execution, node, time);
+
+      elector_execution_inject (execution, &fault);
+    }
+  elector_execution_finish (execution, get_short_watch (execution));
+  conclude (self, execution);
+}
+
+static void
+sweep_random (Sweep *self, const ElectorExecution *booted)
+{
+  for (guint n_survivors = 1; n_survivors + 1 < booted->setup.config.n_nodes; n_survivors++)
+    if (may_run (self, n_survivors <= 2))
+      run_outage (self, booted, n_survivors);
+  for (guint i = 0; i < RANDOM_RUNS && may_run (self, i < RANDOM_CORE_RUNS); i++)
+    {
+      ElectorExecution *execution = elector_execution_fork (booted);
+
+      elector_faults_inject_sequence (execution, &self->rng, self->plan->fault_classes & SCHEDULED_CLASSES);
+      elector_execution_finish (execution, get_short_watch (execution));
+      conclude (self, execution);
+    }
+}
+
+/* --- Fixed schedules --- */
+
+static void
+sweep_none (Sweep *self, const ElectorExecution *booted)
+{
+  ElectorExecution *execution = elector_execution_fork (booted);
+
+  elector_execution_finish (execution, get_watch (self, execution, TRUE));
+  conclude (self, execution);
+}
+
+static void
+sweep_listed (Sweep *self, const ElectorExecution *booted)
+{
+  ElectorExecution *execution = elector_execution_fork (booted);
+
+  for (guint i = 0; i < self->plan->listed->len; i++)
+    elector_execution_inject (execution, &g_array_index (self->plan->listed, ElectorFault, i));
+  elector_execution_finish (execution, get_watch (self, execution, TRUE));
+  conclude (self, execution);
+}
+
+static void (*const sweepers[ELECTOR_N_SCHEDULES]) (Sweep *, const ElectorExecution *) = {
+  [ELECTOR_SCHEDULE_NONE] = sweep_none,     [ELECTOR_SCHEDULE_SINGLE] = sweep_single,
+  [ELECTOR_SCHEDULE_DOUBLE] = sweep_double, [ELECTOR_SCHEDULE_RANDOM] = sweep_random,
+  [ELECTOR_SCHEDULE_LISTED] = sweep_listed,
+};
+
+static void
+sweep_schedule (Sweep *self, ElectorSchedule schedule)
+{
+  const ElectorPlan *plan = self->plan;
+  guint n_variants = plan->n_variants;
+  gint64 scale = plan->effort;
+  ElectorWork allowance = { allowances[schedule].n_events / 100 * scale / 100,
+                            allowances[schedule].n_new_steps / 100 * scale / 100 };
+  ElectorWork total = elector_effort_add (self->effort, allowance);
+
+  for (guint n_nodes = plan->min_nodes; n_nodes <= plan->max_nodes; n_nodes++)
+    {
+      ElectorWork for_size = elector_effort_share (self->effort, total, plan->max_nodes - n_nodes + 1);
+
+      for (guint index = 0; index < n_variants && self->failure == NULL; index++)
+        {
+          g_autoptr (ElectorExecution) booted = NULL;
+
+          /* New steps come early and are cached for the later variants, so they are not divided evenly. */
+          self->limit = elector_effort_share (self->effort, for_size, n_variants - index);
+          self->limit.n_new_steps = elector_effort_share (self->effort, for_size, 3).n_new_steps;
+          self->is_first = index == 0;
+          self->has_core = self->is_first;
+          if (schedule == ELECTOR_SCHEDULE_NONE || schedule == ELECTOR_SCHEDULE_SINGLE)
+            self->has_core |=
+                (n_nodes < CORE_NODES && index < CORE_VARIANTS) || elector_effort_is_below (self->effort, for_size);
+          if (!may_run (self, TRUE))
+            continue;
+          elector_rng_seed (&self->rng, ~plan->seed, (guint64) index << 8 | n_nodes);
+          booted = elector_setups_boot (plan, n_nodes, index, self->criteria, self->effort);
+          sweepers[schedule](self, booted);
+        }
+    }
+}
+
+ElectorExecution *
+elector_schedules_try (const ElectorPlan *plan, guint32 criteria, ElectorEffort *effort)
+{
+  Sweep self = { .plan = plan, .criteria = criteria, .effort = effort };
+
+  for (guint schedule = 0; schedule < ELECTOR_N_SCHEDULES; schedule++)
+    if ((plan->schedules >> schedule & 1) != 0)
+      sweep_schedule (&self, (ElectorSchedule) schedule);
+  return self.failure;
+}

@@ -1,0 +1,10 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* The systematic schedules of a plan: each single fault, and a second one at each moment of the election. */
+
+#pragma once
+
+#include "search/execution.h"
+
+/* Returns the first execution that violates one of the criteria or was aborted, or NULL. */
+ElectorExecution *elector_schedules_try (const ElectorPlan *plan, guint32 criteria, ElectorEffort *effort);

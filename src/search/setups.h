@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* The variants of a cluster: its ids, the order of its ring, and the delays of its links. */
+
+#pragma once
+
+#include "search/execution.h"
+
+/* Gives a plan's configuration another number of nodes. */
+void elector_setups_resize (ElectorConfig *config, guint n_nodes);
+
+/* Boots a variant, which keeps its faults and watches these criteria. */
+ElectorExecution *elector_setups_boot (const ElectorPlan *plan, guint n_nodes, guint index, guint32 criteria,
+                                       ElectorEffort *effort);

@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* A random walk in the asynchronous model: the world is on hold, and each step delivers or drops any message, fires any
+ * timer, crashes a node or makes a write. Each walk draws its own rates for these (swarm testing; Groce et al., 2012).
+ */
+
+#pragma once
+
+#include "search/execution.h"
+
+#define ELECTOR_WALK_STEPS 120
+
+/* The execution has just booted, and lists its messages. */
+void elector_random_walk (ElectorExecution *execution, ElectorRng *rng);
