@@ -34,6 +34,7 @@ class Network:
 
     def __init__(self):
         self.lengths = None  # of timers, where time has a length
+        self.carries_logs = False  # if a property reads logs, each message of a leader has its log as a history variable
         self.clear(None, {}, ())
 
     def clear(self, node, timers, unaccepted):
@@ -45,7 +46,8 @@ class Network:
         if 'log' in content:
             content['log'] = shorten(content['log'])
         flag = bool(content.get('granted') or content.get('transfer'))
-        body = (kind, node, target, term, flag)
+        log = shorten(self.node.log) if self.carries_logs and self.node.state == 'LEADER' else ()
+        body = (kind, node, target, term, flag, log)
         self.sent.append((body, tuple(sorted(content.items()))))
 
     def start_timer(self, _node, timer):
@@ -132,6 +134,7 @@ class System:
         self.make = {'bully': reference_nodes.Bully, 'raft': reference_nodes.Raft}[algorithm.name]
         self.methods, self.rules = self.make.timers, rules
         self.network = Network()
+        self.network.carries_logs = algorithm is Raft and bounds['writes'] > 1
         self.memory = {}
         self.lengths = dict(algorithm.lengths)
         if 'equal-timeouts' in rules:

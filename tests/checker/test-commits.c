@@ -84,8 +84,9 @@ test_bug_options (void)
   } bugs[] = {
     { RAFT_RULE_FORGETS_VOTE, 14 },
     { RAFT_RULE_COUNTS_STALE_VOTES, 13 },
-    { RAFT_RULE_LIVE_MAJORITY, 10 },
+    { RAFT_RULE_LIVE_MAJORITY, 8 },
     { RAFT_RULE_WRITES_ALONE, 8 },
+    { RAFT_RULE_IGNORES_LOG, 9 },
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (bugs); i++)
@@ -120,7 +121,7 @@ test_election_restriction (void)
   search = make_unbounded (&protocol, 3, 0);
   search.max_crashes = 0;
   search.max_timeouts = 3;
-  assert_lost (&search, 12, FALSE);
+  assert_lost (&search, 9, FALSE);
 }
 
 /* Raft whose log keeps only its first entry in a crash, once it has three. */
@@ -130,11 +131,14 @@ step_with_truncation (gpointer state, const ElectorInput *input, ElectorEffects 
   RaftState *raft = state;
 
   if (input->kind == ELECTOR_INPUT_RECOVER && raft->log_length >= 3)
-    raft->log_length = 1;
+    {
+      raft->log_length = raft->log_term = 1;
+      elector_effects_entries (effects, 1, 1, 1);
+    }
   elector_raft.step (state, input, effects);
 }
 
-/* A single node overwrites its own write. That takes two writes before the crash, and a third one after it. */
+/* A single node leads again without its own writes. That takes two writes before the crash. */
 static void
 test_own_write (void)
 {
@@ -143,19 +147,20 @@ test_own_write (void)
 
   protocol.step = step_with_truncation;
   search = make_unbounded (&protocol, 1, 0);
+  search.max_writes = 1;
   assert_holds (&search);
-  search.max_writes = 3;
+  search.max_writes = 2;
   search.max_crashes = 0;
   assert_holds (&search);
   search.max_crashes = 1;
   g_assert_cmpuint (search.max_term, ==, 2);
-  assert_lost_in_all_searches (search, 7);
+  assert_lost_in_all_searches (search, 6);
 }
 
 static void
 test_reductions (void)
 {
-  ElectorSearch search = make_unbounded (&elector_raft, 2, 1u << RAFT_RULE_LIVE_MAJORITY);
+  ElectorSearch search = make_unbounded (&elector_raft, 2, 1U << RAFT_RULE_LIVE_MAJORITY | 1U << RAFT_RULE_COUNTS_REJECTIONS);
 
   search.max_crashes = 0;
   assert_lost_in_all_searches (search, 16);

@@ -227,7 +227,7 @@ test_old_writes (void)
       }
 }
 
-/* Two writes still wait in the leader's log. One more write is enough to lose one of them, once that is accepted. */
+/* Two writes still wait in the leader's log. Once one is accepted, a new leader that lacks it is enough to lose it. */
 static void
 test_waiting_writes (void)
 {
@@ -241,7 +241,7 @@ test_waiting_writes (void)
   search.max_writes = 1;
   search.max_crashes = 0;
   search.max_memory = 4 * ELECTOR_EXPLORER_MIN_MEMORY;
-  g_assert_cmpuint (assert_found (&search, ELECTOR_PROPERTY_WRITES, 8), ==, 8);
+  g_assert_cmpuint (assert_found (&search, ELECTOR_PROPERTY_WRITES, 4), ==, 4);
 }
 
 /* Whatever was written, and whatever still waits in a log: what is found from there on happens. Raft loses nothing. */

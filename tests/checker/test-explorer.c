@@ -306,7 +306,7 @@ test_lockstep (void)
   ElectorSearch search = make_lockstep_search (&elector_ring, 3, 0, 1);
 
   assert_found (&search, ELECTOR_PROPERTY_AVAILABILITY, 40);
-  assert_break (&search, ELECTOR_BREAK_NO_WAY, 1, 9);
+  assert_break (&search, ELECTOR_BREAK_NO_WAY, 1, 19);
   search.config.rules = 1u << RING_RULE_REPAIR;
   assert_holds (&search);
   search = make_lockstep_search (&elector_bully, 3, 0, 2);
@@ -612,12 +612,15 @@ test_bounds (void)
   search = make_search (&elector_raft, 3, 0);
   search.max_memory = 1;
   assert_refused (search);
+  search = make_search (&elector_bully, 3, 0);
+  search.properties = 1u << ELECTOR_PROPERTY_WRITES;
+  search.max_writes = 1; /* without a log, only another write can replace it */
+  assert_refused (search);
   search = make_search (&elector_raft, 3, 0);
   search.properties = 1u << ELECTOR_PROPERTY_WRITES;
   assert_refused (search);
   search.max_writes = 1;
-  assert_refused (search);
-  search.max_writes = 2;
+  g_assert_true (elector_search_check (&search, NULL));
   search.max_term = ELECTOR_EXPLORER_MAX_TERM;
   assert_refused (search);
   search = make_lockstep_search (&elector_raft, 3, 0, 0);

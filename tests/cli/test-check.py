@@ -10,8 +10,9 @@ import sys
 import tempfile
 import time
 
+import command
 from command import DATA, Case, call, main, parse_object, start
-from judge import judge_lines
+from judge import OF_LOGS, judge_lines, play
 
 # What happens in a counterexample, and searches that find one under each assumption.
 STEP_KINDS = {'deliver', 'fire', 'crash', 'recover', 'drop', 'duplicate', 'write', 'cut', 'partition', 'heal'}
@@ -87,6 +88,15 @@ class Check(Case):
             self.assertEqual(len(self.find(*options, '-o', found, status=1)['steps']), 8)
             verdicts = {item['name']: item['verdict'] for item in self.run_json(found, status=1)[1]['properties']}
             self.assertEqual(verdicts['leader-completeness'], 'broken-promise')
+
+    def test_independent_monitor(self):
+        """Random runs rarely violate a log property, so the independent monitor also judges these counterexamples."""
+        with tempfile.TemporaryDirectory() as folder:
+            path = os.path.join(folder, 'found.elector')
+            for options in COUNTEREXAMPLES:
+                if any(name in options for name in OF_LOGS):
+                    self.find(*options.split(), '-o', path, status=1)
+                    self.assertEqual(play([command.CLI, 'run', '--format=json', path]), [], options)
 
     def test_no_log(self):
         self.assert_refused('check', '--algorithm=bully', '--property=log-matching', words=['has no log'])

@@ -390,7 +390,7 @@ test_given_logs (void)
   g_assert_nonnull (ui_fixture_find_label (ui_fixture_get_child (lab.view, "rules"),
                                            "Bounds: 3 nodes, starting with the logs “1 | - | 2”, asynchronous, option "
                                            "commits-old-terms, terms up to 4, 1 crash, any loss or partition."));
-  ask (&lab, "raft", 11);
+  ask (&lab, "raft", 12);
   table = ui_fixture_get_child (lab.page, "table");
   g_assert_nonnull (ui_fixture_find_label (table, "from given logs"));
   g_assert_nonnull (ui_fixture_find_label (table, "with 1 write"));
@@ -411,7 +411,7 @@ test_logs_from_here (void)
   lab_init (&lab, 1200);
   elector_lab_page_ask_from (ELECTOR_LAB_PAGE (lab.page), here);
   ui_fixture_wait_until (is_answered, lab.view);
-  g_assert_cmpstr (get_text (&lab, "answer"), ==, "Yes, in 4 steps.");
+  g_assert_cmpstr (get_text (&lab, "answer"), ==, "Yes, in 5 steps.");
   g_assert_nonnull (strstr (get_text (&lab, "details"), "a leader lacks an entry"));
   lab_clear (&lab);
 }
