@@ -616,15 +616,16 @@ run (ElectorModelView *self, guint node, guint input)
     fail (self);
 }
 
-/* Whether the step that has just run is a silent tick of a timer, and leaves all other timers as they were. */
-static gboolean
-is_silent_tick (ElectorModelView *self, guint timer)
+/* Whether these are the effects of a silent tick of a timer, which leaves all other timers as they were. others: bit i
+ * is set if timer i ran before. */
+gboolean
+elector_model_is_silent_tick (const ElectorEffects *effects, guint timer, guint64 others)
 {
-  guint64 before = elector_model_node_get_timers (get_node (self)), timers = before;
+  guint64 timers = others & ~(G_GUINT64_CONSTANT (1) << timer);
 
-  for (guint i = 0; i < self->effects.length; i++)
+  for (guint i = 0; i < effects->length; i++)
     {
-      const ElectorRecord *effect = &self->effects.items[i];
+      const ElectorRecord *effect = &effects->items[i];
 
       if (elector_effect_is_visible (effect))
         return FALSE;
@@ -633,10 +634,19 @@ is_silent_tick (ElectorModelView *self, guint timer)
       else if (effect->kind == ELECTOR_RECORD_STOP_TIMER)
         timers &= ~(G_GUINT64_CONSTANT (1) << effect->detail);
     }
-  return timers == (before | G_GUINT64_CONSTANT (1) << timer);
+  return timers == (others | G_GUINT64_CONSTANT (1) << timer);
 }
 
-/* Fires a timer until a tick is not silent, or changes nothing. The effects of the last tick are left to apply. */
+/* The state of a stateful program is a history, which never repeats. Those with equal fingerprints become one. */
+static void
+merge_state (ElectorModelView *self)
+{
+  if (elector_protocol_is_stateful (self->model->config.protocol))
+    elector_script_merge_state (self->model->config.protocol->script, get_state (self));
+}
+
+/* Fires a timer until a tick is not silent, or changes nothing. The effects of the last tick are left to apply. States
+ * are not merged in between, because a fingerprint may leave out the count of ticks. */
 static void
 run_ticks (ElectorModelView *self, guint node, guint input, const ElectorModelStep *step)
 {
@@ -648,14 +658,16 @@ run_ticks (ElectorModelView *self, guint node, guint input, const ElectorModelSt
     {
       memcpy (before, state, size);
       run (self, node, input);
-      if (!is_silent_tick (self, input - ELECTOR_MODEL_INPUT_TIMER)
-          || self->n_silent_ticks + 1 == ELECTOR_MAX_SILENT_TICKS)
+      if (!elector_model_is_silent_tick (&self->effects, input - ELECTOR_MODEL_INPUT_TIMER,
+                                         elector_model_node_get_timers (get_node (self))))
         break;
       if (memcmp (before, state, size) == 0)
         {
           self->n_silent_ticks -= self->n_silent_ticks > 0; /* This tick was needless. */
           break;
         }
+      if (self->n_silent_ticks + 1 == ELECTOR_MAX_SILENT_TICKS)
+        break;
       for (guint i = 0; i < self->effects.length; i++)
         apply_effect (self, step, input, &self->effects.items[i]);
       self->effects.length = 0;
@@ -719,6 +731,7 @@ work_out (ElectorModelView *self, guint node, guint input, guint32 sent, Elector
     }
   if (steps && ends_wait (self, node, input))
     get_node (self)->waited = 0;
+  merge_state (self);
   step->next = (guint16) elector_numbering_number (&self->model->nodes[node], pack_node, self->model, self->scratch,
                                                    node);
   if (step->next == 0)

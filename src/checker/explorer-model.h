@@ -272,6 +272,7 @@ void elector_model_view_clear (ElectorModelView *self);
 
 void elector_model_work_step_out (ElectorModelView *self, guint node, guint number, guint input, guint draw,
                                   ElectorModelStep *step);
+gboolean elector_model_is_silent_tick (const ElectorEffects *effects, guint timer, guint64 others);
 GError *elector_model_find_error (ElectorModelView *self, guint node, guint number, guint input);
 const ElectorModelStep *elector_model_look_step_up (ElectorModelView *self, guint node, guint number, guint input,
                                                     guint draw);

@@ -6,10 +6,12 @@
  * that the network lost because too many were under way need no fault. Then the run is released, and goes on normally.
  * A world is run alongside, because a fault must say which message it means where several look alike. */
 
-#include "explorer.h"
+#include "explorer-model.h"
 
 #include "core/node-ids.h"
+#include "core/ticks.h"
 #include "run/elector-run.h"
+#include "script/script.h"
 #include "sim/world.h"
 
 #include <string.h>
@@ -25,7 +27,15 @@ typedef struct
   ElectorScenarioParts *parts;
   ElectorWorld world;
   ElectorTime time; /* of the step */
+  gboolean has_diverged; /* a move was not possible; only a stateful program can cause that */
 } Replay;
+
+static void
+diverge (Replay *self)
+{
+  g_assert (elector_protocol_is_stateful (self->search->config.protocol));
+  self->has_diverged = TRUE;
+}
 
 /* Goes to where the search begins. */
 static void
@@ -42,6 +52,8 @@ set_up (Replay *self)
     }
   elector_scenario_parts_init (self->parts, self->search->config.protocol, self->search->config.n_nodes);
   self->parts->config = self->search->config;
+  if (elector_protocol_is_stateful (self->search->config.protocol))
+    self->parts->config.rules |= 1u << ELECTOR_SCRIPT_RULE_SAME_SEED;
   elector_world_init (&self->world, &self->parts->config, &self->parts->network, self->parts->seed, NULL, NULL);
   elector_world_boot (&self->world);
 }
@@ -50,15 +62,14 @@ set_up (Replay *self)
 static void
 apply (Replay *self, ElectorFault fault)
 {
-  gboolean happened;
-
-  if (self->world.error != NULL) /* the run ends with a step that fails */
+  if (self->world.error != NULL || self->has_diverged) /* the run ends with a step that fails */
     return;
   fault.time = self->time;
   elector_world_set_time (&self->world, self->time);
-  happened = elector_world_apply (&self->world, &fault);
-  g_assert (happened);
-  g_array_append_val (self->parts->faults, fault);
+  if (elector_world_apply (&self->world, &fault))
+    g_array_append_val (self->parts->faults, fault);
+  else
+    diverge (self);
 }
 
 static gboolean
@@ -77,11 +88,14 @@ apply_to_message (Replay *self, ElectorFaultKind kind, const ElectorMessage *mes
 
   if (self->world.error != NULL)
     return;
-  while (self->world.flights[slot].order == 0 || self->world.flights[slot].doomed == 1 + ELECTOR_DROP_CUT
-         || !is_same (&self->world.flights[slot].message, message))
+  while (slot < self->world.n_flights
+         && (self->world.flights[slot].order == 0 || self->world.flights[slot].doomed == 1 + ELECTOR_DROP_CUT
+             || !is_same (&self->world.flights[slot].message, message)))
+    slot++;
+  if (slot == self->world.n_flights)
     {
-      slot++;
-      g_assert (slot < self->world.n_flights);
+      diverge (self);
+      return;
     }
   ordinal = elector_world_get_ordinal (&self->world, slot);
   apply (self, (ElectorFault) { .kind = kind,
@@ -141,12 +155,29 @@ make_move (Replay *self, const ElectorMove *move)
     apply (self, fault);
 }
 
+/* Fires a timer until a tick is not silent, and returns the number of silent ones. */
+static guint
+count_silent_ticks (Replay *self, const ElectorMove *move)
+{
+  ElectorMove tick = *move;
+  guint64 timers = 0;
+  guint n = 0;
+
+  for (guint i = 0; i < self->search->config.protocol->timers.length; i++)
+    timers |= (guint64) (self->world.nodes[move->node - 1].deadlines[i] != ELECTOR_NEVER) << i;
+  tick.n_silent_ticks = 0;
+  for (make_move (self, &tick); n + 1 < ELECTOR_MAX_SILENT_TICKS && !self->has_diverged; make_move (self, &tick), n++)
+    if (!elector_model_is_silent_tick (&self->world.effects, move->timer, timers))
+      break;
+  return n;
+}
+
 /* Drops the messages that an asynchronous network has lost on the way to a state with none in flight. */
 static void
 drop_lost_messages (Replay *self)
 {
   for (guint slot = 0; slot < self->world.n_flights; slot++)
-    while (self->world.flights[slot].order != 0 && !self->world.flights[slot].doomed)
+    while (self->world.flights[slot].order != 0 && !self->world.flights[slot].doomed && !self->has_diverged)
       {
         ElectorMessage message = self->world.flights[slot].message;
 
@@ -217,6 +248,46 @@ finish (Replay *self, const ElectorSearchFinding *finding)
   return persists (late, finding->broken, self->time) ? g_steal_pointer (&late) : g_steal_pointer (&prompt);
 }
 
+/* Goes to where the first move comes. */
+static void
+begin (Replay *self)
+{
+  set_up (self);
+  if (!self->world.is_held)
+    apply (self, (ElectorFault) { .kind = ELECTOR_FAULT_HOLD, .on = TRUE });
+  if (!self->search->fencing != !self->world.client.fencing)
+    apply (self, (ElectorFault) { .kind = ELECTOR_FAULT_FENCING, .on = !self->world.client.fencing });
+}
+
+/* Whether a run of a stateful program can make the moves of a finding, and then violates its safety property. This
+ * corrects the numbers of ticks, which a fingerprint need not determine. */
+gboolean
+elector_counterexample_confirm (const ElectorSearch *search, ElectorSearchFinding *finding)
+{
+  ElectorScenarioParts parts = { 0 };
+  Replay replay = { .search = search, .parts = &parts };
+  g_autoptr (ElectorScenario) scenario = NULL;
+  gboolean is_complete;
+
+  begin (&replay);
+  for (guint i = 0; i < finding->moves->len; i++)
+    {
+      ElectorMove *move = &g_array_index (finding->moves, ElectorMove, i);
+
+      replay.time = elector_search_get_begin (search) + (i + 1) * STEP_TIME;
+      if (move->kind == ELECTOR_MOVE_TIMER && search->merges_ticks)
+        move->n_silent_ticks = count_silent_ticks (&replay, move);
+      else
+        make_move (&replay, move);
+    }
+  is_complete = !replay.has_diverged && replay.world.error == NULL;
+  parts.until = replay.time + STEP_TIME;
+  scenario = elector_scenario_new (&parts);
+  elector_world_clear (&replay.world);
+  return is_complete
+         && ((ELECTOR_SAFETY_PROPERTIES >> finding->broken & 1) == 0 || persists (scenario, finding->broken, ELECTOR_NEVER));
+}
+
 /* Returns the time of the last step in a scenario from elector_explorer_make_scenario(). */
 ElectorTime
 elector_counterexample_get_last_step (ElectorScenario *scenario)
@@ -247,17 +318,13 @@ elector_explorer_make_scenario (ElectorExplorer *self)
   elector_explorer_get_progress (self, &progress);
   if (progress.outcome != ELECTOR_OUTCOME_FOUND && progress.outcome != ELECTOR_OUTCOME_FAILED)
     return NULL;
-  set_up (&replay);
-  if (!replay.world.is_held)
-    apply (&replay, (ElectorFault) { .kind = ELECTOR_FAULT_HOLD, .on = TRUE });
+  begin (&replay);
   g_free (parts.title);
   g_free (parts.description);
   parts.title = elector_explorer_format_verdict (self);
   if (g_str_has_suffix (parts.title, "."))
     parts.title[strlen (parts.title) - 1] = '\0';
   parts.description = elector_search_format_bounds (replay.search);
-  if (!replay.search->fencing != !replay.world.client.fencing)
-    apply (&replay, (ElectorFault) { .kind = ELECTOR_FAULT_FENCING, .on = !replay.world.client.fencing });
   for (guint i = 0; i < moves->len; i++)
     {
       replay.time = elector_search_get_begin (replay.search) + (i + 1) * STEP_TIME;

@@ -161,7 +161,8 @@ elector_search_set_assumption (ElectorSearch *self, ElectorAssumption assumption
   else if ((self->properties & get_bit (ELECTOR_PROPERTY_STABILITY)) != 0 && elector_search_has_terms (self))
     self->max_cuts = MAX (self->max_cuts, 1);
   self->eventually &= assumption == ELECTOR_ASSUMPTION_LOCKSTEP;
-  self->merges_ticks &= assumption != ELECTOR_ASSUMPTION_LOCKSTEP;
+  self->merges_ticks = (self->merges_ticks || elector_protocol_is_stateful (self->config.protocol))
+                       && assumption != ELECTOR_ASSUMPTION_LOCKSTEP;
   self->max_pending = ELECTOR_EXPLORER_MAX_PENDING;
   if (assumption == ELECTOR_ASSUMPTION_ASYNCHRONOUS)
     self->max_pending = MIN (self->config.n_nodes - 1 + SPARE_PENDING + self->first_pending, self->max_pending);
@@ -264,11 +265,26 @@ check_ahead (const ElectorSearch *self, GError **error)
       && self->assumption != ELECTOR_ASSUMPTION_LOCKSTEP)
     return elector_refuse (error, ELECTOR_ERROR_RANGE,
                            _("only a lockstep search can cut links or check that a leader is stable"));
-  if (self->merges_ticks && self->assumption == ELECTOR_ASSUMPTION_LOCKSTEP)
-    return elector_refuse (error, ELECTOR_ERROR_RANGE, _("a lockstep search cannot merge ticks: each takes time"));
   return !elector_search_looks_ahead (self) || !elector_search_has_terms (self)
          || is_within (_("the highest term of a liveness search"), elector_search_get_last_term (self),
                        elector_search_get_terms_ahead (self), ELECTOR_EXPLORER_MAX_TERM, error);
+}
+
+static gboolean
+check_ticks (const ElectorSearch *self, GError **error)
+{
+  gboolean is_stateful = elector_protocol_is_stateful (self->config.protocol);
+
+  if (self->merges_ticks && self->assumption == ELECTOR_ASSUMPTION_LOCKSTEP)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE, _("a lockstep search cannot merge ticks: each takes time"));
+  if (is_stateful && self->assumption == ELECTOR_ASSUMPTION_LOCKSTEP)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                           _("a program that keeps its state cannot be searched in lockstep, because its random "
+                             "timeouts cannot be enumerated"));
+  if (is_stateful && !self->merges_ticks && elector_script_get_traits (self->config.protocol->script).omits_clock)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                           _("the program’s fingerprint leaves out a clock, so ticks must be merged"));
+  return TRUE;
 }
 
 static gboolean
@@ -308,6 +324,8 @@ elector_search_get_node_config (const ElectorSearch *self, ElectorConfig *config
   ElectorTime unit = elector_config_get_delay_bound (&self->config);
 
   *config = self->config;
+  if (elector_protocol_is_stateful (config->protocol))
+    config->rules |= 1u << ELECTOR_SCRIPT_RULE_SAME_SEED | 1u << ELECTOR_SCRIPT_RULE_MODEL;
   if (self->assumption != ELECTOR_ASSUMPTION_LOCKSTEP || unit <= 0)
     return;
   if (config->protocol->script != NULL)
@@ -381,6 +399,7 @@ elector_search_check (const ElectorSearch *self, GError **error)
          && is_within (_("terms"), self->max_term, 0, ELECTOR_EXPLORER_MAX_TERM, error)
          && check_start (self, error)
          && check_writes (self, error)
+         && check_ticks (self, error)
          && check_durations (self, error)
          && check_ahead (self, error)
          && check_links (self, error)

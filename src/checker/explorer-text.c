@@ -7,6 +7,7 @@
 #include "base/text-template.h"
 #include "base/units.h"
 #include "core/node-text.h"
+#include "script/script.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -167,6 +168,9 @@ format_outcome (ElectorExplorer *self)
       /* Translators: %s is a size, like "2.0 GiB" */
       return g_strdup_printf (_("Stopped at %s: no violation found up to depth %u."), size, progress.depth);
     case ELECTOR_OUTCOME_TOO_MANY:
+      if (elector_explorer_get_finding (self)->is_unconfirmed)
+        return g_strdup (_("Not decided: a run did not repeat the counterexample, because states with the same "
+                           "fingerprint behave differently."));
       return g_strdup_printf (_("Stopped at %s states: a node has too many distinct states, or its log is too long or "
                                 "unknown. No violation found up to depth %u."),
                               states, progress.depth);
@@ -189,10 +193,25 @@ format_outcome (ElectorExplorer *self)
     }
 }
 
+/* Adds how the fingerprints of a stateful program limit a search that has found nothing. */
+static void
+append_fingerprint_limits (GString *text, ElectorScript *script, ElectorOutcome outcome)
+{
+  ElectorScriptTraits traits = elector_script_get_traits (script);
+
+  if (!traits.has_fingerprint && outcome >= ELECTOR_OUTCOME_MEMORY)
+    g_string_append_printf (text, " %s", _("The program reports no fingerprint, so its states never repeat, and the "
+                                           "search cannot finish."));
+  else if (traits.omits_clock)
+    g_string_append_printf (text, " %s", _("The program’s fingerprint leaves out a clock: runs that depend on it, such "
+                                           "as those in which a lease expires, were not searched."));
+}
+
 /* Returns the result in a sentence, translated. If nothing was found, further sentences say what was left out. */
 char *
 elector_explorer_format_verdict (ElectorExplorer *self)
 {
+  const ElectorProtocol *protocol = elector_explorer_get_search (self)->config.protocol;
   g_autofree char *outcome = format_outcome (self);
   GString *text = g_string_new (outcome);
   ElectorSearchProgress progress;
@@ -204,6 +223,8 @@ elector_explorer_format_verdict (ElectorExplorer *self)
   if (elector_explorer_get_finding (self)->merged_ticks)
     g_string_append_printf (text, " %s", _("Silent ticks were merged: runs in which something else happens to a node "
                                            "between them were not searched."));
+  if (elector_protocol_is_stateful (protocol))
+    append_fingerprint_limits (text, protocol->script, progress.outcome);
   return g_string_free (text, FALSE);
 }
 
@@ -306,6 +327,10 @@ elector_explorer_format_doubt (ElectorExplorer *self)
     g_string_append_printf (text, " %s", _("No entry was ever committed in this search."));
   if (search->config.protocol->has_log && search->max_writes == 0)
     g_string_append_printf (text, " %s", _("There are no client writes in this search."));
+  if (elector_protocol_is_stateful (search->config.protocol)
+      && elector_script_get_traits (search->config.protocol->script).uses_seed)
+    g_string_append_printf (text, " %s", _("Every step of a node got the same seed, so the program’s random choices "
+                                           "were not varied."));
   if (has_duplicate (self))
     g_string_append_printf (text, " %s", _("This counterexample needs a duplicated message."));
   if (elector_search_looks_ahead (search) && progress.outcome >= ELECTOR_OUTCOME_MEMORY)

@@ -3,6 +3,7 @@
 #include "explorer.h"
 
 #include "explorer-walk.h"
+#include "script/script.h"
 
 struct _ElectorExplorer
 {
@@ -24,6 +25,8 @@ elector_explorer_new (const ElectorSearch *search, GError **error)
     return NULL;
   self = g_atomic_rc_box_new0 (ElectorExplorer);
   self->search = *search;
+  if (elector_protocol_is_stateful (search->config.protocol))
+    self->search.n_threads = 1; /* The first history with a fingerprint stands for all, so their order matters. */
   if (self->search.start != NULL)
     g_object_ref (self->search.start);
   self->finding.moves = g_array_new (FALSE, FALSE, sizeof (ElectorMove));
@@ -104,6 +107,18 @@ begin (ElectorExplorer *self)
   return ELECTOR_OUTCOME_MEMORY;
 }
 
+/* A counterexample of a stateful program rests on its fingerprints, so it counts only if a run repeats it. */
+static ElectorOutcome
+confirm (ElectorExplorer *self, ElectorOutcome outcome)
+{
+  if (!elector_protocol_is_stateful (self->search.config.protocol) || outcome != ELECTOR_OUTCOME_FOUND
+      || elector_counterexample_confirm (&self->search, &self->finding))
+    return outcome;
+  self->finding.is_unconfirmed = TRUE;
+  g_array_set_size (self->finding.moves, 0);
+  return ELECTOR_OUTCOME_TOO_MANY;
+}
+
 /* Runs the search to its end. If it was cancelled, or stopped at its memory limit, it can be called again, and goes on;
  * a limit that was reached is doubled. */
 ElectorOutcome
@@ -131,6 +146,7 @@ elector_explorer_run (ElectorExplorer *self, GCancellable *cancellable)
       outcome = self->walk.kind->finish (self->walk.data, elector_walk_run (&self->walk));
       g_cancellable_disconnect (cancellable, handler);
     }
+  outcome = confirm (self, outcome);
   if (outcome != ELECTOR_OUTCOME_CANCELLED && outcome != ELECTOR_OUTCOME_MEMORY)
     end (self);
   g_mutex_lock (&self->progress_mutex);

@@ -179,6 +179,7 @@ typedef struct
   gboolean elected;        /* somebody may have led; otherwise nobody did */
   gboolean committed;      /* likewise for a commit, if a property reads logs */
   gboolean merged_ticks;   /* some step stood for several ticks, so runs were left out */
+  gboolean is_unconfirmed; /* ELECTOR_OUTCOME_TOO_MANY: a stateful program did not repeat the counterexample */
   GError *error;           /* ELECTOR_OUTCOME_FAILED: of the last move, or of the start if there is no move */
 } ElectorSearchFinding;
 
@@ -223,6 +224,7 @@ void elector_explorer_get_progress (ElectorExplorer *self, ElectorSearchProgress
 const ElectorSearch *elector_explorer_get_search (ElectorExplorer *self);
 const ElectorSearchFinding *elector_explorer_get_finding (ElectorExplorer *self);
 ElectorScenario *elector_explorer_make_scenario (ElectorExplorer *self);
+gboolean elector_counterexample_confirm (const ElectorSearch *search, ElectorSearchFinding *finding);
 ElectorTime elector_counterexample_get_last_step (ElectorScenario *scenario);
 char *elector_explorer_format_verdict (ElectorExplorer *self);
 char *elector_explorer_format_doubt (ElectorExplorer *self);

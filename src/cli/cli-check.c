@@ -60,6 +60,8 @@ static const struct
   { "unbounded", TURNS_ON, MEMBER (unbounded), N_("Check writes with any number of messages in flight") },
   { "merge-ticks", TURNS_ON, MEMBER (merges_ticks),
     N_("Fire a timer until the node does something visible, as one step") },
+  { "no-merge-ticks", TURNS_OFF, MEMBER (merges_ticks),
+    N_("Make each tick a step, also for a program that keeps its state") },
 };
 
 typedef struct

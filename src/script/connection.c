@@ -24,11 +24,13 @@ struct ElectorConnection
   char *transcript;    /* or NULL */
   GHashTable *replies; /* of the transcript, by request */
 
+  gboolean is_stateful;
+
   ElectorChild *child;
   gint64 cpu_time; /* of earlier children */
   guint64 n_steps;
   char *sample_request; /* an earlier step, to be asked again */
-  char *sample_essence;
+  guint64 sample_essence;
 };
 
 ElectorConnection *
@@ -71,6 +73,18 @@ elector_connection_get_transcript (ElectorConnection *self)
   return self->transcript;
 }
 
+void
+elector_connection_set_stateful (ElectorConnection *self, gboolean is_stateful)
+{
+  self->is_stateful = is_stateful;
+}
+
+gboolean
+elector_connection_is_open (ElectorConnection *self)
+{
+  return self->child != NULL;
+}
+
 gint64
 elector_connection_get_cpu_time (ElectorConnection *self)
 {
@@ -95,7 +109,6 @@ elector_connection_free (ElectorConnection *self)
   g_free (self->transcript);
   g_clear_pointer (&self->replies, g_hash_table_unref);
   g_free (self->sample_request);
-  g_free (self->sample_essence);
   g_free (self);
 }
 
@@ -155,7 +168,7 @@ look_up (ElectorConnection *self, const char *request, ElectorReply *reply, GErr
                    self->command);
       return NULL;
     }
-  return elector_reply_parse (reply, line, error) ? g_strdup (line) : NULL;
+  return elector_reply_parse (reply, line, self->is_stateful, error) ? g_strdup (line) : NULL;
 }
 
 /* Moves what the child wrote to standard error into the reply. Returns whether there was anything. */
@@ -186,7 +199,7 @@ ask_child (ElectorConnection *self, const char *request, ElectorReply *reply, GE
   g_autofree char *line = elector_child_ask (self->child, request, error);
   g_autoptr (JsonNode) node = NULL;
 
-  if (line == NULL || !elector_reply_parse (reply, line, error))
+  if (line == NULL || !elector_reply_parse (reply, line, self->is_stateful, error))
     return NULL;
   if (!add_remarks (self, reply))
     return g_steal_pointer (&line);
@@ -200,11 +213,10 @@ repeat_sample (ElectorConnection *self, GError **error)
 {
   g_auto (ElectorReply) reply = { 0 };
   g_autofree char *line = ask_child (self, self->sample_request, &reply, error);
-  g_autofree char *essence = line != NULL ? elector_reply_format_essence (&reply) : NULL;
 
-  if (essence == NULL)
+  if (line == NULL)
     return FALSE;
-  if (strcmp (essence, self->sample_essence) == 0)
+  if (elector_reply_hash_essence (reply.root) == self->sample_essence)
     return TRUE;
   g_set_error (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_IMPURE,
                _ ("the program is not pure: it gave two different replies to the same step. A step may depend only on "
@@ -223,9 +235,8 @@ check_purity (ElectorConnection *self, const char *request, const ElectorReply *
   if (self->sample_request != NULL && !repeat_sample (self, error))
     return FALSE;
   g_free (self->sample_request);
-  g_free (self->sample_essence);
   self->sample_request = g_strdup (request);
-  self->sample_essence = elector_reply_format_essence (reply);
+  self->sample_essence = elector_reply_hash_essence (reply->root);
   return self->n_steps > n_repeated || repeat_sample (self, error);
 }
 
@@ -238,8 +249,21 @@ elector_connection_ask (ElectorConnection *self, const char *request, ElectorRep
     return look_up (self, request, reply, error);
   if (ensure_child (self, error))
     line = ask_child (self, request, reply, error);
-  if (line != NULL && check_purity (self, request, reply, error))
+  if (line != NULL && (self->is_stateful || check_purity (self, request, reply, error)))
     return g_steal_pointer (&line);
   elector_connection_close (self);
   return NULL;
+}
+
+gboolean
+elector_connection_ask_batch (ElectorConnection *self, const GString *requests, guint n_replies, GPtrArray *replies,
+                              GError **error)
+{
+  if (!ensure_child (self, error) || !elector_child_ask_batch (self->child, requests, n_replies, replies, error))
+    {
+      elector_connection_close (self);
+      return FALSE;
+    }
+  g_free (elector_child_take_remarks (self->child));
+  return TRUE;
 }

@@ -25,8 +25,17 @@ JsonObject *elector_connection_open (ElectorConnection *self, GError **error);
 /* Ends the child. The next request starts it again. */
 void elector_connection_close (ElectorConnection *self);
 
+gboolean elector_connection_is_open (ElectorConnection *self);
+
+/* A stateful program has other replies, and is never asked a step twice. */
+void elector_connection_set_stateful (ElectorConnection *self, gboolean is_stateful);
+
 /* Of all children so far, in microseconds. */
 gint64 elector_connection_get_cpu_time (ElectorConnection *self);
 
 /* Asks one step. Returns the line of the reply, which is parsed into reply; standard error is added to its remarks. */
 char *elector_connection_ask (ElectorConnection *self, const char *request, ElectorReply *reply, GError **error);
+
+/* See elector_child_ask_batch(). What the program writes to standard error meanwhile is dropped. */
+gboolean elector_connection_ask_batch (ElectorConnection *self, const GString *requests, guint n_replies,
+                                       GPtrArray *replies, GError **error);

@@ -34,6 +34,17 @@ static const Flag field_flags[] = {
   { NULL },
 };
 
+static const char *const meaning_words[ELECTOR_N_MEANINGS] = {
+  [ELECTOR_MEANING_OTHER] = "other",
+  [ELECTOR_MEANING_QUESTION] = "request",
+  [ELECTOR_MEANING_YES] = "vote",
+  [ELECTOR_MEANING_NO] = "rejection",
+  [ELECTOR_MEANING_LEADS] = "victory",
+  [ELECTOR_MEANING_ALIVE] = "heartbeat",
+  [ELECTOR_MEANING_HEARD] = "acknowledgment",
+  [ELECTOR_MEANING_WRITE] = "write",
+};
+
 /* Appends the names in an array, without those that differ from an earlier one only in case. */
 static gboolean
 read_names (JsonObject *root, const char *member, guint maximum, GPtrArray *names, GError **error)
@@ -152,6 +163,42 @@ read_durations (ElectorDescription *self, GError **error)
   return TRUE;
 }
 
+static int
+find_meaning (JsonNode *node)
+{
+  const ElectorWords words = { meaning_words, ELECTOR_N_MEANINGS };
+
+  return elector_wire_is_string (node) ? elector_words_find (&words, json_node_get_string (node)) : -1;
+}
+
+static gboolean
+read_meanings (ElectorDescription *self, GError **error)
+{
+  JsonNode *node = elector_wire_get (self->root, "meanings");
+  gboolean is_valid = node == NULL || JSON_NODE_HOLDS_OBJECT (node);
+  g_autoptr (GList) words = NULL;
+
+  self->meanings = node != NULL && is_valid ? json_node_get_object (node) : NULL;
+  words = self->meanings != NULL ? json_object_get_values (self->meanings) : NULL;
+  for (const GList *word = words; word != NULL; word = word->next)
+    is_valid = is_valid && find_meaning (word->data) >= 0;
+  return is_valid
+         || elector_wire_refuse ("meanings",
+                                 /* Translators: the quoted words stay as they are */
+                                 _ ("an object that maps message names to “request”, “vote”, “rejection”, “victory”, "
+                                    "“heartbeat”, “acknowledgment”, “write” or “other”"),
+                                 error);
+}
+
+void
+elector_description_get_meaning (const ElectorDescription *self, const char *name, guint8 *meaning)
+{
+  int stated = self->meanings != NULL ? find_meaning (elector_wire_get (self->meanings, name)) : -1;
+
+  if (stated >= 0)
+    *meaning = (guint8) stated;
+}
+
 static gboolean
 read_header (ElectorDescription *self, GError **error)
 {
@@ -188,7 +235,9 @@ elector_description_read (ElectorDescription *self, JsonObject *root, GError **e
   };
   if (elector_wire_get (root, "events") == NULL)
     self->events |= BIT (ELECTOR_INPUT_CAMPAIGN);
-  return read_header (self, error)
+  return read_header (self, error) && elector_wire_get_boolean (root, "stateful", &self->is_stateful, error)
+         && elector_wire_get_boolean (root, "fingerprint_omits_clock", &self->omits_clock, error)
+         && read_meanings (self, error)
          && read_names (root, "messages", ELECTOR_MAX_MESSAGE_TYPES - 1, self->messages, error)
          && read_names (root, "routine_messages", ELECTOR_MAX_MESSAGE_TYPES, self->routine_messages, error)
          && read_names (root, "timers", ELECTOR_MAX_TIMERS, self->timers, error)

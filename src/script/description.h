@@ -15,6 +15,9 @@ typedef struct
   const char *name;     /* or NULL */
   const char *based_on; /* the id of an algorithm, and any of its options; or NULL */
   gboolean lists_names; /* messages and timers are complete */
+  gboolean is_stateful;
+  gboolean omits_clock; /* from its fingerprints */
+  JsonObject *meanings; /* valid words by message name, or NULL */
   GPtrArray *messages;  /* of const char *, like the next two */
   GPtrArray *routine_messages;
   GPtrArray *timers;
@@ -33,6 +36,9 @@ typedef struct
 gboolean elector_description_read (ElectorDescription *self, JsonObject *root, GError **error);
 void elector_description_clear (ElectorDescription *self);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (ElectorDescription, elector_description_clear)
+
+/* Sets *meaning if the program states one for this message. */
+void elector_description_get_meaning (const ElectorDescription *self, const char *name, guint8 *meaning);
 
 /* Returns the comment that explains a line, or NULL. */
 const char *elector_description_get_comment (const ElectorDescription *self, guint line);

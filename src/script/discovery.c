@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* Finds the names of the messages and timers of a program that does not list them, by simulating a short run. Faults
- * and views need the names before the run begins. A name that first appears later is added then. */
+ * and views need the names before the run begins. A name that first appears later is added then. For a stateful
+ * program, the run also shows whether it has fingerprints, and whether they leave out a clock. */
 
 #include "script/script-private.h"
 #include "sim/world.h"
@@ -33,11 +34,12 @@ elector_script_discover (ElectorScript *self)
   ElectorWorld world;
 
   elector_config_init (&config, &self->protocol, N_NODES);
+  config.rules = self->description.is_stateful ? 1U << ELECTOR_SCRIPT_RULE_SAME_SEED : 0;
   elector_network_config_init (&network);
   elector_world_init (&world, &config, &network, 1, NULL, NULL);
   elector_world_boot (&world);
   run_phase (&world);
-  for (gsize i = 0; i < G_N_ELEMENTS (faults); i++)
+  for (gsize i = 0; i < G_N_ELEMENTS (faults) && !self->description.lists_names; i++)
     {
       elector_world_apply (&world, &faults[i]);
       run_phase (&world);
@@ -47,6 +49,6 @@ elector_script_discover (ElectorScript *self)
   /* The effects of a step depend on the fields that are shown. */
   self->description.shows |= self->seen_fields;
   elector_script_show_fields (self);
-  g_hash_table_remove_all (self->transitions);
-  self->cache_size = 0;
+  elector_script_clear_cache (self);
+  self->protocol.is_endless |= self->description.is_stateful && !self->traits.has_fingerprint;
 }

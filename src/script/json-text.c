@@ -77,53 +77,184 @@ skip_number (const char *text)
   return g_ascii_string_to_signed (integer, 10, -G_MAXINT64, G_MAXINT64, NULL, NULL) ? digits + n_digits : NULL;
 }
 
-static const char *
-skip_word (const char *text)
-{
-  static const char *const words[] = { "true", "false", "null" };
+/* --- Parsing ---
+ *
+ * JSON-GLib's parser accepts more than JSON, recurses without a limit, wraps large integers, and takes longer than all
+ * the rest of a step. These functions advance *at, and return NULL if the text is invalid. */
 
-  for (gsize i = 0; i < G_N_ELEMENTS (words); i++)
-    if (strncmp (text, words[i], strlen (words[i])) == 0)
-      return text + strlen (words[i]);
-  return NULL;
+static void
+skip_spaces (const char **at)
+{
+  while (**at == ' ' || **at == '\t' || **at == '\r' || **at == '\n')
+    (*at)++;
 }
 
-/* JSON-GLib accepts more than JSON, recurses without a limit, and wraps large integers. So the tokens are checked
- * first. */
 static gboolean
-has_valid_tokens (const char *text)
+accept (const char **at, char wanted)
 {
-  int depth = 0;
-
-  text += strspn (text, " \t");
-  if (*text != '{')
+  skip_spaces (at);
+  if (**at != wanted)
     return FALSE;
+  (*at)++;
+  return TRUE;
+}
+
+static gboolean
+accept_word (const char **at, const char *word)
+{
+  if (strncmp (*at, word, strlen (word)) != 0)
+    return FALSE;
+  *at += strlen (word);
+  return TRUE;
+}
+
+/* Returns the character of a valid escape sequence. */
+static gunichar
+read_escape (const char *text)
+{
+  static const char letters[] = "\"\\/bfnrt";
+  gunichar unit = 0;
+
+  if (text[1] != 'u')
+    return (gunichar) "\"\\/\b\f\n\r\t"[strchr (letters, text[1]) - letters];
+  unit = (gunichar) read_code_unit (text + 2);
+  if (unit < 0xd800 || unit > 0xdfff)
+    return unit;
+  return 0x10000 + ((unit - 0xd800) << 10) + ((gunichar) read_code_unit (text + 8) - 0xdc00);
+}
+
+static char *
+parse_string (const char **at)
+{
+  const char *from = *at + 1;
+  const char *end = **at == '"' ? skip_string (*at) : NULL;
+  char *string = NULL;
+  char *to = NULL;
+
+  if (end == NULL)
+    return NULL;
+  to = string = g_malloc ((gsize) (end - from));
+  while (from < end - 1)
+    if (*from == '\\')
+      {
+        to += g_unichar_to_utf8 (read_escape (from), to);
+        from = skip_escape (from);
+      }
+    else
+      *to++ = *from++;
+  *to = '\0';
+  *at = end;
+  return string;
+}
+
+static JsonNode *
+parse_number (const char **at)
+{
+  const char *start = *at;
+  const char *end = skip_number (start);
+  const char *digit = start + (*start == '-');
+  gint64 value = 0;
+
+  if (end == NULL)
+    return NULL;
+  *at = end;
+  if (digit + strspn (digit, DIGITS) != end)
+    return json_node_init_double (json_node_alloc (), g_ascii_strtod (start, NULL));
+  for (; digit < end; digit++)
+    value = value * 10 + (*digit - '0');
+  return json_node_init_int (json_node_alloc (), *start == '-' ? -value : value);
+}
+
+/* NOLINTBEGIN(misc-no-recursion): the recursion is bounded by DEPTH_MAX. */
+
+static JsonNode *parse_value (const char **at, guint depth);
+
+/* This and the next function begin after the opening bracket. */
+static JsonObject *
+parse_members (const char **at, guint depth)
+{
+  g_autoptr (JsonObject) object = json_object_new ();
+
+  if (accept (at, '}'))
+    return g_steal_pointer (&object);
   do
     {
-      depth += (*text == '{' || *text == '[') - (*text == '}' || *text == ']');
-      if (*text == '"')
-        text = skip_string (text);
-      else if (*text == '-' || g_ascii_isdigit (*text))
-        text = skip_number (text);
-      else if (*text != '\0' && strchr ("{}[],: \t\r\n", *text) != NULL)
-        text++;
-      else
-        text = skip_word (text);
+      g_autofree char *name = NULL;
+      JsonNode *value = NULL;
+
+      skip_spaces (at);
+      name = parse_string (at);
+      value = name != NULL && accept (at, ':') ? parse_value (at, depth) : NULL;
+      if (value == NULL)
+        return NULL;
+      json_object_set_member (object, name, value);
     }
-  while (text != NULL && depth > 0 && depth <= DEPTH_MAX);
-  return text != NULL && depth == 0 && text[strspn (text, " \t\r\n")] == '\0';
+  while (accept (at, ','));
+  return accept (at, '}') ? g_steal_pointer (&object) : NULL;
 }
+
+static JsonArray *
+parse_elements (const char **at, guint depth)
+{
+  g_autoptr (JsonArray) array = json_array_new ();
+
+  if (accept (at, ']'))
+    return g_steal_pointer (&array);
+  do
+    {
+      JsonNode *value = parse_value (at, depth);
+
+      if (value == NULL)
+        return NULL;
+      json_array_add_element (array, value);
+    }
+  while (accept (at, ','));
+  return accept (at, ']') ? g_steal_pointer (&array) : NULL;
+}
+
+/* depth is the number of enclosing objects and arrays. */
+static JsonNode *
+parse_value (const char **at, guint depth)
+{
+  if (accept (at, '{'))
+    {
+      g_autoptr (JsonObject) object = depth < DEPTH_MAX ? parse_members (at, depth + 1) : NULL;
+
+      return object != NULL ? json_node_init_object (json_node_alloc (), object) : NULL;
+    }
+  if (accept (at, '['))
+    {
+      g_autoptr (JsonArray) array = depth < DEPTH_MAX ? parse_elements (at, depth + 1) : NULL;
+
+      return array != NULL ? json_node_init_array (json_node_alloc (), array) : NULL;
+    }
+  if (**at == '"')
+    {
+      g_autofree char *string = parse_string (at);
+
+      return string != NULL ? json_node_init_string (json_node_alloc (), string) : NULL;
+    }
+  if (**at == '-' || g_ascii_isdigit (**at))
+    return parse_number (at);
+  if (accept_word (at, "null"))
+    return json_node_init_null (json_node_alloc ());
+  if (accept_word (at, "true"))
+    return json_node_init_boolean (json_node_alloc (), TRUE);
+  return accept_word (at, "false") ? json_node_init_boolean (json_node_alloc (), FALSE) : NULL;
+}
+
+/* NOLINTEND(misc-no-recursion) */
 
 JsonObject *
 elector_wire_parse_object (const char *text, GError **error)
 {
-  g_autoptr (JsonParser) parser = json_parser_new ();
+  const char *at = text;
+  g_autoptr (JsonObject) object = g_utf8_validate (text, -1, NULL) && accept (&at, '{') ? parse_members (&at, 1) : NULL;
   g_autofree char *valid = NULL;
   g_autofree char *start = NULL;
 
-  if (g_utf8_validate (text, -1, NULL) && has_valid_tokens (text)
-      && json_parser_load_from_data (parser, text, -1, NULL))
-    return json_node_dup_object (json_parser_get_root (parser));
+  if (object != NULL && accept (&at, '\0'))
+    return g_steal_pointer (&object);
   valid = g_utf8_make_valid (text, -1);
   start = g_utf8_substring (valid, 0, MIN (g_utf8_strlen (valid, -1), 60));
   if (text[strspn (text, " \t")] == '{')
@@ -136,6 +267,26 @@ elector_wire_parse_object (const char *text, GError **error)
                     "replies; print to standard error instead"),
                  start);
   return NULL;
+}
+
+/* --- Writing --- */
+
+void
+elector_wire_append_integer (GString *text, gint64 value)
+{
+  char digits[20];
+  char *start = digits + sizeof digits;
+  guint64 left = value < 0 ? -(guint64) value : (guint64) value;
+
+  do
+    {
+      *--start = (char) ('0' + left % 10);
+      left /= 10;
+    }
+  while (left > 0);
+  if (value < 0)
+    *--start = '-';
+  g_string_append_len (text, start, digits + sizeof digits - start);
 }
 
 void
@@ -219,7 +370,7 @@ elector_wire_append (GString *text, JsonNode *node)
   else if (elector_wire_is_boolean (node))
     g_string_append (text, json_node_get_boolean (node) ? "true" : "false");
   else if (elector_wire_is_integer (node))
-    g_string_append_printf (text, "%" G_GINT64_FORMAT, json_node_get_int (node));
+    elector_wire_append_integer (text, json_node_get_int (node));
   else
     append_double (text, json_node_get_double (node));
 }
@@ -234,6 +385,61 @@ elector_wire_format (JsonNode *node)
   elector_wire_append (text, node);
   return g_string_free (text, FALSE);
 }
+
+/* --- Hashing --- */
+
+guint64
+elector_wire_hash_text (guint64 hash, const char *text)
+{
+  gsize left = strlen (text);
+  guint64 word = 0;
+
+  for (; left >= sizeof word; left -= sizeof word, text += sizeof word)
+    {
+      memcpy (&word, text, sizeof word);
+      hash = elector_wire_mix (hash, GUINT64_FROM_LE (word));
+    }
+  word = 0;
+  memcpy (&word, text, left);
+  return elector_wire_mix (hash, GUINT64_FROM_LE (word));
+}
+
+/* NOLINTBEGIN(misc-no-recursion): the parser limits the depth. */
+
+static void
+add_member_hash (JsonObject *object, const char *name, JsonNode *node, gpointer sum)
+{
+  *(guint64 *) sum += elector_wire_hash_text (elector_wire_hash (node), name);
+}
+
+guint64
+elector_wire_hash (JsonNode *node)
+{
+  JsonNodeType type = node != NULL ? json_node_get_node_type (node) : JSON_NODE_NULL;
+  guint64 hash = type;
+  double number = 0;
+
+  if (type == JSON_NODE_OBJECT)
+    json_object_foreach_member (json_node_get_object (node), add_member_hash, &hash);
+  else if (type == JSON_NODE_ARRAY)
+    for (guint i = 0; i < json_array_get_length (json_node_get_array (node)); i++)
+      hash = elector_wire_mix (hash, elector_wire_hash (json_array_get_element (json_node_get_array (node), i)));
+  if (type != JSON_NODE_VALUE)
+    return hash;
+  if (elector_wire_is_integer (node))
+    return elector_wire_mix ('i', (guint64) json_node_get_int (node));
+  if (elector_wire_is_string (node))
+    return elector_wire_hash_text ('s', json_node_get_string (node));
+  if (elector_wire_is_boolean (node))
+    return elector_wire_mix ('b', (guint64) json_node_get_boolean (node));
+  number = json_node_get_double (node);
+  memcpy (&hash, &number, sizeof hash);
+  return elector_wire_mix ('d', hash);
+}
+
+/* NOLINTEND(misc-no-recursion) */
+
+/* --- Reading members --- */
 
 JsonNode *
 elector_wire_get (JsonObject *object, const char *name)

@@ -4,6 +4,8 @@
 
 #pragma once
 
+#include "base/rng.h"
+
 #include <json-glib/json-glib.h>
 
 /* Parses one JSON object. All errors in this file are ELECTOR_SCRIPT_ERROR_REPLY. */
@@ -12,7 +14,23 @@ JsonObject *elector_wire_parse_object (const char *text, GError **error);
 /* Appends a value without spaces and with sorted keys, so that equal values give equal text. */
 void elector_wire_append (GString *text, JsonNode *node);
 void elector_wire_append_string (GString *text, const char *string);
+void elector_wire_append_integer (GString *text, gint64 value);
 char *elector_wire_format (JsonNode *node);
+
+/* Saved runs of stateful programs depend on these two functions, so their results must never change. */
+static inline guint64
+elector_wire_mix (guint64 hash, guint64 value)
+{
+  ElectorRng rng;
+
+  elector_rng_seed (&rng, hash, value);
+  return rng.state;
+}
+
+guint64 elector_wire_hash_text (guint64 hash, const char *text);
+
+/* Equal values have equal hashes. NULL counts as null. */
+guint64 elector_wire_hash (JsonNode *node);
 
 /* Returns a member, or NULL if it is missing or null. */
 JsonNode *elector_wire_get (JsonObject *object, const char *name);

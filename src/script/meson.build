@@ -5,6 +5,8 @@ script_sources = files(
   'connection.c',
   'description.c',
   'discovery.c',
+  'history.c',
+  'instances.c',
   'json-text.c',
   'log-report.c',
   'message-fields.c',
@@ -15,6 +17,7 @@ script_sources = files(
   'script-protocol.c',
   'script-step.c',
   'script.c',
+  'stateful.c',
   'text-table.c',
   'transition.c',
 )

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* The fields of a script's messages. They travel as one number, whose text is what people read. The JSON follows that
- * text in the same table entry. */
+ * text in the same table entry, and is itself followed by the member "payload" if the message has one. */
 
 #include "core/node-ids.h"
 #include "script/json-text.h"
@@ -46,23 +46,28 @@ append_python_value (GString *text, JsonNode *node)
 
 /* Returns a number for the text "term 2, granted true". */
 static guint32
-add_fields (ElectorScript *self, JsonNode *fields)
+add_fields (ElectorScript *self, const ElectorReplySend *send)
 {
-  JsonObject *object = json_node_get_object (fields);
-  g_autoptr (GList) names = g_list_sort (json_object_get_members (object), (GCompareFunc) g_strcmp0);
-  g_autoptr (GString) text = g_string_new (NULL);
-  g_autofree char *json = elector_wire_format (fields);
+  JsonObject *object = send->fields != NULL ? json_node_get_object (send->fields) : NULL;
+  g_autoptr (GList) names =
+      g_list_sort (object != NULL ? json_object_get_members (object) : NULL, (GCompareFunc) g_strcmp0);
+  g_autoptr (GString) text = g_string_new (names != NULL ? "" : "payload");
+  g_autoptr (GString) json = g_string_new (object != NULL ? "" : "{}");
 
+  if (object != NULL)
+    elector_wire_append (json, send->fields);
+  if (send->payload != NULL)
+    elector_wire_append (g_string_append (json, ",\"payload\":"), send->payload);
   for (const GList *name = names; name != NULL; name = name->next)
     {
-      g_string_append_printf (text, "%s%s ", name != names ? ", " : "", (const char *) name->data);
+      g_string_append_c (g_string_append (g_string_append (text, name != names ? ", " : ""), name->data), ' ');
       (self->source != NULL ? append_python_value : elector_wire_append) (text,
                                                                           json_object_get_member (object, name->data));
     }
   if (g_utf8_strlen (text->str, -1) > SHOWN_LENGTH_MAX)
     g_string_append (
         g_string_truncate (text, (gsize) (g_utf8_offset_to_pointer (text->str, SHOWN_LENGTH_MAX) - text->str)), "…");
-  return elector_text_table_add_with_data (self->texts, g_strdelimit (text->str, "\t\r\n", ' '), json);
+  return elector_text_table_add_with_data (self->texts, g_strdelimit (text->str, "\t\r\n", ' '), json->str);
 }
 
 static gint64
@@ -102,18 +107,20 @@ is_false (JsonObject *fields, const char *name)
 /* Fills in the flags and the values of a message, whose type is set. The first value is the only one that all records
  * of a message have. It is a term or a node if the type has such a content, and otherwise stands for the fields. */
 void
-elector_script_encode_fields (ElectorScript *self, const ElectorConfig *config, JsonNode *fields,
+elector_script_encode_fields (ElectorScript *self, const ElectorConfig *config, const ElectorReplySend *send,
                               ElectorMessage *message)
 {
   const ElectorValue *content = elector_protocol_get_content (&self->protocol, message->type, 0);
-  JsonObject *object = fields != NULL ? json_node_get_object (fields) : NULL;
+  JsonObject *object = send->fields != NULL ? json_node_get_object (send->fields) : NULL;
+  gboolean has_fields = object != NULL && json_object_get_size (object) > 0;
 
   message->flags = self->protocol.consent;
-  if (object == NULL || json_object_get_size (object) == 0)
+  if (has_fields || send->payload != NULL)
+    message->values[ELECTOR_FIELDS_VALUE] = add_fields (self, send);
+  if (!has_fields)
     return;
   if (is_false (object, "granted") || is_false (object, "success"))
     message->flags = 0;
-  message->values[ELECTOR_FIELDS_VALUE] = add_fields (self, fields);
   if (content == NULL)
     message->values[0] = message->values[ELECTOR_FIELDS_VALUE];
   else if (content->kind == ELECTOR_VALUE_NODE)

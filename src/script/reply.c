@@ -130,7 +130,11 @@ read_name (JsonObject *object, const char **name, GError **error)
 static gboolean
 read_send (ElectorReply *self, JsonObject *object, GError **error)
 {
-  ElectorReplySend send = { .to = ELECTOR_REPLY_NO_ID, .fields = elector_wire_get (object, "fields") };
+  ElectorReplySend send = {
+    .to = ELECTOR_REPLY_NO_ID,
+    .fields = elector_wire_get (object, "fields"),
+    .payload = elector_wire_get (object, "payload"),
+  };
 
   if (!read_name (object, &send.name, error) || !read_line (object, &send.line, error)
       || !elector_wire_get_count (object, "to", ELECTOR_MAX_ID, &send.to, error))
@@ -302,13 +306,16 @@ read_next_indexes (ElectorReply *self, GError **error)
 }
 
 static gboolean
-read_status (ElectorReply *self, GError **error)
+read_status (ElectorReply *self, gboolean is_stateful, GError **error)
 {
   JsonObject *root = self->root;
 
   self->state = elector_wire_get (root, "state");
   self->disk = elector_wire_get (root, "disk");
-  return require (root, "state", error) && require (root, "disk", error) && require (root, "leader", error)
+  self->keeps_disk = !json_object_has_member (root, "disk");
+  return (is_stateful ? elector_wire_get_boolean (root, "seed_used", &self->uses_seed, error)
+                      : require (root, "state", error) && require (root, "disk", error))
+         && require (root, "leader", error)
          && elector_wire_get_count (root, "leader", ELECTOR_MAX_ID, &self->leader, error)
          && elector_wire_get_count (root, "vote", ELECTOR_MAX_ID, &self->vote, error)
          && elector_wire_get_count (root, "term", ELECTOR_REPLY_TERM_MAX, &self->term, error)
@@ -320,7 +327,7 @@ read_status (ElectorReply *self, GError **error)
 }
 
 gboolean
-elector_reply_parse (ElectorReply *self, const char *line, GError **error)
+elector_reply_parse (ElectorReply *self, const char *line, gboolean is_stateful, GError **error)
 {
   *self = (ElectorReply) {
     .root = elector_wire_parse_object (line, error),
@@ -328,6 +335,7 @@ elector_reply_parse (ElectorReply *self, const char *line, GError **error)
     .remarks = g_ptr_array_new (),
     .leader = ELECTOR_REPLY_NO_ID,
     .vote = ELECTOR_REPLY_NO_ID,
+    .uses_seed = is_stateful,
     .next_indexes = g_array_new (FALSE, FALSE, sizeof (ElectorReplyNextIndex)),
     .sends = g_array_new (FALSE, FALSE, sizeof (ElectorReplySend)),
     .timers = g_array_new (FALSE, FALSE, sizeof (ElectorReplyTimer)),
@@ -336,7 +344,8 @@ elector_reply_parse (ElectorReply *self, const char *line, GError **error)
       || !read_remarks (self, error))
     return FALSE;
   return self->error.text != NULL
-         || (read_status (self, error) && elector_wire_get_boolean (self->root, "accept", &self->accepts, error)
+         || (read_status (self, is_stateful, error)
+             && elector_wire_get_boolean (self->root, "accept", &self->accepts, error)
              && read_objects (self, "send", ELECTOR_REPLY_SENDS_MAX, read_send, error)
              && read_objects (self, "timers", ELECTOR_REPLY_TIMERS_MAX, read_timer, error));
 }
@@ -353,16 +362,16 @@ elector_reply_clear (ElectorReply *self)
   g_clear_pointer (&self->timers, g_array_unref);
 }
 
-char *
-elector_reply_format_essence (const ElectorReply *self)
+guint64
+elector_reply_hash_essence (JsonObject *root)
 {
   static const char *const members[] = {
-    "state",    "disk",   "leader", "candidate", "term",   "vote",      "votes",      "log_length",
-    "log_term", "commit", "send",   "timers",    "accept", "log_terms", "next_index",
+    "state",  "disk", "leader", "candidate", "term",      "vote",       "votes",       "log_length", "log_term",
+    "commit", "send", "timers", "accept",    "log_terms", "next_index", "fingerprint", "seed_used",
   };
-  GString *text = g_string_new (self->error.text != NULL ? "error" : "");
+  guint64 hash = elector_wire_get (root, "error") != NULL;
 
   for (gsize i = 0; i < G_N_ELEMENTS (members); i++)
-    elector_wire_append (g_string_append_c (text, ' '), elector_wire_get (self->root, members[i]));
-  return g_string_free (text, FALSE);
+    hash = elector_wire_mix (hash, elector_wire_hash (elector_wire_get (root, members[i])));
+  return hash;
 }

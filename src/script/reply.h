@@ -26,7 +26,8 @@ typedef struct
   guint32 to;
   guint32 line;
   const char *name;
-  JsonNode *fields; /* an object, or NULL */
+  JsonNode *fields;  /* an object, or NULL */
+  JsonNode *payload; /* or NULL */
 } ElectorReplySend;
 
 typedef struct
@@ -65,6 +66,8 @@ typedef struct
   /* The rest is empty if there is an error. */
   JsonNode *state;
   JsonNode *disk;
+  gboolean keeps_disk; /* The disk is unchanged. Only a stateful program can say this, or use a seed. */
+  gboolean uses_seed;
   guint32 leader;
   guint32 vote;
   ElectorRole candidacy; /* follower, pre-candidate or candidate */
@@ -81,12 +84,12 @@ typedef struct
 } ElectorReply;
 
 /* Errors: ELECTOR_SCRIPT_ERROR_REPLY. Clear self in either case. */
-gboolean elector_reply_parse (ElectorReply *self, const char *line, GError **error);
+gboolean elector_reply_parse (ElectorReply *self, const char *line, gboolean is_stateful, GError **error);
 void elector_reply_clear (ElectorReply *self);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (ElectorReply, elector_reply_clear)
 
-/* Returns a text that is equal for replies that differ at most in their spelling and their remarks. */
-char *elector_reply_format_essence (const ElectorReply *self);
+/* Returns a hash that is equal for replies that differ at most in their spelling and their remarks. */
+guint64 elector_reply_hash_essence (JsonObject *root);
 
 /* Parts that a hello reply has too. */
 gboolean elector_reply_read_error (JsonObject *root, ElectorReplyError *result, GError **error);

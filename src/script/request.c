@@ -11,7 +11,15 @@
 static void
 append_text (GString *request, const char *name, const char *json)
 {
-  g_string_append_printf (request, ",\"%s\":%s", name, json != NULL ? json : "null");
+  g_string_append (g_string_append (g_string_append (request, ",\""), name), "\":");
+  g_string_append (request, json != NULL ? json : "null");
+}
+
+static void
+append_id (GString *request, const char *name, const ElectorConfig *config, ElectorNodeId node)
+{
+  append_text (request, name, "");
+  elector_wire_append_integer (request, elector_config_get_id (config, node));
 }
 
 static void
@@ -77,8 +85,9 @@ elector_script_encode_given (ElectorScript *self, const ElectorConfig *config, E
   return elector_text_table_add (self->texts, members->str);
 }
 
-static void
-append_event (GString *request, ElectorScript *self, const ElectorConfig *config, const ElectorScriptKey *key)
+void
+elector_script_append_event (ElectorScript *self, GString *request, const ElectorConfig *config,
+                             const ElectorScriptKey *key)
 {
   static const char *const kinds[] = {
     [ELECTOR_INPUT_BOOT] = "start",        [ELECTOR_INPUT_RECOVER] = "recover",   [ELECTOR_INPUT_MESSAGE] = "message",
@@ -86,35 +95,51 @@ append_event (GString *request, ElectorScript *self, const ElectorConfig *config
     [ELECTOR_INPUT_TRANSFER] = "transfer", [ELECTOR_INPUT_SHUTDOWN] = "shutdown", [ELECTOR_INPUT_LOAD] = "load",
   };
 
-  g_string_append_printf (request, ",\"event\":{\"kind\":\"%s\"", kinds[key->kind]);
+  elector_wire_append_string (g_string_append (request, ",\"event\":{\"kind\":"), kinds[key->kind]);
   if (key->kind == ELECTOR_INPUT_MESSAGE)
     {
-      g_string_append_printf (request, ",\"from\":%u,\"name\":", elector_config_get_id (config, key->peer));
-      elector_wire_append_string (request, self->messages[key->which]);
+      append_id (request, "from", config, key->peer);
+      elector_wire_append_string (g_string_append (request, ",\"name\":"), self->messages[key->which]);
       append_text (request, "fields", elector_script_get_fields_json (self, key->fields));
     }
   else if (key->kind == ELECTOR_INPUT_TIMER)
     elector_wire_append_string (g_string_append (request, ",\"name\":"), self->timers[key->which]);
   else if (key->kind == ELECTOR_INPUT_TRANSFER)
-    g_string_append_printf (request, ",\"to\":%u", elector_config_get_id (config, key->peer));
+    append_id (request, "to", config, key->peer);
   else if (key->kind == ELECTOR_INPUT_LOAD)
     g_string_append (request, elector_text_table_get (self->texts, key->fields));
   g_string_append_c (request, '}');
 }
 
+static void
+append_node (GString *request, const ElectorConfig *config, ElectorNodeId node)
+{
+  append_id (request, "id", config, node);
+  g_string_append (request, ",\"ring\":[");
+  for (guint i = 0; i < config->n_nodes; i++)
+    elector_wire_append_integer (g_string_append (request, i > 0 ? "," : ""),
+                                 elector_config_get_id (config, elector_config_get_ring_node (config, i)));
+  g_string_append_c (request, ']');
+}
+
+void
+elector_script_append_opening (ElectorScript *self, GString *request, const ElectorConfig *config,
+                               const ElectorScriptKey *key)
+{
+  append_node (request, config, key->id);
+  append_text (request, "disk", elector_text_table_get (self->texts, key->node.disk));
+  append_parameters (request, config);
+}
+
 char *
 elector_script_format_request (ElectorScript *self, const ElectorConfig *config, const ElectorScriptKey *key)
 {
-  GString *request = g_string_new (NULL);
+  GString *request = g_string_append (g_string_sized_new (512), "{\"type\":\"step\"");
 
-  g_string_append_printf (request, "{\"type\":\"step\",\"id\":%u,\"ring\":[", elector_config_get_id (config, key->id));
-  for (guint i = 0; i < config->n_nodes; i++)
-    g_string_append_printf (request, "%s%u", i > 0 ? "," : "",
-                            elector_config_get_id (config, elector_config_get_ring_node (config, i)));
-  g_string_append_c (request, ']');
+  append_node (request, config, key->id);
   append_text (request, "state", elector_text_table_get (self->texts, key->node.state));
   append_text (request, "disk", elector_text_table_get (self->texts, key->node.disk));
-  append_event (request, self, config, key);
+  elector_script_append_event (self, request, config, key);
   append_parameters (request, config);
   return g_string_free (g_string_append_c (request, '}'), FALSE);
 }

@@ -2,12 +2,14 @@
 
 /* What the files of this folder share. script.c creates scripts, script-protocol.c fills in their ElectorProtocol, and
  * script-step.c is its step(). For a step that is not in the cache, request.c writes the request and transition.c turns
- * the reply into effects. */
+ * the reply into effects. stateful.c asks the programs that keep their state. */
 
 #pragma once
 
 #include "script/connection.h"
 #include "script/description.h"
+#include "script/history.h"
+#include "script/instances.h"
 #include "script/script.h"
 #include "script/text-table.h"
 
@@ -24,13 +26,28 @@ typedef struct
   guint32 log_term;
   guint32 log_runs; /* a text; 0 if the log is empty, or only its length and last term were reported */
   guint32 vote;
-  guint32 state; /* From here on, a crash zeroes all. */
+  guint32 seed_counter; /* of a stateful program: odd; 0 before the first step, and if the seed never changes */
+  guint32 state;        /* From here on, a crash zeroes all. */
+  guint32 history[2];   /* of a stateful program, which has no state here */
   guint32 commit;
   guint32 next_indexes; /* a text; 0 unless it leads */
   guint32 votes;
   ElectorNodeId leader;
   guint16 role;
 } ElectorScriptNode;
+
+static inline guint64
+elector_script_node_get_history (const ElectorScriptNode *self)
+{
+  return (guint64) self->history[0] << 32 | self->history[1];
+}
+
+static inline void
+elector_script_node_set_history (ElectorScriptNode *self, guint64 history)
+{
+  self->history[0] = (guint32) (history >> 32);
+  self->history[1] = (guint32) history;
+}
 
 typedef struct
 {
@@ -93,6 +110,13 @@ struct ElectorScript
   GHashTable *setups;      /* numbers by GBytes */
   ElectorConfig last_config;
   guint32 last_setup;
+
+  /* For a stateful program. */
+  ElectorInputHistories *histories;
+  ElectorInstances *instances;
+  ElectorScriptTraits traits;
+  guint64 n_stateful_steps;
+  guint64 next_test; /* the number of the step after which its determinism is tested again */
 };
 
 /* Creates a shipped algorithm without starting Python. description_json is the host's hello reply for source. */
@@ -117,11 +141,24 @@ void elector_script_discover (ElectorScript *self);
 
 /* script-step.c */
 void elector_script_init_cache (ElectorScript *self);
+void elector_script_clear_cache (ElectorScript *self);
+void elector_script_make_room_in_cache (ElectorScript *self);
 void elector_script_step (gpointer state, const ElectorInput *input, ElectorEffects *effects);
 
 /* request.c */
 guint32 elector_script_encode_given (ElectorScript *self, const ElectorConfig *config, ElectorNodeId node);
 char *elector_script_format_request (ElectorScript *self, const ElectorConfig *config, const ElectorScriptKey *key);
+void elector_script_append_event (ElectorScript *self, GString *request, const ElectorConfig *config,
+                                  const ElectorScriptKey *key);
+void elector_script_append_opening (ElectorScript *self, GString *request, const ElectorConfig *config,
+                                    const ElectorScriptKey *key);
+
+/* stateful.c. Asking returns the line of the reply, and sets *history to the one that ends with this step. In a
+ * transcript, that history stands for the request. */
+void elector_script_prepare_seed (ElectorScriptState *state, const ElectorConfig *config);
+char *elector_script_ask_stateful (ElectorScript *self, const ElectorConfig *config, const ElectorScriptKey *key,
+                                   ElectorReply *reply, guint64 *history, GError **error);
+char *elector_script_format_history (guint64 history);
 
 /* transition.c */
 ElectorTransition *elector_transition_new (ElectorScript *script, const ElectorConfig *config,
@@ -129,6 +166,6 @@ ElectorTransition *elector_transition_new (ElectorScript *script, const ElectorC
 void elector_transition_free (gpointer transition);
 
 /* message-fields.c */
-void elector_script_encode_fields (ElectorScript *self, const ElectorConfig *config, JsonNode *fields,
+void elector_script_encode_fields (ElectorScript *self, const ElectorConfig *config, const ElectorReplySend *send,
                                    ElectorMessage *message);
 const char *elector_script_get_fields_json (ElectorScript *self, guint32 number);

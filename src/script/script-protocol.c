@@ -22,6 +22,15 @@
 static const ElectorValue term_content = { "term", N_ ("term"), ELECTOR_VALUE_TERM };
 static const ElectorValue votes_value = { "votes", N_ ("Votes"), ELECTOR_VALUE_NUMBER };
 
+static const ElectorRule stateful_rules[] = {
+  [ELECTOR_SCRIPT_RULE_SAME_SEED] = {
+    .id = "same-seed",
+    .summary = N_ ("every step of a node gets the same seed, as in the model checker"),
+    .standard = N_ ("A node gets a new seed whenever it has used one."),
+    .effect = N_ ("Adds: a counterexample of the model checker repeats exactly"),
+  },
+};
+
 static gboolean
 shows (const ElectorScript *self, ElectorField field)
 {
@@ -197,6 +206,7 @@ describe_message (ElectorScript *self, guint type)
     self->message_names[type] = base->message_names[twin];
   if (twin >= 0 && base->meanings != NULL)
     self->meanings[type] = base->meanings[twin];
+  elector_description_get_meaning (&self->description, name, &self->meanings[type]);
   if (content != NULL && (content->kind != ELECTOR_VALUE_NUMBER || type == self->protocol.write_message))
     self->contents[type][0] = *content;
   else if (shows (self, ELECTOR_FIELD_TERM))
@@ -459,6 +469,8 @@ elector_script_build_protocol (ElectorScript *self, const char *id, const char *
     .loads_zxid = self->description.loads_zxid,
     .parameters = (const ElectorParameter *) (gpointer) self->description.parameters->data,
     .n_parameters = self->description.parameters->len,
+    .rules = self->description.is_stateful ? stateful_rules : NULL,
+    .n_rules = self->description.is_stateful ? G_N_ELEMENTS (stateful_rules) : 0,
     .get_persistent_fields = get_persistent_fields,
     .get_delay_bound = get_delay_bound,
     .get_settle_time = get_settle_time,

@@ -12,7 +12,11 @@
 #define CACHE_SIZE_MAX ((gsize) 128 << 20)
 #define TEXTS_SIZE_MAX ((gsize) 256 << 20)
 
-G_STATIC_ASSERT (sizeof (ElectorScriptKey) == 15 * sizeof (guint32));
+/* elector_script_trim() does nothing below these sizes. */
+#define TEXTS_SIZE_TRIMMED ((gsize) 64 << 20)
+#define N_HISTORIES_TRIMMED 500000
+
+G_STATIC_ASSERT (sizeof (ElectorScriptKey) == 18 * sizeof (guint32));
 
 static guint
 hash_key (gconstpointer key)
@@ -38,17 +42,45 @@ elector_script_init_cache (ElectorScript *self)
   self->setups = g_hash_table_new_full (g_bytes_hash, g_bytes_equal, (GDestroyNotify) g_bytes_unref, NULL);
 }
 
+void
+elector_script_clear_cache (ElectorScript *self)
+{
+  g_hash_table_remove_all (self->transitions);
+  self->cache_size = 0;
+}
+
+void
+elector_script_make_room_in_cache (ElectorScript *self)
+{
+  if (self->cache_size > CACHE_SIZE_MAX / 2 && self->failure == NULL)
+    elector_script_clear_cache (self);
+}
+
+void
+elector_script_trim (ElectorScript *self)
+{
+  g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->mutex);
+
+  if (elector_text_table_get_size (self->texts) < TEXTS_SIZE_TRIMMED
+      && elector_input_histories_count (self->histories) < N_HISTORIES_TRIMMED)
+    return;
+  elector_script_clear_cache (self);
+  elector_text_table_clear (self->texts);
+  elector_input_histories_free (self->histories);
+  self->histories = elector_input_histories_new ();
+}
+
 /* Returns a number for the parts of a configuration that the program sees. */
 static guint32
 get_setup (ElectorScript *self, const ElectorConfig *config)
 {
   const ElectorConfig *last = &self->last_config;
   gsize size = self->protocol.n_parameters * sizeof (ElectorRange);
-  const guint64 head[] = { config->n_nodes, (guintptr) config->ids, (guint64) config->time_unit };
+  const guint64 head[] = { config->n_nodes, (guintptr) config->ids, (guint64) config->time_unit, config->rules };
   g_autoptr (GBytes) bytes = NULL;
 
   if (config->n_nodes == last->n_nodes && config->ids == last->ids && config->time_unit == last->time_unit
-      && memcmp (config->parameters, last->parameters, size) == 0)
+      && config->rules == last->rules && memcmp (config->parameters, last->parameters, size) == 0)
     return self->last_setup;
   bytes = g_byte_array_free_to_bytes (
       g_byte_array_append (g_byte_array_append (g_byte_array_new (), (const guint8 *) head, sizeof head),
@@ -107,7 +139,9 @@ describe_error (const char *text, guint line)
 static ElectorTransition *
 ask (ElectorScript *self, const ElectorConfig *config, const ElectorScriptKey *key, GError **error)
 {
-  g_autofree char *request = elector_script_format_request (self, config, key);
+  gboolean is_stateful = self->description.is_stateful;
+  g_autofree char *request = is_stateful ? NULL : elector_script_format_request (self, config, key);
+  guint64 history = 0;
   g_auto (ElectorReply) reply = { 0 };
   g_autofree char *line = NULL;
   ElectorTransition *transition = NULL;
@@ -120,7 +154,8 @@ ask (ElectorScript *self, const ElectorConfig *config, const ElectorScriptKey *k
                    (guint) (TEXTS_SIZE_MAX >> 20));
       return NULL;
     }
-  line = elector_connection_ask (self->connection, request, &reply, error);
+  line = is_stateful ? elector_script_ask_stateful (self, config, key, &reply, &history, error)
+                     : elector_connection_ask (self->connection, request, &reply, error);
   if (line == NULL)
     return NULL;
   if (reply.error.is_impure)
@@ -132,8 +167,15 @@ ask (ElectorScript *self, const ElectorConfig *config, const ElectorScriptKey *k
     }
   note_fields (self, reply.root);
   transition = elector_transition_new (self, config, key, &reply, error);
-  if (transition != NULL && self->command != NULL)
-    transition->exchange = g_strconcat (request, "\n", g_strchomp (line), "\n", NULL);
+  if (transition == NULL)
+    return NULL;
+  if (transition->error.kind != ELECTOR_RECORD_ERROR)
+    elector_script_node_set_history (&transition->next, history);
+  if (self->command == NULL || elector_config_has_rule (config, ELECTOR_SCRIPT_RULE_MODEL))
+    return transition;
+  if (is_stateful)
+    request = elector_script_format_history (history);
+  transition->exchange = g_strconcat (request, "\n", g_strchomp (line), "\n", NULL);
   return transition;
 }
 
@@ -141,10 +183,7 @@ static void
 remember (ElectorScript *self, ElectorTransition *transition)
 {
   if (self->cache_size > CACHE_SIZE_MAX)
-    {
-      g_hash_table_remove_all (self->transitions);
-      self->cache_size = 0;
-    }
+    elector_script_clear_cache (self);
   self->cache_size += sizeof *transition + transition->n_effects * sizeof (ElectorRecord);
   self->cache_size += transition->exchange != NULL ? strlen (transition->exchange) : 0;
   g_hash_table_add (self->transitions, transition);
@@ -221,6 +260,8 @@ elector_script_step (gpointer state, const ElectorInput *input, ElectorEffects *
   if (!elector_script_handles (self, input->kind))
     return;
   locker = g_mutex_locker_new (&self->mutex);
+  if (self->description.is_stateful)
+    elector_script_prepare_seed (state, input->config);
   key = make_key (self, &((ElectorScriptState *) state)->node, input);
   transition = find_transition (self, input->config, &key);
   if (transition == NULL)

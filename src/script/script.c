@@ -84,6 +84,8 @@ script_new (const char *file_name, ElectorConnection *connection)
   self->connection = connection;
   self->texts = elector_text_table_new ();
   self->strings = g_string_chunk_new (1024);
+  self->histories = elector_input_histories_new ();
+  self->instances = elector_instances_new ();
   g_mutex_init (&self->mutex);
   elector_script_init_cache (self);
   return self;
@@ -106,12 +108,18 @@ describe (ElectorScript *self, JsonObject *hello, ElectorScriptProblem *problem,
 
   if (hello == NULL || !elector_reply_read_error (hello, &reported, error))
     return FALSE;
-  if (reported.text == NULL)
-    return elector_description_read (&self->description, hello, error) && build_protocol (self, error);
-  problem->line = reported.line;
-  problem->column = reported.column;
-  g_set_error_literal (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_PROGRAM, reported.text);
-  return FALSE;
+  if (reported.text != NULL)
+    {
+      problem->line = reported.line;
+      problem->column = reported.column;
+      g_set_error_literal (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_PROGRAM, reported.text);
+      return FALSE;
+    }
+  if (!elector_description_read (&self->description, hello, error))
+    return FALSE;
+  elector_connection_set_stateful (self->connection, self->description.is_stateful);
+  self->traits.omits_clock = self->description.omits_clock;
+  return build_protocol (self, error);
 }
 
 static gboolean
@@ -256,7 +264,7 @@ elector_script_new_command (const char *command, const ElectorChildOptions *opti
       g_prefix_error (error, "exec:%s: ", command);
       return NULL;
     }
-  if (!self->description.lists_names)
+  if (!self->description.lists_names || self->description.is_stateful)
     elector_script_discover (self);
   return g_steal_pointer (&self);
 }
@@ -278,6 +286,8 @@ elector_script_free (ElectorScript *self)
   elector_connection_free (self->connection);
   g_hash_table_unref (self->transitions);
   g_hash_table_unref (self->setups);
+  elector_input_histories_free (self->histories);
+  elector_instances_free (self->instances);
   g_clear_error (&self->failure);
   g_mutex_clear (&self->mutex);
   g_free (self->steps);
@@ -301,10 +311,7 @@ elector_script_sleep (ElectorScript *self)
 
   /* The replies of a command are its transcript, and those of a failed program cannot be had again. */
   if (self->command == NULL && self->failure == NULL)
-    {
-      g_hash_table_remove_all (self->transitions);
-      self->cache_size = 0;
-    }
+    elector_script_clear_cache (self);
 }
 
 const ElectorProtocol *
@@ -390,6 +397,8 @@ elector_script_begin_transcript (ElectorScript *self)
   GHashTableIter iter;
   gpointer transition = NULL;
 
+  /* A cache that fills up during the run would lose the beginning of the transcript. */
+  elector_script_make_room_in_cache (self);
   g_hash_table_iter_init (&iter, self->transitions);
   while (g_hash_table_iter_next (&iter, &transition, NULL))
     ((ElectorTransition *) transition)->is_used = FALSE;

@@ -72,6 +72,32 @@ gint64 elector_script_get_cpu_time (ElectorScript *self);
 /* Lets the program be started again after a failure. The step that failed is tried again if a run comes to it. */
 void elector_script_clear_failure (ElectorScript *self);
 
+/* Frees the states, messages and histories of earlier runs if they take much memory; it costs nothing otherwise. A long
+ * search calls this between runs. No world, trace or model of the script may be used afterwards, on any thread. */
+void elector_script_trim (ElectorScript *self);
+
+/* A stateful program keeps the state of its nodes itself. Elector keeps their input histories, so worlds can be copied
+ * as usual. If its process dies in a step, only that node stops, as with an exception. */
+gboolean elector_protocol_is_stateful (const ElectorProtocol *protocol);
+
+/* Bits of ElectorConfig.rules for a stateful program. The first is its only option. The second is set within a model,
+ * whose steps are kept apart from those of runs, because they rely on the program's fingerprints. */
+#define ELECTOR_SCRIPT_RULE_SAME_SEED 0
+#define ELECTOR_SCRIPT_RULE_MODEL 31
+
+/* What the replies of a stateful program have shown so far. */
+typedef struct
+{
+  gboolean has_fingerprint;
+  gboolean omits_clock; /* States with the same fingerprint may differ in how soon a timer has an effect. */
+  gboolean uses_seed;
+} ElectorScriptTraits;
+
+ElectorScriptTraits elector_script_get_traits (ElectorScript *self);
+
+/* Replaces the state of a node in a model by the first one that had the same fingerprint. */
+void elector_script_merge_state (ElectorScript *self, gpointer state);
+
 /* A file never starts a command, so a saved run of an exec: program carries the replies that were used since this call,
  * and opens without the program. Call it, play the run, and then save it. */
 void elector_script_begin_transcript (ElectorScript *self);

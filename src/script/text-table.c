@@ -31,6 +31,15 @@ elector_text_table_free (ElectorTextTable *self)
   g_free (self);
 }
 
+void
+elector_text_table_clear (ElectorTextTable *self)
+{
+  g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->mutex);
+
+  g_hash_table_remove_all (self->texts);
+  self->size = 0;
+}
+
 /* FNV-1a. g_str_hash() collides too often on texts that differ in a few digits. */
 static guint32
 hash_text (guint32 hash, const char *text)

@@ -13,6 +13,7 @@ typedef struct ElectorTextTable ElectorTextTable;
 
 ElectorTextTable *elector_text_table_new (void);
 void elector_text_table_free (ElectorTextTable *self);
+void elector_text_table_clear (ElectorTextTable *self);
 
 /* 0 stands for NULL. */
 guint32 elector_text_table_add (ElectorTextTable *self, const char *text);

@@ -166,7 +166,7 @@ add_send (Builder *self, const ElectorReplySend *send, GError **error)
   if (type < 0)
     return FALSE;
   add_lines (self, send->line);
-  elector_script_encode_fields (self->script, self->config, send->fields, &message);
+  elector_script_encode_fields (self->script, self->config, send, &message);
   elector_effects_send (&self->effects, &message);
   return TRUE;
 }
@@ -248,8 +248,12 @@ add_reply (Builder *self, GError **error)
     add_loaded_state (self);
   else if (!add_effects (self, error))
     return FALSE;
-  self->next.state = add_json (self, self->reply->state);
-  self->next.disk = add_json (self, self->reply->disk);
+  if (!self->script->description.is_stateful)
+    self->next.state = add_json (self, self->reply->state);
+  if (!self->reply->keeps_disk)
+    self->next.disk = add_json (self, self->reply->disk);
+  if (self->reply->uses_seed && self->next.seed_counter != 0)
+    self->next.seed_counter += 2;
   return TRUE;
 }
 

@@ -61,6 +61,21 @@ elector_child_ask (ElectorChild *self, const char *request, GError **error)
   return g_strdup (g_hash_table_lookup (self->replies, request));
 }
 
+gboolean
+elector_child_ask_batch (ElectorChild *self, const GString *requests, guint n_replies, GPtrArray *replies,
+                         GError **error)
+{
+  for (guint i = 0; i < n_replies && replies != NULL; i++)
+    g_ptr_array_add (replies, elector_child_ask (self, requests->str, error));
+  return TRUE;
+}
+
+gint64
+elector_child_get_cpu_time (ElectorChild *self)
+{
+  return 0;
+}
+
 char *
 elector_child_take_remarks (ElectorChild *self)
 {

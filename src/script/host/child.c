@@ -31,7 +31,7 @@ struct ElectorChild
   ElectorSpawned process; /* The pid is 0 once it has been reaped, and a descriptor is -1 once it is closed. */
   ElectorChildLimits limits;
   gboolean has_replied;
-  gint64 cpu_time; /* once it has ended */
+  gint64 cpu_time;           /* once it has ended */
   ElectorWatchdog *watchdog; /* or NULL */
   GString *output;           /* what has been read, but not yet returned */
   GString *remarks;
@@ -213,21 +213,31 @@ take_line (ElectorChild *self, gsize length, GError **error)
   return line;
 }
 
+/* What is still to be written. */
+typedef struct
+{
+  const char *data;
+  gsize size;
+} Unsent;
+
+/* Writes, and returns the next line. The last reply is returned only once everything is written. */
 static char *
-exchange (ElectorChild *self, const char *data, gsize size, GError **error)
+exchange (ElectorChild *self, Unsent *unsent, gboolean is_last, GError **error)
 {
   Wait wait = { .last_tick = g_get_monotonic_time (), .cpu_time_at_start = -1 };
   gboolean is_gone = FALSE;
 
   for (;;)
     {
-      gssize written = size > 0 ? write (self->process.input, data, size) : 0;
+      gssize written = 0;
       const char *end = memchr (self->output->str, '\n', MIN (self->output->len, ELECTOR_CHILD_LINE_MAX + 1));
       struct pollfd fds[3];
 
-      data += MAX (written, 0);
-      size -= MAX (written, 0);
-      if (end != NULL && (size == 0 || is_gone))
+      if (unsent->size > 0 && (end == NULL || is_last))
+        written = write (self->process.input, unsent->data, unsent->size);
+      unsent->data += MAX (written, 0);
+      unsent->size -= MAX (written, 0);
+      if (end != NULL && (unsent->size == 0 || !is_last || is_gone))
         return take_line (self, end - self->output->str, error);
       if (self->output->len > ELECTOR_CHILD_LINE_MAX)
         {
@@ -243,7 +253,7 @@ exchange (ElectorChild *self, const char *data, gsize size, GError **error)
 
       fds[0] = (struct pollfd) { .fd = self->process.output, .events = POLLIN };
       fds[1] = (struct pollfd) { .fd = self->process.errors, .events = POLLIN };
-      fds[2] = (struct pollfd) { .fd = size > 0 ? self->process.input : -1, .events = POLLOUT };
+      fds[2] = (struct pollfd) { .fd = unsent->size > 0 ? self->process.input : -1, .events = POLLOUT };
       poll (fds, G_N_ELEMENTS (fds), self->process.output < 0 ? 2 : CHECK_INTERVAL / G_TIME_SPAN_MILLISECOND);
       if (fds[0].revents != 0)
         read_chunk (&self->process.output, self->output, G_MAXSIZE);
@@ -261,8 +271,8 @@ exchange (ElectorChild *self, const char *data, gsize size, GError **error)
     }
 }
 
-char *
-elector_child_exchange (ElectorChild *self, const char *data, gsize size, GError **error)
+static char *
+take_reply (ElectorChild *self, Unsent *unsent, gboolean is_last, GError **error)
 {
   char *line;
 
@@ -272,10 +282,34 @@ elector_child_exchange (ElectorChild *self, const char *data, gsize size, GError
       return NULL;
     }
 
-  line = exchange (self, data, size, error);
+  line = exchange (self, unsent, is_last, error);
   if (line == NULL)
     stop (self);
   return line;
+}
+
+char *
+elector_child_exchange (ElectorChild *self, const char *data, gsize size, GError **error)
+{
+  return take_reply (self, &(Unsent) { data, size }, TRUE, error);
+}
+
+gboolean
+elector_child_ask_batch (ElectorChild *self, const GString *requests, guint n_replies, GPtrArray *replies,
+                         GError **error)
+{
+  Unsent unsent = { requests->str, requests->len };
+
+  for (guint i = 0; i < n_replies; i++)
+    {
+      g_autofree char *line = take_reply (self, &unsent, i + 1 == n_replies, error);
+
+      if (line == NULL)
+        return FALSE;
+      if (replies != NULL)
+        g_ptr_array_add (replies, g_steal_pointer (&line));
+    }
+  return TRUE;
 }
 
 char *

@@ -30,6 +30,11 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorChild, elector_child_free)
  * not be UTF-8. The first reply of a command may take longer, because it may have to be compiled. */
 char *elector_child_ask (ElectorChild *self, const char *request, GError **error);
 
+/* Sends whole lines without waiting in between, and adds the replies to an array, which may be NULL. Each reply has its
+ * own time limit. */
+gboolean elector_child_ask_batch (ElectorChild *self, const GString *requests, guint n_replies, GPtrArray *replies,
+                                  GError **error);
+
 /* Returns the start of what was written to standard error since the last call, as valid UTF-8; or NULL. */
 char *elector_child_take_remarks (ElectorChild *self);
 
