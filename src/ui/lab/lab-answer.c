@@ -285,9 +285,9 @@ make_bounds (const ElectorQuestion *question, const ElectorProtocol *protocol)
   return label;
 }
 
-/* A row for each rule, a column for each question. */
-GtkWidget *
-elector_answer_make_table (const ElectorProtocol *protocol)
+/* A row for each rule, and a column for each question about one of the properties. */
+static GtkWidget *
+make_grid (const ElectorProtocol *protocol, guint32 properties)
 {
   GtkGrid *grid = GTK_GRID (gtk_grid_new ());
   guint n;
@@ -308,7 +308,7 @@ elector_answer_make_table (const ElectorProtocol *protocol)
     }
   for (guint i = 0, column = 1; i < n; i++)
     {
-      if (!elector_question_fits (&questions[i], protocol))
+      if ((properties >> questions[i].property & 1) == 0 || !elector_question_fits (&questions[i], protocol))
         continue;
       gtk_grid_attach (grid, make_cell_label (_(questions[i].event), QUESTION_CHARS, "heading"), (int) column, 0, 1, 1);
       gtk_grid_attach (grid, make_bounds (&questions[i], protocol), (int) column, 1, 1, 1);
@@ -317,4 +317,20 @@ elector_answer_make_table (const ElectorProtocol *protocol)
       column++;
     }
   return elector_lab_table_scroll (GTK_WIDGET (grid));
+}
+
+/* The log properties have a table of their own, because all columns together are wider than a laptop's screen. */
+GtkWidget *
+elector_answer_make_table (const ElectorProtocol *protocol)
+{
+  GtkWidget *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 12), *title;
+
+  gtk_box_append (GTK_BOX (box), make_grid (protocol, ~ELECTOR_LOG_PROPERTIES));
+  if (!elector_protocol_knows (protocol, ELECTOR_PROPERTY_LOG_MATCHING))
+    return box;
+  title = elector_answer_make_label (_("What does each option do to the logs?"), "title-4");
+  gtk_widget_set_margin_top (title, 12);
+  gtk_box_append (GTK_BOX (box), title);
+  gtk_box_append (GTK_BOX (box), make_grid (protocol, ELECTOR_LOG_PROPERTIES));
+  return box;
 }
