@@ -123,6 +123,7 @@ take_record (ElectorRecord *record, gpointer data)
       break;
     case ELECTOR_RECORD_ROLE:
       self->exercised |= record->detail == ELECTOR_ROLE_LEADER ? BIT (SINGLE_LEADER) | BIT (TERM_LEADER) : 0;
+      self->n_milestones += record->detail == ELECTOR_ROLE_LEADER;
       break;
     case ELECTOR_RECORD_VOTE:
       self->exercised |= BIT (TERM_VOTE);
@@ -132,6 +133,7 @@ take_record (ElectorRecord *record, gpointer data)
       break;
     case ELECTOR_RECORD_COMMIT:
       self->exercised |= BIT (COMMIT_MAJORITY) | BIT (LEADER_COMPLETENESS);
+      self->n_milestones += elector_status_leads (&self->world.nodes[record->node - 1].status);
       break;
     case ELECTOR_RECORD_ACCEPT:
       self->exercised |= BIT (WRITES);

@@ -338,6 +338,8 @@ try_query (Fuzzer *self, ElectorQuery query, guint n_nodes)
   while (outcome == ELECTOR_OUTCOME_FOUND && (query.properties &= self->criteria) != 0 && goes_on (self))
     {
       elector_query_init_search (&query, &config, &search);
+      if (query.max_memory != 0)
+        search.max_memory = query.max_memory;
       outcome = run_search (self, &search);
       if (outcome != ELECTOR_OUTCOME_CANCELLED || self->is_done)
         continue;

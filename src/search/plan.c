@@ -18,6 +18,9 @@
 /* With fewer nodes, a majority tolerates no fault. */
 #define SMALLEST_CLUSTER 3
 
+/* Beyond a few hundred thousand states, walks find more for the same work. */
+#define QUERY_MEMORY ((guint64) 16 << 20)
+
 #define N_VARIANTS 6
 #define SCHEDULE_EFFORT 5000
 
@@ -46,7 +49,7 @@ choose_criteria (ElectorPlan *self, guint32 properties)
 }
 
 static void
-add_query (ElectorPlan *self, guint32 properties, guint n_crashes, guint n_terms, guint n_writes)
+add_query (ElectorPlan *self, guint32 properties, guint n_crashes, guint n_terms)
 {
   ElectorSearch search;
 
@@ -56,7 +59,7 @@ add_query (ElectorPlan *self, guint32 properties, guint n_crashes, guint n_terms
       .properties = properties & self->invariants,
       .max_crashes = n_crashes,
       .max_term = elector_search_has_terms (&search) ? search.first_term + n_terms : 0,
-      .max_writes = n_writes,
+      .max_memory = QUERY_MEMORY,
     };
 }
 
@@ -64,6 +67,8 @@ void
 elector_plan_init (ElectorPlan *self, const ElectorConfig *config, const ElectorNetworkConfig *network, guint min_nodes,
                    guint max_nodes, guint32 properties, guint64 n_runs)
 {
+  guint32 of_elections = BIT (SINGLE_LEADER) | BIT (TERM_LEADER) | BIT (TERM_VOTE);
+
   *self = (ElectorPlan) {
     .config = *config,
     .min_nodes = min_nodes,
@@ -84,8 +89,8 @@ elector_plan_init (ElectorPlan *self, const ElectorConfig *config, const Elector
   self->n_timed_runs = (n_runs + RUNS_PER_TIMED_RUN - 1) / RUNS_PER_TIMED_RUN;
   if (self->invariants != 0)
     self->n_walks = n_runs - self->n_timed_runs;
-  add_query (self, BIT (SINGLE_LEADER) | BIT (TERM_LEADER) | BIT (TERM_VOTE), 1, 2, 0);
-  add_query (self, ELECTOR_LOG_PROPERTIES, 0, 2, 0);
+  add_query (self, of_elections, 1, 1);
+  add_query (self, of_elections | ELECTOR_LOG_PROPERTIES, 0, 2);
 }
 
 void

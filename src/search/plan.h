@@ -66,6 +66,7 @@ typedef struct
   guint max_term;
   guint max_timeouts;
   guint max_writes;
+  guint64 max_memory; /* in bytes; 0: the default */
 } ElectorQuery;
 
 #define ELECTOR_PLAN_MAX_QUERIES 4

@@ -17,9 +17,20 @@ typedef struct
   guint n_crashes;
   guint n_timeouts;
   ElectorNodeId last; /* the node of the last step */
+
+  guint phase_rate;    /* of the steps that keep to the phase */
+  guint cut_rate;      /* of the milestones that end a phase */
+  guint late_rate;     /* of the steps in which messages from earlier phases may arrive */
+  ElectorNodeId focus; /* the node that the phase is about */
+  guint32 voters;      /* bit i: node i + 1 is in the phase's majority, and is not the focus */
+  guint n_phase_steps; /* that are left */
+  guint n_milestones;
 } Walk;
 
 #define N_RECENT 3
+
+/* A phase lasts at most so many steps for each node of its majority. */
+#define PHASE_STEPS 10
 
 /* The bias of the multiplication is below one in a million for these small bounds. */
 static guint
@@ -54,6 +65,10 @@ draw_rates (Walk *self)
     self->crash_rate = PICK (self, 0, 0, 3, 10);
   if (protocol->can_transfer && (classes & ELECTOR_FAULT_CLASS_BIT (TRANSFER)) != 0)
     self->transfer_rate = PICK (self, 0, 0, 0, 3);
+  if (self->execution->setup.config.n_nodes > 2)
+    self->phase_rate = PICK (self, 0, 0, 90, 100);
+  self->cut_rate = PICK (self, 40, 70, 100);
+  self->late_rate = PICK (self, 0, 0, 20);
 }
 
 static ElectorNodeId
@@ -72,11 +87,10 @@ inject (Walk *self, ElectorFaultKind kind, ElectorNodeId node)
 
 /* A node that is down recovers instead. */
 static gboolean
-fire_timer (Walk *self)
+fire_timer (Walk *self, ElectorNodeId node)
 {
   const ElectorQuery *bounds = self->execution->plan->walk_bounds;
   const ElectorWorld *world = &self->execution->world;
-  ElectorNodeId node = draw_node (self);
   guint running[ELECTOR_MAX_TIMERS];
   guint n_running = 0;
 
@@ -92,12 +106,11 @@ fire_timer (Walk *self)
   return elector_execution_tick (self->execution, node, running[draw (self, n_running)]);
 }
 
-/* What a node forgets matters most right after it has acted, and if it is back before the others go on. */
+/* What a node forgets matters most if it is back before the others go on. */
 static gboolean
-crash (Walk *self)
+crash (Walk *self, ElectorNodeId node)
 {
   const ElectorQuery *bounds = self->execution->plan->walk_bounds;
-  ElectorNodeId node = self->last != ELECTOR_NO_NODE && happens (self, 50) ? self->last : draw_node (self);
 
   if (!elector_execution_is_up (self->execution, node))
     return inject (self, ELECTOR_FAULT_RECOVER, node);
@@ -148,15 +161,98 @@ try_step (Walk *self)
     return make_write (self);
   choice -= self->write_rate;
   if (choice < self->crash_rate)
-    return crash (self);
+    return crash (self, self->last != ELECTOR_NO_NODE && happens (self, 50) ? self->last : draw_node (self));
   choice -= self->crash_rate;
   if (choice < self->transfer_rate)
     return inject (self, ELECTOR_FAULT_TRANSFER, draw_node (self));
   choice -= self->transfer_rate;
   if (choice < self->timer_rate || self->execution->in_flight->len == 0)
-    return fire_timer (self);
+    return fire_timer (self, draw_node (self));
   return move_message (self);
 }
+
+/* --- Phases --- */
+
+static guint32
+get_bit (ElectorNodeId node)
+{
+  return 1U << (node - 1);
+}
+
+static ElectorNodeId
+draw_member (Walk *self, guint32 nodes)
+{
+  for (guint n = draw (self, (guint) __builtin_popcount (nodes)); n > 0; n--)
+    nodes &= nodes - 1;
+  return (ElectorNodeId) (__builtin_ctz (nodes) + 1);
+}
+
+/* Mostly, a node that was left out takes over, and asks at least one of the same voters. */
+static void
+begin_phase (Walk *self)
+{
+  guint n_nodes = self->execution->setup.config.n_nodes;
+  guint32 all = (1U << n_nodes) - 1;
+  guint32 left_out = self->focus != ELECTOR_NO_NODE ? all & ~self->voters & ~get_bit (self->focus) : all;
+  guint32 voters = 0;
+
+  self->focus = draw_member (self, happens (self, 80) ? left_out : all);
+  self->voters &= ~get_bit (self->focus);
+  if (self->voters != 0 && happens (self, 80))
+    voters = get_bit (draw_member (self, self->voters));
+  if (voters != 0 && happens (self, 5 * self->crash_rate))
+    crash (self, draw_member (self, voters));
+  while ((guint) __builtin_popcount (voters) < n_nodes / 2)
+    voters |= get_bit (draw_member (self, all & ~voters & ~get_bit (self->focus)));
+  self->voters = voters;
+  self->n_phase_steps = PHASE_STEPS * (n_nodes / 2 + 1);
+  self->execution->origin++;
+}
+
+/* Returns the slot of the oldest message within the phase's majority, or G_MAXUINT32. */
+static guint32
+find_phase_message (Walk *self)
+{
+  const ElectorExecution *execution = self->execution;
+  guint32 members = self->voters | get_bit (self->focus);
+  gboolean may_be_late = happens (self, self->late_rate);
+  guint32 found = G_MAXUINT32;
+
+  for (guint i = execution->in_flight->len; i-- > 0;)
+    {
+      const ElectorSentMessage *sent = &g_array_index (execution->in_flight, ElectorSentMessage, i);
+      const ElectorMessage *message = &execution->world.flights[sent->slot].message;
+
+      if (sent->origin != execution->origin && !may_be_late)
+        break;
+      if ((members & get_bit (message->from)) != 0 && (members & get_bit (message->to)) != 0)
+        found = sent->slot;
+    }
+  return found;
+}
+
+static gboolean
+try_phase_step (Walk *self)
+{
+  ElectorExecution *execution = self->execution;
+  guint32 slot = 0;
+
+  if (self->n_phase_steps == 0 || (self->n_milestones != execution->n_milestones && happens (self, self->cut_rate)))
+    begin_phase (self);
+  self->n_milestones = execution->n_milestones;
+  self->n_phase_steps--;
+  if (elector_status_leads (&execution->world.nodes[self->focus - 1].status) && happens (self, 2 * self->write_rate))
+    return inject (self, ELECTOR_FAULT_WRITE, self->focus);
+  slot = find_phase_message (self);
+
+  /* A voter's own timer must run too, or it may stay loyal to its old leader. */
+  if (slot == G_MAXUINT32)
+    return fire_timer (self, happens (self, self->timer_rate) ? draw_member (self, self->voters) : self->focus);
+  self->last = execution->world.flights[slot].message.to;
+  return elector_execution_move_message (execution, (ElectorFault) { .kind = ELECTOR_FAULT_MESSAGE_DELIVER }, slot);
+}
+
+/* --- The whole walk --- */
 
 static gboolean
 is_beyond_bounds (const Walk *self)
@@ -182,6 +278,6 @@ elector_random_walk (ElectorExecution *execution, ElectorRng *rng)
       if (elector_execution_has_ended (execution) || is_beyond_bounds (&self))
         return;
       elector_world_set_time (&execution->world, (n_steps + 1) * ELECTOR_EXPLORER_STEP_TIME);
-      n_steps += try_step (&self);
+      n_steps += happens (&self, self.phase_rate) ? try_phase_step (&self) : try_step (&self);
     }
 }

@@ -13,3 +13,5 @@ benchmark('scaling', python,
   env: {'LC_ALL': 'C.UTF-8', 'ELECTOR_DATADIR': meson.project_source_root() / 'data'},
   timeout: 600,
 )
+
+benchmark('walks', executable('bench-walks', 'bench-walks.c', dependencies: search_dep), timeout: 600)
