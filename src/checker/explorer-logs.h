@@ -16,8 +16,8 @@
 /* What the properties can see of a node's history variables. Equal marks stand for equal contents. */
 typedef struct
 {
-  guint64 log;      /* its log, and its term if it leads; 0 if no property reads them now */
-  guint64 history;  /* its commits and accepted writes; 0 if there are none */
+  guint64 log;     /* its log, and its term if it leads; 0 if no property reads them now */
+  guint64 history; /* its commits and accepted writes; 0 if there are none */
 } ElectorModelLogMarks;
 
 /* Sets model->logs. The run that the search begins with has been played. */

@@ -82,11 +82,8 @@ test_bug_options (void)
     RaftRule rule;
     guint length;
   } bugs[] = {
-    { RAFT_RULE_FORGETS_VOTE, 14 },
-    { RAFT_RULE_COUNTS_STALE_VOTES, 13 },
-    { RAFT_RULE_LIVE_MAJORITY, 8 },
-    { RAFT_RULE_WRITES_ALONE, 8 },
-    { RAFT_RULE_IGNORES_LOG, 9 },
+    { RAFT_RULE_FORGETS_VOTE, 14 }, { RAFT_RULE_COUNTS_STALE_VOTES, 13 }, { RAFT_RULE_LIVE_MAJORITY, 8 },
+    { RAFT_RULE_WRITES_ALONE, 8 },  { RAFT_RULE_IGNORES_LOG, 9 },
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (bugs); i++)
@@ -160,7 +157,8 @@ test_own_write (void)
 static void
 test_reductions (void)
 {
-  ElectorSearch search = make_unbounded (&elector_raft, 2, 1U << RAFT_RULE_LIVE_MAJORITY | 1U << RAFT_RULE_COUNTS_REJECTIONS);
+  ElectorSearch search =
+      make_unbounded (&elector_raft, 2, 1U << RAFT_RULE_LIVE_MAJORITY | 1U << RAFT_RULE_COUNTS_REJECTIONS);
 
   search.max_crashes = 0;
   assert_lost_in_all_searches (search, 16);

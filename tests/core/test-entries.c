@@ -51,7 +51,8 @@ assert_terms (const Log *log)
 
   g_assert_cmpuint (log->entries.length, ==, log->length);
   for (guint32 i = 0; i <= MAX_LENGTH + 1; i++)
-    g_assert_cmpuint (elector_entries_get_term (log->entries, i), ==, i > 0 && i <= log->length ? log->terms[i - 1] : 0);
+    g_assert_cmpuint (elector_entries_get_term (log->entries, i), ==,
+                      i > 0 && i <= log->length ? log->terms[i - 1] : 0);
   for (guint i = 0; i < runs->len; i++)
     {
       ElectorTermRun run = g_array_index (runs, ElectorTermRun, i);
@@ -140,7 +141,8 @@ test_find (void)
   ElectorEntries early = elector_entry_store_extend (&store, elector_entries_get_prefix (first, 1), 3, 2, 2);
   ElectorEntries late = { 0 };
 
-  g_assert_true (elector_entry_store_extend (&store, elector_entries_get_prefix (first, 1), 2, 2, 3).last == early.last);
+  g_assert_true (elector_entry_store_extend (&store, elector_entries_get_prefix (first, 1), 2, 2, 3).last
+                 == early.last);
   g_assert_false (store.has_twins);
   late = elector_entry_store_extend (&store, first, 3, 2, 3);
   g_assert_true (store.has_twins);
