@@ -534,7 +534,8 @@ fill_steps (Builder *self, guint node)
         its->next = machine->classes[step.next];
         its->sent = step.sent;
         its->commit = step.commit;
-        its->is_seen = step.commit != 0 || may_break (&machine->views[class], &machine->views[its->next], self->is_awaited);
+        its->is_seen = step.commit != 0
+                       || may_break (&machine->views[class], &machine->views[its->next], self->is_awaited);
       }
 }
 

@@ -181,7 +181,8 @@ elector_model_init (ElectorModel *self, const ElectorSearch *search)
   self->state_size = elector_protocol_get_state_size (search->config.protocol, n);
   for (guint i = 0; i < n; i++)
     elector_numbering_init (&self->nodes[i], self->node_size + self->state_size - sizeof (ElectorRng), self->n_names);
-  elector_numbering_init (&self->messages, (sizeof (ElectorModelMessage) + self->logs.n_words * sizeof (guint32) + 7) / 8 * 8,
+  elector_numbering_init (&self->messages,
+                          (sizeof (ElectorModelMessage) + self->logs.n_words * sizeof (guint32) + 7) / 8 * 8,
                           self->n_names);
   elector_model_init_client (self);
 }

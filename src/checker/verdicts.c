@@ -195,7 +195,8 @@ can_afford_logs (const ElectorSearch *search)
 
   for (guint i = 0; i < G_N_ELEMENTS (limits); i++)
     {
-      if (!g_str_equal (config->protocol->id, limits[i].protocol) || (limits[i].properties & ELECTOR_LOG_PROPERTIES) == 0)
+      if (!g_str_equal (config->protocol->id, limits[i].protocol)
+          || (limits[i].properties & ELECTOR_LOG_PROPERTIES) == 0)
         continue;
       if (limits[i].rule == NULL
           || (elector_config_has_rule (config, (guint) elector_protocol_find_rule (config->protocol, limits[i].rule))

@@ -95,7 +95,8 @@ COUNTED = {'send', 'step', 'write', 'accept', 'refuse', 'drop', 'log', 'commit'}
 
 # These lines cannot matter, and are not even parsed.
 NEEDLESS = re.compile(r'\n\{"time_us":\d+,"kind":"(?:(?:set-timer|stop-timer|content|extra|entries|next-index|value'
-                      r'|verdict)"|step","node":\d+,"step":"(?!%s)).*' % '|'.join(set().union(*ELECTION_STEPS.values())))
+                      r'|verdict)"|step","node":\d+,"step":"(?!%s)).*'
+                      % '|'.join(set().union(*ELECTION_STEPS.values())))
 
 # The cluster after an event: who leads, whom each node that is up follows, and with how many of them it is connected.
 State = collections.namedtuple('State', 'time leaders follows reach')

@@ -549,8 +549,8 @@ show_question (ElectorQuestionView *self)
     }
   else if (logs != NULL)
     /* Translators: %s is a list of logs, like "1 | - | 2" */
-    g_string_append_printf (changes, _("The nodes start with the logs “%s”: the term of each entry, or “-” for none. "),
-                            logs);
+    g_string_append_printf (changes,
+                            _("The nodes start with the logs “%s”: the term of each entry, or “-” for none. "), logs);
   for (guint i = 0; i < n && title == NULL; i++)
     if (elector_question_is_of (&questions[i], search))
       title = elector_question_format (&questions[i], protocol);
