@@ -62,6 +62,7 @@ typedef struct
 {
   guint32 properties; /* Bit i stands for ElectorProperty i. */
   ElectorAssumption assumption;
+  gboolean at_rest;
   guint max_crashes;
   guint max_term;
   guint max_timeouts;

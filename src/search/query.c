@@ -27,6 +27,7 @@ elector_query_init_search (const ElectorQuery *self, const ElectorConfig *config
   elector_search_init (search, config);
   elector_search_set_assumption (search, self->assumption);
   elector_search_set_properties (search, self->properties);
+  search->at_rest |= self->at_rest;
   search->max_crashes = self->max_crashes;
   search->max_term = self->max_term;
   search->max_timeouts = self->max_timeouts;
