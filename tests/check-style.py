@@ -173,6 +173,41 @@ def check_public_names(file, report):
             report(file.path, number, f'{match.group(1)} does not begin with elector_')
 
 
+def type_definitions(file):
+    """(line, name) of each type that a file defines. A tag counts with its body, without its leading underscore."""
+    code = file.code()
+    found = [(match.start(), match.group(1))
+             for match in re.finditer(r'\b(?:struct|union|enum)\s+_?(\w+)\s*\{', code)]
+    found += [(match.start(), match.group(1)) for match in re.finditer(r'\bG_DECLARE_DERIVABLE_TYPE\s*\((\w+)', code)]
+    tags = {name for _position, name in found}
+    while True:
+        code, changes = re.subn(r'\{[^{}]*\}', lambda match: blank(match.group()), code)
+        if changes == 0:
+            break
+    for match in re.finditer(r'\btypedef\b([^;]*);', code):
+        words = re.findall(r'\w+', re.sub(r'\[[^\]]*\]', '', match.group(1)))
+        function = re.search(r'\(\s*\*\s*(\w+)\s*\)', match.group(1))
+        name = function.group(1) if function else words[-1]
+        is_forward = len(words) == 3 and words[1].lstrip('_') == name
+        if not is_forward and name not in tags:
+            found.append((match.start(), name))
+    return [(code.count('\n', 0, position) + 1, name) for position, name in sorted(found)]
+
+
+def check_type_names(files, report):
+    """A name that a header defines, or that begins with Elector, stands for one type in all of src. Other names are
+    private to their C file, and may repeat."""
+    places = {}
+    for file in sorted(files, key=lambda file: not file.is_header):
+        if file.top == 'src' and file.is_c:
+            for number, name in type_definitions(file):
+                places.setdefault(name, []).append((file, number))
+    for name, ((first, first_number), *others) in places.items():
+        if first.is_header or name.startswith('Elector'):
+            for file, number in others:
+                report(file.path, number, f'the type {name} is also defined in {first.path}:{first_number}')
+
+
 def first_translatable(file):
     """The number of the first line with a string to translate, or None."""
     if file.path.endswith('.ui'):
@@ -241,6 +276,7 @@ def check(root):
             check_pragma_once(file, report)
             if file.top == 'src':
                 check_public_names(file, report)
+    check_type_names(files, report)
     check_potfiles(root, files, report)
     check_scenario_strings(root, report)
     return sorted(set(findings))

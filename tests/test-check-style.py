@@ -145,7 +145,7 @@ class CheckStyle(unittest.TestCase):
         low = 'base core protocols sim'
         run = low + ' trace script run'
         middle = run + ' session experiments checker import textbook'
-        high = middle + ' lessons scene diagnosis mutation'
+        high = middle + ' lessons scene diagnosis search'
         allowed = {
             'base': 'base',
             'core': 'core base',
@@ -154,9 +154,9 @@ class CheckStyle(unittest.TestCase):
             'run': run,
             **{folder: f'{folder} {low}' for folder in ('trace', 'script')},
             **{folder: f'{folder} {run}' for folder in ('session', 'experiments', 'checker', 'import', 'textbook')},
-            **{folder: f'{folder} {middle}' for folder in ('lessons', 'scene', 'diagnosis', 'mutation')},
-            **{folder: f'{folder} {high}' for folder in ('export', 'replay', 'grading')},
-            **{folder: f'{folder} export replay grading {high}' for folder in ('ui', 'cli')},
+            **{folder: f'{folder} {middle}' for folder in ('lessons', 'scene', 'diagnosis', 'search')},
+            **{folder: f'{folder} {high}' for folder in ('export', 'replay', 'grading', 'mutation')},
+            **{folder: f'{folder} export replay grading mutation {high}' for folder in ('ui', 'cli')},
         }
         for folder, targets in allowed.items():
             for target in allowed:
@@ -190,6 +190,19 @@ class CheckStyle(unittest.TestCase):
             self.assert_broken({path: header(text)}, (path + ':4', f'{name} does not begin'))
         self.assert_broken({path: header('void elector_a (void);\n\nvoid b (void);\nvoid elector_c (void);\n')},
                            (path + ':6', 'b does not begin'))
+
+    def test_type_names(self):
+        path = 'src/sim/a.c'
+        for text in ('typedef struct\n{\n  int a;\n} ElectorPart;\n', 'struct _ElectorPart\n{\n  int a;\n};\n',
+                     'typedef enum { A } ElectorCount;\n', 'typedef int (*ElectorCallback) (int a);\n',
+                     'typedef int ElectorCount[2];\n'):
+            self.assert_broken({path: source(text)}, (path + ':3', 'also defined in src/core/elector-thing.h'))
+        private = source('typedef struct { int a; } Job;\n')
+        self.assert_good({path: private, 'src/sim/b.c': private})
+        self.assert_good({path: source('typedef struct ElectorPart ElectorPart;\nstruct _ElectorThing { int a; };\n')})
+        self.assert_broken({path: private, 'src/sim/b.h': header('typedef int Job;\n')}, (path + ':3', 'Job is also'))
+        self.assert_broken({path: source('typedef int ElectorOwn;\n'), 'src/sim/b.c': source('typedef int ElectorOwn;\n')},
+                           ('src/sim/b.c:3', 'also defined in src/sim/a.c:3'))
 
     def test_potfiles(self):
         path = 'po/POTFILES.in'

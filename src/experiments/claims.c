@@ -373,12 +373,12 @@ write_script (const ElectorShowdownClaim *self, guint64 seed)
 {
   ElectorScenarioParts parts;
   ElectorConfig defaults;
-  ElectorTimers timers;
+  ElectorEqualTimers timers;
 
   elector_config_init (&defaults, elector_registry_get_protocol (self->short_timers ? BULLY : RAFT), self->n_nodes);
-  timers = elector_timers_read (&defaults);
+  timers = elector_equal_timers_read (&defaults);
   elector_scenario_parts_init (&parts, elector_registry_get_protocol (BULLY), self->n_nodes);
-  elector_timers_apply (&timers, &parts.config);
+  elector_equal_timers_apply (&timers, &parts.config);
   parts.title = g_strdup (self->text);
   parts.seed = seed;
   parts.until = self->until;

@@ -27,23 +27,24 @@ get_timeout_factor (const ElectorConfig *config)
 }
 
 /* Returns the timers of config, or Raft's defaults if its protocol has no heartbeats. */
-ElectorTimers
-elector_timers_read (const ElectorConfig *config)
+ElectorEqualTimers
+elector_equal_timers_read (const ElectorConfig *config)
 {
   ElectorTime factor = get_timeout_factor (config);
   int heartbeat;
   int timeout;
 
   if (!find_parameters (config->protocol, &heartbeat, &timeout))
-    return (ElectorTimers) { elector_raft.parameters[RAFT_PARAMETER_HEARTBEAT].standard,
-                             elector_raft.parameters[RAFT_PARAMETER_ELECTION_TIMEOUT].standard };
-  return (ElectorTimers) { config->parameters[heartbeat],
-                           { config->parameters[timeout].low * factor, config->parameters[timeout].high * factor } };
+    return (ElectorEqualTimers) { elector_raft.parameters[RAFT_PARAMETER_HEARTBEAT].standard,
+                                  elector_raft.parameters[RAFT_PARAMETER_ELECTION_TIMEOUT].standard };
+  return (
+      ElectorEqualTimers) { config->parameters[heartbeat],
+                            { config->parameters[timeout].low * factor, config->parameters[timeout].high * factor } };
 }
 
 /* Sets the parameters of config to these timers, within their limits. Does nothing without heartbeats. */
 void
-elector_timers_apply (const ElectorTimers *self, ElectorConfig *config)
+elector_equal_timers_apply (const ElectorEqualTimers *self, ElectorConfig *config)
 {
   ElectorTime factor = get_timeout_factor (config);
   ElectorTime minimum;
@@ -60,7 +61,7 @@ elector_timers_apply (const ElectorTimers *self, ElectorConfig *config)
 
 /* Returns a translated sentence. Free with g_free(). */
 char *
-elector_timers_format (const ElectorTimers *self)
+elector_equal_timers_format (const ElectorEqualTimers *self)
 {
   g_autofree char *heartbeat = elector_format_range (&self->heartbeat);
   g_autofree char *timeout = elector_format_range (&self->timeout);
@@ -73,12 +74,12 @@ ElectorScenario *
 elector_scenario_new_with_equal_timers (ElectorScenario *other, const ElectorProtocol *protocol)
 {
   const ElectorConfig *config = elector_scenario_get_config (other);
-  ElectorTimers timers = elector_timers_read (config);
+  ElectorEqualTimers timers = elector_equal_timers_read (config);
   ElectorScenarioParts parts;
 
   elector_scenario_parts_copy (&parts, other);
   elector_scenario_parts_set_protocol (&parts, protocol);
   if (protocol != config->protocol)
-    elector_timers_apply (&timers, &parts.config);
+    elector_equal_timers_apply (&timers, &parts.config);
   return elector_scenario_new (&parts);
 }

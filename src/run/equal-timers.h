@@ -11,10 +11,10 @@ typedef struct
 {
   ElectorRange heartbeat; /* Interval between the leader's heartbeats. */
   ElectorRange timeout;   /* Time without a heartbeat after which a follower starts an election. */
-} ElectorTimers;
+} ElectorEqualTimers;
 
-ElectorTimers elector_timers_read (const ElectorConfig *config);
-void elector_timers_apply (const ElectorTimers *self, ElectorConfig *config);
-char *elector_timers_format (const ElectorTimers *self);
+ElectorEqualTimers elector_equal_timers_read (const ElectorConfig *config);
+void elector_equal_timers_apply (const ElectorEqualTimers *self, ElectorConfig *config);
+char *elector_equal_timers_format (const ElectorEqualTimers *self);
 
 ElectorScenario *elector_scenario_new_with_equal_timers (ElectorScenario *other, const ElectorProtocol *protocol);

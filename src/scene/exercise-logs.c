@@ -13,7 +13,7 @@ elector_log_grid_init_for_exercise (ElectorLogGrid *self, const ElectorExercise 
     {
       guint node = elector_config_get_ring_node (config, position);
       const ElectorGivenNode *given = &config->given->nodes[node - 1];
-      ElectorLogRow *row =
+      ElectorLogGridRow *row =
           elector_log_grid_add_row (self, elector_config_name_node (config, node), given->runs, given->n_runs);
 
       row->condition = exercise->crashed[node] ? ELECTOR_CONDITION_CRASHED : ELECTOR_CONDITION_UP;

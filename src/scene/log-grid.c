@@ -48,22 +48,22 @@ void
 elector_log_grid_init (ElectorLogGrid *self)
 {
   *self = (ElectorLogGrid) {
-    .rows = g_array_new (FALSE, FALSE, sizeof (ElectorLogRow)),
+    .rows = g_array_new (FALSE, FALSE, sizeof (ElectorLogGridRow)),
     .losses = g_array_new (FALSE, FALSE, sizeof (Loss)),
   };
 }
 
 /* Adds the log of a follower that is up. Returns the row, which the caller may change until the next call. */
-ElectorLogRow *
+ElectorLogGridRow *
 elector_log_grid_add_row (ElectorLogGrid *self, const char *name, const ElectorTermRun *runs, guint n_runs)
 {
-  ElectorLogRow row = { .name = g_intern_string (name) };
+  ElectorLogGridRow row = { .name = g_intern_string (name) };
 
   for (guint i = 0; i < n_runs; i++)
     row.log = elector_entry_store_extend (&self->store, row.log, row.log.length + runs[i].count, runs[i].term,
                                           (ElectorNodeId) (self->rows->len + 1));
   g_array_append_val (self->rows, row);
-  return &g_array_index (self->rows, ElectorLogRow, self->rows->len - 1);
+  return &g_array_index (self->rows, ElectorLogGridRow, self->rows->len - 1);
 }
 
 static void
@@ -72,7 +72,7 @@ read_row (ElectorLogGrid *self, const ElectorState *state, ElectorNodeId id, gui
   const ElectorNodeView *node = &state->safety.nodes[id - 1];
   const ElectorNodeLog *history = &self->logs->nodes[id - 1];
   const ElectorStatus *leader = &elector_state_get_node (state, history->next_leader)->status;
-  ElectorLogRow row = {
+  ElectorLogGridRow row = {
     .name = elector_config_name_node (state->config, id),
     .role = (ElectorRole) node->status.role,
     .condition = (ElectorCondition) node->status.condition,
@@ -98,8 +98,8 @@ read_refusals (ElectorLogGrid *self, ElectorTrace *trace, guint position, Electo
   for (guint i = 0; i < refusals->len; i++)
     {
       const ElectorLogRefusal *refusal = &g_array_index (refusals, ElectorLogRefusal, i);
-      ElectorLogRow *candidate = &g_array_index (self->rows, ElectorLogRow, refusal->candidate - 1);
-      ElectorLogRow *voter = &g_array_index (self->rows, ElectorLogRow, refusal->voter - 1);
+      ElectorLogGridRow *candidate = &g_array_index (self->rows, ElectorLogGridRow, refusal->candidate - 1);
+      ElectorLogGridRow *voter = &g_array_index (self->rows, ElectorLogGridRow, refusal->voter - 1);
 
       if (time - refusal->time > ELECTOR_LOG_MARK_TIME)
         continue;
@@ -198,10 +198,10 @@ find_write (const ElectorLogGrid *self, guint32 index, guint32 term)
 }
 
 /* log is one of the grid's logs, present or overwritten. */
-ElectorLogEntry
+ElectorLogGridEntry
 elector_log_grid_get_entry (const ElectorLogGrid *self, ElectorEntries log, guint32 index)
 {
-  ElectorLogEntry entry = { .term = elector_entries_get_term (log, index) };
+  ElectorLogGridEntry entry = { .term = elector_entries_get_term (log, index) };
 
   if (entry.term == 0 || self->logs == NULL)
     return entry;
@@ -218,7 +218,7 @@ elector_log_grid_get_entry (const ElectorLogGrid *self, ElectorEntries log, guin
 }
 
 /* Returns the committed entry that was most recently lost at an index; its term is 0 if there is none. */
-ElectorLogEntry
+ElectorLogGridEntry
 elector_log_grid_get_lost (const ElectorLogGrid *self, guint32 index)
 {
   for (guint i = 0; i < self->losses->len; i++)
@@ -228,7 +228,7 @@ elector_log_grid_get_lost (const ElectorLogGrid *self, guint32 index)
       if (index > loss->n_kept && index <= loss->entries.length)
         return elector_log_grid_get_entry (self, loss->entries, index);
     }
-  return (ElectorLogEntry) { 0 };
+  return (ElectorLogGridEntry) { 0 };
 }
 
 /* --- In words --- */
@@ -241,7 +241,7 @@ elector_log_grid_get_word (const ElectorLogGrid *self, const char *word)
 }
 
 static void
-describe_row (const ElectorLogGrid *self, const ElectorLogRow *row, GString *text)
+describe_row (const ElectorLogGrid *self, const ElectorLogGridRow *row, GString *text)
 {
   g_autofree char *terms = elector_format_log_terms (row->log);
   guint32 n_committed = self->logs != NULL ? elector_logs_count_committed (self->logs, row->log) : 0;
@@ -281,7 +281,7 @@ elector_log_grid_describe (const ElectorLogGrid *self)
   for (guint i = 0; i + n_omitted < self->rows->len; i++)
     {
       g_string_append_c (text, ' ');
-      describe_row (self, &g_array_index (self->rows, ElectorLogRow, i), text);
+      describe_row (self, &g_array_index (self->rows, ElectorLogGridRow, i), text);
     }
   if (n_omitted > 0)
     {

@@ -17,7 +17,7 @@ typedef struct
   guint32 write;         /* the number of the client's write that it holds, or 0 */
   gboolean is_committed; /* by any node, whether or not this one knows */
   gboolean is_lost;      /* It was committed, and the newest leader lacks it. */
-} ElectorLogEntry;
+} ElectorLogGridEntry;
 
 typedef struct
 {
@@ -31,11 +31,11 @@ typedef struct
   guint32 next_index;         /* the leader's nextIndex for it, or 0 */
   gboolean is_compared;       /* Its last entry decided a vote. */
   guint32 compared;           /* the index of that entry; 0 if the log was empty */
-} ElectorLogRow;
+} ElectorLogGridRow;
 
 typedef struct
 {
-  GArray *rows;                /* of ElectorLogRow */
+  GArray *rows;                /* of ElectorLogGridRow */
   const ElectorConfig *config; /* borrowed, like the next one; both are NULL for a plain list of logs */
   const ElectorLogs *logs;
   guint32 first_lost; /* the range of indices that has lost entries; 0 if there are none */
@@ -50,13 +50,13 @@ typedef struct
 gboolean elector_log_grid_is_wanted (ElectorScenario *scenario, ElectorTrace *trace, guint position);
 
 void elector_log_grid_init (ElectorLogGrid *self);
-ElectorLogRow *elector_log_grid_add_row (ElectorLogGrid *self, const char *name, const ElectorTermRun *runs,
-                                         guint n_runs);
+ElectorLogGridRow *elector_log_grid_add_row (ElectorLogGrid *self, const char *name, const ElectorTermRun *runs,
+                                             guint n_runs);
 void elector_log_grid_init_for (ElectorLogGrid *self, const ElectorState *state, ElectorTrace *trace, guint position);
 void elector_log_grid_clear (ElectorLogGrid *self);
 
-ElectorLogEntry elector_log_grid_get_entry (const ElectorLogGrid *self, ElectorEntries log, guint32 index);
-ElectorLogEntry elector_log_grid_get_lost (const ElectorLogGrid *self, guint32 index);
+ElectorLogGridEntry elector_log_grid_get_entry (const ElectorLogGrid *self, ElectorEntries log, guint32 index);
+ElectorLogGridEntry elector_log_grid_get_lost (const ElectorLogGrid *self, guint32 index);
 const char *elector_log_grid_get_word (const ElectorLogGrid *self, const char *word);
 char *elector_log_grid_describe (const ElectorLogGrid *self);
 

@@ -43,7 +43,7 @@
 /* Rows that share a line. */
 typedef struct
 {
-  const ElectorLogRow *rows[MAX_NAMES]; /* the first ones */
+  const ElectorLogGridRow *rows[MAX_NAMES]; /* the first ones */
   guint n_rows;
   guint32 next_index; /* 0 unless all have the same */
 } Group;
@@ -63,16 +63,16 @@ typedef struct
   guint32 last;
 } Choice;
 
-static const ElectorLogRow *
+static const ElectorLogGridRow *
 get_row (const ElectorLogGrid *grid, guint i)
 {
-  return &g_array_index (grid->rows, ElectorLogRow, i);
+  return &g_array_index (grid->rows, ElectorLogGridRow, i);
 }
 
 /* --- Lines --- */
 
 static gboolean
-is_prominent (const ElectorLogRow *row)
+is_prominent (const ElectorLogGridRow *row)
 {
   return row->role == ELECTOR_ROLE_LEADER || row->is_compared;
 }
@@ -84,7 +84,7 @@ are_equal (ElectorEntries one, ElectorEntries other)
 }
 
 static gboolean
-look_alike (const ElectorLogRow *one, const ElectorLogRow *other)
+look_alike (const ElectorLogGridRow *one, const ElectorLogGridRow *other)
 {
   return one->role == other->role && one->condition == other->condition && one->is_old == other->is_old
          && one->is_compared == other->is_compared && one->compared == other->compared
@@ -94,7 +94,7 @@ look_alike (const ElectorLogRow *one, const ElectorLogRow *other)
 
 /* Adds a row to a group of equal ones, or to a new one. Returns FALSE if that would exceed the capacity. */
 static gboolean
-add_to_group (Groups *self, const ElectorLogRow *row, gboolean may_share, guint capacity)
+add_to_group (Groups *self, const ElectorLogGridRow *row, gboolean may_share, guint capacity)
 {
   for (guint i = 0; i < self->length && may_share; i++)
     {
@@ -118,8 +118,8 @@ add_to_group (Groups *self, const ElectorLogRow *row, gboolean may_share, guint 
 static int
 compare_groups (const void *a, const void *b)
 {
-  const ElectorLogRow *one = ((const Group *) a)->rows[0];
-  const ElectorLogRow *other = ((const Group *) b)->rows[0];
+  const ElectorLogGridRow *one = ((const Group *) a)->rows[0];
+  const ElectorLogGridRow *other = ((const Group *) b)->rows[0];
 
   return (one > other) - (one < other);
 }
@@ -202,7 +202,7 @@ get_last_index (const ElectorLogGrid *grid)
 
   for (guint i = 0; i < grid->rows->len; i++)
     {
-      const ElectorLogRow *row = get_row (grid, i);
+      const ElectorLogGridRow *row = get_row (grid, i);
 
       last = MAX (last, MAX (row->log.length, row->next_index));
       last = MAX (last, row->overwritten.length);
@@ -251,7 +251,7 @@ choose_columns (Choice *self, const ElectorLogGrid *grid, const Groups *groups)
 static void
 init_cell (ElectorLogCell *self, const ElectorLogGrid *grid, const Group *group, guint32 index)
 {
-  const ElectorLogRow *row = group->rows[0];
+  const ElectorLogGridRow *row = group->rows[0];
 
   self->entry = elector_log_grid_get_entry (grid, row->log, index);
   if (index > row->n_kept)
@@ -482,7 +482,7 @@ elector_log_layout_get_box (const ElectorLogLayout *self, guint line, guint colu
 
 /* Returns "term 2, write 5, committed". */
 static char *
-format_entry (const ElectorLogLayout *self, const ElectorLogEntry *entry)
+format_entry (const ElectorLogLayout *self, const ElectorLogGridEntry *entry)
 {
   GString *text = g_string_new (NULL);
 

@@ -27,10 +27,10 @@ typedef struct
 
 typedef struct
 {
-  ElectorLogEntry entry;
-  ElectorLogEntry overwritten; /* what the node had at this index a moment ago */
-  gboolean is_compared;        /* An empty log has this mark in its first cell. */
-  gboolean is_next;            /* The leader's nextIndex for the node points here. */
+  ElectorLogGridEntry entry;
+  ElectorLogGridEntry overwritten; /* what the node had at this index a moment ago */
+  gboolean is_compared;            /* An empty log has this mark in its first cell. */
+  gboolean is_next;                /* The leader's nextIndex for the node points here. */
 } ElectorLogCell;
 
 /* One row of the grid, or several equal ones. */

@@ -20,7 +20,7 @@
 
 /* Red and orange are left out: red means lost. */
 static ElectorColor
-get_color (const ElectorLogEntry *entry)
+get_color (const ElectorLogGridEntry *entry)
 {
   static const ElectorColor colors[] = { ELECTOR_COLOR_CURVE + 5, ELECTOR_COLOR_CURVE, ELECTOR_COLOR_CURVE + 2,
                                          ELECTOR_COLOR_CURVE + 3, ELECTOR_COLOR_LEADER };
@@ -68,7 +68,7 @@ outline_box (ElectorPen *pen, ElectorColor color, ElectorBox box, double corner,
 
 /* Writes the term, and the number of the write below or beside it if there is room. */
 static void
-write_entry (ElectorPen *pen, const ElectorLogEntry *entry, const ElectorBox *box, ElectorColor color, double size)
+write_entry (ElectorPen *pen, const ElectorLogGridEntry *entry, const ElectorBox *box, ElectorColor color, double size)
 {
   g_autofree char *term = g_strdup_printf ("%u", entry->term);
   g_autofree char *write = g_strdup_printf ("#%u", entry->write);
@@ -120,7 +120,7 @@ paint_lost_badge (ElectorPen *pen, const ElectorBox *box)
 
 /* A committed entry is filled, any other is hollow. */
 static void
-paint_entry (ElectorPen *pen, const ElectorLogEntry *entry, ElectorBox box, double size)
+paint_entry (ElectorPen *pen, const ElectorLogGridEntry *entry, ElectorBox box, double size)
 {
   ElectorColor color = get_color (entry);
   double corner = get_corner (&box);
@@ -141,7 +141,7 @@ paint_entry (ElectorPen *pen, const ElectorLogEntry *entry, ElectorBox box, doub
 }
 
 static void
-paint_overwritten (ElectorPen *pen, const ElectorLogEntry *entry, ElectorBox box, double size)
+paint_overwritten (ElectorPen *pen, const ElectorLogGridEntry *entry, ElectorBox box, double size)
 {
   ElectorColor color = entry->is_lost ? ELECTOR_COLOR_CUT : ELECTOR_COLOR_FOREGROUND;
 

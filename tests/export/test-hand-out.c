@@ -110,7 +110,7 @@ test_logs (void)
   g_assert_cmpstr (elector_beat_get_sentence (few.beats[4], few.states[4].config), ==,
                    "Node 2 rejects node 3, whose log is out of date.");
   for (guint i = 0; i < few.n; i++)
-    g_assert_cmpint (g_array_index (few.grids[i].rows, ElectorLogRow, 2).is_compared, ==, i == 4);
+    g_assert_cmpint (g_array_index (few.grids[i].rows, ElectorLogGridRow, 2).is_compared, ==, i == 4);
   page = elector_hand_out_make_page (&few, NULL);
   g_assert_nonnull (g_strstr_len (g_bytes_get_data (page, NULL), (gssize) g_bytes_get_size (page),
                                   "Node 2: 1 1; committed up to index 2; compared for a vote."));

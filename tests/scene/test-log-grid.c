@@ -132,7 +132,7 @@ fill_grid (ElectorLogGrid *grid, const char *logs)
 
 /* [1] is committed, (1) is not, and !1! is lost. */
 static void
-append_entry (GString *text, const ElectorLogEntry *entry)
+append_entry (GString *text, const ElectorLogGridEntry *entry)
 {
   const char *brackets = entry->is_lost ? "!!" : entry->is_committed ? "[]" : "()";
 
@@ -285,7 +285,7 @@ test_figure_7 (void)
   ElectorPoint natural;
 
   fill_grid (&grid, FIGURE_7);
-  g_array_index (grid.rows, ElectorLogRow, 4).next_index = 13;
+  g_array_index (grid.rows, ElectorLogGridRow, 4).next_index = 13;
   elector_log_layout_init (&layout, &grid, &notes->pen, FONT_SIZE, area.width, area.height);
   assert_layout (&layout, "index 1 2 3 4 5 6 7 8 9 10 11 12 13\n"
                           "1: (1) (1) (1) (4) (4) (5) (5) (6) (6) (6) - - -\n"
@@ -336,13 +336,13 @@ test_many_nodes (void)
   for (guint i = 2; i < 1000; i++)
     g_string_append (logs, "|1 2");
   fill_grid (&grid, logs->str);
-  g_array_index (grid.rows, ElectorLogRow, 999).role = ELECTOR_ROLE_LEADER;
+  g_array_index (grid.rows, ElectorLogGridRow, 999).role = ELECTOR_ROLE_LEADER;
   elector_log_layout_init (&layout, &grid, &notes->pen, FONT_SIZE, 400, 400);
   assert_layout (&layout, "index 1 2\n1, 2: (1) -\n997 nodes: (1) (2)\n1000: (1) (2)");
 
   /* If the logs all differ, the leader keeps its line and the rest is counted. */
   for (guint i = 0; i < 1000; i++)
-    g_array_index (grid.rows, ElectorLogRow, i).log.length = i + 2 - (i < 2 ? 1 : 0);
+    g_array_index (grid.rows, ElectorLogGridRow, i).log.length = i + 2 - (i < 2 ? 1 : 0);
   elector_log_layout_clear (&layout);
   elector_log_layout_init (&layout, &grid, &notes->pen, FONT_SIZE, 400, 400);
   for (guint i = 0; i < layout.n_lines; i++)

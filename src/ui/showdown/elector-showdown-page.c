@@ -272,8 +272,8 @@ scenario_cb (ElectorShowdownPage *self)
   const char *title = elector_scenario_get_title (script);
   guint n;
   const ElectorShowdownClaim *claims = elector_showdown_claims_get (&n);
-  ElectorTimers timers = elector_timers_read (elector_scenario_get_config (script));
-  g_autofree char *timers_text = elector_timers_format (&timers);
+  ElectorEqualTimers timers = elector_equal_timers_read (elector_scenario_get_config (script));
+  g_autofree char *timers_text = elector_equal_timers_format (&timers);
 
   gtk_label_set_label (self->timers, timers_text);
   gtk_widget_set_visible (GTK_WIDGET (self->timers), elector_showdown_get_branch_name (self->showdown, 0) == NULL);
