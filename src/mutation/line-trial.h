@@ -3,24 +3,26 @@
 /* "Try without this line": finds out what one statement of a Python algorithm is for, by leaving it out.
  *
  * The program is the scenario's script or, for a built-in algorithm, its Python listing with the active options. The
- * original and the mutant both run as scripts, with the scenario's parameters. A trial takes a few seconds at most. */
+ * original and the mutant both run as scripts, with the scenario's parameters. A trial searches the mutant for a
+ * failure (search/fuzzer.h), and if there is none, compares costs. Its budgets count work, so its result does not
+ * depend on the machine or its load. */
 
 #pragma once
 
 #include "run/elector-scenario.h"
 #include "script/script.h"
 
-/* A trial reports the first of these that applies. */
+/* The first three come with a run that shows the finding. */
 typedef enum
 {
-  ELECTOR_LINE_RESULT_ERROR,          /* The mutant stops with an error where the original does not. */
-  ELECTOR_LINE_RESULT_COUNTEREXAMPLE, /* The mutant fails a model checker search that the original passes. */
+  ELECTOR_LINE_RESULT_ERROR,          /* The mutant stops with an error, or hangs, where the original does not. */
+  ELECTOR_LINE_RESULT_COUNTEREXAMPLE, /* The mutant violates a guarantee, and the original does not. */
   ELECTOR_LINE_RESULT_DIFFERENCE,     /* The mutant does measurably worse over many seeded runs with faults. */
-  ELECTOR_LINE_RESULT_UNKNOWN,        /* Nothing was found, but runs or searches were left out. */
-  ELECTOR_LINE_RESULT_NOT_NEEDED,
+  ELECTOR_LINE_RESULT_UNDECIDED,      /* Nothing was found, but the planned work was not finished. */
+  ELECTOR_LINE_RESULT_NOTHING_FOUND,
 } ElectorLineResult;
 
-/* One step of a counterexample. */
+/* One key event of a counterexample. */
 typedef struct
 {
   ElectorTime time; /* when it happens in the trial's scenario */
@@ -31,15 +33,16 @@ typedef struct
 typedef struct
 {
   ElectorLineResult result;
+  char *source;     /* the text that was tried, with the statement; a listing may have gained an option */
   guint first_line; /* the statement that was left out, counted from 1 */
   guint last_line;
   char *headline; /* "Without line 40, two nodes lead" */
   char *sentence; /* the finding, with its figures */
-  char *note;     /* what was tried: "No shorter counterexample exists with 3 nodes." */
+  char *note;     /* what was tried: "Tried: the given run, 120 systematic runs." */
   GArray *steps;  /* of ElectorLineStep; empty unless the result is a counterexample */
 
   /* A run of the mutant that shows the finding; never NULL. Without a finding, it is the caller's scenario with the
-   * mutant. Its protocol is not registered, and its source has the same line numbers as the original. */
+   * mutant. Its protocol is not registered, and its source has the same line numbers as source. */
   ElectorScenario *scenario;
   ElectorTime time; /* when the finding shows in that run */
 
@@ -52,21 +55,26 @@ typedef struct
 gboolean elector_line_trial_check (ElectorScenario *scenario, guint line, guint *first_line, guint *last_line,
                                    GError **error);
 
-/* Blocks until the trial is done. Errors: those of elector_line_trial_check(), G_IO_ERROR_CANCELLED, and
- * ELECTOR_SCRIPT_ERROR if the original cannot run. */
-ElectorLineTrial *elector_line_trial_run (ElectorScenario *scenario, guint line, GCancellable *cancellable,
-                                          GError **error);
+/* A program, a change to it, and the run to try first. It borrows nothing from the caller's scenario or script, and a
+ * trial starts child processes of its own, so the caller may use or free its script meanwhile. */
+typedef struct ElectorMutation ElectorMutation;
 
-/* The same in a worker thread. The source is copied at once, so the caller may free its own script meanwhile. */
-void elector_line_trial_run_async (ElectorScenario *scenario, guint line, GCancellable *cancellable,
-                                   GAsyncReadyCallback callback, gpointer user_data);
+/* Errors: those of elector_line_trial_check(). */
+ElectorMutation *elector_mutation_new_without_line (ElectorScenario *scenario, guint line, GError **error);
 
-/* The same for any edit: the scenario's program is the mutant, and original is its text before the edit. The result has
- * no lines. */
-void elector_line_trial_run_changes_async (ElectorScenario *scenario, const char *original, GCancellable *cancellable,
-                                           GAsyncReadyCallback callback, gpointer user_data);
+/* The scenario's program is the mutant, and original is its text before the edit. The trial has no lines. */
+ElectorMutation *elector_mutation_new_for_changes (ElectorScenario *scenario, const char *original, GError **error);
 
-ElectorLineTrial *elector_line_trial_run_finish (GAsyncResult *result, GError **error);
+void elector_mutation_free (ElectorMutation *self);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorMutation, elector_mutation_free)
+
+/* Called on the trial's thread with a translated description of the work so far. */
+typedef void (*ElectorTrialProgress) (const char *text, gpointer user_data);
+
+/* Blocks until the trial is done; any thread may call it. A trial that is cancelled is undecided. progress may be NULL.
+ * Errors: ELECTOR_SCRIPT_ERROR if a program does not load. */
+ElectorLineTrial *elector_mutation_try (const ElectorMutation *self, GCancellable *cancellable,
+                                        ElectorTrialProgress progress, gpointer user_data, GError **error);
 
 /* Frees the mutant too. A caller that goes on using the scenario must first take over the script. */
 void elector_line_trial_free (ElectorLineTrial *self);

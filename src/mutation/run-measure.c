@@ -83,8 +83,6 @@ count_costs (ElectorRunMeasure *self, const ElectorState *state)
       if ((protocol->quiet_messages >> type & 1) == 0)
         self->costs[ELECTOR_COST_ELECTION_MESSAGES] += (gint64) state->sent[type];
     }
-  for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
-    self->worst[i] = state->judge.worst[i];
 }
 
 void

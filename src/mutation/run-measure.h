@@ -4,7 +4,6 @@
 
 #pragma once
 
-#include "core/judge.h"
 #include "run/elector-scenario.h"
 
 /* More is worse in each. They are in the order in which a trial reports them. */
@@ -25,11 +24,10 @@ typedef enum
 typedef struct
 {
   gint64 costs[ELECTOR_N_COSTS];
-  ElectorTime moments[ELECTOR_N_COSTS];       /* the middle of the longest such period, or else the first fault */
-  ElectorFinding worst[ELECTOR_N_PROPERTIES]; /* what the monitor found */
-  char *error;                                /* the first error of the program, or NULL; owned */
-  guint error_line;                           /* 0: unknown */
-  ElectorTime end;                            /* of the run, or when the error happened */
+  ElectorTime moments[ELECTOR_N_COSTS]; /* the middle of the longest such period, or else the first fault */
+  char *error;                          /* the first error of the program, or NULL; owned */
+  guint error_line;                     /* 0: unknown */
+  ElectorTime end;                      /* of the run, or when the error happened */
   guint64 n_records;
   gboolean is_cut_short; /* the run had more records than it was allowed */
 } ElectorRunMeasure;

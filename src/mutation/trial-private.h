@@ -1,50 +1,42 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The stages of a trial. Each compares the original with the mutant, and fills in what it has found. */
+/* The two stages of a trial. Each compares the original with the mutant. */
 
 #pragma once
 
 #include "mutation/line-trial.h"
+#include "search/plan.h"
 
-/* The limits on real time in microseconds. A slower machine makes fewer runs and searches, and the note says so. */
 typedef struct
 {
-  gint64 runs;     /* for all runs */
-  gint64 search;   /* for one search of the mutant */
-  gint64 searches; /* for all searches; no further one starts after it */
-} ElectorTrialLimits;
-
-/* The caller's scenario with each of the two programs. */
-typedef struct
-{
-  ElectorScenario *original;
+  ElectorScenario *original; /* the caller's run with each of the two programs */
   ElectorScenario *mutant;
-  guint line; /* that was left out; 0 if the mutant is the user's edited text */
-  ElectorTrialLimits limits;
+  guint line;         /* that was left out; 0 if the mutant is the user's edited text */
+  const char *option; /* that both programs have in addition to the caller's, or NULL */
   GCancellable *cancellable;
+  ElectorTrialProgress progress; /* may be NULL */
+  gpointer user_data;
+
+  /* The work of the stages that have found nothing. */
+  char *searched; /* translated: "the given run, 120 systematic runs" */
+  guint32 shared; /* the criteria that both programs violate */
+  guint n_compared;
+  const char *doubt; /* a translated sentence that says why the trial is undecided, or NULL */
 } ElectorTrialPair;
 
-typedef struct
-{
-  guint n_done;          /* the runs or searches that were completed */
-  gboolean is_cut_short; /* others were left out for lack of time or memory */
-} ElectorTrialEffort;
-
 /* These return NULL if they find nothing. The trial that they return has no lines and no script yet. */
-ElectorLineTrial *elector_trial_compare_runs (const ElectorTrialPair *pair, ElectorTrialEffort *effort);
-ElectorLineTrial *elector_trial_compare_searches (const ElectorTrialPair *pair, ElectorTrialEffort *effort);
+ElectorLineTrial *elector_trial_find_failure (ElectorTrialPair *self);
+ElectorLineTrial *elector_trial_compare_costs (ElectorTrialPair *self);
+
+/* Plans the default search for the original's guarantees in program, which is one of the pair's two scenarios. */
+void elector_trial_init_plan (const ElectorTrialPair *self, ElectorScenario *program, ElectorPlan *plan);
+
+/* Returns run with the algorithm and the parameters of program. */
+ElectorScenario *elector_trial_carry_run (ElectorScenario *run, ElectorScenario *program);
 
 /* Takes the texts, and a reference to the scenario. */
 ElectorLineTrial *elector_line_trial_new (ElectorLineResult result, char *headline, char *sentence, char *note,
                                           ElectorScenario *scenario, ElectorTime time);
-ElectorLineTrial *elector_line_trial_new_error (guint line, const char *error, guint error_line, char *note,
-                                                ElectorScenario *scenario, ElectorTime time);
-char *elector_line_trial_format_headline (guint line, const char *effect);
-char *elector_line_trial_format_violation (guint line, ElectorProperty property);
-
-/* Like elector_line_trial_run(), with other limits. Tests use it so as not to depend on the machine's speed. */
-ElectorLineTrial *elector_line_trial_run_within (ElectorScenario *scenario, guint line,
-                                                 const ElectorTrialLimits *limits, GCancellable *cancellable,
-                                                 GError **error);
-ElectorLineTrial *elector_line_trial_run_changes_within (ElectorScenario *scenario, const char *original,
-                                                         const ElectorTrialLimits *limits, GError **error);
+ElectorLineTrial *elector_line_trial_new_without_finding (const ElectorTrialPair *pair);
+char *elector_line_trial_format_headline (const ElectorTrialPair *pair, const char *effect);
+char *elector_line_trial_format_violation (const ElectorTrialPair *pair, guint criterion);

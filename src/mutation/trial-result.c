@@ -4,6 +4,8 @@
 
 #include "mutation/trial-private.h"
 
+#include "search/fuzzer.h"
+
 #include <glib/gi18n-lib.h>
 
 static void
@@ -36,29 +38,58 @@ elector_line_trial_new (ElectorLineResult result, char *headline, char *sentence
 }
 
 char *
-elector_line_trial_format_headline (guint line, const char *effect)
+elector_line_trial_format_headline (const ElectorTrialPair *pair, const char *effect)
 {
-  if (line == 0)
+  if (pair->line == 0)
     /* Translators: %s is an effect, like “more writes are lost” */
     return g_strdup_printf (_ ("With your changes, %s"), effect);
+  if (pair->option != NULL)
+    /* Translators: the name of an option, and an effect, like “more writes are lost” */
+    return g_strdup_printf (_ ("Without line %u and with the option “%s”, %s"), pair->line, pair->option, effect);
   /* Translators: %s is an effect, like “more writes are lost” */
-  return g_strdup_printf (_ ("Without line %u, %s"), line, effect);
+  return g_strdup_printf (_ ("Without line %u, %s"), pair->line, effect);
+}
+
+static char *
+format_work (const ElectorTrialPair *pair)
+{
+  g_autofree char *shared = elector_criteria_format (pair->shared);
+  GString *text = g_string_new (NULL);
+
+  /* Translators: %s is a list like “120 systematic runs, 2,000 random walks” */
+  g_string_printf (text, _ ("Tried: %s."), pair->searched);
+  if (pair->n_compared > 0)
+    g_string_append_printf (g_string_append_c (text, ' '),
+                            g_dngettext (GETTEXT_PACKAGE, "Costs were compared in %u run.",
+                                         "Costs were compared in %u runs.", pair->n_compared),
+                            pair->n_compared);
+  if (pair->shared != 0)
+    /* Translators: %s is a list of names of properties, like “term-vote” */
+    g_string_append_printf (g_string_append_c (text, ' '), _ ("Both versions violate: %s."), shared);
+  return g_string_free (text, FALSE);
 }
 
 ElectorLineTrial *
-elector_line_trial_new_error (guint line, const char *error, guint error_line, char *note, ElectorScenario *scenario,
-                              ElectorTime time)
+elector_line_trial_new_without_finding (const ElectorTrialPair *pair)
 {
-  char *headline = elector_line_trial_format_headline (line, _ ("the program stops with an error"));
-  char *sentence = error_line > 0 ? g_strdup_printf (_ ("Line %u fails: %s"), error_line, error) : g_strdup (error);
+  const char *doubt = g_cancellable_is_cancelled (pair->cancellable)
+                          ? _ ("The search was stopped before it had finished.")
+                          : pair->doubt;
+  const char *nothing =
+      pair->line == 0
+          ? _ ("No run was worse with your changes. That is not a proof: the search does not try every run.")
+          : _ ("No run needed this line. That is not a proof: the search does not try every run.");
+  const char *effect = doubt != NULL ? _ ("the outcome is undecided") : _ ("nothing was found to be worse");
 
-  return elector_line_trial_new (ELECTOR_LINE_RESULT_ERROR, headline, sentence, note, scenario, time);
+  return elector_line_trial_new (doubt != NULL ? ELECTOR_LINE_RESULT_UNDECIDED : ELECTOR_LINE_RESULT_NOTHING_FOUND,
+                                 elector_line_trial_format_headline (pair, effect),
+                                 g_strdup (doubt != NULL ? doubt : nothing), format_work (pair), pair->mutant, 0);
 }
 
 char *
-elector_line_trial_format_violation (guint line, ElectorProperty property)
+elector_line_trial_format_violation (const ElectorTrialPair *pair, guint criterion)
 {
-  static const char *const effects[ELECTOR_N_PROPERTIES] = {
+  static const char *const effects[ELECTOR_CRITERION_CUSTOM] = {
     [ELECTOR_PROPERTY_SINGLE_LEADER] = N_ ("two nodes lead"),
     [ELECTOR_PROPERTY_AGREEMENT] = N_ ("the nodes do not agree on a leader"),
     [ELECTOR_PROPERTY_AVAILABILITY] = N_ ("a majority is left without a leader"),
@@ -69,9 +100,12 @@ elector_line_trial_format_violation (guint line, ElectorProperty property)
     [ELECTOR_PROPERTY_COMMIT_MAJORITY] = N_ ("an entry is committed without a majority"),
     [ELECTOR_PROPERTY_LEADER_COMPLETENESS] = N_ ("a leader lacks a committed entry"),
     [ELECTOR_PROPERTY_LOG_MATCHING] = N_ ("two logs do not match"),
+    [ELECTOR_CRITERION_PROGRESS] = N_ ("a majority accepts no writes"),
+    [ELECTOR_CRITERION_NO_ERROR] = N_ ("the program stops with an error"),
+    [ELECTOR_CRITERION_NO_FLOOD] = N_ ("messages or steps multiply"),
   };
 
-  return elector_line_trial_format_headline (line, _ (effects[property]));
+  return elector_line_trial_format_headline (pair, _ (effects[criterion]));
 }
 
 ElectorScript *
@@ -83,6 +117,7 @@ elector_line_trial_steal_script (ElectorLineTrial *self)
 void
 elector_line_trial_free (ElectorLineTrial *self)
 {
+  g_free (self->source);
   g_free (self->headline);
   g_free (self->sentence);
   g_free (self->note);

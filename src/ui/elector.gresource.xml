@@ -19,6 +19,7 @@
     <file preprocess="xml-stripblanks" alias="elector-headline.ui">simulate/elector-headline.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-inspector-row.ui">simulate/elector-inspector-row.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-inspector.ui">simulate/elector-inspector.ui</file>
+    <file preprocess="xml-stripblanks" alias="elector-job-bar.ui">widgets/elector-job-bar.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-lab-page.ui">lab/elector-lab-page.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-learn-page.ui">learn/elector-learn-page.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-lesson-bar.ui">learn/elector-lesson-bar.ui</file>

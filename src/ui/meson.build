@@ -71,6 +71,7 @@ ui_sources = files(
   'stage/stage-pointer.c',
   'timeline/elector-timeline.c',
   'widgets/elector-fold.c',
+  'widgets/elector-job-bar.c',
   'widgets/elector-view.c',
   'widgets/elector-wrap.c',
   'widgets/helpers.c',

@@ -2,6 +2,7 @@ foreach name : ['line-trial', 'statement']
   test('mutation-' + name,
     executable('test-' + name, 'test-@0@.c'.format(name), dependencies: [mutation_dep, fixture_dep]),
     env: run_env,
+    priority: name == 'line-trial' ? 1 : 0,
     protocol: 'tap',
     suite: 'mutation',
     timeout: test_timeout,

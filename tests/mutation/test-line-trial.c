@@ -3,20 +3,20 @@
 /* Each kind of result, and that the scenario of a result shows what its sentence says. */
 
 #include "base/error.h"
-#include "mutation/random-faults.h"
+#include "mutation/line-trial.h"
 #include "mutation/run-measure.h"
-#include "mutation/trial-private.h"
 #include "protocols/registry.h"
 #include "run/elector-listing.h"
 #include "run/elector-run.h"
+#include "run/elector-library.h"
+#include "search/faults.h"
+#include "search/setups.h"
 
 #include <string.h>
 
-#define HOUR (3600 * ELECTOR_SEC)
+#define COMMIT_RULE "log[index - 1] != self.disk.term"
 
-static const ElectorTrialLimits no_limits = { HOUR, HOUR, HOUR };
-
-/* Every node leads, with or without any line, so the model checker finds two leaders in both programs. */
+/* Every node leads, with or without any line, so both programs violate agreement. */
 static const char always_wrong[] = "class Node:\n"
                                    "    def start(self):\n"
                                    "        self.leader = self.id\n"
@@ -56,15 +56,26 @@ find_line (ElectorScenario *scenario, const char *code)
 }
 
 static ElectorLineTrial *
-try_without (ElectorScenario *scenario, const char *code, ElectorLineResult expected)
+try_mutation (ElectorMutation *mutation, GCancellable *cancellable, ElectorTrialProgress progress, gpointer user_data)
 {
   g_autoptr (GError) error = NULL;
-  guint line = find_line (scenario, code);
-  ElectorLineTrial *trial = elector_line_trial_run_within (scenario, line, &no_limits, NULL, &error);
-  g_autofree char *prefix = g_strdup_printf ("Without line %u, ", line);
+  ElectorLineTrial *trial = elector_mutation_try (mutation, cancellable, progress, user_data, &error);
 
   g_assert_no_error (error);
   g_test_message ("%s. %s %s", trial->headline, trial->sentence, trial->note);
+  for (guint i = 0; i < trial->steps->len; i++)
+    g_test_message ("  %s", g_array_index (trial->steps, ElectorLineStep, i).text);
+  elector_mutation_free (mutation);
+  return trial;
+}
+
+static ElectorLineTrial *
+try_without (ElectorScenario *scenario, const char *code, ElectorLineResult expected)
+{
+  guint line = find_line (scenario, code);
+  ElectorLineTrial *trial = try_mutation (elector_mutation_new_without_line (scenario, line, NULL), NULL, NULL, NULL);
+  g_autofree char *prefix = g_strdup_printf ("Without line %u, ", line);
+
   g_assert_cmpint (trial->result, ==, expected);
   g_assert_true (g_str_has_prefix (trial->headline, prefix));
   g_assert_cmpuint (trial->first_line, ==, line);
@@ -92,18 +103,46 @@ load (const char *source)
   return script;
 }
 
+static ElectorScenario *
+make_raft (const char *rule)
+{
+  ElectorScenarioParts parts;
+
+  elector_scenario_parts_init (&parts, elector_registry_find_protocol ("raft"), 3);
+  g_assert_true (rule == NULL || elector_scenario_parts_set_rule (&parts, rule, TRUE, NULL));
+  return elector_scenario_new (&parts);
+}
+
+/* The run of a trial violates the property at the trial's time, and not before. */
+static void
+assert_violates (const ElectorLineTrial *trial, ElectorProperty property)
+{
+  g_autoptr (ElectorRun) run = elector_run_new (trial->scenario);
+
+  g_assert_cmpuint (play (run, trial->time - 1)->safety.violated >> property & 1, ==, 0);
+  g_assert_cmpuint (play (run, trial->time)->safety.violated >> property & 1, ==, 1);
+  g_assert_cmpuint (trial->steps->len, >, 0);
+  for (guint i = 0; i < trial->steps->len; i++)
+    g_assert_cmpint (g_array_index (trial->steps, ElectorLineStep, i).time, <=, trial->time);
+}
+
+static guint
+count_faults (ElectorScenario *scenario)
+{
+  guint n_faults = 0;
+
+  elector_scenario_get_faults (scenario, &n_faults);
+  return n_faults;
+}
+
 static void
 test_two_leaders (void)
 {
   g_autoptr (ElectorScenario) scenario = make_bully (NULL);
   g_autoptr (ElectorLineTrial) trial = try_without (scenario, "\"OK\")", ELECTOR_LINE_RESULT_COUNTEREXAMPLE);
   g_autoptr (ElectorRun) run = elector_run_new (trial->scenario);
-  const ElectorLineStep *last = &g_array_index (trial->steps, ElectorLineStep, trial->steps->len - 1);
 
   g_assert_true (g_str_has_suffix (trial->headline, "two nodes lead"));
-  g_assert_cmpuint (trial->steps->len, ==, 6);
-  g_assert_true (g_str_has_prefix (last->text, "Node ") && g_str_has_suffix (last->text, "."));
-  g_assert_cmpint (last->time, ==, trial->time);
   g_assert_cmpuint (play (run, trial->time)->n_leaders, ==, 2);
 }
 
@@ -115,42 +154,105 @@ test_wait_after_ok (void)
   g_autoptr (ElectorLineTrial) trial =
       try_without (scenario, "self.after(VICTORY_TIMEOUT", ELECTOR_LINE_RESULT_COUNTEREXAMPLE);
   g_autoptr (ElectorRun) run = elector_run_new (trial->scenario);
-  const ElectorState *end = play (run, elector_scenario_get_until (trial->scenario));
 
   g_assert_true (g_str_has_suffix (trial->headline, "the nodes do not agree on a leader"));
-  g_assert_cmpint (end->judge.findings[ELECTOR_PROPERTY_AGREEMENT].verdict, >=, ELECTOR_VERDICT_BROKEN);
-  g_assert_cmpint (end->judge.failing[ELECTOR_PROPERTY_AGREEMENT], <=, trial->time);
+  g_assert_cmpint (play (run, trial->time)->judge.findings[ELECTOR_PROPERTY_AGREEMENT].verdict, ==,
+                   ELECTOR_VERDICT_BROKEN_PROMISE);
 }
 
 static void
 test_double_vote (void)
 {
-  g_autoptr (ElectorScenario) scenario = elector_scenario_new_standard (elector_registry_find_protocol ("raft"), 5, 1);
-  guint line = find_line (scenario, "voted_for not in");
+  g_autoptr (ElectorScenario) scenario = make_raft (NULL);
+  g_autoptr (ElectorLineTrial) trial = try_without (scenario, "voted_for not in", ELECTOR_LINE_RESULT_COUNTEREXAMPLE);
+
+  g_assert_true (g_str_has_suffix (trial->headline, "a node votes twice in a term"));
+  assert_violates (trial, ELECTOR_PROPERTY_TERM_VOTE);
+}
+
+static void
+test_election_restriction (void)
+{
+  g_autoptr (ElectorScenario) scenario = make_raft (NULL);
+  g_autoptr (ElectorLineTrial) trial = try_without (scenario, "tail < tail_of", ELECTOR_LINE_RESULT_COUNTEREXAMPLE);
+
+  g_assert_true (g_str_has_suffix (trial->headline, "a leader lacks a committed entry"));
+  g_assert_true (
+      g_str_has_prefix (trial->note, "The original has no such failure in this run, nor in a search for it ("));
+  g_assert_cmpuint (elector_scenario_get_config (trial->scenario)->n_nodes, ==, 3);
+  g_assert_cmpuint (count_faults (trial->scenario), <=, 5);
+  assert_violates (trial, ELECTOR_PROPERTY_LEADER_COMPLETENESS);
+}
+
+/* Figure 8 of the Raft paper. It needs log-repair, because otherwise a leader sends its whole log with its no-op. */
+static void
+test_commit_rule (void)
+{
+  g_autoptr (ElectorScenario) plain = make_raft (NULL);
+  g_autoptr (ElectorScenario) repairing = make_raft ("log-repair");
+  guint line = find_line (plain, COMMIT_RULE);
   g_autoptr (ElectorLineTrial) trial =
-      elector_line_trial_run_within (scenario, line, &(ElectorTrialLimits) { 0, HOUR, HOUR }, NULL, NULL);
-  g_autoptr (ElectorRun) run = elector_run_new (trial->scenario);
+      try_mutation (elector_mutation_new_without_line (plain, line, NULL), NULL, NULL, NULL);
+  g_autofree char *headline =
+      g_strdup_printf ("Without line %u and with the option “log-repair”, a leader lacks a committed entry", line);
+  g_auto (GStrv) lines = g_strsplit (trial->source, "\n", -1);
 
   g_assert_cmpint (trial->result, ==, ELECTOR_LINE_RESULT_COUNTEREXAMPLE);
-  g_assert_true (g_str_has_suffix (trial->headline, "a node votes twice in a term"));
-  g_assert_cmpuint (play (run, trial->time)->safety.violations[ELECTOR_PROPERTY_TERM_VOTE].a, ==, 1);
+  g_assert_cmpstr (trial->headline, ==, headline);
+  g_assert_cmpuint (trial->first_line, ==, find_line (repairing, COMMIT_RULE));
+  g_assert_nonnull (strstr (lines[trial->first_line - 1], COMMIT_RULE));
+  assert_violates (trial, ELECTOR_PROPERTY_LEADER_COMPLETENESS);
+}
+
+/* The run on the stage is tried first. It is a counterexample here, and the original passes it. */
+static void
+test_given_run (void)
+{
+  g_autoptr (ElectorScenario) scenario = elector_library_load ("figure-8", NULL);
+  g_autoptr (ElectorLineTrial) trial = try_without (scenario, COMMIT_RULE, ELECTOR_LINE_RESULT_COUNTEREXAMPLE);
+
+  g_assert_cmpstr (trial->note, ==,
+                   "This run was shrunk from the one on the stage. The original has this failure in neither.");
+  g_assert_cmpuint (count_faults (trial->scenario), <=, count_faults (scenario));
+  assert_violates (trial, ELECTOR_PROPERTY_LEADER_COMPLETENESS);
+}
+
+static guint64
+count_election_messages (ElectorScenario *scenario)
+{
+  const ElectorProtocol *protocol = elector_scenario_get_config (scenario)->protocol;
+  g_autoptr (ElectorRun) run = elector_run_new (scenario);
+  const ElectorState *end = play (run, elector_scenario_get_until (scenario));
+  guint64 sum = 0;
+
+  for (guint type = 0; type < protocol->messages.length; type++)
+    sum += (protocol->quiet_messages >> type & 1) == 0 ? end->sent[type] : 0;
+  return sum;
 }
 
 /* Counts the election messages of the trial's runs once more, from their traces. */
 static char *
-format_mean_messages (ElectorScenario *base, guint n_runs)
+format_mean_messages (ElectorScenario *original, ElectorScenario *program, guint n_runs)
 {
-  const ElectorConfig *config = elector_scenario_get_config (base);
+  g_auto (ElectorEffort) effort = { 0 };
   guint64 sum = 0;
+  ElectorPlan plan;
 
-  for (guint seed = 1; seed <= n_runs; seed++)
+  elector_plan_init (&plan, elector_scenario_get_config (original), elector_scenario_get_network (original), 5, 5, 0,
+                     0);
+  plan.varies_ids = FALSE;
+  elector_effort_init (&effort, plan.config.protocol, 0, NULL);
+  for (guint i = 0; i < n_runs; i++)
     {
-      g_autoptr (ElectorScenario) scenario = elector_scenario_new_with_random_faults (base, config, seed);
-      g_autoptr (ElectorRun) run = elector_run_new (scenario);
-      const ElectorState *end = play (run, elector_scenario_get_until (scenario));
+      g_autoptr (ElectorExecution) execution = elector_setups_boot (&plan, 5, i, 0, &effort);
+      g_autoptr (ElectorScenario) scenario = NULL;
+      ElectorRng rng;
 
-      for (guint type = 0; type < config->protocol->messages.length; type++)
-        sum += (config->protocol->quiet_messages >> type & 1) == 0 ? end->sent[type] : 0;
+      elector_rng_seed (&rng, plan.seed, i);
+      elector_faults_run_timed (execution, &rng);
+      execution->setup.config.rules = elector_scenario_get_config (program)->rules;
+      scenario = elector_execution_make_scenario (execution, NULL, NULL);
+      sum += count_election_messages (scenario);
     }
   return g_strdup_printf ("%.1f", (double) sum / n_runs);
 }
@@ -162,8 +264,8 @@ test_figures (void)
   g_autoptr (ElectorScenario) scenario = make_bully (NULL);
   g_autoptr (ElectorScenario) with_option = make_bully ("late-election-restarts");
   g_autoptr (ElectorLineTrial) trial = try_without (scenario, "if self.settled:", ELECTOR_LINE_RESULT_DIFFERENCE);
-  g_autofree char *without = format_mean_messages (with_option, 150);
-  g_autofree char *with = format_mean_messages (scenario, 150);
+  g_autofree char *without = format_mean_messages (scenario, with_option, 150);
+  g_autofree char *with = format_mean_messages (scenario, scenario, 150);
   g_autofree char *sentence =
       g_strdup_printf ("Election messages, on average per run: %s, against %s in the original.", without, with);
 
@@ -172,70 +274,166 @@ test_figures (void)
   g_assert_nonnull (strstr (trial->note, "150 runs of 5 nodes"));
 }
 
+/* The caller frees its script and its scenario before the trial, and the trial before it uses the run. */
 static void
 test_error (void)
 {
-  g_autoptr (ElectorScript) script = load (always_wrong);
+  ElectorScript *script = load (always_wrong);
+  g_autoptr (ElectorScript) mutant = NULL;
   g_autoptr (ElectorScenario) scenario = NULL;
-  g_autoptr (ElectorLineTrial) trial = NULL;
   g_auto (ElectorRunMeasure) measure = { 0 };
+  ElectorMutation *mutation = NULL;
+  ElectorLineTrial *trial = NULL;
   ElectorScenarioParts parts;
 
   elector_scenario_parts_init (&parts, elector_script_get_protocol (script), 2);
-  g_assert_true (elector_scenario_parts_set (&parts, "period", "3s", NULL));
+  g_assert_true (elector_scenario_parts_set (&parts, "period", "300ms", NULL));
   g_assert_true (elector_scenario_parts_set (&parts, "delay", "10ms", NULL));
   scenario = elector_scenario_new (&parts);
-  trial = try_without (scenario, "count = 1", ELECTOR_LINE_RESULT_ERROR);
-  g_assert_true (g_str_has_prefix (trial->sentence, "Line 10 fails: "));
+  mutation = elector_mutation_new_without_line (scenario, 9, NULL);
+  g_object_unref (scenario);
+  elector_script_free (script);
+  trial = try_mutation (mutation, NULL, NULL, NULL);
+  g_assert_cmpint (trial->result, ==, ELECTOR_LINE_RESULT_ERROR);
+  g_assert_nonnull (strstr (trial->sentence, "an error in line 10: "));
 
   /* It is the caller's own run, with its parameters. */
-  g_assert_cmpint (trial->time, ==, 3010 * ELECTOR_MSEC);
-  elector_run_measure_take (&measure, trial->scenario, G_MAXUINT64, NULL);
+  g_assert_cmpint (trial->time, ==, 310 * ELECTOR_MSEC);
+  mutant = elector_line_trial_steal_script (trial);
+  scenario = g_object_ref (trial->scenario);
+  elector_line_trial_free (trial);
+  elector_run_measure_take (&measure, scenario, G_MAXUINT64, NULL);
   g_assert_cmpuint (measure.error_line, ==, 10);
 }
 
-/* A counterexample or an error that the original has too says nothing about the line. */
+/* A violation that the original has too says nothing about the line. */
 static void
-test_not_needed (void)
+test_shared_violation (void)
 {
-  g_autoptr (GString) failing = g_string_new (always_wrong);
+  g_autoptr (ElectorScript) script = load (always_wrong);
+  g_autoptr (ElectorScenario) scenario = elector_scenario_new_standard (elector_script_get_protocol (script), 3, 1);
+  g_autoptr (ElectorLineTrial) trial = try_without (scenario, "self.unused", ELECTOR_LINE_RESULT_NOTHING_FOUND);
 
-  g_string_replace (failing, "count = 1", "count = 1 // (self.id != 3)", 0);
-  for (guint i = 0; i < 2; i++)
+  g_assert_true (g_str_has_prefix (trial->sentence, "No run needed this line. That is not a proof"));
+  g_assert_true (g_str_has_prefix (trial->note, "Tried: the given run, "));
+  g_assert_true (g_str_has_suffix (trial->note, "Both versions violate: agreement."));
+  g_assert_cmpuint (trial->steps->len, ==, 0);
+}
+
+/* Runs that end with the original's own error cannot show what the line is for. */
+static void
+test_shared_error (void)
+{
+  g_autoptr (GString) source = g_string_new (always_wrong);
+  g_autoptr (ElectorScript) script = NULL;
+  g_autoptr (ElectorScenario) scenario = NULL;
+  g_autoptr (ElectorLineTrial) trial = NULL;
+
+  g_string_replace (source, "count = 1", "count = 1 // 0", 0);
+  script = load (source->str);
+  scenario = elector_scenario_new_standard (elector_script_get_protocol (script), 3, 1);
+  trial = try_without (scenario, "self.unused", ELECTOR_LINE_RESULT_UNDECIDED);
+  g_assert_true (g_str_has_suffix (trial->note, "Both versions violate: no-error."));
+}
+
+static gpointer
+trial_thread (gpointer mutation)
+{
+  return elector_mutation_try (mutation, NULL, NULL, NULL, NULL);
+}
+
+/* Trials that compete for the processors give the answer of one that runs alone. */
+static void
+test_load (void)
+{
+  g_autoptr (ElectorScenario) scenario = make_bully (NULL);
+  g_autoptr (ElectorMutation) mutation =
+      elector_mutation_new_without_line (scenario, find_line (scenario, "self.after(VICTORY_TIMEOUT"), NULL);
+  g_autoptr (ElectorLineTrial) alone = trial_thread (mutation);
+  g_autofree char *expected = elector_scenario_to_data (alone->scenario);
+  GThread *threads[3];
+
+  for (guint i = 0; i < G_N_ELEMENTS (threads); i++)
+    threads[i] = g_thread_new ("trial", trial_thread, mutation);
+  for (guint i = 0; i < G_N_ELEMENTS (threads); i++)
     {
-      g_autoptr (ElectorScript) script = load (i == 0 ? always_wrong : failing->str);
-      g_autoptr (ElectorScenario) scenario = elector_scenario_new_standard (elector_script_get_protocol (script), 3, 1);
-      g_autoptr (ElectorLineTrial) trial = try_without (scenario, "self.unused", ELECTOR_LINE_RESULT_NOT_NEEDED);
+      g_autoptr (ElectorLineTrial) trial = g_thread_join (threads[i]);
+      g_autofree char *run = elector_scenario_to_data (trial->scenario);
 
-      g_assert_true (g_str_has_prefix (trial->sentence, "No run or search needed this line."));
-      g_assert_cmpuint (trial->steps->len, ==, 0);
+      g_assert_cmpstr (run, ==, expected);
+      g_assert_cmpstr (trial->note, ==, alone->note);
     }
 }
 
-/* The line is needed, but there is no time to find that out. */
-static void
-test_out_of_time (void)
+typedef struct
 {
-  g_autoptr (ElectorScenario) scenario = make_bully (NULL);
-  g_autoptr (ElectorLineTrial) trial = elector_line_trial_run_within (
-      scenario, find_line (scenario, "self.after(VICTORY_TIMEOUT"), &(ElectorTrialLimits) { 0 }, NULL, NULL);
+  GCancellable *cancellable;
+  const char *prefix; /* of the progress report at which it is cancelled */
+} Stop;
 
-  g_assert_cmpint (trial->result, ==, ELECTOR_LINE_RESULT_UNKNOWN);
-  g_assert_true (g_str_has_suffix (trial->headline, "the outcome is unknown"));
-  g_assert_true (g_str_has_suffix (trial->sentence, "The line may well be needed."));
+static void
+stop_cb (const char *text, gpointer user_data)
+{
+  const Stop *stop = user_data;
+
+  if (g_str_has_prefix (text, stop->prefix))
+    g_cancellable_cancel (stop->cancellable);
+}
+
+/* Each line is needed, but the trial is stopped before it knows that. */
+static void
+test_stopped (void)
+{
+  static const char *const cases[][2] = {
+    { "self.after(VICTORY_TIMEOUT", "Tried so far" },
+    { "self.after(VICTORY_TIMEOUT", "Found a failure. Checking the original" },
+    { "if self.settled:", "No new failure was found. Comparing costs: 100 runs" },
+  };
+  g_autoptr (ElectorScenario) scenario = make_bully (NULL);
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autoptr (GCancellable) cancellable = g_cancellable_new ();
+      g_autoptr (ElectorLineTrial) trial =
+          try_mutation (elector_mutation_new_without_line (scenario, find_line (scenario, cases[i][0]), NULL),
+                        cancellable, stop_cb, &(Stop) { cancellable, cases[i][1] });
+
+      g_assert_cmpint (trial->result, ==, ELECTOR_LINE_RESULT_UNDECIDED);
+      g_assert_true (g_str_has_suffix (trial->headline, "the outcome is undecided"));
+    }
+}
+
+/* The sum takes forever unless count is reset. If the original hangs too, the search cannot go on. */
+static void
+test_hang (void)
+{
+  g_autoptr (GString) source = g_string_new (always_wrong);
+
+  g_string_replace (source, "print(count)", "count = 0\n        print(sum(range(count * 10**15)))", 0);
+  for (guint i = 0; i < 2; i++)
+    {
+      g_autoptr (ElectorScript) script = load (source->str);
+      g_autoptr (ElectorScenario) scenario = elector_scenario_new_standard (elector_script_get_protocol (script), 3, 1);
+      g_autoptr (ElectorLineTrial) trial = i == 0
+                                               ? try_without (scenario, "count = 0", ELECTOR_LINE_RESULT_ERROR)
+                                               : try_without (scenario, "self.unused", ELECTOR_LINE_RESULT_UNDECIDED);
+      g_autoptr (GError) failure = elector_script_dup_failure (trial->script);
+
+      /* The mutant keeps its failure, so the stage does not wait for it again. */
+      g_assert_error (failure, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_TIMEOUT);
+      g_string_replace (source, "count = 0", "count = 2", 0);
+    }
 }
 
 /* Without the return, the messages double at every hop. The trial has to end all the same. */
 static void
-test_storm (void)
+test_flood (void)
 {
   g_autoptr (ElectorScript) script = load (always_wrong);
   g_autoptr (ElectorScenario) scenario = elector_scenario_new_standard (elector_script_get_protocol (script), 3, 1);
-  g_autoptr (ElectorLineTrial) trial =
-      elector_line_trial_run_within (scenario, 11, &(ElectorTrialLimits) { HOUR, 0, 0 }, NULL, NULL);
+  g_autoptr (ElectorLineTrial) trial = try_without (scenario, "return", ELECTOR_LINE_RESULT_COUNTEREXAMPLE);
 
-  g_assert_cmpint (trial->result, ==, ELECTOR_LINE_RESULT_DIFFERENCE);
-  g_assert_cmpstr (trial->headline, ==, "Without line 11, the nodes do far more work");
+  g_assert_cmpstr (trial->headline, ==, "Without line 11, messages or steps multiply");
   g_assert_cmpint (elector_scenario_get_until (trial->scenario), <, 2 * ELECTOR_SEC);
 }
 
@@ -256,60 +454,6 @@ test_check (void)
   g_assert_cmpuint (last, ==, line);
 }
 
-typedef struct
-{
-  ElectorLineTrial *trial;
-  GError *error;
-} Answer;
-
-static void
-done_cb (GObject *source, GAsyncResult *result, gpointer user_data)
-{
-  Answer *answer = user_data;
-
-  answer->trial = elector_line_trial_run_finish (result, &answer->error);
-}
-
-/* The caller frees its script and its scenario at once. */
-static Answer
-ask (guint line, gboolean cancels)
-{
-  ElectorScript *script = load (always_wrong);
-  ElectorScenario *scenario = elector_scenario_new_standard (elector_script_get_protocol (script), 3, 1);
-  g_autoptr (GCancellable) cancellable = g_cancellable_new ();
-  Answer answer = { 0 };
-
-  elector_line_trial_run_async (scenario, line, cancellable, done_cb, &answer);
-  g_object_unref (scenario);
-  elector_script_free (script);
-  if (cancels)
-    g_cancellable_cancel (cancellable);
-  while (answer.trial == NULL && answer.error == NULL)
-    g_main_context_iteration (NULL, TRUE);
-  return answer;
-}
-
-static void
-test_async (void)
-{
-  Answer answer = ask (9, FALSE);
-  g_autoptr (ElectorScript) script = elector_line_trial_steal_script (answer.trial);
-  g_autoptr (ElectorScenario) scenario = g_object_ref (answer.trial->scenario);
-  g_auto (ElectorRunMeasure) measure = { 0 };
-
-  elector_line_trial_free (answer.trial);
-  elector_run_measure_take (&measure, scenario, G_MAXUINT64, NULL);
-  g_assert_cmpuint (measure.error_line, ==, 10);
-
-  answer = ask (4, TRUE);
-  g_assert_error (answer.error, G_IO_ERROR, G_IO_ERROR_CANCELLED);
-  g_error_free (answer.error);
-
-  answer = ask (1, FALSE);
-  g_assert_error (answer.error, ELECTOR_ERROR, ELECTOR_ERROR_RANGE);
-  g_error_free (answer.error);
-}
-
 /* An edit is compared with the text that it started from. */
 static void
 test_changes (void)
@@ -325,7 +469,7 @@ test_changes (void)
   g_assert_cmpuint (g_string_replace (edited, "self.after(VICTORY_TIMEOUT, self.no_victory)", "pass", 0), ==, 1);
   script = elector_script_new_python ("mine.py", edited->str, NULL, NULL);
   scenario = elector_scenario_new_standard (elector_script_get_protocol (script), 5, 1);
-  trial = elector_line_trial_run_changes_within (scenario, original, &no_limits, NULL);
+  trial = try_mutation (elector_mutation_new_for_changes (scenario, original, NULL), NULL, NULL, NULL);
   g_assert_cmpint (trial->result, ==, ELECTOR_LINE_RESULT_COUNTEREXAMPLE);
   g_assert_true (g_str_has_prefix (trial->headline, "With your changes, "));
   g_assert_cmpstr (elector_script_get_protocol (trial->script)->source, ==, edited->str);
@@ -342,10 +486,15 @@ main (int argc, char **argv)
   g_test_add_func ("/line-trial/double-vote", test_double_vote);
   g_test_add_func ("/line-trial/figures", test_figures);
   g_test_add_func ("/line-trial/error", test_error);
-  g_test_add_func ("/line-trial/not-needed", test_not_needed);
-  g_test_add_func ("/line-trial/out-of-time", test_out_of_time);
-  g_test_add_func ("/line-trial/storm", test_storm);
+  g_test_add_func ("/line-trial/shared-violation", test_shared_violation);
+  g_test_add_func ("/line-trial/shared-error", test_shared_error);
+  g_test_add_func ("/line-trial/load", test_load);
+  g_test_add_func ("/line-trial/stopped", test_stopped);
+  g_test_add_func ("/line-trial/hang", test_hang);
+  g_test_add_func ("/line-trial/flood", test_flood);
   g_test_add_func ("/line-trial/check", test_check);
-  g_test_add_func ("/line-trial/async", test_async);
+  g_test_add_func ("/line-trial/given-run", test_given_run);
+  g_test_add_func ("/line-trial/election-restriction", test_election_restriction);
+  g_test_add_func ("/line-trial/commit-rule", test_commit_rule);
   return g_test_run ();
 }

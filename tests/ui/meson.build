@@ -18,6 +18,7 @@ foreach name, place : {
   'headline': 'display',
   'icons': 'display',
   'inspector': 'display',
+  'job-bar': 'display',
   'lab-page': 'display',
   'learn-page': 'display',
   'lesson': 'display',

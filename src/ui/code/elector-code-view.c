@@ -595,7 +595,6 @@ try_without_cb (GtkWidget *widget, const char *action_name, GVariant *parameter)
   ElectorCodeView *self = ELECTOR_CODE_VIEW (widget);
   GtkTextBuffer *buffer = GTK_TEXT_BUFFER (self->buffer);
   int line = elector_code_buffer_get_selected (self->buffer);
-  g_autofree char *source = elector_code_buffer_dup_text (self->buffer);
   g_autofree char *title = elector_editor_dup_title (self->editor);
   g_autoptr (GError) error = NULL;
   GtkTextIter cursor;
@@ -611,7 +610,7 @@ try_without_cb (GtkWidget *widget, const char *action_name, GVariant *parameter)
   g_free (self->trial_title);
   /* Translators: the name of an algorithm, and the number of a line */
   self->trial_title = g_strdup_printf (_("%s without line %d"), title, line + 1);
-  elector_trial_view_start (self->trial, source, (guint) line + 1);
+  elector_trial_view_start (self->trial, (guint) line + 1);
 }
 
 /* The hint has a link that tests the user's changes. */
@@ -619,8 +618,7 @@ static gboolean
 test_changes_cb (ElectorCodeView *self)
 {
   if (self->draft != NULL && elector_editor_is_running_text (self->editor))
-    elector_trial_view_start_changes (self->trial, elector_draft_get_text (self->draft),
-                                      elector_draft_get_original (self->draft));
+    elector_trial_view_start_changes (self->trial, elector_draft_get_original (self->draft));
   return TRUE;
 }
 

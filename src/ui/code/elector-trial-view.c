@@ -3,34 +3,44 @@
 #include "elector-trial-view.h"
 
 #include "mutation/line-trial.h"
+#include "ui/widgets/elector-job-bar.h"
 #include "ui/widgets/elector-wrap.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 
 #include <glib/gi18n-lib.h>
 
+/* How long the run on the stage goes on after the user's last action, if that comes after its end. */
+#define WATCH_TIME (20 * ELECTOR_SEC)
+
+typedef struct
+{
+  ElectorMutation *mutation; /* NULL if there is an error */
+  ElectorLineTrial *trial;
+  GError *error;
+} TrialJob;
+
 struct _ElectorTrialView
 {
   ElectorView parent_instance;
 
-  GCancellable *cancellable; /* while the trial runs */
-  ElectorLineTrial *trial;   /* or NULL */
-  char *source;              /* with the line */
+  ElectorLineTrial *trial; /* or NULL */
   gboolean was_playing;
   GtkWidget *current; /* the step that is marked, or NULL */
   guint scroll_idle;
 
   /* Template children */
-  GtkSpinner *spinner;
   GtkLabel *title;
   GtkLabel *sentence;
   GtkLabel *note;
   GtkWidget *scrolled;
   GtkBox *steps;
+  ElectorJobBar *job_bar;
+  GtkWidget *buttons;
   GtkWidget *show;
   GtkWidget *again;
   GtkWidget *back;
-  GtkButton *close;
+  GtkWidget *close;
 };
 
 G_DEFINE_FINAL_TYPE (ElectorTrialView, elector_trial_view, ELECTOR_TYPE_VIEW)
@@ -53,30 +63,27 @@ is_on_stage (ElectorTrialView *self)
 static void
 update_buttons (ElectorTrialView *self)
 {
-  gboolean on_stage = is_on_stage (self), runs = self->cancellable != NULL;
+  gboolean on_stage = is_on_stage (self);
 
-  gtk_widget_set_visible (GTK_WIDGET (self->spinner), runs);
-  gtk_spinner_set_spinning (self->spinner, runs);
+  gtk_widget_set_visible (self->buttons, !elector_job_bar_is_running (self->job_bar));
   gtk_widget_set_visible (self->show,
                           self->trial != NULL && !on_stage
-                              && (self->trial->first_line > 0 || self->trial->result < ELECTOR_LINE_RESULT_UNKNOWN));
+                              && (self->trial->first_line > 0 || self->trial->result < ELECTOR_LINE_RESULT_UNDECIDED));
   if (self->trial != NULL)
     gtk_button_set_label (GTK_BUTTON (self->show),
-                          self->trial->result < ELECTOR_LINE_RESULT_UNKNOWN ? _ ("Show It") : _ ("Run Without It"));
+                          self->trial->result < ELECTOR_LINE_RESULT_UNDECIDED ? _ ("Show It") : _ ("Run Without It"));
   gtk_widget_set_visible (self->again, on_stage);
   gtk_widget_set_visible (self->back, on_stage);
   gtk_widget_set_visible (self->scrolled, on_stage && self->trial->steps->len > 0);
-  gtk_widget_set_visible (GTK_WIDGET (self->close), !on_stage);
-  gtk_button_set_label (self->close, runs ? _ ("Cancel") : _ ("Close"));
+  gtk_widget_set_visible (self->close, !on_stage);
 }
 
 static void
 forget (ElectorTrialView *self)
 {
-  g_cancellable_cancel (self->cancellable);
-  g_clear_object (&self->cancellable);
+  if (self->job_bar != NULL)
+    elector_job_bar_abandon (self->job_bar);
   g_clear_pointer (&self->trial, elector_line_trial_free);
-  g_clear_pointer (&self->source, g_free);
   g_clear_handle_id (&self->scroll_idle, g_source_remove);
   self->current = NULL;
 }
@@ -85,9 +92,9 @@ forget (ElectorTrialView *self)
 void
 elector_trial_view_close (ElectorTrialView *self)
 {
+  gtk_widget_set_visible (GTK_WIDGET (self), FALSE); /* first, so that the code view finds the focus here */
   forget (self);
   elector_children_remove (self->steps);
-  gtk_widget_set_visible (GTK_WIDGET (self), FALSE);
 }
 
 /* --- The steps of a counterexample --- */
@@ -154,63 +161,99 @@ elector_trial_view_update (ElectorView *view, ElectorSimulation *simulation)
 
 /* --- Running the trial --- */
 
-/* Disposing of the view cancels its trial, so user_data is valid for one that was not cancelled. */
 static void
-done_cb (GObject *source, GAsyncResult *result, gpointer user_data)
+trial_job_free (gpointer data)
 {
-  g_autoptr (GError) error = NULL;
-  ElectorLineTrial *trial = elector_line_trial_run_finish (result, &error);
-  ElectorTrialView *self = user_data;
+  TrialJob *job = data;
 
-  if (g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CANCELLED))
-    return;
-  g_clear_object (&self->cancellable);
-  self->trial = trial;
+  g_clear_pointer (&job->mutation, elector_mutation_free);
+  g_clear_pointer (&job->trial, elector_line_trial_free);
+  g_clear_error (&job->error);
+  g_free (job);
+}
+
+static void
+run_job (gpointer data, GCancellable *cancellable, ElectorBackgroundJob *background)
+{
+  TrialJob *job = data;
+
+  if (job->mutation != NULL)
+    job->trial =
+        elector_mutation_try (job->mutation, cancellable, elector_background_job_report, background, &job->error);
+}
+
+static void
+done_cb (ElectorTrialView *self, TrialJob *job)
+{
+  const ElectorLineTrial *trial = self->trial = g_steal_pointer (&job->trial);
+
   gtk_label_set_label (self->title, trial != NULL ? trial->headline : _ ("The trial could not be run"));
-  elector_label_tell (self->sentence, trial != NULL ? trial->sentence : error->message);
+  elector_label_tell (self->sentence, trial != NULL ? trial->sentence : job->error->message);
   elector_label_tell (self->note, trial != NULL ? trial->note : NULL);
   for (guint i = 0; trial != NULL && i < trial->steps->len; i++)
     add_step (self, i);
   update_buttons (self);
-  if (trial != NULL && gtk_widget_has_focus (GTK_WIDGET (self->close)))
-    gtk_widget_grab_focus (self->show);
+  if (elector_job_bar_has_focus (self->job_bar))
+    gtk_widget_grab_focus (gtk_widget_get_visible (self->show) ? self->show : self->close);
+}
+
+/* Returns the scenario on the stage with all that the user has done in it. It runs no step of the program. */
+static ElectorScenario *
+make_stage_run (ElectorTrialView *self)
+{
+  ElectorRun *run = elector_simulation_get_run (elector_view_get_simulation (self));
+  g_autoptr (GPtrArray) interventions = elector_intervention_list (elector_run_get_last (run));
+  ElectorScenarioParts parts;
+
+  elector_scenario_parts_copy (&parts, elector_run_get_scenario (run));
+  for (guint i = 0; i < interventions->len; i++)
+    {
+      const ElectorIntervention *intervention = interventions->pdata[i];
+      ElectorFault fault = intervention->fault;
+
+      fault.n_events = intervention->n_events;
+      g_array_append_val (parts.faults, fault);
+      if (parts.until != ELECTOR_NEVER)
+        parts.until = MAX (parts.until, fault.time + WATCH_TIME);
+    }
+  return elector_scenario_new (&parts);
 }
 
 static void
-begin (ElectorTrialView *self, const char *source, const char *title, const char *back)
+begin (ElectorTrialView *self, TrialJob *job, const char *title, const char *back)
 {
   forget (self);
   elector_children_remove (self->steps);
-  self->source = g_strdup (source);
-  self->cancellable = g_cancellable_new ();
   gtk_label_set_label (self->title, title);
   gtk_button_set_label (GTK_BUTTON (self->back), back);
-  elector_label_tell (self->sentence, _ ("The model checker looks for a counterexample, then many runs are compared."));
+  elector_label_tell (self->sentence, _ ("Searching for a failure that the original does not have."));
   elector_label_tell (self->note, NULL);
-  update_buttons (self);
   gtk_widget_set_visible (GTK_WIDGET (self), TRUE);
-  gtk_widget_grab_focus (GTK_WIDGET (self->close));
+  elector_job_bar_start (self->job_bar, run_job, job, trial_job_free);
+  update_buttons (self);
 }
 
-/* Tries the program on the stage, whose text is source, without a line, counted from 1. */
+/* Tries the program on the stage without a line, counted from 1. */
 void
-elector_trial_view_start (ElectorTrialView *self, const char *source, guint line)
+elector_trial_view_start (ElectorTrialView *self, guint line)
 {
-  ElectorScenario *scenario = elector_simulation_get_scenario (elector_view_get_simulation (self));
+  g_autoptr (ElectorScenario) run = make_stage_run (self);
   g_autofree char *title = g_strdup_printf (_ ("Trying without line %u…"), line);
+  TrialJob *job = g_new0 (TrialJob, 1);
 
-  begin (self, source, title, _ ("Put the Line Back"));
-  elector_line_trial_run_async (scenario, line, self->cancellable, done_cb, self);
+  job->mutation = elector_mutation_new_without_line (run, line, &job->error);
+  begin (self, job, title, _ ("Put the Line Back"));
 }
 
-/* Compares the program on the stage, whose text is source, with the text that the user started from. */
+/* Compares the program on the stage with the text that the user started from. */
 void
-elector_trial_view_start_changes (ElectorTrialView *self, const char *source, const char *original)
+elector_trial_view_start_changes (ElectorTrialView *self, const char *original)
 {
-  ElectorScenario *scenario = elector_simulation_get_scenario (elector_view_get_simulation (self));
+  g_autoptr (ElectorScenario) run = make_stage_run (self);
+  TrialJob *job = g_new0 (TrialJob, 1);
 
-  begin (self, source, _ ("Testing your changes…"), _ ("Back to Editing"));
-  elector_line_trial_run_changes_async (scenario, original, self->cancellable, done_cb, self);
+  job->mutation = elector_mutation_new_for_changes (run, original, &job->error);
+  begin (self, job, _ ("Testing your changes…"), _ ("Back to Editing"));
 }
 
 /* While the program without the line is on the stage, returns the text with it, and which lines are left out, counted
@@ -222,7 +265,7 @@ elector_trial_view_get_shown (ElectorTrialView *self, guint *first_line, guint *
     return NULL;
   *first_line = MAX (self->trial->first_line, 1);
   *last_line = self->trial->last_line;
-  return self->source;
+  return self->trial->source;
 }
 
 /* --- Actions --- */
@@ -301,10 +344,11 @@ elector_trial_view_class_init (ElectorTrialViewClass *klass)
   gtk_widget_class_install_action (widget_class, "trial.again", NULL, again_action);
   gtk_widget_class_install_action (widget_class, "trial.go", "x", go_action);
   gtk_widget_class_add_binding_action (widget_class, GDK_KEY_Escape, 0, "trial.back", NULL);
-  g_type_ensure (ELECTOR_TYPE_WRAP);
+  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_JOB_BAR, ELECTOR_TYPE_WRAP);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-trial-view.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorTrialView, spinner, title, sentence, note, scrolled, steps, show, again,
-                         back, close);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorTrialView, title, sentence, note, scrolled, steps, job_bar, buttons, show,
+                         again, back, close);
+  ELECTOR_BIND_CALLBACKS (widget_class, done_cb);
 }
 
 static void

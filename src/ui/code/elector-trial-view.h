@@ -11,7 +11,7 @@
 G_DECLARE_FINAL_TYPE (ElectorTrialView, elector_trial_view, ELECTOR, TRIAL_VIEW, ElectorView)
 
 /* The view is visible from the start of a trial until it is closed. */
-void elector_trial_view_start (ElectorTrialView *self, const char *source, guint line);
-void elector_trial_view_start_changes (ElectorTrialView *self, const char *source, const char *original);
+void elector_trial_view_start (ElectorTrialView *self, guint line);
+void elector_trial_view_start_changes (ElectorTrialView *self, const char *original);
 void elector_trial_view_close (ElectorTrialView *self);
 const char *elector_trial_view_get_shown (ElectorTrialView *self, guint *first_line, guint *last_line);

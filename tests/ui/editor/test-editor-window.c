@@ -9,6 +9,7 @@
 #include "ui/code/elector-code-text.h"
 #include "ui/code/elector-code-view.h"
 #include "ui/showdown/elector-showdown-page.h"
+#include "ui/widgets/elector-job-bar.h"
 #include "ui/window-editor.h"
 
 #include "../ui-fixture.h"
@@ -300,9 +301,9 @@ test_other_pages (Fixture *self, gconstpointer data)
 }
 
 static gboolean
-is_visible (gpointer widget)
+has_answer (gpointer trial)
 {
-  return gtk_widget_get_visible (widget);
+  return !elector_job_bar_is_running (ui_fixture_get_child (trial, "job_bar"));
 }
 
 static void
@@ -321,7 +322,7 @@ test_try_without (Fixture *self, gconstpointer data)
   elector_code_text_handle_key (self->text, GDK_KEY_Escape, 0);
   line = select_text (self, "self.send(sender, \"OK\")");
   ui_fixture_act (self->code, "code.try-without");
-  ui_fixture_wait_until (is_visible, ui_fixture_get_child (trial, "show"));
+  ui_fixture_wait_until (has_answer, trial);
   g_assert_true (g_str_has_prefix (get_label (trial, "title"), "Without line "));
   ui_fixture_act (trial, "trial.show");
   settle (self);
@@ -342,6 +343,87 @@ test_try_without (Fixture *self, gconstpointer data)
   g_assert_true (gtk_text_buffer_get_can_undo (self->buffer));
 }
 
+/* What the user has done on the stage belongs to the run that is tried first. */
+static void
+test_try_own_run (Fixture *self, gconstpointer data)
+{
+  GtkWidget *trial = ui_fixture_get_child (self->code, "trial");
+
+  type_over (self, "def recover(self):", "def recover(self):\n        n = 1\n        print(n)");
+  settle (self);
+  elector_code_text_handle_key (self->text, GDK_KEY_Escape, 0);
+  elector_simulation_seek_time (self->simulation, ELECTOR_SEC);
+  ui_fixture_do (self->simulation, "crash 2");
+  ui_fixture_do (self->simulation, "recover 2");
+  select_text (self, "n = 1\n        print");
+  ui_fixture_act (self->code, "code.try-without");
+  ui_fixture_wait_until (has_answer, trial);
+  g_assert_true (g_str_has_prefix (get_label (trial, "note"), "This run was shrunk from the one on the stage."));
+}
+
+/* Makes the program hang in a handler that the run on the stage does not call, and follows the hint's link. */
+static GtkWidget *
+search_hanging_program (Fixture *self)
+{
+  GtkWidget *trial = ui_fixture_get_child (self->code, "trial");
+  gboolean is_handled = FALSE;
+
+  type_over (self, "def recover(self):", "def recover(self):\n        sum(range(10**15))");
+  settle (self);
+  g_assert_true (g_str_has_prefix (get_label (self->code, "hint"), "No effect"));
+  g_signal_emit_by_name (ui_fixture_get_child (self->code, "hint"), "activate-link", "test", &is_handled);
+  g_assert_false (has_answer (trial));
+  return trial;
+}
+
+/* The search has its own process, so the stage plays on, and its program does not fail. */
+static void
+test_search_hang (Fixture *self, gconstpointer data)
+{
+  GtkWidget *trial = search_hanging_program (self);
+  const ElectorProtocol *mine = get_protocol (self);
+
+  for (guint i = 1; !has_answer (trial); i++)
+    {
+      elector_simulation_seek_time (self->simulation, i * 10 * ELECTOR_MSEC);
+      ui_fixture_wait_frame (self->code);
+    }
+  g_assert_null (elector_script_dup_failure (mine->script));
+  g_assert_cmpstr (get_label (trial, "title"), ==, "With your changes, the program stops with an error");
+  g_assert_nonnull (strstr (get_label (trial, "sentence"), "did not reply"));
+  ui_fixture_act (trial, "trial.show");
+  settle (self);
+  g_assert_nonnull (elector_run_get_error (elector_simulation_get_run (self->simulation)));
+  ui_fixture_act (trial, "trial.back");
+  settle (self);
+  g_assert_true (get_protocol (self) == mine);
+}
+
+static void
+test_search_stop (Fixture *self, gconstpointer data)
+{
+  GtkWidget *trial = ui_fixture_get_child (self->code, "trial");
+
+  select_text (self, "if self.settled:");
+  ui_fixture_act (self->code, "code.try-without");
+  ui_fixture_act (ui_fixture_get_child (trial, "job_bar"), "job.stop");
+  ui_fixture_wait_until (has_answer, trial);
+  g_assert_true (g_str_has_suffix (get_label (trial, "title"), "the outcome is undecided"));
+}
+
+/* An edit abandons a search, and so does closing the window, which tear_down() does during the second one. */
+static void
+test_search_abandon (Fixture *self, gconstpointer data)
+{
+  GtkWidget *trial = search_hanging_program (self);
+
+  type_over (self, "class Node:", "class Node:  # mine");
+  g_assert_true (has_answer (trial));
+  g_assert_false (gtk_widget_get_visible (trial));
+  settle (self);
+  search_hanging_program (self);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -360,6 +442,10 @@ main (int argc, char **argv)
   g_test_add ("/editor-window/no-effect", Fixture, NULL, set_up, test_no_effect, tear_down);
   g_test_add ("/editor-window/open-file", Fixture, NULL, set_up, test_open_file, tear_down);
   g_test_add ("/editor-window/other-pages", Fixture, NULL, set_up, test_other_pages, tear_down);
+  g_test_add ("/editor-window/search-abandon", Fixture, NULL, set_up, test_search_abandon, tear_down);
+  g_test_add ("/editor-window/search-hang", Fixture, NULL, set_up, test_search_hang, tear_down);
+  g_test_add ("/editor-window/search-stop", Fixture, NULL, set_up, test_search_stop, tear_down);
+  g_test_add ("/editor-window/try-own-run", Fixture, NULL, set_up, test_try_own_run, tear_down);
   g_test_add ("/editor-window/try-without", Fixture, NULL, set_up, test_try_without, tear_down);
   status = g_test_run ();
   editor_fixture_remove_folder (data);

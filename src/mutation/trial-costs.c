@@ -1,0 +1,230 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Plays the search's timed random runs with both programs, and compares what each pair of runs costs. */
+
+#include "mutation/trial-private.h"
+
+#include "base/units.h"
+#include "mutation/run-measure.h"
+#include "search/faults.h"
+#include "search/setups.h"
+
+#include <glib/gi18n-lib.h>
+#include <math.h>
+
+#define N_RUNS 150
+#define MAX_RECORDS 500000
+
+/* Fewer runs are made once the original has computed so many distinct steps. */
+#define MAX_NEW_STEPS 30000
+
+/* A mutant is stopped when its run has this many times the records of the original's. */
+#define STORM_FACTOR 10
+#define STORM_MARGIN 10000
+
+/* A cost differs if its sum is a tenth higher, and the sign test exceeds three standard deviations. */
+#define MIN_RATIO 1.1
+#define MIN_DEVIATIONS 3
+
+/* One quantity over all pairs of runs. */
+typedef struct
+{
+  gint64 original; /* the sums */
+  gint64 mutant;
+  guint n_worse;
+  guint n_better;
+  gint64 excess; /* the largest difference, which the example shows */
+  guint example;
+  ElectorTime moment;
+} Tally;
+
+typedef struct
+{
+  ElectorTrialPair *pair;
+  GPtrArray *runs; /* of ElectorScenario, with the mutant: those that were compared */
+  Tally costs[ELECTOR_N_COSTS];
+} Comparison;
+
+static void
+tally_add (Tally *self, gint64 original, gint64 mutant, guint index, ElectorTime moment)
+{
+  self->original += original;
+  self->mutant += mutant;
+  self->n_worse += mutant > original;
+  self->n_better += mutant < original;
+  if (mutant - original > self->excess)
+    {
+      self->excess = mutant - original;
+      self->example = index;
+      self->moment = moment;
+    }
+}
+
+static gboolean
+tally_is_worse (const Tally *self)
+{
+  return (double) self->mutant > MIN_RATIO * (double) self->original
+         && (double) self->n_worse - self->n_better >= MIN_DEVIATIONS * sqrt (self->n_worse + self->n_better);
+}
+
+/* The generator chooses the faults while it runs the original. */
+static ElectorScenario *
+make_run (const ElectorPlan *plan, ElectorEffort *effort, guint index)
+{
+  g_autoptr (ElectorExecution) execution = elector_setups_boot (plan, plan->max_nodes, index, 0, effort);
+  ElectorRng rng;
+
+  elector_rng_seed (&rng, plan->seed, index);
+  elector_faults_run_timed (execution, &rng);
+  return elector_execution_has_ended (execution) ? NULL : elector_execution_make_scenario (execution, NULL, NULL);
+}
+
+static ElectorLineTrial *
+report_error (const ElectorTrialPair *pair, ElectorScenario *scenario, const ElectorRunMeasure *mutant)
+{
+  char *sentence = mutant->error_line > 0 ? g_strdup_printf (_ ("Line %u fails: %s"), mutant->error_line, mutant->error)
+                                          : g_strdup (mutant->error);
+
+  return elector_line_trial_new (ELECTOR_LINE_RESULT_ERROR,
+                                 elector_line_trial_format_violation (pair, ELECTOR_CRITERION_NO_ERROR), sentence,
+                                 g_strdup (_ ("The original has no error in the same run.")), scenario, mutant->end);
+}
+
+static ElectorLineTrial *
+report_storm (const ElectorTrialPair *pair, ElectorScenario *scenario, const ElectorRunMeasure *original,
+              const ElectorRunMeasure *mutant)
+{
+  g_autofree char *sent = elector_format_count ((guint64) mutant->costs[ELECTOR_COST_MESSAGES]);
+  g_autofree char *usual = elector_format_count ((guint64) original->costs[ELECTOR_COST_MESSAGES]);
+  g_autofree char *end = elector_format_seconds (mutant->end);
+  g_autofree char *whole = elector_format_seconds (original->end);
+  g_autoptr (ElectorScenario) shortened = NULL;
+  ElectorScenarioParts parts;
+
+  elector_scenario_parts_copy (&parts, scenario);
+  elector_scenario_parts_end (&parts, mutant->end);
+  shortened = elector_scenario_new (&parts);
+  return elector_line_trial_new (
+      ELECTOR_LINE_RESULT_DIFFERENCE, elector_line_trial_format_headline (pair, _ ("the nodes do far more work")),
+      g_strdup_printf (_ ("Messages sent in one run: %s in the first %s. The original sends %s in all %s."), sent, end,
+                       usual, whole),
+      g_strdup (_ ("The run was stopped there.")), shortened, mutant->end);
+}
+
+/* Measures one pair of runs. Returns a finding if one run is enough to show it. */
+static ElectorLineTrial *
+compare_run (Comparison *self, ElectorScenario *with)
+{
+  const ElectorTrialPair *pair = self->pair;
+  g_autoptr (ElectorScenario) without = elector_trial_carry_run (with, pair->mutant);
+  g_auto (ElectorRunMeasure) original = { 0 };
+  g_auto (ElectorRunMeasure) mutant = { 0 };
+
+  elector_run_measure_take (&original, with, MAX_RECORDS, pair->cancellable);
+  if (original.error != NULL || original.is_cut_short)
+    return NULL;
+  elector_run_measure_take (&mutant, without, STORM_FACTOR * original.n_records + STORM_MARGIN, pair->cancellable);
+  if (g_cancellable_is_cancelled (pair->cancellable))
+    return NULL;
+  if (mutant.error != NULL)
+    return report_error (pair, without, &mutant);
+  if (mutant.is_cut_short)
+    return report_storm (pair, without, &original, &mutant);
+  for (guint i = 0; i < ELECTOR_N_COSTS; i++)
+    tally_add (&self->costs[i], original.costs[i], mutant.costs[i], self->runs->len, mutant.moments[i]);
+  g_ptr_array_add (self->runs, g_steal_pointer (&without));
+  return NULL;
+}
+
+static char *
+format_mean (ElectorCost cost, gint64 sum, guint n_runs)
+{
+  if (cost < ELECTOR_N_TIMED_COSTS)
+    return elector_format_duration ((sum / n_runs + ELECTOR_MSEC / 2) / ELECTOR_MSEC * ELECTOR_MSEC);
+  return g_strdup_printf ("%.1f", (double) sum / n_runs);
+}
+
+static ElectorLineTrial *
+report_cost (const Comparison *self, ElectorCost cost)
+{
+  static const struct
+  {
+    const char *effect;
+    const char *quantity;
+  } texts[ELECTOR_N_COSTS] = {
+    [ELECTOR_COST_TWO_LEADERS] = { N_ ("two nodes lead for longer"), N_ ("Time with two leaders") },
+    [ELECTOR_COST_NO_LEADER] = { N_ ("there is no leader for longer"), N_ ("Time with no leader") },
+    [ELECTOR_COST_NO_AGREEMENT] = { N_ ("the nodes disagree for longer"), N_ ("Time without agreement") },
+    [ELECTOR_COST_LOST_WRITES] = { N_ ("more writes are lost"), N_ ("Lost writes") },
+    [ELECTOR_COST_LEADER_CHANGES] = { N_ ("the leader changes more often"), N_ ("Leaders elected") },
+    [ELECTOR_COST_ELECTION_MESSAGES] = { N_ ("elections take more messages"), N_ ("Election messages") },
+    [ELECTOR_COST_MESSAGES] = { N_ ("the nodes send more messages"), N_ ("Messages") },
+  };
+  const Tally *tally = &self->costs[cost];
+  guint n_runs = self->runs->len;
+  ElectorScenario *example = self->runs->pdata[tally->example];
+  g_autofree char *without = format_mean (cost, tally->mutant, n_runs);
+  g_autofree char *with = format_mean (cost, tally->original, n_runs);
+  /* Translators: the first %s is a quantity, like “Lost writes” */
+  char *sentence = g_strdup_printf (_ ("%s, on average per run: %s, against %s in the original."),
+                                    _ (texts[cost].quantity), without, with);
+  char *note = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "Measured in %u run of %u nodes with random faults. %s",
+                                             "Measured in %u runs of %u nodes with random faults. %s", n_runs),
+                                n_runs, elector_scenario_get_config (example)->n_nodes,
+                                _ ("This is the run with the largest difference."));
+
+  return elector_line_trial_new (ELECTOR_LINE_RESULT_DIFFERENCE,
+                                 elector_line_trial_format_headline (self->pair, _ (texts[cost].effect)), sentence,
+                                 note, example, tally->moment);
+}
+
+static void
+report_progress (const ElectorTrialPair *pair)
+{
+  g_autofree char *text =
+      g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "No new failure was found. Comparing costs: %u run",
+                                    "No new failure was found. Comparing costs: %u runs", pair->n_compared),
+                       pair->n_compared);
+
+  if (pair->progress != NULL)
+    pair->progress (text, pair->user_data);
+}
+
+/* Where nodes count terms or rounds, few steps repeat, so Python runs most of them. Three nodes keep that quick. */
+static void
+init_plan (const ElectorTrialPair *pair, ElectorPlan *plan)
+{
+  const ElectorProtocol *protocol = elector_scenario_get_config (pair->original)->protocol;
+
+  elector_trial_init_plan (pair, pair->original, plan);
+  plan->varies_ids = FALSE;
+  if (protocol->is_endless || elector_protocol_knows (protocol, ELECTOR_PROPERTY_TERM_LEADER))
+    plan->max_nodes = plan->min_nodes;
+}
+
+ElectorLineTrial *
+elector_trial_compare_costs (ElectorTrialPair *self)
+{
+  g_autoptr (GPtrArray) runs = g_ptr_array_new_with_free_func (g_object_unref);
+  Comparison comparison = { .pair = self, .runs = runs };
+  g_auto (ElectorEffort) effort = { 0 };
+  ElectorLineTrial *finding = NULL;
+  ElectorPlan plan;
+
+  init_plan (self, &plan);
+  elector_effort_init (&effort, plan.config.protocol, 0, self->cancellable);
+  for (guint i = 0; i < N_RUNS && effort.spent.n_new_steps < MAX_NEW_STEPS && finding == NULL; i++)
+    {
+      g_autoptr (ElectorScenario) run = elector_effort_is_over (&effort) ? NULL : make_run (&plan, &effort, i);
+
+      if (run == NULL)
+        continue;
+      finding = compare_run (&comparison, run);
+      self->n_compared = runs->len;
+      report_progress (self);
+    }
+  for (guint i = 0; i < ELECTOR_N_COSTS && finding == NULL && !elector_effort_is_over (&effort); i++)
+    if (tally_is_worse (&comparison.costs[i]))
+      finding = report_cost (&comparison, (ElectorCost) i);
+  return finding;
+}
