@@ -15,13 +15,19 @@ typedef struct
   ElectorTime waits_from; /* when the client began to write, or last had a write accepted */
 } Monitor;
 
+gboolean
+elector_rule_is_bug (const ElectorRule *self)
+{
+  return g_str_has_prefix (self->effect, "Breaks");
+}
+
 ElectorConfig
 elector_config_without_bugs (const ElectorConfig *self)
 {
   ElectorConfig sound = *self;
 
   for (guint i = 0; i < self->protocol->n_rules; i++)
-    if (elector_config_has_rule (self, i) && g_str_has_prefix (self->protocol->rules[i].effect, "Breaks"))
+    if (elector_config_has_rule (self, i) && elector_rule_is_bug (&self->protocol->rules[i]))
       sound.rules = (sound.rules & ~(1U << i)) | self->protocol->rules[i].implies;
   return sound;
 }

@@ -1,0 +1,159 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Usage: test-fuzz.py ELECTOR-CLI [TEST...]
+
+elector-cli fuzz and shrink: their outputs and exit statuses, and planted bugs in programs."""
+
+import pathlib
+import sys
+import tempfile
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, str(pathlib.Path(__file__).parent.parent / "cli"))
+
+import command  # noqa: E402
+
+LISTING = pathlib.Path(command.DATA, "listings", "raft_election.py").read_text()
+
+# The highest node leads. A node exits if it restarts while it has a leader on disk.
+DYING = """\
+import json, os, sys
+for line in sys.stdin:
+    request = json.loads(line)
+    if request["type"] == "hello":
+        reply = {"type": "hello", "version": 1}
+    elif request["event"]["type"] == "start" and request["disk"] == "booted" and request["id"] == 1:
+        os._exit(3)
+    else:
+        reply = {"state": None, "disk": "booted", "leader": max(request["ring"])}
+    print(json.dumps(reply), flush=True)
+"""
+
+
+def edit(old, new):
+    assert LISTING.count(old) == 1, old
+    return LISTING.replace(old, new)
+
+
+class Case(command.Case):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = pathlib.Path(folder.name)
+
+    def write(self, name, text):
+        (self.folder / name).write_text(text)
+        return str(self.folder / name)
+
+    def search(self, *arguments, status, name="fuzz"):
+        got, output, errors = command.call(name, "--format=json", *arguments, cwd=self.folder)
+        self.assertEqual((got, errors), (status, b""), output)
+        return command.parse_object(output.decode())
+
+    def get_verdicts(self, *arguments, status):
+        _, summary = self.run_json(*arguments, status=status)
+        return {item["name"]: item["verdict"] for item in summary["properties"]}
+
+
+class Outcomes(Case):
+    def test_nothing_found_names_the_work(self):
+        result = self.search("-a", "raft", "--runs=480", status=0)
+        self.assertEqual((result["outcome"], result["finished"], result["failures"]), ("nothing-found", True, []))
+        self.assertEqual(result["runs"]["timed-runs"] + result["runs"]["walks"], 480)
+        self.assertEqual(result["not_tested"], [])
+        self.assertEqual([search["exhaustive"] for search in result["searches"]], [True, True])
+        self.assertIn("not a proof", result["verdict"])
+
+    def test_time_limit_leaves_it_undecided(self):
+        result = self.search("-a", "raft", "--runs=1000000000", "--time=1ms", status=3)
+        self.assertEqual((result["outcome"], result["finished"]), ("undecided", False))
+        status, output, _ = command.call("fuzz", "-a", "raft", "--runs=1000000000", "--time=1ms")
+        self.assertEqual(status, 3)
+        self.assertIn(b"Undecided", output)
+        self.assertNotIn(b"Nothing found", output)
+
+    def test_one_run_for_each_violated_property(self):
+        result = self.search("-a", "raft", "--rule=forgets-vote", "--runs=480", "-o", "failures", status=1)
+        self.assertEqual(result["outcome"], "violated")
+        names = [failure["property"] for failure in result["failures"]]
+        self.assertLessEqual({"term-vote", "term-leader"}, set(names))
+        self.assertEqual(len(names), len(set(names)))
+        self.assertEqual(len(list((self.folder / "failures").iterdir())), len(names))
+        for failure in result["failures"]:
+            path = str(self.folder / failure["file"])
+            verdicts = self.get_verdicts(path, "--fail-on", failure["property"], status=1)
+            self.assertEqual(verdicts[failure["property"]], "broken")
+
+    def test_property_without_a_guarantee(self):
+        result = self.search("-a", "bully", "-p", "single-leader", "--runs=24", status=1)
+        self.assertEqual([failure["property"] for failure in result["failures"]], ["single-leader"])
+
+    def test_seeds_do_not_overwrite_each_other(self):
+        for seed in "12":
+            self.search("-a", "raft", "--rule=forgets-vote", "-p", "term-vote", "-s", seed, "-o", "out", status=1)
+        self.assertEqual(len(list((self.folder / "out").iterdir())), 2)
+
+    def test_shipped_programs(self):
+        for name in "ring-list", "hirschberg-sinclair", "zookeeper":
+            with self.subTest(name):
+                result = self.search("-a", name, "-n", "3..4", "--runs=480", status=0)
+                self.assertEqual(result["not_tested"], [])
+
+    def test_bad_usage(self):
+        self.assert_refused("fuzz", "-n", "5..3", words=["--nodes"])
+        self.assert_refused("fuzz", "-n", "17", words=["16"])
+        self.assert_refused("fuzz", "--runs=0", words=["--runs"])
+        self.assert_refused("fuzz", "--time=soon", words=["--time"])
+        self.assert_refused("fuzz", "-a", "bully", "-p", "log-matching", words=["log-matching"])
+        self.assert_refused("fuzz", "-o", self.write("file", "") + "/below", words=["--output"])
+        self.assert_refused("shrink", words=["scenario"])
+        self.assert_refused("shrink", "figure-8", words=["nothing to shrink"])
+
+
+class Programs(Case):
+    def test_regression_test(self):
+        broken = self.write("broken.py", edit("        elif tail < tail_of(disk.log):", "        elif False:"))
+        fixed = self.write("fixed.py", LISTING)
+        result = self.search("-a", broken, "-p", "leader-completeness", "-o", ".", status=1)
+        path = str(self.folder / result["failures"][0]["file"])
+        self.assertEqual(self.get_verdicts(path, status=1)["leader-completeness"], "broken-promise")
+        self.assertEqual(self.get_verdicts(path, "-a", fixed, status=0)["leader-completeness"], "holds")
+
+    def test_leader_that_cannot_commit(self):
+        stuck = self.write("stuck.py", edit("if index <= self.commit_index:", "if self.disk.term > 2 or index <= 0:"))
+        result = self.search("-a", stuck, "-n", "3", "-p", "availability", "--runs=480", status=1)
+        self.assertEqual([failure["property"] for failure in result["failures"]], ["progress"])
+
+    def test_exception(self):
+        raising = self.write("raising.py", edit("pass  # That term is over.", "raise KeyError('old')"))
+        result = self.search("-a", raising, "-n", "3", "-p", "availability", "--runs=240", status=1)
+        failure = result["failures"][0]
+        self.assertEqual(failure["property"], "no-error")
+        self.assertIn("KeyError", failure["reason"])
+
+    def test_dying_program_is_shrunk(self):
+        program = f"exec:{sys.executable} {self.write('dying.py', DYING)}"
+        faults = ["1s crash 2", "2s crash 3", "3s crash 1", "4s recover 2", "5s recover 1"]
+        arguments = [f"--fault={fault}" for fault in faults]
+        result = self.search("-a", program, "-p", "single-leader", *arguments, status=0, name="shrink")
+        failure = result["failures"][0]
+        self.assertEqual(failure["property"], "no-error")
+        self.assertEqual([fault.split(" ", 1)[1] for fault in failure["faults"]], ["crash 1", "recover 1"])
+
+
+class Shrinking(Case):
+    def test_keeps_the_property(self):
+        noise = ["500ms write", "1s crash 5", "1.5s recover 5", "1.8s pause 4", "2s resume 4"]
+        arguments = ["-a", "raft", "--rule=majority-of-live-nodes", "-p", "term-leader"]
+        arguments += [f"--fault={fault}" for fault in [*noise, "3s partition 1,2|3,4,5", "3.1s crash 1"]]
+        arguments += [f"--fault={fault}" for fault in ["3.2s partition 1|2|3|4|5", "9s heal"]]
+        result = self.search(*arguments, "-o", "small.elector", status=0, name="shrink")
+        failure = result["failures"][0]
+        self.assertEqual((failure["property"], failure["stage"]), ("term-leader", "given-run"))
+        self.assertEqual((len(failure["faults"]), failure["nodes"]), (1, 3))
+        verdicts = self.get_verdicts(str(self.folder / "small.elector"), "--fail-on=term-leader", status=1)
+        self.assertEqual(verdicts["term-leader"], "broken")
+
+
+if __name__ == "__main__":
+    sys.exit(command.main())
