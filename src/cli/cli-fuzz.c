@@ -171,6 +171,7 @@ make_plan (Job *self, Options *options, GError **error)
                            ELECTOR_PLAN_MAX_NODES);
   elector_plan_init (&self->plan, config, elector_scenario_get_network (self->start),
                      min_nodes > 0 ? (guint) min_nodes : config->n_nodes, config->n_nodes, properties, n_runs);
+  self->plan.owns_script = TRUE;
   self->plan.seed = elector_scenario_get_seed (self->start);
   self->plan.n_threads = MIN ((guint) n_threads, g_get_num_processors ());
   if (elector_cli_scenario_has_run (&options->scenario))
@@ -426,6 +427,9 @@ print_json (const Job *self)
   g_autoptr (JsonBuilder) builder = json_builder_new ();
   g_autofree char *verdict = elector_fuzz_result_format_verdict (self->result, &self->plan);
 
+  /* Otherwise a recipe would format the replies of the whole search. */
+  if (self->plan.config.protocol->script != NULL)
+    elector_script_begin_transcript (self->plan.config.protocol->script);
   json_builder_begin_object (builder);
   elector_cli_add_recipe (builder, self->start, self->plan.seed, NULL);
   elector_cli_add_number (builder, "min_nodes", self->plan.min_nodes);

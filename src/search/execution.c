@@ -195,6 +195,8 @@ inspect (ElectorExecution *self)
     report_invariant (self, (ElectorProperty) g_bit_nth_lsf (violated, -1));
   else if (self->monitor != NULL)
     self->plan->monitor->inspect (self->monitor, self);
+  if (!self->was_calm && self->monitor != NULL && self->plan->monitor->is_calm != NULL)
+    self->was_calm = self->plan->monitor->is_calm (self->monitor);
 }
 
 static void
@@ -366,6 +368,14 @@ elector_execution_run_to (ElectorExecution *self, ElectorTime until)
   inspect (self);
 }
 
+gboolean
+elector_execution_await_calm (ElectorExecution *self, ElectorTime until)
+{
+  while (!self->was_calm && elector_execution_step (self, until))
+    continue;
+  return self->was_calm;
+}
+
 void
 elector_execution_finish (ElectorExecution *self, ElectorTime watch)
 {
@@ -386,7 +396,7 @@ note_fault (ElectorExecution *self, const ElectorFault *fault, gint64 n_new_step
         self->plan->monitor->note_fault (self->monitor, self, fault);
       self->fault = *fault;
       self->n_faults++;
-      self->is_settled = FALSE;
+      self->is_settled = self->was_calm = FALSE;
     }
   end_event (self, n_new_steps);
   return TRUE;

@@ -51,6 +51,7 @@ struct ElectorExecution
   ElectorFault fault; /* The last fault that disturbs the cluster. Its time is 0 if there was none. */
   guint n_faults;
   gboolean is_settled; /* Whether the settling time has passed since. */
+  gboolean was_calm;   /* Whether the monitor has found the cluster calm since. */
 
   ElectorExecutionStatus status; /* Once it has ended, the execution stays at that moment. */
   guint criterion;               /* the one that is violated */
@@ -87,6 +88,9 @@ void elector_execution_run (ElectorExecution *self, ElectorTime until);
 
 /* Runs to a time, and lets the clock reach it. */
 void elector_execution_run_to (ElectorExecution *self, ElectorTime until);
+
+/* Runs until the cluster has been calm since the last fault, but at most to a time. Returns whether it has. */
+gboolean elector_execution_await_calm (ElectorExecution *self, ElectorTime until);
 
 /* Runs to the end of the settling time, and then for the given duration. */
 void elector_execution_finish (ElectorExecution *self, ElectorTime watch);

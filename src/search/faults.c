@@ -68,20 +68,32 @@ elector_faults_settle (ElectorExecution *execution, ElectorRng *rng)
 
 /* Runs to just after one of the next steps of an election, and returns the time. */
 static ElectorTime
-await_election_step (ElectorExecution *execution, ElectorRng *rng)
+await_election_step (ElectorExecution *execution, ElectorRng *rng, ElectorTime patience)
 {
   guint64 n_steps = 1 + elector_rng_below (rng, 2 * (guint64) execution->setup.config.n_nodes);
-  ElectorTime until = execution->world.time + execution->within / 2;
+  ElectorTime until = execution->world.time + patience;
 
   while (n_steps > 0 && elector_execution_step (execution, until))
     n_steps -= execution->actor != ELECTOR_NO_NODE;
   return (n_steps == 0 ? execution->world.time : until) + 1;
 }
 
+/* Runs to a moment soon after the cluster has a leader again, and returns the time. */
 static ElectorTime
-draw_time (ElectorExecution *execution, ElectorRng *rng)
+await_calm (ElectorExecution *execution, ElectorRng *rng)
 {
-  switch (elector_rng_below (rng, 6))
+  elector_execution_await_calm (execution, execution->world.time + execution->within / 4);
+  return execution->world.time + elector_faults_draw_duration (rng, execution->within / 20);
+}
+
+static ElectorTime
+draw_time (ElectorExecution *execution, ElectorRng *rng, gboolean is_short)
+{
+  guint64 choice = elector_rng_below (rng, 6);
+
+  if (is_short && (choice == 0 || choice == 3))
+    return await_calm (execution, rng);
+  switch (choice)
     {
     case 0:
       return elector_faults_settle (execution, rng);
@@ -90,7 +102,7 @@ draw_time (ElectorExecution *execution, ElectorRng *rng)
     case 2:
       return execution->world.time + elector_faults_draw_duration (rng, execution->within / 3);
     default:
-      return await_election_step (execution, rng);
+      return await_election_step (execution, rng, execution->within / (is_short ? 6 : 2));
     }
 }
 
@@ -204,10 +216,10 @@ draw_class (ElectorRng *rng, guint32 classes)
 }
 
 static void
-inject_one (ElectorExecution *execution, ElectorRng *rng, guint32 classes)
+inject_one (ElectorExecution *execution, ElectorRng *rng, guint32 classes, gboolean is_short)
 {
   guint n_nodes = execution->setup.config.n_nodes;
-  ElectorTime time = draw_time (execution, rng);
+  ElectorTime time = draw_time (execution, rng, is_short);
   guint any = 1 + (guint) elector_rng_below (rng, n_nodes);
   guint victim = choose_victim (execution, (guint) elector_rng_below (rng, 5), any);
   ElectorFaultClass class = draw_class (rng, classes);
@@ -233,8 +245,8 @@ inject_one (ElectorExecution *execution, ElectorRng *rng, guint32 classes)
     elector_execution_inject (execution, &fault);
 }
 
-void
-elector_faults_inject_sequence (ElectorExecution *execution, ElectorRng *rng, guint32 classes)
+static void
+inject_sequence (ElectorExecution *execution, ElectorRng *rng, guint32 classes, gboolean is_short)
 {
   guint64 n_faults = MIN_FAULTS + elector_rng_below (rng, MAX_FAULTS - MIN_FAULTS + 1);
 
@@ -242,7 +254,13 @@ elector_faults_inject_sequence (ElectorExecution *execution, ElectorRng *rng, gu
     classes &=
         ~(ELECTOR_FAULT_CLASS_BIT (PARTITION) | ELECTOR_FAULT_CLASS_BIT (CUT) | ELECTOR_FAULT_CLASS_BIT (SLOW_LINK));
   for (guint i = 0; i < n_faults && classes != 0 && !elector_execution_has_ended (execution); i++)
-    inject_one (execution, rng, classes);
+    inject_one (execution, rng, classes, is_short);
+}
+
+void
+elector_faults_inject_sequence (ElectorExecution *execution, ElectorRng *rng, guint32 classes)
+{
+  inject_sequence (execution, rng, classes, FALSE);
 }
 
 /* --- A whole run --- */
@@ -300,12 +318,33 @@ probe (ElectorExecution *execution)
     continue;
 }
 
+/* Returns whether the leader accepts a write at once. */
+static gboolean
+probe_leader (ElectorExecution *execution)
+{
+  ElectorFault write = { .time = execution->world.time + 1,
+                         .kind = ELECTOR_FAULT_WRITE,
+                         .node = (ElectorNodeId) find_leader (execution, 1) };
+  guint n_accepted = execution->n_accepted;
+
+  elector_execution_inject (execution, &write);
+  while (execution->n_accepted == n_accepted && elector_execution_step (execution, write.time + execution->within / 8))
+    continue;
+  if (execution->n_accepted == n_accepted)
+    return FALSE;
+  execution->exercised |= ELECTOR_CRITERION_BIT (PROGRESS);
+  return TRUE;
+}
+
 void
 elector_faults_run_timed (ElectorExecution *execution, ElectorRng *rng)
 {
   const ElectorPlan *plan = execution->plan;
   const ElectorConfig *config = &execution->setup.config;
   guint32 classes = plan->fault_classes;
+  gboolean is_short = elector_rng_below (rng, 100) < plan->short_percent;
+  gboolean probes = (execution->setup.criteria & plan->monitored & ELECTOR_CRITERION_BIT (PROGRESS)) != 0;
+  guint n_down = (config->n_nodes - 1) / 2;
   guint32 subset = 0;
   ElectorTime time = 0;
 
@@ -313,16 +352,23 @@ elector_faults_run_timed (ElectorExecution *execution, ElectorRng *rng)
     classes &= ~ELECTOR_FAULT_CLASS_BIT (WRITE);
   while (subset == 0 && classes != 0)
     subset = (guint32) elector_rng_next (rng) & classes;
-  elector_faults_inject_sequence (execution, rng, subset);
-  time = draw_time (execution, rng);
+  inject_sequence (execution, rng, subset, is_short);
+  time = draw_time (execution, rng, is_short);
   repair_network (execution, time);
-  choose_survivors (execution, rng, (guint) elector_rng_below (rng, (config->n_nodes + 1) / 2), time);
+
+  /* A bare majority needs each of its nodes, so it shows the most. */
+  if (elector_rng_below (rng, 2) == 0)
+    n_down = (guint) elector_rng_below (rng, n_down + 1);
+  choose_survivors (execution, rng, n_down, time);
   if (execution->monitor == NULL)
     {
       elector_execution_run_to (execution, time + execution->within / 3);
       return;
     }
+  if (is_short && elector_execution_await_calm (execution, elector_execution_get_deadline (execution))
+      && (!probes || probe_leader (execution)))
+    return;
   elector_execution_finish (execution, execution->within / 3);
-  if ((execution->setup.criteria & plan->monitored & ELECTOR_CRITERION_BIT (PROGRESS)) != 0)
+  if (probes)
     probe (execution);
 }

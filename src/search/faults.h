@@ -22,5 +22,6 @@ ElectorTime elector_faults_settle (ElectorExecution *execution, ElectorRng *rng)
 void elector_faults_inject_sequence (ElectorExecution *execution, ElectorRng *rng, guint32 classes);
 
 /* A timed random run from boot: a sequence from a random subset of the plan's classes, and then a calm time in which
- * the network is whole and at most a minority is down. In the end, a client writes until one write is accepted. */
+ * the network is whole and at most a minority is down. In the end, a client writes until one write is accepted.
+ * A short run ends as soon as there is a leader that accepts one. */
 void elector_faults_run_timed (ElectorExecution *execution, ElectorRng *rng);

@@ -3,6 +3,7 @@
 #include "search/fuzzer.h"
 
 #include "base/explorer-crew.h"
+#include "script/script.h"
 #include "search/faults.h"
 #include "search/query.h"
 #include "search/schedules.h"
@@ -16,6 +17,9 @@
 #define TIMED_RUNS_PER_ROUND 128
 #define WALKS_PER_ROUND 2048
 #define RUNS_OF_PROGRAM_PER_ROUND 8
+
+/* Interleaved stages begin with this part of their work, and then double it. Walks begin with less. */
+#define FIRST_PART 8
 
 /* Bounds the second search of a query, which is made if the first one runs out of steps. */
 #define FALLBACK_TIMEOUTS 3
@@ -124,15 +128,24 @@ try_given_run (Fuzzer *self)
 /* --- Schedules --- */
 
 static void
-try_schedules (Fuzzer *self)
+try_schedules (Fuzzer *self, gboolean is_sample)
 {
   ElectorExecution *failure = NULL;
+  ElectorPlan plan = *self->plan;
 
+  if (is_sample)
+    {
+      plan.max_nodes = plan.min_nodes;
+      plan.n_variants = 1;
+      plan.schedules &= 1U << ELECTOR_SCHEDULE_NONE | 1U << ELECTOR_SCHEDULE_SINGLE;
+    }
+  if (plan.schedules == 0 || !goes_on (self))
+    return;
   do
     {
       guint64 n_runs = self->effort->n_runs;
 
-      failure = elector_schedules_try (self->plan, self->criteria, self->effort);
+      failure = elector_schedules_try (&plan, self->criteria, self->effort);
       self->result->n_runs[ELECTOR_STAGE_SCHEDULES] += self->effort->n_runs - n_runs + (failure != NULL);
     }
   while (conclude (self, failure) && goes_on (self));
@@ -151,17 +164,16 @@ run_randomly (const Fuzzer *self, guint64 index, ElectorEffort *effort, ElectorE
   ElectorRng rng;
 
   elector_rng_seed (&rng, plan->seed, index << 3 | self->result->stage);
+
+  /* The smallest cluster costs the least, and a fault goes furthest in it. */
+  if (elector_rng_below (&rng, 3) == 0)
+    n_nodes += (guint) elector_rng_below (&rng, plan->max_nodes - plan->min_nodes + 1);
   if (self->result->stage == ELECTOR_STAGE_TIMED_RUNS)
     {
-      n_nodes += (guint) (index % (plan->max_nodes - plan->min_nodes + 1));
       execution = elector_setups_boot (plan, n_nodes, (guint) (elector_rng_next (&rng) >> 40), self->criteria, effort);
       elector_faults_run_timed (execution, &rng);
       return execution;
     }
-
-  /* The steps of a walk go furthest in the smallest cluster. */
-  if (elector_rng_below (&rng, 4) == 0)
-    n_nodes += (guint) elector_rng_below (&rng, plan->max_nodes - plan->min_nodes + 1);
   elector_setups_resize (&setup.config, n_nodes);
   setup.seed = plan->seed;
   setup.criteria = self->criteria & ~plan->monitored;
@@ -250,8 +262,11 @@ try_random_runs (Fuzzer *self, guint64 n_runs, guint round_size)
   while (*n_done < n_runs && (!is_walk || (self->criteria & self->plan->invariants) != 0) && goes_on (self))
     {
       Round round = { .fuzzer = self, .first = *n_done, .outcomes = outcomes };
-      guint n = run_round (self, &round, (guint) MIN (round_size, n_runs - *n_done));
+      guint n = 0;
 
+      if (self->plan->owns_script && self->plan->config.protocol->script != NULL)
+        elector_script_trim (self->plan->config.protocol->script);
+      n = run_round (self, &round, (guint) MIN (round_size, n_runs - *n_done));
       *n_done += n;
 
       /* Only a run that fails is made again, with its faults. */
@@ -362,18 +377,31 @@ try_queries (Fuzzer *self)
 
 /* --- The whole search --- */
 
-static void
-run_stage (Fuzzer *self)
+static gboolean
+begin_stage (Fuzzer *self, ElectorFuzzStage stage)
 {
-  if (self->result->stage == ELECTOR_STAGE_GIVEN_RUN)
-    try_given_run (self);
-  else if (self->result->stage == ELECTOR_STAGE_SCHEDULES && self->plan->schedules != 0 && goes_on (self))
-    try_schedules (self);
-  else if (self->result->stage == ELECTOR_STAGE_TIMED_RUNS)
-    try_random_runs (self, self->plan->n_timed_runs, TIMED_RUNS_PER_ROUND);
-  else if (self->result->stage == ELECTOR_STAGE_WALKS)
-    try_random_runs (self, self->plan->n_walks, WALKS_PER_ROUND);
-  else if (self->result->stage == ELECTOR_STAGE_MODEL_CHECKER)
+  if (self->is_done || self->result->is_cut_short)
+    return FALSE;
+  self->result->stage = stage;
+  return TRUE;
+}
+
+static void
+run_stages (Fuzzer *self)
+{
+  const ElectorPlan *plan = self->plan;
+
+  try_given_run (self);
+  for (guint64 part = plan->is_interleaved ? FIRST_PART : 1; part > 0; part /= 2)
+    {
+      if ((part == 1 || part == FIRST_PART) && begin_stage (self, ELECTOR_STAGE_SCHEDULES))
+        try_schedules (self, part > 1);
+      if (begin_stage (self, ELECTOR_STAGE_TIMED_RUNS))
+        try_random_runs (self, plan->n_timed_runs / part, TIMED_RUNS_PER_ROUND);
+      if (begin_stage (self, ELECTOR_STAGE_WALKS))
+        try_random_runs (self, plan->n_walks / (part * part), WALKS_PER_ROUND);
+    }
+  if (begin_stage (self, ELECTOR_STAGE_MODEL_CHECKER))
     try_queries (self);
 }
 
@@ -394,11 +422,7 @@ elector_fuzz (const ElectorPlan *plan, ElectorEffort *effort, ElectorFuzzProgres
   result->queries = g_array_new (FALSE, FALSE, sizeof (ElectorQueryReport));
   g_array_set_clear_func (result->queries, clear_report);
   effort->exercised = 0;
-  for (guint stage = 0; stage < ELECTOR_N_FUZZ_STAGES && !self.is_done && !result->is_cut_short; stage++)
-    {
-      result->stage = (ElectorFuzzStage) stage;
-      run_stage (&self);
-    }
+  run_stages (&self);
   result->n_events = (guint64) (effort->spent.n_events - n_events);
   result->unexercised = self.criteria & (plan->invariants | plan->monitored) & ~effort->exercised;
   if (result->failures->len > 0)

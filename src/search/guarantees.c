@@ -151,4 +151,14 @@ inspect (gpointer data, ElectorExecution *execution)
     inspect_progress (self, execution);
 }
 
-const ElectorMonitorClass elector_guarantee_monitor = { begin, copy, free_monitor, fold, NULL, inspect };
+static gboolean
+is_calm (gconstpointer data)
+{
+  const ElectorFinding *findings = ((const Monitor *) data)->state.judge.findings;
+
+  return findings[ELECTOR_PROPERTY_SINGLE_LEADER].verdict == ELECTOR_VERDICT_HOLDS
+         && findings[ELECTOR_PROPERTY_AGREEMENT].verdict == ELECTOR_VERDICT_HOLDS
+         && findings[ELECTOR_PROPERTY_AVAILABILITY].verdict == ELECTOR_VERDICT_HOLDS;
+}
+
+const ElectorMonitorClass elector_guarantee_monitor = { begin, copy, free_monitor, fold, NULL, inspect, is_calm };

@@ -2,6 +2,7 @@
 
 #include "search/plan.h"
 
+#include "script/script.h"
 #include "search/guarantees.h"
 
 #include <glib/gi18n-lib.h>
@@ -14,6 +15,11 @@
 
 /* A timed run costs about as much as ten walks. One run in so many is timed. */
 #define RUNS_PER_TIMED_RUN 24
+#define SHORT_PERCENT 50
+
+/* A program repeats few steps of a calm cluster if it counts anything, so nearly all of its timed runs are short. */
+#define RUNS_OF_PROGRAM_PER_TIMED_RUN 4
+#define SHORT_PERCENT_OF_PROGRAM 97
 
 /* With fewer nodes, a majority tolerates no fault. */
 #define SMALLEST_CLUSTER 3
@@ -67,6 +73,8 @@ void
 elector_plan_init (ElectorPlan *self, const ElectorConfig *config, const ElectorNetworkConfig *network, guint min_nodes,
                    guint max_nodes, guint32 properties, guint64 n_runs)
 {
+  gboolean is_program = config->protocol->script != NULL;
+  guint period = is_program ? RUNS_OF_PROGRAM_PER_TIMED_RUN : RUNS_PER_TIMED_RUN;
   guint32 of_elections = BIT (SINGLE_LEADER) | BIT (TERM_LEADER) | BIT (TERM_VOTE);
 
   *self = (ElectorPlan) {
@@ -78,15 +86,17 @@ elector_plan_init (ElectorPlan *self, const ElectorConfig *config, const Elector
     .seed = ELECTOR_STANDARD_SEED,
     .monitor = &elector_guarantee_monitor,
     .schedules = 1U << ELECTOR_SCHEDULE_NONE | 1U << ELECTOR_SCHEDULE_SINGLE | 1U << ELECTOR_SCHEDULE_DOUBLE,
-    .n_variants = N_VARIANTS,
+    .n_variants = elector_protocol_is_stateful (config->protocol) ? 1 : N_VARIANTS,
     .effort = SCHEDULE_EFFORT,
     .fault_classes = ELECTOR_ALL_FAULT_CLASSES,
+    .short_percent = is_program ? SHORT_PERCENT_OF_PROGRAM : SHORT_PERCENT,
     .max_query_nodes = MIN (min_nodes, ELECTOR_EXPLORER_MAX_NODES),
+    .is_interleaved = is_program,
   };
   choose_criteria (self, properties);
   if (n_runs == 0)
-    n_runs = config->protocol->script != NULL ? DEFAULT_RUNS_OF_PROGRAM : DEFAULT_RUNS;
-  self->n_timed_runs = (n_runs + RUNS_PER_TIMED_RUN - 1) / RUNS_PER_TIMED_RUN;
+    n_runs = is_program ? DEFAULT_RUNS_OF_PROGRAM : DEFAULT_RUNS;
+  self->n_timed_runs = (n_runs + period - 1) / period;
   if (self->invariants != 0)
     self->n_walks = n_runs - self->n_timed_runs;
   add_query (self, of_elections, 1, 1);

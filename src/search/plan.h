@@ -89,6 +89,9 @@ typedef struct
 
   /* Called between events. It reports a violation with elector_execution_fail(), and adds to execution->exercised. */
   void (*inspect) (gpointer state, ElectorExecution *execution);
+
+  /* Whether the cluster has the leader that it is expected to have, so that waiting longer shows little. May be NULL. */
+  gboolean (*is_calm) (gconstpointer state);
 } ElectorMonitorClass;
 
 /* All pointers are borrowed. */
@@ -120,6 +123,7 @@ typedef struct
   guint32 fault_classes; /* Bit i stands for ElectorFaultClass i. Schedules use only crashes and partitions. */
 
   guint64 n_timed_runs;
+  guint short_percent; /* of the timed runs, which go on as soon as the cluster is calm */
   guint64 n_walks;
   const ElectorQuery *walk_bounds; /* Walks keep to its crashes, terms and timeouts; or NULL. */
 
@@ -127,6 +131,8 @@ typedef struct
   guint n_queries;
   guint max_query_nodes; /* The queries are made for the sizes up to this one. */
 
+  gboolean is_interleaved; /* The stages take turns with growing shares of their work, so that none starves the next. */
+  gboolean owns_script;    /* Nobody else uses the program meanwhile, so the search may free what it has cached. */
   gboolean stops_at_first; /* Otherwise the search goes on for the other criteria. */
   guint n_threads;         /* 0: one for each core. A program always gets one. */
 } ElectorPlan;

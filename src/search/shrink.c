@@ -9,6 +9,9 @@
 
 static const ElectorWork allowance = { 1500000, 12000 };
 
+/* Nearly every step of a stateful program is new. */
+#define STATEFUL_FACTOR 6
+
 /* Pairs of faults are tried only in runs up to this length. */
 #define MAX_FAULTS_FOR_PAIRS 40
 
@@ -173,12 +176,26 @@ revive (Shrinker *self)
   return TRUE;
 }
 
+/* Runs a variant for as long as it is likely to fail like the best run. */
+static void
+watch (ElectorExecution *execution, const ElectorExecution *best)
+{
+  ElectorTime watched = MAX (best->world.time - elector_execution_get_deadline (best), 0);
+  ElectorTime until =
+      elector_execution_get_deadline (execution) + MAX (watched, MIN (execution->watch, watched + execution->within / 3));
+
+  if (execution->monitor == NULL)
+    until = MIN (until, MAX (best->world.time, execution->fault.time + best->world.time - best->fault.time)
+                            + execution->within / 3);
+  if (execution->monitor == NULL || best->was_calm || !elector_execution_await_calm (execution, until))
+    elector_execution_run_to (execution, until);
+}
+
 /* Keeps a variant if it still violates the criterion. Takes over actions. */
 static gboolean
 attempt (Shrinker *self, const ElectorSetup *setup, GArray *actions)
 {
   const ElectorExecution *best = self->best;
-  ElectorTime watched = MAX (best->world.time - elector_execution_get_deadline (best), 0);
   g_autoptr (GArray) owned = actions;
   g_autoptr (ElectorExecution) execution = NULL;
 
@@ -188,7 +205,7 @@ attempt (Shrinker *self, const ElectorSetup *setup, GArray *actions)
   execution = begin_execution (best, setup);
   for (guint i = 0; i < actions->len && !elector_execution_has_ended (execution); i++)
     perform (execution, get_action (actions, i));
-  elector_execution_finish (execution, MAX (watched, MIN (execution->watch, watched + execution->within / 3)));
+  watch (execution, best);
   if (execution->status != best->status || execution->criterion != best->criterion)
     return FALSE;
   elector_execution_free (self->best);
@@ -379,7 +396,9 @@ space_steps (Shrinker *self)
 ElectorExecution *
 elector_shrink (ElectorExecution *failure)
 {
-  Shrinker self = { .best = failure, .limit = elector_effort_add (failure->effort, allowance) };
+  gint64 factor = elector_protocol_is_stateful (failure->setup.config.protocol) ? STATEFUL_FACTOR : 1;
+  ElectorWork work = { allowance.n_events, factor * allowance.n_new_steps };
+  Shrinker self = { .best = failure, .limit = elector_effort_add (failure->effort, work) };
 
   /* A plan with listed faults demands nothing of other schedules. */
   if (failure->plan->listed != NULL && failure->plan->listed->len > 0)
@@ -392,7 +411,7 @@ elector_shrink (ElectorExecution *failure)
   remove_faults (&self, TRUE);
 
   /* The rest is cheap, and must not fail for lack of allowance. */
-  self.limit = elector_effort_share (self.best->effort, elector_effort_add (self.best->effort, allowance), 4);
+  self.limit = elector_effort_share (self.best->effort, elector_effort_add (self.best->effort, work), 4);
   reset_ids (&self);
   if (self.best->world.is_held && count_fixed (&self) > 0)
     space_steps (&self);
