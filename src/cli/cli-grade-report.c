@@ -4,6 +4,7 @@
 
 #include "base/csv.h"
 #include "base/escape.h"
+#include "base/units.h"
 #include "run/run-file.h"
 
 #include <glib/gi18n.h>
@@ -36,6 +37,16 @@ static const char *
 get_run_path (const ElectorCliSubmission *self, guint check)
 {
   return self->run_paths != NULL ? self->run_paths->pdata[check] : NULL;
+}
+
+guint
+elector_cli_grade_count (GPtrArray *submissions, ElectorFuzzOutcome outcome)
+{
+  guint count = 0;
+
+  for (guint i = 0; i < submissions->len; i++)
+    count += elector_grade_get_outcome (((ElectorCliSubmission *) submissions->pdata[i])->grade) == outcome;
+  return count;
 }
 
 /* --- Saved runs --- */
@@ -146,6 +157,8 @@ print_json (GPtrArray *submissions)
       json_builder_begin_object (builder);
       elector_cli_add_string (builder, "submission", submission->name);
       elector_cli_add_boolean (builder, "passed", elector_grade_has_passed (submission->grade));
+      elector_cli_add_string (builder, "outcome",
+                              elector_fuzz_outcome_to_id (elector_grade_get_outcome (submission->grade)));
       elector_cli_begin_array (builder, "checks");
       for (guint k = 0; k < submission->grade->results->len; k++)
         {
@@ -153,9 +166,15 @@ print_json (GPtrArray *submissions)
 
           json_builder_begin_object (builder);
           elector_cli_add_string (builder, "name", result->name);
-          elector_cli_add_boolean (builder, "passed", result->passed);
+          elector_cli_add_boolean (builder, "passed", elector_check_result_has_passed (result));
           elector_cli_add_string (builder, "reason", result->reason);
           elector_cli_add_string (builder, "run", get_run_path (submission, k));
+          elector_cli_add_string (builder, "outcome", elector_fuzz_outcome_to_id (result->outcome));
+          elector_cli_add_boolean (builder, "exhaustive", result->is_exhaustive);
+          elector_cli_add_boolean (builder, "reduced", result->is_reduced);
+          elector_cli_add_number (builder, "runs", (gint64) result->n_runs);
+          elector_cli_add_number (builder, "states", (gint64) result->n_states);
+          elector_cli_add_string (builder, "work", result->work);
           json_builder_end_object (builder);
         }
       json_builder_end_array (builder);
@@ -177,9 +196,10 @@ append_row (GString *csv, const ElectorCliSubmission *submission)
 {
   const ElectorGrade *grade = submission->grade;
   gboolean passed = elector_grade_has_passed (grade);
+  ElectorFuzzOutcome outcome = elector_grade_get_outcome (grade);
   guint first = 0;
 
-  while (!passed && elector_grade_get_result (grade, first)->passed)
+  while (elector_grade_get_result (grade, first)->outcome != outcome)
     first++;
   elector_csv_append_field (csv, submission->name);
   g_string_append_printf (csv, ",%s,%u,%u", passed ? "true" : "false", elector_grade_count_passed (grade),
@@ -187,7 +207,13 @@ append_row (GString *csv, const ElectorCliSubmission *submission)
   append_field (csv, passed ? NULL : elector_grade_get_result (grade, first)->reason);
   append_field (csv, get_run_path (submission, first));
   for (guint i = 0; i < grade->results->len; i++)
-    append_field (csv, elector_grade_get_result (grade, i)->passed ? "true" : "false");
+    append_field (csv, elector_check_result_has_passed (elector_grade_get_result (grade, i)) ? "true" : "false");
+  g_string_append_printf (csv, ",%s,%u", elector_fuzz_outcome_to_id (outcome),
+                          elector_grade_count (grade, ELECTOR_FUZZ_UNDECIDED));
+  for (guint i = 0; i < grade->results->len; i++)
+    append_field (csv, elector_fuzz_outcome_to_id (elector_grade_get_result (grade, i)->outcome));
+  for (guint i = 0; i < grade->results->len; i++)
+    append_field (csv, elector_grade_get_result (grade, i)->work);
   g_string_append_c (csv, '\n');
 }
 
@@ -199,6 +225,11 @@ print_csv (GPtrArray *submissions)
 
   for (guint i = 0; i < first->results->len; i++)
     append_field (csv, elector_grade_get_result (first, i)->name);
+  g_string_append (csv, ",outcome,checks_undecided");
+  for (guint i = 0; i < first->results->len; i++)
+    g_string_append_printf (csv, ",outcome_%u", i + 1);
+  for (guint i = 0; i < first->results->len; i++)
+    g_string_append_printf (csv, ",work_%u", i + 1);
   g_string_append_c (csv, '\n');
   for (guint i = 0; i < submissions->len; i++)
     append_row (csv, submissions->pdata[i]);
@@ -227,40 +258,57 @@ find_same_reason (const ElectorGrade *grade, guint check)
   return i;
 }
 
+static void
+print_check (const ElectorCliSubmission *submission, guint index, const char *hint, guint width)
+{
+  const ElectorCheckResult *result = elector_grade_get_result (submission->grade, index);
+  const char *words[] = { [ELECTOR_FUZZ_NOTHING_FOUND] = _ ("pass"),
+                          [ELECTOR_FUZZ_VIOLATED] = _ ("FAIL"),
+                          [ELECTOR_FUZZ_UNDECIDED] = _ ("undecided") };
+  const char *word = words[result->outcome];
+  int padding = MAX ((int) width - (int) g_utf8_strlen (word, -1), 0);
+  g_autofree char *label = g_strdup_printf ("%s%*s %2u. ", word, padding, "", index + 1);
+  guint indent = (guint) g_utf8_strlen (label, -1);
+  guint first = find_same_reason (submission->grade, index);
+  g_autofree char *reference = g_strdup_printf (_ ("Same reason as check %u."), first + 1);
+
+  print_line (0, label, _ (result->name));
+  if (result->reason != NULL)
+    print_line (indent, "", first == index ? result->reason : reference);
+  if (result->work != NULL)
+    print_line (indent, "", result->work);
+  if (!result->is_error && hint != NULL && result->parts != NULL && first == index)
+    print_line (indent, _ ("Hint: "), _ (hint));
+  if (get_run_path (submission, index) != NULL)
+    print_line (indent, _ ("Run: "), get_run_path (submission, index));
+}
+
 /* Prints every check of a single submission, for the student. */
 static void
 print_checklist (const ElectorCliSubmission *submission, const char *title, const ElectorAssignment *assignment)
 {
   const ElectorGrade *grade = submission->grade;
-  g_autofree char *headline = g_strdup_printf (
-      ngettext ("%s: %s passes %u of %u check.", "%s: %s passes %u of %u checks.", grade->results->len), title,
-      submission->name, elector_grade_count_passed (grade), grade->results->len);
+  guint n_undecided = elector_grade_count (grade, ELECTOR_FUZZ_UNDECIDED);
+  g_autoptr (GString) headline = g_string_new (NULL);
 
-  print_line (0, "", headline);
+  g_string_printf (headline,
+                   ngettext ("%s: %s passes %u of %u check.", "%s: %s passes %u of %u checks.", grade->results->len),
+                   title, submission->name, elector_grade_count_passed (grade), grade->results->len);
+  if (n_undecided > 0)
+    g_string_append_printf (g_string_append_c (headline, ' '),
+                            ngettext ("%u check is undecided.", "%u checks are undecided.", n_undecided), n_undecided);
+  print_line (0, "", headline->str);
   g_print ("\n");
   for (guint i = 0; i < grade->results->len; i++)
-    {
-      const ElectorCheckResult *result = elector_grade_get_result (grade, i);
-      const char *hint = assignment != NULL ? elector_assignment_get_check (assignment, i)->hint : NULL;
-      g_autofree char *label = g_strdup_printf ("%s %2u. ", result->passed ? _ ("pass") : _ ("FAIL"), i + 1);
-      guint first = result->passed ? i : find_same_reason (grade, i);
-      g_autofree char *reference = g_strdup_printf (_ ("Same reason as check %u."), first + 1);
-
-      print_line (0, label, _ (result->name));
-      if (result->reason != NULL)
-        print_line (9, "", first == i ? result->reason : reference);
-      if (!result->passed && !result->is_error && hint != NULL && result->parts != NULL && first == i)
-        print_line (9, _ ("Hint: "), _ (hint));
-      if (get_run_path (submission, i) != NULL)
-        print_line (9, _ ("Run: "), get_run_path (submission, i));
-    }
+    print_check (submission, i, assignment != NULL ? elector_assignment_get_check (assignment, i)->hint : NULL,
+                 n_undecided > 0 ? (guint) g_utf8_strlen (_ ("undecided"), -1) : 0);
 }
 
 static gboolean
-fail_alike (const ElectorGrade *one, const ElectorGrade *other)
+end_alike (const ElectorGrade *one, const ElectorGrade *other)
 {
   for (guint i = 0; i < one->results->len; i++)
-    if (elector_grade_get_result (one, i)->passed != elector_grade_get_result (other, i)->passed)
+    if (elector_grade_get_result (one, i)->outcome != elector_grade_get_result (other, i)->outcome)
       return FALSE;
   return TRUE;
 }
@@ -278,7 +326,7 @@ compare_groups (gconstpointer a, gconstpointer b)
          - (int) elector_grade_count_passed (get_group_grade (*(GPtrArray *const *) a));
 }
 
-/* Returns arrays of the submissions that fail the same checks, the best first. */
+/* Returns arrays of the submissions that have the same outcomes, the best first. */
 static GPtrArray *
 group_submissions (GPtrArray *submissions)
 {
@@ -289,7 +337,7 @@ group_submissions (GPtrArray *submissions)
       ElectorCliSubmission *submission = submissions->pdata[i];
       guint k = 0;
 
-      while (k < groups->len && !fail_alike (get_group_grade (groups->pdata[k]), submission->grade))
+      while (k < groups->len && !end_alike (get_group_grade (groups->pdata[k]), submission->grade))
         k++;
       if (k == groups->len)
         g_ptr_array_add (groups, g_ptr_array_new ());
@@ -297,6 +345,45 @@ group_submissions (GPtrArray *submissions)
     }
   g_ptr_array_sort (groups, compare_groups);
   return groups;
+}
+
+static void
+append_number (GString *list, guint number)
+{
+  g_string_append_printf (list, "%s%u", list->len > 0 ? ", " : "", number);
+}
+
+/* Sums up the searches of the checks that have passed. */
+static void
+print_work (const ElectorGrade *grade)
+{
+  g_autoptr (GString) exhaustive = g_string_new (NULL);
+  g_autoptr (GString) reduced = g_string_new (NULL);
+  g_autofree char *runs = NULL;
+  g_autofree char *states = NULL;
+  guint64 n_runs = 0;
+  guint64 n_states = 0;
+
+  for (guint i = 0; i < grade->results->len; i++)
+    {
+      const ElectorCheckResult *result = elector_grade_get_result (grade, i);
+
+      if (!elector_check_result_has_passed (result))
+        continue;
+      n_runs += result->n_runs;
+      n_states += result->n_states;
+      if (result->is_exhaustive || result->is_reduced)
+        append_number (result->is_exhaustive ? exhaustive : reduced, i + 1);
+    }
+  if (n_runs + n_states == 0)
+    return;
+  runs = elector_format_count (n_runs);
+  states = elector_format_count (n_states);
+  /* Translators: the work that a submission has passed; two counts, and the numbers of checks or “none” */
+  g_print (_ ("    Passed: runs: %s; model checker states: %s; exhaustive checks: %s.\n"), runs, states,
+           exhaustive->len > 0 ? exhaustive->str : _ ("none"));
+  if (reduced->len > 0)
+    g_print (_ ("    Checks with fewer or shorter runs, because its states rarely repeat: %s.\n"), reduced->str);
 }
 
 static void
@@ -314,6 +401,7 @@ print_member (const ElectorCliSubmission *submission)
       if (get_run_path (submission, i) != NULL)
         print_line (8, _ ("Run: "), get_run_path (submission, i));
     }
+  print_work (submission->grade);
 }
 
 static void
@@ -325,12 +413,16 @@ print_group (const GPtrArray *group)
   if (elector_grade_has_passed (grade))
     g_print (ngettext ("%u submission passes every check:\n", "%u submissions pass every check:\n", group->len),
              group->len);
+  else if (elector_grade_get_outcome (grade) == ELECTOR_FUZZ_UNDECIDED)
+    g_print (ngettext ("%u submission is undecided:\n", "%u submissions are undecided:\n", group->len), group->len);
   else
     g_print (ngettext ("%u submission fails:\n", "%u submissions fail:\n", group->len), group->len);
   for (guint i = 0; i < grade->results->len; i++)
-    if (!elector_grade_get_result (grade, i)->passed)
+    if (!elector_check_result_has_passed (elector_grade_get_result (grade, i)))
       {
-        g_autofree char *label = g_strdup_printf (_ ("Check %u: "), i + 1);
+        gboolean is_undecided = elector_grade_get_result (grade, i)->outcome == ELECTOR_FUZZ_UNDECIDED;
+        g_autofree char *label =
+            g_strdup_printf (is_undecided ? _ ("Check %u (undecided): ") : _ ("Check %u: "), i + 1);
 
         print_line (0, label, _ (elector_grade_get_result (grade, i)->name));
       }
@@ -342,13 +434,16 @@ static void
 print_class (GPtrArray *submissions, const char *title)
 {
   g_autoptr (GPtrArray) groups = group_submissions (submissions);
-  const GPtrArray *best = groups->pdata[0];
-  guint n_passed = elector_grade_has_passed (get_group_grade (best)) ? best->len : 0;
-  g_autofree char *headline =
-      g_strdup_printf (ngettext ("%s: %u of %u submissions passes.", "%s: %u of %u submissions pass.", n_passed), title,
-                       n_passed, submissions->len);
+  guint n_passed = elector_cli_grade_count (submissions, ELECTOR_FUZZ_NOTHING_FOUND);
+  g_autoptr (GString) headline = g_string_new (NULL);
+  guint n_undecided = elector_cli_grade_count (submissions, ELECTOR_FUZZ_UNDECIDED);
 
-  print_line (0, "", headline);
+  g_string_printf (headline, ngettext ("%s: %u of %u submissions passes.", "%s: %u of %u submissions pass.", n_passed),
+                   title, n_passed, submissions->len);
+  if (n_undecided > 0)
+    g_string_append_printf (g_string_append_c (headline, ' '),
+                            ngettext ("%u is undecided.", "%u are undecided.", n_undecided), n_undecided);
+  print_line (0, "", headline->str);
   for (guint i = 0; i < groups->len; i++)
     print_group (groups->pdata[i]);
 }

@@ -19,6 +19,8 @@ typedef struct
 ElectorCliSubmission *elector_cli_submission_new (const char *argument);
 void elector_cli_submission_free (ElectorCliSubmission *self);
 
+guint elector_cli_grade_count (GPtrArray *submissions, ElectorFuzzOutcome outcome);
+
 /* Saves each run as "FOLDER/NAME-CHECK.elector". Every submission gets a name of its own. */
 gboolean elector_cli_grade_save_runs (GPtrArray *submissions, const char *folder, GError **error);
 

@@ -79,7 +79,7 @@ parse_arguments (Arguments *self, int *argc, char ***argv, GError **error)
       N_ ("FOLDER") },
     { "seed", 0, 0, G_OPTION_ARG_STRING, &self->seed, N_ ("Random seed for ids, delays and faults (1)"), N_ ("N") },
     { "effort", 0, 0, G_OPTION_ARG_STRING, &self->effort, N_ ("Try fewer or more runs (100%)"), N_ ("PERCENT") },
-    { "timeout", 0, 0, G_OPTION_ARG_STRING, &self->timeout, N_ ("Time limit for one submission (300)"),
+    { "timeout", 0, 0, G_OPTION_ARG_STRING, &self->timeout, N_ ("CPU time limit for one submission (300)"),
       N_ ("SECONDS") },
     { "threads", 0, 0, G_OPTION_ARG_STRING, &self->threads, N_ ("Cores to use (all)"), N_ ("N") },
     { "no-sandbox", 0, 0, G_OPTION_ARG_NONE, &self->no_sandbox, N_ ("Run exec: submissions without bubblewrap"), NULL },
@@ -309,10 +309,9 @@ grade_and_print (Class *self, const Arguments *arguments, GError **error)
   elector_cli_grade_print (self->submissions, title != NULL ? title : _ ("Challenge"), self->assignment, self->format);
   if (!is_saved)
     return ELECTOR_CLI_USAGE;
-  for (guint i = 0; i < self->submissions->len; i++)
-    if (!elector_grade_has_passed (((ElectorCliSubmission *) self->submissions->pdata[i])->grade))
-      return ELECTOR_CLI_BROKEN;
-  return ELECTOR_CLI_OK;
+  if (elector_cli_grade_count (self->submissions, ELECTOR_FUZZ_VIOLATED) > 0)
+    return ELECTOR_CLI_BROKEN;
+  return elector_cli_grade_count (self->submissions, ELECTOR_FUZZ_UNDECIDED) > 0 ? ELECTOR_CLI_STOPPED : ELECTOR_CLI_OK;
 }
 
 static int

@@ -9,6 +9,7 @@ clear_result (gpointer data)
 
   g_free (result->name);
   g_free (result->reason);
+  g_free (result->work);
   g_free (result->run);
   if (result->parts != NULL)
     elector_scenario_parts_clear (result->parts);
@@ -33,11 +34,11 @@ elector_grade_free (ElectorGrade *self)
 }
 
 ElectorCheckResult *
-elector_grade_add (ElectorGrade *self, const char *name, gboolean passed, const char *reason)
+elector_grade_add (ElectorGrade *self, const char *name, ElectorFuzzOutcome outcome, const char *reason)
 {
   ElectorCheckResult result = {
     .name = g_strdup (name),
-    .passed = passed,
+    .outcome = outcome,
     .reason = reason != NULL ? g_utf8_make_valid (reason, -1) : NULL,
   };
 
@@ -76,17 +77,19 @@ elector_check_result_make_scenario (const ElectorCheckResult *self, const Electo
 }
 
 guint
-elector_grade_count_passed (const ElectorGrade *self)
+elector_grade_count (const ElectorGrade *self, ElectorFuzzOutcome outcome)
 {
   guint count = 0;
 
   for (guint i = 0; i < self->results->len; i++)
-    count += elector_grade_get_result (self, i)->passed ? 1 : 0;
+    count += elector_grade_get_result (self, i)->outcome == outcome;
   return count;
 }
 
-gboolean
-elector_grade_has_passed (const ElectorGrade *self)
+ElectorFuzzOutcome
+elector_grade_get_outcome (const ElectorGrade *self)
 {
-  return elector_grade_count_passed (self) == self->results->len;
+  if (elector_grade_count (self, ELECTOR_FUZZ_VIOLATED) > 0)
+    return ELECTOR_FUZZ_VIOLATED;
+  return elector_grade_count (self, ELECTOR_FUZZ_UNDECIDED) > 0 ? ELECTOR_FUZZ_UNDECIDED : ELECTOR_FUZZ_NOTHING_FOUND;
 }

@@ -4,14 +4,22 @@
 
 #pragma once
 
-#include "run/elector-scenario.h"
+#include "search/fuzzer.h"
 
 typedef struct
 {
   char *name;
-  gboolean passed;
-  gboolean is_error; /* The program failed, not a requirement, so the check's hint does not apply. */
-  char *reason;      /* Why it failed. A check that passed has none, unless a search was incomplete. */
+  ElectorFuzzOutcome outcome;
+  gboolean is_error;   /* The program failed, not a requirement, so the check's hint does not apply. */
+  gboolean is_refused; /* The model checker cannot run the query for this program. */
+  char *reason;        /* Why it has failed or is undecided. A check that has passed has none. */
+
+  /* The search, if it has found nothing. */
+  char *work;             /* Translated sentences on what was tried, or NULL. */
+  guint64 n_runs;         /* Systematic runs and random walks. */
+  guint64 n_states;       /* Of the model checker. */
+  gboolean is_exhaustive; /* No run within the bounds of the check violates it. */
+  gboolean is_reduced;    /* It got fewer or shorter runs than usual, because the program's states rarely repeat. */
 
   /* The run in which it fails, if there is one. It outlives the submission's program. */
   ElectorScenarioParts *parts; /* Without a protocol. */
@@ -29,15 +37,36 @@ void elector_grade_free (ElectorGrade *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorGrade, elector_grade_free)
 
 /* Copies the texts. The result is valid until the next one is added. */
-ElectorCheckResult *elector_grade_add (ElectorGrade *self, const char *name, gboolean passed, const char *reason);
+ElectorCheckResult *elector_grade_add (ElectorGrade *self, const char *name, ElectorFuzzOutcome outcome,
+                                       const char *reason);
 
 void elector_check_result_set_scenario (ElectorCheckResult *self, ElectorScenario *scenario, ElectorTime time);
 
 /* Returns the failing run for a protocol that has the same source as the submission. */
 ElectorScenario *elector_check_result_make_scenario (const ElectorCheckResult *self, const ElectorProtocol *protocol);
 
-guint elector_grade_count_passed (const ElectorGrade *self);
-gboolean elector_grade_has_passed (const ElectorGrade *self);
+guint elector_grade_count (const ElectorGrade *self, ElectorFuzzOutcome outcome);
+
+/* A submission has failed if any check has, and otherwise is undecided if any check is. */
+ElectorFuzzOutcome elector_grade_get_outcome (const ElectorGrade *self);
+
+static inline guint
+elector_grade_count_passed (const ElectorGrade *self)
+{
+  return elector_grade_count (self, ELECTOR_FUZZ_NOTHING_FOUND);
+}
+
+static inline gboolean
+elector_grade_has_passed (const ElectorGrade *self)
+{
+  return elector_grade_get_outcome (self) == ELECTOR_FUZZ_NOTHING_FOUND;
+}
+
+static inline gboolean
+elector_check_result_has_passed (const ElectorCheckResult *self)
+{
+  return self->outcome == ELECTOR_FUZZ_NOTHING_FOUND;
+}
 
 static inline const ElectorCheckResult *
 elector_grade_get_result (const ElectorGrade *self, guint index)

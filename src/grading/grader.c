@@ -3,16 +3,11 @@
 #include "grading/grader.h"
 
 #include "base/error.h"
-#include "core/node-ids.h"
-#include "grading/monitor.h"
+#include "grading/check-search.h"
 #include "run/run-file.h"
 #include "script/script.h"
-#include "search/fuzzer.h"
 
 #include <glib/gi18n-lib.h>
-
-/* A check of the logs needs a client. */
-#define WRITES_PER_SETTLING_TIME 10
 
 /* The grading of one submission. */
 typedef struct
@@ -46,50 +41,17 @@ attach_run (const Grader *self, ElectorCheckResult *result, ElectorScenario *sce
 }
 
 static void
-plan_check (const Grader *self, const ElectorCheck *check, ElectorPlan *plan)
-{
-  guint32 of_logs = ELECTOR_LOG_PROPERTIES | ELECTOR_PROPERTY_BIT (WRITES);
-  guint percent = self->options->effort;
-
-  *plan = (ElectorPlan) {
-    .min_nodes = check->min_nodes,
-    .max_nodes = check->max_nodes,
-    .varies_ids = check->ids == NULL && check->faults->len == 0,
-    .network = check->network,
-    .seed = self->options->seed,
-    .invariants = check->invariants,
-    .monitored = check->requirements << ELECTOR_CRITERION_CUSTOM,
-    .demands_terms = TRUE,
-    .monitor = &elector_requirement_monitor,
-    .monitor_data = check,
-    .within = check->within,
-    .watch = check->watch,
-    .write_interval = (check->invariants & of_logs) != 0 ? check->within / WRITES_PER_SETTLING_TIME : 0,
-    .schedules = check->schedules,
-    .listed = check->faults,
-    .n_variants = check->n_seeds * MAX (percent, 100) / 100,
-    .effort = (guint) MIN ((guint64) percent * check->effort, G_MAXUINT),
-    .fault_classes =
-        ELECTOR_FAULT_CLASS_BIT (CRASH) | (check->has_partitions ? ELECTOR_FAULT_CLASS_BIT (PARTITION) : 0),
-    .stops_at_first = TRUE,
-    .n_threads = 1,
-  };
-  elector_config_init (&plan->config, elector_script_get_protocol (self->script), check->min_nodes);
-  if (check->ids != NULL)
-    elector_config_set_ids (&plan->config, &g_array_index (check->ids, guint32, 0), check->ids->len);
-  if (check->query.properties != 0)
-    {
-      plan->invariants = check->query.properties;
-      plan->queries[plan->n_queries++] = check->query;
-      plan->max_query_nodes = check->max_nodes;
-    }
-  plan->demanded = plan->invariants | plan->monitored;
-}
-
-static void
 add_failure (Grader *self, const ElectorCheck *check, const ElectorFailure *failure)
 {
-  ElectorCheckResult *result = elector_grade_add (self->grade, check->name, FALSE, failure->reason);
+  guint n_nodes = elector_scenario_get_config (failure->scenario)->n_nodes;
+
+  /* A walk ignores the delays and timeouts of the task, which its reason must not hide. */
+  g_autofree char *reason =
+      failure->stage == ELECTOR_STAGE_WALKS
+          ? g_strdup_printf (_ ("Random walk with %u nodes, in which events come in any order. %s"), n_nodes,
+                             failure->reason)
+          : g_strdup (failure->reason);
+  ElectorCheckResult *result = elector_grade_add (self->grade, check->name, ELECTOR_FUZZ_VIOLATED, reason);
   g_autoptr (ElectorScenario) scenario = NULL;
   ElectorScenarioParts parts;
 
@@ -97,57 +59,46 @@ add_failure (Grader *self, const ElectorCheck *check, const ElectorFailure *fail
   g_free (parts.title);
   g_free (parts.description);
   parts.title = g_strdup_printf (_ ("Failed check %u"), self->grade->results->len);
-  parts.description = g_strdup_printf ("%s: %s", _ (check->name), failure->reason);
+  parts.description = g_strdup_printf ("%s: %s", _ (check->name), reason);
   scenario = elector_scenario_new (&parts);
   result->is_error = failure->criterion == ELECTOR_CRITERION_NO_ERROR;
   attach_run (self, result, scenario, failure->time);
 }
 
-static gboolean
-is_exhaustive (const ElectorFuzzResult *result)
-{
-  for (guint i = 0; i < result->queries->len; i++)
-    if (!g_array_index (result->queries, ElectorQueryReport, i).is_complete)
-      return FALSE;
-  return TRUE;
-}
-
-/* Returns FALSE, and adds no result, if it was aborted. */
+/* Returns FALSE if the search was cut short. Its check is undecided then, and still lacks a reason. */
 static gboolean
 grade_check (Grader *self, const ElectorCheck *check)
 {
-  g_autoptr (ElectorFuzzResult) result = NULL;
-  g_autofree char *reason = NULL;
-  ElectorPlan plan;
+  g_auto (ElectorCheckSearch) search = { 0 };
+  const ElectorFailure *failure = NULL;
 
-  plan_check (self, check, &plan);
-  result = elector_fuzz (&plan, &self->effort, NULL, NULL);
+  elector_check_search_run (&search, check, elector_script_get_protocol (self->script), self->options->seed,
+                            self->options->effort, &self->effort);
   g_debug ("%s, %s: %" G_GINT64_FORMAT " events and %" G_GINT64_FORMAT " distinct steps so far",
            elector_script_get_file_name (self->script), check->name, self->effort.spent.n_events,
            self->effort.spent.n_new_steps);
-  if (result->outcome == ELECTOR_FUZZ_VIOLATED)
-    {
-      add_failure (self, check, result->failures->pdata[0]);
-      return TRUE;
-    }
-  if (result->is_cut_short)
-    return FALSE;
-  if (result->refusal != NULL)
-    reason = g_strdup_printf (_ ("The model checker cannot run this query: %s"), result->refusal);
-  else if (result->outcome == ELECTOR_FUZZ_UNDECIDED)
-    reason = elector_fuzz_result_format_verdict (result, &plan);
-  else if (!is_exhaustive (result))
-    reason = g_strdup (_ ("The model checker found no counterexample, but its search was incomplete."));
-  elector_grade_add (self->grade, check->name, result->refusal == NULL && result->outcome == ELECTOR_FUZZ_NOTHING_FOUND,
-                     reason);
-  return TRUE;
+  failure = elector_check_search_get_failure (&search);
+  if (failure != NULL)
+    add_failure (self, check, failure);
+  else
+    elector_check_search_describe (&search, elector_grade_add (self->grade, check->name, ELECTOR_FUZZ_UNDECIDED, NULL));
+  return failure != NULL || !elector_check_search_is_cut_short (&search);
 }
 
+/* Adds the checks that have no result yet, and gives the reason to all that lack one. */
 static void
-fail_rest (ElectorGrade *grade, const ElectorAssignment *assignment, const char *reason)
+conclude (ElectorGrade *grade, const ElectorAssignment *assignment, ElectorFuzzOutcome outcome, const char *reason)
 {
-  for (guint i = grade->results->len; i < assignment->checks->len; i++)
-    elector_grade_add (grade, elector_assignment_get_check (assignment, i)->name, FALSE, reason);
+  for (guint i = 0; i < assignment->checks->len; i++)
+    {
+      ElectorCheckResult *result =
+          i < grade->results->len
+              ? &g_array_index (grade->results, ElectorCheckResult, i)
+              : elector_grade_add (grade, elector_assignment_get_check (assignment, i)->name, outcome, NULL);
+
+      if (result->reason == NULL && !elector_check_result_has_passed (result))
+        result->reason = g_utf8_make_valid (reason, -1);
+    }
 }
 
 static ElectorGrade *
@@ -173,15 +124,15 @@ grade_script (const ElectorAssignment *assignment, ElectorScript *script, const 
     return NULL;
   if (failure != NULL)
     reason = g_strdup_printf (_ ("Not checked, because the program stopped: %s"), failure->message);
-  else if (elector_effort_is_mostly_new_steps (&self.effort))
-    reason =
-        g_strdup_printf (_ ("Not checked, because grading took more than %u s. The program’s state rarely repeats, "
-                            "which makes it slow to grade; look for a counter that grows with every tick or "
-                            "heartbeat."),
-                         options->timeout);
+  else if (elector_effort_is_mostly_new_steps (&self.effort, (ElectorWork) { 0 }))
+    reason = g_strdup_printf (
+        _ ("Not checked, because grading took more than %u s of CPU time. The program’s state rarely repeats, "
+           "which makes it slow to grade; look for a counter that grows with every tick or "
+           "heartbeat."),
+        options->timeout);
   else
-    reason = g_strdup_printf (_ ("Not checked, because grading took more than %u s."), options->timeout);
-  fail_rest (grade, assignment, reason);
+    reason = g_strdup_printf (_ ("Not checked, because grading took more than %u s of CPU time."), options->timeout);
+  conclude (grade, assignment, ELECTOR_FUZZ_UNDECIDED, reason);
   return g_steal_pointer (&grade);
 }
 
@@ -204,7 +155,7 @@ grade_loaded (const ElectorAssignment *assignment, ElectorScript *script, GError
   reason = g_strdup_printf (_ ("The program does not load: %s"), problem->message);
   g_error_free (problem);
   grade = elector_grade_new ();
-  fail_rest (grade, assignment, reason);
+  conclude (grade, assignment, ELECTOR_FUZZ_VIOLATED, reason);
   return grade;
 }
 
@@ -272,9 +223,17 @@ elector_grader_check_reference (const ElectorAssignment *assignment, const Elect
   without_runs.timeout = MAX (options->timeout, ELECTOR_GRADER_TIMEOUT);
   grade = grade_script (assignment, script, &without_runs, cancellable, error);
   for (guint i = 0; grade != NULL && i < grade->results->len; i++)
-    if (!elector_grade_get_result (grade, i)->passed)
-      return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("%s:%u: the reference solution fails “%s”: %s"),
-                             assignment->path, elector_assignment_get_check (assignment, i)->line,
-                             elector_grade_get_result (grade, i)->name, elector_grade_get_result (grade, i)->reason);
+    {
+      const ElectorCheckResult *result = elector_grade_get_result (grade, i);
+      guint line = elector_assignment_get_check (assignment, i)->line;
+
+      if (result->outcome == ELECTOR_FUZZ_VIOLATED)
+        return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("%s:%u: the reference solution fails “%s”: %s"),
+                               assignment->path, line, result->name, result->reason);
+      if (result->is_refused)
+        return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                               _ ("%s:%u: “%s” cannot be checked for the reference solution: %s"), assignment->path,
+                               line, result->name, result->reason);
+    }
   return grade != NULL;
 }

@@ -16,7 +16,7 @@ typedef struct
 {
   guint64 seed;
   guint effort;        /* Scales the number of runs, in percent. */
-  guint timeout;       /* The limit for one submission, in seconds of real time. */
+  guint timeout;       /* The limit for one submission, in seconds of CPU time. */
   gboolean keeps_runs; /* Whether a failed check gets the text of a saved run. */
   gboolean isolates;   /* Whether commands run under bubblewrap. */
 } ElectorGraderOptions;
@@ -36,7 +36,7 @@ ElectorGrade *elector_grader_grade_command (const ElectorAssignment *assignment,
                                             const ElectorGraderOptions *options, GCancellable *cancellable,
                                             GError **error);
 
-/* Also fails with ELECTOR_ERROR, as "FILE:LINE: text", if the assignment has a reference solution that fails a check.
- */
+/* Also fails with ELECTOR_ERROR, as "FILE:LINE: text", if the assignment has a reference solution that fails a check,
+ * or for which the model checker refuses a query. */
 gboolean elector_grader_check_reference (const ElectorAssignment *assignment, const ElectorGraderOptions *options,
                                          GCancellable *cancellable, GError **error);

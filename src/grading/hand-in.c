@@ -60,7 +60,7 @@ find_difference (GKeyFile *one, GKeyFile *other)
   return NULL;
 }
 
-/* Each of these returns why its check fails, or NULL. */
+/* Each of these returns why its check does not pass, or NULL. */
 
 static char *
 check_scenario (ElectorLesson *lesson, ElectorRun *run)
@@ -97,7 +97,7 @@ check_moves (ElectorLesson *lesson, ElectorRun *run)
 }
 
 static char *
-check_goal (ElectorLesson *lesson, ElectorRun *run)
+check_goal (ElectorLesson *lesson, ElectorRun *run, gboolean *is_undecided)
 {
   ElectorIntervention *last = elector_run_get_last (run);
   g_autofree char *end_text = NULL;
@@ -111,7 +111,10 @@ check_goal (ElectorLesson *lesson, ElectorRun *run)
   end = last->fault.time + lesson->challenge->limit;
   for (guint n_events = 0; elector_run_step (run, end); n_events++)
     if (n_events == EVENTS_MAX)
-      return g_strdup_printf (_ ("It exceeds the limit of %u events."), EVENTS_MAX);
+      {
+        *is_undecided = TRUE;
+        return g_strdup_printf (_ ("It exceeds the limit of %u events."), EVENTS_MAX);
+      }
   elector_run_advance (run, end);
   if (elector_run_get_error (run) != NULL)
     return g_strdup (elector_run_get_error (run)->message);
@@ -122,27 +125,34 @@ check_goal (ElectorLesson *lesson, ElectorRun *run)
   return g_strdup_printf (_ ("The goal is not reached by the deadline at %s."), end_text);
 }
 
-static char *(*const checkers[N_CHECKS]) (ElectorLesson *, ElectorRun *) = { check_scenario, check_moves, check_goal };
-
 ElectorGrade *
 elector_hand_in_grade (ElectorLesson *lesson, const char *path)
 {
   g_autoptr (GFile) file = g_file_new_for_path (path);
   g_autoptr (GError) error = NULL;
   g_autoptr (ElectorBranches) branches = elector_run_file_load (file, &error);
+  ElectorRun *run = branches != NULL ? elector_branch_get_run (elector_branches_get_current (branches)) : NULL;
   ElectorGrade *grade = elector_grade_new ();
 
   for (guint i = 0; i < N_CHECKS; i++)
     {
       g_autofree char *reason = NULL;
+      gboolean is_undecided = run != NULL && !elector_grade_has_passed (grade);
+      ElectorFuzzOutcome outcome = ELECTOR_FUZZ_NOTHING_FOUND;
 
-      if (branches == NULL)
+      if (run == NULL)
         reason = g_strdup_printf (_ ("The run does not load: %s"), error->message);
-      else if (!elector_grade_has_passed (grade))
+      else if (is_undecided)
         reason = g_strdup (_ ("Not checked, because an earlier check failed."));
+      else if (i == CHECK_GOAL)
+        reason = check_goal (lesson, run, &is_undecided);
       else
-        reason = checkers[i](lesson, elector_branch_get_run (elector_branches_get_current (branches)));
-      elector_grade_add (grade, check_names[i], reason == NULL, reason);
+        reason = i == CHECK_SCENARIO ? check_scenario (lesson, run) : check_moves (lesson, run);
+      if (reason != NULL)
+        outcome = is_undecided ? ELECTOR_FUZZ_UNDECIDED : ELECTOR_FUZZ_VIOLATED;
+
+      /* There is only one run to examine. */
+      elector_grade_add (grade, check_names[i], outcome, reason)->is_exhaustive = reason == NULL;
     }
   return grade;
 }

@@ -1,6 +1,7 @@
 grading_sources = files(
   'assignment.c',
   'check-file.c',
+  'check-search.c',
   'grade.c',
   'grader.c',
   'hand-in.c',

@@ -145,9 +145,11 @@ elector_effort_is_below (const ElectorEffort *self, ElectorWork limit)
 }
 
 gboolean
-elector_effort_is_mostly_new_steps (const ElectorEffort *self)
+elector_effort_is_mostly_new_steps (const ElectorEffort *self, ElectorWork since)
 {
-  return self->spent.n_new_steps > WARM_UP_STEPS && 4 * self->spent.n_new_steps > self->spent.n_events;
+  gint64 n_new_steps = self->spent.n_new_steps - since.n_new_steps;
+
+  return n_new_steps > WARM_UP_STEPS && 4 * n_new_steps > self->spent.n_events - since.n_events;
 }
 
 gboolean

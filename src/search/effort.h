@@ -21,8 +21,9 @@ typedef struct
 typedef struct
 {
   ElectorWork spent;
-  guint64 n_runs;        /* executions that have ended */
-  guint32 exercised;     /* the criteria that they have exercised; see ElectorExecution */
+  guint64 n_runs;        /* systematic runs in which nothing has failed */
+  gboolean is_reduced;   /* Set when the cost of a program's steps has made such runs fewer or shorter. */
+  guint32 exercised;     /* the criteria that executions have exercised; see ElectorExecution */
   guint64 *fingerprints; /* An open-addressing set of the steps seen so far. */
   gsize capacity;
 
@@ -52,8 +53,8 @@ ElectorWork elector_effort_add (const ElectorEffort *self, ElectorWork allowance
 ElectorWork elector_effort_share (const ElectorEffort *self, ElectorWork limit, guint n_parts);
 gboolean elector_effort_is_below (const ElectorEffort *self, ElectorWork limit);
 
-/* Whether so few steps have repeated that the cache of replies is of little use. */
-gboolean elector_effort_is_mostly_new_steps (const ElectorEffort *self);
+/* Whether so few steps have repeated, since spent had the given value, that the cache of replies is of little use. */
+gboolean elector_effort_is_mostly_new_steps (const ElectorEffort *self, ElectorWork since);
 
 /* The CPU time of the calling thread. */
 ElectorTime elector_get_thread_time (void);

@@ -282,7 +282,6 @@ void
 elector_execution_free (ElectorExecution *self)
 {
   self->effort->exercised |= self->exercised;
-  self->effort->n_runs++;
   elector_world_clear (&self->world);
   elector_safety_clear (&self->safety);
   if (self->monitor != NULL)

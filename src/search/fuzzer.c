@@ -336,6 +336,8 @@ run_search (Fuzzer *self, const ElectorSearch *search)
   report.bounds = elector_search_format_bounds (elector_explorer_get_search (explorer));
   report.n_states = progress.n_states;
   report.is_complete = progress.outcome == ELECTOR_OUTCOME_HOLDS;
+  report.is_finished = report.is_complete || progress.outcome == ELECTOR_OUTCOME_NO_ROOM;
+  report.has_merged_ticks = elector_explorer_get_finding (explorer)->merged_ticks;
   g_array_append_val (self->result->queries, report);
   if (progress.n_states > 0 && !elector_search_is_vacuous (search, elector_explorer_get_finding (explorer)))
     self->effort->exercised |= search->properties;

@@ -34,6 +34,8 @@ typedef struct
   char *bounds; /* translated */
   guint64 n_states;
   gboolean is_complete;
+  gboolean is_finished;      /* It has not run out of steps or memory, though it may have left out messages. */
+  gboolean has_merged_ticks; /* It has left out the runs in which something happens between two silent ticks. */
 } ElectorQueryReport;
 
 typedef struct

@@ -2,6 +2,8 @@
 
 #include "search/query.h"
 
+#include "core/ticks.h"
+
 #include <glib/gi18n-lib.h>
 
 #define MEMORY_MAX ((guint64) 64 << 20)
@@ -10,13 +12,19 @@
 #define STEPS_MAX 400000
 #define STEPS_OF_PROGRAM_MAX 8000
 
+/* Silent ticks have a budget of their own, so that the length of a tick hardly changes how far a search gets. */
+#define SILENT_TICKS_MAX 60000
+
 struct ElectorQueryRun
 {
   ElectorProtocol protocol; /* It comes first, so that step() finds the rest. */
   const ElectorProtocol *original;
   ElectorEffort *effort;
   GCancellable *cancellable;
+  gboolean is_running;
+  gboolean merges_ticks;
   guint n_steps_left;
+  guint n_ticks_left;
   ElectorExplorer *explorer;
   ElectorOutcome outcome;
 };
@@ -38,15 +46,29 @@ elector_query_init_search (const ElectorQuery *self, const ElectorConfig *config
   search->n_threads = 1;
 }
 
+static gboolean
+is_silent_tick (const ElectorInput *input, const ElectorEffects *effects)
+{
+  for (guint i = 0; i < effects->length; i++)
+    if (elector_effect_is_visible (&effects->items[i]))
+      return FALSE;
+  return input->kind == ELECTOR_INPUT_TIMER;
+}
+
 static void
 step (gpointer state, const ElectorInput *input, ElectorEffects *effects)
 {
   ElectorQueryRun *self = (ElectorQueryRun *) input->config->protocol;
+  guint *n_left = NULL;
 
   self->original->step (state, input, effects);
   self->protocol.messages = self->original->messages; /* A program may name further messages while it runs. */
-  if (self->n_steps_left > 0 && (--self->n_steps_left == 0 || elector_effort_poll (self->effort)))
-    g_cancellable_cancel (self->cancellable);
+  n_left = self->merges_ticks && is_silent_tick (input, effects) ? &self->n_ticks_left : &self->n_steps_left;
+  if (self->is_running && (--*n_left == 0 || elector_effort_poll (self->effort)))
+    {
+      self->is_running = FALSE;
+      g_cancellable_cancel (self->cancellable);
+    }
 }
 
 static void
@@ -73,6 +95,9 @@ elector_query_run_new (const ElectorSearch *search, ElectorEffort *effort, GErro
   self->effort = effort;
   self->cancellable = g_cancellable_new ();
   self->n_steps_left = self->original->script != NULL ? STEPS_OF_PROGRAM_MAX : STEPS_MAX;
+  self->n_ticks_left = SILENT_TICKS_MAX;
+  self->merges_ticks = search->merges_ticks;
+  self->is_running = TRUE;
   counted.config.protocol = &self->protocol;
   counted.n_threads = 1;
   self->explorer = elector_explorer_new (&counted, error);
@@ -81,7 +106,7 @@ elector_query_run_new (const ElectorSearch *search, ElectorEffort *effort, GErro
   if (effort->cancellable != NULL)
     handler = g_cancellable_connect (effort->cancellable, G_CALLBACK (cancelled_cb), self->cancellable, NULL);
   self->outcome = elector_explorer_run (self->explorer, self->cancellable);
-  self->n_steps_left = 0;
+  self->is_running = FALSE;
   g_cancellable_disconnect (effort->cancellable, handler);
   return g_steal_pointer (&self);
 }

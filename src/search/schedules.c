@@ -2,6 +2,9 @@
 
 /* Each schedule has a core of runs that every algorithm gets, in the first variant of each cluster size. Further runs
  * go on until they are exhausted or the allowance is spent; what a small cluster does not need goes to the larger ones.
+ *
+ * A program whose states never repeat must compute every step, and would spend the allowance on a few runs. It gets the
+ * core all the same, but in shorter runs: they end soon after a fault if the cluster has already settled.
  */
 
 #include "search/schedules.h"
@@ -23,6 +26,7 @@
 /* Bounds the memory of a search in a large cluster, or in an election that does not end. */
 #define STARTS_MAX 1024
 #define MOMENTS_MAX 200
+#define RESTARTS_MAX 8
 
 static const ElectorWork allowances[ELECTOR_N_SCHEDULES] = {
   [ELECTOR_SCHEDULE_NONE] = { 100000, 1000 },
@@ -32,9 +36,16 @@ static const ElectorWork allowances[ELECTOR_N_SCHEDULES] = {
   [ELECTOR_SCHEDULE_LISTED] = { G_MAXINT32, G_MAXINT32 },
 };
 
-/* The limit for the second faults in the core of one size. Only elections that never end, or costly programs, reach it.
- */
-static const ElectorWork core_allowance = { 200000, 2000 };
+/* The limit for the second faults in the core of one size. Events end it only after a number of runs, so that short
+ * ticks do not use it up. */
+static const ElectorWork core_allowance = { 200000, 50000 };
+#define CORE_RUNS_MIN 200
+
+/* After so many distinct steps in one schedule, its runs are shortened. */
+#define STEPS_OF_FULL_RUNS 12000
+
+/* A shortened run ends after this part of the settling time, if all is well by then. */
+#define SHORTENING 4
 
 /* The search in one variant of one cluster size. */
 typedef struct
@@ -43,6 +54,8 @@ typedef struct
   guint32 criteria;
   ElectorEffort *effort;
   ElectorWork limit;
+  gint64 shortens_at; /* A count of distinct steps. */
+  gboolean has_watched_recovery;
   gboolean has_core; /* Whether the core runs regardless of the limit. */
   gboolean is_first; /* Whether this is the first variant of its size. */
   ElectorRng rng;
@@ -86,6 +99,42 @@ static ElectorTime
 get_short_watch (const ElectorExecution *execution)
 {
   return MIN (execution->watch, execution->within / 3);
+}
+
+/* Scales a limit with the effort of the plan, but never down. */
+static gint64
+scale_up (const Sweep *self, gint64 limit)
+{
+  return MAX (limit, limit / 100 * self->plan->effort / 100);
+}
+
+static gboolean
+shortens_runs (const Sweep *self)
+{
+  return self->effort->spent.n_new_steps >= self->shortens_at;
+}
+
+/* Whether an execution would pass if its settling time were shorter. */
+static gboolean
+settles_early (const ElectorExecution *execution)
+{
+  g_autoptr (ElectorExecution) probe = elector_execution_fork (execution);
+
+  probe->within /= SHORTENING;
+  elector_execution_finish (probe, MIN (probe->watch, probe->within / SHORTENING));
+  return !elector_execution_has_ended (probe);
+}
+
+/* Takes over an execution after its last fault, and runs it to its end. */
+static void
+finish (Sweep *self, ElectorExecution *execution, ElectorTime watch, gboolean may_shorten)
+{
+  if (may_shorten && shortens_runs (self) && settles_early (execution))
+    self->effort->is_reduced = TRUE;
+  else
+    elector_execution_finish (execution, watch);
+  self->effort->n_runs += !elector_execution_has_ended (execution);
+  conclude (self, execution);
 }
 
 static gboolean
@@ -159,10 +208,15 @@ add_start (Sweep *self, GArray *starts, ElectorExecution *execution, gboolean is
   Start start = { execution, is_core };
   ElectorExecution *fork = elector_execution_fork (execution);
 
+  /* Slow failures need one run of full length, and they show best when all nodes are up again. */
+  gboolean is_full = is_watched && !self->has_watched_recovery && execution->fault.kind == ELECTOR_FAULT_RECOVER;
+
   g_array_append_val (starts, start);
+  self->has_watched_recovery |= is_full;
   if (is_watched)
-    elector_execution_finish (fork, get_watch (self, fork, is_core));
-  conclude (self, fork);
+    finish (self, fork, get_watch (self, fork, is_core), !is_full);
+  else
+    conclude (self, fork);
 }
 
 /* Tries every fault in every condition of the cluster, breadth first. The core consists of every fault in the intact
@@ -219,8 +273,7 @@ run_staircase (Sweep *self, const ElectorExecution *booted)
 
       elector_execution_inject (execution, &fault);
     }
-  elector_execution_finish (execution, get_short_watch (execution));
-  conclude (self, execution);
+  finish (self, execution, get_short_watch (execution), TRUE);
 }
 
 static void
@@ -276,7 +329,7 @@ static void
 list_interruptions (Sweep *self, GArray *list, const Start *start)
 {
   ElectorExecution *execution = elector_execution_fork (start->execution);
-  ElectorTime deadline = elector_execution_get_deadline (execution);
+  ElectorTime deadline = execution->fault.time + execution->within / (shortens_runs (self) ? SHORTENING - 1 : 1);
   ElectorTime delay = self->plan->network.delay.high;
   ElectorTime previous = execution->world.time;
   guint32 actors = 0; /* The nodes that have acted at the time previous. */
@@ -317,8 +370,47 @@ run_interruption (Sweep *self, const Interruption *item)
 
       elector_execution_inject (execution, &recovery);
     }
-  elector_execution_finish (execution, get_short_watch (execution));
+  finish (self, execution, get_short_watch (execution), TRUE);
+}
+
+/* Restarts each node at once after each of its steps in the election at boot. A forgotten vote shows only if two nodes
+ * stand at about the same time, so this is tried in every variant. The runs are short, because invariants fail soon. */
+static void
+run_restarts (Sweep *self, const ElectorExecution *booted)
+{
+  ElectorExecution *execution = elector_execution_fork (booted);
+  ElectorTime duration = execution->within / (2 * SHORTENING);
+
+  for (guint n = 0; n < RESTARTS_MAX && self->failure == NULL && elector_execution_step (execution, duration);)
+    if (execution->actor != ELECTOR_NO_NODE)
+      {
+        ElectorExecution *fork = elector_execution_fork (execution);
+        ElectorFault fault = { .time = fork->world.time + 1, .kind = ELECTOR_FAULT_CRASH, .node = execution->actor };
+
+        elector_execution_inject (fork, &fault);
+        fault.time += ELECTOR_USEC;
+        fault.kind = ELECTOR_FAULT_RECOVER;
+        elector_execution_inject (fork, &fault);
+        elector_execution_run (fork, fault.time + duration);
+        self->effort->n_runs += !elector_execution_has_ended (fork);
+        conclude (self, fork);
+        n++;
+      }
   conclude (self, execution);
+}
+
+static void
+sweep_restarts (Sweep *self)
+{
+  const ElectorPlan *plan = self->plan;
+  guint n_nodes = CLAMP (CORE_NODES - 1, plan->min_nodes, plan->max_nodes);
+
+  for (guint index = 0; index < 2 * plan->n_variants && self->failure == NULL; index++)
+    {
+      g_autoptr (ElectorExecution) booted = elector_setups_boot (plan, n_nodes, index, self->criteria, self->effort);
+
+      run_restarts (self, booted);
+    }
 }
 
 static void
@@ -328,6 +420,7 @@ sweep_double (Sweep *self, const ElectorExecution *booted)
   g_autoptr (GArray) starts = NULL;
   ElectorWork limit = self->limit;
   ElectorWork core_limit = { 0 };
+  guint n_core_runs = 0;
 
   /* Most of the allowance is kept for the second faults. */
   self->limit = elector_effort_share (self->effort, limit, 8);
@@ -337,16 +430,22 @@ sweep_double (Sweep *self, const ElectorExecution *booted)
     if (may_run (self, g_array_index (starts, Start, i).is_core))
       list_interruptions (self, list, &g_array_index (starts, Start, i));
   self->limit = limit;
-  core_limit = elector_effort_add (self->effort, core_allowance);
+  core_limit = elector_effort_add (
+      self->effort, (ElectorWork) { core_allowance.n_events, scale_up (self, core_allowance.n_new_steps) });
 
   /* The order is random, so that the allowance ends with an even sample. */
   while (list->len > 0 && self->failure == NULL)
     {
       guint index = (guint) elector_rng_below (&self->rng, list->len);
       const Interruption *item = &g_array_index (list, Interruption, index);
+      gboolean has_steps = self->effort->spent.n_new_steps < core_limit.n_new_steps;
+      gboolean has_events = self->effort->spent.n_events < core_limit.n_events || n_core_runs < CORE_RUNS_MIN;
 
-      if (may_run (self, item->is_core && elector_effort_is_below (self->effort, core_limit)))
+      n_core_runs += item->is_core;
+      if (may_run (self, item->is_core && has_steps && has_events))
         run_interruption (self, item);
+      else if (item->is_core && self->has_core && !has_steps)
+        self->effort->is_reduced = TRUE;
       g_array_remove_index_fast (list, index);
     }
 }
@@ -366,8 +465,7 @@ run_outage (Sweep *self, const ElectorExecution *booted, guint n_survivors)
 
       elector_execution_inject (execution, &fault);
     }
-  elector_execution_finish (execution, get_short_watch (execution));
-  conclude (self, execution);
+  finish (self, execution, get_short_watch (execution), TRUE);
 }
 
 static void
@@ -381,8 +479,7 @@ sweep_random (Sweep *self, const ElectorExecution *booted)
       ElectorExecution *execution = elector_execution_fork (booted);
 
       elector_faults_inject_sequence (execution, &self->rng, self->plan->fault_classes & SCHEDULED_CLASSES);
-      elector_execution_finish (execution, get_short_watch (execution));
-      conclude (self, execution);
+      finish (self, execution, get_short_watch (execution), TRUE);
     }
 }
 
@@ -393,8 +490,7 @@ sweep_none (Sweep *self, const ElectorExecution *booted)
 {
   ElectorExecution *execution = elector_execution_fork (booted);
 
-  elector_execution_finish (execution, get_watch (self, execution, TRUE));
-  conclude (self, execution);
+  finish (self, execution, get_watch (self, execution, TRUE), TRUE);
 }
 
 static void
@@ -404,8 +500,7 @@ sweep_listed (Sweep *self, const ElectorExecution *booted)
 
   for (guint i = 0; i < self->plan->listed->len; i++)
     elector_execution_inject (execution, &g_array_index (self->plan->listed, ElectorFault, i));
-  elector_execution_finish (execution, get_watch (self, execution, TRUE));
-  conclude (self, execution);
+  finish (self, execution, get_watch (self, execution, TRUE), FALSE);
 }
 
 static void (*const sweepers[ELECTOR_N_SCHEDULES]) (Sweep *, const ElectorExecution *) = {
@@ -423,7 +518,9 @@ sweep_schedule (Sweep *self, ElectorSchedule schedule)
   ElectorWork allowance = { allowances[schedule].n_events / 100 * scale / 100,
                             allowances[schedule].n_new_steps / 100 * scale / 100 };
   ElectorWork total = elector_effort_add (self->effort, allowance);
+  ElectorWork before = self->effort->spent;
 
+  self->shortens_at = before.n_new_steps + scale_up (self, STEPS_OF_FULL_RUNS);
   for (guint n_nodes = plan->min_nodes; n_nodes <= plan->max_nodes; n_nodes++)
     {
       ElectorWork for_size = elector_effort_share (self->effort, total, plan->max_nodes - n_nodes + 1);
@@ -447,6 +544,8 @@ sweep_schedule (Sweep *self, ElectorSchedule schedule)
           sweepers[schedule](self, booted);
         }
     }
+  if (self->effort->spent.n_new_steps >= total.n_new_steps && elector_effort_is_mostly_new_steps (self->effort, before))
+    self->effort->is_reduced = TRUE;
 }
 
 ElectorExecution *
@@ -457,5 +556,7 @@ elector_schedules_try (const ElectorPlan *plan, guint32 criteria, ElectorEffort 
   for (guint schedule = 0; schedule < ELECTOR_N_SCHEDULES; schedule++)
     if ((plan->schedules >> schedule & 1) != 0)
       sweep_schedule (&self, (ElectorSchedule) schedule);
+  if ((plan->schedules >> ELECTOR_SCHEDULE_DOUBLE & 1) != 0 && (criteria & plan->invariants) != 0)
+    sweep_restarts (&self);
   return self.failure;
 }

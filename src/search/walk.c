@@ -69,6 +69,10 @@ draw_rates (Walk *self)
     self->phase_rate = PICK (self, 0, 0, 90, 100);
   self->cut_rate = PICK (self, 40, 70, 100);
   self->late_rate = PICK (self, 0, 0, 20);
+
+  /* A bounded walk is short, so it needs a higher rate to get several duplicates. */
+  if (plan->walk_bounds != NULL && happens (self, 25))
+    self->duplicate_rate = 70;
 }
 
 static ElectorNodeId
@@ -100,6 +104,11 @@ fire_timer (Walk *self, ElectorNodeId node)
     if (world->nodes[node - 1].deadlines[timer] != ELECTOR_NEVER)
       running[n_running++] = timer;
   if (n_running == 0 || (bounds != NULL && bounds->max_timeouts > 0 && self->n_timeouts == bounds->max_timeouts))
+    return FALSE;
+
+  /* In the last term, most timeouts would only end the walk. */
+  if (bounds != NULL && bounds->max_term > 0 && world->nodes[node - 1].status.term == bounds->max_term
+      && happens (self, 80))
     return FALSE;
   self->n_timeouts++;
   self->last = node;

@@ -51,9 +51,10 @@ class Program:
                 for record in records if record['kind'] in FOLLOWED]
 
     def grade(self, *arguments):
-        """Returns the verdict of each check, for each submission."""
+        """Returns whether each check passes, or None if it is undecided, for each submission."""
         rows = json.loads(self.output('grade', '--format=json', *arguments))
-        return {row['submission']: {check['name']: check['passed'] for check in row['checks']} for row in rows}
+        return {row['submission']: {check['name']: None if check.get('outcome') == 'undecided' else check['passed']
+                                    for check in row['checks']} for row in rows}
 
     def merge(self, paths):
         """Returns the numbers that shards merge to, by the name of the setting."""

@@ -7,6 +7,7 @@ Where releases contradict each other about an exit status or the order of column
 
 import json
 import pathlib
+import re
 import shlex
 import shutil
 import tempfile
@@ -124,6 +125,11 @@ class Compatibility(unittest.TestCase):
         """Each check gives the reference solution and the starter code the verdict that it did."""
         for name, program, line, expected in self.list_recorded('grades'):
             with self.subTest(release=name, line=line):
+                if name == '9381dbf8' and 'assignments/raft-starter.py' in expected:
+                    # That release passed the checks of leaders for a program that never elects one.
+                    starter = expected['assignments/raft-starter.py']
+                    vacuous = {check: None for check in starter if re.search('one leader|two leaders|duplicated', check)}
+                    expected = {**expected, 'assignments/raft-starter.py': {**starter, **vacuous}}
                 self.assertEqual(program.grade(*shlex.split(line)), expected)
 
     def test_drafts_survive_a_crash_of_the_leader(self):

@@ -69,7 +69,7 @@ MISTAKES = {
         "result-never-stops": ("reference", [5], [], [("sender is not None and winner == self.id", "False")]),
     },
     "raft": {
-        "vote-not-on-disk": ("reference", [6], [1], [
+        "vote-not-on-disk": ("reference", [4, 6], [1], [
             ("self.disk.voted_for", "self.voted_for"),
             ("    candidate = False\n\n", "    candidate = voted_for = None\n\n")]),
         "term-reset-by-crash": ("reference", [4], [1], [("if self.disk.term is None:", "if True:")]),

@@ -19,13 +19,13 @@ test('grade-verdicts', python,
   timeout: test_timeout,
 )
 
-# meson compile grade-corpus: the same verdicts at full effort, with every failing run confirmed.
+# meson compile grade-corpus: the same verdicts at full effort, and for the tick-driven twins of all programs.
 run_target('grade-corpus',
   command: [python, files('test-verdicts.py'), elector_cli],
-  env: {'ELECTOR_TEST_EFFORT': '100%'},
+  env: {'ELECTOR_TEST_EFFORT': '100%', 'ELECTOR_TEST_TICKS': 'countdown:10,countdown:50,clock:10,clock:50'},
 )
 
-# meson compile grade-200: times the grading of 200 submissions.
+# meson compile grade-200: times the grading of 200 submissions to bully, and of 200 to raft.
 run_target('grade-200',
   command: [python, files('benchmark.py'), elector_cli],
   env: grading_env,

@@ -122,7 +122,7 @@ def confirm(assignment, number, reason, lines):
     run = Run(assignment, lines)
     rules = SHOWS[assignment][number - 1] | {"exception"}
     assert len(run.ring) in SIZES[assignment], run.ring
-    if reason.startswith("Model checker"):
+    if reason.startswith(("Model checker", "Random walk")):
         assert rules & set(run.broken), (reason, run.broken)
         return
     assert all(40_000 <= delay <= 70_000 for delay in run.delays), run.delays

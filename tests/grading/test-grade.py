@@ -19,6 +19,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).parent.parent / "cli"))
 
 import command  # noqa: E402
 import corpus  # noqa: E402
+import ticks  # noqa: E402
 
 GOOD = corpus.solutions("bully")["reference"]
 BAD = (corpus.SHIPPED / "bully-starter.py").read_text()
@@ -85,9 +86,13 @@ class Output(Case):
     def test_json(self):
         good, bad = self.grade_json("a.assignment", "good.py", "bad.py", "--save-failures=out/")
         self.assertEqual((good["submission"], good["passed"], bad["passed"]), ("good.py", True, False))
+        self.assertEqual((good["outcome"], bad["outcome"]), ("nothing-found", "violated"))
         self.assertEqual(bad["checks"], [
-            {"name": "Boot", "passed": True, "reason": None, "run": None},
-            {"name": '=Crash, "now"', "passed": False, "run": "out/bad-2.elector",
+            {"name": "Boot", "passed": True, "reason": None, "run": None, "outcome": "nothing-found",
+             "exhaustive": False, "reduced": False, "runs": 4, "states": 0,
+             "work": "Nothing found in 4 systematic runs; not exhaustive."},  # two sizes and two seeds
+            {"name": '=Crash, "now"', "passed": False, "run": "out/bad-2.elector", "outcome": "violated",
+             "exhaustive": False, "reduced": False, "runs": 0, "states": 0, "work": None,
              "reason": "At 11 s, 5 s after the crash of node 2, node 1 has no leader; its leader must be 1, the "
                        "highest live id."}])
         self.assertIn("\ncursor=11s\n", (self.folder / "out/bad-2.elector").read_text())
@@ -96,14 +101,17 @@ class Output(Case):
         self.write({"=1+1.py": BAD})
         header, row = csv.reader(io.StringIO(self.grade("a.assignment", "=1+1.py", "--format=csv")))
         self.assertEqual(header, "submission passed checks_passed checks_total reason run Boot".split()
-                         + ['\'=Crash, "now"'])
-        self.assertEqual(row[:4] + row[5:], ["'=1+1.py", "false", "1", "2", "", "true", "false"])
+                         + ['\'=Crash, "now"'] + "outcome checks_undecided outcome_1 outcome_2 work_1 work_2".split())
+        self.assertEqual(row[:4] + row[5:], ["'=1+1.py", "false", "1", "2", "", "true", "false", "violated", "0",
+                                             "nothing-found", "violated",
+                                             "Nothing found in 4 systematic runs; not exhaustive.", ""])
 
     def test_text_groups_students(self):
         self.write({"class/ada.py": BAD, "class/bob.py": GOOD, "class/e\x1b[2J\nve.py": BAD})
         text = self.grade("a.assignment", "class")
-        self.assertRegex(text, r"(?s)^Small: 1 of 3 .*passes every check:\n  class/bob.py\n\n2 submissions fail:\n"
-                               r"Check 2: [^\n]*\n  class/ada.py\n[^\n]*\n  class/e[^\n\x1b]*ve.py\n")
+        self.assertRegex(text, r"(?s)^Small: 1 of 3 .*passes every check:\n  class/bob.py\n"
+                               r"    Passed: runs: \d+; [^\n]*exhaustive checks: none.\n\n2 submissions fail:\n"
+                               r"Check 2: [^\n]*\n  class/ada.py\n[^\n]*\n[^\n]*runs: 4;[^\n]*\n  class/e[^\n\x1b]*ve.py\n")
 
     def test_hints_are_for_requirements_only(self):
         self.write({"b.assignment": SMALL.replace("faults=none", "faults=none\nhint=Set the leader."),
@@ -252,6 +260,99 @@ class Files(Case):
         self.assertRegex(checks[2]["reason"], "^At 7.7 s, 3 s after the crash of node 32, .* must be 5,")
 
 
+class Outcomes(Case):
+    RAFT = corpus.solutions("raft")["reference"]
+
+    # Its states never repeat.
+    COUNTING = RAFT.replace("    def beat(self):\n", "    beats = 0\n\n    def beat(self):\n        self.beats += 1\n")
+
+    def write_checks(self, *checks, defaults=""):
+        head = SMALL.partition("nodes=")[0] + defaults
+        self.write({"b.assignment": head + "".join(f"\n[check {i}]\nname=Check {i}\n{check}\n"
+                                                   for i, check in enumerate(checks, 1))})
+
+    def check(self, source, *options, status):
+        self.write({"x.py": source})
+        return self.grade_json("b.assignment", "x.py", *options, status=status)[0]["checks"]
+
+    def test_time_limit_is_undecided_in_every_format(self):
+        # No machine finishes this in a second.
+        self.write_checks("require=highest-leader\nfaults=none\nnodes=2\nseeds=1",
+                          "require=highest-leader\nfaults=double\nnodes=16\nseeds=10000\neffort=100000%",
+                          "require=highest-leader\nfaults=none")
+        arguments = "b.assignment", "good.py", "--timeout=1"
+        row, = self.grade_json(*arguments, status=3)
+        self.assertEqual((row["passed"], row["outcome"]), (False, "undecided"))
+        self.assertEqual([(check["passed"], check["outcome"], check["run"]) for check in row["checks"]],
+                         [(True, "nothing-found", None)] + [(False, "undecided", None)] * 2)
+        row, = csv.DictReader(io.StringIO(self.grade(*arguments, "--format=csv", status=3)))
+        self.assertEqual([row[key] for key in ("passed", "outcome", "checks_undecided", "Check 2", "outcome_2")],
+                         ["false", "undecided", "2", "false", "undecided"])
+        self.assertIn("1 s of CPU time", row["reason"])
+        text = self.grade(*arguments, status=3)
+        self.assertRegex(text, r"(?s)2 checks are undecided.*\npass +1\. .*\nundecided  2\. ")
+        self.assertNotIn("FAIL", text)
+        self.assertRegex(self.grade(*arguments, "bad.py", status=1),
+                         r"(?s)0 of 2 submissions pass. 1 is undecided.*1 submission is undecided:\n"
+                         r"Check 2 \(undecided\)")
+
+    def test_query_says_whether_it_was_exhaustive(self):
+        self.write_checks("verify=term-leader\ncrashes=0\nmax-terms=1\nmax-timeouts=0")
+        for source, is_exhaustive, n_walks, words in [
+            (self.RAFT, True, 0, "exhaustive within the bounds"),
+            (ticks.twin(self.RAFT, "countdown", 100), False, 0, "silent ticks count as one step"),
+            (self.COUNTING, False, 3000, "3,000 random walks; not exhaustive"),
+        ]:
+            check, = self.check(source, "--effort=1%", status=0)
+            self.assertEqual((check["exhaustive"], check["runs"], check["reason"]), (is_exhaustive, n_walks, None))
+            self.assertIn(words, check["work"])
+
+    def test_unfinished_query_without_walks_is_undecided(self):
+        self.write_checks("verify=term-leader\nassume=sync\ncrashes=0\nmax-terms=1\nmax-timeouts=0")
+        self.check(self.RAFT, status=0)
+        check, = self.check(self.COUNTING, status=3)
+        self.assertIn("too many states", check["reason"])
+
+    def test_walks_keep_to_the_bounds(self):
+        # The first mistake needs a crash, and the second a second term.
+        self.write_checks("verify=term-leader\ncrashes=0\nmax-terms=1\nmax-timeouts=0")
+        source = self.COUNTING.replace("self.disk.voted_for", "self.voted_for")
+        source = source.replace("    beats = 0\n", "    beats = 0\n    voted_for = None\n")
+        source = source.replace("self.candidate and term == self.disk.term", "self.candidate")
+        self.assertEqual(self.check(source, status=0)[0]["runs"], 6000)
+
+    def test_no_leader_is_undecided(self):
+        self.write_checks("verify=term-leader", "require=term-leader\nfaults=none")
+        for check in self.check((corpus.SHIPPED / "raft-starter.py").read_text(), status=3):
+            self.assertEqual((check["outcome"], check["reason"]),
+                             ("undecided", "Undecided, because no run had a leader."))
+
+    def test_costly_program_gets_the_core_and_says_so(self):
+        self.write_checks("require=highest-leader\nfaults=single\nnodes=3\nseeds=1")
+        plain, = self.check(GOOD, "--effort=1%", status=0)
+        costly, = self.check(ticks.twin(GOOD, "clock", 20), "--effort=1%", status=0)
+        self.assertEqual((plain["reduced"], costly["reduced"]), (False, True))
+        self.assertGreaterEqual(costly["runs"], 8)  # boot, three crashes, three recoveries, and the staircase
+        self.assertIn("shorter than usual", costly["work"])
+
+    def test_logs(self):
+        listing = (corpus.SHIPPED.parent / "listings" / "raft_election.py").read_text()
+        unrestricted = listing.replace("elif tail < tail_of(disk.log):", "elif False:")
+        self.write_checks("require=leader-completeness\nfaults=single, random",
+                          "require=commit-majority, log-matching\n1=2s write 1\n2=2s write 2",
+                          defaults="nodes=3\nwithin=4s\nwatch=2s\nseeds=3\npartitions=true\neffort=10%\n")
+        self.check(listing, status=0)
+        broken, sound = self.check(unrestricted, "--save-failures=out", status=1)
+        self.assertIn("lacks committed entry", broken["reason"])
+        self.assertEqual(command.call("run", "--fail-on=leader-completeness", self.folder / broken["run"])[0], 1)
+        self.assertTrue(sound["passed"])
+        for check in self.check(self.RAFT, status=3):
+            self.assertRegex(check["reason"], "^Undecided, because no node has reported a log")
+        self.write_checks("verify=leader-completeness\ncrashes=0\nmax-timeouts=0")
+        self.check(unrestricted, status=1)
+        self.assertIn("has no log", self.check(self.RAFT, status=3)[0]["reason"])
+
+
 class Challenges(Case):
     def test_hand_ins(self):
         lesson = pathlib.Path(command.DATA) / "lessons" / "nobody-leads.lesson"
@@ -273,6 +374,9 @@ class Challenges(Case):
         self.write({f"in/{name}.elector": text for name, text in cases.items()})
         for row in self.grade_json(lesson, "in"):
             rows[pathlib.Path(row["submission"]).stem] = [check["passed"] for check in row["checks"]]
+            outcomes = [check["outcome"] for check in row["checks"]]
+            if "forbidden" in row["submission"]:
+                self.assertEqual(outcomes, ["nothing-found", "violated", "undecided"])
         self.assertIn([True] * 3, [rows.pop(f"cut-{i}") for i in range(3)])
         self.assertEqual({name: passed.index(False) for name, passed in rows.items()},
                          {"harmless": 2, "idle": 2, "forbidden": 1, "greedy": 1, "other-seed": 0, "own-fault": 0,

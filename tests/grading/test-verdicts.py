@@ -3,7 +3,8 @@
 """Usage: test-verdicts.py ELECTOR-CLI [TEST...]
 
 Correct solutions pass the shipped assignments, and each typical mistake fails with a run that shows it.
-ELECTOR_TEST_SEED and ELECTOR_TEST_EFFORT override the seed and the small effort that keeps the test quick."""
+ELECTOR_TEST_SEED and ELECTOR_TEST_EFFORT override the seed and the small effort that keeps the test quick.
+With ELECTOR_TEST_TICKS, like "countdown:10,clock:50", the tick-driven twins of the whole corpus are graded too."""
 
 import json
 import os
@@ -11,6 +12,7 @@ import pathlib
 import re
 import sys
 import tempfile
+import unittest
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).parent.parent / "cli"))
@@ -18,10 +20,15 @@ sys.path.insert(0, str(pathlib.Path(__file__).parent.parent / "cli"))
 import command  # noqa: E402
 import corpus  # noqa: E402
 import oracle  # noqa: E402
+import ticks  # noqa: E402
 
 ALL = {"bully": range(1, 7), "ring": range(1, 7), "raft": range(1, 8)}
 SEED = os.environ.get("ELECTOR_TEST_SEED", "1")
 EFFORT = os.environ.get("ELECTOR_TEST_EFFORT")
+TICKS = [(style, int(length)) for style, length in re.findall(r"(\w+):(\d+)", os.environ.get("ELECTOR_TEST_TICKS", ""))]
+
+# Ticks of more than 10 ms cannot express these mistakes.
+NEEDS_SHORT_TICKS = {"timeout-below-round-trip", "silence-below-jitter"}
 
 
 class Verdicts(command.Case):
@@ -44,19 +51,51 @@ class Verdicts(command.Case):
         numbers = ALL[assignment] if EFFORT else quick_checks
         self.assertEqual(list(self.grade(assignment, numbers, sources, "1%", 0)), list(sources))
 
+    def check_mistake(self, assignment, name, source, effort, numbers=None):
+        _, must_fail, must_pass, _ = corpus.MISTAKES[assignment].get(name, (None, [2], [], None))
+        numbers = numbers or (ALL[assignment] if EFFORT else sorted(must_fail + must_pass))
+        checks = self.grade(assignment, numbers, {name: source}, effort, 1)[name]
+        failed = {number for number, check in checks.items() if check["outcome"] == "violated"}
+        self.assertLessEqual(set(must_fail) & set(numbers), failed, name)
+        self.assertTrue(all(checks[number]["passed"] for number in set(must_pass) & set(numbers)), (name, checks))
+        for number in failed:
+            output = command.call("run", "--format=json", checks[number]["run"])[1]
+            oracle.confirm(assignment, number, checks[number]["reason"], command.parse(output))
+
     def check_mistakes(self, assignment, effort):
         sources = {**corpus.mistakes(assignment), "starter": (corpus.SHIPPED / f"{assignment}-starter.py").read_text()}
         for name, source in sources.items():
-            _, must_fail, must_pass, _ = corpus.MISTAKES[assignment].get(name, (None, [2], [], None))
             with self.subTest(name):
-                numbers = ALL[assignment] if EFFORT else sorted(must_fail + must_pass)
-                checks = self.grade(assignment, numbers, {name: source}, effort, 1)[name]
-                failed = {number for number, check in checks.items() if not check["passed"]}
-                self.assertLessEqual(set(must_fail), failed, name)
-                self.assertFalse(failed & set(must_pass), (name, checks))
-                for number in failed:
-                    output = command.call("run", "--format=json", checks[number]["run"])[1]
-                    oracle.confirm(assignment, number, checks[number]["reason"], command.parse(output))
+                self.check_mistake(assignment, name, source, effort)
+
+    def check_twins(self, assignment):
+        for style, length in TICKS:
+            for name, source in corpus.solutions(assignment).items():
+                with self.subTest(name, style=style, length=length):
+                    self.grade(assignment, ALL[assignment], {name: ticks.twin(source, style, length)}, "100%", 0)
+            for name, source in corpus.mistakes(assignment).items():
+                if length <= 10 or name not in NEEDS_SHORT_TICKS:
+                    with self.subTest(name, style=style, length=length):
+                        self.check_mistake(assignment, name, ticks.twin(source, style, length), "100%")
+
+    @unittest.skipUnless(TICKS, "set ELECTOR_TEST_TICKS")
+    def test_all_twins(self):
+        for assignment in ALL:
+            self.check_twins(assignment)
+
+    def test_some_twins(self):
+        for assignment, name, style, length, number in [
+            ("bully", "no-timer-after-ok", "clock", 50, 3),
+            ("bully", "timeout-below-round-trip", "countdown", 10, 6),
+            ("raft", "vote-not-on-disk", "countdown", 50, 6),
+            ("raft", "counts-old-votes", "clock", 100, 6),
+            ("raft", "counts-duplicates", "clock", 100, 7),
+        ]:
+            with self.subTest(name):
+                source = ticks.twin(corpus.mistakes(assignment)[name], style, length)
+                self.check_mistake(assignment, name, source, "10%", [number])
+        source = ticks.twin(corpus.solutions("raft")["reference"], "countdown", 50)
+        self.grade("raft", [1, 6, 7], {"reference": source}, "1%", 0)
 
     def test_bully_solutions(self):
         self.check_solutions("bully", ALL["bully"])

@@ -126,11 +126,19 @@ new_status_icon (const ElectorCheckResult *result)
   const char *css_class = "dim-label";
   GtkWidget *icon = NULL;
 
-  if (result != NULL)
+  if (result != NULL && result->outcome == ELECTOR_FUZZ_UNDECIDED)
     {
-      name = result->passed ? "elector-holds-symbolic" : "elector-wrong-symbolic";
-      label = result->passed ? _ ("Passes") : _ ("Fails");
-      css_class = result->passed ? "success" : "error";
+      name = "dialog-question-symbolic";
+      label = _ ("Undecided");
+      css_class = "warning";
+    }
+  else if (result != NULL)
+    {
+      gboolean passed = elector_check_result_has_passed (result);
+
+      name = passed ? "elector-holds-symbolic" : "elector-wrong-symbolic";
+      label = passed ? _ ("Passes") : _ ("Fails");
+      css_class = passed ? "success" : "error";
     }
   icon = g_object_new (GTK_TYPE_IMAGE, "icon-name", name, "valign", GTK_ALIGN_START, "margin-top", 2, "tooltip-text",
                        label, NULL);
@@ -165,6 +173,7 @@ new_row (const ElectorCheck *check, const ElectorGrade *grade, guint index)
 {
   const ElectorCheckResult *result = grade != NULL ? elector_grade_get_result (grade, index) : NULL;
   const char *previous = grade != NULL && index > 0 ? elector_grade_get_result (grade, index - 1)->reason : NULL;
+  gboolean has_failed = result != NULL && result->outcome == ELECTOR_FUZZ_VIOLATED;
   gboolean has_run = result != NULL && result->parts != NULL;
   GtkWidget *row = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 8);
   GtkBox *texts =
@@ -172,9 +181,16 @@ new_row (const ElectorCheck *check, const ElectorGrade *grade, guint index)
 
   gtk_box_append (GTK_BOX (row), new_status_icon (result));
   gtk_box_append (GTK_BOX (row), GTK_WIDGET (texts));
-  gtk_box_append (texts, elector_label_new (_ (check->name), result != NULL && !result->passed ? "heading" : NULL));
+  gtk_box_append (texts, elector_label_new (_ (check->name), has_failed ? "heading" : NULL));
   if (result != NULL && result->reason != NULL && (has_run || g_strcmp0 (previous, result->reason) != 0))
     gtk_box_append (texts, elector_label_new (result->reason, NULL));
+  if (result != NULL && result->work != NULL)
+    {
+      GtkWidget *work = elector_label_new (result->work, "caption");
+
+      gtk_widget_add_css_class (work, "dim-label");
+      gtk_box_append (texts, work);
+    }
   if (has_run && !result->is_error && check->hint != NULL)
     gtk_box_append (texts, new_hint (check->hint));
   if (has_run)
@@ -187,6 +203,7 @@ format_summary (ElectorCoursework *coursework)
 {
   const ElectorGrade *grade = elector_coursework_get_grade (coursework);
   guint n_passed = grade != NULL ? elector_grade_count_passed (grade) : 0;
+  guint n_undecided = grade != NULL ? elector_grade_count (grade, ELECTOR_FUZZ_UNDECIDED) : 0;
 
   if (elector_coursework_is_busy (coursework))
     return g_strdup (_ ("Checking…"));
@@ -194,6 +211,10 @@ format_summary (ElectorCoursework *coursework)
     return g_strdup (_ ("Cannot check"));
   if (elector_grade_has_passed (grade))
     return g_strdup (_ ("All checks pass"));
+  if (n_undecided > 0)
+    return g_strdup_printf (
+        ngettext ("%u of %u checks passes, %u undecided", "%u of %u checks pass, %u undecided", n_passed), n_passed,
+        grade->results->len, n_undecided);
   return g_strdup_printf (ngettext ("%u of %u checks passes", "%u of %u checks pass", n_passed), n_passed,
                           grade->results->len);
 }
