@@ -36,10 +36,12 @@ static const ElectorWork allowances[ELECTOR_N_SCHEDULES] = {
   [ELECTOR_SCHEDULE_LISTED] = { G_MAXINT32, G_MAXINT32 },
 };
 
-/* The limit for the second faults in the core of one size. Events end it only after a number of runs, so that short
- * ticks do not use it up. */
-static const ElectorWork core_allowance = { 200000, 50000 };
-#define CORE_RUNS_MIN 200
+/* The second faults in the core of one size end after both so many events and so many runs. */
+#define CORE_EVENTS 200000
+#define CORE_RUNS 200
+
+/* With shortened runs, each part of the core ends after so many events. Only very short ticks reach this. */
+#define SHORTENED_CORE_EVENTS 30000
 
 /* After so many distinct steps in one schedule, its runs are shortened. */
 #define STEPS_OF_FULL_RUNS 12000
@@ -54,7 +56,8 @@ typedef struct
   guint32 criteria;
   ElectorEffort *effort;
   ElectorWork limit;
-  gint64 shortens_at; /* A count of distinct steps. */
+  gint64 shortens_at;  /* A count of distinct steps. */
+  gint64 core_ends_at; /* A count of events, or 0 until runs are shortened. */
   gboolean has_watched_recovery;
   gboolean has_core; /* Whether the core runs regardless of the limit. */
   gboolean is_first; /* Whether this is the first variant of its size. */
@@ -78,10 +81,42 @@ typedef struct
   gboolean is_core;
 } Interruption;
 
-static gboolean
-may_run (const Sweep *self, gboolean is_core)
+/* Scales a limit with the effort of the plan, but never down. */
+static gint64
+scale_up (const Sweep *self, gint64 limit)
 {
-  return self->failure == NULL && ((is_core && self->has_core) || elector_effort_is_below (self->effort, self->limit));
+  return MAX (limit, limit / 100 * self->plan->effort / 100);
+}
+
+static gboolean
+shortens_runs (const Sweep *self)
+{
+  return self->effort->spent.n_new_steps >= self->shortens_at;
+}
+
+static void
+begin_core_part (Sweep *self)
+{
+  self->core_ends_at = 0;
+}
+
+static gboolean
+has_core_left (Sweep *self)
+{
+  if (!shortens_runs (self))
+    return TRUE;
+  if (self->core_ends_at == 0)
+    self->core_ends_at = self->effort->spent.n_events + scale_up (self, SHORTENED_CORE_EVENTS);
+  self->effort->is_reduced = TRUE;
+  return self->effort->spent.n_events < self->core_ends_at;
+}
+
+static gboolean
+may_run (Sweep *self, gboolean is_core)
+{
+  return self->failure == NULL
+         && ((is_core && self->has_core && has_core_left (self))
+             || elector_effort_is_below (self->effort, self->limit));
 }
 
 /* Takes over an execution that has ended. */
@@ -99,19 +134,6 @@ static ElectorTime
 get_short_watch (const ElectorExecution *execution)
 {
   return MIN (execution->watch, execution->within / 3);
-}
-
-/* Scales a limit with the effort of the plan, but never down. */
-static gint64
-scale_up (const Sweep *self, gint64 limit)
-{
-  return MAX (limit, limit / 100 * self->plan->effort / 100);
-}
-
-static gboolean
-shortens_runs (const Sweep *self)
-{
-  return self->effort->spent.n_new_steps >= self->shortens_at;
 }
 
 /* Whether an execution would pass if its settling time were shorter. */
@@ -235,11 +257,18 @@ explore (Sweep *self, const ElectorExecution *booted, gboolean is_watched)
       guint depth = start->n_faults;
       g_autoptr (GArray) faults = NULL;
       ElectorExecution *base = NULL;
+      ElectorTime time = start->fault.time + start->within / SHORTENING;
 
       if (!may_run (self, depth <= 1) || !g_hash_table_add (seen, GUINT_TO_POINTER (get_condition (start))))
         continue;
       base = elector_execution_fork (start);
-      faults = list_faults (self, base, elector_faults_settle (base, &self->rng));
+
+      /* Where a second fault follows, the first need not wait for the whole settling time. */
+      if (!is_watched && shortens_runs (self))
+        elector_execution_run (base, time - 1);
+      else
+        time = elector_faults_settle (base, &self->rng);
+      faults = list_faults (self, base, time);
       for (guint k = 0; k < faults->len && !elector_execution_has_ended (base); k++)
         {
           const ElectorFault *fault = &g_array_index (faults, ElectorFault, k);
@@ -283,7 +312,7 @@ sweep_single (Sweep *self, const ElectorExecution *booted)
   gboolean has_staircase = may_run (self, n_nodes < CORE_NODES || n_nodes == self->plan->max_nodes);
 
   g_array_unref (explore (self, booted, TRUE));
-  if (has_staircase && self->failure == NULL)
+  if (has_staircase && self->failure == NULL && (self->is_first || !shortens_runs (self)))
     run_staircase (self, booted);
 }
 
@@ -329,7 +358,7 @@ static void
 list_interruptions (Sweep *self, GArray *list, const Start *start)
 {
   ElectorExecution *execution = elector_execution_fork (start->execution);
-  ElectorTime deadline = execution->fault.time + execution->within / (shortens_runs (self) ? SHORTENING - 1 : 1);
+  ElectorTime deadline = execution->fault.time + execution->within / (shortens_runs (self) ? SHORTENING : 1);
   ElectorTime delay = self->plan->network.delay.high;
   ElectorTime previous = execution->world.time;
   guint32 actors = 0; /* The nodes that have acted at the time previous. */
@@ -405,7 +434,9 @@ sweep_restarts (Sweep *self)
   const ElectorPlan *plan = self->plan;
   guint n_nodes = CLAMP (CORE_NODES - 1, plan->min_nodes, plan->max_nodes);
 
-  for (guint index = 0; index < 2 * plan->n_variants && self->failure == NULL; index++)
+  self->shortens_at = self->effort->spent.n_new_steps + scale_up (self, STEPS_OF_FULL_RUNS);
+  begin_core_part (self);
+  for (guint index = 0; index < 2 * plan->n_variants && self->failure == NULL && has_core_left (self); index++)
     {
       g_autoptr (ElectorExecution) booted = elector_setups_boot (plan, n_nodes, index, self->criteria, self->effort);
 
@@ -419,8 +450,12 @@ sweep_double (Sweep *self, const ElectorExecution *booted)
   g_autoptr (GArray) list = g_array_new (FALSE, FALSE, sizeof (Interruption));
   g_autoptr (GArray) starts = NULL;
   ElectorWork limit = self->limit;
-  ElectorWork core_limit = { 0 };
+  gint64 core_limit = 0;
   guint n_core_runs = 0;
+
+  if (shortens_runs (self) && booted->setup.config.n_nodes > MAX (CORE_NODES, self->plan->min_nodes)
+      && !may_run (self, FALSE))
+    return;
 
   /* Most of the allowance is kept for the second faults. */
   self->limit = elector_effort_share (self->effort, limit, 8);
@@ -430,22 +465,19 @@ sweep_double (Sweep *self, const ElectorExecution *booted)
     if (may_run (self, g_array_index (starts, Start, i).is_core))
       list_interruptions (self, list, &g_array_index (starts, Start, i));
   self->limit = limit;
-  core_limit = elector_effort_add (
-      self->effort, (ElectorWork) { core_allowance.n_events, scale_up (self, core_allowance.n_new_steps) });
+  core_limit = self->effort->spent.n_events + CORE_EVENTS;
+  begin_core_part (self);
 
   /* The order is random, so that the allowance ends with an even sample. */
   while (list->len > 0 && self->failure == NULL)
     {
       guint index = (guint) elector_rng_below (&self->rng, list->len);
       const Interruption *item = &g_array_index (list, Interruption, index);
-      gboolean has_steps = self->effort->spent.n_new_steps < core_limit.n_new_steps;
-      gboolean has_events = self->effort->spent.n_events < core_limit.n_events || n_core_runs < CORE_RUNS_MIN;
+      gboolean has_events = self->effort->spent.n_events < core_limit || n_core_runs < CORE_RUNS;
 
       n_core_runs += item->is_core;
-      if (may_run (self, item->is_core && has_steps && has_events))
+      if (may_run (self, item->is_core && has_events))
         run_interruption (self, item);
-      else if (item->is_core && self->has_core && !has_steps)
-        self->effort->is_reduced = TRUE;
       g_array_remove_index_fast (list, index);
     }
 }
@@ -532,6 +564,7 @@ sweep_schedule (Sweep *self, ElectorSchedule schedule)
           /* New steps come early and are cached for the later variants, so they are not divided evenly. */
           self->limit = elector_effort_share (self->effort, for_size, n_variants - index);
           self->limit.n_new_steps = elector_effort_share (self->effort, for_size, 3).n_new_steps;
+          begin_core_part (self);
           self->is_first = index == 0;
           self->has_core = self->is_first;
           if (schedule == ELECTOR_SCHEDULE_NONE || schedule == ELECTOR_SCHEDULE_SINGLE)

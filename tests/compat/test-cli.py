@@ -128,7 +128,7 @@ class Compatibility(unittest.TestCase):
                 if name == '9381dbf8' and 'assignments/raft-starter.py' in expected:
                     # That release passed the checks of leaders for a program that never elects one.
                     starter = expected['assignments/raft-starter.py']
-                    vacuous = {check: None for check in starter if re.search('one leader|two leaders|duplicated', check)}
+                    vacuous = dict.fromkeys(filter(re.compile('one leader|two leaders|duplicated').search, starter))
                     expected = {**expected, 'assignments/raft-starter.py': {**starter, **vacuous}}
                 self.assertEqual(program.grade(*shlex.split(line)), expected)
 

@@ -111,7 +111,8 @@ class Output(Case):
         text = self.grade("a.assignment", "class")
         self.assertRegex(text, r"(?s)^Small: 1 of 3 .*passes every check:\n  class/bob.py\n"
                                r"    Passed: runs: \d+; [^\n]*exhaustive checks: none.\n\n2 submissions fail:\n"
-                               r"Check 2: [^\n]*\n  class/ada.py\n[^\n]*\n[^\n]*runs: 4;[^\n]*\n  class/e[^\n\x1b]*ve.py\n")
+                               r"Check 2: [^\n]*\n  class/ada.py\n[^\n]*\n[^\n]*runs: 4;[^\n]*\n"
+                               r"  class/e[^\n\x1b]*ve.py\n")
 
     def test_hints_are_for_requirements_only(self):
         self.write({"b.assignment": SMALL.replace("faults=none", "faults=none\nhint=Set the leader."),
