@@ -12,7 +12,7 @@
 static const char assignment_text[] = "[elector]\nversion=1\n"
                                       "[assignment]\ntask=Elect <the> `highest` node.\nstarter=start.py\n%s\n"
                                       "[check 1]\nname=Boot\nnodes=2\nseeds=1\nrequire=highest-leader\nfaults=none\n"
-                                      "[check 2]\nname=Crash\nnodes=2\nrequire=highest-leader\n1=1s crash 2\n";
+                                      "[check 2]\nname=Crash\nnodes=2\nrequire=highest-leader\n1=1s crash 2\n%s";
 
 static const char starter[] = "class Node:\n    def start(self):\n        self.leader = max(self.ring)\n";
 
@@ -33,14 +33,14 @@ is_idle (gpointer window)
          && !elector_editor_is_busy (elector_window_get_editor (window));
 }
 
-/* Opens the assignment from a temporary folder, with a further line in [assignment]. */
+/* Opens the assignment from a temporary folder, with a further line in [assignment], and further checks. */
 static ElectorWindow *
-open_assignment (const char *name, const char *line)
+open_assignment (const char *name, const char *line, const char *checks)
 {
   g_autofree char *folder = g_dir_make_tmp ("elector-assignment-XXXXXX", NULL);
   g_autofree char *path = g_build_filename (folder, name, NULL);
   g_autofree char *starter_path = g_build_filename (folder, "start.py", NULL);
-  g_autofree char *text = g_strdup_printf (assignment_text, line);
+  g_autofree char *text = g_strdup_printf (assignment_text, line, checks);
   g_autoptr (GFile) file = g_file_new_for_path (path);
   ElectorWindow *window = ui_fixture_open_window ();
 
@@ -66,7 +66,7 @@ count_faults (ElectorSimulation *simulation)
 static void
 test_solve (void)
 {
-  ElectorWindow *window = open_assignment ("solve.assignment", "");
+  ElectorWindow *window = open_assignment ("solve.assignment", "", "");
   GtkWidget *widget = GTK_WIDGET (window);
   GtkWidget *panel = ui_fixture_get_child (ui_fixture_get_child (window, "simulate"), "panel");
   ElectorSimulation *simulation = elector_window_get_simulation (window);
@@ -102,10 +102,25 @@ test_solve (void)
   ui_fixture_close (GTK_WINDOW (window));
 }
 
+/* The program has no log, so a check of logs neither passes nor fails. */
+static void
+test_undecided (void)
+{
+  ElectorWindow *window = open_assignment (
+      "log.assignment", "", "[check 3]\nname=Log\nnodes=2\nseeds=1\nrequire=log-matching\nfaults=none\n");
+  GtkWidget *widget = GTK_WIDGET (window);
+
+  g_assert_nonnull (ui_fixture_find_label (widget, "1 of 3 checks passes, 1 undecided"));
+  g_assert_nonnull (ui_fixture_find_label (widget, "Nothing found in 1 systematic run; not exhaustive."));
+  g_assert_nonnull (
+      ui_fixture_find_label (widget, "Undecided, because no node has reported a log with the terms of its entries."));
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
 static void
 test_bad_reference (void)
 {
-  ElectorWindow *window = open_assignment ("bad.assignment", "reference=start.py");
+  ElectorWindow *window = open_assignment ("bad.assignment", "reference=start.py", "");
   const GError *error = elector_coursework_get_error (elector_window_get_coursework (window));
 
   g_assert_nonnull (error);
@@ -133,6 +148,7 @@ main (int argc, char **argv)
   ui_fixture_init (&argc, &argv);
   g_test_add_func ("/assignment/shipped", test_shipped);
   g_test_add_func ("/assignment/solve", test_solve);
+  g_test_add_func ("/assignment/undecided", test_undecided);
   g_test_add_func ("/assignment/bad-reference", test_bad_reference);
   return g_test_run ();
 }
