@@ -52,7 +52,7 @@ assert_verdict (const ElectorSearch *search, guint length)
 
   g_assert_cmpuint (finding->moves->len, ==, length);
   g_assert_cmpuint (progress.outcome, ==, length > 0 ? ELECTOR_OUTCOME_FOUND : ELECTOR_OUTCOME_HOLDS);
-  if (length > 0)
+  if (progress.outcome == ELECTOR_OUTCOME_FOUND)
     assert_happens_again (explorer);
   else
     g_assert_false (elector_search_is_vacuous (search, finding));

@@ -30,8 +30,9 @@ FAULTS = ['1500ms writes 700ms', '2s partition 1,2|3,4,5', '4s heal', '4500ms cr
 NOT_NODES = re.compile('|'.join([
     r'\d+:\d\d\.\d+', r'[\d.]+ ?(?:us|ms|s|%|KiB|MiB)(?![a-z])', r'\d+ of (?:the )?\d+', r'\d+e-\d+',
     r'(?:terms?|epochs?|entry|entries|version|write|length|group|rank|number|line|messages|log|depth|time'
-    r'|minority of):? '
+    r'|minority of|index|leaderCommit):? '
     r'(?:up to )?\d+(?: to \d+|, not \d+)?',
+    r'(?<=nextIndex for node ) to \d+',
     r'[\d,]+ (?:connected |more |accepted )?(?:nodes?|groups|entries|leaders|elections|writes?|times|steps?'
     r'|states?|bits)',
 ]), re.IGNORECASE)
