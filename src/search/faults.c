@@ -6,6 +6,7 @@
 
 #define MIN_FAULTS 3
 #define MAX_FAULTS 10
+#define MAX_FAULTS_IN_SHORT_RUN 7
 
 /* A slow link takes up to so many times the delay that the algorithm tolerates. */
 #define MAX_SLOWDOWN 12
@@ -16,6 +17,14 @@
 
 /* The client that probes for progress asks each node so often within the settling time. */
 #define N_PROBE_ROUNDS 4
+
+/* What is drawn once for a sequence of faults. */
+typedef struct
+{
+  guint32 classes;
+  gboolean is_short;
+  guint absent; /* a node that is out from the first fault to the last, and so falls far behind; or 0 */
+} Sequence;
 
 ElectorFault
 elector_faults_make_toggle (const ElectorExecution *execution, guint node, ElectorTime time)
@@ -216,13 +225,14 @@ draw_class (ElectorRng *rng, guint32 classes)
 }
 
 static void
-inject_one (ElectorExecution *execution, ElectorRng *rng, guint32 classes, gboolean is_short)
+inject_one (ElectorExecution *execution, ElectorRng *rng, const Sequence *sequence)
 {
   guint n_nodes = execution->setup.config.n_nodes;
-  ElectorTime time = draw_time (execution, rng, is_short);
+  ElectorTime time = draw_time (execution, rng, sequence->is_short);
   guint any = 1 + (guint) elector_rng_below (rng, n_nodes);
-  guint victim = choose_victim (execution, (guint) elector_rng_below (rng, 5), any);
-  ElectorFaultClass class = draw_class (rng, classes);
+  guint chosen = choose_victim (execution, (guint) elector_rng_below (rng, 5), any);
+  guint victim = chosen == sequence->absent ? chosen % n_nodes + 1 : chosen;
+  ElectorFaultClass class = draw_class (rng, sequence->classes);
   ElectorFault fault = elector_faults_make_toggle (execution, victim, time);
   guint64 n_copies = 1;
 
@@ -243,27 +253,55 @@ inject_one (ElectorExecution *execution, ElectorRng *rng, guint32 classes, gbool
     }
   for (; n_copies > 0; n_copies--)
     elector_execution_inject (execution, &fault);
+
+  /* Without a restart, the others may have no majority until the end. */
+  if (sequence->absent != ELECTOR_NO_NODE && !elector_execution_is_up (execution, victim))
+    {
+      fault = elector_faults_make_toggle (execution, victim,
+                                          time + elector_faults_draw_duration (rng, execution->within / 20));
+      elector_execution_inject (execution, &fault);
+    }
 }
 
 static void
-inject_sequence (ElectorExecution *execution, ElectorRng *rng, guint32 classes, gboolean is_short)
+inject_sequence (ElectorExecution *execution, ElectorRng *rng, Sequence sequence)
 {
-  guint64 n_faults = MIN_FAULTS + elector_rng_below (rng, MAX_FAULTS - MIN_FAULTS + 1);
+  guint max_faults = sequence.is_short ? MAX_FAULTS_IN_SHORT_RUN : MAX_FAULTS;
+  guint64 n_faults = MIN_FAULTS + elector_rng_below (rng, max_faults - MIN_FAULTS + 1);
 
   if (execution->setup.config.n_nodes == 1)
-    classes &=
+    sequence.classes &=
         ~(ELECTOR_FAULT_CLASS_BIT (PARTITION) | ELECTOR_FAULT_CLASS_BIT (CUT) | ELECTOR_FAULT_CLASS_BIT (SLOW_LINK));
-  for (guint i = 0; i < n_faults && classes != 0 && !elector_execution_has_ended (execution); i++)
-    inject_one (execution, rng, classes, is_short);
+  for (guint i = 0; i < n_faults && sequence.classes != 0 && !elector_execution_has_ended (execution); i++)
+    inject_one (execution, rng, &sequence);
 }
 
 void
 elector_faults_inject_sequence (ElectorExecution *execution, ElectorRng *rng, guint32 classes)
 {
-  inject_sequence (execution, rng, classes, FALSE);
+  inject_sequence (execution, rng, (Sequence) { .classes = classes });
 }
 
 /* --- A whole run --- */
+
+/* Crashes a node or cuts it off, if the plan allows either, and keeps the sequence from bringing it back. */
+static void
+take_out_node (ElectorExecution *execution, ElectorRng *rng, Sequence *sequence)
+{
+  guint32 allowed = execution->plan->fault_classes & (ELECTOR_FAULT_CLASS_BIT (CRASH) | ELECTOR_FAULT_CLASS_BIT (PARTITION));
+  ElectorTime time = draw_time (execution, rng, TRUE);
+  ElectorFault fault;
+
+  if (allowed == 0)
+    return;
+  sequence->absent = 1 + (guint) elector_rng_below (rng, execution->setup.config.n_nodes);
+  sequence->classes = (sequence->classes & ~ELECTOR_FAULT_CLASS_BIT (PARTITION)) | (allowed & ELECTOR_FAULT_CLASS_BIT (CRASH));
+  if (draw_class (rng, allowed) == ELECTOR_FAULT_CLASS_CRASH)
+    fault = elector_faults_make_toggle (execution, sequence->absent, time);
+  else
+    fault = elector_faults_make_split (execution, sequence->absent, 1, time);
+  elector_execution_inject (execution, &fault);
+}
 
 static void
 repair_network (ElectorExecution *execution, ElectorTime time)
@@ -284,24 +322,32 @@ repair_network (ElectorExecution *execution, ElectorTime time)
         elector_execution_inject (execution, &delay);
 }
 
-/* Resumes all paused nodes, and recovers crashed ones or crashes others until n_down are down. */
-static void
-choose_survivors (ElectorExecution *execution, ElectorRng *rng, guint n_down, ElectorTime time)
+/* Crashes n_down nodes, and then repairs the network and brings all others back. Returns when that is done. */
+static ElectorTime
+keep_survivors (ElectorExecution *execution, ElectorRng *rng, guint n_down, ElectorTime time)
 {
   guint n_nodes = execution->setup.config.n_nodes;
   guint first = (guint) elector_rng_below (rng, n_nodes);
 
   if (elector_rng_below (rng, 2) == 0)
     first = find_leader (execution, first + 1) - 1;
-  for (guint i = 0; i < n_nodes; i++)
+  for (guint i = 0; i < n_down; i++)
+    elector_execution_inject (
+        execution,
+        &(ElectorFault) { .time = time, .kind = ELECTOR_FAULT_CRASH, .node = (ElectorNodeId) ((first + i) % n_nodes + 1) });
+
+  /* Mostly, the nodes that come back do not get the last messages of those that have gone. */
+  if (n_down > 0)
+    time += elector_faults_draw_duration (rng, 4 * execution->plan->network.delay.high);
+  repair_network (execution, time);
+  for (guint i = n_down; i < n_nodes; i++)
     {
       ElectorFault fault = elector_faults_make_toggle (execution, (first + i) % n_nodes + 1, time);
 
-      if (i < n_down)
-        fault.kind = ELECTOR_FAULT_CRASH;
-      if (i < n_down || fault.kind != ELECTOR_FAULT_CRASH)
+      if (fault.kind != ELECTOR_FAULT_CRASH)
         elector_execution_inject (execution, &fault);
     }
+  return time;
 }
 
 static void
@@ -345,21 +391,22 @@ elector_faults_run_timed (ElectorExecution *execution, ElectorRng *rng)
   gboolean is_short = elector_rng_below (rng, 100) < plan->short_percent;
   gboolean probes = (execution->setup.criteria & plan->monitored & ELECTOR_CRITERION_BIT (PROGRESS)) != 0;
   guint n_down = (config->n_nodes - 1) / 2;
-  guint32 subset = 0;
+  Sequence sequence = { .is_short = is_short };
   ElectorTime time = 0;
 
   if (!config->protocol->has_log && (elector_plan_get_criteria (plan) & ELECTOR_PROPERTY_BIT (WRITES)) == 0)
     classes &= ~ELECTOR_FAULT_CLASS_BIT (WRITE);
-  while (subset == 0 && classes != 0)
-    subset = (guint32) elector_rng_next (rng) & classes;
-  inject_sequence (execution, rng, subset, is_short);
+  while (sequence.classes == 0 && classes != 0)
+    sequence.classes = (guint32) elector_rng_next (rng) & classes;
+  if (config->n_nodes > 2 && elector_rng_below (rng, 3) == 0)
+    take_out_node (execution, rng, &sequence);
+  inject_sequence (execution, rng, sequence);
   time = draw_time (execution, rng, is_short);
-  repair_network (execution, time);
 
   /* A bare majority needs each of its nodes, so it shows the most. */
   if (elector_rng_below (rng, 2) == 0)
     n_down = (guint) elector_rng_below (rng, n_down + 1);
-  choose_survivors (execution, rng, n_down, time);
+  time = keep_survivors (execution, rng, n_down, time);
   if (execution->monitor == NULL)
     {
       elector_execution_run_to (execution, time + execution->within / 3);

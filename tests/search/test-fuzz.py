@@ -22,7 +22,7 @@ for line in sys.stdin:
     request = json.loads(line)
     if request["type"] == "hello":
         reply = {"type": "hello", "version": 1}
-    elif request["event"]["type"] == "start" and request["disk"] == "booted" and request["id"] == 1:
+    elif request["event"]["kind"] == "start" and request["disk"] == "booted" and request["id"] == 1:
         os._exit(3)
     else:
         reply = {"state": None, "disk": "booted", "leader": max(request["ring"])}
