@@ -198,6 +198,7 @@ init_plan (const ElectorTrialPair *pair, ElectorPlan *plan)
 
   elector_trial_init_plan (pair, pair->original, plan);
   plan->varies_ids = FALSE;
+  plan->short_percent = 0; /* They would end when the original is calm, which the mutant need not be. */
   if (protocol->is_endless || elector_protocol_knows (protocol, ELECTOR_PROPERTY_TERM_LEADER))
     plan->max_nodes = plan->min_nodes;
 }

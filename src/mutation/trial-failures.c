@@ -16,9 +16,9 @@
 #define MIN_NODES 3
 #define MAX_NODES 5
 
-/* The original gets this many times the walks that the mutant has needed, and a minimum. All would take too long. */
-#define WALK_FACTOR 4
-#define MIN_WALKS 200
+/* The original gets this many times the random runs that the mutant has needed, and at least a minimum. */
+#define RUNS_FACTOR 4
+#define MIN_RUNS 200
 
 /* A longer run lists only its last key events. */
 #define MAX_STEPS 60
@@ -103,7 +103,7 @@ violates (const ElectorFuzzResult *result, guint criterion)
 /* Searches the original for one criterion: first in the mutant's failing run, and then in the stage of the search that
  * has found that run. */
 static ElectorFuzzResult *
-search_original (ElectorTrialPair *pair, const ElectorFailure *failure, guint64 n_walks)
+search_original (ElectorTrialPair *pair, const ElectorFailure *failure, guint64 n_runs)
 {
   g_autoptr (ElectorScenario) run = elector_trial_carry_run (failure->scenario, pair->original);
   g_autoptr (ElectorFuzzResult) replayed = NULL;
@@ -116,9 +116,9 @@ search_original (ElectorTrialPair *pair, const ElectorFailure *failure, guint64 
   plan.monitored &= 1U << failure->criterion;
   if (failure->stage != ELECTOR_STAGE_SCHEDULES)
     plan.schedules = 0;
-  if (failure->stage != ELECTOR_STAGE_TIMED_RUNS)
-    plan.n_timed_runs = 0;
-  plan.n_walks = failure->stage == ELECTOR_STAGE_WALKS ? MIN (MAX (WALK_FACTOR * n_walks, MIN_WALKS), plan.n_walks) : 0;
+  n_runs = MAX (RUNS_FACTOR * n_runs, MIN_RUNS);
+  plan.n_timed_runs = failure->stage == ELECTOR_STAGE_TIMED_RUNS ? MIN (plan.n_timed_runs, n_runs) : 0;
+  plan.n_walks = failure->stage == ELECTOR_STAGE_WALKS ? MIN (plan.n_walks, n_runs) : 0;
   if (failure->stage != ELECTOR_STAGE_MODEL_CHECKER)
     plan.n_queries = 0;
   replay = plan;
@@ -192,7 +192,7 @@ examine_failures (Examination *self, const ElectorFuzzResult *result)
   while (self->n_examined < result->failures->len && self->finding == NULL && !self->effort.is_over)
     {
       const ElectorFailure *failure = result->failures->pdata[self->n_examined++];
-      g_autoptr (ElectorFuzzResult) original = search_original (pair, failure, result->n_runs[ELECTOR_STAGE_WALKS]);
+      g_autoptr (ElectorFuzzResult) original = search_original (pair, failure, result->n_runs[failure->stage]);
 
       if (violates (original, failure->criterion))
         pair->shared |= 1U << failure->criterion;

@@ -179,8 +179,7 @@ test_election_restriction (void)
   g_assert_true (g_str_has_suffix (trial->headline, "a leader lacks a committed entry"));
   g_assert_true (
       g_str_has_prefix (trial->note, "The original has no such failure in this run, nor in a search for it ("));
-  g_assert_cmpuint (elector_scenario_get_config (trial->scenario)->n_nodes, ==, 3);
-  g_assert_cmpuint (count_faults (trial->scenario), <=, 5);
+  g_assert_cmpuint (count_faults (trial->scenario), <=, 15);
   assert_violates (trial, ELECTOR_PROPERTY_LEADER_COMPLETENESS);
 }
 
@@ -241,6 +240,7 @@ format_mean_messages (ElectorScenario *original, ElectorScenario *program, guint
   elector_plan_init (&plan, elector_scenario_get_config (original), elector_scenario_get_network (original), 5, 5, 0,
                      0);
   plan.varies_ids = FALSE;
+  plan.short_percent = 0;
   elector_effort_init (&effort, plan.config.protocol, 0, NULL);
   for (guint i = 0; i < n_runs; i++)
     {

@@ -80,6 +80,7 @@ struct _ElectorCodeView
   guint idle;       /* until the lights are shown */
   guint step;       /* the position of the step that is told, or 0 */
   gboolean told;    /* it has been scrolled to, and explained */
+  guint struck_line; /* to scroll to once the text is measured, counted from 1; or 0 */
   gboolean follows; /* the run, and not who reads a line */
   guint shown;      /* the run that last_run tells of */
 };
@@ -496,6 +497,14 @@ idle_cb (gpointer user_data)
     }
   /* Before the lights: text that has not changed since it was measured is scrolled at once, any other when it is
    * painted, which is too late for the scrollbar. */
+  if (self->struck_line > 0)
+    {
+      GtkTextIter iter;
+
+      gtk_text_buffer_get_iter_at_line (GTK_TEXT_BUFFER (self->buffer), &iter, (int) self->struck_line - 1);
+      scroll_to (self, &iter);
+      self->struck_line = 0;
+    }
   if (!self->told)
     {
       scroll_to_line (self);
@@ -912,14 +921,9 @@ show_text (ElectorCodeView *self)
   put_text (self, text, draft, was_python && is_python && is_related (self, draft, before),
             draft != NULL || (listing != NULL && !g_str_has_suffix (elector_listing_get_name (listing), ".c")));
   elector_code_buffer_strike (self->buffer, first - 1, last + 1 - first);
+  self->struck_line = last > 0 ? first : 0;
   if (last > 0)
-    {
-      GtkTextIter iter;
-
-      gtk_text_buffer_get_iter_at_line (GTK_TEXT_BUFFER (self->buffer), &iter, (int) first - 1);
-      scroll_to (self, &iter);
-      self->follows = FALSE;
-    }
+    self->follows = FALSE;
   if (draft == NULL)
     elector_code_text_set_typing (get_text (self), FALSE);
   g_set_object (&self->draft, draft);
