@@ -248,7 +248,7 @@ find_two_leaders (const ElectorTrialPair *pair, ElectorFuzzResult *work)
     return NULL;
   original = search_at_rest (pair, pair->original);
   if (original->outcome != ELECTOR_FUZZ_NOTHING_FOUND
-      || !g_array_index (original->queries, ElectorQueryReport, original->queries->len - 1).is_complete)
+      || !g_array_index (original->queries, ElectorQueryReport, original->queries->len - 1).is_finished)
     return NULL;
   return report (pair, mutant->failures->pdata[0], original);
 }
