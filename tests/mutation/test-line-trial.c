@@ -176,7 +176,9 @@ test_election_restriction (void)
   g_autoptr (ElectorScenario) scenario = make_raft (NULL);
   g_autoptr (ElectorLineTrial) trial = try_without (scenario, "tail < tail_of", ELECTOR_LINE_RESULT_COUNTEREXAMPLE);
 
-  g_assert_true (g_str_has_suffix (trial->headline, "a leader lacks a committed entry"));
+  /* If the missing entry holds a write, both are violated at the same moment. */
+  g_assert_true (g_str_has_suffix (trial->headline, "a leader lacks a committed entry")
+                 || g_str_has_suffix (trial->headline, "an accepted write is lost"));
   g_assert_true (
       g_str_has_prefix (trial->note, "The original has no such failure in this run, nor in a search for it ("));
   g_assert_cmpuint (count_faults (trial->scenario), <=, 15);
