@@ -112,13 +112,13 @@ elector_connection_free (ElectorConnection *self)
   g_free (self);
 }
 
-JsonObject *
+ElectorJson *
 elector_connection_open (ElectorConnection *self, GError **error)
 {
   const ElectorChildOptions options = { .folder = self->folder, .isolated = self->isolated };
   g_autoptr (GString) hello = g_string_new ("{\"type\":\"hello\",\"version\":1");
   g_autofree char *line = NULL;
-  JsonObject *root = NULL;
+  ElectorJson *root = NULL;
 
   elector_connection_close (self);
   if (self->source != NULL)
@@ -142,7 +142,7 @@ elector_connection_open (ElectorConnection *self, GError **error)
 static gboolean
 ensure_child (ElectorConnection *self, GError **error)
 {
-  g_autoptr (JsonObject) hello = NULL;
+  g_autoptr (ElectorJson) hello = NULL;
   ElectorReplyError problem = { 0 };
 
   if (self->child != NULL)
@@ -171,40 +171,37 @@ look_up (ElectorConnection *self, const char *request, ElectorReply *reply, GErr
   return elector_reply_parse (reply, line, self->is_stateful, error) ? g_strdup (line) : NULL;
 }
 
-/* Moves what the child wrote to standard error into the reply. Returns whether there was anything. */
-static gboolean
-add_remarks (ElectorConnection *self, ElectorReply *reply)
+/* Returns the line of a reply, with what the child wrote to standard error added to its remarks. */
+static char *
+add_remarks (const ElectorReply *reply, char *errors)
 {
-  g_autofree char *text = elector_child_take_remarks (self->child);
-  g_auto (GStrv) lines = NULL;
+  g_auto (GStrv) lines = g_strsplit (g_strchomp (errors), "\n", -1);
+  g_autoptr (GString) log = g_string_new ("\"log\":[");
+  g_autoptr (ElectorJson) amended = NULL;
+  guint n_own = reply->remarks->len;
 
-  if (text == NULL)
-    return FALSE;
-  if (elector_wire_get (reply->root, "log") == NULL)
-    json_object_set_array_member (reply->root, "log", json_array_new ());
-  lines = g_strsplit (g_strchomp (text), "\n", -1);
-  for (guint i = 0; lines[i] != NULL; i++)
-    {
-      JsonArray *log = json_object_get_array_member (reply->root, "log");
-
-      json_array_add_string_element (log, lines[i]);
-      g_ptr_array_add (reply->remarks, (gpointer) json_array_get_string_element (log, json_array_get_length (log) - 1));
-    }
-  return TRUE;
+  for (guint i = 0; i < n_own || lines[i - n_own] != NULL; i++)
+    elector_wire_append_string (g_string_append (log, i > 0 ? "," : ""),
+                                i < n_own ? reply->remarks->pdata[i] : lines[i - n_own]);
+  amended = elector_wire_amend (reply->root, g_string_append_c (log, ']')->str);
+  return elector_wire_format (amended);
 }
 
 static char *
 ask_child (ElectorConnection *self, const char *request, ElectorReply *reply, GError **error)
 {
   g_autofree char *line = elector_child_ask (self->child, request, error);
-  g_autoptr (JsonNode) node = NULL;
+  g_autofree char *errors = NULL;
 
   if (line == NULL || !elector_reply_parse (reply, line, self->is_stateful, error))
     return NULL;
-  if (!add_remarks (self, reply))
+  errors = elector_child_take_remarks (self->child);
+  if (errors == NULL)
     return g_steal_pointer (&line);
-  node = json_node_init_object (json_node_alloc (), reply->root);
-  return elector_wire_format (node);
+  g_free (line);
+  line = add_remarks (reply, errors);
+  elector_reply_clear (reply);
+  return elector_reply_parse (reply, line, self->is_stateful, error) ? g_steal_pointer (&line) : NULL;
 }
 
 /* Asks the sampled step again, now that other steps have run in between. */

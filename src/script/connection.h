@@ -20,7 +20,7 @@ const char *elector_connection_get_transcript (ElectorConnection *self);
 void elector_connection_free (ElectorConnection *self);
 
 /* Starts the child, and returns its hello reply, which may hold an error. */
-JsonObject *elector_connection_open (ElectorConnection *self, GError **error);
+ElectorJson *elector_connection_open (ElectorConnection *self, GError **error);
 
 /* Ends the child. The next request starts it again. */
 void elector_connection_close (ElectorConnection *self);

@@ -47,16 +47,16 @@ static const char *const meaning_words[ELECTOR_N_MEANINGS] = {
 
 /* Appends the names in an array, without those that differ from an earlier one only in case. */
 static gboolean
-read_names (JsonObject *root, const char *member, guint maximum, GPtrArray *names, GError **error)
+read_names (const ElectorJson *root, const char *member, guint maximum, GPtrArray *names, GError **error)
 {
-  JsonArray *array = NULL;
+  const ElectorJson *array = NULL;
 
   if (!elector_wire_get_array (root, member, &array, error))
     return FALSE;
   for (guint i = 0; i < elector_wire_count (array); i++)
     {
-      JsonNode *node = json_array_get_element (array, i);
-      const char *name = elector_wire_is_string (node) ? json_node_get_string (node) : NULL;
+      const ElectorJson *node = &array->items[i];
+      const char *name = elector_wire_is_string (node) ? node->string : NULL;
       const ElectorWords known = { (const char *const *) names->pdata, names->len };
 
       if (!elector_reply_check_name (name, member, error))
@@ -75,7 +75,7 @@ read_names (JsonObject *root, const char *member, guint maximum, GPtrArray *name
 
 /* Unknown words are ignored, so that a program can be written for a later release. */
 static gboolean
-read_flags (JsonObject *root, const char *member, const Flag *flags, guint32 *bits, GError **error)
+read_flags (const ElectorJson *root, const char *member, const Flag *flags, guint32 *bits, GError **error)
 {
   g_autoptr (GPtrArray) words = g_ptr_array_new ();
 
@@ -115,9 +115,9 @@ is_free_name (const ElectorDescription *self, const char *name)
 }
 
 static gboolean
-read_parameter (ElectorDescription *self, JsonNode *node, GError **error)
+read_parameter (ElectorDescription *self, const ElectorJson *node, GError **error)
 {
-  JsonObject *object = JSON_NODE_HOLDS_OBJECT (node) ? json_node_get_object (node) : NULL;
+  const ElectorJson *object = elector_wire_is_object (node) ? node : NULL;
   ElectorParameter parameter = { 0 };
   gboolean is_duration = TRUE;
 
@@ -143,45 +143,43 @@ read_parameter (ElectorDescription *self, JsonNode *node, GError **error)
 static gboolean
 read_durations (ElectorDescription *self, GError **error)
 {
-  JsonArray *parameters = NULL;
-  JsonArray *durations = NULL;
+  const ElectorJson *parameters = NULL;
+  const ElectorJson *durations = NULL;
 
   if (!elector_wire_get_array (self->root, "parameters", &parameters, error)
       || !elector_wire_get_array (self->root, "durations", &durations, error))
     return FALSE;
   for (guint i = 0; i < elector_wire_count (parameters); i++)
-    if (!read_parameter (self, json_array_get_element (parameters, i), error))
+    if (!read_parameter (self, &parameters->items[i], error))
       return FALSE;
   for (guint i = 0; i < elector_wire_count (durations); i++)
     {
       ElectorRange range;
 
       /* A literal that is out of range is reported if it runs. */
-      if (elector_reply_read_duration (json_array_get_element (durations, i), "durations", &range, NULL))
+      if (elector_reply_read_duration (&durations->items[i], "durations", &range, NULL))
         g_array_append_val (self->durations, range);
     }
   return TRUE;
 }
 
 static int
-find_meaning (JsonNode *node)
+find_meaning (const ElectorJson *node)
 {
   const ElectorWords words = { meaning_words, ELECTOR_N_MEANINGS };
 
-  return elector_wire_is_string (node) ? elector_words_find (&words, json_node_get_string (node)) : -1;
+  return elector_wire_is_string (node) ? elector_words_find (&words, node->string) : -1;
 }
 
 static gboolean
 read_meanings (ElectorDescription *self, GError **error)
 {
-  JsonNode *node = elector_wire_get (self->root, "meanings");
-  gboolean is_valid = node == NULL || JSON_NODE_HOLDS_OBJECT (node);
-  g_autoptr (GList) words = NULL;
+  const ElectorJson *node = elector_wire_get (self->root, "meanings");
+  gboolean is_valid = node == NULL || elector_wire_is_object (node);
 
-  self->meanings = node != NULL && is_valid ? json_node_get_object (node) : NULL;
-  words = self->meanings != NULL ? json_object_get_values (self->meanings) : NULL;
-  for (const GList *word = words; word != NULL; word = word->next)
-    is_valid = is_valid && find_meaning (word->data) >= 0;
+  self->meanings = is_valid ? node : NULL;
+  for (guint i = 0; i < elector_wire_count (self->meanings); i++)
+    is_valid = is_valid && find_meaning (&self->meanings->items[i]) >= 0;
   return is_valid
          || elector_wire_refuse ("meanings",
                                  /* Translators: the quoted words stay as they are */
@@ -217,12 +215,12 @@ read_header (ElectorDescription *self, GError **error)
 }
 
 gboolean
-elector_description_read (ElectorDescription *self, JsonObject *root, GError **error)
+elector_description_read (ElectorDescription *self, const ElectorJson *root, GError **error)
 {
-  JsonNode *comments = elector_wire_get (root, "comments");
+  const ElectorJson *comments = elector_wire_get (root, "comments");
 
   *self = (ElectorDescription) {
-    .root = json_object_ref (root),
+    .root = elector_json_ref (root),
     .lists_names = elector_wire_get (root, "messages") != NULL && elector_wire_get (root, "timers") != NULL,
     .messages = g_ptr_array_new (),
     .routine_messages = g_ptr_array_new (),
@@ -231,7 +229,7 @@ elector_description_read (ElectorDescription *self, JsonObject *root, GError **e
               | BIT (ELECTOR_INPUT_TIMER),
     .parameters = g_array_new (FALSE, FALSE, sizeof (ElectorParameter)),
     .durations = g_array_new (FALSE, FALSE, sizeof (ElectorRange)),
-    .comments = comments != NULL && JSON_NODE_HOLDS_OBJECT (comments) ? json_node_get_object (comments) : NULL,
+    .comments = elector_wire_is_object (comments) ? comments : NULL,
   };
   if (elector_wire_get (root, "events") == NULL)
     self->events |= BIT (ELECTOR_INPUT_CAMPAIGN);
@@ -250,7 +248,7 @@ elector_description_read (ElectorDescription *self, JsonObject *root, GError **e
 void
 elector_description_clear (ElectorDescription *self)
 {
-  g_clear_pointer (&self->root, json_object_unref);
+  g_clear_pointer (&self->root, elector_json_unref);
   g_clear_pointer (&self->messages, g_ptr_array_unref);
   g_clear_pointer (&self->routine_messages, g_ptr_array_unref);
   g_clear_pointer (&self->timers, g_ptr_array_unref);
@@ -262,44 +260,34 @@ const char *
 elector_description_get_comment (const ElectorDescription *self, guint line)
 {
   g_autofree char *key = g_strdup_printf ("%u", line);
-  JsonNode *node = self->comments != NULL ? elector_wire_get (self->comments, key) : NULL;
+  const ElectorJson *node = self->comments != NULL ? elector_wire_get (self->comments, key) : NULL;
 
-  return elector_wire_is_string (node) && *json_node_get_string (node) != '\0' ? json_node_get_string (node) : NULL;
+  return elector_wire_is_string (node) && *node->string != '\0' ? node->string : NULL;
 }
 
+/* Appends to an array that is being written. */
 static void
-copy_member (JsonObject *object, const char *name, JsonNode *node, gpointer copy)
+append_name (GString *text, const char *name)
 {
-  json_object_set_member (copy, name, json_node_copy (node));
-}
-
-static JsonArray *
-add_array (JsonObject *object, const char *name)
-{
-  JsonArray *array = json_array_new ();
-
-  json_object_set_array_member (object, name, array);
-  return array;
+  elector_wire_append_string (g_string_append (text, text->str[text->len - 1] == '[' ? "" : ","), name);
 }
 
 char *
 elector_description_format (const ElectorDescription *self, const ElectorProtocol *protocol, guint n_timers)
 {
-  g_autoptr (JsonObject) copy = json_object_new ();
-  g_autoptr (JsonNode) node = json_node_init_object (json_node_alloc (), copy);
-  JsonArray *array = NULL;
+  g_autoptr (GString) members = g_string_new ("\"messages\":[");
+  g_autoptr (ElectorJson) amended = NULL;
 
-  json_object_foreach_member (self->root, copy_member, copy);
-  array = add_array (copy, "messages");
   for (guint i = 0; i < protocol->messages.length; i++)
     if (i == 0 || i != protocol->write_message)
-      json_array_add_string_element (array, protocol->messages.ids[i]);
-  array = add_array (copy, "timers");
+      append_name (members, protocol->messages.ids[i]);
+  g_string_append (members, "],\"timers\":[");
   for (guint i = 0; i < n_timers; i++)
-    json_array_add_string_element (array, protocol->timers.ids[i]);
-  array = add_array (copy, "shows");
+    append_name (members, protocol->timers.ids[i]);
+  g_string_append (members, "],\"shows\":[");
   for (const Flag *flag = field_flags; flag->word != NULL; flag++)
     if ((self->shows & flag->bits) != 0)
-      json_array_add_string_element (array, flag->word);
-  return elector_wire_format (node);
+      append_name (members, flag->word);
+  amended = elector_wire_amend (self->root, g_string_append_c (members, ']')->str);
+  return elector_wire_format (amended);
 }

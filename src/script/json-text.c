@@ -9,7 +9,6 @@
 #include <string.h>
 
 #define DEPTH_MAX 200
-#define DIGITS "0123456789"
 
 /* Returns the value of four hexadecimal digits, or -1. */
 static int
@@ -58,18 +57,28 @@ skip_string (const char *text)
   return text != NULL ? text + 1 : NULL;
 }
 
+static gsize
+count_digits (const char *text)
+{
+  gsize n = 0;
+
+  while (text[n] >= '0' && text[n] <= '9')
+    n++;
+  return n;
+}
+
 /* Returns the end of a number, or NULL if it fits neither 64 bits nor a double. */
 static const char *
 skip_number (const char *text)
 {
   const char *digits = text + (*text == '-');
-  gsize n_digits = strspn (digits, DIGITS);
+  gsize n_digits = count_digits (digits);
   g_autofree char *integer = NULL;
   char *end = NULL;
 
   if (n_digits == 0 || (*digits == '0' && n_digits > 1))
     return NULL;
-  if (digits[n_digits] != '\0' && strchr (".eE", digits[n_digits]) != NULL)
+  if (digits[n_digits] == '.' || digits[n_digits] == 'e' || digits[n_digits] == 'E')
     return isfinite (g_ascii_strtod (text, &end)) ? end : NULL;
   if (n_digits < 19)
     return digits + n_digits;
@@ -77,10 +86,7 @@ skip_number (const char *text)
   return g_ascii_string_to_signed (integer, 10, -G_MAXINT64, G_MAXINT64, NULL, NULL) ? digits + n_digits : NULL;
 }
 
-/* --- Parsing ---
- *
- * JSON-GLib's parser accepts more than JSON, recurses without a limit, wraps large integers, and takes longer than all
- * the rest of a step. These functions advance *at, and return NULL if the text is invalid. */
+/* --- Parsing --- */
 
 static void
 skip_spaces (const char **at)
@@ -123,17 +129,25 @@ read_escape (const char *text)
   return 0x10000 + ((unit - 0xd800) << 10) + ((gunichar) read_code_unit (text + 8) - 0xdc00);
 }
 
-static char *
-parse_string (const char **at)
+/* Its functions advance at, and return FALSE or NULL if the text is invalid. */
+typedef struct
 {
-  const char *from = *at + 1;
-  const char *end = **at == '"' ? skip_string (*at) : NULL;
-  char *string = NULL;
-  char *to = NULL;
+  const char *at;
+  ElectorJson *top;   /* the end of a stack with the items of all open arrays and objects */
+  ElectorJson *items; /* where the items of the next one that is closed go */
+  char *strings;      /* where the next string goes */
+} Parser;
+
+static const char *
+parse_string (Parser *self)
+{
+  const char *from = self->at + 1;
+  const char *end = *self->at == '"' ? skip_string (self->at) : NULL;
+  char *string = self->strings;
+  char *to = string;
 
   if (end == NULL)
     return NULL;
-  to = string = g_malloc ((gsize) (end - from));
   while (from < end - 1)
     if (*from == '\\')
       {
@@ -143,118 +157,160 @@ parse_string (const char **at)
     else
       *to++ = *from++;
   *to = '\0';
-  *at = end;
+  self->strings = to + 1;
+  self->at = end;
   return string;
 }
 
-static JsonNode *
-parse_number (const char **at)
+static gboolean
+parse_number (Parser *self, ElectorJson *node)
 {
-  const char *start = *at;
+  const char *start = self->at;
   const char *end = skip_number (start);
   const char *digit = start + (*start == '-');
   gint64 value = 0;
 
   if (end == NULL)
-    return NULL;
-  *at = end;
-  if (digit + strspn (digit, DIGITS) != end)
-    return json_node_init_double (json_node_alloc (), g_ascii_strtod (start, NULL));
+    return FALSE;
+  self->at = end;
+  if (digit + count_digits (digit) != end)
+    {
+      node->type = ELECTOR_JSON_DOUBLE;
+      node->number = g_ascii_strtod (start, NULL);
+      return TRUE;
+    }
   for (; digit < end; digit++)
     value = value * 10 + (*digit - '0');
-  return json_node_init_int (json_node_alloc (), *start == '-' ? -value : value);
+  node->type = ELECTOR_JSON_INTEGER;
+  node->integer = *start == '-' ? -value : value;
+  return TRUE;
+}
+
+static int
+compare_names (gconstpointer a, gconstpointer b, gpointer unused)
+{
+  return strcmp (((const ElectorJson *) a)->name, ((const ElectorJson *) b)->name);
+}
+
+/* Moves the items from first on off the stack, and into node. The sort is stable. */
+static void
+close_container (Parser *self, ElectorJson *node, ElectorJson *first)
+{
+  if (node->type == ELECTOR_JSON_OBJECT)
+    g_qsort_with_data (first, (int) (self->top - first), sizeof *first, compare_names, NULL);
+  node->items = self->items;
+  for (const ElectorJson *item = first; item < self->top; item++)
+    if (item->name == NULL || item + 1 == self->top || compare_names (item, item + 1, NULL) != 0)
+      self->items[node->length++] = *item;
+  self->items += node->length;
+  self->top = first;
 }
 
 /* NOLINTBEGIN(misc-no-recursion): the recursion is bounded by DEPTH_MAX. */
 
-static JsonNode *parse_value (const char **at, guint depth);
+static gboolean parse_value (Parser *self, ElectorJson *node, guint depth);
 
-/* This and the next function begin after the opening bracket. */
-static JsonObject *
-parse_members (const char **at, guint depth)
+static gboolean
+parse_item (Parser *self, gboolean has_name, guint depth)
 {
-  g_autoptr (JsonObject) object = json_object_new ();
+  ElectorJson *item = self->top++;
 
-  if (accept (at, '}'))
-    return g_steal_pointer (&object);
-  do
-    {
-      g_autofree char *name = NULL;
-      JsonNode *value = NULL;
-
-      skip_spaces (at);
-      name = parse_string (at);
-      value = name != NULL && accept (at, ':') ? parse_value (at, depth) : NULL;
-      if (value == NULL)
-        return NULL;
-      json_object_set_member (object, name, value);
-    }
-  while (accept (at, ','));
-  return accept (at, '}') ? g_steal_pointer (&object) : NULL;
+  skip_spaces (&self->at);
+  *item = (ElectorJson) { .name = has_name ? parse_string (self) : NULL };
+  return (!has_name || (item->name != NULL && accept (&self->at, ':'))) && parse_value (self, item, depth);
 }
 
-static JsonArray *
-parse_elements (const char **at, guint depth)
+/* Begins at the opening bracket. */
+static gboolean
+parse_container (Parser *self, ElectorJson *node, guint depth)
 {
-  g_autoptr (JsonArray) array = json_array_new ();
+  gboolean is_object = *self->at++ == '{';
+  char end = is_object ? '}' : ']';
+  ElectorJson *first = self->top;
 
-  if (accept (at, ']'))
-    return g_steal_pointer (&array);
+  node->type = is_object ? ELECTOR_JSON_OBJECT : ELECTOR_JSON_ARRAY;
+  if (accept (&self->at, end))
+    return TRUE;
   do
-    {
-      JsonNode *value = parse_value (at, depth);
-
-      if (value == NULL)
-        return NULL;
-      json_array_add_element (array, value);
-    }
-  while (accept (at, ','));
-  return accept (at, ']') ? g_steal_pointer (&array) : NULL;
+    if (!parse_item (self, is_object, depth))
+      return FALSE;
+  while (accept (&self->at, ','));
+  close_container (self, node, first);
+  return accept (&self->at, end);
 }
 
 /* depth is the number of enclosing objects and arrays. */
-static JsonNode *
-parse_value (const char **at, guint depth)
+static gboolean
+parse_value (Parser *self, ElectorJson *node, guint depth)
 {
-  if (accept (at, '{'))
+  skip_spaces (&self->at);
+  if (*self->at == '{' || *self->at == '[')
+    return depth < DEPTH_MAX && parse_container (self, node, depth + 1);
+  if (*self->at == '-' || g_ascii_isdigit (*self->at))
+    return parse_number (self, node);
+  if (*self->at == '"')
     {
-      g_autoptr (JsonObject) object = depth < DEPTH_MAX ? parse_members (at, depth + 1) : NULL;
-
-      return object != NULL ? json_node_init_object (json_node_alloc (), object) : NULL;
+      node->type = ELECTOR_JSON_STRING;
+      node->string = parse_string (self);
+      return node->string != NULL;
     }
-  if (accept (at, '['))
-    {
-      g_autoptr (JsonArray) array = depth < DEPTH_MAX ? parse_elements (at, depth + 1) : NULL;
-
-      return array != NULL ? json_node_init_array (json_node_alloc (), array) : NULL;
-    }
-  if (**at == '"')
-    {
-      g_autofree char *string = parse_string (at);
-
-      return string != NULL ? json_node_init_string (json_node_alloc (), string) : NULL;
-    }
-  if (**at == '-' || g_ascii_isdigit (**at))
-    return parse_number (at);
-  if (accept_word (at, "null"))
-    return json_node_init_null (json_node_alloc ());
-  if (accept_word (at, "true"))
-    return json_node_init_boolean (json_node_alloc (), TRUE);
-  return accept_word (at, "false") ? json_node_init_boolean (json_node_alloc (), FALSE) : NULL;
+  if (accept_word (&self->at, "null"))
+    return TRUE;
+  node->type = ELECTOR_JSON_BOOLEAN;
+  node->boolean = accept_word (&self->at, "true");
+  return node->boolean || accept_word (&self->at, "false");
 }
 
 /* NOLINTEND(misc-no-recursion) */
 
-JsonObject *
+/* The allocation holds the root, the items, the stack and the strings. Each item follows a bracket or a comma. */
+static ElectorJson *
+parse_document (const char *text)
+{
+  g_autoptr (ElectorJson) root = NULL;
+  gsize n_items = 0;
+  gsize length = 0;
+  Parser parser;
+
+  for (; text[length] != '\0'; length++)
+    n_items += text[length] == ',' || text[length] == '[' || text[length] == '{';
+  root = g_atomic_rc_box_alloc ((1 + 2 * n_items) * sizeof *root + length);
+  *root = (ElectorJson) { 0 };
+  parser = (Parser) { text, root + 1 + n_items, root + 1, (char *) (root + 1 + 2 * n_items) };
+  return parse_value (&parser, root, 0) && accept (&parser.at, '\0') ? g_steal_pointer (&root) : NULL;
+}
+
+ElectorJson *
+elector_json_ref (const ElectorJson *root)
+{
+  return g_atomic_rc_box_acquire ((gpointer) root);
+}
+
+void
+elector_json_unref (ElectorJson *root)
+{
+  g_atomic_rc_box_release (root);
+}
+
+ElectorJson *
+elector_wire_amend (const ElectorJson *object, const char *members)
+{
+  g_autoptr (GString) text = g_string_new (NULL);
+
+  elector_wire_append (text, object);
+  g_string_append_printf (g_string_truncate (text, text->len - 1), ",%s}", members);
+  return parse_document (text->str);
+}
+
+ElectorJson *
 elector_wire_parse_object (const char *text, GError **error)
 {
-  const char *at = text;
-  g_autoptr (JsonObject) object = g_utf8_validate (text, -1, NULL) && accept (&at, '{') ? parse_members (&at, 1) : NULL;
+  g_autoptr (ElectorJson) root = g_utf8_validate (text, -1, NULL) ? parse_document (text) : NULL;
   g_autofree char *valid = NULL;
   g_autofree char *start = NULL;
 
-  if (object != NULL && accept (&at, '\0'))
-    return g_steal_pointer (&object);
+  if (elector_wire_is_object (root))
+    return g_steal_pointer (&root);
   valid = g_utf8_make_valid (text, -1);
   start = g_utf8_substring (valid, 0, MIN (g_utf8_strlen (valid, -1), 60));
   if (text[strspn (text, " \t")] == '{')
@@ -317,70 +373,51 @@ append_double (GString *text, double value)
     g_string_append (text, ".0");
 }
 
-static int
-compare_names (gconstpointer a, gconstpointer b)
-{
-  return strcmp (a, b);
-}
-
-/* The recursion is bounded by DEPTH_MAX. */
-/* NOLINTBEGIN(misc-no-recursion) */
+/* NOLINTBEGIN(misc-no-recursion): the parser limits the depth. */
 
 static void
-append_object (GString *text, JsonObject *object)
+append_items (GString *text, const ElectorJson *node)
 {
-  g_autoptr (GList) names = g_list_sort (json_object_get_members (object), compare_names);
+  gboolean is_object = node->type == ELECTOR_JSON_OBJECT;
 
-  g_string_append_c (text, '{');
-  for (const GList *name = names; name != NULL; name = name->next)
-    {
-      if (name != names)
-        g_string_append_c (text, ',');
-      elector_wire_append_string (text, name->data);
-      g_string_append_c (text, ':');
-      elector_wire_append (text, json_object_get_member (object, name->data));
-    }
-  g_string_append_c (text, '}');
-}
-
-static void
-append_array (GString *text, JsonArray *array)
-{
-  g_string_append_c (text, '[');
-  for (guint i = 0; i < json_array_get_length (array); i++)
+  g_string_append_c (text, is_object ? '{' : '[');
+  for (guint i = 0; i < node->length; i++)
     {
       if (i > 0)
         g_string_append_c (text, ',');
-      elector_wire_append (text, json_array_get_element (array, i));
+      if (is_object)
+        {
+          elector_wire_append_string (text, node->items[i].name);
+          g_string_append_c (text, ':');
+        }
+      elector_wire_append (text, &node->items[i]);
     }
-  g_string_append_c (text, ']');
+  g_string_append_c (text, is_object ? '}' : ']');
 }
 
 void
-elector_wire_append (GString *text, JsonNode *node)
+elector_wire_append (GString *text, const ElectorJson *node)
 {
-  if (node == NULL || JSON_NODE_HOLDS_NULL (node))
+  if (node == NULL || node->type == ELECTOR_JSON_NULL)
     g_string_append (text, "null");
-  else if (JSON_NODE_HOLDS_OBJECT (node))
-    append_object (text, json_node_get_object (node));
-  else if (JSON_NODE_HOLDS_ARRAY (node))
-    append_array (text, json_node_get_array (node));
-  else if (elector_wire_is_string (node))
-    elector_wire_append_string (text, json_node_get_string (node));
-  else if (elector_wire_is_boolean (node))
-    g_string_append (text, json_node_get_boolean (node) ? "true" : "false");
-  else if (elector_wire_is_integer (node))
-    elector_wire_append_integer (text, json_node_get_int (node));
+  else if (node->type == ELECTOR_JSON_STRING)
+    elector_wire_append_string (text, node->string);
+  else if (node->type == ELECTOR_JSON_BOOLEAN)
+    g_string_append (text, node->boolean ? "true" : "false");
+  else if (node->type == ELECTOR_JSON_INTEGER)
+    elector_wire_append_integer (text, node->integer);
+  else if (node->type == ELECTOR_JSON_DOUBLE)
+    append_double (text, node->number);
   else
-    append_double (text, json_node_get_double (node));
+    append_items (text, node);
 }
 
 /* NOLINTEND(misc-no-recursion) */
 
 char *
-elector_wire_format (JsonNode *node)
+elector_wire_format (const ElectorJson *node)
 {
-  GString *text = g_string_new (NULL);
+  GString *text = g_string_sized_new (256);
 
   elector_wire_append (text, node);
   return g_string_free (text, FALSE);
@@ -406,77 +443,73 @@ elector_wire_hash_text (guint64 hash, const char *text)
 
 /* NOLINTBEGIN(misc-no-recursion): the parser limits the depth. */
 
-static void
-add_member_hash (JsonObject *object, const char *name, JsonNode *node, gpointer sum)
-{
-  *(guint64 *) sum += elector_wire_hash_text (elector_wire_hash (node), name);
-}
-
 guint64
-elector_wire_hash (JsonNode *node)
+elector_wire_hash (const ElectorJson *node)
 {
-  JsonNodeType type = node != NULL ? json_node_get_node_type (node) : JSON_NODE_NULL;
-  guint64 hash = type;
-  double number = 0;
+  guint64 hash = node != NULL ? node->type : ELECTOR_JSON_NULL;
 
-  if (type == JSON_NODE_OBJECT)
-    json_object_foreach_member (json_node_get_object (node), add_member_hash, &hash);
-  else if (type == JSON_NODE_ARRAY)
-    for (guint i = 0; i < json_array_get_length (json_node_get_array (node)); i++)
-      hash = elector_wire_mix (hash, elector_wire_hash (json_array_get_element (json_node_get_array (node), i)));
-  if (type != JSON_NODE_VALUE)
+  if (hash == ELECTOR_JSON_NULL)
     return hash;
-  if (elector_wire_is_integer (node))
-    return elector_wire_mix ('i', (guint64) json_node_get_int (node));
-  if (elector_wire_is_string (node))
-    return elector_wire_hash_text ('s', json_node_get_string (node));
-  if (elector_wire_is_boolean (node))
-    return elector_wire_mix ('b', (guint64) json_node_get_boolean (node));
-  number = json_node_get_double (node);
-  memcpy (&hash, &number, sizeof hash);
-  return elector_wire_mix ('d', hash);
+  if (node->type == ELECTOR_JSON_STRING)
+    return elector_wire_hash_text (hash, node->string);
+  if (node->type == ELECTOR_JSON_BOOLEAN)
+    return elector_wire_mix (hash, (guint64) node->boolean);
+  if (node->type == ELECTOR_JSON_INTEGER || node->type == ELECTOR_JSON_DOUBLE)
+    return elector_wire_mix (hash, (guint64) node->integer);
+  for (guint i = 0; i < node->length; i++)
+    {
+      hash = elector_wire_mix (hash, elector_wire_hash (&node->items[i]));
+      if (node->type == ELECTOR_JSON_OBJECT)
+        hash = elector_wire_hash_text (hash, node->items[i].name);
+    }
+  return hash;
 }
 
 /* NOLINTEND(misc-no-recursion) */
 
 /* --- Reading members --- */
 
-JsonNode *
-elector_wire_get (JsonObject *object, const char *name)
+static const ElectorJson *
+find_member (const ElectorJson *object, const char *name)
 {
-  JsonNode *node = json_object_get_member (object, name);
+  guint low = 0;
+  guint high = object->length;
 
-  return node != NULL && !JSON_NODE_HOLDS_NULL (node) ? node : NULL;
-}
+  while (low < high)
+    {
+      guint middle = (low + high) / 2;
+      int order = strcmp (name, object->items[middle].name);
 
-static gboolean
-holds (JsonNode *node, GType type)
-{
-  return node != NULL && JSON_NODE_HOLDS_VALUE (node) && json_node_get_value_type (node) == type;
-}
-
-gboolean
-elector_wire_is_string (JsonNode *node)
-{
-  return holds (node, G_TYPE_STRING);
-}
-
-gboolean
-elector_wire_is_boolean (JsonNode *node)
-{
-  return holds (node, G_TYPE_BOOLEAN);
+      if (order == 0)
+        return &object->items[middle];
+      if (order < 0)
+        high = middle;
+      else
+        low = middle + 1;
+    }
+  return NULL;
 }
 
 gboolean
-elector_wire_is_integer (JsonNode *node)
+elector_wire_has (const ElectorJson *object, const char *name)
 {
-  return holds (node, G_TYPE_INT64);
+  return find_member (object, name) != NULL;
 }
 
-gboolean
-elector_wire_is_number (JsonNode *node)
+const ElectorJson *
+elector_wire_get (const ElectorJson *object, const char *name)
 {
-  return holds (node, G_TYPE_INT64) || holds (node, G_TYPE_DOUBLE);
+  const ElectorJson *node = find_member (object, name);
+
+  return node != NULL && node->type != ELECTOR_JSON_NULL ? node : NULL;
+}
+
+double
+elector_wire_to_double (const ElectorJson *node)
+{
+  if (elector_wire_is_integer (node))
+    return (double) node->integer;
+  return node != NULL && node->type == ELECTOR_JSON_DOUBLE ? node->number : NAN;
 }
 
 gboolean
@@ -489,40 +522,40 @@ elector_wire_refuse (const char *name, const char *expected, GError **error)
 }
 
 gboolean
-elector_wire_get_string (JsonObject *object, const char *name, const char **value, GError **error)
+elector_wire_get_string (const ElectorJson *object, const char *name, const char **value, GError **error)
 {
-  JsonNode *node = elector_wire_get (object, name);
+  const ElectorJson *node = elector_wire_get (object, name);
 
   if (node != NULL && !elector_wire_is_string (node))
     return elector_wire_refuse (name, _ ("a string"), error);
   if (node != NULL)
-    *value = json_node_get_string (node);
+    *value = node->string;
   return TRUE;
 }
 
 gboolean
-elector_wire_get_boolean (JsonObject *object, const char *name, gboolean *value, GError **error)
+elector_wire_get_boolean (const ElectorJson *object, const char *name, gboolean *value, GError **error)
 {
-  JsonNode *node = elector_wire_get (object, name);
+  const ElectorJson *node = elector_wire_get (object, name);
 
   if (node != NULL && !elector_wire_is_boolean (node))
     return elector_wire_refuse (name, _ ("true or false"), error);
   if (node != NULL)
-    *value = json_node_get_boolean (node);
+    *value = node->boolean;
   return TRUE;
 }
 
 gboolean
-elector_wire_get_count (JsonObject *object, const char *name, guint32 maximum, guint32 *value, GError **error)
+elector_wire_get_count (const ElectorJson *object, const char *name, guint32 maximum, guint32 *value, GError **error)
 {
-  JsonNode *node = elector_wire_get (object, name);
+  const ElectorJson *node = elector_wire_get (object, name);
   g_autofree char *expected = NULL;
 
   if (node == NULL)
     return TRUE;
-  if (elector_wire_is_integer (node) && json_node_get_int (node) >= 0 && json_node_get_int (node) <= maximum)
+  if (elector_wire_is_integer (node) && node->integer >= 0 && node->integer <= maximum)
     {
-      *value = (guint32) json_node_get_int (node);
+      *value = (guint32) node->integer;
       return TRUE;
     }
   expected = g_strdup_printf (_ ("an integer from 0 to %u"), maximum);
@@ -530,19 +563,19 @@ elector_wire_get_count (JsonObject *object, const char *name, guint32 maximum, g
 }
 
 gboolean
-elector_wire_get_array (JsonObject *object, const char *name, JsonArray **value, GError **error)
+elector_wire_get_array (const ElectorJson *object, const char *name, const ElectorJson **value, GError **error)
 {
-  JsonNode *node = elector_wire_get (object, name);
+  const ElectorJson *node = elector_wire_get (object, name);
 
-  if (node != NULL && !JSON_NODE_HOLDS_ARRAY (node))
+  if (node != NULL && !elector_wire_is_array (node))
     return elector_wire_refuse (name, _ ("an array"), error);
   if (node != NULL)
-    *value = json_node_get_array (node);
+    *value = node;
   return TRUE;
 }
 
 guint
-elector_wire_count (JsonArray *array)
+elector_wire_count (const ElectorJson *array)
 {
-  return array != NULL ? json_array_get_length (array) : 0;
+  return array != NULL ? array->length : 0;
 }

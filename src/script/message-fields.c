@@ -16,26 +16,20 @@
 /* The Python host writes a value that JSON lacks as an object with one member, like {"tuple": [1, 2]}. People read only
  * what is inside. */
 static void
-append_python_value (GString *text, JsonNode *node)
+append_python_value (GString *text, const ElectorJson *node)
 {
-  JsonObject *object = JSON_NODE_HOLDS_OBJECT (node) ? json_node_get_object (node) : NULL;
-  g_autoptr (GList) tags = object != NULL ? json_object_get_members (object) : NULL;
-  JsonArray *items = JSON_NODE_HOLDS_ARRAY (node) ? json_node_get_array (node) : NULL;
-
-  if (tags != NULL && tags->next == NULL)
+  if (elector_wire_is_object (node) && node->length == 1)
     {
-      JsonNode *inner = json_object_get_member (object, tags->data);
-
-      if (elector_wire_is_string (inner))
-        g_string_append (text, json_node_get_string (inner));
+      if (elector_wire_is_string (node->items))
+        g_string_append (text, node->items->string);
       else
-        append_python_value (text, inner);
+        append_python_value (text, node->items);
     }
-  else if (items != NULL)
+  else if (elector_wire_is_array (node))
     {
       g_string_append_c (text, '[');
-      for (guint i = 0; i < json_array_get_length (items); i++)
-        append_python_value (g_string_append (text, i > 0 ? ", " : ""), json_array_get_element (items, i));
+      for (guint i = 0; i < node->length; i++)
+        append_python_value (g_string_append (text, i > 0 ? ", " : ""), &node->items[i]);
       g_string_append_c (text, ']');
     }
   else
@@ -48,21 +42,20 @@ append_python_value (GString *text, JsonNode *node)
 static guint32
 add_fields (ElectorScript *self, const ElectorReplySend *send)
 {
-  JsonObject *object = send->fields != NULL ? json_node_get_object (send->fields) : NULL;
-  g_autoptr (GList) names =
-      g_list_sort (object != NULL ? json_object_get_members (object) : NULL, (GCompareFunc) g_strcmp0);
-  g_autoptr (GString) text = g_string_new (names != NULL ? "" : "payload");
-  g_autoptr (GString) json = g_string_new (object != NULL ? "" : "{}");
+  guint n_fields = elector_wire_count (send->fields);
+  g_autoptr (GString) text = g_string_new (n_fields > 0 ? "" : "payload");
+  g_autoptr (GString) json = g_string_new (n_fields > 0 ? "" : "{}");
 
-  if (object != NULL)
+  if (n_fields > 0)
     elector_wire_append (json, send->fields);
   if (send->payload != NULL)
     elector_wire_append (g_string_append (json, ",\"payload\":"), send->payload);
-  for (const GList *name = names; name != NULL; name = name->next)
+  for (guint i = 0; i < n_fields; i++)
     {
-      g_string_append_c (g_string_append (g_string_append (text, name != names ? ", " : ""), name->data), ' ');
-      (self->source != NULL ? append_python_value : elector_wire_append) (text,
-                                                                          json_object_get_member (object, name->data));
+      const ElectorJson *field = &send->fields->items[i];
+
+      g_string_append_c (g_string_append (g_string_append (text, i > 0 ? ", " : ""), field->name), ' ');
+      (self->source != NULL ? append_python_value : elector_wire_append) (text, field);
     }
   if (g_utf8_strlen (text->str, -1) > SHOWN_LENGTH_MAX)
     g_string_append (
@@ -71,15 +64,15 @@ add_fields (ElectorScript *self, const ElectorReplySend *send)
 }
 
 static gint64
-get_integer (JsonObject *fields, const char *name)
+get_integer (const ElectorJson *fields, const char *name)
 {
-  JsonNode *node = elector_wire_get (fields, name);
+  const ElectorJson *node = elector_wire_get (fields, name);
 
-  return elector_wire_is_integer (node) ? json_node_get_int (node) : -1;
+  return elector_wire_is_integer (node) ? node->integer : -1;
 }
 
 static guint32
-find_term (JsonObject *fields)
+find_term (const ElectorJson *fields)
 {
   gint64 term = MAX (get_integer (fields, "term"), get_integer (fields, "epoch"));
 
@@ -88,20 +81,19 @@ find_term (JsonObject *fields)
 
 /* Returns the node that is named by the field of the content's name, or by the only field. */
 static guint32
-find_node (const ElectorConfig *config, JsonObject *fields, const char *name)
+find_node (const ElectorConfig *config, const ElectorJson *fields, const char *name)
 {
-  g_autoptr (GList) names = json_object_get_members (fields);
-  gint64 id = get_integer (fields, names->next == NULL ? names->data : name);
+  gint64 id = get_integer (fields, fields->length == 1 ? fields->items->name : name);
 
   return id >= 0 ? elector_config_find_id (config, (guint64) id) : ELECTOR_NO_NODE;
 }
 
 static gboolean
-is_false (JsonObject *fields, const char *name)
+is_false (const ElectorJson *fields, const char *name)
 {
-  JsonNode *node = elector_wire_get (fields, name);
+  const ElectorJson *node = elector_wire_get (fields, name);
 
-  return elector_wire_is_boolean (node) && !json_node_get_boolean (node);
+  return elector_wire_is_boolean (node) && !node->boolean;
 }
 
 /* Fills in the flags and the values of a message, whose type is set. The first value is the only one that all records
@@ -111,8 +103,8 @@ elector_script_encode_fields (ElectorScript *self, const ElectorConfig *config, 
                               ElectorMessage *message)
 {
   const ElectorValue *content = elector_protocol_get_content (&self->protocol, message->type, 0);
-  JsonObject *object = send->fields != NULL ? json_node_get_object (send->fields) : NULL;
-  gboolean has_fields = object != NULL && json_object_get_size (object) > 0;
+  const ElectorJson *object = send->fields;
+  gboolean has_fields = elector_wire_count (object) > 0;
 
   message->flags = self->protocol.consent;
   if (has_fields || send->payload != NULL)

@@ -13,9 +13,9 @@
 #define NAME_MAX_BYTES 80
 
 static gboolean
-read_seconds (JsonNode *node, ElectorTime *time)
+read_seconds (const ElectorJson *node, ElectorTime *time)
 {
-  double microseconds = elector_wire_is_number (node) ? json_node_get_double (node) * ELECTOR_SEC : -1;
+  double microseconds = elector_wire_to_double (node) * ELECTOR_SEC;
 
   if (!(microseconds >= 0 && microseconds <= (double) ELECTOR_MAX_DURATION))
     return FALSE;
@@ -24,15 +24,15 @@ read_seconds (JsonNode *node, ElectorTime *time)
 }
 
 gboolean
-elector_reply_read_duration (JsonNode *node, const char *name, ElectorRange *range, GError **error)
+elector_reply_read_duration (const ElectorJson *node, const char *name, ElectorRange *range, GError **error)
 {
-  JsonNode *low = node;
-  JsonNode *high = node;
+  const ElectorJson *low = node;
+  const ElectorJson *high = node;
 
-  if (node != NULL && JSON_NODE_HOLDS_ARRAY (node) && json_array_get_length (json_node_get_array (node)) == 2)
+  if (elector_wire_is_array (node) && node->length == 2)
     {
-      low = json_array_get_element (json_node_get_array (node), 0);
-      high = json_array_get_element (json_node_get_array (node), 1);
+      low = &node->items[0];
+      high = &node->items[1];
     }
   return (read_seconds (low, &range->low) && read_seconds (high, &range->high) && range->low <= range->high)
          || elector_wire_refuse (name, _ ("a number from 0 to 3600, or an ascending pair of such numbers"), error);
@@ -50,16 +50,16 @@ elector_reply_check_name (const char *name, const char *member, GError **error)
 }
 
 static gboolean
-read_line (JsonObject *object, guint32 *line, GError **error)
+read_line (const ElectorJson *object, guint32 *line, GError **error)
 {
   return elector_wire_get_count (object, "line", G_MAXINT32, line, error);
 }
 
 gboolean
-elector_reply_read_error (JsonObject *root, ElectorReplyError *result, GError **error)
+elector_reply_read_error (const ElectorJson *root, ElectorReplyError *result, GError **error)
 {
-  JsonNode *node = elector_wire_get (root, "error");
-  JsonObject *object = node != NULL && JSON_NODE_HOLDS_OBJECT (node) ? json_node_get_object (node) : NULL;
+  const ElectorJson *node = elector_wire_get (root, "error");
+  const ElectorJson *object = elector_wire_is_object (node) ? node : NULL;
   const char *kind = NULL;
 
   if (node == NULL)
@@ -78,18 +78,18 @@ elector_reply_read_error (JsonObject *root, ElectorReplyError *result, GError **
 static gboolean
 read_lines (ElectorReply *self, GError **error)
 {
-  JsonArray *array = NULL;
+  const ElectorJson *array = NULL;
 
   if (!elector_wire_get_array (self->root, "lines", &array, error))
     return FALSE;
   for (guint i = 0; i < MIN (elector_wire_count (array), ELECTOR_MAX_STEPS); i++)
     {
-      JsonNode *node = json_array_get_element (array, i);
+      const ElectorJson *node = &array->items[i];
       guint32 line = 0;
 
       if (!elector_wire_is_integer (node))
         return elector_wire_refuse ("lines", _ ("an array of integers"), error);
-      line = (guint32) CLAMP (json_node_get_int (node), 0, G_MAXINT32);
+      line = (guint32) CLAMP (node->integer, 0, G_MAXINT32);
       g_array_append_val (self->lines, line);
     }
   return TRUE;
@@ -98,37 +98,37 @@ read_lines (ElectorReply *self, GError **error)
 static gboolean
 read_remarks (ElectorReply *self, GError **error)
 {
-  JsonArray *array = NULL;
+  const ElectorJson *array = NULL;
 
   if (!elector_wire_get_array (self->root, "log", &array, error))
     return FALSE;
   for (guint i = 0; i < elector_wire_count (array); i++)
     {
-      if (!elector_wire_is_string (json_array_get_element (array, i)))
+      if (!elector_wire_is_string (&array->items[i]))
         return elector_wire_refuse ("log", _ ("an array of strings"), error);
-      g_ptr_array_add (self->remarks, (gpointer) json_array_get_string_element (array, i));
+      g_ptr_array_add (self->remarks, (gpointer) array->items[i].string);
     }
   return TRUE;
 }
 
 static gboolean
-require (JsonObject *object, const char *name, GError **error)
+require (const ElectorJson *object, const char *name, GError **error)
 {
-  if (json_object_has_member (object, name))
+  if (elector_wire_has (object, name))
     return TRUE;
   g_set_error (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_REPLY, _ ("“%s” is missing from the reply"), name);
   return FALSE;
 }
 
 static gboolean
-read_name (JsonObject *object, const char **name, GError **error)
+read_name (const ElectorJson *object, const char **name, GError **error)
 {
   return require (object, "name", error) && elector_wire_get_string (object, "name", name, error)
          && elector_reply_check_name (*name, "name", error);
 }
 
 static gboolean
-read_send (ElectorReply *self, JsonObject *object, GError **error)
+read_send (ElectorReply *self, const ElectorJson *object, GError **error)
 {
   ElectorReplySend send = {
     .to = ELECTOR_REPLY_NO_ID,
@@ -141,16 +141,16 @@ read_send (ElectorReply *self, JsonObject *object, GError **error)
     return FALSE;
   if (send.to == ELECTOR_REPLY_NO_ID)
     return elector_wire_refuse ("to", _ ("the id of a node"), error);
-  if (send.fields != NULL && !JSON_NODE_HOLDS_OBJECT (send.fields))
+  if (send.fields != NULL && !elector_wire_is_object (send.fields))
     return elector_wire_refuse ("fields", _ ("an object"), error);
   g_array_append_val (self->sends, send);
   return TRUE;
 }
 
 static gboolean
-read_timer (ElectorReply *self, JsonObject *object, GError **error)
+read_timer (ElectorReply *self, const ElectorJson *object, GError **error)
 {
-  JsonNode *seconds = elector_wire_get (object, "seconds");
+  const ElectorJson *seconds = elector_wire_get (object, "seconds");
   ElectorReplyTimer timer = { .cancels = seconds == NULL, .times = 1 };
 
   if (!read_name (object, &timer.name, error) || !read_line (object, &timer.line, error)
@@ -165,7 +165,7 @@ read_timer (ElectorReply *self, JsonObject *object, GError **error)
 }
 
 static gboolean
-check_length (JsonArray *array, const char *name, guint maximum, GError **error)
+check_length (const ElectorJson *array, const char *name, guint maximum, GError **error)
 {
   if (elector_wire_count (array) <= maximum)
     return TRUE;
@@ -174,20 +174,20 @@ check_length (JsonArray *array, const char *name, guint maximum, GError **error)
   return FALSE;
 }
 
-typedef gboolean (*ReadObject) (ElectorReply *self, JsonObject *object, GError **error);
+typedef gboolean (*ReadObject) (ElectorReply *self, const ElectorJson *object, GError **error);
 
 static gboolean
 read_objects (ElectorReply *self, const char *name, guint maximum, ReadObject read_object, GError **error)
 {
-  JsonArray *array = NULL;
+  const ElectorJson *array = NULL;
 
   if (!elector_wire_get_array (self->root, name, &array, error) || !check_length (array, name, maximum, error))
     return FALSE;
   for (guint i = 0; i < elector_wire_count (array); i++)
     {
-      if (!JSON_NODE_HOLDS_OBJECT (json_array_get_element (array, i)))
+      if (!elector_wire_is_object (&array->items[i]))
         return elector_wire_refuse (name, _ ("an array of objects"), error);
-      if (!read_object (self, json_array_get_object_element (array, i), error))
+      if (!read_object (self, &array->items[i], error))
         return FALSE;
     }
   return TRUE;
@@ -196,36 +196,35 @@ read_objects (ElectorReply *self, const char *name, guint maximum, ReadObject re
 static gboolean
 read_candidacy (ElectorReply *self, GError **error)
 {
-  JsonNode *node = elector_wire_get (self->root, "candidate");
+  const ElectorJson *node = elector_wire_get (self->root, "candidate");
 
-  if (elector_wire_is_string (node) && strcmp (json_node_get_string (node), "pre") == 0)
+  if (elector_wire_is_string (node) && strcmp (node->string, "pre") == 0)
     self->candidacy = ELECTOR_ROLE_PRE_CANDIDATE;
   else if (elector_wire_is_boolean (node))
-    self->candidacy = json_node_get_boolean (node) ? ELECTOR_ROLE_CANDIDATE : ELECTOR_ROLE_FOLLOWER;
+    self->candidacy = node->boolean ? ELECTOR_ROLE_CANDIDATE : ELECTOR_ROLE_FOLLOWER;
   else if (node != NULL)
     return elector_wire_refuse ("candidate", _ ("true, false or \"pre\""), error);
   return TRUE;
 }
 
 static gboolean
-is_count (JsonNode *node)
+is_count (const ElectorJson *node)
 {
-  return elector_wire_is_integer (node) && json_node_get_int (node) >= 0
-         && json_node_get_int (node) <= ELECTOR_REPLY_TERM_MAX;
+  return elector_wire_is_integer (node) && node->integer >= 0 && node->integer <= ELECTOR_REPLY_TERM_MAX;
 }
 
 /* Appends a run to the log, and updates its length and last term. */
 static gboolean
-read_run (ElectorReply *self, JsonNode *node, GError **error)
+read_run (ElectorReply *self, const ElectorJson *node, GError **error)
 {
-  JsonArray *pair = JSON_NODE_HOLDS_ARRAY (node) ? json_node_get_array (node) : NULL;
+  const ElectorJson *pair = elector_wire_is_array (node) ? node : NULL;
   ElectorTermRun run;
 
-  if (elector_wire_count (pair) != 2 || !is_count (json_array_get_element (pair, 0))
-      || !is_count (json_array_get_element (pair, 1)) || json_array_get_int_element (pair, 1) == 0)
+  if (elector_wire_count (pair) != 2 || !is_count (&pair->items[0]) || !is_count (&pair->items[1])
+      || pair->items[1].integer == 0)
     return elector_wire_refuse ("log_terms", _ ("an array of pairs [term, count], with counts of at least 1"), error);
-  run.term = (guint32) json_array_get_int_element (pair, 0);
-  run.count = (guint32) json_array_get_int_element (pair, 1);
+  run.term = (guint32) pair->items[0].integer;
+  run.count = (guint32) pair->items[1].integer;
   if (run.count > ELECTOR_REPLY_TERM_MAX - self->log_length)
     {
       g_set_error (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_LIMIT, _ ("a log may have at most %d entries"),
@@ -244,7 +243,7 @@ read_run (ElectorReply *self, JsonNode *node, GError **error)
 static gboolean
 read_runs (ElectorReply *self, GError **error)
 {
-  JsonArray *array = NULL;
+  const ElectorJson *array = NULL;
 
   if (!elector_wire_get_array (self->root, "log_terms", &array, error)
       || !check_length (array, "log_terms", ELECTOR_REPLY_RUNS_MAX, error))
@@ -252,7 +251,7 @@ read_runs (ElectorReply *self, GError **error)
   if (array != NULL)
     self->runs = g_array_new (FALSE, FALSE, sizeof (ElectorTermRun));
   for (guint i = 0; i < elector_wire_count (array); i++)
-    if (!read_run (self, json_array_get_element (array, i), error))
+    if (!read_run (self, &array->items[i], error))
       return FALSE;
   return TRUE;
 }
@@ -284,19 +283,18 @@ compare_ids (gconstpointer a, gconstpointer b)
 static gboolean
 read_next_indexes (ElectorReply *self, GError **error)
 {
-  JsonNode *node = elector_wire_get (self->root, "next_index");
-  gboolean is_valid = node == NULL || JSON_NODE_HOLDS_OBJECT (node);
-  g_autoptr (GList) names = node != NULL && is_valid ? json_object_get_members (json_node_get_object (node)) : NULL;
+  const ElectorJson *node = elector_wire_get (self->root, "next_index");
+  gboolean is_valid = node == NULL || elector_wire_is_object (node);
 
-  for (const GList *name = names; name != NULL && is_valid; name = name->next)
+  for (guint i = 0; is_valid && i < elector_wire_count (node); i++)
     {
-      JsonNode *index = json_object_get_member (json_node_get_object (node), name->data);
+      const ElectorJson *index = &node->items[i];
       guint64 id = 0;
 
-      is_valid = g_ascii_string_to_unsigned (name->data, 10, 0, ELECTOR_MAX_ID, &id, NULL) && is_count (index);
+      is_valid = g_ascii_string_to_unsigned (index->name, 10, 0, ELECTOR_MAX_ID, &id, NULL) && is_count (index);
       if (is_valid)
         {
-          ElectorReplyNextIndex item = { (guint32) id, (guint32) json_node_get_int (index) };
+          ElectorReplyNextIndex item = { (guint32) id, (guint32) index->integer };
 
           g_array_append_val (self->next_indexes, item);
         }
@@ -308,11 +306,11 @@ read_next_indexes (ElectorReply *self, GError **error)
 static gboolean
 read_status (ElectorReply *self, gboolean is_stateful, GError **error)
 {
-  JsonObject *root = self->root;
+  const ElectorJson *root = self->root;
 
   self->state = elector_wire_get (root, "state");
   self->disk = elector_wire_get (root, "disk");
-  self->keeps_disk = !json_object_has_member (root, "disk");
+  self->keeps_disk = !elector_wire_has (root, "disk");
   return (is_stateful ? elector_wire_get_boolean (root, "seed_used", &self->uses_seed, error)
                       : require (root, "state", error) && require (root, "disk", error))
          && require (root, "leader", error)
@@ -353,7 +351,7 @@ elector_reply_parse (ElectorReply *self, const char *line, gboolean is_stateful,
 void
 elector_reply_clear (ElectorReply *self)
 {
-  g_clear_pointer (&self->root, json_object_unref);
+  g_clear_pointer (&self->root, elector_json_unref);
   g_clear_pointer (&self->lines, g_array_unref);
   g_clear_pointer (&self->remarks, g_ptr_array_unref);
   g_clear_pointer (&self->runs, g_array_unref);
@@ -363,7 +361,7 @@ elector_reply_clear (ElectorReply *self)
 }
 
 guint64
-elector_reply_hash_essence (JsonObject *root)
+elector_reply_hash_essence (const ElectorJson *root)
 {
   static const char *const members[] = {
     "state",  "disk", "leader", "candidate", "term",      "vote",       "votes",       "log_length", "log_term",

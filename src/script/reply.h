@@ -5,8 +5,7 @@
 #pragma once
 
 #include "core/entries.h"
-
-#include <json-glib/json-glib.h>
+#include "script/json-text.h"
 
 #define ELECTOR_REPLY_NO_ID G_MAXUINT32
 
@@ -26,8 +25,8 @@ typedef struct
   guint32 to;
   guint32 line;
   const char *name;
-  JsonNode *fields;  /* an object, or NULL */
-  JsonNode *payload; /* or NULL */
+  const ElectorJson *fields;  /* an object, or NULL */
+  const ElectorJson *payload; /* or NULL */
 } ElectorReplySend;
 
 typedef struct
@@ -58,14 +57,14 @@ typedef struct
 /* Strings and JSON nodes belong to root. */
 typedef struct
 {
-  JsonObject *root;
+  ElectorJson *root;
   ElectorReplyError error;
   GArray *lines;      /* of guint32 */
   GPtrArray *remarks; /* of const char * */
 
   /* The rest is empty if there is an error. */
-  JsonNode *state;
-  JsonNode *disk;
+  const ElectorJson *state;
+  const ElectorJson *disk;
   gboolean keeps_disk; /* The disk is unchanged. Only a stateful program can say this, or use a seed. */
   gboolean uses_seed;
   guint32 leader;
@@ -89,9 +88,9 @@ void elector_reply_clear (ElectorReply *self);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (ElectorReply, elector_reply_clear)
 
 /* Returns a hash that is equal for replies that differ at most in their spelling and their remarks. */
-guint64 elector_reply_hash_essence (JsonObject *root);
+guint64 elector_reply_hash_essence (const ElectorJson *root);
 
 /* Parts that a hello reply has too. */
-gboolean elector_reply_read_error (JsonObject *root, ElectorReplyError *result, GError **error);
-gboolean elector_reply_read_duration (JsonNode *node, const char *name, ElectorRange *range, GError **error);
+gboolean elector_reply_read_error (const ElectorJson *root, ElectorReplyError *result, GError **error);
+gboolean elector_reply_read_duration (const ElectorJson *node, const char *name, ElectorRange *range, GError **error);
 gboolean elector_reply_check_name (const char *name, const char *member, GError **error);

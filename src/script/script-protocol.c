@@ -317,7 +317,7 @@ static void
 add_steps (ElectorScript *self)
 {
   g_auto (GStrv) lines = g_strsplit (self->source != NULL ? self->source : "", "\n", ELECTOR_SCRIPT_LINES_MAX);
-  JsonArray *statements = self->description.statements;
+  const ElectorJson *statements = self->description.statements;
   guint n_lines = g_strv_length (lines);
 
   self->steps = g_new0 (ElectorStep, n_lines + 1);
@@ -342,8 +342,8 @@ add_steps (ElectorScript *self)
     }
   for (guint i = 0; i < elector_wire_count (statements); i++)
     {
-      JsonNode *node = json_array_get_element (statements, i);
-      gint64 line = elector_wire_is_integer (node) ? json_node_get_int (node) : 0;
+      const ElectorJson *node = &statements->items[i];
+      gint64 line = elector_wire_is_integer (node) ? node->integer : 0;
 
       if (line >= 1 && line <= n_lines)
         self->steps[line].explanation = self->steps[line].reason;

@@ -118,7 +118,7 @@ make_key (ElectorScript *self, const ElectorScriptNode *node, const ElectorInput
 }
 
 static void
-note_fields (ElectorScript *self, JsonObject *root)
+note_fields (ElectorScript *self, const ElectorJson *root)
 {
   if (elector_wire_get (root, "term") != NULL)
     self->seen_fields |= 1U << ELECTOR_FIELD_TERM;

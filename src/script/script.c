@@ -102,7 +102,7 @@ script_new_python (const char *file_name, const char *source)
 }
 
 static gboolean
-describe (ElectorScript *self, JsonObject *hello, ElectorScriptProblem *problem, GError **error)
+describe (ElectorScript *self, const ElectorJson *hello, ElectorScriptProblem *problem, GError **error)
 {
   ElectorReplyError reported = { 0 };
 
@@ -125,7 +125,7 @@ describe (ElectorScript *self, JsonObject *hello, ElectorScriptProblem *problem,
 static gboolean
 describe_from_text (ElectorScript *self, const char *json, GError **error)
 {
-  g_autoptr (JsonObject) hello = elector_wire_parse_object (json, error);
+  g_autoptr (ElectorJson) hello = elector_wire_parse_object (json, error);
   ElectorScriptProblem problem = { 0 };
 
   return describe (self, hello, &problem, error);
@@ -153,7 +153,7 @@ ElectorScript *
 elector_script_new_python (const char *file_name, const char *source, ElectorScriptProblem *problem, GError **error)
 {
   g_autoptr (ElectorScript) self = script_new_python (file_name, source);
-  g_autoptr (JsonObject) hello = NULL;
+  g_autoptr (ElectorJson) hello = NULL;
   ElectorScriptProblem found = { 0 };
   GError *local = NULL;
 
@@ -246,7 +246,7 @@ ElectorScript *
 elector_script_new_command (const char *command, const ElectorChildOptions *options, GError **error)
 {
   g_autoptr (ElectorScript) self = NULL;
-  g_autoptr (JsonObject) hello = NULL;
+  g_autoptr (ElectorJson) hello = NULL;
   ElectorScriptProblem problem = { 0 };
   g_auto (GStrv) argv = NULL;
 

@@ -85,6 +85,9 @@ gboolean elector_protocol_is_stateful (const ElectorProtocol *protocol);
 #define ELECTOR_SCRIPT_RULE_SAME_SEED 0
 #define ELECTOR_SCRIPT_RULE_MODEL 31
 
+/* Keeps that option when one stateful program replaces another, so that a counterexample can test a correction. */
+void elector_script_carry_options (ElectorConfig *config, const ElectorConfig *old);
+
 /* What the replies of a stateful program have shown so far. */
 typedef struct
 {

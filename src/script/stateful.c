@@ -206,7 +206,7 @@ test_determinism (const Step *self, GError **error)
   for (guint i = 0; i < n; i++)
     {
       const ElectorInputHistory *history = inputs->pdata[n - 1 - i];
-      g_autoptr (JsonObject) root = elector_wire_parse_object (lines->pdata[i], error);
+      g_autoptr (ElectorJson) root = elector_wire_parse_object (lines->pdata[i], error);
 
       if (root == NULL)
         return FALSE;
@@ -266,7 +266,7 @@ static gboolean
 note_reply (Step *self, const ElectorReply *reply, GError **error)
 {
   ElectorScript *script = self->script;
-  JsonNode *fingerprint = elector_wire_get (reply->root, "fingerprint");
+  const ElectorJson *fingerprint = elector_wire_get (reply->root, "fingerprint");
 
   if (reply->error.text != NULL)
     {
@@ -333,6 +333,13 @@ gboolean
 elector_protocol_is_stateful (const ElectorProtocol *protocol)
 {
   return protocol->script != NULL && protocol->script->description.is_stateful;
+}
+
+void
+elector_script_carry_options (ElectorConfig *config, const ElectorConfig *old)
+{
+  if (elector_protocol_is_stateful (config->protocol) && elector_protocol_is_stateful (old->protocol))
+    config->rules = old->rules;
 }
 
 void

@@ -40,7 +40,7 @@ add_text (Builder *self, const char *text)
 }
 
 static guint32
-add_json (Builder *self, JsonNode *node)
+add_json (Builder *self, const ElectorJson *node)
 {
   g_autofree char *json = node != NULL ? elector_wire_format (node) : NULL;
 

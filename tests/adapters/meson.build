@@ -14,4 +14,16 @@ if get_option('b_sanitize') == 'none'
       )
     endif
   endforeach
+
+  # Debian 12 has version 3.4 of the library here.
+  etcd_source = '/usr/share/gocode/src/go.etcd.io/etcd/raft/rawnode.go'
+  if find_program('go', required: false).found() and import('fs').exists(etcd_source)
+    test('adapter-etcd', python,
+      args: ['-B', files('test-etcd.py'), elector_cli],
+      priority: 1,
+      protocol: 'tap',
+      suite: 'adapters',
+      timeout: test_timeout,
+    )
+  endif
 endif

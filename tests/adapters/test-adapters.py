@@ -35,7 +35,7 @@ class Adapter:
         cls.folder = tempfile.mkdtemp()
         cls.addClassCleanup(shutil.rmtree, cls.folder)
         shipped = glob.glob(os.path.join(HERE, '..', '..', 'data', 'adapters', cls.__name__.lower(), '*'))
-        for path in shipped + [os.path.join(HERE, cls.probe_source)]:
+        for path in shipped + [os.path.join(HERE, name) for name in (cls.probe_source, cls.kept_source)]:
             shutil.copy(path, cls.folder)
         cls.compile(cls.build, cls.folder)
         cls.is_isolated = can_isolate()
@@ -77,6 +77,22 @@ class Adapter:
                 self.compile(self.old_build, folder)
                 *_, summary = self.play(self.old_example, '-u', '5s', '-f', '2s crash 5', cwd=folder)
                 self.assertEqual(summary['leaders'], [4])
+
+    def test_a_stateful_node_keeps_any_field(self):
+        self.compile(self.kept_build, self.folder)
+        runs = [self.play(self.kept_command, '-n', '3', '-u', '9s', f'--seed={seed}', '-f', '4s crash 2', '-f',
+                          '5s recover 2', cwd=self.folder) for seed in (1, 1, 2)]
+        times = [[record['duration_us'] for record in run if record['kind'] == 'set-timer'] for run in runs]
+        self.assertEqual((runs[0], len(set(times[0])), set(times[0]) & set(times[2])), (runs[1], 4, set()))
+        self.assertEqual([(record['node'], record['term']) for record in runs[0] if record['kind'] == 'term'][3],
+                         (2, 2))
+        self.assertEqual(sum(record['kind'] == 'vote' for record in runs[0]), 6)
+
+        # Two nodes can claim the same term. Finding that takes fingerprints and replays.
+        result = subprocess.run([os.path.abspath(os.environ['ELECTOR_CLI']), 'check', '-a', f'exec:{self.kept_command}',
+                                 '--format=json'], cwd=self.folder, capture_output=True, text=True)
+        found = json.loads(result.stdout)
+        self.assertEqual((found['property'], len(found['steps']), 'pending' in found), ('term-leader', 2, False))
 
     def test_description(self):
         self.assertEqual({key: self.description[key] for key in ('name', 'based_on', 'messages', 'routine_messages')},
@@ -145,6 +161,9 @@ class Java(Adapter, unittest.TestCase):
     build = 'javac -J-XX:TieredStopAtLevel=1 -Xlint:all -Werror Probe.java Bully.java'
     probe_source = 'Probe.java'
     probe_command = 'java Probe'
+    kept_source = 'Kept.java'
+    kept_build = 'javac -J-XX:TieredStopAtLevel=1 -Xlint:all -Werror Kept.java'
+    kept_command = 'java Kept'
     example = 'java Bully.java'
     old_build = 'javac -J-XX:TieredStopAtLevel=1 Bully.java'
     old_example = 'java Bully'
@@ -155,6 +174,9 @@ class Go(Adapter, unittest.TestCase):
     build = 'go build -o probe probe.go elector.go'
     probe_source = 'probe.go'
     probe_command = './probe'
+    kept_source = 'kept.go'
+    kept_build = 'go build -o kept kept.go elector.go'
+    kept_command = './kept'
     example = 'go run bully.go elector.go'
     old_build = 'go build -o bully bully.go elector.go'
     old_example = './bully'

@@ -15,3 +15,9 @@ benchmark('scaling', python,
 )
 
 benchmark('walks', executable('bench-walks', 'bench-walks.c', dependencies: search_dep), timeout: 600)
+
+benchmark('pipe', python,
+  args: [files('pipe.py'), executable('bench-pipe', 'bench-pipe.c', dependencies: script_dep)],
+  env: {'LC_ALL': 'C.UTF-8'},
+  timeout: 600,
+)

@@ -86,19 +86,17 @@ elector_child_take_remarks (ElectorChild *self)
 static void
 check_canonical_text (const char *line)
 {
-  g_autoptr (JsonObject) object = elector_wire_parse_object (line, NULL);
-  g_autoptr (JsonObject) again = NULL;
-  g_autoptr (JsonNode) node = json_node_alloc ();
+  g_autoptr (ElectorJson) object = elector_wire_parse_object (line, NULL);
+  g_autoptr (ElectorJson) again = NULL;
   g_autofree char *text = NULL;
   g_autofree char *second = NULL;
 
   if (object == NULL)
     return;
-  text = elector_wire_format (json_node_init_object (node, object));
+  text = elector_wire_format (object);
   again = elector_wire_parse_object (text, NULL);
   g_assert (again != NULL);
-  json_node_set_object (node, again);
-  second = elector_wire_format (node);
+  second = elector_wire_format (again);
   g_assert_cmpstr (text, ==, second);
 }
 

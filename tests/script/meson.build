@@ -4,6 +4,7 @@ foreach name, file : {
   'script': 'test-script.py',
   'script-captions': 'test-captions.py',
   'script-logs': 'test-logs.py',
+  'script-stateful': 'test-stateful.py',
   'script-ticks': 'test-ticks.py',
 }
   test(name, python,

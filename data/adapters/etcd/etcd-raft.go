@@ -20,7 +20,6 @@ import (
 	"math/rand"
 	"os"
 	"reflect"
-	"runtime"
 	"strconv"
 	"sync"
 	"unsafe"
@@ -139,7 +138,6 @@ type reply struct {
 
 func main() {
 	flag.Parse()
-	runtime.GOMAXPROCS(1)
 	(*lockedRandom)(libraryRandom).generator = rand.New(&seed)
 	input, output := bufio.NewReaderSize(os.Stdin, 1<<16), bufio.NewWriterSize(os.Stdout, 1<<16)
 	replies := json.NewEncoder(output)

@@ -11,13 +11,17 @@
 // on the fields and the event: use no clock, random numbers, goroutines or global variables, and do not let the order
 // of a loop over a map decide the result.
 //
+// With the setting Stateful, the nodes stay in this process, and their fields may hold anything.
+//
 // The unexported names in this file begin with "elector", so that they do not collide with yours.
 package main
 
 import (
+	"bufio"
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"hash/fnv"
 	"math"
 	"os"
 	"reflect"
@@ -57,6 +61,16 @@ type Node struct {
 	program *electorProgram
 	sends   []electorObject
 	timers  []electorObject
+}
+
+// StepSeed returns a number from which a stateful program can seed a generator, like rand.NewSource(n.StepSeed()).
+// Elector derives it from the seed of the run, and gives the node another one in later steps.
+func (n *Node) StepSeed() int64 {
+	if !n.program.isStateful {
+		electorFail("StepSeed needs the setting Stateful(). Otherwise, pass a Range to After.")
+	}
+	n.program.usesSeed = true
+	return n.program.seed
 }
 
 // Send sends a message. Its optional fields are a struct, or a map with string keys.
@@ -109,17 +123,36 @@ func RoutineMessages(names ...string) Setting {
 	return func(p *electorProgram) { p.routine = append(p.routine, names...) }
 }
 
+// Stateful keeps the nodes in this process instead of copying their fields in every step. Only disk and messages must
+// then be plain data. The model checker needs all fields to be plain data, or a method Fingerprint() string that returns
+// equal strings only for equal states.
+func Stateful() Setting {
+	return func(p *electorProgram) { p.isStateful = true }
+}
+
 // Run answers Elector's requests until it closes the pipe. The fields of initial are a node's values at boot and after
 // a crash. Maps that are nil are made empty.
 func Run(initial interface{ electorNode() *Node }, settings ...Setting) {
 	debug.SetMaxStack(64 << 20)
-	requests, replies := json.NewDecoder(os.Stdin), json.NewEncoder(electorPipe)
-	requests.UseNumber()
+	input, output := bufio.NewReaderSize(os.Stdin, 1<<16), bufio.NewWriterSize(electorPipe, 1<<16)
+	replies := json.NewEncoder(output)
 	var program *electorProgram
-	for {
+	instances := map[int]*electorInstance{}
+	for input.Buffered() > 0 || output.Flush() == nil {
 		var request electorRequest
-		if requests.Decode(&request) != nil {
+		line, _ := input.ReadBytes('\n')
+		decoder := json.NewDecoder(bytes.NewReader(line))
+		decoder.UseNumber()
+		if decoder.Decode(&request) != nil {
+			_ = output.Flush()
 			return
+		}
+		if request.Type == "open" {
+			instances[request.Instance] = &electorInstance{opening: request}
+			continue
+		} else if request.Type == "close" {
+			delete(instances, request.Instance)
+			continue
 		}
 		reply := electorCatch(func() electorObject {
 			if program == nil {
@@ -127,8 +160,10 @@ func Run(initial interface{ electorNode() *Node }, settings ...Setting) {
 			}
 			if request.Type == "hello" {
 				return program.describe()
+			} else if program.isStateful {
+				return program.step(instances[request.Instance], &request)
 			}
-			return program.step(&request)
+			return program.step(&electorInstance{opening: request}, &request)
 		})
 		if err := replies.Encode(reply); err != nil {
 			panic(err)
@@ -142,6 +177,9 @@ type electorObject = map[string]any
 
 type electorRequest struct {
 	Type       string
+	Instance   int
+	Seed       int64
+	Replay     bool
 	ID         int
 	Ring       []int
 	State      electorObject
@@ -154,6 +192,13 @@ type electorRequest struct {
 		Term       int
 		LogTerms   [][2]int `json:"log_terms"`
 	}
+}
+
+// An electorInstance is a node between a boot and a crash. Unless the program is stateful, it lasts for one step.
+type electorInstance struct {
+	opening electorRequest // has the id, the ring, the disk and the parameters
+	value   reflect.Value  // a pointer to the user's struct, once it is made
+	node    *Node
 }
 
 // Standard output is reserved for replies. Elector shows standard error as remarks.
@@ -277,6 +322,9 @@ type electorProgram struct {
 	parameters []electorParameter
 	routine    []string
 	basedOn    any
+	isStateful bool
+	seed       int64 // of the current step
+	usesSeed   bool
 }
 
 var electorEventMethods = map[string]string{
@@ -302,7 +350,6 @@ func electorInspect(initial reflect.Value, settings []Setting) *electorProgram {
 		electorFail("Embed Node, not *Node.")
 	}
 	node.Leader = None
-	p.initial = electorReparse(electorEncode(initial.Elem(), 0))
 	for i := 0; i < p.pointer.NumMethod(); i++ {
 		method := p.pointer.Method(i)
 		count := method.Type.NumIn() - 1
@@ -319,7 +366,30 @@ func electorInspect(initial reflect.Value, settings []Setting) *electorProgram {
 	for _, setting := range settings {
 		setting(p)
 	}
+	state, others := p.encodeNode(initial)
+	for name, field := range others {
+		if !field.IsZero() {
+			electorFail("All nodes would share the value of `%s`. Set it in Start.", name)
+		}
+	}
+	p.initial = electorReparse(state)
 	return p
+}
+
+// encodeNode encodes the fields of a node. Those of a stateful program that are not plain data are returned separately.
+func (p *electorProgram) encodeNode(node reflect.Value) (state electorObject, others map[string]reflect.Value) {
+	state, others = electorObject{}, map[string]reflect.Value{}
+	for name, field := range electorFields(node.Elem(), map[string]reflect.Value{}) {
+		func() {
+			defer func() {
+				if p.isStateful && name != "disk" && recover() != nil {
+					others[name] = field
+				}
+			}()
+			state[name] = electorEncode(field, 1)
+		}()
+	}
+	return state, others
 }
 
 func (p *electorProgram) handles(event string) bool {
@@ -397,6 +467,9 @@ func (p *electorProgram) describe() electorObject {
 	description := electorObject{"type": "hello", "version": 1, "name": p.pointer.Elem().Name(), "based_on": p.basedOn,
 		"messages": messages, "routine_messages": routine, "events": events, "shows": shows, "persists": persists,
 		"parameters": parameters}
+	if p.isStateful {
+		description["stateful"] = true
+	}
 	if p.handles("load") {
 		description["loads"] = []string{"log"}
 	}
@@ -418,7 +491,6 @@ func (p *electorProgram) restore(request *electorRequest) (reflect.Value, *Node)
 
 	n := instance.Interface().(interface{ electorNode() *Node }).electorNode()
 	n.program, n.ID, n.Ring, n.Peers = p, request.ID, request.Ring, []int{}
-	n.sends, n.timers = []electorObject{}, []electorObject{}
 	for i, id := range n.Ring {
 		if id != n.ID {
 			n.Peers = append(n.Peers, id)
@@ -465,17 +537,25 @@ func (p *electorProgram) dispatch(instance reflect.Value, request *electorReques
 	return event.Kind == "write" && len(results) == 1 && results[0].Interface() == true
 }
 
-func (p *electorProgram) step(request *electorRequest) electorObject {
+func (p *electorProgram) step(instance *electorInstance, request *electorRequest) electorObject {
 	for _, parameter := range p.parameters {
-		parameter.set(request.Parameters[parameter.name])
+		parameter.set(instance.opening.Parameters[parameter.name])
 	}
-	instance, n := p.restore(request)
-	accepts := p.dispatch(instance, request)
+	if instance.node == nil {
+		instance.value, instance.node = p.restore(&instance.opening)
+	}
+	n := instance.node
+	n.sends, n.timers = []electorObject{}, []electorObject{}
+	p.seed, p.usesSeed = request.Seed, false
+	accepts := p.dispatch(instance.value, request)
+	if request.Replay && request.Event.Kind != "load" {
+		return electorObject{}
+	}
 
 	// Sending in a loop over a map is common, and its order is random. The order for each receiver is kept.
 	sort.SliceStable(n.sends, func(i, j int) bool { return n.sends[i]["to"].(int) < n.sends[j]["to"].(int) })
 
-	state := electorEncode(instance.Elem(), 0).(electorObject)
+	state, others := p.encodeNode(instance.value)
 	reply := electorObject{"state": state, "disk": state["disk"], "leader": nil, "candidate": n.Candidate,
 		"send": n.sends, "timers": n.timers}
 	delete(state, "disk")
@@ -494,8 +574,26 @@ func (p *electorProgram) step(request *electorRequest) electorObject {
 	n.electorAddShownValues(reply, state)
 	if request.Event.Kind == "load" {
 		reply["state"] = nil // The node has not booted, so it keeps only its disk.
+		instance.node, instance.opening.Disk = nil, electorReparse(reply["disk"])
+	}
+	if p.isStateful {
+		if own, exists := instance.value.Interface().(interface{ Fingerprint() string }); exists && instance.node != nil {
+			reply["fingerprint"] = fmt.Sprint(n.Leader, n.Candidate, n.PreCandidate, " ", own.Fingerprint())
+		} else if len(others) == 0 {
+			reply["fingerprint"] = electorHash(reply["state"])
+		}
+		reply["seed_used"] = p.usesSeed
+		delete(reply, "state")
 	}
 	return reply
+}
+
+func electorHash(encoded any) string {
+	hash := fnv.New128a()
+	if err := json.NewEncoder(hash).Encode(encoded); err != nil {
+		panic(err)
+	}
+	return fmt.Sprintf("%x", hash.Sum(nil))
 }
 
 func electorCount(value any) (count int64, isCount bool) {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+import java.io.BufferedOutputStream;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.FileDescriptor;
@@ -34,6 +35,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.SortedMap;
@@ -52,6 +54,8 @@ import java.util.TreeMap;
  * {@code onVote(int sender)} or {@code onVote(int sender, Ballot ballot)} handles the message "VOTE". A static field in
  * capitals that is a double, an int or a {@link Range}, and is not final, is a parameter. System.out goes to the event
  * log. A step must depend only on the fields and the event: use no clock, random numbers or threads.
+ *
+ * <p>With {@link #runStateful}, the nodes stay in this process, and their fields may hold anything.
  */
 public abstract class Node {
     /** The value of {@link #leader} while a node follows nobody. */
@@ -140,19 +144,54 @@ public abstract class Node {
         step.timers.add(object("name", step.program.timerName(this, method), "seconds", null));
     }
 
+    /**
+     * Returns a number from which a stateful program can seed a generator, like {@code new Random(stepSeed())}. Elector
+     * derives it from the seed of the run, and gives the node another one in later steps.
+     */
+    public final long stepSeed() {
+        if (!step.program.isStateful) {
+            throw new Mistake("`stepSeed` needs `runStateful`. Otherwise, pass a Range to `after`.");
+        }
+        step.usesSeed = true;
+        return step.seed;
+    }
+
     /** Answers Elector's requests until it closes the pipe. Call this from main(). */
     public static void run(Class<? extends Node> type) {
+        serve(type, false);
+    }
+
+    /**
+     * Like {@link #run}, but keeps the nodes in this process instead of copying their fields in every step. Only disk and
+     * messages must then be plain data. The model checker needs all fields to be plain data, or a method
+     * {@code fingerprint()} that returns plain data, which is equal only for equal states.
+     */
+    public static void runStateful(Class<? extends Node> type) {
+        serve(type, true);
+    }
+
+    private static void serve(Class<? extends Node> type, boolean isStateful) {
         var requests = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        var replies = new PrintStream(new FileOutputStream(FileDescriptor.out), false, StandardCharsets.UTF_8);
+        var replies = new PrintStream(new BufferedOutputStream(new FileOutputStream(FileDescriptor.out)), false,
+                StandardCharsets.UTF_8);
+        Map<Object, Instance> instances = new HashMap<>();
         Program program = null;
         try {
             for (String line = requests.readLine(); line != null; line = requests.readLine()) {
                 Map<String, Object> request = asObject(new JsonReader(line).read());
+                if (request.get("type").equals("open")) {
+                    instances.put(request.get("instance"), new Instance(request));
+                    continue;
+                } else if (request.get("type").equals("close")) {
+                    instances.remove(request.get("instance"));
+                    continue;
+                }
                 Map<String, Object> reply;
                 OUTPUT.reset();
                 try {
-                    program = program != null ? program : new Program(type);
-                    reply = request.get("type").equals("hello") ? program.describe() : program.answer(request);
+                    program = program != null ? program : new Program(type, isStateful);
+                    Instance instance = isStateful ? instances.get(request.get("instance")) : new Instance(request);
+                    reply = request.get("type").equals("hello") ? program.describe() : program.answer(instance, request);
                 } catch (ReflectiveOperationException | RuntimeException | StackOverflowError error) {
                     reply = object("error", explain(error));
                 }
@@ -161,7 +200,9 @@ public abstract class Node {
                             .map(text -> text.substring(0, Math.min(text.length(), 1000))).toList());
                 }
                 replies.print(toJson(reply) + "\n");
-                replies.flush();
+                if (!request.containsKey("replay") || !requests.ready()) {
+                    replies.flush();
+                }
             }
         } catch (IOException error) {
             throw new UncheckedIOException(error);
@@ -183,7 +224,7 @@ public abstract class Node {
         String adapter = Node.class.getName();
         for (StackTraceElement frame : error.getStackTrace()) {
             boolean isAdapter = frame.getClassName().equals(adapter) || frame.getClassName().startsWith(adapter + "$");
-            if (isAdapter && frame.getMethodName().equals("run")) {
+            if (isAdapter && frame.getMethodName().equals("serve")) {
                 break;
             }
             if (!isAdapter && frame.getModuleName() == null && frame.getLineNumber() > 0) {
@@ -194,6 +235,16 @@ public abstract class Node {
         return result;
     }
 
+    /** A node between a boot and a crash. Unless the program is stateful, it lasts for one step. */
+    private static final class Instance {
+        final Map<String, Object> opening;  // has the id, the ring, the disk and the parameters
+        Node node;
+
+        Instance(Map<String, Object> opening) {
+            this.opening = opening;
+        }
+    }
+
     /** What reflection finds in the user's class. */
     private static final class Program {
         private static final int TIMERS_MAX = 60;
@@ -202,6 +253,7 @@ public abstract class Node {
                 "write", "clientWrite", "transfer", "transferLeadership", "shutdown", "shutdown", "load", "loadLog");
         private static final Map<String, Integer> EVENT_ARGUMENTS = Map.of("transfer", 1, "load", 2);
 
+        final boolean isStateful;
         final Constructor<? extends Node> constructor;
         final Map<String, Field> fields;
         final Map<String, Field> statics = new TreeMap<>();
@@ -210,8 +262,10 @@ public abstract class Node {
         final Map<String, Method> events = new TreeMap<>();
         final Map<Field, Object> parameters = new LinkedHashMap<>();
         private final Map<Class<?>, String> timerNames = new HashMap<>();
+        boolean hasTransientFields;
 
-        Program(Class<? extends Node> type) throws ReflectiveOperationException {
+        Program(Class<? extends Node> type, boolean isStateful) throws ReflectiveOperationException {
+            this.isStateful = isStateful;
             try {
                 constructor = type.getDeclaredConstructor();
             } catch (NoSuchMethodException error) {
@@ -225,6 +279,7 @@ public abstract class Node {
                 }
                 for (Field field : owner.getDeclaredFields()) {
                     addStatic(field);
+                    hasTransientFields |= Modifier.isTransient(field.getModifiers());
                 }
             }
             if (!events.containsKey("start") && !events.containsKey("election")) {
@@ -341,7 +396,7 @@ public abstract class Node {
                 }
             }
             return object("type", "hello", "version", 1, "name", constructor.getDeclaringClass().getSimpleName(),
-                    "based_on", constant("BASED_ON"),
+                    "based_on", constant("BASED_ON"), "stateful", isStateful,
                     "messages", handlers.values().stream().map(Program::messageName).toList(),
                     "routine_messages", routine,
                     "timers", timers.size() <= TIMERS_MAX ? timers.keySet() : null,
@@ -354,8 +409,9 @@ public abstract class Node {
             return statics.containsKey(name) ? statics.get(name).get(null) : null;
         }
 
-        Map<String, Object> answer(Map<String, Object> request) throws ReflectiveOperationException {
-            Map<String, Object> changed = asObject(request.getOrDefault("parameters", Map.of()));
+        Map<String, Object> answer(Instance instance, Map<String, Object> request)
+                throws ReflectiveOperationException {
+            Map<String, Object> changed = asObject(instance.opening.getOrDefault("parameters", Map.of()));
             for (Map.Entry<Field, Object> parameter : parameters.entrySet()) {
                 Field field = parameter.getKey();
                 Object value = changed.get(parameterName(field));
@@ -368,8 +424,8 @@ public abstract class Node {
             }
 
             Map<String, Object> before = snapshotStatics();
-            step = new Step(this, request);
-            Map<String, Object> reply = step.perform(request);
+            step = new Step(this, instance.opening);
+            Map<String, Object> reply = step.perform(instance, request);
             Map<String, Object> after = snapshotStatics();
             for (String name : statics.keySet()) {
                 if (!toJson(before.get(name)).equals(toJson(after.get(name)))) {
@@ -405,6 +461,8 @@ public abstract class Node {
         final List<Object> sends = new ArrayList<>();
         final List<Object> timers = new ArrayList<>();
         Node node;
+        long seed;
+        boolean usesSeed;
 
         Step(Program program, Map<String, Object> request) {
             this.program = program;
@@ -435,24 +493,63 @@ public abstract class Node {
             }
         }
 
-        Map<String, Object> perform(Map<String, Object> request) throws ReflectiveOperationException {
+        private void restore(Map<String, Object> opening) throws ReflectiveOperationException {
             node = program.constructor.newInstance();
-            if (request.get("state") != null) {
+            if (opening.get("state") != null) {
                 // The constructor runs for every step, but counts only before the first event.
                 sends.clear();
                 timers.clear();
                 OUTPUT.reset();
-                Codec.decodeFields(node, asObject(request.get("state")));
+                Codec.decodeFields(node, asObject(opening.get("state")));
             }
-            if (request.get("disk") != null) {
-                Codec.decodeFields(node, object("disk", request.get("disk")));
+            if (opening.get("disk") != null) {
+                Codec.decodeFields(node, object("disk", opening.get("disk")));
             }
+        }
+
+        /** Encodes the fields of the node. A stateful program may have some that are not plain data. */
+        private Map<String, Object> encodeNode() throws ReflectiveOperationException {
+            Map<String, Object> state = new TreeMap<>();
+            for (Field field : program.fields.values()) {
+                try {
+                    state.put(field.getName(), Codec.encode(field.get(node), 0));
+                } catch (Mistake error) {
+                    if (!program.isStateful || field.getName().equals("disk")) {
+                        throw new Mistake("`" + field.getName() + "` cannot be kept: " + error.getMessage());
+                    }
+                }
+            }
+            return state;
+        }
+
+        private Object makeFingerprint(Map<String, Object> state) throws ReflectiveOperationException {
+            Method own = program.timers.get("fingerprint");
+            if (own != null) {
+                return Arrays.asList(node.leader, node.candidate, node.preCandidate, Codec.encode(own.invoke(node), 0));
+            }
+            boolean isComplete = program.fields.keySet().stream()
+                    .allMatch(name -> name.equals("disk") || state.containsKey(name));
+            return isComplete && !program.hasTransientFields ? state : null;
+        }
+
+        Map<String, Object> perform(Instance instance, Map<String, Object> request)
+                throws ReflectiveOperationException {
+            boolean isLoad = asObject(request.get("event")).get("kind").equals("load");
+            seed = (Long) request.getOrDefault("seed", 0L);
+            node = instance.node;
+            if (node == null) {
+                restore(instance.opening);
+            }
+            instance.node = isLoad ? null : node;
             boolean accepts = dispatch(asObject(request.get("event")));
+            if (request.containsKey("replay") && !isLoad) {
+                return object();
+            }
 
             if (node.leader != NONE && !ring.contains(node.leader)) {
                 throw new Mistake("`leader` must be the id of a node or NONE, not " + node.leader + ".");
             }
-            Map<String, Object> state = Codec.encodeFields(node, 0);
+            Map<String, Object> state = encodeNode();
             Object disk = state.remove("disk");
             Map<String, Object> reply = object("state", state, "disk", disk,
                     "leader", node.leader == NONE ? null : node.leader,
@@ -461,8 +558,14 @@ public abstract class Node {
                 reply.put("accept", true);
             }
             addShownValues(reply, state, disk instanceof Map ? asObject(disk) : Map.of());
-            if (asObject(request.get("event")).get("kind").equals("load")) {
+            if (isLoad) {
                 reply.put("state", null);  // The node has not booted, so it keeps only its disk.
+                instance.opening.put("disk", disk);
+            }
+            if (program.isStateful) {
+                reply.remove("state");
+                reply.put("fingerprint", isLoad ? null : makeFingerprint(state));
+                reply.put("seed_used", usesSeed);
             }
             return reply;
         }
@@ -531,7 +634,7 @@ public abstract class Node {
             if (isCount(term)) {
                 reply.put("term", term);
             }
-            if (state.getOrDefault("votedFor", disk.get("votedFor")) instanceof Long vote
+            if (Codec.untag(state.getOrDefault("votedFor", disk.get("votedFor"))) instanceof Long vote
                     && ring.contains(vote.intValue())) {
                 reply.put("vote", vote);
             }
@@ -616,12 +719,7 @@ public abstract class Node {
         static Map<String, Object> encodeFields(Object owner, int depth) throws ReflectiveOperationException {
             Map<String, Object> encoded = new TreeMap<>();
             for (Field field : fieldsOf(owner.getClass()).values()) {
-                try {
-                    encoded.put(field.getName(), encode(field.get(owner), depth));
-                } catch (Mistake error) {
-                    throw depth > 0 ? error
-                            : new Mistake("`" + field.getName() + "` cannot be kept: " + error.getMessage());
-                }
+                encoded.put(field.getName(), encode(field.get(owner), depth));
             }
             return encoded;
         }
@@ -650,6 +748,8 @@ public abstract class Node {
                 return object("$enum", constant.getDeclaringClass().getName() + "." + constant.name());
             } else if (depth > DEPTH_MAX) {
                 throw new Mistake("it refers to itself, or is nested too deeply.");
+            } else if (value instanceof Optional<?> optional) {
+                return object("$Optional", encode(optional.orElse(null), depth + 1));
             } else if (value.getClass().isArray()) {
                 List<Object> items = new ArrayList<>();
                 for (int i = 0; i < Array.getLength(value); i++) {
@@ -661,7 +761,7 @@ public abstract class Node {
             } else if (value instanceof Node || value.getClass().getModule().isNamed() || value.getClass().isHidden()) {
                 throw new Mistake((value.getClass().isHidden() ? "a lambda" : value.getClass().getName())
                         + " is not plain data. Use numbers, booleans, strings, enums, arrays, collections, maps, "
-                        + "records and your own classes.");
+                        + "records and your own classes, or call `runStateful`.");
             }
             Map<String, Object> encoded = encodeFields(value, depth + 1);
             encoded.put("$class", value.getClass().getName());
@@ -726,6 +826,8 @@ public abstract class Node {
                     return convert(Double.parseDouble((String) content), erase(type));
                 case "$char":
                     return (char) ((Number) content).intValue();
+                case "$Optional":
+                    return Optional.ofNullable(decode(content, typeArgument(type, 0)));
                 case "$enum":
                     String name = (String) content;
                     Field constant = load(name.substring(0, name.lastIndexOf('.')))

@@ -8,6 +8,7 @@
 #include "script/shipped/traits.h"
 
 #include <string.h>
+#include <json-glib/json-glib.h>
 
 #define RESOURCE_PREFIX "/org/elector/Elector/algorithms/"
 

@@ -1,0 +1,94 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Tests Elector against etcd's Raft library, which is taken to be correct: test-etcd.py ELECTOR_CLI [TEST...]"""
+
+import atexit
+import functools
+import os
+import pathlib
+import shutil
+import statistics
+import subprocess
+import sys
+import tempfile
+
+HERE = pathlib.Path(__file__).resolve().parent
+sys.path.insert(0, str(HERE.parent / 'cli'))
+
+from command import DATA, Case, call, main, parse_object  # noqa: E402
+from etcd_failover import measure_failovers  # noqa: E402
+
+GOPATH = '/usr/share/gocode'
+BOTH = '-pre-vote -check-quorum'
+
+
+@functools.cache
+def build():
+    folder = tempfile.mkdtemp()
+    atexit.register(shutil.rmtree, folder)
+    subprocess.run(['go', 'build', os.path.join(DATA, 'adapters/etcd/etcd-raft.go')], cwd=folder, check=True,
+                   env={'GOCACHE': os.path.join(folder, 'cache'), **os.environ, 'GO111MODULE': 'off', 'GOPATH': GOPATH})
+    return os.path.join(folder, 'etcd-raft')
+
+
+def etcd(switches=''):
+    return f'--algorithm=exec:{build()} {switches}'
+
+
+def select(records, kind, name, node):
+    return [record[name] for record in records if record['kind'] == kind and record['node'] == node]
+
+
+class Etcd(Case):
+    def play(self, switches, *faults, options=()):
+        return self.run_json(etcd(switches), '--nodes=3', '--until=12s', '--fail-on=term-vote', '--fault=0s campaign 1',
+                             *(f'--fault={fault}' for fault in faults), *options)
+
+    def test_writes_and_transfers(self):
+        records, summary = self.play('', '1s write 1', '2s transfer 3', '3s write 3')
+        self.assertEqual(summary['leaders'], [3])
+        for node in 1, 2, 3:
+            self.assertEqual(select(records, 'log', 'log_terms', node)[-1], [[1, 2], [2, 2]])
+            self.assertEqual(select(records, 'commit', 'index', node)[-1], 4)
+
+    def test_the_log_survives_a_crash_of_all_nodes(self):
+        faults = [f'{time} {node}' for time in ('2s crash', '3s recover') for node in (1, 2, 3)]
+        records, summary = self.play('', '1s write 1', *faults)
+        (leader,) = summary['leaders']
+        self.assertEqual(select(records, 'log', 'log_terms', leader)[-1],
+                         [[1, 2], [select(records, 'term', 'term', leader)[-1], 1]])
+
+    def test_a_given_log_is_repaired(self):
+        records, _ = self.play('', options=['--logs=1 1 3 | 1 2 2 2 | -'])
+        for node in 2, 3:
+            self.assertEqual(select(records, 'log', 'log_terms', node)[-1], [[1, 2], [3, 1], [4, 1]])
+
+    def test_pre_vote_keeps_the_term_of_an_isolated_node(self):
+        for switches, rises in ('', True), ('-pre-vote', False):
+            records, _ = self.play(switches, '1s partition 3|1,2')
+            self.assertEqual(max(select(records, 'term', 'term', 3)) > 1, rises)
+
+    def test_check_quorum_deposes_an_isolated_leader(self):
+        for switches, stays in ('', True), ('-check-quorum', False):
+            _, summary = self.play(switches, '1s partition 1|2,3')
+            self.assertEqual(1 in summary['leaders'], stays)
+
+    def test_it_passes_the_model_checker(self):
+        status, output, _ = call('check', etcd(), '--nodes=3', '--format=json')
+        result = parse_object(output)
+        self.assertEqual((status, result['outcome']), (0, 'holds'))
+        self.assertNotIn('clock', result['verdict'])
+
+    def test_it_passes_the_search_for_failures(self):
+        status, output, _ = call('fuzz', etcd(BOTH), '--nodes=3', '--runs=100')
+        self.assertEqual(status, 0, output)
+
+    def test_the_preset_is_like_it(self):
+        """With so few runs, the medians differ by chance; etcd_failover.py compares them closely."""
+        real, preset = (measure_failovers(call, algorithm, 60) for algorithm in (etcd(BOTH), None))
+        self.assertAlmostEqual(statistics.median(time for time, _ in real) / statistics.median(t for t, _ in preset),
+                               1, delta=0.15)
+
+
+if __name__ == '__main__':
+    sys.exit(main())
