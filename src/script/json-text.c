@@ -573,9 +573,3 @@ elector_wire_get_array (const ElectorJson *object, const char *name, const Elect
     *value = node;
   return TRUE;
 }
-
-guint
-elector_wire_count (const ElectorJson *array)
-{
-  return array != NULL ? array->length : 0;
-}

@@ -121,4 +121,8 @@ gboolean elector_wire_get_array (const ElectorJson *object, const char *name, co
                                  GError **error);
 
 /* The length of an array or an object that may be NULL. */
-guint elector_wire_count (const ElectorJson *array);
+static inline guint
+elector_wire_count (const ElectorJson *node)
+{
+  return node != NULL ? node->length : 0;
+}

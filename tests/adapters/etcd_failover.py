@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Compares the failover of etcd's Raft library with the preset: etcd_failover.py ELECTOR_CLI ETCD_RAFT RUNS
 
-Five nodes run with the preset's network. Node 5 leads, and crashes at a random time. A failover lasts until another node
-leads. Its messages are the requests for pre-votes and votes, and their replies, that are sent until then."""
+Five nodes run with the preset's network. Node 5 leads, and crashes at a random time. A failover lasts until another
+node leads. Its messages are the requests for pre-votes and votes, and their replies, that are sent until then."""
 
 import json
 import random

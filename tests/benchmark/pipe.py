@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """How many steps per second of CPU time programs make through the pipe: pipe.py BENCH_PIPE
 
-Only steps that are not in the cache count. The time is that of both processes, and includes the tests of determinism."""
+Only steps that are not in the cache count. The time is that of both processes, with the tests of determinism."""
 
 import os
 import pathlib

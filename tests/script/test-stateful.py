@@ -43,7 +43,7 @@ class StatefulCase(Case):
         """The seeds that node 1 gets, in order."""
         requests = self.list_requests(*flaws, options=['--until=5s', *options])
         instance = next(request['instance'] for request in requests if request.get('id') == 1)
-        return [request['seed'] for request in requests if request['type'] == 'step' and request['instance'] == instance]
+        return [request['seed'] for request in requests if 'seed' in request and request['instance'] == instance]
 
 
 class Runs(StatefulCase):
