@@ -131,8 +131,8 @@ class Examples(unittest.TestCase):
                         continue
                     self.assertEqual(Path(words[0]).name, 'elector-cli')
                     result = call(*words[1:], cwd=folder)
-                    # An example of check that saves a counterexample must find one.
-                    status = 1 if words[1] == 'check' and '-o' in words else 0
+                    # An example of check or fuzz that saves a counterexample must find one.
+                    status = 1 if words[1] in ('check', 'fuzz') and '-o' in words else 0
                     self.assertEqual((result.returncode, result.stderr), (status, ''))
                     self.assertEqual(result.stdout[:len(output)], output)
                     if '-o' in words:
@@ -146,7 +146,7 @@ class Examples(unittest.TestCase):
         self.assertGreaterEqual(self.run_examples(README), 3)
 
     def test_manual(self):
-        for name in ('user-guide.md', 'model-checking.md'):
+        for name in ('user-guide.md', 'model-checking.md', 'finding-failures.md'):
             self.assertGreater(self.run_examples(DOCS / name), 0, name)
 
     def test_model_checker_results(self):

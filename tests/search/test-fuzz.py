@@ -4,9 +4,15 @@
 
 elector-cli fuzz and shrink: their outputs and exit statuses, and planted bugs in programs."""
 
+import os
 import pathlib
+import re
+import shlex
+import shutil
+import subprocess
 import sys
 import tempfile
+import unittest
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).parent.parent / "cli"))
@@ -15,17 +21,17 @@ import command  # noqa: E402
 
 LISTING = pathlib.Path(command.DATA, "listings", "raft_election.py").read_text()
 
-# The highest node leads. A node exits if it restarts while it has a leader on disk.
+# The highest node leads. The program exits when node 1 recovers.
 DYING = """\
 import json, os, sys
 for line in sys.stdin:
     request = json.loads(line)
     if request["type"] == "hello":
         reply = {"type": "hello", "version": 1}
-    elif request["event"]["kind"] == "start" and request["disk"] == "booted" and request["id"] == 1:
+    elif request["event"]["kind"] == "recover" and request["id"] == 1:
         os._exit(3)
     else:
-        reply = {"state": None, "disk": "booted", "leader": max(request["ring"])}
+        reply = {"state": None, "disk": None, "leader": max(request["ring"])}
     print(json.dumps(reply), flush=True)
 """
 
@@ -88,10 +94,16 @@ class Outcomes(Case):
         result = self.search("-a", "bully", "-p", "single-leader", "--runs=24", status=1)
         self.assertEqual([failure["property"] for failure in result["failures"]], ["single-leader"])
 
-    def test_seeds_do_not_overwrite_each_other(self):
-        for seed in "12":
-            self.search("-a", "raft", "--rule=forgets-vote", "-p", "term-vote", "-s", seed, "-o", "out", status=1)
-        self.assertEqual(len(list((self.folder / "out").iterdir())), 2)
+    @unittest.skipUnless(shutil.which("parallel"), "GNU parallel is not installed")
+    def test_gnu_parallel_as_in_the_manual(self):
+        page = pathlib.Path(command.DATA, "..", "docs", "finding-failures.md").read_text()
+        line = re.search(r"^\$ (parallel .*)$", page, re.MULTILINE)[1]
+        line = line.replace("elector-cli", shlex.quote(command.CLI))
+        line = line.replace("mine.py", "raft --rule=forgets-vote -p term-vote")
+        environment = {**os.environ, "HOME": str(self.folder)}
+        result = subprocess.run(["sh", "-c", line], cwd=self.folder, env=environment, capture_output=True, check=False)
+        self.assertEqual(result.returncode, 8, result.stderr)
+        self.assertEqual(len(list((self.folder / "failures").iterdir())), 8)
 
     def test_shipped_programs(self):
         for name in "ring-list", "hirschberg-sinclair", "zookeeper":
