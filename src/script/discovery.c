@@ -32,12 +32,14 @@ elector_script_discover (ElectorScript *self)
   ElectorNetworkConfig network;
   ElectorConfig config;
   ElectorWorld world;
+  gboolean has_booted = FALSE;
 
   elector_config_init (&config, &self->protocol, N_NODES);
   config.rules = self->description.is_stateful ? 1U << ELECTOR_SCRIPT_RULE_SAME_SEED : 0;
   elector_network_config_init (&network);
   elector_world_init (&world, &config, &network, 1, NULL, NULL);
   elector_world_boot (&world);
+  has_booted = self->failure == NULL;
   run_phase (&world);
   for (gsize i = 0; i < G_N_ELEMENTS (faults) && !self->description.lists_names; i++)
     {
@@ -45,6 +47,12 @@ elector_script_discover (ElectorScript *self)
       run_phase (&world);
     }
   elector_world_clear (&world);
+
+  /* The user's run may never come to the step that has failed here, and otherwise fails at its own time. */
+  if (has_booted
+      && (g_error_matches (self->failure, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_EXITED)
+          || g_error_matches (self->failure, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_TIMEOUT)))
+    g_clear_error (&self->failure);
 
   /* The effects of a step depend on the fields that are shown. */
   self->description.shows |= self->seen_fields;
