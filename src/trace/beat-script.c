@@ -25,6 +25,7 @@ typedef struct
   gboolean has_same_content; /* All messages are alike. */
   gboolean only_answers;     /* All messages go to the sender of the one that arrived. */
   gboolean follows_sender;
+  gboolean votes_for_sender;
   gboolean stops_candidacy;
   const char *comment;
   guint step; /* the position of the line to show */
@@ -88,6 +89,8 @@ find_deeds (const ElectorBeats *beats)
         self.error = record;
       else if (record->kind == ELECTOR_RECORD_LEADER && self.head->kind == ELECTOR_RECORD_DELIVER)
         self.follows_sender = record->peer == self.head->peer;
+      else if (record->kind == ELECTOR_RECORD_VOTE && self.head->kind == ELECTOR_RECORD_DELIVER)
+        self.votes_for_sender = record->peer == self.head->peer;
       else if (record->kind == ELECTOR_RECORD_ROLE)
         self.stops_candidacy = record->detail == ELECTOR_ROLE_FOLLOWER && !beats->event.led;
     }
@@ -148,8 +151,19 @@ tell_sending (const Deeds *self)
   g_autofree char *received = NULL;
   g_autofree char *one = NULL;
   g_autofree char *many = NULL;
+  ElectorMeaning answer = self->only_answers && self->other_sent == NULL
+                              ? elector_protocol_get_meaning (self->protocol, self->sent->detail, self->sent->code)
+                              : ELECTOR_MEANING_OTHER;
 
-  if (self->only_answers)
+  if (answer == ELECTOR_MEANING_YES && self->votes_for_sender)
+    return intern_text (self, _ ("{Nodes} votes for {peers}."), _ ("{Nodes} vote for {peers}."));
+  if (answer == ELECTOR_MEANING_NO)
+    {
+      received = name_message (self, self->head, FALSE);
+      one = g_strdup_printf (_ ("{Nodes} rejects %s from {peers}."), received);
+      many = g_strdup_printf (_ ("{Nodes} reject %s from {peers}."), received);
+    }
+  else if (self->only_answers)
     {
       one = g_strdup_printf (_ ("{Nodes} answers {peers} with %s."), sent);
       many = g_strdup_printf (_ ("{Nodes} answer {peers} with %s."), sent);
