@@ -11,6 +11,7 @@
 #include "run/elector-library.h"
 #include "run/run-file.h"
 #include "run/scenario-names.h"
+#include "run/scenario-program.h"
 #include "script/script.h"
 
 #include <glib/gi18n.h>
@@ -198,7 +199,7 @@ elector_cli_find_algorithm (const char *argument, GError **error)
   return elector_names_find_protocol (argument, error);
 }
 
-/* Another algorithm starts from its own standard values. */
+/* Another algorithm starts from its own standard values. Another version of a program keeps those that were set. */
 static gboolean
 apply_algorithm (const ElectorCliScenario *options, ElectorScenarioParts *parts, GError **error)
 {
@@ -217,6 +218,9 @@ apply_algorithm (const ElectorCliScenario *options, ElectorScenarioParts *parts,
                              elector_given_part_to_id (part), elector_given_part_to_id (part));
   if (protocol != old.protocol)
     elector_config_init (&parts->config, protocol, old.n_nodes);
+  if (old.protocol->script != NULL && elector_script_is_argument (options->algorithm))
+    elector_config_carry_parameters (&parts->config, &old);
+  elector_script_carry_options (&parts->config, &old);
   parts->config.ids = old.ids;
   parts->config.given = old.given;
   return TRUE;

@@ -8,6 +8,7 @@
 #include "core/node-ids.h"
 #include "core/parameter.h"
 #include "run/scenario-names.h"
+#include "script/script.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -193,6 +194,7 @@ elector_scenario_parts_set_protocol (ElectorScenarioParts *self, const ElectorPr
 
   if (old.protocol != protocol)
     elector_config_init (&self->config, protocol, old.n_nodes);
+  elector_script_carry_options (&self->config, &old);
   self->config.ids = old.ids;
   elector_config_carry_given (&self->config, &old);
   for (guint i = self->faults->len; i > 0; i--)

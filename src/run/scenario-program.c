@@ -15,18 +15,16 @@
 #define PART_SIZE 200000
 
 void
-elector_scenario_parts_adopt_protocol (ElectorScenarioParts *self, const ElectorProtocol *protocol)
+elector_config_carry_parameters (ElectorConfig *self, const ElectorConfig *old)
 {
-  const ElectorConfig old = self->config;
+  const ElectorProtocol *protocol = self->protocol;
 
-  elector_scenario_parts_set_protocol (self, protocol);
-  self->config.vocabulary = old.vocabulary;
-  for (guint i = 0; i < old.protocol->n_parameters; i++)
+  for (guint i = 0; i < old->protocol->n_parameters; i++)
     {
-      const ElectorParameter *before = &old.protocol->parameters[i];
+      const ElectorParameter *before = &old->protocol->parameters[i];
       int same = elector_protocol_find_parameter (protocol, before->id);
       const ElectorParameter *after = same >= 0 ? &protocol->parameters[same] : NULL;
-      ElectorRange value = old.parameters[i];
+      ElectorRange value = old->parameters[i];
       gboolean was_set = !elector_parameter_is_default (before, &value);
 
       /* A constant that the user has just edited wins over the scenario's setting. */
@@ -34,8 +32,18 @@ elector_scenario_parts_adopt_protocol (ElectorScenarioParts *self, const Elector
           || !elector_parameter_is_default (after, &before->standard))
         continue;
       if (after->is_range || value.low == value.high)
-        self->config.parameters[same] = value;
+        self->parameters[same] = value;
     }
+}
+
+void
+elector_scenario_parts_adopt_protocol (ElectorScenarioParts *self, const ElectorProtocol *protocol)
+{
+  const ElectorConfig old = self->config;
+
+  elector_scenario_parts_set_protocol (self, protocol);
+  self->config.vocabulary = old.vocabulary;
+  elector_config_carry_parameters (&self->config, &old);
 }
 
 static char *

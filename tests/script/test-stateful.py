@@ -97,6 +97,14 @@ class Runs(StatefulCase):
         self.assertEqual(status, 2)
         self.assertIn(b'not when the step was repeated', errors)
 
+    def test_captions_use_the_meanings(self):
+        options = ['--nodes=3', '--until=1s', '--fault=0s hold on', *['--fault=10ms fire 1 tick'] * 9,
+                   *['--fault=20ms fire 3 tick'] * 9, '--fault=30ms deliver 1>2 ASK', '--fault=400ms deliver 3>2 ASK']
+        for meaning, count in ('vote', 1), ('other', 0):
+            text = call('run', '--beats', program(f'meaning={meaning}'), *options)[1].decode()
+            self.assertEqual(text.count('Node 2 votes for node 1.'), count, text)
+            self.assertEqual(text.count('Node 2 rejects ASK from node 3.'), count, text)
+
     def test_an_unknown_meaning_is_refused(self):
         self.assert_refused('run', program('meaning=ballot'), words=['meanings', 'rejection'])
 
@@ -108,7 +116,7 @@ class Searches(StatefulCase):
     def assert_replays(self, path, *flaws, kind):
         """That a saved run shows the same with and without its program. Returns its records of a kind."""
         runs = [call('run', '--format=json', path, '--fail-on=term-vote', *options)
-                for options in ([], [program(*flaws)] + ['--rule=same-seed'] * (kind == 'fire'))]
+                for options in ([], [program(*flaws)])]
         self.assertEqual(parse(runs[0][1])[1:], parse(runs[1][1])[1:])
         self.assertNotEqual(runs[0][0], 0)
         return [record for record in parse(runs[0][1]) if record['kind'] == kind]

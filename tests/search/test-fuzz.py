@@ -126,10 +126,12 @@ class Programs(Case):
     def test_regression_test(self):
         broken = self.write("broken.py", edit("        elif tail < tail_of(disk.log):", "        elif False:"))
         fixed = self.write("fixed.py", LISTING)
-        result = self.search("-a", broken, "-p", "leader-completeness", "-o", ".", status=1)
+        result = self.search("-a", broken, "--set=heartbeat=90ms", "-p", "leader-completeness", "-o", ".", status=1)
         path = str(self.folder / result["failures"][0]["file"])
         self.assertEqual(self.get_verdicts(path, status=1)["leader-completeness"], "broken-promise")
         self.assertEqual(self.get_verdicts(path, "-a", fixed, status=0)["leader-completeness"], "holds")
+        recipe = command.parse(command.call("run", "--format=json", path, "-a", fixed)[1])[0]
+        self.assertEqual(recipe["parameters"]["heartbeat"], "90ms")
 
     def test_leader_that_cannot_commit(self):
         stuck = self.write("stuck.py", edit("if index <= self.commit_index:", "if self.disk.term > 2 or index <= 0:"))
