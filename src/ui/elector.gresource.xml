@@ -13,6 +13,7 @@
     <file preprocess="xml-stripblanks" alias="elector-trial-view.ui">code/elector-trial-view.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-contestant.ui">showdown/elector-contestant.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-controls.ui">simulate/elector-controls.ui</file>
+    <file preprocess="xml-stripblanks" alias="elector-fuzz-view.ui">lab/elector-fuzz-view.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-go-popover.ui">simulate/elector-go-popover.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-experiment-view.ui">lab/elector-experiment-view.ui</file>
     <file preprocess="xml-stripblanks">elector-export-dialog.ui</file>

@@ -15,6 +15,7 @@ ui_sources = files(
   'file-names.c',
   'lab/elector-checker-form.c',
   'lab/elector-experiment-view.c',
+  'lab/elector-fuzz-view.c',
   'lab/elector-lab-page.c',
   'lab/elector-plot.c',
   'lab/elector-question-view.c',

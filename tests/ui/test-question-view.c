@@ -7,8 +7,10 @@
 #include "checker/verdicts.h"
 #include "protocols/registry.h"
 #include "run/elector-run.h"
+#include "script/script.h"
 #include "ui/lab/elector-checker-form.h"
 #include "ui/lab/elector-lab-page.h"
+#include "ui/widgets/elector-job-bar.h"
 #include "run-fixture.h"
 #include "ui-fixture.h"
 
@@ -225,6 +227,7 @@ test_stop (void)
       g_assert_true (gtk_widget_activate_action (lab.view, "question.stop", NULL));
       ui_fixture_wait_until (is_answered, lab.view);
       g_assert_cmpstr (get_text (&lab, "answer"), ==, "Not decided.");
+      g_assert_true (gtk_widget_get_visible (ui_fixture_get_child (lab.view, "fuzz")));
       g_assert_true (gtk_widget_activate_action (lab.view, "question.go-on", NULL));
       ui_fixture_wait_until (has_threads, NULL);
       g_assert_true (gtk_widget_activate_action (lab.view, "question.stop", NULL));
@@ -501,6 +504,95 @@ test_closed_experts (void)
   lab_clear (&lab);
 }
 
+static gboolean
+has_fuzzed (gpointer fuzz)
+{
+  return !elector_job_bar_is_running (ui_fixture_get_child (fuzz, "job_bar"));
+}
+
+/* Asks about one node more than the model checker takes, and starts the search for failures instead. */
+static GtkWidget *
+start_fuzz (Lab *self, const ElectorProtocol *protocol, const char *rule, ElectorProperty property)
+{
+  GtkWidget *fuzz = ui_fixture_get_child (self->view, "fuzz");
+  g_autoptr (ElectorScenario) scenario = NULL;
+  ElectorScenarioParts parts;
+  ElectorSearch search;
+
+  elector_scenario_parts_init (&parts, protocol, ELECTOR_EXPLORER_MAX_NODES + 1);
+  g_assert_true (rule == NULL || elector_scenario_parts_set_rule (&parts, rule, TRUE, NULL));
+  scenario = elector_scenario_new (&parts);
+  elector_search_init (&search, elector_scenario_get_config (scenario));
+  elector_search_set_properties (&search, 1U << property);
+  elector_question_view_ask (ELECTOR_QUESTION_VIEW (self->view), &search);
+  g_assert_true (gtk_widget_get_visible (fuzz));
+  ui_fixture_act (fuzz, "fuzz.search");
+  return fuzz;
+}
+
+static const char *
+await_outcome (GtkWidget *fuzz)
+{
+  ui_fixture_wait_until (has_fuzzed, fuzz);
+  return gtk_label_get_label (ui_fixture_get_child (fuzz, "outcome"));
+}
+
+static void
+test_fuzz (void)
+{
+  const ElectorProtocol *raft = elector_registry_find_protocol ("raft");
+  g_autoptr (ElectorRun) run = NULL;
+  GtkWidget *fuzz;
+  Lab lab;
+
+  lab_init (&lab, 1200);
+  g_assert_false (gtk_widget_get_visible (ui_fixture_get_child (lab.view, "fuzz")));
+  fuzz = start_fuzz (&lab, raft, "forgets-vote", ELECTOR_PROPERTY_TERM_VOTE);
+  g_assert_cmpstr (await_outcome (fuzz), ==, "Violated");
+  ui_fixture_act (fuzz, "fuzz.watch");
+  run = elector_run_new (lab.shown);
+  elector_run_advance (run, elector_scenario_get_until (lab.shown));
+  g_assert_true (elector_trace_get_end (elector_run_get_trace (run))->safety.violated & ELECTOR_PROPERTY_BIT (TERM_VOTE));
+
+  start_fuzz (&lab, raft, NULL, ELECTOR_PROPERTY_TERM_VOTE);
+  ui_fixture_act (ui_fixture_get_child (fuzz, "job_bar"), "job.stop");
+  g_assert_cmpstr (await_outcome (fuzz), ==, "Undecided");
+
+  /* Only the question's property counts, although the bug violates another. */
+  start_fuzz (&lab, raft, "writes-alone", ELECTOR_PROPERTY_TERM_VOTE);
+  g_assert_cmpstr (await_outcome (fuzz), ==, "Nothing found");
+  g_assert_nonnull (strstr (gtk_label_get_label (ui_fixture_get_child (fuzz, "sentence")), "random walks"));
+
+  /* Another question abandons a search, and so does closing the window. */
+  start_fuzz (&lab, raft, NULL, ELECTOR_PROPERTY_TERM_VOTE);
+  ask (&lab, "raft", 1);
+  g_assert_true (has_fuzzed (fuzz) && !gtk_widget_get_visible (fuzz));
+  start_fuzz (&lab, raft, NULL, ELECTOR_PROPERTY_TERM_VOTE);
+  lab_clear (&lab);
+}
+
+/* The search has its own process, so the program that the stage would run does not fail. */
+static void
+test_fuzz_hang (void)
+{
+  const ElectorProtocol *protocol = elector_script_restore_python ("hangs.py",
+                                                                   "class Node:\n"
+                                                                   "    def start(self):\n"
+                                                                   "        self.leader = max(self.ring)\n"
+                                                                   "    def recover(self):\n"
+                                                                   "        sum(range(10**15))\n",
+                                                                   NULL, NULL);
+  GtkWidget *fuzz;
+  Lab lab;
+
+  lab_init (&lab, 1200);
+  fuzz = start_fuzz (&lab, protocol, NULL, ELECTOR_PROPERTY_SINGLE_LEADER);
+  g_assert_cmpstr (await_outcome (fuzz), ==, "The algorithm fails");
+  g_assert_nonnull (strstr (gtk_label_get_label (ui_fixture_get_child (fuzz, "sentence")), "did not reply"));
+  g_assert_null (elector_script_dup_failure (protocol->script));
+  lab_clear (&lab);
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -522,5 +614,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/question-view/table", test_table);
   g_test_add_func ("/question-view/narrow", test_narrow);
   g_test_add_func ("/question-view/closed-experts", test_closed_experts);
+  g_test_add_func ("/question-view/fuzz-hang", test_fuzz_hang);
+  g_test_add_func ("/question-view/fuzz", test_fuzz);
   return g_test_run ();
 }

@@ -12,6 +12,7 @@
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 #include "elector-checker-form.h"
+#include "elector-fuzz-view.h"
 #include "elector-lab-page.h"
 #include "lab-answer.h"
 #include "lab-table.h"
@@ -64,6 +65,7 @@ struct _ElectorQuestionView
   GtkLabel *method;
   GtkLabel *promise_title;
   GtkLabel *promise;
+  ElectorFuzzView *fuzz;
   GtkExpander *experts;
   GtkLabel *bounds;
   GtkLabel *details;
@@ -299,6 +301,10 @@ show_answer (ElectorQuestionView *self)
                                 "timers can expire, and stops at the first violation. It has explored %s states. A "
                                 "state consists of what each node knows and which messages are in flight."), states);
   gtk_label_set_label (self->method, method);
+  if (is_found (verdict) || verdict->is_no || verdict->outcome == ELECTOR_OUTCOME_FAILED)
+    elector_fuzz_view_withdraw (self->fuzz);
+  else
+    elector_fuzz_view_offer (self->fuzz, &self->search);
   show_promise (self);
   show_bounds (self);
   show_details (self);
@@ -393,6 +399,8 @@ start (ElectorQuestionView *self, int rule)
       gtk_label_set_label (self->tried, error != NULL ? error->message : _("Choose a property to check."));
       gtk_widget_set_visible (self->waiting, TRUE);
       gtk_widget_set_visible (self->outcome, FALSE);
+      if (rule == QUESTION)
+        elector_fuzz_view_offer (self->fuzz, &self->search);
       return;
     }
   run (self);
@@ -586,6 +594,7 @@ elector_question_view_ask (ElectorQuestionView *self, const ElectorSearch *searc
 
   stop (self);
   g_clear_pointer (&self->done, elector_explorer_unref);
+  elector_fuzz_view_withdraw (self->fuzz);
   g_set_object (&self->start, search->start);
   self->search = *search;
   self->answered = elector_verdicts_get_search (search);
@@ -696,11 +705,11 @@ elector_question_view_class_init (ElectorQuestionViewClass *klass)
   gtk_widget_class_install_action (widget_class, "question.stop", NULL, stop_action);
   gtk_widget_class_install_action (widget_class, "question.go-on", NULL, go_on_action);
   gtk_widget_class_install_action (widget_class, "question.save", NULL, save_action);
-  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_CHECKER_FORM, ELECTOR_TYPE_WRAP);
+  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_CHECKER_FORM, ELECTOR_TYPE_FUZZ_VIEW, ELECTOR_TYPE_WRAP);
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-question-view.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorQuestionView, title, changes, nodes, crashes, assumption, waiting, tried,
                          outcome, answer, watch, more, sentence, strip, rules, method, promise_title, promise, experts,
-                         bounds, details, steps, form);
+                         fuzz, bounds, details, steps, form);
   ELECTOR_BIND_CALLBACKS (widget_class, blank_cb, expanded_cb, form_cb, step_cb);
 }
 
