@@ -93,11 +93,12 @@ make_plan (FuzzJob *self)
   const ElectorSearch *question = &self->question;
   ElectorConfig config = question->config;
   g_autoptr (ElectorScenario) standard = elector_scenario_new_standard (config.protocol, config.n_nodes, 1);
+  const ElectorNetworkConfig *network =
+      elector_scenario_get_network (question->start != NULL ? question->start : standard);
 
   if (self->script != NULL)
     config.protocol = elector_script_get_protocol (self->script);
-  elector_plan_init (&self->plan, &config, elector_scenario_get_network (standard), config.n_nodes, config.n_nodes,
-                     question->properties, 0);
+  elector_plan_init (&self->plan, &config, network, config.n_nodes, config.n_nodes, question->properties, 0);
   self->plan.monitored &= question->properties;
   self->plan.stops_at_first = self->plan.owns_script = TRUE;
   if (question->start != NULL)
@@ -231,7 +232,7 @@ format_method (const ElectorSearch *question)
   GString *text = g_string_new (_ ("Systematic and random runs can find a violation where the model checker cannot "
                                    "finish. They ignore the bounds on crashes, terms and messages."));
 
-  if (question->assumption != ELECTOR_ASSUMPTION_ASYNCHRONOUS)
+  if (question->assumption != ELECTOR_ASSUMPTION_ASYNCHRONOUS && question->start == NULL)
     g_string_append (g_string_append_c (text, ' '), _ ("Their messages have the default delays."));
   if (question->start != NULL)
     g_string_append (g_string_append_c (text, ' '), _ ("They begin at boot, not at the end of your run."));

@@ -580,6 +580,7 @@ show_question (ElectorQuestionView *self)
   elector_label_tell (self->changes, changes->str);
   gtk_drop_down_set_selected (self->nodes, search->config.n_nodes - MIN_NODES);
   gtk_widget_set_sensitive (GTK_WIDGET (self->nodes), search->start == NULL);
+  gtk_widget_set_visible (GTK_WIDGET (self->nodes), search->config.n_nodes <= ELECTOR_EXPLORER_MAX_NODES);
   gtk_drop_down_set_selected (self->crashes, search->max_crashes);
   gtk_drop_down_set_selected (self->assumption, search->assumption);
   elector_checker_form_set_search (self->form, search);
