@@ -14,7 +14,7 @@
 
 struct ElectorLogEntryLayer
 {
-  ElectorJson json;
+  ElectorJsonScanner json;
   GString *message;
 };
 
@@ -70,7 +70,7 @@ set_leading_time (ElectorLogEntry *self, ElectorSpan line)
 static void
 set_name (GString *name, const ElectorJsonToken *value)
 {
-  if (value == NULL || value->type != ELECTOR_JSON_STRING)
+  if (value == NULL || value->type != ELECTOR_JSON_TOKEN_STRING)
     return;
   g_string_truncate (name, 0);
   elector_json_append (value, name);
@@ -108,7 +108,7 @@ parse_object (ElectorLogEntry *self, const ElectorLogObject *object, guint depth
 static gboolean
 parse_json (ElectorLogEntry *self, ElectorSpan line, const char *brace, guint depth)
 {
-  ElectorJson *json = &self->layers[depth].json;
+  ElectorJsonScanner *json = &self->layers[depth].json;
   ElectorSpan before = { line.start, brace };
   ElectorSpan after = { brace, line.end };
   gboolean is_complete = elector_json_scan (json, &after);

@@ -54,9 +54,9 @@ find_origin (const ElectorJsonToken *object, const ElectorJsonToken **best, int 
 {
   ELECTOR_JSON_FOREACH (member, object)
   {
-    if (member->type == ELECTOR_JSON_OBJECT && elector_span_lookup (member->key, groups) >= 0)
+    if (member->type == ELECTOR_JSON_TOKEN_OBJECT && elector_span_lookup (member->key, groups) >= 0)
       find_origin (member, best, best_rank);
-    if (member->type != ELECTOR_JSON_STRING || elector_span_is_empty (member->text))
+    if (member->type != ELECTOR_JSON_TOKEN_STRING || elector_span_is_empty (member->text))
       continue;
 
     /* The Elastic Common Schema writes {"pod": {"name": …}}. */

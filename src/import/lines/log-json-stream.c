@@ -38,13 +38,13 @@ decode_record (ElectorLogJsonStream *self, ElectorLogPlace *place)
     {
       const ElectorJsonToken *line = self->json.tokens;
 
-      if (self->json.length >= 3 && line[1].size == 1 && line[2].type == ELECTOR_JSON_STRING)
+      if (self->json.length >= 3 && line[1].size == 1 && line[2].type == ELECTOR_JSON_TOKEN_STRING)
         {
           elector_span_assign_to (line[1].text, self->time);
           place->time = self->time->str;
           line += 2;
         }
-      if (line->type == ELECTOR_JSON_STRING)
+      if (line->type == ELECTOR_JSON_TOKEN_STRING)
         {
           for (const char *byte = record.start; byte < line->text.start; byte++)
             if (*byte == '\n')

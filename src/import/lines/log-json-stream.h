@@ -31,7 +31,7 @@ typedef struct
   GString *origin; /* from the labels of a Loki stream */
   GString *time;
   GString *content;
-  ElectorJson json;
+  ElectorJsonScanner json;
 } ElectorLogJsonStream;
 
 void elector_log_json_stream_init (ElectorLogJsonStream *self, ElectorLogOutput *output);

@@ -6,13 +6,13 @@
 
 #define REPLACEMENT_CHARACTER 0xFFFD
 
-static gboolean scan_value (ElectorJson *self, ElectorSpan *text, ElectorSpan key, guint depth);
+static gboolean scan_value (ElectorJsonScanner *self, ElectorSpan *text, ElectorSpan key, guint depth);
 
 void
-elector_json_clear (ElectorJson *self)
+elector_json_clear (ElectorJsonScanner *self)
 {
   g_free (self->tokens);
-  *self = (ElectorJson) { 0 };
+  *self = (ElectorJsonScanner) { 0 };
 }
 
 /* Returns the first quote or backslash, or end. Tests eight bytes at a time. */
@@ -87,15 +87,15 @@ scan_scalar (ElectorSpan *text, ElectorJsonToken *token)
 
   if (elector_span_at (*text, 0) == '"')
     {
-      token->type = ELECTOR_JSON_STRING;
+      token->type = ELECTOR_JSON_TOKEN_STRING;
       return scan_string (text, &token->text, &token->has_escapes);
     }
   if (elector_span_skip (text, "true") || elector_span_skip (text, "false"))
-    token->type = ELECTOR_JSON_BOOLEAN;
+    token->type = ELECTOR_JSON_TOKEN_BOOLEAN;
   else if (elector_span_skip (text, "null"))
-    token->type = ELECTOR_JSON_NULL;
+    token->type = ELECTOR_JSON_TOKEN_NULL;
   else if (scan_number (text))
-    token->type = ELECTOR_JSON_NUMBER;
+    token->type = ELECTOR_JSON_TOKEN_NUMBER;
   else
     return FALSE;
   token->text = (ElectorSpan) { start, text->start };
@@ -103,7 +103,7 @@ scan_scalar (ElectorSpan *text, ElectorJsonToken *token)
 }
 
 static gboolean
-scan_children (ElectorJson *self, ElectorSpan *text, gboolean is_object, guint depth)
+scan_children (ElectorJsonScanner *self, ElectorSpan *text, gboolean is_object, guint depth)
 {
   char closer = is_object ? '}' : ']';
 
@@ -135,7 +135,7 @@ scan_children (ElectorJson *self, ElectorSpan *text, gboolean is_object, guint d
 }
 
 static gboolean
-scan_value (ElectorJson *self, ElectorSpan *text, ElectorSpan key, guint depth)
+scan_value (ElectorJsonScanner *self, ElectorSpan *text, ElectorSpan key, guint depth)
 {
   guint32 index = self->length;
 
@@ -158,7 +158,7 @@ scan_value (ElectorJson *self, ElectorSpan *text, ElectorSpan key, guint depth)
     }
   if (depth == ELECTOR_LOG_MAX_JSON_DEPTH)
     return FALSE;
-  self->tokens[index].type = first == '{' ? ELECTOR_JSON_OBJECT : ELECTOR_JSON_ARRAY;
+  self->tokens[index].type = first == '{' ? ELECTOR_JSON_TOKEN_OBJECT : ELECTOR_JSON_TOKEN_ARRAY;
   self->length++;
   text->start++;
 
@@ -171,7 +171,7 @@ scan_value (ElectorJson *self, ElectorSpan *text, ElectorSpan key, guint depth)
 /* Scans the value at the start of text, and removes it from text. Returns FALSE if it is cut off or malformed; the
  * tokens then hold the scalars that were complete before that point, and their containers. */
 gboolean
-elector_json_scan (ElectorJson *self, ElectorSpan *text)
+elector_json_scan (ElectorJsonScanner *self, ElectorSpan *text)
 {
   self->length = 0;
   return scan_value (self, text, (ElectorSpan) { text->start, text->start }, 0);
@@ -181,7 +181,7 @@ elector_json_scan (ElectorJson *self, ElectorSpan *text)
 const ElectorJsonToken *
 elector_json_get (const ElectorJsonToken *object, const char *key)
 {
-  if (object == NULL || object->type != ELECTOR_JSON_OBJECT)
+  if (object == NULL || object->type != ELECTOR_JSON_TOKEN_OBJECT)
     return NULL;
   ELECTOR_JSON_FOREACH (member, object)
   {

@@ -8,13 +8,13 @@
 
 typedef enum
 {
-  ELECTOR_JSON_NULL,
-  ELECTOR_JSON_BOOLEAN,
-  ELECTOR_JSON_NUMBER,
-  ELECTOR_JSON_STRING,
-  ELECTOR_JSON_ARRAY,
-  ELECTOR_JSON_OBJECT,
-} ElectorJsonType;
+  ELECTOR_JSON_TOKEN_NULL,
+  ELECTOR_JSON_TOKEN_BOOLEAN,
+  ELECTOR_JSON_TOKEN_NUMBER,
+  ELECTOR_JSON_TOKEN_STRING,
+  ELECTOR_JSON_TOKEN_ARRAY,
+  ELECTOR_JSON_TOKEN_OBJECT,
+} ElectorJsonTokenType;
 
 /* A value. The values inside an array or object follow it directly. */
 typedef struct
@@ -22,7 +22,7 @@ typedef struct
   ElectorSpan key;  /* empty unless the value is a member of an object */
   ElectorSpan text; /* of a scalar; a string has no quotes, but still has its escapes */
   guint32 size;     /* in tokens, including this one */
-  guint8 type;      /* ElectorJsonType */
+  guint8 type;      /* ElectorJsonTokenType */
   guint8 has_escapes;
 } ElectorJsonToken;
 
@@ -32,12 +32,12 @@ typedef struct
   ElectorJsonToken *tokens;
   guint32 length;
   guint32 capacity;
-} ElectorJson;
+} ElectorJsonScanner;
 
 #define ELECTOR_JSON_FOREACH(child, parent) \
   for (const ElectorJsonToken *child = (parent) + 1; (child) < (parent) + (parent)->size; (child) += (child)->size)
 
-void elector_json_clear (ElectorJson *self);
-gboolean elector_json_scan (ElectorJson *self, ElectorSpan *text);
+void elector_json_clear (ElectorJsonScanner *self);
+gboolean elector_json_scan (ElectorJsonScanner *self, ElectorSpan *text);
 const ElectorJsonToken *elector_json_get (const ElectorJsonToken *object, const char *key);
 void elector_json_append (const ElectorJsonToken *scalar, GString *text);

@@ -81,9 +81,9 @@ read_time (const ElectorJsonToken *value, ElectorLogTime *time)
 {
   ElectorLogTime parsed;
 
-  if (value->type == ELECTOR_JSON_OBJECT)
+  if (value->type == ELECTOR_JSON_TOKEN_OBJECT)
     value = elector_json_get (value, "$date");
-  if (value != NULL && value->type == ELECTOR_JSON_OBJECT)
+  if (value != NULL && value->type == ELECTOR_JSON_TOKEN_OBJECT)
     value = elector_json_get (value, "$numberLong");
   if (value == NULL || elector_log_time_parse (value->text.start, elector_span_length (value->text), &parsed) == 0)
     return FALSE;
@@ -98,7 +98,7 @@ is_integer (const ElectorJsonToken *value)
 
   elector_span_skip (&rest, "-");
   elector_span_skip_digits (&rest);
-  return value->type == ELECTOR_JSON_NUMBER && elector_span_is_empty (rest);
+  return value->type == ELECTOR_JSON_TOKEN_NUMBER && elector_span_is_empty (rest);
 }
 
 void
@@ -112,7 +112,8 @@ elector_log_object_init (ElectorLogObject *self, const ElectorJsonToken *root)
   {
     const Key *key = find_key (member->key);
 
-    if (key->role == KEY_MESSAGE && member->type == ELECTOR_JSON_STRING && (message_key == NULL || key < message_key))
+    if (key->role == KEY_MESSAGE && member->type == ELECTOR_JSON_TOKEN_STRING
+        && (message_key == NULL || key < message_key))
       {
         message_key = key;
         self->message = member;
@@ -129,7 +130,7 @@ elector_log_object_init (ElectorLogObject *self, const ElectorJsonToken *root)
   /* Elasticsearch wraps each document in a search hit. */
   const ElectorJsonToken *document = self->message == NULL ? elector_json_get (root, "_source") : NULL;
 
-  if (document != NULL && document->type == ELECTOR_JSON_OBJECT)
+  if (document != NULL && document->type == ELECTOR_JSON_TOKEN_OBJECT)
     {
       elector_log_object_init (self, document);
       return;
@@ -161,7 +162,7 @@ append_name (ElectorSpan name, GString *text)
 static gboolean
 is_scalar (const ElectorJsonToken *value)
 {
-  return value->type != ELECTOR_JSON_NULL && value->type < ELECTOR_JSON_ARRAY;
+  return value->type != ELECTOR_JSON_TOKEN_NULL && value->type < ELECTOR_JSON_TOKEN_ARRAY;
 }
 
 static void append_members (const ElectorJsonToken *object, const ElectorJsonToken *message, GString *text);
@@ -173,7 +174,7 @@ append_scalars (const ElectorJsonToken *array, GString *text)
   gboolean is_first = TRUE;
 
   for (const ElectorJsonToken *item = array + 1; item < array + array->size;
-       item += item->type == ELECTOR_JSON_OBJECT ? item->size : 1)
+       item += item->type == ELECTOR_JSON_TOKEN_OBJECT ? item->size : 1)
     if (is_scalar (item))
       {
         if (is_first)
@@ -190,9 +191,9 @@ append_objects (const ElectorJsonToken *array, GString *text)
 {
   ELECTOR_JSON_FOREACH (item, array)
   {
-    if (item->type == ELECTOR_JSON_OBJECT)
+    if (item->type == ELECTOR_JSON_TOKEN_OBJECT)
       append_members (item, NULL, text);
-    else if (item->type == ELECTOR_JSON_ARRAY)
+    else if (item->type == ELECTOR_JSON_TOKEN_ARRAY)
       append_objects (item, text);
   }
 }
@@ -204,9 +205,9 @@ append_members (const ElectorJsonToken *object, const ElectorJsonToken *message,
   {
     if (member == message || find_key (member->key)->is_dropped)
       continue;
-    if (member->type == ELECTOR_JSON_OBJECT)
+    if (member->type == ELECTOR_JSON_TOKEN_OBJECT)
       append_members (member, NULL, text);
-    else if (member->type == ELECTOR_JSON_ARRAY)
+    else if (member->type == ELECTOR_JSON_TOKEN_ARRAY)
       {
         append_scalars (member, text);
         append_objects (member, text);
