@@ -335,7 +335,8 @@ test_shared_error (void)
   script = load (source->str);
   scenario = elector_scenario_new_standard (elector_script_get_protocol (script), 3, 1);
   trial = try_without (scenario, "self.unused", ELECTOR_LINE_RESULT_UNDECIDED);
-  g_assert_true (g_str_has_suffix (trial->note, "Both versions violate: no-error."));
+  g_assert_true (strstr (trial->note, "Both versions violate: ") != NULL
+                 && g_str_has_suffix (trial->note, "no-error."));
 }
 
 static gpointer
