@@ -200,6 +200,8 @@ read_event (Comparisons *self, guint end)
         note_refusal (self, head, i, is_blamed);
       else if (record->kind == ELECTOR_RECORD_SEND)
         note_request (self, record);
+      else if (record->kind == ELECTOR_RECORD_VERDICT && (ELECTOR_LOG_PROPERTIES >> record->detail & 1) != 0)
+        note_difference (self);
       else if (record->kind == ELECTOR_RECORD_DROP && record->code == ELECTOR_DROP_CUT
                && elector_status_is_up (&self->nodes[record->node - 1].status)
                && differ (self->nodes[record->node - 1].tail, self->nodes[record->peer - 1].tail))
@@ -272,8 +274,8 @@ get_comparisons (ElectorTrace *trace, guint position)
 }
 
 /* Returns whether, before position, a log was given, a client wrote, or logs differed with consequences: in an
- * election, across a cut link, or so that an entry was overwritten. A no-op that is merely in flight does not count,
- * nor does the log of a node that is down. */
+ * election, across a cut link, or so that an entry was overwritten or a log property violated. A no-op that is merely
+ * in flight does not count, nor does the log of a node that is down. */
 gboolean
 elector_trace_logs_matter (ElectorTrace *trace, guint position)
 {

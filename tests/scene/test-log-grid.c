@@ -566,6 +566,11 @@ test_wanted (void)
     { RAFT "[faults]\n1=4s write 1\n", TRUE, TRUE },
     { RAFT "[faults]\n1=10ms campaign 1\n2=1s partition 1|2,3\n", FALSE, TRUE },
     { RAFT "[faults]\n1=5ms crash 3\n2=10ms campaign 1\n3=1s crash 1\n4=1s recover 3\n", FALSE, TRUE },
+    { RAFT "[rules]\ncounts-stale-votes=true\n[faults]\n1=0us hold on\n2=100ms fire 1 election\n"
+           "3=200ms deliver 1>2 VOTE\n4=300ms fire 2 election\n5=400ms deliver 2>1 VOTE\n6=500ms fire 1 election\n"
+           "7=600ms deliver 1>2 VOTE-REPLY\n8=700ms deliver 2>1 VOTE-REPLY\n9=800ms deliver 2>3 APPEND\n"
+           "10=900ms deliver 3>2 APPEND-REPLY\n",
+      FALSE, TRUE },
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
