@@ -288,14 +288,16 @@ elector_faults_inject_sequence (ElectorExecution *execution, ElectorRng *rng, gu
 static void
 take_out_node (ElectorExecution *execution, ElectorRng *rng, Sequence *sequence)
 {
-  guint32 allowed = execution->plan->fault_classes & (ELECTOR_FAULT_CLASS_BIT (CRASH) | ELECTOR_FAULT_CLASS_BIT (PARTITION));
+  guint32 allowed =
+      execution->plan->fault_classes & (ELECTOR_FAULT_CLASS_BIT (CRASH) | ELECTOR_FAULT_CLASS_BIT (PARTITION));
   ElectorTime time = draw_time (execution, rng, TRUE);
   ElectorFault fault;
 
   if (allowed == 0)
     return;
   sequence->absent = 1 + (guint) elector_rng_below (rng, execution->setup.config.n_nodes);
-  sequence->classes = (sequence->classes & ~ELECTOR_FAULT_CLASS_BIT (PARTITION)) | (allowed & ELECTOR_FAULT_CLASS_BIT (CRASH));
+  sequence->classes =
+      (sequence->classes & ~ELECTOR_FAULT_CLASS_BIT (PARTITION)) | (allowed & ELECTOR_FAULT_CLASS_BIT (CRASH));
   if (draw_class (rng, allowed) == ELECTOR_FAULT_CLASS_CRASH)
     fault = elector_faults_make_toggle (execution, sequence->absent, time);
   else
@@ -331,10 +333,10 @@ keep_survivors (ElectorExecution *execution, ElectorRng *rng, guint n_down, Elec
 
   if (elector_rng_below (rng, 2) == 0)
     first = find_leader (execution, first + 1) - 1;
-  for (guint i = 0; i < n_down; i++)
-    elector_execution_inject (
-        execution,
-        &(ElectorFault) { .time = time, .kind = ELECTOR_FAULT_CRASH, .node = (ElectorNodeId) ((first + i) % n_nodes + 1) });
+  for (guint i = 0; i < n_down && i < n_nodes; i++)
+    elector_execution_inject (execution, &(ElectorFault) { .time = time,
+                                                           .kind = ELECTOR_FAULT_CRASH,
+                                                           .node = (ElectorNodeId) ((first + i) % n_nodes + 1) });
 
   /* Mostly, the nodes that come back do not get the last messages of those that have gone. */
   if (n_down > 0)

@@ -90,7 +90,8 @@ typedef struct
   /* Called between events. It reports a violation with elector_execution_fail(), and adds to execution->exercised. */
   void (*inspect) (gpointer state, ElectorExecution *execution);
 
-  /* Whether the cluster has the leader that it is expected to have, so that waiting longer shows little. May be NULL. */
+  /* Whether the cluster has the leader that it is expected to have, so that waiting longer shows little. May be NULL.
+   */
   gboolean (*is_calm) (gconstpointer state);
 } ElectorMonitorClass;
 

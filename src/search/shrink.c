@@ -181,8 +181,8 @@ static void
 watch (ElectorExecution *execution, const ElectorExecution *best)
 {
   ElectorTime watched = MAX (best->world.time - elector_execution_get_deadline (best), 0);
-  ElectorTime until =
-      elector_execution_get_deadline (execution) + MAX (watched, MIN (execution->watch, watched + execution->within / 3));
+  ElectorTime until = elector_execution_get_deadline (execution)
+                      + MAX (watched, MIN (execution->watch, watched + execution->within / 3));
 
   if (execution->monitor == NULL)
     until = MIN (until, MAX (best->world.time, execution->fault.time + best->world.time - best->fault.time)

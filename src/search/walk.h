@@ -3,8 +3,8 @@
 /* A random walk in the asynchronous model: the world is on hold, and each step delivers or drops any message, fires any
  * timer, crashes a node or makes a write. Each walk draws its own rates for these (swarm testing; Groce et al., 2012).
  *
- * Half of the walks go in phases. In a phase, one node campaigns or leads among a bare majority, and it is often cut off
- * as soon as it has won or committed. Safety rests on the overlap of such majorities, so this is where it fails. */
+ * Half of the walks go in phases. In a phase, one node campaigns or leads among a bare majority, and it is often cut
+ * off as soon as it has won or committed. Safety rests on the overlap of such majorities, so this is where it fails. */
 
 #pragma once
 
