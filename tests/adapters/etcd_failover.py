@@ -11,20 +11,25 @@ import subprocess
 import sys
 
 
+def measure_failover(call, options, crash):
+    """Returns milliseconds and messages. Most failovers are over within the first, short run."""
+    for until in '2s', '20s':
+        output = call('run', '--format=json', '--nodes=5', '--set=delay=2ms..4ms', f'--until={until}',
+                      f'--since={crash}us', '--fault=0s campaign 5', f'--fault={crash}us crash 5', *options)[1]
+        n_messages = 0
+        for record in map(json.loads, output.splitlines()[1:-1]):
+            if record.get('role') == 'leader':
+                return (record['time_us'] - crash) / 1000, n_messages
+            n_messages += record['kind'] == 'send' and 'VOTE' in record['message']
+    raise AssertionError(f'no failover with {options}')
+
+
 def measure_failovers(call, algorithm, n_runs):
-    """Returns milliseconds and messages for each run. algorithm is an option, or None for the preset's own."""
+    """algorithm is an option, or None for the preset's own."""
     times = random.Random(1)
     options = [algorithm] if algorithm else read_preset(call)
-    results = []
-    for seed in range(1, n_runs + 1):
-        crash = times.randrange(300_000, 400_000)
-        _, output, _ = call('run', '--format=json', '--nodes=5', '--set=delay=2ms..4ms', f'--seed={seed}', '--until=7s',
-                            '--fault=0s campaign 5', f'--fault={crash}us crash 5', *options)
-        records = [record for record in map(json.loads, output.splitlines()[1:-1]) if record['time_us'] > crash]
-        end = next(i for i, record in enumerate(records) if record.get('role') == 'leader')
-        results.append(((records[end]['time_us'] - crash) / 1000,
-                        sum(record['kind'] == 'send' and 'VOTE' in record['message'] for record in records[:end])))
-    return results
+    return [measure_failover(call, [*options, f'--seed={seed}'], times.randrange(300_000, 400_000))
+            for seed in range(1, n_runs + 1)]
 
 
 def read_preset(call):
