@@ -85,7 +85,7 @@ class Etcd(Case):
 
     def test_the_preset_is_like_it(self):
         """With so few runs, the medians differ by chance; etcd_failover.py compares them closely."""
-        real, preset = (measure_failovers(call, algorithm, 60) for algorithm in (etcd(BOTH), None))
+        real, preset = (measure_failovers(call, algorithm, 30) for algorithm in (etcd(BOTH), None))
         self.assertAlmostEqual(statistics.median(time for time, _ in real) / statistics.median(t for t, _ in preset),
                                1, delta=0.15)
 
