@@ -9,7 +9,7 @@ COMMON = '''
 
 class Node(Timed):
     ticking = False
-    now = 0
+    n_ticks = 0
 
     def __init__(self):
         self.due = {{}}
@@ -38,13 +38,13 @@ class Node(Timed):
         self.advance()
         self.ticking = True
         for name in sorted(self.due):
-            if self.due.get(name) == self.now:
+            if self.due.get(name) == self.n_ticks:
                 del self.due[name]
                 getattr(self, name)()
         self.ticking = False
 
     def set_timer(self, duration, method, routine=False):
-        self.due[method.__name__] = self.now + self.count_ticks(duration)
+        self.due[method.__name__] = self.n_ticks + self.count_ticks(duration)
         self.due = dict(sorted(self.due.items()))
 '''
 
@@ -52,7 +52,7 @@ STYLES = {
     # Its states repeat.
     "countdown": "\n    def advance(self):\n        self.due = {name: left - 1 for name, left in self.due.items()}\n",
     # Its states never do.
-    "clock": "\n    def advance(self):\n        self.now += 1\n",
+    "clock": "\n    def advance(self):\n        self.n_ticks += 1\n",
 }
 
 

@@ -110,7 +110,7 @@ test_undecided (void)
       "log.assignment", "", "[check 3]\nname=Log\nnodes=2\nseeds=1\nrequire=log-matching\nfaults=none\n");
   GtkWidget *widget = GTK_WIDGET (window);
 
-  g_assert_nonnull (ui_fixture_find_label (widget, "1 of 3 checks passes, 1 undecided"));
+  g_assert_nonnull (ui_fixture_find_label (widget, "1/3 passes, 1 undecided"));
   g_assert_nonnull (ui_fixture_find_label (widget, "Nothing found in 1 systematic run; not exhaustive."));
   g_assert_nonnull (
       ui_fixture_find_label (widget, "Undecided, because no node has reported a log with the terms of its entries."));
