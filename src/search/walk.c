@@ -2,6 +2,8 @@
 
 #include "search/walk.h"
 
+#include "core/ticks.h"
+
 /* Rates are in percent. */
 typedef struct
 {
@@ -28,6 +30,7 @@ typedef struct
 } Walk;
 
 #define N_RECENT 3
+#define IDLE_TICKS 100
 
 /* A phase lasts at most so many steps for each node of its majority. */
 #define PHASE_STEPS 10
@@ -89,6 +92,22 @@ inject (Walk *self, ElectorFaultKind kind, ElectorNodeId node)
                                    &(ElectorFault) { .time = self->execution->world.time, .kind = kind, .node = node });
 }
 
+static gboolean
+tick (Walk *self, ElectorNodeId node, guint timer)
+{
+  ElectorExecution *execution = self->execution;
+  guint n_left = 0;
+
+  if ((execution->plan->idle_timers >> timer & 1) == 0)
+    return elector_execution_tick (execution, node, timer);
+
+  /* Now and then the clock moves far enough for a deadline to pass. */
+  n_left = happens (self, 5) ? IDLE_TICKS : 1;
+  while (n_left-- > 0 && elector_execution_fire (execution, node, timer) && !execution->was_visible)
+    continue;
+  return TRUE;
+}
+
 /* A node that is down recovers instead. */
 static gboolean
 fire_timer (Walk *self, ElectorNodeId node)
@@ -112,7 +131,7 @@ fire_timer (Walk *self, ElectorNodeId node)
     return FALSE;
   self->n_timeouts++;
   self->last = node;
-  return elector_execution_tick (self->execution, node, running[draw (self, n_running)]);
+  return tick (self, node, running[draw (self, n_running)]);
 }
 
 /* What a node forgets matters most if it is back before the others go on. */
@@ -270,6 +289,23 @@ is_beyond_bounds (const Walk *self)
 
   return bounds != NULL && bounds->max_term > 0 && self->last != ELECTOR_NO_NODE
          && self->execution->world.nodes[self->last - 1].status.term > bounds->max_term;
+}
+
+guint64
+elector_walk_find_idle_timers (const ElectorPlan *plan, ElectorEffort *effort)
+{
+  ElectorSetup setup = { .config = plan->config, .network = plan->network, .seed = plan->seed };
+  g_autoptr (ElectorExecution) booted = elector_execution_new (plan, &setup, effort, 0);
+  guint64 timers = 0;
+
+  for (guint timer = 0; timer < booted->world.config.protocol->timers.length; timer++)
+    {
+      g_autoptr (ElectorExecution) fork = elector_execution_fork (booted);
+
+      if (elector_execution_tick (fork, 1, timer) && fork->n_faults == ELECTOR_MAX_SILENT_TICKS)
+        timers |= G_GUINT64_CONSTANT (1) << timer;
+    }
+  return timers;
 }
 
 void

@@ -12,5 +12,9 @@
 
 #define ELECTOR_WALK_STEPS 120
 
+/* Returns the timers, as bits, that tick on after boot without any visible effect, like one that only advances a clock.
+ * If the plan has them, a walk does not wait for their ticks to end. */
+guint64 elector_walk_find_idle_timers (const ElectorPlan *plan, ElectorEffort *effort);
+
 /* The execution has just booted, and lists its messages. */
 void elector_random_walk (ElectorExecution *execution, ElectorRng *rng);

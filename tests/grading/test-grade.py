@@ -322,6 +322,14 @@ class Outcomes(Case):
         source = source.replace("self.candidate and term == self.disk.term", "self.candidate")
         self.assertEqual(self.check(source, status=0)[0]["runs"], 6000)
 
+    def test_walks_do_not_wait_for_a_clock(self):
+        self.write_checks("verify=term-leader\nmax-timeouts=0")
+        source = corpus.mistakes("raft")["vote-not-on-disk"].replace(
+            "    def wait(self):\n",
+            "        self.clock()\n\n    now = 0\n\n    def clock(self):\n        self.now += 1\n"
+            "        self.after(0.05, self.clock)\n\n    def wait(self):\n")
+        self.assertRegex(self.check(source, status=1)[0]["reason"], "^Random walk with 3 nodes.*Two leaders")
+
     def test_no_leader_is_undecided(self):
         self.write_checks("verify=term-leader", "require=term-leader\nfaults=none")
         for check in self.check((corpus.SHIPPED / "raft-starter.py").read_text(), status=3):

@@ -27,8 +27,8 @@ SEED = os.environ.get("ELECTOR_TEST_SEED", "1")
 EFFORT = os.environ.get("ELECTOR_TEST_EFFORT")
 TICKS = [(style, int(length)) for style, length in re.findall(r"(\w+):(\d+)", os.environ.get("ELECTOR_TEST_TICKS", ""))]
 
-# Ticks of more than 10 ms cannot express these mistakes.
-NEEDS_SHORT_TICKS = {"timeout-below-round-trip", "silence-below-jitter"}
+# Ticks of 10 ms round this timeout up to one that is long enough.
+REPAIRED_BY_TICKS = {("silence-below-jitter", 10)}
 
 
 class Verdicts(command.Case):
@@ -74,7 +74,7 @@ class Verdicts(command.Case):
                 with self.subTest(name, style=style, length=length):
                     self.grade(assignment, ALL[assignment], {name: ticks.twin(source, style, length)}, "100%", 0)
             for name, source in corpus.mistakes(assignment).items():
-                if length <= 10 or name not in NEEDS_SHORT_TICKS:
+                if (name, length) not in REPAIRED_BY_TICKS:
                     with self.subTest(name, style=style, length=length):
                         self.check_mistake(assignment, name, ticks.twin(source, style, length), "100%")
 

@@ -212,9 +212,8 @@ format_summary (ElectorCoursework *coursework)
   if (elector_grade_has_passed (grade))
     return g_strdup (_ ("All checks pass"));
   if (n_undecided > 0)
-    return g_strdup_printf (
-        ngettext ("%u/%u passes, %u undecided", "%u/%u pass, %u undecided", n_passed), n_passed,
-        grade->results->len, n_undecided);
+    return g_strdup_printf (ngettext ("%u/%u passes, %u undecided", "%u/%u pass, %u undecided", n_passed), n_passed,
+                            grade->results->len, n_undecided);
   return g_strdup_printf (ngettext ("%u of %u checks passes", "%u of %u checks pass", n_passed), n_passed,
                           grade->results->len);
 }
