@@ -49,7 +49,7 @@ class Etcd(Case):
         self.assertEqual(summary['leaders'], [3])
         for node in 1, 2, 3:
             self.assertEqual(select(records, 'log', 'log_terms', node)[-1], [[1, 2], [2, 2]])
-            self.assertEqual(select(records, 'commit', 'index', node)[-1], 4)
+            self.assertEqual(select(records, 'commit', 'safe_entries', node)[-1], 4)
 
     def test_the_log_survives_a_crash_of_all_nodes(self):
         faults = [f'{time} {node}' for time in ('2s crash', '3s recover') for node in (1, 2, 3)]

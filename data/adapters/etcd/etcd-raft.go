@@ -32,6 +32,7 @@ import (
 var (
 	preVote     = flag.Bool("pre-vote", false, "ask for pre-votes before starting a term")
 	checkQuorum = flag.Bool("check-quorum", false, "step down without a quorum, and ignore candidates while a leader is heard")
+	oneEntry    = flag.Bool("one-entry", false, "send one entry per message, as if each filled the limit on its size")
 )
 
 // The names are those of Elector's own Raft, which lacks separate heartbeats.
@@ -266,11 +267,15 @@ func (n *node) start() {
 	}
 	check(n.storage.Append(entries))
 	check(n.storage.SetHardState(pb.HardState{Term: n.disk.Term, Vote: n.disk.Vote, Commit: n.disk.Commit}))
+	messageSize := uint64(1 << 20)
+	if *oneEntry {
+		messageSize = 0
+	}
 
 	// Without a limit on messages in flight, the fingerprint can leave out which ones are.
 	raw, err := raft.NewRawNode(&raft.Config{
 		ID: toLibrary(n.id), ElectionTick: int(ticks), HeartbeatTick: 1, Storage: n.storage, Logger: logger,
-		MaxSizePerMsg: 1 << 20, MaxInflightMsgs: math.MaxInt32, PreVote: *preVote, CheckQuorum: *checkQuorum,
+		MaxSizePerMsg: messageSize, MaxInflightMsgs: math.MaxInt32, PreVote: *preVote, CheckQuorum: *checkQuorum,
 	})
 	check(err)
 	n.raw = raw
