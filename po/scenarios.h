@@ -45,6 +45,23 @@ N_("A fencing token saves the day")
 /* Translators: description of the scenario fencing */
 N_("Node 5 resumes after a pause, unaware that it has been replaced. The resource has seen a newer term,"
    " and rejects its writes.")
+/* Translators: title of the scenario figure-7 */
+N_("Figure 7: repairing logs")
+/* Translators: description of the scenario figure-7 */
+N_("The logs of Figure 7 in the Raft paper: node 1 is its leader, and nodes 2 to 7 are its followers (a)"
+   " to (f). Node 1 wins term 8, finds where each log differs from its own, and overwrites the rest.")
+/* Translators: title of the scenario figure-8 */
+N_("Figure 8: a majority is not enough")
+/* Translators: description of the scenario figure-8 */
+N_("Stages (a) to (d) of Figure 8 in the Raft paper. An entry of term 2 reaches a majority in term 4, "
+   "and is overwritten in term 5. Raft has not committed it. With the bug commits-old-terms it has, and "
+   "a committed entry is lost.")
+/* Translators: title of the scenario figure-8e */
+N_("Figure 8 (e): the entry is committed")
+/* Translators: description of the scenario figure-8e */
+N_("Stages (a) to (c) of Figure 8 in the Raft paper, and then (e). Before node 1 crashes, its entry of "
+   "term 4 also reaches a majority. That commits the entry of term 2 as well, and node 5 can no longer "
+   "win.")
 /* Translators: title of the scenario flaky-follower */
 N_("A flaky follower")
 /* Translators: description of the scenario flaky-follower */
@@ -75,6 +92,11 @@ N_("There is no vote: of three schedulers, the one that holds the lease is activ
 N_("The leader crashes")
 /* Translators: description of the scenario leader-crash */
 N_("Node 5 crashes, and node 4 takes over. When node 5 recovers, it becomes the leader again.")
+/* Translators: title of the scenario lost-commit */
+N_("No election restriction")
+/* Translators: description of the scenario lost-commit */
+N_("Nodes 4 and 5 miss a committed write. The voters do not compare logs, so node 5 becomes the next "
+   "leader, and overwrites that write.")
 /* Translators: title of the scenario lost-victory */
 N_("A lost VICTORY")
 /* Translators: description of the scenario lost-victory */
@@ -354,6 +376,144 @@ N_("The answer is “{answer}”. No candidate gets a majority. This is a split 
 /* Translators: text of [step 9] in the lesson raft-election */
 N_("Randomized timeouts give Raft liveness: a leader is eventually elected. Majorities give it safety: "
    "whatever the timing, no term has two leaders.")
+/* Translators: title of [elector] in the lesson repairing-logs */
+N_("Repairing logs")
+/* Translators: description of [elector] in the lesson repairing-logs */
+N_("Figures 7 and 8 of the Raft paper: nextIndex, overwriting, and old terms.")
+/* Translators: text of [step 1] in the lesson repairing-logs */
+N_("Crashes leave logs in disorder. These seven are from Figure 7 of the Raft paper: some lack entries, "
+   "and some have extra ones. No node knows yet which entries are committed. Node 1 is about to campaign"
+   " for term 8.")
+/* Translators: ask of [step 1] in the lesson repairing-logs */
+N_("Will node 1 win?")
+/* Translators: replies of [step 1] in the lesson repairing-logs */
+N_("You said no: only nodes 4 and 5 have logs that are more up to date.")
+/* Translators: right of [step 1] in the lesson repairing-logs */
+N_("Right, the answer is “{answer}”. All but nodes 4 and 5 vote for it. It appends its no-op as entry "
+   "11.")
+/* Translators: wrong of [step 1] in the lesson repairing-logs */
+N_("The answer is “{answer}”. All but nodes 4 and 5 vote for it. It appends its no-op as entry 11.")
+/* Translators: text of [step 2] in the lesson repairing-logs */
+N_("For each follower, the leader keeps a nextIndex: the next entry to send, at first 11. AppendEntries "
+   "also names the entry before it: index 10, term 6. A follower without that entry rejects the message."
+   " This is the consistency check.")
+/* Translators: ask of [step 2] in the lesson repairing-logs */
+N_("Node 5 passes the check. What happens to its two entries of term 7?")
+/* Translators: choices of [step 2] in the lesson repairing-logs */
+N_("They stay")
+/* Translators: choices of [step 2] in the lesson repairing-logs */
+N_("They are deleted")
+/* Translators: replies of [step 2] in the lesson repairing-logs */
+N_("You said that they stay: its entry 11 conflicts with the leader’s.")
+/* Translators: right of [step 2] in the lesson repairing-logs */
+N_("Right, the answer is “{answer}”. A follower deletes a conflicting entry and all that follow it. "
+   "These two were never committed.")
+/* Translators: wrong of [step 2] in the lesson repairing-logs */
+N_("The answer is “{answer}”. A follower deletes a conflicting entry and all that follow it. These two "
+   "were never committed.")
+/* Translators: text of [step 3] in the lesson repairing-logs */
+N_("Nodes 2, 3, 6 and 7 have failed the check. After each rejection, the leader lowers that follower’s "
+   "nextIndex and tries again, until the entry before nextIndex matches. Compare the logs of nodes 1 and"
+   " 7.")
+/* Translators: ask of [step 3] in the lesson repairing-logs */
+N_("How low will nextIndex go for node 7?")
+/* Translators: replies of [step 3] in the lesson repairing-logs */
+N_("You said 1: entries 1 to 3 match, so they need not be sent.")
+/* Translators: replies of [step 3] in the lesson repairing-logs */
+N_("You said 3: that is the last entry that matches, and nextIndex is the one after it.")
+/* Translators: replies of [step 3] in the lesson repairing-logs */
+N_("You said 7: the leader tries that, but entry 6 does not match either.")
+/* Translators: right of [step 3] in the lesson repairing-logs */
+N_("Right, it goes down to {answer}. The logs match up to entry 3. Here a rejection skips a whole term, "
+   "to save round trips.")
+/* Translators: wrong of [step 3] in the lesson repairing-logs */
+N_("It goes down to {answer}. The logs match up to entry 3. Here a rejection skips a whole term, to save"
+   " round trips.")
+/* Translators: text of [step 4] in the lesson repairing-logs */
+N_("From there on, the leader’s entries replace the follower’s, until all logs are equal. A leader never"
+   " changes its own entries. Checking one entry is enough, because logs that share an entry are "
+   "identical up to it. This property is called log matching.")
+/* Translators: text of [step 5] in the lesson repairing-logs */
+N_("When is an entry safe from being overwritten? Figure 8 of the paper answers that in five stages. In "
+   "(a), node 1 wins term 2. Its new entry, at index 2, reaches only node 2.")
+/* Translators: text of [step 6] in the lesson repairing-logs */
+N_("In (b), node 1 crashes. Node 5 wins term 3 with the votes of nodes 3 and 4. It appends a different "
+   "entry at index 2, which reaches no other node.")
+/* Translators: text of [step 7] in the lesson repairing-logs */
+N_("In (c), node 5 will crash. Node 1 will recover, win term 4 at its second try, and copy its old entry"
+   " 2 to node 3. Its new entry 3 will reach only node 2 (in the paper, no follower).")
+/* Translators: ask of [step 7] in the lesson repairing-logs */
+N_("Entry 2, of term 2, will be on three of five nodes. Will node 1 commit it?")
+/* Translators: replies of [step 7] in the lesson repairing-logs */
+N_("You said yes: a majority stores it, but it is not of the leader’s term.")
+/* Translators: right of [step 7] in the lesson repairing-logs */
+N_("Right, the answer is “{answer}”. A majority is enough only for an entry of the leader’s own term. "
+   "The next stage shows why.")
+/* Translators: wrong of [step 7] in the lesson repairing-logs */
+N_("The answer is “{answer}”. A majority is enough only for an entry of the leader’s own term. The next "
+   "stage shows why.")
+/* Translators: text of [step 8] in the lesson repairing-logs */
+N_("In (d), node 1 will crash again, and node 5 will recover and campaign. It lacks the entry that a "
+   "majority stores. Compare its last entry with those of nodes 2, 3 and 4.")
+/* Translators: ask of [step 8] in the lesson repairing-logs */
+N_("Can node 5 win?")
+/* Translators: replies of [step 8] in the lesson repairing-logs */
+N_("You said no: voters compare last terms, not how many copies an entry has.")
+/* Translators: right of [step 8] in the lesson repairing-logs */
+N_("Right, the answer is “{answer}”. Its log ends in term 3, and those of nodes 3 and 4 end in older "
+   "terms. With their votes, it wins term 5.")
+/* Translators: wrong of [step 8] in the lesson repairing-logs */
+N_("The answer is “{answer}”. Its log ends in term 3, and those of nodes 3 and 4 end in older terms. "
+   "With their votes, it wins term 5.")
+/* Translators: text of [step 9] in the lesson repairing-logs */
+N_("Node 1 recovers too. Node 5 repairs all logs, and overwrites the entry of term 2, although a "
+   "majority stored it. That does no harm, because the entry was never committed: no client was told "
+   "that it was safe.")
+/* Translators: text of [step 10] in the lesson repairing-logs */
+N_("Here is (c) again, with a bug: node 1 commits any entry that a majority stores. So it has committed "
+   "entry 2. Stage (d) is about to follow, exactly as before.")
+/* Translators: ask of [step 10] in the lesson repairing-logs */
+N_("Will the committed entry survive?")
+/* Translators: replies of [step 10] in the lesson repairing-logs */
+N_("You said yes: a commit changes no log, so the voters decide as before.")
+/* Translators: right of [step 10] in the lesson repairing-logs */
+N_("Right, the answer is “{answer}”. Node 5 leads without a committed entry, and overwrites it. The "
+   "monitor reports the violation.")
+/* Translators: wrong of [step 10] in the lesson repairing-logs */
+N_("The answer is “{answer}”. Node 5 leads without a committed entry, and overwrites it. The monitor "
+   "reports the violation.")
+/* Translators: text of [step 11] in the lesson repairing-logs */
+N_("Back to (c) without the bug, for the other ending. In (e), node 1 stays up a little longer, and its "
+   "entry 3, of term 4, will reach node 3 too.")
+/* Translators: ask of [step 11] in the lesson repairing-logs */
+N_("Up to which index will the log be committed?")
+/* Translators: replies of [step 11] in the lesson repairing-logs */
+N_("You said 1: entry 3 is of the leader’s own term, and a majority stores it.")
+/* Translators: replies of [step 11] in the lesson repairing-logs */
+N_("You said 2: entry 2 is committed only because entry 3 is.")
+/* Translators: right of [step 11] in the lesson repairing-logs */
+N_("Right, up to index {answer}. Committing an entry of the leader’s own term also commits all entries "
+   "before it.")
+/* Translators: wrong of [step 11] in the lesson repairing-logs */
+N_("It is committed up to index {answer}. Committing an entry of the leader’s own term also commits all "
+   "entries before it.")
+/* Translators: text of [step 12] in the lesson repairing-logs */
+N_("As in (d), node 1 will crash, and node 5 will recover and campaign.")
+/* Translators: ask of [step 12] in the lesson repairing-logs */
+N_("Can node 5 win this time?")
+/* Translators: replies of [step 12] in the lesson repairing-logs */
+N_("You said yes: only node 4 votes for it.")
+/* Translators: right of [step 12] in the lesson repairing-logs */
+N_("Right, the answer is “{answer}”. The logs of nodes 1, 2 and 3 now end in term 4, and its own ends in"
+   " term 3. Only those three can win, and each has entry 2.")
+/* Translators: wrong of [step 12] in the lesson repairing-logs */
+N_("The answer is “{answer}”. The logs of nodes 1, 2 and 3 now end in term 4, and its own ends in term "
+   "3. Only those three can win, and each has entry 2.")
+/* Translators: text of [step 13] in the lesson repairing-logs */
+N_("That is Figure 8. Voters compare last terms, so an old entry on a majority can still lose to a newer"
+   " entry on a single node. Once an entry of the leader’s own term is on a majority, no such rival can "
+   "win. So a leader commits old entries only together with one of its own. That is why a new leader "
+   "appends a no-op.")
 /* Translators: title of [elector] in the lesson split-brain-and-terms */
 N_("Split brain and terms")
 /* Translators: description of [elector] in the lesson split-brain-and-terms */
@@ -595,6 +755,110 @@ N_("The answer is “{answer}”. Bully has lost writes that it had already acce
 N_("You will rarely write an election yourself. etcd and Consul use Raft, and Kafka and MongoDB use "
    "close relatives. Most applications take a lease from such a store, and careful ones add a fencing "
    "token. Now run both algorithms side by side, and see which loses writes.")
+/* Translators: title of [elector] in the lesson who-may-lead */
+N_("Who may lead?")
+/* Translators: description of [elector] in the lesson who-may-lead */
+N_("Logs, commits, and why Raft’s voters compare logs.")
+/* Translators: text of [step 1] in the lesson who-may-lead */
+N_("Each Raft node keeps a log: a numbered list of entries. The grid shows one log per row, and each "
+   "cell shows the term in which its entry was created. Node 1 wins term 1, and starts its term with an "
+   "empty entry, called a no-op.")
+/* Translators: text of [step 2] in the lesson who-may-lead */
+N_("A client’s write becomes entry 2. The leader sends it to the followers in AppendEntries. Once a "
+   "majority has stored it, the leader commits it and tells the client. Committed entries are the filled"
+   " cells, and must never be lost.")
+/* Translators: text of [step 3] in the lesson who-may-lead */
+N_("A partition is about to leave node 1 with only node 2. The next write will be entry 3.")
+/* Translators: ask of [step 3] in the lesson who-may-lead */
+N_("Will entry 3 be committed?")
+/* Translators: replies of [step 3] in the lesson who-may-lead */
+N_("You said yes: only nodes 1 and 2 store it.")
+/* Translators: right of [step 3] in the lesson who-may-lead */
+N_("Right, the answer is “{answer}”. Two of five nodes are not a majority, so the client keeps waiting.")
+/* Translators: wrong of [step 3] in the lesson who-may-lead */
+N_("The answer is “{answer}”. Two of five nodes are not a majority, so the client keeps waiting.")
+/* Translators: text of [step 4] in the lesson who-may-lead */
+N_("Node 3 is about to rejoin the leader. Nodes 4 and 5 stay cut off.")
+/* Translators: ask of [step 4] in the lesson who-may-lead */
+N_("Will entry 3 be committed now?")
+/* Translators: replies of [step 4] in the lesson who-may-lead */
+N_("You said no: the leader does not wait for every node.")
+/* Translators: right of [step 4] in the lesson who-may-lead */
+N_("Right, the answer is “{answer}”. Three of five nodes store it. Nodes 4 and 5 now lack a committed "
+   "entry.")
+/* Translators: wrong of [step 4] in the lesson who-may-lead */
+N_("The answer is “{answer}”. Three of five nodes store it. Nodes 4 and 5 now lack a committed entry.")
+/* Translators: text of [step 5] in the lesson who-may-lead */
+N_("Suppose that the leader crashes now, just as the partition heals. The followers will copy the log of"
+   " whichever node leads next.")
+/* Translators: task of [step 5] in the lesson who-may-lead */
+N_("Click node 1 to crash it.")
+/* Translators: text of [step 6] in the lesson who-may-lead */
+N_("Node 5 is about to campaign, without entry 3. Its RequestVote carries the index and the term of its "
+   "last entry. It needs three votes, and four nodes are up.")
+/* Translators: ask of [step 6] in the lesson who-may-lead */
+N_("Will node 5 win?")
+/* Translators: right of [step 6] in the lesson who-may-lead */
+N_("Right, the answer is “{answer}”. Nodes 2 and 3 reject it, because their logs are more up to date "
+   "than its own.")
+/* Translators: wrong of [step 6] in the lesson who-may-lead */
+N_("The answer is “{answer}”. Nodes 2 and 3 reject it, because their logs are more up to date than its "
+   "own.")
+/* Translators: text of [step 7] in the lesson who-may-lead */
+N_("This rule is the election restriction. A committed entry is on a majority, and a winner needs the "
+   "votes of a majority. Any two majorities share a node, and that node rejects a candidate that lacks "
+   "the entry.")
+/* Translators: text of [step 8] in the lesson who-may-lead */
+N_("Node 2 is about to campaign for term 3. No log is more up to date than its own, so it will win.")
+/* Translators: ask of [step 8] in the lesson who-may-lead */
+N_("What will node 5 then store at index 3?")
+/* Translators: choices of [step 8] in the lesson who-may-lead */
+N_("Nothing")
+/* Translators: choices of [step 8] in the lesson who-may-lead */
+N_("The write of term 1")
+/* Translators: choices of [step 8] in the lesson who-may-lead */
+N_("An entry of term 3")
+/* Translators: replies of [step 8] in the lesson who-may-lead */
+N_("You said nothing: the new leader brings every follower up to date.")
+/* Translators: replies of [step 8] in the lesson who-may-lead */
+N_("You said term 3: a leader only appends to its log, so its no-op is entry 4.")
+/* Translators: right of [step 8] in the lesson who-may-lead */
+N_("Right, the answer is “{answer}”. The committed write has survived the crash, and the entry keeps its"
+   " term.")
+/* Translators: wrong of [step 8] in the lesson who-may-lead */
+N_("The answer is “{answer}”. The committed write has survived the crash, and the entry keeps its term.")
+/* Translators: text of [step 9] in the lesson who-may-lead */
+N_("Here is another cluster. Node 1 led term 1, and kept appending writes while it was cut off. "
+   "Meanwhile, nodes 2, 3 and 4 went on to term 2. Node 1 has the longest log, and is about to campaign.")
+/* Translators: replies of [step 9] in the lesson who-may-lead */
+N_("You said yes: its last entry is of term 1, and three voters have one of term 2.")
+/* Translators: right of [step 9] in the lesson who-may-lead */
+N_("Right, the answer is “{answer}”. The log whose last entry has the higher term is more up to date. "
+   "Length only breaks a tie.")
+/* Translators: wrong of [step 9] in the lesson who-may-lead */
+N_("The answer is “{answer}”. The log whose last entry has the higher term is more up to date. Length "
+   "only breaks a tie.")
+/* Translators: text of [step 10] in the lesson who-may-lead */
+N_("Back to the first cluster, but with a bug: voters do not compare logs. Entry 3 is committed, and "
+   "node 1 has crashed. Node 5 is about to campaign again.")
+/* Translators: ask of [step 10] in the lesson who-may-lead */
+N_("What will node 2 store at index 3 afterwards?")
+/* Translators: choices of [step 10] in the lesson who-may-lead */
+N_("An entry of term 2")
+/* Translators: replies of [step 10] in the lesson who-may-lead */
+N_("You said nothing: node 5 wins, and puts its no-op at index 3.")
+/* Translators: replies of [step 10] in the lesson who-may-lead */
+N_("You said the write: node 5 wins, and followers copy the leader’s log.")
+/* Translators: right of [step 10] in the lesson who-may-lead */
+N_("Right, the answer is “{answer}”. Node 5 has overwritten a committed write, although the client was "
+   "told that it had succeeded.")
+/* Translators: wrong of [step 10] in the lesson who-may-lead */
+N_("The answer is “{answer}”. Node 5 has overwritten a committed write, although the client was told "
+   "that it had succeeded.")
+/* Translators: text of [step 11] in the lesson who-may-lead */
+N_("So a node may lead only if its log is at least as up to date as those of a majority: compare the "
+   "last terms first, and then the lengths. As a result, every leader has all entries committed in "
+   "earlier terms. This property is called leader completeness.")
 /* Translators: title of [elector] in the lesson why-a-leader */
 N_("Why a leader?")
 /* Translators: description of [elector] in the lesson why-a-leader */
@@ -1226,8 +1490,6 @@ N_("Any two majorities share a node, and that node votes only once per epoch. No
 N_("The node stores that this epoch has had its leader.")
 /* Translators: append-first of the listing kraft_election */
 N_("A new leader first appends an entry of its own epoch.")
-/* Translators: first-entry of the listing kraft_election */
-N_("The leader’s own entries begin here. Only they may be committed by counting replicas.")
 /* Translators: call-announce of the listing kraft_election */
 N_("The other nodes cannot fetch until they know from whom.")
 /* Translators: if-has-peers of the listing kraft_election */
@@ -1336,6 +1598,8 @@ N_("The leader may carry on for another period.")
 N_("The request says where the follower’s log ends.")
 /* Translators: if-same-epoch of the listing kraft_election */
 N_("Does the follower have an entry of this epoch? Then it has all earlier entries too.")
+/* Translators: known-match of the listing kraft_election */
+N_("Fetches can be reordered, so the leader may already know of a longer log.")
 /* Translators: note-match of the listing kraft_election */
 N_("The leader records how much of the log this follower has.")
 /* Translators: answer-fetch of the listing kraft_election */
@@ -1373,17 +1637,24 @@ N_("These followers have fetched in this epoch, and are waiting for something ne
 /* Translators: answer-waiting of the listing kraft_election */
 N_("They get the new entry at once.")
 /* Translators: def-try-commit of the listing kraft_election */
-N_("Commits the log up to this index if that is safe.")
+N_("Commits as much of the log as is safe.")
+/* Translators: own-log of the listing kraft_election */
+N_("Each entry is the epoch in which it was written.")
+/* Translators: sort-matches of the listing kraft_election */
+N_("This lists how many entries each follower has, from fewest to most.")
+/* Translators: own-size of the listing kraft_election */
+N_("The leader has the most.")
+/* Translators: majority-index of the listing kraft_election */
+N_("This is the highest index that more than half of all nodes have.")
+/* Translators: if-committed of the listing kraft_election */
+N_("Is that entry committed already? The commit index, which Kafka calls the high watermark, only moves "
+   "forward.")
+/* Translators: return-committed of the listing kraft_election */
+N_("No new entry has reached a majority.")
 /* Translators: if-old-entry of the listing kraft_election */
 N_("Is the entry from an earlier epoch?")
 /* Translators: old-entry of the listing kraft_election */
 N_("Such an entry is committed only together with an entry of the current epoch.")
-/* Translators: copies of the listing kraft_election */
-N_("This counts the nodes that have the entry, including the leader.")
-/* Translators: news of the listing kraft_election */
-N_("The commit index, which Kafka calls the high watermark, only moves forward.")
-/* Translators: if-commit of the listing kraft_election */
-N_("Has the entry newly reached a majority?")
 /* Translators: commit of the listing kraft_election */
 N_("The entry is committed: a majority has it, so no later leader can win without it.")
 /* Translators: section-resigning of the listing kraft_election */
@@ -1505,6 +1776,8 @@ N_("Runs when the node has no leader. Kafka calls this state Unattached.")
 N_("The node follows nobody, and is not a candidate.")
 /* Translators: wait-timer of the listing kraft_election */
 N_("If no leader appears within a random timeout, the node tries to become one.")
+/* Translators: if-first-boot of the listing kraft_election */
+N_("The disk is empty only when the node starts for the first time.")
 /* Translators: first-disk of the listing kraft_election */
 N_("Epoch, vote, leader and log are the persistent state.")
 /* Translators: boot of the listing kraft_election */
@@ -1541,8 +1814,6 @@ N_("Sends a message to one node.")
 N_("Every message carries its sender’s epoch. That is how news of a later epoch spreads.")
 /* Translators: def-tail of the listing kraft_election */
 N_("Summarizes how up to date this node’s log is.")
-/* Translators: own-log of the listing kraft_election */
-N_("Each entry is the epoch in which it was written.")
 /* Translators: epoch-and-length of the listing kraft_election */
 N_("The result is the epoch of the last entry and the number of entries. Python compares such pairs in "
    "exactly that order.")
@@ -1873,7 +2144,7 @@ N_("With leader stickiness, a node that leads or has just heard from its leader 
 /* Translators: vote-observes of the listing raft_election */
 N_("A request from a later term first moves this node to that term, in which it has not voted yet.")
 /* Translators: not-granted of the listing raft_election */
-N_("The answer is no unless the candidate passes all three checks.")
+N_("The answer is no unless the candidate passes all checks.")
 /* Translators: if-old-candidate of the listing raft_election */
 N_("Is the request from an earlier term?")
 /* Translators: old-candidate of the listing raft_election */
@@ -1891,8 +2162,9 @@ N_("Is the candidate’s log less up to date than this node’s? The last terms 
 /* Translators: stale-log of the listing raft_election */
 N_("This is the election restriction. A committed entry is on a majority of nodes, so a candidate that "
    "lacks it cannot win.")
-/* Translators: else-grant of the listing raft_election */
-N_("The candidate has passed all three checks.")
+/* Translators: ignore-log of the listing raft_election */
+N_("This is a deliberate bug: the election restriction is missing. A candidate that lacks a committed "
+   "entry can win, and then overwrites that entry everywhere.")
 /* Translators: grant-vote of the listing raft_election */
 N_("The vote goes to the first candidate of the term whose log is sufficiently up to date. It reaches "
    "the disk before the reply is sent.")
@@ -1944,9 +2216,14 @@ N_("A leader does not wait for heartbeats.")
 /* Translators: append-noop of the listing raft_election */
 N_("A new leader first appends a no-op entry of its own term. Committing that entry also commits all "
    "earlier ones.")
+/* Translators: votes-done of the listing raft_election */
+N_("The votes have served their purpose.")
 /* Translators: first-match of the listing raft_election */
-N_("The votes have served their purpose. The leader does not know yet how much of its log each follower "
-   "has.")
+N_("This is matchIndex: how many of the leader’s entries each follower is known to have. So far the "
+   "leader knows of none.")
+/* Translators: first-next of the listing raft_election */
+N_("This is nextIndex: the first entry to send to each follower. The leader starts with its no-op, "
+   "assuming that the followers have everything before it.")
 /* Translators: first-heartbeat of the listing raft_election */
 N_("The first heartbeat announces the new leader, before another node times out.")
 /* Translators: first-quorum of the listing raft_election */
@@ -1962,6 +2239,8 @@ N_("A node that sees a later term adopts it and becomes a follower. That is how 
 N_("The node has not voted in the new term.")
 /* Translators: observe-follows of the listing raft_election */
 N_("It does not know yet whether the new term has a leader.")
+/* Translators: term-ends-lease of the listing raft_election */
+N_("The leader of the old term is no longer worth defending.")
 /* Translators: def-become-follower of the listing raft_election */
 N_("Makes this node a follower of the given leader, or of nobody.")
 /* Translators: if-deposed of the listing raft_election */
@@ -1973,7 +2252,10 @@ N_("Any leadership or candidacy of this node is over.")
 /* Translators: follower-forgets of the listing raft_election */
 N_("A follower has no votes, and no leadership to transfer.")
 /* Translators: follower-commit of the listing raft_election */
-N_("In this model only the leader tracks which entries are committed.")
+N_("Without log-repair, only the leader tracks which entries are replicated and committed.")
+/* Translators: follower-indexes of the listing raft_election */
+N_("Only a leader tracks the other nodes’ logs. The commit index stays: a committed entry remains "
+   "committed.")
 /* Translators: stop-heartbeats of the listing raft_election */
 N_("Only a leader sends heartbeats.")
 /* Translators: stop-transfer of the listing raft_election */
@@ -2059,14 +2341,32 @@ N_("Runs when the leader has been silent for the shortest election timeout.")
 /* Translators: lease-ends of the listing raft_election */
 N_("The leader may have failed by now, so the node listens to candidates again.")
 /* Translators: section-log of the listing raft_election */
-N_("The log is modeled only as far as elections need it: each entry is just its term.")
+N_("Each log entry is just its term. Indexes count from 1, as in the paper, so entry i is log[i - 1].")
 /* Translators: def-heartbeat of the listing raft_election */
 N_("Runs at regular intervals for as long as this node leads, and after each write.")
 /* Translators: heartbeat of the listing raft_election */
 N_("This is AppendEntries, which doubles as the heartbeat. While it arrives in time, no follower times "
-   "out. This model sends the whole log; real Raft sends only what is missing.")
+   "out. It carries the whole log or, with log-repair, what the follower may lack.")
+/* Translators: call-replicate of the listing raft_election */
+N_("Each follower gets its own part of the log. For one that is up to date, that part is empty.")
 /* Translators: next-heartbeat of the listing raft_election */
 N_("The interval must be well below the shortest election timeout.")
+/* Translators: def-replicate of the listing raft_election */
+N_("Sends one AppendEntries to a follower.")
+/* Translators: own-log of the listing raft_election */
+N_("A leader only ever appends to its log.")
+/* Translators: previous-index of the listing raft_election */
+N_("The entry before nextIndex is the one that the follower must already have.")
+/* Translators: missing-entries of the listing raft_election */
+N_("These are the entries from nextIndex on.")
+/* Translators: if-entries of the listing raft_election */
+N_("Is there anything to send? If not, the message is only a heartbeat.")
+/* Translators: one-term of the listing raft_election */
+N_("One message carries entries of one term. Real implementations limit a message by size instead. "
+   "Either way, an old entry can reach a follower before the leader’s own.")
+/* Translators: send-entries of the listing raft_election */
+N_("These are the arguments of AppendEntries in Figure 2 of the paper: prevLogIndex and prevLogTerm for "
+   "the consistency check, the entries, and leaderCommit.")
 /* Translators: def-on-append of the listing raft_election */
 N_("Handles AppendEntries: the sender leads the given term.")
 /* Translators: append-observes of the listing raft_election */
@@ -2100,10 +2400,63 @@ N_("The leader’s log is authoritative. Entries that conflict with it are disca
    "none of them was committed.")
 /* Translators: acknowledge-log of the listing raft_election */
 N_("The leader learns that this node is within reach, and how much of the log it has.")
+/* Translators: log-and-previous of the listing raft_election */
+N_("The consistency check follows: this log must contain the entry that precedes the new ones.")
+/* Translators: if-missing-entry of the listing raft_election */
+N_("Does this log end before prevLogIndex?")
+/* Translators: missing-entry of the listing raft_election */
+N_("The consistency check fails, because the new entries would leave a gap. The rejection tells the "
+   "leader where this log ends.")
+/* Translators: if-wrong-term of the listing raft_election */
+N_("Is the entry at prevLogIndex from another term than the leader’s entry there?")
+/* Translators: skip-term of the listing raft_election */
+N_("This is the number of entries before the conflicting term. The leader skips that whole term instead "
+   "of one entry at a time, as section 5.3 of the paper suggests.")
+/* Translators: wrong-term of the listing raft_election */
+N_("The consistency check fails, because the logs diverge at or before prevLogIndex. The leader will try"
+   " an earlier entry.")
+/* Translators: else-consistent of the listing raft_election */
+N_("The entry at prevLogIndex matches. By the Log Matching Property, so do all entries before it.")
+/* Translators: call-store of the listing raft_election */
+N_("The node takes the new entries.")
+/* Translators: acknowledge-entries of the listing raft_election */
+N_("The logs now match up to the last entry of this message. Any later entries have not been checked, so"
+   " the reply does not count them.")
+/* Translators: def-store of the listing raft_election */
+N_("Stores entries that have passed the consistency check.")
+/* Translators: install-snapshot of the listing raft_election */
+N_("This listing keeps every entry. The C code keeps the terms of the last 16 runs of equal terms, and "
+   "installs a snapshot of the leader’s log if the logs diverge before those.")
+/* Translators: follower-log of the listing raft_election */
+N_("Changes to this list reach the disk before the reply is sent.")
+/* Translators: last-new-entry of the listing raft_election */
+N_("This is the index of the last entry in the message.")
+/* Translators: own-entries of the listing raft_election */
+N_("These are this node’s entries at the same indexes, if it has any.")
+/* Translators: if-conflict of the listing raft_election */
+N_("Does one of them have another term? Without a conflict nothing is deleted, so a delayed message "
+   "cannot shorten the log.")
+/* Translators: delete-entries of the listing raft_election */
+N_("The conflicting entries and all that follow them are deleted. In correct Raft, none of them was "
+   "committed.")
+/* Translators: if-new-entries of the listing raft_election */
+N_("Does the message reach beyond this log?")
+/* Translators: append-entries of the listing raft_election */
+N_("The node appends the entries that it does not have yet.")
+/* Translators: known-commit of the listing raft_election */
+N_("The leader’s commit index applies only to entries that are known to match the leader’s.")
+/* Translators: if-leader-commit of the listing raft_election */
+N_("Has the leader committed more than this node knows of?")
+/* Translators: learn-commit of the listing raft_election */
+N_("This is how a follower learns that entries are committed. It could now apply them to its state "
+   "machine.")
 /* Translators: def-acknowledge of the listing raft_election */
 N_("Replies to an AppendEntries.")
 /* Translators: send-append-reply of the listing raft_election */
 N_("The reply carries this node’s term and the length of its log.")
+/* Translators: send-entries-reply of the listing raft_election */
+N_("The length is the number of entries that match the leader’s. In a rejection, it is the number that "
+   "may still match.")
 /* Translators: def-on-append-reply of the listing raft_election */
 N_("Handles the reply to an AppendEntries.")
 /* Translators: append-reply-observes of the listing raft_election */
@@ -2114,14 +2467,50 @@ N_("A reply from an earlier term says nothing about the current log.")
 N_("Is the reply from a term that this node no longer leads?")
 /* Translators: late-reply of the listing raft_election */
 N_("The reply belongs to a term that this node does not lead.")
-/* Translators: hear-follower of the listing raft_election */
-N_("The leader records how much of the log this follower has. The paper calls this matchIndex.")
 /* Translators: add-active of the listing raft_election */
 N_("The follower counts towards the next quorum check.")
-/* Translators: caught-up of the listing raft_election */
-N_("Does the follower have the whole log?")
+/* Translators: if-success of the listing raft_election */
+N_("Has the follower accepted the AppendEntries?")
+/* Translators: call-record-match of the listing raft_election */
+N_("Only a success shows that the follower has the leader’s entries.")
+/* Translators: else-rejected of the listing raft_election */
+N_("The follower has rejected it.")
+/* Translators: rejected of the listing raft_election */
+N_("Even a rejection with the current term proves nothing: it may answer a message that this node sent "
+   "in an earlier term.")
+/* Translators: count-rejection of the listing raft_election */
+N_("This is a deliberate bug. The follower may have that many entries, but not the leader’s. The leader "
+   "can then commit an entry that no majority has.")
+/* Translators: call-back-up of the listing raft_election */
+N_("The leader looks for the last entry that both logs share.")
+/* Translators: def-back-up of the listing raft_election */
+N_("Runs when a follower has rejected an AppendEntries.")
+/* Translators: lower-previous of the listing raft_election */
+N_("The logs match at most up to the reported length, and at least up to matchIndex.")
+/* Translators: if-lower-next of the listing raft_election */
+N_("Does the rejection bring news? A duplicated or delayed one does not, and causes no retry.")
+/* Translators: back-up of the listing raft_election */
+N_("The leader lowers nextIndex. At index 1 at the latest, the consistency check succeeds.")
+/* Translators: retry of the listing raft_election */
+N_("The leader tries again at once, without waiting for the next heartbeat.")
+/* Translators: def-record-match of the listing raft_election */
+N_("Runs when a follower reports how much of the leader’s log it has.")
+/* Translators: last-index of the listing raft_election */
+N_("This is the index of the leader’s last entry.")
+/* Translators: hear-follower of the listing raft_election */
+N_("The follower has this many of the leader’s entries. It cannot have more of them than the leader.")
+/* Translators: if-higher-match of the listing raft_election */
+N_("Is that more than the leader knew of? Replies can be reordered, so matchIndex only grows.")
+/* Translators: raise-match of the listing raft_election */
+N_("The leader records the follower’s progress.")
+/* Translators: raise-next of the listing raft_election */
+N_("The next message starts after the entries that match.")
+/* Translators: if-more-entries of the listing raft_election */
+N_("Does the follower still lack entries?")
+/* Translators: send-more of the listing raft_election */
+N_("The leader sends them at once, without waiting for the next heartbeat.")
 /* Translators: if-successor-ready of the listing raft_election */
-N_("Is this the chosen successor, and is it ready?")
+N_("Is this the chosen successor, and does it have the whole log?")
 /* Translators: hand-over of the listing raft_election */
 N_("TimeoutNow makes the successor start an election at once. It usually wins, because its log is "
    "complete and no other node is about to time out.")
@@ -2134,13 +2523,20 @@ N_("This is a deliberate bug. A leader that was cut off or paused accepts writes
    " ever see. A resource that checks terms can reject them.")
 /* Translators: replicate of the listing raft_election */
 N_("The followers get the entry at once, without waiting for the next heartbeat.")
+/* Translators: log-and-match of the listing raft_election */
+N_("The leader counts replicas by matchIndex.")
+/* Translators: sort-matches of the listing raft_election */
+N_("This lists how many entries each node has, including the leader, from fewest to most.")
+/* Translators: if-committed of the listing raft_election */
+N_("Is that entry committed already? The commit index only moves forward.")
 /* Translators: if-old-entry of the listing raft_election */
 N_("Is the entry from an earlier term?")
 /* Translators: old-entry of the listing raft_election */
-N_("An entry from an earlier term can still be overwritten even if a majority has it. It is committed "
-   "only together with an entry of the current term.")
-/* Translators: news of the listing raft_election */
-N_("The commit index only moves forward.")
+N_("An entry from an earlier term can still be overwritten even if a majority has it, as Figure 8 of the"
+   " paper shows. It is committed only together with an entry of the current term.")
+/* Translators: commit-old of the listing raft_election */
+N_("This is a deliberate bug, shown in Figure 8 of the paper. A node whose last entry has a later term "
+   "can still win an election, and overwrite this entry.")
 /* Translators: commit of the listing raft_election */
 N_("The entry is committed, and the client learns that its write is accepted. Every later leader needs a"
    " vote from a node that has this entry, and so must have it too.")
@@ -2219,13 +2615,15 @@ N_("Runs before the first event and after each crash. It sets up the state that 
 /* Translators: first-state of the listing raft_election */
 N_("Every node starts as a follower.")
 /* Translators: first-leader-state of the listing raft_election */
-N_("Only a leader tracks committed entries or has a successor.")
+N_("The node knows of no committed entry, and has no successor.")
+/* Translators: no-match of the listing raft_election */
+N_("Only a leader tracks how much of the log each follower has.")
+/* Translators: no-next of the listing raft_election */
+N_("Only a leader tracks which entry each follower needs next.")
 /* Translators: first-lease of the listing raft_election */
 N_("The node has not heard from any leader yet.")
 /* Translators: first-live of the listing raft_election */
 N_("No node has answered this one yet.")
-/* Translators: if-first-boot of the listing raft_election */
-N_("The disk is empty only when the node starts for the first time.")
 /* Translators: first-disk of the listing raft_election */
 N_("Term, vote and log are Raft’s persistent state. Everything else may be lost in a crash.")
 /* Translators: boot of the listing raft_election */
@@ -2249,6 +2647,10 @@ N_("Summarizes how up to date a log is.")
 /* Translators: term-and-length of the listing raft_election */
 N_("The result is the term of the last entry and the number of entries. Python compares such pairs in "
    "exactly the order that Raft requires.")
+/* Translators: def-term-at of the listing raft_election */
+N_("Returns the term of the entry at an index.")
+/* Translators: entry-term of the listing raft_election */
+N_("Index 0 is the position before the first entry. It has term 0 in every log, so it always matches.")
 /* Translators: based-on of the listing raft_election */
 N_("An edited copy of this program is checked against the guarantees of Raft.")
 /* Translators: election-timeout of the listing raft_election */
