@@ -5,7 +5,6 @@
 #include "base/units.h"
 #include "core/node-ids.h"
 #include "grading/monitor.h"
-#include "search/walk.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -101,7 +100,6 @@ elector_check_search_run (ElectorCheckSearch *self, const ElectorCheck *check, c
   plan.invariants &= ELECTOR_SAFETY_PROPERTIES;
   plan.n_queries = 0;
   plan.n_walks = MAX ((guint64) N_WALKS * percent / 100, N_WALKS_MIN);
-  plan.idle_timers = elector_walk_find_idle_timers (&plan, effort);
   plan.walk_bounds = &check->query;
   self->walks = elector_fuzz (&plan, effort, NULL, NULL);
 }

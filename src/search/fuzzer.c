@@ -26,7 +26,7 @@
 
 typedef struct
 {
-  const ElectorPlan *plan;
+  ElectorPlan *plan; /* a copy */
   ElectorEffort *effort;
   ElectorFuzzProgress progress;
   gpointer user_data;
@@ -394,6 +394,8 @@ run_stages (Fuzzer *self)
   const ElectorPlan *plan = self->plan;
 
   try_given_run (self);
+  if (plan->n_walks > 0 && plan->config.protocol->script != NULL && !self->is_done)
+    self->plan->idle_timers = elector_walk_find_idle_timers (plan, self->effort);
   for (guint64 part = plan->is_interleaved ? FIRST_PART : 1; part > 0; part /= 2)
     {
       if ((part == 1 || part == FIRST_PART) && begin_stage (self, ELECTOR_STAGE_SCHEDULES))
@@ -417,7 +419,8 @@ ElectorFuzzResult *
 elector_fuzz (const ElectorPlan *plan, ElectorEffort *effort, ElectorFuzzProgress progress, gpointer user_data)
 {
   ElectorFuzzResult *result = g_new0 (ElectorFuzzResult, 1);
-  Fuzzer self = { plan, effort, progress, user_data, result, elector_plan_get_criteria (plan) };
+  ElectorPlan copy = *plan;
+  Fuzzer self = { &copy, effort, progress, user_data, result, elector_plan_get_criteria (plan) };
   gint64 n_events = effort->spent.n_events;
 
   result->failures = g_ptr_array_new_with_free_func (free_failure);

@@ -127,7 +127,7 @@ typedef struct
   guint short_percent; /* of the timed runs, which go on as soon as the cluster is calm */
   guint64 n_walks;
   const ElectorQuery *walk_bounds; /* Walks keep to its crashes, terms and timeouts; or NULL. */
-  guint64 idle_timers;             /* See elector_walk_find_idle_timers(). */
+  guint64 idle_timers;             /* The search fills this in; see search/walk.h. */
 
   ElectorQuery queries[ELECTOR_PLAN_MAX_QUERIES];
   guint n_queries;

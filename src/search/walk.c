@@ -73,8 +73,8 @@ draw_rates (Walk *self)
   self->cut_rate = PICK (self, 40, 70, 100);
   self->late_rate = PICK (self, 0, 0, 20);
 
-  /* A bounded walk is short, so it needs a higher rate to get several duplicates. */
-  if (plan->walk_bounds != NULL && happens (self, 25))
+  /* A vote that is counted twice takes several duplicates in one election. A bounded walk has few elections. */
+  if (happens (self, plan->walk_bounds != NULL ? 25 : 10))
     self->duplicate_rate = 70;
 }
 
