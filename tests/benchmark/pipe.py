@@ -16,7 +16,7 @@ import tempfile
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 GOPATH = '/usr/share/gocode'
 ROUNDS = 3
-STEPS = 30000
+STEPS = 10000
 
 
 def list_programs(folder):
