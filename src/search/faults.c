@@ -384,31 +384,19 @@ probe_leader (ElectorExecution *execution)
   return TRUE;
 }
 
-void
-elector_faults_run_timed (ElectorExecution *execution, ElectorRng *rng)
+/* Ends a run in calm, from a time on. */
+static void
+calm_down (ElectorExecution *execution, ElectorRng *rng, ElectorTime time, gboolean is_short)
 {
-  const ElectorPlan *plan = execution->plan;
-  const ElectorConfig *config = &execution->setup.config;
-  guint32 classes = plan->fault_classes;
-  gboolean is_short = elector_rng_below (rng, 100) < plan->short_percent;
-  gboolean probes = (execution->setup.criteria & plan->monitored & ELECTOR_CRITERION_BIT (PROGRESS)) != 0;
-  guint n_down = (config->n_nodes - 1) / 2;
-  Sequence sequence = { .is_short = is_short };
-  ElectorTime time = 0;
-
-  if (!config->protocol->has_log && (elector_plan_get_criteria (plan) & ELECTOR_PROPERTY_BIT (WRITES)) == 0)
-    classes &= ~ELECTOR_FAULT_CLASS_BIT (WRITE);
-  while (sequence.classes == 0 && classes != 0)
-    sequence.classes = (guint32) elector_rng_next (rng) & classes;
-  if (config->n_nodes > 2 && elector_rng_below (rng, 3) == 0)
-    take_out_node (execution, rng, &sequence);
-  inject_sequence (execution, rng, sequence);
-  time = draw_time (execution, rng, is_short);
+  guint32 monitored = execution->setup.criteria & execution->plan->monitored;
+  gboolean probes = (monitored & ELECTOR_CRITERION_BIT (PROGRESS)) != 0;
+  guint n_down = (execution->setup.config.n_nodes - 1) / 2;
 
   /* A bare majority needs each of its nodes, so it shows the most. */
   if (elector_rng_below (rng, 2) == 0)
     n_down = (guint) elector_rng_below (rng, n_down + 1);
   time = keep_survivors (execution, rng, n_down, time);
+  elector_execution_inject (execution, &(ElectorFault) { .time = time, .kind = ELECTOR_FAULT_HOLD, .on = FALSE });
   if (execution->monitor == NULL)
     {
       elector_execution_run_to (execution, time + execution->within / 3);
@@ -420,4 +408,41 @@ elector_faults_run_timed (ElectorExecution *execution, ElectorRng *rng)
   elector_execution_finish (execution, execution->within / 3);
   if (probes)
     probe (execution);
+}
+
+void
+elector_faults_run_timed (ElectorExecution *execution, ElectorRng *rng)
+{
+  const ElectorPlan *plan = execution->plan;
+  const ElectorConfig *config = &execution->setup.config;
+  guint32 classes = plan->fault_classes;
+  Sequence sequence = { .is_short = elector_rng_below (rng, 100) < plan->short_percent };
+
+  if (!config->protocol->has_log && (elector_plan_get_criteria (plan) & ELECTOR_PROPERTY_BIT (WRITES)) == 0)
+    classes &= ~ELECTOR_FAULT_CLASS_BIT (WRITE);
+  while (sequence.classes == 0 && classes != 0)
+    sequence.classes = (guint32) elector_rng_next (rng) & classes;
+  if (config->n_nodes > 2 && elector_rng_below (rng, 3) == 0)
+    take_out_node (execution, rng, &sequence);
+  inject_sequence (execution, rng, sequence);
+  calm_down (execution, rng, draw_time (execution, rng, sequence.is_short), sequence.is_short);
+}
+
+void
+elector_faults_end_walk (ElectorExecution *execution, ElectorRng *rng)
+{
+  /* An old leader or an old message would often tell a node what it has missed. */
+  if ((execution->plan->fault_classes & ELECTOR_FAULT_CLASS_BIT (CRASH)) != 0 && elector_rng_below (rng, 3) > 0)
+    for (guint node = 1; node <= execution->setup.config.n_nodes; node++)
+      if (elector_status_leads (&execution->world.nodes[node - 1].status))
+        {
+          ElectorFault crash = elector_faults_make_toggle (execution, node, execution->world.time);
+
+          elector_execution_inject (execution, &crash);
+        }
+  if (elector_rng_below (rng, 4) > 0)
+    for (guint i = execution->in_flight->len; i-- > 0;)
+      elector_execution_move_message (execution, (ElectorFault) { .kind = ELECTOR_FAULT_MESSAGE_DROP },
+                                      g_array_index (execution->in_flight, ElectorSentMessage, i).slot);
+  calm_down (execution, rng, execution->world.time + ELECTOR_EXPLORER_STEP_TIME, TRUE);
 }

@@ -25,3 +25,6 @@ void elector_faults_inject_sequence (ElectorExecution *execution, ElectorRng *rn
  * the network is whole and at most a minority is down. In the end, a client writes until one write is accepted.
  * A short run ends as soon as there is a leader that accepts one. */
 void elector_faults_run_timed (ElectorExecution *execution, ElectorRng *rng);
+
+/* Lets time run again after a random walk, and ends like a short timed run. */
+void elector_faults_end_walk (ElectorExecution *execution, ElectorRng *rng);

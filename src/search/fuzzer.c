@@ -18,6 +18,10 @@
 #define WALKS_PER_ROUND 2048
 #define RUNS_OF_PROGRAM_PER_ROUND 8
 
+/* The length of a walk with which a timed run begins. */
+#define MIN_FIRST_STEPS 10
+#define MAX_FIRST_STEPS 50
+
 /* Interleaved stages begin with this part of their work, and then double it. Walks begin with less. */
 #define FIRST_PART 8
 
@@ -160,6 +164,7 @@ run_randomly (const Fuzzer *self, guint64 index, ElectorEffort *effort, ElectorE
   const ElectorPlan *plan = self->plan;
   ElectorExecution *execution = NULL;
   ElectorSetup setup = { .config = plan->config, .network = plan->network };
+  gboolean is_timed = self->result->stage == ELECTOR_STAGE_TIMED_RUNS;
   guint n_nodes = plan->min_nodes;
   ElectorRng rng;
 
@@ -168,7 +173,7 @@ run_randomly (const Fuzzer *self, guint64 index, ElectorEffort *effort, ElectorE
   /* The smallest cluster costs the least, and a fault goes furthest in it. */
   if (elector_rng_below (&rng, 3) == 0)
     n_nodes += (guint) elector_rng_below (&rng, plan->max_nodes - plan->min_nodes + 1);
-  if (self->result->stage == ELECTOR_STAGE_TIMED_RUNS)
+  if (is_timed && elector_rng_below (&rng, 100) >= plan->walk_percent)
     {
       execution = elector_setups_boot (plan, n_nodes, (guint) (elector_rng_next (&rng) >> 40), self->criteria, effort);
       elector_faults_run_timed (execution, &rng);
@@ -176,10 +181,14 @@ run_randomly (const Fuzzer *self, guint64 index, ElectorEffort *effort, ElectorE
     }
   elector_setups_resize (&setup.config, n_nodes);
   setup.seed = plan->seed;
-  setup.criteria = self->criteria & ~plan->monitored;
+  setup.criteria = is_timed ? self->criteria : self->criteria & ~plan->monitored;
   setup.network.loss = setup.network.duplicate = 0;
   execution = elector_execution_new (plan, &setup, effort, flags | ELECTOR_EXECUTION_LISTS_MESSAGES);
-  elector_random_walk (execution, &rng);
+  elector_random_walk (execution, &rng,
+                       is_timed ? MIN_FIRST_STEPS + (guint) elector_rng_below (&rng, MAX_FIRST_STEPS - MIN_FIRST_STEPS)
+                                : ELECTOR_WALK_STEPS);
+  if (is_timed)
+    elector_faults_end_walk (execution, &rng);
   return execution;
 }
 

@@ -16,9 +16,10 @@
 /* A timed run costs about as much as ten walks. One run in so many is timed. */
 #define RUNS_PER_TIMED_RUN 24
 #define SHORT_PERCENT 50
+#define WALK_PERCENT 40
 
 /* A program repeats few steps of a calm cluster if it counts anything, so nearly all of its timed runs are short. */
-#define RUNS_OF_PROGRAM_PER_TIMED_RUN 4
+#define RUNS_OF_PROGRAM_PER_TIMED_RUN 3
 #define SHORT_PERCENT_OF_PROGRAM 97
 
 /* With fewer nodes, a majority tolerates no fault. */
@@ -52,6 +53,10 @@ choose_criteria (ElectorPlan *self, guint32 properties)
   if (protocol->has_log && (self->monitored & BIT (AVAILABILITY)) != 0)
     self->monitored |= ELECTOR_CRITERION_BIT (PROGRESS);
   self->demanded = properties;
+
+  /* An algorithm that is safe in the asynchronous model must also recover from any state that it reaches there. */
+  if (elector_config_get_promise (&sound, ELECTOR_PROPERTY_TERM_LEADER)->kind == ELECTOR_PROMISE_ALWAYS)
+    self->walk_percent = WALK_PERCENT;
 }
 
 static void

@@ -125,6 +125,7 @@ typedef struct
 
   guint64 n_timed_runs;
   guint short_percent; /* of the timed runs, which go on as soon as the cluster is calm */
+  guint walk_percent;  /* of the timed runs, which begin with a walk instead of timed faults */
   guint64 n_walks;
   const ElectorQuery *walk_bounds; /* Walks keep to its crashes, terms and timeouts; or NULL. */
   guint64 idle_timers;             /* The search fills this in; see search/walk.h. */

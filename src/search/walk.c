@@ -20,9 +20,12 @@ typedef struct
   guint n_timeouts;
   ElectorNodeId last; /* the node of the last step */
 
-  guint phase_rate;    /* of the steps that keep to the phase */
-  guint cut_rate;      /* of the milestones that end a phase */
-  guint late_rate;     /* of the steps in which messages from earlier phases may arrive */
+  guint phase_rate;  /* of the steps that keep to the phase */
+  guint cut_rate;    /* of the milestones that end a phase */
+  guint late_rate;   /* of the steps in which messages from earlier phases may arrive */
+  guint futile_rate; /* of the phases, in which the votes for the focus are lost, so that terms rise without a winner */
+  gboolean is_futile;
+  guint32 focus_term;  /* at its last timeout */
   ElectorNodeId focus; /* the node that the phase is about */
   guint32 voters;      /* bit i: node i + 1 is in the phase's majority, and is not the focus */
   guint n_phase_steps; /* that are left */
@@ -72,6 +75,13 @@ draw_rates (Walk *self)
     self->phase_rate = PICK (self, 0, 0, 90, 100);
   self->cut_rate = PICK (self, 40, 70, 100);
   self->late_rate = PICK (self, 0, 0, 20);
+
+  /* A walk that is judged for liveness afterwards is short, and should leave terms and logs far apart. */
+  if (self->execution->monitor != NULL && self->execution->setup.config.n_nodes > 2)
+    {
+      self->phase_rate = PICK (self, 0, 90, 100, 100);
+      self->futile_rate = 40;
+    }
 
   /* A vote that is counted twice takes several duplicates in one election. A bounded walk has few elections. */
   if (happens (self, plan->walk_bounds != NULL ? 25 : 10))
@@ -234,6 +244,8 @@ begin_phase (Walk *self)
     voters |= get_bit (draw_member (self, all & ~voters & ~get_bit (self->focus)));
   self->voters = voters;
   self->n_phase_steps = PHASE_STEPS * (n_nodes / 2 + 1);
+  self->is_futile = happens (self, self->futile_rate);
+  self->focus_term = self->execution->world.nodes[self->focus - 1].status.term;
   self->execution->origin++;
 }
 
@@ -275,7 +287,13 @@ try_phase_step (Walk *self)
 
   /* A voter's own timer must run too, or it may stay loyal to its old leader. */
   if (slot == G_MAXUINT32)
-    return fire_timer (self, happens (self, self->timer_rate) ? draw_member (self, self->voters) : self->focus);
+    {
+      self->focus_term = execution->world.nodes[self->focus - 1].status.term;
+      return fire_timer (self, happens (self, self->timer_rate) ? draw_member (self, self->voters) : self->focus);
+    }
+  if (self->is_futile && execution->world.flights[slot].message.to == self->focus
+      && execution->world.nodes[self->focus - 1].status.term > self->focus_term)
+    return elector_execution_move_message (execution, (ElectorFault) { .kind = ELECTOR_FAULT_MESSAGE_DROP }, slot);
   self->last = execution->world.flights[slot].message.to;
   return elector_execution_move_message (execution, (ElectorFault) { .kind = ELECTOR_FAULT_MESSAGE_DELIVER }, slot);
 }
@@ -309,7 +327,7 @@ elector_walk_find_idle_timers (const ElectorPlan *plan, ElectorEffort *effort)
 }
 
 void
-elector_random_walk (ElectorExecution *execution, ElectorRng *rng)
+elector_random_walk (ElectorExecution *execution, ElectorRng *rng, guint max_steps)
 {
   Walk self = { .execution = execution, .rng = rng };
   guint n_steps = 0;
@@ -318,7 +336,7 @@ elector_random_walk (ElectorExecution *execution, ElectorRng *rng)
   elector_execution_inject (execution, &(ElectorFault) { .kind = ELECTOR_FAULT_HOLD, .on = TRUE });
 
   /* The number of attempts ends a walk in which nothing can happen any more. */
-  for (guint i = 0; i < 4 * ELECTOR_WALK_STEPS && n_steps < ELECTOR_WALK_STEPS; i++)
+  for (guint i = 0; i < 4 * max_steps && n_steps < max_steps; i++)
     {
       if (elector_execution_has_ended (execution) || is_beyond_bounds (&self))
         return;

@@ -17,4 +17,4 @@
 guint64 elector_walk_find_idle_timers (const ElectorPlan *plan, ElectorEffort *effort);
 
 /* The execution has just booted, and lists its messages. */
-void elector_random_walk (ElectorExecution *execution, ElectorRng *rng);
+void elector_random_walk (ElectorExecution *execution, ElectorRng *rng, guint max_steps);

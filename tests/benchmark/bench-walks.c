@@ -30,7 +30,7 @@ measure (const char *rule, guint n_nodes, guint n_walks)
       ElectorRng rng;
 
       elector_rng_seed (&rng, ELECTOR_STANDARD_SEED, i);
-      elector_random_walk (execution, &rng);
+      elector_random_walk (execution, &rng, ELECTOR_WALK_STEPS);
       n_failed += elector_execution_has_failed (execution);
     }
   g_print ("%-24s %10.0f %10.1f %9.2f %%\n", rule != NULL ? rule : "(none)",
