@@ -329,22 +329,21 @@ static ElectorTime
 keep_survivors (ElectorExecution *execution, ElectorRng *rng, guint n_down, ElectorTime time)
 {
   guint n_nodes = execution->setup.config.n_nodes;
-  guint first = (guint) elector_rng_below (rng, n_nodes);
+  guint node = 1 + (guint) elector_rng_below (rng, n_nodes);
 
   if (elector_rng_below (rng, 2) == 0)
-    first = find_leader (execution, first + 1) - 1;
-  for (guint i = 0; i < n_down && i < n_nodes; i++)
-    elector_execution_inject (execution, &(ElectorFault) { .time = time,
-                                                           .kind = ELECTOR_FAULT_CRASH,
-                                                           .node = (ElectorNodeId) ((first + i) % n_nodes + 1) });
+    node = find_leader (execution, node);
+  for (guint i = 0; i < n_down; i++, node = node < n_nodes ? node + 1 : 1)
+    elector_execution_inject (
+        execution, &(ElectorFault) { .time = time, .kind = ELECTOR_FAULT_CRASH, .node = (ElectorNodeId) node });
 
   /* Mostly, the nodes that come back do not get the last messages of those that have gone. */
   if (n_down > 0)
     time += elector_faults_draw_duration (rng, 4 * execution->plan->network.delay.high);
   repair_network (execution, time);
-  for (guint i = n_down; i < n_nodes; i++)
+  for (guint i = n_down; i < n_nodes; i++, node = node < n_nodes ? node + 1 : 1)
     {
-      ElectorFault fault = elector_faults_make_toggle (execution, (first + i) % n_nodes + 1, time);
+      ElectorFault fault = elector_faults_make_toggle (execution, node, time);
 
       if (fault.kind != ELECTOR_FAULT_CRASH)
         elector_execution_inject (execution, &fault);
