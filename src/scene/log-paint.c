@@ -18,14 +18,16 @@
 /* The term in the samples of the key. */
 #define SAMPLE_TERM 1
 
-/* Red and orange are left out: red means lost. */
+/* Red and orange are left out: red means lost. Five colors remain. Their order changes in every other round, so that
+ * the terms that conflict in Figure 7 of the Raft paper differ. Terms of the same color are at least four apart. */
 static ElectorColor
 get_color (const ElectorLogGridEntry *entry)
 {
   static const ElectorColor colors[] = { ELECTOR_COLOR_CURVE + 5, ELECTOR_COLOR_CURVE, ELECTOR_COLOR_CURVE + 2,
                                          ELECTOR_COLOR_CURVE + 3, ELECTOR_COLOR_LEADER };
+  static const guint8 order[] = { 0, 1, 2, 3, 4, 0, 1, 2, 4, 3 };
 
-  return entry->is_lost ? ELECTOR_COLOR_CUT : colors[entry->term % G_N_ELEMENTS (colors)];
+  return entry->is_lost ? ELECTOR_COLOR_CUT : colors[order[entry->term % G_N_ELEMENTS (order)]];
 }
 
 /* Returns white or a dark color, whichever has more contrast. Neither changes with the theme. */
@@ -96,7 +98,7 @@ write_entry (ElectorPen *pen, const ElectorLogGridEntry *entry, const ElectorBox
   elector_pen_write (pen, term, &ink, x, y, 0.5, G_MAXDOUBLE);
 }
 
-/* The line runs from corner to corner, so that the number stays legible. */
+/* The line is faint and runs from corner to corner, so that a number on top of it stays legible. */
 static void
 strike_out (ElectorPen *pen, const ElectorBox *box, ElectorColor color)
 {
@@ -104,7 +106,7 @@ strike_out (ElectorPen *pen, const ElectorBox *box, ElectorColor color)
   double thickness = fmax (1.2, fmin (box->width, box->height) * 0.055);
 
   pen->push (pen, box->x + box->width / 2, box->y + box->height / 2, -atan2 (box->height, box->width));
-  elector_pen_fill (pen, color, 0.85, -length / 2, -thickness / 2, length, thickness);
+  elector_pen_fill (pen, color, 0.45, -length / 2, -thickness / 2, length, thickness);
   pen->pop (pen);
 }
 
@@ -148,8 +150,8 @@ paint_overwritten (ElectorPen *pen, const ElectorLogGridEntry *entry, ElectorBox
   fill_box (pen, ELECTOR_COLOR_BACKGROUND, 1, box, get_corner (&box));
   fill_box (pen, color, 0.1, box, get_corner (&box));
   pen->box (pen, color, entry->is_lost ? 1 : 0.35, box.x, box.y, box.width, box.height, get_corner (&box), TRUE);
-  write_entry (pen, entry, &box, color, size * 0.85);
   strike_out (pen, &box, color);
+  write_entry (pen, entry, &box, ELECTOR_COLOR_FOREGROUND, size * 0.85);
 }
 
 /* The overwritten entry is above its replacement, or before it in a flat cell. */
@@ -211,7 +213,9 @@ paint_frame (ElectorPen *pen, ElectorBox box)
 static void
 paint_cell (ElectorPen *pen, const ElectorLogCell *cell, ElectorBox box, double size)
 {
-  double pointer_size = round (fmin (box.width * 0.55, box.height * 0.42));
+  /* The pointer must not reach text in the lower half of the cell. */
+  gboolean is_crowded = cell->entry.term != 0 && (cell->overwritten.term != 0 || cell->entry.write != 0);
+  double pointer_size = round (fmin (box.width * 0.55, box.height * (is_crowded ? 0.27 : 0.42)));
   double pointer_y = box.y + box.height * 1.17 - pointer_size * 0.4;
 
   if (cell->is_compared)
