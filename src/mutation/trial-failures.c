@@ -163,16 +163,35 @@ add_steps (ElectorLineTrial *trial)
     }
 }
 
+static char *
+format_note (const ElectorTrialPair *pair, const ElectorFailure *failure, const ElectorFuzzResult *original)
+{
+  guint n_nodes = elector_scenario_get_config (failure->scenario)->n_nodes;
+  guint n_given = elector_scenario_get_config (pair->mutant)->n_nodes;
+  g_autofree char *work = elector_fuzz_result_format_work (original);
+  GString *text = g_string_new (NULL);
+
+  if (failure->stage == ELECTOR_STAGE_GIVEN_RUN)
+    g_string_append (text,
+                     _ ("This run was shrunk from the one on the stage. The original has this failure in neither."));
+  else
+    /* Translators: %s is a list like “120 systematic runs, 2,000 random walks” */
+    g_string_printf (
+        text, _ ("The unchanged code does not fail this way, in this run or in the others that were tried (%s)."),
+        work);
+  if (n_nodes != n_given)
+    g_string_append_printf (g_string_append_c (text, ' '),
+                            g_dngettext (GETTEXT_PACKAGE, "This run has %u node instead of your %u.",
+                                         "This run has %u nodes instead of your %u.", n_nodes),
+                            n_nodes, n_given);
+  return g_string_free (text, FALSE);
+}
+
 static ElectorLineTrial *
 report (const ElectorTrialPair *pair, const ElectorFailure *failure, const ElectorFuzzResult *original)
 {
   gboolean is_error = failure->criterion == ELECTOR_CRITERION_NO_ERROR;
-  g_autofree char *work = elector_fuzz_result_format_work (original);
-  char *note =
-      failure->stage == ELECTOR_STAGE_GIVEN_RUN
-          ? g_strdup (_ ("This run was shrunk from the one on the stage. The original has this failure in neither."))
-          /* Translators: %s is a list like “120 systematic runs, 2,000 random walks” */
-          : g_strdup_printf (_ ("The original has no such failure in this run, nor in a search for it (%s)."), work);
+  char *note = format_note (pair, failure, original);
   ElectorLineTrial *trial =
       elector_line_trial_new (is_error ? ELECTOR_LINE_RESULT_ERROR : ELECTOR_LINE_RESULT_COUNTEREXAMPLE,
                               elector_line_trial_format_violation (pair, failure->criterion),

@@ -174,8 +174,8 @@ const ElectorProtocol elector_kraft = {
       N_("KRaft always guarantees one vote per node per epoch: a vote survives a crash.") },
     [ELECTOR_PROPERTY_WRITES] = {
       ELECTOR_PROMISE_ALWAYS,
-      N_("KRaft always guarantees that accepted writes are kept: a majority stores them, and no later leader can win "
-         "without that majority.") },
+      N_("KRaft always guarantees that accepted writes are kept: a majority stores them, every later leader needs a "
+         "vote from that majority, and no node votes for a log that is less up to date than its own.") },
     [ELECTOR_PROPERTY_COMMIT_MAJORITY] = {
       ELECTOR_PROMISE_ALWAYS,
       N_("KRaft always guarantees that an entry is committed only when a majority stores it.") },

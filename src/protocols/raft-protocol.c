@@ -363,8 +363,8 @@ const ElectorProtocol elector_raft = {
       1u << RAFT_RULE_FORGETS_VOTE },
     [ELECTOR_PROPERTY_WRITES] = {
       ELECTOR_PROMISE_ALWAYS,
-      N_("Raft always guarantees that accepted writes are kept: a majority stores them, and no later leader can win "
-         "without that majority."),
+      N_("Raft always guarantees that accepted writes are kept: a majority stores them, every later leader needs a "
+         "vote from that majority, and no node votes for a log that is less up to date than its own."),
       BREAKS_WRITES },
     [ELECTOR_PROPERTY_STABILITY] = {
       ELECTOR_PROMISE_NEVER,

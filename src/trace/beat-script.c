@@ -144,6 +144,46 @@ intern_text (const Deeds *self, const char *one, const char *many)
   return elector_intern (&text, sizeof text);
 }
 
+/* Returns what its answer means, or ELECTOR_MEANING_OTHER if the node has sent anything else. */
+static ElectorMeaning
+get_answer (const Deeds *self)
+{
+  if (self->sent == NULL || !self->only_answers || self->other_sent != NULL)
+    return ELECTOR_MEANING_OTHER;
+  return elector_protocol_get_meaning (self->protocol, self->sent->detail, self->sent->code);
+}
+
+/* A program may also set its vote when it hears from a leader, or when it passes on another node's proposal. */
+static gboolean
+grants_vote (const Deeds *self)
+{
+  ElectorMeaning answer = get_answer (self);
+
+  if (!self->votes_for_sender || self->sent == NULL || !self->only_answers)
+    return FALSE;
+  return answer == ELECTOR_MEANING_YES || (answer == ELECTOR_MEANING_OTHER && !self->follows_sender);
+}
+
+/* Compares the present logs of two nodes as Raft does: by their last terms, and then by their lengths. */
+static gboolean
+is_log_behind (const ElectorSafety *safety, ElectorNodeId node, ElectorNodeId other)
+{
+  ElectorEntries log = safety->nodes[node - 1].log;
+  ElectorEntries other_log = safety->nodes[other - 1].log;
+  guint32 term = elector_entries_get_term (log, log.length);
+  guint32 other_term = elector_entries_get_term (other_log, other_log.length);
+
+  return !safety->logs.is_unknown && (term != other_term ? term < other_term : log.length < other_log.length);
+}
+
+static const ElectorBeatText *
+tell_stale_vote (Deeds *self)
+{
+  self->comment = NULL;
+  return intern_text (self, _ ("{Nodes} votes for {peers}, whose log is out of date."),
+                      _ ("{Nodes} vote for {peers}, whose log is out of date."));
+}
+
 static const ElectorBeatText *
 tell_sending (const Deeds *self)
 {
@@ -151,13 +191,10 @@ tell_sending (const Deeds *self)
   g_autofree char *received = NULL;
   g_autofree char *one = NULL;
   g_autofree char *many = NULL;
-  ElectorMeaning answer = self->only_answers && self->other_sent == NULL
-                              ? elector_protocol_get_meaning (self->protocol, self->sent->detail, self->sent->code)
-                              : ELECTOR_MEANING_OTHER;
 
-  if (answer == ELECTOR_MEANING_YES && self->votes_for_sender)
+  if (grants_vote (self))
     return intern_text (self, _ ("{Nodes} votes for {peers}."), _ ("{Nodes} vote for {peers}."));
-  if (answer == ELECTOR_MEANING_NO)
+  if (get_answer (self) == ELECTOR_MEANING_NO)
     {
       received = name_message (self, self->head, FALSE);
       one = g_strdup_printf (_ ("{Nodes} rejects %s from {peers}."), received);
@@ -253,6 +290,8 @@ elector_beats_find_script_text (const ElectorBeats *self, guint *step)
     }
   if (self->event.crowns)
     return intern_text (&deeds, _ ("{Nodes} becomes the leader."), NULL);
+  if (grants_vote (&deeds) && is_log_behind (&self->state.safety, deeds.head->peer, deeds.head->node))
+    return tell_stale_vote (&deeds);
   if (self->event.led && elector_status_is_up (status) && !elector_status_leads (status))
     return intern_text (
         &deeds, deeds.follows_sender ? _ ("{Nodes} steps down and follows {peers}.") : _ ("{Nodes} steps down."), NULL);

@@ -131,6 +131,16 @@ is_commit_on_majority (const ElectorSafety *safety, ElectorNodeId node)
   return n > safety->n_nodes / 2;
 }
 
+/* A majority commits only an entry of the leader's own term. */
+static gboolean
+commits_own_write (const ElectorSafety *safety, ElectorNodeId node)
+{
+  const ElectorNodeView *view = &safety->nodes[node - 1];
+
+  return elector_entries_get_term (view->log, view->commit) == view->status.term
+         && elector_logs_find_write (&safety->logs, view->commit, view->status.term) != NULL;
+}
+
 /* A leader with a log accepts a write when it commits the entry; without a commit, it has asked nobody. */
 static ElectorCommonBeat
 choose_acceptance (const ElectorBeats *self, ElectorNodeId node)
@@ -139,7 +149,9 @@ choose_acceptance (const ElectorBeats *self, ElectorNodeId node)
     return ELECTOR_BEAT_ACCEPTS;
   if (!self->event.commits)
     return ELECTOR_BEAT_ACCEPTS_ALONE;
-  return is_commit_on_majority (&self->state.safety, node) ? ELECTOR_BEAT_ACCEPTS_SAFE : ELECTOR_BEAT_ACCEPTS;
+  if (is_commit_on_majority (&self->state.safety, node) && commits_own_write (&self->state.safety, node))
+    return ELECTOR_BEAT_ACCEPTS_SAFE;
+  return ELECTOR_BEAT_ACCEPTS;
 }
 
 void

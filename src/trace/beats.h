@@ -85,7 +85,8 @@
   BEAT (NO_FENCING, .one = N_("Writes from old terms are accepted again."), .asserts = "record=fencing on=0") \
   BEAT (PASSES_ON, .one = N_("{Nodes} forwards the write to {peers}."), .asserts = "record=send message=WRITE") \
   BEAT (ACCEPTS, .one = N_("{Nodes} accepts a write."), .asserts = "record=accept") \
-  BEAT (ACCEPTS_SAFE, .one = N_("{Nodes} commits a write: a majority has it."), .asserts = "record=accept replicated") \
+  BEAT (ACCEPTS_SAFE, .one = N_("{Nodes} commits a write of its term: a majority has it."), \
+        .asserts = "record=accept replicated") \
   BEAT (ACCEPTS_ALONE, .one = N_("{Nodes} accepts a write without replicating it."), \
         .asserts = "record=accept silent") \
   BEAT (REFUSED, .one = N_("No node can accept the client’s write."), .asserts = "record=refuse leaders=0") \

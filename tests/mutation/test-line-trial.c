@@ -170,17 +170,32 @@ test_double_vote (void)
   assert_violates (trial, ELECTOR_PROPERTY_TERM_VOTE);
 }
 
+static gboolean
+has_step (const ElectorLineTrial *trial, const char *ending)
+{
+  for (guint i = 0; i < trial->steps->len; i++)
+    if (g_str_has_suffix (g_array_index (trial->steps, ElectorLineStep, i).text, ending))
+      return TRUE;
+  return FALSE;
+}
+
 static void
 test_election_restriction (void)
 {
-  g_autoptr (ElectorScenario) scenario = make_raft (NULL);
-  g_autoptr (ElectorLineTrial) trial = try_without (scenario, "tail < tail_of", ELECTOR_LINE_RESULT_COUNTEREXAMPLE);
+  g_autoptr (ElectorScenario) scenario = NULL;
+  g_autoptr (ElectorLineTrial) trial = NULL;
+  ElectorScenarioParts parts;
+
+  elector_scenario_parts_init (&parts, elector_registry_find_protocol ("raft"), 5);
+  scenario = elector_scenario_new (&parts);
+  trial = try_without (scenario, "tail < tail_of", ELECTOR_LINE_RESULT_COUNTEREXAMPLE);
 
   /* If the missing entry holds a write, both are violated at the same moment. */
   g_assert_true (g_str_has_suffix (trial->headline, "a leader lacks a committed entry")
                  || g_str_has_suffix (trial->headline, "an accepted write is lost"));
-  g_assert_true (
-      g_str_has_prefix (trial->note, "The original has no such failure in this run, nor in a search for it ("));
+  g_assert_true (g_str_has_prefix (trial->note, "The unchanged code does not fail this way, in this run or in "));
+  g_assert_true (g_str_has_suffix (trial->note, "This run has 3 nodes instead of your 5."));
+  g_assert_true (has_step (trial, ", whose log is out of date."));
   g_assert_cmpuint (count_faults (trial->scenario), <=, 15);
   assert_violates (trial, ELECTOR_PROPERTY_LEADER_COMPLETENESS);
 }
