@@ -87,7 +87,7 @@ parse_options (Options *self, gboolean only_shrinks, int argc, char **argv, GErr
                                  "still violates the same one.")
                             : _ ("Searches for a run that violates a property, and shrinks it: systematic\n"
                                  "schedules, timed random runs, random walks, and the model checker. --nodes\n"
-                                 "may be a range (3..5). A run that SCENARIO or --fault describe is tried first.");
+                                 "may be a range (3..5). A run that SCENARIO or --fault describes is tried first.");
 
   if (only_shrinks)
     entries[G_N_ELEMENTS (entries) - 3] = (GOptionEntry) G_OPTION_ENTRY_NULL;
