@@ -383,20 +383,21 @@ N_("Figures 7 and 8 of the Raft paper: nextIndex, overwriting, and old terms.")
 /* Translators: text of [step 1] in the lesson repairing-logs */
 N_("Crashes leave logs in disorder. These seven are from Figure 7 of the Raft paper: some lack entries, "
    "and some have extra ones. No node knows yet which entries are committed. Node 1 is about to campaign"
-   " for term 8.")
+   " for term 8. It “starts early”: it does not wait for its timeout.")
 /* Translators: ask of [step 1] in the lesson repairing-logs */
 N_("Will node 1 win?")
 /* Translators: replies of [step 1] in the lesson repairing-logs */
 N_("You said no: only nodes 4 and 5 have logs that are more up to date.")
 /* Translators: right of [step 1] in the lesson repairing-logs */
-N_("Right, the answer is “{answer}”. All but nodes 4 and 5 vote for it. It appends its no-op as entry "
-   "11.")
+N_("Right, the answer is “{answer}”. All but nodes 4 and 5 vote for it. Like every new leader, it "
+   "appends an empty entry, called a no-op: entry 11.")
 /* Translators: wrong of [step 1] in the lesson repairing-logs */
-N_("The answer is “{answer}”. All but nodes 4 and 5 vote for it. It appends its no-op as entry 11.")
+N_("The answer is “{answer}”. All but nodes 4 and 5 vote for it. Like every new leader, it appends an "
+   "empty entry, called a no-op: entry 11.")
 /* Translators: text of [step 2] in the lesson repairing-logs */
 N_("For each follower, the leader keeps a nextIndex: the next entry to send, at first 11. AppendEntries "
-   "also names the entry before it: index 10, term 6. A follower without that entry rejects the message."
-   " This is the consistency check.")
+   "also names the entry before it: index 10 (prevLogIndex), term 6. A follower without that entry "
+   "rejects the message. This is the consistency check.")
 /* Translators: ask of [step 2] in the lesson repairing-logs */
 N_("Node 5 passes the check. What happens to its two entries of term 7?")
 /* Translators: choices of [step 2] in the lesson repairing-logs */
@@ -438,10 +439,12 @@ N_("When is an entry safe from being overwritten? Figure 8 of the paper answers 
    "(a), node 1 wins term 2. Its new entry, at index 2, reaches only node 2.")
 /* Translators: text of [step 6] in the lesson repairing-logs */
 N_("In (b), node 1 crashes. Node 5 wins term 3 with the votes of nodes 3 and 4. It appends a different "
-   "entry at index 2, which reaches no other node.")
+   "entry at index 2, which reaches no other node. Even entry 1 is not shown as committed, because no "
+   "leader has yet got an entry of its own term to a majority.")
 /* Translators: text of [step 7] in the lesson repairing-logs */
-N_("In (c), node 5 will crash. Node 1 will recover, win term 4 at its second try, and copy its old entry"
-   " 2 to node 3. Its new entry 3 will reach only node 2 (in the paper, no follower).")
+N_("In (c), node 5 will crash. Node 1 will recover, and lose term 3, whose votes are taken. It will win "
+   "term 4, and copy its old entry 2 to node 3. Its new entry 3 will reach only node 2 (in the paper, no"
+   " follower).")
 /* Translators: ask of [step 7] in the lesson repairing-logs */
 N_("Entry 2, of term 2, will be on three of five nodes. Will node 1 commit it?")
 /* Translators: replies of [step 7] in the lesson repairing-logs */
@@ -467,21 +470,21 @@ N_("The answer is “{answer}”. Its log ends in term 3, and those of nodes 3 a
    "With their votes, it wins term 5.")
 /* Translators: text of [step 9] in the lesson repairing-logs */
 N_("Node 1 recovers too. Node 5 repairs all logs, and overwrites the entry of term 2, although a "
-   "majority stored it. That does no harm, because the entry was never committed: no client was told "
-   "that it was safe.")
+   "majority stored it. That does no harm: it was never committed, so no client relied on it. The entry "
+   "that is now committed at index 2 is another one, of term 3.")
 /* Translators: text of [step 10] in the lesson repairing-logs */
 N_("Here is (c) again, with a bug: node 1 commits any entry that a majority stores. So it has committed "
-   "entry 2. Stage (d) is about to follow, exactly as before.")
+   "entry 2, of term 2. Stage (d) is about to follow, exactly as before.")
 /* Translators: ask of [step 10] in the lesson repairing-logs */
 N_("Will the committed entry survive?")
 /* Translators: replies of [step 10] in the lesson repairing-logs */
 N_("You said yes: a commit changes no log, so the voters decide as before.")
 /* Translators: right of [step 10] in the lesson repairing-logs */
-N_("Right, the answer is “{answer}”. Node 5 leads without a committed entry, and overwrites it. The "
-   "monitor reports the violation.")
+N_("Right, the answer is “{answer}”. Node 5 leads without a committed entry, and overwrites it. "
+   "Elector’s monitor, which checks the guarantees, reports this above the stage.")
 /* Translators: wrong of [step 10] in the lesson repairing-logs */
-N_("The answer is “{answer}”. Node 5 leads without a committed entry, and overwrites it. The monitor "
-   "reports the violation.")
+N_("The answer is “{answer}”. Node 5 leads without a committed entry, and overwrites it. Elector’s "
+   "monitor, which checks the guarantees, reports this above the stage.")
 /* Translators: text of [step 11] in the lesson repairing-logs */
 N_("Back to (c) without the bug, for the other ending. In (e), node 1 stays up a little longer, and its "
    "entry 3, of term 4, will reach node 3 too.")
@@ -505,10 +508,10 @@ N_("Can node 5 win this time?")
 N_("You said yes: only node 4 votes for it.")
 /* Translators: right of [step 12] in the lesson repairing-logs */
 N_("Right, the answer is “{answer}”. The logs of nodes 1, 2 and 3 now end in term 4, and its own ends in"
-   " term 3. Only those three can win, and each has entry 2.")
+   " term 3. Only those three can win, and each has the entry of term 2.")
 /* Translators: wrong of [step 12] in the lesson repairing-logs */
 N_("The answer is “{answer}”. The logs of nodes 1, 2 and 3 now end in term 4, and its own ends in term "
-   "3. Only those three can win, and each has entry 2.")
+   "3. Only those three can win, and each has the entry of term 2.")
 /* Translators: text of [step 13] in the lesson repairing-logs */
 N_("That is Figure 8. Voters compare last terms, so an old entry on a majority can still lose to a newer"
    " entry on a single node. Once an entry of the leader’s own term is on a majority, no such rival can "
