@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* Silent ticks. Some programs have one periodic timer, and count its ticks. A tick is silent if it has no visible effect
- * and starts the timer again. A search may treat all silent ticks, and the one that ends them, as one step. */
+/* Silent ticks. Some programs have one periodic timer, and count its ticks. A tick is silent if it has no visible
+ * effect and starts the timer again. A search may treat all silent ticks, and the one that ends them, as one step. */
 
 #pragma once
 
