@@ -191,6 +191,21 @@ guess_meaning (const char *name)
   return ELECTOR_MEANING_OTHER;
 }
 
+/* A name may mean something else in a program with messages of its own: there, VOTE is often the reply. */
+static gboolean
+has_messages_of_base (const ElectorScript *self)
+{
+  guint n_shared = 0;
+  guint n_own = 0;
+
+  for (guint type = 0; type < self->protocol.messages.length; type++)
+    if (elector_words_find (&self->base.protocol->messages, self->messages[type]) < 0)
+      n_own++;
+    else if (type != self->protocol.write_message || type == 0)
+      n_shared++;
+  return n_shared >= n_own;
+}
+
 static void
 describe_message (ElectorScript *self, guint type)
 {
@@ -198,12 +213,13 @@ describe_message (ElectorScript *self, guint type)
   const GPtrArray *listed = self->description.routine_messages;
   const ElectorWords routine = { (const char *const *) listed->pdata, listed->len };
   const char *name = self->messages[type];
-  int twin = base != NULL ? elector_words_find (&base->messages, name) : -1;
+  gboolean may_borrow =
+      base != NULL && ((type != 0 && type == self->protocol.write_message) || has_messages_of_base (self));
+  int twin = may_borrow ? elector_words_find (&base->messages, name) : -1;
   const ElectorValue *content = twin >= 0 ? elector_protocol_get_content (base, (guint) twin, 0) : NULL;
 
   self->meanings[type] = (guint8) guess_meaning (name);
-  if (twin >= 0 && base->message_names != NULL)
-    self->message_names[type] = base->message_names[twin];
+  self->message_names[type] = twin >= 0 && base->message_names != NULL ? base->message_names[twin] : NULL;
   if (twin >= 0 && base->meanings != NULL)
     self->meanings[type] = base->meanings[twin];
   elector_description_get_meaning (&self->description, name, &self->meanings[type]);
@@ -404,6 +420,11 @@ inherit_guarantees (ElectorScript *self)
       ElectorPromise promise = *elector_config_get_promise (&self->base, (ElectorProperty) i);
 
       if (self->protocol.promises[i].kind == ELECTOR_PROMISE_NONE || promise.kind == ELECTOR_PROMISE_NONE)
+        continue;
+
+      /* An election alone cannot keep writes as its model does. */
+      if (i == ELECTOR_PROPERTY_WRITES && (self->base.protocol->fields >> ELECTOR_FIELD_LOG_LENGTH & 1) != 0
+          && !shows (self, ELECTOR_FIELD_LOG_LENGTH))
         continue;
       promise.given_up = 0;
       self->protocol.promises[i] = promise;
