@@ -560,6 +560,28 @@ print_summary (ElectorCliPrinter *self)
     print_summary_text (self, &counts, end);
 }
 
+/* The faults of a run that is on hold are all its steps. If a program lacks their names, it has passed no test. */
+static gboolean
+misses_steps (ElectorRun *run)
+{
+  ElectorScenario *scenario = elector_run_get_scenario (run);
+  const ElectorProtocol *protocol = elector_scenario_get_config (scenario)->protocol;
+  guint n_faults;
+  const ElectorFault *faults = elector_scenario_get_faults (scenario, &n_faults);
+
+  if (protocol->script == NULL || n_faults == 0 || faults[0].kind != ELECTOR_FAULT_HOLD)
+    return FALSE;
+  for (guint i = 1; i < n_faults; i++)
+    if (faults[i].word != NULL && !elector_fault_is_known_to (&faults[i], protocol))
+      {
+        g_autofree char *word = elector_escape_terminal (faults[i].word);
+
+        g_printerr (_("elector-cli: undecided: the run needs the timer or message “%s”, which the program lacks\n"), word);
+        return TRUE;
+      }
+  return FALSE;
+}
+
 /* The exit status for a run that has come to its end. */
 static int
 conclude (const ElectorCliPrinter *self)
@@ -590,7 +612,7 @@ conclude (const ElectorCliPrinter *self)
     if (end->judge.worst[i].verdict == ELECTOR_VERDICT_BROKEN_PROMISE
         || ((self->fail_on >> i & 1) != 0 && end->judge.worst[i].verdict == ELECTOR_VERDICT_BROKEN))
       return ELECTOR_CLI_BROKEN;
-  return ELECTOR_CLI_OK;
+  return world != NULL && misses_steps (run) ? ELECTOR_CLI_STOPPED : ELECTOR_CLI_OK;
 }
 
 /* Plays a run to its end, unless it was recorded, and prints it. Returns the exit status for it. */

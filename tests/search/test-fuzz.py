@@ -35,6 +35,56 @@ for line in sys.stdin:
     print(json.dumps(reply), flush=True)
 """
 
+# Raft's election without a log, and with other names than the built-in one.
+ELECTION = """\
+BASED_ON = "raft"
+
+
+class Node:
+    votes = frozenset()
+
+    def start(self):
+        self.disk.term = self.disk.term or 0
+        self.after((0.6, 1.2), self.expire)
+
+    def expire(self):
+        self.disk.term += 1
+        self.disk.voted_for, self.votes, self.leader = self.id, {self.id}, None
+        self.broadcast("ASK", term=self.disk.term)
+        self.start()
+
+    def observe(self, term):
+        if term > self.disk.term:
+            self.disk.term, self.disk.voted_for, self.votes, self.leader = term, None, set(), None
+            self.cancel(self.beat)
+            self.start()
+
+    def on_ask(self, sender, term):
+        self.observe(term)
+        if term == self.disk.term and self.disk.voted_for in (None, sender):
+            self.disk.voted_for = sender
+            self.send(sender, "VOTE", term=term)
+            self.start()
+
+    def on_vote(self, sender, term):
+        if self.votes and self.leader is None and term == self.disk.term:
+            self.votes = self.votes | {sender}
+            if len(self.votes) > len(self.ring) // 2:
+                self.leader = self.id
+                self.cancel(self.expire)
+                self.beat()
+
+    def beat(self):
+        self.broadcast("HEARTBEAT", term=self.disk.term)
+        self.after(0.1, self.beat)
+
+    def on_heartbeat(self, sender, term):
+        self.observe(term)
+        if term == self.disk.term and self.leader != self.id:
+            self.leader = sender
+            self.start()
+"""
+
 
 def edit(old, new):
     assert LISTING.count(old) == 1, old
@@ -132,6 +182,25 @@ class Programs(Case):
         self.assertEqual(self.get_verdicts(path, "-a", fixed, status=0)["leader-completeness"], "holds")
         recipe = command.parse(command.call("run", "--format=json", path, "-a", fixed)[1])[0]
         self.assertEqual(recipe["parameters"]["heartbeat"], "90ms")
+
+    def test_renamed_timer_is_no_fix(self):
+        source = ELECTION.replace("is None and term == self.disk.term", "is None")
+        result = self.search("-a", self.write("stale.py", source), "-n", "3", "--runs=1200", "-o", ".", status=1)
+        self.assertEqual([failure["property"] for failure in result["failures"]], ["term-leader"])
+        path = str(self.folder / result["failures"][0]["file"])
+        self.assertEqual(command.call("run", path, "-a", self.write("fixed.py", ELECTION))[0], 0)
+        result = self.search("-a", "stale.py", "-n", "3", "-p", "term-leader", "-s", "2", "-o", ".", status=1)
+        walk = result["failures"][0]
+        self.assertEqual(walk["faults"][0], "0us hold on")
+        renamed = self.write("renamed.py", source.replace("expire", "campaign"))
+        status, _, errors = command.call("run", str(self.folder / walk["file"]), "-a", renamed)
+        self.assertEqual(status, 3)
+        self.assertIn("“expire”", errors.decode())
+
+    def test_own_messages_keep_their_names(self):
+        output = command.call("run", "-a", self.write("own.py", ELECTION), "--until=3s")[1].decode()
+        self.assertRegex(output, r"sends VOTE \(term 1\)")
+        self.assertNotIn("RequestVote", output)
 
     def test_leader_that_cannot_commit(self):
         stuck = self.write("stuck.py", edit("if index <= self.commit_index:", "if self.disk.term > 2 or index <= 0:"))
