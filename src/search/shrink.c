@@ -413,10 +413,14 @@ elector_shrink (ElectorExecution *failure)
   /* The rest is cheap, and must not fail for lack of allowance. */
   self.limit = elector_effort_share (self.best->effort, elector_effort_add (self.best->effort, work), 4);
   reset_ids (&self);
-  if (self.best->world.is_held && count_fixed (&self) > 0)
-    space_steps (&self);
-  else
-    round_times (&self);
+
+  /* With other ids and times, further faults may have become needless. */
+  do
+    if (self.best->world.is_held && count_fixed (&self) > 0)
+      space_steps (&self);
+    else
+      round_times (&self);
+  while (remove_groups (&self, 1));
   g_array_unref (self.actions);
   return self.best;
 }
