@@ -69,9 +69,9 @@ class Node:
 
     def join(self, sender, round, vote):
         result = round, vote
-        self.reports[sender] = result
+        self.reports[sender] = vote[2]
         agree = {node for node in self.reports
-                 if self.reports[node] == result}
+                 if self.reports[node] == vote[2]}
         confirmed = vote[2] in agree
         if result == (self.round, self.vote):
             agree |= self.votes

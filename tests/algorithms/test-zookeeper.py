@@ -168,9 +168,9 @@ class Elected(unittest.TestCase):
         server = Server(5)
         server.notify(4, 'LEADING', 6, (0, 0, 4))
         server.notify(1, 'FOLLOWING', 6, (0, 0, 4))
-        server.notify(2, 'FOLLOWING', 5, (0, 0, 4))
+        server.notify(2, 'FOLLOWING', 6, (0, 0, 3))
         self.assertIsNone(server.leader)
-        server.notify(3, 'FOLLOWING', 6, (0, 0, 4))
+        server.notify(3, 'FOLLOWING', 5, (0, 0, 4))  # The round does not matter (ZOOKEEPER-1805).
         self.assertEqual(server.leader, 4)
 
     def test_restarted_leader_does_not_lead_on_its_old_followers_word(self):

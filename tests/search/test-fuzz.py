@@ -85,6 +85,24 @@ class Node:
             self.start()
 """
 
+# The followers of one leader have chosen it in different rounds when a node restarts.
+MIXED_ROUNDS = """\
+[elector]
+version=1
+
+[run]
+algorithm=zookeeper
+nodes=4
+seed=899439
+until=80s
+
+[faults]
+1=2s loss 46%
+2=5.8s loss 0%
+3=7s crash 1
+4=8s recover 1
+"""
+
 
 def edit(old, new):
     assert LISTING.count(old) == 1, old
@@ -160,6 +178,9 @@ class Outcomes(Case):
             with self.subTest(name):
                 result = self.search("-a", name, "-n", "3..4", "--runs=480", status=0)
                 self.assertEqual(result["not_tested"], [])
+
+    def test_zookeeper_rejoins_followers_of_different_rounds(self):
+        self.assertEqual(self.get_verdicts(self.write("mixed.elector", MIXED_ROUNDS), status=0)["agreement"], "holds")
 
     def test_bad_usage(self):
         self.assert_refused("fuzz", "-n", "5..3", words=["--nodes"])
