@@ -236,6 +236,7 @@ check_rules (const ElectorProtocol *self, GError **error)
           || !check_unique ("rules", rule->id, elector_protocol_find_rule (self, rule->id), i, error)
           || !check_text ("rules.summary", rule->summary, error)
           || !check_text ("rules.standard", rule->standard, error) || !check_text ("rules.effect", rule->effect, error)
+          || (rule->title != NULL && !check_text ("rules.title", rule->title, error))
           || !check_vocabulary (rule->vocabulary, error))
         return FALSE;
     }

@@ -116,6 +116,20 @@ elector_config_get_promise (const ElectorConfig *self, ElectorProperty property)
   return &self->protocol->promises[property];
 }
 
+gboolean
+elector_rule_is_bug (const ElectorRule *self)
+{
+  if (self->kind == ELECTOR_RULE_KIND_UNSTATED)
+    return g_str_has_prefix (self->effect, "Breaks");
+  return self->kind == ELECTOR_RULE_KIND_BUG;
+}
+
+const char *
+elector_rule_get_title (const ElectorRule *self)
+{
+  return _(self->title != NULL ? self->title : self->summary);
+}
+
 /* Finds the rule switch that is on and gives up the promise of a property, or NULL. Borrowed. */
 const ElectorRule *
 elector_config_find_sacrifice (const ElectorConfig *self, ElectorProperty property)

@@ -382,7 +382,15 @@ typedef struct
   ElectorTime minimum; /* lowest allowed value */
   gboolean is_range;   /* FALSE: one duration, low and high alike */
   gboolean is_number;  /* not a duration but a plain number, in millionths */
+  guint32 only_with;   /* bit i: it has an effect only while option i is on; 0: always */
 } ElectorParameter;
+
+typedef enum
+{
+  ELECTOR_RULE_KIND_UNSTATED, /* a bug if its effect begins with "Breaks", otherwise a feature */
+  ELECTOR_RULE_KIND_FEATURE,
+  ELECTOR_RULE_KIND_BUG,
+} ElectorRuleKind;
 
 /* A named option of the algorithm. */
 typedef struct
@@ -394,7 +402,14 @@ typedef struct
   gboolean ranks;       /* it matters which id a node has */
   const char *vocabulary; /* id of the default vocabulary while it is on; NULL: that of the protocol */
   guint32 implies;        /* bit i: it works as if rule i were on too */
+  const char *title;      /* its textbook name, like "Pre-vote"; marked for translation. NULL: the summary is shown */
+  ElectorRuleKind kind;
 } ElectorRule;
+
+/* Whether an option takes something away from the algorithm, rather than adding to it. */
+gboolean elector_rule_is_bug (const ElectorRule *self);
+/* Returns the title, or else the summary, translated. */
+const char *elector_rule_get_title (const ElectorRule *self);
 
 /* A labeled statement. */
 typedef struct

@@ -50,30 +50,35 @@ static const ElectorParameter parameters[RING_N_PARAMETERS] = {
     { 400 * ELECTOR_MSEC, 400 * ELECTOR_MSEC }, ELECTOR_MSEC, FALSE },
   [RING_PARAMETER_ACK_TIMEOUT] = {
     "ack-timeout", N_("repair-ring: how long a node waits for an ACK, once or twice, before it skips its successor"),
-    { 150 * ELECTOR_MSEC, 150 * ELECTOR_MSEC }, ELECTOR_MSEC, FALSE },
+    { 150 * ELECTOR_MSEC, 150 * ELECTOR_MSEC }, ELECTOR_MSEC, FALSE, .only_with = 1u << RING_RULE_REPAIR },
 };
 
 static const ElectorRule rules[RING_N_RULES] = {
   [RING_RULE_REPAIR] = { "repair-ring",
     N_("a node skips a successor that does not answer"),
     N_("A node sends only to its successor, even if that node does not answer."),
-    N_("Adds: elections terminate even if nodes are down, but a partition creates two rings") },
+    N_("Adds: elections terminate even if nodes are down, but a partition creates two rings"),
+    .title = N_("Ring repair"), .kind = ELECTOR_RULE_KIND_FEATURE },
   [RING_RULE_NON_REPLACING] = { "non-replacing",
     N_("a non-participant forwards ids without substituting its own"),
     N_("A node replaces a lower id with its own."),
-    N_("Breaks: the highest of all nodes wins, not just the highest initiator") },
+    N_("Breaks: the highest of all nodes wins, not just the highest initiator"),
+    .title = N_("No id substitution"), .kind = ELECTOR_RULE_KIND_BUG },
   [RING_RULE_FORWARD_EVERYTHING] = { "forward-everything",
     N_("a node also forwards lower ids"),
     N_("A node discards ids that are lower than its own."),
-    N_("Breaks: only one id returns, so only one node leads") },
+    N_("Breaks: only one id returns, so only one node leads"),
+    .title = N_("No message extinction"), .kind = ELECTOR_RULE_KIND_BUG },
   [RING_RULE_TRY_ONCE] = { "try-once",
     N_("an election that does not finish is not restarted, as in the original paper"),
     N_("An election that does not finish is restarted."),
-    N_("Breaks: a lost message or a crash does not block the ring forever") },
+    N_("Breaks: a lost message or a crash does not block the ring forever"),
+    .title = N_("No election timeout"), .kind = ELECTOR_RULE_KIND_BUG },
   [RING_RULE_DOWNWARDS] = { "downwards",
     N_("messages travel around the ring in the opposite direction"),
     N_("Messages travel to the next id listed."),
-    N_("Breaks: with ids in ascending order, an election that all nodes start takes 2n − 1 messages, not n(n+1)/2") },
+    N_("Breaks: with ids in ascending order, an election that all nodes start takes 2n − 1 messages, not n(n+1)/2"),
+    .title = N_("Reversed ring"), .kind = ELECTOR_RULE_KIND_BUG },
 };
 
 /* A heartbeat may be late by as much as the ring is long, and an election goes round at most three times: to the

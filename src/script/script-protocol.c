@@ -27,12 +27,16 @@ static const ElectorRule rules[] = {
     .summary = N_ ("a node knows only the ids of its two neighbors in the ring"),
     .standard = N_ ("A node knows the ids of all nodes."),
     .effect = N_ ("Adds: the model of textbook ring algorithms"),
+    .title = N_ ("Neighbors only"),
+    .kind = ELECTOR_RULE_KIND_FEATURE,
   },
   [ELECTOR_SCRIPT_RULE_SAME_SEED] = {
     .id = "same-seed",
     .summary = N_ ("every step of a node gets the same seed, as in the model checker"),
     .standard = N_ ("A node gets a new seed whenever it has used one."),
     .effect = N_ ("Adds: a counterexample of the model checker repeats exactly"),
+    .title = N_ ("Fixed seed"),
+    .kind = ELECTOR_RULE_KIND_FEATURE,
   },
 };
 

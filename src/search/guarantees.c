@@ -15,12 +15,6 @@ typedef struct
   ElectorTime waits_from; /* when the client began to write, or last had a write accepted */
 } Monitor;
 
-gboolean
-elector_rule_is_bug (const ElectorRule *self)
-{
-  return g_str_has_prefix (self->effect, "Breaks");
-}
-
 ElectorConfig
 elector_config_without_bugs (const ElectorConfig *self)
 {

@@ -9,8 +9,5 @@
 
 extern const ElectorMonitorClass elector_guarantee_monitor;
 
-/* Whether an option takes something away from the algorithm, rather than adding to it. */
-gboolean elector_rule_is_bug (const ElectorRule *self);
-
 /* The options that a bug implies stay on. */
 ElectorConfig elector_config_without_bugs (const ElectorConfig *self);
