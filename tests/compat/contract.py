@@ -56,6 +56,15 @@ class Program:
         return {row['submission']: {check['name']: None if check.get('outcome') == 'undecided' else check['passed']
                                     for check in row['checks']} for row in rows}
 
+    def score(self, *arguments):
+        """Returns each student's points and maximum, and the number, visibility and points of each check."""
+        rows = json.loads(self.output('grade', '--format=json', *arguments))
+        return {row['student']: {
+            **{name: row[name] for name in ('id', 'late', 'status', 'points', 'max_points', 'open_points')},
+            'checks': [[check['number'], check['hidden'], check['points'], check['max_points']]
+                       for check in row['checks']],
+        } for row in rows}
+
     def merge(self, paths):
         """Returns the numbers that shards merge to, by the name of the setting."""
         rows = json.loads(self.output('merge', '--format=json', *paths))
@@ -93,15 +102,17 @@ def list_fields(value, path=''):
         for name, member in value.items():
             if member is not None:
                 yield f'{path}.{name}: {JSON_TYPES[type(member)]}'
-            yield from list_fields(member, f'{path}.{name}')
+            # What a caption asserts changes with its wording.
+            if name != 'assertions':
+                yield from list_fields(member, f'{path}.{name}')
 
 
 def observe(program, arguments):
     """Runs a command line. Returns its result, its JSON fields and its CSV columns."""
     result = program.call(*arguments)
     fields, columns = set(), []
-    if result.stdout and '--format=json' in arguments:
+    if result.stdout and {'--format=json', '--format=gradescope'}.intersection(arguments):
         fields = {field for value in parse_json(result.stdout) for field in list_fields(value)}
-    if result.stdout and '--format=csv' in arguments:
+    if result.stdout and {'--format=csv', '--format=moodle', '--format=canvas'}.intersection(arguments):
         columns = next(csv.reader(result.stdout.splitlines()))
     return result, fields, columns

@@ -19,7 +19,7 @@ test('compat-models', python,
   timeout: test_timeout,
 )
 
-compat_deps = [lessons_dep, experiments_dep, fixture_dep]
+compat_deps = [lessons_dep, experiments_dep, grading_dep, fixture_dep]
 
 test('compat-files', executable('test-files', 'test-files.c', 'lesson-walk.c', dependencies: compat_deps),
   env: run_env,

@@ -27,13 +27,37 @@ SHARDS = (
 )
 
 # Between them, these use every group of the scenario format.
-SCENARIOS = ('double-vote', 'fencing', 'broken-ring', 'slow-network', 'kafka', 'kubernetes-lease')
+SCENARIOS = ('double-vote', 'fencing', 'broken-ring', 'slow-network', 'kafka', 'kubernetes-lease', 'figure-7')
 
 # They cause every event of the Python API and of the pipe protocol. No delay or timeout is random.
 PROGRAM_ARGUMENTS = [
     '--ids=4,2,9', '--set=delay=10ms', '--set=beat=400ms', '--until=12s', '--fault=2s write 2', '--fault=3s transfer 4',
     '--fault=4s write 4', '--fault=5s shutdown 4', '--fault=8s recover 4', '--fault=10s campaign 9',
 ]
+
+# These do the same for the programs that begin with given logs.
+GIVEN_ARGUMENTS = [
+    '--ids=4,2,9,7', '--logs=1 | 1 1 3 | - | 1 2', '--down=7', '--set=delay=10ms', '--until=3s',
+    '--fault=200ms recover 7', '--fault=1s crash 9', '--fault=2s recover 9',
+]
+
+# The names that Moodle and Canvas give to the files of two students, and the program that each has handed in.
+DOWNLOADS = {
+    'moodle/Ada_101_assignsubmission_file/mine.py': 'median-reference.py',
+    'moodle/Bob_102_assignsubmission_file/mine.py': 'median-starter.py',
+    'canvas/ada_101_1_mine.py': 'median-reference.py',
+    'canvas/bob_LATE_102_2_mine.py': 'median-starter.py',
+}
+
+
+def write_class(program):
+    folder = program.folder
+    shutil.copytree(HERE / 'inputs/assignments', folder / 'assignments', dirs_exist_ok=True)
+    shutil.copytree(HERE / 'inputs/class', folder / 'class')
+    for name, source in DOWNLOADS.items():
+        (folder / 'class' / name).parent.mkdir(parents=True, exist_ok=True)
+        shutil.copy(folder / 'assignments' / source, folder / 'class' / name)
+    program.output('grade', 'assignments/median.assignment', '--handout=handout')
 
 
 def write_files(program, source, writer, commands):
@@ -52,7 +76,8 @@ def write_files(program, source, writer, commands):
         shutil.copy(source / 'data/systems/etcd.format', folder / 'systems')
     shutil.copytree(HERE / 'inputs/programs', folder / 'programs')
     for name in 'assignments', 'adapters':
-        shutil.copytree(source / 'data' / name, folder / name, ignore=shutil.ignore_patterns('meson.build'))
+        shutil.copytree(source / 'data' / name, folder / name, ignore=shutil.ignore_patterns('meson.build', 'etcd'))
+    write_class(program)
     subprocess.run([writer.resolve()], cwd=folder, env={**os.environ, 'ELECTOR_DATADIR': program.data}, check=True)
     program.output('check', '-a', 'raft', '--rule=forgets-vote', '-o', 'runs/counterexample.elector')
     program.output('grade', 'raft', 'assignments/raft-starter.py', '--effort=1%', '--save-failures=failures')
@@ -119,6 +144,7 @@ def record_runs(program):
 
 def record_programs(program):
     lines = [['-a', name, *PROGRAM_ARGUMENTS] for name in ('programs/api.py', 'exec:python3 programs/pipe.py')]
+    lines += [['-a', name, *GIVEN_ARGUMENTS] for name in ('programs/library.py', 'exec:python3 programs/stateful.py')]
     return {shlex.join(arguments): program.follow(*arguments) for arguments in lines}
 
 
@@ -129,6 +155,12 @@ def record_grades(program):
                      f'assignments/{path.stem}-starter.py', '--effort=1%']
         grades[shlex.join(arguments)] = program.grade(*arguments)
     return grades
+
+
+def record_points(program):
+    lines = [['assignments/median.assignment', 'class/moodle', '--effort=1%'],
+             ['handout/median.assignment', 'class/canvas', '--effort=1%']]
+    return {shlex.join(arguments): program.score(*arguments) for arguments in lines}
 
 
 def format_json(value, depth=0):
@@ -169,6 +201,7 @@ def main():
             'runs': record_runs(program),
             'programs': record_programs(program),
             'grades': record_grades(program),
+            'points': record_points(program),
             'shards': {name: program.merge(sorted(folder.glob(f'shards/{name}/*'))) for name, _, _ in SHARDS},
         }
     (destination / 'contract.json').write_text(format_json(recorded) + '\n', encoding='utf-8')

@@ -132,6 +132,12 @@ class Compatibility(unittest.TestCase):
                     expected = {**expected, 'assignments/raft-starter.py': {**starter, **vacuous}}
                 self.assertEqual(program.grade(*shlex.split(line)), expected)
 
+    def test_points(self):
+        """A teacher's own assignment and its handout give each student of a download the points that they did."""
+        for name, program, line, expected in self.list_recorded('points'):
+            with self.subTest(release=name, line=line):
+                self.assertEqual(program.score(*shlex.split(line)), expected)
+
     def test_drafts_survive_a_crash_of_the_leader(self):
         drafts = [(program, path) for _, _, program in self.releases for path in program.folder.glob('drafts/*.py')]
         self.assertTrue(drafts)

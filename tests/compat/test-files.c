@@ -5,7 +5,9 @@
 #include "lesson-walk.h"
 
 #include "experiments/experiment.h"
+#include "grading/assignment.h"
 #include "run/run-file.h"
+#include "script/consent.h"
 #include "script/shipped/shipped.h"
 #include "session/draft-folder.h"
 #include "session/elector-document.h"
@@ -14,8 +16,9 @@
 #include <glib/gstdio.h>
 #include <string.h>
 
-/* The position in order.txt of the first release that ran users' programs. */
+/* The positions in order.txt of the first release that ran users' programs, and of version 1.0.0. */
 #define FIRST_WITH_PROGRAMS 2
+#define FIRST_STABLE 3
 
 static char *
 read_text (const char *path)
@@ -133,6 +136,49 @@ test_algorithm_runs (gconstpointer release)
       g_test_message ("%s", name);
       assert_run_opens_whole (file, 6 * ELECTOR_SEC);
     }
+}
+
+/* These runs begin with given logs or zxids, and with a crashed node. */
+static void
+test_given_runs (gconstpointer release)
+{
+  g_autoptr (GFile) logs = g_file_new_build_filename (release, "runs", "given.elector", NULL);
+  g_autoptr (GFile) zxids = g_file_new_build_filename (release, "runs", "zxids.elector", NULL);
+
+  assert_run_opens_whole (logs, 6 * ELECTOR_SEC);
+  assert_run_opens_whole (zxids, 6 * ELECTOR_SEC);
+}
+
+static void
+assert_consent (const char *release, gboolean is_expected)
+{
+  g_autoptr (GFile) file = g_file_new_build_filename (release, "runs", "python.elector", NULL);
+  g_autoptr (ElectorBranches) branches = elector_run_file_load (file, NULL);
+  g_autofree char *path = g_build_filename (release, "assignments", "median.assignment", NULL);
+  g_autoptr (ElectorAssignment) assignment = elector_assignment_new_from_file (path, NULL);
+
+  g_assert_nonnull (assignment);
+  g_assert_cmpint (branches != NULL, ==, is_expected);
+  g_assert_cmpint (elector_assignment_check_consent (assignment, NULL), ==, is_expected);
+}
+
+/* Code that the user has trusted in the release opens without another question. Consent is a state of the process, so
+ * this runs in one of its own. */
+static void
+test_consent (gconstpointer release)
+{
+  g_autofree char *path = g_build_filename (release, "trusted-code", NULL);
+
+  if (!g_test_subprocess ())
+    {
+      g_test_trap_subprocess (NULL, 0, G_TEST_SUBPROCESS_INHERIT_STDERR);
+      g_test_trap_assert_passed ();
+      return;
+    }
+  g_assert_true (g_setenv ("ELECTOR_TEST_CONSENT", "1", TRUE));
+  assert_consent (release, FALSE);
+  elector_consent_use_file (path);
+  assert_consent (release, TRUE);
 }
 
 /* Each draft keeps its text, and knows the algorithm and the options that it started from. */
@@ -265,6 +311,11 @@ main (int argc, char *argv[])
         {
           add_test (releases[i], "algorithm-runs", test_algorithm_runs);
           add_test (releases[i], "drafts", test_drafts);
+        }
+      if (i >= FIRST_STABLE)
+        {
+          add_test (releases[i], "given-runs", test_given_runs);
+          add_test (releases[i], "consent", test_consent);
         }
     }
   g_test_add_data_func ("/compat/corrected-model/lease", "lease.elector", test_corrected_model);

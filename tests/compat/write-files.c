@@ -1,14 +1,17 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* Writes the fixtures that only the window writes, through the same library calls: saved runs with branches, an
- * autosave, drafts and an experiment. Also records the answers of the lessons. record.py runs it in a release's
- * folder. */
+ * autosave, drafts, an experiment and remembered consent. Also records the answers of the lessons. record.py runs it in
+ * a release's folder. */
 
 #include "lesson-walk.h"
 
 #include "experiments/experiment.h"
+#include "grading/assignment.h"
 #include "protocols/registry.h"
 #include "run/elector-library.h"
+#include "run/run-file.h"
+#include "script/consent.h"
 #include "script/script.h"
 #include "script/shipped/shipped.h"
 #include "session/elector-document.h"
@@ -51,7 +54,7 @@ write_runs (void)
 }
 
 static ElectorSimulation *
-simulate (const char *algorithm)
+simulate (const char *algorithm, ElectorGivenPart part, const char *given)
 {
   const ElectorProtocol *protocol = elector_script_is_argument (algorithm)
                                         ? elector_script_open_argument (algorithm, NULL)
@@ -61,6 +64,11 @@ simulate (const char *algorithm)
 
   g_assert_nonnull (protocol);
   elector_scenario_parts_init (&parts, protocol, 3);
+  if (given != NULL)
+    {
+      g_assert_true (elector_scenario_parts_set_given (&parts, part, given, TRUE, NULL));
+      g_assert_true (elector_scenario_parts_set_given (&parts, ELECTOR_GIVEN_DOWN, "4", FALSE, NULL));
+    }
   elector_scenario_parts_end (&parts, 6 * ELECTOR_SEC);
   scenario = elector_scenario_new (&parts);
   return elector_simulation_new (scenario);
@@ -78,10 +86,10 @@ save (ElectorSimulation *simulation, const char *path)
 
 /* Each branch is played to the end, so that the file of an exec: program has all its replies. */
 static void
-write_run_of (const char *algorithm, const char *path)
+write_run_from (const char *algorithm, ElectorGivenPart part, const char *given, const char *path)
 {
   static const char *const failures[] = { "crash 1", "pause 2", "shutdown 3" };
-  g_autoptr (ElectorSimulation) simulation = simulate (algorithm);
+  g_autoptr (ElectorSimulation) simulation = simulate (algorithm, part, given);
 
   intervene (simulation, 1500 * ELECTOR_MSEC, "writes 700ms");
   for (guint i = 0; i < G_N_ELEMENTS (failures); i++)
@@ -90,6 +98,12 @@ write_run_of (const char *algorithm, const char *path)
       elector_run_advance (elector_simulation_get_run (simulation), 6 * ELECTOR_SEC);
     }
   save (simulation, path);
+}
+
+static void
+write_run_of (const char *algorithm, const char *path)
+{
+  write_run_from (algorithm, ELECTOR_GIVEN_LOGS, NULL, path);
 }
 
 static void
@@ -137,6 +151,23 @@ write_answers (void)
   g_assert_true (g_key_file_save_to_file (answers, "lessons/answers.ini", NULL));
 }
 
+/* Consents to the code of a saved run and of an assignment, as the window's dialog does. */
+static void
+write_consent (void)
+{
+  g_autoptr (GFile) file = g_file_new_for_path ("runs/python.elector");
+  g_autoptr (ElectorAssignment) assignment = elector_assignment_new_from_file ("assignments/median.assignment", NULL);
+  g_autoptr (GError) run_error = NULL;
+  g_autoptr (GError) assignment_error = NULL;
+
+  g_assert_true (g_setenv ("ELECTOR_TEST_CONSENT", "1", TRUE));
+  elector_consent_use_file ("trusted-code");
+  g_assert_null (elector_run_file_load (file, &run_error));
+  elector_consent_give (elector_consent_error_get_code (run_error));
+  g_assert_false (elector_assignment_check_consent (assignment, &assignment_error));
+  elector_consent_give (elector_consent_error_get_code (assignment_error));
+}
+
 int
 main (void)
 {
@@ -148,7 +179,10 @@ main (void)
   write_run_of ("zookeeper", "runs/zookeeper.elector");
   write_run_of ("drafts/my-raft.py", "runs/python.elector");
   write_run_of ("exec:python3 programs/pipe.py", "runs/exec.elector");
+  write_run_from ("raft", ELECTOR_GIVEN_LOGS, "1 1 2 | 1 1 3 | - | 1 | 1 1", "runs/given.elector");
+  write_run_from ("zookeeper", ELECTOR_GIVEN_ZXIDS, "8,0x100000002,7,7,8", "runs/zxids.elector");
   write_experiment ();
   write_answers ();
+  write_consent ();
   return 0;
 }
