@@ -16,15 +16,9 @@
 #define POLLS_PER_READING 64
 
 ElectorTime
-elector_get_thread_time (void)
-{
-  return elector_platform_get_thread_time ();
-}
-
-ElectorTime
 elector_effort_get_cpu_time (const ElectorEffort *self)
 {
-  return self->cpu_offset + elector_get_thread_time ()
+  return self->cpu_offset + elector_platform_get_thread_time ()
          + (self->script != NULL ? elector_script_get_cpu_time (self->script) : 0);
 }
 

@@ -56,9 +56,6 @@ gboolean elector_effort_is_below (const ElectorEffort *self, ElectorWork limit);
 /* Whether so few steps have repeated, since spent had the given value, that the cache of replies is of little use. */
 gboolean elector_effort_is_mostly_new_steps (const ElectorEffort *self, ElectorWork since);
 
-/* The CPU time of the calling thread. */
-ElectorTime elector_get_thread_time (void);
-
 ElectorTime elector_effort_get_cpu_time (const ElectorEffort *self);
 
 /* Whether the search was cancelled or has used up its time. The second reads the clocks only now and then. */

@@ -3,6 +3,7 @@
 #include "search/fuzzer.h"
 
 #include "base/explorer-crew.h"
+#include "platform/platform.h"
 #include "script/script.h"
 #include "search/faults.h"
 #include "search/query.h"
@@ -223,11 +224,11 @@ run_job (gpointer data, guint worker, guint item)
 {
   const Round *round = data;
   ElectorEffort *effort = &round->efforts[worker];
-  ElectorTime start = elector_get_thread_time ();
+  ElectorTime start = elector_platform_get_thread_time ();
 
   for (guint i = 0; i < RUNS_PER_JOB; i++)
     run_one (round, item * RUNS_PER_JOB + i, effort);
-  effort->cpu_offset += elector_get_thread_time () - start;
+  effort->cpu_offset += elector_platform_get_thread_time () - start;
 }
 
 /* Returns how many runs it has made. A program's runs end with the first that fails. */
@@ -241,11 +242,11 @@ run_round (Fuzzer *self, Round *round, guint n_runs)
   if (n_threads > 1 && !is_program)
     {
       g_autofree ElectorEffort *efforts = round->efforts = g_new0 (ElectorEffort, n_threads);
-      ElectorTime start = elector_get_thread_time ();
+      ElectorTime start = elector_platform_get_thread_time ();
 
       n_done = n_runs / RUNS_PER_JOB * RUNS_PER_JOB;
       elector_share_out (n_threads, run_job, round, n_runs / RUNS_PER_JOB);
-      self->effort->cpu_offset -= elector_get_thread_time () - start; /* This thread is one of the workers. */
+      self->effort->cpu_offset -= elector_platform_get_thread_time () - start; /* This thread is one of the workers. */
       for (guint i = 0; i < n_threads; i++)
         elector_effort_merge (self->effort, &efforts[i]);
       round->efforts = NULL;

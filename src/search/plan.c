@@ -5,8 +5,6 @@
 #include "script/script.h"
 #include "search/guarantees.h"
 
-#include <glib/gi18n-lib.h>
-
 #define BIT ELECTOR_PROPERTY_BIT
 
 /* A program computes a step some hundred times more slowly than an algorithm in C. */
@@ -126,20 +124,6 @@ elector_criterion_to_id (guint criterion)
   g_return_val_if_fail (criterion < ELECTOR_CRITERION_CUSTOM, NULL);
   return criterion < ELECTOR_N_PROPERTIES ? elector_property_to_id ((ElectorProperty) criterion)
                                           : ids[criterion - ELECTOR_N_PROPERTIES];
-}
-
-const char *
-elector_criterion_to_text (guint criterion)
-{
-  static const char *const texts[] = {
-    N_ ("A connected majority accepts writes"),
-    N_ ("The program has no error"),
-    N_ ("Messages and steps do not multiply"),
-  };
-
-  g_return_val_if_fail (criterion < ELECTOR_CRITERION_CUSTOM, NULL);
-  return criterion < ELECTOR_N_PROPERTIES ? elector_property_to_text ((ElectorProperty) criterion)
-                                          : _ (texts[criterion - ELECTOR_N_PROPERTIES]);
 }
 
 const char *

@@ -161,8 +161,7 @@ elector_plan_get_criteria (const ElectorPlan *self)
   return self->invariants | self->monitored | ELECTOR_CRITERION_BIT (NO_ERROR) | ELECTOR_CRITERION_BIT (NO_FLOOD);
 }
 
-/* For a criterion below ELECTOR_CRITERION_CUSTOM: its stable name, and a translated sentence that states it. */
+/* Returns the stable name of a criterion below ELECTOR_CRITERION_CUSTOM. */
 const char *elector_criterion_to_id (guint criterion);
-const char *elector_criterion_to_text (guint criterion);
 
 const char *elector_fuzz_stage_to_id (ElectorFuzzStage stage);
