@@ -36,7 +36,8 @@ run_fixture_lib = static_library('elector-run-fixture', 'run-fixture.c',
   dependencies: [session_dep, fixture_dep],
 )
 
-python = find_program('python3')
+# The system's Python, which install-deps provides, rather than one of a version manager that comes first in PATH.
+python = host_python
 
 subdir('platform')
 subdir('base')

@@ -157,6 +157,7 @@ class Adapter:
                     self.assertEqual(error['line'], lines[mistake])
 
 
+@unittest.skipUnless(shutil.which('javac') and shutil.which('java'), 'no JDK is installed')
 class Java(Adapter, unittest.TestCase):
     build = 'javac -J-XX:TieredStopAtLevel=1 -Xlint:all -Werror Probe.java Bully.java'
     probe_source = 'Probe.java'
@@ -170,6 +171,7 @@ class Java(Adapter, unittest.TestCase):
     last_mistakes = '`anything` cannot be kept', 'changes the static field `calls`'
 
 
+@unittest.skipUnless(shutil.which('go'), 'Go is not installed')
 class Go(Adapter, unittest.TestCase):
     build = 'go build -o probe probe.go elector.go'
     probe_source = 'probe.go'

@@ -11,6 +11,7 @@ import statistics
 import subprocess
 import sys
 import tempfile
+import unittest
 
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path.insert(0, str(HERE.parent / 'cli'))
@@ -19,6 +20,7 @@ from command import DATA, Case, call, main, parse_object  # noqa: E402
 from etcd_failover import measure_failovers  # noqa: E402
 
 GOPATH = '/usr/share/gocode'
+LIBRARY = pathlib.Path(GOPATH, 'src/go.etcd.io/etcd/raft/rawnode.go')  # version 3.4, as in Debian 12
 BOTH = '-pre-vote -check-quorum'
 
 
@@ -39,6 +41,8 @@ def select(records, kind, name, node):
     return [record[name] for record in records if record['kind'] == kind and record['node'] == node]
 
 
+@unittest.skipUnless(shutil.which('go'), 'Go is not installed')
+@unittest.skipUnless(LIBRARY.exists(), 'golang-etcd-server-dev 3.4 is not installed')
 class Etcd(Case):
     def play(self, switches, *faults, options=()):
         return self.run_json(etcd(switches), '--nodes=3', '--until=12s', '--fail-on=term-vote', '--fault=0s campaign 1',
