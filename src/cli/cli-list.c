@@ -38,6 +38,8 @@ rules_to_json (const ElectorProtocol *protocol)
 
       json_object_set_new (object, "summary", elector_json_string (_ (protocol->rules[i].summary)));
       json_object_set_new (object, "effect", elector_json_string (_ (protocol->rules[i].effect)));
+      json_object_set_new (object, "title", elector_json_string (elector_rule_get_title (&protocol->rules[i])));
+      json_object_set_new (object, "bug", json_boolean (elector_rule_is_bug (&protocol->rules[i])));
       json_array_append_new (rules, object);
     }
   return rules;

@@ -36,7 +36,10 @@ print_protocol (const ElectorProtocol *protocol)
   g_print ("  %s\n", _("Options (--rule NAME):"));
   for (guint i = 0; i < protocol->n_rules; i++)
     {
-      g_print ("    %-24s %s\n", protocol->rules[i].id, _(protocol->rules[i].summary));
+      g_print ("    %-24s ", protocol->rules[i].id);
+      if (protocol->rules[i].title != NULL)
+        g_print ("%s: ", _(protocol->rules[i].title));
+      g_print ("%s\n", _(protocol->rules[i].summary));
       g_print ("    %-24s %s\n", "", _(protocol->rules[i].effect));
     }
 }

@@ -81,6 +81,10 @@ class Program:
     def wait_for(self, name):
         return self.wait(lambda: self.find(lambda other: other == name))
 
+    def wait_until_paused(self):
+        """The button says Start if the run was paused before its first event."""
+        self.wait(lambda: self.find(lambda other: other in ('Start', 'Resume'), BUTTON_ROLES))
+
     def wait_for_part(self, part):
         return self.wait(lambda: self.find(lambda other: part in other))
 
@@ -217,7 +221,7 @@ class EndToEnd(unittest.TestCase):
         program = self.start()
         program.wait_for('Node 5 is in charge')
         program.activate('Pause')
-        program.wait_for('Start')
+        program.wait_until_paused()
         program.activate('Node 5, Leader')
         program.wait_for_part('Nobody is in charge')
         program.act('win.step-back')
@@ -229,7 +233,7 @@ class EndToEnd(unittest.TestCase):
         program = self.start()
         program.wait_for('Node 5 is in charge')
         program.activate('Pause')
-        program.wait_for('Start')
+        program.wait_until_paused()
         program.act_on('Node 4, Follower', 'node.menu')
         program.activate('Pause', ITEM_ROLES)
         program.wait_for('Node 4, Paused')
@@ -266,7 +270,7 @@ class EndToEnd(unittest.TestCase):
         program = self.start(state=state.name)
         program.wait_for('Node 5 is in charge')
         program.activate('Pause')
-        program.wait_for('Start')
+        program.wait_until_paused()
         program.activate('Node 5, Leader')
         program.wait_for('Node 5, Down')
         program.wait(lambda: self.is_kept(state.name, 'crash 5'))
@@ -276,7 +280,7 @@ class EndToEnd(unittest.TestCase):
         program.wait_for('Node 5 is in charge')
         program.activate('Restore')
         program.wait_for('Node 5, Down')
-        program.wait_for('Start')
+        program.wait_until_paused()
 
     def test_terminated(self):
         """Who logs out loses nothing, and is not offered a run in which nothing was done."""
@@ -298,7 +302,7 @@ class EndToEnd(unittest.TestCase):
         program = self.start()
         program.wait_for('Node 5 is in charge')
         program.activate('Pause')
-        program.wait_for('Start')
+        program.wait_until_paused()
         program.activate('Node 5, Leader')
         program.wait_for('Node 5, Down')
         program.act('win.step-back')
@@ -345,9 +349,10 @@ class Keyboard(unittest.TestCase):
         program.wait_for('Pause')
         self.wait_for_start(False)
         hands.press('space')
-        program.wait_for('Start')
+        program.wait_for('Resume')
         hands.press('ctrl+r')
         self.wait_for_start(True)
+        program.wait_for('Start')
         hands.press('period', 'period')
         self.wait_for_start(False)
         hands.press('comma')
@@ -363,7 +368,7 @@ class Keyboard(unittest.TestCase):
     def test_nodes(self):
         program, hands = self.program, self.hands
         hands.press('space')
-        program.wait_for('Start')
+        program.wait_until_paused()
         watch = FocusWatch(program)
         self.addCleanup(watch.end)
         hands.press('Tab')
@@ -389,7 +394,7 @@ class Keyboard(unittest.TestCase):
         """Space starts the run, and does nothing to the node that was clicked before."""
         program, hands = self.program, self.hands
         hands.press('space')
-        program.wait_for('Start')
+        program.wait_until_paused()
         hands.click('Node 5, Leader')
         program.wait_for('Node 5, Down')
         hands.press('space')
@@ -405,7 +410,7 @@ class Keyboard(unittest.TestCase):
     def test_menu_of_a_node(self):
         program, hands = self.program, self.hands
         hands.press('space')
-        program.wait_for('Start')
+        program.wait_until_paused()
         hands.click('Node 4, Follower', button=3)
         program.wait(lambda: program.has_state('Crash', pyatspi.STATE_FOCUSED))
         hands.press('Down')
@@ -431,9 +436,9 @@ class Keyboard(unittest.TestCase):
     def test_setup(self):
         program, hands = self.program, self.hands
         hands.press('space')
-        program.wait_for('Start')
+        program.wait_until_paused()
         hands.press('ctrl+comma')
-        program.wait_for('Options')
+        program.wait_for('Features')
 
     def test_pages(self):
         program, hands = self.program, self.hands

@@ -7,6 +7,7 @@
 #include "ui/simulate/elector-controls.h"
 #include "ui/simulate/elector-quality.h"
 #include "ui/simulate/elector-setup-window.h"
+#include "ui/simulate/elector-troubles.h"
 #include "ui-fixture.h"
 
 #define SYSTEM \
@@ -180,6 +181,45 @@ test_client (void)
   g_assert_false (gtk_switch_get_active (fencing));
 }
 
+/* The button beside Partition sends one write. Fencing is offered only where there are terms. */
+static void
+test_write (void)
+{
+  for (guint has_terms = 0; has_terms < 2; has_terms++)
+    {
+      g_autoptr (ElectorSimulation) simulation
+        = ui_fixture_simulate (has_terms ? "[run]\nalgorithm=raft\n" : "[run]\nalgorithm=bully\n", 3 * ELECTOR_SEC);
+      GtkWidget *tools = g_object_new (ELECTOR_TYPE_TROUBLES, "simulation", simulation, NULL);
+      GtkWidget *window = ui_fixture_show (tools, 600, 100);
+      GtkWidget *fencing = ui_fixture_get_child (ui_fixture_get_child (tools, "client_box"), "fencing");
+
+      g_assert_cmpint (gtk_widget_get_visible (fencing), ==, has_terms);
+      g_signal_emit_by_name (ui_fixture_get_child (tools, "write"), "clicked");
+      g_assert_cmpint (elector_run_get_last (elector_simulation_get_run (simulation))->fault.kind, ==,
+                       ELECTOR_FAULT_WRITE);
+      ui_fixture_close (GTK_WINDOW (window));
+    }
+}
+
+static void
+assert_play_label (Network *self, const char *text)
+{
+  elector_view_update (self->controls);
+  g_assert_cmpstr (gtk_label_get_label (ui_fixture_get_child (self->controls, "play_label")), ==, text);
+}
+
+static void
+test_play_label (void)
+{
+  g_autoptr (Network) self = network_new ();
+
+  assert_play_label (self, "Resume");
+  elector_simulation_set_playing (self->simulation, TRUE);
+  assert_play_label (self, "Pause");
+  elector_player_reset (ELECTOR_PLAYER (self->simulation));
+  assert_play_label (self, "Start");
+}
+
 /* --- What is run --- */
 
 static gpointer
@@ -218,7 +258,7 @@ test_rules (void)
 {
   g_autoptr (ElectorSimulation) simulation = ui_fixture_simulate (SYSTEM, 300 * ELECTOR_MSEC);
   GtkWindow *window = open_setup (simulation);
-  GtkWidget *rules = ui_fixture_get_child (window, "rules");
+  GtkWidget *rules = ui_fixture_get_child (window, "bugs");
   const ElectorProtocol *protocol = get_system (simulation)->protocol;
   GtkWidget *widget = ui_fixture_find (rules, GTK_TYPE_SWITCH);
 
@@ -234,7 +274,7 @@ test_rules (void)
   ui_fixture_close (window);
 }
 
-/* A screen reader is told what a rule does as plain text, and not as markup. */
+/* An option without a title and a kind is shown by its summary and its effect, as plain text and not as markup. */
 static void
 test_description (void)
 {
@@ -253,8 +293,10 @@ test_description (void)
   scenario = elector_scenario_new (&parts);
   other = elector_simulation_new (scenario);
   window = open_setup (other);
-  gtk_test_accessible_assert_property (ui_fixture_find (ui_fixture_get_child (window, "rules"), GTK_TYPE_SWITCH),
+  gtk_test_accessible_assert_property (ui_fixture_find (ui_fixture_get_child (window, "bugs"), GTK_TYPE_SWITCH),
                                        GTK_ACCESSIBLE_PROPERTY_DESCRIPTION, rule.effect);
+  g_assert_nonnull (ui_fixture_find_label (ui_fixture_get_child (window, "bugs"), "A rule"));
+  g_assert_false (gtk_widget_get_visible (ui_fixture_get_child (window, "features")));
   ui_fixture_close (window);
 }
 
@@ -279,9 +321,70 @@ test_algorithms (void)
       g_assert_cmpmem (get_system (simulation)->parameters, sizeof standard.parameters, standard.parameters,
                        sizeof standard.parameters);
       assert_kept (simulation, 42);
-      g_assert_cmpint (ui_fixture_find (ui_fixture_get_child (window, "rules"), GTK_TYPE_SWITCH) != NULL, ==,
-                       protocol->n_rules > 0);
+      g_assert_cmpint (ui_fixture_find (GTK_WIDGET (window), GTK_TYPE_SWITCH) != NULL, ==, protocol->n_rules > 0);
+      for (guint j = 0; j < protocol->n_rules; j++)
+        {
+          const ElectorRule *rule = &protocol->rules[j];
+          GtkWidget *group = ui_fixture_get_child (window, elector_rule_is_bug (rule) ? "bugs" : "features");
+
+          g_assert_true (gtk_widget_is_visible (ui_fixture_find_label (group, rule->title)));
+        }
     }
+  ui_fixture_close (window);
+}
+
+static GtkSwitch *
+find_switch (GtkWindow *window, const char *title)
+{
+  GtkWidget *row = gtk_widget_get_ancestor (ui_fixture_find_label (GTK_WIDGET (window), title), ADW_TYPE_ACTION_ROW);
+
+  return GTK_SWITCH (ui_fixture_find (row, GTK_TYPE_SWITCH));
+}
+
+/* Pre-vote is in view without scrolling, in a window that fits a screen of 768 pixels. */
+static void
+test_pre_vote (void)
+{
+  g_autoptr (ElectorSimulation) simulation = ui_fixture_simulate ("[run]\nalgorithm=raft\n", 0);
+  GtkWindow *window = open_setup (simulation);
+  GtkSwitch *pre_vote = find_switch (window, "Pre-vote");
+  graphene_rect_t bounds;
+
+  g_assert_true (gtk_widget_compute_bounds (GTK_WIDGET (pre_vote), GTK_WIDGET (window), &bounds));
+  g_assert_cmpfloat (bounds.origin.y + bounds.size.height, <, gtk_widget_get_height (GTK_WIDGET (window)));
+  g_assert_cmpint (gtk_widget_get_height (GTK_WIDGET (window)), <=, 680);
+  gtk_switch_set_active (pre_vote, TRUE);
+  g_assert_cmpuint (get_system (simulation)->rules, ==,
+                    1u << elector_protocol_find_rule (get_system (simulation)->protocol, "pre-vote"));
+  ui_fixture_close (window);
+}
+
+static void
+test_implied (void)
+{
+  g_autoptr (ElectorSimulation) simulation = ui_fixture_simulate ("[run]\nalgorithm=raft\n", 0);
+  GtkWindow *window = open_setup (simulation);
+  GtkSwitch *repair = find_switch (window, "Log repair");
+
+  gtk_switch_set_active (find_switch (window, "No commit restriction"), TRUE);
+  g_assert_true (gtk_switch_get_active (repair) && !gtk_widget_get_sensitive (GTK_WIDGET (repair)));
+  gtk_switch_set_active (find_switch (window, "No commit restriction"), FALSE);
+  g_assert_true (!gtk_switch_get_active (repair) && gtk_widget_get_sensitive (GTK_WIDGET (repair)));
+  g_assert_cmpuint (get_system (simulation)->rules, ==, 0);
+  ui_fixture_close (window);
+}
+
+static void
+test_parameter_of_option (void)
+{
+  g_autoptr (ElectorSimulation) simulation = ui_fixture_simulate ("[run]\nalgorithm=ring\n", 0);
+  GtkWindow *window = open_setup (simulation);
+  GtkWidget *row = gtk_widget_get_ancestor (ui_fixture_find_label (GTK_WIDGET (window), "ack-timeout"),
+                                            ADW_TYPE_ENTRY_ROW);
+
+  g_assert_false (gtk_widget_get_visible (row));
+  gtk_switch_set_active (find_switch (window, "Ring repair"), TRUE);
+  g_assert_true (gtk_widget_get_visible (row));
   ui_fixture_close (window);
 }
 
@@ -473,7 +576,7 @@ test_purpose (void)
   g_autoptr (ElectorSimulation) simulation = ui_fixture_simulate (SYSTEM, 0);
   GtkWidget *parent = ui_fixture_show (gtk_label_new (NULL), 300, 300);
   GtkWindow *window = open_setup (simulation);
-  GtkWidget *rules = ui_fixture_get_child (window, "rules"), *button;
+  GtkWidget *rules = ui_fixture_get_child (window, "bugs"), *button;
   g_autoptr (GSimpleActionGroup) group = g_simple_action_group_new ();
   g_autoptr (GSimpleAction) action = g_simple_action_new ("find-purpose", G_VARIANT_TYPE ("(ss)"));
   g_autofree char *asked = NULL;
@@ -501,6 +604,11 @@ main (int argc, char **argv)
   g_test_add_func ("/network/delay", test_delay);
   g_test_add_func ("/network/heal", test_heal);
   g_test_add_func ("/network/client", test_client);
+  g_test_add_func ("/controls/write", test_write);
+  g_test_add_func ("/controls/play-label", test_play_label);
+  g_test_add_func ("/setup/pre-vote", test_pre_vote);
+  g_test_add_func ("/setup/implied", test_implied);
+  g_test_add_func ("/setup/parameter-of-option", test_parameter_of_option);
   g_test_add_func ("/setup/rules", test_rules);
   g_test_add_func ("/setup/description", test_description);
   g_test_add_func ("/setup/algorithms", test_algorithms);

@@ -80,3 +80,10 @@ elector_client_box_class_init (ElectorClientBoxClass *klass)
   ELECTOR_BIND_CHILDREN (widget_class, ElectorClientBox, writes, interval, fencing);
   ELECTOR_BIND_CALLBACKS (widget_class, writes_cb, interval_cb, fencing_cb, write_cb);
 }
+
+/* Fencing compares terms, so it has no effect on an algorithm without them. */
+void
+elector_client_box_set_has_fencing (ElectorClientBox *self, gboolean has_fencing)
+{
+  gtk_widget_set_visible (GTK_WIDGET (self->fencing), has_fencing);
+}

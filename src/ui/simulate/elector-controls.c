@@ -64,7 +64,9 @@ show_playing (ElectorControls *self, ElectorSimulation *simulation)
   gboolean playing = elector_simulation_get_playing (simulation);
   gboolean are_several = gtk_widget_get_visible (GTK_WIDGET (self->nodes));
   gboolean again = are_several && elector_simulation_has_told_all (simulation);
-  const char *label = playing ? _("Pause") : again ? _("Again") : _("Start");
+  gboolean has_begun = elector_player_can_step_back (ELECTOR_PLAYER (simulation));
+  /* Translators: "Resume" is on a narrow button, and continues a paused run */
+  const char *label = playing ? _("Pause") : again ? _("Again") : has_begun ? _("Resume") : _("Start");
 
   if (strcmp (gtk_label_get_label (self->play_label), label) == 0)
     return;

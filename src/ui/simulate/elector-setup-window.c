@@ -8,7 +8,6 @@
 #include "protocols/registry.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
-#include "elector-client-box.h"
 
 #include <glib/gi18n.h>
 #include <inttypes.h>
@@ -39,8 +38,8 @@ struct _ElectorSetupWindow
   GtkLabel *given_error;
   AdwPreferencesGroup *parameters;
   GtkLabel *parameter_error;
-  ElectorClientBox *client;
-  AdwPreferencesGroup *rules;
+  AdwPreferencesGroup *features;
+  AdwPreferencesGroup *bugs;
 };
 
 G_DEFINE_FINAL_TYPE (ElectorSetupWindow, elector_setup_window, ADW_TYPE_PREFERENCES_WINDOW)
@@ -299,8 +298,8 @@ static GtkWidget *
 make_purpose_button (ElectorSetupWindow *self, const ElectorRule *rule)
 {
   GtkWidget *button = gtk_button_new_from_icon_name ("system-search-symbolic");
-  /* Translators: %s is what a node does when a rule switch is on */
-  g_autofree char *label = g_strdup_printf (_("Find out what this option changes: %s"), _(rule->summary));
+  /* Translators: %s is the name of an option, like "Pre-vote" */
+  g_autofree char *label = g_strdup_printf (_("Find out what this option changes: %s"), elector_rule_get_title (rule));
 
   g_object_set_data (G_OBJECT (button), "rule", (gpointer) rule->id);
   gtk_widget_set_valign (button, GTK_ALIGN_CENTER);
@@ -311,14 +310,18 @@ make_purpose_button (ElectorSetupWindow *self, const ElectorRule *rule)
   return button;
 }
 
+/* An option without a title is titled with its summary, and described by its effect. */
 static void
 add_rule (ElectorSetupWindow *self, const ElectorRule *rule)
 {
+  AdwPreferencesGroup *group = elector_rule_is_bug (rule) ? self->bugs : self->features;
   GtkWidget *row = adw_action_row_new (), *widget = gtk_switch_new ();
-  g_autofree char *capitalized = elector_text_capitalize (_(rule->summary));
-  g_autofree char *title = g_markup_escape_text (capitalized, -1);
-  g_autofree char *subtitle = g_markup_escape_text (_(rule->effect), -1);
+  g_autofree char *name = elector_text_capitalize (elector_rule_get_title (rule));
+  g_autofree char *description = elector_text_capitalize (rule->title != NULL ? _(rule->summary) : _(rule->effect));
+  g_autofree char *title = g_markup_escape_text (name, -1), *subtitle = g_markup_escape_text (description, -1);
+  g_autofree char *tooltip = g_strdup_printf ("%s\n--rule %s", _(rule->effect), rule->id);
 
+  gtk_widget_set_tooltip_text (row, tooltip);
   adw_preferences_row_set_title (ADW_PREFERENCES_ROW (row), title);
   adw_action_row_set_subtitle (ADW_ACTION_ROW (row), subtitle);
   adw_action_row_set_title_lines (ADW_ACTION_ROW (row), 0);
@@ -326,11 +329,12 @@ add_rule (ElectorSetupWindow *self, const ElectorRule *rule)
   adw_action_row_add_suffix (ADW_ACTION_ROW (row), make_purpose_button (self, rule));
   adw_action_row_add_suffix (ADW_ACTION_ROW (row), widget);
   adw_action_row_set_activatable_widget (ADW_ACTION_ROW (row), widget);
-  gtk_accessible_update_property (GTK_ACCESSIBLE (widget), GTK_ACCESSIBLE_PROPERTY_LABEL, _(rule->summary),
-                                  GTK_ACCESSIBLE_PROPERTY_DESCRIPTION, _(rule->effect), -1);
+  gtk_accessible_update_property (GTK_ACCESSIBLE (widget), GTK_ACCESSIBLE_PROPERTY_LABEL, name,
+                                  GTK_ACCESSIBLE_PROPERTY_DESCRIPTION, description, -1);
   g_signal_connect_object (widget, "notify::active", G_CALLBACK (switched_cb), self, G_CONNECT_SWAPPED);
   g_ptr_array_add (self->switches, widget);
-  adw_preferences_group_add (self->rules, row);
+  adw_preferences_group_add (group, row);
+  gtk_widget_set_visible (GTK_WIDGET (group), TRUE);
 }
 
 /* The texts of a script may be missing or empty, and gettext returns its header for an empty one. */
@@ -373,12 +377,17 @@ fill_rows (ElectorSetupWindow *self, const ElectorProtocol *protocol)
     add_parameter (self, &protocol->parameters[i]);
   gtk_widget_set_visible (GTK_WIDGET (self->parameters), protocol->n_parameters > 0);
   for (guint i = 0; i < self->switches->len; i++)
-    adw_preferences_group_remove (
-      self->rules, gtk_widget_get_ancestor (g_ptr_array_index (self->switches, i), ADW_TYPE_ACTION_ROW));
+    {
+      GtkWidget *row = gtk_widget_get_ancestor (g_ptr_array_index (self->switches, i), ADW_TYPE_ACTION_ROW);
+
+      adw_preferences_group_remove (gtk_widget_is_ancestor (row, GTK_WIDGET (self->bugs)) ? self->bugs : self->features,
+                                    row);
+    }
   g_ptr_array_set_size (self->switches, 0);
+  gtk_widget_set_visible (GTK_WIDGET (self->features), FALSE);
+  gtk_widget_set_visible (GTK_WIDGET (self->bugs), FALSE);
   for (guint i = 0; i < protocol->n_rules; i++)
     add_rule (self, &protocol->rules[i]);
-  gtk_widget_set_visible (GTK_WIDGET (self->rules), protocol->n_rules > 0);
   self->rows_protocol = protocol;
 }
 
@@ -440,6 +449,33 @@ show_given (ElectorSetupWindow *self, const ElectorConfig *config)
   elector_label_tell (self->given_error, NULL);
 }
 
+/* An option that another one implies is shown as on, and cannot be turned off. */
+static void
+show_values (ElectorSetupWindow *self, const ElectorConfig *config)
+{
+  guint32 implied = 0;
+
+  for (guint i = 0; i < self->switches->len; i++)
+    if (elector_config_has_rule (config, i))
+      implied |= config->protocol->rules[i].implies;
+  for (guint i = 0; i < self->switches->len; i++)
+    {
+      gboolean is_implied = (implied >> i & 1) != 0;
+
+      gtk_switch_set_active (g_ptr_array_index (self->switches, i), is_implied || elector_config_has_rule (config, i));
+      gtk_widget_set_sensitive (g_ptr_array_index (self->switches, i), !is_implied);
+    }
+  for (guint i = 0; i < self->entries->len; i++)
+    {
+      const ElectorParameter *parameter = &config->protocol->parameters[i];
+      g_autofree char *value = elector_parameter_format (parameter, &config->parameters[i]);
+
+      show_text (g_ptr_array_index (self->entries, i), value);
+      gtk_widget_set_visible (g_ptr_array_index (self->entries, i),
+                              parameter->only_with == 0 || (parameter->only_with & (config->rules | implied)) != 0);
+    }
+}
+
 static void
 scenario_cb (ElectorSetupWindow *self)
 {
@@ -460,14 +496,7 @@ scenario_cb (ElectorSetupWindow *self)
   show_given (self, config);
   elector_label_tell (self->ids_error, NULL);
   elector_label_tell (self->parameter_error, NULL);
-  for (guint i = 0; i < self->entries->len; i++)
-    {
-      g_autofree char *value = elector_parameter_format (&config->protocol->parameters[i], &config->parameters[i]);
-
-      show_text (g_ptr_array_index (self->entries, i), value);
-    }
-  for (guint i = 0; i < self->switches->len; i++)
-    gtk_switch_set_active (g_ptr_array_index (self->switches, i), elector_config_has_rule (config, i));
+  show_values (self, config);
   self->updating = FALSE;
 }
 
@@ -492,10 +521,9 @@ elector_setup_window_class_init (ElectorSetupWindowClass *klass)
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
   G_OBJECT_CLASS (klass)->dispose = elector_setup_window_dispose;
-  g_type_ensure (ELECTOR_TYPE_CLIENT_BOX);
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-setup-window.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorSetupWindow, algorithm, nodes, ids, ids_error, seed, given, logs, zxids,
-                         down, given_error, parameters, parameter_error, client, rules);
+                         down, given_error, parameters, parameter_error, features, bugs);
   ELECTOR_BIND_CALLBACKS (widget_class, active_cb, algorithm_selected_cb, entry_changed_cb, given_applied_cb,
                           ids_applied_cb, nodes_changed_cb, seed_applied_cb, seed_changed_cb);
 }
@@ -519,7 +547,6 @@ elector_setup_window_new (ElectorSimulation *simulation)
 
   self = g_object_new (ELECTOR_TYPE_SETUP_WINDOW, NULL);
   self->simulation = g_object_ref (simulation);
-  elector_view_set_simulation (self->client, simulation);
   scenario_cb (self);
   g_signal_connect_object (simulation, "notify::scenario", G_CALLBACK (scenario_cb), self, G_CONNECT_SWAPPED);
   return GTK_WIDGET (self);

@@ -228,11 +228,12 @@ update_tools (ElectorSimulatePage *self)
   const char *task = elector_lesson_bar_get_task (self->lesson_bar, &node);
 
   update_layout (self);
-  is_small = is_narrow (self) || self->writing;
+  is_small = is_narrow (self);
   elector_controls_set_simple (self->controls, simple && !lesson);
   elector_controls_set_has_troubles (self->controls, !lesson && is_small && !simple && !recorded);
   elector_css_class_set (self->controls, "beside-lesson", lesson);
   elector_side_panel_set_simple (self->panel, simple && !lesson);
+  elector_troubles_set_simple (ELECTOR_TROUBLES (self->troubles), simple);
   elector_stage_set_inviting (self->stage, simple && !lesson && !self->hall);
   elector_stage_set_task (self->stage, task, node);
   gtk_widget_set_visible (self->troubles, !lesson && !is_small && !self->hall && !recorded);
@@ -293,7 +294,7 @@ playing_cb (ElectorSimulatePage *self)
       && elector_simulation_get_time (simulation)
            == elector_scenario_get_until (elector_simulation_get_scenario (simulation)))
     gtk_widget_activate_action (GTK_WIDGET (self), "win.tell", "s",
-                                _("End of the scenario. Press Start to keep running."));
+                                _("End of the scenario. Press Resume to keep running."));
 }
 
 static void

@@ -8,6 +8,7 @@
 #include "ui/widgets/elector-wrap.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
+#include "elector-client-box.h"
 #include "elector-quality.h"
 
 #include <glib/gi18n.h>
@@ -25,15 +26,17 @@ struct _ElectorTroubles
   /* Template children */
   GtkWidget *split;
   GtkWidget *join;
-  GtkMenuButton *slow;
-  GtkMenuButton *lose;
+  GtkWidget *write;
+  GtkMenuButton *client;
+  ElectorClientBox *client_box;
+  GtkMenuButton *quality;
   GtkRange *slowness;
   GtkRange *loss;
 };
 
 G_DEFINE_FINAL_TYPE (ElectorTroubles, elector_troubles, ELECTOR_TYPE_VIEW)
 
-/* --- Splitting --- */
+/* --- Partitions and writes --- */
 
 /* Leaves the leader on the smaller side, with its next neighbors: so it can be seen what becomes of it. */
 static void
@@ -60,6 +63,12 @@ static void
 join_cb (ElectorTroubles *self)
 {
   elector_simulation_intervene (elector_view_get_simulation (self), &(ElectorFault) { .kind = ELECTOR_FAULT_HEAL });
+}
+
+static void
+write_cb (ElectorTroubles *self)
+{
+  elector_simulation_intervene (elector_view_get_simulation (self), &(ElectorFault) { .kind = ELECTOR_FAULT_WRITE });
 }
 
 /* --- Slow and lost messages --- */
@@ -111,6 +120,8 @@ elector_troubles_update (ElectorView *view, ElectorSimulation *simulation)
 {
   ElectorTroubles *self = ELECTOR_TROUBLES (view);
   const ElectorNetwork *network = elector_simulation_get_network (simulation);
+  const ElectorState *state = elector_simulation_get_state (simulation);
+  gboolean has_terms = (state->config->protocol->fields >> ELECTOR_FIELD_TERM & 1) != 0;
   ElectorRange usual = get_usual_delay (simulation);
   double factor = usual.high > 0 ? (double) network->config.delay.high / (double) usual.high : 1;
   gboolean whole = elector_network_is_whole (network);
@@ -118,8 +129,9 @@ elector_troubles_update (ElectorView *view, ElectorSimulation *simulation)
   gtk_widget_set_visible (self->split, whole && network->n_nodes > 1);
   gtk_widget_set_visible (self->join, !whole);
   /* A button looks pressed as long as its trouble lasts. */
-  elector_css_class_set (self->slow, "lasts", factor > 1.01);
-  elector_css_class_set (self->lose, "lasts", network->config.loss > 0);
+  elector_css_class_set (self->quality, "lasts", factor > 1.01 || network->config.loss > 0);
+  elector_css_class_set (self->client, "lasts", state->client.interval > 0);
+  elector_client_box_set_has_fencing (self->client_box, has_terms || state->client.fencing);
   if (self->timer != 0)
     return;
   gtk_range_set_value (self->slowness, factor);
@@ -139,10 +151,10 @@ elector_troubles_class_init (ElectorTroublesClass *klass)
 
   ELECTOR_VIEW_CLASS (klass)->update = elector_troubles_update;
   ELECTOR_VIEW_CLASS (klass)->changed = elector_troubles_changed;
-  g_type_ensure (ELECTOR_TYPE_WRAP);
+  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_CLIENT_BOX, ELECTOR_TYPE_WRAP);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-troubles.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorTroubles, split, join, slow, lose, slowness, loss);
-  ELECTOR_BIND_CALLBACKS (widget_class, changed_cb, join_cb, split_cb);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorTroubles, split, join, write, client, client_box, quality, slowness, loss);
+  ELECTOR_BIND_CALLBACKS (widget_class, changed_cb, join_cb, split_cb, write_cb);
 }
 
 static void
@@ -151,4 +163,12 @@ elector_troubles_init (ElectorTroubles *self)
   gtk_widget_init_template (GTK_WIDGET (self));
   gtk_scale_set_format_value_func (GTK_SCALE (self->slowness), format_slowness_cb, NULL, NULL);
   gtk_scale_set_format_value_func (GTK_SCALE (self->loss), elector_quality_format_percent, NULL, NULL);
+}
+
+/* Whether there is only what a new user needs first. */
+void
+elector_troubles_set_simple (ElectorTroubles *self, gboolean simple)
+{
+  gtk_widget_set_visible (GTK_WIDGET (self->client), !simple);
+  elector_css_class_set (gtk_widget_get_parent (self->write), "linked", !simple);
 }

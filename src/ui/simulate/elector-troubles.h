@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* Three buttons that make trouble: split the network, slow messages, lose messages. */
+/* The buttons below the stage: partition the network, send a write, delay and lose messages. */
 
 #pragma once
 
@@ -8,3 +8,5 @@
 
 #define ELECTOR_TYPE_TROUBLES (elector_troubles_get_type ())
 G_DECLARE_FINAL_TYPE (ElectorTroubles, elector_troubles, ELECTOR, TROUBLES, ElectorView)
+
+void elector_troubles_set_simple (ElectorTroubles *self, gboolean simple);
