@@ -156,36 +156,77 @@ paint_band (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorCon
 
 /* --- Who is in charge --- */
 
+static char *
+add_duration (const char *text, const ElectorTimelineReign *reign)
+{
+  return reign->duration != NULL ? g_strconcat (text, " · ", reign->duration, NULL) : g_strdup (text);
+}
+
+static char *
+format_leaders (const ElectorTimelineReign *reign, const ElectorConfig *config)
+{
+  g_autofree char *leader = NULL;
+
+  if (reign->n_leaders == 0)
+    return g_strdup (elector_vocabulary_get_word (config, _("No leader")));
+  if (reign->n_leaders > 1)
+    return elector_vocabulary_reword (config, g_strdup_printf (_("%u leaders"), reign->n_leaders));
+  leader = elector_config_title_node (config, reign->leader);
+  /* Translators: who is in charge, and in which term */
+  return reign->term > 0 ? g_strdup_printf (_("%s, term %u"), leader, reign->term) : g_steal_pointer (&leader);
+}
+
+/* Returns the full label, like "Node 5 · 2.1 s". */
+char *
+elector_timeline_reign_format (const ElectorTimelineReign *reign, const ElectorConfig *config)
+{
+  g_autofree char *leaders = format_leaders (reign, config);
+
+  return add_duration (leaders, reign);
+}
+
+/* Writes the longest label that fits. The color already says whether a node leads, so the words go before the duration
+ * does. */
+static void
+write_reign (ElectorPen *pen, const ElectorConfig *config, const ElectorTimelineReign *reign, double middle)
+{
+  const ElectorInk ink = { TEXT_SIZE, TRUE, reign->n_leaders > 0 ? ELECTOR_COLOR_ON_LEADER : ELECTOR_COLOR_FOREGROUND,
+                           reign->n_leaders > 0 ? 1 : 0.75 };
+  g_autoptr (GPtrArray) labels = g_ptr_array_new_with_free_func (g_free);
+
+  g_ptr_array_add (labels, elector_timeline_reign_format (reign, config));
+  if (reign->n_leaders == 1)
+    {
+      g_autofree char *leader = elector_config_title_node (config, reign->leader);
+
+      g_ptr_array_add (labels, add_duration (leader, reign));
+      g_ptr_array_add (labels, add_duration (elector_config_name_node (config, reign->leader), reign));
+    }
+  else if (reign->duration != NULL)
+    g_ptr_array_add (labels, reign->n_leaders == 0 ? g_strdup (reign->duration) : format_leaders (reign, config));
+  for (guint i = 0; i < labels->len; i++)
+    if (elector_pen_write (pen, labels->pdata[i], &ink, reign->x + 5, middle, 0, reign->width - WORD_ROOM) > 0)
+      return;
+  if (reign->n_leaders == 1)
+    elector_pen_write (pen, elector_config_name_node (config, reign->leader), &ink, reign->x + 4, middle, 0,
+                       reign->width - 6);
+}
+
 /* Paints it in a bar: gold where somebody leads, hollow where nobody does, striped where more than one node does. */
 void
 elector_timeline_paint_reign (ElectorPen *pen, const ElectorConfig *config, const ElectorTimelineReign *reign, double y)
 {
-  const ElectorInk ink = { TEXT_SIZE, TRUE, reign->n_leaders > 0 ? ELECTOR_COLOR_ON_LEADER : ELECTOR_COLOR_FOREGROUND,
-                           reign->n_leaders > 0 ? 1 : 0.75 };
-  const double height = ELECTOR_TIMELINE_REIGN_HEIGHT, x = reign->x, middle = y + height / 2;
-  g_autofree char *leader = NULL, *text = NULL;
+  const double height = ELECTOR_TIMELINE_REIGN_HEIGHT, x = reign->x;
+  const double words = reign->duration != NULL ? 2 * SPLIT_WORD_ROOM : SPLIT_WORD_ROOM;
 
   if (reign->n_leaders == 0)
     pen->box (pen, ELECTOR_COLOR_FOREGROUND, 0.35, x, y, reign->width, height, MIN (4, reign->width / 2), TRUE);
   else
     pen->box (pen, ELECTOR_COLOR_LEADER, 1, x, y, reign->width, height, MIN (4, reign->width / 2), FALSE);
-  if (reign->n_leaders == 0)
-    text = g_strdup (elector_vocabulary_get_word (config, _("No leader")));
-  else if (reign->n_leaders > 1)
-    text = elector_vocabulary_reword (config, g_strdup_printf (_("%u leaders"), reign->n_leaders));
-  else
-    {
-      leader = elector_config_title_node (config, reign->leader);
-      /* Translators: who is in charge, and in which term */
-      text = reign->term > 0 ? g_strdup_printf (_("%s, term %u"), leader, reign->term) : g_strdup (leader);
-    }
-  for (double stripe = x + 4 + (reign->width > SPLIT_WORD_ROOM ? SPLIT_WORD_ROOM : 0);
+  for (double stripe = x + 4 + (reign->width > words ? words : reign->width > SPLIT_WORD_ROOM ? SPLIT_WORD_ROOM : 0);
        reign->n_leaders > 1 && stripe < x + reign->width - 4; stripe += 10)
     elector_pen_fill (pen, ELECTOR_COLOR_ON_LEADER, 0.25, stripe, y, 4, height);
-  if (elector_pen_write (pen, text, &ink, x + 5, middle, 0, reign->width - WORD_ROOM) > 0 || leader == NULL
-      || elector_pen_write (pen, leader, &ink, x + 5, middle, 0, reign->width - WORD_ROOM) > 0)
-    return;
-  elector_pen_write (pen, elector_config_name_node (config, reign->leader), &ink, x + 4, middle, 0, reign->width - 6);
+  write_reign (pen, config, reign, y + height / 2);
 }
 
 /* --- Marks --- */

@@ -57,6 +57,7 @@ typedef struct
   guint32 term;         /* 0: the algorithm has none */
   ElectorNodeId leader; /* 0: nobody, or several */
   guint n_leaders;
+  const char *duration; /* written after who leads, where there is room; or NULL */
 } ElectorTimelineReign;
 
 typedef enum
@@ -165,6 +166,8 @@ char *elector_timeline_hit_format (const ElectorTimelineHit *self, const Elector
 char *elector_timeline_scene_format_tick (const ElectorTimelineScene *self, ElectorTime time);
 
 ElectorTimelineState elector_timeline_get_state (ElectorRole role, ElectorCondition condition);
+
+char *elector_timeline_reign_format (const ElectorTimelineReign *reign, const ElectorConfig *config);
 
 /* Paint it, on the screen and on paper. */
 void elector_timeline_paint_reign (ElectorPen *pen, const ElectorConfig *config, const ElectorTimelineReign *reign,

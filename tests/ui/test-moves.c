@@ -241,6 +241,66 @@ test_scale (void)
   g_assert_cmpfloat (ABS ((double) get_time (self) / ELECTOR_SEC - 5), <, 0.1);
 }
 
+static GString *written;
+
+static void
+note_text (ElectorPen *pen, PangoLayout *layout, ElectorColor color, double alpha, double x, double y)
+{
+  g_string_append_printf (written, "[%s]", pango_layout_get_text (layout));
+}
+
+/* Returns the texts that the bar paints, each in brackets. */
+static char *
+read_bar (ElectorTimeBar *bar)
+{
+  cairo_surface_t *surface = cairo_image_surface_create (CAIRO_FORMAT_ARGB32, 1, 1);
+  cairo_t *cr = cairo_create (surface);
+  ElectorPen pen;
+
+  elector_view_update (bar);
+  elector_pen_init_cairo (&pen, cr, gtk_widget_get_pango_context (GTK_WIDGET (bar)), &(ElectorPalette) { 0 });
+  pen.text = note_text;
+  written = g_string_new (NULL);
+  elector_time_bar_paint (bar, &pen);
+  elector_pen_clear (&pen);
+  cairo_destroy (cr);
+  cairo_surface_destroy (surface);
+  g_test_message ("%s", written->str);
+  return g_string_free (written, FALSE);
+}
+
+#define LONG_REIGN "[run]\nnodes=2\nseed=1\nuntil=30s\n[bully]\nleader-timeout=600ms\n[faults]\n1=20s crash 2\n"
+
+static void
+test_durations (void)
+{
+  g_autoptr (Fixture) self = fixture_new (LONG_REIGN);
+  ElectorTimeBar *bar = ELECTOR_TIME_BAR (ui_fixture_find (self->page, ELECTOR_TYPE_TIME_BAR));
+  g_autofree char *texts = NULL, *quiet = NULL, *busy = NULL;
+
+  elector_simulation_seek_time (self->simulation, 21 * ELECTOR_SEC);
+  texts = read_bar (bar);
+  g_assert_nonnull (strstr (texts, "[Node 2 · 20.0 s]"));
+  g_assert_nonnull (strstr (texts, "[No leader · 0.6 s]"));
+  g_assert_nonnull (strstr (texts, "[20.0 s compressed]"));
+  quiet = elector_time_bar_describe (bar, elector_time_bar_get_x (bar, 10 * ELECTOR_SEC));
+  busy = elector_time_bar_describe (bar, elector_time_bar_get_x (bar, 20 * ELECTOR_MSEC));
+  g_assert_cmpstr (quiet, ==, "Node 2 · 20.0 s\nTime is compressed here, between two key events.");
+  g_assert_cmpstr (busy, ==, "Node 2 · 20.0 s");
+}
+
+static void
+test_nothing_compressed (void)
+{
+  g_autoptr (Fixture) self = fixture_new ("tag=systems\n" LONG_REIGN);
+  g_autofree char *texts = NULL;
+
+  elector_simulation_seek_time (self->simulation, 21 * ELECTOR_SEC);
+  texts = read_bar (ELECTOR_TIME_BAR (ui_fixture_find (self->page, ELECTOR_TYPE_TIME_BAR)));
+  g_assert_nonnull (strstr (texts, "[Node 2 · 20.0 s]"));
+  g_assert_null (strstr (texts, "compressed"));
+}
+
 int
 main (int argc, char **argv)
 {
@@ -254,5 +314,7 @@ main (int argc, char **argv)
   g_test_add_func ("/moves/run-until", test_run_until);
   g_test_add_func ("/moves/hide", test_hide);
   g_test_add_func ("/moves/scale", test_scale);
+  g_test_add_func ("/moves/durations", test_durations);
+  g_test_add_func ("/moves/nothing-compressed", test_nothing_compressed);
   return g_test_run ();
 }

@@ -419,6 +419,36 @@ test_scale (void)
   g_assert_cmpfloat (get_scene (self)->usec_per_pixel, ==, chosen);
 }
 
+static gboolean
+shows (Fixture *self, ElectorTime time)
+{
+  const ElectorTimelineScene *scene = get_scene (self);
+
+  ui_fixture_wait_frame (self->timeline);
+  return time >= scene->start && time <= scene->start + elector_timeline_scene_get_span (scene);
+}
+
+/* It opens on the election and not on the heartbeats after it, and goes back to the cursor when that moves. */
+static void
+test_opens_on_election (void)
+{
+  g_autoptr (Fixture) self = fixture_new_unzoomed (SYSTEM, 10 * ELECTOR_SEC);
+  guint n;
+  const ElectorHistoryReign *reigns
+    = elector_history_get_reigns (elector_trace_get_history (elector_simulation_get_trace (self->simulation)), &n);
+  ElectorTime victory = reigns[n - 1].time;
+
+  g_assert_cmpuint (reigns[n - 1].leader, ==, 4);
+  gtk_widget_set_visible (self->timeline, FALSE);
+  gtk_widget_set_visible (self->timeline, TRUE);
+  g_assert_true (shows (self, victory - 150 * ELECTOR_MSEC)); /* node 4 waits that long for an OK */
+  g_assert_true (shows (self, victory + 40 * ELECTOR_MSEC));
+  elector_view_update (self->timeline);
+  g_assert_true (shows (self, victory));
+  elector_simulation_seek_time (self->simulation, 11 * ELECTOR_SEC);
+  g_assert_true (shows (self, 11 * ELECTOR_SEC));
+}
+
 int
 main (int argc, char **argv)
 {
@@ -438,5 +468,6 @@ main (int argc, char **argv)
   g_test_add_func ("/timeline/nodes", test_nodes);
   g_test_add_func ("/timeline/accessible", test_accessible);
   g_test_add_func ("/timeline/scale", test_scale);
+  g_test_add_func ("/timeline/opens-on-election", test_opens_on_election);
   return g_test_run ();
 }

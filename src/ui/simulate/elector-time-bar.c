@@ -20,6 +20,19 @@
 /* A pointer this near to a dot is on it. */
 #define REACH 8.0
 
+/* Time is compressed where it has less than this share of the width that a linear scale would give it. */
+#define COMPRESSED_SHARE 0.75
+
+/* The mark of compressed time: two slashes, as on a broken axis, and the size of the words beside them. */
+#define BREAK_WIDTH 10.0
+#define BREAK_TEXT_SIZE 10.0
+
+typedef struct
+{
+  ElectorTime begin;
+  ElectorTime end;
+} Interval;
+
 struct _ElectorTimeBar
 {
   ElectorView parent_instance;
@@ -121,7 +134,134 @@ get_difference_x (ElectorTimeBar *self)
   return time <= self->end ? get_x (self, time) : -1;
 }
 
+/* --- Segments and compressed time --- */
+
+static char *
+format_duration (ElectorTime duration)
+{
+  if (duration < 100 * ELECTOR_MSEC)
+    return g_strdup_printf (_("%.0f ms"), (double) duration / ELECTOR_MSEC);
+  return g_strdup_printf (_("%.1f s"), (double) duration / ELECTOR_SEC);
+}
+
+static const ElectorHistory *
+get_history (ElectorTimeBar *self)
+{
+  return elector_trace_get_history (elector_simulation_get_trace (elector_view_get_simulation (self)));
+}
+
+/* Returns the place and the leader of segment i, and its duration in *duration. The last ends with the recording. */
+static ElectorTimelineReign
+get_segment (ElectorTimeBar *self, guint i, ElectorTime *duration)
+{
+  guint n;
+  const ElectorHistoryReign *reigns = elector_history_get_reigns (get_history (self), &n);
+  ElectorTime end = i + 1 < n ? reigns[i + 1].time : self->end;
+  double x = round (get_x (self, reigns[i].time));
+
+  *duration = end - reigns[i].time;
+  return (ElectorTimelineReign) { .x = x, .width = round (get_x (self, end)) - x - 1, .leader = reigns[i].leader,
+                                  .n_leaders = reigns[i].n_leaders };
+}
+
+/* Returns the intervals in which time is compressed. A key event ends an interval. */
+static GArray *
+list_compressed (ElectorTimeBar *self)
+{
+  GArray *intervals = g_array_new (FALSE, FALSE, sizeof (Interval));
+  gboolean continues = FALSE;
+
+  for (guint i = 0; self->pace != NULL && i < self->pace->stretches->len; i++)
+    {
+      const ElectorPaceStretch *stretch = &g_array_index (self->pace->stretches, ElectorPaceStretch, i);
+      gboolean is_compressed = stretch->length * (double) self->end
+                               < COMPRESSED_SHARE * self->length * (double) (stretch->end - stretch->begin);
+
+      if (is_compressed && continues)
+        g_array_index (intervals, Interval, intervals->len - 1).end = stretch->end;
+      else if (is_compressed)
+        g_array_append_vals (intervals, &(Interval) { stretch->begin, stretch->end }, 1);
+      continues = is_compressed;
+    }
+  return intervals;
+}
+
+/* Returns the label of the segment at x, and whether time is compressed there; NULL if there is no segment. */
+char *
+elector_time_bar_describe (ElectorTimeBar *self, double x)
+{
+  ElectorSimulation *simulation = elector_view_get_simulation (self);
+  g_autoptr (GArray) compressed = list_compressed (self);
+  g_autofree char *duration = NULL, *label = NULL;
+  ElectorTimelineReign segment = { 0 };
+  ElectorTime length = 0;
+  guint n = 0;
+
+  if (simulation != NULL)
+    elector_history_get_reigns (get_history (self), &n);
+  for (guint i = 0; i < n && segment.x + segment.width < x; i++)
+    segment = get_segment (self, i, &length);
+  if (length <= 0)
+    return NULL;
+  segment.duration = duration = format_duration (length);
+  label = elector_timeline_reign_format (&segment, elector_simulation_get_state (simulation)->config);
+  for (guint i = 0; i < compressed->len; i++)
+    {
+      const Interval *interval = &g_array_index (compressed, Interval, i);
+
+      if (x >= get_x (self, interval->begin) && x <= get_x (self, interval->end))
+        return g_strconcat (label, "\n", _("Time is compressed here, between two key events."), NULL);
+    }
+  return g_steal_pointer (&label);
+}
+
 /* --- Drawing --- */
+
+static void
+paint_segments (ElectorTimeBar *self, ElectorPen *pen, const ElectorConfig *config)
+{
+  guint n;
+
+  elector_history_get_reigns (get_history (self), &n);
+  for (guint i = 0; i < n; i++)
+    {
+      ElectorTime length;
+      ElectorTimelineReign segment = get_segment (self, i, &length);
+      g_autofree char *duration = NULL;
+
+      if (segment.width <= 1)
+        continue;
+      segment.duration = duration = format_duration (length);
+      elector_timeline_paint_reign (pen, config, &segment, BAR_TOP);
+    }
+}
+
+/* The longest words that fit follow the slashes. */
+static void
+paint_compressed (ElectorTimeBar *self, ElectorPen *pen, const Interval *interval)
+{
+  const ElectorInk ink = { BREAK_TEXT_SIZE, FALSE, ELECTOR_COLOR_FOREGROUND, 0.75 };
+  double left = get_x (self, interval->begin), right = get_x (self, interval->end);
+  double room = right - left - BREAK_WIDTH - DOT_SIZE, width, height, x;
+  g_autofree char *duration = NULL, *words = NULL;
+  const char *text;
+
+  if (right - left < BREAK_WIDTH)
+    return;
+  duration = format_duration (interval->end - interval->begin);
+  /* Translators: below a part of the time bar that is not to scale; %s is a duration */
+  words = g_strdup_printf (_("%s compressed"), duration);
+  text = elector_pen_measure (pen, words, &ink, &height) <= room ? words : duration;
+  width = elector_pen_measure (pen, text, &ink, &height);
+  x = (left + right - BREAK_WIDTH - (width <= room ? width : 0)) / 2;
+  for (int i = 0; i < 2; i++)
+    {
+      pen->push (pen, x + 2 + 4 * i, DOT_Y, G_PI / 8);
+      pen->box (pen, ink.color, ink.alpha, -0.6, -5, 1.2, 10, 0, FALSE);
+      pen->pop (pen);
+    }
+  elector_pen_write (pen, text, &ink, x + BREAK_WIDTH, DOT_Y, 0, room);
+}
 
 /* A flag with a not-equal sign, which stays inside the widget. */
 static void
@@ -142,35 +282,21 @@ paint_difference (ElectorTimeBar *self, ElectorPen *pen, double x)
   pen->pop (pen);
 }
 
-static void
-elector_time_bar_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
+/* The bar must have a simulation. */
+void
+elector_time_bar_paint (ElectorTimeBar *self, ElectorPen *pen)
 {
-  ElectorTimeBar *self = ELECTOR_TIME_BAR (widget);
+  GtkWidget *widget = GTK_WIDGET (self);
   ElectorSimulation *simulation = elector_view_get_simulation (self);
-  const ElectorHistoryReign *reigns;
+  g_autoptr (GArray) compressed = list_compressed (self);
   const ElectorBeat *beat;
-  ElectorPen *pen;
-  guint n;
 
-  if (simulation == NULL)
-    return;
-  pen = elector_view_get_pen (self, snapshot);
-  reigns = elector_history_get_reigns (elector_trace_get_history (elector_simulation_get_trace (simulation)), &n);
   if (self->pace == NULL) /* what is to come */
     pen->box (pen, ELECTOR_COLOR_FOREGROUND, 0.08, get_x (self, self->end), BAR_TOP,
               gtk_widget_get_width (widget) - get_x (self, self->end), BAR_HEIGHT, 4, FALSE);
-  for (guint i = 0; i < n; i++)
-    {
-      double x = get_x (self, reigns[i].time);
-      double end = i + 1 < n ? get_x (self, reigns[i + 1].time) : get_x (self, self->end);
-
-      if (end - x > 2)
-        elector_timeline_paint_reign (pen, elector_simulation_get_state (simulation)->config,
-                                      &(ElectorTimelineReign) { .x = round (x), .width = round (end) - round (x) - 1,
-                                                                .leader = reigns[i].leader,
-                                                                .n_leaders = reigns[i].n_leaders },
-                                      BAR_TOP);
-    }
+  paint_segments (self, pen, elector_simulation_get_state (simulation)->config);
+  for (guint i = 0; i < compressed->len; i++)
+    paint_compressed (self, pen, &g_array_index (compressed, Interval, i));
   for (guint i = 0; (beat = get_beat (self, i)) != NULL; i++)
     pen->box (pen, ELECTOR_COLOR_FOREGROUND, 0.6, MAX (get_x (self, beat->time) - DOT_SIZE / 2, 0),
               DOT_Y - DOT_SIZE / 2, DOT_SIZE, DOT_SIZE, DOT_SIZE / 2, FALSE);
@@ -178,6 +304,13 @@ elector_time_bar_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
     paint_difference (self, pen, get_difference_x (self));
   pen->box (pen, ELECTOR_COLOR_FOREGROUND, 1, get_x (self, elector_simulation_get_time (simulation)), 0,
             CURSOR_WIDTH, gtk_widget_get_height (widget), 2, FALSE);
+}
+
+static void
+elector_time_bar_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
+{
+  if (elector_view_get_simulation (widget) != NULL)
+    elector_time_bar_paint (ELECTOR_TIME_BAR (widget), elector_view_get_pen (widget, snapshot));
 }
 
 /* --- Pointer --- */
@@ -207,7 +340,7 @@ drag_update_cb (ElectorTimeBar *self, double dx, double dy)
   seek (self, self->start_x + dx);
 }
 
-/* The sentence of the moment below the pointer. */
+/* The caption of the key event below the pointer, or else the segment. */
 static gboolean
 tooltip_cb (ElectorTimeBar *self, int x, int y, gboolean keyboard, GtkTooltip *tooltip)
 {
@@ -233,8 +366,15 @@ tooltip_cb (ElectorTimeBar *self, int x, int y, gboolean keyboard, GtkTooltip *t
       reach = distance;
       nearest = beat;
     }
-  if (keyboard || (nearest == NULL && x < get_x (self, self->end) + CURSOR_WIDTH))
+  if (keyboard)
     return FALSE;
+  if (nearest == NULL && x < get_x (self, self->end) + CURSOR_WIDTH)
+    {
+      g_autofree char *text = elector_time_bar_describe (self, x);
+
+      gtk_tooltip_set_text (tooltip, text);
+      return text != NULL;
+    }
   gtk_tooltip_set_text (tooltip, nearest == NULL ? _("Click to jump to this time")
                                                  : elector_beat_get_sentence (nearest, elector_trace_get_config (
                                                      elector_simulation_get_trace (simulation))));

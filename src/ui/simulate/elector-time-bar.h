@@ -13,3 +13,5 @@ G_DECLARE_FINAL_TYPE (ElectorTimeBar, elector_time_bar, ELECTOR, TIME_BAR, Elect
 
 void elector_time_bar_set_showdown (ElectorTimeBar *self, ElectorShowdown *showdown);
 double elector_time_bar_get_x (ElectorTimeBar *self, ElectorTime time);
+char *elector_time_bar_describe (ElectorTimeBar *self, double x);
+void elector_time_bar_paint (ElectorTimeBar *self, ElectorPen *pen);

@@ -29,6 +29,11 @@
 /* Until the user zooms, a message of average delay spans this many pixels, so that those of an election stay apart. */
 #define FLIGHT_WIDTH 110.0
 
+/* An election gets this share of the width as a margin on each side. To fit it, the view zooms out by at most this
+ * factor. */
+#define ELECTION_MARGIN 0.05
+#define ELECTION_ZOOM 4.0
+
 typedef enum
 {
   DRAG_NOTHING,
@@ -47,6 +52,12 @@ struct _ElectorTimeline
   guint read_length;  /* of the trace when it was read last; 0: another part of it is in view since */
   gboolean zoomed;    /* the user has chosen the scale */
   gboolean following; /* the cursor is kept in view while time runs on */
+
+  /* The diagram opens on the last election, and rests there until the next key event or until the user moves on. */
+  gboolean opening; /* it was shown, and has not been drawn since */
+  gboolean resting;
+  guint resting_beats; /* how many key events preceded the cursor then */
+  ElectorTime resting_time; /* of the cursor, when it was last seen */
 
   Drag drag;          /* what a press would drag, or drags */
   gboolean dragging;  /* it has moved far enough */
@@ -69,15 +80,97 @@ get_trace (ElectorTimeline *self)
   return self->simulation != NULL ? elector_simulation_get_trace (self->simulation) : NULL;
 }
 
+/* Chooses the scale by the delay of the scenario's network. A recorded run has none. */
+static void
+choose_scale (ElectorTimeline *self)
+{
+  ElectorRange delay = elector_scenario_get_network (elector_simulation_get_scenario (self->simulation))->delay;
+
+  if (!self->zoomed && delay.high > 0 && !elector_run_is_recorded (elector_simulation_get_run (self->simulation)))
+    self->scene.usec_per_pixel = (double) (delay.low + delay.high) / 2 / FLIGHT_WIDTH;
+}
+
+/* How many key events precede the cursor. */
+static guint
+count_beats (ElectorTimeline *self)
+{
+  return elector_beats_find (elector_simulation_get_beats (self->simulation),
+                             elector_simulation_get_position (self->simulation),
+                             elector_simulation_get_time (self->simulation));
+}
+
+/* Finds the last election before the cursor: from the first start after the previous victory, until the messages of
+ * the last start or victory have arrived. */
+static gboolean
+find_election (ElectorTimeline *self, ElectorRange *election)
+{
+  const ElectorBeats *beats = elector_simulation_get_beats (self->simulation);
+  gboolean found = FALSE;
+
+  for (guint i = count_beats (self); i > 0; i--)
+    {
+      const ElectorBeat *beat = elector_beats_get (beats, i - 1);
+
+      if (found && beat->crowns)
+        break;
+      if (!found)
+        election->high = beat->until;
+      if (beat->starts || beat->crowns)
+        {
+          election->low = beat->time;
+          found = TRUE;
+        }
+    }
+  return found;
+}
+
+/* Shows the last election, if it is over. Of one that is too long, the end is shown. */
+static void
+show_election (ElectorTimeline *self)
+{
+  ElectorRange election = { 0 };
+  ElectorTime span, needed;
+
+  if (!find_election (self, &election) || election.high >= elector_simulation_get_time (self->simulation))
+    return;
+  choose_scale (self);
+  span = elector_timeline_scene_get_span (&self->scene);
+  needed = (ElectorTime) ((double) (election.high - election.low) / (1 - 2 * ELECTION_MARGIN));
+  if (!self->zoomed)
+    span = CLAMP (needed, span, (ElectorTime) ((double) span * ELECTION_ZOOM));
+  self->scene.end = elector_trace_get_end (get_trace (self))->time;
+  elector_timeline_scene_show (&self->scene,
+                               election.low + MAX (needed - span, 0) - (ElectorTime) ((double) span * ELECTION_MARGIN),
+                               span);
+  self->read_length = 0;
+  self->resting = TRUE;
+  self->resting_beats = count_beats (self);
+  self->resting_time = elector_simulation_get_time (self->simulation);
+}
+
+static void
+stop_resting (ElectorTimeline *self)
+{
+  if (!self->resting)
+    return;
+  self->resting = FALSE;
+  self->read_length = 0;
+  choose_scale (self);
+}
+
 /* Moves the view to the cursor, unless the user looks elsewhere. */
 static void
 reveal_cursor (ElectorTimeline *self)
 {
   gboolean playing = elector_simulation_get_playing (self->simulation);
+  ElectorTime time = elector_simulation_get_time (self->simulation);
 
-  if (self->scene.n_nodes > 0 && !self->dragging && (self->following || !playing)
-      && elector_timeline_scene_reveal (&self->scene, elector_simulation_get_time (self->simulation), FOLLOW_PLACE,
-                                        playing ? FOLLOW_PLACE : KEEP_PLACE))
+  if (self->resting && (count_beats (self) != self->resting_beats
+                        || (playing ? time < self->resting_time : time != self->resting_time)))
+    stop_resting (self);
+  self->resting_time = time;
+  if (self->scene.n_nodes > 0 && !self->dragging && !self->resting && (self->following || !playing)
+      && elector_timeline_scene_reveal (&self->scene, time, FOLLOW_PLACE, playing ? FOLLOW_PLACE : KEEP_PLACE))
     self->read_length = 0;
 }
 
@@ -100,6 +193,9 @@ update_scene (ElectorTimeline *self)
       if (self->following)
         reveal_cursor (self);
     }
+  if (self->opening)
+    show_election (self);
+  self->opening = FALSE;
   if (self->read_length != elector_trace_get_length (trace) || self->scene.end != elector_trace_get_end (trace)->time)
     {
       elector_timeline_scene_update (&self->scene, elector_trace_get_history (trace));
@@ -209,16 +305,16 @@ static void
 playing_cb (ElectorTimeline *self)
 {
   self->following = TRUE;
+  self->resting_time = elector_simulation_get_time (self->simulation);
+  if (elector_simulation_get_playing (self->simulation))
+    stop_resting (self);
 }
 
-/* Chooses the scale by the delay of the scenario's network. A recorded run has none. */
 static void
-choose_scale (ElectorTimeline *self)
+visible_cb (ElectorTimeline *self)
 {
-  ElectorRange delay = elector_scenario_get_network (elector_simulation_get_scenario (self->simulation))->delay;
-
-  if (!self->zoomed && delay.high > 0 && !elector_run_is_recorded (elector_simulation_get_run (self->simulation)))
-    self->scene.usec_per_pixel = (double) (delay.low + delay.high) / 2 / FLIGHT_WIDTH;
+  stop_resting (self);
+  self->opening = gtk_widget_get_visible (GTK_WIDGET (self));
 }
 
 static void
@@ -226,6 +322,7 @@ trace_cb (ElectorTimeline *self)
 {
   g_array_set_size (self->related, 0);
   elector_timeline_scene_forget (&self->scene);
+  self->resting = FALSE;
   choose_scale (self);
   self->read_length = 0;
   self->told_time = -1;
@@ -240,6 +337,7 @@ elector_timeline_changed (ElectorView *view, ElectorSimulation *simulation)
   ElectorTimeline *self = ELECTOR_TIMELINE (view);
 
   self->simulation = simulation;
+  self->resting = FALSE;
   cancel_cb (self);
   g_array_set_size (self->related, 0);
   gtk_widget_queue_draw (GTK_WIDGET (self));
@@ -259,6 +357,7 @@ view_changed (ElectorTimeline *self)
   if (self->simulation != NULL)
     x = elector_timeline_scene_get_x (&self->scene, elector_simulation_get_time (self->simulation));
   self->following = x >= self->scene.left && x <= self->scene.width;
+  self->resting = FALSE;
   self->read_length = 0;
   gtk_widget_queue_draw (GTK_WIDGET (self));
 }
@@ -319,6 +418,8 @@ begin_cb (ElectorTimeline *self, double x, double y, GtkGesture *gesture)
       return;
     }
   gtk_widget_grab_focus (GTK_WIDGET (self));
+  self->following = self->following && !self->resting; /* The view must not move under the pointer. */
+  self->resting = FALSE;
   gtk_gesture_set_state (gesture, GTK_EVENT_SEQUENCE_CLAIMED);
   hit = elector_timeline_scene_hit (&self->scene, x, y);
   self->drag = DRAG_VIEW;
@@ -549,6 +650,7 @@ elector_timeline_init (ElectorTimeline *self)
   gtk_widget_set_direction (self->tools, GTK_TEXT_DIR_LTR); /* at the end of time */
   self->related = g_array_new (FALSE, FALSE, sizeof (guint32));
   self->following = TRUE;
+  g_signal_connect (self, "notify::visible", G_CALLBACK (visible_cb), NULL);
   elector_timeline_scene_init (&self->scene);
 }
 
