@@ -36,6 +36,7 @@ struct _ElectorExercisePage
   GCancellable *cancellable; /* of the thread that solves, or NULL */
 
   /* Template children */
+  GtkToggleButton *reveal;
   GtkToggleButton *practice;
   GtkLabel *question;
   GtkLabel *headline;
@@ -201,10 +202,14 @@ show_result (ElectorExercisePage *self, ElectorSolution *solution, const GError 
 
       show_question (self, reason, "error");
     }
-  else if (practices && solution->candidates != NULL)
-    show_question (self, _ ("How many votes does each candidate get?"), NULL);
-  else if (practices)
-    show_question (self, _ ("Who wins, and how many messages are sent?"), NULL);
+  else if (practices || !gtk_toggle_button_get_active (self->reveal))
+    {
+      show_question (self,
+                     solution->candidates != NULL ? _ ("How many votes does each candidate get?")
+                                                  : _ ("Who wins, and how many messages are sent?"),
+                     NULL);
+      enable_actions (self, !practices, !practices && self->exercise.config.n_nodes <= ELECTOR_DIAGRAMS_MAX_NODES);
+    }
   else
     show_answer (self);
   if (self->focuses_quiz)
@@ -478,8 +483,8 @@ elector_exercise_page_class_init (ElectorExercisePageClass *klass)
   gtk_widget_class_add_binding_action (widget_class, GDK_KEY_p, GDK_CONTROL_MASK, "exercise.print", NULL);
   ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_EXERCISE_FORM, ELECTOR_TYPE_EXERCISE_QUIZ, ELECTOR_TYPE_WRAP);
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-exercise-page.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorExercisePage, practice, question, headline, form, quiz, totals, formula,
-                         hint, rounds, conventions);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorExercisePage, reveal, practice, question, headline, form, quiz, totals,
+                         formula, hint, rounds, conventions);
   ELECTOR_BIND_CALLBACKS (widget_class, queue_solve, practice_cb, checked_cb);
 }
 

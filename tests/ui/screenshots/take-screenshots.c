@@ -108,6 +108,7 @@ show_exercise (ElectorWindow *window)
   GtkWidget *form;
 
   ui_fixture_act (window, "win.show-exercise");
+  gtk_toggle_button_set_active (ui_fixture_get_child (find (window, ELECTOR_TYPE_EXERCISE_PAGE), "reveal"), TRUE);
   form = find (window, ELECTOR_TYPE_EXERCISE_FORM);
   gtk_editable_set_text (ui_fixture_get_child (form, "ids"), "0..7");
   gtk_editable_set_text (ui_fixture_get_child (form, "crashed"), "7");

@@ -25,12 +25,20 @@ is_solved (gpointer page)
 }
 
 static void
-set_up (Fixture *self, gconstpointer data)
+set_up_hidden (Fixture *self, gconstpointer data)
 {
   self->window = ui_fixture_open_window ();
   ui_fixture_act (self->window, "win.show-exercise");
   self->page = ELECTOR_EXERCISE_PAGE (ui_fixture_find (GTK_WIDGET (self->window), ELECTOR_TYPE_EXERCISE_PAGE));
   self->form = ui_fixture_get_child (self->page, "form");
+  ui_fixture_wait_until (is_solved, self->page);
+}
+
+static void
+set_up (Fixture *self, gconstpointer data)
+{
+  set_up_hidden (self, data);
+  gtk_toggle_button_set_active (ui_fixture_get_child (self->page, "reveal"), TRUE);
   ui_fixture_wait_until (is_solved, self->page);
 }
 
@@ -92,6 +100,21 @@ click_node (Fixture *self, guint node)
   point = elector_exercise_figure_locate (ELECTOR_EXERCISE_FIGURE (figure), node);
   g_signal_emit_by_name (ui_fixture_find_controller (figure, GTK_TYPE_GESTURE_CLICK), "released", 1, point.x, point.y);
   ui_fixture_wait_until (is_solved, self->page);
+}
+
+/* The answer appears only on request, also when the exercise changes. */
+static void
+test_hidden_answer (Fixture *self, gconstpointer data)
+{
+  g_assert_cmpstr (get_headline (self), ==, "Who wins, and how many messages are sent?");
+  g_assert_null (ui_fixture_find_label (GTK_WIDGET (self->page), "Round 1"));
+  g_assert_null (ui_fixture_find_label (GTK_WIDGET (self->page), "Total"));
+  g_assert_true (gtk_widget_is_sensitive (ui_fixture_find_label (GTK_WIDGET (self->page), "Pla_y It")));
+  choose (self, "Raft");
+  g_assert_cmpstr (get_headline (self), ==, "How many votes does each candidate get?");
+  g_assert_cmpuint (count_cards (self), ==, 0);
+  gtk_toggle_button_set_active (ui_fixture_get_child (self->page, "reveal"), TRUE);
+  g_assert_cmpstr (get_headline (self), ==, "Nodes 2, 4 and 5 can win");
 }
 
 static void
@@ -326,6 +349,7 @@ main (int argc, char **argv)
 {
   ui_fixture_init (&argc, &argv);
   elector_shipped_register ();
+  g_test_add ("/exercise/hidden-answer", Fixture, NULL, set_up_hidden, test_hidden_answer, tear_down);
   g_test_add ("/exercise/typing", Fixture, NULL, set_up, test_typing, tear_down);
   g_test_add ("/exercise/practice-keeps-typed", Fixture, NULL, set_up, test_practice_keeps_typed, tear_down);
   g_test_add ("/exercise/clicking", Fixture, NULL, set_up, test_clicking, tear_down);
