@@ -18,7 +18,7 @@ static const struct
 } tags[] = {
   { "start", N_("Getting Started") },        { "crash", N_("Crashes and Pauses") },
   { "network", N_("Network Faults") }, { "votes", N_("Votes and Terms") },
-  { "logs", N_("Log Replication") },
+  { "logs", N_("Log Replication") }, { "rings", N_("Ring Algorithms") },
   { "writes", N_("Writes and Fencing") },  { "systems", N_("Real Systems, Simulated") },
   { "mistake", N_("Bugs") },
 };

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The program: its windows, its accelerators, what it says about itself. */
+/* The program: its windows, and what it says about itself. */
 
 #include "elector-window.h"
 
@@ -12,35 +12,6 @@
 #include <glib/gi18n.h>
 #include <gtksourceview/gtksource.h>
 #include <locale.h>
-
-/* What keys activate everywhere; those of the other shortcuts in help-overlay.ui are bound by widgets. */
-static const struct
-{
-  const char *action;
-  const char *keys[3];
-} accelerators[] = {
-  { "window.close", { "<Ctrl>w" } },
-  { "win.new", { "<Ctrl>n" } },
-  { "win.open", { "<Ctrl>o" } },
-  { "win.save", { "<Ctrl>s" } },
-  { "win.save-as", { "<Ctrl><Shift>s" } },
-  { "win.export", { "<Ctrl>e" } },
-  { "win.show-page::learn", { "<Alt>1" } },
-  { "win.show-page::simulate", { "<Alt>2" } },
-  { "win.show-page::showdown", { "<Alt>3" } },
-  { "win.show-page::lab", { "<Alt>4" } },
-  { "win.show-logs", { "<Alt>5" } },
-  { "win.show-help-overlay", { "<Ctrl>question" } },
-  { "win.help", { "F1" } },
-  { "app.quit", { "<Ctrl>q" } },
-  { "win.hall", { "F11" } },
-  { "win.present", { "F5" } },
-  { "win.show-timeline", { "<Ctrl>d" } },
-  { "win.show-inspector", { "<Ctrl>i" } },
-  { "win.reset", { "<Ctrl>r" } },
-  { "win.undo", { "<Ctrl>z" } },
-  { "win.redo", { "<Ctrl><Shift>z" } },
-};
 
 static void
 about_action (GSimpleAction *action, GVariant *parameter, gpointer user_data)
@@ -125,8 +96,7 @@ startup_cb (GApplication *application)
   elector_platform_add_stop_handler (ELECTOR_STOP_TERMINATE, terminate_cb, application);
   gtk_window_set_default_icon_name ("org.elector.Elector");
   g_action_map_add_action_entries (G_ACTION_MAP (application), actions, G_N_ELEMENTS (actions), application);
-  for (gsize i = 0; i < G_N_ELEMENTS (accelerators); i++)
-    gtk_application_set_accels_for_action (GTK_APPLICATION (application), accelerators[i].action, accelerators[i].keys);
+  elector_window_set_accelerators (GTK_APPLICATION (application));
 }
 
 int

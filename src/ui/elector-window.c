@@ -252,14 +252,24 @@ toggle_play_action (GtkWidget *widget, const char *name, GVariant *parameter)
   elector_player_set_playing (player, !elector_player_get_playing (player));
 }
 
+/* A reset keeps a run with interventions as a branch, which makes the branch button appear. */
+static void
+reset_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  ElectorWindow *self = ELECTOR_WINDOW (widget);
+  guint n_branches = elector_branches_get_n (elector_simulation_get_branches (self->simulation));
+
+  elector_player_reset (get_player (self));
+  if (elector_branches_get_n (elector_simulation_get_branches (self->simulation)) > n_branches)
+    elector_window_offer_undo (self, _("Old run kept as a branch"), "win.undo-run");
+}
+
 static void
 move_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
   ElectorPlayer *player = get_player (ELECTOR_WINDOW (widget));
 
-  if (g_str_equal (name, "win.reset"))
-    elector_player_reset (player);
-  else if (g_str_equal (name, "win.step-forward"))
+  if (g_str_equal (name, "win.step-forward"))
     elector_player_step_forward (player);
   else
     elector_player_step_back (player);
@@ -514,6 +524,7 @@ level_cb (ElectorWindow *self)
     gtk_menu_button_set_label (self->scenario_button, _("Scenarios"));
   /* In a wide window, the end of the side panel is the one place that has neither the legend nor controls. */
   gtk_widget_set_halign (GTK_WIDGET (self->toasts), level >= WIDE ? GTK_ALIGN_END : GTK_ALIGN_CENTER);
+  elector_branch_button_set_compact (ELECTOR_BRANCH_BUTTON (self->branch_button), level < WIDE);
   balance_tabs (self);
   adw_header_bar_set_centering_policy (self->header, level < WIDE ? ADW_CENTERING_POLICY_LOOSE
                                                                   : ADW_CENTERING_POLICY_STRICT);
@@ -665,6 +676,42 @@ document_cb (ElectorWindow *self)
 
 /* --- Setting up --- */
 
+/* What keys activate everywhere; those of the other shortcuts in help-overlay.ui are bound by widgets. */
+static const struct
+{
+  const char *action;
+  const char *keys[3];
+} accelerators[] = {
+  { "window.close", { "<Ctrl>w" } },
+  { "win.new", { "<Ctrl>n" } },
+  { "win.open", { "<Ctrl>o" } },
+  { "win.save", { "<Ctrl>s" } },
+  { "win.save-as", { "<Ctrl><Shift>s" } },
+  { "win.export", { "<Ctrl>e" } },
+  { "win.show-page::learn", { "<Alt>1" } },
+  { "win.show-page::simulate", { "<Alt>2" } },
+  { "win.show-page::showdown", { "<Alt>3" } },
+  { "win.show-page::lab", { "<Alt>4" } },
+  { "win.show-logs", { "<Alt>5" } },
+  { "win.show-help-overlay", { "<Ctrl>question" } },
+  { "win.help", { "F1" } },
+  { "app.quit", { "<Ctrl>q" } },
+  { "win.hall", { "F11" } },
+  { "win.present", { "F5" } },
+  { "win.show-timeline", { "<Ctrl>d" } },
+  { "win.show-inspector", { "<Ctrl>i" } },
+  { "win.reset", { "<Ctrl>r" } },
+  { "win.undo", { "<Ctrl>z" } },
+  { "win.redo", { "<Ctrl><Shift>z" } },
+};
+
+void
+elector_window_set_accelerators (GtkApplication *application)
+{
+  for (gsize i = 0; i < G_N_ELEMENTS (accelerators); i++)
+    gtk_application_set_accels_for_action (application, accelerators[i].action, accelerators[i].keys);
+}
+
 /* What is shown, for menus and keys. */
 static void
 add_settings_actions (ElectorWindow *self)
@@ -769,7 +816,7 @@ install_actions (GtkWidgetClass *klass)
   gtk_widget_class_install_action (klass, "win.offer-undo", "s", offer_undo_action);
   gtk_widget_class_install_action (klass, "win.compare-branch", "u", compare_branch_action);
   gtk_widget_class_install_action (klass, "win.toggle-play", NULL, toggle_play_action);
-  gtk_widget_class_install_action (klass, "win.reset", NULL, move_action);
+  gtk_widget_class_install_action (klass, "win.reset", NULL, reset_action);
   gtk_widget_class_install_action (klass, "win.step-forward", NULL, move_action);
   gtk_widget_class_install_action (klass, "win.step-back", NULL, move_action);
   gtk_widget_class_install_action (klass, "win.faster", NULL, change_speed_action);

@@ -14,6 +14,7 @@
 #define ELECTOR_TYPE_WINDOW (elector_window_get_type ())
 G_DECLARE_FINAL_TYPE (ElectorWindow, elector_window, ELECTOR, WINDOW, AdwApplicationWindow)
 
+void elector_window_set_accelerators (GtkApplication *application);
 ElectorWindow *elector_window_new (GtkApplication *application);
 void elector_window_open (ElectorWindow *self, GFile **files, int n_files);
 ElectorSimulation *elector_window_get_simulation (ElectorWindow *self);

@@ -18,12 +18,13 @@ elector_files_fill_recent (ElectorFiles *self)
   for (guint i = 0; uris[i] != NULL; i++)
     {
       g_autoptr (GFile) file = g_file_new_for_uri (uris[i]);
-      g_autofree char *name = g_file_get_basename (file);
+      g_autofree char *name = g_file_get_basename (file), *label = NULL;
       g_autoptr (GMenuItem) item = NULL;
 
       if (name == NULL || !g_utf8_validate (name, -1, NULL))
         continue;
-      item = g_menu_item_new (name, NULL);
+      label = elector_text_escape_mnemonics (name);
+      item = g_menu_item_new (label, NULL);
       g_menu_item_set_action_and_target (item, "win.open-recent", "s", uris[i]);
       g_menu_append_item (self->recent, item);
     }

@@ -118,12 +118,10 @@ show_shortcut (GMenuModel *menu, const char *action, const char *keys, gboolean 
     }
 }
 
-/* Puts the two shortcuts beside the items that they now stand for. */
+/* Shows the two shortcuts beside the run's items, unless they save the algorithm now. */
 void
 elector_files_show_save_shortcuts (GMenuModel *menu, gboolean is_editing)
 {
-  show_shortcut (menu, "win.save-algorithm", "<Ctrl>s", is_editing);
-  show_shortcut (menu, "win.save-algorithm-as", "<Ctrl><Shift>s", is_editing);
   show_shortcut (menu, "win.save-run", "<Ctrl>s", !is_editing);
   show_shortcut (menu, "win.save-run-as", "<Ctrl><Shift>s", !is_editing);
 }

@@ -25,6 +25,7 @@ foreach name, place : {
   'library-popover': 'display',
   'log-view': 'display',
   'logs': 'display',
+  'main-menu': 'display',
   'moves': 'display',
   'question-view': 'display',
   'setup': 'display',

@@ -187,6 +187,26 @@ test_tree (void)
   close_window (window);
 }
 
+/* The button that a reset adds says what it is, and a toast says why it has appeared. */
+static void
+test_reset (void)
+{
+  ElectorWindow *window = ui_fixture_open_window ();
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
+  const char *notice = "Old run kept as a branch";
+
+  elector_simulation_seek_time (simulation, ELECTOR_SEC);
+  ui_fixture_act (window, "win.reset");
+  g_assert_null (ui_fixture_find_label (GTK_WIDGET (window), notice));
+  elector_simulation_seek_time (simulation, ELECTOR_SEC);
+  ui_fixture_do (simulation, "crash 5");
+  ui_fixture_act (window, "win.reset");
+  ui_fixture_wait_frame (GTK_WIDGET (window));
+  g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (window), notice));
+  g_assert_true (ui_fixture_is_shown (ui_fixture_find_label (GTK_WIDGET (window), "2 branches")));
+  close_window (window);
+}
+
 /* What a program left behind that does not live any more is offered, once. */
 static void
 test_lost (void)
@@ -410,5 +430,6 @@ main (int argc, char **argv)
   g_test_add_func ("/files/experiment", test_experiment);
   g_test_add_func ("/files/lost", test_lost);
   g_test_add_func ("/files/save-again", test_save_again);
+  g_test_add_func ("/files/reset", test_reset);
   return g_test_run ();
 }

@@ -98,6 +98,22 @@ test_list (void)
   g_assert_nonnull (ui_fixture_find_label (fixture->popover, "_New Run"));
 }
 
+/* A row is one line, and its description is the tooltip. A beginner is offered one election of each kind. */
+static void
+test_rows (void)
+{
+  g_autoptr (Fixture) fixture = fixture_new ();
+  int line = gtk_widget_get_height (ui_fixture_find_label (fixture->popover, "_New Run"));
+
+  for (int i = 0; get_row (fixture, i) != NULL; i++)
+    {
+      g_assert_cmpint (gtk_widget_get_height (gtk_list_box_row_get_child (get_row (fixture, i))), <, line * 3 / 2);
+      g_assert_nonnull (gtk_widget_get_tooltip_text (GTK_WIDGET (get_row (fixture, i))));
+    }
+  g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (get_row (fixture, 1)), "A Raft election"));
+  g_assert_nonnull (gtk_list_box_row_get_header (get_row (fixture, 2)));
+}
+
 /* By title, sentence, algorithm, tag and fault, in whatever case. */
 static void
 test_search (void)
@@ -150,6 +166,7 @@ main (int argc, char *argv[])
 {
   ui_fixture_init (&argc, &argv);
   g_test_add_func ("/library-popover/list", test_list);
+  g_test_add_func ("/library-popover/rows", test_rows);
   g_test_add_func ("/library-popover/search", test_search);
   g_test_add_func ("/library-popover/choose", test_choose);
   return g_test_run ();

@@ -270,7 +270,7 @@ static void
 test_menu (void)
 {
   ElectorWindow *window = ui_fixture_open_window ();
-  GtkWidget *item = gtk_widget_get_ancestor (ui_fixture_find_label (GTK_WIDGET (window), "Open _Recent"),
+  GtkWidget *item = gtk_widget_get_ancestor (ui_fixture_find_label (GTK_WIDGET (window), "_Open Recent"),
                                              g_type_from_name ("GtkModelButton"));
 
   gtk_popover_popup (GTK_POPOVER (gtk_widget_get_ancestor (item, GTK_TYPE_POPOVER)));
@@ -636,7 +636,7 @@ test_end_toast (void)
       ui_fixture_wait_frame (GTK_WIDGET (window));
       elector_simulation_set_playing (simulation, TRUE);
       ui_fixture_wait_until (is_paused, simulation);
-      toast = ui_fixture_find_label (GTK_WIDGET (window), "End of the scenario. Press Start to keep running.");
+      toast = ui_fixture_find_label (GTK_WIDGET (window), "End of the scenario. Press Resume to keep running.");
       g_assert_cmpint (toast != NULL, ==, g_str_equal (pages[i], "simulate"));
       ui_fixture_close (GTK_WINDOW (window));
     }

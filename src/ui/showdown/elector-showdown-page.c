@@ -375,11 +375,9 @@ make_third_menu_cb (GtkMenuButton *button, gpointer user_data)
   for (guint i = ELECTOR_SHOWDOWN_MIN; i < elector_registry_get_n_protocols (); i++)
     {
       const ElectorProtocol *protocol = elector_registry_get_protocol (i);
-      g_autoptr (GString) label = g_string_new (_(protocol->name));
-      g_autoptr (GMenuItem) item = NULL;
+      g_autofree char *label = elector_text_escape_mnemonics (_(protocol->name));
+      g_autoptr (GMenuItem) item = g_menu_item_new (label, NULL);
 
-      g_string_replace (label, "_", "__", 0);
-      item = g_menu_item_new (label->str, NULL);
       g_menu_item_set_action_and_target (item, "showdown.choose-third", "s", protocol->id);
       g_menu_append_item (menu, item);
     }

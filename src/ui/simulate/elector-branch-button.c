@@ -12,7 +12,8 @@ struct _ElectorBranchButton
 {
   ElectorView parent_instance;
 
-  gboolean stale; /* the list gets other rows in the next frame: not while one of them is at work */
+  gboolean stale;   /* the list gets other rows in the next frame: not while one of them is at work */
+  gboolean compact; /* the button has room only for the number */
 
   /* Template children */
   GtkWidget *button;
@@ -70,9 +71,9 @@ branches_cb (ElectorBranchButton *self, ElectorBranches *branches)
   g_autofree char *count = g_strdup_printf ("%u", n);
   g_autofree char *label = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u branch", "%u branches", n), n);
 
-  if (strcmp (gtk_label_get_label (self->count), count) != 0)
+  if (strcmp (gtk_label_get_label (self->count), self->compact ? count : label) != 0)
     {
-      gtk_label_set_label (self->count, count);
+      gtk_label_set_label (self->count, self->compact ? count : label);
       gtk_accessible_update_property (GTK_ACCESSIBLE (self->button), GTK_ACCESSIBLE_PROPERTY_LABEL, label, -1);
       gtk_widget_set_visible (GTK_WIDGET (self), n > 1);
     }
@@ -110,4 +111,14 @@ elector_branch_button_class_init (ElectorBranchButtonClass *klass)
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-branch-button.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorBranchButton, button, count, popover, list);
   ELECTOR_BIND_CALLBACKS (widget_class, fill_list, activated_cb);
+}
+
+void
+elector_branch_button_set_compact (ElectorBranchButton *self, gboolean compact)
+{
+  ElectorSimulation *simulation = elector_view_get_simulation (self);
+
+  self->compact = compact;
+  if (simulation != NULL)
+    branches_cb (self, elector_simulation_get_branches (simulation));
 }

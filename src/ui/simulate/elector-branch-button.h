@@ -9,3 +9,5 @@
 
 #define ELECTOR_TYPE_BRANCH_BUTTON (elector_branch_button_get_type ())
 G_DECLARE_FINAL_TYPE (ElectorBranchButton, elector_branch_button, ELECTOR, BRANCH_BUTTON, ElectorView)
+
+void elector_branch_button_set_compact (ElectorBranchButton *self, gboolean compact);

@@ -32,29 +32,20 @@ get_datum (GtkListBoxRow *row, const char *key)
   return g_object_get_data (G_OBJECT (row), key);
 }
 
-static GtkWidget *
-create_label (const char *text, const char *css_class)
+/* A row is one line. Its description is the tooltip. */
+static void
+fill_row (GtkWidget *row, const char *title, const char *description, const char *algorithm)
 {
-  GtkWidget *label = elector_label_new (text, css_class);
+  GtkWidget *line = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 12);
+  GtkWidget *kind = g_object_new (GTK_TYPE_LABEL, "label", algorithm, "ellipsize", PANGO_ELLIPSIZE_END, NULL);
 
-  gtk_label_set_max_width_chars (GTK_LABEL (label), 48);
-  return label;
-}
-
-static GtkWidget *
-create_content (const char *title, const char *sentence, const char *algorithm)
-{
-  GtkWidget *content = gtk_box_new (GTK_ORIENTATION_VERTICAL, 2), *line = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 12);
-  GtkWidget *name = create_label (title, "library-title"), *kind = create_label (algorithm, "dim-label");
-
-  gtk_widget_set_hexpand (name, TRUE);
+  gtk_widget_add_css_class (kind, "dim-label");
   gtk_widget_add_css_class (kind, "caption");
-  gtk_label_set_wrap_mode (GTK_LABEL (kind), PANGO_WRAP_WORD);
-  gtk_box_append (GTK_BOX (line), name);
+  gtk_box_append (GTK_BOX (line), g_object_new (GTK_TYPE_LABEL, "label", title, "xalign", 0.0, "hexpand", TRUE,
+                                                "ellipsize", PANGO_ELLIPSIZE_END, NULL));
   gtk_box_append (GTK_BOX (line), kind);
-  gtk_box_append (GTK_BOX (content), line);
-  gtk_box_append (GTK_BOX (content), create_label (sentence, "library-sentence"));
-  return content;
+  gtk_list_box_row_set_child (GTK_LIST_BOX_ROW (row), line);
+  gtk_widget_set_tooltip_text (row, description);
 }
 
 /* The names of the faults in a scenario, one per line: its description may not use the term, such as "partition". */
@@ -95,7 +86,7 @@ create_row (const char *id)
   g_object_set_data_full (G_OBJECT (row), "id", g_strdup (id), g_free);
   g_object_set_data_full (G_OBJECT (row), "tag", g_strdup (tag), g_free);
   g_object_set_data_full (G_OBJECT (row), "words", g_utf8_casefold (words, -1), g_free);
-  gtk_list_box_row_set_child (GTK_LIST_BOX_ROW (row), create_content (title, sentence, algorithm));
+  fill_row (row, title, sentence, algorithm);
   gtk_accessible_update_property (GTK_ACCESSIBLE (row), GTK_ACCESSIBLE_PROPERTY_LABEL, label, -1);
   return row;
 }
@@ -115,8 +106,7 @@ add_assignment (ElectorLibraryPopover *self, const char *id)
   g_object_set_data_full (G_OBJECT (row), "tag", g_strdup (_("Assignments")), g_free);
   g_object_set_data_full (G_OBJECT (row), "words", g_utf8_casefold (words, -1), g_free);
   g_object_set_data (G_OBJECT (row), "action", (gpointer) "win.start-assignment");
-  gtk_list_box_row_set_child (GTK_LIST_BOX_ROW (row),
-                              create_content (assignment->title, assignment->description, "Python"));
+  fill_row (row, assignment->title, assignment->description, "Python");
   gtk_accessible_update_property (GTK_ACCESSIBLE (row), GTK_ACCESSIBLE_PROPERTY_LABEL, assignment->title, -1);
   gtk_list_box_append (self->list, row);
 }

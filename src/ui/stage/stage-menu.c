@@ -5,6 +5,7 @@
 #include "base/units.h"
 #include "core/node-text.h"
 #include "session/fault-tools.h"
+#include "ui/widgets/helpers.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -174,14 +175,15 @@ create_messages (const ElectorState *state, ElectorNodeId node)
   for (guint slot = 0; slot < state->n_flights && n < MAX_LISTED_MESSAGES; slot++)
     {
       const ElectorStateFlight *flight = &state->flights[slot];
-      g_autofree char *type = NULL, *label = NULL, *unique = NULL;
+      g_autofree char *name = NULL, *type = NULL, *label = NULL, *unique = NULL;
       guint32 from = elector_config_get_id (state->config, flight->from);
       guint32 to = elector_config_get_id (state->config, flight->to);
       ElectorFault fault = { 0 };
 
       if (flight->from == ELECTOR_NO_NODE || (flight->from != node && flight->to != node))
         continue;
-      type = elector_config_format_message (state->config, flight->type, flight->values, 1);
+      name = elector_config_format_message (state->config, flight->type, flight->values, 1);
+      type = elector_text_escape_mnemonics (name);
       label = flight->from == node ? g_strdup_printf (_("%s to Node %u"), type, to)
                                    : g_strdup_printf (_("%s from Node %u"), type, from);
       /* A popover finds a submenu by its label. The number is the one by which faults name the message. */
@@ -203,9 +205,13 @@ create_timers (const ElectorState *state, ElectorNodeId node)
 
   for (guint timer = 0; timer < protocol->timers.length && held->status.condition == ELECTOR_CONDITION_UP; timer++)
     if (held->deadlines[timer] != ELECTOR_NEVER)
-      append_fault (menu, state->config, elector_protocol_get_timer_name (protocol, timer),
-                    (ElectorFault) { .kind = ELECTOR_FAULT_FIRE, .node = node, .word = protocol->timers.ids[timer] },
-                    TRUE);
+      {
+        g_autofree char *label = elector_text_escape_mnemonics (elector_protocol_get_timer_name (protocol, timer));
+
+        append_fault (menu, state->config, label,
+                      (ElectorFault) { .kind = ELECTOR_FAULT_FIRE, .node = node, .word = protocol->timers.ids[timer] },
+                      TRUE);
+      }
   return menu;
 }
 
@@ -322,5 +328,7 @@ elector_stage_menu_popup_for_stage (GtkWidget *stage, ElectorSimulation *simulat
 
   append_network_items (menu);
   append (menu, _("_Deselect All"), "stage.deselect", "Escape");
+  append (menu, _("Dia_gram"), "win.show-timeline", NULL);
+  append (menu, _("L_egend"), "win.signs", NULL);
   open_menu (stage, menu, simulation, &(GdkRectangle) { (int) x, (int) y, 1, 1 }, _("Network"));
 }

@@ -99,6 +99,16 @@ elector_text_capitalize (const char *text)
   return g_strconcat (first, g_utf8_next_char (text), NULL);
 }
 
+/* Returns a label that shows text as it is, for a menu item or another place where "_" marks a mnemonic. */
+char *
+elector_text_escape_mnemonics (const char *text)
+{
+  GString *label = g_string_new (text);
+
+  g_string_replace (label, "_", "__", 0);
+  return g_string_free (label, FALSE);
+}
+
 /* A text that wraps. css_class may be NULL. */
 GtkWidget *
 elector_label_new (const char *text, const char *css_class)

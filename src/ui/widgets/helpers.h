@@ -18,6 +18,7 @@ void elector_label_tell (GtkLabel *label, const char *text);
 
 /* Phrases as titles. */
 char *elector_text_capitalize (const char *text);
+char *elector_text_escape_mnemonics (const char *text);
 
 /* The wheel of the mouse scrolls the page, also over what GTK lets take it. */
 void elector_wheel_ignore (gpointer widget);

@@ -254,6 +254,18 @@ test_late_layout (Fixture *self, gconstpointer data)
 }
 
 static void
+test_partition_stays (Fixture *self, gconstpointer data)
+{
+  GtkWidget *partition = ui_fixture_get_child (ui_fixture_get_child (self->page, "troubles"), "split");
+
+  resize (self, 1366, 768);
+  open_counter (self);
+  settle (self);
+  g_assert_true (gtk_widget_get_mapped (ui_fixture_get_child (self->page, "tabs_slot")));
+  g_assert_true (ui_fixture_is_shown (partition));
+}
+
+static void
 test_tabs (Fixture *self, gconstpointer data)
 {
   GtkWidget *first = gtk_widget_get_first_child (ui_fixture_get_child (self->window, "switcher"));
@@ -482,11 +494,9 @@ has_shortcut (Fixture *self, int section, int item, const char *action)
 static void
 test_shortcuts (Fixture *self, gconstpointer data)
 {
-  g_assert_false (has_shortcut (self, 0, 2, "win.save-algorithm"));
-  g_assert_true (has_shortcut (self, 2, 1, "win.save-run"));
+  g_assert_true (has_shortcut (self, 0, 1, "win.save-run"));
   open_counter (self);
-  g_assert_true (has_shortcut (self, 0, 2, "win.save-algorithm"));
-  g_assert_false (has_shortcut (self, 2, 1, "win.save-run"));
+  g_assert_false (has_shortcut (self, 0, 1, "win.save-run"));
 }
 
 static void
@@ -560,6 +570,7 @@ main (int argc, char **argv)
   g_assert_cmpstr (g_get_user_data_dir (), ==, data);
   g_test_add ("/workbench/lines", Fixture, NULL, set_up, test_lines, tear_down);
   g_test_add ("/workbench/late-layout", Fixture, NULL, set_up, test_late_layout, tear_down);
+  g_test_add ("/workbench/partition-stays", Fixture, NULL, set_up, test_partition_stays, tear_down);
   g_test_add ("/workbench/tabs", Fixture, NULL, set_up, test_tabs, tear_down);
   g_test_add ("/workbench/variables", Fixture, NULL, set_up, test_variables, tear_down);
   g_test_add ("/workbench/completion", Fixture, NULL, set_up, test_completion, tear_down);

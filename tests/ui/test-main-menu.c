@@ -1,0 +1,288 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* The main menu is short, and what release 1.0.0 had in it can still be reached by mouse and by its shortcut. */
+
+#include "ui-fixture.h"
+#include "ui/stage/elector-stage.h"
+#include "ui/stage/stage-menu.h"
+#include "ui/widgets/helpers.h"
+#include "ui/window-recent.h"
+
+#define MAX_ITEMS 12
+
+/* What a screen of 768 pixels leaves below a desktop's panel and the header bar. */
+#define MAX_HEIGHT 640
+
+typedef enum
+{
+  MAIN_MENU,
+  SIMULATE, /* a button on the page, or in one of its popovers */
+  LEARN,
+  STAGE_MENU,
+  NODE_MENU,
+} Place;
+
+/* The main menu of release 1.0.0. */
+static const struct
+{
+  const char *action;
+  Place place;
+  const char *keys;     /* or NULL */
+  const char *by_keys;  /* the action that the keys activate, if it is another */
+  const char *by_mouse; /* likewise for the mouse */
+} old_items[] = {
+  { "win.new-algorithm", SIMULATE },
+  { "win.open-algorithm", SIMULATE },
+  { "win.save-algorithm", SIMULATE, "<Ctrl>s", "win.save" },
+  { "win.save-algorithm-as", SIMULATE, "<Ctrl><Shift>s", "win.save-as" },
+  { "win.diagnose-logs", LEARN },
+  { "win.open-recent", MAIN_MENU },
+  { "win.save-run", MAIN_MENU, "<Ctrl>s", "win.save" },
+  { "win.save-run-as", MAIN_MENU, "<Ctrl><Shift>s", "win.save-as" },
+  { "win.copy-run", MAIN_MENU, "<Ctrl>c" },
+  { "win.paste-run", MAIN_MENU, "<Ctrl>v" },
+  { "win.undo", MAIN_MENU, "<Ctrl>z" },
+  { "win.redo", MAIN_MENU, "<Ctrl><Shift>z" },
+  { "win.export", MAIN_MENU, "<Ctrl>e" },
+  { "win.hall", MAIN_MENU, "F11" },
+  { "win.show-timeline", STAGE_MENU, "<Ctrl>d" },
+  { "win.show-inspector", NODE_MENU, "<Ctrl>i", NULL, "simulate.inspect" },
+  { "win.use-writing-layout", SIMULATE },
+  { "win.signs", STAGE_MENU },
+  { "win.show-help-overlay", MAIN_MENU, "<Ctrl>question" },
+  { "win.help", MAIN_MENU, "F1" },
+  { "app.about", MAIN_MENU },
+};
+
+static GMenuModel *
+get_main_menu (ElectorWindow *window)
+{
+  return ui_fixture_get_child (window, "main_menu");
+}
+
+static guint
+count_items (GMenuModel *menu)
+{
+  guint n = 0;
+
+  for (int i = 0; i < g_menu_model_get_n_items (menu); i++)
+    {
+      g_autoptr (GMenuModel) section = g_menu_model_get_item_link (menu, i, G_MENU_LINK_SECTION);
+
+      n += section != NULL ? count_items (section) : 1;
+    }
+  return n;
+}
+
+static gboolean
+has_item (GMenuModel *menu, const char *action)
+{
+  for (int i = 0; menu != NULL && i < g_menu_model_get_n_items (menu); i++)
+    {
+      g_autoptr (GMenuModel) section = g_menu_model_get_item_link (menu, i, G_MENU_LINK_SECTION);
+      g_autoptr (GMenuModel) submenu = g_menu_model_get_item_link (menu, i, G_MENU_LINK_SUBMENU);
+      g_autofree char *name = NULL;
+
+      g_menu_model_get_item_attribute (menu, i, G_MENU_ATTRIBUTE_ACTION, "s", &name);
+      if (g_strcmp0 (name, action) == 0 || has_item (section, action) || has_item (submenu, action))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* A popover counts as visible if its button is. */
+static gboolean
+has_button (GtkWidget *widget, const char *action)
+{
+  if (!GTK_IS_POPOVER (widget)
+      && (!gtk_widget_get_visible (widget) || !gtk_widget_get_child_visible (widget)
+          || !gtk_widget_get_can_target (widget) || !gtk_widget_get_sensitive (widget)))
+    return FALSE;
+  if (GTK_IS_ACTIONABLE (widget) && g_strcmp0 (gtk_actionable_get_action_name (GTK_ACTIONABLE (widget)), action) == 0)
+    return TRUE;
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL;
+       child = gtk_widget_get_next_sibling (child))
+    if (has_button (child, action))
+      return TRUE;
+  return FALSE;
+}
+
+static gboolean
+has_context_item (ElectorWindow *window, Place place, const char *action)
+{
+  GtkWidget *stage = ui_fixture_find (elector_window_show_page (window, "simulate"), ELECTOR_TYPE_STAGE);
+  GtkWidget *popover = NULL;
+  gboolean found = FALSE;
+
+  ui_fixture_wait_mapped (stage);
+  if (place == STAGE_MENU)
+    elector_stage_menu_popup_for_stage (stage, ui_fixture_get_simulation (window), 10, 10);
+  else
+    ui_fixture_act (ui_fixture_find (stage, g_type_from_name ("ElectorNodeDisc")), "node.menu");
+  popover = ui_fixture_find (stage, GTK_TYPE_POPOVER_MENU);
+  found = has_item (gtk_popover_menu_get_menu_model (GTK_POPOVER_MENU (popover)), action);
+  gtk_popover_popdown (GTK_POPOVER (popover));
+  ui_fixture_iterate ();
+  return found;
+}
+
+static gboolean
+is_reachable (ElectorWindow *window, Place place, const char *action)
+{
+  if (place == MAIN_MENU)
+    return has_item (get_main_menu (window), action);
+  if (place == STAGE_MENU || place == NODE_MENU)
+    return has_context_item (window, place, action);
+  elector_window_show_page (window, place == LEARN ? "learn" : "simulate");
+  ui_fixture_wait_frame (GTK_WIDGET (window));
+  return has_button (GTK_WIDGET (window), action);
+}
+
+static gboolean
+has_shortcut (GListModel *shortcuts, GtkShortcutTrigger *trigger, const char *action)
+{
+  for (guint i = 0; i < g_list_model_get_n_items (shortcuts); i++)
+    {
+      g_autoptr (GtkShortcut) shortcut = g_list_model_get_item (shortcuts, i);
+      GtkShortcutAction *bound = gtk_shortcut_get_action (shortcut);
+
+      if (gtk_shortcut_trigger_equal (gtk_shortcut_get_trigger (shortcut), trigger) && GTK_IS_NAMED_ACTION (bound)
+          && g_str_equal (gtk_named_action_get_action_name (GTK_NAMED_ACTION (bound)), action))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* The window's controllers hold both the application's accelerators and its own bindings. */
+static gboolean
+is_bound (ElectorWindow *window, const char *keys, const char *action)
+{
+  g_autoptr (GListModel) controllers = gtk_widget_observe_controllers (GTK_WIDGET (window));
+  g_autoptr (GtkShortcutTrigger) trigger = gtk_shortcut_trigger_parse_string (keys);
+
+  for (guint i = 0; i < g_list_model_get_n_items (controllers); i++)
+    {
+      g_autoptr (GObject) controller = g_list_model_get_item (controllers, i);
+
+      if (GTK_IS_SHORTCUT_CONTROLLER (controller) && has_shortcut (G_LIST_MODEL (controller), trigger, action))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+static void
+note_recent (ElectorWindow *window, const char *uri)
+{
+  g_settings_set_strv (elector_settings_get (), "recent-files", (const char *[]) { uri, NULL });
+  elector_files_fill_recent (elector_window_get_files (window));
+}
+
+static void
+test_size (void)
+{
+  ElectorWindow *window = ui_fixture_open_window ();
+  GtkWidget *menu = gtk_widget_get_ancestor (ui_fixture_find_label (GTK_WIDGET (window), "_Help"), GTK_TYPE_POPOVER);
+  int height = 0;
+
+  g_assert_cmpuint (count_items (get_main_menu (window)), <=, MAX_ITEMS);
+  gtk_popover_popup (GTK_POPOVER (menu));
+  ui_fixture_wait_mapped (menu);
+  gtk_widget_measure (menu, GTK_ORIENTATION_VERTICAL, -1, NULL, &height, NULL, NULL);
+  g_test_message ("%d pixels", height);
+  g_assert_cmpint (height, <=, MAX_HEIGHT);
+  gtk_popover_popdown (GTK_POPOVER (menu));
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
+/* The first start has the fewest controls. */
+static void
+test_mouse (void)
+{
+  ElectorWindow *window = ui_fixture_open_window ();
+
+  note_recent (window, "file:///run.elector");
+  for (gsize i = 0; i < G_N_ELEMENTS (old_items); i++)
+    if (!is_reachable (window, old_items[i].place,
+                       old_items[i].by_mouse != NULL ? old_items[i].by_mouse : old_items[i].action))
+      g_test_fail_printf ("%s cannot be reached by mouse", old_items[i].action);
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
+static void
+test_shortcuts (void)
+{
+  g_autoptr (GtkApplication) application = gtk_application_new (NULL, G_APPLICATION_NON_UNIQUE);
+  ElectorWindow *window = NULL;
+
+  g_assert_true (g_application_register (G_APPLICATION (application), NULL, NULL));
+  elector_window_set_accelerators (application);
+  window = elector_window_new (application);
+  for (gsize i = 0; i < G_N_ELEMENTS (old_items); i++)
+    if (old_items[i].keys != NULL
+        && !is_bound (window, old_items[i].keys,
+                      old_items[i].by_keys != NULL ? old_items[i].by_keys : old_items[i].action))
+      g_test_fail_printf ("%s has lost %s", old_items[i].action, old_items[i].keys);
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
+static gboolean
+shows_text (GtkWidget *widget, const char *text)
+{
+  if (GTK_IS_LABEL (widget) && g_str_equal (gtk_label_get_text (GTK_LABEL (widget)), text))
+    return TRUE;
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL;
+       child = gtk_widget_get_next_sibling (child))
+    if (shows_text (child, text))
+      return TRUE;
+  return FALSE;
+}
+
+static void
+test_recent_names (void)
+{
+  ElectorWindow *window = ui_fixture_open_window ();
+
+  note_recent (window, "file:///my_first__run%20%3C&%3E.elector");
+  g_assert_true (shows_text (GTK_WIDGET (window), "my_first__run <&>.elector"));
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
+/* The author of an algorithm names its messages and timers. */
+static void
+test_algorithm_names (void)
+{
+  static const char *const names[] = { "a_b", "a_b", "a_b", "a_b", "a_b", "a_b" };
+  static ElectorProtocol protocol;
+  ElectorWindow *window = ui_fixture_open_window ();
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
+  GtkWidget *stage = ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_STAGE);
+  g_autoptr (ElectorScenario) scenario = NULL;
+  GtkWidget *menu = NULL;
+
+  protocol = *elector_simulation_get_state (simulation)->config->protocol;
+  g_assert_cmpuint (MAX (protocol.messages.length, protocol.timers.length), <=, G_N_ELEMENTS (names));
+  protocol.message_names = names;
+  protocol.timer_texts = names;
+  scenario = elector_scenario_new_standard (&protocol, 2, 1);
+  elector_simulation_set_scenario (simulation, scenario);
+  elector_simulation_seek_time (simulation, ELECTOR_MSEC);
+  ui_fixture_wait_frame (stage);
+  ui_fixture_act (ui_fixture_find (stage, g_type_from_name ("ElectorNodeDisc")), "node.menu");
+  menu = ui_fixture_find (stage, GTK_TYPE_POPOVER_MENU);
+  g_assert_true (shows_text (menu, "a_b"));
+  g_assert_true (shows_text (menu, "a_b from Node 2"));
+  gtk_popover_popdown (GTK_POPOVER (menu));
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
+int
+main (int argc, char **argv)
+{
+  ui_fixture_init (&argc, &argv);
+  g_test_add_func ("/main-menu/size", test_size);
+  g_test_add_func ("/main-menu/mouse", test_mouse);
+  g_test_add_func ("/main-menu/recent-names", test_recent_names);
+  g_test_add_func ("/main-menu/algorithm-names", test_algorithm_names);
+  g_test_add_func ("/main-menu/shortcuts", test_shortcuts);
+  return g_test_run ();
+}
