@@ -153,7 +153,8 @@ elector_troubles_class_init (ElectorTroublesClass *klass)
   ELECTOR_VIEW_CLASS (klass)->changed = elector_troubles_changed;
   ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_CLIENT_BOX, ELECTOR_TYPE_WRAP);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-troubles.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorTroubles, split, join, write, client, client_box, quality, slowness, loss);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorTroubles, split, join, write, client, client_box, quality, slowness,
+                         loss);
   ELECTOR_BIND_CALLBACKS (widget_class, changed_cb, join_cb, split_cb, write_cb);
 }
 
