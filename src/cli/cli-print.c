@@ -7,6 +7,7 @@
 #include "base/units.h"
 #include "cli/cli-nodes.h"
 #include "core/node-text.h"
+#include "trace/warning.h"
 
 #include <glib/gi18n.h>
 #include <inttypes.h>
@@ -223,15 +224,28 @@ new_line (ElectorTime time, const char *kind)
   return json_pack ("{s:I, s:s}", "time_us", (json_int_t) time, "kind", kind);
 }
 
+/* position may be ELECTOR_NO_RECORD. */
+static void
+add_warning (json_t *object, ElectorTrace *trace, guint position)
+{
+  g_autofree char *warning = elector_warning_format (trace, position);
+
+  if (warning != NULL)
+    json_object_set_new (object, "warning", elector_json_string (warning));
+}
+
 /* safety has folded the record. */
 static void
-print_record_json (const ElectorRecord *record, const ElectorConfig *config, const ElectorSafety *safety)
+print_record_json (ElectorTrace *trace, guint position, const ElectorSafety *safety)
 {
+  const ElectorRecord *record = elector_trace_get_record (trace, position);
+  const ElectorConfig *config = elector_trace_get_config (trace);
   g_autoptr (json_t) object = new_line (record->time, elector_record_ids[record->kind]);
 
   if (record->node != ELECTOR_NO_NODE && record->kind != ELECTOR_RECORD_VERDICT)
     json_object_set_new (object, "node", elector_cli_json_node (config, record->node));
   add_details (object, record, config);
+  add_warning (object, trace, position);
   if (record->kind == ELECTOR_RECORD_LOG && !safety->logs.is_unknown)
     json_object_set_new (object, "log_terms", log_terms_to_json (safety->nodes[record->node - 1].log));
   elector_cli_print_json (object, FALSE);
@@ -240,21 +254,26 @@ print_record_json (const ElectorRecord *record, const ElectorConfig *config, con
 /* --- The summary --- */
 
 static json_t *
-properties_to_json (const ElectorState *end)
+properties_to_json (ElectorTrace *trace)
 {
+  const ElectorState *end = elector_trace_get_end (trace);
   json_t *properties = json_array ();
 
   for (ElectorProperty property = 0; property < ELECTOR_N_PROPERTIES; property++)
     {
       ElectorFinding finding = elector_state_get_worst (end, property);
       g_autofree char *why = elector_finding_format (&finding, property, end->config);
+      json_t *object;
 
-      if (elector_state_judges (end, property))
-        json_array_append_new (properties, json_pack ("{s:s, s:s, s:o, s:I}",
-                                                      "name", elector_property_to_id (property),
-                                                      "verdict", elector_verdict_ids[finding.verdict],
-                                                      "why", elector_json_string (why),
-                                                      "breaks", (json_int_t) end->judge.breaks[property]));
+      if (!elector_state_judges (end, property))
+        continue;
+      object = json_pack ("{s:s, s:s, s:o, s:I}",
+                          "name", elector_property_to_id (property),
+                          "verdict", elector_verdict_ids[finding.verdict],
+                          "why", elector_json_string (why),
+                          "breaks", (json_int_t) end->judge.breaks[property]);
+      add_warning (object, trace, elector_warning_find (trace, property, &finding, G_MAXUINT));
+      json_array_append_new (properties, object);
     }
   return properties;
 }
@@ -345,7 +364,7 @@ print_summary_json (const ElectorCliPrinter *self, const ElectorCounts *counts, 
   add_leaders (object, end);
   if (end->client.asked > 0)
     json_object_set_new (object, "writes", writes_to_json (counts));
-  json_object_set_new (object, "properties", properties_to_json (end));
+  json_object_set_new (object, "properties", properties_to_json (elector_run_get_trace (self->run)));
   if (self->idle_faults->len > 0)
     json_object_set_new (object, "idle_faults", elector_json_strings ((char **) self->idle_faults->pdata));
   if (late->len > 0)
@@ -404,6 +423,21 @@ print_useless_faults (const ElectorCliPrinter *self, void (*print) (const char *
     print (_("This fault comes after the end: %s\n"), (const char *) g_ptr_array_index (late, i));
 }
 
+/* A violation has its warning on the first line, and its details on a second one. */
+static void
+print_property (ElectorTrace *trace, ElectorProperty property)
+{
+  static const char *const marks[] = { "✓", "–", "✗", "✗" }; /* by verdict */
+  const ElectorState *end = elector_trace_get_end (trace);
+  ElectorFinding finding = elector_state_get_worst (end, property);
+  g_autofree char *warning = elector_warning_format (trace, elector_warning_find (trace, property, &finding, G_MAXUINT));
+  g_autofree char *why = elector_finding_format (&finding, property, end->config);
+
+  if (warning != NULL)
+    print_escaped (marks[finding.verdict], " ", warning);
+  print_escaped (warning != NULL ? " " : marks[finding.verdict], " ", why);
+}
+
 static void
 print_summary_text (const ElectorCliPrinter *self, const ElectorCounts *counts, const ElectorState *end)
 {
@@ -421,14 +455,8 @@ print_summary_text (const ElectorCliPrinter *self, const ElectorCounts *counts, 
         && (quantities[i].flags & ELECTOR_QUANTITY_BY_PROPERTY) == 0 && elector_counts_uses (counts, &quantities[i]))
       print_quantity (self, &quantities[i], counts, end);
   for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
-    {
-      static const char *const marks[] = { "✓", "–", "✗", "✗" }; /* by verdict */
-      ElectorFinding finding = elector_state_get_worst (end, (ElectorProperty) i);
-      g_autofree char *why = elector_finding_format (&finding, (ElectorProperty) i, end->config);
-
-      if (elector_state_judges (end, (ElectorProperty) i))
-        print_escaped (marks[finding.verdict], " ", why);
-    }
+    if (elector_state_judges (end, (ElectorProperty) i))
+      print_property (elector_run_get_trace (self->run), (ElectorProperty) i);
   if (world != NULL && world->first_node_error.kind == ELECTOR_RECORD_ERROR)
     print_escaped ("✗", " ", _("An error has stopped a node. The properties above count that node as crashed."));
   print_useless_faults (self, g_print);
@@ -524,12 +552,14 @@ print_records (ElectorCliPrinter *self)
       if (self->format == ELECTOR_CLI_JSON)
         {
           elector_safety_fold (&self->safety, record);
-          print_record_json (record, config, &self->safety);
+          print_record_json (trace, self->printed, &self->safety);
         }
       else if (self->all || elector_record_is_notable (record, config->protocol))
         {
           clock = elector_format_clock (record->time);
-          text = elector_record_format (record, config);
+          text = self->all ? NULL : elector_warning_format (trace, self->printed);
+          if (text == NULL)
+            text = elector_trace_format_record (trace, self->printed);
           print_escaped (clock, "  ", text);
         }
     }

@@ -5,6 +5,7 @@
 #include "scene/timeline-scene.h"
 
 #include "base/units.h"
+#include "trace/warning.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -13,9 +14,11 @@ format_record (const ElectorHistory *history, guint position)
 {
   ElectorTrace *trace = elector_history_get_trace (history);
   const ElectorRecord *record = elector_trace_get_record (trace, position);
-  g_autofree char *text = elector_record_format (record, elector_trace_get_config (trace));
+  g_autofree char *text = elector_warning_format (trace, position);
   g_autofree char *clock = elector_format_seconds (record->time);
 
+  if (text == NULL)
+    text = elector_record_format (record, elector_trace_get_config (trace));
   /* Translators: a time, and what happened then */
   return g_strdup_printf (_("%s: %s"), clock, text);
 }

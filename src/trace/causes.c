@@ -16,17 +16,28 @@
 static const ElectorLandmark change = { .kind = ELECTOR_LANDMARK_CHANGE };
 
 /* The last event before position in which somebody did one of the kinds of things to what two nodes send each other. */
-static guint
-find_act (ElectorTrace *trace, guint position, guint64 kinds, ElectorNodeId a, ElectorNodeId b)
+guint
+elector_cause_find_act (ElectorTrace *trace, guint position, guint64 kinds, ElectorNodeId a, ElectorNodeId b)
 {
-  while (position-- > elector_trace_get_first (trace))
-    {
-      const ElectorRecord *record = elector_trace_get_record (trace, position);
+  guint n;
+  const guint32 *marks = elector_history_get_marks (elector_trace_get_history (trace), &n);
 
-      if ((kinds >> record->kind & 1) != 0
-          && (record->node == ELECTOR_NO_NODE || (record->node == a && record->peer == b)
-              || (record->node == b && record->peer == a)))
-        return elector_trace_find_event (trace, position);
+  /* Every fault is among the marks, which are far fewer than the records. */
+  for (n = ELECTOR_BISECT (i, 0, n, marks[i] < position); n > 0 && marks[n - 1] >= elector_trace_get_first (trace); n--)
+    {
+      guint event = marks[n - 1], end = event;
+
+      if (elector_trace_get_record (trace, event)->kind != ELECTOR_RECORD_VERDICT)
+        end = MIN (position, elector_trace_find_event_end (trace, event));
+      for (guint i = event; i < end; i++)
+        {
+          const ElectorRecord *record = elector_trace_get_record (trace, i);
+
+          if ((kinds >> record->kind & 1) != 0
+              && (record->node == ELECTOR_NO_NODE || (record->node == a && record->peer == b)
+                  || (record->node == b && record->peer == a)))
+            return event;
+        }
     }
   return NONE;
 }
@@ -54,9 +65,9 @@ find_silence (ElectorTrace *trace, guint heard, guint event, ElectorNodeId other
           || (record->kind == ELECTOR_RECORD_DROP && record->code == ELECTOR_DROP_TAKEN && record->node == node))
         return elector_trace_find_event (trace, i);
       if (record->kind == ELECTOR_RECORD_DROP && record->node == node && record->peer == other)
-        act = find_act (trace, i, kinds[record->code], node, other);
+        act = elector_cause_find_act (trace, i, kinds[record->code], node, other);
     }
-  return act != NONE ? act : find_act (trace, event, KIND (DELAY) | KIND (POSTPONE), node, other);
+  return act != NONE ? act : elector_cause_find_act (trace, event, KIND (DELAY) | KIND (POSTPONE), node, other);
 }
 
 /* A timer was started by an event. If that was a message, it may be the next one that did not come: from the leader in

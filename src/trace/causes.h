@@ -10,6 +10,7 @@
 #include "trace/beats.h"
 
 guint elector_cause_find (ElectorTrace *trace, guint event);
+guint elector_cause_find_act (ElectorTrace *trace, guint position, guint64 kinds, ElectorNodeId a, ElectorNodeId b);
 guint elector_cause_ask (ElectorTrace *trace, const ElectorState *state, guint position, ElectorNodeId node,
                          char **question);
 GPtrArray *elector_causes_list (ElectorTrace *trace, guint position, const char *sentence);

@@ -2,6 +2,8 @@
 
 #include "trace/elector-log-private.h"
 
+#include "trace/warning.h"
+
 #include <string.h>
 
 static void list_model_init (GListModelInterface *iface);
@@ -53,8 +55,7 @@ get_item (GListModel *model, guint row)
   if (row >= self->rows->len)
     return NULL;
   position = g_array_index (self->rows, guint32, self->rows->len - 1 - row);
-  return elector_trace_item_new (elector_trace_get_record (self->trace, position), position,
-                                 elector_trace_get_config (self->trace));
+  return elector_trace_item_new (self->trace, position);
 }
 
 static void
@@ -73,8 +74,9 @@ elector_log_new (void)
 }
 
 static gboolean
-passes (ElectorLog *self, const ElectorRecord *record)
+passes (ElectorLog *self, guint position)
 {
+  const ElectorRecord *record = elector_trace_get_record (self->trace, position);
   const ElectorConfig *config = elector_trace_get_config (self->trace);
   g_autofree char *text = NULL, *folded = NULL;
   gboolean has_peer = elector_record_is_message (record) || elector_record_is_network (record)
@@ -87,7 +89,7 @@ passes (ElectorLog *self, const ElectorRecord *record)
     return FALSE;
   if (self->text == NULL)
     return TRUE;
-  text = elector_record_format (record, config);
+  text = elector_trace_format_record (self->trace, position);
   folded = g_utf8_casefold (text, -1);
   return strstr (folded, self->text) != NULL;
 }
@@ -101,7 +103,7 @@ look_on (ElectorLog *self, guint cursor)
   if (self->trace != NULL)
     position = MAX (position, elector_trace_get_first (self->trace));
   for (; position < cursor; position++)
-    if (passes (self, elector_trace_get_record (self->trace, position)))
+    if (passes (self, position))
       g_array_append_val (self->rows, position);
   self->cursor = cursor;
   if (self->rows->len > before)

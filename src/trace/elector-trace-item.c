@@ -2,6 +2,8 @@
 
 #include "trace/elector-trace-item.h"
 
+#include "trace/warning.h"
+
 G_DEFINE_FINAL_TYPE (ElectorTraceItem, elector_trace_item, G_TYPE_OBJECT)
 
 static void
@@ -11,6 +13,7 @@ elector_trace_item_finalize (GObject *object)
 
   g_clear_pointer (&self->time, g_free);
   g_clear_pointer (&self->text, g_free);
+  g_clear_pointer (&self->details, g_free);
   G_OBJECT_CLASS (elector_trace_item_parent_class)->finalize (object);
 }
 
@@ -38,15 +41,21 @@ elector_trace_item_init (ElectorTraceItem *self)
 }
 
 ElectorTraceItem *
-elector_trace_item_new (const ElectorRecord *record, guint position, const ElectorConfig *config)
+elector_trace_item_new (ElectorTrace *trace, guint position)
 {
+  const ElectorRecord *record = elector_trace_get_record (trace, position);
+  const ElectorConfig *config = elector_trace_get_config (trace);
   ElectorTraceItem *self = g_object_new (ELECTOR_TYPE_TRACE_ITEM, NULL);
 
   self->record = *record;
   self->position = position;
   self->time = config->start != 0 ? elector_config_format_clock (config, record->time) /* with its milliseconds */
                                   : elector_config_format_seconds (config, record->time);
-  self->text = elector_record_format (record, config);
+  self->text = elector_warning_format (trace, position);
+  if (self->text != NULL)
+    self->details = elector_record_format (record, config);
+  else
+    self->text = elector_record_format (record, config);
   return self;
 }
 

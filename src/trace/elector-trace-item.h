@@ -25,9 +25,10 @@ struct _ElectorTraceItem
   guint position;
   char *time;         /* "0:04.210" */
   char *text;         /* a sentence */
+  char *details;      /* of a warning: its evidence and the conditions of the guarantee; otherwise NULL */
   ElectorTense tense; /* also a property, as uint */
 };
 
-ElectorTraceItem *elector_trace_item_new (const ElectorRecord *record, guint position, const ElectorConfig *config);
+ElectorTraceItem *elector_trace_item_new (ElectorTrace *trace, guint position);
 ElectorTraceItem *elector_trace_item_new_for_beat (const ElectorBeat *beat, ElectorTrace *trace);
 void elector_trace_item_set_tense (ElectorTraceItem *self, ElectorTense tense);

@@ -6,6 +6,7 @@
 #include "base/escape.h"
 #include "core/node-ids.h"
 #include "trace/elector-log-private.h"
+#include "trace/warning.h"
 
 #include <string.h>
 
@@ -74,7 +75,7 @@ elector_log_format (ElectorLog *self, gboolean as_csv, ElectorTime since, const 
       const ElectorConfig *config = elector_trace_get_config (self->trace);
       const ElectorRecord *record = elector_trace_get_record (self->trace, g_array_index (self->rows, guint32, i));
       g_autofree char *clock = elector_config_format_clock (config, record->time);
-      g_autofree char *sentence = elector_record_format (record, config);
+      g_autofree char *sentence = elector_trace_format_record (self->trace, g_array_index (self->rows, guint32, i));
 
       if (as_csv)
         append_row (text, record, config, sentence, blanks->str);

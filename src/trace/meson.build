@@ -18,6 +18,7 @@ trace_sources = files(
   'log-export.c',
   'pace.c',
   'quantity.c',
+  'warning.c',
 )
 
 trace_lib = static_library('elector-trace', trace_sources,

@@ -688,7 +688,7 @@ def compare(judge, summary, status):
     for item in items:
         name = item['name']
         found = {'verdict': verdicts.get(name), 'breaks': len(judge.breaks(name))}
-        differences += compare_members(item, found, ('name', 'why'), f'{name}, ')
+        differences += compare_members(item, found, ('name', 'why', 'warning'), f'{name}, ')
         differences += compare_why(judge, name, item['why'])
     if status != ('broken-promise' in verdicts.values()):
         differences.append(f'exit status {status}')

@@ -64,7 +64,8 @@ EVERYTHING = ['--nodes=5', '--seed=3', '--until=9s', '--fault=800ms crash 5', '-
 class Json(Case):
     def check_line(self, line):
         self.assertIsInstance(line['time_us'], int)
-        self.assertEqual(set(line) - {'time_us', 'kind'}, MEMBERS[line['kind']], line)
+        warning = {'warning'} if line.get('verdict', '').startswith('broken') else set()
+        self.assertEqual(set(line) - {'time_us', 'kind'}, MEMBERS[line['kind']] | warning, line)
         for name in ('node', 'peer'):
             if name in line:
                 self.assertIn(line[name], range(1, 6))
@@ -94,7 +95,8 @@ class Json(Case):
             self.assertEqual(count, sum(line['kind'] == 'send' and line['message'] == message for line in lines))
         self.assertEqual([item['name'] for item in summary['properties']], PROPERTIES)
         for item in summary['properties']:
-            self.assertEqual(set(item), {'name', 'verdict', 'why', 'breaks'})
+            self.assertEqual(set(item) - {'warning'}, {'name', 'verdict', 'why', 'breaks'})
+            self.assertEqual('warning' in item, item['verdict'].startswith('broken'))
             self.assertIn(item['verdict'], VERDICTS)
             self.assertNotEqual(item['why'], '')
             breaks = sum(line['kind'] == 'verdict' and line['property'] == item['name']

@@ -7,6 +7,7 @@ foreach name : [
   'log',
   'pace',
   'trace',
+  'warning',
 ]
   test(name,
     executable('test-' + name, 'test-@0@.c'.format(name),

@@ -6,6 +6,7 @@
 #include "fixture.h"
 #include "trace/elector-log.h"
 #include "trace/log-export.h"
+#include "trace/warning.h"
 
 #include <string.h>
 
@@ -94,7 +95,7 @@ check (Fixture *self)
   for (guint i = self->cursor; i-- > 0;)
     {
       const ElectorRecord *record = elector_trace_get_record (self->trace, i);
-      g_autofree char *sentence = elector_record_format (record, config);
+      g_autofree char *sentence = elector_trace_format_record (self->trace, i);
       g_autofree char *lower = g_utf8_strdown (sentence, -1);
       g_autofree char *wanted = self->text != NULL ? g_utf8_strdown (self->text, -1) : g_strdup ("");
 

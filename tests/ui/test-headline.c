@@ -194,10 +194,15 @@ test_many (void)
   GtkWidget *headline = g_object_new (ELECTOR_TYPE_HEADLINE, "simulation", simulation, NULL);
   GtkWidget *window = ui_fixture_show (headline, 1200, 100);
   const char *sentences = gtk_label_get_label (ui_fixture_get_child (headline, "sentences"));
+  const char *details = gtk_label_get_label (ui_fixture_get_child (headline, "details"));
 
   assert_lamp (headline, "2 problems");
-  g_assert_nonnull (strstr (sentences, "Two leaders at once: nodes 2 and 5, since "));
-  g_assert_nonnull (strstr (sentences, " lost: "));
+  g_assert_true (g_str_has_prefix (sentences, "The network was partitioned, and then node 2 became leader while "));
+  g_assert_null (strstr (sentences, "guarantee"));
+  g_assert_true (gtk_widget_get_visible (ui_fixture_get_child (headline, "disclosure")));
+  g_assert_false (gtk_expander_get_expanded (ui_fixture_get_child (headline, "disclosure")));
+  g_assert_nonnull (strstr (details, "Two leaders at once: nodes 2 and 5, since "));
+  g_assert_nonnull (strstr (details, " lost: "));
 
   ui_fixture_close (GTK_WINDOW (window));
 }

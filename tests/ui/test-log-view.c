@@ -4,6 +4,7 @@
 
 #include "base/units.h"
 #include "trace/elector-log.h"
+#include "trace/warning.h"
 #include "ui/simulate/elector-log-row.h"
 #include "run-fixture.h"
 #include "ui-fixture.h"
@@ -78,7 +79,8 @@ assert_rows (Fixture *self, gboolean routine, ElectorNodeId node, const char *te
   for (guint i = elector_simulation_get_position (self->simulation); i > 0; i--)
     {
       const ElectorRecord *record = elector_trace_get_record (trace, i - 1);
-      g_autofree char *sentence = elector_record_format (record, config);
+      g_autofree char *sentence = elector_trace_format_record (trace, i - 1);
+      g_autofree char *shown = NULL;
       g_autoptr (ElectorTraceItem) item = NULL;
 
       if ((!routine && !elector_record_is_notable (record, config->protocol)) || !concerns (record, node)
@@ -86,7 +88,8 @@ assert_rows (Fixture *self, gboolean routine, ElectorNodeId node, const char *te
         continue;
       item = g_list_model_get_item (rows, n_rows++);
       g_assert_nonnull (item);
-      g_assert_cmpstr (item->text, ==, sentence);
+      shown = g_strjoin (" ", item->text, item->details, NULL);
+      g_assert_cmpstr (shown, ==, sentence);
       g_assert_cmpuint (item->position, ==, i - 1);
     }
   g_assert_cmpuint (g_list_model_get_n_items (rows), ==, n_rows);
@@ -106,6 +109,28 @@ test_rows (void)
       ui_fixture_wait_frame (self->view);
       assert_rows (self, FALSE, ELECTOR_NO_NODE, "");
     }
+}
+
+/* A warning shows its cause. The conditions of the guarantee are behind a disclosure. */
+static void
+test_warning (void)
+{
+  g_autoptr (Fixture) self = fixture_new (0);
+  g_autoptr (ElectorSimulation) simulation =
+    ui_fixture_simulate ("[faults]\n1=1s crash 5\n2=3s recover 5\n", 4 * ELECTOR_SEC);
+  GtkWidget *label, *row;
+
+  elector_view_set_simulation (self->view, simulation);
+  ui_fixture_wait_frame (self->view);
+  ui_fixture_wait_frame (self->view);
+  label = ui_fixture_find_label (self->view,
+                                 "Node 5 recovered and took over from a healthy leader. Bully always does this.");
+  row = gtk_widget_get_ancestor (label, ELECTOR_TYPE_LOG_ROW);
+  label = ui_fixture_get_child (row, "details");
+  g_assert_nonnull (strstr (gtk_label_get_label (GTK_LABEL (label)), "guarantees a stable leader only while"));
+  g_assert_false (gtk_widget_get_mapped (label));
+  gtk_widget_activate (ui_fixture_get_child (row, "disclosure"));
+  g_assert_true (gtk_widget_get_mapped (label));
 }
 
 static void
@@ -556,5 +581,6 @@ main (int argc, char **argv)
   g_test_add_func ("/log-view/accessible", test_accessible);
   g_test_add_func ("/log-view/scrolling", test_scrolling);
   g_test_add_func ("/log-view/placeholder", test_placeholder);
+  g_test_add_func ("/log-view/warning", test_warning);
   return g_test_run ();
 }

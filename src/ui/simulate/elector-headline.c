@@ -5,12 +5,20 @@
 #include "core/node-ids.h"
 #include "session/node-errors.h"
 #include "trace/active-faults.h"
+#include "trace/warning.h"
 #include "ui/logs/loss-summary.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 
 #include <glib/gi18n.h>
 #include <string.h>
+
+/* The last warning about a property. It is kept, because the status is updated in every frame. */
+typedef struct
+{
+  guint position;
+  char *text; /* or NULL */
+} Warning;
 
 struct _ElectorHeadline
 {
@@ -19,6 +27,8 @@ struct _ElectorHeadline
   ElectorRecording *source; /* of the recorded run whose sum was told last, a weak pointer */
   ElectorTime told;         /* at this time */
   ElectorNodeErrors errors;
+  ElectorTrace *trace; /* of the warnings, a weak pointer */
+  Warning warnings[ELECTOR_N_PROPERTIES];
 
   /* Template children */
   GtkLabel *answer;
@@ -29,13 +39,15 @@ struct _ElectorHeadline
   GtkLabel *words;
   GtkPopover *popover;
   GtkLabel *sentences;
+  GtkWidget *disclosure;
+  GtkLabel *details;
 };
 
 ELECTOR_DEFINE_TEMPLATE_TYPE (ElectorHeadline, elector_headline, ELECTOR_TYPE_VIEW)
 
 /* Shows a verdict, never by color alone. */
 static void
-show_lamp (ElectorHeadline *self, ElectorVerdict verdict, const char *words, const char *sentences)
+show_lamp (ElectorHeadline *self, ElectorVerdict verdict, const char *words, const char *sentences, const char *details)
 {
   static const struct
   {
@@ -50,6 +62,7 @@ show_lamp (ElectorHeadline *self, ElectorVerdict verdict, const char *words, con
 
   if (strcmp (gtk_label_get_label (self->words), words) == 0
       && strcmp (gtk_label_get_label (self->sentences), sentences) == 0
+      && strcmp (gtk_label_get_label (self->details), details) == 0
       && g_strcmp0 (gtk_image_get_icon_name (self->icon), looks[verdict].icon) == 0)
     return;
   gtk_widget_set_css_classes (self->lamp, (const char *[]) { looks[verdict].css_class, NULL });
@@ -58,7 +71,11 @@ show_lamp (ElectorHeadline *self, ElectorVerdict verdict, const char *words, con
 
   /* What is read stays. A popover that opens has its size before it is mapped. */
   if (!gtk_widget_get_visible (GTK_WIDGET (self->popover)))
-    gtk_label_set_label (self->sentences, sentences);
+    {
+      gtk_label_set_label (self->sentences, sentences);
+      gtk_label_set_label (self->details, details);
+      gtk_widget_set_visible (self->disclosure, *details != '\0');
+    }
   gtk_accessible_update_property (GTK_ACCESSIBLE (self->lamp_button), GTK_ACCESSIBLE_PROPERTY_LABEL, words,
                                   GTK_ACCESSIBLE_PROPERTY_DESCRIPTION, sentences, -1);
 }
@@ -88,9 +105,38 @@ list_wrong (const ElectorState *state, ElectorProperty *wrong)
   return n;
 }
 
-/* Lists what the judge says, one property a line; what is wrong takes several, so it gets space between. */
+static void
+forget_warnings (ElectorHeadline *self)
+{
+  for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
+    g_clear_pointer (&self->warnings[i].text, g_free);
+}
+
+/* Returns the warning about a property at the cursor, or NULL if it has none. */
+static const char *
+get_warning (ElectorHeadline *self, const ElectorState *state, ElectorProperty property)
+{
+  ElectorSimulation *simulation = elector_view_get_simulation (self);
+  ElectorTrace *trace = elector_simulation_get_trace (simulation);
+  Warning *warning = &self->warnings[property];
+  guint position = elector_warning_find (trace, property, &state->judge.findings[property],
+                                         elector_simulation_get_position (simulation));
+
+  if (g_set_weak_pointer (&self->trace, trace))
+    forget_warnings (self);
+  if (warning->text == NULL || warning->position != position)
+    {
+      g_free (warning->text);
+      *warning = (Warning) { position, elector_warning_format (trace, position) };
+    }
+  return warning->text;
+}
+
+/* Lists what the judge says, one property a line; what is wrong takes several, so it gets space between. The details of
+ * warnings are appended to details. */
 static char *
-format_sentences (const ElectorState *state, const ElectorProperty *listed, guint n)
+format_sentences (ElectorHeadline *self, const ElectorState *state, const ElectorProperty *listed, guint n,
+                  GString *details)
 {
   GString *text = g_string_new (NULL);
 
@@ -98,10 +144,13 @@ format_sentences (const ElectorState *state, const ElectorProperty *listed, guin
     {
       const ElectorFinding *finding = &state->judge.findings[listed[i]];
       g_autofree char *sentence = elector_finding_format (finding, listed[i], state->config);
+      const char *warning = get_warning (self, state, listed[i]);
 
       if (i > 0)
         g_string_append (text, finding->verdict == ELECTOR_VERDICT_HOLDS ? "\n" : "\n\n");
-      g_string_append (text, sentence);
+      g_string_append (text, warning != NULL ? warning : sentence);
+      if (warning != NULL)
+        g_string_append_printf (details, "%s%s", details->len > 0 ? "\n\n" : "", sentence);
     }
   return g_string_free (text, FALSE);
 }
@@ -130,6 +179,7 @@ update_lamp (ElectorHeadline *self, const ElectorState *state)
   g_auto (GStrv) faults = n_wrong == 0 && state->n_leaders > 0 ? elector_state_list_faults (state) : NULL;
   gboolean has_faults = faults != NULL && faults[0] != NULL;
   g_autofree char *words = NULL, *sentences = NULL;
+  g_autoptr (GString) details = g_string_new (NULL);
 
   if (n_wrong > 0)
     verdict = state->judge.findings[listed[0]].verdict;
@@ -145,7 +195,7 @@ update_lamp (ElectorHeadline *self, const ElectorState *state)
   else
     words = g_strdup (state->n_leaders > 0 ? _("All is well")
                                            : elector_vocabulary_get_word (state->config, _("No leader")));
-  sentences = format_sentences (state, listed, n);
+  sentences = format_sentences (self, state, listed, n, details);
   if (has_faults)
     {
       g_autofree char *list = g_strjoinv (".\n", faults), *holding = sentences;
@@ -153,7 +203,7 @@ update_lamp (ElectorHeadline *self, const ElectorState *state)
       sentences = g_strconcat (list, ".\n\n", holding, NULL);
       verdict = ELECTOR_VERDICT_WAITING;
     }
-  show_lamp (self, verdict, words, sentences);
+  show_lamp (self, verdict, words, sentences, details->str);
 }
 
 /* Whoever opens logs gets an answer first: how often the leader was lost, and why. It stays until one goes elsewhere.
@@ -246,6 +296,8 @@ static void
 elector_headline_dispose (GObject *object)
 {
   g_clear_weak_pointer (&ELECTOR_HEADLINE (object)->source);
+  g_clear_weak_pointer (&ELECTOR_HEADLINE (object)->trace);
+  forget_warnings (ELECTOR_HEADLINE (object));
   elector_node_errors_clear (&ELECTOR_HEADLINE (object)->errors);
   G_OBJECT_CLASS (elector_headline_parent_class)->dispose (object);
 }
@@ -265,7 +317,7 @@ elector_headline_class_init (ElectorHeadlineClass *klass)
   ELECTOR_VIEW_CLASS (klass)->update = elector_headline_update;
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-headline.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorHeadline, answer, sentence, lamp, lamp_button, icon, words, popover,
-                         sentences);
+                         sentences, disclosure, details);
 }
 
 /* While it is compact, a long status is shortened instead of widening the column, which would move the code. */

@@ -22,6 +22,8 @@ struct _ElectorLogRow
   GtkImage *icon;
   GtkLabel *time;
   GtkLabel *text;
+  GtkExpander *disclosure;
+  GtkLabel *details;
   GtkShortcut *why; /* the button does the same */
 
   ElectorTraceItem *item; /* owned, or NULL */
@@ -44,7 +46,7 @@ elector_log_row_class_init (ElectorLogRowClass *klass)
 
   G_OBJECT_CLASS (klass)->dispose = elector_log_row_dispose;
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-log-row.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorLogRow, expander, icon, time, text, why);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorLogRow, expander, icon, time, text, disclosure, details, why);
 }
 
 static Look
@@ -122,5 +124,8 @@ elector_log_row_set_item (ElectorLogRow *self, ElectorTraceItem *item, GtkTreeLi
   gtk_widget_set_visible (GTK_WIDGET (self->icon), !is_beat);
   gtk_label_set_label (self->time, time);
   gtk_label_set_label (self->text, text);
+  gtk_label_set_label (self->details, item->details != NULL ? item->details : "");
+  gtk_expander_set_expanded (self->disclosure, FALSE);
+  gtk_widget_set_visible (GTK_WIDGET (self->disclosure), item->details != NULL);
   set_spoken (self, spoken);
 }

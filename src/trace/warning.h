@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* A violation as a warning that begins with its cause: "Node 5 recovered and took over from a healthy leader."
+ *
+ * The cause is read from the trace. If the trace shows none, the warning says only what happened. The evidence and the
+ * conditions of the guarantee are the warning's details, which elector_record_format() gives. */
+
+#pragma once
+
+#include "trace/elector-trace.h"
+
+/* Returns the warning for the record at position, translated. Returns NULL if position is ELECTOR_NO_RECORD, if the
+ * record is not a violation, or if the run was recorded from logs, whose causes the diagnosis finds. */
+char *elector_warning_format (ElectorTrace *trace, guint position);
+
+/* Returns the position of the record that reports a finding, among those before end; or ELECTOR_NO_RECORD. */
+guint elector_warning_find (ElectorTrace *trace, ElectorProperty property, const ElectorFinding *finding, guint end);
+
+/* Like elector_record_format(), but a violation gets its warning before its details. */
+char *elector_trace_format_record (ElectorTrace *trace, guint position);
