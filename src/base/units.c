@@ -242,6 +242,14 @@ elector_format_range (const ElectorRange *range)
   return range->low == range->high ? g_steal_pointer (&low) : g_strconcat (low, "..", high, NULL);
 }
 
+/* A range in a sentence, from its formatted ends: "40ms to 70ms", or "50ms" if they read the same. Translated. */
+char *
+elector_format_bounds (const char *low, const char *high)
+{
+  /* Translators: a range, like “40ms to 70ms” */
+  return g_strcmp0 (low, high) == 0 ? g_strdup (low) : g_strdup_printf (_("%s to %s"), low, high);
+}
+
 char *
 elector_format_share (guint per_million)
 {

@@ -18,6 +18,7 @@ gboolean elector_parse_number (const char *text, guint64 minimum, guint64 maximu
 
 char *elector_format_duration (ElectorTime duration);
 char *elector_format_range (const ElectorRange *range);
+char *elector_format_bounds (const char *low, const char *high);
 char *elector_format_share (guint per_million);
 char *elector_format_clock (ElectorTime time);
 char *elector_format_seconds (ElectorTime time);

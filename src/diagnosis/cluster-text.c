@@ -2,6 +2,7 @@
 
 #include "diagnosis/cluster-text.h"
 
+#include "base/units.h"
 #include "diagnosis/quote-text.h"
 #include "diagnosis/time-text.h"
 
@@ -50,7 +51,11 @@ elector_cluster_report_format_subject (const ElectorClusterReport *self)
   else if (g_str_has_suffix (first, last))
     g_string_append (text, first);
   else
-    g_string_append_printf (text, _ ("%s to %s"), first, last);
+    {
+      g_autofree char *period = elector_format_bounds (first, last);
+
+      g_string_append (text, period);
+    }
   if (zone != NULL)
     g_string_append_printf (text, " %s", zone);
   return g_string_free (text, FALSE);

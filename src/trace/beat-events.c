@@ -139,7 +139,8 @@ is_latest (const ElectorBeats *self, const ElectorBeat *beat)
 }
 
 /* The beat to which the event belongs, told by the same sentence, or NULL. Nothing is said twice in a row. What
- * somebody brings about happens one after the other. */
+ * somebody brings about happens one after the other. A caption has the time of its first event, so a node joins it only
+ * if it has been up since then. */
 static ElectorBeat *
 find_beat (const ElectorBeats *self, const ElectorBeatText *text, guint step, guint32 term, ElectorNodeId peer)
 {
@@ -152,6 +153,8 @@ find_beat (const ElectorBeats *self, const ElectorBeatText *text, guint step, gu
       ElectorBeat *beat = self->all->pdata[i - 1];
       gboolean follows = !elector_record_is_fault (event->head) || is_latest (self, beat);
 
+      if (beat->time < self->up_since[event->head->node])
+        continue;
       if (beat->text == text && beat->term == term && (!names_peers (text) || elector_node_set_has (&beat->peers, peer))
           && (step == 0 || elector_beat_has_numbers (beat, elector_trace_get_record (self->trace, step)))
           && (text->many != NULL || elector_node_set_has (&beat->nodes, event->head->node))

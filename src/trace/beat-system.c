@@ -85,14 +85,16 @@ elector_beats_note_leaders (ElectorBeats *self)
     self->split_since = self->state.time;
 }
 
+/* The same change to both directions of a link is one key event. */
 static void
-tell_cut (ElectorBeats *self, const ElectorRecord *record, guint position, ElectorCommonBeat one,
+tell_link (ElectorBeats *self, const ElectorRecord *record, guint position, ElectorCommonBeat one,
           ElectorCommonBeat both)
 {
   ElectorBeat *last = self->list->len > 0 ? self->list->pdata[self->list->len - 1] : NULL;
 
   if (last != NULL && elector_beat_is (last, one) && last->time == record->time && last->n_events == 1
-      && elector_node_set_has (&last->nodes, record->peer) && elector_node_set_has (&last->peers, record->node))
+      && elector_node_set_has (&last->nodes, record->peer) && elector_node_set_has (&last->peers, record->node)
+      && elector_beat_has_numbers (last, record))
     {
       last->text = &elector_common_beats[both];
       last->sentence = NULL;
@@ -220,18 +222,23 @@ elector_beats_tell_fault (ElectorBeats *self, const ElectorRecord *record, guint
     ElectorCommonBeat begins;
     ElectorCommonBeat ends; /* where record->a and b are 0, if that is told in other words */
     ElectorCommonBeat link; /* where it applies to one link only */
+    ElectorCommonBeat both; /* where it applies to both directions of that link */
   } kinds[ELECTOR_N_RECORDS] = {
     [ELECTOR_RECORD_CRASH] = { ELECTOR_BEAT_CRASHES },
     [ELECTOR_RECORD_SHUTDOWN] = { ELECTOR_BEAT_SHUTS_DOWN },
     [ELECTOR_RECORD_PAUSE] = { ELECTOR_BEAT_FREEZES },
     [ELECTOR_RECORD_RESUME] = { ELECTOR_BEAT_WAKES },
     [ELECTOR_RECORD_FIRE] = { ELECTOR_BEAT_TIMER },
+    [ELECTOR_RECORD_CUT] = { .link = ELECTOR_BEAT_CUT, .both = ELECTOR_BEAT_CUT_BOTH },
+    [ELECTOR_RECORD_RESTORE] = { .link = ELECTOR_BEAT_RESTORED, .both = ELECTOR_BEAT_RESTORED_BOTH },
     [ELECTOR_RECORD_PARTITION] = { ELECTOR_BEAT_SPLIT },
     [ELECTOR_RECORD_HEAL] = { ELECTOR_BEAT_WHOLE },
-    [ELECTOR_RECORD_LOSS] = { ELECTOR_BEAT_LOSS, ELECTOR_BEAT_NO_LOSS, ELECTOR_BEAT_LINK_LOSS },
-    [ELECTOR_RECORD_DELAY] = { ELECTOR_BEAT_DELAY, ELECTOR_BEAT_NO_DELAY, ELECTOR_BEAT_LINK_DELAY },
+    [ELECTOR_RECORD_LOSS] = { ELECTOR_BEAT_LOSS, ELECTOR_BEAT_NO_LOSS, ELECTOR_BEAT_LINK_LOSS,
+                              ELECTOR_BEAT_LINK_LOSS_BOTH },
+    [ELECTOR_RECORD_DELAY] = { ELECTOR_BEAT_DELAY, ELECTOR_BEAT_NO_DELAY, ELECTOR_BEAT_LINK_DELAY,
+                               ELECTOR_BEAT_LINK_DELAY_BOTH },
     [ELECTOR_RECORD_DUPLICATION] = { ELECTOR_BEAT_DUPLICATION, ELECTOR_BEAT_NO_DUPLICATION,
-                                     ELECTOR_BEAT_LINK_DUPLICATION },
+                                     ELECTOR_BEAT_LINK_DUPLICATION, ELECTOR_BEAT_LINK_DUPLICATION_BOTH },
     [ELECTOR_RECORD_POSTPONE] = { ELECTOR_BEAT_POSTPONED },
     [ELECTOR_RECORD_DROP] = { ELECTOR_BEAT_TAKEN },
     [ELECTOR_RECORD_WRITES] = { ELECTOR_BEAT_CLIENT, ELECTOR_BEAT_NO_CLIENT },
@@ -256,10 +263,8 @@ elector_beats_tell_fault (ElectorBeats *self, const ElectorRecord *record, guint
     kind = ELECTOR_BEAT_LEADER_CRASHES;
   else if (record->kind == ELECTOR_RECORD_RESUME && elector_beats_leads (self, record->node))
     kind = ELECTOR_BEAT_WAKES_LEADING;
-  if (record->kind == ELECTOR_RECORD_CUT)
-    tell_cut (self, record, position, ELECTOR_BEAT_CUT, ELECTOR_BEAT_CUT_BOTH);
-  else if (record->kind == ELECTOR_RECORD_RESTORE)
-    tell_cut (self, record, position, ELECTOR_BEAT_RESTORED, ELECTOR_BEAT_RESTORED_BOTH);
+  if (kind != 0 && kind == kinds[record->kind].link)
+    tell_link (self, record, position, kind, kinds[record->kind].both);
   else if (kind != 0)
     elector_beats_tell (self, kind, position, record->node, record->peer);
 }

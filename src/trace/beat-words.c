@@ -2,6 +2,7 @@
 
 #include "base/intern.h"
 #include "base/text-template.h"
+#include "base/units.h"
 #include "core/node-text.h"
 #include "trace/beats-private.h"
 
@@ -84,6 +85,17 @@ get_number (const Told *told, char letter)
   return number;
 }
 
+/* {range} is the durations from {a} to {b}. */
+static void
+append_range (GString *text, const ElectorBeat *beat)
+{
+  g_autofree char *low = elector_format_duration (beat->numbers[0]);
+  g_autofree char *high = elector_format_duration (beat->numbers[1]);
+  g_autofree char *range = elector_format_bounds (low, high);
+
+  g_string_append (text, range);
+}
+
 static void
 append_value (GString *text, const char *name, gconstpointer data)
 {
@@ -97,6 +109,8 @@ append_value (GString *text, const char *name, gconstpointer data)
     append_nodes (text, config, &beat->peers, *name == 'P', told->briefly);
   else if (g_str_has_prefix (name, "receivers"))
     append_nodes (text, config, &beat->receivers, FALSE, told->briefly);
+  else if (g_str_has_prefix (name, "range"))
+    append_range (text, beat);
   else if (g_str_has_prefix (name, "message")) /* its type, and whom it is about */
     {
       g_autofree char *message = elector_config_format_message (config, beat->message, &beat->numbers[2], 1);
@@ -127,9 +141,10 @@ elector_beat_has_numbers (const ElectorBeat *self, const ElectorRecord *record)
 {
   const char *text = self->text->many != NULL ? self->text->many : self->text->one;
   gboolean has_message = strstr (text, "{message}") != NULL;
+  gboolean has_range = strstr (text, "{range}") != NULL;
 
-  return (strstr (text, "{a") == NULL || self->numbers[0] == record->a)
-         && (strstr (text, "{b") == NULL || self->numbers[1] == record->b)
+  return ((strstr (text, "{a") == NULL && !has_range) || self->numbers[0] == record->a)
+         && ((strstr (text, "{b") == NULL && !has_range) || self->numbers[1] == record->b)
          && ((strstr (text, "{c") == NULL && !has_message) || self->numbers[2] == record->c)
          && (!has_message || self->message == record->detail);
 }

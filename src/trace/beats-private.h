@@ -54,6 +54,7 @@ struct _ElectorBeats
   ElectorNodeSet unsafe;    /* who has stored one that it could not bring to a majority */
   ElectorNodeSet answer_sent; /* to whom a "yes" was sent since it last started an election */
   ElectorNodeSet answer_lost; /* to whom one was dropped since then */
+  ElectorTime up_since[ELECTOR_MAX_NODES + 1]; /* when node i last recovered or resumed */
 };
 
 static inline void

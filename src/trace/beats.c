@@ -163,6 +163,10 @@ note_record (ElectorBeats *self, const ElectorRecord *record, guint position)
   event->tells_status |= record->node != ELECTOR_NO_NODE && elector_status_fold (&status, record);
   switch ((int) record->kind)
     {
+    case ELECTOR_RECORD_RECOVER:
+    case ELECTOR_RECORD_RESUME:
+      self->up_since[record->node] = record->time;
+      break;
     case ELECTOR_RECORD_STEP:
       event->starts |= protocol->steps[record->code].starts_election;
       if (protocol->steps[record->code].starts_election)

@@ -63,17 +63,23 @@
   BEAT (NO_LOSS, .one = N_("The network stops losing messages."), .asserts = "record=loss all-links per-million=0") \
   BEAT (LINK_LOSS, .one = N_("The link from {nodes} to {peers} now loses {a:percent} of messages."), \
         .asserts = "record=loss per-million={a}") \
-  BEAT (DELAY, .one = N_("Messages now take {a:time} to {b:time}."), \
+  BEAT (LINK_LOSS_BOTH, .many = N_("The link between {nodes} now loses {a:percent} of messages."), \
+        .asserts = "record=loss both-ways per-million={a}") \
+  BEAT (DELAY, .one = N_("Messages now take {range}."), \
         .asserts = "record=delay all-links low-us={a} high-us={b}") \
   BEAT (NO_DELAY, .one = N_("Messages now arrive instantly."), .asserts = "record=delay all-links low-us=0 high-us=0") \
-  BEAT (LINK_DELAY, .one = N_("Messages from {nodes} to {peers} now take {a:time} to {b:time}."), \
+  BEAT (LINK_DELAY, .one = N_("Messages from {nodes} to {peers} now take {range}."), \
         .asserts = "record=delay low-us={a} high-us={b}") \
+  BEAT (LINK_DELAY_BOTH, .many = N_("Messages between {nodes} now take {range}."), \
+        .asserts = "record=delay both-ways low-us={a} high-us={b}") \
   BEAT (DUPLICATION, .one = N_("The network now duplicates {a:percent} of the messages."), \
         .asserts = "record=duplication all-links per-million={a}") \
   BEAT (NO_DUPLICATION, .one = N_("The network stops duplicating messages."), \
         .asserts = "record=duplication all-links per-million=0") \
   BEAT (LINK_DUPLICATION, .one = N_("The link from {nodes} to {peers} now duplicates {a:percent} of messages."), \
         .asserts = "record=duplication per-million={a}") \
+  BEAT (LINK_DUPLICATION_BOTH, .many = N_("The link between {nodes} now duplicates {a:percent} of messages."), \
+        .asserts = "record=duplication both-ways per-million={a}") \
   BEAT (TAKEN, .one = N_("The {message} from {peers} to {nodes} is lost."), \
         .asserts = "record=drop message={message} content={c}") \
   BEAT (POSTPONED, .one = N_("The {message} from {peers} to {nodes} is delayed."), \

@@ -466,6 +466,17 @@ def check_parties(records, caption):
                 yield f'its {field} are not those of its records'
 
 
+def check_actors(records, captions):
+    """Checks that no caption credits a node with something that it did only after a later recovery or resumption."""
+    for caption in captions:
+        for position in caption['records'] if ABOUT_CLUSTER.isdisjoint(caption['assertions']) else ():
+            node = records[position].get('node')
+            if records[position]['kind'] != 'drop' and any(
+                    record['kind'] in ('recover', 'resume') and record['node'] == node
+                    and record['time_us'] > caption['time_us'] for record in records[caption['position']:position + 1]):
+                yield f'{caption["time_us"] / 1e6:.3f} "{caption["text"]}": node {node} came up only later'
+
+
 def is_named(match, numbers, size):
     """Whether a phrase like "nodes 1 to 4" stands for these nodes."""
     if match['all']:
@@ -495,6 +506,8 @@ def check_text(caption, size):
     for number, unit in QUANTITY.findall(NODES.sub('', text)):
         if not any(abs(float(number) * UNITS[unit] - value) < 0.5 for value in values):
             yield f'{number}{unit} is not in its data'
+    if re.search(r'(?<![\d.])(\d[\d.]*[a-zµ]+) to \1', text):
+        yield 'both ends of its range are the same'
     names_peers = any(match.start() > 0 and is_named(match, caption['peers'], size) for match in phrases)
     if 'rejects' in assertions and not names_peers and 'voted-for-itself' not in assertions:
         yield 'it does not say who is rejected'
@@ -511,7 +524,7 @@ def check(run, records, captions):
     """Returns what is wrong with the captions of a run, as a list of sentences."""
     cluster = Cluster(run)
     reports, states = collections.defaultdict(list), collections.defaultdict(list)
-    problems = []
+    problems = list(check_actors(records, captions))
 
     def note(caption, found):
         problems.extend(f'{caption["time_us"] / 1e6:.3f} "{caption["text"]}": {problem}' for problem in found)

@@ -2,7 +2,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks the captions of every scenario and of particular runs: test-captions.py ELECTOR_CLI"""
 
+import itertools
 import os
+import random
 import re
 import subprocess
 import sys
@@ -69,6 +71,42 @@ class Captions(Case):
         for arguments in ('-n', '50', '-u', '1s'), ('-f', '1.2s partition 5|1,2,3,4', '-u', '4s'):
             self.assertNotIn('Everyone says no', ' '.join(self.play('-a', 'raft', *arguments)))
         self.assertRegex(' '.join(self.play('-a', 'raft', '-n', '50', '-u', '1s')), r'\d+ nodes reject node 5:')
+
+    def test_link_settings(self):
+        texts = self.play('-f', '1s delay 50ms', '-f', '1.1s delay 1-2 60ms', '-f', '1.2s delay 1>3 40ms..70ms', '-f',
+                          '1.2s delay 3>1 40ms..80ms', '-f', '1.3s loss 1-2 5%', '-f', '1.4s duplicate 1-2 5%',
+                          '-u', '2s')
+        self.assertEqual(texts[2:], ['Messages now take 50ms.', 'Messages between nodes 1 and 2 now take 60ms.',
+                                     'Messages from node 1 to node 3 now take 40ms to 70ms.',
+                                     'Messages from node 3 to node 1 now take 40ms to 80ms.',
+                                     'The link between nodes 1 and 2 now loses 5% of messages.',
+                                     'The link between nodes 1 and 2 now duplicates 5% of messages.'])
+
+    def check_subjects(self, *arguments):
+        """Checks that a caption counts each node once, and none that came up later. Returns the sentences."""
+        _, records, captions = runs.play(CLI, *arguments)
+        self.assertEqual(list(checker.check_actors(records, captions)), [], arguments)
+        for caption in captions:
+            subject = checker.NODES.match(caption['text'])
+            if subject and checker.ABOUT_CLUSTER.isdisjoint(caption['assertions']):
+                nodes = [sorted({records[i].get(field, 0) for i in caption['records']}) for field in ('node', 'peer')]
+                self.assertTrue(any(checker.is_named(subject, numbers, 5) for numbers in nodes), (arguments, caption))
+        return [caption['text'] for caption in captions]
+
+    def test_nodes_that_come_up_later(self):
+        texts = self.check_subjects('-a', 'zookeeper', '--down=2,3,4,5', '-f', '2s recover 2')
+        self.assertRegex(texts[2], '^Node 1 times out')
+        algorithms = re.findall(r'^([a-z-]+)  ', runs.call(CLI, 'list'), re.MULTILINE)
+        self.assertLessEqual({'bully', 'raft', *runs.PYTHON_ALGORITHMS}, set(algorithms))
+        for algorithm, seed in itertools.product(algorithms, range(3)):
+            rng, slowness = random.Random(f'{algorithm} {seed}'), runs.SLOWNESS.get(algorithm, 1)
+            # Unanswered messages keep a caption open, so most nodes are absent, or cannot hear each other.
+            faults = ['0s loss 100%'] if seed > 0 else []
+            for node in rng.sample(range(1, 6), 4):
+                stop, start = rng.choice((('crash', 'recover'), ('pause', 'resume')))
+                faults += [f'1ms {stop} {node}', f'{rng.randint(500, 4000) * slowness}ms {start} {node}']
+            self.assertTrue(self.check_subjects('-a', algorithm, f'--seed={seed}', f'--until={6 * slowness}s',
+                                                *(f'--fault={fault}' for fault in faults)))
 
     def test_lost_answer(self):
         texts = self.play('one-way-link')

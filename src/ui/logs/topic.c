@@ -2,6 +2,7 @@
 
 #include "topic.h"
 
+#include "base/units.h"
 #include "diagnosis/cluster-text.h"
 #include "diagnosis/incident-text.h"
 #include "diagnosis/text-report.h"
@@ -181,7 +182,7 @@ format_period (const ElectorTopic *self, const ElectorClusterReport *report)
   g_autofree char *from = elector_cluster_report_format_time (report, self->from);
   g_autofree char *to = elector_cluster_report_format_time (report, self->to);
 
-  return from != NULL ? g_strdup_printf (_ ("%s to %s"), from, to) : NULL;
+  return from != NULL ? elector_format_bounds (from, to) : NULL;
 }
 
 /* Returns a short line that says when it happened or what kind of topic it is; or NULL. */
