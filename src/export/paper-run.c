@@ -7,6 +7,7 @@
 #include "scene/log-paint.h"
 #include "scene/stage-paint.h"
 #include "scene/timeline-scene.h"
+#include "trace/history.h"
 #include "trace/quantity.h"
 
 #include <glib/gi18n-lib.h>
@@ -267,6 +268,9 @@ paint_lanes (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorCo
 #define LANES_HEAD_HEIGHT 26.0
 #define LANES_GAP 14.0
 
+/* The line about two leaders. */
+#define NOTE_HEIGHT 16.0
+
 /* Text that does not fit is made smaller, down to this size. */
 #define SMALLEST_TEXT 7.0
 
@@ -334,6 +338,23 @@ write_fitting (ElectorPen *pen, const char *text, const ElectorInk *ink, double 
     smaller.size -= 0.5;
 }
 
+/* Says what the two leaders of a side could do, if it has had any. Only comparisons have room for it. */
+static void
+write_two_leaders (ElectorPen *pen, const Sheet *self, guint side, double x, double y, double room)
+{
+  g_autofree char *text = elector_history_format_two_leaders (elector_trace_get_history (self->shot->sides[side].trace),
+                                                              &self->states[side]);
+
+  if (text != NULL && self->shot->n_sides > 1)
+    write_fitting (pen, text, &small_ink, x, y, 0, room);
+}
+
+static double
+get_note_height (const Sheet *self)
+{
+  return self->shot->n_sides > 1 ? NOTE_HEIGHT : 0;
+}
+
 static const char *
 get_title (const Sheet *self)
 {
@@ -394,7 +415,8 @@ paint_column (ElectorPen *pen, const Sheet *self, guint i)
   elector_log_grid_init_for (&grid, state, trace, elector_trace_find_time (trace, self->time));
   write_fitting (pen, self->shot->sides[i].name, &name_ink, x, y + 12, 0, self->column_width);
   write_fitting (pen, headline, &text_ink, x, y + 34, 0, self->column_width);
-  y += COLUMN_HEAD_HEIGHT;
+  write_two_leaders (pen, self, i, x, y + COLUMN_HEAD_HEIGHT + 4, self->column_width);
+  y += COLUMN_HEAD_HEIGHT + get_note_height (self);
   pen->push (pen, x, y, 0);
   elector_paper_paint_stage (pen, state, self->has_logs ? &grid : NULL, NULL, self->time, self->column_width,
                              self->stage_height);
@@ -409,7 +431,7 @@ static double
 get_stages_height (const Sheet *self)
 {
   return HEAD_HEIGHT + COLUMN_HEAD_HEIGHT + self->stage_height + self->n_legend_rows * ELECTOR_PAPER_LEGEND_HEIGHT
-         + 8 + self->quantities->len * QUANTITY_HEIGHT + ELECTOR_PAPER_MARGIN;
+         + get_note_height (self) + 8 + self->quantities->len * QUANTITY_HEIGHT + ELECTOR_PAPER_MARGIN;
 }
 
 static void
@@ -476,7 +498,7 @@ format_quantities (const Sheet *self, const ElectorCounts *counts)
 static double
 get_lanes_height (const Sheet *self, guint i)
 {
-  return LANES_HEAD_HEIGHT + self->lanes[i].height + 2.5 * ELECTOR_PAPER_LEGEND_HEIGHT;
+  return LANES_HEAD_HEIGHT + get_note_height (self) + self->lanes[i].height + 2.5 * ELECTOR_PAPER_LEGEND_HEIGHT;
 }
 
 static void
@@ -484,8 +506,7 @@ paint_timelines (ElectorPen *pen, gpointer user_data)
 {
   const Sheet *self = user_data;
   g_autofree char *from = elector_format_seconds (self->since), *to = elector_format_seconds (self->time);
-  /* Translators: from a time to a time */
-  g_autofree char *times = g_strdup_printf (_("%s to %s"), from, to);
+  g_autofree char *times = elector_format_bounds (from, to);
   double y = HEAD_HEIGHT;
 
   paint_head (pen, self, times);
@@ -496,7 +517,9 @@ paint_timelines (ElectorPen *pen, gpointer user_data)
 
       room -= elector_pen_write (pen, self->shot->sides[i].name, &name_ink, ELECTOR_PAPER_MARGIN, y + 10, 0, room);
       write_fitting (pen, numbers, &small_ink, right, y + 10, 1, room - 16);
-      paint_lanes (pen, &self->lanes[i], self->states[i].config, ELECTOR_PAPER_MARGIN, y + LANES_HEAD_HEIGHT);
+      write_two_leaders (pen, self, i, ELECTOR_PAPER_MARGIN, y + LANES_HEAD_HEIGHT + 4, right - ELECTOR_PAPER_MARGIN);
+      paint_lanes (pen, &self->lanes[i], self->states[i].config, ELECTOR_PAPER_MARGIN,
+                   y + LANES_HEAD_HEIGHT + get_note_height (self));
       y += get_lanes_height (self, i) + LANES_GAP;
     }
 }

@@ -239,6 +239,104 @@ elector_history_find_last (const ElectorHistory *self, guint from, guint to, gui
   return ELECTOR_NO_RECORD;
 }
 
+/* --- Two leaders --- */
+
+/* Finds the reign with two leaders at time, or else the longest one before it. *end is ELECTOR_NEVER for the former. */
+static const ElectorHistoryReign *
+find_two_leaders (const ElectorHistory *self, ElectorTime time, ElectorTime *end)
+{
+  guint n, current = elector_history_find_reign (self, time);
+  const ElectorHistoryReign *reigns = elector_history_get_reigns (self, &n), *found = NULL;
+  ElectorTime longest = 0;
+
+  *end = ELECTOR_NEVER;
+  if (current < n && reigns[current].n_leaders == 2)
+    return &reigns[current];
+  for (guint i = 0; i < current && i + 1 < n; i++)
+    if (reigns[i].n_leaders == 2 && reigns[i + 1].time - reigns[i].time > longest)
+      {
+        found = &reigns[i];
+        *end = reigns[i + 1].time;
+        longest = *end - found->time;
+      }
+  return found;
+}
+
+/* Finds the first two nodes that lead at time, and their terms. Returns whether there are two. */
+static gboolean
+find_leader_pair (const ElectorHistory *self, ElectorTime time, ElectorNodeId nodes[2], guint32 terms[2])
+{
+  guint n_found = 0;
+
+  for (guint node = 1; node <= elector_trace_get_config (self->trace)->n_nodes && n_found < 2; node++)
+    {
+      guint n, i = elector_history_find_span (self, (ElectorNodeId) node, time);
+      const ElectorHistorySpan *spans = elector_history_get_spans (self, (ElectorNodeId) node, &n);
+
+      if (i < n && spans[i].role == ELECTOR_ROLE_LEADER && spans[i].condition == ELECTOR_CONDITION_UP)
+        {
+          nodes[n_found] = (ElectorNodeId) node;
+          terms[n_found++] = spans[i].term;
+        }
+    }
+  return n_found == 2;
+}
+
+/* Whether a write needs a majority of the leader's term. Once a later term has a leader, there is no such majority.
+ * Nothing is known about a user's program, whatever it declares. */
+static gboolean
+commits_by_majority (const ElectorConfig *config)
+{
+  const ElectorPromise *promise = elector_config_get_promise (config, ELECTOR_PROPERTY_WRITES);
+
+  return config->protocol->has_log && config->protocol->script == NULL && promise->kind == ELECTOR_PROMISE_ALWAYS
+         && (promise->given_up & config->rules) == 0;
+}
+
+static gboolean
+has_accepted (const ElectorHistory *self, ElectorNodeId node, guint from, guint to)
+{
+  return elector_history_find_last (self, from, to, ELECTOR_RECORD_KINDS (ACCEPT, ACCEPT), node) != ELECTOR_NO_RECORD;
+}
+
+/* Says what two leaders mean for writes: those in state, or else those that led together for longest before it.
+ * Returns NULL if there were none, or if neither the algorithm nor the trace tells. Translated. */
+char *
+elector_history_format_two_leaders (const ElectorHistory *self, const ElectorState *state)
+{
+  ElectorTime end;
+  const ElectorHistoryReign *reign = find_two_leaders (self, state->time, &end);
+  g_autofree char *from = NULL, *to = NULL, *period = NULL;
+  const char *names[2];
+  ElectorNodeId nodes[2];
+  guint32 terms[2];
+  guint last;
+
+  if (reign == NULL || !find_leader_pair (self, reign->time, nodes, terms))
+    return NULL;
+  for (guint i = 0; i < 2; i++)
+    names[i] = elector_config_name_node (state->config, nodes[i]);
+  from = elector_format_seconds (reign->time);
+  to = elector_format_seconds (MIN (end, state->time));
+  period = elector_format_bounds (from, to);
+  if (terms[0] != terms[1] && commits_by_majority (state->config))
+    return end == ELECTOR_NEVER
+             ? g_strdup_printf (_("Two leaders, but the old one, node %s, cannot commit new writes."),
+                                names[terms[1] < terms[0]])
+             /* Translators: a period of time, and a node */
+             : g_strdup_printf (_("Two leaders (%s), but the old one, node %s, could not commit new writes."), period,
+                                names[terms[1] < terms[0]]);
+  last = end == ELECTOR_NEVER ? elector_trace_find_time (self->trace, state->time) : reign[1].position;
+  if (state->client.accepted == 0 || !has_accepted (self, nodes[0], reign->position, last)
+      || !has_accepted (self, nodes[1], reign->position, last))
+    return NULL;
+  return end == ELECTOR_NEVER
+           ? g_strdup_printf (_("Two leaders, and both accept writes: nodes %s and %s."), names[0], names[1])
+           /* Translators: a period of time, and two nodes */
+           : g_strdup_printf (_("Two leaders (%s), and both accepted writes: nodes %s and %s."), period, names[0],
+                              names[1]);
+}
+
 /* --- Messages --- */
 
 static guint

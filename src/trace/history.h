@@ -47,6 +47,7 @@ guint elector_history_find_span (const ElectorHistory *self, ElectorNodeId node,
 
 const ElectorHistoryReign *elector_history_get_reigns (const ElectorHistory *self, guint *n);
 guint elector_history_find_reign (const ElectorHistory *self, ElectorTime time);
+char *elector_history_format_two_leaders (const ElectorHistory *self, const ElectorState *state);
 
 const guint32 *elector_history_get_marks (const ElectorHistory *self, guint *n);
 const ElectorHistoryLate *elector_history_get_late (const ElectorHistory *self, guint *n);

@@ -168,6 +168,20 @@ elector_counts_format (const ElectorCounts *self, const ElectorQuantity *quantit
   return g_strdup_printf (_("%.2f s"), (double) value / (double) ELECTOR_SEC);
 }
 
+/* A sentence about the client's writes, translated. A write that was lost later still counts as accepted. */
+char *
+elector_counts_format_writes (const ElectorCounts *self)
+{
+  guint asked = (guint) self->writes_asked, accepted = (guint) self->writes_accepted, lost = (guint) self->writes_lost;
+
+  if (lost == 0)
+    return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "Accepted %u of %u write.", "Accepted %u of %u writes.", asked),
+                            accepted, asked);
+  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "Accepted %u of %u write, and lost %u of those.",
+                                       "Accepted %u of %u writes, and lost %u of those.", asked),
+                          accepted, asked, lost);
+}
+
 /* What a number is made of, translated; NULL if it has no parts. */
 char *
 elector_counts_format_detail (const ElectorCounts *self, const ElectorQuantity *quantity, const ElectorConfig *config)

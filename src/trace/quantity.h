@@ -79,5 +79,6 @@ gboolean elector_counts_uses (const ElectorCounts *self, const ElectorQuantity *
 gint64 elector_counts_get (const ElectorCounts *self, const ElectorQuantity *quantity);
 gint64 elector_counts_get_part (const ElectorCounts *self, const ElectorQuantity *quantity, guint part);
 char *elector_counts_format (const ElectorCounts *self, const ElectorQuantity *quantity);
+char *elector_counts_format_writes (const ElectorCounts *self);
 char *elector_counts_format_detail (const ElectorCounts *self, const ElectorQuantity *quantity,
                                    const ElectorConfig *config);

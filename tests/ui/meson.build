@@ -29,6 +29,7 @@ foreach name, place : {
   'moves': 'display',
   'question-view': 'display',
   'setup': 'display',
+  'showdown-numbers': 'display',
   'showdown-page': 'display',
   'stage': 'display',
   'stage-tools': 'display',

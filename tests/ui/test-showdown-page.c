@@ -177,7 +177,7 @@ test_unfinished_election (void)
   contestant = gtk_widget_get_first_child (ui_fixture_get_child (page, "contestants"));
   for (guint i = 0; i < G_N_ELEMENTS (units); i++)
     {
-      x[i] = elector_time_bar_get_x (ELECTOR_TIME_BAR (gtk_widget_get_last_child (row)), 7 * ELECTOR_SEC);
+      x[i] = elector_time_bar_get_x (ELECTOR_TIME_BAR (ui_fixture_find (row, ELECTOR_TYPE_TIME_BAR)), 7 * ELECTOR_SEC);
       g_assert_cmpfloat (x[i], >, 0);
       g_assert_cmpfloat_with_epsilon (x[i], x[0], 1);
       g_assert_cmpstr (gtk_label_get_label (ui_fixture_get_child (contestant, "count_name")), ==, units[i]);

@@ -114,14 +114,14 @@ elector_contestant_update (ElectorView *view, ElectorSimulation *simulation)
 {
   ElectorContestant *self = ELECTOR_CONTESTANT (view);
   const ElectorState *state = elector_simulation_get_state (simulation);
-  g_autofree char *stored = NULL, *counters = NULL;
+  g_autofree char *writes = NULL, *stored = NULL, *counters = NULL;
   ElectorCounts counts;
 
   elector_counts_read (&counts, state);
-  stored = g_strdup_printf (counts.writes_refused > 0 ? _("%u of %u writes were accepted. Hollow marks were rejected, "
-                                                          "not lost.")
-                                                      : _("%u of %u writes were accepted."),
-                            (guint) (counts.writes_accepted - counts.writes_lost), (guint) counts.writes_asked);
+  writes = elector_counts_format_writes (&counts);
+  /* A write that was not accepted may have been rejected, dropped by the network, or still be in flight. */
+  stored = g_strjoin (" ", writes,
+                      counts.writes_accepted < counts.writes_asked ? _("Hollow: not accepted.") : NULL, NULL);
   counters = format_counters (&counts, state->config);
   gtk_label_set_label (self->stored, counts.writes_asked > 0 ? stored : "");
   gtk_label_set_label (self->counters, counters);

@@ -4,6 +4,7 @@
 
 #include "protocols/registry.h"
 #include "run/equal-timers.h"
+#include "trace/history.h"
 #include "ui/page-moves.h"
 #include "ui/simulate/elector-controls.h"
 #include "ui/simulate/elector-time-bar.h"
@@ -305,23 +306,47 @@ scenario_cb (ElectorShowdownPage *self)
   update_score (self);
 }
 
+static void
+update_note (GtkLabel *note, ElectorSimulation *simulation)
+{
+  g_autofree char *text = elector_history_format_two_leaders (
+    elector_trace_get_history (elector_simulation_get_trace (simulation)), elector_simulation_get_state (simulation));
+
+  gtk_label_set_label (note, text != NULL ? text : "");
+}
+
+/* The line below a bar that says what its two leaders could do. It keeps its room while it is empty. */
+static GtkWidget *
+new_note (ElectorSimulation *simulation)
+{
+  GtkWidget *note = elector_label_new ("", "caption");
+
+  g_signal_connect_object (simulation, "moved", G_CALLBACK (update_note), note, G_CONNECT_SWAPPED);
+  update_note (GTK_LABEL (note), simulation);
+  return note;
+}
+
 /* Who led when: the bars have one time. */
 static void
 add_bar (ElectorShowdownPage *self, ElectorSimulation *simulation, const char *name, GtkSizeGroup *labels)
 {
   const ElectorConfig *config = elector_scenario_get_config (elector_simulation_get_scenario (simulation));
   GtkWidget *row = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 8);
+  GtkWidget *lane = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
   GtkWidget *label = gtk_label_new (name != NULL ? name : _(config->protocol->name));
   GtkWidget *bar = g_object_new (ELECTOR_TYPE_TIME_BAR, "simulation", simulation, "hexpand", TRUE, NULL);
 
   gtk_label_set_xalign (GTK_LABEL (label), 0);
+  gtk_label_set_yalign (GTK_LABEL (label), 0);
   gtk_label_set_width_chars (GTK_LABEL (label), 6);
   gtk_label_set_ellipsize (GTK_LABEL (label), PANGO_ELLIPSIZE_END);
   gtk_widget_add_css_class (label, "heading");
   gtk_size_group_add_widget (labels, label);
   elector_time_bar_set_showdown (ELECTOR_TIME_BAR (bar), self->showdown);
   gtk_box_append (GTK_BOX (row), label);
-  gtk_box_append (GTK_BOX (row), bar);
+  gtk_box_append (GTK_BOX (row), lane);
+  gtk_box_append (GTK_BOX (lane), bar);
+  gtk_box_append (GTK_BOX (lane), new_note (simulation));
   gtk_box_append (self->bars, row);
 }
 
