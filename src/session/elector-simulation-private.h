@@ -33,6 +33,7 @@ struct _ElectorSimulation
   ElectorTime stop; /* where it pauses, or NEVER */
   gboolean late;    /* it cannot keep up with the speed */
   gint64 late_real; /* when that was found last */
+  gboolean low_power; /* see elector_simulation_set_low_power() */
   guint timer;
   guint idle;          /* pending if the main loop has not been idle since the last tick */
   gint64 yields_until; /* the real time up to which ticks wait for that, or 0 */

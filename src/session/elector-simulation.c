@@ -11,6 +11,9 @@
 /* Guided by a pace, it wakes so often. */
 #define PACE_MSEC 40
 
+/* In low-power mode, the longest wait while no message is in flight. */
+#define LOW_POWER_MSEC 250
+
 /* How long playback waits for the main loop to become idle; see elector_simulation_tick(). */
 #define YIELD_USEC 40000
 
@@ -23,6 +26,7 @@ enum
   PROP_TRACE,
   PROP_LATE,
   PROP_FORGETS,
+  PROP_LOW_POWER,
   PROP_ERROR
 };
 
@@ -72,6 +76,9 @@ elector_simulation_get_property (GObject *object, guint prop_id, GValue *value, 
       break;
     case PROP_FORGETS:
       g_value_set_boolean (value, self->forgets);
+      break;
+    case PROP_LOW_POWER:
+      g_value_set_boolean (value, self->low_power);
       break;
     case PROP_ERROR:
       g_value_set_boxed (value, elector_simulation_get_error (self));
@@ -161,6 +168,8 @@ elector_simulation_class_init (ElectorSimulationClass *klass)
   g_object_class_install_property (object_class, PROP_LATE, g_param_spec_boolean ("late", NULL, NULL, FALSE, readable));
   g_object_class_install_property (object_class, PROP_FORGETS,
                                    g_param_spec_boolean ("forgets", NULL, NULL, FALSE, readable));
+  g_object_class_install_property (object_class, PROP_LOW_POWER,
+                                   g_param_spec_boolean ("low-power", NULL, NULL, FALSE, readable));
   g_object_class_install_property (object_class, PROP_ERROR,
                                    g_param_spec_boxed ("error", NULL, NULL, G_TYPE_ERROR, readable));
   elector_player_override_properties (object_class);
@@ -521,6 +530,21 @@ timer_cb (gpointer user_data)
   return G_SOURCE_REMOVE;
 }
 
+/* Milliseconds until the next move of guided playback. next is the time of the next event. */
+static double
+get_paced_wait (ElectorSimulation *self, ElectorTime next)
+{
+  double seconds;
+
+  if (!self->low_power || self->table == NULL || elector_state_count_flights (&self->state) > 0)
+    return PACE_MSEC;
+  if (next == ELECTOR_NEVER)
+    return LOW_POWER_MSEC;
+  seconds = elector_pace_get_playing_time (self->table, next)
+            - elector_pace_get_playing_time (self->table, self->state.time);
+  return CLAMP (1000 * seconds / self->pace, PACE_MSEC, LOW_POWER_MSEC);
+}
+
 void
 elector_simulation_schedule (ElectorSimulation *self)
 {
@@ -535,7 +559,7 @@ elector_simulation_schedule (ElectorSimulation *self)
     }
   next = get_next_time (self);
   if (self->pace > 0)
-    msec = PACE_MSEC;
+    msec = get_paced_wait (self, next);
   else if (next != ELECTOR_NEVER)
     msec = (double) (next - self->state.time) / self->speed / ELECTOR_MSEC;
   self->timer = g_timeout_add ((guint) CLAMP (msec, TIMER_MSEC_MIN, TIMER_MSEC_MAX), timer_cb, self);
@@ -685,6 +709,19 @@ elector_simulation_has_told_all (ElectorSimulation *self)
 {
   return !self->playing && elector_run_get_last (self->run) == NULL
          && elector_simulation_get_time (self) == elector_scenario_get_until (elector_simulation_get_scenario (self));
+}
+
+gboolean
+elector_simulation_get_low_power (ElectorSimulation *self)
+{
+  return self->low_power;
+}
+
+/* For a run that is only a backdrop: its own timer moves it, rarely while no message is in flight. */
+void
+elector_simulation_set_low_power (ElectorSimulation *self, gboolean low_power)
+{
+  note (self, &self->low_power, low_power, "low-power");
 }
 
 /* For tests: another source of real time. */

@@ -25,6 +25,7 @@ typedef gboolean (*ElectorRelay) (const ElectorFault *fault, gpointer user_data)
 
 /* An ElectorPlayer. Properties: "scenario" (set it to start anew), "trace" (changes with the run), "late" (boolean: the
  * chosen speed is more than this computer manages), "forgets" (boolean: the beginning of the run is not kept any more),
+ * "low-power" (boolean: views must not ask for a move in every frame),
  * "error" (GError: of the step that has failed at the cursor, or NULL; the cursor cannot pass it).
  * Signal "branched" (): an intervention has made a branch. */
 ElectorSimulation *elector_simulation_new (ElectorScenario *scenario);
@@ -45,6 +46,8 @@ double elector_simulation_get_speed (ElectorSimulation *self);
 void elector_simulation_set_speed (ElectorSimulation *self, double speed);
 gboolean elector_simulation_has_told_all (ElectorSimulation *self);
 void elector_simulation_set_stop (ElectorSimulation *self, ElectorTime stop);
+gboolean elector_simulation_get_low_power (ElectorSimulation *self);
+void elector_simulation_set_low_power (ElectorSimulation *self, gboolean low_power);
 void elector_simulation_set_clock (ElectorSimulation *self, ElectorClock clock, gpointer user_data);
 void elector_simulation_update (ElectorSimulation *self);
 void elector_simulation_tick (ElectorSimulation *self);

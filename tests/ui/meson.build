@@ -215,6 +215,13 @@ foreach name : ['showdown', 'stage', 'timeline']
   )
 endforeach
 
+benchmark('learn', xrun,
+  args: ['-b', '-w', '-g', '1366x768', '/usr/bin/python3', files('bench-learn.py'), elector],
+  env: ui_test_env,
+  suite: 'ui',
+  timeout: 600,
+)
+
 # meson compile kill-test: some minutes of killing the program. It is no test: chance has no place in the suite.
 run_target('kill-test',
   command: [xrun, '-w', '/usr/bin/python3', files('kill-test.py'), elector, elector_cli,

@@ -31,6 +31,79 @@ open_page (ElectorWindow **window)
   return page;
 }
 
+static void
+show_section (GtkWidget *page, const char *name)
+{
+  g_assert_true (gtk_widget_activate_action (page, "learn.show-section", "s", name));
+  ui_fixture_wait_frame (page);
+}
+
+static GtkAdjustment *
+get_adjustment (GtkWidget *page)
+{
+  return gtk_scrolled_window_get_vadjustment (GTK_SCROLLED_WINDOW (adw_bin_get_child (ADW_BIN (page))));
+}
+
+static void
+scroll_to (GtkWidget *page, double y)
+{
+  gtk_adjustment_set_value (get_adjustment (page), y);
+  ui_fixture_wait_frame (page);
+}
+
+static void
+enable_animations (gboolean enabled)
+{
+  g_object_set (gtk_settings_get_default (), "gtk-enable-animations", enabled, NULL);
+}
+
+static gboolean
+is_in_view (GtkWidget *page, GtkWidget *widget)
+{
+  graphene_rect_t bounds;
+
+  g_assert_true (gtk_widget_compute_bounds (widget, page, &bounds));
+  return bounds.origin.y >= 0 && bounds.origin.y + bounds.size.height <= gtk_widget_get_height (page);
+}
+
+/* The sections are in this order, and the first screen has a link to each. */
+static void
+test_sections (void)
+{
+  static const char *const sections[][2] = {
+    { "Why do we need a leader?", "Split brain" },
+    { "Lessons", "Open a Lesson File…" },
+    { "Real systems", "Diagnose Cluster Logs…" },
+    { "The code", "Watch this line run" },
+    { "Bully or Raft?", "No committed write is lost in a partition. Uncommitted ones can be." },
+    { "Challenges", "Can you break it?" },
+    { "Exercises", "Textbook Exercise" },
+    { "Assignments", "Can you build it?" },
+  };
+  GtkWidget *page = g_object_new (ELECTOR_TYPE_LEARN_PAGE, NULL), *window = ui_fixture_show (page, 1200, 640);
+  GtkWidget *section = gtk_widget_get_next_sibling (gtk_widget_get_first_child (ui_fixture_get_child (page, "content")));
+  GtkWidget *link = gtk_widget_get_first_child (section);
+
+  ui_fixture_wait_until (ui_fixture_is_filled, ui_fixture_get_child (page, "assignments"));
+  for (guint i = 0; i < G_N_ELEMENTS (sections); i++, link = gtk_widget_get_next_sibling (link))
+    {
+      GtkWidget *heading;
+
+      section = gtk_widget_get_next_sibling (section);
+      heading = ui_fixture_find (section, GTK_TYPE_LABEL);
+      g_assert_cmpstr (gtk_label_get_text (GTK_LABEL (heading)), ==, sections[i][0]);
+      g_assert_nonnull (ui_fixture_find_label (section, sections[i][1]));
+      scroll_to (page, 0);
+      g_assert_true (is_in_view (page, link));
+      g_signal_emit_by_name (link, "clicked");
+      ui_fixture_wait_frame (page);
+      g_assert_true (is_in_view (page, heading));
+    }
+  g_assert_null (link);
+  g_assert_null (gtk_widget_get_next_sibling (section));
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
 /* The title asks, and the cluster beside it answers. */
 static void
 test_question (void)
@@ -59,18 +132,23 @@ test_next_lesson (void)
 {
   ElectorWindow *window;
   GtkWidget *page = open_page (&window), *cards[2];
+  GtkLabel *progress = ui_fixture_get_child (page, "progress"), *state;
+  ElectorLesson *lesson;
 
   cards[0] = gtk_widget_get_first_child (ui_fixture_get_child (page, "lessons"));
   cards[1] = gtk_widget_get_next_sibling (cards[0]);
+  lesson = elector_card_get_lesson (ELECTOR_CARD (cards[0]));
+  state = ui_fixture_get_child (cards[0], "state");
   g_assert_true (gtk_widget_has_css_class (cards[0], "next"));
-  g_assert_cmpstr (gtk_label_get_text (ui_fixture_get_child (cards[0], "state")), ==, "Start here\n3 questions");
+  g_assert_true (g_pattern_match_simple ("Start here\n* question*", gtk_label_get_text (state)));
   g_assert_false (gtk_widget_has_css_class (cards[1], "next"));
-  elector_lesson_progress_set (elector_settings_get (), elector_card_get_lesson (ELECTOR_CARD (cards[0])), 10);
+  elector_lesson_progress_set (elector_settings_get (), lesson, (int) lesson->steps->len + 1);
   g_assert_false (gtk_widget_has_css_class (cards[0], "next"));
-  g_assert_cmpstr (gtk_label_get_text (ui_fixture_get_child (cards[0], "state")), ==, "2 of 3 correct");
+  g_assert_true (g_pattern_match_simple ("1 of * correct", gtk_label_get_text (state)));
   g_assert_true (gtk_widget_has_css_class (cards[1], "next"));
-  g_assert_cmpstr (gtk_label_get_text (ui_fixture_get_child (page, "progress")), ==, "1 done");
+  g_assert_cmpstr (gtk_label_get_text (progress), ==, "1 done");
   g_settings_reset (elector_settings_get (), "lessons");
+  g_assert_true (g_str_has_prefix (gtk_label_get_text (progress), "Each lesson"));
   ui_fixture_close (GTK_WINDOW (window));
 }
 
@@ -119,6 +197,124 @@ test_one_plays (void)
   ui_fixture_wait_until (is_unmapped, page); /* newer pages fade away */
   g_assert_cmpuint (count_playing (page), ==, 0);
   g_object_set (gtk_settings_get_default (), "gtk-enable-animations", FALSE, NULL);
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
+/* Nothing plays, and nothing wakes the process. */
+static void
+assert_at_rest (GtkWidget *page)
+{
+  g_assert_cmpuint (count_playing (page), ==, 0);
+  ui_fixture_wait_asleep ();
+}
+
+static void
+test_pause_button (void)
+{
+  ElectorWindow *window;
+  GtkWidget *page = open_page (&window), *card = ui_fixture_find (page, ELECTOR_TYPE_CARD);
+  GtkWidget *button = ui_fixture_get_child (page, "pause");
+
+  enable_animations (TRUE);
+  gtk_test_accessible_assert_property (button, GTK_ACCESSIBLE_PROPERTY_LABEL, "Pause Animation");
+  g_signal_emit_by_name (button, "clicked");
+  gtk_test_accessible_assert_property (button, GTK_ACCESSIBLE_PROPERTY_LABEL, "Play Animation");
+  gtk_widget_set_state_flags (card, GTK_STATE_FLAG_PRELIGHT, FALSE);
+  assert_at_rest (page);
+  gtk_widget_unset_state_flags (card, GTK_STATE_FLAG_PRELIGHT);
+  show_section (page, "code");
+  scroll_to (page, 0);
+  assert_at_rest (page);
+  g_signal_emit_by_name (button, "clicked");
+  g_assert_cmpuint (count_playing (page), ==, 1);
+  enable_animations (FALSE);
+  assert_at_rest (page);
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
+/* That includes a card that keeps the keyboard focus while it is scrolled away. */
+static void
+test_scrolled_away (void)
+{
+  ElectorWindow *window;
+  GtkWidget *page = open_page (&window), *card = ui_fixture_find (page, ELECTOR_TYPE_CARD);
+
+  enable_animations (TRUE);
+  scroll_to (page, G_MAXINT);
+  assert_at_rest (page);
+  scroll_to (page, 0);
+  g_assert_cmpuint (count_playing (page), ==, 1);
+  gtk_widget_set_state_flags (card, GTK_STATE_FLAG_FOCUS_VISIBLE, FALSE);
+  g_assert_cmpuint (count_playing (card), ==, 1);
+  scroll_to (page, G_MAXINT);
+  assert_at_rest (page);
+  scroll_to (page, 0);
+  g_assert_cmpuint (count_playing (card), ==, 1);
+  gtk_widget_hide (GTK_WIDGET (window));
+  assert_at_rest (page);
+  enable_animations (FALSE);
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
+static gint64
+read_clock (gpointer now)
+{
+  return *(gint64 *) now;
+}
+
+/* A window that is hidden under Wayland gets no frames, like this one while the main loop does not run. */
+static void
+test_no_frames (void)
+{
+  ElectorWindow *window;
+  GtkWidget *page = open_page (&window);
+  ElectorSimulation *simulation = elector_view_get_simulation (ui_fixture_get_child (page, "stage"));
+  gint64 now = 0;
+
+  enable_animations (TRUE);
+  g_assert_cmpuint (count_playing (page), ==, 1);
+  elector_simulation_set_clock (simulation, read_clock, &now);
+  for (guint i = 0; i < 100; i++)
+    {
+      now += G_USEC_PER_SEC / 10;
+      elector_simulation_update (simulation);
+    }
+  g_assert_cmpuint (count_playing (page), ==, 0);
+  elector_simulation_set_clock (simulation, NULL, NULL);
+  ui_fixture_wait_frame (page);
+  g_assert_cmpuint (count_playing (page), ==, 1);
+  enable_animations (FALSE);
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
+/* With animations off, only the election that a click causes is played, and at the full frame rate. */
+static void
+test_animations_off (void)
+{
+  ElectorWindow *window;
+  GtkWidget *page = open_page (&window);
+  ElectorSimulation *simulation = elector_view_get_simulation (ui_fixture_get_child (page, "stage"));
+  gint64 now = 0;
+
+  assert_at_rest (page);
+  g_assert_true (elector_simulation_get_low_power (simulation));
+  elector_simulation_set_clock (simulation, read_clock, &now);
+  elector_simulation_toggle_crash (simulation, 5);
+  ui_fixture_wait_frame (page);
+  g_assert_false (elector_simulation_get_low_power (simulation));
+  for (guint i = 0; i < 100 && elector_simulation_get_playing (simulation); i++)
+    {
+      now += G_USEC_PER_SEC;
+      elector_simulation_update (simulation);
+      ui_fixture_wait_frame (page);
+    }
+  g_assert_cmpstr (gtk_label_get_label (ui_fixture_get_child (page, "answer")), ==, "Node 4 is in charge.");
+  g_assert_cmpstr (gtk_label_get_label (ui_fixture_get_child (page, "sentence")), ==,
+                   "Click node 5 again to recover it.");
+  assert_at_rest (page);
+  g_assert_true (elector_simulation_get_low_power (simulation));
+  ui_fixture_act (page, "learn.toggle-animation");
+  g_assert_cmpuint (count_playing (page), ==, 1);
   ui_fixture_close (GTK_WINDOW (window));
 }
 
@@ -177,8 +373,7 @@ test_card (void)
   ui_fixture_close (GTK_WINDOW (window));
 }
 
-/* What the pictures of the reasons show has happened: four equal logs, with the next write on its way to all of them;
- * and a node that was asked, but does not decide. */
+/* The pictures of the reasons show what their captions say. */
 static void
 test_reasons (void)
 {
@@ -188,33 +383,75 @@ test_reasons (void)
   const ElectorState *state = elector_simulation_get_state (shown);
   guint n_under_way = 0;
 
-  for (guint i = 0; i < state->n_flights; i++)
-    n_under_way += state->flights[i].from == 5 && state->flights[i].entry == 5;
-  g_assert_cmpuint (n_under_way, ==, 4);
+  g_assert_true (g_str_has_suffix (elector_beat_get_sentence (elector_simulation_get_beat (shown), state->config),
+                                   "a majority has it."));
   g_assert_true (elector_log_grid_is_wanted (elector_simulation_get_scenario (shown), elector_simulation_get_trace (shown),
                                              elector_simulation_get_position (shown)));
   for (ElectorNodeId id = 1; id <= 5; id++)
     {
       ElectorEntries log = state->safety.nodes[id - 1].log;
 
-      g_assert_cmpuint (log.length, ==, id == 5 ? 5 : 4);
-      g_assert_cmpuint (elector_logs_count_committed (&state->safety.logs, log), ==, 4);
+      g_assert_cmpuint (log.length, ==, 5);
+      g_assert_cmpuint (elector_logs_count_committed (&state->safety.logs, log), ==, 5);
     }
   shown = elector_view_get_simulation (ui_fixture_find (gtk_widget_get_next_sibling (card), ELECTOR_TYPE_VIGNETTE));
   state = elector_simulation_get_state (shown);
   g_assert_cmpstr (elector_beat_get_sentence (elector_simulation_get_beat (shown), state->config), ==,
                    "Node 4 forwards the write to node 5.");
-  n_under_way = 0;
   for (guint i = 0; i < state->n_flights; i++)
     n_under_way += state->flights[i].from == 4 && state->flights[i].to == 5 && state->flights[i].entry == 1;
   g_assert_cmpuint (n_under_way, ==, 1);
+  card = gtk_widget_get_last_child (gtk_widget_get_parent (card));
+  state = elector_simulation_get_state (elector_view_get_simulation (ui_fixture_find (card, ELECTOR_TYPE_VIGNETTE)));
+  g_assert_cmpuint (state->n_leaders, ==, 2);
+  g_assert_cmpuint (state->client.lost, >, 0);
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
+/* Checks that a picture shows a partition with these two leaders. Returns how many writes the second has accepted since
+ * the partition began; the first has accepted some. */
+static guint
+check_partition (GtkWidget *page, const char *id, ElectorNodeId first, ElectorNodeId second)
+{
+  ElectorSimulation *shown = elector_view_get_simulation (ui_fixture_get_child (page, id));
+  const ElectorState *state = elector_simulation_get_state (shown);
+  guint accepted[2] = { 0 };
+  ElectorNodeId leaders[2];
+
+  g_assert_true (state->network.partitioned);
+  g_assert_cmpuint (elector_state_find_leaders (state, leaders, 2), ==, 2);
+  g_assert_cmpuint (leaders[0], ==, first);
+  g_assert_cmpuint (leaders[1], ==, second);
+  for (guint i = elector_simulation_get_position (shown); i-- > 0;)
+    {
+      const ElectorRecord *record = elector_trace_get_record (elector_simulation_get_trace (shown), i);
+
+      if (record->kind == ELECTOR_RECORD_PARTITION)
+        break;
+      accepted[record->node == second] += record->kind == ELECTOR_RECORD_ACCEPT;
+    }
+  g_assert_cmpuint (accepted[0], >, 0);
+  return accepted[1];
+}
+
+/* So do those of bully and Raft. */
+static void
+test_comparison (void)
+{
+  ElectorWindow *window;
+  GtkWidget *page = open_page (&window);
+
+  g_assert_nonnull (ui_fixture_find_label (page, "Nodes 2 and 5 both lead, and both accept writes."));
+  g_assert_cmpuint (check_partition (page, "bully", 2, 5), >, 0);
+  g_assert_nonnull (ui_fixture_find_label (page, "Node 5 still leads an old term, but cannot commit without a majority."));
+  g_assert_cmpuint (check_partition (page, "raft", 3, 5), ==, 0);
   ui_fixture_close (GTK_WINDOW (window));
 }
 
 static gboolean
 is_measured (gpointer label)
 {
-  return strlen (gtk_label_get_label (label)) > 1;
+  return !g_str_equal (gtk_label_get_label (label), "Measuring…");
 }
 
 /* How long nobody leads in a run that comes with the program, after its crash. */
@@ -248,6 +485,7 @@ test_systems (void)
   const char *const settings[] = { "heartbeat 100ms", "lease-duration 15s", "fetch-timeout 2s", "heartbeat 2s" };
   double seconds[4];
 
+  show_section (page, "systems");
   for (guint i = 0; i < G_N_ELEMENTS (seconds); i++)
     {
       GtkLabel *value = ui_fixture_get_child (system, "value");
@@ -302,12 +540,18 @@ int
 main (int argc, char **argv)
 {
   ui_fixture_init (&argc, &argv);
+  g_test_add_func ("/learn/sections", test_sections);
   g_test_add_func ("/learn/question", test_question);
   g_test_add_func ("/learn/next-lesson", test_next_lesson);
   g_test_add_func ("/learn/one-plays", test_one_plays);
+  g_test_add_func ("/learn/pause-button", test_pause_button);
+  g_test_add_func ("/learn/scrolled-away", test_scrolled_away);
+  g_test_add_func ("/learn/no-frames", test_no_frames);
+  g_test_add_func ("/learn/animations-off", test_animations_off);
   g_test_add_func ("/learn/card", test_card);
   g_test_add_func ("/learn/casual-run", test_casual_run);
   g_test_add_func ("/learn/reasons", test_reasons);
+  g_test_add_func ("/learn/comparison", test_comparison);
   g_test_add_func ("/learn/systems", test_systems);
   g_test_add_func ("/learn/missing-scenarios", test_missing_scenarios);
   g_test_add_func ("/learn/close", test_close);

@@ -7,7 +7,6 @@
 #include "run/elector-listing.h"
 #include "run/elector-run.h"
 #include "trace/landmark.h"
-#include "ui/stage/elector-vignette.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 
@@ -40,8 +39,6 @@ struct _ElectorBrief
   GtkListBox *list;
   GtkLabel *explanation;
   GtkActionable *watch;
-  ElectorVignette *bully;
-  ElectorVignette *raft;
 };
 
 G_DEFINE_FINAL_TYPE (ElectorBrief, elector_brief, ADW_TYPE_BIN)
@@ -119,14 +116,6 @@ map_cb (ElectorBrief *self)
 }
 
 static void
-show_run (ElectorVignette *vignette, const char *id, ElectorTime moment)
-{
-  g_autoptr (ElectorScenario) scenario = elector_library_load (id, NULL);
-
-  elector_vignette_show_run (vignette, scenario, moment);
-}
-
-static void
 elector_brief_dispose (GObject *object)
 {
   ElectorBrief *self = ELECTOR_BRIEF (object);
@@ -142,9 +131,8 @@ elector_brief_class_init (ElectorBriefClass *klass)
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
   G_OBJECT_CLASS (klass)->dispose = elector_brief_dispose;
-  g_type_ensure (ELECTOR_TYPE_VIGNETTE);
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-brief.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorBrief, list, explanation, watch, bully, raft);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorBrief, list, explanation, watch);
   ELECTOR_BIND_CALLBACKS (widget_class, map_cb, selected_cb);
 }
 
@@ -159,6 +147,4 @@ elector_brief_init (ElectorBrief *self)
   code = g_strsplit (elector_listing_get_text (self->listing), "\n", -1);
   for (guint i = 0; i < G_N_ELEMENTS (lines); i++)
     depth = add_line (self, code[find_line (self, lines[i])], depth);
-  show_run (self->bully, "partition-bully", 2 * ELECTOR_SEC);
-  show_run (self->raft, "partition-raft", 2 * ELECTOR_SEC);
 }

@@ -62,16 +62,6 @@ update (ElectorCard *self)
 }
 
 static void
-look_cb (ElectorCard *self)
-{
-  gboolean looked_at = (gtk_widget_get_state_flags (GTK_WIDGET (self))
-                        & (GTK_STATE_FLAG_PRELIGHT | GTK_STATE_FLAG_FOCUS_VISIBLE)) != 0;
-
-  elector_vignette_set_playing (self->picture, looked_at);
-  gtk_widget_activate_action (GTK_WIDGET (self), "learn.look", "b", looked_at);
-}
-
-static void
 elector_card_dispose (GObject *object)
 {
   ElectorCard *self = ELECTOR_CARD (object);
@@ -90,7 +80,6 @@ elector_card_class_init (ElectorCardClass *klass)
   g_type_ensure (ELECTOR_TYPE_VIGNETTE);
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-card.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorCard, picture, number, done, title, text, state);
-  gtk_widget_class_bind_template_callback (widget_class, look_cb);
 }
 
 static ElectorCard *
@@ -141,6 +130,14 @@ ElectorLesson *
 elector_card_get_lesson (ElectorCard *self)
 {
   return self->lesson;
+}
+
+/* Plays the run in the picture, or returns to the still. */
+void
+elector_card_set_playing (ElectorCard *self, gboolean playing)
+{
+  if (self->picture != NULL) /* NULL once the card is disposed */
+    elector_vignette_set_playing (self->picture, playing);
 }
 
 /* Makes it stand out by a word, which is static; NULL: it is like the others. */

@@ -6,6 +6,7 @@
 #include "run/elector-library.h"
 #include "ui/assignment/assignment-cards.h"
 #include "ui/stage/elector-stage.h"
+#include "ui/stage/elector-vignette.h"
 #include "ui/widgets/elector-wrap.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
@@ -15,16 +16,32 @@
 
 #include <glib/gi18n.h>
 
+/* If the cluster moves this often and no frame is drawn, the window is hidden. Wayland gives no other sign of that. */
+#define MAX_UNDRAWN_MOVES 25
+
+/* What the user has asked for with the pause button. */
+typedef enum
+{
+  REQUEST_NONE,
+  REQUEST_PLAY,
+  REQUEST_PAUSE,
+} Request;
+
 struct _ElectorLearnPage
 {
   AdwBin parent_instance;
 
   ElectorSimulation *simulation; /* of the cluster beside the question */
-  gboolean looks_away;           /* another run plays */
   gboolean is_drawn;             /* its first frame has begun */
+  Request request;
+  GtkWidget *previewed;   /* the card under the pointer or with the keyboard focus, or NULL; a weak pointer */
+  GdkSurface *surface;    /* of the window; NULL while the page is unmapped */
+  guint n_undrawn_moves;  /* since the last frame */
 
   /* Template children */
+  GtkWidget *content;
   ElectorStage *stage;
+  GtkButton *pause;
   GtkLabel *answer;
   GtkLabel *sentence;
   GtkActionable *start;
@@ -33,11 +50,163 @@ struct _ElectorLearnPage
   ElectorWrap *lessons;
   ElectorWrap *reasons;
   ElectorWrap *systems;
+  GtkWidget *bully_card;
+  GtkWidget *raft_card;
+  ElectorVignette *bully;
+  ElectorVignette *raft;
   ElectorWrap *challenges;
   GtkWidget *assignments;
 };
 
 G_DEFINE_FINAL_TYPE (ElectorLearnPage, elector_learn_page, ADW_TYPE_BIN)
+
+/* --- Animation --- */
+
+/* No child of the template: disposing of that would take it away from the bin, which would not know. */
+static GtkAdjustment *
+get_adjustment (ElectorLearnPage *self)
+{
+  return gtk_scrolled_window_get_vadjustment (GTK_SCROLLED_WINDOW (adw_bin_get_child (ADW_BIN (self))));
+}
+
+/* Whether any part of a descendant can be seen. */
+static gboolean
+is_in_view (ElectorLearnPage *self, GtkWidget *widget)
+{
+  graphene_rect_t bounds;
+
+  if (self->surface == NULL || self->n_undrawn_moves >= MAX_UNDRAWN_MOVES
+      || (gdk_toplevel_get_state (GDK_TOPLEVEL (self->surface)) & GDK_TOPLEVEL_STATE_MINIMIZED) != 0)
+    return FALSE;
+  return gtk_widget_compute_bounds (widget, GTK_WIDGET (self), &bounds) && bounds.origin.y + bounds.size.height > 0
+         && bounds.origin.y < gtk_widget_get_height (GTK_WIDGET (self));
+}
+
+/* Whether the cluster is still reacting to something that the user did to it. */
+static gboolean
+is_reacting (ElectorLearnPage *self)
+{
+  const ElectorBeat *beat;
+
+  if (!elector_branches_have_work (elector_simulation_get_branches (self->simulation)))
+    return FALSE;
+  if (elector_simulation_has_next_beat (self->simulation))
+    return TRUE;
+  beat = elector_simulation_get_beat (self->simulation);
+  return beat != NULL && elector_beat_is_told (beat, elector_simulation_get_time (self->simulation));
+}
+
+/* The button overrides the setting. With animations off, a click on a node still shows the election that it causes. */
+static gboolean
+wants_animation (ElectorLearnPage *self)
+{
+  if (self->request != REQUEST_NONE)
+    return self->request == REQUEST_PLAY;
+  return elector_has_motion (GTK_WIDGET (self)) || is_reacting (self);
+}
+
+static void
+update_button (ElectorLearnPage *self, gboolean animates)
+{
+  const char *icon = animates ? "media-playback-pause-symbolic" : "media-playback-start-symbolic";
+  const char *name = animates ? _("Pause Animation") : _("Play Animation");
+
+  if (g_strcmp0 (gtk_button_get_icon_name (self->pause), icon) == 0)
+    return;
+  gtk_button_set_icon_name (self->pause, icon);
+  gtk_widget_set_tooltip_text (GTK_WIDGET (self->pause), name);
+  gtk_accessible_update_property (GTK_ACCESSIBLE (self->pause), GTK_ACCESSIBLE_PROPERTY_LABEL, name, -1);
+}
+
+/* At most one run plays, and only while it is in view: that of the previewed card, or else the cluster. */
+static void
+update_playing (ElectorLearnPage *self)
+{
+  gboolean animates, previews;
+
+  if (self->simulation == NULL)
+    return;
+  animates = wants_animation (self);
+  previews = animates && self->previewed != NULL && elector_has_motion (GTK_WIDGET (self))
+             && is_in_view (self, self->previewed);
+  update_button (self, animates);
+  if (self->previewed != NULL)
+    elector_card_set_playing (ELECTOR_CARD (self->previewed), previews);
+  elector_simulation_set_low_power (self->simulation, !is_reacting (self));
+  if (animates && !previews && is_in_view (self, GTK_WIDGET (self->stage)))
+    elector_simulation_set_playing (self->simulation, TRUE);
+  else
+    elector_simulation_halt (self->simulation);
+}
+
+static void
+note_move (ElectorLearnPage *self)
+{
+  if (++self->n_undrawn_moves != MAX_UNDRAWN_MOVES)
+    return;
+  update_playing (self);
+  gtk_widget_queue_draw (GTK_WIDGET (self)); /* This frame comes when the window is shown again. */
+}
+
+/* Scrolling, resizing and clicks on the cluster all end in a frame. */
+static void
+painted_cb (ElectorLearnPage *self)
+{
+  self->n_undrawn_moves = 0;
+  update_playing (self);
+  if (is_in_view (self, GTK_WIDGET (self->systems)))
+    for (GtkWidget *system = gtk_widget_get_first_child (GTK_WIDGET (self->systems)); system != NULL;
+         system = gtk_widget_get_next_sibling (system))
+      elector_outage_measure (ELECTOR_OUTAGE (system));
+}
+
+static void
+map_cb (ElectorLearnPage *self)
+{
+  self->surface = g_object_ref (gtk_native_get_surface (gtk_widget_get_native (GTK_WIDGET (self))));
+  g_signal_connect_swapped (self->surface, "notify::state", G_CALLBACK (update_playing), self);
+  g_signal_connect_swapped (gdk_surface_get_frame_clock (self->surface), "after-paint", G_CALLBACK (painted_cb), self);
+}
+
+static void
+unmap_cb (ElectorLearnPage *self)
+{
+  g_signal_handlers_disconnect_by_data (gdk_surface_get_frame_clock (self->surface), self);
+  g_signal_handlers_disconnect_by_data (self->surface, self);
+  g_clear_object (&self->surface);
+  update_playing (self);
+}
+
+static void
+card_state_cb (ElectorLearnPage *self, GtkStateFlags old_flags, GtkWidget *card)
+{
+  const GtkStateFlags attention = GTK_STATE_FLAG_PRELIGHT | GTK_STATE_FLAG_FOCUS_VISIBLE;
+  gboolean has_attention = (gtk_widget_get_state_flags (card) & attention) != 0;
+
+  if (has_attention == (card == self->previewed))
+    return;
+  if (self->previewed != NULL)
+    elector_card_set_playing (ELECTOR_CARD (self->previewed), FALSE);
+  g_set_weak_pointer (&self->previewed, has_attention ? card : NULL);
+  update_playing (self);
+}
+
+static void
+motion_setting_cb (ElectorLearnPage *self)
+{
+  if (self->request == REQUEST_PLAY)
+    self->request = REQUEST_NONE;
+  update_playing (self);
+}
+
+static void
+toggle_animation_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  ElectorLearnPage *self = ELECTOR_LEARN_PAGE (widget);
+
+  self->request = wants_animation (self) ? REQUEST_PAUSE : REQUEST_PLAY;
+  update_playing (self);
+}
 
 /* --- The question, and its live answer --- */
 
@@ -50,6 +219,8 @@ format_answer (const ElectorState *state)
   /* Translators: the answers to “Who’s in charge?” */
   if (n == 0)
     return g_strdup (_("No node is in charge."));
+  if (n > 2)
+    return g_strdup_printf (ngettext ("%u node is in charge at once.", "%u nodes are in charge at once.", n), n);
   return n == 1 ? g_strdup_printf (_("Node %u is in charge."), leaders[0])
                 : g_strdup_printf (_("Nodes %u and %u are both in charge."), leaders[0], leaders[1]);
 }
@@ -81,30 +252,7 @@ moved_cb (ElectorLearnPage *self)
   gtk_label_set_label (self->sentence, sentence);
   elector_stage_set_inviting (self->stage,
                               !elector_branches_have_work (elector_simulation_get_branches (self->simulation)));
-}
-
-/* No child of the template: disposing of that would take it away from the bin, which would not know. */
-static GtkAdjustment *
-get_adjustment (ElectorLearnPage *self)
-{
-  return gtk_scrolled_window_get_vadjustment (GTK_SCROLLED_WINDOW (adw_bin_get_child (ADW_BIN (self))));
-}
-
-/* The cluster lives while one sees it, and no other run plays. */
-static void
-update_playing (ElectorLearnPage *self)
-{
-  double scrolled = gtk_adjustment_get_value (get_adjustment (self));
-
-  elector_simulation_set_playing (self->simulation, gtk_widget_get_mapped (GTK_WIDGET (self)) && !self->looks_away
-                                                      && scrolled <= gtk_widget_get_height (GTK_WIDGET (self->stage)));
-}
-
-static void
-look_action (GtkWidget *widget, const char *name, GVariant *parameter)
-{
-  ELECTOR_LEARN_PAGE (widget)->looks_away = g_variant_get_boolean (parameter);
-  update_playing (ELECTOR_LEARN_PAGE (widget));
+  note_move (self);
 }
 
 static void
@@ -131,12 +279,34 @@ add (ElectorWrap *section, GtkWidget *child)
 }
 
 static void
-add_lessons (ElectorWrap *section, gboolean challenges)
+add_card (ElectorLearnPage *self, ElectorWrap *section, GtkWidget *card)
+{
+  g_signal_connect_object (card, "state-flags-changed", G_CALLBACK (card_state_cb), self, G_CONNECT_SWAPPED);
+  add (section, card);
+}
+
+static void
+add_reasons (ElectorLearnPage *self)
+{
+  add_card (self, self->reasons,
+            elector_card_new (_("Consistency"),
+                              _("The leader decides the order of writes, so all nodes store them in the same order."),
+                              "same-order", 2480 * ELECTOR_MSEC));
+  add_card (self, self->reasons,
+            elector_card_new (_("Coordination"), _("You can ask any node; only the leader decides."), "ask-any-node",
+                              1525 * ELECTOR_MSEC));
+  add_card (self, self->reasons,
+            elector_card_new (_("Split brain"), _("Two leaders overwrite each other’s writes, and data is lost."),
+                              "partition-bully", 2 * ELECTOR_SEC));
+}
+
+static void
+add_lessons (ElectorLearnPage *self, ElectorWrap *section, gboolean challenges)
 {
   g_autoptr (GPtrArray) lessons = elector_lesson_load_all (challenges);
 
   for (guint i = 0; i < lessons->len; i++)
-    add (section, elector_card_new_for_lesson (g_ptr_array_index (lessons, i), i + 1));
+    add_card (self, section, elector_card_new_for_lesson (g_ptr_array_index (lessons, i), i + 1));
 }
 
 /* The first lesson that is not done is marked, and the one button leads there. */
@@ -144,6 +314,7 @@ static void
 update_start (ElectorLearnPage *self)
 {
   ElectorLesson *next = NULL;
+  g_autofree char *progress = NULL;
   guint n_done = 0;
 
   for (GtkWidget *card = gtk_widget_get_first_child (GTK_WIDGET (self->lessons)); card != NULL;
@@ -160,12 +331,9 @@ update_start (ElectorLearnPage *self)
         next = lesson;
     }
   gtk_widget_set_visible (GTK_WIDGET (self->start), next != NULL);
-  if (n_done > 0)
-    {
-      g_autofree char *progress = g_strdup_printf (_("%u done"), n_done);
-
-      gtk_label_set_label (self->progress, progress);
-    }
+  progress = g_strdup_printf (_("%u done"), n_done);
+  gtk_label_set_label (self->progress,
+                       n_done > 0 ? progress : _("Each lesson is a run that pauses and asks you what happens next."));
   if (next != NULL)
     {
       g_autofree char *text = g_strdup_printf (_("Continue: %s"), elector_scenario_get_title (next->scenario));
@@ -174,6 +342,49 @@ update_start (ElectorLearnPage *self)
       gtk_actionable_set_action_target (self->start, "s", next->id);
       gtk_actionable_set_action_name (self->start, "win.start-lesson");
     }
+}
+
+/* Adds an advantage or a drawback to the card of an algorithm. */
+static void
+add_point (GtkWidget *card, gboolean is_advantage, const char *text)
+{
+  GtkWidget *row = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 9);
+  GtkWidget *icon = gtk_image_new_from_icon_name (is_advantage ? "object-select-symbolic" : "window-close-symbolic");
+
+  gtk_widget_set_valign (icon, GTK_ALIGN_START);
+  gtk_widget_add_css_class (icon, is_advantage ? "success" : "error");
+  gtk_accessible_update_property (GTK_ACCESSIBLE (icon), GTK_ACCESSIBLE_PROPERTY_LABEL,
+                                  is_advantage ? _("Advantage") : _("Drawback"), -1);
+  gtk_box_append (GTK_BOX (row), icon);
+  gtk_box_append (GTK_BOX (row), elector_label_new (text, NULL));
+  gtk_box_append (GTK_BOX (card), row);
+}
+
+/* Shows the run at a time when each side of its partition has a leader. */
+static void
+show_partition (ElectorVignette *vignette, const char *id)
+{
+  g_autoptr (ElectorScenario) scenario = elector_library_load (id, NULL);
+
+  elector_vignette_hide_sentence (vignette);
+  elector_vignette_show_run (vignette, scenario, 2300 * ELECTOR_MSEC);
+}
+
+static void
+add_comparison (ElectorLearnPage *self)
+{
+  show_partition (self->bully, "partition-bully");
+  add_point (self->bully_card, TRUE, _("Simple: it has no terms and no log, and persists nothing."));
+  add_point (self->bully_card, TRUE, _("Predictable: the highest live node wins, and needs no majority."));
+  add_point (self->bully_card, FALSE, _("An election among n nodes can take O(n²) messages."));
+  add_point (self->bully_card, FALSE, _("An unstable highest node takes over each time it recovers."));
+  add_point (self->bully_card, FALSE, _("Each side of a partition has a leader, so accepted writes can be lost."));
+  show_partition (self->raft, "partition-raft");
+  add_point (self->raft_card, TRUE, _("Safe: a term never has more than one leader."));
+  add_point (self->raft_card, TRUE, _("No committed write is lost in a partition. Uncommitted ones can be."));
+  add_point (self->raft_card, TRUE, _("Widely used, for example by etcd, the store of Kubernetes."));
+  add_point (self->raft_card, FALSE, _("More complex: each node must persist its term, vote and log."));
+  add_point (self->raft_card, FALSE, _("Without a majority, it elects no leader and commits nothing."));
 }
 
 /* Adds what is below the first screen once that has been drawn. */
@@ -187,15 +398,8 @@ add_rest_cb (GtkWidget *widget, GdkFrameClock *clock, gpointer data)
       self->is_drawn = TRUE;
       return G_SOURCE_CONTINUE;
     }
-  add_lessons (self->challenges, TRUE);
+  add_lessons (self, self->challenges, TRUE);
   elector_assignment_cards_add (self->assignments);
-  add (self->reasons, elector_card_new (_("Consistency"),
-                                        _("One node decides the order of changes, so all nodes keep the same data."),
-                                        "same-order", 2390 * ELECTOR_MSEC));
-  add (self->reasons, elector_card_new (_("Coordination"), _("You can ask any node; only one decides."), "ask-any-node",
-                                        1525 * ELECTOR_MSEC));
-  add (self->reasons, elector_card_new (_("Split brain"), _("Two leaders contradict each other, and data is lost."),
-                                        "partition-bully", 2 * ELECTOR_SEC));
   add (self->systems, elector_outage_new ("Kubernetes", "etcd, Raft", "etcd",
                                           _("Its store, etcd, elects a leader that orders all changes."),
                                           "https://etcd.io/docs/v3.5/tuning/"));
@@ -214,6 +418,22 @@ add_rest_cb (GtkWidget *widget, GdkFrameClock *clock, gpointer data)
   return G_SOURCE_REMOVE;
 }
 
+/* Scrolls a section to the top, and moves the focus into it. */
+static void
+show_section_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  ElectorLearnPage *self = ELECTOR_LEARN_PAGE (widget);
+  GtkWidget *section = gtk_widget_get_first_child (self->content);
+  graphene_rect_t bounds;
+
+  while (section != NULL && !g_str_equal (gtk_widget_get_name (section), g_variant_get_string (parameter, NULL)))
+    section = gtk_widget_get_next_sibling (section);
+  if (section == NULL || !gtk_widget_compute_bounds (section, gtk_widget_get_parent (self->content), &bounds))
+    return;
+  gtk_widget_child_focus (section, GTK_DIR_TAB_FORWARD);
+  gtk_adjustment_set_value (get_adjustment (self), bounds.origin.y);
+}
+
 /* --- The widget --- */
 
 static void
@@ -221,6 +441,7 @@ elector_learn_page_dispose (GObject *object)
 {
   ElectorLearnPage *self = ELECTOR_LEARN_PAGE (object);
 
+  g_clear_weak_pointer (&self->previewed);
   g_clear_object (&self->simulation);
   gtk_widget_dispose_template (GTK_WIDGET (self), ELECTOR_TYPE_LEARN_PAGE);
   G_OBJECT_CLASS (elector_learn_page_parent_class)->dispose (object);
@@ -232,12 +453,14 @@ elector_learn_page_class_init (ElectorLearnPageClass *klass)
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
   G_OBJECT_CLASS (klass)->dispose = elector_learn_page_dispose;
-  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_BRIEF, ELECTOR_TYPE_STAGE, ELECTOR_TYPE_WRAP);
-  gtk_widget_class_install_action (widget_class, "learn.look", "b", look_action);
+  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_BRIEF, ELECTOR_TYPE_STAGE, ELECTOR_TYPE_VIGNETTE, ELECTOR_TYPE_WRAP);
+  gtk_widget_class_install_action (widget_class, "learn.show-section", "s", show_section_action);
+  gtk_widget_class_install_action (widget_class, "learn.toggle-animation", NULL, toggle_animation_action);
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-learn-page.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorLearnPage, stage, answer, sentence, start, start_content, progress,
-                         lessons, reasons, systems, challenges, assignments);
-  ELECTOR_BIND_CALLBACKS (widget_class, update_playing);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorLearnPage, content, stage, pause, answer, sentence, start, start_content,
+                         progress, lessons, reasons, systems, challenges, assignments);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorLearnPage, bully_card, raft_card, bully, raft);
+  ELECTOR_BIND_CALLBACKS (widget_class, map_cb, unmap_cb);
 }
 
 static void
@@ -245,11 +468,14 @@ elector_learn_page_init (ElectorLearnPage *self)
 {
   gtk_widget_init_template (GTK_WIDGET (self));
   make_cluster (self);
-  add_lessons (self->lessons, FALSE);
+  add_reasons (self);
+  add_lessons (self, self->lessons, FALSE);
+  add_comparison (self);
   g_signal_connect_object (elector_settings_get (), "changed::lessons", G_CALLBACK (update_start), self,
                            G_CONNECT_SWAPPED);
-  g_signal_connect_object (get_adjustment (self), "value-changed", G_CALLBACK (update_playing), self,
-                           G_CONNECT_SWAPPED);
+  g_signal_connect_object (gtk_widget_get_settings (GTK_WIDGET (self)), "notify::gtk-enable-animations",
+                           G_CALLBACK (motion_setting_cb), self, G_CONNECT_SWAPPED);
+  update_playing (self);
   update_start (self);
   gtk_widget_add_tick_callback (GTK_WIDGET (self), add_rest_cb, NULL, NULL);
 }

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The page that asks who is in charge. A live cluster answers; below it are the lessons, what a leader is good for,
- * real systems, and the algorithm in short. Whatever it claims a run proves.
+/* The Learn page: what leader election is, with a live cluster; why a leader is needed; the lessons; real systems; the
+ * code; bully against Raft; and then challenges, exercises and assignments.
  *
- * Each part activates win.show-moment with a scenario that comes with the program, and a time. */
+ * Actions: learn.show-section (s) scrolls to the section of that name; learn.toggle-animation pauses or plays. The
+ * pictures activate win.show-moment with a bundled scenario and a time. */
 
 #pragma once
 

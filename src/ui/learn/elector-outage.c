@@ -89,8 +89,9 @@ measured_cb (GObject *source, GAsyncResult *result, gpointer user_data)
   gtk_widget_queue_draw (self->bar);
 }
 
-static void
-measure (ElectorOutage *self)
+/* Starts the runs on another thread, unless that was done before. */
+void
+elector_outage_measure (ElectorOutage *self)
 {
   g_autoptr (GTask) task = NULL;
 
@@ -152,7 +153,6 @@ elector_outage_init (ElectorOutage *self)
 {
   self->outage = -1;
   gtk_widget_init_template (GTK_WIDGET (self));
-  g_signal_connect (self, "map", G_CALLBACK (measure), NULL);
   gtk_drawing_area_set_draw_func (GTK_DRAWING_AREA (self->bar), draw_cb, self, NULL);
 }
 

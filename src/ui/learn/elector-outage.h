@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* A real system, and how long it has no leader after a crash: in half of 40 simulated runs at most so long. They are
- * made when it is seen first. All bars have one scale. */
+/* A real system, and its median failover time in simulated runs. All bars have one scale. */
 
 #pragma once
 
@@ -12,3 +11,4 @@ G_DECLARE_FINAL_TYPE (ElectorOutage, elector_outage, ELECTOR, OUTAGE, AdwBin)
 
 GtkWidget *elector_outage_new (const char *name, const char *caption, const char *scenario, const char *text,
                                const char *source);
+void elector_outage_measure (ElectorOutage *self);

@@ -79,7 +79,8 @@ static void
 update_tick (ElectorStage *self)
 {
   gboolean wanted = self->simulation != NULL && gtk_widget_get_mapped (GTK_WIDGET (self))
-                    && elector_simulation_get_playing (self->simulation);
+                    && elector_simulation_get_playing (self->simulation)
+                    && !elector_simulation_get_low_power (self->simulation);
 
   if (wanted && self->tick_id == 0)
     {
@@ -781,6 +782,7 @@ elector_stage_changed (ElectorView *view, ElectorSimulation *simulation)
   if (simulation != NULL)
     {
       g_signal_connect_object (simulation, "notify::playing", G_CALLBACK (update_tick), self, G_CONNECT_SWAPPED);
+      g_signal_connect_object (simulation, "notify::low-power", G_CALLBACK (update_tick), self, G_CONNECT_SWAPPED);
       /* Nodes of another algorithm have other words beside them. */
       g_signal_connect_object (simulation, "notify::scenario", G_CALLBACK (gtk_widget_queue_allocate), self,
                                G_CONNECT_SWAPPED);

@@ -75,6 +75,15 @@ read_grid (ElectorVignette *self, ElectorLogGrid *grid)
   return grid;
 }
 
+/* Whether playback has left the key event behind, so that its caption could be misread as one of the picture. */
+static gboolean
+is_outdated (ElectorVignette *self, const ElectorBeat *beat)
+{
+  ElectorTime time = elector_simulation_get_time (elector_view_get_simulation (self));
+
+  return time > self->moment && !elector_beat_is_told (beat, time);
+}
+
 static void
 elector_vignette_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
 {
@@ -96,7 +105,7 @@ elector_vignette_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
       /* Two lines are kept free for any sentence, so that the nodes stay where they are. */
       elector_pen_measure (&pen, "", &ink, &top);
       top = 2 * top + SENTENCE_MARGIN;
-      if (beat != NULL)
+      if (beat != NULL && !is_outdated (ELECTOR_VIGNETTE (widget), beat))
         elector_pen_write_lines (&pen, elector_beat_get_sentence (beat, state->config), &ink, SENTENCE_MARGIN,
                                  SENTENCE_MARGIN, width - 2 * SENTENCE_MARGIN);
     }

@@ -125,6 +125,7 @@ show_learn (ElectorWindow *window)
   page = find (window, ELECTOR_TYPE_LEARN_PAGE);
   ui_fixture_wait_until (ui_fixture_is_filled, ui_fixture_get_child (page, "systems"));
   ui_fixture_wait_frame (page);
+  ui_fixture_act (page, "learn.toggle-animation");
   pause_at (elector_view_get_simulation (find (page, ELECTOR_TYPE_STAGE)), 835 * ELECTOR_MSEC);
 }
 
