@@ -116,7 +116,7 @@ list_checks (ElectorCheckerForm *self, const ElectorProtocol *protocol)
                  _(elector_config_get_promise (&original, (ElectorProperty) i)->text));
   for (guint i = 0; i < protocol->n_rules; i++)
     {
-      g_autofree char *title = elector_text_capitalize (_(protocol->rules[i].summary));
+      g_autofree char *title = elector_text_capitalize (elector_rule_get_title (&protocol->rules[i]));
 
       add_check (self, FIRST_RULE + i, title, _(protocol->rules[i].effect));
     }
