@@ -208,7 +208,8 @@ follow_timeout (const Violation *self, guint event, guint *cause)
   const ElectorRecord *head = get_record (self, event);
   guint next = elector_cause_find (self->trace, event);
   const ElectorRecord *before = next != NONE ? get_record (self, next) : NULL;
-  gboolean is_explained = before == NULL || (elector_record_is_fault (before) && before->kind != ELECTOR_RECORD_CAMPAIGN);
+  gboolean is_explained =
+      before == NULL || (elector_record_is_fault (before) && before->kind != ELECTOR_RECORD_CAMPAIGN);
   guint late = is_explained ? NONE : find_late_message (self, next, event);
 
   if (late != NONE)
@@ -346,7 +347,8 @@ get_node_cause (const ElectorRecord *cause)
   };
 
   if (cause->kind == ELECTOR_RECORD_VERDICT)
-    return cause->detail == ELECTOR_PROPERTY_TERM_VOTE ? _ ("voted twice") : _ ("committed an entry without a majority");
+    return cause->detail == ELECTOR_PROPERTY_TERM_VOTE ? _ ("voted twice")
+                                                       : _ ("committed an entry without a majority");
   return predicates[cause->kind] != NULL ? _ (predicates[cause->kind]) : NULL;
 }
 
@@ -469,8 +471,8 @@ describe_effect (const Violation *self)
       return (Effect) { .text = g_strdup_printf (_ ("a connected majority had no leader for at least %.1f s"),
                                                  (double) tenths / 10) };
     case ELECTOR_PROPERTY_TERM_LEADER:
-      return (Effect) { .text = g_strdup_printf (_ ("node %u and node %u both won term %u"), get_id (self, record->node),
-                                                 get_id (self, record->peer), record->a) };
+      return (Effect) { .text = g_strdup_printf (_ ("node %u and node %u both won term %u"),
+                                                 get_id (self, record->node), get_id (self, record->peer), record->a) };
     default:
       return (Effect) { .actor = record->node, .text = format_safety_predicate (self) };
     }
@@ -481,9 +483,10 @@ format_sentence (const Violation *self, const ElectorRecord *cause, const Effect
 {
   g_autofree char *first = cause != NULL ? format_cause (self, cause) : NULL;
   /* Translators: the id of a node, and a predicate such as "took over from a healthy leader" */
-  g_autofree char *clause = effect->actor != ELECTOR_NO_NODE
-                                ? g_strdup_printf (C_ ("effect", "node %u %s"), get_id (self, effect->actor), effect->text)
-                                : g_strdup (effect->text);
+  g_autofree char *clause =
+      effect->actor != ELECTOR_NO_NODE
+          ? g_strdup_printf (C_ ("effect", "node %u %s"), get_id (self, effect->actor), effect->text)
+          : g_strdup (effect->text);
 
   if (first == NULL)
     {
@@ -569,8 +572,8 @@ char *
 elector_trace_format_record (ElectorTrace *trace, guint position)
 {
   g_autofree char *warning = elector_warning_format (trace, position);
-  g_autofree char *text = elector_record_format (elector_trace_get_record (trace, position),
-                                                 elector_trace_get_config (trace));
+  g_autofree char *text =
+      elector_record_format (elector_trace_get_record (trace, position), elector_trace_get_config (trace));
 
   return warning != NULL ? g_strjoin (" ", warning, text, NULL) : g_steal_pointer (&text);
 }

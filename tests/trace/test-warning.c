@@ -23,7 +23,8 @@ format_last (const char *text, ElectorProperty property)
   elector_run_advance (run, 15 * ELECTOR_SEC);
   for (guint i = elector_trace_get_length (trace); i-- > 0;)
     {
-      char *warning = elector_trace_get_record (trace, i)->detail == property ? elector_warning_format (trace, i) : NULL;
+      char *warning =
+          elector_trace_get_record (trace, i)->detail == property ? elector_warning_format (trace, i) : NULL;
 
       if (warning != NULL)
         return warning;
