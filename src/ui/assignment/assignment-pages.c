@@ -229,18 +229,20 @@ new_row (const ElectorCheck *check, const ElectorGrade *grade, guint index)
   /* Translators: the number of a check, and its name */
   g_autofree char *name =
       g_strdup_printf (check->is_hidden ? _ ("%u. %s (hidden)") : _ ("%u. %s"), check->number, _ (check->name));
-  GtkWidget *row = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 8);
+  /* A GtkBox would ask the texts for their width at the row's height. If code in the reason has a taller font, GTK
+   * answers with the width of the unwrapped reason, which pushes the button out of the pane. A grid does not ask. */
+  GtkGrid *row = g_object_new (GTK_TYPE_GRID, "column-spacing", 8, NULL);
   GtkBox *texts =
       g_object_new (GTK_TYPE_BOX, "orientation", GTK_ORIENTATION_VERTICAL, "spacing", 2, "hexpand", TRUE, NULL);
 
-  gtk_box_append (GTK_BOX (row), new_status_icon (result));
-  gtk_box_append (GTK_BOX (row), GTK_WIDGET (texts));
+  gtk_grid_attach (row, new_status_icon (result), 0, 0, 1, 1);
+  gtk_grid_attach (row, GTK_WIDGET (texts), 1, 0, 1, 1);
   gtk_box_append (texts, elector_label_new (name, has_failed ? "heading" : NULL));
   if (result != NULL)
     add_result (texts, result);
   if (result != NULL && result->parts != NULL)
-    gtk_box_append (GTK_BOX (row), new_show_button (index));
-  return row;
+    gtk_grid_attach (row, new_show_button (index), 2, 0, 1, 1);
+  return GTK_WIDGET (row);
 }
 
 static char *

@@ -90,11 +90,14 @@ static void
 update_tab_cb (GtkStackPage *tab, ElectorCoursework *coursework)
 {
   const ElectorGrade *grade = elector_coursework_get_grade (coursework);
-  g_autofree char *earned = grade != NULL ? elector_points_format (elector_grade_get_points (grade)) : NULL;
-  g_autofree char *worth = grade != NULL ? elector_points_format (elector_grade_get_max_points (grade)) : NULL;
-  /* Translators: the title of a tab; the points that were earned, and all points */
-  g_autofree char *title = grade != NULL ? g_strdup_printf (_ ("Checks %s/%s"), earned, worth) : NULL;
+  guint n_passed = 0;
+  g_autofree char *title = NULL;
 
+  for (guint i = 0; grade != NULL && i < grade->results->len; i++)
+    n_passed += elector_check_result_has_passed (elector_grade_get_result (grade, i)) ? 1 : 0;
+  if (grade != NULL)
+    /* Translators: the title of a tab; the number of checks that pass, and of all checks */
+    title = g_strdup_printf (_ ("Checks %u/%u"), n_passed, grade->results->len);
   gtk_stack_page_set_title (tab, title != NULL ? title : _ ("Checks"));
 }
 

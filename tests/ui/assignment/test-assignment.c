@@ -4,7 +4,9 @@
 
 #include "../ui-fixture.h"
 
+#include "ui/assignment/assignment-pages.h"
 #include "ui/assignment/window-assignment.h"
+#include "ui/code/elector-code-text.h"
 #include "ui/window-editor.h"
 
 #include <glib/gstdio.h>
@@ -123,6 +125,69 @@ test_undecided (void)
   ui_fixture_close (GTK_WINDOW (window));
 }
 
+/* The tab counts checks, as its title says; the page counts points. */
+static void
+test_tab (void)
+{
+  ElectorWindow *window =
+      open_assignment ("tab.assignment", "",
+                       "[check 3]\nname=Worthless\npoints=0\nnodes=2\nseeds=1\nrequire=highest-leader\nfaults=none\n");
+
+  g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (window), "1 of 2 points"));
+  g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (window), "Checks 2/3"));
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
+static void
+assert_within (GtkWidget *widget, GtkWidget *page)
+{
+  graphene_rect_t bounds;
+
+  g_assert_true (gtk_widget_compute_bounds (widget, page, &bounds));
+  g_assert_cmpfloat (bounds.origin.x + bounds.size.width, <=, gtk_widget_get_width (page));
+}
+
+/* A reason that quotes code wraps and leaves room for Show, however tall the font of the code is. */
+static void
+test_long_reason (void)
+{
+  ElectorWindow *window = open_assignment ("long.assignment", "", "");
+  ElectorCoursework *coursework = elector_window_get_coursework (window);
+  GtkWidget *page = NULL;
+  GtkWidget *holder = NULL;
+  GtkWidget *reason = NULL;
+  g_autofree char *text = NULL;
+
+  elector_editor_set_text (elector_window_get_editor (window),
+                           "class Node:\n    def start(self):\n        self.cancel(lead)\n    def lead(self): pass\n");
+  ui_fixture_wait_until (is_idle, window);
+  page = elector_assignment_page_new_checks (coursework);
+  holder = ui_fixture_show (page, 700, 400);
+  text =
+      elector_code_text_format_error (elector_grade_get_result (elector_coursework_get_grade (coursework), 0)->reason);
+  reason = ui_fixture_find_label (page, text);
+  for (guint percent = 100; percent <= 200; percent += 10)
+    {
+      g_autoptr (GString) markup = g_string_new (text);
+      g_autofree char *span = g_strdup_printf ("<span size='%u%%'>", percent);
+
+      g_assert_cmpuint (g_string_replace (markup, "<tt>", span, 0), ==, 2);
+      g_string_replace (markup, "</tt>", "</span>", 0);
+      gtk_label_set_markup (GTK_LABEL (reason), markup->str);
+      for (int width = 400; width <= 700; width += 50)
+        {
+          int height = 0;
+
+          gtk_widget_measure (page, GTK_ORIENTATION_VERTICAL, width, &height, NULL, NULL, NULL);
+          gtk_widget_allocate (page, width, height, -1, NULL);
+          assert_within (reason, page);
+          assert_within (ui_fixture_find_label (page, "Show"), page);
+        }
+    }
+  ui_fixture_close (GTK_WINDOW (holder));
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
 static void
 test_bad_reference (void)
 {
@@ -156,5 +221,7 @@ main (int argc, char **argv)
   g_test_add_func ("/assignment/solve", test_solve);
   g_test_add_func ("/assignment/undecided", test_undecided);
   g_test_add_func ("/assignment/bad-reference", test_bad_reference);
+  g_test_add_func ("/assignment/tab", test_tab);
+  g_test_add_func ("/assignment/long-reason", test_long_reason);
   return g_test_run ();
 }
