@@ -84,6 +84,7 @@ ui_sources = files(
   'timeline/elector-timeline.c',
   'widgets/elector-fold.c',
   'widgets/elector-job-bar.c',
+  'widgets/elector-picture-strip.c',
   'widgets/elector-view.c',
   'widgets/elector-wrap.c',
   'widgets/helpers.c',

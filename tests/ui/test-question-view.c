@@ -10,6 +10,7 @@
 #include "script/script.h"
 #include "ui/lab/elector-checker-form.h"
 #include "ui/lab/elector-lab-page.h"
+#include "ui/lab/lab-answer.h"
 #include "ui/widgets/elector-job-bar.h"
 #include "run-fixture.h"
 #include "ui/stage/elector-vignette.h"
@@ -111,7 +112,7 @@ test_yes (void)
   g_assert_cmpstr (get_text (&lab, "answer"), ==, answer);
   g_assert_true (g_str_has_prefix (get_text (&lab, "promise"), "No. The bully algorithm does not"));
   g_assert_true (gtk_widget_has_css_class (ui_fixture_get_child (lab.view, "answer"), "warning"));
-  strip = ui_fixture_get_child (lab.view, "strip");
+  strip = adw_bin_get_child (ui_fixture_get_child (lab.view, "strip"));
   g_assert_cmpuint (count_children (strip), >=, verdict.n_moves);
   g_signal_emit_by_name (ui_fixture_get_child (lab.view, "watch"), "clicked");
   g_assert_nonnull (lab.shown);
@@ -133,7 +134,7 @@ test_no (void)
   lab_init (&lab, 1200);
   ask (&lab, "ring", 0);
   g_assert_cmpstr (get_text (&lab, "answer"), ==, "No, within these bounds.");
-  g_assert_true (g_str_has_prefix (get_text (&lab, "sentence"), "Not in any of the "));
+  g_assert_true (g_str_has_prefix (get_text (&lab, "sentence"), "It happens in none of the "));
   g_assert_nonnull (strstr (get_text (&lab, "sentence"), "Bounds: 3 nodes, synchronous, "));
   g_assert_nonnull (strstr (get_text (&lab, "sentence"), "1 crash, 1 partition."));
   g_assert_true (gtk_widget_has_css_class (ui_fixture_get_child (lab.view, "answer"), "success"));
@@ -658,6 +659,53 @@ test_picture_size (void)
   g_assert_cmpint (heights[1], >=, heights[0] + 40);
 }
 
+/* The answers about liveness say what getting stuck means, in the words of their own question. */
+static void
+test_stuck (void)
+{
+  static const struct
+  {
+    const char *algorithm;
+    ElectorProperty property;
+    const char *pattern;
+  } cases[] = {
+    { "raft", ELECTOR_PROPERTY_AVAILABILITY, "An election may fail, but *up to term 1, allowing 4 more terms*" },
+    { "bully", ELECTOR_PROPERTY_AGREEMENT, "The nodes may disagree for a while*majority is up.\nBounds: *" },
+    { "ring", ELECTOR_PROPERTY_AVAILABILITY, "The cluster is stuck after step 1. *does not elect a leader*" },
+  };
+  Lab lab;
+
+  lab_init (&lab, 1200);
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      guint n;
+      const ElectorQuestion *question = elector_questions_get (&n);
+      ElectorSearch search;
+
+      while (question->property != cases[i].property)
+        question++;
+      elector_question_init_search (question, elector_registry_find_protocol (cases[i].algorithm), ELECTOR_RULE_NONE,
+                                    &search);
+      elector_question_view_ask (ELECTOR_QUESTION_VIEW (lab.view), &search);
+      if (!g_pattern_match_simple (cases[i].pattern, get_text (&lab, "sentence")))
+        g_error ("%s", get_text (&lab, "sentence"));
+    }
+  lab_clear (&lab);
+}
+
+/* No state is counted while the model checker analyzes the nodes. */
+static void
+test_progress (void)
+{
+  g_autofree char *before = elector_answer_format_progress (&(ElectorSearchProgress) { 0 }, FALSE);
+  g_autofree char *variant = elector_answer_format_progress (&(ElectorSearchProgress) { 0 }, TRUE);
+  g_autofree char *during = elector_answer_format_progress (&(ElectorSearchProgress) { .n_states = 25 }, FALSE);
+
+  g_assert_true (g_str_has_prefix (before, "Preparing the search"));
+  g_assert_null (strstr (variant, "states"));
+  g_assert_cmpstr (during, ==, "25 states explored");
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -684,5 +732,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/question-view/closed-experts", test_closed_experts);
   g_test_add_func ("/question-view/fuzz-hang", test_fuzz_hang);
   g_test_add_func ("/question-view/fuzz", test_fuzz);
+  g_test_add_func ("/question-view/stuck", test_stuck);
+  g_test_add_func ("/question-view/progress", test_progress);
   return g_test_run ();
 }

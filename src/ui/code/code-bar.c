@@ -54,6 +54,8 @@ elector_code_view_update_bar (ElectorCodeView *self)
   if (tries && last > 0)
     name = first == last ? g_strdup_printf (_ ("Line %u is left out"), first)
                          : g_strdup_printf (_ ("Lines %u to %u are left out"), first, last);
+  else if (tries && elector_trial_view_find_line (self->trial) > 0)
+    name = g_strdup_printf (_ ("Your change at line %u"), elector_trial_view_find_line (self->trial));
   else if (self->draft != NULL)
     name = format_file_name (self->draft);
   else

@@ -38,7 +38,7 @@ query_change_cb (ElectorCodeView *self, GObject *lines, guint line, GtkSourceGut
   ElectorListing *listing = elector_code_view_get_listing (self);
   const char *sign = "";
 
-  if (self->draft != NULL && line < self->marks->len)
+  if (line < self->marks->len)
     sign = signs[self->marks->data[line]];
   else if (self->draft == NULL && listing != NULL && line < elector_listing_get_n_lines (listing))
     sign = signs[elector_listing_get_change (listing, line, NULL)];
@@ -79,10 +79,14 @@ elector_code_view_update_gutter (ElectorCodeView *self, guint highest_id)
 void
 elector_code_view_update_marks (ElectorCodeView *self)
 {
+  const char *original = elector_trial_view_get_original (self->trial);
+  guint first = 0, last = 0;
   g_autoptr (GArray) diff = NULL;
 
   g_byte_array_set_size (self->marks, 0);
-  if (self->draft != NULL)
+  if (original != NULL)
+    diff = elector_line_diff (original, elector_trial_view_get_shown (self->trial, &first, &last));
+  else if (self->draft != NULL)
     diff = elector_line_diff (elector_draft_get_original (self->draft), elector_draft_get_text (self->draft));
   for (guint i = 0; diff != NULL && i < diff->len; i++)
     {

@@ -222,6 +222,21 @@ update_top (ElectorCodeView *self, ElectorSimulation *simulation)
     self->is_at_top = FALSE;
 }
 
+/* The cursor goes along, because a change of the layout would otherwise scroll back to it. */
+static void
+scroll_to_trial_line (ElectorCodeView *self)
+{
+  GtkAdjustment *adjustment = gtk_scrollable_get_vadjustment (GTK_SCROLLABLE (self->view));
+  GtkTextIter iter;
+  int y, height;
+
+  gtk_text_buffer_get_iter_at_line (GTK_TEXT_BUFFER (self->buffer), &iter, (int) self->trial_line - 1);
+  self->trial_line = 0;
+  gtk_text_buffer_place_cursor (GTK_TEXT_BUFFER (self->buffer), &iter);
+  gtk_text_view_get_line_yrange (self->view, &iter, &y, &height);
+  gtk_adjustment_set_value (adjustment, y - gtk_adjustment_get_page_size (adjustment) * SCROLL_ALIGN);
+}
+
 static gboolean
 idle_cb (gpointer user_data)
 {
@@ -246,14 +261,8 @@ idle_cb (gpointer user_data)
     }
   /* Before the lights: text that has not changed since it was measured is scrolled at once, any other when it is
    * painted, which is too late for the scrollbar. */
-  if (self->struck_line > 0)
-    {
-      GtkTextIter iter;
-
-      gtk_text_buffer_get_iter_at_line (GTK_TEXT_BUFFER (self->buffer), &iter, (int) self->struck_line - 1);
-      elector_code_view_scroll_to (self, &iter);
-      self->struck_line = 0;
-    }
+  if (self->trial_line > 0)
+    scroll_to_trial_line (self);
   if (!self->told)
     elector_code_view_scroll_to_line (self);
   if (!self->told || self->hides_step != is_step_hidden (self))

@@ -57,7 +57,7 @@ struct _ElectorCodeView
   ElectorEditor *editor; /* or NULL */
   ElectorDraft *draft;   /* whose text is shown, or NULL */
   GArray *warnings;      /* of ElectorPythonWarning, or NULL */
-  GByteArray *marks;     /* for a draft, the ElectorListingChange of each line */
+  GByteArray *marks;     /* for a draft or its trial, the ElectorListingChange of each line */
 
   /* State */
   const ElectorProtocol *protocol; /* whose text is shown, or NULL */
@@ -74,7 +74,7 @@ struct _ElectorCodeView
   guint idle;          /* until the lights are shown */
   guint step;          /* the position of the step that is told, or 0 */
   gboolean told;       /* it has been scrolled to, and explained */
-  guint struck_line;   /* to scroll to once the text is measured, counted from 1; or 0 */
+  guint trial_line;    /* to scroll to once the text is measured, counted from 1; or 0 */
   gboolean follows;    /* the run, and not who reads a line */
   guint shown;         /* the run that last_run tells of */
 };

@@ -117,8 +117,8 @@ show_text (ElectorCodeView *self)
   put_text (self, text, draft, was_python && is_python && is_related (self, draft, before),
             draft != NULL || (listing != NULL && !g_str_has_suffix (elector_listing_get_name (listing), ".c")));
   elector_code_buffer_strike (self->buffer, first - 1, last + 1 - first);
-  self->struck_line = last > 0 ? first : 0;
-  if (last > 0)
+  self->trial_line = elector_trial_view_find_line (self->trial);
+  if (self->trial_line > 0)
     self->follows = FALSE;
   if (draft == NULL)
     elector_code_text_set_typing (elector_code_view_get_text (self), FALSE);
@@ -229,6 +229,15 @@ elector_code_view_changed (ElectorView *view, ElectorSimulation *simulation)
   g_signal_connect_object (simulation, "notify::playing", G_CALLBACK (playing_changed_cb), self, G_CONNECT_SWAPPED);
 }
 
+/* The text gets another size when a trial's run comes onto the stage. The trial's line must stay in view. */
+static void
+page_size_cb (ElectorCodeView *self)
+{
+  self->trial_line = self->trial != NULL ? elector_trial_view_find_line (self->trial) : 0;
+  if (self->trial_line > 0)
+    elector_view_queue_update (self);
+}
+
 static void
 unmap_cb (ElectorCodeView *self)
 {
@@ -304,6 +313,8 @@ elector_code_view_init (ElectorCodeView *self)
   create_buffer (self);
   g_signal_connect_object (gtk_scrollable_get_vadjustment (GTK_SCROLLABLE (self->view)), "value-changed",
                            G_CALLBACK (elector_code_view_note_scroll), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (gtk_scrollable_get_vadjustment (GTK_SCROLLABLE (self->view)), "notify::page-size",
+                           G_CALLBACK (page_size_cb), self, G_CONNECT_SWAPPED);
   gtk_widget_action_set_enabled (GTK_WIDGET (self), "code.deselect", FALSE);
   self->completion = elector_code_text_get_completion (elector_code_view_get_text (self));
   g_signal_connect_object (self->completion, "closed", G_CALLBACK (elector_view_queue_update), self, G_CONNECT_SWAPPED);
@@ -336,6 +347,13 @@ elector_code_view_set_editor (ElectorCodeView *self, ElectorEditor *editor)
   g_signal_connect_object (editor, "replaced", G_CALLBACK (show_text), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (editor, "changed", G_CALLBACK (editor_changed_cb), self, G_CONNECT_SWAPPED);
   elector_code_view_update_bar (self);
+}
+
+/* See elector_trial_view_set_slot(). */
+void
+elector_code_view_set_steps_slot (ElectorCodeView *self, AdwBin *slot)
+{
+  elector_trial_view_set_slot (self->trial, slot);
 }
 
 /* Gives the focus and all keys to the text. */

@@ -8,6 +8,8 @@
 #include "session/elector-editor.h"
 #include "ui/widgets/elector-view.h"
 
+#include <adwaita.h>
+
 #define ELECTOR_TYPE_CODE_VIEW (elector_code_view_get_type ())
 G_DECLARE_FINAL_TYPE (ElectorCodeView, elector_code_view, ELECTOR, CODE_VIEW, ElectorView)
 
@@ -15,6 +17,7 @@ void elector_code_view_select_label (ElectorCodeView *self, const char *label);
 void elector_code_view_set_folded (ElectorCodeView *self, gboolean folded);
 void elector_code_view_set_compact (ElectorCodeView *self, gboolean compact);
 void elector_code_view_set_editor (ElectorCodeView *self, ElectorEditor *editor);
+void elector_code_view_set_steps_slot (ElectorCodeView *self, AdwBin *slot);
 void elector_code_view_start_typing (ElectorCodeView *self);
 int elector_code_view_get_good_width (ElectorCodeView *self);
 gboolean elector_code_view_needs_room (ElectorCodeView *self);

@@ -3,15 +3,24 @@
 #include "elector-trial-view.h"
 
 #include "mutation/line-trial.h"
+#include "session/line-diff.h"
 #include "ui/widgets/elector-job-bar.h"
+#include "ui/widgets/elector-picture-strip.h"
 #include "ui/widgets/elector-wrap.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
 /* How long the run on the stage goes on after the user's last action, if that comes after its end. */
 #define WATCH_TIME (20 * ELECTOR_SEC)
+
+/* More pictures than this are made smaller, so that they fit into the place of the stage. */
+#define MAX_LARGE_PICTURES 8
+
+/* Pixels that stay visible below the current picture. */
+#define STRIP_MARGIN 9
 
 typedef struct
 {
@@ -25,6 +34,8 @@ struct _ElectorTrialView
   ElectorView parent_instance;
 
   ElectorLineTrial *trial; /* or NULL */
+  char *original;          /* the text before the user's changes, or NULL if a line is tried */
+  AdwBin *slot;            /* where the strip is shown; a weak pointer, or NULL */
   gboolean was_playing;
   GtkWidget *current; /* the step that is marked, or NULL */
   guint scroll_idle;
@@ -33,8 +44,9 @@ struct _ElectorTrialView
   GtkLabel *title;
   GtkLabel *sentence;
   GtkLabel *note;
-  GtkWidget *scrolled;
-  GtkBox *steps;
+  GtkWidget *scrolled; /* the slot's child */
+  ElectorPictureStrip *strip;
+  GtkToggleButton *overview;
   ElectorJobBar *job_bar;
   GtkWidget *buttons;
   GtkWidget *show;
@@ -74,7 +86,7 @@ update_buttons (ElectorTrialView *self)
                           self->trial->result < ELECTOR_LINE_RESULT_UNDECIDED ? _ ("Show It") : _ ("Run Without It"));
   gtk_widget_set_visible (self->again, on_stage);
   gtk_widget_set_visible (self->back, on_stage);
-  gtk_widget_set_visible (self->scrolled, on_stage && self->trial->steps->len > 0);
+  gtk_widget_set_visible (GTK_WIDGET (self->overview), on_stage && self->slot != NULL && self->trial->steps->len > 0);
   gtk_widget_set_visible (self->close, !on_stage);
 }
 
@@ -83,6 +95,12 @@ forget (ElectorTrialView *self)
 {
   if (self->job_bar != NULL)
     elector_job_bar_abandon (self->job_bar);
+  if (self->overview != NULL)
+    {
+      gtk_toggle_button_set_active (self->overview, FALSE);
+      elector_picture_strip_clear (self->strip);
+    }
+  g_clear_pointer (&self->original, g_free);
   g_clear_pointer (&self->trial, elector_line_trial_free);
   g_clear_handle_id (&self->scroll_idle, g_source_remove);
   self->current = NULL;
@@ -94,28 +112,46 @@ elector_trial_view_close (ElectorTrialView *self)
 {
   gtk_widget_set_visible (GTK_WIDGET (self), FALSE); /* first, so that the code view finds the focus here */
   forget (self);
-  elector_children_remove (self->steps);
 }
 
 /* --- The steps of a counterexample --- */
 
+/* The strip takes the place of the stage. */
 static void
-add_step (ElectorTrialView *self, guint index)
+overview_cb (ElectorTrialView *self)
 {
-  const ElectorLineStep *step = &g_array_index (self->trial->steps, ElectorLineStep, index);
-  g_autofree char *number = g_strdup_printf ("%u", index + 1);
-  GtkWidget *box = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 9), *button = g_object_new (GTK_TYPE_BUTTON, NULL);
-  GtkWidget *badge = g_object_new (GTK_TYPE_LABEL, "label", number, "valign", GTK_ALIGN_START, NULL);
+  if (self->slot != NULL)
+    gtk_widget_set_visible (GTK_WIDGET (self->slot), gtk_toggle_button_get_active (self->overview));
+}
 
-  gtk_widget_add_css_class (badge, "trial-number");
-  gtk_box_append (GTK_BOX (box), badge);
-  gtk_box_append (GTK_BOX (box), elector_label_new (step->text, NULL));
-  gtk_button_set_child (GTK_BUTTON (button), box);
-  gtk_widget_add_css_class (button, "flat");
-  gtk_actionable_set_action_target (GTK_ACTIONABLE (button), "x", step->time);
-  gtk_actionable_set_action_name (GTK_ACTIONABLE (button), "trial.go");
-  gtk_accessible_update_property (GTK_ACCESSIBLE (button), GTK_ACCESSIBLE_PROPERTY_LABEL, step->text, -1);
-  gtk_box_append (self->steps, button);
+/* Opens a step on the stage. */
+static void
+step_cb (ElectorTrialView *self, GObject *picture)
+{
+  guint index = GPOINTER_TO_UINT (g_object_get_data (picture, "index"));
+
+  gtk_widget_grab_focus (GTK_WIDGET (self->overview));
+  gtk_toggle_button_set_active (self->overview, FALSE);
+  elector_simulation_seek_time (elector_view_get_simulation (self),
+                                g_array_index (self->trial->steps, ElectorLineStep, index).time);
+}
+
+static void
+add_steps (ElectorTrialView *self)
+{
+  self->current = NULL;
+  elector_picture_strip_clear (self->strip);
+  elector_picture_strip_set_compact (self->strip, self->trial->steps->len > MAX_LARGE_PICTURES);
+  for (guint i = 0; i < self->trial->steps->len; i++)
+    {
+      const ElectorLineStep *step = &g_array_index (self->trial->steps, ElectorLineStep, i);
+      /* Translators: the number of a step, and what happens in it */
+      g_autofree char *caption = g_strdup_printf (_ ("%u. %s"), i + 1, step->text);
+      GtkWidget *picture = elector_picture_strip_append (self->strip, self->trial->scenario, step->time, caption);
+
+      g_object_set_data (G_OBJECT (picture), "index", GUINT_TO_POINTER (i));
+      g_signal_connect_object (picture, "clicked", G_CALLBACK (step_cb), self, G_CONNECT_SWAPPED);
+    }
 }
 
 static void
@@ -126,8 +162,8 @@ scroll_cb (gpointer user_data)
   graphene_rect_t bounds;
 
   self->scroll_idle = 0;
-  if (self->current != NULL && gtk_widget_compute_bounds (self->current, GTK_WIDGET (self->steps), &bounds))
-    gtk_adjustment_clamp_page (adjustment, bounds.origin.y, bounds.origin.y + bounds.size.height);
+  if (self->current != NULL && gtk_widget_compute_bounds (self->current, GTK_WIDGET (self->strip), &bounds))
+    gtk_adjustment_clamp_page (adjustment, bounds.origin.y, bounds.origin.y + bounds.size.height + STRIP_MARGIN);
 }
 
 /* It waits for the layout, in which the steps get their places. */
@@ -138,13 +174,15 @@ scroll_to_current (ElectorTrialView *self)
     self->scroll_idle = g_idle_add_once (scroll_cb, self);
 }
 
-/* Marks the last step that has happened. */
+/* Marks the last step that has happened. A run that plays needs the stage. */
 static void
 elector_trial_view_update (ElectorView *view, ElectorSimulation *simulation)
 {
   ElectorTrialView *self = ELECTOR_TRIAL_VIEW (view);
-  GtkWidget *current = NULL, *row = gtk_widget_get_first_child (GTK_WIDGET (self->steps));
+  GtkWidget *current = NULL, *row = elector_picture_strip_get_picture (self->strip, 0);
 
+  if (elector_simulation_get_playing (simulation))
+    gtk_toggle_button_set_active (self->overview, FALSE);
   for (guint i = 0; row != NULL && is_on_stage (self); i++, row = gtk_widget_get_next_sibling (row))
     if (g_array_index (self->trial->steps, ElectorLineStep, i).time <= elector_simulation_get_time (simulation))
       current = row;
@@ -190,8 +228,6 @@ done_cb (ElectorTrialView *self, TrialJob *job)
   gtk_label_set_label (self->title, trial != NULL ? trial->headline : _ ("The trial could not be run"));
   elector_label_tell (self->sentence, trial != NULL ? trial->sentence : job->error->message);
   elector_label_tell (self->note, trial != NULL ? trial->note : NULL);
-  for (guint i = 0; trial != NULL && i < trial->steps->len; i++)
-    add_step (self, i);
   update_buttons (self);
   if (elector_job_bar_has_focus (self->job_bar))
     gtk_widget_grab_focus (gtk_widget_get_visible (self->show) ? self->show : self->close);
@@ -223,7 +259,6 @@ static void
 begin (ElectorTrialView *self, TrialJob *job, const char *title, const char *back)
 {
   forget (self);
-  elector_children_remove (self->steps);
   gtk_label_set_label (self->title, title);
   gtk_button_set_label (GTK_BUTTON (self->back), back);
   elector_label_tell (self->sentence, _ ("Searching for a failure that the original does not have."));
@@ -254,6 +289,7 @@ elector_trial_view_start_changes (ElectorTrialView *self, const char *original)
 
   job->mutation = elector_mutation_new_for_changes (run, original, &job->error);
   begin (self, job, _ ("Testing your changes…"), _ ("Back to Editing"));
+  self->original = g_strdup (original);
 }
 
 /* While the program without the line is on the stage, returns the text with it, and which lines are left out, counted
@@ -266,6 +302,44 @@ elector_trial_view_get_shown (ElectorTrialView *self, guint *first_line, guint *
   *first_line = MAX (self->trial->first_line, 1);
   *last_line = self->trial->last_line;
   return self->trial->source;
+}
+
+const char *
+elector_trial_view_get_original (ElectorTrialView *self)
+{
+  return is_on_stage (self) ? self->original : NULL;
+}
+
+guint
+elector_trial_view_find_line (ElectorTrialView *self)
+{
+  g_autoptr (GArray) diff = NULL;
+  guint found = 0;
+
+  if (!is_on_stage (self))
+    return 0;
+  if (self->original == NULL)
+    return self->trial->first_line;
+  diff = elector_line_diff (self->original, self->trial->source);
+  for (guint i = 0; i < diff->len; i++)
+    {
+      const ElectorDiffLine *line = &g_array_index (diff, ElectorDiffLine, i);
+      char first = line->text[strspn (line->text, " \t")];
+
+      if (line->kind == ELECTOR_DIFF_SAME)
+        continue;
+      found = line->line + 1;
+      if (first != '#' && first != '\0') /* A comment or a blank line cannot be the cause. */
+        break;
+    }
+  return found;
+}
+
+void
+elector_trial_view_set_slot (ElectorTrialView *self, AdwBin *slot)
+{
+  g_set_weak_pointer (&self->slot, slot);
+  adw_bin_set_child (slot, self->scrolled);
 }
 
 /* --- Actions --- */
@@ -288,7 +362,10 @@ show_action (GtkWidget *widget, const char *name, GVariant *parameter)
   run = elector_run_new (self->trial->scenario);
   branches = elector_branches_new (run);
   elector_simulation_replace (simulation, branches, self->trial->time, TRUE);
+  add_steps (self);
   update_buttons (self);
+  gtk_toggle_button_set_active (self->overview, gtk_widget_get_visible (GTK_WIDGET (self->overview)));
+  elector_view_queue_update (self);
   gtk_widget_grab_focus (self->back);
 }
 
@@ -317,17 +394,12 @@ again_action (GtkWidget *widget, const char *name, GVariant *parameter)
   elector_simulation_set_playing (simulation, TRUE);
 }
 
-static void
-go_action (GtkWidget *widget, const char *name, GVariant *parameter)
-{
-  elector_simulation_seek_time (elector_view_get_simulation (widget), g_variant_get_int64 (parameter));
-}
-
 /* --- The widget --- */
 
 static void
 elector_trial_view_dispose (GObject *object)
 {
+  g_clear_weak_pointer (&ELECTOR_TRIAL_VIEW (object)->slot);
   forget (ELECTOR_TRIAL_VIEW (object));
   G_OBJECT_CLASS (elector_trial_view_parent_class)->dispose (object);
 }
@@ -342,13 +414,12 @@ elector_trial_view_class_init (ElectorTrialViewClass *klass)
   gtk_widget_class_install_action (widget_class, "trial.show", NULL, show_action);
   gtk_widget_class_install_action (widget_class, "trial.back", NULL, back_action);
   gtk_widget_class_install_action (widget_class, "trial.again", NULL, again_action);
-  gtk_widget_class_install_action (widget_class, "trial.go", "x", go_action);
   gtk_widget_class_add_binding_action (widget_class, GDK_KEY_Escape, 0, "trial.back", NULL);
-  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_JOB_BAR, ELECTOR_TYPE_WRAP);
+  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_JOB_BAR, ELECTOR_TYPE_PICTURE_STRIP, ELECTOR_TYPE_WRAP);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-trial-view.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorTrialView, title, sentence, note, scrolled, steps, job_bar, buttons, show,
-                         again, back, close);
-  ELECTOR_BIND_CALLBACKS (widget_class, done_cb);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorTrialView, title, sentence, note, scrolled, strip, overview, job_bar,
+                         buttons, show, again, back, close);
+  ELECTOR_BIND_CALLBACKS (widget_class, done_cb, overview_cb);
 }
 
 static void

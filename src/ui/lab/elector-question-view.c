@@ -9,6 +9,7 @@
 #include "search/guarantees.h"
 #include "trace/beats.h"
 #include "ui/save.h"
+#include "ui/widgets/elector-picture-strip.h"
 #include "ui/widgets/elector-wrap.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
@@ -64,7 +65,7 @@ struct _ElectorQuestionView
   GtkWidget *watch;
   GtkWidget *more;
   GtkLabel *sentence;
-  GtkWidget *strip;
+  ElectorPictureStrip *strip;
   GtkWidget *rules;
   GtkLabel *method;
   GtkLabel *promise_title;
@@ -124,11 +125,12 @@ watch_action (GtkWidget *widget, const char *name, GVariant *parameter)
                            MAX (time, elector_search_get_begin (&search)), plays);
 }
 
-/* Adds the moments of a found run as pictures, or only the last one. Nothing happens there between two steps, so a
- * picture of the time right after the moment shows what led to the next. */
+/* Adds the key events of a counterexample to the strip; or, if row is not NULL, only the last one to row. Nothing
+ * happens between two steps, so a picture of the time right after an event shows what led to the next. */
 static void
-add_pictures (ElectorQuestionView *self, GtkWidget *parent, int rule, gboolean only_last)
+add_pictures (ElectorQuestionView *self, GtkWidget *row, int rule)
 {
+  gboolean only_last = row != NULL;
   ElectorSearch search = get_search (self, rule);
   g_autoptr (ElectorScenario) scenario = elector_verdicts_load_run (&search, NULL);
   g_autoptr (ElectorRun) run = scenario != NULL ? elector_run_new (scenario) : NULL;
@@ -147,7 +149,9 @@ add_pictures (ElectorQuestionView *self, GtkWidget *parent, int rule, gboolean o
         const ElectorBeat *beat = story.beats[i];
         const char *sentence = elector_beat_get_sentence (beat, &search.config);
         guint step = (guint) ((beat->last_time - since) / ELECTOR_EXPLORER_STEP_TIME);
+        ElectorTime time = beat->last_time + ELECTOR_EXPLORER_STEP_TIME / 2;
         g_autofree char *text = NULL;
+        GtkWidget *picture;
 
         if (beat->text == &elector_common_beats[ELECTOR_BEAT_TIMER] && !only_last)
           continue; /* the next one says what comes of it */
@@ -157,15 +161,17 @@ add_pictures (ElectorQuestionView *self, GtkWidget *parent, int rule, gboolean o
           /* Translators: the number of a step, and what happens in it */
           text = g_strdup_printf (_("Step %u: %s"), step, sentence);
         last_step = step;
-        gtk_widget_insert_before (elector_answer_make_picture (scenario, rule,
-                                                               beat->last_time + ELECTOR_EXPLORER_STEP_TIME / 2,
-                                                               text != NULL ? text : sentence,
-                                                               !only_last),
-                                  parent, NULL);
+        if (only_last)
+          {
+            picture = elector_picture_new_single (scenario, time, text != NULL ? text : sentence);
+            gtk_widget_insert_before (picture, row, NULL);
+          }
+        else
+          picture = elector_picture_strip_append (self->strip, scenario, time, text != NULL ? text : sentence);
+        gtk_actionable_set_action_target (GTK_ACTIONABLE (picture), "(ixb)", rule, time, FALSE);
+        gtk_actionable_set_action_name (GTK_ACTIONABLE (picture), "question.watch");
       }
   elector_hand_out_clear (&story);
-  if (!only_last && gtk_widget_get_last_child (parent) != NULL)
-    gtk_widget_add_css_class (gtk_widget_get_last_child (parent), "lab-end");
 }
 
 /* --- The answer in words --- */
@@ -297,11 +303,16 @@ show_answer (ElectorQuestionView *self)
   gtk_widget_set_visible (self->more,
                           verdict->outcome == ELECTOR_OUTCOME_CANCELLED || verdict->outcome == ELECTOR_OUTCOME_MEMORY);
   gtk_widget_action_set_enabled (GTK_WIDGET (self), "question.save", is_found (verdict));
-  elector_children_remove (self->strip);
-  add_pictures (self, self->strip, QUESTION, FALSE);
+  elector_picture_strip_clear (self->strip);
+  add_pictures (self, NULL, QUESTION);
   if (verdict->outcome == ELECTOR_OUTCOME_HOLDS && verdict->n_states == 1)
     method = g_strdup (_("The model checker gives each node every message that it could ever receive, in every order. "
                          "No node ever does this."));
+  else if (elector_search_looks_ahead (&self->answered))
+    method = g_strdup_printf (_("The model checker tries every order in which messages can arrive, nodes can crash and "
+                                "timers can expire. It then looks for a dead end: a state after which no order of "
+                                "events helps. It has explored %s states. A state consists of what each node knows and "
+                                "which messages are in flight."), states);
   else
     method = g_strdup_printf (_("The model checker tries every order in which messages can arrive, nodes can crash and "
                                 "timers can expire, and stops at the first violation. It has explored %s states. A "
@@ -332,21 +343,14 @@ progress_cb (gpointer user_data)
 {
   ElectorQuestionView *self = user_data;
   ElectorSearchProgress progress;
-  g_autofree char *states = NULL, *text = NULL, *numbers = NULL, *expected = NULL;
+  g_autofree char *text = NULL, *numbers = NULL;
 
   elector_explorer_get_progress (self->explorer, &progress);
-  states = elector_format_count (progress.n_states);
-  expected = elector_format_count (progress.n_expected);
-  if (self->rule == QUESTION && progress.n_expected > 0)
-    text = g_strdup_printf (_("%s of an estimated %s states explored"), states, expected);
-  else
-    text = g_strdup_printf (self->rule == QUESTION ? _("%s states explored")
-                                                   : _("Checking again with one option changed: %s states "
-                                                       "explored"), states);
+  text = elector_answer_format_progress (&progress, self->rule != QUESTION);
   gtk_label_set_label (self->tried, text);
   gtk_widget_set_visible (self->waiting, TRUE);
   gtk_widget_set_visible (self->outcome, is_answered (self));
-  if (self->rule != QUESTION)
+  if (self->rule != QUESTION || progress.n_states == 0)
     return G_SOURCE_CONTINUE;
   numbers = elector_search_format_progress (&progress);
   gtk_label_set_label (self->details, numbers);
@@ -465,7 +469,7 @@ add_rule (ElectorQuestionView *self, guint rule, const ElectorSearch *other, con
   gtk_box_append (GTK_BOX (self->rules), gtk_separator_new (GTK_ORIENTATION_HORIZONTAL));
   gtk_widget_insert_before (elector_answer_make_label (on ? changed : _(it->standard), "heading"), row, NULL);
   if (!found)
-    add_pictures (self, row, (int) rule, TRUE);
+    add_pictures (self, row, (int) rule);
   elector_answer_show (label, other, verdict);
   gtk_box_append (GTK_BOX (words), label);
   gtk_box_append (GTK_BOX (words),
@@ -715,7 +719,7 @@ elector_question_view_class_init (ElectorQuestionViewClass *klass)
   gtk_widget_class_install_action (widget_class, "question.stop", NULL, stop_action);
   gtk_widget_class_install_action (widget_class, "question.go-on", NULL, go_on_action);
   gtk_widget_class_install_action (widget_class, "question.save", NULL, save_action);
-  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_CHECKER_FORM, ELECTOR_TYPE_FUZZ_VIEW, ELECTOR_TYPE_WRAP);
+  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_CHECKER_FORM, ELECTOR_TYPE_FUZZ_VIEW, ELECTOR_TYPE_PICTURE_STRIP, ELECTOR_TYPE_WRAP);
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-question-view.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorQuestionView, title, changes, nodes, crashes, assumption, waiting, tried,
                          outcome, answer, watch, more, sentence, strip, rules, method, promise_title, promise, experts,

@@ -3,7 +3,6 @@
 #include "lab-answer.h"
 
 #include "base/units.h"
-#include "ui/stage/elector-vignette.h"
 #include "ui/widgets/helpers.h"
 #include "lab-table.h"
 
@@ -12,9 +11,6 @@
 #define RULE_CHARS 24
 #define QUESTION_CHARS 10
 #define BOUNDS_CHARS 11
-#define PICTURE_WIDTH 140
-#define PICTURE_HEIGHT 130
-#define PICTURE_HEIGHT_ALONE 104
 
 /* Lists the properties that the algorithm has and a search does not check, or returns NULL if there are none. */
 static char *
@@ -60,6 +56,23 @@ elector_answer_get_word (const ElectorSearchVerdict *verdict)
   return verdict->is_no ? _("No") : _("Not decided");
 }
 
+/* Says how far a search has come. It explores no state while it analyzes the nodes, which can take most of its time. */
+char *
+elector_answer_format_progress (const ElectorSearchProgress *progress, gboolean is_variant)
+{
+  g_autofree char *states = elector_format_count (progress->n_states);
+  g_autofree char *expected = elector_format_count (progress->n_expected);
+
+  if (progress->n_states <= 1)
+    return g_strdup (is_variant ? _("Checking again with one option changed…")
+                                : _("Preparing the search: working out what each node can do…"));
+  if (is_variant)
+    return g_strdup_printf (_("Checking again with one option changed: %s states explored"), states);
+  if (progress->n_expected > 0)
+    return g_strdup_printf (_("%s of an estimated %s states explored"), states, expected);
+  return g_strdup_printf (_("%s states explored"), states);
+}
+
 /* "Yes, in 7 steps.", translated. */
 char *
 elector_answer_format (const ElectorSearch *search, const ElectorSearchVerdict *verdict)
@@ -78,40 +91,81 @@ elector_answer_format (const ElectorSearch *search, const ElectorSearchVerdict *
   return g_strdup (verdict->is_no ? _("No, within these bounds.") : _("Not decided."));
 }
 
+/* Explains a counterexample that ends in a state from which no path leads to a leader, or to agreement. */
+static char *
+explain_stuck (const ElectorSearch *search, const ElectorSearchVerdict *verdict)
+{
+  gboolean is_agreement = verdict->broken == ELECTOR_PROPERTY_AGREEMENT;
+  guint n_terms = elector_search_get_terms_ahead (search);
+  g_autofree char *when = verdict->n_moves == 0
+                            ? g_strdup (_("The cluster is stuck from the start."))
+                            : g_strdup_printf (_("The cluster is stuck after step %u."), verdict->n_moves);
+  g_autofree char *terms = elector_search_has_terms (search)
+                             ? g_strdup_printf (_("The model checker looked %u terms ahead."), n_terms) : NULL;
+
+  return g_strjoin (" ", when,
+                    is_agreement ? _("In whatever order messages arrive and timers expire, the nodes do not agree on a "
+                                     "leader by themselves.")
+                                 : _("In whatever order messages arrive and timers expire, the majority does not elect "
+                                     "a leader by itself."),
+                    _("The last pictures show one attempt."), terms, NULL);
+}
+
+/* Explains that a path leads from every state to a leader, or to agreement. */
+static char *
+explain_never_stuck (const ElectorSearch *search)
+{
+  const char *claim = (search->properties & ELECTOR_PROPERTY_BIT (AVAILABILITY)) != 0
+                        ? _("An election may fail, but the cluster never gets stuck: once the faults stop, a majority "
+                            "that is up and connected can still elect a leader.")
+                        : _("The nodes may disagree for a while, but they never get stuck: once the faults stop, they "
+                            "can still agree on a leader if a majority is up.");
+  g_autofree char *terms = NULL;
+
+  if (elector_search_has_terms (search))
+    terms = g_strdup_printf (_("This was checked for everything that can happen up to term %u, allowing %u more terms "
+                               "for new elections."),
+                             elector_search_get_judged_term (search), elector_search_get_terms_ahead (search));
+  return g_strjoin (" ", claim, terms, NULL);
+}
+
 static char *
 explain (const ElectorSearch *search, const ElectorSearchVerdict *verdict)
 {
   g_autofree char *states = elector_format_count (verdict->n_states);
 
   if (verdict->outcome == ELECTOR_OUTCOME_FOUND && verdict->how == ELECTOR_BREAK_NO_WAY)
-    return elector_search_has_terms (search)
-             ? g_strdup_printf (_("After that, no order of events leads to recovery within %u more terms. The last pictures "
-                                  "show one example."), elector_search_get_terms_ahead (search))
-             : g_strdup (_("After that, no order of events leads to recovery. The last pictures show one example."));
+    return explain_stuck (search, verdict);
   if (verdict->outcome == ELECTOR_OUTCOME_FOUND && verdict->how == ELECTOR_BREAK_HELD_UP)
-    return g_strdup (_("The other nodes repeatedly prevent one node from becoming a candidate."));
+    return g_strdup (_("The other nodes keep one node from becoming a candidate for longer than the longest timeout. "
+                       "That delays an election, but need not prevent it."));
   if (verdict->outcome == ELECTOR_OUTCOME_FOUND)
-    return g_strjoin (" ", _("This is the shortest counterexample. A step is a message delivery, a timeout, or a fault "
+    return g_strjoin (" ", _("The pictures show the shortest run in which it happens: a counterexample. "
+                             "A step is a message delivery, a timeout, or a fault "
                              "such as a crash or a partition. The small symbols on the links are messages."),
                       search->assumption == ELECTOR_ASSUMPTION_LOCKSTEP
                         ? NULL : _("A timer may expire at any time, even if the leader is alive."), NULL);
+  if (!verdict->is_no && verdict->n_states == 0)
+    return g_strdup (_("The search stopped while it was still being prepared."));
   if (!verdict->is_no)
-    return g_strdup_printf (_("No violation was found in %s states, up to a depth of %u steps. That is not a proof: "
-                              "the search did not finish."), states, verdict->depth);
+    return g_strdup_printf (_("The search did not finish. It found no example in %s states, with runs of up to %u "
+                              "steps, but there may be one that it did not reach."), states, verdict->depth);
   if (verdict->lacks_commit)
     return g_strdup_printf (_("That means little, though: no entry is committed in any of the %s states."), states);
   if (verdict->vacant)
     return g_strdup_printf (_("That means little, though: no node is the leader in any of the %s states."), states);
   if (verdict->n_states == 1)
     return g_strdup (_("No node does this, whatever it receives and in whatever order."));
+  if (elector_search_looks_ahead (search) && __builtin_popcount (search->properties) == 1)
+    return explain_never_stuck (search);
   if (elector_search_looks_ahead (search) && elector_search_has_terms (search))
-    return g_strdup_printf (_("Up to term %u, every state has a path to recovery. Later terms were searched only to "
-                              "find that path."),
-                            elector_search_get_judged_term (search));
+    return g_strdup_printf (_("Nothing goes wrong in any of the %s states within the bounds. That the cluster never "
+                              "gets stuck was checked up to term %u."), states, elector_search_get_judged_term (search));
   if (verdict->outcome == ELECTOR_OUTCOME_NO_ROOM)
-    return g_strdup_printf (_("Not in any of the %s states within the bounds. Runs with more messages in flight were "
-                              "not searched."), states);
-  return g_strdup_printf (_("Not in any of the %s states within the bounds."), states);
+    return g_strdup_printf (_("It happens in none of the %s states within the bounds below. Runs with more messages in "
+                              "flight were not searched."), states);
+  return g_strdup_printf (_("It happens in none of the %s states within the bounds below. Runs with more nodes or more "
+                            "faults were not searched."), states);
 }
 
 /* Says what the answer means. Unless it is a "Yes", adds what was assumed and what was left out. Translated. */
@@ -161,29 +215,6 @@ elector_answer_make_label (const char *text, const char *css_class)
   gtk_label_set_yalign (GTK_LABEL (label), 0);
   gtk_label_set_width_chars (GTK_LABEL (label), 14);
   return label;
-}
-
-/* A button with the run at that time, and the sentence that tells it, if there is room. It opens the run there. */
-GtkWidget *
-elector_answer_make_picture (ElectorScenario *run, int rule, ElectorTime time, const char *sentence, gboolean has_room)
-{
-  GtkWidget *button = gtk_button_new (), *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
-  ElectorVignette *picture = g_object_new (ELECTOR_TYPE_VIGNETTE, NULL);
-
-  elector_vignette_show_run (picture, run, time);
-  gtk_widget_set_size_request (GTK_WIDGET (picture), PICTURE_WIDTH, has_room ? PICTURE_HEIGHT : PICTURE_HEIGHT_ALONE);
-  elector_vignette_hide_sentence (picture);
-  gtk_box_append (GTK_BOX (box), GTK_WIDGET (picture));
-  if (has_room)
-    gtk_box_append (GTK_BOX (box), elector_answer_make_label (sentence, "lab-sentence"));
-  else
-    gtk_widget_set_tooltip_text (button, sentence);
-  gtk_button_set_child (GTK_BUTTON (button), box);
-  gtk_widget_add_css_class (button, "card");
-  gtk_widget_add_css_class (button, "lab-picture");
-  gtk_actionable_set_action_target (GTK_ACTIONABLE (button), "(ixb)", rule, time, FALSE);
-  gtk_actionable_set_action_name (GTK_ACTIONABLE (button), "question.watch");
-  return button;
 }
 
 /* --- What each rule is for --- */

@@ -11,9 +11,8 @@
 void elector_answer_show (GtkWidget *widget, const ElectorSearch *search, const ElectorSearchVerdict *verdict);
 const char *elector_answer_get_word (const ElectorSearchVerdict *verdict);
 char *elector_answer_format (const ElectorSearch *search, const ElectorSearchVerdict *verdict);
+char *elector_answer_format_progress (const ElectorSearchProgress *progress, gboolean is_variant);
 char *elector_answer_explain (const ElectorSearch *search, const ElectorSearchVerdict *verdict);
 char *elector_answer_format_difference (const ElectorSearch *search, const ElectorSearch *usual);
 GtkWidget *elector_answer_make_label (const char *text, const char *css_class);
-GtkWidget *elector_answer_make_picture (ElectorScenario *run, int rule, ElectorTime time, const char *sentence,
-                                        gboolean has_room);
 GtkWidget *elector_answer_make_table (const ElectorProtocol *protocol);

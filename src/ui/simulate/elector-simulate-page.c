@@ -68,6 +68,7 @@ struct _ElectorSimulatePage
   AdwBin *tabs_slot;
   AdwBin *debug_slot;
   ElectorStage *stage;
+  AdwBin *steps_slot; /* for the steps of a counterexample, in the place of the stage */
   GtkWidget *troubles;
   ElectorLegend *legend;
   ElectorTimeline *timeline;
@@ -373,8 +374,8 @@ static gboolean
 elector_simulate_page_focus (GtkWidget *widget, GtkDirectionType direction)
 {
   ElectorSimulatePage *self = ELECTOR_SIMULATE_PAGE (widget);
-  gpointer parts[] = { self->foot, self->stage, self->troubles, self->legend, self->timeline, self->headline,
-                       self->tabs_slot, self->debug_slot, self->panel };
+  gpointer parts[] = { self->foot, self->steps_slot, self->stage, self->troubles, self->legend, self->timeline,
+                       self->headline, self->tabs_slot, self->debug_slot, self->panel };
   GtkWidget *focus = gtk_root_get_focus (gtk_widget_get_root (widget));
   int n = G_N_ELEMENTS (parts), step = direction == GTK_DIR_TAB_FORWARD ? 1 : -1, current = step > 0 ? 0 : n - 1;
 
@@ -427,7 +428,7 @@ elector_simulate_page_class_init (ElectorSimulatePageClass *klass)
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-simulate-page.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorSimulatePage, fold, title, headline, side_paned, timeline_paned, stage,
                          troubles, legend, timeline, foot, foot_controls, line, controls, panel, tabs_paned, stage_area,
-                         tabs_slot, debug_slot);
+                         tabs_slot, debug_slot, steps_slot);
   ELECTOR_BIND_CALLBACKS (widget_class, current_cb, level_cb, position_cb, queue_place_panes);
 }
 
@@ -437,6 +438,7 @@ elector_simulate_page_init (ElectorSimulatePage *self)
   gtk_widget_init_template (GTK_WIDGET (self));
   elector_moves_init (&self->moves, GTK_WIDGET (self), self->controls);
   elector_code_view_set_folded (self->line, TRUE);
+  elector_code_view_set_steps_slot (elector_side_panel_get_code (self->panel), self->steps_slot);
   self->lesson_bar = elector_side_panel_get_lesson_bar (self->panel);
   g_signal_connect_object (self->lesson_bar, "changed", G_CALLBACK (lesson_cb), self, G_CONNECT_SWAPPED);
   self->panes[0] = (Pane) { .paned = self->tabs_paned, .key = "writing-tabs-height" };

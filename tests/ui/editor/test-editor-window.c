@@ -10,6 +10,7 @@
 #include "ui/code/elector-code-view.h"
 #include "ui/showdown/elector-showdown-page.h"
 #include "ui/widgets/elector-job-bar.h"
+#include "ui/widgets/elector-picture-strip.h"
 #include "ui/window-editor.h"
 
 #include "../ui-fixture.h"
@@ -363,6 +364,55 @@ test_try_own_run (Fixture *self, gconstpointer data)
   g_assert_true (g_str_has_prefix (get_label (trial, "note"), "This run was shrunk from the one on the stage."));
 }
 
+static gboolean
+shows_change (gpointer data)
+{
+  Fixture *self = data;
+  g_autofree char *text = NULL;
+  GtkTextIter start, end;
+
+  gtk_text_buffer_get_start_iter (self->buffer, &start);
+  g_assert_true (gtk_text_iter_forward_search (&start, "return  # mine", 0, &start, &end, NULL));
+  text = g_strdup_printf ("Your change at line %d", gtk_text_iter_get_line (&start) + 1);
+  g_assert_cmpstr (get_label (self->code, "name"), ==, text);
+  return elector_code_text_shows_line (self->text, gtk_text_iter_get_line (&start));
+}
+
+/* "Show It" shows all steps as pictures, and the code at the change. A picture opens its step on the stage. */
+static void
+test_show_changes (Fixture *self, gconstpointer data)
+{
+  GtkWidget *trial = ui_fixture_get_child (self->code, "trial");
+  GtkWidget *stage = ui_fixture_get_child (ui_fixture_get_child (self->window, "simulate"), "stage");
+  ElectorPictureStrip *strip = ui_fixture_get_child (trial, "strip");
+  gboolean is_handled = FALSE;
+  ElectorTime end = 0;
+
+  type_over (self, "class Node:", "class Node:\n    # A comment is not the cause.");
+  type_over (self, "def no_leader(self):", "def no_leader(self):\n        return  # mine");
+  settle (self);
+  g_signal_emit_by_name (ui_fixture_get_child (self->code, "hint"), "activate-link", "test", &is_handled);
+  ui_fixture_wait_until (has_answer, trial);
+  ui_fixture_act (trial, "trial.show");
+  settle (self);
+  ui_fixture_wait_until (shows_change, self);
+  g_assert_nonnull (elector_picture_strip_get_picture (strip, 1));
+  g_assert_true (gtk_widget_get_mapped (elector_picture_strip_get_picture (strip, 0)));
+  g_assert_false (gtk_widget_get_mapped (stage));
+
+  end = elector_simulation_get_time (self->simulation);
+  g_signal_emit_by_name (elector_picture_strip_get_picture (strip, 0), "clicked");
+  g_assert_true (gtk_widget_get_mapped (stage));
+  g_assert_cmpint (elector_simulation_get_time (self->simulation), <, end);
+
+  gtk_toggle_button_set_active (ui_fixture_get_child (trial, "overview"), TRUE);
+  g_assert_false (gtk_widget_get_mapped (stage));
+  ui_fixture_act (trial, "trial.back");
+  settle (self);
+  g_assert_true (gtk_widget_get_mapped (stage));
+  g_assert_null (elector_picture_strip_get_picture (strip, 0));
+}
+
 /* Makes the program hang in a handler that the run on the stage does not call, and follows the hint's link. */
 static GtkWidget *
 search_hanging_program (Fixture *self)
@@ -447,6 +497,7 @@ main (int argc, char **argv)
   g_test_add ("/editor-window/search-abandon", Fixture, NULL, set_up, test_search_abandon, tear_down);
   g_test_add ("/editor-window/search-hang", Fixture, NULL, set_up, test_search_hang, tear_down);
   g_test_add ("/editor-window/search-stop", Fixture, NULL, set_up, test_search_stop, tear_down);
+  g_test_add ("/editor-window/show-changes", Fixture, NULL, set_up, test_show_changes, tear_down);
   g_test_add ("/editor-window/try-own-run", Fixture, NULL, set_up, test_try_own_run, tear_down);
   g_test_add ("/editor-window/try-without", Fixture, NULL, set_up, test_try_without, tear_down);
   status = g_test_run ();
