@@ -34,6 +34,15 @@ def xdotool(*arguments):
     return subprocess.run(['xdotool', *arguments], capture_output=True, encoding='utf-8', check=True, timeout=60).stdout
 
 
+def wait_for_window(process):
+    """A search fails if there is no window yet, and also if one disappears meanwhile."""
+    while process.poll() is None:
+        with contextlib.suppress(subprocess.CalledProcessError):
+            return xdotool('search', '--onlyvisible', '--pid', str(process.pid)).split()[-1]
+        time.sleep(0.2)
+    raise RuntimeError(f'the program ended with status {process.returncode}')
+
+
 def read_cpu_seconds(pid):
     """User and system time of all threads, including those that have ended."""
     with open(f'/proc/{pid}/stat', encoding='utf-8') as file:
@@ -55,7 +64,7 @@ def measure(program, states, seconds):
     """Yields each state with its milliseconds of CPU time per second."""
     with subprocess.Popen([program]) as process:
         try:
-            window = xdotool('search', '--sync', '--onlyvisible', '--pid', str(process.pid)).split()[-1]
+            window = wait_for_window(process)
             time.sleep(SETTLE)
             xdotool('windowsize', window, '1366', '768', 'windowmove', window, '0', '0', 'mousemove', *MARGIN)
             xdotool('key', 'alt+1')
@@ -82,6 +91,7 @@ def main():
     for _ in range(options.rounds):
         for program in options.programs:
             for state, msec in measure(program, options.state or STATES, options.seconds):
+                print(f'{program}, {state}: {msec:.0f}', flush=True)
                 results.setdefault((program, state), []).append(msec)
     for (program, state), values in results.items():
         print(f'{program}, {state}: median {statistics.median(values):.0f} ms of CPU time per second '
