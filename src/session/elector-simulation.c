@@ -11,8 +11,9 @@
 /* Guided by a pace, it wakes so often. */
 #define PACE_MSEC 40
 
-/* In low-power mode, the longest wait while no message is in flight. */
-#define LOW_POWER_MSEC 250
+/* In low-power mode it wakes this often while a message is in flight, and otherwise for the next event. */
+#define LOW_POWER_MSEC_MIN 50
+#define LOW_POWER_MSEC_MAX 500
 
 /* How long playback waits for the main loop to become idle; see elector_simulation_tick(). */
 #define YIELD_USEC 40000
@@ -536,13 +537,15 @@ get_paced_wait (ElectorSimulation *self, ElectorTime next)
 {
   double seconds;
 
-  if (!self->low_power || self->table == NULL || elector_state_count_flights (&self->state) > 0)
+  if (!self->low_power)
     return PACE_MSEC;
+  if (self->table == NULL || elector_state_count_flights (&self->state) > 0)
+    return LOW_POWER_MSEC_MIN;
   if (next == ELECTOR_NEVER)
-    return LOW_POWER_MSEC;
+    return LOW_POWER_MSEC_MAX;
   seconds = elector_pace_get_playing_time (self->table, next)
             - elector_pace_get_playing_time (self->table, self->state.time);
-  return CLAMP (1000 * seconds / self->pace, PACE_MSEC, LOW_POWER_MSEC);
+  return CLAMP (1000 * seconds / self->pace, LOW_POWER_MSEC_MIN, LOW_POWER_MSEC_MAX);
 }
 
 void

@@ -50,6 +50,7 @@ struct _ElectorWindow
 
   GSettings *settings; /* borrowed */
   ElectorSimulation *simulation;
+  gboolean is_run_held; /* the simulation is paused only because Learn is shown */
   ElectorEditor *editor;
   ElectorShowdown *showdown;
   ElectorFiles files;
@@ -493,6 +494,25 @@ update_save_shortcuts (ElectorWindow *self)
   elector_files_show_save_shortcuts (self->main_menu, self->editor != NULL && elector_window_is_editing (self));
 }
 
+static void
+release_run (ElectorWindow *self)
+{
+  self->is_run_held = FALSE;
+}
+
+/* Learn has a run of its own, so that of Simulate waits. It continues afterwards, unless something has moved it. */
+static void
+hold_run (ElectorWindow *self, gboolean hold)
+{
+  if (hold && elector_simulation_halt (self->simulation) != NULL)
+    self->is_run_held = TRUE;
+  if (!hold && self->is_run_held)
+    {
+      release_run (self);
+      elector_simulation_set_playing (self->simulation, TRUE);
+    }
+}
+
 /* An offer to undo is about the page that one has left. */
 static void
 page_cb (ElectorWindow *self)
@@ -501,6 +521,8 @@ page_cb (ElectorWindow *self)
 
   if (ADW_IS_BIN (page) && adw_bin_get_child (ADW_BIN (page)) == NULL)
     adw_bin_set_child (ADW_BIN (page), g_object_new (ELECTOR_TYPE_LEARN_PAGE, NULL));
+  if (self->simulation != NULL)
+    hold_run (self, ADW_IS_BIN (page) && ELECTOR_IS_LEARN_PAGE (adw_bin_get_child (ADW_BIN (page))));
   if (page == GTK_WIDGET (self->lab))
     elector_lab_page_answer (self->lab);
   gtk_label_set_label (self->page_label, adw_view_stack_page_get_title (adw_view_stack_get_page (self->pages, page)));
@@ -751,6 +773,7 @@ elector_window_dispose (GObject *object)
 {
   ElectorWindow *self = ELECTOR_WINDOW (object);
 
+  release_run (self);
   /* GTK 4.8 tells a window of changed actions that is gone, if a file chooser or a dialog keeps its actions. */
   g_action_map_remove_action (G_ACTION_MAP (self), "show-timeline");
   g_action_map_remove_action (G_ACTION_MAP (self), "show-inspector");
@@ -908,6 +931,7 @@ elector_window_init (ElectorWindow *self)
 
   follow_player (self, ELECTOR_PLAYER (self->simulation));
   follow_player (self, ELECTOR_PLAYER (self->showdown));
+  g_signal_connect_object (self->simulation, "moved", G_CALLBACK (release_run), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (self->simulation, "notify::error", G_CALLBACK (step_error_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (self->simulation, "notify::forgets", G_CALLBACK (forgets_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (self->simulation, "notify::scenario", G_CALLBACK (update_titles), self, G_CONNECT_SWAPPED);

@@ -25,7 +25,7 @@ STATES = {
     'paused': (['mousemove', *PAUSE_BUTTON, 'click', '1', 'mousemove', *MARGIN],
                ['mousemove', *PAUSE_BUTTON, 'click', '1', 'mousemove', *MARGIN]),
     'scrolled': (['click', '--repeat', '10', '5'], ['click', '--repeat', '12', '4']),
-    'other-page': (['key', 'alt+4'], ['key', 'alt+1']),
+    'other-page': (['key', 'alt+2', 'sleep', '1', 'key', 'space'], ['key', 'alt+1']),  # Simulate, paused
     'minimized': (['windowminimize', 'WINDOW'], ['windowactivate', 'WINDOW']),
 }
 

@@ -318,6 +318,27 @@ test_animations_off (void)
   ui_fixture_close (GTK_WINDOW (window));
 }
 
+/* The run of Simulate waits while Learn is shown. One that a card opens stays paused. */
+static void
+test_other_run (void)
+{
+  ElectorWindow *window;
+  GtkWidget *page = open_page (&window);
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
+
+  elector_window_show_page (window, "simulate");
+  g_assert_false (elector_simulation_get_playing (simulation));
+  elector_simulation_set_playing (simulation, TRUE);
+  elector_window_show_page (window, "learn");
+  g_assert_false (elector_simulation_get_playing (simulation));
+  elector_window_show_page (window, "simulate");
+  g_assert_true (elector_simulation_get_playing (simulation));
+  elector_window_show_page (window, "learn");
+  g_signal_emit_by_name (ui_fixture_find (page, ELECTOR_TYPE_CARD), "clicked");
+  g_assert_false (elector_simulation_get_playing (simulation));
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
 /* A run with one click is replaced without a word, and undo still brings it back. */
 static void
 test_casual_run (void)
@@ -548,6 +569,7 @@ main (int argc, char **argv)
   g_test_add_func ("/learn/scrolled-away", test_scrolled_away);
   g_test_add_func ("/learn/no-frames", test_no_frames);
   g_test_add_func ("/learn/animations-off", test_animations_off);
+  g_test_add_func ("/learn/other-run", test_other_run);
   g_test_add_func ("/learn/card", test_card);
   g_test_add_func ("/learn/casual-run", test_casual_run);
   g_test_add_func ("/learn/reasons", test_reasons);
