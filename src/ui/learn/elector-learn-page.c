@@ -171,8 +171,8 @@ map_cb (ElectorLearnPage *self)
 static void
 unmap_cb (ElectorLearnPage *self)
 {
-  g_signal_handlers_disconnect_by_data (gdk_surface_get_frame_clock (self->surface), self);
-  g_signal_handlers_disconnect_by_data (self->surface, self);
+  g_signal_handlers_disconnect_by_func (gdk_surface_get_frame_clock (self->surface), painted_cb, self);
+  g_signal_handlers_disconnect_by_func (self->surface, update_playing, self);
   g_clear_object (&self->surface);
   update_playing (self);
 }
