@@ -11,6 +11,7 @@ trace_sources = files(
   'elector-log.c',
   'elector-trace-item.c',
   'elector-trace.c',
+  'focus.c',
   'history.c',
   'inspection.c',
   'landmark.c',

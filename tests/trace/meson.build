@@ -1,6 +1,7 @@
 foreach name : [
   'beats',
   'causes',
+  'focus',
   'history',
   'inspection',
   'landmark',

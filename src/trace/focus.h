@@ -1,0 +1,117 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* What the stage emphasizes: the subject of a lesson's step or, outside lessons, of the current key event.
+ *
+ * A focus is plain data, and may be copied. All zeros emphasizes nothing and fades nothing. */
+
+#pragma once
+
+#include "trace/beats.h"
+
+#define ELECTOR_FOCUS_MAX_ITEMS 16
+#define ELECTOR_FOCUS_MAX_ARROWS 32
+
+/* The messages of a type. */
+typedef struct
+{
+  guint type;
+  ElectorNodeId from; /* ELECTOR_NO_NODE stands for any node, here and below */
+  ElectorNodeId to;
+} ElectorFocusMessages;
+
+/* A range of indices in a log. The log need not reach that far. */
+typedef struct
+{
+  ElectorNodeId node;
+  guint32 first;
+  guint32 last;
+} ElectorFocusEntries;
+
+/* A message that is no longer in flight, and stays on the stage as an arrow. */
+typedef struct
+{
+  ElectorStateFlight flight;
+  gboolean is_lost;
+} ElectorFocusArrow;
+
+/* The logs at the end of a step, which stay below the stage as one part of a figure. */
+typedef struct
+{
+  const char *label;
+  ElectorTrace *trace; /* NULL until the step has ended */
+  guint position;
+  ElectorState state;
+} ElectorFigurePart;
+
+/* trace may be NULL, which clears the part. */
+void elector_figure_part_set (ElectorFigurePart *self, ElectorTrace *trace, guint position, const ElectorState *state);
+
+/* What a lesson may leave out of its pictures. */
+typedef enum
+{
+  ELECTOR_HIDE_LOGS = 1 << 0,
+  ELECTOR_HIDE_RESOURCE = 1 << 1,
+  ELECTOR_HIDE_TIMEOUTS = 1 << 2,
+  ELECTOR_HIDE_NEXT_INDEX = 1 << 3,
+  ELECTOR_HIDE_COMPARISONS = 1 << 4,
+} ElectorHidden;
+
+typedef struct
+{
+  const ElectorBeat *beat; /* borrowed; if it is set, nothing else is */
+
+  gboolean is_step;
+  ElectorNodeSet nodes; /* emphasized */
+  ElectorNodeSet named; /* not faded */
+  guint n_messages;
+  ElectorFocusMessages messages[ELECTOR_FOCUS_MAX_ITEMS];
+  guint n_entries;
+  ElectorFocusEntries entries[ELECTOR_FOCUS_MAX_ITEMS];
+  gboolean has_resource;
+  guint32 last_index; /* the highest that any step of the lesson marks, or 0 */
+  guint hidden;       /* of ElectorHidden */
+  guint n_arrows;
+  ElectorFocusArrow arrows[ELECTOR_FOCUS_MAX_ARROWS];
+  guint n_parts;
+  const ElectorFigurePart *parts; /* borrowed */
+} ElectorFocus;
+
+void elector_focus_emphasize (ElectorFocus *self, ElectorNodeId node);
+void elector_focus_name (ElectorFocus *self, ElectorNodeId node);
+void elector_focus_name_mentioned (ElectorFocus *self, const char *text, const ElectorConfig *config);
+void elector_focus_follow_messages (ElectorFocus *self, ElectorTrace *trace, const ElectorState *state, guint since,
+                                    guint position);
+
+/* self may be NULL in these. */
+gboolean elector_focus_fades (const ElectorFocus *self, const ElectorState *state, ElectorNodeId node);
+gboolean elector_focus_has_flight (const ElectorFocus *self, const ElectorProtocol *protocol,
+                                   const ElectorStateFlight *flight);
+gboolean elector_focus_has_entry (const ElectorFocus *self, ElectorNodeId node, guint32 index);
+gboolean elector_focus_hides (const ElectorFocus *self, ElectorHidden part);
+gboolean elector_focus_shows_logs (const ElectorFocus *self, const ElectorState *state, gboolean logs_matter);
+gboolean elector_focus_shows_resource (const ElectorFocus *self, const ElectorState *state);
+
+guint elector_focus_count_messages (const ElectorFocus *self, const ElectorFocusMessages *messages,
+                                    const ElectorState *state);
+
+/* --- What a text names --- */
+
+typedef enum
+{
+  ELECTOR_MENTION_NODE,    /* the numbers in "node 2", "nodes 2, 3 and 5" or "S2" */
+  ELECTOR_MENTION_NUMBER,  /* an id after an unknown word, which may mean "node" in another language */
+  ELECTOR_MENTION_GROUP,   /* "the others" or "three nodes", which may be any of them */
+  ELECTOR_MENTION_ENTRY,   /* "entry 3", "index 3", and each further number of a list */
+  ELECTOR_MENTION_MESSAGE, /* the name of a message type */
+} ElectorMentionKind;
+
+typedef struct
+{
+  ElectorMentionKind kind;
+  guint start; /* byte offsets in the text */
+  guint end;
+  guint32 value; /* a node, an index or a message type */
+  guint32 first; /* less than value if it ends a range like "1 to 3" */
+} ElectorMention;
+
+GArray *elector_mentions_find (const char *text, const ElectorConfig *config);
