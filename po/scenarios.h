@@ -217,382 +217,346 @@ N_("Bully, step by step")
 /* Translators: description of [elector] in the lesson bully-step-by-step */
 N_("Challenge every higher node. If none answers in time, you win.")
 /* Translators: text of [step 1] in the lesson bully-step-by-step */
-N_("The bully algorithm rests on one idea: the live node with the highest id leads. But no node can see "
-   "which others are alive, so it has to ask.")
-/* Translators: text of [step 2] in the lesson bully-step-by-step */
-N_("Node 5 has the highest id, so it is the leader. Its crash will trigger an election.")
-/* Translators: task of [step 2] in the lesson bully-step-by-step */
+N_("The bully algorithm rests on one idea: the live node with the highest id leads. That is node 5. We "
+   "crash it, to watch an election in slow motion.")
+/* Translators: task of [step 1] in the lesson bully-step-by-step */
 N_("Click node 5 to crash it.")
-/* Translators: text of [step 3] in the lesson bully-step-by-step */
-N_("The others keep following node 5 until their timeouts expire. We let node 1 go first. It sends "
+/* Translators: text of [step 2] in the lesson bully-step-by-step */
+N_("Suppose that node 1 notices first. It cannot see which nodes are alive, so it asks: it sends "
    "ELECTION to every higher node, which means “Are you there?”")
+/* Translators: text of [step 3] in the lesson bully-step-by-step */
+N_("Nodes 2, 3 and 4 are alive, so each answers node 1 with OK, which means “I am here, leave it to me.”"
+   " Node 5 is down, and stays silent.")
 /* Translators: text of [step 4] in the lesson bully-step-by-step */
-N_("A node answers OK to any lower node, which means “I am here, leave it to me.” Then it starts its own"
-   " election, unless one is already running.")
+N_("Having said “leave it to me”, nodes 2, 3 and 4 have started elections of their own. Each sends "
+   "ELECTION to the nodes above it.")
 /* Translators: text of [step 5] in the lesson bully-step-by-step */
-N_("Node 1 has received an OK. It stands down, because a higher node will take over.")
-/* Translators: ask of [step 5] in the lesson bully-step-by-step */
-N_("Which node will win?")
-/* Translators: replies of [step 5] in the lesson bully-step-by-step */
-N_("You said node 1: it received an OK, and is waiting for the winner.")
-/* Translators: replies of [step 5] in the lesson bully-step-by-step */
-N_("You said node 2: it tried, but node 4 told it to wait.")
-/* Translators: replies of [step 5] in the lesson bully-step-by-step */
-N_("You said node 3: it tried, but node 4 told it to wait.")
-/* Translators: replies of [step 5] in the lesson bully-step-by-step */
-N_("You said node 5: it has crashed, and cannot answer.")
-/* Translators: right of [step 5] in the lesson bully-step-by-step */
-N_("Right, it is {answer}. It asked node 5 and got no answer before its timeout, so it declared victory.")
-/* Translators: wrong of [step 5] in the lesson bully-step-by-step */
-N_("The winner is {answer}. It asked node 5 and got no answer before its timeout, so it declared "
-   "victory.")
+N_("A candidate that receives an OK stands down, and waits for the winner. That happens to nodes 1, 2 "
+   "and 3. Only node 4 gets no OK, because the one node above it is down.")
 /* Translators: text of [step 6] in the lesson bully-step-by-step */
-N_("Node 1 sent four ELECTION messages, and the nodes it asked sent more. Next, node 4 will crash too, "
-   "and node 3 will start the election.")
+N_("Node 4 is still a candidate. Its ring shows how much longer it will wait for an OK from node 5.")
 /* Translators: ask of [step 6] in the lesson bully-step-by-step */
-N_("How many ELECTION messages will it take this time?")
+N_("Who will lead when that timeout expires?")
 /* Translators: replies of [step 6] in the lesson bully-step-by-step */
-N_("You said 0: node 3 has to ask before it can lead.")
+N_("It has received an OK, and stood down.")
 /* Translators: replies of [step 6] in the lesson bully-step-by-step */
-N_("You said 1: node 3 asks both higher nodes, even though they are down.")
-/* Translators: replies of [step 6] in the lesson bully-step-by-step */
-N_("You said 4: node 3 does not ask the lower nodes.")
-/* Translators: right of [step 6] in the lesson bully-step-by-step */
-N_("Right, it takes {answer}. Node 3 asks nodes 4 and 5, and neither answers. The lower the initiator, "
-   "the more messages an election takes.")
-/* Translators: wrong of [step 6] in the lesson bully-step-by-step */
-N_("It takes {answer}. Node 3 asks nodes 4 and 5, and neither answers. The lower the initiator, the more"
-   " messages an election takes.")
+N_("It is down, and cannot answer.")
+/* Translators: because of [step 6] in the lesson bully-step-by-step */
+N_("no higher node has answered in time, so it wins and sends VICTORY to all lower nodes. Most textbooks"
+   " call this message COORDINATOR.")
 /* Translators: text of [step 7] in the lesson bully-step-by-step */
-N_("Node 5 is about to recover. It remembers nothing from before its crash.")
-/* Translators: ask of [step 7] in the lesson bully-step-by-step */
-N_("How many ELECTION messages will node 5 send?")
-/* Translators: choices of [step 7] in the lesson bully-step-by-step */
-N_("None")
-/* Translators: choices of [step 7] in the lesson bully-step-by-step */
-N_("Two, to nodes 1 and 2")
-/* Translators: choices of [step 7] in the lesson bully-step-by-step */
-N_("Four, to all the others")
-/* Translators: replies of [step 7] in the lesson bully-step-by-step */
-N_("You said two: node 5 asks only higher nodes, and there are none.")
-/* Translators: replies of [step 7] in the lesson bully-step-by-step */
-N_("You said four: node 5 does send four messages, but they are VICTORY.")
-/* Translators: right of [step 7] in the lesson bully-step-by-step */
-N_("Right, the answer is “{answer}”. Node 5 has no higher node to ask, so it sends VICTORY at once. Most"
-   " textbooks call this message COORDINATOR.")
-/* Translators: wrong of [step 7] in the lesson bully-step-by-step */
-N_("The answer is “{answer}”. Node 5 has no higher node to ask, so it sends VICTORY at once. Most "
-   "textbooks call this message COORDINATOR.")
-/* Translators: task of [step 7] in the lesson bully-step-by-step */
-N_("Click node 5 to recover it.")
+N_("That election took ten ELECTION messages, because the lowest node started it. Now node 4 crashes "
+   "too, and this time node 3 will notice first.")
 /* Translators: text of [step 8] in the lesson bully-step-by-step */
-N_("That is the whole algorithm: ask all higher nodes, stand down if one answers, and lead if none does."
-   " But what if an answer is merely late?")
+N_("Node 3 is about to start an election. It does not know which nodes are down.")
+/* Translators: ask of [step 8] in the lesson bully-step-by-step */
+N_("How many ELECTION messages will be sent?")
+/* Translators: replies of [step 8] in the lesson bully-step-by-step */
+N_("It has to ask before it can lead.")
+/* Translators: replies of [step 8] in the lesson bully-step-by-step */
+N_("It asks every higher node, not only the next one.")
+/* Translators: replies of [step 8] in the lesson bully-step-by-step */
+N_("It does not ask the lower nodes.")
+/* Translators: because of [step 8] in the lesson bully-step-by-step */
+N_("node 3 asks nodes 4 and 5. Neither answers, so it wins. The higher the first candidate, the cheaper "
+   "the election.")
+/* Translators: text of [step 9] in the lesson bully-step-by-step */
+N_("Node 5 is about to recover. It remembers nothing from before its crash.")
+/* Translators: ask of [step 9] in the lesson bully-step-by-step */
+N_("How many ELECTION messages will node 5 send?")
+/* Translators: choices of [step 9] in the lesson bully-step-by-step */
+N_("None")
+/* Translators: choices of [step 9] in the lesson bully-step-by-step */
+N_("Two, to nodes 1 and 2")
+/* Translators: choices of [step 9] in the lesson bully-step-by-step */
+N_("Four, to all the others")
+/* Translators: replies of [step 9] in the lesson bully-step-by-step */
+N_("A node asks only the higher ones.")
+/* Translators: replies of [step 9] in the lesson bully-step-by-step */
+N_("It does send four messages, but of another kind.")
+/* Translators: because of [step 9] in the lesson bully-step-by-step */
+N_("node 5 has no higher node to ask, so it sends VICTORY at once.")
+/* Translators: task of [step 9] in the lesson bully-step-by-step */
+N_("Click node 5 to recover it.")
+/* Translators: text of [step 10] in the lesson bully-step-by-step */
+N_("So node 5 has bullied its way back with VICTORY. That is the whole algorithm: ask all higher nodes, "
+   "stand down if one answers, and lead if none does. But what if an answer is merely late?")
+/* Translators: title of [elector] in the lesson figure-8 */
+N_("Figure 8: when is an entry safe?")
+/* Translators: description of [elector] in the lesson figure-8 */
+N_("An entry is on a majority, and is overwritten all the same.")
+/* Translators: text of [step 1] in the lesson figure-8 */
+N_("Is an entry safe once a majority stores it? Figure 8 of the Raft paper says no, in five parts, which"
+   " will fill the frames below. In (a), node 1 leads term 2. Its AppendEntries brings entry 2 only to "
+   "node 2.")
+/* Translators: text of [step 2] in the lesson figure-8 */
+N_("Node 1 crashes, and node 5 campaigns for term 3. Nodes 3 and 4 have never seen entry 2, so each "
+   "grants its Vote. Node 2 refuses, but three of five are enough.")
+/* Translators: text of [step 3] in the lesson figure-8 */
+N_("That is (b). Node 5 appends a different entry at index 2, of term 3, but its AppendEntries reaches "
+   "nobody. Two entries now compete for that index, and neither is committed.")
+/* Translators: text of [step 4] in the lesson figure-8 */
+N_("Node 5 crashes, and node 1 recovers. The votes of term 3 are taken, so it tries again, and wins term"
+   " 4 with a Vote from nodes 2, 3 and 4. It appends entry 3, of term 4.")
+/* Translators: text of [step 5] in the lesson figure-8 */
+N_("Node 1 repairs the log of node 3, and AppendEntries copies the old entry 2 there. Entry 3 has "
+   "reached only node 2. In the paper it reaches no follower; here the reply to it is how node 1 learns "
+   "that node 2 has entry 2.")
+/* Translators: text of [step 6] in the lesson figure-8 */
+N_("This is (c). Entry 2, of term 2, is on three of five nodes. Node 1 leads term 4, and is about to "
+   "learn that.")
+/* Translators: ask of [step 6] in the lesson figure-8 */
+N_("Will node 1 commit entry 2?")
+/* Translators: because of [step 6] in the lesson figure-8 */
+N_("a leader counts copies only of an entry of its own term. So all cells stay hollow, even those of the"
+   " first entry. The next part shows why.")
+/* Translators: text of [step 7] in the lesson figure-8 */
+N_("Node 1 crashes again. Node 5 recovers, and sends RequestVote for term 5, because the votes of term 4"
+   " are taken. It lacks the entry that a majority stores: its own entry 2 is of term 3.")
+/* Translators: text of [step 8] in the lesson figure-8 */
+N_("Voters compare the terms of the last entries, which are marked. Node 5 needs two votes besides its "
+   "own.")
+/* Translators: ask of [step 8] in the lesson figure-8 */
+N_("Can node 5 win?")
+/* Translators: because of [step 8] in the lesson figure-8 */
+N_("its log ends in term 3, and those of nodes 3 and 4 end in older terms, so each grants its Vote. In "
+   "the paper node 2 does too, because it lacks the entry of term 4.")
+/* Translators: text of [step 9] in the lesson figure-8 */
+N_("That leads to (d). Node 5 copies its log to all nodes, and overwrites entry 2 of term 2, although a "
+   "majority stored it. No harm is done: that entry was never committed. The entry of term 5 is a no-op,"
+   " which the paper leaves out.")
+/* Translators: text of [step 10] in the lesson figure-8 */
+N_("Here is (c) again, but with a bug: node 1 commits any entry that a majority stores. So entry 2 is "
+   "filled, and its client would be told so. Part (d) is about to follow, exactly as before.")
+/* Translators: ask of [step 10] in the lesson figure-8 */
+N_("Will the committed entry survive?")
+/* Translators: because of [step 10] in the lesson figure-8 */
+N_("a commit changes no log, so node 5 wins as before, and overwrites entry 2. A committed entry is "
+   "lost. That is why Raft did not commit it.")
+/* Translators: text of [step 11] in the lesson figure-8 */
+N_("Back to (c) without the bug, for the other ending. Node 1 stays up a little longer, and its "
+   "AppendEntries brings entry 3, of its own term 4, to node 3 as well.")
+/* Translators: text of [step 12] in the lesson figure-8 */
+N_("This is (e). Entry 3, of the leader’s own term, is on three of five nodes. Node 1 is about to learn "
+   "that.")
+/* Translators: ask of [step 12] in the lesson figure-8 */
+N_("Up to which index will the log be committed?")
+/* Translators: replies of [step 12] in the lesson figure-8 */
+N_("This time the entry is of the leader’s own term.")
+/* Translators: replies of [step 12] in the lesson figure-8 */
+N_("The old entry is committed only because the new one is.")
+/* Translators: because of [step 12] in the lesson figure-8 */
+N_("committing an entry of the leader’s own term also commits all entries before it. Now entry 2 is "
+   "safe.")
+/* Translators: text of [step 13] in the lesson figure-8 */
+N_("As in (d), node 1 crashes. Node 5 recovers, and sends RequestVote for term 5.")
+/* Translators: text of [step 14] in the lesson figure-8 */
+N_("Again the last entries are marked. Node 5 needs two votes besides its own.")
+/* Translators: ask of [step 14] in the lesson figure-8 */
+N_("Can node 5 win this time?")
+/* Translators: because of [step 14] in the lesson figure-8 */
+N_("the logs of nodes 2 and 3 end in term 4, so they refuse their Vote. Only a node with entry 3 can win"
+   " now, and each of those has the entry of term 2.")
+/* Translators: text of [step 15] in the lesson figure-8 */
+N_("Compare (d) and (e), which both follow (c). An old entry on a majority can still lose to a newer "
+   "entry on one node, such as node 5. Once an entry of the leader’s own term is on a majority, no such "
+   "rival can win. So a leader commits old entries only together with a new one, and appends a no-op to "
+   "have one.")
 /* Translators: title of [elector] in the lesson nobody-leads */
 N_("No leader")
 /* Translators: description of [elector] in the lesson nobody-leads */
 N_("Three of five Raft nodes are up and connected. Cut a single link so that there is no leader for 2 s.")
 /* Translators: hint of [challenge] in the lesson nobody-leads */
 N_("A candidate needs all three votes. Which link can the leader not afford to lose?")
+/* Translators: explanation of [challenge] in the lesson nobody-leads */
+N_("With two nodes down, a candidate needs the votes of all three live nodes, so neither end of the cut "
+   "link can win. Nor can it stay leader: the other end times out, and its newer term arrives by way of "
+   "the third node. Only that node can win, and it is slow to campaign, because each vote that it grants"
+   " resets its timeout.")
 /* Translators: title of [elector] in the lesson raft-election */
 N_("Raft’s election")
 /* Translators: description of [elector] in the lesson raft-election */
 N_("Terms, votes, majorities and randomized timeouts.")
 /* Translators: text of [step 1] in the lesson raft-election */
-N_("In Raft, a high id is no advantage. To lead, a node needs the votes of a majority: more than half of"
-   " all nodes. Time is divided into numbered terms, and each node has one vote per term.")
+N_("In Raft, a high id is no advantage. All nodes start as followers, and each waits for a random "
+   "election timeout, shown by its ring. That of node 2 happens to be the shortest.")
 /* Translators: text of [step 2] in the lesson raft-election */
-N_("There is no leader yet. Each node waits for a random election timeout between 0.6 s and 1.2 s. The "
-   "ring around a node shows how much of it is left.")
-/* Translators: ask of [step 2] in the lesson raft-election */
-N_("Which node will win the first election?")
-/* Translators: replies of [step 2] in the lesson raft-election */
-N_("You said node 1: node 2 timed out sooner, and asked for votes first.")
-/* Translators: replies of [step 2] in the lesson raft-election */
-N_("You said node 3: node 2 timed out sooner, and asked for votes first.")
-/* Translators: replies of [step 2] in the lesson raft-election */
-N_("You said node 4: node 2 timed out sooner, and asked for votes first.")
-/* Translators: replies of [step 2] in the lesson raft-election */
-N_("You said node 5: what helps is a short timeout, not a high id.")
-/* Translators: right of [step 2] in the lesson raft-election */
-N_("Right, it is {answer}. Its timeout expired first, so it became a candidate before the others did.")
-/* Translators: wrong of [step 2] in the lesson raft-election */
-N_("The winner is {answer}. Its timeout expired first, so it became a candidate before the others did.")
+N_("Node 2 times out and becomes a candidate. Each election has a number, its term, and this is term 1. "
+   "Node 2 votes for itself, and sends RequestVote to all the others.")
 /* Translators: text of [step 3] in the lesson raft-election */
-N_("That was term 1. The winner voted for itself and sent RequestVote to the others. Three of five votes"
-   " are a majority. Any two majorities share a node, so a term can never have two leaders.")
+N_("The row of dots beside node 2 counts its votes. It needs a majority: three of five. Each node has "
+   "one vote per term, and gives it to the first candidate that asks.")
+/* Translators: ask of [step 3] in the lesson raft-election */
+N_("Will node 2 win, although three nodes have higher ids?")
+/* Translators: because of [step 3] in the lesson raft-election */
+N_("no other candidate has asked, so each node grants its Vote. Any two majorities share a node, so a "
+   "term can never have two leaders.")
 /* Translators: text of [step 4] in the lesson raft-election */
-N_("Node 2, the leader, is about to crash. The others will wait for its heartbeat, an AppendEntries "
-   "message, until the first of them times out.")
-/* Translators: ask of [step 4] in the lesson raft-election */
-N_("In which term will the next leader be elected?")
-/* Translators: replies of [step 4] in the lesson raft-election */
-N_("You said 1: that was node 2’s term, and each election starts a new one.")
-/* Translators: replies of [step 4] in the lesson raft-election */
-N_("You said 3: the first candidate wins, so one new term is enough.")
-/* Translators: right of [step 4] in the lesson raft-election */
-N_("Right, the next leader is elected in term {answer}. Each election starts a new term, in which the "
-   "old votes do not count.")
-/* Translators: wrong of [step 4] in the lesson raft-election */
-N_("The next leader is elected in term {answer}. Each election starts a new term, in which the old votes"
-   " do not count.")
+N_("Node 2 now leads term 1. Its heartbeat is a message called AppendEntries. Each one refills the "
+   "timeout of a follower, so no other node starts an election.")
 /* Translators: text of [step 5] in the lesson raft-election */
-N_("Node 4 has won, and is about to crash too. That will leave nodes 1, 3 and 5.")
+N_("Node 2, the leader of term 1, is about to crash. Then the first follower to time out will start an "
+   "election.")
 /* Translators: ask of [step 5] in the lesson raft-election */
-N_("Can three out of five nodes elect a leader?")
+N_("In which term will the next leader be elected?")
 /* Translators: replies of [step 5] in the lesson raft-election */
-N_("You said no: three nodes are left, and three votes are enough.")
-/* Translators: right of [step 5] in the lesson raft-election */
-N_("Right, the answer is “{answer}”. Three out of five is a majority, also called a quorum.")
-/* Translators: wrong of [step 5] in the lesson raft-election */
-N_("The answer is “{answer}”. Three out of five is a majority, also called a quorum.")
+N_("That term already has its leader, and its votes are used up.")
+/* Translators: replies of [step 5] in the lesson raft-election */
+N_("The first candidate wins here, so one new term is enough.")
+/* Translators: because of [step 5] in the lesson raft-election */
+N_("each election starts a new term, in which every node has a fresh Vote. Node 1 has won it.")
+/* Translators: task of [step 5] in the lesson raft-election */
+N_("Click node 2 to crash it.")
 /* Translators: text of [step 6] in the lesson raft-election */
-N_("Node 5 has won, and is about to crash too. That will leave nodes 1 and 3.")
+N_("Node 1 is about to crash too. That will leave only nodes 3, 4 and 5.")
 /* Translators: ask of [step 6] in the lesson raft-election */
-N_("Can two out of five nodes elect a leader?")
-/* Translators: replies of [step 6] in the lesson raft-election */
-N_("You said yes: a candidate gets at most two votes, which is not enough.")
-/* Translators: right of [step 6] in the lesson raft-election */
-N_("Right, the answer is “{answer}”. A candidate needs three votes, no matter how many nodes are down. "
-   "Raft would rather have no leader than two.")
-/* Translators: wrong of [step 6] in the lesson raft-election */
-N_("The answer is “{answer}”. A candidate needs three votes, no matter how many nodes are down. Raft "
-   "would rather have no leader than two.")
+N_("Can three of five nodes elect a leader?")
+/* Translators: because of [step 6] in the lesson raft-election */
+N_("three of five is a majority, also called a quorum. Node 3 gets a Vote from both others, and has its "
+   "own.")
 /* Translators: text of [step 7] in the lesson raft-election */
-N_("Node 5 has persisted its term and its vote on disk, so even after a crash it cannot vote twice in "
-   "one term.")
+N_("Node 3 is about to crash as well. That will leave only nodes 4 and 5.")
+/* Translators: ask of [step 7] in the lesson raft-election */
+N_("Can two of five nodes elect a leader?")
+/* Translators: because of [step 7] in the lesson raft-election */
+N_("a candidate gets one Vote besides its own, and needs three however many nodes are down. Term after "
+   "term fails. Raft would rather have no leader than two.")
 /* Translators: text of [step 8] in the lesson raft-election */
-N_("In this new run, the election timeouts are not randomized: all are exactly 0.6 s.")
-/* Translators: ask of [step 8] in the lesson raft-election */
-N_("Will there be a leader within 5 s?")
-/* Translators: replies of [step 8] in the lesson raft-election */
-N_("You said yes: every node asks, but each has already voted for itself.")
-/* Translators: right of [step 8] in the lesson raft-election */
-N_("Right, the answer is “{answer}”. No candidate gets a majority. This is a split vote, and it repeats "
-   "term after term.")
-/* Translators: wrong of [step 8] in the lesson raft-election */
-N_("The answer is “{answer}”. No candidate gets a majority. This is a split vote, and it repeats term "
-   "after term.")
+N_("With node 3 back, three nodes are up, and a candidate can collect a majority again. Node 3 has kept "
+   "its term and its vote on disk, so even a crash cannot make it vote twice in one term.")
+/* Translators: task of [step 8] in the lesson raft-election */
+N_("Click node 3 to recover it.")
 /* Translators: text of [step 9] in the lesson raft-election */
-N_("Randomized timeouts give Raft liveness: a leader is eventually elected. Majorities give it safety: "
-   "whatever the timing, no term has two leaders.")
+N_("Why are the timeouts random? In this new run they are all equal. So all five nodes become candidates"
+   " at the same moment, and each votes for itself. Node 1 sends RequestVote, and so do all the others.")
+/* Translators: text of [step 10] in the lesson raft-election */
+N_("Each of the five nodes has only its own vote so far.")
+/* Translators: ask of [step 10] in the lesson raft-election */
+N_("Will node 1 win this term?")
+/* Translators: because of [step 10] in the lesson raft-election */
+N_("every Vote is a rejection, since each node has already voted for itself. The same happens to the "
+   "other four. This is a split vote.")
+/* Translators: text of [step 11] in the lesson raft-election */
+N_("With equal timeouts, the split vote repeats term after term, and there is never a leader. Random "
+   "timeouts give Raft liveness: some node starts first, and wins. Majorities give it safety: no term "
+   "has two leaders.")
 /* Translators: title of [elector] in the lesson repairing-logs */
 N_("Repairing logs")
 /* Translators: description of [elector] in the lesson repairing-logs */
-N_("Figures 7 and 8 of the Raft paper: nextIndex, overwriting, and old terms.")
+N_("Figure 7 of the Raft paper: the consistency check, nextIndex and overwriting.")
 /* Translators: text of [step 1] in the lesson repairing-logs */
-N_("Crashes leave logs in disorder. These seven are from Figure 7 of the Raft paper: some lack entries, "
-   "and some have extra ones. No node knows yet which entries are committed. Node 1 is about to campaign"
-   " for term 8. It “starts early”: it does not wait for its timeout.")
-/* Translators: ask of [step 1] in the lesson repairing-logs */
-N_("Will node 1 win?")
-/* Translators: replies of [step 1] in the lesson repairing-logs */
-N_("You said no: only nodes 4 and 5 have logs that are more up to date.")
-/* Translators: right of [step 1] in the lesson repairing-logs */
-N_("Right, the answer is “{answer}”. All but nodes 4 and 5 vote for it. Like every new leader, it "
-   "appends an empty entry, called a no-op: entry 11.")
-/* Translators: wrong of [step 1] in the lesson repairing-logs */
-N_("The answer is “{answer}”. All but nodes 4 and 5 vote for it. Like every new leader, it appends an "
-   "empty entry, called a no-op: entry 11.")
+N_("Crashes leave logs in disorder. These seven are from Figure 7 of the Raft paper. Compared with node "
+   "1, some lack entries, and some have extra ones: the marks show where each log differs. All cells are"
+   " hollow, because no node knows yet what is committed.")
 /* Translators: text of [step 2] in the lesson repairing-logs */
-N_("For each follower, the leader keeps a nextIndex: the next entry to send, at first 11. AppendEntries "
-   "also names the entry before it: index 10 (prevLogIndex), term 6. A follower without that entry "
-   "rejects the message. This is the consistency check.")
+N_("Node 1 is about to campaign for term 8. It needs four of seven votes. The last entry of each log is "
+   "marked.")
 /* Translators: ask of [step 2] in the lesson repairing-logs */
-N_("Node 5 passes the check. What happens to its two entries of term 7?")
-/* Translators: choices of [step 2] in the lesson repairing-logs */
-N_("They stay")
-/* Translators: choices of [step 2] in the lesson repairing-logs */
-N_("They are deleted")
-/* Translators: replies of [step 2] in the lesson repairing-logs */
-N_("You said that they stay: its entry 11 conflicts with the leader’s.")
-/* Translators: right of [step 2] in the lesson repairing-logs */
-N_("Right, the answer is “{answer}”. A follower deletes a conflicting entry and all that follow it. "
-   "These two were never committed.")
-/* Translators: wrong of [step 2] in the lesson repairing-logs */
-N_("The answer is “{answer}”. A follower deletes a conflicting entry and all that follow it. These two "
-   "were never committed.")
-/* Translators: text of [step 3] in the lesson repairing-logs */
-N_("Nodes 2, 3, 6 and 7 have failed the check. After each rejection, the leader lowers that follower’s "
-   "nextIndex and tries again, until the entry before nextIndex matches. Compare the logs of nodes 1 and"
-   " 7.")
-/* Translators: ask of [step 3] in the lesson repairing-logs */
-N_("How low will nextIndex go for node 7?")
-/* Translators: replies of [step 3] in the lesson repairing-logs */
-N_("You said 1: entries 1 to 3 match, so they need not be sent.")
-/* Translators: replies of [step 3] in the lesson repairing-logs */
-N_("You said 3: that is the last entry that matches, and nextIndex is the one after it.")
-/* Translators: replies of [step 3] in the lesson repairing-logs */
-N_("You said 7: the leader tries that, but entry 6 does not match either.")
-/* Translators: right of [step 3] in the lesson repairing-logs */
-N_("Right, it goes down to {answer}. The logs match up to entry 3. Here a rejection skips a whole term, "
-   "to save round trips.")
-/* Translators: wrong of [step 3] in the lesson repairing-logs */
-N_("It goes down to {answer}. The logs match up to entry 3. Here a rejection skips a whole term, to save"
-   " round trips.")
-/* Translators: text of [step 4] in the lesson repairing-logs */
-N_("From there on, the leader’s entries replace the follower’s, until all logs are equal. A leader never"
-   " changes its own entries. Checking one entry is enough, because logs that share an entry are "
-   "identical up to it. This property is called log matching.")
-/* Translators: text of [step 5] in the lesson repairing-logs */
-N_("When is an entry safe from being overwritten? Figure 8 of the paper answers that in five stages. In "
-   "(a), node 1 wins term 2. Its new entry, at index 2, reaches only node 2.")
-/* Translators: text of [step 6] in the lesson repairing-logs */
-N_("In (b), node 1 crashes. Node 5 wins term 3 with the votes of nodes 3 and 4. It appends a different "
-   "entry at index 2, which reaches no other node. Even entry 1 is not shown as committed, because no "
-   "leader has yet got an entry of its own term to a majority.")
-/* Translators: text of [step 7] in the lesson repairing-logs */
-N_("In (c), node 5 will crash. Node 1 will recover, and lose term 3, whose votes are taken. It will win "
-   "term 4, and copy its old entry 2 to node 3. Its new entry 3 will reach only node 2 (in the paper, no"
-   " follower).")
-/* Translators: ask of [step 7] in the lesson repairing-logs */
-N_("Entry 2, of term 2, will be on three of five nodes. Will node 1 commit it?")
-/* Translators: replies of [step 7] in the lesson repairing-logs */
-N_("You said yes: a majority stores it, but it is not of the leader’s term.")
-/* Translators: right of [step 7] in the lesson repairing-logs */
-N_("Right, the answer is “{answer}”. A majority is enough only for an entry of the leader’s own term. "
-   "The next stage shows why.")
-/* Translators: wrong of [step 7] in the lesson repairing-logs */
-N_("The answer is “{answer}”. A majority is enough only for an entry of the leader’s own term. The next "
-   "stage shows why.")
-/* Translators: text of [step 8] in the lesson repairing-logs */
-N_("In (d), node 1 will crash again, and node 5 will recover and campaign. It lacks the entry that a "
-   "majority stores. Compare its last entry with those of nodes 2, 3 and 4.")
-/* Translators: ask of [step 8] in the lesson repairing-logs */
-N_("Can node 5 win?")
-/* Translators: replies of [step 8] in the lesson repairing-logs */
-N_("You said no: voters compare last terms, not how many copies an entry has.")
-/* Translators: right of [step 8] in the lesson repairing-logs */
-N_("Right, the answer is “{answer}”. Its log ends in term 3, and those of nodes 3 and 4 end in older "
-   "terms. With their votes, it wins term 5.")
-/* Translators: wrong of [step 8] in the lesson repairing-logs */
-N_("The answer is “{answer}”. Its log ends in term 3, and those of nodes 3 and 4 end in older terms. "
-   "With their votes, it wins term 5.")
-/* Translators: text of [step 9] in the lesson repairing-logs */
-N_("Node 1 recovers too. Node 5 repairs all logs, and overwrites the entry of term 2, although a "
-   "majority stored it. That does no harm: it was never committed, so no client relied on it. The entry "
-   "that is now committed at index 2 is another one, of term 3.")
-/* Translators: text of [step 10] in the lesson repairing-logs */
-N_("Here is (c) again, with a bug: node 1 commits any entry that a majority stores. So it has committed "
-   "entry 2, of term 2. Stage (d) is about to follow, exactly as before.")
-/* Translators: ask of [step 10] in the lesson repairing-logs */
-N_("Will the committed entry survive?")
-/* Translators: replies of [step 10] in the lesson repairing-logs */
-N_("You said yes: a commit changes no log, so the voters decide as before.")
-/* Translators: right of [step 10] in the lesson repairing-logs */
-N_("Right, the answer is “{answer}”. Node 5 leads without a committed entry, and overwrites it. "
-   "Elector’s monitor, which checks the guarantees, reports this above the stage.")
-/* Translators: wrong of [step 10] in the lesson repairing-logs */
-N_("The answer is “{answer}”. Node 5 leads without a committed entry, and overwrites it. Elector’s "
-   "monitor, which checks the guarantees, reports this above the stage.")
-/* Translators: text of [step 11] in the lesson repairing-logs */
-N_("Back to (c) without the bug, for the other ending. In (e), node 1 stays up a little longer, and its "
-   "entry 3, of term 4, will reach node 3 too.")
-/* Translators: ask of [step 11] in the lesson repairing-logs */
-N_("Up to which index will the log be committed?")
-/* Translators: replies of [step 11] in the lesson repairing-logs */
-N_("You said 1: entry 3 is of the leader’s own term, and a majority stores it.")
-/* Translators: replies of [step 11] in the lesson repairing-logs */
-N_("You said 2: entry 2 is committed only because entry 3 is.")
-/* Translators: right of [step 11] in the lesson repairing-logs */
-N_("Right, up to index {answer}. Committing an entry of the leader’s own term also commits all entries "
-   "before it.")
-/* Translators: wrong of [step 11] in the lesson repairing-logs */
-N_("It is committed up to index {answer}. Committing an entry of the leader’s own term also commits all "
-   "entries before it.")
-/* Translators: text of [step 12] in the lesson repairing-logs */
-N_("As in (d), node 1 will crash, and node 5 will recover and campaign.")
-/* Translators: ask of [step 12] in the lesson repairing-logs */
-N_("Can node 5 win this time?")
-/* Translators: replies of [step 12] in the lesson repairing-logs */
-N_("You said yes: only node 4 votes for it.")
-/* Translators: right of [step 12] in the lesson repairing-logs */
-N_("Right, the answer is “{answer}”. The logs of nodes 1, 2 and 3 now end in term 4, and its own ends in"
-   " term 3. Only those three can win, and each has the entry of term 2.")
-/* Translators: wrong of [step 12] in the lesson repairing-logs */
-N_("The answer is “{answer}”. The logs of nodes 1, 2 and 3 now end in term 4, and its own ends in term "
-   "3. Only those three can win, and each has the entry of term 2.")
-/* Translators: text of [step 13] in the lesson repairing-logs */
-N_("That is Figure 8. Voters compare last terms, so an old entry on a majority can still lose to a newer"
-   " entry on a single node. Once an entry of the leader’s own term is on a majority, no such rival can "
-   "win. So a leader commits old entries only together with one of its own. That is why a new leader "
+N_("Will node 1 win?")
+/* Translators: because of [step 2] in the lesson repairing-logs */
+N_("only nodes 4 and 5 have more up-to-date logs, and refuse their Vote. Like every new leader, node 1 "
    "appends a no-op.")
+/* Translators: text of [step 3] in the lesson repairing-logs */
+N_("For each follower, the leader keeps a nextIndex: the next entry to send. The triangles show it. At "
+   "first the leader assumes that all logs match its own, so each AppendEntries carries only its new "
+   "entry 11.")
+/* Translators: text of [step 4] in the lesson repairing-logs */
+N_("AppendEntries also names the entry before the new one: index 10, term 6. A follower accepts the "
+   "message only if it has that entry, as nodes 4 and 5 do. This is the consistency check.")
+/* Translators: text of [step 5] in the lesson repairing-logs */
+N_("Node 5 will pass the check. But its entries 11 and 12 are of term 7, and the leader’s entry 11 is of"
+   " term 8.")
+/* Translators: ask of [step 5] in the lesson repairing-logs */
+N_("What happens to the two entries of term 7?")
+/* Translators: choices of [step 5] in the lesson repairing-logs */
+N_("They stay")
+/* Translators: choices of [step 5] in the lesson repairing-logs */
+N_("They are deleted")
+/* Translators: because of [step 5] in the lesson repairing-logs */
+N_("a follower deletes a conflicting entry and all that follow it. These two were never committed, so no"
+   " client relied on them.")
+/* Translators: text of [step 6] in the lesson repairing-logs */
+N_("Nodes 2, 3, 6 and 7 fail the check: at index 10 they have nothing, or an entry of another term. "
+   "Their AppendEntriesReply is a rejection.")
+/* Translators: text of [step 7] in the lesson repairing-logs */
+N_("After each rejection, the leader lowers that follower’s nextIndex and tries again, until the entry "
+   "before nextIndex matches. Compare the logs of nodes 1 and 7.")
+/* Translators: ask of [step 7] in the lesson repairing-logs */
+N_("How low will nextIndex go for node 7?")
+/* Translators: replies of [step 7] in the lesson repairing-logs */
+N_("The first three entries match, so they need not be sent.")
+/* Translators: replies of [step 7] in the lesson repairing-logs */
+N_("That is the last entry that matches, and nextIndex is the one after it.")
+/* Translators: replies of [step 7] in the lesson repairing-logs */
+N_("The leader tries that, but the entry before it does not match either.")
+/* Translators: because of [step 7] in the lesson repairing-logs */
+N_("the two logs match up to entry 3, so the triangle stops just after it. Each rejection here skips a "
+   "whole term, to save round trips.")
+/* Translators: text of [step 8] in the lesson repairing-logs */
+N_("From index 4 on, AppendEntries replaces the entries of node 7 with those of the leader, one term at "
+   "a time. A leader never overwrites its own entries; it only makes the followers’ logs match it.")
+/* Translators: text of [step 9] in the lesson repairing-logs */
+N_("Soon all seven logs are equal, and committed up to entry 11. Checking a single entry was enough, "
+   "because two logs that share an entry are identical up to it. This property is called log matching.")
 /* Translators: title of [elector] in the lesson split-brain-and-terms */
 N_("Split brain and terms")
 /* Translators: description of [elector] in the lesson split-brain-and-terms */
 N_("Two leaders lose a client’s writes. Terms and majorities prevent it.")
 /* Translators: text of [step 1] in the lesson split-brain-and-terms */
-N_("Node 5 leads a bully cluster, and a client writes five times a second. The shared resource below the"
-   " nodes shows every accepted write.")
+N_("What harm can two leaders do? Here node 5 leads a bully cluster. It has accepted a client’s WRITE, "
+   "and stored it as #1 in the shared resource at the bottom.")
 /* Translators: text of [step 2] in the lesson split-brain-and-terms */
-N_("A partition is about to cut nodes 1 and 2 off from the other three. All five nodes stay up.")
-/* Translators: ask of [step 2] in the lesson split-brain-and-terms */
-N_("Can both sides have a leader?")
-/* Translators: replies of [step 2] in the lesson split-brain-and-terms */
-N_("You said no: node 2 cannot hear node 5, so it takes over.")
-/* Translators: right of [step 2] in the lesson split-brain-and-terms */
-N_("Right, the answer is “{answer}”. Each side follows the highest node that it can reach.")
-/* Translators: wrong of [step 2] in the lesson split-brain-and-terms */
-N_("The answer is “{answer}”. Each side follows the highest node that it can reach.")
+N_("A partition cuts nodes 1 and 2 off. They take the silence for a crash and elect node 2, while node 5"
+   " still leads the other side. Both leaders can reach the shared resource.")
 /* Translators: text of [step 3] in the lesson split-brain-and-terms */
-N_("Both leaders accept writes, and each stores them in what it believes is the next free slot of the "
-   "shared resource.")
-/* Translators: ask of [step 3] in the lesson split-brain-and-terms */
-N_("Will an accepted write be lost within the next second?")
-/* Translators: replies of [step 3] in the lesson split-brain-and-terms */
-N_("You said no: node 5 overwrites write 7, which node 2 had accepted.")
-/* Translators: right of [step 3] in the lesson split-brain-and-terms */
-N_("Right, the answer is “{answer}”. Each leader overwrites what the other has accepted; the lost writes"
-   " are crossed out. This is split brain.")
-/* Translators: wrong of [step 3] in the lesson split-brain-and-terms */
-N_("The answer is “{answer}”. Each leader overwrites what the other has accepted; the lost writes are "
-   "crossed out. This is split brain.")
+N_("A client sends a WRITE to node 1. Its leader, node 2, accepts it, and stores it as #2 in the next "
+   "free slot. Node 5 knows nothing of this.")
 /* Translators: text of [step 4] in the lesson split-brain-and-terms */
-N_("The partition heals. Node 2 hears from node 5, and follows it. But the lost writes are gone for "
-   "good.")
+N_("Another client is about to write on the side of node 5, which believes that the second slot is still"
+   " free.")
+/* Translators: ask of [step 4] in the lesson split-brain-and-terms */
+N_("Will an accepted write be lost?")
+/* Translators: because of [step 4] in the lesson split-brain-and-terms */
+N_("node 5 overwrites #2, although node 2 had told its client that the write was stored. This is split "
+   "brain.")
 /* Translators: text of [step 5] in the lesson split-brain-and-terms */
-N_("Now let us put Raft through the same test. First, its nodes elect a leader.")
+N_("The partition heals. Node 2 hears from node 5, and follows it. There is one leader again, but write "
+   "#2 is gone for good.")
 /* Translators: text of [step 6] in the lesson split-brain-and-terms */
-N_("Node 5 leads term 1, and the client is writing again. A Raft leader accepts a write only once it is "
-   "committed, that is, stored on a majority of the nodes.")
+N_("Now Raft takes the same test. Node 5 leads term 1, and gets a write. It first copies the write to "
+   "the followers with AppendEntries. Only when a majority has it is the write committed, and accepted.")
 /* Translators: text of [step 7] in the lesson split-brain-and-terms */
-N_("Another partition is coming. This time the leader will be in the minority, with node 1. Nodes 2, 3 "
-   "and 4 will be on the other side.")
+N_("A partition is about to leave node 5 with only node 1. The other three nodes are a majority.")
 /* Translators: ask of [step 7] in the lesson split-brain-and-terms */
 N_("How many nodes will lead at the same time?")
 /* Translators: choices of [step 7] in the lesson split-brain-and-terms */
 N_("One")
 /* Translators: choices of [step 7] in the lesson split-brain-and-terms */
-N_("Two, one on each side")
+N_("Two")
 /* Translators: replies of [step 7] in the lesson split-brain-and-terms */
-N_("You said none: nodes 2, 3 and 4 are enough to elect a leader.")
+N_("Three nodes are enough to elect a leader.")
 /* Translators: replies of [step 7] in the lesson split-brain-and-terms */
-N_("You said one: node 5 does not learn that node 2 has won.")
-/* Translators: right of [step 7] in the lesson split-brain-and-terms */
-N_("Right, the answer is “{answer}”. Even in Raft, a stale leader carries on until it learns of a newer "
-   "term. But the new leader has the higher term.")
-/* Translators: wrong of [step 7] in the lesson split-brain-and-terms */
-N_("The answer is “{answer}”. Even in Raft, a stale leader carries on until it learns of a newer term. "
-   "But the new leader has the higher term.")
+N_("Nothing tells node 5 that it has been replaced.")
+/* Translators: because of [step 7] in the lesson split-brain-and-terms */
+N_("the majority elects node 3 for term 2. Even in Raft, an old leader like node 5 carries on until it "
+   "hears of a newer term.")
 /* Translators: text of [step 8] in the lesson split-brain-and-terms */
-N_("There are two leaders, and the client is still writing to both sides.")
+N_("Node 5 still believes that it leads. A client is about to send it a write.")
 /* Translators: ask of [step 8] in the lesson split-brain-and-terms */
-N_("Will an accepted write be lost this time?")
-/* Translators: replies of [step 8] in the lesson split-brain-and-terms */
-N_("You said yes: node 5 appends writes to its log, but commits none.")
-/* Translators: right of [step 8] in the lesson split-brain-and-terms */
-N_("Right, the answer is “{answer}”. The old leader cannot reach a majority, so it commits nothing. A "
-   "second leader is harmless if it cannot decide anything.")
-/* Translators: wrong of [step 8] in the lesson split-brain-and-terms */
-N_("The answer is “{answer}”. The old leader cannot reach a majority, so it commits nothing. A second "
-   "leader is harmless if it cannot decide anything.")
+N_("Will node 5 accept the write?")
+/* Translators: because of [step 8] in the lesson split-brain-and-terms */
+N_("its AppendEntries reaches only node 1, and two of five is not a majority. A second leader is "
+   "harmless if it cannot commit anything.")
 /* Translators: text of [step 9] in the lesson split-brain-and-terms */
-N_("The partition heals. Node 5 sees the higher term and steps down at once. Raft compares terms, not "
-   "node ids.")
+N_("Node 3, the new leader, gets a write too. Its AppendEntries reaches nodes 2 and 4. That is a "
+   "majority, so it commits write #3. No accepted write is lost.")
 /* Translators: text of [step 10] in the lesson split-brain-and-terms */
-N_("No algorithm can stop a stale leader instantly. The remedy is a number that grows with each new "
-   "leader. In Raft, the majority rejects the older term. When a shared resource checks such a number, "
-   "it is called a fencing token.")
+N_("The partition heals. An AppendEntries from node 3 tells node 5 of term 2, and it steps down at once."
+   " Raft compares terms, not node ids.")
+/* Translators: text of [step 11] in the lesson split-brain-and-terms */
+N_("No algorithm can stop an old leader like node 5 instantly. The remedy is a number that grows with "
+   "each new leader, so that others can reject the old one. Raft calls it the term. A shared resource "
+   "that checks such a number calls it a fencing token.")
 /* Translators: title of [elector] in the lesson the-smallest */
 N_("The lowest node leads")
 /* Translators: description of [elector] in the lesson the-smallest */
@@ -600,6 +564,11 @@ N_("Make node 1 the leader of a bully cluster, with all five nodes up and follow
    " a node that recovers does not take over.")
 /* Translators: hint of [challenge] in the lesson the-smallest */
 N_("Node 1 is the highest live node when all others are down.")
+/* Translators: explanation of [challenge] in the lesson the-smallest */
+N_("Bully elects the highest node that answers, so node 1 wins only while no other node does. Normally a"
+   " higher node takes over as soon as it is back. In this variant, a node that recovers follows the "
+   "first heartbeat that it hears, so node 1 stays in charge. The order of failures decided the leader, "
+   "and not the ids.")
 /* Translators: title of [elector] in the lesson two-leaders */
 N_("Two leaders")
 /* Translators: description of [elector] in the lesson two-leaders */
@@ -607,318 +576,265 @@ N_("Make two nodes of a Raft cluster lead at the same time, in at most three int
    "a node for faults other than a crash.")
 /* Translators: hint of [challenge] in the lesson two-leaders */
 N_("A stale leader carries on until it learns of a newer term.")
+/* Translators: explanation of [challenge] in the lesson two-leaders */
+N_("A majority has elected a leader for a newer term, and no message has told the old leader yet. Raft "
+   "guarantees one leader per term, not one at a time. The old leader is harmless: that majority rejects"
+   " its messages, so it cannot commit a new write.")
 /* Translators: title of [elector] in the lesson what-breaks-bully */
 N_("What breaks bully")
 /* Translators: description of [elector] in the lesson what-breaks-bully */
 N_("A slow network, a missing check, a missing timeout and a partition.")
 /* Translators: text of [step 1] in the lesson what-breaks-bully */
-N_("The bully algorithm treats silence as a crash. That is correct only in a synchronous system, where "
-   "every answer arrives in time. Here a round trip takes at most 0.14 s, and the timeout is 0.15 s.")
+N_("Bully takes silence for a crash, and waits only 0.15 s for an answer. But the network has become "
+   "slow: a message now takes 0.3 s. Node 4 has sent ELECTION to node 5, which is alive and well.")
 /* Translators: text of [step 2] in the lesson what-breaks-bully */
-N_("The network is about to slow down: every message will take 0.3 s. No node will crash. Node 4 will "
-   "ask node 5 whether it is alive.")
+N_("The ring of node 4 has almost run out, and its ELECTION has not even reached node 5.")
 /* Translators: ask of [step 2] in the lesson what-breaks-bully */
 N_("Will there be two leaders at once?")
-/* Translators: replies of [step 2] in the lesson what-breaks-bully */
-N_("You said no: node 5 does answer, but its OK arrives too late.")
-/* Translators: right of [step 2] in the lesson what-breaks-bully */
-N_("Right, the answer is “{answer}”. Node 4 timed out after 0.15 s and declared itself the leader.")
-/* Translators: wrong of [step 2] in the lesson what-breaks-bully */
-N_("The answer is “{answer}”. Node 4 timed out after 0.15 s and declared itself the leader.")
+/* Translators: because of [step 2] in the lesson what-breaks-bully */
+N_("node 4 gets no answer in time, and declares VICTORY while node 5 still leads. Bully is correct only "
+   "in a synchronous system, where every answer arrives in time.")
 /* Translators: text of [step 3] in the lesson what-breaks-bully */
-N_("The status at the top right is amber, not red: bully does not guarantee a single leader on such a "
-   "slow network. Now the network is fast again. Node 4 hears from node 5, and follows it.")
+N_("The network is fast again. Node 5 finally gets the question, and repeats its VICTORY. Node 4 steps "
+   "down, and there is one leader again.")
 /* Translators: text of [step 4] in the lesson what-breaks-bully */
 N_("This new run has a bug that is common in published code: every ELECTION starts another election, "
-   "even if one is already running.")
+   "even if one is already running. All nodes are up, and node 1 starts just one.")
 /* Translators: text of [step 5] in the lesson what-breaks-bully */
-N_("All nodes are up, and node 1 will start one election. Without the bug, that takes 24 messages, not "
-   "counting heartbeats.")
+N_("Without the bug, this ELECTION from node 1 would cause 24 messages in all, not counting heartbeats.")
 /* Translators: ask of [step 5] in the lesson what-breaks-bully */
-N_("Will it take more than 40 with the bug?")
-/* Translators: replies of [step 5] in the lesson what-breaks-bully */
-N_("You said no: each ELECTION starts a new election, which sends more.")
-/* Translators: right of [step 5] in the lesson what-breaks-bully */
-N_("Right, the answer is “{answer}”. Each ELECTION triggers more of them. Every additional node roughly "
-   "doubles the total.")
-/* Translators: wrong of [step 5] in the lesson what-breaks-bully */
-N_("The answer is “{answer}”. Each ELECTION triggers more of them. Every additional node roughly doubles"
-   " the total.")
+N_("Will it be more than 40 with the bug?")
+/* Translators: because of [step 5] in the lesson what-breaks-bully */
+N_("each ELECTION triggers more of them, 62 messages in all. Each arrow shows only the last of several. "
+   "Every further node roughly doubles the total.")
 /* Translators: text of [step 6] in the lesson what-breaks-bully */
-N_("This run has a different bug. After an OK, a node waits for VICTORY forever, because it has no "
-   "timeout.")
+N_("This run has another bug: after an OK, a node waits for VICTORY without a timeout. Node 5 has "
+   "crashed. Node 3 has started an election, got an OK from node 4, and stood down.")
 /* Translators: text of [step 7] in the lesson what-breaks-bully */
-N_("Node 5 crashes, and node 3 starts an election. Node 4 answers OK, and starts its own.")
+N_("Node 3 now relies on node 4. But node 4 is about to crash before it can win.")
+/* Translators: ask of [step 7] in the lesson what-breaks-bully */
+N_("Will one of the three live nodes lead within 4 s?")
+/* Translators: because of [step 7] in the lesson what-breaks-bully */
+N_("node 3 waits forever for node 4, and has told nodes 1 and 2 to wait too. None of them has a timeout "
+   "ring. Every wait needs a timeout.")
 /* Translators: text of [step 8] in the lesson what-breaks-bully */
-N_("Node 3 has received the OK and is waiting. But node 4 will crash before it can win. Nodes 1, 2 and 3"
-   " stay up.")
-/* Translators: ask of [step 8] in the lesson what-breaks-bully */
-N_("Will one of them lead within 4 s?")
-/* Translators: replies of [step 8] in the lesson what-breaks-bully */
-N_("You said yes: node 3 could lead, but it waits for node 4 forever.")
-/* Translators: right of [step 8] in the lesson what-breaks-bully */
-N_("Right, the answer is “{answer}”. Node 4 can no longer announce its victory, so the election never "
-   "ends. Every wait needs a timeout.")
-/* Translators: wrong of [step 8] in the lesson what-breaks-bully */
-N_("The answer is “{answer}”. Node 4 can no longer announce its victory, so the election never ends. "
-   "Every wait needs a timeout.")
+N_("The last run has no bug, and a fast network. But a partition has cut nodes 1 and 2 off: no message "
+   "gets from one side to the other, not even the HEARTBEAT of node 5.")
 /* Translators: text of [step 9] in the lesson what-breaks-bully */
-N_("The last run has the correct algorithm and a fast network. But a partition will cut nodes 1 and 2 "
-   "off from the others.")
+N_("The timeouts of nodes 1 and 2 are running down. All five nodes are up.")
 /* Translators: replies of [step 9] in the lesson what-breaks-bully */
-N_("You said none: node 5 keeps leading nodes 3 and 4.")
+N_("Node 5 keeps leading its own side.")
 /* Translators: replies of [step 9] in the lesson what-breaks-bully */
-N_("You said one: node 2 cannot hear node 5, so it leads too.")
-/* Translators: right of [step 9] in the lesson what-breaks-bully */
-N_("Right, the answer is “{answer}”. Nodes 1 and 2 cannot tell a partition from a crash, and node 2 is "
-   "the highest node on their side.")
-/* Translators: wrong of [step 9] in the lesson what-breaks-bully */
-N_("The answer is “{answer}”. Nodes 1 and 2 cannot tell a partition from a crash, and node 2 is the "
-   "highest node on their side.")
+N_("Node 2 cannot hear that node 5 is alive.")
+/* Translators: because of [step 9] in the lesson what-breaks-bully */
+N_("nodes 1 and 2 cannot tell a partition from a crash, so node 2 declares VICTORY on its side. Node 5 "
+   "still leads the other.")
 /* Translators: text of [step 10] in the lesson what-breaks-bully */
-N_("Two of these four failures were bugs. The other two come from the algorithm itself, which assumes a "
-   "network that is never slow and never partitioned. On a real network, silence must not mean victory. "
+N_("Nodes 2 and 5 will both lead for as long as the partition lasts. No bug is to blame: bully assumes a"
+   " network that is never slow and never partitioned. On a real one, silence must not mean victory. "
    "Raft counts votes instead.")
 /* Translators: title of [elector] in the lesson which-one */
 N_("Bully or Raft?")
 /* Translators: description of [elector] in the lesson which-one */
 N_("Bully and Raft face the same faults, with different results.")
 /* Translators: text of [step 1] in the lesson which-one */
-N_("Let us put two algorithms through the same faults. Bully goes first, with five nodes and node 5 as "
-   "the leader.")
+N_("Let us put two algorithms through the same faults. Bully goes first. Node 5 leads, and is about to "
+   "crash.")
+/* Translators: ask of [step 1] in the lesson which-one */
+N_("Will the election take more than 10 messages?")
+/* Translators: because of [step 1] in the lesson which-one */
+N_("all four live nodes send ELECTION, and the higher ones answer OK. With the announcement of the "
+   "winner, that makes 19 messages.")
 /* Translators: text of [step 2] in the lesson which-one */
-N_("Node 5 is about to crash. The others will miss its heartbeats and hold an election.")
+N_("Now Raft runs on the same nodes and the same network. Node 5 happens to lead here too, and is about "
+   "to crash.")
 /* Translators: ask of [step 2] in the lesson which-one */
-N_("Will that take more than 10 messages, not counting heartbeats?")
-/* Translators: replies of [step 2] in the lesson which-one */
-N_("You said no: all four live nodes ask, and the higher ones answer.")
-/* Translators: right of [step 2] in the lesson which-one */
-N_("Right, the answer is “{answer}”. All four live nodes start an election, which almost always takes 19"
-   " messages.")
-/* Translators: wrong of [step 2] in the lesson which-one */
-N_("The answer is “{answer}”. All four live nodes start an election, which almost always takes 19 "
-   "messages.")
+N_("Will Raft’s election take more than 10 messages?")
+/* Translators: because of [step 2] in the lesson which-one */
+N_("one candidate sends RequestVote to four nodes, and the three live ones reply with a Vote. That makes"
+   " 7. Only a split vote needs another round.")
 /* Translators: text of [step 3] in the lesson which-one */
-N_("Now Raft runs on the same nodes and the same network. First it needs a leader.")
+N_("Now bully faces a bigger failure: three of the five nodes have crashed. Only nodes 1 and 2 are left.")
 /* Translators: text of [step 4] in the lesson which-one */
-N_("Node 5 happens to be the leader here too, and it is about to crash.")
+N_("The timeouts of nodes 1 and 2 are running down.")
 /* Translators: ask of [step 4] in the lesson which-one */
-N_("Will Raft’s election take more than 10 messages, not counting heartbeats?")
-/* Translators: replies of [step 4] in the lesson which-one */
-N_("You said yes: only one node asks, and each live node answers once.")
-/* Translators: right of [step 4] in the lesson which-one */
-N_("Right, the answer is “{answer}”. One candidate sends RequestVote to four nodes, and the three live "
-   "ones reply. Only a split vote needs another round.")
-/* Translators: wrong of [step 4] in the lesson which-one */
-N_("The answer is “{answer}”. One candidate sends RequestVote to four nodes, and the three live ones "
-   "reply. Only a split vote needs another round.")
+N_("Will bully elect a leader?")
+/* Translators: because of [step 4] in the lesson which-one */
+N_("no higher node answers node 2, so it declares VICTORY. Bully needs no majority, and keeps going with"
+   " two nodes, or even one.")
 /* Translators: text of [step 5] in the lesson which-one */
-N_("Now bully faces a bigger failure: nodes 3, 4 and 5 will crash at the same time.")
-/* Translators: ask of [step 5] in the lesson which-one */
-N_("Will the two remaining nodes elect a leader?")
-/* Translators: replies of [step 5] in the lesson which-one */
-N_("You said no: no higher node answers node 2, and it needs no majority.")
-/* Translators: right of [step 5] in the lesson which-one */
-N_("Right, the answer is “{answer}”. Bully keeps going with two nodes, or even with one.")
-/* Translators: wrong of [step 5] in the lesson which-one */
-N_("The answer is “{answer}”. Bully keeps going with two nodes, or even with one.")
-/* Translators: text of [step 6] in the lesson which-one */
-N_("Now the same three nodes will crash under Raft.")
-/* Translators: replies of [step 6] in the lesson which-one */
-N_("You said yes: node 2 asks for votes, but gets only two out of five.")
-/* Translators: right of [step 6] in the lesson which-one */
-N_("Right, the answer is “{answer}”. Two out of five is not a majority. Raft is unavailable until a "
-   "third node recovers.")
-/* Translators: wrong of [step 6] in the lesson which-one */
-N_("The answer is “{answer}”. Two out of five is not a majority. Raft is unavailable until a third node "
-   "recovers.")
+N_("The same three nodes have crashed under Raft. Again only nodes 1 and 2 are left.")
+/* Translators: ask of [step 6] in the lesson which-one */
+N_("Will Raft elect a leader?")
+/* Translators: because of [step 6] in the lesson which-one */
+N_("a candidate gets one Vote besides its own, and two of five is not a majority. Raft is unavailable "
+   "until a third node recovers.")
 /* Translators: text of [step 7] in the lesson which-one */
-N_("Neither is wrong. The two survivors cannot tell whether the others have crashed or are merely cut "
-   "off. Bully assumes a crash, and stays available. Raft makes no such assumption, and stays "
-   "consistent.")
+N_("Why so cautious? To nodes 1 and 2, this partition looks exactly like those three crashes. Bully "
+   "assumes a crash and stays available, at the price of a second leader. Raft assumes nothing, and "
+   "stays consistent.")
 /* Translators: text of [step 8] in the lesson which-one */
-N_("So ask what two leaders would cost you. If they only duplicate some work, bully is simple and runs "
-   "down to the last node. If they corrupt data, use votes and terms. A partition is coming, and the run"
-   " will count the writes that bully loses.")
+N_("So ask what two leaders would cost you. If they only duplicate some work, bully will do. But here "
+   "clients are about to write to both nodes 2 and 5.")
 /* Translators: ask of [step 8] in the lesson which-one */
-N_("Which would you choose for a database?")
+N_("Which algorithm would you choose for a database?")
 /* Translators: choices of [step 8] in the lesson which-one */
 N_("Bully")
 /* Translators: choices of [step 8] in the lesson which-one */
 N_("Raft")
-/* Translators: replies of [step 8] in the lesson which-one */
-N_("You said bully: both sides accept writes, and then overwrite each other.")
-/* Translators: right of [step 8] in the lesson which-one */
-N_("Right, the answer is “{answer}”. Bully has lost writes that it had already accepted. The event log "
-   "shows the first one.")
-/* Translators: wrong of [step 8] in the lesson which-one */
-N_("The answer is “{answer}”. Bully has lost writes that it had already accepted. The event log shows "
-   "the first one.")
+/* Translators: because of [step 8] in the lesson which-one */
+N_("bully’s two leaders overwrite each other, and lose writes that they had accepted.")
 /* Translators: text of [step 9] in the lesson which-one */
-N_("You will rarely write an election yourself. etcd and Consul use Raft, and Kafka and MongoDB use "
-   "close relatives. Most applications take a lease from such a store, and careful ones add a fencing "
-   "token. Now run both algorithms side by side, and see which loses writes.")
+N_("Under Raft, only the side with a majority accepts writes, and none of them is lost. That is why etcd"
+   " and Consul use Raft, and Kafka and MongoDB use close relatives. Most applications do not elect by "
+   "themselves, but take a lease from such a store.")
 /* Translators: title of [elector] in the lesson who-may-lead */
 N_("Who may lead?")
 /* Translators: description of [elector] in the lesson who-may-lead */
 N_("Logs, commits, and why Raft’s voters compare logs.")
 /* Translators: text of [step 1] in the lesson who-may-lead */
-N_("Each Raft node keeps a log: a numbered list of entries. The grid shows one log per row, and each "
-   "cell shows the term in which its entry was created. Node 1 wins term 1, and starts its term with an "
-   "empty entry, called a no-op.")
+N_("Each Raft node keeps a log: a list of entries, numbered by index. The grid has one row for each log."
+   " Node 1 has won term 1, and begun with an empty entry, a no-op. Each cell shows the term in which "
+   "its entry was created.")
 /* Translators: text of [step 2] in the lesson who-may-lead */
-N_("A client’s write becomes entry 2. The leader sends it to the followers in AppendEntries. Once a "
-   "majority has stored it, the leader commits it and tells the client. Committed entries are the filled"
-   " cells, and must never be lost.")
+N_("A client sends a write to the leader, which appends it as entry 2. The small “#1” says that it holds"
+   " the first write. The cell is hollow: only node 1 has it, so it is not committed yet. AppendEntries "
+   "carries it to the followers.")
 /* Translators: text of [step 3] in the lesson who-may-lead */
-N_("A partition is about to leave node 1 with only node 2. The next write will be entry 3.")
-/* Translators: ask of [step 3] in the lesson who-may-lead */
-N_("Will entry 3 be committed?")
-/* Translators: replies of [step 3] in the lesson who-may-lead */
-N_("You said yes: only nodes 1 and 2 store it.")
-/* Translators: right of [step 3] in the lesson who-may-lead */
-N_("Right, the answer is “{answer}”. Two of five nodes are not a majority, so the client keeps waiting.")
-/* Translators: wrong of [step 3] in the lesson who-may-lead */
-N_("The answer is “{answer}”. Two of five nodes are not a majority, so the client keeps waiting.")
+N_("The followers store entry 2, and each sends an AppendEntriesReply. Once a majority has the entry, "
+   "the leader commits it and tells the client. Committed cells are filled, and must never be lost.")
 /* Translators: text of [step 4] in the lesson who-may-lead */
-N_("Node 3 is about to rejoin the leader. Nodes 4 and 5 stay cut off.")
-/* Translators: ask of [step 4] in the lesson who-may-lead */
-N_("Will entry 3 be committed now?")
-/* Translators: replies of [step 4] in the lesson who-may-lead */
-N_("You said no: the leader does not wait for every node.")
-/* Translators: right of [step 4] in the lesson who-may-lead */
-N_("Right, the answer is “{answer}”. Three of five nodes store it. Nodes 4 and 5 now lack a committed "
-   "entry.")
-/* Translators: wrong of [step 4] in the lesson who-may-lead */
-N_("The answer is “{answer}”. Three of five nodes store it. Nodes 4 and 5 now lack a committed entry.")
+N_("A partition leaves node 1 with only node 2. The next write becomes entry 3, and its AppendEntries "
+   "reaches no other node.")
 /* Translators: text of [step 5] in the lesson who-may-lead */
-N_("Suppose that the leader crashes now, just as the partition heals. The followers will copy the log of"
-   " whichever node leads next.")
-/* Translators: task of [step 5] in the lesson who-may-lead */
-N_("Click node 1 to crash it.")
+N_("Nodes 1 and 2 store entry 3, and node 2 is about to confirm that.")
+/* Translators: ask of [step 5] in the lesson who-may-lead */
+N_("Will entry 3 be committed?")
+/* Translators: because of [step 5] in the lesson who-may-lead */
+N_("two of five nodes are not a majority. The cells stay hollow, and the client keeps waiting.")
 /* Translators: text of [step 6] in the lesson who-may-lead */
-N_("Node 5 is about to campaign, without entry 3. Its RequestVote carries the index and the term of its "
-   "last entry. It needs three votes, and four nodes are up.")
+N_("Node 3 is about to rejoin the leader, and will get entry 3 too. The other two nodes stay cut off.")
 /* Translators: ask of [step 6] in the lesson who-may-lead */
-N_("Will node 5 win?")
-/* Translators: right of [step 6] in the lesson who-may-lead */
-N_("Right, the answer is “{answer}”. Nodes 2 and 3 reject it, because their logs are more up to date "
-   "than its own.")
-/* Translators: wrong of [step 6] in the lesson who-may-lead */
-N_("The answer is “{answer}”. Nodes 2 and 3 reject it, because their logs are more up to date than its "
-   "own.")
+N_("Will entry 3 be committed now?")
+/* Translators: because of [step 6] in the lesson who-may-lead */
+N_("three of five nodes store it. The leader does not wait for nodes 4 and 5, which now lack a committed"
+   " entry.")
 /* Translators: text of [step 7] in the lesson who-may-lead */
-N_("This rule is the election restriction. A committed entry is on a majority, and a winner needs the "
-   "votes of a majority. Any two majorities share a node, and that node rejects a candidate that lacks "
-   "the entry.")
+N_("Now the leader crashes, and the partition heals. Danger: followers copy the log of whoever leads "
+   "next, and nodes 4 and 5 lack entry 3.")
+/* Translators: task of [step 7] in the lesson who-may-lead */
+N_("Click node 1 to crash it.")
 /* Translators: text of [step 8] in the lesson who-may-lead */
-N_("Node 2 is about to campaign for term 3. No log is more up to date than its own, so it will win.")
-/* Translators: ask of [step 8] in the lesson who-may-lead */
-N_("What will node 5 then store at index 3?")
-/* Translators: choices of [step 8] in the lesson who-may-lead */
-N_("Nothing")
-/* Translators: choices of [step 8] in the lesson who-may-lead */
-N_("The write of term 1")
-/* Translators: choices of [step 8] in the lesson who-may-lead */
-N_("An entry of term 3")
-/* Translators: replies of [step 8] in the lesson who-may-lead */
-N_("You said nothing: the new leader brings every follower up to date.")
-/* Translators: replies of [step 8] in the lesson who-may-lead */
-N_("You said term 3: a leader only appends to its log, so its no-op is entry 4.")
-/* Translators: right of [step 8] in the lesson who-may-lead */
-N_("Right, the answer is “{answer}”. The committed write has survived the crash, and the entry keeps its"
-   " term.")
-/* Translators: wrong of [step 8] in the lesson who-may-lead */
-N_("The answer is “{answer}”. The committed write has survived the crash, and the entry keeps its term.")
+N_("Node 5 campaigns: it becomes a candidate. Its RequestVote says where its log ends: at index 2, in "
+   "term 1. Each voter compares that with the end of its own log.")
 /* Translators: text of [step 9] in the lesson who-may-lead */
-N_("Here is another cluster. Node 1 led term 1, and kept appending writes while it was cut off. "
-   "Meanwhile, nodes 2, 3 and 4 went on to term 2. Node 1 has the longest log, and is about to campaign.")
-/* Translators: replies of [step 9] in the lesson who-may-lead */
-N_("You said yes: its last entry is of term 1, and three voters have one of term 2.")
-/* Translators: right of [step 9] in the lesson who-may-lead */
-N_("Right, the answer is “{answer}”. The log whose last entry has the higher term is more up to date. "
-   "Length only breaks a tie.")
-/* Translators: wrong of [step 9] in the lesson who-may-lead */
-N_("The answer is “{answer}”. The log whose last entry has the higher term is more up to date. Length "
-   "only breaks a tie.")
+N_("The last entries of the live nodes are marked. Node 5 needs two votes besides its own.")
+/* Translators: ask of [step 9] in the lesson who-may-lead */
+N_("Will node 5 win?")
+/* Translators: because of [step 9] in the lesson who-may-lead */
+N_("nodes 2 and 3 reject it, since their logs are more up to date. Only node 4 grants its Vote. This "
+   "rule is the election restriction.")
 /* Translators: text of [step 10] in the lesson who-may-lead */
-N_("Back to the first cluster, but with a bug: voters do not compare logs. Entry 3 is committed, and "
-   "node 1 has crashed. Node 5 is about to campaign again.")
-/* Translators: ask of [step 10] in the lesson who-may-lead */
-N_("What will node 2 store at index 3 afterwards?")
-/* Translators: choices of [step 10] in the lesson who-may-lead */
-N_("An entry of term 2")
-/* Translators: replies of [step 10] in the lesson who-may-lead */
-N_("You said nothing: node 5 wins, and puts its no-op at index 3.")
-/* Translators: replies of [step 10] in the lesson who-may-lead */
-N_("You said the write: node 5 wins, and followers copy the leader’s log.")
-/* Translators: right of [step 10] in the lesson who-may-lead */
-N_("Right, the answer is “{answer}”. Node 5 has overwritten a committed write, although the client was "
-   "told that it had succeeded.")
-/* Translators: wrong of [step 10] in the lesson who-may-lead */
-N_("The answer is “{answer}”. Node 5 has overwritten a committed write, although the client was told "
-   "that it had succeeded.")
+N_("Why is that enough? A committed entry, like entry 3, is on a majority: nodes 1, 2 and 3. A winner "
+   "needs votes from a majority. Two majorities always share a node, and that node rejects a candidate "
+   "without the entry.")
 /* Translators: text of [step 11] in the lesson who-may-lead */
-N_("So a node may lead only if its log is at least as up to date as those of a majority: compare the "
-   "last terms first, and then the lengths. As a result, every leader has all entries committed in "
-   "earlier terms. This property is called leader completeness.")
+N_("Node 2 is about to campaign for term 3. No log is more up to date than its own, so it will win.")
+/* Translators: ask of [step 11] in the lesson who-may-lead */
+N_("What will node 5 then store at index 3?")
+/* Translators: choices of [step 11] in the lesson who-may-lead */
+N_("Nothing")
+/* Translators: choices of [step 11] in the lesson who-may-lead */
+N_("The write of term 1")
+/* Translators: choices of [step 11] in the lesson who-may-lead */
+N_("An entry of term 3")
+/* Translators: replies of [step 11] in the lesson who-may-lead */
+N_("A leader brings every follower up to date.")
+/* Translators: replies of [step 11] in the lesson who-may-lead */
+N_("A leader only appends to its log, so its no-op becomes the fourth entry.")
+/* Translators: because of [step 11] in the lesson who-may-lead */
+N_("node 2 copies entry 3 to node 5 with AppendEntries. The committed write has survived the crash.")
+/* Translators: text of [step 12] in the lesson who-may-lead */
+N_("Here is another cluster. Node 1 has the longest log: it led term 1, and kept appending while it was "
+   "cut off. Meanwhile, nodes 2, 3 and 4 went on to term 2. Node 1 is about to campaign.")
+/* Translators: because of [step 12] in the lesson who-may-lead */
+N_("the log whose last entry has the higher term is more up to date, so nodes 2, 3 and 4 refuse their "
+   "Vote. Length only breaks a tie.")
+/* Translators: text of [step 13] in the lesson who-may-lead */
+N_("Back to the first cluster, but with a bug: voters do not compare logs. Entry 3 is committed, and "
+   "node 5 lacks it. It is about to campaign again.")
+/* Translators: ask of [step 13] in the lesson who-may-lead */
+N_("Will node 5 win this time?")
+/* Translators: because of [step 13] in the lesson who-may-lead */
+N_("even nodes 2 and 3 grant their Vote. Node 5 puts its own no-op at index 3, so the committed entry "
+   "there is doomed, and turns red.")
+/* Translators: text of [step 14] in the lesson who-may-lead */
+N_("Followers give way to the leader’s log. So the AppendEntries from node 5 overwrites entry 3 on nodes"
+   " 2 and 3. The client was told that its write was committed, and now it is lost.")
+/* Translators: text of [step 15] in the lesson who-may-lead */
+N_("The election restriction prevents this loss of entry 3. A node may lead only if its log is at least "
+   "as up to date as those of a majority: compare the last terms first, then the lengths. So a leader "
+   "has all entries committed in earlier terms. This is called leader completeness.")
 /* Translators: title of [elector] in the lesson why-a-leader */
 N_("Why a leader?")
 /* Translators: description of [elector] in the lesson why-a-leader */
 N_("A leader keeps things simple, until it crashes.")
 /* Translators: text of [step 1] in the lesson why-a-leader */
-N_("These five nodes maintain one shared list. They have no shared memory and no common clock: each "
-   "knows only its own state and the messages it receives. Node 5 is the leader, and has told the others"
-   " so.")
+N_("These five computers, called nodes, keep one shared list. Node 5 is in charge: it is the leader, and"
+   " the others are its followers. Orange always marks what a step is about.")
 /* Translators: text of [step 2] in the lesson why-a-leader */
-N_("A client sends writes to each node in turn, and every node forwards them to node 5. Because a single"
-   " node orders the writes, everyone sees the same order.")
+N_("Nodes know each other only through messages. The leader keeps sending a HEARTBEAT, which means “I am"
+   " still here.” The thin ring around each follower is its timeout: it runs down, and each heartbeat "
+   "refills it.")
 /* Translators: text of [step 3] in the lesson why-a-leader */
-N_("A leader keeps things simple. But everything now depends on node 5, and it is about to crash.")
-/* Translators: ask of [step 3] in the lesson why-a-leader */
-N_("Will any write be accepted before the others notice the crash?")
-/* Translators: replies of [step 3] in the lesson why-a-leader */
-N_("You said yes: the others forward the writes, but node 5 is down.")
-/* Translators: right of [step 3] in the lesson why-a-leader */
-N_("Right, the answer is “{answer}”. The others still follow a leader that has crashed.")
-/* Translators: wrong of [step 3] in the lesson why-a-leader */
-N_("The answer is “{answer}”. The others still follow a leader that has crashed.")
+N_("A client wants to add to the list, and sends a write to node 2, which forwards the WRITE to the "
+   "leader. Node 5 accepts it and stores it in the list, the shared resource at the bottom. “#1” is the "
+   "first write.")
 /* Translators: text of [step 4] in the lesson why-a-leader */
-N_("No message announces a crash; there is only silence. The leader normally sends regular heartbeats. "
-   "The ring around a follower is its timeout, which each heartbeat resets. One ring has run out, so "
-   "that node starts an election.")
+N_("Now nodes 1 and 3 each forward a WRITE at the same moment. Which comes first? Node 5 decides. That "
+   "is what a leader is for: one node picks the order, so everyone sees the same list.")
 /* Translators: text of [step 5] in the lesson why-a-leader */
-N_("The surviving nodes must now choose a new leader, using nothing but messages. This is called leader "
-   "election.")
-/* Translators: ask of [step 5] in the lesson why-a-leader */
-N_("Which node will be the next leader?")
-/* Translators: replies of [step 5] in the lesson why-a-leader */
-N_("You said node 1: it tried, but node 4 told it to wait.")
-/* Translators: replies of [step 5] in the lesson why-a-leader */
-N_("You said node 5: it has crashed, and does not recover by itself.")
-/* Translators: right of [step 5] in the lesson why-a-leader */
-N_("Right, it is {answer}. This algorithm elects the live node with the highest id.")
-/* Translators: wrong of [step 5] in the lesson why-a-leader */
-N_("The winner is {answer}. This algorithm elects the live node with the highest id.")
+N_("But everything now depends on node 5. If it crashes, it simply falls silent: no message tells the "
+   "others.")
 /* Translators: text of [step 6] in the lesson why-a-leader */
-N_("While there was no leader, no write was accepted. Such writes do not count as lost, because no node "
-   "confirmed them. Now node 4 has taken over. This gap is called the failover time, and every algorithm"
-   " has one.")
+N_("Node 2 still follows node 5. The client is about to send node 2 another write.")
+/* Translators: ask of [step 6] in the lesson why-a-leader */
+N_("Will this write be accepted?")
+/* Translators: because of [step 6] in the lesson why-a-leader */
+N_("node 2 forwards the WRITE to node 5, which is down. The cross shows where the message is lost.")
 /* Translators: text of [step 7] in the lesson why-a-leader */
-N_("Node 4 is a perfectly good leader. But node 5 is about to recover.")
-/* Translators: ask of [step 7] in the lesson why-a-leader */
-N_("Will node 4 remain the leader?")
-/* Translators: replies of [step 7] in the lesson why-a-leader */
-N_("You said yes: node 4 is healthy, but node 5 has the higher id.")
-/* Translators: right of [step 7] in the lesson why-a-leader */
-N_("Right, the answer is “{answer}”. Node 5 takes over at once, without asking anyone. That is how the "
-   "bully algorithm got its name.")
-/* Translators: wrong of [step 7] in the lesson why-a-leader */
-N_("The answer is “{answer}”. Node 5 takes over at once, without asking anyone. That is how the bully "
-   "algorithm got its name.")
+N_("Without heartbeats, the timeouts run down. That of node 2 expires first, so it concludes that the "
+   "leader is gone. It becomes a candidate for leader, and sends ELECTION messages.")
 /* Translators: text of [step 8] in the lesson why-a-leader */
-N_("A leader is one node that decides for all. When it crashes, the others must detect the failure and "
-   "elect a replacement. The next lesson goes through an election step by step.")
+N_("The live nodes must now choose a new leader, with nothing but messages. This is leader election. In "
+   "the algorithm used here, a higher id beats a lower one.")
+/* Translators: ask of [step 8] in the lesson why-a-leader */
+N_("Which node will be the next leader?")
+/* Translators: replies of [step 8] in the lesson why-a-leader */
+N_("It has to give way to any higher node.")
+/* Translators: replies of [step 8] in the lesson why-a-leader */
+N_("It started first, but has to give way to a higher node.")
+/* Translators: replies of [step 8] in the lesson why-a-leader */
+N_("It has to give way to node 4.")
+/* Translators: replies of [step 8] in the lesson why-a-leader */
+N_("It is down, and does not recover by itself.")
+/* Translators: because of [step 8] in the lesson why-a-leader */
+N_("it is the highest live node. It has announced its VICTORY to the others.")
+/* Translators: text of [step 9] in the lesson why-a-leader */
+N_("Writes are accepted again: node 2 now forwards its WRITE to node 4. Write #4 was never accepted, "
+   "because it came while there was no leader. That gap is the failover time, and every algorithm has "
+   "one.")
+/* Translators: text of [step 10] in the lesson why-a-leader */
+N_("Node 4 is a perfectly good leader. But node 5 is about to recover.")
+/* Translators: ask of [step 10] in the lesson why-a-leader */
+N_("Will node 4 remain the leader?")
+/* Translators: because of [step 10] in the lesson why-a-leader */
+N_("node 5 has the higher id, and declares VICTORY without asking anyone. That is why this is called the"
+   " bully algorithm.")
+/* Translators: text of [step 11] in the lesson why-a-leader */
+N_("Node 5 leads again, and sends every follower a HEARTBEAT. You have seen the whole cycle: a leader "
+   "decides for all, silence reveals its crash, and an election replaces it. The next lesson looks "
+   "inside the election.")
 /* Translators: title of [elector] in the assignment bully */
 N_("Bully election")
 /* Translators: description of [elector] in the assignment bully */

@@ -22,11 +22,11 @@ static ValueKind
 get_value_kind (const char *group, const char *key)
 {
   static const char *const prose[] = {
-    "title",   "description", "tag",   "name", "text",   "task",    "ask", "choices",
-    "replies", "right",       "wrong", "hint", "source", "command", NULL,
+    "title", "description", "tag",  "name",   "text",    "task",    "ask",         "choices", "replies",
+    "right", "wrong",       "hint", "source", "command", "because", "explanation", "figure",  NULL,
   };
   static const char *const goals[] = { "until", "goal", "judge", NULL };
-  static const char *const faults[] = { "do", "wait", "picture", "from", "cursor", NULL };
+  static const char *const faults[] = { "do", "wait", "picture", "from", "cursor", "solution", NULL };
 
   /* An assignment's "starter" is a file name, whereas an experiment's is a keyword. */
   if (g_strcmp0 (group, "assignment") == 0)

@@ -4,6 +4,7 @@
 
 #include "base/units.h"
 #include "core/node-text.h"
+#include "scene/focus-paint.h"
 #include "scene/log-paint.h"
 #include "scene/stage-paint.h"
 #include "scene/timeline-scene.h"
@@ -137,7 +138,7 @@ elector_paper_paint_stage_legend (ElectorPen *pen, const ElectorState *states, g
 }
 
 static void
-paint_nodes (ElectorPen *pen, const ElectorStageScene *scene, const ElectorState *state, const ElectorBeat *beat)
+paint_nodes (ElectorPen *pen, const ElectorStageScene *scene, const ElectorState *state, const ElectorFocus *focus)
 {
   guint32 newest_term = elector_state_get_newest_term (state);
 
@@ -145,7 +146,7 @@ paint_nodes (ElectorPen *pen, const ElectorStageScene *scene, const ElectorState
     {
       ElectorStageNode picture;
 
-      elector_stage_node_read (&picture, state, beat, newest_term, (ElectorNodeId) (i + 1));
+      elector_stage_node_read (&picture, state, focus, newest_term, (ElectorNodeId) (i + 1));
       elector_stage_paint_node (pen, &picture, elector_stage_scene_get_label (scene, &state->nodes[i].status, i + 1),
                                 scene->node_radius, elector_pen_snap (pen, scene->nodes[i].x),
                                 elector_pen_snap (pen, scene->nodes[i].y));
@@ -153,23 +154,21 @@ paint_nodes (ElectorPen *pen, const ElectorStageScene *scene, const ElectorState
 }
 
 /* Paints the nodes, the links and the messages under way. state: of the run at that time. grid: its logs, or NULL.
- * beat: the one that is told then, or NULL. The upper left corner is the origin. */
+ * focus may be NULL. The upper left corner is the origin. */
 void
-elector_paper_paint_stage (ElectorPen *pen, const ElectorState *state, const ElectorLogGrid *grid,
-                           const ElectorBeat *beat, ElectorTime time, double width, double height)
+elector_paper_paint_focus (ElectorPen *pen, const ElectorState *state, const ElectorLogGrid *grid,
+                           const ElectorFocus *focus, ElectorTime time, double width, double height)
 {
   gboolean has_dots = elector_state_count_flights (state) > ELECTOR_STAGE_MAX_LETTERS;
   double font_size = elector_pen_get_font_size (pen);
   ElectorPoint size = { width, height };
   ElectorStageScene scene;
 
-  if (beat != NULL && beat->messages == NULL) /* nobody acts towards others */
-    beat = NULL;
   if (width < GRID_MIN_WIDTH * font_size)
     grid = NULL;
   if (grid != NULL)
     {
-      ElectorBox area = elector_log_layout_split_stage (state->config->n_nodes, font_size, &size);
+      ElectorBox area = elector_log_layout_split_stage (state->config->n_nodes, focus, font_size, &size);
 
       elector_log_grid_paint (grid, pen, font_size, area.x, area.y, area.width, area.height);
     }
@@ -179,13 +178,25 @@ elector_paper_paint_stage (ElectorPen *pen, const ElectorState *state, const Ele
   elector_stage_zones_outline (&scene, state->config, pen);
   elector_stage_links_paint (pen->cr, &scene, state, &pen->palette);
   elector_stage_zones_write (pen, &scene, state->config);
-  elector_stage_paint_timers (pen, &scene, state, time);
+  elector_focus_paint_halos (focus, pen, &scene);
+  elector_stage_paint_timers (pen, &scene, state, focus, time);
   if (has_dots) /* below the nodes, whose numbers they would hide */
-    elector_stage_paint_messages (pen, &scene, state, beat, time, FALSE);
-  paint_nodes (pen, &scene, state, beat);
+    elector_stage_paint_messages (pen, &scene, state, focus, time, FALSE);
+  paint_nodes (pen, &scene, state, focus);
   if (!has_dots)
-    elector_stage_paint_messages (pen, &scene, state, beat, time, FALSE);
+    elector_stage_paint_messages (pen, &scene, state, focus, time, FALSE);
   elector_stage_scene_clear (&scene);
+}
+
+/* The same with the focus on a key event, if there is one and messages are sent in it. */
+void
+elector_paper_paint_stage (ElectorPen *pen, const ElectorState *state, const ElectorLogGrid *grid,
+                           const ElectorBeat *beat, ElectorTime time, double width, double height)
+{
+  const ElectorFocus focus = { .beat = beat };
+
+  elector_paper_paint_focus (pen, state, grid, beat != NULL && beat->messages != NULL ? &focus : NULL, time, width,
+                             height);
 }
 
 /* --- The timeline --- */

@@ -18,6 +18,8 @@
 char *elector_paper_format_caption (ElectorScenario *scenario);
 char *elector_paper_format_title (ElectorScenario *scenario);
 
+void elector_paper_paint_focus (ElectorPen *pen, const ElectorState *state, const ElectorLogGrid *grid,
+                                const ElectorFocus *focus, ElectorTime time, double width, double height);
 void elector_paper_paint_stage (ElectorPen *pen, const ElectorState *state, const ElectorLogGrid *grid,
                                 const ElectorBeat *beat, ElectorTime time, double width, double height);
 double elector_paper_paint_stage_legend (ElectorPen *pen, const ElectorState *states, guint n_states, double left,
@@ -57,4 +59,7 @@ char *elector_hand_out_format_caption (const ElectorHandOut *self);
 guint elector_hand_out_find_beats (ElectorTrace *trace, ElectorTime since, ElectorTime until, guint *first);
 void elector_hand_out_clear (ElectorHandOut *self);
 
+gboolean elector_hand_out_append_picture (GString *items, double width, double height, const char *label,
+                                          ElectorPaperPaint paint, gpointer user_data, GError **error);
+GBytes *elector_hand_out_frame_items (const char *title, const char *caption, const char *items);
 GBytes *elector_hand_out_make_page (const ElectorHandOut *self, GError **error);

@@ -7,7 +7,7 @@
 #include "base/spelling.h"
 #include "base/units.h"
 #include "core/node-ids.h"
-#include "lessons/elector-lesson.h"
+#include "lessons/lesson-focus.h"
 #include "run/elector-library.h"
 #include "run/scenario-names.h"
 
@@ -26,6 +26,7 @@ typedef struct
   ElectorKeyReader keys;
   ElectorLesson *lesson;
   ElectorScenario *scenario; /* what is run at the step that is read, borrowed */
+  guint n_figure_parts;
   gboolean has_legacy_syntax; /* a step has a form that only the first release documented */
 } Reader;
 
@@ -75,7 +76,8 @@ read_system (Reader *self, ElectorLessonStep *step, GError **error)
   g_auto (ElectorScenarioParts) parts = { 0 };
 
   if (id == NULL && get (self, "algorithm") == NULL && get (self, "rules") == NULL && get (self, "logs") == NULL)
-    return TRUE;
+    return start == NULL
+           || elector_key_reader_complain (&self->keys, "start", error, _("“%s” needs “%s”"), "start", "scenario");
   base = id != NULL ? elector_library_load (id, error) : g_object_ref (self->lesson->scenario);
   if (base == NULL)
     return elector_key_reader_locate (&self->keys, "scenario", error);
@@ -99,17 +101,20 @@ read_system (Reader *self, ElectorLessonStep *step, GError **error)
   return TRUE;
 }
 
-/* Describes what a step without a "task" waits for. The text is translated, and owned by the lesson. */
+/* Describes what a step without a "task" waits for. The text is translated, and owned by the lesson. words are
+ * those of a fault that names the leader, or NULL. */
 static const char *
-describe_wait (Reader *self, const ElectorFault *wait)
+describe_wait (Reader *self, const ElectorFault *wait, const char *words)
 {
-  g_autofree char *fault = elector_fault_format (wait, get_config (self));
+  g_autofree char *fault = words != NULL ? g_strdup (words) : elector_fault_format (wait, get_config (self));
   guint32 id = elector_config_get_id (get_config (self), wait->node);
   g_autofree char *task = NULL;
 
-  if (wait->kind == ELECTOR_FAULT_CRASH)
+  if (wait->kind == ELECTOR_FAULT_CRASH && words != NULL)
+    task = g_strdup (_("Click the leader to crash it."));
+  else if (wait->kind == ELECTOR_FAULT_CRASH)
     task = g_strdup_printf (_("Click node %u to crash it."), id);
-  else if (wait->kind == ELECTOR_FAULT_RECOVER)
+  else if (wait->kind == ELECTOR_FAULT_RECOVER && words == NULL)
     task = g_strdup_printf (_("Click node %u to recover it."), id);
   else
     /* Translators: a fault as written in a scenario, like “pause 3” */
@@ -117,30 +122,39 @@ describe_wait (Reader *self, const ElectorFault *wait)
   return g_string_chunk_insert (self->keys.values, task);
 }
 
+/* Checks a fault. One that names the leader must be valid for some leader, and then has *names_leader set. */
+static gboolean
+check_fault (Reader *self, const char *text, ElectorFault *fault, gboolean *names_leader, GError **error)
+{
+  const ElectorConfig *config = get_config (self);
+
+  *names_leader = !elector_fault_parse (fault, text, config, NULL);
+  for (guint node = config->n_nodes; node > 1; node--)
+    if (elector_lesson_parse_fault (fault, text, config, (ElectorNodeId) node, NULL))
+      return TRUE;
+  return elector_lesson_parse_fault (fault, text, config, 1, error);
+}
+
 /* "crash 5; campaign 3" */
 static gboolean
 read_acts (Reader *self, ElectorLessonStep *step, GError **error)
 {
-  const char *wait = get (self, "wait");
-  g_auto (GStrv) acts = elector_key_reader_split (&self->keys, "do", ";");
+  gboolean names_leader = FALSE;
+  ElectorFault fault;
 
-  step->has_wait = wait != NULL;
-  if (wait != NULL && !elector_fault_parse (&step->wait, wait, get_config (self), error))
-    return elector_key_reader_locate (&self->keys, "wait", error);
+  step->wait = get (self, "wait");
   step->task = get (self, "task");
-  if (wait != NULL && step->task == NULL)
+  step->acts = elector_key_reader_split (&self->keys, "do", ";");
+  if (step->wait != NULL && !check_fault (self, step->wait, &fault, &names_leader, error))
+    return elector_key_reader_locate (&self->keys, "wait", error);
+  if (step->wait != NULL && step->task == NULL)
     {
-      step->task = describe_wait (self, &step->wait);
-      self->has_legacy_syntax = TRUE;
+      step->task = describe_wait (self, &fault, names_leader ? step->wait : NULL);
+      self->has_legacy_syntax |= !names_leader;
     }
-  for (guint i = 0; acts[i] != NULL; i++)
-    {
-      ElectorFault fault;
-
-      if (!elector_fault_parse (&fault, acts[i], get_config (self), error))
-        return elector_key_reader_locate (&self->keys, "do", error);
-      g_array_append_val (step->acts, fault);
-    }
+  for (guint i = 0; step->acts[i] != NULL; i++)
+    if (!check_fault (self, step->acts[i], &fault, &names_leader, error))
+      return elector_key_reader_locate (&self->keys, "do", error);
   return TRUE;
 }
 
@@ -163,22 +177,6 @@ read_until (Reader *self, ElectorLessonStep *step, GError **error)
   if (until != NULL && !elector_goal_parse (&step->until, until, get_config (self), error))
     return elector_key_reader_locate (&self->keys, "until", error);
   return read_limit (self, &step->limit, error);
-}
-
-static gboolean
-read_nodes (Reader *self, ElectorLessonStep *step, GError **error)
-{
-  g_auto (GStrv) words = elector_key_reader_split (&self->keys, "nodes", ",");
-
-  for (guint i = 0; words[i] != NULL; i++)
-    {
-      ElectorNodeId node;
-
-      if (!elector_config_parse_node (get_config (self), words[i], &node, error))
-        return elector_key_reader_locate (&self->keys, "nodes", error);
-      g_array_append_val (step->nodes, node);
-    }
-  return TRUE;
 }
 
 static gboolean
@@ -275,8 +273,15 @@ read_question (Reader *self, ElectorLessonStep *step, GError **error)
   step->question = get (self, "ask");
   if (step->question == NULL)
     return TRUE;
+  step->because = get (self, "because");
   step->right = get (self, "right");
   step->wrong = get (self, "wrong");
+  if (step->because != NULL && (step->right != NULL || step->wrong != NULL))
+    return elector_key_reader_complain (&self->keys, "because", error,
+                                        _("“because” takes the place of “right” and “wrong”"));
+  if (step->because == NULL && (step->right == NULL || step->wrong == NULL))
+    return elector_key_reader_complain (&self->keys, "ask", error, _("“%s” needs “%s”"), "ask",
+                                        step->right != NULL ? "wrong" : step->wrong != NULL ? "right" : "because");
   if (!elector_gauge_parse (&step->judge, get (self, "judge"), get_config (self), error))
     return elector_key_reader_locate (&self->keys, "judge", error);
   if (step->judge.quantity != NULL && step->judge.quantity->old_id != NULL
@@ -291,13 +296,13 @@ read_step (gpointer reader, GError **error)
 {
   static const char *const needs[][2] = {
     { "wait", "until" }, { "task", "wait" },   { "do", "until" },    { "limit", "until" },
-    { "ask", "until" },  { "ask", "answer" },  { "ask", "judge" },   { "ask", "right" }, { "ask", "wrong" },
+    { "ask", "until" },  { "ask", "answer" },  { "ask", "judge" },   { "because", "ask" },
     { "answer", "ask" }, { "choices", "ask" }, { "replies", "ask" }, { "judge", "ask" }, { "right", "ask" },
-    { "wrong", "ask" },  { "start", "scenario" },
+    { "wrong", "ask" },
   };
   const char *const known[] = { "text", "algorithm", "rules", "wait", "task", "do", "until", "limit", "speed", "nodes",
                                 "line", "ask", "answer", "choices", "replies", "judge", "right", "wrong", "scenario", "logs",
-                                "start", NULL };
+                                "start", "because", "messages", "entries", "resource", "figure", NULL };
   Reader *self = reader;
   GArray *steps = self->lesson->steps;
   ElectorLessonStep *step;
@@ -310,16 +315,18 @@ read_step (gpointer reader, GError **error)
                                           needs[i][1]);
   g_array_set_size (steps, steps->len + 1);
   step = &g_array_index (steps, ElectorLessonStep, steps->len - 1);
-  step->acts = g_array_new (FALSE, TRUE, sizeof (ElectorFault));
-  step->nodes = g_array_new (FALSE, TRUE, sizeof (ElectorNodeId));
   step->text = get (self, "text");
   if (step->text == NULL)
     return elector_key_reader_complain (&self->keys, NULL, error, _("a step needs a “text”"));
   if (steps->len > ELECTOR_LESSON_STEPS_MAX)
     return elector_key_reader_complain (&self->keys, NULL, error, _("a lesson can have at most %u steps"),
                                         ELECTOR_LESSON_STEPS_MAX);
+  if (get (self, "figure") != NULL && ++self->n_figure_parts > ELECTOR_LESSON_FIGURE_PARTS_MAX)
+    return elector_key_reader_complain (&self->keys, "figure", error, _("a figure can have at most %u parts"),
+                                        ELECTOR_LESSON_FIGURE_PARTS_MAX);
   return read_system (self, step, error) && read_acts (self, step, error) && read_until (self, step, error)
-         && read_nodes (self, step, error) && read_looks (self, step, error) && read_question (self, step, error);
+         && elector_lesson_read_focus (&self->keys, get_config (self), step, error) && read_looks (self, step, error)
+         && read_question (self, step, error);
 }
 
 /* --- A challenge --- */
@@ -354,15 +361,38 @@ read_allowed (Reader *self, ElectorChallenge *challenge, GError **error)
   return TRUE;
 }
 
+/* "1s crash 5; 3s recover 5" */
+static gboolean
+read_solution (Reader *self, ElectorChallenge *challenge, GError **error)
+{
+  g_auto (GStrv) items = elector_key_reader_split (&self->keys, "solution", ";");
+  ElectorTime time = 0;
+
+  for (guint i = 0; items[i] != NULL; i++)
+    {
+      ElectorFault fault;
+
+      if (!elector_fault_parse_timed (&fault, items[i], get_config (self), error))
+        return elector_key_reader_locate (&self->keys, "solution", error);
+      if (fault.time < time)
+        return elector_key_reader_complain (&self->keys, "solution", error, _("list the faults in the order of time"));
+      time = fault.time;
+      g_array_append_val (challenge->solution, fault);
+    }
+  return TRUE;
+}
+
 static gboolean
 read_challenge (Reader *self, GError **error)
 {
-  const char *const known[] = { "order", "picture", "goal", "interventions", "allow", "limit", "hint", NULL };
+  const char *const known[] = { "order", "picture", "goal", "interventions", "allow", "limit", "hint", "explanation",
+                                "solution", NULL };
   ElectorChallenge *challenge = g_new0 (ElectorChallenge, 1);
   const char *goal = get (self, "goal");
   guint64 n = 10;
 
   self->lesson->challenge = challenge;
+  challenge->solution = g_array_new (FALSE, FALSE, sizeof (ElectorFault));
   if (!elector_key_reader_check_keys (&self->keys, known, error))
     return FALSE;
   if (goal == NULL)
@@ -374,7 +404,8 @@ read_challenge (Reader *self, GError **error)
     return FALSE;
   challenge->n_interventions = (guint) n;
   challenge->hint = get (self, "hint");
-  return read_allowed (self, challenge, error);
+  challenge->explanation = get (self, "explanation");
+  return read_allowed (self, challenge, error) && read_solution (self, challenge, error);
 }
 
 /* --- The file --- */
@@ -415,7 +446,7 @@ migrate_message_counts (ElectorLesson *lesson)
 static gboolean
 read_all (Reader *self, GError **error)
 {
-  const char *const known[] = { "order", "picture", NULL };
+  const char *const known[] = { "order", "picture", "hide", NULL };
   gboolean is_lesson = elector_key_reader_enter (&self->keys, "lesson");
   gboolean has_picture = is_lesson && get (self, "picture") != NULL;
   guint64 order = 0;
@@ -431,7 +462,8 @@ read_all (Reader *self, GError **error)
   self->lesson->order = (guint) order;
   if (is_lesson ? !elector_key_reader_check_keys (&self->keys, known, error) : !read_challenge (self, error))
     return FALSE;
-  if (!elector_key_reader_read_numbered (&self->keys, STEP, read_step, self, error))
+  if (!elector_lesson_read_hidden (&self->keys, &self->lesson->hidden, error)
+      || !elector_key_reader_read_numbered (&self->keys, STEP, read_step, self, error))
     return FALSE;
   if (self->has_legacy_syntax && !has_picture)
     migrate_message_counts (self->lesson);

@@ -2,6 +2,8 @@
 
 #include "lessons/elector-lesson-player.h"
 
+#include "lessons/lesson-focus.h"
+
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
@@ -42,7 +44,7 @@ static gboolean
 is_meant (ElectorLessonPlayer *self, const ElectorFault *fault)
 {
   const ElectorConfig *config = elector_simulation_get_state (self->simulation)->config;
-  g_autofree char *wanted = elector_fault_format (&elector_lesson_player_get_step (self)->wait, config);
+  g_autofree char *wanted = elector_fault_format (&self->wait, config);
   g_autofree char *found = elector_fault_format (fault, config);
 
   return strcmp (wanted, found) == 0;
@@ -77,8 +79,10 @@ set_state (ElectorLessonPlayer *self, ElectorLessonState state)
 static void
 emit_changed (ElectorLessonPlayer *self)
 {
-  if (self->busy == 0)
-    g_signal_emit (self, signals[CHANGED], 0);
+  if (self->busy > 0)
+    return;
+  elector_lesson_player_update_focus (self);
+  g_signal_emit (self, signals[CHANGED], 0);
 }
 
 static void
@@ -107,10 +111,32 @@ judge (ElectorLessonPlayer *self)
   self->told |= 1u << self->step;
 }
 
+/* The parts of the figure are those of the earlier steps, and that of this one once it has ended. */
+static void
+update_figure (ElectorLessonPlayer *self, gboolean has_ended)
+{
+  self->n_parts = 0;
+  for (guint i = 0; i < self->lesson->steps->len; i++)
+    {
+      const char *label = elector_lesson_get_step (self->lesson, i)->figure;
+
+      if (label == NULL)
+        continue;
+      self->parts[self->n_parts].label = label;
+      if (i >= self->step)
+        elector_figure_part_set (&self->parts[self->n_parts],
+                                 i == self->step && has_ended ? elector_simulation_get_trace (self->simulation) : NULL,
+                                 elector_simulation_get_position (self->simulation),
+                                 elector_simulation_get_state (self->simulation));
+      self->n_parts++;
+    }
+}
+
 static void
 finish_step (ElectorLessonPlayer *self)
 {
   note_place (self, &self->end);
+  update_figure (self, TRUE);
   if (self->lesson->steps->len > 0)
     judge (self);
   set_state (self, ELECTOR_LESSON_DONE);
@@ -152,20 +178,37 @@ look_ahead (ElectorLessonPlayer *self)
   elector_simulation_set_stop (self->simulation, self->stop);
 }
 
+/* Reads a fault of the step. If it names a leader and there is none, the step is missed. */
+static gboolean
+resolve_fault (ElectorLessonPlayer *self, const char *text, ElectorFault *fault)
+{
+  g_autoptr (GError) error = NULL;
+
+  if (elector_lesson_parse_fault (fault, text, elector_simulation_get_state (self->simulation)->config, self->leader,
+                                  &error))
+    return TRUE;
+  self->failure = g_strdup (error->message);
+  set_state (self, ELECTOR_LESSON_MISSED);
+  return FALSE;
+}
+
 /* Time goes on: until what the step waits for has happened behind from. */
 static void
 run_step (ElectorLessonPlayer *self, guint from)
 {
   const ElectorLessonStep *step = elector_lesson_player_get_step (self);
+  ElectorFault fault;
 
   self->from = from;
   self->from_time = elector_simulation_get_time (self->simulation);
   self->busy++;
-  for (guint i = 0; i < step->acts->len; i++)
-    elector_simulation_intervene_here (self->simulation, &g_array_index (step->acts, ElectorFault, i));
+  for (guint i = 0; step->acts[i] != NULL && resolve_fault (self, step->acts[i], &fault); i++)
+    elector_simulation_intervene_here (self->simulation, &fault);
   if (step->speed > 0)
     elector_simulation_set_speed (self->simulation, step->speed);
   self->busy--;
+  if (self->failure != NULL)
+    return;
   if (!step->has_until)
     finish_step (self);
   else
@@ -182,10 +225,12 @@ run_step (ElectorLessonPlayer *self, guint from)
 static void
 leave_question (ElectorLessonPlayer *self)
 {
-  if (elector_lesson_player_get_step (self)->has_wait)
-    set_state (self, ELECTOR_LESSON_WAITING);
-  else
+  const char *wait = elector_lesson_player_get_step (self)->wait;
+
+  if (wait == NULL)
     run_step (self, elector_simulation_get_position (self->simulation));
+  else if (resolve_fault (self, wait, &self->wait))
+    set_state (self, ELECTOR_LESSON_WAITING);
 }
 
 /* Why the run of a challenge does not count or does not get there, translated, or NULL. */
@@ -231,6 +276,30 @@ watch_challenge (ElectorLessonPlayer *self)
     arrive (self);
 }
 
+/* Of several leaders, returns that of the newest term, and of those the one with the highest id. */
+static ElectorNodeId
+find_leader (const ElectorState *state)
+{
+  guint32 term = elector_state_get_newest_term (state);
+
+  for (guint node = state->config->n_nodes; node > 0; node--)
+    if (elector_status_leads (&state->nodes[node - 1].status) && state->nodes[node - 1].status.term == term)
+      return (ElectorNodeId) node;
+  return ELECTOR_NO_NODE;
+}
+
+/* Notes what a step has to know about its start. One in which no time passes keeps the arrows of the step before. */
+static void
+note_start (ElectorLessonPlayer *self, const ElectorLessonStep *step)
+{
+  gboolean stays = self->step > 0 && !step->has_until && step->scenario == NULL;
+
+  self->arrows_since[self->step] = stays ? self->arrows_since[self->step - 1]
+                                         : elector_simulation_get_position (self->simulation);
+  self->leader = find_leader (elector_simulation_get_state (self->simulation));
+  update_figure (self, FALSE);
+}
+
 /* Begins the step, or the challenge, where the simulation is, or anew. */
 static void
 begin_step (ElectorLessonPlayer *self, guint index)
@@ -241,7 +310,11 @@ begin_step (ElectorLessonPlayer *self, guint index)
   self->step = index;
   if (self->lesson->challenge == NULL)
     step = elector_lesson_player_get_step (self);
-  self->answer = (ElectorLessonAnswer) { .is_run_changed = self->answer.is_run_changed };
+  if (self->begins[index] == NULL && step != NULL)
+    self->changed = (self->changed & ~(1u << index))
+                    | (guint32) (self->answer.is_run_changed && step->scenario == NULL) << index;
+  self->answer = (ElectorLessonAnswer) { .is_run_changed = self->changed >> index & 1 };
+  g_clear_pointer (&self->failure, g_free);
   self->stop = ELECTOR_NEVER;
   if (self->begins[index] != NULL)
     elector_simulation_return_to (self->simulation, self->begins[index]);
@@ -253,6 +326,8 @@ begin_step (ElectorLessonPlayer *self, guint index)
     }
   elector_simulation_mark_disposable (self->simulation);
   note_place (self, &self->begins[index]);
+  if (step != NULL)
+    note_start (self, step);
   if (step == NULL)
     {
       watch_challenge (self);
@@ -281,7 +356,7 @@ run_changed (ElectorLessonPlayer *self)
     }
   else if (self->state == ELECTOR_LESSON_WAITING && added)
     run_step (self, elector_trace_find_event (self->trace, elector_simulation_get_position (self->simulation) - 1));
-  else if (self->state == ELECTOR_LESSON_RUNNING || self->state == ELECTOR_LESSON_MISSED)
+  else if (self->state == ELECTOR_LESSON_RUNNING || (self->state == ELECTOR_LESSON_MISSED && self->failure == NULL))
     {
       self->answer.is_run_changed |= added;
       look_ahead (self);
@@ -314,6 +389,8 @@ moved_cb (ElectorLessonPlayer *self)
       arrive (self);
       emit_changed (self);
     }
+  else
+    elector_lesson_player_move_focus (self);
 }
 
 /* Another scenario is none of the lesson's business. */
@@ -333,10 +410,15 @@ forget_lesson (ElectorLessonPlayer *self)
     elector_simulation_set_speed (self->simulation, self->speed_before);
   for (guint i = 0; i < ELECTOR_LESSON_STEPS_MAX; i++)
     g_clear_object (&self->begins[i]);
+  for (guint i = 0; i < self->n_parts; i++)
+    elector_figure_part_set (&self->parts[i], NULL, 0, NULL);
+  self->n_parts = 0;
+  self->focus = self->step_focus = (ElectorFocus) { 0 };
+  g_clear_pointer (&self->failure, g_free);
   g_clear_object (&self->end);
   g_clear_object (&self->lesson);
   self->step = 0;
-  self->told = self->right = 0;
+  self->told = self->right = self->changed = 0;
   self->answer = (ElectorLessonAnswer) { 0 };
   self->stop = ELECTOR_NEVER;
   set_state (self, ELECTOR_LESSON_OFF);
@@ -393,23 +475,39 @@ stand_in (ElectorLessonPlayer *self)
     elector_simulation_return_to (self->simulation, self->begins[self->step]);
   if (self->state == ELECTOR_LESSON_ASKING)
     leave_question (self);
-  if (self->state == ELECTOR_LESSON_WAITING)
+  if (self->state != ELECTOR_LESSON_WAITING)
+    return;
+  if (elector_simulation_intervene_here (self->simulation, &self->wait))
+    run_step (self, elector_branch_get_position (self->begins[self->step]));
+  else
     {
-      elector_simulation_intervene_here (self->simulation, &elector_lesson_player_get_step (self)->wait);
-      run_step (self, elector_branch_get_position (self->begins[self->step]));
+      self->failure = g_strdup_printf (_("“%s” has no effect"), elector_lesson_player_get_step (self)->wait);
+      set_state (self, ELECTOR_LESSON_MISSED);
     }
 }
 
-/* The same, and goes to the step's end. */
+/* The same, and goes to where the step reaches its goal, or to where it is missed. */
+static void
+reach_goal (ElectorLessonPlayer *self)
+{
+  stand_in (self);
+  if (self->state != ELECTOR_LESSON_RUNNING)
+    return;
+  elector_simulation_seek_time (self->simulation, self->stop);
+  if (has_arrived (self))
+    finish_step (self);
+  else
+    set_state (self, ELECTOR_LESSON_MISSED); /* a program has failed */
+}
+
+/* The same, and ends the step even if it is missed. */
 static void
 rush (ElectorLessonPlayer *self)
 {
   self->busy++;
   if (self->state == ELECTOR_LESSON_MISSED)
     begin_step (self, self->step);
-  stand_in (self);
-  if (self->state == ELECTOR_LESSON_RUNNING)
-    elector_simulation_seek_time (self->simulation, self->stop);
+  reach_goal (self);
   if (self->state != ELECTOR_LESSON_DONE)
     finish_step (self);
   self->busy--;
@@ -464,6 +562,18 @@ elector_lesson_player_show (ElectorLessonPlayer *self)
 {
   self->busy++;
   stand_in (self);
+  self->busy--;
+  emit_changed (self);
+}
+
+/* Goes to the end of the step at once, and does what it waits for on the way. */
+void
+elector_lesson_player_finish (ElectorLessonPlayer *self)
+{
+  if (self->lesson == NULL || self->lesson->challenge != NULL)
+    return;
+  self->busy++;
+  reach_goal (self);
   self->busy--;
   emit_changed (self);
 }

@@ -47,12 +47,21 @@ struct _ElectorLessonPlayer
   ElectorLessonState state;
   ElectorLessonAnswer answer;
   guint n_interventions; /* that the run had when it was last looked at */
+  ElectorFault wait;     /* what the learner is to do, while the state is WAITING */
+  ElectorFocus focus;    /* at the cursor; all zeros outside a step */
+  char *failure;         /* why a fault of the step cannot be injected, or NULL */
 
   double speed_before;   /* the simulation's, before the lesson */
   guint first;           /* the step that the learner began with */
   guint32 told;          /* bit i: the run has answered step i's question, */
   guint32 right;         /* and the learner had said so before */
   ElectorBranch *begins[ELECTOR_LESSON_STEPS_MAX]; /* what was there when the steps that were seen began */
+  guint arrows_since[ELECTOR_LESSON_STEPS_MAX];    /* the position from which messages stay as arrows in each step */
+  guint32 changed;                                 /* bit i: the learner had changed the run when step i began */
+  ElectorFigurePart parts[ELECTOR_LESSON_FIGURE_PARTS_MAX];
+  guint n_parts;
+  ElectorFocus step_focus; /* the part of the focus that does not depend on the cursor */
+  ElectorNodeId leader; /* when the step began */
   ElectorBranch *end;                              /* and when the step that is done ended */
 
   ElectorTrace *trace;   /* that was looked ahead of, borrowed: only to be compared */
@@ -72,9 +81,11 @@ const ElectorLessonStep *elector_lesson_player_get_step (ElectorLessonPlayer *se
 guint elector_lesson_player_count_right (ElectorLessonPlayer *self, guint *n_questions);
 const char *elector_lesson_player_get_foul (ElectorLessonPlayer *self);
 char *elector_lesson_player_format_status (ElectorLessonPlayer *self);
+char *elector_lesson_player_format_answer (ElectorLessonPlayer *self, guint value);
 
 void elector_lesson_player_answer (ElectorLessonPlayer *self, guint value);
 void elector_lesson_player_show (ElectorLessonPlayer *self);
+void elector_lesson_player_finish (ElectorLessonPlayer *self);
 void elector_lesson_player_next (ElectorLessonPlayer *self);
 void elector_lesson_player_skip (ElectorLessonPlayer *self);
 void elector_lesson_player_back (ElectorLessonPlayer *self);

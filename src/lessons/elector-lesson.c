@@ -3,6 +3,7 @@
 #include "lessons/elector-lesson.h"
 
 #include "base/error.h"
+#include "core/node-ids.h"
 #include "platform/platform.h"
 #include "run/elector-library.h"
 
@@ -19,8 +20,7 @@ clear_step (gpointer data)
   ElectorLessonStep *step = data;
 
   g_clear_object (&step->scenario);
-  g_clear_pointer (&step->acts, g_array_unref);
-  g_clear_pointer (&step->nodes, g_array_unref);
+  g_clear_pointer (&step->acts, g_strfreev);
 }
 
 static void
@@ -32,6 +32,8 @@ elector_lesson_finalize (GObject *object)
   g_clear_object (&self->scenario);
   g_clear_object (&self->picture);
   g_array_unref (self->steps);
+  if (self->challenge != NULL)
+    g_array_unref (self->challenge->solution);
   g_free (self->challenge);
   g_clear_pointer (&self->texts, g_string_chunk_free);
   G_OBJECT_CLASS (elector_lesson_parent_class)->finalize (object);
@@ -137,6 +139,27 @@ elector_lesson_translate (const char *text)
   return text != NULL && *text != '\0' ? _(text) : text;
 }
 
+/* Reads a fault in which the word "leader" may stand for a node. A fault that is valid as it stands keeps its meaning,
+ * because a timer or a message may have that name. Errors: ELECTOR_ERROR; G_IO_ERROR_NOT_FOUND if the fault names the
+ * leader, and leader is ELECTOR_NO_NODE. */
+gboolean
+elector_lesson_parse_fault (ElectorFault *fault, const char *text, const ElectorConfig *config, ElectorNodeId leader,
+                            GError **error)
+{
+  g_auto (GStrv) parts = g_regex_split_simple ("(?<=[ ,|<>-])leader\\b(.*)", text, G_REGEX_CASELESS, 0);
+  g_autofree char *resolved = NULL;
+
+  if (g_strv_length (parts) < 2 || elector_fault_parse (fault, text, config, NULL))
+    return elector_fault_parse (fault, text, config, error);
+  if (leader == ELECTOR_NO_NODE)
+    {
+      g_set_error (error, G_IO_ERROR, G_IO_ERROR_NOT_FOUND, _("“%s” names the leader, but there is none"), text);
+      return FALSE;
+    }
+  resolved = g_strdup_printf ("%s%u%s", parts[0], elector_config_get_id (config, leader), parts[1]);
+  return elector_fault_parse (fault, resolved, config, error);
+}
+
 /* --- How far a person is --- */
 
 static const char *
@@ -145,16 +168,57 @@ get_key (ElectorLesson *lesson)
   return lesson->challenge != NULL ? "challenges" : "lessons";
 }
 
+/* Progress counts steps, so it is stored under the lesson's id and its number of steps, like "why-a-leader/9". */
+static char *
+format_edition (ElectorLesson *lesson)
+{
+  return lesson->challenge != NULL ? g_strdup (lesson->id) : g_strdup_printf ("%s/%u", lesson->id, lesson->steps->len);
+}
+
+/* Whether a stored value says that the lesson was finished when it had other steps. Version 1.0 stored the id alone. */
+static gboolean
+was_done_earlier (ElectorLesson *lesson, const char *edition, int value)
+{
+  static const struct
+  {
+    const char *id;
+    int n_steps;
+  } lengths[] = {
+    { "why-a-leader", 8 },  { "bully-step-by-step", 8 }, { "what-breaks-bully", 10 },     { "raft-election", 9 },
+    { "who-may-lead", 11 }, { "repairing-logs", 13 },    { "split-brain-and-terms", 10 }, { "which-one", 9 },
+  };
+  const char *rest = g_str_has_prefix (edition, lesson->id) ? edition + strlen (lesson->id) : NULL;
+
+  if (rest != NULL && *rest == '/')
+    return value >= g_ascii_strtoll (rest + 1, NULL, 10);
+  for (gsize i = 0; rest != NULL && *rest == '\0' && i < G_N_ELEMENTS (lengths); i++)
+    if (g_str_equal (lengths[i].id, lesson->id))
+      return value >= lengths[i].n_steps;
+  return FALSE;
+}
+
 /* How many steps are done, and after the last one so many more as questions were answered right at the first try; or
- * the fewest interventions by which the challenge was won. -1: nothing yet. */
+ * the fewest interventions by which the challenge was won. -1: nothing yet. ELECTOR_LESSON_DONE_EARLIER: the lesson was
+ * finished when it had other steps. */
 int
 elector_lesson_progress_get (GSettings *settings, ElectorLesson *lesson)
 {
   g_autoptr (GVariant) values = g_settings_get_value (settings, get_key (lesson));
-  const char *id = lesson->id;
+  g_autofree char *edition = NULL;
+  const char *other;
+  GVariantIter iter;
   int value;
 
-  return id != NULL && g_variant_lookup (values, id, "i", &value) ? value : -1;
+  if (lesson->id == NULL)
+    return -1;
+  edition = format_edition (lesson);
+  if (g_variant_lookup (values, edition, "i", &value))
+    return value;
+  g_variant_iter_init (&iter, values);
+  while (g_variant_iter_next (&iter, "{&si}", &other, &value))
+    if (was_done_earlier (lesson, other, value))
+      return ELECTOR_LESSON_DONE_EARLIER;
+  return -1;
 }
 
 /* Nothing is kept of a lesson that does not come with the program. */
@@ -162,6 +226,7 @@ void
 elector_lesson_progress_set (GSettings *settings, ElectorLesson *lesson, int value)
 {
   g_autoptr (GVariant) values = g_settings_get_value (settings, get_key (lesson));
+  g_autofree char *edition = NULL;
   GVariantBuilder builder;
   GVariantIter iter;
   const char *id;
@@ -169,12 +234,13 @@ elector_lesson_progress_set (GSettings *settings, ElectorLesson *lesson, int val
 
   if (lesson->id == NULL)
     return;
+  edition = format_edition (lesson);
   g_variant_builder_init (&builder, G_VARIANT_TYPE ("a{si}"));
   g_variant_iter_init (&iter, values);
   while (g_variant_iter_next (&iter, "{&si}", &id, &other))
-    if (!g_str_equal (id, lesson->id))
+    if (!g_str_equal (id, edition))
       g_variant_builder_add (&builder, "{si}", id, other);
-  g_variant_builder_add (&builder, "{si}", lesson->id, value);
+  g_variant_builder_add (&builder, "{si}", edition, value);
   g_settings_set_value (settings, get_key (lesson), g_variant_builder_end (&builder));
 }
 

@@ -10,12 +10,14 @@
 
 #include "lessons/goal.h"
 #include "run/elector-scenario.h"
+#include "trace/focus.h"
 
 #define ELECTOR_TYPE_LESSON (elector_lesson_get_type ())
 G_DECLARE_FINAL_TYPE (ElectorLesson, elector_lesson, ELECTOR, LESSON, GObject)
 
 #define ELECTOR_LESSON_STEPS_MAX 24
 #define ELECTOR_LESSON_CHOICES_MAX 8
+#define ELECTOR_LESSON_FIGURE_PARTS_MAX 6
 
 typedef enum
 {
@@ -39,16 +41,17 @@ typedef struct
   const char *text;
   ElectorScenario *scenario; /* what is run from here on, or NULL: it goes on */
   ElectorTime start;         /* the time at which the step joins that run */
-  gboolean has_wait;
-  ElectorFault wait; /* what the learner is to do, */
-  const char *task;  /* in words */
-  GArray *acts;      /* of ElectorFault */
+  const char *wait;          /* the fault that the learner is to inject, or NULL; see elector_lesson_parse_fault() */
+  const char *task;          /* the instruction for it */
+  GStrv acts;                /* the faults that the lesson injects */
   gboolean has_until;
   ElectorGoal until;
   ElectorTime limit;  /* how long that is waited for */
   double speed;       /* 0: as it was */
-  GArray *nodes;      /* of ElectorNodeId: who is in the spotlight */
-  const char *line;   /* the label of a line that is, or NULL */
+  ElectorFocus focus; /* as far as the file gives it */
+  gboolean focuses_leader;
+  const char *line;   /* the label of the line of code that it is about, or NULL */
+  const char *figure; /* the label under which its last picture becomes a part of the figure, or NULL */
 
   ElectorAnswerKind answer;
   const char *question;
@@ -57,8 +60,9 @@ typedef struct
   ElectorLessonChoice replies[ELECTOR_LESSON_CHOICES_MAX]; /* to wrong answers of these values */
   guint n_replies;
   ElectorGauge judge;
+  const char *because; /* the reason, which follows the answer; without it, the next two are the whole feedback */
   const char *right; /* said when the answer was right; {answer} is what the run said */
-  const char *wrong; /* said when it was not, after the reply, and when there was no answer */
+  const char *wrong; /* said when it was not, and when there was no answer */
 } ElectorLessonStep;
 
 typedef struct
@@ -67,7 +71,9 @@ typedef struct
   guint n_interventions; /* at most so many */
   guint32 allowed;       /* bit i: ElectorFaultKind i is; 0: all are */
   ElectorTime limit;     /* how long after the last intervention the goal is waited for */
-  const char *hint;      /* untranslated, or NULL */
+  const char *hint;      /* untranslated, or NULL, like the next one */
+  const char *explanation; /* why a solution works */
+  GArray *solution;        /* of ElectorFault, with times; may be empty */
 } ElectorChallenge;
 
 struct _ElectorLesson
@@ -77,6 +83,7 @@ struct _ElectorLesson
   char *id; /* the name of its file without the ending; NULL: it is none of those that come with the program */
   ElectorScenario *scenario; /* what it begins with; it has the title, and a description if there is one */
   guint order;
+  guint hidden; /* of ElectorHidden */
   ElectorScenario *picture; /* a run whose picture stands for the lesson, at picture_time */
   ElectorTime picture_time;
   GStringChunk *texts;         /* of the steps and the challenge */
@@ -91,8 +98,12 @@ ElectorLesson *elector_lesson_load_next (ElectorLesson *self);
 
 const ElectorLessonStep *elector_lesson_get_step (ElectorLesson *self, guint step);
 const char *elector_lesson_translate (const char *text);
+gboolean elector_lesson_parse_fault (ElectorFault *fault, const char *text, const ElectorConfig *config,
+                                     ElectorNodeId leader, GError **error);
 
 /* How far a person is in the lessons, and which challenges they have won, by the ids of the lessons. */
+#define ELECTOR_LESSON_DONE_EARLIER G_MAXINT
+
 int elector_lesson_progress_get (GSettings *settings, ElectorLesson *lesson);
 void elector_lesson_progress_set (GSettings *settings, ElectorLesson *lesson, int value);
 gboolean elector_lesson_progress_is_done (GSettings *settings, ElectorLesson *lesson);

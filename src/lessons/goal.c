@@ -29,6 +29,7 @@ holds (const ElectorGoal *self, const ElectorState *state)
     case ELECTOR_GOAL_LEADS:
       return all_up && elector_status_leads (&state->nodes[node - 1].status);
     case ELECTOR_GOAL_LANDMARK:
+    case ELECTOR_GOAL_FLIGHT:
     case ELECTOR_GOAL_AFTER:
     case ELECTOR_GOAL_LEADERLESS:
     default:
@@ -60,6 +61,8 @@ find_landmark (const ElectorGoal *self, ElectorTrace *trace, guint position, Ele
   guint found = elector_landmark_find_next (&self->landmark, trace, position);
   ElectorTime time = found != ELECTOR_NO_RECORD ? elector_trace_get_record (trace, found)->time : ELECTOR_NEVER;
 
+  if (time != ELECTOR_NEVER && self->kind == ELECTOR_GOAL_FLIGHT)
+    time += elector_trace_get_record (trace, found)->b / 2;
   return time <= limit ? time : ELECTOR_NEVER;
 }
 
@@ -100,7 +103,9 @@ elector_goal_find (const ElectorGoal *self, ElectorRun *run, guint position, Ele
   trace = elector_run_get_trace (copy);
   if (self->kind == ELECTOR_GOAL_LEADERLESS)
     return find_leaderless (self, trace, time, limit);
-  return (self->kind == ELECTOR_GOAL_LANDMARK ? find_landmark : find_state) (self, trace, position, limit);
+  if (self->kind == ELECTOR_GOAL_LANDMARK || self->kind == ELECTOR_GOAL_FLIGHT)
+    return find_landmark (self, trace, position, limit);
+  return find_state (self, trace, position, limit);
 }
 
 /* --- Reading --- */
@@ -139,15 +144,29 @@ parse_property (ElectorGoal *self, char *text, const ElectorConfig *config, GErr
   return TRUE;
 }
 
+/* Returns the type of a message, or -1. The name on the stage comes first: Raft's "Vote" is the reply, although "VOTE"
+ * is the id of the request. */
+int
+elector_lesson_find_message (const ElectorProtocol *protocol, const char *word)
+{
+  for (guint type = 0; type < protocol->messages.length; type++)
+    if (g_ascii_strcasecmp (elector_protocol_get_message_name (protocol, type), word) == 0)
+      return (int) type;
+  return elector_protocol_find_message (protocol, word);
+}
+
+/* "message" reads the id first, like a fault. */
 static gboolean
 parse_message (ElectorGoal *self, char *text, const ElectorConfig *config, GError **error)
 {
-  int type = elector_protocol_find_message (config->protocol, text);
+  char *node = elector_split_word (text);
+  int type = self->kind == ELECTOR_GOAL_FLIGHT ? elector_lesson_find_message (config->protocol, text)
+                                               : elector_protocol_find_message (config->protocol, text);
 
   if (type < 0)
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("the algorithm has no message “%s”"), text);
   self->landmark.type = (guint) type;
-  return TRUE;
+  return *node == '\0' || parse_node (self, node, config, error);
 }
 
 static gboolean
@@ -174,6 +193,7 @@ static const struct
   { "leader", ELECTOR_GOAL_LANDMARK, ELECTOR_LANDMARK_ELECTED, TRUE, parse_node },
   { "change", ELECTOR_GOAL_LANDMARK, ELECTOR_LANDMARK_CHANGE, TRUE, NULL },
   { "message", ELECTOR_GOAL_LANDMARK, ELECTOR_LANDMARK_MESSAGE, FALSE, parse_message },
+  { "flight", ELECTOR_GOAL_FLIGHT, ELECTOR_LANDMARK_MESSAGE, FALSE, parse_message },
   { "step", ELECTOR_GOAL_LANDMARK, ELECTOR_LANDMARK_STEP, FALSE, parse_step },
   { "break", ELECTOR_GOAL_LANDMARK, ELECTOR_LANDMARK_BREAK, FALSE, parse_property },
   { "after", ELECTOR_GOAL_AFTER, ELECTOR_N_LANDMARKS, FALSE, parse_duration },
@@ -232,6 +252,7 @@ elector_goal_format (const ElectorGoal *self, const ElectorConfig *config)
 
   switch (self->kind)
     {
+    case ELECTOR_GOAL_FLIGHT:
     case ELECTOR_GOAL_LANDMARK:
       if (self->landmark.kind == ELECTOR_LANDMARK_MESSAGE)
         return g_strdup_printf (_("Waiting until %s is sent"),

@@ -4,6 +4,7 @@
  *
  *   election (a node starts one) · leader · leader 4 (becomes leader) · change (others are in charge than before)
  *   message VICTORY (is sent) · step become-leader · step become-leader 4 (the labeled line runs, at node 4)
+ *   flight OK · flight OK 4 (the next such message, from node 4, is half way)
  *   break single-leader (the judge says so) · after 2s
  *   agreed · agreed 4 (one node leads, node 4, and all that are up believe in it)
  *   united 1 (all nodes are up, and agreed on node 1) · leads 1 (it acts as leader while all nodes are up)
@@ -19,6 +20,7 @@
 typedef enum
 {
   ELECTOR_GOAL_LANDMARK,
+  ELECTOR_GOAL_FLIGHT,
   ELECTOR_GOAL_AFTER,
   ELECTOR_GOAL_AGREED,
   ELECTOR_GOAL_UNITED,
@@ -34,6 +36,8 @@ typedef struct
   guint n;
   ElectorTime duration;
 } ElectorGoal;
+
+int elector_lesson_find_message (const ElectorProtocol *protocol, const char *word);
 
 gboolean elector_goal_parse (ElectorGoal *self, const char *text, const ElectorConfig *config, GError **error);
 ElectorTime elector_goal_find (const ElectorGoal *self, ElectorRun *run, guint position, ElectorTime time,

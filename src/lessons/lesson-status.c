@@ -2,13 +2,16 @@
 
 #include "lessons/elector-lesson-player.h"
 
+#include "base/units.h"
 #include "core/node-ids.h"
 
 #include <glib/gi18n-lib.h>
 
-static char *
-format_value (ElectorLessonPlayer *player, const ElectorLessonStep *step, guint value)
+/* Returns a value of the answer to the current step in words, translated. */
+char *
+elector_lesson_player_format_answer (ElectorLessonPlayer *player, guint value)
 {
+  const ElectorLessonStep *step = elector_lesson_player_get_step (player);
   const ElectorConfig *config = elector_simulation_get_state (player->simulation)->config;
 
   if (step->answer == ELECTOR_ANSWER_NODE)
@@ -38,44 +41,98 @@ format_challenge (ElectorLessonPlayer *player, const ElectorChallenge *challenge
   return g_strdup_printf (ngettext ("%u of at most %u intervention", "%u of at most %u interventions", most), n, most);
 }
 
-/* What the learner said to the question, or NULL. When the run has shown that it is wrong, it is the reply, which is
- * written for the run of the lesson. */
+/* "You answered yes.", or NULL. */
 static char *
 format_guess (ElectorLessonPlayer *player, const ElectorLessonStep *step)
 {
-  const ElectorLessonAnswer *answer = &player->answer;
-  g_autofree char *value = format_value (player, step, answer->guess);
+  g_autofree char *value = NULL;
 
-  if (!answer->has_guess)
+  if (!player->answer.has_guess)
     return NULL;
-  for (guint i = 0; i < step->n_replies; i++)
-    if (step->replies[i].value == answer->guess && player->state == ELECTOR_LESSON_DONE
-        && !answer->is_run_changed)
-      return g_strdup (elector_lesson_translate (step->replies[i].label));
-  return g_strdup_printf (step->answer == ELECTOR_ANSWER_CHOICE ? _("You said “%s”.") : _("You said %s."), value);
+  value = elector_lesson_player_format_answer (player, player->answer.guess);
+  return g_strdup_printf (step->answer == ELECTOR_ANSWER_CHOICE ? _("You answered “%s”.") : _("You answered %s."),
+                          value);
 }
 
-/* Two texts, which it takes over, or the second alone. */
+/* The reply to the learner's wrong answer, or NULL. Replies are written for the run of the lesson. */
+static const char *
+find_reply (ElectorLessonPlayer *player, const ElectorLessonStep *step)
+{
+  for (guint i = 0; i < step->n_replies && player->answer.is_wrong && !player->answer.is_run_changed; i++)
+    if (step->replies[i].value == player->answer.guess)
+      return elector_lesson_translate (step->replies[i].label);
+  return NULL;
+}
+
+/* Two texts, which it takes over, on two lines. Either may be NULL. */
 static char *
 join (char *first, char *second)
 {
   g_autofree char *a = first, *b = second;
 
-  return first != NULL ? g_strjoin ("\n", first, second, NULL) : g_steal_pointer (&b);
+  if (first == NULL || second == NULL)
+    return first != NULL ? g_steal_pointer (&a) : g_steal_pointer (&b);
+  return g_strjoin ("\n", first, second, NULL);
 }
 
-/* What the run said to the question, after the learner. */
+static char *
+fill_in (const char *text, const char *value)
+{
+  g_auto (GStrv) parts = g_strsplit (elector_lesson_translate (text), "{answer}", -1);
+
+  return g_strjoinv (value, parts);
+}
+
+/* "Yes: three of five is a majority." The reason is left out of a run for which it was not written. */
+static char *
+format_reason (ElectorLessonPlayer *player, const ElectorLessonStep *step, const char *value)
+{
+  g_autofree char *reason = fill_in (step->because, value);
+  GString *answer = g_string_new (*value != '\0' ? g_utf8_next_char (value) : "");
+
+  if (step->answer == ELECTOR_ANSWER_NUMBER)
+    g_string_printf (answer, _("The answer is %s"), value);
+  else if (*value != '\0')
+    g_string_prepend_unichar (answer, g_unichar_totitle (g_utf8_get_char (value)));
+  if (player->answer.is_run_changed)
+    /* Translators: follows the answer to a question, like "Node 3" */
+    g_string_append (answer, _(", in the run as you have changed it."));
+  else
+    g_string_append_printf (answer, ": %s", reason);
+  return g_string_free (answer, FALSE);
+}
+
+/* The measured answer comes first, so that the reason is not taken for the learner's. In a step with "right" and
+ * "wrong", a reply repeats the learner's answer itself. */
 static char *
 format_verdict (ElectorLessonPlayer *player, const ElectorLessonStep *step)
 {
   const ElectorLessonAnswer *answer = &player->answer;
-  g_autofree char *value = format_value (player, step, answer->truth);
-  const char *text = elector_lesson_translate (answer->is_right ? step->right : step->wrong);
-  g_auto (GStrv) parts = g_strsplit (text, "{answer}", -1);
-  g_autofree char *guess = answer->is_right ? NULL : format_guess (player, step);
+  g_autofree char *value = elector_lesson_player_format_answer (player, answer->truth);
+  g_autofree char *guess = answer->is_wrong ? format_guess (player, step) : NULL;
+  const char *reply = find_reply (player, step);
 
-  /* Translators: to somebody who gave a wrong answer; a sentence about it follows */
-  return join (guess != NULL ? g_strdup_printf (_("Not quite. %s"), guess) : NULL, g_strjoinv (value, parts));
+  if (step->because == NULL)
+    return join (fill_in (answer->is_right ? step->right : step->wrong, value), g_strdup (reply != NULL ? reply : guess));
+  return join (format_reason (player, step, value), answer->is_right ? g_strdup (_("You answered correctly."))
+                                                    : guess != NULL  ? g_strjoin (" ", guess, reply, NULL)
+                                                                     : NULL);
+}
+
+static char *
+format_miss (ElectorLessonPlayer *player, const ElectorLessonStep *step)
+{
+  const GError *error = elector_simulation_get_error (player->simulation);
+  g_autofree char *goal = NULL, *limit = NULL;
+
+  if (player->answer.is_run_changed)
+    return g_strdup (_("Your change interrupted this step. Try it again, or skip it."));
+  if (player->failure != NULL || error != NULL)
+    return g_strdup_printf (_("The step cannot be played: %s."), error != NULL ? error->message : player->failure);
+  goal = elector_goal_format (&step->until, elector_simulation_get_state (player->simulation)->config);
+  limit = elector_format_duration (step->limit);
+  /* Translators: like "Waiting until an election starts", and a duration */
+  return g_strdup_printf (_("%s: this does not happen within %s."), goal, limit);
 }
 
 /* How the learner did, at the end of a lesson. */
@@ -113,7 +170,7 @@ elector_lesson_player_format_status (ElectorLessonPlayer *player)
       config = elector_simulation_get_state (player->simulation)->config;
       return join (format_guess (player, step), elector_goal_format (&step->until, config));
     case ELECTOR_LESSON_MISSED:
-      return g_strdup (_("Your change interrupted this step. Go back or skip it."));
+      return format_miss (player, step);
     case ELECTOR_LESSON_DONE:
       if (step->answer != ELECTOR_ANSWER_NONE)
         return format_verdict (player, step);

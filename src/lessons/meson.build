@@ -3,8 +3,10 @@ lessons_sources = files(
   'elector-lesson-player.c',
   'elector-lesson.c',
   'goal.c',
+  'lesson-focus.c',
   'lesson-status.c',
   'log-measure.c',
+  'transcript.c',
 )
 
 lessons_lib = static_library('elector-lessons', lessons_sources,

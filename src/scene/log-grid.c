@@ -170,6 +170,39 @@ elector_log_grid_init_for (ElectorLogGrid *self, const ElectorState *state, Elec
     read_losses (self, &state->safety);
 }
 
+/* Marks the entries of a focus, which may be NULL, and removes the marks that it hides. */
+void
+elector_log_grid_set_focus (ElectorLogGrid *self, const ElectorFocus *focus)
+{
+  self->focus = focus;
+  for (guint i = 0; focus != NULL && i < self->rows->len; i++)
+    {
+      ElectorLogGridRow *row = &g_array_index (self->rows, ElectorLogGridRow, i);
+
+      if (elector_focus_hides (focus, ELECTOR_HIDE_NEXT_INDEX))
+        row->next_index = 0;
+      if (elector_focus_hides (focus, ELECTOR_HIDE_COMPARISONS))
+        row->is_compared = FALSE;
+      for (guint k = 0; k < focus->n_entries; k++)
+        row->is_marked |= focus->entries[k].node == i + 1;
+    }
+}
+
+/* Leaves only the entries and the roles, for a small picture. */
+void
+elector_log_grid_make_plain (ElectorLogGrid *self)
+{
+  self->is_plain = TRUE;
+  for (guint i = 0; i < self->rows->len; i++)
+    {
+      ElectorLogGridRow *row = &g_array_index (self->rows, ElectorLogGridRow, i);
+
+      row->overwritten = (ElectorEntries) { 0 };
+      row->next_index = 0;
+      row->is_compared = FALSE;
+    }
+}
+
 void
 elector_log_grid_clear (ElectorLogGrid *self)
 {

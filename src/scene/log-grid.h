@@ -6,7 +6,7 @@
 #pragma once
 
 #include "run/elector-scenario.h"
-#include "trace/elector-trace.h"
+#include "trace/focus.h"
 
 /* An overwritten entry and a refused vote stay marked for at most this long. */
 #define ELECTOR_LOG_MARK_TIME (3 * ELECTOR_SEC)
@@ -30,6 +30,7 @@ typedef struct
   guint32 n_kept;             /* how many entries of that log stayed */
   guint32 next_index;         /* the leader's nextIndex for it, or 0 */
   gboolean is_compared;       /* Its last entry decided a vote. */
+  gboolean is_marked;         /* The focus names entries of this very log. */
   guint32 compared;           /* the index of that entry; 0 if the log was empty */
 } ElectorLogGridRow;
 
@@ -40,6 +41,8 @@ typedef struct
   const ElectorLogs *logs;
   guint32 first_lost; /* the range of indices that has lost entries; 0 if there are none */
   guint32 last_lost;
+  const ElectorFocus *focus; /* borrowed, or NULL */
+  gboolean is_plain;         /* It has no title and no key. */
 
   /*< private >*/
   GArray *losses;
@@ -53,6 +56,8 @@ void elector_log_grid_init (ElectorLogGrid *self);
 ElectorLogGridRow *elector_log_grid_add_row (ElectorLogGrid *self, const char *name, const ElectorTermRun *runs,
                                              guint n_runs);
 void elector_log_grid_init_for (ElectorLogGrid *self, const ElectorState *state, ElectorTrace *trace, guint position);
+void elector_log_grid_set_focus (ElectorLogGrid *self, const ElectorFocus *focus);
+void elector_log_grid_make_plain (ElectorLogGrid *self);
 void elector_log_grid_clear (ElectorLogGrid *self);
 
 ElectorLogGridEntry elector_log_grid_get_entry (const ElectorLogGrid *self, ElectorEntries log, guint32 index);

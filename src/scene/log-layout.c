@@ -25,6 +25,10 @@
 
 /* Room for so many columns is kept from the start, so that the cells do not shrink with each new entry. */
 #define MIN_COLUMNS 7
+#define MIN_LESSON_COLUMNS 4
+
+/* The head of a line and the margins, in multiples of the text size. */
+#define HEAD_WIDTH 5.0
 
 /* These limit the cost of a layout. */
 #define MAX_LINES 40
@@ -74,7 +78,7 @@ get_row (const ElectorLogGrid *grid, guint i)
 static gboolean
 is_prominent (const ElectorLogGridRow *row)
 {
-  return row->role == ELECTOR_ROLE_LEADER || row->is_compared;
+  return row->role == ELECTOR_ROLE_LEADER || row->is_compared || row->is_marked;
 }
 
 static gboolean
@@ -89,7 +93,7 @@ look_alike (const ElectorLogGridRow *one, const ElectorLogGridRow *other)
   return one->role == other->role && one->condition == other->condition && one->is_old == other->is_old
          && one->is_compared == other->is_compared && one->compared == other->compared
          && are_equal (one->log, other->log) && are_equal (one->overwritten, other->overwritten)
-         && one->n_kept == other->n_kept;
+         && one->n_kept == other->n_kept && !one->is_marked && !other->is_marked;
 }
 
 /* Adds a row to a group of equal ones, or to a new one. Returns FALSE if that would exceed the capacity. */
@@ -207,6 +211,8 @@ get_last_index (const ElectorLogGrid *grid)
       last = MAX (last, MAX (row->log.length, row->next_index));
       last = MAX (last, row->overwritten.length);
     }
+  for (guint i = 0; grid->focus != NULL && i < grid->focus->n_entries; i++)
+    last = MAX (last, grid->focus->entries[i].last);
   return last;
 }
 
@@ -224,6 +230,11 @@ choose_columns (Choice *self, const ElectorLogGrid *grid, const Groups *groups)
   choose (self, self->last);
   choose (self, longest.length);
   choose (self, grid->first_lost);
+  for (guint i = 0; grid->focus != NULL && i < grid->focus->n_entries; i++)
+    {
+      choose (self, grid->focus->entries[i].first);
+      choose (self, grid->focus->entries[i].last);
+    }
   for (const Group *group = groups->items; group < end; group++)
     if (group->rows[0]->is_compared)
       choose (self, MAX (group->rows[0]->compared, 1));
@@ -257,6 +268,7 @@ init_cell (ElectorLogCell *self, const ElectorLogGrid *grid, const Group *group,
   if (index > row->n_kept)
     self->overwritten = elector_log_grid_get_entry (grid, row->overwritten, index);
   self->is_compared = row->is_compared && index == MAX (row->compared, 1);
+  self->is_marked = elector_focus_has_entry (grid->focus, (ElectorNodeId) (row - get_row (grid, 0) + 1), index);
   self->is_next = index == group->next_index;
 }
 
@@ -282,6 +294,12 @@ init_cells (ElectorLogLayout *self, const ElectorLogGrid *grid, const Groups *gr
 }
 
 /* --- The layout --- */
+
+static guint
+count_reserved_columns (const ElectorFocus *focus)
+{
+  return focus != NULL && focus->last_index > 0 ? MAX (focus->last_index, MIN_LESSON_COLUMNS) : MIN_COLUMNS;
+}
 
 static double
 get_margin (double text_size)
@@ -326,8 +344,8 @@ choose_frame (ElectorLogLayout *self, guint n_rows)
 {
   double needed = MIN (n_rows, 9) * ROOMY_LINE_PITCH * self->text_size;
 
-  self->has_title = TRUE;
-  self->n_key_lines = !self->knows_commits ? 0 : self->width < 34 * self->text_size ? 3 : 2;
+  self->has_title = !self->is_plain;
+  self->n_key_lines = !self->knows_commits || self->is_plain ? 0 : self->width < 34 * self->text_size ? 3 : 2;
   while (get_frame_height (self) + needed > self->height && (self->has_title || self->n_key_lines > 0))
     if (self->has_title && self->n_key_lines <= 2)
       self->has_title = FALSE;
@@ -395,7 +413,8 @@ lay_out_columns (ElectorLogLayout *self, const ElectorLogGrid *grid, const Group
   choose_columns (&choice, grid, groups);
   self->indices = g_new (guint32, choice.capacity);
   self->n_columns = list_columns (&choice, self->indices);
-  self->column_pitch = room / MIN (choice.capacity, MAX (choice.last, MIN_COLUMNS));
+  self->column_pitch =
+      room / MIN (choice.capacity, MAX (choice.last, self->is_plain ? 1 : count_reserved_columns (grid->focus)));
   self->column_pitch = floor (fmin (self->column_pitch, fmax (self->line_pitch * 1.2, FULL_PITCH * self->text_size)));
   self->table.width = self->n_columns * self->column_pitch;
 }
@@ -413,6 +432,7 @@ elector_log_layout_init (ElectorLogLayout *self, const ElectorLogGrid *grid, Ele
   self->width = width;
   self->height = height;
   self->text_size = choose_text_size (grid->rows->len, font_size, width, height);
+  self->is_plain = grid->is_plain;
   self->knows_commits = grid->logs != NULL;
   self->subtitle = elector_log_grid_get_word (grid, _ ("each entry shows its term"));
   if (grid->logs != NULL && grid->logs->is_unknown)
@@ -572,15 +592,19 @@ elector_log_layout_measure (const ElectorLogGrid *grid, ElectorPen *pen, double 
 }
 
 /* Divides a stage of the given size. Returns the area of the grid, and reduces stage to the area of the nodes, which
- * keeps its origin. The areas do not depend on the logs, so the nodes stay in place during a run. */
+ * keeps its origin. The areas do not depend on the logs, so the nodes stay in place during a run. A lesson whose
+ * focus, which may be NULL, needs few columns leaves more to the nodes. */
 ElectorBox
-elector_log_layout_split_stage (guint n_nodes, double font_size, ElectorPoint *stage)
+elector_log_layout_split_stage (guint n_nodes, const ElectorFocus *focus, double font_size, ElectorPoint *stage)
 {
   ElectorBox area = { 0, 0, stage->x, stage->y };
 
   if (stage->x >= BESIDE_ASPECT * stage->y)
     {
       area.width = round (stage->x * SHARE_BESIDE);
+      if (focus != NULL && focus->last_index > 0)
+        area.width = fmin (area.width, round ((HEAD_WIDTH + count_reserved_columns (focus) * FULL_PITCH)
+                                              * fmax (font_size, stage->y / LARGE_AREA)));
       area.x = stage->x -= area.width;
     }
   else

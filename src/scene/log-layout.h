@@ -30,6 +30,7 @@ typedef struct
   ElectorLogGridEntry entry;
   ElectorLogGridEntry overwritten; /* what the node had at this index a moment ago */
   gboolean is_compared;            /* An empty log has this mark in its first cell. */
+  gboolean is_marked;              /* It is in the focus of a lesson's step. */
   gboolean is_next;                /* The leader's nextIndex for the node points here. */
 } ElectorLogCell;
 
@@ -55,6 +56,7 @@ typedef struct
   double column_pitch;
   double line_pitch;
   gboolean has_title;
+  gboolean is_plain;
   guint n_key_lines;     /* that have room below the table */
   const char *subtitle;  /* interned, like the next one */
   const char *term_text; /* a format with the number of a term */
@@ -79,6 +81,7 @@ ElectorBox elector_log_layout_get_box (const ElectorLogLayout *self, guint line,
 char *elector_log_layout_describe_point (const ElectorLogLayout *self, double x, double y);
 
 ElectorPoint elector_log_layout_measure (const ElectorLogGrid *grid, ElectorPen *pen, double font_size);
-ElectorBox elector_log_layout_split_stage (guint n_nodes, double font_size, ElectorPoint *stage);
+ElectorBox elector_log_layout_split_stage (guint n_nodes, const ElectorFocus *focus, double font_size,
+                                           ElectorPoint *stage);
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (ElectorLogLayout, elector_log_layout_clear)

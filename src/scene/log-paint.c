@@ -18,16 +18,16 @@
 /* The term in the samples of the key. */
 #define SAMPLE_TERM 1
 
-/* Red and orange are left out: red means lost. Five colors remain. Their order changes in every other round, so that
- * the terms that conflict in Figure 7 of the Raft paper differ. Terms of the same color are at least four apart. */
+/* Any eight consecutive terms differ, as those of Figure 7 in the Raft paper must. Red means lost, and orange is the
+ * focus of a lesson. */
 static ElectorColor
 get_color (const ElectorLogGridEntry *entry)
 {
-  static const ElectorColor colors[] = { ELECTOR_COLOR_CURVE + 5, ELECTOR_COLOR_CURVE, ELECTOR_COLOR_CURVE + 2,
-                                         ELECTOR_COLOR_CURVE + 3, ELECTOR_COLOR_LEADER };
-  static const guint8 order[] = { 0, 1, 2, 3, 4, 0, 1, 2, 4, 3 };
+  static const ElectorColor colors[] = { ELECTOR_COLOR_PINK,      ELECTOR_COLOR_CURVE,    ELECTOR_COLOR_CURVE + 2,
+                                         ELECTOR_COLOR_CURVE + 3, ELECTOR_COLOR_LEADER,   ELECTOR_COLOR_TEAL,
+                                         ELECTOR_COLOR_SLATE,     ELECTOR_COLOR_CURVE + 5 };
 
-  return entry->is_lost ? ELECTOR_COLOR_CUT : colors[order[entry->term % G_N_ELEMENTS (order)]];
+  return entry->is_lost ? ELECTOR_COLOR_CUT : colors[entry->term % G_N_ELEMENTS (colors)];
 }
 
 /* Returns white or a dark color, whichever has more contrast. Neither changes with the theme. */
@@ -210,6 +210,12 @@ paint_frame (ElectorPen *pen, ElectorBox box)
   return grow (box, -round (thickness / 2));
 }
 
+static double
+get_focus_thickness (const ElectorBox *box)
+{
+  return fmax (3, round (fmin (box->width, box->height) * 0.1));
+}
+
 static void
 paint_cell (ElectorPen *pen, const ElectorLogCell *cell, ElectorBox box, double size)
 {
@@ -220,6 +226,8 @@ paint_cell (ElectorPen *pen, const ElectorLogCell *cell, ElectorBox box, double 
 
   if (cell->is_compared)
     box = paint_frame (pen, box);
+  else if (cell->is_marked)
+    box = grow (box, -floor (get_focus_thickness (&box) / 2) - 2);
   if (cell->entry.term != 0 && cell->overwritten.term != 0)
     paint_replacement (pen, cell, box, size);
   else if (cell->entry.term != 0)
@@ -275,7 +283,7 @@ paint_indices (const ElectorLogLayout *self, ElectorPen *pen)
       limit = left - ink.size * 0.4;
     }
   /* Translators: the position of an entry in a log; keep it short */
-  elector_pen_write (pen, C_ ("log", "index"), &ink, self->head_x, y, 0, limit - self->head_x);
+  elector_pen_write (pen, self->is_plain ? "" : C_ ("log", "index"), &ink, self->head_x, y, 0, limit - self->head_x);
 }
 
 static void
@@ -302,12 +310,31 @@ paint_head (const ElectorLogLayout *self, ElectorPen *pen, guint i)
   elector_pen_write (pen, line->name, &ink, self->table.x - self->text_size * 0.4, y, 1, G_MAXDOUBLE);
 }
 
+/* Paints one frame around each run of marked cells. The cells are painted afterwards, and a little smaller. */
+static void
+paint_focus (const ElectorLogLayout *self, ElectorPen *pen, guint line)
+{
+  for (guint i = 0; i < self->n_columns; i++)
+    {
+      ElectorBox box = elector_log_layout_get_box (self, line, i);
+      double thickness = get_focus_thickness (&box);
+
+      if (!elector_log_layout_get_cell (self, line, i)->is_marked)
+        continue;
+      for (; i + 1 < self->n_columns && elector_log_layout_get_cell (self, line, i + 1)->is_marked; i++)
+        box.width += self->column_pitch;
+      box = grow (box, ceil (thickness / 2));
+      outline_box (pen, ELECTOR_COLOR_FOCUS, box, get_corner (&box) + 1, thickness);
+    }
+}
+
 static void
 paint_line (const ElectorLogLayout *self, ElectorPen *pen, guint line)
 {
   const ElectorInk dots = { self->digit_size * 0.8, FALSE, ELECTOR_COLOR_FOREGROUND, 0.6 };
 
   paint_head (self, pen, line);
+  paint_focus (self, pen, line);
   for (guint i = 0; i < self->n_columns; i++)
     {
       const ElectorLogCell *cell = elector_log_layout_get_cell (self, line, i);

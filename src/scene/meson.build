@@ -8,6 +8,7 @@ scene_sources = files(
   'exercise-diagram.c',
   'exercise-logs.c',
   'exercise-paint.c',
+  'focus-paint.c',
   'log-grid.c',
   'log-layout.c',
   'log-paint.c',

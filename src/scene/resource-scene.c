@@ -202,3 +202,22 @@ elector_resource_scene_paint (const ElectorResourceScene *self, ElectorPen *pen,
         paint_missing (entry, pen, left + --n * (entry_width + GAP), top, entry_width);
     }
 }
+
+/* Reads and paints the resource of a state, which is that of the trace at position. focus may be NULL. */
+void
+elector_resource_paint (ElectorPen *pen, ElectorTrace *trace, guint position, const ElectorState *state,
+                        const ElectorFocus *focus, double y, double width)
+{
+  const double border = 3;
+  ElectorResourceScene resource;
+
+  if (focus != NULL && focus->has_resource)
+    {
+      pen->box (pen, ELECTOR_COLOR_FOCUS, 1, GAP, y, width - 2 * GAP, ELECTOR_RESOURCE_HEIGHT, 10, FALSE);
+      pen->box (pen, ELECTOR_COLOR_BACKGROUND, 1, GAP + border, y + border, width - 2 * (GAP + border),
+                ELECTOR_RESOURCE_HEIGHT - 2 * border, 10 - border, FALSE);
+    }
+  elector_resource_scene_read (&resource, trace, position);
+  elector_resource_scene_mark_lost (&resource, &state->client);
+  elector_resource_scene_paint (&resource, pen, state->client.lost, y, width);
+}

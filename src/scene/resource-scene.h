@@ -5,7 +5,7 @@
 #pragma once
 
 #include "scene/pen.h"
-#include "trace/elector-trace.h"
+#include "trace/focus.h"
 
 #define ELECTOR_RESOURCE_HEIGHT 56.0
 #define ELECTOR_RESOURCE_MAX_ENTRIES 12
@@ -35,3 +35,6 @@ void elector_resource_scene_read (ElectorResourceScene *self, ElectorTrace *trac
 void elector_resource_scene_mark_lost (ElectorResourceScene *self, const ElectorStateClient *client);
 void elector_resource_scene_paint (const ElectorResourceScene *self, ElectorPen *pen, guint n_lost, double y,
                                    double width);
+
+void elector_resource_paint (ElectorPen *pen, ElectorTrace *trace, guint position, const ElectorState *state,
+                             const ElectorFocus *focus, double y, double width);

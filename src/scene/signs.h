@@ -30,6 +30,10 @@ typedef enum
   ELECTOR_COLOR_ANSWER,
   ELECTOR_COLOR_HEARTBEAT,
   ELECTOR_COLOR_WARNING,
+  ELECTOR_COLOR_FOCUS, /* of what a lesson's step is about */
+  ELECTOR_COLOR_TEAL,  /* these three only tell terms apart */
+  ELECTOR_COLOR_PINK,
+  ELECTOR_COLOR_SLATE,
   ELECTOR_COLOR_CURVE, /* of the first curve of a plot; the next curves have the next colors */
   ELECTOR_N_COLORS = ELECTOR_COLOR_CURVE + ELECTOR_N_CURVE_COLORS
 } ElectorColor;

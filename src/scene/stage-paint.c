@@ -21,6 +21,20 @@
 /* A ring shrinks in steps of so many degrees: the screen keeps what it looks like at each. */
 #define RING_STEP 3
 
+/* A label moves this far outwards for a halo. */
+#define HALO_ROOM 7.0
+
+/* Where the sign of a message that has arrived stands on its arrow, and where the arrow of a lost one ends. The sign is
+ * off the middle, so that those of opposite directions do not collide. */
+#define ARROW_SIGN_SHARE 0.66
+#define ARROW_LOST_SHARE 0.86
+
+static gboolean
+is_step (const ElectorFocus *focus)
+{
+  return focus != NULL && focus->is_step;
+}
+
 /* --- Nodes --- */
 
 static gboolean
@@ -29,10 +43,9 @@ has_field (const ElectorProtocol *protocol, ElectorField field)
   return (protocol->fields >> field & 1) != 0;
 }
 
-/* beat: the one that is told, or NULL. newest_term: of all leaders. Whether the node is selected, and its group, is not
- * read. */
+/* newest_term: of all leaders. Whether the node is selected, and its group, is not read. */
 void
-elector_stage_node_read (ElectorStageNode *self, const ElectorState *state, const ElectorBeat *beat,
+elector_stage_node_read (ElectorStageNode *self, const ElectorState *state, const ElectorFocus *focus,
                          guint32 newest_term, ElectorNodeId id)
 {
   const ElectorNodeState *node = elector_state_get_node (state, id);
@@ -52,12 +65,13 @@ elector_stage_node_read (ElectorStageNode *self, const ElectorState *state, cons
   self->role_text = self->old ? elector_vocabulary_get_word (state->config, _("Old leader"))
                               : elector_vocabulary_get_role (state->config, id, (ElectorRole) node->status.role);
   self->term_text = elector_vocabulary_get_word (state->config, _("term %u"));
-  self->pale = beat != NULL && !leads && !self->failed && !elector_beat_concerns (beat, id);
+  self->has_halo = focus != NULL && elector_node_set_has (&focus->nodes, id);
+  self->pale = elector_focus_fades (focus, state, id);
   if (color == ELECTOR_COLOR_CANDIDATE && elector_status_is_up (&node->status)
       && has_field (protocol, ELECTOR_FIELD_VOTE) && state->config->n_nodes <= ELECTOR_STAGE_MAX_LABELS)
     {
       self->n_voters = state->config->n_nodes;
-      self->n_votes = elector_state_count_votes (state, id);
+      self->n_votes = (guint16) elector_state_count_votes (state, id);
       self->yes = node->yes;
       self->no = node->no;
     }
@@ -271,10 +285,14 @@ elector_stage_paint_node (ElectorPen *pen, const ElectorStageNode *node, const E
     }
   else if (radius >= ELECTOR_STAGE_NUMBER_RADIUS)
     paint_number (pen, node, radius);
+  if (label != NULL && node->has_halo)
+    pen->push (pen, (1 - 2 * label->align) * HALO_ROOM, label->align == 0.5 ? copysign (HALO_ROOM, label->y) : 0, 0);
   if (label != NULL && node->failed)
     paint_failure (pen, label);
   else if (label != NULL)
     paint_label (pen, node, label);
+  if (label != NULL && node->has_halo)
+    pen->pop (pen);
   if (node->selected)
     paint_selection (pen, radius);
   pen->pop (pen);
@@ -337,11 +355,11 @@ paint_ring (ElectorPen *pen, const ElectorSign *ring, double x, double y)
  * out. */
 void
 elector_stage_paint_timers (ElectorPen *pen, const ElectorStageScene *scene, const ElectorState *state,
-                            ElectorTime time)
+                            const ElectorFocus *focus, ElectorTime time)
 {
   double width = CLAMP (scene->node_radius * 0.085, 2, 6), gap = scene->node_radius * 0.065;
 
-  if (scene->node_radius < ELECTOR_STAGE_TIMER_RADIUS)
+  if (scene->node_radius < ELECTOR_STAGE_TIMER_RADIUS || elector_focus_hides (focus, ELECTOR_HIDE_TIMEOUTS))
     return;
   for (guint i = 0; i < MIN (scene->n_nodes, state->config->n_nodes); i++)
     {
@@ -351,6 +369,7 @@ elector_stage_paint_timers (ElectorPen *pen, const ElectorStageScene *scene, con
       ring.reach = ring.size + width / 2;
       ring.color = elector_color_for_role ((ElectorRole) state->nodes[i].status.role);
       ring.angle = (gint16) (RING_STEP * round (share * 360 / RING_STEP));
+      ring.pale = is_step (focus) && elector_focus_fades (focus, state, (ElectorNodeId) (i + 1));
       if (share >= 0)
         paint_ring (pen, &ring, elector_pen_snap (pen, scene->nodes[i].x), elector_pen_snap (pen, scene->nodes[i].y));
     }
@@ -364,48 +383,18 @@ elector_stage_get_timer_sign (double radius)
                          .angle = 240 };
 }
 
-static void
-draw_spotlight (const ElectorSign *self, cairo_t *cr, const ElectorPalette *palette)
-{
-  cairo_set_line_width (cr, 2 * (self->reach - self->size));
-  elector_palette_set_source (palette, cr, self->color, 0.3);
-  cairo_arc (cr, 0, 0, self->size, 0, 2 * G_PI);
-  cairo_stroke (cr);
-}
-
-/* Paints a halo around a node, outside the ring of its timer and in another color. Paint the node after it. */
-void
-elector_stage_paint_spotlight (ElectorPen *pen, const ElectorStageScene *scene, ElectorNodeId node)
-{
-  ElectorPoint place = elector_stage_scene_get_node (scene, node);
-  double inner = scene->node_radius + elector_stage_get_margin (scene->node_radius) + 1;
-  double width = CLAMP (scene->node_radius * 0.12, 4, 7);
-  ElectorSign halo = { .draw = draw_spotlight, .size = inner + width / 2, .reach = inner + width,
-                       .color = ELECTOR_COLOR_FOREGROUND };
-
-  pen->sign (pen, &halo, elector_pen_snap (pen, place.x), elector_pen_snap (pen, place.y));
-}
-
 /* --- Messages --- */
 
-/* The messages of the beat that is told are large. */
-static gboolean
-is_followed (const ElectorBeat *beat, const ElectorStateFlight *flight)
-{
-  return beat == NULL
-         || (elector_beat_concerns (beat, flight->from) && flight->sent >= beat->time
-             && flight->sent <= beat->last_time);
-}
-
 static ElectorSign
-get_sign (const ElectorConfig *config, const ElectorStateFlight *flight, double size)
+get_sign (const ElectorConfig *config, const ElectorFocus *focus, const ElectorStateFlight *flight, double size)
 {
   ElectorSign sign = flight->meaning == ELECTOR_MEANING_OTHER
                        ? elector_sign_for_message (config->protocol, flight->type, flight->flags, size)
                        : elector_sign_for_meaning ((ElectorMeaning) flight->meaning, size);
 
   elector_sign_set_id (&sign, config, flight->id);
-  if (flight->entry > 0)
+  /* Without the logs, an index would be taken for the number of a write. */
+  if (flight->entry > 0 && !(config->protocol->has_log && elector_focus_hides (focus, ELECTOR_HIDE_LOGS)))
     elector_sign_set_number (&sign, flight->entry);
   return sign;
 }
@@ -422,16 +411,44 @@ paint_message (ElectorPen *pen, const ElectorStageScene *scene, const ElectorSta
   ElectorPoint place = elector_segment_get_point (&lane, MIN (as_arrow ? 0.5 : progress, end));
 
   if (progress >= end && end < 1)
-    message = elector_sign_for_mark (ELECTOR_MARK_LOST, message.size * 0.7);
+    {
+      guint8 pale = message.pale;
+
+      message = elector_sign_for_mark (ELECTOR_MARK_LOST, message.size * 0.7);
+      message.pale = pale;
+    }
   if (n_messages > ELECTOR_STAGE_MAX_LETTERS)
     message = elector_sign_get_dot (&message);
-  else if (as_arrow)
+  else if (as_arrow && !message.pale)
     elector_pen_arrow (pen, &message, &lane, 1.5, 0.7, TRUE);
-  else if (n_messages <= ELECTOR_STAGE_MAX_TRAILS && !waits)
+  else if (n_messages <= ELECTOR_STAGE_MAX_TRAILS && !waits && !message.pale)
     elector_pen_arrow (pen, &message, &(ElectorSegment) { lane.start, place }, MAX (2, round (message.size * 0.13)),
                        0.45, FALSE);
   pen->sign (pen, &message, place.x, place.y);
   return (ElectorStageTag) { flight, place, message.size / 2, progress < end || end >= 1 };
+}
+
+/* Paints the whole way of a message that has arrived, or ends it with a cross if the message was lost. */
+static ElectorStageTag
+paint_arrow (ElectorPen *pen, const ElectorStageScene *scene, const ElectorFocusArrow *arrow, ElectorSign message,
+             double size)
+{
+  const ElectorStateFlight *flight = &arrow->flight;
+  ElectorSegment lane = elector_stage_scene_get_lane (scene, flight->from, flight->to);
+  double length = hypot (lane.end.x - lane.start.x, lane.end.y - lane.start.y);
+  double end = 1 - MIN (0.2, (elector_stage_get_margin (scene->node_radius) + 5) / MAX (length, 1));
+  ElectorSign cross = elector_sign_for_mark (ELECTOR_MARK_LOST, size * 0.8);
+  ElectorPoint place;
+
+  if (arrow->is_lost)
+    end = MIN (ARROW_LOST_SHARE, elector_stage_zones_get_end (scene, flight->from, flight->to));
+  place = elector_segment_get_point (&lane, end * ARROW_SIGN_SHARE);
+  lane.end = elector_segment_get_point (&lane, end);
+  elector_pen_arrow (pen, &message, &lane, MAX (2, round (size * 0.1)), 0.8, !arrow->is_lost);
+  if (arrow->is_lost)
+    pen->sign (pen, &cross, lane.end.x, lane.end.y);
+  pen->sign (pen, &message, place.x, place.y);
+  return (ElectorStageTag) { flight, place, message.size / 2, TRUE };
 }
 
 /* Whether a message should carry its name. Routine acknowledgments and the messages outside the key event that is told
@@ -462,36 +479,41 @@ paint_client (ElectorPen *pen, const ElectorStageScene *scene, const ElectorSign
   elector_pen_write (pen, _("Client"), &ink, way.start.x + side * 4, place.y, side < 0 ? 1 : 0, G_MAXDOUBLE);
 }
 
-/* Paints the messages that are under way: as signs, or as dots if there are many. beat: the one that is told, or NULL.
+/* Paints the messages that are under way: as signs, or as dots if there are many, and the arrows of the focus.
  * as_arrows: show their way by an arrow instead of their place, for people who asked for no motion. */
 void
 elector_stage_paint_messages (ElectorPen *pen, const ElectorStageScene *scene, const ElectorState *state,
-                              const ElectorBeat *beat, ElectorTime time, gboolean as_arrows)
+                              const ElectorFocus *focus, ElectorTime time, gboolean as_arrows)
 {
   double size = elector_stage_get_message_size (scene->node_radius);
   guint n = elector_state_count_flights (state), stride = 1, n_tags = 0;
-  ElectorStageTag tags[ELECTOR_STAGE_MAX_TAGS];
+  ElectorStageTag tags[ELECTOR_STAGE_MAX_TAGS + ELECTOR_FOCUS_MAX_ARROWS];
 
   while (n / stride > ELECTOR_STAGE_MAX_DOTS)
     stride *= 2;
   for (guint i = 0; i < state->n_flights; i += stride)
     {
       const ElectorStateFlight *flight = &state->flights[i];
-      gboolean followed = is_followed (beat, flight);
+      gboolean followed = elector_focus_has_flight (focus, state->config->protocol, flight);
       ElectorStageTag tag;
       ElectorSign sign;
 
-      if (flight->from == ELECTOR_NO_NODE)
+      /* A step often stops at an event, and what that event sends would cover the step's subject. */
+      if (flight->from == ELECTOR_NO_NODE || (is_step (focus) && !followed && flight->sent == time))
         continue;
-      sign = get_sign (state->config, flight, followed ? size : round (size * 0.6));
+      sign = get_sign (state->config, focus, flight, followed ? size : round (size * 0.6));
+      sign.pale = is_step (focus) && !followed;
       tag = paint_message (pen, scene, flight, sign, time, n, as_arrows);
-      tag.is_wanted &= wants_tag (state, flight, followed);
-      if (n <= ELECTOR_STAGE_MAX_TAGS)
+      tag.is_wanted &= is_step (focus) ? followed : wants_tag (state, flight, followed);
+      if (n <= ELECTOR_STAGE_MAX_TAGS && !sign.pale)
         tags[n_tags++] = tag;
-      if (beat != NULL && followed && flight->meaning == ELECTOR_MEANING_WRITE
+      if (focus != NULL && followed && flight->meaning == ELECTOR_MEANING_WRITE
           && flight->type == state->config->protocol->write_message)
         paint_client (pen, scene, &sign, flight->from);
     }
+  for (guint i = 0; focus != NULL && i < focus->n_arrows; i++)
+    tags[n_tags++] = paint_arrow (pen, scene, &focus->arrows[i],
+                                  get_sign (state->config, focus, &focus->arrows[i].flight, size), size);
   elector_stage_tags_place (tags, n_tags, pen, scene, state);
-  elector_stage_tags_paint (tags, n_tags, pen);
+  elector_stage_tags_paint (tags, n_tags, pen, is_step (focus) && focus->n_messages > 0);
 }

@@ -2,12 +2,12 @@
 
 /* Paints nodes, their timers, links and messages, whose places are in stage-scene.h, on the screen and on paper.
  *
- * While a beat is told, whoever has nothing to do with it is pale, and its messages are the large ones. */
+ * Nodes outside the focus are pale, and its messages are the large ones. A focus may always be NULL. */
 
 #pragma once
 
 #include "scene/pen.h"
-#include "trace/beats.h"
+#include "trace/focus.h"
 
 /* What is painted of a node. Has no padding that differs: pictures are compared byte by byte. */
 typedef struct
@@ -25,12 +25,13 @@ typedef struct
   guint8 selected;
   guint32 term;    /* 0: there are none */
   guint32 n_voters; /* whose votes it wants; 0: it is no candidate, or the algorithm has no votes */
-  guint32 n_votes;
+  guint16 n_votes;
+  guint16 has_halo;
   guint16 yes;     /* who of the first voters has answered: bit i for node i + 1 */
   guint16 no;
 } ElectorStageNode;
 
-void elector_stage_node_read (ElectorStageNode *self, const ElectorState *state, const ElectorBeat *beat,
+void elector_stage_node_read (ElectorStageNode *self, const ElectorState *state, const ElectorFocus *focus,
                               guint32 newest_term, ElectorNodeId id);
 ElectorPoint elector_stage_measure_label (ElectorPen *pen, const ElectorConfig *config, gboolean of_any,
                                           gboolean is_narrow);
@@ -40,11 +41,10 @@ void elector_stage_links_paint (cairo_t *cr, const ElectorStageScene *scene, con
 void elector_stage_paint_node (ElectorPen *pen, const ElectorStageNode *node, const ElectorStageLabel *label,
                                double radius, double x, double y);
 ElectorSign elector_stage_get_timer_sign (double radius);
-void elector_stage_paint_spotlight (ElectorPen *pen, const ElectorStageScene *scene, ElectorNodeId node);
 void elector_stage_paint_timers (ElectorPen *pen, const ElectorStageScene *scene, const ElectorState *state,
-                                 ElectorTime time);
+                                 const ElectorFocus *focus, ElectorTime time);
 void elector_stage_paint_messages (ElectorPen *pen, const ElectorStageScene *scene, const ElectorState *state,
-                                   const ElectorBeat *beat, ElectorTime time, gboolean as_arrows);
+                                   const ElectorFocus *focus, ElectorTime time, gboolean as_arrows);
 
 /* What has to find room on a stage: the sides of a split network, and words. Each side stands on a ground of its own,
  * and its nodes are neighbors on the ring. */

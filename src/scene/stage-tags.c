@@ -145,13 +145,18 @@ elector_stage_tags_place (ElectorStageTag *tags, guint n_tags, ElectorPen *pen, 
 }
 
 void
-elector_stage_tags_paint (const ElectorStageTag *tags, guint n_tags, ElectorPen *pen)
+elector_stage_tags_paint (const ElectorStageTag *tags, guint n_tags, ElectorPen *pen, gboolean is_focus)
 {
   for (const ElectorStageTag *tag = tags; tag < tags + n_tags; tag++)
     {
       ElectorInk ink = get_ink (tag->radius);
 
-      if (tag->text[0] != '\0')
-        elector_pen_write_pill (pen, tag->text, &ink, ELECTOR_COLOR_BACKGROUND, tag->middle.x, tag->middle.y);
+      if (tag->text[0] == '\0')
+        continue;
+      elector_pen_write_pill (pen, tag->text, &ink, ELECTOR_COLOR_BACKGROUND, tag->middle.x, tag->middle.y);
+      if (is_focus)
+        pen->box (pen, ELECTOR_COLOR_FOCUS, 0.22, elector_pen_snap (pen, tag->middle.x - tag->size.x / 2),
+                  elector_pen_snap (pen, tag->middle.y - tag->size.y / 2), tag->size.x, tag->size.y, tag->size.y / 2,
+                  FALSE);
     }
 }

@@ -26,4 +26,6 @@ typedef struct
 /* Finds room for the wanted tags, first for those of messages that are not routine. tags lists all messages. */
 void elector_stage_tags_place (ElectorStageTag *tags, guint n_tags, ElectorPen *pen, const ElectorStageScene *scene,
                                const ElectorState *state);
-void elector_stage_tags_paint (const ElectorStageTag *tags, guint n_tags, ElectorPen *pen);
+
+/* is_focus: the tags have the highlight that the names of these messages have in a lesson's text. */
+void elector_stage_tags_paint (const ElectorStageTag *tags, guint n_tags, ElectorPen *pen, gboolean is_focus);

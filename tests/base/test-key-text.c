@@ -68,6 +68,7 @@ test_lesson (void)
   g_autoptr (GError) error = NULL;
   g_autoptr (ElectorLesson) lesson = elector_lesson_new_from_data (text, -1, "typed", &error);
   const ElectorLessonStep *step = NULL;
+  ElectorFault fault;
 
   g_assert_no_error (error);
   step = &g_array_index (lesson->steps, ElectorLessonStep, 0);
@@ -76,8 +77,9 @@ test_lesson (void)
   g_assert_cmpstr (step->text, ==, "Watch node #5.");
   g_assert_cmpstr (elector_scenario_get_config (step->scenario)->protocol->id, ==, "raft");
   g_assert_cmpuint (elector_scenario_get_config (step->scenario)->rules, !=, 0);
-  g_assert_cmpuint (step->acts->len, ==, 2);
-  g_assert_cmpuint (g_array_index (step->acts, ElectorFault, 1).peer, ==, 2);
+  g_assert_cmpuint (g_strv_length (step->acts), ==, 2);
+  g_assert_true (elector_fault_parse (&fault, step->acts[1], elector_scenario_get_config (step->scenario), NULL));
+  g_assert_cmpuint (fault.peer, ==, 2);
   g_assert_cmpint (step->until.kind, ==, ELECTOR_GOAL_AGREED);
   g_assert_cmpstr (step->choices[0].label, ==, "None");
   g_assert_cmpuint (step->choices[1].value, ==, 5);

@@ -19,10 +19,10 @@ play_step (ElectorLessonPlayer *player, const ElectorLessonStep *step, gint64 *n
 {
   if (step->answer != ELECTOR_ANSWER_NONE)
     elector_lesson_player_answer (player, 0);
-  if (step->has_wait)
+  if (step->wait != NULL)
     {
       g_assert_nonnull (step->task);
-      g_assert_true (elector_simulation_intervene (player->simulation, &step->wait));
+      g_assert_true (elector_simulation_intervene (player->simulation, &player->wait));
     }
   for (guint i = 0; i < FRAMES_MAX && player->state == ELECTOR_LESSON_RUNNING; i++)
     {

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "lessons/elector-lesson-player.h"
-#include "lessons/elector-lesson-player.h"
+#include "lessons/transcript.h"
 
 #include "log-fixture.h"
 #include "run-fixture.h"
@@ -83,9 +82,9 @@ do_step (const Walk *self, guint guess, gint64 frame)
   g_assert_cmpint (asks, ==, get_state (self) == ELECTOR_LESSON_ASKING);
   if (asks)
     elector_lesson_player_answer (self->player, guess);
-  g_assert_cmpint (step->has_wait, ==, get_state (self) == ELECTOR_LESSON_WAITING);
-  if (step->has_wait)
-    g_assert_true (elector_simulation_intervene (self->simulation, &step->wait));
+  g_assert_cmpint (step->wait != NULL, ==, get_state (self) == ELECTOR_LESSON_WAITING);
+  if (step->wait != NULL)
+    g_assert_true (elector_simulation_intervene (self->simulation, &self->player->wait));
   play (self, frame);
   g_assert_cmpint (get_state (self), ==, ELECTOR_LESSON_DONE);
   g_assert_true (elector_simulation_is_at_end (self->simulation));
@@ -109,7 +108,7 @@ find_answer (const char *id, guint step)
 
 static const char *const lesson_ids[] = {
   "why-a-leader", "bully-step-by-step", "what-breaks-bully", "raft-election", "split-brain-and-terms",
-  "who-may-lead", "repairing-logs", "which-one",
+  "who-may-lead", "repairing-logs", "figure-8", "which-one",
 };
 
 /* --- Walking --- */
@@ -180,42 +179,41 @@ test_answers (void)
     guint step; /* from 1 */
     guint answer;
   } answers[] = {
-    { "why-a-leader", 3, FALSE },
-    { "why-a-leader", 5, 4 },
-    { "why-a-leader", 7, FALSE },
-    { "bully-step-by-step", 5, 4 },
-    { "bully-step-by-step", 6, 2 }, /* node 3 asks nodes 4 and 5, which are down */
-    { "bully-step-by-step", 7, 0 },
+    { "why-a-leader", 6, FALSE },
+    { "why-a-leader", 8, 4 },
+    { "why-a-leader", 10, FALSE },
+    { "bully-step-by-step", 6, 4 },
+    { "bully-step-by-step", 8, 2 },
+    { "bully-step-by-step", 9, 0 },
     { "what-breaks-bully", 2, TRUE },
     { "what-breaks-bully", 5, TRUE },
-    { "what-breaks-bully", 8, FALSE },
+    { "what-breaks-bully", 7, FALSE },
     { "what-breaks-bully", 9, 2 },
-    { "raft-election", 2, 2 },
-    { "raft-election", 4, 2 },
-    { "raft-election", 5, TRUE },
-    { "raft-election", 6, FALSE },
-    { "raft-election", 8, FALSE },
-    { "split-brain-and-terms", 2, TRUE },
-    { "split-brain-and-terms", 3, TRUE },
+    { "raft-election", 3, TRUE },
+    { "raft-election", 5, 2 },
+    { "raft-election", 6, TRUE },
+    { "raft-election", 7, FALSE },
+    { "raft-election", 10, FALSE },
+    { "split-brain-and-terms", 4, TRUE },
     { "split-brain-and-terms", 7, 2 },
     { "split-brain-and-terms", 8, FALSE },
-    { "who-may-lead", 3, FALSE },
-    { "who-may-lead", 4, TRUE },
-    { "who-may-lead", 6, FALSE },
-    { "who-may-lead", 8, 1 },
+    { "who-may-lead", 5, FALSE },
+    { "who-may-lead", 6, TRUE },
     { "who-may-lead", 9, FALSE },
-    { "who-may-lead", 10, 2 },
-    { "repairing-logs", 1, TRUE },
-    { "repairing-logs", 2, 0 },
-    { "repairing-logs", 3, 4 },
-    { "repairing-logs", 7, FALSE },
-    { "repairing-logs", 8, TRUE },
-    { "repairing-logs", 10, FALSE },
-    { "repairing-logs", 11, 3 },
-    { "repairing-logs", 12, FALSE },
-    { "which-one", 2, TRUE },
-    { "which-one", 4, FALSE },
-    { "which-one", 5, TRUE },
+    { "who-may-lead", 11, 1 },
+    { "who-may-lead", 12, FALSE },
+    { "who-may-lead", 13, TRUE },
+    { "repairing-logs", 2, TRUE },
+    { "repairing-logs", 5, 0 },
+    { "repairing-logs", 7, 4 },
+    { "figure-8", 6, FALSE },
+    { "figure-8", 8, TRUE },
+    { "figure-8", 10, FALSE },
+    { "figure-8", 12, 3 },
+    { "figure-8", 14, FALSE },
+    { "which-one", 1, TRUE },
+    { "which-one", 2, FALSE },
+    { "which-one", 4, TRUE },
     { "which-one", 6, FALSE },
     { "which-one", 8, TRUE },
   };
@@ -245,21 +243,21 @@ test_log_texts (void)
     gboolean is_entry_lost;
   } ends[] = {
     { "who-may-lead", 1, "1|1|1|1|1", FALSE },
-    { "who-may-lead", 3, "111|111|11|11|11", FALSE },
-    { "who-may-lead", 6, "111|111|111|11|11", FALSE },
-    { "who-may-lead", 8, "111|1113|1113|1113|1113", FALSE },
-    { "who-may-lead", 10, "111|112|112|112|112", TRUE },
-    { "repairing-logs", 1, "11144556668|111445566|1114|11144556666|111445566677|1114444|11122233333", FALSE },
-    { "repairing-logs", 2, "11144556668|111445566|1114|11144556668|11144556668|1114444|11122233333", FALSE },
-    { "repairing-logs", 4, "11144556668|11144556668|11144556668|11144556668|11144556668|11144556668|11144556668",
+    { "who-may-lead", 5, "111|111|11|11|11", FALSE },
+    { "who-may-lead", 9, "111|111|111|11|11", FALSE },
+    { "who-may-lead", 11, "111|1113|1113|1113|1113", FALSE },
+    { "who-may-lead", 14, "111|112|112|112|112", TRUE },
+    { "repairing-logs", 2, "11144556668|111445566|1114|11144556666|111445566677|1114444|11122233333", FALSE },
+    { "repairing-logs", 5, "11144556668|111445566|1114|11144556668|11144556668|1114444|11122233333", FALSE },
+    { "repairing-logs", 9, "11144556668|11144556668|11144556668|11144556668|11144556668|11144556668|11144556668",
       FALSE },
-    { "repairing-logs", 5, "12|12|1|1|1", FALSE },
-    { "repairing-logs", 6, "12|12|1|1|13", FALSE },
-    { "repairing-logs", 7, "124|124|12|1|13", FALSE },
-    { "repairing-logs", 8, "124|124|12|1|135", FALSE },
-    { "repairing-logs", 9, "135|135|135|135|135", FALSE },
-    { "repairing-logs", 10, "124|13|13|13|135", TRUE },
-    { "repairing-logs", 12, "124|124|124|1|13", FALSE },
+    { "figure-8", 1, "12|12|1|1|1", FALSE },
+    { "figure-8", 3, "12|12|1|1|13", FALSE },
+    { "figure-8", 6, "124|124|12|1|13", FALSE },
+    { "figure-8", 8, "124|124|12|1|135", FALSE },
+    { "figure-8", 9, "135|135|135|135|135", FALSE },
+    { "figure-8", 10, "124|13|13|13|135", TRUE },
+    { "figure-8", 14, "124|124|124|1|13", FALSE },
   };
 
   for (gsize i = 0; i < G_N_ELEMENTS (ends); i++)
@@ -278,6 +276,72 @@ test_log_texts (void)
                        ends[i].is_entry_lost);
       walk_clear (&walk);
     }
+}
+
+/* The numbers of messages that the texts state, counted from the records between the start of one step and the end of
+ * another. */
+static void
+test_message_counts (void)
+{
+  static const struct
+  {
+    const char *id;
+    guint first; /* from 1 */
+    guint last;
+    const char *type; /* NULL: all but the heartbeats */
+    guint count;
+  } claims[] = {
+    { "bully-step-by-step", 2, 6, "ELECTION", 10 },
+    { "what-breaks-bully", 4, 5, NULL, 62 },
+    { "which-one", 1, 1, NULL, 19 },
+    { "which-one", 2, 2, NULL, 7 },
+  };
+
+  for (gsize i = 0; i < G_N_ELEMENTS (claims); i++)
+    {
+      g_autoptr (ElectorLesson) lesson = elector_lesson_load (claims[i].id, NULL);
+      g_autoptr (ElectorTranscript) transcript = elector_transcript_new (lesson);
+      const ElectorTranscriptStep *first = &g_array_index (transcript->steps, ElectorTranscriptStep, claims[i].first - 1);
+      const ElectorLessonPicture *end = &g_array_index (transcript->steps, ElectorTranscriptStep, claims[i].last - 1).end;
+      const ElectorProtocol *protocol = end->state.config->protocol;
+      ElectorTime since = first->step->scenario != NULL ? first->step->start : first[-1].end.state.time;
+      guint count = 0;
+
+      for (guint k = 0; k < end->position; k++)
+        {
+          const ElectorRecord *record = elector_trace_get_record (end->trace, k);
+
+          if (record->kind == ELECTOR_RECORD_SEND && record->time >= since)
+            count += claims[i].type != NULL ? g_str_equal (protocol->messages.ids[record->detail], claims[i].type)
+                                            : (protocol->quiet_messages >> record->detail & 1) == 0;
+        }
+      g_assert_cmpuint (count, ==, claims[i].count);
+    }
+}
+
+/* The parts of the figure have the logs of the paper's Figure 8, with the departures that the lesson names. They appear
+ * one by one, and going back removes them. */
+static void
+test_figure (void)
+{
+  static const char *const parts[] = { "12|12|1|1|1", "12|12|1|1|13", "124|124|12|1|13", "135|135|135|135|135",
+                                       "124|124|124|1|13" };
+  Walk walk;
+
+  walk_init (&walk, "figure-8");
+  elector_lesson_player_start (walk.player, walk.lesson, walk.lesson->steps->len - 1);
+  g_assert_cmpuint (walk.player->focus.n_parts, ==, G_N_ELEMENTS (parts));
+  for (guint i = 0; i < G_N_ELEMENTS (parts); i++)
+    {
+      g_autofree char *logs = log_fixture_format (&walk.player->focus.parts[i].state);
+
+      g_assert_cmpstr (logs, ==, parts[i]);
+    }
+  while (walk.player->step > 5)
+    elector_lesson_player_back (walk.player);
+  for (guint i = 0; i < G_N_ELEMENTS (parts); i++)
+    g_assert_cmpint (walk.player->focus.parts[i].trace != NULL, ==, i < 2);
+  walk_clear (&walk);
 }
 
 /* The values that a learner can choose from as an answer. */
@@ -310,7 +374,7 @@ get_verdict (const char *id, guint step, guint guess)
   return status;
 }
 
-/* Whoever is wrong is told why: each wrong answer that can be chosen has its reply, and no right one has. */
+/* Whoever is wrong is told why: of more than two choices each wrong one has its reply, and no right one has. */
 static void
 test_replies (gconstpointer id)
 {
@@ -327,10 +391,10 @@ test_replies (gconstpointer id)
           g_autofree char *verdict = get_verdict (id, i, step->replies[k].value);
 
           g_assert_cmpuint (step->replies[k].value, !=, right);
-          g_assert_true (g_str_has_prefix (verdict, "Not quite. You said "));
+          g_assert_nonnull (strstr (verdict, "\nYou answered "));
           g_assert_nonnull (strstr (verdict, step->replies[k].label));
         }
-      if (answers->len > 0)
+      if (answers->len > 2)
         g_assert_cmpuint (step->n_replies, ==, answers->len - 1);
     }
 }
@@ -339,19 +403,28 @@ test_replies (gconstpointer id)
 static void
 test_kept_answer (void)
 {
-  g_autofree char *verdict = get_verdict ("bully-step-by-step", 5, 7), *status = NULL;
+  g_autofree char *verdict = get_verdict ("bully-step-by-step", 7, 7), *status = NULL;
   Walk walk;
 
-  g_assert_true (g_str_has_prefix (verdict, "Not quite. You said 7.\nIt takes 2."));
+  g_assert_true (g_str_has_prefix (verdict, "The answer is 2: node 3 asks"));
+  g_assert_true (g_str_has_suffix (verdict, ".\nYou answered 7."));
 
   /* Replies are written for the run of the lesson. */
   walk_init (&walk, "why-a-leader");
-  elector_lesson_player_start (walk.player, walk.lesson, 4);
+  elector_lesson_player_start (walk.player, walk.lesson, 7);
   elector_lesson_player_answer (walk.player, 2);
   elector_simulation_toggle_crash (walk.simulation, 4);
   play (&walk, 16000);
   status = elector_lesson_player_format_status (walk.player);
-  g_assert_true (g_str_has_prefix (status, "Not quite. You said node 2.\nThe winner is node 3."));
+  g_assert_cmpstr (status, ==, "Node 3, in the run as you have changed it.\nYou answered node 2.");
+
+  /* Another try is the run of the lesson again. */
+  elector_lesson_player_again (walk.player);
+  do_step (&walk, 4, 16000);
+  g_clear_pointer (&status, g_free);
+  status = elector_lesson_player_format_status (walk.player);
+  g_assert_true (g_str_has_prefix (status, "Node 4: it is the highest live node."));
+  g_assert_true (g_str_has_suffix (status, ".\nYou answered correctly."));
   walk_clear (&walk);
 }
 
@@ -364,13 +437,13 @@ test_result (void)
   Walk walk;
 
   walk_init (&walk, "why-a-leader");
-  elector_lesson_player_start (walk.player, walk.lesson, 2);
+  elector_lesson_player_start (walk.player, walk.lesson, 5);
   do_step (&walk, TRUE, 16000);
   elector_lesson_player_again (walk.player);
   do_step (&walk, FALSE, 16000);
   g_assert_true (walk.player->answer.is_right);
   elector_lesson_player_next (walk.player);
-  elector_lesson_player_next (walk.player);
+  elector_lesson_player_skip (walk.player);
   do_step (&walk, 4, 16000);
   g_assert_cmpuint (elector_lesson_player_count_right (walk.player, &n_questions), ==, 1);
   elector_lesson_player_next (walk.player);
@@ -381,8 +454,10 @@ test_result (void)
   play (&walk, 16000);
   g_assert_false (walk.player->answer.is_right || walk.player->answer.is_wrong);
   status = elector_lesson_player_format_status (walk.player);
-  g_assert_true (g_str_has_prefix (status, "The answer is “no”."));
+  g_assert_true (g_str_has_prefix (status, "No: node 5 has the higher id"));
+  g_assert_null (strstr (status, "You answered"));
   elector_lesson_player_next (walk.player);
+  elector_lesson_player_finish (walk.player);
   g_clear_pointer (&status, g_free);
   status = elector_lesson_player_format_status (walk.player);
   g_assert_cmpstr (status, ==, "1 of 3 correct on the first try");
@@ -399,12 +474,12 @@ test_show_and_skip (void)
   Walk walk;
 
   walk_init (&walk, "why-a-leader");
-  elector_lesson_player_start (walk.player, walk.lesson, 2);
+  elector_lesson_player_start (walk.player, walk.lesson, 5);
   elector_lesson_player_show (walk.player);
   elector_lesson_player_skip (walk.player);
-  g_assert_cmpuint (walk.player->step, ==, 2);
+  g_assert_cmpuint (walk.player->step, ==, 5);
   status = elector_lesson_player_format_status (walk.player);
-  g_assert_true (g_str_has_prefix (status, "The answer is “no”."));
+  g_assert_true (g_str_has_prefix (status, "No: node 2 forwards"));
   g_assert_false (elector_simulation_is_worth_saving (walk.simulation));
   walk_clear (&walk);
 }
@@ -417,7 +492,7 @@ test_question (void)
   Walk walk;
 
   walk_init (&walk, "why-a-leader");
-  elector_lesson_player_start (walk.player, walk.lesson, 2);
+  elector_lesson_player_start (walk.player, walk.lesson, 5);
   time = elector_simulation_get_time (walk.simulation);
   elector_simulation_set_playing (walk.simulation, TRUE);
   now += G_USEC_PER_SEC;
@@ -425,8 +500,8 @@ test_question (void)
   g_assert_false (elector_simulation_get_playing (walk.simulation));
   elector_simulation_seek_time (walk.simulation, time + ELECTOR_SEC);
   g_assert_cmpint (elector_simulation_get_time (walk.simulation), ==, time);
-  elector_simulation_toggle_crash (walk.simulation, 5);
-  g_assert_cmpint (elector_simulation_get_state (walk.simulation)->nodes[4].status.condition, ==, ELECTOR_CONDITION_UP);
+  elector_simulation_toggle_crash (walk.simulation, 4);
+  g_assert_cmpint (elector_simulation_get_state (walk.simulation)->nodes[3].status.condition, ==, ELECTOR_CONDITION_UP);
   g_assert_cmpint (get_state (&walk), ==, ELECTOR_LESSON_ASKING);
   elector_simulation_seek_time (walk.simulation, time / 2);
   g_assert_cmpint (elector_simulation_get_time (walk.simulation), ==, time / 2);
@@ -498,7 +573,7 @@ test_resume (gconstpointer id)
       walk_init (&other, id);
       elector_lesson_player_start (other.player, other.lesson, i);
       g_assert_cmpuint (other.player->step, ==, i);
-      if (get_step (&walk)->answer != ELECTOR_ANSWER_NONE || get_step (&walk)->has_wait)
+      if (get_step (&walk)->answer != ELECTOR_ANSWER_NONE || get_step (&walk)->wait != NULL)
         g_assert_cmpuint (elector_simulation_get_position (other.simulation), ==, records->len);
       run_fixture_assert_records (elector_simulation_get_trace (other.simulation), records);
       walk_clear (&other);
@@ -544,7 +619,7 @@ test_changed_run (void)
   Walk walk;
 
   walk_init (&walk, "why-a-leader");
-  elector_lesson_player_start (walk.player, walk.lesson, 4); /* who will be in charge next? */
+  elector_lesson_player_start (walk.player, walk.lesson, 7); /* who will be in charge next? */
   elector_lesson_player_answer (walk.player, 3);
   g_assert_cmpint (get_state (&walk), ==, ELECTOR_LESSON_RUNNING);
   elector_simulation_toggle_crash (walk.simulation, 4);
@@ -562,10 +637,10 @@ test_changed_run (void)
   elector_lesson_player_again (walk.player);
   g_assert_cmpint (get_state (&walk), ==, ELECTOR_LESSON_ASKING);
   elector_lesson_player_skip (walk.player);
-  g_assert_cmpuint (walk.player->step, ==, 5);
+  g_assert_cmpuint (walk.player->step, ==, 8);
 
   /* Only what is asked for is done. */
-  elector_lesson_player_start (walk.player, walk.lesson, 6);
+  elector_lesson_player_start (walk.player, walk.lesson, 9);
   elector_lesson_player_answer (walk.player, 0);
   run_fixture_do (&fault, "pause 2", 5);
   g_assert_false (elector_simulation_intervene (walk.simulation, &fault));
@@ -667,6 +742,8 @@ test_not_trivial (void)
                                           elector_run_get_start (run), 0, 60 * ELECTOR_SEC),
                        ==, ELECTOR_NEVER);
       g_assert_nonnull (elector_scenario_get_description (challenge->scenario));
+      g_assert_nonnull (challenge->challenge->explanation);
+      g_assert_cmpuint (challenge->challenge->solution->len, >, 0);
     }
 }
 
@@ -760,6 +837,21 @@ static const char *const bad_files[][2] = {
     ":9: wrong number of arguments: write it like “committed”" },
   { HEAD "[lesson]\n[step 1]\ntext=A\nuntil=agreed\nask=B\njudge=next-index 6\nright=R\nwrong=W\nanswer=number\n",
     ":9: there is no node 6: the nodes are 1 to 5" },
+  { HEAD "[lesson]\nhide=all\n[step 1]\ntext=A\n",
+    ":5: “all” is not one of: logs, resource, timeouts, next-index, comparisons" },
+  { HEAD "[lesson]\n[step 1]\ntext=A\nmessages=PING\n", ":7: the algorithm has no message “ping”" },
+  { HEAD "[lesson]\n[step 1]\ntext=A\nmessages=OK by 1\n", ":7: write messages like “ok from 1 to 2”" },
+  { HEAD "[lesson]\n[step 1]\ntext=A\nmessages=OK from 6\n", ":7: there is no node 6: the nodes are 1 to 5" },
+  { HEAD "[lesson]\n[step 1]\ntext=A\nentries=1:1\n", ":7: the algorithm has no log" },
+  { HEAD "[lesson]\n[step 1]\ntext=A\nfigure=(a)\n", ":7: the algorithm has no log" },
+  { HEAD "[lesson]\n[step 1]\ntext=A\nalgorithm=raft\nentries=3\n",
+    ":8: write entries as node and index, like “5:11”, “5:11..12” or “all:3”" },
+  { HEAD "[lesson]\n[step 1]\ntext=A\nalgorithm=raft\nentries=1:3..2\n", NULL },
+  { HEAD "[lesson]\n[step 1]\ntext=A\ndo=cut leader-9\nuntil=agreed\n", ":7: there is no node 9: the nodes are 1 to 5" },
+  { HEAD "[lesson]\n[step 1]\ntext=A\nuntil=agreed\nask=B\njudge=winner\nanswer=node\n", ":8: “ask” needs “because”" },
+  { HEAD "[lesson]\n[step 1]\ntext=A\nuntil=agreed\nask=B\njudge=winner\nanswer=node\nbecause=C\nright=R\n",
+    ":11: “because” takes the place of “right” and “wrong”" },
+  { HEAD "[challenge]\ngoal=leaders 2\nsolution=2s crash 1; 1s crash 2\n", ":6: list the faults in the order of time" },
   { HEAD "[challenge]\n", ":4: [challenge] needs a “goal”" },
   { HEAD "[challenge]\ngoal=leaders 2\nallow=bribe\n", ":6: “bribe” is not one of: crash, pause, cut, campaign" },
   { HEAD "[challenge]\ngoal=leaders 2\ninterventions=0\n", NULL },
@@ -876,6 +968,8 @@ main (int argc, char *argv[])
   add_lessons ("resume", test_resume);
   g_test_add_func ("/lesson/answers", test_answers);
   g_test_add_func ("/lesson/log-texts", test_log_texts);
+  g_test_add_func ("/lesson/message-counts", test_message_counts);
+  g_test_add_func ("/lesson/figure", test_figure);
   g_test_add_func ("/lesson/kept-answer", test_kept_answer);
   g_test_add_func ("/lesson/result", test_result);
   g_test_add_func ("/lesson/question", test_question);

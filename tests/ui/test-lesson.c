@@ -8,6 +8,7 @@
 #include "ui/elector-window.h"
 #include "ui/learn/elector-learn-page.h"
 #include "ui/learn/elector-lesson-bar.h"
+#include "ui/simulate/elector-headline.h"
 #include "ui/simulate/elector-side-panel.h"
 #include "ui/stage/elector-node-disc.h"
 #include "ui/stage/elector-stage.h"
@@ -118,18 +119,25 @@ assert_reading (Fixture *self)
   g_assert_false (gtk_widget_activate (get_focus (self)));
 }
 
+static void
+skip (Fixture *self, guint n_steps)
+{
+  for (guint i = 0; i < n_steps; i++)
+    ui_fixture_act (self->bar, "lesson.skip");
+}
+
 /* The first two steps of "Why a leader?" need nothing but time. */
 static void
-walk_to_question (Fixture *self)
+walk_two_steps (Fixture *self)
 {
-  g_assert_cmpstr (get_text (self, "title"), ==, "Why a leader? · step 1 of 8");
+  g_assert_cmpstr (get_text (self, "title"), ==, "Step 1 of 11 · Why a leader?");
   for (guint i = 0; i < 2; i++)
     {
       pass (self);
       g_assert_true (get_focus (self) == ui_fixture_get_child (self->bar, "next"));
       press_enter (self);
     }
-  g_assert_cmpstr (get_text (self, "title"), ==, "Why a leader? · step 3 of 8");
+  g_assert_cmpstr (get_text (self, "title"), ==, "Step 3 of 11 · Why a leader?");
 }
 
 static void
@@ -139,28 +147,28 @@ test_question (void)
   GtkWidget *icon;
 
   init (&self, "why-a-leader");
-  walk_to_question (&self);
+  walk_two_steps (&self);
+  skip (&self, 7);
   g_assert_cmpstr (get_text (&self, "question"), !=, "");
   g_assert_nonnull (get_answer (&self, 1));
   g_assert_null (get_answer (&self, 2));
   assert_reading (&self);
   gtk_test_accessible_assert_property (GTK_ACCESSIBLE (get_focus (&self)), GTK_ACCESSIBLE_PROPERTY_DESCRIPTION,
-                                       "Why a leader? · step 3 of 8. A leader keeps things simple. But everything now "
-                                       "depends on node 5, and it is about to crash. Will any write be accepted "
-                                       "before the others notice the crash?");
+                                       "Step 10 of 11 · Why a leader? Node 4 is a perfectly good leader. But node 5 "
+                                       "is about to recover. Will node 4 remain the leader?");
 
   /* Yes is wrong, and no is right. The task comes after the answer. */
   g_assert_cmpstr (get_text (&self, "status"), ==, "");
   activate (get_answer (&self, 0));
   assert_reading (&self);
-  g_assert_cmpstr (get_text (&self, "status"), ==, "You said yes.\nClick node 5 to crash it.");
+  g_assert_cmpstr (get_text (&self, "status"), ==, "You answered yes.\nClick node 5 to recover it.");
   activate (find_node (&self, 5));
-  g_assert_cmpstr (get_text (&self, "status"), ==, "You said yes.\nWaiting until an election starts");
+  g_assert_cmpstr (get_text (&self, "status"), ==, "You answered yes.\nWaiting until all live nodes agree on a leader");
   g_assert_true (elector_simulation_get_playing (self.simulation));
   pass (&self);
   icon = ui_fixture_get_child (self.bar, "status_icon");
-  g_assert_true (g_str_has_prefix (get_text (&self, "status"),
-                                   "Not quite. You said yes: the others forward the writes"));
+  g_assert_true (g_str_has_prefix (get_text (&self, "status"), "No: node 5 has the higher id"));
+  g_assert_true (g_str_has_suffix (get_text (&self, "status"), "\nYou answered yes."));
   g_assert_cmpstr (gtk_image_get_icon_name (GTK_IMAGE (icon)), ==, "elector-wrong-symbolic");
   g_assert_true (get_focus (&self) == ui_fixture_get_child (self.bar, "next"));
 
@@ -168,7 +176,7 @@ test_question (void)
   activate (get_answer (&self, 1));
   activate (find_node (&self, 5));
   pass (&self);
-  g_assert_true (g_str_has_prefix (get_text (&self, "status"), "Right, the answer is “no”."));
+  g_assert_true (g_str_has_suffix (get_text (&self, "status"), "\nYou answered correctly."));
   g_assert_cmpstr (gtk_image_get_icon_name (GTK_IMAGE (icon)), ==, "object-select-symbolic");
   ui_fixture_close (GTK_WINDOW (self.window));
 }
@@ -180,16 +188,15 @@ test_node (void)
   Fixture self;
 
   init (&self, "why-a-leader");
-  for (guint i = 0; i < 4; i++)
-    g_assert_true (gtk_widget_activate_action (self.bar, "lesson.skip", NULL));
-  g_assert_cmpstr (get_text (&self, "title"), ==, "Why a leader? · step 5 of 8");
+  skip (&self, 7);
   g_assert_nonnull (get_answer (&self, 3));
   g_assert_null (get_answer (&self, 4)); /* node 5 is down */
   activate (find_node (&self, 4));
   g_assert_cmpint (elector_simulation_get_state (self.simulation)->nodes[3].status.condition, ==, ELECTOR_CONDITION_UP);
-  g_assert_cmpstr (get_text (&self, "status"), ==, "You said node 4.\nWaiting until all live nodes agree on a leader");
+  g_assert_cmpstr (get_text (&self, "status"), ==,
+                   "You answered node 4.\nWaiting until all live nodes agree on a leader");
   pass (&self);
-  g_assert_true (g_str_has_prefix (get_text (&self, "status"), "Right, it is node 4."));
+  g_assert_true (g_str_has_prefix (get_text (&self, "status"), "Node 4: "));
 
   activate (find_node (&self, 4));
   g_assert_cmpint (elector_simulation_get_state (self.simulation)->nodes[3].status.condition, ==,
@@ -204,7 +211,6 @@ test_wait (void)
   Fixture self;
 
   init (&self, "bully-step-by-step");
-  g_assert_true (gtk_widget_activate_action (self.bar, "lesson.skip", NULL));
   g_assert_cmpstr (get_text (&self, "status"), ==, "Click node 5 to crash it.");
   gtk_widget_grab_focus (find_node (&self, 5));
   press_enter (&self);
@@ -220,24 +226,23 @@ test_number (void)
   Fixture self;
 
   init (&self, "bully-step-by-step");
-  for (guint i = 0; i < 5; i++)
-    g_assert_true (gtk_widget_activate_action (self.bar, "lesson.skip", NULL));
+  skip (&self, 7);
   ui_fixture_iterate ();
   g_assert_true (GTK_IS_SPIN_BUTTON (get_answer (&self, 0)));
   gtk_editable_set_text (GTK_EDITABLE (get_answer (&self, 0)), "2");
   g_signal_emit_by_name (gtk_editable_get_delegate (GTK_EDITABLE (get_answer (&self, 0))), "activate");
   pass (&self);
-  g_assert_true (g_str_has_prefix (get_text (&self, "status"), "Right, it takes 2."));
+  g_assert_true (g_str_has_suffix (get_text (&self, "status"), "\nYou answered correctly."));
   ui_fixture_close (GTK_WINDOW (self.window));
 }
 
 static void
 assert_spotlight (Fixture *self, guint lit)
 {
-  for (guint i = 1; i <= 5; i++)
-    {
-      g_assert_cmpint (gtk_widget_has_css_class (find_node (self, i), "spotlit"), ==, (lit >> i & 1) != 0);
-    }
+  GtkWidget *stage = ui_fixture_find (GTK_WIDGET (self->window), ELECTOR_TYPE_STAGE);
+  const ElectorFocus *focus = elector_stage_get_focus (ELECTOR_STAGE (stage));
+
+  g_assert_cmphex (focus != NULL ? focus->nodes.bits[0] : 0, ==, lit);
 }
 
 /* The label of the line that is selected in the code, or NULL. */
@@ -263,8 +268,7 @@ test_spotlight (void)
   assert_spotlight (&self, 1 << 5);
   g_assert_null (get_line (&self));
   g_settings_set_boolean (settings, "show-inspector", TRUE);
-  for (guint i = 0; i < 3; i++)
-    g_assert_true (gtk_widget_activate_action (self.bar, "lesson.skip", NULL));
+  skip (&self, 2);
   assert_spotlight (&self, 1 << 2 | 1 << 3 | 1 << 4);
   g_assert_cmpstr (get_line (&self), ==, "answer-ok");
   g_assert_false (g_settings_get_boolean (settings, "show-inspector"));
@@ -295,25 +299,24 @@ test_progress (void)
 
   init (&self, "why-a-leader");
   g_assert_true (is_on_learn_page ("3 questions"));
-  walk_to_question (&self);
+  walk_two_steps (&self);
   elector_simulation_set_scenario (self.simulation, scenario);
   g_assert_false (gtk_widget_get_visible (self.bar));
-  g_assert_true (is_on_learn_page ("Continue with step 3 of 8"));
+  g_assert_true (is_on_learn_page ("Continue with step 3 of 11"));
 
   start (&self, "why-a-leader");
-  g_assert_cmpstr (get_text (&self, "title"), ==, "Why a leader? · step 3 of 8");
-  for (guint i = 0; i < 6; i++)
-    g_assert_true (gtk_widget_activate_action (self.bar, "lesson.skip", NULL));
+  g_assert_cmpstr (get_text (&self, "title"), ==, "Step 3 of 11 · Why a leader?");
+  skip (&self, 9);
   g_assert_cmpstr (get_text (&self, "status"), ==, "0 of 3 correct on the first try");
   g_assert_true (is_on_learn_page ("0 of 3 correct")); /* done, however the learner leaves it */
   elector_lesson_bar_focus (ELECTOR_LESSON_BAR (self.bar));
   g_assert_cmpstr (gtk_button_get_label (GTK_BUTTON (get_focus (&self))), ==, "_Next lesson");
   press_enter (&self);
-  g_assert_cmpstr (get_text (&self, "title"), ==, "Bully, step by step · step 1 of 8");
+  g_assert_cmpstr (get_text (&self, "title"), ==, "Step 1 of 10 · Bully, step by step");
   g_assert_true (is_on_learn_page ("0 of 3 correct"));
 
   start (&self, "why-a-leader");
-  g_assert_cmpstr (get_text (&self, "title"), ==, "Why a leader? · step 1 of 8");
+  g_assert_cmpstr (get_text (&self, "title"), ==, "Step 1 of 11 · Why a leader?");
   g_assert_true (is_on_learn_page ("0 of 3 correct"));
   ui_fixture_close (GTK_WINDOW (self.window));
 }
@@ -345,7 +348,9 @@ test_challenge (void)
   g_assert_cmpstr (get_text (&self, "status"), ==, "0 of at most 3 interventions");
   win (&self, FALSE);
   g_assert_cmpstr (get_text (&self, "status"), ==, "You did it with 2 interventions.");
+  g_assert_nonnull (strstr (get_text (&self, "explanation"), "one leader per term"));
   activate (ui_fixture_get_child (self.bar, "again"));
+  g_assert_cmpstr (get_text (&self, "explanation"), ==, "");
   win (&self, TRUE);
   g_assert_cmpstr (get_text (&self, "status"), ==, "You did it with 1 intervention.");
   activate (ui_fixture_get_child (self.bar, "again"));
@@ -410,20 +415,94 @@ test_stage (void)
   ui_fixture_close (GTK_WINDOW (window));
 }
 
+/* No button ever takes the place of another, so a click too many cannot reveal an answer or give one. */
 static void
-test_skip_shows_verdict (void)
+test_click_too_many (void)
 {
+  static const char *const names[] = { "back", "skip", "next" };
+  graphene_rect_t first[G_N_ELEMENTS (names)], page;
   Fixture self;
 
-  init (&self, "split-brain-and-terms");
-  ui_fixture_act (self.bar, "lesson.skip");
-  g_assert_true (gtk_widget_activate_action (self.bar, "lesson.answer", "u", 0));
-  ui_fixture_act (self.bar, "lesson.skip");
-  g_assert_true (g_str_has_suffix (get_text (&self, "title"), "step 2 of 10"));
-  g_assert_true (g_str_has_prefix (get_text (&self, "status"), "Not quite."));
-  ui_fixture_act (self.bar, "lesson.skip");
-  g_assert_true (g_str_has_suffix (get_text (&self, "title"), "step 3 of 10"));
+  init (&self, "why-a-leader");
+  for (guint i = 0; i < 20; i++) /* Each step is seen at its start and at its end. */
+    {
+      ui_fixture_wait_frame (self.bar);
+      g_assert_true (gtk_widget_compute_bounds (ui_fixture_get_child (self.bar, "scroller"), self.bar, &page));
+      for (guint k = 0; k < G_N_ELEMENTS (names); k++)
+        {
+          GtkWidget *button = ui_fixture_get_child (self.bar, names[k]);
+          graphene_rect_t bounds;
+
+          g_assert_true (gtk_widget_get_mapped (button) && gtk_widget_compute_bounds (button, self.bar, &bounds));
+          first[k] = i == 0 ? bounds : first[k];
+          g_assert_true (graphene_rect_equal (&bounds, &first[k]));
+          g_assert_false (graphene_rect_intersection (&bounds, &page, NULL));
+        }
+      if (i % 2 == 1)
+        ui_fixture_act (self.bar, "lesson.next");
+      else
+        {
+          ui_fixture_act (self.bar, "lesson.show");
+          pass (&self);
+        }
+      elector_simulation_set_playing (self.simulation, FALSE);
+    }
+  g_assert_true (gtk_widget_is_ancestor (ui_fixture_get_child (self.bar, "show"),
+                                         ui_fixture_get_child (self.bar, "scroller")));
   ui_fixture_close (GTK_WINDOW (self.window));
+
+  /* Continue and Skip do nothing while a question is open, and Skip stops at the answer. */
+  init (&self, "why-a-leader");
+  skip (&self, 5);
+  g_assert_false (gtk_widget_is_sensitive (ui_fixture_get_child (self.bar, "next")));
+  g_assert_false (gtk_widget_is_sensitive (ui_fixture_get_child (self.bar, "skip")));
+  activate (get_answer (&self, 0));
+  activate (ui_fixture_get_child (self.bar, "skip"));
+  activate (ui_fixture_get_child (self.bar, "skip"));
+  g_assert_true (g_str_has_prefix (get_text (&self, "title"), "Step 6 of"));
+  g_assert_true (g_str_has_prefix (get_text (&self, "status"), "No: "));
+  ui_fixture_close (GTK_WINDOW (self.window));
+}
+
+/* The caption and the event log wait until they are asked for, and the code is there only for a step with a line. */
+static void
+test_one_narrator (void)
+{
+  GtkWidget *panel, *caption, *log, *code;
+  Fixture self;
+
+  init (&self, "bully-step-by-step");
+  panel = ui_fixture_find (GTK_WIDGET (self.window), ELECTOR_TYPE_SIDE_PANEL);
+  caption = ui_fixture_get_child (ui_fixture_find (GTK_WIDGET (self.window), ELECTOR_TYPE_HEADLINE), "sentence");
+  log = ui_fixture_get_child (panel, "log");
+  code = ui_fixture_get_child (panel, "code");
+  g_assert_false (gtk_widget_is_visible (caption) || gtk_widget_is_visible (log) || gtk_widget_is_visible (code));
+  skip (&self, 1);
+  g_assert_true (gtk_widget_is_visible (code));
+  skip (&self, 2);
+  g_assert_false (gtk_widget_is_visible (code));
+  gtk_toggle_button_set_active (ui_fixture_get_child (self.bar, "events"), TRUE);
+  g_assert_true (gtk_widget_is_visible (caption) && gtk_widget_is_visible (log));
+  gtk_toggle_button_set_active (ui_fixture_get_child (self.bar, "events"), FALSE);
+  g_assert_false (gtk_widget_is_visible (caption) || gtk_widget_is_visible (log));
+  ui_fixture_act (self.bar, "lesson.leave");
+  g_assert_true (gtk_widget_is_visible (caption) && gtk_widget_is_visible (log) && gtk_widget_is_visible (code));
+  ui_fixture_close (GTK_WINDOW (self.window));
+}
+
+/* Version 1.0 stored progress as a number of steps, which means nothing for today's lessons. */
+static void
+test_earlier_progress (void)
+{
+  g_autoptr (GSettings) settings = g_settings_new ("org.elector.Elector");
+  g_autoptr (ElectorLesson) done = elector_lesson_load ("why-a-leader", NULL);
+  g_autoptr (ElectorLesson) begun = elector_lesson_load ("repairing-logs", NULL);
+
+  g_settings_set_value (settings, "lessons", g_variant_new_parsed ("{'why-a-leader': 10, 'repairing-logs': 11}"));
+  g_assert_true (elector_lesson_progress_is_done (settings, done));
+  g_assert_cmpint (elector_lesson_progress_get (settings, begun), ==, -1);
+  g_assert_true (is_on_learn_page ("Done"));
+  g_settings_reset (settings, "lessons");
 }
 
 /* The explanation of the line that a step is about can be read to its end without scrolling. */
@@ -461,26 +540,24 @@ test_explanations (void)
   ui_fixture_close (GTK_WINDOW (self.window));
 }
 
-/* Where the lesson says that writes are overwritten, the resource shows each leader overwriting the other. */
+/* Where the lesson says that writes are overwritten, the resource shows one leader overwriting the other. */
 static void
 test_conflicting_writes (void)
 {
   ElectorResourceScene resource;
-  guint writers = 0;
   Fixture self;
 
   init (&self, "split-brain-and-terms");
-  ui_fixture_act (self.bar, "lesson.skip");
-  ui_fixture_act (self.bar, "lesson.skip");
+  skip (&self, 3);
   ui_fixture_act (self.bar, "lesson.show");
   pass (&self);
-  g_assert_nonnull (strstr (get_text (&self, "status"), "Each leader overwrites"));
+  g_assert_nonnull (strstr (get_text (&self, "status"), "node 5 overwrites #2, although node 2"));
   elector_resource_scene_read (&resource, elector_simulation_get_trace (self.simulation),
                                elector_simulation_get_position (self.simulation));
-  for (guint i = resource.n_entries - 3; i < resource.n_entries; i++)
-    if (resource.entries[i].overwritten.number != 0)
-      writers |= 1u << resource.entries[i].write.node;
-  g_assert_cmphex (writers, ==, 1u << 2 | 1u << 5);
+  g_assert_cmpuint (resource.n_entries, ==, 2);
+  g_assert_cmpuint (resource.entries[1].write.node, ==, 5);
+  g_assert_cmpuint (resource.entries[1].overwritten.number, ==, 2);
+  g_assert_cmpuint (resource.entries[1].overwritten.node, ==, 2);
   ui_fixture_close (GTK_WINDOW (self.window));
 }
 
@@ -498,7 +575,9 @@ main (int argc, char *argv[])
   g_test_add_func ("/lesson/challenge", test_challenge);
   g_test_add_func ("/lesson/small", test_small);
   g_test_add_func ("/lesson/stage", test_stage);
-  g_test_add_func ("/lesson/skip-shows-verdict", test_skip_shows_verdict);
+  g_test_add_func ("/lesson/click-too-many", test_click_too_many);
+  g_test_add_func ("/lesson/one-narrator", test_one_narrator);
+  g_test_add_func ("/lesson/earlier-progress", test_earlier_progress);
   g_test_add_func ("/lesson/explanations", test_explanations);
   g_test_add_func ("/lesson/conflicting-writes", test_conflicting_writes);
   return g_test_run ();

@@ -283,14 +283,15 @@ test_lesson_height (void)
 
   g_assert_true (gtk_widget_activate_action (GTK_WIDGET (window), "win.start-lesson", "s", "why-a-leader"));
   resize (window, 400, 780);
-  for (int i = 0; i < 8; i++) /* An earlier test may have left the lesson at a later step. */
+  for (int i = 0; i < ELECTOR_LESSON_STEPS_MAX; i++) /* An earlier test may have left the lesson at a later step. */
     gtk_widget_activate_action (bar, "lesson.back", NULL);
   gtk_widget_activate_action (bar, "lesson.skip", NULL);
   resize (window, 400, 780);
   g_assert_true (gtk_widget_compute_bounds (ui_fixture_get_child (bar, "back"), GTK_WIDGET (window), &button));
   if (*g_getenv ("LANGUAGE") == '\0') /* A translation may be longer. */
     g_assert_cmpfloat (button.origin.y + button.size.height, <=, gtk_widget_get_height (GTK_WIDGET (window)));
-  gtk_widget_activate_action (bar, "lesson.skip", NULL);
+  for (int i = 0; i < 4; i++)
+    gtk_widget_activate_action (bar, "lesson.skip", NULL);
   resize (window, 400, 780);
   g_assert_true (gtk_widget_get_mapped (ui_fixture_get_child (bar, "answers")));
   g_assert_cmpfloat (gtk_adjustment_get_upper (text), <=, gtk_adjustment_get_page_size (text));

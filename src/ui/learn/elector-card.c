@@ -41,6 +41,8 @@ format_state (ElectorCard *self, int value, gboolean done)
     return g_strdup_printf (ngettext ("At most %u intervention", "At most %u interventions",
                                       challenge->n_interventions),
                             challenge->n_interventions);
+  if (value == ELECTOR_LESSON_DONE_EARLIER)
+    return g_strdup (C_("lesson", "Done"));
   if (done)
     return g_strdup_printf (_("%d of %u correct"), value - (int) n, n_questions);
   if (value > 0)

@@ -4,6 +4,7 @@
 
 #include "core/node-ids.h"
 #include "lessons/elector-lesson-player.h"
+#include "scene/focus-paint.h"
 #include "ui/stage/elector-stage.h"
 #include "ui/widgets/elector-wrap.h"
 #include "ui/widgets/helpers.h"
@@ -15,6 +16,10 @@
 
 /* Most steps fit into this height, so the stage seldom changes its size. */
 #define NARROW_HEIGHT 280
+
+/* From these widths of the panel on, the text is larger. */
+#define LARGE_WIDTH 400
+#define HUGE_WIDTH 580
 
 struct _ElectorLessonBar
 {
@@ -29,6 +34,7 @@ struct _ElectorLessonBar
 
   /* Template children */
   GtkLabel *title;
+  GtkToggleButton *events;
   GtkLevelBar *progress;
   GtkScrolledWindow *scroller;
   GtkWidget *page;
@@ -39,6 +45,7 @@ struct _ElectorLessonBar
   GtkBox *status_box;
   GtkImage *status_icon;
   GtkLabel *status;
+  GtkLabel *explanation;
   GtkWidget *back;
   GtkWidget *show;
   GtkWidget *skip;
@@ -168,9 +175,8 @@ update_title (ElectorLessonBar *self)
   if (is_challenge (self))
     text = g_strdup_printf (_("Challenge: %s"), title);
   else
-    /* Translators: a lesson's title, and which of its steps this is */
-    text = g_strdup_printf (_("%s · step %u of %u"), title, self->player->step + 1,
-                            lesson->steps->len);
+    /* Translators: which step this is, and the title of its lesson */
+    text = g_strdup_printf (_("Step %u of %u · %s"), self->player->step + 1, lesson->steps->len, title);
   gtk_label_set_label (self->title, text);
   gtk_widget_set_visible (GTK_WIDGET (self->progress), !is_challenge (self));
   gtk_level_bar_set_max_value (self->progress, MAX (lesson->steps->len, 1));
@@ -182,7 +188,7 @@ static void
 update_status (ElectorLessonBar *self)
 {
   ElectorLessonState state = self->player->state;
-  gboolean done = state == ELECTOR_LESSON_DONE, loud = done || state == ELECTOR_LESSON_WAITING;
+  gboolean done = state == ELECTOR_LESSON_DONE, loud = state == ELECTOR_LESSON_WAITING;
   gboolean won = is_challenge (self) && done, right = won || self->player->answer.is_right;
   gboolean wrong = state == ELECTOR_LESSON_MISSED || self->player->answer.is_wrong;
   g_autofree char *status = elector_lesson_player_format_status (self->player);
@@ -199,7 +205,10 @@ update_status (ElectorLessonBar *self)
   gtk_widget_set_visible (GTK_WIDGET (self->status_box), status != NULL);
   gtk_widget_set_css_classes (GTK_WIDGET (self), (const char *[]) { "lesson-bar", won ? "won" : NULL, NULL });
   gtk_widget_set_css_classes (GTK_WIDGET (self->status_box),
-                              (const char *[]) { right ? "right" : wrong ? "wrong" : loud ? "loud" : NULL, NULL });
+                              (const char *[]) { "lesson-status", right ? "right" : wrong ? "wrong" : loud ? "loud" : NULL,
+                                                 NULL });
+  elector_label_tell (self->explanation,
+                      won ? elector_lesson_translate (self->player->lesson->challenge->explanation) : NULL);
 }
 
 static void
@@ -217,6 +226,34 @@ update_texts (ElectorLessonBar *self)
                                                : elector_scenario_get_description (lesson->scenario));
   elector_label_tell (self->question, step != NULL ? elector_lesson_translate (step->question) : NULL);
   elector_label_tell (self->hint, hint);
+  elector_css_class_set (self->text, "answered",
+                         step != NULL && step->question != NULL && self->player->state == ELECTOR_LESSON_DONE);
+}
+
+/* A node in the text has the colors that it has on the stage, which change while the run plays. */
+static void
+elector_lesson_bar_update (ElectorView *view, ElectorSimulation *simulation)
+{
+  ElectorLessonBar *self = ELECTOR_LESSON_BAR (view);
+  GtkLabel *labels[] = { self->text, self->question, self->status, self->explanation };
+
+  for (guint i = 0; i < G_N_ELEMENTS (labels) && elector_lesson_bar_get_lesson (self) != NULL; i++)
+    {
+      gboolean is_current = !gtk_widget_has_css_class (GTK_WIDGET (labels[i]), "answered");
+      g_autoptr (PangoAttrList) marks = elector_focus_mark_text (&self->player->focus,
+                                                                 is_current ? gtk_label_get_label (labels[i]) : "",
+                                                                 elector_simulation_get_state (simulation),
+                                                                 &elector_view_get_pen (self, NULL)->palette);
+
+      if (!pango_attr_list_equal (marks, gtk_label_get_attributes (labels[i])))
+        gtk_label_set_attributes (labels[i], marks);
+    }
+}
+
+static void
+elector_lesson_bar_restyled (ElectorView *view)
+{
+  elector_view_queue_update (view);
 }
 
 /* In a narrow window the whole page scrolls, so the bar asks for the height of its step. A fixed height would either
@@ -237,6 +274,7 @@ update_height (ElectorLessonBar *self)
 
 /* --- Buttons and focus --- */
 
+/* Each button keeps its place, also while it is disabled, so a click too many never reaches another one. */
 static void
 update_buttons (ElectorLessonBar *self)
 {
@@ -249,9 +287,13 @@ update_buttons (ElectorLessonBar *self)
 
   gtk_widget_set_visible (self->back, !challenge);
   gtk_widget_set_visible (self->show, own);
-  gtk_widget_set_visible (self->skip, !challenge && !done && !own);
+  gtk_widget_set_visible (self->skip, !challenge && state != ELECTOR_LESSON_MISSED);
   gtk_widget_set_visible (self->again, challenge || state == ELECTOR_LESSON_MISSED);
-  gtk_widget_set_visible (self->next, done);
+  gtk_widget_set_visible (GTK_WIDGET (self->events), !challenge);
+  gtk_actionable_set_action_name (GTK_ACTIONABLE (self->next),
+                                  state == ELECTOR_LESSON_MISSED && !challenge ? "lesson.skip" : "lesson.next");
+  gtk_widget_action_set_enabled (GTK_WIDGET (self), "lesson.finish", state == ELECTOR_LESSON_RUNNING);
+  gtk_widget_action_set_enabled (GTK_WIDGET (self), "lesson.next", done);
   gtk_button_set_label (GTK_BUTTON (self->next),
                         next != NULL                                              ? _("_Next lesson")
                         : !last                                                   ? _("_Continue")
@@ -266,10 +308,11 @@ static void
 describe (ElectorLessonBar *self, GtkWidget *widget)
 {
   const char *parts[] = { gtk_label_get_label (self->status), gtk_label_get_label (self->text),
-                          gtk_label_get_label (self->question) };
+                          gtk_label_get_label (self->question), gtk_label_get_label (self->explanation) };
   g_autoptr (GString) text = g_string_new (gtk_label_get_label (self->title));
 
-  g_string_append_c (text, '.');
+  if (!g_str_has_suffix (text->str, "?"))
+    g_string_append_c (text, '.');
   for (guint i = 0; i < G_N_ELEMENTS (parts); i++)
     if (*parts[i] != '\0')
       g_string_append_printf (text, " %s", parts[i]);
@@ -366,6 +409,7 @@ show_step (ElectorLessonBar *self, gboolean ended)
   update_status (self);
   update_answers (self);
   update_buttons (self);
+  elector_view_update (self);
   update_height (self);
   describe (self, get_main_widget (self));
   if (takes_focus)
@@ -384,6 +428,8 @@ changed_cb (ElectorLessonBar *self)
   self->lesson = lesson;
   self->step = step;
   self->state = state;
+  if (moved)
+    gtk_adjustment_set_value (gtk_scrolled_window_get_vadjustment (self->scroller), 0);
   g_signal_emit_by_name (self, "changed", moved);
   gtk_widget_set_visible (GTK_WIDGET (self), lesson != NULL);
   if (lesson == NULL)
@@ -434,6 +480,33 @@ elector_lesson_bar_get_step (ElectorLessonBar *self)
            ? elector_lesson_player_get_step (self->player) : NULL;
 }
 
+/* The focus of the step that a lesson is at, or NULL. Borrowed; it follows the cursor. */
+const ElectorFocus *
+elector_lesson_bar_get_focus (ElectorLessonBar *self)
+{
+  return elector_lesson_bar_get_step (self) != NULL ? &self->player->focus : NULL;
+}
+
+/* Whether the step is the only narrator: the caption and the event log are hidden until the learner asks for them. */
+gboolean
+elector_lesson_bar_narrates_alone (ElectorLessonBar *self)
+{
+  return elector_lesson_bar_get_step (self) != NULL && !gtk_toggle_button_get_active (self->events);
+}
+
+void
+elector_lesson_bar_show_events (ElectorLessonBar *self)
+{
+  if (elector_lesson_bar_get_step (self) != NULL)
+    gtk_toggle_button_set_active (self->events, TRUE);
+}
+
+static void
+events_cb (ElectorLessonBar *self)
+{
+  g_signal_emit_by_name (self, "changed", FALSE);
+}
+
 /* Whether a click on a node answers a question. */
 gboolean
 elector_lesson_bar_asks_for_node (ElectorLessonBar *self)
@@ -451,9 +524,9 @@ elector_lesson_bar_get_task (ElectorLessonBar *self, ElectorNodeId *node)
   const ElectorLessonStep *step = elector_lesson_bar_get_step (self);
 
   if (step == NULL || self->player->state != ELECTOR_LESSON_WAITING
-      || (step->wait.kind != ELECTOR_FAULT_CRASH && step->wait.kind != ELECTOR_FAULT_RECOVER))
+      || (self->player->wait.kind != ELECTOR_FAULT_CRASH && self->player->wait.kind != ELECTOR_FAULT_RECOVER))
     return NULL;
-  *node = step->wait.node;
+  *node = self->player->wait.node;
   return elector_lesson_translate (step->task);
 }
 
@@ -467,6 +540,7 @@ static const struct
   { "lesson.next", elector_lesson_player_next }, { "lesson.show", elector_lesson_player_show },
   { "lesson.skip", elector_lesson_player_skip }, { "lesson.back", elector_lesson_player_back },
   { "lesson.again", elector_lesson_player_again }, { "lesson.leave", elector_lesson_player_leave },
+  { "lesson.finish", elector_lesson_player_finish },
 };
 
 static void
@@ -485,6 +559,8 @@ elector_lesson_bar_class_init (ElectorLessonBarClass *klass)
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
   ELECTOR_VIEW_CLASS (klass)->changed = elector_lesson_bar_changed;
+  ELECTOR_VIEW_CLASS (klass)->update = elector_lesson_bar_update;
+  ELECTOR_VIEW_CLASS (klass)->restyled = elector_lesson_bar_restyled;
   g_signal_new ("changed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 1,
                 G_TYPE_BOOLEAN);
   for (gsize i = 0; i < G_N_ELEMENTS (acts); i++)
@@ -493,7 +569,8 @@ elector_lesson_bar_class_init (ElectorLessonBarClass *klass)
   gtk_widget_class_set_accessible_role (widget_class, GTK_ACCESSIBLE_ROLE_GROUP);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-lesson-bar.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorLessonBar, title, progress, scroller, page, text, question, hint,
-                         answers, status_box, status_icon, status, back, show, skip, again, next);
+                         answers, status_box, status_icon, status, back, show, skip, again, next, events, explanation);
+  ELECTOR_BIND_CALLBACKS (widget_class, events_cb);
 }
 
 void
@@ -503,9 +580,20 @@ elector_lesson_bar_set_narrow (ElectorLessonBar *self, gboolean narrow)
   update_height (self);
 }
 
-/* Whether the step is at its end, so that its question has been answered by the run. */
-gboolean
-elector_lesson_bar_is_done (ElectorLessonBar *self)
+/* Chooses the size of the text for a panel of this width. */
+void
+elector_lesson_bar_set_width (ElectorLessonBar *self, int width)
 {
-  return self->state == ELECTOR_LESSON_DONE;
+  elector_css_class_set (self->page, "large", width >= LARGE_WIDTH && width < HUGE_WIDTH);
+  elector_css_class_set (self->page, "huge", width >= HUGE_WIDTH);
+}
+
+/* Returns the label of the line of code that the step explains, or NULL. Beside an open question it could give the
+ * answer away. */
+const char *
+elector_lesson_bar_get_line (ElectorLessonBar *self)
+{
+  const ElectorLessonStep *step = elector_lesson_bar_get_step (self);
+
+  return step != NULL && (step->question == NULL || self->player->state == ELECTOR_LESSON_DONE) ? step->line : NULL;
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* Where a lesson speaks: the step's text, its question with the answers, what it waits for, and what the run said. The
- * way back and on stands at the bottom, always in the same place. Not visible while there is no lesson. */
+ * way back and on stands above the text, always in the same place. Not visible while there is no lesson. */
 
 #pragma once
 
@@ -15,8 +15,12 @@ G_DECLARE_FINAL_TYPE (ElectorLessonBar, elector_lesson_bar, ELECTOR, LESSON_BAR,
 void elector_lesson_bar_start (ElectorLessonBar *self, ElectorLesson *lesson);
 ElectorLesson *elector_lesson_bar_get_lesson (ElectorLessonBar *self);
 const ElectorLessonStep *elector_lesson_bar_get_step (ElectorLessonBar *self);
-gboolean elector_lesson_bar_is_done (ElectorLessonBar *self);
+const ElectorFocus *elector_lesson_bar_get_focus (ElectorLessonBar *self);
+const char *elector_lesson_bar_get_line (ElectorLessonBar *self);
+gboolean elector_lesson_bar_narrates_alone (ElectorLessonBar *self);
+void elector_lesson_bar_show_events (ElectorLessonBar *self);
 gboolean elector_lesson_bar_asks_for_node (ElectorLessonBar *self);
 const char *elector_lesson_bar_get_task (ElectorLessonBar *self, ElectorNodeId *node);
 void elector_lesson_bar_focus (ElectorLessonBar *self);
 void elector_lesson_bar_set_narrow (ElectorLessonBar *self, gboolean narrow);
+void elector_lesson_bar_set_width (ElectorLessonBar *self, int width);

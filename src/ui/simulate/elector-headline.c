@@ -33,6 +33,7 @@ struct _ElectorHeadline
   /* Template children */
   GtkLabel *answer;
   GtkLabel *sentence;
+  GtkWidget *why;
   GtkWidget *lamp; /* what the judge says, in a few words beside a symbol; a click shows the sentences behind them */
   GtkWidget *lamp_button;
   GtkImage *icon;
@@ -316,7 +317,7 @@ elector_headline_class_init (ElectorHeadlineClass *klass)
 
   ELECTOR_VIEW_CLASS (klass)->update = elector_headline_update;
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-headline.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorHeadline, answer, sentence, lamp, lamp_button, icon, words, popover,
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorHeadline, answer, sentence, why, lamp, lamp_button, icon, words, popover,
                          sentences, disclosure, details);
 }
 
@@ -325,4 +326,12 @@ void
 elector_headline_set_compact (ElectorHeadline *self, gboolean compact)
 {
   gtk_label_set_ellipsize (self->words, compact ? PANGO_ELLIPSIZE_END : PANGO_ELLIPSIZE_NONE);
+}
+
+/* While it is silent, the caption of the key event is hidden: a lesson is the narrator. */
+void
+elector_headline_set_silent (ElectorHeadline *self, gboolean silent)
+{
+  gtk_widget_set_visible (GTK_WIDGET (self->sentence), !silent);
+  gtk_widget_set_child_visible (self->why, !silent);
 }

@@ -11,3 +11,4 @@
 G_DECLARE_FINAL_TYPE (ElectorHeadline, elector_headline, ELECTOR, HEADLINE, ElectorView)
 
 void elector_headline_set_compact (ElectorHeadline *self, gboolean compact);
+void elector_headline_set_silent (ElectorHeadline *self, gboolean silent);

@@ -46,6 +46,7 @@ struct _ElectorLogView
 
   /* State */
   gboolean untitled;
+  gboolean was_playing;
   guint n_nodes; /* in the drop-down */
   const char *const *names;
   const struct ElectorNodeIds *ids;
@@ -132,7 +133,12 @@ show_rows (ElectorLogView *self, ElectorSimulation *simulation)
   gboolean at_top = gtk_adjustment_get_value (gtk_scrolled_window_get_vadjustment (self->scrolled)) < 1.0;
   guint before = g_list_model_get_n_items (get_rows (self));
   ElectorTrace *trace = simulation != NULL ? elector_simulation_get_trace (simulation) : NULL;
+  gboolean is_playing = simulation != NULL && elector_simulation_get_playing (simulation), catches_up = FALSE;
 
+  /* A click on a row scrolls the list. Another run, or playback that begins again, brings the newest row back. */
+  if (trace != self->trace || (is_playing && !self->was_playing))
+    at_top = catches_up = TRUE;
+  self->was_playing = is_playing;
   if (g_set_object (&self->trace, trace))
     {
       gtk_widget_set_visible (GTK_WIDGET (self->question), FALSE);
@@ -145,7 +151,7 @@ show_rows (ElectorLogView *self, ElectorSimulation *simulation)
     g_list_store_remove_all (self->beats);
   else if (!shows_all (self) && !gtk_widget_get_visible (GTK_WIDGET (self->question)))
     update_beats (self, simulation);
-  if (g_list_model_get_n_items (get_rows (self)) == before)
+  if (g_list_model_get_n_items (get_rows (self)) == before && !catches_up)
     return;
   update_placeholder (self);
   /* The list keeps in view what was in view. Who looks at the newest row wants to see the newest row. */
@@ -454,11 +460,4 @@ elector_log_view_set_untitled (ElectorLogView *self, gboolean untitled)
 {
   self->untitled = untitled;
   update_bar (self);
-}
-
-/* Whether it asks for as much room as its rows need, up to a limit. */
-void
-elector_log_view_set_grows (ElectorLogView *self, gboolean grows)
-{
-  gtk_scrolled_window_set_propagate_natural_height (self->scrolled, grows);
 }

@@ -12,4 +12,3 @@ G_DECLARE_FINAL_TYPE (ElectorLogView, elector_log_view, ELECTOR, LOG_VIEW, Elect
 void elector_log_view_ask (ElectorLogView *self, GVariant *what);
 void elector_log_view_set_simple (ElectorLogView *self, gboolean simple);
 void elector_log_view_set_untitled (ElectorLogView *self, gboolean untitled);
-void elector_log_view_set_grows (ElectorLogView *self, gboolean grows);

@@ -27,7 +27,6 @@ struct _ElectorSidePanel
   gboolean recorded; /* the run that is shown */
   guint n_tabs;      /* the visible ones from elector_side_panel_add_tab() */
   gboolean runs_script;
-  gboolean lesson_has_code;
 
   /* In the writing layout, the places beside the panel; otherwise NULL. Borrowed. */
   AdwBin *tabs_slot;
@@ -82,6 +81,7 @@ update_turns (ElectorSidePanel *self)
   gboolean chooses = self->has_editor && !lesson && !self->recorded;
   gboolean debugs = (self->runs_script || self->tabs_slot != NULL) && !lesson && self->debug_slot == NULL;
   gboolean inspects = self->tabs_slot != NULL && g_settings_get_boolean (elector_settings_get (), "show-inspector");
+  gboolean has_line = elector_lesson_bar_get_line (self->lesson_bar) != NULL;
   gboolean has_tabs = self->n_tabs > 0 || debugs || inspects;
 
   offer_tab (self, self->debug_tab, debugs);
@@ -94,19 +94,19 @@ update_turns (ElectorSidePanel *self)
   gtk_widget_set_visible (self->switcher, self->narrow);
   gtk_widget_set_visible (self->search, self->narrow && log && !self->simple
                                           && gtk_stack_get_visible_child (self->lists) == GTK_WIDGET (self->log));
-  gtk_widget_set_visible (GTK_WIDGET (self->side), !lesson || (!self->narrow && self->lesson_has_code)
+  gtk_widget_set_visible (GTK_WIDGET (self->side), !lesson || (!self->narrow && has_line)
                                                      || gtk_stack_get_visible_child (self->side) != GTK_WIDGET (self->code));
   gtk_button_set_label (GTK_BUTTON (self->code_button), lesson ? _("Lesson") : self->recorded ? _("Log") : _("Code"));
   gtk_button_set_label (GTK_BUTTON (self->log_button), self->recorded ? _("Why?") : self->n_tabs > 0 ? _("Assignment") : _("Events"));
   gtk_widget_set_visible (self->list_switcher, (self->recorded && !self->narrow) || has_tabs);
   gtk_widget_set_visible (self->upper, !self->narrow || !log);
-  gtk_widget_set_visible (self->lower, !self->narrow || log);
-  gtk_widget_set_vexpand (self->lower, self->narrow || self->recorded || self->tabs_slot != NULL);
+  gtk_widget_set_visible (self->lower, self->narrow ? log : !elector_lesson_bar_narrates_alone (self->lesson_bar));
+  /* The log shares spare room with the code. Its height never depends on its rows, so the code keeps its size. */
+  gtk_widget_set_vexpand (self->lower, self->narrow || self->recorded || self->tabs_slot != NULL
+                                         || (!lesson && !has_tabs && !elector_code_view_needs_room (self->code)));
   /* A tab whose title changes must not move the others. */
   gtk_box_layout_set_homogeneous (GTK_BOX_LAYOUT (gtk_widget_get_layout_manager (self->list_switcher)), !self->narrow && !inspects);
   elector_log_view_set_untitled (self->log, self->narrow);
-  /* A growing log would move the buttons of a lesson or the tabs, and squeeze the editor. */
-  elector_log_view_set_grows (self->log, !lesson && !has_tabs && !elector_code_view_needs_room (self->code));
 }
 
 static void
@@ -167,18 +167,6 @@ lesson_cb (ElectorSidePanel *self)
   update_turns (self);
 }
 
-/* A lesson that names no line has no use for the code. */
-static void
-lesson_step_cb (ElectorSidePanel *self)
-{
-  ElectorLesson *lesson = elector_lesson_bar_get_lesson (self->lesson_bar);
-
-  self->lesson_has_code = FALSE;
-  for (guint i = 0; lesson != NULL && i < lesson->steps->len; i++)
-    self->lesson_has_code |= g_array_index (lesson->steps, ElectorLessonStep, i).line != NULL;
-  update_turns (self);
-}
-
 /* --- The widget --- */
 
 static void
@@ -205,7 +193,7 @@ elector_side_panel_init (ElectorSidePanel *self)
                            G_CONNECT_SWAPPED);
   gtk_stack_set_visible_child (self->lists, GTK_WIDGET (self->log));
   gtk_stack_page_set_visible (gtk_stack_get_page (self->lists, self->losses), FALSE);
-  g_signal_connect_object (self->lesson_bar, "changed", G_CALLBACK (lesson_step_cb), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (self->lesson_bar, "changed", G_CALLBACK (update_turns), self, G_CONNECT_SWAPPED);
   show_inspector_cb (self);
 }
 
@@ -312,6 +300,7 @@ elector_side_panel_show_log (ElectorSidePanel *self)
 {
   gtk_toggle_button_set_active (self->log_button, TRUE);
   gtk_stack_set_visible_child (self->lists, GTK_WIDGET (self->log));
+  elector_lesson_bar_show_events (self->lesson_bar);
   update_turns (self);
   return self->log;
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* What ran and why, above what happened: the code, its explanation, and the event log, which takes the height that its
- * rows need, within limits. A lesson stands above the code, of which only the running line is left then. Where there is
+/* What ran and why, above what happened: the code, its explanation, and the event log. A lesson has the panel to
+ * itself, except for the line of code that its step is about, and for the event log if the learner asks. Where there is
  * little room, code and log take turns. In the writing layout the code has the panel to itself. */
 
 #pragma once

@@ -32,6 +32,9 @@
 /* By default the code does not grow at the expense of a stage narrower than this. */
 #define STAGE_WIDTH 720
 
+/* A lesson's text takes at least this share of the page's width. */
+#define LESSON_SHARE 0.32
+
 /* The line numbers get slightly wider when one is bold. That must not move the stage. */
 #define CODE_SLACK 2
 
@@ -127,6 +130,8 @@ get_wanted_size (ElectorSimulatePage *self, Pane *pane)
     pane->fitting = needed + CODE_SLACK;
   if (self->writing)
     return MAX (pane->fitting, get_extent (pane->paned) * 2 / 5);
+  if (elector_lesson_bar_get_lesson (self->lesson_bar) != NULL)
+    size = MAX (size, (int) (get_extent (pane->paned) * LESSON_SHARE));
   return MAX (size, MIN (pane->fitting, get_extent (pane->paned) - STAGE_WIDTH));
 }
 
@@ -149,6 +154,8 @@ place_panes_cb (gpointer user_data)
         size = extent / 2;
       else if (pane->paned == self->side_paned && is_narrow (self))
         size = extent * 2 / 9; /* then the stage with its text has 60 % of a window of 360 × 640 */
+      if (pane->paned == self->side_paned)
+        elector_lesson_bar_set_width (self->lesson_bar, is_narrow (self) ? 0 : size);
       pane->extent = 0;
       if (extent > 0)
         gtk_paned_set_position (pane->paned, extent - size);
@@ -173,6 +180,8 @@ position_cb (ElectorSimulatePage *self, GParamSpec *pspec, GtkPaned *paned)
   int position, low, high;
 
   g_object_get (paned, "position", &position, "min-position", &low, "max-position", &high, NULL);
+  if (paned == self->side_paned && self->lesson_bar != NULL && !is_narrow (self))
+    elector_lesson_bar_set_width (self->lesson_bar, get_extent (paned) - position);
   if (position <= low || position >= high)
     return;
   for (guint i = 0; i < G_N_ELEMENTS (self->panes) - (is_narrow (self) ? 1 : 0); i++)
@@ -236,6 +245,7 @@ update_tools (ElectorSimulatePage *self)
   elector_side_panel_set_simple (self->panel, simple && !lesson);
   elector_troubles_set_simple (ELECTOR_TROUBLES (self->troubles), simple);
   elector_stage_set_inviting (self->stage, simple && !lesson && !self->hall);
+  elector_headline_set_silent (self->headline, elector_lesson_bar_narrates_alone (self->lesson_bar) && !self->hall);
   elector_stage_set_task (self->stage, task, node);
   gtk_widget_set_visible (self->troubles, !lesson && !is_small && !self->hall && !recorded);
   elector_label_tell (self->title, self->hall && simulation != NULL
@@ -249,23 +259,20 @@ update_tools (ElectorSimulatePage *self)
                            !simple && !self->hall, !is_narrow (self));
 }
 
-/* What a step of a lesson is about is in the spotlight, on the stage and in the code. */
+/* The stage and the code show what a step of a lesson is about. */
 static void
 lesson_cb (ElectorSimulatePage *self, gboolean moved)
 {
   const ElectorLessonStep *step = elector_lesson_bar_get_step (self->lesson_bar);
-  /* A line that is explained beside a question could give the answer away. */
-  const char *line = step != NULL && (step->question == NULL || elector_lesson_bar_is_done (self->lesson_bar))
-                       ? step->line
-                       : NULL;
 
   update_tools (self);
+  elector_stage_set_focus (self->stage, elector_lesson_bar_get_focus (self->lesson_bar));
   if (moved || (step != NULL && step->question != NULL))
-    elector_code_view_select_label (elector_side_panel_get_code (self->panel), line);
+    elector_code_view_select_label (elector_side_panel_get_code (self->panel),
+                                    elector_lesson_bar_get_line (self->lesson_bar));
   if (!moved)
     return;
-  elector_stage_set_spotlight (self->stage, step != NULL ? (gpointer) step->nodes->data : NULL,
-                               step != NULL ? step->nodes->len : 0);
+  queue_place_panes (self);
   if (step != NULL && step->line != NULL)
     g_settings_set_boolean (elector_settings_get (), "show-inspector", FALSE); /* the code is shown in its place */
 }

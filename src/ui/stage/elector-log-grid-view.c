@@ -76,7 +76,7 @@ set_description (ElectorLogGridView *self, const ElectorLogGrid *grid)
 
 /* Shows the logs at the cursor. The stage calls this after each move, and after it has allocated the view. */
 void
-elector_log_grid_view_update (ElectorLogGridView *self, ElectorSimulation *simulation)
+elector_log_grid_view_update (ElectorLogGridView *self, ElectorSimulation *simulation, const ElectorFocus *focus)
 {
   GtkWidget *widget = GTK_WIDGET (self);
   ElectorPen *pen = elector_view_get_pen (gtk_widget_get_parent (widget), NULL);
@@ -85,6 +85,7 @@ elector_log_grid_view_update (ElectorLogGridView *self, ElectorSimulation *simul
 
   elector_log_grid_init_for (&grid, elector_simulation_get_state (simulation),
                              elector_simulation_get_trace (simulation), elector_simulation_get_position (simulation));
+  elector_log_grid_set_focus (&grid, focus);
   elector_log_layout_init (&self->layout, &grid, pen, elector_pen_get_font_size (pen), gtk_widget_get_width (widget),
                            gtk_widget_get_height (widget));
   if (elector_log_layout_equal (&self->layout, &old) && self->description != NULL)

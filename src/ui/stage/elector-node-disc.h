@@ -3,7 +3,7 @@
 /* A node on the stage: a round button that says who it is, what it is, and whom it believes to lead.
  *
  * Its allocation is its circle; caption, crown and badges reach beyond it. CSS (electornode) only draws what shows the
- * pointer, the focus and a lesson's spotlight. */
+ * pointer and the keyboard focus. */
 
 #pragma once
 

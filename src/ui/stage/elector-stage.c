@@ -3,6 +3,7 @@
 #include "elector-stage.h"
 
 #include "core/node-ids.h"
+#include "scene/focus-paint.h"
 #include "scene/log-layout.h"
 #include "scene/resource-scene.h"
 #include "scene/stage-paint.h"
@@ -51,6 +52,8 @@ struct _ElectorStage
   ElectorPoint *to;     /* and to */
   char *answer;         /* as last announced */
   char *sentence;
+  const ElectorFocus *step_focus; /* borrowed, or NULL */
+  ElectorFocus beat_focus;
 
   ElectorStageScene scene; /* n_nodes is 0 before the first layout */
   ElectorPoint label;      /* what the words about a node need */
@@ -305,14 +308,19 @@ update_groups (ElectorStage *self)
   arrange (self);
 }
 
-/* The beat that is told now, if somebody acts towards others in it, or NULL. */
-static const ElectorBeat *
-get_beat (ElectorStage *self)
+/* The focus of the lesson's step; or that of the current key event, if messages are sent in it; or NULL. */
+static const ElectorFocus *
+get_focus (ElectorStage *self)
 {
   const ElectorBeat *beat = elector_simulation_get_beat (self->simulation);
 
-  return beat != NULL && beat->messages != NULL
-             && elector_beat_is_told (beat, elector_simulation_get_time (self->simulation)) ? beat : NULL;
+  if (self->step_focus != NULL)
+    return self->step_focus;
+  if (beat == NULL || beat->messages == NULL
+      || !elector_beat_is_told (beat, elector_simulation_get_time (self->simulation)))
+    return NULL;
+  self->beat_focus.beat = beat;
+  return &self->beat_focus;
 }
 
 /* Tells the views what to paint. */
@@ -320,7 +328,7 @@ static void
 update_pictures (ElectorStage *self)
 {
   const ElectorState *state = elector_simulation_get_state (self->simulation);
-  const ElectorBeat *beat = get_beat (self);
+  const ElectorFocus *focus = get_focus (self);
   guint32 newest_term = elector_state_get_newest_term (state);
 
   for (guint i = 0; i < self->views->len && self->scene.n_nodes == state->config->n_nodes; i++)
@@ -328,7 +336,7 @@ update_pictures (ElectorStage *self)
       ElectorNodeId id = (ElectorNodeId) (i + 1);
       ElectorStageNode picture;
 
-      elector_stage_node_read (&picture, state, beat, newest_term, id);
+      elector_stage_node_read (&picture, state, focus, newest_term, id);
       elector_node_disc_set_picture (g_ptr_array_index (self->views, i), &picture,
                                      elector_stage_scene_get_label (&self->scene, &state->nodes[i].status, id),
                                      self->scene.node_radius);
@@ -356,17 +364,11 @@ announce (ElectorStage *self, ElectorSimulation *simulation)
   self->answer = g_steal_pointer (&answer);
 }
 
-/* The resource is shown once a client writes, unless the stage is one of several. */
-static gboolean
-shows_resource (ElectorStage *self, const ElectorStateClient *client)
-{
-  return (client->interval > 0 || client->asked > 0) && self->first == NULL;
-}
-
 static void
 update_grid (ElectorStage *self)
 {
-  gboolean wanted = self->needs_grid || elector_stage_has_logs (self);
+  gboolean wanted = elector_focus_shows_logs (self->step_focus, elector_simulation_get_state (self->simulation),
+                                              self->needs_grid || elector_stage_has_logs (self));
 
   if (wanted && self->grid == NULL)
     {
@@ -374,7 +376,7 @@ update_grid (ElectorStage *self)
       gtk_widget_set_parent (self->grid, GTK_WIDGET (self));
     }
   else if (wanted)
-    elector_log_grid_view_update (ELECTOR_LOG_GRID_VIEW (self->grid), self->simulation);
+    elector_log_grid_view_update (ELECTOR_LOG_GRID_VIEW (self->grid), self->simulation, self->step_focus);
   else
     g_clear_pointer (&self->grid, gtk_widget_unparent);
 }
@@ -391,7 +393,9 @@ elector_stage_update (ElectorView *view, ElectorSimulation *simulation)
   update_pictures (self);
   update_grid (self);
   announce (self, simulation);
-  if (self->has_resource != shows_resource (self, &elector_simulation_get_state (simulation)->client))
+  /* A stage that is one of several has no room for the resource. */
+  if (self->has_resource
+      != (self->first == NULL && elector_focus_shows_resource (self->step_focus, elector_simulation_get_state (simulation))))
     {
       self->has_resource = !self->has_resource;
       gtk_widget_queue_resize (GTK_WIDGET (self));
@@ -479,14 +483,14 @@ static void
 allocate_grid (ElectorStage *self, guint n_nodes, int *width, int *height)
 {
   ElectorPoint rest = { *width, *height };
-  ElectorBox area = elector_log_layout_split_stage (n_nodes,
+  ElectorBox area = elector_log_layout_split_stage (n_nodes, self->step_focus,
                                                     elector_pen_get_font_size (elector_view_get_pen (self, NULL)),
                                                     &rest);
 
   gtk_widget_measure (self->grid, GTK_ORIENTATION_HORIZONTAL, -1, NULL, NULL, NULL, NULL);
   gtk_widget_size_allocate (self->grid,
                             &(GtkAllocation) { (int) area.x, (int) area.y, (int) area.width, (int) area.height }, -1);
-  elector_log_grid_view_update (ELECTOR_LOG_GRID_VIEW (self->grid), self->simulation);
+  elector_log_grid_view_update (ELECTOR_LOG_GRID_VIEW (self->grid), self->simulation, self->step_focus);
   *width = (int) rest.x;
   *height = (int) rest.y;
 }
@@ -507,6 +511,7 @@ elector_stage_size_allocate (GtkWidget *widget, int width, int height, int basel
   label = elector_stage_measure_label (elector_view_get_pen (self, NULL), config,
                                        self->first != NULL, /* beside other algorithms */
                                        self->grid != NULL);
+  height -= (int) elector_focus_get_figure_height (self->step_focus, height);
   if (self->has_resource)
     height -= (int) ELECTOR_RESOURCE_HEIGHT;
   if (self->first != NULL && self->first != widget)
@@ -606,17 +611,19 @@ paint_invitation (ElectorStage *self, ElectorPen *pen, const ElectorState *state
   elector_stage_callout_paint (pen, &self->scene, state, id, text, question);
 }
 
+/* The figure of a lesson is below the nodes, and the resource below that. */
 static void
-paint_resource (ElectorStage *self, ElectorPen *pen, const ElectorState *state)
+paint_bands (ElectorStage *self, ElectorPen *pen, const ElectorState *state)
 {
-  ElectorResourceScene resource;
+  double width = gtk_widget_get_width (GTK_WIDGET (self)), bottom = gtk_widget_get_height (GTK_WIDGET (self));
+  double figure_height = elector_focus_get_figure_height (self->step_focus, bottom);
 
-  elector_resource_scene_read (&resource, elector_simulation_get_trace (self->simulation),
-                               elector_simulation_get_position (self->simulation));
-  elector_resource_scene_mark_lost (&resource, &state->client);
-  elector_resource_scene_paint (&resource, pen, state->client.lost,
-                                gtk_widget_get_height (GTK_WIDGET (self)) - ELECTOR_RESOURCE_HEIGHT,
-                                gtk_widget_get_width (GTK_WIDGET (self)));
+  if (self->has_resource)
+    elector_resource_paint (pen, elector_simulation_get_trace (self->simulation),
+                            elector_simulation_get_position (self->simulation), state, self->step_focus,
+                            bottom -= ELECTOR_RESOURCE_HEIGHT, width);
+  if (figure_height > 0)
+    elector_focus_paint_figure (self->step_focus, pen, bottom - figure_height, width, figure_height);
 }
 
 static void
@@ -633,10 +640,8 @@ elector_stage_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
       append_links (self, snapshot, state, &pen->palette);
       elector_stage_zones_write (pen, &self->scene, state->config);
       elector_stage_pointer_snapshot_ground (&self->pointer, pen);
-      for (guint i = 0; i < MIN (self->views->len, self->scene.n_nodes); i++)
-        if (gtk_widget_has_css_class (g_ptr_array_index (self->views, i), "spotlit"))
-          elector_stage_paint_spotlight (pen, &self->scene, (ElectorNodeId) (i + 1));
-      elector_stage_paint_timers (pen, &self->scene, state, time);
+      elector_focus_paint_halos (self->step_focus, pen, &self->scene);
+      elector_stage_paint_timers (pen, &self->scene, state, self->step_focus, time);
     }
   for (guint i = 0; i < self->views->len; i++)
     gtk_widget_snapshot_child (widget, g_ptr_array_index (self->views, i), snapshot);
@@ -645,9 +650,8 @@ elector_stage_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
   if (self->grid != NULL)
     gtk_widget_snapshot_child (widget, self->grid, snapshot);
   elector_view_get_pen (self, snapshot); /* the nodes were painted with it, too */
-  elector_stage_paint_messages (pen, &self->scene, state, get_beat (self), time, !elector_has_motion (widget));
-  if (self->has_resource)
-    paint_resource (self, pen, state);
+  elector_stage_paint_messages (pen, &self->scene, state, get_focus (self), time, !elector_has_motion (widget));
+  paint_bands (self, pen, state);
   paint_invitation (self, pen, state);
   elector_stage_pointer_snapshot_line (&self->pointer, pen);
 }
@@ -879,19 +883,21 @@ elector_stage_set_task (ElectorStage *self, const char *task, ElectorNodeId node
   gtk_widget_queue_draw (GTK_WIDGET (self));
 }
 
-/* Emphasizes some nodes. New nodes on the stage look normal. */
+/* Emphasizes the focus of a lesson's step instead of the key events, until it is NULL. The focus is borrowed, and may
+ * change whenever the simulation moves; call this again if it changes otherwise. */
 void
-elector_stage_set_spotlight (ElectorStage *self, const ElectorNodeId *nodes, guint n_nodes)
+elector_stage_set_focus (ElectorStage *self, const ElectorFocus *focus)
 {
-  for (guint i = 0; i < self->views->len; i++)
-    {
-      gboolean lit = FALSE;
+  self->step_focus = focus;
+  elector_view_queue_update (self);
+  gtk_widget_queue_allocate (GTK_WIDGET (self));
+}
 
-      for (guint k = 0; k < n_nodes; k++)
-        lit = lit || nodes[k] == i + 1;
-      elector_css_class_set (g_ptr_array_index (self->views, i), "spotlit", lit);
-    }
-  gtk_widget_queue_draw (GTK_WIDGET (self));
+/* Returns what was set. */
+const ElectorFocus *
+elector_stage_get_focus (ElectorStage *self)
+{
+  return self->step_focus;
 }
 
 /* Nodes stand where they do on the first of the stages beside each other. */

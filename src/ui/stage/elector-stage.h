@@ -12,6 +12,7 @@
 
 #pragma once
 
+#include "trace/focus.h"
 #include "ui/widgets/elector-view.h"
 
 #define ELECTOR_TYPE_STAGE (elector_stage_get_type ())
@@ -22,7 +23,8 @@ G_DECLARE_FINAL_TYPE (ElectorStage, elector_stage, ELECTOR, STAGE, ElectorView)
  * simulate.note-click. */
 void elector_stage_set_inviting (ElectorStage *self, gboolean inviting);
 void elector_stage_set_task (ElectorStage *self, const char *task, ElectorNodeId node);
-void elector_stage_set_spotlight (ElectorStage *self, const ElectorNodeId *nodes, guint n_nodes);
+void elector_stage_set_focus (ElectorStage *self, const ElectorFocus *focus);
+const ElectorFocus *elector_stage_get_focus (ElectorStage *self);
 void elector_stage_set_first (ElectorStage *self, ElectorStage *first);
 gboolean elector_stage_has_logs (ElectorStage *self);
 void elector_stage_set_needs_grid (ElectorStage *self, gboolean needs_grid);

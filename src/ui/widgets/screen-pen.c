@@ -32,6 +32,10 @@ elector_palette_load (ElectorPalette *self, GtkWidget *widget)
     [ELECTOR_COLOR_ANSWER] = "elector_answer_color",
     [ELECTOR_COLOR_HEARTBEAT] = "elector_heartbeat_color",
     [ELECTOR_COLOR_WARNING] = "elector_warning_color",
+    [ELECTOR_COLOR_FOCUS] = "elector_focus_color",
+    [ELECTOR_COLOR_TEAL] = "elector_teal_color",
+    [ELECTOR_COLOR_PINK] = "elector_pink_color",
+    [ELECTOR_COLOR_SLATE] = "elector_slate_color",
   };
   /* The palette of libadwaita, in shades that stand out from a light and from a dark background. */
   static const char *const curves[][ELECTOR_N_CURVE_COLORS] = {

@@ -549,9 +549,9 @@ test_lessons (Fixture *self, gconstpointer data)
   gtk_widget_activate_action (GTK_WIDGET (self->window), "win.start-lesson", "s", "which-one");
   g_assert_false (gtk_widget_get_mapped (self->code));
 
-  /* Step 4 explains a line. Step 5 names one too, but asks a question first. */
+  /* Step 5 explains a line. Step 6 names one too, but asks a question first. */
   gtk_widget_activate_action (GTK_WIDGET (self->window), "win.start-lesson", "s", "bully-step-by-step");
-  for (guint i = 0; i < 3; i++)
+  for (guint i = 0; i < 4; i++)
     ui_fixture_act (bar, "lesson.skip");
   g_assert_true (gtk_widget_get_mapped (pane));
   ui_fixture_act (bar, "lesson.skip");

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* take-screenshots FOLDER [NAME…], run from the source root by build-aux/screenshots.
+ * take-screenshots FOLDER --steps WIDTH HEIGHT LESSON…, to review lessons.
  *
  * Each scene is set up in a new window through actions, and paused at a fixed simulated time. The pictures therefore
  * depend neither on the position of a control nor on the speed of the machine. */
@@ -129,13 +130,17 @@ show_learn (ElectorWindow *window)
   pause_at (elector_view_get_simulation (find (page, ELECTOR_TYPE_STAGE)), 835 * ELECTOR_MSEC);
 }
 
-/* The first lesson asks which node will win. */
+/* Part (d) of Figure 8, with the earlier parts below it. */
 static void
 show_lesson (ElectorWindow *window)
 {
-  activate (window, "win.start-lesson", "why-a-leader");
-  for (guint i = 0; i < 4; i++)
-    ui_fixture_act (find (window, ELECTOR_TYPE_LESSON_BAR), "lesson.skip");
+  GtkWidget *bar = find (window, ELECTOR_TYPE_LESSON_BAR);
+
+  activate (window, "win.start-lesson", "figure-8");
+  for (guint i = 0; i < 7; i++)
+    ui_fixture_act (bar, "lesson.skip");
+  g_assert_true (gtk_widget_activate_action (bar, "lesson.answer", "u", TRUE));
+  ui_fixture_act (bar, "lesson.finish");
 }
 
 static gboolean
@@ -238,11 +243,11 @@ is_flag_set (gpointer flag)
 
 /* Lists scroll into place, and workers deliver their results, over several frames. */
 static GBytes *
-render_when_settled (GtkWidget *window)
+render_when_settled (GtkWidget *window, guint n_still_samples)
 {
   GBytes *png = NULL;
 
-  for (guint i = 0, n_still = 0; n_still < STILL_SAMPLES; i++)
+  for (guint i = 0, n_still = 0; n_still < n_still_samples; i++)
     {
       g_autoptr (GBytes) previous = png;
       gboolean is_due = FALSE;
@@ -257,7 +262,7 @@ render_when_settled (GtkWidget *window)
   return png;
 }
 
-/* Every scene starts from the settings of a first start, except for the size of the window. */
+/* Every scene starts from the settings of a first start. */
 static void
 reset_settings (void)
 {
@@ -269,27 +274,68 @@ reset_settings (void)
   keys = g_settings_schema_list_keys (schema);
   for (guint i = 0; keys[i] != NULL; i++)
     g_settings_reset (settings, keys[i]);
-  g_settings_set_int (settings, "window-width", WIDTH);
-  g_settings_set_int (settings, "window-height", HEIGHT);
+}
+
+static ElectorWindow *
+open_window (int width, int height)
+{
+  ElectorWindow *window;
+
+  reset_settings ();
+  g_settings_set_int (elector_settings_get (), "window-width", width);
+  g_settings_set_int (elector_settings_get (), "window-height", height);
+  window = ui_fixture_open_window ();
+  /* The window offers to restore the unsaved run of the previous scene. */
+  gtk_widget_activate_action (GTK_WIDGET (window), "win.discard-lost", NULL);
+  return window;
+}
+
+static void
+save (ElectorWindow *window, const char *folder, const char *name, guint n_still_samples)
+{
+  g_autofree char *path = g_strdup_printf ("%s/%s.png", folder, name);
+  g_autoptr (GBytes) png = render_when_settled (GTK_WIDGET (window), n_still_samples);
+  g_autoptr (GError) error = NULL;
+
+  g_file_set_contents (path, g_bytes_get_data (png, NULL), (gssize) g_bytes_get_size (png), &error);
+  g_assert_no_error (error);
+  g_print ("%s\n", path);
 }
 
 static void
 take (const char *folder, const char *name, void (*show) (ElectorWindow *window))
 {
-  g_autofree char *path = g_strdup_printf ("%s/%s.png", folder, name);
-  g_autoptr (GError) error = NULL;
-  g_autoptr (GBytes) png = NULL;
-  ElectorWindow *window;
+  ElectorWindow *window = open_window (WIDTH, HEIGHT);
 
-  reset_settings ();
-  window = ui_fixture_open_window ();
-  /* The window offers to restore the unsaved run of the previous scene. */
-  gtk_widget_activate_action (GTK_WIDGET (window), "win.discard-lost", NULL);
   show (window);
-  png = render_when_settled (GTK_WIDGET (window));
-  g_file_set_contents (path, g_bytes_get_data (png, NULL), (gssize) g_bytes_get_size (png), &error);
-  g_assert_no_error (error);
-  g_print ("%s\n", path);
+  save (window, folder, name, STILL_SAMPLES);
+  gtk_window_destroy (GTK_WINDOW (window));
+}
+
+/* Takes a picture at the end of each step of a lesson, and another one while its question is open. */
+static void
+take_steps (const char *folder, const char *id, int width, int height)
+{
+  ElectorWindow *window = open_window (width, height);
+  ElectorLessonBar *bar = ELECTOR_LESSON_BAR (find (window, ELECTOR_TYPE_LESSON_BAR));
+  guint n_steps;
+
+  activate (window, "win.start-lesson", id);
+  g_assert_nonnull (elector_lesson_bar_get_lesson (bar));
+  n_steps = elector_lesson_bar_get_lesson (bar)->steps->len;
+  for (guint i = 1; i <= n_steps; i++)
+    {
+      g_autofree char *question = g_strdup_printf ("%s-%02u-a", id, i);
+      g_autofree char *end = g_strdup_printf ("%s-%02u-b", id, i);
+
+      if (elector_lesson_bar_get_step (bar)->question != NULL)
+        save (window, folder, question, 1);
+      ui_fixture_act (bar, "lesson.show");
+      gtk_widget_activate_action (GTK_WIDGET (bar), "lesson.finish", NULL);
+      save (window, folder, end, 1);
+      if (i < n_steps)
+        ui_fixture_act (bar, "lesson.next");
+    }
   gtk_window_destroy (GTK_WINDOW (window));
 }
 
@@ -311,14 +357,21 @@ main (int argc, char **argv)
       g_printerr ("usage: take-screenshots FOLDER [NAME...]\n");
       return 2;
     }
+  /* Without animations, the stage would draw messages in its reduced-motion style. */
+  g_object_set (gtk_settings_get_default (), "gtk-enable-animations", TRUE, "gtk-cursor-blink", FALSE, NULL);
+  if (argc > 5 && g_str_equal (argv[2], "--steps"))
+    {
+      for (int i = 5; i < argc; i++)
+        take_steps (argv[1], argv[i], (int) g_ascii_strtoll (argv[3], NULL, 10),
+                    (int) g_ascii_strtoll (argv[4], NULL, 10));
+      return 0;
+    }
   for (int i = 2; i < argc; i++)
     if (!is_scene (argv[i]))
       {
         g_printerr ("take-screenshots: there is no picture called %s\n", argv[i]);
         return 2;
       }
-  /* Without animations, the stage would draw messages in its reduced-motion style. */
-  g_object_set (gtk_settings_get_default (), "gtk-enable-animations", TRUE, "gtk-cursor-blink", FALSE, NULL);
   for (gsize i = 0; i < G_N_ELEMENTS (scenes); i++)
     if (argc == 2 || g_strv_contains ((const char *const *) argv + 2, scenes[i].name))
       take (argv[1], scenes[i].name, scenes[i].show);

@@ -1,0 +1,255 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "lessons/lesson-focus.h"
+
+#include "base/error.h"
+#include "base/spelling.h"
+#include "base/units.h"
+#include "core/node-text.h"
+#include "trace/log-comparisons.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+/* No lesson has a longer log, and the grid reserves a column for the index. */
+#define MAX_INDEX 100000
+
+/* --- Reading --- */
+
+typedef gboolean (*ItemParser) (char *item, const ElectorConfig *config, ElectorLessonStep *step, GError **error);
+
+/* "3", "leader" or "all" */
+static gboolean
+parse_node (char *item, const ElectorConfig *config, ElectorLessonStep *step, GError **error)
+{
+  ElectorNodeId node = ELECTOR_NO_NODE;
+
+  if (elector_spelling_is_same_name (item, "leader"))
+    step->focuses_leader = TRUE;
+  else if (elector_spelling_is_same_name (item, "all"))
+    for (guint i = 1; i <= config->n_nodes; i++)
+      elector_focus_emphasize (&step->focus, (ElectorNodeId) i);
+  else if (!elector_config_parse_node (config, item, &node, error))
+    return FALSE;
+  elector_focus_emphasize (&step->focus, node);
+  return TRUE;
+}
+
+static gboolean
+check_room (guint n_items, GError **error)
+{
+  return n_items < ELECTOR_FOCUS_MAX_ITEMS
+         || elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("the list can have at most %d items"),
+                            ELECTOR_FOCUS_MAX_ITEMS);
+}
+
+/* "Vote", "Vote from 2", "Vote to 5" or "Vote from 2 to 5" */
+static gboolean
+parse_messages (char *item, const ElectorConfig *config, ElectorLessonStep *step, GError **error)
+{
+  char *word = elector_split_word (item);
+  int type = elector_lesson_find_message (config->protocol, item);
+  ElectorFocusMessages messages = { .type = (guint) type };
+
+  if (type < 0)
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("the algorithm has no message “%s”"), item);
+  while (*word != '\0')
+    {
+      char *id = elector_split_word (word);
+      char *rest = elector_split_word (id);
+      gboolean is_sender = elector_spelling_is_same_name (word, "from");
+
+      if (*id == '\0' || (!is_sender && !elector_spelling_is_same_name (word, "to")))
+        return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("write messages like “%s from 1 to 2”"), item);
+      if (!elector_config_parse_node (config, id, is_sender ? &messages.from : &messages.to, error))
+        return FALSE;
+      word = rest;
+    }
+  if (!check_room (step->focus.n_messages, error))
+    return FALSE;
+  step->focus.messages[step->focus.n_messages++] = messages;
+  return TRUE;
+}
+
+/* "5:11", "5:11..12" or "all:3" */
+static gboolean
+parse_entries (char *item, const ElectorConfig *config, ElectorLessonStep *step, GError **error)
+{
+  g_auto (GStrv) parts = g_strsplit (item, ":", 2);
+  g_auto (GStrv) ends = g_strsplit (g_strv_length (parts) == 2 ? parts[1] : "", "..", 2);
+  ElectorNodeId node = ELECTOR_NO_NODE;
+  guint64 first = 0;
+  guint64 last = 0;
+
+  if (!elector_protocol_shows_log (config->protocol))
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("the algorithm has no log"));
+  if (ends[0] == NULL)
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                           _ ("write entries as node and index, like “5:11”, “5:11..12” or “all:3”"));
+  if ((!elector_spelling_is_same_name (g_strstrip (parts[0]), "all")
+       && !elector_config_parse_node (config, parts[0], &node, error))
+      || !elector_parse_number (g_strstrip (ends[0]), 1, MAX_INDEX, &first, error)
+      || !elector_parse_number (g_strstrip (ends[ends[1] != NULL ? 1 : 0]), first, MAX_INDEX, &last, error)
+      || !check_room (step->focus.n_entries, error))
+    return FALSE;
+  step->focus.entries[step->focus.n_entries++] = (ElectorFocusEntries) { node, (guint32) first, (guint32) last };
+  return TRUE;
+}
+
+gboolean
+elector_lesson_read_focus (const ElectorKeyReader *keys, const ElectorConfig *config, ElectorLessonStep *step,
+                           GError **error)
+{
+  static const struct
+  {
+    const char *key;
+    ItemParser parse;
+  } lists[] = { { "nodes", parse_node }, { "messages", parse_messages }, { "entries", parse_entries } };
+
+  step->focus.is_step = TRUE;
+  step->figure = elector_key_reader_get (keys, "figure");
+  if (step->figure != NULL && !elector_protocol_shows_log (config->protocol))
+    return elector_key_reader_complain (keys, "figure", error, _ ("the algorithm has no log"));
+  for (gsize i = 0; i < G_N_ELEMENTS (lists); i++)
+    {
+      g_auto (GStrv) items = elector_key_reader_split (keys, lists[i].key, ",");
+
+      for (guint k = 0; items[k] != NULL; k++)
+        if (!lists[i].parse (items[k], config, step, error))
+          return elector_key_reader_locate (keys, lists[i].key, error);
+    }
+  return elector_key_reader_get_boolean (keys, "resource", &step->focus.has_resource, error);
+}
+
+gboolean
+elector_lesson_read_hidden (const ElectorKeyReader *keys, guint *hidden, GError **error)
+{
+  /* In the order of ElectorHidden. */
+  static const char *const words[] = { "logs", "resource", "timeouts", "next-index", "comparisons", NULL };
+  g_auto (GStrv) items = elector_key_reader_split (keys, "hide", ",");
+
+  for (guint i = 0; items[i] != NULL; i++)
+    {
+      g_autofree char *choices = g_strjoinv (", ", (char **) words);
+      guint k = 0;
+
+      while (words[k] != NULL && !elector_spelling_is_same_name (words[k], items[i]))
+        k++;
+      if (words[k] == NULL)
+        return elector_key_reader_complain (keys, "hide", error, _ ("“%s” is not one of: %s"), items[i], choices);
+      *hidden |= 1U << k;
+    }
+  return TRUE;
+}
+
+/* --- During a step --- */
+
+/* The window shows the translation, and the original names the same nodes in words that are known for sure. */
+static void
+name_mentioned (ElectorFocus *focus, const char *text, const ElectorConfig *config)
+{
+  elector_focus_name_mentioned (focus, text, config);
+  elector_focus_name_mentioned (focus, elector_lesson_translate (text), config);
+}
+
+static void
+name_nodes (ElectorLessonPlayer *self, const ElectorLessonStep *step, const ElectorConfig *config)
+{
+  g_autofree char *status = elector_lesson_player_format_status (self);
+
+  name_mentioned (&self->step_focus, step->text, config);
+  name_mentioned (&self->step_focus, step->question, config);
+  elector_focus_name_mentioned (&self->step_focus, status, config);
+  for (guint i = 0; i < step->n_choices; i++)
+    name_mentioned (&self->step_focus, step->choices[i].label, config);
+  for (guint i = 1; i <= config->n_nodes && step->answer == ELECTOR_ANSWER_NODE && self->state != ELECTOR_LESSON_DONE;
+       i++)
+    elector_focus_name (&self->step_focus, (ElectorNodeId) i);
+}
+
+static gboolean
+names_node (const char *text, const ElectorConfig *config, guint node)
+{
+  g_autoptr (GArray) mentions = elector_mentions_find (text, config);
+
+  for (guint i = 0; i < mentions->len; i++)
+    {
+      const ElectorMention *mention = &g_array_index (mentions, ElectorMention, i);
+
+      if ((mention->kind == ELECTOR_MENTION_NODE || mention->kind == ELECTOR_MENTION_NUMBER) && node >= mention->first
+          && node <= mention->value)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Until the run has answered a question, only those nodes of the focus are emphasized that the text names by their ids.
+ * The others could give the answer away. */
+static void
+hold_back_nodes (ElectorFocus *focus, const ElectorLessonStep *step, const ElectorConfig *config)
+{
+  focus->nodes = (ElectorNodeSet) { 0 };
+  for (guint i = 1; i <= config->n_nodes; i++)
+    {
+      if (!elector_node_set_has (&step->focus.nodes, i))
+        continue;
+      elector_focus_name (focus, (ElectorNodeId) i);
+      if (names_node (step->text, config, i) || names_node (step->question, config, i))
+        elector_focus_emphasize (focus, (ElectorNodeId) i);
+    }
+}
+
+static guint32
+find_last_index (ElectorLesson *lesson)
+{
+  guint32 last = 0;
+
+  for (guint i = 0; i < lesson->steps->len; i++)
+    {
+      const ElectorFocus *focus = &elector_lesson_get_step (lesson, i)->focus;
+
+      for (guint k = 0; k < focus->n_entries; k++)
+        last = MAX (last, focus->entries[k].last);
+    }
+  return last;
+}
+
+/* Brings self->focus up to date with the cursor. */
+void
+elector_lesson_player_move_focus (ElectorLessonPlayer *self)
+{
+  const ElectorState *state = elector_simulation_get_state (self->simulation);
+  guint position = elector_simulation_get_position (self->simulation);
+  gboolean is_past_end = self->state == ELECTOR_LESSON_DONE && state->time > elector_branch_get_time (self->end);
+
+  self->focus = self->step_focus;
+  if (!self->focus.is_step)
+    return;
+  for (guint i = 1; i <= state->config->n_nodes && elector_lesson_player_get_step (self)->focuses_leader; i++)
+    if (elector_status_leads (&state->nodes[i - 1].status))
+      elector_focus_emphasize (&self->focus, (ElectorNodeId) i);
+  elector_focus_follow_messages (&self->focus, elector_simulation_get_trace (self->simulation), state,
+                                 is_past_end ? position : self->arrows_since[self->step], position);
+}
+
+/* The same after a change of the step or its state. */
+void
+elector_lesson_player_update_focus (ElectorLessonPlayer *self)
+{
+  self->step_focus = (ElectorFocus) { 0 };
+  if (self->lesson != NULL && self->lesson->challenge == NULL)
+    {
+      const ElectorConfig *config = elector_simulation_get_state (self->simulation)->config;
+      const ElectorLessonStep *step = elector_lesson_player_get_step (self);
+
+      self->step_focus = step->focus;
+      self->step_focus.hidden = self->lesson->hidden;
+      self->step_focus.last_index = find_last_index (self->lesson);
+      self->step_focus.parts = self->parts;
+      self->step_focus.n_parts = self->n_parts;
+      name_nodes (self, step, config);
+      if (step->question != NULL && self->state != ELECTOR_LESSON_DONE)
+        hold_back_nodes (&self->step_focus, step, config);
+    }
+  elector_lesson_player_move_focus (self);
+}
