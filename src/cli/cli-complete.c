@@ -6,6 +6,7 @@
 #include "cli/cli.h"
 #include "export/export.h"
 #include "grading/assignment.h"
+#include "lessons/elector-lesson.h"
 #include "protocols/registry.h"
 #include "run/elector-library.h"
 #include "run/scenario-names.h"
@@ -269,6 +270,19 @@ offer_assignments (const Completion *self)
 }
 
 static void
+offer_lessons (const Completion *self)
+{
+  g_auto (GStrv) ids = elector_library_list_files ("lessons", ".lesson");
+
+  for (guint i = 0; ids[i] != NULL; i++)
+    {
+      g_autoptr (ElectorLesson) lesson = elector_lesson_load (ids[i], NULL);
+
+      offer (self, ids[i], lesson != NULL ? elector_scenario_get_title (lesson->scenario) : NULL);
+    }
+}
+
+static void
 offer_operands (const Completion *self)
 {
   guint n = 0;
@@ -282,6 +296,8 @@ offer_operands (const Completion *self)
     offer (self, presets[i].id, _ (presets[i].question));
   if (is_command (self, "grade"))
     offer_assignments (self);
+  if (is_command (self, "lesson"))
+    offer_lessons (self);
   if (!is_command (self, "list"))
     offer_files ();
 }

@@ -89,6 +89,7 @@ int elector_cli_experiment (int argc, char **argv, GError **error);
 int elector_cli_fuzz (int argc, char **argv, GError **error);
 int elector_cli_grade (int argc, char **argv, GError **error);
 int elector_cli_import (int argc, char **argv, GError **error);
+int elector_cli_lesson (int argc, char **argv, GError **error);
 int elector_cli_merge (int argc, char **argv, GError **error);
 int elector_cli_run (int argc, char **argv, GError **error);
 int elector_cli_shrink (int argc, char **argv, GError **error);

@@ -115,6 +115,7 @@ static const Command commands[] = {
   { "experiment", elector_cli_experiment, N_("simulate many runs and print statistics") },
   { "merge", elector_cli_merge, N_("merge the shards of an experiment") },
   { "grade", elector_cli_grade, N_("grade programs against an assignment, or runs against a challenge") },
+  { "lesson", elector_cli_lesson, N_("play and check a lesson, print it, or write it as a handout") },
   { "list", list, N_("list algorithms, their options and parameters, and scenarios") },
 };
 

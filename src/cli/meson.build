@@ -13,6 +13,7 @@ cli_sources = files(
   'cli-grade.c',
   'cli-import.c',
   'cli-json.c',
+  'cli-lesson.c',
   'cli-list.c',
   'cli-print.c',
   'cli-run.c',

@@ -7,6 +7,7 @@
 #include "trace/log-comparisons.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
 #define MAX_WEIGHT 2
 
@@ -159,7 +160,6 @@ paint_picture (ElectorPen *pen, gpointer user_data)
 {
   const ElectorHandOut *self = user_data;
 
-  pen->palette.colors[ELECTOR_COLOR_BACKGROUND].blue = 0.5f; /* no other color is like that: see fit_in() */
   elector_paper_paint_stage (pen, self->states, self->grids, self->beats[0], self->states->time, get_page_width (self),
                              PAGE_STAGE_HEIGHT);
   elector_paper_paint_stage_legend (pen, self->states, 1, 8, get_page_width (self),
@@ -190,37 +190,45 @@ fit_in (GBytes *svg, guint number)
   return text;
 }
 
-static gboolean
-add_beat (GString *page, const ElectorHandOut *self, guint i, GError **error)
+typedef struct
 {
-  const ElectorBeat *beat = self->beats[i];
-  const ElectorState *state = &self->states[i];
-  ElectorHandOut rest = { .beats = &self->beats[i], .states = &self->states[i],
-                          .grids = self->grids != NULL ? &self->grids[i] : NULL };
-  g_autoptr (GBytes) svg =
-    elector_paper_print (ELECTOR_EXPORT_SVG, get_page_width (self), PAGE_HEIGHT, "", paint_picture, &rest, error);
-  g_autofree char *time = elector_format_seconds (beat->time), *headline = elector_state_format_headline (state);
-  g_autofree char *logs = rest.grids != NULL ? elector_log_grid_describe (rest.grids) : NULL;
-  g_autofree char *label = g_strjoin (". ", headline, logs, NULL);
-  g_autofree char *drawing = NULL, *text = NULL;
+  ElectorPaperPaint paint;
+  gpointer user_data;
+} Painter;
+
+static void
+paint_for_page (ElectorPen *pen, gpointer user_data)
+{
+  const Painter *self = user_data;
+
+  pen->palette.colors[ELECTOR_COLOR_BACKGROUND].blue = 0.5f; /* no other color is like that: see fit_in() */
+  self->paint (pen, self->user_data);
+}
+
+/* Appends a picture to the items of a page. label is its text alternative. Errors: see elector_paper_print(). */
+gboolean
+elector_hand_out_append_picture (GString *items, double width, double height, const char *label,
+                                 ElectorPaperPaint paint, gpointer user_data, GError **error)
+{
+  g_autoptr (GBytes) svg = elector_paper_print (ELECTOR_EXPORT_SVG, width, height, "", paint_for_page,
+                                                &(Painter) { paint, user_data }, error);
+  g_autofree char *drawing = NULL, *tag = NULL;
+  guint number = 1;
 
   if (svg == NULL)
     return FALSE;
-  drawing = fit_in (svg, i + 1);
-  text = g_markup_printf_escaped ("<li>\n<small>%u / %u · %s</small>\n<p>%s</p>\n"
-                                  "<svg viewBox=\"0 0 %g %g\" role=\"img\" aria-label=\"%s\">\n",
-                                  i + 1, self->n, time, elector_beat_get_sentence (beat, state->config),
-                                  get_page_width (self), PAGE_HEIGHT, label);
-  g_string_append_printf (page, "%s%s</li>\n", text, drawing);
+  for (const char *p = strstr (items->str, "<svg "); p != NULL; p = strstr (p + 1, "<svg "))
+    number++;
+  drawing = fit_in (svg, number);
+  tag = g_markup_printf_escaped ("<svg viewBox=\"0 0 %g %g\" role=\"img\" aria-label=\"%s\">\n", width, height, label);
+  g_string_append_printf (items, "%s%s", tag, drawing);
   return TRUE;
 }
 
-/* Returns the contents of an HTML file. Errors: see elector_paper_print(). */
+/* Returns the contents of an HTML file that shows one of the items, which are <li> elements, at a time. */
 GBytes *
-elector_hand_out_make_page (const ElectorHandOut *self, GError **error)
+elector_hand_out_frame_items (const char *title, const char *caption, const char *items)
 {
-  g_autofree char *title = elector_paper_format_title (self->scenario);
-  g_autofree char *caption = elector_hand_out_format_caption (self);
   const char *const words[][2] = {
     /* Translators: the code of the language that you translate to, like "de" */
     { "<!--LANGUAGE-->", C_("language", "en") },
@@ -231,18 +239,48 @@ elector_hand_out_make_page (const ElectorHandOut *self, GError **error)
   };
   g_autoptr (GBytes) frame =
     g_resource_lookup_data (elector_hand_out_get_resource (), "/org/elector/Elector/hand-out.html", 0, NULL);
-  g_autoptr (GString) page = g_string_new_len (g_bytes_get_data (frame, NULL), (gssize) g_bytes_get_size (frame));
-  g_autoptr (GString) beats = g_string_new (NULL);
+  GString *page = g_string_new_len (g_bytes_get_data (frame, NULL), (gssize) g_bytes_get_size (frame));
 
-  for (guint i = 0; i < self->n; i++)
-    if (!add_beat (beats, self, i, error))
-      return NULL;
   for (guint i = 0; i < G_N_ELEMENTS (words); i++)
     {
       g_autofree char *text = g_markup_escape_text (words[i][1], -1);
 
       g_string_replace (page, words[i][0], text, 0);
     }
-  g_string_replace (page, "<!--BEATS-->", beats->str, 1);
-  return g_string_free_to_bytes (g_steal_pointer (&page));
+  g_string_replace (page, "<!--BEATS-->", items, 1);
+  return g_string_free_to_bytes (page);
+}
+
+static gboolean
+add_beat (GString *page, const ElectorHandOut *self, guint i, GError **error)
+{
+  const ElectorBeat *beat = self->beats[i];
+  const ElectorState *state = &self->states[i];
+  ElectorHandOut rest = { .beats = &self->beats[i], .states = &self->states[i],
+                          .grids = self->grids != NULL ? &self->grids[i] : NULL };
+  g_autofree char *time = elector_format_seconds (beat->time), *headline = elector_state_format_headline (state);
+  g_autofree char *logs = rest.grids != NULL ? elector_log_grid_describe (rest.grids) : NULL;
+  g_autofree char *label = g_strjoin (". ", headline, logs, NULL);
+  g_autofree char *text = g_markup_printf_escaped ("<li>\n<small>%u / %u · %s</small>\n<p>%s</p>\n", i + 1, self->n,
+                                                   time, elector_beat_get_sentence (beat, state->config));
+
+  g_string_append (page, text);
+  if (!elector_hand_out_append_picture (page, get_page_width (self), PAGE_HEIGHT, label, paint_picture, &rest, error))
+    return FALSE;
+  g_string_append (page, "</li>\n");
+  return TRUE;
+}
+
+/* Returns the contents of an HTML file. Errors: see elector_paper_print(). */
+GBytes *
+elector_hand_out_make_page (const ElectorHandOut *self, GError **error)
+{
+  g_autofree char *title = elector_paper_format_title (self->scenario);
+  g_autofree char *caption = elector_hand_out_format_caption (self);
+  g_autoptr (GString) beats = g_string_new (NULL);
+
+  for (guint i = 0; i < self->n; i++)
+    if (!add_beat (beats, self, i, error))
+      return NULL;
+  return elector_hand_out_frame_items (title, caption, beats->str);
 }

@@ -2,6 +2,7 @@ export_sources = files(
   'export-limits.c',
   'export.c',
   'hand-out.c',
+  'lesson-handout.c',
   'paper-run.c',
   'sequence.c',
   'sheet-candidates.c',
@@ -14,10 +15,10 @@ export_sources = files(
 export_resources = gnome.compile_resources('hand-out-frame', 'hand-out.gresource.xml', c_name: 'elector_hand_out')
 
 export_lib = static_library('elector-export', export_sources, export_resources,
-  dependencies: scene_dep,
+  dependencies: [scene_dep, lessons_dep],
 )
 
 export_dep = declare_dependency(
   link_with: export_lib,
-  dependencies: scene_dep,
+  dependencies: [scene_dep, lessons_dep],
 )

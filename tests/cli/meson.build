@@ -11,6 +11,14 @@ foreach name : ['check', 'cli', 'completion', 'consent', 'input']
   )
 endforeach
 
+test('cli-lesson', python,
+  args: [files('test-lesson.py'), elector_cli],
+  env: cli_env,
+  protocol: 'tap',
+  suite: 'cli',
+  timeout: test_timeout,
+)
+
 judge = files('judge.py')
 
 # With sanitizers a run takes ten times as long.

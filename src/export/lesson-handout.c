@@ -1,0 +1,288 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "export/lesson-handout.h"
+
+#include "export/paper-run.h"
+#include "scene/focus-paint.h"
+#include "scene/resource-scene.h"
+
+#include <glib/gi18n-lib.h>
+#include <math.h>
+
+/* A picture has about the proportions of the stage in a laptop's window. */
+#define PICTURE_WIDTH 860.0
+#define HEADLINE_HEIGHT 34.0
+#define STAGE_HEIGHT 440.0
+#define PICTURE_HEIGHT (HEADLINE_HEIGHT + STAGE_HEIGHT + ELECTOR_PAPER_LEGEND_HEIGHT)
+
+/* A page of the PDF is A4 in portrait orientation. */
+#define PAGE_MARGIN 42.0
+#define BLOCK_GAP 7.0
+#define PICTURE_SCALE 0.56
+
+typedef enum
+{
+  BLOCK_TEXT,
+  BLOCK_QUESTION,
+  BLOCK_PICTURE,
+} BlockKind;
+
+/* A paragraph or a picture. The nodes in a paragraph are marked as they look in its picture. */
+typedef struct
+{
+  BlockKind kind;
+  const char *text;
+  const ElectorLessonPicture *picture;
+} Block;
+
+static void
+add_block (GArray *blocks, BlockKind kind, const char *text, const ElectorLessonPicture *picture)
+{
+  const Block block = { kind, text, picture };
+
+  if (picture->trace != NULL && (kind == BLOCK_PICTURE || text != NULL))
+    g_array_append_val (blocks, block);
+}
+
+/* The answer comes after the question's picture, so that a reader can cover it. */
+static GArray *
+list_blocks (const ElectorTranscriptStep *step)
+{
+  const ElectorLessonPicture *first = step->asked.trace != NULL ? &step->asked : &step->end;
+  GArray *blocks = g_array_new (FALSE, FALSE, sizeof (Block));
+
+  add_block (blocks, BLOCK_TEXT, step->text, first);
+  add_block (blocks, BLOCK_PICTURE, NULL, &step->asked);
+  add_block (blocks, BLOCK_QUESTION, step->question, first);
+  add_block (blocks, BLOCK_TEXT, step->verdict, &step->end);
+  add_block (blocks, BLOCK_PICTURE, NULL, &step->end);
+  add_block (blocks, BLOCK_QUESTION, step->problem, &step->end);
+  return blocks;
+}
+
+static char *
+format_position (const ElectorTranscript *transcript, guint i)
+{
+  if (transcript->lesson->challenge != NULL)
+    return g_strdup (_ ("Challenge"));
+  return g_strdup_printf (_ ("Step %u of %u"), i + 1, transcript->lesson->steps->len);
+}
+
+/* --- The picture of a step --- */
+
+static void
+paint_picture (ElectorPen *pen, gpointer user_data)
+{
+  const ElectorLessonPicture *self = user_data;
+  const ElectorInk ink = { 18, TRUE, ELECTOR_COLOR_FOREGROUND, 1 };
+  const ElectorState *state = &self->state;
+  const ElectorFocus *focus = &self->focus;
+  g_autofree char *headline = elector_state_format_headline (state);
+  double figure_height = elector_focus_get_figure_height (focus, STAGE_HEIGHT);
+  gboolean has_logs =
+      elector_focus_shows_logs (focus, state, elector_log_grid_is_wanted (self->scenario, self->trace, self->position));
+  double bottom = STAGE_HEIGHT;
+  g_auto (ElectorLogGrid) grid = { 0 };
+
+  elector_pen_write (pen, headline, &ink, 8, HEADLINE_HEIGHT / 2, 0, PICTURE_WIDTH - 16);
+  pen->push (pen, 0, HEADLINE_HEIGHT, 0);
+  if (elector_focus_shows_resource (focus, state))
+    {
+      bottom -= ELECTOR_RESOURCE_HEIGHT;
+      elector_resource_paint (pen, self->trace, self->position, state, focus, bottom, PICTURE_WIDTH);
+    }
+  bottom -= figure_height;
+  if (figure_height > 0)
+    elector_focus_paint_figure (focus, pen, bottom, PICTURE_WIDTH, figure_height);
+  elector_log_grid_init_for (&grid, state, self->trace, self->position);
+  elector_log_grid_set_focus (&grid, focus);
+  elector_paper_paint_focus (pen, state, has_logs ? &grid : NULL, focus, state->time, PICTURE_WIDTH, bottom);
+  elector_paper_paint_stage_legend (pen, state, 1, 8, PICTURE_WIDTH, STAGE_HEIGHT + ELECTOR_PAPER_LEGEND_HEIGHT / 2);
+  pen->pop (pen);
+}
+
+/* --- A web page --- */
+
+static void
+append_escaped (GString *page, const char *text, guint start, gssize length)
+{
+  g_autofree char *escaped = g_markup_escape_text (text + start, length);
+
+  g_string_append (page, escaped);
+}
+
+static void
+append_color (GString *page, const char *property, const ElectorRgba *color)
+{
+  g_string_append_printf (page, "%s:#%02lx%02lx%02lx%02lx;", property, lroundf (color->red * 255),
+                          lroundf (color->green * 255), lroundf (color->blue * 255), lroundf (color->alpha * 255));
+}
+
+static void
+append_paragraph (GString *page, const Block *block)
+{
+  g_autoptr (GArray) marks = elector_focus_list_text_marks (&block->picture->focus, block->text, &block->picture->state,
+                                                            &elector_paper_palette);
+  guint done = 0;
+
+  g_string_append (page, block->kind == BLOCK_QUESTION ? "<p>" : "<p class=\"text\">");
+  for (guint i = 0; i < marks->len; i++)
+    {
+      const ElectorTextMark *mark = &g_array_index (marks, ElectorTextMark, i);
+      gboolean is_opaque = mark->ground.alpha >= 1;
+
+      append_escaped (page, block->text, done, mark->start - done);
+      g_string_append (page, mark->is_node ? "<mark class=\"node\" style=\"" : "<mark style=\"");
+      if (is_opaque || !mark->is_node) /* The gray of a crashed node follows the page's colors. */
+        append_color (page, "background", &mark->ground);
+      if (is_opaque)
+        append_color (page, "color", &mark->ink);
+      g_string_append (page, "\">");
+      append_escaped (page, block->text, mark->start, mark->end - mark->start);
+      g_string_append (page, "</mark>");
+      done = mark->end;
+    }
+  append_escaped (page, block->text, done, -1);
+  g_string_append (page, "</p>\n");
+}
+
+static gboolean
+append_picture (GString *page, const ElectorLessonPicture *picture, GError **error)
+{
+  g_autofree char *headline = elector_state_format_headline (&picture->state);
+
+  return elector_hand_out_append_picture (page, PICTURE_WIDTH, PICTURE_HEIGHT, headline, paint_picture,
+                                          (gpointer) picture, error);
+}
+
+static GBytes *
+make_page (const ElectorTranscript *transcript, GError **error)
+{
+  ElectorScenario *scenario = transcript->lesson->scenario;
+  const char *description = transcript->lesson->challenge == NULL ? elector_scenario_get_description (scenario) : NULL;
+  g_autoptr (GString) items = g_string_new (NULL);
+
+  for (guint i = 0; i < transcript->steps->len; i++)
+    {
+      g_autoptr (GArray) blocks = list_blocks (&g_array_index (transcript->steps, ElectorTranscriptStep, i));
+      g_autofree char *position = format_position (transcript, i);
+
+      g_string_append (items, "<li class=\"step\">\n<small>");
+      append_escaped (items, position, 0, -1);
+      g_string_append (items, "</small>\n");
+      for (guint k = 0; k < blocks->len; k++)
+        {
+          const Block *block = &g_array_index (blocks, Block, k);
+
+          if (block->kind != BLOCK_PICTURE)
+            append_paragraph (items, block);
+          else if (!append_picture (items, block->picture, error))
+            return NULL;
+        }
+      g_string_append (items, "</li>\n");
+    }
+  return elector_hand_out_frame_items (elector_scenario_get_title (scenario), description != NULL ? description : "",
+                                       items->str);
+}
+
+/* --- A PDF --- */
+
+typedef struct
+{
+  ElectorPen *pen;
+  double width; /* between the margins */
+  double bottom;
+  double y;
+} Pages;
+
+/* Continues on a new page unless there is room for something of this height. */
+static void
+make_room (Pages *self, double height)
+{
+  if (self->y + height <= self->bottom)
+    return;
+  cairo_show_page (self->pen->cr);
+  self->y = PAGE_MARGIN;
+}
+
+/* Writes line by line, because a paragraph may be longer than a page. attributes may be NULL. */
+static void
+write_paragraph (Pages *self, const char *text, const ElectorInk *ink, PangoAttrList *attributes)
+{
+  g_autoptr (PangoLayout) layout = NULL;
+
+  elector_pen_measure (self->pen, text, ink, NULL);
+  layout = pango_layout_copy (self->pen->layout);
+  pango_layout_set_single_paragraph_mode (layout, FALSE);
+  pango_layout_set_wrap (layout, PANGO_WRAP_WORD_CHAR);
+  pango_layout_set_width (layout, pango_units_from_double (self->width));
+  pango_layout_set_attributes (layout, attributes);
+  for (GSList *line = pango_layout_get_lines_readonly (layout); line != NULL; line = line->next)
+    {
+      make_room (self, ink->size * 1.35);
+      elector_palette_set_source (&self->pen->palette, self->pen->cr, ink->color, ink->alpha);
+      cairo_move_to (self->pen->cr, PAGE_MARGIN, self->y + ink->size);
+      pango_cairo_show_layout_line (self->pen->cr, line->data);
+      self->y += ink->size * 1.35;
+    }
+  self->y += BLOCK_GAP;
+}
+
+static void
+paint_block (Pages *self, const Block *block)
+{
+  const ElectorInk ink = { 10.5, block->kind == BLOCK_QUESTION, ELECTOR_COLOR_FOREGROUND, 1 };
+  cairo_t *cr = self->pen->cr;
+
+  if (block->kind != BLOCK_PICTURE)
+    {
+      g_autoptr (PangoAttrList) marks =
+          elector_focus_mark_text (&block->picture->focus, block->text, &block->picture->state, &self->pen->palette);
+
+      write_paragraph (self, block->text, &ink, marks);
+      return;
+    }
+  make_room (self, PICTURE_HEIGHT * PICTURE_SCALE);
+  cairo_save (cr);
+  cairo_translate (cr, PAGE_MARGIN + (self->width - PICTURE_WIDTH * PICTURE_SCALE) / 2, self->y);
+  cairo_scale (cr, PICTURE_SCALE, PICTURE_SCALE);
+  elector_pen_frame (self->pen, ELECTOR_COLOR_FOREGROUND, 0.25, 0, 0, PICTURE_WIDTH, PICTURE_HEIGHT);
+  paint_picture (self->pen, (gpointer) block->picture);
+  cairo_restore (cr);
+  self->y += PICTURE_HEIGHT * PICTURE_SCALE + BLOCK_GAP;
+}
+
+/* Each step begins a page. */
+static void
+paint_pages (ElectorPen *pen, gpointer user_data)
+{
+  const ElectorTranscript *transcript = user_data;
+  const ElectorSheet *sheet = &elector_sheet_sizes[ELECTOR_SHEET_A4];
+  const ElectorInk ink = { 13, TRUE, ELECTOR_COLOR_FOREGROUND, 1 };
+  Pages self = { pen, sheet->height - 2 * PAGE_MARGIN, sheet->width - PAGE_MARGIN, PAGE_MARGIN };
+
+  for (guint i = 0; i < transcript->steps->len; i++)
+    {
+      g_autoptr (GArray) blocks = list_blocks (&g_array_index (transcript->steps, ElectorTranscriptStep, i));
+      g_autofree char *position = format_position (transcript, i);
+      g_autofree char *heading =
+          g_strjoin (" · ", elector_scenario_get_title (transcript->lesson->scenario), position, NULL);
+
+      make_room (&self, i > 0 ? sheet->width : 0);
+      write_paragraph (&self, heading, &ink, NULL);
+      for (guint k = 0; k < blocks->len; k++)
+        paint_block (&self, &g_array_index (blocks, Block, k));
+    }
+}
+
+GBytes *
+elector_lesson_handout_make (const ElectorTranscript *transcript, ElectorExportFormat format, GError **error)
+{
+  const ElectorSheet *sheet = &elector_sheet_sizes[ELECTOR_SHEET_A4];
+
+  if (format == ELECTOR_EXPORT_HTML)
+    return make_page (transcript, error);
+  return elector_paper_print (format, sheet->height, sheet->width,
+                              elector_scenario_get_title (transcript->lesson->scenario), paint_pages,
+                              (gpointer) transcript, error);
+}

@@ -1,0 +1,191 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Tests elector-cli lesson, and the lessons with it: test-lesson.py ELECTOR_CLI [TEST...]"""
+
+import configparser
+import html.parser
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+from command import DATA, HERE, Case, call, main, parse_object
+
+SHIPPED = sorted(Path(DATA).glob('lessons/*.lesson'))
+RELEASED = sorted(Path(HERE).parent.glob('compat/releases/*/lessons/*.lesson'))
+HEAD = '[elector]\nversion=1\ntitle=T\n[run]\nalgorithm=raft\nids=10,20,30\nseed=1\n[lesson]\n'
+ELECTED = '[step 1]\ntext=A\nuntil=agreed\n'
+
+
+def find_named(*texts):
+    """The ids in phrases like “node 5” and “nodes 2, 3 and 4”, found without the program's own scanner."""
+    phrases = re.findall(r'\b[Nn]ode \d+|\b[Nn]odes \d+(?:(?:, and |, | and | or )\d+)*', ' '.join(texts))
+    return {int(number) for phrase in phrases for number in re.findall(r'\d+', phrase)}
+
+
+def split(group, key):
+    return [item.strip() for item in group.get(key, '').split(',') if item.strip()]
+
+
+class Page(html.parser.HTMLParser):
+    """The start tags, the ids and the text of a web page."""
+
+    def __init__(self, text):
+        super().__init__()
+        self.tags, self.ids, self.text = [], [], ''
+        self.feed(text)
+
+    def handle_starttag(self, tag, attrs):
+        self.tags.append(tag)
+        self.ids += [value for name, value in attrs if name == 'id']
+
+    def handle_data(self, data):
+        self.text += data
+
+
+class Lesson(Case):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = Path(folder.name)
+
+    def write(self, text):
+        path = self.folder / 'own.lesson'
+        path.write_text(text, encoding='utf-8')
+        return str(path)
+
+    def play(self, lesson, *arguments, status=0):
+        got, output, errors = call('lesson', '--format=json', str(lesson), *arguments)
+        self.assertEqual((got, errors), (status, b''), (lesson, output))
+        result = parse_object(output)
+        self.assertEqual(result['ok'], status == 0)
+        return result['steps']
+
+    def test_no_named_node_is_faded(self):
+        """Also that every lesson of every release reaches its goals."""
+        n_faded = 0
+        self.assertGreater(len(RELEASED), 30)
+        for path in SHIPPED + RELEASED:
+            for number, step in enumerate(self.play(path), 1):
+                with self.subTest(path=path, step=number):
+                    named = find_named(step['text'], step.get('ask', ''))
+                    n_faded += len(step['faded'])
+                    self.assertFalse(set(step.get('asked', step)['faded']) & named)
+                    self.assertFalse(set(step['faded']) & (named | find_named(step.get('explanation', ''))))
+                    self.assertFalse(set(step['faded']) & set(step['emphasized']))
+        self.assertGreater(n_faded, 100)
+
+    def assert_focus(self, group, step):
+        nodes = split(group, 'nodes')
+        if all(node.isdigit() for node in nodes):
+            self.assertEqual(step['emphasized'], sorted(map(int, nodes)))
+        self.assertEqual(bool(nodes), bool(step['emphasized']))
+        for name, *words in map(str.split, split(group, 'messages')):
+            ends = {key: int(value) for key, value in zip(words[::2], words[1::2])}
+            self.assertTrue([message for message in step['messages']
+                             if message['type'] == name and ends.items() <= message.items()], name)
+        self.assertEqual(bool(split(group, 'entries')), bool(step['entries']))
+
+    def test_focus_is_on_the_stage(self):
+        """An older lesson takes its focus from “nodes”, and every step of a shipped one has a focus."""
+        for path in SHIPPED + [path for path in RELEASED if '25a32a5b' in path.parts]:
+            keys = configparser.ConfigParser(interpolation=None)
+            keys.read(path, encoding='utf-8')
+            for number, step in enumerate(self.play(path) if 'lesson' in keys else [], 1):
+                with self.subTest(path=path, step=number):
+                    self.assert_focus(keys[f'step {number}'], step)
+                    self.assertTrue(path not in SHIPPED or step['emphasized'] or step['entries'])
+                    self.assertTrue(path not in SHIPPED or 'warning' not in step)
+
+    def test_rejection(self):
+        """The step that says who rejects a candidate shows just that, and does not give it away before."""
+        step = self.play('who-may-lead')[8]
+        self.assertEqual((step['ask'], step['answer'], step['value']), ('Will node 5 win?', 'no', 0))
+        self.assertEqual((step['asked']['emphasized'], step['emphasized']), ([5], [2, 3, 5]))
+        self.assertEqual(sorted((message['type'], message['from'], message['to']) for message in step['messages']),
+                         [('Vote', voter, 5) for voter in (2, 3, 4)])
+
+    def test_missed_goal(self):
+        for step, words in (('until=leaders 2\nlimit=3s', 'does not happen within 3s'),
+                            ('wait=recover 10\ntask=B\nuntil=agreed', 'has no effect'),
+                            ('algorithm=raft\ndo=crash leader\nuntil=agreed', 'there is none')):
+            path = self.write(f'{HEAD}{ELECTED}[step 2]\ntext=B\n{step}\n[step 3]\ntext=C\n')
+            steps = self.play(path, status=1)
+            self.assertEqual(['problem' in step for step in steps], [False, True])
+            self.assertIn(words, steps[1]['problem'])
+            status, output, _ = call('lesson', path)
+            self.assertEqual(status, 1)
+            self.assertIn('1 of 3 steps reach their goals.\nThe steps after step 2 were not played.', output.decode())
+
+    def test_missing_focus(self):
+        for step, words in (('messages=Vote\nuntil=after 1s', 'message Vote'), ('entries=10:9', 'entry 9'),
+                            ('resource=true', 'shared resource'),
+                            ('do=crash leader\nuntil=after 1ms\nnodes=leader', 'the leader')):
+            steps = self.play(self.write(f'{HEAD}{ELECTED}[step 2]\ntext=B\n{step}\n'), status=1)
+            self.assertIn(words, steps[1]['problem'])
+
+    def test_leader(self):
+        """Whoever wins is crashed, so another node wins next."""
+        winners = set()
+        for seed in range(1, 7):
+            text = (f'{HEAD}{ELECTED}nodes=leader\n[step 2]\ntext=B\nwait=crash leader\nuntil=agreed\nask=Who?\n'
+                    'answer=node\njudge=winner\nbecause=so\n').replace('seed=1', f'seed={seed}')
+            first, second = self.play(self.write(text))
+            winners.update(first['emphasized'])
+            self.assertIn(second['value'], {10, 20, 30} - set(first['emphasized']))
+            self.assertEqual(second['answer'], f'node {second["value"]}')
+            self.assertEqual(second['task'], 'Click the leader to crash it.')
+        self.assertGreater(len(winners), 1)
+
+    def test_answer_not_on_offer(self):
+        step = 'ask=Q\nanswer=choice\nchoices=7:A | 8:B\njudge=leaders\nbecause=so\n'
+        self.assertIn('not among the answers', self.play(self.write(HEAD + ELECTED + step))[0]['warning'])
+
+    def test_challenge(self):
+        text = (Path(DATA) / 'lessons/nobody-leads.lesson').read_text(encoding='utf-8')
+        self.assertIn('problem', self.play(self.write(text.replace('cut 1-2', 'cut 2-3')), status=1)[0])
+        self.assertIn('not checked', self.play(self.write(re.sub('solution=.*', '', text)))[0]['warning'])
+
+    def test_refusals(self):
+        self.assert_refused('lesson', self.write(f'{HEAD}[step 1]\ntext=A\nnodes=4\n'), words=['own.lesson:11: '])
+        self.assert_refused('lesson', words=['figure-8'])
+        self.assert_refused('lesson', 'figure8', words=['figure-8'])
+        self.assert_refused('lesson', 'figure-8', 'which-one')
+        self.assert_refused('lesson', str(self.folder / 'none.lesson'), words=['none.lesson'])
+        self.assert_refused('lesson', 'figure-8', '-o', 'out.png', words=['.html or .pdf'])
+
+    def test_web_page(self):
+        steps = self.play('figure-8', '-o', str(self.folder / 'out.html'))
+        page = Page((self.folder / 'out.html').read_text(encoding='utf-8'))
+        self.assertEqual(page.tags.count('li'), len(steps))
+        self.assertEqual(page.tags.count('svg'), len(steps) + sum('ask' in step for step in steps))
+        self.assertEqual(len(page.ids), len(set(page.ids)))
+        for step in steps:
+            for key in 'text', 'ask', 'explanation':
+                self.assertIn(step.get(key, ''), page.text)
+
+    def test_text_stays_text(self):
+        text = '<b>node 10</b> & <!--TITLE--> \x1b[2J'
+        path = self.write(HEAD.replace('title=T', 'title=<i>T') + f'[step 1]\ntext={text}\n')
+        status, output, _ = call('lesson', path, '-o', str(self.folder / 'out.html'))
+        page = Page((self.folder / 'out.html').read_text(encoding='utf-8'))
+        self.assertEqual((status, b'\x1b' in output), (0, False))
+        self.assertIn('<b>node 10</b> & <!--TITLE-->', page.text)
+        self.assertFalse({'b', 'i'} & set(page.tags))
+
+    def test_pdf(self):
+        """A page for each step, and as many more as a long text needs."""
+        if shutil.which('pdftotext') is None:
+            self.skipTest('pdftotext is not installed')
+        long = self.write(f'{HEAD}[step 1]\ntext={"word " * 3000}end\n')
+        for lesson, word, counts in ('figure-8', 'commit', [15]), (long, 'end', range(3, 7)):
+            self.play(lesson, '-o', str(self.folder / 'out.pdf'))
+            text = subprocess.check_output(['pdftotext', self.folder / 'out.pdf', '-'], encoding='utf-8')
+            self.assertIn(word, text)
+            self.assertIn(text.count('\f'), counts)
+
+
+if __name__ == '__main__':
+    sys.exit(main())
