@@ -17,7 +17,7 @@ MARGIN = '30', '400'
 PAUSE_BUTTON = '1245', '432'
 
 # Scroll bars fade and tooltips appear in this time, in seconds.
-SETTLE = 3
+SETTLE = 5
 
 # What xdotool does before and after each state is measured. WINDOW stands for the window's id.
 STATES = {
@@ -67,7 +67,7 @@ def measure(program, states, seconds):
             window = wait_for_window(process)
             time.sleep(SETTLE)
             xdotool('windowsize', window, '1366', '768', 'windowmove', window, '0', '0', 'mousemove', *MARGIN)
-            xdotool('key', 'alt+1')
+            xdotool('key', 'alt+1', 'sleep', str(SETTLE))
             for state in states:
                 before, after = ([word.replace('WINDOW', window) for word in words] for words in STATES[state])
                 xdotool(*before, 'sleep', str(SETTLE))
