@@ -7,6 +7,7 @@
 
 #include "experiments/claims.h"
 #include "export/paper-run.h"
+#include "run/equal-timers.h"
 #include "trace/history.h"
 #include "ui-fixture.h"
 #include "ui/widgets/elector-view.h"
@@ -19,6 +20,7 @@ typedef struct
 {
   gboolean is_down;
   gboolean is_leader;
+  gboolean is_healthy; /* All nodes have followed it since it began to lead. */
   guint follows;
   guint term;
 } Node;
@@ -91,6 +93,8 @@ pass_time (Count *self, ElectorTime time)
 {
   if (time > self->time && self->time >= self->since && all_agree (self))
     self->has_agreed = TRUE;
+  if (time > self->time && all_agree (self))
+    self->nodes[self->leaders[0]].is_healthy = TRUE;
   if (self->n_leaders == 0)
     self->leaderless += time - self->time;
   self->time = time;
@@ -122,7 +126,8 @@ count_record (Count *self, const ElectorRecord *record)
       self->elections += self->config->protocol->steps[record->code].starts_election != 0;
       break;
     case ELECTOR_RECORD_ROLE:
-      self->deposed += scores && node->is_leader && record->detail != ELECTOR_ROLE_LEADER;
+      self->deposed += scores && node->is_healthy;
+      node->is_healthy = FALSE;
       node->is_leader = record->detail == ELECTOR_ROLE_LEADER;
       self->elected += node->is_leader;
       self->new_leaders += scores && node->is_leader;
@@ -416,6 +421,68 @@ test_claim (gconstpointer data)
     g_test_skip ("The pictures need pdftotext");
 }
 
+/* Plays a claim with every seed. wins may be NULL; otherwise it counts how often each score occurs. */
+static ElectorTally
+count_seeds (const char *id, const ElectorProtocol *protocol, guint *wins)
+{
+  ElectorShowdownClaim claim = *elector_showdown_claims_find (id);
+  ElectorTally tally = { .min = G_MAXINT };
+
+  for (claim.seed = 1; claim.seed <= ELECTOR_MEASURE_N_RUNS; claim.seed++)
+    {
+      g_autoptr (ElectorScenario) script = elector_showdown_claim_write_script (&claim);
+      g_autoptr (ElectorScenario) scenario = elector_scenario_new_with_equal_timers (script, protocol);
+      g_autoptr (ElectorRun) run = elector_run_new (scenario);
+      Count before, count;
+      gint64 score;
+
+      elector_run_advance (run, claim.until);
+      before = count_trace (elector_run_get_trace (run), claim.since, claim.since - 1);
+      count = count_trace (elector_run_get_trace (run), claim.since, claim.until);
+      score = get_score (&count, claim.quantity);
+      tally.min = MIN (tally.min, score);
+      tally.max = MAX (tally.max, score);
+      tally.split +=
+          count.violations[ELECTOR_PROPERTY_SINGLE_LEADER] > before.violations[ELECTOR_PROPERTY_SINGLE_LEADER];
+      tally.clashes += count.violations[ELECTOR_PROPERTY_TERM_LEADER] > before.violations[ELECTOR_PROPERTY_TERM_LEADER];
+      if (wins != NULL)
+        wins[score]++;
+    }
+  return tally;
+}
+
+static void
+check_tally (const char *id, const ElectorProtocol *protocol, const ElectorTally *shown)
+{
+  ElectorTally counted = count_seeds (id, protocol, NULL);
+
+  g_test_message ("%s, %s", id, protocol->id);
+  g_assert_cmpint (shown->min, ==, counted.min);
+  g_assert_cmpint (shown->max, ==, counted.max);
+  g_assert_cmpuint (shown->split, ==, counted.split);
+  g_assert_cmpuint (shown->clashes, ==, counted.clashes);
+}
+
+/* The details of a claim repeat its script with many seeds. */
+static void
+test_details (void)
+{
+  g_autoptr (ElectorMeasurements) measurements = elector_measurements_new (ELECTOR_SHOWDOWN_MAX, NULL);
+
+  for (guint i = 0; i < measurements->n_items; i++)
+    {
+      const ElectorMeasurement *item = &measurements->items[i];
+      guint wins[G_N_ELEMENTS (item->wins)] = { 0 };
+
+      count_seeds ("predictable", item->protocol, wins);
+      g_assert_cmpmem (item->wins, sizeof item->wins, wins, sizeof wins);
+      check_tally ("ping-pong", item->protocol, &item->flapping);
+      check_tally ("partitions", item->protocol, &item->cut);
+      check_tally ("few", item->protocol, &item->few);
+      check_tally ("robust", item->protocol, &item->rough);
+    }
+}
+
 static char *
 format_raft_note (const char *rules)
 {
@@ -453,6 +520,7 @@ main (int argc, char **argv)
 
       g_test_add_data_func (path, &claims[i], test_claim);
     }
+  g_test_add_func ("/showdown-numbers/details", test_details);
   g_test_add_func ("/showdown-numbers/old-leader", test_old_leader);
   return g_test_run ();
 }
