@@ -203,9 +203,13 @@ run_step (ElectorLessonPlayer *self, guint from)
   self->from_time = elector_simulation_get_time (self->simulation);
   self->busy++;
   for (guint i = 0; step->acts[i] != NULL && resolve_fault (self, step->acts[i], &fault); i++)
-    elector_simulation_intervene_here (self->simulation, &fault);
+    if (!elector_simulation_intervene_here (self->simulation, &fault))
+      self->idle_act = step->acts[i];
   if (step->speed > 0)
-    elector_simulation_set_speed (self->simulation, step->speed);
+    {
+      elector_simulation_set_speed (self->simulation, step->speed);
+      elector_simulation_set_guided_speed (self->simulation, step->speed);
+    }
   self->busy--;
   if (self->failure != NULL)
     return;
@@ -315,6 +319,7 @@ begin_step (ElectorLessonPlayer *self, guint index)
                     | (guint32) (self->answer.is_run_changed && step->scenario == NULL) << index;
   self->answer = (ElectorLessonAnswer) { .is_run_changed = self->changed >> index & 1 };
   g_clear_pointer (&self->failure, g_free);
+  self->idle_act = NULL;
   self->stop = ELECTOR_NEVER;
   if (self->begins[index] != NULL)
     elector_simulation_return_to (self->simulation, self->begins[index]);
@@ -407,7 +412,10 @@ static void
 forget_lesson (ElectorLessonPlayer *self)
 {
   if (self->lesson != NULL)
-    elector_simulation_set_speed (self->simulation, self->speed_before);
+    {
+      elector_simulation_set_speed (self->simulation, self->speed_before);
+      elector_simulation_set_guided_speed (self->simulation, 0);
+    }
   for (guint i = 0; i < ELECTOR_LESSON_STEPS_MAX; i++)
     g_clear_object (&self->begins[i]);
   for (guint i = 0; i < self->n_parts; i++)

@@ -49,6 +49,7 @@ struct _ElectorLessonPlayer
   guint n_interventions; /* that the run had when it was last looked at */
   ElectorFault wait;     /* what the learner is to do, while the state is WAITING */
   ElectorFocus focus;    /* at the cursor; all zeros outside a step */
+  const char *idle_act;  /* a fault of the step that has had no effect, or NULL */
   char *failure;         /* why a fault of the step cannot be injected, or NULL */
 
   double speed_before;   /* the simulation's, before the lesson */

@@ -149,6 +149,8 @@ play_step (ElectorTranscriptStep *self, ElectorLessonPlayer *player)
     }
   if (self->question != NULL)
     note_answer (self, player);
+  if (self->warning == NULL && player->idle_act != NULL)
+    self->warning = g_strdup_printf (_ ("The fault “%s” has no effect."), player->idle_act);
   self->problem = check_focus (self->step, &self->end);
   return TRUE;
 }

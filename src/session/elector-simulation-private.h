@@ -28,6 +28,7 @@ struct _ElectorSimulation
   gboolean playing;
   double speed;
   double pace; /* 0: it plays at the speed; otherwise as it is told, so many times as fast as usual */
+  double guided_speed; /* if not 0, the steady speed of the usual pace */
   gint64 base_real;
   ElectorTime base_time;
   ElectorTime stop; /* where it pauses, or NEVER */

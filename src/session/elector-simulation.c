@@ -494,6 +494,13 @@ get_next_time (ElectorSimulation *self)
   return elector_run_get_next_time (self->run);
 }
 
+/* Returns the virtual time per real time, or 0 while playback waits for each key event to be read. */
+static double
+get_steady_speed (ElectorSimulation *self)
+{
+  return self->pace > 0 ? self->pace * self->guided_speed : self->speed;
+}
+
 static void
 idle_cb (gpointer user_data)
 {
@@ -622,14 +629,14 @@ elector_simulation_update (ElectorSimulation *self)
   if (!self->playing)
     return;
   passed = (double) (self->clock (self->clock_data) - self->base_real);
-  if (self->pace > 0)
+  if (get_steady_speed (self) == 0)
     {
       rebase (self);
       moves = elector_simulation_follow_pace (self, passed / G_USEC_PER_SEC, &target);
     }
   else
     {
-      target = self->base_time + (ElectorTime) (passed * self->speed);
+      target = self->base_time + (ElectorTime) (passed * get_steady_speed (self));
       moves = target > self->state.time;
     }
   if (!moves)
@@ -697,6 +704,17 @@ elector_simulation_set_speed (ElectorSimulation *self, double speed)
 {
   speed = speed >= ELECTOR_SPEED_MIN ? MIN (speed, ELECTOR_SPEED_MAX) : ELECTOR_SPEED_MIN; /* not a number: slowest */
   set_rate (self, &self->speed, speed, "speed");
+}
+
+/* Makes the guided pace a steady speed, which the user's pace multiplies; 0 brings back the pauses at key events. A
+ * lesson uses it, because it shows no captions to be read. */
+void
+elector_simulation_set_guided_speed (ElectorSimulation *self, double speed)
+{
+  elector_simulation_update (self);
+  self->guided_speed = speed;
+  self->acted = TRUE;
+  rebase (self);
 }
 
 /* Playing pauses when the cursor comes to that time. ELECTOR_NEVER: it does not. */

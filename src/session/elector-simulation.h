@@ -44,6 +44,7 @@ void elector_simulation_set_playing (ElectorSimulation *self, gboolean playing);
 ElectorSimulation *elector_simulation_halt (ElectorSimulation *self);
 double elector_simulation_get_speed (ElectorSimulation *self);
 void elector_simulation_set_speed (ElectorSimulation *self, double speed);
+void elector_simulation_set_guided_speed (ElectorSimulation *self, double speed);
 gboolean elector_simulation_has_told_all (ElectorSimulation *self);
 void elector_simulation_set_stop (ElectorSimulation *self, ElectorTime stop);
 gboolean elector_simulation_get_low_power (ElectorSimulation *self);

@@ -143,6 +143,9 @@ class Lesson(Case):
         step = 'ask=Q\nanswer=choice\nchoices=7:A | 8:B\njudge=leaders\nbecause=so\n'
         self.assertIn('not among the answers', self.play(self.write(HEAD + ELECTED + step))[0]['warning'])
 
+    def test_idle_fault(self):
+        self.assertIn('“recover 10”', self.play(self.write(f'{HEAD}{ELECTED}do=recover 10\n'))[0]['warning'])
+
     def test_challenge(self):
         text = (Path(DATA) / 'lessons/nobody-leads.lesson').read_text(encoding='utf-8')
         self.assertIn('problem', self.play(self.write(text.replace('cut 1-2', 'cut 2-3')), status=1)[0])

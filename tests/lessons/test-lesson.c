@@ -586,6 +586,24 @@ test_resume (gconstpointer id)
   walk_clear (&walk);
 }
 
+/* At the guided pace, a step plays at its own speed: there is no caption to wait for. */
+static void
+test_speed (void)
+{
+  ElectorTime start;
+  Walk walk;
+
+  walk_init (&walk, "why-a-leader");
+  g_object_set (walk.simulation, "pace", 0.5, NULL);
+  elector_lesson_player_start (walk.player, walk.lesson, 1);
+  start = elector_simulation_get_time (walk.simulation);
+  now += G_USEC_PER_SEC;
+  elector_simulation_update (walk.simulation);
+  g_assert_cmpfloat_with_epsilon ((double) (elector_simulation_get_time (walk.simulation) - start),
+                                  0.5 * get_step (&walk)->speed * ELECTOR_SEC, 2);
+  walk_clear (&walk);
+}
+
 /* Another scenario ends the lesson; leaving leaves the run and the speed that was before. */
 static void
 test_leave (void)
@@ -974,6 +992,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/lesson/result", test_result);
   g_test_add_func ("/lesson/question", test_question);
   g_test_add_func ("/lesson/show-and-skip", test_show_and_skip);
+  g_test_add_func ("/lesson/speed", test_speed);
   g_test_add_func ("/lesson/leave", test_leave);
   g_test_add_func ("/lesson/changed-run", test_changed_run);
   for (gsize i = 0; i < G_N_ELEMENTS (attempts); i++)
