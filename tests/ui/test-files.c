@@ -324,7 +324,7 @@ test_lesson (void)
 
   elector_window_open (window, &good, 1);
   ui_fixture_iterate ();
-  g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (window), "Mine · step 1 of 1"));
+  g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (window), "Step 1 of 1 · Mine"));
   elector_window_open (window, &bad, 1);
   g_assert_true (gtk_revealer_get_reveal_child (ui_fixture_get_child (window, "error_bar")));
   ui_fixture_close (GTK_WINDOW (window));
