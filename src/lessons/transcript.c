@@ -121,8 +121,7 @@ note_answer (ElectorTranscriptStep *self, ElectorLessonPlayer *player)
 {
   guint value = player->answer.truth;
 
-  self->kind = self->step->answer;
-  self->value = self->kind == ELECTOR_ANSWER_NODE && value != ELECTOR_NO_NODE
+  self->value = self->step->answer == ELECTOR_ANSWER_NODE && value != ELECTOR_NO_NODE
                     ? elector_config_get_id (self->end.state.config, value)
                     : value;
   self->answer = elector_lesson_player_format_answer (player, value);

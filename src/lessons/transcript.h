@@ -27,7 +27,6 @@ typedef struct
   char *verdict; /* what a learner who gives no answer reads; of a challenge, its explanation */
   char *problem; /* why the step does not reach its goal */
   char *warning;
-  ElectorAnswerKind kind;
   guint value;                   /* of the answer; an id, if it is a node */
   const ElectorLessonStep *step; /* borrowed from the lesson; NULL in a challenge */
   ElectorLessonPicture asked;    /* while the question is open; of a challenge, its thumbnail */

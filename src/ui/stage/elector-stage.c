@@ -312,10 +312,11 @@ update_groups (ElectorStage *self)
 static const ElectorFocus *
 get_focus (ElectorStage *self)
 {
-  const ElectorBeat *beat = elector_simulation_get_beat (self->simulation);
+  const ElectorBeat *beat;
 
   if (self->step_focus != NULL)
     return self->step_focus;
+  beat = elector_simulation_get_beat (self->simulation);
   if (beat == NULL || beat->messages == NULL
       || !elector_beat_is_told (beat, elector_simulation_get_time (self->simulation)))
     return NULL;
