@@ -1,5 +1,6 @@
 mutation_sources = files(
   'line-trial.c',
+  'mutant.c',
   'run-measure.c',
   'statement.c',
   'trial-costs.c',

@@ -13,3 +13,5 @@ endforeach
 run_target('line-trials',
   command: executable('try-all-lines', 'try-all-lines.c', dependencies: mutation_dep, build_by_default: false),
 )
+
+write_mutants = executable('write-mutants', 'write-mutants.c', dependencies: mutation_dep)

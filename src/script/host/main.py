@@ -55,6 +55,9 @@ class Host:
         return description
 
     def answer(self, request: dict[str, Any]) -> dict[str, Any]:
+        if request['type'] == 'mutate':
+            import mutation_operators  # Only an audit pays for loading it.
+            return mutation_operators.answer(request['source'])
         if request['type'] == 'hello':
             return self.load(request['source'], request.get('function'))
         if self._stepper is None:

@@ -13,6 +13,7 @@ host_modules = files(
   'libraries.py',
   'log_entries.py',
   'main.py',
+  'mutation_operators.py',
   'node_api.py',
   'node_class.py',
   'node_lists.py',
