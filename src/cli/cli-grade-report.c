@@ -26,19 +26,6 @@ print_line (guint indent, const char *label, const char *text)
   g_print ("%*s%s%s\n", (int) indent, "", label, escaped);
 }
 
-/* Returns "3 of 6 points", and what is still open. */
-static char *
-describe_points (const ElectorStudent *student)
-{
-  g_autofree char *points = elector_points_format (elector_grade_get_points (student->grade));
-  g_autofree char *maximum = elector_points_format (elector_grade_get_max_points (student->grade));
-  g_autofree char *open = elector_points_format (elector_student_get_open_points (student));
-
-  if (elector_student_get_open_reason (student) != NULL)
-    return g_strdup_printf (_ ("%s of %s points, %s undecided"), points, maximum, open);
-  return g_strdup_printf (_ ("%s of %s points"), points, maximum);
-}
-
 /* Returns the solution if the name of the submission does not show it, or NULL. */
 static const char *
 get_inner_file (const ElectorStudent *student)
@@ -46,6 +33,13 @@ get_inner_file (const ElectorStudent *student)
   const char *file = elector_student_get_file (student);
 
   return file != NULL && !g_str_has_suffix (student->submission, file) ? file : NULL;
+}
+
+static char *
+format_name (const ElectorCheckResult *result)
+{
+  /* Translators: the name of a check without which there are no points */
+  return g_strdup_printf (result->is_condition ? _ ("%s (condition)") : "%s", _ (result->name));
 }
 
 static void
@@ -60,8 +54,9 @@ print_check (const ElectorStudent *student, guint index, guint width)
   g_autofree char *label = g_strdup_printf ("%s%*s %2u. ", word, padding, "", result->number);
   guint indent = (guint) g_utf8_strlen (label, -1);
   g_autofree char *reference = g_strdup_printf (_ ("Same reason as check %u."), result->same_as);
+  g_autofree char *name = format_name (result);
 
-  print_line (0, label, _ (result->name));
+  print_line (0, label, name);
   if (result->reason != NULL)
     print_line (indent, "", result->same_as == 0 ? result->reason : reference);
   if (result->work != NULL)
@@ -81,16 +76,25 @@ print_checklist (const ElectorStudent *student, const char *title)
   const ElectorGrade *grade = student->grade;
   guint n_undecided = elector_grade_count (grade, ELECTOR_FUZZ_UNDECIDED);
   g_autoptr (GString) headline = g_string_new (NULL);
-  g_autofree char *points = describe_points (student);
+  g_autofree char *points = elector_grade_describe_points (grade);
+  g_autofree char *reason = elector_grade_explain_points (grade, TRUE);
 
-  g_string_printf (headline,
-                   ngettext ("%s: %s passes %u of %u check.", "%s: %s passes %u of %u checks.", grade->results->len),
-                   title, student->submission, elector_grade_count_passed (grade), grade->results->len);
+  if (reason != NULL)
+    /* Translators: the last %s is like “0 of 6 points, because check 1 is worth no points” */
+    g_string_printf (headline,
+                     ngettext ("%s: %s passes %u of %u check, but earns %s.",
+                               "%s: %s passes %u of %u checks, but earns %s.", grade->results->len),
+                     title, student->submission, elector_grade_count_passed (grade), grade->results->len, points);
+  else
+    g_string_printf (headline,
+                     ngettext ("%s: %s passes %u of %u check.", "%s: %s passes %u of %u checks.", grade->results->len),
+                     title, student->submission, elector_grade_count_passed (grade), grade->results->len);
   if (n_undecided > 0)
     g_string_append_printf (g_string_append_c (headline, ' '),
                             ngettext ("%u check is undecided.", "%u checks are undecided.", n_undecided), n_undecided);
   print_line (0, "", headline->str);
-  print_line (0, "", points);
+  if (reason == NULL)
+    print_line (0, "", points);
   if (get_inner_file (student) != NULL)
     print_line (0, _ ("Solution: "), get_inner_file (student));
   g_print ("\n");
@@ -197,7 +201,7 @@ print_work (const ElectorGrade *grade)
 static void
 print_member (const ElectorStudent *student)
 {
-  g_autofree char *points = describe_points (student);
+  g_autofree char *points = elector_grade_describe_points (student->grade);
   g_autoptr (GString) line =
       g_string_new (student->name.system != ELECTOR_LMS_NONE ? student->name.name : student->submission);
 
@@ -246,8 +250,9 @@ print_group (const GPtrArray *group)
         gboolean is_undecided = elector_grade_get_result (grade, i)->outcome == ELECTOR_FUZZ_UNDECIDED;
         g_autofree char *label = g_strdup_printf (is_undecided ? _ ("Check %u (undecided): ") : _ ("Check %u: "),
                                                   elector_grade_get_result (grade, i)->number);
+        g_autofree char *name = format_name (elector_grade_get_result (grade, i));
 
-        print_line (0, label, _ (elector_grade_get_result (grade, i)->name));
+        print_line (0, label, name);
       }
   for (guint i = 0; i < group->len; i++)
     print_member (group->pdata[i]);

@@ -26,7 +26,7 @@
 /* A budget is rounded down, but "n/49 * 49" must still be n. */
 #define ROUNDING_ERROR 1e-6
 
-#define SCORE_KEYS "points", "hidden"
+#define SCORE_KEYS "points", "hidden", "condition"
 #define SHARED_KEYS "nodes", "ids", "delay", "loss", "duplicate", "seeds", "effort", "partitions", "within", "watch"
 
 /* The words of "require" besides the ids of the safety properties. The message budgets have keys of their own. */
@@ -249,7 +249,8 @@ read_score (ElectorCheck *self, const ElectorKeyReader *reader, GError **error)
                                             _ ("“points” must be a number from 0 to %u, with at most two decimals"),
                                             POINTS_MAX);
     }
-  return elector_key_reader_get_boolean (reader, "hidden", &self->is_hidden, error);
+  return elector_key_reader_get_boolean (reader, "hidden", &self->is_hidden, error)
+         && elector_key_reader_get_boolean (reader, "condition", &self->is_condition, error);
 }
 
 gboolean
@@ -463,5 +464,9 @@ elector_check_read (ElectorCheck *self, const ElectorCheck *defaults, const Elec
   self->hints = elector_hints_read (reader, defaults->hints, error);
   if (self->hints == NULL || !read_score (self, reader, error))
     return FALSE;
+  if (self->is_condition && self->is_hidden)
+    return elector_key_reader_complain (reader, has_key (reader, "condition") ? "condition" : "hidden", error,
+                                        _ ("a condition cannot be hidden, because students must see why they get "
+                                           "no points"));
   return has_key (reader, "verify") ? read_query (self, reader, error) : read_runs (self, reader, error);
 }

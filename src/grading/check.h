@@ -50,6 +50,7 @@ typedef struct
   guint number; /* From 1. A students' copy skips the numbers of the hidden checks. */
   double points;
   gboolean is_hidden;
+  gboolean is_condition; /* No check earns points unless this one passes. It is never hidden. */
 
   guint min_nodes;
   guint max_nodes;

@@ -2,6 +2,7 @@
 
 #include "grading/grade.h"
 
+#include <glib/gi18n-lib.h>
 #include <math.h>
 
 static void
@@ -108,6 +109,202 @@ double
 elector_grade_get_max_points (const ElectorGrade *self)
 {
   return sum_points (self, TRUE);
+}
+
+/* Returns the first condition that has failed, or else the first that is undecided, or NULL. */
+static const ElectorCheckResult *
+find_unmet_condition (const ElectorGrade *self)
+{
+  const ElectorCheckResult *undecided = NULL;
+
+  for (guint i = 0; i < self->results->len; i++)
+    {
+      const ElectorCheckResult *result = elector_grade_get_result (self, i);
+
+      if (result->is_condition && result->outcome == ELECTOR_FUZZ_VIOLATED)
+        return result;
+      if (result->is_condition && result->outcome == ELECTOR_FUZZ_UNDECIDED && undecided == NULL)
+        undecided = result;
+    }
+  return undecided;
+}
+
+static char *
+explain_condition (const ElectorCheckResult *condition)
+{
+  /* Translators: these follow “because”; the number and the name of a check */
+  return g_strdup_printf (condition->outcome == ELECTOR_FUZZ_VIOLATED
+                              ? _ ("it fails check %u, “%s”, which is a condition for all points")
+                              : _ ("check %u, “%s”, is undecided, and is a condition for all points"),
+                          condition->number, _ (condition->name));
+}
+
+/* An undecided condition withholds the points too. Otherwise a program could escape it by hanging in an earlier check,
+ * or by using up its time. */
+void
+elector_grade_apply_conditions (ElectorGrade *self)
+{
+  const ElectorCheckResult *condition = find_unmet_condition (self);
+
+  for (guint i = 0; i < self->results->len && condition != NULL; i++)
+    {
+      ElectorCheckResult *result = &g_array_index (self->results, ElectorCheckResult, i);
+      gboolean has_failed = condition->outcome == ELECTOR_FUZZ_VIOLATED;
+
+      if (elector_check_result_has_passed (result))
+        result->points_undecided = result->points > 0 && !has_failed;
+      if (result->points == 0)
+        continue;
+      result->points = 0;
+      result->points_note = g_strdup_printf (has_failed ? _ ("No points, because check %u, a condition, fails.")
+                                                        : _ ("No points yet, because check %u, a condition, is "
+                                                             "undecided."),
+                                             condition->number);
+    }
+}
+
+/* Returns the undecided check on which the points of a result depend, or NULL if they are settled. */
+static const ElectorCheckResult *
+find_open_check (const ElectorGrade *self, const ElectorCheckResult *result)
+{
+  const ElectorCheckResult *condition = find_unmet_condition (self);
+
+  if (result->max_points == 0 || result->outcome == ELECTOR_FUZZ_VIOLATED
+      || (condition != NULL && condition->outcome == ELECTOR_FUZZ_VIOLATED))
+    return NULL;
+  if (elector_check_result_has_passed (result))
+    return result->points_undecided ? condition : NULL;
+
+  /* A failure explains why other checks had nothing to examine, but not why a search was cut short. */
+  return result->points_undecided || elector_grade_get_outcome (self) == ELECTOR_FUZZ_UNDECIDED ? result : NULL;
+}
+
+double
+elector_grade_get_open_points (const ElectorGrade *self)
+{
+  double hundredths = 0;
+
+  for (guint i = 0; i < self->results->len; i++)
+    if (find_open_check (self, elector_grade_get_result (self, i)) != NULL)
+      hundredths += round (100 * elector_grade_get_result (self, i)->max_points);
+  return hundredths / 100;
+}
+
+const char *
+elector_grade_get_open_reason (const ElectorGrade *self)
+{
+  const ElectorCheckResult *open = NULL;
+
+  for (guint i = 0; i < self->results->len && open == NULL; i++)
+    open = find_open_check (self, elector_grade_get_result (self, i));
+  return open != NULL ? open->reason : NULL;
+}
+
+/* The numbers of some checks. */
+typedef struct
+{
+  guint count;
+  guint numbers[64];
+} CheckList;
+
+static void
+list_check (CheckList *list, const ElectorCheckResult *result)
+{
+  if (list->count < G_N_ELEMENTS (list->numbers))
+    list->numbers[list->count++] = result->number;
+}
+
+/* Returns "5", "5 and 6" or "4, 5 and 6". */
+static char *
+format_checks (const CheckList *list)
+{
+  g_autoptr (GString) head = g_string_new (NULL);
+
+  if (list->count == 1)
+    return g_strdup_printf ("%u", list->numbers[0]);
+  for (guint i = 0; i + 1 < list->count; i++)
+    g_string_append_printf (head, "%s%u", i > 0 ? ", " : "", list->numbers[i]);
+  /* Translators: the numbers of checks, like “4, 5”, and the last one */
+  return g_strdup_printf (_ ("%s and %u"), head->str, list->numbers[list->count - 1]);
+}
+
+static char *
+explain_worthless (const CheckList *list)
+{
+  g_autofree char *numbers = format_checks (list);
+
+  /* Translators: this follows “because”; %s is like “1” or “1 and 2” */
+  return g_strdup_printf (ngettext ("check %s is worth no points", "checks %s are worth no points", list->count),
+                          numbers);
+}
+
+static char *
+explain_withheld (const CheckList *list)
+{
+  g_autofree char *numbers = format_checks (list);
+
+  /* Translators: this follows “because”; %s is like “5” or “5 and 6” */
+  return g_strdup_printf (ngettext ("the election does not work, so check %s does not count",
+                                    "the election does not work, so checks %s do not count", list->count),
+                          numbers);
+}
+
+/* Apart from a condition, only the election probe withholds points; see grading/election-probe.h. */
+char *
+elector_grade_explain_points (const ElectorGrade *self, gboolean includes_hidden)
+{
+  const ElectorCheckResult *condition = find_unmet_condition (self);
+  CheckList worthless = { 0 };
+  CheckList withheld = { 0 };
+  gboolean has_points = FALSE;
+  gboolean is_waiting = FALSE;
+  g_autofree char *first = NULL;
+  g_autofree char *second = NULL;
+
+  for (guint i = 0; i < self->results->len; i++)
+    {
+      const ElectorCheckResult *result = elector_grade_get_result (self, i);
+
+      if (!elector_check_result_has_passed (result) || (result->is_hidden && !includes_hidden))
+        continue;
+      has_points |= result->points > 0;
+      is_waiting |= result->points_undecided;
+      if (result->points == 0)
+        list_check (result->max_points > 0 ? &withheld : &worthless, result);
+    }
+  if (withheld.count == 0 && (has_points || worthless.count == 0))
+    return NULL;
+  if (condition != NULL && (condition->outcome == ELECTOR_FUZZ_VIOLATED || is_waiting))
+    return explain_condition (condition);
+  if (withheld.count == 0)
+    return explain_worthless (&worthless);
+  if (has_points || worthless.count == 0)
+    return explain_withheld (&withheld);
+  first = explain_withheld (&withheld);
+  second = explain_worthless (&worthless);
+  /* Translators: two reasons why there are no points */
+  return g_strdup_printf (C_ ("reasons", "%s, and %s"), first, second);
+}
+
+char *
+elector_grade_describe_points (const ElectorGrade *self)
+{
+  double max_points = elector_grade_get_max_points (self);
+  g_autofree char *points = elector_points_format (elector_grade_get_points (self));
+  g_autofree char *maximum = elector_points_format (max_points);
+  g_autofree char *open = elector_points_format (elector_grade_get_open_points (self));
+  g_autofree char *reason = elector_grade_explain_points (self, TRUE);
+  GString *text = g_string_new (NULL);
+
+  /* Translators: two numbers, which may have decimals */
+  g_string_printf (text, ngettext ("%s of %s point", "%s of %s points", max_points == 1 ? 1 : 2), points, maximum);
+  if (elector_grade_get_open_reason (self) != NULL)
+    /* Translators: this follows “2 of 6 points”; %s is a number of points */
+    g_string_append_printf (text, _ (", %s undecided"), open);
+  if (reason != NULL)
+    /* Translators: this follows “0 of 6 points”; %s is like “check 1 is worth no points” */
+    g_string_append_printf (text, _ (", because %s"), reason);
+  return g_string_free (text, FALSE);
 }
 
 char *

@@ -11,6 +11,7 @@ typedef struct
   char *name;
   guint number; /* Of the check, from 1. It need not be the index plus 1. */
   gboolean is_hidden;
+  gboolean is_condition; /* No check earns points unless this one passes. */
   ElectorFuzzOutcome outcome;
   gboolean is_error;   /* The program failed, not a requirement, so the check's hint does not apply. */
   gboolean is_refused; /* The model checker cannot run the query for this program. */
@@ -20,7 +21,7 @@ typedef struct
 
   double points; /* Earned: either 0 or max_points. */
   double max_points;
-  gboolean points_undecided; /* It is undecided only because the search was not finished, so it might earn them. */
+  gboolean points_undecided; /* It might still earn them: its search was not finished, or a condition is undecided. */
   char *points_note;         /* Translated sentences on why a check that has passed earns no points, or NULL. */
 
   /* The search, if it has found nothing. */
@@ -57,6 +58,23 @@ ElectorScenario *elector_check_result_make_scenario (const ElectorCheckResult *s
 /* The points that were earned, and those that all its checks are worth. */
 double elector_grade_get_points (const ElectorGrade *self);
 double elector_grade_get_max_points (const ElectorGrade *self);
+
+/* Withdraws all points unless every condition has passed. Call it once, when all results have been added. */
+void elector_grade_apply_conditions (ElectorGrade *self);
+
+/* The points that might still be earned once the undecided checks are decided. The grade is final if this is 0. */
+double elector_grade_get_open_points (const ElectorGrade *self);
+
+/* Why the grade is not final, or NULL. */
+const char *elector_grade_get_open_reason (const ElectorGrade *self);
+
+/* Returns why checks that have passed earn no points, as a translated clause that can follow "because". It is NULL if
+ * no check has passed, or if the grade has points and none were withheld. Without includes_hidden, the clause reveals
+ * nothing about hidden checks. */
+char *elector_grade_explain_points (const ElectorGrade *self, gboolean includes_hidden);
+
+/* Returns "3 of 6 points", followed by the open points and by the explanation, if there are any. */
+char *elector_grade_describe_points (const ElectorGrade *self);
 
 /* Returns "3" or "2.5", in any locale. */
 char *elector_points_format (double points);

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #define EVENTS_MAX 2000000
+#define GOAL_POINTS 3
 
 typedef enum
 {
@@ -125,6 +126,28 @@ check_goal (ElectorLesson *lesson, ElectorRun *run, gboolean *is_undecided)
   return g_strdup_printf (_ ("The goal is not reached by the deadline at %s."), end_text);
 }
 
+/* The formal checks are conditions, and earn nothing: a run without interventions passes both. */
+static ElectorCheckResult *
+add_result (ElectorGrade *grade, Check check, ElectorFuzzOutcome outcome, const char *reason)
+{
+  ElectorCheckResult *result = elector_grade_add (grade, check_names[check], outcome, reason);
+
+  result->is_condition = check != CHECK_GOAL;
+  result->max_points = check == CHECK_GOAL ? GOAL_POINTS : 0;
+  result->points = elector_check_result_has_passed (result) ? result->max_points : 0;
+  return result;
+}
+
+ElectorGrade *
+elector_hand_in_reject (const char *reason)
+{
+  ElectorGrade *grade = elector_grade_new ();
+
+  for (guint i = 0; i < N_CHECKS; i++)
+    add_result (grade, i, ELECTOR_FUZZ_UNDECIDED, reason)->same_as = i > 0;
+  return grade;
+}
+
 ElectorGrade *
 elector_hand_in_grade (ElectorLesson *lesson, const char *path)
 {
@@ -152,7 +175,7 @@ elector_hand_in_grade (ElectorLesson *lesson, const char *path)
         outcome = is_undecided ? ELECTOR_FUZZ_UNDECIDED : ELECTOR_FUZZ_VIOLATED;
 
       /* There is only one run to examine. */
-      elector_grade_add (grade, check_names[i], outcome, reason)->is_exhaustive = reason == NULL;
+      add_result (grade, i, outcome, reason)->is_exhaustive = reason == NULL;
     }
   return grade;
 }

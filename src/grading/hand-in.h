@@ -9,3 +9,6 @@
 
 /* lesson must be a challenge. The current branch of the run counts. Only the main thread may call this. */
 ElectorGrade *elector_hand_in_grade (ElectorLesson *lesson, const char *path);
+
+/* Returns the grade of a hand-in that cannot be examined: all its checks are undecided. */
+ElectorGrade *elector_hand_in_reject (const char *reason);

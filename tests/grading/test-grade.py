@@ -86,7 +86,7 @@ class Output(Case):
         good, bad = self.grade_json("a.assignment", "good.py", "bad.py", "--save-failures=out/")
         self.assertEqual((good["submission"], good["passed"], bad["passed"]), ("good.py", True, False))
         self.assertEqual((good["outcome"], bad["outcome"]), ("pass", "fail"))
-        self.assertEqual(bad["checks"], [
+        expected = [
             {"name": "Boot", "passed": True, "reason": None, "run": None, "outcome": "pass",
              "exhaustive": False, "reduced": False, "runs": 4, "states": 0,
              "work": "Nothing found in 4 systematic runs; not exhaustive.",  # two sizes and two seeds
@@ -95,12 +95,14 @@ class Output(Case):
              "exhaustive": False, "reduced": False, "runs": 0, "states": 0, "work": None,
              "number": 2, "hidden": False, "points": 0, "max_points": 1, "points_note": None, "hint": None,
              "reason": "At 11 s, 5 s after the crash of node 2, node 1 has no leader; its leader must be 1, the "
-                       "highest live id."}])
+                       "highest live id."}]
+        self.assertEqual([{key: check[key] for key in expected[0]} for check in bad["checks"]], expected)
         self.assertIn("\ncursor=11s\n", (self.folder / "out/bad-2.elector").read_text())
 
     def test_csv_has_no_formulas(self):
         self.write({"=1+1.py": BAD})
         header, row = csv.reader(io.StringIO(self.grade("a.assignment", "=1+1.py", "--format=csv")))
+        header, row = header[:24], row[:24]  # Later releases have appended columns.
         self.assertEqual(header, "submission passed checks_passed checks_total reason run Boot".split()
                          + ['\'=Crash, "now"'] + "outcome checks_undecided outcome_1 outcome_2 work_1 work_2".split()
                          + "student id late status file points max_points open_points points_1 points_2".split())
