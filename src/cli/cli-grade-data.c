@@ -38,12 +38,24 @@ check_to_json (const ElectorStudent *student, guint k)
   json_object_set_new (object, "max_points", points_to_json (result->max_points));
   json_object_set_new (object, "points_note", elector_json_string (result->points_note));
   json_object_set_new (object, "hint", elector_json_string (result->hint));
+  json_object_set_new (object, "condition", json_boolean (result->is_condition));
   return object;
+}
+
+/* Returns a sentence on why checks that have passed earn no points, or NULL. */
+static char *
+explain_points (const ElectorGrade *grade, gboolean includes_hidden)
+{
+  g_autofree char *reason = elector_grade_explain_points (grade, includes_hidden);
+
+  /* Translators: %s is like “check 1 is worth no points” */
+  return reason != NULL ? g_strdup_printf (_ ("Passed checks earn no points, because %s."), reason) : NULL;
 }
 
 static json_t *
 student_to_json (const ElectorStudent *student)
 {
+  g_autofree char *points_note = explain_points (student->grade, TRUE);
   json_t *object = json_object ();
   json_t *checks = json_array ();
 
@@ -62,6 +74,7 @@ student_to_json (const ElectorStudent *student)
   json_object_set_new (object, "points", points_to_json (elector_grade_get_points (student->grade)));
   json_object_set_new (object, "max_points", points_to_json (elector_grade_get_max_points (student->grade)));
   json_object_set_new (object, "open_points", points_to_json (elector_student_get_open_points (student)));
+  json_object_set_new (object, "points_note", elector_json_string (points_note));
   return object;
 }
 
@@ -103,6 +116,7 @@ append_row (GString *csv, const ElectorStudent *student)
   const ElectorGrade *grade = student->grade;
   gboolean passed = elector_grade_has_passed (grade);
   ElectorFuzzOutcome outcome = elector_grade_get_outcome (grade);
+  g_autofree char *points_note = explain_points (grade, TRUE);
   guint first = 0;
 
   while (elector_grade_get_result (grade, first)->outcome != outcome)
@@ -130,6 +144,7 @@ append_row (GString *csv, const ElectorStudent *student)
   append_points (csv, elector_student_get_open_points (student));
   for (guint i = 0; i < grade->results->len; i++)
     append_points (csv, elector_grade_get_result (grade, i)->points);
+  append_field (csv, points_note);
   g_string_append_c (csv, '\n');
 }
 
@@ -146,7 +161,7 @@ elector_cli_grade_print_csv (GPtrArray *students)
   append_numbered_headings (csv, "work", first);
   g_string_append (csv, ",student,id,late,status,file,points,max_points,open_points");
   append_numbered_headings (csv, "points", first);
-  g_string_append_c (csv, '\n');
+  g_string_append (csv, ",points_note\n");
   for (guint i = 0; i < students->len; i++)
     append_row (csv, students->pdata[i]);
   elector_cli_print_data (csv->str);
@@ -197,6 +212,7 @@ elector_cli_grade_print_gradescope (const ElectorStudent *student)
   g_autoptr (json_t) object = json_object ();
   json_t *tests = json_array ();
   g_autoptr (GString) output = g_string_new (NULL);
+  g_autofree char *points_note = explain_points (student->grade, FALSE);
   gboolean is_final = elector_student_get_open_reason (student) == NULL;
 
   if (!is_final)
@@ -204,6 +220,7 @@ elector_cli_grade_print_gradescope (const ElectorStudent *student)
                       _ ("This score is not final: undecided checks count as 0 until a teacher reviews them."));
   if (student->status != ELECTOR_HAND_IN_GRADED)
     append_paragraph (output, "", elector_grade_get_result (student->grade, 0)->reason);
+  append_paragraph (output, "", points_note);
   append_paragraph (output, _ ("Solution: "), elector_student_get_file (student));
   json_object_set_new (object, "score", points_to_json (elector_grade_get_points (student->grade)));
   json_object_set_new (object, "output", elector_json_string (output->str));

@@ -526,7 +526,9 @@ print_task (const ElectorAssignment *assignment)
 
       g_print ("%3u. %s (", check->number, _ (check->name));
       g_print (ngettext ("%s point", "%s points", check->points == 1 ? 1 : 2), points);
-      g_print ("%s)\n", check->is_hidden ? _ (", hidden") : "");
+      g_print ("%s)\n", check->is_condition ? _ (", a condition for all points")
+                        : check->is_hidden  ? _ (", hidden")
+                                            : "");
     }
 }
 

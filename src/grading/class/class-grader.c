@@ -44,19 +44,6 @@ elector_class_grader_free (ElectorClassGrader *self)
   g_free (self);
 }
 
-/* The checks of a challenge are known only from a grade, which a path without a file also gets. */
-static ElectorGrade *
-reject_run (ElectorLesson *challenge, const char *reason)
-{
-  g_autoptr (ElectorGrade) checks = elector_hand_in_grade (challenge, "");
-  ElectorGrade *grade = elector_grade_new ();
-
-  for (guint i = 0; i < checks->results->len; i++)
-    elector_grade_add (grade, elector_grade_get_result (checks, i)->name, ELECTOR_FUZZ_UNDECIDED, reason)->same_as =
-        i > 0;
-  return grade;
-}
-
 static void
 reject (ElectorClassGrader *self, ElectorStudent *student, ElectorHandInStatus status, const char *reason)
 {
@@ -65,7 +52,7 @@ reject (ElectorClassGrader *self, ElectorStudent *student, ElectorHandInStatus s
   g_clear_pointer (&student->grade, elector_grade_free);
   student->status = status;
   student->grade = self->assignment != NULL ? elector_grader_reject (self->assignment, self->options, outcome, reason)
-                                            : reject_run (self->challenge, reason);
+                                            : elector_hand_in_reject (reason);
 }
 
 /* Any other failure has a run. */

@@ -2,8 +2,6 @@
 
 #include "grading/class/student.h"
 
-#include <math.h>
-
 ElectorStudent *
 elector_student_new (const char *submission)
 {
@@ -39,34 +37,16 @@ elector_student_get_run_path (const ElectorStudent *self, guint index)
   return self->run_paths != NULL ? self->run_paths->pdata[index] : NULL;
 }
 
-/* A failure explains why other checks had nothing to examine, but not why a search was cut short. */
-static gboolean
-is_open (const ElectorGrade *grade, guint index)
-{
-  const ElectorCheckResult *result = elector_grade_get_result (grade, index);
-
-  return result->outcome == ELECTOR_FUZZ_UNDECIDED && result->max_points > 0
-         && (result->points_undecided || elector_grade_get_outcome (grade) == ELECTOR_FUZZ_UNDECIDED);
-}
-
 double
 elector_student_get_open_points (const ElectorStudent *self)
 {
-  double hundredths = 0;
-
-  for (guint i = 0; i < self->grade->results->len; i++)
-    if (is_open (self->grade, i))
-      hundredths += round (100 * elector_grade_get_result (self->grade, i)->max_points);
-  return hundredths / 100;
+  return elector_grade_get_open_points (self->grade);
 }
 
 const char *
 elector_student_get_open_reason (const ElectorStudent *self)
 {
-  for (guint i = 0; i < self->grade->results->len; i++)
-    if (is_open (self->grade, i))
-      return elector_grade_get_result (self->grade, i)->reason;
-  return NULL;
+  return elector_grade_get_open_reason (self->grade);
 }
 
 const char *
