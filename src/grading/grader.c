@@ -27,6 +27,7 @@ add_result (ElectorGrade *grade, const ElectorCheck *check, ElectorFuzzOutcome o
 
   result->number = check->number;
   result->is_hidden = check->is_hidden;
+  result->is_condition = check->is_condition;
   result->points = 0;
   result->max_points = check->points;
   return result;
@@ -197,6 +198,7 @@ conclude (ElectorGrade *grade, const ElectorAssignment *assignment, const Electo
         result->reason = g_utf8_make_valid (reason, -1);
       mark_repetitions (grade, index++, result);
     }
+  elector_grade_apply_conditions (grade);
 }
 
 ElectorGrade *
