@@ -146,10 +146,11 @@ messages_to_json (const ElectorLessonPicture *picture)
           || (flight->from != ELECTOR_NO_NODE && elector_focus_has_flight (focus, state->config->protocol, flight)))
         json_array_append_new (
             messages,
-            json_pack ("{s:o, s:i, s:i, s:s}", "type",
+            json_pack ("{s:o, s:i, s:i, s:s, s:i}", "type",
                        elector_json_string (elector_protocol_get_message_name (state->config->protocol, flight->type)),
                        "from", (int) elector_config_get_id (state->config, flight->from), "to",
-                       (int) elector_config_get_id (state->config, flight->to), "state", fate));
+                       (int) elector_config_get_id (state->config, flight->to), "state", fate, "count",
+                       arrow != NULL ? (int) arrow->count : 1));
     }
   return messages;
 }

@@ -448,7 +448,7 @@ paint_arrow (ElectorPen *pen, const ElectorStageScene *scene, const ElectorFocus
   if (arrow->is_lost)
     pen->sign (pen, &cross, lane.end.x, lane.end.y);
   pen->sign (pen, &message, place.x, place.y);
-  return (ElectorStageTag) { flight, place, message.size / 2, TRUE };
+  return (ElectorStageTag) { flight, place, message.size / 2, TRUE, arrow->count };
 }
 
 /* Whether a message should carry its name. Routine acknowledgments and the messages outside the key event that is told

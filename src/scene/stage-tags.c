@@ -45,6 +45,8 @@ set_text (ElectorStageTag *self, const ElectorConfig *config)
            && elector_protocol_get_meaning (protocol, flight->type, ELECTOR_ALL_FLAGS) != ELECTOR_MEANING_NO)
     /* Translators: follows the name of a reply that refuses, as in "Vote: no" */
     g_string_append (text, _ (": no"));
+  if (self->count > 1)
+    g_string_append_printf (text, " ×%u", self->count);
   g_strlcpy (self->text, text->str, sizeof self->text);
   g_utf8_validate (self->text, -1, &end);
   self->text[end - self->text] = '\0';

@@ -16,6 +16,7 @@ typedef struct
   ElectorPoint place; /* the middle of the message's sign */
   double radius;      /* of the sign */
   gboolean is_wanted;
+  guint count; /* The tag shows it if it is above 1. */
 
   /* Set by elector_stage_tags_place(). */
   char text[64]; /* empty: there is no tag */

@@ -161,6 +161,14 @@ replaces (const ElectorStateFlight *newer, const ElectorStateFlight *older)
   return share_link (newer, older) && (!is_heartbeat (newer) || is_heartbeat (older));
 }
 
+static gboolean
+are_alike (const ElectorFocusArrow *one, const ElectorFocusArrow *other)
+{
+  return one->flight.type == other->flight.type && one->flight.meaning == other->flight.meaning
+         && one->flight.id == other->flight.id && one->flight.entry == other->flight.entry
+         && one->is_lost == other->is_lost;
+}
+
 /* Adds an arrow that is older than all others, unless a newer message replaces it. */
 static void
 add_arrow (ElectorFocus *self, const ElectorState *state, const ElectorFocusArrow *arrow)
@@ -172,6 +180,8 @@ add_arrow (ElectorFocus *self, const ElectorState *state, const ElectorFocusArro
       return;
   while (at < self->n_arrows && !share_link (&self->arrows[at].flight, &arrow->flight))
     at++;
+  if (at < self->n_arrows && are_alike (&self->arrows[at], arrow))
+    self->arrows[at].count++;
   if (at == ELECTOR_FOCUS_MAX_ARROWS || (at < self->n_arrows && replaces (&self->arrows[at].flight, &arrow->flight)))
     return;
   self->arrows[at] = *arrow;
@@ -214,7 +224,7 @@ elector_focus_follow_messages (ElectorFocus *self, ElectorTrace *trace, const El
 
       elector_trace_seek (trace, &before, &before_position, g_array_index (arrivals, guint, i - 1), record->time);
       if (record->a < before.n_flights)
-        arrows[i - 1] = (ElectorFocusArrow) { before.flights[record->a], record->kind == ELECTOR_RECORD_DROP };
+        arrows[i - 1] = (ElectorFocusArrow) { before.flights[record->a], record->kind == ELECTOR_RECORD_DROP, 1 };
     }
   elector_state_clear (&before);
   self->n_arrows = 0;
