@@ -211,7 +211,8 @@ elector_stage_labels_find_room (const ElectorStageScene *self, const ElectorStag
   for (double y = gap; y + size.y + gap < self->height; y += gap)
     for (double x = gap; x + size.x + gap < self->width; x += gap)
       {
-        Box box = { x - 4, y - 2, x + size.x + 4, y + size.y + gap }; /* a leader may have more to say than its label */
+        /* There is room for a halo at the sides, and a leader may have more to say than its label. */
+        Box box = { x - 9, y - 2, x + size.x + 9, y + size.y + gap };
         double cost = hypot (x + size.x / 2 - middle.x, y + size.y / 2 - middle.y) * COST_LINK / (2 * self->width);
 
         if (cost < best)

@@ -185,8 +185,7 @@ elector_timeline_reign_format (const ElectorTimelineReign *reign, const ElectorC
   return add_duration (leaders, reign);
 }
 
-/* Writes the longest label that fits. The color already says whether a node leads, so the words go before the duration
- * does. */
+/* Writes the longest label that fits. A bare id is never next to a duration, which would be hard to read. */
 static void
 write_reign (ElectorPen *pen, const ElectorConfig *config, const ElectorTimelineReign *reign, double middle)
 {
@@ -200,7 +199,7 @@ write_reign (ElectorPen *pen, const ElectorConfig *config, const ElectorTimeline
       g_autofree char *leader = elector_config_title_node (config, reign->leader);
 
       g_ptr_array_add (labels, add_duration (leader, reign));
-      g_ptr_array_add (labels, add_duration (elector_config_name_node (config, reign->leader), reign));
+      g_ptr_array_add (labels, g_steal_pointer (&leader));
     }
   else if (reign->duration != NULL)
     g_ptr_array_add (labels, reign->n_leaders == 0 ? g_strdup (reign->duration) : format_leaders (reign, config));

@@ -236,7 +236,7 @@ paint_segments (ElectorTimeBar *self, ElectorPen *pen, const ElectorConfig *conf
     }
 }
 
-/* The longest words that fit follow the slashes. */
+/* The longest words that fit follow the slashes. Without room for any, the tooltip alone says it. */
 static void
 paint_compressed (ElectorTimeBar *self, ElectorPen *pen, const Interval *interval)
 {
@@ -253,7 +253,9 @@ paint_compressed (ElectorTimeBar *self, ElectorPen *pen, const Interval *interva
   words = g_strdup_printf (_("%s compressed"), duration);
   text = elector_pen_measure (pen, words, &ink, &height) <= room ? words : duration;
   width = elector_pen_measure (pen, text, &ink, &height);
-  x = (left + right - BREAK_WIDTH - (width <= room ? width : 0)) / 2;
+  if (width > room)
+    return;
+  x = (left + right - BREAK_WIDTH - width) / 2;
   for (int i = 0; i < 2; i++)
     {
       pen->push (pen, x + 2 + 4 * i, DOT_Y, G_PI / 8);
