@@ -152,14 +152,34 @@ name_mentioned (ElectorFocus *focus, const char *text, const ElectorConfig *conf
   elector_focus_name_mentioned (focus, elector_lesson_translate (text), config);
 }
 
+/* The status joins the author's texts with our own. Only in the author's can a bare number be a node: ours are counts,
+ * as in "The answer is 4". */
+static void
+name_nodes_of_status (ElectorLessonPlayer *self, const ElectorLessonStep *step, const ElectorConfig *config)
+{
+  g_autofree char *status = elector_lesson_player_format_status (self);
+  g_autoptr (GArray) mentions = elector_mentions_find (status != NULL ? status : "", config);
+  const char *verdict = self->answer.is_right ? step->right : step->wrong;
+
+  for (guint i = 0; i < mentions->len; i++)
+    if (g_array_index (mentions, ElectorMention, i).kind == ELECTOR_MENTION_NODE)
+      elector_focus_name (&self->step_focus, (ElectorNodeId) g_array_index (mentions, ElectorMention, i).value);
+  if (self->state == ELECTOR_LESSON_WAITING)
+    name_mentioned (&self->step_focus, step->task, config);
+  if (self->state != ELECTOR_LESSON_DONE)
+    return;
+  name_mentioned (&self->step_focus, step->because != NULL ? step->because : verdict, config);
+  for (guint i = 0; i < step->n_replies && self->answer.is_wrong; i++)
+    if (step->replies[i].value == self->answer.guess)
+      name_mentioned (&self->step_focus, step->replies[i].label, config);
+}
+
 static void
 name_nodes (ElectorLessonPlayer *self, const ElectorLessonStep *step, const ElectorConfig *config)
 {
-  g_autofree char *status = elector_lesson_player_format_status (self);
-
   name_mentioned (&self->step_focus, step->text, config);
   name_mentioned (&self->step_focus, step->question, config);
-  elector_focus_name_mentioned (&self->step_focus, status, config);
+  name_nodes_of_status (self, step, config);
   for (guint i = 0; i < step->n_choices; i++)
     name_mentioned (&self->step_focus, step->choices[i].label, config);
   for (guint i = 1; i <= config->n_nodes && step->answer == ELECTOR_ANSWER_NODE && self->state != ELECTOR_LESSON_DONE;

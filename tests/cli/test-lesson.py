@@ -77,6 +77,19 @@ class Lesson(Case):
                     self.assertFalse(set(step['faded']) & set(step['emphasized']))
         self.assertGreater(n_faded, 100)
 
+    def test_arrows_count_repeated_messages(self):
+        """With the bug, each node asks the higher ones once for each ELECTION that it gets."""
+        messages = self.play('what-breaks-bully')[4]['messages']
+        self.assertEqual({(message['from'], message['to']): message['count'] for message in messages},
+                         {(sender, receiver): max(1, 2 ** (sender - 2))
+                          for sender in range(1, 5) for receiver in range(sender + 1, 6)})
+
+    def test_a_count_in_the_status_names_no_node(self):
+        step, = self.play(self.write('[elector]\nversion=1\ntitle=A\n[run]\nnodes=5\n[lesson]\n[step 1]\ntext=B\n'
+                                     'ask=How many?\nanswer=number\ndo=campaign 1\nuntil=after 1ms\n'
+                                     'judge=messages ELECTION\nbecause=ask Nummer 3.\nnodes=1\n'))
+        self.assertEqual((step['value'], step['faded']), (4, [2, 4]))
+
     def assert_focus(self, group, step):
         nodes = split(group, 'nodes')
         if all(node.isdigit() for node in nodes):

@@ -292,7 +292,7 @@ test_message_counts (void)
     guint count;
   } claims[] = {
     { "bully-step-by-step", 2, 6, "ELECTION", 10 },
-    { "what-breaks-bully", 4, 5, NULL, 62 },
+    { "what-breaks-bully", 5, 5, NULL, 62 },
     { "which-one", 1, 1, NULL, 19 },
     { "which-one", 2, 2, NULL, 7 },
   };
