@@ -23,7 +23,8 @@ ROWS = [
     {'run'},
     {'session', 'experiments', 'checker', 'import', 'textbook'},
     {'lessons', 'scene', 'diagnosis', 'search'},
-    {'export', 'replay', 'grading', 'mutation'},
+    {'export', 'replay', 'grading'},
+    {'mutation'},
     {'ui', 'cli'},
 ]
 ARROWS = {folder: {folder}.union(*ROWS[:i]) for i, row in enumerate(ROWS) for folder in row}

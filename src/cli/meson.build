@@ -1,4 +1,5 @@
 cli_sources = files(
+  'cli-audit.c',
   'cli-beats.c',
   'cli-candidates.c',
   'cli-check.c',

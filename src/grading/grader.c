@@ -231,6 +231,8 @@ grade_script (const ElectorAssignment *assignment, ElectorScript *script, const 
       if (!grade_check (&self, check))
         break;
       failure = elector_script_dup_failure (script);
+      if (options->stops_at_loss && elector_grade_get_points (grade) < elector_grade_get_max_points (grade))
+        break;
     }
   elector_effort_clear (&self.effort);
   if (g_cancellable_set_error_if_cancelled (cancellable, error)

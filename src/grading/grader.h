@@ -22,6 +22,10 @@ typedef struct
   gboolean isolates;   /* Whether commands run under bubblewrap. */
   const char *folder;  /* The working folder of a command; NULL: the current one. */
   guint64 checks;      /* Bit i selects the check with the number i + 1; 0 selects all. Only these get a result. */
+
+  /* Ends after the first check that costs points. The later ones are undecided, with a reason that must not be shown.
+   */
+  gboolean stops_at_loss;
 } ElectorGraderOptions;
 
 #define ELECTOR_GRADER_OPTIONS_INIT \

@@ -1,4 +1,5 @@
 mutation_sources = files(
+  'audit.c',
   'line-trial.c',
   'mutant.c',
   'run-measure.c',
@@ -9,10 +10,10 @@ mutation_sources = files(
 )
 
 mutation_lib = static_library('elector-mutation', mutation_sources,
-  dependencies: search_dep,
+  dependencies: grading_dep,
 )
 
 mutation_dep = declare_dependency(
   link_with: mutation_lib,
-  dependencies: search_dep,
+  dependencies: grading_dep,
 )

@@ -10,15 +10,15 @@
 /* Read-only. */
 typedef struct
 {
-  guint number;     /* From 1, in the order of the lines. */
-  char *operator_id; /* A stable name, like "weaken-comparison". */
-  char *source;     /* Every line has the same number as in the program. */
-  guint line;       /* Of the change. If it has several places, this is the most telling one. */
+  guint number;        /* From 1, in the order of the lines. */
+  char *operator_id;   /* A stable name, like "weaken-comparison". */
+  char *source;        /* Every line has the same number as in the program. */
+  guint line;          /* Of the change. If it has several places, this is the most telling one. */
   GArray *other_lines; /* The guint numbers of the program's other lines that it changes, ascending. */
-  char *method;     /* The function that the line is in. */
-  char *original;   /* The line without its indentation. A change that spans lines has them joined. */
-  char *changed;    /* The same of the mutant; NULL if the statement is left out. */
-  char *key;        /* Tells it from the other mutants, and stays the same when other lines are edited. */
+  char *method;        /* The function that the line is in. */
+  char *original;      /* The line without its indentation. A change that spans lines has them joined. */
+  char *changed;       /* The same of the mutant; NULL if the statement is left out. */
+  char *key;           /* Tells it from the other mutants, and stays the same when other lines are edited. */
 } ElectorMutant;
 
 /* Returns the ElectorMutant items, which all differ from each other and from the program. file_name only appears in
