@@ -11,7 +11,7 @@
 #include "platform/platform.h"
 #include "run/run-file.h"
 #include "script/script.h"
-#include "search/fuzzer.h"
+#include "search/guarantees.h"
 
 #include <errno.h>
 #include <glib/gi18n.h>
@@ -48,7 +48,8 @@ typedef struct
   gint64 shown_at; /* when the progress was last shown */
   ElectorFuzzResult *result;
   ElectorTime cpu_time;
-  GPtrArray *paths; /* where each failure was saved */
+  GPtrArray *paths;    /* where each failure was saved */
+  GPtrArray *accounts; /* the ElectorAccount of each failure, or NULL */
 } Job;
 
 static void
@@ -56,6 +57,7 @@ job_clear (Job *self)
 {
   g_clear_pointer (&self->result, elector_fuzz_result_free);
   g_clear_pointer (&self->paths, g_ptr_array_unref);
+  g_clear_pointer (&self->accounts, g_ptr_array_unref);
   g_clear_object (&self->start);
 }
 
@@ -250,6 +252,23 @@ get_failure (const Job *self, guint index)
   return self->result->failures->pdata[index];
 }
 
+static void
+free_account (gpointer account)
+{
+  if (account != NULL)
+    elector_account_unref (account);
+}
+
+static void
+explain_failures (Job *self)
+{
+  gboolean is_raft = elector_protocol_is_raft (self->plan.config.protocol);
+
+  self->accounts = g_ptr_array_new_with_free_func (free_account);
+  for (guint i = 0; i < self->result->failures->len; i++)
+    g_ptr_array_add (self->accounts, elector_failure_explain (get_failure (self, i), is_raft));
+}
+
 /* The file of a command's run carries the replies that the run needs. */
 static gboolean
 save_failure (const ElectorFailure *failure, const char *path, GError **error)
@@ -286,27 +305,6 @@ save_failures (Job *self, const char *output, GError **error)
   return TRUE;
 }
 
-/* Consecutive equal faults, which are ticks, take one line. */
-static GPtrArray *
-list_faults (ElectorScenario *scenario, gboolean merges)
-{
-  GPtrArray *texts = g_ptr_array_new_null_terminated (1, g_free, TRUE);
-  guint n_faults = 0;
-  const ElectorFault *faults = elector_scenario_get_faults (scenario, &n_faults);
-
-  for (guint i = 0, n = 1; i < n_faults; i++, n++)
-    {
-      g_autofree char *text = elector_scenario_format_fault (scenario, &faults[i]);
-      g_autofree char *next = i + 1 < n_faults ? elector_scenario_format_fault (scenario, &faults[i + 1]) : NULL;
-
-      if (merges && g_strcmp0 (text, next) == 0)
-        continue;
-      g_ptr_array_add (texts, n > 1 ? g_strdup_printf ("%s (%u×)", text, n) : g_steal_pointer (&text));
-      n = 0;
-    }
-  return texts;
-}
-
 static G_GNUC_PRINTF (1, 2) void print_line (const char *format, ...);
 
 /* The text may quote a program. */
@@ -324,21 +322,49 @@ print_line (const char *format, ...)
   g_print ("%s\n", escaped);
 }
 
+/* Stands in for the account of a run that has none. */
+static char **
+list_faults (ElectorScenario *scenario)
+{
+  guint n_faults = 0;
+  const ElectorFault *faults = elector_scenario_get_faults (scenario, &n_faults);
+  char **texts = g_new0 (char *, n_faults + 1);
+
+  for (guint i = 0; i < n_faults && n_faults <= MAX_FAULTS_SHOWN; i++)
+    texts[i] = elector_scenario_format_fault (scenario, &faults[i]);
+  return texts;
+}
+
+/* Ticks are not faults. */
+static guint
+count_faults (const Job *self, guint index)
+{
+  const ElectorAccount *account = self->accounts->pdata[index];
+  guint n_faults = 0;
+
+  elector_scenario_get_faults (get_failure (self, index)->scenario, &n_faults);
+  return n_faults - (account != NULL ? account->n_ticks : 0);
+}
+
 static void
 print_failure (const Job *self, guint index)
 {
   const ElectorFailure *failure = get_failure (self, index);
-  g_autoptr (GPtrArray) faults = list_faults (failure->scenario, TRUE);
-  guint n_faults = 0;
+  const ElectorAccount *account = self->accounts->pdata[index];
+  g_auto (GStrv) lines = account != NULL ? elector_account_format (account) : list_faults (failure->scenario);
+  guint n_nodes = elector_scenario_get_config (failure->scenario)->n_nodes;
 
-  elector_scenario_get_faults (failure->scenario, &n_faults);
   g_print ("\n");
   print_line ("✗ %s. %s", elector_criterion_to_id (failure->criterion), failure->reason);
   g_print ("  ");
-  print_line (_ ("Nodes: %u. Faults: %u, of %u before shrinking."),
-              elector_scenario_get_config (failure->scenario)->n_nodes, n_faults, failure->n_faults_found);
-  for (guint i = 0; i < faults->len && faults->len <= MAX_FAULTS_SHOWN; i++)
-    print_line ("    %s", (const char *) faults->pdata[i]);
+  if (account != NULL && account->n_ticks > 0)
+    print_line (_ ("Nodes: %u. Faults: %u. Ticks: %u. Faults and ticks before shrinking: %u."), n_nodes,
+                count_faults (self, index), account->n_ticks, failure->n_faults_found);
+  else
+    print_line (_ ("Nodes: %u. Faults: %u. Faults and ticks before shrinking: %u."), n_nodes,
+                count_faults (self, index), failure->n_faults_found);
+  for (guint i = 0; lines[i] != NULL; i++)
+    print_line ("  %s", lines[i]);
   if (index >= self->paths->len)
     return;
   g_print ("  ");
@@ -394,6 +420,7 @@ failure_to_json (const Job *self, guint index)
   json_object_set_new (object, "file",
                        elector_json_string (index < self->paths->len ? self->paths->pdata[index] : NULL));
   elector_cli_add_recipe (object, failure->scenario, elector_scenario_get_seed (failure->scenario), NULL);
+  json_object_set_new (object, "account", elector_account_to_json (self->accounts->pdata[index]));
   return object;
 }
 
@@ -470,6 +497,8 @@ run_command (gboolean only_shrinks, int argc, char **argv, GError **error)
     return elector_refuse (error, ELECTOR_ERROR_RANGE,
                            _ ("the run violates no guarantee, so there is nothing to shrink; "
                               "--property names another property"));
+
+  explain_failures (&self);
 
   /* What was found is printed even if it cannot be saved. */
   save_failures (&self, options.output, error);

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #define KEY "hint"
+#define RULE_PREFIX "-rule-"
 
 static const char *const symptom_ids[ELECTOR_HINT_OTHER] = {
   [ELECTOR_HINT_NO_LEADER] = "no-leader",
@@ -42,6 +43,7 @@ typedef struct
   char *text;
   ElectorHintSymptom symptom; /* ELECTOR_HINT_OTHER: any */
   const Condition *condition; /* or NULL */
+  ElectorRaftRule rule;       /* A hint for a rule has neither of the above. */
 } Hint;
 
 static void
@@ -71,13 +73,20 @@ elector_hints_is_key (const char *key)
   return g_str_equal (key, KEY) || g_str_has_prefix (key, KEY "-");
 }
 
-/* Parses "hint[-SYMPTOM][-with-FAULT]". */
+/* Parses "hint[-SYMPTOM][-with-FAULT]" or "hint-rule-RULE". */
 static gboolean
 parse_key (const char *key, Hint *hint)
 {
   g_autofree char *rest = g_strdup (key + strlen (KEY));
 
   *hint = (Hint) { .symptom = ELECTOR_HINT_OTHER };
+  for (ElectorRaftRule rule = ELECTOR_RAFT_NO_RULE + 1; rule < ELECTOR_RAFT_N_RULES; rule++)
+    if (g_str_has_prefix (rest, RULE_PREFIX)
+        && g_str_equal (rest + strlen (RULE_PREFIX), elector_raft_rule_to_id (rule)))
+      {
+        hint->rule = rule;
+        return TRUE;
+      }
   for (guint i = 0; i < G_N_ELEMENTS (conditions) && hint->condition == NULL; i++)
     if (g_str_has_suffix (rest, conditions[i].suffix))
       {
@@ -144,6 +153,8 @@ elector_hints_choose (const GArray *hints, ElectorHintSymptom symptom, ElectorSc
     {
       const Hint *hint = &g_array_index (hints, Hint, i);
 
+      if (hint->rule != ELECTOR_RAFT_NO_RULE)
+        continue;
       if (is_unconditional (hint))
         fallback = fallback != NULL ? fallback : hint->text;
       else if ((hint->symptom == ELECTOR_HINT_OTHER || hint->symptom == symptom)
@@ -151,4 +162,13 @@ elector_hints_choose (const GArray *hints, ElectorHintSymptom symptom, ElectorSc
         return hint->text;
     }
   return fallback;
+}
+
+const char *
+elector_hints_choose_for_rule (const GArray *hints, ElectorRaftRule rule)
+{
+  for (guint i = 0; i < hints->len && rule != ELECTOR_RAFT_NO_RULE; i++)
+    if (g_array_index (hints, Hint, i).rule == rule)
+      return g_array_index (hints, Hint, i).text;
+  return NULL;
 }

@@ -6,6 +6,7 @@
 
 #include "base/key-reader.h"
 #include "search/fuzzer.h"
+#include "trace/raft-rules.h"
 
 /* How a run violates a requirement. The first symptoms are the properties, with their numbers. */
 typedef enum
@@ -31,3 +32,6 @@ gboolean elector_hints_is_key (const char *key);
 
 /* Returns the first hint that fits a failing run, untranslated, or NULL. */
 const char *elector_hints_choose (const GArray *hints, ElectorHintSymptom symptom, ElectorScenario *run);
+
+/* Returns the hint for the rule that the marked step of a run breaks, untranslated, or NULL. It takes precedence. */
+const char *elector_hints_choose_for_rule (const GArray *hints, ElectorRaftRule rule);

@@ -5,6 +5,8 @@
 #include "search/fuzzer.h"
 
 #include "base/units.h"
+#include "run/elector-run.h"
+#include "search/guarantees.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -99,4 +101,58 @@ elector_query_report_format (const ElectorQueryReport *self)
   return g_strdup_printf (elector_query_report_is_exhaustive (self) ? _ ("Exhaustive for %s with %s (states: %s).")
                                                                     : _ ("Not exhaustive for %s with %s (states: %s)."),
                           criteria, self->bounds, states);
+}
+
+/* Keeps the messages that the records from *position on have sent, while they are still in flight. */
+static void
+keep_messages (ElectorRun *run, GHashTable *messages, guint *position)
+{
+  ElectorTrace *trace = elector_run_get_trace (run);
+  const ElectorWorld *world = elector_run_get_world (run);
+
+  for (*position = MAX (*position, elector_trace_get_first (trace)); *position < elector_trace_get_length (trace);
+       (*position)++)
+    {
+      const ElectorRecord *record = elector_trace_get_record (trace, *position);
+
+      if (record->kind == ELECTOR_RECORD_SEND || record->kind == ELECTOR_RECORD_DUPLICATE)
+        g_hash_table_insert (messages, GUINT_TO_POINTER (*position),
+                             g_memdup2 (&world->flights[record->a].message, sizeof (ElectorMessage)));
+    }
+}
+
+static gboolean
+has_violated (ElectorRun *run, guint criterion)
+{
+  if (criterion == ELECTOR_CRITERION_NO_ERROR)
+    return elector_run_get_world (run)->first_node_error.kind == ELECTOR_RECORD_ERROR;
+
+  /* Two leaders at once may be allowed for a while. */
+  return criterion != ELECTOR_PROPERTY_SINGLE_LEADER
+         && (elector_trace_get_end (elector_run_get_trace (run))->safety.violated >> criterion & 1) != 0;
+}
+
+ElectorAccount *
+elector_scenario_explain (ElectorScenario *scenario, guint criterion, ElectorTime until, gboolean is_raft)
+{
+  g_autoptr (ElectorRun) run = elector_run_new (scenario);
+  g_autoptr (GHashTable) messages = g_hash_table_new_full (NULL, NULL, NULL, g_free);
+  ElectorTrace *trace = elector_run_get_trace (run);
+  guint position = 0;
+
+  do
+    keep_messages (run, messages, &position);
+  while (!has_violated (run, criterion) && elector_trace_get_first (trace) == 0 && elector_run_step (run, until));
+  if (elector_run_get_error (run) != NULL || elector_trace_get_first (trace) > 0)
+    return NULL;
+  return elector_account_new (trace, messages, (ElectorProperty) MIN (criterion, ELECTOR_N_PROPERTIES), is_raft);
+}
+
+ElectorAccount *
+elector_failure_explain (const ElectorFailure *self, gboolean is_raft)
+{
+  /* A program that hangs or exits would do so again, and a flood has too many steps to tell. */
+  if (self->status == ELECTOR_EXECUTION_BROKEN || self->status == ELECTOR_EXECUTION_FLOOD)
+    return NULL;
+  return elector_scenario_explain (self->scenario, self->criterion, self->time, is_raft);
 }

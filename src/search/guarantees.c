@@ -3,6 +3,7 @@
 #include "search/guarantees.h"
 
 #include "core/state.h"
+#include "script/script.h"
 #include "search/execution.h"
 
 #include <glib/gi18n-lib.h>
@@ -24,6 +25,24 @@ elector_config_without_bugs (const ElectorConfig *self)
     if (elector_config_has_rule (self, i) && elector_rule_is_bug (&self->protocol->rules[i]))
       sound.rules = (sound.rules & ~(1U << i)) | self->protocol->rules[i].implies;
   return sound;
+}
+
+static gboolean
+has_field (const ElectorProtocol *protocol, ElectorField field)
+{
+  return (protocol->fields >> field & 1) != 0;
+}
+
+gboolean
+elector_protocol_is_raft (const ElectorProtocol *protocol)
+{
+  const ElectorProtocol *base = protocol->script != NULL ? elector_script_get_base (protocol->script) : protocol;
+
+  if (base != NULL)
+    return g_str_equal (base->id, "raft");
+  return !elector_script_is_shipped (protocol->script) && has_field (protocol, ELECTOR_FIELD_TERM)
+         && (has_field (protocol, ELECTOR_FIELD_VOTE) || has_field (protocol, ELECTOR_FIELD_LOG_LENGTH)
+             || protocol->values[0].id != NULL);
 }
 
 static gpointer

@@ -1,4 +1,5 @@
 trace_sources = files(
+  'account.c',
   'active-faults.c',
   'beat-events.c',
   'beat-rounds.c',
@@ -19,6 +20,8 @@ trace_sources = files(
   'log-export.c',
   'pace.c',
   'quantity.c',
+  'raft-rules.c',
+  'steps.c',
   'warning.c',
 )
 

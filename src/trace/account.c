@@ -1,0 +1,629 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "trace/account.h"
+
+#include "core/node-text.h"
+#include "trace/causes.h"
+
+#include <glib/gi18n-lib.h>
+
+/* A longer account leaves out steps, the least important and oldest first. */
+#define MAX_STEPS 36
+#define MAX_STEPS_OF_LIVENESS 20
+
+/* More entries of one term are written as "3×12". */
+#define MAX_RUN_WRITTEN 4
+
+typedef ElectorRunStep Step;
+
+/* How much a step tells. */
+typedef enum
+{
+  UNRELATED, /* The violation does not depend on it. */
+  ROUTINE,   /* It only connects other steps, like a heartbeat. */
+  MINOR,
+  MAJOR, /* a fault, or a change of the leader */
+  KEY,   /* the marked step, its evidence, and the last step */
+} Weight;
+
+typedef struct
+{
+  const ElectorSteps *steps;
+  const ElectorConfig *config;
+  gboolean is_raft;
+  gboolean is_safety;
+  gboolean tells_logs; /* Logs have no bearing on who is elected twice. */
+  guint8 *weights;     /* by step */
+  guint *numbers;      /* by step: its number in the account, or 0 */
+} Teller;
+
+/* --- Which steps --- */
+
+static gboolean
+changes_status (const Step *step)
+{
+  const ElectorStatus *before = &step->before.status;
+  const ElectorStatus *after = &step->after.status;
+
+  return step->has_voted || before->term != after->term || before->role != after->role
+         || before->leader != after->leader || before->condition != after->condition;
+}
+
+static gboolean
+changes_data (const Step *step)
+{
+  return elector_run_step_changes_log (step) || step->after.commit > step->before.commit || step->has_accepted;
+}
+
+/* The messages of Raft matter through what they change. Those of other algorithms are all that there is to see. Raft's
+ * safety does not depend on whom a follower follows, or on what it knows to be committed. */
+static gboolean
+has_news (const Teller *self, const Step *step)
+{
+  if (!self->is_raft)
+    return changes_status (step) || changes_data (step) || step->has_sent_news;
+  if (self->is_safety && step->before.status.role == ELECTOR_ROLE_FOLLOWER
+      && step->after.status.role == ELECTOR_ROLE_FOLLOWER && step->head.kind == ELECTOR_RECORD_DELIVER)
+    return step->has_voted || step->before.status.term != step->after.status.term
+           || (self->tells_logs && elector_run_step_changes_log (step));
+  return changes_status (step) || (self->tells_logs && changes_data (step));
+}
+
+/* In a held run, deliveries and timeouts are faults too, but they are only the order of its events. */
+static gboolean
+is_disturbance (const Step *step)
+{
+  ElectorRecordKind kind = (ElectorRecordKind) step->head.kind;
+
+  return elector_record_is_fault (&step->head) && kind != ELECTOR_RECORD_DELIVER && kind != ELECTOR_RECORD_FIRE
+         && kind != ELECTOR_RECORD_HOLD;
+}
+
+static gboolean
+is_tick (const Step *step)
+{
+  return step->head.kind == ELECTOR_RECORD_FIRE && !changes_status (step) && !changes_data (step)
+         && !step->has_sent_news;
+}
+
+static void
+add (Teller *self, const Step *step, Weight weight)
+{
+  if (step != NULL)
+    self->weights[step->index] = (guint8) MAX (self->weights[step->index], weight);
+}
+
+static const Step *
+find_last_news (const Teller *self, const Step *step)
+{
+  while (step != NULL && !has_news (self, step))
+    step = step->previous;
+  return step;
+}
+
+/* A node that wins, or a leader that commits, has counted replies that changed nothing visible. These are the first one
+ * of each node that could count: a reply to its requests, or one from a log that was long enough. */
+static void
+add_counted_replies (Teller *self, const Step *step)
+{
+  gboolean wins = elector_run_step_wins (step);
+  g_autofree const Step **first = g_new0 (const Step *, self->config->n_nodes + 1);
+
+  for (const Step *other = step; other != NULL && other->before.status.term == step->after.status.term
+                                 && (wins || other->before.log.length >= step->after.commit);
+       other = other->previous)
+    if (elector_steps_is_receipt (self->steps, other) && !elector_steps_is_rejection (self->steps, other)
+        && other->source->head.kind == ELECTOR_RECORD_DELIVER && other->source->head.peer == step->node
+        && (wins
+            || (other->before.status.role == ELECTOR_ROLE_LEADER
+                && other->source->after.log.length >= step->after.commit)))
+      first[other->head.peer] = other;
+  for (guint node = 1; node <= self->config->n_nodes; node++)
+    if (step->head.kind != ELECTOR_RECORD_DELIVER || node != step->head.peer)
+      add (self, first[node], MINOR);
+}
+
+/* A message is late if its sender has changed since it sent it. The reader must then see when that was. */
+static gboolean
+is_late (const Teller *self, const Step *step)
+{
+  for (guint i = step->source->index + 1; i < step->index; i++)
+    {
+      const Step *other = elector_steps_get (self->steps, i);
+
+      if (other->node == step->source->node && (changes_status (other) || elector_run_step_changes_log (other)))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* A step depends on its cause, as Why? finds it, and on the step that last changed its node. */
+static void
+add_causes (Teller *self, const Step *step)
+{
+  gboolean is_leader = step->after.status.role == ELECTOR_ROLE_LEADER;
+  guint cause = ELECTOR_NO_RECORD;
+
+  if (has_news (self, step))
+    add (self, step, elector_run_step_wins (step) ? MAJOR : MINOR);
+  if (step->source != NULL && self->weights[step->index] == KEY)
+    add (self, step->source, has_news (self, step->source) || is_late (self, step) ? MAJOR : ROUTINE);
+  else if (step->source != NULL)
+    add (self, step->source, self->weights[step->index] > ROUTINE && is_late (self, step) ? MINOR : ROUTINE);
+  else if (step->head.kind == ELECTOR_RECORD_TIMER && self->weights[step->index] > ROUTINE)
+    cause = elector_cause_find (self->steps->trace, step->position);
+  if (cause < step->position)
+    add (self, elector_steps_find (self->steps, cause), ROUTINE);
+  add (self, find_last_news (self, step->previous), ROUTINE);
+  if (self->is_raft && is_leader
+      && (elector_run_step_wins (step) || (self->tells_logs && step->after.commit > step->before.commit)))
+    add_counted_replies (self, step);
+}
+
+/* Adds the last change of each node that the violation is about. Without a witness, those are all. */
+static void
+add_witnesses (Teller *self, ElectorProperty property)
+{
+  const ElectorSafety *final = &self->steps->final;
+  gboolean has_witness = self->is_safety && (final->violated >> property & 1) != 0
+                         && property != ELECTOR_PROPERTY_COMMIT_MAJORITY;
+  g_autofree gboolean *is_done = g_new0 (gboolean, self->config->n_nodes + 1);
+  gboolean is_last = TRUE;
+
+  for (guint i = self->steps->items->len; i-- > 0;)
+    {
+      const Step *step = elector_steps_get (self->steps, i);
+
+      if (is_disturbance (step))
+        add (self, step, MAJOR);
+      if (step->node == ELECTOR_NO_NODE || is_done[step->node]
+          || !(has_news (self, step) || (is_last && changes_data (step))))
+        continue;
+      is_done[step->node] = TRUE;
+      if (is_last || !has_witness || step->node == final->violations[property].node
+          || step->node == final->violations[property].peer)
+        add (self, step, is_last ? KEY : MINOR);
+      is_last = FALSE;
+    }
+}
+
+static guint
+count_shown (const Teller *self)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < self->steps->items->len; i++)
+    n += self->weights[i] > ROUTINE;
+  return n;
+}
+
+/* Numbers the steps that are shown. */
+static void
+choose_steps (Teller *self, ElectorProperty property, const ElectorRaftBreach *breach)
+{
+  guint n_steps = self->steps->items->len;
+  g_autofree gboolean *is_omitted = g_new0 (gboolean, n_steps);
+  guint n_shown = 0;
+
+  add_witnesses (self, property);
+  add (self, breach->step, KEY);
+  for (guint i = 0; breach->step != NULL && i < breach->evidence->len; i++)
+    add (self, breach->evidence->pdata[i], KEY);
+  for (guint i = n_steps; i-- > 0;)
+    if (self->weights[i] != UNRELATED)
+      add_causes (self, elector_steps_get (self->steps, i));
+  n_shown = count_shown (self);
+  for (Weight weight = MINOR; weight < KEY; weight++)
+    for (guint i = 0; i < n_steps && n_shown > (self->is_safety ? MAX_STEPS : MAX_STEPS_OF_LIVENESS); i++)
+      if (self->weights[i] == weight)
+        {
+          is_omitted[i] = TRUE;
+          n_shown--;
+        }
+  for (guint i = 0, number = 0; i < n_steps; i++)
+    if (self->weights[i] > ROUTINE && !is_omitted[i])
+      self->numbers[i] = ++number;
+}
+
+/* --- Words --- */
+
+static const char *
+name_node (const Teller *self, guint node)
+{
+  return elector_config_name_node (self->config, node);
+}
+
+static G_GNUC_PRINTF (2, 3) void add_clause (GString *text, const char *format, ...);
+
+static void
+add_clause (GString *text, const char *format, ...)
+{
+  va_list arguments;
+
+  if (text->len > 0)
+    g_string_append (text, ", ");
+  va_start (arguments, format);
+  g_string_append_vprintf (text, format, arguments);
+  va_end (arguments);
+}
+
+/* Returns the terms of the entries, like "[1 1 3×12]". */
+static char *
+format_log (ElectorEntries log)
+{
+  g_autoptr (GArray) runs = elector_entries_list_runs (log);
+  GString *text = g_string_new ("[");
+
+  for (guint i = 0; i < runs->len; i++)
+    {
+      ElectorTermRun run = g_array_index (runs, ElectorTermRun, i);
+
+      for (guint k = 0; k < (run.count > MAX_RUN_WRITTEN ? 1 : run.count); k++)
+        g_string_append_printf (text, "%s%u", text->len > 1 ? " " : "", run.term);
+      if (run.count > MAX_RUN_WRITTEN)
+        g_string_append_printf (text, "×%u", run.count);
+    }
+  return g_string_free (g_string_append_c (text, ']'), FALSE);
+}
+
+static char *
+format_message (const Teller *self, const ElectorMessage *message)
+{
+  guint32 values[ELECTOR_MAX_MESSAGE_VALUES];
+  const ElectorProtocol *protocol = self->config->protocol;
+  g_autofree char *text = NULL;
+
+  for (guint i = 0; i < ELECTOR_MAX_MESSAGE_VALUES; i++)
+    values[i] = elector_message_get_value (message, i);
+  text = elector_config_format_message (self->config, message->type, values,
+                                        values[ELECTOR_FIELDS_VALUE] != 0 || protocol->script == NULL
+                                            ? ELECTOR_MAX_MESSAGE_VALUES
+                                            : 0);
+
+  /* A program's fields say so themselves. */
+  if (protocol->script == NULL
+      && elector_protocol_get_meaning (protocol, message->type, message->flags) == ELECTOR_MEANING_NO)
+    /* Translators: %s is a message, like "Vote (term 2)" */
+    return g_strdup_printf (_ ("a negative %s"), text);
+  return g_steal_pointer (&text);
+}
+
+static char *
+format_partition (const Teller *self, const Step *step)
+{
+  g_autoptr (GString) groups = g_string_new (NULL);
+  ElectorState state = { 0 };
+  guint position = 0;
+
+  elector_state_copy (&state, elector_trace_get_end (self->steps->trace));
+  position = elector_trace_get_length (self->steps->trace);
+  elector_trace_seek (self->steps->trace, &state, &position, step->end, step->head.time);
+  for (guint first = 0; first < self->config->n_nodes; first++)
+    {
+      g_autoptr (GString) group = g_string_new (NULL);
+      gboolean is_new = TRUE;
+
+      for (guint i = 0; i < self->config->n_nodes; i++)
+        if (state.network.groups[i] == state.network.groups[first])
+          {
+            is_new &= i >= first;
+            add_clause (group, "%s", name_node (self, i + 1));
+          }
+      if (is_new)
+        g_string_append_printf (groups, "%s%s", groups->len > 0 ? " | " : "", group->str);
+    }
+  elector_state_clear (&state);
+  return g_strdup_printf (_ ("The network is partitioned: %s."), groups->str);
+}
+
+/* Returns a sentence that says what happens to the node. */
+static char *
+format_event (const Teller *self, const Step *step)
+{
+  const ElectorRecord *head = &step->head;
+  g_autofree char *message = NULL;
+
+  if (head->kind == ELECTOR_RECORD_PARTITION)
+    return format_partition (self, step);
+  if (head->kind == ELECTOR_RECORD_FIRE || head->kind == ELECTOR_RECORD_TIMER)
+    return g_strdup_printf (_ ("The timer “%s” of node %s fires."),
+                            elector_protocol_get_timer_name (self->config->protocol, head->detail),
+                            name_node (self, head->node));
+  if (head->kind != ELECTOR_RECORD_DELIVER || step->source == NULL)
+    return elector_record_format (head, self->config);
+  message = format_message (self, &step->message);
+  if (self->numbers[step->source->index] != 0 && self->numbers[step->source->index] + 1 != self->numbers[step->index])
+    return g_strdup_printf (_ ("Node %s receives %s from node %s, sent in step %u."), name_node (self, head->node),
+                            message, name_node (self, head->peer), self->numbers[step->source->index]);
+  return g_strdup_printf (_ ("Node %s receives %s from node %s."), name_node (self, head->node), message,
+                          name_node (self, head->peer));
+}
+
+static void
+add_status_clauses (const Teller *self, const Step *step, GString *text)
+{
+  const ElectorStatus *before = &step->before.status;
+  const ElectorStatus *after = &step->after.status;
+
+  if (after->term != before->term)
+    add_clause (text, _ ("enters term %u"), after->term);
+  if (before->role == ELECTOR_ROLE_LEADER && after->role != ELECTOR_ROLE_LEADER)
+    add_clause (text, "%s", _ ("steps down"));
+  if (elector_run_step_wins (step) && after->term != 0)
+    add_clause (text, _ ("becomes the leader of term %u"), after->term);
+  else if (elector_run_step_wins (step))
+    add_clause (text, "%s", _ ("becomes the leader"));
+  else if (after->role == ELECTOR_ROLE_PRE_CANDIDATE && before->role != after->role)
+    add_clause (text, "%s", _ ("becomes a pre-candidate"));
+  else if (after->role == ELECTOR_ROLE_CANDIDATE && before->role != after->role)
+    add_clause (text, "%s", _ ("becomes a candidate"));
+  else if (after->leader != before->leader && after->leader != ELECTOR_NO_NODE)
+    add_clause (text, _ ("follows node %s"), name_node (self, after->leader));
+  else if (text->len == 0 && after->leader != before->leader)
+    add_clause (text, "%s", _ ("gives up its leader"));
+  else if (text->len == 0 && after->role != before->role)
+    add_clause (text, "%s", _ ("becomes a follower"));
+  if (step->has_voted && step->after.ballot.vote == step->node)
+    add_clause (text, "%s", _ ("votes for itself"));
+  else if (step->has_voted)
+    add_clause (text, _ ("votes for node %s"), name_node (self, step->after.ballot.vote));
+}
+
+static void
+add_data_clauses (const Step *step, GString *text)
+{
+  g_autofree char *before = format_log (step->before.log);
+  g_autofree char *after = format_log (step->after.log);
+
+  if (elector_entries_count_common (step->before.log, step->after.log) < step->before.log.length)
+    add_clause (text, _ ("changes its log from %s to %s"), before, after);
+  else if (step->after.log.length > step->before.log.length)
+    add_clause (text, _ ("extends its log to %s"), after);
+  if (step->after.commit > step->before.commit)
+    add_clause (text, _ ("commits up to index %u"), step->after.commit);
+  if (step->has_accepted)
+    add_clause (text, "%s", _ ("accepts a write"));
+}
+
+/* Whether the account shows the arrival of a message. */
+static gboolean
+is_arrival_shown (const Teller *self, const Step *step, const ElectorRecord *sent)
+{
+  for (guint i = step->index + 1; i < self->steps->items->len; i++)
+    {
+      const Step *other = elector_steps_get (self->steps, i);
+
+      if (self->numbers[i] != 0 && other->source == step && other->head.node == sent->peer
+          && other->head.detail == sent->detail)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Names each type of message once. For Raft, these are only the messages that matter later. */
+static void
+add_send_clauses (const Teller *self, const Step *step, GString *text)
+{
+  const ElectorProtocol *protocol = self->config->protocol;
+
+  for (guint type = 0; type < protocol->messages.length && step->has_sent; type++)
+    {
+      gboolean is_news = !self->is_raft && (protocol->quiet_messages >> type & 1) == 0;
+      g_autoptr (GString) receivers = g_string_new (NULL);
+      guint n = 0;
+
+      for (guint i = step->position; i < step->end; i++)
+        {
+          const ElectorRecord *record = elector_trace_get_record (self->steps->trace, i);
+
+          if (record->kind == ELECTOR_RECORD_SEND && record->detail == type
+              && (is_news || is_arrival_shown (self, step, record)))
+            g_string_append_printf (receivers, "%s%s", n++ > 0 ? ", " : "", name_node (self, record->peer));
+        }
+      if (n > 0 && self->is_raft)
+        add_clause (text, _ ("sends %s"), elector_protocol_get_message_name (protocol, type));
+      else if (n > 0)
+        add_clause (text, g_dngettext (GETTEXT_PACKAGE, "sends %s to node %s", "sends %s to nodes %s", n),
+                    elector_protocol_get_message_name (protocol, type), receivers->str);
+    }
+}
+
+static char *
+format_step (const Teller *self, const Step *step)
+{
+  g_autofree char *event = format_event (self, step);
+  g_autoptr (GString) clauses = g_string_new (NULL);
+
+  if (step->has_failed)
+    add_clause (clauses, "%s", _ ("stops with an error"));
+  else if (step->node != ELECTOR_NO_NODE && step->head.kind != ELECTOR_RECORD_CRASH)
+    {
+      add_status_clauses (self, step, clauses);
+      add_data_clauses (step, clauses);
+      add_send_clauses (self, step, clauses);
+    }
+  if (clauses->len == 0)
+    return g_steal_pointer (&event);
+  if (step->head.kind == ELECTOR_RECORD_DELIVER)
+    /* Translators: a sentence about a node, and a list like "enters term 2, votes for node 1" */
+    return g_strdup_printf (_ ("%s It %s."), event, clauses->str);
+  return g_strdup_printf (_ ("%s The node %s."), event, clauses->str);
+}
+
+static char *
+format_node (const Teller *self, ElectorNodeId node)
+{
+  const ElectorNodeView *view = &self->steps->final.nodes[node - 1];
+  const ElectorStatus *status = &view->status;
+  guint32 fields = self->config->protocol->fields;
+  g_autoptr (GString) text = g_string_new (NULL);
+  g_autofree char *log = format_log (view->log);
+
+  if (status->condition != ELECTOR_CONDITION_UP)
+    add_clause (text, "%s", status->condition == ELECTOR_CONDITION_PAUSED ? _ ("paused") : _ ("down"));
+  else if (status->role == ELECTOR_ROLE_LEADER)
+    add_clause (text, "%s", _ ("leader"));
+  else if (status->leader != ELECTOR_NO_NODE)
+    add_clause (text, _ ("follows node %s"), name_node (self, status->leader));
+  else
+    add_clause (text, "%s", status->role == ELECTOR_ROLE_CANDIDATE ? _ ("candidate") : _ ("knows no leader"));
+  if ((fields >> ELECTOR_FIELD_TERM & 1) != 0)
+    add_clause (text, _ ("term %u"), status->term);
+  if ((fields >> ELECTOR_FIELD_LOG_LENGTH & 1) != 0 && !self->steps->final.logs.is_unknown)
+    add_clause (text, _ ("log %s"), log);
+  if (view->commit > 0)
+    add_clause (text, _ ("committed up to index %u"), view->commit);
+  return g_strdup_printf (_ ("Node %s: %s"), name_node (self, node), text->str);
+}
+
+/* --- The account --- */
+
+static void
+clear_step (gpointer data)
+{
+  g_free (((ElectorAccountStep *) data)->text);
+}
+
+static void
+add_steps (const Teller *self, ElectorAccount *account, const Step *marked)
+{
+  guint n_omitted = 0;
+
+  for (guint i = 0; i < self->steps->items->len; i++)
+    {
+      const Step *step = elector_steps_get (self->steps, i);
+      ElectorAccountStep line = { .position = step->position, .time = step->head.time };
+
+      account->n_ticks += is_tick (step);
+      n_omitted += self->weights[i] > ROUTINE && self->numbers[i] == 0;
+      if (self->numbers[i] == 0)
+        continue;
+      if (n_omitted > 0)
+        {
+          line.text = g_strdup_printf (
+              g_dngettext (GETTEXT_PACKAGE, "(%u step is left out.)", "(%u steps are left out.)", n_omitted),
+              n_omitted);
+          g_array_append_val (account->steps, line);
+          n_omitted = 0;
+        }
+      line.number = self->numbers[i];
+      line.text = format_step (self, step);
+      line.is_marked = step == marked;
+      g_array_append_val (account->steps, line);
+    }
+}
+
+ElectorAccount *
+elector_account_new (ElectorTrace *trace, GHashTable *messages, ElectorProperty property, gboolean is_raft)
+{
+  g_autoptr (ElectorSteps) steps = elector_steps_new (trace, messages);
+  g_autofree guint8 *weights = g_new0 (guint8, steps->items->len);
+  g_autofree guint *numbers = g_new0 (guint, steps->items->len);
+  g_auto (ElectorRaftBreach) breach = { 0 };
+  gboolean is_safety = property < ELECTOR_N_PROPERTIES && (ELECTOR_SAFETY_PROPERTIES >> property & 1) != 0;
+  ElectorAccount *self = g_atomic_rc_box_new0 (ElectorAccount);
+  Teller teller = { steps, steps->config, is_raft, is_safety, TRUE, weights, numbers };
+
+  if (is_raft)
+    elector_raft_breach_find (&breach, steps, is_safety);
+  teller.tells_logs = (property != ELECTOR_PROPERTY_TERM_LEADER && property != ELECTOR_PROPERTY_TERM_VOTE)
+                      || breach.rule == ELECTOR_RAFT_UP_TO_DATE;
+  choose_steps (&teller, property, &breach);
+  self->steps = g_array_new (FALSE, FALSE, sizeof (ElectorAccountStep));
+  g_array_set_clear_func (self->steps, clear_step);
+  add_steps (&teller, self, breach.step);
+  self->rule = breach.rule;
+  self->breach = g_steal_pointer (&breach.text);
+  self->nodes = g_new0 (char *, steps->config->n_nodes + 1);
+  for (guint i = 0; i < steps->config->n_nodes; i++)
+    self->nodes[i] = format_node (&teller, (ElectorNodeId) (i + 1));
+  return self;
+}
+
+ElectorAccount *
+elector_account_ref (ElectorAccount *self)
+{
+  return g_atomic_rc_box_acquire (self);
+}
+
+static void
+clear_account (gpointer data)
+{
+  ElectorAccount *self = data;
+
+  g_array_unref (self->steps);
+  g_free (self->breach);
+  g_strfreev (self->nodes);
+}
+
+void
+elector_account_unref (ElectorAccount *self)
+{
+  g_atomic_rc_box_release_full (self, clear_account);
+}
+
+static G_GNUC_PRINTF (2, 3) void add_line (GPtrArray *lines, const char *format, ...);
+
+static void
+add_line (GPtrArray *lines, const char *format, ...)
+{
+  va_list arguments;
+
+  va_start (arguments, format);
+  g_ptr_array_add (lines, g_strdup_vprintf (format, arguments));
+  va_end (arguments);
+}
+
+/* All steps of a held run may have the same time, which then says nothing. */
+char **
+elector_account_format (const ElectorAccount *self)
+{
+  GPtrArray *lines = g_ptr_array_new_null_terminated (1, NULL, TRUE);
+  const ElectorAccountStep *steps = (gconstpointer) self->steps->data;
+  gboolean shows_times = self->steps->len > 0 && steps[self->steps->len - 1].time > 0;
+
+  for (guint i = 0; i < self->steps->len; i++)
+    {
+      g_autofree char *time =
+          shows_times ? g_strdup_printf ("%7.3f s  ", (double) steps[i].time / ELECTOR_SEC) : g_strdup ("");
+
+      if (steps[i].number == 0)
+        add_line (lines, "      %s", steps[i].text);
+      else
+        add_line (lines, "%s %2u. %s%s", steps[i].is_marked ? "→" : " ", steps[i].number, time, steps[i].text);
+      if (!steps[i].is_marked)
+        continue;
+      add_line (lines, "      %s %s", _ ("This step breaks a rule of Raft."), self->breach);
+      add_line (lines, "      %s %s", _ ("The rule:"), elector_raft_rule_to_text (self->rule));
+    }
+  add_line (lines, "%s", _ ("At the end:"));
+  for (guint i = 0; self->nodes[i] != NULL; i++)
+    add_line (lines, "  %s", self->nodes[i]);
+  return (char **) g_ptr_array_free (lines, FALSE);
+}
+
+json_t *
+elector_account_to_json (const ElectorAccount *self)
+{
+  json_t *steps = NULL;
+  json_t *breach = NULL;
+
+  if (self == NULL)
+    return json_null ();
+  steps = json_array ();
+  for (guint i = 0; i < self->steps->len; i++)
+    {
+      const ElectorAccountStep *step = &g_array_index (self->steps, ElectorAccountStep, i);
+
+      json_array_append_new (steps, json_pack ("{s:o, s:I, s:o, s:b}", "number",
+                                               step->number != 0 ? json_integer (step->number) : json_null (),
+                                               "time_us", (json_int_t) step->time, "text",
+                                               elector_json_string (step->text), "marked", step->is_marked));
+    }
+  if (self->breach != NULL)
+    breach = json_pack ("{s:s, s:o, s:o}", "id", elector_raft_rule_to_id (self->rule), "text",
+                        elector_json_string (elector_raft_rule_to_text (self->rule)), "breach",
+                        elector_json_string (self->breach));
+  return json_pack ("{s:o, s:o?, s:o, s:I}", "steps", steps, "rule", breach, "nodes",
+                    elector_json_strings (self->nodes), "ticks", (json_int_t) self->n_ticks);
+}

@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* The account of a failure: the steps of a run that the violation depends on, the first one that breaks a rule of Raft,
+ * and the state of the nodes at the end. search/guarantees.h makes one for a scenario.
+ *
+ * An account is immutable, and holds only translated text and numbers, so it outlives the run and its program. Its text
+ * may quote the program, and is not escaped. */
+
+#pragma once
+
+#include "base/json.h"
+#include "trace/raft-rules.h"
+
+typedef struct
+{
+  guint number;   /* from 1; 0 for a line that stands for omitted steps */
+  guint position; /* of the event in the trace of the scenario */
+  ElectorTime time;
+  char *text;
+  gboolean is_marked;
+} ElectorAccountStep;
+
+typedef struct
+{
+  GArray *steps;        /* of ElectorAccountStep, in the order of the run */
+  ElectorRaftRule rule; /* that the marked step breaks; ELECTOR_RAFT_NO_RULE if no step is marked */
+  char *breach;         /* "Node 2, in term 3, counted a vote from term 2."; or NULL */
+  char **nodes;         /* a line for each node at the end, with its log */
+  guint n_ticks;        /* timers that the scenario fires, and that only pass the time; they are not faults */
+} ElectorAccount;
+
+/* The trace ends with the violation. property is ELECTOR_N_PROPERTIES if something else is violated, like progress.
+ * messages is as for elector_steps_new(). is_raft says whether the rules of Raft apply. */
+ElectorAccount *elector_account_new (ElectorTrace *trace, GHashTable *messages, ElectorProperty property,
+                                     gboolean is_raft);
+
+ElectorAccount *elector_account_ref (ElectorAccount *self);
+void elector_account_unref (ElectorAccount *self);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorAccount, elector_account_unref)
+
+/* Returns the account as lines of plain text. */
+char **elector_account_format (const ElectorAccount *self);
+
+/* Returns null for NULL. */
+json_t *elector_account_to_json (const ElectorAccount *self);

@@ -1,0 +1,129 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "trace/steps.h"
+
+#include <string.h>
+
+const ElectorRunStep *
+elector_steps_find (const ElectorSteps *self, guint position)
+{
+  guint n_before = ELECTOR_BISECT (i, 1, self->items->len, elector_steps_get (self, i)->position <= position);
+
+  return elector_steps_get (self, n_before - 1);
+}
+
+gboolean
+elector_steps_is_receipt (const ElectorSteps *self, const ElectorRunStep *step)
+{
+  return step->head.kind == ELECTOR_RECORD_DELIVER && step->source != NULL && step->source->node == step->head.peer
+         && step->head.peer != step->node
+         && (step->head.detail == 0 || step->head.detail != self->config->protocol->write_message);
+}
+
+gboolean
+elector_steps_is_rejection (const ElectorSteps *self, const ElectorRunStep *step)
+{
+  return elector_protocol_get_meaning (self->config->protocol, step->message.type, step->message.flags)
+         == ELECTOR_MEANING_NO;
+}
+
+static ElectorNodeId
+find_actor (const ElectorRecord *head)
+{
+  gboolean is_of_node = (head->kind >= ELECTOR_RECORD_BOOT && head->kind <= ELECTOR_RECORD_FIRE)
+                        || head->kind == ELECTOR_RECORD_WRITE || head->kind == ELECTOR_RECORD_DELIVER
+                        || head->kind == ELECTOR_RECORD_TIMER || head->kind == ELECTOR_RECORD_SHUTDOWN;
+
+  return is_of_node ? head->node : ELECTOR_NO_NODE;
+}
+
+/* A copy that the scenario has made of a message in flight comes from the same step as the original. */
+static guint
+find_original (const ElectorSteps *self, GHashTable *messages, guint sent)
+{
+  const ElectorRecord *record = elector_trace_get_record (self->trace, sent);
+  const ElectorMessage *copy = g_hash_table_lookup (messages, GUINT_TO_POINTER (sent));
+
+  if (record->kind != ELECTOR_RECORD_DUPLICATE || !elector_record_is_fault (record) || copy == NULL)
+    return sent;
+  for (guint i = sent; i-- > 0;)
+    {
+      const ElectorMessage *other = g_hash_table_lookup (messages, GUINT_TO_POINTER (i));
+
+      if (other != NULL && elector_trace_get_record (self->trace, i)->kind == ELECTOR_RECORD_SEND
+          && memcmp (other, copy, sizeof *copy) == 0)
+        return i;
+    }
+  return sent;
+}
+
+static void
+read_message (const ElectorSteps *self, GHashTable *messages, ElectorRunStep *step)
+{
+  const ElectorMessage *message = g_hash_table_lookup (messages, GUINT_TO_POINTER (step->head.cause));
+
+  if ((step->head.kind != ELECTOR_RECORD_DELIVER && step->head.kind != ELECTOR_RECORD_DROP) || message == NULL)
+    return;
+  step->message = *message;
+  step->source = elector_steps_find (self, find_original (self, messages, step->head.cause));
+}
+
+static void
+fold_records (ElectorSteps *self, ElectorRunStep *step)
+{
+  for (guint i = step->position; i < step->end; i++)
+    {
+      const ElectorRecord *record = elector_trace_get_record (self->trace, i);
+
+      elector_safety_fold (&self->final, record);
+      step->has_voted |= record->kind == ELECTOR_RECORD_VOTE;
+      step->has_accepted |= record->kind == ELECTOR_RECORD_ACCEPT;
+      step->has_failed |= record->kind == ELECTOR_RECORD_ERROR;
+      if (record->kind == ELECTOR_RECORD_SEND)
+        {
+          step->has_sent = TRUE;
+          step->has_sent_news |= (self->config->protocol->quiet_messages >> record->detail & 1) == 0;
+        }
+    }
+  elector_safety_check (&self->final);
+}
+
+ElectorSteps *
+elector_steps_new (ElectorTrace *trace, GHashTable *messages)
+{
+  ElectorSteps *self = g_new0 (ElectorSteps, 1);
+  const ElectorConfig *config = elector_trace_get_config (trace);
+  g_autofree const ElectorRunStep **latest = g_new0 (const ElectorRunStep *, config->n_nodes + 1);
+
+  *self = (ElectorSteps) { .trace = trace, .config = config, .items = g_ptr_array_new_with_free_func (g_free) };
+  elector_safety_init (&self->final, config);
+  for (guint position = 0; position < elector_trace_get_length (trace);)
+    {
+      ElectorRunStep *step = g_new0 (ElectorRunStep, 1);
+
+      step->index = self->items->len;
+      step->position = position;
+      step->end = position = elector_trace_find_event_end (trace, position);
+      step->head = *elector_trace_get_record (trace, step->position);
+      step->node = find_actor (&step->head);
+      read_message (self, messages, step);
+      g_ptr_array_add (self->items, step);
+      if (step->node != ELECTOR_NO_NODE)
+        step->before = self->final.nodes[step->node - 1];
+      fold_records (self, step);
+      if (step->node == ELECTOR_NO_NODE)
+        continue;
+      step->after = self->final.nodes[step->node - 1];
+      step->previous = latest[step->node];
+      latest[step->node] = step;
+    }
+  return self;
+}
+
+void
+elector_steps_free (ElectorSteps *self)
+{
+  g_ptr_array_unref (self->items);
+  elector_safety_clear (&self->final);
+  g_free (self);
+}

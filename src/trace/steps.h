@@ -1,0 +1,76 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* A run as a list of steps: each event with what its node held before and after it, and with the step that sent its
+ * message. The account of a failure and the rules of Raft read this instead of records. */
+
+#pragma once
+
+#include "trace/elector-trace.h"
+
+/* The trace has only the first value of a routine message. A table of messages has them all: its keys are the positions
+ * of SEND and DUPLICATE records, and its values are ElectorMessage. */
+
+typedef struct ElectorRunStep
+{
+  guint index;
+  guint position; /* of its head */
+  guint end;      /* the position after its last record */
+  ElectorRecord head;
+  ElectorNodeId node; /* whose step it is; 0 for an event of the network or the client */
+  ElectorNodeView before;
+  ElectorNodeView after;
+  const struct ElectorRunStep *previous; /* of the same node, or NULL */
+
+  /* If a node's message is delivered or dropped. */
+  const struct ElectorRunStep *source; /* the step that sent it, or NULL */
+  ElectorMessage message;
+
+  gboolean has_voted;    /* It has a VOTE record. */
+  gboolean has_accepted; /* It has an ACCEPT record. */
+  gboolean has_failed;   /* It has an ERROR record. */
+  gboolean has_sent;
+  gboolean has_sent_news; /* a message that is not routine */
+} ElectorRunStep;
+
+typedef struct
+{
+  ElectorTrace *trace; /* Borrowed. */
+  const ElectorConfig *config;
+  GPtrArray *items;    /* of ElectorRunStep */
+  ElectorSafety final; /* the nodes at the end; it owns the entries of all logs */
+} ElectorSteps;
+
+/* The trace must be complete. */
+ElectorSteps *elector_steps_new (ElectorTrace *trace, GHashTable *messages);
+void elector_steps_free (ElectorSteps *self);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorSteps, elector_steps_free)
+
+/* Returns the step that the record at position belongs to. */
+const ElectorRunStep *elector_steps_find (const ElectorSteps *self, guint position);
+
+static inline const ElectorRunStep *
+elector_steps_get (const ElectorSteps *self, guint index)
+{
+  return self->items->pdata[index];
+}
+
+/* Whether the node handles a message of another node's algorithm. A forwarded write is the client's. */
+gboolean elector_steps_is_receipt (const ElectorSteps *self, const ElectorRunStep *step);
+
+/* Whether the step's message says no. */
+gboolean elector_steps_is_rejection (const ElectorSteps *self, const ElectorRunStep *step);
+
+static inline gboolean
+elector_run_step_changes_log (const ElectorRunStep *self)
+{
+  return self->before.log.length != self->after.log.length
+         || elector_entries_count_common (self->before.log, self->after.log) < self->after.log.length;
+}
+
+/* Whether the node becomes the leader, or that of another term. */
+static inline gboolean
+elector_run_step_wins (const ElectorRunStep *self)
+{
+  return self->after.status.role == ELECTOR_ROLE_LEADER
+         && (self->before.status.role != ELECTOR_ROLE_LEADER || self->before.status.term != self->after.status.term);
+}
