@@ -9,6 +9,7 @@ test_env = environment({
   'G_TEST_SRCDIR': meson.current_source_dir(),
   'G_TEST_BUILDDIR': meson.current_build_dir(),
   'ELECTOR_TEST_SOURCE_ROOT': meson.project_source_root(),
+  'ELECTOR_GRADES_DIR': '',
   'GSETTINGS_BACKEND': 'memory',
   'LANGUAGE': '',
   'LC_ALL': 'C.UTF-8',

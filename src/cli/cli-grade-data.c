@@ -52,30 +52,87 @@ explain_points (const ElectorGrade *grade, gboolean includes_hidden)
   return reason != NULL ? g_strdup_printf (_ ("Passed checks earn no points, because %s."), reason) : NULL;
 }
 
-static json_t *
-student_to_json (const ElectorStudent *student)
-{
-  g_autofree char *points_note = explain_points (student->grade, TRUE);
-  json_t *object = json_object ();
-  json_t *checks = json_array ();
+/* --- The columns of a grade --- */
 
-  for (guint k = 0; k < student->grade->results->len; k++)
-    json_array_append_new (checks, check_to_json (student, k));
-  json_object_set_new (object, "submission", elector_json_string (student->submission));
-  json_object_set_new (object, "passed", json_boolean (elector_grade_has_passed (student->grade)));
-  json_object_set_new (object, "checks", checks);
-  json_object_set_new (object, "outcome",
-                       elector_json_string (elector_outcome_to_grade_id (elector_grade_get_outcome (student->grade))));
-  json_object_set_new (object, "student", elector_json_string (student->name.name));
-  json_object_set_new (object, "id", elector_json_string (student->name.id));
-  json_object_set_new (object, "late", json_boolean (student->name.is_late));
-  json_object_set_new (object, "status", elector_json_string (elector_hand_in_status_to_id (student->status)));
-  json_object_set_new (object, "file", elector_json_string (elector_student_get_file (student)));
-  json_object_set_new (object, "points", points_to_json (elector_grade_get_points (student->grade)));
-  json_object_set_new (object, "max_points", points_to_json (elector_grade_get_max_points (student->grade)));
-  json_object_set_new (object, "open_points", points_to_json (elector_student_get_open_points (student)));
-  json_object_set_new (object, "points_note", elector_json_string (points_note));
-  return object;
+typedef enum
+{
+  IN_JSON = 1 << 0,
+  IN_CSV = 1 << 1,
+  IN_BOTH = IN_JSON | IN_CSV,
+} Formats;
+
+/* The columns that a format has, as two arrays. */
+typedef struct
+{
+  Formats format;
+  json_t *headings;
+  json_t *values;
+} Row;
+
+/* Takes the value. */
+static void
+add_column (Row *row, Formats formats, const char *heading, json_t *value)
+{
+  if ((formats & row->format) != 0)
+    {
+      json_array_append_new (row->headings, elector_json_string (heading));
+      json_array_append (row->values, value);
+    }
+  json_decref (value);
+}
+
+/* Adds a field of the checks' JSON as a column for each check: "outcome_1", or without is_numbered the check's name. */
+static void
+add_check_columns (Row *row, const json_t *checks, const char *field, gboolean is_numbered)
+{
+  for (gsize i = 0; i < json_array_size (checks); i++)
+    {
+      const json_t *check = json_array_get (checks, i);
+      g_autofree char *numbered =
+          g_strdup_printf ("%s_%d", field, (int) json_integer_value (json_object_get (check, "number")));
+
+      add_column (row, IN_CSV, is_numbered ? numbered : json_string_value (json_object_get (check, "name")),
+                  json_incref (json_object_get (check, field)));
+    }
+}
+
+/* The one list of the columns. Scripts rely on their order, so a new one goes to the end. */
+static void
+add_columns (Row *row, const ElectorStudent *student)
+{
+  const ElectorGrade *grade = student->grade;
+  ElectorFuzzOutcome outcome = elector_grade_get_outcome (grade);
+  g_autofree char *points_note = explain_points (grade, TRUE);
+  g_autoptr (json_t) checks = json_array ();
+  guint first = 0; /* The first check that has the outcome of the whole grade. */
+
+  for (guint i = 0; i < grade->results->len; i++)
+    json_array_append_new (checks, check_to_json (student, i));
+  while (elector_grade_get_result (grade, first)->outcome != outcome)
+    first++;
+  add_column (row, IN_BOTH, "submission", elector_json_string (student->submission));
+  add_column (row, IN_BOTH, "passed", json_boolean (elector_grade_has_passed (grade)));
+  add_column (row, IN_JSON, "checks", json_incref (checks));
+  add_column (row, IN_CSV, "checks_passed", json_integer (elector_grade_count_passed (grade)));
+  add_column (row, IN_CSV, "checks_total", json_integer (grade->results->len));
+  add_column (row, IN_CSV, "reason", elector_json_string (elector_grade_get_result (grade, first)->reason));
+  add_column (row, IN_CSV, "run", elector_json_string (elector_student_get_run_path (student, first)));
+  add_check_columns (row, checks, "passed", FALSE);
+  add_column (row, IN_BOTH, "outcome", elector_json_string (elector_outcome_to_grade_id (outcome)));
+  add_column (row, IN_CSV, "checks_undecided", json_integer (elector_grade_count (grade, ELECTOR_FUZZ_UNDECIDED)));
+  add_check_columns (row, checks, "outcome", TRUE);
+  add_check_columns (row, checks, "work", TRUE);
+  add_column (row, IN_BOTH, "student", elector_json_string (student->name.name));
+  add_column (row, IN_BOTH, "id", elector_json_string (student->name.id));
+  add_column (row, IN_BOTH, "late", json_boolean (student->name.is_late));
+  add_column (row, IN_BOTH, "status", elector_json_string (elector_hand_in_status_to_id (student->status)));
+  add_column (row, IN_BOTH, "file", elector_json_string (elector_student_get_file (student)));
+  add_column (row, IN_BOTH, "points", points_to_json (elector_grade_get_points (grade)));
+  add_column (row, IN_BOTH, "max_points", points_to_json (elector_grade_get_max_points (grade)));
+  add_column (row, IN_BOTH, "open_points", points_to_json (elector_grade_get_open_points (grade)));
+  add_check_columns (row, checks, "points", TRUE);
+  add_column (row, IN_BOTH, "points_note", elector_json_string (points_note));
+  add_column (row, IN_BOTH, "layout", elector_json_string (elector_lms_to_id (student->name.system)));
 }
 
 void
@@ -84,86 +141,50 @@ elector_cli_grade_print_json (GPtrArray *students)
   g_autoptr (json_t) array = json_array ();
 
   for (guint i = 0; i < students->len; i++)
-    json_array_append_new (array, student_to_json (students->pdata[i]));
+    {
+      g_autoptr (json_t) headings = json_array ();
+      g_autoptr (json_t) values = json_array ();
+      json_t *object = json_object ();
+
+      add_columns (&(Row) { IN_JSON, headings, values }, students->pdata[i]);
+      for (gsize k = 0; k < json_array_size (values); k++)
+        json_object_set (object, json_string_value (json_array_get (headings, k)), json_array_get (values, k));
+      json_array_append_new (array, object);
+    }
   elector_cli_print_json (array, TRUE);
 }
 
 static void
-append_field (GString *csv, const char *field)
+append_line (GString *csv, const json_t *cells)
 {
-  g_string_append_c (csv, ',');
-  elector_csv_append_field (csv, field != NULL ? field : "");
-}
+  for (gsize i = 0; i < json_array_size (cells); i++)
+    {
+      const json_t *cell = json_array_get (cells, i);
+      g_autofree char *number = json_is_number (cell) ? elector_points_format (json_number_value (cell)) : NULL;
 
-static void
-append_points (GString *csv, double points)
-{
-  g_autofree char *text = elector_points_format (points);
-
-  append_field (csv, text);
-}
-
-static void
-append_numbered_headings (GString *csv, const char *prefix, const ElectorGrade *grade)
-{
-  for (guint i = 0; i < grade->results->len; i++)
-    g_string_append_printf (csv, ",%s_%u", prefix, elector_grade_get_result (grade, i)->number);
-}
-
-static void
-append_row (GString *csv, const ElectorStudent *student)
-{
-  const ElectorGrade *grade = student->grade;
-  gboolean passed = elector_grade_has_passed (grade);
-  ElectorFuzzOutcome outcome = elector_grade_get_outcome (grade);
-  g_autofree char *points_note = explain_points (grade, TRUE);
-  guint first = 0;
-
-  while (elector_grade_get_result (grade, first)->outcome != outcome)
-    first++;
-  elector_csv_append_field (csv, student->submission);
-  g_string_append_printf (csv, ",%s,%u,%u", passed ? "true" : "false", elector_grade_count_passed (grade),
-                          grade->results->len);
-  append_field (csv, passed ? NULL : elector_grade_get_result (grade, first)->reason);
-  append_field (csv, elector_student_get_run_path (student, first));
-  for (guint i = 0; i < grade->results->len; i++)
-    append_field (csv, elector_check_result_has_passed (elector_grade_get_result (grade, i)) ? "true" : "false");
-  g_string_append_printf (csv, ",%s,%u", elector_outcome_to_grade_id (outcome),
-                          elector_grade_count (grade, ELECTOR_FUZZ_UNDECIDED));
-  for (guint i = 0; i < grade->results->len; i++)
-    append_field (csv, elector_outcome_to_grade_id (elector_grade_get_result (grade, i)->outcome));
-  for (guint i = 0; i < grade->results->len; i++)
-    append_field (csv, elector_grade_get_result (grade, i)->work);
-  append_field (csv, student->name.name);
-  append_field (csv, student->name.id);
-  append_field (csv, student->name.is_late ? "true" : "false");
-  append_field (csv, elector_hand_in_status_to_id (student->status));
-  append_field (csv, elector_student_get_file (student));
-  append_points (csv, elector_grade_get_points (grade));
-  append_points (csv, elector_grade_get_max_points (grade));
-  append_points (csv, elector_student_get_open_points (student));
-  for (guint i = 0; i < grade->results->len; i++)
-    append_points (csv, elector_grade_get_result (grade, i)->points);
-  append_field (csv, points_note);
-  g_string_append_c (csv, '\n');
+      if (json_is_boolean (cell))
+        g_string_append (csv, json_is_true (cell) ? "true" : "false");
+      else if (!json_is_null (cell))
+        elector_csv_append_field (csv, number != NULL ? number : json_string_value (cell));
+      g_string_append_c (csv, i + 1 < json_array_size (cells) ? ',' : '\n');
+    }
 }
 
 void
 elector_cli_grade_print_csv (GPtrArray *students)
 {
-  const ElectorGrade *first = ((ElectorStudent *) students->pdata[0])->grade;
-  g_autoptr (GString) csv = g_string_new ("submission,passed,checks_passed,checks_total,reason,run");
+  g_autoptr (GString) csv = g_string_new (NULL);
 
-  for (guint i = 0; i < first->results->len; i++)
-    append_field (csv, elector_grade_get_result (first, i)->name);
-  g_string_append (csv, ",outcome,checks_undecided");
-  append_numbered_headings (csv, "outcome", first);
-  append_numbered_headings (csv, "work", first);
-  g_string_append (csv, ",student,id,late,status,file,points,max_points,open_points");
-  append_numbered_headings (csv, "points", first);
-  g_string_append (csv, ",points_note\n");
   for (guint i = 0; i < students->len; i++)
-    append_row (csv, students->pdata[i]);
+    {
+      g_autoptr (json_t) headings = json_array ();
+      g_autoptr (json_t) values = json_array ();
+
+      add_columns (&(Row) { IN_CSV, headings, values }, students->pdata[i]);
+      if (i == 0)
+        append_line (csv, headings);
+      append_line (csv, values);
+    }
   elector_cli_print_data (csv->str);
 }
 

@@ -15,6 +15,7 @@
 #include "grading/class/class-grader.h"
 #include "grading/class/gradebook.h"
 #include "grading/class/roster.h"
+#include "grading/class/saved-grades.h"
 #include "grading/handout.h"
 #include "platform/platform.h"
 #include "run/run-file.h"
@@ -24,11 +25,13 @@
 #include <errno.h>
 #include <glib/gi18n.h>
 #include <glib/gstdio.h>
+#include <stdio.h>
 #include <string.h>
 
 #define COMMAND_PREFIX "exec:"
 #define THREADS_MAX 256
 #define TIMEOUT_MAX 86400
+#define SIGNAL_GRACE_MILLISECONDS 2000
 
 typedef enum
 {
@@ -70,19 +73,30 @@ typedef struct
   ElectorRoster *roster;
   ElectorGradebook *gradebook;
   ElectorClassGrader *grader;
+  ElectorSavedGrades *saved; /* May be NULL. */
   ElectorGraderOptions options;
   Format format;
   guint n_threads;
+  gboolean is_interrupted;
 
+  GThread *signal_watcher;
+  int is_done; /* Atomic; ends the watcher. */
   GCancellable *cancellable;
   GMutex mutex; /* Guards the rest. */
   GError *error;
   guint n_graded;
+  guint n_saved;
 } Class;
 
 static void
 class_clear (Class *self)
 {
+  g_atomic_int_set (&self->is_done, TRUE);
+  g_main_context_wakeup (NULL);
+  g_clear_pointer (&self->signal_watcher, g_thread_join);
+  while (g_source_remove_by_user_data (self))
+    continue;
+  g_clear_pointer (&self->saved, elector_saved_grades_free);
   g_clear_pointer (&self->assignment, elector_assignment_unref);
   g_clear_object (&self->challenge);
   g_clear_pointer (&self->gradebook, elector_gradebook_free);
@@ -296,6 +310,19 @@ warn (const char *text)
   g_printerr ("elector-cli: %s\n", line);
 }
 
+G_GNUC_PRINTF (1, 2)
+static void
+warn_printf (const char *format, ...)
+{
+  g_autofree char *text = NULL;
+  va_list arguments;
+
+  va_start (arguments, format);
+  text = g_strdup_vprintf (format, arguments);
+  va_end (arguments);
+  warn (text);
+}
+
 static void
 warn_about_roster (const ElectorRoster *roster)
 {
@@ -394,32 +421,43 @@ grade_item (gpointer data, guint worker, guint item)
   Class *self = data;
   ElectorStudent *student = item > 0 ? self->roster->students->pdata[item - 1] : NULL;
   g_autoptr (GError) error = NULL;
+  gboolean is_saved = FALSE;
 
-  if (g_cancellable_is_cancelled (self->cancellable))
+  if (g_cancellable_is_cancelled (self->cancellable) || (student != NULL && student->grade != NULL))
     return;
-  if (student != NULL)
-    elector_class_grader_grade (self->grader, student, self->cancellable, &error);
-  else if (self->assignment != NULL)
+  if (student == NULL && self->assignment != NULL)
     elector_grader_check_reference (self->assignment, &self->options, self->cancellable, &error);
+  if (student != NULL && elector_class_grader_grade (self->grader, student, self->cancellable, &error))
+    is_saved = self->saved != NULL && elector_saved_grades_add (self->saved, student);
   g_mutex_lock (&self->mutex);
-  if (error != NULL && self->error == NULL)
+  if (error != NULL && !g_cancellable_is_cancelled (self->cancellable))
     {
       self->error = g_steal_pointer (&error);
       g_cancellable_cancel (self->cancellable);
     }
   self->n_graded += student != NULL && student->grade != NULL;
+  self->n_saved += is_saved;
   show_progress (self);
   g_mutex_unlock (&self->mutex);
 }
 
-/* Lets the program remove its temporary files before it ends. A second signal ends it at once. */
+static gboolean
+end_grace_cb (gpointer self)
+{
+  while (g_source_remove_by_user_data (self))
+    continue;
+  return G_SOURCE_REMOVE;
+}
+
+/* Stops grading. A closing terminal and timeout(1) send their signal twice, so only a later one ends the program. */
 static gboolean
 interrupt_cb (gpointer data)
 {
   Class *self = data;
 
   g_cancellable_cancel (self->cancellable);
-  return G_SOURCE_REMOVE;
+  g_timeout_add (SIGNAL_GRACE_MILLISECONDS, end_grace_cb, self);
+  return G_SOURCE_CONTINUE;
 }
 
 static gpointer
@@ -430,33 +468,47 @@ watch_signals (gpointer is_done)
   return NULL;
 }
 
+/* After an interruption, the students who have no grade yet are marked as not graded. */
 static gboolean
 grade_class (Class *self, GError **error)
 {
-  GThread *watcher = NULL;
-  int is_done = FALSE;
+  GPtrArray *students = self->roster->students;
 
   elector_platform_add_stop_handler (ELECTOR_STOP_INTERRUPT, interrupt_cb, self);
   elector_platform_add_stop_handler (ELECTOR_STOP_TERMINATE, interrupt_cb, self);
-  watcher = g_thread_new ("signals", watch_signals, &is_done);
+  elector_platform_add_stop_handler (ELECTOR_STOP_HANGUP, interrupt_cb, self);
+  self->signal_watcher = g_thread_new ("signals", watch_signals, &self->is_done);
+  self->saved = elector_saved_grades_open (self->assignment, &self->options, students);
+  self->n_graded = self->n_saved = self->saved != NULL ? elector_saved_grades_restore (self->saved) : 0;
+  if (self->n_saved > 0)
+    warn_printf (ngettext ("%u of %u grades comes from an earlier run that was not completed.",
+                           "%u of %u grades come from an earlier run that was not completed.", self->n_saved),
+                 self->n_saved, students->len);
   self->grader = elector_class_grader_new (self->assignment, self->challenge, &self->options);
   show_progress (self);
-  elector_share_out (self->challenge != NULL ? 1 : self->n_threads, grade_item, self, self->roster->students->len + 1);
+  elector_share_out (self->challenge != NULL ? 1 : self->n_threads, grade_item, self, students->len + 1);
   elector_cli_show_status ("");
+  for (guint i = 0; i < students->len; i++)
+    if (((ElectorStudent *) students->pdata[i])->grade == NULL)
+      elector_class_grader_skip (self->grader, students->pdata[i]);
   g_clear_pointer (&self->grader, elector_class_grader_free);
-  g_atomic_int_set (&is_done, TRUE);
-  g_main_context_wakeup (NULL);
-  g_thread_join (watcher);
-  while (g_source_remove_by_user_data (self))
-    continue;
-  if (self->error != NULL && !g_error_matches (self->error, G_IO_ERROR, G_IO_ERROR_CANCELLED))
-    {
-      g_propagate_error (error, g_steal_pointer (&self->error));
-      return FALSE;
-    }
-  if (g_cancellable_is_cancelled (self->cancellable))
-    elector_platform_exit_interrupted ();
-  return !g_cancellable_set_error_if_cancelled (self->cancellable, error);
+  self->is_interrupted = g_cancellable_is_cancelled (self->cancellable);
+  if (self->error == NULL)
+    return TRUE;
+  g_propagate_error (error, g_steal_pointer (&self->error));
+  return FALSE;
+}
+
+static void
+warn_of_interruption (const Class *self)
+{
+  warn_printf (_ ("Grading was interrupted after %u of %u submissions."), self->n_graded, self->roster->students->len);
+  if (self->n_saved > 0)
+    warn_printf (ngettext ("%u grade is saved; run the same command again to grade the rest.",
+                           "%u grades are saved; run the same command again to grade the rest.", self->n_saved),
+                 self->n_saved);
+  else if (self->n_graded > 0)
+    warn (_ ("No grade is saved, so a second run starts from the beginning."));
 }
 
 static void
@@ -486,6 +538,8 @@ print_grades (Class *self)
   else
     print_gradebook (self);
   warn_about_roster (self->roster);
+  if (self->is_interrupted)
+    warn_of_interruption (self);
 }
 
 static int
@@ -510,6 +564,12 @@ grade_and_print (Class *self, const Arguments *arguments, GError **error)
   print_grades (self);
   if (!is_saved)
     return ELECTOR_CLI_USAGE;
+  if (self->is_interrupted)
+    return ELECTOR_CLI_STOPPED;
+
+  /* The saved grades are needed until the output is complete. */
+  if (self->saved != NULL && !ferror (stdout))
+    elector_saved_grades_discard (self->saved);
   if (elector_cli_grade_count (students, ELECTOR_FUZZ_VIOLATED) > 0)
     return ELECTOR_CLI_BROKEN;
   return elector_cli_grade_count (students, ELECTOR_FUZZ_UNDECIDED) > 0 ? ELECTOR_CLI_STOPPED : ELECTOR_CLI_OK;

@@ -34,14 +34,12 @@ typedef enum
 {
   ELECTOR_STOP_INTERRUPT, /* Ctrl+C */
   ELECTOR_STOP_TERMINATE, /* SIGTERM; on Windows, the console is being closed */
+  ELECTOR_STOP_HANGUP,    /* SIGHUP, unless it is ignored, as under nohup; never on Windows */
 } ElectorStopRequest;
 
 /* Adds a source to the default main context, and returns its id. While it exists, the request calls function in place
  * of ending the process. */
 guint elector_platform_add_stop_handler (ElectorStopRequest request, GSourceFunc function, gpointer data);
-
-/* Ends the process as an unhandled Ctrl+C would, so that a calling script stops too. Returns if Ctrl+C is ignored. */
-void elector_platform_exit_interrupted (void);
 
 /* --- The installation --- */
 

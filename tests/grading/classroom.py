@@ -118,7 +118,10 @@ class Case(command.Case):
         self.folder = self.top / "course"
         self.temporary = self.top / "tmp"
         self.temporary.mkdir()
+        self.saved = self.top / "cache/elector/grades"
+        self.saved.mkdir(parents=True)
         self.environment = {"PATH": os.environ["PATH"], "ELECTOR_DATADIR": command.DATA, "TMPDIR": str(self.temporary),
+                            "XDG_CACHE_HOME": str(self.top / "cache"),
                             **{name: value for name, value in os.environ.items() if "SAN_" in name}}
         self.write({"a.assignment": ASSIGNMENT, "starter.py": STARTER})
 

@@ -9,7 +9,8 @@ test('grade', python,
   timeout: test_timeout,
 )
 
-foreach name, suites : {'downloads': ['grading'], 'gradebooks': ['grading'], 'compiled': ['grading', 'unsanitized']}
+foreach name, suites : {'downloads': ['grading'], 'gradebooks': ['grading'], 'resume': ['grading'],
+                        'compiled': ['grading', 'unsanitized']}
   test('grade-' + name, python,
     args: [files('test-@0@.py'.format(name)), elector_cli],
     env: grading_env,

@@ -84,15 +84,18 @@ class Compilers(Case):
     def test_interruption_leaves_no_files(self):
         started, signaled = self.folder / "started", self.folder / "signaled"
         self.use_compilers({"go": f"#!/bin/sh\n: >{started}; until [ -e {signaled} ]; do sleep 0.05; done; exit 1\n"})
-        with subprocess.Popen([command.CLI, "grade", "a.assignment", "in", "--no-sandbox"], cwd=self.folder,
-                              env=self.environment, stdout=subprocess.PIPE) as process:
-            while not started.exists() and process.poll() is None:
-                time.sleep(0.02)
-            self.assertNotEqual(list(self.temporary.iterdir()), [])
-            process.send_signal(signal.SIGINT)
-            signaled.touch()
-            process.communicate()
-        self.assertEqual(list(self.temporary.iterdir()), [])
+        for number in signal.SIGINT, signal.SIGHUP:
+            started.unlink(missing_ok=True)
+            signaled.unlink(missing_ok=True)
+            with subprocess.Popen([command.CLI, "grade", "a.assignment", "in", "--no-sandbox"], cwd=self.folder,
+                                  env=self.environment, stdout=subprocess.PIPE, stderr=subprocess.PIPE) as process:
+                while not started.exists() and process.poll() is None:
+                    time.sleep(0.02)
+                self.assertNotEqual(list(self.temporary.iterdir()), [])
+                process.send_signal(number)
+                signaled.touch()
+                process.communicate()
+            self.assertEqual((process.returncode, list(self.temporary.iterdir())), (3, []))
 
 
 if __name__ == "__main__":

@@ -187,5 +187,15 @@ elector_class_grader_grade (ElectorClassGrader *self, ElectorStudent *student, G
     grade_python (self, student, cancellable, error);
   else
     grade_compiled (self, student, cancellable, error);
+
+  /* The signal that has cancelled grading may also have ended the program or its compiler, which is not their fault. */
+  if (student->grade != NULL && g_cancellable_set_error_if_cancelled (cancellable, error))
+    g_clear_pointer (&student->grade, elector_grade_free);
   return student->grade != NULL;
+}
+
+void
+elector_class_grader_skip (ElectorClassGrader *self, ElectorStudent *student)
+{
+  reject (self, student, ELECTOR_HAND_IN_NOT_GRADED, _ ("Not graded, because grading was interrupted."));
 }

@@ -8,6 +8,7 @@ class_sources = files(
   'moodle.c',
   'online-text.c',
   'roster.c',
+  'saved-grades.c',
   'scratch.c',
   'solution.c',
   'student-name.c',
@@ -16,6 +17,7 @@ class_sources = files(
 )
 
 class_lib = static_library('elector-class', class_sources,
+  c_args: '-DELECTOR_VERSION="@0@"'.format(meson.project_version()),
   dependencies: [grading_dep, archive_dep],
 )
 

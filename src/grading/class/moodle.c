@@ -139,7 +139,7 @@ elector_moodle_set_feedback (ElectorGradebook *self, ElectorTableRow *row, const
   g_autofree char *because = explanation != NULL ? g_markup_escape_text (explanation, -1) : NULL;
   g_autoptr (GString) html = g_string_new (SIGNATURE);
 
-  if (*old != '\0' && !g_str_has_prefix (old, SIGNATURE))
+  if ((*old != '\0' && !g_str_has_prefix (old, SIGNATURE)) || student->status == ELECTOR_HAND_IN_NOT_GRADED)
     return;
   if (student->status != ELECTOR_HAND_IN_GRADED)
     {

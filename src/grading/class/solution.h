@@ -26,6 +26,7 @@ typedef enum
   ELECTOR_HAND_IN_SEVERAL_SOLUTIONS,
   ELECTOR_HAND_IN_UNREADABLE,
   ELECTOR_HAND_IN_NO_COMPILER,
+  ELECTOR_HAND_IN_NOT_GRADED, /* Grading was interrupted. */
 } ElectorHandInStatus;
 
 const char *elector_hand_in_status_to_id (ElectorHandInStatus status);

@@ -19,6 +19,14 @@ static const struct
     "^(?<name>.*?)_(?<late>LATE_|late_)?(?<id>[0-9]+)_(?:[0-9]+_|(?=(?:text|link)\\.html$))(?<file>.+)$" },
 };
 
+const char *
+elector_lms_to_id (ElectorLms system)
+{
+  static const char *const ids[] = { "plain", "moodle", "canvas" };
+
+  return ids[system];
+}
+
 static gpointer
 compile_forms (gpointer unused)
 {

@@ -13,6 +13,9 @@ typedef enum
   ELECTOR_LMS_CANVAS,
 } ElectorLms;
 
+/* The name of its layout, like "canvas". ELECTOR_LMS_NONE is "plain". */
+const char *elector_lms_to_id (ElectorLms system);
+
 typedef struct
 {
   ElectorLms system;

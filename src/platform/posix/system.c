@@ -74,13 +74,20 @@ elector_platform_get_thread_time (void)
 guint
 elector_platform_add_stop_handler (ElectorStopRequest request, GSourceFunc function, gpointer data)
 {
-  return g_unix_signal_add (request == ELECTOR_STOP_INTERRUPT ? SIGINT : SIGTERM, function, data);
-}
+  static const int signals[] = {
+    [ELECTOR_STOP_INTERRUPT] = SIGINT,
+    [ELECTOR_STOP_TERMINATE] = SIGTERM,
+    [ELECTOR_STOP_HANGUP] = SIGHUP,
+  };
+  static GSourceFuncs never;
+  g_autoptr (GSource) source = NULL;
+  struct sigaction action;
 
-void
-elector_platform_exit_interrupted (void)
-{
-  (void) raise (SIGINT);
+  if (request != ELECTOR_STOP_HANGUP || sigaction (SIGHUP, NULL, &action) != 0 || action.sa_handler != SIG_IGN)
+    return g_unix_signal_add (signals[request], function, data);
+  source = g_source_new (&never, sizeof (GSource));
+  g_source_set_callback (source, function, data, NULL);
+  return g_source_attach (source, NULL);
 }
 
 GStrv

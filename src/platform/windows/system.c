@@ -129,12 +129,6 @@ elector_platform_get_thread_time (void)
   return elector_windows_add_times (kernel, user);
 }
 
-void
-elector_platform_exit_interrupted (void)
-{
-  exit ((int) STATUS_CONTROL_C_EXIT);
-}
-
 char *
 elector_system_find_program (void)
 {
