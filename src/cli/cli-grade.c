@@ -6,6 +6,7 @@
 #include "base/escape.h"
 #include "base/explorer-crew.h"
 #include "base/spelling.h"
+#include "cli/cli-audit.h"
 #include "cli/cli-grade-data.h"
 #include "cli/cli-grade-report.h"
 #include "cli/cli-grade-runs.h"
@@ -60,6 +61,9 @@ typedef struct
   char *timeout;
   char *threads;
   gboolean no_sandbox;
+  gboolean audits;
+  char *sample;
+  char **mutants;
   gboolean prints_task;
   gboolean prints_starter;
   char **rest;
@@ -135,6 +139,11 @@ parse_arguments (Arguments *self, int *argc, char ***argv, GError **error)
     { "threads", 0, 0, G_OPTION_ARG_STRING, &self->threads, N_ ("Cores to use (all)"), N_ ("N") },
     { "no-sandbox", 0, 0, G_OPTION_ARG_NONE, &self->no_sandbox, N_ ("Run code even where there is no sandbox for it"),
       NULL },
+    { "audit", 0, 0, G_OPTION_ARG_NONE, &self->audits, N_ ("Find broken mutants of the reference that get full marks"),
+      NULL },
+    { "sample", 0, 0, G_OPTION_ARG_STRING, &self->sample, N_ ("Audit only so many random mutants"), N_ ("N") },
+    { "mutant", 0, 0, G_OPTION_ARG_STRING_ARRAY, (gpointer) &self->mutants,
+      N_ ("Audit only this mutant; may be repeated"), N_ ("N") },
     { "task", 0, 0, G_OPTION_ARG_NONE, &self->prints_task, N_ ("Print the task and the checks"), NULL },
     { "starter", 0, 0, G_OPTION_ARG_NONE, &self->prints_starter, N_ ("Print the starter code"), NULL },
     { "handout", 0, 0, G_OPTION_ARG_FILENAME, &self->handout, N_ ("Write the students’ copy of the assignment"),
@@ -654,6 +663,27 @@ print_material (const Class *self, const Arguments *arguments, GError **error)
   return ELECTOR_CLI_OK;
 }
 
+static int
+audit (Class *self, const Arguments *arguments, GError **error)
+{
+  const ElectorCliAudit request = { .sample = arguments->sample,
+                                    .mutants = arguments->mutants,
+                                    .folder = arguments->folder,
+                                    .n_threads = self->n_threads,
+                                    .is_json = self->format == FORMAT_JSON };
+
+  if (!arguments->audits)
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("--sample and --mutant need --audit"));
+  if (self->assignment == NULL || arguments->rest[1] != NULL || self->format > FORMAT_JSON || arguments->prints_task
+      || arguments->prints_starter || arguments->handout != NULL)
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                           _ ("--audit takes an assignment and no submission, and prints only text or JSON"));
+  if (!elector_assignment_check_consent (self->assignment, error) || !parse_checks (self, arguments->checks, error)
+      || !prepare_folder (arguments->folder, error))
+    return ELECTOR_CLI_USAGE;
+  return elector_cli_audit (&request, self->assignment, &self->options, error);
+}
+
 int
 elector_cli_grade (int argc, char **argv, GError **error)
 {
@@ -672,6 +702,8 @@ elector_cli_grade (int argc, char **argv, GError **error)
     elector_consent_give_to_all ();
   if (!load_assignment (&self, arguments.rest[0], error))
     return ELECTOR_CLI_USAGE;
+  if (arguments.audits || arguments.sample != NULL || arguments.mutants != NULL)
+    return audit (&self, &arguments, error);
   if (arguments.prints_task || arguments.prints_starter || arguments.handout != NULL)
     return print_material (&self, &arguments, error);
   return grade_and_print (&self, &arguments, error);
