@@ -2,7 +2,6 @@ mutation_sources = files(
   'audit.c',
   'line-trial.c',
   'mutant.c',
-  'run-measure.c',
   'statement.c',
   'trial-costs.c',
   'trial-failures.c',

@@ -4,7 +4,6 @@
 
 #include "base/error.h"
 #include "mutation/line-trial.h"
-#include "mutation/run-measure.h"
 #include "protocols/registry.h"
 #include "run/elector-listing.h"
 #include "run/elector-run.h"
@@ -284,7 +283,7 @@ test_figures (void)
   g_autofree char *without = format_mean_messages (scenario, with_option, 150);
   g_autofree char *with = format_mean_messages (scenario, scenario, 150);
   g_autofree char *sentence =
-      g_strdup_printf ("Election messages, on average per run: %s, against %s in the original.", without, with);
+      g_strdup_printf ("Messages excluding heartbeats, on average per run: %s, against %s in the original.", without, with);
 
   g_assert_cmpuint (trial->last_line, ==, trial->first_line + 1);
   g_assert_cmpstr (trial->sentence, ==, sentence);
@@ -298,7 +297,9 @@ test_error (void)
   ElectorScript *script = load (always_wrong);
   g_autoptr (ElectorScript) mutant = NULL;
   g_autoptr (ElectorScenario) scenario = NULL;
-  g_auto (ElectorRunMeasure) measure = { 0 };
+  g_autoptr (ElectorRun) run = NULL;
+  ElectorTrace *trace = NULL;
+  guint position = 0;
   ElectorMutation *mutation = NULL;
   ElectorLineTrial *trial = NULL;
   ElectorScenarioParts parts;
@@ -319,8 +320,12 @@ test_error (void)
   mutant = elector_line_trial_steal_script (trial);
   scenario = g_object_ref (trial->scenario);
   elector_line_trial_free (trial);
-  elector_run_measure_take (&measure, scenario, G_MAXUINT64, NULL);
-  g_assert_cmpuint (measure.error_line, ==, 10);
+  run = elector_run_new (scenario);
+  elector_run_advance (run, ELECTOR_SEC);
+  trace = elector_run_get_trace (run);
+  while (elector_trace_get_record (trace, position)->kind != ELECTOR_RECORD_ERROR)
+    g_assert_cmpuint (++position, <, elector_trace_get_length (trace));
+  g_assert_cmpuint (elector_trace_get_record (trace, position)->b, ==, 10);
 }
 
 /* A violation that the original has too says nothing about the line. */
