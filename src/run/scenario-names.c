@@ -67,8 +67,8 @@ add_hint (GError **error, const char *name, const char *const *ids, ListIds list
 }
 
 /* Textbooks name some algorithms after their authors. Returns the id for such a name, or else the name. */
-static const char *
-translate_textbook_name (const char *name)
+const char *
+elector_names_translate_textbook_name (const char *name)
 {
   static const char *const names[][2] = {
     { "chang-roberts", "ring" },     { "lcr", "ring" },      { "garcia-molina", "bully" },
@@ -110,7 +110,7 @@ elector_names_find_protocol (const char *name, GError **error)
     return elector_registry_get_protocol ((guint) found);
   elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("there is no algorithm “%s”"), name);
   list_algorithms (error, ids);
-  elector_spelling_suggest (error, translate_textbook_name (name), ids);
+  elector_spelling_suggest (error, elector_names_translate_textbook_name (name), ids);
   return NULL;
 }
 
