@@ -219,16 +219,10 @@ elector_key_reader_get_number (const ElectorKeyReader *self, const char *key, gu
 gboolean
 elector_key_reader_get_boolean (const ElectorKeyReader *self, const char *key, gboolean *value, GError **error)
 {
-  static const char *const yes[] = { "true", "yes", "on", "1", NULL };
-  static const char *const no[] = { "false", "no", "off", "0", NULL };
   const char *text = elector_key_reader_get (self, key);
 
-  if (text == NULL)
-    return TRUE;
-  if (!g_strv_contains (yes, text) && !g_strv_contains (no, text))
-    return elector_key_reader_complain (self, key, error, _("“%s” must be true or false"), key);
-  *value = g_strv_contains (yes, text);
-  return TRUE;
+  return text == NULL || elector_parse_boolean (text, value)
+         || elector_key_reader_complain (self, key, error, _("“%s” must be true or false"), key);
 }
 
 /* --- Groups --- */

@@ -290,3 +290,17 @@ elector_format_count (guint64 count)
     g_string_insert (text, i, *separator != '\0' ? separator : ",");
   return g_string_free (text, FALSE);
 }
+
+/* Returns FALSE, and leaves *value alone, if the text is not one of the words for true or false. */
+gboolean
+elector_parse_boolean (const char *text, gboolean *value)
+{
+  static const char *const yes[] = { "true", "yes", "on", "1", NULL };
+  static const char *const no[] = { "false", "no", "off", "0", NULL };
+  g_autofree char *word = g_strstrip (g_ascii_strdown (text, -1));
+
+  if (!g_strv_contains (yes, word) && !g_strv_contains (no, word))
+    return FALSE;
+  *value = g_strv_contains (yes, word);
+  return TRUE;
+}

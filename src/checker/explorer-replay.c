@@ -52,6 +52,7 @@ set_up (Replay *self)
     }
   elector_scenario_parts_init (self->parts, self->search->config.protocol, self->search->config.n_nodes);
   self->parts->config = self->search->config;
+  self->parts->network.order = ELECTOR_LINKS_UNORDERED; /* like the model's, whatever a program declares */
   if (elector_protocol_takes_seed (self->search->config.protocol))
     self->parts->config.rules |= 1u << ELECTOR_SCRIPT_RULE_SAME_SEED;
   elector_world_init (&self->world, &self->parts->config, &self->parts->network, self->parts->seed, NULL, NULL);

@@ -7,6 +7,7 @@
 #include "base/text-template.h"
 #include "base/units.h"
 #include "core/node-text.h"
+#include "script/description.h"
 #include "script/script.h"
 
 #include <glib/gi18n-lib.h>
@@ -335,6 +336,10 @@ elector_explorer_format_doubt (ElectorExplorer *self)
     g_string_append_printf (text, " %s", _("There are no client writes in this search."));
   if (has_duplicate (self))
     g_string_append_printf (text, " %s", _("This counterexample needs a duplicated message."));
+  if (elector_protocol_declares_ordered_links (search->config.protocol)
+      && (progress.outcome == ELECTOR_OUTCOME_FOUND || progress.outcome == ELECTOR_OUTCOME_FAILED))
+    g_string_append_printf (text, " %s", _("The program declares ordered links, but the model checker lets messages "
+                                           "overtake each other, so this counterexample may be impossible over them."));
   if (elector_search_looks_ahead (search) && progress.outcome >= ELECTOR_OUTCOME_MEMORY)
     g_string_append_printf (text, " %s", _("Only a complete search can find a state from which the goal is "
                                            "unreachable."));

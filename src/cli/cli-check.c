@@ -392,6 +392,7 @@ add_system (json_t *object, const ElectorSearch *search)
 
   elector_scenario_parts_init (&parts, search->config.protocol, search->config.n_nodes);
   parts.config = search->config;
+  parts.network.order = ELECTOR_LINKS_UNORDERED;
   parts.until = 0;
   system = elector_scenario_new (&parts);
   elector_cli_add_recipe (object, search->start != NULL ? search->start : system,

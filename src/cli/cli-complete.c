@@ -125,6 +125,7 @@ offer_parameters (const Completion *self)
   offer (self, "delay=", NULL);
   offer (self, "loss=", NULL);
   offer (self, "duplicate=", NULL);
+  offer (self, "ordered-links=", NULL);
   for (guint i = 0; i < elector_registry_get_n_protocols (); i++)
     {
       const ElectorProtocol *protocol = elector_registry_get_protocol (i);

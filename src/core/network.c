@@ -171,8 +171,9 @@ elector_network_fold (ElectorNetwork *self, const ElectorRecord *record)
       return !was_whole;
     case ELECTOR_RECORD_LOSS:
     case ELECTOR_RECORD_DELAY:
-    case ELECTOR_RECORD_DUPLICATION:
       return set_quality (self, record);
+    case ELECTOR_RECORD_DUPLICATION:
+      return !elector_network_is_ordered (self) && set_quality (self, record);
     default: /* the groups follow */
       return TRUE;
     }

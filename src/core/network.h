@@ -6,12 +6,22 @@
 
 #include "core/record.h"
 
+/* An ordered link is like a TCP connection that may break and be opened again: it can delay and lose messages, but it
+ * delivers each at most once, and in the order in which they were sent. */
+typedef enum
+{
+  ELECTOR_LINKS_UNORDERED,
+  ELECTOR_LINKS_ORDERED,
+  ELECTOR_LINKS_AS_DECLARED /* by the program; only in ElectorScenarioParts */
+} ElectorLinkOrder;
+
 /* What a scenario says about the network. */
 typedef struct
 {
   ElectorRange delay;
   guint loss;      /* per million */
   guint duplicate; /* per million */
+  ElectorLinkOrder order; /* of all links, for the whole run */
 } ElectorNetworkConfig;
 
 typedef struct
@@ -53,6 +63,12 @@ ElectorLinkConfig *elector_network_find_link (const ElectorNetwork *self, Electo
 gboolean elector_network_fold (ElectorNetwork *self, const ElectorRecord *record);
 
 /* These are asked for every message: no calls where all links are alike. */
+
+static inline gboolean
+elector_network_is_ordered (const ElectorNetwork *self)
+{
+  return self->config.order == ELECTOR_LINKS_ORDERED;
+}
 
 /* Whether a message from one node can reach the other now. */
 static inline gboolean

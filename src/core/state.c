@@ -193,6 +193,7 @@ add_flight (ElectorState *self, const ElectorRecord *record)
                                                      .id = (ElectorNodeId) (has_id ? record->c : 0),
                                                      .type = record->detail,
                                                      .flags = (guint8) record->code,
+                                                     .number = (guint32) self->sent[record->detail],
                                                      .is_first = self->sent[record->detail] == 1 };
   interpret (self, &self->flights[record->a]);
 }

@@ -41,6 +41,7 @@ typedef struct
   guint8 is_first; /* the first of its type in the run */
   guint8 meaning; /* ElectorMeaning; of the first messages of a leader LEADS, of those with a new entry WRITE */
   guint32 entry;  /* the number of that entry or write, or 0 */
+  guint32 number; /* how many messages of its type had been sent, itself included */
 } ElectorStateFlight;
 
 /* So many voters are known one by one. */

@@ -11,6 +11,7 @@
 #include "run/run-file.h"
 #include "run/scenario-names.h"
 #include "run/scenario-program.h"
+#include "script/description.h"
 #include "script/script.h"
 
 #include <glib/gi18n-lib.h>
@@ -235,7 +236,7 @@ read_faults (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **error
 ElectorScenario *
 elector_scenario_read (ElectorKeyReader *reader, guint newest, const char *const *beyond, GError **error)
 {
-  const char *const network[] = { "delay", "loss", "duplicate", NULL };
+  const char *const network[] = { "delay", "loss", "duplicate", "ordered-links", NULL };
   g_auto (ElectorScenarioParts) parts = { 0 };
 
   if (check_header (reader, newest, error) && read_run (reader, &parts, error)
@@ -362,6 +363,8 @@ write_system (GKeyFile *keys, const ElectorScenarioParts *parts, gboolean comple
   set_range (keys, "network", "delay", &parts->network.delay, complete ? NULL : &standard.delay);
   set_share (keys, "loss", parts->network.loss, complete);
   set_share (keys, "duplicate", parts->network.duplicate, complete);
+  if (parts->network.order == ELECTOR_LINKS_ORDERED || elector_protocol_declares_ordered_links (protocol))
+    g_key_file_set_boolean (keys, "network", "ordered-links", parts->network.order == ELECTOR_LINKS_ORDERED);
   for (guint i = 0; i < protocol->n_parameters; i++)
     if (complete || !elector_parameter_is_default (&protocol->parameters[i], &config->parameters[i]))
       elector_run_file_set (keys, protocol->id, protocol->parameters[i].id,
@@ -402,6 +405,7 @@ elector_scenario_write (ElectorScenario *self, GKeyFile *keys, gboolean is_run)
   g_auto (ElectorScenarioParts) parts = { 0 };
 
   elector_scenario_parts_copy (&parts, self);
+  parts.network = *elector_scenario_get_network (self);
   write_header (keys, &parts, is_run ? ELECTOR_RUN_VERSION : ELECTOR_SCENARIO_VERSION);
   write_system (keys, &parts, is_run);
   write_faults (self, keys);

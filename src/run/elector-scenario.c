@@ -8,6 +8,7 @@
 #include "core/node-ids.h"
 #include "core/parameter.h"
 #include "run/scenario-names.h"
+#include "script/description.h"
 #include "script/script.h"
 
 #include <glib/gi18n-lib.h>
@@ -18,6 +19,7 @@ struct _ElectorScenario
   GObject parent_instance;
 
   ElectorScenarioParts parts; /* faults sorted by time; title and description not translated */
+  ElectorNetworkConfig network; /* that of parts, with the order that the program declares */
 };
 
 G_DEFINE_FINAL_TYPE (ElectorScenario, elector_scenario, G_TYPE_OBJECT)
@@ -49,6 +51,7 @@ elector_scenario_parts_init (ElectorScenarioParts *self, const ElectorProtocol *
   memset (self, 0, sizeof *self);
   elector_config_init (&self->config, protocol, n_nodes);
   elector_network_config_init (&self->network);
+  self->network.order = ELECTOR_LINKS_AS_DECLARED;
   self->seed = ELECTOR_STANDARD_SEED;
   self->until = ELECTOR_NEVER;
   self->faults = g_array_new (FALSE, TRUE, sizeof (ElectorFault));
@@ -213,7 +216,19 @@ set_parameter (ElectorScenarioParts *self, guint i, const char *value, GError **
   return TRUE;
 }
 
-/* Sets a parameter of the network ("delay", "loss", "duplicate") or of the algorithm. Errors: ELECTOR_ERROR. */
+static gboolean
+set_order (ElectorScenarioParts *self, const char *value, GError **error)
+{
+  gboolean is_ordered = FALSE;
+
+  if (!elector_parse_boolean (value, &is_ordered))
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("“%s” must be true or false"), "ordered-links");
+  self->network.order = is_ordered ? ELECTOR_LINKS_ORDERED : ELECTOR_LINKS_UNORDERED;
+  return TRUE;
+}
+
+/* Sets a parameter of the network ("delay", "loss", "duplicate", "ordered-links") or of the algorithm.
+ * Errors: ELECTOR_ERROR. */
 gboolean
 elector_scenario_parts_set (ElectorScenarioParts *self, const char *key, const char *value, GError **error)
 {
@@ -225,6 +240,8 @@ elector_scenario_parts_set (ElectorScenarioParts *self, const char *key, const c
     return elector_parse_share (value, &self->network.loss, error);
   if (elector_spelling_is_same_name (key, "duplicate"))
     return elector_parse_share (value, &self->network.duplicate, error);
+  if (elector_spelling_is_same_name (key, "ordered-links"))
+    return set_order (self, value, error);
   parameter = elector_names_find_parameter (self->config.protocol, key, error);
   return parameter >= 0 && set_parameter (self, (guint) parameter, value, error);
 }
@@ -274,6 +291,10 @@ elector_scenario_new (ElectorScenarioParts *parts)
   ElectorScenario *self = g_object_new (ELECTOR_TYPE_SCENARIO, NULL);
 
   self->parts = *parts;
+  self->network = parts->network;
+  if (self->network.order == ELECTOR_LINKS_AS_DECLARED)
+    self->network.order = elector_protocol_declares_ordered_links (parts->config.protocol) ? ELECTOR_LINKS_ORDERED
+                                                                                           : ELECTOR_LINKS_UNORDERED;
   memset (parts, 0, sizeof *parts);
   g_array_sort (self->parts.faults, compare_faults); /* stable: faults of one time keep their order */
   return self;
@@ -341,7 +362,7 @@ elector_scenario_get_config (ElectorScenario *self)
 const ElectorNetworkConfig *
 elector_scenario_get_network (ElectorScenario *self)
 {
-  return &self->parts.network;
+  return &self->network;
 }
 
 guint64
@@ -380,7 +401,7 @@ elector_scenario_begin (ElectorScenario *self, ElectorWorld *world, ElectorSink 
 {
   const ElectorScenarioParts *parts = &self->parts;
 
-  elector_world_init (world, &parts->config, &parts->network, parts->seed, sink, sink_data);
+  elector_world_init (world, &parts->config, &self->network, parts->seed, sink, sink_data);
   elector_world_schedule (world, (const ElectorFault *) (gpointer) parts->faults->data, parts->faults->len);
   elector_world_boot (world);
 }

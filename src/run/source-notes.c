@@ -44,6 +44,8 @@ static const struct
   { "^self\\.disk\\.\\w+\\s*[-+]?=[^=]", N_ ("This stores a value on the node’s disk, where it survives a crash.") },
   { "^self\\.\\w+\\s*[-+]?=[^=]", N_ ("This changes the node’s state in memory, which a crash erases.") },
   { "^return$", N_ ("The function ends here.") },
+  { "^ORDERED_LINKS\\s*=",
+    N_ ("ORDERED_LINKS declares that messages from one node to another arrive in order and at most once, as over TCP.") },
   { "^BASED_ON\\s*=", N_ ("BASED_ON names the built-in algorithm whose guarantees this program is checked against.") },
   { "^ROUTINE\\s*=", N_ ("ROUTINE names messages that the event log hides and election counts leave out.") },
 };

@@ -5,6 +5,7 @@
 #include "script/canonical.h"
 #include "script/reply.h"
 #include "script/script-error.h"
+#include "script/script-private.h"
 #include "script/wire.h"
 
 #include <glib/gi18n-lib.h>
@@ -120,7 +121,7 @@ elector_description_read_uses (ElectorDescription *self, GError **error)
 static gboolean
 is_free_name (const ElectorDescription *self, const char *name)
 {
-  static const char *const reserved[] = { "delay", "loss", "duplicate", NULL };
+  static const char *const reserved[] = { "delay", "loss", "duplicate", "ordered-links", NULL };
 
   for (guint i = 0; i < self->parameters->len; i++)
     if (strcmp (g_array_index (self->parameters, ElectorParameter, i).id, name) == 0)
@@ -253,6 +254,7 @@ elector_description_read (ElectorDescription *self, json_t *root, GError **error
     return FALSE;
   self->takes_seed = self->is_stateful;
   return elector_wire_get_boolean (root, "fingerprint_omits_clock", &self->omits_clock, error)
+         && elector_wire_get_boolean (root, "ordered_links", &self->has_ordered_links, error)
          && read_meanings (self, error)
          && read_names (root, "messages", ELECTOR_MAX_MESSAGE_TYPES - 1, self->messages, error)
          && read_names (root, "routine_messages", ELECTOR_MAX_MESSAGE_TYPES, self->routine_messages, error)
@@ -272,6 +274,12 @@ elector_description_clear (ElectorDescription *self)
   g_clear_pointer (&self->timers, g_ptr_array_unref);
   g_clear_pointer (&self->parameters, g_array_unref);
   g_clear_pointer (&self->durations, g_array_unref);
+}
+
+gboolean
+elector_protocol_declares_ordered_links (const ElectorProtocol *protocol)
+{
+  return protocol->script != NULL && protocol->script->description.has_ordered_links;
 }
 
 const char *

@@ -18,6 +18,7 @@ typedef struct
   gboolean takes_seed;
   gboolean reads_clock;
   gboolean omits_clock; /* from its fingerprints */
+  gboolean has_ordered_links;
   json_t *meanings;     /* valid words by message name, or NULL */
   GPtrArray *messages;  /* of const char *, like the next two */
   GPtrArray *routine_messages;
@@ -40,6 +41,9 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (ElectorDescription, elector_description_clear)
 
 /* Reads whether the source of a Python program uses random numbers or the clock. */
 gboolean elector_description_read_uses (ElectorDescription *self, GError **error);
+
+/* Whether an algorithm is a program that declares ordered links. */
+gboolean elector_protocol_declares_ordered_links (const ElectorProtocol *protocol);
 
 /* Sets *meaning if the program states one for this message. */
 void elector_description_get_meaning (const ElectorDescription *self, const char *name, guint8 *meaning);

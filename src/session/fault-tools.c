@@ -94,8 +94,10 @@ elector_tools_name_message (const ElectorState *state, guint slot, ElectorFault 
   for (guint i = 0; i < state->n_flights; i++)
     {
       const ElectorStateFlight *other = &state->flights[i];
+      gboolean is_before = elector_network_is_ordered (&state->network)
+                             ? other->number < flight->number
+                             : other->due < flight->due || (other->due == flight->due && i < slot);
 
-      fault->ordinal += other->from == flight->from && other->to == flight->to && other->type == flight->type
-                        && (other->due < flight->due || (other->due == flight->due && i < slot));
+      fault->ordinal += other->from == flight->from && other->to == flight->to && other->type == flight->type && is_before;
     }
 }

@@ -16,13 +16,103 @@ take_slot (ElectorWorld *self)
       self->flights_capacity = MAX (64, self->flights_capacity * 2);
       self->flights = g_renew (ElectorFlight, self->flights, self->flights_capacity);
       self->free_slots = g_renew (guint32, self->free_slots, self->flights_capacity);
+      if (elector_network_is_ordered (&self->network))
+        self->turns = g_renew (ElectorTurn, self->turns, self->flights_capacity);
     }
   return self->n_flights++;
 }
 
 static void
+schedule (ElectorWorld *self, guint32 slot, ElectorTime time)
+{
+  ElectorFlight *flight = &self->flights[slot];
+
+  flight->order = elector_queue_push (&self->queue, time, ELECTOR_PRIORITY_MESSAGE, flight->message.to, slot);
+}
+
+/* --- Ordered links ---
+ *
+ * A message is never due before the one ahead of it. If that one is late all the same, because it was postponed or has
+ * waited for a paused node, the message waits for it (head-of-line blocking). A fault that delivers a message out of turn
+ * loses those ahead of it, as if their connection had broken. */
+
+static guint32 *
+get_tail (const ElectorWorld *self, const ElectorMessage *message)
+{
+  return &self->tails[(message->from - 1) * self->config.n_nodes + message->to - 1];
+}
+
+/* Appends a new message to its link. Returns its delay, which is at least the given one. */
+static ElectorTime
+join_link (ElectorWorld *self, const ElectorMessage *message, guint32 slot, ElectorTime delay)
+{
+  guint32 *tail = get_tail (self, message);
+
+  self->turns[slot] = (ElectorTurn) { .number = self->queue.sequence, .ahead = *tail };
+  if (*tail != 0)
+    {
+      self->turns[*tail - 1].behind = slot + 1;
+      delay = MAX (delay, MIN (self->flights[*tail - 1].due - self->time, G_MAXUINT32)); /* a record has 32 bits */
+    }
+  *tail = slot + 1;
+  return delay;
+}
+
+/* Takes a message off its link, and lets the one behind it go on. */
+static void
+leave_link (ElectorWorld *self, guint32 slot)
+{
+  const ElectorTurn *turn = &self->turns[slot];
+  ElectorTurn *next = turn->behind != 0 ? &self->turns[turn->behind - 1] : NULL;
+
+  if (turn->ahead != 0)
+    self->turns[turn->ahead - 1].behind = turn->behind;
+  if (next == NULL)
+    {
+      *get_tail (self, &self->flights[slot].message) = turn->ahead;
+      return;
+    }
+  next->ahead = turn->ahead;
+  if (next->is_blocked)
+    schedule (self, turn->behind - 1, self->time);
+  next->is_blocked = FALSE;
+}
+
+/* Dooms the messages ahead of one, the oldest first, so that each that was blocked is scheduled again. */
+static void
+overtake (ElectorWorld *self, guint32 slot)
+{
+  for (guint32 first = elector_world_get_first_on_link (self, slot); first != slot;
+       first = self->turns[first].behind - 1)
+    {
+      leave_link (self, first);
+      self->turns[first].is_overtaken = TRUE;
+      if (!self->flights[first].doomed)
+        self->flights[first].doomed = 1 + ELECTOR_DROP_LOST;
+    }
+}
+
+static gboolean
+is_overtaken (const ElectorWorld *self, guint32 slot)
+{
+  return self->turns != NULL && self->turns[slot].is_overtaken;
+}
+
+guint32
+elector_world_get_first_on_link (const ElectorWorld *self, guint32 slot)
+{
+  while (self->turns != NULL && !self->turns[slot].is_overtaken && self->turns[slot].ahead != 0)
+    slot = self->turns[slot].ahead - 1;
+  return slot;
+}
+
+/* --- Sending and delivering --- */
+
+static void
 free_slot (ElectorWorld *self, guint32 slot)
 {
+  if (G_UNLIKELY (self->turns != NULL) && !self->turns[slot].is_overtaken)
+    leave_link (self, slot);
   self->flights[slot].order = 0;
   self->free_slots[self->n_free_slots++] = slot;
 }
@@ -38,14 +128,6 @@ drop (ElectorWorld *self, const ElectorFlight *flight, guint32 slot, ElectorDrop
                                                       .a = slot,
                                                       .c = flight->message.values[0],
                                                       .cause = flight->sent });
-}
-
-static void
-schedule (ElectorWorld *self, guint32 slot, ElectorTime time)
-{
-  ElectorFlight *flight = &self->flights[slot];
-
-  flight->order = elector_queue_push (&self->queue, time, ELECTOR_PRIORITY_MESSAGE, flight->message.to, slot);
 }
 
 /* A record of a message has room for the first of its values; what else it says has one of its own. Heartbeats, which
@@ -91,6 +173,8 @@ launch (ElectorWorld *self, const ElectorNetworkConfig *config, const ElectorMes
   guint32 slot = take_slot (self);
   ElectorFlight *flight = &self->flights[slot];
 
+  if (G_UNLIKELY (self->turns != NULL))
+    delay = join_link (self, message, slot, delay);
   *flight = (ElectorFlight) { .due = self->time + delay, .message = *message };
   if (!open || lost)
     flight->doomed = 1 + (open ? ELECTOR_DROP_LOST : ELECTOR_DROP_CUT);
@@ -114,7 +198,7 @@ elector_world_send (ElectorWorld *self, const ElectorMessage *message, guint32 c
   const ElectorNetworkConfig *config = elector_network_get_config (&self->network, message->from, message->to);
 
   launch (self, config, message, ELECTOR_RECORD_SEND, 0, cause);
-  if (elector_rng_chance (&self->rng, config->duplicate))
+  if (elector_rng_chance (&self->rng, config->duplicate) && !elector_network_is_ordered (&self->network))
     launch (self, config, message, ELECTOR_RECORD_DUPLICATE, 0, cause);
 }
 
@@ -174,7 +258,7 @@ deliver (ElectorWorld *self, guint32 slot, guint code)
 }
 
 /* A message comes to where its event takes it. Returns whether something happened: a message that waits for a paused
- * node does not count, and neither does a stale event. */
+ * node or for its turn does not count, and neither does a stale event. */
 gboolean
 elector_world_arrive (ElectorWorld *self, const ElectorEvent *event)
 {
@@ -188,6 +272,11 @@ elector_world_arrive (ElectorWorld *self, const ElectorEvent *event)
       free_slot (self, event->slot);
       return TRUE;
     }
+  if (G_UNLIKELY (self->turns != NULL) && self->turns[event->slot].ahead != 0)
+    {
+      self->turns[event->slot].is_blocked = TRUE;
+      return FALSE;
+    }
   if (elector_world_get_condition (self, flight->message.to) == ELECTOR_CONDITION_PAUSED)
     {
       g_array_append_vals (self->held, event, 1);
@@ -198,6 +287,15 @@ elector_world_arrive (ElectorWorld *self, const ElectorEvent *event)
 }
 
 /* --- What can be done to one message --- */
+
+static gboolean
+arrives_before (const ElectorWorld *self, guint32 one, guint32 other)
+{
+  if (self->turns != NULL)
+    return self->turns[one].number < self->turns[other].number;
+  return self->flights[one].due < self->flights[other].due
+         || (self->flights[one].due == self->flights[other].due && one < other);
+}
 
 /* Which one a message is, by arrival, among those of its type on its link: from 1 on. */
 guint
@@ -212,7 +310,7 @@ elector_world_get_ordinal (const ElectorWorld *self, guint32 slot)
 
       ordinal += other->order != 0 && other->message.type == flight->message.type
                  && other->message.from == flight->message.from && other->message.to == flight->message.to
-                 && (other->due < flight->due || (other->due == flight->due && i < slot));
+                 && arrives_before (self, i, slot);
     }
   return ordinal;
 }
@@ -248,10 +346,19 @@ postpone (ElectorWorld *self, guint32 slot, ElectorTime delay)
                                                .c = flight->message.values[0] });
   flight->due = MAX (flight->due, self->time) + delay;
   flight->doomed = 0;
+  if (self->turns != NULL)
+    self->turns[slot].is_blocked = FALSE;
   schedule (self, slot, flight->due);
 }
 
-/* Returns FALSE when the message cannot arrive because its node is paused. */
+static void
+take_away (ElectorWorld *self, guint32 slot)
+{
+  drop (self, &self->flights[slot], slot, ELECTOR_DROP_TAKEN);
+  free_slot (self, slot);
+}
+
+/* Returns FALSE when the message cannot arrive because its node is paused, or if an ordered link rules the fault out. */
 static gboolean
 apply_to_slot (ElectorWorld *self, const ElectorFault *fault, guint32 slot)
 {
@@ -260,20 +367,29 @@ apply_to_slot (ElectorWorld *self, const ElectorFault *fault, guint32 slot)
   switch ((int) fault->kind)
     {
     case ELECTOR_FAULT_MESSAGE_DROP:
-      drop (self, &self->flights[slot], slot, ELECTOR_DROP_TAKEN);
-      free_slot (self, slot);
+      take_away (self, slot);
       return TRUE;
     case ELECTOR_FAULT_MESSAGE_DUPLICATE:
+      if (elector_network_is_ordered (&self->network))
+        return FALSE;
       launch (self, elector_network_get_config (&self->network, message.from, message.to), &message,
               ELECTOR_RECORD_DUPLICATE, ELECTOR_RECORD_BY_HAND, 0);
       return TRUE;
     case ELECTOR_FAULT_MESSAGE_DELAY:
+      if (is_overtaken (self, slot))
+        return FALSE;
       postpone (self, slot, fault->delay.low);
       return TRUE;
     default:
       if (elector_world_get_condition (self, message.to) == ELECTOR_CONDITION_PAUSED)
         return FALSE;
-      deliver (self, slot, ELECTOR_RECORD_BY_HAND);
+      if (is_overtaken (self, slot))
+        take_away (self, slot);
+      else
+        {
+          overtake (self, slot);
+          deliver (self, slot, ELECTOR_RECORD_BY_HAND);
+        }
       return TRUE;
     }
 }

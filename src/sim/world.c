@@ -15,6 +15,13 @@ get_nodes_size (const ElectorConfig *config)
   return config->n_nodes * (sizeof (ElectorWorldNode) + config->protocol->timers.length * sizeof (ElectorTime));
 }
 
+static gsize
+get_tails_size (const ElectorWorld *self)
+{
+  return elector_network_is_ordered (&self->network) ? sizeof *self->tails * self->config.n_nodes * self->config.n_nodes
+                                                     : 0;
+}
+
 /* Points each node at its deadlines, which follow the last node. */
 static void
 link_deadlines (ElectorWorld *self)
@@ -37,6 +44,7 @@ elector_world_init (ElectorWorld *self, const ElectorConfig *config, const Elect
   self->state_size = size;
   self->config = *config;
   elector_network_init (&self->network, network, config->n_nodes);
+  self->tails = g_malloc0 (get_tails_size (self));
   elector_rng_seed (&self->rng, seed, 0);
   self->nodes = g_malloc0 (get_nodes_size (config));
   link_deadlines (self);
@@ -80,6 +88,8 @@ elector_world_copy (ElectorWorld *self, const ElectorWorld *other)
   self->states = g_memdup2 (other->states, n * other->state_size);
   self->flights = g_memdup2 (other->flights, other->flights_capacity * sizeof *other->flights);
   self->free_slots = g_memdup2 (other->free_slots, other->flights_capacity * sizeof *other->free_slots);
+  self->turns = g_memdup2 (other->turns, other->flights_capacity * sizeof *other->turns);
+  self->tails = g_memdup2 (other->tails, get_tails_size (other));
   self->client.written = g_array_copy (other->client.written);
   self->client.pending = g_array_copy (other->client.pending);
   self->held = g_array_copy (other->held);
@@ -102,6 +112,8 @@ elector_world_clear (ElectorWorld *self)
   g_clear_pointer (&self->states, g_free);
   g_clear_pointer (&self->flights, g_free);
   g_clear_pointer (&self->free_slots, g_free);
+  g_clear_pointer (&self->turns, g_free);
+  g_clear_pointer (&self->tails, g_free);
   g_clear_pointer (&self->held, g_array_unref);
 }
 

@@ -38,6 +38,16 @@ typedef struct
   guint8 doomed;   /* 0, or 1 + the ElectorDropReason for which it will not arrive */
 } ElectorFlight;
 
+/* The messages in flight on an ordered link form a doubly linked list. Neighbors are given as 1 + slot, or 0. */
+typedef struct
+{
+  guint64 number;      /* rises with each message that is sent */
+  guint32 ahead;       /* the message that was sent before it */
+  guint32 behind;
+  guint8 is_blocked;   /* it is due, but waits for the one ahead; no queued event takes it further */
+  guint8 is_overtaken; /* a fault has delivered a later one: it has left the list, and can only be lost */
+} ElectorTurn;
+
 typedef struct
 {
   ElectorConfig config;
@@ -59,6 +69,8 @@ typedef struct
   guint flights_capacity;
   guint32 *free_slots; /* a stack; as large as flights */
   guint n_free_slots;
+  ElectorTurn *turns; /* by slot; as large as flights. Only with ordered links, like the next. */
+  guint32 *tails;     /* the last message of each link, as 1 + slot, or 0; n_nodes² of them */
 
   const ElectorFault *faults; /* what is going to be done to it, by time; borrowed */
   guint n_faults;

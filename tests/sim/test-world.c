@@ -668,6 +668,130 @@ test_causes (void)
     }
 }
 
+/* --- Ordered links --- */
+
+static ElectorFixture *
+new_ordered (guint n, const char *delay, guint64 seed)
+{
+  g_autoptr (ElectorFixture) model = elector_fixture_new (&elector_fixture_probe, n, delay, seed);
+  ElectorFixture *fixture;
+
+  model->network.order = ELECTOR_LINKS_ORDERED;
+  model->network.duplicate = 500000;
+  fixture = elector_fixture_new_with (&model->config, &model->network, seed);
+  elector_fixture_boot (fixture);
+  return fixture;
+}
+
+/* The cause of a delivery is the position of its SEND, so on each link these must rise. */
+static guint
+count_out_of_order (ElectorFixture *fixture)
+{
+  guint32 last[4][4] = { { 0 } };
+  guint n = elector_fixture_count (fixture, ELECTOR_RECORD_DUPLICATE, -1, 0);
+
+  for (guint i = 0; i < fixture->records->len; i++)
+    {
+      const ElectorRecord *record = elector_fixture_get_record (fixture, i);
+
+      if (record->kind != ELECTOR_RECORD_DELIVER)
+        continue;
+      n += record->cause <= last[record->peer][record->node];
+      last[record->peer][record->node] = record->cause;
+    }
+  return n;
+}
+
+/* Does one of the first n_kinds things, at a round time, so that many events coincide. */
+static void
+disturb (ElectorFixture *fixture, GRand *rand, int n_kinds)
+{
+  static const char *const forms[] = {
+    "campaign A", "campaign A", "campaign A", "pause A", "resume A", "resume A", "hold on", "hold off",
+    "delay A>B 10ms", "delay A>B 0..90ms", "delay A>B PROBE 50ms", "delay A>B ECHO #2 20ms", "duplicate A>B PROBE",
+    "duplicate 90%",
+    /* These lose messages. */
+    "deliver A>B PROBE", "deliver A>B PROBE #2", "deliver A>B ECHO #3", "deliver A>B ECHO", "drop A>B PROBE #2",
+    "drop A>B ECHO", "crash A", "recover A", "recover A", "cut A>B", "heal", "loss 30%", "loss 0%",
+  };
+  g_autofree char *fault = g_strdup (forms[g_rand_int_range (rand, 0, MIN (n_kinds, (int) G_N_ELEMENTS (forms)))]);
+  int from = g_rand_int_range (rand, 0, 3), to = (from + g_rand_int_range (rand, 1, 3)) % 3;
+
+  g_strdelimit (fault, "A", (char) ('1' + from));
+  if (strchr (fault, '>') != NULL)
+    strchr (fault, '>')[1] = (char) ('1' + to);
+  if (g_rand_int_range (rand, 0, 4) == 0)
+    elector_world_run (&fixture->world, fixture->world.time + 10 * ELECTOR_MSEC - 1);
+  elector_world_set_time (&fixture->world, (fixture->world.time + 1) / ELECTOR_MSEC * ELECTOR_MSEC);
+  elector_fixture_do (fixture, fault);
+}
+
+#define N_LOSSLESS_KINDS 14
+
+static void
+test_ordered_random (void)
+{
+  static const char *const repairs[] = { "hold off", "resume 1", "resume 2", "resume 3" };
+
+  for (guint seed = 1; seed <= 200; seed++)
+    {
+      g_autoptr (ElectorFixture) fixture = new_ordered (3, seed % 4 < 2 ? "10ms" : "0..90ms", seed);
+      g_autoptr (GRand) rand = g_rand_new_with_seed (seed);
+      ElectorWorld copy = { 0 };
+      guint n_lost, n_heads = 0;
+
+      for (guint i = 0; i < 300; i++)
+        disturb (fixture, rand, seed % 2 == 0 ? N_LOSSLESS_KINDS : G_MAXINT);
+      for (guint i = 0; i < G_N_ELEMENTS (repairs); i++)
+        elector_fixture_do (fixture, repairs[i]);
+      elector_world_copy (&copy, &fixture->world);
+      elector_world_run (&copy, 60 * ELECTOR_SEC);
+      elector_fixture_run (fixture, "60s");
+      g_assert_cmpuint (copy.n_events, ==, fixture->world.n_events);
+      elector_world_clear (&copy);
+
+      g_assert_cmpuint (count_out_of_order (fixture), ==, 0);
+      n_lost = elector_fixture_count (fixture, ELECTOR_RECORD_DROP, -1, 0);
+      g_assert_true (seed % 2 == 1 || n_lost == 0);
+      g_assert_cmpuint (elector_fixture_count (fixture, ELECTOR_RECORD_DELIVER, -1, 0) + n_lost, ==,
+                        elector_fixture_count (fixture, ELECTOR_RECORD_SEND, -1, 0));
+      for (guint i = 0; i < fixture->records->len; i++)
+        n_heads += elector_record_is_head (elector_fixture_get_record (fixture, i));
+      g_assert_cmpuint (n_heads, ==, fixture->world.n_events + 4); /* the start, and three boots */
+    }
+}
+
+/* The same faults do break the order of other links. */
+static void
+test_unordered_random (void)
+{
+  g_autoptr (ElectorFixture) fixture = new_probe (3, "0..90ms", ELECTOR_SEC, ELECTOR_SEC);
+  g_autoptr (GRand) rand = g_rand_new_with_seed (1);
+
+  for (guint i = 0; i < 300; i++)
+    disturb (fixture, rand, N_LOSSLESS_KINDS - 2);
+  g_assert_cmpuint (count_out_of_order (fixture), >, 0);
+}
+
+static void
+test_ordered_by_hand (void)
+{
+  g_autoptr (ElectorFixture) fixture = new_ordered (2, "10ms", 1);
+
+  for (guint i = 0; i < 5; i++)
+    elector_fixture_do (fixture, "campaign 1");
+  g_assert_false (elector_fixture_do (fixture, "duplicate 1>2 PROBE"));
+  g_assert_false (elector_fixture_do (fixture, "duplicate 10%"));
+
+  /* The second overtakes the first, which is lost. The third is postponed, and the last two wait for it. */
+  g_assert_true (elector_fixture_do (fixture, "deliver 1>2 PROBE #2"));
+  g_assert_false (elector_fixture_do (fixture, "delay 1>2 PROBE 50ms"));
+  g_assert_true (elector_fixture_do (fixture, "delay 1>2 PROBE #2 50ms"));
+  elector_fixture_run (fixture, "65ms");
+  assert_list (fixture, ELECTOR_RECORD_DROP, "2@10");
+  assert_list (fixture, ELECTOR_RECORD_DELIVER, "2@0 1@10 2@60 2@60 2@60");
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -699,5 +823,8 @@ main (int argc, char *argv[])
   g_test_add_func ("/world/copy", test_copy);
   g_test_add_func ("/world/deadlines", test_deadlines);
   g_test_add_func ("/world/causes", test_causes);
+  g_test_add_func ("/world/ordered/random", test_ordered_random);
+  g_test_add_func ("/world/ordered/by-hand", test_ordered_by_hand);
+  g_test_add_func ("/world/unordered/random", test_unordered_random);
   return g_test_run ();
 }

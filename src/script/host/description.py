@@ -67,4 +67,10 @@ def describe(program: Program) -> dict[str, Any]:
             raise Problem(f'`BASED_ON` names a built-in algorithm, like "raft", not {show(based_on)}.',
                           evaluation.index.line_of_definition('BASED_ON'))
         description['based_on'] = based_on
+    ordered_links = evaluation.namespace.get('ORDERED_LINKS', False)
+    if not isinstance(ordered_links, bool):
+        raise Problem(f'`ORDERED_LINKS` is True or False, not {show(ordered_links)}.',
+                      evaluation.index.line_of_definition('ORDERED_LINKS'))
+    if ordered_links:
+        description['ordered_links'] = True
     return description
