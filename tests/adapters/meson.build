@@ -22,3 +22,9 @@ if get_option('b_sanitize') == 'none'
     timeout: test_timeout,
   )
 endif
+
+# meson compile etcd-current: the tests of etcd's library with go.etcd.io/raft/v3, which Go downloads.
+run_target('etcd-current',
+  command: [python, '-B', files('test-etcd.py'), elector_cli],
+  env: {'ELECTOR_TEST_ETCD': '3.7'},
+)

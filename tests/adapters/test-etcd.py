@@ -8,7 +8,6 @@ import os
 import pathlib
 import shutil
 import statistics
-import subprocess
 import sys
 import tempfile
 import unittest
@@ -16,11 +15,11 @@ import unittest
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path.insert(0, str(HERE.parent / 'cli'))
 
-from command import DATA, Case, call, main, parse_object  # noqa: E402
+import etcd_library  # noqa: E402
+from command import Case, call, main, parse_object  # noqa: E402
 from etcd_failover import measure_failovers  # noqa: E402
 
-GOPATH = '/usr/share/gocode'
-LIBRARY = pathlib.Path(GOPATH, 'src/go.etcd.io/etcd/raft/rawnode.go')  # version 3.4, as in Debian 12
+VERSION = os.environ.get('ELECTOR_TEST_ETCD', '3.4')  # Debian's; "3.7" comes from the Go module proxy.
 BOTH = '-pre-vote -check-quorum'
 
 
@@ -28,9 +27,7 @@ BOTH = '-pre-vote -check-quorum'
 def build():
     folder = tempfile.mkdtemp()
     atexit.register(shutil.rmtree, folder)
-    subprocess.run(['go', 'build', os.path.join(DATA, 'adapters/etcd/etcd-raft.go')], cwd=folder, check=True,
-                   env={'GOCACHE': os.path.join(folder, 'cache'), **os.environ, 'GO111MODULE': 'off', 'GOPATH': GOPATH})
-    return os.path.join(folder, 'etcd-raft')
+    return etcd_library.build(folder, VERSION)
 
 
 def etcd(switches=''):
@@ -42,7 +39,8 @@ def select(records, kind, name, node):
 
 
 @unittest.skipUnless(shutil.which('go'), 'Go is not installed')
-@unittest.skipUnless(LIBRARY.exists(), 'golang-etcd-server-dev 3.4 is not installed')
+@unittest.skipUnless(VERSION != '3.4' or (etcd_library.DEBIAN_LIBRARY / 'rawnode.go').exists(),
+                     'golang-etcd-server-dev 3.4 is not installed')
 class Etcd(Case):
     def play(self, switches, *faults, options=()):
         return self.run_json(etcd(switches), '--nodes=3', '--until=12s', '--fail-on=term-vote', '--fault=0s campaign 1',

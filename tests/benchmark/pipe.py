@@ -29,7 +29,8 @@ def list_programs(folder):
     subprocess.run(['go', 'build', '-o', f'{folder}/bully', 'bully.go', 'elector.go'], cwd=adapters / 'go', check=True)
     yield 'Go adapter, bully', f'exec:{folder}/bully'
     if os.path.exists(f'{GOPATH}/src/go.etcd.io/etcd/raft/rawnode.go'):
-        subprocess.run(['go', 'build', adapters / 'etcd/etcd-raft.go'], cwd=folder, env=environment, check=True)
+        subprocess.run(['go', 'build', '-o', f'{folder}/etcd-raft', 'etcd-raft.go', 'v3.4.go'], cwd=adapters / 'etcd',
+                       env=environment, check=True)
         yield 'Go, stateful, etcd', f'exec:{folder}/etcd-raft -pre-vote -check-quorum'
 
 

@@ -1,10 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-// Runs etcd's Raft library, version 3.4, as a stateful program behind Elector's pipe. On Debian 12:
+// Runs etcd's Raft library as a stateful program behind Elector's pipe. A second file has what depends on the library's
+// version. In a copy of this folder, for go.etcd.io/raft/v3 as go.mod names it:
+//
+//	go build -o etcd-raft .
+//	elector-cli fuzz --algorithm='exec:./etcd-raft -pre-vote -check-quorum'
+//
+// Or for the version of Debian 12:
 //
 //	sudo apt install golang-go golang-etcd-server-dev
-//	GO111MODULE=off GOPATH=/usr/share/gocode go build etcd-raft.go
-//	elector-cli fuzz --algorithm='exec:./etcd-raft -pre-vote -check-quorum'
+//	GO111MODULE=off GOPATH=/usr/share/gocode go build etcd-raft.go v3.4.go
 //
 // Each instance is one RawNode with its storage in memory. The library is used unchanged. The adapter reaches behind its
 // API in two places: it replaces the random number generator, and it reads private fields for the fingerprint.
@@ -17,16 +22,10 @@ import (
 	"fmt"
 	"log"
 	"math"
-	"math/rand"
 	"os"
 	"reflect"
 	"strconv"
-	"sync"
 	"unsafe"
-
-	"go.etcd.io/etcd/raft"
-	pb "go.etcd.io/etcd/raft/raftpb"
-	"go.etcd.io/etcd/raft/tracker"
 )
 
 var (
@@ -36,17 +35,18 @@ var (
 )
 
 // The names are those of Elector's own Raft, which lacks separate heartbeats.
-var messageNames = map[pb.MessageType]string{
-	pb.MsgPreVote: "PRE-VOTE", pb.MsgPreVoteResp: "PRE-VOTE-REPLY", pb.MsgVote: "VOTE", pb.MsgVoteResp: "VOTE-REPLY",
-	pb.MsgApp: "APPEND", pb.MsgAppResp: "APPEND-REPLY", pb.MsgTimeoutNow: "TIMEOUT-NOW",
-	pb.MsgHeartbeat: "HEARTBEAT", pb.MsgHeartbeatResp: "HEARTBEAT-REPLY",
+var messageNames = map[string]string{
+	"MsgPreVote": "PRE-VOTE", "MsgPreVoteResp": "PRE-VOTE-REPLY", "MsgVote": "VOTE", "MsgVoteResp": "VOTE-REPLY",
+	"MsgApp": "APPEND", "MsgAppResp": "APPEND-REPLY", "MsgTimeoutNow": "TIMEOUT-NOW",
+	"MsgHeartbeat": "HEARTBEAT", "MsgHeartbeatResp": "HEARTBEAT-REPLY",
 }
+
+type object = map[string]any
 
 // The defaults of an etcd server: a timeout of 10 to 19 ticks, of which the first has already begun.
 var defaults = parameters{Heartbeat: 0.1, ElectionTimeout: [2]float64{0.9, 1.9}}
 
 func describe() any {
-	type object = map[string]any
 	basedOn := "raft"
 	if *preVote {
 		basedOn += " pre-vote"
@@ -107,13 +107,9 @@ type request struct {
 }
 
 type send struct {
-	To     uint64 `json:"to"`
-	Name   string `json:"name"`
-	Fields struct {
-		Term    uint64 `json:"term"`
-		Granted *bool  `json:"granted,omitempty"`
-		Success *bool  `json:"success,omitempty"`
-	} `json:"fields"`
+	To      uint64 `json:"to"`
+	Name    string `json:"name"`
+	Fields  object `json:"fields"`
 	Payload []byte `json:"payload"`
 }
 
@@ -139,7 +135,7 @@ type reply struct {
 
 func main() {
 	flag.Parse()
-	(*lockedRandom)(libraryRandom).generator = rand.New(&seed)
+	replaceGenerator()
 	input, output := bufio.NewReaderSize(os.Stdin, 1<<16), bufio.NewWriterSize(os.Stdout, 1<<16)
 	replies := json.NewEncoder(output)
 	nodes := map[int]*node{}
@@ -172,33 +168,40 @@ func check(err error) {
 	}
 }
 
-// --- Randomness ---
+// --- The library's data, in a form that is the same for all versions ---
 
-// The library draws its election timeouts from a private generator, which it seeds from the clock.
-//
-//go:linkname libraryRandom go.etcd.io/etcd/raft.globalRand
-var libraryRandom unsafe.Pointer
+type hardState struct{ term, vote, commit uint64 }
 
-// This is the layout of that generator.
-type lockedRandom struct {
-	mutex     sync.Mutex
-	generator *rand.Rand
+type entry struct{ term, index uint64 }
+
+type message struct {
+	kind                             string
+	to, term, index, logTerm, commit uint64
+	nEntries                         int
+	reject                           bool
+	payload                          []byte
 }
 
-// A seedSource returns the seed of the step for every draw. Only the last timeout that a step draws has any effect.
-type seedSource struct {
+// An update is what a Ready asks for: to persist the state, if it is not nil, and the entries, and then to send.
+type update struct {
+	state    *hardState
+	entries  []entry
+	messages []message
+}
+
+// --- Randomness ---
+
+// The library's only random number is the part of an election timeout that exceeds ElectionTick. Every draw in a step
+// has the same result, because only the last one has any effect.
+var seed struct {
 	value  int64
+	limit  int64 // ElectionTick
 	isUsed bool
 }
 
-var seed seedSource
-
-func (s *seedSource) Seed(value int64) { *s = seedSource{value: value} }
-
-// Int63 stays in the lower half of its range, from which Intn never draws again.
-func (s *seedSource) Int63() int64 {
-	s.isUsed = true
-	return s.value % (1 << 30) << 32
+func draw() int64 {
+	seed.isUsed = true
+	return seed.value % (1 << 30) % seed.limit
 }
 
 // --- A node ---
@@ -207,26 +210,15 @@ func (s *seedSource) Int63() int64 {
 func toLibrary(id uint64) uint64 { return id + 1 }
 
 func fromLibrary(id uint64) *uint64 {
-	if id == raft.None {
+	if id == 0 {
 		return nil
 	}
 	id--
 	return &id
 }
 
-// A storage starts with all nodes as voters, and needs no log entries for that.
-type storage struct {
-	*raft.MemoryStorage
-	voters []uint64
-}
-
-func (s storage) InitialState() (pb.HardState, pb.ConfState, error) {
-	state, _, err := s.MemoryStorage.InitialState()
-	return state, pb.ConfState{Voters: s.voters}, err
-}
-
 // A quietLogger leaves only errors and panics to the library's logger.
-type quietLogger struct{ raft.Logger }
+type quietLogger struct{ *defaultLogger }
 
 func (quietLogger) Debug(...any)            {}
 func (quietLogger) Debugf(string, ...any)   {}
@@ -238,7 +230,7 @@ func (quietLogger) Panicf(format string, values ...any) {
 	panic(fmt.Sprintf(format, values...))
 }
 
-var logger = quietLogger{&raft.DefaultLogger{Logger: log.New(os.Stderr, "", 0)}}
+var logger = quietLogger{&defaultLogger{Logger: log.New(os.Stderr, "", 0)}}
 
 type node struct {
 	id         uint64
@@ -246,35 +238,38 @@ type node struct {
 	disk       disk
 	parameters parameters
 	storage    storage
-	raw        *raft.RawNode // nil before the node has started
+	raw        *rawNode // nil before the node has started
 }
 
-func (n *node) start() {
+func (n *node) electionTicks() int {
 	tick, timeout := n.parameters.Heartbeat, n.parameters.ElectionTimeout
 	ticks := math.Round((timeout[1] - timeout[0]) / tick)
 	if math.Abs(timeout[0]-(ticks-1)*tick) > 1e-6 || math.Abs(timeout[1]-(2*ticks-1)*tick) > 1e-6 {
 		panic("election-timeout must range from n − 1 to 2n − 1 heartbeats, like 900ms..1900ms")
 	}
-	n.storage = storage{MemoryStorage: raft.NewMemoryStorage()}
+	return int(ticks)
+}
+
+func (n *node) start() {
+	var voters []uint64
 	for _, id := range n.ring {
-		n.storage.voters = append(n.storage.voters, toLibrary(id))
+		voters = append(voters, toLibrary(id))
 	}
-	var entries []pb.Entry
+	var entries []entry
 	for _, run := range n.disk.Log {
 		for i := uint64(0); i < run[1]; i++ {
-			entries = append(entries, pb.Entry{Term: run[0], Index: uint64(len(entries) + 1)})
+			entries = append(entries, entry{term: run[0], index: uint64(len(entries) + 1)})
 		}
 	}
-	check(n.storage.Append(entries))
-	check(n.storage.SetHardState(pb.HardState{Term: n.disk.Term, Vote: n.disk.Vote, Commit: n.disk.Commit}))
+	n.storage = newStorage(voters, hardState{n.disk.Term, n.disk.Vote, n.disk.Commit}, entries)
 	messageSize := uint64(1 << 20)
 	if *oneEntry {
 		messageSize = 0
 	}
 
 	// Without a limit on messages in flight, the fingerprint can leave out which ones are.
-	raw, err := raft.NewRawNode(&raft.Config{
-		ID: toLibrary(n.id), ElectionTick: int(ticks), HeartbeatTick: 1, Storage: n.storage, Logger: logger,
+	raw, err := newRawNode(&config{
+		ID: toLibrary(n.id), ElectionTick: n.electionTicks(), HeartbeatTick: 1, Storage: n.storage, Logger: logger,
 		MaxSizePerMsg: messageSize, MaxInflightMsgs: math.MaxInt32, PreVote: *preVote, CheckQuorum: *checkQuorum,
 	})
 	check(err)
@@ -292,7 +287,7 @@ func (n *node) answer(r *request) (result any) {
 		n.disk = disk{Term: r.Event.Term, Log: r.Event.LogTerms}
 		return &reply{Term: n.disk.Term, LogTerms: n.disk.Log, Disk: &n.disk}
 	}
-	seed.Seed(r.Seed)
+	seed.value, seed.limit, seed.isUsed = r.Seed, int64(n.electionTicks()), false
 	answer := &reply{}
 	n.handle(r, answer)
 	messages := n.advance(answer)
@@ -315,9 +310,7 @@ func (n *node) handle(r *request, answer *reply) {
 		n.raw.Tick()
 		answer.Timers = []timer{{"tick", [2]float64{tick, tick}}}
 	case "message":
-		var message pb.Message
-		check(message.Unmarshal(r.Event.Payload))
-		_ = n.raw.Step(message)
+		_ = n.raw.Step(decode(r.Event.Payload))
 	case "election":
 		_ = n.raw.Campaign()
 	case "write":
@@ -328,27 +321,25 @@ func (n *node) handle(r *request, answer *reply) {
 }
 
 // advance persists what the library asks for, and returns the messages to send afterwards.
-func (n *node) advance(answer *reply) (messages []pb.Message) {
+func (n *node) advance(answer *reply) (messages []message) {
 	for n.raw.HasReady() {
-		ready := n.raw.Ready()
-		if state := ready.HardState; !raft.IsEmptyHardState(state) {
-			n.disk.Term, n.disk.Vote, n.disk.Commit = state.Term, state.Vote, state.Commit
+		next := takeReady(n.raw, n.storage)
+		if next.state != nil {
+			n.disk.Term, n.disk.Vote, n.disk.Commit = next.state.term, next.state.vote, next.state.commit
 			answer.Disk = &n.disk
 		}
-		if len(ready.Entries) > 0 {
-			check(n.storage.Append(ready.Entries))
-			n.disk.Log = appendRuns(n.disk.Log, ready.Entries)
+		if len(next.entries) > 0 {
+			n.disk.Log = appendRuns(n.disk.Log, next.entries)
 			answer.Disk = &n.disk
 		}
-		messages = append(messages, ready.Messages...)
-		n.raw.Advance(ready)
+		messages = append(messages, next.messages...)
 	}
 	return messages
 }
 
 // appendRuns cuts a log off before the first of the entries, and appends them.
-func appendRuns(old [][2]uint64, entries []pb.Entry) (runs [][2]uint64) {
-	for left, i := entries[0].Index-1, 0; left > 0; i++ {
+func appendRuns(old [][2]uint64, entries []entry) (runs [][2]uint64) {
+	for left, i := entries[0].index-1, 0; left > 0; i++ {
 		run := old[i]
 		if run[1] > left {
 			run[1] = left
@@ -356,42 +347,54 @@ func appendRuns(old [][2]uint64, entries []pb.Entry) (runs [][2]uint64) {
 		runs, left = append(runs, run), left-run[1]
 	}
 	for _, entry := range entries {
-		if len(runs) == 0 || runs[len(runs)-1][0] != entry.Term {
-			runs = append(runs, [2]uint64{entry.Term, 0})
+		if len(runs) == 0 || runs[len(runs)-1][0] != entry.term {
+			runs = append(runs, [2]uint64{entry.term, 0})
 		}
 		runs[len(runs)-1][1]++
 	}
 	return runs
 }
 
-func (n *node) report(messages []pb.Message, answer *reply) {
+// fields returns what Elector shows of a message.
+func (m *message) fields() object {
+	fields := object{"term": m.term}
+	switch m.kind {
+	case "MsgVote", "MsgPreVote":
+		fields["last_index"], fields["last_term"] = m.index, m.logTerm
+	case "MsgVoteResp", "MsgPreVoteResp":
+		fields["granted"] = !m.reject
+	case "MsgApp":
+		fields["prev_index"], fields["prev_term"] = m.index, m.logTerm
+		fields["entries"], fields["commit"] = m.nEntries, m.commit
+	case "MsgAppResp":
+		if fields["success"] = !m.reject; !m.reject {
+			fields["index"] = m.index
+		}
+	case "MsgHeartbeat":
+		fields["commit"] = m.commit
+	}
+	return fields
+}
+
+func (n *node) report(messages []message, answer *reply) {
 	status := n.raw.BasicStatus()
-	answer.Leader, answer.Vote = fromLibrary(status.Lead), fromLibrary(status.Vote)
-	answer.Term, answer.Commit, answer.SeedUsed = status.Term, status.Commit, seed.isUsed
+	state := convertState(status.HardState)
+	answer.Leader, answer.Vote = fromLibrary(status.Lead), fromLibrary(state.vote)
+	answer.Term, answer.Commit, answer.SeedUsed = state.term, state.commit, seed.isUsed
 	answer.LogTerms = append([][2]uint64{}, n.disk.Log...)
-	switch status.RaftState {
-	case raft.StateCandidate:
+	switch status.RaftState.String() {
+	case "StateCandidate":
 		answer.Candidate = true
-	case raft.StatePreCandidate:
+	case "StatePreCandidate":
 		answer.Candidate = "pre"
-	case raft.StateLeader:
+	case "StateLeader":
 		answer.NextIndex = map[uint64]uint64{}
 		for id, progress := range n.tracker().Progress {
 			answer.NextIndex[*fromLibrary(id)] = progress.Next
 		}
 	}
-	for _, message := range messages {
-		payload, err := message.Marshal()
-		check(err)
-		item, agrees := send{To: *fromLibrary(message.To), Name: messageNames[message.Type], Payload: payload}, !message.Reject
-		item.Fields.Term = message.Term
-		switch message.Type {
-		case pb.MsgVoteResp, pb.MsgPreVoteResp:
-			item.Fields.Granted = &agrees
-		case pb.MsgAppResp:
-			item.Fields.Success = &agrees
-		}
-		answer.Send = append(answer.Send, item)
+	for _, m := range messages {
+		answer.Send = append(answer.Send, send{*fromLibrary(m.to), messageNames[m.kind], m.fields(), m.payload})
 	}
 	answer.Fingerprint = n.fingerprint(status)
 }
@@ -399,52 +402,53 @@ func (n *node) report(messages []pb.Message, answer *reply) {
 // --- The fingerprint ---
 
 // privateField returns a function that finds a field of the state machine behind a RawNode.
-func privateField[T any](name string) func(*raft.RawNode) *T {
-	machine, _ := reflect.TypeOf(raft.RawNode{}).FieldByName("raft")
+func privateField[T any](name string) func(*rawNode) *T {
+	machine, _ := reflect.TypeOf(rawNode{}).FieldByName("raft")
 	field, _ := machine.Type.Elem().FieldByName(name)
 	if field.Type != reflect.TypeOf(new(T)).Elem() {
 		panic("this version of the library has no field " + name)
 	}
-	return func(raw *raft.RawNode) *T {
+	return func(raw *rawNode) *T {
 		return (*T)(unsafe.Add(*(*unsafe.Pointer)(unsafe.Add(unsafe.Pointer(raw), machine.Offset)), field.Offset))
 	}
 }
 
 var (
-	progressTracker = privateField[tracker.ProgressTracker]("prs")
-	elapsedTicks    = privateField[int]("electionElapsed")
-	drawnTimeout    = privateField[int]("randomizedElectionTimeout")
+	nodeTracker  = privateField[progressTracker](trackerField)
+	elapsedTicks = privateField[int]("electionElapsed")
+	drawnTimeout = privateField[int]("randomizedElectionTimeout")
 )
 
-func (n *node) tracker() *tracker.ProgressTracker { return progressTracker(n.raw) }
+func (n *node) tracker() *progressTracker { return nodeTracker(n.raw) }
+
+func bit(value bool) uint64 {
+	if value {
+		return 1
+	}
+	return 0
+}
 
 // fingerprint lists all that can influence the node's future besides its disk, which Elector compares itself.
-func (n *node) fingerprint(status raft.BasicStatus) string {
+func (n *node) fingerprint(status basicStatus) string {
 	var text []byte
 	add := func(values ...uint64) {
 		for _, value := range values {
 			text = append(strconv.AppendUint(text, value, 10), ' ')
 		}
 	}
-	bit := func(value bool) uint64 {
-		if value {
-			return 1
-		}
-		return 0
-	}
 
-	leads := status.RaftState == raft.StateLeader
+	leads := status.RaftState.String() == "StateLeader"
 	add(uint64(status.RaftState), status.Lead, status.LeadTransferee)
 	if !leads {
 		add(uint64(*elapsedTicks(n.raw)), uint64(*drawnTimeout(n.raw)))
-	} else if *checkQuorum || status.LeadTransferee != raft.None {
+	} else if *checkQuorum || status.LeadTransferee != 0 {
 		add(uint64(*elapsedTicks(n.raw)))
 	}
 	for _, id := range n.storage.voters {
 		if progress := n.tracker().Progress[id]; leads {
-			add(progress.Match, progress.Next, uint64(progress.State), bit(progress.ProbeSent),
-				bit(progress.RecentActive && *checkQuorum))
-		} else if status.RaftState != raft.StateFollower {
+			add(progress.Match, progress.Next, uint64(progress.State), bit(progress.RecentActive && *checkQuorum))
+			add(flowControl(progress)...)
+		} else if status.RaftState.String() != "StateFollower" {
 			granted, hasAnswered := n.tracker().Votes[id]
 			add(bit(hasAnswered), bit(granted))
 		}
