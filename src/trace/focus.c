@@ -166,7 +166,8 @@ are_alike (const ElectorFocusArrow *one, const ElectorFocusArrow *other)
 {
   return one->flight.type == other->flight.type && one->flight.meaning == other->flight.meaning
          && one->flight.id == other->flight.id && one->flight.entry == other->flight.entry
-         && one->is_lost == other->is_lost;
+         && one->is_lost == other->is_lost
+         && memcmp (one->flight.values, other->flight.values, sizeof one->flight.values) == 0;
 }
 
 /* Adds an arrow that is older than all others, unless a newer message replaces it. */

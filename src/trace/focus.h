@@ -32,7 +32,7 @@ typedef struct
 {
   ElectorStateFlight flight;
   gboolean is_lost;
-  guint count; /* of the messages that it stands for: those of its link with the same sign and fate */
+  guint count; /* of the messages that it stands for: those of its link with the same content and fate */
 } ElectorFocusArrow;
 
 /* The logs at the end of a step, which stay below the stage as one part of a figure. */

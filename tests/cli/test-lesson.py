@@ -84,6 +84,9 @@ class Lesson(Case):
                          {(sender, receiver): max(1, 2 ** (sender - 2))
                           for sender in range(1, 5) for receiver in range(sender + 1, 6)})
 
+    def test_votes_of_two_terms_are_not_counted_together(self):
+        self.assertEqual({message['count'] for message in self.play('figure-8')[3]['messages']}, {1})
+
     def test_a_count_in_the_status_names_no_node(self):
         step, = self.play(self.write('[elector]\nversion=1\ntitle=A\n[run]\nnodes=5\n[lesson]\n[step 1]\ntext=B\n'
                                      'ask=How many?\nanswer=number\ndo=campaign 1\nuntil=after 1ms\n'
