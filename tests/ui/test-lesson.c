@@ -386,6 +386,25 @@ test_small (void)
   ui_fixture_close (GTK_WINDOW (self.window));
 }
 
+static void
+test_algorithm_and_bug (void)
+{
+  Fixture self;
+  GtkLabel *label;
+
+  init (&self, "what-breaks-bully");
+  label = ui_fixture_get_child (ui_fixture_get_child (ui_fixture_get_child (self.window, "simulate"), "headline"),
+                                "algorithm");
+  ui_fixture_wait_frame (GTK_WIDGET (self.window));
+  g_assert_true (ui_fixture_is_shown (GTK_WIDGET (label)));
+  g_assert_cmpstr (gtk_label_get_label (label), ==, "Bully");
+  for (guint i = 0; i < 3; i++)
+    g_assert_true (gtk_widget_activate_action (self.bar, "lesson.skip", NULL));
+  ui_fixture_wait_frame (GTK_WIDGET (self.window));
+  g_assert_cmpstr (gtk_label_get_label (label), ==, "Bully · Bug: Concurrent elections");
+  ui_fixture_close (GTK_WINDOW (self.window));
+}
+
 /* The words are beside the picture, which keeps its size from step to step, as the buttons keep their place. */
 static void
 test_stage (void)
@@ -578,6 +597,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/lesson/click-too-many", test_click_too_many);
   g_test_add_func ("/lesson/one-narrator", test_one_narrator);
   g_test_add_func ("/lesson/earlier-progress", test_earlier_progress);
+  g_test_add_func ("/lesson/algorithm-and-bug", test_algorithm_and_bug);
   g_test_add_func ("/lesson/explanations", test_explanations);
   g_test_add_func ("/lesson/conflicting-writes", test_conflicting_writes);
   return g_test_run ();

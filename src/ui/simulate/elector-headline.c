@@ -32,6 +32,7 @@ struct _ElectorHeadline
 
   /* Template children */
   GtkLabel *answer;
+  GtkLabel *algorithm;
   GtkLabel *sentence;
   GtkWidget *why;
   GtkWidget *lamp; /* what the judge says, in a few words beside a symbol; a click shows the sentences behind them */
@@ -261,6 +262,27 @@ tell_error (ElectorHeadline *self, ElectorSimulation *simulation)
   return TRUE;
 }
 
+/* A lesson changes the algorithm and its bugs from step to step, and the stage shows neither. */
+static void
+update_algorithm (ElectorHeadline *self, const ElectorConfig *config)
+{
+  const ElectorProtocol *protocol = config->protocol;
+  g_autoptr (GString) text = g_string_new (_(protocol->name));
+  gboolean has_bug = FALSE;
+
+  for (guint i = 0; i < protocol->n_rules; i++)
+    if (elector_config_has_rule (config, i) && elector_rule_is_bug (&protocol->rules[i]))
+      {
+        /* Translators: follows the name of an algorithm; %s is the name of a bug */
+        g_string_append_printf (text, _(" · Bug: %s"), elector_rule_get_title (&protocol->rules[i]));
+        has_bug = TRUE;
+      }
+  if (g_str_equal (text->str, gtk_label_get_label (self->algorithm)))
+    return;
+  gtk_label_set_label (self->algorithm, text->str);
+  elector_css_class_set (self->algorithm, "heading", has_bug);
+}
+
 static void
 elector_headline_update (ElectorView *view, ElectorSimulation *simulation)
 {
@@ -270,6 +292,7 @@ elector_headline_update (ElectorView *view, ElectorSimulation *simulation)
   g_autofree char *text = elector_state_format_headline (state);
   guint n_leaders = state->n_leaders;
 
+  update_algorithm (self, state->config);
   gtk_widget_set_child_visible (self->lamp, state->config->start == 0); /* logs are not judged */
   if (tell_sum (self, simulation))
     return;
@@ -318,7 +341,7 @@ elector_headline_class_init (ElectorHeadlineClass *klass)
   ELECTOR_VIEW_CLASS (klass)->update = elector_headline_update;
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-headline.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorHeadline, answer, sentence, why, lamp, lamp_button, icon, words, popover,
-                         sentences, disclosure, details);
+                         sentences, disclosure, details, algorithm);
 }
 
 /* While it is compact, a long status is shortened instead of widening the column, which would move the code. */
@@ -328,10 +351,11 @@ elector_headline_set_compact (ElectorHeadline *self, gboolean compact)
   gtk_label_set_ellipsize (self->words, compact ? PANGO_ELLIPSIZE_END : PANGO_ELLIPSIZE_NONE);
 }
 
-/* While it is silent, the caption of the key event is hidden: a lesson is the narrator. */
+/* While it is silent, the algorithm's name replaces the caption of the key event: a lesson is the narrator. */
 void
 elector_headline_set_silent (ElectorHeadline *self, gboolean silent)
 {
   gtk_widget_set_visible (GTK_WIDGET (self->sentence), !silent);
+  gtk_widget_set_visible (GTK_WIDGET (self->algorithm), silent);
   gtk_widget_set_child_visible (self->why, !silent);
 }
