@@ -227,8 +227,10 @@ new_row (const ElectorCheck *check, const ElectorGrade *grade, guint index)
   const ElectorCheckResult *result = grade != NULL ? elector_grade_get_result (grade, index) : NULL;
   gboolean has_failed = result != NULL && result->outcome == ELECTOR_FUZZ_VIOLATED;
   /* Translators: the number of a check, and its name */
-  g_autofree char *name =
-      g_strdup_printf (check->is_hidden ? _ ("%u. %s (hidden)") : _ ("%u. %s"), check->number, _ (check->name));
+  g_autofree char *name = g_strdup_printf (check->is_condition ? _ ("%u. %s (condition)")
+                                           : check->is_hidden  ? _ ("%u. %s (hidden)")
+                                                               : _ ("%u. %s"),
+                                           check->number, _ (check->name));
   /* A GtkBox would ask the texts for their width at the row's height. If code in the reason has a taller font, GTK
    * answers with the width of the unwrapped reason, which pushes the button out of the pane. A grid does not ask. */
   GtkGrid *row = g_object_new (GTK_TYPE_GRID, "column-spacing", 8, NULL);
@@ -267,6 +269,22 @@ format_summary (ElectorCoursework *coursework)
   return g_steal_pointer (&points);
 }
 
+/* Says why checks that have passed earn no points. The title has no room for that. */
+static void
+add_points_note (Page *self, const ElectorGrade *grade)
+{
+  g_autofree char *reason = elector_grade_explain_points (grade, TRUE);
+  g_autofree char *points = elector_grade_describe_points (grade);
+  /* Translators: %s is like “0 of 6 points, because check 1 is worth no points” */
+  g_autofree char *text =
+      g_strdup_printf (ngettext ("Your program passes %u of %u check, but earns %s.",
+                                 "Your program passes %u of %u checks, but earns %s.", grade->results->len),
+                       elector_grade_count_passed (grade), grade->results->len, points);
+
+  if (reason != NULL)
+    gtk_box_append (self->content, elector_label_new (text, NULL));
+}
+
 static void
 update_checks (GtkWidget *widget, ElectorCoursework *coursework)
 {
@@ -289,6 +307,8 @@ update_checks (GtkWidget *widget, ElectorCoursework *coursework)
   elector_children_remove (self->content);
   if (error != NULL)
     gtk_box_append (self->content, elector_label_new (error->message, "error"));
+  if (grade != NULL)
+    add_points_note (self, grade);
   for (guint i = 0; assignment != NULL && i < assignment->checks->len; i++)
     gtk_box_append (self->content, new_row (elector_assignment_get_check (assignment, i), grade, i));
 }
