@@ -12,6 +12,7 @@
 #include "ui/lab/elector-lab-page.h"
 #include "ui/lab/lab-answer.h"
 #include "ui/widgets/elector-job-bar.h"
+#include "ui/widgets/elector-picture-strip.h"
 #include "run-fixture.h"
 #include "ui/stage/elector-vignette.h"
 #include "ui-fixture.h"
@@ -539,6 +540,42 @@ await_outcome (GtkWidget *fuzz)
   return gtk_label_get_label (ui_fixture_get_child (fuzz, "outcome"));
 }
 
+static gboolean
+mentions (GtkWidget *widget, const char *text)
+{
+  if (GTK_IS_LABEL (widget))
+    return strstr (gtk_label_get_label (GTK_LABEL (widget)), text) != NULL;
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL; child = gtk_widget_get_next_sibling (child))
+    if (mentions (child, text))
+      return TRUE;
+  return FALSE;
+}
+
+static void
+test_marked_step (void)
+{
+  g_autoptr (ElectorScenario) scenario = NULL;
+  ElectorScenarioParts parts;
+  ElectorSearch search;
+  GtkWidget *picture, *strip;
+  guint n_marked = 0;
+  Lab lab;
+
+  lab_init (&lab, 1200);
+  strip = ui_fixture_get_child (lab.view, "strip");
+  elector_scenario_parts_init (&parts, elector_registry_find_protocol ("raft"), 3);
+  g_assert_true (elector_scenario_parts_set_rule (&parts, "counts-stale-votes", TRUE, NULL));
+  scenario = elector_scenario_new (&parts);
+  elector_search_init (&search, elector_scenario_get_config (scenario));
+  elector_search_set_properties (&search, ELECTOR_PROPERTY_BIT (TERM_LEADER));
+  elector_question_view_ask (ELECTOR_QUESTION_VIEW (lab.view), &search);
+  ui_fixture_wait_until (is_answered, lab.view);
+  for (guint i = 0; (picture = elector_picture_strip_get_picture (ELECTOR_PICTURE_STRIP (strip), i)) != NULL; i++)
+    n_marked += mentions (picture, "in term 2, counted a vote from term 1") ? 1 : 0;
+  g_assert_cmpuint (n_marked, ==, 1);
+  lab_clear (&lab);
+}
+
 static void
 test_fuzz (void)
 {
@@ -551,6 +588,8 @@ test_fuzz (void)
   g_assert_false (gtk_widget_get_visible (ui_fixture_get_child (lab.view, "fuzz")));
   fuzz = start_fuzz (&lab, raft, "forgets-vote", ELECTOR_PROPERTY_TERM_VOTE);
   g_assert_cmpstr (await_outcome (fuzz), ==, "Violated");
+  g_assert_true (mentions (fuzz, "This step breaks a rule of Raft."));
+  g_assert_true (mentions (fuzz, "Node 1: "));
   ui_fixture_act (fuzz, "fuzz.watch");
   run = elector_run_new (lab.shown);
   elector_run_advance (run, elector_scenario_get_until (lab.shown));
@@ -559,6 +598,7 @@ test_fuzz (void)
   start_fuzz (&lab, raft, NULL, ELECTOR_PROPERTY_TERM_VOTE);
   ui_fixture_act (ui_fixture_get_child (fuzz, "job_bar"), "job.stop");
   g_assert_cmpstr (await_outcome (fuzz), ==, "Undecided");
+  g_assert_false (mentions (fuzz, "Node 1: "));
 
   /* Only the question's property counts, although the bug violates another. */
   start_fuzz (&lab, raft, "writes-alone", ELECTOR_PROPERTY_TERM_VOTE);
@@ -732,6 +772,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/question-view/closed-experts", test_closed_experts);
   g_test_add_func ("/question-view/fuzz-hang", test_fuzz_hang);
   g_test_add_func ("/question-view/fuzz", test_fuzz);
+  g_test_add_func ("/question-view/marked-step", test_marked_step);
   g_test_add_func ("/question-view/stuck", test_stuck);
   g_test_add_func ("/question-view/progress", test_progress);
   return g_test_run ();

@@ -4,8 +4,9 @@
 
 #include "elector-lab-page.h"
 #include "script/script.h"
-#include "search/fuzzer.h"
+#include "search/guarantees.h"
 #include "ui/widgets/elector-job-bar.h"
+#include "ui/widgets/elector-picture-strip.h"
 #include "ui/widgets/elector-wrap.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
@@ -19,6 +20,7 @@ typedef struct
   ElectorScript *script;  /* the search's own copy of a program, or NULL */
   ElectorPlan plan;       /* It holds a reference to its given run. */
   ElectorFuzzResult *result;
+  ElectorAccount *account; /* of its first failure, or NULL */
   GError *error;
 } FuzzJob;
 
@@ -37,6 +39,7 @@ struct _ElectorFuzzView
   GtkLabel *outcome;
   GtkWidget *watch;
   GtkLabel *sentence;
+  AdwBin *account;
 };
 
 ELECTOR_DEFINE_TEMPLATE_TYPE (ElectorFuzzView, elector_fuzz_view, ADW_TYPE_BIN)
@@ -49,6 +52,7 @@ fuzz_job_free (gpointer data)
   FuzzJob *self = data;
 
   g_clear_pointer (&self->result, elector_fuzz_result_free);
+  g_clear_pointer (&self->account, elector_account_unref);
   g_clear_object (&self->plan.given_run);
   g_clear_object (&self->question.start);
   g_clear_pointer (&self->script, elector_script_free);
@@ -132,6 +136,8 @@ run_job (gpointer data, GCancellable *cancellable, ElectorBackgroundJob *job)
   make_plan (self);
   elector_effort_init (&effort, self->plan.config.protocol, 0, cancellable);
   self->result = elector_fuzz (&self->plan, &effort, progress_cb, job);
+  if (self->result->outcome == ELECTOR_FUZZ_VIOLATED)
+    self->account = elector_failure_explain (self->result->failures->pdata[0], elector_protocol_is_raft (protocol));
   if (self->script != NULL)
     elector_script_sleep (self->script);
 }
@@ -180,6 +186,7 @@ show_result (ElectorFuzzView *self, FuzzJob *job)
   sentence = g_strjoin ("\n", reason, tried, NULL);
   gtk_label_set_label (self->outcome, title);
   gtk_label_set_label (self->sentence, sentence);
+  adw_bin_set_child (self->account, job->account != NULL ? elector_account_new_widget (job->account) : NULL);
   elector_css_class_set (self->outcome, "warning", failure != NULL);
   gtk_widget_set_visible (self->watch, failure != NULL);
   gtk_widget_set_visible (self->result, TRUE);
@@ -297,6 +304,7 @@ elector_fuzz_view_class_init (ElectorFuzzViewClass *klass)
   gtk_widget_class_install_action (widget_class, "fuzz.watch", NULL, watch_action);
   ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_JOB_BAR, ELECTOR_TYPE_WRAP);
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-fuzz-view.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorFuzzView, method, search, job_bar, result, outcome, watch, sentence);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorFuzzView, method, search, job_bar, result, outcome, watch, sentence,
+                         account);
   ELECTOR_BIND_CALLBACKS (widget_class, done_cb);
 }

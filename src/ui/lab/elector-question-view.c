@@ -136,12 +136,19 @@ add_pictures (ElectorQuestionView *self, GtkWidget *row, int rule)
   g_autoptr (ElectorRun) run = scenario != NULL ? elector_run_new (scenario) : NULL;
   ElectorHandOut story;
   ElectorTime since = elector_search_get_begin (&search), until;
+  g_autoptr (ElectorAccount) account = NULL;
+  ElectorTime marked = -1; /* the time of the first step that breaks a rule of Raft */
   guint last_step = 0;
 
   if (run == NULL)
     return;
   until = elector_counterexample_get_last_step (scenario);
   elector_run_advance (run, until);
+  if (!only_last && is_found (&self->verdict) && elector_protocol_is_raft (search.config.protocol))
+    account = elector_scenario_explain (scenario, self->verdict.broken, until, TRUE);
+  for (guint i = 0; account != NULL && i < account->steps->len; i++)
+    if (g_array_index (account->steps, ElectorAccountStep, i).is_marked)
+      marked = g_array_index (account->steps, ElectorAccountStep, i).time;
   if (elector_hand_out_init (&story, scenario, elector_run_get_trace (run), since, until, ELECTOR_HAND_OUT_PAGE_MAX,
                              NULL))
     for (guint i = only_last ? story.n - 1 : 0; i < story.n; i++)
@@ -161,6 +168,13 @@ add_pictures (ElectorQuestionView *self, GtkWidget *row, int rule)
           /* Translators: the number of a step, and what happens in it */
           text = g_strdup_printf (_("Step %u: %s"), step, sentence);
         last_step = step;
+        if (marked >= since && marked < time)
+          {
+            g_autofree char *mark = elector_account_format_mark (account), *caption = text;
+
+            text = g_strjoin ("\n", caption != NULL ? caption : sentence, mark, NULL);
+            marked = -1;
+          }
         if (only_last)
           {
             picture = elector_picture_new_single (scenario, time, text != NULL ? text : sentence);

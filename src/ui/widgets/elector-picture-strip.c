@@ -6,6 +6,8 @@
 #include "elector-wrap.h"
 #include "helpers.h"
 
+#include <glib/gi18n.h>
+
 #define SINGLE_HEIGHT 104
 
 /* Sizes are in pixels. A picture with logs is twice as wide. */
@@ -114,4 +116,46 @@ elector_picture_new_single (ElectorScenario *run, ElectorTime time, const char *
 
   gtk_widget_set_tooltip_text (button, caption);
   return button;
+}
+
+/* --- The account in words --- */
+
+char *
+elector_account_format_mark (const ElectorAccount *account)
+{
+  return g_strjoin (" ", _ ("This step breaks a rule of Raft."), account->breach, _ ("The rule:"),
+                    elector_raft_rule_to_text (account->rule), NULL);
+}
+
+static void
+add_row (GtkGrid *grid, int row, guint number, const char *text, const char *css_class)
+{
+  g_autofree char *ordinal = number > 0 ? g_strdup_printf ("%u.", number) : NULL;
+  GtkWidget *label = elector_label_new (text, css_class);
+
+  gtk_widget_set_hexpand (label, TRUE);
+  gtk_grid_attach (grid, g_object_new (GTK_TYPE_LABEL, "label", ordinal, "xalign", 1.0, "yalign", 0.0, NULL), 0, row, 1,
+                   1);
+  gtk_grid_attach (grid, label, 1, row, 1, 1);
+}
+
+GtkWidget *
+elector_account_new_widget (const ElectorAccount *account)
+{
+  GtkGrid *grid = g_object_new (GTK_TYPE_GRID, "column-spacing", 6, "row-spacing", 4, "margin-top", 4, NULL);
+  g_autofree char *mark = account->breach != NULL ? elector_account_format_mark (account) : NULL;
+  g_autofree char *nodes = g_strjoinv ("\n", account->nodes);
+  int row = 0;
+
+  for (guint i = 0; i < account->steps->len; i++)
+    {
+      const ElectorAccountStep *step = &g_array_index (account->steps, ElectorAccountStep, i);
+
+      add_row (grid, row++, step->number, step->text, step->is_marked ? "heading" : NULL);
+      if (step->is_marked)
+        add_row (grid, row++, 0, mark, "error");
+    }
+  gtk_grid_attach (grid, elector_label_new (_ ("At the end:"), "heading"), 0, row++, 2, 1);
+  add_row (grid, row, 0, nodes, NULL);
+  return GTK_WIDGET (grid);
 }

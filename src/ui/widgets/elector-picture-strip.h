@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* A failing run as a strip of pictures, one for each step. The last picture has a frame, because it shows the failure.
- * Each picture is a button, and the caller decides what it does. */
+ * Each picture is a button, and the caller decides what it does. A run that is too long for pictures is shown as its
+ * account in words. */
 
 #pragma once
 
 #include "run/elector-scenario.h"
+#include "trace/account.h"
 
 #include <adwaita.h>
 
@@ -25,3 +27,9 @@ GtkWidget *elector_picture_strip_get_picture (ElectorPictureStrip *self, guint i
 
 /* Returns a button with a single picture, whose caption is its tooltip. */
 GtkWidget *elector_picture_new_single (ElectorScenario *run, ElectorTime time, const char *caption);
+
+/* Returns the steps of an account as a list, and the state of the nodes at the end. */
+GtkWidget *elector_account_new_widget (const ElectorAccount *account);
+
+/* Returns the sentences that say which rule the marked step breaks. The account must have one. */
+char *elector_account_format_mark (const ElectorAccount *account);
