@@ -63,7 +63,10 @@ add_query (ElectorPlan *self, guint32 properties, guint n_crashes, guint n_terms
   ElectorSearch search;
 
   elector_search_init (&search, &self->config);
-  if ((properties & self->invariants) != 0 && !elector_protocol_reads_clock (self->config.protocol))
+
+  /* The model checker lets messages overtake each other. */
+  if ((properties & self->invariants) != 0 && !elector_protocol_reads_clock (self->config.protocol)
+      && self->network.order != ELECTOR_LINKS_ORDERED)
     self->queries[self->n_queries++] = (ElectorQuery) {
       .properties = properties & self->invariants,
       .max_crashes = n_crashes,

@@ -1,3 +1,10 @@
+test('ordered-links', python,
+  args: ['-B', files('test-ordered-links.py'), elector_cli],
+  protocol: 'tap',
+  suite: ['adapters', 'unsanitized'],
+  timeout: test_timeout,
+)
+
 # The adapters are not C, so a build with sanitizers would only repeat these tests. Each skips itself if its compiler is
 # missing, so that one installed after "meson setup" is used.
 if get_option('b_sanitize') == 'none'
