@@ -15,3 +15,23 @@ run_target('line-trials',
 )
 
 write_mutants = executable('write-mutants', 'write-mutants.c', dependencies: mutation_dep)
+
+audit_env = run_env
+audit_env.set('WRITE_MUTANTS', write_mutants.full_path())
+
+foreach name, cases : {'audit': ['Operators', 'Audits'], 'audit-shipped': ['Shipped']}
+  test('mutation-' + name, python,
+    args: [files('test-audit.py'), elector_cli, cases],
+    depends: write_mutants,
+    env: audit_env,
+    protocol: 'tap',
+    suite: name == 'audit' ? ['mutation'] : ['mutation', 'unsanitized'],
+    timeout: test_timeout,
+  )
+endforeach
+
+# meson compile audits: audits all shipped assignments in full, and compares the results with harmless.txt.
+run_target('audits',
+  command: [python, files('test-audit.py'), elector_cli, 'Shipped.test_audits'],
+  env: {'ELECTOR_TEST_AUDITS': 'chang-roberts,bully,raft,ring,raft-log'},
+)

@@ -23,7 +23,7 @@ write_mutants (const char *program, const char *folder, GError **error)
       const ElectorMutant *mutant = mutants->pdata[i];
       g_autofree char *path = folder != NULL ? g_strdup_printf ("%s/mutant-%u.py", folder, mutant->number) : NULL;
 
-      if (path != NULL && !g_file_set_contents_full (path, mutant->source, -1, G_FILE_SET_CONTENTS_NONE, 0666, error))
+      if (path != NULL && !g_file_set_contents (path, mutant->source, -1, error))
         return FALSE;
       printf ("%u\t%s\t%u\t%s\n", mutant->number, mutant->operator_id, mutant->line, mutant->key);
     }
