@@ -12,8 +12,6 @@
 
 #include <glib/gi18n.h>
 
-#define FAULTS_SHOWN_MAX 30
-
 typedef struct
 {
   const ElectorCliAudit *request;
@@ -163,13 +161,13 @@ static void
 print_failure (const Job *self, guint index)
 {
   const ElectorAuditItem *item = elector_audit_get_item (self->audit, index);
-  guint n_faults = g_strv_length (item->faults);
+  g_auto (GStrv) lines = item->account != NULL ? elector_account_format (item->account) : g_strdupv (item->faults);
   g_autofree char *path = format_run_path (self, index);
 
   print_line (4, "%s", item->reason);
-  print_line (4, _ ("Nodes: %u. Faults: %u."), item->n_nodes, n_faults);
-  for (guint i = 0; i < n_faults && n_faults <= FAULTS_SHOWN_MAX; i++)
-    print_line (6, "%s", item->faults[i]);
+  print_line (4, ngettext ("The run has %u node:", "The run has %u nodes:", item->n_nodes), item->n_nodes);
+  for (guint i = 0; lines[i] != NULL; i++)
+    print_line (6, "%s", lines[i]);
   if (path != NULL)
     print_line (4, "%s%s", _ ("Run: "), path);
 }
@@ -251,6 +249,7 @@ item_to_json (const Job *self, guint index)
   json_object_set_new (object, "reason", elector_json_string (item->reason));
   json_object_set_new (object, "nodes", json_integer (item->n_nodes));
   json_object_set_new (object, "faults", elector_json_strings (item->faults));
+  json_object_set_new (object, "account", elector_account_to_json (item->account));
   json_object_set_new (object, "run", elector_json_string (path));
   json_object_set_new (object, "run_text", elector_json_string (item->run));
   return object;

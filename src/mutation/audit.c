@@ -7,6 +7,7 @@
 #include "grading/check-search.h"
 #include "run/run-file.h"
 #include "script/script.h"
+#include "search/guarantees.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -31,6 +32,7 @@ clear_item (ElectorAuditItem *item)
 {
   g_clear_pointer (&item->reason, g_free);
   g_clear_pointer (&item->faults, g_strfreev);
+  g_clear_pointer (&item->account, elector_account_unref);
   g_clear_pointer (&item->run, g_free);
 }
 
@@ -243,6 +245,7 @@ typedef struct
 static void
 describe_failure (ElectorAuditItem *item, const ElectorFailure *failure)
 {
+  const ElectorConfig *config = elector_scenario_get_config (failure->scenario);
   guint n_faults = 0;
   const ElectorFault *faults = elector_scenario_get_faults (failure->scenario, &n_faults);
   g_autoptr (ElectorScenario) scenario = NULL;
@@ -251,12 +254,13 @@ describe_failure (ElectorAuditItem *item, const ElectorFailure *failure)
   ElectorScenarioParts parts;
 
   item->reason = g_strdup (failure->reason);
-  item->n_nodes = elector_scenario_get_config (failure->scenario)->n_nodes;
+  item->n_nodes = config->n_nodes;
   item->faults = g_new0 (char *, n_faults + 1);
   for (guint i = 0; i < n_faults; i++)
     item->faults[i] = elector_scenario_format_fault (failure->scenario, &faults[i]);
   if (item->mutant == NULL)
     return;
+  item->account = elector_failure_explain (failure, elector_protocol_is_raft (config->protocol));
   elector_scenario_parts_copy (&parts, failure->scenario);
   g_free (parts.title);
   g_free (parts.description);

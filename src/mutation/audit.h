@@ -9,6 +9,7 @@
 
 #include "grading/grader.h"
 #include "mutation/mutant.h"
+#include "trace/account.h"
 
 typedef enum
 {
@@ -30,7 +31,8 @@ typedef struct
   char *reason; /* Translated sentences. */
   guint n_nodes;
   GStrv faults;
-  char *run; /* The text of the saved run, with the mutant's source. */
+  ElectorAccount *account; /* May be NULL. */
+  char *run;               /* The text of the saved run, with the mutant's source. */
 } ElectorAuditItem;
 
 typedef struct

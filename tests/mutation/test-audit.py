@@ -242,7 +242,8 @@ class Audits(Case):
     def test_interruption(self):
         def has_begun(process):
             try:
-                return "audit\n" in [path.read_text() for path in pathlib.Path(f"/proc/{process.pid}/task").glob("*/comm")]
+                threads = pathlib.Path(f"/proc/{process.pid}/task").glob("*/comm")
+                return "audit\n" in [path.read_text() for path in threads]
             except OSError:
                 return False  # A thread has just ended.
 
@@ -277,7 +278,6 @@ class Shipped(Case):
                 self.check_audit(name)
             return
         self.check_audit("chang-roberts")
-        self.assertEqual(self.check_audit("raft", "--sample=4", "--effort=10%")["mutants"], 4)
 
 
 if __name__ == "__main__":

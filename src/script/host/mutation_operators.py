@@ -100,7 +100,8 @@ class Mutator:
     # Text
 
     def _span(self, node: Any) -> tuple[int, int]:
-        return self._line_starts[node.lineno] + node.col_offset, self._line_starts[node.end_lineno] + node.end_col_offset
+        starts = self._line_starts
+        return starts[node.lineno] + node.col_offset, starts[node.end_lineno] + node.end_col_offset
 
     def _text(self, node: Any, precedence: int = 0) -> str:
         """Returns the source of an expression, in parentheses unless it binds at least so tightly."""
@@ -118,7 +119,7 @@ class Mutator:
             needed = _ATOM
         else:
             needed = _PRECEDENCE.index('Lambda')
-        is_enclosed = self._data[start - 1:start] == b'(' and self._data[end:end + 1] == b')' and _kind(parent) != 'Call'
+        is_enclosed = self._data[start - 1:start] + self._data[end:end + 1] == b'()' and _kind(parent) != 'Call'
         if node.end_lineno > node.lineno or (precedence < needed and not is_enclosed):
             text = '(' + text + '\n' * (node.end_lineno - node.lineno - text.count('\n')) + ')'
         return start, end, text
@@ -276,14 +277,14 @@ class Mutator:
                      self.drop_condition, self.drop_min_max, self.off_by_one, self.keep_in_memory,
                      self.update_collection, self.use_current_value)
         functions = [(*self._span(node), node.name) for node in self._index.nodes('FunctionDef')]
-        changes = []
+        changes: list[dict[str, Any]] = []
         for operator in operators:
             for edits in operator():
                 start = edits[0][0]
                 method = max(function for function in functions if function[0] <= start < function[1])[2]
                 changes.append({'operator': operator.__name__.replace('_', '-'), 'method': method, 'edits': edits,
                                 'line': self._data.count(b'\n', 0, start) + 1})
-        return sorted(changes, key=lambda change: change['line'])
+        return sorted(changes, key=lambda change: int(change['line']))
 
 
 def answer(source: str) -> dict[str, Any]:
