@@ -90,6 +90,18 @@ class Node:
             break
 '''
 
+UNUSUAL = """\
+class Node:
+    def start(self): self.disk.x = 1; self.y = [1, 2]
+    def on_a(self, sender, term, *, index=0):
+        if term > 3: return
+        if (n := len(self.y)) > 1 < term or (lambda x=1: x < 2)():
+            yield (yield n) == 1
+        if term \\
+           > 3 and not(term)and(sender)or[0]:
+            return f"{term + 1}", 2 ** 0, self.y[-1:term, 2], max(*self.y, 1), min((1, 2), (3, 4))[0] in {1, *self.y}
+"""
+
 
 class Operators(Case):
     def changes(self, mutants, operator):
@@ -133,6 +145,12 @@ class Operators(Case):
             self.assertEqual(list(mutants), keys)
             for mutant in mutants.values():
                 ast.parse(mutant[3])
+
+    def test_unusual_syntax(self):
+        mutants = self.mutate(UNUSUAL)
+        for mutant in mutants.values():
+            compile(mutant[3], "mutant.py", "exec")
+        self.assertIn("on_a: if term > 3: return => pass", mutants)
 
     def test_shipped_programs(self):
         """Each mutant is valid Python, is another program, and leaves all functions on their lines."""

@@ -25,7 +25,8 @@ _FLIPPED = {'<': '>', '<=': '>=', '>': '<', '>=': '<=', '==': '!=', '!=': '==', 
             'in': 'not in', 'not in': 'in'}
 
 # From the loosest binding to the tightest. Any other expression binds tighter still.
-_PRECEDENCE = ['NamedExpr', 'Lambda', 'IfExp', 'Or', 'And', 'Not', 'Compare', 'Add', 'BinOp', 'UnaryOp']
+_PRECEDENCE = ['Yield', 'YieldFrom', 'NamedExpr', 'Lambda', 'IfExp', 'Or', 'And', 'Not', 'Compare', 'Add', 'BinOp',
+               'UnaryOp']
 _ATOM = len(_PRECEDENCE)
 _SUM = _PRECEDENCE.index('Add')
 
@@ -132,11 +133,15 @@ class Mutator:
     def leave_out(self) -> Changes:
         """Names the statements by empty edits; mutation/statement.c removes them."""
         for node in self._functions:
+            if not isinstance(node, ast.stmt) or _kind(node) == 'Assert':
+                continue
+            start = self._span(node)[0]
+            begins_line = not self._data[self._line_starts[node.lineno]:start].strip()
             # Without its only statement, an `if` or a loop does nothing anyway.
-            is_wrapper = _kind(node) in ('If', 'For') and len(node.body) == 1 and not node.orelse
-            if isinstance(node, ast.stmt) and not is_wrapper and not (
-                    _kind(node) == 'Assert' or _is_call(getattr(node, 'value', None), 'print')):
-                yield [(self._span(node)[0], self._span(node)[0], '')]
+            is_wrapper = (_kind(node) in ('If', 'For') and len(node.body) == 1 and not node.orelse
+                          and node.body[0].lineno > node.lineno)
+            if begins_line and not is_wrapper and not _is_call(getattr(node, 'value', None), 'print'):
+                yield [(start, start, '')]
 
     def _replace_symbols(self, choose: Any) -> Changes:
         for node in self._nodes('Compare'):
