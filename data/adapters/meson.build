@@ -4,3 +4,4 @@ install_data('etcd/etcd-raft.go', 'etcd/v3.4.go', 'etcd/v3.7.go', 'etcd/go.mod',
   install_dir: pkgdatadir / 'adapters' / 'etcd',
 )
 install_data('java/Bully.java', 'java/Node.java', install_dir: pkgdatadir / 'adapters' / 'java')
+install_data('pysyncobj/pysyncobj-raft.py', install_dir: pkgdatadir / 'adapters' / 'pysyncobj')

@@ -17,8 +17,7 @@ BUGS = {
         '3.4': ('\tcase m.Term < r.Term:\n', '\tcase m.Term < r.Term && m.Type != pb.MsgAppResp:\n'),
         '3.7': ('\tcase m.GetTerm() < r.Term:\n', '\tcase m.GetTerm() < r.Term && m.GetType() != pb.MsgAppResp:\n'),
     },
-    'match-survives': dict.fromkeys(('3.4', '3.7'), ('Match:     0,\n\t\t\tNext:      r.raftLog.lastIndex() + 1,\n',
-                                                     'Match:     pr.Match,\n\t\t\tNext:      r.raftLog.lastIndex() + 1,\n')),
+    'match-survives': dict.fromkeys(('3.4', '3.7'), ('\t\t\tMatch:     0,\n', '\t\t\tMatch:     pr.Match,\n')),
 }
 
 

@@ -21,6 +21,13 @@ if get_option('b_sanitize') == 'none'
     )
   endforeach
 
+  test('adapter-pysyncobj', python,
+    args: ['-B', files('test-pysyncobj.py'), elector_cli],
+    protocol: 'tap',
+    suite: 'adapters',
+    timeout: test_timeout,
+  )
+
   test('adapter-etcd', python,
     args: ['-B', files('test-etcd.py'), elector_cli],
     priority: 1,
@@ -35,3 +42,6 @@ run_target('etcd-current',
   command: [python, '-B', files('test-etcd.py'), elector_cli],
   env: {'ELECTOR_TEST_ETCD': '3.7'},
 )
+
+# meson compile etcd-planted: fuzz must find each bug that is planted in a copy of etcd's library.
+run_target('etcd-planted', command: [python, '-B', files('etcd_planted.py'), elector_cli])
