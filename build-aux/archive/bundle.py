@@ -181,6 +181,8 @@ def pack(folder: Path, work: Path) -> None:
 def main(conda: Path, installed: Path, work: Path) -> None:
     version = run('env', f'LD_LIBRARY_PATH={conda}/lib', installed / 'bin/elector-cli', '--version').split()[-1]
     for name, with_window in (('elector-cli', False), ('elector', True)):
+        if with_window and not (installed / 'bin/elector').exists():
+            continue
         bundle = Bundle(conda, installed, work / f'{name}-{version}-linux-x86_64',
                         UNUSED if with_window else UNUSED + WINDOW_ONLY)
         if with_window:

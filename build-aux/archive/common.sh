@@ -39,7 +39,7 @@ create_environment () {
   [ "$(cat "$work/conda.packages" 2>/dev/null)" != "${conda_packages[*]}" ] || return 0
   command -v micromamba >/dev/null || die 'micromamba is not installed'
   echo 'Installing packages from conda-forge'
-  rm -rf "$conda" "$build"
+  rm -rf "$conda" "$work"/build*
   quietly micromamba create --yes --prefix "$conda" --override-channels --channel conda-forge "${conda_packages[@]}"
   add_md4c
   echo "${conda_packages[*]}" >"$work/conda.packages"
@@ -65,6 +65,7 @@ c_link_args = ['-L$conda/lib', '-Wl,-rpath,$conda/lib']
 EOF
 }
 
+# The arguments are further options for meson setup.
 compile () {
   [ "$(uname -sm)" = 'Linux x86_64' ] || die 'this needs Linux on x86_64'
   [[ $root =~ ^[[:alnum:]/._+-]+$ ]] || die "conda-forge's compiler cannot work in $root; use a path without spaces"
@@ -74,7 +75,7 @@ compile () {
   if [ ! -e "$build/build.ninja" ]; then
     write_native_file
     quietly meson setup "$build" "$root" --native-file "$work/native.ini" --prefix=/opt/elector \
-      -Doptimization=2 -Ddebug=false -Dtests=false
+      -Doptimization=2 -Ddebug=false -Dtests=false "$@"
   fi
   echo 'Compiling'
   quietly meson compile -C "$build"
