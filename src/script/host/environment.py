@@ -7,7 +7,7 @@ import builtins
 import sys
 
 import recorder
-from instrument import LINE_HOOK, ORDER_HOOK, PARAMETER_HOOK
+from instrument import ANNOTATION_HOOK, LINE_HOOK, ORDER_HOOK, PARAMETER_HOOK
 from libraries import Importer
 from node_api import Disk
 from ordered_sets import FrozenSet, Set, ordered
@@ -45,6 +45,13 @@ def _hasattr(owner: object, name: str) -> bool:
     return getattr(owner, name) is not None if type(owner) is Disk else hasattr(owner, name)
 
 
+def _evaluate_annotation(function: Any, text: str) -> object:
+    try:
+        return function()
+    except (Exception, Problem):
+        return text
+
+
 def make_builtins(importer: Importer, overrides: dict[str, Any]) -> dict[str, Any]:
     names = {name: value for name, value in vars(builtins).items()
              if name not in REMOVED and name not in ('__loader__', '__spec__')}
@@ -52,5 +59,6 @@ def make_builtins(importer: Importer, overrides: dict[str, Any]) -> dict[str, An
         '__import__': importer, 'print': recorder.print_remark, 'set': Set, 'frozenset': FrozenSet, 'hash': _hash,
         'getattr': _getattr, 'hasattr': _hasattr,
         LINE_HOOK: recorder.count_line, ORDER_HOOK: ordered, PARAMETER_HOOK: overrides.get,
+        ANNOTATION_HOOK: _evaluate_annotation,
     })
     return names

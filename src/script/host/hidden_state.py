@@ -35,7 +35,7 @@ class _Slots:
 
 
 def _is_special(name: object) -> bool:
-    """Python and its libraries keep caches under names like __slotnames__ and _value2member_map_."""
+    """Python and its libraries keep caches under names like __slotnames__ and _inverted_, which differ by version."""
     return isinstance(name, str) and len(name) > 2 and name[0] == name[-1] == '_' or name == '_abc_impl'
 
 
@@ -55,6 +55,7 @@ class Watch:
         self._copies: list[Any] = []
         # For a scope, the label has "{}" in the place of the name that changed.
         self._labels: list[str] = []
+        self._instances: set[int] = set()  # Which of the live objects are the __dict__ of an instance.
         self._caches: list[Any] = []
         self._seen: set[int] = set()
         self._pending: list[tuple[Any, str, str]] = []
@@ -102,6 +103,8 @@ class Watch:
         elif kind.__module__ == MODULE_NAME or kind.__name__ == 'SimpleNamespace':
             attributes = attributes_of(value)
             has_slots = attributes.keys() != getattr(value, '__dict__', {0: 0}).keys()
+            if not has_slots:
+                self._instances.add(len(self._live))
             self._add(_Slots(value) if has_slots else vars(value), attributes, label)
             parts = [kind, *(item for key, item in attributes.items() if not _is_special(key))]
         elif hasattr(kind, '__next__'):
@@ -123,11 +126,13 @@ class Watch:
         self._add_scope(vars(function), f'the function attribute `{name}.{{}}`')
         for default in (*(function.__defaults__ or ()), *(function.__kwdefaults__ or {}).values()):
             self._pending.append((default, f'a default argument of `{name}`', name))
+
+        # The compiler keeps its own records in cells like __classdict__, the namespace of a class with its caches.
         for variable, cell in zip(function.__code__.co_freevars, function.__closure__ or ()):
             label = f'the variable `{variable}` in the closure of `{name}`'
             if cell == type(cell)():
                 self._add(cell, type(cell)(), label)
-            else:
+            elif not (_is_special(variable) and isinstance(cell.cell_contents, (dict, set))):
                 self._add(cell, type(cell)(cell.cell_contents), label)
                 self._pending.append((cell.cell_contents, label, variable))
 
@@ -143,7 +148,7 @@ class Watch:
         for number, (live, copy, label) in enumerate(zip(self._live, self._copies, self._labels)):
             if _are_equal(live, copy):
                 continue
-            if '{}' not in label:
+            if '{}' not in label and number not in self._instances:
                 return label
             for name in (*live, *copy):
                 if not _is_special(name) and not _are_equal(live.get(name, _MISSING), copy.get(name, _MISSING)):

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Rewrites the syntax tree, so that the program reports its lines, orders its sets and accepts parameters.
+"""Rewrites the syntax tree, so that the program reports its lines, orders its sets and accepts parameters, and so that
+no annotation can fail.
 
 The rewritten code calls functions that environment.py puts among its built-ins. Their names are not identifiers, so
 they cannot collide with the user's, and classes do not mangle them.
@@ -17,6 +18,7 @@ if TYPE_CHECKING:
 
     from parameters import Parameter
 
+ANNOTATION_HOOK = '<annotation>'
 LINE_HOOK = '<line>'
 ORDER_HOOK = '<ordered>'
 PARAMETER_HOOK = '<parameter>'
@@ -77,6 +79,23 @@ def _rewrite(node: Any, is_counted: bool) -> Any:
     return node
 
 
+def _guard_annotations(index: SourceIndex) -> None:
+    """Python 3.9 cannot evaluate `int | None`, and before 3.14 a method cannot name its own class. So that a program
+    loads on every version, an annotation that fails is replaced by its text."""
+    if any(node.module == '__future__' and alias.name == 'annotations'
+           for node in index.nodes('ImportFrom') for alias in node.names):
+        return
+    lines = index.text.encode(errors='replace').split(b'\n')
+    for owner in index.nodes('arg', 'AnnAssign', 'FunctionDef'):
+        field = 'returns' if type(owner) is ast.FunctionDef else 'annotation'
+        node = getattr(owner, field)
+        if node is not None and type(node) not in (ast.Constant, ast.Starred):
+            text = b' '.join([*lines[node.lineno - 1:node.end_lineno - 1],
+                              lines[node.end_lineno - 1][:node.end_col_offset]])[node.col_offset:]
+            function = ast.Lambda(ast.arguments([], [], None, [], [], None, []), node, **_position(node))
+            setattr(owner, field, _call(ANNOTATION_HOOK, node, function, text.decode(errors='replace')))
+
+
 def find_reported_lines(function: Any) -> set[int]:
     """Returns the lines that a function can report, once it has been rewritten."""
     lines = set()
@@ -96,6 +115,7 @@ def instrument(index: SourceIndex, parameters: list[Parameter]) -> CodeType:
         raise Problem(f'`{function.name}` cannot be `async`. Write `def`, and use `self.after` to wait.',
                       function.lineno)
     tree = _rewrite(index.tree, False)
+    _guard_annotations(index)
     originals = [parameter.statement.value for parameter in parameters]
     for parameter, value in zip(parameters, originals):
         parameter.statement.value = _call(PARAMETER_HOOK, value, parameter.name, value)

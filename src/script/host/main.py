@@ -82,7 +82,6 @@ def serve() -> None:
 
 def serve_locked(seccomp_filter: bytes) -> None:
     """The first line of output tells python-child.c whether the process is locked in."""
-    libraries.preload()
     libraries.keep_in_memory()
     try:
         sandbox.lock(seccomp_filter)
@@ -96,7 +95,6 @@ def serve_locked(seccomp_filter: bytes) -> None:
 
 
 def serve_unlocked() -> None:
-    libraries.preload()
     _write(b'unlocked\n')
     serve()
 

@@ -3,8 +3,6 @@
 
 from __future__ import annotations
 
-import _json
-
 TYPE_CHECKING = False
 if TYPE_CHECKING:
     from typing import Any
@@ -12,14 +10,27 @@ if TYPE_CHECKING:
 
 class _ScannerOptions:
     strict = True
-    object_hook = object_pairs_hook = None
+    array_hook = object_hook = object_pairs_hook = None
     parse_int = int
     parse_float = parse_constant = float
 
 
-_accelerator: Any = _json
-_scan = _accelerator.make_scanner(_ScannerOptions)
-_encode = _accelerator.make_encoder(None, None, _accelerator.encode_basestring, None, ':', ',', False, False, False)
+def _make_codec() -> tuple[Any, Any]:
+    """The accelerator is private, and changes between versions. If it does not work as expected, json takes over."""
+    try:
+        module: Any = __import__('_json')
+        scan = module.make_scanner(_ScannerOptions)
+        encode = module.make_encoder(None, None, module.encode_basestring, None, ':', ',', False, False, False)
+        if ''.join(encode(scan('{"a":[1]}', 0)[0], 0)) == '{"a":[1]}':
+            return scan, encode
+    except (ImportError, AttributeError, TypeError):
+        pass
+    json = __import__('json')
+    encoder = json.JSONEncoder(ensure_ascii=False, check_circular=False, allow_nan=False, separators=(',', ':'))
+    return json.JSONDecoder().raw_decode, lambda value, level: [encoder.encode(value)]
+
+
+_scan, _encode = _make_codec()
 
 
 def parse(line: bytes) -> Any:

@@ -9,7 +9,7 @@ test('child',
   timeout: test_timeout,
 )
 
-foreach name : ['python-api', 'python-errors', 'python-logs', 'python-state', 'sandbox']
+foreach name : ['python-api', 'python-errors', 'python-logs', 'python-modules', 'python-state', 'sandbox']
   test(name, python,
     args: ['-B', files('test-@0@.py'.format(name)), child_driver],
     env: test_env,
