@@ -157,7 +157,8 @@ find_times (const Options *options, ElectorExport *export, ElectorTime until, GE
     return elector_cli_blame ("--at", error);
   if (options->since != NULL && !elector_parse_duration (options->since, &export->since, error))
     return elector_cli_blame ("--since", error);
-  if (export->at <= until && export->since < until)
+  /* A run may end at 0 s, for example one that was saved at a failure during boot. */
+  if (export->at <= until && (export->since < until || export->since == 0))
     return TRUE;
   elector_refuse (error, ELECTOR_ERROR_RANGE, _("the run ends before that time; use --until"));
   return elector_cli_blame (export->at > until ? "--at" : "--since", error);
