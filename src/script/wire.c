@@ -8,6 +8,7 @@
 #include <string.h>
 
 #define DEPTH_MAX 200
+#define ESCAPE_LENGTH 6
 
 /* NOLINTBEGIN(misc-no-recursion): the recursion is bounded by depth. */
 
@@ -67,18 +68,70 @@ parse (const char *text)
   return g_steal_pointer (&root);
 }
 
+/* Returns the code unit of an escape like \u00e4, or -1. */
+static int
+read_escape (const char *at)
+{
+  int unit = 0;
+
+  if (!g_str_has_prefix (at, "\\u"))
+    return -1;
+  for (guint i = 2; i < ESCAPE_LENGTH; i++)
+    {
+      if (!g_ascii_isxdigit (at[i]))
+        return -1;
+      unit = 16 * unit + g_ascii_xdigit_value (at[i]);
+    }
+  return unit;
+}
+
+/* Describes the first character that a reply cannot contain, or returns NULL. A JSON library writes all of these
+ * without complaint, so the reply looks correct to its author. */
+static char *
+find_bad_character (const char *text)
+{
+  const char *end = NULL;
+
+  if (!g_utf8_validate (text, -1, &end))
+    return g_strdup_printf (_ ("is not UTF-8: byte %u is 0x%02X. The program may be writing Latin-1 or another legacy "
+                               "encoding; make its standard output UTF-8"),
+                            (guint) (end - text) + 1, (guchar) *end);
+  for (const char *at = strchr (text, '\\'); at != NULL && at[1] != '\0'; at = strchr (at + 2, '\\'))
+    {
+      int unit = read_escape (at);
+
+      if (unit == 0)
+        return g_strdup (_ ("contains the NUL character \\u0000, which Elector does not accept; write binary data as "
+                            "hexadecimal or Base64"));
+      if (unit >= 0xd800 && unit < 0xdc00 && (read_escape (at + ESCAPE_LENGTH) & 0xfc00) == 0xdc00)
+        at += ESCAPE_LENGTH;
+      else if (unit >= 0xd800 && unit < 0xe000)
+        return g_strdup_printf (_ ("contains the lone surrogate %.6s, which is not a character; a string may have been "
+                                   "cut within a surrogate pair, or may hold binary data"),
+                                at);
+    }
+  return NULL;
+}
+
 json_t *
 elector_wire_parse_object (const char *text, GError **error)
 {
   g_autoptr (json_t) root = parse (text);
   g_autofree char *valid = NULL;
   g_autofree char *start = NULL;
+  g_autofree char *problem = NULL;
+  gboolean is_reply = FALSE;
 
   if (json_is_object (root))
     return g_steal_pointer (&root);
   valid = g_utf8_make_valid (text, -1);
   start = g_utf8_substring (valid, 0, MIN (g_utf8_strlen (valid, -1), 60));
-  if (text[strspn (text, " \t")] == '{')
+  is_reply = text[strspn (text, " \t")] == '{';
+  problem = is_reply ? find_bad_character (text) : NULL;
+  if (problem != NULL)
+    /* Translators: the start of a reply, and a phrase such as "is not UTF-8" */
+    g_set_error (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_REPLY, _ ("the reply “%s” %s"), start, problem);
+  else if (is_reply)
     g_set_error (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_REPLY,
                  _ ("the reply “%s” is not one JSON object on one line, with 64-bit numbers and at most %d levels"),
                  start, DEPTH_MAX);

@@ -59,9 +59,23 @@ static void
 test_refusals (void)
 {
   static const char *const endings[] = {
-    "9223372036854775808}", "1e400}",       "NaN}",         "01}",       ".5}",     "1.5.}", "\"\\u0000\"}",
-    "{\"\\u0000\":1}}",     "\"\\ud800\"}", "\"\\udc00\"}", "\"\xff\"}", "\"\t\"}", "[],}",  "[],,\"b\":1}",
-    "[]},{\"b\":1}",        "[]} x",        "[],\"b\":1",   "[1,]}",
+    "9223372036854775808}",
+    "1e400}",
+    "NaN}",
+    "01}",
+    ".5}",
+    "1.5.}",
+    "\"\t\"}",
+    "[],}",
+    "[],,\"b\":1}",
+    "[]},{\"b\":1}",
+    "[]} x",
+    "[],\"b\":1",
+    "[1,]}",
+    "\"\\\\u0000\",}",
+    "\"\\ud83d\\uDE00\",}",
+    "\"\\u00",
+    "\"\\",
   };
   ElectorReplyCache cache = { 0 };
 
@@ -70,6 +84,32 @@ test_refusals (void)
       g_autofree char *line = g_strconcat ("{\"leader\":null,\"send\":[],\"a\":", endings[i], NULL);
 
       assert_refused (&cache, line);
+    }
+  elector_reply_cache_clear (&cache);
+}
+
+static void
+test_bad_characters (void)
+{
+  static const char *const cases[][2] = {
+    { "\"\\u0000\"}", "NUL character" },
+    { "{\"\\\\\\u0000\":1}}", "NUL character" },
+    { "\"\\ud800\"}", "lone surrogate \\ud800" },
+    { "\"\\uDC00\\uDC00\"}", "lone surrogate \\uDC00" },
+    { "\"\\ud83d\\ude00\\ud83d\\u0041\"}", "lone surrogate \\ud83d" },
+    { "\"h\xf6her\"}", "not UTF-8: byte 32 is 0xF6. The program may be writing Latin-1" },
+  };
+  ElectorReplyCache cache = { 0 };
+
+  for (gsize i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autofree char *line = g_strconcat ("{\"leader\":null,\"send\":[],\"a\":", cases[i][0], NULL);
+      g_autoptr (GError) error = NULL;
+
+      g_assert_null (elector_reply_cache_parse (&cache, line, TRUE, &error));
+      g_assert_error (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_REPLY);
+      g_assert_true (g_utf8_validate (error->message, -1, NULL));
+      g_assert_nonnull (strstr (error->message, cases[i][1]));
     }
   elector_reply_cache_clear (&cache);
 }
@@ -140,6 +180,7 @@ main (int argc, char **argv)
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/replies/spelling", test_spelling);
   g_test_add_func ("/replies/refusals", test_refusals);
+  g_test_add_func ("/replies/bad-characters", test_bad_characters);
   g_test_add_func ("/replies/depth", test_depth);
   g_test_add_func ("/replies/hashes", test_hashes);
   g_test_add_func ("/replies/cache-is-bounded", test_cache_is_bounded);

@@ -184,7 +184,8 @@ take_line (ElectorChild *self, gsize length, GError **error)
 
   if (memchr (self->output->str, '\0', length) != NULL)
     {
-      g_set_error (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_REPLY, _ ("The reply contains a NUL byte."));
+      g_set_error (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_REPLY,
+                   _ ("The reply contains a NUL byte. Write UTF-8, not UTF-16, and no terminator but a newline."));
       return NULL;
     }
 
