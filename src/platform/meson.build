@@ -22,6 +22,7 @@ elif host_machine.system() == 'windows'
   platform_args += ['-D_WIN32_WINNT=0x0a00', '-DWIN32_LEAN_AND_MEAN']
   platform_sources = files(
     'no-sandbox.c',
+    'windows/command-line.c',
     'windows/files.c',
     'windows/job.c',
     'windows/pipe.c',

@@ -14,3 +14,13 @@ int elector_system_get_open_flags (void);
 
 /* Like g_rename(), which replaces the target. */
 int elector_system_rename (const char *from, const char *to);
+
+/* --- Command lines of Windows, in UTF-8. They are declared here because the tests use them on every system. --- */
+
+/* Returns the line that a C program splits into program and arguments. */
+char *elector_windows_join_arguments (const char *program, const char *const *arguments);
+
+gboolean elector_windows_is_batch_file (const char *program);
+
+/* Returns the line for cmd.exe that runs a batch file. It fails for a word that cmd.exe would not pass on as it is. */
+char *elector_windows_join_batch_arguments (const char *program, const char *const *arguments, GError **error);

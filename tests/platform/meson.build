@@ -2,6 +2,7 @@
 platform_test_args = ['-UG_DISABLE_ASSERT', '-DG_LOG_DOMAIN="elector-tests"']
 
 platform_tests = {
+  'platform-command-lines': files('test-command-lines.c', '../../src/platform/windows/command-line.c'),
   'platform-files': files('test-files.c'),
   'platform-processes': files('test-processes.c', 'roles.c'),
 }

@@ -231,15 +231,18 @@ add_toolchain (View *view, const char *program, gboolean is_searched, const char
   return g_steal_pointer (&real);
 }
 
-/* Bubblewrap has had the option --size since version 0.7; Ubuntu 22.04 has 0.6.1. */
+/* Bubblewrap has had the option --size since version 0.7; Ubuntu 22.04 has 0.6.1. A setuid one lists the option in its
+ * help, but refuses it. Both refusals come before --version is read, so this tries the option without a sandbox. */
 static gpointer
 ask_for_size_option (gpointer bwrap)
 {
-  char *argv[] = { bwrap, (char[]) { "--help" }, NULL };
-  g_autofree char *help = NULL;
+  const char *argv[] = { bwrap, "--size", TMP_SIZE, "--tmpfs", "/tmp", "--version", NULL };
+  int status = 0;
 
-  g_spawn_sync (NULL, argv, NULL, G_SPAWN_STDERR_TO_DEV_NULL, NULL, NULL, &help, NULL, NULL, NULL);
-  return GINT_TO_POINTER (help != NULL && strstr (help, "--size") != NULL);
+  return GINT_TO_POINTER (g_spawn_sync (NULL, (char **) argv, NULL,
+                                        G_SPAWN_STDOUT_TO_DEV_NULL | G_SPAWN_STDERR_TO_DEV_NULL, NULL, NULL, NULL, NULL,
+                                        &status, NULL)
+                          && g_spawn_check_wait_status (status, NULL));
 }
 
 /* Adds bubblewrap, and what every sandbox has. */

@@ -5,6 +5,7 @@
 #include "platform/windows/windows-api.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
 /* The exit codes of crashes are NTSTATUS values of the severities "warning" and "error". Small negative numbers are
  * not: a program has passed them to exit(). */
@@ -24,16 +25,30 @@ struct ElectorProcess
   ElectorPipe errors;
 };
 
+/* Returns the path of Windows' own cmd.exe; a search could find a student's. */
+static wchar_t *
+find_command_interpreter (void)
+{
+  static const wchar_t name[] = L"\\cmd.exe";
+  wchar_t *path = g_new0 (wchar_t, MAX_PATH + G_N_ELEMENTS (name));
+  UINT length = GetSystemDirectoryW (path, MAX_PATH);
+
+  memcpy (path + (length < MAX_PATH ? length : 0), name, sizeof name);
+  return path;
+}
+
 /* The process is in the job from its first instant, and inherits only the streams. */
 static gboolean
 create (ElectorProcess *self, const char *program, const ElectorSpawnRequest *request, HANDLE streams[N_STREAMS],
         GError **error)
 {
-  g_autofree const char **argv = g_memdup2 (request->argv, (g_strv_length ((GStrv) request->argv) + 1) * sizeof *argv);
-  g_autofree wchar_t *wide_program = elector_windows_widen (program);
+  gboolean is_batch_file = elector_windows_is_batch_file (program);
+  g_autofree char *text = is_batch_file ? elector_windows_join_batch_arguments (program, request->argv + 1, error)
+                                        : elector_windows_join_arguments (program, request->argv + 1);
+  g_autofree wchar_t *wide_program = is_batch_file ? find_command_interpreter () : elector_windows_widen (program);
   g_autofree wchar_t *folder = elector_windows_widen (request->folder);
   g_autofree wchar_t *environment = elector_windows_join_environment (request->environment);
-  g_autofree wchar_t *line = NULL;
+  g_autofree wchar_t *line = elector_windows_widen (text);
   g_autofree LPPROC_THREAD_ATTRIBUTE_LIST attributes = NULL;
   STARTUPINFOEXW startup = { .StartupInfo = {
                                  .cb = sizeof startup,
@@ -46,10 +61,8 @@ create (ElectorProcess *self, const char *program, const ElectorSpawnRequest *re
   SIZE_T size = 0;
   gboolean has_started;
 
-  /* cmd.exe finds a batch file by this word. */
-  argv[0] = program;
-  line = elector_windows_join_arguments (argv);
-
+  if (line == NULL)
+    return FALSE;
   InitializeProcThreadAttributeList (NULL, 2, 0, &size);
   startup.lpAttributeList = attributes = g_malloc (size);
   if (!InitializeProcThreadAttributeList (attributes, 2, 0, &size))

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* Finds programs, and writes their command lines and environments. */
+/* Finds programs, and writes their environments. */
 
 #include "platform/windows/windows-api.h"
 
@@ -27,43 +27,6 @@ elector_platform_split_command (const char *command)
       g_string_append_c (escaped, *at);
     }
   return g_shell_parse_argv (escaped->str, NULL, &argv, NULL) ? argv : NULL;
-}
-
-/* Backslashes are doubled only where they precede a quotation mark. */
-static void
-append_quoted (GString *line, const char *argument)
-{
-  guint n_backslashes = 0;
-
-  g_string_append_c (line, '"');
-  for (const char *at = argument; *at != '\0'; at++)
-    {
-      for (guint i = 0; *at == '"' && i <= n_backslashes; i++)
-        g_string_append_c (line, '\\');
-      n_backslashes = *at == '\\' ? n_backslashes + 1 : 0;
-      g_string_append_c (line, *at);
-    }
-  for (guint i = 0; i < n_backslashes; i++)
-    g_string_append_c (line, '\\');
-  g_string_append_c (line, '"');
-}
-
-/* Plain words stay unquoted, because cmd.exe does not recognize a quoted option. */
-wchar_t *
-elector_windows_join_arguments (const char *const *argv)
-{
-  g_autoptr (GString) line = g_string_new (NULL);
-
-  for (guint i = 0; argv[i] != NULL; i++)
-    {
-      if (i > 0)
-        g_string_append_c (line, ' ');
-      if (*argv[i] == '\0' || strpbrk (argv[i], " \t\n\v\"'*?&|<>^()") != NULL)
-        append_quoted (line, argv[i]);
-      else
-        g_string_append (line, argv[i]);
-    }
-  return elector_windows_widen (line->str);
 }
 
 static int

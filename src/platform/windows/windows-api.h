@@ -20,9 +20,6 @@ gboolean elector_windows_fail (GError **error);
 /* Converts the sum of two CPU times to microseconds. */
 gint64 elector_windows_add_times (FILETIME kernel, FILETIME user);
 
-/* Returns the command line that a C program splits into argv. */
-wchar_t *elector_windows_join_arguments (const char *const *argv);
-
 /* Returns the environment block for CreateProcessW(), or NULL for NULL. */
 wchar_t *elector_windows_join_environment (const char *const *environment);
 

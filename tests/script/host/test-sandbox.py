@@ -216,9 +216,10 @@ class Bubblewrap(Workspace):
         with self.start('isolated', 'python3', '-S', '-c', 'bytearray(3 << 30)') as child:
             self.assert_fails('exited', 'MemoryError', child.ask)
 
-    def test_an_old_bubblewrap_gives_no_unlimited_tmp(self):
+    def test_an_old_or_setuid_bubblewrap_gives_no_unlimited_tmp(self):
+        # Like a setuid one, this lists --size in its help.
         self.write(os.path.join(self.root, 'bwrap'),
-                   '#!/bin/sh\ncase " $* " in *" --help "* | *" --size "*) exit 1;; esac\n'
+                   '#!/bin/sh\ncase " $* " in *" --size "*) exit 1;; esac\n'
                    f'exec {shutil.which("bwrap")} "$@"')
         self.write(os.path.join(self.folder, 'mine'), 'mine')
         commands = ['cat mine', 'echo > /tmp/scratch', 'echo > /dev/shm/scratch', f'cat {self.private}']
