@@ -153,6 +153,10 @@ static gboolean
 find_times (const Options *options, ElectorExport *export, ElectorTime until, GError **error)
 {
   export->at = export->until = until;
+  /* A timeline without a duration shows next to nothing. */
+  if (until == 0 && options->what == NULL && export->subject == ELECTOR_EXPORT_TIMELINE
+      && elector_export_has_format (ELECTOR_EXPORT_STAGE, export->format))
+    export->subject = ELECTOR_EXPORT_STAGE;
   if (options->at != NULL && !elector_parse_duration (options->at, &export->at, error))
     return elector_cli_blame ("--at", error);
   if (options->since != NULL && !elector_parse_duration (options->since, &export->since, error))
