@@ -23,6 +23,8 @@ import ticks  # noqa: E402
 GOOD = corpus.solutions("bully")["reference"]
 BAD = (corpus.SHIPPED / "bully-starter.py").read_text()
 
+MARKS = pathlib.Path(__file__).resolve().parent / "marks"
+
 SMALL = """\
 [elector]
 version=1
@@ -360,6 +362,110 @@ class Outcomes(Case):
         self.assertIn("has no log", self.check(self.RAFT, status=3)[0]["reason"])
 
 
+class Conditions(Case):
+    # With five nodes, a broadcast leaves the ring.
+    RING = SMALL + "\n[check 3]\nname=Ring <3>\nrequire=ring-neighbors\nfaults=none\nnodes=5\ncondition=true\n"
+    BECAUSE = "because it fails check 3, “Ring <3>”, which is a condition for all points"
+
+    def setUp(self):
+        super().setUp()
+        self.write({"b.assignment": self.RING})
+
+    def test_failed_condition_in_every_format(self):
+        arguments = "b.assignment", "good.py"
+        self.assertRegex(self.grade(*arguments),
+                         f"(?s)^Small: good.py passes 2 of 3 checks, but earns 0 of 3 points, {self.BECAUSE}.\n\n"
+                         r".*No points, because check 3, a condition, fails.*FAIL  3. Ring <3> \(condition\)")
+        self.assertIn(f"  good.py: 0 of 3 points, {self.BECAUSE}\n", self.grade(*arguments, "bad.py"))
+        row, = self.grade_json(*arguments)
+        self.assertEqual([(check["passed"], check["condition"], check["points"]) for check in row["checks"]],
+                         [(True, False, 0), (True, False, 0), (False, True, 0)])
+        self.assertEqual((row["points"], row["max_points"], row["open_points"]), (0, 3, 0))
+        self.assertIn(self.BECAUSE, row["points_note"])
+        row, = csv.DictReader(io.StringIO(self.grade(*arguments, "--format=csv")))
+        self.assertEqual((row["checks_passed"], row["points"], row["points_1"]), ("2", "0", "0"))
+        self.assertIn(self.BECAUSE, row["points_note"])
+        results = json.loads(command.call("grade", *arguments, "--format=gradescope", cwd=self.folder)[1])
+        self.assertEqual([results["score"]] + [test["score"] for test in results["tests"]], [0] * 4)
+        self.assertIn(self.BECAUSE, results["output"])
+        self.write({"Ada Lovelace_101_assignsubmission_file/a.py": GOOD})
+        sheet = command.call("grade", "b.assignment", "Ada Lovelace_101_assignsubmission_file", "--format=moodle",
+                             cwd=self.folder)[1].decode()
+        self.assertIn("0 of 3 points, " + self.BECAUSE.replace("<3>", "&lt;3&gt;"), sheet)
+
+    def test_condition_that_passes_changes_nothing(self):
+        self.write({"b.assignment": self.RING.replace("nodes=5", "nodes=3")})
+        row, = self.grade_json("b.assignment", "good.py", status=0)
+        self.assertEqual((row["points"], row["points_note"]), (3, None))
+
+    def test_undecided_condition_withholds_the_points(self):
+        # The program has no log, so nothing can decide this check.
+        self.write({"b.assignment": self.RING.replace("ring-neighbors", "log-matching") + "points=0\n"})
+        for name, status, open_points in ("good.py", 3, 2), ("bad.py", 1, 1):
+            row, = self.grade_json("b.assignment", name, status=status)
+            self.assertEqual((row["points"], row["open_points"]), (0, open_points))
+            self.assertIn("check 3, “Ring <3>”, is undecided", row["points_note"])
+
+    def test_failed_condition_leaves_nothing_open(self):
+        # No machine finishes the second check in a second.
+        head, _, condition = self.RING.partition("[check 1]")
+        self.write({"b.assignment": head + "[check 1]" + condition.partition("[check 3]")[2] + "[check 2]\nname=Slow\n"
+                    "require=highest-leader\nfaults=double\nnodes=16\nseeds=10000\neffort=100000%\n"})
+        row, = self.grade_json("b.assignment", "good.py", "--timeout=1")
+        self.assertEqual([check["outcome"] for check in row["checks"]], ["fail", "undecided"])
+        self.assertEqual(row["open_points"], 0)
+
+    def test_students_see_every_condition(self):
+        command.call("grade", "b.assignment", "--handout=out", cwd=self.folder)
+        self.assertIn("3. Ring <3> (1 point, a condition for all points)",
+                      self.grade("out/b.assignment", "--task", status=0))
+        self.assertIn(self.BECAUSE, self.grade("out/b.assignment", "good.py"))
+        for text, line, word in [(self.RING + "hidden=true\n", 28, "cannot be hidden"),
+                                 (self.RING.replace("seeds=2", "hidden=true"), 28, "cannot be hidden"),
+                                 (self.RING.replace("=true", "=perhaps"), 28, "condition")]:
+            self.write({"b.assignment": text})
+            self.refused("b.assignment", "good.py", words=[f"b.assignment:{line}: ", word])
+
+    def test_summary_names_checks_that_earn_nothing(self):
+        budget = "\n[check 3]\nname=Few\nmax-messages=9n^2\nfaults=single\n"
+        free = SMALL.replace("faults=none", "faults=none\npoints=0")
+        for text, summary in [
+            (free, "1 of 2 checks, but earns 0 of 1 point, because check 1 is worth no points."),
+            (SMALL + budget, "2 of 3 checks, but earns 1 of 3 points, because the election does not work, so check 3 "
+                             "does not count."),
+            (SMALL, "1 of 2 checks.\n1 of 2 points"),
+        ]:
+            self.write({"b.assignment": text})
+            self.assertIn(f"bad.py passes {summary}\n", self.grade("b.assignment", "bad.py"))
+
+        # Gradescope shows its general output before the hidden checks are published.
+        self.write({"b.assignment": SMALL + budget + "hidden=true\n"})
+        results = json.loads(command.call("grade", "b.assignment", "bad.py", "--format=gradescope", cwd=self.folder)[1])
+        self.assertNotIn("check 3", results["output"])
+
+
+class Marks(Case):
+    """Hand-ins that once got wrong marks."""
+
+    def test_correct_programs_with_unusual_python(self):
+        rows = self.grade_json("a.assignment", MARKS / "bully-umlaut.py", MARKS / "bully-dataclass-copy.py", status=0)
+        self.assertEqual([row["points"] for row in rows], [2, 2])
+
+    def test_run_without_interventions(self):
+        self.assertRegex(self.grade("two-leaders", MARKS / "no-interventions.elector"),
+                         "^.* passes 2 of 3 checks, but earns 0 of 3 points, because checks 1 and 2 are worth no")
+
+    def test_failure_at_boot_can_be_drawn(self):
+        self.write({"raises.py": "class Node:\n    def start(self): 1 / 0\n"})
+        run = self.folder / self.grade_json("a.assignment", "raises.py", "--save-failures=out")[0]["checks"][0]["run"]
+        self.assertRegex(run.read_text(), r"\nuntil=0\D")
+        self.assertIn(b"ZeroDivisionError", command.call("draw", run, "--format=text", "-o", "-")[1])
+        default, stage, timeline = (command.call("draw", run, "--format=svg", *options, "-o", "-")
+                                    for options in ([], ["--what=stage"], ["--what=timeline"]))
+        self.assertEqual((default, stage[0], timeline[0]), (stage, 0, 0))
+        self.assert_refused("draw", run, "--since=1s", "--format=text", "-o", "-", words=["--since"])
+
+
 class Challenges(Case):
     def test_hand_ins(self):
         lesson = pathlib.Path(command.DATA) / "lessons" / "nobody-leads.lesson"
@@ -382,6 +488,7 @@ class Challenges(Case):
         for row in self.grade_json(lesson, "in"):
             rows[pathlib.Path(row["submission"]).stem] = [check["passed"] for check in row["checks"]]
             outcomes = [check["outcome"] for check in row["checks"]]
+            self.assertEqual((row["points"], row["max_points"], row["open_points"]), (3 * row["passed"], 3, 0))
             if "forbidden" in row["submission"]:
                 self.assertEqual(outcomes, ["pass", "fail", "undecided"])
         self.assertIn([True] * 3, [rows.pop(f"cut-{i}") for i in range(3)])

@@ -35,3 +35,8 @@ test('reply-mutations',
   suite: 'script',
   timeout: test_timeout,
 )
+
+# meson compile compare-pythons: grades the corpus on Python 3.9 and the newest from conda-forge. It needs micromamba.
+run_target('compare-pythons',
+  command: [python, files('compare-pythons.py'), elector_cli, '--driver', child_driver],
+)

@@ -3,7 +3,7 @@
 
 import sys
 
-from driver import HostCase, in_start, main
+from driver import Child, HostCase, in_start, main
 
 METHODS = '''def on_ok(self, sender): pass
 def on_vote(self, sender, term, extra=0): pass
@@ -107,7 +107,6 @@ UNLOADABLE = [
     (in_start('pass', '__slots__ = ("a",)'), 4, '`__slots__`'),
     (in_start('pass', before='import threading\nclass A(threading.Thread): pass\n'), 2, 'one handler at a time'),
     (in_start('pass', before='\nX = 1 / 0\n'), 2, 'ZeroDivisionError'),
-    (in_start('pass', before='while True: pass\n'), 1, 'still running'),
     (in_start('pass', before='ROUTINE = "PING"\n'), 1, "No handler for 'PING'."),
     (in_start('pass', before='BASED_ON = 3\n'), 1, 'names a built-in algorithm'),
     (in_start('pass', before='import itertools\nIDS = itertools.count()\n'), 2, 'Hidden state'),
@@ -130,6 +129,13 @@ class Errors(HostCase):
                 error = self.host.hello(source=source)['error']
                 self.assertIn(expected, error['text'])
                 self.assertEqual(error['line'], line)
+
+    def test_an_endless_loop_at_the_top_level(self):
+        # Only a host's first reply has the time for the million lines that loading may take.
+        with Child('python') as host:
+            error = host.hello(source=in_start('pass', before='while True: pass\n'))['error']
+        self.assertIn('still running', error['text'])
+        self.assertEqual(error['line'], 1)
 
     def test_a_syntax_error_has_a_column(self):
         self.assertEqual(self.host.hello(source='x = 1 $ 2\n')['error']['column'], 7)
