@@ -109,8 +109,7 @@ run_walks (ElectorCheckSearch *self, ElectorPlan plan, guint percent, ElectorEff
   plan.schedules = plan.n_queries = 0;
   plan.listed = NULL;
   plan.monitored &= PROGRESS;
-  plan.aims_at_logs = check->n_walks > 0 && (plan.monitored != 0 || (plan.invariants & NEEDS_WRITES) != 0);
-  if (plan.aims_at_logs)
+  if (plan.monitored != 0)
     plan.fault_classes |= ELECTOR_FAULT_CLASS_BIT (WRITE);
   if (check->n_walks == 0)
     {

@@ -42,6 +42,11 @@ derive_check (ElectorCheck *probe, const ElectorAssignment *assignment, const El
       has_demands |= demands_leader (other);
       demands_failover |= demands_leader (other) && crashes_any_node (other);
 
+      /* A program that only names the winner of the fixed ids holds no election. */
+      if (demands_leader (other) && other->ids == NULL && other->min_nodes <= check->min_nodes
+          && check->max_nodes <= other->max_nodes)
+        probe->ids = NULL;
+
       /* The survivor of two nodes is no majority, so only a named winner obliges it to lead. */
       if (check->max_nodes <= 2 && elector_check_requires (other, ELECTOR_REQUIRE_WINNER))
         {

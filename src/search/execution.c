@@ -15,6 +15,9 @@
 /* A cluster of n nodes may have this many events and messages per simulated second, times n². */
 #define LOAD_MAX 1000
 
+/* A race changes the delays at most so often after boot or a fault. */
+#define MAX_RACES 48
+
 /* Events between two looks at the clock, unless the program had to compute a step. */
 #define EVENTS_PER_POLL 256
 
@@ -122,7 +125,7 @@ take_record (ElectorRecord *record, gpointer data)
     case ELECTOR_RECORD_DUPLICATE:
       self->load++;
       if (self->in_flight != NULL)
-        g_array_append_val (self->in_flight, ((ElectorSentMessage) { record->a, self->origin }));
+        g_array_append_val (self->in_flight, ((ElectorSentMessage) { .slot = record->a, .origin = self->origin }));
       break;
     case ELECTOR_RECORD_DELIVER:
     case ELECTOR_RECORD_DROP:
@@ -263,7 +266,7 @@ elector_execution_new (const ElectorPlan *plan, const ElectorSetup *setup, Elect
     self->faults = g_array_new (FALSE, FALSE, sizeof (ElectorFault));
   if ((flags & ELECTOR_EXECUTION_LISTS_MESSAGES) != 0)
     self->in_flight = g_array_sized_new (FALSE, FALSE, sizeof (ElectorSentMessage), 64);
-  if ((setup->criteria & plan->invariants) != 0)
+  if ((setup->criteria & plan->invariants) != 0 || (flags & ELECTOR_EXECUTION_FOLLOWS_LOGS) != 0)
     elector_safety_init (&self->safety, &setup->config);
   self->safety.counts_term_zero = plan->demands_terms;
   if ((setup->criteria & plan->monitored) != 0)
@@ -333,11 +336,39 @@ elector_execution_make_scenario (const ElectorExecution *self, const char *title
 
 /* --- Time --- */
 
+void
+elector_execution_race (ElectorExecution *self, guint64 seed)
+{
+  elector_rng_seed (&self->race_rng, seed, 0);
+  self->races = TRUE;
+  self->n_races_left = MAX_RACES;
+}
+
+/* A fault comes before all events of its microsecond, so this one waits for the next. */
+static void
+race (ElectorExecution *self, ElectorTime until)
+{
+  ElectorRange range = self->plan->network.delay;
+  ElectorTime delay = elector_rng_below (&self->race_rng, 2) == 0 ? range.low : range.high;
+  ElectorFault fault = { .time = self->world.time + 1, .kind = ELECTOR_FAULT_DELAY, .delay = { delay, delay } };
+
+  if (self->has_unusual_delays || fault.time > MIN (until, elector_world_get_next_time (&self->world)))
+    return;
+  elector_world_set_time (&self->world, fault.time);
+  if (!elector_world_apply (&self->world, &fault))
+    return;
+  self->n_races_left--;
+  if (self->faults != NULL)
+    g_array_append_val (self->faults, fault);
+}
+
 static gboolean
 run_event (ElectorExecution *self, ElectorTime until)
 {
   gint64 n_new_steps = self->effort->spent.n_new_steps;
 
+  if (self->n_races_left > 0 && self->actor != ELECTOR_NO_NODE)
+    race (self, until);
   self->actor = ELECTOR_NO_NODE;
   if (!elector_world_step (&self->world, until))
     return FALSE;
@@ -397,14 +428,31 @@ elector_execution_finish (ElectorExecution *self, ElectorTime watch)
 
 /* --- Faults --- */
 
+static gboolean
+is_usual_delay (const ElectorExecution *self, const ElectorFault *fault)
+{
+  return fault->delay.low >= self->plan->network.delay.low && fault->delay.high <= self->plan->network.delay.high;
+}
+
+gboolean
+elector_execution_is_disturbed_by (const ElectorExecution *self, const ElectorFault *fault)
+{
+  if (fault->kind != ELECTOR_FAULT_DELAY)
+    return fault->kind != ELECTOR_FAULT_WRITE && fault->kind != ELECTOR_FAULT_WRITES;
+  return fault->time > 0
+         && (fault->node != ELECTOR_NO_NODE || self->has_unusual_delays || !is_usual_delay (self, fault));
+}
+
 /* Counts a fault that has just been applied. */
 static gboolean
 note_fault (ElectorExecution *self, const ElectorFault *fault, gint64 n_new_steps)
 {
   if (self->faults != NULL)
     g_array_append_vals (self->faults, fault, 1);
-  if (elector_fault_disturbs (fault))
+  self->has_unusual_delays |= fault->kind == ELECTOR_FAULT_DELAY && !is_usual_delay (self, fault);
+  if (elector_execution_is_disturbed_by (self, fault))
     {
+      self->n_races_left = self->races ? MAX_RACES : 0;
       if (self->monitor != NULL && self->plan->monitor->note_fault != NULL)
         self->plan->monitor->note_fault (self->monitor, self, fault);
       self->fault = *fault;

@@ -34,6 +34,11 @@ typedef struct
 {
   guint32 slot;
   guint32 origin; /* the value of ElectorExecution.origin when it was sent */
+
+  /* A walk fills these in. */
+  gboolean is_reply;  /* It goes to the node whose message has caused it. */
+  guint32 term;       /* of its sender, when it was sent */
+  ElectorEntries log; /* likewise */
 } ElectorSentMessage;
 
 struct ElectorExecution
@@ -65,6 +70,11 @@ struct ElectorExecution
   ElectorTime second;   /* The simulated second that load refers to. */
   guint load;           /* Events and messages in that second. */
 
+  ElectorRng race_rng; /* see elector_execution_race() */
+  guint n_races_left;  /* until the next fault */
+  gboolean races;
+  gboolean has_unusual_delays; /* A fault has set delays outside the range of the plan. */
+
   GArray *in_flight; /* ElectorSentMessage items, the oldest first; NULL unless the caller has asked for them */
   guint32 origin;    /* The caller sets this before a fault. */
 };
@@ -73,6 +83,7 @@ typedef enum
 {
   ELECTOR_EXECUTION_KEEPS_FAULTS = 1 << 0,
   ELECTOR_EXECUTION_LISTS_MESSAGES = 1 << 1,
+  ELECTOR_EXECUTION_FOLLOWS_LOGS = 1 << 2, /* It fills in safety even without invariants. */
 } ElectorExecutionFlags;
 
 /* Boots the nodes. */
@@ -81,6 +92,10 @@ ElectorExecution *elector_execution_new (const ElectorPlan *plan, const ElectorS
 ElectorExecution *elector_execution_fork (const ElectorExecution *other);
 void elector_execution_free (ElectorExecution *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorExecution, elector_execution_free)
+
+/* From now on, after each step of an election, all links get the shortest or the longest delay of the plan at random.
+ * Messages then overtake each other far more often than with uniform delays. The changes are kept as faults. */
+void elector_execution_race (ElectorExecution *self, guint64 seed);
 
 /* Runs one event. Returns FALSE if there is none up to that time, or if the execution has ended. */
 gboolean elector_execution_step (ElectorExecution *self, ElectorTime until);
@@ -138,6 +153,13 @@ elector_execution_has_failed (const ElectorExecution *self)
          && (self->setup.criteria >> self->criterion & 1) != 0;
 }
 
+/* Whether the search must turn to it: it has failed, or was aborted. */
+static inline gboolean
+elector_execution_is_final (const ElectorExecution *self)
+{
+  return elector_execution_has_failed (self) || self->status == ELECTOR_EXECUTION_ABORTED;
+}
+
 /* Returns when the settling time ends. */
 static inline ElectorTime
 elector_execution_get_deadline (const ElectorExecution *self)
@@ -151,10 +173,6 @@ elector_execution_is_up (const ElectorExecution *self, guint node)
   return elector_world_get_condition (&self->world, (ElectorNodeId) node) == ELECTOR_CONDITION_UP;
 }
 
-/* Whether the nodes need time to settle after a fault. Delays at time 0 only set up the links. */
-static inline gboolean
-elector_fault_disturbs (const ElectorFault *self)
-{
-  return self->kind != ELECTOR_FAULT_WRITE && self->kind != ELECTOR_FAULT_WRITES
-         && (self->kind != ELECTOR_FAULT_DELAY || self->time > 0);
-}
+/* Whether the nodes need time to settle after a fault. Delays at time 0 only set up the links, and one delay for all
+ * links is no fault as long as the delays have never left the range of the plan. */
+gboolean elector_execution_is_disturbed_by (const ElectorExecution *self, const ElectorFault *fault);

@@ -8,6 +8,7 @@
 #define MIN_FAULTS 3
 #define MAX_FAULTS 10
 #define MAX_FAULTS_IN_SHORT_RUN 7
+#define MAX_CHASED 3
 
 /* A slow link takes up to so many times the delay that the algorithm tolerates. */
 #define MAX_SLOWDOWN 12
@@ -150,12 +151,18 @@ find_leader (const ElectorExecution *execution, guint otherwise)
   return leader != ELECTOR_NO_NODE ? leader : otherwise;
 }
 
+guint
+elector_faults_find_leader (const ElectorExecution *execution)
+{
+  return find_leader (execution, find_highest_up (execution));
+}
+
 /* Prefers the nodes that matter: the leader or the highest, the last to act, and the one that the last fault hit. */
 static guint
 choose_victim (const ElectorExecution *execution, guint choice, guint any)
 {
   if (choice == 0)
-    return find_leader (execution, find_highest_up (execution));
+    return elector_faults_find_leader (execution);
   if (choice == 1 && execution->actor != ELECTOR_NO_NODE)
     return execution->actor;
   if (choice == 2 && execution->fault.node != ELECTOR_NO_NODE)
@@ -219,18 +226,27 @@ draw_request (const ElectorExecution *execution, ElectorRng *rng, guint any, Ele
   return fault;
 }
 
+guint
+elector_draw_weighted (ElectorRng *rng, const guint *weights, guint n_weights)
+{
+  guint total = 0;
+  guint index = 0;
+
+  for (guint i = 0; i < n_weights; i++)
+    total += weights[i];
+  for (guint64 choice = elector_rng_below (rng, total); choice >= weights[index]; index++)
+    choice -= weights[index];
+  return index;
+}
+
 static ElectorFaultClass
 draw_class (ElectorRng *rng, guint32 classes)
 {
   guint weights[ELECTOR_N_FAULT_CLASSES] = { 0 };
-  guint total = 0;
-  guint class = 0;
 
   for (guint i = 0; i < ELECTOR_N_FAULT_CLASSES; i++)
-    total += weights[i] = (classes >> i & 1) * (i == ELECTOR_FAULT_CLASS_CRASH ? 5 : 3);
-  for (guint64 choice = elector_rng_below (rng, total); choice >= weights[class]; class ++)
-    choice -= weights[class];
-  return (ElectorFaultClass) class;
+    weights[i] = (classes >> i & 1) * (i == ELECTOR_FAULT_CLASS_CRASH ? 5 : 3);
+  return (ElectorFaultClass) elector_draw_weighted (rng, weights, ELECTOR_N_FAULT_CLASSES);
 }
 
 static void
@@ -289,6 +305,42 @@ void
 elector_faults_inject_sequence (ElectorExecution *execution, ElectorRng *rng, guint32 classes)
 {
   inject_sequence (execution, rng, (Sequence) { .classes = classes });
+}
+
+guint
+elector_faults_await_successor (ElectorExecution *execution, guint old)
+{
+  ElectorTime until = execution->world.time + execution->within / 3;
+
+  while (find_leader (execution, old) == old && elector_execution_step (execution, until))
+    continue;
+  return elector_faults_find_leader (execution);
+}
+
+void
+elector_faults_chase_leaders (ElectorExecution *execution, ElectorRng *rng, guint32 classes)
+{
+  guint n_nodes = execution->setup.config.n_nodes;
+  ElectorTime delay = execution->plan->network.delay.high;
+  guint leader = elector_faults_await_successor (execution, ELECTOR_NO_NODE);
+  guint64 n_left = MIN_FAULTS + elector_rng_below (rng, MAX_CHASED);
+
+  for (; n_left > 0 && !elector_execution_has_ended (execution); n_left--)
+    {
+      ElectorTime time = execution->world.time + elector_faults_draw_duration (rng, 6 * delay);
+      gboolean is_cut_off = draw_class (rng, classes) == ELECTOR_FAULT_CLASS_PARTITION && n_nodes > 2;
+      guint size = is_cut_off ? 1 + (guint) elector_rng_below (rng, (n_nodes - 1) / 2) : 0;
+      guint old = leader;
+      ElectorFault fault = is_cut_off ? elector_faults_make_split (execution, old, size, time)
+                                      : elector_faults_make_toggle (execution, old, time);
+
+      elector_execution_inject (execution, &fault);
+      leader = elector_faults_await_successor (execution, old);
+      time = execution->world.time + elector_faults_draw_duration (rng, 2 * delay);
+      fault = is_cut_off ? elector_faults_make_split (execution, old, size, time)
+                         : elector_faults_make_toggle (execution, old, time);
+      elector_execution_inject (execution, &fault);
+    }
 }
 
 /* --- A whole run --- */
@@ -401,7 +453,7 @@ calm_down (ElectorExecution *execution, ElectorRng *rng, ElectorTime time, gbool
   guint n_down = (execution->setup.config.n_nodes - 1) / 2;
 
   /* A bare majority needs each of its nodes, so it shows the most. */
-  if (!execution->plan->aims_at_logs && elector_rng_below (rng, 2) == 0)
+  if (elector_rng_below (rng, execution->world.is_held ? 8 : 2) == 0)
     n_down = (guint) elector_rng_below (rng, n_down + 1);
   time = keep_survivors (execution, rng, n_down, time);
   elector_execution_inject (execution, &(ElectorFault) { .time = time, .kind = ELECTOR_FAULT_HOLD, .on = FALSE });

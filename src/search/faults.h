@@ -6,8 +6,14 @@
 
 #include "search/execution.h"
 
+/* Returns an index, each with a probability in proportion to its weight. */
+guint elector_draw_weighted (ElectorRng *rng, const guint *weights, guint n_weights);
+
 /* See get_ranked in ElectorPlan. */
 guint elector_faults_get_ranked (const ElectorExecution *execution, guint rank);
+
+/* Returns the leader of the highest term, or else the live node of the highest rank. */
+guint elector_faults_find_leader (const ElectorExecution *execution);
 
 /* Crashes a live node, or brings one back that is crashed or paused. */
 ElectorFault elector_faults_make_toggle (const ElectorExecution *execution, guint node, ElectorTime time);
@@ -23,6 +29,12 @@ ElectorTime elector_faults_settle (ElectorExecution *execution, ElectorRng *rng)
 
 /* Injects a random sequence of faults of these classes. */
 void elector_faults_inject_sequence (ElectorExecution *execution, ElectorRng *rng, guint32 classes);
+
+/* Runs until a node other than old is the leader, but at most for a third of the settling time. Returns the leader. */
+guint elector_faults_await_successor (ElectorExecution *execution, guint old);
+
+/* Again and again, crashes the leader or cuts it off, and lets it return just after another node has taken over. */
+void elector_faults_chase_leaders (ElectorExecution *execution, ElectorRng *rng, guint32 classes);
 
 /* A timed random run from boot: a sequence from a random subset of the plan's classes, and then a calm time in which
  * the network is whole and at most a minority is down. In the end, a client writes until one write is accepted.

@@ -5,6 +5,7 @@
 #include "base/explorer-crew.h"
 #include "platform/platform.h"
 #include "script/script.h"
+#include "search/archive.h"
 #include "search/faults.h"
 #include "search/query.h"
 #include "search/schedules.h"
@@ -14,10 +15,13 @@
 
 #include <glib/gi18n-lib.h>
 
-/* Random runs are made in rounds. The criteria change only between rounds, so no thread can influence another. */
-#define TIMED_RUNS_PER_ROUND 128
-#define WALKS_PER_ROUND 2048
-#define RUNS_OF_PROGRAM_PER_ROUND 8
+/* Random runs are made in rounds of jobs. The criteria change only between rounds, so no thread can influence another.
+ * A job of walks has an archive of its own. */
+#define JOBS_PER_ROUND 8
+#define TIMED_RUNS_PER_JOB 16
+
+/* A program's search reports its progress after so many runs. */
+#define RUNS_PER_REPORT 8
 
 /* The length of a walk with which a timed run begins. */
 #define MIN_FIRST_STEPS 10
@@ -38,6 +42,7 @@ typedef struct
   ElectorFuzzResult *result;
   guint32 criteria; /* those that are not violated yet */
   gboolean is_done;
+  guint64 n_jobs[ELECTOR_N_FUZZ_STAGES];
 } Fuzzer;
 
 static gboolean
@@ -158,133 +163,136 @@ try_schedules (Fuzzer *self, gboolean is_sample)
 
 /* --- Random runs --- */
 
-/* A run depends only on the plan, the stage and its index. */
+/* A timed run depends only on the plan and its index. Returns it if it has failed or was aborted, and otherwise NULL. */
 static ElectorExecution *
-run_randomly (const Fuzzer *self, guint64 index, ElectorEffort *effort, ElectorExecutionFlags flags)
+run_timed (const ElectorPlan *plan, guint32 criteria, guint64 index, ElectorEffort *effort)
 {
-  const ElectorPlan *plan = self->plan;
-  ElectorExecution *execution = NULL;
-  ElectorSetup setup = { .config = plan->config, .network = plan->network };
-  gboolean is_timed = self->result->stage == ELECTOR_STAGE_TIMED_RUNS;
+  g_autoptr (ElectorExecution) execution = NULL;
   guint n_nodes = plan->min_nodes;
+  ElectorWalk walk;
   ElectorRng rng;
 
-  elector_rng_seed (&rng, plan->seed, index << 3 | self->result->stage);
+  elector_rng_seed (&rng, plan->seed, index << 3 | ELECTOR_STAGE_TIMED_RUNS);
 
   /* The smallest cluster costs the least, and a fault goes furthest in it. */
   if (elector_rng_below (&rng, 3) == 0)
     n_nodes += (guint) elector_rng_below (&rng, plan->max_nodes - plan->min_nodes + 1);
-  if (is_timed && elector_rng_below (&rng, 100) >= plan->walk_percent)
+  if (elector_rng_below (&rng, 100) >= plan->walk_percent)
     {
-      execution = elector_setups_boot (plan, n_nodes, (guint) (elector_rng_next (&rng) >> 40), self->criteria, effort);
+      execution = elector_setups_boot (plan, n_nodes, (guint) (elector_rng_next (&rng) >> 40), criteria, effort);
       elector_faults_run_timed (execution, &rng);
-      return execution;
     }
-  elector_setups_resize (&setup.config, n_nodes);
-  setup.seed = plan->seed;
-  setup.criteria = is_timed ? self->criteria : self->criteria & ~plan->monitored;
-  setup.network.loss = setup.network.duplicate = 0;
-  execution = elector_execution_new (plan, &setup, effort, flags | ELECTOR_EXECUTION_LISTS_MESSAGES);
-  elector_random_walk (execution, &rng,
-                       is_timed ? MIN_FIRST_STEPS + (guint) elector_rng_below (&rng, MAX_FIRST_STEPS - MIN_FIRST_STEPS)
-                                : ELECTOR_WALK_STEPS);
-  if (is_timed)
-    elector_faults_end_walk (execution, &rng);
-  return execution;
+  else
+    {
+      guint n_steps = MIN_FIRST_STEPS + (guint) elector_rng_below (&rng, MAX_FIRST_STEPS - MIN_FIRST_STEPS);
+
+      elector_walk_init (&walk, plan, n_nodes, criteria, effort);
+      execution = walk.execution;
+      elector_walk_advance (&walk, &rng, n_steps, NULL, NULL);
+      elector_faults_end_walk (execution, &rng);
+    }
+  return elector_execution_is_final (execution) ? g_steal_pointer (&execution) : NULL;
 }
 
+/* Runs that are made one after the other, up to the first that fails. */
 typedef struct
 {
-  ElectorExecutionStatus status;
-  guint criterion;
-  gboolean has_failed;
-} Outcome;
-
-typedef struct
-{
-  const Fuzzer *fuzzer;
-  guint64 first;
-  Outcome *outcomes;
-  ElectorEffort *efforts; /* one for each thread, or NULL if there is only the search's own */
-} Round;
-
-#define RUNS_PER_JOB 16
+  Fuzzer *fuzzer;
+  guint64 index;
+  guint n_runs;
+  guint n_done;
+  ElectorExecution *failure;
+  ElectorEffort effort; /* of a job of an algorithm in C, which any thread may run */
+} Job;
 
 static void
-run_one (const Round *round, guint item, ElectorEffort *effort)
+run_job (Job *self, ElectorEffort *effort)
 {
-  g_autoptr (ElectorExecution) execution = run_randomly (round->fuzzer, round->first + item, effort, 0);
+  Fuzzer *fuzzer = self->fuzzer;
+  const ElectorPlan *plan = fuzzer->plan;
+  gboolean is_shared = effort != fuzzer->effort;
+  g_autoptr (ElectorArchive) archive = NULL;
 
-  round->outcomes[item] =
-      (Outcome) { execution->status, execution->criterion, elector_execution_has_failed (execution) };
+  if (fuzzer->result->stage == ELECTOR_STAGE_WALKS)
+    archive = elector_archive_new (plan, fuzzer->criteria & ~plan->monitored, self->index, effort);
+  while (self->n_done < self->n_runs && self->failure == NULL
+         && (is_shared || self->n_done % RUNS_PER_REPORT != 0 || goes_on (fuzzer)))
+    {
+      self->failure = archive != NULL
+                          ? elector_archive_walk (archive)
+                          : run_timed (plan, fuzzer->criteria, self->index * TIMED_RUNS_PER_JOB + self->n_done, effort);
+      self->n_done++;
+      if (!is_shared)
+        fuzzer->result->n_runs[fuzzer->result->stage]++;
+    }
 }
 
 static void
-run_job (gpointer data, guint worker, guint item)
+run_shared_job (gpointer data, guint worker, guint item)
 {
-  const Round *round = data;
-  ElectorEffort *effort = &round->efforts[worker];
+  Job *job = (Job *) data + item;
   ElectorTime start = elector_platform_get_thread_time ();
 
-  for (guint i = 0; i < RUNS_PER_JOB; i++)
-    run_one (round, item * RUNS_PER_JOB + i, effort);
-  effort->cpu_offset += elector_platform_get_thread_time () - start;
-}
-
-/* Returns how many runs it has made. A program's runs end with the first that fails. */
-static guint
-run_round (Fuzzer *self, Round *round, guint n_runs)
-{
-  guint n_threads = self->plan->n_threads > 0 ? self->plan->n_threads : g_get_num_processors ();
-  gboolean is_program = self->plan->config.protocol->script != NULL;
-  guint n_done = 0;
-
-  if (n_threads > 1 && !is_program)
-    {
-      g_autofree ElectorEffort *efforts = round->efforts = g_new0 (ElectorEffort, n_threads);
-      ElectorTime start = elector_platform_get_thread_time ();
-
-      n_done = n_runs / RUNS_PER_JOB * RUNS_PER_JOB;
-      elector_share_out (n_threads, run_job, round, n_runs / RUNS_PER_JOB);
-      self->effort->cpu_offset -= elector_platform_get_thread_time () - start; /* This thread is one of the workers. */
-      for (guint i = 0; i < n_threads; i++)
-        elector_effort_merge (self->effort, &efforts[i]);
-      round->efforts = NULL;
-    }
-  for (; n_done < n_runs && !self->effort->is_over; n_done++)
-    {
-      run_one (round, n_done, self->effort);
-      if (is_program && round->outcomes[n_done].has_failed)
-        return n_done + 1;
-    }
-  return n_done;
+  run_job (job, &job->effort);
+  job->effort.cpu_offset = elector_platform_get_thread_time () - start;
 }
 
 static void
-try_random_runs (Fuzzer *self, guint64 n_runs, guint round_size)
+share_out_jobs (Fuzzer *self, Job *jobs, guint n_jobs)
 {
-  guint64 *n_done = &self->result->n_runs[self->result->stage];
-  g_autofree Outcome *outcomes = g_new (Outcome, round_size);
-  gboolean is_walk = self->result->stage == ELECTOR_STAGE_WALKS;
+  guint n_threads = self->plan->n_threads > 0 ? self->plan->n_threads : g_get_num_processors ();
+  ElectorTime start = elector_platform_get_thread_time ();
 
-  if (self->plan->config.protocol->script != NULL)
-    round_size = RUNS_OF_PROGRAM_PER_ROUND;
-  while (*n_done < n_runs && (!is_walk || (self->criteria & self->plan->invariants) != 0) && goes_on (self))
+  elector_share_out (MIN (n_threads, n_jobs), run_shared_job, jobs, n_jobs);
+  self->effort->cpu_offset -= elector_platform_get_thread_time () - start; /* This thread is one of the workers. */
+  for (Job *job = jobs; job < jobs + n_jobs; job++)
     {
-      Round round = { .fuzzer = self, .first = *n_done, .outcomes = outcomes };
-      guint n = 0;
+      elector_effort_merge (self->effort, &job->effort);
+      self->result->n_runs[self->result->stage] += job->n_done;
+      if (job->failure != NULL)
+        job->failure->effort = self->effort;
+    }
+}
 
-      if (self->plan->owns_script && self->plan->config.protocol->script != NULL)
-        elector_script_trim (self->plan->config.protocol->script);
-      n = run_round (self, &round, (guint) MIN (round_size, n_runs - *n_done));
-      *n_done += n;
+/* The failure with the fewest faults comes first, because it mostly shrinks to the shortest run. */
+static int
+compare_jobs (gconstpointer one, gconstpointer other, gpointer data)
+{
+  const ElectorExecution *a = ((const Job *) one)->failure;
+  const ElectorExecution *b = ((const Job *) other)->failure;
 
-      /* Only a run that fails is made again, with its faults. */
-      for (guint i = 0; i < n && !self->is_done; i++)
-        if (outcomes[i].status == ELECTOR_EXECUTION_ABORTED)
-          self->is_done = self->result->is_cut_short = TRUE;
-        else if (outcomes[i].has_failed && (self->criteria >> outcomes[i].criterion & 1) != 0)
-          conclude (self, run_randomly (self, round.first + i, self->effort, ELECTOR_EXECUTION_KEEPS_FAULTS));
+  return (a != NULL ? (int) a->faults->len : 0) - (b != NULL ? (int) b->faults->len : 0);
+}
+
+static void
+try_random_runs (Fuzzer *self, guint64 n_runs)
+{
+  ElectorFuzzStage stage = self->result->stage;
+  ElectorScript *script = self->plan->config.protocol->script;
+  guint job_size = stage == ELECTOR_STAGE_WALKS ? ELECTOR_WALKS_PER_ARCHIVE : TIMED_RUNS_PER_JOB;
+
+  while (self->result->n_runs[stage] < n_runs
+         && (stage != ELECTOR_STAGE_WALKS || (self->criteria & self->plan->invariants) != 0) && goes_on (self))
+    {
+      guint64 n_left = n_runs - self->result->n_runs[stage];
+      Job jobs[JOBS_PER_ROUND];
+      guint n_jobs = 0;
+
+      for (; n_left > 0 && n_jobs < (script != NULL ? 1 : JOBS_PER_ROUND); n_left -= jobs[n_jobs++].n_runs)
+        jobs[n_jobs] = (Job) { .fuzzer = self, .index = self->n_jobs[stage]++, .n_runs = (guint) MIN (n_left, job_size) };
+      if (script != NULL && self->plan->owns_script)
+        elector_script_trim (script);
+      if (script != NULL)
+        run_job (&jobs[0], self->effort);
+      else
+        share_out_jobs (self, jobs, n_jobs);
+      g_qsort_with_data (jobs, (int) n_jobs, sizeof *jobs, compare_jobs, NULL);
+      for (Job *job = jobs; job < jobs + n_jobs; job++)
+        if (job->failure != NULL && !self->is_done
+            && (job->failure->status == ELECTOR_EXECUTION_ABORTED || (self->criteria >> job->failure->criterion & 1) != 0))
+          conclude (self, job->failure);
+        else
+          g_clear_pointer (&job->failure, elector_execution_free);
     }
 }
 
@@ -420,9 +428,9 @@ run_stages (Fuzzer *self)
       if ((part == 1 || part == FIRST_PART) && begin_stage (self, ELECTOR_STAGE_SCHEDULES))
         try_schedules (self, part > 1);
       if (begin_stage (self, ELECTOR_STAGE_TIMED_RUNS))
-        try_random_runs (self, plan->n_timed_runs / part, TIMED_RUNS_PER_ROUND);
+        try_random_runs (self, plan->n_timed_runs / part);
       if (begin_stage (self, ELECTOR_STAGE_WALKS))
-        try_random_runs (self, plan->n_walks / (part * part), WALKS_PER_ROUND);
+        try_random_runs (self, plan->n_walks / (part * part));
     }
   if (begin_stage (self, ELECTOR_STAGE_MODEL_CHECKER))
     try_queries (self);

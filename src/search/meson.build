@@ -1,4 +1,5 @@
 search_sources = files(
+  'archive.c',
   'effort.c',
   'execution.c',
   'faults.c',

@@ -9,7 +9,7 @@
 
 /* A program computes a step some hundred times more slowly than an algorithm in C. */
 #define DEFAULT_RUNS 64000
-#define DEFAULT_RUNS_OF_PROGRAM 2400
+#define DEFAULT_RUNS_OF_PROGRAM 4000
 
 /* A timed run costs about as much as ten walks. One run in so many is timed. */
 #define RUNS_PER_TIMED_RUN 24
@@ -17,7 +17,7 @@
 #define WALK_PERCENT 40
 
 /* A program repeats few steps of a calm cluster if it counts anything, so nearly all of its timed runs are short. */
-#define RUNS_OF_PROGRAM_PER_TIMED_RUN 3
+#define RUNS_OF_PROGRAM_PER_TIMED_RUN 5
 #define SHORT_PERCENT_OF_PROGRAM 97
 
 /* With fewer nodes, a majority tolerates no fault. */
@@ -91,7 +91,8 @@ elector_plan_init (ElectorPlan *self, const ElectorConfig *config, const Elector
     .network = *network,
     .seed = ELECTOR_STANDARD_SEED,
     .monitor = &elector_guarantee_monitor,
-    .schedules = 1U << ELECTOR_SCHEDULE_NONE | 1U << ELECTOR_SCHEDULE_SINGLE | 1U << ELECTOR_SCHEDULE_DOUBLE,
+    .schedules = 1U << ELECTOR_SCHEDULE_NONE | 1U << ELECTOR_SCHEDULE_SINGLE | 1U << ELECTOR_SCHEDULE_DOUBLE
+                 | 1U << ELECTOR_SCHEDULE_RANDOM,
     .n_variants = elector_protocol_is_stateful (config->protocol) ? 1 : N_VARIANTS,
     .effort = SCHEDULE_EFFORT,
     .fault_classes = ELECTOR_ALL_FAULT_CLASSES,

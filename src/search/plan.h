@@ -133,7 +133,6 @@ typedef struct
   guint walk_percent;  /* of the timed runs, which begin with a walk instead of timed faults */
   guint64 n_walks;
   const ElectorQuery *walk_bounds; /* Walks keep to its crashes, terms and timeouts; or NULL. */
-  gboolean aims_at_logs; /* All walks have writes, and leaders are often cut off with an entry that only they have. */
   guint64 idle_timers;   /* The search fills this in; see search/walk.h. */
 
   ElectorQuery queries[ELECTOR_PLAN_MAX_QUERIES];

@@ -19,6 +19,7 @@
  */
 #define CORE_VARIANTS 3
 
+#define RACES 12
 #define RANDOM_RUNS 40
 #define RANDOM_CORE_RUNS 2
 #define SCHEDULED_CLASSES (ELECTOR_FAULT_CLASS_BIT (CRASH) | ELECTOR_FAULT_CLASS_BIT (PARTITION))
@@ -29,12 +30,19 @@
 #define RESTARTS_MAX 8
 
 static const ElectorWork allowances[ELECTOR_N_SCHEDULES] = {
-  [ELECTOR_SCHEDULE_NONE] = { 100000, 1000 },
+  [ELECTOR_SCHEDULE_NONE] = { 200000, 2500 },
   [ELECTOR_SCHEDULE_SINGLE] = { 400000, 1500 },
   [ELECTOR_SCHEDULE_DOUBLE] = { 1400000, 4000 },
   [ELECTOR_SCHEDULE_RANDOM] = { 400000, 2000 },
   [ELECTOR_SCHEDULE_LISTED] = { G_MAXINT32, G_MAXINT32 },
 };
+
+/* The allowance for each kind of long sequence. Only an effort below FULL_LENGTH_EFFORT reduces it. */
+#define FULL_LENGTH_EFFORT 4000
+#define LONG_EVENTS 150000
+#define LONG_STEPS 2500
+#define MAX_REPETITIONS 130
+#define CHASES 32
 
 /* The second faults in the core of one size end after both so many events and so many runs. */
 #define CORE_EVENTS 200000
@@ -85,7 +93,7 @@ typedef struct
 static gint64
 scale_up (const Sweep *self, gint64 limit)
 {
-  return MAX (limit, limit / 100 * self->plan->effort / 100);
+  return MAX (limit, limit * self->plan->effort / 10000);
 }
 
 static gboolean
@@ -123,8 +131,7 @@ may_run (Sweep *self, gboolean is_core)
 static void
 conclude (Sweep *self, ElectorExecution *execution)
 {
-  if (self->failure == NULL
-      && (elector_execution_has_failed (execution) || execution->status == ELECTOR_EXECUTION_ABORTED))
+  if (self->failure == NULL && elector_execution_is_final (execution))
     self->failure = execution;
   else
     elector_execution_free (execution);
@@ -445,6 +452,24 @@ sweep_restarts (Sweep *self)
     }
 }
 
+/* Crashes the first leader of the largest cluster as soon as it leads. Its announcement is then in flight for longest. */
+static void
+sweep_first_leaders (Sweep *self)
+{
+  const ElectorPlan *plan = self->plan;
+
+  self->shortens_at = self->effort->spent.n_new_steps + scale_up (self, STEPS_OF_FULL_RUNS) / SHORTENING;
+  for (guint index = 0; index < MIN (plan->n_variants, CORE_VARIANTS) && self->failure == NULL; index++)
+    {
+      ElectorExecution *execution = elector_setups_boot (plan, plan->max_nodes, index, self->criteria, self->effort);
+      guint leader = elector_faults_await_successor (execution, ELECTOR_NO_NODE);
+      ElectorFault crash = elector_faults_make_toggle (execution, leader, execution->world.time + 1);
+
+      elector_execution_inject (execution, &crash);
+      finish (self, execution, get_short_watch (execution), TRUE);
+    }
+}
+
 static void
 sweep_double (Sweep *self, const ElectorExecution *booted)
 {
@@ -511,7 +536,80 @@ sweep_random (Sweep *self, const ElectorExecution *booted)
     {
       ElectorExecution *execution = elector_execution_fork (booted);
 
+      if (i % 2 == 1)
+        elector_execution_race (execution, elector_rng_next (&self->rng));
       elector_faults_inject_sequence (execution, &self->rng, self->plan->fault_classes & SCHEDULED_CLASSES);
+      finish (self, execution, get_short_watch (execution), TRUE);
+    }
+}
+
+/* --- Long sequences --- */
+
+static gint64
+scale_long (const Sweep *self, gint64 limit)
+{
+  return MIN (scale_up (self, limit), limit * self->plan->effort / FULL_LENGTH_EFFORT);
+}
+
+static ElectorWork
+get_long_allowance (const Sweep *self)
+{
+  return (ElectorWork) { scale_long (self, LONG_EVENTS), scale_long (self, LONG_STEPS) };
+}
+
+/* Repeats a fault and its repair, each in a settled cluster. This finds what accumulates from one election to the next,
+ * like a counter of retries that is never reset, or a timeout that only grows. */
+static void
+run_repetitions (Sweep *self, ElectorExecution *execution, ElectorFaultClass class, gboolean hits_leader)
+{
+  guint node = elector_faults_get_ranked (execution, 1);
+
+  for (guint i = 0; i < 2 * MAX_REPETITIONS && !elector_execution_has_ended (execution) && may_run (self, FALSE); i++)
+    {
+      ElectorTime time = elector_faults_settle (execution, &self->rng);
+      ElectorFault fault;
+
+      if (hits_leader && i % 2 == 0)
+        node = elector_faults_find_leader (execution);
+      fault = class == ELECTOR_FAULT_CLASS_CRASH ? elector_faults_make_toggle (execution, node, time)
+                                                 : elector_faults_make_split (execution, node, 1, time);
+      elector_execution_inject (execution, &fault);
+    }
+  finish (self, execution, get_short_watch (execution), TRUE);
+}
+
+static void
+sweep_repetitions (Sweep *self)
+{
+  const ElectorPlan *plan = self->plan;
+  guint n_nodes = CLAMP (CORE_NODES - 1, plan->min_nodes, plan->max_nodes);
+  ElectorWork total = elector_effort_add (self->effort, get_long_allowance (self));
+  guint n_runs = has_partitions (self) && n_nodes > 1 ? 3 : 2;
+
+  /* The leader's crashes matter most, and get half of the allowance. */
+  for (guint i = 0; i < n_runs && self->failure == NULL; i++)
+    {
+      self->limit = elector_effort_share (self->effort, total, i + 1 < n_runs ? 2 : 1);
+      run_repetitions (self, elector_setups_boot (plan, n_nodes, 0, self->criteria, self->effort),
+                       i < 2 ? ELECTOR_FAULT_CLASS_CRASH : ELECTOR_FAULT_CLASS_PARTITION, i != 1);
+    }
+}
+
+/* Old leaders return, mostly from a partition, after which they still believe that they lead. */
+static void
+sweep_old_leaders (Sweep *self)
+{
+  const ElectorPlan *plan = self->plan;
+  guint n_nodes = CLAMP (CORE_NODES - 1, plan->min_nodes, plan->max_nodes);
+  guint32 classes = plan->fault_classes & SCHEDULED_CLASSES;
+
+  self->limit = elector_effort_add (self->effort, get_long_allowance (self));
+  for (guint i = 0; i < scale_long (self, CHASES) && classes != 0 && may_run (self, FALSE); i++)
+    {
+      ElectorExecution *execution = elector_setups_boot (plan, n_nodes, 0, self->criteria, self->effort);
+
+      elector_faults_chase_leaders (execution, &self->rng,
+                                    has_partitions (self) && i % 4 < 3 ? ELECTOR_FAULT_CLASS_BIT (PARTITION) : classes);
       finish (self, execution, get_short_watch (execution), TRUE);
     }
 }
@@ -521,9 +619,16 @@ sweep_random (Sweep *self, const ElectorExecution *booted)
 static void
 sweep_none (Sweep *self, const ElectorExecution *booted)
 {
+  ElectorRange delay = self->plan->network.delay;
   ElectorExecution *execution = elector_execution_fork (booted);
 
   finish (self, execution, get_watch (self, execution, TRUE), TRUE);
+  for (guint i = 0; i < RACES && delay.low < delay.high && may_run (self, FALSE); i++)
+    {
+      execution = elector_execution_fork (booted);
+      elector_execution_race (execution, elector_rng_next (&self->rng));
+      finish (self, execution, get_short_watch (execution), TRUE);
+    }
 }
 
 static void
@@ -592,5 +697,13 @@ elector_schedules_try (const ElectorPlan *plan, guint32 criteria, ElectorEffort 
       sweep_schedule (&self, (ElectorSchedule) schedule);
   if ((plan->schedules >> ELECTOR_SCHEDULE_DOUBLE & 1) != 0 && (criteria & plan->invariants) != 0)
     sweep_restarts (&self);
+  if ((plan->schedules >> ELECTOR_SCHEDULE_DOUBLE & 1) != 0)
+    sweep_first_leaders (&self);
+  if ((plan->schedules >> ELECTOR_SCHEDULE_RANDOM & 1) != 0)
+    {
+      elector_rng_seed (&self.rng, ~plan->seed, 0);
+      sweep_repetitions (&self);
+      sweep_old_leaders (&self);
+    }
   return self.failure;
 }

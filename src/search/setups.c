@@ -4,7 +4,7 @@
 
 #include "core/node-ids.h"
 
-/* Every step must be computed again for other ids, so only clusters up to this size get all layouts. */
+/* Every step must be computed again for other ids, so with faults only clusters up to this size get all layouts. */
 #define SMALL_CLUSTER 4
 
 #define RUN_SEEDS 1000000
@@ -23,12 +23,13 @@ typedef enum
   DELAYS_SLOWEST,
   DELAYS_BY_LINK, /* Each direction of each link is at one extreme. */
   DELAYS_FASTEST,
+  DELAYS_RACING, /* Each step of an election sends at one extreme. */
 } Delays;
 
 /* The length of this cycle is coprime to N_LAYOUTS. */
 static const Delays delay_cycle[] = {
   DELAYS_RANDOM,  DELAYS_SLOWEST, DELAYS_BY_LINK, DELAYS_RANDOM,
-  DELAYS_FASTEST, DELAYS_BY_LINK, DELAYS_RANDOM,  DELAYS_BY_LINK,
+  DELAYS_FASTEST, DELAYS_BY_LINK, DELAYS_RACING,  DELAYS_BY_LINK,
 };
 
 static void
@@ -51,14 +52,15 @@ scatter_ids (guint32 *ids, guint n_nodes, ElectorRng *rng)
 }
 
 static void
-choose_ids (ElectorConfig *config, guint64 seed, guint index)
+choose_ids (ElectorConfig *config, const ElectorPlan *plan, guint index)
 {
   guint n_nodes = config->n_nodes;
-  Layout layout = n_nodes <= SMALL_CLUSTER ? (Layout) (index % N_LAYOUTS) : LAYOUT_SCATTERED;
+  gboolean has_all = n_nodes <= SMALL_CLUSTER || plan->schedules == 1U << ELECTOR_SCHEDULE_NONE;
+  Layout layout = has_all ? (Layout) (index % N_LAYOUTS) : LAYOUT_SCATTERED;
   guint32 ids[ELECTOR_PLAN_MAX_NODES] = { 0 };
   ElectorRng rng;
 
-  elector_rng_seed (&rng, seed, n_nodes);
+  elector_rng_seed (&rng, plan->seed, n_nodes);
   if (layout == LAYOUT_PLAIN)
     return;
   if (layout == LAYOUT_SCATTERED)
@@ -112,14 +114,16 @@ elector_setups_boot (const ElectorPlan *plan, guint n_nodes, guint index, guint3
   setup.seed = 1 + elector_rng_below (&rng, RUN_SEEDS);
   elector_setups_resize (&setup.config, n_nodes);
   if (plan->varies_ids)
-    choose_ids (&setup.config, plan->seed, index);
+    choose_ids (&setup.config, plan, index);
   if (delays == DELAYS_SLOWEST)
     setup.network.delay.low = plan->network.delay.high;
-  else if (delays != DELAYS_RANDOM)
+  else if (delays != DELAYS_RANDOM && delays != DELAYS_RACING)
     setup.network.delay.high = plan->network.delay.low;
   execution = elector_execution_new (plan, &setup, effort, ELECTOR_EXECUTION_KEEPS_FAULTS);
   if (delays == DELAYS_BY_LINK)
     slow_down_links (execution, plan->network.delay.high, &rng);
+  if (delays == DELAYS_RACING)
+    elector_execution_race (execution, elector_rng_next (&rng));
   elector_setups_start_client (execution);
   return execution;
 }

@@ -152,10 +152,11 @@ is_covered (const Shrinker *self, GArray *actions)
     {
       const ElectorFault *fault = &get_action (actions, i)->fault;
 
-      if (elector_fault_disturbs (fault) && fault->time < previous + (may_overlap ? 0 : self->best->within))
+      if (!elector_execution_is_disturbed_by (self->best, fault))
+        continue;
+      if (fault->time < previous + (may_overlap ? 0 : self->best->within))
         return FALSE;
-      if (elector_fault_disturbs (fault))
-        previous = fault->time;
+      previous = fault->time;
     }
   return TRUE;
 }
@@ -229,8 +230,10 @@ reset_delays (Shrinker *self)
   g_autoptr (GArray) actions = g_array_copy (self->actions);
   ElectorSetup setup = self->best->setup;
 
-  while (actions->len > 0 && get_action (actions, 0)->fault.kind == ELECTOR_FAULT_DELAY)
-    g_array_remove_index (actions, 0);
+  for (guint i = actions->len; i-- > 0;)
+    if (get_action (actions, i)->fault.kind == ELECTOR_FAULT_DELAY
+        && !elector_execution_is_disturbed_by (self->best, &get_action (actions, i)->fault))
+      g_array_remove_index (actions, i);
   setup.network = self->best->plan->network;
   if (attempt (self, &setup, g_array_ref (actions)) || actions->len == self->actions->len)
     return;

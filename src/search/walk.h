@@ -1,20 +1,66 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* A random walk in the asynchronous model: the world is on hold, and each step delivers or drops any message, fires any
- * timer, crashes a node or makes a write. Each walk draws its own rates for these (swarm testing; Groce et al., 2012).
+/* A random walk in the asynchronous model: the world is on hold, and each step delivers or drops a message, fires a
+ * timer, crashes a node or makes a write.
  *
- * Half of the walks go in phases. In a phase, one node campaigns or leads among a bare majority, and it is often cut
- * off as soon as it has won or committed. Safety rests on the overlap of such majorities, so this is where it fails. */
+ * A walk chooses moves, each of which is a few steps with one aim: a node campaigns among a bare majority, a leader
+ * replicates to one follower, a node gets old messages. A message that no move asks for stays in flight, often for
+ * several terms. Each walk draws its own weights for the moves (swarm testing; Groce et al., 2012). */
 
 #pragma once
 
 #include "search/execution.h"
 
-#define ELECTOR_WALK_STEPS 120
+/* What the state of the cluster does not tell about the past of a node. */
+typedef struct
+{
+  guint32 led_term; /* the last term in which it led */
+  guint n_terms_led;
+  gboolean has_restarted; /* in its present term */
+
+  /* The longest log that a follower has taken from it in the last term that it led, and in an earlier one. */
+  ElectorEntries replicated;
+  ElectorEntries replicated_before;
+} ElectorNodePast;
+
+/* The steps of one move beyond this number are not described. */
+#define ELECTOR_WALK_MAX_STEP_KINDS 32
+
+/* How far a walk has come. A copy with a fork of the execution goes on independently. */
+typedef struct
+{
+  ElectorExecution *execution;
+  ElectorNodePast past[ELECTOR_PLAN_MAX_NODES]; /* node i at [i - 1] */
+  guint n_steps;
+  guint n_crashes;
+  guint n_timeouts;
+  ElectorNodeId last; /* the node of the last step */
+
+  /* The deliveries of the last move, each abstracted to the type and age of its message, and what it has changed. */
+  guint32 step_kinds[ELECTOR_WALK_MAX_STEP_KINDS];
+  guint n_step_kinds;
+} ElectorWalk;
+
+/* Called after each move that has not ended the walk. */
+typedef void (*ElectorWalkFunc) (const ElectorWalk *walk, gpointer user_data);
 
 /* Returns the timers, as bits, that tick on after boot without any visible effect, like one that only advances a clock.
  * If the plan has them, a walk does not wait for their ticks to end. */
 guint64 elector_walk_find_idle_timers (const ElectorPlan *plan, ElectorEffort *effort);
 
-/* The execution has just booted, and lists its messages. */
-void elector_random_walk (ElectorExecution *execution, ElectorRng *rng, guint max_steps);
+/* Boots a cluster and puts it on hold. The caller frees self->execution. */
+void elector_walk_init (ElectorWalk *self, const ElectorPlan *plan, guint n_nodes, guint32 criteria,
+                        ElectorEffort *effort);
+
+/* Makes moves until it has taken n_steps further steps, or the execution has ended. func may be NULL. */
+void elector_walk_advance (ElectorWalk *self, ElectorRng *rng, guint n_steps, ElectorWalkFunc func, gpointer user_data);
+
+/* Compares logs as a Raft voter does: by the term of the last entry, and then by length. */
+static inline int
+elector_walk_compare_logs (ElectorEntries one, ElectorEntries other)
+{
+  guint64 a = (guint64) elector_entries_get_term (one, one.length) << 32 | one.length;
+  guint64 b = (guint64) elector_entries_get_term (other, other.length) << 32 | other.length;
+
+  return (a > b) - (a < b);
+}
