@@ -4,6 +4,7 @@
 
 #include "cli/cli.h"
 #include "textbook/candidates-wording.h"
+#include "textbook/reachability.h"
 
 #include <glib/gi18n.h>
 
@@ -12,9 +13,8 @@
 static char *
 format_row_name (const ElectorExercise *exercise, guint node)
 {
-  guint32 id = elector_config_get_id (&exercise->config, node);
-
-  return g_strdup_printf (exercise->crashed[node] ? _ ("node %u (crashed)") : _ ("node %u"), id);
+  return g_strdup_printf (exercise->crashed[node] ? _ ("node %s (crashed)") : _ ("node %s"),
+                          elector_config_name_node (&exercise->config, node));
 }
 
 static void
@@ -23,8 +23,8 @@ print_row_name (const char *name, glong width)
   g_print ("  %s%*s ", name, (int) (width - g_utf8_strlen (name, -1)), "");
 }
 
-static void
-print_logs (const ElectorExercise *exercise)
+void
+elector_cli_print_given_logs (const ElectorExercise *exercise)
 {
   const ElectorConfig *config = &exercise->config;
   glong name_width = g_utf8_strlen (_ ("index"), -1);
@@ -66,9 +66,10 @@ elector_cli_print_candidates (const ElectorSolution *solution)
   const ElectorExercise *exercise = &solution->exercise;
   g_autofree char *headline = elector_candidates_format_headline (solution);
   g_autofree char *bound = elector_exercise_format_commit_bound (exercise);
+  g_autofree char *warning = elector_exercise_format_warning (exercise);
 
-  g_print ("\n");
-  print_logs (exercise);
+  if (warning != NULL)
+    g_print ("\n%s\n", warning);
   for (guint i = 0; i < solution->candidates->len; i++)
     {
       const ElectorCandidate *candidate = elector_solution_get_candidate (solution, i);
@@ -131,6 +132,9 @@ elector_cli_add_candidates (json_t *object, const ElectorSolution *solution)
   json_t *rejections = json_array ();
   ElectorCommitBound bound;
   gboolean has_bound = elector_commit_bound_init (&bound, exercise);
+  ElectorImpossibleTerm impossible;
+  gboolean is_impossible = elector_impossible_term_find (&impossible, exercise);
+  g_autofree char *warning = elector_exercise_format_warning (exercise);
 
   for (guint i = 0; i < solution->candidates->len; i++)
     {
@@ -147,4 +151,6 @@ elector_cli_add_candidates (json_t *object, const ElectorSolution *solution)
   json_object_set_new (object, "rejections", rejections);
   json_object_set_new (object, "safe_index", has_bound ? json_integer (bound.n_safe) : json_null ());
   json_object_set_new (object, "majority_index", json_integer (bound.n_replicated));
+  json_object_set_new (object, "impossible_term", is_impossible ? json_integer (impossible.term) : json_null ());
+  json_object_set_new (object, "warning", elector_json_string (warning));
 }

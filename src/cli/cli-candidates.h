@@ -7,6 +7,7 @@
 #include "base/json.h"
 #include "textbook/solution.h"
 
+void elector_cli_print_given_logs (const ElectorExercise *exercise);
 void elector_cli_print_candidates (const ElectorSolution *solution);
 void elector_cli_add_candidates (json_t *object, const ElectorSolution *solution);
 

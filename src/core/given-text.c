@@ -137,7 +137,10 @@ split_nodes (ElectorGivenPart part, const char *text)
   g_autofree char *list = NULL;
 
   if (part == ELECTOR_GIVEN_ZXIDS)
-    return split_words (g_strdelimit (plain, "|", ','));
+    {
+      list = replace (plain, " ?: ?", ":");
+      return split_words (g_strdelimit (list, "|", ','));
+    }
   inner = replace (plain, "^\\[ ?(?=\\[)|(?<=\\]) ?\\]$", "");
   list = replace (inner, "(?<=\\]),? ?(?=\\[)", "|");
   return g_strsplit (list, "|", -1);
@@ -243,20 +246,20 @@ refuse_pair (const ElectorConfig *config, const ElectorGiven *draft, guint32 ter
   ElectorEntries other_log = elector_given_node_get_log (&draft->nodes[other->node - 1]);
   guint32 match = elector_entries_find_last_match (log, other_log);
   guint32 n_common = elector_entries_count_common (log, other_log);
-  guint32 id = elector_config_get_id (config, one->node);
-  guint32 other_id = elector_config_get_id (config, other->node);
+  const char *name = elector_config_name_node (config, one->node);
+  const char *other_name = elector_config_name_node (config, other->node);
 
   if (match > n_common)
     return elector_refuse (
         error, ELECTOR_ERROR_RANGE,
-        _ ("the logs of nodes %u and %u violate log matching: both have an entry of term %u at index "
+        _ ("the logs of nodes %s and %s violate log matching: both have an entry of term %u at index "
            "%u, but they differ at index %u"),
-        id, other_id, elector_entries_get_term (log, match), match, n_common + 1);
+        name, other_name, elector_entries_get_term (log, match), match, n_common + 1);
   return elector_refuse (
       error, ELECTOR_ERROR_RANGE,
-      _ ("term %u begins at index %u in the log of node %u, but at index %u in that of node %u; a term "
+      _ ("term %u begins at index %u in the log of node %s, but at index %u in that of node %s; a term "
          "has one leader, and its entries have the same indices in all logs"),
-      term, one->first, id, other->first, other_id);
+      term, one->first, name, other->first, other_name);
 }
 
 /* All entries of a term come from the log of its one leader. So the term begins at the same index in every log, and
@@ -306,7 +309,7 @@ parse_logs (const ElectorConfig *config, ElectorGiven *draft, const char *text, 
       if (!parse_log (&draft->nodes[node - 1], logs[position], error))
         {
           /* Translators: an error message follows */
-          g_prefix_error (error, _ ("the log of node %u: "), elector_config_get_id (config, node));
+          g_prefix_error (error, _ ("the log of node %s: "), elector_config_name_node (config, node));
           return FALSE;
         }
     }
@@ -330,6 +333,42 @@ elector_config_format_given_log (const ElectorConfig *self, guint node)
 
 /* --- Zxids and crashed nodes --- */
 
+/* In "epoch:counter", the epoch is the upper 32 bits of the zxid. */
+static gboolean
+parse_split_zxid (const char *word, guint64 *zxid, GError **error)
+{
+  g_auto (GStrv) halves = g_strsplit (word, ":", 2);
+  guint64 epoch = 0;
+  guint64 counter = 0;
+
+  if (!g_ascii_string_to_unsigned (halves[0], 10, 0, ELECTOR_GIVEN_MAX_ZXID >> 32, &epoch, NULL)
+      || !g_ascii_string_to_unsigned (halves[1], 10, 0, G_MAXUINT32, &counter, NULL))
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                           _ ("“%s” is not a zxid; write an epoch below 2²¹ and a counter below 2³², like “1:5”"),
+                           word);
+  *zxid = epoch << 32 | counter;
+  return TRUE;
+}
+
+static gboolean
+parse_zxid (const char *word, guint64 *zxid, GError **error)
+{
+  gboolean is_hex = g_ascii_strncasecmp (word, "0x", 2) == 0;
+
+  if (strchr (word, ':') != NULL)
+    return parse_split_zxid (word, zxid, error);
+
+  /* "1,000" must not silently become the two zxids 1 and 0. */
+  if ((!is_hex && word[0] == '0' && word[1] != '\0')
+      || !g_ascii_string_to_unsigned (is_hex ? word + 2 : word, is_hex ? 16 : 10, 0, ELECTOR_GIVEN_MAX_ZXID, zxid,
+                                      NULL))
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                           _ ("“%s” is not a zxid; write whole numbers from 0 to 2⁵³ − 1 without leading zeros, like "
+                              "“8,8,7” or “0x100000002”, or epoch:counter, like “1:2”"),
+                           word);
+  return TRUE;
+}
+
 static gboolean
 parse_zxids (const ElectorConfig *config, ElectorGiven *draft, const char *text, GError **error)
 {
@@ -340,21 +379,8 @@ parse_zxids (const ElectorConfig *config, ElectorGiven *draft, const char *text,
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("the number of zxids is %u, but that of nodes is %u"), n,
                            config->n_nodes);
   for (guint position = 0; position < n; position++)
-    {
-      const char *word = words[position];
-      gboolean is_hex = g_ascii_strncasecmp (word, "0x", 2) == 0;
-      guint64 *zxid = &draft->nodes[elector_config_get_ring_node (config, position) - 1].zxid;
-
-      /* "1,000" must not silently become the two zxids 1 and 0. */
-      if ((!is_hex && word[0] == '0' && word[1] != '\0')
-          || !g_ascii_string_to_unsigned (is_hex ? word + 2 : word, is_hex ? 16 : 10, 0, ELECTOR_GIVEN_MAX_ZXID, zxid,
-                                          NULL))
-        return elector_refuse (
-            error, ELECTOR_ERROR_SYNTAX,
-            _ ("“%s” is not a zxid; write whole numbers from 0 to 2⁵³ − 1 without leading zeros, like "
-               "“8,8,7” or “0x100000002”"),
-            word);
-    }
+    if (!parse_zxid (words[position], &draft->nodes[elector_config_get_ring_node (config, position) - 1].zxid, error))
+      return FALSE;
   draft->has_zxids = TRUE;
   return TRUE;
 }

@@ -19,6 +19,13 @@
 #define PADDING 6.0
 #define TITLE_HEIGHT 17.0
 #define TABLE_ROW_HEIGHT 14.0
+#define TALLY_ROW_HEIGHT 11.0
+#define BLANK_ROW_HEIGHT 20.0
+#define TALLY_HEAD_WIDTH 100.0
+#define MAX_QUESTION_SCALE 1.5
+
+/* A sheet shrinks by up to this much if it then fits on one page. */
+#define MIN_SCALE 0.87
 
 /* Cairo's images have at most 32,767 rows, and a PNG has two for each point. */
 #define MAX_PNG_HEIGHT 16000
@@ -42,10 +49,12 @@ typedef struct
 struct ElectorAnswerSheet
 {
   PangoContext *context;
-  ElectorDiagrams *diagrams;
+  ElectorExercise exercise;
+  ElectorDiagrams *diagrams; /* NULL if it has only the question */
   double summary_height;
   GArray *rows; /* of Row */
   guint n_pages;
+  double scale; /* of the pages */
 };
 
 static void
@@ -82,7 +91,7 @@ paint_table (const ElectorSolution *solution, const ElectorCountFormula *formula
 {
   g_autofree char *total = g_strdup_printf ("%u", solution->messages->len);
 
-  paint_cells (pen, &bold_ink, y, _ ("Message"), _ ("Arrows"), _ ("Count"),
+  paint_cells (pen, &bold_ink, y, _ ("Message"), solution->phases == NULL ? _ ("Arrows") : "", _ ("Count"),
                formula->total != NULL ? _ ("In general") : NULL);
   y += TABLE_ROW_HEIGHT;
   for (guint i = 0; i < solution->n_types; i++)
@@ -97,11 +106,91 @@ paint_table (const ElectorSolution *solution, const ElectorCountFormula *formula
 
       elector_diagram_paint_arrow (solution, type, &(ElectorSegment) { { MARGIN, middle }, { MARGIN + 30, middle } },
                                    pen);
-      paint_cells (pen, &text_ink, y, name, numbers, count, term != NULL ? term->text : NULL);
+      paint_cells (pen, &text_ink, y, name, solution->phases == NULL ? numbers : "", count,
+                   term != NULL ? term->text : NULL);
       y += TABLE_ROW_HEIGHT;
     }
   paint_cells (pen, &bold_ink, y, _ ("Total"), "", total, formula->total);
   return y + TABLE_ROW_HEIGHT;
+}
+
+/* A part of the table with a column for each node. */
+typedef struct
+{
+  const ElectorConfig *config;
+  guint first; /* positions on the ring */
+  guint end;
+  double column_width;
+  double row_height;
+  double y;
+} Columns;
+
+/* values is indexed by node. If it is NULL, the cells have the nodes' names if is_head, and otherwise stay blank. */
+static void
+paint_columns (Columns *self, const char *title, const guint *values, gboolean is_head, ElectorPen *pen)
+{
+  ElectorInk ink = { small_ink.size, is_head, ELECTOR_COLOR_FOREGROUND, 1 };
+  double middle = self->y + self->row_height / 2;
+
+  pango_layout_set_ellipsize (pen->layout, PANGO_ELLIPSIZE_END);
+  pango_layout_set_width (pen->layout, (int) (TALLY_HEAD_WIDTH - PADDING) * PANGO_SCALE);
+  elector_pen_write (pen, title, &ink, MARGIN, middle, 0, WIDTH);
+  pango_layout_set_width (pen->layout, -1);
+  pango_layout_set_ellipsize (pen->layout, PANGO_ELLIPSIZE_NONE);
+  for (guint position = self->first; position < self->end; position++)
+    {
+      guint node = elector_config_get_ring_node (self->config, position);
+      double x = MARGIN + TALLY_HEAD_WIDTH + (position - self->first) * self->column_width;
+      g_autofree char *number = values != NULL ? g_strdup_printf ("%u", values[node]) : g_strdup ("");
+
+      elector_pen_fill (pen, ELECTOR_COLOR_FOREGROUND, 0.5, x, self->y, 0.4, self->row_height);
+      elector_pen_write (pen, is_head ? elector_config_name_node (self->config, node) : number, &ink,
+                         x + self->column_width / 2, middle, 0.5, WIDTH);
+    }
+  self->y += self->row_height;
+  elector_pen_fill (pen, ELECTOR_COLOR_FOREGROUND, 0.5, MARGIN, self->y,
+                    TALLY_HEAD_WIDTH + (self->end - self->first) * self->column_width, 0.4);
+}
+
+static void
+paint_tally_rows (Columns *columns, const ElectorSolution *solution, ElectorPen *pen)
+{
+  guint values[ELECTOR_EXERCISE_MAX_NODES + 1];
+
+  paint_columns (columns, _ ("Node"), NULL, TRUE, pen);
+  for (guint row = 0; row < (solution != NULL ? elector_solution_count_tally_rows (solution) : 0); row++)
+    {
+      g_autofree char *title = elector_solution_get_tally_row (solution, row, values);
+
+      paint_columns (columns, title, values, FALSE, pen);
+    }
+  if (solution == NULL)
+    {
+      paint_columns (columns, _ ("Sent"), NULL, FALSE, pen);
+      paint_columns (columns, _ ("Received"), NULL, FALSE, pen);
+    }
+}
+
+/* Paints the messages of each node, or a blank table if solution is NULL. Returns the lower edge. */
+static double
+paint_tallies (const ElectorConfig *config, const ElectorSolution *solution, ElectorPen *pen, double y)
+{
+  const double room = WIDTH - TALLY_HEAD_WIDTH;
+  Columns columns = { .config = config, .row_height = solution != NULL ? TALLY_ROW_HEIGHT : BLANK_ROW_HEIGHT, .y = y };
+  double needed = elector_pen_measure (pen, "000", &small_ink, NULL);
+  guint n_columns = 0;
+
+  for (guint node = 1; node <= config->n_nodes; node++)
+    needed = fmax (needed, elector_pen_measure (pen, elector_config_name_node (config, node), &bold_ink, NULL));
+  n_columns = MIN ((guint) (room / (needed + 3)), config->n_nodes);
+  columns.column_width = room / n_columns;
+  for (; columns.first < config->n_nodes; columns.first = columns.end)
+    {
+      columns.end = MIN (columns.first + n_columns, config->n_nodes);
+      paint_tally_rows (&columns, solution, pen);
+      columns.y += GAP;
+    }
+  return columns.y;
 }
 
 static double
@@ -116,11 +205,13 @@ paint_candidates_summary (const ElectorSolution *solution, ElectorPen *pen)
   g_autofree char *question = elector_exercise_format_question (&solution->exercise);
   g_autofree char *headline = elector_solution_format_headline (solution);
   g_autofree char *bound = elector_exercise_format_commit_bound (&solution->exercise);
+  g_autofree char *warning = elector_exercise_format_warning (&solution->exercise);
   g_autofree char *conventions = elector_exercise_format_conventions (&solution->exercise);
   g_autofree char *footnote = g_strdup_printf (_ ("Conventions: %s"), conventions);
   double y = paint_paragraph (pen, question, &question_ink, MARGIN);
 
   y += elector_sheet_paint_logs (&solution->exercise, pen, MARGIN, y, WIDTH) + GAP;
+  y = paint_paragraph (pen, warning, &bold_ink, y);
   y = paint_paragraph (pen, headline, &headline_ink, y);
   y = paint_paragraph (pen, bound, &text_ink, y);
   y = paint_paragraph (pen, footnote, &small_ink, y);
@@ -137,8 +228,10 @@ paint_rounds_summary (const ElectorSolution *solution, ElectorPen *pen)
   g_autofree char *footnote = g_strdup_printf (_ ("Conventions: %s"), conventions);
   g_autofree char *legend =
       g_strjoin (" ", _ ("A candidate has a dashed rim, the leader a crown, and a crashed node a cross."),
-                 elector_solution_get_label_legend (), NULL);
+                 elector_solution_get_label_legend (solution), NULL);
   g_autofree char *epilogue = elector_solution_format_epilogue (solution);
+  g_autofree char *elapsed = elector_solution_format_elapsed (solution);
+  g_autofree char *key = elector_solution_format_key (solution);
   g_autofree char *explanation = NULL;
   g_autofree char *bounds = NULL;
   double y = MARGIN;
@@ -148,20 +241,67 @@ paint_rounds_summary (const ElectorSolution *solution, ElectorPen *pen)
   bounds = elector_count_formula_bind_operators (formula.bounds);
   y = paint_paragraph (pen, question, &question_ink, y);
   y = paint_paragraph (pen, headline, &headline_ink, y);
+  y = paint_paragraph (pen, elapsed, &text_ink, y);
   y = paint_paragraph (pen, epilogue, &text_ink, y);
   y = paint_table (solution, &formula, pen, y) + GAP;
   y = paint_paragraph (pen, explanation, &text_ink, y);
   y = paint_paragraph (pen, bounds, &text_ink, y);
+  y = paint_tallies (&solution->exercise.config, solution, pen, y);
+  y = paint_paragraph (pen, key, &text_ink, y);
   y = paint_paragraph (pen, footnote, &small_ink, y);
   y = paint_paragraph (pen, legend, &small_ink, y);
   return y - MARGIN;
 }
 
+/* Returns the lower edge. */
+static double
+paint_circle (ElectorAnswerSheet *self, ElectorPen *pen, double y)
+{
+  ElectorCircle circle;
+  double scale = 0;
+
+  elector_circle_init (&circle, &self->exercise, self->context);
+  scale = MIN (MAX_QUESTION_SCALE, ELECTOR_ANSWER_SHEET_HEIGHT * 0.45 / circle.height);
+  cairo_save (pen->cr);
+  cairo_translate (pen->cr, MARGIN + WIDTH / 2, y + scale * circle.height / 2);
+  cairo_scale (pen->cr, scale, scale);
+  elector_circle_paint (&circle, &self->exercise, pen);
+  cairo_restore (pen->cr);
+  return paint_paragraph (
+      pen, _ ("The nodes are listed clockwise. An initiator has a dashed rim, and a crashed node a cross."), &small_ink,
+      y + scale * circle.height + GAP);
+}
+
+/* It leaves out the warning about impossible logs too, since that may be what the question is about. */
+static double
+paint_question (ElectorAnswerSheet *self, ElectorPen *pen)
+{
+  const ElectorExercise *exercise = &self->exercise;
+  g_autofree char *question = elector_exercise_format_question (exercise);
+  g_autofree char *conventions = elector_exercise_format_conventions (exercise);
+  g_autofree char *footnote = g_strdup_printf (_ ("Conventions: %s"), conventions);
+  double y = paint_paragraph (pen, question, &question_ink, MARGIN);
+
+  if (elector_exercise_has_logs (exercise))
+    y += elector_sheet_paint_logs (exercise, pen, MARGIN, y, WIDTH) + GAP;
+  else
+    y = paint_circle (self, pen, y);
+  y = paint_paragraph (pen, elector_exercise_get_task (exercise), &question_ink, y + GAP);
+  y = paint_paragraph (pen, footnote, &text_ink, y);
+  if (!elector_exercise_has_logs (exercise))
+    y = paint_tallies (&exercise->config, NULL, pen, y + GAP);
+  return y - MARGIN;
+}
+
 /* Returns its height. */
 static double
-paint_summary (const ElectorSolution *solution, ElectorPen *pen)
+paint_summary (ElectorAnswerSheet *self, ElectorPen *pen)
 {
-  return solution->candidates != NULL ? paint_candidates_summary (solution, pen) : paint_rounds_summary (solution, pen);
+  if (self->diagrams == NULL)
+    return paint_question (self, pen);
+  if (self->diagrams->solution->candidates != NULL)
+    return paint_candidates_summary (self->diagrams->solution, pen);
+  return paint_rounds_summary (self->diagrams->solution, pen);
 }
 
 /* --- The rounds --- */
@@ -200,16 +340,14 @@ paint_frames (ElectorAnswerSheet *self, const Row *row, ElectorPen *pen, double 
   for (guint i = row->first; i < row->end;)
     {
       const ElectorDiagram *diagram = elector_diagrams_get (self->diagrams, i);
-      guint n_messages = elector_solution_get_round (self->diagrams->solution, diagram->round)->n_messages;
+      guint n_messages = diagram->n_messages;
       guint span = MIN (diagram->n_parts - diagram->part, row->end - i);
-      g_autofree char *title =
-          g_strdup_printf (diagram->part == 0 ? _ ("Round %u") : _ ("Round %u, continued"), diagram->round + 1);
       g_autofree char *count = g_strdup_printf (ngettext ("%u message", "%u messages", n_messages), n_messages);
       double x = MARGIN + (i - row->first) * pitch;
       double width = span * pitch - GAP;
 
       pen->box (pen, ELECTOR_COLOR_FOREGROUND, 0.4, x, y, width, row->height, 4, TRUE);
-      elector_pen_write (pen, title, &bold_ink, x + PADDING, y + TITLE_HEIGHT * 0.62, 0, width);
+      elector_pen_write (pen, diagram->title, &bold_ink, x + PADDING, y + TITLE_HEIGHT * 0.62, 0, width);
       if (diagram->part == 0)
         elector_pen_write (pen, count, &small_ink, x + width - PADDING, y + TITLE_HEIGHT * 0.62, 1, width);
       i += span;
@@ -231,54 +369,98 @@ paint_row (ElectorAnswerSheet *self, const Row *row, ElectorPen *pen, double y)
 
 /* --- Pages --- */
 
+static double
+measure_content (ElectorAnswerSheet *self)
+{
+  double height = self->summary_height;
+
+  for (guint i = 0; i < self->rows->len; i++)
+    height += g_array_index (self->rows, Row, i).height + GAP;
+  return height;
+}
+
+static void
+distribute_rows (ElectorAnswerSheet *self)
+{
+  double scale = (BOTTOM - MARGIN) / (measure_content (self) - GAP);
+  double y = MARGIN + self->summary_height;
+
+  self->scale = scale >= MIN_SCALE ? MIN (scale, 1) : 1;
+  self->n_pages = 1;
+  for (guint i = 0; i < self->rows->len; i++)
+    {
+      Row *row = &g_array_index (self->rows, Row, i);
+
+      if (scale < MIN_SCALE && y + row->height > BOTTOM)
+        {
+          self->n_pages++;
+          y = MARGIN;
+        }
+      row->page = self->n_pages - 1;
+      row->y = y;
+      y += row->height + GAP;
+    }
+}
+
 /* Measures the summary and the rows by painting them where nothing shows, and distributes the rows over pages. */
 static void
-paginate (ElectorAnswerSheet *self)
+paginate (ElectorAnswerSheet *self, guint n_panels, guint n_columns)
 {
   cairo_surface_t *surface = cairo_image_surface_create (CAIRO_FORMAT_A8, 0, 0);
   cairo_t *cr = cairo_create (surface);
-  const GArray *candidates = self->diagrams->solution->candidates;
-  guint n_panels = candidates != NULL ? candidates->len : self->diagrams->items->len;
-  guint n_columns = candidates != NULL ? 1 : self->diagrams->circle.n_columns;
   ElectorPen pen;
-  double y = 0;
 
   begin_pen (self, &pen, cr);
-  self->summary_height = paint_summary (self->diagrams->solution, &pen);
-  self->n_pages = 1;
-  y = MARGIN + self->summary_height;
+  self->summary_height = paint_summary (self, &pen);
   for (guint first = 0; first < n_panels; first += n_columns)
     {
       Row row = { .first = first, .end = MIN (first + n_columns, n_panels) };
 
       row.height = paint_row (self, &row, &pen, 0);
-      if (y + row.height > BOTTOM)
-        {
-          self->n_pages++;
-          y = MARGIN;
-        }
-      row.page = self->n_pages - 1;
-      row.y = y;
       g_array_append_val (self->rows, row);
-      y += row.height + GAP;
     }
+  distribute_rows (self);
   elector_pen_clear (&pen);
   cairo_destroy (cr);
   cairo_surface_destroy (surface);
 }
 
+static ElectorAnswerSheet *
+sheet_new (const ElectorExercise *exercise)
+{
+  ElectorAnswerSheet *self = g_new0 (ElectorAnswerSheet, 1);
+
+  self->context = elector_diagrams_create_context ("Sans");
+  self->exercise = *exercise;
+  self->rows = g_array_new (FALSE, FALSE, sizeof (Row));
+  return self;
+}
+
 ElectorAnswerSheet *
 elector_answer_sheet_new (ElectorSolution *solution, GError **error)
 {
-  g_autoptr (ElectorAnswerSheet) self = g_new0 (ElectorAnswerSheet, 1);
+  g_autoptr (ElectorAnswerSheet) self = sheet_new (&solution->exercise);
 
-  self->context = elector_diagrams_create_context ("Sans");
-  self->rows = g_array_new (FALSE, FALSE, sizeof (Row));
   self->diagrams = elector_diagrams_new (solution, self->context, error);
   if (self->diagrams == NULL)
     return NULL;
-  paginate (self);
+  if (solution->candidates != NULL)
+    paginate (self, solution->candidates->len, 1);
+  else
+    paginate (self, self->diagrams->items->len, self->diagrams->circle.n_columns);
   return g_steal_pointer (&self);
+}
+
+ElectorAnswerSheet *
+elector_answer_sheet_new_for_question (const ElectorExercise *exercise, GError **error)
+{
+  ElectorAnswerSheet *self = NULL;
+
+  if (!elector_circle_accepts (exercise, error))
+    return NULL;
+  self = sheet_new (exercise);
+  paginate (self, 0, 1);
+  return self;
 }
 
 void
@@ -302,9 +484,12 @@ elector_answer_sheet_paint_page (ElectorAnswerSheet *self, guint page, cairo_t *
   g_autofree char *footer = g_strdup_printf (_ ("Page %u of %u"), page + 1, self->n_pages);
   ElectorPen pen;
 
+  cairo_save (cr);
+  cairo_translate (cr, ELECTOR_ANSWER_SHEET_WIDTH / 2 * (1 - self->scale), MARGIN * (1 - self->scale));
+  cairo_scale (cr, self->scale, self->scale);
   begin_pen (self, &pen, cr);
   if (page == 0)
-    paint_summary (self->diagrams->solution, &pen);
+    paint_summary (self, &pen);
   for (guint i = 0; i < self->rows->len; i++)
     {
       const Row *row = &g_array_index (self->rows, Row, i);
@@ -315,6 +500,7 @@ elector_answer_sheet_paint_page (ElectorAnswerSheet *self, guint page, cairo_t *
   if (self->n_pages > 1)
     elector_pen_write (&pen, footer, &small_ink, MARGIN + WIDTH, BOTTOM + 10, 1, WIDTH);
   elector_pen_clear (&pen);
+  cairo_restore (cr);
 }
 
 static void
@@ -338,7 +524,7 @@ paint_picture_cb (ElectorPen *paper, gpointer user_data)
   ElectorPen pen;
 
   begin_pen (self, &pen, paper->cr);
-  paint_summary (self->diagrams->solution, &pen);
+  paint_summary (self, &pen);
   for (guint i = 0; i < self->rows->len; i++)
     {
       const Row *row = &g_array_index (self->rows, Row, i);
@@ -353,15 +539,13 @@ GBytes *
 elector_answer_sheet_export (ElectorAnswerSheet *self, ElectorExportFormat format, GError **error)
 {
   const char *title = _ ("Textbook Exercise");
-  double height = 2 * MARGIN + self->summary_height;
+  double height = 2 * MARGIN + measure_content (self);
 
   g_return_val_if_fail (format < ELECTOR_N_PAPERS, NULL);
 
   if (format == ELECTOR_EXPORT_PDF)
     return elector_paper_print (format, ELECTOR_ANSWER_SHEET_WIDTH, ELECTOR_ANSWER_SHEET_HEIGHT, title, paint_pages_cb,
                                 self, error);
-  for (guint i = 0; i < self->rows->len; i++)
-    height += g_array_index (self->rows, Row, i).height + GAP;
   if (format == ELECTOR_EXPORT_PNG && height > MAX_PNG_HEIGHT)
     {
       elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("the sheet has %u pages, which is too long for a PNG; use PDF"),

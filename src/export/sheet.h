@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* The answer sheet of a textbook exercise: the question, the totals, the conventions, and a panel for each round.
- * An exercise with logs has the log grid instead of totals, and a panel for each candidate. */
+ * An exercise with logs has the log grid instead of totals, and a panel for each candidate. A sheet can also have
+ * only the question, to hand out. */
 
 #pragma once
 
@@ -14,8 +15,9 @@
 
 typedef struct ElectorAnswerSheet ElectorAnswerSheet;
 
-/* Fails with ELECTOR_ERROR_RANGE if the solution is too large to draw. */
+/* These fail with ELECTOR_ERROR_RANGE if there is too much to draw. */
 ElectorAnswerSheet *elector_answer_sheet_new (ElectorSolution *solution, GError **error);
+ElectorAnswerSheet *elector_answer_sheet_new_for_question (const ElectorExercise *exercise, GError **error);
 void elector_answer_sheet_free (ElectorAnswerSheet *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorAnswerSheet, elector_answer_sheet_free)
 

@@ -4,6 +4,8 @@
 
 #include "base/error.h"
 #include "core/node-ids.h"
+#include "textbook/algorithms.h"
+#include "textbook/phases.h"
 #include "textbook/wording.h"
 
 #include <glib/gi18n-lib.h>
@@ -12,6 +14,8 @@
 
 #define MIN_NODE_RADIUS 9.0
 #define MIN_ARROW_LENGTH 20.0
+#define MIN_NODE_GAP 6.0 /* in the diagram of a phase, whose arrows pass by the nodes */
+#define ZXID_GAP 4.0
 #define LOOP_LENGTH 22.0
 #define LANE_OFFSET 3.5 /* of two arrows between the same nodes */
 #define HEAD_ROOM 9.0   /* A label on an arrow leaves this much of it visible at each end. */
@@ -31,14 +35,15 @@ static const struct
 {
   guint n_columns;
   guint max_nodes;
+  guint max_nodes_in_phases;
   double width;
   double height;
   double radius;
   double ring_radius; /* The labels of a ring need room outside it. */
 } sizes[] = {
-  { 3, 8, 170, 168, 68, 60 },
-  { 2, 14, 257, 240, 102, 93 },
-  { 1, ELECTOR_DIAGRAMS_MAX_NODES, 518, 480, 220, 205 },
+  { 3, 8, 12, 170, 168, 68, 60 },
+  { 2, 14, 20, 257, 240, 102, 93 },
+  { 1, ELECTOR_DIAGRAMS_MAX_NODES, ELECTOR_DIAGRAMS_MAX_NODES, 518, 480, 220, 205 },
 };
 
 PangoContext *
@@ -68,35 +73,109 @@ measure (ElectorPen *pen, const char *text, double size, gboolean bold)
 
 /* --- Nodes --- */
 
-/* Places the nodes clockwise from the top, in the first size from size_class on that has room for them. */
-static void
-place_nodes (ElectorCircle *self, const ElectorExercise *exercise, guint size_class, ElectorPen *pen)
+char *
+elector_circle_format_zxid (const ElectorExercise *exercise, guint node)
 {
-  const ElectorConfig *config = &exercise->config;
-  guint n = config->n_nodes;
-  g_autofree char *widest = g_strdup_printf ("%u", elector_config_get_id (config, n));
-  double radius = 0;
+  g_autofree char *zxid = NULL;
 
-  self->node_radius = MAX (MIN_NODE_RADIUS, measure (pen, widest, ELECTOR_DIAGRAM_ID_FONT_SIZE, TRUE) / 2 + 2);
-  for (;; size_class++)
-    {
-      radius = elector_exercise_is_ring (exercise) ? sizes[size_class].ring_radius : sizes[size_class].radius;
-      radius -= 1.7 * (self->node_radius - MIN_NODE_RADIUS);
-      if (size_class == G_N_ELEMENTS (sizes) - 1
-          || (n <= sizes[size_class].max_nodes
-              && 2 * radius * sin (G_PI / MAX (n, 2)) - 2 * self->node_radius >= MIN_ARROW_LENGTH))
-        break;
-    }
+  if (!elector_config_has_given (&exercise->config, ELECTOR_GIVEN_ZXIDS))
+    return NULL;
+  zxid = elector_exercise_format_zxid (exercise, exercise->config.given->nodes[node - 1].zxid);
+  return g_strdup_printf ("zxid %s", zxid);
+}
+
+static ElectorPoint
+get_direction (const ElectorConfig *config, guint node)
+{
+  double angle = 2 * G_PI * elector_config_get_ring_position (config, node) / config->n_nodes;
+
+  return (ElectorPoint) { sin (angle), -cos (angle) };
+}
+
+/* Puts the zxid of a node on its outer side, relative to the node. Returns the largest radius of the circle at which
+ * it stays inside the diagram. */
+static double
+place_zxid (ElectorCircle *self, const ElectorExercise *exercise, guint node, ElectorPen *pen)
+{
+  g_autofree char *text = elector_circle_format_zxid (exercise, node);
+  ElectorPoint way = get_direction (&exercise->config, node);
+  ElectorTurnedBox *box = &self->zxids[node];
+  double distance = 0;
+
+  *box = (ElectorTurnedBox) { .width = measure (pen, text, ELECTOR_DIAGRAM_FONT_SIZE, FALSE) };
+  if (text == NULL)
+    return G_MAXDOUBLE;
+  box->height = ELECTOR_DIAGRAM_LINE_HEIGHT;
+  distance = self->node_radius + ZXID_GAP + (box->width * fabs (way.x) + box->height * fabs (way.y)) / 2;
+  box->center = (ElectorPoint) { distance * way.x, distance * way.y };
+  return MIN ((self->width - box->width - ZXID_GAP) / 2 / MAX (fabs (way.x), 1e-6),
+              (self->height - box->height) / 2 / MAX (fabs (way.y), 1e-6))
+         - distance;
+}
+
+/* Returns the radius of the circle in one of the sizes. */
+static double
+apply_size (ElectorCircle *self, const ElectorExercise *exercise, guint size_class, gboolean has_phases,
+            ElectorPen *pen)
+{
+  double radius = elector_exercise_is_ring (exercise) ? sizes[size_class].ring_radius : sizes[size_class].radius;
+
   self->size_class = size_class;
   self->n_columns = sizes[size_class].n_columns;
   self->width = sizes[size_class].width;
   self->height = sizes[size_class].height;
-  for (guint node = 1; node <= n; node++)
-    {
-      double angle = 2 * G_PI * elector_config_get_ring_position (config, node) / n;
+  radius -= 1.7 * (self->node_radius - MIN_NODE_RADIUS);
+  if (has_phases)
+    radius = self->height / 2 - self->node_radius - 2 * ELECTOR_DIAGRAM_LANE_WIDTH - 2;
+  for (guint node = 1; node <= exercise->config.n_nodes; node++)
+    radius = fmin (radius, place_zxid (self, exercise, node, pen));
+  return radius;
+}
 
-      self->nodes[node] = (ElectorPoint) { radius * sin (angle), -radius * cos (angle) };
+static gboolean
+has_room (const ElectorCircle *self, guint n_nodes, double radius, gboolean has_phases)
+{
+  double gap = 2 * radius * sin (G_PI / MAX (n_nodes, 2)) - 2 * self->node_radius;
+
+  if (!has_phases)
+    return n_nodes <= sizes[self->size_class].max_nodes && gap >= MIN_ARROW_LENGTH;
+  return n_nodes <= sizes[self->size_class].max_nodes_in_phases && gap >= MIN_NODE_GAP
+         && radius - self->node_radius >= 4 * ELECTOR_DIAGRAM_LANE_WIDTH;
+}
+
+/* Places the nodes clockwise from the top, in the first size from size_class on that has room for them. */
+static void
+place_nodes (ElectorCircle *self, const ElectorExercise *exercise, guint size_class, gboolean has_phases,
+             ElectorPen *pen)
+{
+  const ElectorConfig *config = &exercise->config;
+  double radius = 0;
+
+  self->node_radius = MIN_NODE_RADIUS;
+  for (guint node = 1; node <= config->n_nodes; node++)
+    self->node_radius =
+        fmax (self->node_radius,
+              measure (pen, elector_config_name_node (config, node), ELECTOR_DIAGRAM_ID_FONT_SIZE, TRUE) / 2 + 2);
+  do
+    radius = apply_size (self, exercise, size_class++, has_phases, pen);
+  while (size_class < G_N_ELEMENTS (sizes) && !has_room (self, config->n_nodes, radius, has_phases));
+  for (guint node = 1; node <= config->n_nodes; node++)
+    {
+      ElectorPoint way = get_direction (config, node);
+
+      self->nodes[node] = (ElectorPoint) { radius * way.x, radius * way.y };
+      self->zxids[node].center.x += self->nodes[node].x;
+      self->zxids[node].center.y += self->nodes[node].y;
     }
+}
+
+gboolean
+elector_circle_accepts (const ElectorExercise *exercise, GError **error)
+{
+  return exercise->config.n_nodes <= ELECTOR_DIAGRAMS_MAX_NODES
+         || elector_refuse (error, ELECTOR_ERROR_RANGE,
+                            _ ("diagrams are drawn for at most %d nodes, and this exercise has %u"),
+                            ELECTOR_DIAGRAMS_MAX_NODES, exercise->config.n_nodes);
 }
 
 void
@@ -105,7 +184,7 @@ elector_circle_init (ElectorCircle *self, const ElectorExercise *exercise, Pango
   ElectorPen pen = { 0 };
 
   elector_pen_set_context (&pen, context);
-  place_nodes (self, exercise, 0, &pen);
+  place_nodes (self, exercise, 0, FALSE, &pen);
   elector_pen_clear (&pen);
 }
 
@@ -184,6 +263,7 @@ is_free (const ElectorDiagrams *self, const ElectorDiagram *diagram, guint index
 
       /* A leader wears a crown on top, and a crashed node has a cross at its upper right. */
       if (get_distance (label, center) < radius + LABEL_GAP
+          || (circle->zxids[node].width > 0 && !are_apart (label, &circle->zxids[node], LABEL_GAP))
           || (round->roles[node] == ELECTOR_ROLE_LEADER
               && get_distance (label, move (center, -G_PI_2, radius * 1.2)) < radius * 0.8)
           || (elector_exercise_is_down (&self->solution->exercise, node, diagram->round + 1)
@@ -293,25 +373,30 @@ place_label (const ElectorDiagrams *self, ElectorDiagram *diagram, guint index)
 
 /* --- Arrows --- */
 
-/* Takes a short content like "round 2" whole, or else the node out of one like "hops 1, origin 80". A number always
- * keeps a name, because a bare one reads as a node's id. */
-static void
-abbreviate (ElectorArrow *arrow, const char *content)
+/* Finds the node in a content like "hops 1, origin 80" or "round 1, vote [0, 8, 2]". Returns NULL if there is none. */
+static char *
+find_node_name (const ElectorSolution *solution, const char *text)
 {
-  g_auto (GStrv) fields = g_strsplit (content != NULL ? content : "", ", ", -1);
+  const char *vote = elector_textbook_algorithm_find (solution->exercise.config.protocol)->vote_pattern;
+  g_autoptr (GRegex) regex =
+      g_regex_new (vote != NULL ? vote : "(?:^|, )(id|leader|origin) (\\w+)(?:$|, )", 0, 0, NULL);
+  g_autoptr (GMatchInfo) match = NULL;
 
-  for (guint i = 0; fields[i] != NULL && *arrow->content == '\0'; i++)
-    {
-      g_auto (GStrv) words = g_strsplit (fields[i], " ", 2);
+  return g_regex_match (regex, text, 0, &match) ? g_match_info_fetch (match, 2) : NULL;
+}
 
-      if (g_strv_length (words) != 2 || !g_ascii_string_to_unsigned (words[1], 10, 0, ELECTOR_MAX_ID, NULL, NULL))
-        continue;
-      if (g_strv_contains ((const char *[]) { "id", "leader", "origin", NULL }, words[0]))
-        g_snprintf (arrow->content, sizeof arrow->content, "id %s", words[1]);
-      else if (fields[1] == NULL && strlen (fields[0]) < sizeof arrow->content)
-        g_strlcpy (arrow->content, fields[0], sizeof arrow->content);
-    }
-  arrow->has_note = fields[0] != NULL && (fields[1] != NULL || *arrow->content == '\0');
+/* Takes the node out of a content, or else a short one like "round 2" whole. A number always keeps a name, because a
+ * bare one reads as a node's id. */
+static void
+abbreviate (ElectorArrow *arrow, const ElectorSolution *solution, const char *text)
+{
+  g_autofree char *name = find_node_name (solution, text);
+  g_autofree char *id = name != NULL ? g_strconcat ("id ", name, NULL) : NULL;
+  const char *brief = id != NULL ? id : g_regex_match_simple ("^[^ ,]+ [0-9]+$", text, 0, 0) ? text : "";
+
+  if (strlen (brief) < sizeof arrow->content)
+    g_strlcpy (arrow->content, brief, sizeof arrow->content);
+  arrow->has_note = strstr (text, ", ") != NULL || *arrow->content == '\0';
 }
 
 static ElectorArrow
@@ -321,7 +406,8 @@ measure_arrow (const ElectorSolution *solution, guint index, ElectorPen *pen)
   g_autofree char *number = g_strdup_printf ("#%u", index + 1);
   ElectorArrow arrow = { .message = index, .type = elector_solution_get_type_name (solution, message->type) };
 
-  abbreviate (&arrow, message->content);
+  if (message->text != NULL)
+    abbreviate (&arrow, solution, message->text);
   arrow.badge_width = MAX (ELECTOR_DIAGRAM_LINE_HEIGHT, measure (pen, number, ELECTOR_DIAGRAM_FONT_SIZE, TRUE) + 4);
   arrow.type_width = measure (pen, arrow.type, ELECTOR_DIAGRAM_FONT_SIZE, FALSE);
   arrow.content_width = measure (pen, arrow.content, ELECTOR_DIAGRAM_FONT_SIZE, FALSE);
@@ -400,30 +486,63 @@ fill_diagram (const ElectorDiagrams *self, ElectorDiagram *diagram, guint first,
 
 /* --- Diagrams --- */
 
+/* Returns what the label of an arrow leaves out, or NULL. */
+static char *
+format_note (const ElectorSolution *solution, const ElectorArrow *arrow)
+{
+  const ElectorSolutionMessage *message = elector_solution_get_message (solution, arrow->message);
+  g_autofree char *note = NULL;
+
+  if (arrow->type != NULL && !arrow->has_note)
+    return NULL;
+  note = g_strconcat (arrow->type == NULL ? elector_solution_get_type_name (solution, message->type) : "", " ",
+                      message->text, NULL);
+  g_strstrip (g_strdelimit (note, "\n\r\t", ' '));
+  if (g_utf8_strlen (note, -1) <= MAX_NOTE_LENGTH)
+    return g_steal_pointer (&note);
+  *g_utf8_offset_to_pointer (note, MAX_NOTE_LENGTH) = '\0';
+  return g_strconcat (note, "…", NULL);
+}
+
+/* Consecutive messages with the same note share a line. */
 static char *
 format_notes (const ElectorSolution *solution, const ElectorDiagram *diagram)
 {
   GString *text = g_string_new (NULL);
 
-  for (guint i = 0; i < diagram->n_arrows; i++)
+  for (guint first = 0, end = 1; first < diagram->n_arrows; first = end++)
     {
-      const ElectorArrow *arrow = &diagram->arrows[i];
-      const ElectorSolutionMessage *message = elector_solution_get_message (solution, arrow->message);
-      g_autofree char *note = NULL;
+      g_autofree char *note = format_note (solution, &diagram->arrows[first]);
 
-      if (arrow->type != NULL && !arrow->has_note)
+      if (note == NULL)
         continue;
-      note = g_strconcat (arrow->type == NULL ? elector_solution_get_type_name (solution, message->type) : "", " ",
-                          message->content, NULL);
-      g_strstrip (g_strdelimit (note, "\n\r\t", ' '));
-      g_string_append_printf (text, "%s(%u) ", text->len > 0 ? "\n" : "", arrow->message + 1);
-      if (g_utf8_strlen (note, -1) > MAX_NOTE_LENGTH)
-        g_string_append (g_string_append_len (text, note, g_utf8_offset_to_pointer (note, MAX_NOTE_LENGTH) - note),
-                         "…");
-      else
-        g_string_append (text, note);
+      for (; end < diagram->n_arrows; end++)
+        {
+          g_autofree char *next = format_note (solution, &diagram->arrows[end]);
+
+          if (g_strcmp0 (next, note) != 0)
+            break;
+        }
+      g_string_append_printf (text, "%s(%u", text->len > 0 ? "\n" : "", diagram->arrows[first].message + 1);
+      if (end > first + 1)
+        g_string_append_printf (text, "–%u", diagram->arrows[end - 1].message + 1);
+      g_string_append_printf (text, ") %s", note);
     }
   return g_string_free (text, FALSE);
+}
+
+static void
+add_phase (ElectorDiagrams *self, guint index)
+{
+  const ElectorPhase *phase = elector_solution_get_phase (self->solution, index);
+  ElectorDiagram diagram = { .round = index,
+                             .n_parts = 1,
+                             .n_messages = phase->n_hops + phase->n_replies,
+                             .title = elector_phase_format_title (phase),
+                             .caption = elector_phase_format_caption (phase, self->solution),
+                             .notes = g_strdup ("") };
+
+  g_array_append_val (self->items, diagram);
 }
 
 static void
@@ -435,9 +554,10 @@ add_round (ElectorDiagrams *self, guint index, ElectorPen *pen)
 
   for (guint first = round->first; first < end; n_parts++)
     {
-      ElectorDiagram diagram = { .round = index, .part = n_parts };
+      ElectorDiagram diagram = { .round = index, .part = n_parts, .n_messages = round->n_messages };
 
       fill_diagram (self, &diagram, first, end, pen);
+      diagram.title = g_strdup_printf (n_parts == 0 ? _ ("Round %u") : _ ("Round %u, continued"), index + 1);
       diagram.caption = elector_solution_format_caption (self->solution, first, diagram.n_arrows);
       diagram.notes = format_notes (self->solution, &diagram);
       g_array_append_val (self->items, diagram);
@@ -452,6 +572,7 @@ clear_diagram (gpointer data)
 {
   ElectorDiagram *diagram = data;
 
+  g_free (diagram->title);
   g_free (diagram->caption);
   g_free (diagram->notes);
 }
@@ -459,10 +580,15 @@ clear_diagram (gpointer data)
 static void
 lay_out (ElectorDiagrams *self, guint size_class, ElectorPen *pen)
 {
-  place_nodes (&self->circle, &self->solution->exercise, size_class, pen);
+  const GArray *phases = self->solution->phases;
+
+  place_nodes (&self->circle, &self->solution->exercise, size_class, phases != NULL, pen);
   g_array_set_size (self->items, 0);
-  for (guint round = 0; round < self->solution->rounds->len; round++)
-    add_round (self, round, pen);
+  for (guint i = 0; i < (phases != NULL ? phases->len : self->solution->rounds->len); i++)
+    if (phases != NULL)
+      add_phase (self, i);
+    else
+      add_round (self, i, pen);
 }
 
 ElectorDiagrams *
@@ -471,13 +597,8 @@ elector_diagrams_new (ElectorSolution *solution, PangoContext *context, GError *
   ElectorDiagrams *self = NULL;
   ElectorPen pen = { 0 };
 
-  if (solution->exercise.config.n_nodes > ELECTOR_DIAGRAMS_MAX_NODES)
-    {
-      elector_refuse (error, ELECTOR_ERROR_RANGE,
-                      _ ("diagrams are drawn for at most %d nodes, and this exercise has %u"),
-                      ELECTOR_DIAGRAMS_MAX_NODES, solution->exercise.config.n_nodes);
-      return NULL;
-    }
+  if (!elector_circle_accepts (&solution->exercise, error))
+    return NULL;
   if (solution->messages->len > ELECTOR_DIAGRAMS_MAX_MESSAGES)
     {
       elector_refuse (error, ELECTOR_ERROR_RANGE,

@@ -3,7 +3,8 @@
 /* The geometry of a solution's diagrams: nodes on a circle, an arrow for each message, and a label for each arrow.
  *
  * No label touches another label, a node, or an arrow other than its own. A round whose labels do not fit into one
- * diagram is continued in further ones. Lengths are in points, and the origin is the center of a diagram. */
+ * diagram is continued in further ones. A solution with phases has a diagram for each phase instead, without labels.
+ * Lengths are in points, and the origin is the center of a diagram. */
 
 #pragma once
 
@@ -19,6 +20,9 @@
 #define ELECTOR_DIAGRAM_ID_FONT_SIZE 9.0
 #define ELECTOR_DIAGRAM_LINE_HEIGHT 9.4
 #define ELECTOR_DIAGRAM_WORD_GAP 2.0
+
+/* In the diagram of a phase, two lanes run along each side of the ring. Each has room for a probe and its reply. */
+#define ELECTOR_DIAGRAM_LANE_WIDTH 10.0
 
 /* A rectangle that is turned clockwise around its center. */
 typedef struct
@@ -46,11 +50,13 @@ typedef struct
 
 typedef struct
 {
-  guint round; /* from 0 */
+  guint round; /* or the phase; from 0 */
   guint part;  /* of the round, from 0 */
   guint n_parts;
   ElectorArrow arrows[ELECTOR_DIAGRAM_MAX_ARROWS];
   guint n_arrows;
+  guint n_messages; /* of the whole round */
+  char *title;
   char *caption; /* what happens */
   char *notes;   /* a line for each message whose label is incomplete; may be empty */
 } ElectorDiagram;
@@ -63,7 +69,8 @@ typedef struct
   double width;
   double height;
   double node_radius;
-  ElectorPoint nodes[ELECTOR_DIAGRAMS_MAX_NODES + 1]; /* by node */
+  ElectorPoint nodes[ELECTOR_DIAGRAMS_MAX_NODES + 1];     /* by node */
+  ElectorTurnedBox zxids[ELECTOR_DIAGRAMS_MAX_NODES + 1]; /* where they are written; empty if none are given */
 } ElectorCircle;
 
 typedef struct
@@ -76,8 +83,10 @@ typedef struct
 /* Returns a context whose text has the same extents at every scale. Diagrams must be laid out and painted with one. */
 PangoContext *elector_diagrams_create_context (const char *family);
 
-/* The exercise has at most ELECTOR_DIAGRAMS_MAX_NODES nodes. */
+/* Fails with ELECTOR_ERROR_RANGE if the exercise has too many nodes for the functions below. */
+gboolean elector_circle_accepts (const ElectorExercise *exercise, GError **error);
 void elector_circle_init (ElectorCircle *self, const ElectorExercise *exercise, PangoContext *context);
+char *elector_circle_format_zxid (const ElectorExercise *exercise, guint node);
 ElectorNodeId elector_circle_pick (const ElectorCircle *self, const ElectorExercise *exercise, ElectorPoint point);
 
 /* Fails with ELECTOR_ERROR_RANGE if the solution is too large to draw. */

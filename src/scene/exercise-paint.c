@@ -3,12 +3,17 @@
 #include "scene/exercise-paint.h"
 
 #include "core/node-ids.h"
+#include "textbook/algorithms.h"
+#include "textbook/phases.h"
 
 #include <math.h>
 
 #define LINE_WIDTH 1.0
 #define HEAD_SIZE 6.5
 #define LOOP_WIDTH 5.0
+#define ARC_STEP 2.0 /* the length of the straight pieces of an arc */
+#define ARC_TRIM 1.5 /* An arc stays this far from the middle of its nodes. */
+#define BAR_LENGTH 6.0
 
 /* A round badge would look like a node. */
 #define BADGE_RADIUS 1.5
@@ -30,26 +35,20 @@ static const Style styles[] = {
   { ELECTOR_COLOR_FOREGROUND, 3.5, 2, TRUE }, { ELECTOR_COLOR_CUT, 8, 2, FALSE },
 };
 
-/* The messages of a built-in algorithm keep their style in every exercise. Others get theirs in order of first use. */
+/* A type with a known purpose has the same style in every exercise. Otherwise the order of first use decides. */
 static const Style *
 get_style (const ElectorSolution *solution, guint type)
 {
   const ElectorProtocol *protocol = solution->exercise.config.protocol;
+  gboolean are_known = TRUE;
   guint index = 0;
 
-  if (elector_exercise_is_algorithm (&solution->exercise, "bully")
-      || elector_exercise_is_algorithm (&solution->exercise, "ring"))
-    {
-      ElectorMeaning meaning = elector_protocol_get_meaning (protocol, type, ELECTOR_ALL_FLAGS);
-
-      return &styles[meaning == ELECTOR_MEANING_QUESTION ? 0 : meaning == ELECTOR_MEANING_YES ? 1 : 2];
-    }
+  for (guint i = 0; i < solution->n_types; i++)
+    are_known = are_known && elector_textbook_algorithm_get_purpose (protocol, solution->types[i]) < ELECTOR_N_PURPOSES;
+  if (are_known)
+    return &styles[elector_textbook_algorithm_get_purpose (protocol, type)];
   while (solution->types[index] != type)
     index++;
-
-  /* The second and last message of the ring with a list is an announcement, and not a reply. */
-  if (index == 1 && solution->n_types == 2 && elector_exercise_is_algorithm (&solution->exercise, "ring-list"))
-    index = 2;
   return &styles[index % G_N_ELEMENTS (styles)];
 }
 
@@ -156,7 +155,8 @@ paint_nodes (const ElectorCircle *circle, const ElectorExercise *exercise, const
 {
   for (guint node = 1; node <= exercise->config.n_nodes; node++)
     {
-      g_autofree char *id = g_strdup_printf ("%u", elector_config_get_id (&exercise->config, node));
+      const char *id = elector_config_name_node (&exercise->config, node);
+      g_autofree char *zxid = elector_circle_format_zxid (exercise, node);
       gboolean is_crashed = elector_exercise_is_down (exercise, node, round);
       ElectorSign sign = { .draw = draw_node,
                            .size = 2 * circle->node_radius,
@@ -173,6 +173,9 @@ paint_nodes (const ElectorCircle *circle, const ElectorExercise *exercise, const
         ink.color = ELECTOR_COLOR_ON_MESSAGE;
       pen->sign (pen, &sign, circle->nodes[node].x, circle->nodes[node].y);
       elector_pen_write (pen, id, &ink, circle->nodes[node].x, circle->nodes[node].y, 0.5, G_MAXDOUBLE);
+      if (zxid != NULL)
+        elector_pen_write (pen, zxid, &(ElectorInk) { ELECTOR_DIAGRAM_FONT_SIZE, FALSE, ELECTOR_COLOR_FOREGROUND, 1 },
+                           circle->zxids[node].center.x, circle->zxids[node].center.y, 0.5, G_MAXDOUBLE);
     }
 }
 
@@ -187,11 +190,113 @@ elector_circle_paint (const ElectorCircle *circle, const ElectorExercise *exerci
   paint_nodes (circle, exercise, roles, 1, pen);
 }
 
+/* --- Phases --- */
+
+/* Paints an arc around the origin. Angles count clockwise from the top. It ends in an arrowhead, or else in a bar. */
+static void
+paint_arc (const Style *style, double radius, double start, double end, gboolean has_head, ElectorPen *pen)
+{
+  ElectorSign head = { .draw = draw_head, .size = HEAD_SIZE * 0.8, .reach = HEAD_SIZE, .color = style->color };
+  double way = end > start ? 1 : -1;
+  double turn = way > 0 ? 0 : G_PI; /* from an angle to the direction of travel there */
+  double length = fabs (end - start) * radius - 2 * ARC_TRIM;
+  double shaft = length - (has_head ? head.size - 1 : 0);
+  double piece = style->dash > 0 ? style->dash : ARC_STEP;
+  guint n_pieces = (guint) ceil (MAX (shaft, 0) / (piece + style->gap));
+
+  start += way * ARC_TRIM / radius;
+  for (guint i = 0; i < n_pieces; i++)
+    {
+      double offset = i * (piece + style->gap);
+      double angle = start + way * offset / radius;
+
+      /* The pieces of a solid line overlap, so that no seams show. */
+      pen->push (pen, radius * sin (angle), -radius * cos (angle), angle + turn + way * piece / radius / 2);
+      paint_shaft (style, 0, MIN (style->dash > 0 ? piece : piece + 0.5, shaft - offset), pen);
+      pen->pop (pen);
+    }
+  end = start + way * length / radius;
+  pen->push (pen, radius * sin (end), -radius * cos (end), end + turn - (has_head ? way * head.size / radius / 2 : 0));
+  if (has_head)
+    pen->sign (pen, &head, 0, 0);
+  else
+    elector_pen_fill (pen, style->color, 1, -1.5 * LINE_WIDTH, -BAR_LENGTH / 2, 1.5 * LINE_WIDTH, BAR_LENGTH);
+  pen->pop (pen);
+}
+
+/* Counts the positions from a journey's origin to a node, in its direction. The origin itself is a full turn away. */
+static guint
+count_positions (const ElectorConfig *config, const ElectorJourney *journey, guint node)
+{
+  guint n = config->n_nodes;
+  guint from = elector_config_get_ring_position (config, journey->origin);
+  guint to = elector_config_get_ring_position (config, node);
+
+  return ((journey->way > 0 ? to + n - from : from + n - to) + n - 1) % n + 1;
+}
+
+/* Candidates are so far apart that at most one probe passes another's origin in the same direction. That is a probe of
+ * a higher node, and the two take different lanes. */
+static guint
+find_lane (const ElectorConfig *config, const ElectorPhase *phase, const ElectorJourney *journey)
+{
+  for (guint i = 0; i < phase->journeys->len; i++)
+    {
+      const ElectorJourney *other = elector_phase_get_journey (phase, i);
+
+      if (other->way == journey->way && other->origin > journey->origin
+          && count_positions (config, other, journey->origin) < count_positions (config, other, other->last))
+        return 1 - find_lane (config, phase, other);
+    }
+  return 0;
+}
+
+static void
+paint_journey (const ElectorDiagrams *diagrams, const ElectorPhase *phase, const ElectorJourney *journey,
+               ElectorPen *pen)
+{
+  const ElectorSolution *solution = diagrams->solution;
+  const ElectorConfig *config = &solution->exercise.config;
+  const ElectorCircle *circle = &diagrams->circle;
+  double pitch = 2 * G_PI / config->n_nodes;
+  double start = pitch * elector_config_get_ring_position (config, journey->origin);
+  double end = start + journey->way * pitch * count_positions (config, journey, journey->last);
+  double side = phase->is_announcement ? -1 : journey->way;
+  guint lane = phase->is_announcement ? 1 : find_lane (config, phase, journey); /* It clears the leader's crown. */
+  double distance = circle->node_radius + ELECTOR_DIAGRAM_LANE_WIDTH * (lane + 0.45);
+  double radius = hypot (circle->nodes[1].x, circle->nodes[1].y) + side * distance;
+
+  paint_arc (get_style (solution, journey->type), radius, start, end,
+             journey->n_replies > 0 || journey->last == journey->origin, pen);
+  if (journey->n_replies > 0)
+    paint_arc (get_style (solution, journey->reply_type), radius + side * ELECTOR_DIAGRAM_LANE_WIDTH * 0.45, end, start,
+               TRUE, pen);
+}
+
+static void
+paint_phase (const ElectorDiagrams *diagrams, const ElectorPhase *phase, ElectorPen *pen)
+{
+  const ElectorExercise *exercise = &diagrams->solution->exercise;
+  guint8 roles[ELECTOR_EXERCISE_MAX_NODES + 1] = { 0 };
+
+  for (guint node = 1; node <= exercise->config.n_nodes; node++)
+    if (phase->candidates[node])
+      roles[node] = phase->is_announcement ? ELECTOR_ROLE_LEADER : ELECTOR_ROLE_CANDIDATE;
+  paint_nodes (&diagrams->circle, exercise, roles, 1, pen);
+  for (guint i = 0; i < phase->journeys->len; i++)
+    paint_journey (diagrams, phase, elector_phase_get_journey (phase, i), pen);
+}
+
 void
 elector_diagram_paint (const ElectorDiagrams *diagrams, const ElectorDiagram *diagram, ElectorPen *pen)
 {
   const ElectorSolution *solution = diagrams->solution;
 
+  if (solution->phases != NULL)
+    {
+      paint_phase (diagrams, elector_solution_get_phase (solution, diagram->round), pen);
+      return;
+    }
   paint_nodes (&diagrams->circle, &solution->exercise, elector_solution_get_round (solution, diagram->round)->roles,
                diagram->round + 1, pen);
   for (guint i = 0; i < diagram->n_arrows; i++)

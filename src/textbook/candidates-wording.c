@@ -2,6 +2,7 @@
 
 #include "textbook/candidates-wording.h"
 
+#include "textbook/reachability.h"
 #include "textbook/wording.h"
 
 #include <glib/gi18n-lib.h>
@@ -74,8 +75,8 @@ elector_candidates_format_headline (const ElectorSolution *solution)
 char *
 elector_candidate_format_verdict (const ElectorExercise *exercise, const ElectorCandidate *self)
 {
-  return g_strdup_printf (self->can_win ? _ ("Node %u can win") : _ ("Node %u cannot win"),
-                          elector_config_get_id (&exercise->config, self->node));
+  return g_strdup_printf (self->can_win ? _ ("Node %s can win") : _ ("Node %s cannot win"),
+                          elector_config_name_node (&exercise->config, self->node));
 }
 
 char *
@@ -171,7 +172,69 @@ elector_exercise_format_commit_bound (const ElectorExercise *self)
                             bound.n_safe);
   if (bound.rival == ELECTOR_NO_NODE)
     return g_steal_pointer (&safe);
-  rest = g_strdup_printf (_ ("A majority stores entry %u, but node %u lacks it and has an entry of a later term."),
-                          bound.n_safe + 1, elector_config_get_id (&self->config, bound.rival));
+  rest = g_strdup_printf (_ ("A majority stores entry %u, but node %s lacks it and has an entry of a later term."),
+                          bound.n_safe + 1, elector_config_name_node (&self->config, bound.rival));
   return elector_vocabulary_reword (&self->config, g_strjoin (" ", safe, rest, NULL));
+}
+
+/* Names the nodes that would have rejected the leader, or the entries that such nodes had. */
+static void
+append_rejecters (GString *text, const ElectorExercise *self, const ElectorImpossibleTerm *reason)
+{
+  guint n = 0;
+  g_autofree char *nodes = elector_wording_format_nodes (&self->config, reason->is_final, &n);
+
+  if (n > 0)
+    g_string_append_printf (
+        g_string_append_c (text, ' '),
+        ngettext ("Node %s already had its given log, which no later leader can have sent to it.",
+                  "Nodes %s already had their given logs, which no later leader can have sent to them.", n),
+        nodes);
+  for (guint position = 0; position < self->config.n_nodes; position++)
+    {
+      guint node = elector_config_get_ring_node (&self->config, position);
+      guint32 index = reason->branches[node];
+
+      if (index > 0)
+        g_string_append_printf (g_string_append_c (text, ' '),
+                                n++ == 0 ? _ ("One had the log of node %s up to index %u (term %u).")
+                                         : _ ("Another had the log of node %s up to index %u (term %u)."),
+                                elector_config_name_node (&self->config, node), index,
+                                elector_entries_get_term (elector_exercise_get_log (self, node), index));
+    }
+  for (guint i = 0; i < reason->n_leaders; i++)
+    g_string_append_printf (
+        g_string_append_c (text, ' '),
+        n++ == 0
+            ? _ ("One was the future leader of term %u: no leader in between can have sent it the log that it was elected with.")
+            : _ ("Another was the future leader of term %u: no leader in between can have sent it the log that it was elected with."),
+        reason->leaders[i]);
+}
+
+char *
+elector_exercise_format_warning (const ElectorExercise *self)
+{
+  ElectorImpossibleTerm reason;
+  GString *text = NULL;
+
+  if (!elector_exercise_has_logs (self) || !elector_impossible_term_find (&reason, self))
+    return NULL;
+  text = g_string_new (NULL);
+  g_string_printf (text, _ ("Warning: no run of Raft can produce these logs, because nobody can have won term %u."),
+                   reason.term);
+  g_string_append_c (text, ' ');
+  if (reason.log.length == 0)
+    g_string_append (text, _ ("Its entries begin at index 1, so its leader was elected with an empty log."));
+  else
+    g_string_append_printf (text,
+                            _ ("Its entries begin at index %u, so its leader was elected with a log that ends at index "
+                               "%u (term %u)."),
+                            reason.log.length + 1, reason.log.length, reason.log.last->term);
+  g_string_append_printf (g_string_append_c (text, ' '),
+                          ngettext ("It needed %u of %u votes, but at least %u node had a more up-to-date log by then.",
+                                    "It needed %u of %u votes, but at least %u nodes had more up-to-date logs by then.",
+                                    reason.n_rejections),
+                          elector_exercise_get_majority (self), self->config.n_nodes, reason.n_rejections);
+  append_rejecters (text, self, &reason);
+  return elector_vocabulary_reword (&self->config, g_string_free (text, FALSE));
 }

@@ -24,3 +24,6 @@ const char *elector_candidate_get_rejection_id (const ElectorExercise *exercise,
 
 /* Which entries are safe, and which may have been committed; NULL if that is unknown. */
 char *elector_exercise_format_commit_bound (const ElectorExercise *self);
+
+/* Says why no run of Raft can produce the logs; NULL if the exercise has none, or if no reason is known. */
+char *elector_exercise_format_warning (const ElectorExercise *self);

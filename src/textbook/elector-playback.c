@@ -40,6 +40,7 @@ make_scenario (ElectorRecording *recording)
   parts.title = g_strdup (_ ("Textbook Exercise"));
   parts.description = g_strdup (self->question);
   parts.config = *config;
+  parts.config.names = NULL; /* A scenario has only ids. */
   parts.until = elector_trace_get_end (self->trace)->time;
 
   /* An edit or a change in Setup simulates this scenario, and the same nodes must crash in that run. */
@@ -121,6 +122,7 @@ elector_playback_make_election (const ElectorSolution *solution)
   parts.title = g_strdup (_ ("Textbook Exercise"));
   parts.description = elector_exercise_format_question (exercise);
   parts.config = exercise->config;
+  parts.config.names = NULL;
   elector_exercise_set_down (exercise, &parts.config);
   if (solution->candidates->len == 1)
     g_array_append_val (parts.faults, campaign);

@@ -12,12 +12,32 @@
 #define ELECTOR_EXERCISE_MAX_NODES 100
 #define ELECTOR_EXERCISE_MAX_CRASH_ROUND 2000
 
+#define ELECTOR_EXERCISE_MAX_PREFIX 9
+
+/* How an exercise writes its ids. All zeros: as plain numbers. */
+typedef struct
+{
+  char prefix[ELECTOR_EXERCISE_MAX_PREFIX + 1]; /* "S" for S1, S2, … */
+  char first_letter;                            /* 'a' or 'A' if the ids 1 to 26 are letters */
+} ElectorIdNotation;
+
+typedef enum
+{
+  ELECTOR_ZXID_DECIMAL,
+  ELECTOR_ZXID_HEX,
+  ELECTOR_ZXID_SPLIT, /* epoch:counter */
+} ElectorZxidNotation;
+
 /* A plain value. The arrays are indexed by node, from 1. */
 typedef struct
 {
-  ElectorConfig config;   /* Its given state may have logs or zxids, but no crashed nodes. */
+  ElectorConfig config;       /* Its given state may have logs or zxids, but no crashed nodes. */
+  ElectorIdNotation notation; /* of the names in config */
+  ElectorZxidNotation zxid_notation;
   gboolean known_crashed; /* The nodes know which of them have crashed. */
+  gboolean by_round;      /* The answer lists rounds even if the algorithm has phases. */
   guint8 crashed[ELECTOR_EXERCISE_MAX_NODES + 1];
+  guint8 detected[ELECTOR_EXERCISE_MAX_NODES + 1]; /* Only the initiators know that this node has crashed. */
   guint8 initiators[ELECTOR_EXERCISE_MAX_NODES + 1];
   guint16 crash_rounds[ELECTOR_EXERCISE_MAX_NODES + 1]; /* A live node crashes before this round, from 2; 0: never. */
 } ElectorExercise;
@@ -25,18 +45,33 @@ typedef struct
 /* Whether there are exercises for an algorithm. All errors in this file are in ELECTOR_ERROR. */
 gboolean elector_exercise_accepts (const ElectorProtocol *protocol, GError **error);
 
-/* Starts an exercise with ids like "3,32,5" or "0..7", in which no node has crashed and none starts. */
+/* Starts an exercise with ids like "3,32,5", "0..7", "S1..S5" or "a,b,c". No node has crashed, and none starts. */
 gboolean elector_exercise_init (ElectorExercise *self, const ElectorProtocol *protocol, const char *ids,
                                 GError **error);
 
-/* These take a list of ids, "none" or "all". Set the crashed nodes first: "all" initiators are the live nodes. Among
- * the crashed nodes, "4@2" is one that crashes before round 2. */
+/* Like elector_config_parse_given(), but the answer keeps the notation of the zxids. */
+gboolean elector_exercise_set_given (ElectorExercise *self, ElectorGivenPart part, const char *text, GError **error);
+
+/* These take a list of ids, "none" or "all". Set the crashed nodes first: "all" initiators are the live nodes, and
+ * "all" detected nodes the crashed ones. Among the crashed nodes, "4@2" is one that crashes before round 2. */
 gboolean elector_exercise_set_crashed (ElectorExercise *self, const char *text, GError **error);
+gboolean elector_exercise_set_detected (ElectorExercise *self, const char *text, GError **error);
 gboolean elector_exercise_set_initiators (ElectorExercise *self, const char *text, GError **error);
 
 /* These return text that the setters read. */
+char *elector_exercise_format_ids (const ElectorExercise *self);
 char *elector_exercise_format_crashed (const ElectorExercise *self);
+char *elector_exercise_format_detected (const ElectorExercise *self);
 char *elector_exercise_format_initiators (const ElectorExercise *self);
+
+/* Writes any zxid in the exercise's notation. */
+char *elector_exercise_format_zxid (const ElectorExercise *self, guint64 zxid);
+
+/* Returns the text with a name for each id that a regular expression matches. pattern may be NULL. */
+char *elector_exercise_name_ids (const ElectorExercise *self, const char *text, const char *pattern);
+
+/* Names the nodes of config, which are some of the exercise's, in the exercise's notation. */
+void elector_exercise_name_nodes (const ElectorExercise *self, ElectorConfig *config);
 
 /* Moves a node on from idle to initiator, from initiator to crashed, and from crashed to idle. */
 void elector_exercise_cycle_node (ElectorExercise *self, guint node);
@@ -66,7 +101,7 @@ gboolean elector_exercise_is_down (const ElectorExercise *self, guint node, guin
 guint elector_exercise_get_majority (const ElectorExercise *self);
 guint elector_exercise_count_live (const ElectorExercise *self);
 guint elector_exercise_count_initiators (const ElectorExercise *self);
-gboolean elector_exercise_is_algorithm (const ElectorExercise *self, const char *id);
+guint elector_exercise_count_detected (const ElectorExercise *self);
 gboolean elector_exercise_is_ring (const ElectorExercise *self);
 gboolean elector_protocol_is_ring (const ElectorProtocol *protocol);
 

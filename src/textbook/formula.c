@@ -3,6 +3,7 @@
 #include "textbook/formula.h"
 
 #include "core/node-ids.h"
+#include "textbook/algorithms.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -27,8 +28,29 @@ find_lowest_initiator (const ElectorSolution *solution)
   return node;
 }
 
+/* Each of the m initiators saves its ELECTION to the highest node. If the highest live node starts, it wins at once,
+ * and its VICTORY may keep other nodes from holding elections. */
 static void
-find_for_bully (ElectorCountFormula *self, const ElectorSolution *solution)
+find_for_detected_crash (ElectorCountFormula *self, const ElectorSolution *solution)
+{
+  guint n = solution->run_config.n_nodes;
+  guint k = n - find_lowest_initiator (solution);
+  guint m = elector_exercise_count_initiators (&solution->exercise);
+
+  if (m > 1 && is_initiator (solution, n - 1))
+    return;
+  self->total = "k² + n − 2 − m";
+  self->terms[0] = (ElectorCountTerm) { "ELECTION", "k(k + 1)/2 − m", k * (k + 1) / 2 - m };
+  self->terms[1] = (ElectorCountTerm) { "OK", "k(k − 1)/2", k * (k - 1) / 2 };
+  self->terms[2] = (ElectorCountTerm) { "VICTORY", "n − 2", n - 2 };
+  self->explanation = g_strdup_printf (_ ("With n = %u nodes, of which m = %u start and k = %u are above the lowest "
+                                          "initiator, the total is k² + n − 2 − m = %u. This holds when only the "
+                                          "highest node has crashed, and only the initiators know it."),
+                                       n, m, k, k * k + n - 2 - m);
+}
+
+void
+elector_count_formula_find_for_bully (ElectorCountFormula *self, const ElectorSolution *solution)
 {
   const ElectorExercise *exercise = &solution->exercise;
   guint n = solution->run_config.n_nodes;
@@ -36,7 +58,11 @@ find_for_bully (ElectorCountFormula *self, const ElectorSolution *solution)
   guint n_initiators = elector_exercise_count_initiators (exercise);
   guint k = n - find_lowest_initiator (solution);
 
-  if (n_live == n - 1 && exercise->crashed[n])
+  if (n_live == n - 1 && exercise->detected[n])
+    {
+      find_for_detected_crash (self, solution);
+    }
+  else if (n_live == n - 1 && exercise->crashed[n])
     {
       self->total = "k² + n − 2";
       self->terms[0] = (ElectorCountTerm) { "ELECTION", "k(k + 1)/2", k * (k + 1) / 2 };
@@ -106,8 +132,8 @@ find_for_full_ring (ElectorCountFormula *self, const ElectorConfig *config)
                                   n, 3 * n - 1, n * (n + 1) / 2 + n);
 }
 
-static void
-find_for_ring (ElectorCountFormula *self, const ElectorSolution *solution)
+void
+elector_count_formula_find_for_ring (ElectorCountFormula *self, const ElectorSolution *solution)
 {
   const ElectorConfig *config = &solution->run_config;
   guint n = config->n_nodes;
@@ -135,8 +161,8 @@ find_for_ring (ElectorCountFormula *self, const ElectorSolution *solution)
     self->terms[1] = (ElectorCountTerm) { "ELECTED", "n", n };
 }
 
-static void
-find_for_ring_list (ElectorCountFormula *self, const ElectorSolution *solution)
+void
+elector_count_formula_find_for_ring_list (ElectorCountFormula *self, const ElectorSolution *solution)
 {
   guint n = solution->run_config.n_nodes;
   guint k = elector_exercise_count_initiators (&solution->exercise);
@@ -150,8 +176,8 @@ find_for_ring_list (ElectorCountFormula *self, const ElectorSolution *solution)
                        n, k, 2 * k * n);
 }
 
-static void
-find_for_hirschberg_sinclair (ElectorCountFormula *self, const ElectorSolution *solution)
+void
+elector_count_formula_find_for_hirschberg_sinclair (ElectorCountFormula *self, const ElectorSolution *solution)
 {
   guint n = solution->run_config.n_nodes;
 
@@ -183,18 +209,13 @@ void
 elector_count_formula_init (ElectorCountFormula *self, const ElectorSolution *solution)
 {
   const ElectorExercise *exercise = &solution->exercise;
+  const ElectorTextbookAlgorithm *algorithm = elector_textbook_algorithm_find (exercise->config.protocol);
 
   memset (self, 0, sizeof *self);
-  if (exercise->config.rules != 0 || solution->run_config.n_nodes < 2 || elector_exercise_has_late_crashes (exercise))
+  if (algorithm->find_formula == NULL || exercise->config.rules != 0 || solution->run_config.n_nodes < 2
+      || elector_exercise_has_late_crashes (exercise))
     return;
-  if (elector_exercise_is_algorithm (exercise, "bully"))
-    find_for_bully (self, solution);
-  else if (elector_exercise_is_algorithm (exercise, "ring"))
-    find_for_ring (self, solution);
-  else if (elector_exercise_is_algorithm (exercise, "ring-list"))
-    find_for_ring_list (self, solution);
-  else if (elector_exercise_is_algorithm (exercise, "hirschberg-sinclair"))
-    find_for_hirschberg_sinclair (self, solution);
+  algorithm->find_formula (self, solution);
   if (self->total != NULL && exercise->config.protocol->script != NULL && !agrees (self, solution))
     elector_count_formula_clear (self);
 }

@@ -28,6 +28,12 @@ void elector_count_formula_init (ElectorCountFormula *self, const ElectorSolutio
 void elector_count_formula_clear (ElectorCountFormula *self);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (ElectorCountFormula, elector_count_formula_clear)
 
+/* For the table in algorithms.c. */
+void elector_count_formula_find_for_bully (ElectorCountFormula *self, const ElectorSolution *solution);
+void elector_count_formula_find_for_ring (ElectorCountFormula *self, const ElectorSolution *solution);
+void elector_count_formula_find_for_ring_list (ElectorCountFormula *self, const ElectorSolution *solution);
+void elector_count_formula_find_for_hirschberg_sinclair (ElectorCountFormula *self, const ElectorSolution *solution);
+
 /* Returns a copy of an explanation or of bounds whose formulas are not broken across lines. text may be NULL. */
 char *elector_count_formula_bind_operators (const char *text);
 

@@ -1,10 +1,13 @@
 textbook_sources = files(
+  'algorithms.c',
   'candidates-wording.c',
   'candidates.c',
   'elector-playback.c',
   'exercise.c',
   'formula.c',
+  'phases.c',
   'practice.c',
+  'reachability.c',
   'solution.c',
   'wording.c',
 )

@@ -3,6 +3,7 @@
 #include "textbook/practice.h"
 
 #include "core/node-ids.h"
+#include "textbook/algorithms.h"
 
 #include <string.h>
 
@@ -105,6 +106,7 @@ draw_zxids (ElectorExercise *self, ElectorRng *rng)
 void
 elector_practice_draw (ElectorExercise *exercise, const ElectorProtocol *protocol, ElectorRng *rng)
 {
+  const ElectorTextbookAlgorithm *algorithm = elector_textbook_algorithm_find (protocol);
   guint n = 0;
   guint n_initiators = draw (rng, 1, 3) == 1 ? 2 : 1;
 
@@ -119,12 +121,7 @@ elector_practice_draw (ElectorExercise *exercise, const ElectorProtocol *protoco
       return;
     }
 
-  /* The other algorithms send many more messages than bully and the one-way rings. */
-  if (elector_exercise_is_algorithm (exercise, "bully") || elector_exercise_is_algorithm (exercise, "ring")
-      || elector_exercise_is_algorithm (exercise, "ring-list"))
-    n = draw (rng, 5, MAX_NODES);
-  else
-    n = draw (rng, 3, 4);
+  n = algorithm->has_few_messages ? draw (rng, 5, MAX_NODES) : draw (rng, 3, 4);
   draw_ids (exercise, n, rng);
   if (protocol->loads_zxid)
     draw_zxids (exercise, rng);
@@ -134,8 +131,7 @@ elector_practice_draw (ElectorExercise *exercise, const ElectorProtocol *protoco
   if (n >= 6 && draw (rng, 1, 4) == 1)
     exercise->crashed[draw (rng, 1, n - 1)] = TRUE;
 
-  if (elector_exercise_is_ring (exercise) && !elector_exercise_is_algorithm (exercise, "ring-list")
-      && draw (rng, 0, 1) == 1)
+  if (elector_exercise_is_ring (exercise) && !algorithm->has_few_initiators && draw (rng, 0, 1) == 1)
     n_initiators = elector_exercise_count_live (exercise);
   while (elector_exercise_count_initiators (exercise) < n_initiators)
     {

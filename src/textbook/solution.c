@@ -6,6 +6,8 @@
 #include "base/units.h"
 #include "core/node-ids.h"
 #include "core/status.h"
+#include "textbook/algorithms.h"
+#include "textbook/phases.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -18,16 +20,21 @@
 /* Random timeouts are drawn from a fixed seed, so that an exercise has one answer. */
 #define SEED 1
 
+/* In message delays. */
+#define ROUND_TRIP 2
+
 typedef struct
 {
   ElectorMessage message;
   guint32 sent; /* the index of its SEND record */
+  ElectorElapsed arrival;
 } Flight;
 
 typedef struct
 {
   guint32 set;          /* the index of its SET_TIMER record; 0 if it is not running */
   ElectorTime deadline; /* on the timer clock */
+  ElectorElapsed expiry;
 } Timer;
 
 /* Nodes are those of the solution's run_config. */
@@ -41,12 +48,18 @@ typedef struct
   gsize state_size;
   ElectorEffects effects;
   gboolean skips_crashing;
+  int reply_timer;  /* or -1 */
+  guint n_withheld; /* messages that initiators did not send, because they know of the crash */
 
   GArray *flights; /* of Flight: every message so far; the index is its slot */
   guint n_arrived;
   Timer *timers;           /* ELECTOR_MAX_TIMERS for each node */
   ElectorTime timer_clock; /* It advances only when a timer fires. */
   ElectorTime time;        /* of the records */
+
+  ElectorElapsed now;                                    /* of the present step */
+  ElectorElapsed clocks[ELECTOR_EXERCISE_MAX_NODES + 1]; /* of each node's last step that mattered */
+  ElectorElapsed leader_since[ELECTOR_EXERCISE_MAX_NODES + 1];
 
   ElectorRound round; /* the one whose messages are being sent */
   guint n_rounds;     /* including those with only routine messages */
@@ -70,6 +83,8 @@ emit (Model *self, ElectorRecord record)
   record.time = self->time;
   if (record.node != ELECTOR_NO_NODE)
     elector_status_fold (&self->statuses[record.node], &record);
+  if (record.kind == ELECTOR_RECORD_ROLE && record.detail == ELECTOR_ROLE_LEADER)
+    self->leader_since[record.node] = self->now;
   g_array_append_val (self->solution->records, record);
   return self->solution->records->len - 1;
 }
@@ -78,6 +93,14 @@ static ElectorRecord *
 get_record (Model *self, guint32 index)
 {
   return &g_array_index (self->solution->records, ElectorRecord, index);
+}
+
+static ElectorElapsed
+get_later (ElectorElapsed one, ElectorElapsed other)
+{
+  return (one.n_timeouts != other.n_timeouts ? one.n_timeouts > other.n_timeouts : one.n_delays > other.n_delays)
+             ? one
+             : other;
 }
 
 /* --- Effects --- */
@@ -111,6 +134,38 @@ format_content (Model *self, const ElectorMessage *message)
   return text != NULL && *text != '\0' ? g_string_chunk_insert_const (self->solution->contents, text) : NULL;
 }
 
+static gboolean
+rewrite_zxid_cb (const GMatchInfo *match, GString *result, gpointer exercise)
+{
+  const char *text = g_match_info_get_string (match);
+  g_autofree char *zxid = NULL;
+  int starts[2];
+  int ends[2];
+
+  for (int group = 0; group < 2; group++)
+    g_match_info_fetch_pos (match, group, &starts[group], &ends[group]);
+  zxid = elector_exercise_format_zxid (exercise, g_ascii_strtoull (text + starts[1], NULL, 10));
+  g_string_append_printf (result, "%.*s%s%.*s", starts[1] - starts[0], text + starts[0], zxid, ends[0] - ends[1],
+                          text + ends[1]);
+  return FALSE;
+}
+
+static const char *
+apply_notation (ElectorSolution *solution, const char *content)
+{
+  const ElectorTextbookAlgorithm *algorithm = elector_textbook_algorithm_find (solution->exercise.config.protocol);
+  g_autofree char *text = elector_exercise_name_ids (&solution->exercise, content, algorithm->node_pattern);
+
+  if (algorithm->vote_pattern != NULL && solution->exercise.zxid_notation != ELECTOR_ZXID_DECIMAL)
+    {
+      g_autoptr (GRegex) vote = g_regex_new (algorithm->vote_pattern, 0, 0, NULL);
+      g_autofree char *named = text;
+
+      text = g_regex_replace_eval (vote, named, -1, 0, 0, rewrite_zxid_cb, &solution->exercise, NULL);
+    }
+  return g_string_chunk_insert_const (solution->contents, text);
+}
+
 static void
 count_message (Model *self, const ElectorMessage *message)
 {
@@ -121,7 +176,11 @@ count_message (Model *self, const ElectorMessage *message)
                                      .to = self->exercise_nodes[message->to],
                                      .content = format_content (self, message) };
 
+  if (counted.content != NULL)
+    counted.text = apply_notation (solution, counted.content);
   g_array_append_val (solution->messages, counted);
+  solution->tallies[counted.from].counts[counted.type]++;
+  solution->tallies[counted.from].n_sent++;
   if (solution->counts[message->type]++ == 0)
     solution->types[solution->n_types++] = message->type;
   self->round.n_messages++;
@@ -151,9 +210,16 @@ static void
 send_message (Model *self, const ElectorRecord *effect, guint32 cause)
 {
   const ElectorProtocol *protocol = self->config->protocol;
-  Flight flight = { .message = elector_effect_get_message (effect) };
+  const ElectorExercise *exercise = &self->solution->exercise;
+  Flight flight = { .message = elector_effect_get_message (effect),
+                    .arrival = { self->now.n_delays + 1, self->now.n_timeouts } };
   ElectorRecord record = *effect;
 
+  if (exercise->initiators[self->exercise_nodes[record.node]] && exercise->detected[self->exercise_nodes[record.peer]])
+    {
+      self->n_withheld++;
+      return;
+    }
   if (self->skips_crashing)
     record.peer = flight.message.to = skip_crashing (self, &flight.message);
   record.a = self->flights->len;
@@ -202,9 +268,14 @@ change_timer (Model *self, ElectorRecord effect)
   gboolean was_running = end_timer (self, timer, ROUND_TIME);
   gboolean is_routine =
       (self->config->protocol->routine_timers >> effect.detail & 1) != 0 || (effect.code & ELECTOR_RECORD_ROUTINE) != 0;
+  ElectorElapsed expiry = self->now;
 
+  if (effect.detail == self->reply_timer)
+    expiry.n_delays += ROUND_TRIP;
+  else
+    expiry.n_timeouts++;
   if (effect.kind == ELECTOR_RECORD_SET_TIMER && !is_routine)
-    *timer = (Timer) { .set = emit (self, effect), .deadline = self->timer_clock + effect.a };
+    *timer = (Timer) { .set = emit (self, effect), .deadline = self->timer_clock + effect.a, .expiry = expiry };
   else if (was_running)
     emit (self,
           (ElectorRecord) {
@@ -262,7 +333,34 @@ run_step (Model *self, ElectorRecord head, ElectorInput input, GError **error)
   return give_input (self, input, emit (self, head), error);
 }
 
+static gboolean
+expire_timer (Model *self, Timer *timer, GError **error)
+{
+  ElectorRecord set = *get_record (self, timer->set);
+
+  self->time = MAX (self->time, set.time + set.a);
+  end_timer (self, timer, 0);
+  return run_step (self, (ElectorRecord) { .kind = ELECTOR_RECORD_TIMER, .detail = set.detail, .node = set.node },
+                   (ElectorInput) { .kind = ELECTOR_INPUT_TIMER, .timer = set.detail }, error);
+}
+
 /* --- Rounds --- */
+
+/* An initiator that knows that all nodes it would ask have crashed does not wait for their replies. */
+static gboolean
+start_initiator (Model *self, ElectorNodeId node, GError **error)
+{
+  guint n_sent = self->flights->len;
+  guint n_withheld = self->n_withheld;
+
+  if (!run_step (self, (ElectorRecord) { .kind = ELECTOR_RECORD_CAMPAIGN, .node = node },
+                 (ElectorInput) { .kind = ELECTOR_INPUT_CAMPAIGN }, error))
+    return FALSE;
+  if (self->reply_timer < 0 || self->flights->len > n_sent || self->n_withheld == n_withheld
+      || get_timer (self, node, (guint) self->reply_timer)->set == 0)
+    return TRUE;
+  return expire_timer (self, get_timer (self, node, (guint) self->reply_timer), error);
+}
 
 static gboolean
 start_initiators (Model *self, GError **error)
@@ -282,9 +380,7 @@ start_initiators (Model *self, GError **error)
     {
       ElectorNodeId node = elector_config_get_ring_node (self->config, position);
 
-      if (exercise->initiators[self->exercise_nodes[node]]
-          && !run_step (self, (ElectorRecord) { .kind = ELECTOR_RECORD_CAMPAIGN, .node = node },
-                        (ElectorInput) { .kind = ELECTOR_INPUT_CAMPAIGN }, error))
+      if (exercise->initiators[self->exercise_nodes[node]] && !start_initiator (self, node, error))
         return FALSE;
     }
   return TRUE;
@@ -327,12 +423,20 @@ deliver (Model *self, guint slot, GError **error)
                          .cause = flight.sent };
 
   sent->b = (guint32) (self->time - sent->time);
-  if (elector_status_is_up (&self->statuses[head.node]))
-    return run_step (self, head, (ElectorInput) { .kind = ELECTOR_INPUT_MESSAGE, .message = flight.message }, error);
-  head.kind = ELECTOR_RECORD_DROP;
-  head.code = ELECTOR_DROP_CRASHED;
-  emit (self, head);
-  return TRUE;
+  if (!elector_status_is_up (&self->statuses[head.node]))
+    {
+      head.kind = ELECTOR_RECORD_DROP;
+      head.code = ELECTOR_DROP_CRASHED;
+      emit (self, head);
+      return TRUE;
+    }
+  self->now = self->clocks[head.node] = get_later (self->clocks[head.node], flight.arrival);
+  if (!is_routine_message (self->config->protocol, flight.message.type))
+    {
+      self->solution->tallies[self->exercise_nodes[head.node]].n_received++;
+      self->solution->elapsed = get_later (self->solution->elapsed, self->now);
+    }
+  return run_step (self, head, (ElectorInput) { .kind = ELECTOR_INPUT_MESSAGE, .message = flight.message }, error);
 }
 
 /* Delivers the messages that are in flight. Those that they cause make up the next round. */
@@ -390,24 +494,30 @@ fire_timer (Model *self, Timer *timer, GError **error)
 {
   ElectorRecord set = *get_record (self, timer->set);
   guint n_messages = self->solution->messages->len;
-  guint8 role = self->statuses[set.node].role;
+  ElectorStatus before = self->statuses[set.node];
+  gboolean has_acted = FALSE;
 
   if (++self->n_timeouts > ELECTOR_SOLUTION_MAX_TIMEOUTS)
     return elector_refuse (error, ELECTOR_ERROR_RANGE,
                            self->config->protocol->script != NULL
-                               ? _ ("the election does not end: the timer “%s” of node %u keeps firing; if it belongs "
+                               ? _ ("the election does not end: the timer “%s” of node %s keeps firing; if it belongs "
                                     "to heartbeats or failure detection, set it with routine=True")
-                               : _ ("the election does not end: the timer “%s” of node %u keeps firing"),
+                               : _ ("the election does not end: the timer “%s” of node %s keeps firing"),
                            elector_protocol_get_timer_name (self->config->protocol, set.detail),
-                           elector_config_get_id (self->config, set.node));
+                           elector_config_name_node (self->config, set.node));
   self->timer_clock = timer->deadline;
-  self->time = MAX (self->time, set.time + set.a);
-  end_timer (self, timer, 0);
-  if (!run_step (self, (ElectorRecord) { .kind = ELECTOR_RECORD_TIMER, .detail = set.detail, .node = set.node },
-                 (ElectorInput) { .kind = ELECTOR_INPUT_TIMER, .timer = set.detail }, error))
+  self->now = get_later (self->clocks[set.node], timer->expiry);
+  if (!expire_timer (self, timer, error))
     return FALSE;
-  if (self->solution->messages->len > n_messages || self->statuses[set.node].role != role)
-    self->round.timed_out[self->exercise_nodes[set.node]] = TRUE;
+  has_acted = self->solution->messages->len > n_messages || self->statuses[set.node].role != before.role;
+  self->round.timed_out[self->exercise_nodes[set.node]] |= has_acted;
+
+  /* A timer without a visible effect does not prolong the election. */
+  if (has_acted || self->statuses[set.node].leader != before.leader)
+    {
+      self->clocks[set.node] = self->now;
+      self->solution->elapsed = get_later (self->solution->elapsed, self->now);
+    }
   return TRUE;
 }
 
@@ -451,13 +561,16 @@ configure (ElectorSolution *self)
     }
   elector_config_set_ids (&self->run_config, ids, n);
   elector_config_carry_given (&self->run_config, config);
+  elector_exercise_name_nodes (&self->exercise, &self->run_config);
 }
 
 static void
 model_init (Model *self, ElectorSolution *solution)
 {
   const ElectorConfig *config = &solution->run_config;
+  const char *reply_timer = elector_textbook_algorithm_find (config->protocol)->reply_timer;
 
+  self->reply_timer = reply_timer != NULL ? elector_words_find (&config->protocol->timers, reply_timer) : -1;
   self->solution = solution;
   self->config = config;
   self->skips_crashing = elector_exercise_skips_late_crashes (&solution->exercise);
@@ -514,7 +627,11 @@ elector_solution_new (const ElectorExercise *exercise, GCancellable *cancellable
   add_unused_types (self);
   for (guint node = 1; node <= self->run_config.n_nodes; node++)
     if (elector_status_leads (&model.statuses[node]))
-      self->leaders[self->n_leaders++] = model.exercise_nodes[node];
+      {
+        self->leaders[self->n_leaders++] = model.exercise_nodes[node];
+        self->elapsed_to_winner = model.leader_since[node];
+      }
+  self->phases = elector_phases_find (self);
   return g_steal_pointer (&self);
 }
 
@@ -533,6 +650,7 @@ solution_clear (gpointer data)
   g_array_unref (self->rounds);
   g_array_unref (self->records);
   g_clear_pointer (&self->candidates, g_array_unref);
+  g_clear_pointer (&self->phases, g_array_unref);
   g_string_chunk_free (self->contents);
 }
 

@@ -7,6 +7,9 @@
  * Routine messages are delivered but not counted, and a round without counted messages is no round. A node
  * that crashes before a round does so as soon as the messages of the round before have been sent.
  *
+ * Elapsed time is that of the longest chain of events. A message takes one message delay, and a timer that waits for a
+ * reply takes two. Other timers are counted apart, as timeouts that are longer than any chain of messages.
+ *
  * The solution of an exercise with logs has candidates instead, and no rounds, messages, leaders or records. */
 
 #pragma once
@@ -29,7 +32,22 @@ typedef struct
   ElectorNodeId from;
   ElectorNodeId to;
   const char *content; /* like "id 80", or NULL; the solution owns it */
+  const char *text;    /* the same in the exercise's notation, like "id S80" */
 } ElectorSolutionMessage;
+
+typedef struct
+{
+  guint n_delays;
+  guint n_timeouts;
+} ElectorElapsed;
+
+/* The messages of one node. */
+typedef struct
+{
+  guint counts[ELECTOR_MAX_MESSAGE_TYPES]; /* sent, by type */
+  guint n_sent;
+  guint n_received; /* while it was up */
+} ElectorNodeTally;
 
 /* The arrays are indexed by node, and describe the moment when all the round's messages have been sent. */
 typedef struct
@@ -50,6 +68,10 @@ typedef struct
   guint counts[ELECTOR_MAX_MESSAGE_TYPES]; /* by type */
   guint8 types[ELECTOR_MAX_MESSAGE_TYPES]; /* the counted types, in order of first use; unused ones come last */
   guint n_types;
+  ElectorNodeTally tallies[ELECTOR_EXERCISE_MAX_NODES + 1]; /* by node */
+
+  ElectorElapsed elapsed;           /* until the last message arrives or the last timeout takes effect */
+  ElectorElapsed elapsed_to_winner; /* until the only leader, if there is one, takes office */
 
   ElectorNodeId leaders[ELECTOR_EXERCISE_MAX_NODES]; /* the nodes that lead in the end, in ascending order */
   guint n_leaders;
@@ -58,6 +80,7 @@ typedef struct
   GArray *records;          /* of ElectorRecord, with the nodes of run_config; a cause is an index */
 
   GArray *candidates; /* of ElectorCandidate; NULL unless the exercise has logs */
+  GArray *phases;     /* of ElectorPhase, or NULL; see phases.h */
 
   GStringChunk *contents;
 } ElectorSolution;
@@ -103,4 +126,10 @@ static inline guint32
 elector_solution_get_id (const ElectorSolution *self, guint node)
 {
   return elector_config_get_id (&self->exercise.config, node);
+}
+
+static inline const char *
+elector_solution_get_name (const ElectorSolution *self, guint node)
+{
+  return elector_config_name_node (&self->exercise.config, node);
 }

@@ -3,6 +3,7 @@
 #include "textbook/wording.h"
 
 #include "core/node-ids.h"
+#include "textbook/algorithms.h"
 #include "textbook/candidates-wording.h"
 
 #include <glib/gi18n-lib.h>
@@ -23,11 +24,18 @@ elector_wording_format_nodes (const ElectorConfig *config, const guint8 *members
   g_autofree char *last = NULL;
   g_autofree char *others = NULL;
   guint32 ids[ELECTOR_EXERCISE_MAX_NODES];
+  const char *names[ELECTOR_EXERCISE_MAX_NODES];
   guint n = 0;
 
   for (guint position = 0; position < config->n_nodes; position++)
-    if (members[elector_config_get_ring_node (config, position)])
-      ids[n++] = elector_config_get_id (config, elector_config_get_ring_node (config, position));
+    {
+      guint node = elector_config_get_ring_node (config, position);
+
+      if (!members[node])
+        continue;
+      names[n] = elector_config_name_node (config, node);
+      ids[n++] = elector_config_get_id (config, node);
+    }
   *n_members = n;
   for (guint i = 0; i < n;)
     {
@@ -37,9 +45,9 @@ elector_wording_format_nodes (const ElectorConfig *config, const guint8 *members
         length++;
       if (length < MIN_RUN)
         length = 1;
-      g_ptr_array_add (items, length == 1 ? g_strdup_printf ("%u", ids[i])
+      g_ptr_array_add (items, length == 1 ? g_strdup (names[i])
                                           /* Translators: a range of node ids */
-                                          : g_strdup_printf (_ ("%u to %u"), ids[i], ids[i] + length - 1));
+                                          : g_strdup_printf (_ ("%s to %s"), names[i], names[i + length - 1]));
       i += length;
     }
   if (items->len < 2)
@@ -77,14 +85,35 @@ add_options (GString *text, const ElectorConfig *config)
 }
 
 static void
-add_zxids (GString *text, const ElectorConfig *config)
+add_zxids (GString *text, const ElectorExercise *self)
 {
-  g_autofree char *zxids = elector_config_format_given (config, ELECTOR_GIVEN_ZXIDS);
-  g_autoptr (GString) spaced = g_string_new (zxids);
+  const ElectorConfig *config = &self->config;
+  g_autoptr (GString) list = g_string_new (NULL);
 
-  g_string_replace (spaced, ",", ", ", 0);
-  if (zxids != NULL)
-    add_sentence (text, ngettext ("Its last zxid is %s.", "Their last zxids are %s.", config->n_nodes), spaced->str);
+  if (!elector_config_has_given (config, ELECTOR_GIVEN_ZXIDS))
+    return;
+  for (guint position = 0; position < config->n_nodes; position++)
+    {
+      guint node = elector_config_get_ring_node (config, position);
+      g_autofree char *zxid = elector_exercise_format_zxid (self, config->given->nodes[node - 1].zxid);
+
+      g_string_append_printf (list, "%s%s", position > 0 ? ", " : "", zxid);
+    }
+  add_sentence (text, ngettext ("Its last zxid is %s.", "Their last zxids are %s.", config->n_nodes), list->str);
+}
+
+static void
+add_detected (GString *text, const ElectorExercise *self)
+{
+  guint n_initiators = elector_exercise_count_initiators (self);
+  guint n = 0;
+  g_autofree char *nodes = elector_wording_format_nodes (&self->config, self->detected, &n);
+  g_autofree char *fact = g_strdup_printf (ngettext ("node %s has crashed", "nodes %s have crashed", n), nodes);
+
+  if (n > 0)
+    /* Translators: %s is like "node 7 has crashed" */
+    add_sentence (
+        text, ngettext ("Only the initiator knows that %s.", "Only the initiators know that %s.", n_initiators), fact);
 }
 
 static void
@@ -95,7 +124,7 @@ add_late_crashes (GString *text, const ElectorExercise *self)
       guint node = elector_config_get_ring_node (&self->config, position);
 
       if (self->crash_rounds[node] != 0)
-        add_sentence (text, _ ("Node %u crashes before round %u."), elector_config_get_id (&self->config, node),
+        add_sentence (text, _ ("Node %s crashes before round %u."), elector_config_name_node (&self->config, node),
                       self->crash_rounds[node]);
     }
 }
@@ -118,7 +147,7 @@ elector_exercise_format_question (const ElectorExercise *self)
     add_sentence (text, _ ("%s: nodes %s form a ring, in this order."), _ (config->protocol->name), nodes);
   else
     add_sentence (text, ngettext ("%s: node %s.", "%s: nodes %s.", n), _ (config->protocol->name), nodes);
-  add_zxids (text, config);
+  add_zxids (text, self);
   if (n_crashed > 0 && self->known_crashed)
     add_sentence (text,
                   ngettext ("Node %s has crashed, and the others know it.",
@@ -139,9 +168,19 @@ elector_exercise_format_question (const ElectorExercise *self)
   else if (n_initiators > 0)
     add_sentence (text, ngettext ("Node %s starts an election.", "Nodes %s start an election.", n_initiators),
                   initiators);
+  add_detected (text, self);
   add_late_crashes (text, self);
   add_options (text, config);
   return g_string_free (text, FALSE);
+}
+
+const char *
+elector_exercise_get_task (const ElectorExercise *self)
+{
+  if (elector_exercise_has_logs (self))
+    return _ ("Which nodes vote for each candidate, and why do the others not?");
+  return _ ("Which messages are sent, and who wins? How many messages does each node send and receive? How many "
+            "message delays does the election take?");
 }
 
 static char *
@@ -158,6 +197,7 @@ format_vote_conventions (const ElectorExercise *self)
 char *
 elector_exercise_format_conventions (const ElectorExercise *self)
 {
+  const ElectorTextbookAlgorithm *algorithm = elector_textbook_algorithm_find (self->config.protocol);
   GString *text = NULL;
 
   if (elector_exercise_has_logs (self) || elector_exercise_needs_logs (self->config.protocol))
@@ -167,6 +207,8 @@ elector_exercise_format_conventions (const ElectorExercise *self)
     add_sentence (text, "%s", _ ("Crashed nodes are skipped, and get no messages."));
   else if (!elector_exercise_is_ring (self) && !self->known_crashed)
     add_sentence (text, "%s", _ ("A message to a crashed node counts."));
+  if (elector_exercise_count_detected (self) > 0)
+    add_sentence (text, "%s", _ ("An initiator sends nothing to a node that it knows to have crashed."));
   if (elector_exercise_skips_late_crashes (self))
     add_sentence (text, "%s",
                   _ ("A node that crashes before a round sends nothing from that round on, and messages that it would "
@@ -177,19 +219,15 @@ elector_exercise_format_conventions (const ElectorExercise *self)
                      "arrive. The others are not told, and their messages to it count."));
   if (!elector_exercise_is_ring (self))
     add_sentence (text, "%s", _ ("A timeout expires only when no message is in flight."));
-  if (elector_exercise_is_algorithm (self, "ring") && self->config.rules == 0)
-    add_sentence (
-        text, "%s",
-        _ ("This is Chang–Roberts: messages travel to the next id listed. A node replaces a lower id with its "
-           "own, or discards it if it already takes part. The announcement goes round once, and every hop counts."));
-  else if (elector_exercise_is_algorithm (self, "ring-list"))
-    add_sentence (text, "%s",
-                  _ ("Messages travel to the next id listed. Each initiator’s ELECTION and COORDINATOR go all the way "
-                     "round, and every hop counts."));
-  else if (elector_exercise_is_algorithm (self, "hirschberg-sinclair"))
-    add_sentence (text, "%s",
-                  _ ("A probe wakes an idle node, both final probes go round, and the leader announces itself once. "
-                     "Every hop counts. Way 1 is towards the next id listed, and way -1 towards the previous one."));
+  if (algorithm->reply_timer != NULL && (!algorithm->is_ring || self->config.rules != 0))
+    add_sentence (text, "%s", _ ("For the elapsed time, waiting in vain for a reply takes 2 message delays."));
+  if (algorithm->convention != NULL && self->config.rules == 0)
+    add_sentence (text, "%s", _ (algorithm->convention));
+  if (self->notation.first_letter != '\0')
+    add_sentence (text, _ ("A later letter is a higher id: %c is 1, and %c is 2."), self->notation.first_letter,
+                  self->notation.first_letter + 1);
+  if (self->zxid_notation == ELECTOR_ZXID_SPLIT)
+    add_sentence (text, "%s", _ ("A zxid is epoch:counter; epochs are compared first."));
   add_sentence (text, "%s", _ ("Heartbeats and other routine messages do not count."));
   return g_string_free (text, FALSE);
 }
@@ -221,6 +259,91 @@ elector_solution_format_headline (const ElectorSolution *self)
   return g_strdup_printf (n == 1 ? _ ("Node %s wins %s") : _ ("Nodes %s each claim to lead %s"), nodes, cost);
 }
 
+static char *
+format_duration (ElectorElapsed elapsed)
+{
+  g_autofree char *delays =
+      g_strdup_printf (ngettext ("%u message delay", "%u message delays", elapsed.n_delays), elapsed.n_delays);
+
+  if (elapsed.n_timeouts == 0)
+    return g_steal_pointer (&delays);
+  /* Translators: %s is like "3 message delays" */
+  return g_strdup_printf (ngettext ("%s and %u timeout", "%s and %u timeouts", elapsed.n_timeouts), delays,
+                          elapsed.n_timeouts);
+}
+
+char *
+elector_solution_format_elapsed (const ElectorSolution *self)
+{
+  ElectorNodeId winner = elector_solution_get_winner (self);
+  GString *text = g_string_new (NULL);
+  g_autofree char *total = format_duration (self->elapsed);
+  g_autofree char *part = format_duration (self->elapsed_to_winner);
+
+  /* Translators: %s is like "4 message delays" */
+  add_sentence (text, _ ("The election takes %s."), total);
+  if (winner != ELECTOR_NO_NODE && self->elapsed_to_winner.n_delays + self->elapsed_to_winner.n_timeouts == 0)
+    add_sentence (text, _ ("Node %s becomes the leader at once."), elector_solution_get_name (self, winner));
+  else if (winner != ELECTOR_NO_NODE && !g_str_equal (part, total))
+    /* Translators: a node, and a time like "3 message delays" */
+    add_sentence (text, _ ("Node %s becomes the leader after %s."), elector_solution_get_name (self, winner), part);
+  return g_string_free (text, FALSE);
+}
+
+guint
+elector_solution_count_tally_rows (const ElectorSolution *self)
+{
+  return (self->n_types > 1 ? self->n_types : 0) + 2;
+}
+
+char *
+elector_solution_get_tally_row (const ElectorSolution *self, guint row, guint *values)
+{
+  guint n_types = elector_solution_count_tally_rows (self) - 2;
+
+  for (guint node = 1; node <= self->exercise.config.n_nodes; node++)
+    if (row < n_types)
+      values[node] = self->tallies[node].counts[self->types[row]];
+    else
+      values[node] = row == n_types ? self->tallies[node].n_sent : self->tallies[node].n_received;
+  if (row < n_types)
+    /* Translators: %s is a type of message, like ELECTION */
+    return g_strdup_printf (_ ("%s sent"), elector_solution_get_type_name (self, self->types[row]));
+  return g_strdup (row > n_types ? _ ("Received") : n_types > 0 ? _ ("Total sent") : _ ("Sent"));
+}
+
+/* The last vote is the example, because it is usually the one that wins. */
+static char *
+explain_vote (const ElectorSolution *self, const char *pattern)
+{
+  const char *text = elector_solution_get_message (self, self->messages->len - 1)->text;
+  g_autoptr (GRegex) regex = g_regex_new (pattern, 0, 0, NULL);
+  g_autoptr (GMatchInfo) match = NULL;
+  g_auto (GStrv) parts = NULL;
+
+  if (text == NULL || !g_regex_match (regex, text, 0, &match))
+    return NULL;
+  parts = g_match_info_fetch_all (match);
+  /* Translators: a text like "vote [0, 8, 2]", a node and a zxid */
+  return g_strdup_printf (_ ("A vote is [epoch, zxid, id]: “%s” proposes node %s, whose last zxid is %s. A node adopts "
+                             "a greater vote, comparing from the left. The first number is the epoch of the last "
+                             "leader that the proposed node has accepted; an exercise leaves it at 0 for all nodes. "
+                             "“round” numbers the sender’s elections, and LOOKING means that it has not yet decided."),
+                          parts[0], parts[2], parts[1]);
+}
+
+char *
+elector_solution_format_key (const ElectorSolution *self)
+{
+  const ElectorTextbookAlgorithm *algorithm = elector_textbook_algorithm_find (self->exercise.config.protocol);
+
+  if (self->messages->len == 0 || self->phases != NULL)
+    return NULL;
+  if (algorithm->has_phases)
+    return g_strdup (_ ("Way 1 is towards the next id listed, and way -1 towards the previous one."));
+  return algorithm->vote_pattern != NULL ? explain_vote (self, algorithm->vote_pattern) : NULL;
+}
+
 char *
 elector_solution_format_epilogue (const ElectorSolution *self)
 {
@@ -232,11 +355,11 @@ elector_solution_format_epilogue (const ElectorSolution *self)
       guint round = self->exercise.crash_rounds[node];
 
       if (round == self->rounds->len + 1)
-        add_sentence (text, _ ("Node %u crashes after the last messages have been sent."),
-                      elector_solution_get_id (self, node));
+        add_sentence (text, _ ("Node %s crashes after the last messages have been sent."),
+                      elector_solution_get_name (self, node));
       else if (round > self->rounds->len)
-        add_sentence (text, _ ("The election ends before round %u, so node %u does not crash during it."), round,
-                      elector_solution_get_id (self, node));
+        add_sentence (text, _ ("The election ends before round %u, so node %s does not crash during it."), round,
+                      elector_solution_get_name (self, node));
     }
   return g_string_free (text, text->len == 0);
 }
@@ -244,10 +367,12 @@ elector_solution_format_epilogue (const ElectorSolution *self)
 char *
 elector_solution_format_type (const ElectorSolution *self, guint type)
 {
+  const ElectorProtocol *protocol = self->exercise.config.protocol;
   const char *name = elector_solution_get_type_name (self, type);
+  const char *other = elector_textbook_algorithm_find (protocol)->textbook_announcement;
 
-  if (elector_exercise_is_algorithm (&self->exercise, "bully") && g_str_equal (name, "VICTORY"))
-    return g_strdup_printf (_ ("%s (%s in most textbooks)"), name, "COORDINATOR");
+  if (other != NULL && elector_textbook_algorithm_get_purpose (protocol, type) == ELECTOR_PURPOSE_ANNOUNCEMENT)
+    return g_strdup_printf (_ ("%s (%s in most textbooks)"), name, other);
   return g_strdup (name);
 }
 
@@ -317,19 +442,19 @@ add_event (Caption *caption, const ElectorConfig *config, Event event, const gui
   memcpy (caption->subject, members, sizeof caption->subject);
 }
 
-/* In Chang–Roberts, a node answers every ELECTION with one message, unless it discards the id. */
 static void
 find_discarders (const ElectorSolution *self, guint round, guint8 *members)
 {
   const ElectorRound *now = elector_solution_get_round (self, round);
+  const ElectorConfig *config = &self->exercise.config;
 
-  if (round == 0 || !elector_exercise_is_algorithm (&self->exercise, "ring") || self->exercise.config.rules != 0)
+  if (round == 0 || !elector_textbook_algorithm_find (config->protocol)->discards_requests || config->rules != 0)
     return;
   for (guint i = elector_solution_get_round (self, round - 1)->first; i < now->first; i++)
     {
       const ElectorSolutionMessage *message = elector_solution_get_message (self, i);
 
-      if (g_str_equal (elector_solution_get_type_name (self, message->type), "ELECTION"))
+      if (elector_textbook_algorithm_get_purpose (config->protocol, message->type) == ELECTOR_PURPOSE_REQUEST)
         members[message->to] = !elector_exercise_is_down (&self->exercise, message->to, round + 1);
     }
   for (guint i = now->first; i < now->first + now->n_messages; i++)
@@ -430,7 +555,10 @@ elector_solution_format_caption (const ElectorSolution *self, guint first, guint
 }
 
 const char *
-elector_solution_get_label_legend (void)
+elector_solution_get_label_legend (const ElectorSolution *self)
 {
+  if (self->phases != NULL)
+    return _ ("An arrow spans all hops of a probe or a reply, clockwise probes outside the ring and the others inside. "
+              "A bar marks a probe that a higher node discards.");
   return _ ("Messages are numbered #1, #2, … in the order of sending.");
 }

@@ -78,6 +78,9 @@ exercise_fixture_draw (GRand *rand, const char *algorithm, guint max_nodes, guin
       exercise.crashed[node] = node != sure && g_rand_double (rand) < crash_share * (node == n ? 2 : 1);
       exercise.initiators[node] = node == sure || (!exercise.crashed[node] && g_rand_double (rand) < start_share);
     }
+  if (!exercise.known_crashed && !elector_exercise_is_ring (&exercise) && draw_below (rand, 2) == 0)
+    for (guint node = 1; node <= n; node++)
+      exercise.detected[node] = exercise.crashed[node] && draw_below (rand, 4) > 0;
   return exercise;
 }
 

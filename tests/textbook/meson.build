@@ -2,6 +2,7 @@ foreach name, sources : {
   'candidates': [],
   'counts': [],
   'diagrams': [],
+  'reachability': [],
   'solution': ['reference-model.c'],
 }
   test('textbook-' + name,

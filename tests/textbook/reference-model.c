@@ -20,10 +20,14 @@ typedef struct
   int id;
   gboolean crashed;
   gboolean starts;
+  gboolean detected;
   gboolean takes_part;
   gboolean waits_for_ok;
   gboolean knows_leader;
   int n_replies;
+  int n_sent;
+  int n_received;
+  int asked_at;
 } Node;
 
 typedef struct
@@ -32,11 +36,15 @@ typedef struct
   int n;
   GArray *outbox;
   int leader;
+  int now; /* in message delays */
+  int won_at;
+  int ended_at;
 } World;
 
 static void
 post (World *world, Message message)
 {
+  world->nodes[message.from].n_sent++;
   g_array_append_val (world->outbox, message);
 }
 
@@ -68,7 +76,8 @@ bully_send (World *world, int node, const char *type, gboolean upwards)
       for (int i = 0; i < world->n; i++)
         if (world->nodes[i].id > last && (next < 0 || world->nodes[i].id < world->nodes[next].id))
           next = i;
-      if (next >= 0 && next != node && (world->nodes[next].id > world->nodes[node].id) == upwards)
+      if (next >= 0 && next != node && (world->nodes[next].id > world->nodes[node].id) == upwards
+          && !(world->nodes[node].starts && world->nodes[next].detected))
         {
           post (world, (Message) { type, node, next });
           n_sent++;
@@ -81,6 +90,7 @@ static void
 bully_win (World *world, int node)
 {
   world->leader = node;
+  world->won_at = world->now;
   world->nodes[node].waits_for_ok = FALSE;
   world->nodes[node].knows_leader = TRUE;
   bully_send (world, node, "VICTORY", FALSE);
@@ -90,6 +100,7 @@ static void
 bully_start (World *world, int node)
 {
   world->nodes[node].takes_part = world->nodes[node].waits_for_ok = TRUE;
+  world->nodes[node].asked_at = world->now;
   if (bully_send (world, node, "ELECTION", TRUE) == 0)
     bully_win (world, node);
 }
@@ -123,6 +134,7 @@ static void
 announce (World *world, int node)
 {
   world->leader = node;
+  world->won_at = world->now;
   pass_on (world, node, (Message) { "ELECTED", .origin = node, .way = 1 });
 }
 
@@ -159,6 +171,8 @@ list_receive (World *world, int node, Message message)
       message.type = "COORDINATOR";
       world->leader = message.best;
     }
+  if (is (&message, "COORDINATOR") && node == world->leader && world->won_at == 0)
+    world->won_at = world->now;
   pass_on (world, node, message);
 }
 
@@ -226,18 +240,26 @@ run_rounds (World *world, const Algorithm *algorithm, GString *text)
       g_autoptr (GArray) in_flight = world->outbox;
 
       world->outbox = g_array_new (FALSE, FALSE, sizeof (Message));
+      world->now++;
       for (guint i = 0; i < in_flight->len; i++)
         {
           Message message = g_array_index (in_flight, Message, i);
 
           g_string_append_printf (text, "%d %d %d %s\n", round, world->nodes[message.from].id,
                                   world->nodes[message.to].id, message.type);
-          if (!world->nodes[message.to].crashed)
-            algorithm->receive (world, message.to, message);
+          if (world->nodes[message.to].crashed)
+            continue;
+          world->nodes[message.to].n_received++;
+          world->ended_at = MAX (world->ended_at, world->now);
+          algorithm->receive (world, message.to, message);
         }
       for (int node = 0; node < world->n && world->outbox->len == 0; node++)
         if (world->nodes[node].waits_for_ok)
-          bully_win (world, node);
+          {
+            world->now = world->nodes[node].asked_at + 2;
+            world->ended_at = MAX (world->ended_at, world->now);
+            bully_win (world, node);
+          }
     }
 }
 
@@ -252,7 +274,8 @@ reference_solve (const ReferenceExercise *exercise)
     algorithm++;
   for (guint i = 0; i < exercise->n; i++)
     if (!exercise->crashed[i] || (algorithm == algorithms && !exercise->known_crashed))
-      world.nodes[world.n++] = (Node) { exercise->ids[i], exercise->crashed[i], exercise->starts[i] };
+      world.nodes[world.n++] =
+          (Node) { exercise->ids[i], exercise->crashed[i], exercise->starts[i], exercise->detected[i] };
 
   /* A node that is alone leads, and sends nothing to itself. */
   if (world.n == 1)
@@ -261,7 +284,11 @@ reference_solve (const ReferenceExercise *exercise)
     if (world.nodes[node].starts)
       algorithm->start (&world, node);
   run_rounds (&world, algorithm, text);
-  g_string_append_printf (text, "leader %d", world.leader >= 0 ? world.nodes[world.leader].id : -1);
+  for (const Node *node = world.nodes; node < world.nodes + world.n; node++)
+    if (!node->crashed)
+      g_string_append_printf (text, "%d %d %d\n", node->id, node->n_sent, node->n_received);
+  g_string_append_printf (text, "leader %d after %d of %d", world.leader >= 0 ? world.nodes[world.leader].id : -1,
+                          world.won_at, world.ended_at);
   g_array_unref (world.outbox);
   return g_string_free (text, FALSE);
 }

@@ -16,8 +16,10 @@ typedef struct
   int ids[REFERENCE_MAX_NODES];
   gboolean crashed[REFERENCE_MAX_NODES];
   gboolean starts[REFERENCE_MAX_NODES];
+  gboolean detected[REFERENCE_MAX_NODES]; /* bully: only the starting nodes know of its crash */
   gboolean known_crashed;
 } ReferenceExercise;
 
-/* Returns a line "ROUND FROM TO TYPE" for each message, and then "leader ID". */
+/* Returns a line "ROUND FROM TO TYPE" for each message, a line "ID SENT RECEIVED" for each live node, and then
+ * "leader ID after DELAYS of DELAYS". */
 char *reference_solve (const ReferenceExercise *exercise);

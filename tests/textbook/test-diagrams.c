@@ -41,6 +41,8 @@ assert_point_is_free (const ElectorDiagrams *diagrams, const ElectorDiagram *dia
   for (guint node = 1; node <= diagrams->solution->exercise.config.n_nodes; node++)
     g_assert_cmpfloat (hypot (point.x - circle->nodes[node].x, point.y - circle->nodes[node].y), >,
                        circle->node_radius);
+  for (guint node = 1; node <= diagrams->solution->exercise.config.n_nodes; node++)
+    g_assert_false (covers (&circle->zxids[node], point));
   for (guint i = 0; i < diagram->n_arrows; i++)
     g_assert_true (i == index || !covers (&diagram->arrows[i].label, point));
 }
@@ -80,10 +82,21 @@ static guint
 assert_legible (ElectorExercise exercise)
 {
   PangoContext *context = elector_diagrams_create_context ("Sans");
-  g_autoptr (ElectorSolution) solution = exercise_fixture_solve (&exercise);
-  g_autoptr (ElectorDiagrams) diagrams = elector_diagrams_new (solution, context, NULL);
+  g_autoptr (ElectorSolution) solution = NULL;
+  g_autoptr (ElectorDiagrams) diagrams = NULL;
   guint n_drawn = 0;
 
+  exercise.by_round = TRUE;
+  solution = exercise_fixture_solve (&exercise);
+  diagrams = elector_diagrams_new (solution, context, NULL);
+  for (guint node = 1; node <= exercise.config.n_nodes; node++)
+    {
+      const ElectorTurnedBox *zxid = &diagrams->circle.zxids[node];
+
+      g_assert_cmpint (zxid->width > 0, ==, elector_config_has_given (&exercise.config, ELECTOR_GIVEN_ZXIDS));
+      g_assert_cmpfloat (2 * fabs (zxid->center.x) + zxid->width, <=, diagrams->circle.width + 1e-6);
+      g_assert_cmpfloat (2 * fabs (zxid->center.y) + zxid->height, <=, diagrams->circle.height + 1e-6);
+    }
   for (guint i = 0; i < diagrams->items->len; i++)
     {
       const ElectorDiagram *diagram = elector_diagrams_get (diagrams, i);
@@ -130,6 +143,20 @@ test_worst_cases (void)
 }
 
 static void
+test_names_and_zxids (void)
+{
+  static const char *const zxids[] = { "8 8 8 7 7", "1:5 2:1 1:7 2:1 0:0", "9007199254740991 1 9007199254740990 2 3" };
+
+  for (guint i = 0; i < G_N_ELEMENTS (zxids); i++)
+    {
+      ElectorExercise exercise = exercise_fixture_make ("zookeeper", i == 0 ? "a..e" : "server1..server5", "", "all");
+
+      g_assert_true (elector_exercise_set_given (&exercise, ELECTOR_GIVEN_ZXIDS, zxids[i], NULL));
+      assert_legible (exercise);
+    }
+}
+
+static void
 test_one_diagram_per_round (void)
 {
   g_assert_cmpuint (assert_legible (exercise_fixture_make ("bully", "0..7", "7", "4")), ==, 4);
@@ -152,6 +179,7 @@ main (int argc, char **argv)
   exercise_fixture_init (&argc, &argv);
   g_test_add_func ("/diagrams/worst-cases", test_worst_cases);
   g_test_add_func ("/diagrams/one-per-round", test_one_diagram_per_round);
+  g_test_add_func ("/diagrams/names-and-zxids", test_names_and_zxids);
   g_test_add_func ("/diagrams/random", test_random);
   return g_test_run ();
 }

@@ -6,6 +6,7 @@
 #include "protocols/registry.h"
 #include "run/elector-run.h"
 #include "textbook/elector-playback.h"
+#include "textbook/phases.h"
 #include "textbook/practice.h"
 #include "textbook/wording.h"
 #include "trace/beats.h"
@@ -26,7 +27,17 @@ format_solution (const ElectorSolution *solution)
                               elector_solution_get_type_name (solution, message->type));
     }
   g_assert_cmpuint (solution->n_leaders, ==, 1);
-  g_string_append_printf (text, "leader %u", elector_solution_get_id (solution, solution->leaders[0]));
+  for (guint position = 0; position < solution->exercise.config.n_nodes; position++)
+    {
+      guint node = elector_config_get_ring_node (&solution->exercise.config, position);
+
+      if (!solution->exercise.crashed[node])
+        g_string_append_printf (text, "%u %u %u\n", elector_solution_get_id (solution, node),
+                                solution->tallies[node].n_sent, solution->tallies[node].n_received);
+    }
+  g_assert_cmpuint (solution->elapsed.n_timeouts, ==, 0);
+  g_string_append_printf (text, "leader %u after %u of %u", elector_solution_get_id (solution, solution->leaders[0]),
+                          solution->elapsed_to_winner.n_delays, solution->elapsed.n_delays);
   return g_string_free (text, FALSE);
 }
 
@@ -44,11 +55,12 @@ solve_by_reference (const ElectorExercise *exercise)
       reference.ids[i] = (int) elector_config_get_id (&exercise->config, node);
       reference.crashed[i] = exercise->crashed[node];
       reference.starts[i] = exercise->initiators[node];
+      reference.detected[i] = exercise->detected[node];
     }
   return reference_solve (&reference);
 }
 
-/* Both models send the same messages in the same rounds and order. */
+/* Both models send the same messages in the same rounds and order, and take the same time. */
 static void
 test_reference (void)
 {
@@ -65,6 +77,56 @@ test_reference (void)
       if (!g_str_equal (found, expected))
         g_test_message ("%s", question);
       g_assert_cmpstr (found, ==, expected);
+    }
+}
+
+/* Whether a live node is higher than all live nodes within a distance on either side. */
+static gboolean
+is_local_maximum (const ElectorSolution *solution, guint node, guint distance)
+{
+  const ElectorConfig *live = &solution->run_config;
+  guint rank = elector_config_find_id (live, elector_solution_get_id (solution, node));
+  guint n = live->n_nodes;
+  gboolean is_highest = rank != ELECTOR_NO_NODE;
+
+  for (guint i = 1; is_highest && i <= MIN (distance, n - 1); i++)
+    is_highest =
+        rank > elector_config_get_ring_node (live, (elector_config_get_ring_position (live, rank) + i) % n)
+        && rank > elector_config_get_ring_node (live, (elector_config_get_ring_position (live, rank) + n - i) % n);
+  return is_highest;
+}
+
+/* The candidates of phase k are the maxima within 2^(k − 1) hops, and there are 1 + ⌈log₂ n⌉ phases. */
+static void
+test_phases (void)
+{
+  g_autoptr (GRand) rand = exercise_fixture_new_rand ();
+
+  for (guint i = 0; i < 60; i++)
+    {
+      ElectorExercise exercise = exercise_fixture_draw (rand, "hirschberg-sinclair", 13, 99);
+      g_autoptr (ElectorSolution) solution = exercise_fixture_solve (&exercise);
+      guint n = solution->run_config.n_nodes;
+      guint total = 0;
+
+      if (n == 1)
+        continue;
+      g_assert_cmpuint (solution->phases->len, ==, 1 + g_bit_storage (n - 1) + 1);
+      for (guint k = 0; k < solution->phases->len; k++)
+        {
+          const ElectorPhase *phase = elector_solution_get_phase (solution, k);
+
+          for (guint node = 1; node <= exercise.config.n_nodes; node++)
+            g_assert_cmpint (phase->candidates[node], ==, is_local_maximum (solution, node, (1U << k) / 2));
+          for (const ElectorJourney *journey = elector_phase_get_journey (phase, 0);
+               journey <= elector_phase_get_journey (phase, phase->journeys->len - 1); journey++)
+            {
+              g_assert_true (journey->n_replies > 0 ? journey->n_replies == 1U << k && journey->n_hops == 1U << k
+                                                    : journey->last >= journey->origin);
+              total += journey->n_hops + journey->n_replies;
+            }
+        }
+      g_assert_cmpuint (total, ==, solution->messages->len);
     }
 }
 
@@ -201,6 +263,7 @@ main (int argc, char **argv)
 {
   exercise_fixture_init (&argc, &argv);
   g_test_add_func ("/solution/reference", test_reference);
+  g_test_add_func ("/solution/phases", test_phases);
   g_test_add_func ("/solution/playback", test_playback);
   g_test_add_func ("/solution/playback-scenario", test_playback_scenario);
   g_test_add_func ("/solution/captions", test_captions);

@@ -128,8 +128,7 @@ class Solve(unittest.TestCase):
         self.refused('--output=FILE', '--format=pdf')
         self.refused('at most 24 nodes', '-n', '25', '-o', 'sheet.pdf')
         self.refused('50,000 messages', '-n', '30', '--rule=restart-while-running')
-        self.refused('the algorithms are bully, raft, ring', '-a', 'chang-roberts')
-        self.refused('did you mean “ring”', '-a', 'Chang-Roberts')
+        self.refused('the algorithms are bully, raft, ring', '-a', 'paxos')
         for algorithm in ['raft', 'kraft', 'lease']:
             self.refused('round-based model', '-a', algorithm)
         self.assertEqual(os.listdir(self.folder), [])
@@ -206,6 +205,136 @@ class Solve(unittest.TestCase):
         repaired = self.answer('-a', 'ring', '--rule=repair-ring', '--crashed=3@2', '--initiators=1')
         self.assertIn((2, 3), [(message['from'], message['to']) for message in repaired['messages']])
         self.assertEqual(repaired['leader'], 5)
+
+    def test_names(self):
+        """An answer with names is the answer with numbers, with each id renamed."""
+        for algorithm in ['bully', 'ring', 'ring-list', 'hirschberg-sinclair', 'zookeeper']:
+            for more in [[], ['--by-round']]:
+                def solve(name):
+                    return self.output('-a', algorithm, '--ids=' + ','.join(map(name, (903, 901, 905, 902, 904))),
+                                       '--crashed=' + name(905), '--initiators=' + name(902), *more).decode()
+                self.assertEqual(re.sub(r'\b(90\d)\b', r'S\1', solve(str)).split(), solve('S{}'.format).split())
+        answer = self.answer('--ids=c,a,b', '--crashed=C', '--initiators=a')
+        self.assertEqual((answer['ids'], answer['names'], answer['leader']), ([3, 1, 2], ['c', 'a', 'b'], 2))
+        for ids, names in [('S1..S3', 'S1 S2 S3'), ('A-C', 'A B C'), ('a, c, …, g', 'a c e g'), ('P0 to 1', 'P0 P1'),
+                           ('S₁ → S₂', 'S1 S2'), ('{node_2, node_10}', 'node_2 node_10'), ('c-a-b', 'c a b')]:
+            self.assertEqual(self.answer('--ids=' + ids)['names'], names.split())
+        self.assertEqual(self.answer('--ids=S1..S5', '--crashed=5,s4@2')['crashes'], [{'id': 4, 'before_round': 2}])
+        self.assertEqual(self.answer('--ids=0..7', '--crashed=P7')['crashed'], [7])
+        text = self.output('-a', 'raft', '--ids=S1,S2,S3', '--logs=1 2 | 1 2 | 1 3', '--crashed=S1').decode()
+        self.assertNotRegex(text, r'(?i)nodes? \d')
+        self.assertIn('Node S3 can win.', text)
+
+    def test_wrong_names(self):
+        self.refused('there is no node S4; the ids are S1..S3', '--ids=S1,S2,S3', '--crashed=S4')
+        self.refused('there is no node T1', '--ids=S1,S2,S3', '--crashed=T1')
+        self.refused('there is no node 2; the ids are a..c', '--ids=a,b,c', '--crashed=2')
+        self.refused('there is no node b', '--crashed=b')
+        self.refused('with a as 1 and b as 2, id 1 appears twice', '--ids=a,b,A')
+        self.refused('“alice” is not an id', '--ids=alice,bob')
+        self.refused('the log of node b: the term falls', '-a', 'raft', '--ids=a,b', '--logs=1 | 2 1')
+        for ids in ['a,2', 'S1,T2', 'a,S2']:
+            self.refused('of different kinds', '--ids=' + ids)
+
+    def test_names_of_the_ring(self):
+        for name in ['chang-roberts', 'Chang–Roberts', 'lcr', 'LCR']:
+            self.assertEqual(self.answer('-a', name), self.answer('-a', 'ring'))
+
+    def test_epoch_and_counter(self):
+        words = ['-a', 'zookeeper', '--ids=S1,S2,S3', '--zxids=1:9, 2 : 1, 1:10']
+        answer = self.answer(*words)
+        self.assertEqual((answer['leader'], answer['zxids']), (2, [0x100000009, 0x200000001, 0x10000000a]))
+        text = self.output(*words).decode()
+        for part in ['zxids are 1:9, 2:1, 1:10.', 'vote [0, 1:10, S3]', 'proposes node S2, whose last zxid is 2:1']:
+            self.assertIn(part, text)
+        self.assertIn('“vote [0, 8, 2]” proposes node 2, whose last zxid is 8',
+                      self.output('-a', 'zookeeper', '--zxids=8,8,7').decode())
+        self.assertIn(b'vote [0, 0x100000002, 1]', self.output('-a', 'zookeeper', '--zxids=0x100000002,0'))
+        for zxid in ['1:', ':1', '1:2:3', '1:4294967296', '2097152:0', '1:-1']:
+            self.refused('is not a zxid', '-a', 'zookeeper', '--zxids=1,' + zxid)
+
+    def test_each_node(self):
+        nodes = self.answer(*EXAMPLE)['nodes']
+        self.assertEqual([node['sent'] for node in nodes], [0, 0, 0, 0, 3, 3, 9, 0])
+        self.assertEqual([node['received'] for node in nodes], [1, 1, 1, 1, 3, 3, 2, 0])
+        self.assertEqual(nodes[6]['counts'], {'ELECTION': 1, 'OK': 2, 'VICTORY': 6})
+        self.assertRegex(self.output(*EXAMPLE).decode(), r'Total sent  Received\n(.*\n){6}6 +1 +2 +6 +9 +2\n')
+
+    def test_elapsed(self):
+        def elapsed(*words):
+            return tuple(self.answer(*words)['elapsed'].values())
+
+        # The books' turnaround times: bully's best and worst case, and 3n − 1 and 2n on a ring.
+        self.assertEqual(elapsed('--crashed=5', '--detected=5', '--initiators=4'), (1, 0))
+        self.assertEqual(elapsed('--crashed=5', '--detected=5', '--initiators=1'), (4, 0))
+        self.assertEqual(elapsed('--crashed=5', '--initiators=4'), (3, 0))
+        self.assertEqual(elapsed('-a', 'ring', '--initiators=1'), (14, 0))
+        self.assertEqual(elapsed('-a', 'ring', '--initiators=5'), (10, 0))
+        self.assertEqual(elapsed('-a', 'zookeeper', '-n', '3'), (2, 1))
+
+        # Node 3 has node 4's OK after 3 delays, waits for its victory, then for a reply, and announces itself.
+        self.assertEqual(elapsed('--crashed=5,4@4', '--initiators=1')[1], 1)
+        self.assertIn(b'The election takes 4 message delays. Node 6 becomes the leader after 3', self.output(*EXAMPLE))
+
+    def test_detected(self):
+        answer = self.answer('--crashed=4,5', '--detected=5', '--initiators=2')
+        self.assertEqual([(message['from'], message['to']) for message in answer['messages'] if message['to'] > 3],
+                         [(2, 4), (3, 4), (3, 5)])
+        self.assertEqual((answer['detected'], answer['known_crashed']), ([5], False))
+        text = self.output('--crashed=4,5', '--detected=all', '--initiators=3').decode()
+        self.assertIn('Only the initiator knows that nodes 4 and 5 have crashed.', text)
+        self.assertIn('Round 1: Node 3 becomes the leader.', text)
+        self.refused('--detected: node 4 is not among those', '--crashed=5,4@2', '--detected=4')
+        self.refused('or only the initiators', '--crashed=5', '--detected=5', '--known-crashed')
+        self.refused('on a ring', '-a', 'ring', '--crashed=5', '--detected=5')
+        self.refused('makes no difference', *FIGURE_7, '--detected=1')
+
+    def test_impossible_logs(self):
+        words = ['-a', 'raft', '--logs=1 1 1 | 1 1 2 2 2 | 1 1 3']
+        answer = self.answer(*words)
+        self.assertEqual((answer['impossible_term'], self.winners(*words)), (3, [2, 3]))
+        self.assertEqual(answer['warning'],
+                         'Warning: no run of Raft can produce these logs, because nobody can have won term 3. Its '
+                         'entries begin at index 3, so its leader was elected with a log that ends at index 2 (term '
+                         '1). It needed 2 of 3 votes, but at least 2 nodes had more up-to-date logs by then. One had '
+                         'the log of node 1 up to index 3 (term 1). Another had the log of node 2 up to index 5 (term '
+                         '2).')
+        self.assertIn(answer['warning'], self.output(*words).decode())
+        self.assertIn('Nodes 1 and 2 already had their given logs',
+                      self.answer('-a', 'raft', '--logs=1 1 | 1 1 | 1 2 | 1 3 3 | 1 3 4')['warning'])
+        self.assertIn('Another was the future leader of term 4',
+                      self.answer('-a', 'raft', '--logs=3 | 2 4 | 2 2 | 1 | -')['warning'])
+
+        # In the last, node 1 can have sent its second entry to node 2 as the leader of term 3.
+        for possible in [FIGURE_7, ['-a', 'raft', '--logs=1 2 4 | 1 2 | 1 2 | 1 | 1 3'],
+                         ['-a', 'raft', '--logs=1 1 | 1 1 | 1 2']]:
+            answer = self.answer(*possible)
+            self.assertEqual((answer['impossible_term'], answer['warning']), (None, None))
+
+    def test_question_only(self):
+        text = self.output('--question-only', *EXAMPLE).decode()
+        self.assertIn('Node 4 starts an election.', text)
+        self.assertNotRegex(text, 'Round 1|Node 6|ELECTION')
+        self.assertNotIn('leader', self.answer('--question-only', *EXAMPLE))
+
+        # A sheet without the answer has no arrows, and no sign of the leader.
+        def colors(*words):
+            return set(re.findall(rb'rgb\([^)]*\)', self.sheet('a.svg', *words, *EXAMPLE)))
+        self.assertLess(colors('--question-only'), colors())
+        self.assertEqual(self.sheet('a.pdf', '--question-only', '-n', '24').count(b'/MediaBox'), 1)
+        self.refused('at most 24 nodes', '--question-only', '-n', '25', '-o', 'b.pdf')
+        result = self.call('solve', '--question-only', '-a', 'raft', '--logs=1 | 2 | 3', '-o', 'a.pdf')
+        self.assertEqual((result.returncode, b'Warning' in result.stdout), (0, False))
+        self.assertIn(b'nobody can have won term 3', result.stderr)
+
+    def test_phases(self):
+        words = ['-a', 'hirschberg-sinclair', '--ids=3,7,1,9,4,10,2,8,5,6']
+        phases = self.answer(*words)['phases']
+        self.assertEqual(phases[1], {'phase': 1, 'candidates': [7, 9, 10, 8, 6], 'probes': 20, 'replies': 10})
+        self.assertIn(b'6 -> 3 -> 7  (2 PROBE, discarded by node 7)', self.output(*words))
+        self.assertIn(b'7 -> 9  (1 PROBE, discarded by node 9)', self.output(*words, '--crashed=1'))
+        self.assertLessEqual(self.sheet('a.pdf', *words).count(b'/MediaBox'), 2)
+        self.assertIn(b'Round 50', self.output(*words, '--by-round'))
 
     def test_wrong_given_state(self):
         self.refused('--logs: the log of node 1: the term falls', '-a', 'raft', '--logs=2 1')

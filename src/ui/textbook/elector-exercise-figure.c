@@ -154,17 +154,17 @@ elector_exercise_figure_init (ElectorExerciseFigure *self)
 static char *
 describe_arrows (const ElectorSolution *solution, const ElectorDiagram *diagram)
 {
-  GString *text = g_string_new (NULL);
+  GString *text = g_string_new (solution->phases != NULL ? diagram->title : NULL);
 
   for (guint i = 0; i < diagram->n_arrows; i++)
     {
       const ElectorSolutionMessage *message = elector_solution_get_message (solution, diagram->arrows[i].message);
 
       g_string_append (text, i > 0 ? " " : "");
-      g_string_append_printf (text, _ ("Message %u: %s from node %u to node %u."), diagram->arrows[i].message + 1,
+      g_string_append_printf (text, _ ("Message %u: %s from node %s to node %s."), diagram->arrows[i].message + 1,
                               elector_solution_get_type_name (solution, message->type),
-                              elector_solution_get_id (solution, message->from),
-                              elector_solution_get_id (solution, message->to));
+                              elector_solution_get_name (solution, message->from),
+                              elector_solution_get_name (solution, message->to));
     }
   return g_string_free (text, FALSE);
 }

@@ -23,7 +23,7 @@ typedef struct
 {
   char *algorithm;
   char *logs;
-  char *lines[4]; /* zxids, ids, crashed nodes and initiators: a field may change those after it */
+  char *lines[5]; /* zxids, ids, crashed nodes, initiators and detected nodes: a field may change those after it */
   gboolean known;
 } Texts;
 
@@ -44,6 +44,7 @@ struct _ElectorExerciseForm
   GtkEditable *zxids;
   GtkEditable *crashed;
   GtkEditable *initiators;
+  GtkEditable *detected;
   GtkCheckButton *known;
 };
 
@@ -98,24 +99,35 @@ read_given (ElectorExerciseForm *self, ElectorGivenPart part)
   return text;
 }
 
+static gboolean
+only_counts (const ElectorConfig *config)
+{
+  guint32 first = elector_config_get_id (config, 1);
+
+  for (guint position = 0; position < config->n_nodes; position++)
+    if (elector_config_get_id (config, elector_config_get_ring_node (config, position)) != first + position)
+      return FALSE;
+  return first <= 1;
+}
+
 /* Ids that merely count the nodes, from 0 or from 1, follow the number of logs or zxids. */
 static void
 given_changed (ElectorExerciseForm *self, ElectorGivenPart part)
 {
   g_autofree char *text = read_given (self, part);
-  g_autoptr (GArray) ids = elector_ids_parse (gtk_editable_get_text (self->ids), NULL);
   guint n_nodes = elector_given_count_nodes (part, text);
-  guint32 first = ids != NULL ? g_array_index (ids, guint32, 0) : G_MAXUINT32;
-  gboolean only_count = first <= 1;
+  ElectorExercise exercise;
 
-  for (guint i = 0; only_count && i < ids->len; i++)
-    only_count = g_array_index (ids, guint32, i) == first + i;
-  if (only_count && n_nodes > 0 && n_nodes != ids->len)
+  if (n_nodes > 0
+      && elector_exercise_init (&exercise, elector_exercise_form_get_protocol (self), gtk_editable_get_text (self->ids),
+                                NULL)
+      && only_counts (&exercise.config) && n_nodes != exercise.config.n_nodes)
     {
-      guint32 from = self->is_example ? 1 : first;
-      g_autofree char *range = g_strdup_printf ("%u..%u", from, from + n_nodes - 1);
+      guint32 first = self->is_example ? 1 : elector_config_get_id (&exercise.config, 1);
+      g_autofree char *range = g_strdup_printf ("%u..%u", first, first + n_nodes - 1);
+      g_autofree char *named = elector_exercise_name_ids (&exercise, range, "[0-9]+");
 
-      gtk_editable_set_text (self->ids, range);
+      gtk_editable_set_text (self->ids, named);
     }
   if (n_nodes == 0) /* The user has deleted the example's logs, to type others. */
     ids_changed_cb (self);
@@ -157,6 +169,7 @@ algorithm_changed_cb (ElectorExerciseForm *self)
   gtk_widget_set_visible (self->logs_frame, protocol->loads_log);
   gtk_widget_set_visible (GTK_WIDGET (self->zxids), protocol->loads_zxid);
   gtk_widget_set_visible (GTK_WIDGET (self->known), !protocol->loads_log);
+  gtk_widget_set_visible (GTK_WIDGET (self->detected), !protocol->loads_log && !elector_protocol_is_ring (protocol));
   if (self->is_example)
     write_example (self);
   changed_cb (self);
@@ -208,11 +221,20 @@ parse_given (ElectorExerciseForm *self, ElectorExercise *exercise, GError **erro
 {
   g_autofree char *logs = read_given (self, ELECTOR_GIVEN_LOGS);
   g_autofree char *zxids = read_given (self, ELECTOR_GIVEN_ZXIDS);
-  ElectorConfig *config = &exercise->config;
 
-  return mark (self->logs, elector_config_parse_given (config, ELECTOR_GIVEN_LOGS, logs, error), _ ("Logs"), error)
-         && mark (self->zxids, elector_config_parse_given (config, ELECTOR_GIVEN_ZXIDS, zxids, error), _ ("Zxids"),
+  return mark (self->logs, elector_exercise_set_given (exercise, ELECTOR_GIVEN_LOGS, logs, error), _ ("Logs"), error)
+         && mark (self->zxids, elector_exercise_set_given (exercise, ELECTOR_GIVEN_ZXIDS, zxids, error), _ ("Zxids"),
                   error);
+}
+
+/* The field keeps its text while it does not apply. */
+static gboolean
+parse_detected (ElectorExerciseForm *self, ElectorExercise *exercise, GError **error)
+{
+  return !gtk_widget_get_visible (GTK_WIDGET (self->detected)) || exercise->known_crashed
+         || mark (self->detected,
+                  elector_exercise_set_detected (exercise, gtk_editable_get_text (self->detected), error),
+                  _ ("Detected"), error);
 }
 
 gboolean
@@ -226,6 +248,7 @@ elector_exercise_form_read (ElectorExerciseForm *self, ElectorExercise *exercise
   mark (self->zxids, TRUE, NULL, NULL);
   mark (self->crashed, TRUE, NULL, NULL);
   mark (self->initiators, TRUE, NULL, NULL);
+  mark (self->detected, TRUE, NULL, NULL);
   if (!mark (self->ids, elector_exercise_init (exercise, protocol, gtk_editable_get_text (self->ids), error), _ ("Ids"),
              error))
     return FALSE;
@@ -239,7 +262,8 @@ elector_exercise_form_read (ElectorExerciseForm *self, ElectorExercise *exercise
       return FALSE;
     }
   if (mark (self->crashed, elector_exercise_set_crashed (exercise, gtk_editable_get_text (self->crashed), error),
-            _ ("Crashed"), error))
+            _ ("Crashed"), error)
+      && parse_detected (self, exercise, error))
     return mark (self->initiators, elector_exercise_set_initiators (exercise, initiators, error), _ ("Initiators"),
                  error);
   elector_exercise_set_initiators (exercise, initiators, NULL);
@@ -251,7 +275,9 @@ write_nodes (ElectorExerciseForm *self, const ElectorExercise *exercise)
 {
   g_autofree char *crashed = elector_exercise_format_crashed (exercise);
   g_autofree char *initiators = elector_exercise_format_initiators (exercise);
+  g_autofree char *detected = elector_exercise_format_detected (exercise);
 
+  gtk_editable_set_text (self->detected, detected);
   gtk_editable_set_text (self->crashed, crashed);
   gtk_editable_set_text (self->initiators, initiators);
 }
@@ -259,7 +285,7 @@ write_nodes (ElectorExerciseForm *self, const ElectorExercise *exercise)
 void
 elector_exercise_form_write (ElectorExerciseForm *self, const ElectorExercise *exercise)
 {
-  g_autofree char *ids = elector_config_format_ids (&exercise->config);
+  g_autofree char *ids = elector_exercise_format_ids (exercise);
   g_autofree char *logs = elector_config_format_given (&exercise->config, ELECTOR_GIVEN_LOGS);
   g_autofree char *zxids = elector_config_format_given (&exercise->config, ELECTOR_GIVEN_ZXIDS);
   g_autoptr (GString) lines = g_string_new (logs);
@@ -287,7 +313,7 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (Texts, texts_free)
 static Texts *
 read_texts (ElectorExerciseForm *self)
 {
-  GtkEditable *fields[] = { self->zxids, self->ids, self->crashed, self->initiators };
+  GtkEditable *fields[] = { self->zxids, self->ids, self->crashed, self->initiators, self->detected };
   Texts *texts = g_new0 (Texts, 1);
 
   texts->algorithm = g_strdup (elector_exercise_form_get_protocol (self)->id);
@@ -301,7 +327,7 @@ read_texts (ElectorExerciseForm *self)
 static void
 write_texts (ElectorExerciseForm *self, const Texts *texts)
 {
-  GtkEditable *fields[] = { self->zxids, self->ids, self->crashed, self->initiators };
+  GtkEditable *fields[] = { self->zxids, self->ids, self->crashed, self->initiators, self->detected };
 
   for (guint i = 0; i < self->protocols->len; i++)
     if (g_str_equal (((const ElectorProtocol *) self->protocols->pdata[i])->id, texts->algorithm))
@@ -394,7 +420,7 @@ elector_exercise_form_class_init (ElectorExerciseFormClass *klass)
       g_signal_new ("changed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-exercise-form.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorExerciseForm, algorithm, ids, logs_frame, logs, zxids, crashed,
-                         initiators, known);
+                         initiators, detected, known);
   ELECTOR_BIND_CALLBACKS (widget_class, algorithm_changed_cb, changed_cb, ids_changed_cb, logs_changed_cb,
                           nodes_changed_cb, zxids_changed_cb);
 }

@@ -2,6 +2,7 @@
 
 #include "elector-exercise-page.h"
 
+#include "textbook/candidates-wording.h"
 #include "textbook/elector-playback.h"
 #include "textbook/practice.h"
 #include "textbook/wording.h"
@@ -30,6 +31,7 @@ struct _ElectorExercisePage
   PangoContext *context;     /* of the diagrams */
   ElectorRng rng;
   gboolean focuses_quiz; /* when its questions are ready */
+  gboolean shows_answer;
 
   guint solve_source;
   guint patience_source;
@@ -44,8 +46,10 @@ struct _ElectorExercisePage
   ElectorExerciseQuiz *quiz;
   AdwBin *totals;
   AdwBin *formula;
+  GtkLabel *warning;
   GtkLabel *hint;
   GtkFlowBox *rounds;
+  AdwBin *tallies;
   GtkLabel *conventions;
 };
 
@@ -93,8 +97,11 @@ clear_answer (ElectorExercisePage *self)
   g_autofree char *question = n_nodes > 0 ? elector_exercise_format_question (&self->exercise) : NULL;
   g_autofree char *conventions = n_nodes > 0 ? elector_exercise_format_conventions (&self->exercise) : NULL;
   g_autofree char *footnote = n_nodes > 0 ? g_strdup_printf (_ ("Conventions: %s"), conventions) : NULL;
+  g_autofree char *warning = elector_exercise_format_warning (&self->exercise);
   GtkFlowBoxChild *card = NULL;
 
+  self->shows_answer = FALSE;
+  elector_label_tell (self->warning, warning);
   gtk_label_set_label (self->question, question != NULL ? question : " ");
   elector_label_tell (self->conventions, footnote);
   elector_label_tell (self->hint,
@@ -105,6 +112,7 @@ clear_answer (ElectorExercisePage *self)
   set_card (self->totals,
             elector_exercise_has_logs (&self->exercise) ? elector_exercise_logs_new (&self->exercise) : NULL);
   set_card (self->formula, NULL);
+  set_card (self->tallies, NULL);
   while ((card = gtk_flow_box_get_child_at_index (self->rounds, 0)) != NULL)
     gtk_flow_box_remove (self->rounds, GTK_WIDGET (card));
   enable_actions (self, FALSE, FALSE);
@@ -145,6 +153,7 @@ show_rounds (ElectorExercisePage *self)
   g_autoptr (GError) error = NULL;
   g_autoptr (ElectorDiagrams) diagrams = elector_diagrams_new (self->solution, self->context, &error);
   g_autofree char *headline = elector_solution_format_headline (self->solution);
+  g_autofree char *key = elector_solution_format_key (self->solution);
   g_auto (ElectorCountFormula) formula = { 0 };
 
   clear_answer (self);
@@ -152,6 +161,7 @@ show_rounds (ElectorExercisePage *self)
   set_headline (self, headline, "warning");
   set_card (self->totals, elector_exercise_totals_new (self->solution, &formula));
   set_card (self->formula, elector_exercise_formula_new (&formula));
+  set_card (self->tallies, elector_exercise_tallies_new (self->solution));
   enable_actions (self, TRUE, diagrams != NULL);
   if (epilogue != NULL)
     elector_label_tell (self->hint, epilogue);
@@ -167,8 +177,8 @@ show_rounds (ElectorExercisePage *self)
     }
   else if (diagrams->items->len > 0)
     {
-      g_autofree char *footnote =
-          g_strjoin (" ", gtk_label_get_label (self->conventions), elector_solution_get_label_legend (), NULL);
+      g_autofree char *footnote = g_strjoin (" ", gtk_label_get_label (self->conventions),
+                                             elector_solution_get_label_legend (self->solution), key, NULL);
 
       elector_label_tell (self->conventions, footnote);
     }
@@ -180,11 +190,15 @@ show_answer (ElectorExercisePage *self)
   gboolean has_candidates = self->solution->candidates != NULL;
 
   gtk_accessible_update_property (GTK_ACCESSIBLE (self->rounds), GTK_ACCESSIBLE_PROPERTY_LABEL,
-                                  has_candidates ? _ ("Candidates") : _ ("Rounds"), -1);
+                                  has_candidates                   ? _ ("Candidates")
+                                  : self->solution->phases != NULL ? _ ("Phases")
+                                                                   : _ ("Rounds"),
+                                  -1);
   if (has_candidates)
     show_candidates (self);
   else
     show_rounds (self);
+  self->shows_answer = TRUE;
 }
 
 /* Takes the solution. Either that or error is NULL. */
@@ -208,7 +222,7 @@ show_result (ElectorExercisePage *self, ElectorSolution *solution, const GError 
                      solution->candidates != NULL ? _ ("How many votes does each candidate get?")
                                                   : _ ("Who wins, and how many messages are sent?"),
                      NULL);
-      enable_actions (self, !practices, !practices && self->exercise.config.n_nodes <= ELECTOR_DIAGRAMS_MAX_NODES);
+      enable_actions (self, !practices, self->exercise.config.n_nodes <= ELECTOR_DIAGRAMS_MAX_NODES);
     }
   else
     show_answer (self);
@@ -320,6 +334,13 @@ elector_exercise_page_get_solution (ElectorExercisePage *self)
   return self->solution;
 }
 
+ElectorAnswerSheet *
+elector_exercise_page_make_sheet (ElectorExercisePage *self, GError **error)
+{
+  return self->shows_answer ? elector_answer_sheet_new (self->solution, error)
+                            : elector_answer_sheet_new_for_question (&self->solution->exercise, error);
+}
+
 /* --- Practice --- */
 
 static void
@@ -410,12 +431,12 @@ static void
 save_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
   g_autoptr (GError) error = NULL;
-  g_autoptr (ElectorAnswerSheet) sheet = elector_answer_sheet_new (ELECTOR_EXERCISE_PAGE (widget)->solution, &error);
+  g_autoptr (ElectorAnswerSheet) sheet = elector_exercise_page_make_sheet (ELECTOR_EXERCISE_PAGE (widget), &error);
   g_autoptr (GBytes) bytes = sheet != NULL ? elector_answer_sheet_export (sheet, ELECTOR_EXPORT_PDF, &error) : NULL;
 
   if (bytes != NULL)
     /* Translators: the name of a file */
-    elector_save (widget, bytes, _ ("Save the Answer Sheet"), _ ("exercise.pdf"), NULL);
+    elector_save (widget, bytes, _ ("Save the Sheet"), _ ("exercise.pdf"), NULL);
   else
     tell_error (widget, error);
 }
@@ -435,7 +456,7 @@ static void
 print_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
   g_autoptr (GError) error = NULL;
-  ElectorAnswerSheet *sheet = elector_answer_sheet_new (ELECTOR_EXERCISE_PAGE (widget)->solution, &error);
+  ElectorAnswerSheet *sheet = elector_exercise_page_make_sheet (ELECTOR_EXERCISE_PAGE (widget), &error);
   g_autoptr (GtkPrintOperation) operation = NULL;
 
   if (sheet == NULL)
@@ -484,7 +505,7 @@ elector_exercise_page_class_init (ElectorExercisePageClass *klass)
   ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_EXERCISE_FORM, ELECTOR_TYPE_EXERCISE_QUIZ, ELECTOR_TYPE_WRAP);
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-exercise-page.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorExercisePage, reveal, practice, question, headline, form, quiz, totals,
-                         formula, hint, rounds, conventions);
+                         formula, warning, hint, rounds, tallies, conventions);
   ELECTOR_BIND_CALLBACKS (widget_class, queue_solve, practice_cb, checked_cb);
 }
 

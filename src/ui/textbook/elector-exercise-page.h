@@ -5,6 +5,7 @@
 
 #pragma once
 
+#include "export/sheet.h"
 #include "textbook/solution.h"
 
 #include <adwaita.h>
@@ -17,3 +18,6 @@ gboolean elector_exercise_page_is_busy (ElectorExercisePage *self);
 
 /* Borrowed, or NULL if the exercise has none. */
 ElectorSolution *elector_exercise_page_get_solution (ElectorExercisePage *self);
+
+/* Makes a sheet of what the page shows: the answer, or only the question. The page has a solution. */
+ElectorAnswerSheet *elector_exercise_page_make_sheet (ElectorExercisePage *self, GError **error);

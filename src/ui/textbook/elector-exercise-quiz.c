@@ -12,7 +12,8 @@ typedef struct
 {
   GtkWidget *entry;
   GtkLabel *verdict;
-  guint answer;
+  guint number;
+  const char *name; /* of the node with that id, if it asks for one; interned */
 } Question;
 
 struct _ElectorExerciseQuiz
@@ -35,9 +36,11 @@ static gboolean
 mark_question (const Question *question)
 {
   g_autofree char *text = g_strdup (gtk_editable_get_text (GTK_EDITABLE (question->entry)));
-  g_autofree char *correction = g_strdup_printf (_ ("The answer is %u"), question->answer);
-  gboolean is_correct =
-      g_ascii_string_to_unsigned (g_strstrip (text), 10, question->answer, question->answer, NULL, NULL);
+  g_autofree char *answer =
+      question->name != NULL ? g_strdup (question->name) : g_strdup_printf ("%u", question->number);
+  g_autofree char *correction = g_strdup_printf (_ ("The answer is %s"), answer);
+  gboolean is_correct = g_ascii_strcasecmp (g_strstrip (text), answer) == 0
+                        || g_ascii_string_to_unsigned (text, 10, question->number, question->number, NULL, NULL);
 
   gtk_label_set_label (question->verdict, is_correct ? _ ("Correct") : correction);
   gtk_widget_add_css_class (GTK_WIDGET (question->verdict), is_correct ? "success" : "error");
@@ -81,7 +84,7 @@ add_question (ElectorExerciseQuiz *self, const char *text, guint answer)
                                    GTK_INPUT_PURPOSE_DIGITS, NULL);
   GtkWidget *verdict = elector_label_new ("", NULL);
 
-  self->questions[row] = (Question) { entry, GTK_LABEL (verdict), answer };
+  self->questions[row] = (Question) { entry, GTK_LABEL (verdict), answer, NULL };
   gtk_label_set_mnemonic_widget (GTK_LABEL (label), entry);
   g_signal_connect_swapped (entry, "activate", G_CALLBACK (activate_cb), self);
   gtk_grid_attach (self->grid, label, 0, row, 1, 1);
@@ -98,12 +101,24 @@ ask_votes (ElectorExerciseQuiz *self, const ElectorSolution *solution)
     {
       const ElectorCandidate *candidate = elector_solution_get_candidate (solution, i);
       g_autofree char *text =
-          g_strdup_printf (_ ("Votes for node %u"), elector_solution_get_id (solution, candidate->node));
+          g_strdup_printf (_ ("Votes for node %s"), elector_solution_get_name (solution, candidate->node));
 
       add_question (self, text, candidate->n_voters);
       n_winners += candidate->can_win;
     }
   add_question (self, _ ("How many can win"), n_winners);
+}
+
+static void
+ask_winner (ElectorExerciseQuiz *self, const ElectorSolution *solution)
+{
+  ElectorNodeId winner = elector_solution_get_winner (solution);
+  Question *question = &self->questions[self->n_questions];
+
+  add_question (self, _ ("Winner’s id"), elector_solution_get_id (solution, winner));
+  question->name = elector_solution_get_name (solution, winner);
+  if (solution->exercise.config.names != NULL)
+    gtk_entry_set_input_purpose (GTK_ENTRY (question->entry), GTK_INPUT_PURPOSE_FREE_FORM);
 }
 
 void
@@ -117,7 +132,7 @@ elector_exercise_quiz_ask (ElectorExerciseQuiz *self, const ElectorSolution *sol
   if (solution->candidates != NULL)
     ask_votes (self, solution);
   else if (solution->n_leaders == 1)
-    add_question (self, _ ("Winner’s id"), elector_solution_get_id (solution, elector_solution_get_winner (solution)));
+    ask_winner (self, solution);
   else
     add_question (self, _ ("Number of leaders"), solution->n_leaders);
   for (guint i = 0; i < solution->n_types; i++)

@@ -3,6 +3,7 @@
 #include "exercise-cards.h"
 
 #include "scene/exercise-paint.h"
+#include "textbook/phases.h"
 #include "textbook/wording.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/screen-pen.h"
@@ -81,6 +82,8 @@ elector_exercise_totals_new (ElectorSolution *solution, const ElectorCountFormul
 {
   GtkGrid *grid = g_object_new (GTK_TYPE_GRID, "row-spacing", 10, "column-spacing", 12, NULL);
   g_autofree char *total = g_strdup_printf ("%u", solution->messages->len);
+  g_autofree char *elapsed = elector_solution_format_elapsed (solution);
+  GtkWidget *elapsed_label = elector_label_new (elapsed, NULL);
   int row = 0;
 
   add_row (grid, row++, _ ("Message"), _ ("Count"), formula->total != NULL ? _ ("In general") : NULL, "dim-label");
@@ -96,8 +99,45 @@ elector_exercise_totals_new (ElectorSolution *solution, const ElectorCountFormul
       add_row (grid, row++, name, count, term != NULL ? term->text : NULL, NULL);
     }
   gtk_grid_attach (grid, gtk_separator_new (GTK_ORIENTATION_HORIZONTAL), 0, row++, formula->total != NULL ? 4 : 3, 1);
-  add_row (grid, row, _ ("Total"), total, formula->total, "heading");
+  add_row (grid, row++, _ ("Total"), total, formula->total, "heading");
+  gtk_label_set_max_width_chars (GTK_LABEL (elapsed_label), 1);
+  gtk_grid_attach (grid, elapsed_label, 0, row, formula->total != NULL ? 4 : 3, 1);
   return GTK_WIDGET (grid);
+}
+
+static void
+add_cell (GtkGrid *grid, guint column, guint row, const char *text, const char *css_class)
+{
+  GtkWidget *label = elector_label_new (text, css_class);
+
+  g_object_set (label, "wrap", FALSE, "xalign", column > 0 ? 1.0 : 0.0, NULL);
+  gtk_grid_attach (grid, label, (int) column, (int) row, 1, 1);
+}
+
+GtkWidget *
+elector_exercise_tallies_new (const ElectorSolution *solution)
+{
+  const ElectorConfig *config = &solution->exercise.config;
+  GtkGrid *grid = g_object_new (GTK_TYPE_GRID, "row-spacing", 4, "column-spacing", 24, NULL);
+  guint values[ELECTOR_EXERCISE_MAX_NODES + 1];
+
+  add_cell (grid, 0, 0, _ ("Node"), "heading");
+  for (guint node = 1; node <= config->n_nodes; node++)
+    add_cell (grid, elector_config_get_ring_position (config, node) + 1, 0, elector_config_name_node (config, node),
+              "heading");
+  for (guint row = 0; row < elector_solution_count_tally_rows (solution); row++)
+    {
+      g_autofree char *title = elector_solution_get_tally_row (solution, row, values);
+
+      add_cell (grid, 0, row + 1, title, NULL);
+      for (guint node = 1; node <= config->n_nodes; node++)
+        {
+          g_autofree char *number = g_strdup_printf ("%u", values[node]);
+
+          add_cell (grid, elector_config_get_ring_position (config, node) + 1, row + 1, number, NULL);
+        }
+    }
+  return g_object_new (GTK_TYPE_SCROLLED_WINDOW, "vscrollbar-policy", GTK_POLICY_NEVER, "child", grid, NULL);
 }
 
 static void
@@ -160,6 +200,8 @@ has_new_leader (const ElectorSolution *solution, guint round)
 {
   ElectorNodeId winner = elector_solution_get_winner (solution);
 
+  if (solution->phases != NULL)
+    return elector_solution_get_phase (solution, round)->is_announcement;
   return elector_solution_get_round (solution, round)->roles[winner] == ELECTOR_ROLE_LEADER
          && (round == 0 || elector_solution_get_round (solution, round - 1)->roles[winner] != ELECTOR_ROLE_LEADER);
 }
@@ -168,11 +210,9 @@ GtkWidget *
 elector_exercise_round_card_new (ElectorDiagrams *diagrams, guint index, PangoContext *context)
 {
   const ElectorDiagram *diagram = elector_diagrams_get (diagrams, index);
-  guint n_messages = elector_solution_get_round (diagrams->solution, diagram->round)->n_messages;
-  g_autofree char *title =
-      g_strdup_printf (diagram->part == 0 ? _ ("Round %u") : _ ("Round %u, continued"), diagram->round + 1);
+  guint n_messages = diagram->n_messages;
   g_autofree char *count = g_strdup_printf (ngettext ("%u message", "%u messages", n_messages), n_messages);
-  GtkWidget *card = elector_exercise_card_new (title, diagram->part == 0 ? count : "",
+  GtkWidget *card = elector_exercise_card_new (diagram->title, diagram->part == 0 ? count : "",
                                                elector_exercise_figure_new (diagrams, index, context));
 
   elector_css_class_set (card, "decisive", has_new_leader (diagrams->solution, diagram->round));

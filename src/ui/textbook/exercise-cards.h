@@ -17,3 +17,6 @@ GtkWidget *elector_exercise_formula_new (const ElectorCountFormula *formula);
 GtkWidget *elector_exercise_card_new (const char *title, const char *detail, GtkWidget *content);
 GtkWidget *elector_exercise_round_card_new (ElectorDiagrams *diagrams, guint index, PangoContext *context);
 GtkWidget *elector_exercise_question_card_new (const ElectorExercise *exercise, PangoContext *context);
+
+/* The messages of each node. */
+GtkWidget *elector_exercise_tallies_new (const ElectorSolution *solution);

@@ -238,6 +238,64 @@ test_zxids (Fixture *self, gconstpointer data)
   g_assert_cmpstr (get_field (self, "crashed"), ==, "5, 4@2");
 }
 
+/* The names stay through clicks, more logs, and the stage. */
+static void
+test_names (Fixture *self, gconstpointer data)
+{
+  ElectorSimulation *simulation = ui_fixture_get_simulation (self->window);
+
+  set_field (self, "ids", "S1..S5");
+  set_field (self, "crashed", "S5");
+  set_field (self, "detected", "5");
+  set_field (self, "initiators", "S4");
+  g_assert_cmpstr (get_headline (self), ==, "Node S4 wins after 3 messages in 1 round");
+  g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (self->page), "Received"));
+  click_node (self, 1);
+  g_assert_cmpstr (get_field (self, "initiators"), ==, "S1, S4");
+  g_assert_cmpstr (get_field (self, "detected"), ==, "S5");
+
+  choose (self, "Hirschberg–Sinclair");
+  g_assert_true (g_str_has_prefix (get_headline (self), "Node S4 wins"));
+  g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (self->page), "Phase 2"));
+  g_assert_cmpuint (count_cards (self), ==, 4);
+  ui_fixture_wait_frame (GTK_WIDGET (self->page));
+
+  choose (self, "Raft");
+  set_field (self, "crashed", "");
+  set_field (self, "initiators", "all");
+  set_logs (self, "1 1 1\n1 1 2 2 2\n1 1 3");
+  g_assert_cmpstr (get_field (self, "ids"), ==, "S1..S3");
+  g_assert_cmpstr (get_headline (self), ==, "Nodes S2 and S3 can win");
+  g_assert_nonnull (
+      g_strrstr (gtk_label_get_label (ui_fixture_get_child (self->page, "warning")), "nobody can have won term 3"));
+
+  choose (self, "Ring");
+  g_assert_true (g_str_has_prefix (get_headline (self), "Node S3 wins"));
+  g_assert_false (gtk_widget_get_visible (ui_fixture_get_child (self->page, "warning")));
+  ui_fixture_act (self->page, "exercise.play");
+  ui_fixture_wait_frame (GTK_WIDGET (self->window));
+  g_assert_cmpstr (elector_config_name_node (elector_simulation_get_state (simulation)->config, 3), ==, "S3");
+}
+
+static guint
+count_pages (Fixture *self)
+{
+  g_autoptr (ElectorAnswerSheet) sheet = NULL;
+
+  ui_fixture_wait_until (is_solved, self->page);
+  sheet = elector_exercise_page_make_sheet (self->page, NULL);
+  return elector_answer_sheet_get_n_pages (sheet);
+}
+
+static void
+test_question_sheet (Fixture *self, gconstpointer data)
+{
+  set_field (self, "initiators", "0");
+  g_assert_cmpuint (count_pages (self), >, 1);
+  gtk_toggle_button_set_active (ui_fixture_get_child (self->page, "reveal"), FALSE);
+  g_assert_cmpuint (count_pages (self), ==, 1);
+}
+
 static void
 answer (GtkGrid *grid, int row, guint number)
 {
@@ -341,7 +399,7 @@ test_practice_keeps_typed (Fixture *self, gconstpointer data)
   gtk_toggle_button_set_active (practice, FALSE);
   g_assert_cmpstr (get_field (self, "ids"), ==, "P300, P32, P5");
   g_assert_cmpstr (get_field (self, "initiators"), ==, "32");
-  g_assert_true (g_str_has_prefix (get_headline (self), "Node 300 wins"));
+  g_assert_true (g_str_has_prefix (get_headline (self), "Node P300 wins"));
 }
 
 int
@@ -358,6 +416,8 @@ main (int argc, char **argv)
   g_test_add ("/exercise/logs", Fixture, NULL, set_up, test_logs, tear_down);
   g_test_add ("/exercise/zxids", Fixture, NULL, set_up, test_zxids, tear_down);
   g_test_add ("/exercise/practice-with-logs", Fixture, NULL, set_up, test_practice_with_logs, tear_down);
+  g_test_add ("/exercise/names", Fixture, NULL, set_up, test_names, tear_down);
+  g_test_add ("/exercise/question-sheet", Fixture, NULL, set_up, test_question_sheet, tear_down);
   g_test_add ("/exercise/print", Fixture, NULL, set_up, test_print, tear_down);
   return g_test_run ();
 }
