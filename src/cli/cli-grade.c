@@ -15,6 +15,7 @@
 #include "grading/check-file.h"
 #include "grading/class/class-grader.h"
 #include "grading/class/gradebook.h"
+#include "grading/class/name-encoding.h"
 #include "grading/class/roster.h"
 #include "grading/class/saved-grades.h"
 #include "grading/handout.h"
@@ -55,6 +56,8 @@ typedef struct
   char **checks;
   char *handout;
   gboolean is_per_student;
+  char *layout;
+  char *encoding;
   char *folder;
   char *seed;
   char *effort;
@@ -80,6 +83,8 @@ typedef struct
   ElectorSavedGrades *saved; /* May be NULL. */
   ElectorGraderOptions options;
   Format format;
+  ElectorLayout layout;
+  const char *encoding;
   guint n_threads;
   gboolean is_interrupted;
 
@@ -130,6 +135,10 @@ parse_arguments (Arguments *self, int *argc, char ***argv, GError **error)
       N_ ("N") },
     { "per-student", 0, 0, G_OPTION_ARG_NONE, &self->is_per_student,
       N_ ("Take each folder or archive for one student, not a class"), NULL },
+    { "layout", 0, 0, G_OPTION_ARG_STRING, &self->layout,
+      N_ ("“plain”, “moodle”, “canvas”, “canvas-groups”, “github” or “gradescope” (auto)"), N_ ("LAYOUT") },
+    { "encoding", 0, 0, G_OPTION_ARG_STRING, &self->encoding, N_ ("Of file names that are not UTF-8, such as GBK"),
+      N_ ("NAME") },
     { "save-failures", 0, 0, G_OPTION_ARG_FILENAME, &self->folder, N_ ("Save a run for each failed check"),
       N_ ("FOLDER") },
     { "seed", 0, 0, G_OPTION_ARG_STRING, &self->seed, N_ ("Random seed for ids, delays and faults (1)"), N_ ("N") },
@@ -158,7 +167,8 @@ parse_arguments (Arguments *self, int *argc, char ***argv, GError **error)
                          _ ("Grades programs against an assignment, or saved runs against a challenge.\n"
                             "ASSIGNMENT is a built-in one such as bully, an .assignment file, or a challenge.\n"
                             "A SUBMISSION is a Python, Java or Go file, “exec:COMMAND”, or a saved run; or a class:\n"
-                            "a download from Moodle or Canvas, or a folder or archive with an entry for each student."),
+                            "a download from Moodle, Canvas, GitHub Classroom or Gradescope, or a folder or archive\n"
+                            "with an entry for each student."),
                          error);
 
   elector_platform_expand_wildcards (&self->rest);
@@ -231,6 +241,12 @@ parse_options (Class *self, const Arguments *arguments, GError **error)
     return FALSE;
   if (arguments->effort != NULL && !elector_check_parse_effort (arguments->effort, &self->options.effort, error))
     return elector_cli_blame ("--effort", error);
+  if (arguments->layout != NULL && !elector_layout_parse (&self->layout, arguments->layout, error))
+    return elector_cli_blame ("--layout", error);
+  if (arguments->encoding != NULL && (self->encoding = elector_name_encoding_look_up (arguments->encoding)) == NULL)
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                           _ ("--encoding: “%s” is no encoding of file names; try GBK, Shift-JIS, CP1251 or CP866"),
+                           arguments->encoding);
   self->options.timeout = (guint) timeout;
   self->options.isolates = !arguments->no_sandbox;
   self->options.keeps_runs = arguments->folder != NULL;
@@ -337,13 +353,11 @@ warn_about_roster (const ElectorRoster *roster)
 {
   g_autofree char *merged = NULL;
 
-  for (guint i = 0; i < roster->skipped->len; i++)
-    {
-      g_autofree char *text =
-          g_strdup_printf (_ ("%s was not taken for a student."), (char *) roster->skipped->pdata[i]);
-
-      warn (text);
-    }
+  for (guint i = 0; i < roster->notes->len; i++)
+    warn (roster->notes->pdata[i]);
+  for (guint i = 0; i < roster->strays->len; i++)
+    warn_printf (_ ("%s is no program, and was not taken for a student."),
+                 ((const ElectorStudent *) roster->strays->pdata[i])->submission);
   if (roster->merged->len == 0)
     return;
   merged = g_strdup_printf (
@@ -366,15 +380,14 @@ read_class (Class *self, const Arguments *arguments, GError **error)
   if (self->format == FORMAT_GRADESCOPE && n_paths > 1)
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
                            _ ("--format=gradescope takes the file or folder of one student"));
-  self->roster = elector_roster_new (self->assignment);
+  self->roster = elector_roster_new (self->assignment, &self->layout, self->encoding);
   for (guint i = 1; i <= n_paths; i++)
     if (!add_submission (self, arguments->rest[i], mode, error))
       return FALSE;
   if (self->roster->students->len == 0)
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
                            _ ("name the submissions to grade, or use --task or --starter"));
-  elector_roster_find_solutions (self->roster);
-  return TRUE;
+  return elector_roster_finish (self->roster, error);
 }
 
 static const char *
@@ -396,12 +409,17 @@ read_gradebook (Class *self, const Arguments *arguments, GError **error)
     .path = arguments->gradebook,
     .column = g_intern_string (column),
     .overwrites = arguments->overwrites,
+    .has_groups = self->layout.has_groups,
     .title = get_title (self),
   };
 
   if (!is_gradebook (self->format))
     return TRUE;
-  self->gradebook = elector_gradebook_new (&options, self->roster->students, error);
+  self->gradebook = elector_gradebook_new (&options, self->roster->students, self->roster->strays, error);
+
+  /* The notes may explain why nothing matches. */
+  if (self->gradebook == NULL)
+    warn_about_roster (self->roster);
   return self->gradebook != NULL;
 }
 
@@ -521,12 +539,24 @@ warn_of_interruption (const Class *self)
 }
 
 static void
+print_report (const Class *self)
+{
+  g_autofree char *layout = elector_roster_describe_layout (self->roster);
+
+  elector_cli_grade_print (self->roster->students, get_title (self));
+  if (self->roster->students->len > 1 || !g_str_equal (layout, elector_lms_to_id (ELECTOR_LMS_NONE)))
+    g_print (_ ("\nLayout: %s\n"), layout);
+}
+
+static void
 print_gradebook (Class *self)
 {
   g_autoptr (GPtrArray) warnings = g_ptr_array_new_with_free_func (g_free);
   g_autofree char *text = elector_gradebook_fill_in (self->gradebook, warnings);
+  g_autofree char *layout = elector_roster_describe_layout (self->roster);
 
   elector_cli_print_data (text);
+  warn_printf (_ ("Layout: %s"), layout);
   for (guint i = 0; i < warnings->len; i++)
     warn (warnings->pdata[i]);
 }
@@ -537,7 +567,7 @@ print_grades (Class *self)
   GPtrArray *students = self->roster->students;
 
   if (self->format == FORMAT_TEXT)
-    elector_cli_grade_print (students, get_title (self));
+    print_report (self);
   else if (self->format == FORMAT_JSON)
     elector_cli_grade_print_json (students);
   else if (self->format == FORMAT_CSV)
@@ -549,6 +579,21 @@ print_grades (Class *self)
   warn_about_roster (self->roster);
   if (self->is_interrupted)
     warn_of_interruption (self);
+}
+
+/* Nearly every class has a student who fails, so that must not hide a doubt about who is who. */
+static int
+get_exit_status (const Class *self)
+{
+  GPtrArray *students = self->roster->students;
+
+  if (self->gradebook != NULL && elector_gradebook_has_doubts (self->gradebook))
+    return ELECTOR_CLI_STOPPED;
+  if (elector_cli_grade_count (students, ELECTOR_FUZZ_VIOLATED) > 0)
+    return ELECTOR_CLI_BROKEN;
+  if (self->gradebook != NULL && elector_gradebook_has_strangers (self->gradebook))
+    return ELECTOR_CLI_STOPPED;
+  return elector_cli_grade_count (students, ELECTOR_FUZZ_UNDECIDED) > 0 ? ELECTOR_CLI_STOPPED : ELECTOR_CLI_OK;
 }
 
 static int
@@ -579,9 +624,7 @@ grade_and_print (Class *self, const Arguments *arguments, GError **error)
   /* The saved grades are needed until the output is complete. */
   if (self->saved != NULL && !ferror (stdout))
     elector_saved_grades_discard (self->saved);
-  if (elector_cli_grade_count (students, ELECTOR_FUZZ_VIOLATED) > 0)
-    return ELECTOR_CLI_BROKEN;
-  return elector_cli_grade_count (students, ELECTOR_FUZZ_UNDECIDED) > 0 ? ELECTOR_CLI_STOPPED : ELECTOR_CLI_OK;
+  return get_exit_status (self);
 }
 
 static void

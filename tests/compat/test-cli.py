@@ -138,6 +138,27 @@ class Compatibility(unittest.TestCase):
             with self.subTest(release=name, line=line):
                 self.assertEqual(program.score(*shlex.split(line)), expected)
 
+    def grade_folder(self, name):
+        folder = HERE / 'inputs/folders'
+        result = contract.Program(command.CLI, command.DATA, folder).call('grade', 'quick.assignment', name,
+                                                                          '--format=json')
+        rows = [(row['submission'], row['passed']) for row in json.loads(result.stdout)]
+        return result.returncode, rows, result.stderr
+
+    def test_a_folder_whose_names_look_like_those_of_canvas(self):
+        """9381dbf8 gave each file a row."""
+        status, rows, _ = self.grade_folder('sections')
+        self.assertEqual((status, rows), (1, [('sections/sec_1_1001_bully.py', True),
+                                              ('sections/sec_1_1002_bully.py', False),
+                                              ('sections/sec_2_1003_bully.py', True),
+                                              ('sections/sec_2_1004_bully.py', True)]))
+
+    def test_a_folder_with_a_task_sheet(self):
+        """9381dbf8 graded only the programs."""
+        status, rows, errors = self.grade_folder('task-sheet')
+        self.assertEqual((status, rows), (0, [('task-sheet/ada.py', True), ('task-sheet/bea.py', True)]))
+        self.assertIn('task.pdf', errors)
+
     def test_drafts_survive_a_crash_of_the_leader(self):
         drafts = [(program, path) for _, _, program in self.releases for path in program.folder.glob('drafts/*.py')]
         self.assertTrue(drafts)

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Mock downloads for the tests of elector-cli grade. A tree is a dict from names to text, bytes or further trees."""
 
+import collections
+import csv
 import ctypes.util
 import io
 import json
@@ -65,11 +67,22 @@ def flatten(tree, prefix=""):
             yield prefix + name, content.encode() if type(content) is str else content
 
 
-def make_zip(tree, method=zipfile.ZIP_DEFLATED):
+class LegacyEntry(zipfile.ZipInfo):
+    """Has its name in a code page, as Windows writes it, unless the name does not fit."""
+
+    def _encodeFilenameFlags(self):
+        try:
+            return self.filename.encode(self.encoding), self.flag_bits
+        except UnicodeEncodeError:
+            return super()._encodeFilenameFlags()
+
+
+def make_zip(tree, method=zipfile.ZIP_DEFLATED, encoding=None):
     data = io.BytesIO()
     with zipfile.ZipFile(data, "w", method) as archive:
         for path, content in flatten(tree):
-            entry = zipfile.ZipInfo(path)
+            entry = LegacyEntry(path)
+            entry.encoding = encoding or "ascii"
             if isinstance(content, Link):
                 entry.external_attr = 0o120777 << 16
             archive.writestr(entry, content or b"", method)
@@ -134,13 +147,13 @@ class Case(command.Case):
             elif content is not None:
                 path.write_bytes(content)
 
-    def grade(self, *arguments, assignment="a.assignment", writes=False):
+    def grade(self, *arguments, assignment="a.assignment", writes=False, may_refuse=False):
         """Returns the output. Sets status and errors."""
         before = sorted(self.top.rglob("*"))
         result = subprocess.run([command.CLI, "grade", assignment, "--effort=1%", *arguments], cwd=self.folder,
                                 env=self.environment, capture_output=True)
         self.status, self.errors = result.returncode, result.stderr.decode()
-        self.assertIn(self.status, (0, 1, 3), self.errors)
+        self.assertIn(self.status, (0, 1, 2, 3) if may_refuse else (0, 1, 3), self.errors)
         self.assertNotRegex(self.errors, "CRITICAL|WARNING")
         if not writes:
             self.assertEqual(sorted(self.top.rglob("*")), before)
@@ -162,3 +175,44 @@ class Case(command.Case):
 
     def refused(self, *arguments, words):
         self.assert_refused("grade", "a.assignment", *arguments, words=words, cwd=self.folder)
+
+
+# Each check has a node of its own, so a program can choose which ones it passes, and with that its score.
+N_BITS = 4
+SCORED = "[elector]\nversion=1\ntitle=Lab\n[assignment]\ntask=Lead.\n[defaults]\nseeds=1\nwatch=1s\n" + "".join(
+    f"[check {i + 1}]\nname=Bit {i}\nids=1,{2 + i}\nrequire=highest-leader\nfaults=none\npoints={1 << i}\n"
+    for i in range(N_BITS))
+MAX_SCORE = (1 << N_BITS) - 1
+
+
+def scoring(score):
+    """A program that earns this many points in the assignment SCORED."""
+    return ("class Node:\n    def start(self):\n"
+            f"        self.leader = max(self.ring) if {score} >> (max(self.ring) - 2) & 1 else 1\n")
+
+
+Person = collections.namedtuple("Person", "id first last sid login")
+
+
+def make_gradebook(system, people):
+    text = io.StringIO()
+    if system == "canvas":
+        rows = [["Student", "ID", "SIS User ID", "SIS Login ID", "Section", "Lab (7)"],
+                ["    Points Possible", "", "", "", "", MAX_SCORE],
+                *([f"{p.last}, {p.first}", p.id, p.sid, p.login, "A", ""] for p in people)]
+    else:
+        rows = [["Identifier", "Full name", "Email address", "Status", "Grade", "Maximum Grade"],
+                *([f"Participant {p.id}", f"{p.first} {p.last}", f"{p.login}@example.org", "Submitted", "", MAX_SCORE]
+                  for p in people)]
+    csv.writer(text).writerows(rows)
+    return text.getvalue()
+
+
+def read_grades(system, text):
+    """The grades that the system would import, by id."""
+    rows = list(csv.reader(io.StringIO(text)))
+    if system == "canvas":
+        cells = [(row[1], row[5]) for row in rows[2:]]
+    else:
+        cells = [(row[0].removeprefix("Participant "), row[4]) for row in rows[1:]]
+    return {int(number): int(grade) for number, grade in cells if number and grade}

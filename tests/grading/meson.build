@@ -10,6 +10,7 @@ test('grade', python,
 )
 
 foreach name, suites : {'downloads': ['grading'], 'gradebooks': ['grading'], 'resume': ['grading'],
+                        'identity': ['grading'], 'random-classes': ['grading', 'unsanitized'],
                         'compiled': ['grading', 'unsanitized']}
   test('grade-' + name, python,
     args: [files('test-@0@.py'.format(name)), elector_cli],

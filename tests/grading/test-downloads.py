@@ -100,7 +100,9 @@ class Layouts(Case):
         # Unpacked in place, with the output and a hand-in that came by mail.
         self.write({"in": {"submissions.zip": make_zip(download), "grades.csv": "", "mail.py": GOOD,
                            "müllerzoë_LATE_4713_90004_my_1_2_bully": {"hw": {"bully.py": GOOD}}}})
-        self.assert_class(expected + [("mail", 3)], "in")
+        self.assertEqual({row["layout"] for row in self.rows("in") if ".zip/" not in row["submission"]}, {"plain"})
+        self.assertRegex(self.errors, "the form of Canvas, but mail.py does not.*--layout=canvas")
+        self.assert_class(expected + [("mail", 3)], "in", "--layout=canvas")
         self.assertIn("in/grades.csv was not taken for a student", self.errors)
 
     def test_the_starter_is_not_taken_for_the_solution(self):
@@ -140,14 +142,14 @@ class Layouts(Case):
 
     def test_plain_folder(self):
         self.write({"in": {"ada.py": GOOD, "ada.pdf": PDF, "bob.PY": GOOD, "cy.py.txt": HALF, "dee": {"x.py": GOOD},
-                           "eve.zip": make_zip({"x.py": GOOD}), "fay.pdf": PDF, "gus.py": "", "test.py": GOOD,
+                           "eve.zip": make_zip({"x.py": GOOD}), "fay.ipynb": "{}", "gus.py": "", "test.py": GOOD,
                            "hal.py": Link("ada.py"), "ivy.py": Link("nowhere")}})
         os.mkfifo(self.folder / "in/joe.py")
         rows = self.assert_class([("ada", 3), ("bob", 3), ("cy", 1), ("dee", 3), ("eve", 3), ("fay", "no-solution"),
                                   ("gus", 0), ("test", 3), ("hal", 3), ("ivy", "unreadable"), ("joe", "unreadable")],
                                  "in")
         self.assertEqual(rows["ada"]["submission"], "in/ada.py")
-        self.assertRegex(self.grade("in"), r"(?s)^Small: 6 of 11 .*3 submissions could not be graded:\n  in/fay.pdf")
+        self.assertRegex(self.grade("in"), r"(?s)^Small: 6 of 11 .*3 submissions could not be graded:\n  in/fay.ipynb")
 
     def test_several_folders(self):
         self.write({"a": {"ada.py": GOOD, "bob.py": STARTER}, "b": {"cy": {"x.py": GOOD}, "dee": {"x.py": GOOD}},
@@ -188,7 +190,7 @@ class Layouts(Case):
                "[branch 1]\n1=3s cut 4-5\n")
         self.write({"in.zip": make_zip({moodle("Ada", 1): {"x.elector": run}, moodle("Bob", 2): {"x.py": GOOD}})})
         lesson = pathlib.Path(command.DATA) / "lessons" / "nobody-leads.lesson"
-        self.assert_class([("Ada", 2), ("Bob", "no-solution")], "in.zip", assignment=lesson)
+        self.assert_class([("Ada", 0), ("Bob", "no-solution")], "in.zip", assignment=lesson)
 
 
 class Archives(Case):

@@ -144,20 +144,21 @@ class Moodle(Case):
                     "in": {"A 1_4_assignsubmission_file/x.py": GOOD, "B_1_assignsubmission_file/x.py": HALF,
                            "Gone_4_assignsubmission_file/x.py": GOOD}})
         self.assertEqual(import_moodle(self.fill_in("in"), 3)[0], {1: 3, 2: 3, 3: 1})
-        self.assertIn("Gone: no row", self.errors)
+        self.assertIn("the id 4 belongs to “N4”, not to “Gone”", self.errors)
 
     def test_repositories_are_matched_by_name_or_address(self):
         self.write({"in": {"zoë-müller.py": GOOD, "al3.py": HALF, "Ada Lovelace.py": GOOD, "broken.py": GOOD,
-                           "Broken@example.org.py": HALF}})
+                           "Broken@example.org.py": HALF, "stranger.py": GOOD}})
         text = self.fill_in("in")
         self.assertEqual(import_moodle(text, 20)[0], {1: 20, 2: 3, 3: 6.67})
-        self.assertEqual(parse(text)[-1][:5], ["", "Ada Lovelace", "", "", "20"])
-        self.assertRegex(self.errors, "Broken: no grade was entered. Both .*\n.*Ada Lovelace: no row")
+        self.assertEqual(parse(text)[-1][:5], ["", "stranger", "", "", "20"])
+        self.assertRegex(self.errors, "“Ada Lovelace” fits two rows.*\n.*Broken: no grade was entered. "
+                                      "Both .*\n.*stranger: no row")
 
     def test_bad_worksheets(self):
         for sheet, words in [
             (WORKSHEET.replace("20.00", '"No\nYes"'), ["sheet.csv:2:", "Point"]),
-            (WORKSHEET.replace("Participant ", "Participant 9"), ["no submission belongs"]),
+            (WORKSHEET.replace("Participant ", "Participant 9"), ["no submission is sure to belong", "not with the id"]),
             (WORKSHEET + '"Participant 6,x\n', ["sheet.csv:8:", "quotation mark"]),
             (WORKSHEET + "Participant 6,x\n", ["sheet.csv:8:", "2 cells"]),
             (PDF, ["not a CSV file"]),

@@ -79,6 +79,8 @@ prepare_export (ElectorGradebook *self, GError **error)
     return elector_gradebook_refuse (self, 0, error,
                                      _ ("it lacks the column “ID” or “Section”; export the gradebook from Canvas"));
   self->n_identifying = elector_table_row_find (elector_gradebook_get_row (self, 0), section_names) + 1;
+  if (g_str_equal (elector_table_row_get (elector_gradebook_get_row (self, 0), 1), "FirstName"))
+    self->first_name = 1;
   if (!find_assignment (self, error))
     return FALSE;
 

@@ -2,6 +2,7 @@
 
 #include "grading/class/file-tree.h"
 
+#include "grading/class/name-encoding.h"
 #include "grading/class/student-name.h"
 #include "platform/platform.h"
 #include "script/script.h"
@@ -18,6 +19,9 @@
 #define TEXT_ENDINGS ".py .pyw .py3 .java .go .mod .txt .html .htm .elector"
 #define FILE_SIZE_MAX (2 * (guint64) ELECTOR_SCRIPT_SIZE_MAX) /* UTF-16 takes twice the room. */
 #define FOLDER_DEPTH_MAX 64
+#define METADATA_SIZE_MAX ELECTOR_ARCHIVE_SIZE_MAX /* It has the autograder's output for every attempt. */
+#define REOPENINGS_MAX 50
+#define ENCRYPTED N_ ("it is encrypted, and must first be unpacked with its password")
 #define BLOCK_SIZE 65536
 
 static const char *const ignored_names[] = {
@@ -31,7 +35,8 @@ typedef struct Budget
   guint64 size;
   guint64 text;
   guint n_files;
-  char *excess; /* The limit that was exceeded. */
+  char *excess;         /* The limit that was exceeded. */
+  const char *encoding; /* That the user has given for the download's names, or NULL. */
 } Budget;
 
 static ElectorFile *
@@ -55,6 +60,7 @@ elector_file_free (ElectorFile *self)
 {
   g_ptr_array_unref (self->children);
   g_free (self->name);
+  g_free (self->own_name);
   g_free (self->disk_path);
   g_free (self->problem);
   g_free (self->text);
@@ -120,15 +126,6 @@ elector_file_list (const ElectorFile *self, GPtrArray *files)
     elector_file_list (self->children->pdata[i], files);
 }
 
-/* The zip format prescribes code page 437 for names that are not UTF-8. */
-static char *
-decode_name (const char *name)
-{
-  char *decoded = g_utf8_validate (name, -1, NULL) ? NULL : g_convert (name, -1, "UTF-8", "CP437", NULL, NULL, NULL);
-
-  return decoded != NULL ? decoded : g_utf8_make_valid (name, -1);
-}
-
 /* Also notes a repository. Moodle puts a dot in place of a missing first name, which hides nothing. */
 static gboolean
 skip_name (ElectorFile *parent, const char *name)
@@ -148,11 +145,22 @@ may_be_source (const ElectorFile *self)
          && (self->parent == NULL || strchr (self->name, '.') == NULL || elector_file_has_ending (self, TEXT_ENDINGS));
 }
 
+static gboolean
+is_metadata (const ElectorFile *self)
+{
+  return self->kind == ELECTOR_FILE_PLAIN && g_str_equal (self->name, ELECTOR_GRADESCOPE_METADATA);
+}
+
 char *
 elector_file_dup_text (const ElectorFile *self)
 {
+  g_autofree char *data = NULL;
+  gsize length = 0;
+
   if (self->disk_path == NULL)
     return g_strdup (self->text);
+  if (is_metadata (self) && !self->is_too_large && g_file_get_contents (self->disk_path, &data, &length, NULL))
+    return elector_script_decode_source (data, length);
   return may_be_source (self) ? elector_script_read_source (self->disk_path, NULL) : NULL;
 }
 
@@ -189,7 +197,10 @@ typedef struct
   Budget *budget;
   guint depth; /* 0 for a download. */
   struct archive *archive;
-  GHashTable *folders; /* By their paths in the archive. */
+  GHashTable *folders;      /* By their paths in the archive. */
+  GHashTable *legacy_names; /* Of a zip file: the names that are not UTF-8. NULL until a name is not ASCII. */
+  gboolean has_clear_entries;
+  gboolean has_encrypted_entries;
 } Unpacker;
 
 static void unpack_nested (ElectorFile *file, GString *data, Budget *budget, guint depth);
@@ -204,7 +215,7 @@ describe_error (Unpacker *self)
 
 /* Only these filters and formats: some of the others start external programs or read files. */
 static gboolean
-open_archive (Unpacker *self)
+open_archive (Unpacker *self, const char *options)
 {
   g_clear_pointer (&self->archive, archive_read_free);
   self->archive = archive_read_new ();
@@ -219,11 +230,82 @@ open_archive (Unpacker *self)
   archive_read_support_format_rar5 (self->archive);
   if (elector_file_has_ending (self->file, ".py.gz .py.bz2 .py.xz .py.zst"))
     archive_read_support_format_raw (self->archive);
+  (void) archive_read_set_options (self->archive, options);
   if (self->data != NULL)
     return archive_read_open_memory (self->archive, self->data->str, self->data->len) == ARCHIVE_OK;
   return archive_read_open_filename (self->archive, self->file->disk_path, BLOCK_SIZE) == ARCHIVE_OK;
 }
 
+static gboolean
+is_zip (Unpacker *self)
+{
+  return (archive_format (self->archive) & ARCHIVE_FORMAT_BASE_MASK) == ARCHIVE_FORMAT_ZIP;
+}
+
+/* Returns the names in a zip file, as libarchive gives them with these options. */
+static GPtrArray *
+list_names (const Unpacker *self, const char *options)
+{
+  Unpacker reader = { .file = self->file, .data = self->data };
+  GPtrArray *names = g_ptr_array_new_with_free_func (g_free);
+  int status = open_archive (&reader, options) ? ARCHIVE_OK : ARCHIVE_FATAL;
+  struct archive_entry *header = NULL;
+
+  while (status != ARCHIVE_FATAL && names->len < ELECTOR_DOWNLOAD_FILES_MAX
+         && ((status = archive_read_next_header (reader.archive, &header)) == ARCHIVE_OK || status == ARCHIVE_WARN))
+    g_ptr_array_add (names, g_strdup (archive_entry_pathname (header) != NULL ? archive_entry_pathname (header) : ""));
+  archive_read_free (reader.archive);
+  return names;
+}
+
+/* A name without the zip format's mark for UTF-8 may be UTF-8 all the same, as from macOS. But if another is not, or if
+ * the user has given an encoding, it is valid only by accident. libarchive hides the mark, but converts just the names
+ * that lack it. */
+static void
+find_legacy_names (Unpacker *self)
+{
+  g_autoptr (GPtrArray) names = list_names (self, NULL);
+  g_autoptr (GPtrArray) converted = NULL;
+  g_autoptr (GPtrArray) legacy = g_ptr_array_new ();
+  gboolean are_valid = TRUE;
+
+  self->legacy_names = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  for (guint i = 0; i < names->len; i++)
+    are_valid &= g_utf8_validate (names->pdata[i], -1, NULL);
+  if (are_valid && (self->budget->encoding == NULL || self->depth > 0))
+    return;
+  converted = list_names (self, "zip:hdrcharset=ISO-8859-1");
+  for (guint i = 0; i < names->len; i++)
+    if (!g_utf8_validate (names->pdata[i], -1, NULL)
+        || (i < converted->len && strlen (converted->pdata[i]) > strlen (names->pdata[i])))
+      {
+        g_ptr_array_add (legacy, names->pdata[i]);
+        g_hash_table_add (self->legacy_names, g_strdup (names->pdata[i]));
+      }
+  if (legacy->len > 0)
+    self->file->encoding = elector_name_encoding_choose (legacy, self->budget->encoding);
+}
+
+/* The names of other formats cannot be listed without unpacking everything, so their first one decides. */
+static char *
+decode_entry_name (Unpacker *self, const char *name)
+{
+  g_autoptr (GPtrArray) names = g_ptr_array_new ();
+
+  if (g_str_is_ascii (name))
+    return g_strdup (name);
+  if (self->legacy_names == NULL && is_zip (self) && archive_filter_count (self->archive) == 1)
+    find_legacy_names (self);
+  if (g_utf8_validate (name, -1, NULL)
+      && (self->legacy_names == NULL || !g_hash_table_contains (self->legacy_names, name)))
+    return g_strdup (name);
+  g_ptr_array_add (names, (gpointer) name);
+  if (self->file->encoding == NULL)
+    self->file->encoding = elector_name_encoding_choose (names, self->budget->encoding);
+  return elector_name_encoding_decode (name, self->file->encoding);
+}
+
+/* The name is decoded first, because the byte of a backslash can be half of a character. */
 static char *
 dup_entry_path (Unpacker *self, struct archive_entry *header)
 {
@@ -237,7 +319,7 @@ dup_entry_path (Unpacker *self, struct archive_entry *header)
     }
   if (path == NULL)
     path = archive_entry_pathname_utf8 (header);
-  return path != NULL ? g_strdelimit (decode_name (path), "\\", '/') : NULL;
+  return path != NULL ? g_strdelimit (decode_entry_name (self, path), "\\", '/') : NULL;
 }
 
 /* Adds an entry and its folders to the tree. Returns NULL for a folder, and for an entry that is ignored. */
@@ -276,18 +358,12 @@ add_entry (Unpacker *self, const char *path, ElectorFileKind kind)
   return NULL;
 }
 
-static gboolean
-is_zip (Unpacker *self)
-{
-  return (archive_format (self->archive) & ARCHIVE_FORMAT_BASE_MASK) == ARCHIVE_FORMAT_ZIP;
-}
-
-/* Reads an entry, but stops soon after a limit. Returns FALSE if it is damaged. */
+/* Reads an entry, but stops soon after a limit. Returns FALSE if it is so damaged that libarchive cannot go on. */
 static gboolean
 read_content (Unpacker *self, ElectorFile *file)
 {
   gboolean is_archive = file->kind == ELECTOR_FILE_ARCHIVE;
-  guint64 limit = is_archive ? ELECTOR_ARCHIVE_SIZE_MAX : FILE_SIZE_MAX;
+  guint64 limit = is_archive ? ELECTOR_ARCHIVE_SIZE_MAX : is_metadata (file) ? METADATA_SIZE_MAX : FILE_SIZE_MAX;
   g_autoptr (GString) data = g_string_new (NULL);
   g_autofree char *block = g_malloc (BLOCK_SIZE);
   la_ssize_t length = 0;
@@ -297,7 +373,7 @@ read_content (Unpacker *self, ElectorFile *file)
   if (length < 0)
     {
       set_problem (file, describe_error (self));
-      return FALSE;
+      return length != ARCHIVE_FATAL && is_zip (self);
     }
 
   /* One student's entries must not use up the limit of the download. */
@@ -331,7 +407,16 @@ read_entry (Unpacker *self, struct archive_entry *header)
       return TRUE;
     }
   file = add_entry (self, path, kind);
-  return file == NULL || (file->kind != ELECTOR_FILE_ARCHIVE && !may_be_source (file)) || read_content (self, file);
+  if (file == NULL || (file->kind != ELECTOR_FILE_ARCHIVE && !may_be_source (file) && !is_metadata (file)))
+    return TRUE;
+  if (!archive_entry_is_data_encrypted (header))
+    {
+      self->has_clear_entries = TRUE;
+      return read_content (self, file);
+    }
+  self->has_encrypted_entries = TRUE;
+  set_problem (file, _ (ENCRYPTED));
+  return TRUE;
 }
 
 /* Reads the entries after the first n_done. Returns FALSE after a damaged one, from which libarchive may not recover.
@@ -339,7 +424,7 @@ read_entry (Unpacker *self, struct archive_entry *header)
 static gboolean
 read_entries (Unpacker *self, guint *n_done)
 {
-  int status = open_archive (self) ? ARCHIVE_OK : ARCHIVE_FATAL;
+  int status = open_archive (self, NULL) ? ARCHIVE_OK : ARCHIVE_FATAL;
   struct archive_entry *header = NULL;
 
   for (guint i = 0; status != ARCHIVE_FATAL && spend (self->budget, 0, 0, 0); i++)
@@ -365,9 +450,13 @@ unpack (ElectorFile *file, GString *data, Budget *budget, guint depth)
   Unpacker self = { .file = file, .data = data, .budget = budget, .depth = depth, .folders = folders };
   guint n_done = 0;
 
-  /* In a download, the entries after a damaged one belong to other students. */
-  while (!read_entries (&self, &n_done) && depth == 0)
-    continue;
+  /* In a download, the entries after a damaged one belong to other students. Each attempt starts at the beginning. */
+  for (guint i = 0; !read_entries (&self, &n_done) && depth == 0 && file->problem == NULL; i++)
+    if (i == REOPENINGS_MAX)
+      set_problem (file, _ ("too many files in it are damaged"));
+  if (self.has_encrypted_entries && !self.has_clear_entries)
+    set_problem (file, _ (ENCRYPTED));
+  g_clear_pointer (&self.legacy_names, g_hash_table_unref);
   archive_read_free (self.archive);
 }
 
@@ -375,7 +464,7 @@ unpack (ElectorFile *file, GString *data, Budget *budget, guint depth)
 static void
 unpack_nested (ElectorFile *file, GString *data, Budget *budget, guint depth)
 {
-  Budget own = { .download = budget };
+  Budget own = { .download = budget, .encoding = budget->encoding };
 
   if (depth > ELECTOR_ARCHIVE_DEPTH_MAX)
     file->problem = g_strdup_printf (_ ("it exceeds the limit of %u nested archives"), ELECTOR_ARCHIVE_DEPTH_MAX);
@@ -405,9 +494,9 @@ read_path (ElectorFile *parent, const char *name, const char *path, gboolean fol
   GStatBuf status;
 
   self->disk_path = g_strdup (path);
-  if (may_be_source (self) && g_stat (path, &status) == 0)
+  if ((may_be_source (self) || is_metadata (self)) && g_stat (path, &status) == 0)
     {
-      self->is_too_large = (guint64) status.st_size > FILE_SIZE_MAX;
+      self->is_too_large = (guint64) status.st_size > (is_metadata (self) ? METADATA_SIZE_MAX : FILE_SIZE_MAX);
       if (!elector_platform_can_read (path))
         set_problem (self, g_strerror (errno));
     }
@@ -416,6 +505,20 @@ read_path (ElectorFile *parent, const char *name, const char *path, gboolean fol
   else if (self->kind == ELECTOR_FILE_ARCHIVE)
     unpack_nested (self, NULL, budget, 1);
   return self;
+}
+
+/* Returns NULL if all names are UTF-8. */
+static const char *
+choose_encoding (GDir *entries, const char *given)
+{
+  g_autoptr (GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
+  const char *name = NULL;
+
+  while ((name = g_dir_read_name (entries)) != NULL)
+    if (!g_utf8_validate (name, -1, NULL))
+      g_ptr_array_add (names, g_strdup (name));
+  g_dir_rewind (entries);
+  return names->len > 0 ? elector_name_encoding_choose (names, given) : NULL;
 }
 
 static void
@@ -430,9 +533,11 @@ read_folder (ElectorFile *self, Budget *budget, guint depth, gboolean follows_li
       set_problem (self, entries == NULL ? error->message : _ ("its folders are nested too deeply"));
       return;
     }
+  self->encoding = choose_encoding (entries, budget->encoding);
   while ((entry = g_dir_read_name (entries)) != NULL && spend (budget, 1, 0, 0))
     {
-      g_autofree char *name = decode_name (entry);
+      g_autofree char *name =
+          g_utf8_validate (entry, -1, NULL) ? g_strdup (entry) : elector_name_encoding_decode (entry, self->encoding);
       g_autofree char *path = g_build_filename (self->disk_path, entry, NULL);
       ElectorFile *child = skip_name (self, name) ? NULL : read_path (self, name, path, follows_links, budget);
 
@@ -456,12 +561,12 @@ sort_tree (ElectorFile *self)
 }
 
 ElectorFile *
-elector_file_read (const char *path, gboolean follows_top_links)
+elector_file_read (const char *path, gboolean follows_top_links, const char *encoding)
 {
   g_autofree char *name = elector_platform_use_slashes (g_utf8_make_valid (path, -1));
   g_autofree char *git = g_build_filename (path, ".git", NULL);
   g_autofree char *locale = NULL;
-  Budget budget = { 0 };
+  Budget budget = { .encoding = encoding };
   ElectorFile *self = NULL;
 
   /* libarchive converts names to the locale's character set, and loses those that do not fit. */

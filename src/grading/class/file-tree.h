@@ -18,6 +18,9 @@
 #define ELECTOR_DOWNLOAD_TEXT_MAX (G_GUINT64_CONSTANT (1) << 30)
 #define ELECTOR_DOWNLOAD_FILES_MAX 500000
 
+/* The one file besides source code whose text is kept. */
+#define ELECTOR_GRADESCOPE_METADATA "submission_metadata.yml"
+
 typedef enum
 {
   ELECTOR_FILE_PLAIN,
@@ -32,19 +35,21 @@ struct ElectorFile
 {
   ElectorFileKind kind;
   char *name;      /* UTF-8. */
+  char *own_name;  /* What a student had called it before a system renamed it, or NULL. The caller sets this. */
   char *disk_path; /* NULL inside an archive. */
   ElectorFile *parent;
   GPtrArray *children;    /* Sorted by name. Without hidden files, caches and installed libraries. */
   gboolean is_repository; /* Whether it has a .git. */
   gboolean is_too_large;  /* For source code. */
   char *problem;          /* Why it could not be read completely, or NULL. */
+  const char *encoding;   /* In which the names in this folder or archive were read, if some are not UTF-8. */
   char *text;             /* Private. */
 };
 
 /* A link is followed if it is path itself, or with follows_top_links if it is directly in that folder and the folder is
  * no repository. Never returns NULL: what cannot be read has a problem. It changes the locale for a while, so no other
- * thread may run. */
-ElectorFile *elector_file_read (const char *path, gboolean follows_top_links);
+ * thread may run. encoding is that of the names that are not UTF-8, or NULL to guess it. */
+ElectorFile *elector_file_read (const char *path, gboolean follows_top_links, const char *encoding);
 void elector_file_free (ElectorFile *self);
 
 /* Returns the content as UTF-8 with line feeds, or NULL unless it is text that may be source code. */

@@ -16,10 +16,12 @@ struct ElectorGradebook
   guint first_student; /* The first row that is a student's. */
   GPtrArray *owners;   /* For each row, an array of the students whose hand-ins belong to it. */
   guint n_exported;    /* The rows after these were added. */
+  GPtrArray *doubts;   /* A sentence for each hand-in whose match is ambiguous or contradictory. */
 
   /* Columns, or -1. */
   int id;
   int name;
+  int first_name; /* If the name is in two columns. */
   int group;
   int grade;
   int out_of; /* The maximum, in Moodle. */
@@ -33,6 +35,10 @@ struct ElectorGradebook
 /* Each finds the columns and the maximum of an export, or makes the headings if there is none. */
 gboolean elector_moodle_prepare (ElectorGradebook *self, GError **error);
 gboolean elector_canvas_prepare (ElectorGradebook *self, GError **error);
+
+/* Fills in owners and doubts, and moves the strays that belong to a row to the students. Returns the students of whom
+ * the gradebook knows nothing. */
+GPtrArray *elector_gradebook_match (ElectorGradebook *book, GPtrArray *strays);
 
 /* Each completes a table that was not exported, or rows that were added to it. */
 void elector_moodle_finish (ElectorGradebook *self, const char *maximum);

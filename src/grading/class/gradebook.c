@@ -66,102 +66,6 @@ elector_gradebook_set_maximum (ElectorGradebook *self, const char *text)
 
 /* --- Matching hand-ins with rows --- */
 
-/* Keeps only letters and digits, so that "ada-lovelace" is "Ada Lovelace". */
-static char *
-fold_name (const char *name)
-{
-  g_autofree char *folded = g_utf8_casefold (name, -1);
-  g_autofree char *composed = g_utf8_normalize (folded, -1, G_NORMALIZE_NFKC);
-  GString *key = g_string_new (NULL);
-
-  for (const char *at = composed; *at != '\0'; at = g_utf8_next_char (at))
-    if (g_unichar_isalnum (g_utf8_get_char (at)) || g_unichar_ismark (g_utf8_get_char (at)))
-      g_string_append_unichar (key, g_utf8_get_char (at));
-  return g_string_free (key, FALSE);
-}
-
-/* An index maps a key to an array of row numbers. Takes the key. */
-static void
-add_key (GHashTable *index, char *key, guint row)
-{
-  GArray *rows = g_hash_table_lookup (index, key);
-
-  if (rows == NULL && *key != '\0')
-    g_hash_table_insert (index, g_strdup (key), rows = g_array_new (FALSE, FALSE, sizeof (guint)));
-  if (rows != NULL && (rows->len == 0 || g_array_index (rows, guint, rows->len - 1) != row))
-    g_array_append_val (rows, row);
-  g_free (key);
-}
-
-/* Moodle's identifier is a translated word and a number. */
-static char *
-dup_number (const char *cell)
-{
-  const char *start = cell + strcspn (cell, G_CSET_DIGITS);
-
-  return g_strndup (start, strspn (start, G_CSET_DIGITS));
-}
-
-typedef struct
-{
-  GHashTable *ids;
-  GHashTable *groups;
-  GHashTable *names; /* Also logins and addresses. */
-} Indexes;
-
-static void
-index_row (const ElectorGradebook *self, Indexes *indexes, guint i)
-{
-  const ElectorTableRow *row = elector_gradebook_get_row (self, i);
-  const char *name = elector_table_row_get (row, self->name);
-  const char *comma = strchr (name, ',');
-
-  add_key (indexes->ids, dup_number (elector_table_row_get (row, self->id)), i);
-  add_key (indexes->groups, fold_name (elector_table_row_get (row, self->group)), i);
-  if (comma != NULL)
-    {
-      g_autofree char *turned = g_strdup_printf ("%s %.*s", comma + 1, (int) (comma - name), name);
-
-      add_key (indexes->names, fold_name (turned), i);
-    }
-  for (int column = 0; column < self->n_identifying; column++)
-    {
-      const char *cell = elector_table_row_get (row, column);
-      g_autofree char *user = g_strndup (cell, strcspn (cell, "@"));
-
-      if (column == self->id || column == self->group)
-        continue;
-      add_key (indexes->names, fold_name (cell), i);
-      add_key (indexes->names, fold_name (user), i);
-    }
-}
-
-/* Returns the rows of a student or group, or NULL. */
-static const GArray *
-find_rows (const ElectorGradebook *self, const Indexes *indexes, const ElectorStudent *student)
-{
-  g_autofree char *key = fold_name (student->name.name);
-  const GArray *rows = g_hash_table_lookup (indexes->groups, key);
-
-  /* The number of a group may be that of an unrelated participant. */
-  if (rows != NULL)
-    return rows;
-  if (student->name.system == self->options.system && student->name.id != NULL)
-    {
-      rows = g_hash_table_lookup (indexes->ids, student->name.id);
-      if (rows != NULL && self->group >= 0)
-        {
-          const ElectorTableRow *row = elector_gradebook_get_row (self, g_array_index (rows, guint, 0));
-          g_autofree char *name = fold_name (elector_table_row_get (row, self->name));
-
-          return strstr (key, name) != NULL ? rows : NULL;
-        }
-      return rows;
-    }
-  rows = g_hash_table_lookup (indexes->names, key);
-  return rows != NULL && rows->len == 1 ? rows : NULL;
-}
-
 static void
 add_row (ElectorGradebook *self, ElectorStudent *student)
 {
@@ -180,43 +84,27 @@ add_row (ElectorGradebook *self, ElectorStudent *student)
   g_ptr_array_add (self->owners, owners);
 }
 
-static GHashTable *
-index_new (void)
+/* Returns whether any hand-in has a row in the export. Those of which it knows nothing get a new one. One that is in
+ * doubt does not, because an importer might match that by its name. */
+static gboolean
+match_students (ElectorGradebook *self, GPtrArray *strays)
 {
-  return g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_array_unref);
-}
-
-/* Returns how many students have a row in the export. The others get a new one. */
-static guint
-match_students (ElectorGradebook *self)
-{
-  g_autoptr (GHashTable) ids = index_new ();
-  g_autoptr (GHashTable) groups = index_new ();
-  g_autoptr (GHashTable) names = index_new ();
-  Indexes indexes = { ids, groups, names };
-  guint n_matched = 0;
+  g_autoptr (GPtrArray) unknown = NULL;
+  gboolean has_match = FALSE;
 
   self->n_exported = self->table->len;
   for (guint i = 0; i < self->table->len; i++)
     g_ptr_array_add (self->owners, g_ptr_array_new ());
-  for (guint i = self->first_student; i < self->table->len; i++)
-    index_row (self, &indexes, i);
-  for (guint i = 0; i < self->students->len; i++)
-    {
-      ElectorStudent *student = self->students->pdata[i];
-      const GArray *rows = find_rows (self, &indexes, student);
-
-      for (guint k = 0; rows != NULL && k < rows->len; k++)
-        g_ptr_array_add (self->owners->pdata[g_array_index (rows, guint, k)], student);
-      if (rows == NULL)
-        add_row (self, student);
-      n_matched += rows != NULL;
-    }
-  return n_matched;
+  unknown = elector_gradebook_match (self, strays);
+  for (guint i = 0; i < self->table->len; i++)
+    has_match |= ((const GPtrArray *) self->owners->pdata[i])->len > 0;
+  for (guint i = 0; i < unknown->len; i++)
+    add_row (self, unknown->pdata[i]);
+  return has_match;
 }
 
 ElectorGradebook *
-elector_gradebook_new (const ElectorGradebookOptions *options, GPtrArray *students, GError **error)
+elector_gradebook_new (const ElectorGradebookOptions *options, GPtrArray *students, GPtrArray *strays, GError **error)
 {
   ElectorGradebook *self = g_new0 (ElectorGradebook, 1);
   gboolean is_moodle = options->system == ELECTOR_LMS_MOODLE;
@@ -226,17 +114,37 @@ elector_gradebook_new (const ElectorGradebookOptions *options, GPtrArray *studen
   self->students = students;
   self->table = options->path != NULL ? elector_table_read (options->path, error) : elector_table_new ();
   self->owners = g_ptr_array_new_with_free_func ((GDestroyNotify) g_ptr_array_unref);
-  self->group = self->feedback = -1;
+  self->doubts = g_ptr_array_new_with_free_func (g_free);
+  self->first_name = self->group = self->feedback = -1;
   if (self->table != NULL && (is_moodle ? elector_moodle_prepare (self, error) : elector_canvas_prepare (self, error)))
     {
-      if (match_students (self) > 0 || options->path == NULL)
+      if (match_students (self, strays) || options->path == NULL)
         return self;
-      elector_refuse (error, ELECTOR_ERROR_SYNTAX,
-                      _ ("%s: no submission belongs to any of its rows; is it the export for this assignment?"),
-                      self->file_name);
+      if (self->doubts->len > 0)
+        elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("%s: no submission is sure to belong to any of its rows. %s"),
+                        self->file_name, (const char *) self->doubts->pdata[0]);
+      else
+        elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                        _ ("%s: no submission belongs to any of its rows; is it the export for this assignment?"),
+                        self->file_name);
     }
   elector_gradebook_free (self);
   return NULL;
+}
+
+gboolean
+elector_gradebook_has_doubts (const ElectorGradebook *self)
+{
+  for (guint i = 0; i < self->owners->len; i++)
+    if (((const GPtrArray *) self->owners->pdata[i])->len > 1)
+      return TRUE;
+  return self->doubts->len > 0;
+}
+
+gboolean
+elector_gradebook_has_strangers (const ElectorGradebook *self)
+{
+  return self->file_name != NULL && self->table->len > self->n_exported;
 }
 
 void
@@ -245,6 +153,7 @@ elector_gradebook_free (ElectorGradebook *self)
   g_free (self->file_name);
   g_clear_pointer (&self->table, g_ptr_array_unref);
   g_ptr_array_unref (self->owners);
+  g_ptr_array_unref (self->doubts);
   g_free (self);
 }
 
@@ -273,14 +182,16 @@ fill_in_row (ElectorGradebook *self, guint index, GPtrArray *warnings)
   const char *old = elector_table_row_get (row, self->grade);
   const char *reason = elector_student_get_open_reason (student);
   g_autofree char *grade = format_grade (self, student->grade);
-  gboolean is_blank = old[strspn (old, " -")] == '\0';
+  gboolean is_blank =
+      old[strspn (old, " -")] == '\0' || g_str_equal (old, "N/A"); /* Canvas's, while it is anonymous. */
   gboolean is_entered = FALSE;
 
   if (owners->len > 1)
     {
-      g_ptr_array_add (warnings,
-                       g_strdup_printf (_ ("%s: no grade was entered. Both %s and %s belong to this row."), name,
-                                        student->submission, ((const ElectorStudent *) owners->pdata[1])->submission));
+      for (guint i = 1; i < owners->len; i++)
+        g_ptr_array_add (warnings, g_strdup_printf (_ ("%s: no grade was entered. Both %s and %s belong to this row."),
+                                                    name, student->submission,
+                                                    ((const ElectorStudent *) owners->pdata[i])->submission));
       return;
     }
   if (index >= self->n_exported && *elector_table_row_get (row, self->id) == '\0')
@@ -344,6 +255,8 @@ elector_gradebook_fill_in (ElectorGradebook *self, GPtrArray *warnings)
       elector_points_format (self->maximum > 0 ? self->maximum : elector_grade_get_max_points (first->grade));
   guint n_absent = 0;
 
+  for (guint i = 0; i < self->doubts->len; i++)
+    g_ptr_array_add (warnings, g_strdup (self->doubts->pdata[i]));
   for (guint i = self->first_student; i < self->table->len; i++)
     if (((const GPtrArray *) self->owners->pdata[i])->len > 0)
       fill_in_row (self, i, warnings);
@@ -351,9 +264,10 @@ elector_gradebook_fill_in (ElectorGradebook *self, GPtrArray *warnings)
       n_absent++;
   if (n_absent > 0)
     g_ptr_array_add (
-        warnings, g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u student has no submission; that row is unchanged.",
-                                                "%u students have no submission; their rows are unchanged.", n_absent),
-                                   n_absent));
+        warnings, g_strdup_printf (
+                      g_dngettext (GETTEXT_PACKAGE, "%u student has no submission that matches; that row is unchanged.",
+                                   "%u students have no submission that matches; their rows are unchanged.", n_absent),
+                      n_absent));
   if (self->options.system == ELECTOR_LMS_MOODLE)
     elector_moodle_finish (self, maximum);
   else

@@ -88,7 +88,7 @@ elector_moodle_prepare (ElectorGradebook *self, GError **error)
   self->out_of = elector_table_row_find (elector_gradebook_get_row (self, 0), maximum_names);
   self->out_of = self->out_of >= 0 ? self->out_of : self->grade + 1;
   self->id = MAX (elector_table_row_find (elector_gradebook_get_row (self, 0), id_names), COLUMN_ID);
-  self->name = self->grade > self->id + 2 ? self->id + 1 : self->id;
+  self->name = self->grade - (self->group >= 0) > self->id + 2 ? self->id + 1 : self->id;
   return read_maximum (self, error);
 }
 

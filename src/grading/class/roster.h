@@ -4,7 +4,7 @@
 
 #pragma once
 
-#include "grading/class/student.h"
+#include "grading/class/layout.h"
 
 typedef enum
 {
@@ -16,22 +16,31 @@ typedef enum
 typedef struct
 {
   GPtrArray *students; /* The ElectorStudent items. */
-  GPtrArray *skipped;  /* The paths of files beside the hand-ins that belong to no student. */
+  GPtrArray *strays;   /* The same for loose files that are no programs, but might be named after a student. */
   GPtrArray *merged;   /* The paths that were taken for one student, although they might be a class. */
+  GPtrArray *notes;    /* Translated sentences on what was passed over or guessed. */
 
   /* Private. */
   const ElectorAssignment *assignment;
+  ElectorLayout layout;
+  const char *encoding;
   GPtrArray *trees;
-  GHashTable *by_id;
+  GPtrArray *loose; /* The students who are each one of the paths; borrowed. */
+  gboolean joins;
 } ElectorRoster;
 
-/* assignment is NULL for a challenge. */
-ElectorRoster *elector_roster_new (const ElectorAssignment *assignment);
+/* assignment is NULL for a challenge. encoding is that of the names that are not UTF-8, or NULL to guess it. */
+ElectorRoster *elector_roster_new (const ElectorAssignment *assignment, const ElectorLayout *layout,
+                                   const char *encoding);
 void elector_roster_free (ElectorRoster *self);
 
 /* Fails with ELECTOR_ERROR if a download has no students, or if some might be missing because it is damaged. */
 gboolean elector_roster_add_path (ElectorRoster *self, const char *path, ElectorRosterMode mode, GError **error);
 void elector_roster_add_command (ElectorRoster *self, const char *argument, const char *command);
 
-/* Finds the solution of each student, once all paths are added. */
-void elector_roster_find_solutions (ElectorRoster *self);
+/* Once all paths are added, this settles who is who, and finds each student's solution. Fails with ELECTOR_ERROR if no
+ * entry has the layout that was given. */
+gboolean elector_roster_finish (ElectorRoster *self, GError **error);
+
+/* Returns the ids of the layouts that were used, like "moodle, plain". */
+char *elector_roster_describe_layout (const ElectorRoster *self);

@@ -291,7 +291,8 @@ elector_saved_grades_open (const ElectorAssignment *assignment, const ElectorGra
     return NULL;
   setup = sum_up_setup (assignment, options);
   self = g_new0 (ElectorSavedGrades, 1);
-  self->folder = chosen != NULL ? g_strdup (chosen) : g_build_filename (g_get_user_cache_dir (), "elector", "grades", NULL);
+  self->folder =
+      chosen != NULL ? g_strdup (chosen) : g_build_filename (g_get_user_cache_dir (), "elector", "grades", NULL);
   self->paths = g_hash_table_new_full (NULL, NULL, NULL, g_free);
   g_mutex_init (&self->mutex);
   for (guint i = 0; i < students->len; i++)

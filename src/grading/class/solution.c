@@ -3,7 +3,6 @@
 #include "grading/class/solution.h"
 
 #include "grading/class/online-text.h"
-#include "grading/class/student-name.h"
 #include "run/elector-library.h"
 #include "script/script.h"
 
@@ -128,12 +127,10 @@ dup_own_path (const ElectorFile *file, const ElectorFile *root)
 {
   g_autofree char *name = g_path_get_basename (root->name);
   g_autofree char *below = file != root ? elector_file_dup_path (file, root) : NULL;
-  g_auto (ElectorStudentName) student = { 0 };
 
   if (below != NULL && root->kind == ELECTOR_FILE_FOLDER)
     return g_steal_pointer (&below);
-  elector_student_name_parse (&student, name);
-  return g_build_path ("/", student.file_name != NULL ? student.file_name : name, below, NULL);
+  return g_build_path ("/", root->own_name != NULL ? root->own_name : name, below, NULL);
 }
 
 static void
@@ -151,7 +148,7 @@ static ElectorSource *
 source_new (const ElectorFile *file, const ElectorFile *root, const ElectorAssignment *assignment)
 {
   ElectorSource self = { .file = file, .language = get_language (file, assignment) };
-  g_autofree char *text = elector_file_dup_text (file);
+  g_autofree char *text = g_str_equal (file->name, ELECTOR_GRADESCOPE_METADATA) ? NULL : elector_file_dup_text (file);
 
   /* A saved run on disk is read later, with the limits of its own reader. */
   if (text == NULL && self.language == ELECTOR_LANGUAGE_RUN && file->disk_path != NULL)
@@ -384,6 +381,15 @@ elector_solution_files_find (GPtrArray *roots, const ElectorAssignment *assignme
   if (damage != NULL || (unread != NULL && rank > RANK_PASTED))
     refuse (self, ELECTOR_HAND_IN_UNREADABLE, g_strdup (damage != NULL ? damage : unread));
   return self;
+}
+
+ElectorSolutionFiles *
+elector_solution_files_find_in (const ElectorFile *root, const ElectorAssignment *assignment)
+{
+  g_autoptr (GPtrArray) roots = g_ptr_array_new ();
+
+  g_ptr_array_add (roots, (gpointer) root);
+  return elector_solution_files_find (roots, assignment);
 }
 
 void

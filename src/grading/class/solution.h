@@ -53,6 +53,7 @@ typedef struct
 
 /* roots are the ElectorFile items of the student, which must outlive the result. assignment is NULL for a challenge. */
 ElectorSolutionFiles *elector_solution_files_find (GPtrArray *roots, const ElectorAssignment *assignment);
+ElectorSolutionFiles *elector_solution_files_find_in (const ElectorFile *root, const ElectorAssignment *assignment);
 void elector_solution_files_free (ElectorSolutionFiles *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorSolutionFiles, elector_solution_files_free)
 

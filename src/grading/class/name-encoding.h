@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* File names that are not UTF-8. Windows writes them into zip files in its code page, and does not say which. */
+
+#pragma once
+
+#include <glib.h>
+
+/* Returns the interned name by which iconv knows an encoding, or NULL if it is unknown or does not extend ASCII. */
+const char *elector_name_encoding_look_up (const char *encoding);
+
+/* Returns an encoding in which all the names are valid: given, which may be NULL, or else the likeliest. */
+const char *elector_name_encoding_choose (GPtrArray *names, const char *given);
+
+/* Returns UTF-8. A name that is not valid in the encoding is read as code page 437, which has all bytes. */
+char *elector_name_encoding_decode (const char *name, const char *encoding);
