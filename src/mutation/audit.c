@@ -17,7 +17,7 @@
 #define DEPTH 4
 
 /* The walks that stand in for a query, at the default effort. */
-#define QUERY_WALKS 1000
+#define QUERY_WALKS 500
 
 /* A task states these for certain faults only, and a budget is known only for the sizes of its check. */
 #define BUDGETS (BIT (BUDGET) | BIT (TOTAL_BUDGET))
