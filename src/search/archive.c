@@ -187,25 +187,36 @@ pack (const guint *parts, guint n_parts)
   return value;
 }
 
-/* Whether a reply is in flight to a node from a follower that had a log. */
-static gboolean
-awaits_reply (const ElectorExecution *execution, guint index, ElectorEntries log)
+/* Abstracts the traces of a replication: in the reply, in the leader's memory, and in the leader's later messages. */
+static guint
+find_traces (const ElectorExecution *execution, guint index, const ElectorReplication *replication)
 {
   for (guint i = 0; i < execution->in_flight->len; i++)
     {
       const ElectorSentMessage *sent = &g_array_index (execution->in_flight, ElectorSentMessage, i);
 
-      if (sent->is_reply && sent->log.last == log.last && sent->log.length == log.length && sent->term == log.last->term
+      if (elector_replication_is_confirmed_by (replication, sent)
           && execution->world.flights[sent->slot].message.to == index + 1)
-        return TRUE;
+        return 3;
     }
-  return FALSE;
+  return replication->is_known ? 1 + (guint) replication->is_told : 0;
+}
+
+static void
+visit_replication (ElectorArchive *self, const ElectorWalk *walk, guint index, const ElectorReplication *replication,
+                   guint64 value)
+{
+  guint traces = find_traces (walk->execution, index, replication);
+
+  if (traces != 0)
+    visit (self, walk, FEATURE_PAST, value << 2 | traces);
 }
 
 /* A node still has entries that it has replicated, but a node with a shorter log can win, and overwrite them. */
 static void
-visit_exposed_entries (ElectorArchive *self, const ElectorWalk *walk, guint index, ElectorEntries replicated)
+visit_exposed_entries (ElectorArchive *self, const ElectorWalk *walk, guint index, const ElectorReplication *replication)
 {
+  ElectorEntries replicated = replication->log;
   const ElectorSafety *view = &walk->execution->safety;
   guint n_shorter = 0;
   guint threat = 0; /* 1: such a node leads a newer term; 2: and has an entry of its own */
@@ -222,20 +233,20 @@ visit_exposed_entries (ElectorArchive *self, const ElectorWalk *walk, guint inde
         threat = MAX (threat, 1U + has_own_entry);
     }
   if (threat > 0 || n_shorter > view->n_nodes / 2)
-    visit (self, walk, FEATURE_PAST, FEATURE (0, threat, awaits_reply (walk->execution, index, replicated)));
+    visit_replication (self, walk, index, replication, threat);
 }
 
 /* A node has lost entries that it had replicated, and will put new ones at their indexes. Whatever it remembers or
  * hears about the old ones is then wrong. stage tells how far it has come with that. */
 static void
-visit_lost_entries (ElectorArchive *self, const ElectorWalk *walk, guint index, ElectorEntries replicated, guint stage)
+visit_lost_entries (ElectorArchive *self, const ElectorWalk *walk, guint index, const ElectorReplication *replication, guint stage)
 {
+  ElectorEntries replicated = replication->log;
   const ElectorNodeView *node = &walk->execution->safety.nodes[index];
   guint32 next_index = stage > 1 ? node->log.last->first : node->log.length + 1;
 
-  if (next_index <= replicated.length && node->commit < next_index)
-    visit (self, walk, FEATURE_PAST,
-           FEATURE (1, stage, node->log.length < replicated.length, awaits_reply (walk->execution, index, replicated)));
+  if (next_index <= replicated.length && node->commit < next_index && stage < 4)
+    visit_replication (self, walk, index, replication, FEATURE (1 + stage, node->log.length < replicated.length));
 }
 
 /* Returns the node's part of the cluster's feature. */
@@ -264,12 +275,12 @@ visit_node (ElectorArchive *self, const ElectorWalk *walk, guint index, const St
   if (leads || standing->lacks_commit)
     visit (self, walk, FEATURE_LOG,
            FEATURE (leads, better, copies, has_conflict, standing->lacks_commit, has_own_entry));
-  if (leads && is_newest && past->replicated_before.length > 0)
-    visit_lost_entries (self, walk, index, past->replicated_before, has_own_entry ? 2 + copies : 1);
-  else if (past->replicated.length > 0 && better < 2)
-    visit_lost_entries (self, walk, index, past->replicated, 0);
-  if (past->replicated.length > 0)
-    visit_exposed_entries (self, walk, index, past->replicated);
+  if (leads && is_newest && past->replicated_before.log.length > 0)
+    visit_lost_entries (self, walk, index, &past->replicated_before, has_own_entry ? 2 + copies : 1);
+  else if (past->replicated.log.length > 0 && better < 2)
+    visit_lost_entries (self, walk, index, &past->replicated, 0);
+  if (past->replicated.log.length > 0)
+    visit_exposed_entries (self, walk, index, &past->replicated);
   return FEATURE (role, is_newest, standing->n_better_logs, has_conflict);
 }
 
@@ -313,7 +324,7 @@ draw_size (ElectorArchive *self)
 static Feature *
 draw_feature (ElectorArchive *self, guint n_nodes)
 {
-  const guint weights[N_FEATURE_KINDS] = { 15, 15, 20, 30, 10 };
+  const guint weights[N_FEATURE_KINDS] = { 15, 15, 20, 40, 10 };
   GPtrArray *list = self->lists[n_nodes][elector_draw_weighted (&self->rng, weights, N_FEATURE_KINDS)];
   Feature *rarest = NULL;
 

@@ -11,8 +11,8 @@
 
 #include "search/execution.h"
 
-/* After so many walks, an archive learns little, and a new one explores other paths. */
-#define ELECTOR_WALKS_PER_ARCHIVE 2048
+/* A kept state may be a dead end for a reason that its features omit. A new archive after so many walks limits the loss. */
+#define ELECTOR_WALKS_PER_ARCHIVE 256
 
 typedef struct ElectorArchive ElectorArchive;
 

@@ -243,10 +243,12 @@ describe_messages (Walker *self, ElectorNodeId asker)
     {
       ElectorSentMessage *sent = &g_array_index (messages, ElectorSentMessage, i - 1);
       const ElectorMessage *message = get_message (self, i - 1);
+      ElectorReplication *replicated = &self->walk->past[message->from - 1].replicated;
 
       sent->term = get_term (self, message->from);
       sent->log = get_node (self, message->from)->log;
       sent->is_reply = message->to == asker;
+      replicated->is_told |= replicated->is_known && leads (self, message->from);
     }
   return i < messages->len;
 }
@@ -262,16 +264,16 @@ end_step (Walker *self, const ElectorNodeView *before)
     {
       past->led_term = node->status.term;
       past->n_terms_led++;
-      if (past->replicated.length > 0)
+      if (past->replicated.log.length > 0)
         past->replicated_before = past->replicated;
-      past->replicated = (ElectorEntries) { 0 };
+      past->replicated = (ElectorReplication) { 0 };
     }
   if (node->log.last != NULL && node->status.leader != ELECTOR_NO_NODE && node->status.leader != self->walk->last)
     {
       ElectorNodePast *leader = &self->walk->past[node->status.leader - 1];
 
-      if (node->log.last->term == leader->led_term && node->log.length > leader->replicated.length)
-        leader->replicated = node->log;
+      if (node->log.last->term == leader->led_term && node->log.length > leader->replicated.log.length)
+        leader->replicated = (ElectorReplication) { .log = node->log };
     }
   past->has_restarted &= node->status.term <= before->status.term;
   self->is_beyond_bounds |= bounds != NULL && bounds->max_term > 0 && node->status.term > bounds->max_term;
@@ -382,10 +384,12 @@ deliver (Walker *self, guint index)
   ElectorSentMessage sent = *get_sent (self, index);
   ElectorMessage message = *get_message (self, index);
   ElectorNodeView before = begin_step (self, message.to);
+  ElectorReplication *replicated = &self->walk->past[message.to - 1].replicated;
 
   if (happens (self, self->duplicate_rate))
     duplicate (self, index);
   move_message (self, ELECTOR_FAULT_MESSAGE_DELIVER, sent.slot);
+  replicated->is_known |= leads (self, message.to) && elector_replication_is_confirmed_by (replicated, &sent);
   note_step_kind (self, message.type, sent.term, &before, describe_messages (self, message.from));
   end_step (self, &before);
 }
@@ -460,6 +464,7 @@ static void
 restart (Walker *self, ElectorNodeId node)
 {
   const ElectorQuery *bounds = self->execution->plan->walk_bounds;
+  ElectorNodePast *past = &self->walk->past[node - 1];
 
   if (elector_execution_is_up (self->execution, node))
     {
@@ -471,7 +476,8 @@ restart (Walker *self, ElectorNodeId node)
     }
   if (happens (self, 90))
     inject (self, ELECTOR_FAULT_RECOVER, node);
-  self->walk->past[node - 1].has_restarted = TRUE;
+  past->has_restarted = TRUE;
+  past->replicated.is_known = past->replicated_before.is_known = FALSE;
 }
 
 /* A leader and a follower exchange messages until the follower has the leader's log. The leader learns of that, unless
@@ -654,29 +660,44 @@ hold_election (Walker *self)
     campaign (self, draw_candidate (self, prefer (self, get_all (self), ~leaders, 95)), term + 1);
 }
 
-/* Delivers some of the messages that wait for a node. Each type is equally likely, so heartbeats crowd out nothing. */
+/* Returns a random message to a node, or from it. Each type is equally likely, so heartbeats crowd out nothing. */
+static guint
+draw_message (Walker *self, ElectorNodeId node, gboolean is_sender)
+{
+  guint chosen[64] = { 0 };
+  guint counts[64] = { 0 };
+  guint64 types = 0;
+
+  for (guint i = 0; i < self->execution->in_flight->len; i++)
+    {
+      const ElectorMessage *message = get_message (self, i);
+      guint type = message->type % 64;
+
+      if ((is_sender ? message->from : message->to) == node && draw (self, ++counts[type]) == 0)
+        {
+          chosen[type] = i;
+          types |= G_GUINT64_CONSTANT (1) << type;
+        }
+    }
+  return types != 0 && can_go_on (self) ? chosen[draw_member (self, types) - 1] : NO_MESSAGE;
+}
+
+/* The answer to an old message is new, and may mislead a node that no longer knows what it has asked. */
 static void
 deliver_old_messages (Walker *self, ElectorNodeId node)
 {
-  for (guint n = 1 + draw (self, MAX_OLD_MESSAGES); n > 0 && can_go_on (self); n--)
+  gboolean is_sender = happens (self, 40);
+
+  for (guint n = 1 + draw (self, MAX_OLD_MESSAGES); n > 0; n--)
     {
-      guint chosen[64] = { 0 };
-      guint counts[64] = { 0 };
-      guint64 types = 0;
+      guint index = draw_message (self, node, is_sender);
 
-      for (guint i = 0; i < self->execution->in_flight->len; i++)
-        {
-          guint type = get_message (self, i)->type % 64;
-
-          if (get_message (self, i)->to == node && draw (self, ++counts[type]) == 0)
-            {
-              chosen[type] = i;
-              types |= G_GUINT64_CONSTANT (1) << type;
-            }
-        }
-      if (types == 0)
+      if (index == NO_MESSAGE)
         return;
-      deliver_in_order (self, chosen[draw_member (self, types) - 1]);
+      deliver_in_order (self, index);
+      index = find_message (self, get_all (self), self->walk->n_steps);
+      if (index != NO_MESSAGE && happens (self, is_sender ? 80 : 20))
+        deliver (self, index);
     }
 }
 
@@ -699,12 +720,32 @@ take_random_steps (Walker *self)
     }
 }
 
+/* Delivers the last message that a leader sent to a follower when it led before, and the answer. */
+static void
+deliver_old_request (Walker *self, ElectorNodeId leader, ElectorNodeId follower)
+{
+  const ElectorEntryRun *run = self->walk->past[leader - 1].replicated_before.log.last;
+
+  for (guint i = self->execution->in_flight->len; run != NULL && can_go_on (self) && i-- > 0;)
+    if (get_message (self, i)->from == leader && get_message (self, i)->to == follower
+        && get_sent (self, i)->term == run->term)
+      {
+        deliver (self, i);
+        i = find_message (self, get_all (self), self->walk->n_steps);
+        if (i != NO_MESSAGE)
+          deliver (self, i);
+        return;
+      }
+}
+
 /* A leader that has led before may take the replies of that time for new ones. They matter most just after a real one. */
 static void
 feed_follower (Walker *self, ElectorNodeId leader)
 {
   guint32 followers = get_all (self) & ~get_bit (leader);
   guint32 since = self->walk->n_steps;
+  gboolean has_led_before = self->walk->past[leader - 1].n_terms_led > 1;
+  ElectorNodeId follower = ELECTOR_NO_NODE;
   guint32 behind = 0;
 
   for (ElectorNodeId node = 1; node <= self->n_nodes; node++)
@@ -712,8 +753,13 @@ feed_follower (Walker *self, ElectorNodeId leader)
   if (behind == 0 && self->weights[MOVE_WRITE] > 0 && happens (self, 80))
     inject (self, ELECTOR_FAULT_WRITE, leader);
   followers = prefer (self, followers, behind, 60);
-  replicate (self, leader, draw_member (self, prefer (self, followers, find_former_leaders (self), 40)));
-  if (self->walk->past[leader - 1].n_terms_led > 1 && happens (self, 50))
+  follower = draw_member (self, prefer (self, followers, find_former_leaders (self), 40));
+  replicate (self, leader, follower);
+  if (has_led_before && happens (self, 40))
+    deliver_old_request (self, leader, follower);
+  if (leads (self, leader) && happens (self, has_led_before ? 50 : 15))
+    fire_timer (self, leader);
+  if (has_led_before && happens (self, 70))
     deliver_old_replies (self, leader, since);
 }
 

@@ -11,16 +11,22 @@
 
 #include "search/execution.h"
 
+/* The longest log that a follower has taken from a leader in one term. */
+typedef struct
+{
+  ElectorEntries log;
+  gboolean is_known; /* The leader has had the reply, and has not restarted since. */
+  gboolean is_told;  /* It has sent messages after that reply. */
+} ElectorReplication;
+
 /* What the state of the cluster does not tell about the past of a node. */
 typedef struct
 {
   guint32 led_term; /* the last term in which it led */
   guint n_terms_led;
   gboolean has_restarted; /* in its present term */
-
-  /* The longest log that a follower has taken from it in the last term that it led, and in an earlier one. */
-  ElectorEntries replicated;
-  ElectorEntries replicated_before;
+  ElectorReplication replicated;        /* in the last term that it led */
+  ElectorReplication replicated_before; /* in an earlier one */
 } ElectorNodePast;
 
 /* The steps of one move beyond this number are not described. */
@@ -54,6 +60,13 @@ void elector_walk_init (ElectorWalk *self, const ElectorPlan *plan, guint n_node
 
 /* Makes moves until it has taken n_steps further steps, or the execution has ended. func may be NULL. */
 void elector_walk_advance (ElectorWalk *self, ElectorRng *rng, guint n_steps, ElectorWalkFunc func, gpointer user_data);
+
+static inline gboolean
+elector_replication_is_confirmed_by (const ElectorReplication *self, const ElectorSentMessage *sent)
+{
+  return sent->is_reply && sent->log.length == self->log.length && sent->log.last == self->log.last
+         && self->log.last != NULL && sent->term == self->log.last->term;
+}
 
 /* Compares logs as a Raft voter does: by the term of the last entry, and then by length. */
 static inline int
