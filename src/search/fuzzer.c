@@ -90,7 +90,8 @@ conclude (Fuzzer *self, ElectorExecution *execution)
   if (owned == NULL || !elector_execution_has_failed (owned))
     return FALSE;
   failure.n_faults_found = owned->faults->len;
-  owned = elector_shrink (owned);
+  if (!self->plan->skips_shrinking)
+    owned = elector_shrink (owned);
   self->result->is_cut_short |= self->effort->is_over;
   failure.criterion = owned->criterion;
   failure.status = owned->status;

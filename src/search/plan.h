@@ -142,6 +142,7 @@ typedef struct
   gboolean is_interleaved; /* The stages take turns with growing shares of their work, so that none starves the next. */
   gboolean owns_script;    /* Nobody else uses the program meanwhile, so the search may free what it has cached. */
   gboolean stops_at_first; /* Otherwise the search goes on for the other criteria. */
+  gboolean skips_shrinking; /* The caller only asks whether there is a failure. */
   guint n_threads;         /* 0: one for each core. A program always gets one. */
 } ElectorPlan;
 

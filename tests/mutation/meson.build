@@ -14,6 +14,14 @@ run_target('line-trials',
   command: executable('try-all-lines', 'try-all-lines.c', dependencies: mutation_dep, build_by_default: false),
 )
 
+# meson compile fuzz-score: fuzzes each mutant of raft-log's reference. The program takes any other one as its argument.
+run_target('fuzz-score',
+  command: [
+    executable('fuzz-mutants', 'fuzz-mutants.c', dependencies: mutation_dep, build_by_default: false),
+    meson.project_source_root() / 'data/assignments/raft-log-reference.py',
+  ],
+)
+
 write_mutants = executable('write-mutants', 'write-mutants.c', dependencies: mutation_dep)
 
 audit_env = run_env
