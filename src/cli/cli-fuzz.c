@@ -34,6 +34,7 @@ typedef struct
   char *threads;
   char *output;
   char *format;
+  gboolean has_ordered_links;
 } Options;
 
 typedef struct
@@ -65,6 +66,16 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Job, job_clear)
 
 /* --- Options --- */
 
+static void
+add_setting (ElectorCliScenario *options, const char *setting)
+{
+  guint n = options->settings != NULL ? g_strv_length (options->settings) : 0;
+
+  options->settings = g_renew (char *, options->settings, n + 2);
+  options->settings[n] = g_strdup (setting);
+  options->settings[n + 1] = NULL;
+}
+
 static gboolean
 parse_options (Options *self, gboolean only_shrinks, int argc, char **argv, GError **error)
 {
@@ -79,6 +90,8 @@ parse_options (Options *self, gboolean only_shrinks, int argc, char **argv, GErr
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &self->output,
       only_shrinks ? N_ ("Write the shrunk run to this file") : N_ ("Write each failing run into this folder"),
       only_shrinks ? N_ ("FILE") : N_ ("FOLDER") },
+    { "ordered-links", 0, 0, G_OPTION_ARG_NONE, &self->has_ordered_links,
+      N_ ("No duplicates and no overtaking on a link, as over TCP"), NULL },
     { "runs", 0, 0, G_OPTION_ARG_STRING, &self->runs, N_ ("Random runs and walks (64000; for a program, 2400)"),
       N_ ("N") },
     { "threads", 0, 0, G_OPTION_ARG_STRING, &self->threads, N_ ("Cores to use (all)"), N_ ("N") },
@@ -93,7 +106,11 @@ parse_options (Options *self, gboolean only_shrinks, int argc, char **argv, GErr
 
   if (only_shrinks)
     entries[G_N_ELEMENTS (entries) - 3] = (GOptionEntry) G_OPTION_ENTRY_NULL;
-  return elector_cli_parse (&argc, &argv, entries, &self->scenario, NULL, summary, error);
+  if (!elector_cli_parse (&argc, &argv, entries, &self->scenario, NULL, summary, error))
+    return FALSE;
+  if (self->has_ordered_links)
+    add_setting (&self->scenario, "ordered-links=true");
+  return TRUE;
 }
 
 /* Leaves the largest number in options->nodes. *min_nodes stays 0 unless that is a range. */
@@ -375,17 +392,22 @@ static void
 print_text (const Job *self)
 {
   const ElectorFuzzResult *result = self->result;
-  g_autofree char *criteria = elector_criteria_format (self->plan.invariants | self->plan.monitored);
-  g_autofree char *unexercised = elector_criteria_format (result->unexercised);
+  guint32 unchecked = elector_plan_list_unchecked (&self->plan);
+  g_autofree char *criteria = elector_criteria_format ((self->plan.invariants | self->plan.monitored) & ~unchecked);
+  g_autofree char *unexercised = elector_criteria_format (result->unexercised & ~unchecked);
   g_autofree char *verdict = elector_fuzz_result_format_verdict (result, &self->plan);
 
   /* Translators: the name of an algorithm, and the names of properties */
   print_line (_ ("%s: checking %s."), _ (self->plan.config.protocol->name), *criteria != '\0' ? criteria : "no-error");
+  if (self->plan.network.order == ELECTOR_LINKS_ORDERED)
+    print_line ("%s", self->only_shrinks ? _ ("Links are ordered: no message arrives twice or overtakes another.")
+                                         : _ ("Links are ordered: no message arrives twice or overtakes another. The "
+                                              "model checker, which keeps no order, is left out."));
   for (guint i = 0; i < result->failures->len; i++)
     print_failure (self, i);
   g_print ("\n");
   print_line ("%s", verdict);
-  if (result->unexercised != 0 && result->outcome == ELECTOR_FUZZ_NOTHING_FOUND)
+  if (*unexercised != '\0' && result->outcome == ELECTOR_FUZZ_NOTHING_FOUND)
     print_line (_ ("Not tested, because no run came to a point where it could violate them: %s."), unexercised);
   for (guint i = 0; i < result->queries->len; i++)
     {
@@ -393,17 +415,6 @@ print_text (const Job *self)
 
       print_line ("%s", text);
     }
-}
-
-static json_t *
-criteria_to_json (guint32 criteria)
-{
-  json_t *ids = json_array ();
-
-  for (guint criterion = 0; criterion < ELECTOR_CRITERION_CUSTOM; criterion++)
-    if ((criteria >> criterion & 1) != 0)
-      json_array_append_new (ids, json_string (elector_criterion_to_id (criterion)));
-  return ids;
 }
 
 static json_t *
@@ -437,7 +448,7 @@ add_work (json_t *object, const ElectorFuzzResult *result)
       const ElectorQueryReport *report = &g_array_index (result->queries, ElectorQueryReport, i);
       json_t *search = json_object ();
 
-      json_object_set_new (search, "properties", criteria_to_json (report->properties));
+      json_object_set_new (search, "properties", elector_cli_criteria_to_json (report->properties));
       json_object_set_new (search, "bounds", elector_json_string (report->bounds));
       json_object_set_new (search, "states", json_integer ((json_int_t) report->n_states));
       json_object_set_new (search, "exhaustive", json_boolean (elector_query_report_is_exhaustive (report)));
@@ -460,17 +471,18 @@ print_json (const Job *self)
     elector_script_begin_transcript (self->plan.config.protocol->script);
   elector_cli_add_recipe (object, self->start, self->plan.seed, NULL);
   json_object_set_new (object, "min_nodes", json_integer (self->plan.min_nodes));
-  json_object_set_new (object, "properties", criteria_to_json (self->plan.invariants | self->plan.monitored));
+  json_object_set_new (object, "properties", elector_cli_criteria_to_json (self->plan.invariants | self->plan.monitored));
   json_object_set_new (object, "outcome", elector_json_string (elector_fuzz_outcome_to_id (self->result->outcome)));
   json_object_set_new (object, "verdict", elector_json_string (verdict));
   json_object_set_new (object, "finished", json_boolean (!self->result->is_cut_short));
   json_object_set_new (object, "reduced", json_boolean (self->result->is_reduced));
-  json_object_set_new (object, "not_tested", criteria_to_json (self->result->unexercised));
+  json_object_set_new (object, "not_tested", elector_cli_criteria_to_json (self->result->unexercised));
   for (guint i = 0; i < self->result->failures->len; i++)
     json_array_append_new (failures, failure_to_json (self, i));
   json_object_set_new (object, "failures", failures);
   add_work (object, self->result);
   json_object_set_new (object, "cpu_us", json_integer (self->cpu_time));
+  json_object_set_new (object, "not_checked", elector_cli_criteria_to_json (elector_plan_list_unchecked (&self->plan)));
   elector_cli_print_json (object, TRUE);
 }
 

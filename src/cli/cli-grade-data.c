@@ -39,6 +39,7 @@ check_to_json (const ElectorStudent *student, guint k)
   json_object_set_new (object, "points_note", elector_json_string (result->points_note));
   json_object_set_new (object, "hint", elector_json_string (result->hint));
   json_object_set_new (object, "condition", json_boolean (result->is_condition));
+  json_object_set_new (object, "account", elector_account_to_json (result->account));
   return object;
 }
 
@@ -209,6 +210,13 @@ test_to_json (const ElectorCheckResult *result)
   json_t *object = json_object ();
 
   append_paragraph (output, "", result->same_as != 0 ? reference : result->reason);
+  if (result->account != NULL && result->same_as == 0)
+    {
+      g_auto (GStrv) lines = elector_account_format (result->account);
+
+      for (guint i = 0; lines[i] != NULL; i++)
+        append_paragraph (output, "", lines[i]);
+    }
   append_paragraph (output, "", result->work);
   append_paragraph (output, "", result->points_note);
   append_paragraph (output, _ ("Hint: "), result->hint);

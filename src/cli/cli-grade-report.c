@@ -55,10 +55,14 @@ print_check (const ElectorStudent *student, guint index, guint width)
   guint indent = (guint) g_utf8_strlen (label, -1);
   g_autofree char *reference = g_strdup_printf (_ ("Same reason as check %u."), result->same_as);
   g_autofree char *name = format_name (result);
+  gboolean has_account = result->account != NULL && result->same_as == 0;
+  g_auto (GStrv) account = has_account ? elector_account_format (result->account) : NULL;
 
   print_line (0, label, name);
   if (result->reason != NULL)
     print_line (indent, "", result->same_as == 0 ? result->reason : reference);
+  for (guint i = 0; account != NULL && account[i] != NULL; i++)
+    print_line (indent, "", account[i]);
   if (result->work != NULL)
     print_line (indent, "", result->work);
   if (result->points_note != NULL)

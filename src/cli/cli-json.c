@@ -9,6 +9,7 @@
 #include "core/given.h"
 #include "core/node-ids.h"
 #include "run/run-file.h"
+#include "search/plan.h"
 
 #include <string.h>
 
@@ -27,6 +28,17 @@ elector_cli_add_value (json_t *object, const ElectorValue *value, const ElectorC
     json_object_set_new (object, value->id, elector_cli_json_node (config, number));
   else
     json_object_set_new (object, value->id, json_integer (number));
+}
+
+json_t *
+elector_cli_criteria_to_json (guint32 criteria)
+{
+  json_t *ids = json_array ();
+
+  for (guint criterion = 0; criterion < ELECTOR_CRITERION_CUSTOM; criterion++)
+    if ((criteria >> criterion & 1) != 0)
+      json_array_append_new (ids, json_string (elector_criterion_to_id (criterion)));
+  return ids;
 }
 
 /* pretty: on many lines, for people. */

@@ -7,6 +7,7 @@
 #include "base/units.h"
 #include "cli/cli-nodes.h"
 #include "core/node-text.h"
+#include "search/guarantees.h"
 #include "trace/warning.h"
 
 #include <glib/gi18n.h>
@@ -30,6 +31,173 @@ elector_cli_parse_format (const char *text, gboolean is_table, ElectorCliFormat 
          || elector_refuse (error, ELECTOR_ERROR_SYNTAX,
                             is_table ? _("--format: “%s” is not one of text, csv and json")
                                      : _("--format: “%s” is neither “text” nor “json”"), text);
+}
+
+/* --- What the search for failures checks besides the properties --- */
+
+/* A longer run gets no account. */
+#define MAX_EXPLAINED_RECORDS 200000
+
+typedef struct ElectorCliChecks
+{
+  ElectorDeadlines deadlines;
+  guint folded;     /* records */
+  guint32 criteria; /* that are watched */
+  guint32 violated;
+  guint32 promised; /* An option that is a bug gives the others up. */
+  char *reasons[ELECTOR_CRITERION_CUSTOM];
+  ElectorTime times[ELECTOR_CRITERION_CUSTOM];
+  guint32 exercised; /* the properties that something could have violated */
+
+  ElectorTime second; /* the simulated second that load refers to */
+  guint64 load;       /* events and messages */
+} Checks;
+
+static void
+checks_init (Checks *self, ElectorTrace *trace)
+{
+  const ElectorConfig *config = elector_trace_get_config (trace);
+
+  *self = (Checks) { .criteria = elector_config_list_deadlines (config) };
+  self->promised = elector_config_without_bugs (config).rules == config->rules ? G_MAXUINT32 : 0;
+  self->exercised = ELECTOR_PROPERTY_BIT (AGREEMENT) | ELECTOR_PROPERTY_BIT (AVAILABILITY) | ELECTOR_LOG_PROPERTIES;
+  elector_deadlines_init (&self->deadlines, elector_trace_get_end (trace), self->criteria);
+}
+
+static void
+checks_clear (Checks *self)
+{
+  elector_deadlines_clear (&self->deadlines);
+  for (guint i = 0; i < ELECTOR_CRITERION_CUSTOM; i++)
+    g_free (self->reasons[i]);
+}
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Checks, checks_clear)
+
+/* Takes ownership of reason. */
+static void
+note_violation (Checks *self, guint criterion, ElectorTime time, char *reason)
+{
+  g_free (self->reasons[criterion]);
+  self->criteria |= 1u << criterion;
+  self->violated |= 1u << criterion;
+  self->reasons[criterion] = reason;
+  self->times[criterion] = time;
+}
+
+/* Any run may be busy. But a search saves a flood as a run that is put on hold in the second in which it exceeds the
+ * limit, and that run must fail again. */
+static void
+fold_load (Checks *self, const ElectorRecord *record, guint n_nodes)
+{
+  guint64 limit = (guint64) ELECTOR_MAX_LOAD * n_nodes * n_nodes;
+
+  if (record->time / ELECTOR_SEC != self->second)
+    self->load = 0;
+  self->second = record->time / ELECTOR_SEC;
+  self->load += elector_record_is_head (record) || record->kind == ELECTOR_RECORD_SEND
+                || record->kind == ELECTOR_RECORD_DUPLICATE;
+  if (record->kind == ELECTOR_RECORD_HOLD && record->a != 0 && self->load > limit)
+    note_violation (self, ELECTOR_CRITERION_NO_FLOOD, record->time,
+                    g_strdup_printf (_("The nodes exceed the limit of %u messages and steps in one second."),
+                                     (guint) limit));
+}
+
+static void
+fold_evidence (Checks *self, const ElectorRecord *record)
+{
+  if (record->kind == ELECTOR_RECORD_ROLE && record->detail == ELECTOR_ROLE_LEADER)
+    self->exercised |= ELECTOR_PROPERTY_BIT (SINGLE_LEADER) | ELECTOR_PROPERTY_BIT (TERM_LEADER)
+                       | ELECTOR_PROPERTY_BIT (STABILITY);
+  else if (record->kind == ELECTOR_RECORD_VOTE)
+    self->exercised |= ELECTOR_PROPERTY_BIT (TERM_VOTE);
+  else if (record->kind == ELECTOR_RECORD_ACCEPT)
+    self->exercised |= ELECTOR_PROPERTY_BIT (WRITES);
+}
+
+/* Call it after each event, and at the end. self may be NULL. */
+static void
+check (Checks *self, ElectorTrace *trace)
+{
+  const ElectorState *end = elector_trace_get_end (trace);
+  guint criterion = 0;
+  char *reason = NULL;
+
+  if (self == NULL)
+    return;
+  for (self->folded = MAX (self->folded, elector_trace_get_first (trace));
+       self->folded < elector_trace_get_length (trace); self->folded++)
+    {
+      const ElectorRecord *record = elector_trace_get_record (trace, self->folded);
+
+      elector_deadlines_fold (&self->deadlines, end, record);
+      fold_evidence (self, record);
+      fold_load (self, record, end->config->n_nodes);
+    }
+  while ((reason = elector_deadlines_inspect (&self->deadlines, end, &criterion)) != NULL)
+    note_violation (self, criterion, end->time, reason);
+}
+
+static ElectorVerdict
+get_verdict (const Checks *self, guint criterion)
+{
+  if ((self->violated >> criterion & 1) == 0)
+    return ELECTOR_VERDICT_HOLDS;
+  return (self->promised >> criterion & 1) != 0 ? ELECTOR_VERDICT_BROKEN_PROMISE : ELECTOR_VERDICT_BROKEN;
+}
+
+/* Returns the criteria that need something that the program does not report, and that are therefore not shown. */
+static guint32
+list_unchecked (const ElectorCliPrinter *self, const ElectorState *end)
+{
+  const ElectorProtocol *protocol = end->config->protocol;
+  guint32 criteria = self->checks != NULL ? elector_protocol_list_unreported (protocol) : 0;
+
+  /* A run, unlike a search, shows a property that is not guaranteed. */
+  if (elector_protocol_knows (protocol, ELECTOR_PROPERTY_TERM_LEADER))
+    criteria &= ~ELECTOR_PROPERTY_BIT (TERM_LEADER);
+  return criteria;
+}
+
+/* Returns the criteria that nothing in the run could have violated. Those about writes are left out if it has none. */
+static guint32
+list_untested (const ElectorCliPrinter *self, const ElectorState *end)
+{
+  const Checks *checks = self->checks;
+  guint32 of_writes = ELECTOR_LOG_PROPERTIES | ELECTOR_PROPERTY_BIT (WRITES) | ELECTOR_CRITERION_BIT (PROGRESS);
+  guint32 criteria = 0;
+
+  if (checks == NULL)
+    return 0;
+  criteria = checks->criteria & ~checks->deadlines.exercised & ~checks->violated;
+  for (ElectorProperty property = 0; property < ELECTOR_N_PROPERTIES; property++)
+    if (elector_protocol_knows (end->config->protocol, property)
+        && elector_state_get_worst (end, property).verdict == ELECTOR_VERDICT_HOLDS
+        && (!elector_state_judges (end, property) || (checks->exercised >> property & 1) == 0))
+      criteria |= 1u << property;
+
+  /* An earlier commit says nothing of a write that is still waiting at the end. */
+  if (checks->deadlines.progress.first_write != 0 && checks->deadlines.progress.write != 0)
+    criteria |= checks->criteria & ~checks->violated & ELECTOR_CRITERION_BIT (PROGRESS);
+  return criteria & ~list_unchecked (self, end) & (end->client.asked > 0 ? G_MAXUINT32 : ~of_writes);
+}
+
+/* Returns the criteria beyond the properties that have a verdict. */
+static guint32
+list_judged (const ElectorCliPrinter *self, const ElectorState *end)
+{
+  const Checks *checks = self->checks;
+
+  return checks != NULL ? (checks->deadlines.exercised & ~list_untested (self, end)) | checks->violated : 0;
+}
+
+static const char *
+describe_check (const Checks *self, guint criterion)
+{
+  if (self->reasons[criterion] != NULL)
+    return self->reasons[criterion];
+  return criterion == ELECTOR_CRITERION_PROGRESS ? _("A connected majority commits writes.")
+                                                 : _("A leader without a majority steps down.");
 }
 
 /* --- JSON: one object a line --- */
@@ -279,6 +447,22 @@ properties_to_json (ElectorTrace *trace)
 }
 
 static void
+add_checks (json_t *object, const ElectorCliPrinter *self, const ElectorState *end)
+{
+  json_t *checks = json_object_get (object, "properties");
+
+  for (guint i = ELECTOR_N_PROPERTIES; i < ELECTOR_CRITERION_CUSTOM; i++)
+    if ((list_judged (self, end) >> i & 1) != 0)
+      json_array_append_new (checks, json_pack ("{s:s, s:s, s:o, s:I}",
+                                                "name", elector_criterion_to_id (i),
+                                                "verdict", elector_verdict_ids[get_verdict (self->checks, i)],
+                                                "why", elector_json_string (describe_check (self->checks, i)),
+                                                "breaks", (json_int_t) (self->checks->violated >> i & 1)));
+  json_object_set_new (object, "not_tested", elector_cli_criteria_to_json (list_untested (self, end)));
+  json_object_set_new (object, "not_checked", elector_cli_criteria_to_json (list_unchecked (self, end)));
+}
+
+static void
 add_leaders (json_t *object, const ElectorState *end)
 {
   ElectorNodeId leaders[ELECTOR_MAX_NODES];
@@ -369,6 +553,8 @@ print_summary_json (const ElectorCliPrinter *self, const ElectorCounts *counts, 
     json_object_set_new (object, "idle_faults", elector_json_strings ((char **) self->idle_faults->pdata));
   if (late->len > 0)
     json_object_set_new (object, "late_faults", elector_json_strings ((char **) late->pdata));
+  if (self->checks != NULL)
+    add_checks (object, self, end);
   elector_cli_print_json (object, FALSE);
 }
 
@@ -439,6 +625,28 @@ print_property (ElectorTrace *trace, ElectorProperty property)
 }
 
 static void
+print_checks (const ElectorCliPrinter *self, const ElectorState *end)
+{
+  guint32 untested = list_untested (self, end);
+  g_autofree char *names = elector_criteria_format (untested);
+  g_autofree char *note = g_strdup_printf (_("Not tested, because this run does not decide them: %s."), names);
+  g_autofree char *unchecked = elector_protocol_format_unchecked (end->config->protocol, list_unchecked (self, end));
+
+  for (guint i = ELECTOR_N_PROPERTIES; i < ELECTOR_CRITERION_CUSTOM; i++)
+    if ((list_judged (self, end) >> i & 1) != 0)
+      {
+        gboolean holds = get_verdict (self->checks, i) == ELECTOR_VERDICT_HOLDS;
+        g_autofree char *mark = holds ? g_strdup ("✓") : g_strdup_printf ("✗ %s.", elector_criterion_to_id (i));
+
+        print_escaped (mark, " ", describe_check (self->checks, i));
+      }
+  if (untested != 0)
+    print_escaped ("–", " ", note);
+  if (unchecked != NULL)
+    print_escaped ("–", " ", unchecked);
+}
+
+static void
 print_summary_text (const ElectorCliPrinter *self, const ElectorCounts *counts, const ElectorState *end)
 {
   g_autofree char *headline = elector_state_format_headline (end);
@@ -455,8 +663,9 @@ print_summary_text (const ElectorCliPrinter *self, const ElectorCounts *counts, 
         && (quantities[i].flags & ELECTOR_QUANTITY_BY_PROPERTY) == 0 && elector_counts_uses (counts, &quantities[i]))
       print_quantity (self, &quantities[i], counts, end);
   for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
-    if (elector_state_judges (end, (ElectorProperty) i))
+    if (elector_state_judges (end, (ElectorProperty) i) && (list_untested (self, end) >> i & 1) == 0)
       print_property (elector_run_get_trace (self->run), (ElectorProperty) i);
+  print_checks (self, end);
   if (world != NULL && world->first_node_error.kind == ELECTOR_RECORD_ERROR)
     print_escaped ("✗", " ", _("An error has stopped a node. The properties above count that node as crashed."));
   print_useless_faults (self, g_print);
@@ -485,6 +694,7 @@ step (ElectorCliPrinter *self, ElectorTime until)
   for (guint i = first; i < first + world->n_idle_faults - n_idle; i++) /* a step ends with one that is not idle */
     g_ptr_array_add (self->idle_faults,
                      elector_scenario_format_fault (elector_run_get_scenario (self->run), &world->faults[i]));
+  check (self->checks, elector_run_get_trace (self->run));
   return happened;
 }
 
@@ -601,12 +811,65 @@ misses_steps (ElectorRun *run)
   return FALSE;
 }
 
+/* Returns the criterion that is violated first among those that make the run fail, or ELECTOR_CRITERION_CUSTOM. */
+static guint
+find_failure (const ElectorCliPrinter *self, ElectorTime *time)
+{
+  const ElectorFinding *worst = elector_trace_get_end (elector_run_get_trace (self->run))->judge.worst;
+  guint first = ELECTOR_CRITERION_CUSTOM;
+
+  *time = ELECTOR_NEVER;
+  for (guint i = 0; i < (self->checks != NULL ? ELECTOR_CRITERION_CUSTOM : ELECTOR_N_PROPERTIES); i++)
+    {
+      ElectorVerdict verdict = i < ELECTOR_N_PROPERTIES ? worst[i].verdict : get_verdict (self->checks, i);
+      ElectorTime when = i < ELECTOR_N_PROPERTIES ? worst[i].time : self->checks->times[i];
+
+      if (when < *time && (verdict == ELECTOR_VERDICT_BROKEN_PROMISE
+                           || ((self->fail_on >> i & 1) != 0 && verdict == ELECTOR_VERDICT_BROKEN)))
+        {
+          first = i;
+          *time = when;
+        }
+    }
+  return first;
+}
+
+/* Captions tell a run as it goes, so they cannot say what its failure depends on. */
+static void
+print_account (const ElectorCliPrinter *self)
+{
+  ElectorTrace *trace = elector_run_get_trace (self->run);
+  const ElectorConfig *config = elector_trace_get_config (trace);
+  ElectorPlace place = elector_run_get_place (self->run);
+  ElectorTime time;
+  guint criterion = find_failure (self, &time);
+  g_autoptr (ElectorScenario) scenario = NULL;
+  g_autoptr (ElectorAccount) account = NULL;
+  g_auto (GStrv) lines = NULL;
+
+  if (criterion == ELECTOR_CRITERION_CUSTOM || criterion == ELECTOR_CRITERION_NO_FLOOD || self->checks == NULL
+      || elector_run_get_error (self->run) != NULL || config->n_nodes > ELECTOR_PLAN_MAX_NODES
+      || elector_trace_find_time (trace, time) > MAX_EXPLAINED_RECORDS)
+    return;
+  scenario = elector_run_make_scenario (self->run, &place);
+  account = elector_scenario_explain (scenario, criterion, time, elector_protocol_is_raft (config->protocol));
+  if (account == NULL)
+    return;
+  lines = elector_account_format (account);
+  g_print ("\n");
+  g_print (_("The violation of %s depends on these steps:\n"), elector_criterion_to_id (criterion));
+  for (guint i = 0; lines[i] != NULL; i++)
+    print_escaped ("", "", lines[i]);
+  if (criterion >= ELECTOR_N_PROPERTIES)
+    print_escaped ("✗", " ", describe_check (self->checks, criterion));
+}
+
 /* The exit status for a run that has come to its end. */
 static int
 conclude (const ElectorCliPrinter *self)
 {
   ElectorRun *run = self->run;
-  const ElectorState *end = elector_trace_get_end (elector_run_get_trace (run));
+  ElectorTime time;
   const GError *error = elector_run_get_error (run);
   const ElectorWorld *world = elector_run_is_recorded (run) ? NULL : elector_run_get_world (run);
 
@@ -627,29 +890,35 @@ conclude (const ElectorCliPrinter *self)
     }
   if (!elector_run_is_faithful (run))
     g_printerr (_("elector-cli: the saved interventions do not match the events of this run\n"));
-  for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
-    if (end->judge.worst[i].verdict == ELECTOR_VERDICT_BROKEN_PROMISE
-        || ((self->fail_on >> i & 1) != 0 && end->judge.worst[i].verdict == ELECTOR_VERDICT_BROKEN))
-      return ELECTOR_CLI_BROKEN;
+  if (find_failure (self, &time) != ELECTOR_CRITERION_CUSTOM)
+    return ELECTOR_CLI_BROKEN;
   return world != NULL && misses_steps (run) ? ELECTOR_CLI_STOPPED : ELECTOR_CLI_OK;
 }
 
-/* Plays a run to its end, unless it was recorded, and prints it. Returns the exit status for it. */
-int
-elector_cli_print_run (ElectorCliPrinter *self)
+static void
+finish (ElectorCliPrinter *self, ElectorTime until)
 {
-  ElectorTime until = elector_scenario_get_until (elector_run_get_scenario (self->run));
-  g_autoptr (GPtrArray) idle_faults = g_ptr_array_new_null_terminated (1, g_free, TRUE);
+  elector_run_advance (self->run, until);
+  check (self->checks, elector_run_get_trace (self->run));
+}
 
-  self->idle_faults = idle_faults;
-  if (self->beats)
-    {
-      elector_cli_advance (self->run, until);
-      if (self->format == ELECTOR_CLI_JSON)
-        print_recipe_json (self);
-      elector_cli_print_beats (elector_run_get_trace (self->run), self->since, self->format);
-      return conclude (self);
-    }
+static void
+play_beats (ElectorCliPrinter *self, ElectorTime until)
+{
+  while (step (self, until))
+    ;
+  finish (self, until);
+  print_useless_faults (self, g_printerr);
+  if (self->format == ELECTOR_CLI_JSON)
+    print_recipe_json (self);
+  elector_cli_print_beats (elector_run_get_trace (self->run), self->since, self->format);
+  if (self->format == ELECTOR_CLI_TEXT)
+    print_account (self);
+}
+
+static void
+play_records (ElectorCliPrinter *self, ElectorTime until)
+{
   while (self->since > 0 && step (self, self->since - 1))
     ;
   if (self->since > 0)
@@ -658,10 +927,31 @@ elector_cli_print_run (ElectorCliPrinter *self)
   do
     print_records (self);
   while (step (self, until));
-  elector_run_advance (self->run, until);
+  finish (self, until);
   print_records (self);
   elector_safety_clear (&self->safety);
   if (elector_run_get_error (self->run) == NULL) /* otherwise it has not come to its end */
     print_summary (self);
-  return conclude (self);
+}
+
+/* Plays a run to its end, unless it was recorded, and prints it. Returns the exit status for it. */
+int
+elector_cli_print_run (ElectorCliPrinter *self)
+{
+  ElectorTime until = elector_scenario_get_until (elector_run_get_scenario (self->run));
+  g_autoptr (GPtrArray) idle_faults = g_ptr_array_new_null_terminated (1, g_free, TRUE);
+  g_auto (Checks) checks = { 0 };
+  int status;
+
+  self->idle_faults = idle_faults;
+  if (!elector_run_is_recorded (self->run))
+    {
+      checks_init (&checks, elector_run_get_trace (self->run));
+      self->checks = &checks;
+      check (&checks, elector_run_get_trace (self->run));
+    }
+  (self->beats ? play_beats : play_records) (self, until);
+  status = conclude (self);
+  self->checks = NULL;
+  return status;
 }

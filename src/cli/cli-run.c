@@ -4,6 +4,7 @@
 
 #include "base/error.h"
 #include "base/units.h"
+#include "search/guarantees.h"
 
 #include <glib/gi18n.h>
 
@@ -43,32 +44,36 @@ parse_options (Options *self, int argc, char **argv, GError **error)
              || elector_cli_blame ("--since", error));
 }
 
-static gboolean
-refuse_property (const char *id, const ElectorProtocol *protocol, GError **error)
+static guint32
+list_criteria (const ElectorConfig *config)
 {
-  g_autoptr (GString) ids = g_string_new ("any");
+  guint32 criteria = elector_config_list_deadlines (config);
 
   for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
-    if (elector_protocol_knows (protocol, (ElectorProperty) i))
-      g_string_append_printf (ids, ", %s", elector_property_to_id ((ElectorProperty) i));
-  return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("--fail-on: %s has no property “%s”; choose from %s"),
-                         protocol->id, id, ids->str);
+    if (elector_protocol_knows (config->protocol, (ElectorProperty) i))
+      criteria |= 1u << i;
+  return criteria;
 }
 
 /* A property that is not monitored for the algorithm is refused, because it could never fail. ids may be NULL. */
 static gboolean
-parse_fail_on (char **ids, const ElectorProtocol *protocol, guint *properties, GError **error)
+parse_fail_on (char **ids, const ElectorConfig *config, guint *properties, GError **error)
 {
+  guint32 criteria = list_criteria (config);
+  g_autofree char *choices = elector_criteria_format (criteria);
+
   for (guint i = 0; ids != NULL && ids[i] != NULL; i++)
     {
-      ElectorProperty property;
+      guint32 named = g_str_equal (ids[i], "any") ? G_MAXUINT32 : 0;
 
-      if (g_str_equal (ids[i], "any"))
-        *properties = G_MAXUINT;
-      else if (elector_property_from_id (ids[i], &property) && elector_protocol_knows (protocol, property))
-        *properties |= 1u << property;
-      else
-        return refuse_property (ids[i], protocol, error);
+      for (guint criterion = 0; criterion < ELECTOR_CRITERION_CUSTOM; criterion++)
+        if (g_str_equal (ids[i], elector_criterion_to_id (criterion)))
+          named = criteria & 1u << criterion;
+      if (named == 0)
+        return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                               _("--fail-on: %s has no property “%s”; choose from any, %s"), config->protocol->id,
+                               ids[i], choices);
+      *properties |= named;
     }
   return TRUE;
 }
@@ -85,8 +90,8 @@ elector_cli_run (int argc, char **argv, GError **error)
     return ELECTOR_CLI_USAGE;
   if (printer->since > elector_scenario_get_until (elector_run_get_scenario (run)))
     return elector_refuse (error, ELECTOR_ERROR_RANGE, _("--since: the run ends before that time"));
-  if (!parse_fail_on (options.fail_on, elector_scenario_get_config (elector_run_get_scenario (run))->protocol,
-                      &printer->fail_on, error))
+  if (!parse_fail_on (options.fail_on, elector_scenario_get_config (elector_run_get_scenario (run)), &printer->fail_on,
+                      error))
     return ELECTOR_CLI_USAGE;
   printer->run = run;
   return elector_cli_print_run (printer);

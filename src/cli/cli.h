@@ -65,14 +65,16 @@ typedef struct
   gboolean all;          /* text: also what only passes the time */
   gboolean beats;        /* in place of records, only the decisive moments */
   ElectorTime since;     /* nothing before it is printed or counted */
-  guint fail_on;         /* bit i: any violation of property i makes the exit status 1 */
+  guint fail_on;         /* bit i: any violation of criterion i makes the exit status 1 */
   guint printed;         /* records that have been dealt with */
   ElectorCounts before; /* what had been counted when since came */
   GPtrArray *idle_faults; /* of char *: faults of the scenario that changed nothing */
   ElectorSafety safety; /* the logs after the last record that was printed as JSON */
+  struct ElectorCliChecks *checks; /* what is watched besides the properties; NULL for a recorded run */
 } ElectorCliPrinter;
 
 void elector_cli_print_json (const json_t *root, gboolean pretty);
+json_t *elector_cli_criteria_to_json (guint32 criteria);
 void elector_cli_add_given (json_t *object, const ElectorConfig *config);
 void elector_cli_add_recipe (json_t *object, ElectorScenario *scenario, guint64 seed, ElectorRun *run);
 

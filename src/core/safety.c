@@ -119,6 +119,18 @@ fold_log (ElectorSafety *self, const ElectorRecord *record)
     }
 }
 
+/* A node that has kept its commit index in a crash, but not its term, repeats a commit of a later term. That does not
+ * make the commit any older. */
+static gboolean
+is_recalled (const ElectorSafety *self, const ElectorCommit *commit)
+{
+  const GArray *commits = self->logs.commits;
+
+  return self->nodes[commit->node - 1].status.role != ELECTOR_ROLE_LEADER && commits->len > 0
+         && g_array_index (commits, ElectorCommit, commits->len - 1).term > commit->term
+         && elector_logs_count_committed (&self->logs, commit->entries) == commit->entries.length;
+}
+
 static void
 fold_commit (ElectorSafety *self, const ElectorRecord *record)
 {
@@ -133,7 +145,7 @@ fold_commit (ElectorSafety *self, const ElectorRecord *record)
       self->committer = record->node;
       self->unchecked |= BIT (COMMIT_MAJORITY);
     }
-  if (elector_logs_note_commit (&self->logs, &commit) == NULL)
+  if (is_recalled (self, &commit) || elector_logs_note_commit (&self->logs, &commit) == NULL)
     return;
   if ((self->unchecked & BIT (LEADER_COMPLETENESS)) != 0)
     suspect_leader (self);

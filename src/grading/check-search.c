@@ -208,13 +208,15 @@ static const char *
 explain_unexercised (guint32 criteria)
 {
   if ((criteria & BIT (LOG_MATCHING)) != 0)
-    return _ ("Undecided, because no node has reported a log with the terms of its entries.");
+    return _ ("Undecided, because no node has reported a log with the terms of its entries. In Python, that is "
+              "self.disk.log.");
   if ((criteria & ELECTOR_LOG_PROPERTIES) != 0)
-    return _ ("Undecided, because no node has reported a log with a committed write.");
+    return _ ("Undecided, because no node has reported a log with a committed write. In Python, those are "
+              "self.disk.log and self.commit_index.");
   if ((criteria & BIT (WRITES)) != 0)
     return _ ("Undecided, because no write was accepted in any run.");
   if ((criteria & BIT (TERM_VOTE)) != 0)
-    return _ ("Undecided, because no node has reported a vote.");
+    return _ ("Undecided, because no node has reported a vote. In Python, that is self.disk.voted_for.");
   if (criteria == PROGRESS)
     return _ ("Undecided, because no run had a connected majority.");
   return _ ("Undecided, because no run had a leader.");
@@ -249,6 +251,7 @@ format_work (const ElectorCheckSearch *self, const ElectorCheckResult *result)
 {
   ElectorQueryReport sum = sum_queries (self->result);
   g_autofree char *states = elector_format_count (sum.n_states);
+  g_autofree char *bounds = elector_fuzz_result_format_bounds (self->result);
   g_autoptr (GString) work = g_string_new (NULL);
   GString *text = g_string_new (NULL);
 
@@ -268,10 +271,12 @@ format_work (const ElectorCheckSearch *self, const ElectorCheckResult *result)
   if (!elector_check_result_has_passed (result))
     g_string_printf (text, _ ("Tried: %s."), work->str);
   else if (result->is_exhaustive)
-    g_string_printf (text, _ ("Nothing found in %s; exhaustive within the bounds."), work->str);
+    /* Translators: the second %s is a list like “3 nodes, asynchronous, terms up to 2, 1 crash” */
+    g_string_printf (text, _ ("Nothing found in %s; exhaustive within the bounds: %s."), work->str, bounds);
   else if (sum.is_complete)
-    g_string_printf (text, _ ("Nothing found in %s; exhaustive, except that silent ticks count as one step."),
-                     work->str);
+    g_string_printf (text, _ ("Nothing found in %s; exhaustive, except that silent ticks count as one step, within the "
+                              "bounds: %s."),
+                     work->str, bounds);
   else
     g_string_printf (text, _ ("Nothing found in %s; not exhaustive."), work->str);
   if (result->is_reduced)

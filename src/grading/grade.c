@@ -16,6 +16,7 @@ clear_result (gpointer data)
   g_free (result->points_note);
   g_free (result->work);
   g_free (result->run);
+  g_clear_pointer (&result->account, elector_account_unref);
   if (result->parts != NULL)
     elector_scenario_parts_clear (result->parts);
   g_free (result->parts);

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "search/fuzzer.h"
+#include "trace/account.h"
 
 typedef struct
 {
@@ -35,6 +36,7 @@ typedef struct
   ElectorScenarioParts *parts; /* Without a protocol. */
   ElectorTime time;            /* When it fails. */
   char *run;                   /* The text of the saved run, if that was asked for. */
+  ElectorAccount *account;     /* or NULL */
 } ElectorCheckResult;
 
 typedef struct

@@ -5,8 +5,10 @@
 #include "base/error.h"
 #include "grading/check-search.h"
 #include "grading/election-probe.h"
+#include "grading/hints.h"
 #include "run/run-file.h"
 #include "script/script.h"
+#include "search/guarantees.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -55,17 +57,40 @@ attach_run (const Grader *self, ElectorCheckResult *result, ElectorScenario *sce
   result->run = elector_run_file_format (branches);
 }
 
-static void
-add_failure (Grader *self, const ElectorCheck *check, const ElectorFailure *failure, const char *hint)
+/* A task is about Raft if it demands one leader per term or a property of logs, whatever the program says of itself. */
+static gboolean
+is_about_raft (const ElectorAssignment *assignment)
+{
+  guint32 properties = 0;
+
+  for (guint i = 0; i < assignment->checks->len; i++)
+    properties |= elector_assignment_get_check (assignment, i)->invariants
+                  | elector_assignment_get_check (assignment, i)->query.properties;
+  return (properties & (ELECTOR_PROPERTY_BIT (TERM_LEADER) | ELECTOR_LOG_PROPERTIES)) != 0;
+}
+
+/* Each reason names the number of nodes. The model checker's does so itself. */
+static char *
+format_reason (const ElectorFailure *failure)
 {
   guint n_nodes = elector_scenario_get_config (failure->scenario)->n_nodes;
 
+  if (failure->stage == ELECTOR_STAGE_MODEL_CHECKER)
+    return g_strdup (failure->reason);
+
   /* A walk ignores the delays and timeouts of the task, which its reason must not hide. */
-  g_autofree char *reason =
-      failure->stage == ELECTOR_STAGE_WALKS || failure->stage == ELECTOR_STAGE_TIMED_RUNS
-          ? g_strdup_printf (_ ("Random walk with %u nodes, in which events come in any order. %s"), n_nodes,
-                             failure->reason)
-          : g_strdup (failure->reason);
+  if (failure->stage == ELECTOR_STAGE_WALKS || failure->stage == ELECTOR_STAGE_TIMED_RUNS)
+    return g_strdup_printf (_ ("Random walk with %u nodes, in which events come in any order. %s"), n_nodes,
+                            failure->reason);
+  /* Translators: %s is a sentence that says what went wrong */
+  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s (Run with %u node.)", "%s (Run with %u nodes.)", n_nodes),
+                          failure->reason, n_nodes);
+}
+
+static void
+add_failure (Grader *self, const ElectorCheck *check, const ElectorFailure *failure, const char *hint)
+{
+  g_autofree char *reason = format_reason (failure);
   ElectorCheckResult *result = add_result (self->grade, check, ELECTOR_FUZZ_VIOLATED, reason);
   g_autoptr (ElectorScenario) scenario = NULL;
   ElectorScenarioParts parts;
@@ -77,6 +102,11 @@ add_failure (Grader *self, const ElectorCheck *check, const ElectorFailure *fail
   parts.description = g_strdup_printf ("%s: %s", _ (check->name), reason);
   scenario = elector_scenario_new (&parts);
   result->is_error = failure->criterion == ELECTOR_CRITERION_NO_ERROR;
+  if (!self->options->stops_at_loss || self->options->keeps_runs)
+    result->account = elector_failure_explain (failure, is_about_raft (self->assignment));
+  if (result->account != NULL && failure->status == ELECTOR_EXECUTION_VIOLATION
+      && elector_hints_choose_for_rule (check->hints, result->account->rule) != NULL)
+    hint = elector_hints_choose_for_rule (check->hints, result->account->rule);
   if (hint != NULL)
     result->hint = g_strdup (_ (hint));
   attach_run (self, result, scenario, failure->time);

@@ -9,7 +9,6 @@ grading_sources = files(
   'handout.c',
   'hints.c',
   'monitor.c',
-  'progress.c',
   'winner.c',
 )
 

@@ -3,8 +3,8 @@
 #include "grading/monitor.h"
 
 #include "core/node-ids.h"
-#include "grading/progress.h"
 #include "search/execution.h"
+#include "trace/progress.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -39,8 +39,10 @@ typedef struct
   gboolean is_dirty;   /* Whether there is news since the last inspection. */
   ElectorRecord stray; /* A SEND to a node that is no neighbor; its node is 0 if there is none. */
 
-  guint32 majority;         /* Bit i: node i is in a live and connected majority. */
-  ElectorProgress progress; /* Only if the check requires it. */
+  /* Only if the check requires progress. An execution has its own logs only while it watches a safety property. */
+  ElectorSafety logs;
+  ElectorProgress progress;
+
   ElectorHintSymptom symptom;
 } Monitor;
 
@@ -55,9 +57,9 @@ begin (const ElectorExecution *execution)
   for (guint node = 1; node <= ELECTOR_PLAN_MAX_NODES; node++)
     self->nodes[node] = (MonitorNode) { .down_until = -1, .minority_since = ELECTOR_NEVER };
   self->period_end = check->within;
-  self->majority = (2u << execution->setup.config.n_nodes) - 2;
+  elector_progress_init (&self->progress, execution->setup.config.n_nodes, check->within, TRUE);
   if (elector_check_requires (check, ELECTOR_REQUIRE_PROGRESS))
-    elector_progress_init (&self->progress, &execution->setup.config);
+    elector_safety_init (&self->logs, &execution->setup.config);
   return self;
 }
 
@@ -67,15 +69,16 @@ copy (gconstpointer data)
   const Monitor *other = data;
   Monitor *self = g_memdup2 (other, sizeof *other);
 
+  self->logs = (ElectorSafety) { 0 };
   if (elector_check_requires (self->check, ELECTOR_REQUIRE_PROGRESS))
-    elector_progress_copy (&self->progress, &other->progress);
+    elector_safety_copy (&self->logs, &other->logs);
   return self;
 }
 
 static void
 free_monitor (gpointer data)
 {
-  elector_progress_clear (&((Monitor *) data)->progress);
+  elector_safety_clear (&((Monitor *) data)->logs);
   g_free (data);
 }
 
@@ -231,7 +234,10 @@ fold (gpointer data, const ElectorExecution *execution, const ElectorRecord *rec
   const ElectorWorld *world = &execution->world;
 
   if (elector_check_requires (self->check, ELECTOR_REQUIRE_PROGRESS))
-    elector_progress_fold (&self->progress, execution, record, self->majority);
+    {
+      elector_safety_fold (&self->logs, record);
+      elector_progress_fold (&self->progress, &self->logs, record);
+    }
   switch ((int) record->kind)
     {
     case ELECTOR_RECORD_SEND:
@@ -265,21 +271,22 @@ note_fault (gpointer data, const ElectorExecution *execution, const ElectorFault
 {
   Monitor *self = data;
   const ElectorWorld *world = &execution->world;
+  ElectorNodeSet majority = { 0 };
 
   self->is_isolated = fault->time >= elector_execution_get_deadline (execution);
   self->is_dirty = TRUE;
   self->agreed = ELECTOR_NO_NODE;
   if (fault->kind != ELECTOR_FAULT_RECOVER && fault->kind != ELECTOR_FAULT_CAMPAIGN)
     restart_budgets (self, world->time);
-  elector_progress_note_fault (&self->progress, execution);
-  self->majority = 0;
   for (guint node = 1; node <= world->config.n_nodes; node++)
     {
       ElectorTime *since = &self->nodes[node].minority_since;
 
       *since = has_majority (world, node) ? ELECTOR_NEVER : MIN (*since, world->time);
-      self->majority |= (guint32) (is_live (world, node) && has_majority (world, node)) << node;
+      if (is_live (world, node) && has_majority (world, node))
+        elector_node_set_add (&majority, node);
     }
+  elector_progress_restart (&self->progress, fault->time, &majority);
 }
 
 /* --- Sentences --- */
@@ -527,16 +534,29 @@ inspect_messages (const Monitor *self, ElectorExecution *execution)
 static void
 inspect_progress (Monitor *self, ElectorExecution *execution)
 {
-  ElectorHintSymptom symptom = ELECTOR_HINT_OTHER;
+  static const ElectorHintSymptom symptoms[] = {
+    [ELECTOR_STALL_NO_LEADER] = ELECTOR_HINT_NO_LEADER,
+    [ELECTOR_STALL_NO_APPEND] = ELECTOR_HINT_NO_APPEND,
+    [ELECTOR_STALL_MISSING_ENTRY] = ELECTOR_HINT_MISSING_ENTRY,
+    [ELECTOR_STALL_NO_COMMIT] = ELECTOR_HINT_NO_COMMIT,
+    [ELECTOR_STALL_FOLLOWER_COMMIT] = ELECTOR_HINT_FOLLOWER_COMMIT,
+    [ELECTOR_STALL_OTHER] = ELECTOR_HINT_OTHER,
+  };
+  const ElectorWorld *world = &execution->world;
+  ElectorStall stall = ELECTOR_STALL_OTHER;
   g_autofree char *clause = NULL;
 
   /* The shrinker may take the client away. */
-  if (self->majority == 0 || execution->world.network.n_cuts > 0 || execution->world.client.interval == 0)
+  if (self->progress.majority.n == 0 || world->network.n_cuts > 0 || world->client.interval == 0)
     return;
   execution->exercised |= BIT (PROGRESS) << ELECTOR_CRITERION_CUSTOM;
-  clause = elector_progress_inspect (&self->progress, execution, self->majority, &symptom);
+
+  /* The events at the very end of the settling time still count. */
+  clause = elector_progress_inspect (&self->progress, &self->logs, &world->config,
+                                     execution->is_settled ? world->time : MIN (world->time, self->progress.settled_at - 1),
+                                     &stall);
   if (clause != NULL)
-    report (execution, ELECTOR_REQUIRE_PROGRESS, symptom, "%s", clause);
+    report (execution, ELECTOR_REQUIRE_PROGRESS, symptoms[stall], "%s", clause);
 }
 
 static void

@@ -55,7 +55,9 @@ elector_script_discover (ElectorScript *self)
     g_clear_error (&self->failure);
 
   /* The effects of a step depend on the fields that are shown. */
-  self->description.shows |= self->seen_fields;
+  self->description.shows |= self->seen_fields & ~(1U << ELECTOR_FIELD_COMMIT);
+  if ((self->seen_fields >> ELECTOR_FIELD_LOG_LENGTH & 1) != 0)
+    self->description.shows |= 1U << ELECTOR_FIELD_COMMIT; /* It may be reported only after the first commit. */
   elector_script_show_fields (self);
   elector_script_clear_cache (self);
   self->protocol.is_endless |= self->description.is_stateful && !self->traits.has_fingerprint;

@@ -317,7 +317,9 @@ note_fields (ElectorReply *self, json_t *root)
   if (elector_wire_get (root, "votes") != NULL)
     self->fields |= 1U << ELECTOR_FIELD_VALUES;
   if (elector_wire_get (root, "log_length") != NULL || elector_wire_get (root, "log_terms") != NULL)
-    self->fields |= 1U << ELECTOR_FIELD_LOG_LENGTH | 1U << ELECTOR_FIELD_LOG_TERM | 1U << ELECTOR_FIELD_COMMIT;
+    self->fields |= 1U << ELECTOR_FIELD_LOG_LENGTH | 1U << ELECTOR_FIELD_LOG_TERM;
+  if (elector_wire_get (root, "commit") != NULL)
+    self->fields |= 1U << ELECTOR_FIELD_COMMIT;
 }
 
 static char *

@@ -397,6 +397,11 @@ expect_guarantees (ElectorScript *self)
 {
   ElectorPromise *promises = self->protocol.promises;
   gboolean has_votes = (self->protocol.fields >> ELECTOR_FIELD_VOTE & 1) != 0;
+
+  /* A program may keep its vote under another name. With terms, a log or a count of votes shows that it votes. */
+  gboolean elects_by_votes = has_votes
+                             || (shows (self, ELECTOR_FIELD_TERM) && self->base.protocol == NULL && !self->is_shipped
+                                 && (shows (self, ELECTOR_FIELD_LOG_LENGTH) || shows (self, ELECTOR_FIELD_VALUES)));
   const ElectorPromise none = { ELECTOR_PROMISE_NEVER,
                                 N_ ("Elector does not know whether this algorithm is meant to guarantee that.") };
   const ElectorPromise timely = {
@@ -410,20 +415,20 @@ expect_guarantees (ElectorScript *self)
   const ElectorPromise always = { ELECTOR_PROMISE_ALWAYS, N_ ("An election by votes is expected to guarantee this.") };
 
   promises[ELECTOR_PROPERTY_SINGLE_LEADER] = none;
-  promises[ELECTOR_PROPERTY_AGREEMENT] = has_votes || shows (self, ELECTOR_FIELD_VALUES) ? majority : timely;
+  promises[ELECTOR_PROPERTY_AGREEMENT] = elects_by_votes || shows (self, ELECTOR_FIELD_VALUES) ? majority : timely;
   promises[ELECTOR_PROPERTY_AVAILABILITY] = promises[ELECTOR_PROPERTY_AGREEMENT];
   promises[ELECTOR_PROPERTY_WRITES] = none;
   promises[ELECTOR_PROPERTY_STABILITY] = none;
   if (shows (self, ELECTOR_FIELD_TERM))
-    promises[ELECTOR_PROPERTY_TERM_LEADER] = has_votes ? always : none;
+    promises[ELECTOR_PROPERTY_TERM_LEADER] = elects_by_votes ? always : none;
   if (has_votes)
     promises[ELECTOR_PROPERTY_TERM_VOTE] = always;
   if (shows (self, ELECTOR_FIELD_LOG_LENGTH))
     {
-      promises[ELECTOR_PROPERTY_COMMIT_MAJORITY] = has_votes ? always : none;
-      promises[ELECTOR_PROPERTY_LOG_MATCHING] = has_votes ? always : none;
+      promises[ELECTOR_PROPERTY_COMMIT_MAJORITY] = elects_by_votes ? always : none;
+      promises[ELECTOR_PROPERTY_LOG_MATCHING] = elects_by_votes ? always : none;
       if (shows (self, ELECTOR_FIELD_TERM))
-        promises[ELECTOR_PROPERTY_LEADER_COMPLETENESS] = has_votes ? always : none;
+        promises[ELECTOR_PROPERTY_LEADER_COMPLETENESS] = elects_by_votes ? always : none;
     }
 }
 

@@ -171,7 +171,7 @@ ask (ElectorScript *self, const ElectorConfig *config, const ElectorScriptKey *k
       g_set_error_literal (error, ELECTOR_SCRIPT_ERROR, ELECTOR_SCRIPT_ERROR_IMPURE, text);
       return NULL;
     }
-  self->seen_fields |= reply->fields;
+  g_atomic_int_or (&self->seen_fields, reply->fields);
   transition = elector_transition_new (self, config, key, reply, error);
   if (transition == NULL)
     return NULL;

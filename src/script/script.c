@@ -348,6 +348,20 @@ elector_script_get_base (ElectorScript *self)
 }
 
 gboolean
+elector_script_has_base_option (ElectorScript *self, const char *id)
+{
+  int rule = self->base.protocol != NULL ? elector_protocol_find_rule (self->base.protocol, id) : -1;
+
+  return rule >= 0 && elector_config_has_rule (&self->base, (guint) rule);
+}
+
+gboolean
+elector_script_has_reported_commit (ElectorScript *self)
+{
+  return ((guint32) g_atomic_int_get (&self->seen_fields) >> ELECTOR_FIELD_COMMIT & 1) != 0;
+}
+
+gboolean
 elector_script_is_shipped (ElectorScript *self)
 {
   return self->is_shipped;

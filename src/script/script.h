@@ -60,6 +60,12 @@ const char *elector_script_get_command (ElectorScript *self);
 /* The algorithm that BASED_ON names, or NULL. */
 const ElectorProtocol *elector_script_get_base (ElectorScript *self);
 
+/* Whether BASED_ON names an option of that algorithm, like "check-quorum". */
+gboolean elector_script_has_base_option (ElectorScript *self, const char *id);
+
+/* Whether any reply so far has had a commit index. */
+gboolean elector_script_has_reported_commit (ElectorScript *self);
+
 /* Whether the program handles an input. Others are ignored, like ELECTOR_INPUT_CAMPAIGN without start_election(). */
 gboolean elector_script_handles (ElectorScript *self, ElectorInputKind kind);
 

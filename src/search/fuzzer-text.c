@@ -61,8 +61,8 @@ elector_fuzz_result_format_work (const ElectorFuzzResult *self)
   return g_strdup (text->len > 0 ? text->str : _ ("no complete run"));
 }
 
-char *
-elector_fuzz_result_format_verdict (const ElectorFuzzResult *self, const ElectorPlan *plan)
+static char *
+format_outcome (const ElectorFuzzResult *self, const ElectorPlan *plan)
 {
   g_autofree char *work = elector_fuzz_result_format_work (self);
   g_autofree char *criteria = NULL;
@@ -85,10 +85,33 @@ elector_fuzz_result_format_verdict (const ElectorFuzzResult *self, const Elector
   if (self->refusal != NULL)
     return g_strdup_printf (_ ("Undecided: the model checker cannot run its search (%s). Tried: %s."), self->refusal,
                             work);
+  if (elector_plan_lacks_reports (plan))
+    return g_strdup_printf (_ ("Undecided: nothing was found, but the program cannot be checked for safety. Tried: %s."),
+                            work);
   if ((plan->invariants | plan->monitored) == 0)
     return g_strdup_printf (_ ("Undecided: the algorithm guarantees no property. Tried: %s."), work);
   return g_strdup_printf (_ ("Undecided: no run came to a point where it could violate %s. Tried: %s."), criteria,
                           work);
+}
+
+char *
+elector_fuzz_result_format_verdict (const ElectorFuzzResult *self, const ElectorPlan *plan)
+{
+  g_autofree char *outcome = format_outcome (self, plan);
+  g_autofree char *unchecked = elector_protocol_format_unchecked (plan->config.protocol, elector_plan_list_unchecked (plan));
+
+  return g_strjoin (" ", outcome, unchecked, NULL);
+}
+
+char *
+elector_fuzz_result_format_bounds (const ElectorFuzzResult *self)
+{
+  GString *text = g_string_new (NULL);
+
+  for (guint i = 0; i < self->queries->len; i++)
+    g_string_append_printf (text, "%s%s", i > 0 ? "; " : "",
+                            g_array_index (self->queries, ElectorQueryReport, i).bounds);
+  return g_string_free (text, FALSE);
 }
 
 char *

@@ -7,6 +7,7 @@
 #include "script/script.h"
 #include "search/archive.h"
 #include "search/faults.h"
+#include "search/guarantees.h"
 #include "search/query.h"
 #include "search/schedules.h"
 #include "search/setups.h"
@@ -469,7 +470,7 @@ elector_fuzz (const ElectorPlan *plan, ElectorEffort *effort, ElectorFuzzProgres
   if (result->failures->len > 0)
     result->outcome = ELECTOR_FUZZ_VIOLATED;
   else if (result->is_cut_short || result->refusal != NULL || (result->unexercised & plan->demanded) != 0
-           || result->unexercised == (plan->invariants | plan->monitored))
+           || result->unexercised == (plan->invariants | plan->monitored) || elector_plan_lacks_reports (plan))
     result->outcome = ELECTOR_FUZZ_UNDECIDED;
   return result;
 }

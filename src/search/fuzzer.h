@@ -74,5 +74,8 @@ char *elector_fuzz_result_format_work (const ElectorFuzzResult *self);
 char *elector_fuzz_result_format_verdict (const ElectorFuzzResult *self, const ElectorPlan *plan);
 char *elector_query_report_format (const ElectorQueryReport *self);
 
+/* Returns the bounds of the model checker's searches, translated. */
+char *elector_fuzz_result_format_bounds (const ElectorFuzzResult *self);
+
 /* Returns "term-leader, term-vote" for criteria below ELECTOR_CRITERION_CUSTOM. */
 char *elector_criteria_format (guint32 criteria);

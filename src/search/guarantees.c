@@ -2,19 +2,21 @@
 
 #include "search/guarantees.h"
 
+#include "core/node-ids.h"
 #include "core/state.h"
 #include "script/script.h"
 #include "search/execution.h"
 
 #include <glib/gi18n-lib.h>
 
-typedef struct
-{
-  ElectorConfig config; /* without bugs; state borrows it */
-  ElectorState state;
-  guint32 unguaranteed;   /* the properties of which any violation counts, because the user has asked for them */
-  ElectorTime waits_from; /* when the client began to write, or last had a write accepted */
-} Monitor;
+#define BIT ELECTOR_PROPERTY_BIT
+#define FIELD(name) (1U << ELECTOR_FIELD_##name)
+
+/* A cluster first needs a leader, and then has as long again to commit a write. */
+#define SETTLING_TIMES_FOR_PROGRESS 2
+
+/* A leader notices the loss of its majority within two election timeouts. It gets five: half of the settling time. */
+#define STEP_DOWN_PART 2
 
 ElectorConfig
 elector_config_without_bugs (const ElectorConfig *self)
@@ -45,6 +47,282 @@ elector_protocol_is_raft (const ElectorProtocol *protocol)
              || protocol->values[0].id != NULL);
 }
 
+/* --- What cannot be checked --- */
+
+/* What a program can report, in the order in which it is asked for, and the criteria that need it. */
+static const struct
+{
+  guint32 field;
+  guint32 criteria;
+  const char *name;
+  const char *attribute;
+  const char *member;
+} reports[] = {
+  { FIELD (TERM), BIT (TERM_LEADER) | BIT (TERM_VOTE) | BIT (LEADER_COMPLETENESS), N_ ("no term"), "self.disk.term",
+    "“term”" },
+  { FIELD (VOTE), BIT (TERM_LEADER) | BIT (TERM_VOTE), N_ ("no vote"), "self.disk.voted_for", "“vote”" },
+  { FIELD (LOG_LENGTH), ELECTOR_LOG_PROPERTIES, N_ ("no log"), "self.disk.log", "“log_terms”" },
+  { FIELD (COMMIT), BIT (COMMIT_MAJORITY) | BIT (LEADER_COMPLETENESS) | ELECTOR_CRITERION_BIT (PROGRESS),
+    N_ ("no commit index"), "self.commit_index", "“commit”" },
+};
+
+/* A program is not asked for what the algorithm that it is based on does not have. */
+static guint32
+list_missing_fields (const ElectorProtocol *protocol)
+{
+  const ElectorProtocol *base = NULL;
+  guint32 missing = (FIELD (TERM) | FIELD (VOTE) | FIELD (LOG_LENGTH)) & ~protocol->fields;
+
+  if (protocol->script == NULL || elector_script_is_shipped (protocol->script))
+    return 0;
+  base = elector_script_get_base (protocol->script);
+  if (protocol->has_log && has_field (protocol, ELECTOR_FIELD_LOG_LENGTH)
+      && !elector_script_has_reported_commit (protocol->script))
+    missing |= FIELD (COMMIT);
+  return base != NULL ? missing & base->fields : missing;
+}
+
+guint32
+elector_protocol_list_unreported (const ElectorProtocol *protocol)
+{
+  guint32 missing = list_missing_fields (protocol);
+  guint32 criteria = 0;
+
+  for (gsize i = 0; i < G_N_ELEMENTS (reports); i++)
+    criteria |= (missing & reports[i].field) != 0 ? reports[i].criteria : 0;
+
+  /* Two leaders of a term show without votes, if the program is known to be meant to have only one. */
+  if (protocol->promises[ELECTOR_PROPERTY_TERM_LEADER].kind == ELECTOR_PROMISE_ALWAYS)
+    criteria &= ~BIT (TERM_LEADER);
+  return criteria;
+}
+
+guint32
+elector_plan_list_unchecked (const ElectorPlan *plan)
+{
+  gboolean is_default = plan->monitor == &elector_guarantee_monitor && plan->demanded == 0;
+
+  return is_default ? elector_protocol_list_unreported (plan->config.protocol) : 0;
+}
+
+char *
+elector_protocol_format_unchecked (const ElectorProtocol *protocol, guint32 criteria)
+{
+  guint32 missing = list_missing_fields (protocol);
+  g_autofree char *names = elector_criteria_format (criteria);
+  g_autoptr (GString) lacks = g_string_new (NULL);
+  g_autoptr (GString) places = g_string_new (NULL);
+
+  if (criteria == 0)
+    return NULL;
+  for (gsize i = 0; i < G_N_ELEMENTS (reports); i++)
+    if ((missing & reports[i].field) != 0 && (criteria & reports[i].criteria) != 0)
+      {
+        g_string_append_printf (lacks, "%s%s", lacks->len > 0 ? ", " : "", _ (reports[i].name));
+        g_string_append_printf (places, "%s%s", places->len > 0 ? ", " : "",
+                                protocol->source != NULL ? reports[i].attribute : reports[i].member);
+      }
+  /* Translators: a list like “no term, no vote”, the names of properties, and a list like “self.disk.term” */
+  return g_strdup_printf (protocol->source != NULL
+                              ? _ ("Not checked, because the program reports %s: %s. If it has that state, keep it in %s.")
+                              : _ ("Not checked, because the program reports %s: %s. If it has that state, add %s to its "
+                                   "replies."),
+                          lacks->str, names, places->str);
+}
+
+gboolean
+elector_plan_lacks_reports (const ElectorPlan *plan)
+{
+  const ElectorProtocol *protocol = plan->config.protocol;
+  guint32 needed = FIELD (COMMIT);
+
+  if (elector_plan_list_unchecked (plan) == 0)
+    return FALSE;
+  if (elector_script_get_base (protocol->script) != NULL && elector_protocol_is_raft (protocol))
+    needed |= FIELD (TERM) | FIELD (VOTE) | (protocol->has_log ? FIELD (LOG_LENGTH) : 0);
+  return (list_missing_fields (protocol) & needed) != 0;
+}
+
+/* --- Deadlines --- */
+
+guint32
+elector_config_list_deadlines (const ElectorConfig *self)
+{
+  const ElectorProtocol *protocol = self->protocol;
+  ElectorPromiseKind availability = elector_config_get_promise (self, ELECTOR_PROPERTY_AVAILABILITY)->kind;
+  int rule = elector_protocol_find_rule (protocol, "check-quorum");
+  guint32 criteria = 0;
+
+  if (protocol->has_log && availability != ELECTOR_PROMISE_NONE && availability != ELECTOR_PROMISE_NEVER)
+    criteria |= ELECTOR_CRITERION_BIT (PROGRESS);
+  if (protocol->script != NULL ? elector_script_has_base_option (protocol->script, "check-quorum")
+                               : rule >= 0 && elector_config_has_rule (self, (guint) rule))
+    criteria |= ELECTOR_CRITERION_BIT (CHECK_QUORUM);
+  return criteria;
+}
+
+void
+elector_deadlines_init (ElectorDeadlines *self, const ElectorState *state, guint32 criteria)
+{
+  const ElectorProtocol *protocol = state->config->protocol;
+
+  *self = (ElectorDeadlines) { .watched = criteria, .n_nodes = state->config->n_nodes, .has_fault = TRUE };
+  elector_progress_init (&self->progress, self->n_nodes, SETTLING_TIMES_FOR_PROGRESS * state->judge.settle_time, FALSE);
+
+  /* Elector's own algorithms, and so their copies, may leave the commit index to the leader. */
+  self->progress.followers_commit = protocol->script != NULL && elector_script_get_base (protocol->script) == NULL
+                                    && !elector_script_is_shipped (protocol->script);
+  if ((criteria & ELECTOR_CRITERION_BIT (CHECK_QUORUM)) != 0)
+    self->windows = g_new0 (ElectorQuorumWindow, self->n_nodes + 1);
+}
+
+void
+elector_deadlines_clear (ElectorDeadlines *self)
+{
+  g_clear_pointer (&self->windows, g_free);
+}
+
+static void
+open_window (ElectorDeadlines *self, guint node, ElectorTime time)
+{
+  self->windows[node] = (ElectorQuorumWindow) { .since = time, .leads = self->windows[node].leads };
+  elector_node_set_add (&self->windows[node].heard, node);
+}
+
+/* Any message counts as a sign of life, which is the most that an implementation can make of it. */
+static void
+fold_quorum (ElectorDeadlines *self, const ElectorState *state, const ElectorRecord *record)
+{
+  ElectorQuorumWindow *window = &self->windows[record->node];
+
+  /* The rule has been put to the test once a leader without a majority has stepped down. */
+  if (record->kind == ELECTOR_RECORD_ROLE && window->leads && !elector_state_reaches_majority (state, record->node))
+    self->exercised |= ELECTOR_CRITERION_BIT (CHECK_QUORUM);
+  if (record->kind == ELECTOR_RECORD_ROLE || record->kind == ELECTOR_RECORD_CRASH)
+    window->leads = record->kind == ELECTOR_RECORD_ROLE && record->detail == ELECTOR_ROLE_LEADER;
+  if (record->kind == ELECTOR_RECORD_HOLD)
+    for (guint node = 1; node <= self->n_nodes; node++)
+      open_window (self, node, record->time);
+  else if (record->kind == ELECTOR_RECORD_DELIVER)
+    elector_node_set_add (&window->heard, record->peer);
+  if (record->kind == ELECTOR_RECORD_ROLE || record->kind == ELECTOR_RECORD_RESUME
+      || (record->kind == ELECTOR_RECORD_DELIVER && window->heard.n > self->n_nodes / 2))
+    open_window (self, record->node, record->time);
+}
+
+void
+elector_deadlines_fold (ElectorDeadlines *self, const ElectorState *state, const ElectorRecord *record)
+{
+  self->has_fault |= elector_record_is_fault (record);
+  if (record->kind == ELECTOR_RECORD_HOLD)
+    self->is_held = record->a != 0;
+  if ((self->watched & ELECTOR_CRITERION_BIT (PROGRESS)) != 0)
+    elector_progress_fold (&self->progress, &state->safety, record);
+  if (self->windows != NULL)
+    fold_quorum (self, state, record);
+}
+
+/* Returns the nodes that owe the client a commit. An algorithm that needs no more than a majority owes it on one side
+ * of a partition too. */
+static ElectorNodeSet
+find_majority (const ElectorState *state)
+{
+  ElectorNodeSet nodes = { 0 };
+
+  if (state->network.n_cuts > 0 || (!state->judge.only_majority && !elector_network_is_whole (&state->network)))
+    return nodes;
+  for (guint node = 1; node <= state->config->n_nodes; node++)
+    if (state->nodes[node - 1].status.condition == ELECTOR_CONDITION_PAUSED && !state->judge.only_majority)
+      return (ElectorNodeSet) { 0 };
+    else if (elector_state_reaches_majority (state, (ElectorNodeId) node))
+      elector_node_set_add (&nodes, node);
+  return nodes;
+}
+
+static char *
+inspect_progress (ElectorDeadlines *self, const ElectorState *state)
+{
+  ElectorStall stall = ELECTOR_STALL_OTHER;
+  g_autofree char *clause = NULL;
+  g_autofree char *now = NULL;
+  g_autofree char *calm = NULL;
+
+  if (self->is_held)
+    return NULL;
+  if (self->has_fault)
+    {
+      ElectorNodeSet majority = find_majority (state);
+
+      elector_progress_restart (&self->progress, state->judge.disturbed, &majority);
+    }
+  else if (self->disturbed != state->judge.disturbed)
+    elector_progress_restart (&self->progress, state->judge.disturbed, NULL);
+  self->has_fault = FALSE;
+  self->disturbed = state->judge.disturbed;
+  clause = elector_progress_inspect (&self->progress, &state->safety, state->config, state->time, &stall);
+  if (self->progress.n_commits > 0)
+    self->exercised |= ELECTOR_CRITERION_BIT (PROGRESS);
+  if (clause == NULL || (list_missing_fields (state->config->protocol) & FIELD (COMMIT)) != 0)
+    return NULL;
+  now = elector_execution_format_time (state->time);
+  calm = elector_execution_format_time (self->disturbed);
+  /* Translators: two times, and a clause like “node 2 lacks entry 3” */
+  return g_strdup_printf (_ ("At %s, with a majority up, connected and undisturbed since %s, %s."), now, calm, clause);
+}
+
+static char *
+inspect_quorum (ElectorDeadlines *self, const ElectorState *state)
+{
+  ElectorTime limit = state->judge.settle_time / STEP_DOWN_PART;
+
+  for (guint node = 1; node <= self->n_nodes && state->n_leaders > 0 && self->n_nodes > 1 && !self->is_held; node++)
+    {
+      const ElectorQuorumWindow *window = &self->windows[node];
+      g_autofree char *now = NULL;
+      g_autofree char *since = NULL;
+
+      if (state->time - window->since <= limit || !elector_status_leads (&state->nodes[node - 1].status))
+        continue;
+      now = elector_execution_format_time (state->time);
+      since = elector_execution_format_time (window->since);
+      return g_strdup_printf (_ ("At %s, node %u still leads, although it has not heard from a majority since %s. With "
+                                 "check-quorum, it must step down."),
+                              now, elector_config_get_id (state->config, node), since);
+    }
+  return NULL;
+}
+
+char *
+elector_deadlines_inspect (ElectorDeadlines *self, const ElectorState *state, guint *criterion)
+{
+  char *reason = NULL;
+
+  *criterion = ELECTOR_CRITERION_PROGRESS;
+  if ((self->watched & ELECTOR_CRITERION_BIT (PROGRESS)) != 0)
+    reason = inspect_progress (self, state);
+  if (reason == NULL && (self->watched & ELECTOR_CRITERION_BIT (CHECK_QUORUM)) != 0)
+    {
+      *criterion = ELECTOR_CRITERION_CHECK_QUORUM;
+      reason = inspect_quorum (self, state);
+    }
+  if (reason != NULL)
+    {
+      self->watched &= ~(1U << *criterion);
+      self->exercised |= 1U << *criterion;
+    }
+  return reason;
+}
+
+/* --- The monitor of a search --- */
+
+typedef struct
+{
+  ElectorConfig config; /* without bugs; state borrows it */
+  ElectorState state;
+  guint32 unguaranteed; /* the properties of which any violation counts, because the user has asked for them */
+  ElectorDeadlines deadlines;
+} Monitor;
+
 static gpointer
 begin (const ElectorExecution *execution)
 {
@@ -56,6 +334,9 @@ begin (const ElectorExecution *execution)
     if (elector_config_get_promise (&self->config, (ElectorProperty) i)->kind == ELECTOR_PROMISE_NEVER
         || elector_config_find_sacrifice (&self->config, (ElectorProperty) i) != NULL)
       self->unguaranteed |= 1U << i;
+  elector_deadlines_init (&self->deadlines, &self->state,
+                          execution->setup.criteria & execution->plan->monitored
+                              & elector_config_list_deadlines (&self->config));
   return self;
 }
 
@@ -68,6 +349,9 @@ copy (gconstpointer data)
   self->state = (ElectorState) { 0 };
   elector_state_copy (&self->state, &other->state);
   self->state.config = &self->config;
+  if (other->deadlines.windows != NULL)
+    self->deadlines.windows =
+        g_memdup2 (other->deadlines.windows, (other->deadlines.n_nodes + 1) * sizeof (ElectorQuorumWindow));
   return self;
 }
 
@@ -75,6 +359,7 @@ static void
 free_monitor (gpointer data)
 {
   elector_state_clear (&((Monitor *) data)->state);
+  elector_deadlines_clear (&((Monitor *) data)->deadlines);
   g_free (data);
 }
 
@@ -97,46 +382,8 @@ fold (gpointer data, const ElectorExecution *execution, const ElectorRecord *rec
   if (record->time > self->state.time)
     advance (self, record->time);
   elector_state_fold (&self->state, record);
-  if (record->kind == ELECTOR_RECORD_WRITES || record->kind == ELECTOR_RECORD_ACCEPT)
-    self->waits_from = record->time;
+  elector_deadlines_fold (&self->deadlines, &self->state, record);
   return elector_execution_is_part_of_election (execution, record);
-}
-
-/* Whether the algorithm owes the client a commit. */
-static gboolean
-can_make_progress (const Monitor *self)
-{
-  const ElectorState *state = &self->state;
-  guint n_up = elector_state_count_up (state);
-
-  if (state->client.interval == 0 || state->client.interval * state->config->n_nodes > state->judge.settle_time / 2
-      || !elector_network_is_whole (&state->network))
-    return FALSE;
-  for (guint i = 0; i < state->config->n_nodes; i++)
-    if (state->nodes[i].status.condition == ELECTOR_CONDITION_PAUSED)
-      return FALSE;
-  return n_up > state->config->n_nodes / 2;
-}
-
-static void
-inspect_progress (const Monitor *self, ElectorExecution *execution)
-{
-  const ElectorJudge *judge = &self->state.judge;
-  ElectorTime since = MAX (self->waits_from, judge->disturbed + judge->settle_time);
-  g_autofree char *from = NULL;
-  g_autofree char *until = NULL;
-
-  if (self->state.time < since || !can_make_progress (self))
-    return;
-  execution->exercised |= ELECTOR_CRITERION_BIT (PROGRESS);
-  if (self->state.time - since < judge->settle_time)
-    return;
-  from = elector_execution_format_time (since);
-  until = elector_execution_format_time (self->state.time);
-  elector_execution_fail (execution, ELECTOR_CRITERION_PROGRESS,
-                          g_strdup_printf (_ ("No write is accepted from %s to %s, although a majority is up and "
-                                              "connected, and nothing fails."),
-                                           from, until));
 }
 
 static void
@@ -144,8 +391,9 @@ inspect (gpointer data, ElectorExecution *execution)
 {
   Monitor *self = data;
   const ElectorJudge *judge = &self->state.judge;
-  guint32 watched = execution->setup.criteria & execution->plan->monitored;
-  guint32 properties = watched & ((1U << ELECTOR_N_PROPERTIES) - 1);
+  guint32 properties = execution->setup.criteria & execution->plan->monitored & ((1U << ELECTOR_N_PROPERTIES) - 1);
+  guint criterion = 0;
+  char *reason = NULL;
 
   advance (self, execution->world.time);
   if (self->state.time - judge->disturbed >= judge->settle_time)
@@ -160,8 +408,16 @@ inspect (gpointer data, ElectorExecution *execution)
           || (worst->verdict == ELECTOR_VERDICT_BROKEN && (self->unguaranteed >> property & 1) != 0))
         elector_execution_fail (execution, property, elector_execution_format_finding (execution, property, *worst));
     }
-  if ((watched & ELECTOR_CRITERION_BIT (PROGRESS)) != 0 && self->state.client.interval != 0)
-    inspect_progress (self, execution);
+  reason = elector_deadlines_inspect (&self->deadlines, &self->state, &criterion);
+  execution->exercised |= self->deadlines.exercised;
+  if (reason != NULL)
+    elector_execution_fail (execution, criterion, reason);
+}
+
+guint
+elector_guarantee_monitor_count_commits (const ElectorExecution *execution)
+{
+  return ((const Monitor *) execution->monitor)->deadlines.progress.n_commits;
 }
 
 static gboolean

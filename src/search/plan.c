@@ -33,7 +33,6 @@ static void
 choose_criteria (ElectorPlan *self, guint32 properties)
 {
   ElectorConfig sound = elector_config_without_bugs (&self->config);
-  const ElectorProtocol *protocol = sound.protocol;
 
   for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
     {
@@ -48,8 +47,8 @@ choose_criteria (ElectorPlan *self, guint32 properties)
       else
         self->monitored |= 1U << i;
     }
-  if (protocol->has_log && (self->monitored & BIT (AVAILABILITY)) != 0)
-    self->monitored |= ELECTOR_CRITERION_BIT (PROGRESS);
+  if ((self->monitored & BIT (AVAILABILITY)) != 0)
+    self->monitored |= elector_config_list_deadlines (&sound);
   self->demanded = properties;
 
   /* An algorithm that is safe in the asynchronous model must also recover from any state that it reaches there. */
@@ -123,7 +122,7 @@ elector_plan_keep_to_given_run (ElectorPlan *self)
 const char *
 elector_criterion_to_id (guint criterion)
 {
-  static const char *const ids[] = { "progress", "no-error", "no-flood" };
+  static const char *const ids[] = { "progress", "no-error", "no-flood", "check-quorum" };
 
   g_return_val_if_fail (criterion < ELECTOR_CRITERION_CUSTOM, NULL);
   return criterion < ELECTOR_N_PROPERTIES ? elector_property_to_id ((ElectorProperty) criterion)

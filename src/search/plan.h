@@ -11,9 +11,10 @@
 /* What a run can violate. The first criteria are the properties, with their numbers. */
 typedef enum
 {
-  ELECTOR_CRITERION_PROGRESS = ELECTOR_N_PROPERTIES, /* A calm majority accepts a write within the settling time. */
+  ELECTOR_CRITERION_PROGRESS = ELECTOR_N_PROPERTIES, /* A calm majority commits writes; see trace/progress.h. */
   ELECTOR_CRITERION_NO_ERROR,                        /* No step raises an error, and the program keeps running. */
   ELECTOR_CRITERION_NO_FLOOD,                        /* Messages and steps do not multiply. */
+  ELECTOR_CRITERION_CHECK_QUORUM,                    /* A leader that hears from no majority steps down. */
   ELECTOR_CRITERION_CUSTOM,                          /* This and the following ones, up to 31, are a monitor's own. */
 } ElectorCriterion;
 

@@ -484,6 +484,16 @@ clear_step (gpointer data)
   g_free (((ElectorAccountStep *) data)->text);
 }
 
+static ElectorAccount *
+new_account (void)
+{
+  ElectorAccount *self = g_atomic_rc_box_new0 (ElectorAccount);
+
+  self->steps = g_array_new (FALSE, FALSE, sizeof (ElectorAccountStep));
+  g_array_set_clear_func (self->steps, clear_step);
+  return self;
+}
+
 static void
 add_steps (const Teller *self, ElectorAccount *account, const Step *marked)
 {
@@ -521,7 +531,7 @@ elector_account_new (ElectorTrace *trace, GHashTable *messages, ElectorProperty 
   g_autofree guint *numbers = g_new0 (guint, steps->items->len);
   g_auto (ElectorRaftBreach) breach = { 0 };
   gboolean is_safety = property < ELECTOR_N_PROPERTIES && (ELECTOR_SAFETY_PROPERTIES >> property & 1) != 0;
-  ElectorAccount *self = g_atomic_rc_box_new0 (ElectorAccount);
+  ElectorAccount *self = new_account ();
   Teller teller = { steps, steps->config, is_raft, is_safety, TRUE, weights, numbers };
 
   if (is_raft)
@@ -529,8 +539,6 @@ elector_account_new (ElectorTrace *trace, GHashTable *messages, ElectorProperty 
   teller.tells_logs = (property != ELECTOR_PROPERTY_TERM_LEADER && property != ELECTOR_PROPERTY_TERM_VOTE)
                       || breach.rule == ELECTOR_RAFT_UP_TO_DATE;
   choose_steps (&teller, property, &breach);
-  self->steps = g_array_new (FALSE, FALSE, sizeof (ElectorAccountStep));
-  g_array_set_clear_func (self->steps, clear_step);
   add_steps (&teller, self, breach.step);
   self->rule = breach.rule;
   self->breach = g_steal_pointer (&breach.text);
@@ -626,4 +634,45 @@ elector_account_to_json (const ElectorAccount *self)
                         elector_json_string (self->breach));
   return json_pack ("{s:o, s:o?, s:o, s:I}", "steps", steps, "rule", breach, "nodes",
                     elector_json_strings (self->nodes), "ticks", (json_int_t) self->n_ticks);
+}
+
+static char *
+dup_text (const json_t *value)
+{
+  return g_strdup (json_is_string (value) ? json_string_value (value) : "");
+}
+
+ElectorAccount *
+elector_account_new_from_json (const json_t *object)
+{
+  const json_t *steps = json_object_get (object, "steps");
+  const json_t *nodes = json_object_get (object, "nodes");
+  const json_t *breach = json_object_get (object, "rule");
+  ElectorAccount *self = NULL;
+
+  if (!json_is_object (object))
+    return NULL;
+  self = new_account ();
+  for (ElectorRaftRule rule = ELECTOR_RAFT_NO_RULE + 1; rule < ELECTOR_RAFT_N_RULES; rule++)
+    if (g_strcmp0 (json_string_value (json_object_get (breach, "id")), elector_raft_rule_to_id (rule)) == 0)
+      self->rule = rule;
+  self->breach = self->rule != ELECTOR_RAFT_NO_RULE ? dup_text (json_object_get (breach, "breach")) : NULL;
+  for (gsize i = 0; i < json_array_size (steps); i++)
+    {
+      const json_t *item = json_array_get (steps, i);
+      ElectorAccountStep step = {
+        .number = (guint) json_integer_value (json_object_get (item, "number")),
+        .position = ELECTOR_NO_RECORD,
+        .time = json_integer_value (json_object_get (item, "time_us")),
+        .text = dup_text (json_object_get (item, "text")),
+        .is_marked = self->breach != NULL && json_is_true (json_object_get (item, "marked")),
+      };
+
+      g_array_append_val (self->steps, step);
+    }
+  self->nodes = g_new0 (char *, json_array_size (nodes) + 1);
+  for (gsize i = 0; i < json_array_size (nodes); i++)
+    self->nodes[i] = dup_text (json_array_get (nodes, i));
+  self->n_ticks = (guint) json_integer_value (json_object_get (object, "ticks"));
+  return self;
 }

@@ -41,5 +41,6 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorAccount, elector_account_unref)
 /* Returns the account as lines of plain text. */
 char **elector_account_format (const ElectorAccount *self);
 
-/* Returns null for NULL. */
+/* NULL is null. Positions are not kept. */
 json_t *elector_account_to_json (const ElectorAccount *self);
+ElectorAccount *elector_account_new_from_json (const json_t *object);

@@ -58,15 +58,6 @@ struct _ElectorBeats
 };
 
 static inline void
-elector_node_set_add (ElectorNodeSet *self, guint node)
-{
-  if (node == ELECTOR_NO_NODE || elector_node_set_has (self, node))
-    return;
-  self->bits[node / 32] |= 1u << node % 32;
-  self->n++;
-}
-
-static inline void
 elector_node_set_remove (ElectorNodeSet *self, guint node)
 {
   self->n -= elector_node_set_has (self, node);

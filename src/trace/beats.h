@@ -145,6 +145,15 @@ elector_node_set_has (const ElectorNodeSet *self, guint node)
   return (self->bits[node / 32] >> node % 32 & 1) != 0;
 }
 
+static inline void
+elector_node_set_add (ElectorNodeSet *self, guint node)
+{
+  if (node == ELECTOR_NO_NODE || elector_node_set_has (self, node))
+    return;
+  self->bits[node / 32] |= 1u << node % 32;
+  self->n++;
+}
+
 typedef struct _ElectorBeat ElectorBeat;
 
 struct _ElectorBeat

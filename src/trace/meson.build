@@ -19,6 +19,7 @@ trace_sources = files(
   'log-comparisons.c',
   'log-export.c',
   'pace.c',
+  'progress.c',
   'quantity.c',
   'raft-rules.c',
   'steps.c',

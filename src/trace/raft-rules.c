@@ -492,6 +492,87 @@ is_known_commit (const Checker *self, ElectorEntries entries)
   return elector_entries_get_term (entries, entries.length) == 0;
 }
 
+/* What a leader has received, from nodes that do not store an entry, that it may have taken for a confirmation. */
+typedef struct
+{
+  const Step *stale;     /* a reply to a request of an earlier term that arrived in this one */
+  const Step *old_match; /* a reply that arrived while it led an earlier term, from a log that was long enough */
+  const Step *rejection;
+} Suspects;
+
+/* Looks back from a step of the leader. stores is by node. Of a node's replies, the first is the one that was news. */
+static Suspects
+find_suspects (const Checker *self, const Step *last, guint32 index, const gboolean *stores)
+{
+  guint32 term = last->after.status.term;
+  Suspects found = { 0 };
+
+  for (const Step *step = last; step != NULL && step->head.kind != ELECTOR_RECORD_RECOVER; step = step->previous)
+    {
+      const Step **suspect = NULL;
+
+      if (!is_reply (self, step) || !is_from_leader (self, step->source) || stores[step->head.peer]
+          || !leads (&step->before))
+        continue;
+      if (elector_steps_is_rejection (self->steps, step))
+        suspect = step->after.status.term == term ? &found.rejection : NULL;
+      else if (step->source->after.log.length >= index && get_sender_term (step->source) < term)
+        suspect = step->after.status.term == term ? &found.stale : &found.old_match;
+      if (suspect != NULL
+          && (*suspect == NULL
+              || (*suspect != last && (*suspect)->head.peer == step->head.peer
+                  && (*suspect)->after.status.term == step->after.status.term)))
+        *suspect = step;
+    }
+  return found;
+}
+
+/* Whether no message of a step's type changes a log in this run, although messages of another type do. */
+static gboolean
+is_bare_heartbeat (const Checker *self, const Step *step)
+{
+  gboolean has_other = FALSE;
+
+  for (guint i = 0; i < self->steps->items->len; i++)
+    {
+      const Step *other = elector_steps_get (self->steps, i);
+
+      if (!is_receipt (self, other) || leads (&other->after) || !elector_run_step_changes_log (other))
+        continue;
+      if (other->message.type == step->message.type)
+        return FALSE;
+      has_other = TRUE;
+    }
+  return has_other;
+}
+
+/* A follower cannot check a heartbeat that has no previous entry. The leader then limits the commit index that it sends
+ * to the follower's matchIndex, as etcd does, so a wrong matchIndex shows here. */
+static void
+blame_match_index (Checker *self, const Step *step, guint32 index)
+{
+  g_autofree gboolean *stores = g_new (gboolean, self->n_nodes + 1);
+  guint id = get_id (self, step->node);
+  guint leader = get_id (self, step->head.peer);
+  Suspects found;
+
+  for (guint node = 0; node <= self->n_nodes; node++)
+    stores[node] = node != step->node;
+  found = find_suspects (self, step->source, index, stores);
+  if (found.stale != NULL)
+    mark (self, found.stale, ELECTOR_RAFT_STALE_REPLY,
+          _ ("Node %u, in term %u, received a reply from term %u. It later told node %u to commit entry %u, where "
+             "their logs differ."),
+          leader, get_sender_term (step), get_sender_term (found.stale->source), id, index);
+  else if (found.old_match != NULL)
+    mark (self, step->source, ELECTOR_RAFT_STALE_MATCH,
+          _ ("Node %u, in term %u, told node %u to commit entry %u, where their logs differ. Node %u had confirmed "
+             "that index only in term %u."),
+          leader, get_sender_term (step), id, index, id, found.old_match->after.status.term);
+  cite (self, found.stale != NULL ? NULL : found.old_match);
+  cite (self, step);
+}
+
 static void
 check_follower_commit (Checker *self, const Step *step)
 {
@@ -499,6 +580,8 @@ check_follower_commit (Checker *self, const Step *step)
   guint32 n_common = elector_entries_count_common (step->after.log, leader->log);
   guint id = get_id (self, step->node);
 
+  if (n_common < step->after.commit && is_bare_heartbeat (self, step))
+    blame_match_index (self, step, n_common + 1);
   if (n_common < step->after.commit)
     mark (self, step, ELECTOR_RAFT_COMMIT_LIMIT,
           _ ("Node %u committed its entry %u, of term %u, which its leader, node %u, does not have."), id, n_common + 1,
@@ -509,109 +592,78 @@ check_follower_commit (Checker *self, const Step *step)
           get_id (self, step->head.peer));
 }
 
-/* What a leader has heard of the entry that it commits. */
-typedef struct
-{
-  guint n_replicas;       /* the nodes that stored it when they sent a message of this term, and the leader */
-  const Step *stale;      /* a reply to a request of an earlier term that arrived in this one */
-  const Step *old_match;  /* a reply that arrived while it led an earlier term, from a log that was long enough */
-  const Step *rejection;  /* This and the two above are from nodes that are not among the replicas. */
-  gboolean is_last_wrong; /* The present message is not from a replica. */
-} Replicas;
-
-static gboolean
-is_stale_reply (const Checker *self, const Step *step, guint32 term)
-{
-  return is_reply (self, step) && is_from_leader (self, step->source) && get_sender_term (step->source) < term;
-}
-
-static Replicas
-count_replicas (const Checker *self, const Step *commit)
+/* Returns how many nodes stored the entry that a leader commits when they sent it a message of this term. The leader
+ * counts too. Sets stores, by node. */
+static guint
+count_replicas (const Checker *self, const Step *commit, gboolean *stores)
 {
   guint32 term = commit->after.status.term;
   guint32 index = commit->after.commit;
-  g_autofree gboolean *stores = g_new0 (gboolean, self->n_nodes + 1);
-  Replicas found = { .n_replicas = 1 };
+  guint n_replicas = 1;
 
-  for (const Step *step = commit; step != NULL && step->after.status.term == term && found.n_replicas < self->n_nodes;
+  for (const Step *step = commit; step != NULL && step->after.status.term == term && step->after.log.length >= index;
        step = step->previous)
     if (is_receipt (self, step) && !stores[step->head.peer] && get_sender_term (step) == term
         && elector_entries_count_common (step->source->after.log, commit->after.log) >= index)
       {
         stores[step->head.peer] = TRUE;
-        found.n_replicas++;
+        n_replicas++;
       }
-  if (found.n_replicas > self->n_nodes / 2)
-    return found;
-  found.is_last_wrong = is_receipt (self, commit) && !stores[commit->head.peer];
-  for (const Step *step = commit; step != NULL && step->head.kind != ELECTOR_RECORD_RECOVER; step = step->previous)
-    {
-      gboolean is_rejection = is_receipt (self, step) && elector_steps_is_rejection (self->steps, step);
-      gboolean is_long = is_receipt (self, step) && step->source->after.log.length >= index;
-
-      if (!is_reply (self, step) || !is_from_leader (self, step->source) || stores[step->head.peer]
-          || !leads (&step->before))
-        continue;
-      if (step->after.status.term < term)
-        found.old_match = found.old_match == NULL && is_long && !is_rejection ? step : found.old_match;
-      else if (is_rejection)
-        found.rejection = found.rejection == NULL ? step : found.rejection;
-      else if (found.stale == NULL && is_stale_reply (self, step, term) && (is_long || step == commit))
-        found.stale = step;
-    }
-  return found;
+  return n_replicas;
 }
 
 /* The matchIndex of a program is not visible. The message on which the leader commits is the best evidence of what it
  * has counted wrongly. Otherwise the sentence only adds what the leader had received from a node that it must not
  * count. */
 static void
-blame_replicas (Checker *self, const Step *step, const Replicas *found)
+blame_replicas (Checker *self, const Step *step, guint n_replicas, const gboolean *stores)
 {
   guint id = get_id (self, step->node);
   guint32 term = step->after.status.term;
   guint32 index = step->after.commit;
+  Suspects found = find_suspects (self, step, index, stores);
   g_autofree char *shortfall =
       g_strdup_printf (_ ("Node %u committed entry %u in term %u, when only %u of %u nodes had confirmed it."), id,
-                       index, term, found->n_replicas, self->n_nodes);
+                       index, term, n_replicas, self->n_nodes);
 
-  if (found->stale == step)
+  if (found.stale == step)
     mark (self, step, ELECTOR_RAFT_STALE_REPLY,
           _ ("Node %u, in term %u, committed entry %u on a reply to a request from term %u."), id, term, index,
           get_sender_term (step->source));
-  else if (found->rejection == step)
+  else if (found.rejection == step)
     mark (self, step, ELECTOR_RAFT_REJECTED_ENTRIES, _ ("%s It did so on a rejection from node %u."), shortfall,
           get_id (self, step->head.peer));
-  else if (found->is_last_wrong)
+  else if (is_receipt (self, step) && !stores[step->head.peer])
     mark (self, step, ELECTOR_RAFT_REPLICA_MAJORITY,
           _ ("%s It did so on a message from node %u, whose log matched its own only up to index %u."), shortfall,
           get_id (self, step->head.peer), elector_entries_count_common (step->source->after.log, step->after.log));
-  else if (found->stale != NULL)
+  else if (found.stale != NULL)
     mark (self, step, ELECTOR_RAFT_STALE_REPLY, _ ("%s In this term, it had received a reply of node %u from term %u."),
-          shortfall, get_id (self, found->stale->head.peer), get_sender_term (found->stale->source));
-  else if (found->old_match != NULL)
+          shortfall, get_id (self, found.stale->head.peer), get_sender_term (found.stale->source));
+  else if (found.old_match != NULL)
     mark (self, step, ELECTOR_RAFT_STALE_MATCH, _ ("%s Node %u had confirmed that index only in term %u."), shortfall,
-          get_id (self, found->old_match->head.peer), found->old_match->after.status.term);
-  else if (found->rejection != NULL)
+          get_id (self, found.old_match->head.peer), found.old_match->after.status.term);
+  else if (found.rejection != NULL)
     mark (self, step, ELECTOR_RAFT_REJECTED_ENTRIES, _ ("%s Node %u had sent a rejection."), shortfall,
-          get_id (self, found->rejection->head.peer));
+          get_id (self, found.rejection->head.peer));
   else
     mark (self, step, ELECTOR_RAFT_REPLICA_MAJORITY, "%s", shortfall);
-  cite (self, found->stale);
-  cite (self, found->old_match);
-  cite (self, found->rejection);
+  cite (self, self->breach->rule == ELECTOR_RAFT_STALE_REPLY ? found.stale : NULL);
+  cite (self, self->breach->rule == ELECTOR_RAFT_STALE_MATCH ? found.old_match : NULL);
+  cite (self, self->breach->rule == ELECTOR_RAFT_REJECTED_ENTRIES ? found.rejection : NULL);
 }
 
 /* An entry of an earlier term is safe if all nodes store it (section 5.4.2). */
 static void
 check_leader_commit (Checker *self, const Step *step)
 {
-  Replicas found = count_replicas (self, step);
+  g_autofree gboolean *stores = g_new0 (gboolean, self->n_nodes + 1);
+  guint n_replicas = count_replicas (self, step, stores);
   guint32 entry_term = elector_entries_get_term (step->after.log, step->after.commit);
 
-  if (found.n_replicas <= self->n_nodes / 2)
-    blame_replicas (self, step, &found);
-  else if (entry_term < step->after.status.term && found.n_replicas < self->n_nodes)
+  if (n_replicas <= self->n_nodes / 2)
+    blame_replicas (self, step, n_replicas, stores);
+  else if (entry_term < step->after.status.term && n_replicas < self->n_nodes)
     mark (self, step, ELECTOR_RAFT_OLD_TERM_COMMIT,
           _ ("Node %u, in term %u, committed entry %u of term %u without an entry of its own term."),
           get_id (self, step->node), step->after.status.term, step->after.commit, entry_term);

@@ -48,7 +48,7 @@ MEMBERS = {
     'leader': {'node', 'leader'},
     'verdict': {'property', 'verdict', 'reason'},
     'summary': {'messages', 'election_messages', 'elections', 'split_votes', 'leaders_elected', 'leader', 'leaders',
-                'leaderless_us', 'properties'},
+                'leaderless_us', 'properties', 'not_tested', 'not_checked'},
 }
 MESSAGES = {'ELECTION', 'OK', 'VICTORY', 'HEARTBEAT'}
 PROPERTIES = ['single-leader', 'agreement', 'availability', 'stability']

@@ -97,7 +97,7 @@ class Output(Case):
              "exhaustive": False, "reduced": False, "runs": 0, "states": 0, "work": None,
              "number": 2, "hidden": False, "points": 0, "max_points": 1, "points_note": None, "hint": None,
              "reason": "At 11 s, 5 s after the crash of node 2, node 1 has no leader; its leader must be 1, the "
-                       "highest live id."}]
+                       "highest live id. (Run with 2 nodes.)"}]
         self.assertEqual([{key: check[key] for key in expected[0]} for check in bad["checks"]], expected)
         self.assertIn("\ncursor=11s\n", (self.folder / "out/bad-2.elector").read_text())
 
@@ -125,9 +125,9 @@ class Output(Case):
         self.write({"b.assignment": SMALL.replace("faults=none", "faults=none\nhint=Set the leader."),
                     "idle.py": "class Node:\n    def start(self): pass\n",
                     "raises.py": "class Node:\n    def start(self): 1 / 0\n"})
-        self.assertRegex(self.grade("b.assignment", "idle.py"), r"At 5 s, before any fault, .*\n +Hint: Set the")
+        self.assertRegex(self.grade("b.assignment", "idle.py"), r"(?s)At 5 s, before any fault, .*\n +Hint: Set the")
         self.assertRegex(self.grade("b.assignment", "raises.py"),
-                         r"ZeroDivisionError.*\nFAIL  2.*\n +Same reason as check 1.\n$")
+                         r"ZeroDivisionError.*\n(?: +(?! |Hint).*\n)*FAIL  2.*\n +Same reason as check 1.\n$")
 
     def test_saved_runs_do_not_collide(self):
         names = ["a/x.py", "b/x.py", "b/X.py", "a-x.py", "a/x.py", "é" * 120 + ".py", "+++.py"]

@@ -21,3 +21,10 @@ foreach name : [
     timeout: test_timeout,
   )
 endforeach
+
+test('account', executable('test-account', 'test-account.c', dependencies: search_dep),
+  env: run_env,
+  protocol: 'tap',
+  suite: 'trace',
+  timeout: test_timeout,
+)

@@ -21,7 +21,7 @@
   F (name, TEXT) F (number, INT) F (is_hidden, INT) F (is_condition, INT) F (outcome, INT) F (is_error, INT) \
   F (is_refused, INT) F (reason, TEXT) F (same_as, INT) F (hint, TEXT) F (points, REAL) F (max_points, REAL) \
   F (points_undecided, INT) F (points_note, TEXT) F (work, TEXT) F (n_runs, INT) F (n_states, INT) \
-  F (is_exhaustive, INT) F (is_reduced, INT) F (parts, NONE) F (time, INT) F (run, TEXT)
+  F (is_exhaustive, INT) F (is_reduced, INT) F (parts, NONE) F (time, INT) F (run, TEXT) F (account, ACCOUNT)
 #define OPTION_FIELDS(F) \
   F (seed, INT) F (effort, INT) F (timeout, INT) F (keeps_runs, INT) F (isolates, INT) F (folder, TEXT) \
   F (checks, INT) F (stops_at_loss, INT)
@@ -38,12 +38,14 @@ G_STATIC_ASSERT (sizeof (ElectorGrade) == sizeof (GArray *));
 #define WRITE_TEXT(value) ((value) != NULL ? json_string (value) : json_null ())
 #define WRITE_INT(value) json_integer ((json_int_t) (value))
 #define WRITE_REAL(value) json_real (value)
+#define WRITE_ACCOUNT(value) elector_account_to_json (value)
 #define WRITE_NONE(value) json_null ()
 #define WRITE(member, kind) json_object_set_new (object, #member, WRITE_##kind (self->member));
 
 #define READ_TEXT(value) g_strdup (json_string_value (value))
 #define READ_INT(value) json_integer_value (value)
 #define READ_REAL(value) json_number_value (value)
+#define READ_ACCOUNT(value) elector_account_new_from_json (value)
 #define READ_NONE(value) NULL
 #define READ(member, kind) self->member = READ_##kind (json_object_get (object, #member));
 
