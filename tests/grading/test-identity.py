@@ -73,7 +73,8 @@ class Identity(Case):
         for names in (["mon_1_101_x.py", "mon_1_102_x.py", "tue_2_103_x.py", "wed_3_104_x.py"],
                       ["mon_1_101_ada.py", "mon_1_102_bob.py", "tue_2_103_cy.py"],
                       ["ada_7_1_x.py", "bob_7_2_x.py"], ["1_101_ada.py", "1_102_bob.py"], ["v_2026_03_x.py"],
-                      ["1_101_ada.py", "bob_7_2_x.py"], ["ada.py", "x_1_assignsubmission_file_x.py"]):
+                      ["sec_1_101_x.py", "sec_2_102_x.py"], ["1_101_ada.py", "bob_7_2_x.py"],
+                      ["ada.py", "x_1_assignsubmission_file_x.py"]):
             with self.subTest(names):
                 self.assert_class([(name[:-3], score) for score, name in enumerate(names, 1)], self.folder_of(*names))
 

@@ -269,6 +269,8 @@ elector_layout_doubt_canvas (GPtrArray *students, const ElectorAssignment *assig
       n_with_candidates += entries.n_candidates > 1;
       n_with_programs += entries.n_programs > 1;
     }
+  if (!has_mark && is_one_name && students->len > 1 && !first->name.is_anonymous)
+    return g_strdup_printf (_ ("every student would be called “%s”"), first->name.name);
   if (!has_mark && ((is_one_name && n_with_candidates > 0) || 2 * n_with_programs >= students->len))
     return g_strdup (_ ("several programs would belong to one student"));
   return NULL;
