@@ -39,7 +39,7 @@ unescape (const char *text)
   return g_string_free (value, FALSE);
 }
 
-/* Returns the text of a scalar, or NULL if it is empty, null or a reference. */
+/* Returns the text of a scalar, or NULL if it is empty, null, a reference or not UTF-8. */
 static char *
 parse_scalar (const char *text)
 {
@@ -64,7 +64,9 @@ parse_scalar (const char *text)
   else if (*text != '*' && !g_str_equal (text, "~") && !g_str_equal (text, "null"))
     g_string_append (value, text);
   g_strstrip (value->str);
-  return *value->str != '\0' ? g_utf8_normalize (value->str, -1, G_NORMALIZE_NFC) : NULL;
+  if (*value->str == '\0' || !g_utf8_validate (value->str, -1, NULL))
+    return NULL;
+  return g_utf8_normalize (value->str, -1, G_NORMALIZE_NFC);
 }
 
 /* Returns what follows ":key:" or "key:" at the start of a text, or NULL. */
