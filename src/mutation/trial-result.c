@@ -100,7 +100,8 @@ elector_line_trial_format_violation (const ElectorTrialPair *pair, guint criteri
     [ELECTOR_PROPERTY_COMMIT_MAJORITY] = N_ ("an entry is committed without a majority"),
     [ELECTOR_PROPERTY_LEADER_COMPLETENESS] = N_ ("a leader lacks a committed entry"),
     [ELECTOR_PROPERTY_LOG_MATCHING] = N_ ("two logs do not match"),
-    [ELECTOR_CRITERION_PROGRESS] = N_ ("a majority accepts no writes"),
+    [ELECTOR_CRITERION_PROGRESS] = N_ ("a majority does not commit writes"),
+    [ELECTOR_CRITERION_CHECK_QUORUM] = N_ ("a leader without a majority does not step down"),
     [ELECTOR_CRITERION_NO_ERROR] = N_ ("the program stops with an error"),
     [ELECTOR_CRITERION_NO_FLOOD] = N_ ("messages or steps multiply"),
   };
