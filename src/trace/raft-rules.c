@@ -241,12 +241,16 @@ check_recovered_log (Checker *self, const Step *step)
 }
 
 static void
-check_stale_leader (Checker *self, const Step *step)
+check_leader_term (Checker *self, const Step *step)
 {
   gboolean follows = step->after.status.leader == step->head.peer && step->before.status.leader != step->head.peer;
   guint id = get_id (self, step->node);
   guint sender = get_id (self, step->head.peer);
 
+  if (get_sender_term (step) > step->after.status.term && elector_run_step_changes_log (step))
+    mark (self, step, ELECTOR_RAFT_HIGHER_TERM,
+          _ ("Node %u stored entries from node %u, the leader of term %u, but stayed in term %u."), id, sender,
+          get_sender_term (step), step->after.status.term);
   if (get_sender_term (step) >= step->before.status.term)
     return;
   if (follows)
@@ -783,7 +787,7 @@ check_step (Checker *self, const Step *step, gboolean only_safety)
 {
   check_terms (self, step);
   if (is_from_leader (self, step))
-    check_stale_leader (self, step);
+    check_leader_term (self, step);
   check_vote (self, step);
   if (elector_run_step_wins (step) && self->breach->step == NULL)
     check_win (self, step);

@@ -129,6 +129,100 @@ class Case(command.Case):
         return {item["name"]: item["verdict"] for item in summary["properties"]}
 
 
+def plant(*changes, based_on=None):
+    """Returns the reference solution of raft-log with some changes, each a text and its replacement."""
+    source = pathlib.Path(command.DATA, "assignments/raft-log-reference.py").read_text()
+    for old, new in zip(changes[::2], changes[1::2]):
+        assert old in source, old
+        source = source.replace(old, new)
+    return source + (f"\n\nBASED_ON = {based_on!r}\n" if based_on else "")
+
+
+class Unchecked(Case):
+    def fuzz(self, source, status, *options):
+        return self.search("-a", self.write("x.py", source), "-n", "3", "--runs=3", *options, status=status)
+
+    def test_the_verdict_names_what_to_report(self):
+        for old, attribute, unchecked in [
+            ("voted_for", "self.disk.voted_for", ["term-vote"]),
+            ("disk.term", "self.disk.term", ["term-leader", "term-vote", "leader-completeness"]),
+            ("disk.log", "self.disk.log", ["commit-majority", "leader-completeness", "log-matching"]),
+            ("commit_index", "self.commit_index", ["commit-majority", "leader-completeness", "progress"]),
+        ]:
+            with self.subTest(old):
+                result = self.fuzz(plant(old, old + "2"), 3, "--time=1ms")
+                self.assertEqual(result["not_checked"], unchecked)
+                self.assertRegex(result["verdict"], f"Not checked, .*: {', '.join(unchecked)}\\. .*{attribute}")
+                _, summary = self.run_json("-a", str(self.folder / "x.py"), "-n", "3", "--until=21s",
+                                           "--fault=0s writes 1s", status=0)
+                self.assertEqual(summary["not_checked"], unchecked)
+
+    def test_a_raft_that_cannot_be_checked_is_undecided(self):
+        election = ELECTION.replace("voted_for", "ballot").replace("BASED_ON", "UNUSED")
+        self.assertEqual(self.fuzz(election, 0)["outcome"], "nothing-found")
+        result = self.fuzz(election + '\nBASED_ON = "raft"\n', 3)
+        self.assertTrue(result["finished"])
+        self.assertIn("cannot be checked for safety", result["verdict"])
+
+    def test_safety_is_checked_without_a_vote(self):
+        path = self.write("x.py", plant("voted_for", "ballot", "if last >= self.last_entry():", "if True:"))
+        faults = "0.1s campaign 1", "1s partition 1,2|3", "1.5s write 1", "3s crash 1", "3s heal", "3s campaign 3"
+        run = "-a", path, "-n", "3", "--until=6s", "--set=delay=10ms", *(f"--fault={fault}" for fault in faults)
+        self.assertEqual(self.get_verdicts(*run, status=1)["leader-completeness"], "broken-promise")
+        self.assertRegex(command.call("run", *run, "--beats")[1].decode(), r"\n→ .*votes for node 3.*\n.*behind its own")
+        failure, = self.search(*run, name="shrink", status=0)["failures"]
+        self.assertEqual(failure["account"]["rule"]["id"], "up-to-date")
+
+    def test_what_nothing_exercised_gets_no_tick(self):
+        run = "-a", "raft", "-n", "3", "--until=100ms", "--fault=0s write 1"
+        self.assertEqual(self.run_json(*run)[1]["not_tested"],
+                         ["single-leader", "term-leader", "term-vote", "writes", "stability", "commit-majority",
+                          "leader-completeness", "log-matching", "progress"])
+        self.assertNotIn("✓", command.call("run", *run)[1].decode())
+
+
+class Deadlines(Case):
+    def assert_found_and_replayed(self, source, name, words, *options):
+        result = self.search("-a", self.write("x.py", source), "-n", "3", "-o", ".", *options, status=1)
+        failure, = (failure for failure in result["failures"] if failure["property"] == name)
+        self.assertIn(words, failure["reason"])
+        self.assertEqual(self.get_verdicts(str(self.folder / failure["file"]), status=1)[name], "broken-promise")
+
+    def test_progress(self):
+        for changes, words in [
+            (("            self.advance_commit()\n", ""), "has not committed entry"),
+            (("min(commit, last)", "0"), "has not learned"),
+        ]:
+            with self.subTest(words):
+                self.assert_found_and_replayed(plant(*changes), "progress", words, "-p", "availability", "--runs=3")
+
+    def test_a_single_write_must_be_committed(self):
+        run = "-n", "3", "--fault=0s campaign 1", "--fault=2s write 1", "--until=25s"
+        stuck = self.write("stuck.py", plant("            self.advance_commit()\n", ""))
+        self.assertEqual(self.get_verdicts("-a", stuck, *run, status=1)["progress"], "broken-promise")
+        self.assertIn("progress", self.run_json("-a", stuck, *run[:-1], "--until=10s")[1]["not_tested"])
+        self.assertEqual(self.get_verdicts("-a", self.write("x.py", plant()), *run, status=0)["progress"], "holds")
+
+    def test_a_slow_program_may_catch_up(self):
+        slow = self.write("slow.py", plant("self.disk.log[prev:], commit", "self.disk.log[prev:prev + 1], commit"))
+        verdicts = self.get_verdicts("-a", slow, "-n", "3", "--fault=0s campaign 1", "--fault=1s writes 20ms",
+                                     "--fault=8s writes off", "--fault=8s crash 3", "--fault=9s write 1",
+                                     "--until=45s", status=0)
+        self.assertEqual(verdicts["progress"], "holds")
+
+    def test_check_quorum(self):
+        run = "-n", "3", "--fault=0s campaign 1", "--fault=2s partition 1|2,3", "--until=10s"
+        self.assertEqual(self.get_verdicts("-a", "raft", "--rule=check-quorum", *run, status=0)["check-quorum"], "holds")
+        self.assertNotIn("check-quorum", self.get_verdicts("-a", "raft", *run, status=0))
+        self.assert_found_and_replayed(plant(based_on="raft check-quorum"), "check-quorum", "must step down",
+                                       "-p", "availability", "--runs=3")
+
+    def test_a_flood_fails_again(self):
+        flood = ("class Node:\n    def start(self):\n        self.broadcast('PING')\n\n"
+                 "    def on_ping(self, sender):\n        self.broadcast('PING')\n")
+        self.assert_found_and_replayed(flood, "no-flood", "exceed the limit", "-p", "single-leader", "--runs=3")
+
+
 class Outcomes(Case):
     def test_nothing_found_names_the_work(self):
         result = self.search("-a", "raft", "--runs=480", status=0)

@@ -226,7 +226,6 @@ typedef struct
 {
   const char *name;
   ElectorRaftRule rule;
-  guint seed; /* that shows it soon; the test goes on from there */
   const char *changes[4]; /* pairs of a text in the reference solution and its replacement */
 } Bug;
 
@@ -235,49 +234,49 @@ typedef struct
 
 /* clang-format off */
 static const Bug bugs[] = {
-  { "forgets-term", RULE (PERSIST_TERM), 1, { START, START "        self.disk.term = 0\n" } },
-  { "forgets-vote", RULE (PERSIST_VOTE), 1, { START, START "        self.disk.voted_for = None\n" } },
-  { "forgets-log", RULE (PERSIST_LOG), 1, { START, START "        self.disk.log = []\n" } },
-  { "takes-any-term", RULE (TERM_ORDER), 1, { "if term > self.disk.term:", "if term != self.disk.term:" } },
-  { "keeps-leading", RULE (HIGHER_TERM), 1,
+  { "forgets-term", RULE (PERSIST_TERM), { START, START "        self.disk.term = 0\n" } },
+  { "forgets-vote", RULE (PERSIST_VOTE), { START, START "        self.disk.voted_for = None\n" } },
+  { "forgets-log", RULE (PERSIST_LOG), { START, START "        self.disk.log = []\n" } },
+  { "takes-any-term", RULE (TERM_ORDER), { "if term > self.disk.term:", "if term != self.disk.term:" } },
+  { "keeps-leading", RULE (HIGHER_TERM),
     { "                self.cancel(self.beat)\n", "                self.disk.term = term\n                return\n" } },
-  { "ignores-higher-term", RULE (HIGHER_TERM), 1,
+  { "ignores-higher-term", RULE (HIGHER_TERM),
     { "commit):\n        self.observe(term)\n", "commit):\n" } },
-  { "obeys-old-leader", RULE (STALE_REQUEST), 1, { "if term < self.disk.term:", "if False:" } },
-  { "votes-for-old-candidate", RULE (STALE_REQUEST), 1,
+  { "obeys-old-leader", RULE (STALE_REQUEST), { "if term < self.disk.term:", "if False:" } },
+  { "votes-for-old-candidate", RULE (STALE_REQUEST),
     { "if term == self.disk.term and self.disk.voted_for", "if self.disk.voted_for" } },
-  { "votes-twice", RULE (VOTE_ONCE), 1, { " and self.disk.voted_for in (None, sender)", "" } },
-  { "votes-twice-unreported", RULE (VOTE_ONCE), 1,
+  { "votes-twice", RULE (VOTE_ONCE), { " and self.disk.voted_for in (None, sender)", "" } },
+  { "votes-twice-unreported", RULE (VOTE_ONCE),
     { " and self.disk.voted_for in (None, sender)", "", "voted_for", "ballot" } },
-  { "no-restriction", RULE (UP_TO_DATE), 1, { "if last >= self.last_entry():", "if True:" } },
-  { "no-restriction-unreported", RULE (UP_TO_DATE), 1,
+  { "no-restriction", RULE (UP_TO_DATE), { "if last >= self.last_entry():", "if True:" } },
+  { "no-restriction-unreported", RULE (UP_TO_DATE),
     { "if last >= self.last_entry():", "if True:", "voted_for", "ballot" } },
-  { "counts-old-votes", RULE (STALE_VOTE), 1, { "if self.candidate and term == self.disk.term:", "if self.candidate:" } },
-  { "keeps-votes", RULE (STALE_VOTE), 1,
+  { "counts-old-votes", RULE (STALE_VOTE), { "if self.candidate and term == self.disk.term:", "if self.candidate:" } },
+  { "keeps-votes", RULE (STALE_VOTE),
     { "self.votes = {self.id}", "self.votes.add(self.id)", "False\n        self.votes = set()\n", "False\n" } },
-  { "counts-duplicates", RULE (DUPLICATE_VOTE), 1, { "self.votes.add(sender)", "self.votes.add(-len(self.votes))" } },
-  { "half-is-enough", RULE (VOTE_MAJORITY), 1, { "2 * len(self.votes) >", "2 * len(self.votes) >=" } },
-  { "never-follows", RULE (FOLLOW_LEADER), 1, { "        self.follow(sender)\n", "        self.candidate = False\n" } },
-  { "keeps-timer", RULE (ELECTION_TIMER), 1, { "self.follow(sender)\n        self.wait()\n", "self.follow(sender)\n" } },
-  { "appends-old-term", RULE (LEADER_APPEND), 1, { "log.append(self.disk.term)", "log.append(1)" } },
-  { "ignores-previous-term", RULE (CONSISTENCY_CHECK), 1,
+  { "counts-duplicates", RULE (DUPLICATE_VOTE), { "self.votes.add(sender)", "self.votes.add(-len(self.votes))" } },
+  { "half-is-enough", RULE (VOTE_MAJORITY), { "2 * len(self.votes) >", "2 * len(self.votes) >=" } },
+  { "never-follows", RULE (FOLLOW_LEADER), { "        self.follow(sender)\n", "        self.candidate = False\n" } },
+  { "keeps-timer", RULE (ELECTION_TIMER), { "self.follow(sender)\n        self.wait()\n", "self.follow(sender)\n" } },
+  { "appends-old-term", RULE (LEADER_APPEND), { "log.append(self.disk.term)", "log.append(1)" } },
+  { "ignores-previous-term", RULE (CONSISTENCY_CHECK),
     { " or self.term_at(prev) != prev_term:", " or not entries and self.term_at(prev) != prev_term:" } },
-  { "appends-blindly", RULE (COPY_ENTRIES), 1,
+  { "appends-blindly", RULE (COPY_ENTRIES),
     { "if log[prev:last] != entries:\n            log[prev:] = entries",
       "if log[prev:last] != entries:\n            log[prev:] = entries\n        else:\n            log += entries" } },
-  { "truncates", RULE (DELETE_CONFLICTS), 1, { "if log[prev:last] != entries:", "if entries:" } },
-  { "commits-what-it-gets", RULE (COMMIT_LIMIT), 1, { "min(commit, last)", "last" } },
-  { "trusts-old-replies", RULE (STALE_REPLY), 1,
+  { "truncates", RULE (DELETE_CONFLICTS), { "if log[prev:last] != entries:", "if entries:" } },
+  { "commits-what-it-gets", RULE (COMMIT_LIMIT), { "min(commit, last)", "last" } },
+  { "trusts-old-replies", RULE (STALE_REPLY),
     { "or term != self.disk.term:", "or (success and index > len(self.disk.log)):" } },
-  { "keeps-match-index", RULE (STALE_MATCH), 1,
+  { "keeps-match-index", RULE (STALE_MATCH),
     { "self.match_index = dict.fromkeys(self.peers, 0)",
       "self.match_index = {p: min(self.match_index.get(p, 0), len(self.disk.log) + 1) for p in self.peers}",
       "False\n        self.votes = set()\n        self.next_index = {}\n        self.match_index = {}\n", "False\n" } },
-  { "counts-rejections", RULE (REJECTED_ENTRIES), 1,
+  { "counts-rejections", RULE (REJECTED_ENTRIES),
     { "        if success:\n", "        if not success:\n            index = len(self.disk.log)\n        if True:\n" } },
-  { "commits-on-one-reply", RULE (REPLICA_MAJORITY), 1, { "stored[len(self.ring) // 2]", "stored[1]" } },
-  { "commits-old-terms", RULE (OLD_TERM_COMMIT), 1, { " and self.term_at(index) == self.disk.term", "" } },
-  { "accepts-at-once", RULE (EARLY_RESPONSE), 1,
+  { "commits-on-one-reply", RULE (REPLICA_MAJORITY), { "stored[len(self.ring) // 2]", "stored[1]" } },
+  { "commits-old-terms", RULE (OLD_TERM_COMMIT), { " and self.term_at(index) == self.disk.term", "" } },
+  { "accepts-at-once", RULE (EARLY_RESPONSE),
     { "log.append(self.disk.term)\n", "log.append(self.disk.term)\n        return True\n" } },
 };
 /* clang-format on */
@@ -309,6 +308,33 @@ assert_marked (const ElectorProtocol *protocol, guint32 options, ElectorRaftRule
   g_test_fail_printf ("no step is marked");
 }
 
+/* Node 1 leads terms 1 and 3. Node 2 confirms entries of term 1, which node 1 then loses. With a delay, its replies
+ * arrive only in term 3. Random runs rarely come to this. */
+static void
+assert_marked_after_return (const ElectorProtocol *protocol, ElectorRaftRule rule)
+{
+  static const char *const faults[] = {
+    "0.1s campaign 1",  "0.5s partition 1,2|3,4,5", "0.51s write 1",   "0.67s write 1",   "1.2s cut 1>2",
+    "1.2s campaign 3",  "1.3s write 3",             "1.5s heal",       "1.5s cut 1>2",    "1.5s cut 2-3",
+    "2.2s campaign 1",  "2.5s cut 1-4",             "2.5s cut 1-5",    "2.55s write 1",
+  };
+  g_autoptr (GError) error = NULL;
+  g_autoptr (ElectorScenario) scenario = NULL;
+  g_autoptr (ElectorAccount) account = NULL;
+  ElectorScenarioParts parts;
+
+  elector_scenario_parts_init (&parts, protocol, 5);
+  g_assert_true (elector_scenario_parts_set (&parts, "delay", "10ms", &error));
+  g_assert_true (elector_scenario_parts_set (&parts, "timeout", "20s..30s", &error));
+  for (gsize i = 0; i < G_N_ELEMENTS (faults); i++)
+    g_assert_true (elector_scenario_parts_add_fault (&parts, faults[i], &error));
+  if (rule == ELECTOR_RAFT_STALE_REPLY)
+    g_assert_true (elector_scenario_parts_add_fault (&parts, "0.5s delay 2>1 3s", &error));
+  scenario = elector_scenario_new (&parts);
+  account = elector_scenario_explain (scenario, ELECTOR_PROPERTY_COMMIT_MAJORITY, 6 * ELECTOR_SEC, TRUE);
+  g_assert_cmpstr (elector_raft_rule_to_id (account->rule), ==, elector_raft_rule_to_id (rule));
+}
+
 static void
 test_bug (gconstpointer data)
 {
@@ -320,7 +346,10 @@ test_bug (gconstpointer data)
   for (guint i = 0; i < G_N_ELEMENTS (bug->changes) && bug->changes[i] != NULL; i += 2)
     g_assert_cmpuint (g_string_replace (source, bug->changes[i], bug->changes[i + 1], 0), >, 0);
   script = load (source->str);
-  assert_marked (elector_script_get_protocol (script), 0, bug->rule, bug->seed);
+  if (bug->rule == ELECTOR_RAFT_STALE_REPLY || bug->rule == ELECTOR_RAFT_STALE_MATCH)
+    assert_marked_after_return (elector_script_get_protocol (script), bug->rule);
+  else
+    assert_marked (elector_script_get_protocol (script), 0, bug->rule, 1);
 }
 
 static void
@@ -332,13 +361,13 @@ test_built_in_bugs (void)
     ElectorRaftRule rule;
     guint seed;
   } cases[] = {
-    { RAFT_RULE_FORGETS_VOTE, ELECTOR_RAFT_PERSIST_VOTE },
-    { RAFT_RULE_COUNTS_STALE_VOTES, ELECTOR_RAFT_STALE_VOTE },
-    { RAFT_RULE_LIVE_MAJORITY, ELECTOR_RAFT_VOTE_MAJORITY },
-    { RAFT_RULE_WRITES_ALONE, ELECTOR_RAFT_EARLY_RESPONSE },
-    { RAFT_RULE_IGNORES_LOG, ELECTOR_RAFT_UP_TO_DATE },
+    { RAFT_RULE_FORGETS_VOTE, ELECTOR_RAFT_PERSIST_VOTE, 1 },
+    { RAFT_RULE_COUNTS_STALE_VOTES, ELECTOR_RAFT_STALE_VOTE, 1 },
+    { RAFT_RULE_LIVE_MAJORITY, ELECTOR_RAFT_VOTE_MAJORITY, 1 },
+    { RAFT_RULE_WRITES_ALONE, ELECTOR_RAFT_EARLY_RESPONSE, 1 },
+    { RAFT_RULE_IGNORES_LOG, ELECTOR_RAFT_UP_TO_DATE, 1 },
     { RAFT_RULE_COUNTS_REJECTIONS, ELECTOR_RAFT_REJECTED_ENTRIES, 465 },
-    { RAFT_RULE_COMMITS_OLD_TERMS, ELECTOR_RAFT_OLD_TERM_COMMIT },
+    { RAFT_RULE_COMMITS_OLD_TERMS, ELECTOR_RAFT_OLD_TERM_COMMIT, 1 },
   };
 
   for (gsize i = 0; i < G_N_ELEMENTS (cases); i++)
@@ -361,7 +390,7 @@ test_every_rule_has_a_bug (void)
 static void
 test_text (void)
 {
-  static const char file[] = "[elector]\nversion=1\n[run]\nalgorithm=raft\nnodes=3\nrules=counts-stale-votes\n"
+  static const char file[] = "[elector]\nversion=1\n[run]\nalgorithm=raft\nnodes=3\n[network]\ndelay=10ms\n[rules]\ncounts-stale-votes=true\n"
                              "[faults]\n1=0s hold on\n2=0s fire 3 election\n3=0s deliver 3>1 VOTE\n"
                              "4=0s fire 3 election\n5=0s deliver 1>3 VOTE-REPLY\n6=0s fire 3 heartbeat\n"
                              "7=0s write 3\n8=0s fire 2 election\n9=0s fire 2 election\n10=0s deliver 2>1 VOTE #2\n"
@@ -377,7 +406,27 @@ test_text (void)
   g_assert_no_error (error);
   account = elector_scenario_explain (scenario, ELECTOR_PROPERTY_TERM_LEADER, 0, TRUE);
   text = join (account);
-  g_assert_cmpstr (text, ==, "TEXT");
+  g_assert_cmpstr (text, ==, "   1. The timer “election” of node 3 fires. The node enters term 1, becomes a candidate, votes for "
+                   "itself, sends RequestVote.\n"
+                   "   2. Node 1 receives RequestVote (term 1) from node 3. It enters term 1, votes for node 3, sends "
+                   "Vote.\n"
+                   "   3. The timer “election” of node 3 fires. The node enters term 2, votes for itself.\n"
+                   "→  4. Node 3 receives Vote (term 1) from node 1, sent in step 2. It becomes the leader of term 2, "
+                   "extends its log to [2].\n"
+                   "      This step breaks a rule of Raft. Node 3, in term 2, counted a vote from term 1.\n"
+                   "      The rule: A candidate counts only the votes of its current term.\n"
+                   "   5. The timer “election” of node 2 fires. The node enters term 1, becomes a candidate, votes for "
+                   "itself.\n"
+                   "   6. The timer “election” of node 2 fires. The node enters term 2, votes for itself, sends "
+                   "RequestVote.\n"
+                   "   7. Node 1 receives RequestVote (term 2) from node 2. It enters term 2, votes for node 2, sends "
+                   "Vote.\n"
+                   "   8. Node 2 receives Vote (term 2) from node 1. It becomes the leader of term 2, extends its log "
+                   "to [2].\n"
+                   "At the end:\n"
+                   "  Node 1: knows no leader, term 2, log []\n"
+                   "  Node 2: leader, term 2, log [2]\n"
+                   "  Node 3: leader, term 2, log [2 2]");
   g_assert_cmpuint (account->n_ticks, ==, 1);
   object = elector_account_to_json (account);
   copy = elector_account_new_from_json (object);
