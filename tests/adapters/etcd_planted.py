@@ -17,10 +17,10 @@ CPU_SECONDS = 300
 
 
 def is_violated(cli, run, program, name):
-    status = subprocess.run([cli, 'run', run, f'--algorithm=exec:{program}', f'--fail-on={name}'],
-                            stdout=subprocess.DEVNULL).returncode
-    assert status in (0, 1), (run, program)
-    return status == 1
+    options = [] if name == 'no-error' else [f'--fail-on={name}']  # An error always fails a run.
+    result = subprocess.run([cli, 'run', run, f'--algorithm=exec:{program}', *options], capture_output=True)
+    assert result.returncode in (0, 1), result.stderr
+    return result.returncode == 1
 
 
 def search(options, program, folder):

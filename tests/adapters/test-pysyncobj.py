@@ -67,6 +67,13 @@ class PySyncObj(Case):
         self.run_json(*options, *inject(*LATE_REPLY), status=1)
         self.run_json(*options, *inject(*LATE_REPLY, '2s cut 2>1'))
 
+    def test_a_commit_index_that_outlives_the_term_does_not_blame_a_stale_leader(self):
+        faults = inject('500ms partition 1|2,3', '600ms campaign 2', '2.5s crash 3', '2.6s recover 3')
+        records, _ = self.run_json(pysyncobj(), '--nodes=3', '--until=3s', '--fail-on=leader-completeness', *BY_HAND,
+                                   *faults)
+        restart = next(i for i, record in enumerate(records) if record['kind'] == 'recover')
+        self.assertEqual(select(records[restart:], 'commit', 'safe_entries', 3)[0], 2)
+
     def test_a_failure_replays_over_ordered_links_without_the_library(self):
         with tempfile.TemporaryDirectory() as folder:
             path = os.path.join(folder, 'shrunk.elector')
