@@ -23,6 +23,7 @@ LINE_HOOK = '<line>'
 ORDER_HOOK = '<ordered>'
 PARAMETER_HOOK = '<parameter>'
 
+_DATACLASS_MARKERS = ('ClassVar', 'InitVar', 'KW_ONLY')
 _SET_OPERATORS = (ast.Sub, ast.BitAnd, ast.BitOr, ast.BitXor)
 
 
@@ -81,19 +82,30 @@ def _rewrite(node: Any, is_counted: bool) -> Any:
 
 def _guard_annotations(index: SourceIndex) -> None:
     """Python 3.9 cannot evaluate `int | None`, and before 3.14 a method cannot name its own class. So that a program
-    loads on every version, an annotation that fails is replaced by its text."""
-    if any(node.module == '__future__' and alias.name == 'annotations'
-           for node in index.nodes('ImportFrom') for alias in node.names):
-        return
+    loads on every version, an annotation that fails is replaced by its text.
+
+    This also takes the place of `from __future__ import annotations`, which makes them all text. Before 3.15, a
+    dataclass does not recognize the text "typing.ClassVar[int]", because `typing` is a copy of the module here."""
+    futures = [alias for node in index.nodes('ImportFrom') for alias in node.names
+               if node.module == '__future__' and alias.name == 'annotations']
+    for alias in futures:
+        alias.name, alias.asname = 'division', alias.asname or alias.name  # This feature has no effect.
     lines = index.text.encode(errors='replace').split(b'\n')
     for owner in index.nodes('arg', 'AnnAssign', 'FunctionDef'):
         field = 'returns' if type(owner) is ast.FunctionDef else 'annotation'
         node = getattr(owner, field)
-        if node is not None and type(node) not in (ast.Constant, ast.Starred):
-            text = b' '.join([*lines[node.lineno - 1:node.end_lineno - 1],
-                              lines[node.end_lineno - 1][:node.end_col_offset]])[node.col_offset:]
-            function = ast.Lambda(ast.arguments([], [], None, [], [], None, []), node, **_position(node))
-            setattr(owner, field, _call(ANNOTATION_HOOK, node, function, text.decode(errors='replace')))
+        if node is None or type(node) is ast.Constant:
+            continue
+        *first, last = lines[node.lineno - 1:node.end_lineno]
+        text = b' '.join([*first, last[:node.end_col_offset]])[node.col_offset:]
+        replacement = ast.Constant(text.decode(errors='replace'), **_position(node))
+        head = node.value if type(node) is ast.Subscript else node
+        is_marker = type(head) is ast.Attribute and head.attr in _DATACLASS_MARKERS
+        if is_marker or not (futures or type(node) is ast.Starred):
+            no_arguments = ast.arguments([], [], None, [], [], None, [])
+            function = ast.Lambda(no_arguments, head if is_marker else node, **_position(node))
+            replacement = _call(ANNOTATION_HOOK, node, function, replacement)
+        setattr(owner, field, replacement)
 
 
 def find_reported_lines(function: Any) -> set[int]:

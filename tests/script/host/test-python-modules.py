@@ -122,6 +122,13 @@ class Modules(unittest.TestCase):
                           'def drain(items: queue.Queue["Vote"]): pass\n')
         self.assertEqual(run_in_sandbox(source), ["Vote(term=1, next=None) ['term', 'next'] Pair(term=1, leader=None)"])
 
+    def test_markers_of_a_dataclass(self):
+        source = in_start('print(Vote(1), Vote.__annotations__["term"] == "int")', before=(
+            'import dataclasses, typing\n@dataclasses.dataclass\nclass Vote:\n'
+            '    last: typing.ClassVar[Vote] = None\n    term: int = 0\n    hint: dataclasses.InitVar[int] = 0\n'))
+        self.assertEqual(run_in_sandbox(source), ['Vote(term=1) False'])
+        self.assertEqual(run_in_sandbox('from __future__ import annotations\n' + source), ['Vote(term=1) True'])
+
     def test_hidden_state_is_still_found_in_an_annotated_class(self):
         for statement, words in ('View.seen.append(1)', 'View.seen'), ('View.count = 1', 'View.count'):
             with Child('python') as host:
