@@ -615,13 +615,13 @@ elector_cli_solve (int argc, char **argv, GError **error)
   if (solution == NULL || (options.output != NULL && !write_sheet (&options, solution, paper, error)))
     return ELECTOR_CLI_USAGE;
   if (options.question_only)
-    warn_author (&exercise);
+    warn_author (&solution->exercise);
   if (g_strcmp0 (options.output, "-") == 0)
     return ELECTOR_CLI_OK;
   elector_count_formula_init (&formula, solution);
   if (format == ELECTOR_CLI_JSON)
-    print_json (&exercise, options.question_only ? NULL : solution, &formula);
+    print_json (&solution->exercise, options.question_only ? NULL : solution, &formula);
   else
-    print_text (&exercise, options.question_only ? NULL : solution, &formula);
+    print_text (&solution->exercise, options.question_only ? NULL : solution, &formula);
   return ELECTOR_CLI_OK;
 }

@@ -231,8 +231,9 @@ count_positions (const ElectorConfig *config, const ElectorJourney *journey, gui
   guint n = config->n_nodes;
   guint from = elector_config_get_ring_position (config, journey->origin);
   guint to = elector_config_get_ring_position (config, node);
+  guint distance = journey->way > 0 ? to + n - from : from + n - to;
 
-  return ((journey->way > 0 ? to + n - from : from + n - to) + n - 1) % n + 1;
+  return distance > n ? distance - n : distance;
 }
 
 /* Candidates are so far apart that at most one probe passes another's origin in the same direction. That is a probe of

@@ -21,7 +21,6 @@ static const ElectorTextbookAlgorithm algorithms[] = {
                         "and every hop counts."),
       .find_formula = elector_count_formula_find_for_ring,
       .types = { "ELECTION", NULL, "ELECTED" },
-      .reply_timer = "ACK",
       .node_pattern = "\\b[0-9]+",
       .discards_requests = TRUE,
       .has_few_messages = TRUE,

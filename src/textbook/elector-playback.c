@@ -89,13 +89,18 @@ elector_playback_new (ElectorSolution *solution)
 {
   ElectorPlayback *self = g_object_new (ELECTOR_TYPE_PLAYBACK, NULL);
   g_autofree guint32 *positions = g_new0 (guint32, solution->records->len);
+  ElectorConfig config = solution->run_config;
   ElectorNetworkConfig network;
   ElectorTime end = 0;
 
   elector_network_config_init (&network);
   self->exercise = solution->exercise;
   self->question = elector_exercise_format_question (&solution->exercise);
-  self->trace = elector_trace_new (&solution->run_config, &network);
+
+  /* The explanations of the code say "node 3", which matches "S3" on the stage, but not "c". */
+  if (solution->exercise.notation.first_letter != '\0')
+    config.names = NULL;
+  self->trace = elector_trace_new (&config, &network);
 
   /* The trace inserts the monitor's verdicts, so a record's position differs from its index. */
   for (guint i = 0; i < solution->records->len; i++)

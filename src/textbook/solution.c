@@ -57,8 +57,7 @@ typedef struct
   ElectorTime timer_clock; /* It advances only when a timer fires. */
   ElectorTime time;        /* of the records */
 
-  ElectorElapsed now;                                    /* of the present step */
-  ElectorElapsed clocks[ELECTOR_EXERCISE_MAX_NODES + 1]; /* of each node's last step that mattered */
+  ElectorElapsed now; /* of the present step */
   ElectorElapsed leader_since[ELECTOR_EXERCISE_MAX_NODES + 1];
 
   ElectorRound round; /* the one whose messages are being sent */
@@ -430,7 +429,7 @@ deliver (Model *self, guint slot, GError **error)
       emit (self, head);
       return TRUE;
     }
-  self->now = self->clocks[head.node] = get_later (self->clocks[head.node], flight.arrival);
+  self->now = flight.arrival;
   if (!is_routine_message (self->config->protocol, flight.message.type))
     {
       self->solution->tallies[self->exercise_nodes[head.node]].n_received++;
@@ -495,6 +494,7 @@ fire_timer (Model *self, Timer *timer, GError **error)
   ElectorRecord set = *get_record (self, timer->set);
   guint n_messages = self->solution->messages->len;
   ElectorStatus before = self->statuses[set.node];
+  guint n_records = self->solution->records->len;
   gboolean has_acted = FALSE;
 
   if (++self->n_timeouts > ELECTOR_SOLUTION_MAX_TIMEOUTS)
@@ -506,18 +506,21 @@ fire_timer (Model *self, Timer *timer, GError **error)
                            elector_protocol_get_timer_name (self->config->protocol, set.detail),
                            elector_config_name_node (self->config, set.node));
   self->timer_clock = timer->deadline;
-  self->now = get_later (self->clocks[set.node], timer->expiry);
+  self->now = timer->expiry;
   if (!expire_timer (self, timer, error))
     return FALSE;
   has_acted = self->solution->messages->len > n_messages || self->statuses[set.node].role != before.role;
   self->round.timed_out[self->exercise_nodes[set.node]] |= has_acted;
-
-  /* A timer without a visible effect does not prolong the election. */
   if (has_acted || self->statuses[set.node].leader != before.leader)
     {
-      self->clocks[set.node] = self->now;
       self->solution->elapsed = get_later (self->solution->elapsed, self->now);
+      return TRUE;
     }
+
+  /* A timer without a visible effect does not prolong the election. If it sets another, they count as one timeout. */
+  for (guint i = 0; i < self->config->protocol->timers.length; i++)
+    if (get_timer (self, set.node, i)->set >= n_records)
+      get_timer (self, set.node, i)->expiry = self->now;
   return TRUE;
 }
 

@@ -7,8 +7,9 @@
  * Routine messages are delivered but not counted, and a round without counted messages is no round. A node
  * that crashes before a round does so as soon as the messages of the round before have been sent.
  *
- * Elapsed time is that of the longest chain of events. A message takes one message delay, and a timer that waits for a
- * reply takes two. Other timers are counted apart, as timeouts that are longer than any chain of messages.
+ * Elapsed time is that of the longest chain of events that cause one another. A message takes one message delay, and a
+ * timer that waits for a reply takes two. Other timers are counted apart, as timeouts that are longer than any chain of
+ * messages.
  *
  * The solution of an exercise with logs has candidates instead, and no rounds, messages, leaders or records. */
 

@@ -219,7 +219,7 @@ elector_exercise_format_conventions (const ElectorExercise *self)
                      "arrive. The others are not told, and their messages to it count."));
   if (!elector_exercise_is_ring (self))
     add_sentence (text, "%s", _ ("A timeout expires only when no message is in flight."));
-  if (algorithm->reply_timer != NULL && (!algorithm->is_ring || self->config.rules != 0))
+  if (algorithm->reply_timer != NULL)
     add_sentence (text, "%s", _ ("For the elapsed time, waiting in vain for a reply takes 2 message delays."));
   if (algorithm->convention != NULL && self->config.rules == 0)
     add_sentence (text, "%s", _ (algorithm->convention));

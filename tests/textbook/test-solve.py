@@ -272,8 +272,11 @@ class Solve(unittest.TestCase):
         self.assertEqual(elapsed('-a', 'ring', '--initiators=5'), (10, 0))
         self.assertEqual(elapsed('-a', 'zookeeper', '-n', '3'), (2, 1))
 
-        # Node 3 has node 4's OK after 3 delays, waits for its victory, then for a reply, and announces itself.
-        self.assertEqual(elapsed('--crashed=5,4@4', '--initiators=1')[1], 1)
+        # Node 3 has node 4's OK after 3 delays and waits for its VICTORY. It asks again (2), and announces itself (1).
+        self.assertEqual(elapsed('--crashed=5,4@4', '--initiators=1'), (6, 1))
+
+        # Of 14 messages, 3 go to the crashed node, and a timeout takes the place of each.
+        self.assertEqual(elapsed('-a', 'ring', '--rule=repair-ring', '--crashed=3@2', '--initiators=1'), (11, 3))
         self.assertIn(b'The election takes 4 message delays. Node 6 becomes the leader after 3', self.output(*EXAMPLE))
 
     def test_detected(self):
