@@ -471,7 +471,8 @@ print_json (const Job *self)
     elector_script_begin_transcript (self->plan.config.protocol->script);
   elector_cli_add_recipe (object, self->start, self->plan.seed, NULL);
   json_object_set_new (object, "min_nodes", json_integer (self->plan.min_nodes));
-  json_object_set_new (object, "properties", elector_cli_criteria_to_json (self->plan.invariants | self->plan.monitored));
+  json_object_set_new (object, "properties",
+                       elector_cli_criteria_to_json (self->plan.invariants | self->plan.monitored));
   json_object_set_new (object, "outcome", elector_json_string (elector_fuzz_outcome_to_id (self->result->outcome)));
   json_object_set_new (object, "verdict", elector_json_string (verdict));
   json_object_set_new (object, "finished", json_boolean (!self->result->is_cut_short));

@@ -552,9 +552,9 @@ inspect_progress (Monitor *self, ElectorExecution *execution)
   execution->exercised |= BIT (PROGRESS) << ELECTOR_CRITERION_CUSTOM;
 
   /* The events at the very end of the settling time still count. */
-  clause = elector_progress_inspect (&self->progress, &self->logs, &world->config,
-                                     execution->is_settled ? world->time : MIN (world->time, self->progress.settled_at - 1),
-                                     &stall);
+  clause = elector_progress_inspect (
+      &self->progress, &self->logs, &world->config,
+      execution->is_settled ? world->time : MIN (world->time, self->progress.settled_at - 1), &stall);
   if (clause != NULL)
     report (execution, ELECTOR_REQUIRE_PROGRESS, symptoms[stall], "%s", clause);
 }

@@ -86,8 +86,8 @@ format_outcome (const ElectorFuzzResult *self, const ElectorPlan *plan)
     return g_strdup_printf (_ ("Undecided: the model checker cannot run its search (%s). Tried: %s."), self->refusal,
                             work);
   if (elector_plan_lacks_reports (plan))
-    return g_strdup_printf (_ ("Undecided: nothing was found, but the program cannot be checked for safety. Tried: %s."),
-                            work);
+    return g_strdup_printf (
+        _ ("Undecided: nothing was found, but the program cannot be checked for safety. Tried: %s."), work);
   if ((plan->invariants | plan->monitored) == 0)
     return g_strdup_printf (_ ("Undecided: the algorithm guarantees no property. Tried: %s."), work);
   return g_strdup_printf (_ ("Undecided: no run came to a point where it could violate %s. Tried: %s."), criteria,
@@ -98,7 +98,8 @@ char *
 elector_fuzz_result_format_verdict (const ElectorFuzzResult *self, const ElectorPlan *plan)
 {
   g_autofree char *outcome = format_outcome (self, plan);
-  g_autofree char *unchecked = elector_protocol_format_unchecked (plan->config.protocol, elector_plan_list_unchecked (plan));
+  g_autofree char *unchecked =
+      elector_protocol_format_unchecked (plan->config.protocol, elector_plan_list_unchecked (plan));
 
   return g_strjoin (" ", outcome, unchecked, NULL);
 }

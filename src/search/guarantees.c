@@ -123,11 +123,12 @@ elector_protocol_format_unchecked (const ElectorProtocol *protocol, guint32 crit
                                 protocol->source != NULL ? reports[i].attribute : reports[i].member);
       }
   /* Translators: a list like “no term, no vote”, the names of properties, and a list like “self.disk.term” */
-  return g_strdup_printf (protocol->source != NULL
-                              ? _ ("Not checked, because the program reports %s: %s. If it has that state, keep it in %s.")
-                              : _ ("Not checked, because the program reports %s: %s. If it has that state, add %s to its "
-                                   "replies."),
-                          lacks->str, names, places->str);
+  return g_strdup_printf (
+      protocol->source != NULL
+          ? _ ("Not checked, because the program reports %s: %s. If it has that state, keep it in %s.")
+          : _ ("Not checked, because the program reports %s: %s. If it has that state, add %s to its "
+               "replies."),
+      lacks->str, names, places->str);
 }
 
 gboolean

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* What an algorithm guarantees beyond the properties of core/judge.h, what cannot be checked for it, and the monitor of
- * a search for violated guarantees. That monitor asks the monitor of every run, as if the algorithm's bugs were off, and
- * adds the deadlines. */
+ * a search for violated guarantees. That monitor asks the monitor of every run, as if the algorithm's bugs were off,
+ * and adds the deadlines. */
 
 #pragma once
 

@@ -165,8 +165,8 @@ static void
 add_witnesses (Teller *self, ElectorProperty property)
 {
   const ElectorSafety *final = &self->steps->final;
-  gboolean has_witness = self->is_safety && (final->violated >> property & 1) != 0
-                         && property != ELECTOR_PROPERTY_COMMIT_MAJORITY;
+  gboolean has_witness =
+      self->is_safety && (final->violated >> property & 1) != 0 && property != ELECTOR_PROPERTY_COMMIT_MAJORITY;
   g_autofree gboolean *is_done = g_new0 (gboolean, self->config->n_nodes + 1);
   gboolean is_last = TRUE;
 
@@ -275,10 +275,9 @@ format_message (const Teller *self, const ElectorMessage *message)
 
   for (guint i = 0; i < ELECTOR_MAX_MESSAGE_VALUES; i++)
     values[i] = elector_message_get_value (message, i);
-  text = elector_config_format_message (self->config, message->type, values,
-                                        values[ELECTOR_FIELDS_VALUE] != 0 || protocol->script == NULL
-                                            ? ELECTOR_MAX_MESSAGE_VALUES
-                                            : 0);
+  text = elector_config_format_message (
+      self->config, message->type, values,
+      values[ELECTOR_FIELDS_VALUE] != 0 || protocol->script == NULL ? ELECTOR_MAX_MESSAGE_VALUES : 0);
 
   /* A program's fields say so themselves. */
   if (protocol->script == NULL

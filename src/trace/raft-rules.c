@@ -268,8 +268,9 @@ check_leader_term (Checker *self, const Step *step)
 static ElectorNodeId
 get_candidate (const Step *grant)
 {
-  return grant->has_voted ? grant->after.ballot.vote : grant->head.kind == ELECTOR_RECORD_DELIVER ? grant->head.peer
-                                                                                                  : grant->node;
+  return grant->has_voted                             ? grant->after.ballot.vote
+         : grant->head.kind == ELECTOR_RECORD_DELIVER ? grant->head.peer
+                                                      : grant->node;
 }
 
 static void
@@ -385,8 +386,7 @@ count_votes (Checker *self, const Step *win)
       }
   for (const Step *step = win; step != NULL && step->head.kind != ELECTOR_RECORD_RECOVER && tally.stale == NULL;
        step = step->previous)
-    if (is_vote (self, step) && get_sender_term (step->source) < term
-        && (step == win || counts[step->head.peer] == 0))
+    if (is_vote (self, step) && get_sender_term (step->source) < term && (step == win || counts[step->head.peer] == 0))
       tally.stale = step;
   return tally;
 }
@@ -447,8 +447,9 @@ check_leader_log (Checker *self, const Step *step)
   guint id = get_id (self, step->node);
 
   if (n_kept < step->before.log.length)
-    mark (self, step, ELECTOR_RAFT_LEADER_APPEND, _ ("Node %u, the leader of term %u, deleted or changed its entry %u."),
-          id, step->after.status.term, n_kept + 1);
+    mark (self, step, ELECTOR_RAFT_LEADER_APPEND,
+          _ ("Node %u, the leader of term %u, deleted or changed its entry %u."), id, step->after.status.term,
+          n_kept + 1);
   else if (term != step->after.status.term)
     mark (self, step, ELECTOR_RAFT_LEADER_APPEND, _ ("Node %u, the leader of term %u, appended an entry of term %u."),
           id, step->after.status.term, term);

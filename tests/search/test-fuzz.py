@@ -169,7 +169,7 @@ class Unchecked(Case):
         faults = "0.1s campaign 1", "1s partition 1,2|3", "1.5s write 1", "3s crash 1", "3s heal", "3s campaign 3"
         run = "-a", path, "-n", "3", "--until=6s", "--set=delay=10ms", *(f"--fault={fault}" for fault in faults)
         self.assertEqual(self.get_verdicts(*run, status=1)["leader-completeness"], "broken-promise")
-        self.assertRegex(command.call("run", *run, "--beats")[1].decode(), r"\n→ .*votes for node 3.*\n.*behind its own")
+        self.assertRegex(command.call("run", *run, "--beats")[1].decode(), r"\n→ .*\n.*2 voted for node 3, whose")
         failure, = self.search(*run, name="shrink", status=0)["failures"]
         self.assertEqual(failure["account"]["rule"]["id"], "up-to-date")
 
@@ -212,7 +212,8 @@ class Deadlines(Case):
 
     def test_check_quorum(self):
         run = "-n", "3", "--fault=0s campaign 1", "--fault=2s partition 1|2,3", "--until=10s"
-        self.assertEqual(self.get_verdicts("-a", "raft", "--rule=check-quorum", *run, status=0)["check-quorum"], "holds")
+        verdicts = self.get_verdicts("-a", "raft", "--rule=check-quorum", *run, status=0)
+        self.assertEqual(verdicts["check-quorum"], "holds")
         self.assertNotIn("check-quorum", self.get_verdicts("-a", "raft", *run, status=0))
         self.assert_found_and_replayed(plant(based_on="raft check-quorum"), "check-quorum", "must step down",
                                        "-p", "availability", "--runs=3")

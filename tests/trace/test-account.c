@@ -36,12 +36,13 @@ move_message (ElectorRun *run, GRand *rand, ElectorFaultKind kind, guint slow)
       const ElectorMessage *message = &world->flights[slot].message;
 
       if (world->flights[slot].order != 0 && message->from != slow && message->to != slow)
-        return elector_run_intervene (run, &(ElectorFault) { .kind = kind,
-                                                             .node = message->from,
-                                                             .peer = message->to,
-                                                             .one_way = TRUE,
-                                                             .word = world->config.protocol->messages.ids[message->type],
-                                                             .ordinal = elector_world_get_ordinal (world, slot) });
+        return elector_run_intervene (run,
+                                      &(ElectorFault) { .kind = kind,
+                                                        .node = message->from,
+                                                        .peer = message->to,
+                                                        .one_way = TRUE,
+                                                        .word = world->config.protocol->messages.ids[message->type],
+                                                        .ordinal = elector_world_get_ordinal (world, slot) });
     }
   return FALSE;
 }
@@ -298,7 +299,8 @@ assert_marked (const ElectorProtocol *protocol, guint32 options, ElectorRaftRule
         continue;
       g_test_message ("seed %" G_GUINT64_FORMAT ": %s", seed, account->breach);
       if (account->rule != rule)
-        g_test_fail_printf ("%s instead of %s", elector_raft_rule_to_id (account->rule), elector_raft_rule_to_id (rule));
+        g_test_fail_printf ("%s instead of %s", elector_raft_rule_to_id (account->rule),
+                            elector_raft_rule_to_id (rule));
       for (guint i = 0; i < account->steps->len; i++)
         n_marked += g_array_index (account->steps, ElectorAccountStep, i).is_marked;
       g_assert_cmpuint (n_marked, ==, 1);
@@ -314,9 +316,13 @@ static void
 assert_marked_after_return (const ElectorProtocol *protocol, ElectorRaftRule rule)
 {
   static const char *const faults[] = {
-    "0.1s campaign 1",  "0.5s partition 1,2|3,4,5", "0.51s write 1",   "0.67s write 1",   "1.2s cut 1>2",
-    "1.2s campaign 3",  "1.3s write 3",             "1.5s heal",       "1.5s cut 1>2",    "1.5s cut 2-3",
-    "2.2s campaign 1",  "2.5s cut 1-4",             "2.5s cut 1-5",    "2.55s write 1",
+    "0.1s campaign 1", "0.5s partition 1,2|3,4,5",
+    "0.51s write 1",   "0.67s write 1",
+    "1.2s cut 1>2",    "1.2s campaign 3",
+    "1.3s write 3",    "1.5s heal",
+    "1.5s cut 1>2",    "1.5s cut 2-3",
+    "2.2s campaign 1", "2.5s cut 1-4",
+    "2.5s cut 1-5",    "2.55s write 1",
   };
   g_autoptr (GError) error = NULL;
   g_autoptr (ElectorScenario) scenario = NULL;
@@ -390,11 +396,12 @@ test_every_rule_has_a_bug (void)
 static void
 test_text (void)
 {
-  static const char file[] = "[elector]\nversion=1\n[run]\nalgorithm=raft\nnodes=3\n[network]\ndelay=10ms\n[rules]\ncounts-stale-votes=true\n"
-                             "[faults]\n1=0s hold on\n2=0s fire 3 election\n3=0s deliver 3>1 VOTE\n"
-                             "4=0s fire 3 election\n5=0s deliver 1>3 VOTE-REPLY\n6=0s fire 3 heartbeat\n"
-                             "7=0s write 3\n8=0s fire 2 election\n9=0s fire 2 election\n10=0s deliver 2>1 VOTE #2\n"
-                             "11=0s deliver 1>2 VOTE-REPLY\n12=0s crash 1\n";
+  static const char file[] =
+      "[elector]\nversion=1\n[run]\nalgorithm=raft\nnodes=3\n[network]\ndelay=10ms\n[rules]\ncounts-stale-votes=true\n"
+      "[faults]\n1=0s hold on\n2=0s fire 3 election\n3=0s deliver 3>1 VOTE\n"
+      "4=0s fire 3 election\n5=0s deliver 1>3 VOTE-REPLY\n6=0s fire 3 heartbeat\n"
+      "7=0s write 3\n8=0s fire 2 election\n9=0s fire 2 election\n10=0s deliver 2>1 VOTE #2\n"
+      "11=0s deliver 1>2 VOTE-REPLY\n12=0s crash 1\n";
   g_autoptr (GError) error = NULL;
   g_autoptr (ElectorScenario) scenario = elector_scenario_new_from_data (file, -1, "test", &error);
   g_autoptr (ElectorAccount) account = NULL;
@@ -406,7 +413,8 @@ test_text (void)
   g_assert_no_error (error);
   account = elector_scenario_explain (scenario, ELECTOR_PROPERTY_TERM_LEADER, 0, TRUE);
   text = join (account);
-  g_assert_cmpstr (text, ==, "   1. The timer “election” of node 3 fires. The node enters term 1, becomes a candidate, votes for "
+  g_assert_cmpstr (text, ==,
+                   "   1. The timer “election” of node 3 fires. The node enters term 1, becomes a candidate, votes for "
                    "itself, sends RequestVote.\n"
                    "   2. Node 1 receives RequestVote (term 1) from node 3. It enters term 1, votes for node 3, sends "
                    "Vote.\n"
@@ -438,9 +446,12 @@ int
 main (int argc, char **argv)
 {
   static const char *const correct[] = {
-    "data/assignments/raft-reference.py",        "data/assignments/raft-log-reference.py",
-    "tests/grading/solutions/raft-roles.py",     "tests/grading/solutions/raft-log-paper.py",
-    "tests/grading/solutions/raft-log-ticks.py", "tests/grading/solutions/raft-log-whole.py",
+    "data/assignments/raft-reference.py",
+    "data/assignments/raft-log-reference.py",
+    "tests/grading/solutions/raft-roles.py",
+    "tests/grading/solutions/raft-log-paper.py",
+    "tests/grading/solutions/raft-log-ticks.py",
+    "tests/grading/solutions/raft-log-whole.py",
     "tests/compat/releases/25a32a5b/drafts/my-raft.py",
   };
 
