@@ -133,6 +133,7 @@ typedef struct
   guint n_higher_terms;      /* nodes that have a higher term */
   guint n_same_term;         /* other nodes that have its term */
   guint n_votes;             /* other nodes that have voted for it in that term */
+  guint n_free_votes;        /* nodes that are two terms ahead, have not voted, and have no better log */
   guint n_better_logs;       /* nodes whose logs are more up to date */
   guint n_copies;            /* other nodes that have its last entry */
   guint n_conflicts;         /* nodes whose logs differ from its own at an index that both have */
@@ -149,11 +150,14 @@ compare_nodes (Standing *standing, const ElectorSafety *view, guint index)
     if (other != node)
       {
         guint32 common = elector_entries_count_common (node->log, other->log);
+        gboolean is_better = elector_walk_compare_logs (other->log, node->log) > 0;
 
         standing->n_higher_terms += other->status.term > node->status.term;
         standing->n_same_term += other->status.term == node->status.term;
         standing->n_votes += other->ballot.term == node->status.term && other->ballot.vote == index + 1;
-        standing->n_better_logs += elector_walk_compare_logs (other->log, node->log) > 0;
+        standing->n_free_votes +=
+            other->status.term > node->status.term + 1 && other->ballot.term < other->status.term && !is_better;
+        standing->n_better_logs += (guint) is_better;
         standing->n_copies += common == node->log.length;
         standing->n_conflicts += common < MIN (node->log.length, other->log.length);
         standing->lacks_commit |= common < other->commit;
@@ -214,7 +218,8 @@ visit_replication (ElectorArchive *self, const ElectorWalk *walk, guint index, c
 
 /* A node still has entries that it has replicated, but a node with a shorter log can win, and overwrite them. */
 static void
-visit_exposed_entries (ElectorArchive *self, const ElectorWalk *walk, guint index, const ElectorReplication *replication)
+visit_exposed_entries (ElectorArchive *self, const ElectorWalk *walk, guint index,
+                       const ElectorReplication *replication)
 {
   ElectorEntries replicated = replication->log;
   const ElectorSafety *view = &walk->execution->safety;
@@ -239,7 +244,8 @@ visit_exposed_entries (ElectorArchive *self, const ElectorWalk *walk, guint inde
 /* A node has lost entries that it had replicated, and will put new ones at their indexes. Whatever it remembers or
  * hears about the old ones is then wrong. stage tells how far it has come with that. */
 static void
-visit_lost_entries (ElectorArchive *self, const ElectorWalk *walk, guint index, const ElectorReplication *replication, guint stage)
+visit_lost_entries (ElectorArchive *self, const ElectorWalk *walk, guint index, const ElectorReplication *replication,
+                    guint stage)
 {
   ElectorEntries replicated = replication->log;
   const ElectorNodeView *node = &walk->execution->safety.nodes[index];
@@ -272,6 +278,8 @@ visit_node (ElectorArchive *self, const ElectorWalk *walk, guint index, const St
                     !leads && standing->awaits_old_reply));
   else if (is_newest && node->ballot.vote != ELECTOR_NO_NODE && past->has_restarted)
     visit (self, walk, FEATURE_ELECTION, FEATURE (role, 0, standing->n_same_term, 0));
+  else if (standing->n_free_votes > 0)
+    visit (self, walk, FEATURE_ELECTION, FEATURE (role, 0, 0, 1 + MIN (standing->n_free_votes, half)));
   if (leads || standing->lacks_commit)
     visit (self, walk, FEATURE_LOG,
            FEATURE (leads, better, copies, has_conflict, standing->lacks_commit, has_own_entry));
@@ -324,7 +332,7 @@ draw_size (ElectorArchive *self)
 static Feature *
 draw_feature (ElectorArchive *self, guint n_nodes)
 {
-  const guint weights[N_FEATURE_KINDS] = { 15, 15, 20, 40, 10 };
+  const guint weights[N_FEATURE_KINDS] = { 12, 22, 20, 40, 8 };
   GPtrArray *list = self->lists[n_nodes][elector_draw_weighted (&self->rng, weights, N_FEATURE_KINDS)];
   Feature *rarest = NULL;
 

@@ -11,7 +11,8 @@
 
 #include "search/execution.h"
 
-/* A kept state may be a dead end for a reason that its features omit. A new archive after so many walks limits the loss. */
+/* A kept state may be a dead end for a reason that its features omit. A new archive after so many walks limits the
+ * loss. */
 #define ELECTOR_WALKS_PER_ARCHIVE 256
 
 typedef struct ElectorArchive ElectorArchive;

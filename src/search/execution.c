@@ -5,15 +5,13 @@
 #include "core/judge-text.h"
 #include "core/node-ids.h"
 #include "core/ticks.h"
+#include "search/guarantees.h"
 #include "sim/world-moves.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
 #define BIT ELECTOR_PROPERTY_BIT
-
-/* A cluster of n nodes may have this many events and messages per simulated second, times n². */
-#define LOAD_MAX 1000
 
 /* A race changes the delays at most so often after boot or a fault. */
 #define MAX_RACES 48
@@ -139,7 +137,6 @@ take_record (ElectorRecord *record, gpointer data)
       break;
     case ELECTOR_RECORD_ROLE:
       self->exercised |= record->detail == ELECTOR_ROLE_LEADER ? BIT (SINGLE_LEADER) | BIT (TERM_LEADER) : 0;
-      self->n_milestones += record->detail == ELECTOR_ROLE_LEADER;
       break;
     case ELECTOR_RECORD_VOTE:
       self->exercised |= BIT (TERM_VOTE);
@@ -150,11 +147,9 @@ take_record (ElectorRecord *record, gpointer data)
     case ELECTOR_RECORD_COMMIT:
       if (is_telling_commit (self, record))
         self->exercised |= BIT (COMMIT_MAJORITY) | BIT (LEADER_COMPLETENESS);
-      self->n_milestones += elector_status_leads (&self->world.nodes[record->node - 1].status);
       break;
     case ELECTOR_RECORD_ACCEPT:
       self->exercised |= BIT (WRITES);
-      self->n_accepted++;
       break;
     case ELECTOR_RECORD_ERROR:
       stop (self, ELECTOR_EXECUTION_EXCEPTION, ELECTOR_CRITERION_NO_ERROR, format_exception (self, record));
@@ -219,7 +214,7 @@ inspect (ElectorExecution *self)
 static void
 check_load (ElectorExecution *self)
 {
-  guint limit = LOAD_MAX * self->world.config.n_nodes * self->world.config.n_nodes;
+  guint limit = ELECTOR_MAX_LOAD * self->world.config.n_nodes * self->world.config.n_nodes;
   g_autofree char *time = NULL;
 
   if (self->world.time / ELECTOR_SEC != self->second)

@@ -65,8 +65,6 @@ struct ElectorExecution
 
   ElectorNodeId actor;  /* The node whose step in the last event was part of an election, or 0. */
   gboolean was_visible; /* Whether the last fault has had a visible effect; see core/ticks.h. */
-  guint n_accepted;     /* writes */
-  guint n_milestones;   /* elections that were won, and commits by leaders */
   ElectorTime second;   /* The simulated second that load refers to. */
   guint load;           /* Events and messages in that second. */
 

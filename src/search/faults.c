@@ -3,6 +3,7 @@
 #include "search/faults.h"
 
 #include "base/intern.h"
+#include "search/guarantees.h"
 #include "search/setups.h"
 
 #define MIN_FAULTS 3
@@ -418,11 +419,11 @@ probe (ElectorExecution *execution)
   ElectorTime interval = execution->within / (N_PROBE_ROUNDS * (ElectorTime) execution->setup.config.n_nodes);
   ElectorFault writes = { .time = execution->world.time + 1, .kind = ELECTOR_FAULT_WRITES };
   ElectorTime until = writes.time + execution->within + interval;
-  guint n_accepted = execution->n_accepted;
+  guint n_commits = elector_guarantee_monitor_count_commits (execution);
 
   writes.delay.low = writes.delay.high = MAX (interval / ELECTOR_MSEC, 1) * ELECTOR_MSEC;
   elector_execution_inject (execution, &writes);
-  while (execution->n_accepted == n_accepted && elector_execution_step (execution, until))
+  while (elector_guarantee_monitor_count_commits (execution) == n_commits && elector_execution_step (execution, until))
     continue;
 }
 
@@ -433,15 +434,13 @@ probe_leader (ElectorExecution *execution)
   ElectorFault write = { .time = execution->world.time + 1,
                          .kind = ELECTOR_FAULT_WRITE,
                          .node = (ElectorNodeId) find_leader (execution, 1) };
-  guint n_accepted = execution->n_accepted;
+  guint n_commits = elector_guarantee_monitor_count_commits (execution);
 
   elector_execution_inject (execution, &write);
-  while (execution->n_accepted == n_accepted && elector_execution_step (execution, write.time + execution->within / 8))
+  while (elector_guarantee_monitor_count_commits (execution) == n_commits
+         && elector_execution_step (execution, write.time + execution->within / 8))
     continue;
-  if (execution->n_accepted == n_accepted)
-    return FALSE;
-  execution->exercised |= ELECTOR_CRITERION_BIT (PROGRESS);
-  return TRUE;
+  return elector_guarantee_monitor_count_commits (execution) != n_commits;
 }
 
 /* Ends a run in calm, from a time on. */

@@ -165,7 +165,8 @@ try_schedules (Fuzzer *self, gboolean is_sample)
 
 /* --- Random runs --- */
 
-/* A timed run depends only on the plan and its index. Returns it if it has failed or was aborted, and otherwise NULL. */
+/* A timed run depends only on the plan and its index. Returns it if it has failed or was aborted, and otherwise NULL.
+ */
 static ElectorExecution *
 run_timed (const ElectorPlan *plan, guint32 criteria, guint64 index, ElectorEffort *effort)
 {
@@ -281,7 +282,8 @@ try_random_runs (Fuzzer *self, guint64 n_runs)
       guint n_jobs = 0;
 
       for (; n_left > 0 && n_jobs < (script != NULL ? 1 : JOBS_PER_ROUND); n_left -= jobs[n_jobs++].n_runs)
-        jobs[n_jobs] = (Job) { .fuzzer = self, .index = self->n_jobs[stage]++, .n_runs = (guint) MIN (n_left, job_size) };
+        jobs[n_jobs] =
+            (Job) { .fuzzer = self, .index = self->n_jobs[stage]++, .n_runs = (guint) MIN (n_left, job_size) };
       if (script != NULL && self->plan->owns_script)
         elector_script_trim (script);
       if (script != NULL)
@@ -291,7 +293,8 @@ try_random_runs (Fuzzer *self, guint64 n_runs)
       g_qsort_with_data (jobs, (int) n_jobs, sizeof *jobs, compare_jobs, NULL);
       for (Job *job = jobs; job < jobs + n_jobs; job++)
         if (job->failure != NULL && !self->is_done
-            && (job->failure->status == ELECTOR_EXECUTION_ABORTED || (self->criteria >> job->failure->criterion & 1) != 0))
+            && (job->failure->status == ELECTOR_EXECUTION_ABORTED
+                || (self->criteria >> job->failure->criterion & 1) != 0))
           conclude (self, job->failure);
         else
           g_clear_pointer (&job->failure, elector_execution_free);

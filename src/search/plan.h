@@ -134,7 +134,7 @@ typedef struct
   guint walk_percent;  /* of the timed runs, which begin with a walk instead of timed faults */
   guint64 n_walks;
   const ElectorQuery *walk_bounds; /* Walks keep to its crashes, terms and timeouts; or NULL. */
-  guint64 idle_timers;   /* The search fills this in; see search/walk.h. */
+  guint64 idle_timers;             /* The search fills this in; see search/walk.h. */
 
   ElectorQuery queries[ELECTOR_PLAN_MAX_QUERIES];
   guint n_queries;
@@ -144,7 +144,7 @@ typedef struct
   gboolean owns_script;    /* Nobody else uses the program meanwhile, so the search may free what it has cached. */
   gboolean stops_at_first; /* Otherwise the search goes on for the other criteria. */
   gboolean skips_shrinking; /* The caller only asks whether there is a failure. */
-  guint n_threads;         /* 0: one for each core. A program always gets one. */
+  guint n_threads;          /* 0: one for each core. A program always gets one. */
 } ElectorPlan;
 
 /* Plans the search of "elector-cli fuzz". properties are those to check, or 0 for all that the algorithm guarantees

@@ -452,7 +452,8 @@ sweep_restarts (Sweep *self)
     }
 }
 
-/* Crashes the first leader of the largest cluster as soon as it leads. Its announcement is then in flight for longest. */
+/* Crashes the first leader of the largest cluster as soon as it leads. Its announcement is then in flight for longest.
+ */
 static void
 sweep_first_leaders (Sweep *self)
 {

@@ -109,7 +109,7 @@ draw_rates (Walker *self)
   weights[MOVE_OLD_MESSAGES] = PICK (self, 0, 1, 3) * 6;
   weights[MOVE_RANDOM_STEPS] = PICK (self, 0, 0, 0, 0, 0, 5, 5, 200);
   if (takes_writes && (plan->fault_classes & ELECTOR_FAULT_CLASS_BIT (WRITE)) != 0)
-    weights[MOVE_WRITE] = PICK (self, 1, 2) * 10;
+    weights[MOVE_WRITE] = PICK (self, 0, 1, 1, 2, 2) * 10;
   if ((plan->fault_classes & ELECTOR_FAULT_CLASS_BIT (CRASH)) != 0)
     weights[MOVE_RESTART] = PICK (self, 0, 0, 1, 3) * 4;
   if (protocol->can_transfer && (plan->fault_classes & ELECTOR_FAULT_CLASS_BIT (TRANSFER)) != 0)
@@ -433,8 +433,8 @@ static guint32
 find_last_sending (const Walker *self, ElectorNodeId from, ElectorNodeId to)
 {
   for (guint i = self->execution->in_flight->len; i-- > 0;)
-    if (get_message (self, i)->from == from && get_message (self, i)->to == to
-        && get_sent (self, i)->origin > 0 && get_sent (self, i)->term == get_term (self, from))
+    if (get_message (self, i)->from == from && get_message (self, i)->to == to && get_sent (self, i)->origin > 0
+        && get_sent (self, i)->term == get_term (self, from))
       return get_sent (self, i)->origin;
   return self->walk->n_steps + 1;
 }
@@ -648,9 +648,15 @@ hold_election (Walker *self)
   guint32 leaders = find_leaders (self) & newest;
   gboolean is_last = bounds != NULL && bounds->max_term > 0 && term == bounds->max_term;
   gboolean is_doubtful = leaders != 0 && (guint) __builtin_popcount (newest) <= self->n_nodes / 2;
+  guint32 laggards = 0;
 
-  /* A rival campaigns in the newest term, in which others have voted already, and perhaps forgotten it. */
-  if (newest != get_all (self) && (is_last || is_doubtful || happens (self, 15)))
+  /* A node that has missed two terms campaigns in one that is over. A rival campaigns in the newest term, in which
+   * others have voted already, and perhaps forgotten it. */
+  for (ElectorNodeId node = 1; node <= self->n_nodes; node++)
+    laggards |= get_term (self, node) + 1 < term && !leads (self, node) ? get_bit (node) : 0;
+  if (laggards != 0 && happens (self, 45))
+    campaign (self, draw_candidate (self, laggards), 0);
+  else if (newest != get_all (self) && (is_last || is_doubtful || happens (self, 15)))
     {
       if (newest != leaders && self->weights[MOVE_RESTART] > 0 && happens (self, 70))
         restart (self, draw_member (self, newest & ~leaders));
@@ -708,8 +714,8 @@ take_random_steps (Walker *self)
   for (guint n = 1 + draw (self, MAX_RANDOM_STEPS); n > 0 && can_go_on (self); n--)
     {
       guint n_messages = self->execution->in_flight->len;
-      guint index = n_messages - 1
-                    - draw (self, happens (self, self->recent_rate) ? MIN (n_messages, N_RECENT) : n_messages);
+      guint index =
+          n_messages - 1 - draw (self, happens (self, self->recent_rate) ? MIN (n_messages, N_RECENT) : n_messages);
 
       if (n_messages == 0 || happens (self, self->timer_rate))
         fire_timer (self, draw_member (self, get_all (self)));
@@ -738,7 +744,8 @@ deliver_old_request (Walker *self, ElectorNodeId leader, ElectorNodeId follower)
       }
 }
 
-/* A leader that has led before may take the replies of that time for new ones. They matter most just after a real one. */
+/* A leader that has led before may take the replies of that time for new ones. They matter most just after a real one.
+ */
 static void
 feed_follower (Walker *self, ElectorNodeId leader)
 {

@@ -24,7 +24,7 @@ typedef struct
 {
   guint32 led_term; /* the last term in which it led */
   guint n_terms_led;
-  gboolean has_restarted; /* in its present term */
+  gboolean has_restarted;               /* in its present term */
   ElectorReplication replicated;        /* in the last term that it led */
   ElectorReplication replicated_before; /* in an earlier one */
 } ElectorNodePast;
