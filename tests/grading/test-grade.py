@@ -451,6 +451,18 @@ class Marks(Case):
         rows = self.grade_json("a.assignment", MARKS / "bully-umlaut.py", MARKS / "bully-dataclass-copy.py", status=0)
         self.assertEqual([row["points"] for row in rows], [2, 2])
 
+    def test_ignoring_the_ring_does_not_pay(self):
+        options = "--effort=1%", "--check=1,2,6"
+        self.assertRegex(self.grade("ring", MARKS / "ring-by-broadcast.py", *options),
+                         "^.* passes 2 of 3 checks, but earns 0 of 3 points, because it fails check 6, ")
+        self.assertRegex(self.grade("ring", MARKS / "ring-one-bug.py", *options),
+                         "^.* passes 2 of 3 checks, but earns 0 of 3 points, because the election does not work")
+        self.write({"backwards.py": corpus.solutions("chang-roberts")["reference"].replace(".next", ".previous"),
+                    "guess.py": "class Node:\n    def start(self): self.leader = 55 if self.id < 56 else None\n"})
+        rows = self.grade_json("chang-roberts", "backwards.py", "guess.py", "--effort=1%")
+        self.assertEqual([(row["checks"][0]["passed"], row["points"]) for row in rows], [(True, 0), (False, 0)])
+        self.assertTrue(rows[1]["checks"][4]["passed"])
+
     def test_run_without_interventions(self):
         self.assertRegex(self.grade("two-leaders", MARKS / "no-interventions.elector"),
                          "^.* passes 2 of 3 checks, but earns 0 of 3 points, because checks 1 and 2 are worth no")

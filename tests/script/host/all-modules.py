@@ -338,8 +338,15 @@ def use_typing():
 
 
 # --- all of them
+USES = tuple(name for name in dir() if name.startswith("use_"))
+
+
+# The event log keeps only the first remarks of a step, so each part gets a step of its own.
 class Node:
+    position = 0
+
     def start(self):
-        for name, function in globals().items():
-            if name.startswith("use_"):
-                function()
+        globals()[USES[self.position]]()
+        self.position += 1
+        if self.position < len(USES):
+            self.after(0.01, self.start)
