@@ -276,13 +276,19 @@ inspect_quorum (ElectorDeadlines *self, const ElectorState *state)
 {
   ElectorTime limit = state->judge.settle_time / STEP_DOWN_PART;
 
-  for (guint node = 1; node <= self->n_nodes && state->n_leaders > 0 && self->n_nodes > 1 && !self->is_held; node++)
+  if (state->time <= self->quorum_due || self->n_nodes == 1 || self->is_held)
+    return NULL;
+  self->quorum_due = state->time + limit;
+  for (guint node = 1; node <= self->n_nodes; node++)
     {
       const ElectorQuorumWindow *window = &self->windows[node];
       g_autofree char *now = NULL;
       g_autofree char *since = NULL;
 
-      if (state->time - window->since <= limit || !elector_status_leads (&state->nodes[node - 1].status))
+      if (!elector_status_leads (&state->nodes[node - 1].status))
+        continue;
+      self->quorum_due = MIN (self->quorum_due, window->since + limit);
+      if (state->time - window->since <= limit)
         continue;
       now = elector_execution_format_time (state->time);
       since = elector_execution_format_time (window->since);

@@ -41,6 +41,7 @@ typedef struct
   gboolean has_fault;    /* since then */
   gboolean is_held;
   ElectorQuorumWindow *windows; /* by node; only with check-quorum */
+  ElectorTime quorum_due;       /* No leader is overdue up to this time. */
   guint n_nodes;
 } ElectorDeadlines;
 
