@@ -204,17 +204,38 @@ skip_crashing (Model *self, const ElectorMessage *message)
   return message->to;
 }
 
+static gboolean
+is_withheld (const Model *self, ElectorNodeId from, ElectorNodeId to)
+{
+  const ElectorExercise *exercise = &self->solution->exercise;
+
+  return exercise->initiators[self->exercise_nodes[from]] && exercise->detected[self->exercise_nodes[to]];
+}
+
+/* Whether the effect at an index is a labeled line whose messages are all withheld. Its caption would say that they
+ * are sent, so it is not recorded. */
+static gboolean
+sends_nothing (const Model *self, ElectorNodeId node, guint index)
+{
+  const ElectorRecord *items = self->effects.items;
+  guint end = index + 1;
+
+  for (; end < self->effects.length && items[end].kind == ELECTOR_RECORD_SEND; end++)
+    if (!is_withheld (self, node, items[end].peer))
+      return FALSE;
+  return items[index].kind == ELECTOR_RECORD_STEP && end > index + 1;
+}
+
 /* The delay in the SEND record is filled in when the message arrives. */
 static void
 send_message (Model *self, const ElectorRecord *effect, guint32 cause)
 {
   const ElectorProtocol *protocol = self->config->protocol;
-  const ElectorExercise *exercise = &self->solution->exercise;
   Flight flight = { .message = elector_effect_get_message (effect),
                     .arrival = { self->now.n_delays + 1, self->now.n_timeouts } };
   ElectorRecord record = *effect;
 
-  if (exercise->initiators[self->exercise_nodes[record.node]] && exercise->detected[self->exercise_nodes[record.peer]])
+  if (is_withheld (self, record.node, record.peer))
     {
       self->n_withheld++;
       return;
@@ -312,7 +333,8 @@ give_input (Model *self, ElectorInput input, guint32 cause, GError **error)
       ElectorRecord effect = self->effects.items[i];
 
       effect.node = input.node;
-      apply_effect (self, effect, cause);
+      if (!sends_nothing (self, input.node, i))
+        apply_effect (self, effect, cause);
     }
   if (self->flights->len > ELECTOR_SOLUTION_MAX_MESSAGES)
     {

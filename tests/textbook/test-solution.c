@@ -223,6 +223,33 @@ assert_caption (const ElectorSolution *solution, guint round_number, const char 
   g_assert_cmpstr (caption, ==, expected);
 }
 
+static guint
+count_questions (const char *detected)
+{
+  ElectorExercise exercise = exercise_fixture_make ("bully", "1..5", "5", "4");
+  g_autoptr (ElectorSolution) solution = NULL;
+  guint n = 0;
+
+  g_assert_true (elector_exercise_set_detected (&exercise, detected, NULL));
+  solution = exercise_fixture_solve (&exercise);
+  for (guint i = 0; i < solution->records->len; i++)
+    {
+      const ElectorRecord *record = &g_array_index (solution->records, ElectorRecord, i);
+
+      if (record->kind == ELECTOR_RECORD_STEP)
+        n += g_str_equal (exercise.config.protocol->steps[record->code].label, "ask-higher") ? 1 : 0;
+    }
+  return n;
+}
+
+/* The caption of that line says that ELECTION is sent. */
+static void
+test_nobody_to_ask (void)
+{
+  g_assert_cmpuint (count_questions (""), ==, 1);
+  g_assert_cmpuint (count_questions ("5"), ==, 0);
+}
+
 static void
 test_captions (void)
 {
@@ -266,6 +293,7 @@ main (int argc, char **argv)
   g_test_add_func ("/solution/phases", test_phases);
   g_test_add_func ("/solution/playback", test_playback);
   g_test_add_func ("/solution/playback-scenario", test_playback_scenario);
+  g_test_add_func ("/solution/nobody-to-ask", test_nobody_to_ask);
   g_test_add_func ("/solution/captions", test_captions);
   g_test_add_func ("/solution/practice", test_practice);
   return g_test_run ();
