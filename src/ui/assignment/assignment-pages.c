@@ -3,6 +3,7 @@
 #include "assignment-pages.h"
 
 #include "ui/code/elector-code-text.h"
+#include "ui/widgets/elector-picture-strip.h"
 #include "ui/widgets/helpers.h"
 
 #include <glib/gi18n.h>
@@ -181,12 +182,9 @@ new_show_button (guint index)
 }
 
 static GtkWidget *
-new_hint (const char *hint)
+new_expander (const char *label, GtkWidget *child)
 {
-  GtkWidget *expander = gtk_expander_new (_ ("Hint"));
-
-  gtk_expander_set_child (GTK_EXPANDER (expander), new_text_label (hint));
-  return expander;
+  return g_object_new (GTK_TYPE_EXPANDER, "label", label, "child", child, NULL);
 }
 
 static char *
@@ -216,8 +214,10 @@ add_result (GtkBox *texts, const ElectorCheckResult *result)
   gtk_widget_add_css_class (label, "dim-label");
   gtk_widget_set_visible (label, details != NULL);
   gtk_box_append (texts, label);
+  if (result->account != NULL && result->same_as == 0)
+    gtk_box_append (texts, new_expander (_ ("Steps"), elector_account_new_widget (result->account)));
   if (result->hint != NULL)
-    gtk_box_append (texts, new_hint (result->hint));
+    gtk_box_append (texts, new_expander (_ ("Hint"), new_text_label (result->hint)));
 }
 
 /* grade may be NULL. Otherwise it has a result for each check. */

@@ -72,9 +72,12 @@ test_solve (void)
   GtkWidget *widget = GTK_WIDGET (window);
   GtkWidget *panel = ui_fixture_get_child (ui_fixture_get_child (window, "simulate"), "panel");
   ElectorSimulation *simulation = elector_window_get_simulation (window);
+  GtkExpander *steps;
 
   g_assert_nonnull (ui_fixture_find_label (widget, "Elect &lt;the&gt; <tt>highest</tt> node."));
   g_assert_nonnull (ui_fixture_find_label (widget, "1 of 2 points"));
+  steps = GTK_EXPANDER (gtk_widget_get_ancestor (ui_fixture_find_label (widget, "Steps"), GTK_TYPE_EXPANDER));
+  g_assert_nonnull (ui_fixture_find_label (gtk_expander_get_child (steps), "At the end:"));
 
   gtk_widget_activate_action (widget, "win.show-failure", "u", 1);
   g_assert_cmpint (elector_simulation_get_time (simulation), ==, 6 * ELECTOR_SEC);
