@@ -8,6 +8,7 @@ full, in place of a sample, and compares the result with harmless.txt."""
 import ast
 import os
 import pathlib
+import re
 import signal
 import subprocess
 import sys
@@ -295,7 +296,21 @@ class Shipped(Case):
             for name in os.environ["ELECTOR_TEST_AUDITS"].split(","):
                 self.check_audit(name)
             return
-        self.check_audit("chang-roberts")
+        self.assertEqual(self.check_audit("chang-roberts", "--sample=8")["mutants"], 8)
+
+    def test_raft_without_a_check(self):
+        """A node that follows the leader of an old term gets through a single fault."""
+        for name in "raft-reference.py", "raft-starter.py":
+            self.write(name, (SHIPPED / name).read_text())
+        mutants = self.mutate((SHIPPED / "raft-reference.py").read_text())
+        number = mutants["on_heartbeat: if term == self.disk.term: => if term <= self.disk.term:"][0]
+        self.assertEqual(self.audit("raft", f"--mutant={number}", "--check=3", status=0)["caught"], 1)
+
+        text = (SHIPPED / "raft.assignment").read_text()
+        text = text[:text.index("[check 3]")] + re.sub(r"\[check (\d)]", lambda match: f"[check {int(match[1]) - 1}]",
+                                                       text[text.index("[check 4]"):])
+        result = self.audit(self.write("raft.assignment", text), f"--mutant={number}", "--effort=10%", status=1)
+        self.assertEqual([mutant["number"] for mutant in result["missed"]], [number])
 
 
 if __name__ == "__main__":
