@@ -352,15 +352,23 @@ list_faults (ElectorScenario *scenario)
   return texts;
 }
 
-/* Ticks are not faults. */
-static guint
-count_faults (const Job *self, guint index)
+/* A scenario lists as faults also what only sets the order of events: deliveries, timeouts, writes and ticks. */
+static void
+print_size (const ElectorFailure *failure, const ElectorAccount *account)
 {
-  const ElectorAccount *account = self->accounts->pdata[index];
-  guint n_faults = 0;
+  guint n_all = 0;
+  const ElectorFault *faults = elector_scenario_get_faults (failure->scenario, &n_all);
+  guint n_ticks = account != NULL ? account->n_ticks : 0;
+  guint n_scheduled = 0;
 
-  elector_scenario_get_faults (get_failure (self, index)->scenario, &n_faults);
-  return n_faults - (account != NULL ? account->n_ticks : 0);
+  for (guint i = 0; i < n_all; i++)
+    n_scheduled += faults[i].kind == ELECTOR_FAULT_HOLD || faults[i].kind == ELECTOR_FAULT_FIRE
+                   || faults[i].kind == ELECTOR_FAULT_MESSAGE_DELIVER || faults[i].kind == ELECTOR_FAULT_WRITE
+                   || faults[i].kind == ELECTOR_FAULT_WRITES;
+  g_print ("  ");
+  print_line (_ ("Nodes: %u. Faults: %u. Other scheduled events: %u. Ticks: %u. All of these before shrinking: %u."),
+              elector_scenario_get_config (failure->scenario)->n_nodes, n_all - n_scheduled, n_scheduled - n_ticks,
+              n_ticks, failure->n_faults_found);
 }
 
 static void
@@ -369,17 +377,10 @@ print_failure (const Job *self, guint index)
   const ElectorFailure *failure = get_failure (self, index);
   const ElectorAccount *account = self->accounts->pdata[index];
   g_auto (GStrv) lines = account != NULL ? elector_account_format (account) : list_faults (failure->scenario);
-  guint n_nodes = elector_scenario_get_config (failure->scenario)->n_nodes;
 
   g_print ("\n");
   print_line ("✗ %s. %s", elector_criterion_to_id (failure->criterion), failure->reason);
-  g_print ("  ");
-  if (account != NULL && account->n_ticks > 0)
-    print_line (_ ("Nodes: %u. Faults: %u. Ticks: %u. Faults and ticks before shrinking: %u."), n_nodes,
-                count_faults (self, index), account->n_ticks, failure->n_faults_found);
-  else
-    print_line (_ ("Nodes: %u. Faults: %u. Faults and ticks before shrinking: %u."), n_nodes,
-                count_faults (self, index), failure->n_faults_found);
+  print_size (failure, account);
   for (guint i = 0; lines[i] != NULL; i++)
     print_line ("  %s", lines[i]);
   if (index >= self->paths->len)

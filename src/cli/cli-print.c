@@ -857,7 +857,7 @@ print_account (const ElectorCliPrinter *self)
     return;
   lines = elector_account_format (account);
   g_print ("\n");
-  g_print (_("The violation of %s depends on these steps:\n"), elector_criterion_to_id (criterion));
+  g_print (_("The run violates %s.\n"), elector_criterion_to_id (criterion));
   for (guint i = 0; lines[i] != NULL; i++)
     print_escaped ("", "", lines[i]);
   if (criterion >= ELECTOR_N_PROPERTIES)

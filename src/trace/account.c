@@ -6,6 +6,7 @@
 #include "trace/causes.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
 /* A longer account leaves out steps, the least important and oldest first. */
 #define MAX_STEPS 36
@@ -346,6 +347,8 @@ add_status_clauses (const Teller *self, const Step *step, GString *text)
 
   if (after->term != before->term)
     add_clause (text, _ ("enters term %u"), after->term);
+  else if (step->head.kind == ELECTOR_RECORD_RECOVER && after->term != 0)
+    add_clause (text, _ ("is still in term %u"), after->term);
   if (before->role == ELECTOR_ROLE_LEADER && after->role != ELECTOR_ROLE_LEADER)
     add_clause (text, "%s", _ ("steps down"));
   if (elector_run_step_wins (step) && after->term != 0)
@@ -381,7 +384,7 @@ add_data_clauses (const Step *step, GString *text)
   if (step->after.commit > step->before.commit)
     add_clause (text, _ ("commits up to index %u"), step->after.commit);
   if (step->has_accepted)
-    add_clause (text, "%s", _ ("accepts a write"));
+    add_clause (text, "%s", _ ("acknowledges a write to the client"));
 }
 
 /* Whether the account shows the arrival of a message. */
@@ -394,6 +397,22 @@ is_arrival_shown (const Teller *self, const Step *step, const ElectorRecord *sen
 
       if (self->numbers[i] != 0 && other->source == step && other->head.node == sent->peer
           && other->head.detail == sent->detail)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Whether the node answers the sender of its message with a no. */
+static gboolean
+sends_rejection (const Teller *self, const Step *step)
+{
+  for (guint i = step->position; i < step->end && step->head.kind == ELECTOR_RECORD_DELIVER; i++)
+    {
+      const ElectorRecord *record = elector_trace_get_record (self->steps->trace, i);
+
+      if (record->kind == ELECTOR_RECORD_SEND && record->peer == step->head.peer
+          && elector_protocol_get_meaning (self->config->protocol, record->detail, (guint8) record->code)
+                 == ELECTOR_MEANING_NO)
         return TRUE;
     }
   return FALSE;
@@ -439,6 +458,8 @@ format_step (const Teller *self, const Step *step)
     {
       add_status_clauses (self, step, clauses);
       add_data_clauses (step, clauses);
+      if (sends_rejection (self, step))
+        add_clause (clauses, "%s", _ ("rejects the request"));
       add_send_clauses (self, step, clauses);
     }
   if (clauses->len == 0)
@@ -588,7 +609,11 @@ elector_account_format (const ElectorAccount *self)
   GPtrArray *lines = g_ptr_array_new_null_terminated (1, NULL, TRUE);
   const ElectorAccountStep *steps = (gconstpointer) self->steps->data;
   gboolean shows_times = self->steps->len > 0 && steps[self->steps->len - 1].time > 0;
+  gboolean has_logs = self->nodes[0] != NULL && strchr (self->nodes[0], '[') != NULL;
 
+  add_line (lines, "%s",
+            has_logs ? _ ("The steps and messages that matter (a log lists the terms of its entries):")
+                     : _ ("The steps and messages that matter:"));
   for (guint i = 0; i < self->steps->len; i++)
     {
       g_autofree char *time =

@@ -674,6 +674,7 @@ def summarize(judge, message_types):
         'leader': leaders[0] if len(leaders) == 1 else None,
         'leaders': leaders,
         'properties': sorted(judge.verdicts()),
+        'not_checked': [],
     }
     if judge.writes['asked']:
         summary['writes'] = {name: judge.writes[name] for name in ('asked', 'accepted', 'refused', 'lost')}
@@ -682,9 +683,15 @@ def summarize(judge, message_types):
 
 def compare(judge, summary, status):
     """What the summary and the exit status say differently, a line each."""
-    verdicts, items = judge.verdicts(), summary.get('properties', [])
+    verdicts = judge.verdicts()
+
+    # These two are not judged here. No built-in algorithm may break them as a guarantee, which the status would show.
+    items = [item for item in summary.get('properties', []) if item['name'] not in ('progress', 'check-quorum')]
     differences = compare_members({**summary, 'properties': sorted(item['name'] for item in items)},
-                                  summarize(judge, summary.get('messages', ())), ('idle_faults', 'late_faults'))
+                                  summarize(judge, summary.get('messages', ())),
+                                  ('idle_faults', 'late_faults', 'not_tested'))
+    differences += [f'{name} is violated, but not tested' for name in summary.get('not_tested', ())
+                    if name in verdicts and verdicts[name] != 'holds']
     for item in items:
         name = item['name']
         found = {'verdict': verdicts.get(name), 'breaks': len(judge.breaks(name))}

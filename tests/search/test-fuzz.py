@@ -173,6 +173,14 @@ class Unchecked(Case):
         failure, = self.search(*run, name="shrink", status=0)["failures"]
         self.assertEqual(failure["account"]["rule"]["id"], "up-to-date")
 
+    def test_the_order_of_events_is_no_fault(self):
+        faults = ("hold on", "fire 1 election", "deliver 1>2 VOTE", "deliver 2>1 VOTE-REPLY", "crash 2", "recover 2",
+                  "fire 3 election", "deliver 3>2 VOTE", "deliver 2>3 VOTE-REPLY")
+        output = command.call("shrink", "-a", "raft", "-n", "3", "--rule=forgets-vote", "-p", "term-leader",
+                              *(f"--fault=0s {fault}" for fault in faults))[1].decode()
+        self.assertIn("Faults: 2.", output)
+        self.assertIn("recovers. The node is still in term 1.", output)
+
     def test_what_nothing_exercised_gets_no_tick(self):
         run = "-a", "raft", "-n", "3", "--until=100ms", "--fault=0s write 1"
         self.assertEqual(self.run_json(*run)[1]["not_tested"],

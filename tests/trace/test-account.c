@@ -414,6 +414,7 @@ test_text (void)
   account = elector_scenario_explain (scenario, ELECTOR_PROPERTY_TERM_LEADER, 0, TRUE);
   text = join (account);
   g_assert_cmpstr (text, ==,
+                   "The steps and messages that matter (a log lists the terms of its entries):\n"
                    "   1. The timer “election” of node 3 fires. The node enters term 1, becomes a candidate, votes for "
                    "itself, sends RequestVote.\n"
                    "   2. Node 1 receives RequestVote (term 1) from node 3. It enters term 1, votes for node 3, sends "
