@@ -124,8 +124,8 @@ class Properties(LogCase):
         expected = {'commit-majority': 1, 'leader-completeness': 0, 'log-matching': 0}
         self.assert_breaks(self.play(replies, status=1)[1], expected)
 
-        # Without votes it is monitored too, but is a guarantee only if it is inherited.
-        self.assert_breaks(self.play(replies, shows=['term', 'log'])[1], expected)
+        # A term and a log make it a guarantee, also without votes. Without a term it is only monitored.
+        self.assert_breaks(self.play(replies, status=1, shows=['term', 'log'])[1], expected)
         self.assert_breaks(self.play(replies, status=1, shows=['term', 'log'], based_on='raft')[1], expected)
         self.assert_breaks(self.play(replies, shows=['log'])[1], {'commit-majority': 1, 'log-matching': 0})
         self.assert_breaks(self.play(replies, shows=['term', 'vote'])[1], {})
