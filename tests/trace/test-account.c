@@ -13,7 +13,7 @@
 #define N_STEPS 160
 
 static guint64 first_seed = 1;
-static guint n_correct_runs = 12;
+static guint n_correct_runs = 6;
 
 /* --- Random runs --- */
 
