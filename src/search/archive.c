@@ -11,6 +11,9 @@
 #define FIRST_LEG_STEPS 24
 #define FIRST_LEG_PERCENT 3
 
+/* One archive in so many has no writes. Logs that differ make voters refuse, which hides many bugs of elections. */
+#define ARCHIVES_PER_ELECTION_ARCHIVE 4
+
 /* Later states are not kept: their failures would be slow to shrink, and a stateful program must replay their past. */
 #define MAX_DEPTH 150
 
@@ -23,7 +26,7 @@ typedef enum
   FEATURE_STEP,     /* a delivery and its effects */
   FEATURE_ELECTION, /* the support for a candidate or a leader */
   FEATURE_LOG,      /* the log of a leader, or of a node that lacks a committed entry */
-  FEATURE_PAST,     /* what becomes of the entries that a leader has replicated to a minority */
+  FEATURE_PAST,     /* what becomes of entries that a minority has, and of a candidate that lacks one vote */
   FEATURE_CLUSTER,  /* the roles of all nodes, and the order of their logs */
   N_FEATURE_KINDS
 } FeatureKind;
@@ -32,28 +35,29 @@ typedef struct
 {
   guint64 key; /* It comes first, for g_int64_hash(). */
   guint n_visits;
-  ElectorWalk *state; /* reference-counted */
+  ElectorRandomWalk *state; /* reference-counted */
 } Feature;
 
 struct ElectorArchive
 {
   const ElectorPlan *plan;
   guint32 criteria;
+  gboolean omits_writes;
   ElectorEffort *effort;
   ElectorRng rng;
   GHashTable *features;                                          /* a set that owns them */
   GPtrArray *lists[ELECTOR_PLAN_MAX_NODES + 1][N_FEATURE_KINDS]; /* the same by cluster size and kind, or NULL */
-  ElectorWalk *copy;                                             /* of the state that is being visited, or NULL */
+  ElectorRandomWalk *copy;                                       /* of the state that is being visited, or NULL */
 };
 
 static void
 clear_state (gpointer data)
 {
-  elector_execution_free (((ElectorWalk *) data)->execution);
+  elector_execution_free (((ElectorRandomWalk *) data)->execution);
 }
 
 static void
-release_state (ElectorWalk *state)
+release_state (ElectorRandomWalk *state)
 {
   g_rc_box_release_full (state, clear_state);
 }
@@ -71,6 +75,7 @@ elector_archive_new (const ElectorPlan *plan, guint32 criteria, guint64 index, E
   ElectorArchive *self = g_new (ElectorArchive, 1);
 
   *self = (ElectorArchive) { .plan = plan, .criteria = criteria, .effort = effort };
+  self->omits_writes = index % ARCHIVES_PER_ELECTION_ARCHIVE == 2;
   self->features = g_hash_table_new_full (g_int64_hash, g_int64_equal, free_feature, NULL);
   elector_rng_seed (&self->rng, plan->seed, index << 3 | ELECTOR_STAGE_WALKS);
   return self;
@@ -98,7 +103,7 @@ mix (guint64 word)
 
 /* Counts a visit. A feature keeps the state that has it after the fewest steps. */
 static void
-visit (ElectorArchive *self, const ElectorWalk *walk, FeatureKind kind, guint64 value)
+visit (ElectorArchive *self, const ElectorRandomWalk *walk, FeatureKind kind, guint64 value)
 {
   guint n_nodes = walk->execution->setup.config.n_nodes;
   guint64 key = mix (value) + n_nodes * N_FEATURE_KINDS + kind;
@@ -119,7 +124,7 @@ visit (ElectorArchive *self, const ElectorWalk *walk, FeatureKind kind, guint64 
     return;
   if (self->copy == NULL)
     {
-      self->copy = g_rc_box_new (ElectorWalk);
+      self->copy = g_rc_box_new (ElectorRandomWalk);
       *self->copy = *walk;
       self->copy->execution = elector_execution_fork (walk->execution);
     }
@@ -130,14 +135,14 @@ visit (ElectorArchive *self, const ElectorWalk *walk, FeatureKind kind, guint64 
 /* A node in relation to the others. No field depends on ids, or on the values of terms and indexes. */
 typedef struct
 {
-  guint n_higher_terms;      /* nodes that have a higher term */
-  guint n_same_term;         /* other nodes that have its term */
-  guint n_votes;             /* other nodes that have voted for it in that term */
-  guint n_free_votes;        /* nodes that are two terms ahead, have not voted, and have no better log */
-  guint n_better_logs;       /* nodes whose logs are more up to date */
-  guint n_copies;            /* other nodes that have its last entry */
-  guint n_conflicts;         /* nodes whose logs differ from its own at an index that both have */
-  gboolean lacks_commit;     /* Another node has committed an entry that it lacks. */
+  guint n_higher_terms;  /* nodes that have a higher term */
+  guint n_same_term;     /* other nodes that have its term */
+  guint n_votes;         /* other nodes that have voted for it in that term */
+  guint n_free_votes;    /* nodes that are beyond the term of its campaign, have not voted, and have no better log */
+  guint n_better_logs;   /* nodes whose logs are more up to date */
+  guint n_copies;        /* other nodes that have its last entry */
+  guint n_conflicts;     /* nodes whose logs differ from its own at an index that both have */
+  gboolean lacks_commit; /* Another node has committed an entry that it lacks. */
   gboolean awaits_old_reply; /* A reply of an earlier term is in flight to it. */
 } Standing;
 
@@ -145,6 +150,7 @@ static void
 compare_nodes (Standing *standing, const ElectorSafety *view, guint index)
 {
   const ElectorNodeView *node = &view->nodes[index];
+  guint32 campaign_term = node->status.term + (node->status.role != ELECTOR_ROLE_CANDIDATE);
 
   for (const ElectorNodeView *other = view->nodes; other < view->nodes + view->n_nodes; other++)
     if (other != node)
@@ -156,7 +162,7 @@ compare_nodes (Standing *standing, const ElectorSafety *view, guint index)
         standing->n_same_term += other->status.term == node->status.term;
         standing->n_votes += other->ballot.term == node->status.term && other->ballot.vote == index + 1;
         standing->n_free_votes +=
-            other->status.term > node->status.term + 1 && other->ballot.term < other->status.term && !is_better;
+            other->status.term > campaign_term && other->ballot.term < other->status.term && !is_better;
         standing->n_better_logs += (guint) is_better;
         standing->n_copies += common == node->log.length;
         standing->n_conflicts += common < MIN (node->log.length, other->log.length);
@@ -207,8 +213,8 @@ find_traces (const ElectorExecution *execution, guint index, const ElectorReplic
 }
 
 static void
-visit_replication (ElectorArchive *self, const ElectorWalk *walk, guint index, const ElectorReplication *replication,
-                   guint64 value)
+visit_replication (ElectorArchive *self, const ElectorRandomWalk *walk, guint index,
+                   const ElectorReplication *replication, guint64 value)
 {
   guint traces = find_traces (walk->execution, index, replication);
 
@@ -218,7 +224,7 @@ visit_replication (ElectorArchive *self, const ElectorWalk *walk, guint index, c
 
 /* A node still has entries that it has replicated, but a node with a shorter log can win, and overwrite them. */
 static void
-visit_exposed_entries (ElectorArchive *self, const ElectorWalk *walk, guint index,
+visit_exposed_entries (ElectorArchive *self, const ElectorRandomWalk *walk, guint index,
                        const ElectorReplication *replication)
 {
   ElectorEntries replicated = replication->log;
@@ -244,8 +250,8 @@ visit_exposed_entries (ElectorArchive *self, const ElectorWalk *walk, guint inde
 /* A node has lost entries that it had replicated, and will put new ones at their indexes. Whatever it remembers or
  * hears about the old ones is then wrong. stage tells how far it has come with that. */
 static void
-visit_lost_entries (ElectorArchive *self, const ElectorWalk *walk, guint index, const ElectorReplication *replication,
-                    guint stage)
+visit_lost_entries (ElectorArchive *self, const ElectorRandomWalk *walk, guint index,
+                    const ElectorReplication *replication, guint stage)
 {
   ElectorEntries replicated = replication->log;
   const ElectorNodeView *node = &walk->execution->safety.nodes[index];
@@ -255,9 +261,20 @@ visit_lost_entries (ElectorArchive *self, const ElectorWalk *walk, guint index, 
     visit_replication (self, walk, index, replication, FEATURE (1 + stage, node->log.length < replicated.length));
 }
 
+static gboolean
+has_had_leader (const ElectorRandomWalk *walk, guint32 term)
+{
+  const GArray *leaders = walk->execution->safety.leaders;
+
+  for (guint i = 0; i < leaders->len; i++)
+    if (g_array_index (leaders, ElectorTermLeader, i).term == term)
+      return TRUE;
+  return FALSE;
+}
+
 /* Returns the node's part of the cluster's feature. */
 static guint64
-visit_node (ElectorArchive *self, const ElectorWalk *walk, guint index, const Standing *standing)
+visit_node (ElectorArchive *self, const ElectorRandomWalk *walk, guint index, const Standing *standing)
 {
   const ElectorNodeView *node = &walk->execution->safety.nodes[index];
   const ElectorNodePast *past = &walk->past[index];
@@ -278,8 +295,12 @@ visit_node (ElectorArchive *self, const ElectorWalk *walk, guint index, const St
                     !leads && standing->awaits_old_reply));
   else if (is_newest && node->ballot.vote != ELECTOR_NO_NODE && past->has_restarted)
     visit (self, walk, FEATURE_ELECTION, FEATURE (role, 0, standing->n_same_term, 0));
-  else if (standing->n_free_votes > 0)
+  else if (standing->n_free_votes > 0 && standing->n_better_logs <= half && !leads)
     visit (self, walk, FEATURE_ELECTION, FEATURE (role, 0, 0, 1 + MIN (standing->n_free_votes, half)));
+  if (role == ELECTOR_ROLE_CANDIDATE && past->n_replies + 1 >= half && better < 2
+      && (is_newest || has_had_leader (walk, node->status.term)))
+    visit (self, walk, FEATURE_PAST,
+           FEATURE (1, has_had_leader (walk, node->status.term), is_newest, standing->n_free_votes > 0));
   if (leads || standing->lacks_commit)
     visit (self, walk, FEATURE_LOG,
            FEATURE (leads, better, copies, has_conflict, standing->lacks_commit, has_own_entry));
@@ -293,7 +314,7 @@ visit_node (ElectorArchive *self, const ElectorWalk *walk, guint index, const St
 }
 
 static void
-visit_state (const ElectorWalk *walk, gpointer data)
+visit_state (const ElectorRandomWalk *walk, gpointer data)
 {
   ElectorArchive *self = data;
   Standing standings[ELECTOR_PLAN_MAX_NODES] = { 0 };
@@ -355,16 +376,17 @@ walk_leg (ElectorArchive *self)
 {
   guint n_nodes = draw_size (self);
   const Feature *feature = draw_feature (self, n_nodes);
-  ElectorWalk walk;
+  ElectorRandomWalk walk;
 
   if (feature == NULL)
-    elector_walk_init (&walk, self->plan, n_nodes, self->criteria, self->effort);
+    elector_random_walk_init (&walk, self->plan, n_nodes, self->criteria, self->effort);
   else
     {
       walk = *feature->state;
       walk.execution = elector_execution_fork (walk.execution);
     }
-  elector_walk_advance (&walk, &self->rng, feature == NULL ? FIRST_LEG_STEPS : LEG_STEPS, visit_state, self);
+  walk.omits_writes = self->omits_writes;
+  elector_random_walk_advance (&walk, &self->rng, feature == NULL ? FIRST_LEG_STEPS : LEG_STEPS, visit_state, self);
   if (elector_execution_is_final (walk.execution))
     return walk.execution;
   elector_execution_free (walk.execution);

@@ -172,7 +172,7 @@ run_timed (const ElectorPlan *plan, guint32 criteria, guint64 index, ElectorEffo
 {
   g_autoptr (ElectorExecution) execution = NULL;
   guint n_nodes = plan->min_nodes;
-  ElectorWalk walk;
+  ElectorRandomWalk walk;
   ElectorRng rng;
 
   elector_rng_seed (&rng, plan->seed, index << 3 | ELECTOR_STAGE_TIMED_RUNS);
@@ -189,9 +189,9 @@ run_timed (const ElectorPlan *plan, guint32 criteria, guint64 index, ElectorEffo
     {
       guint n_steps = MIN_FIRST_STEPS + (guint) elector_rng_below (&rng, MAX_FIRST_STEPS - MIN_FIRST_STEPS);
 
-      elector_walk_init (&walk, plan, n_nodes, criteria, effort);
+      elector_random_walk_init (&walk, plan, n_nodes, criteria, effort);
       execution = walk.execution;
-      elector_walk_advance (&walk, &rng, n_steps, NULL, NULL);
+      elector_random_walk_advance (&walk, &rng, n_steps, NULL, NULL);
       elector_faults_end_walk (execution, &rng);
     }
   return elector_execution_is_final (execution) ? g_steal_pointer (&execution) : NULL;

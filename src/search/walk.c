@@ -19,10 +19,10 @@ typedef enum
   N_MOVES
 } Move;
 
-/* One call of elector_walk_advance(). Rates are in percent. */
+/* One call of elector_random_walk_advance(). Rates are in percent. */
 typedef struct
 {
-  ElectorWalk *walk;
+  ElectorRandomWalk *walk;
   ElectorExecution *execution;
   ElectorRng *rng;
   guint n_nodes;
@@ -105,10 +105,10 @@ draw_rates (Walker *self)
   guint *weights = self->weights;
 
   weights[MOVE_ELECTION] = PICK (self, 1, 2, 4) * 6;
-  weights[MOVE_REPLICATION] = PICK (self, 1, 2, 3) * (takes_writes ? 10 : 3);
+  weights[MOVE_REPLICATION] = PICK (self, 1, 2, 3) * 10;
   weights[MOVE_OLD_MESSAGES] = PICK (self, 0, 1, 3) * 6;
   weights[MOVE_RANDOM_STEPS] = PICK (self, 0, 0, 0, 0, 0, 5, 5, 200);
-  if (takes_writes && (plan->fault_classes & ELECTOR_FAULT_CLASS_BIT (WRITE)) != 0)
+  if (takes_writes && !self->walk->omits_writes && (plan->fault_classes & ELECTOR_FAULT_CLASS_BIT (WRITE)) != 0)
     weights[MOVE_WRITE] = PICK (self, 0, 1, 1, 2, 2) * 10;
   if ((plan->fault_classes & ELECTOR_FAULT_CLASS_BIT (CRASH)) != 0)
     weights[MOVE_RESTART] = PICK (self, 0, 0, 1, 3) * 4;
@@ -149,6 +149,17 @@ find_leaders (const Walker *self)
   for (ElectorNodeId node = 1; node <= self->n_nodes; node++)
     leaders |= leads (self, node) ? get_bit (node) : 0;
   return leaders;
+}
+
+/* Returns the leaders and the candidates. */
+static guint32
+find_contenders (const Walker *self)
+{
+  guint32 nodes = 0;
+
+  for (ElectorNodeId node = 1; node <= self->n_nodes; node++)
+    nodes |= get_node (self, node)->status.role != ELECTOR_ROLE_FOLLOWER ? get_bit (node) : 0;
+  return nodes;
 }
 
 static guint32
@@ -276,6 +287,8 @@ end_step (Walker *self, const ElectorNodeView *before)
         leader->replicated = (ElectorReplication) { .log = node->log };
     }
   past->has_restarted &= node->status.term <= before->status.term;
+  if (node->status.term > before->status.term)
+    past->n_replies = 0;
   self->is_beyond_bounds |= bounds != NULL && bounds->max_term > 0 && node->status.term > bounds->max_term;
 }
 
@@ -338,7 +351,7 @@ compare (guint32 one, guint32 other)
 static void
 note_step_kind (Walker *self, guint type, guint32 term, const ElectorNodeView *before, gboolean has_sent)
 {
-  ElectorWalk *walk = self->walk;
+  ElectorRandomWalk *walk = self->walk;
   const ElectorNodeView *after = get_node (self, walk->last);
   guint32 kind = type;
 
@@ -390,6 +403,7 @@ deliver (Walker *self, guint index)
     duplicate (self, index);
   move_message (self, ELECTOR_FAULT_MESSAGE_DELIVER, sent.slot);
   replicated->is_known |= leads (self, message.to) && elector_replication_is_confirmed_by (replicated, &sent);
+  self->walk->past[message.to - 1].n_replies += sent.is_reply && sent.term == before.status.term;
   note_step_kind (self, message.type, sent.term, &before, describe_messages (self, message.from));
   end_step (self, &before);
 }
@@ -525,13 +539,13 @@ depose (Walker *self, ElectorNodeId leader)
     restart (self, leader);
 }
 
-/* Adds a voter to some nodes. Mostly it is one that should grant its vote, and no leader, which would step down. */
+/* Adds a voter to some nodes. Mostly it is one that should grant its vote, and no contender, which would give up. */
 static guint32
 add_voter (Walker *self, ElectorNodeId candidate, guint32 nodes)
 {
   guint32 choice = prefer (self, get_all (self) & ~nodes, find_supporters (self, candidate), 85);
 
-  return nodes | get_bit (draw_member (self, prefer (self, choice, ~find_leaders (self), 50)));
+  return nodes | get_bit (draw_member (self, prefer (self, choice, ~find_contenders (self), 65)));
 }
 
 /* Lets a candidate's timer fire until it reaches a term. Returns the number of the last of these steps. */
@@ -639,6 +653,18 @@ campaign (Walker *self, ElectorNodeId candidate, guint32 term)
     collect_votes (self, candidate, time_out (self, candidate, term));
 }
 
+/* A node campaigns in a term that is over. If it is a candidate already, its requests arrive at last. */
+static void
+campaign_late (Walker *self, ElectorNodeId node)
+{
+  guint32 since = self->walk->n_steps + 1;
+
+  if (get_node (self, node)->status.role == ELECTOR_ROLE_CANDIDATE)
+    for (ElectorNodeId other = 1; other <= self->n_nodes; other++)
+      since = MIN (since, find_last_sending (self, node, other));
+  collect_votes (self, node, since <= self->walk->n_steps ? since : time_out (self, node, 0));
+}
+
 static void
 hold_election (Walker *self)
 {
@@ -650,12 +676,13 @@ hold_election (Walker *self)
   gboolean is_doubtful = leaders != 0 && (guint) __builtin_popcount (newest) <= self->n_nodes / 2;
   guint32 laggards = 0;
 
-  /* A node that has missed two terms campaigns in one that is over. A rival campaigns in the newest term, in which
-   * others have voted already, and perhaps forgotten it. */
+  /* A rival campaigns in the newest term, in which others have voted already, and perhaps forgotten it. */
   for (ElectorNodeId node = 1; node <= self->n_nodes; node++)
-    laggards |= get_term (self, node) + 1 < term && !leads (self, node) ? get_bit (node) : 0;
-  if (laggards != 0 && happens (self, 45))
-    campaign (self, draw_candidate (self, laggards), 0);
+    if (!leads (self, node)
+        && get_term (self, node) + (get_node (self, node)->status.role != ELECTOR_ROLE_CANDIDATE) < term)
+      laggards |= get_bit (node);
+  if (laggards != 0 && happens (self, 35))
+    campaign_late (self, draw_candidate (self, laggards));
   else if (newest != get_all (self) && (is_last || is_doubtful || happens (self, 15)))
     {
       if (newest != leaders && self->weights[MOVE_RESTART] > 0 && happens (self, 70))
@@ -826,7 +853,8 @@ elector_walk_find_idle_timers (const ElectorPlan *plan, ElectorEffort *effort)
 }
 
 void
-elector_walk_init (ElectorWalk *self, const ElectorPlan *plan, guint n_nodes, guint32 criteria, ElectorEffort *effort)
+elector_random_walk_init (ElectorRandomWalk *self, const ElectorPlan *plan, guint n_nodes, guint32 criteria,
+                          ElectorEffort *effort)
 {
   ElectorSetup setup = { .config = plan->config, .network = plan->network, .seed = plan->seed, .criteria = criteria };
   ElectorExecutionFlags flags =
@@ -834,12 +862,13 @@ elector_walk_init (ElectorWalk *self, const ElectorPlan *plan, guint n_nodes, gu
 
   elector_setups_resize (&setup.config, n_nodes);
   setup.network.loss = setup.network.duplicate = 0;
-  *self = (ElectorWalk) { .execution = elector_execution_new (plan, &setup, effort, flags) };
+  *self = (ElectorRandomWalk) { .execution = elector_execution_new (plan, &setup, effort, flags) };
   elector_execution_inject (self->execution, &(ElectorFault) { .kind = ELECTOR_FAULT_HOLD, .on = TRUE });
 }
 
 void
-elector_walk_advance (ElectorWalk *self, ElectorRng *rng, guint n_steps, ElectorWalkFunc func, gpointer user_data)
+elector_random_walk_advance (ElectorRandomWalk *self, ElectorRng *rng, guint n_steps, ElectorRandomWalkFunc func,
+                             gpointer user_data)
 {
   Walker walker = {
     .walk = self, .execution = self->execution, .rng = rng, .n_nodes = self->execution->setup.config.n_nodes

@@ -25,6 +25,7 @@ typedef struct
   guint32 led_term; /* the last term in which it led */
   guint n_terms_led;
   gboolean has_restarted;               /* in its present term */
+  guint n_replies;                      /* that it has had in that term */
   ElectorReplication replicated;        /* in the last term that it led */
   ElectorReplication replicated_before; /* in an earlier one */
 } ElectorNodePast;
@@ -37,6 +38,7 @@ typedef struct
 {
   ElectorExecution *execution;
   ElectorNodePast past[ELECTOR_PLAN_MAX_NODES]; /* node i at [i - 1] */
+  gboolean omits_writes;
   guint n_steps;
   guint n_crashes;
   guint n_timeouts;
@@ -45,21 +47,22 @@ typedef struct
   /* The deliveries of the last move, each abstracted to the type and age of its message, and what it has changed. */
   guint32 step_kinds[ELECTOR_WALK_MAX_STEP_KINDS];
   guint n_step_kinds;
-} ElectorWalk;
+} ElectorRandomWalk;
 
 /* Called after each move that has not ended the walk. */
-typedef void (*ElectorWalkFunc) (const ElectorWalk *walk, gpointer user_data);
+typedef void (*ElectorRandomWalkFunc) (const ElectorRandomWalk *walk, gpointer user_data);
 
 /* Returns the timers, as bits, that tick on after boot without any visible effect, like one that only advances a clock.
  * If the plan has them, a walk does not wait for their ticks to end. */
 guint64 elector_walk_find_idle_timers (const ElectorPlan *plan, ElectorEffort *effort);
 
 /* Boots a cluster and puts it on hold. The caller frees self->execution. */
-void elector_walk_init (ElectorWalk *self, const ElectorPlan *plan, guint n_nodes, guint32 criteria,
-                        ElectorEffort *effort);
+void elector_random_walk_init (ElectorRandomWalk *self, const ElectorPlan *plan, guint n_nodes, guint32 criteria,
+                               ElectorEffort *effort);
 
 /* Makes moves until it has taken n_steps further steps, or the execution has ended. func may be NULL. */
-void elector_walk_advance (ElectorWalk *self, ElectorRng *rng, guint n_steps, ElectorWalkFunc func, gpointer user_data);
+void elector_random_walk_advance (ElectorRandomWalk *self, ElectorRng *rng, guint n_steps, ElectorRandomWalkFunc func,
+                                  gpointer user_data);
 
 static inline gboolean
 elector_replication_is_confirmed_by (const ElectorReplication *self, const ElectorSentMessage *sent)

@@ -144,6 +144,45 @@ MISTAKES = {
     },
 }
 
+# Mistakes that show only in rare runs. For each assignment: name -> (the solution that is edited or a file in mistakes,
+# a check that must fail at the default effort, a property that `fuzz` must find violated, edits).
+RARE_MISTAKES = {
+    "bully": {
+        "retries": ("bully-retries.py", 4, "agreement", []),
+        "forty-retries": ("bully-retries.py", 4, "agreement", [("<= 10", "<= 40")]),
+        "patience-grows": ("bully-retries.py", 4, "agreement", [("if self.retries <= 10:", "if True:"), (
+            "self.retries += 1", "self.patience += 0.4")]),
+    },
+    "chang-roberts": {
+        "fifo": ("chang-roberts-fifo.py", 1, "agreement", []),
+        "confused-by-overtaking": ("reference", 1, "agreement", [
+            ("        elif best > self.id:\n", "        elif best > self.id:\n"
+             "            if best < getattr(self, 'seen', best):\n                self.stuck = True\n"
+             "            self.seen = best\n"),
+            ("self.leader = winner", "self.leader = None if hasattr(self, 'stuck') else winner")]),
+    },
+    "raft": {
+        "votes-kept": ("raft-votes-kept.py", 4, "term-leader", []),
+        "follows-old-leader": ("reference", 3, "agreement", [
+            ("        if term == self.disk.term:\n", "        if term <= self.disk.term:\n")]),
+        "gives-up-after-twenty-terms": ("reference", 3, "availability", [
+            ("    def start_election(self):\n",
+             "    def start_election(self):\n        if self.disk.term >= 20:\n            return\n")]),
+    },
+    "raft-log": {
+        "stale-reply": ("reference", 5, "commit-majority", [
+            ("or term != self.disk.term:", "or (success and index > len(self.disk.log)):")]),
+        "stale-truncate": ("reference", 5, "commit-majority", [("if log[prev:last] != entries:", "if entries:")]),
+        "match-survives": ("reference", 5, "commit-majority", [
+            ("= dict.fromkeys(self.peers, 0)", "= {**dict.fromkeys(self.peers, 0), **self.match_index}"),
+            ("        self.match_index = {}\n", ""),
+            ("    def __init__(self):\n", "    def __init__(self):\n        self.match_index = {}\n")]),
+        "stale-reply-with-no-op": ("ticks", 5, "commit-majority", [
+            ("        if term == self.disk.term:\n",
+             "        if term == self.disk.term or (kind == 'accept' and body['match'] <= len(self.disk.log)):\n")]),
+    },
+}
+
 
 def solutions(assignment):
     """Returns name -> source of the correct solutions."""
@@ -155,16 +194,23 @@ def solutions(assignment):
     return sources
 
 
+def edit(source, edits):
+    for old, new in edits:
+        assert old in source, f"{old!r} is not in the program"
+        source = source.replace(old, new)
+    return source
+
+
 def mistakes(assignment):
     """Returns name -> source of the wrong solutions."""
     correct = solutions(assignment)
-    sources = {}
-    for name, (base, _, _, edits) in MISTAKES[assignment].items():
-        sources[name] = correct[base]
-        for old, new in edits:
-            assert old in sources[name], f"{name}: {old!r} is not in {base}"
-            sources[name] = sources[name].replace(old, new)
-    return sources
+    return {name: edit(correct[base], edits) for name, (base, _, _, edits) in MISTAKES[assignment].items()}
+
+
+def rare_mistake(assignment, name):
+    """Returns the source."""
+    base, _, _, edits = RARE_MISTAKES[assignment][name]
+    return edit(solutions(assignment).get(base) or (HERE / "mistakes" / base).read_text(), edits)
 
 
 def write(folder, sources):

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* fuzz-mutants PROGRAM.py [NUMBER...]: runs the default search of "elector-cli fuzz" on the mutants of a program, each up
- * to its first failure. For each, it prints the number, the violated criterion or the outcome, the stage, the runs of
- * that stage, the CPU seconds and the key, separated by tabs. */
+/* fuzz-mutants PROGRAM.py [NUMBER...]: runs the default search of "elector-cli fuzz" on the mutants of a program, each
+ * up to its first failure. For each, it prints the number, the violated criterion or the outcome, the stage, the runs
+ * of that stage, the CPU seconds and the key, separated by tabs. */
 
 #include "mutation/mutant.h"
 #include "script/script.h"

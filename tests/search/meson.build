@@ -16,6 +16,20 @@ test('fuzz', python,
   timeout: test_timeout,
 )
 
+rare_mistakes = [files('test-rare-mistakes.py'), elector_cli]
+
+test('rare-mistakes', python,
+  args: rare_mistakes,
+  env: run_env,
+  priority: 1,
+  protocol: 'tap',
+  suite: ['search', 'unsanitized'],
+  timeout: test_timeout,
+)
+
+# meson compile fuzz-rare-mistakes: the same test for every rare mistake of the corpus, with both grade and fuzz.
+run_target('fuzz-rare-mistakes', command: [python, rare_mistakes], env: {'ELECTOR_TEST_ALL': '1'})
+
 # meson compile fuzz-bugs: how soon the default search finds each shipped safety bug, with ten seeds.
 run_target('fuzz-bugs', command: [python, files('campaign.py'), elector_cli, 'bugs'], env: run_env)
 
