@@ -287,58 +287,57 @@ N_("Figure 8: when is an entry safe?")
 N_("An entry is on a majority, and is overwritten all the same.")
 /* Translators: text of [step 1] in the lesson figure-8 */
 N_("Is an entry safe once a majority stores it? Figure 8 of the Raft paper says no, in five parts, which"
-   " will fill the frames below. In (a), node 1 leads term 2. Its AppendEntries brings entry 2 only to "
-   "node 2.")
+   " will fill the frames below. In (a), node 1 leads term 2, and appends a term-2 entry. The network "
+   "loses most of its AppendEntries, so only node 2 gets it.")
 /* Translators: text of [step 2] in the lesson figure-8 */
-N_("Node 1 crashes, and node 5 campaigns for term 3. Nodes 3 and 4 have never seen entry 2, so each "
-   "grants its Vote. Node 2 refuses, but three of five are enough.")
+N_("Node 1 crashes, and node 5 campaigns for term 3. Nodes 3 and 4 have never seen the term-2 entry, so "
+   "each grants its Vote. Node 2 refuses, but three of five are enough.")
 /* Translators: text of [step 3] in the lesson figure-8 */
-N_("That is (b). Node 5 appends a different entry at index 2, of term 3, but its AppendEntries reaches "
-   "nobody. Two entries now compete for that index, and neither is committed.")
+N_("That is (b). Node 5 appends a term-3 entry, also at index 2, but every AppendEntries is lost. Two "
+   "entries now compete for that index, and neither is committed.")
 /* Translators: text of [step 4] in the lesson figure-8 */
-N_("Node 5 crashes, and node 1 recovers. The votes of term 3 are taken, so it tries again, and wins term"
-   " 4 with a Vote from nodes 2, 3 and 4. It appends entry 3, of term 4.")
+N_("Node 5 crashes, and node 1 recovers. It wins term 4 with a Vote from nodes 2, 3 and 4. Like every "
+   "new leader, it appends an entry of its own term: the term-4 entry, at index 3.")
 /* Translators: text of [step 5] in the lesson figure-8 */
-N_("Node 1 repairs the log of node 3, and AppendEntries copies the old entry 2 there. Entry 3 has "
-   "reached only node 2. In the paper it reaches no follower; here the reply to it is how node 1 learns "
-   "that node 2 has entry 2.")
+N_("Node 1 repairs the log of node 3: AppendEntries copies the old term-2 entry there. The new term-4 "
+   "entry has reached only node 2.")
 /* Translators: text of [step 6] in the lesson figure-8 */
-N_("This is (c). Entry 2, of term 2, is on three of five nodes. Node 1 leads term 4, and is about to "
-   "learn that.")
+N_("This is (c). The term-2 entry, at index 2, is on three of five nodes. Node 1, now the leader of term"
+   " 4, is about to learn that.")
 /* Translators: ask of [step 6] in the lesson figure-8 */
-N_("Will node 1 commit entry 2?")
+N_("Will node 1 commit the term-2 entry?")
 /* Translators: because of [step 6] in the lesson figure-8 */
-N_("a leader counts copies only of an entry of its own term. So all cells stay hollow, even those of the"
-   " first entry. The next part shows why.")
+N_("the entry is from an earlier term. A leader commits nothing until an entry of its own term is on a "
+   "majority, so even the first cells stay hollow. The next part shows why.")
 /* Translators: text of [step 7] in the lesson figure-8 */
-N_("Node 1 crashes again. Node 5 recovers, and sends RequestVote for term 5, because the votes of term 4"
-   " are taken. It lacks the entry that a majority stores: its own entry 2 is of term 3.")
+N_("Node 1 crashes again. Node 5 recovers, and sends RequestVote for term 5. It lacks the term-2 entry "
+   "that a majority stores: at index 2 it has its term-3 entry.")
 /* Translators: text of [step 8] in the lesson figure-8 */
 N_("Voters compare the terms of the last entries, which are marked. Node 5 needs two votes besides its "
    "own.")
 /* Translators: ask of [step 8] in the lesson figure-8 */
 N_("Can node 5 win?")
 /* Translators: because of [step 8] in the lesson figure-8 */
-N_("its log ends in term 3, and those of nodes 3 and 4 end in older terms, so each grants its Vote. In "
-   "the paper node 2 does too, because it lacks the entry of term 4.")
+N_("its log ends in term 3. Those of nodes 3 and 4 end in older terms, so each grants its Vote. Only "
+   "node 2 has a newer last entry, and refuses.")
 /* Translators: text of [step 9] in the lesson figure-8 */
-N_("That leads to (d). Node 5 copies its log to all nodes, and overwrites entry 2 of term 2, although a "
-   "majority stored it. No harm is done: that entry was never committed. The entry of term 5 is a no-op,"
-   " which the paper leaves out.")
+N_("That leads to (d). Node 1 recovers, and node 5 copies its log to all nodes. That overwrites the "
+   "term-2 entry at index 2, although a majority stored it. No harm is done: that entry was never "
+   "committed.")
 /* Translators: text of [step 10] in the lesson figure-8 */
-N_("Here is (c) again, but with a bug: node 1 commits any entry that a majority stores. So entry 2 is "
-   "filled, and its client would be told so. Part (d) is about to follow, exactly as before.")
+N_("Here is (c) again, but with a bug: node 1 commits any entry that a majority stores. So it commits "
+   "the term-2 entry, and would tell its client. Part (d) is about to follow, exactly as before.")
 /* Translators: ask of [step 10] in the lesson figure-8 */
 N_("Will the committed entry survive?")
 /* Translators: because of [step 10] in the lesson figure-8 */
-N_("a commit changes no log, so node 5 wins as before, and overwrites entry 2. A committed entry is "
+N_("a commit changes no log, so node 5 wins as before, and overwrites index 2. A committed entry is "
    "lost. That is why Raft did not commit it.")
 /* Translators: text of [step 11] in the lesson figure-8 */
 N_("Back to (c) without the bug, for the other ending. Node 1 stays up a little longer, and its "
-   "AppendEntries brings entry 3, of its own term 4, to node 3 as well.")
+   "AppendEntries brings the term-4 entry to node 3 as well.")
 /* Translators: text of [step 12] in the lesson figure-8 */
-N_("This is (e). Entry 3, of the leader’s own term, is on three of five nodes. Node 1 is about to learn "
-   "that.")
+N_("This is (e). The term-4 entry, at index 3, is on three of five nodes. It is of the leader’s own "
+   "term, and node 1 is about to learn that a majority has it.")
 /* Translators: ask of [step 12] in the lesson figure-8 */
 N_("Up to which index will the log be committed?")
 /* Translators: replies of [step 12] in the lesson figure-8 */
@@ -346,8 +345,8 @@ N_("This time the entry is of the leader’s own term.")
 /* Translators: replies of [step 12] in the lesson figure-8 */
 N_("The old entry is committed only because the new one is.")
 /* Translators: because of [step 12] in the lesson figure-8 */
-N_("committing an entry of the leader’s own term also commits all entries before it. Now entry 2 is "
-   "safe.")
+N_("committing an entry of the leader’s own term also commits all entries before it. Now the term-2 "
+   "entry is safe.")
 /* Translators: text of [step 13] in the lesson figure-8 */
 N_("As in (d), node 1 crashes. Node 5 recovers, and sends RequestVote for term 5.")
 /* Translators: text of [step 14] in the lesson figure-8 */
@@ -355,13 +354,12 @@ N_("Again the last entries are marked. Node 5 needs two votes besides its own.")
 /* Translators: ask of [step 14] in the lesson figure-8 */
 N_("Can node 5 win this time?")
 /* Translators: because of [step 14] in the lesson figure-8 */
-N_("the logs of nodes 2 and 3 end in term 4, so they refuse their Vote. Only a node with entry 3 can win"
-   " now, and each of those has the entry of term 2.")
+N_("the logs of nodes 2 and 3 end in term 4, so they refuse their Vote. Only a node with the term-4 "
+   "entry can win now, and each of those has the term-2 entry too.")
 /* Translators: text of [step 15] in the lesson figure-8 */
 N_("Compare (d) and (e), which both follow (c). An old entry on a majority can still lose to a newer "
    "entry on one node, such as node 5. Once an entry of the leader’s own term is on a majority, no such "
-   "rival can win. So a leader commits old entries only together with a new one, and appends a no-op to "
-   "have one.")
+   "rival can win. So a leader commits old entries only together with a new one.")
 /* Translators: title of [elector] in the lesson nobody-leads */
 N_("No leader")
 /* Translators: description of [elector] in the lesson nobody-leads */
@@ -551,12 +549,12 @@ N_("its AppendEntries reaches only node 1, and two of five is not a majority. A 
 N_("Node 3, the new leader, gets a write too. Its AppendEntries reaches nodes 2 and 4. That is a "
    "majority, so it commits write #3. No accepted write is lost.")
 /* Translators: text of [step 10] in the lesson split-brain-and-terms */
-N_("The partition heals. An AppendEntries from node 3 tells node 5 of term 2, and it steps down at once."
-   " Raft compares terms, not node ids.")
+N_("The partition heals, and node 5 sends another write in term 1. Nodes 2, 3 and 4 are in term 2, so "
+   "each AppendEntriesReply rejects it. Node 5 sees the higher term, and steps down.")
 /* Translators: text of [step 11] in the lesson split-brain-and-terms */
-N_("No algorithm can stop an old leader like node 5 instantly. The remedy is a number that grows with "
-   "each new leader, so that others can reject the old one. Raft calls it the term. A shared resource "
-   "that checks such a number calls it a fencing token.")
+N_("No algorithm can stop an old leader like node 5 instantly. But the others can reject it, as each "
+   "AppendEntriesReply did, if a number grows with each new leader. Raft calls it the term. A shared "
+   "resource that checks such a number calls it a fencing token.")
 /* Translators: title of [elector] in the lesson the-smallest */
 N_("The lowest node leads")
 /* Translators: description of [elector] in the lesson the-smallest */
@@ -599,14 +597,16 @@ N_("The network is fast again. Node 5 finally gets the question, and repeats its
    "down, and there is one leader again.")
 /* Translators: text of [step 4] in the lesson what-breaks-bully */
 N_("This new run has a bug that is common in published code: every ELECTION starts another election, "
-   "even if one is already running. All nodes are up, and node 1 starts just one.")
+   "even if one is already running. Node 1 started just one. But node 3 got an ELECTION from node 1 and "
+   "another from node 2, so it has asked each higher node twice.")
 /* Translators: text of [step 5] in the lesson what-breaks-bully */
-N_("Without the bug, this ELECTION from node 1 would cause 24 messages in all, not counting heartbeats.")
+N_("Here is the same election from its start. Without the bug, it would take 24 messages, not counting "
+   "heartbeats.")
 /* Translators: ask of [step 5] in the lesson what-breaks-bully */
 N_("Will it be more than 40 with the bug?")
 /* Translators: because of [step 5] in the lesson what-breaks-bully */
-N_("each ELECTION triggers more of them, 62 messages in all. Each arrow shows only the last of several. "
-   "Every further node roughly doubles the total.")
+N_("node 3 asks twice and node 4 four times, and each ELECTION gets its answers. That makes 62 messages."
+   " Every further node roughly doubles the total.")
 /* Translators: text of [step 6] in the lesson what-breaks-bully */
 N_("This run has another bug: after an OK, a node waits for VICTORY without a timeout. Node 5 has "
    "crashed. Node 3 has started an election, got an OK from node 4, and stood down.")
@@ -704,8 +704,8 @@ N_("A client sends a write to the leader, which appends it as entry 2. The small
 N_("The followers store entry 2, and each sends an AppendEntriesReply. Once a majority has the entry, "
    "the leader commits it and tells the client. Committed cells are filled, and must never be lost.")
 /* Translators: text of [step 4] in the lesson who-may-lead */
-N_("A partition leaves node 1 with only node 2. The next write becomes entry 3, and its AppendEntries "
-   "reaches no other node.")
+N_("A partition cuts nodes 1 and 2 off. The next write becomes entry 3. Its AppendEntries reaches node "
+   "2, and is lost on the way to the other three.")
 /* Translators: text of [step 5] in the lesson who-may-lead */
 N_("Nodes 1 and 2 store entry 3, and node 2 is about to confirm that.")
 /* Translators: ask of [step 5] in the lesson who-may-lead */
@@ -787,9 +787,9 @@ N_("Nodes know each other only through messages. The leader keeps sending a HEAR
    " still here.” The thin ring around each follower is its timeout: it runs down, and each heartbeat "
    "refills it.")
 /* Translators: text of [step 3] in the lesson why-a-leader */
-N_("A client wants to add to the list, and sends a write to node 2, which forwards the WRITE to the "
-   "leader. Node 5 accepts it and stores it in the list, the shared resource at the bottom. “#1” is the "
-   "first write.")
+N_("A write for the list arrives at node 2, which forwards the WRITE to the leader. An arrow with a head"
+   " means that the message has arrived. Node 5 stores the write in the list, the shared resource at the"
+   " bottom. “#1” is the first write.")
 /* Translators: text of [step 4] in the lesson why-a-leader */
 N_("Now nodes 1 and 3 each forward a WRITE at the same moment. Which comes first? Node 5 decides. That "
    "is what a leader is for: one node picks the order, so everyone sees the same list.")
@@ -893,10 +893,10 @@ N_("Elect the highest id on a one-way ring whose nodes know only their neighbors
 /* Translators: task of [assignment] in the assignment chang-roberts */
 N_("Between 2 and 12 nodes have arbitrary distinct ids, and form a ring. A node knows only its "
    "neighbors: `self.ring` and `self.peers` are not available. It sends every message to its successor, "
-   "`self.next`.\n\nAll nodes start at boot, and none crashes. Messages take 40 to 70 ms, may overtake "
-   "each other, and are never lost.\n\nFrom 5 s after boot, every node's `leader` is the highest id. No "
-   "two nodes ever lead at the same time.\n\nThe election takes at most n(n+1)/2 + n messages of any kind,"
-   " and at most 3n − 1 if the ids ascend along the ring.")
+   "`self.next`; a solution that does not earns no points.\n\nAll nodes start at boot, and none crashes. "
+   "Messages take 40 to 70 ms, may overtake each other, and are never lost.\n\nFrom 5 s after boot, every "
+   "node's `leader` is the highest id. No two nodes ever lead at the same time.\n\nThe election takes at "
+   "most n(n+1)/2 + n messages of any kind, and at most 3n − 1 if the ids ascend along the ring.")
 /* Translators: name of [check 1] in the assignment chang-roberts */
 N_("All nodes learn that the highest node leads")
 /* Translators: hint-no-leader of [check 1] in the assignment chang-roberts */
@@ -935,10 +935,11 @@ N_("Between 3 and 5 nodes have arbitrary distinct ids. Messages take 40 to 70 ms
    "write reaches the leader, `client_write` appends an entry at once, and returns nothing.\n\nWithin 20 s"
    " of boot or the last fault, if a majority of the nodes is live and connected, its members agree on "
    "one `leader`, which they keep, and all of them commit a new write. From then on, they all commit "
-   "each write within 4 s. Writes reach the leader at least every 10 s.\n\nThe following must hold even if"
-   " messages are delayed, lost or duplicated, and timers fire at any time. No term has two leaders. "
-   "Logs that have an entry of the same index and term are identical up to it. A node commits only "
-   "entries that a majority stores. Each leader has all entries that were committed in earlier terms.")
+   "each write within 4 s. Writes reach the leader at least every 10 s, and no two logs differ by more "
+   "than 100 entries.\n\nThe following must hold even if messages are delayed, lost or duplicated, and "
+   "timers fire at any time. No term has two leaders. Logs that have an entry of the same index and term"
+   " are identical up to it. A node commits only entries that a majority stores. Each leader has all "
+   "entries that were committed in earlier terms.")
 /* Translators: hint-no-append of [defaults] in the assignment raft-log */
 N_("client_write must append an entry to self.disk.log, and the entry must have a term.")
 /* Translators: hint-no-commit of [defaults] in the assignment raft-log */
@@ -971,6 +972,70 @@ N_("Find the step that loses the entry. A voter compares the last terms first, a
 /* Translators: hint-writes of [defaults] in the assignment raft-log */
 N_("A write counts as accepted when client_write returns True, or when the leader commits its entry. It "
    "must never be lost after that.")
+/* Translators: hint-rule-persist-term of [defaults] in the assignment raft-log */
+N_("A node must remember its term after a crash. Keep it in self.disk, and do not reset it when the node"
+   " starts.")
+/* Translators: hint-rule-persist-vote of [defaults] in the assignment raft-log */
+N_("A node must remember its vote after a crash. Keep it in self.disk, and do not reset it when the node"
+   " starts.")
+/* Translators: hint-rule-term-order of [defaults] in the assignment raft-log */
+N_("Take the term of a message only if it is higher than your own.")
+/* Translators: hint-rule-higher-term of [defaults] in the assignment raft-log */
+N_("Compare the term of every message with your own first. If it is higher, adopt it, forget your vote, "
+   "and stop leading.")
+/* Translators: hint-rule-stale-request of [defaults] in the assignment raft-log */
+N_("An old leader or candidate may not know that its term is over. Ignore or reject a request whose term"
+   " is lower than your own.")
+/* Translators: hint-rule-vote-once of [defaults] in the assignment raft-log */
+N_("Record each vote, also the one for yourself, and forget it only when a new term begins.")
+/* Translators: hint-rule-stale-vote of [defaults] in the assignment raft-log */
+N_("Votes can arrive late. Count only those of the current term, and begin each election with none but "
+   "your own.")
+/* Translators: hint-rule-duplicate-vote of [defaults] in the assignment raft-log */
+N_("A vote can arrive twice. Count voters, not votes.")
+/* Translators: hint-rule-vote-majority of [defaults] in the assignment raft-log */
+N_("A majority is more than half of all nodes, whether they are live or not. Count only the votes that "
+   "were granted.")
+/* Translators: hint-rule-follow-leader of [defaults] in the assignment raft-log */
+N_("A candidate or follower that hears from the leader of its term must follow it.")
+/* Translators: hint-rule-election-timer of [defaults] in the assignment raft-log */
+N_("Each message from the leader must restart the election timer.")
+/* Translators: hint-rule-persist-log of [defaults] in the assignment raft-log */
+N_("Stored entries must survive a crash. Keep the log in self.disk, and do not reset it when the node "
+   "starts.")
+/* Translators: hint-rule-up-to-date of [defaults] in the assignment raft-log */
+N_("A voter compares the terms of the last entries first, and the lengths only if those are equal.")
+/* Translators: hint-rule-leader-append of [defaults] in the assignment raft-log */
+N_("A leader never deletes or changes its entries, and gives a new one its current term.")
+/* Translators: hint-rule-consistency-check of [defaults] in the assignment raft-log */
+N_("Before you store entries, check that you have the entry before them, with the same term. Replace an "
+   "entry whose term differs from the leader's.")
+/* Translators: hint-rule-copy-entries of [defaults] in the assignment raft-log */
+N_("A message may arrive twice, or repeat entries. Store each entry at the index that it has in the "
+   "leader's log, with its own term.")
+/* Translators: hint-rule-delete-conflicts of [defaults] in the assignment raft-log */
+N_("A late message may carry fewer entries than you already have. Delete entries only from the first one"
+   " whose term differs.")
+/* Translators: hint-rule-commit-limit of [defaults] in the assignment raft-log */
+N_("Your log may go on with entries that the leader does not have. Commit up to the leader's commit "
+   "index or the message's last entry, whichever is lower.")
+/* Translators: hint-rule-stale-reply of [defaults] in the assignment raft-log */
+N_("A reply can arrive terms later, when the follower's log has changed. Trust it only if it answers a "
+   "request of your current term.")
+/* Translators: hint-rule-stale-match of [defaults] in the assignment raft-log */
+N_("Logs can change while another node leads. Forget what the followers had confirmed whenever you "
+   "become the leader.")
+/* Translators: hint-rule-rejected-entries of [defaults] in the assignment raft-log */
+N_("A rejection says that the logs differ. It must not raise what you believe the follower to store.")
+/* Translators: hint-rule-replica-majority of [defaults] in the assignment raft-log */
+N_("Count a follower only for the entries that its reply confirms, and commit only what more than half "
+   "of all nodes store.")
+/* Translators: hint-rule-old-term-commit of [defaults] in the assignment raft-log */
+N_("An entry of an earlier term can be overwritten even if a majority stores it (Figure 8). Commit it "
+   "only together with one of your own term.")
+/* Translators: hint-rule-early-response of [defaults] in the assignment raft-log */
+N_("A write counts as accepted when client_write returns True. Return nothing, and let the commit accept"
+   " it.")
 /* Translators: name of [check 1] in the assignment raft-log */
 N_("All nodes commit each write")
 /* Translators: hint-missing-entry of [check 1] in the assignment raft-log */
@@ -994,12 +1059,12 @@ N_("Elect one leader per term by majority vote, despite crashes and partitions."
 N_("Between 3 and 5 nodes have arbitrary distinct ids. Messages take 40 to 70 ms, may overtake each "
    "other, and are lost only if the receiver is down or on the other side of a partition. At any time a "
    "node may crash or recover, and the network may be partitioned in two or heal.\n\nEach node keeps its "
-   "current term, an integer that starts at 0, in `self.disk.term`. A node's term never decreases, not "
-   "even in a crash. No term ever has two leaders; this must hold even if messages are delayed, lost or "
-   "duplicated, and timers fire at any time.\n\nFrom 15 s after boot or the last fault, if a majority of "
-   "the nodes is live and connected, its members all have the same member as their `leader`, and keep it"
-   " until the next fault. Election timeouts of 0.4 to 0.8 s are fast enough.\n\nA node that has been "
-   "unable to reach a majority for 1 s does not take the lead. There is no log to replicate.")
+   "current term, an integer, in `self.disk.term`. A node's term never decreases, not even in a crash. "
+   "No term ever has two leaders; this must hold even if messages are delayed, lost or duplicated, and "
+   "timers fire at any time.\n\nFrom 15 s after boot or the last fault, if a majority of the nodes is live"
+   " and connected, its members all have the same member as their `leader`, and keep it until the next "
+   "fault. Election timeouts of 0.4 to 0.8 s are fast enough.\n\nA node that has been unable to reach a "
+   "majority for 1 s does not take the lead. There is no log to replicate.")
 /* Translators: hint-two-leaders of [defaults] in the assignment raft */
 N_("A leader that sees a higher term must step down.")
 /* Translators: hint-dead-leader of [defaults] in the assignment raft */
@@ -1019,8 +1084,6 @@ N_("A candidate leads as soon as more than half of all nodes, itself included, h
    " timeouts end split votes.")
 /* Translators: hint-term-decrease of [defaults] in the assignment raft */
 N_("The term belongs in self.disk, and changes only to a higher one.")
-/* Translators: hint-term-leader-with-duplicate of [defaults] in the assignment raft */
-N_("A vote can arrive twice. Count voters, not votes.")
 /* Translators: hint-term-leader-with-recovery of [defaults] in the assignment raft */
 N_("A node must remember its term and its vote after a crash.")
 /* Translators: hint-term-leader of [defaults] in the assignment raft */
@@ -1050,10 +1113,11 @@ N_("Elect the highest live node when nodes may talk only to their neighbors on a
 N_("Between 2 and 7 nodes have arbitrary distinct ids, and form a ring in the order of `self.ring`. "
    "Messages take 40 to 70 ms, may overtake each other, and are lost only if the receiver is down.\n\nA "
    "node sends every message, including HEARTBEAT, to a neighbor on the ring, in either direction. It "
-   "may skip nodes that are down, or were down within the last 10 s.\n\nAny node may crash or recover at "
-   "any time, also during an election. From 10 s after boot or the last crash or recovery, every live "
-   "node's `leader` is the highest live id.\n\nAfter a single crash or recovery that follows 10 s without "
-   "one, the nodes send at most 6 n² messages other than HEARTBEAT.")
+   "may skip nodes that are down, or were down within the last 10 s. A solution that does not keep to "
+   "the ring earns no points.\n\nAny node may crash or recover at any time, also during an election. From "
+   "10 s after boot or the last crash or recovery, every live node's `leader` is the highest live id.\n\n"
+   "After a single crash or recovery that follows 10 s without one, the nodes send at most 6 n² messages"
+   " other than HEARTBEAT.")
 /* Translators: hint-dead-leader of [defaults] in the assignment ring */
 N_("Only a timeout reveals a crash. Some node must notice that the leader is gone, and start an "
    "election.")
