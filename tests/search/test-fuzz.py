@@ -315,7 +315,10 @@ class Programs(Case):
     def test_renamed_timer_is_no_fix(self):
         source = ELECTION.replace("is None and term == self.disk.term", "is None")
         result = self.search("-a", self.write("stale.py", source), "-n", "3", "--runs=1200", "-o", ".", status=1)
-        self.assertEqual([failure["property"] for failure in result["failures"]], ["term-leader"])
+        self.assertEqual(result["failures"][0]["property"], "term-leader")
+        for failure in result["failures"]:  # Two leaders of one term may also disagree for good.
+            self.assertEqual(failure["account"]["rule"]["id"], "stale-vote")
+            self.assertEqual(command.call("run", self.folder / failure["file"])[0], 1)
         path = str(self.folder / result["failures"][0]["file"])
         self.assertEqual(command.call("run", path, "-a", self.write("fixed.py", ELECTION))[0], 0)
         result = self.search("-a", "stale.py", "-n", "3", "-p", "term-leader", "-s", "2", "-o", ".", status=1)
