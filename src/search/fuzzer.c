@@ -257,14 +257,18 @@ share_out_jobs (Fuzzer *self, Job *jobs, guint n_jobs)
     }
 }
 
-/* The failure with the fewest faults comes first, because it mostly shrinks to the shortest run. */
+/* The failure with the fewest nodes, and then faults, comes first, because it mostly shrinks to the shortest run. */
 static int
 compare_jobs (gconstpointer one, gconstpointer other, gpointer data)
 {
   const ElectorExecution *a = ((const Job *) one)->failure;
   const ElectorExecution *b = ((const Job *) other)->failure;
 
-  return (a != NULL ? (int) a->faults->len : 0) - (b != NULL ? (int) b->faults->len : 0);
+  if (a == NULL || b == NULL)
+    return (a != NULL) - (b != NULL);
+  if (a->setup.config.n_nodes != b->setup.config.n_nodes)
+    return (int) a->setup.config.n_nodes - (int) b->setup.config.n_nodes;
+  return (int) a->faults->len - (int) b->faults->len;
 }
 
 static void

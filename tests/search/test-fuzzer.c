@@ -28,7 +28,7 @@ static const Bug bugs[] = {
   { "raft", "writes-alone", ELECTOR_PROPERTY_WRITES, 12 },
   { "raft", "ignores-log", ELECTOR_PROPERTY_LEADER_COMPLETENESS, 12 },
   { "raft", "counts-rejections", ELECTOR_PROPERTY_COMMIT_MAJORITY, 25 },
-  { "raft", "commits-old-terms", ELECTOR_PROPERTY_LEADER_COMPLETENESS, 28 },
+  { "raft", "commits-old-terms", ELECTOR_PROPERTY_LEADER_COMPLETENESS, 36 }, /* Figure 8 with five nodes */
   { "ring", "non-replacing", ELECTOR_PROPERTY_SINGLE_LEADER, 6 },
   { "ring", "forward-everything", ELECTOR_PROPERTY_SINGLE_LEADER, 6 },
 };
