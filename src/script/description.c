@@ -279,7 +279,8 @@ elector_description_clear (ElectorDescription *self)
 gboolean
 elector_protocol_declares_ordered_links (const ElectorProtocol *protocol)
 {
-  return protocol->script != NULL && protocol->script->description.has_ordered_links;
+  /* A scenario that outlives its program has no protocol. */
+  return protocol != NULL && protocol->script != NULL && protocol->script->description.has_ordered_links;
 }
 
 const char *
