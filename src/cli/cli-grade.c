@@ -137,7 +137,7 @@ parse_arguments (Arguments *self, int *argc, char ***argv, GError **error)
       N_ ("Take each folder or archive for one student, not a class"), NULL },
     { "layout", 0, 0, G_OPTION_ARG_STRING, &self->layout,
       N_ ("“plain”, “moodle”, “canvas”, “canvas-groups”, “github” or “gradescope” (auto)"), N_ ("LAYOUT") },
-    { "encoding", 0, 0, G_OPTION_ARG_STRING, &self->encoding, N_ ("Of file names that are not UTF-8, such as GBK"),
+    { "encoding", 0, 0, G_OPTION_ARG_STRING, &self->encoding, N_ ("Encoding of file names that are not UTF-8"),
       N_ ("NAME") },
     { "save-failures", 0, 0, G_OPTION_ARG_FILENAME, &self->folder, N_ ("Save a run for each failed check"),
       N_ ("FOLDER") },
@@ -150,7 +150,7 @@ parse_arguments (Arguments *self, int *argc, char ***argv, GError **error)
       NULL },
     { "audit", 0, 0, G_OPTION_ARG_NONE, &self->audits, N_ ("Find broken mutants of the reference that get full marks"),
       NULL },
-    { "sample", 0, 0, G_OPTION_ARG_STRING, &self->sample, N_ ("Audit only so many random mutants"), N_ ("N") },
+    { "sample", 0, 0, G_OPTION_ARG_STRING, &self->sample, N_ ("Audit only N random mutants"), N_ ("N") },
     { "mutant", 0, 0, G_OPTION_ARG_STRING_ARRAY, (gpointer) &self->mutants,
       N_ ("Audit only this mutant; may be repeated"), N_ ("N") },
     { "task", 0, 0, G_OPTION_ARG_NONE, &self->prints_task, N_ ("Print the task and the checks"), NULL },
@@ -245,7 +245,7 @@ parse_options (Class *self, const Arguments *arguments, GError **error)
     return elector_cli_blame ("--layout", error);
   if (arguments->encoding != NULL && (self->encoding = elector_name_encoding_look_up (arguments->encoding)) == NULL)
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
-                           _ ("--encoding: “%s” is no encoding of file names; try GBK, Shift-JIS, CP1251 or CP866"),
+                           _ ("--encoding: “%s” is not a known encoding; try GBK, Shift-JIS, CP1251 or CP866"),
                            arguments->encoding);
   self->options.timeout = (guint) timeout;
   self->options.isolates = !arguments->no_sandbox;
@@ -356,7 +356,7 @@ warn_about_roster (const ElectorRoster *roster)
   for (guint i = 0; i < roster->notes->len; i++)
     warn (roster->notes->pdata[i]);
   for (guint i = 0; i < roster->strays->len; i++)
-    warn_printf (_ ("%s is no program, and was not taken for a student."),
+    warn_printf (_ ("%s is not a program, and was not counted as a student."),
                  ((const ElectorStudent *) roster->strays->pdata[i])->submission);
   if (roster->merged->len == 0)
     return;

@@ -158,7 +158,7 @@ class Moodle(Case):
     def test_bad_worksheets(self):
         for sheet, words in [
             (WORKSHEET.replace("20.00", '"No\nYes"'), ["sheet.csv:2:", "Point"]),
-            (WORKSHEET.replace("Participant ", "Participant 9"), ["no submission is sure", "not with the id"]),
+            (WORKSHEET.replace("Participant ", "Participant 9"), ["no submission could be matched", "not with the id"]),
             (WORKSHEET + '"Participant 6,x\n', ["sheet.csv:8:", "quotation mark"]),
             (WORKSHEET + "Participant 6,x\n", ["sheet.csv:8:", "2 cells"]),
             (PDF, ["not a CSV file"]),

@@ -87,6 +87,22 @@ class Identity(Case):
         self.refused(folder, "--layout=moodle", words=["--layout", "no submission"])
         self.refused(folder, "--layout=canvs", words=["--layout", "“canvas”"])
 
+    def test_a_student_number_beside_another_id(self):
+        self.write({"canvas.csv": make_gradebook("canvas", PEOPLE).replace("M103", "20003")})
+        folder = self.folder_of("102_20003_x.py", "104_9001_x.py")
+        self.assertEqual((self.fill_in(folder), self.status), ({104: 2}, 3))
+        self.assertIn("its id may be 102 or 20003", self.errors)
+        self.assertEqual(self.fill_in(folder, "--layout=canvas"), {102: 1, 104: 2})
+
+    def test_files_that_are_passed_over_are_reported(self):
+        folder = self.folder_of("wang_2023_101_x.py", "li_2024_103_x.py")
+        self.write({folder: {"wang_2023_102_x.pdf": PDF}, "sections": {"a/2001.py": scoring(1), "a/2002.py": scoring(1),
+                                                                       "b/2003.py": scoring(2)}})
+        self.grade(folder)
+        self.assertIn("wang_2023_101_x.py, wang_2023_102_x.pdf. If they belong to different students", self.errors)
+        self.grade("sections")
+        self.assertIn("one student: sections/a/2001.py, sections/a/2002.py.", self.errors)
+
     def test_canvas_groups(self):
         for names in (["room_104_101_9001_x.py", "room_107_103_9002_x.py"],
                       ["team_1_101_9001_x.py", "team_2_103_9002_x.py"],
@@ -133,7 +149,7 @@ class Identity(Case):
         folder = self.folder_of("Jörg Prüfmüller.py", "Sam Sample.py", "101.py", "samplesam_104_1_x.py")
         self.write({folder: {"s102.pdf": PDF, "task.pdf": PDF}})
         self.assertEqual((self.fill_in(folder), self.status), ({101: 1, 104: 4}, 3))
-        for words in "“Sam Sample” fits two rows", "“101” fits two rows", "task.pdf is no program", "试验: no grade":
+        for words in "“Sam Sample” fits two rows", "“101” fits two rows", "task.pdf is not a program", "试验: no grade":
             self.assertIn(words, self.errors)
 
     def test_a_document_that_is_named_like_the_students(self):

@@ -121,7 +121,7 @@ elector_gradebook_new (const ElectorGradebookOptions *options, GPtrArray *studen
       if (match_students (self, strays) || options->path == NULL)
         return self;
       if (self->doubts->len > 0)
-        elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("%s: no submission is sure to belong to any of its rows. %s"),
+        elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("%s: no submission could be matched with certainty. %s"),
                         self->file_name, (const char *) self->doubts->pdata[0]);
       else
         elector_refuse (error, ELECTOR_ERROR_SYNTAX,

@@ -489,6 +489,10 @@ match_stranger (const Matcher *self, Match *match, const ElectorStudent *student
   else if (student->is_unsettled && name == &student->name && find_by_id (self, student->other_name.id) != NULL)
     set_doubt (match, g_strdup_printf (_ ("its id may be %s or %s, and %s has both"), name->id, student->other_name.id,
                                        self->book->file_name));
+  /* "101_20003_x.py" may be section 101 and a student number. */
+  else if (name->is_anonymous && student->is_unsettled && look_up (self->exact, fold_case, name->file_id) != NULL)
+    set_doubt (match, g_strdup_printf (_ ("its id may be %s or %s, and %s has both"), name->id, name->file_id,
+                                       self->book->file_name));
   else if (name->is_anonymous && student->is_unsettled && !self->has_known_ids)
     set_doubt (match,
                g_strdup_printf (_ ("%s may not be an id, because %s lacks too many of the others; if it is, give "
@@ -682,15 +686,16 @@ place (Matcher *self, ElectorStudent *student, GPtrArray *unknown)
     g_ptr_array_add (book->owners->pdata[g_array_index (rows, guint, i)], student);
   if (match.doubt != NULL)
     g_ptr_array_add (book->doubts,
-                     g_strdup_printf (rows->len > 0 ? _ ("%s: no grade was entered for one of the group, because %s.")
-                                                    : _ ("%s: no grade was entered, because %s."),
+                     g_strdup_printf (rows->len > 0
+                                          ? _ ("%s: no grade was entered for one member of the group, because %s.")
+                                          : _ ("%s: no grade was entered, because %s."),
                                       student->submission, match.doubt));
   else if (rows->len == 0)
     g_ptr_array_add (unknown, student);
   g_free (match.doubt);
 }
 
-/* A file that is no program is a hand-in if it is named after a student who has no other. */
+/* A file that is not a program is a hand-in if it is named after a student who has no other. */
 static void
 adopt_strays (Matcher *self, GPtrArray *strays)
 {

@@ -335,11 +335,15 @@ skip (ElectorRoster *self, const ElectorFile *file)
 
 /* Returns "s000" for "s103", or NULL if the name has no digit. */
 static char *
+dup_name_pattern (const char *name)
+{
+  return strpbrk (name, G_CSET_DIGITS) != NULL ? g_strdelimit (g_strdup (name), G_CSET_DIGITS, '0') : NULL;
+}
+
+static char *
 dup_pattern (const ElectorStudent *student)
 {
-  const char *name = student->name.name;
-
-  return strpbrk (name, G_CSET_DIGITS) != NULL ? g_strdelimit (g_strdup (name), G_CSET_DIGITS, '0') : NULL;
+  return dup_name_pattern (student->name.name);
 }
 
 /* A name identifies a student if it differs only in its digits from those of all the others, as "s103.pdf" does from
@@ -549,17 +553,81 @@ name_loose_students (ElectorRoster *self)
   g_ptr_array_set_size (self->loose, 0);
 }
 
+static char *
+list_entries (const ElectorStudent *student)
+{
+  GString *names = g_string_new (NULL);
+
+  for (guint i = 0; i < student->roots->len; i++)
+    g_string_append_printf (names, "%s%s", i > 0 ? ", " : "", ((const ElectorFile *) student->roots->pdata[i])->name);
+  return g_string_free (names, FALSE);
+}
+
+/* Returns the solution and the files beside it whose names differ from its own only in their digits, as those of the
+ * students in a section's folder do; or NULL if there are none. */
+static char *
+list_numbered_files (const ElectorStudent *student)
+{
+  const ElectorFile *solution = student->files->main != NULL ? student->files->main->file : NULL;
+  g_autofree char *pattern = solution != NULL ? dup_name_pattern (solution->name) : NULL;
+  g_autoptr (GString) paths = g_string_new (NULL);
+  guint n = 0;
+
+  for (guint i = 0; pattern != NULL && i < student->files->sources->len; i++)
+    {
+      const ElectorFile *file = ((const ElectorSource *) student->files->sources->pdata[i])->file;
+      g_autofree char *other = dup_name_pattern (file->name);
+      g_autofree char *path = elector_file_dup_path (file, NULL);
+
+      if (file->parent == solution->parent && g_strcmp0 (pattern, other) == 0)
+        g_string_append_printf (paths, "%s%s", n++ > 0 ? ", " : "", path);
+    }
+  return n > 1 ? g_strdup (paths->str) : NULL;
+}
+
+static gboolean
+has_joined_programs (const ElectorRoster *self, const ElectorStudent *student)
+{
+  return student->name.system == ELECTOR_LMS_CANVAS && elector_layout_count_candidates (student, self->assignment) > 1;
+}
+
 static void
 note_joined_programs (ElectorRoster *self, const ElectorStudent *student)
 {
-  g_autoptr (GString) names = g_string_new (NULL);
+  g_autofree char *names = has_joined_programs (self, student)        ? list_entries (student)
+                           : student->name.system == ELECTOR_LMS_NONE ? list_numbered_files (student)
+                                                                      : NULL;
 
-  if (student->name.system != ELECTOR_LMS_CANVAS || elector_layout_count_candidates (student, self->assignment) < 2)
-    return;
-  for (guint i = 0; i < student->roots->len; i++)
-    g_string_append_printf (names, "%s%s", i > 0 ? ", " : "", ((const ElectorFile *) student->roots->pdata[i])->name);
-  g_ptr_array_add (self->notes,
-                   g_strdup_printf (_ ("These files were taken for the hand-in of one student: %s."), names->str));
+  if (names != NULL)
+    g_ptr_array_add (self->notes,
+                     g_strdup_printf (_ ("These files were taken for the hand-in of one student: %s."), names));
+}
+
+/* In a folder that only looks like Canvas's, a report beside a program is another student's hand-in. Most real
+ * downloads have such reports, so one note stands for all. */
+static void
+note_joined_documents (ElectorRoster *self)
+{
+  g_autofree char *example = NULL;
+  guint n = 0;
+
+  for (guint i = 0; i < self->students->len && !self->layout.is_given; i++)
+    {
+      const ElectorStudent *student = self->students->pdata[i];
+
+      if (student->name.system == ELECTOR_LMS_CANVAS && student->roots->len > 1 && !has_joined_programs (self, student)
+          && n++ == 0)
+        example = list_entries (student);
+    }
+  if (n > 0)
+    g_ptr_array_add (
+        self->notes,
+        g_strdup_printf (
+            ngettext (
+                "%u hand-in has several files: %s. If they belong to different students, give --layout=plain.",
+                "%u hand-ins have several files, such as %s. If they belong to different students, give --layout=plain.",
+                n),
+            n, example));
 }
 
 static void
@@ -593,6 +661,7 @@ elector_roster_finish (ElectorRoster *self, GError **error)
     }
   for (guint i = 0; i < self->strays->len; i++)
     find_solution (self, self->strays->pdata[i]);
+  note_joined_documents (self);
   return fits
          || elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("--layout: no submission has the layout “%s”"),
                             elector_lms_to_id (self->layout.system));
