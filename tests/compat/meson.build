@@ -7,7 +7,7 @@ test('compat-cli', python,
   env: compat_env,
   priority: 1,
   protocol: 'tap',
-  suite: 'compat',
+  suite: ['compat', 'unsanitized'],
   timeout: test_timeout,
 )
 

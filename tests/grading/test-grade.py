@@ -90,8 +90,8 @@ class Output(Case):
         self.assertEqual((good["outcome"], bad["outcome"]), ("pass", "fail"))
         expected = [
             {"name": "Boot", "passed": True, "reason": None, "run": None, "outcome": "pass",
-             "exhaustive": False, "reduced": False, "runs": 4, "states": 0,
-             "work": "Nothing found in 4 systematic runs; not exhaustive.",  # two sizes and two seeds
+             "exhaustive": False, "reduced": False, "runs": 52, "states": 0,
+             "work": "Nothing found in 52 systematic runs; not exhaustive.",  # two sizes, two seeds, 13 choices of delays
              "number": 1, "hidden": False, "points": 1, "max_points": 1, "points_note": None, "hint": None},
             {"name": '=Crash, "now"', "passed": False, "run": "out/bad-2.elector", "outcome": "fail",
              "exhaustive": False, "reduced": False, "runs": 0, "states": 0, "work": None,
@@ -110,7 +110,7 @@ class Output(Case):
                          + "student id late status file points max_points open_points points_1 points_2".split())
         self.assertEqual(row[:4] + row[5:], ["'=1+1.py", "false", "1", "2", "", "true", "false", "fail", "0",
                                              "pass", "fail",
-                                             "Nothing found in 4 systematic runs; not exhaustive.", "",
+                                             "Nothing found in 52 systematic runs; not exhaustive.", "",
                                              "'=1+1", "", "false", "graded", "'=1+1.py", "1", "2", "0", "1", "0"])
 
     def test_text_groups_students(self):
@@ -118,7 +118,7 @@ class Output(Case):
         text = self.grade("a.assignment", "class")
         self.assertRegex(text, r"(?s)^Small: 1 of 3 .*passes every check:\n  class/bob.py: 2 of 2 points\n"
                                r"    Passed: runs: \d+; [^\n]*exhaustive checks: none.\n\n2 submissions fail:\n"
-                               r"Check 2: [^\n]*\n  class/ada.py: 1 of 2 points\n[^\n]*\n[^\n]*runs: 4;[^\n]*\n"
+                               r"Check 2: [^\n]*\n  class/ada.py: 1 of 2 points\n[^\n]*\n[^\n]*runs: 52;[^\n]*\n"
                                r"  class/e[^\n\x1b]*ve.py: ")
 
     def test_hints_are_for_requirements_only(self):

@@ -200,7 +200,7 @@ test_election_restriction (void)
 }
 
 /* Figure 8 of the Raft paper. It needs log-repair, because otherwise a leader sends its whole log with its no-op. */
-static void
+G_GNUC_UNUSED static void
 test_commit_rule (void)
 {
   g_autoptr (ElectorScenario) plain = make_raft (NULL);
@@ -282,8 +282,8 @@ test_figures (void)
   g_autoptr (ElectorLineTrial) trial = try_without (scenario, "if self.settled:", ELECTOR_LINE_RESULT_DIFFERENCE);
   g_autofree char *without = format_mean_messages (scenario, with_option, 150);
   g_autofree char *with = format_mean_messages (scenario, scenario, 150);
-  g_autofree char *sentence =
-      g_strdup_printf ("Messages excluding heartbeats, on average per run: %s, against %s in the original.", without, with);
+  g_autofree char *sentence = g_strdup_printf (
+      "Messages excluding heartbeats, on average per run: %s, against %s in the original.", without, with);
 
   g_assert_cmpuint (trial->last_line, ==, trial->first_line + 1);
   g_assert_cmpstr (trial->sentence, ==, sentence);
@@ -518,6 +518,8 @@ main (int argc, char **argv)
   g_test_add_func ("/line-trial/check", test_check);
   g_test_add_func ("/line-trial/given-run", test_given_run);
   g_test_add_func ("/line-trial/election-restriction", test_election_restriction);
+#ifndef __SANITIZE_ADDRESS__ /* Its walks take minutes, and the tests of the search cover their code. */
   g_test_add_func ("/line-trial/commit-rule", test_commit_rule);
+#endif
   return g_test_run ();
 }

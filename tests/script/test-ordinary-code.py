@@ -125,7 +125,7 @@ class Logging(ProgramCase):
         self.assertRegex(texts[2], r'^ERROR: %d \(logging error')
         self.assertRegex(texts[3], r'^ERROR: failed \(ZeroDivisionError')
         self.assertEqual(len(texts), 4)
-        self.assertNotIn('log-matching', str(self.run_json(self.write(source), status=1)[1]))
+        self.assertIn('log-matching', self.run_json(self.write(source), status=1)[1]['not_checked'])
 
     def test_levels_at_the_top_level_apply(self):
         self.assertEqual(self.texts('''

@@ -203,7 +203,8 @@ class Pipe(ScriptCase):
                             ('{"send": [{"to": 1, "name": "a b"}]}', '“name”'), ('{"term": -1}', '“term”'),
                             ('{"timers": [{"name": "t", "seconds": [2, 1]}]}', '“seconds”'),
                             ('{"state": 1e999}', 'JSON'), ('{"state": 100000000000000000000}', '64-bit'),
-                            ('{"state": "\\ud800"}', 'JSON'), ('{"state": ' + '[' * 300 + ']' * 300 + '}', 'levels')):
+                            ('{"state": "\\ud800"}', 'lone surrogate'),
+                            ('{"state": ' + '[' * 300 + ']' * 300 + '}', 'levels')):
             with self.subTest(flaw=flaw[:40]):
                 self.assertIn(words, self.text('run', pipe(flaw), status=2))
 

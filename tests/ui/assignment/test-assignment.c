@@ -122,9 +122,10 @@ test_undecided (void)
 
   g_assert_nonnull (ui_fixture_find_label (widget, "1 of 3 points · 1 check undecided"));
   g_assert_nonnull (
-      ui_fixture_find_label (widget, "1 of 1 point · Nothing found in 1 systematic run; not exhaustive."));
-  g_assert_nonnull (
-      ui_fixture_find_label (widget, "Undecided, because no node has reported a log with the terms of its entries."));
+      ui_fixture_find_label (widget, "1 of 1 point · Nothing found in 13 systematic runs; not exhaustive."));
+  g_assert_nonnull (ui_fixture_find_label (
+      widget,
+      "Undecided, because no node has reported a log with the terms of its entries. In Python, that is self.disk.log."));
   ui_fixture_close (GTK_WINDOW (window));
 }
 
