@@ -155,7 +155,8 @@ class CheckStyle(unittest.TestCase):
             **{folder: f'{folder} {low}' for folder in ('trace', 'script')},
             **{folder: f'{folder} {run}' for folder in ('session', 'experiments', 'checker', 'import', 'textbook')},
             **{folder: f'{folder} {middle}' for folder in ('lessons', 'scene', 'diagnosis', 'search')},
-            **{folder: f'{folder} {high}' for folder in ('export', 'replay', 'grading', 'mutation')},
+            **{folder: f'{folder} {high}' for folder in ('export', 'replay', 'grading')},
+            'mutation': f'mutation export replay grading {high}',
             **{folder: f'{folder} export replay grading mutation {high}' for folder in ('ui', 'cli')},
         }
         allowed['platform'] = ''
