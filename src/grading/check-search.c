@@ -274,8 +274,9 @@ format_work (const ElectorCheckSearch *self, const ElectorCheckResult *result)
     /* Translators: the second %s is a list like “3 nodes, asynchronous, terms up to 2, 1 crash” */
     g_string_printf (text, _ ("Nothing found in %s; exhaustive within the bounds: %s."), work->str, bounds);
   else if (sum.is_complete)
-    g_string_printf (text, _ ("Nothing found in %s; exhaustive, except that silent ticks count as one step, within the "
-                              "bounds: %s."),
+    g_string_printf (text,
+                     _ ("Nothing found in %s; exhaustive, except that silent ticks count as one step, within the "
+                        "bounds: %s."),
                      work->str, bounds);
   else
     g_string_printf (text, _ ("Nothing found in %s; not exhaustive."), work->str);

@@ -19,8 +19,8 @@ typedef struct
   gboolean reads_clock;
   gboolean omits_clock; /* from its fingerprints */
   gboolean has_ordered_links;
-  json_t *meanings;     /* valid words by message name, or NULL */
-  GPtrArray *messages;  /* of const char *, like the next two */
+  json_t *meanings;    /* valid words by message name, or NULL */
+  GPtrArray *messages; /* of const char *, like the next two */
   GPtrArray *routine_messages;
   GPtrArray *timers;
   guint32 events;      /* bit i: it handles ElectorInputKind i */

@@ -285,9 +285,13 @@ try_random_runs (Fuzzer *self, guint64 n_runs)
       Job jobs[JOBS_PER_ROUND];
       guint n_jobs = 0;
 
-      for (; n_left > 0 && n_jobs < (script != NULL ? 1 : JOBS_PER_ROUND); n_left -= jobs[n_jobs++].n_runs)
-        jobs[n_jobs] =
-            (Job) { .fuzzer = self, .index = self->n_jobs[stage]++, .n_runs = (guint) MIN (n_left, job_size) };
+      do
+        {
+          jobs[n_jobs] =
+              (Job) { .fuzzer = self, .index = self->n_jobs[stage]++, .n_runs = (guint) MIN (n_left, job_size) };
+          n_left -= jobs[n_jobs++].n_runs;
+        }
+      while (n_left > 0 && script == NULL && n_jobs < JOBS_PER_ROUND);
       if (script != NULL && self->plan->owns_script)
         elector_script_trim (script);
       if (script != NULL)

@@ -146,7 +146,7 @@ find_leaders (const Walker *self)
 {
   guint32 leaders = 0;
 
-  for (ElectorNodeId node = 1; node <= self->n_nodes; node++)
+  for (guint node = 1; node <= self->n_nodes; node++)
     leaders |= leads (self, node) ? get_bit (node) : 0;
   return leaders;
 }
@@ -157,7 +157,7 @@ find_contenders (const Walker *self)
 {
   guint32 nodes = 0;
 
-  for (ElectorNodeId node = 1; node <= self->n_nodes; node++)
+  for (guint node = 1; node <= self->n_nodes; node++)
     nodes |= get_node (self, node)->status.role != ELECTOR_ROLE_FOLLOWER ? get_bit (node) : 0;
   return nodes;
 }
@@ -167,7 +167,7 @@ find_former_leaders (const Walker *self)
 {
   guint32 nodes = 0;
 
-  for (ElectorNodeId node = 1; node <= self->n_nodes; node++)
+  for (guint node = 1; node <= self->n_nodes; node++)
     nodes |= self->walk->past[node - 1].n_terms_led > 0 ? get_bit (node) : 0;
   return nodes;
 }
@@ -179,7 +179,7 @@ find_newest (const Walker *self, guint32 nodes)
   guint32 newest = 0;
   guint32 term = 0;
 
-  for (ElectorNodeId node = 1; node <= self->n_nodes; node++)
+  for (guint node = 1; node <= self->n_nodes; node++)
     if ((nodes & get_bit (node)) != 0 && get_term (self, node) >= term)
       {
         newest = (get_term (self, node) == term ? newest : 0) | get_bit (node);
@@ -194,7 +194,7 @@ find_supporters (const Walker *self, ElectorNodeId candidate)
 {
   guint32 nodes = 0;
 
-  for (ElectorNodeId node = 1; node <= self->n_nodes; node++)
+  for (guint node = 1; node <= self->n_nodes; node++)
     if (elector_walk_compare_logs (get_node (self, node)->log, get_node (self, candidate)->log) <= 0)
       nodes |= get_bit (node);
   return nodes;
@@ -608,13 +608,13 @@ draw_candidate (Walker *self, guint32 nodes)
   guint32 eligible = 0;
   guint32 outdated = 0;
 
-  for (ElectorNodeId node = 1; node <= self->n_nodes; node++)
+  for (guint node = 1; node <= self->n_nodes; node++)
     {
       if ((guint) __builtin_popcount (find_supporters (self, node)) > self->n_nodes / 2)
         eligible |= get_bit (node);
       if (get_node (self, node)->status.role == ELECTOR_ROLE_CANDIDATE)
         experienced |= get_bit (node);
-      for (ElectorNodeId other = 1; other <= self->n_nodes; other++)
+      for (guint other = 1; other <= self->n_nodes; other++)
         if (lacks_entries (get_node (self, node), get_node (self, other)))
           outdated |= get_bit (node);
     }
@@ -642,7 +642,7 @@ campaign (Walker *self, ElectorNodeId candidate, guint32 term)
     return;
 
   /* Voters may stay loyal to their leader until their own timers fire. */
-  for (ElectorNodeId node = 1; node <= self->n_nodes; node++)
+  for (guint node = 1; node <= self->n_nodes; node++)
     if (node != candidate && get_node (self, node)->status.leader != ELECTOR_NO_NODE && !leads (self, node)
         && get_term (self, node) < term && fire_timer (self, node))
       {
@@ -660,7 +660,7 @@ campaign_late (Walker *self, ElectorNodeId node)
   guint32 since = self->walk->n_steps + 1;
 
   if (get_node (self, node)->status.role == ELECTOR_ROLE_CANDIDATE)
-    for (ElectorNodeId other = 1; other <= self->n_nodes; other++)
+    for (guint other = 1; other <= self->n_nodes; other++)
       since = MIN (since, find_last_sending (self, node, other));
   collect_votes (self, node, since <= self->walk->n_steps ? since : time_out (self, node, 0));
 }
@@ -677,7 +677,7 @@ hold_election (Walker *self)
   guint32 laggards = 0;
 
   /* A rival campaigns in the newest term, in which others have voted already, and perhaps forgotten it. */
-  for (ElectorNodeId node = 1; node <= self->n_nodes; node++)
+  for (guint node = 1; node <= self->n_nodes; node++)
     if (!leads (self, node)
         && get_term (self, node) + (get_node (self, node)->status.role != ELECTOR_ROLE_CANDIDATE) < term)
       laggards |= get_bit (node);
@@ -782,7 +782,7 @@ feed_follower (Walker *self, ElectorNodeId leader)
   ElectorNodeId follower = ELECTOR_NO_NODE;
   guint32 behind = 0;
 
-  for (ElectorNodeId node = 1; node <= self->n_nodes; node++)
+  for (guint node = 1; node <= self->n_nodes; node++)
     behind |= have_same_log (self, leader, node) ? 0 : get_bit (node);
   if (behind == 0 && self->weights[MOVE_WRITE] > 0 && happens (self, 80))
     inject (self, ELECTOR_FAULT_WRITE, leader);
