@@ -6,7 +6,7 @@ foreach name : ['check', 'cli', 'completion', 'consent', 'input']
     args: [files('test-@0@.py'.format(name)), elector_cli],
     env: cli_env,
     protocol: 'tap',
-    suite: 'cli',
+    suite: name == 'check' ? ['cli', 'unsanitized'] : 'cli',
     timeout: test_timeout,
   )
 endforeach
