@@ -459,8 +459,8 @@ main (int argc, char **argv)
   g_test_init (&argc, &argv, NULL);
   if (g_getenv ("ELECTOR_TEST_SEED") != NULL)
     first_seed = g_ascii_strtoull (g_getenv ("ELECTOR_TEST_SEED"), NULL, 10);
-  if (g_getenv ("ELECTOR_TEST_RUNS") != NULL)
-    n_correct_runs = (guint) g_ascii_strtoull (g_getenv ("ELECTOR_TEST_RUNS"), NULL, 10);
+  if (g_getenv ("ELECTOR_TEST_ACCOUNTS") != NULL)
+    n_correct_runs = (guint) g_ascii_strtoull (g_getenv ("ELECTOR_TEST_ACCOUNTS"), NULL, 10);
   g_test_add_func ("/account/text", test_text);
   g_test_add_func ("/account/every-rule-has-a-bug", test_every_rule_has_a_bug);
   g_test_add_func ("/account/correct/built-in", test_built_in);
