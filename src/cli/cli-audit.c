@@ -66,19 +66,12 @@ audit_thread (gpointer data)
   return NULL;
 }
 
-static gboolean
-interrupt_cb (gpointer cancellable)
-{
-  g_cancellable_cancel (cancellable);
-  return G_SOURCE_CONTINUE;
-}
-
 /* Ctrl+C ends the audit, which then still reports what it has found. */
 static void
 run (Job *self)
 {
-  guint interrupt = elector_platform_add_stop_handler (ELECTOR_STOP_INTERRUPT, interrupt_cb, self->cancellable);
-  guint terminate = elector_platform_add_stop_handler (ELECTOR_STOP_TERMINATE, interrupt_cb, self->cancellable);
+  guint interrupt = elector_cli_cancel_on (ELECTOR_STOP_INTERRUPT, self->cancellable);
+  guint terminate = elector_cli_cancel_on (ELECTOR_STOP_TERMINATE, self->cancellable);
   GThread *thread = g_thread_new ("audit", audit_thread, self);
 
   while (!g_atomic_int_get (&self->is_done))

@@ -253,13 +253,6 @@ show_progress_cb (gpointer explorer)
   return G_SOURCE_CONTINUE;
 }
 
-static gboolean
-interrupt_cb (gpointer cancellable)
-{
-  g_cancellable_cancel (cancellable);
-  return G_SOURCE_CONTINUE;
-}
-
 static void
 done_cb (GObject *source, GAsyncResult *result, gpointer loop)
 {
@@ -272,7 +265,7 @@ run_search (ElectorExplorer *explorer)
 {
   g_autoptr (GCancellable) cancellable = g_cancellable_new ();
   g_autoptr (GMainLoop) loop = g_main_loop_new (NULL, FALSE);
-  guint signal = elector_platform_add_stop_handler (ELECTOR_STOP_INTERRUPT, interrupt_cb, cancellable);
+  guint signal = elector_cli_cancel_on (ELECTOR_STOP_INTERRUPT, cancellable);
   guint timeout = elector_cli_can_show_status () ? g_timeout_add (MS_BETWEEN_LINES, show_progress_cb, explorer) : 0;
   ElectorSearchProgress progress;
 

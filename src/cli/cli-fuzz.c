@@ -235,20 +235,13 @@ search_thread (gpointer data)
   return NULL;
 }
 
-static gboolean
-interrupt_cb (gpointer cancellable)
-{
-  g_cancellable_cancel (cancellable);
-  return G_SOURCE_CONTINUE;
-}
-
 /* Ctrl+C ends the search, which then still reports what it has found. */
 static void
 search (Job *self)
 {
   g_autoptr (GCancellable) cancellable = g_cancellable_new ();
   g_autoptr (GMainLoop) loop = g_main_loop_new (NULL, FALSE);
-  guint signal = elector_platform_add_stop_handler (ELECTOR_STOP_INTERRUPT, interrupt_cb, cancellable);
+  guint signal = elector_cli_cancel_on (ELECTOR_STOP_INTERRUPT, cancellable);
   GThread *thread = NULL;
 
   self->cancellable = cancellable;

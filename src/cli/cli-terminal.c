@@ -116,3 +116,17 @@ elector_cli_guard_terminal (void)
   g_set_print_handler (print_output);
   g_set_printerr_handler (print_error);
 }
+
+static gboolean
+interrupt_cb (gpointer cancellable)
+{
+  g_cancellable_cancel (cancellable);
+  return G_SOURCE_CONTINUE;
+}
+
+/* Lets a signal such as Ctrl+C cancel the work instead of ending the program. Returns the id of a main loop source. */
+guint
+elector_cli_cancel_on (ElectorStopRequest stop, GCancellable *cancellable)
+{
+  return elector_platform_add_stop_handler (stop, interrupt_cb, cancellable);
+}

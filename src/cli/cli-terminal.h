@@ -4,10 +4,13 @@
 
 #pragma once
 
-#include <glib.h>
+#include "platform/platform.h"
+
+#include <gio/gio.h>
 
 char *elector_cli_escape_controls (const char *text);
 void elector_cli_print_data (const char *text);
 gboolean elector_cli_can_show_status (void);
 void elector_cli_show_status (const char *text);
 void elector_cli_guard_terminal (void);
+guint elector_cli_cancel_on (ElectorStopRequest stop, GCancellable *cancellable);
