@@ -292,7 +292,8 @@ elector_headline_update (ElectorView *view, ElectorSimulation *simulation)
   g_autofree char *text = elector_state_format_headline (state);
   guint n_leaders = state->n_leaders;
 
-  update_algorithm (self, state->config);
+  if (gtk_widget_get_visible (GTK_WIDGET (self->algorithm)))
+    update_algorithm (self, state->config);
   gtk_widget_set_child_visible (self->lamp, state->config->start == 0); /* logs are not judged */
   if (tell_sum (self, simulation))
     return;
@@ -355,6 +356,10 @@ elector_headline_set_compact (ElectorHeadline *self, gboolean compact)
 void
 elector_headline_set_silent (ElectorHeadline *self, gboolean silent)
 {
+  ElectorSimulation *simulation = elector_view_get_simulation (self);
+
+  if (silent && simulation != NULL)
+    update_algorithm (self, elector_simulation_get_state (simulation)->config);
   gtk_widget_set_visible (GTK_WIDGET (self->sentence), !silent);
   gtk_widget_set_visible (GTK_WIDGET (self->algorithm), silent);
   gtk_widget_set_child_visible (self->why, !silent);
