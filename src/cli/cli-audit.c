@@ -146,6 +146,8 @@ print_change (const ElectorMutant *mutant)
   print_line (4, "- %s", mutant->original);
   if (mutant->changed != NULL)
     print_line (4, "+ %s", mutant->changed);
+  if (mutant->last_line > mutant->line)
+    print_line (4, _ ("The whole statement is left out, up to line %u."), mutant->last_line);
   if (others->len > 0)
     print_line (4, ngettext ("Likewise in line %s.", "Likewise in lines %s.", mutant->other_lines->len), others->str);
 }
@@ -189,6 +191,13 @@ print_text (const Job *self)
   guint n_unfinished = elector_audit_count (audit, ELECTOR_VERDICT_UNFINISHED);
   guint n_ungraded = elector_audit_count (audit, ELECTOR_VERDICT_UNGRADED);
 
+  if (n_unfinished + n_ungraded > 0)
+    print_line (0,
+                g_cancellable_is_cancelled (self->cancellable)
+                    ? _ ("The audit was stopped. Not graded: %u. With full marks, but not fully searched: %u.")
+                    : _ ("The audit ran out of CPU time; see --timeout. Not graded: %u. With full marks, but not fully "
+                         "searched: %u."),
+                n_ungraded, n_unfinished);
   print_line (0,
               ngettext ("%s: the checks catch %u of %u mutant of %s.", "%s: the checks catch %u of %u mutants of %s.",
                         audit->items->len),
@@ -198,15 +207,12 @@ print_text (const Job *self)
               elector_audit_count (audit, ELECTOR_VERDICT_UNDISTINGUISHED));
   if (audit->items->len < audit->mutants->len)
     print_line (0, _ ("These are a selection from %u mutants."), audit->mutants->len);
-  if (n_unfinished + n_ungraded > 0)
-    print_line (0,
-                g_cancellable_is_cancelled (self->cancellable)
-                    ? _ ("The audit was stopped. Not graded: %u. With full marks, but not fully searched: %u.")
-                    : _ ("The audit ran out of CPU time; see --timeout. Not graded: %u. With full marks, but not fully "
-                         "searched: %u."),
-                n_ungraded, n_unfinished);
   if (audit->note != NULL)
     print_line (0, "%s", audit->note);
+  if (audit->scope->len > 0)
+    g_print ("\n%s\n", _ ("The deeper search tests only what the checks require. Compare this with your task:"));
+  for (guint i = 0; i < audit->scope->len; i++)
+    print_line (2, "%s", (char *) audit->scope->pdata[i]);
   print_section (self, ELECTOR_VERDICT_MISSED, _ ("Missed. These mutants are broken, but get full marks:"));
   print_section (self, ELECTOR_VERDICT_UNDISTINGUISHED,
                  _ ("Not distinguished. These get full marks, and a deeper search has found no failure. That is no "
@@ -236,6 +242,7 @@ item_to_json (const Job *self, guint index)
   json_object_set_new (object, "operator", elector_json_string (mutant->operator_id));
   json_object_set_new (object, "method", elector_json_string (mutant->method));
   json_object_set_new (object, "line", json_integer (mutant->line));
+  json_object_set_new (object, "last_line", json_integer (mutant->last_line));
   json_object_set_new (object, "other_lines", other_lines);
   json_object_set_new (object, "original", elector_json_string (mutant->original));
   json_object_set_new (object, "changed", elector_json_string (mutant->changed));
@@ -269,7 +276,10 @@ print_json (const Job *self)
 {
   const ElectorAudit *audit = self->audit;
   g_autoptr (json_t) root = json_object ();
+  json_t *scope = json_array ();
 
+  for (guint i = 0; i < audit->scope->len; i++)
+    json_array_append_new (scope, elector_json_string (audit->scope->pdata[i]));
   json_object_set_new (root, "assignment", elector_json_string (self->assignment->id));
   json_object_set_new (root, "reference", elector_json_string (self->assignment->reference_name));
   json_object_set_new (root, "all_mutants", json_integer (audit->mutants->len));
@@ -282,6 +292,7 @@ print_json (const Job *self)
   json_object_set_new (root, "unfinished", list_items (self, ELECTOR_VERDICT_UNFINISHED));
   json_object_set_new (root, "undecided", list_items (self, ELECTOR_VERDICT_UNDECIDED));
   json_object_set_new (root, "caught_mutants", list_items (self, ELECTOR_VERDICT_CAUGHT));
+  json_object_set_new (root, "scope", scope);
   elector_cli_print_json (root, TRUE);
 }
 

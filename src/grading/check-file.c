@@ -67,6 +67,58 @@ elector_check_clear (ElectorCheck *self)
   g_clear_pointer (&self->faults, g_array_unref);
 }
 
+static void
+append_word (GString *list, const char *separator, const char *word)
+{
+  g_string_append_printf (list, "%s%s", list->len > 0 ? separator : "", word);
+}
+
+static GString *
+format_requirements (const ElectorCheck *self)
+{
+  GString *text = g_string_new (NULL);
+  guint32 rest = self->requirements;
+
+  for (guint i = 0; i < G_N_ELEMENTS (requirement_words); i++)
+    if ((rest & requirement_words[i].requirements) != 0
+        && (requirement_words[i].winner_kind == ELECTOR_WINNER_NONE
+            || requirement_words[i].winner_kind == self->winner_kind))
+      {
+        rest &= ~requirement_words[i].requirements;
+        append_word (text, ", ", requirement_words[i].id);
+      }
+  for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
+    if (((self->invariants | self->query.properties) >> i & 1) != 0)
+      append_word (text, ", ", elector_property_to_id ((ElectorProperty) i));
+  if ((rest & BIT (BUDGET)) != 0)
+    append_word (text, ", ", "max-messages");
+  if ((rest & BIT (TOTAL_BUDGET)) != 0)
+    append_word (text, ", ", "max-all-messages");
+  return text;
+}
+
+char *
+elector_check_format (const ElectorCheck *self)
+{
+  GString *text = format_requirements (self);
+  g_autoptr (GString) faults = g_string_new (NULL);
+
+  for (guint i = 0; self->ids != NULL && i < self->ids->len; i++)
+    g_string_append_printf (text, "%s%u", i == 0 ? " (ids=" : ",", g_array_index (self->ids, guint32, i));
+  if (self->ids == NULL)
+    g_string_append_printf (text, " (nodes=%u", self->min_nodes);
+  if (self->ids == NULL && self->max_nodes > self->min_nodes)
+    g_string_append_printf (text, "..%u", self->max_nodes);
+  for (guint i = 0; i < ELECTOR_N_SCHEDULES && self->query.properties == 0; i++)
+    if ((self->schedules >> i & 1) != 0)
+      append_word (faults, ",", schedule_ids[i] != NULL ? schedule_ids[i] : _ ("listed"));
+  if (faults->len > 0)
+    g_string_append_printf (text, "; faults=%s%s", faults->str, self->has_partitions ? "; partitions=true" : "");
+  if (self->query.properties != 0 || self->n_walks > 0)
+    append_word (text, "; ", self->query.properties != 0 ? _ ("model checker") : _ ("random walks"));
+  return g_string_free (g_string_append_c (text, ')'), FALSE);
+}
+
 static gboolean
 has_key (const ElectorKeyReader *reader, const char *key)
 {

@@ -14,6 +14,10 @@ gboolean elector_check_read_defaults (ElectorCheck *self, const ElectorKeyReader
 gboolean elector_check_read (ElectorCheck *self, const ElectorCheck *defaults, const ElectorKeyReader *reader,
                              GError **error);
 
+/* Returns what a check requires, and in which runs, in the words of its file: "highest-leader (nodes=2..5;
+ * faults=single)". */
+char *elector_check_format (const ElectorCheck *self);
+
 /* Parses a percentage like "400%". */
 gboolean elector_check_parse_effort (const char *text, guint *percent, GError **error);
 

@@ -4,6 +4,7 @@
 
 #include "base/error.h"
 #include "base/explorer-crew.h"
+#include "grading/check-file.h"
 #include "grading/check-search.h"
 #include "run/run-file.h"
 #include "script/script.h"
@@ -53,6 +54,7 @@ elector_audit_new (const ElectorAssignment *assignment, GError **error)
     return NULL;
   self = g_new0 (ElectorAudit, 1);
   self->mutants = g_steal_pointer (&mutants);
+  self->scope = g_ptr_array_new_with_free_func (g_free);
   self->items = g_array_new (FALSE, TRUE, sizeof (ElectorAuditItem));
   g_array_set_clear_func (self->items, (GDestroyNotify) clear_item);
   g_array_set_size (self->items, self->mutants->len);
@@ -66,6 +68,7 @@ elector_audit_free (ElectorAudit *self)
 {
   g_array_unref (self->items);
   g_ptr_array_unref (self->mutants);
+  g_ptr_array_unref (self->scope);
   g_free (self->note);
   g_free (self);
 }
@@ -332,6 +335,8 @@ grade_item (const Auditor *self, ElectorAuditItem *item, GError **error)
 {
   const char *source = item->mutant != NULL ? item->mutant->source : self->assignment->reference;
   g_autofree char *file_name = make_file_name (self, item->mutant);
+  g_autofree char *folder = g_path_get_dirname (self->assignment->path);
+  g_autofree char *path = g_build_filename (folder, file_name, NULL);
   ElectorGraderOptions options = self->options;
   g_autoptr (ElectorGrade) grade = NULL;
 
@@ -351,8 +356,9 @@ grade_item (const Auditor *self, ElectorAuditItem *item, GError **error)
   /* Otherwise every mutant would seem to be caught. */
   return item->mutant != NULL || item->verdict == ELECTOR_VERDICT_UNFINISHED
          || elector_refuse (error, ELECTOR_ERROR_RANGE,
-                            _ ("%s:%u: the reference solution does not get full marks; grade %s to see why"),
-                            self->assignment->path, self->assignment->reference_line, file_name);
+                            _ ("%s:%u: the reference solution does not get full marks; “elector-cli grade %s %s” "
+                               "says why"),
+                            self->assignment->path, self->assignment->reference_line, self->assignment->path, path);
 }
 
 /* --- All mutants --- */
@@ -464,7 +470,11 @@ elector_audit_run (ElectorAudit *self, const ElectorAssignment *assignment, cons
   begin_phase (&auditor, TRUE, elector_audit_count (self, ELECTOR_VERDICT_UNFINISHED));
   if (auditor.n_total > 0 && !g_cancellable_is_cancelled (inner) && calibrate (&auditor, &auditor.error)
       && auditor.error == NULL)
-    elector_share_out (n_threads, run_job, &auditor, self->items->len + 1);
+    {
+      for (guint i = 0; i < auditor.deep_checks->len; i++)
+        g_ptr_array_add (self->scope, elector_check_format (&g_array_index (auditor.deep_checks, ElectorCheck, i)));
+      elector_share_out (n_threads, run_job, &auditor, self->items->len + 1);
+    }
   g_cancellable_disconnect (cancellable, handler);
   g_mutex_clear (&auditor.mutex);
   g_clear_pointer (&auditor.deep_checks, g_array_unref);

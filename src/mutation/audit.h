@@ -42,6 +42,7 @@ typedef struct
   GPtrArray *mutants; /* All mutants of the reference. */
   GArray *items;      /* The ElectorAuditItem of each selected one, by number. */
   char *note;         /* Translated sentences on why the deeper search was narrower than usual, or NULL. */
+  GPtrArray *scope;   /* A line on each part of the deeper search; empty if that has not begun. */
 } ElectorAudit;
 
 /* Makes the mutants, and selects all. Errors: ELECTOR_ERROR if there is no reference, and those of mutation/mutant.h.

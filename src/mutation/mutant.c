@@ -64,6 +64,7 @@ leave_out (ElectorMutant *self, const char *source)
     return FALSE;
   self->source = elector_python_statement_remove (source, &statement);
   self->original = join_lines (source, self->line, self->line);
+  self->last_line = statement.last_line;
   return TRUE;
 }
 
@@ -138,7 +139,7 @@ mutant_new (const char *source, json_t *change)
     return NULL;
   self->operator_id = g_strdup (operator_id);
   self->method = g_strdup (method);
-  self->line = (guint) line;
+  self->line = self->last_line = (guint) line;
   if (!(g_str_equal (operator_id, "leave-out") ? leave_out (self, source) : apply_edits (self, source, edits)))
     return NULL;
   return g_steal_pointer (&self);

@@ -14,6 +14,7 @@ typedef struct
   char *operator_id;   /* A stable name, like "weaken-comparison". */
   char *source;        /* Every line has the same number as in the program. */
   guint line;          /* Of the change. If it has several places, this is the most telling one. */
+  guint last_line;     /* Of a statement that is left out, with its block; otherwise the same. */
   GArray *other_lines; /* The guint numbers of the program's other lines that it changes, ascending. */
   char *method;        /* The function that the line is in. */
   char *original;      /* The line without its indentation. A change that spans lines has them joined. */

@@ -244,6 +244,14 @@ class Audits(Case):
         self.assertIn("which is down", result["note"])
         self.assertEqual([mutant["changed"] for mutant in result["undistinguished"]], ["if sender >= self.leader:"])
 
+    def test_scope(self):
+        """The output names the runs in which each requirement was tested; a budget keeps its ids."""
+        budget = "[check 3]\nname=Few\nids=3,1,2\nmax-messages=n^2\nfaults=none\n"
+        number = self.mutate(ANNOUNCE)["on_hello: if sender > self.leader: => if sender >= self.leader:"][0]
+        output = command.call("grade", self.assignment(ASSIGNMENT + budget), "--audit", f"--mutant={number}")[1]
+        self.assertIn("  highest-leader (nodes=2..4; faults=none)\n", output.decode())
+        self.assertIn("  max-messages (ids=3,1,2; faults=none)\n", output.decode())
+
     def test_a_mutant_that_runs_out_of_time_is_not_caught(self):
         """The sum takes a fraction of the limit for one step, but there are thousands of steps."""
         source = ANNOUNCE + "        if sender < 0:\n            sum(range(10 ** 6))\n"
@@ -281,7 +289,7 @@ class Audits(Case):
             process.send_signal(signal.SIGINT)
             output, errors = process.communicate()
         self.assertEqual((process.returncode, errors), (3, b""))
-        self.assertRegex(output.decode(), r"The audit was stopped\. Not graded: [1-9]")
+        self.assertRegex(output.decode(), r"^The audit was stopped\. Not graded: [1-9]")
 
 
 class Shipped(Case):
