@@ -3,7 +3,7 @@ caption_runs = files('runs.py')
 test('captions', python,
   args: ['-B', files('test-captions.py'), elector_cli],
   env: run_env,
-  suite: 'captions',
+  suite: ['captions', 'unsanitized'],
   timeout: test_timeout,
 )
 

@@ -30,7 +30,7 @@ foreach name : check_tests
     program,
     env: run_env,
     protocol: 'tap',
-    suite: name in ['async', 'commits', 'explorer'] ? ['checker', 'unsanitized'] : 'checker',
+    suite: name in ['async', 'commits', 'explorer', 'log-properties'] ? ['checker', 'unsanitized'] : 'checker',
     timeout: test_timeout,
   )
 endforeach

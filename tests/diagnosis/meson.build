@@ -21,7 +21,7 @@ foreach name : ['elimination', 'evidence', 'properties', 'recordings', 'replay',
   test('diagnosis-' + name, python,
     args: ['-B', files('test-@0@.py'.format(name)), elector_cli],
     env: run_env,
-    suite: 'diagnosis',
+    suite: name == 'properties' ? ['diagnosis', 'unsanitized'] : 'diagnosis',
     timeout: test_timeout,
   )
 endforeach

@@ -25,7 +25,7 @@ test('grade-assignments', python,
   args: [files('test-assignments.py'), elector_cli],
   env: grading_env,
   protocol: 'tap',
-  suite: 'grading',
+  suite: ['grading', 'unsanitized'],
   timeout: test_timeout,
 )
 

@@ -111,6 +111,11 @@ class Lint(unittest.TestCase):
         for _, _, finding in PLANTED.values():
             self.assertIn(finding, output)
 
+    def test_header_of_a_source(self):
+        self.plant('src/pair.h', PLANTED['src/new.h'][0])
+        self.plant('src/pair.c', '#include "pair.h"\n')
+        self.assertRegex(self.lint(1), r'pair\.h:4:.*redundant-expression')
+
     def test_fix(self):
         self.plant('src/format.c', UNFORMATTED_C)
         self.lint(1, 'src/format.c')

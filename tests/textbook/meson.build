@@ -11,7 +11,7 @@ foreach name, sources : {
     ),
     env: run_env,
     protocol: 'tap',
-    suite: name == 'counts' ? ['textbook', 'unsanitized'] : 'textbook',
+    suite: name in ['counts', 'reachability'] ? ['textbook', 'unsanitized'] : 'textbook',
     timeout: test_timeout,
   )
 endforeach
