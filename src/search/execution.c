@@ -395,7 +395,9 @@ elector_execution_step (ElectorExecution *self, ElectorTime until)
 
   if (elector_execution_has_ended (self))
     return FALSE;
-  if (!self->is_settled && deadline <= until)
+  /* On hold, nothing happens by itself, so no deadline passes. Otherwise the shrinker could drop the end of a walk, and
+   * be left with a run in which every program is late. */
+  if (!self->is_settled && deadline <= until && !self->world.is_held)
     {
       if (run_event (self, deadline))
         return !elector_execution_has_ended (self);

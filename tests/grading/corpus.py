@@ -114,6 +114,8 @@ MISTAKES = {
             ("self.disk.log[prev:] = entries", "self.disk.log[prev:prev + 1] = entries")]),
         "no-backtracking": ("reference", [3], [1], [
             ("min(self.next_index[sender], index + 1)", "self.next_index[sender]")]),
+        "any-term-restarts-timer": ("reference", [3], [1], [
+            ("if self.leader == self.id:\n                self.cancel", "if True:\n                self.cancel")]),
         "commits-on-one-reply": ("reference", [5], [1], [("stored[len(self.ring) // 2]", "stored[1]")]),
         "half-is-a-majority": ("reference", [4], [1], [
             ("stored[len(self.ring) // 2]", "stored[(len(self.ring) - 1) // 2]")]),

@@ -55,7 +55,7 @@ class Logs:
                                          for node in leaders):
                 yield "writes"
         settled = run.fault["time_us"] + run.settling
-        if run.majority() and run.end >= settled:
+        if run.majority() and run.is_settled():
             new = [write for write in self.writes.values()
                    if write["time"] >= run.fault["time_us"] and write["node"] in run.majority()]
             due = [write for write in new

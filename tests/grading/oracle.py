@@ -39,6 +39,7 @@ class Run:
         self.settled_on = None
         self.fault = {"kind": "boot", "time_us": 0}
         self.is_single = False
+        self.is_held = False
         self.messages = 0
         self.all_messages = 0
         self.delays = set()
@@ -75,6 +76,8 @@ class Run:
             self.back_at[node] = time
         elif kind == "heal":
             self.sides = dict.fromkeys(self.ring, 0)
+        elif kind == "hold":
+            self.is_held = event["on"]
         elif kind == "group":
             self.sides[node] = event["group"]
         if kind != "group":
@@ -132,8 +135,12 @@ class Run:
         if self.cut_off_at.get(node, time) <= time - SECOND:
             self.broken.setdefault("minority", time)
 
+    def is_settled(self):
+        """No program can meet a deadline while its messages and timers are held."""
+        return not self.is_held and self.end >= self.fault["time_us"] + self.settling
+
     def judge_end(self):
-        if self.end < self.fault["time_us"] + self.settling:
+        if not self.is_settled():
             return
         if any(leader != max(self.leaders) for leader in self.leaders.values()):
             self.broken["highest"] = self.end

@@ -32,7 +32,8 @@ TICKS = [(style, int(length)) for style, length in re.findall(r"(\w+):(\d+)", os
 REPAIRED_BY_TICKS = {("silence-below-jitter", 10)}
 
 QUICK_LOG_MISTAKES = ["figure-8", "no-restriction", "ignores-previous-term", "no-backtracking", "commits-on-one-reply",
-                      "accepts-at-once", "commit-is-one-short", "never-commits", "hides-its-log", "ignores-writes"]
+                      "accepts-at-once", "commit-is-one-short", "never-commits", "hides-its-log", "ignores-writes",
+                      "any-term-restarts-timer"]
 
 
 class Verdicts(command.Case):
