@@ -8,7 +8,7 @@
 #include <pango/pangocairo.h>
 #include <string.h>
 
-#define DOT_SIZE 6.0
+#define DOT_SIZE 7.0
 #define HEAD_SIZE 8.0
 
 /* The greatest width of the halo around a leader. */
@@ -22,8 +22,26 @@ typedef enum
   SHAPE_CIRCLE,
   SHAPE_DIAMOND,
   SHAPE_HEART,
-  SHAPE_SQUARE
+  SHAPE_SQUARE,
+  SHAPE_TRIANGLE,
+  SHAPE_BAR
 } Shape;
+
+/* Dots of different colors also differ in shape. Most are the message's own shape without its letter or mark. */
+typedef enum
+{
+  DOT_CROSS, /* any sign that is no message: one that is lost */
+  DOT_SQUARE,
+  DOT_HOLLOW_SQUARE,
+  DOT_CIRCLE,
+  DOT_RING,
+  DOT_TRIANGLE,
+  DOT_HEART,
+  DOT_POINT,
+  DOT_DIAMOND,
+  DOT_HOLLOW_DIAMOND,
+  DOT_BAR
+} Dot;
 
 /* --- Colors --- */
 
@@ -91,6 +109,15 @@ add_shape (cairo_t *cr, Shape shape, double size)
         cairo_arc (cr, (i == 0 || i == 3 ? 0.7 : -0.7) * r, (i < 2 ? 0.7 : -0.7) * r, 0.3 * r, i * G_PI / 2,
                    (i + 1) * G_PI / 2);
       cairo_close_path (cr);
+      break;
+    case SHAPE_TRIANGLE:
+      cairo_move_to (cr, 0, -r);
+      cairo_line_to (cr, r, r * 0.8);
+      cairo_line_to (cr, -r, r * 0.8);
+      cairo_close_path (cr);
+      break;
+    case SHAPE_BAR:
+      cairo_rectangle (cr, -r, -r * 0.35, 2 * r, r * 0.7);
       break;
     case SHAPE_CIRCLE:
     default:
@@ -234,14 +261,18 @@ draw_message (const ElectorSign *self, cairo_t *cr, const ElectorPalette *palett
 /* Five signs for all messages of all algorithms, and a few for what is less important. size: relative to others. */
 static const ElectorSign looks[ELECTOR_N_MEANINGS] = {
   [ELECTOR_MEANING_QUESTION] = { draw_message, 1, .shape = SHAPE_SQUARE, .color = ELECTOR_COLOR_CANDIDATE,
-                                 .letter = "?" },
-  [ELECTOR_MEANING_YES] = { draw_message, 1, .color = ELECTOR_COLOR_ANSWER, .mark = ELECTOR_MARK_MENDED },
-  [ELECTOR_MEANING_NO] = { draw_message, 1, .color = ELECTOR_COLOR_CUT, .hollow = TRUE, .mark = ELECTOR_MARK_LOST },
-  [ELECTOR_MEANING_LEADS] = { draw_message, 1.1, .color = ELECTOR_COLOR_LEADER, .mark = ELECTOR_MARK_CROWN },
-  [ELECTOR_MEANING_ALIVE] = { draw_message, 0.7, .shape = SHAPE_HEART, .color = ELECTOR_COLOR_HEARTBEAT },
-  [ELECTOR_MEANING_HEARD] = { draw_message, 0.25, .color = ELECTOR_COLOR_HEARTBEAT },
+                                 .letter = "?", .dot = DOT_SQUARE },
+  [ELECTOR_MEANING_YES] = { draw_message, 1, .color = ELECTOR_COLOR_ANSWER, .mark = ELECTOR_MARK_MENDED,
+                            .dot = DOT_CIRCLE },
+  [ELECTOR_MEANING_NO] = { draw_message, 1, .color = ELECTOR_COLOR_CUT, .hollow = TRUE, .mark = ELECTOR_MARK_LOST,
+                           .dot = DOT_RING },
+  [ELECTOR_MEANING_LEADS] = { draw_message, 1.1, .color = ELECTOR_COLOR_LEADER, .mark = ELECTOR_MARK_CROWN,
+                              .dot = DOT_TRIANGLE },
+  [ELECTOR_MEANING_ALIVE] = { draw_message, 0.7, .shape = SHAPE_HEART, .color = ELECTOR_COLOR_HEARTBEAT,
+                              .dot = DOT_HEART },
+  [ELECTOR_MEANING_HEARD] = { draw_message, 0.25, .color = ELECTOR_COLOR_HEARTBEAT, .dot = DOT_POINT },
   [ELECTOR_MEANING_WRITE] = { draw_message, 0.9, .shape = SHAPE_SQUARE, .color = ELECTOR_COLOR_FOREGROUND,
-                              .letter = "W" },
+                              .letter = "W", .dot = DOT_HOLLOW_SQUARE },
 };
 
 /* size: of most messages; some are smaller. */
@@ -260,13 +291,14 @@ ElectorSign
 elector_sign_for_message (const ElectorProtocol *protocol, guint type, guint flags, double size)
 {
   static const ElectorColor colors[] = { ELECTOR_COLOR_CANDIDATE, ELECTOR_COLOR_FOLLOWER, ELECTOR_COLOR_HEARTBEAT };
+  static const Dot dots[G_N_ELEMENTS (colors)] = { DOT_DIAMOND, DOT_HOLLOW_DIAMOND, DOT_BAR };
   ElectorMeaning meaning = elector_protocol_get_meaning (protocol, type, flags);
 
   if (meaning != ELECTOR_MEANING_OTHER)
     return elector_sign_for_meaning (meaning, size);
   return (ElectorSign) { .draw = draw_message, .size = size, .reach = size * 0.64 + 2, .shape = SHAPE_DIAMOND,
                          .letter = { protocol->messages.ids[type][0] },
-                         .color = colors[type % G_N_ELEMENTS (colors)] };
+                         .color = colors[type % G_N_ELEMENTS (colors)], .dot = dots[type % G_N_ELEMENTS (dots)] };
 }
 
 /* Puts a number in the place of what else is on it. */
@@ -288,11 +320,28 @@ elector_sign_set_id (ElectorSign *self, const ElectorConfig *config, ElectorNode
 static void
 draw_dot (const ElectorSign *self, cairo_t *cr, const ElectorPalette *palette)
 {
-  cairo_arc (cr, 0, 0, self->size / 2 - (self->hollow ? 0.75 : 0), 0, 2 * G_PI);
-  if (self->hollow)
-    stroke (cr, palette, self->color, 1, 1.5);
-  else
-    fill (cr, palette, self->color, 1);
+  static const struct
+  {
+    Shape shape;
+    double share; /* of the size */
+    gboolean is_hollow;
+  } dots[] = {
+    [DOT_SQUARE] = { SHAPE_SQUARE, 0.95 },    [DOT_HOLLOW_SQUARE] = { SHAPE_SQUARE, 0.85, TRUE },
+    [DOT_CIRCLE] = { SHAPE_CIRCLE, 0.85 },    [DOT_RING] = { SHAPE_CIRCLE, 0.8, TRUE },
+    [DOT_TRIANGLE] = { SHAPE_TRIANGLE, 1.1 }, [DOT_HEART] = { SHAPE_HEART, 1 },
+    [DOT_POINT] = { SHAPE_CIRCLE, 0.5 },      [DOT_DIAMOND] = { SHAPE_DIAMOND, 1 },
+    [DOT_BAR] = { SHAPE_BAR, 1.1 },           [DOT_HOLLOW_DIAMOND] = { SHAPE_DIAMOND, 0.85, TRUE },
+  };
+
+  if (self->dot == DOT_CROSS)
+    {
+      draw_cross (cr, palette, self->color, self->size * 0.7, 1.5);
+      return;
+    }
+  add_shape (cr, dots[self->dot].shape, self->size * dots[self->dot].share);
+  fill (cr, palette, dots[self->dot].is_hollow ? ELECTOR_COLOR_BACKGROUND : self->color, 1);
+  if (dots[self->dot].is_hollow)
+    stroke (cr, palette, self->color, 1, 1.4);
 }
 
 /* A message where there are too many for letters. */
@@ -300,7 +349,7 @@ ElectorSign
 elector_sign_get_dot (const ElectorSign *message)
 {
   return (ElectorSign) { .draw = draw_dot, .size = DOT_SIZE, .reach = DOT_SIZE / 2 + 1,
-                         .color = elector_color_for_line (message->color), .hollow = message->hollow };
+                         .color = elector_color_for_line (message->color), .dot = message->dot };
 }
 
 /* Its tip is at the origin. */

@@ -42,7 +42,7 @@ struct _ElectorSign
   guint8 mark;    /* an ElectorMark that it wears */
   gint16 angle;   /* in degrees, clockwise */
   guint8 pale;    /* It is outside the focus: tinted instead of filled, and with lighter lines. */
-  guint8 unused;
+  guint8 dot;     /* of a message: its shape where it is reduced to a dot */
 };
 
 ElectorColor elector_color_for_role (ElectorRole role);

@@ -365,6 +365,7 @@ paint_arrow (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorTi
 {
   ElectorSegment line = arrow->line;
   ElectorPoint middle = elector_segment_get_point (&line, 0.5);
+  ElectorSign dot = elector_sign_get_dot (message);
 
   if (!clip_line (scene, &line))
     return;
@@ -378,9 +379,9 @@ paint_arrow (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorTi
                      arrow->fate == ELECTOR_TIMELINE_ARRIVED);
   if (arrow->fate == ELECTOR_TIMELINE_LOST)
     paint_mark (pen, ELECTOR_MARK_LOST, line.end.x, line.end.y);
-  if (has_letter && hypot (line.end.x - line.start.x, line.end.y - line.start.y) >= LETTER_LENGTH
-      && middle.x >= scene->left)
-    pen->sign (pen, message, middle.x, middle.y);
+  has_letter &= hypot (line.end.x - line.start.x, line.end.y - line.start.y) >= LETTER_LENGTH;
+  if (middle.x >= scene->left)
+    pen->sign (pen, has_letter ? message : &dot, middle.x, middle.y);
 }
 
 /* Paints messages as arrows. strong: highlight them. */

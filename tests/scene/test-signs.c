@@ -181,6 +181,44 @@ test_meanings (void)
     cairo_surface_destroy (surfaces[i]);
 }
 
+/* Draws a dot in black on white, ten times as large. */
+static cairo_surface_t *
+draw_dot (ElectorSign message)
+{
+  ElectorPalette palette = *elector_palette_get (ELECTOR_THEME_LIGHT);
+  ElectorSign dot = elector_sign_get_dot (&message);
+  cairo_surface_t *surface = cairo_image_surface_create (CAIRO_FORMAT_RGB24, SIZE, SIZE);
+  cairo_t *cr = cairo_create (surface);
+
+  palette.colors[dot.color] = (ElectorRgba) { 0, 0, 0, 1 };
+  elector_palette_set_source (&palette, cr, ELECTOR_COLOR_BACKGROUND, 1);
+  cairo_paint (cr);
+  cairo_translate (cr, SIZE / 2.0, SIZE / 2.0);
+  cairo_scale (cr, 10, 10);
+  elector_sign_draw (&dot, cr, &palette);
+  cairo_destroy (cr);
+  cairo_surface_flush (surface);
+  return surface;
+}
+
+/* In dense traffic, too, no two kinds of message differ only in color. */
+static void
+test_dots (void)
+{
+  static const char *const ids[] = { "A", "B", "C" };
+  const ElectorProtocol unknown = { .messages = { .ids = ids, .length = G_N_ELEMENTS (ids) } };
+  g_autoptr (GPtrArray) dots = g_ptr_array_new_with_free_func ((GDestroyNotify) cairo_surface_destroy);
+
+  g_ptr_array_add (dots, draw_dot (elector_sign_for_mark (ELECTOR_MARK_LOST, 14)));
+  for (guint i = ELECTOR_MEANING_QUESTION; i < ELECTOR_N_MEANINGS; i++)
+    g_ptr_array_add (dots, draw_dot (elector_sign_for_meaning ((ElectorMeaning) i, 20)));
+  for (guint type = 0; type < G_N_ELEMENTS (ids); type++)
+    g_ptr_array_add (dots, draw_dot (elector_sign_for_message (&unknown, type, 0, 20)));
+  for (guint i = 0; i < dots->len; i++)
+    for (guint k = 0; k < i; k++)
+      g_assert_false (look_alike (dots->pdata[i], dots->pdata[k]));
+}
+
 int
 main (int argc, char **argv)
 {
@@ -189,5 +227,6 @@ main (int argc, char **argv)
   g_test_add_func ("/signs/without-color", test_without_color);
   g_test_add_func ("/signs/ids", test_ids);
   g_test_add_func ("/signs/meanings", test_meanings);
+  g_test_add_func ("/signs/dots", test_dots);
   return g_test_run ();
 }
