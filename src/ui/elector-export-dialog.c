@@ -284,7 +284,7 @@ present (ElectorExportDialog *self)
     adw_combo_row_set_model (self->subject, G_LIST_MODEL (self->showdown_subjects));
   subject_cb (self);
   gtk_widget_grab_focus (GTK_WIDGET (self->subject));
-  elector_dialog_fit (GTK_WINDOW (self));
+  elector_dialog_fit (GTK_WINDOW (self), gtk_window_get_transient_for (GTK_WINDOW (self)));
   gtk_window_present (GTK_WINDOW (self));
 }
 

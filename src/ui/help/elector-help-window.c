@@ -512,15 +512,11 @@ static ElectorHelpWindow *
 ensure_window (GtkWindow *owner)
 {
   ElectorHelpWindow *self = g_object_get_data (G_OBJECT (owner), WINDOW_KEY);
-  int width;
-  int height;
 
   if (self != NULL)
     return self;
   self = g_object_new (ELECTOR_TYPE_HELP_WINDOW, NULL);
-  gtk_window_get_default_size (GTK_WINDOW (self), &width, &height);
-  gtk_window_set_default_size (GTK_WINDOW (self), MIN (width, gtk_widget_get_width (GTK_WIDGET (owner))),
-                               MIN (height, gtk_widget_get_height (GTK_WIDGET (owner))));
+  elector_dialog_fit (GTK_WINDOW (self), owner);
   g_object_set_data (G_OBJECT (owner), WINDOW_KEY, self);
   g_signal_connect_object (self, "unrealize", G_CALLBACK (forget_window_cb), owner, G_CONNECT_SWAPPED);
   g_signal_connect_object (owner, "unrealize", G_CALLBACK (gtk_window_destroy), self, G_CONNECT_SWAPPED);

@@ -339,7 +339,7 @@ setup_action (GtkWidget *widget, const char *name, GVariant *parameter)
     {
       g_set_weak_pointer (&self->setup, elector_setup_window_new (simulation));
       gtk_window_set_transient_for (GTK_WINDOW (self->setup), GTK_WINDOW (gtk_widget_get_root (widget)));
-      elector_dialog_fit (GTK_WINDOW (self->setup));
+      elector_dialog_fit (GTK_WINDOW (self->setup), GTK_WINDOW (gtk_widget_get_root (widget)));
     }
   gtk_window_present (GTK_WINDOW (self->setup));
 }

@@ -193,7 +193,7 @@ elector_legend_present_signs (GtkWindow *parent)
   gtk_widget_add_controller (window, keys);
 
   /* The window is as tall as its entries are at its width, and scrolls if its parent is less tall. */
-  elector_dialog_fit (GTK_WINDOW (window));
+  elector_dialog_fit (GTK_WINDOW (window), parent);
   gtk_window_get_default_size (GTK_WINDOW (window), &width, &height);
   gtk_widget_measure (entries, GTK_ORIENTATION_VERTICAL, width, NULL, &height, NULL, NULL);
   gtk_scrolled_window_set_min_content_height (GTK_SCROLLED_WINDOW (scrolled),

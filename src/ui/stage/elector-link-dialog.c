@@ -205,7 +205,7 @@ elector_link_dialog_present (GtkWidget *parent, ElectorSimulation *simulation, E
   offer_directions (self);
   update (self);
   g_signal_connect_object (simulation, "moved", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
-  elector_dialog_fit (GTK_WINDOW (self));
+  elector_dialog_fit (GTK_WINDOW (self), GTK_WINDOW (gtk_widget_get_root (parent)));
   gtk_window_present (GTK_WINDOW (self));
   return self;
 }

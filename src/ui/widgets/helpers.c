@@ -78,9 +78,8 @@ fit_size (int size, double scale, int available)
 /* Scales a dialog's default size with the text, but not beyond the size of its parent, which may fill a small screen.
  * Call it before the dialog is shown. */
 void
-elector_dialog_fit (GtkWindow *dialog)
+elector_dialog_fit (GtkWindow *dialog, GtkWindow *parent)
 {
-  GtkWindow *parent = gtk_window_get_transient_for (dialog);
   double scale = MAX (elector_get_text_scale (GTK_WIDGET (dialog)), 1);
   int width, height;
 
