@@ -32,6 +32,7 @@ struct _ElectorHeadline
   Warning warnings[ELECTOR_N_PROPERTIES];
 
   /* Template children */
+  GtkBox *top; /* the answer and the status */
   GtkLabel *answer;
   GtkLabel *algorithm;
   GtkLabel *sentence;
@@ -303,6 +304,20 @@ elector_headline_dispose (GObject *object)
   G_OBJECT_CLASS (elector_headline_parent_class)->dispose (object);
 }
 
+/* With large text, a compact headline has no room for the status beside the answer. */
+static void
+elector_headline_restyled (ElectorView *view)
+{
+  ElectorHeadline *self = ELECTOR_HEADLINE (view);
+  gboolean is_below = gtk_label_get_ellipsize (self->words) != PANGO_ELLIPSIZE_NONE
+                      && elector_get_text_scale (GTK_WIDGET (self)) > 1.25;
+
+  gtk_orientable_set_orientation (GTK_ORIENTABLE (self->top),
+                                  is_below ? GTK_ORIENTATION_VERTICAL : GTK_ORIENTATION_HORIZONTAL);
+  gtk_box_set_spacing (self->top, is_below ? 0 : 12);
+  gtk_label_set_width_chars (self->answer, is_below ? 21 : 16); /* The column keeps its width. */
+}
+
 static void
 elector_headline_class_init (ElectorHeadlineClass *klass)
 {
@@ -316,9 +331,10 @@ elector_headline_class_init (ElectorHeadlineClass *klass)
                                                          G_PARAM_WRITABLE | G_PARAM_STATIC_STRINGS));
 
   ELECTOR_VIEW_CLASS (klass)->update = elector_headline_update;
+  ELECTOR_VIEW_CLASS (klass)->restyled = elector_headline_restyled;
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-headline.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorHeadline, answer, sentence, why, lamp, lamp_button, icon, words, popover,
-                         sentences, disclosure, details, algorithm);
+                         sentences, disclosure, details, algorithm, top);
 }
 
 /* While it is compact, a long status is shortened instead of widening the column, which would move the code. */
@@ -326,6 +342,7 @@ void
 elector_headline_set_compact (ElectorHeadline *self, gboolean compact)
 {
   gtk_label_set_ellipsize (self->words, compact ? PANGO_ELLIPSIZE_END : PANGO_ELLIPSIZE_NONE);
+  elector_headline_restyled (ELECTOR_VIEW (self));
 }
 
 /* While it is silent, the algorithm's name replaces the caption of the key event: a lesson is the narrator. */

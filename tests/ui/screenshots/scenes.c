@@ -2,6 +2,7 @@
 
 #include "scenes.h"
 
+#include "ui/assignment/window-assignment.h"
 #include "ui/code/elector-code-text.h"
 #include "ui/lab/elector-plot.h"
 #include "ui/learn/elector-learn-page.h"
@@ -215,6 +216,36 @@ show_resource (ElectorWindow *window)
   show_scenario (window, "no-fencing", 8 * ELECTOR_SEC);
 }
 
+/* Too many messages for their signs, on the stage and in the diagram. */
+static void
+show_crowd (ElectorWindow *window)
+{
+  ElectorSimulation *simulation = NULL;
+  g_autoptr (GFile) file = g_file_new_for_path ("tests/ui/screenshots/crowd.elector");
+
+  g_settings_set_boolean (elector_settings_get (), "show-timeline", TRUE);
+  elector_window_open (window, &file, 1);
+  simulation = ui_fixture_get_simulation (window);
+  while (elector_state_count_flights (elector_simulation_get_state (simulation)) <= ELECTOR_STAGE_MAX_LETTERS)
+    pause_at (simulation, elector_simulation_get_time (simulation) + 10 * ELECTOR_MSEC);
+}
+
+static gboolean
+is_graded (gpointer window)
+{
+  return elector_coursework_get_grade (elector_window_get_coursework (window)) != NULL
+         && !elector_coursework_is_busy (elector_window_get_coursework (window));
+}
+
+static void
+show_assignment (ElectorWindow *window)
+{
+  activate (window, "win.start-assignment", "bully");
+  ui_fixture_wait_until (is_graded, window);
+  elector_player_set_playing (ELECTOR_PLAYER (ui_fixture_get_simulation (window)), FALSE);
+  activate (window, "win.focus-assignment", "checks");
+}
+
 static void
 show_lab (ElectorWindow *window)
 {
@@ -269,6 +300,8 @@ const Scene scenes[] = {
   { "diagram", show_diagram },
   { "inspector", show_inspector },
   { "resource", show_resource },
+  { "crowd", show_crowd },
+  { "assignment", show_assignment },
   { "lab", show_lab },
   { "logs", show_logs },
   { "setup", show_setup },
