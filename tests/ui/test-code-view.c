@@ -529,6 +529,8 @@ main (int argc, char **argv)
 {
   ui_fixture_init (&argc, &argv);
 
+  /* First, because the program asks the desktop only once. */
+  g_test_add_func ("/code-view/screen-reader", test_screen_reader);
   g_test_add_func ("/code-view/text", test_text);
   g_test_add_func ("/code-view/select", test_select);
   g_test_add_func ("/code-view/deselect-after-reset", test_deselect_after_reset);
@@ -541,6 +543,5 @@ main (int argc, char **argv)
   g_test_add_func ("/code-view/status", test_status);
   g_test_add_func ("/code-view/other-text", test_other_text);
   g_test_add_func ("/code-view/other-steps", test_other_steps);
-  g_test_add_func ("/code-view/screen-reader", test_screen_reader);
   return g_test_run ();
 }

@@ -5,6 +5,7 @@
 #include "run/code-lights.h"
 #include "run/elector-library.h"
 #include "ui/widgets/screen-pen.h"
+#include "ui/widgets/speech.h"
 
 #include <adwaita.h>
 #include <string.h>
@@ -21,7 +22,6 @@ struct _ElectorCodeBuffer
 
   /* Owned */
   ElectorListing *listing; /* or NULL */
-  GDBusProxy *status; /* of screen readers; NULL until there is an answer, or when there is no bus */
   GArray *lights; /* of ElectorCodeLight */
 
   /* Borrowed from the tag table. None of them may set a foreground, see update_highlight(). */
@@ -42,7 +42,6 @@ elector_code_buffer_dispose (GObject *object)
   ElectorCodeBuffer *self = ELECTOR_CODE_BUFFER (object);
 
   g_clear_object (&self->listing);
-  g_clear_object (&self->status);
   G_OBJECT_CLASS (elector_code_buffer_parent_class)->dispose (object);
   g_clear_pointer (&self->lights, g_array_unref);
 }
@@ -87,30 +86,7 @@ update_colors (ElectorCodeBuffer *self)
 static void
 update_highlight (ElectorCodeBuffer *self)
 {
-  g_autoptr (GVariant) reads = NULL;
-
-  if (self->status != NULL)
-    reads = g_dbus_proxy_get_cached_property (self->status, "ScreenReaderEnabled");
-  gtk_source_buffer_set_highlight_syntax (GTK_SOURCE_BUFFER (self),
-                                          reads == NULL || !g_variant_is_of_type (reads, G_VARIANT_TYPE_BOOLEAN)
-                                            || !g_variant_get_boolean (reads));
-}
-
-static void
-status_cb (GObject *source, GAsyncResult *result, gpointer user_data)
-{
-  g_autoptr (ElectorCodeBuffer) self = user_data;
-
-  /* Without a session bus nobody can read the screen: that is no error. */
-  self->status = g_dbus_proxy_new_for_bus_finish (result, NULL);
-  if (self->status != NULL)
-    {
-      g_signal_connect_object (self->status, "g-properties-changed", G_CALLBACK (update_highlight), self,
-                               G_CONNECT_SWAPPED);
-      g_signal_connect_object (self->status, "notify::g-name-owner", G_CALLBACK (update_highlight), self,
-                               G_CONNECT_SWAPPED);
-    }
-  update_highlight (self);
+  gtk_source_buffer_set_highlight_syntax (GTK_SOURCE_BUFFER (self), !elector_speech_may_be_active ());
 }
 
 /* --- The text --- */
@@ -218,13 +194,14 @@ elector_code_buffer_new (void)
                                           NULL);
   AdwStyleManager *manager = adw_style_manager_get_default ();
 
-  g_dbus_proxy_new_for_bus (G_BUS_TYPE_SESSION, G_DBUS_PROXY_FLAGS_DO_NOT_AUTO_START, NULL, "org.a11y.Bus",
-                            "/org/a11y/bus", "org.a11y.Status", NULL, status_cb, g_object_ref (self));
   create_tags (self);
   g_signal_connect_object (manager, "notify::dark", G_CALLBACK (update_colors), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (manager, "notify::high-contrast", G_CALLBACK (update_colors), self, G_CONNECT_SWAPPED);
   update_colors (self);
   g_signal_connect (self, "notify::highlight-syntax", G_CALLBACK (highlight_all), NULL);
+  g_signal_connect_object (elector_speech_get (), "notify::active", G_CALLBACK (update_highlight), self,
+                           G_CONNECT_SWAPPED);
+  update_highlight (self);
   g_signal_connect_after (self, "end-user-action", G_CALLBACK (highlight_all), NULL);
   g_signal_connect_after (self, "insert-text", G_CALLBACK (inserted_cb), NULL);
   g_signal_connect_after (self, "delete-range", G_CALLBACK (deleted_cb), NULL);

@@ -26,6 +26,7 @@ struct _ElectorSpeech
   GObject parent_instance;
 
   GDBusProxy *status; /* or NULL */
+  gboolean is_known;  /* the desktop has answered, or cannot be asked */
   gboolean is_active;
 };
 
@@ -36,12 +37,14 @@ G_DEFINE_FINAL_TYPE (ElectorSpeech, elector_speech, G_TYPE_OBJECT)
 static void
 status_changed_cb (ElectorSpeech *self)
 {
-  g_autoptr (GVariant) value = g_dbus_proxy_get_cached_property (self->status, "ScreenReaderEnabled");
+  g_autoptr (GVariant) value =
+      self->status != NULL ? g_dbus_proxy_get_cached_property (self->status, "ScreenReaderEnabled") : NULL;
   gboolean is_active =
       value != NULL && g_variant_is_of_type (value, G_VARIANT_TYPE_BOOLEAN) && g_variant_get_boolean (value);
 
-  if (self->is_active == is_active)
+  if (self->is_known && self->is_active == is_active)
     return;
+  self->is_known = TRUE;
   self->is_active = is_active;
   g_object_notify (G_OBJECT (self), "active");
   g_object_notify (G_OBJECT (self), "waits");
@@ -54,10 +57,11 @@ status_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 
   /* Without a session bus there is no screen reader, which is no error. */
   self->status = g_dbus_proxy_new_for_bus_finish (result, NULL);
-  if (self->status == NULL)
-    return;
-  g_signal_connect_swapped (self->status, "g-properties-changed", G_CALLBACK (status_changed_cb), self);
-  g_signal_connect_swapped (self->status, "notify::g-name-owner", G_CALLBACK (status_changed_cb), self);
+  if (self->status != NULL)
+    {
+      g_signal_connect_swapped (self->status, "g-properties-changed", G_CALLBACK (status_changed_cb), self);
+      g_signal_connect_swapped (self->status, "notify::g-name-owner", G_CALLBACK (status_changed_cb), self);
+    }
   status_changed_cb (self);
 }
 
@@ -117,6 +121,12 @@ gboolean
 elector_speech_is_active (void)
 {
   return elector_speech_get ()->is_active;
+}
+
+gboolean
+elector_speech_may_be_active (void)
+{
+  return !elector_speech_get ()->is_known || elector_speech_is_active ();
 }
 
 gboolean

@@ -20,6 +20,9 @@ ElectorSpeech *elector_speech_get (void);
 gboolean elector_speech_is_active (void);
 gboolean elector_speech_waits (void);
 
+/* Also TRUE until the desktop has answered. "active" is notified then, whatever the answer is. */
+gboolean elector_speech_may_be_active (void);
+
 /* Has text spoken in the window of a widget. Messages that follow each other closely are joined, and none is lost. */
 void elector_speech_say (gpointer widget, const char *text);
 
