@@ -85,6 +85,35 @@ elector_compat_get_text (gpointer accessible, GtkAccessibleProperty property)
   return gtk_test_accessible_check_property (accessible, property, "\x01");
 }
 
+/* GTK 4.22 lists the links in a label as its children, but gives them no names. */
+void
+elector_compat_name_links (GtkLabel *label)
+{
+#if GTK_CHECK_VERSION(4, 22, 0)
+  G_GNUC_BEGIN_IGNORE_DEPRECATIONS
+  g_autoptr (GtkAccessible) child = gtk_accessible_get_first_accessible_child (GTK_ACCESSIBLE (label));
+  g_auto (GStrv) parts = NULL;
+
+  if (child == NULL)
+    return;
+  /* The odd parts are the contents of the links. */
+  parts = g_regex_split_simple ("<a\\s[^>]*>(.*?)</a>", gtk_label_get_label (label), G_REGEX_DOTALL, 0);
+  for (guint i = 1; child != NULL && i < g_strv_length (parts);)
+    {
+      g_autoptr (GtkAccessible) link = g_steal_pointer (&child);
+      g_autofree char *text = NULL;
+
+      child = gtk_accessible_get_next_accessible_sibling (link);
+      if (gtk_accessible_get_accessible_role (link) != GTK_ACCESSIBLE_ROLE_LINK)
+        continue;
+      if (pango_parse_markup (parts[i], -1, 0, NULL, &text, NULL, NULL))
+        gtk_accessible_update_property (link, GTK_ACCESSIBLE_PROPERTY_LABEL, text, -1);
+      i += 2;
+    }
+  G_GNUC_END_IGNORE_DEPRECATIONS
+#endif
+}
+
 /* A text view that is allocated before GTK's idle handler has measured its text measures it then, and asks for a new
  * size in the middle of the layout. Ancestors that are being allocated drop that request, but those in between keep
  * it. From then on they ignore all requests and are not drawn ("Trying to snapshot … without a current allocation").
@@ -188,6 +217,28 @@ mapped_cb (GSignalInvocationHint *hint, guint n_values, const GValue *values, gp
   return TRUE;
 }
 
+static void
+expanded_cb (GtkExpander *expander)
+{
+  if (gtk_expander_get_child (expander) != NULL)
+    gtk_widget_set_can_focus (gtk_expander_get_child (expander), gtk_expander_get_expanded (expander));
+}
+
+/* GTK 4.8 offers the focus to the child of a collapsed expander. That child is in no window, so Tab stays stuck. */
+static gboolean
+expander_mapped_cb (GSignalInvocationHint *hint, guint n_values, const GValue *values, gpointer user_data)
+{
+  gpointer widget = g_value_get_object (values);
+
+  if (!GTK_IS_EXPANDER (widget))
+    return TRUE;
+  g_signal_handlers_disconnect_by_func (widget, expanded_cb, NULL);
+  g_object_connect (widget, "signal::notify::expanded", expanded_cb, NULL, "signal::notify::child", expanded_cb, NULL,
+                    NULL);
+  expanded_cb (widget);
+  return TRUE;
+}
+
 /* GTK 4.8 leaves a surface connected to its window: if that closes while it is resized, the surface asks a window that
  * is gone for its size. It also goes on waiting to show a tooltip in a popover that has lost its surface. */
 static gboolean
@@ -271,6 +322,7 @@ elector_compat_mend_widgets (void)
   g_signal_add_emission_hook (g_signal_lookup ("event", GDK_TYPE_SURFACE), 0, surface_event_cb, NULL, NULL);
   g_signal_add_emission_hook (g_signal_lookup ("map", GTK_TYPE_WIDGET), 0, mapped_cb, NULL, NULL);
   g_signal_add_emission_hook (g_signal_lookup ("map", GTK_TYPE_WIDGET), 0, guard_mapped_cb, NULL, NULL);
+  g_signal_add_emission_hook (g_signal_lookup ("map", GTK_TYPE_WIDGET), 0, expander_mapped_cb, NULL, NULL);
   g_signal_add_emission_hook (g_signal_lookup ("unrealize", GTK_TYPE_WIDGET), 0, unrealized_cb, NULL, NULL);
   if (gtk_get_minor_version () <= 18)
     g_type_add_interface_check (NULL, interface_cb);

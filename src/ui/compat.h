@@ -14,4 +14,5 @@ void elector_compat_choose_file (GtkWindow *parent, gboolean save, const char *t
 
 gboolean elector_compat_announce (GtkAccessible *accessible, const char *text);
 char *elector_compat_get_text (gpointer accessible, GtkAccessibleProperty property);
+void elector_compat_name_links (GtkLabel *label);
 void elector_compat_mend_widgets (void);

@@ -78,6 +78,9 @@ get_look (const ElectorRecord *record)
 static void
 set_spoken (ElectorLogRow *self, const char *label)
 {
+  /* The focus is on the expander, which GTK would name after the class of its child. */
+  gtk_accessible_reset_relation (GTK_ACCESSIBLE (self->expander), GTK_ACCESSIBLE_RELATION_LABELLED_BY);
+  gtk_accessible_update_property (GTK_ACCESSIBLE (self->expander), GTK_ACCESSIBLE_PROPERTY_LABEL, label, -1);
   for (GtkWidget *widget = GTK_WIDGET (self); widget != NULL; widget = gtk_widget_get_parent (widget))
     {
       GtkAccessibleRole role = gtk_accessible_get_accessible_role (GTK_ACCESSIBLE (widget));

@@ -9,6 +9,7 @@
 #include <glib/gi18n-lib.h>
 
 #define NAME_KEY "elector-given-name" /* the name that this file gave a widget last */
+#define PURPOSE_KEY "elector-purpose"
 #define WATCHED_KEY "elector-watched"
 #define READABLE_CLASS "readable"
 
@@ -68,13 +69,23 @@ add_content (GString *name, GtkWidget *widget)
     }
 }
 
-/* Returns the name that other code has given to a widget, or NULL. */
+static const char *
+get_raw_label (GtkWidget *widget)
+{
+  if (GTK_IS_CHECK_BUTTON (widget))
+    return gtk_check_button_get_label (GTK_CHECK_BUTTON (widget));
+  return GTK_IS_BUTTON (widget) ? gtk_button_get_label (GTK_BUTTON (widget)) : NULL;
+}
+
+/* Returns the name that other code has given to a widget, or NULL. GTK 4.8 names a button after its raw label, with the
+ * underscore of a mnemonic; that does not count. */
 static char *
 get_own_name (GtkWidget *widget)
 {
   g_autofree char *name = elector_compat_get_text (widget, GTK_ACCESSIBLE_PROPERTY_LABEL);
 
-  if (name == NULL || *name == '\0' || g_strcmp0 (name, g_object_get_data (G_OBJECT (widget), NAME_KEY)) == 0)
+  if (name == NULL || *name == '\0' || g_strcmp0 (name, g_object_get_data (G_OBJECT (widget), NAME_KEY)) == 0
+      || g_strcmp0 (name, get_raw_label (widget)) == 0)
     return NULL;
   return g_steal_pointer (&name);
 }
@@ -96,17 +107,50 @@ get_purpose (GtkWidget *widget)
         g_string_replace (title, "_", "", 1);
       return g_string_free (title, FALSE);
     }
+  /* GTK 4.8 gives the search button of its shortcuts window nothing but an icon. */
+  if (GTK_IS_TOGGLE_BUTTON (widget) && GTK_IS_SHORTCUTS_WINDOW (gtk_widget_get_root (widget)))
+    return g_strdup (_ ("Search"));
   return g_strdup (gtk_widget_get_tooltip_text (widget));
+}
+
+static gboolean
+has_relation (GtkWidget *widget, GtkAccessibleRelation relation)
+{
+  return gtk_test_accessible_has_relation (GTK_ACCESSIBLE (widget), relation);
+}
+
+/* GTK 4.8 would append the labels that a widget is related to, so that its name is spoken twice. */
+static void
+drop_labels (GtkWidget *widget)
+{
+  if (has_relation (widget, GTK_ACCESSIBLE_RELATION_LABELLED_BY))
+    gtk_accessible_reset_relation (GTK_ACCESSIBLE (widget), GTK_ACCESSIBLE_RELATION_LABELLED_BY);
 }
 
 static void
 give_name (GtkWidget *widget, const char *name)
 {
-  if (name == NULL || *name == '\0' || g_strcmp0 (name, g_object_get_data (G_OBJECT (widget), NAME_KEY)) == 0)
+  g_autofree char *current = elector_compat_get_text (widget, GTK_ACCESSIBLE_PROPERTY_LABEL);
+
+  if (name == NULL || *name == '\0')
+    return;
+  drop_labels (widget);
+  if (g_strcmp0 (name, current) == 0 && g_strcmp0 (name, g_object_get_data (G_OBJECT (widget), NAME_KEY)) == 0)
     return;
   g_object_set_data_full (G_OBJECT (widget), NAME_KEY, g_strdup (name), g_free);
-  gtk_accessible_reset_relation (GTK_ACCESSIBLE (widget), GTK_ACCESSIBLE_RELATION_LABELLED_BY);
   gtk_accessible_update_property (GTK_ACCESSIBLE (widget), GTK_ACCESSIBLE_PROPERTY_LABEL, name, -1);
+}
+
+/* Remembers the purpose, because the name that has it may be replaced. */
+static char *
+get_drop_down_purpose (GtkWidget *widget)
+{
+  char *name = get_own_name (widget);
+
+  if (name != NULL)
+    g_object_set_data_full (G_OBJECT (widget), PURPOSE_KEY, name, g_free);
+  name = g_object_get_data (G_OBJECT (widget), PURPOSE_KEY);
+  return name != NULL ? g_strdup (name) : get_purpose (widget);
 }
 
 /* The focus of a drop-down or a menu button is on the button inside it. */
@@ -114,7 +158,7 @@ static void
 name_inner_button (GtkWidget *button, GtkWidget *outer)
 {
   g_autoptr (GString) content = g_string_new (NULL);
-  g_autofree char *purpose = GTK_IS_DROP_DOWN (outer) ? get_purpose (outer) : get_own_name (outer);
+  g_autofree char *purpose = GTK_IS_DROP_DOWN (outer) ? get_drop_down_purpose (outer) : get_own_name (outer);
   g_autofree char *name = NULL;
 
   add_content (content, button);
@@ -126,14 +170,16 @@ name_inner_button (GtkWidget *button, GtkWidget *outer)
   else
     name = content->len > 0 ? g_strdup (content->str) : get_purpose (outer);
   give_name (button, name);
-  if (purpose == NULL)
+  /* From GTK 4.12 on, the button has the name of its drop-down, which would be the value alone. */
+  if (purpose == NULL || (GTK_IS_DROP_DOWN (outer) && gtk_get_minor_version () >= 12))
     give_name (outer, name);
 }
 
+/* The text in a slider or an entry is its value or a placeholder, and does not say what it is for. */
 static gboolean
-has_relation (GtkWidget *widget, GtkAccessibleRelation relation)
+shows_value (GtkWidget *widget)
 {
-  return gtk_test_accessible_has_relation (GTK_ACCESSIBLE (widget), relation);
+  return GTK_IS_SCALE (widget) || GTK_IS_ENTRY (widget) || GTK_IS_SPIN_BUTTON (widget);
 }
 
 static void
@@ -152,13 +198,14 @@ name_control (GtkWidget *widget)
       return;
     }
   name = get_own_name (widget);
-  /* GTK 4.8 would add the class name of a button's icon. */
-  if (name != NULL && GTK_IS_BUTTON (widget) && gtk_button_get_icon_name (GTK_BUTTON (widget)) != NULL)
-    gtk_accessible_reset_relation (GTK_ACCESSIBLE (widget), GTK_ACCESSIBLE_RELATION_LABELLED_BY);
   if (name != NULL)
-    return;
+    {
+      drop_labels (widget);
+      return;
+    }
   content = g_string_new (NULL);
-  add_content (content, widget);
+  if (!shows_value (widget))
+    add_content (content, widget);
   /* A control may have a label beside it, or have divided its content into a name and a description. A row as a label
    * yields no name in GTK 4.8. */
   has_label = !GTK_IS_BUTTON (widget) && !ADW_IS_PREFERENCES_ROW (find_control (widget));
@@ -167,6 +214,31 @@ name_control (GtkWidget *widget)
     return;
   name = content->len > 0 ? g_strdup (content->str) : get_purpose (widget);
   give_name (widget, name);
+}
+
+/* A popover, and a list in it, are named after the control that opens them. Any other list gets an empty name, or Orca
+ * would speak its class name. */
+static void
+name_group (GtkWidget *widget)
+{
+  GtkWidget *popover = gtk_widget_get_ancestor (widget, GTK_TYPE_POPOVER);
+  GtkWidget *opener = popover != NULL ? gtk_widget_get_parent (popover) : NULL;
+  GtkWidget *group = gtk_widget_get_ancestor (widget, ADW_TYPE_PREFERENCES_GROUP);
+  g_autofree char *name = get_own_name (widget);
+
+  /* The list of a group is labelled by its title, even by an empty one. */
+  if (group != NULL && *adw_preferences_group_get_title (ADW_PREFERENCES_GROUP (group)) == '\0')
+    drop_labels (widget);
+  if (name != NULL || has_relation (widget, GTK_ACCESSIBLE_RELATION_LABELLED_BY))
+    return;
+  if (opener != NULL)
+    name = elector_compat_get_text (opener, GTK_ACCESSIBLE_PROPERTY_LABEL);
+  if (opener != NULL && name == NULL)
+    name = get_purpose (opener);
+  if (name != NULL)
+    give_name (widget, name);
+  else
+    gtk_accessible_update_property (GTK_ACCESSIBLE (widget), GTK_ACCESSIBLE_PROPERTY_LABEL, "", -1);
 }
 
 /* --- Sentences --- */
@@ -236,6 +308,7 @@ label_cb (GtkWidget *label)
     name_control (control);
   else
     update_readable (GTK_LABEL (label));
+  elector_compat_name_links (GTK_LABEL (label));
 }
 
 /* --- All widgets --- */
@@ -262,6 +335,14 @@ name_stack_page (GtkStackPage *page)
     gtk_accessible_update_property (GTK_ACCESSIBLE (page), GTK_ACCESSIBLE_PROPERTY_LABEL, "", -1);
 }
 
+/* With GTK 4.8, Orca is silent when an arrow key changes the value. */
+static void
+say_value_cb (GtkWidget *spin)
+{
+  if ((gtk_widget_get_state_flags (spin) & GTK_STATE_FLAG_FOCUS_WITHIN) != 0)
+    elector_speech_say (spin, gtk_editable_get_text (GTK_EDITABLE (spin)));
+}
+
 static void
 complete (GtkWidget *widget)
 {
@@ -282,10 +363,14 @@ complete (GtkWidget *widget)
     {
       if (!is_watched)
         g_object_connect (widget, "signal::notify::tooltip-text", name_control, NULL, "signal::notify::icon-name",
-                          name_control, NULL, NULL);
+                          name_control, NULL, "signal::notify::label", name_control, NULL, NULL);
+      if (!is_watched && GTK_IS_SPIN_BUTTON (widget))
+        g_signal_connect_after (widget, "change-value", G_CALLBACK (say_value_cb), NULL);
       g_object_set_data (G_OBJECT (widget), WATCHED_KEY, widget);
       name_control (widget);
     }
+  else if (GTK_IS_POPOVER (widget) || GTK_IS_LIST_VIEW (widget) || GTK_IS_LIST_BOX (widget))
+    name_group (widget);
   if (elector_speech_is_active ())
     flush (widget);
 }

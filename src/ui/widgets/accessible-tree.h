@@ -3,8 +3,8 @@
 /* Completes the accessibility tree of all windows, as their widgets are mapped.
  *
  * A control without a name of its own is named after the labels in it, or else its tooltip; GTK 4.8 would use its class
- * name. A drop-down's name includes its value. While a screen reader runs, sentences outside controls can be focused:
- * Orca has no other way to reach them in GTK 4.8. */
+ * name. A drop-down's name includes its value, and a popover has the name of its button. While a screen reader runs,
+ * sentences outside controls can be focused: Orca has no other way to reach them in GTK 4.8. */
 
 #pragma once
 
