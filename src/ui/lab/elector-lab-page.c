@@ -125,6 +125,63 @@ experiment_activated_cb (ElectorLabPage *self)
   adw_leaflet_set_visible_child (self->leaflet, self->content);
 }
 
+/* --- The two lists as one --- */
+
+/* A row is selected when it gets the focus, so Tab would change the answer on its way to it. The lists are therefore
+ * one stop for Tab, at the selected row, and the arrow keys lead through both. */
+static void
+update_tab_stop (ElectorLabPage *self)
+{
+  gboolean is_experiment;
+
+  if (self->questions == NULL || self->experiments == NULL) /* The page is being disposed. */
+    return;
+  is_experiment = gtk_list_box_get_selected_row (self->experiments) != NULL;
+  gtk_widget_set_can_focus (GTK_WIDGET (self->questions), !is_experiment);
+  gtk_widget_set_can_focus (GTK_WIDGET (self->experiments), is_experiment);
+}
+
+static gboolean
+leave_list_cb (GtkWidget *list, GVariant *direction, gpointer user_data)
+{
+  gtk_widget_set_can_focus (list, FALSE);
+  g_signal_emit_by_name (gtk_widget_get_root (list), "move-focus", g_variant_get_int32 (direction));
+  update_tab_stop (user_data);
+  return TRUE;
+}
+
+static gboolean
+keynav_failed_cb (ElectorLabPage *self, GtkDirectionType direction, GtkListBox *list)
+{
+  GtkListBox *other = direction == GTK_DIR_DOWN ? self->experiments : self->questions;
+  GtkWidget *row = direction == GTK_DIR_DOWN ? gtk_widget_get_first_child (GTK_WIDGET (other))
+                                             : gtk_widget_get_last_child (GTK_WIDGET (other));
+
+  if (other == list || (direction != GTK_DIR_DOWN && direction != GTK_DIR_UP))
+    return FALSE;
+  gtk_list_box_select_row (other, GTK_LIST_BOX_ROW (row));
+  gtk_widget_grab_focus (row);
+  return TRUE;
+}
+
+static void
+join_list (ElectorLabPage *self, GtkListBox *list)
+{
+  GtkEventController *keys = gtk_shortcut_controller_new ();
+
+  for (guint is_back = 0; is_back < 2; is_back++)
+    gtk_shortcut_controller_add_shortcut (
+        GTK_SHORTCUT_CONTROLLER (keys),
+        gtk_shortcut_new_with_arguments (gtk_keyval_trigger_new (GDK_KEY_Tab, is_back ? GDK_SHIFT_MASK : 0),
+                                         gtk_callback_action_new (leave_list_cb, self, NULL), "i",
+                                         is_back ? GTK_DIR_TAB_BACKWARD : GTK_DIR_TAB_FORWARD));
+  gtk_widget_add_controller (GTK_WIDGET (list), keys);
+  g_signal_connect_object (list, "selected-rows-changed", G_CALLBACK (update_tab_stop), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (list, "keynav-failed", G_CALLBACK (keynav_failed_cb), self, G_CONNECT_SWAPPED);
+}
+
+/* --- Actions --- */
+
 static void
 choose_cb (ElectorLabPage *self)
 {
@@ -350,6 +407,8 @@ elector_lab_page_init (ElectorLabPage *self)
   gtk_widget_init_template (GTK_WIDGET (self));
   g_signal_connect_object (gtk_scrolled_window_get_hadjustment (self->scroller), "notify::page-size",
                            G_CALLBACK (width_cb), self, G_CONNECT_SWAPPED);
+  join_list (self, self->questions);
+  join_list (self, self->experiments);
   gtk_drop_down_set_model (self->algorithm, G_LIST_MODEL (names));
   update_algorithms (self);
   for (guint i = 0; i < elector_experiment_view_get_n_entries (self->experiment); i++)
