@@ -755,6 +755,7 @@ static const struct
   { "win.toggle-waiting", { "F3" } },
   { "win.focus-assignment::checks", { "F6" } },
   { "win.focus-assignment::task", { "<Shift>F6" } },
+  { "win.focus-code", { "<Ctrl>F6" } },
   { "app.quit", { "<Ctrl>q" } },
   { "win.hall", { "F11" } },
   { "win.present", { "F5" } },

@@ -372,6 +372,13 @@ run_program_action (GtkWidget *widget, const char *name, GVariant *parameter)
   gtk_widget_grab_focus (entry);
 }
 
+static void
+focus_code_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  elector_simulate_page_show_code (
+      ELECTOR_SIMULATE_PAGE (elector_window_show_page (ELECTOR_WINDOW (widget), "simulate")), TRUE);
+}
+
 /* --- Closing --- */
 
 static void
@@ -500,6 +507,7 @@ elector_window_install_editor_actions (GtkWidgetClass *klass)
   g_signal_new ("source-changed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
   g_signal_new ("source-saved", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 1,
                 G_TYPE_BOOLEAN);
+  gtk_widget_class_install_action (klass, "win.focus-code", NULL, focus_code_action);
   gtk_widget_class_install_action (klass, "win.show-api", NULL, show_api_action);
   gtk_widget_class_install_action (klass, "win.choose-algorithm", "s", choose_action);
   gtk_widget_class_install_action (klass, "win.new-algorithm", NULL, new_action);

@@ -184,11 +184,13 @@ new_status_icon (const ElectorCheckResult *result)
 }
 
 static GtkWidget *
-new_show_button (guint index)
+new_show_button (guint index, guint number)
 {
+  g_autofree char *name = g_strdup_printf (_ ("Show the run of check %u"), number);
   GtkWidget *button = g_object_new (GTK_TYPE_BUTTON, "label", _ ("Show"), "valign", GTK_ALIGN_START, "tooltip-text",
                                     _ ("Open the run at the moment at which it goes wrong"), NULL);
 
+  gtk_accessible_update_property (GTK_ACCESSIBLE (button), GTK_ACCESSIBLE_PROPERTY_LABEL, name, -1);
   gtk_actionable_set_action_target (GTK_ACTIONABLE (button), "u", index);
   gtk_actionable_set_action_name (GTK_ACTIONABLE (button), "win.show-failure");
   return button;
@@ -258,7 +260,7 @@ new_row (const ElectorCheck *check, const ElectorGrade *grade, guint index)
   if (result != NULL)
     add_result (texts, result);
   if (result != NULL && result->parts != NULL)
-    gtk_grid_attach (row, new_show_button (index), 2, 0, 1, 1);
+    gtk_grid_attach (row, new_show_button (index, check->number), 2, 0, 1, 1);
   return GTK_WIDGET (row);
 }
 

@@ -137,7 +137,8 @@ say_result_cb (ElectorWindow *self, ElectorCoursework *coursework)
 
   if (grade == NULL)
     return;
-  text = g_strdup_printf (_ ("Checks that pass: %u of %u. F6 goes to the checks, and Shift+F6 to the task."),
+  text = g_strdup_printf (_ ("Checks that pass: %u of %u. F6 goes to the checks, Shift+F6 to the task, and "
+                             "Ctrl+F6 to the code. Tab leads through the details of a check."),
                           elector_grade_count_passed (grade), grade->results->len);
   if (g_object_get_data (G_OBJECT (coursework), "said") == NULL)
     report_focus (self);
@@ -349,6 +350,8 @@ show_failure_action (GtkWidget *widget, const char *name, GVariant *parameter)
     }
   scenario = make_check_scenario (result, protocol);
   elector_window_show_scenario (self, scenario, result->time, FALSE);
+  elector_speech_say (self, elector_scenario_get_title (scenario));
+  gtk_widget_activate_action (widget, "win.say-standing", NULL);
   elector_simulate_page_set_node (ELECTOR_SIMULATE_PAGE (elector_window_get_page (self)),
                                   find_named_node (result->reason, elector_scenario_get_config (scenario)));
 }

@@ -368,6 +368,17 @@ enter_cb (GtkWidget *widget, GVariant *args, gpointer user_data)
 
 /* --- Speech --- */
 
+static const char *
+describe_enter (ElectorLessonBar *self)
+{
+  g_autoptr (ElectorLesson) next = NULL;
+
+  if (!is_challenge (self) && self->player->step + 1 < self->player->lesson->steps->len)
+    return _("Enter continues.");
+  next = elector_lesson_load_next (self->player->lesson);
+  return next != NULL ? _("This is the end. Enter starts the next lesson.") : _("This is the end. Enter leaves.");
+}
+
 /* A listener cannot see the icon, so the status begins with whether the answer was right. */
 static void
 add_status (ElectorLessonBar *self, GString *text)
@@ -398,7 +409,7 @@ add_outcome (ElectorLessonBar *self, GString *text, const char *standing)
   if (state == ELECTOR_LESSON_ASKING)
     elector_speech_append (text, _("Tab leads to the answers."));
   else if (state == ELECTOR_LESSON_DONE && gtk_widget_is_focus (self->page))
-    elector_speech_append (text, _("Enter continues."));
+    elector_speech_append (text, describe_enter (self));
 }
 
 /* Returns the whole step, for a listener. */
@@ -641,6 +652,12 @@ act_cb (GtkWidget *widget, const char *name, GVariant *parameter)
   for (gsize i = 0; i < G_N_ELEMENTS (acts); i++)
     if (g_str_equal (acts[i].name, name))
       acts[i].act (ELECTOR_LESSON_BAR (widget)->player);
+  /* Otherwise GTK would leave the focus on a pane. */
+  if (g_str_equal (name, "lesson.leave") && elector_speech_is_active ())
+    {
+      gtk_widget_activate_action (widget, "moves.focus-play", NULL);
+      elector_speech_say (widget, _("You have left the lesson."));
+    }
 }
 
 /* --- The class --- */

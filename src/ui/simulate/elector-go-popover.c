@@ -125,6 +125,7 @@ time_cb (ElectorGoPopover *self)
     }
   gtk_popover_popdown (GTK_POPOVER (self));
   gtk_widget_activate_action (GTK_WIDGET (self), "moves.go-to-time", "x", time);
+  gtk_widget_activate_action (GTK_WIDGET (self), "win.say-standing", NULL);
 }
 
 /* Some conditions need to be told more exactly. */

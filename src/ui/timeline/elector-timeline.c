@@ -613,8 +613,8 @@ install_actions (GtkWidgetClass *klass)
   gtk_widget_class_add_binding_action (klass, GDK_KEY_KP_Subtract, 0, "timeline.zoom-out", NULL);
   gtk_widget_class_add_binding_action (klass, GDK_KEY_0, 0, "timeline.fit", NULL);
   gtk_widget_class_add_binding_action (klass, GDK_KEY_KP_0, 0, "timeline.fit", NULL);
-  gtk_widget_class_add_binding_action (klass, GDK_KEY_Page_Up, 0, "timeline.page", "i", -1);
-  gtk_widget_class_add_binding_action (klass, GDK_KEY_Page_Down, 0, "timeline.page", "i", 1);
+  gtk_widget_class_add_binding_action (klass, GDK_KEY_Page_Up, GDK_SHIFT_MASK, "timeline.page", "i", -1);
+  gtk_widget_class_add_binding_action (klass, GDK_KEY_Page_Down, GDK_SHIFT_MASK, "timeline.page", "i", 1);
 }
 
 /* --- The widget --- */

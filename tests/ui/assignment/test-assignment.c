@@ -220,6 +220,8 @@ test_shipped (void)
   g_assert_true (
       gtk_widget_is_ancestor (gtk_root_get_focus (GTK_ROOT (window)),
                               g_object_get_data (G_OBJECT (elector_window_get_coursework (window)), "checks")));
+  ui_fixture_act (window, "win.focus-code");
+  g_assert_true (ELECTOR_IS_CODE_TEXT (gtk_root_get_focus (GTK_ROOT (window))));
   ui_fixture_wait_frame (GTK_WIDGET (window));
   ui_fixture_close (GTK_WINDOW (window));
 }
