@@ -169,9 +169,9 @@ end_to_end_env.set('GSETTINGS_SCHEMA_DIR', meson.project_build_root() / 'data')
 end_to_end_env.set('ELECTOR_DATADIR', meson.project_source_root() / 'data')
 end_to_end_env.set('G_DEBUG', 'gc-friendly') # not fatal: GTK 4.8 warns of screen coordinates while somebody asks over the bus
 
-foreach name, cases : {'end-to-end': ['EndToEnd', 'Keyboard'], 'without-sight': ['WithoutSight']}
+foreach name : ['end-to-end', 'without-sight']
   test(name, xrun,
-    args: ['-w', '/usr/bin/python3', files('test-end-to-end.py'), elector, cases],
+    args: ['-w', '/usr/bin/python3', '-B', files('test-@0@.py'.format(name)), elector],
     env: end_to_end_env,
     priority: 1,
     suite: 'ui',
