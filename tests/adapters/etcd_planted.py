@@ -17,6 +17,10 @@ CPU_SECONDS = 300
 
 
 def is_violated(cli, run, program, name):
+    if name in ('agreement', 'availability'):  # These may lapse during the faults without violating a guarantee.
+        output = subprocess.check_output([cli, 'run', run, f'--algorithm=exec:{program}', '--format=json'])
+        properties = json.loads(output.splitlines()[-1])['properties']
+        return any(entry['name'] == name and entry['verdict'] == 'broken-promise' for entry in properties)
     options = [] if name == 'no-error' else [f'--fail-on={name}']  # An error always fails a run.
     result = subprocess.run([cli, 'run', run, f'--algorithm=exec:{program}', *options], capture_output=True)
     assert result.returncode in (0, 1), result.stderr
@@ -40,18 +44,22 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument('cli', type=os.path.abspath)
     parser.add_argument('--library', choices=('3.4', '3.7'), default='3.4', help="3.4 is Debian's; Go downloads 3.7")
-    parser.add_argument('--bug', choices=etcd_library.BUGS, action='append')
+    parser.add_argument('--bug', choices=[*etcd_library.BUGS, *etcd_library.OLD_BUGS], action='append')
+    parser.add_argument('--old', action='store_true', help="undo fixes from etcd's history instead; needs 3.4")
     parser.add_argument('--seed', type=int, default=1, help='of the first search')
     parser.add_argument('--output', help='keep the failing runs in this folder')
     options = parser.parse_args()
     n_missed = 0
     with tempfile.TemporaryDirectory() as folder:
-        correct = etcd_library.build(folder, options.library)
-        for bug in options.bug or etcd_library.BUGS:
-            program = etcd_library.build(folder, options.library, bug)
-            by_hand = HERE / f'{bug}.elector'
-            assert is_violated(options.cli, by_hand, program, 'commit-majority'), f'{bug} is no bug'
-            assert not is_violated(options.cli, by_hand, correct, 'commit-majority')
+        unchanged = etcd_library.build(folder, options.library)
+        for bug in options.bug or (etcd_library.OLD_BUGS if options.old else etcd_library.BUGS):
+            switches = etcd_library.OLD_BUGS[bug][0] if bug in etcd_library.OLD_BUGS else ''
+            program = f'{etcd_library.build(folder, options.library, bug)} {switches}'.strip()
+            correct = f'{unchanged} {switches}'.strip()
+            if bug in etcd_library.BUGS:
+                fixed_run = HERE / f'{bug}.elector'
+                assert is_violated(options.cli, fixed_run, program, 'commit-majority'), f'{bug} is no bug'
+                assert not is_violated(options.cli, fixed_run, correct, 'commit-majority')
             failures, n_searches, seconds = search(options, program, os.path.join(options.output or folder, bug))
 
             # A failure counts only if it replays, and if the planted bug is its cause.
