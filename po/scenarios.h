@@ -569,8 +569,8 @@ N_("Bully elects the highest node that answers, so node 1 wins only while no oth
 /* Translators: title of [elector] in the lesson two-leaders */
 N_("Two leaders")
 /* Translators: description of [elector] in the lesson two-leaders */
-N_("Make two nodes of a Raft cluster lead at the same time, in at most three interventions. Right-click "
-   "a node for faults other than a crash.")
+N_("Make two nodes of a Raft cluster lead at the same time, in at most three interventions. A node’s "
+   "menu has faults other than a crash: right-click the node, or press Shift+F10 on it.")
 /* Translators: hint of [challenge] in the lesson two-leaders */
 N_("A stale leader carries on until it learns of a newer term.")
 /* Translators: explanation of [challenge] in the lesson two-leaders */
