@@ -18,8 +18,9 @@ CPU_SECONDS = 300
 
 def is_violated(cli, run, program, name):
     if name in ('agreement', 'availability'):  # These may lapse during the faults without violating a guarantee.
-        output = subprocess.check_output([cli, 'run', run, f'--algorithm=exec:{program}', '--format=json'])
-        properties = json.loads(output.splitlines()[-1])['properties']
+        result = subprocess.run([cli, 'run', run, f'--algorithm=exec:{program}', '--format=json'], capture_output=True)
+        assert result.returncode in (0, 1), result.stderr
+        properties = json.loads(result.stdout.splitlines()[-1])['properties']
         return any(entry['name'] == name and entry['verdict'] == 'broken-promise' for entry in properties)
     options = [] if name == 'no-error' else [f'--fail-on={name}']  # An error always fails a run.
     result = subprocess.run([cli, 'run', run, f'--algorithm=exec:{program}', *options], capture_output=True)
