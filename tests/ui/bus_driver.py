@@ -16,6 +16,7 @@ except ImportError:
     sys.exit(77)
 
 ELECTOR = sys.argv.pop(1)
+TESTS = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 PATIENCE_S = 300  # only what never comes takes so long, however busy the machine is
 Atspi.set_timeout(1000 * PATIENCE_S, -1)
 

@@ -13,7 +13,7 @@ import shutil
 import tempfile
 import unittest
 
-from bus_driver import ITEM_ROLES, PATIENCE_S, GLib, Hands, Program, pyatspi, walk
+from bus_driver import ITEM_ROLES, PATIENCE_S, TESTS, GLib, Hands, Program, pyatspi, walk
 
 
 class FocusWatch:
@@ -231,11 +231,9 @@ class Keyboard(unittest.TestCase):
         program.wait_until_paused()
         watch = FocusWatch(program)
         self.addCleanup(watch.end)
-        hands.press('Tab')
-        first = name = watch.wait()
+        first = name = watch.press(hands, 'Tab')
         while name != 'Node 1, Follower':
-            hands.press('Tab')
-            name = watch.wait()
+            name = watch.press(hands, 'Tab')
             self.assertNotEqual(name, first, 'Tab came round without the stage')
         program.wait(lambda: program.has_state('Node 1, Follower', pyatspi.STATE_FOCUSED))
         hands.press('Tab')
@@ -339,8 +337,7 @@ class Keyboard(unittest.TestCase):
 @unittest.skipIf(shutil.which('xdotool') is None, 'xdotool is not installed')
 class Logs(unittest.TestCase):
     def test_tab_passes_a_collapsed_expander(self):
-        tests = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
-        program = Program(os.path.join(tests, 'diagnosis', 'recordings', 'etcd'))
+        program = Program(os.path.join(TESTS, 'diagnosis', 'recordings', 'etcd'))
         self.addCleanup(program.end)
         program.wait_for_part('Related lines')
         hands = Hands(program)

@@ -11,7 +11,7 @@ import tempfile
 import unittest
 from unittest import mock
 
-from bus_driver import BUTTON_ROLES, ITEM_ROLES, PATIENCE_S, GLib, Hands, Program, pyatspi
+from bus_driver import BUTTON_ROLES, ITEM_ROLES, PATIENCE_S, TESTS, GLib, Hands, Program, pyatspi
 from gi.repository import Gio
 
 
@@ -63,8 +63,6 @@ GROUP_ROLES = ('menu', 'list', 'list box', 'table', 'dialog', 'alert', 'frame')
 
 # A class name, the underscore of a mnemonic, or the same words twice.
 BAD_NAME = re.compile(r'\b(Gtk|Adw|Elector)[A-Z]|(^| )_[A-Za-z]|^(\D+) \3$')
-
-TESTS = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 
 QUESTION = """\
 [elector]
