@@ -21,9 +21,9 @@ ROWS = [
     {'protocols', 'sim'},
     {'trace', 'script'},
     {'run'},
-    {'session', 'experiments', 'checker', 'import', 'textbook'},
-    {'lessons', 'scene', 'diagnosis', 'search'},
-    {'export', 'replay', 'grading'},
+    {'session', 'experiments', 'checker', 'logs/import', 'textbook'},
+    {'lessons', 'scene', 'logs/diagnosis', 'search'},
+    {'export', 'logs/replay', 'grading'},
     {'mutation'},
     {'ui', 'cli'},
 ]
@@ -56,6 +56,14 @@ TRANSLATABLE_UI = re.compile(r'translatable="(?:yes|true|1)"')
 TOKEN = re.compile(r'/\*.*?\*/|//[^\n]*|"(?:\\.|[^"\\\n])*"|\'(?:\\.|[^\'\\\n])*\'', re.DOTALL)
 
 
+def get_layer(path):
+    """The folder of ROWS that a path below src or tests is in, else its first folder, else None."""
+    folders = path.split('/')[:-1]
+    if '/'.join(folders[:2]) in ARROWS:
+        return '/'.join(folders[:2])
+    return folders[0] if folders else None
+
+
 class File:
     """A source file: its path below the root, its text, its lines, and what a compiler sees of it."""
 
@@ -69,9 +77,8 @@ class File:
             self.lines.pop()
         self.is_c = path.endswith(('.c', '.h'))
         self.is_header = path.endswith('.h')
-        parts = path.split('/')
-        self.top = parts[0]
-        self.folder = parts[1] if len(parts) > 2 else None
+        self.top, _slash, below = path.partition('/')
+        self.folder = get_layer(below)
 
     def code(self, keep_strings=False):
         """The text without comments and, unless they are wanted, without what stands in strings; lines stay."""
@@ -115,12 +122,12 @@ def check_include(file, number, bracket, target, siblings, report):
     if file.folder != 'ui' and (file.top == 'src' or file.folder in ARROWS) and GUI_HEADER.match(target):
         report(file.path, number, f'only src/ui may include <{target}>')
         return
-    head, slash, _rest = target.partition('/')
-    if head in ARROWS and slash:
+    head = get_layer(target)
+    if head in ARROWS:
         if file.top == 'src' and head not in ARROWS.get(file.folder, ()):
             report(file.path, number, f'src/{file.folder} may not include {head}')
     elif bracket == '"' and file.top == 'src':
-        if slash:
+        if head:
             report(file.path, number, f'"{target}" is no path from src, nor a sibling')
         elif f'{os.path.dirname(file.path)}/{target}' not in siblings:
             others = [path for path in siblings if path.startswith('src/') and path.endswith('/' + target)]
@@ -148,10 +155,10 @@ def check_portability(file, siblings, report):
     text = file.code(keep_strings=True)
     for match in re.finditer('^' + INCLUDE.pattern.replace(r'\s', r'[ \t]'), text, re.MULTILINE):
         bracket, target = match.groups()
-        head, slash, _rest = target.partition('/')
+        head = get_layer(target)
         # The build generates the headers called elector-*.h. check_include reports other paths in quotation marks.
         is_ours = head in ARROWS if bracket == '<' else (
-            slash or target.startswith('elector-') or any(path.endswith('/' + target) for path in siblings))
+            head or target.startswith('elector-') or any(path.endswith('/' + target) for path in siblings))
         if head == 'platform' and target != 'platform/platform.h':
             report_at(text, match.start(), f'"{target}" is private')
         elif not is_ours and target not in PORTABLE_HEADERS and (file.folder == 'ui' or not GUI_HEADER.match(target)):

@@ -144,8 +144,8 @@ class CheckStyle(unittest.TestCase):
     def test_arrows(self):
         low = 'base core protocols sim'
         run = low + ' trace script run'
-        middle = run + ' session experiments checker import textbook'
-        high = middle + ' lessons scene diagnosis search'
+        middle = run + ' session experiments checker logs/import textbook'
+        high = middle + ' lessons scene logs/diagnosis search'
         allowed = {
             'base': 'base',
             'core': 'core base',
@@ -153,11 +153,12 @@ class CheckStyle(unittest.TestCase):
             'sim': 'sim core base',
             'run': run,
             **{folder: f'{folder} {low}' for folder in ('trace', 'script')},
-            **{folder: f'{folder} {run}' for folder in ('session', 'experiments', 'checker', 'import', 'textbook')},
-            **{folder: f'{folder} {middle}' for folder in ('lessons', 'scene', 'diagnosis', 'search')},
-            **{folder: f'{folder} {high}' for folder in ('export', 'replay', 'grading')},
-            'mutation': f'mutation export replay grading {high}',
-            **{folder: f'{folder} export replay grading mutation {high}' for folder in ('ui', 'cli')},
+            **{folder: f'{folder} {run}'
+               for folder in ('session', 'experiments', 'checker', 'logs/import', 'textbook')},
+            **{folder: f'{folder} {middle}' for folder in ('lessons', 'scene', 'logs/diagnosis', 'search')},
+            **{folder: f'{folder} {high}' for folder in ('export', 'logs/replay', 'grading')},
+            'mutation': f'mutation export logs/replay grading {high}',
+            **{folder: f'{folder} export logs/replay grading mutation {high}' for folder in ('ui', 'cli')},
         }
         allowed['platform'] = ''
         for folder, targets in allowed.items():

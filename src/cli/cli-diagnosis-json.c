@@ -6,10 +6,10 @@
 
 #include "base/json.h"
 #include "cli/cli-terminal.h"
-#include "diagnosis/advice-text.h"
-#include "diagnosis/cluster-text.h"
-#include "diagnosis/incident-text.h"
-#include "diagnosis/time-text.h"
+#include "logs/diagnosis/advice-text.h"
+#include "logs/diagnosis/cluster-text.h"
+#include "logs/diagnosis/incident-text.h"
+#include "logs/diagnosis/time-text.h"
 
 #include <stdio.h>
 

@@ -4,6 +4,6 @@
 
 #pragma once
 
-#include "diagnosis/elector-diagnosis.h"
+#include "logs/diagnosis/elector-diagnosis.h"
 
 void elector_cli_print_diagnosis_json (ElectorDiagnosis *diagnosis);

@@ -8,10 +8,10 @@
 #include "base/escape.h"
 #include "cli/cli-diagnosis-json.h"
 #include "cli/cli-terminal.h"
-#include "diagnosis/cluster-text.h"
-#include "diagnosis/text-report.h"
+#include "logs/diagnosis/cluster-text.h"
+#include "logs/diagnosis/text-report.h"
 #include "platform/platform.h"
-#include "replay/elector-replay.h"
+#include "logs/replay/elector-replay.h"
 
 #include <glib/gi18n.h>
 #include <stdio.h>

@@ -696,7 +696,7 @@ class Page(html.parser.HTMLParser):
 class BuildFolder(Case):
     def test_finds_its_data(self):
         environment = {name: value for name, value in os.environ.items() if name != 'ELECTOR_DATADIR'}
-        logs = os.path.join(HERE, '..', 'diagnosis', 'recordings', 'etcd', 'n1.log')
+        logs = os.path.join(HERE, '..', 'logs', 'diagnosis', 'recordings', 'etcd', 'n1.log')
         for arguments in ('run', 'leader-crash'), ('import', '--why', logs):
             result = subprocess.run([command.CLI, *arguments], env=environment, capture_output=True, check=False)
             self.assertEqual((result.returncode, result.stderr), (0, b''))

@@ -123,7 +123,7 @@ class Examples(unittest.TestCase):
         """Runs the examples of a page in order in an empty folder, and returns how many ran."""
         count = 0
         with tempfile.TemporaryDirectory() as folder:
-            for log in (ROOT / 'tests/diagnosis/recordings/etcd').glob('*.log'):
+            for log in (ROOT / 'tests/logs/diagnosis/recordings/etcd').glob('*.log'):
                 shutil.copy(log, folder)
             for name, source in re.findall(r'save this as `(.*?)`:\n\n```python\n(.*?)```', read(page), re.DOTALL):
                 Path(folder, name).write_text(source, encoding='utf-8')

@@ -2,7 +2,7 @@
 
 /* Diagnoses arbitrary bytes as the logs of a cluster. A zero byte separates one member's log from the next. */
 
-#include "diagnosis/text-report.h"
+#include "logs/diagnosis/text-report.h"
 
 #include <stdint.h>
 #include <string.h>

@@ -2,8 +2,8 @@
 
 /* Reads arbitrary bytes as a log in any packaging, parses every record, and checks what the headers guarantee. */
 
-#include "import/lines/log-entry.h"
-#include "import/lines/log-limits.h"
+#include "logs/import/lines/log-entry.h"
+#include "logs/import/lines/log-limits.h"
 
 #include <stdint.h>
 #include <string.h>

@@ -2,7 +2,7 @@
 
 /* Reads any text as the logs of a cluster, replays it as a whole and by incident, and puts each replay into words. */
 
-#include "replay/elector-replay.h"
+#include "logs/replay/elector-replay.h"
 #include "trace/beats.h"
 
 #include <stdint.h>

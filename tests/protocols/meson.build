@@ -30,7 +30,7 @@ foreach name : protocols_tests
   )
 endforeach
 
-recordings = meson.project_source_root() / 'tests/diagnosis/recordings'
+recordings = meson.project_source_root() / 'tests/logs/diagnosis/recordings'
 test('kraft-recordings',
   executable('test-kraft-recordings', 'test-kraft-recordings.c', dependencies: fixture_dep, link_with: node_fixture_lib),
   args: [recordings / 'kafka', recordings / 'kafka-3.9'],

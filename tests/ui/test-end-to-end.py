@@ -337,7 +337,7 @@ class Keyboard(unittest.TestCase):
 @unittest.skipIf(shutil.which('xdotool') is None, 'xdotool is not installed')
 class Logs(unittest.TestCase):
     def test_tab_passes_a_collapsed_expander(self):
-        program = Program(os.path.join(TESTS, 'diagnosis', 'recordings', 'etcd'))
+        program = Program(os.path.join(TESTS, 'logs', 'diagnosis', 'recordings', 'etcd'))
         self.addCleanup(program.end)
         program.wait_for_part('Related lines')
         hands = Hands(program)

@@ -250,7 +250,7 @@ class WithoutSight(unittest.TestCase):
         self.check_page('Rounds')
 
     def test_names_in_diagnosis(self):
-        self.start(os.path.join(TESTS, 'diagnosis', 'recordings', 'etcd'))
+        self.start(os.path.join(TESTS, 'logs', 'diagnosis', 'recordings', 'etcd'))
         self.check_page('Incidents and warnings')
 
     def test_names_in_lesson(self):

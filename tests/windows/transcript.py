@@ -42,7 +42,7 @@ def prepare(folder):
     """Fills a new folder with the input of the cases."""
     shutil.copytree(TESTS / 'compat/releases/9381dbf8', folder)
     shutil.copytree(TESTS / 'compat/inputs/logs', folder / 'logs')
-    shutil.copytree(TESTS / 'diagnosis/recordings', folder / 'recordings')
+    shutil.copytree(TESTS / 'logs/diagnosis/recordings', folder / 'recordings')
     shutil.copy(DATA / 'assignments/bully-reference.py', folder / '算法.py')
     shutil.copy(TESTS / 'windows/modules.py', folder)
     copy_with_crlf(folder / '算法.py', folder / 'crlf.py')

@@ -2,7 +2,7 @@
 
 #include "chart-paint.h"
 
-#include "diagnosis/time-text.h"
+#include "logs/diagnosis/time-text.h"
 #include "ui/widgets/screen-pen.h"
 
 #include <glib/gi18n.h>

@@ -2,7 +2,7 @@
 
 #include "elector-log-lines.h"
 
-#include "replay/elector-replay.h"
+#include "logs/replay/elector-replay.h"
 #include "ui/widgets/template.h"
 #include "elector-index-model.h"
 #include "quotes.h"

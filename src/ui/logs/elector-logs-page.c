@@ -2,10 +2,10 @@
 
 #include "elector-logs-page.h"
 
-#include "diagnosis/text-report.h"
+#include "logs/diagnosis/text-report.h"
 #include "elector-report-view.h"
 #include "import-job.h"
-#include "replay/elector-replay.h"
+#include "logs/replay/elector-replay.h"
 #include "ui/compat.h"
 #include "ui/elector-window.h"
 #include "ui/widgets/elector-wrap.h"

@@ -2,8 +2,8 @@
 
 #include "elector-loss-list.h"
 
-#include "diagnosis/incident-text.h"
-#include "replay/elector-replay.h"
+#include "logs/diagnosis/incident-text.h"
+#include "logs/replay/elector-replay.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 #include "loss-summary.h"

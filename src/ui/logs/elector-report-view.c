@@ -2,7 +2,7 @@
 
 #include "elector-report-view.h"
 
-#include "diagnosis/cluster-text.h"
+#include "logs/diagnosis/cluster-text.h"
 #include "elector-index-model.h"
 #include "elector-leadership-chart.h"
 #include "elector-topic-view.h"

@@ -7,7 +7,7 @@
 
 #pragma once
 
-#include "diagnosis/elector-diagnosis.h"
+#include "logs/diagnosis/elector-diagnosis.h"
 
 #include <adwaita.h>
 

@@ -2,10 +2,10 @@
 
 #include "elector-topic-view.h"
 
-#include "diagnosis/advice-text.h"
-#include "diagnosis/cluster-text.h"
-#include "diagnosis/incident-text.h"
-#include "diagnosis/quote-text.h"
+#include "logs/diagnosis/advice-text.h"
+#include "logs/diagnosis/cluster-text.h"
+#include "logs/diagnosis/incident-text.h"
+#include "logs/diagnosis/quote-text.h"
 #include "base/escape.h"
 #include "file-list.h"
 #include "quotes.h"

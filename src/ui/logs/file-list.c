@@ -3,7 +3,7 @@
 #include "file-list.h"
 
 #include "base/escape.h"
-#include "import/file-selection.h"
+#include "logs/import/file-selection.h"
 #include "ui/widgets/helpers.h"
 
 #include <glib/gi18n.h>

@@ -5,7 +5,7 @@
 
 #pragma once
 
-#include "import/log-set.h"
+#include "logs/import/log-set.h"
 
 #include <gtk/gtk.h>
 

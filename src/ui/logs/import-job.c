@@ -2,7 +2,7 @@
 
 #include "import-job.h"
 
-#include "import/log-names.h"
+#include "logs/import/log-names.h"
 #include "platform/platform.h"
 
 #include <glib/gi18n.h>

@@ -4,7 +4,7 @@
 
 #pragma once
 
-#include "diagnosis/elector-diagnosis.h"
+#include "logs/diagnosis/elector-diagnosis.h"
 
 #define ELECTOR_TYPE_IMPORT_JOB (elector_import_job_get_type ())
 G_DECLARE_FINAL_TYPE (ElectorImportJob, elector_import_job, ELECTOR, IMPORT_JOB, GObject)

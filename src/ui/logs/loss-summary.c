@@ -2,10 +2,10 @@
 
 #include "loss-summary.h"
 
-#include "diagnosis/cluster-text.h"
-#include "diagnosis/incident-text.h"
-#include "diagnosis/text-report.h"
-#include "replay/elector-replay.h"
+#include "logs/diagnosis/cluster-text.h"
+#include "logs/diagnosis/incident-text.h"
+#include "logs/diagnosis/text-report.h"
+#include "logs/replay/elector-replay.h"
 
 char *
 elector_loss_summary_format_headline (ElectorRecording *recording)

@@ -3,7 +3,7 @@
 #include "quotes.h"
 
 #include "base/escape.h"
-#include "diagnosis/quote-text.h"
+#include "logs/diagnosis/quote-text.h"
 #include "ui/widgets/helpers.h"
 
 /* Returns "n1.log:108". */

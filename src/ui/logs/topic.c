@@ -3,9 +3,9 @@
 #include "topic.h"
 
 #include "base/units.h"
-#include "diagnosis/cluster-text.h"
-#include "diagnosis/incident-text.h"
-#include "diagnosis/text-report.h"
+#include "logs/diagnosis/cluster-text.h"
+#include "logs/diagnosis/incident-text.h"
+#include "logs/diagnosis/text-report.h"
 #include "file-list.h"
 #include "trace/elector-trace.h"
 

@@ -4,7 +4,7 @@
 
 #pragma once
 
-#include "diagnosis/elector-diagnosis.h"
+#include "logs/diagnosis/elector-diagnosis.h"
 
 typedef enum
 {

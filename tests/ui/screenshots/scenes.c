@@ -174,7 +174,7 @@ contains_text (GtkWidget *widget, const char *text)
 static void
 show_diagnosis (ElectorWindow *window)
 {
-  g_autoptr (GFile) logs = g_file_new_for_path ("tests/diagnosis/recordings/etcd");
+  g_autoptr (GFile) logs = g_file_new_for_path ("tests/logs/diagnosis/recordings/etcd");
   GtkSingleSelection *topics;
 
   elector_window_open (window, &logs, 1);

@@ -1,0 +1,221 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "logs/diagnosis/advice-text.h"
+
+#include "logs/diagnosis/incident-text.h"
+#include "logs/diagnosis/time-text.h"
+
+#include <glib/gi18n-lib.h>
+
+/* elector_incident_fill_in() explains the placeholders. */
+
+static const char *const fixes[ELECTOR_N_ROOT_CAUSES] = {
+  [ELECTOR_ROOT_CAUSE_CRASH] =
+      N_ ("Find out why the process of {leader} ended: look for an out-of-memory kill, a failed "
+          "liveness probe or a reboot in the logs of its host."),
+  [ELECTOR_ROOT_CAUSE_SLOW_DISK] = N_ ("Move the data directory of {leader} to a faster or dedicated disk."),
+  [ELECTOR_ROOT_CAUSE_STALL] =
+      N_ ("Find out what stopped {leader} from running: CPU starvation or throttling, swapping, "
+          "garbage collection, or a paused virtual machine."),
+  [ELECTOR_ROOT_CAUSE_PARTITION] = N_ ("Check the network between {leader} and the other members."),
+  [ELECTOR_ROOT_CAUSE_DISRUPTIVE_MEMBER] = N_ ("Find out why {culprits} stopped hearing the leader: check its network "
+                                               "and its load."),
+  [ELECTOR_ROOT_CAUSE_QUORUM_LOSS] =
+      N_ ("Keep a majority of the voting members running and reachable, and restart them "
+          "one at a time. No timeout helps while a majority is missing."),
+  [ELECTOR_ROOT_CAUSE_STORE_UNREACHABLE] = N_ (
+      "Find out why the store answered {leader} late, with an error or not at all: check its load, what it depends on, and the network to it."),
+  [ELECTOR_ROOT_CAUSE_REMOVAL] = N_ ("If the removal was intended, transfer leadership before you remove a leader."),
+  [ELECTOR_ROOT_CAUSE_STATED] = N_ ("Start from the reason that {leader} logged, and from its lines just before that."),
+};
+
+/* These take precedence if the stated reason is such an error. */
+static const char *const error_fixes[ELECTOR_N_ERROR_KINDS] = {
+  [ELECTOR_ERROR_KIND_DNS] =
+      N_ ("Check that the name in the error resolves on {witness}. The name of a container or pod "
+          "also stops resolving while that is down."),
+  [ELECTOR_ERROR_KIND_DENIED] = N_ ("Check the credentials and permissions of {witness}."),
+  [ELECTOR_ERROR_KIND_MISMATCH] =
+      N_ ("The members belong to different clusters. Check their addresses, and whether one "
+          "was set up again with an empty data directory."),
+  [ELECTOR_ERROR_KIND_CERTIFICATE] =
+      N_ ("Check the certificates: renew those that have expired, and check their names, "
+          "their authority and the clocks of the hosts."),
+  [ELECTOR_ERROR_KIND_OPEN_FILES] = N_ ("Raise the limit on open files of {witness}, or find out what leaks them."),
+  [ELECTOR_ERROR_KIND_OUT_OF_MEMORY] = N_ ("Give {witness} more memory, or find out what used it up."),
+  [ELECTOR_ERROR_KIND_DISK_FAILURE] = N_ ("Check the disk and the file system of {witness}."),
+  [ELECTOR_ERROR_KIND_DISK_FULL] = N_ ("Free disk space on {witness}, and alert before it runs out."),
+};
+
+static const char *
+get_name (const ElectorIncident *self, guint member)
+{
+  return elector_cluster_get_member (self->report->cluster, member)->name;
+}
+
+/* Returns which log would decide an open cause, or NULL if the cause is known. */
+char *
+elector_incident_format_next_step (const ElectorIncident *self)
+{
+  const ElectorVacancy *vacancy = self->vacancy;
+  const ElectorCluster *cluster = self->report->cluster;
+  const ElectorMember *leader =
+      vacancy->before != NULL ? elector_cluster_get_member (cluster, vacancy->before->leader) : NULL;
+  g_autoptr (GString) names = g_string_new (NULL);
+  guint n_logs = 0;
+
+  if (self->finding.cause != ELECTOR_ROOT_CAUSE_UNKNOWN)
+    return NULL;
+  if (leader != NULL && leader->is_filtered)
+    return g_strdup_printf (_ ("Add the unfiltered log of %s from that time until after its next start."),
+                            leader->name);
+  if (leader != NULL && vacancy->before->step_down == NULL)
+    return g_strdup_printf (_ ("Add the log of %s from that time until after its next start."), leader->name);
+  for (guint i = 1; i <= cluster->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (cluster, i);
+
+      n_logs += elector_member_has_log (member);
+      if (member->is_voter
+          && (member->is_filtered || !elector_member_covers (member, vacancy->horizon, vacancy->silent_since)))
+        g_string_append_printf (names, "%s%s", names->len > 0 ? ", " : "", member->name);
+    }
+  if (names->len > 0)
+    return g_strdup_printf (_ ("Add the whole logs of these members from that time: %s."), names->str);
+  if (n_logs == 1)
+    return g_strdup (_ ("Add the logs of the other members from that time."));
+  if (leader == NULL)
+    return g_strdup (_ ("Add earlier lines, from when the last leader was lost."));
+  return g_strdup_printf (
+      _ ("Compare the system log and the CPU, disk and network metrics of the host of %s at that time."),
+      get_name (self, vacancy->before->leader));
+}
+
+/* Returns the untranslated remedy that fits the incident's own lines best, or NULL. */
+static const char *
+choose_fix (const ElectorIncident *self)
+{
+  const ElectorCauseFinding *finding = &self->finding;
+  gboolean is_planned = finding->cause != ELECTOR_ROOT_CAUSE_UNKNOWN && fixes[finding->cause] == NULL;
+
+  if (!is_planned && finding->cause != ELECTOR_ROOT_CAUSE_REMOVAL && self->reason != NULL
+      && error_fixes[self->reason->error] != NULL)
+    return error_fixes[self->reason->error];
+  switch (finding->observation)
+    {
+    case ELECTOR_OBSERVED_STORE_DOWN:
+      return N_ ("Check the store that holds the lock, and what it depends on, at that time.");
+    case ELECTOR_OBSERVED_HOLDER_CUT_OFF:
+      return N_ ("Check the network from {leader} to the store, and the load on its host.");
+    case ELECTOR_OBSERVED_THROTTLED:
+      return N_ ("Raise the rate limit (QPS and burst) of the client of {leader}, or give leader election a client of "
+                 "its own.");
+    case ELECTOR_OBSERVED_WITNESS_DELAYED:
+      return N_ ("Check the disk and the load of {culprits}.");
+    case ELECTOR_OBSERVED_SERVICE_DOWN:
+      return N_ ("Find out from its own log why the database of {leader} stopped.");
+    case ELECTOR_OBSERVED_PEERS_DOWN:
+      if (finding->evidence.n_culprits == 1)
+        return N_ ("Keep {culprits} running, and run at least three voting members: of two, neither has a majority "
+                   "alone.");
+      return fixes[finding->cause];
+    default:
+      return fixes[finding->cause];
+    }
+}
+
+static char *
+format_cause_fix (const ElectorIncident *self)
+{
+  const ElectorUnderlyingCause *underlying = &self->underlying;
+
+  if (underlying->stall != NULL)
+    {
+      g_autofree char *member = elector_underlying_cause_format_member (underlying);
+
+      return g_strdup_printf (_ ("Move the data directory of %s to a faster or dedicated disk."), member);
+    }
+  if (underlying->incident != NULL && choose_fix (underlying->incident) != NULL)
+    self = underlying->incident;
+  return choose_fix (self) != NULL ? elector_incident_fill_in (self, _ (choose_fix (self))) : NULL;
+}
+
+/* Returns the operational remedy, or NULL if none is needed or known. */
+char *
+elector_incident_format_fix (const ElectorIncident *self)
+{
+  g_autofree char *fix = format_cause_fix (self);
+  const char *failover = _ ("For a failover, first remove what blocked it.");
+
+  if (self->blocked == NULL || elector_fact_has (self->blocked, ELECTOR_FACT_IS_HELD)
+      || (elector_fact_has (self->blocked, ELECTOR_FACT_IS_TENTATIVE) && self->vacancy->after != NULL))
+    return g_steal_pointer (&fix);
+  return fix != NULL ? g_strjoin (" ", fix, failover, NULL) : g_strdup (failover);
+}
+
+static char *
+format_simulated_fault (const ElectorWorkaround *workaround)
+{
+  g_autofree char *length = elector_format_elapsed (workaround->length);
+
+  switch (workaround->fault)
+    {
+    case ELECTOR_MODEL_FOLLOWER_CUT_OFF:
+      return g_strdup_printf (_ ("a follower cut off for %s"), length);
+    case ELECTOR_MODEL_STORE_PAUSED:
+      return g_strdup_printf (_ ("a store outage of %s"), length);
+    default:
+      return g_strdup_printf (_ ("a leader stalled for %s"), length);
+    }
+}
+
+/* Returns the recommended settings with their simulated benefit and cost, or NULL if there are none. */
+char *
+elector_incident_format_workaround (const ElectorIncident *self)
+{
+  const ElectorWorkaround *workaround = self->workaround;
+  g_autofree char *current = elector_format_elapsed (self->vacancy->timers->timeout);
+  g_autofree char *settings = NULL, *fault = NULL, *before = NULL, *after = NULL;
+  guint n_runs, n_kept;
+  GString *text;
+
+  if (workaround == NULL)
+    return NULL;
+  settings = g_strjoinv (" ", workaround->settings);
+  fault = format_simulated_fault (workaround);
+  before = elector_format_elapsed (workaround->failover_before);
+  after = elector_format_elapsed (workaround->failover_after);
+  n_runs = workaround->after.n_runs;
+  n_kept = workaround->before.n_runs - workaround->before.n_lost;
+
+  text = g_string_new (NULL);
+  if (self->report->cluster->product->set_with != NULL)
+    /* Translators: settings, and the command that changes them */
+    g_string_append_printf (text, _ ("Set %s once for the whole cluster, with %s."), settings,
+                            self->report->cluster->product->set_with);
+  else
+    g_string_append_printf (text, _ ("Set %s on all members."), settings);
+  g_string_append_c (text, ' ');
+  if (workaround->assumes_defaults)
+    g_string_append_printf (text,
+                            _ ("In %u simulated runs with %s, the leader survived every time, against %u times with a "
+                               "timeout of %s, which the logs do not confirm."),
+                            n_runs, fault, n_kept, current);
+  else
+    g_string_append_printf (
+        text,
+        _ ("In %u simulated runs with %s, the leader survived every time, against %u times with the logged settings."),
+        n_runs, fault, n_kept);
+  g_string_append_c (text, ' ');
+  if (workaround->failover_after * 4 <= workaround->failover_before * 5)
+    g_string_append_printf (text, _ ("Failover after a real crash then takes about %s, much as before."), after);
+  else
+    g_string_append_printf (text, _ ("Failover after a real crash then takes about %s instead of %s."), after, before);
+  if (workaround->needs_version != NULL)
+    {
+      g_string_append_c (text, ' ');
+      g_string_append_printf (text, _ ("This needs %s %s or later."), self->report->cluster->product->name,
+                              workaround->needs_version);
+    }
+  return g_string_free (text, FALSE);
+}

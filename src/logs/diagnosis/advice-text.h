@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Puts the advice for an incident into words. The sentences are plain, translated text that may contain names from the
+ * logs. Free the results with g_free(). */
+
+#pragma once
+
+#include "logs/diagnosis/elector-diagnosis.h"
+
+char *elector_incident_format_next_step (const ElectorIncident *self);
+char *elector_incident_format_fix (const ElectorIncident *self);
+char *elector_incident_format_workaround (const ElectorIncident *self);

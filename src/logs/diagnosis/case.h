@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Questions about what the members did around a vacancy. They find evidence, and decide nothing. */
+
+#pragma once
+
+#include "logs/diagnosis/leadership.h"
+
+/* A process may log for so long before the line that marks its start. */
+#define ELECTOR_START_UP_TIME (60 * ELECTOR_SEC)
+
+typedef struct
+{
+  const ElectorCluster *cluster;
+  GPtrArray *delays;             /* of the leadership */
+  const ElectorVacancy *vacancy; /* points to view */
+  ElectorVacancy view;           /* a broken vacancy ends at its break, without a successor */
+  const ElectorMember *leader;   /* the old one, or NULL */
+  guint leader_number;           /* or 0 */
+  const ElectorFact *step_down;  /* or NULL */
+  ElectorTime timeout;
+  ElectorTime slack; /* differences below this prove nothing: scheduling, network delay and small clock errors */
+  gint64 earliest;   /* evidence from before this belongs to the previous vacancy */
+  gint64 latest;     /* evidence from after this belongs to the next, or to a hidden one */
+  guint64 observed;  /* the set of observations that have been made so far */
+  gint64 next_loss;  /* when the next known vacancy begins, or else the last line */
+} ElectorCase;
+
+void elector_case_init (ElectorCase *self, const ElectorLeadership *leadership, const ElectorVacancy *vacancy);
+
+const ElectorFact *elector_case_find_own (const ElectorCase *self, guint32 kinds, gint64 from, gint64 to);
+const ElectorFact *elector_case_find_report (const ElectorCase *self, guint member, guint flags, gint64 from,
+                                             gint64 to);
+const ElectorFact *elector_case_find_longest (const ElectorCase *self, const ElectorMember *member, guint32 kinds);
+const ElectorFact *elector_case_find_contact (const ElectorCase *self, gint64 from);
+const ElectorFact *elector_case_find_downtime (const ElectorCase *self, guint member);
+gboolean elector_case_stays_cut_off (const ElectorCase *self, gint64 time);
+gboolean elector_case_is_silent (const ElectorCase *self, guint member, gint64 from, gint64 to);

@@ -1,0 +1,141 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "logs/diagnosis/downtime.h"
+
+#include "logs/diagnosis/continuity.h"
+
+/* An election follows the last sign that there is no leader within so many timeouts. */
+#define ELECTION_TIME 2
+
+/* Whether each log is complete, and shows that its writer changes roles. A filter by level can go unnoticed. */
+static gboolean
+would_show_election (const ElectorCluster *cluster)
+{
+  for (guint i = 1; i <= cluster->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (cluster, i);
+
+      if (elector_member_has_log (member) && (member->is_filtered || (member->kinds & ELECTOR_FACT_BIT (ROLE)) == 0))
+        return FALSE;
+    }
+  return TRUE;
+}
+
+/* A leader that has lost touch with the majority does not hear of its successors. If terms were skipped, only the log
+ * of another member shows that nobody led in them. */
+static gboolean
+is_seen_only_in_isolation (const ElectorVacancy *self, const ElectorCluster *cluster)
+{
+  const ElectorTenure *before = self->before;
+
+  if (before == NULL || before->step_down == NULL || before->step_down->kind != ELECTOR_FACT_ALONE || before->term == 0
+      || self->after->term <= before->term + 1 || self->after->leader == before->leader)
+    return FALSE;
+  for (guint i = 1; i <= cluster->members->len; i++)
+    if (i != before->leader
+        && elector_member_covers (elector_cluster_get_member (cluster, i), self->detected, self->end))
+      return FALSE;
+  return TRUE;
+}
+
+/* Whether the lines show that nobody led from the first sign of the loss to the election. */
+static gboolean
+is_unbroken (const ElectorVacancy *self, const ElectorCluster *cluster, gint64 last_sign)
+{
+  ElectorTime timeout = self->timers->timeout;
+
+  if (self->end == ELECTOR_UNKNOWN_TIME || self->may_end_earlier || self->is_broken)
+    return FALSE;
+
+  /* Without a line of the old leader, one member may have missed it too early. */
+  if (cluster->system->election == ELECTOR_ELECTION_VOTE)
+    return self->is_covered && !is_seen_only_in_isolation (self, cluster)
+           && (!self->is_estimated || self->end - last_sign <= ELECTION_TIME * timeout);
+
+  /* A member that waits takes the lock when it is free. One that was away does not know who had it meanwhile. */
+  if (cluster->system->election == ELECTOR_ELECTION_LOCK && self->before != NULL
+      && self->before->leader != self->after->leader
+      && elector_member_covers (elector_cluster_get_member (cluster, self->after->leader), self->detected, self->end))
+    return self->end - last_sign <= ELECTION_TIME * timeout;
+  return self->end - last_sign <= timeout / 2
+         && self->detected - MIN (self->detected, self->start != ELECTOR_UNKNOWN_TIME ? self->start : G_MAXINT64)
+                <= (cluster->system->election == ELECTOR_ELECTION_MONITOR && self->is_estimated ? timeout
+                                                                                                : timeout / 2);
+}
+
+/* Whether a line suggests that its writer has a leader again, whom it does not name. */
+static gboolean
+suggests_leader (const ElectorVacancy *self, const ElectorCluster *cluster, const ElectorFact *fact)
+{
+  if (elector_fact_has (fact, ELECTOR_FACT_IS_LOYAL) || elector_fact_follows_unnamed_leader (fact, cluster))
+    return TRUE;
+  return fact->kind == ELECTOR_FACT_ROLE && fact->flags == 0 && fact->term == 0
+         && (self->before == NULL || fact->member != self->before->leader);
+}
+
+/* Whether such a line comes before the last sign that there is no leader. That may be from a member that is cut off. */
+static gboolean
+is_contradicted (const ElectorVacancy *self, const ElectorCluster *cluster, gint64 last_sign)
+{
+  for (guint i = 1; i <= cluster->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (cluster, i);
+
+      for (guint j = elector_member_seek (member, self->detected + 1);
+           j < member->facts->len && elector_member_get_fact (member, j)->time <= last_sign; j++)
+        if (suggests_leader (self, cluster, elector_member_get_fact (member, j)))
+          return TRUE;
+    }
+  return FALSE;
+}
+
+static void
+set (ElectorVacancy *self, const ElectorCluster *cluster, ElectorBound bound, ElectorTime downtime)
+{
+  /* A lower bound of an instant would suggest a short outage. For monitors, the report names what it lacks. */
+  if (downtime <= 0
+      || (bound == ELECTOR_BOUND_AT_LEAST && downtime < self->timers->timeout / 4
+          && !(cluster->system->election == ELECTOR_ELECTION_MONITOR && self->may_start_earlier)))
+    return;
+  self->downtime = downtime;
+  self->downtime_bound = bound;
+}
+
+/* Sets the downtime and its bound. All other fields must be final. */
+void
+elector_vacancy_measure (ElectorVacancy *self, const ElectorCluster *cluster)
+{
+  gboolean is_start_known = self->start != ELECTOR_UNKNOWN_TIME && !self->may_start_earlier && !self->is_assumed;
+  gboolean is_missed = self->before != NULL && (self->before->step_down != NULL || self->signal != NULL);
+  gint64 last_sign;
+
+  if (!self->is_timed || self->is_detached)
+    return;
+
+  /* Without the monitors' lines about this leader at that time, later ones may be about another outage. */
+  if (cluster->system->election == ELECTOR_ELECTION_MONITOR
+      && (!self->is_covered
+          || (self->doubt != NULL ? self->doubt->time - self->detected > self->timers->timeout / 2
+                                  : self->is_estimated)))
+    return;
+  last_sign = elector_vacancy_find_last_sign (self, cluster, self->detected, elector_fact_shows_no_leader);
+  if (is_unbroken (self, cluster, last_sign))
+    {
+      gboolean is_exact = !self->is_estimated && (self->after->claim->stamp & ELECTOR_STAMP_COARSE) == 0;
+
+      if (self->last_renewal != NULL)
+        set (self, cluster, ELECTOR_BOUND_AT_MOST, self->end - self->last_renewal->time);
+      else if (is_start_known)
+        set (self, cluster, is_exact ? ELECTOR_BOUND_EXACT : ELECTOR_BOUND_ABOUT, self->end - self->start);
+      else
+        set (self, cluster, ELECTOR_BOUND_AT_LEAST, self->end - self->detected);
+    }
+  else if (last_sign > self->detected
+           && (cluster->system->election != ELECTOR_ELECTION_VOTE
+               || (self->after == NULL && self->is_covered && would_show_election (cluster)
+                   && !is_contradicted (self, cluster, last_sign))))
+    set (self, cluster, ELECTOR_BOUND_AT_LEAST,
+         last_sign
+             - (is_start_known && is_missed && self->detected - self->start <= self->timers->timeout ? self->start
+                                                                                                     : self->detected));
+}

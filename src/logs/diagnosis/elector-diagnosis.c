@@ -1,0 +1,223 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "logs/diagnosis/elector-diagnosis.h"
+
+#include "logs/diagnosis/reasons.h"
+#include "trace/elector-trace.h"
+
+/* A disk stall of the store explains failed renewals if it lasted at least this part of the renew deadline. */
+#define STALL_SHARE 4
+
+/* A stall is logged when it ends, at most this long after the holder has given up. */
+#define STALL_LOGGED_WITHIN (60 * ELECTOR_SEC)
+
+struct _ElectorDiagnosis
+{
+  GObject parent_instance;
+
+  ElectorLogSet *logs;
+  GPtrArray *reports;
+};
+
+G_DEFINE_FINAL_TYPE (ElectorDiagnosis, elector_diagnosis, G_TYPE_OBJECT)
+
+static void
+clear_incident (gpointer data)
+{
+  g_array_unref (((ElectorIncident *) data)->finding.exclusions);
+}
+
+static void
+free_report (gpointer data)
+{
+  ElectorClusterReport *self = data;
+
+  elector_workarounds_free (self->workarounds);
+  g_array_unref (self->violations);
+  g_ptr_array_unref (self->warnings);
+  g_array_unref (self->incidents);
+  elector_leadership_free (self->leadership);
+  g_free (self);
+}
+
+static void
+elector_diagnosis_finalize (GObject *object)
+{
+  ElectorDiagnosis *self = ELECTOR_DIAGNOSIS (object);
+
+  g_ptr_array_unref (self->reports);
+  g_clear_object (&self->logs);
+  G_OBJECT_CLASS (elector_diagnosis_parent_class)->finalize (object);
+}
+
+static void
+elector_diagnosis_class_init (ElectorDiagnosisClass *klass)
+{
+  G_OBJECT_CLASS (klass)->finalize = elector_diagnosis_finalize;
+}
+
+static void
+elector_diagnosis_init (ElectorDiagnosis *self)
+{
+  self->reports = g_ptr_array_new_with_free_func (free_report);
+}
+
+/* --- Lower layers --- */
+
+/* Returns a lower layer's longest disk stall that overlaps a period, or NULL. */
+static const ElectorFact *
+find_stall (const ElectorCluster *lower, gint64 from, gint64 to)
+{
+  const ElectorFact *longest = NULL;
+
+  for (guint i = 1; i <= lower->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (lower, i);
+
+      for (guint j = elector_member_seek (member, from); j < member->facts->len; j++)
+        {
+          const ElectorFact *fact = elector_member_get_fact (member, j);
+
+          if (fact->time > to + STALL_LOGGED_WITHIN)
+            break;
+          if (fact->kind == ELECTOR_FACT_SLOW_DISK && elector_fact_is_timed (fact)
+              && fact->time - elector_fact_get_duration (fact) <= to
+              && elector_fact_get_duration (fact) * STALL_SHARE >= to - from
+              && (longest == NULL || fact->duration > longest->duration))
+            longest = fact;
+        }
+    }
+  return longest;
+}
+
+/* Returns a lower layer's first incident that overlaps a period and was not planned, or NULL. */
+static const ElectorIncident *
+find_overlapping (const ElectorClusterReport *lower, gint64 from, gint64 to)
+{
+  guint first = ELECTOR_BISECT (i, 0, lower->incidents->len,
+                                elector_cluster_report_get_incident (lower, i)->vacancy->horizon < from);
+
+  for (guint i = first; i < lower->incidents->len; i++)
+    {
+      const ElectorIncident *incident = elector_cluster_report_get_incident (lower, i);
+
+      if (incident->vacancy->silent_since > to)
+        break;
+      if (incident->vacancy->is_timed && incident->vacancy->takeover == NULL)
+        return incident;
+    }
+  return NULL;
+}
+
+/* Looks for what kept the store from answering while the holder tried to renew its lock. */
+static void
+link_to_lower_layer (ElectorDiagnosis *self, ElectorIncident *incident)
+{
+  const ElectorVacancy *vacancy = incident->vacancy;
+  gint64 to = vacancy->detected, from = to - vacancy->timers->deadline;
+
+  for (guint i = 0; i < self->reports->len && vacancy->is_timed; i++)
+    {
+      const ElectorClusterReport *lower = self->reports->pdata[i];
+      ElectorUnderlyingCause underlying = { .report = lower };
+
+      if (lower->cluster->system->layer >= incident->report->cluster->system->layer)
+        continue;
+      underlying.stall = find_stall (lower->cluster, from, to);
+      if (underlying.stall == NULL)
+        underlying.incident = find_overlapping (lower, from, to);
+      if (underlying.stall == NULL && underlying.incident == NULL)
+        continue;
+      incident->underlying = underlying;
+
+      /* The first request after the stall may have to wait for the next retry. */
+      if (underlying.stall != NULL)
+        incident->finding.evidence.fault_length =
+            elector_fact_get_duration (underlying.stall) + vacancy->timers->heartbeat;
+      return;
+    }
+}
+
+/* --- The diagnosis --- */
+
+static void
+add_report (ElectorDiagnosis *self, const ElectorCluster *cluster, GCancellable *cancellable)
+{
+  ElectorClusterReport *report = g_new0 (ElectorClusterReport, 1);
+  GArray *vacancies;
+
+  report->cluster = cluster;
+  report->leadership = elector_leadership_new (cluster);
+  report->violations = elector_violations_find (report->leadership);
+  report->workarounds = elector_workarounds_new (cluster);
+  vacancies = report->leadership->vacancies;
+  report->incidents = g_array_sized_new (FALSE, FALSE, sizeof (ElectorIncident), vacancies->len);
+  g_array_set_clear_func (report->incidents, clear_incident);
+  for (guint i = 0; i < vacancies->len && !g_cancellable_is_cancelled (cancellable); i++)
+    {
+      ElectorIncident incident = { .report = report, .vacancy = &g_array_index (vacancies, ElectorVacancy, i) };
+
+      elector_cause_finding_decide (&incident.finding, report->leadership, incident.vacancy);
+      if (incident.finding.cause == ELECTOR_ROOT_CAUSE_STORE_UNREACHABLE)
+        link_to_lower_layer (self, &incident);
+      elector_incident_find_reasons (&incident);
+      incident.workaround =
+          elector_workarounds_find (report->workarounds, incident.vacancy, &incident.finding, cancellable);
+      g_array_append_val (report->incidents, incident);
+    }
+  report->warnings = elector_warnings_find (report->leadership, report->incidents);
+  g_ptr_array_add (self->reports, report);
+}
+
+/* Diagnoses a set of logs. The simulations can take a few seconds. It fails only on cancellation. */
+ElectorDiagnosis *
+elector_diagnosis_new (ElectorLogSet *logs, GCancellable *cancellable, GError **error)
+{
+  g_autoptr (ElectorDiagnosis) self = g_object_new (ELECTOR_TYPE_DIAGNOSIS, NULL);
+  GPtrArray *clusters = elector_log_set_get_clusters (logs);
+
+  self->logs = g_object_ref (logs);
+  for (guint i = 0; i < clusters->len; i++)
+    {
+      add_report (self, clusters->pdata[i], cancellable);
+      if (g_cancellable_set_error_if_cancelled (cancellable, error))
+        return NULL;
+    }
+  return g_steal_pointer (&self);
+}
+
+ElectorLogSet *
+elector_diagnosis_get_logs (ElectorDiagnosis *self)
+{
+  return self->logs;
+}
+
+/* Returns the ElectorClusterReport array, lowest layer first. It has at least one element. */
+GPtrArray *
+elector_diagnosis_get_reports (ElectorDiagnosis *self)
+{
+  return self->reports;
+}
+
+/* Whether the lines only show that members missed the leader, which may have gone on leading. A voter that cannot take
+ * over may be the one that is cut off. */
+gboolean
+elector_incident_is_only_lost_contact (const ElectorIncident *self)
+{
+  const ElectorVacancy *vacancy = self->vacancy;
+
+  return vacancy->before != NULL && vacancy->after == NULL && vacancy->before->step_down == NULL
+         && vacancy->signal == NULL
+         && (self->blocked == NULL || self->report->cluster->system->election == ELECTOR_ELECTION_VOTE);
+}
+
+/* Whether the first sign of the loss is an election, and not a member that declines to start one. */
+gboolean
+elector_incident_shows_election (const ElectorIncident *self)
+{
+  const ElectorFact *doubt = self->vacancy->doubt;
+
+  return doubt == NULL
+         || !(doubt->kind == ELECTOR_FACT_BLOCKED
+              || (doubt->kind == ELECTOR_FACT_TIMEOUT && elector_fact_has (doubt, ELECTOR_FACT_IS_UNRENEWED)));
+}

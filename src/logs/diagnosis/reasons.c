@@ -1,0 +1,250 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "logs/diagnosis/reasons.h"
+
+#include "logs/diagnosis/case.h"
+
+#include <stdlib.h>
+
+/* Errors are searched up to so many timeouts, and at least so long, before and after the loss was noticed. */
+#define NEAR_TIMEOUTS 3
+#define NEAR_MIN (10 * ELECTOR_SEC)
+
+#define FAILURES \
+  (ELECTOR_FACT_BIT (SILENT) | ELECTOR_FACT_BIT (DIED) | ELECTOR_FACT_BIT (RENEWAL_FAILED) | ELECTOR_FACT_BIT (ERROR))
+
+typedef struct
+{
+  ElectorIncident *incident;
+  ElectorCase loss;
+  gint64 from;
+  gint64 to;
+} Search;
+
+typedef void (*VisitFunc) (Search *self, const ElectorFact *line);
+
+static void
+visit_array (Search *self, GArray *lines, VisitFunc visit)
+{
+  for (guint i = elector_facts_seek (lines, self->from); i < lines->len; i++)
+    {
+      const ElectorFact *line = &g_array_index (lines, ElectorFact, i);
+
+      if (line->time > self->to)
+        break;
+      visit (self, line);
+    }
+}
+
+/* Visits the lines of all members in the period of the search, recognized or not. */
+static void
+visit_lines (Search *self, VisitFunc visit)
+{
+  for (guint i = 1; i <= self->loss.cluster->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (self->loss.cluster, i);
+
+      visit_array (self, member->facts, visit);
+      visit_array (self, member->other_lines, visit);
+    }
+}
+
+/* --- The stated reason --- */
+
+static gboolean
+is_involved (const Search *self, guint member)
+{
+  const ElectorCauseFinding *finding = &self->incident->finding;
+
+  for (guint i = 0; i < finding->evidence.n_culprits; i++)
+    if (finding->evidence.culprits[i] == member)
+      return TRUE;
+  return member != 0 && member == self->loss.leader_number;
+}
+
+/* Whether an error bears on the incident. Logs are full of errors that do not, such as those of clients. */
+static gboolean
+is_relevant (const Search *self, const ElectorFact *line)
+{
+  ElectorRootCause cause = self->incident->finding.cause;
+  gboolean is_open = cause == ELECTOR_ROOT_CAUSE_UNKNOWN || cause == ELECTOR_ROOT_CAUSE_QUORUM_LOSS;
+  gboolean is_own = is_involved (self, line->member) || self->loss.leader == NULL;
+
+  if (line->kind == ELECTOR_FACT_RENEWAL_FAILED)
+    return is_own
+           && (is_open
+               || (cause == ELECTOR_ROOT_CAUSE_STORE_UNREACHABLE && line->error != ELECTOR_ERROR_KIND_RATE_LIMIT));
+  if (line->kind == ELECTOR_FACT_DIED
+      || (line->kind == ELECTOR_FACT_ERROR && line->error >= ELECTOR_ERROR_KIND_OPEN_FILES))
+    return is_own && (is_open || cause == ELECTOR_ROOT_CAUSE_CRASH);
+  if (line->kind == ELECTOR_FACT_ERROR && self->loss.vacancy->after == NULL
+      && elector_cluster_get_member (self->loss.cluster, line->member)->is_observer)
+    return is_open; /* what keeps the monitors from a failover */
+
+  /* A problem that the leader itself reports just before it gives up may be why it does. */
+  if (line->kind == ELECTOR_FACT_ERROR && line->pattern != 0 && line->member == self->loss.leader_number
+      && line->time <= self->loss.vacancy->detected && cause != ELECTOR_ROOT_CAUSE_QUORUM_LOSS
+      && (is_open || self->loss.vacancy->detected - line->time <= self->loss.timeout))
+    return TRUE;
+  if (!is_open && cause != ELECTOR_ROOT_CAUSE_PARTITION)
+    return FALSE;
+  if (line->kind == ELECTOR_FACT_SILENT || (line->kind == ELECTOR_FACT_ERROR && line->peer != 0))
+    return is_involved (self, line->peer) || self->loss.leader == NULL
+           || (is_own && cause != ELECTOR_ROOT_CAUSE_QUORUM_LOSS);
+  return line->kind == ELECTOR_FACT_ERROR && is_own && line->error == ELECTOR_ERROR_KIND_MISMATCH;
+}
+
+static void
+consider_reason (Search *self, const ElectorFact *line)
+{
+  const ElectorFact *best = self->incident->reason;
+
+  if (line->reason != 0 && is_relevant (self, line) && (best == NULL || line->error > best->error))
+    self->incident->reason = line;
+}
+
+/* Where elections have no winner, a refused vote or a recognized error says why. */
+static void
+consider_obstacle (Search *self, const ElectorFact *line)
+{
+  if (self->incident->reason == NULL && line->reason != 0
+      && (line->kind == ELECTOR_FACT_ERROR
+          || (line->kind == ELECTOR_FACT_VOTE && !elector_fact_has (line, ELECTOR_FACT_IS_YES))))
+    self->incident->reason = line;
+}
+
+static void
+find_reason (Search *self)
+{
+  ElectorIncident *incident = self->incident;
+  const ElectorCauseFinding *finding = &incident->finding;
+
+  for (guint i = 0; i < finding->evidence.n_lines; i++)
+    {
+      const ElectorFact *line = finding->evidence.lines[i];
+
+      if (line->reason != 0 && line->kind != ELECTOR_FACT_BLOCKED
+          && (line->kind != ELECTOR_FACT_SILENT || finding->cause != ELECTOR_ROOT_CAUSE_SHUTDOWN)
+          && (incident->reason == NULL || line->error > incident->reason->error))
+        incident->reason = line;
+    }
+  if (incident->reason != NULL
+      && (finding->cause == ELECTOR_ROOT_CAUSE_STATED || finding->cause == ELECTOR_ROOT_CAUSE_REMOVAL))
+    return;
+  visit_lines (self, consider_reason);
+  if (self->loss.leader == NULL && incident->vacancy->after == NULL)
+    for (guint i = 1; i <= self->loss.cluster->members->len; i++)
+      visit_array (self, elector_cluster_get_member (self->loss.cluster, i)->facts, consider_obstacle);
+}
+
+/* --- The nearest errors --- */
+
+static ElectorTime
+get_distance (const Search *self, const ElectorFact *line)
+{
+  return ABS (line->time - self->loss.vacancy->detected);
+}
+
+/* Keeps the nearest errors. Of those that say much the same, it keeps one. */
+static void
+consider_error (Search *self, const ElectorFact *line)
+{
+  ElectorIncident *incident = self->incident;
+  guint rival = 0;
+
+  if (!elector_fact_is (line, FAILURES) || line == incident->reason)
+    return;
+  for (guint i = 0; i < incident->finding.evidence.n_lines; i++)
+    if (incident->finding.evidence.lines[i] == line)
+      return;
+  for (guint i = 0; i < incident->n_errors; i++)
+    if (get_distance (self, incident->errors[i]) > get_distance (self, incident->errors[rival]))
+      rival = i;
+  if (incident->n_errors < ELECTOR_INCIDENT_MAX_ERRORS)
+    rival = incident->n_errors;
+  for (guint i = 0; i < incident->n_errors && line->kind != ELECTOR_FACT_ERROR; i++)
+    if (incident->errors[i]->kind == line->kind && incident->errors[i]->peer == line->peer
+        && incident->errors[i]->error == line->error)
+      rival = i;
+  if (rival == incident->n_errors)
+    incident->errors[incident->n_errors++] = line;
+  else if (get_distance (self, line) < get_distance (self, incident->errors[rival]))
+    incident->errors[rival] = line;
+}
+
+/* --- Consequences --- */
+
+/* A definite line beats a tentative one, and then one with a reason. */
+static guint
+rank (const ElectorFact *line)
+{
+  return line == NULL ? 0 : 1 + (line->reason != 0) + 2 * !elector_fact_has (line, ELECTOR_FACT_IS_TENTATIVE);
+}
+
+static void
+consider_refusal (Search *self, const ElectorFact *line)
+{
+  if (line->kind == ELECTOR_FACT_BLOCKED && rank (line) > rank (self->incident->blocked))
+    self->incident->blocked = line;
+}
+
+static void
+find_refusal (Search *self)
+{
+  const ElectorVacancy *vacancy = self->loss.vacancy;
+  const ElectorFact *refusal;
+
+  self->from = vacancy->detected - self->loss.slack;
+  self->to = vacancy->horizon;
+  visit_lines (self, consider_refusal);
+
+  /* In an ordinary failover, all members but one decline. */
+  refusal = self->incident->blocked;
+  if (refusal != NULL && vacancy->after != NULL && vacancy->after->leader != self->loss.leader_number
+      && vacancy->horizon - refusal->time < self->loss.timeout / 4)
+    self->incident->blocked = NULL;
+}
+
+/* The old leader discards its last writes when it returns, which can be much later. */
+static void
+consider_rollback (Search *self, const ElectorFact *line)
+{
+  if (line->kind == ELECTOR_FACT_ROLLBACK && (self->loss.leader == NULL || line->member == self->loss.leader_number)
+      && rank (line) > rank (self->incident->rollback))
+    self->incident->rollback = line;
+}
+
+static int
+compare_errors (gconstpointer a, gconstpointer b, gpointer unused)
+{
+  return elector_fact_compare_pointers (a, b);
+}
+
+/* The cause must have been decided. */
+void
+elector_incident_find_reasons (ElectorIncident *self)
+{
+  const ElectorVacancy *vacancy = self->vacancy;
+  ElectorTime near = MAX (NEAR_TIMEOUTS * vacancy->timers->timeout, NEAR_MIN);
+  Search search = { .incident = self };
+
+  if (vacancy->is_detached)
+    return;
+  elector_case_init (&search.loss, self->report->leadership, vacancy);
+  search.from = MAX (vacancy->detected - near, search.loss.earliest);
+  search.to = MIN (vacancy->detected + near, MAX (vacancy->known_until, vacancy->detected) + search.loss.slack);
+  find_reason (&search);
+  if (self->finding.cause == ELECTOR_ROOT_CAUSE_UNKNOWN)
+    {
+      visit_lines (&search, consider_error);
+      g_qsort_with_data (self->errors, (int) self->n_errors, sizeof (gpointer), compare_errors, NULL);
+    }
+
+  find_refusal (&search);
+  if (self->reason == NULL && self->blocked != NULL && self->blocked->reason != 0)
+    self->reason = self->blocked;
+
+  search.from = vacancy->detected;
+  search.to = search.loss.next_loss;
+  visit_lines (&search, consider_rollback);
+}

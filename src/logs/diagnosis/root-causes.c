@@ -1,0 +1,270 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "logs/diagnosis/root-causes.h"
+
+#include <glib/gi18n-lib.h>
+
+#define CRASH (1u << ELECTOR_ROOT_CAUSE_CRASH)
+#define SHUTDOWN (1u << ELECTOR_ROOT_CAUSE_SHUTDOWN)
+#define TRANSFER (1u << ELECTOR_ROOT_CAUSE_TRANSFER)
+#define PRIORITY (1u << ELECTOR_ROOT_CAUSE_PRIORITY)
+#define DISK (1u << ELECTOR_ROOT_CAUSE_SLOW_DISK)
+#define STALL (1u << ELECTOR_ROOT_CAUSE_STALL)
+#define PARTITION (1u << ELECTOR_ROOT_CAUSE_PARTITION)
+#define DISRUPTION (1u << ELECTOR_ROOT_CAUSE_DISRUPTIVE_MEMBER)
+#define QUORUM (1u << ELECTOR_ROOT_CAUSE_QUORUM_LOSS)
+#define STORE (1u << ELECTOR_ROOT_CAUSE_STORE_UNREACHABLE)
+#define REMOVAL (1u << ELECTOR_ROOT_CAUSE_REMOVAL)
+#define STATED (1u << ELECTOR_ROOT_CAUSE_STATED)
+
+#define ENDED (CRASH | SHUTDOWN)
+#define PLANNED (TRANSFER | PRIORITY)
+#define UNHEARD (DISK | STALL | PARTITION)
+#define OTHERS (~0u)
+
+#define ROW(name, id, weight, supports, excludes, sentence) \
+  [ELECTOR_OBSERVED_##name] = { id, ELECTOR_WEIGHT_##weight, supports, (excludes) & ~(guint32) (supports), sentence }
+
+/* What each observation supports, and what it rules out. docs/log-diagnosis.md has the same table. Of two statements,
+ * the earlier row is the reason for the later one: a leader that is told to stop also hands over. */
+static const ElectorObservationRow table[ELECTOR_N_OBSERVATIONS] = {
+  ROW (REMOVED, "removed", STATES, REMOVAL, OTHERS, N_ ("{leader} was removed from the cluster.")),
+  ROW (RESIGNED, "resigned", STATES, STATED, OTHERS, N_ ("{leader} gave up leadership by itself, and logged why.")),
+  ROW (SIGNALLED, "signalled", STATES, SHUTDOWN, OTHERS, N_ ("{leader} was told to stop.")),
+  ROW (DIED, "died", STATES, CRASH, OTHERS, N_ ("The process of {leader} died.")),
+  ROW (SERVICE_DOWN, "service-down", STATES, CRASH, OTHERS,
+       N_ ("The database of {leader} was down while it held the lock.")),
+  ROW (HANDED_OVER, "handed-over", STATES, TRANSFER, OTHERS, N_ ("{leader} gave up leadership on purpose.")),
+  ROW (PREFERRED, "preferred", STATES, PRIORITY, OTHERS, N_ ("{culprits} is the preferred leader and took over.")),
+  ROW (THROTTLED, "throttled", STATES, STALL, OTHERS,
+       N_ ("{leader} did not renew its lock, because its own rate limiter held the requests back.")),
+  ROW (REJECTED, "rejected", STATES, STATED, OTHERS,
+       N_ ("A member found no leader, because its peers have another cluster id. They may have a leader without it.")),
+  ROW (SEEN_STOPPING, "seen-stopping", DESCRIBES, SHUTDOWN, OTHERS,
+       N_ ("Another member saw {leader} shut down cleanly.")),
+  ROW (RELEASED, "released", DESCRIBES, SHUTDOWN, OTHERS,
+       N_ ("The lock of {leader} was free before it could have expired, and its process was gone.")),
+  ROW (STEPPED_ASIDE, "stepped-aside", DESCRIBES, TRANSFER, CRASH | STALL,
+       N_ ("{leader} stopped serving cleanly, and its lock was free at once.")),
+  ROW (TOLD_TO_TAKE_OVER, "told-to-take-over", DESCRIBES, TRANSFER, CRASH | PRIORITY | UNHEARD | DISRUPTION | QUORUM,
+       N_ ("A member was told to stand for election at once.")),
+  ROW (PEERS_DOWN, "peers-down", DESCRIBES, QUORUM, OTHERS,
+       N_ ("There was no majority, because these members were down: {culprits}.")),
+  ROW (PEERS_UNUSABLE, "peers-unusable", DESCRIBES, QUORUM, OTHERS,
+       N_ ("No majority could be reached, because the connections to these members failed: {culprits}.")),
+  ROW (PEERS_UNRESPONSIVE, "peers-unresponsive", DESCRIBES, QUORUM, OTHERS,
+       N_ ("There was no majority, because these members were down or did not respond: {culprits}.")),
+  ROW (RESTARTED, "restarted", DESCRIBES, ENDED, PLANNED | UNHEARD | DISRUPTION | QUORUM | STORE,
+       N_ ("{leader} started again, and Elector recognized no step-down before that.")),
+  ROW (REFUSED, "refused", DESCRIBES, ENDED, PLANNED | UNHEARD | DISRUPTION | QUORUM | STORE,
+       N_ ("Connections to {leader} were refused, so its process was no longer running.")),
+  ROW (EXITED, "exited", DESCRIBES, 0, PLANNED | UNHEARD | DISRUPTION | QUORUM,
+       N_ ("{leader} logged its own exit while it was leading.")),
+  ROW (SLOW_SYNC, "slow-sync", DESCRIBES, DISK, PLANNED | STALL | DISRUPTION,
+       N_ ("One disk sync on {leader} took {measure}. {timeout}")),
+  ROW (PAUSED, "paused", DESCRIBES, STALL, PLANNED | DISRUPTION, N_ ("{leader} was paused for {measure}. {timeout}")),
+  ROW (LATE_HEARTBEAT, "late-heartbeat", DESCRIBES, STALL, PLANNED | DISRUPTION,
+       N_ ("{leader} sent a heartbeat {measure} late. {timeout}")),
+  ROW (OVERDUE, "overdue", DESCRIBES, STALL, ENDED | PLANNED | PARTITION | DISRUPTION | QUORUM,
+       N_ ("{leader} noticed that it had lost leadership later than a running leader would have.")),
+  ROW (ALL_AT_ONCE, "all-at-once", DESCRIBES, STALL, OTHERS,
+       N_ ("All members timed out in the same instant, so they were probably suspended together.")),
+  ROW (CUT_OFF, "cut-off", DESCRIBES, PARTITION, OTHERS,
+       N_ ("{leader} and its peers kept running, but it could not hear them.")),
+  ROW (
+      HIGHER_TERM, "higher-term", DESCRIBES, DISRUPTION, ENDED | PLANNED | UNHEARD | QUORUM,
+      N_ ("{culprits} started an election while {leader} was leading, and its higher term forced {leader} to step down.")),
+  ROW (
+      LOCK_OVERDUE, "lock-overdue", DESCRIBES, STALL, OTHERS,
+      N_ ("{leader} gave up the lock only after its successor had acquired it. A running holder gives it up before it expires.")),
+  ROW (LOCK_LAPSED, "lock-lapsed", DESCRIBES, STALL, OTHERS,
+       N_ ("{leader} logged nothing for {measure}, which is longer than its lock lasts, and then could not renew it.")),
+  ROW (LOCK_TAKEN, "lock-taken", DESCRIBES, STALL, OTHERS,
+       N_ ("{leader} found that another member had taken the lock. Elector recognized no failed request before that.")),
+  ROW (STORE_DOWN, "store-down", DESCRIBES, STORE, OTHERS,
+       N_ ("{leader} could not renew its lock. Requests from other members failed too, which points to the store.")),
+  ROW (
+      HOLDER_CUT_OFF, "holder-cut-off", DESCRIBES, STORE, OTHERS,
+      N_ ("{leader} could not renew its lock, while its successor reached the store soon after. That points to the network or the host of {leader}.")),
+  ROW (RENEWALS_FAILED, "renewals-failed", DESCRIBES, STORE, OTHERS,
+       N_ ("{leader} could not renew its lock, because its requests to the store failed.")),
+  ROW (STORE_ANSWERED, "store-answered", DESCRIBES, 0, ENDED | PLANNED | STORE,
+       N_ ("The store answered {leader} that its lock had expired or been changed.")),
+  ROW (UNRENEWED, "unrenewed", DESCRIBES, 0, ENDED | PLANNED,
+       N_ ("{leader} gave up its lock because it had not renewed it in time.")),
+  ROW (ALONE, "alone", DESCRIBES, 0, ENDED | PLANNED | DISRUPTION,
+       N_ ("{leader} stepped down because it could not reach a majority.")),
+  ROW (NO_MAJORITY, "no-majority", DESCRIBES, 0, ENDED | PLANNED | DISK | STALL,
+       N_ ("{culprits} had no leader, and logged that it could not reach a majority.")),
+  ROW (PEERS_UNREACHABLE, "peers-unreachable", DESCRIBES, 0, ENDED | PLANNED | DISK | STALL,
+       N_ ("A member found no leader, and could not reach a majority: {culprits}.")),
+  ROW (
+      WITNESS_DELAYED, "witness-delayed", DESCRIBES, 0, 0,
+      N_ ("{culprits} missed the leader after its own disk or a pause had held it up for {measure}, so the fault may be on its side.")),
+  ROW (STEPPED_DOWN, "stepped-down", NARROWS, 0, CRASH,
+       N_ ("{leader} logged its own step-down, so its process was still running.")),
+  ROW (TIMED_OUT, "timed-out", NARROWS, 0, PLANNED, N_ ("The change began with a timeout, and not with a request.")),
+  ROW (NO_SIGNAL, "no-signal", NARROWS, 0, SHUTDOWN,
+       N_ ("The log of {leader} covers that time, and shows no shutdown.")),
+  ROW (NO_HAND_OVER, "no-hand-over", NARROWS, 0, SHUTDOWN | PLANNED,
+       N_ ("A member had to time out, whereas a leader that stops in order transfers leadership first.")),
+  ROW (NO_REQUEST, "no-request", NARROWS, 0, TRANSFER,
+       N_ ("The log of {leader} covers that time, and shows no request for a transfer.")),
+  ROW (NO_SLOW_SYNC, "no-slow-sync", NARROWS, 0, DISK,
+       N_ ("The log of {leader} covers that time, and shows no slow sync.")),
+  ROW (REPLACED, "replaced", NARROWS, 0, QUORUM, N_ ("The other members had a majority without {leader}.")),
+  ROW (NEXT_TERM, "next-term", NARROWS, 0, DISRUPTION, N_ ("The successor won the very next term.")),
+  ROW (PRE_VOTE, "pre-vote", NARROWS, 0, DISRUPTION,
+       N_ ("The members ask for pre-votes before they raise their term.")),
+};
+
+/* A cause is considered in a system that elects in one of these ways, and that has a line of the given kind. */
+static const struct
+{
+  const char *id;
+  const char *text;
+  guint elections;
+  ElectorFactKind kind;
+  guint flags;
+} causes[ELECTOR_N_ROOT_CAUSES] = {
+  [ELECTOR_ROOT_CAUSE_UNKNOWN] = { "unknown", NC_ ("cause", "unknown") },
+  [ELECTOR_ROOT_CAUSE_CRASH] = { "crash", NC_ ("cause", "crash"), ELECTOR_ANY_ELECTION },
+  [ELECTOR_ROOT_CAUSE_SHUTDOWN] = { "shutdown", NC_ ("cause", "shutdown"), ELECTOR_ANY_ELECTION },
+  [ELECTOR_ROOT_CAUSE_TRANSFER] = { "transfer", NC_ ("cause", "leadership transfer"), ELECTOR_ANY_ELECTION,
+                                    ELECTOR_FACT_HAND_OVER },
+  [ELECTOR_ROOT_CAUSE_PRIORITY] = { "priority", NC_ ("cause", "priority takeover"), ELECTOR_BY_VOTE,
+                                    ELECTOR_FACT_TIMEOUT, ELECTOR_FACT_IS_WANTED },
+  [ELECTOR_ROOT_CAUSE_SLOW_DISK] = { "slow-disk", NC_ ("cause", "slow disk"), ELECTOR_BY_VOTE, ELECTOR_FACT_SLOW_DISK },
+  [ELECTOR_ROOT_CAUSE_STALL] = { "stall", NC_ ("cause", "stalled process"), ELECTOR_ANY_ELECTION },
+  [ELECTOR_ROOT_CAUSE_PARTITION] = { "partition", NC_ ("cause", "network partition"),
+                                     ELECTOR_BY_VOTE | ELECTOR_BY_MONITOR },
+  [ELECTOR_ROOT_CAUSE_DISRUPTIVE_MEMBER] = { "disruptive-member", NC_ ("cause", "disruptive member"), ELECTOR_BY_VOTE,
+                                             ELECTOR_FACT_NEWER },
+  [ELECTOR_ROOT_CAUSE_QUORUM_LOSS] = { "quorum-loss", NC_ ("cause", "quorum loss"),
+                                       ELECTOR_BY_VOTE | ELECTOR_BY_MONITOR },
+  [ELECTOR_ROOT_CAUSE_STORE_UNREACHABLE] = { "store-unreachable", NC_ ("cause", "failed requests to the lock store"),
+                                             ELECTOR_BY_LOCK },
+  [ELECTOR_ROOT_CAUSE_REMOVAL] = { "removal", NC_ ("cause", "removal from the cluster") },
+  [ELECTOR_ROOT_CAUSE_STATED] = { "unknown", NC_ ("cause", "stated reason") },
+};
+
+const ElectorObservationRow *
+elector_observation_get_row (ElectorObservation observation)
+{
+  return &table[observation];
+}
+
+static guint32
+list_possible_causes (const ElectorLogSystem *system)
+{
+  guint32 possible = 0;
+
+  for (guint i = 0; i < ELECTOR_N_ROOT_CAUSES; i++)
+    if ((causes[i].elections >> system->election & 1) != 0
+        && (causes[i].kind == ELECTOR_FACT_NONE || elector_log_system_logs (system, causes[i].kind, causes[i].flags)))
+      possible |= 1u << i;
+  return possible;
+}
+
+/* Returns the first observation in a set that has at least this weight and supports one of these causes, if any are
+ * given. */
+static ElectorObservation
+find_first (guint64 observed, ElectorWeight weight, guint32 supported)
+{
+  for (ElectorObservation i = 0; i < ELECTOR_N_OBSERVATIONS; i++)
+    if ((observed >> i & 1) != 0 && table[i].weight >= weight
+        && (supported == 0 || (table[i].supports & supported) != 0))
+      return i;
+  return ELECTOR_OBSERVED_NOTHING;
+}
+
+/* Notes the causes in a set that an observation rules out, and returns the others. */
+static guint32
+exclude (ElectorCauseFinding *self, guint32 set, ElectorObservation by, const ElectorEvidence *evidence)
+{
+  ElectorExclusion exclusion = { .causes = table[by].excludes & set, .observation = by, .evidence = evidence[by] };
+
+  if (exclusion.causes != 0)
+    g_array_append_val (self->exclusions, exclusion);
+  return set & ~exclusion.causes;
+}
+
+/* An open cause gets no workaround, and quotes the lines that show the loss. */
+static void
+quote_loss (ElectorEvidence *evidence, const ElectorVacancy *vacancy)
+{
+  const ElectorFact *step_down = vacancy->before != NULL ? vacancy->before->step_down : NULL;
+  const ElectorTenure *after = vacancy->known_until < vacancy->horizon ? NULL : vacancy->after;
+
+  evidence->fault_length = 0;
+  elector_evidence_quote (evidence, vacancy->doubt);
+  if (step_down != NULL && step_down->kind != ELECTOR_FACT_START)
+    elector_evidence_quote (evidence, step_down);
+  if (after != NULL)
+    elector_evidence_quote (evidence, after->elected != NULL ? after->elected : after->claim);
+}
+
+/* A statement is the answer, and nothing else counts. Otherwise the causes that no observation rules out remain, and
+ * the cause is the only one of them that has support. Observations that rule out each other's causes prove nothing. */
+void
+elector_cause_finding_decide (ElectorCauseFinding *self, const ElectorLeadership *leadership,
+                              const ElectorVacancy *vacancy)
+{
+  ElectorEvidence evidence[ELECTOR_N_OBSERVATIONS] = { { 0 } };
+  guint64 observed = elector_vacancy_observe (vacancy, leadership, evidence);
+  ElectorObservation statement = find_first (observed, ELECTOR_WEIGHT_STATES, 0);
+  guint64 counted = statement != ELECTOR_OBSERVED_NOTHING ? G_GUINT64_CONSTANT (1) << statement : observed;
+  guint32 possible = list_possible_causes (leadership->cluster->system), supported = 0, excluded = 0, remaining;
+
+  for (ElectorObservation i = 0; i < ELECTOR_N_OBSERVATIONS; i++)
+    if ((counted >> i & 1) != 0)
+      {
+        supported |= table[i].supports;
+        excluded |= table[i].excludes;
+      }
+  possible |= supported;
+  remaining = possible & ~excluded;
+  *self =
+      (ElectorCauseFinding) { .observed = observed, .observation = find_first (counted, ELECTOR_WEIGHT_DESCRIBES, 0) };
+  if ((supported & remaining) != 0 && (supported & remaining & ((supported & remaining) - 1)) == 0)
+    {
+      self->cause = (ElectorRootCause) g_bit_nth_lsf (supported & remaining, -1);
+      self->observation = find_first (counted, ELECTOR_WEIGHT_DESCRIBES, supported & remaining);
+    }
+  else if ((supported & remaining) == 0)
+    remaining = (remaining | supported) != 0 ? remaining | supported : possible;
+  self->evidence = evidence[self->observation];
+  self->candidates = remaining & ~(1u << self->cause);
+  self->exclusions = g_array_new (FALSE, FALSE, sizeof (ElectorExclusion));
+
+  /* After the main observation, those with a narrow claim give the clearest reasons. They are the last rows. */
+  excluded = exclude (self, possible & ~remaining, self->observation, evidence);
+  for (ElectorObservation i = ELECTOR_N_OBSERVATIONS - 1; i > ELECTOR_OBSERVED_NOTHING; i--)
+    if ((counted >> i & 1) != 0)
+      excluded = exclude (self, excluded, i, evidence);
+  if (self->cause == ELECTOR_ROOT_CAUSE_UNKNOWN)
+    quote_loss (&self->evidence, vacancy);
+  else
+    self->confidence = self->evidence.is_certain ? ELECTOR_CONFIDENCE_CERTAIN : ELECTOR_CONFIDENCE_LIKELY;
+}
+
+const char *
+elector_root_cause_to_id (ElectorRootCause cause)
+{
+  return causes[cause].id;
+}
+
+/* Returns a translated noun phrase in lower case. */
+const char *
+elector_root_cause_to_text (ElectorRootCause cause)
+{
+  return g_dpgettext2 (GETTEXT_PACKAGE, "cause", causes[cause].text);
+}
+
+const char *
+elector_confidence_to_id (ElectorConfidence confidence)
+{
+  static const char *const ids[] = { "unknown", "likely", "certain" };
+
+  return ids[confidence];
+}

@@ -1,0 +1,797 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "logs/diagnosis/tenures.h"
+
+#include "logs/diagnosis/continuity.h"
+#include "logs/diagnosis/first-leader.h"
+
+/* How many later facts are searched for the term of a line that names none. */
+#define TERM_LOOKAHEAD 20
+
+/* A leader that is replaced within this time of its restart has not resumed: the failover was already under way. */
+#define RESUMPTION_MIN (3 * ELECTOR_SEC)
+
+/* A message of an outdated term shows a tenure only if the next one begins within so many timeouts. */
+#define OUTDATED_MAX 3
+
+/* What a member's log has shown so far. */
+typedef struct
+{
+  guint32 term;            /* the last that it named */
+  guint32 earlier_term;    /* the one that it named before that */
+  guint32 campaign_term;   /* in which it is a candidate, or 0 */
+  guint32 leader_term;     /* the highest for which it named a leader */
+  ElectorTenure *view;     /* the last tenure that it knew of */
+  ElectorTenure *own;      /* its own latest tenure */
+  gboolean leads;          /* in its own opinion */
+  const ElectorFact *vote; /* the last that it granted, or NULL */
+  gboolean has_restarted;  /* since its latest tenure began */
+  ElectorTenure *missed;   /* during which it found that there was no working leader, or NULL */
+  ElectorTenure *left;     /* the last tenure whose leader it reported as lost, or NULL */
+  gboolean has_campaigned; /* since its latest tenure began */
+  const ElectorFact *win;  /* its first line in its latest tenure that is logged once for each win, or NULL */
+  gboolean is_doubted;     /* a member has timed out on it since the last line that named it as the leader */
+  guint configured;        /* the leader that its configuration names against the other lines, or 0 */
+} MemberState;
+
+typedef struct
+{
+  const ElectorCluster *cluster;
+  GArray *timers;
+  GPtrArray *tenures;
+  GHashTable *by_term;     /* the tenures of this era */
+  MemberState *members;    /* by number */
+  ElectorTenure *current;  /* the one with the highest rank */
+  ElectorTenure *previous; /* the one before that */
+  guint era;
+} Finder;
+
+/* Ranks leave room below each term for the tenures that are only known to come before it. */
+static gint64
+rank_term (guint32 term)
+{
+  return (gint64) term * 2;
+}
+
+static ElectorTenure *
+add_tenure (Finder *self, guint leader, guint32 term, gint64 rank, const ElectorFact *claim)
+{
+  ElectorTenure *tenure = g_new0 (ElectorTenure, 1);
+  MemberState *state = &self->members[leader];
+
+  *tenure = (ElectorTenure) {
+    .leader = leader, .term = term, .start = claim->time, .claim = claim, .era = self->era, .rank = rank
+  };
+  g_ptr_array_add (self->tenures, tenure);
+  state->has_restarted = state->has_campaigned = state->is_doubted = FALSE;
+  state->win = NULL;
+  if (term != 0 && !g_hash_table_contains (self->by_term, GUINT_TO_POINTER (term)))
+    g_hash_table_insert (self->by_term, GUINT_TO_POINTER (term), tenure);
+  if (self->current == NULL || rank >= self->current->rank)
+    {
+      self->previous = self->current;
+      self->current = tenure;
+    }
+  if (state->own == NULL || state->own->era < self->era || rank >= state->own->rank)
+    state->own = tenure;
+  return tenure;
+}
+
+/* Adds a tenure of unknown term after all that are known. */
+static ElectorTenure *
+append_tenure (Finder *self, guint leader, const ElectorFact *claim)
+{
+  gint64 rank = rank_term (self->members[claim->member].term);
+
+  if (self->current != NULL)
+    rank = MAX (rank, self->current->rank);
+  return add_tenure (self, leader, 0, rank, claim);
+}
+
+/* A member that names the leader of a lower term than before has been restored from a backup, or is a new cluster. */
+static void
+begin_era_if_reset (Finder *self, MemberState *state, guint32 term)
+{
+  if (term < state->leader_term)
+    {
+      self->era++;
+      self->current = self->previous = NULL;
+      g_hash_table_remove_all (self->by_term);
+      for (guint i = 1; i <= self->cluster->members->len; i++)
+        self->members[i].leader_term = 0;
+    }
+  state->leader_term = term;
+}
+
+/* Returns the tenure of a leader in a known term. */
+static ElectorTenure *
+find_by_term (Finder *self, guint leader, guint32 term, const ElectorFact *fact)
+{
+  ElectorTenure *tenure, *own = self->members[leader].own;
+
+  begin_era_if_reset (self, &self->members[fact->member], term);
+  tenure = g_hash_table_lookup (self->by_term, GUINT_TO_POINTER (term));
+  if (tenure != NULL && tenure->leader == leader)
+    return tenure;
+  if (own != NULL && own->era == self->era && own->term == term)
+    return own;
+
+  /* The first lines about a new leader may name no term. */
+  if (own != NULL && (own == self->current || (fact->member == leader && self->members[leader].leads)) && own->term == 0
+      && !own->is_inherited && fact->time - own->start < elector_timers_find (self->timers, fact->time)->timeout
+      && (own->elected == NULL || self->members[leader].leads)
+      && (own->elected != NULL || self->members[fact->member].vote == NULL
+          || self->members[fact->member].vote->time <= own->start))
+    {
+      own->term = term;
+      own->rank = rank_term (term);
+      g_hash_table_insert (self->by_term, GUINT_TO_POINTER (term), own);
+      return own;
+    }
+  return add_tenure (self, leader, term, rank_term (term), fact);
+}
+
+/* Whether a member that leads has won again, and so must have lost its leadership in between. One election has several
+ * lines, and a paste may repeat one. A lock is acquired before any other line about holding it. */
+static gboolean
+is_second_win (const Finder *self, const ElectorFact *fact)
+{
+  const MemberState *state = &self->members[fact->member];
+
+  if (!elector_fact_has (fact, ELECTOR_FACT_IS_WON))
+    return FALSE;
+  if (self->cluster->system->election == ELECTOR_ELECTION_LOCK)
+    return fact->time - state->own->start > ELECTOR_SEC;
+  return state->win != NULL && state->win->pattern == fact->pattern && fact->time - state->win->time > ELECTOR_SEC;
+}
+
+static void
+read_election (Finder *self, const ElectorFact *fact)
+{
+  MemberState *state = &self->members[fact->member];
+  guint32 term = fact->term != 0 ? fact->term : state->campaign_term;
+  ElectorTenure *tenure = state->own;
+
+  if (state->leads && fact->term == 0 && is_second_win (self, fact))
+    tenure = append_tenure (self, fact->member, fact);
+  else if (state->leads && (term == 0 || term == tenure->term))
+    return;
+  else if (term != 0)
+    tenure = find_by_term (self, fact->member, term, fact);
+  else if (tenure == NULL || tenure != self->current || tenure->elected != NULL || tenure->claim->member == fact->member
+           || state->missed == tenure
+           || fact->time - tenure->start > elector_timers_find (self->timers, fact->time)->timeout)
+    tenure = append_tenure (self, fact->member, fact);
+  if (tenure->elected == NULL)
+    {
+      tenure->elected = fact;
+      tenure->start = fact->time;
+    }
+  state->view = state->own = tenure;
+  state->leads = TRUE;
+}
+
+/* Whether a belief without a term refers to a tenure that is over. */
+static gboolean
+is_stale (const Finder *self, guint leader, const ElectorFact *fact)
+{
+  const ElectorTenure *own = self->members[leader].own;
+
+  if (own == NULL || self->current == NULL)
+    return FALSE;
+  if (fact->member == leader)
+    return self->members[leader].leads;
+  if (fact->member == self->current->leader && self->members[fact->member].leads
+      && self->cluster->system->election == ELECTOR_ELECTION_VOTE)
+    return TRUE;
+
+  /* The leader's own log would show a new election. */
+  if (elector_member_covers (elector_cluster_get_member (self->cluster, leader), own->start, fact->time))
+    return TRUE;
+  return own == self->previous
+         && fact->time - self->current->start < elector_timers_find (self->timers, fact->time)->timeout / 4;
+}
+
+/* Returns the member's term at a fact, or else an upper bound from the next that it names, or 0. */
+static guint32
+estimate_term (const Finder *self, const ElectorFact *fact)
+{
+  const ElectorMember *member = elector_cluster_get_member (self->cluster, fact->member);
+  const ElectorFact *end = elector_member_get_fact (member, 0) + member->facts->len;
+
+  if (self->members[fact->member].term != 0)
+    return self->members[fact->member].term;
+  for (const ElectorFact *later = fact; later < MIN (end, fact + TERM_LOOKAHEAD); later++)
+    if (later->term != 0)
+      return later->term;
+  return 0;
+}
+
+/* Whether a line about the loss of a leader refers to a later tenure than the last that is known of that leader. */
+static gboolean
+implies_later_tenure (const Finder *self, const ElectorTenure *own, const ElectorFact *fact)
+{
+  const MemberState *state = &self->members[fact->member];
+  guint32 term = estimate_term (self, fact), own_term = MAX (own->term, own->term_max);
+
+  /* The writer had this leader in a later term. */
+  if (fact->kind == ELECTOR_FACT_LOST && fact->term > state->earlier_term && own->era == self->era && own_term != 0
+      && state->earlier_term > own_term)
+    return TRUE;
+
+  /* A deposed leader goes on logging its end for a while. */
+  if (fact->member == own->leader)
+    return fact->kind == ELECTOR_FACT_ALONE && state->has_campaigned && !state->leads && own->elected == NULL
+           && self->current != own;
+
+  /* The writer had given up on that tenure, and another has begun since. */
+  if (fact->kind == ELECTOR_FACT_TIMEOUT && self->cluster->system->election == ELECTOR_ELECTION_VOTE
+      && self->current != NULL && self->current != own && (state->left == own || state->view == self->current)
+      && fact->time - self->current->start > elector_timers_find (self->timers, fact->time)->timeout)
+    return TRUE;
+  return state->view != NULL && state->view->leader != own->leader && state->view->era == own->era
+         && state->view->rank >= own->rank && state->view->start > own->start && rank_term (term) > state->view->rank;
+}
+
+/* Whether the leader whose loss a line reports has led before the current one, and not after it. A leader that was
+ * stalled or cut off reports its loss late. */
+static gboolean
+precedes_current (const Finder *self, guint leader, const ElectorFact *fact)
+{
+  const ElectorTenure *current = self->current;
+  const ElectorMember *member = elector_cluster_get_member (self->cluster, leader), *rival;
+  const ElectorTimers *timers = elector_timers_find (self->timers, fact->time);
+
+  if (current == NULL || current->leader == leader || current->is_inherited)
+    return FALSE;
+  if (fact->kind == ELECTOR_FACT_LEADER && fact->peer == current->leader)
+    return TRUE;
+  if (fact->member != leader
+      || (self->members[leader].has_campaigned && self->cluster->system->election == ELECTOR_ELECTION_VOTE))
+    return FALSE;
+  if (self->members[leader].view == current && fact > elector_member_get_fact (member, 0)
+      && fact[-1].peer == current->leader && fact->time - fact[-1].time < ELECTOR_SEC)
+    return TRUE;
+
+  /* The current holder's lock cannot have expired early enough for another one to miss its own deadline. */
+  if (elector_fact_has (fact, ELECTOR_FACT_IS_UNRENEWED) && current->elected != NULL
+      && self->members[current->leader].leads && fact->time - current->start < timers->timeout + timers->deadline)
+    return TRUE;
+
+  /* Otherwise its log would show its election, or the other's would show a step-down. */
+  rival = elector_cluster_get_member (self->cluster, current->leader);
+  return (!member->is_filtered && elector_member_covers (member, current->start, fact->time))
+         || (current->term != 0 && current->term == self->members[leader].term && fact->term == 0)
+         || (self->members[current->leader].leads && elector_member_covers (rival, current->start, fact->time)
+             && elector_member_would_show (rival, ELECTOR_FACT_BIT (LOST) | ELECTOR_FACT_BIT (ROLE)));
+}
+
+/* Among tenures without terms, the order is that of the array. tenure must be its last element. */
+static void
+put_before_current (Finder *self, ElectorTenure *tenure)
+{
+  guint index = self->tenures->len - 1;
+
+  tenure->rank = self->current->rank;
+  while (self->tenures->pdata[index] != self->current)
+    index--;
+  g_ptr_array_insert (self->tenures, (gint) index, g_ptr_array_steal_index (self->tenures, self->tenures->len - 1));
+}
+
+/* Reads a line that presupposes that leader has led, such as the loss of that leader. */
+static void
+read_implied (Finder *self, guint leader, const ElectorFact *fact)
+{
+  MemberState *state = &self->members[fact->member];
+  ElectorTenure *tenure = self->members[leader].own;
+  gboolean is_known = tenure != NULL, is_earlier = precedes_current (self, leader, fact);
+  guint32 term = estimate_term (self, fact);
+  gint64 rank = state->view != NULL ? state->view->rank : 0;
+
+  if (is_known && (is_earlier || !implies_later_tenure (self, tenure, fact)))
+    {
+      if (state->view == NULL || (state->view->era == tenure->era && state->view->rank < tenure->rank))
+        state->view = tenure;
+      state->left = tenure;
+      return;
+    }
+
+  if (is_earlier
+      || (term == 0 && self->tenures->len == 1 && state->view == NULL && !self->current->is_inherited
+          && (self->current->elected == NULL || self->members[self->current->leader].leads)))
+    rank = self->current->rank - 1;
+  else if (term == 0 || is_known)
+    rank = MAX (rank_term (term) - 1, self->current != NULL ? self->current->rank : 0);
+  else if (state->term == 0)
+    rank = MAX (MIN (rank_term (term) - 1, self->current != NULL ? self->current->rank : 0), rank);
+  else
+    rank = MAX (rank_term (term) - 1, rank);
+  tenure = add_tenure (self, leader, 0, rank, fact);
+  if (is_earlier && self->previous != NULL && self->previous->rank == self->current->rank && self->previous->term == 0)
+    put_before_current (self, tenure);
+  tenure->is_inherited = TRUE;
+  tenure->is_resumed = is_known;
+  tenure->is_configured = state->configured == leader;
+  tenure->term_max = fact->kind == ELECTOR_FACT_LOST ? fact->term : 0;
+
+  /* Asking for pre-votes raises no term, so that leader led in this very one. */
+  if (elector_fact_has (fact, ELECTOR_FACT_IS_ASKING) && fact->previous == leader && fact->term != 0
+      && !g_hash_table_contains (self->by_term, GUINT_TO_POINTER (fact->term)))
+    {
+      tenure->term = fact->term;
+      g_hash_table_insert (self->by_term, GUINT_TO_POINTER (fact->term), tenure);
+    }
+  state->left = tenure;
+  if (!is_earlier)
+    state->view = tenure;
+}
+
+/* Reads a message from the leader of a term that the writer has left. */
+static void
+read_outdated (Finder *self, const ElectorFact *fact)
+{
+  ElectorTenure *own = self->members[fact->peer].own;
+
+  if (own != NULL && own->term == 0 && (own->term_max == 0 || fact->term <= own->term_max))
+    return;
+  if (self->current == NULL || rank_term (fact->term) > self->current->rank)
+    add_tenure (self, fact->peer, fact->term, rank_term (fact->term), fact)->is_inherited = TRUE;
+}
+
+/* Notes that the lock was free, or that the monitors had given up on the leader. The line may be late for a failover
+ * that has just ended. */
+static void
+read_interruption (Finder *self, const ElectorFact *fact)
+{
+  MemberState *state = &self->members[fact->member];
+  ElectorTenure *current = self->current;
+
+  if (self->cluster->system->election == ELECTOR_ELECTION_VOTE || current == NULL
+      || (fact->peer != 0 && fact->peer != current->leader))
+    return;
+  if (state->view == current || fact->peer != 0
+      || fact->time - current->start > elector_timers_find (self->timers, fact->time)->timeout / 2)
+    state->missed = self->members[current->leader].missed = current;
+}
+
+/* Reads a monitor's line that the leader has restarted. If no monitor missed it, it leads again at once. Several
+ * monitors report the same restart. */
+static void
+read_restart (Finder *self, const ElectorFact *fact)
+{
+  MemberState *leader = &self->members[fact->peer];
+  const ElectorTenure *current;
+
+  if (self->current == NULL)
+    read_implied (self, fact->peer, fact);
+  current = self->current;
+  if (current == NULL || current->leader != fact->peer
+      || (!current->is_inherited && fact->time - current->start <= RESUMPTION_MIN)
+      || (!current->is_inherited && current->claim->kind == ELECTOR_FACT_RESTARTED
+          && current->claim->member != fact->member
+          && fact->time - current->start < elector_timers_find (self->timers, fact->time)->timeout))
+    return;
+  if (leader->is_doubted || elector_member_has_log (elector_cluster_get_member (self->cluster, fact->peer)))
+    leader->has_restarted = TRUE;
+  else
+    append_tenure (self, fact->peer, fact)->is_resumed = TRUE;
+}
+
+/* Whether a line shows that the current leader has kept its role across a restart, which an outside lock or monitor
+ * allows. */
+static gboolean
+resumes_after_restart (const Finder *self, const ElectorFact *fact)
+{
+  guint leader = self->current->leader;
+
+  return self->members[leader].has_restarted && self->cluster->system->election != ELECTOR_ELECTION_VOTE
+         && (fact->member == leader || elector_cluster_get_member (self->cluster, fact->member)->is_observer);
+}
+
+/* Returns the term in which a member believes leader to lead. A line without one has that of the vote just before it,
+ * which tells a re-election from an unbroken tenure. */
+static guint32
+find_belief_term (const Finder *self, guint leader, const ElectorFact *fact)
+{
+  const MemberState *state = &self->members[fact->member];
+  const ElectorFact *vote = state->vote;
+
+  if (fact->term == 0 && vote != NULL && vote->peer == leader && vote->term == state->term
+      && fact->time - vote->time <= elector_timers_find (self->timers, fact->time)->timeout)
+    return vote->term;
+  return fact->term;
+}
+
+/* A member that starts may name the leader and the term that it has stored. If that leader has restarted and left the
+ * term since, the line is about its last known tenure, and not about a new one. */
+static gboolean
+recalls_past_tenure (const Finder *self, guint leader, guint32 term, const ElectorFact *fact)
+{
+  const MemberState *state = &self->members[leader];
+
+  return self->members[fact->member].has_restarted && state->has_restarted && state->term > term && state->own != NULL
+         && state->own->term == 0 && state->own->is_inherited;
+}
+
+static void
+read_belief (Finder *self, const ElectorFact *fact)
+{
+  MemberState *state = &self->members[fact->member];
+  guint leader = fact->peer != 0 ? fact->peer : fact->member;
+  guint32 term = find_belief_term (self, leader, fact);
+
+  if (fact->previous != 0 && fact->previous != leader)
+    read_implied (self, fact->previous, fact);
+  if (term != 0 && recalls_past_tenure (self, leader, term, fact))
+    state->view = self->members[leader].own;
+  else if (term != 0)
+    state->view = find_by_term (self, leader, term, fact);
+  else if (self->current != NULL && self->current->leader == leader && state->missed == self->current
+           && !elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE))
+    {
+      state->view = append_tenure (self, leader, fact);
+      state->view->is_resumed = TRUE;
+    }
+  else if (self->current != NULL && self->current->leader == leader)
+    state->view = resumes_after_restart (self, fact) ? append_tenure (self, leader, fact) : self->current;
+  else if (!is_stale (self, leader, fact))
+    {
+      state->view = append_tenure (self, leader, fact);
+      state->view->is_configured = elector_fact_has (fact, ELECTOR_FACT_IS_RECONFIGURED);
+    }
+  else
+    return;
+  state->configured = 0;
+  self->members[leader].is_doubted = FALSE;
+  state->leads = leader == fact->member;
+}
+
+/* Whether a line of a member that led shows that it has stopped. */
+static gboolean
+ends_tenure (const ElectorCluster *cluster, const ElectorFact *fact)
+{
+  if (elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE))
+    return FALSE;
+  switch (fact->kind)
+    {
+    case ELECTOR_FACT_START:
+    case ELECTOR_FACT_STOP:
+    case ELECTOR_FACT_DIED:
+    case ELECTOR_FACT_ALONE:
+    case ELECTOR_FACT_NEWER:
+    case ELECTOR_FACT_TIMEOUT:
+      return TRUE;
+    case ELECTOR_FACT_HAND_OVER:
+      return elector_fact_has (fact, ELECTOR_FACT_IS_DONE);
+    case ELECTOR_FACT_BLOCKED:
+      return TRUE;
+    case ELECTOR_FACT_ROLE:
+      return !elector_fact_has (fact, ELECTOR_FACT_IS_LEADER);
+    case ELECTOR_FACT_LOST:
+      return fact->peer == 0 || fact->peer == fact->member;
+    case ELECTOR_FACT_LEADER:
+      /* Without a term, a voter may only have heard what a deposed leader still believes. */
+      return fact->peer != 0 && fact->peer != fact->member
+             && (fact->term != 0 || cluster->system->election != ELECTOR_ELECTION_VOTE);
+    default:
+      return FALSE;
+    }
+}
+
+/* Whether a line that may lag behind the others names a leader that is already known to be outdated. */
+static gboolean
+is_overruled (const Finder *self, const ElectorFact *fact)
+{
+  guint leader = fact->peer != 0 ? fact->peer : fact->member;
+
+  if (!elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE)
+      || !elector_fact_is (fact, ELECTOR_FACT_BIT (LEADER) | ELECTOR_FACT_BIT (ROLE)))
+    return FALSE;
+  if (fact->term != 0)
+    return fact->term < self->members[fact->member].term;
+  return self->current != NULL && self->current->leader != leader;
+}
+
+static void
+read_fact (Finder *self, const ElectorFact *fact)
+{
+  MemberState *state = &self->members[fact->member];
+  gboolean may_lead = !elector_cluster_get_member (self->cluster, fact->member)->is_observer;
+  gboolean names_other = fact->peer != 0 && fact->peer != fact->member;
+  const guint32 only_as_leader = ELECTOR_FACT_BIT (ALONE) | ELECTOR_FACT_BIT (LATE_HEARTBEAT);
+  const guint32 presupposing =
+      ELECTOR_FACT_BIT (LOST) | ELECTOR_FACT_BIT (TIMEOUT) | ELECTOR_FACT_BIT (TAKE_OVER) | ELECTOR_FACT_BIT (BLOCKED);
+
+  if (is_overruled (self, fact))
+    {
+      state->configured = may_lead ? 0 : fact->peer;
+      return;
+    }
+  if (fact->kind == ELECTOR_FACT_LED)
+    {
+      if (names_other && fact->term != 0)
+        read_outdated (self, fact);
+      return;
+    }
+  if (fact->kind == ELECTOR_FACT_ROLE && fact->previous != 0)
+    read_implied (self, fact->previous, fact);
+  if (fact->term != 0 && fact->term != state->term)
+    {
+      state->earlier_term = state->term;
+      state->term = fact->term;
+    }
+  if (ends_tenure (self->cluster, fact))
+    state->leads = FALSE;
+  if (fact->kind == ELECTOR_FACT_TIMEOUT && !elector_fact_has (fact, ELECTOR_FACT_IS_IMMEDIATE))
+    state->has_campaigned = TRUE;
+  if (fact->kind == ELECTOR_FACT_START)
+    state->has_restarted = TRUE;
+  if (elector_fact_is_grant (fact) && fact->kind == ELECTOR_FACT_ANSWER)
+    state->vote = fact;
+  if (fact->kind == ELECTOR_FACT_RESTARTED && names_other)
+    read_restart (self, fact);
+
+  if (fact->kind == ELECTOR_FACT_ROLE && elector_fact_has (fact, ELECTOR_FACT_IS_LEADER) && may_lead)
+    read_election (self, fact);
+  else if ((fact->kind == ELECTOR_FACT_LEADER || elector_fact_has (fact, ELECTOR_FACT_IS_LEADER))
+           && (may_lead || names_other))
+    read_belief (self, fact);
+  else if (names_other && (elector_fact_is (fact, presupposing) || elector_fact_has (fact, ELECTOR_FACT_IS_ATTEMPT)))
+    read_implied (self, fact->peer, fact);
+  else if (may_lead
+           && (elector_fact_is (fact, only_as_leader | ELECTOR_FACT_BIT (LOST))
+               || elector_fact_has (fact, ELECTOR_FACT_IS_DONE | ELECTOR_FACT_IS_HELD)))
+    read_implied (self, fact->member, fact);
+
+  if (elector_fact_has (fact, ELECTOR_FACT_IS_WON) && state->win == NULL)
+    state->win = fact;
+  if (fact->kind == ELECTOR_FACT_TIMEOUT)
+    self->members[fact->peer].is_doubted = TRUE;
+  if (elector_fact_has (fact, ELECTOR_FACT_IS_DONE) && names_other
+      && (self->current == NULL || self->current->leader == fact->member))
+    state->view = append_tenure (self, fact->peer, fact);
+  if (elector_fact_is (fact, ELECTOR_FACT_BIT (BLOCKED) | ELECTOR_FACT_BIT (NO_LEADER)))
+    read_interruption (self, fact);
+
+  if (fact->kind == ELECTOR_FACT_ROLE && !elector_fact_has (fact, ELECTOR_FACT_IS_LEADER))
+    state->campaign_term = elector_fact_has (fact, ELECTOR_FACT_IS_CANDIDATE) ? fact->term : 0;
+}
+
+/* --- How tenures end --- */
+
+/* Returns the leader's first fact that may end a tenure. */
+static const ElectorFact *
+find_first_candidate (const ElectorMember *leader, const ElectorTenure *tenure, ElectorTime timeout)
+{
+  const guint32 prelude = ELECTOR_FACT_BIT (NEWER) | ELECTOR_FACT_BIT (ROLE) | ELECTOR_FACT_BIT (ANSWER);
+  const ElectorFact *first = elector_member_get_fact (leader, 0), *fact = tenure->claim;
+
+  if (tenure->elected != NULL)
+    return tenure->elected;
+  if (tenure->is_resumed && !tenure->is_inherited && fact->member != tenure->leader)
+    return first + elector_member_seek (leader, tenure->start + 1);
+  if (fact->member != tenure->leader)
+    return first + elector_member_seek (leader, tenure->start - (tenure->is_inherited ? 3 * timeout : 0));
+
+  /* The line that reports the loss follows the one that gives the reason. */
+  while (elector_fact_is (tenure->claim, ELECTOR_FACT_BIT (LOST) | ELECTOR_FACT_BIT (LATE_HEARTBEAT)) && fact > first
+         && elector_fact_is (fact - 1, prelude | ~ELECTOR_FACTS_ACTIVITY) && tenure->start - fact[-1].time <= timeout)
+    fact--;
+  return fact;
+}
+
+/* Whether a line of the leader, although near a tenure in time, was written before that began. */
+static gboolean
+is_before_tenure (const ElectorMember *leader, const ElectorTenure *tenure, const ElectorFact *fact)
+{
+  if (fact->kind == ELECTOR_FACT_START && fact->time == tenure->start && !tenure->is_inherited
+      && tenure->elected == NULL)
+    return tenure->claim->member != tenure->leader;
+  if (fact->kind == ELECTOR_FACT_START)
+    return fact->time < tenure->start
+           && elector_member_find_first (leader, ELECTOR_FACTS_ACTIVITY, G_MININT64, fact->time) == fact;
+  if (tenure->is_inherited && fact->time < tenure->start && elector_fact_shows_no_leader (fact)
+      && !elector_fact_has (fact, ELECTOR_FACT_IS_IMMEDIATE | ELECTOR_FACT_IS_HELD))
+    return TRUE;
+  return fact->term != 0 && fact->term < tenure->term;
+}
+
+static void
+find_step_downs (const Finder *self)
+{
+  g_autofree gint64 *next_starts = g_new (gint64, self->cluster->members->len + 1);
+  g_autofree const ElectorFact **next_step_downs = g_new0 (const ElectorFact *, self->cluster->members->len + 1);
+
+  for (guint i = 0; i <= self->cluster->members->len; i++)
+    next_starts[i] = G_MAXINT64;
+  for (guint i = self->tenures->len; i > 0; i--)
+    {
+      ElectorTenure *tenure = self->tenures->pdata[i - 1];
+      const ElectorMember *leader = elector_cluster_get_member (self->cluster, tenure->leader);
+      const ElectorFact *fact, *end;
+
+      if (!elector_member_has_log (leader))
+        continue;
+
+      end = elector_member_get_fact (leader, 0) + leader->facts->len;
+      fact = find_first_candidate (leader, tenure, elector_timers_find (self->timers, tenure->start)->timeout);
+      for (; fact < end && fact->time <= next_starts[tenure->leader] && tenure->step_down == NULL; fact++)
+        if (ends_tenure (self->cluster, fact) && !is_before_tenure (leader, tenure, fact))
+          tenure->step_down = fact;
+
+      /* The line may belong to the leader's next tenure, or only show that it follows a much later leader. */
+      if (tenure->step_down != NULL
+          && (tenure->step_down == next_step_downs[tenure->leader]
+              || (tenure->step_down->kind == ELECTOR_FACT_ROLE && leader->is_filtered && i + 1 < self->tenures->len
+                  && tenure->step_down->time > ((const ElectorTenure *) self->tenures->pdata[i + 1])->start)))
+        tenure->step_down = NULL;
+      next_starts[tenure->leader] = tenure->start;
+      next_step_downs[tenure->leader] = tenure->is_resumed && tenure->is_inherited ? tenure->step_down : NULL;
+    }
+}
+
+static int
+compare_tenures (gconstpointer a, gconstpointer b)
+{
+  const ElectorTenure *first = *(const ElectorTenure *const *) a, *second = *(const ElectorTenure *const *) b;
+
+  if (first->era != second->era)
+    return first->era < second->era ? -1 : 1;
+  return (first->rank > second->rank) - (first->rank < second->rank);
+}
+
+static gboolean
+mentions (const ElectorMember *member, guint peer)
+{
+  for (guint i = 0; i < member->facts->len; i++)
+    if (elector_member_get_fact (member, i)->peer == peer)
+      return TRUE;
+  return FALSE;
+}
+
+/* Whether two tenures may be one, under two names: a log does not say whose it is, and while its writer leads, the
+ * others name an address that it never mentions. strangers caches the answers of mentions(). */
+static gboolean
+is_alias (const Finder *self, const ElectorTenure *own, const ElectorTenure *named, GHashTable *strangers)
+{
+  const ElectorMember *writer = elector_cluster_get_member (self->cluster, own->leader);
+  ElectorTime timeout = elector_timers_find (self->timers, named->start)->timeout;
+  gpointer key = GUINT_TO_POINTER (own->leader << 16 | named->leader), is_stranger;
+
+  if (self->cluster->system->election != ELECTOR_ELECTION_VOTE || writer->id != NULL
+      || named->claim->member == own->leader
+      || elector_member_has_log (elector_cluster_get_member (self->cluster, named->leader))
+      || (own->term != 0 && named->term != 0 && own->term != named->term)
+      || (own->elected != NULL && named->start < own->start - timeout / 4)
+      || (own->step_down != NULL && own->step_down->time < named->start - (named->is_inherited ? 3 * timeout : 0))
+      || !elector_member_covers (writer, G_MAXINT64, named->start - (named->is_inherited ? 3 * timeout : timeout / 2)))
+    return FALSE;
+  if (!g_hash_table_lookup_extended (strangers, key, NULL, &is_stranger))
+    {
+      is_stranger = GINT_TO_POINTER (!mentions (writer, named->leader));
+      g_hash_table_insert (strangers, key, is_stranger);
+    }
+  return is_stranger != NULL;
+}
+
+static void
+merge_aliases (const Finder *self)
+{
+  g_autoptr (GHashTable) strangers = g_hash_table_new (NULL, NULL);
+  GPtrArray *tenures = self->tenures;
+  guint n_kept = 0;
+
+  for (guint i = 0; i < tenures->len; i++)
+    {
+      ElectorTenure *tenure = g_steal_pointer (&tenures->pdata[i]);
+      const ElectorTenure *next = i + 1 < tenures->len ? tenures->pdata[i + 1] : NULL;
+
+      if ((n_kept > 0 && is_alias (self, tenures->pdata[n_kept - 1], tenure, strangers))
+          || (next != NULL && next->elected == NULL && is_alias (self, next, tenure, strangers)))
+        g_free (tenure);
+      else
+        tenures->pdata[n_kept++] = tenure;
+    }
+  g_ptr_array_set_size (tenures, (gint) n_kept);
+}
+
+/* A tenure that a line only implies may turn out to be the same as the next, whose term a later line names, or to be
+ * no tenure at all. */
+static void
+merge_repeated (GPtrArray *tenures)
+{
+  guint n_kept = 0;
+
+  for (guint i = 0; i < tenures->len; i++)
+    {
+      ElectorTenure *tenure = g_steal_pointer (&tenures->pdata[i]);
+      ElectorTenure *last = n_kept > 0 ? tenures->pdata[n_kept - 1] : NULL;
+
+      if (last != NULL && last->leader == tenure->leader && last->term == 0 && last->elected == NULL
+          && tenure->elected == NULL && last->step_down == NULL
+          && (tenure->rank <= last->rank + 1 || (last->rank == 0 && !last->is_inherited))
+          && tenure->term == tenure->claim->term && !tenure->is_resumed)
+        {
+          last->term = tenure->term;
+          last->step_down = tenure->step_down;
+          g_free (tenure);
+        }
+      else if (last != NULL && last->leader == tenure->leader && tenure->term == 0 && tenure->elected == NULL
+               && i + 1 < tenures->len
+               && ((ElectorTenure *) tenures->pdata[i + 1])->start - tenure->start < RESUMPTION_MIN)
+        g_free (tenure);
+      else
+        tenures->pdata[n_kept++] = tenure;
+    }
+  g_ptr_array_set_size (tenures, (gint) n_kept);
+}
+
+/* A delayed message may come from a leader that was replaced before the logs begin. */
+static void
+drop_outdated (Finder *self)
+{
+  GPtrArray *tenures = self->tenures;
+  guint n_kept = 0;
+
+  for (guint i = 0; i < tenures->len; i++)
+    {
+      ElectorTenure *tenure = g_steal_pointer (&tenures->pdata[i]);
+      const ElectorTenure *next = i + 1 < tenures->len ? tenures->pdata[i + 1] : NULL;
+
+      if (tenure->claim->kind == ELECTOR_FACT_LED
+          && (next == NULL || next->is_inherited || next->start < tenure->start
+              || next->start - tenure->start > OUTDATED_MAX * elector_timers_find (self->timers, next->start)->timeout))
+        g_free (tenure);
+      else
+        tenures->pdata[n_kept++] = tenure;
+    }
+  g_ptr_array_set_size (tenures, (gint) n_kept);
+}
+
+static void
+add_first_leader (Finder *self)
+{
+  const ElectorTenure *first = self->tenures->len > 0 ? self->tenures->pdata[0] : NULL;
+  const ElectorFact *report =
+      first != NULL
+          ? elector_first_leader_infer (self->cluster, elector_timers_find (self->timers, first->start), first)
+          : NULL;
+  ElectorTenure *tenure;
+
+  if (report == NULL)
+    return;
+  tenure = g_new0 (ElectorTenure, 1);
+  *tenure = (ElectorTenure) { .leader = report->peer,
+                              .start = report->time,
+                              .claim = report,
+                              .is_inherited = TRUE,
+                              .era = first->era,
+                              .rank = first->rank - 1 };
+  g_ptr_array_insert (self->tenures, 0, tenure);
+}
+
+/* Returns the ElectorTenure array in order. */
+GPtrArray *
+elector_tenures_find (const ElectorCluster *cluster, GArray *timers)
+{
+  g_autoptr (GPtrArray) facts = elector_cluster_merge_facts (cluster, ELECTOR_FACTS_ACTIVITY | ELECTOR_FACT_BIT (NONE));
+  g_autoptr (GHashTable) by_term = g_hash_table_new (NULL, NULL);
+  g_autofree MemberState *members = g_new0 (MemberState, cluster->members->len + 1);
+  Finder finder = {
+    .cluster = cluster,
+    .timers = timers,
+    .tenures = g_ptr_array_new_with_free_func (g_free),
+    .by_term = by_term,
+    .members = members,
+  };
+
+  for (guint i = 0; i < facts->len; i++)
+    read_fact (&finder, facts->pdata[i]);
+  g_ptr_array_sort (finder.tenures, compare_tenures);
+  drop_outdated (&finder);
+  add_first_leader (&finder);
+  find_step_downs (&finder);
+  merge_aliases (&finder);
+  merge_repeated (finder.tenures);
+  return finder.tenures;
+}

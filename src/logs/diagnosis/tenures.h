@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* A tenure is a period in which one member led. Tenures are ordered by term first and by the clock second. */
+
+#pragma once
+
+#include "logs/diagnosis/timers.h"
+
+typedef struct
+{
+  guint leader;
+  guint32 term;                 /* 0: unknown */
+  gint64 start;                 /* of the election, or else of the first line that shows the tenure */
+  const ElectorFact *claim;     /* the first line that shows the tenure */
+  const ElectorFact *elected;   /* the leader's own line about winning, or NULL */
+  const ElectorFact *step_down; /* its first own line that shows that it no longer leads, or NULL */
+  gboolean is_inherited;        /* it began before the logs, which only show how it ends */
+  gboolean is_resumed;          /* its leader also had the tenure before it, and lines show a time without a leader */
+  gboolean is_configured;       /* only a change of a monitor's configuration shows it, and no failover */
+  guint32 term_max;             /* an upper bound for an unknown term, or 0 */
+  guint era;                    /* counts how often the terms have started over */
+  gint64 rank;                  /* orders the tenures of an era */
+} ElectorTenure;
+
+GPtrArray *elector_tenures_find (const ElectorCluster *cluster, GArray *timers);

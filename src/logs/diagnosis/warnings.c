@@ -1,0 +1,329 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "logs/diagnosis/warnings.h"
+
+#include "logs/diagnosis/elector-diagnosis.h"
+
+/* Reports of one outage follow each other within two timeouts and this time. */
+#define REPORT_INTERVAL (10 * ELECTOR_SEC)
+
+#define NEVER (G_MININT64 / 2)
+
+#define WARNING_FACTS \
+  (ELECTOR_FACT_BIT (SLOW_DISK) | ELECTOR_FACT_BIT (LATE_HEARTBEAT) | ELECTOR_FACT_BIT (PAUSE) \
+   | ELECTOR_FACT_BIT (TIMEOUT) | ELECTOR_FACT_BIT (RENEWAL_FAILED) | ELECTOR_FACT_BIT (SILENT) \
+   | ELECTOR_FACT_BIT (CLOCK) | ELECTOR_FACT_BIT (ANSWER) | ELECTOR_FACT_BIT (START) | ELECTOR_FACT_BIT (SIGNAL) \
+   | ELECTOR_FACT_BIT (DIED) | ELECTOR_FACT_BIT (ROLLBACK) | ELECTOR_FACT_BIT (ERROR) | ELECTOR_FACT_BIT (NO_LEADER))
+
+const char *
+elector_warning_kind_to_id (ElectorWarningKind kind)
+{
+  static const char *const ids[ELECTOR_N_WARNINGS] = {
+    [ELECTOR_WARNING_SLOW_DISK] = "slow-disk",
+    [ELECTOR_WARNING_LATE_HEARTBEAT] = "late-heartbeat",
+    [ELECTOR_WARNING_PAUSE] = "pause",
+    [ELECTOR_WARNING_FAILING_ELECTIONS] = "failing-elections",
+    [ELECTOR_WARNING_RENEWAL_FAILED] = "renewal-failed",
+    [ELECTOR_WARNING_PEER_UNREACHABLE] = "peer-unreachable",
+    [ELECTOR_WARNING_CLOCK] = "clock",
+    [ELECTOR_WARNING_MEMBER_DIED] = "member-died",
+    [ELECTOR_WARNING_ROLLBACK] = "rollback",
+    [ELECTOR_WARNING_ERROR] = "error",
+    [ELECTOR_WARNING_FAILOVER_ABORTED] = "failover-aborted",
+    [ELECTOR_WARNING_MEMBER_STOPPED] = "member-stopped",
+  };
+
+  return ids[kind];
+}
+
+static void
+free_warning (gpointer data)
+{
+  ElectorWarning *self = data;
+
+  g_ptr_array_unref (self->facts);
+  g_free (self);
+}
+
+/* Whether a member timed out while another one led, and went on leading. */
+static gboolean
+is_in_vain (const ElectorLeadership *leadership, const ElectorFact *timeout)
+{
+  const ElectorPeriod *period = elector_leadership_find_period (leadership, timeout->time);
+  const ElectorPeriod *last;
+
+  if (period == NULL || period->state != ELECTOR_PERIOD_LED || elector_fact_has (timeout, ELECTOR_FACT_IS_WANTED))
+    return FALSE;
+  last = &g_array_index (leadership->periods, ElectorPeriod, leadership->periods->len - 1);
+
+  /* Just before and after a change of leader, a timeout belongs to that change. */
+  return (period->tenure->leader != timeout->member || timeout->kind == ELECTOR_FACT_ANSWER)
+         && timeout->time > elector_fact_get_latest (period->tenure->claim)
+         && (period == last || period[1].vacancy == NULL || period[1].vacancy->doubt == NULL
+             || period[1].vacancy->doubt->time > timeout->time);
+}
+
+/* Returns the kind of warning that a fact is, or ELECTOR_N_WARNINGS. */
+static ElectorWarningKind
+classify (const ElectorLeadership *leadership, const ElectorFact *fact)
+{
+  switch (fact->kind)
+    {
+    case ELECTOR_FACT_SLOW_DISK:
+      return ELECTOR_WARNING_SLOW_DISK;
+    case ELECTOR_FACT_LATE_HEARTBEAT:
+      return ELECTOR_WARNING_LATE_HEARTBEAT;
+    case ELECTOR_FACT_PAUSE:
+      return ELECTOR_WARNING_PAUSE;
+    case ELECTOR_FACT_RENEWAL_FAILED:
+      return elector_fact_has (fact, ELECTOR_FACT_IS_TAKEN) ? ELECTOR_N_WARNINGS : ELECTOR_WARNING_RENEWAL_FAILED;
+    case ELECTOR_FACT_SILENT:
+      return fact->peer != 0 ? ELECTOR_WARNING_PEER_UNREACHABLE : ELECTOR_N_WARNINGS;
+    case ELECTOR_FACT_DIED:
+      return ELECTOR_WARNING_MEMBER_DIED;
+    case ELECTOR_FACT_ROLLBACK:
+      return ELECTOR_WARNING_ROLLBACK;
+    case ELECTOR_FACT_ERROR:
+      if (elector_fact_has (fact, ELECTOR_FACT_IS_ATTEMPT))
+        return ELECTOR_WARNING_FAILOVER_ABORTED;
+      return ELECTOR_WARNING_ERROR;
+    case ELECTOR_FACT_NO_LEADER:
+      return elector_error_is_lasting (fact->error) ? ELECTOR_WARNING_ERROR : ELECTOR_N_WARNINGS;
+    case ELECTOR_FACT_SIGNAL:
+      return leadership->vacancies->len == 0 ? ELECTOR_WARNING_MEMBER_STOPPED : ELECTOR_N_WARNINGS;
+    case ELECTOR_FACT_CLOCK:
+      return ELECTOR_WARNING_CLOCK;
+    case ELECTOR_FACT_ANSWER:
+      /* Without the candidate's log, its elections only show in the refusals of the others. */
+      if (!elector_fact_has (fact, ELECTOR_FACT_IS_LOYAL) || fact->peer == 0
+          || elector_member_has_log (elector_cluster_get_member (leadership->cluster, fact->peer))
+          || (leadership->tenures->len > 0 && !is_in_vain (leadership, fact)))
+        return ELECTOR_N_WARNINGS;
+      return ELECTOR_WARNING_FAILING_ELECTIONS;
+    case ELECTOR_FACT_TIMEOUT:
+      if (leadership->cluster->system->election != ELECTOR_ELECTION_VOTE || !is_in_vain (leadership, fact))
+        return fact->reason != 0 && leadership->vacancies->len == 0 ? ELECTOR_WARNING_ERROR : ELECTOR_N_WARNINGS;
+      return ELECTOR_WARNING_FAILING_ELECTIONS;
+    default:
+      return ELECTOR_N_WARNINGS;
+    }
+}
+
+/* Returns the lines that may be warnings, recognized or not, by time. An unrecognized error about a connection may be
+ * that of a client, so it is listed only where there is nothing else to report. */
+static GPtrArray *
+collect_lines (const ElectorLeadership *leadership)
+{
+  const ElectorCluster *cluster = leadership->cluster;
+  guint least = leadership->vacancies->len == 0 ? ELECTOR_ERROR_KIND_DNS : ELECTOR_ERROR_KIND_OPEN_FILES;
+  GPtrArray *lines = elector_cluster_merge_facts (cluster, WARNING_FACTS);
+  guint n_facts = lines->len;
+
+  for (guint i = 1; i <= cluster->members->len; i++)
+    {
+      GArray *others = elector_cluster_get_member (cluster, i)->other_lines;
+
+      for (guint j = 0; j < others->len; j++)
+        {
+          ElectorFact *line = &g_array_index (others, ElectorFact, j);
+
+          if (line->error >= least && !elector_fact_has (line, ELECTOR_FACT_IS_FOREIGN))
+            g_ptr_array_add (lines, line);
+        }
+    }
+  if (lines->len > n_facts)
+    g_ptr_array_sort (lines, elector_fact_compare_pointers);
+  return lines;
+}
+
+static ElectorTime
+get_interval (const ElectorLeadership *leadership, gint64 time)
+{
+  return 2 * elector_timers_find (leadership->timers, time)->timeout + REPORT_INTERVAL;
+}
+
+/* --- Reports by an isolated member --- */
+
+enum
+{
+  MISSES_OTHERS = 1 << 0, /* around that time, the writer also reports another peer */
+  IS_MISSED = 1 << 1,     /* and a peer reports the writer */
+};
+
+/* The nearest reports by and about a member, in one direction of time. */
+typedef struct
+{
+  guint peer; /* that it reported last */
+  gint64 reported_peer;
+  gint64 reported_other;
+  gint64 was_reported;
+} Reports;
+
+static void
+mark_isolation (const ElectorLeadership *leadership, GPtrArray *facts, gboolean is_backwards, guint8 *marks)
+{
+  g_autofree Reports *members = g_new (Reports, leadership->cluster->members->len + 1);
+
+  for (guint i = 0; i <= leadership->cluster->members->len; i++)
+    members[i] = (Reports) { 0, NEVER, NEVER, NEVER };
+  for (guint step = 0; step < facts->len; step++)
+    {
+      guint i = is_backwards ? facts->len - 1 - step : step;
+      const ElectorFact *fact = facts->pdata[i];
+      Reports *writer = &members[fact->member];
+      ElectorTime interval;
+
+      if (fact->kind != ELECTOR_FACT_SILENT || fact->peer == 0 || elector_fact_has (fact, ELECTOR_FACT_IS_REFUSED))
+        continue;
+      if (writer->peer != fact->peer)
+        writer->reported_other = writer->reported_peer;
+      writer->peer = fact->peer;
+      writer->reported_peer = members[fact->peer].was_reported = fact->time;
+      interval = get_interval (leadership, fact->time);
+      if (ABS (fact->time - writer->reported_other) <= interval)
+        marks[i] |= MISSES_OTHERS;
+      if (ABS (fact->time - writer->was_reported) <= interval)
+        marks[i] |= IS_MISSED;
+    }
+}
+
+/* --- What incidents say --- */
+
+typedef struct
+{
+  const ElectorLeadership *leadership;
+  GArray *incidents;
+  guint next;           /* the first incident that has not begun */
+  GHashTable *quoted;   /* the facts that incidents quote */
+  gint64 *absent_until; /* by member: up to when an incident explains that it is missed, or misses the store */
+} Explanations;
+
+static void
+collect_quoted (Explanations *self)
+{
+  for (guint i = 0; i < self->incidents->len; i++)
+    {
+      const ElectorIncident *incident = &g_array_index (self->incidents, ElectorIncident, i);
+
+      g_hash_table_add (self->quoted, (gpointer) incident->reason);
+      for (guint j = 0; j < incident->finding.evidence.n_lines; j++)
+        g_hash_table_add (self->quoted, (gpointer) incident->finding.evidence.lines[j]);
+    }
+}
+
+/* Takes in the incidents that have begun by a time. */
+static void
+advance (Explanations *self, gint64 time)
+{
+  for (; self->next < self->incidents->len; self->next++)
+    {
+      const ElectorIncident *incident = &g_array_index (self->incidents, ElectorIncident, self->next);
+      const ElectorVacancy *vacancy = incident->vacancy;
+      gint64 until = vacancy->detected + get_interval (self->leadership, time);
+
+      if (vacancy->silent_since - vacancy->timers->timeout > time)
+        break;
+      if (vacancy->before != NULL)
+        self->absent_until[vacancy->before->leader] = until;
+      for (guint i = 0;
+           i < incident->finding.evidence.n_culprits && incident->finding.cause == ELECTOR_ROOT_CAUSE_QUORUM_LOSS; i++)
+        self->absent_until[incident->finding.evidence.culprits[i]] = until;
+    }
+}
+
+/* Whether a line about a member only repeats an incident. Lines must be passed by time. */
+static gboolean
+is_explained (Explanations *self, ElectorWarningKind kind, guint member, const ElectorFact *fact)
+{
+  const ElectorIncident *latest;
+
+  advance (self, fact->time);
+  latest = self->next > 0 ? &g_array_index (self->incidents, ElectorIncident, self->next - 1) : NULL;
+  if (kind == ELECTOR_WARNING_ROLLBACK)
+    return latest != NULL && latest->rollback != NULL && latest->rollback->member == member;
+
+  /* A failover causes errors of its own. */
+  if (kind == ELECTOR_WARNING_ERROR && fact->error < ELECTOR_ERROR_KIND_DENIED)
+    return latest != NULL && fact->time <= latest->vacancy->horizon + get_interval (self->leadership, fact->time);
+  if (kind == ELECTOR_WARNING_ERROR)
+    return latest != NULL && latest->reason != NULL && latest->reason->member == member
+           && latest->reason->error == fact->error
+           && fact->time <= latest->reason->time + get_interval (self->leadership, fact->time);
+  if (kind == ELECTOR_WARNING_MEMBER_DIED)
+    return latest != NULL && latest->finding.observation == ELECTOR_OBSERVED_DIED
+           && fact->time <= self->absent_until[member];
+  if ((kind != ELECTOR_WARNING_PEER_UNREACHABLE && kind != ELECTOR_WARNING_RENEWAL_FAILED
+       && kind != ELECTOR_WARNING_FAILING_ELECTIONS)
+      || fact->time > self->absent_until[member])
+    return FALSE;
+  if (kind != ELECTOR_WARNING_FAILING_ELECTIONS)
+    self->absent_until[member] =
+        MAX (self->absent_until[member], fact->time + get_interval (self->leadership, fact->time));
+  return TRUE;
+}
+
+static gboolean
+is_all_quoted (const Explanations *self, const ElectorWarning *warning)
+{
+  for (guint i = 0; i < warning->facts->len; i++)
+    if (!g_hash_table_contains (self->quoted, warning->facts->pdata[i]))
+      return FALSE;
+  return TRUE;
+}
+
+/* Returns the ElectorWarning array, by kind and member. */
+GPtrArray *
+elector_warnings_find (const ElectorLeadership *leadership, GArray *incidents)
+{
+  guint n_members = leadership->cluster->members->len;
+  g_autoptr (GPtrArray) facts = collect_lines (leadership);
+  g_autofree ElectorWarning **table = g_new0 (ElectorWarning *, (gsize) ELECTOR_N_WARNINGS * n_members);
+  g_autofree gboolean *is_stopping = g_new0 (gboolean, n_members + 1);
+  GPtrArray *warnings = g_ptr_array_new_with_free_func (free_warning);
+  g_autofree guint8 *marks = g_new0 (guint8, facts->len + 1);
+  g_autofree gint64 *absent_until = g_new (gint64, n_members + 1);
+  g_autoptr (GHashTable) quoted = g_hash_table_new (NULL, NULL);
+  Explanations explanations = {
+    .leadership = leadership, .incidents = incidents, .quoted = quoted, .absent_until = absent_until
+  };
+
+  for (guint i = 0; i <= n_members; i++)
+    absent_until[i] = NEVER;
+  collect_quoted (&explanations);
+  mark_isolation (leadership, facts, FALSE, marks);
+  mark_isolation (leadership, facts, TRUE, marks);
+  for (guint i = 0; i < facts->len; i++)
+    {
+      const ElectorFact *fact = facts->pdata[i];
+      ElectorWarningKind kind = classify (leadership, fact);
+      gboolean is_about_peer = kind == ELECTOR_WARNING_PEER_UNREACHABLE || fact->kind == ELECTOR_FACT_ANSWER
+                               || (kind == ELECTOR_WARNING_CLOCK && fact->peer != 0);
+      guint member = is_about_peer ? fact->peer : fact->member;
+      ElectorWarning **slot;
+
+      /* A member that is shutting down closes its own connections, and reports its peers as unreachable. */
+      if (fact->kind == ELECTOR_FACT_START || fact->kind == ELECTOR_FACT_SIGNAL)
+        is_stopping[fact->member] = fact->kind == ELECTOR_FACT_SIGNAL;
+      if (kind == ELECTOR_N_WARNINGS || (kind == ELECTOR_WARNING_PEER_UNREACHABLE && is_stopping[fact->member])
+          || marks[i] == (MISSES_OTHERS | IS_MISSED) || is_explained (&explanations, kind, member, fact))
+        continue;
+      slot = &table[kind * n_members + member - 1];
+      if (*slot == NULL)
+        {
+          *slot = g_new0 (ElectorWarning, 1);
+          **slot = (ElectorWarning) { .kind = kind, .member = member, .facts = g_ptr_array_new (), .worst = fact };
+        }
+      (*slot)->count += fact->count;
+      g_ptr_array_add ((*slot)->facts, (gpointer) fact);
+      if (fact->duration > (*slot)->worst->duration
+          || (kind == ELECTOR_WARNING_ROLLBACK && !elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE))
+          || (fact->duration == (*slot)->worst->duration && fact->error > (*slot)->worst->error))
+        (*slot)->worst = fact;
+    }
+  for (guint i = 0; i < ELECTOR_N_WARNINGS * n_members; i++)
+    if (table[i] != NULL && is_all_quoted (&explanations, table[i]))
+      free_warning (table[i]);
+    else if (table[i] != NULL)
+      g_ptr_array_add (warnings, table[i]);
+  return warnings;
+}

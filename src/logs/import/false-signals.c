@@ -1,0 +1,104 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "logs/import/false-signals.h"
+
+#define OWN_REASONS \
+  (ELECTOR_FACT_BIT (LOST) | ELECTOR_FACT_BIT (HAND_OVER) | ELECTOR_FACT_BIT (RENEWAL_FAILED) | ELECTOR_FACT_BIT (DIED))
+
+/* Whether the same process logs a reason of its own around the signal, or goes on leading after it. */
+static gboolean
+is_false (const ElectorMember *self, guint index, ElectorTime timeout)
+{
+  gint64 time = elector_member_get_fact (self, index)->time;
+
+  for (guint i = index; i > 0; i--)
+    {
+      const ElectorFact *fact = elector_member_get_fact (self, i - 1);
+
+      if (fact->kind == ELECTOR_FACT_START || time - fact->time > timeout)
+        break;
+      if (elector_fact_is (fact, OWN_REASONS))
+        return TRUE;
+    }
+  for (guint i = index + 1; i < self->facts->len; i++)
+    {
+      const ElectorFact *fact = elector_member_get_fact (self, i);
+
+      if (fact->kind == ELECTOR_FACT_START || fact->time - time > 2 * timeout)
+        break;
+      if ((elector_fact_is (fact, OWN_REASONS) && fact->time - time <= timeout)
+          || (fact->kind == ELECTOR_FACT_LEADER && (fact->peer == 0 || fact->peer == fact->member)))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* A member that sets up a new cluster elects itself once, before it serves anyone. That election does not count. */
+static void
+drop_bootstrap (ElectorMember *self, guint index)
+{
+  for (guint i = index + 1; i > 0; i--)
+    {
+      ElectorFact *fact = &g_array_index (self->facts, ElectorFact, i - 1);
+
+      if (fact->kind == ELECTOR_FACT_START || (i <= index && elector_fact_has (fact, ELECTOR_FACT_IS_BOOTSTRAP)))
+        break;
+      if (elector_fact_is (fact, ELECTOR_FACTS_ACTIVITY))
+        {
+          fact->kind = ELECTOR_FACT_NONE;
+          fact->term = 0;
+        }
+    }
+}
+
+/* Whether the same process logs why it stops leading around a line that only says that it does. */
+static gboolean
+is_echo (const ElectorMember *self, guint index, ElectorTime timeout)
+{
+  const guint32 ends = ELECTOR_FACT_BIT (LOST) | ELECTOR_FACT_BIT (SIGNAL) | ELECTOR_FACT_BIT (HAND_OVER);
+  const ElectorFact *echo = elector_member_get_fact (self, index);
+
+  for (guint i = elector_member_seek (self, echo->time - timeout); i < self->facts->len; i++)
+    {
+      const ElectorFact *fact = elector_member_get_fact (self, i);
+
+      if (fact->time - echo->time > ELECTOR_SEC)
+        break;
+      if (i != index && elector_fact_is (fact, ends))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Takes the meaning from each signal, start or loss that the lines around it explain otherwise. */
+void
+elector_member_drop_false_signals (ElectorMember *self, ElectorTime timeout)
+{
+  for (guint i = 0; i < self->facts->len; i++)
+    {
+      ElectorFact *fact = &g_array_index (self->facts, ElectorFact, i);
+
+      if (fact->kind != ELECTOR_FACT_LOST || !elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE))
+        continue;
+      fact->flags &= ~ELECTOR_FACT_IS_TENTATIVE;
+      if (is_echo (self, i, timeout))
+        fact->kind = ELECTOR_FACT_NONE;
+    }
+  for (guint i = 0; i < self->facts->len; i++)
+    {
+      ElectorFact *fact = &g_array_index (self->facts, ElectorFact, i);
+
+      if (fact->kind == ELECTOR_FACT_SIGNAL && elector_fact_has (fact, ELECTOR_FACT_IS_BOOTSTRAP))
+        drop_bootstrap (self, i);
+      if (fact->kind == ELECTOR_FACT_SIGNAL && elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE)
+          && is_false (self, i, timeout))
+        fact->kind = ELECTOR_FACT_NONE;
+      if (fact->kind != ELECTOR_FACT_START || !elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE))
+        continue;
+
+      /* A process that logged a moment ago has only reloaded its configuration. */
+      fact->flags &= ~ELECTOR_FACT_IS_TENTATIVE;
+      if (i > 0 && fact->time - fact[-1].time < timeout / 2 && fact[-1].kind == ELECTOR_FACT_LEADER)
+        fact->kind = ELECTOR_FACT_NONE;
+    }
+}

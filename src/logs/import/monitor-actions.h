@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* A monitor also acts on request: it attempts a failover under a healthy leader, or watches another address. Such lines
+ * look like those about a failure. */
+
+#pragma once
+
+#include "logs/import/cluster.h"
+
+void elector_member_read_attempts (ElectorMember *self);
+void elector_member_read_reconfigurations (ElectorMember *self, ElectorTime timeout);

@@ -1,0 +1,23 @@
+test('diagnosis-table',
+  executable('test-table', 'test-table.c', dependencies: diagnosis_dep),
+  env: {'ELECTOR_MANUAL_PAGE': meson.project_source_root() / 'docs' / 'log-diagnosis.md'},
+  protocol: 'tap',
+  suite: 'diagnosis',
+  timeout: test_timeout,
+)
+
+foreach name : ['elimination', 'evidence', 'properties', 'recordings', 'rules']
+  test('diagnosis-' + name, python,
+    args: ['-B', files('test-@0@.py'.format(name)), elector_cli],
+    env: run_env,
+    suite: name == 'properties' ? ['diagnosis', 'unsanitized'] : 'diagnosis',
+    timeout: test_timeout,
+  )
+endforeach
+
+benchmark('import', python,
+  args: [files('bench-import.py'), elector_cli],
+  env: {'LC_ALL': 'C.UTF-8', 'ELECTOR_DATADIR': meson.project_source_root() / 'data'},
+  suite: 'diagnosis',
+  timeout: 900,
+)

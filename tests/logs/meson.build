@@ -1,0 +1,4 @@
+subdir('import')
+subdir('diagnosis')
+subdir('replay')
+subdir('servers')

@@ -1,0 +1,168 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Tests `elector-cli import --why` against real servers. Recording needs root, for network namespaces and strace."""
+
+import argparse
+import json
+import multiprocessing
+import shutil
+import sys
+import tempfile
+from concurrent.futures import ProcessPoolExecutor
+from pathlib import Path
+
+import diagnosis
+import failovers
+import faults
+import labels
+import recommendations
+import recorder
+import scorer
+import thinning
+from systems import SYSTEMS
+
+
+def pool(jobs):
+    """Each recording gets a new process, because it enters a network namespace."""
+    return ProcessPoolExecutor(jobs, multiprocessing.get_context("spawn"), max_tasks_per_child=1)
+
+
+def recordings(folders):
+    paths = sorted(path.parent for folder in folders for path in folder.rglob("record.json"))
+    if not paths:
+        raise RuntimeError(f"no record.json below {' '.join(map(str, folders))}")
+    return [(path, diagnosis.load(path)) for path in paths]
+
+
+def record(options):
+    system = SYSTEMS[options.system]
+    if unsupported := set(options.kind) - set(system.faults):
+        raise RuntimeError(f"{options.system} has no fault {min(unsupported)}; it has {', '.join(system.faults)}")
+    steps = faults.plan(system, options.faults or len(options.kind or system.faults), options.seed, options.kind)
+    recorder.record(options.system, options.folder, steps, options.seed, options.setting, options.nice)
+    return True
+
+
+def relabel(options):
+    for folder, recording in recordings(options.folders):
+        labels.write(folder, recording)
+    return True
+
+
+def thin(options):
+    thinning.copy(options.folder, options.target, diagnosis.load(options.folder))
+    return True
+
+
+def score(options):
+    total = scorer.Score()
+    for folder, recording in recordings(options.folders):
+        result = scorer.score(recording, diagnosis.diagnose(options.cli, folder, recording))
+        print(f"{folder.name} ({recording['version']}): {result}", *result.findings, sep="\n  ")
+        total.counts.update(result.counts)
+    print(f"total: {total}")
+    return total.passed()
+
+
+def try_advice(options):
+    trials = recommendations.distinct(
+        trial
+        for folder, recording in recordings(options.folders) if recording["system"] == "etcd"
+        for trial in recommendations.trials(recording, diagnosis.diagnose(options.cli, folder, recording)))
+    output = Path(tempfile.mkdtemp(prefix="advice-", dir=options.output))
+    failures = 0
+    with pool(options.jobs) as workers:
+        runs = [workers.submit(recorder.record, trial.system, output / f"trial-{index}", [(trial.kind, trial.duration)],
+                               settings=trial.base + trial.settings) for index, trial in enumerate(trials)]
+        for index, (trial, run) in enumerate(zip(trials, runs)):
+            survived = not run.exception() and recommendations.survived(trial, run.result())
+            failures += not survived
+            print(f"trial-{index}: {trial}: {'ok' if survived else run.exception() or 'LOST THE LEADER'}", flush=True)
+    print(f"{len(trials) - failures} of {len(trials)} recommendations held; the recordings are in {output}")
+    return failures == 0
+
+
+def campaign(options):
+    system = SYSTEMS[options.system]
+    options.output.mkdir(parents=True, exist_ok=True)
+    output = Path(tempfile.mkdtemp(prefix=f"{options.system}-", dir=options.output))
+    with pool(len(system.campaign)) as workers:
+        runs = [workers.submit(recorder.record, options.system, output / f"seed-{seed}",
+                               faults.plan(system, count or len(system.faults), seed), seed, settings, options.nice)
+                for seed, (count, settings) in enumerate(system.campaign, options.seed)]
+        for run in runs:
+            run.result()
+    print(f"The recordings are in {output}")
+    options.folders = [output]
+    passed = score(options)
+    return (options.system != "etcd" or try_advice(options)) and passed
+
+
+def time_failovers(options):
+    options.output.mkdir(parents=True, exist_ok=True)
+    folder = Path(tempfile.mkdtemp(prefix="kafka-", dir=options.output)) / "failovers"
+    recording = recorder.record("kafka", folder, failovers.plan(options.seed), options.seed, niceness=options.nice)
+    options.times = folder / "failovers.json"
+    options.times.write_text(json.dumps(failovers.measure(folder, recording)) + "\n")
+    print(f"The times are in {options.times}")
+    return compare_failovers(options)
+
+
+def compare_failovers(options):
+    return failovers.compare(options.cli, json.loads(options.times.read_text()))
+
+
+def executable(name):
+    if path := shutil.which(name):
+        return Path(path).resolve()
+    raise argparse.ArgumentTypeError(f"{name} is not an executable")
+
+
+def parse_arguments():
+    parser = argparse.ArgumentParser(description=__doc__)
+    commands = parser.add_subparsers(required=True)
+
+    def command(name, function, text):
+        subparser = commands.add_parser(name, help=text, description=text)
+        subparser.set_defaults(function=function)
+        return subparser
+
+    recording = command("record", record, "apply faults to one cluster, and keep its logs")
+    recording.add_argument("system", choices=SYSTEMS)
+    recording.add_argument("folder", type=Path, help="a folder that does not exist yet")
+    recording.add_argument("--faults", type=int, help="how many (default: each kind once)")
+    recording.add_argument("--kind", action="append", default=[], choices=faults.FAULTS, help="only these kinds")
+    recording.add_argument("--setting", action="append", default=[], help="for example --setting=--pre-vote")
+
+    copying = command("thin", thin, "copy a recording in a form that is fit for tests/logs/diagnosis/recordings")
+    copying.add_argument("folder", type=Path)
+    copying.add_argument("target", type=Path, help="a folder that does not exist yet")
+
+    labelling = command("label", relabel, "write labels.json and scenes.txt again from record.json")
+    scoring = command("score", score, "score the diagnosis of recordings")
+    advising = command("advice", try_advice, "repeat each fault on etcd with the settings recommended for it")
+    everything = command("campaign", campaign, "record, score, and for etcd try the advice")
+    timing = command("failovers", time_failovers, "measure Kafka's failover times, and compare the preset with them")
+    comparing = command("compare", compare_failovers, "compare Kafka's preset with failover times that were measured")
+    for subparser in (scoring, advising, everything, timing, comparing):
+        subparser.add_argument("cli", type=executable, help="elector-cli")
+    for subparser in (labelling, scoring, advising):
+        subparser.add_argument("folders", type=Path, nargs="+", help="searched for recordings")
+    everything.add_argument("system", choices=SYSTEMS)
+    comparing.add_argument("times", type=Path, help="a failovers.json")
+    for subparser in (recording, everything, timing):
+        subparser.add_argument("--seed", type=int, default=1)
+        subparser.add_argument("--nice", type=int, default=recorder.NICENESS, help="the niceness of the servers")
+    for subparser in (advising, everything, timing):
+        subparser.add_argument("--output", type=Path, default=Path(tempfile.gettempdir()), help="for new recordings")
+    for subparser in (advising, everything):
+        subparser.add_argument("--jobs", type=int, default=4, help="clusters that try advice at the same time")
+    return parser.parse_args()
+
+
+if __name__ == "__main__":
+    arguments = parse_arguments()
+    try:
+        sys.exit(0 if arguments.function(arguments) else 1)
+    except (OSError, RuntimeError) as error:
+        print(f"error: {error}", file=sys.stderr)
+        sys.exit(2)

@@ -1,0 +1,44 @@
+test('real-server-scorer', python,
+  args: ['-B', files('test-scorer.py')],
+  env: test_env,
+  suite: 'diagnosis',
+  timeout: test_timeout,
+)
+
+# meson compile real-etcd, real-mongodb, ...: applies faults to a real cluster, and scores the diagnosis of its logs.
+# These need root and the system's programs on PATH. The recordings stay in this folder of the build directory.
+foreach system : ['etcd', 'mongodb', 'kubernetes', 'vault', 'zookeeper', 'sentinel', 'patroni', 'patroni-files',
+                  'kafka']
+  run_target('real-' + system,
+    command: ['/usr/bin/python3', '-B', files('main.py'), 'campaign', elector_cli, system,
+              '--output', meson.current_build_dir() / 'recordings'],
+    env: cli_env,
+  )
+endforeach
+
+# meson compile real-kafka-failovers: measures the failover times of Kafka, and compares the preset with them.
+run_target('real-kafka-failovers',
+  command: ['/usr/bin/python3', '-B', files('main.py'), 'failovers', elector_cli,
+            '--output', meson.current_build_dir() / 'recordings'],
+  env: cli_env,
+)
+
+test('cut-logs-oracle', python,
+  args: ['-B', files('test-cut-logs.py')],
+  env: test_env,
+  suite: 'diagnosis',
+  timeout: test_timeout,
+)
+
+test('cut-logs-sample', python,
+  args: ['-B', files('cut-logs.py'), elector_cli, '--count=140', '--min-right=30'],
+  env: run_env,
+  suite: ['diagnosis', 'unsanitized'],
+  timeout: test_timeout,
+)
+
+# meson compile cut-logs: diagnoses 5,000 excerpts of the recordings in tests/logs/diagnosis.
+run_target('cut-logs',
+  command: [python, '-B', files('cut-logs.py'), elector_cli],
+  env: cli_env,
+)
