@@ -47,6 +47,14 @@ def parse(output):
     return [parse_object(line) for line in output.decode().splitlines()]
 
 
+def nonempty(items):
+    """Returns the items as a list, and fails if there are none. A loop over it cannot pass by checking nothing."""
+    items = list(items)
+    if not items:
+        raise AssertionError('there is nothing to check')
+    return items
+
+
 class Case(unittest.TestCase):
     def run_json(self, *arguments, status=0):
         """The lines of a run, without the first, which says what is run; and its summary."""
@@ -69,31 +77,87 @@ class Case(unittest.TestCase):
 
 
 class TapResult(unittest.TestResult):
-    """Prints what became of each test, with what was wrong behind it."""
+    """Prints a TAP line for each test, for each skipped subtest, and for each fixture that skips or fails."""
 
-    def report(self, test, is_good, text=''):
-        skip = ''.join(f' # SKIP {" ".join(reason.split())}' for other, reason in self.skipped if other is test)
-        print(f'{"ok" if is_good else "not ok"} {self.testsRun} {test.id().split(".", 1)[1]}{skip}')
-        for line in text.splitlines():
+    def __init__(self):
+        super().__init__()
+        self.n_lines = 0
+        self.current = None
+        self.problems = []
+        self.skip_reason = None
+
+    def report(self, test, problems=(), skip_reason=None):
+        self.n_lines += 1
+        name = ' '.join(test.id().replace('__main__.', '').replace('#', '').split())
+        skip = '' if problems or skip_reason is None else f' # SKIP {" ".join(skip_reason.split())}'
+        print(f'{"not ok" if problems else "ok"} {self.n_lines} {name}{skip}')
+        for line in '\n'.join(problems).splitlines():
             print(f'# {line}')
+        sys.stdout.flush()
+
+    def add_problem(self, test, text):
+        if self.current is None:  # in the setup or teardown of a class or module
+            self.report(test, [text])
+        else:
+            self.problems.append(text if test is self.current else f'{test.id()}\n{text}')
+
+    def startTest(self, test):
+        super().startTest(test)
+        self.current, self.problems, self.skip_reason = test, [], None
 
     def stopTest(self, test):
-        problems = [text for other, text in self.failures + self.errors
-                    if other is test or getattr(other, 'test_case', None) is test]
-        self.report(test, not problems, '\n'.join(problems))
+        if self.current is not None:
+            self.report(test, self.problems, self.skip_reason)
+        self.current = None
         super().stopTest(test)
+
+    def addSkip(self, test, reason):
+        super().addSkip(test, reason)
+        if test is self.current:
+            self.skip_reason = reason
+        else:
+            self.report(test, skip_reason=reason)
+
+    def addError(self, test, err):
+        super().addError(test, err)
+        self.add_problem(*self.errors[-1])
+
+    def addFailure(self, test, err):
+        super().addFailure(test, err)
+        self.add_problem(*self.failures[-1])
+
+    def addSubTest(self, test, subtest, err):
+        super().addSubTest(test, subtest, err)
+        if err is not None:
+            self.add_problem(*(self.failures if issubclass(err[0], test.failureException) else self.errors)[-1])
+
+    def addUnexpectedSuccess(self, test):
+        super().addUnexpectedSuccess(test)
+        self.add_problem(test, 'The test was expected to fail.')
+
+
+def run_suite(suite):
+    """Prints TAP, and returns the exit status. The plan comes last, because skipped subtests add lines."""
+    result = TapResult()
+    suite.run(result)
+    if result.n_lines == 0:
+        print('not ok 1 no test ran\n1..1')
+        return 1
+    print(f'1..{result.n_lines}')
+    return 0 if result.wasSuccessful() else 1
+
+
+def run_tests(names=()):
+    """Runs the named tests of the script that was started, or all of them. Returns the exit status."""
+    loader, module = unittest.TestLoader(), sys.modules['__main__']
+    return run_suite(loader.loadTestsFromNames(names, module) if names else loader.loadTestsFromModule(module))
 
 
 def main():
     """Runs the tests of the script that was started, on the program that its first argument names."""
     global CLI
-    loader, module = unittest.TestLoader(), sys.modules['__main__']
     if len(sys.argv) < 2:
-        print(module.__doc__.splitlines()[0], file=sys.stderr)
+        print(sys.modules['__main__'].__doc__.splitlines()[0], file=sys.stderr)
         return 2
     CLI = os.path.abspath(sys.argv[1])
-    suite = loader.loadTestsFromNames(sys.argv[2:], module) if sys.argv[2:] else loader.loadTestsFromModule(module)
-    print(f'1..{suite.countTestCases()}')
-    result = TapResult()
-    suite.run(result)
-    return 0 if result.wasSuccessful() else 1
+    return run_tests(sys.argv[2:])

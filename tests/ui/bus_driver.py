@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Drives the real program through the accessibility bus and the X server. Importing this takes the program's path
-from the command line."""
+"""Drives the real program through the accessibility bus and the X server. The program's path is the first
+argument of the command line."""
 
 import os
 import subprocess
@@ -8,21 +8,30 @@ import sys
 import tempfile
 import time
 
+TESTS = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
+sys.path.insert(0, os.path.join(TESTS, 'cli'))
+
+import command  # noqa: E402
+
 try:
     import pyatspi
     from gi.repository import Atspi, GLib
 except ImportError:
-    print('python3-pyatspi is not installed')
+    print('1..1\nok 1 all tests # SKIP python3-pyatspi is not installed')
     sys.exit(77)
 
-ELECTOR = sys.argv.pop(1)
-TESTS = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
+ELECTOR = sys.argv[1]
 PATIENCE_S = 300  # only what never comes takes so long, however busy the machine is
 Atspi.set_timeout(1000 * PATIENCE_S, -1)
 
 # What GTK 4.8, and what newer ones call them.
 BUTTON_ROLES = ('push button', 'button', 'toggle button')
 ITEM_ROLES = ('menu item',)
+
+
+def main():
+    """Runs the tests that the arguments after the program's path name, or all of them."""
+    return command.run_tests(sys.argv[2:])
 
 
 def walk(accessible):

@@ -10,10 +10,11 @@ Everything is found by its accessible name, so the test fails as well when a nam
 import glob
 import os
 import shutil
+import sys
 import tempfile
 import unittest
 
-from bus_driver import ITEM_ROLES, PATIENCE_S, TESTS, GLib, Hands, Program, pyatspi, walk
+from bus_driver import ITEM_ROLES, PATIENCE_S, TESTS, GLib, Hands, Program, main, pyatspi, walk
 
 
 class FocusWatch:
@@ -348,4 +349,4 @@ class Logs(unittest.TestCase):
 
 
 if __name__ == '__main__':
-    unittest.main(verbosity=2)
+    sys.exit(main())

@@ -7,11 +7,12 @@
 import os
 import re
 import shutil
+import sys
 import tempfile
 import unittest
 from unittest import mock
 
-from bus_driver import BUTTON_ROLES, ITEM_ROLES, PATIENCE_S, TESTS, GLib, Hands, Program, pyatspi
+from bus_driver import BUTTON_ROLES, ITEM_ROLES, PATIENCE_S, TESTS, GLib, Hands, Program, main, pyatspi
 from gi.repository import Gio
 
 
@@ -292,4 +293,4 @@ class WithoutSight(unittest.TestCase):
 
 
 if __name__ == '__main__':
-    unittest.main(verbosity=2)
+    sys.exit(main())
