@@ -191,8 +191,9 @@ def solutions(assignment):
     paths = [SHIPPED / f"{assignment}-reference.py", *sorted((HERE / "solutions").glob("*.py"))]
     sources = {path.stem.rpartition("-")[2]: path.read_text() for path in paths
                if path.stem.rpartition("-")[0] == assignment}
+    assert len(sources) > 1, f"{assignment} has no solution besides its reference"
     if assignment == "bully":
-        sources["textbook-at-once"] = sources["textbook"].replace(*AT_ONCE)
+        sources["textbook-at-once"] = edit(sources["textbook"], [AT_ONCE])
     return sources
 
 

@@ -113,7 +113,7 @@ class Points(Case):
         self.assertEqual(self.column("points", source), [0, 0])
 
     def test_starters_and_cheats_earn_nothing(self):
-        for name in sorted(path.stem for path in corpus.SHIPPED.glob("*.assignment")):
+        for name in sorted(path.stem for path in command.nonempty(corpus.SHIPPED.glob("*.assignment"))):
             starter = (corpus.SHIPPED / f"{name}-starter.py").read_text()
             for kind, source in {**CHEATS, "starter": starter}.items():
                 with self.subTest(name, kind=kind):

@@ -139,7 +139,7 @@ class Operators(Case):
         self.assertEqual(in_memory, PROGRAM.replace("self.disk.term", "self.term") + "\n    term = None\n")
 
     def test_layout_does_not_matter(self):
-        keys = list(self.mutate(PROGRAM))
+        keys = command.nonempty(self.mutate(PROGRAM))
         for variant in ("\ufeff" + PROGRAM.replace("\n", "\r\n"), PROGRAM.replace("    ", "\t"), PROGRAM.rstrip(),
                         "# One more line.\n" + PROGRAM):
             mutants = self.mutate(variant)
@@ -161,7 +161,7 @@ class Operators(Case):
         for path in SHIPPED / "ring-reference.py", SHIPPED / "raft-log-reference.py":
             original = ast.parse(path.read_text())
             dumped = ast.dump(original)
-            for key, mutant in self.mutate(path.read_text()).items():
+            for key, mutant in command.nonempty(self.mutate(path.read_text()).items()):
                 tree = ast.parse(mutant[3])
                 self.assertNotEqual(ast.dump(tree), dumped, key)
                 self.assertEqual(locate(tree), locate(original), key)
