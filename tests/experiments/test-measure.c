@@ -174,13 +174,21 @@ test_sentences (void)
   g_assert_cmpstr (elector_showdown_claim_get_count_name (predictable, 0, &split), ==, "several leaders");
 }
 
+/* A canceled measurement plays no run. */
 static void
 test_cancel (void)
 {
   g_autoptr (GCancellable) cancellable = g_cancellable_new ();
+  g_autoptr (ElectorMeasurements) canceled = NULL;
 
   g_cancellable_cancel (cancellable);
-  elector_measurements_free (elector_measurements_new (3, cancellable));
+  canceled = elector_measurements_new (3, cancellable);
+  g_assert_cmpuint (canceled->n_items, ==, 3);
+  for (guint i = 0; i < canceled->n_items; i++)
+    for (guint node = 0; node <= ELECTOR_MEASURE_N_NODES; node++)
+      g_assert_cmpuint (canceled->items[i].wins[node], ==, 0);
+  g_assert_cmpuint (elector_results_get_n_done (canceled->elections), ==, 0);
+  g_assert_cmpuint (elector_results_get_n_done (measured->elections), >, 0);
 }
 
 int

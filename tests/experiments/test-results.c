@@ -175,11 +175,21 @@ test_summary (void)
   g_assert_cmpuint (elector_results_get_seed (results, 3), ==, 4);
 }
 
+typedef struct
+{
+  ElectorResults *results;
+  GCancellable *cancellable;
+} Watch;
+
+/* Cancels the experiment after its first run. */
 static gpointer
 cancel_thread (gpointer data)
 {
-  g_usleep (20000);
-  g_cancellable_cancel (data);
+  Watch *watch = data;
+
+  while (elector_results_get_n_done (watch->results) == 0)
+    g_usleep (1000);
+  g_cancellable_cancel (watch->cancellable);
   return NULL;
 }
 
@@ -189,12 +199,15 @@ test_cancel (void)
   g_autoptr (ElectorExperiment) experiment = elector_experiment_new_preset ("messages");
   g_autoptr (GCancellable) cancellable = g_cancellable_new ();
   g_autoptr (ElectorResults) results = NULL;
+  Watch watch;
   GThread *thread;
 
   experiment->n_runs = 100000;
   results = elector_results_new (experiment, 1, 1, NULL);
-  thread = g_thread_new ("cancel", cancel_thread, cancellable);
+  watch = (Watch) { results, cancellable };
+  thread = g_thread_new ("cancel", cancel_thread, &watch);
   g_assert_false (elector_results_run (results, 3, cancellable));
+  g_assert_cmpuint (elector_results_get_n_done (results), >, 0);
   g_thread_join (thread);
   g_assert_cmpuint (elector_results_get_n_done (results), <, elector_results_get_n_runs (results));
 }

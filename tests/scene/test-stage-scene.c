@@ -380,14 +380,6 @@ test_neighbor_reaches_all (void)
     }
 }
 
-static void
-test_next (void)
-{
-  g_auto (Scene) scene = { 0 };
-
-  elector_stage_scene_init (&scene, 3, 800, 500, no_labels);
-}
-
 /* The nearest message is hit, from anywhere near it, and no other. */
 static void
 test_hit_packet (void)
@@ -507,7 +499,6 @@ main (int argc, char *argv[])
   g_test_add_func ("/stage-scene/extend", test_extend);
   g_test_add_func ("/stage-scene/neighbor/near", test_neighbor);
   g_test_add_func ("/stage-scene/neighbor/reaches-all", test_neighbor_reaches_all);
-  g_test_add_func ("/stage-scene/next", test_next);
   g_test_add_func ("/stage-scene/enlarged-text", test_enlarged_text);
   return g_test_run ();
 }

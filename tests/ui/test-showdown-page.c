@@ -70,14 +70,22 @@ test_measure (void)
   close_page (page, showdown);
 }
 
-/* Closing it while it measures harms nobody. */
+static gboolean
+is_finalized (gpointer weak_pointer)
+{
+  return *(gpointer *) weak_pointer == NULL;
+}
+
+/* If the page is closed while it measures, the task ends and releases it. */
 static void
 test_cancel (void)
 {
   ElectorShowdown *showdown;
   GtkWidget *page = show_page (&showdown, 1280);
 
+  g_object_add_weak_pointer (G_OBJECT (page), (gpointer *) &page);
   close_page (page, showdown);
+  ui_fixture_wait_until (is_finalized, &page);
 }
 
 static ElectorClaim *
@@ -387,9 +395,10 @@ int
 main (int argc, char **argv)
 {
   ui_fixture_init (&argc, &argv);
+  /* This comes first, because the first complete measurement is cached for all later pages. */
+  g_test_add_func ("/showdown-page/cancel", test_cancel);
   g_test_add_func ("/showdown-page/measure", test_measure);
   g_test_add_func ("/showdown-page/same-places", test_same_places);
-  g_test_add_func ("/showdown-page/cancel", test_cancel);
   g_test_add_func ("/showdown-page/show-claims", test_show_claims);
   g_test_add_func ("/showdown-page/partition", test_partition);
   g_test_add_func ("/showdown-page/space", test_space);

@@ -10,6 +10,7 @@
 
 #define WIDTH 800
 #define HEIGHT 600
+#define MAX_SETTLING_FRAMES 20
 
 #define SYSTEM "[run]\nnodes=5\nseed=1\n[network]\ndelay=10ms\n"
 
@@ -557,21 +558,21 @@ assert_moves (Fixture *self)
   g_signal_handler_disconnect (clock, handler);
 }
 
-/* Once what has changed is drawn, no frame comes for a while. */
+/* A tick callback gives every frame an update phase. So the test requests frames until one has none. */
 static void
 assert_stands_still (Fixture *self)
 {
   GdkFrameClock *clock = gtk_widget_get_frame_clock (self->window);
-  guint frames = 0;
-  gulong handler;
+  guint updates = 1;
+  gulong handler = g_signal_connect_swapped (clock, "update", G_CALLBACK (count_cb), &updates);
 
-  for (int i = 0; i < 3; i++)
-    ui_fixture_wait_frame (self->window);
-  handler = g_signal_connect_swapped (clock, "update", G_CALLBACK (count_cb), &frames);
-  for (gint64 end = g_get_monotonic_time () + G_USEC_PER_SEC / 5; g_get_monotonic_time () < end; g_usleep (500))
-    ui_fixture_iterate ();
+  for (guint i = 0; i < MAX_SETTLING_FRAMES && updates > 0; i++)
+    {
+      updates = 0;
+      ui_fixture_wait_frame (self->window);
+    }
   g_signal_handler_disconnect (clock, handler);
-  g_assert_cmpuint (frames, ==, 0);
+  g_assert_cmpuint (updates, ==, 0);
 }
 
 /* Frames are asked for only while there is something that moves, and somebody who could see it. */

@@ -3,6 +3,7 @@
 #include "lines-fixture.h"
 
 #include <glib/gstdio.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -112,10 +113,20 @@ test_fifo (void)
   g_assert_cmpstr (reading->records->str, ==, "1:a\n");
 }
 
-static gpointer
-cancel_soon (gpointer cancellable)
+static gboolean
+is_main_thread_blocked (void)
 {
-  g_usleep (20000);
+  g_autofree char *status = NULL;
+
+  g_assert_true (g_file_get_contents ("/proc/self/status", &status, NULL, NULL));
+  return strstr (status, "\nState:\tS") != NULL;
+}
+
+static gpointer
+cancel_when_blocked (gpointer cancellable)
+{
+  while (!is_main_thread_blocked ())
+    g_usleep (1000);
   g_cancellable_cancel (cancellable);
   return NULL;
 }
@@ -128,7 +139,7 @@ test_cancel_silent_fifo (void)
 
   g_assert_no_errno (mkfifo (path, 0600));
 
-  GThread *thread = g_thread_new ("cancel", cancel_soon, cancellable);
+  GThread *thread = g_thread_new ("cancel", cancel_when_blocked, cancellable);
   g_autoptr (Reading) reading = read_named ("fifo", cancellable);
 
   g_thread_join (thread);
