@@ -83,7 +83,9 @@ class System(unittest.TestCase):
 class CommandLine(unittest.TestCase):
     def test_scenarios(self):
         # The program in the build folder uses the system's Python.
-        for scenario in sorted((ROOT / 'data/scenarios').glob('*.elector')):
+        scenarios = sorted((ROOT / 'data/scenarios').glob('*.elector'))
+        self.assertTrue(scenarios)
+        for scenario in scenarios:
             with self.subTest(scenario=scenario.stem):
                 expected = subprocess.run([WORK / 'build/src/cli/elector-cli', 'run', scenario.stem], encoding='utf-8',
                                           stdout=subprocess.PIPE, env={'LANG': 'C.UTF-8'}, check=True).stdout

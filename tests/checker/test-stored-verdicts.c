@@ -54,6 +54,7 @@ list_cells (void)
             }
         }
     }
+  g_assert_cmpuint (cells->len, >, 0);
   return cells;
 }
 

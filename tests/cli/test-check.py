@@ -244,7 +244,7 @@ class Check(Case):
     def test_interrupted(self):
         """It says how far it came."""
         with start('check', '--algorithm=raft', '--nodes=7', '--crashes=7') as process:
-            while not catches_interrupts(process.pid):
+            while process.poll() is None and not catches_interrupts(process.pid):
                 time.sleep(0.01)
             process.send_signal(signal.SIGINT)
             output, errors = process.communicate()

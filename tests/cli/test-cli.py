@@ -627,7 +627,7 @@ class Usage(Case):
                      'late-election-restarts', 'wait-forever', 'no-wait-for-ok', 'recovered-does-not-bully',
                      'believes-any-victory', 'needs-majority', 'delay', 'loss', 'duplicate', '500ms..700ms'):
             self.assertRegex(text, rf'(?m)^ *{word}\b|\b{word}\b')
-        for name in os.listdir(os.path.join(DATA, 'scenarios')):
+        for name in command.nonempty(os.listdir(os.path.join(DATA, 'scenarios'))):
             self.assertRegex(text, rf'(?m)^ +{name[:-len(".elector")]} +\S')
 
 

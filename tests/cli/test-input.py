@@ -7,7 +7,7 @@ import sys
 import tempfile
 from pathlib import Path
 
-from command import Case, call, main, parse_object
+from command import Case, call, main, nonempty, parse_object
 
 HEADER = '[elector]\nversion=1\n'
 SYSTEM = '''[run]
@@ -163,7 +163,7 @@ class Limits(FileCase):
 
 class Conventions(FileCase):
     def test_help_command(self):
-        for command in re.findall(r'^  ([a-z]+) ', self.output('--help'), re.MULTILINE):
+        for command in nonempty(re.findall(r'^  ([a-z]+) ', self.output('--help'), re.MULTILINE)):
             text = self.output('help', command)
             self.assertEqual(text, self.output(command, '--help'))
             self.assertIn(f'elector-cli {command} [', text)
@@ -174,7 +174,7 @@ class Conventions(FileCase):
         scenarios = re.findall(r'^  (\S+)', text.partition('\nScenarios')[2], re.MULTILINE)
         self.assertEqual([scenario['id'] for scenario in listed['scenarios']], scenarios)
         self.assertIn('messages', [experiment['id'] for experiment in listed['experiments']])
-        for algorithm in listed['algorithms']:
+        for algorithm in nonempty(listed['algorithms']):
             first = self.output('run', '-a', algorithm['id'], '-u', '0', '--format=json').partition('\n')[0]
             defaults = {parameter['id']: parameter['default'] for parameter in algorithm['parameters']}
             self.assertEqual(defaults, parse_object(first)['parameters'])

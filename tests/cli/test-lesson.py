@@ -11,9 +11,9 @@ import sys
 import tempfile
 from pathlib import Path
 
-from command import DATA, HERE, Case, call, main, parse_object
+from command import DATA, HERE, Case, call, main, nonempty, parse_object
 
-SHIPPED = sorted(Path(DATA).glob('lessons/*.lesson'))
+SHIPPED = nonempty(sorted(Path(DATA).glob('lessons/*.lesson')))
 RELEASED = sorted(Path(HERE).parent.glob('compat/releases/*/lessons/*.lesson'))
 HEAD = '[elector]\nversion=1\ntitle=T\n[run]\nalgorithm=raft\nids=10,20,30\nseed=1\n[lesson]\n'
 ELECTED = '[step 1]\ntext=A\nuntil=agreed\n'
@@ -106,7 +106,7 @@ class Lesson(Case):
 
     def test_focus_is_on_the_stage(self):
         """An older lesson takes its focus from “nodes”, and every step of a shipped one has a focus."""
-        for path in SHIPPED + [path for path in RELEASED if '25a32a5b' in path.parts]:
+        for path in SHIPPED + nonempty(path for path in RELEASED if '25a32a5b' in path.parts):
             keys = configparser.ConfigParser(interpolation=None)
             keys.read(path, encoding='utf-8')
             for number, step in enumerate(self.play(path) if 'lesson' in keys else [], 1):

@@ -113,12 +113,14 @@ class Relabelling(command.Case):
                           for row in ones])
 
     def test_scenarios(self):
+        paths = []
         for path in sorted(glob.glob(os.path.join(command.DATA, 'scenarios', '*.elector'))):
             with open(path, encoding='utf-8') as file:
                 text = file.read()
             algorithm = re.search(r'^algorithm=(.*)', text, re.MULTILINE)
-            if re.search('^ids=', text, re.MULTILINE) or (algorithm and algorithm[1] not in ALGORITHMS):
-                continue
+            if not re.search('^ids=', text, re.MULTILINE) and (not algorithm or algorithm[1] in ALGORITHMS):
+                paths.append(path)
+        for path in command.nonempty(paths):
             with self.subTest(path):
                 n = command.parse(output('run', '--format=json', '--until=0', path).encode())[0]['nodes']
                 self.compare_run([path], [path, name_ids(n)])

@@ -404,8 +404,21 @@ test_files (void)
   scenario = elector_scenario_new_from_file (file, &error);
   g_assert_no_error (error);
   assert_everything (scenario);
+  g_assert_cmpint (g_unlink (path), ==, 0);
+  g_assert_cmpint (g_rmdir (folder), ==, 0);
+}
+
+static void
+test_unreadable_file (void)
+{
+  g_autofree char *folder = g_dir_make_tmp ("elector-XXXXXX", NULL);
+  g_autofree char *path = g_build_filename (folder, "unreadable.elector", NULL);
+
+  g_assert_true (g_file_set_contents (path, everything, -1, NULL));
   g_assert_cmpint (g_chmod (path, 0), ==, 0);
-  if (geteuid () != 0)
+  if (geteuid () == 0)
+    g_test_skip ("root can read every file");
+  else
     assert_bad_file (path);
   g_assert_cmpint (g_unlink (path), ==, 0);
   g_assert_cmpint (g_rmdir (folder), ==, 0);
@@ -480,6 +493,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/scenario/long", test_long);
   g_test_add_func ("/scenario/noise", test_noise);
   g_test_add_func ("/scenario/files", test_files);
+  g_test_add_func ("/scenario/unreadable-file", test_unreadable_file);
   g_test_add_func ("/scenario/parts", test_parts);
   g_test_add_func ("/scenario/places", test_places);
   return g_test_run ();

@@ -610,6 +610,7 @@ test_deadlines (void)
 {
   g_autoptr (ElectorFixture) fixture = run_trouble (3);
   ElectorTime resumed[5] = { -1, -1, -1, -1, -1 };
+  guint n_timers = 0;
 
   elector_fixture_follow (fixture);
   for (guint i = 0; i < fixture->records->len; i++)
@@ -625,8 +626,10 @@ test_deadlines (void)
         resumed[record->node - 1] = record->time;
       if (record->kind == ELECTOR_RECORD_TIMER)
         g_assert_cmpint (fixture->state.nodes[record->node - 1].deadlines[record->detail], <=, record->time);
+      n_timers += record->kind == ELECTOR_RECORD_TIMER;
       elector_state_fold (&fixture->state, record);
     }
+  g_assert_cmpuint (n_timers, >, 0);
 }
 
 static void

@@ -484,6 +484,7 @@ test_narrow (void)
   int minimum;
 
   lab_init (&lab, 360);
+  g_assert_nonnull (gtk_list_box_get_row_at_index (get_questions (&lab), 0));
   for (int question = 0; gtk_list_box_get_row_at_index (get_questions (&lab), question) != NULL; question++)
     {
       ask (&lab, "bully", question);

@@ -9,6 +9,10 @@ import tempfile
 import unittest
 from pathlib import Path
 
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "cli"))
+
+from command import nonempty  # noqa: E402
+
 CLI = os.path.abspath(sys.argv.pop(1))
 HERE = Path(__file__).resolve().parent
 RECORDINGS = HERE / "recordings"
@@ -16,7 +20,7 @@ RECORDINGS = HERE / "recordings"
 
 def read_recording(name):
     """Returns the logs of a recording by file name."""
-    return {path.name: path.read_text() for path in sorted((RECORDINGS / name).glob("*.log"))}
+    return {path.name: path.read_text() for path in nonempty(sorted((RECORDINGS / name).glob("*.log")))}
 
 
 def call(files, *arguments, stdin=b""):

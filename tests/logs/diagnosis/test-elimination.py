@@ -6,7 +6,7 @@ import json
 import unittest
 from datetime import datetime, timedelta
 
-from harness import DiagnosisTest, changes, read_recording, settings
+from harness import DiagnosisTest, changes, nonempty, read_recording, settings
 
 A, B = "aaaa000000000001", "bbbb000000000002"
 
@@ -61,7 +61,7 @@ class Candidates(DiagnosisTest):
     def test_each_cause_is_either_ruled_out_or_not(self):
         causes = ["crash", "disruptive-member", "partition", "quorum-loss", "shutdown", "slow-disk", "stall",
                   "transfer"]
-        for incident in self.diagnose(read_recording("etcd"))["incidents"]:
+        for incident in nonempty(self.diagnose(read_recording("etcd"))["incidents"]):
             listed = [incident["cause"], *incident["not_ruled_out"],
                       *(cause for entry in incident["ruled_out"] for cause in entry["causes"])]
             self.assertEqual(sorted(set(listed) - {"unknown"}), causes)

@@ -6,7 +6,7 @@ import json
 import sys
 import unittest
 
-from harness import HERE, RECORDINGS, DiagnosisTest, read_recording
+from harness import HERE, RECORDINGS, DiagnosisTest, nonempty, read_recording
 
 sys.path.insert(0, str(HERE.parent / "servers"))
 import scorer  # noqa: E402
@@ -44,9 +44,9 @@ class Recordings(DiagnosisTest):
         recording = json.loads((RECORDINGS / "kubernetes" / "record.json").read_text())
         incidents = self.diagnose(read_recording("kubernetes"))["incidents"]
         self.assertEqual(len(incidents), len(recording["faults"]))
-        for fault, incident in zip(recording["faults"], incidents):
-            if incident["cause"] == "store-unreachable":
-                self.assertEqual(incident["culprits"], fault["targets"] if fault["kind"] == "isolate-holder" else [])
+        pairs = zip(recording["faults"], incidents)
+        for fault, incident in nonempty(pair for pair in pairs if pair[1]["cause"] == "store-unreachable"):
+            self.assertEqual(incident["culprits"], fault["targets"] if fault["kind"] == "isolate-holder" else [])
 
     def test_frozen_holder_overlaps_with_its_successor(self):
         answer = self.diagnose(read_recording("kubernetes"))
@@ -61,7 +61,7 @@ class Recordings(DiagnosisTest):
         files = read_recording("etcd")
         answer, text = self.diagnose(files), self.text(files, "--all")
         self.assertIn(f": {len(answer['incidents'])} losses of the leader", text.split("\n")[0])
-        for incident in answer["incidents"]:
+        for incident in nonempty(answer["incidents"]):
             self.assertIn(incident["explanation"], text)
             for advice in incident["advice"]:
                 self.assertIn(advice["text"], text)

@@ -12,7 +12,7 @@ from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "diagnosis"))
 
-from harness import CLI, RECORDINGS  # noqa: E402
+from harness import CLI, RECORDINGS, nonempty  # noqa: E402
 
 # After these faults a leader cannot know that it has been replaced.
 SPLITTING_FAULTS = {"freeze-leader", "isolate-leader", "slow-disk"}
@@ -41,7 +41,7 @@ class Replay(unittest.TestCase):
             with self.subTest(name):
                 faults = json.loads((RECORDINGS / name / "record.json").read_text())["faults"]
                 events = read_key_events(name)
-                for fault in faults:
+                for fault in nonempty(faults):
                     during = [sentence for time, sentence in events
                               if fault["start"] % DAY - 1 <= time <= fault["settled"] % DAY]
                     winners = [sentence.split()[0] for sentence in during if " becomes " in sentence]
@@ -61,7 +61,7 @@ class Replay(unittest.TestCase):
         self.assertIn("Leadership periods: 7", output)
 
     def test_every_system(self):
-        for folder in sorted(path for path in RECORDINGS.iterdir() if path.is_dir()):
+        for folder in nonempty(sorted(path for path in RECORDINGS.iterdir() if path.is_dir())):
             with self.subTest(folder.name):
                 result = replay("--format=json", *list_logs(folder.name))
                 records = [json.loads(line) for line in result.stdout.splitlines()]

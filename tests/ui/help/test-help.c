@@ -168,6 +168,7 @@ test_render (void)
 {
   const GPtrArray *pages = elector_help_get_pages ();
 
+  g_assert_cmpuint (pages->len, >, 0);
   for (guint i = 0; i < pages->len; i++)
     {
       const ElectorHelpPage *page = g_ptr_array_index (pages, i);
