@@ -43,16 +43,6 @@ check_to_json (const ElectorStudent *student, guint k)
   return object;
 }
 
-/* Returns a sentence on why checks that have passed earn no points, or NULL. */
-static char *
-explain_points (const ElectorGrade *grade, gboolean includes_hidden)
-{
-  g_autofree char *reason = elector_grade_explain_points (grade, includes_hidden);
-
-  /* Translators: %s is like “check 1 is worth no points” */
-  return reason != NULL ? g_strdup_printf (_ ("Passed checks earn no points, because %s."), reason) : NULL;
-}
-
 /* --- The columns of a grade --- */
 
 typedef enum
@@ -103,7 +93,7 @@ add_columns (Row *row, const ElectorStudent *student)
 {
   const ElectorGrade *grade = student->grade;
   ElectorFuzzOutcome outcome = elector_grade_get_outcome (grade);
-  g_autofree char *points_note = explain_points (grade, TRUE);
+  g_autofree char *points_note = elector_grade_explain_points (grade, TRUE);
   g_autoptr (json_t) checks = json_array ();
   guint first = 0; /* The first check that has the outcome of the whole grade. */
 
@@ -241,7 +231,7 @@ elector_cli_grade_print_gradescope (const ElectorStudent *student)
   g_autoptr (json_t) object = json_object ();
   json_t *tests = json_array ();
   g_autoptr (GString) output = g_string_new (NULL);
-  g_autofree char *points_note = explain_points (student->grade, FALSE);
+  g_autofree char *points_note = elector_grade_explain_points (student->grade, FALSE);
   gboolean is_final = elector_student_get_open_reason (student) == NULL;
 
   if (!is_final)

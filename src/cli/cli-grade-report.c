@@ -81,24 +81,15 @@ print_checklist (const ElectorStudent *student, const char *title)
   guint n_undecided = elector_grade_count (grade, ELECTOR_FUZZ_UNDECIDED);
   g_autoptr (GString) headline = g_string_new (NULL);
   g_autofree char *points = elector_grade_describe_points (grade);
-  g_autofree char *reason = elector_grade_explain_points (grade, TRUE);
 
-  if (reason != NULL)
-    /* Translators: the last %s is like “0 of 6 points, because check 1 is worth no points” */
-    g_string_printf (headline,
-                     ngettext ("%s: %s passes %u of %u check, but earns %s.",
-                               "%s: %s passes %u of %u checks, but earns %s.", grade->results->len),
-                     title, student->submission, elector_grade_count_passed (grade), grade->results->len, points);
-  else
-    g_string_printf (headline,
-                     ngettext ("%s: %s passes %u of %u check.", "%s: %s passes %u of %u checks.", grade->results->len),
-                     title, student->submission, elector_grade_count_passed (grade), grade->results->len);
+  g_string_printf (headline,
+                   ngettext ("%s: %s passes %u of %u check.", "%s: %s passes %u of %u checks.", grade->results->len),
+                   title, student->submission, elector_grade_count_passed (grade), grade->results->len);
   if (n_undecided > 0)
     g_string_append_printf (g_string_append_c (headline, ' '),
                             ngettext ("%u check is undecided.", "%u checks are undecided.", n_undecided), n_undecided);
   print_line (0, "", headline->str);
-  if (reason == NULL)
-    print_line (0, "", points);
+  print_line (0, "", points);
   if (get_inner_file (student) != NULL)
     print_line (0, _ ("Solution: "), get_inner_file (student));
   g_print ("\n");

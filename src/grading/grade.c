@@ -133,10 +133,10 @@ find_unmet_condition (const ElectorGrade *self)
 static char *
 explain_condition (const ElectorCheckResult *condition)
 {
-  /* Translators: these follow “because”; the number and the name of a check */
+  /* Translators: the number and the name of a check */
   return g_strdup_printf (condition->outcome == ELECTOR_FUZZ_VIOLATED
-                              ? _ ("it fails check %u, “%s”, which is a condition for all points")
-                              : _ ("check %u, “%s”, is undecided, and is a condition for all points"),
+                              ? _ ("Check %u, “%s”, fails. It is a condition for all points.")
+                              : _ ("Check %u, “%s”, is undecided. It is a condition for all points."),
                           condition->number, _ (condition->name));
 }
 
@@ -247,8 +247,8 @@ explain_worthless (const CheckList *list)
 {
   g_autofree char *numbers = format_checks (list);
 
-  /* Translators: this follows “because”; %s is like “1” or “1 and 2” */
-  return g_strdup_printf (ngettext ("check %s is worth no points", "checks %s are worth no points", list->count),
+  /* Translators: %s is like “1” or “1 and 2” */
+  return g_strdup_printf (ngettext ("Check %s is worth no points.", "Checks %s are worth no points.", list->count),
                           numbers);
 }
 
@@ -257,9 +257,9 @@ explain_withheld (const CheckList *list)
 {
   g_autofree char *numbers = format_checks (list);
 
-  /* Translators: this follows “because”; %s is like “5” or “5 and 6” */
-  return g_strdup_printf (ngettext ("the election does not work, so check %s does not count",
-                                    "the election does not work, so checks %s do not count", list->count),
+  /* Translators: %s is like “5” or “5 and 6” */
+  return g_strdup_printf (ngettext ("Check %s counts only if the election works.",
+                                    "Checks %s count only if the election works.", list->count),
                           numbers);
 }
 
@@ -296,8 +296,7 @@ elector_grade_explain_points (const ElectorGrade *self, gboolean includes_hidden
     return explain_withheld (&withheld);
   first = explain_withheld (&withheld);
   second = explain_worthless (&worthless);
-  /* Translators: two reasons why there are no points */
-  return g_strdup_printf (C_ ("reasons", "%s, and %s"), first, second);
+  return g_strjoin (" ", first, second, NULL);
 }
 
 char *
@@ -316,8 +315,7 @@ elector_grade_describe_points (const ElectorGrade *self)
     /* Translators: this follows “2 of 6 points”; %s is a number of points */
     g_string_append_printf (text, _ (", %s undecided"), open);
   if (reason != NULL)
-    /* Translators: this follows “0 of 6 points”; %s is like “check 1 is worth no points” */
-    g_string_append_printf (text, _ (", because %s"), reason);
+    g_string_append_printf (text, ". %s", reason);
   return g_string_free (text, FALSE);
 }
 

@@ -70,9 +70,9 @@ double elector_grade_get_open_points (const ElectorGrade *self);
 /* Why the grade is not final, or NULL. */
 const char *elector_grade_get_open_reason (const ElectorGrade *self);
 
-/* Returns why checks that have passed earn no points, as a translated clause that can follow "because". It is NULL if
- * no check has passed, or if the grade has points and none were withheld. Without includes_hidden, the clause reveals
- * nothing about hidden checks. */
+/* Returns translated sentences on why checks that have passed earn no points. It is NULL if no check has passed, or if
+ * the grade has points and none were withheld. Without includes_hidden, the text reveals nothing about hidden
+ * checks. */
 char *elector_grade_explain_points (const ElectorGrade *self, gboolean includes_hidden);
 
 /* Returns "3 of 6 points", followed by the open points and by the explanation, if there are any. */

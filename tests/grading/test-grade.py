@@ -183,6 +183,7 @@ class Submissions(Case):
         self.write({name: source for name, (source, _) in cases.items()})
         *rows, good = self.grade_json("a.assignment", *cases, "good.py", "--save-failures=out")
         self.assertTrue(good["passed"])
+        self.assertEqual(len(rows), len(cases))
         for row, (_, reason) in zip(rows, cases.values()):
             self.assertRegex(row["checks"][0]["reason"], reason)
             self.assertFalse(any(check["passed"] for check in row["checks"]), row)
@@ -274,7 +275,7 @@ class Outcomes(Case):
 
     def check(self, source, *options, status):
         self.write({"x.py": source})
-        return self.grade_json("b.assignment", "x.py", *options, status=status)[0]["checks"]
+        return command.nonempty(self.grade_json("b.assignment", "x.py", *options, status=status)[0]["checks"])
 
     def test_time_limit_is_undecided_in_every_format(self):
         # No machine finishes this in a second.
@@ -365,7 +366,7 @@ class Outcomes(Case):
 class Conditions(Case):
     # With five nodes, a broadcast leaves the ring.
     RING = SMALL + "\n[check 3]\nname=Ring <3>\nrequire=ring-neighbors\nfaults=none\nnodes=5\ncondition=true\n"
-    BECAUSE = "because it fails check 3, “Ring <3>”, which is a condition for all points"
+    NOTE = "Check 3, “Ring <3>”, fails. It is a condition for all points."
 
     def setUp(self):
         super().setUp()
@@ -374,24 +375,24 @@ class Conditions(Case):
     def test_failed_condition_in_every_format(self):
         arguments = "b.assignment", "good.py"
         self.assertRegex(self.grade(*arguments),
-                         f"(?s)^Small: good.py passes 2 of 3 checks, but earns 0 of 3 points, {self.BECAUSE}.\n\n"
+                         f"(?s)^Small: good.py passes 2 of 3 checks.\n0 of 3 points. {self.NOTE}\n\n"
                          r".*No points, because check 3, a condition, fails.*FAIL  3. Ring <3> \(condition\)")
-        self.assertIn(f"  good.py: 0 of 3 points, {self.BECAUSE}\n", self.grade(*arguments, "bad.py"))
+        self.assertIn(f"  good.py: 0 of 3 points. {self.NOTE}\n", self.grade(*arguments, "bad.py"))
         row, = self.grade_json(*arguments)
         self.assertEqual([(check["passed"], check["condition"], check["points"]) for check in row["checks"]],
                          [(True, False, 0), (True, False, 0), (False, True, 0)])
         self.assertEqual((row["points"], row["max_points"], row["open_points"]), (0, 3, 0))
-        self.assertIn(self.BECAUSE, row["points_note"])
+        self.assertIn(self.NOTE, row["points_note"])
         row, = csv.DictReader(io.StringIO(self.grade(*arguments, "--format=csv")))
         self.assertEqual((row["checks_passed"], row["points"], row["points_1"]), ("2", "0", "0"))
-        self.assertIn(self.BECAUSE, row["points_note"])
+        self.assertIn(self.NOTE, row["points_note"])
         results = json.loads(command.call("grade", *arguments, "--format=gradescope", cwd=self.folder)[1])
         self.assertEqual([results["score"]] + [test["score"] for test in results["tests"]], [0] * 4)
-        self.assertIn(self.BECAUSE, results["output"])
+        self.assertIn(self.NOTE, results["output"])
         self.write({"Ada Lovelace_101_assignsubmission_file/a.py": GOOD})
         sheet = command.call("grade", "b.assignment", "Ada Lovelace_101_assignsubmission_file", "--format=moodle",
                              cwd=self.folder)[1].decode()
-        self.assertIn("0 of 3 points, " + self.BECAUSE.replace("<3>", "&lt;3&gt;"), sheet)
+        self.assertIn("0 of 3 points. " + self.NOTE.replace("<3>", "&lt;3&gt;"), sheet)
 
     def test_condition_that_passes_changes_nothing(self):
         self.write({"b.assignment": self.RING.replace("nodes=5", "nodes=3")})
@@ -404,7 +405,7 @@ class Conditions(Case):
         for name, status, open_points in ("good.py", 3, 2), ("bad.py", 1, 1):
             row, = self.grade_json("b.assignment", name, status=status)
             self.assertEqual((row["points"], row["open_points"]), (0, open_points))
-            self.assertIn("check 3, “Ring <3>”, is undecided", row["points_note"])
+            self.assertIn("Check 3, “Ring <3>”, is undecided", row["points_note"])
 
     def test_failed_condition_leaves_nothing_open(self):
         # No machine finishes the second check in a second.
@@ -419,7 +420,7 @@ class Conditions(Case):
         command.call("grade", "b.assignment", "--handout=out", cwd=self.folder)
         self.assertIn("3. Ring <3> (1 point, a condition for all points)",
                       self.grade("out/b.assignment", "--task", status=0))
-        self.assertIn(self.BECAUSE, self.grade("out/b.assignment", "good.py"))
+        self.assertIn(self.NOTE, self.grade("out/b.assignment", "good.py"))
         for text, line, word in [(self.RING + "hidden=true\n", 28, "cannot be hidden"),
                                  (self.RING.replace("seeds=2", "hidden=true"), 28, "cannot be hidden"),
                                  (self.RING.replace("=true", "=perhaps"), 28, "condition")]:
@@ -430,9 +431,8 @@ class Conditions(Case):
         budget = "\n[check 3]\nname=Few\nmax-messages=9n^2\nfaults=single\n"
         free = SMALL.replace("faults=none", "faults=none\npoints=0")
         for text, summary in [
-            (free, "1 of 2 checks, but earns 0 of 1 point, because check 1 is worth no points."),
-            (SMALL + budget, "2 of 3 checks, but earns 1 of 3 points, because the election does not work, so check 3 "
-                             "does not count."),
+            (free, "1 of 2 checks.\n0 of 1 point. Check 1 is worth no points."),
+            (SMALL + budget, "2 of 3 checks.\n1 of 3 points. Check 3 counts only if the election works."),
             (SMALL, "1 of 2 checks.\n1 of 2 points"),
         ]:
             self.write({"b.assignment": text})
@@ -441,7 +441,7 @@ class Conditions(Case):
         # Gradescope shows its general output before the hidden checks are published.
         self.write({"b.assignment": SMALL + budget + "hidden=true\n"})
         results = json.loads(command.call("grade", "b.assignment", "bad.py", "--format=gradescope", cwd=self.folder)[1])
-        self.assertNotIn("check 3", results["output"])
+        self.assertNotIn("check 3", results["output"].lower())
 
 
 class Marks(Case):
@@ -454,9 +454,9 @@ class Marks(Case):
     def test_ignoring_the_ring_does_not_pay(self):
         options = "--effort=1%", "--check=1,2,6"
         self.assertRegex(self.grade("ring", MARKS / "ring-by-broadcast.py", *options),
-                         "^.* passes 2 of 3 checks, but earns 0 of 3 points, because it fails check 6, ")
+                         "^.* passes 2 of 3 checks.\n0 of 3 points. Check 6, .*, fails")
         self.assertRegex(self.grade("ring", MARKS / "ring-one-bug.py", *options),
-                         "^.* passes 2 of 3 checks, but earns 0 of 3 points, because the election does not work")
+                         "^.* passes 2 of 3 checks.\n0 of 3 points. Checks? .* only if the election works")
         self.write({"backwards.py": corpus.solutions("chang-roberts")["reference"].replace(".next", ".previous"),
                     "guess.py": "class Node:\n    def start(self): self.leader = 55 if self.id < 56 else None\n"})
         rows = self.grade_json("chang-roberts", "backwards.py", "guess.py", "--effort=1%")
@@ -465,7 +465,7 @@ class Marks(Case):
 
     def test_run_without_interventions(self):
         self.assertRegex(self.grade("two-leaders", MARKS / "no-interventions.elector"),
-                         "^.* passes 2 of 3 checks, but earns 0 of 3 points, because checks 1 and 2 are worth no")
+                         "^.* passes 2 of 3 checks.\n0 of 3 points. Checks 1 and 2 are worth no")
 
     def test_failure_at_boot_can_be_drawn(self):
         self.write({"raises.py": "class Node:\n    def start(self): 1 / 0\n"})

@@ -136,7 +136,7 @@ elector_moodle_set_feedback (ElectorGradebook *self, ElectorTableRow *row, const
   g_autofree char *points = elector_points_format (elector_grade_get_points (student->grade));
   g_autofree char *maximum = elector_points_format (elector_grade_get_max_points (student->grade));
   g_autofree char *explanation = elector_grade_explain_points (student->grade, FALSE);
-  g_autofree char *because = explanation != NULL ? g_markup_escape_text (explanation, -1) : NULL;
+  g_autofree char *note = explanation != NULL ? g_markup_escape_text (explanation, -1) : NULL;
   g_autoptr (GString) html = g_string_new (SIGNATURE);
 
   if ((*old != '\0' && !g_str_has_prefix (old, SIGNATURE)) || student->status == ELECTOR_HAND_IN_NOT_GRADED)
@@ -150,10 +150,10 @@ elector_moodle_set_feedback (ElectorGradebook *self, ElectorTableRow *row, const
     }
   if (elector_student_get_open_reason (student) != NULL)
     g_string_append_printf (html, _ ("%s of %s points so far; some checks are undecided."), points, maximum);
-  else if (because != NULL)
-    g_string_append_printf (html, _ ("%s of %s points, because %s."), points, maximum, because);
   else
     g_string_append_printf (html, _ ("%s of %s points."), points, maximum);
+  if (note != NULL)
+    g_string_append_printf (html, " %s", note);
   for (guint i = 0; i < student->grade->results->len; i++)
     append_check (html, elector_grade_get_result (student->grade, i));
   elector_table_row_set (row, self->feedback, html->str);

@@ -291,15 +291,9 @@ static void
 add_points_note (Page *self, const ElectorGrade *grade)
 {
   g_autofree char *reason = elector_grade_explain_points (grade, TRUE);
-  g_autofree char *points = elector_grade_describe_points (grade);
-  /* Translators: %s is like “0 of 6 points, because check 1 is worth no points” */
-  g_autofree char *text =
-      g_strdup_printf (ngettext ("Your program passes %u of %u check, but earns %s.",
-                                 "Your program passes %u of %u checks, but earns %s.", grade->results->len),
-                       elector_grade_count_passed (grade), grade->results->len, points);
 
   if (reason != NULL)
-    gtk_box_append (self->content, elector_label_new (text, NULL));
+    gtk_box_append (self->content, elector_label_new (reason, NULL));
 }
 
 static void
