@@ -6,6 +6,18 @@ the host has NO sandbox, which is only for tests and the build:
 
     main.py                       answers requests on standard input
     main.py --describe FILE.py    prints the reply to hello
+
+The host adds these members to the protocol:
+
+    hello request     source: the text of the file
+    reply to hello    statements, comments: the lines that can run, and the full-sentence comments by line
+                      error: text, line and column, if the source does not load
+                      uses: which of "seed" and "clock" it needs; each step request then has seed or clock_us
+    reply to a step   seed_used, clock_used: present if the step depends on that value
+                      lines: each line that ran, once, in the order of first execution
+    send, timers      line, in each entry: the line of the call
+
+It writes a value that JSON lacks as an object with one member whose name begins with "$", like {"$set": [1, 2]}.
 """
 
 from __future__ import annotations
