@@ -15,15 +15,17 @@ JSON_TYPES = {bool: 'boolean', int: 'number', float: 'number', str: 'string', li
 
 
 class Program:
-    """A build of elector-cli, its data folder, and the folder that it runs in."""
+    """A build of elector-cli, its data folder, the folder that it runs in, and that of its saved grades, if any."""
 
-    def __init__(self, path, data, folder):
+    def __init__(self, path, data, folder, grades=''):
         self.path, self.data, self.folder = os.path.abspath(path), os.path.abspath(data), folder
+        self.grades = grades
 
-    def call(self, *arguments):
-        environment = {**os.environ, 'LC_ALL': 'C.UTF-8', 'LANGUAGE': '', 'ELECTOR_DATADIR': self.data}
-        return subprocess.run([self.path, *arguments], capture_output=True, encoding='utf-8', env=environment,
-                              cwd=self.folder, stdin=subprocess.DEVNULL, check=False)
+    def call(self, *arguments, stdout=subprocess.PIPE):
+        environment = {**os.environ, 'LC_ALL': 'C.UTF-8', 'LANGUAGE': '', 'ELECTOR_DATADIR': self.data,
+                       'ELECTOR_GRADES_DIR': str(self.grades)}
+        return subprocess.run([self.path, *arguments], stdout=stdout, stderr=subprocess.PIPE, encoding='utf-8',
+                              env=environment, cwd=self.folder, stdin=subprocess.DEVNULL, check=False)
 
     def output(self, *arguments):
         """Returns what a command prints. Status 1, a violated guarantee, is no failure of the command."""
@@ -64,6 +66,18 @@ class Program:
             'checks': [[check['number'], check['hidden'], check['points'], check['max_points']]
                        for check in row['checks']],
         } for row in rows}
+
+    def list_hints(self, *arguments):
+        """Returns the hint for each check of one submission. Hints are the teacher's texts, not Elector's."""
+        [row] = json.loads(self.output('grade', '--format=json', *arguments))
+        return [check['hint'] for check in row['checks']]
+
+    def diagnose(self, *arguments):
+        """Returns the members and the incidents in logs."""
+        report = json.loads(self.output('import', '--why', '--format=json', *arguments))
+        names = 'group', 'old_leader', 'new_leader', 'term', 'cause', 'downtime_ms'
+        return {'members': report['members'],
+                'incidents': [{name: incident[name] for name in names} for incident in report['incidents']]}
 
     def merge(self, paths):
         """Returns the numbers that shards merge to, by the name of the setting."""

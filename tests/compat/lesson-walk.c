@@ -5,6 +5,11 @@
 #include "lessons/elector-lesson-player.h"
 #include "protocols/registry.h"
 
+#include <glib/gstdio.h>
+
+#define G_SETTINGS_ENABLE_BACKEND
+#include <gio/gsettingsbackend.h>
+
 #define FRAME_USEC 100000
 #define FRAMES_MAX 100000
 
@@ -68,4 +73,31 @@ compat_walk_lesson (const char *path)
       elector_lesson_player_next (player);
     }
   return g_strchomp (g_string_free (answers, FALSE));
+}
+
+/* Returns empty settings in memory, or NULL if glib-compile-schemas is missing. It compiles the schema of the data
+ * folder, because a build without the window does not. */
+GSettings *
+compat_create_settings (void)
+{
+  g_autofree char *compiler = g_find_program_in_path ("glib-compile-schemas");
+  g_autofree char *folder = compiler != NULL ? g_dir_make_tmp ("elector-compat-XXXXXX", NULL) : NULL;
+  const char *argv[] = { compiler, "--targetdir", folder, g_getenv ("ELECTOR_DATADIR"), NULL };
+  g_autofree char *compiled = NULL;
+  g_autoptr (GSettingsSchemaSource) source = NULL;
+  g_autoptr (GSettingsSchema) schema = NULL;
+  g_autoptr (GSettingsBackend) backend = NULL;
+
+  if (compiler == NULL)
+    return NULL;
+  g_assert_true (g_spawn_sync (NULL, (char **) (gpointer) argv, NULL, 0, NULL, NULL, NULL, NULL, NULL, NULL));
+  source = g_settings_schema_source_new_from_directory (folder, NULL, FALSE, NULL);
+  g_assert_nonnull (source);
+  compiled = g_build_filename (folder, "gschemas.compiled", NULL);
+  (void) g_remove (compiled);
+  (void) g_rmdir (folder);
+  schema = g_settings_schema_source_lookup (source, "org.elector.Elector", FALSE);
+  g_assert_nonnull (schema);
+  backend = g_memory_settings_backend_new ();
+  return g_settings_new_full (schema, backend, NULL);
 }

@@ -2,6 +2,7 @@
 
 #pragma once
 
-#include <glib.h>
+#include <gio/gio.h>
 
 char *compat_walk_lesson (const char *path);
+GSettings *compat_create_settings (void);

@@ -49,6 +49,9 @@ DOWNLOADS = {
     'canvas/bob_LATE_102_2_mine.py': 'median-starter.py',
 }
 
+HINTS = 'keys/rule-hints.assignment keys/votes-twice.py --effort=1%'
+DIAGNOSIS = '--format-file=keys/ledger.format logs/ledger'
+
 
 def write_class(program):
     folder = program.folder
@@ -58,6 +61,24 @@ def write_class(program):
         (folder / 'class' / name).parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(folder / 'assignments' / source, folder / 'class' / name)
     program.output('grade', 'assignments/median.assignment', '--handout=handout')
+
+
+def write_saved_grades(program):
+    """A class whose grades cannot be printed is not complete, so they stay saved."""
+    saving = contract.Program(program.path, program.data, program.folder, grades='grades')
+    with open('/dev/full', 'wb') as full:
+        saving.call('grade', 'assignments/median.assignment', 'class/moodle', '--effort=1%', stdout=full)
+    assert list(program.folder.glob('grades/*.grade')), 'no grade was saved'
+
+
+def write_keys(program):
+    """Writes files with the keys that were added in 1.1.0."""
+    folder = program.folder / 'keys'
+    shutil.copytree(HERE / 'inputs/keys', folder)
+    with tempfile.TemporaryDirectory() as found:
+        program.output('fuzz', '-a', 'bully', '-n', '3', '-p', 'single-leader', '--runs=50', '-o', found)
+        shutil.copy(min(pathlib.Path(found).iterdir()), folder / 'fail-on.elector')
+    assert contract.read_keys(folder / 'fail-on.elector').has_option('run', 'fail-on')
 
 
 def write_files(program, source, writer, commands):
@@ -76,8 +97,11 @@ def write_files(program, source, writer, commands):
         shutil.copy(source / 'data/systems/etcd.format', folder / 'systems')
     shutil.copytree(HERE / 'inputs/programs', folder / 'programs')
     for name in 'assignments', 'adapters':
-        shutil.copytree(source / 'data' / name, folder / name, ignore=shutil.ignore_patterns('meson.build', 'etcd'))
+        shutil.copytree(source / 'data' / name, folder / name, ignore=shutil.ignore_patterns('meson.build'))
+    shutil.copytree(source / 'data/systems', folder / 'formats')
     write_class(program)
+    write_saved_grades(program)
+    write_keys(program)
     subprocess.run([writer.resolve()], cwd=folder, env={**os.environ, 'ELECTOR_DATADIR': program.data}, check=True)
     program.output('check', '-a', 'raft', '--rule=forgets-vote', '-o', 'runs/counterexample.elector')
     program.output('grade', 'raft', 'assignments/raft-starter.py', '--effort=1%', '--save-failures=failures')
@@ -139,12 +163,15 @@ def record_runs(program):
         for branch in branches or [[]]:
             arguments = [str(path.relative_to(program.folder)), *branch, *until]
             runs[shlex.join(arguments)] = program.play(*arguments)
+    runs['keys/epochs.elector'] = program.play('keys/epochs.elector')
     return runs
 
 
 def record_programs(program):
     lines = [['-a', name, *PROGRAM_ARGUMENTS] for name in ('programs/api.py', 'exec:python3 programs/pipe.py')]
     lines += [['-a', name, *GIVEN_ARGUMENTS] for name in ('programs/library.py', 'exec:python3 programs/stateful.py')]
+    lines += [['keys/ordered-links.elector', '-a', 'keys/sequence.py'],
+              ['-a', 'keys/ordered-sequence.py', '-n', '2', '-u', '2s', '--set=delay=1ms..500ms']]
     return {shlex.join(arguments): program.follow(*arguments) for arguments in lines}
 
 
@@ -159,7 +186,8 @@ def record_grades(program):
 
 def record_points(program):
     lines = [['assignments/median.assignment', 'class/moodle', '--effort=1%'],
-             ['handout/median.assignment', 'class/canvas', '--effort=1%']]
+             ['handout/median.assignment', 'class/canvas', '--effort=1%'],
+             ['keys/condition.assignment', 'keys/fixed-leader.py', '--effort=1%']]
     return {shlex.join(arguments): program.score(*arguments) for arguments in lines}
 
 
@@ -202,6 +230,8 @@ def main():
             'programs': record_programs(program),
             'grades': record_grades(program),
             'points': record_points(program),
+            'hints': {HINTS: program.list_hints(*HINTS.split())},
+            'diagnoses': {DIAGNOSIS: program.diagnose(*DIAGNOSIS.split())},
             'shards': {name: program.merge(sorted(folder.glob(f'shards/{name}/*'))) for name, _, _ in SHARDS},
         }
     (destination / 'contract.json').write_text(format_json(recorded) + '\n', encoding='utf-8')

@@ -1,12 +1,16 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Checks that elector-cli offers all that the recorded releases did: test-cli.py ELECTOR_CLI
+"""Checks that elector-cli offers all that the recorded releases did: test-cli.py ELECTOR_CLI [TEST...]
 
-Where releases contradict each other about an exit status or the order of columns, the later one stands.
+Where releases contradict each other about an exit status or the order of columns, the later one stands. The test
+"Newest" takes a few seconds: it runs only the cheap checks of the newest release.
 """
 
+import atexit
+import functools
 import json
 import pathlib
+import posixpath
 import re
 import shlex
 import shutil
@@ -25,18 +29,65 @@ def get_latest(section, key):
     return [recorded[section][key] for recorded in RELEASES.values() if key in recorded[section]][-1]
 
 
-class Compatibility(unittest.TestCase):
+@functools.cache
+def read_fixtures(release):
+    top = HERE / 'releases' / release
+    return {path.relative_to(top).as_posix(): path.read_bytes() for path in top.rglob('*') if path.is_file()}
+
+
+@functools.cache
+def list_words(text):
+    """Returns the words that may be paths. The names of options, like "--runs", are left out."""
+    return {posixpath.normpath(word) for word in re.findall(r'(?<![\w./-])[\w.][\w./-]*', text)}
+
+
+def read_inputs(release, line):
+    """Returns the fixtures that a command line may read: those that it names, and those that they name in turn."""
+    fixtures, words = read_fixtures(release), list_words(line)
+    folders = tuple(f'{word}/' for word in words)
+    inputs, pending = {}, [path for path in fixtures if path in words or path.startswith(folders)]
+    while pending:
+        path = pending.pop()
+        if path in fixtures and path not in inputs:
+            inputs[path] = fixtures[path]
+            for word in list_words(fixtures[path].decode(errors='replace')):
+                pending += word, posixpath.normpath(posixpath.join(posixpath.dirname(path), word))
+    return frozenset(inputs.items())
+
+
+class ReleaseProgram(contract.Program):
+    """Works in a copy of a release's fixtures. Runs a command line once for all releases that have the same inputs."""
+
+    results = {}
+
+    def call(self, *arguments):
+        words = [str(word.relative_to(self.folder)) if isinstance(word, pathlib.Path) else word for word in arguments]
+        key = tuple(words), read_inputs(self.folder.name, ' '.join(words))
+        if key not in self.results:
+            self.results[key] = super().call(*words)
+        return self.results[key]
+
+
+@functools.cache
+def open_release(name):
+    scratch = tempfile.mkdtemp()
+    atexit.register(shutil.rmtree, scratch)
+    folder = pathlib.Path(scratch, name)
+
+    # The copies are new files, because saved grades expire.
+    shutil.copytree(HERE / 'releases' / name, folder, copy_function=shutil.copy)
+    shutil.copytree(HERE / 'inputs/logs', folder / 'logs')
+    return name, RELEASES[name], ReleaseProgram(command.CLI, command.DATA, folder)
+
+
+class Newest(unittest.TestCase):
+    """The cheap checks, for the newest release."""
+
     maxDiff = None
+    names = list(RELEASES)[-1:]
 
     def setUp(self):
-        scratch = tempfile.TemporaryDirectory()
-        self.addCleanup(scratch.cleanup)
-        self.releases = []
-        for name, recorded in RELEASES.items():
-            folder = pathlib.Path(scratch.name) / name
-            shutil.copytree(HERE / 'releases' / name, folder)
-            shutil.copytree(HERE / 'inputs/logs', folder / 'logs')
-            self.releases.append((name, recorded, contract.Program(command.CLI, command.DATA, folder)))
+        self.releases = [open_release(name) for name in self.names]
 
     def test_options(self):
         for name, recorded, program in self.releases:
@@ -44,50 +95,10 @@ class Compatibility(unittest.TestCase):
                 with self.subTest(release=name, command=word):
                     self.assertEqual(set(options) - set(program.list_options(word)), set())
 
-    def test_statuses_fields_and_columns(self):
-        for name, recorded, program in self.releases:
-            seen = {word: set() for word in recorded['fields']}
-            for line in recorded['statuses']:
-                with self.subTest(release=name, line=line):
-                    arguments = shlex.split(line)
-                    result, fields, columns = contract.observe(program, arguments)
-                    seen.get(arguments[0], set()).update(fields)
-                    self.assertEqual(result.returncode, get_latest('statuses', line), result.stderr)
-                    if line in recorded['columns']:
-                        order = get_latest('columns', line)
-                        self.assertEqual(columns[:len(order)], order)
-                        self.assertEqual(set(recorded['columns'][line]) - set(columns), set())
-            for word, fields in recorded['fields'].items():
-                with self.subTest(release=name, command=word):
-                    self.assertEqual(set(fields) - seen[word], set(), 'JSON fields are missing')
-
     def test_bad_usage_has_status_2(self):
         program = self.releases[0][2]
         for line in 'no-such-command', 'run --no-such-option', 'run missing.elector', 'merge shards/raft-wan/1':
             self.assertEqual(program.call(*line.split()).returncode, 2, line)
-
-    def test_names(self):
-        """Uses each algorithm, parameter, rule, scenario and experiment by its name."""
-        lines = set()
-        for recorded in RELEASES.values():
-            for algorithm, offered in recorded['algorithms'].items():
-                settings = ' '.join(f'--set={name}={value}' for name, value in offered['parameters'].items())
-                lines.add(f'run -u 1ms -a {algorithm} {settings}')
-                lines.update(f'run -u 1ms -a {algorithm} --rule={rule}' for rule in offered['rules'])
-            lines.update(f'run -u 1ms {scenario}' for scenario in recorded['scenarios'])
-            lines.update(f'experiment {experiment} --runs=1 --shard=1/2' for experiment in recorded['experiments'])
-        for line in sorted(lines):
-            with self.subTest(line=line):
-                self.assertTrue(self.releases[0][2].output(*line.split()))
-
-    def test_measures(self):
-        program = self.releases[0][2]
-        for measure in sorted({measure for recorded in RELEASES.values() for measure in recorded['measures']}):
-            with self.subTest(measure=measure):
-                text = f'[elector]\nversion=1\n[run]\nuntil=2s\n[experiment]\nmeasure={measure}\ncrash=1s\nruns=1\n'
-                (program.folder / 'measure.elector').write_text(text, encoding='utf-8')
-                rows = json.loads(program.output('experiment', 'measure.elector', '--format=json'))
-                self.assertEqual([row['measure'] for row in rows], [measure])
 
     def test_scenarios(self):
         for name, _, program in self.releases:
@@ -121,6 +132,122 @@ class Compatibility(unittest.TestCase):
             with self.subTest(release=name, line=line):
                 self.assertEqual(program.follow(*shlex.split(line)), expected)
 
+    def test_points(self):
+        """A teacher's own assignment and its handout give each student of a download the points that they did."""
+        for name, program, line, expected in self.list_recorded('points'):
+            with self.subTest(release=name, line=line):
+                self.assertEqual(program.score(*shlex.split(line)), expected)
+
+    def test_shards(self):
+        for name, recorded, program in self.releases:
+            for experiment, rows in recorded['shards'].items():
+                with self.subTest(release=name, shards=experiment):
+                    merged = program.merge(sorted(program.folder.glob(f'shards/{experiment}/*')))
+                    self.assertEqual(set(merged), set(rows))
+                    for setting, row in rows.items():
+                        self.assert_same_row(merged[setting], row, setting)
+
+    def assert_same_row(self, row, expected, setting):
+        self.assertEqual({**row, 'statistics': None}, {**expected, 'statistics': None}, setting)
+        mean, *ranks = zip(row['statistics'], expected['statistics'])
+
+        # The first release truncated the mean, and printed lower bounds where late runs leave a statistic unknown.
+        if mean[0] is not None or row['late'] == 0:
+            self.assertAlmostEqual(*mean, delta=0.999, msg=setting)
+        for value, old in ranks:
+            if value is not None or row['late'] == 0:
+                self.assertEqual(value, old, setting)
+
+    def test_a_saved_failure_fails_again(self):
+        """Bully does not guarantee a single leader, so the status depends on the key "fail-on"."""
+        for name, program, path in self.list_files('keys/fail-on.elector'):
+            with self.subTest(release=name):
+                self.assertEqual(program.call('run', path).returncode, 1)
+
+    def test_hints(self):
+        for name, program, line, expected in self.list_recorded('hints'):
+            with self.subTest(release=name, line=line):
+                self.assertEqual(program.list_hints(*shlex.split(line)), expected)
+
+    def test_diagnoses(self):
+        """The keys "RoutineFields" and "Dump" show only in the text, which leaves their values out."""
+        for name, program, line, expected in self.list_recorded('diagnoses'):
+            with self.subTest(release=name, line=line):
+                self.assertEqual(program.diagnose(*shlex.split(line)), expected)
+                text = program.output('import', '--why', *shlex.split(line))
+                self.assertIn('by=admin', text)
+                self.assertNotRegex(text, 'routine-value|dumped-value')
+
+    def test_shipped_formats_have_no_unknown_key(self):
+        for name, program, path in self.list_files('formats/*.format'):
+            with self.subTest(release=name, format=path.name):
+                result = program.call('import', '--why', '--format-file', path, 'logs/etcd-a.log')
+                self.assertEqual((result.returncode, result.stderr), (0, ''))
+
+    def test_saved_grades_are_not_reused(self):
+        """A later release may correct a grade, so it grades the whole class again."""
+        for name, program, path in self.list_files('grades'):
+            with self.subTest(release=name):
+                line = 'assignments/median.assignment class/moodle --effort=1%'
+                resumed = contract.Program(command.CLI, command.DATA, program.folder, grades=path)
+                result = resumed.call('grade', '--format=json', *line.split())
+                self.assertEqual((result.returncode, result.stderr), (1, ''))
+                self.assertEqual({row['student']: row['points'] for row in json.loads(result.stdout)},
+                                 {student: row['points'] for student, row in RELEASES[name]['points'][line].items()})
+
+    def list_files(self, pattern):
+        """Returns the fixtures of a kind that older releases lack."""
+        cases = [(name, program, path) for name, _, program in self.releases
+                 for path in sorted(program.folder.glob(pattern))]
+        self.assertTrue(cases)
+        return cases
+
+
+class Compatibility(Newest):
+    """All checks, for all releases."""
+
+    names = list(RELEASES)
+
+    def test_statuses_fields_and_columns(self):
+        for name, recorded, program in self.releases:
+            seen = {word: set() for word in recorded['fields']}
+            for line in recorded['statuses']:
+                with self.subTest(release=name, line=line):
+                    arguments = shlex.split(line)
+                    result, fields, columns = contract.observe(program, arguments)
+                    seen.get(arguments[0], set()).update(fields)
+                    self.assertEqual(result.returncode, get_latest('statuses', line), result.stderr)
+                    if line in recorded['columns']:
+                        order = get_latest('columns', line)
+                        self.assertEqual(columns[:len(order)], order)
+                        self.assertEqual(set(recorded['columns'][line]) - set(columns), set())
+            for word, fields in recorded['fields'].items():
+                with self.subTest(release=name, command=word):
+                    self.assertEqual(set(fields) - seen[word], set(), 'JSON fields are missing')
+
+    def test_names(self):
+        """Uses each algorithm, parameter, rule, scenario and experiment by its name."""
+        lines = set()
+        for recorded in RELEASES.values():
+            for algorithm, offered in recorded['algorithms'].items():
+                settings = ' '.join(f'--set={name}={value}' for name, value in offered['parameters'].items())
+                lines.add(f'run -u 1ms -a {algorithm} {settings}')
+                lines.update(f'run -u 1ms -a {algorithm} --rule={rule}' for rule in offered['rules'])
+            lines.update(f'run -u 1ms {scenario}' for scenario in recorded['scenarios'])
+            lines.update(f'experiment {experiment} --runs=1 --shard=1/2' for experiment in recorded['experiments'])
+        for line in sorted(lines):
+            with self.subTest(line=line):
+                self.assertTrue(self.releases[0][2].output(*line.split()))
+
+    def test_measures(self):
+        program = contract.Program(command.CLI, command.DATA, self.releases[0][2].folder)
+        for measure in sorted({measure for recorded in RELEASES.values() for measure in recorded['measures']}):
+            with self.subTest(measure=measure):
+                text = f'[elector]\nversion=1\n[run]\nuntil=2s\n[experiment]\nmeasure={measure}\ncrash=1s\nruns=1\n'
+                (program.folder / 'measure.elector').write_text(text, encoding='utf-8')
+                rows = json.loads(program.output('experiment', 'measure.elector', '--format=json'))
+                self.assertEqual([row['measure'] for row in rows], [measure])
+
     def test_assignments(self):
         """Each check gives the reference solution and the starter code the verdict that it did."""
         for name, program, line, expected in self.list_recorded('grades'):
@@ -131,12 +258,6 @@ class Compatibility(unittest.TestCase):
                     vacuous = dict.fromkeys(filter(re.compile('one leader|two leaders|duplicated').search, starter))
                     expected = {**expected, 'assignments/raft-starter.py': {**starter, **vacuous}}
                 self.assertEqual(program.grade(*shlex.split(line)), expected)
-
-    def test_points(self):
-        """A teacher's own assignment and its handout give each student of a download the points that they did."""
-        for name, program, line, expected in self.list_recorded('points'):
-            with self.subTest(release=name, line=line):
-                self.assertEqual(program.score(*shlex.split(line)), expected)
 
     def grade_folder(self, name):
         folder = HERE / 'inputs/folders'
@@ -168,26 +289,6 @@ class Compatibility(unittest.TestCase):
                 arguments = '-a', path, '-n', '3', '-u', '30s', '-f', f'5s crash {leader}', '-f', f'8s recover {leader}'
                 self.assertEqual(len(program.play(*arguments)['leaders']), 1)
                 self.assertEqual([line for line in program.follow(*arguments) if line.endswith(' error')], [])
-
-    def test_shards(self):
-        for name, recorded, program in self.releases:
-            for experiment, rows in recorded['shards'].items():
-                with self.subTest(release=name, shards=experiment):
-                    merged = program.merge(sorted(program.folder.glob(f'shards/{experiment}/*')))
-                    self.assertEqual(set(merged), set(rows))
-                    for setting, row in rows.items():
-                        self.assert_same_row(merged[setting], row, setting)
-
-    def assert_same_row(self, row, expected, setting):
-        self.assertEqual({**row, 'statistics': None}, {**expected, 'statistics': None}, setting)
-        mean, *ranks = zip(row['statistics'], expected['statistics'])
-
-        # The first release truncated the mean, and printed lower bounds where late runs leave a statistic unknown.
-        if mean[0] is not None or row['late'] == 0:
-            self.assertAlmostEqual(*mean, delta=0.999, msg=setting)
-        for value, old in ranks:
-            if value is not None or row['late'] == 0:
-                self.assertEqual(value, old, setting)
 
     def test_log_formats(self):
         """The data folder holds nothing but the release's .format files."""

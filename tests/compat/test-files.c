@@ -6,6 +6,7 @@
 
 #include "experiments/experiment.h"
 #include "grading/assignment.h"
+#include "lessons/elector-lesson.h"
 #include "run/run-file.h"
 #include "script/consent.h"
 #include "script/shipped/shipped.h"
@@ -281,6 +282,72 @@ test_lessons (gconstpointer release)
 }
 
 static void
+load_progress (GSettings *settings, const char *path, const char *group)
+{
+  g_autofree char *text = read_text (path);
+  g_autoptr (GKeyFile) keys = parse_keys (text);
+  g_auto (GStrv) names = g_key_file_get_keys (keys, group, NULL, NULL);
+
+  for (guint i = 0; names[i] != NULL; i++)
+    {
+      g_autofree char *value = g_key_file_get_value (keys, group, names[i], NULL);
+
+      g_assert_true (g_settings_set_value (settings, names[i], g_variant_new_parsed (value)));
+    }
+}
+
+/* The values are those of write_progress() in write-files.c. Releases before 1.1.0 have no progress.ini; they stored
+ * the value under the lesson's id alone. */
+static void
+assert_progress (GSettings *settings, const char *release, const char *name, gboolean is_finished)
+{
+  g_autofree char *id = g_strndup (name, strlen (name) - strlen (".lesson"));
+  g_autofree char *path = g_build_filename (release, "lessons", name, NULL);
+  g_autofree char *recorded = g_build_filename (release, "progress.ini", NULL);
+  g_autofree char *text = read_text (path);
+  g_autoptr (ElectorLesson) old = elector_lesson_new_from_data (text, -1, path, NULL);
+  g_autoptr (ElectorLesson) current = elector_lesson_load (id, NULL);
+  gboolean is_recorded = g_file_test (recorded, G_FILE_TEST_EXISTS);
+  int value = 0;
+
+  g_test_message ("%s, %s", id, is_finished ? "finished" : "begun");
+  g_assert_nonnull (old);
+  g_assert_nonnull (current);
+  if (old->challenge != NULL && !is_finished)
+    return;
+  value = (int) old->steps->len + (is_finished ? 1 : -1);
+  if (is_recorded)
+    load_progress (settings, recorded, is_finished ? "finished" : "begun");
+  else
+    g_assert_true (g_settings_set_value (settings, old->challenge != NULL ? "challenges" : "lessons",
+                                         g_variant_new_parsed ("{%s: %i}", id, value)));
+  g_assert_cmpint (elector_lesson_progress_is_done (settings, current), ==, is_finished);
+  if (old->challenge != NULL || (is_recorded && old->steps->len == current->steps->len))
+    g_assert_cmpint (elector_lesson_progress_get (settings, current), ==, value);
+}
+
+/* Finished lessons and challenges stay finished. The step and the score last until a lesson's length changes. */
+static void
+test_progress (gconstpointer release)
+{
+  g_autoptr (GSettings) settings = compat_create_settings ();
+  g_autofree char *path = g_build_filename (release, "lessons", NULL);
+  g_autoptr (GDir) folder = g_dir_open (path, 0, NULL);
+
+  if (settings == NULL)
+    {
+      g_test_skip ("glib-compile-schemas is not installed");
+      return;
+    }
+  for (const char *name = g_dir_read_name (folder); name != NULL; name = g_dir_read_name (folder))
+    if (g_str_has_suffix (name, ".lesson"))
+      {
+        assert_progress (settings, release, name, TRUE);
+        assert_progress (settings, release, name, FALSE);
+      }
+}
+
+static void
 add_test (const char *release, const char *name, GTestDataFunc test)
 {
   g_autofree char *path = g_strdup_printf ("/compat/%s/%s", release, name);
@@ -308,6 +375,7 @@ main (int argc, char *argv[])
       add_test (releases[i], "autosave", test_autosave);
       add_test (releases[i], "experiment", test_experiment);
       add_test (releases[i], "lessons", test_lessons);
+      add_test (releases[i], "progress", test_progress);
       if (i >= FIRST_WITH_PROGRAMS)
         {
           add_test (releases[i], "algorithm-runs", test_algorithm_runs);

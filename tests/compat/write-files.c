@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* Writes the fixtures that only the window writes, through the same library calls: saved runs with branches, an
- * autosave, drafts, an experiment and remembered consent. Also records the answers of the lessons. record.py runs it in
- * a release's folder. */
+ * autosave, drafts, an experiment, lesson progress and remembered consent. Also records the answers of the lessons.
+ * record.py runs it in a release's folder. */
 
 #include "lesson-walk.h"
 
 #include "experiments/experiment.h"
 #include "grading/assignment.h"
+#include "lessons/elector-lesson.h"
 #include "protocols/registry.h"
 #include "run/elector-library.h"
 #include "run/run-file.h"
@@ -151,6 +152,43 @@ write_answers (void)
   g_assert_true (g_key_file_save_to_file (answers, "lessons/answers.ini", NULL));
 }
 
+static void
+add_progress (GKeyFile *keys, gboolean is_finished)
+{
+  g_autoptr (GSettings) settings = compat_create_settings ();
+
+  g_assert_nonnull (settings);
+  for (int challenges = FALSE; challenges <= TRUE; challenges++)
+    {
+      const char *key = challenges ? "challenges" : "lessons";
+      g_autoptr (GPtrArray) lessons = elector_lesson_load_all (challenges);
+      g_autoptr (GVariant) value = NULL;
+      g_autofree char *text = NULL;
+
+      for (guint i = 0; i < lessons->len && (is_finished || !challenges); i++)
+        {
+          ElectorLesson *lesson = lessons->pdata[i];
+
+          elector_lesson_progress_set (settings, lesson, (int) lesson->steps->len + (is_finished ? 1 : -1));
+        }
+      value = g_settings_get_value (settings, key);
+      text = g_variant_print (value, TRUE);
+      g_key_file_set_value (keys, is_finished ? "finished" : "begun", key, text);
+    }
+}
+
+/* Writes the settings of two learners. One has finished each lesson with one correct answer, and won each challenge
+ * with one intervention. The other has stopped before the last step of each lesson. */
+static void
+write_progress (void)
+{
+  g_autoptr (GKeyFile) keys = g_key_file_new ();
+
+  add_progress (keys, TRUE);
+  add_progress (keys, FALSE);
+  g_assert_true (g_key_file_save_to_file (keys, "progress.ini", NULL));
+}
+
 /* Consents to the code of a saved run and of an assignment, as the window's dialog does. */
 static void
 write_consent (void)
@@ -183,6 +221,7 @@ main (void)
   write_run_from ("zookeeper", ELECTOR_GIVEN_ZXIDS, "8,0x100000002,7,7,8", "runs/zxids.elector");
   write_experiment ();
   write_answers ();
+  write_progress ();
   write_consent ();
   return 0;
 }
