@@ -3,5 +3,6 @@ install_data('go/bully.go', 'go/elector.go', install_dir: pkgdatadir / 'adapters
 install_data('etcd/etcd-raft.go', 'etcd/v3.4.go', 'etcd/v3.7.go', 'etcd/go.mod', 'etcd/go.sum',
   install_dir: pkgdatadir / 'adapters' / 'etcd',
 )
+install_data('etcd/adapter/adapter.go', install_dir: pkgdatadir / 'adapters' / 'etcd' / 'adapter')
 install_data('java/Bully.java', 'java/Node.java', install_dir: pkgdatadir / 'adapters' / 'java')
 install_data('pysyncobj/pysyncobj-raft.py', install_dir: pkgdatadir / 'adapters' / 'pysyncobj')

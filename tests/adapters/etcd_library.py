@@ -3,13 +3,23 @@
 
 import os
 import pathlib
+import re
 import shutil
 import subprocess
 
-ADAPTER = pathlib.Path(__file__).resolve().parents[2] / 'data/adapters/etcd'
+import go_cache
+
+ADAPTERS = pathlib.Path(__file__).resolve().parents[2] / 'data/adapters'
 GOPATH = '/usr/share/gocode'
 DEBIAN_LIBRARY = pathlib.Path(GOPATH, 'src/go.etcd.io/etcd/raft')  # version 3.4, as in Debian 12
 MODULE = 'go.etcd.io/raft/v3'
+
+# The build commands in the manual of 1.1.0, for a copy of the folder, and that of 1.0.0, for any working directory.
+COMMANDS = {
+    '3.4': 'GO111MODULE=off GOPATH=/usr/share/gocode go build etcd-raft.go v3.4.go',
+    '3.7': 'go build -o etcd-raft .',
+}
+FIRST_COMMAND = 'GO111MODULE=off GOPATH=/usr/share/gocode go build /usr/share/elector/adapters/etcd/etcd-raft.go'
 
 # The text in raft.go that each bug replaces, and its replacement, by version.
 BUGS = {
@@ -49,25 +59,38 @@ def copy_with_bug(library, copy, edits):
     (copy / 'raft.go').write_text(source)
 
 
+def install(folder):
+    """Copies the files that meson.build installs, with folder as pkgdatadir. Returns the etcd adapter's folder."""
+    rules = (ADAPTERS / 'meson.build').read_text()
+    for sources, destination in re.findall(r'install_data\(([^)]*)install_dir: pkgdatadir([^)]*)\)', rules):
+        target = pathlib.Path(folder, *re.findall("'(.*?)'", destination))
+        target.mkdir(parents=True, exist_ok=True)
+        for source in re.findall("'(.*?)'", sources):
+            shutil.copy(ADAPTERS / source, target)
+    return pathlib.Path(folder, 'adapters/etcd')
+
+
+def list_switches():
+    """Returns the switches that the adapter's sources define."""
+    return sorted({f'-{name}' for path in (ADAPTERS / 'etcd').rglob('*.go')
+                   for name in re.findall(r'\bflag\.\w+\([^"()]*"([^"]+)"', path.read_text())})
+
+
+def run_shell(command, folder):
+    return subprocess.run(command, shell=True, cwd=folder, env=go_cache.get_environment(), check=True,
+                          stdout=subprocess.PIPE, text=True).stdout.strip()
+
+
 def build(folder, version, bug=None):
     """Returns the path of the program. Version 3.7 is downloaded, if Go does not have it yet."""
-    work = pathlib.Path(folder, f'{bug or "etcd"}-{version}')
-    shutil.copytree(ADAPTER, work)
-    environment = {'GOCACHE': os.path.join(folder, 'cache'), **os.environ}
-
-    def go(*arguments):
-        return subprocess.run(['go', *arguments], cwd=work, env=environment, check=True, stdout=subprocess.PIPE,
-                              text=True).stdout.strip()
-
-    if version == '3.4':
-        environment.update(GO111MODULE='off', GOPATH=f'{work}/gopath{os.pathsep}{GOPATH}')
-        if bug:
-            copy_with_bug(DEBIAN_LIBRARY, work / 'gopath/src/go.etcd.io/etcd/raft', get_edits(bug, version))
-        go('build', 'etcd-raft.go', 'v3.4.go')
-    else:
-        if bug:
-            go('mod', 'download', MODULE)
-            copy_with_bug(go('list', '-m', '-f', '{{.Dir}}', MODULE), work / 'library', get_edits(bug, version))
-            go('mod', 'edit', f'-replace={MODULE}=./library')
-        go('build', '-buildvcs=false', '-o', 'etcd-raft', '.')
+    work = install(pathlib.Path(folder, f'{bug or "etcd"}-{version}'))
+    command = COMMANDS[version]
+    if bug and version == '3.4':
+        copy_with_bug(DEBIAN_LIBRARY, work / 'gopath/src/go.etcd.io/etcd/raft', get_edits(bug, version))
+        command = command.replace('GOPATH=', 'GOPATH="$PWD/gopath":')
+    elif bug:
+        library = run_shell(f'go mod download {MODULE} && go list -m -f {{{{.Dir}}}} {MODULE}', work)
+        copy_with_bug(library, work / 'library', get_edits(bug, version))
+        run_shell(f'go mod edit -replace={MODULE}=./library', work)
+    run_shell(command, work)
     return str(work / 'etcd-raft')

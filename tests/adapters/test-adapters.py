@@ -4,6 +4,7 @@
 import glob
 import json
 import os
+import pathlib
 import shutil
 import subprocess
 import sys
@@ -14,6 +15,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 RELEASES = os.path.join(HERE, '..', 'compat', 'releases')
 sys.path.insert(0, os.path.join(HERE, '..', 'script', 'host'))
 
+import go_cache  # noqa: E402
 from driver import Child, ChildError, main  # noqa: E402
 
 
@@ -23,6 +25,10 @@ def can_isolate():
             return child.ask() == ''
         except ChildError:
             return False
+
+
+def read_files(folder):
+    return frozenset((path.name, path.read_bytes()) for path in pathlib.Path(folder).iterdir())
 
 
 class Adapter:
@@ -44,8 +50,8 @@ class Adapter:
 
     @classmethod
     def compile(cls, command, folder):
-        subprocess.run(command.split(), cwd=folder, check=True,
-                       env={**os.environ, 'GOCACHE': os.environ.get('GOCACHE', os.path.join(cls.folder, 'cache'))})
+        environment = go_cache.get_environment() if command.startswith('go ') else None
+        subprocess.run(command.split(), cwd=folder, env=environment, check=True)
 
     def play(self, command, *arguments, cwd):
         result = subprocess.run([os.path.abspath(os.environ['ELECTOR_CLI']), 'run', '-a', f'exec:{command}',
@@ -71,7 +77,7 @@ class Adapter:
     def test_the_examples_of_earlier_releases_still_run(self):
         folders = glob.glob(os.path.join(RELEASES, '*', 'adapters', type(self).__name__.lower()))
         self.assertTrue(folders)
-        for original in folders:
+        for original in {read_files(folder): folder for folder in folders}.values():  # Some releases are identical.
             with self.subTest(original), tempfile.TemporaryDirectory() as folder:
                 shutil.copytree(original, folder, dirs_exist_ok=True)
                 self.compile(self.old_build, folder)

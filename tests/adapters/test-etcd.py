@@ -4,8 +4,10 @@
 
 import atexit
 import functools
+import itertools
 import os
 import pathlib
+import shlex
 import shutil
 import statistics
 import sys
@@ -20,14 +22,19 @@ from command import Case, call, main, parse_object  # noqa: E402
 from etcd_failover import measure_failovers  # noqa: E402
 
 VERSION = os.environ.get('ELECTOR_TEST_ETCD', '3.4')  # Debian's; "3.7" comes from the Go module proxy.
+RELEASES = HERE.parent / 'compat/releases'
 BOTH = '-pre-vote -check-quorum'
+
+
+def make_folder():
+    folder = tempfile.mkdtemp()
+    atexit.register(shutil.rmtree, folder)
+    return pathlib.Path(folder)
 
 
 @functools.cache
 def build():
-    folder = tempfile.mkdtemp()
-    atexit.register(shutil.rmtree, folder)
-    return etcd_library.build(folder, VERSION)
+    return etcd_library.build(make_folder(), VERSION)
 
 
 def etcd(switches=''):
@@ -64,6 +71,49 @@ class Etcd(Case):
         records, _ = self.play('', options=['--logs=1 1 3 | 1 2 2 2 | -'])
         for node in 2, 3:
             self.assertEqual(select(records, 'log', 'log_terms', node)[-1], [[1, 2], [3, 1], [4, 1]])
+
+    def assert_fails_over(self, program):
+        _, summary = self.run_json(f'--algorithm=exec:{program}', '--nodes=3', '--until=12s', '--fault=0s campaign 1',
+                                   '--fault=1s crash 1')
+        self.assertIn(summary['leaders'], ([2], [3]))
+
+    @unittest.skipUnless(VERSION == '3.4', 'Elector 1.0.0 had no adapter for this version')
+    def test_the_build_command_of_1_0_0(self):
+        """build() uses those of 1.1.0. Only the installation prefix differs from the manual."""
+        installed, work = make_folder(), make_folder()
+        etcd_library.install(installed)
+        command = etcd_library.FIRST_COMMAND.replace('/usr/share/elector', shlex.quote(str(installed)))
+        etcd_library.run_shell(command, work)
+        self.assert_fails_over(work / 'etcd-raft')
+
+    def test_the_adapters_of_earlier_releases_still_run(self):
+        originals = sorted(RELEASES.glob('*/adapters/etcd'))
+        self.assertTrue(originals)
+        for original in originals:
+            with self.subTest(original):
+                work = shutil.copytree(original, make_folder() / 'etcd')
+                etcd_library.run_shell(etcd_library.COMMANDS[VERSION], work)
+                self.assert_fails_over(work / 'etcd-raft')
+
+    def test_each_switch_has_a_test_of_its_effect(self):
+        switches = etcd_library.list_switches()
+        self.assertLessEqual({'-check-quorum', '-one-entry', '-pre-vote'}, set(switches))
+        for switch in switches:
+            prefix = f'test{switch.replace("-", "_")}_'
+            self.assertTrue(any(name.startswith(prefix) for name in dir(self)), f'write a test named {prefix}…')
+
+    def test_writes_are_committed_with_any_switches(self):
+        switches = etcd_library.list_switches()
+        for chosen in (group for n in range(len(switches) + 1) for group in itertools.combinations(switches, n)):
+            with self.subTest(chosen):
+                records, _ = self.play(' '.join(chosen), '1s crash 3', '2s write 1', '2s write 1', '3s recover 3')
+                self.assertEqual([select(records, 'commit', 'safe_entries', node)[-1] for node in (1, 2, 3)], [3, 3, 3])
+
+    def test_one_entry_limits_the_messages_that_repair_a_log(self):
+        for switches, lengths in ('', [4]), ('-one-entry', [1, 2, 3, 4]):
+            records, _ = self.play(switches, options=['--logs=1 1 1 | 1 1 1 | -'])
+            self.assertEqual([length for length in select(records, 'log', 'log_length', 3) if length], lengths)
+            self.assertEqual(select(records, 'commit', 'safe_entries', 3)[-1], 4)
 
     def test_pre_vote_keeps_the_term_of_an_isolated_node(self):
         for switches, rises in ('', True), ('-pre-vote', False):

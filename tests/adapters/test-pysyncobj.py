@@ -35,8 +35,8 @@ def find_version():
     return subprocess.run([PYTHON, '-B', '-c', code], capture_output=True, text=True).stdout.strip()
 
 
-def pysyncobj(*switches):
-    return '--algorithm=exec:' + shlex.join([PYTHON, '-B', ADAPTER, *switches])
+def pysyncobj(*switches, adapter=ADAPTER):
+    return '--algorithm=exec:' + shlex.join([PYTHON, '-B', str(adapter), *switches])
 
 
 def inject(*faults):
@@ -56,6 +56,15 @@ class PySyncObj(Case):
         for node in 1, 2, 3:
             self.assertEqual(select(records, 'log', 'log_terms', node)[-1], [[1, 2], [2, 2]])
             self.assertEqual(select(records, 'commit', 'safe_entries', node)[-1], 4)
+
+    def test_the_adapters_of_earlier_releases_still_run(self):
+        paths = sorted(HERE.parent.glob('compat/releases/*/adapters/pysyncobj/pysyncobj-raft.py'))
+        self.assertTrue(paths)
+        for path in paths:
+            with self.subTest(path):
+                _, summary = self.run_json(pysyncobj(adapter=path), '--nodes=3', '--until=2s', *BY_HAND,
+                                           *inject('500ms write 1', '1s crash 1', '1.1s campaign 2'))
+                self.assertEqual(summary['leaders'], [2])
 
     def test_a_restart_lets_two_nodes_lead_one_term(self):
         options = '--nodes=3', '--until=1s', '--fail-on=term-leader', *BY_HAND, *inject(*RESTART)

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-// Connects etcd-raft.go to version 3.7 of the library.
+// Runs version 3.7 of etcd's Raft library behind Elector's pipe. In a copy of this folder:
+//
+//	go build -o etcd-raft .
+//	elector-cli fuzz --algorithm='exec:./etcd-raft -pre-vote -check-quorum'
 package main
 
 import (
 	"crypto/rand"
+	"math"
 	"math/big"
 	"reflect"
 
@@ -12,29 +16,20 @@ import (
 	pb "go.etcd.io/raft/v3/raftpb"
 	"go.etcd.io/raft/v3/tracker"
 	"google.golang.org/protobuf/proto"
+
+	"etcd-raft/adapter"
 )
 
-type (
-	basicStatus     = raft.BasicStatus
-	config          = raft.Config
-	defaultLogger   = raft.DefaultLogger
-	progressTracker = tracker.ProgressTracker
-	rawNode         = raft.RawNode
-)
-
-var newRawNode = raft.NewRawNode
-
-const trackerField = "trk"
-
-func flowControl(progress *tracker.Progress) []uint64 {
-	return []uint64{bit(progress.MsgAppFlowPaused), reflect.ValueOf(progress).Elem().FieldByName("sentCommit").Uint()}
+func main() {
+	replaceGenerator()
+	adapter.Run(start)
 }
 
 // The library draws its election timeouts with rand.Int, which reads a big-endian number from rand.Reader.
 type seedReader struct{}
 
 func (seedReader) Read(bytes []byte) (int, error) {
-	return len(big.NewInt(draw()).FillBytes(bytes)), nil
+	return len(big.NewInt(adapter.Draw()).FillBytes(bytes)), nil
 }
 
 func replaceGenerator() { rand.Reader = seedReader{} }
@@ -50,43 +45,87 @@ func (s storage) InitialState() (*pb.HardState, *pb.ConfState, error) {
 	return state, &pb.ConfState{Voters: s.voters}, err
 }
 
-func newStorage(voters []uint64, state hardState, entries []entry) storage {
+func newStorage(voters []uint64, state adapter.HardState, entries []adapter.Entry) storage {
 	s := storage{raft.NewMemoryStorage(), voters}
 	var stored []*pb.Entry
 	for _, e := range entries {
-		stored = append(stored, &pb.Entry{Term: &e.term, Index: &e.index})
+		stored = append(stored, &pb.Entry{Term: &e.Term, Index: &e.Index})
 	}
-	check(s.Append(stored))
-	check(s.SetHardState(&pb.HardState{Term: &state.term, Vote: &state.vote, Commit: &state.commit}))
+	adapter.Check(s.Append(stored))
+	adapter.Check(s.SetHardState(&pb.HardState{Term: &state.Term, Vote: &state.Vote, Commit: &state.Commit}))
 	return s
 }
 
-func convertState(state *pb.HardState) hardState {
-	return hardState{state.GetTerm(), state.GetVote(), state.GetCommit()}
+func convertState(state *pb.HardState) adapter.HardState {
+	return adapter.HardState{Term: state.GetTerm(), Vote: state.GetVote(), Commit: state.GetCommit()}
 }
 
-func decode(payload []byte) *pb.Message {
-	m := &pb.Message{}
-	check(proto.Unmarshal(payload, m))
-	return m
+type node struct {
+	*raft.RawNode
+	storage storage
 }
 
-func takeReady(raw *rawNode, s storage) (next update) {
-	ready := raw.Ready()
+func start(c adapter.Config) adapter.RawNode {
+	s := newStorage(c.Voters, c.State, c.Entries)
+	raw, err := raft.NewRawNode(&raft.Config{
+		ID: c.ID, ElectionTick: c.ElectionTick, HeartbeatTick: 1, Storage: s, Logger: adapter.QuietLogger{},
+		MaxSizePerMsg: c.MaxSizePerMsg, MaxInflightMsgs: c.MaxInflightMsgs, PreVote: c.PreVote, CheckQuorum: c.CheckQuorum,
+
+		// The default is MaxSizePerMsg, and the library panics if that is 0.
+		MaxCommittedSizePerReady: math.MaxUint64,
+	})
+	adapter.Check(err)
+	return node{raw, s}
+}
+
+func (n node) Receive(payload []byte) error {
+	var m pb.Message
+	adapter.Check(proto.Unmarshal(payload, &m))
+	return n.Step(&m)
+}
+
+func (n node) TakeReady() (next adapter.Update) {
+	ready := n.Ready()
 	if !raft.IsEmptyHardState(ready.HardState) {
 		state := convertState(ready.HardState)
-		next.state = &state
+		next.State = &state
 	}
-	check(s.Append(ready.Entries))
+	adapter.Check(n.storage.Append(ready.Entries))
 	for _, e := range ready.Entries {
-		next.entries = append(next.entries, entry{e.GetTerm(), e.GetIndex()})
+		next.Entries = append(next.Entries, adapter.Entry{Term: e.GetTerm(), Index: e.GetIndex()})
 	}
 	for _, m := range ready.Messages {
 		payload, err := proto.Marshal(m)
-		check(err)
-		next.messages = append(next.messages, message{m.GetType().String(), m.GetTo(), m.GetTerm(), m.GetIndex(),
-			m.GetLogTerm(), m.GetCommit(), len(m.GetEntries()), m.GetReject(), payload})
+		adapter.Check(err)
+		next.Messages = append(next.Messages, adapter.Message{
+			Kind: m.GetType().String(), To: m.GetTo(), Term: m.GetTerm(), Index: m.GetIndex(), LogTerm: m.GetLogTerm(),
+			Commit: m.GetCommit(), NEntries: len(m.GetEntries()), Reject: m.GetReject(), Payload: payload,
+		})
 	}
-	raw.Advance(ready)
+	n.Advance(ready)
 	return next
+}
+
+var (
+	nodeTracker  = adapter.PrivateField[raft.RawNode, tracker.ProgressTracker]("trk")
+	elapsedTicks = adapter.PrivateField[raft.RawNode, int]("electionElapsed")
+	drawnTimeout = adapter.PrivateField[raft.RawNode, int]("randomizedElectionTimeout")
+)
+
+func (n node) Inspect() adapter.Status {
+	status := n.BasicStatus()
+	return adapter.Status{
+		HardState: convertState(status.HardState), Role: status.RaftState.String(),
+		Lead: status.Lead, LeadTransferee: status.LeadTransferee,
+		ElapsedTicks: *elapsedTicks(n.RawNode), DrawnTimeout: *drawnTimeout(n.RawNode),
+		Votes: nodeTracker(n.RawNode).Votes, Progress: n.progress,
+	}
+}
+
+func (n node) progress(id uint64) adapter.Progress {
+	p := nodeTracker(n.RawNode).Progress[id]
+	return adapter.Progress{
+		Match: p.Match, Next: p.Next, State: uint64(p.State), RecentActive: p.RecentActive,
+		FlowControl: []uint64{adapter.Bit(p.MsgAppFlowPaused), reflect.ValueOf(p).Elem().FieldByName("sentCommit").Uint()},
+	}
 }
