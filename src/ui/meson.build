@@ -122,10 +122,10 @@ ui_lib = static_library('elector-ui', ui_sources,
   dependencies: ui_deps,
 )
 
-# The resources come in as a source: a linker would drop them from a library.
+# The resources register themselves, so no code refers to them, and a linker keeps them only with link_whole.
 ui_dep = declare_dependency(
   link_with: ui_lib,
-  sources: ui_resources,
+  link_whole: static_library('elector-ui-resources', ui_resources, dependencies: gio_dep),
   dependencies: ui_deps,
 )
 
