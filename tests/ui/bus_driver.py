@@ -63,13 +63,15 @@ class Program:
         while time.monotonic() < end:
             if self.process.poll() is not None:
                 raise AssertionError(f'the program ended with {self.process.returncode}')
+            began = time.monotonic()
             try:
                 result = condition()
             except GLib.Error:  # an object has gone while it was read
                 result = None
             if result:
                 return result
-            time.sleep(0.05)
+            # A search of the whole tree keeps the program busy too, so most of the time is left to other work.
+            time.sleep(min(max(0.05, 3 * (time.monotonic() - began)), 1))
         names = [o.name for o in walk(self.root) if o.name] if hasattr(self, 'root') else []
         raise AssertionError(f'waited in vain for {condition.__doc__ or condition}; there are {names}')
 
