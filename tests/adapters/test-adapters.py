@@ -23,7 +23,9 @@ def can_isolate():
     with Child('isolated', 'cat', cwd=HERE) as child:
         try:
             return child.ask() == ''
-        except ChildError:
+        except ChildError as error:
+            if error.code != 'unavailable':
+                raise
             return False
 
 

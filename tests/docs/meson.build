@@ -1,5 +1,5 @@
 test('docs', python,
-  args: [files('test-docs.py'), meson.project_source_root(), elector_cli],
+  args: ['-B', files('test-docs.py'), meson.project_source_root(), elector_cli],
   env: run_env,
   suite: 'docs',
   timeout: test_timeout,

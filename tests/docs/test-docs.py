@@ -15,6 +15,10 @@ from email.utils import parsedate_to_datetime
 from pathlib import Path
 from urllib.parse import unquote
 
+sys.path.insert(0, str(Path(__file__).resolve().parent.parent / 'cli'))
+
+from command import run_tests  # noqa: E402
+
 ROOT = Path(sys.argv[1]).resolve()
 CLI = Path(sys.argv[2]).resolve()
 README = ROOT / 'README.md'
@@ -310,4 +314,4 @@ class MessageCounts(unittest.TestCase):
 
 
 if __name__ == '__main__':
-    unittest.main(argv=sys.argv[:1])
+    sys.exit(run_tests())
