@@ -167,8 +167,8 @@ parse_arguments (Arguments *self, int *argc, char ***argv, GError **error)
                          _ ("Grades programs against an assignment, or saved runs against a challenge.\n"
                             "ASSIGNMENT is a built-in one such as bully, an .assignment file, or a challenge.\n"
                             "A SUBMISSION is a Python, Java or Go file, “exec:COMMAND”, or a saved run; or a class:\n"
-                            "a download from Moodle, Canvas, GitHub Classroom or Gradescope, or a folder or archive\n"
-                            "with an entry for each student."),
+                            "a download from Moodle, Canvas or Gradescope, or a folder or archive with a file, a\n"
+                            "folder or a repository for each student."),
                          error);
 
   elector_platform_expand_wildcards (&self->rest);
