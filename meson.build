@@ -76,6 +76,9 @@ test_timeout = 1200
 
 test_fonts = meson.project_source_root() / 'tests/fonts'
 
+# What the programs read from the build directory: the settings schema and the translations.
+catalogs = []
+
 subdir('data')
 subdir('docs')
 subdir('src')
@@ -85,6 +88,9 @@ if get_option('tests')
   subdir(is_linux ? 'tests' : 'tests/platform')
 endif
 subdir('po')
+
+alias_target('catalogs', catalogs)
+alias_target('programs', catalogs, get_option('gui') ? [elector_cli, elector] : elector_cli)
 
 if get_option('gui') and not meson.is_cross_build()
   gnome.post_install(

@@ -62,7 +62,7 @@ endif
 if get_option('gui')
   install_data(app + '.gschema.xml', install_dir: get_option('datadir') / 'glib-2.0' / 'schemas')
   # In the build directory too, for running the program from there.
-  gnome.compile_schemas(build_by_default: true, depend_files: app + '.gschema.xml')
+  catalogs += gnome.compile_schemas(build_by_default: true, depend_files: app + '.gschema.xml')
   glib_compile_schemas = find_program('glib-compile-schemas', required: false)
   if glib_compile_schemas.found()
     test('schema', glib_compile_schemas,

@@ -1,2 +1,2 @@
 i18n = import('i18n')
-i18n.gettext('elector', preset: 'glib')
+catalogs += i18n.gettext('elector', preset: 'glib')[0]

@@ -36,7 +36,7 @@ esac'''
 
 MESON = '''
 echo "meson sees $PKG_CONFIG_PATH" >>"$STATE/calls"
-mkdir -p _build && : >_build/build.ninja'''
+[ "$1" != setup ] || { mkdir -p _build && : >_build/build.ninja; }'''
 
 
 class System(unittest.TestCase):
@@ -185,7 +185,10 @@ class ArchLinux(System):
         self.succeed('install-deps', 'test')
         [installed] = self.calls('pacman -S --noconfirm --needed')
         self.assertIn('xdotool', installed.split())
-        self.assertNotIn('gtk4', installed.split())
+        self.assertFalse({'gtk4', 'clang', 'mypy', 'shellcheck'} & set(installed.split()))
+        self.succeed('install-deps', 'full')
+        [installed] = self.calls('pacman -S --noconfirm --needed')
+        self.assertLessEqual({'clang', 'mypy', 'shellcheck'}, set(installed.split()))
 
     def test_without_sudo(self):
         (self.bin / 'sudo').unlink()

@@ -3,9 +3,18 @@ compat_env.set('PYTHONPATH', meson.current_source_dir() / '../cli')
 compat_env.set('PYTHONDONTWRITEBYTECODE', '1')
 
 test('compat-cli', python,
-  args: [files('test-cli.py'), elector_cli],
+  args: [files('test-cli.py'), elector_cli, 'Compatibility'],
   env: compat_env,
   priority: 1,
+  protocol: 'tap',
+  suite: ['compat', 'unsanitized'],
+  timeout: test_timeout,
+)
+
+# The quick tests' share of compat-cli.
+test('compat-newest', python,
+  args: [files('test-cli.py'), elector_cli, 'Newest'],
+  env: compat_env,
   protocol: 'tap',
   suite: ['compat', 'unsanitized'],
   timeout: test_timeout,

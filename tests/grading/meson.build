@@ -9,6 +9,15 @@ test('grade', python,
   timeout: test_timeout,
 )
 
+# The quick tests' share of grade.
+test('grade-sample', python,
+  args: [files('test-grade.py'), elector_cli, 'Output.test_json', 'Conditions.test_failed_condition_in_every_format'],
+  env: grading_env,
+  protocol: 'tap',
+  suite: ['grading', 'unsanitized'],
+  timeout: test_timeout,
+)
+
 foreach name, suites : {'downloads': ['grading'], 'gradebooks': ['grading'], 'resume': ['grading'],
                         'identity': ['grading'], 'random-classes': ['grading', 'unsanitized'],
                         'compiled': ['grading', 'unsanitized']}

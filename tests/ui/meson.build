@@ -80,7 +80,7 @@ test('random-user', xrun,
   env: random_user_env,
   priority: 2, # long tests start first, so that no core is idle at the end
   protocol: 'tap',
-  suite: 'ui',
+  suite: ['ui', 'random-user'],
   timeout: test_timeout,
 )
 
@@ -178,6 +178,15 @@ foreach name : ['end-to-end', 'without-sight']
     timeout: test_timeout,
   )
 endforeach
+
+# The quick tests' share of end-to-end: a click of the real pointer on the leader, and the election that follows.
+test('click', xrun,
+  args: ['-w', '/usr/bin/python3', '-B', files('test-end-to-end.py'), elector, 'Keyboard.test_space'],
+  env: end_to_end_env,
+  priority: 1,
+  suite: 'ui',
+  timeout: test_timeout,
+)
 
 # Under Wayland, on a small screen.
 wayland_args = ['-W', '-b', '-g', '1366x768']
