@@ -143,7 +143,7 @@ class CheckStyle(unittest.TestCase):
 
     def test_arrows(self):
         low = 'base core protocols sim'
-        run = low + ' trace script run'
+        run = low + ' script outlook trace run'
         middle = run + ' session experiments checker logs/import textbook'
         high = middle + ' lessons scene logs/diagnosis search'
         allowed = {
@@ -152,7 +152,9 @@ class CheckStyle(unittest.TestCase):
             'protocols': 'protocols core base',
             'sim': 'sim core base',
             'run': run,
-            **{folder: f'{folder} {low}' for folder in ('trace', 'script')},
+            'script': f'script {low}',
+            'outlook': f'outlook script {low}',
+            'trace': f'trace outlook script {low}',
             **{folder: f'{folder} {run}'
                for folder in ('session', 'experiments', 'checker', 'logs/import', 'textbook')},
             **{folder: f'{folder} {middle}' for folder in ('lessons', 'scene', 'logs/diagnosis', 'search')},

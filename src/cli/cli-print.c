@@ -7,6 +7,7 @@
 #include "base/units.h"
 #include "cli/cli-nodes.h"
 #include "core/node-text.h"
+#include "outlook/outlook.h"
 #include "search/guarantees.h"
 #include "trace/warning.h"
 
@@ -538,6 +539,29 @@ list_late_faults (ElectorRun *run)
   return texts;
 }
 
+/* A run from logs has no world that could play on. */
+static ElectorOutlook *
+make_outlook (ElectorRun *run)
+{
+  if (elector_run_is_recorded (run) || elector_run_get_error (run) != NULL)
+    return NULL;
+  return elector_outlook_new (elector_run_get_world (run),
+                              elector_scenario_get_network (elector_run_get_scenario (run))->delay, NULL);
+}
+
+static void
+add_outlook (json_t *object, ElectorRun *run, const ElectorConfig *config)
+{
+  g_autoptr (ElectorOutlook) outlook = make_outlook (run);
+  g_auto (GStrv) remedy = outlook != NULL ? elector_outlook_list_remedy (outlook, config) : NULL;
+
+  if (outlook != NULL)
+    json_object_set_new (object, "outlook", json_pack ("{s:s, s:o, s:o}",
+                                                       "state", elector_outlook_state_to_id (outlook->state),
+                                                       "text", elector_json_string (outlook->text),
+                                                       "remedy", elector_json_strings (remedy)));
+}
+
 static void
 print_summary_json (const ElectorCliPrinter *self, const ElectorCounts *counts, const ElectorState *end)
 {
@@ -555,6 +579,7 @@ print_summary_json (const ElectorCliPrinter *self, const ElectorCounts *counts, 
     json_object_set_new (object, "late_faults", elector_json_strings ((char **) late->pdata));
   if (self->checks != NULL)
     add_checks (object, self, end);
+  add_outlook (object, self->run, end->config);
   elector_cli_print_json (object, FALSE);
 }
 
@@ -565,6 +590,22 @@ print_escaped (const char *prefix, const char *separator, const char *text)
   g_autofree char *escaped = elector_escape_terminal (text);
 
   g_print ("%s%s%s\n", prefix, separator, escaped);
+}
+
+static void
+print_outlook (ElectorRun *run)
+{
+  const ElectorConfig *config = elector_scenario_get_config (elector_run_get_scenario (run));
+  g_autoptr (ElectorOutlook) outlook = make_outlook (run);
+  g_auto (GStrv) remedy = outlook != NULL ? elector_outlook_list_remedy (outlook, config) : NULL;
+  g_autofree char *faults = remedy != NULL ? g_strjoinv (", ", remedy) : NULL;
+
+  if (outlook == NULL)
+    return;
+  g_print ("\n");
+  print_escaped (_("Outlook:"), " ", outlook->text);
+  if (remedy[0] != NULL)
+    print_escaped (_("Remedy:"), " ", faults);
 }
 
 /* Logs may begin after an election, and may not show who led. */
@@ -618,7 +659,13 @@ print_property (ElectorTrace *trace, ElectorProperty property)
   ElectorFinding finding = elector_state_get_worst (end, property);
   g_autofree char *warning = elector_warning_format (trace, elector_warning_find (trace, property, &finding, G_MAXUINT));
   g_autofree char *why = elector_finding_format (&finding, property, end->config);
+  const char *vacuous = finding.verdict == ELECTOR_VERDICT_HOLDS ? elector_state_explain_vacuous (end, property) : NULL;
 
+  if (vacuous != NULL)
+    {
+      print_escaped ("–", " ", vacuous);
+      return;
+    }
   if (warning != NULL)
     print_escaped (marks[finding.verdict], " ", warning);
   print_escaped (warning != NULL ? " " : marks[finding.verdict], " ", why);
@@ -669,6 +716,7 @@ print_summary_text (const ElectorCliPrinter *self, const ElectorCounts *counts, 
   if (world != NULL && world->first_node_error.kind == ELECTOR_RECORD_ERROR)
     print_escaped ("✗", " ", _("An error has stopped a node. The properties above count that node as crashed."));
   print_useless_faults (self, g_print);
+  print_outlook (self->run);
 }
 
 /* --- Printing as it goes --- */
@@ -912,8 +960,10 @@ play_beats (ElectorCliPrinter *self, ElectorTime until)
   if (self->format == ELECTOR_CLI_JSON)
     print_recipe_json (self);
   elector_cli_print_beats (elector_run_get_trace (self->run), self->since, self->format);
-  if (self->format == ELECTOR_CLI_TEXT)
-    print_account (self);
+  if (self->format != ELECTOR_CLI_TEXT)
+    return;
+  print_account (self);
+  print_outlook (self->run);
 }
 
 static void

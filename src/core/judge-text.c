@@ -5,6 +5,7 @@
 #include "core/judge-text.h"
 
 #include "core/node-ids.h"
+#include "core/state.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -205,4 +206,36 @@ char *
 elector_finding_format (const ElectorFinding *self, ElectorProperty property, const ElectorConfig *config)
 {
   return elector_vocabulary_reword (config, format (self, property, config));
+}
+
+static gboolean
+has_connected_majority (const ElectorState *state)
+{
+  for (guint node = 1; node <= state->config->n_nodes; node++)
+    if (elector_state_reaches_majority (state, (ElectorNodeId) node))
+      return TRUE;
+  return FALSE;
+}
+
+/* If a property holds only because its premise is false, returns a translated sentence that says so. Otherwise NULL. */
+const char *
+elector_state_explain_vacuous (const ElectorState *self, ElectorProperty property)
+{
+  static const char *const without_leader[ELECTOR_N_PROPERTIES] = {
+    [ELECTOR_PROPERTY_SINGLE_LEADER] = N_("No node has led, so there were never two leaders."),
+    [ELECTOR_PROPERTY_TERM_LEADER] = N_("No node has led, so no term had two leaders."),
+    [ELECTOR_PROPERTY_STABILITY] = N_("No node has led, so no leader could be deposed."),
+    [ELECTOR_PROPERTY_LEADER_COMPLETENESS] = N_("No node has led, so no leader could lack an entry."),
+  };
+  const char *text = NULL;
+
+  if (property == ELECTOR_PROPERTY_AVAILABILITY && !has_connected_majority (self))
+    text = N_("No majority is connected, so no leader is required.");
+  else if (property == ELECTOR_PROPERTY_AGREEMENT && elector_state_count_up (self) == 0)
+    text = N_("No node is up, so none can disagree.");
+  else if (property == ELECTOR_PROPERTY_WRITES && self->client.accepted == 0)
+    text = N_("No write was accepted, so none could be lost.");
+  else if (self->leader_changes == 0)
+    text = without_leader[property];
+  return text != NULL ? elector_vocabulary_get_word (self->config, _(text)) : NULL;
 }

@@ -3,6 +3,7 @@
 #include "core/judge.h"
 
 #include "core/state.h"
+#include "core/topology.h"
 
 #include <string.h>
 
@@ -132,53 +133,24 @@ look_for_disagreement (const ElectorState *state, ElectorFinding *finding)
   return FALSE;
 }
 
-/* How many nodes that are up node i can talk to, both ways, itself included. up says how many there are in each
- * group; only the cuts at node i have to be looked at. */
-static guint
-count_reach (const ElectorState *state, guint i, const guint *up)
-{
-  const ElectorNetwork *network = &state->network;
-  ElectorNodeId id = (ElectorNodeId) (i + 1);
-  guint reach = up[network->groups[i]];
-
-  for (guint cut = 0; cut < network->n_cuts; cut++)
-    {
-      ElectorLink link = network->cuts[cut];
-      ElectorNodeId other = link.from == id ? link.to : link.from;
-      gboolean counted = link.to == id && !elector_network_is_open (network, id, other);
-
-      if ((link.from == id || link.to == id) && !counted && network->groups[other - 1] == network->groups[i])
-        reach -= is_up (state, other - 1u);
-    }
-  return reach;
-}
-
-static void
-count_up (const ElectorState *state, guint *up)
-{
-  memset (up, 0, (ELECTOR_MAX_NODES + 1) * sizeof *up);
-  for (guint i = 0; i < state->config->n_nodes; i++)
-    up[state->network.groups[i]] += is_up (state, i);
-}
-
 /* Whether a node is up and can talk with a majority of all nodes, itself included. */
 gboolean
 elector_state_reaches_majority (const ElectorState *state, ElectorNodeId node)
 {
-  guint up[ELECTOR_MAX_NODES + 1];
+  ElectorTopology topology;
 
   if (!is_up (state, node - 1u))
     return FALSE;
   if (elector_network_is_whole (&state->network))
     return elector_state_count_up (state) > state->config->n_nodes / 2;
-  count_up (state, up);
-  return count_reach (state, node - 1u, up) > state->config->n_nodes / 2;
+  ELECTOR_TOPOLOGY_INIT (&topology, state->config, state);
+  return elector_topology_count_reach (&topology, node) > state->config->n_nodes / 2;
 }
 
 static gboolean
 look_for_missing_leader (const ElectorState *state, ElectorFinding *finding)
 {
-  guint up[ELECTOR_MAX_NODES + 1];
+  ElectorTopology topology;
   guint n = state->config->n_nodes, largest = 0;
 
   if (elector_network_is_whole (&state->network)) /* all reach all */
@@ -186,11 +158,11 @@ look_for_missing_leader (const ElectorState *state, ElectorFinding *finding)
       finding->a = elector_state_count_up (state);
       return finding->a <= n / 2 || state->n_leaders > 0;
     }
-  count_up (state, up);
+  ELECTOR_TOPOLOGY_INIT (&topology, state->config, state);
   for (guint i = 0; i < n; i++)
     if (is_up (state, i))
       {
-        guint reach = count_reach (state, i, up);
+        guint reach = elector_topology_count_reach (&topology, i + 1);
 
         if (reach > n / 2 && elector_status_leads (&state->nodes[i].status))
           return TRUE;

@@ -10,6 +10,7 @@ core_sources = files(
   'network.c',
   'node-ids-parse.c',
   'node-ids.c',
+  'node-set.c',
   'node-text.c',
   'parameter.c',
   'property.c',
@@ -20,6 +21,7 @@ core_sources = files(
   'record.c',
   'safety.c',
   'state.c',
+  'topology.c',
   'vocabulary.c',
 )
 

@@ -177,6 +177,12 @@ elector_config_get_settle_time (const ElectorConfig *self)
   return 10 * longest;
 }
 
+ElectorNeed
+elector_config_get_need (const ElectorConfig *self)
+{
+  return self->protocol->get_need != NULL ? self->protocol->get_need (self) : ELECTOR_NEED_UNDECLARED;
+}
+
 /* The place of a word, however it is capitalized, or -1. */
 int
 elector_words_find (const ElectorWords *self, const char *word)

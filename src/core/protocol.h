@@ -47,6 +47,7 @@ struct _ElectorConfig
   const struct ElectorNodeIds *ids;    /* what users call the nodes, and the ring order; NULL: 1 .. n. core/node-ids.h */
   ElectorTime time_unit;               /* for scripts in a lockstep search: the length of a round; otherwise 0 */
   const struct ElectorGiven *given;    /* the state that the nodes begin with, or NULL; core/given.h */
+  gboolean is_trial; /* The steps belong to a fork that only looks ahead; a failure must not affect any other run. */
 };
 
 static inline gboolean
@@ -481,6 +482,17 @@ typedef struct
   int constant;     /* and the rest */
 } ElectorFormula;
 
+/* What an election needs in order to succeed, besides timely messages. The outlook explains a cluster by it. */
+typedef enum
+{
+  ELECTOR_NEED_UNDECLARED,
+  ELECTOR_NEED_ONE_NODE,      /* Any node that is up can come to lead. */
+  ELECTOR_NEED_MAJORITY,      /* A node is connected with a majority of all nodes. */
+  ELECTOR_NEED_RING,          /* All nodes are up, and each reaches the next in the ring order. */
+  ELECTOR_NEED_REVERSED_RING, /* Likewise, the previous. */
+  ELECTOR_NEED_SERVER,        /* A node is connected with node 1, which stores the lease. */
+} ElectorNeed;
+
 /* An algorithm. Whatever is left out has a sensible default; id, name, summary, state_size, persistent_size, messages,
  * timers, steps and step are needed. */
 struct _ElectorProtocol
@@ -563,6 +575,11 @@ struct _ElectorProtocol
   const ElectorValue (*extra_contents)[ELECTOR_MAX_EXTRA_VALUES]; /* like contents, for the extra values; or NULL */
   gboolean loads_log;  /* whether it can begin with given logs; see ELECTOR_INPUT_LOAD */
   gboolean loads_zxid; /* likewise with given zxids */
+
+  ElectorNeed (*get_need) (const ElectorConfig *config); /* NULL: ELECTOR_NEED_UNDECLARED */
+
+  /* Its messages have the fields "origin" and "phase", and are relayed. Captions report each phase, not each hop. */
+  gboolean has_phases;
 };
 
 #define ELECTOR_FIELDS_VALUE 2
@@ -585,6 +602,7 @@ const ElectorRule *elector_config_find_sacrifice (const ElectorConfig *self, Ele
 guint32 elector_config_get_persistent_fields (const ElectorConfig *self);
 ElectorTime elector_config_get_delay_bound (const ElectorConfig *self);
 ElectorTime elector_config_get_settle_time (const ElectorConfig *self);
+ElectorNeed elector_config_get_need (const ElectorConfig *self);
 const char *elector_protocol_get_field_name (const ElectorProtocol *self, ElectorField field);
 char *elector_value_format (const ElectorValue *self, guint32 number);
 

@@ -112,5 +112,6 @@ guint32 elector_state_get_newest_term (const ElectorState *self);
 guint elector_state_count_flights (const ElectorState *self);
 ElectorFinding elector_state_get_worst (const ElectorState *self, ElectorProperty property);
 gboolean elector_state_judges (const ElectorState *self, ElectorProperty property);
+const char *elector_state_explain_vacuous (const ElectorState *self, ElectorProperty property);
 gboolean elector_state_uses_message (const ElectorState *self, guint type);
 char *elector_state_format_headline (const ElectorState *self);

@@ -108,7 +108,7 @@ add_messages (Legend *self, const ElectorProtocol *protocol, const guint8 *meani
 char *
 elector_paper_describe_stage (const ElectorState *state, const ElectorLogGrid *grid)
 {
-  g_autofree char *nodes = elector_describe_state (state);
+  g_autofree char *nodes = elector_describe_state (state, NULL);
   g_autofree char *logs = grid != NULL ? elector_log_grid_describe (grid) : NULL;
 
   return g_strjoin ("\n", nodes, logs, NULL);
@@ -237,7 +237,7 @@ static char *
 describe_lanes (ElectorTrace *trace, ElectorTime since, const ElectorState *end)
 {
   guint first, n = elector_hand_out_find_beats (trace, since, end->time, &first);
-  g_autofree char *standing = elector_describe_standing (end), *until = elector_format_seconds (end->time);
+  g_autofree char *standing = elector_describe_standing (end, NULL), *until = elector_format_seconds (end->time);
   GString *text = g_string_new (_("A timeline with a lane for each node."));
 
   for (guint i = 0; i < MIN (n, MAX_DESCRIBED_EVENTS); i++)

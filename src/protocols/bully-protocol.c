@@ -206,6 +206,12 @@ static const ElectorBeatText beats[] = {
   { .one = NULL },
 };
 
+static ElectorNeed
+get_need (const ElectorConfig *config)
+{
+  return elector_config_has_rule (config, BULLY_RULE_NEEDS_MAJORITY) ? ELECTOR_NEED_MAJORITY : ELECTOR_NEED_ONE_NODE;
+}
+
 const ElectorProtocol elector_bully = {
   .id = "bully",
   .name = N_("Bully"),
@@ -260,6 +266,7 @@ const ElectorProtocol elector_bully = {
   /* It asks only the dead leader, and announces itself to the others. */
   .highest = { "n − 1", 0, 1, -1 },
   .step = elector_bully_step,
+  .get_need = get_need,
   .get_promise = get_promise,
   .get_delay_bound = get_delay_bound,
   .get_settle_time = get_settle_time,

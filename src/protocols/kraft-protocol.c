@@ -128,6 +128,12 @@ get_persistent_fields (const ElectorConfig *config)
          | 1u << ELECTOR_FIELD_LOG_TERM;
 }
 
+static ElectorNeed
+get_need (const ElectorConfig *config)
+{
+  return ELECTOR_NEED_MAJORITY;
+}
+
 const ElectorProtocol elector_kraft = {
   .id = "kraft",
   .name = N_("KRaft"),
@@ -190,6 +196,7 @@ const ElectorProtocol elector_kraft = {
   .vocabulary = "kafka",
   .listing = "kraft_election.py",
   .step = elector_kraft_step,
+  .get_need = get_need,
   .get_persistent_fields = get_persistent_fields,
   .get_delay_bound = get_delay_bound,
 };

@@ -93,6 +93,12 @@ get_promise (const ElectorConfig *config, ElectorProperty property)
   return needs_others && config->n_nodes == 1 ? &alone : &elector_lease.promises[property];
 }
 
+static ElectorNeed
+get_need (const ElectorConfig *config)
+{
+  return ELECTOR_NEED_SERVER;
+}
+
 const ElectorProtocol elector_lease = {
   .id = "lease",
   .name = N_("Lease"),
@@ -138,6 +144,7 @@ const ElectorProtocol elector_lease = {
   .server = N_("API server"),
   .listing = "lease_lock.py",
   .step = elector_lease_step,
+  .get_need = get_need,
   .get_promise = get_promise,
   .get_persistent_fields = get_persistent_fields,
   .get_settle_time = get_settle_time,

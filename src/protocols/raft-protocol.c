@@ -323,6 +323,14 @@ static const ElectorBeatText beats[] = {
   { .one = NULL },
 };
 
+static ElectorNeed
+get_need (const ElectorConfig *config)
+{
+  guint32 without_majority = 1u << RAFT_RULE_LIVE_MAJORITY | 1u << RAFT_RULE_COUNTS_STALE_VOTES;
+
+  return (config->rules & without_majority) != 0 ? ELECTOR_NEED_UNDECLARED : ELECTOR_NEED_MAJORITY;
+}
+
 const ElectorProtocol elector_raft = {
   .id = "raft",
   .name = N_("Raft"),
@@ -403,6 +411,7 @@ const ElectorProtocol elector_raft = {
   .lowest = { "4n − 6", 0, 4, -6 },
   .highest = { "4n − 6", 0, 4, -6 },
   .step = elector_raft_step,
+  .get_need = get_need,
   .get_promise = get_promise,
   .get_persistent_fields = get_persistent_fields,
   .get_spare_messages = get_spare_messages,

@@ -165,6 +165,14 @@ static const ElectorBeatText beats[] = {
   { .one = NULL },
 };
 
+static ElectorNeed
+get_need (const ElectorConfig *config)
+{
+  if (elector_config_has_rule (config, RING_RULE_REPAIR))
+    return ELECTOR_NEED_ONE_NODE;
+  return elector_config_has_rule (config, RING_RULE_DOWNWARDS) ? ELECTOR_NEED_REVERSED_RING : ELECTOR_NEED_RING;
+}
+
 const ElectorProtocol elector_ring = {
   .id = "ring",
   .name = N_("Ring"),
@@ -220,6 +228,7 @@ const ElectorProtocol elector_ring = {
   .lowest = { "3n − 1", 0, 3, -1 },
   .highest = { "2n", 0, 2, 0 },
   .step = elector_ring_step,
+  .get_need = get_need,
   .get_promise = get_promise,
   .get_spare_messages = get_spare_messages,
   .get_delay_bound = get_delay_bound,

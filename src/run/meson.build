@@ -27,7 +27,7 @@ run_resources = gnome.compile_resources('elector-listings',
 )
 
 run_lib = static_library('elector-run', run_sources, run_resources,
-  dependencies: [trace_dep, script_dep, sim_dep],
+  dependencies: trace_dep,
   c_args: [
     '-DELECTOR_PKGDATADIR="@0@"'.format(pkgdatadir),
     '-DELECTOR_VERSION="@0@"'.format(meson.project_version()),
@@ -36,5 +36,5 @@ run_lib = static_library('elector-run', run_sources, run_resources,
 
 run_dep = declare_dependency(
   link_with: run_lib,
-  dependencies: [trace_dep, script_dep, sim_dep],
+  dependencies: trace_dep,
 )

@@ -112,10 +112,12 @@ struct ElectorScript
   GMutex mutex; /* for the rest, and for learning names */
   ElectorConnection *connection;
   GError *failure;
-  guint32 seen_fields;     /* what replies have shown, like shows in ElectorDescription */
-  GHashTable *transitions; /* a set of ElectorTransition */
-  gsize cache_size;        /* in bytes */
-  GHashTable *setups;      /* numbers by GBytes */
+  gboolean has_failed_trial; /* Trials ask the program no more. */
+  int n_waiting;             /* atomic: steps of runs that wait for the mutex */
+  guint32 seen_fields;       /* what replies have shown, like shows in ElectorDescription */
+  GHashTable *transitions;   /* a set of ElectorTransition */
+  gsize cache_size;          /* in bytes */
+  GHashTable *setups;        /* numbers by GBytes */
   ElectorConfig last_config;
   guint32 last_setup;
 

@@ -136,6 +136,14 @@ get_settle_time (const ElectorConfig *config)
   return elector_config_get_settle_time (&base);
 }
 
+static ElectorNeed
+get_need (const ElectorConfig *config)
+{
+  const ElectorConfig *base = &config->protocol->script->base;
+
+  return base->protocol != NULL ? elector_config_get_need (base) : ELECTOR_NEED_UNDECLARED;
+}
+
 ElectorRange
 elector_script_count_rounds (const ElectorConfig *config, ElectorRange duration)
 {
@@ -484,6 +492,7 @@ inherit_traits (ElectorScript *self)
   self->protocol.vocabulary = elector_vocabulary_get_id (elector_config_get_default_vocabulary (&self->base));
   self->protocol.server = base->server;
   self->protocol.is_endless = base->is_endless;
+  self->protocol.has_phases = base->has_phases;
 }
 
 gboolean
@@ -515,6 +524,7 @@ elector_script_build_protocol (ElectorScript *self, const char *id, const char *
     .get_persistent_fields = get_persistent_fields,
     .get_delay_bound = get_delay_bound,
     .get_settle_time = get_settle_time,
+    .get_need = get_need,
     .script = self,
     .source = self->source,
     .get_text = get_text,

@@ -244,20 +244,36 @@ look_up (ElectorScript *self, const ElectorScriptKey *key)
   return g_hash_table_lookup (self->transitions, &reduced);
 }
 
-/* Returns NULL if the step fails. After one failure the program is not asked again, so that it hangs only once. */
+/* Returns NULL if the step fails. After one failure the program is not asked again, so that it hangs only once. A
+ * trial may reach steps that the run never will, so its failure stops only further trials. */
 static ElectorTransition *
 find_transition (ElectorScript *self, const ElectorConfig *config, const ElectorScriptKey *key)
 {
   ElectorTransition *transition = look_up (self, key);
+  g_autoptr (GError) trial_failure = NULL;
 
   if (self->is_transcript)
     g_clear_error (&self->failure);
-  if (transition != NULL || self->failure != NULL)
+  if (transition != NULL || self->failure != NULL || (config->is_trial && self->has_failed_trial))
     return transition;
-  transition = ask (self, config, key, &self->failure);
+  transition = ask (self, config, key, config->is_trial ? &trial_failure : &self->failure);
   if (transition != NULL)
     remember (self, transition);
+  self->has_failed_trial |= trial_failure != NULL && !self->is_transcript;
   return transition;
+}
+
+/* A trial runs in the background, and must not keep the window's own run waiting for more than one step. */
+static void
+lock (ElectorScript *self, gboolean is_trial)
+{
+  while (is_trial && g_atomic_int_get (&self->n_waiting) > 0)
+    g_thread_yield ();
+  if (g_mutex_trylock (&self->mutex))
+    return;
+  g_atomic_int_add (&self->n_waiting, !is_trial);
+  g_mutex_lock (&self->mutex);
+  g_atomic_int_add (&self->n_waiting, -!is_trial);
 }
 
 /* Draws the duration of a timer. A lockstep search counts in rounds, and tries a known number of draws. */
@@ -310,13 +326,12 @@ void
 elector_script_step (gpointer state, const ElectorInput *input, ElectorEffects *effects)
 {
   ElectorScript *self = input->config->protocol->script;
-  g_autoptr (GMutexLocker) locker = NULL;
   ElectorTransition *transition = NULL;
   ElectorScriptKey key;
 
   if (!elector_script_handles (self, input->kind))
     return;
-  locker = g_mutex_locker_new (&self->mutex);
+  lock (self, input->config->is_trial);
   if (self->description.is_stateful)
     elector_script_prepare_seed (state, input->config);
   key = make_key (self, state, input);
@@ -324,9 +339,12 @@ elector_script_step (gpointer state, const ElectorInput *input, ElectorEffects *
   if (transition == NULL)
     {
       effects->node_error.kind = 0;
-      elector_effects_fail (effects, "%s", self->failure->message);
-      return;
+      elector_effects_fail (effects, "%s", self->failure != NULL ? self->failure->message : "the trial failed");
     }
-  transition->is_used = TRUE;
-  apply (self, transition, state, input->config, effects);
+  else
+    {
+      transition->is_used |= !input->config->is_trial;
+      apply (self, transition, state, input->config, effects);
+    }
+  g_mutex_unlock (&self->mutex);
 }

@@ -405,6 +405,7 @@ elector_script_clear_failure (ElectorScript *self)
 {
   g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->mutex);
 
+  self->has_failed_trial = FALSE;
   g_clear_error (&self->failure);
 }
 

@@ -45,27 +45,12 @@ format_node (const ElectorState *state, guint node)
 static char *
 format_nodes (const ElectorState *state, const ElectorNodeSet *set)
 {
-  g_autoptr (GString) list = g_string_new (NULL);
-  g_autofree char *last = NULL;
-  guint n = 0;
+  g_autofree char *list = elector_node_set_format (set, state->config, MAX_ITEMS);
 
-  for (guint node = 1; node <= state->config->n_nodes && last == NULL; node++)
-    {
-      const char *name = elector_config_name_node (state->config, node);
-
-      if (!elector_node_set_has (set, node))
-        continue;
-      if (set->n == 1)
-        return format_node (state, node);
-      if (++n == set->n)
-        last = g_strdup (name);
-      else if (n > MAX_ITEMS)
-        last = g_strdup_printf (_ ("%u others"), set->n - MAX_ITEMS);
-      else
-        g_string_append_printf (list, "%s%s", n > 1 ? ", " : "", name);
-    }
-  /* Translators: a list of nodes with commas, and the last node */
-  return g_strdup_printf (_ ("nodes %s and %s"), list->str, last);
+  if (set->n == 1)
+    return format_node (state, elector_node_set_get_first (set));
+  /* Translators: a list like "1, 2 and 4" */
+  return g_strdup_printf (_ ("nodes %s"), list);
 }
 
 /* --- A node --- */
@@ -374,19 +359,31 @@ add_others (GString *text, const ElectorState *state)
     }
 }
 
+/* An outlook explains the lack of one common leader by itself, unless that breaks a guarantee. */
 static void
-add_violations (GString *text, const ElectorState *state)
+add_violations (GString *text, const ElectorState *state, const ElectorOutlook *outlook)
 {
   ElectorProperty wrong[ELECTOR_N_PROPERTIES];
   guint n = elector_state_list_wrong (state, wrong);
 
   for (guint i = 0; i < n; i++)
-    if (state->judge.findings[wrong[i]].verdict >= ELECTOR_VERDICT_BROKEN)
+    if (state->judge.findings[wrong[i]].verdict >= ELECTOR_VERDICT_BROKEN
+        && (outlook == NULL || wrong[i] > ELECTOR_PROPERTY_AVAILABILITY
+            || state->judge.findings[wrong[i]].verdict == ELECTOR_VERDICT_BROKEN_PROMISE))
       take (text, elector_finding_format (&state->judge.findings[wrong[i]], wrong[i], state->config));
 }
 
 char *
-elector_describe_standing (const ElectorState *state)
+elector_describe_outlook (const ElectorOutlook *outlook, const ElectorConfig *config)
+{
+  g_autofree char *remedy = elector_outlook_format_remedy (outlook, config);
+
+  /* Translators: sentences on whether the cluster works, and a command like "Recover Node 1" */
+  return remedy != NULL ? g_strdup_printf (_ ("%s Remedy: %s."), outlook->text, remedy) : g_strdup (outlook->text);
+}
+
+char *
+elector_describe_standing (const ElectorState *state, const ElectorOutlook *outlook)
 {
   GString *roles = g_string_new (NULL);
   GString *text = g_string_new (NULL);
@@ -394,20 +391,22 @@ elector_describe_standing (const ElectorState *state)
   add_leaders (roles, state);
   add_others (roles, state);
   take (text, finish (state, roles));
+  if (outlook != NULL)
+    take (text, elector_describe_outlook (outlook, state->config));
   take (text, elector_describe_links (state));
   if (state->config->start == 0) /* A run from logs is not monitored. */
-    add_violations (text, state);
+    add_violations (text, state, outlook);
   return g_string_free (text, FALSE);
 }
 
 char *
-elector_describe_state (const ElectorState *state)
+elector_describe_state (const ElectorState *state, const ElectorOutlook *outlook)
 {
   guint n_omitted = state->config->n_nodes - MIN (state->config->n_nodes, MAX_ITEMS);
   g_autofree char *messages = elector_describe_messages (state);
   GString *text = g_string_new (NULL);
 
-  take (text, elector_describe_standing (state));
+  take (text, elector_describe_standing (state, outlook));
   for (guint node = 1; node + n_omitted <= state->config->n_nodes; node++)
     {
       g_autofree char *role = elector_describe_role (state, (ElectorNodeId) node);

@@ -8,6 +8,7 @@
 #pragma once
 
 #include "core/state.h"
+#include "outlook/outlook.h"
 
 /* "Node 3, Follower" */
 char *elector_describe_role (const ElectorState *state, ElectorNodeId node);
@@ -24,11 +25,15 @@ char *elector_describe_links (const ElectorState *state);
 /* "In flight: RequestVote from node 2 to nodes 1 and 3." It is empty if no message is in flight. */
 char *elector_describe_messages (const ElectorState *state);
 
-/* Where things stand: who leads in which term, who campaigns, who is down, the links, and what is violated. */
-char *elector_describe_standing (const ElectorState *state);
+/* Whether the cluster works, why not, and the remedy. */
+char *elector_describe_outlook (const ElectorOutlook *outlook, const ElectorConfig *config);
+
+/* Where things stand: who leads in which term, who campaigns, who is down, the outlook unless it is NULL, the links,
+ * and what is violated. */
+char *elector_describe_standing (const ElectorState *state, const ElectorOutlook *outlook);
 
 /* All of the above, a line for each: where things stand, the nodes, and the messages. */
-char *elector_describe_state (const ElectorState *state);
+char *elector_describe_state (const ElectorState *state, const ElectorOutlook *outlook);
 
 /* Fills wrong, which has room for ELECTOR_N_PROPERTIES, with the properties that do not hold and are worth reporting,
  * the worst first. Returns their number. */

@@ -33,10 +33,20 @@ elector_simulation_intervene (ElectorSimulation *self, const ElectorFault *fault
 }
 
 static gboolean
-intervene_at_end (ElectorSimulation *self, const ElectorFault *fault)
+apply_faults (ElectorRun *run, const ElectorFault *faults, guint n_faults)
+{
+  gboolean happened = FALSE;
+
+  for (guint i = 0; i < n_faults; i++)
+    happened |= elector_run_intervene (run, &faults[i]);
+  return happened;
+}
+
+static gboolean
+intervene_at_end (ElectorSimulation *self, const ElectorFault *faults, guint n_faults)
 {
   elector_branch_get_cursor (elector_branches_get_current (self->branches)); /* counts events: quick at the end */
-  if (!elector_run_intervene (self->run, fault))
+  if (!apply_faults (self->run, faults, n_faults))
     return FALSE;
   elector_branches_note_intervention (self->branches);
   elector_simulation_forget_ahead (self);
@@ -46,13 +56,13 @@ intervene_at_end (ElectorSimulation *self, const ElectorFault *fault)
 
 /* The run is not repeated up to the cursor if it is seen there that nothing would change. */
 static gboolean
-intervene_in_past (ElectorSimulation *self, const ElectorFault *fault)
+intervene_in_past (ElectorSimulation *self, const ElectorFault *faults, guint n_faults)
 {
   const ElectorPlace *cursor = elector_branch_get_cursor (elector_branches_get_current (self->branches));
-  g_autoptr (ElectorRun) run = elector_network_would_change (&self->state.network, fault)
+  g_autoptr (ElectorRun) run = n_faults > 1 || elector_network_would_change (&self->state.network, faults)
                                  ? elector_run_new_until (self->run, cursor) : NULL;
 
-  if (run == NULL || !elector_run_intervene (run, fault))
+  if (run == NULL || !apply_faults (run, faults, n_faults))
     return FALSE;
   elector_branches_fork (self->branches, run);
   elector_simulation_show (self, elector_trace_get_length (elector_run_get_trace (run)), elector_run_get_time (run));
@@ -65,12 +75,20 @@ intervene_in_past (ElectorSimulation *self, const ElectorFault *fault)
 gboolean
 elector_simulation_intervene_here (ElectorSimulation *self, const ElectorFault *fault)
 {
+  return elector_simulation_intervene_together (self, fault, 1);
+}
+
+/* Likewise several faults, which one undo takes back. */
+gboolean
+elector_simulation_intervene_together (ElectorSimulation *self, const ElectorFault *faults, guint n_faults)
+{
   gboolean happened;
 
   if (elector_run_is_recorded (self->run))
     return FALSE;
   elector_simulation_update (self);
-  happened = elector_simulation_is_at_end (self) ? intervene_at_end (self, fault) : intervene_in_past (self, fault);
+  happened = elector_simulation_is_at_end (self) ? intervene_at_end (self, faults, n_faults)
+                                                 : intervene_in_past (self, faults, n_faults);
   if (happened)
     elector_simulation_schedule (self);
   return happened;

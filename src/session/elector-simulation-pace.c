@@ -84,13 +84,8 @@ elector_simulation_get_beat (ElectorSimulation *self)
 {
   const ElectorBeats *beats = elector_simulation_get_beats (self);
   guint n = elector_simulation_count_beats (self);
-  const ElectorBeat *beat = n > 0 ? elector_beats_get (beats, n - 1) : NULL;
 
-  if (beat == NULL || elector_beat_has_lasted (beat)
-      || (beat->last_time <= self->state.time && elector_beat_get_last_record (beat) < self->state_position))
-    return beat;
-  elector_beats_cut (beats, beat, self->state_position, &self->beat);
-  return &self->beat;
+  return n > 0 ? elector_beats_get_until (beats, n - 1, self->state_position, &self->beat) : NULL;
 }
 
 /* The position of the step that is told at the cursor: that of the beat; or the last one of another event, when

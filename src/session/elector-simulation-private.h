@@ -12,6 +12,18 @@
 #define ELECTOR_SIMULATION_BUDGET_USEC 12000
 #define ELECTOR_SIMULATION_BUDGET_STEPS 64
 
+/* The outlook at the cursor; see elector-simulation-outlook.c. */
+typedef struct
+{
+  ElectorOutlook *outlook;   /* or NULL */
+  GCancellable *pending;     /* of the job that is making one, or NULL */
+  gboolean is_wanted;        /* The members below describe what outlook or pending is for. */
+  guint position;            /* No fault lies between the start of the job and this position. */
+  ElectorTime since;
+  guint64 leader_changes;
+  guint n_leaders;
+} ElectorForecast;
+
 struct _ElectorSimulation
 {
   GObject parent_instance;
@@ -37,6 +49,9 @@ struct _ElectorSimulation
   gboolean late;    /* it cannot keep up with the speed */
   gint64 late_real; /* when that was found last */
   gboolean low_power; /* see elector_simulation_set_low_power() */
+  gboolean dozes;     /* see elector_simulation_set_dozes() */
+  gint64 stirred;     /* the real time of the last input or key event */
+  guint n_stirring;   /* how many key events had begun then */
   guint timer;
   guint idle;          /* pending if the main loop has not been idle since the last tick */
   gint64 yields_until; /* the real time up to which ticks wait for that, or 0 */
@@ -61,6 +76,8 @@ struct _ElectorSimulation
 
   ElectorTime difference; /* where the run first differs from the one it is compared with, or NEVER */
 
+  ElectorForecast forecast;
+
   gboolean forgets; /* as was last told */
   gboolean failed;  /* the cursor is at a step that has failed */
 };
@@ -71,6 +88,7 @@ void elector_simulation_schedule (ElectorSimulation *self);
 gboolean elector_simulation_run_to (ElectorSimulation *self, ElectorRun *run, ElectorTime target, gint64 deadline);
 void elector_simulation_watch (ElectorSimulation *self);
 void elector_simulation_forget_ahead (ElectorSimulation *self);
+void elector_simulation_forget_outlook (ElectorSimulation *self);
 gboolean elector_simulation_follow_pace (ElectorSimulation *self, double seconds, ElectorTime *time);
 ElectorTime elector_simulation_find_pause (ElectorSimulation *self);
 gboolean elector_simulation_can_step_back (ElectorSimulation *self);

@@ -15,6 +15,9 @@
 #define LOW_POWER_MSEC_MIN 50
 #define LOW_POWER_MSEC_MAX 500
 
+/* After so long without input or a key event, a simulation that dozes enters low-power mode. */
+#define DOZE_USEC (5 * (gint64) G_USEC_PER_SEC)
+
 /* How long playback waits for the main loop to become idle; see elector_simulation_tick(). */
 #define YIELD_USEC 40000
 
@@ -28,7 +31,8 @@ enum
   PROP_LATE,
   PROP_FORGETS,
   PROP_LOW_POWER,
-  PROP_ERROR
+  PROP_ERROR,
+  PROP_OUTLOOK
 };
 
 static void elector_simulation_player_init (ElectorPlayerInterface *iface);
@@ -50,6 +54,7 @@ elector_simulation_dispose (GObject *object)
   g_clear_handle_id (&self->timer, g_source_remove);
   g_clear_handle_id (&self->idle, g_source_remove);
   elector_simulation_forget_ahead (self);
+  elector_simulation_forget_outlook (self);
   g_clear_object (&self->run);
   if (self->branches != NULL)
     g_signal_handlers_disconnect_by_data (self->branches, self);
@@ -83,6 +88,9 @@ elector_simulation_get_property (GObject *object, guint prop_id, GValue *value, 
       break;
     case PROP_ERROR:
       g_value_set_boxed (value, elector_simulation_get_error (self));
+      break;
+    case PROP_OUTLOOK:
+      g_value_set_pointer (value, self->forecast.outlook);
       break;
     case ELECTOR_PLAYER_PROP_PACE:
       g_value_set_double (value, self->pace);
@@ -173,6 +181,7 @@ elector_simulation_class_init (ElectorSimulationClass *klass)
                                    g_param_spec_boolean ("low-power", NULL, NULL, FALSE, readable));
   g_object_class_install_property (object_class, PROP_ERROR,
                                    g_param_spec_boxed ("error", NULL, NULL, G_TYPE_ERROR, readable));
+  g_object_class_install_property (object_class, PROP_OUTLOOK, g_param_spec_pointer ("outlook", NULL, NULL, readable));
   elector_player_override_properties (object_class);
 
   g_signal_new ("branched", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
@@ -288,6 +297,7 @@ elector_simulation_show (ElectorSimulation *self, guint position, ElectorTime ti
   g_set_object (&self->run, run);
   self->difference = ELECTOR_NEVER;
   elector_simulation_forget_ahead (self);
+  elector_simulation_forget_outlook (self);
   elector_state_clear (&self->state);
   elector_state_init (&self->state, elector_trace_get_config (trace), elector_scenario_get_network (scenario));
   self->state_position = G_MAXUINT;
@@ -572,7 +582,8 @@ elector_simulation_schedule (ElectorSimulation *self)
     msec = get_paced_wait (self, next);
   else if (next != ELECTOR_NEVER)
     msec = (double) (next - self->state.time) / self->speed / ELECTOR_MSEC;
-  self->timer = g_timeout_add ((guint) CLAMP (msec, TIMER_MSEC_MIN, TIMER_MSEC_MAX), timer_cb, self);
+  self->timer = g_timeout_add ((guint) CLAMP (msec, self->low_power ? LOW_POWER_MSEC_MIN : TIMER_MSEC_MIN, TIMER_MSEC_MAX),
+                               timer_cb, self);
 }
 
 /* Lets a run go on to target. Returns FALSE if it is left on the way, because the real time has passed deadline. */
@@ -598,8 +609,21 @@ note_late (ElectorSimulation *self, gboolean late)
 }
 
 static void
+doze (ElectorSimulation *self)
+{
+  guint n_begun = elector_simulation_count_beats (self);
+
+  if (n_begun != self->n_stirring)
+    elector_simulation_stir (self);
+  self->n_stirring = n_begun;
+  if (self->clock (self->clock_data) - self->stirred > DOZE_USEC)
+    elector_simulation_set_low_power (self, TRUE);
+}
+
+static void
 change_playing (ElectorSimulation *self, gboolean playing)
 {
+  elector_simulation_stir (self);
   self->playing = playing;
   self->resumed = self->state.time;
   rebase (self);
@@ -665,6 +689,8 @@ elector_simulation_update (ElectorSimulation *self)
     }
   elector_simulation_move (self, elector_trace_find_time (elector_run_get_trace (self->run), target), target);
   note_late (self, !reached);
+  if (self->dozes)
+    doze (self);
   if (!reached)
     rebase (self);
   if ((reached && ends) || self->failed)
@@ -760,6 +786,23 @@ void
 elector_simulation_set_low_power (ElectorSimulation *self, gboolean low_power)
 {
   note (self, &self->low_power, low_power, "low-power");
+}
+
+/* Whether it enters low-power mode by itself when there has been no key event and no input for a while. */
+void
+elector_simulation_set_dozes (ElectorSimulation *self, gboolean dozes)
+{
+  elector_simulation_stir (self);
+  self->dozes = dozes;
+}
+
+/* Notes that the user does something, which ends a doze. */
+void
+elector_simulation_stir (ElectorSimulation *self)
+{
+  self->stirred = self->clock (self->clock_data);
+  if (self->dozes)
+    elector_simulation_set_low_power (self, FALSE);
 }
 
 /* For tests: another source of real time. */

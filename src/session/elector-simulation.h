@@ -9,6 +9,7 @@
 
 #include "core/fault.h"
 #include "core/state.h"
+#include "outlook/outlook.h"
 #include "run/elector-branches.h"
 #include "session/elector-player.h"
 #include "trace/beats.h"
@@ -26,7 +27,8 @@ typedef gboolean (*ElectorRelay) (const ElectorFault *fault, gpointer user_data)
 /* An ElectorPlayer. Properties: "scenario" (set it to start anew), "trace" (changes with the run), "late" (boolean: the
  * chosen speed is more than this computer manages), "forgets" (boolean: the beginning of the run is not kept any more),
  * "low-power" (boolean: views must not ask for a move in every frame),
- * "error" (GError: of the step that has failed at the cursor, or NULL; the cursor cannot pass it).
+ * "error" (GError: of the step that has failed at the cursor, or NULL; the cursor cannot pass it),
+ * "outlook" (pointer: notified when elector_simulation_get_outlook() has a new one).
  * Signal "branched" (): an intervention has made a branch. */
 ElectorSimulation *elector_simulation_new (ElectorScenario *scenario);
 
@@ -50,6 +52,8 @@ void elector_simulation_set_stop (ElectorSimulation *self, ElectorTime stop);
 void elector_simulation_set_waits (ElectorSimulation *self, gboolean waits);
 gboolean elector_simulation_get_low_power (ElectorSimulation *self);
 void elector_simulation_set_low_power (ElectorSimulation *self, gboolean low_power);
+void elector_simulation_set_dozes (ElectorSimulation *self, gboolean dozes);
+void elector_simulation_stir (ElectorSimulation *self);
 void elector_simulation_set_clock (ElectorSimulation *self, ElectorClock clock, gpointer user_data);
 void elector_simulation_update (ElectorSimulation *self);
 void elector_simulation_tick (ElectorSimulation *self);
@@ -58,6 +62,7 @@ const ElectorState *elector_simulation_get_state (ElectorSimulation *self);
 const ElectorNetwork *elector_simulation_get_network (ElectorSimulation *self);
 const GError *elector_simulation_get_error (ElectorSimulation *self);
 guint elector_simulation_get_position (ElectorSimulation *self);
+const ElectorOutlook *elector_simulation_get_outlook (ElectorSimulation *self);
 
 const ElectorBeats *elector_simulation_get_beats (ElectorSimulation *self);
 guint elector_simulation_count_beats (ElectorSimulation *self);
@@ -73,6 +78,7 @@ void elector_simulation_seek_time (ElectorSimulation *self, ElectorTime time);
 void elector_simulation_set_relay (ElectorSimulation *self, ElectorRelay relay, gpointer user_data);
 gboolean elector_simulation_intervene (ElectorSimulation *self, const ElectorFault *fault);
 gboolean elector_simulation_intervene_here (ElectorSimulation *self, const ElectorFault *fault);
+gboolean elector_simulation_intervene_together (ElectorSimulation *self, const ElectorFault *faults, guint n_faults);
 gboolean elector_simulation_toggle_crash (ElectorSimulation *self, ElectorNodeId node);
 
 ElectorBranches *elector_simulation_get_branches (ElectorSimulation *self);

@@ -14,6 +14,22 @@ elector_tools_toggle_pause (ElectorSimulation *simulation, ElectorNodeId node)
   return elector_simulation_intervene (simulation, &fault);
 }
 
+/* Sends a write to the nodes that are up, each in its turn. Where nodes do not forward writes, the leaders take turns. */
+gboolean
+elector_tools_write (ElectorSimulation *simulation)
+{
+  const ElectorState *state = elector_simulation_get_state (simulation);
+  gboolean needs_leader = state->config->protocol->write_message == 0 && state->n_leaders > 0;
+  ElectorNodeId nodes[ELECTOR_MAX_NODES];
+  guint n = 0;
+
+  for (guint i = 0; i < state->config->n_nodes; i++)
+    if ((needs_leader ? elector_status_leads : elector_status_is_up) (&state->nodes[i].status))
+      nodes[n++] = (ElectorNodeId) (i + 1);
+  return elector_simulation_intervene (
+    simulation, &(ElectorFault) { .kind = ELECTOR_FAULT_WRITE, .node = n > 0 ? nodes[state->client.asked % n] : 1 });
+}
+
 ElectorLinkState
 elector_tools_get_link (const ElectorNetwork *network, ElectorNodeId from, ElectorNodeId to)
 {
@@ -100,4 +116,20 @@ elector_tools_name_message (const ElectorState *state, guint slot, ElectorFault 
 
       fault->ordinal += other->from == flight->from && other->to == flight->to && other->type == flight->type && is_before;
     }
+}
+
+/* Repeats the interventions in the scenario that parts describe, and takes parts over. The title and the description
+ * were about another system, and are dropped. */
+void
+elector_tools_repeat_with (ElectorSimulation *simulation, ElectorScenarioParts *parts)
+{
+  g_autoptr (ElectorScenario) scenario = NULL;
+  gboolean playing = elector_simulation_get_playing (simulation);
+
+  g_clear_pointer (&parts->title, g_free);
+  g_clear_pointer (&parts->description, g_free);
+  g_clear_pointer (&parts->tag, g_free);
+  scenario = elector_scenario_new (parts);
+  elector_simulation_repeat_in (simulation, scenario);
+  elector_simulation_set_playing (simulation, playing);
 }

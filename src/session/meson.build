@@ -10,6 +10,7 @@ session_sources = files(
   'elector-showdown.c',
   'elector-simulation-branches.c',
   'elector-simulation-moves.c',
+  'elector-simulation-outlook.c',
   'elector-simulation-pace.c',
   'elector-simulation.c',
   'fault-tools.c',

@@ -63,7 +63,7 @@ fits (const ElectorBeats *self, const ElectorBeatText *text, guint *step)
 }
 
 static const ElectorBeatText *
-find_text (const ElectorBeats *self, guint *step)
+find_text (ElectorBeats *self, guint *step)
 {
   const ElectorBeatText *text = self->state.config->protocol->beats;
 
@@ -138,6 +138,23 @@ is_latest (const ElectorBeats *self, const ElectorBeat *beat)
   return i > 0 && self->list->pdata[i - 1] == beat;
 }
 
+/* The nodes reach a phase at different times, but it is one key event, until a node wins or a fault comes. A node that
+ * was in that phase already begins a new election. */
+static ElectorBeat *
+find_phase (const ElectorBeats *self, const ElectorBeatText *text)
+{
+  for (guint i = self->list->len; i > 0; i--)
+    {
+      ElectorBeat *beat = self->list->pdata[i - 1];
+
+      if (beat->text == text)
+        return elector_node_set_has (&beat->nodes, self->event.head->node) ? NULL : beat;
+      if (beat->crowns || elector_beat_is_common (beat) || beat->time < self->up_since[self->event.head->node])
+        break;
+    }
+  return NULL;
+}
+
 /* The beat to which the event belongs, told by the same sentence, or NULL. Nothing is said twice in a row. What
  * somebody brings about happens one after the other. A caption has the time of its first event, so a node joins it only
  * if it has been up since then. */
@@ -153,7 +170,8 @@ find_beat (const ElectorBeats *self, const ElectorBeatText *text, guint step, gu
       ElectorBeat *beat = self->all->pdata[i - 1];
       gboolean follows = !elector_record_is_fault (event->head) || is_latest (self, beat);
 
-      if (beat->time < self->up_since[event->head->node])
+      if (beat->time < self->up_since[event->head->node]
+          || (event->head->kind == ELECTOR_RECORD_CAMPAIGN && beat->time < event->head->time))
         continue;
       if (beat->text == text && beat->term == term && (!names_peers (text) || elector_node_set_has (&beat->peers, peer))
           && (step == 0 || elector_beat_has_numbers (beat, elector_trace_get_record (self->trace, step)))
@@ -196,7 +214,7 @@ begin_beat (ElectorBeats *self, const ElectorBeatText *text, guint step, guint32
   ElectorBeat *beat;
 
   if (starts)
-    elector_beats_fold_rounds (self);
+    elector_beats_fold_rounds (self, event->head->node, term);
   beat = elector_beats_add (self, text, event->head->time, event->position);
   beat->n_events = 0;
   if (step != 0)
@@ -221,11 +239,23 @@ elector_beats_tell_event (ElectorBeats *self)
   const ElectorBeatText *text = find_text (self, &step);
   ElectorBeat *beat;
 
-  if (text == NULL && head->kind == ELECTOR_RECORD_RECOVER)
-    elector_beats_tell (self, ELECTOR_BEAT_RETURNS, event->position, head->node, ELECTOR_NO_NODE);
+  if (event->relays && event->question != NULL)
+    elector_beats_note_messages (self, event->question);
   if (text == NULL || *text->one == '\0' || is_late (self))
-    return;
-  beat = find_beat (self, text, step, term, head->peer);
+    {
+      /* What the user does gets a caption, even if the algorithm has no words for it. */
+      if (head->kind == ELECTOR_RECORD_RECOVER)
+        elector_beats_tell (self, ELECTOR_BEAT_RETURNS, event->position, head->node, ELECTOR_NO_NODE);
+      else if (head->kind == ELECTOR_RECORD_CAMPAIGN)
+        elector_beats_tell (self, ELECTOR_BEAT_CAMPAIGN, event->position, head->node, ELECTOR_NO_NODE);
+      else if (head->kind == ELECTOR_RECORD_TRANSFER)
+        elector_beats_tell (self, ELECTOR_BEAT_TRANSFER, event->position, head->node, head->peer);
+      return;
+    }
+  if (event->begins_phase && !elector_record_is_fault (head))
+    beat = find_phase (self, text);
+  else
+    beat = find_beat (self, text, step, term, head->peer);
   if (beat == NULL)
     beat = begin_beat (self, text, step, term);
   g_hash_table_insert (self->events, GUINT_TO_POINTER (event->position), beat);

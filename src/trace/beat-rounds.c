@@ -2,78 +2,84 @@
 
 #include "trace/beats-private.h"
 
-#include <string.h>
+/* A node's attempts to win are reported so often, and so many terms. The rest share one sentence. */
+#define ATTEMPTS_TOLD 2
+#define TERMS_TOLD 4
 
-/* Rounds of an election that go the same way are told as often; the rest of them share one sentence. */
-#define ROUNDS_TOLD 2
+/* So many key events are searched for the beginning of the attempts. */
+#define MAX_LOOK_BACK 200
 
-/* A round with more beats is like no other. */
-#define MAX_ROUND 8
-
-/* What the algorithm did since somebody last won or the system was touched, the newest first. */
-typedef struct
+/* Whether it stands for repeated attempts to win. */
+gboolean
+elector_beat_repeats (const ElectorBeat *self)
 {
-  guint n;
-  guint indexes[(ROUNDS_TOLD + 1) * MAX_ROUND]; /* in the list */
-  ElectorBeat *rounds;                          /* the beat that tells several rounds already, or NULL */
-  guint n_after;                                /* how many beats come after it */
-} Past;
-
-static gboolean
-tells_rounds (const ElectorBeat *beat)
-{
-  for (guint kind = ELECTOR_BEAT_ROUND; kind <= ELECTOR_BEAT_TERM_ROUNDS; kind++)
-    if (elector_beat_is (beat, kind))
-      return TRUE;
-  return FALSE;
+  return self->text >= &elector_common_beats[ELECTOR_BEAT_ROUND]
+         && self->text <= &elector_common_beats[ELECTOR_BEAT_TERM_ROUNDS];
 }
 
-static void
-look_back (const ElectorBeats *self, Past *past)
+/* Returns the index of the first key event since a node last won, the system was touched, or attempts were folded. */
+static guint
+find_beginning (const ElectorBeats *self)
 {
-  *past = (Past) { 0 };
-  for (guint i = self->list->len; i > 0 && past->n < G_N_ELEMENTS (past->indexes); i--)
-    {
-      ElectorBeat *beat = self->list->pdata[i - 1];
+  guint i = self->list->len;
 
-      if (elector_beat_is (beat, ELECTOR_BEAT_NO_LEADER) || elector_beat_is (beat, ELECTOR_BEAT_NO_MAJORITY_LEADER)
-          || elector_beat_is (beat, ELECTOR_BEAT_DISAGREE))
+  for (; i > 0 && self->list->len - i < MAX_LOOK_BACK; i--)
+    {
+      const ElectorBeat *beat = self->list->pdata[i - 1];
+
+      if (!elector_beat_is (beat, ELECTOR_BEAT_NO_LEADER) && !elector_beat_is (beat, ELECTOR_BEAT_NO_MAJORITY_LEADER)
+          && !elector_beat_is (beat, ELECTOR_BEAT_DISAGREE) && (beat->crowns || elector_beat_is_common (beat)))
+        break;
+    }
+  return i;
+}
+
+/* Returns the index of the first attempt from begin on that is one too many, or the length of the list. */
+static guint
+find_first_repetition (const ElectorBeats *self, guint begin)
+{
+  guint8 attempts[ELECTOR_MAX_NODES + 1] = { 0 };
+  guint32 term = 0;
+  guint n_terms = 0;
+
+  for (guint i = begin; i < self->list->len; i++)
+    {
+      const ElectorBeat *beat = self->list->pdata[i];
+      gboolean repeats = FALSE;
+
+      if (!beat->starts)
         continue;
-      if (past->rounds == NULL && tells_rounds (beat))
-        {
-          past->rounds = beat;
-          past->n_after = past->n;
-          continue;
-        }
-      if (beat->crowns || elector_beat_is_common (beat))
-        return;
-      past->indexes[past->n++] = i - 1;
+      for (guint node = 1; node <= self->state.config->n_nodes; node++)
+        repeats |= elector_node_set_has (&beat->nodes, node) && ++attempts[node] > ATTEMPTS_TOLD;
+      n_terms += beat->term > term;
+      term = MAX (term, beat->term);
+      if (repeats || n_terms > TERMS_TOLD)
+        return i;
     }
+  return self->list->len;
 }
 
-/* Whether the last length beats say the same of the same nodes as those before them, and those before these. How a
- * round begins may be told in other words. */
+/* Whether the attempts from begin on have failed for good: a newer term begins, or one of their nodes starts again. */
 static gboolean
-repeats (const ElectorBeats *self, const Past *past, guint length)
+are_over (const ElectorBeats *self, guint begin, ElectorNodeId starter, guint32 term)
 {
-  if (past->n < (ROUNDS_TOLD + 1) * length || (past->rounds != NULL && past->n_after != length)
-      || !((const ElectorBeat *) self->list->pdata[past->indexes[length - 1]])->starts)
-    return FALSE;
-  for (guint i = length; i < (ROUNDS_TOLD + 1) * length; i++)
-    {
-      const ElectorBeat *beat = self->list->pdata[past->indexes[i]];
-      const ElectorBeat *last = self->list->pdata[past->indexes[i % length]];
+  gboolean has_attempt = FALSE, is_newer = TRUE;
 
-      if ((i % length != length - 1 && beat->text != last->text)
-          || memcmp (&beat->nodes, &last->nodes, sizeof beat->nodes) != 0)
-        return FALSE;
+  for (guint i = begin; i < self->list->len; i++)
+    {
+      const ElectorBeat *beat = self->list->pdata[i];
+
+      if (beat->starts && elector_node_set_has (&beat->nodes, starter))
+        return TRUE;
+      has_attempt |= beat->starts;
+      is_newer &= !beat->starts || term > beat->term;
     }
-  return TRUE;
+  return has_attempt && is_newer;
 }
 
 /* Puts one beat in the place of all from begin on, or adds them to the one that stands there already. */
 static void
-tell_together (ElectorBeats *self, guint begin, ElectorBeat *rounds)
+tell_together (ElectorBeats *self, guint begin, ElectorBeat *rounds, guint32 next_term)
 {
   const ElectorBeat *first = self->list->pdata[begin], *last = self->list->pdata[self->list->len - 1];
   guint32 term = first->term, newest = first->term;
@@ -104,7 +110,8 @@ tell_together (ElectorBeats *self, guint begin, ElectorBeat *rounds)
   rounds->sentence = NULL;
   rounds->n_events += n;
   rounds->last_time = last->last_time;
-  if (term != 0)
+  /* With pre-vote, attempts raise no term, and the node's term may well have a leader. */
+  if (rounds->term != 0 && next_term > rounds->term)
     {
       rounds->numbers[1] = newest;
       rounds->text = &elector_common_beats[newest == rounds->term ? ELECTOR_BEAT_TERM_ROUND
@@ -118,20 +125,18 @@ tell_together (ElectorBeats *self, guint begin, ElectorBeat *rounds)
   g_ptr_array_set_size (self->list, (int) begin);
 }
 
-/* A new round is about to begin: tells the one before it shortly if it went like those before it. */
+/* A node is about to start an election in a term. Folds the failed attempts before it, if they have become repetitive. */
 void
-elector_beats_fold_rounds (ElectorBeats *self)
+elector_beats_fold_rounds (ElectorBeats *self, ElectorNodeId starter, guint32 term)
 {
-  Past past;
+  guint begin = find_beginning (self);
+  ElectorBeat *rounds = begin > 0 && elector_beat_repeats (self->list->pdata[begin - 1]) ? self->list->pdata[begin - 1] : NULL;
 
   /* The winner may be missing. */
   if (elector_trace_is_partial (self->trace))
     return;
-  look_back (self, &past);
-  for (guint length = 1; length <= MAX_ROUND; length++)
-    if (repeats (self, &past, length))
-      {
-        tell_together (self, past.indexes[length - 1], past.rounds);
-        return;
-      }
+  if (rounds == NULL)
+    begin = find_first_repetition (self, begin);
+  if (are_over (self, begin, starter, term))
+    tell_together (self, begin, rounds, term);
 }

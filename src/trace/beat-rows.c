@@ -6,12 +6,12 @@
 
 #include <string.h>
 
-/* Shows the first n beats of a trace, without the first n_skipped. n_told have begun, and the last of them is told now,
- * as now says; the others are still to come. Only those that contain text, whatever the case. What has not changed
- * keeps its rows. */
+/* Shows the first n beats of a trace, without the first n_skipped. n_told have begun, and the last of them is told now;
+ * the others are still to come. One that has begun reports only the first position records. Only those that contain
+ * text, whatever the case. What has not changed keeps its rows. */
 void
 elector_beat_rows_show (GListStore *rows, const ElectorBeats *beats, guint n_skipped, guint n, guint n_told,
-                        const ElectorBeat *now, const char *text)
+                        guint position, const char *text)
 {
   ElectorTrace *trace = elector_beats_get_trace (beats);
   guint before = g_list_model_get_n_items (G_LIST_MODEL (rows)), kept = 0;
@@ -20,7 +20,8 @@ elector_beat_rows_show (GListStore *rows, const ElectorBeats *beats, guint n_ski
 
   for (guint i = n_skipped; i < n; i++)
     {
-      const ElectorBeat *beat = i + 1 == n_told ? now : elector_beats_get (beats, i);
+      ElectorBeat part;
+      const ElectorBeat *beat = elector_beats_get_until (beats, i, i < n_told ? position : G_MAXUINT, &part);
       const char *sentence = elector_beat_get_sentence (beat, elector_trace_get_config (trace));
       g_autofree char *folded = *wanted != '\0' ? g_utf8_casefold (sentence, -1) : NULL;
       g_autoptr (ElectorTraceItem) item = NULL;

@@ -7,6 +7,6 @@
 #include "trace/elector-trace-item.h"
 
 void elector_beat_rows_show (GListStore *rows, const ElectorBeats *beats, guint n_skipped, guint n, guint n_told,
-                             const ElectorBeat *now, const char *text);
+                             guint position, const char *text);
 void elector_beat_rows_show_only (GListStore *rows, GPtrArray *beats, ElectorTrace *trace);
 GListModel *elector_beat_rows_open (GListStore *rows, ElectorTraceItem *item, ElectorTrace *trace);

@@ -4,6 +4,7 @@
  * and from the comment of a line that ran. */
 
 #include "base/intern.h"
+#include "core/node-ids.h"
 #include "trace/beats-private.h"
 
 #include <glib/gi18n-lib.h>
@@ -284,9 +285,47 @@ tell_error (Deeds *self)
   return intern_text (self, one, many);
 }
 
+/* Reads a field of a message that is a whole number. */
+static gboolean
+read_field (const ElectorProtocol *protocol, const ElectorRecord *message, const char *name, guint64 *value)
+{
+  const char *text = elector_protocol_get_content (protocol, message->detail, 0) == NULL
+                         ? protocol->get_text (protocol, message->c)
+                         : NULL;
+  g_auto (GStrv) fields = g_strsplit (text != NULL ? text : "", ", ", -1);
+
+  for (guint i = 0; fields[i] != NULL; i++)
+    if (g_str_has_prefix (fields[i], name) && fields[i][strlen (name)] == ' ')
+      return g_ascii_string_to_unsigned (fields[i] + strlen (name) + 1, 10, 0, G_MAXUINT32, value, NULL);
+  return FALSE;
+}
+
+/* A node begins a phase when it sends a message whose origin is itself. Returns NULL if it has not. */
+static const ElectorBeatText *
+tell_phase (Deeds *self, const ElectorConfig *config)
+{
+  g_autofree char *one = NULL;
+  g_autofree char *many = NULL;
+  g_autofree char *name = NULL;
+  guint64 origin = 0;
+  guint64 phase = 0;
+
+  if (self->sent == NULL || self->head->kind == ELECTOR_RECORD_RECOVER
+      || !read_field (self->protocol, self->sent, "origin", &origin)
+      || !read_field (self->protocol, self->sent, "phase", &phase)
+      || origin != elector_config_get_id (config, self->head->node))
+    return NULL;
+  name = name_message (self, self->sent, FALSE);
+  one = g_strdup_printf (_ ("{Nodes} begins phase %u and sends %s."), (guint) phase, name);
+  many = g_strdup_printf (_ ("{Nodes} begin phase %u and send %s."), (guint) phase, name);
+  if (phase == 0) /* The comment is about whatever made the node start. */
+    self->comment = NULL;
+  return intern_text (self, one, many);
+}
+
 /* Returns the caption of the event that has just ended, or NULL. Sets *step to the position of its line. */
 const ElectorBeatText *
-elector_beats_find_script_text (const ElectorBeats *self, guint *step)
+elector_beats_find_script_text (ElectorBeats *self, guint *step)
 {
   Deeds deeds = find_deeds (self);
   const ElectorStatus *status = &elector_state_get_node (&self->state, deeds.head->node)->status;
@@ -298,6 +337,7 @@ elector_beats_find_script_text (const ElectorBeats *self, guint *step)
     return tell_error (&deeds);
   if (self->event.crowns && deeds.sent != NULL)
     {
+      deeds.has_same_content &= !deeds.protocol->has_phases;
       sent = name_sent (&deeds);
       one = g_strdup_printf (_ ("{Nodes} becomes the leader and sends %s."), sent);
       return intern_text (&deeds, one, NULL);
@@ -309,6 +349,17 @@ elector_beats_find_script_text (const ElectorBeats *self, guint *step)
   if (self->event.led && elector_status_is_up (status) && !elector_status_leads (status))
     return intern_text (
         &deeds, deeds.follows_sender ? _ ("{Nodes} steps down and follows {peers}.") : _ ("{Nodes} steps down."), NULL);
+  if (deeds.protocol->has_phases)
+    {
+      const ElectorBeatText *text = tell_phase (&deeds, self->state.config);
+      guint64 origin = 0;
+
+      self->event.begins_phase = text != NULL;
+      self->event.relays = text == NULL && deeds.head->kind == ELECTOR_RECORD_DELIVER
+                           && read_field (deeds.protocol, deeds.head, "origin", &origin);
+      if (self->event.begins_phase || self->event.relays)
+        return text;
+    }
   if (deeds.sent != NULL)
     return tell_sending (&deeds);
   if (deeds.head->kind == ELECTOR_RECORD_DELIVER)

@@ -113,13 +113,20 @@ elector_beats_tell_passing_on (ElectorBeats *self, const ElectorRecord *record, 
 {
   ElectorBeat *beat;
 
-  if ((self->event.head->code & ELECTOR_RECORD_BY_HAND) == 0 || elector_node_set_has (&self->passed_on, record->node))
+  if ((self->event.head->code & ELECTOR_RECORD_BY_HAND) == 0)
     return;
-  elector_node_set_add (&self->passed_on, record->node);
   beat = elector_beats_tell (self, ELECTOR_BEAT_PASSES_ON, position, record->node, record->peer);
   beat->step = 0; /* the algorithm has no part in it */
   g_array_append_val (self->sent, position);
   elector_beats_note_messages (self, beat);
+}
+
+/* The message that carries a write of the user has been dropped. */
+void
+elector_beats_tell_dropped_write (ElectorBeats *self, const ElectorRecord *record, guint position)
+{
+  if (self->event.is_asked && !elector_record_is_fault (record))
+    elector_beats_tell (self, ELECTOR_BEAT_WRITE_DROPPED, position, record->node, record->peer)->step = 0;
 }
 
 static gboolean
@@ -156,18 +163,32 @@ choose_acceptance (const ElectorBeats *self, ElectorNodeId node)
   return ELECTOR_BEAT_ACCEPTS;
 }
 
+/* Each write of the user gets its outcome. Of a client that writes by itself, only the changes are reported. */
 void
 elector_beats_tell_client (ElectorBeats *self, const ElectorRecord *record, guint position)
 {
+  static const ElectorCommonBeat refusals[ELECTOR_N_REFUSALS] = {
+    [ELECTOR_REFUSAL_DOWN] = ELECTOR_BEAT_WRITE_TO_DOWN,       [ELECTOR_REFUSAL_NO_LEADER] = ELECTOR_BEAT_WRITE_WITHOUT_LEADER,
+    [ELECTOR_REFUSAL_NOT_ME] = ELECTOR_BEAT_WRITE_TO_FOLLOWER, [ELECTOR_REFUSAL_BUSY] = ELECTOR_BEAT_WRITE_TO_BUSY,
+    [ELECTOR_REFUSAL_DEPOSED] = ELECTOR_BEAT_WRITE_ABANDONED,  [ELECTOR_REFUSAL_FENCED] = ELECTOR_BEAT_FENCED,
+  };
+  gboolean is_asked = (record->code & ELECTOR_RECORD_BY_HAND) != 0;
+  guint why = record->code & ~ELECTOR_RECORD_BY_HAND;
+
   if (record->kind == ELECTOR_RECORD_ACCEPT)
     {
-      if (!elector_node_set_has (&self->accepted, record->node))
+      if (is_asked || !elector_node_set_has (&self->accepted, record->node))
         elector_beats_tell (self, choose_acceptance (self, record->node), position, record->node, ELECTOR_NO_NODE);
       elector_node_set_add (&self->accepted, record->node);
       self->refusing = FALSE;
     }
-  else if ((record->code & ~ELECTOR_RECORD_BY_HAND) == ELECTOR_REFUSAL_FENCED)
-    elector_beats_tell (self, ELECTOR_BEAT_FENCED, position, record->node, 0);
+  else if (is_asked || why == ELECTOR_REFUSAL_FENCED)
+    {
+      ElectorBeat *beat = elector_beats_tell (self, refusals[why], position, record->node, ELECTOR_NO_NODE);
+
+      if (self->event.n_steps == 0 && why != ELECTOR_REFUSAL_FENCED)
+        beat->step = 0;
+    }
   else if (!self->refusing && self->state.client.accepted > 0 && self->state.n_leaders == 0)
     {
       elector_beats_tell (self, ELECTOR_BEAT_REFUSED, position, 0, 0);

@@ -20,9 +20,12 @@ typedef struct
   gboolean led;          /* before it */
   gboolean crowns;
   gboolean starts;
+  gboolean begins_phase; /* see has_phases in ElectorProtocol */
+  gboolean relays;       /* It only continues the key event of the message that arrived. */
   gboolean fails;        /* the node's program has raised an error */
   gboolean tells_status; /* a node is not what it was, or believes in another leader */
   gboolean drops; /* the node has lost entries, and that is worth a caption */
+  gboolean is_asked;  /* The user has sent the write that the node handles. */
   gboolean commits;   /* the node has committed entries */
   ElectorEntries log; /* of the node, before it */
   guint32 overwritten_commit; /* the first committed entry that the node has lost, or 0 */
@@ -50,19 +53,11 @@ struct _ElectorBeats
   gboolean refusing;   /* the client was refused last */
   guint broken;        /* bit i: property i does not hold */
   ElectorNodeSet accepted;  /* who has accepted a write since it began to lead */
-  ElectorNodeSet passed_on; /* who is said to have passed one on, since a node last began to lead */
   ElectorNodeSet unsafe;    /* who has stored one that it could not bring to a majority */
   ElectorNodeSet answer_sent; /* to whom a "yes" was sent since it last started an election */
   ElectorNodeSet answer_lost; /* to whom one was dropped since then */
   ElectorTime up_since[ELECTOR_MAX_NODES + 1]; /* when node i last recovered or resumed */
 };
-
-static inline void
-elector_node_set_remove (ElectorNodeSet *self, guint node)
-{
-  self->n -= elector_node_set_has (self, node);
-  self->bits[node / 32] &= ~(1u << node % 32);
-}
 
 /* Whether the beat is told by the words that every algorithm has. */
 static inline gboolean
@@ -89,13 +84,14 @@ ElectorBeat *elector_beats_tell (ElectorBeats *self, ElectorCommonBeat kind, gui
                                        ElectorNodeId peer);
 const ElectorBeat *elector_beats_find_for_event (const ElectorBeats *self, guint event);
 void elector_beats_note_messages (ElectorBeats *self, ElectorBeat *beat);
-void elector_beats_fold_rounds (ElectorBeats *self);
-const ElectorBeatText *elector_beats_find_script_text (const ElectorBeats *self, guint *step);
+void elector_beats_fold_rounds (ElectorBeats *self, ElectorNodeId starter, guint32 term);
+const ElectorBeatText *elector_beats_find_script_text (ElectorBeats *self, guint *step);
 void elector_beats_tell_event (ElectorBeats *self);
 void elector_beats_look_for_agreement (ElectorBeats *self, guint position);
 void elector_beats_look_for_two_leaders (ElectorBeats *self, ElectorTime time);
 void elector_beats_note_leaders (ElectorBeats *self);
 void elector_beats_tell_passing_on (ElectorBeats *self, const ElectorRecord *record, guint position);
+void elector_beats_tell_dropped_write (ElectorBeats *self, const ElectorRecord *record, guint position);
 void elector_beats_tell_client (ElectorBeats *self, const ElectorRecord *record, guint position);
 void elector_beats_tell_verdict (ElectorBeats *self, const ElectorRecord *record, guint position);
 void elector_beats_tell_fault (ElectorBeats *self, const ElectorRecord *record, guint position);

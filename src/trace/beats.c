@@ -99,6 +99,9 @@ begin_event (ElectorBeats *self, const ElectorRecord *record, guint position)
       if (question != NULL && record->kind == ELECTOR_RECORD_DELIVER)
         question->heard = TRUE;
     }
+  self->event.is_asked = record->kind == ELECTOR_RECORD_WRITE
+                           ? (record->code & ELECTOR_RECORD_BY_HAND) != 0
+                           : self->event.question != NULL && elector_beat_is (self->event.question, ELECTOR_BEAT_PASSES_ON);
 }
 
 static void
@@ -145,11 +148,15 @@ note_log (ElectorBeats *self, const ElectorRecord *record, guint position)
     {
       elector_node_set_remove (&self->unsafe, node);
     }
-  else if (!self->event.crowns && !elector_node_set_has (&self->unsafe, node)
+  else if (!self->event.crowns && (self->event.is_asked || !elector_node_set_has (&self->unsafe, node))
            && !elector_state_reaches_majority (&self->state, node))
     {
       elector_beats_tell (self, ELECTOR_BEAT_UNSAFE, position, node, ELECTOR_NO_NODE);
       elector_node_set_add (&self->unsafe, node);
+    }
+  else if (self->event.is_asked)
+    {
+      elector_beats_tell (self, ELECTOR_BEAT_APPENDS, position, node, ELECTOR_NO_NODE);
     }
 }
 
@@ -182,13 +189,13 @@ note_record (ElectorBeats *self, const ElectorRecord *record, guint position)
       if (record->detail != ELECTOR_ROLE_LEADER)
         break;
       elector_node_set_remove (&self->accepted, record->node);
-      self->passed_on = (ElectorNodeSet) { 0 };
       break;
     case ELECTOR_RECORD_LEADER:
       if (record->peer != ELECTOR_NO_NODE && event->n_steps > 0)
         event->leader_step = event->steps[event->n_steps - 1];
       break;
     case ELECTOR_RECORD_DROP:
+      elector_beats_tell_dropped_write (self, record, position);
       if (elector_protocol_get_meaning (protocol, record->detail, self->state.flights[record->a].flags)
           == ELECTOR_MEANING_YES)
         elector_node_set_add (&self->answer_lost, record->node);
@@ -446,6 +453,18 @@ elector_beats_cut (const ElectorBeats *self, const ElectorBeat *beat, guint posi
         }
       part->text = &elector_common_beats[part->numbers[0] > 1 ? ELECTOR_BEAT_ROUNDS : ELECTOR_BEAT_ROUND];
     }
+}
+
+/* Returns a beat as far as the first position records show it: itself if it is complete by then, and otherwise part. */
+const ElectorBeat *
+elector_beats_get_until (const ElectorBeats *self, guint index, guint position, ElectorBeat *part)
+{
+  const ElectorBeat *beat = elector_beats_get (self, index);
+
+  if (elector_beat_has_lasted (beat) || elector_beat_get_last_record (beat) < position)
+    return beat;
+  elector_beats_cut (self, beat, position, part);
+  return part;
 }
 
 /* The beat that tells an event, which begins at position event, or NULL. What is told together with other rounds is

@@ -8,6 +8,7 @@
 
 #pragma once
 
+#include "core/node-set.h"
 #include "trace/elector-trace.h"
 
 /* The beats that every algorithm has. From TWO_LEADERS to DISAGREE: what has lasted for a while, and not what has just
@@ -85,6 +86,8 @@
   BEAT (POSTPONED, .one = N_("The {message} from {peers} to {nodes} is delayed."), \
         .asserts = "record=postpone message={message} content={c}") \
   BEAT (TIMER, .one = N_("A timer on {nodes} expires early."), .asserts = "record=fire") \
+  BEAT (CAMPAIGN, .one = N_("{Nodes} is asked to start an election."), .asserts = "record=campaign") \
+  BEAT (TRANSFER, .one = N_("{Nodes} is asked to transfer leadership to {peers}."), .asserts = "record=transfer") \
   BEAT (CLIENT, .one = N_("A client writes every {a:time}."), .asserts = "record=writes interval-us={a}") \
   BEAT (NO_CLIENT, .one = N_("The client stops writing."), .asserts = "record=writes interval-us=0") \
   BEAT (FENCING, .one = N_("From now on, writes from old terms are rejected."), .asserts = "record=fencing on=1") \
@@ -96,6 +99,17 @@
   BEAT (ACCEPTS_ALONE, .one = N_("{Nodes} accepts a write without replicating it."), \
         .asserts = "record=accept silent") \
   BEAT (REFUSED, .one = N_("No node can accept the client’s write."), .asserts = "record=refuse leaders=0") \
+  BEAT (WRITE_TO_DOWN, .one = N_("The write fails: {nodes} does not answer."), .asserts = "record=refuse why=down") \
+  BEAT (WRITE_WITHOUT_LEADER, .one = N_("The write fails: {nodes} knows no leader."), \
+        .asserts = "record=refuse why=no-leader") \
+  BEAT (WRITE_TO_FOLLOWER, .one = N_("The write fails: {nodes} is not the leader."), \
+        .asserts = "record=refuse why=not-me") \
+  BEAT (WRITE_TO_BUSY, .one = N_("The write fails: {nodes} takes no writes now."), .asserts = "record=refuse why=busy") \
+  BEAT (WRITE_ABANDONED, .one = N_("{Nodes} no longer leads, so the write is not confirmed."), \
+        .asserts = "record=refuse why=deposed") \
+  BEAT (WRITE_DROPPED, .one = N_("The write fails: it does not get from {peers} to {nodes}."), \
+        .asserts = "record=drop message=WRITE") \
+  BEAT (APPENDS, .one = N_("{Nodes} appends the write to its log."), .asserts = "record=log role=leader") \
   BEAT (FENCED, .one = N_("A write from {nodes} is rejected: its term is over."), \
         .asserts = "record=refuse why=fenced superseded") \
   BEAT (UNSAFE, .one = N_("{Nodes} appends a write, but too few nodes have it."), \
@@ -132,27 +146,6 @@ typedef enum
 } ElectorCommonBeat;
 
 extern const ElectorBeatText elector_common_beats[ELECTOR_N_BEATS];
-
-typedef struct
-{
-  guint32 bits[ELECTOR_MAX_NODES / 32 + 1]; /* bit i % 32 of [i / 32]: node i is in the set */
-  guint n;
-} ElectorNodeSet;
-
-static inline gboolean
-elector_node_set_has (const ElectorNodeSet *self, guint node)
-{
-  return (self->bits[node / 32] >> node % 32 & 1) != 0;
-}
-
-static inline void
-elector_node_set_add (ElectorNodeSet *self, guint node)
-{
-  if (node == ELECTOR_NO_NODE || elector_node_set_has (self, node))
-    return;
-  self->bits[node / 32] |= 1u << node % 32;
-  self->n++;
-}
 
 typedef struct _ElectorBeat ElectorBeat;
 
@@ -191,12 +184,14 @@ ElectorTrace *elector_beats_get_trace (const ElectorBeats *self);
 guint elector_beats_get_length (const ElectorBeats *self);
 const ElectorBeat *elector_beats_get (const ElectorBeats *self, guint index);
 guint elector_beats_find (const ElectorBeats *self, guint position, ElectorTime time);
+const ElectorBeat *elector_beats_get_until (const ElectorBeats *self, guint index, guint position, ElectorBeat *part);
 void elector_beats_cut (const ElectorBeats *self, const ElectorBeat *beat, guint position, ElectorBeat *part);
 
 guint elector_beat_get_last_record (const ElectorBeat *self);
 char *elector_beat_format_assertions (const ElectorBeat *self, const ElectorConfig *config);
 gboolean elector_beat_concerns (const ElectorBeat *self, ElectorNodeId node);
 gboolean elector_beat_is_told (const ElectorBeat *self, ElectorTime time);
+gboolean elector_beat_repeats (const ElectorBeat *self);
 gboolean elector_beat_has_lasted (const ElectorBeat *self);
 const char *elector_beat_get_sentence (const ElectorBeat *self, const ElectorConfig *config);
 guint elector_beat_count_words (const char *sentence);

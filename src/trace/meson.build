@@ -1,6 +1,5 @@
 trace_sources = files(
   'account.c',
-  'active-faults.c',
   'beat-events.c',
   'beat-rounds.c',
   'beat-rows.c',
@@ -27,10 +26,10 @@ trace_sources = files(
 )
 
 trace_lib = static_library('elector-trace', trace_sources,
-  dependencies: [protocols_dep, gio_dep],
+  dependencies: outlook_dep,
 )
 
 trace_dep = declare_dependency(
   link_with: trace_lib,
-  dependencies: [protocols_dep, gio_dep],
+  dependencies: outlook_dep,
 )

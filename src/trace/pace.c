@@ -129,6 +129,23 @@ get_calm (const ElectorConfig *config)
   return CALM_HEARTBEAT * ELECTOR_SEC / (double) config->parameters[heartbeat].low;
 }
 
+/* Whether nothing new follows a key event up to end: only heartbeats, or attempts that fail like those before. */
+static gboolean
+is_last_news (const ElectorBeats *beats, guint index, ElectorTime end)
+{
+  const ElectorBeat *beat = elector_beats_get (beats, index);
+  guint n = elector_beats_get_length (beats);
+
+  if (!elector_beat_repeats (beat))
+    return index + 1 == n && end - beat->until > CALM_AFTER;
+  for (guint i = index + 1; i < n; i++)
+    if (elector_beats_get (beats, i)->crowns || elector_beat_repeats (elector_beats_get (beats, i))
+        || elector_record_is_fault (elector_trace_get_record (elector_beats_get_trace (beats),
+                                                              elector_beats_get (beats, i)->position)))
+      return FALSE;
+  return TRUE;
+}
+
 /* The pace of a run up to end. The beats are up to date. live: after its last beat the run is watched as it goes on,
  * and not hurried through. */
 ElectorPace *
@@ -160,7 +177,7 @@ elector_pace_new (const ElectorBeats *beats, ElectorTime end, gboolean live)
         g_array_append_val (flights, flight);
       add_stretch (self, beat->time, beat->time, i + 1, share * reading * STILL_SHARE);
       add_motion (self, flights, beat->time, next, i + 1,
-                  live && i + 1 == n_beats && end - beat->until > CALM_AFTER ? get_calm (config) : 0);
+                  live && is_last_news (beats, i, end) ? get_calm (config) : 0);
       /* Whoever reads slowly gets the time that is missing before anything moves. */
       missing = share * reading - (elector_pace_get_length (self) - before);
       for (guint j = still; j < self->stretches->len && missing > 0; j++)

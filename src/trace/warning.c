@@ -3,6 +3,7 @@
 #include "trace/warning.h"
 
 #include "core/node-ids.h"
+#include "outlook/needs.h"
 #include "trace/causes.h"
 #include "trace/history.h"
 #include "trace/landmark.h"
@@ -530,6 +531,24 @@ format_remark (const Violation *self, ElectorVerdict verdict, const ElectorRecor
   return NULL;
 }
 
+/* While the algorithm lacks what it needs, that is why the nodes have no common leader, whichever fault came last. */
+static char *
+format_obstacle (const Violation *self)
+{
+  ElectorState state = { 0 };
+  guint position = G_MAXUINT;
+  ElectorTopology topology;
+  char *obstacle = NULL;
+
+  if (self->property != ELECTOR_PROPERTY_AGREEMENT && self->property != ELECTOR_PROPERTY_AVAILABILITY)
+    return NULL;
+  elector_trace_seek (self->trace, &state, &position, self->position + 1, self->record->time);
+  ELECTOR_TOPOLOGY_INIT (&topology, self->config, &state);
+  obstacle = elector_need_format_obstacle (&topology);
+  elector_state_clear (&state);
+  return obstacle;
+}
+
 char *
 elector_warning_format (ElectorTrace *trace, guint position)
 {
@@ -537,6 +556,7 @@ elector_warning_format (ElectorTrace *trace, guint position)
   const ElectorRecord *cause = NULL;
   g_autofree char *sentence = NULL;
   g_autofree char *remark = NULL;
+  g_autofree char *obstacle = NULL;
   Violation violation;
   Effect effect;
 
@@ -544,11 +564,12 @@ elector_warning_format (ElectorTrace *trace, guint position)
     return NULL;
   violation_init (&violation, trace, position);
   effect = describe_effect (&violation);
-  cause = find_cause (&violation, effect.actor);
+  obstacle = format_obstacle (&violation);
+  cause = obstacle == NULL ? find_cause (&violation, effect.actor) : NULL;
   sentence = elector_vocabulary_reword (violation.config, format_sentence (&violation, cause, &effect));
   remark = format_remark (&violation, (ElectorVerdict) record->code, cause, &effect);
   g_free (effect.text);
-  return g_strjoin (" ", sentence, remark, NULL);
+  return obstacle != NULL ? g_strjoin (" ", obstacle, sentence, remark, NULL) : g_strjoin (" ", sentence, remark, NULL);
 }
 
 guint

@@ -70,6 +70,7 @@ ui_sources = files(
   'simulate/elector-setup-window.c',
   'simulate/elector-side-panel.c',
   'simulate/elector-simulate-page.c',
+  'simulate/elector-status-view.c',
   'simulate/elector-time-bar.c',
   'simulate/elector-troubles.c',
   'stage/elector-legend.c',

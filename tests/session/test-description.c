@@ -32,13 +32,13 @@ test_raft (void)
   g_autoptr (ElectorSimulation) simulation = run_until (text, 5 * ELECTOR_MSEC);
   const ElectorState *state = elector_simulation_get_state (simulation);
 
-  assert_text (elector_describe_standing (state), "There is no leader. Campaigning: node 1.");
+  assert_text (elector_describe_standing (state, NULL), "There is no leader. Campaigning: node 1.");
   assert_text (elector_describe_messages (state), "In flight: RequestVote from node 1 to nodes 2 and 3.");
   assert_text (elector_describe_node (state, 1),
                "Term 3. Knows no leader. Voted for itself. Log: entries 1 to 2 of term 1, entry 3 of term 2.");
 
   elector_simulation_seek_time (simulation, 45 * ELECTOR_MSEC);
-  assert_text (elector_describe_state (state),
+  assert_text (elector_describe_state (state, NULL),
                "Node 1 leads in term 3. Down: node 3.\n"
                "Node 1, Leader. Term 3. Voted for itself. "
                "Log: entries 1 to 2 of term 1, entry 3 of term 2, entry 4 of term 3. Commit index 4.\n"
@@ -58,11 +58,11 @@ test_faults (void)
   g_autofree char *later = NULL;
 
   assert_text (elector_describe_node (state, 1), "Follows node 32.");
-  assert_text (elector_describe_standing (state),
+  assert_text (elector_describe_standing (state, NULL),
                "Node 32 leads. Paused: node 8. The network is partitioned into 2 groups. Group A: nodes 3 and 5. "
                "Group B: nodes 8 and 32. No messages get from node 5 to node 3.");
   elector_simulation_seek_time (simulation, 20 * ELECTOR_SEC);
-  later = elector_describe_standing (state);
+  later = elector_describe_standing (state, NULL);
   for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
     if (state->judge.findings[i].verdict >= ELECTOR_VERDICT_BROKEN && i != ELECTOR_PROPERTY_AGREEMENT
         && elector_state_judges (state, i))
@@ -78,7 +78,7 @@ static void
 test_bounded (void)
 {
   g_autoptr (ElectorSimulation) simulation = run_until ("[run]\nalgorithm=bully\nnodes=60\n", 0);
-  g_autofree char *all = elector_describe_state (elector_simulation_get_state (simulation));
+  g_autofree char *all = elector_describe_state (elector_simulation_get_state (simulation), NULL);
   ElectorEntryStore store = { 0 };
   ElectorEntries log = { 0 };
   g_autofree char *entries = NULL;

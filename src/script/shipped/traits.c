@@ -58,6 +58,13 @@ get_ring_settle_time (const ElectorConfig *config)
          + get_parameter (config, "leader-timeout").high + 3 * n * get_parameter (config, "election-timeout").high;
 }
 
+/* These rings skip the nodes that do not answer. */
+static ElectorNeed
+get_ring_need (const ElectorConfig *config)
+{
+  return ELECTOR_NEED_ONE_NODE;
+}
+
 static const ElectorParameterSummary ring_parameters[] = {
   { "heartbeat", N_ ("how often the leader sends a heartbeat") },
   { "leader-timeout", N_ ("how long a leader may be silent; drawn anew at each heartbeat") },
@@ -105,6 +112,12 @@ get_zookeeper_settle_time (const ElectorConfig *config)
          + 10 * (get_parameter (config, "leader-timeout").high + get_parameter (config, "finalize-wait").high);
 }
 
+static ElectorNeed
+get_zookeeper_need (const ElectorConfig *config)
+{
+  return ELECTOR_NEED_MAJORITY;
+}
+
 static const ElectorParameterSummary zookeeper_parameters[] = {
   { "heartbeat", N_ ("how often the leader sends a heartbeat") },
   { "leader-timeout", N_ ("how long a leader, or its quorum, may be silent") },
@@ -144,6 +157,7 @@ static const ElectorShippedTraits traits[] = {
       .formula = { "2n", 0, 2, 0 },
       .get_delay_bound = get_ring_list_delay_bound,
       .get_settle_time = get_ring_settle_time,
+      .get_need = get_ring_need,
   },
   {
       .id = "hirschberg-sinclair",
@@ -156,8 +170,10 @@ static const ElectorShippedTraits traits[] = {
                     { "PONG", ELECTOR_MEANING_HEARD } },
       .parameters = ring_parameters,
       .promises = ring_promises,
+      .has_phases = TRUE,
       .get_delay_bound = get_hirschberg_sinclair_delay_bound,
       .get_settle_time = get_ring_settle_time,
+      .get_need = get_ring_need,
   },
   {
       .id = "zookeeper",
@@ -169,6 +185,7 @@ static const ElectorShippedTraits traits[] = {
       .is_endless = TRUE, /* It counts rounds. */
       .get_delay_bound = get_zookeeper_delay_bound,
       .get_settle_time = get_zookeeper_settle_time,
+      .get_need = get_zookeeper_need,
   },
 };
 

@@ -31,8 +31,10 @@ typedef struct
   const ElectorPromise *promises; /* ELECTOR_N_PROPERTIES of them */
   ElectorFormula formula;         /* for one initiator, whichever it is */
   gboolean is_endless;
+  gboolean has_phases;
   ElectorTime (*get_delay_bound) (const ElectorConfig *config);
   ElectorTime (*get_settle_time) (const ElectorConfig *config);
+  ElectorNeed (*get_need) (const ElectorConfig *config);
 } ElectorShippedTraits;
 
 const ElectorShippedTraits *elector_shipped_get_traits (guint *n_traits);

@@ -431,7 +431,7 @@ elector_lesson_bar_describe (ElectorLessonBar *self)
 static void
 narrate (ElectorLessonBar *self, gboolean moved)
 {
-  g_autofree char *standing = elector_describe_standing (elector_simulation_get_state (self->player->simulation));
+  g_autofree char *standing = elector_describe_standing (elector_simulation_get_state (self->player->simulation), NULL);
   g_autofree char *step = moved ? elector_lesson_bar_describe (self) : NULL;
   g_autoptr (GString) outcome = g_string_new (NULL), news = g_string_new (NULL);
   gboolean has_changed = self->player->state == ELECTOR_LESSON_DONE && g_intern_string (standing) != self->standing;

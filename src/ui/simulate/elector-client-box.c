@@ -2,6 +2,7 @@
 
 #include "elector-client-box.h"
 
+#include "session/fault-tools.h"
 #include "ui/widgets/template.h"
 
 #include <math.h>
@@ -67,7 +68,7 @@ fencing_cb (ElectorClientBox *self)
 static void
 write_cb (ElectorClientBox *self)
 {
-  elector_simulation_intervene (elector_view_get_simulation (self), &(ElectorFault) { .kind = ELECTOR_FAULT_WRITE });
+  elector_tools_write (elector_view_get_simulation (self));
 }
 
 static void

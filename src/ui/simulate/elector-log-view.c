@@ -47,6 +47,7 @@ struct _ElectorLogView
   /* State */
   gboolean untitled;
   gboolean was_playing;
+  guint n_told; /* key events before the cursor, when the rows were last shown */
   guint n_nodes; /* in the drop-down */
   const char *const *names;
   const struct ElectorNodeIds *ids;
@@ -120,10 +121,29 @@ update_beats (ElectorLogView *self, ElectorSimulation *simulation)
   if (!elector_simulation_is_at_end (simulation))
     n = MAX (n, elector_beats_find (beats, elector_trace_get_length (self->trace),
                                     elector_run_get_time (elector_simulation_get_run (simulation))));
-  elector_beat_rows_show (self->beats, beats, time >= start ? elector_beats_find (beats, 0, start) : 0, n, n_told, now,
-                          gtk_editable_get_text (GTK_EDITABLE (self->search)));
+  elector_beat_rows_show (self->beats, beats, time >= start ? elector_beats_find (beats, 0, start) : 0, n, n_told,
+                          elector_simulation_get_position (simulation), gtk_editable_get_text (GTK_EDITABLE (self->search)));
   elector_css_class_set (self->list, "told",
                          now != NULL && (n > n_told || elector_beat_is_told (now, time)));
+}
+
+/* Returns the row of the key event at the cursor, or of the first one to come if there is none yet. The rows above it
+ * lie after the cursor. */
+static guint
+find_current_row (ElectorLogView *self)
+{
+  GListModel *rows = get_rows (self);
+  guint n = shows_all (self) ? 0 : g_list_model_get_n_items (rows);
+
+  for (guint i = 0; i < n; i++)
+    {
+      g_autoptr (GtkTreeListRow) row = g_list_model_get_item (rows, i);
+      g_autoptr (ElectorTraceItem) item = gtk_tree_list_row_get_item (row);
+
+      if (gtk_tree_list_row_get_depth (row) == 0 && item->tense != ELECTOR_TENSE_FUTURE)
+        return i;
+    }
+  return n - MIN (n, 1);
 }
 
 /* simulation may be NULL. */
@@ -139,6 +159,13 @@ show_rows (ElectorLogView *self, ElectorSimulation *simulation)
   if (trace != self->trace || (is_playing && !self->was_playing))
     at_top = catches_up = TRUE;
   self->was_playing = is_playing;
+  /* While there are rows after the cursor, or when it has jumped, the list follows it. */
+  if (simulation != NULL && !shows_all (self) && self->n_told != elector_simulation_count_beats (simulation))
+    {
+      self->n_told = elector_simulation_count_beats (simulation);
+      if (!is_playing || !elector_simulation_is_at_end (simulation))
+        at_top = catches_up = TRUE;
+    }
   if (g_set_object (&self->trace, trace))
     {
       gtk_widget_set_visible (GTK_WIDGET (self->question), FALSE);
@@ -156,7 +183,7 @@ show_rows (ElectorLogView *self, ElectorSimulation *simulation)
   update_placeholder (self);
   /* The list keeps in view what was in view. Who looks at the newest row wants to see the newest row. */
   if (at_top && g_list_model_get_n_items (get_rows (self)) > 0)
-    gtk_widget_activate_action (GTK_WIDGET (self->list), "list.scroll-to-item", "u", 0);
+    gtk_widget_activate_action (GTK_WIDGET (self->list), "list.scroll-to-item", "u", find_current_row (self));
 }
 
 /* The focus goes to the button inside the drop-down, which GTK before 4.10 leaves without a name. */

@@ -6,6 +6,7 @@
 #include "core/node-ids.h"
 #include "core/parameter.h"
 #include "protocols/registry.h"
+#include "session/fault-tools.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 
@@ -48,21 +49,6 @@ static void scenario_cb (ElectorSetupWindow *self);
 
 /* --- What is wanted --- */
 
-/* Does the same to what parts say. The story that a scenario tells is not that of another system. */
-static void
-run (ElectorSetupWindow *self, ElectorScenarioParts *parts)
-{
-  g_autoptr (ElectorScenario) scenario = NULL;
-  gboolean playing = elector_simulation_get_playing (self->simulation);
-
-  g_clear_pointer (&parts->title, g_free);
-  g_clear_pointer (&parts->description, g_free);
-  g_clear_pointer (&parts->tag, g_free);
-  scenario = elector_scenario_new (parts);
-  elector_simulation_repeat_in (self->simulation, scenario);
-  elector_simulation_set_playing (self->simulation, playing);
-}
-
 static void
 copy_parts (ElectorSetupWindow *self, ElectorScenarioParts *parts)
 {
@@ -93,7 +79,7 @@ algorithm_selected_cb (ElectorSetupWindow *self)
                                       adw_toast_new (elector_config_has_given (&old, ELECTOR_GIVEN_LOGS)
                                                        ? _("This algorithm starts without the logs")
                                                        : _("This algorithm starts without the zxids")));
-  run (self, &parts);
+  elector_tools_repeat_with (self->simulation, &parts);
 }
 
 /* Without what the scenario does to nodes that may be gone. */
@@ -163,7 +149,7 @@ ids_applied_cb (ElectorSetupWindow *self)
   if (resized == NULL)
     {
       if (parts.config.ids != elector_scenario_get_config (old)->ids)
-        run (self, &parts);
+        elector_tools_repeat_with (self->simulation, &parts);
       scenario_cb (self);
       return;
     }
@@ -199,7 +185,7 @@ given_applied_cb (ElectorSetupWindow *self, AdwEntryRow *row)
   if (resized == NULL)
     {
       if (parts.config.given != elector_scenario_get_config (old)->given)
-        run (self, &parts);
+        elector_tools_repeat_with (self->simulation, &parts);
       scenario_cb (self);
       return;
     }
@@ -227,7 +213,7 @@ parameter_applied_cb (ElectorSetupWindow *self, GtkEditable *row)
   if (value.low != parts.config.parameters[i].low || value.high != parts.config.parameters[i].high)
     {
       parts.config.parameters[i] = value;
-      run (self, &parts);
+      elector_tools_repeat_with (self->simulation, &parts);
     }
   scenario_cb (self);
 }
@@ -262,7 +248,7 @@ seed_applied_cb (ElectorSetupWindow *self)
     return;
   copy_parts (self, &parts);
   parts.seed = seed;
-  run (self, &parts);
+  elector_tools_repeat_with (self->simulation, &parts);
 }
 
 static void
@@ -276,7 +262,7 @@ switched_cb (ElectorSetupWindow *self, GParamSpec *pspec, GtkSwitch *widget)
   copy_parts (self, &parts);
   /* cannot fail: it is one of its own */
   elector_scenario_parts_set_rule (&parts, parts.config.protocol->rules[rule].id, gtk_switch_get_active (widget), NULL);
-  run (self, &parts);
+  elector_tools_repeat_with (self->simulation, &parts);
 }
 
 /* --- What is the case --- */

@@ -224,7 +224,6 @@ update_layout (ElectorSimulatePage *self)
   self->writing = writing;
   self->panes[2].key = writing ? "writing-code-width" : "code-pane-width";
   elector_css_class_set (self->stage_area, "writing", writing);
-  elector_headline_set_compact (self->headline, writing);
   queue_place_panes (self);
 }
 
@@ -249,6 +248,10 @@ update_tools (ElectorSimulatePage *self)
   elector_troubles_set_simple (ELECTOR_TROUBLES (self->troubles), simple);
   elector_stage_set_inviting (self->stage, simple && !lesson && !self->hall);
   elector_headline_set_silent (self->headline, elector_lesson_bar_narrates_alone (self->lesson_bar) && !self->hall);
+  elector_headline_set_status (self->headline, lesson && (is_small || self->hall) ? ELECTOR_STATUS_HIDDEN
+                                               : lesson                           ? ELECTOR_STATUS_VIOLATIONS
+                                               : self->hall                       ? ELECTOR_STATUS_OUTLOOK
+                                                                                  : ELECTOR_STATUS_REMEDIES);
   elector_stage_set_narration (self->stage, elector_lesson_bar_narrates_alone (self->lesson_bar) && !self->hall
                                               ? ELECTOR_NARRATION_NEVER : ELECTOR_NARRATION_ALWAYS);
   elector_stage_set_task (self->stage, task, node);
@@ -256,6 +259,8 @@ update_tools (ElectorSimulatePage *self)
   elector_label_tell (self->title, self->hall && simulation != NULL
                                      ? elector_scenario_get_title (elector_simulation_get_scenario (simulation))
                                      : NULL);
+  if (simulation != NULL)
+    elector_simulation_set_dozes (simulation, !lesson && !self->hall);
   if (simulation != NULL)
     elector_legend_set_config (self->legend, elector_simulation_get_state (simulation)->config);
   gtk_widget_set_visible (GTK_WIDGET (self->legend), !self->writing && (!lesson || !is_narrow (self)));
@@ -309,6 +314,26 @@ playing_cb (ElectorSimulatePage *self)
            == elector_scenario_get_until (elector_simulation_get_scenario (simulation)))
     gtk_widget_activate_action (GTK_WIDGET (self), "win.tell", "s",
                                 _("End of the scenario. Press Resume to keep running."));
+}
+
+static gboolean
+input_cb (ElectorSimulatePage *self)
+{
+  ElectorSimulation *simulation = elector_view_get_simulation (self);
+
+  if (simulation != NULL)
+    elector_simulation_stir (simulation);
+  return GDK_EVENT_PROPAGATE;
+}
+
+static void
+watch_input (ElectorSimulatePage *self)
+{
+  GtkEventController *controller = gtk_event_controller_legacy_new ();
+
+  gtk_event_controller_set_propagation_phase (controller, GTK_PHASE_CAPTURE);
+  g_signal_connect_swapped (controller, "event", G_CALLBACK (input_cb), self);
+  gtk_widget_add_controller (GTK_WIDGET (self), controller);
 }
 
 static void
@@ -458,6 +483,7 @@ static void
 elector_simulate_page_init (ElectorSimulatePage *self)
 {
   gtk_widget_init_template (GTK_WIDGET (self));
+  watch_input (self);
   elector_moves_init (&self->moves, GTK_WIDGET (self), self->controls);
   elector_code_view_set_folded (self->line, TRUE);
   elector_code_view_set_steps_slot (elector_side_panel_get_code (self->panel), self->steps_slot);

@@ -68,7 +68,7 @@ join_cb (ElectorTroubles *self)
 static void
 write_cb (ElectorTroubles *self)
 {
-  elector_simulation_intervene (elector_view_get_simulation (self), &(ElectorFault) { .kind = ELECTOR_FAULT_WRITE });
+  elector_tools_write (elector_view_get_simulation (self));
 }
 
 /* --- Slow and lost messages --- */

@@ -415,7 +415,8 @@ elector_stage_describe (ElectorStage *self, gboolean in_full)
 {
   const ElectorState *state = elector_simulation_get_state (self->simulation);
   const ElectorBeat *beat = elector_simulation_get_beat (self->simulation);
-  g_autofree char *words = in_full ? elector_describe_state (state) : elector_describe_standing (state);
+  const ElectorOutlook *outlook = self->step_focus == NULL ? elector_simulation_get_outlook (self->simulation) : NULL;
+  g_autofree char *words = (in_full ? elector_describe_state : elector_describe_standing) (state, outlook);
   g_autofree char *clock = elector_config_format_seconds (state->config, state->time);
   g_autofree char *time = g_strdup_printf (elector_simulation_get_playing (self->simulation) ? _("Playing, at %s.")
                                                                                              : _("Paused at %s."),

@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* A set of nodes, and how a sentence names it. */
+
+#pragma once
+
+#include "core/protocol.h"
+
+typedef struct
+{
+  guint32 bits[ELECTOR_MAX_NODES / 32 + 1]; /* bit i % 32 of [i / 32]: node i is in the set */
+  guint n;
+} ElectorNodeSet;
+
+static inline gboolean
+elector_node_set_has (const ElectorNodeSet *self, guint node)
+{
+  return (self->bits[node / 32] >> node % 32 & 1) != 0;
+}
+
+static inline void
+elector_node_set_add (ElectorNodeSet *self, guint node)
+{
+  if (node == ELECTOR_NO_NODE || elector_node_set_has (self, node))
+    return;
+  self->bits[node / 32] |= 1u << node % 32;
+  self->n++;
+}
+
+static inline void
+elector_node_set_remove (ElectorNodeSet *self, guint node)
+{
+  self->n -= elector_node_set_has (self, node);
+  self->bits[node / 32] &= ~(1u << node % 32);
+}
+
+/* Returns the lowest node, or ELECTOR_NO_NODE. */
+ElectorNodeId elector_node_set_get_first (const ElectorNodeSet *self);
+
+/* Returns "2", "1, 2 and 4", or after max_named nodes "1, 2 and 7 others", translated. The set is not empty. */
+char *elector_node_set_format (const ElectorNodeSet *self, const ElectorConfig *config, guint max_named);

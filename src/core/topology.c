@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "core/topology.h"
+
+void
+elector_topology_init (ElectorTopology *self, const ElectorConfig *config, const ElectorNetwork *network,
+                       const ElectorStatus *first, gsize stride)
+{
+  self->config = config;
+  self->network = network;
+  self->first = first;
+  self->stride = stride;
+  self->n_up = 0;
+  for (guint i = 0; i < config->n_nodes; i++)
+    self->n_up_in_group[network->groups[i]] = 0;
+  for (guint i = 0; i < config->n_nodes; i++)
+    if (elector_topology_is_up (self, i + 1))
+      {
+        self->n_up++;
+        self->n_up_in_group[network->groups[i]]++;
+      }
+}
+
+gboolean
+elector_topology_connects (const ElectorTopology *self, guint one, guint other)
+{
+  return elector_topology_is_up (self, one) && elector_topology_is_up (self, other)
+         && elector_network_is_open (self->network, (ElectorNodeId) one, (ElectorNodeId) other)
+         && elector_network_is_open (self->network, (ElectorNodeId) other, (ElectorNodeId) one);
+}
+
+guint
+elector_topology_count_reach (const ElectorTopology *self, guint node)
+{
+  const ElectorNetwork *network = self->network;
+  guint reach = self->n_up_in_group[network->groups[node - 1]];
+
+  if (!elector_topology_is_up (self, node))
+    return 0;
+  for (guint i = 0; i < network->n_cuts; i++)
+    {
+      ElectorLink link = network->cuts[i];
+      ElectorNodeId other = link.from == node ? link.to : link.from;
+
+      /* A link that is cut in both directions is listed twice. */
+      if (link.from != node && (link.to != node || elector_network_is_cut (network, link.to, other)))
+        continue;
+      reach -= network->groups[other - 1] == network->groups[node - 1] && elector_topology_is_up (self, other);
+    }
+  return reach;
+}

@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Which nodes are up, and which of them can exchange messages: a view of a state or of a world. */
+
+#pragma once
+
+#include "core/network.h"
+#include "core/protocol.h"
+#include "core/status.h"
+
+/* It borrows everything, and is valid until a node or a link changes. */
+typedef struct
+{
+  const ElectorConfig *config;
+  const ElectorNetwork *network;
+  const ElectorStatus *first; /* of node 1 */
+  gsize stride;               /* bytes from one node's status to the next */
+  guint n_up;
+  guint16 n_up_in_group[ELECTOR_MAX_NODES + 1];
+} ElectorTopology;
+
+void elector_topology_init (ElectorTopology *self, const ElectorConfig *config, const ElectorNetwork *network,
+                            const ElectorStatus *first, gsize stride);
+
+/* For an ElectorState or an ElectorWorld, whose nodes both have a status. */
+#define ELECTOR_TOPOLOGY_INIT(self, config, owner) \
+  elector_topology_init (self, config, &(owner)->network, &(owner)->nodes[0].status, sizeof (owner)->nodes[0])
+
+static inline const ElectorStatus *
+elector_topology_get_status (const ElectorTopology *self, guint node)
+{
+  return (const ElectorStatus *) (gconstpointer) ((const guint8 *) self->first + (node - 1) * self->stride);
+}
+
+static inline gboolean
+elector_topology_is_up (const ElectorTopology *self, guint node)
+{
+  return elector_status_is_up (elector_topology_get_status (self, node));
+}
+
+/* Whether both nodes are up, and messages pass between them in both directions. */
+gboolean elector_topology_connects (const ElectorTopology *self, guint one, guint other);
+
+/* Returns with how many nodes a node is connected, itself included; 0 if it is not up. */
+guint elector_topology_count_reach (const ElectorTopology *self, guint node);

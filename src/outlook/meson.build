@@ -1,0 +1,15 @@
+outlook_sources = files(
+  'needs.c',
+  'outlook.c',
+  'remedy.c',
+  'trial.c',
+)
+
+outlook_lib = static_library('elector-outlook', outlook_sources,
+  dependencies: script_dep,
+)
+
+outlook_dep = declare_dependency(
+  link_with: outlook_lib,
+  dependencies: script_dep,
+)

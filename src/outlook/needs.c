@@ -1,0 +1,199 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "outlook/needs.h"
+
+#include "core/node-ids.h"
+
+#include <glib/gi18n-lib.h>
+
+/* The node that stores the lease. */
+#define SERVER 1
+
+/* In the place of a member of a side: the whole cluster. */
+#define ANY_SIDE ELECTOR_NO_NODE
+
+static gboolean
+is_on_side (const ElectorTopology *topology, guint node, guint member)
+{
+  return member == ANY_SIDE || topology->network->groups[node - 1] == topology->network->groups[member - 1];
+}
+
+static gboolean
+has_majority (const ElectorTopology *topology, guint member)
+{
+  guint n = topology->config->n_nodes;
+
+  for (guint node = 1; node <= n; node++)
+    if (is_on_side (topology, node, member) && elector_topology_count_reach (topology, node) > n / 2)
+      return TRUE;
+  return FALSE;
+}
+
+static gboolean
+has_candidate_with_server (const ElectorTopology *topology, guint member)
+{
+  for (guint node = SERVER + 1; node <= topology->config->n_nodes; node++)
+    if (is_on_side (topology, node, member) && elector_topology_connects (topology, node, SERVER))
+      return TRUE;
+  return FALSE;
+}
+
+/* Finds where the ring is broken: at a node that is not up, which is then both ends of gap, or else at a link. */
+static gboolean
+find_gap (const ElectorTopology *topology, ElectorLink *gap)
+{
+  const ElectorConfig *config = topology->config;
+  guint n = config->n_nodes;
+  guint step = elector_config_get_need (config) == ELECTOR_NEED_REVERSED_RING ? n - 1 : 1;
+
+  for (guint node = 1; node <= n; node++)
+    {
+      *gap = (ElectorLink) { (ElectorNodeId) node, (ElectorNodeId) node };
+      if (!elector_topology_is_up (topology, node))
+        return TRUE;
+    }
+  for (guint i = 0; i < n; i++)
+    {
+      gap->from = elector_config_get_ring_node (config, i);
+      gap->to = elector_config_get_ring_node (config, (i + step) % n);
+      if (!elector_network_is_open (topology->network, gap->from, gap->to))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+static gboolean
+is_met_on_side (const ElectorTopology *topology, guint member)
+{
+  ElectorLink gap;
+
+  switch (elector_config_get_need (topology->config))
+    {
+    case ELECTOR_NEED_MAJORITY:
+      return has_majority (topology, member);
+    case ELECTOR_NEED_RING:
+    case ELECTOR_NEED_REVERSED_RING:
+      return !find_gap (topology, &gap);
+    case ELECTOR_NEED_SERVER:
+      return has_candidate_with_server (topology, member);
+    default:
+      return (member == ANY_SIDE ? topology->n_up : topology->n_up_in_group[topology->network->groups[member - 1]]) > 0;
+    }
+}
+
+gboolean
+elector_need_is_met (const ElectorTopology *topology)
+{
+  return is_met_on_side (topology, ANY_SIDE);
+}
+
+/* --- What is missing --- */
+
+static char *
+format_missing_majority (const ElectorTopology *topology)
+{
+  const ElectorNetwork *network = topology->network;
+  guint n = topology->config->n_nodes;
+  guint quorum = n / 2 + 1;
+  guint largest = 0;
+
+  if (topology->n_up < quorum)
+    return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "Only %u of %u nodes is up, and a leader needs %u votes.",
+                                         "Only %u of %u nodes are up, and a leader needs %u votes.", topology->n_up),
+                            topology->n_up, n, quorum);
+  for (guint i = 0; i < n; i++)
+    largest = MAX (largest, topology->n_up_in_group[network->groups[i]]);
+  if (largest < quorum)
+    return g_strdup_printf (_ ("No side has a majority: a leader needs %u nodes that are up."), quorum);
+  return g_strdup_printf (_ ("Links are cut, so no node reaches the %u nodes that a leader needs."), quorum);
+}
+
+static char *
+format_broken_ring (const ElectorTopology *topology)
+{
+  ElectorLink gap = { 0 };
+
+  find_gap (topology, &gap);
+  if (gap.from == gap.to)
+    return g_strdup_printf (_ ("The ring is broken at node %u, so no election can finish."),
+                            elector_config_get_id (topology->config, gap.from));
+  return g_strdup_printf (_ ("The ring is broken between nodes %u and %u, so no election can finish."),
+                          elector_config_get_id (topology->config, gap.from),
+                          elector_config_get_id (topology->config, gap.to));
+}
+
+static const char *
+get_missing_server (const ElectorTopology *topology)
+{
+  if (elector_topology_get_status (topology, SERVER)->condition == ELECTOR_CONDITION_PAUSED)
+    return _ ("The API server is paused, so nobody can acquire or renew the lease.");
+  if (!elector_topology_is_up (topology, SERVER))
+    return _ ("The API server is down, so nobody can acquire or renew the lease.");
+  if (topology->n_up == 1)
+    return _ ("Only the API server is up, and it never holds the lease itself.");
+  return _ ("No node that is up reaches the API server, so nobody can acquire or renew the lease.");
+}
+
+char *
+elector_need_format_obstacle (const ElectorTopology *topology)
+{
+  if (elector_need_is_met (topology))
+    return NULL;
+  if (topology->n_up == 0)
+    return g_strdup (_ ("No node is up."));
+  switch (elector_config_get_need (topology->config))
+    {
+    case ELECTOR_NEED_MAJORITY:
+      return format_missing_majority (topology);
+    case ELECTOR_NEED_SERVER:
+      return g_strdup (get_missing_server (topology));
+    default:
+      return format_broken_ring (topology);
+    }
+}
+
+/* --- Sides --- */
+
+static const char *
+get_side_verdict (const ElectorTopology *topology, const ElectorSide *side, ElectorNodeId member)
+{
+  switch (elector_config_get_need (topology->config))
+    {
+    case ELECTOR_NEED_MAJORITY:
+      if (!side->is_stuck)
+        return _ ("majority");
+      return side->n_up > topology->config->n_nodes / 2 ? _ ("no connected majority") : _ ("no majority");
+    case ELECTOR_NEED_RING:
+    case ELECTOR_NEED_REVERSED_RING:
+      return _ ("ring broken");
+    case ELECTOR_NEED_SERVER:
+      if (!side->is_stuck)
+        return _ ("can hold the lease");
+      return is_on_side (topology, SERVER, member) && elector_topology_is_up (topology, SERVER) ? _ ("no candidate")
+                                                                                                : _ ("no API server");
+    case ELECTOR_NEED_ONE_NODE:
+      return side->is_stuck ? "" : _ ("needs no majority");
+    default:
+      return "";
+    }
+}
+
+ElectorSide
+elector_side_read (const ElectorState *state, ElectorNodeId member)
+{
+  ElectorTopology topology;
+  ElectorSide side;
+
+  ELECTOR_TOPOLOGY_INIT (&topology, state->config, state);
+  side.n_up = topology.n_up_in_group[state->network.groups[member - 1]];
+  side.is_stuck = !is_met_on_side (&topology, member);
+  side.verdict = get_side_verdict (&topology, &side, member);
+  return side;
+}
+
+char *
+elector_side_format_count (const ElectorSide *self, const ElectorConfig *config)
+{
+  /* Translators: how many of all nodes are up on one side of a partition */
+  return g_strdup_printf (_ ("%u of %u up"), self->n_up, config->n_nodes);
+}

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Whether a cluster has what its algorithm needs in order to elect a leader (ElectorNeed), and if not, what is missing.
+ * This follows from the nodes and links alone; nothing is simulated. All texts are translated. */
+
+#pragma once
+
+#include "core/state.h"
+#include "core/topology.h"
+
+/* Returns FALSE if no election can succeed anywhere. An algorithm that declares no need needs one node that is up. */
+gboolean elector_need_is_met (const ElectorTopology *topology);
+
+/* Returns a sentence that says what is missing, or NULL if the need is met. */
+char *elector_need_format_obstacle (const ElectorTopology *topology);
+
+/* The label of one side of a partition. */
+typedef struct
+{
+  guint n_up;
+  gboolean is_stuck;   /* It cannot elect a leader. FALSE is no guarantee that it can. */
+  const char *verdict; /* "no majority"; empty if the algorithm declares no need */
+} ElectorSide;
+
+/* Reads the side that a node is on. */
+ElectorSide elector_side_read (const ElectorState *state, ElectorNodeId member);
+
+/* Returns "1 of 5 up". */
+char *elector_side_format_count (const ElectorSide *self, const ElectorConfig *config);

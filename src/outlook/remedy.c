@@ -1,0 +1,225 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "outlook/remedy.h"
+
+#include "core/node-ids.h"
+#include "outlook/needs.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+/* Up to so many nodes are named on a button. */
+#define MAX_NAMED 3
+
+typedef struct
+{
+  const ElectorWorld *world;
+  GArray *undos; /* of ElectorFault: one for each active fault, the preferred ones first */
+  gboolean *chosen;
+  ElectorAllowance allowance;
+} Search;
+
+static void
+add_undo (GArray *undos, ElectorFault fault)
+{
+  g_array_append_val (undos, fault);
+}
+
+static GArray *
+list_undos (const ElectorWorld *world, ElectorRange usual_delay)
+{
+  GArray *undos = g_array_new (FALSE, FALSE, sizeof (ElectorFault));
+  ElectorNetworkConfig links = elector_trial_survey_links (&world->network);
+  ElectorNetworkConfig standard;
+
+  /* The scenario itself may have made the network slow. */
+  elector_network_config_init (&standard);
+  if (usual_delay.high > MAX (standard.delay.high, elector_config_get_delay_bound (&world->config)))
+    usual_delay = standard.delay;
+  if (!elector_network_is_whole (&world->network))
+    add_undo (undos, (ElectorFault) { .kind = ELECTOR_FAULT_HEAL });
+  if (links.loss > 0)
+    add_undo (undos, (ElectorFault) { .kind = ELECTOR_FAULT_LOSS });
+  if (links.delay.high > usual_delay.high)
+    add_undo (undos, (ElectorFault) { .kind = ELECTOR_FAULT_DELAY, .delay = usual_delay });
+  if (links.duplicate > 0)
+    add_undo (undos, (ElectorFault) { .kind = ELECTOR_FAULT_DUPLICATE });
+  for (guint node = 1; node <= world->config.n_nodes; node++)
+    if (elector_world_get_condition (world, (ElectorNodeId) node) == ELECTOR_CONDITION_PAUSED)
+      add_undo (undos, (ElectorFault) { .kind = ELECTOR_FAULT_RESUME, .node = (ElectorNodeId) node });
+  for (guint node = 1; node <= world->config.n_nodes; node++)
+    if (elector_world_get_condition (world, (ElectorNodeId) node) == ELECTOR_CONDITION_CRASHED)
+      add_undo (undos, (ElectorFault) { .kind = ELECTOR_FAULT_RECOVER, .node = (ElectorNodeId) node });
+  return undos;
+}
+
+/* Whether a trial could succeed: an election can, or a node already leads, which may need none. On a ring, an
+ * election that has already passed a gap can still finish. */
+static gboolean
+has_hope (const ElectorWorld *world)
+{
+  ElectorNeed need = elector_config_get_need (&world->config);
+  ElectorTopology topology;
+
+  ELECTOR_TOPOLOGY_INIT (&topology, &world->config, world);
+  for (guint node = 1; node <= world->config.n_nodes; node++)
+    if (elector_status_leads (elector_topology_get_status (&topology, node)))
+      return TRUE;
+  return elector_need_is_met (&topology) || (need != ELECTOR_NEED_MAJORITY && need != ELECTOR_NEED_SERVER);
+}
+
+/* Applies the chosen undos to a fork. Without plays_on, it only asks whether the algorithm's need is met then. */
+static gboolean
+try_chosen (Search *self, gboolean plays_on)
+{
+  ElectorTopology topology;
+  ElectorWorld fork;
+  gboolean works = FALSE;
+
+  elector_trial_fork (&fork, self->world, &self->allowance);
+  for (guint i = 0; i < self->undos->len; i++)
+    if (self->chosen[i])
+      elector_world_apply (&fork, &g_array_index (self->undos, ElectorFault, i));
+  self->allowance.n_events -= self->undos->len;
+  ELECTOR_TOPOLOGY_INIT (&topology, &fork.config, &fork);
+  if (!plays_on)
+    works = elector_need_is_met (&topology);
+  else if (has_hope (&fork))
+    {
+      ElectorOutlookTrial trial = elector_trial_run (&fork, &self->allowance);
+
+      works = trial.end == ELECTOR_TRIAL_SETTLED && trial.writers.n == 1;
+    }
+  elector_world_clear (&fork);
+  return works;
+}
+
+/* Tries each way to choose n more undos from first on. On success they stay chosen. */
+static gboolean
+try_subsets (Search *self, guint first, guint n)
+{
+  if (n == 0)
+    return try_chosen (self, TRUE);
+  for (guint i = first; i + n <= self->undos->len && !elector_allowance_is_spent (&self->allowance); i++)
+    {
+      self->chosen[i] = TRUE;
+      if (try_subsets (self, i + 1, n - 1))
+        return TRUE;
+      self->chosen[i] = FALSE;
+    }
+  return FALSE;
+}
+
+/* Chooses all undos, and then leaves out each that try_chosen() can do without. */
+static gboolean
+reduce (Search *self, gboolean plays_on)
+{
+  for (guint i = 0; i < self->undos->len; i++)
+    self->chosen[i] = TRUE;
+  if (!try_chosen (self, plays_on))
+    return FALSE;
+  for (guint i = self->undos->len; i > 0 && !elector_allowance_is_spent (&self->allowance); i--)
+    {
+      self->chosen[i - 1] = FALSE;
+      self->chosen[i - 1] = !try_chosen (self, plays_on);
+    }
+  return plays_on || try_chosen (self, TRUE);
+}
+
+/* A quarter of the allowance goes to the sets in the order of their size. With many active faults these are too many,
+ * and the rest goes to reducing the set of all: by the algorithm's need, which is cheap, or else by trials. */
+static gboolean
+choose (Search *self)
+{
+  gint64 reserve = self->allowance.n_events / 4 * 3;
+
+  self->allowance.n_events -= reserve;
+  for (guint n = 1; n <= self->undos->len; n++)
+    if (try_subsets (self, 0, n))
+      return TRUE;
+  if (self->allowance.n_events > 0)
+    return FALSE;
+  self->allowance.n_events = reserve;
+  return reduce (self, FALSE) || reduce (self, TRUE);
+}
+
+GArray *
+elector_remedy_find (const ElectorWorld *world, ElectorRange usual_delay, GCancellable *cancellable)
+{
+  g_autoptr (GArray) undos = list_undos (world, usual_delay);
+  g_autofree gboolean *chosen = g_new0 (gboolean, undos->len + 1);
+  Search search = { world, undos, chosen, elector_allowance_make (&world->config, cancellable) };
+  GArray *remedy = g_array_new (FALSE, FALSE, sizeof (ElectorFault));
+
+  if (!choose (&search))
+    return remedy;
+  for (guint i = 0; i < undos->len; i++)
+    if (chosen[i])
+      add_undo (remedy, g_array_index (undos, ElectorFault, i));
+  return remedy;
+}
+
+gboolean
+elector_remedy_has (const GArray *remedy, ElectorFaultKind kind)
+{
+  for (guint i = 0; i < remedy->len; i++)
+    if (g_array_index (remedy, ElectorFault, i).kind == kind)
+      return TRUE;
+  return FALSE;
+}
+
+/* --- Words --- */
+
+GStrv
+elector_outlook_list_remedy (const ElectorOutlook *self, const ElectorConfig *config)
+{
+  GStrv faults = g_new0 (char *, self->remedy->len + 1);
+
+  for (guint i = 0; i < self->remedy->len; i++)
+    faults[i] = elector_fault_format (&g_array_index (self->remedy, ElectorFault, i), config);
+  return faults;
+}
+
+static char *
+format_for_nodes (const GArray *remedy, ElectorFaultKind kind, const ElectorConfig *config)
+{
+  gboolean resumes = kind == ELECTOR_FAULT_RESUME;
+  ElectorNodeSet nodes = { 0 };
+  g_autofree char *list = NULL;
+
+  for (guint i = 0; i < remedy->len; i++)
+    if (g_array_index (remedy, ElectorFault, i).kind == kind)
+      elector_node_set_add (&nodes, g_array_index (remedy, ElectorFault, i).node);
+  if (nodes.n > MAX_NAMED)
+    return g_strdup_printf (resumes ? _ ("Resume %u Nodes") : _ ("Recover %u Nodes"), nodes.n);
+  list = elector_node_set_format (&nodes, config, MAX_NAMED);
+  return g_strdup_printf (resumes ? g_dngettext (GETTEXT_PACKAGE, "Resume Node %s", "Resume Nodes %s", nodes.n)
+                                  : g_dngettext (GETTEXT_PACKAGE, "Recover Node %s", "Recover Nodes %s", nodes.n),
+                          list);
+}
+
+char *
+elector_outlook_format_remedy (const ElectorOutlook *self, const ElectorConfig *config)
+{
+  static const struct
+  {
+    ElectorFaultKind kind;
+    const char *label; /* NULL: it names nodes */
+  } commands[] = {
+    { ELECTOR_FAULT_HEAL, N_ ("Heal") },
+    { ELECTOR_FAULT_LOSS, N_ ("Stop the Loss") },
+    { ELECTOR_FAULT_DELAY, N_ ("Reset the Delay") },
+    { ELECTOR_FAULT_DUPLICATE, N_ ("Stop the Duplication") },
+    { ELECTOR_FAULT_RESUME, NULL },
+    { ELECTOR_FAULT_RECOVER, NULL },
+  };
+  g_autoptr (GPtrArray) parts = g_ptr_array_new_null_terminated (1, g_free, TRUE);
+
+  for (guint i = 0; i < G_N_ELEMENTS (commands); i++)
+    if (elector_remedy_has (self->remedy, commands[i].kind))
+      g_ptr_array_add (parts, commands[i].label != NULL ? g_strdup (_ (commands[i].label))
+                                                        : format_for_nodes (self->remedy, commands[i].kind, config));
+  if (parts->len == 2)
+    return g_strdup_printf (C_ ("list", "%s and %s"), (char *) parts->pdata[0], (char *) parts->pdata[1]);
+  return parts->len > 0 ? g_strjoinv (", ", (char **) parts->pdata) : NULL;
+}
