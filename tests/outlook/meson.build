@@ -1,0 +1,19 @@
+situations_lib = static_library('elector-situations', 'situations.c', dependencies: run_dep, c_args: test_args)
+
+outlook_programs = {}
+foreach name : ['playback', 'sweep']
+  program = executable('test-' + name, 'test-@0@.c'.format(name),
+    dependencies: [session_dep, fixture_dep],
+    link_with: [situations_lib, run_fixture_lib],
+  )
+  outlook_programs += {name: program}
+  test('outlook-' + name, program,
+    env: run_env,
+    protocol: 'tap',
+    suite: 'outlook',
+    timeout: test_timeout,
+  )
+endforeach
+
+# meson compile sweep: judges the outlook after every sequence of up to three actions, instead of a sample.
+run_target('sweep', command: [outlook_programs['sweep'], '-m', 'thorough', '--keep-going'])

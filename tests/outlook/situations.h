@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Generates what a user can do to a cluster in a few clicks, and keeps its own account of the nodes and links. */
+
+#pragma once
+
+#include "run/elector-scenario.h"
+
+#define ELECTOR_SITUATION_MAX_NODES 9
+
+typedef struct
+{
+  ElectorConfig config;
+  guint64 seed;
+  GArray *faults;   /* of ElectorFault, with their times */
+  ElectorTime time; /* at which it is judged */
+
+  /* What the faults leave behind. Node i is at [i]. */
+  ElectorCondition conditions[ELECTOR_SITUATION_MAX_NODES + 1];
+  guint groups[ELECTOR_SITUATION_MAX_NODES + 1];
+  gboolean is_cut[ELECTOR_SITUATION_MAX_NODES + 1][ELECTOR_SITUATION_MAX_NODES + 1];
+  guint loss;        /* in percent */
+  guint delay;       /* the longest, in milliseconds; 0: the usual one */
+  gboolean is_plain; /* It has no option, and has had no cut link, loss or delay. */
+} ElectorSituation;
+
+typedef void (*ElectorSituationFunc) (const ElectorSituation *situation, gpointer user_data);
+
+/* Visits every stride-th of all sequences of up to three actions on five nodes, each once after the cluster has settled
+ * and once during an election. */
+void elector_situations_sweep (const ElectorProtocol *protocol, guint stride, ElectorSituationFunc visit,
+                               gpointer user_data);
+
+/* Visits a sequence of up to eight actions on 2 to 9 nodes. Two in three also have cut links, loss, delays or options.
+ */
+void elector_situations_draw (const ElectorProtocol *protocol, guint64 seed, ElectorSituationFunc visit,
+                              gpointer user_data);
+
+/* Without has_faults, the scenario is only the cluster. */
+ElectorScenario *elector_situation_make_scenario (const ElectorSituation *self, gboolean has_faults);
+
+/* Fails the test, and prints the command that shows the situation. */
+void elector_situation_fail (const ElectorSituation *self, const char *problem, const char *text);

@@ -1,0 +1,235 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* What the window's model owes a user in generated situations: an answer to each action, a clock that does not race,
+ * and the outlook at the cursor. */
+
+#include "protocols/registry.h"
+#include "run-fixture.h"
+#include "script/shipped/shipped.h"
+#include "session/fault-tools.h"
+#include "situations.h"
+
+#define SECOND ((gint64) G_USEC_PER_SEC)
+
+static gint64
+read_clock (gpointer clock)
+{
+  return *(gint64 *) clock;
+}
+
+static void
+watch (ElectorSimulation *simulation, gint64 *clock, gint64 duration)
+{
+  for (gint64 end = *clock + duration; *clock < end;)
+    {
+      *clock += SECOND / 4;
+      elector_simulation_update (simulation);
+    }
+}
+
+static const ElectorOutlook *
+wait_for_outlook (ElectorSimulation *simulation)
+{
+  while (elector_simulation_get_outlook (simulation) == NULL)
+    g_main_context_iteration (NULL, TRUE);
+  return elector_simulation_get_outlook (simulation);
+}
+
+static ElectorSimulation *
+simulate (const char *text, ElectorTime time)
+{
+  g_autoptr (ElectorScenario) scenario = run_fixture_make (text);
+  ElectorSimulation *simulation = elector_simulation_new (scenario);
+
+  elector_simulation_seek_time (simulation, time);
+  return simulation;
+}
+
+/* Whether the caption at the cursor reports a record from position on. */
+static gboolean
+has_answer (ElectorSimulation *simulation, guint position)
+{
+  const ElectorBeat *beat = elector_simulation_get_beat (simulation);
+
+  return beat != NULL && elector_beat_get_last_record (beat) >= position;
+}
+
+static void
+check_playback (const ElectorSituation *situation, gpointer user_data)
+{
+  g_autoptr (ElectorScenario) scenario = elector_situation_make_scenario (situation, FALSE);
+  g_autoptr (ElectorSimulation) simulation = elector_simulation_new (scenario);
+  ElectorOutlookState destination;
+  ElectorTime before;
+  guint n_rows;
+  gint64 clock = 1;
+
+  elector_simulation_set_clock (simulation, read_clock, &clock);
+  for (guint i = 0; i < situation->faults->len; i++)
+    {
+      const ElectorFault *fault = &g_array_index (situation->faults, ElectorFault, i);
+      guint position;
+
+      elector_simulation_seek_time (simulation, fault->time);
+      position = elector_simulation_get_position (simulation);
+      g_assert_true (fault->kind == ELECTOR_FAULT_WRITE ? elector_tools_write (simulation)
+                                                        : elector_simulation_intervene (simulation, fault));
+      if (!has_answer (simulation, position))
+        elector_situation_fail (situation, "an action has no caption", "");
+    }
+  (*(guint *) user_data)++;
+  destination = wait_for_outlook (simulation)->destination;
+  if (destination == ELECTOR_OUTLOOK_UNKNOWN)
+    return;
+
+  /* Long after the last action, a second of the run takes at least a second, and the event log has stopped growing. */
+  elector_simulation_seek_time (simulation, situation->time + 4 * elector_config_get_settle_time (&situation->config));
+  g_object_set (simulation, "pace", 1.0, "playing", TRUE, NULL);
+  watch (simulation, &clock, 2 * SECOND);
+  before = elector_simulation_get_time (simulation);
+  n_rows = elector_simulation_count_beats (simulation);
+  watch (simulation, &clock, 10 * SECOND);
+  if (elector_simulation_get_time (simulation) - before > 11 * ELECTOR_SEC)
+    elector_situation_fail (situation, "the clock races", elector_simulation_get_beat (simulation)->text->one);
+  else if (elector_simulation_count_beats (simulation) > n_rows)
+    elector_situation_fail (situation, "the log keeps growing", elector_simulation_get_beat (simulation)->text->one);
+}
+
+static void
+test_situations (gconstpointer protocol)
+{
+  guint n = 0;
+
+  elector_situations_sweep (protocol, g_test_thorough () ? 7 : 211, check_playback, &n);
+  g_assert_cmpuint (n, >, 10);
+}
+
+/* A write of the user ends in exactly one outcome, however many have gone before. */
+static void
+test_write_outcomes (void)
+{
+  static const struct
+  {
+    const char *algorithm;
+    const char *fault;
+    const char *outcome;
+  } cases[] = {
+    { "bully", "crash 1", "Node 5 accepts a write." },
+    { "bully", "crash 5", "The write fails: it does not get from node 3 to node 5." },
+    { "raft", "loss 1-2 1%", "commits a write of its term: a majority has it." },
+    { "lease", "crash 1", "accepts a write." },
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autofree char *text = g_strdup_printf ("[run]\nalgorithm=%s\n[faults]\n1=8s write\n2=9s write\n3=10s %s\n",
+                                               cases[i].algorithm, cases[i].fault);
+      g_autoptr (ElectorSimulation) simulation = simulate (text, 10 * ELECTOR_SEC);
+      guint n_before = elector_simulation_count_beats (simulation);
+      guint n_outcomes = 0;
+
+      g_assert_true (elector_tools_write (simulation));
+      elector_simulation_seek_time (simulation, 10300 * ELECTOR_MSEC);
+      for (guint k = n_before; k < elector_simulation_count_beats (simulation); k++)
+        n_outcomes += g_str_has_suffix (
+            elector_beat_get_sentence (elector_beats_get (elector_simulation_get_beats (simulation), k),
+                                       elector_simulation_get_state (simulation)->config),
+            cases[i].outcome);
+      g_assert_cmpuint (n_outcomes, ==, 1);
+    }
+}
+
+/* It is that of the cursor, also in the past and after an undo. One undo takes a whole remedy back. */
+static void
+test_cursor (void)
+{
+  g_autoptr (ElectorSimulation) simulation =
+      simulate ("[run]\nalgorithm=raft\n[faults]\n1=2s crash 5\n", 3 * ELECTOR_SEC);
+  g_autoptr (GArray) remedy = NULL;
+
+  g_assert_true (run_fixture_intervene (simulation, "crash 1"));
+  elector_simulation_seek_time (simulation, 4 * ELECTOR_SEC);
+  g_assert_true (run_fixture_intervene (simulation, "crash 2"));
+  g_assert_true (run_fixture_intervene (simulation, "crash 3"));
+  elector_simulation_seek_time (simulation, 9 * ELECTOR_SEC);
+  g_assert_cmpstr (wait_for_outlook (simulation)->text, ==, "Only 1 of 5 nodes is up, and a leader needs 3 votes.");
+  elector_simulation_seek_time (simulation, 1900 * ELECTOR_MSEC);
+  g_assert_cmpstr (wait_for_outlook (simulation)->text, ==, "The cluster works.");
+  elector_simulation_seek_time (simulation, 8 * ELECTOR_SEC);
+  remedy = g_array_ref (wait_for_outlook (simulation)->remedy);
+  g_assert_cmpuint (remedy->len, ==, 2);
+  g_assert_true (
+      elector_simulation_intervene_together (simulation, (ElectorFault *) (gpointer) remedy->data, remedy->len));
+  g_assert_cmpint (wait_for_outlook (simulation)->destination, ==, ELECTOR_OUTLOOK_WORKING);
+  elector_player_undo (ELECTOR_PLAYER (simulation));
+  g_assert_cmpuint (elector_state_count_up (elector_simulation_get_state (simulation)), ==, 1);
+  g_assert_cmpint (wait_for_outlook (simulation)->state, ==, ELECTOR_OUTLOOK_STUCK);
+}
+
+/* With too many faults to try each set, the remedy is still no larger than a majority needs. */
+static void
+test_many_faults (void)
+{
+  g_autoptr (ElectorSimulation) simulation = simulate ("[run]\nalgorithm=raft\nnodes=50\n", 5 * ELECTOR_SEC);
+
+  for (guint node = 1; node <= 40; node++)
+    g_assert_true (elector_simulation_toggle_crash (simulation, (ElectorNodeId) node));
+  g_assert_cmpuint (wait_for_outlook (simulation)->remedy->len, ==, 16);
+}
+
+static void
+test_option (void)
+{
+  g_autoptr (ElectorSimulation) ring = simulate ("[run]\nalgorithm=ring\n[faults]\n1=2s crash 5\n", 15 * ELECTOR_SEC);
+  g_autoptr (ElectorSimulation) raft =
+      simulate ("[run]\nalgorithm=raft\nnodes=2\n[faults]\n1=2s crash 1\n", 5 * ELECTOR_SEC);
+
+  g_assert_cmpint (wait_for_outlook (ring)->option, ==,
+                   elector_protocol_find_rule (elector_registry_find_protocol ("ring"), "repair-ring"));
+  g_assert_cmpint (wait_for_outlook (raft)->option, ==, -1);
+}
+
+/* Low-power mode begins when nothing has happened for a while, and input or a key event ends it. */
+static void
+test_doze (void)
+{
+  g_autoptr (ElectorSimulation) simulation = simulate ("[run]\n", ELECTOR_SEC);
+  gint64 clock = 1;
+
+  elector_simulation_set_clock (simulation, read_clock, &clock);
+  elector_simulation_set_dozes (simulation, TRUE);
+  g_object_set (simulation, "pace", 1.0, "playing", TRUE, NULL);
+  watch (simulation, &clock, 4 * SECOND);
+  g_assert_false (elector_simulation_get_low_power (simulation));
+  watch (simulation, &clock, 2 * SECOND);
+  g_assert_true (elector_simulation_get_low_power (simulation));
+  elector_simulation_stir (simulation);
+  g_assert_false (elector_simulation_get_low_power (simulation));
+  watch (simulation, &clock, 6 * SECOND);
+  g_assert_true (elector_simulation_get_low_power (simulation));
+  g_assert_true (run_fixture_intervene (simulation, "crash 5"));
+  for (guint i = 0; i < 6; i++)
+    {
+      watch (simulation, &clock, SECOND);
+      g_assert_false (elector_simulation_get_low_power (simulation));
+    }
+}
+
+int
+main (int argc, char **argv)
+{
+  g_test_init (&argc, &argv, NULL);
+  elector_shipped_register ();
+  for (guint i = 0; i < elector_registry_get_n_protocols (); i++)
+    {
+      g_autofree char *path = g_strconcat ("/playback/situations/", elector_registry_get_protocol (i)->id, NULL);
+
+      g_test_add_data_func (path, elector_registry_get_protocol (i), test_situations);
+    }
+  g_test_add_func ("/playback/write-outcomes", test_write_outcomes);
+  g_test_add_func ("/playback/cursor", test_cursor);
+  g_test_add_func ("/playback/many-faults", test_many_faults);
+  g_test_add_func ("/playback/option", test_option);
+  g_test_add_func ("/playback/doze", test_doze);
+  return g_test_run ();
+}
