@@ -370,8 +370,9 @@ elector_outlook_new (const ElectorWorld *world, ElectorRange usual_delay, GCance
     self->remedy = g_array_new (FALSE, FALSE, sizeof (ElectorFault));
   else
     self->remedy = elector_remedy_find (world, usual_delay, cancellable);
+  /* Loss, late messages and cut links leave room for a chance event beyond the end of the trial. */
   if (self->state != self->destination || self->state == ELECTOR_OUTLOOK_UNKNOWN || findings.links.loss > 0
-      || findings.links.delay.high > elector_config_get_delay_bound (&world->config))
+      || world->network.n_cuts > 0 || findings.links.delay.high > elector_config_get_delay_bound (&world->config))
     self->expires = world->time + elector_config_get_settle_time (&world->config) / 2;
   self->text = format_text (&findings);
   return self;

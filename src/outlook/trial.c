@@ -5,10 +5,10 @@
 #include "outlook/needs.h"
 #include "script/script.h"
 
-/* An event takes about 0.1 µs in C, and a new step of a script a thousand times as long; most of its steps are cached.
- */
+/* An event of a script is a few times as costly as one in C if its step is cached, and far more if the program runs. */
 #define EVENTS_OF_C 2000000
-#define EVENTS_OF_SCRIPT 400000
+#define EVENTS_OF_SCRIPT 500000
+#define EVENTS_PER_REQUEST 50
 #define USEC_OF_PROGRAM (2 * (gint64) G_USEC_PER_SEC)
 #define EVENTS_PER_CHECK 16
 
@@ -31,6 +31,7 @@ elector_allowance_make (const ElectorConfig *config, GCancellable *cancellable)
     .n_events = script != NULL ? EVENTS_OF_SCRIPT : EVENTS_OF_C,
     .deadline = may_be_slow ? g_get_monotonic_time () + USEC_OF_PROGRAM : G_MAXINT64,
     .cancellable = cancellable,
+    .n_requests = script != NULL ? elector_script_count_trial_requests (script) : 0,
   };
 }
 
@@ -41,12 +42,23 @@ elector_allowance_is_spent (const ElectorAllowance *self)
          || (self->deadline != G_MAXINT64 && g_get_monotonic_time () > self->deadline);
 }
 
+static void
+check_allowance (ElectorAllowance *self, ElectorScript *script)
+{
+  guint n_requests = script != NULL ? elector_script_count_trial_requests (script) : 0;
+
+  self->n_events -= (gint64) (n_requests - self->n_requests) * EVENTS_PER_REQUEST;
+  self->n_requests = n_requests;
+  if (elector_allowance_is_spent (self))
+    self->n_events = 0;
+}
+
 /* Returns FALSE if nothing happens up to until, or if the allowance is spent. */
 static gboolean
 step (ElectorWorld *world, ElectorTime until, ElectorAllowance *allowance)
 {
-  if (--allowance->n_events % EVENTS_PER_CHECK == 0 && elector_allowance_is_spent (allowance))
-    allowance->n_events = 0;
+  if (--allowance->n_events % EVENTS_PER_CHECK == 0)
+    check_allowance (allowance, world->config.protocol->script);
   if (allowance->n_events <= 0)
     return FALSE;
   if (elector_world_step (world, until))

@@ -15,6 +15,7 @@ typedef struct
   gint64 n_events;
   gint64 deadline;           /* in monotonic time */
   GCancellable *cancellable; /* borrowed, or NULL */
+  guint n_requests;          /* of a script, when they were last charged */
 } ElectorAllowance;
 
 typedef enum

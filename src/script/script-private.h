@@ -113,6 +113,7 @@ struct ElectorScript
   ElectorConnection *connection;
   GError *failure;
   gboolean has_failed_trial; /* Trials ask the program no more. */
+  int n_trial_requests;      /* atomic */
   int n_waiting;             /* atomic: steps of runs that wait for the mutex */
   guint32 seen_fields;       /* what replies have shown, like shows in ElectorDescription */
   GHashTable *transitions;   /* a set of ElectorTransition */

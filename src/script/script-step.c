@@ -256,11 +256,18 @@ find_transition (ElectorScript *self, const ElectorConfig *config, const Elector
     g_clear_error (&self->failure);
   if (transition != NULL || self->failure != NULL || (config->is_trial && self->has_failed_trial))
     return transition;
+  g_atomic_int_add (&self->n_trial_requests, config->is_trial);
   transition = ask (self, config, key, config->is_trial ? &trial_failure : &self->failure);
   if (transition != NULL)
     remember (self, transition);
   self->has_failed_trial |= trial_failure != NULL && !self->is_transcript;
   return transition;
+}
+
+guint
+elector_script_count_trial_requests (ElectorScript *self)
+{
+  return (guint) g_atomic_int_get (&self->n_trial_requests);
 }
 
 /* A trial runs in the background, and must not keep the window's own run waiting for more than one step. */

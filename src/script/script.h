@@ -76,6 +76,9 @@ GError *elector_script_dup_failure (ElectorScript *self);
  * reads /proc, so do not call it for every step. It waits for a step that another thread has begun. */
 gint64 elector_script_get_cpu_time (ElectorScript *self);
 
+/* How many steps trials (is_trial in ElectorConfig) have asked of the program, because they were not cached. */
+guint elector_script_count_trial_requests (ElectorScript *self);
+
 /* Lets the program be started again after a failure. The step that failed is tried again if a run comes to it. */
 void elector_script_clear_failure (ElectorScript *self);
 

@@ -315,11 +315,19 @@ tell_phase (Deeds *self, const ElectorConfig *config)
       || !read_field (self->protocol, self->sent, "phase", &phase)
       || origin != elector_config_get_id (config, self->head->node))
     return NULL;
-  name = name_message (self, self->sent, FALSE);
-  one = g_strdup_printf (_ ("{Nodes} begins phase %u and sends %s."), (guint) phase, name);
-  many = g_strdup_printf (_ ("{Nodes} begin phase %u and send %s."), (guint) phase, name);
   if (phase == 0) /* The comment is about whatever made the node start. */
     self->comment = NULL;
+  name = name_message (self, self->sent, FALSE);
+  if (self->comment != NULL)
+    {
+      one = g_strdup_printf (_ ("{Nodes} begins phase %u."), (guint) phase);
+      many = g_strdup_printf (_ ("{Nodes} begin phase %u."), (guint) phase);
+    }
+  else
+    {
+      one = g_strdup_printf (_ ("{Nodes} begins phase %u and sends %s."), (guint) phase, name);
+      many = g_strdup_printf (_ ("{Nodes} begin phase %u and send %s."), (guint) phase, name);
+    }
   return intern_text (self, one, many);
 }
 

@@ -41,7 +41,8 @@ PHRASES = {
     r'asks? for votes|who would vote': {'asks-all'},
     r'hears? no ': {'timeout'},
     r'out of date|missed a write': {'peer-log-behind'},
-    r'leaders at once|no leader\.': {'leaders'},
+    r'leaders at once|still no leader\.': {'leaders'},
+    r'The write fails': {'why', 'message'},
     r'nobody wins': {'no-winner'},
     r'crash|comes? back|wakes? up|freezes?': {'record'},
 }

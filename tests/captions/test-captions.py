@@ -53,7 +53,8 @@ class Captions(Case):
                 self.assertTrue(self.play(name))
 
     def test_text_and_json_agree(self):
-        lines = runs.call(CLI, 'run', 'cascade', '--beats').splitlines()
+        *lines, blank, outlook = runs.call(CLI, 'run', 'cascade', '--beats').splitlines()
+        self.assertEqual((blank, outlook), ('', 'Outlook: The cluster works. Bully needs no majority.'))
         self.assertEqual([line.split('  ', 1)[1] for line in lines], self.play('cascade'))
 
     def test_single_node(self):

@@ -17,3 +17,11 @@ endforeach
 
 # meson compile sweep: judges the outlook after every sequence of up to three actions, instead of a sample.
 run_target('sweep', command: [outlook_programs['sweep'], '-m', 'thorough', '--keep-going'])
+
+test('outlook-summary', python,
+  args: ['-B', files('test-summary.py'), elector_cli],
+  env: run_env,
+  protocol: 'tap',
+  suite: 'outlook',
+  timeout: test_timeout,
+)

@@ -3,7 +3,7 @@
 /* Judges the outlook in generated situations (situations.h) by an oracle that shares no code with it. The oracle plays
  * on for longer, sends writes through every node, and counts nodes and links in the generator's own account.
  *
- * By default this is a sample. With "-m thorough" it is the whole sweep, and 1,000 random situations per algorithm. */
+ * By default this is a sample. With "-m thorough" it is the whole sweep, and twenty times as many random situations. */
 
 #include "outlook/needs.h"
 #include "outlook/outlook.h"
@@ -24,6 +24,7 @@ typedef struct
   const ElectorWorld *world;
   guint writers[N_SAMPLES];     /* now, and at later times */
   guint winners;                /* who began to lead meanwhile */
+  guint early_winners;          /* who did so before the second sample */
   guint32 terms[MAX_NODES + 1]; /* at the end */
 } Future;
 
@@ -152,6 +153,7 @@ play_on (const ElectorWorld *world, const ElectorSituation *situation, const GAr
     {
       elector_world_run (&copy, copy.time + (ElectorTime) i * get_patience (situation));
       future.writers[i] = send_writes (&copy, situation);
+      future.early_winners = i <= 1 ? observer.winners : future.early_winners;
     }
   future.winners = observer.winners;
   for (guint i = 1; i <= world->config.n_nodes; i++)
@@ -175,6 +177,13 @@ is_left_to_chance (const ElectorSituation *situation)
   return (situation->loss > 0 && situation->loss < 100) || situation->delay > 0;
 }
 
+/* With a cut link, one unlucky timeout can depose a leader after any length of time. */
+static gboolean
+has_cut (const ElectorSituation *situation)
+{
+  return memchr (situation->is_cut, TRUE, sizeof situation->is_cut) != NULL;
+}
+
 static gboolean
 ever_is (const Future *future, guint first, ElectorOutlookState state)
 {
@@ -189,6 +198,8 @@ ends_as (const Future *future, ElectorOutlookState state)
 {
   if (is_left_to_chance (future->situation) && state != ELECTOR_OUTLOOK_STUCK)
     return ever_is (future, 0, state) || future->winners != 0;
+  if (has_cut (future->situation) && state != ELECTOR_OUTLOOK_STUCK)
+    return ever_is (future, 1, state);
   return classify (future->writers[N_SAMPLES - 1]) == state;
 }
 
@@ -207,6 +218,8 @@ judge_state (const ElectorOutlook *outlook, const Future *future)
     return is_constant && !is_left_to_chance (future->situation) ? "electing, but nothing changes" : NULL;
   if (is_left_to_chance (future->situation) && outlook->state != ELECTOR_OUTLOOK_STUCK)
     return NULL;
+  if (has_cut (future->situation) && outlook->state != ELECTOR_OUTLOOK_STUCK)
+    is_constant = future->early_winners == 0 && future->writers[1] == future->writers[0];
   return is_constant && classify (future->writers[0]) == outlook->state ? NULL : "the state does not last";
 }
 
@@ -409,7 +422,7 @@ test_sweep (gconstpointer protocol)
 {
   Tally tally = { 0 };
 
-  elector_situations_sweep (protocol, g_test_thorough () ? 1 : 499, judge, &tally);
+  elector_situations_sweep (protocol, g_test_thorough () ? 1 : 199, judge, &tally);
   report (&tally);
 }
 
@@ -417,8 +430,9 @@ static void
 test_random (gconstpointer protocol)
 {
   Tally tally = { 0 };
+  guint n = (((const ElectorProtocol *) protocol)->script != NULL ? 6 : 100) * (g_test_thorough () ? 20 : 1);
 
-  for (guint64 seed = 1; seed <= (g_test_thorough () ? 1000 : 12); seed++)
+  for (guint64 seed = 1; seed <= n; seed++)
     elector_situations_draw (protocol, seed, judge, &tally);
   report (&tally);
 }

@@ -134,7 +134,7 @@ test_random (gconstpointer data)
     }
 }
 
-/* Whom somebody asks is told, but not twice, unless there is another leader; and not whom a client asks by itself. */
+/* Whom somebody asks is told each time, but not whom a client asks by itself. */
 static void
 test_writes (void)
 {
@@ -156,6 +156,7 @@ test_writes (void)
         g_string_append_printf (text, "%s\n", sentence);
     }
   g_assert_cmpstr (text->str, ==, "Node 4 forwards the write to node 5.\n"
+                                  "Node 4 forwards the write to node 5.\n"
                                   "Node 3 forwards the write to node 5.\n"
                                   "Node 3 forwards the write to node 4.\n");
 }
@@ -216,7 +217,7 @@ test_cut_rounds (void)
   ElectorTrace *trace = elector_run_get_trace (run);
   const ElectorBeats *beats;
   ElectorBeat part = { 0 };
-  ElectorTime time = 6900 * ELECTOR_MSEC;
+  ElectorTime time = 6650 * ELECTOR_MSEC;
   guint position;
 
   elector_run_advance (run, elector_scenario_get_until (scenario));

@@ -48,9 +48,11 @@ test_causes (void)
       "Node 5 recovered and took over*" },
     { "[faults]\n1=1s partition 1,2|3,4,5\n2=1100ms crash 3\n", ELECTOR_PROPERTY_SINGLE_LEADER,
       "The network was partitioned, and then node 2 became leader while node 5 still led. The algorithm allows this." },
-    /* Of two faults at the same time, only the second leaves the nodes without a leader. */
+    /* What the algorithm lacks is the cause, whichever fault came last. */
     { "[run]\nalgorithm=ring\n[faults]\n1=3s crash 2\n2=3s crash 5\n", ELECTOR_PROPERTY_AVAILABILITY,
-      "Node 5 crashed, and then a connected majority had no leader for at least * s." },
+      "The ring is broken at node 2, so no election can finish. A connected majority had no leader for at least * s." },
+    { "[run]\nalgorithm=raft\n[faults]\n1=2s crash 5\n2=2s crash 4\n3=2s crash 1\n", ELECTOR_PROPERTY_AGREEMENT,
+      "Only 2 of 5 nodes are up, and a leader needs 3 votes. The nodes did not agree on a leader for at least * s." },
     /* The heartbeats of node 5 go back to its recovery, but it is the healing that lets them through. */
     { "[faults]\n1=1s crash 5\n2=2s partition 1,2,3,4|5\n3=3s recover 5\n4=9s heal\n", ELECTOR_PROPERTY_STABILITY,
       "The network healed, and then node 5 took over from a healthy leader." },

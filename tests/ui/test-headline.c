@@ -9,6 +9,9 @@
 /* With fixed delays a state is what it is. */
 #define SYSTEM "[run]\nnodes=5\nseed=1\n[network]\ndelay=10ms\n"
 
+#define ELECTING "No write can be accepted until the nodes have elected a leader. They need no help."
+#define NO_MAJORITY "Bully needs no majority, so each side elects its own leader."
+
 /* A state, and what is said of it. */
 typedef struct
 {
@@ -17,7 +20,7 @@ typedef struct
   ElectorTime time;
   const char *answer;
   const char *sentence; /* NULL: any */
-  const char *lamp;
+  const char *status;
   gboolean vacant;
   gboolean split;
 } Case;
@@ -28,75 +31,75 @@ static const Case cases[] = {
     .time = 600 * ELECTOR_MSEC,
     .answer = "Node 5 is in charge",
     .sentence = "All nodes follow node 5.",
-    .lamp = "All is well" },
+    .status = "The cluster works." },
   { .name = "cut-off",
     .scenario = SYSTEM "[faults]\n1=600ms partition 1|2,3,4,5\n",
     .time = 610 * ELECTOR_MSEC,
     .answer = "Node 5 is in charge",
-    .lamp = "Node 1 is cut off" },
+    .status = "A split brain is coming: nodes 1 and 5 will accept writes independently. " NO_MAJORITY },
   { .name = "partitioned",
     .scenario = SYSTEM "[faults]\n1=600ms partition 1,2|3,4,5\n",
     .time = 610 * ELECTOR_MSEC,
     .answer = "Node 5 is in charge",
-    .lamp = "Network partitioned" },
+    .status = "A split brain is coming: nodes 2 and 5 will accept writes independently. " NO_MAJORITY },
   { .name = "healed",
     .scenario = SYSTEM "[faults]\n1=600ms partition 1,2|3,4,5\n2=605ms heal\n",
     .time = 610 * ELECTOR_MSEC,
     .answer = "Node 5 is in charge",
-    .lamp = "All is well" },
+    .status = "The cluster works." },
   { .name = "followers-down",
     .scenario = SYSTEM "[faults]\n1=600ms crash 1\n2=600ms crash 2\n3=600ms pause 3\n",
     .time = 610 * ELECTOR_MSEC,
     .answer = "Node 5 is in charge",
-    .lamp = "2 nodes are down" },
+    .status = "The cluster works. Bully needs no majority." },
   { .name = "cut-link",
     .scenario = SYSTEM "[faults]\n1=600ms cut 1-2\n",
     .time = 610 * ELECTOR_MSEC,
     .answer = "Node 5 is in charge",
-    .lamp = "1 link is cut" },
+    .status = "The cluster works." },
   { .name = "lossy",
-    .scenario = SYSTEM "[faults]\n1=600ms loss 20%\n",
+    .scenario = SYSTEM "[faults]\n1=600ms loss 1%\n",
     .time = 610 * ELECTOR_MSEC,
     .answer = "Node 5 is in charge",
-    .lamp = "Lossy network" },
+    .status = "The cluster works. Some messages are lost." },
   { .name = "nobody-noticed",
     .scenario = SYSTEM "[faults]\n1=600ms crash 5\n",
     .time = 600 * ELECTOR_MSEC,
     .answer = "Nobody is in charge",
     .sentence = "Node 5, the leader, crashes.",
-    .lamp = "No leader for 0.0 s",
+    .status = ELECTING,
     .vacant = TRUE },
   { .name = "election",
     .scenario = SYSTEM "[faults]\n1=600ms crash 5\n2=610ms campaign 4\n",
     .time = 620 * ELECTOR_MSEC,
     .answer = "Nobody is in charge",
     .sentence = "Node 4 sends ELECTION to higher nodes.",
-    .lamp = "No leader for 0.0 s",
+    .status = ELECTING,
     .vacant = TRUE },
   { .name = "two-leaders",
     .scenario = SYSTEM "[faults]\n1=600ms partition 1,2|3,4,5\n",
     .time = 3 * ELECTOR_SEC,
     .answer = "Two leaders: nodes 2 and 5",
     .sentence = "Nodes 2 and 5 both lead: two leaders at once.",
-    .lamp = "Two leaders at once",
+    .status = "Split brain: nodes 2 and 5 accept writes independently. " NO_MAJORITY,
     .split = TRUE },
   { .name = "three-leaders",
     .scenario = SYSTEM "[faults]\n1=600ms partition 1|2,3|4,5\n",
     .time = 3 * ELECTOR_SEC,
     .answer = "3 leaders at once",
-    .lamp = "3 leaders at once",
+    .status = "Split brain: nodes 1, 3 and 5 accept writes independently. " NO_MAJORITY,
     .split = TRUE },
   { .name = "many-leaders",
     .scenario = SYSTEM "[faults]\n1=600ms partition 1|2|3|4|5\n",
     .time = 3 * ELECTOR_SEC,
     .answer = "5 leaders at once",
-    .lamp = "5 leaders at once",
+    .status = "Split brain: nodes 1, 2, 3, 4 and 5 accept writes independently. " NO_MAJORITY,
     .split = TRUE },
   { .name = "paused-leader",
     .scenario = SYSTEM "[faults]\n1=600ms pause 5\n",
     .time = 610 * ELECTOR_MSEC,
     .answer = "Nobody is in charge",
-    .lamp = "No leader for 0.0 s",
+    .status = ELECTING,
     .vacant = TRUE },
   { .name = "all-crashed",
     .scenario = SYSTEM "[faults]\n1=600ms crash 1\n2=600ms crash 2\n3=600ms crash 3\n4=600ms crash 4\n"
@@ -104,13 +107,13 @@ static const Case cases[] = {
     .time = 700 * ELECTOR_MSEC,
     .answer = "Nobody is in charge",
     .sentence = "Node 5, the leader, crashes.",
-    .lamp = "No leader",
+    .status = "No node is up.",
     .vacant = TRUE },
   { .name = "own-words",
     .scenario = "[run]\nnodes=4\nseed=1\nalgorithm=lease\n",
     .time = 1,
     .answer = "Nobody is in charge",
-    .lamp = "No holder for 0.0 s",
+    .status = "No write can be accepted until the nodes have elected a holder. They need no help.",
     .vacant = TRUE },
 };
 
@@ -120,25 +123,22 @@ get_answer (GtkWidget *headline)
   return gtk_label_get_label (ui_fixture_get_child (headline, "answer"));
 }
 
-static GtkWidget *
-get_lamp (GtkWidget *headline)
+static gpointer
+get_part (GtkWidget *headline, const char *id)
 {
-  return ui_fixture_get_child (headline, "lamp");
+  return ui_fixture_get_child (ui_fixture_get_child (headline, "status"), id);
 }
 
-/* The words that are spoken are those on the screen; so are the sentences behind them. */
+/* The words that are spoken are those on the screen. */
 static void
-assert_lamp (GtkWidget *headline, const char *words)
+assert_status (GtkWidget *headline, const char *words)
 {
-  GtkWidget *button = ui_fixture_get_child (headline, "lamp_button");
-  const char *sentences = gtk_label_get_label (ui_fixture_get_child (headline, "sentences"));
-
-  g_assert_true (gtk_widget_get_visible (get_lamp (headline)));
-  g_assert_cmpstr (gtk_label_get_label (ui_fixture_get_child (headline, "words")), ==, words);
-  gtk_test_accessible_assert_property (GTK_ACCESSIBLE (button), GTK_ACCESSIBLE_PROPERTY_LABEL, words);
-  gtk_test_accessible_assert_property (GTK_ACCESSIBLE (button), GTK_ACCESSIBLE_PROPERTY_DESCRIPTION, sentences);
-  g_assert_cmpstr (sentences, !=, "");
-  g_assert_nonnull (gtk_image_get_icon_name (ui_fixture_get_child (headline, "icon")));
+  ui_fixture_wait_outlook (elector_view_get_simulation (headline), headline);
+  g_assert_true (gtk_widget_get_mapped (get_part (headline, "words")));
+  g_assert_cmpstr (gtk_label_get_label (get_part (headline, "words")), ==, words);
+  gtk_test_accessible_assert_property (get_part (headline, "button"), GTK_ACCESSIBLE_PROPERTY_LABEL, words);
+  g_assert_cmpstr (gtk_label_get_label (get_part (headline, "sentences")), !=, "");
+  g_assert_nonnull (gtk_image_get_icon_name (get_part (headline, "icon")));
 }
 
 static void
@@ -149,7 +149,7 @@ assert_state (GtkWidget *headline, const Case *wanted)
     g_assert_cmpstr (gtk_label_get_label (ui_fixture_get_child (headline, "sentence")), ==, wanted->sentence);
   g_assert_cmpint (gtk_widget_has_css_class (headline, "vacant"), ==, wanted->vacant);
   g_assert_cmpint (gtk_widget_has_css_class (headline, "split"), ==, wanted->split);
-  assert_lamp (headline, wanted->lamp);
+  assert_status (headline, wanted->status);
 }
 
 static void
@@ -185,7 +185,7 @@ test_follow (void)
   ui_fixture_close (GTK_WINDOW (window));
 }
 
-/* Several things that are wrong share the lamp, which lists them. */
+/* Several things that are wrong share the status, which names the worst and lists them all. */
 static void
 test_many (void)
 {
@@ -193,43 +193,81 @@ test_many (void)
     = ui_fixture_simulate (SYSTEM "[faults]\n1=600ms writes 50ms\n2=600ms partition 1,2|3,4,5\n", 4 * ELECTOR_SEC);
   GtkWidget *headline = g_object_new (ELECTOR_TYPE_HEADLINE, "simulation", simulation, NULL);
   GtkWidget *window = ui_fixture_show (headline, 1200, 100);
-  const char *sentences = gtk_label_get_label (ui_fixture_get_child (headline, "sentences"));
-  const char *details = gtk_label_get_label (ui_fixture_get_child (headline, "details"));
+  const char *sentences = gtk_label_get_label (get_part (headline, "sentences"));
+  const char *details = gtk_label_get_label (get_part (headline, "details"));
 
-  assert_lamp (headline, "2 problems");
   g_assert_true (g_str_has_prefix (sentences, "The network was partitioned, and then node 2 became leader while "));
   g_assert_null (strstr (sentences, "guarantee"));
-  g_assert_true (gtk_widget_get_visible (ui_fixture_get_child (headline, "disclosure")));
-  g_assert_false (gtk_expander_get_expanded (ui_fixture_get_child (headline, "disclosure")));
+  g_assert_true (gtk_widget_get_visible (get_part (headline, "disclosure")));
+  g_assert_false (gtk_expander_get_expanded (get_part (headline, "disclosure")));
   g_assert_nonnull (strstr (details, "Two leaders at once: nodes 2 and 5, since "));
   g_assert_nonnull (strstr (details, " lost: "));
+  ui_fixture_wait_outlook (simulation, headline);
+  g_assert_true (g_str_has_prefix (gtk_label_get_label (get_part (headline, "words")), "Split brain: "));
+  g_assert_true (g_str_has_suffix (gtk_label_get_label (get_part (headline, "words")), " accepted writes lost."));
 
   ui_fixture_close (GTK_WINDOW (window));
 }
 
-/* The lamp has one color at a time; a narrow column has none. */
-static void
-test_colors (void)
+static const char *
+get_button_label (GtkWidget *headline, const char *id)
 {
-  static const char *const classes[] = { "lamp-holds", "lamp-waiting", "lamp-broken", "lamp-promise" };
-  g_autoptr (ElectorSimulation) simulation = ui_fixture_simulate (SYSTEM "[faults]\n1=600ms partition 1,2|3,4,5\n", 0);
-  GtkWidget *headline = g_object_new (ELECTOR_TYPE_HEADLINE, "simulation", simulation, NULL);
+  GtkButton *button = get_part (headline, id);
 
-  g_object_ref_sink (headline);
-  for (ElectorTime time = 0; time < 4 * ELECTOR_SEC; time += 50 * ELECTOR_MSEC)
+  return gtk_widget_get_mapped (GTK_WIDGET (button)) ? gtk_label_get_label (GTK_LABEL (gtk_button_get_child (button))) : NULL;
+}
+
+/* Both buttons cure the cluster, undo takes them back, and the row keeps its height. */
+static void
+test_remedies (void)
+{
+  static const char *const buttons[] = { "remedy", "option" };
+  g_autoptr (ElectorSimulation) simulation = ui_fixture_simulate ("[run]\nalgorithm=ring\n", 2 * ELECTOR_SEC);
+  GtkWidget *headline = g_object_new (ELECTOR_TYPE_HEADLINE, "simulation", simulation, "valign", GTK_ALIGN_START, NULL);
+  GtkWidget *window = ui_fixture_show (headline, 780, 200);
+  int height;
+
+  elector_headline_set_status (ELECTOR_HEADLINE (headline), ELECTOR_STATUS_REMEDIES);
+  assert_status (headline, "The cluster works.");
+  height = gtk_widget_get_height (headline);
+  ui_fixture_do (simulation, "crash 4");
+  assert_status (headline, "The cluster works, but only as long as it keeps this leader. "
+                           "The ring is broken at node 4, so no election can finish.");
+  g_assert_cmpint (gtk_widget_get_height (headline), ==, height);
+  elector_player_undo (ELECTOR_PLAYER (simulation));
+  ui_fixture_do (simulation, "crash 5");
+  for (guint i = 0; i < G_N_ELEMENTS (buttons); i++)
     {
-      guint n = 0;
-
-      elector_simulation_seek_time (simulation, time);
-      elector_view_update (headline);
-      for (guint i = 0; i < G_N_ELEMENTS (classes); i++)
-        n += gtk_widget_has_css_class (get_lamp (headline), classes[i]);
-      g_assert_cmpuint (n, ==, 1);
+      assert_status (headline, "The ring is broken at node 5, so no election can finish.");
+      g_assert_cmpstr (get_button_label (headline, "remedy"), ==, "Recover Node 5");
+      g_assert_cmpstr (get_button_label (headline, "option"), ==, "Turn On “Ring repair”");
+      g_assert_cmpint (gtk_widget_get_height (headline), ==, height);
+      g_signal_emit_by_name (get_part (headline, buttons[i]), "clicked");
+      g_assert_true (elector_simulation_get_playing (simulation));
+      elector_simulation_seek_time (simulation, 30 * ELECTOR_SEC);
+      assert_status (headline, "The cluster works.");
+      g_assert_null (get_button_label (headline, "remedy"));
+      elector_player_undo (ELECTOR_PLAYER (simulation));
     }
-  assert_lamp (headline, "Two leaders at once");
-  g_object_set (headline, "stacked", TRUE, NULL);
-  g_assert_false (gtk_widget_get_visible (get_lamp (headline)));
-  g_object_unref (headline);
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
+/* A lesson is told only what has happened. */
+static void
+test_lesson (void)
+{
+  g_autoptr (ElectorSimulation) simulation
+    = ui_fixture_simulate (SYSTEM "[faults]\n1=600ms partition 1,2|3,4,5\n", 610 * ELECTOR_MSEC);
+  GtkWidget *headline = g_object_new (ELECTOR_TYPE_HEADLINE, "simulation", simulation, NULL);
+  GtkWidget *window = ui_fixture_show (headline, 780, 200);
+
+  elector_headline_set_status (ELECTOR_HEADLINE (headline), ELECTOR_STATUS_VIOLATIONS);
+  ui_fixture_wait_outlook (simulation, headline);
+  g_assert_false (gtk_widget_get_mapped (get_part (headline, "words")));
+  elector_simulation_seek_time (simulation, 3 * ELECTOR_SEC);
+  assert_status (headline, "Two leaders at once");
+  g_assert_null (get_button_label (headline, "remedy"));
+  ui_fixture_close (GTK_WINDOW (window));
 }
 
 static void
@@ -260,7 +298,8 @@ main (int argc, char **argv)
     }
   g_test_add_func ("/headline/follow", test_follow);
   g_test_add_func ("/headline/many", test_many);
-  g_test_add_func ("/headline/colors", test_colors);
+  g_test_add_func ("/headline/remedies", test_remedies);
+  g_test_add_func ("/headline/lesson", test_lesson);
   g_test_add_func ("/headline/no-simulation", test_no_simulation);
   return g_test_run ();
 }

@@ -202,6 +202,15 @@ ui_fixture_wait_frame (GtkWidget *widget)
   ui_fixture_iterate ();
 }
 
+/* Waits until the outlook at the cursor is known, and a frame of widget has shown it. */
+void
+ui_fixture_wait_outlook (ElectorSimulation *simulation, GtkWidget *widget)
+{
+  while (elector_simulation_get_outlook (simulation) == NULL)
+    g_main_context_iteration (NULL, TRUE);
+  ui_fixture_wait_frame (widget);
+}
+
 /* --- Windows --- */
 
 static gboolean

@@ -16,6 +16,7 @@ void ui_fixture_ignore_warnings (const char *const *patterns);
 
 void ui_fixture_wait_until (gboolean (*condition) (gpointer), gpointer data);
 void ui_fixture_wait_frame (GtkWidget *widget);
+void ui_fixture_wait_outlook (ElectorSimulation *simulation, GtkWidget *widget);
 void ui_fixture_wait_asleep (void);
 void ui_fixture_iterate (void);
 

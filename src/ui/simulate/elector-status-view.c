@@ -33,6 +33,7 @@ struct _ElectorStatusView
   char *spoken;         /* the last outlook that screen readers were told, or NULL */
 
   /* Template children */
+  GtkWidget *row;
   GtkWidget *button;
   GtkImage *icon;
   GtkLabel *words;
@@ -169,11 +170,12 @@ show_words (ElectorStatusView *self, ElectorVerdict verdict, const char *words)
     elector_css_class_set (self, looks[i].css_class, i == verdict);
   gtk_image_set_from_icon_name (self->icon, looks[verdict].icon);
   gtk_label_set_label (self->words, words);
-  gtk_widget_set_child_visible (self->button, *words != '\0');
+  gtk_widget_set_tooltip_text (GTK_WIDGET (self->words), self->mode != ELECTOR_STATUS_REMEDIES ? words : NULL);
+  gtk_widget_set_child_visible (self->row, *words != '\0');
   gtk_accessible_update_property (GTK_ACCESSIBLE (self->button), GTK_ACCESSIBLE_PROPERTY_LABEL, words, -1);
 }
 
-/* A button that goes away leaves the focus to the text, which says what has come of it. */
+/* A button that goes away leaves the focus in the row. */
 static void
 show_button (ElectorStatusView *self, GtkButton *button, const char *label)
 {
@@ -321,7 +323,7 @@ elector_status_view_class_init (ElectorStatusViewClass *klass)
   G_OBJECT_CLASS (klass)->dispose = elector_status_view_dispose;
   ELECTOR_VIEW_CLASS (klass)->update = elector_status_view_update;
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-status-view.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorStatusView, button, icon, words, remedy, option, popover, sentences,
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorStatusView, row, button, icon, words, remedy, option, popover, sentences,
                          disclosure, details);
   ELECTOR_BIND_CALLBACKS (widget_class, remedy_cb, option_cb);
 }
@@ -330,9 +332,7 @@ static void
 elector_status_view_init (ElectorStatusView *self)
 {
   gtk_widget_init_template (GTK_WIDGET (self));
-  /* A menu button centers its child in a box of its own. */
-  gtk_widget_set_halign (gtk_widget_get_parent (gtk_menu_button_get_child (GTK_MENU_BUTTON (self->button))),
-                         GTK_ALIGN_FILL);
+  elector_status_view_set_mode (self, ELECTOR_STATUS_OUTLOOK);
 }
 
 void
@@ -344,7 +344,10 @@ elector_status_view_set_mode (ElectorStatusView *self, ElectorStatusMode mode)
   elector_css_class_set (self, "brief", is_brief);
   gtk_label_set_wrap (self->words, !is_brief);
   gtk_label_set_max_width_chars (self->words, is_brief ? -1 : 24);
-  gtk_label_set_ellipsize (self->words, is_brief ? PANGO_ELLIPSIZE_END : PANGO_ELLIPSIZE_NONE);
+  /* The columns of the Showdown have to stay equally high. */
+  gtk_label_set_lines (self->words, mode == ELECTOR_STATUS_OUTLOOK ? 3 : -1);
+  gtk_label_set_ellipsize (self->words, mode == ELECTOR_STATUS_REMEDIES ? PANGO_ELLIPSIZE_NONE : PANGO_ELLIPSIZE_END);
   gtk_widget_set_hexpand (GTK_WIDGET (self), !is_brief);
+  gtk_widget_set_valign (GTK_WIDGET (self), is_brief ? GTK_ALIGN_START : GTK_ALIGN_FILL);
   elector_view_update (self);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The status: whether the cluster works, why not, and buttons with what would help (outlook/outlook.h). A click on its
- * text lists the verdicts of the monitor. */
+/* The status: whether the cluster works, why not, and buttons with what would help (outlook/outlook.h). Its menu button
+ * lists the verdicts of the monitor. */
 
 #pragma once
 
