@@ -287,8 +287,9 @@ get_focused_text (ElectorWindow *self)
 {
   GtkWidget *focus = gtk_root_get_focus (GTK_ROOT (self));
 
-  return ELECTOR_IS_CODE_TEXT (focus) && gtk_text_view_get_editable (GTK_TEXT_VIEW (focus)) ? GTK_TEXT_VIEW (focus)
-                                                                                            : NULL;
+  return ELECTOR_IS_CODE_TEXT (focus) && elector_code_text_get_can_edit (ELECTOR_CODE_TEXT (focus))
+             ? GTK_TEXT_VIEW (focus)
+             : NULL;
 }
 
 gboolean
@@ -303,6 +304,7 @@ elector_window_undo_text (ElectorWindow *self, gboolean redo)
 {
   if (get_focused_text (self) == NULL || !elector_window_is_editing (self))
     return FALSE;
+  elector_code_text_set_typing (ELECTOR_CODE_TEXT (get_focused_text (self)), TRUE);
   gtk_widget_activate_action (GTK_WIDGET (get_focused_text (self)), redo ? "text.redo" : "text.undo", NULL);
   return TRUE;
 }

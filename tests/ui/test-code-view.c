@@ -3,6 +3,7 @@
 #include "ui/code/elector-code-view.h"
 
 #include "ui/code/elector-code-buffer.h"
+#include "ui/widgets/speech.h"
 
 #include "ui-fixture.h"
 
@@ -147,7 +148,7 @@ test_select (void)
   assert_hint (self, TRUE);
   select_line (self, find_line (self, "no-answer"));
   assert_hint (self, FALSE);
-  g_assert_cmpstr (get_pane_text (self, "heading"), ==, "self.become_leader()  # Nobody objects.");
+  g_assert_true (g_str_has_prefix (get_pane_text (self, "explanation"), "No higher node answered"));
   g_assert_true (g_str_has_prefix (get_pane_text (self, "caption"), "Line "));
   g_assert_cmpstr (get_pane_text (self, "last_run"), ==, "It has not run yet.");
   g_assert_true (gtk_widget_activate_action (self->view, "code.deselect", NULL));
@@ -228,6 +229,7 @@ test_click (void)
       int x, y;
 
       gtk_text_buffer_get_iter_at_line (get_buffer (self), &iter, (int) line);
+      ui_fixture_wait_asleep ();
       gtk_text_view_scroll_to_iter (self->text, &iter, 0, TRUE, 0, 0.5);
       ui_fixture_wait_frame (self->view);
       gtk_text_view_get_iter_location (self->text, &iter, &place);
@@ -238,6 +240,64 @@ test_click (void)
       g_signal_emit_by_name (get_click (GTK_WIDGET (self->text)), "pressed", 1, (double) x, (double) y);
       g_assert_cmpint (elector_code_buffer_get_selected (ELECTOR_CODE_BUFFER (get_buffer (self))), ==, line);
     }
+}
+
+static void
+note_mark_cb (int *marked, GObject *lines, guint line, GObject *column)
+{
+  g_autofree char *text = NULL;
+
+  g_object_get (column, "text", &text, NULL);
+  if (g_strcmp0 (text, "▸") == 0)
+    *marked = (int) line;
+}
+
+/* The gutter's mark follows the selection, although nothing else redraws the gutter of a paused run. */
+static void
+test_mark (void)
+{
+  int marked = -1;
+  g_autoptr (Fixture) self = fixture_new (0);
+  GtkSourceGutter *gutter = gtk_source_view_get_gutter (GTK_SOURCE_VIEW (self->text), GTK_TEXT_WINDOW_LEFT);
+
+  for (GtkWidget *column = gtk_widget_get_first_child (GTK_WIDGET (gutter)); column != NULL;
+       column = gtk_widget_get_next_sibling (column))
+    if (GTK_SOURCE_IS_GUTTER_RENDERER_TEXT (column))
+      g_signal_connect_data (column, "query-data", G_CALLBACK (note_mark_cb), &marked, NULL,
+                             G_CONNECT_SWAPPED | G_CONNECT_AFTER);
+  for (guint line = 1; line < 8; line++)
+    {
+      select_line (self, line);
+      ui_fixture_wait_frame (self->view);
+      g_assert_cmpint (marked, ==, line);
+    }
+}
+
+static void
+said_cb (GString *said, const char *text)
+{
+  g_string_append (said, text);
+}
+
+static gboolean
+has_text (gpointer said)
+{
+  return ((GString *) said)->len > 0;
+}
+
+/* Only the line on which the cursor comes to rest is explained aloud. */
+static void
+test_speech (void)
+{
+  g_autoptr (Fixture) self = fixture_new (0);
+  g_autoptr (GString) said = g_string_new (NULL);
+  gulong handler = g_signal_connect_swapped (elector_speech_get (), "said", G_CALLBACK (said_cb), said);
+
+  for (guint line = 3; line < 6; line++)
+    select_line (self, line);
+  ui_fixture_wait_until (has_text, said);
+  g_assert_cmpstr (said->str, ==, get_pane_text (self, "explanation"));
+  g_signal_handler_disconnect (elector_speech_get (), handler);
 }
 
 /* The other language shows the same step. */
@@ -536,6 +596,8 @@ main (int argc, char **argv)
   g_test_add_func ("/code-view/deselect-after-reset", test_deselect_after_reset);
   g_test_add_func ("/code-view/every-line", test_every_line);
   g_test_add_func ("/code-view/click", test_click);
+  g_test_add_func ("/code-view/mark", test_mark);
+  g_test_add_func ("/code-view/speech", test_speech);
   g_test_add_func ("/code-view/languages", test_languages);
   g_test_add_data_func ("/code-view/runs/send-heartbeat", "send-heartbeat", test_runs);
   g_test_add_data_func ("/code-view/runs/become-leader", "become-leader", test_runs);

@@ -2,6 +2,8 @@
 
 #include "ui-fixture.h"
 
+#include "ui/code/elector-code-view.h"
+
 #include "run-fixture.h"
 #include "script/shipped/shipped.h"
 #include "ui/widgets/screen-pen.h"
@@ -443,4 +445,84 @@ ui_fixture_note_told (GtkWidget *widget, char **text)
   g_signal_connect_swapped (action, "activate", G_CALLBACK (tell_cb), text);
   g_action_map_add_action (G_ACTION_MAP (group), G_ACTION (action));
   gtk_widget_insert_action_group (widget, "win", G_ACTION_GROUP (group));
+}
+
+/* --- The explained line --- */
+
+/* The height of the fade at the lower edge of the code; see panels.css. */
+#define CODE_FADE 24
+
+/* Whether no ancestor cuts anything off. */
+static gboolean
+is_in_full_view (GtkWidget *widget)
+{
+  graphene_rect_t bounds;
+
+  for (GtkWidget *outer = gtk_widget_get_parent (widget); outer != NULL; outer = gtk_widget_get_parent (outer))
+    if (!gtk_widget_compute_bounds (widget, outer, &bounds) || bounds.origin.y < -1
+        || bounds.origin.y + bounds.size.height > gtk_widget_get_height (outer) + 1)
+      return FALSE;
+  return !GTK_IS_LABEL (widget) || !pango_layout_is_ellipsized (gtk_label_get_layout (GTK_LABEL (widget)));
+}
+
+/* Returns what breaks the rule in a code view, or NULL. */
+static const char *
+check_code_view (GtkWidget *code)
+{
+  GdkSurface *surface = gtk_native_get_surface (gtk_widget_get_native (code));
+  gboolean has_room = gdk_surface_get_width (surface) >= 800 && gdk_surface_get_height (surface) >= 600;
+  gboolean is_selected = gtk_widget_get_mapped (ui_fixture_get_child (code, "pane"));
+  GtkWidget *explanation = ui_fixture_get_child (code, is_selected ? "explanation" : "status");
+  const char *title = gtk_label_get_text (ui_fixture_get_child (code, is_selected ? "caption" : "status_title"));
+  GtkTextView *text = ui_fixture_get_child (code, "view");
+  int room = gtk_widget_get_height (GTK_WIDGET (text)) - CODE_FADE, y, height;
+  GdkRectangle visible;
+  GtkTextIter iter;
+
+  if (!gtk_widget_get_mapped (explanation) || !g_str_has_prefix (title, "Line "))
+    return NULL;
+  if (has_room && !is_in_full_view (explanation))
+    return "the explanation is cut off";
+  if (!gtk_widget_get_mapped (GTK_WIDGET (text)))
+    return NULL;
+  if (has_room && !is_in_full_view (GTK_WIDGET (text)))
+    return "the code is cut off";
+  gtk_text_buffer_get_iter_at_line (gtk_text_view_get_buffer (text), &iter,
+                                    (int) g_ascii_strtoll (title + sizeof "Line", NULL, 10) - 1);
+  gtk_text_view_get_line_yrange (text, &iter, &y, &height);
+  gtk_text_view_get_visible_rect (text, &visible);
+  return y < visible.y || y + MIN (height, room) > visible.y + room + 1 ? "the explained line is not in full view" : NULL;
+}
+
+static const char *
+check_explained (GtkWidget *widget)
+{
+  const char *fault = NULL;
+
+  if (!gtk_widget_get_mapped (widget))
+    return NULL;
+  if (ELECTOR_IS_CODE_VIEW (widget))
+    return check_code_view (widget);
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL && fault == NULL;
+       child = gtk_widget_get_next_sibling (child))
+    fault = check_explained (child);
+  return fault;
+}
+
+/* Asserts that the line which an English window explains is whole and clear of the fade; and from 800 × 600 on, that
+ * nothing cuts off the code or the explanation. It waits for scrolling that is due. The run must be paused, and the
+ * caller must not have scrolled the code or the page away. */
+void
+ui_fixture_assert_explained (gpointer window)
+{
+  gboolean late = FALSE;
+  guint timeout = g_timeout_add_seconds (PATIENCE_S, late_cb, &late);
+
+  ui_fixture_wait_frame (window);
+  ui_fixture_wait_frame (window); /* The first frame chooses the explanation, and the second lays it out. */
+  while (check_explained (window) != NULL && !late)
+    g_main_context_iteration (NULL, TRUE);
+  g_assert_cmpstr (check_explained (window), ==, NULL);
+  if (!late)
+    g_source_remove (timeout);
 }

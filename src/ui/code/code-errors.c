@@ -56,11 +56,10 @@ elector_code_view_is_error_hidden (ElectorCodeView *self)
 void
 elector_code_view_scroll_to_error (ElectorCodeView *self)
 {
-  GtkTextIter iter;
+  ElectorCodeText *text = elector_code_view_get_text (self);
 
-  gtk_text_buffer_get_iter_at_line (GTK_TEXT_BUFFER (self->buffer), &iter,
-                                    elector_code_text_get_error_line (elector_code_view_get_text (self)));
-  elector_code_view_scroll_to (self, &iter);
+  elector_code_view_keep_explained (self);
+  elector_code_text_reveal_line (text, elector_code_text_get_error_line (text));
 }
 
 /* Shows why the text does not run, or else the exception that has stopped a node. */

@@ -80,6 +80,15 @@ elector_code_view_update_gutter (ElectorCodeView *self, guint highest_id)
   gtk_widget_set_size_request (GTK_WIDGET (self->nodes), badge + 4, -1);
 }
 
+/* Each column is a widget that keeps its picture when only the gutter is redrawn. */
+void
+elector_code_view_redraw_gutter (ElectorCodeView *self)
+{
+  for (GtkWidget *column = gtk_widget_get_first_child (gtk_widget_get_parent (GTK_WIDGET (self->nodes)));
+       column != NULL; column = gtk_widget_get_next_sibling (column))
+    gtk_widget_queue_draw (column);
+}
+
 /* Marks the lines in which a draft differs from its original. */
 void
 elector_code_view_update_marks (ElectorCodeView *self)
@@ -104,7 +113,7 @@ elector_code_view_update_marks (ElectorCodeView *self)
       if (kind != ELECTOR_DIFF_REMOVED)
         g_byte_array_append (self->marks, &mark, 1);
     }
-  gtk_widget_queue_draw (gtk_widget_get_parent (GTK_WIDGET (self->nodes)));
+  elector_code_view_redraw_gutter (self);
 }
 
 void

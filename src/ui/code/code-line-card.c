@@ -3,11 +3,15 @@
 /* The card of the selected line: what it does, when it ran, and trying the program without it. */
 
 #include "code-view-private.h"
+#include "ui/widgets/speech.h"
 
 #include "mutation/line-trial.h"
 #include "ui/widgets/template.h"
 
 #include <glib/gi18n-lib.h>
+
+/* Debounce delay for speech, so that a held arrow key does not queue the explanation of every line. */
+#define SPEECH_MSEC 250
 #include <string.h>
 
 /* Call it when a part is hidden. GTK would pass its focus to the handle of the panel, which the arrow keys move. */
@@ -112,11 +116,11 @@ explain_line (ElectorCodeView *self, int line)
   g_autofree char *caption = g_strdup_printf (_ ("Line %d"), line + 1);
 
   gtk_label_set_label (self->caption, caption);
-  elector_label_tell (self->heading, self->is_compact ? NULL : source);
+  elector_label_tell (self->heading, elector_code_view_is_folded (self) ? source : NULL);
   elector_label_tell (self->change, change);
   gtk_label_set_label (self->explanation, explanation);
   gtk_widget_set_visible (self->try_button,
-                          gtk_text_view_get_editable (self->view) && can_try_without (self, line, NULL));
+                          elector_code_view_can_edit (self) && can_try_without (self, line, NULL));
   gtk_widget_set_visible (self->runs_box,
                           elector_listing_get_step (listing, (guint) line) >= 0 && !elector_code_view_is_folded (self));
 }
@@ -144,11 +148,12 @@ elector_code_view_select_line (ElectorCodeView *self, int line)
     line = -1;
   elector_trial_view_close (self->trial);
   elector_code_buffer_set_selected (self->buffer, line);
-  gtk_widget_queue_draw (gtk_widget_get_parent (GTK_WIDGET (self->nodes)));
+  elector_code_view_redraw_gutter (self);
   if (line >= 0)
     explain_line (self, line);
   elector_code_view_update_runs (self, elector_view_get_simulation (self));
   elector_code_view_show_pane (self, line >= 0);
+  elector_code_view_keep_explained (self);
   /* Who reads a line does not want it to be scrolled away. Starting to play takes the run up again. */
   if (line >= 0 && elector_simulation_get_playing (elector_view_get_simulation (self)))
     self->follows = FALSE;
@@ -165,17 +170,34 @@ deselect_cb (GtkWidget *widget, const char *action_name, GVariant *parameter)
 }
 
 static void
-pressed_cb (ElectorCodeView *self, int n_press, double x, double y)
+pressed_cb (ElectorCodeView *self, int n_press, double x, double y, GtkGesture *click)
 {
+  gboolean is_double = n_press == 2 && !elector_code_text_get_typing (elector_code_view_get_text (self));
   GtkTextIter iter;
   int buffer_x, buffer_y;
 
   gtk_text_view_window_to_buffer_coords (self->view, GTK_TEXT_WINDOW_WIDGET, (int) x, (int) y, &buffer_x, &buffer_y);
   gtk_text_view_get_line_at_y (self->view, &iter, buffer_y, NULL);
   elector_code_view_select_line (self, gtk_text_iter_get_line (&iter));
-  if (self->is_compact && gtk_text_view_get_editable (self->view))
+  /* A double click that starts typing must not select a word, which the next key would replace. */
+  if (is_double && elector_code_view_can_edit (self))
+    gtk_gesture_set_state (click, GTK_EVENT_SEQUENCE_CLAIMED);
+  if (is_double || self->is_compact)
     elector_code_text_set_typing (elector_code_view_get_text (self), TRUE);
   elector_code_text_reveal_cursor (elector_code_view_get_text (self));
+}
+
+static void
+speak_cb (gpointer user_data)
+{
+  ElectorCodeView *self = user_data;
+
+  self->speech_timer = 0;
+  if (!gtk_widget_get_mapped (self->pane) || !gtk_widget_is_focus (GTK_WIDGET (self->view)))
+    return;
+  if (gtk_widget_get_visible (GTK_WIDGET (self->change)))
+    elector_speech_say (self, gtk_label_get_text (self->change));
+  elector_speech_say (self, gtk_label_get_text (self->explanation));
 }
 
 /* Moving the cursor with the keys selects, too. */
@@ -188,7 +210,12 @@ elector_code_view_select_cursor_line (ElectorCodeView *self, GParamSpec *pspec, 
       || (elector_code_view_is_typing (self) && elector_code_buffer_get_selected (self->buffer) < 0))
     return;
   gtk_text_buffer_get_iter_at_mark (buffer, &iter, gtk_text_buffer_get_insert (buffer));
+  if (gtk_text_iter_get_line (&iter) == elector_code_buffer_get_selected (self->buffer))
+    return;
   elector_code_view_select_line (self, gtk_text_iter_get_line (&iter));
+  g_clear_handle_id (&self->speech_timer, g_source_remove);
+  if (!elector_code_view_is_typing (self))
+    self->speech_timer = g_timeout_add_once (SPEECH_MSEC, speak_cb, self);
 }
 
 static void
@@ -246,7 +273,6 @@ elector_code_view_install_line_actions (GtkWidgetClass *klass)
 void
 elector_code_view_select_label (ElectorCodeView *self, const char *label)
 {
-  GtkTextIter iter;
   int line = -1;
 
   if (self->protocol == NULL)
@@ -254,8 +280,6 @@ elector_code_view_select_label (ElectorCodeView *self, const char *label)
   if (label != NULL)
     line = elector_code_buffer_find_step (self->buffer, elector_protocol_find_step (self->protocol, label));
   elector_code_view_select_line (self, line);
-  if (line < 0)
-    return;
-  gtk_text_buffer_get_iter_at_line (GTK_TEXT_BUFFER (self->buffer), &iter, line);
-  elector_code_view_scroll_to (self, &iter);
+  if (line >= 0)
+    elector_code_text_reveal_line (elector_code_view_get_text (self), line);
 }

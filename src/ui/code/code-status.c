@@ -7,9 +7,6 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
-/* Where a line is put that has to be scrolled into view: a third from the top, so that what follows it shows. */
-#define SCROLL_ALIGN 0.33
-
 /* An explanation has at most about so many characters: as many as always have room. */
 #define STATUS_LENGTH 170
 
@@ -47,25 +44,18 @@ find_line_to_show (ElectorCodeView *self)
   return step != NULL ? find_step_line (self) : -1;
 }
 
-static gboolean
-is_line_visible (ElectorCodeView *self, const GtkTextIter *iter)
-{
-  GdkRectangle visible;
-  int y, height;
-
-  gtk_text_view_get_visible_rect (self->view, &visible);
-  gtk_text_view_get_line_yrange (self->view, iter, &y, &height);
-  return y >= visible.y && y + height <= visible.y + visible.height;
-}
-
-/* To a mark and not to the place itself, which may not be measured yet. */
+/* Tells the text which line must stay in view: that of an error, or else the one that is explained. */
 void
-elector_code_view_scroll_to (ElectorCodeView *self, const GtkTextIter *iter)
+elector_code_view_keep_explained (ElectorCodeView *self)
 {
-  GtkTextBuffer *buffer = GTK_TEXT_BUFFER (self->buffer);
+  ElectorCodeText *text = elector_code_view_get_text (self);
+  int line = elector_code_text_get_error_line (text);
 
-  gtk_text_buffer_move_mark_by_name (buffer, "running", iter);
-  gtk_text_view_scroll_to_mark (self->view, gtk_text_buffer_get_mark (buffer, "running"), 0, TRUE, 0, SCROLL_ALIGN);
+  if (line < 0)
+    line = elector_code_buffer_get_selected (self->buffer);
+  if (line < 0 && gtk_widget_get_visible (self->status_box))
+    line = self->status_line;
+  elector_code_text_keep_line (text, elector_code_view_is_typing (self) ? -1 : line);
 }
 
 static gboolean
@@ -80,17 +70,16 @@ void
 elector_code_view_scroll_to_line (ElectorCodeView *self)
 {
   int line = find_line_to_show (self);
-  GtkTextIter iter;
+  ElectorCodeText *text = elector_code_view_get_text (self);
 
   if (line < 0 || !may_scroll (self))
     return;
-  gtk_text_buffer_get_iter_at_line (GTK_TEXT_BUFFER (self->buffer), &iter, line);
-  if (is_line_visible (self, &iter))
-    return;
   /* The card of a selected line must not outlast the view of that line. */
-  if (line != elector_code_buffer_get_selected (self->buffer) && !elector_code_view_is_folded (self))
+  if (line != elector_code_buffer_get_selected (self->buffer) && !elector_code_view_is_folded (self)
+      && !elector_code_text_shows_whole_line (text, line))
     elector_code_view_select_line (self, -1);
-  elector_code_view_scroll_to (self, &iter);
+  if (elector_code_buffer_get_selected (self->buffer) < 0 || elector_code_buffer_get_selected (self->buffer) == line)
+    elector_code_text_reveal_line (text, line);
 }
 
 /* Whether the line that runs is out of view, and will stay so. */
@@ -100,7 +89,7 @@ is_step_hidden (ElectorCodeView *self)
   int line = get_step (self) != NULL ? find_step_line (self) : -1;
 
   return line >= 0 && !elector_code_view_is_folded (self) && !may_scroll (self)
-         && !elector_code_text_shows_line (elector_code_view_get_text (self), line);
+         && !elector_code_text_shows_whole_line (elector_code_view_get_text (self), line);
 }
 
 /* What the node has printed in the event of the current step, or NULL. */
@@ -157,6 +146,7 @@ update_status (ElectorCodeView *self)
   const ElectorConfig *config = elector_simulation_get_state (elector_view_get_simulation (self))->config;
   g_autofree char *title = NULL, *text = NULL, *code = NULL, *output = NULL;
 
+  self->status_line = -1;
   if (self->hides_error)
     {
       show_hidden_error (self);
@@ -177,6 +167,7 @@ update_status (ElectorCodeView *self)
     }
   else if (line >= 0 && !self->hides_step)
     {
+      self->status_line = line;
       /* Translators: the number of a line, and that of a node */
       title = g_strdup_printf (_ ("Line %d · run by node %u"), line + 1, elector_config_get_id (config, step->node));
       code = elector_code_view_dup_line (elector_code_view_get_listing (self), line);
@@ -196,7 +187,7 @@ update_status (ElectorCodeView *self)
   gtk_label_set_label (self->status_title, title != NULL ? title : "");
   gtk_label_set_label (self->status_code, code != NULL ? code : "");
   gtk_label_set_text (self->status, text != NULL ? text : "");
-  gtk_label_set_lines (self->status, self->is_compact ? 2 : -1);
+  gtk_label_set_lines (self->status, self->is_compact ? 4 : -1);
 }
 
 void
@@ -227,14 +218,15 @@ static void
 scroll_to_trial_line (ElectorCodeView *self)
 {
   GtkAdjustment *adjustment = gtk_scrollable_get_vadjustment (GTK_SCROLLABLE (self->view));
+  int line = (int) self->trial_line - 1, y, height;
   GtkTextIter iter;
-  int y, height;
 
-  gtk_text_buffer_get_iter_at_line (GTK_TEXT_BUFFER (self->buffer), &iter, (int) self->trial_line - 1);
+  gtk_text_buffer_get_iter_at_line (GTK_TEXT_BUFFER (self->buffer), &iter, line);
   self->trial_line = 0;
   gtk_text_buffer_place_cursor (GTK_TEXT_BUFFER (self->buffer), &iter);
   gtk_text_view_get_line_yrange (self->view, &iter, &y, &height);
-  gtk_adjustment_set_value (adjustment, y - gtk_adjustment_get_page_size (adjustment) * SCROLL_ALIGN);
+  gtk_adjustment_set_value (adjustment, y - gtk_adjustment_get_page_size (adjustment) / 3);
+  elector_code_text_reveal_line (elector_code_view_get_text (self), line);
 }
 
 static gboolean
@@ -271,6 +263,7 @@ idle_cb (gpointer user_data)
       update_status (self);
     }
   self->told = TRUE;
+  elector_code_view_keep_explained (self);
   if (elector_code_buffer_set_lights (self->buffer, self->lights))
     gtk_widget_queue_draw (GTK_WIDGET (self->nodes));
   return G_SOURCE_REMOVE;
@@ -303,10 +296,10 @@ elector_code_view_update_hint (ElectorCodeView *self)
     hint = _ ("Press Escape to go to that line.");
   else if (self->editor != NULL && elector_editor_has_no_effect (self->editor))
     hint = _ ("No effect in this run so far. <a href=\"test\">Search for a failure</a>");
-  else if (gtk_text_view_get_editable (self->view) && elector_code_view_is_typing (self))
+  else if (elector_code_view_is_typing (self))
     hint = _ ("Press Escape to control the run with the keyboard.");
-  else if (gtk_text_view_get_editable (self->view) && !self->is_compact)
-    hint = _ ("Select a line to see what it does, or type to change it.");
+  else if (elector_code_view_can_edit (self) && !self->is_compact)
+    hint = _ ("Click a line to explain it, or double-click to edit.");
   gtk_label_set_label (self->hint, hint);
   /* The link is at the end, and must stay readable. */
   has_link = strstr (hint, "<a ") != NULL;

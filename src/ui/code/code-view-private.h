@@ -36,7 +36,6 @@ struct _ElectorCodeView
   GtkLabel *status;
   GtkLabel *hint;
   GtkWidget *pane; /* about the line that is selected */
-  GtkScrolledWindow *pane_text;
   GtkLabel *caption;
   GtkLabel *heading;
   GtkLabel *change;
@@ -68,7 +67,9 @@ struct _ElectorCodeView
   gboolean is_simple;
   gboolean is_compact; /* the cards below the text are as low as they can be */
   gboolean hides_step; /* the line that runs is out of view, and the text stays where it is */
+  int status_line;     /* that the status explains, from 0; or -1 */
   guint warning_timer;
+  guint speech_timer;
   gboolean is_loading; /* the view itself is changing the text */
   gboolean is_at_top;  /* the run has not given a reason yet to scroll away from line 1 */
   guint idle;          /* until the lights are shown */
@@ -97,6 +98,12 @@ elector_code_view_is_folded (ElectorCodeView *self)
   return gtk_widget_get_visible (GTK_WIDGET (self->status_code));
 }
 
+static inline gboolean
+elector_code_view_can_edit (ElectorCodeView *self)
+{
+  return elector_code_text_get_can_edit (elector_code_view_get_text (self));
+}
+
 /* The text must not scroll away under the user's hands. */
 static inline gboolean
 elector_code_view_is_typing (ElectorCodeView *self)
@@ -118,6 +125,7 @@ void elector_code_view_update_error (ElectorCodeView *self, ElectorSimulation *s
 /* code-gutter.c */
 void elector_code_view_init_gutter (ElectorCodeView *self);
 void elector_code_view_update_gutter (ElectorCodeView *self, guint highest_id);
+void elector_code_view_redraw_gutter (ElectorCodeView *self);
 void elector_code_view_update_marks (ElectorCodeView *self);
 
 /* code-line-card.c */
@@ -130,7 +138,7 @@ void elector_code_view_select_cursor_line (ElectorCodeView *self, GParamSpec *ps
 void elector_code_view_install_line_actions (GtkWidgetClass *klass);
 
 /* code-status.c */
-void elector_code_view_scroll_to (ElectorCodeView *self, const GtkTextIter *iter);
+void elector_code_view_keep_explained (ElectorCodeView *self);
 void elector_code_view_scroll_to_line (ElectorCodeView *self);
 void elector_code_view_note_scroll (ElectorCodeView *self);
 void elector_code_view_follow_run (ElectorView *view, ElectorSimulation *simulation);

@@ -2,6 +2,9 @@
 
 #include "elector-code-text.h"
 
+#include "ui/widgets/helpers.h"
+
+#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #define INDENT_WIDTH 4
@@ -18,6 +21,12 @@
 #define FADE_HEIGHT 24
 #define REVEAL_MSEC 30
 
+/* Where a line is put that was out of view: a third from the top, so that what follows it shows. */
+#define SCROLL_ALIGN 0.33
+
+/* In place of a line number: the line of the cursor. */
+#define CURSOR_LINE (-1)
+
 struct _ElectorCodeText
 {
   GtkSourceView parent_instance;
@@ -27,6 +36,9 @@ struct _ElectorCodeText
   guint title_size; /* in bytes */
   int width;        /* for which the gap was measured */
   int height;
+  gboolean can_edit;
+  int kept_line;     /* stays in view when the size changes; from 0, or -1 */
+  int revealed_line; /* the target of reveal_timer; from 0, or CURSOR_LINE */
   guint idle;
   guint reveal_timer;
   guint scrollbar_idle;
@@ -113,13 +125,31 @@ elector_python_indenter_init (ElectorPythonIndenter *self)
 gboolean
 elector_code_text_get_typing (ElectorCodeText *self)
 {
-  return gtk_text_view_get_accepts_tab (GTK_TEXT_VIEW (self));
+  return gtk_text_view_get_editable (GTK_TEXT_VIEW (self));
 }
 
+/* The style hides the caret. Without "cursor-visible", Up and Down would scroll instead of selecting a line. */
 void
 elector_code_text_set_typing (ElectorCodeText *self, gboolean typing)
 {
+  typing = typing && self->can_edit;
+  elector_css_class_set (self, "reading", !typing);
   gtk_text_view_set_accepts_tab (GTK_TEXT_VIEW (self), typing);
+  gtk_text_view_set_editable (GTK_TEXT_VIEW (self), typing);
+}
+
+gboolean
+elector_code_text_get_can_edit (ElectorCodeText *self)
+{
+  return self->can_edit;
+}
+
+void
+elector_code_text_set_can_edit (ElectorCodeText *self, gboolean can_edit)
+{
+  self->can_edit = can_edit;
+  if (!can_edit)
+    elector_code_text_set_typing (self, FALSE);
 }
 
 /* Borrowed. */
@@ -129,47 +159,58 @@ elector_code_text_get_completion (ElectorCodeText *self)
   return self->completion;
 }
 
-/* Takes the keys that are not for the text. Returns whether key was one of them. */
-gboolean
-elector_code_text_handle_key (ElectorCodeText *self, guint key, GdkModifierType state)
+/* "?" is left to the page, where it asks why an event happened. */
+static gboolean
+is_editing_key (guint key)
 {
-  gboolean typing = elector_code_text_get_typing (self);
+  return key == GDK_KEY_BackSpace || key == GDK_KEY_Delete
+         || (key != GDK_KEY_question && g_unichar_isgraph (gdk_keyval_to_unicode (key)));
+}
+
+static gboolean
+handle_reading_key (ElectorCodeText *self, guint key)
+{
   const char *action = key == GDK_KEY_space   ? "win.toggle-play"
                        : key == GDK_KEY_Left  ? "win.step-back"
                        : key == GDK_KEY_Right ? "win.step-forward"
                                               : NULL;
 
+  if (action != NULL)
+    gtk_widget_activate_action (GTK_WIDGET (self), action, NULL);
+  else if (self->can_edit && (key == GDK_KEY_Return || key == GDK_KEY_KP_Enter))
+    {
+      elector_code_text_set_typing (self, TRUE);
+      elector_code_text_reveal_cursor (self);
+    }
+  else if (self->can_edit && is_editing_key (key))
+    gtk_widget_activate_action (GTK_WIDGET (self), "win.tell", "s", _ ("To edit the code, double-click or press Enter"));
+  else
+    return FALSE;
+  return TRUE;
+}
+
+/* Takes the keys that are not for the text. Returns whether key was one of them. */
+gboolean
+elector_code_text_handle_key (ElectorCodeText *self, guint key, GdkModifierType state)
+{
   if ((state & gtk_accelerator_get_default_mod_mask ()) != 0)
     return FALSE;
+  if (!elector_code_text_get_typing (self))
+    return handle_reading_key (self, key);
   /* With an indenter, GtkSourceView inserts a line break without replacing the selection. */
   if (key == GDK_KEY_Return || key == GDK_KEY_KP_Enter)
-    gtk_text_buffer_delete_selection (gtk_text_view_get_buffer (GTK_TEXT_VIEW (self)), TRUE,
-                                      gtk_text_view_get_editable (GTK_TEXT_VIEW (self)));
+    gtk_text_buffer_delete_selection (gtk_text_view_get_buffer (GTK_TEXT_VIEW (self)), TRUE, TRUE);
   if (elector_completion_handle_key (self->completion, key))
     return TRUE;
-  if (typing && key == GDK_KEY_Escape)
-    {
-      elector_code_text_set_typing (self, FALSE);
-      return TRUE;
-    }
-  if (typing || action == NULL)
-    return FALSE;
-  gtk_widget_activate_action (GTK_WIDGET (self), action, NULL);
-  return TRUE;
+  if (key == GDK_KEY_Escape)
+    elector_code_text_set_typing (self, FALSE);
+  return key == GDK_KEY_Escape;
 }
 
 static gboolean
 key_cb (ElectorCodeText *self, guint key, guint code, GdkModifierType state)
 {
   return gtk_widget_has_focus (GTK_WIDGET (self)) && elector_code_text_handle_key (self, key, state);
-}
-
-/* An input method needs Space and the arrows before it has changed the text. */
-static void
-preedit_cb (ElectorCodeText *self, const char *preedit)
-{
-  if (*preedit != '\0' && gtk_text_view_get_editable (GTK_TEXT_VIEW (self)))
-    elector_code_text_set_typing (self, TRUE);
 }
 
 /* --- The error --- */
@@ -284,29 +325,50 @@ is_button_down (GtkWidget *widget)
   return (state & GDK_BUTTON1_MASK) != 0;
 }
 
-/* Scrolls at once, and only as far as needed. An error's card comes into view with its line. Returns whether the text
- * has moved. */
-static gboolean
-scroll_to_cursor (ElectorCodeText *self)
+/* The top of a line and its height, which includes an error's card. */
+static void
+measure_line (ElectorCodeText *self, int line, int *y, int *height)
 {
   GtkTextView *view = GTK_TEXT_VIEW (self);
   GtkTextBuffer *buffer = gtk_text_view_get_buffer (view);
-  GtkAdjustment *adjustment = gtk_scrollable_get_vadjustment (GTK_SCROLLABLE (self));
-  double before = gtk_adjustment_get_value (adjustment), value = before;
-  int margin = MIN (FADE_HEIGHT, self->height / 4);
   GdkRectangle cursor;
   GtkTextIter iter;
+
+  if (line == CURSOR_LINE)
+    gtk_text_buffer_get_iter_at_mark (buffer, &iter, gtk_text_buffer_get_insert (buffer));
+  else
+    gtk_text_buffer_get_iter_at_line (buffer, &iter, line);
+  gtk_text_view_get_line_yrange (view, &iter, y, height);
+  if (line != CURSOR_LINE || *height <= self->height / 2)
+    return;
+  gtk_text_view_get_iter_location (view, &iter, &cursor);
+  *y = cursor.y;
+  *height = cursor.height;
+}
+
+/* The scroll position nearest to value at which a line is whole and clear of the fade, or else begins at the top. */
+static double
+find_position (ElectorCodeText *self, int line, double value)
+{
   int y = 0, height = 0;
 
-  gtk_text_buffer_get_iter_at_mark (buffer, &iter, gtk_text_buffer_get_insert (buffer));
-  gtk_text_view_get_iter_location (view, &iter, &cursor);
-  gtk_text_view_get_line_yrange (view, &iter, &y, &height);
-  if (height > self->height / 2)
-    {
-      y = cursor.y;
-      height = cursor.height;
-    }
-  value = MIN (MAX (value, y + height + margin - self->height), y);
+  measure_line (self, line, &y, &height);
+  return MIN (MAX (value, y + height + FADE_HEIGHT - self->height), y);
+}
+
+/* Scrolls without an animation, during which a line that only passes by would count as being in view. Returns whether
+ * the text has moved. */
+static gboolean
+scroll_to_line (ElectorCodeText *self, int line)
+{
+  GtkAdjustment *adjustment = gtk_scrollable_get_vadjustment (GTK_SCROLLABLE (self));
+  double before = gtk_adjustment_get_value (adjustment), value = before;
+  int y = 0, height = 0;
+
+  measure_line (self, line, &y, &height);
+  if (line != CURSOR_LINE && !elector_code_text_shows_line (self, line))
+    value = y - (int) (self->height * SCROLL_ALIGN);
+  value = find_position (self, line, value);
   if (value != before)
     gtk_adjustment_set_value (adjustment, value);
   return gtk_adjustment_get_value (adjustment) != before;
@@ -319,18 +381,52 @@ reveal_cb (gpointer user_data)
 {
   ElectorCodeText *self = user_data;
 
-  if (is_button_down (user_data) || scroll_to_cursor (self))
+  if (is_button_down (user_data) || scroll_to_line (self, self->revealed_line))
     return G_SOURCE_CONTINUE;
   self->reveal_timer = 0;
   return G_SOURCE_REMOVE;
+}
+
+/* The priority is below that at which GTK measures lines. */
+static void
+queue_reveal (ElectorCodeText *self, int line)
+{
+  self->revealed_line = line;
+  if (self->reveal_timer == 0 && gtk_widget_get_mapped (GTK_WIDGET (self)))
+    self->reveal_timer = g_timeout_add_full (GTK_TEXT_VIEW_PRIORITY_VALIDATE + 1, REVEAL_MSEC, reveal_cb, self, NULL);
 }
 
 /* Brings the cursor's line into view, clear of the fade. */
 void
 elector_code_text_reveal_cursor (ElectorCodeText *self)
 {
-  if (self->reveal_timer == 0 && gtk_widget_get_mapped (GTK_WIDGET (self)) && gtk_widget_is_focus (GTK_WIDGET (self)))
-    self->reveal_timer = g_timeout_add (REVEAL_MSEC, reveal_cb, self);
+  if (gtk_widget_is_focus (GTK_WIDGET (self)))
+    queue_reveal (self, CURSOR_LINE);
+}
+
+/* Brings a line, counted from 0, into full view at once. */
+void
+elector_code_text_reveal_line (ElectorCodeText *self, int line)
+{
+  if (gtk_widget_get_mapped (GTK_WIDGET (self)) && self->height > 0)
+    scroll_to_line (self, line);
+  queue_reveal (self, line);
+}
+
+/* Keeps a line, counted from 0, in full view when the text is resized or shown again. With -1 it is the cursor's. */
+void
+elector_code_text_keep_line (ElectorCodeText *self, int line)
+{
+  self->kept_line = line;
+}
+
+/* Whether a line, counted from 0, is in view and clear of the fade. */
+gboolean
+elector_code_text_shows_whole_line (ElectorCodeText *self, int line)
+{
+  double value = gtk_adjustment_get_value (gtk_scrollable_get_vadjustment (GTK_SCROLLABLE (self)));
+
+  return ABS (find_position (self, line, value) - value) < 1;
 }
 
 /* Whether any part of a line, counted from 0, is in view. */
@@ -354,8 +450,13 @@ elector_code_text_size_allocate (GtkWidget *widget, int width, int height, int b
   ElectorCodeText *self = ELECTOR_CODE_TEXT (widget);
 
   /* The explanation of a line must not cover that line. */
-  if ((height < self->height || width != self->width) && elector_code_text_shows_line (self, get_cursor_line (self)))
-    elector_code_text_reveal_cursor (self);
+  if ((height < self->height || width != self->width) && self->reveal_timer == 0)
+    {
+      if (self->kept_line >= 0 && elector_code_text_shows_line (self, self->kept_line))
+        queue_reveal (self, self->kept_line);
+      else if (elector_code_text_shows_line (self, get_cursor_line (self)))
+        elector_code_text_reveal_cursor (self);
+    }
   self->height = height;
   GTK_WIDGET_CLASS (elector_code_text_parent_class)->size_allocate (widget, width, height, baseline);
   if (self->width != width && self->error_line >= 0 && self->idle == 0)
@@ -496,6 +597,16 @@ elector_code_text_measure_columns (ElectorCodeText *self, guint n_columns)
 }
 
 static void
+elector_code_text_map (GtkWidget *widget)
+{
+  ElectorCodeText *self = ELECTOR_CODE_TEXT (widget);
+
+  GTK_WIDGET_CLASS (elector_code_text_parent_class)->map (widget);
+  if (self->kept_line >= 0)
+    queue_reveal (self, self->kept_line);
+}
+
+static void
 elector_code_text_unmap (GtkWidget *widget)
 {
   ElectorCodeText *self = ELECTOR_CODE_TEXT (widget);
@@ -531,6 +642,7 @@ elector_code_text_class_init (ElectorCodeTextClass *klass)
   G_OBJECT_CLASS (klass)->finalize = elector_code_text_finalize;
   GTK_WIDGET_CLASS (klass)->size_allocate = elector_code_text_size_allocate;
   GTK_WIDGET_CLASS (klass)->snapshot = elector_code_text_snapshot;
+  GTK_WIDGET_CLASS (klass)->map = elector_code_text_map;
   GTK_WIDGET_CLASS (klass)->unmap = elector_code_text_unmap;
   GTK_TEXT_VIEW_CLASS (klass)->snapshot_layer = elector_code_text_snapshot_layer;
 }
@@ -541,15 +653,15 @@ elector_code_text_init (ElectorCodeText *self)
   g_autoptr (GtkSourceIndenter) indenter = g_object_new (ELECTOR_TYPE_PYTHON_INDENTER, NULL);
   GtkEventController *keys = gtk_event_controller_key_new ();
 
-  self->error_line = -1;
+  self->error_line = self->kept_line = -1;
   self->error = g_strdup ("");
-  g_object_set (self, "accepts-tab", FALSE, "auto-indent", TRUE, "indenter", indenter, "tab-width", INDENT_WIDTH,
+  elector_code_text_set_typing (self, FALSE);
+  g_object_set (self, "auto-indent", TRUE, "indenter", indenter, "tab-width", INDENT_WIDTH,
                 "insert-spaces-instead-of-tabs", TRUE, "smart-backspace", TRUE, "smart-home-end",
                 GTK_SOURCE_SMART_HOME_END_BEFORE, "input-hints", GTK_INPUT_HINT_NO_SPELLCHECK | GTK_INPUT_HINT_NO_EMOJI,
                 NULL);
   gtk_event_controller_set_propagation_phase (keys, GTK_PHASE_CAPTURE);
   g_signal_connect_swapped (keys, "key-pressed", G_CALLBACK (key_cb), self);
   gtk_widget_add_controller (GTK_WIDGET (self), keys);
-  g_signal_connect (self, "preedit-changed", G_CALLBACK (preedit_cb), NULL);
   g_signal_connect_after (self, "move-cursor", G_CALLBACK (elector_code_text_reveal_cursor), NULL);
 }

@@ -3,8 +3,8 @@
 /* The text view of the code panel. It shares the keyboard with the run, indents Python, and draws an error below its
  * line. Its parent must be a scrolled window.
  *
- * Until the user types, Space and the left and right arrows control the run, and Tab moves the focus. From the first
- * change on, or a click in the writing layout, they belong to the text, until Escape gives them back. */
+ * While the user reads, the text is read-only and has no caret: Space and the left and right arrows control the run,
+ * and Tab moves the focus. Enter starts typing. All keys then belong to the text, until Escape gives them back. */
 
 #pragma once
 
@@ -13,15 +13,20 @@
 #define ELECTOR_TYPE_CODE_TEXT (elector_code_text_get_type ())
 G_DECLARE_FINAL_TYPE (ElectorCodeText, elector_code_text, ELECTOR, CODE_TEXT, GtkSourceView)
 
-/* The property "accepts-tab" is set exactly while the user is typing. */
+/* The property "editable" is set exactly while the user is typing, which requires can_edit. */
 gboolean elector_code_text_get_typing (ElectorCodeText *self);
 void elector_code_text_set_typing (ElectorCodeText *self, gboolean typing);
+gboolean elector_code_text_get_can_edit (ElectorCodeText *self);
+void elector_code_text_set_can_edit (ElectorCodeText *self, gboolean can_edit);
 ElectorCompletion *elector_code_text_get_completion (ElectorCodeText *self);
 gboolean elector_code_text_handle_key (ElectorCodeText *self, guint key, GdkModifierType state);
 
 gboolean elector_code_text_set_error (ElectorCodeText *self, int line, const char *title, const char *detail);
 char *elector_code_text_format_error (const char *text);
 gboolean elector_code_text_shows_line (ElectorCodeText *self, int line);
+gboolean elector_code_text_shows_whole_line (ElectorCodeText *self, int line);
+void elector_code_text_keep_line (ElectorCodeText *self, int line);
+void elector_code_text_reveal_line (ElectorCodeText *self, int line);
 void elector_code_text_reveal_cursor (ElectorCodeText *self);
 int elector_code_text_get_error_line (ElectorCodeText *self);
 const char *elector_code_text_get_error (ElectorCodeText *self);

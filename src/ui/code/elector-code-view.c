@@ -26,6 +26,8 @@ typing_cb (ElectorCodeView *self)
       gtk_text_buffer_place_cursor (GTK_TEXT_BUFFER (self->buffer), &iter);
       elector_code_view_scroll_to_error (self);
     }
+  if (self->buffer != NULL)
+    elector_code_view_keep_explained (self);
   elector_code_view_update_hint (self);
 }
 
@@ -33,7 +35,7 @@ typing_cb (ElectorCodeView *self)
 static void
 focus_cb (ElectorCodeView *self)
 {
-  if (gtk_text_view_get_editable (self->view))
+  if (elector_code_view_can_edit (self))
     elector_child_prepare_python ();
 }
 
@@ -127,6 +129,8 @@ show_text (ElectorCodeView *self)
   elector_code_view_update_marks (self);
   elector_code_view_update_bar (self);
   elector_code_view_show_pane (self, FALSE);
+  self->status_line = -1;
+  elector_code_view_keep_explained (self);
   self->told = FALSE;
   elector_view_queue_update (self);
   elector_code_view_queue_warnings (self);
@@ -254,6 +258,7 @@ elector_code_view_dispose (GObject *object)
   g_clear_object (&self->editor);
   g_clear_object (&self->draft);
   g_clear_handle_id (&self->warning_timer, g_source_remove);
+  g_clear_handle_id (&self->speech_timer, g_source_remove);
   g_clear_pointer (&self->warnings, g_array_unref);
   elector_node_errors_clear (&self->errors);
   elector_view_set_simulation (self, NULL);
@@ -281,8 +286,7 @@ elector_code_view_class_init (ElectorCodeViewClass *klass)
   elector_view_class_set_template (widget_class, "/org/elector/Elector/elector-code-view.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorCodeView, name, status_box, python, scrolled, view, status_title,
                          status_code, status, pane, caption, heading, change, explanation, runs_box, last_run,
-                         languages, draft_tools, changes, notice, trial, hint, try_button, warning, status_row,
-                         pane_text);
+                         languages, draft_tools, changes, notice, trial, hint, try_button, warning, status_row);
   ELECTOR_BIND_CALLBACKS (widget_class, language_changed_cb, typing_cb, focus_cb);
   elector_code_view_install_line_actions (widget_class);
 }
@@ -290,11 +294,7 @@ elector_code_view_class_init (ElectorCodeViewClass *klass)
 static void
 create_buffer (ElectorCodeView *self)
 {
-  GtkTextIter start;
-
   self->buffer = elector_code_buffer_new ();
-  gtk_text_buffer_get_start_iter (GTK_TEXT_BUFFER (self->buffer), &start);
-  gtk_text_buffer_create_mark (GTK_TEXT_BUFFER (self->buffer), "running", &start, TRUE);
   gtk_text_view_set_buffer (self->view, GTK_TEXT_BUFFER (self->buffer));
   g_signal_connect_object (self->buffer, "changed", G_CALLBACK (text_changed_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (self->buffer, "notify::cursor-position", G_CALLBACK (elector_code_view_select_cursor_line),
@@ -306,6 +306,7 @@ elector_code_view_init (ElectorCodeView *self)
 {
   g_signal_connect (self, "unmap", G_CALLBACK (unmap_cb), NULL);
   self->follows = TRUE;
+  self->status_line = -1;
   elector_code_runs_clear (&self->runs);
   self->lights = g_array_new (FALSE, FALSE, sizeof (ElectorCodeLight));
   self->marks = g_byte_array_new ();
@@ -361,7 +362,7 @@ void
 elector_code_view_start_typing (ElectorCodeView *self)
 {
   gtk_widget_set_child_visible (self->scrolled, TRUE);
-  elector_code_text_set_typing (elector_code_view_get_text (self), gtk_text_view_get_editable (self->view));
+  elector_code_text_set_typing (elector_code_view_get_text (self), TRUE);
   gtk_widget_grab_focus (GTK_WIDGET (self->view));
 }
 
@@ -377,7 +378,6 @@ elector_code_view_set_compact (ElectorCodeView *self, gboolean compact)
   self->told = FALSE;
   elector_css_class_set (self, "compact", compact);
   gtk_label_set_ellipsize (self->status, compact ? PANGO_ELLIPSIZE_END : PANGO_ELLIPSIZE_NONE);
-  gtk_scrolled_window_set_propagate_natural_height (self->pane_text, !compact);
   gtk_label_set_xalign (self->hint, compact ? 1 : 0);
   g_object_ref (hint);
   gtk_box_remove (GTK_BOX (gtk_widget_get_parent (hint)), hint);

@@ -23,12 +23,16 @@
 
 #include <glib/gi18n.h>
 
-/* Below this width the panel is under the stage. */
-#define NARROW_WIDTH 860
+/* Below this width the panel is under the stage. At 800 × 600, only the layout side by side has room for both. */
+#define NARROW_WIDTH 780
 
-/* From this width on, the writing layout has a column for the variables and the output. */
+/* From this width on, there is room for the writing layout. */
+#define WRITING_WIDTH 860
+#define WRITING 2
+
+/* From this width on, the writing layout has a column for the inspector. */
 #define WIDE_WIDTH 1180
-#define WIDE 2
+#define WIDE 3
 
 /* By default the code does not grow at the expense of a stage narrower than this. */
 #define STAGE_WIDTH 720
@@ -211,8 +215,8 @@ is_first_start (ElectorSimulatePage *self)
 static void
 update_layout (ElectorSimulatePage *self)
 {
-  gboolean writing = has_draft (self) && !is_narrow (self) && !self->hall && !elector_speech_is_active ()
-                     && elector_lesson_bar_get_lesson (self->lesson_bar) == NULL
+  gboolean writing = has_draft (self) && elector_fold_get_level (self->fold) >= WRITING && !self->hall
+                     && !elector_speech_is_active () && elector_lesson_bar_get_lesson (self->lesson_bar) == NULL
                      && g_settings_get_boolean (elector_settings_get (), "use-writing-layout");
   gboolean has_column = writing && elector_fold_get_level (self->fold) == WIDE;
 
@@ -492,7 +496,7 @@ elector_simulate_page_init (ElectorSimulatePage *self)
   self->panes[0] = (Pane) { .paned = self->tabs_paned, .key = "writing-tabs-height" };
   self->panes[1] = (Pane) { .paned = self->timeline_paned, .key = "timeline-pane-height" };
   self->panes[2] = (Pane) { .paned = self->side_paned, .key = "code-pane-width" };
-  elector_fold_set_breaks (self->fold, WIDE, (const int[]) { NARROW_WIDTH, WIDE_WIDTH });
+  elector_fold_set_breaks (self->fold, WIDE, (const int[]) { NARROW_WIDTH, WRITING_WIDTH, WIDE_WIDTH });
   g_settings_bind (elector_settings_get (), "show-timeline", self->timeline, "visible", G_SETTINGS_BIND_DEFAULT);
   g_signal_connect_object (elector_settings_get (), "changed::has-crashed-node", G_CALLBACK (update_tools), self,
                            G_CONNECT_SWAPPED);

@@ -93,8 +93,10 @@ static int
 type_over (Fixture *self, const char *part, const char *other)
 {
   int line = select_text (self, part);
-  gboolean editable = gtk_text_view_get_editable (GTK_TEXT_VIEW (self->text));
+  gboolean editable;
 
+  elector_code_text_set_typing (self->text, TRUE);
+  editable = gtk_text_view_get_editable (GTK_TEXT_VIEW (self->text));
   gtk_text_buffer_begin_user_action (self->buffer);
   g_assert_true (gtk_text_buffer_delete_selection (self->buffer, TRUE, editable));
   gtk_text_buffer_insert_interactive_at_cursor (self->buffer, other, -1, editable);
@@ -334,7 +336,7 @@ test_try_without (Fixture *self, gconstpointer data)
   g_assert_true (shows (self, "self.send(sender, \"OK\")"));
   gtk_text_buffer_get_iter_at_line (self->buffer, &iter, line);
   g_assert_true (gtk_text_iter_has_tag (&iter, struck));
-  g_assert_false (gtk_text_view_get_editable (GTK_TEXT_VIEW (self->text)));
+  g_assert_false (elector_code_text_get_can_edit (self->text));
 
   ui_fixture_act (trial, "trial.back");
   settle (self);

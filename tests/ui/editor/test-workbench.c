@@ -97,6 +97,7 @@ static void
 type (Fixture *self, const char *text)
 {
   gtk_widget_grab_focus (GTK_WIDGET (self->text));
+  elector_code_text_set_typing (ELECTOR_CODE_TEXT (self->text), TRUE);
   gtk_text_buffer_insert_interactive_at_cursor (self->buffer, text, -1, TRUE);
 }
 
@@ -541,6 +542,82 @@ test_cards (Fixture *self, gconstpointer data)
 }
 
 static void
+place_cursor (Fixture *self, int line, int column)
+{
+  GtkTextIter iter;
+
+  gtk_widget_grab_focus (GTK_WIDGET (self->text));
+  gtk_text_buffer_get_iter_at_line_offset (self->buffer, &iter, line, column);
+  gtk_text_buffer_place_cursor (self->buffer, &iter);
+}
+
+/* Steps through a failover, and then reads some lines, at each size. */
+static void
+test_explained (Fixture *self, gconstpointer data)
+{
+  static const struct
+  {
+    int width, height;
+    const char *run;
+  } cases[] = {
+    { 1366, 768, "[run]\nnodes=5\n[faults]\n1=600ms crash 5\n" },
+    { 1280, 760, "[run]\nnodes=15\n[faults]\n1=600ms crash 15\n" },
+    { 800, 600, "[run]\nnodes=5\n[faults]\n1=600ms crash 5\n" },
+    { 800, 600, "[run]\nalgorithm=raft\nnodes=3\n[faults]\n1=500ms writes 500ms\n2=600ms crash 1\n" },
+  };
+  GtkScrolledWindow *page = GTK_SCROLLED_WINDOW (ui_fixture_find (self->page, GTK_TYPE_SCROLLED_WINDOW));
+  GtkAdjustment *adjustment = gtk_scrolled_window_get_vadjustment (page);
+
+  for (gsize i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autoptr (ElectorSimulation) made = ui_fixture_simulate (cases[i].run, 0);
+
+      resize (self, cases[i].width, cases[i].height);
+      elector_simulation_set_scenario (self->simulation, elector_simulation_get_scenario (made));
+      seek (self, 600 * ELECTOR_MSEC);
+      for (guint step = 0; step < 5; step++)
+        {
+          ui_fixture_act (self->window, "win.step-forward");
+          ui_fixture_assert_explained (self->window);
+        }
+      for (int line = 7; line < 120; line += 35)
+        {
+          place_cursor (self, line, 0);
+          g_signal_emit_by_name (self->text, "move-cursor", GTK_MOVEMENT_PARAGRAPH_ENDS, 1, FALSE);
+          ui_fixture_assert_explained (self->window);
+        }
+      g_assert_cmpfloat (gtk_adjustment_get_upper (adjustment), <=, gtk_adjustment_get_page_size (adjustment));
+      ui_fixture_act (self->code, "code.deselect");
+      ui_fixture_assert_explained (self->window);
+    }
+}
+
+/* No way of editing changes the text until Enter shows the caret, and then the arrows are the text's. */
+static void
+test_reading (Fixture *self, gconstpointer data)
+{
+  ElectorCodeText *text = ELECTOR_CODE_TEXT (self->text);
+  int length = gtk_text_buffer_get_char_count (self->buffer);
+
+  place_cursor (self, 3, 8);
+  g_assert_true (elector_code_text_handle_key (text, GDK_KEY_Left, 0));
+  g_signal_emit_by_name (text, "backspace");
+  g_signal_emit_by_name (text, "delete-from-cursor", GTK_DELETE_WORD_ENDS, 1);
+  g_signal_emit_by_name (text, "insert-at-cursor", "x");
+  g_signal_emit_by_name (text, "move-lines", TRUE);
+  g_signal_emit_by_name (text, "move-words", 1);
+  g_assert_null (elector_window_get_draft_name (self->window));
+  g_assert_true (gtk_widget_has_css_class (GTK_WIDGET (text), "reading"));
+
+  g_assert_true (elector_code_text_handle_key (text, GDK_KEY_Return, 0));
+  g_assert_false (gtk_widget_has_css_class (GTK_WIDGET (text), "reading"));
+  g_assert_false (elector_code_text_handle_key (text, GDK_KEY_Left, 0));
+  g_signal_emit_by_name (text, "backspace");
+  g_assert_cmpint (gtk_text_buffer_get_char_count (self->buffer), ==, length - 1);
+  settle (self);
+}
+
+static void
 test_lessons (Fixture *self, gconstpointer data)
 {
   GtkWidget *bar = ui_fixture_get_child (self->panel, "lesson_bar");
@@ -582,6 +659,8 @@ main (int argc, char **argv)
   g_test_add ("/workbench/api", Fixture, NULL, set_up, test_api, tear_down);
   g_test_add ("/workbench/close", Fixture, NULL, set_up, test_close, tear_down);
   g_test_add ("/workbench/cards", Fixture, NULL, set_up, test_cards, tear_down);
+  g_test_add ("/workbench/explained", Fixture, NULL, set_up, test_explained, tear_down);
+  g_test_add ("/workbench/reading", Fixture, NULL, set_up, test_reading, tear_down);
   g_test_add ("/workbench/lessons", Fixture, NULL, set_up, test_lessons, tear_down);
   status = g_test_run ();
   editor_fixture_remove_folder (data);
