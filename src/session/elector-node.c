@@ -22,6 +22,28 @@ struct _ElectorNode
 
 G_DEFINE_FINAL_TYPE (ElectorNode, elector_node, G_TYPE_OBJECT)
 
+enum
+{
+  PROP_ROLE = 1,
+  PROP_CONDITION,
+  PROP_LEADER,
+  PROP_TERM,
+  PROP_DESCRIPTION,
+  N_PROPS
+};
+
+static GParamSpec *properties[N_PROPS];
+
+/* The value of one of the numeric properties. */
+static guint
+get_number (const ElectorStatus *status, guint prop_id)
+{
+  const guint numbers[] = { [PROP_ROLE] = status->role, [PROP_CONDITION] = status->condition,
+                            [PROP_LEADER] = status->leader, [PROP_TERM] = status->term };
+
+  return numbers[prop_id];
+}
+
 static void
 elector_node_finalize (GObject *object)
 {
@@ -33,19 +55,28 @@ elector_node_finalize (GObject *object)
 static void
 elector_node_get_property (GObject *object, guint prop_id, GValue *value, GParamSpec *pspec)
 {
-  g_value_set_string (value, ELECTOR_NODE (object)->description);
+  ElectorNode *self = ELECTOR_NODE (object);
+
+  if (prop_id == PROP_DESCRIPTION)
+    g_value_set_string (value, self->description);
+  else
+    g_value_set_uint (value, get_number (&self->status, prop_id));
 }
 
 static void
 elector_node_class_init (ElectorNodeClass *klass)
 {
   GObjectClass *object_class = G_OBJECT_CLASS (klass);
+  const GParamFlags flags = G_PARAM_READABLE | G_PARAM_STATIC_STRINGS;
 
   object_class->finalize = elector_node_finalize;
   object_class->get_property = elector_node_get_property;
-  g_object_class_install_property (object_class, 1,
-                                   g_param_spec_string ("description", NULL, NULL, NULL,
-                                                        G_PARAM_READABLE | G_PARAM_STATIC_STRINGS));
+  properties[PROP_ROLE] = g_param_spec_uint ("role", NULL, NULL, 0, ELECTOR_N_ROLES - 1, 0, flags);
+  properties[PROP_CONDITION] = g_param_spec_uint ("condition", NULL, NULL, 0, ELECTOR_N_CONDITIONS - 1, 0, flags);
+  properties[PROP_LEADER] = g_param_spec_uint ("leader", NULL, NULL, 0, ELECTOR_MAX_NODES, 0, flags);
+  properties[PROP_TERM] = g_param_spec_uint ("term", NULL, NULL, 0, G_MAXUINT32, 0, flags);
+  properties[PROP_DESCRIPTION] = g_param_spec_string ("description", NULL, NULL, NULL, flags);
+  g_object_class_install_properties (object_class, N_PROPS, properties);
 }
 
 static void
@@ -67,7 +98,7 @@ void
 elector_node_update (ElectorNode *self, const ElectorState *state)
 {
   const ElectorNodeState *node = elector_state_get_node (state, self->id);
-  const ElectorStatus *status = &node->status;
+  const ElectorStatus *status = &node->status, before = self->status;
   const char *name = elector_config_name_node (state->config, self->id);
   const guint32 values[G_N_ELEMENTS (self->values)] = { node->vote_term, node->vote, node->forgot_vote,
                                                         node->log_length, node->log_term, node->commit };
@@ -86,7 +117,9 @@ elector_node_update (ElectorNode *self, const ElectorState *state)
   g_free (self->description);
   self->label = elector_describe_role (state, self->id);
   self->description = elector_describe_node (state, self->id);
-  g_object_notify (G_OBJECT (self), "description");
+  for (guint i = PROP_ROLE; i < N_PROPS; i++)
+    if (i == PROP_DESCRIPTION || get_number (&before, i) != get_number (status, i))
+      g_object_notify_by_pspec (G_OBJECT (self), properties[i]);
 }
 
 ElectorNodeId

@@ -14,8 +14,10 @@ G_DECLARE_FINAL_TYPE (ElectorNode, elector_node, ELECTOR, NODE, GObject)
 ElectorNode *elector_node_new (ElectorNodeId id, const ElectorState *state);
 void elector_node_update (ElectorNode *self, const ElectorState *state);
 
-/* Property: "description" (string, read-only, translated), for screen readers and tooltips: what it holds.
- * It is notified whenever anything is different about the node. */
+/* Read-only properties, each notified when it changes:
+ *   "role" (guint, an ElectorRole), "condition" (guint, an ElectorCondition), "term" (guint),
+ *   "leader" (guint, the ElectorNodeId that it believes to lead, or ELECTOR_NO_NODE), and
+ *   "description" (string, translated), for screen readers and tooltips, which is notified with any change. */
 ElectorNodeId elector_node_get_id (ElectorNode *self);
 const char *elector_node_get_label (ElectorNode *self);
 ElectorCondition elector_node_get_condition (ElectorNode *self);

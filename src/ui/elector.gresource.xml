@@ -11,7 +11,6 @@
     <file preprocess="xml-stripblanks" alias="elector-algorithm-chooser.ui">code/elector-algorithm-chooser.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-code-view.ui">code/elector-code-view.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-output-view.ui">debug/elector-output-view.ui</file>
-    <file preprocess="xml-stripblanks" alias="elector-variables-view.ui">debug/elector-variables-view.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-trial-view.ui">code/elector-trial-view.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-contestant.ui">showdown/elector-contestant.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-controls.ui">simulate/elector-controls.ui</file>

@@ -124,6 +124,46 @@ test_raft (void)
   assert_row (fixture, "inbox", 0, "AppendEntriesReply (term 1) from node 1: waiting");
 }
 
+static void
+count_cb (guint *count)
+{
+  ++*count;
+}
+
+/* Each property of a node has the value at the cursor, and is notified exactly when that changes. */
+static void
+test_properties (void)
+{
+  static const char *const names[] = { "role", "condition", "leader", "term" };
+  g_autoptr (ElectorSimulation) simulation = ui_fixture_simulate (RAFT, 0);
+
+  for (guint i = 0; i < G_N_ELEMENTS (names); i++)
+    {
+      g_autofree char *signal = g_strconcat ("notify::", names[i], NULL);
+      g_autoptr (ElectorNode) node = NULL;
+      guint last = 0, n_changes = 0, n_notified = 0;
+
+      elector_simulation_seek_time (simulation, 0);
+      node = elector_node_new (5, elector_simulation_get_state (simulation));
+      g_signal_connect_swapped (node, signal, G_CALLBACK (count_cb), &n_notified);
+      for (ElectorTime time = 0; time < 2 * ELECTOR_SEC; time += 50 * ELECTOR_MSEC)
+        {
+          const ElectorStatus *status;
+          guint value;
+
+          elector_simulation_seek_time (simulation, time);
+          elector_node_update (node, elector_simulation_get_state (simulation));
+          status = &elector_state_get_node (elector_simulation_get_state (simulation), 5)->status;
+          g_object_get (node, names[i], &value, NULL);
+          g_assert_cmpuint (value, ==, ((guint[]) { status->role, status->condition, status->leader, status->term })[i]);
+          n_changes += value != last;
+          last = value;
+        }
+      g_assert_cmpuint (n_changes, >, 0);
+      g_assert_cmpuint (n_notified, ==, n_changes);
+    }
+}
+
 /* A message of a ring says whom it is about. */
 static void
 test_ring (void)
@@ -219,6 +259,8 @@ test_page (void)
   g_assert_cmpuint (get_shown_node (inspector), ==, 2);
   gtk_widget_grab_focus (gtk_widget_get_next_sibling (node));
   g_assert_cmpuint (get_shown_node (inspector), ==, 3);
+  gtk_widget_child_focus (GTK_WIDGET (window), GTK_DIR_TAB_FORWARD);
+  g_assert_cmpuint (get_shown_node (inspector), ==, 4);
   g_assert_true (gtk_widget_activate_action (GTK_WIDGET (window), "win.show-inspector", NULL));
   g_assert_false (g_settings_get_boolean (settings, "show-inspector"));
   g_assert_false (gtk_widget_get_mapped (inspector));
@@ -231,6 +273,7 @@ main (int argc, char *argv[])
   ui_fixture_init (&argc, &argv);
   g_test_add_func ("/inspector/bully", test_bully);
   g_test_add_func ("/inspector/raft", test_raft);
+  g_test_add_func ("/inspector/properties", test_properties);
   g_test_add_func ("/inspector/ring", test_ring);
   g_test_add_func ("/inspector/pin", test_pin);
   g_test_add_func ("/inspector/places", test_places);

@@ -412,7 +412,7 @@ assert_move (Fixture *self, GtkDirectionType direction, GtkAccessibleRole role, 
   gtk_test_accessible_assert_property (GTK_ACCESSIBLE (focus), GTK_ACCESSIBLE_PROPERTY_LABEL, name);
 }
 
-/* The grid is one stop of Tab after the nodes. Tab does not change the node that the inspector shows. */
+/* The grid is one stop of Tab after the nodes. The inspector follows each node on the way. */
 static void
 test_log_table (void)
 {
@@ -431,9 +431,9 @@ test_log_table (void)
   assert_move (self, GTK_DIR_DOWN, GTK_ACCESSIBLE_ROLE_GRID_CELL, "Node 3, index 2: term 3, not committed");
   g_assert_false (gtk_widget_child_focus (self->stage, GTK_DIR_TAB_FORWARD));
   assert_move (self, GTK_DIR_TAB_BACKWARD, GTK_ACCESSIBLE_ROLE_BUTTON, "Node 3, Follower");
-  g_assert_cmpuint (n_changes, ==, 0);
+  g_assert_cmpuint (n_changes, ==, 4);
   assert_move (self, GTK_DIR_UP, GTK_ACCESSIBLE_ROLE_BUTTON, "Node 1, Follower");
-  g_assert_cmpuint (n_changes, >, 0);
+  g_assert_cmpuint (n_changes, >, 4);
   g_signal_handlers_disconnect_by_data (self->stage, &n_changes);
 }
 

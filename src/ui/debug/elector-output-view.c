@@ -25,7 +25,7 @@ struct _ElectorOutputView
 
   /* Template children */
   GtkLabel *title;
-  GtkWidget *placeholder;
+  GtkWidget *content; /* hidden while it is empty; the view stays mapped, or it would get no updates */
   GtkWidget *list;
   GtkStringList *lines; /* markup */
 };
@@ -80,7 +80,7 @@ show_lines (ElectorOutputView *self, guint first, guint end)
     }
   self->first = first;
   self->end = end;
-  gtk_widget_set_visible (self->placeholder, end == 0);
+  gtk_widget_set_visible (self->content, end > 0);
   gtk_label_set_text (self->title, first > 0 ? _ ("Output (latest lines)") : _ ("Output"));
   if (end > 0)
     gtk_widget_activate_action (self->list, "list.scroll-to-item", "u", end - first - 1);
@@ -158,7 +158,7 @@ elector_output_view_class_init (ElectorOutputViewClass *klass)
   G_OBJECT_CLASS (klass)->finalize = elector_output_view_finalize;
   ELECTOR_VIEW_CLASS (klass)->update = elector_output_view_update;
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-output-view.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorOutputView, title, placeholder, list, lines);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorOutputView, title, content, list, lines);
   ELECTOR_BIND_CALLBACKS (widget_class, activate_cb, setup_cb, bind_cb);
 }
 

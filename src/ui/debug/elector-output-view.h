@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* What the nodes have printed or logged up to the cursor, oldest first. Activating a line goes to its step. */
+/* What the nodes have printed or logged up to the cursor, oldest first. Activating a line goes to its step.
+ * It takes no room while it is empty. */
 
 #pragma once
 

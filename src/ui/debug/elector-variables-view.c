@@ -5,7 +5,6 @@
 #include "core/node-ids.h"
 #include "session/node-steps.h"
 #include "ui/widgets/helpers.h"
-#include "ui/widgets/template.h"
 
 #include <glib/gi18n.h>
 #include <string.h>
@@ -17,22 +16,19 @@
 
 struct _ElectorVariablesView
 {
-  ElectorView parent_instance;
+  GtkBox parent_instance;
 
   ElectorNodeSteps *steps;
-  ElectorScenario *scenario; /* whose nodes the chooser lists, or NULL */
+  ElectorScenario *scenario; /* of the rows, or NULL */
   gboolean has_rows;         /* they show this step: */
   ElectorNodeStep shown;
 
-  /* Template children */
-  GtkLabel *title;
-  GtkDropDown *chooser; /* "Auto", and then the nodes */
+  /* Children */
   GtkLabel *event;
   GtkBox *rows;
-  GtkLabel *timers;
 };
 
-G_DEFINE_FINAL_TYPE (ElectorVariablesView, elector_variables_view, ELECTOR_TYPE_VIEW)
+G_DEFINE_FINAL_TYPE (ElectorVariablesView, elector_variables_view, GTK_TYPE_BOX)
 
 /* --- Attributes --- */
 
@@ -129,62 +125,6 @@ show_event (ElectorVariablesView *self, const ElectorConfig *config, const Elect
 }
 
 static void
-show_timers (ElectorVariablesView *self, const ElectorState *state, ElectorNodeId node)
-{
-  const ElectorProtocol *protocol = state->config->protocol;
-  const ElectorTime *deadlines = elector_state_get_node (state, node)->deadlines;
-  g_autoptr (GString) text = g_string_new (NULL);
-
-  for (guint i = 0; i < protocol->timers.length; i++)
-    if (deadlines[i] != ELECTOR_NEVER)
-      {
-        g_autofree char *left = elector_config_format_seconds (state->config, MAX (deadlines[i] - state->time, 0));
-
-        g_string_append (text, text->len > 0 ? "\n" : "");
-        /* Translators: the name of a method, and a duration */
-        g_string_append_printf (text, _ ("Timer %s fires in %s"), protocol->timers.ids[i], left);
-      }
-  gtk_label_set_text (self->timers, text->len > 0 ? text->str : _ ("No timer is running."));
-}
-
-/* --- The node --- */
-
-static void
-list_nodes (ElectorVariablesView *self, ElectorScenario *scenario)
-{
-  const ElectorConfig *config = elector_scenario_get_config (scenario);
-  const ElectorConfig *old = self->scenario != NULL ? elector_scenario_get_config (self->scenario) : NULL;
-  g_autoptr (GtkStringList) names = NULL;
-
-  /* Each edit makes a new scenario, which must not change the choice. */
-  if (old == NULL || old->n_nodes != config->n_nodes || old->ids != config->ids)
-    {
-      names = gtk_string_list_new ((const char *const[]) { C_ ("node", "Auto"), NULL });
-      for (guint node = 1; node <= config->n_nodes; node++)
-        gtk_string_list_take (names,
-                              g_strdup_printf (_ ("Node %u"), elector_config_get_id (config, (ElectorNodeId) node)));
-      gtk_drop_down_set_model (self->chooser, G_LIST_MODEL (names));
-    }
-  if (g_set_object (&self->scenario, scenario))
-    self->has_rows = FALSE;
-}
-
-/* The chosen node, or else that of the highlighted line, or else that of the last event that concerns a node. */
-static ElectorNodeId
-find_node (ElectorVariablesView *self, ElectorSimulation *simulation)
-{
-  ElectorTrace *trace = elector_simulation_get_trace (simulation);
-  guint selected = gtk_drop_down_get_selected (self->chooser), step = elector_simulation_get_step (simulation);
-  guint position = elector_simulation_get_position (simulation);
-
-  if (selected != 0 && selected != GTK_INVALID_LIST_POSITION)
-    return (ElectorNodeId) selected;
-  if (step == 0 && position > 0)
-    step = elector_trace_find_event (trace, position - 1);
-  return MAX (elector_trace_get_record (trace, step)->node, 1);
-}
-
-static void
 show_message (ElectorVariablesView *self, const char *message)
 {
   gtk_label_set_text (self->event, message);
@@ -192,29 +132,21 @@ show_message (ElectorVariablesView *self, const char *message)
   self->has_rows = FALSE;
 }
 
-static void
-elector_variables_view_update (ElectorView *view, ElectorSimulation *simulation)
+gboolean
+elector_variables_view_show (ElectorVariablesView *self, ElectorSimulation *simulation, ElectorNodeId node)
 {
-  ElectorVariablesView *self = ELECTOR_VARIABLES_VIEW (view);
   const ElectorState *state = elector_simulation_get_state (simulation);
   ElectorRun *run = elector_simulation_get_run (simulation);
-  g_autofree char *title = NULL;
   ElectorNodeStep step;
-  ElectorNodeId node;
 
-  list_nodes (self, elector_simulation_get_scenario (simulation));
-  node = find_node (self, simulation);
-  title = g_strdup_printf (_ ("Variables of node %u"), elector_config_get_id (state->config, node));
-  gtk_label_set_text (self->title, title);
-  show_timers (self, state, node);
-  if (state->config->protocol->script == NULL || elector_run_is_recorded (run))
-    show_message (self, _ ("The variables appear when your code runs."));
-  else if (!elector_node_steps_can_follow (run))
+  if (g_set_object (&self->scenario, elector_simulation_get_scenario (simulation)))
+    self->has_rows = FALSE;
+  if (!elector_node_steps_can_follow (run))
     show_message (self, _ ("This program keeps its state itself, so Elector cannot show it."));
   else if (!elector_node_steps_find (self->steps, run, elector_simulation_get_position (simulation), node, &step))
     {
       show_message (self, _ ("Replaying the run…"));
-      elector_view_queue_update (self);
+      return FALSE;
     }
   else if (!self->has_rows || memcmp (&step, &self->shown, sizeof step) != 0)
     {
@@ -223,6 +155,7 @@ elector_variables_view_update (ElectorView *view, ElectorSimulation *simulation)
       self->shown = step;
       self->has_rows = TRUE;
     }
+  return TRUE;
 }
 
 /* --- The widget --- */
@@ -240,29 +173,19 @@ elector_variables_view_finalize (GObject *object)
 static void
 elector_variables_view_class_init (ElectorVariablesViewClass *klass)
 {
-  GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
-
   G_OBJECT_CLASS (klass)->finalize = elector_variables_view_finalize;
-  ELECTOR_VIEW_CLASS (klass)->update = elector_variables_view_update;
-  elector_view_class_set_template (klass, "/org/elector/Elector/elector-variables-view.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorVariablesView, title, chooser, event, rows, timers);
-  ELECTOR_BIND_CALLBACKS (widget_class, elector_view_queue_update);
 }
 
 static void
 elector_variables_view_init (ElectorVariablesView *self)
 {
   self->steps = elector_node_steps_new ();
-  gtk_widget_init_template (GTK_WIDGET (self));
-}
-
-void
-elector_variables_view_set_node (ElectorVariablesView *self, ElectorNodeId node)
-{
-  ElectorSimulation *simulation = elector_view_get_simulation (self);
-
-  if (simulation == NULL)
-    return;
-  list_nodes (self, elector_simulation_get_scenario (simulation));
-  gtk_drop_down_set_selected (self->chooser, node);
+  self->event = GTK_LABEL (elector_label_new (NULL, "variables-event"));
+  self->rows = GTK_BOX (gtk_box_new (GTK_ORIENTATION_VERTICAL, 1));
+  g_object_set (self->event, "max-width-chars", 1, "yalign", 0.0, NULL);
+  gtk_widget_add_css_class (GTK_WIDGET (self->rows), "monospace");
+  gtk_widget_add_css_class (GTK_WIDGET (self), "variables");
+  gtk_orientable_set_orientation (GTK_ORIENTABLE (self), GTK_ORIENTATION_VERTICAL);
+  gtk_box_append (GTK_BOX (self), GTK_WIDGET (self->event));
+  gtk_box_append (GTK_BOX (self), GTK_WIDGET (self->rows));
 }

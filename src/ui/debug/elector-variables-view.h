@@ -1,13 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The attributes, the disk and the timers of one node of a script at the cursor, and what its last step changed. */
+/* The part of the inspector that lists the attributes and the disk of a script's node, and what its last step changed. */
 
 #pragma once
 
-#include "ui/widgets/elector-view.h"
+#include "session/elector-simulation.h"
+
+#include <gtk/gtk.h>
 
 #define ELECTOR_TYPE_VARIABLES_VIEW (elector_variables_view_get_type ())
-G_DECLARE_FINAL_TYPE (ElectorVariablesView, elector_variables_view, ELECTOR, VARIABLES_VIEW, ElectorView)
+G_DECLARE_FINAL_TYPE (ElectorVariablesView, elector_variables_view, ELECTOR, VARIABLES_VIEW, GtkBox)
 
-/* With ELECTOR_NO_NODE, as at first, it shows the node whose code has just run. */
-void elector_variables_view_set_node (ElectorVariablesView *self, ElectorNodeId node);
+/* Shows a node at the cursor of a simulated run of a script. If it returns FALSE, call it again in the next frame. */
+gboolean elector_variables_view_show (ElectorVariablesView *self, ElectorSimulation *simulation, ElectorNodeId node);

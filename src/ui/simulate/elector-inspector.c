@@ -5,6 +5,9 @@
 #include "base/units.h"
 #include "core/node-text.h"
 #include "trace/inspection.h"
+#include "session/elector-node.h"
+#include "ui/debug/elector-output-view.h"
+#include "ui/debug/elector-variables-view.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 
@@ -39,8 +42,11 @@ struct _ElectorInspector
   ElectorView parent_instance;
 
   ElectorInspection inspection;
-  ElectorNodeId node;
-  guint n_nodes; /* that can be chosen */
+  ElectorNodeId chosen; /* or ELECTOR_NO_NODE */
+  ElectorNodeId node;   /* that is shown */
+  GSignalGroup *model;  /* its target is the ElectorNode of that node */
+  gboolean runs_script;
+  guint n_nodes; /* that can be chosen; for a script, "Auto" follows them */
   const char *const *names;
   const struct ElectorNodeIds *ids;
 
@@ -48,7 +54,12 @@ struct _ElectorInspector
   GtkDropDown *chooser;
   GtkLabel *condition;
   GtkToggleButton *pin;
+  GtkWidget *close;
+  GtkOrientable *parts;
+  ElectorVariablesView *variables;
+  GtkWidget *output;
   GtkLabel *changes;
+  GtkWidget *persistent_title;
   GtkBox *persistent;
   GtkBox *fleeting;
   GtkWidget *nothing_persistent;
@@ -136,17 +147,21 @@ end_list (GtkBox *list, guint n)
 /* --- What it shows --- */
 
 static void
-list_nodes (ElectorInspector *self, const ElectorConfig *config)
+list_nodes (ElectorInspector *self, const ElectorConfig *config, gboolean runs_script)
 {
   g_autoptr (GtkStringList) list = gtk_string_list_new (NULL);
 
-  if (self->n_nodes == config->n_nodes && self->names == config->names && self->ids == config->ids)
+  if (self->n_nodes == config->n_nodes && self->names == config->names && self->ids == config->ids
+      && self->runs_script == runs_script)
     return;
+  self->runs_script = runs_script;
   self->n_nodes = config->n_nodes;
   self->names = config->names;
   self->ids = config->ids;
   for (guint i = 1; i <= config->n_nodes; i++)
     gtk_string_list_take (list, elector_config_title_node (config, i));
+  if (runs_script)
+    gtk_string_list_append (list, C_("node", "Auto"));
   gtk_drop_down_set_model (self->chooser, G_LIST_MODEL (list));
 }
 
@@ -187,24 +202,37 @@ show_fields (ElectorInspector *self, const ElectorState *state)
   end_list (self->persistent, n_persistent);
   end_list (self->fleeting, n_fleeting);
   /* A program may keep anything on its disk, and not only the fields that are drawn. */
-  gtk_label_set_label (GTK_LABEL (self->nothing_persistent),
-                       config->protocol->script != NULL ? _("What the program keeps on its disk; see Variables.")
-                                                        : _("None: it recovers with no state."));
-  gtk_widget_set_visible (self->nothing_persistent, persistent == 0);
+  gtk_widget_set_visible (self->persistent_title, persistent != 0 || !self->runs_script);
+  gtk_widget_set_visible (self->nothing_persistent, persistent == 0 && !self->runs_script);
+}
+
+/* Follows the properties of the node. Where the chooser says "Auto", it names the node as well. */
+static void
+show_condition (ElectorInspector *self)
+{
+  g_autoptr (ElectorNode) node = g_signal_group_dup_target (self->model);
+  const ElectorState *state = elector_simulation_get_state (elector_view_get_simulation (self));
+  guint role, condition;
+  const char *text;
+
+  g_object_get (node, "role", &role, "condition", &condition, NULL);
+  if (self->runs_script && self->chosen == ELECTOR_NO_NODE)
+    text = elector_node_get_label (node);
+  else if (elector_state_get_node (state, self->node)->status.failed)
+    text = _("Stopped by an error");
+  else if (condition == ELECTOR_CONDITION_UP)
+    text = elector_vocabulary_get_role (state->config, self->node, (ElectorRole) role);
+  else
+    text = elector_condition_to_text ((ElectorCondition) condition);
+  gtk_label_set_label (self->condition, text);
 }
 
 static void
-show_values (ElectorInspector *self)
+show_changes (ElectorInspector *self)
 {
   const ElectorInspection *seen = &self->inspection;
-  const ElectorState *state = elector_simulation_get_state (elector_view_get_simulation (self));
-  gboolean failed = elector_state_get_node (state, seen->node)->status.failed;
-  g_autofree char *condition = NULL, *time = NULL, *changes = NULL;
+  g_autofree char *time = NULL, *changes = NULL;
 
-  condition = seen->values.condition == ELECTOR_CONDITION_UP
-                ? elector_inspection_format_value (seen, ELECTOR_FIELD_ROLE)
-                : g_strdup (elector_condition_to_text (seen->values.condition));
-  gtk_label_set_label (self->condition, failed ? _("Stopped by an error") : condition);
   if (seen->pinned)
     {
       time = elector_format_seconds (seen->pin_time);
@@ -301,21 +329,46 @@ show_reasons (ElectorInspector *self)
     }
 }
 
+/* The chosen node; or else, for a script, that of the highlighted line or of the last event. */
+static ElectorNodeId
+find_node (ElectorInspector *self, ElectorSimulation *simulation)
+{
+  ElectorTrace *trace = elector_simulation_get_trace (simulation);
+  guint step = elector_simulation_get_step (simulation), position = elector_simulation_get_position (simulation);
+
+  if (self->chosen != ELECTOR_NO_NODE || !self->runs_script)
+    return MAX (self->chosen, 1);
+  if (step == 0 && position > 0)
+    step = elector_trace_find_event (trace, position - 1);
+  return MAX (elector_trace_get_record (trace, step)->node, 1);
+}
+
 static void
 elector_inspector_update (ElectorView *view, ElectorSimulation *simulation)
 {
   ElectorInspector *self = ELECTOR_INSPECTOR (view);
   const ElectorState *state = elector_simulation_get_state (simulation);
+  g_autoptr (ElectorNode) node = NULL;
 
-  if (self->node > state->config->n_nodes)
-    self->node = 1;
-  list_nodes (self, state->config);
+  if (self->chosen > state->config->n_nodes)
+    self->chosen = ELECTOR_NO_NODE;
+  list_nodes (self, state->config,
+              state->config->protocol->script != NULL
+                && !elector_run_is_recorded (elector_simulation_get_run (simulation)));
+  self->node = find_node (self, simulation);
+  node = g_list_model_get_item (elector_simulation_get_nodes (simulation), self->node - 1u);
+  g_signal_group_set_target (self->model, node);
+  gtk_widget_set_visible (GTK_WIDGET (self->variables), self->runs_script);
+  if (self->runs_script && !elector_variables_view_show (self->variables, simulation, self->node))
+    elector_view_queue_update (self);
   elector_inspection_set_node (&self->inspection, elector_simulation_get_trace (simulation), self->node);
   elector_inspection_update (&self->inspection, state, elector_simulation_get_position (simulation));
-  gtk_drop_down_set_selected (self->chooser, self->node - 1u);
+  gtk_drop_down_set_selected (self->chooser,
+                              self->runs_script && self->chosen == ELECTOR_NO_NODE ? self->n_nodes : self->node - 1u);
   gtk_toggle_button_set_active (self->pin, self->inspection.pinned);
   show_fields (self, state);
-  show_values (self);
+  show_condition (self);
+  show_changes (self);
   show_reasons (self);
   show_timers (self, state);
   show_messages (self, state);
@@ -326,6 +379,7 @@ elector_inspector_changed (ElectorView *view, ElectorSimulation *simulation)
 {
   ElectorInspector *self = ELECTOR_INSPECTOR (view);
 
+  g_signal_group_set_target (self->model, NULL);
   if (simulation == NULL)
     elector_inspection_set_node (&self->inspection, NULL, self->node);
 }
@@ -338,7 +392,7 @@ chosen_cb (ElectorInspector *self)
   guint selected = gtk_drop_down_get_selected (self->chooser);
 
   if (elector_view_get_edited (self) != NULL && selected != GTK_INVALID_LIST_POSITION)
-    elector_inspector_set_node (self, (ElectorNodeId) (selected + 1));
+    elector_inspector_set_node (self, selected < self->n_nodes ? (ElectorNodeId) (selected + 1) : ELECTOR_NO_NODE);
 }
 
 static void
@@ -351,7 +405,10 @@ pin_cb (ElectorInspector *self)
     return;
   elector_view_update (self); /* the cursor may have moved since the last frame */
   if (pin)
-    elector_inspection_pin (&self->inspection, elector_simulation_get_state (simulation));
+    {
+      self->chosen = self->node;
+      elector_inspection_pin (&self->inspection, elector_simulation_get_state (simulation));
+    }
   else
     elector_inspection_unpin (&self->inspection);
   elector_view_update (self);
@@ -375,6 +432,7 @@ clicked_cb (ElectorInspector *self, GtkWidget *button)
 static void
 elector_inspector_finalize (GObject *object)
 {
+  g_object_unref (ELECTOR_INSPECTOR (object)->model);
   elector_inspection_clear (&ELECTOR_INSPECTOR (object)->inspection);
   G_OBJECT_CLASS (elector_inspector_parent_class)->finalize (object);
 }
@@ -387,10 +445,11 @@ elector_inspector_class_init (ElectorInspectorClass *klass)
   G_OBJECT_CLASS (klass)->finalize = elector_inspector_finalize;
   ELECTOR_VIEW_CLASS (klass)->update = elector_inspector_update;
   ELECTOR_VIEW_CLASS (klass)->changed = elector_inspector_changed;
+  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_OUTPUT_VIEW, ELECTOR_TYPE_VARIABLES_VIEW);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-inspector.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorInspector, chooser, condition, pin, changes, persistent, fleeting,
                          nothing_persistent, belief, belief_title, belief_text, step, step_title, step_text, timers,
-                         no_timers, inbox, no_messages);
+                         no_timers, inbox, no_messages, close, parts, variables, output, persistent_title);
   ELECTOR_BIND_CALLBACKS (widget_class, chosen_cb, clicked_cb, pin_cb);
 }
 
@@ -398,6 +457,8 @@ static void
 elector_inspector_init (ElectorInspector *self)
 {
   self->node = 1;
+  self->model = g_signal_group_new (ELECTOR_TYPE_NODE);
+  g_signal_group_connect_swapped (self->model, "notify", G_CALLBACK (elector_view_queue_update), self);
   elector_inspection_init (&self->inspection);
   gtk_widget_init_template (GTK_WIDGET (self));
 }
@@ -411,13 +472,22 @@ elector_inspector_focus_values (ElectorInspector *self)
     gtk_widget_child_focus (GTK_WIDGET (self->fleeting), GTK_DIR_TAB_FORWARD);
 }
 
-/* Shows another node, from the next frame on. One that is not there is taken for the first. */
+/* Sets where the output is: below the node's state, or beside it. Only in the place of the code can it be closed. */
+void
+elector_inspector_set_layout (ElectorInspector *self, GtkOrientation orientation, gboolean can_close)
+{
+  gtk_orientable_set_orientation (self->parts, orientation);
+  gtk_widget_set_visible (self->close, can_close);
+}
+
+/* Shows another node, from the next frame on. With ELECTOR_NO_NODE or a node that does not exist, that is the node whose
+ * script has just run, or else the first. */
 void
 elector_inspector_set_node (ElectorInspector *self, ElectorNodeId node)
 {
-  g_return_if_fail (ELECTOR_IS_INSPECTOR (self) && node != ELECTOR_NO_NODE);
+  g_return_if_fail (ELECTOR_IS_INSPECTOR (self));
 
   /* Not at once: this may be called while the chooser changes its selection, when its list must stay as it is. */
-  self->node = node;
+  self->chosen = node;
   elector_view_queue_update (self);
 }

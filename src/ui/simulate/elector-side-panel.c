@@ -3,8 +3,6 @@
 #include "elector-side-panel.h"
 
 #include "ui/code/elector-algorithm-chooser.h"
-#include "ui/debug/elector-output-view.h"
-#include "ui/debug/elector-variables-view.h"
 #include "ui/logs/elector-log-lines.h"
 #include "ui/logs/elector-loss-list.h"
 #include "ui/widgets/helpers.h"
@@ -54,10 +52,6 @@ struct _ElectorSidePanel
   GtkStack *lists;
   GtkWidget *losses;
   ElectorLogView *log;
-  AdwBin *debug_tab;
-  GtkWidget *debug;
-  ElectorVariablesView *variables;
-  ElectorOutputView *output;
   AdwBin *inspector_tab;
 };
 
@@ -72,6 +66,41 @@ offer_tab (ElectorSidePanel *self, gpointer tab, gboolean offered)
   gtk_stack_page_set_visible (gtk_stack_get_page (self->lists, tab), offered);
 }
 
+static void
+move (gpointer child, gpointer parent)
+{
+  GtkWidget *old = gtk_widget_get_parent (child);
+
+  if (old == parent)
+    return;
+  g_object_ref (child);
+  if (ADW_IS_BIN (old))
+    adw_bin_set_child (ADW_BIN (old), NULL);
+  else if (GTK_IS_STACK (old))
+    gtk_stack_remove (GTK_STACK (old), child);
+  else
+    gtk_box_remove (GTK_BOX (old), child);
+  if (ADW_IS_BIN (parent))
+    adw_bin_set_child (parent, child);
+  else if (GTK_IS_STACK (parent))
+    gtk_stack_add_child (parent, child);
+  else
+    gtk_box_append (parent, child);
+  g_object_unref (child);
+}
+
+/* The inspector must not hide code that is being debugged, so it then has a column or a tab. Otherwise it takes turns
+ * with the code. */
+static gpointer
+find_inspector_place (ElectorSidePanel *self)
+{
+  if (self->debug_slot != NULL)
+    return self->debug_slot;
+  if (self->tabs_slot != NULL || (self->runs_script && !gtk_widget_get_visible (GTK_WIDGET (self->lesson_bar))))
+    return self->inspector_tab;
+  return self->side;
+}
+
 /* In a narrow window, code and log take turns. */
 static void
 update_turns (ElectorSidePanel *self)
@@ -79,12 +108,10 @@ update_turns (ElectorSidePanel *self)
   gboolean log = gtk_toggle_button_get_active (self->log_button);
   gboolean lesson = gtk_widget_get_visible (GTK_WIDGET (self->lesson_bar));
   gboolean chooses = self->has_editor && !lesson && !self->recorded;
-  gboolean debugs = (self->runs_script || self->tabs_slot != NULL) && !lesson && self->debug_slot == NULL;
-  gboolean inspects = self->tabs_slot != NULL && g_settings_get_boolean (elector_settings_get (), "show-inspector");
+  gboolean inspects = find_inspector_place (self) == self->inspector_tab;
   gboolean has_line = elector_lesson_bar_get_line (self->lesson_bar) != NULL;
-  gboolean has_tabs = self->n_tabs > 0 || debugs || inspects;
+  gboolean has_tabs = self->n_tabs > 0 || inspects;
 
-  offer_tab (self, self->debug_tab, debugs);
   offer_tab (self, self->inspector_tab, inspects);
   elector_css_class_set (self->lower, "has-tabs", has_tabs && self->tabs_slot == NULL);
   gtk_widget_set_visible (self->bar, self->narrow || chooses);
@@ -105,7 +132,7 @@ update_turns (ElectorSidePanel *self)
   gtk_widget_set_vexpand (self->lower, self->narrow || self->recorded || self->tabs_slot != NULL
                                          || (!lesson && !has_tabs && !elector_code_view_needs_room (self->code)));
   /* A tab whose title changes must not move the others. */
-  gtk_box_layout_set_homogeneous (GTK_BOX_LAYOUT (gtk_widget_get_layout_manager (self->list_switcher)), !self->narrow && !inspects);
+  gtk_box_layout_set_homogeneous (GTK_BOX_LAYOUT (gtk_widget_get_layout_manager (self->list_switcher)), !self->narrow);
   elector_log_view_set_untitled (self->log, self->narrow);
 }
 
@@ -120,13 +147,21 @@ show_inspector_cb (ElectorSidePanel *self)
 {
   gboolean shown = g_settings_get_boolean (elector_settings_get (), "show-inspector");
   GtkWidget *usual = self->recorded ? GTK_WIDGET (self->lines) : GTK_WIDGET (self->code);
+  gpointer place = find_inspector_place (self);
+  gboolean is_tab = place == self->inspector_tab;
 
-  gtk_stack_set_visible_child (self->side, shown && self->tabs_slot == NULL ? GTK_WIDGET (self->inspector) : usual);
+  move (self->inspector, place);
+  elector_inspector_set_layout (self->inspector,
+                                is_tab && self->tabs_slot != NULL ? GTK_ORIENTATION_HORIZONTAL : GTK_ORIENTATION_VERTICAL,
+                                place == self->side);
+  gtk_stack_set_visible_child (self->side, shown && place == self->side ? GTK_WIDGET (self->inspector) : usual);
   if (shown)
-    gtk_toggle_button_set_active (self->code_button, TRUE);
+    gtk_toggle_button_set_active (is_tab ? self->log_button : self->code_button, TRUE);
   update_turns (self);
-  if (shown && self->tabs_slot != NULL)
+  if (shown && is_tab)
     gtk_stack_set_visible_child (self->lists, GTK_WIDGET (self->inspector_tab));
+  else if (gtk_stack_get_visible_child (self->lists) == GTK_WIDGET (self->inspector_tab))
+    gtk_stack_set_visible_child (self->lists, GTK_WIDGET (self->log));
 }
 
 /* Where a simulated run has its code, one that was recorded has the lines of its logs. */
@@ -142,7 +177,7 @@ elector_side_panel_update (ElectorView *view, ElectorSimulation *simulation)
   if (self->runs_script != runs_script)
     {
       self->runs_script = runs_script;
-      update_turns (self);
+      show_inspector_cb (self);
     }
   if (self->recorded == recorded)
     return;
@@ -164,7 +199,8 @@ lesson_cb (ElectorSidePanel *self)
   adw_clamp_set_maximum_size (self->clamp, on ? FOLDED_HEIGHT : 9999);
   if (on)
     gtk_toggle_button_set_active (self->code_button, TRUE);
-  update_turns (self);
+  if (self->inspector_tab != NULL) /* The template has been built. */
+    show_inspector_cb (self);
 }
 
 /* --- The widget --- */
@@ -177,11 +213,11 @@ elector_side_panel_class_init (ElectorSidePanelClass *klass)
   ELECTOR_VIEW_CLASS (klass)->update = elector_side_panel_update;
   ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_CODE_VIEW, ELECTOR_TYPE_INSPECTOR, ELECTOR_TYPE_LESSON_BAR,
                         ELECTOR_TYPE_LOG_LINES, ELECTOR_TYPE_LOG_VIEW, ELECTOR_TYPE_LOSS_LIST,
-                        ELECTOR_TYPE_ALGORITHM_CHOOSER, ELECTOR_TYPE_OUTPUT_VIEW, ELECTOR_TYPE_VARIABLES_VIEW);
+                        ELECTOR_TYPE_ALGORITHM_CHOOSER);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-side-panel.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorSidePanel, switcher, log_button, code_button, search, upper, lesson_bar,
                          clamp, side, code, inspector, lines, list_switcher, lists, log, losses, lower, bar,
-                         algorithm_label, chooser, setup, column, debug_tab, debug, variables, output, inspector_tab);
+                         algorithm_label, chooser, setup, column, inspector_tab);
   ELECTOR_BIND_CALLBACKS (widget_class, lesson_cb, search_cb, update_turns);
 }
 
@@ -253,31 +289,8 @@ elector_side_panel_add_tab (ElectorSidePanel *self, GtkWidget *tab, const char *
   return page;
 }
 
-static void
-move (gpointer child, gpointer parent)
-{
-  GtkWidget *old = gtk_widget_get_parent (child);
-
-  if (old == parent)
-    return;
-  g_object_ref (child);
-  if (ADW_IS_BIN (old))
-    adw_bin_set_child (ADW_BIN (old), NULL);
-  else if (GTK_IS_STACK (old))
-    gtk_stack_remove (GTK_STACK (old), child);
-  else
-    gtk_box_remove (GTK_BOX (old), child);
-  if (ADW_IS_BIN (parent))
-    adw_bin_set_child (parent, child);
-  else if (GTK_IS_STACK (parent))
-    gtk_stack_add_child (parent, child);
-  else
-    gtk_box_append (parent, child);
-  g_object_unref (child);
-}
-
-/* For the writing layout, leaves only the code in the panel: the tabs go to tabs_slot, with the inspector among them.
- * The variables and the output go to debug_slot, or stay a tab if that is NULL. Two NULLs bring everything back. */
+/* For the writing layout, leaves only the code in the panel: the tabs go to tabs_slot.
+ * The inspector goes to debug_slot, or is a tab if that is NULL. Two NULLs bring everything back. */
 void
 elector_side_panel_lend_parts (ElectorSidePanel *self, AdwBin *tabs_slot, AdwBin *debug_slot)
 {
@@ -286,10 +299,7 @@ elector_side_panel_lend_parts (ElectorSidePanel *self, AdwBin *tabs_slot, AdwBin
   self->tabs_slot = tabs_slot;
   self->debug_slot = debug_slot;
   move (self->lower, tabs_slot != NULL ? (gpointer) tabs_slot : self->column);
-  move (self->debug, debug_slot != NULL ? debug_slot : self->debug_tab);
-  move (self->inspector, tabs_slot != NULL ? (gpointer) self->inspector_tab : self->side);
-  gtk_orientable_set_orientation (GTK_ORIENTABLE (self->debug),
-                                  debug_slot != NULL ? GTK_ORIENTATION_VERTICAL : GTK_ORIENTATION_HORIZONTAL);
+  elector_css_class_set (self->lower, "lent", tabs_slot != NULL);
   elector_code_view_set_compact (self->code, tabs_slot != NULL);
   show_inspector_cb (self);
 }
@@ -326,13 +336,11 @@ elector_side_panel_set_simple (ElectorSidePanel *self, gboolean simple)
   update_turns (self);
 }
 
-/* The node that the inspector and the variables show. */
+/* The node that the inspector shows; see elector_inspector_set_node(). */
 void
 elector_side_panel_set_node (ElectorSidePanel *self, ElectorNodeId node)
 {
-  if (node != ELECTOR_NO_NODE)
-    elector_inspector_set_node (self->inspector, node);
-  elector_variables_view_set_node (self->variables, node);
+  elector_inspector_set_node (self->inspector, node);
 }
 
 void

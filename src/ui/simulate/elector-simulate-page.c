@@ -375,7 +375,7 @@ setup_action (GtkWidget *widget, const char *name, GVariant *parameter)
 
 /* --- The inspector, in the place of the code --- */
 
-/* It follows the pointer and the arrow keys among the nodes. */
+/* It follows the focus among the nodes. */
 static void
 current_cb (ElectorSimulatePage *self)
 {
@@ -532,7 +532,7 @@ elector_simulate_page_show_code (ElectorSimulatePage *self, gboolean starts_typi
     elector_code_view_start_typing (code);
 }
 
-/* Chooses the node whose variables are shown. With ELECTOR_NO_NODE, it is the one whose code has just run. */
+/* Chooses the node that the inspector shows. With ELECTOR_NO_NODE, it is the one whose code has just run. */
 void
 elector_simulate_page_set_node (ElectorSimulatePage *self, ElectorNodeId node)
 {

@@ -748,8 +748,7 @@ elector_stage_set_focus_child (GtkWidget *widget, GtkWidget *child)
   if (child != NULL && g_ptr_array_find (self->views, child, &position))
     {
       self->entry = (ElectorNodeId) (position + 1);
-      if (!self->is_tabbing) /* One may only be on the way to the inspector. */
-        g_object_notify (G_OBJECT (self), "current");
+      g_object_notify (G_OBJECT (self), "current");
     }
   GTK_WIDGET_CLASS (elector_stage_parent_class)->set_focus_child (widget, child);
 }

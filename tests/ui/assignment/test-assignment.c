@@ -87,8 +87,9 @@ test_solve (void)
   g_assert_cmpstr (elector_window_get_draft_name (window), ==, "solve-assignment.py");
 
   /* The reason is "… after the crash of node 2, node 1 still follows node 2 …". */
+  elector_view_update (ui_fixture_get_child (panel, "inspector"));
   g_assert_cmpuint (
-      gtk_drop_down_get_selected (ui_fixture_get_child (ui_fixture_get_child (panel, "variables"), "chooser")), ==, 1);
+      gtk_drop_down_get_selected (ui_fixture_get_child (ui_fixture_get_child (panel, "inspector"), "chooser")), ==, 0);
 
   /* The fix replays the failing run. */
   elector_editor_set_text (elector_window_get_editor (window), solution);

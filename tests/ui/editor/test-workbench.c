@@ -293,16 +293,18 @@ test_tabs (Fixture *self, gconstpointer data)
 static void
 test_variables (Fixture *self, gconstpointer data)
 {
-  GtkWidget *variables = ui_fixture_get_child (self->panel, "variables");
-  GtkWidget *output = ui_fixture_get_child (self->panel, "output");
+  GtkWidget *variables = ui_fixture_get_child (self->panel, "inspector");
+  GtkWidget *output = ui_fixture_get_child (variables, "output");
 
   open_counter (self);
+  seek (self, 0);
+  g_assert_false (shows_text (output, "Output"));
   seek (self, 2 * ELECTOR_SEC);
-  g_assert_true (shows_text (variables, "Variables of node 2"));
+  g_assert_true (shows_text (variables, "Node 2, *"));
   g_assert_true (shows_text (variables, "count = 1  (was 0)"));
   g_assert_true (shows_text (variables, "name = '<b>'"));
   g_assert_true (shows_text (variables, "disk.kept = 2"));
-  g_assert_true (shows_text (variables, "Timer tick fires in 10.0*"));
+  g_assert_true (shows_text (variables, "tick") && shows_text (variables, "10s"));
   g_assert_true (shows_text (output, "2.0*node 2  tick < 1"));
   g_assert_true (shows_text (output, "2.0*node 2 *logged"));
   g_assert_false (shows_text (output, "*node 3*"));
@@ -318,7 +320,6 @@ test_variables (Fixture *self, gconstpointer data)
   ui_fixture_do (self->simulation, "crash 1");
   seek (self, 3 * ELECTOR_SEC);
   g_assert_true (gtk_widget_get_mapped (GTK_WIDGET (self->text)));
-  g_assert_true (gtk_widget_get_mapped (ui_fixture_get_child (self->panel, "inspector")));
   g_assert_true (shows_text (variables, "count  (gone; was 1)"));
   g_assert_true (shows_text (variables, "disk.kept = 1"));
   g_settings_reset (elector_settings_get (), "show-inspector");
