@@ -1233,11 +1233,11 @@ N_("The node that answered may crash before anyone wins. Without this timeout, t
 /* Translators: def-no-ok of the listing bully_algorithm */
 N_("Runs when the answer timeout expires without an OK.")
 /* Translators: no-answer of the listing bully_algorithm */
-N_("No higher node answered in time, so this node leads. That is how a crashed leader is replaced. It "
-   "relies on every answer arriving within the timeout: if one is merely late, two nodes lead.")
+N_("No node objects, so this one leads. That is how a crashed leader is replaced. It relies on every "
+   "answer arriving within the timeout: if one is merely late, two nodes lead.")
 /* Translators: no-answer-counts of the listing bully_algorithm */
-N_("No higher node answered: they have crashed, or they are beyond a partition. The node counts how many"
-   " others it can reach before it leads.")
+N_("The higher nodes have crashed, or they are beyond a partition. This node may lead only if it can "
+   "reach a majority.")
 /* Translators: def-become-leader of the listing bully_algorithm */
 N_("Runs when this node has won the election.")
 /* Translators: become-leader of the listing bully_algorithm */
@@ -1428,8 +1428,8 @@ N_("The timeout is drawn at random each time, so that the followers do not all s
 /* Translators: def-no-leader of the listing bully_algorithm */
 N_("Runs when no heartbeat has arrived for a whole leader timeout.")
 /* Translators: leader-silent of the listing bully_algorithm */
-N_("No heartbeat arrived in time, so the node suspects the leader and starts an election. This is only a"
-   " guess: a slow leader or a broken link looks exactly like a crash.")
+N_("The node suspects the leader and starts an election. This is only a guess: a slow leader or a broken"
+   " link looks exactly like a crash.")
 /* Translators: section-housekeeping of the listing bully_algorithm */
 N_("The remaining methods start a node and keep its state and timers consistent.")
 /* Translators: def-start of the listing bully_algorithm */

@@ -494,7 +494,7 @@ elector_listing_explain (ElectorListing *self, guint line)
 }
 
 /* What a node did when it ran a step, and as many sentences of the explanation as fit into length bytes; translated.
- * config gives the nodes their ids. */
+ * A sentence that only restates what the node did is left out. config gives the nodes their ids. */
 char *
 elector_listing_narrate (ElectorListing *self, const ElectorConfig *config, const ElectorRecord *step, gsize length)
 {
@@ -503,7 +503,10 @@ elector_listing_narrate (ElectorListing *self, const ElectorConfig *config, cons
   g_autofree char *explanation = line >= 0 ? elector_listing_explain (self, (guint) line) : g_strdup ("");
   guint id = elector_config_get_id (config, step->node);
   GString *text = g_string_new (NULL);
+  int restated = 0, number = 0;
 
+  if (self->protocol->script == NULL && line >= 0)
+    restated = g_key_file_get_integer (self->notes, "restated", self->protocol->steps[step->code].label, NULL);
   if (self->source == NULL || line < 0)
     /* Translators: a node's number, and what it does and why: "Node 3 starts an election." */
     g_string_printf (text, _("Node %u %s."), id, reason);
@@ -511,6 +514,8 @@ elector_listing_narrate (ElectorListing *self, const ElectorConfig *config, cons
     {
       end = strstr (from, ". ");
       end = end != NULL ? end + 2 : from + strlen (from);
+      if (++number == restated)
+        continue;
       if (text->len > 0 && text->len + (gsize) (end - from) > length)
         break;
       g_string_append (text, text->len > 0 ? " " : "");

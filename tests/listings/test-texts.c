@@ -225,6 +225,43 @@ test_template (void)
   g_assert_cmpstr (sentence, ==, "Nobody else leads.");
 }
 
+/* Whether a sentence has at least four long words, of which the reason has two thirds. */
+static gboolean
+restates (const char *sentence, const char *reason)
+{
+  g_auto (GStrv) words = g_str_tokenize_and_fold (sentence, NULL, NULL);
+  guint n_words = 0, n_shared = 0;
+
+  for (guint i = 0; words[i] != NULL; i++)
+    if (strlen (words[i]) > 3)
+      {
+        n_words++;
+        n_shared += g_str_match_string (words[i], reason, FALSE) ? 1 : 0;
+      }
+  return n_words >= 4 && 3 * n_shared >= 2 * n_words;
+}
+
+/* No step of a built-in algorithm is followed by a sentence that says the same again. */
+static void
+test_no_repetition (gconstpointer id)
+{
+  const ElectorProtocol *protocol = elector_registry_find_protocol (id);
+  g_autoptr (ElectorListing) listing = elector_listing_new (protocol, ELECTOR_LISTING_C, 0);
+  g_autoptr (ElectorScenario) scenario = elector_scenario_new_standard (protocol, 5, 1);
+
+  for (guint i = 0; i < protocol->n_steps; i++)
+    {
+      const ElectorRecord step = { .kind = ELECTOR_RECORD_STEP, .node = 5, .code = i, .a = 1, .b = 2, .c = 3 };
+      g_autofree char *text = elector_listing_narrate (listing, elector_scenario_get_config (scenario), &step, 999);
+      g_auto (GStrv) sentences = g_strsplit (text, ". ", -1);
+
+      g_assert_null (strstr (text, "has nobody to ask"));
+      for (guint j = 1; sentences[j] != NULL; j++)
+        if (restates (sentences[j], sentences[0]))
+          g_test_fail_printf ("%s: %s", protocol->steps[i].label, text);
+    }
+}
+
 static void
 test_command (void)
 {
@@ -263,5 +300,10 @@ main (int argc, char **argv)
   g_test_add_func ("/listing-texts/edited", test_edited);
   g_test_add_func ("/listing-texts/template", test_template);
   g_test_add_func ("/listing-texts/command", test_command);
+  g_test_add_data_func ("/listing-texts/no-repetition/bully", "bully", test_no_repetition);
+  g_test_add_data_func ("/listing-texts/no-repetition/ring", "ring", test_no_repetition);
+  g_test_add_data_func ("/listing-texts/no-repetition/raft", "raft", test_no_repetition);
+  g_test_add_data_func ("/listing-texts/no-repetition/kraft", "kraft", test_no_repetition);
+  g_test_add_data_func ("/listing-texts/no-repetition/lease", "lease", test_no_repetition);
   return g_test_run ();
 }

@@ -148,7 +148,7 @@ test_select (void)
   assert_hint (self, TRUE);
   select_line (self, find_line (self, "no-answer"));
   assert_hint (self, FALSE);
-  g_assert_true (g_str_has_prefix (get_pane_text (self, "explanation"), "No higher node answered"));
+  g_assert_true (g_str_has_prefix (get_pane_text (self, "explanation"), "No node objects"));
   g_assert_true (g_str_has_prefix (get_pane_text (self, "caption"), "Line "));
   g_assert_cmpstr (get_pane_text (self, "last_run"), ==, "It has not run yet.");
   g_assert_true (gtk_widget_activate_action (self->view, "code.deselect", NULL));
