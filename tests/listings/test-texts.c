@@ -2,6 +2,7 @@
 
 /* The text of every variant of the shipped listings, and the listing of a user's program. */
 
+#include "protocols/registry.h"
 #include "twin.h"
 
 #include "protocols/bully.h"

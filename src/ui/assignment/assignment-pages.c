@@ -9,7 +9,7 @@
 
 #include <glib/gi18n.h>
 
-#define HEIGHT_MIN 80
+#define HEIGHT_MIN 48
 #define MARGIN 12
 
 /* What both pages consist of. */
