@@ -119,8 +119,7 @@ explain_line (ElectorCodeView *self, int line)
   elector_label_tell (self->heading, elector_code_view_is_folded (self) ? source : NULL);
   elector_label_tell (self->change, change);
   gtk_label_set_label (self->explanation, explanation);
-  gtk_widget_set_visible (self->try_button,
-                          elector_code_view_can_edit (self) && can_try_without (self, line, NULL));
+  gtk_widget_set_visible (self->try_button, elector_code_view_can_edit (self) && can_try_without (self, line, NULL));
   gtk_widget_set_visible (self->runs_box,
                           elector_listing_get_step (listing, (guint) line) >= 0 && !elector_code_view_is_folded (self));
 }

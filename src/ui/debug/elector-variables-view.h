@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The part of the inspector that lists the attributes and the disk of a script's node, and what its last step changed. */
+/* In the inspector: the attributes and the disk of a script's node, and what its last step changed. */
 
 #pragma once
 

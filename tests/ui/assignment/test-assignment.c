@@ -7,6 +7,7 @@
 #include "ui/assignment/assignment-pages.h"
 #include "ui/assignment/window-assignment.h"
 #include "ui/code/elector-code-text.h"
+#include "ui/widgets/elector-view.h"
 #include "ui/window-editor.h"
 
 #include <glib/gstdio.h>
