@@ -282,10 +282,10 @@ test_durations (void)
   texts = read_bar (bar);
   g_assert_nonnull (strstr (texts, "[Node 2 · 20.0 s]"));
   g_assert_nonnull (strstr (texts, "[No leader · 0.6 s]"));
-  g_assert_nonnull (strstr (texts, "[20.0 s compressed]"));
+  g_assert_null (strstr (texts, "compressed"));
   quiet = elector_time_bar_describe (bar, elector_time_bar_get_x (bar, 10 * ELECTOR_SEC));
   busy = elector_time_bar_describe (bar, elector_time_bar_get_x (bar, 20 * ELECTOR_MSEC));
-  g_assert_cmpstr (quiet, ==, "Node 2 · 20.0 s\nTime is compressed here, between two key events.");
+  g_assert_cmpstr (quiet, ==, "Node 2 · 20.0 s\nA period of 20.0 s without key events is compressed here.");
   g_assert_cmpstr (busy, ==, "Node 2 · 20.0 s");
 }
 
@@ -293,12 +293,38 @@ static void
 test_nothing_compressed (void)
 {
   g_autoptr (Fixture) self = fixture_new ("tag=systems\n" LONG_REIGN);
-  g_autofree char *texts = NULL;
+  ElectorTimeBar *bar = ELECTOR_TIME_BAR (ui_fixture_find (self->page, ELECTOR_TYPE_TIME_BAR));
+  g_autofree char *texts = NULL, *quiet = NULL;
 
   elector_simulation_seek_time (self->simulation, 21 * ELECTOR_SEC);
-  texts = read_bar (ELECTOR_TIME_BAR (ui_fixture_find (self->page, ELECTOR_TYPE_TIME_BAR)));
+  texts = read_bar (bar);
   g_assert_nonnull (strstr (texts, "[Node 2 · 20.0 s]"));
-  g_assert_null (strstr (texts, "compressed"));
+  quiet = elector_time_bar_describe (bar, elector_time_bar_get_x (bar, 10 * ELECTOR_SEC));
+  g_assert_cmpstr (quiet, ==, "Node 2 · 20.0 s");
+}
+
+/* Partition becomes Heal and back. It keeps its size and the focus, and Write stays where it is. */
+static void
+test_partition_button (void)
+{
+  g_autoptr (Fixture) self = fixture_new ("[run]\nnodes=5\n");
+  GtkWidget *troubles = ui_fixture_get_child (self->page, "troubles");
+  GtkWidget *button = ui_fixture_get_child (troubles, "split"), *write = ui_fixture_get_child (troubles, "write");
+  graphene_rect_t first, bounds;
+
+  g_assert_true (gtk_widget_grab_focus (button));
+  for (guint i = 0; i < 3; i++)
+    {
+      elector_view_update (troubles);
+      ui_fixture_wait_frame (troubles);
+      ui_fixture_wait_frame (troubles);
+      g_assert_cmpint (elector_simulation_get_network (self->simulation)->partitioned, ==, i % 2);
+      gtk_test_accessible_assert_property (button, GTK_ACCESSIBLE_PROPERTY_LABEL, i == 1 ? "Heal" : "Partition");
+      g_assert_true (gtk_widget_is_focus (button) && ui_fixture_is_shown (button));
+      g_assert_true (gtk_widget_compute_bounds (write, troubles, i == 0 ? &first : &bounds));
+      g_assert_true (i == 0 || graphene_rect_equal (&first, &bounds));
+      g_signal_emit_by_name (button, "clicked");
+    }
 }
 
 int
@@ -316,5 +342,6 @@ main (int argc, char **argv)
   g_test_add_func ("/moves/scale", test_scale);
   g_test_add_func ("/moves/durations", test_durations);
   g_test_add_func ("/moves/nothing-compressed", test_nothing_compressed);
+  g_test_add_func ("/moves/partition-button", test_partition_button);
   return g_test_run ();
 }

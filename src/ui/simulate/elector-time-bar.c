@@ -22,9 +22,8 @@
 /* Time is compressed where it has less than this share of the width that a linear scale would give it. */
 #define COMPRESSED_SHARE 0.75
 
-/* The mark of compressed time: two slashes, as on a broken axis, and the size of the words beside them. */
+/* The mark of compressed time: two slashes, as on a broken axis. */
 #define BREAK_WIDTH 10.0
-#define BREAK_TEXT_SIZE 10.0
 
 typedef struct
 {
@@ -207,9 +206,14 @@ elector_time_bar_describe (ElectorTimeBar *self, double x)
   for (guint i = 0; i < compressed->len; i++)
     {
       const Interval *interval = &g_array_index (compressed, Interval, i);
+      g_autofree char *span = NULL, *note = NULL;
 
-      if (x >= get_x (self, interval->begin) && x <= get_x (self, interval->end))
-        return g_strconcat (label, "\n", _("Time is compressed here, between two key events."), NULL);
+      if (x < get_x (self, interval->begin) || x > get_x (self, interval->end))
+        continue;
+      span = format_duration (interval->end - interval->begin);
+      /* Translators: about a part of the time bar that is not to scale; %s is a duration */
+      note = g_strdup_printf (_("A period of %s without key events is compressed here."), span);
+      return g_strconcat (label, "\n", note, NULL);
     }
   return g_steal_pointer (&label);
 }
@@ -247,33 +251,18 @@ paint_segments (ElectorTimeBar *self, ElectorPen *pen, const ElectorConfig *conf
     }
 }
 
-/* The longest words that fit follow the slashes. Without room for any, the tooltip alone says it. */
+/* A break mark, if there is room between the dots. The tooltip explains it. */
 static void
 paint_compressed (ElectorTimeBar *self, ElectorPen *pen, const Interval *interval)
 {
-  const ElectorInk ink = { BREAK_TEXT_SIZE * pen->text_scale, FALSE, ELECTOR_COLOR_DIM, 1 };
   double left = get_x (self, interval->begin), right = get_x (self, interval->end);
-  double room = right - left - BREAK_WIDTH - DOT_SIZE, width, height, x;
-  g_autofree char *duration = NULL, *words = NULL;
-  const char *text;
 
-  if (right - left < BREAK_WIDTH)
-    return;
-  duration = format_duration (interval->end - interval->begin);
-  /* Translators: below a part of the time bar that is not to scale; %s is a duration */
-  words = g_strdup_printf (_("%s compressed"), duration);
-  text = elector_pen_measure (pen, words, &ink, &height) <= room ? words : duration;
-  width = elector_pen_measure (pen, text, &ink, &height);
-  if (width > room)
-    return;
-  x = (left + right - BREAK_WIDTH - width) / 2;
-  for (int i = 0; i < 2; i++)
+  for (int i = -1; i <= 1 && right - left >= BREAK_WIDTH + 2 * DOT_SIZE; i += 2)
     {
-      pen->push (pen, x + 2 + 4 * i, get_dot_y (pen), G_PI / 8);
-      pen->box (pen, ink.color, ink.alpha, -0.6, -5, 1.2, 10, 0, FALSE);
+      pen->push (pen, (left + right) / 2 + 2 * i, get_dot_y (pen), G_PI / 8);
+      pen->box (pen, ELECTOR_COLOR_DIM, 1, -0.6, -5, 1.2, 10, 0, FALSE);
       pen->pop (pen);
     }
-  elector_pen_write (pen, text, &ink, x + BREAK_WIDTH, get_dot_y (pen), 0, room);
 }
 
 /* A flag with a not-equal sign, which stays inside the widget. */

@@ -24,8 +24,8 @@ struct _ElectorTroubles
   guint timer; /* until what was changed is applied */
 
   /* Template children */
-  GtkWidget *split;
-  GtkWidget *join;
+  GtkWidget *split; /* Partition, or Heal */
+  GtkStack *faces;
   GtkWidget *write;
   GtkMenuButton *client;
   ElectorClientBox *client_box;
@@ -40,9 +40,8 @@ G_DEFINE_FINAL_TYPE (ElectorTroubles, elector_troubles, ELECTOR_TYPE_VIEW)
 
 /* Leaves the leader on the smaller side, with its next neighbors: so it can be seen what becomes of it. */
 static void
-split_cb (ElectorTroubles *self)
+partition (ElectorSimulation *simulation)
 {
-  ElectorSimulation *simulation = elector_view_get_simulation (self);
   const ElectorState *state = elector_simulation_get_state (simulation);
   guint n_nodes = state->config->n_nodes;
   guint16 groups[ELECTOR_MAX_NODES] = { 0 };
@@ -60,9 +59,27 @@ split_cb (ElectorTroubles *self)
 }
 
 static void
-join_cb (ElectorTroubles *self)
+split_cb (ElectorTroubles *self)
 {
-  elector_simulation_intervene (elector_view_get_simulation (self), &(ElectorFault) { .kind = ELECTOR_FAULT_HEAL });
+  ElectorSimulation *simulation = elector_view_get_simulation (self);
+
+  if (gtk_widget_has_css_class (self->split, "lasts"))
+    elector_simulation_intervene (simulation, &(ElectorFault) { .kind = ELECTOR_FAULT_HEAL });
+  else
+    partition (simulation);
+}
+
+static void
+set_heals (ElectorTroubles *self, gboolean heals)
+{
+  gtk_stack_set_visible_child_name (self->faces, heals ? "heal" : "partition");
+  elector_css_class_set (self->split, "lasts", heals);
+  gtk_accessible_update_property (GTK_ACCESSIBLE (self->split), GTK_ACCESSIBLE_PROPERTY_LABEL,
+                                  heals ? _("Heal") : _("Partition"), -1);
+  gtk_widget_set_tooltip_text (self->split,
+                               heals ? _("Heal the network: all nodes can reach each other again (Shift+H)")
+                                     : _("Cut the leader off from the majority. To choose the sides, draw a line across "
+                                         "the stage, or select nodes with Ctrl+Space and press Shift+I"));
 }
 
 static void
@@ -126,8 +143,9 @@ elector_troubles_update (ElectorView *view, ElectorSimulation *simulation)
   double factor = usual.high > 0 ? (double) network->config.delay.high / (double) usual.high : 1;
   gboolean whole = elector_network_is_whole (network);
 
-  gtk_widget_set_visible (self->split, whole && network->n_nodes > 1);
-  gtk_widget_set_visible (self->join, !whole);
+  gtk_widget_set_visible (self->split, !whole || network->n_nodes > 1);
+  if (gtk_widget_has_css_class (self->split, "lasts") == whole)
+    set_heals (self, !whole);
   /* A button looks pressed as long as its trouble lasts. */
   elector_css_class_set (self->quality, "lasts", factor > 1.01 || network->config.loss > 0);
   elector_css_class_set (self->client, "lasts", state->client.interval > 0);
@@ -153,15 +171,16 @@ elector_troubles_class_init (ElectorTroublesClass *klass)
   ELECTOR_VIEW_CLASS (klass)->changed = elector_troubles_changed;
   ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_CLIENT_BOX, ELECTOR_TYPE_WRAP);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-troubles.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorTroubles, split, join, write, client, client_box, quality, slowness,
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorTroubles, split, faces, write, client, client_box, quality, slowness,
                          loss);
-  ELECTOR_BIND_CALLBACKS (widget_class, changed_cb, join_cb, split_cb, write_cb);
+  ELECTOR_BIND_CALLBACKS (widget_class, changed_cb, split_cb, write_cb);
 }
 
 static void
 elector_troubles_init (ElectorTroubles *self)
 {
   gtk_widget_init_template (GTK_WIDGET (self));
+  set_heals (self, FALSE);
   gtk_scale_set_format_value_func (GTK_SCALE (self->slowness), format_slowness_cb, NULL, NULL);
   gtk_scale_set_format_value_func (GTK_SCALE (self->loss), elector_quality_format_percent, NULL, NULL);
 }
