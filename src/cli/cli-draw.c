@@ -55,11 +55,12 @@ parse_options (Options *self, int *argc, char ***argv, GError **error)
 static gboolean
 find_format (const Options *options, ElectorExportFormat *format, GError **error)
 {
-  const char *id = options->format, *dot = strrchr (options->output, '.');
+  const char *id = options->format;
 
-  for (guint i = 0; i < ELECTOR_N_EXPORT_FORMATS; i++)
-    if (id != NULL ? strcmp (elector_export_formats[i].id, id) == 0
-                   : dot != NULL && g_ascii_strcasecmp (elector_export_formats[i].extension, dot + 1) == 0)
+  if (id == NULL && elector_export_find_format (options->output, format))
+    return TRUE;
+  for (guint i = 0; i < ELECTOR_N_EXPORT_FORMATS && id != NULL; i++)
+    if (strcmp (elector_export_formats[i].id, id) == 0)
       {
         *format = i;
         return TRUE;
@@ -168,11 +169,15 @@ find_times (const Options *options, ElectorExport *export, ElectorTime until, GE
   return elector_cli_blame (export->at > until ? "--at" : "--since", error);
 }
 
+/* --format wins over the extension, with a warning. */
 static gboolean
-write_out (const char *name, GBytes *bytes, GError **error)
+write_out (const char *name, ElectorExportFormat format, GBytes *bytes, GError **error)
 {
   g_autoptr (GFile) file = g_file_new_for_commandline_arg (name);
+  g_autoptr (GError) mismatch = NULL;
 
+  if (!elector_export_check_name (name, format, &mismatch))
+    g_printerr ("elector-cli: %s\n", mismatch->message);
   if (strcmp (name, "-") != 0)
     return elector_paper_save (bytes, file, error);
   fwrite (g_bytes_get_data (bytes, NULL), 1, g_bytes_get_size (bytes), stdout); /* main() tells of a failure */
@@ -208,5 +213,6 @@ elector_cli_draw (int argc, char **argv, GError **error)
   export.run = run;
   export.trace = elector_run_get_trace (run);
   bytes = elector_export_make (&export, error);
-  return bytes != NULL && write_out (options.output, bytes, error) ? ELECTOR_CLI_OK : ELECTOR_CLI_USAGE;
+  return bytes != NULL && write_out (options.output, export.format, bytes, error) ? ELECTOR_CLI_OK
+                                                                                  : ELECTOR_CLI_USAGE;
 }

@@ -578,9 +578,12 @@ write_sheet (const Options *options, ElectorSolution *solution, ElectorExportFor
                                              : elector_answer_sheet_new (solution, error);
   g_autoptr (GBytes) bytes = sheet != NULL ? elector_answer_sheet_export (sheet, paper, error) : NULL;
   g_autoptr (GFile) file = g_file_new_for_commandline_arg (name);
+  g_autoptr (GError) mismatch = NULL;
 
   if (bytes == NULL)
     return elector_cli_blame ("--output", error);
+  if (!elector_export_check_name (name, paper, &mismatch))
+    g_printerr ("elector-cli: %s\n", mismatch->message);
   if (!g_str_equal (name, "-"))
     return elector_paper_save (bytes, file, error);
   /* main() reports a write error at exit. */

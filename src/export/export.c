@@ -2,6 +2,7 @@
 
 #include "export/export.h"
 
+#include "base/error.h"
 #include "core/node-ids.h"
 #include "export/export-limits.h"
 #include "export/paper-run.h"
@@ -41,6 +42,43 @@ elector_export_has_format (ElectorExportSubject subject, ElectorExportFormat for
 {
   g_return_val_if_fail (format < ELECTOR_N_EXPORT_FORMATS, FALSE);
   return (elector_export_formats[format].subjects >> subject & 1) != 0;
+}
+
+/* Finds the format that the extension of a file name says. */
+gboolean
+elector_export_find_format (const char *file_name, ElectorExportFormat *format)
+{
+  const char *dot = strrchr (file_name, '.');
+
+  for (guint i = 0; i < ELECTOR_N_EXPORT_FORMATS && dot != NULL; i++)
+    if (g_ascii_strcasecmp (elector_export_formats[i].extension, dot + 1) == 0)
+      {
+        *format = i;
+        return TRUE;
+      }
+  return FALSE;
+}
+
+/* Refuses a file name whose extension promises another format. Any text may be called .txt, and an unknown extension
+ * promises nothing. Errors: ELECTOR_ERROR_SYNTAX. */
+gboolean
+elector_export_check_name (const char *file_name, ElectorExportFormat format, GError **error)
+{
+  static const char *const foreign[] = { "avif", "bmp", "doc", "docx", "eps", "gif", "jpeg", "jpg", "json", "odp", "ods",
+                                         "odt", "ppt", "pptx", "ps", "svgz", "tif", "tiff", "webp", "xls", "xlsx", "zip",
+                                         NULL };
+  const char *dot = strrchr (file_name, '.');
+  g_autofree char *extension = g_ascii_strdown (dot != NULL ? dot + 1 : "", -1), *shown = NULL;
+  ElectorExportFormat named;
+
+  if (elector_export_find_format (file_name, &named)
+        ? named == format || (named == ELECTOR_EXPORT_TEXT && format >= ELECTOR_N_PAPERS)
+        : !g_strv_contains (foreign, extension))
+    return TRUE;
+  shown = g_filename_display_basename (file_name);
+  /* Translators: a file name, a format such as SVG, and its extension */
+  return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("“%s” names another format than %s; use a name that ends in .%s"),
+                         shown, _(elector_export_formats[format].name), elector_export_formats[format].extension);
 }
 
 /* --- Making it --- */

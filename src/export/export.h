@@ -55,5 +55,7 @@ extern const ElectorExportWords elector_export_formats[ELECTOR_N_EXPORT_FORMATS]
 extern const char *const elector_export_subjects[ELECTOR_N_EXPORTS];
 
 gboolean elector_export_has_format (ElectorExportSubject subject, ElectorExportFormat format);
+gboolean elector_export_find_format (const char *file_name, ElectorExportFormat *format);
+gboolean elector_export_check_name (const char *file_name, ElectorExportFormat format, GError **error);
 
 GBytes *elector_export_make (const ElectorExport *self, GError **error);

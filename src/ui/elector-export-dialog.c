@@ -199,18 +199,26 @@ subject_cb (ElectorExportDialog *self)
 
 /* --- Writing it --- */
 
-/* Returns what is chosen, as a file. Errors: G_IO_ERROR. */
+/* The dialog's ElectorConvert. */
 GBytes *
-elector_export_dialog_make (ElectorExportDialog *self, GError **error)
+elector_export_dialog_make_as (GtkWidget *widget, ElectorExportFormat format, GError **error)
 {
+  ElectorExportDialog *self = ELECTOR_EXPORT_DIALOG (widget);
   g_autoptr (GArray) events = get_events (self);
   ElectorExport export = { .run = self->run, .trace = self->trace, .shot = self->shot,
-                           .subject = get_subject (self), .format = get_format (self),
+                           .subject = get_subject (self), .format = format,
                            .all = gtk_switch_get_active (self->all),
                            .sheet = adw_combo_row_get_selected (self->sheet), .events = events };
 
   set_times (self, &export);
-  return elector_export_make (&export, error);
+  return elector_export_has_format (export.subject, format) ? elector_export_make (&export, error) : NULL;
+}
+
+/* Returns what is chosen, as a file. Errors: G_IO_ERROR. */
+GBytes *
+elector_export_dialog_make (ElectorExportDialog *self, GError **error)
+{
+  return elector_export_dialog_make_as (GTK_WIDGET (self), get_format (self), error);
 }
 
 static void
@@ -239,7 +247,7 @@ choose_file_action (GtkWidget *widget, const char *action_name, GVariant *parame
   g_autoptr (GBytes) content = elector_export_dialog_make (self, &error);
 
   if (content != NULL)
-    elector_save (widget, content, _("Export"), name, saved_cb);
+    elector_save_convertible (widget, content, _("Export"), name, elector_export_dialog_make_as, saved_cb);
   else
     saved_cb (widget, error->message, error);
 }

@@ -5,6 +5,7 @@
 
 #pragma once
 
+#include "scene/paper.h"
 #include "session/elector-showdown.h"
 
 #include <adwaita.h>
@@ -16,3 +17,4 @@ ElectorExportDialog *elector_export_dialog_present (GtkWindow *parent, ElectorSi
                                                     ElectorTime until);
 ElectorExportDialog *elector_export_dialog_present_showdown (GtkWindow *parent, ElectorShowdown *showdown);
 GBytes *elector_export_dialog_make (ElectorExportDialog *self, GError **error);
+GBytes *elector_export_dialog_make_as (GtkWidget *widget, ElectorExportFormat format, GError **error);

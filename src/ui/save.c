@@ -2,8 +2,8 @@
 
 #include "save.h"
 
+#include "export/export.h"
 #include "run/run-file.h"
-#include "scene/paper.h"
 #include "compat.h"
 #include "file-names.h"
 
@@ -17,13 +17,39 @@ typedef struct
   GBytes *content;
   ElectorSaved saved;
   gboolean is_ours;
+  ElectorExportFormat format; /* of the content; ELECTOR_N_EXPORT_FORMATS: none of these */
+  ElectorConvert convert;     /* may be NULL */
 } Job;
+
+/* Writes the format that the file's name says, or nothing. format is that of the content. convert may be NULL. */
+gboolean
+elector_save_as_named (GFile *file, GBytes *content, ElectorExportFormat format, ElectorConvert convert,
+                       GtkWidget *widget, GError **error)
+{
+  g_autofree char *name = g_file_get_basename (file);
+  g_autoptr (GBytes) converted = NULL;
+  GError *failure = NULL;
+  ElectorExportFormat named;
+
+  if (convert != NULL && elector_export_find_format (name, &named) && named != format)
+    converted = convert (widget, named, &failure);
+  if (failure != NULL)
+    {
+      g_propagate_error (error, failure);
+      return FALSE;
+    }
+  if (converted != NULL)
+    return elector_paper_save (converted, file, error);
+  return (format == ELECTOR_N_EXPORT_FORMATS || elector_export_check_name (name, format, error))
+         && elector_paper_save (content, file, error);
+}
 
 static void
 file_chosen_cb (GFile *file, gpointer user_data)
 {
   g_autofree Job *self = user_data;
   GtkWidget *widget = self->widget;
+  gboolean is_shown = widget != NULL && gtk_widget_get_root (widget) != NULL;
   g_autoptr (GBytes) content = self->content;
   g_autoptr (GFile) complete = file != NULL && self->is_ours ? elector_files_complete_name (file) : NULL;
   g_autoptr (GError) error = NULL;
@@ -35,11 +61,12 @@ file_chosen_cb (GFile *file, gpointer user_data)
   file = complete != NULL ? complete : file;
   name = g_file_get_parse_name (file);
   if (self->is_ours ? elector_run_file_save (file, g_bytes_get_data (content, NULL), &error)
-                    : elector_paper_save (content, file, &error))
+                    : elector_save_as_named (file, content, self->format, is_shown ? self->convert : NULL, widget,
+                                             &error))
     text = g_strdup_printf (_("Saved as %s"), name);
   else
     text = g_strdup_printf (_("Could not save: %s"), error->message);
-  if (widget == NULL || gtk_widget_get_root (widget) == NULL)
+  if (!is_shown)
     return;
   if (self->saved != NULL)
     self->saved (widget, text, error);
@@ -48,7 +75,8 @@ file_chosen_cb (GFile *file, gpointer user_data)
 }
 
 static void
-ask (GtkWidget *widget, GBytes *content, const char *question, const char *name, gboolean is_ours, ElectorSaved saved)
+ask (GtkWidget *widget, GBytes *content, const char *question, const char *name, gboolean is_ours,
+     ElectorConvert convert, ElectorSaved saved)
 {
   GtkRoot *root = gtk_widget_get_root (widget);
   g_autoptr (GtkFileFilter) filter = is_ours ? elector_files_make_filter () : NULL;
@@ -58,15 +86,27 @@ ask (GtkWidget *widget, GBytes *content, const char *question, const char *name,
   job->content = g_bytes_ref (content);
   job->saved = saved;
   job->is_ours = is_ours;
+  job->convert = convert;
+  if (!elector_export_find_format (name, &job->format))
+    job->format = ELECTOR_N_EXPORT_FORMATS;
   elector_compat_choose_file (GTK_IS_WINDOW (root) ? GTK_WINDOW (root) : NULL, TRUE, question, name, filter,
                               file_chosen_cb, job);
 }
 
-/* question: the title of the dialog. name: what the file may be called. */
+/* question: the title of the dialog. name: what the file may be called; its extension says the format of the content. A
+ * name that says another format is refused. */
 void
 elector_save (GtkWidget *widget, GBytes *content, const char *question, const char *name, ElectorSaved saved)
 {
-  ask (widget, content, question, name, FALSE, saved);
+  ask (widget, content, question, name, FALSE, NULL, saved);
+}
+
+/* The same, but for such a name the content is converted, if it can be. */
+void
+elector_save_convertible (GtkWidget *widget, GBytes *content, const char *question, const char *name,
+                          ElectorConvert convert, ElectorSaved saved)
+{
+  ask (widget, content, question, name, FALSE, convert, saved);
 }
 
 /* The same for the text of a scenario or an experiment. name may be that of its last file, with a folder. */
@@ -79,5 +119,5 @@ elector_save_ours (GtkWidget *widget, const char *text, const char *question, co
   if (g_str_has_suffix (base, ".elector"))
     base[strlen (base) - strlen (".elector")] = '\0';
   full = g_strconcat (base, ".elector", NULL);
-  ask (widget, content, question, full, TRUE, saved);
+  ask (widget, content, question, full, TRUE, NULL, saved);
 }

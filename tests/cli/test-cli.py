@@ -773,6 +773,16 @@ class Draw(Case):
                     self.assertTrue(stream.read().startswith(start), ending)
             self.assertEqual(len(os.listdir(folder)), 8)
 
+    def test_format_against_name(self):
+        """--format wins, and warns if the name says another format."""
+        with tempfile.TemporaryDirectory() as folder:
+            for form, name, warns in [('svg', 'a.png', True), ('png', 'a.JPG', True), ('pdf', 'a.txt', True),
+                                      ('csv', 'a.txt', False), ('svg', 'a.SVG', False), ('svg', 'a.1', False)]:
+                path = os.path.join(folder, name)
+                status, _, errors = call('draw', *self.RUN, '--format=' + form, '-o', path)
+                self.assertEqual((status, os.path.exists(path)), (0, True))
+                self.assertEqual(b'names another format' in errors, warns, name)
+
     def test_same(self):
         for arguments in (['--format=svg'], ['--format=svg', '--at=1.3s'], ['--format=pdf'], ['--format=html'],
                           ['--format=svg', '--what=strip'], ['--format=pdf', '--what=strip']):

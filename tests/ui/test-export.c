@@ -4,6 +4,7 @@
 
 #include "export/export.h"
 #include "ui/elector-export-dialog.h"
+#include "ui/save.h"
 #include "ui-fixture.h"
 
 #include <glib/gstdio.h>
@@ -95,6 +96,52 @@ test_formats (void)
   assert_saves (self, ELECTOR_EXPORT_SEQUENCE, 1, "@startuml\ntitle Trial\n");
   assert_saves (self, ELECTOR_EXPORT_LOG, 0, "0:00.000  ");
   assert_saves (self, ELECTOR_EXPORT_LOG, 1, "time_us,");
+}
+
+/* Exports in the subject's first format to a file with an extension. start: of the file; NULL: the name is refused. */
+static void
+assert_names (Fixture *self, guint subject, const char *extension, const char *start)
+{
+  g_autofree char *folder = g_dir_make_tmp ("elector-XXXXXX", NULL), *data = NULL;
+  g_autofree char *path = g_strconcat (folder, "/a.b.", extension, NULL);
+  g_autoptr (GFile) file = g_file_new_for_path (path);
+  g_autoptr (GBytes) content = g_bytes_new_static ("as chosen", 9);
+  g_autoptr (GError) error = NULL;
+  ElectorExportFormat format = 0;
+
+  while (!elector_export_has_format (subject, format))
+    format++;
+  elector_save_as_named (file, content, format, elector_export_dialog_make_as, GTK_WIDGET (self->dialog), &error);
+  g_assert_cmpint (g_file_get_contents (path, &data, NULL, NULL), ==, start != NULL);
+  g_assert_true (start != NULL ? g_str_has_prefix (data, start) : strstr (error->message, "another format") != NULL);
+  g_remove (path);
+  g_assert_cmpint (g_rmdir (folder), ==, 0);
+}
+
+/* A file has the format that its name says, or is not written. */
+static void
+test_names (void)
+{
+  static const char *const starts[] = { "<?xml", "%PDF", "\x89PNG", "<!DOCTYPE", "---", "@startuml", "0:00", "time_us" };
+  g_autoptr (Fixture) self = fixture_new ();
+
+  for (guint subject = 0; subject < ELECTOR_N_RUN_EXPORTS; subject++)
+    {
+      gboolean is_first = TRUE;
+
+      choose (self, "subject", subject);
+      for (guint named = 0; named < ELECTOR_N_EXPORT_FORMATS; named++)
+        {
+          gboolean has_format = elector_export_has_format (subject, named);
+          gboolean is_kept = has_format ? is_first : named == ELECTOR_EXPORT_TEXT && subject >= ELECTOR_EXPORT_PAGE;
+
+          assert_names (self, subject, elector_export_formats[named].extension,
+                        is_kept ? "as chosen" : has_format ? starts[named] : NULL);
+          is_first &= !has_format;
+        }
+      assert_names (self, subject, "JPG", NULL);
+      assert_names (self, subject, "1", "as chosen");
+    }
 }
 
 static void
@@ -246,6 +293,7 @@ main (int argc, char **argv)
 {
   ui_fixture_init (&argc, &argv);
   g_test_add_func ("/export/formats", test_formats);
+  g_test_add_func ("/export/names", test_names);
   g_test_add_func ("/export/offers", test_offers);
   g_test_add_func ("/export/times", test_times);
   g_test_add_func ("/export/recipe", test_recipe);
