@@ -37,6 +37,11 @@ run_fixture_lib = static_library('elector-run-fixture', 'run-fixture.c',
   dependencies: [session_dep, fixture_dep],
 )
 
+# The rule that every laid-out stage keeps.
+stage_fixture_lib = static_library('elector-stage-fixture', 'stage-fixture.c',
+  dependencies: [scene_dep, fixture_dep],
+)
+
 # The system's Python, which install-deps provides, rather than one of a version manager that comes first in PATH.
 python = host_python
 

@@ -173,7 +173,6 @@ void
 elector_paper_paint_focus (ElectorPen *pen, const ElectorState *state, const ElectorLogGrid *grid,
                            const ElectorFocus *focus, ElectorTime time, double width, double height)
 {
-  gboolean has_dots = elector_state_count_flights (state) > ELECTOR_STAGE_MAX_LETTERS;
   double font_size = elector_pen_get_font_size (pen);
   ElectorPoint size = { width, height }, label;
   ElectorStageScene scene;
@@ -189,17 +188,13 @@ elector_paper_paint_focus (ElectorPen *pen, const ElectorState *state, const Ele
   label = elector_stage_measure_label (pen, state->config, FALSE, grid != NULL);
   elector_stage_scene_init_for (&scene, state->config, size.x, size.y, label);
   elector_stage_scene_fit_text (&scene, state->config, label, pen->text_scale);
-  elector_stage_zones_arrange (&scene, &state->network);
-  elector_stage_zones_outline (&scene, state->config, pen);
+  elector_stage_zones_arrange (&scene, state, pen);
   elector_stage_links_paint (pen->cr, &scene, state, &pen->palette);
-  elector_stage_zones_write (pen, &scene, state->config);
   elector_focus_paint_halos (focus, pen, &scene);
   elector_stage_paint_timers (pen, &scene, state, focus, time);
-  if (has_dots) /* below the nodes, whose numbers they would hide */
-    elector_stage_paint_messages (pen, &scene, state, focus, time, FALSE);
+  elector_stage_paint_messages (pen, &scene, state, focus, time, FALSE);
+  elector_stage_zones_write (pen, &scene, state->config);
   paint_nodes (pen, &scene, state, focus);
-  if (!has_dots)
-    elector_stage_paint_messages (pen, &scene, state, focus, time, FALSE);
   elector_stage_scene_clear (&scene);
 }
 

@@ -409,6 +409,7 @@ draw_mark_of_node (const ElectorSign *self, cairo_t *cr, const ElectorPalette *p
 {
   double radius = self->size / 2;
   ElectorSign mark = elector_sign_for_mark (self->mark, MAX (radius * 0.62, 10));
+  double offset = 0.72 * (radius * 0.69 + mark.size / 2); /* On a small node, it keeps clear of the number. */
 
   if (self->mark == ELECTOR_MARK_CROWN)
     {
@@ -416,7 +417,7 @@ draw_mark_of_node (const ElectorSign *self, cairo_t *cr, const ElectorPalette *p
       draw_crown (self, cr, palette, MAX (radius * 1.12, 12));
       return;
     }
-  cairo_translate (cr, radius * 0.72, -radius * 0.72);
+  cairo_translate (cr, offset, -offset);
   mark.pale = self->pale;
   elector_sign_draw (&mark, cr, palette);
 }

@@ -13,6 +13,7 @@
 #define COST_COVERS 1000.0
 #define COST_OUTSIDE 300.0
 #define COST_LINK ELECTOR_STAGE_LABEL_NONE
+#define COST_LOST_MESSAGES 15.0 /* those to another side would end at the label */
 #define COST_ABOVE 3.0 /* beside a node a label is read more easily than above or below it */
 
 typedef struct
@@ -73,19 +74,49 @@ covers_disc (const ElectorStageScene *self, const Box *box, guint node)
          < r + elector_stage_get_margin (r);
 }
 
-/* Whether a box covers a node, its ring or its crown. */
+/* Whether a box covers the place of the badge of a node that is not up. */
+static gboolean
+covers_badge (const ElectorStageScene *self, const Box *box, guint node)
+{
+  double r = self->node_radius, x = self->nodes[node].x + 0.72 * r, y = self->nodes[node].y - 0.72 * r;
+
+  return hypot (CLAMP (x, box->left, box->right) - x, CLAMP (y, box->top, box->bottom) - y) < 0.31 * r + 3;
+}
+
+/* Whether a box covers a node, its ring, its badge or its crown. */
 static gboolean
 covers_node (const ElectorStageScene *self, const Box *box, guint node)
 {
   double x = self->nodes[node].x, y = self->nodes[node].y, r = self->node_radius;
   Box crown = { x - 0.6 * r, y - 1.7 * r, x + 0.6 * r, y - r };
 
-  return covers_disc (self, box, node) || covers_box (box, &crown);
+  return covers_disc (self, box, node) || covers_badge (self, box, node) || covers_box (box, &crown);
 }
 
-/* Whether a line runs through a box (Liang and Barsky). */
+/* Whether a box covers the label of a side. */
 static gboolean
-is_crossed (const Box *box, const ElectorSegment *line)
+covers_side (const ElectorStageScene *self, const Box *box)
+{
+  for (const ElectorStageZone *zone = self->zones; zone != NULL && zone < self->zones + self->n_zones; zone++)
+    if (zone->text.x >= 0
+        && covers_box (box, &(Box) { zone->text.x, zone->text.y, zone->text.x + zone->text_size.x,
+                                     zone->text.y + zone->text_size.y }))
+      return TRUE;
+  return FALSE;
+}
+
+static gboolean
+is_inside (const Box *box, const ElectorStageZone *zone)
+{
+  return elector_stage_zone_contains (zone, (ElectorPoint) { box->left, box->top })
+         && elector_stage_zone_contains (zone, (ElectorPoint) { box->right, box->top })
+         && elector_stage_zone_contains (zone, (ElectorPoint) { box->left, box->bottom })
+         && elector_stage_zone_contains (zone, (ElectorPoint) { box->right, box->bottom });
+}
+
+/* The share of a line before it enters a box, or 1 if it never does (Liang and Barsky). */
+static double
+get_entry (const Box *box, const ElectorSegment *line)
 {
   double dx = line->end.x - line->start.x, dy = line->end.y - line->start.y, from = 0, to = 1;
   const double sides[][2] = { { -dx, line->start.x - box->left }, { dx, box->right - line->start.x },
@@ -93,20 +124,22 @@ is_crossed (const Box *box, const ElectorSegment *line)
 
   for (guint i = 0; i < G_N_ELEMENTS (sides); i++)
     if (sides[i][0] == 0 && sides[i][1] < 0)
-      return FALSE;
+      return 1;
     else if (sides[i][0] < 0)
       from = MAX (from, sides[i][1] / sides[i][0]);
     else if (sides[i][0] > 0)
       to = MIN (to, sides[i][1] / sides[i][0]);
-  return from < to;
+  return from < to ? from : 1;
 }
 
 /* How bad it is to have the label of a node in a box; those of the nodes before it have their places. */
 static double
 rate (const ElectorStageScene *self, guint node, const Box *box)
 {
-  double cost = 0;
+  double cost = 0, lost = 0;
 
+  if (self->sides != NULL && (!is_inside (box, &self->zones[self->sides[node] - 1]) || covers_side (self, box)))
+    return COST_COVERS;
   if (box->left < 0 || box->top < 0 || box->right > self->width || box->bottom > self->height)
     cost += COST_OUTSIDE + MAX (MAX (-box->left, -box->top),
                                 MAX (box->right - self->width, box->bottom - self->height));
@@ -121,14 +154,19 @@ rate (const ElectorStageScene *self, guint node, const Box *box)
         {
           ElectorSegment link = elector_stage_scene_get_link (self, (ElectorNodeId) (i + 1), (ElectorNodeId) (k + 1));
 
-          cost += is_crossed (box, &link) && !elector_stage_scene_is_split (self, i + 1, k + 1) ? COST_LINK : 0;
+          if (get_entry (box, &link) >= 1)
+            continue;
+          if (elector_stage_scene_is_split (self, i + 1, k + 1))
+            lost = COST_LOST_MESSAGES;
+          else
+            cost += COST_LINK;
         }
     }
-  return cost;
+  return cost + lost;
 }
 
 /* Finds a place for the label of each node: if possible on the outer side of the ring, where no message flies. Where a
- * label would leave the stage or cover anything, there is none. Returns how bad the worst place is. */
+ * label would leave the stage or its zone, or cover anything, there is none. Returns how bad the worst place is. */
 double
 elector_stage_labels_place (ElectorStageScene *self)
 {
@@ -136,7 +174,8 @@ elector_stage_labels_place (ElectorStageScene *self)
 
   for (guint node = 0; node < self->n_nodes; node++)
     {
-      double x = self->nodes[node].x - self->center.x, y = self->nodes[node].y - self->center.y;
+      ElectorPoint center = self->sides != NULL ? self->zones[self->sides[node] - 1].center : self->center;
+      double x = self->nodes[node].x - center.x, y = self->nodes[node].y - center.y;
       double distance = MAX (hypot (x, y), 1), best = G_MAXDOUBLE;
 
       for (guint i = 0; i < G_N_ELEMENTS (spots); i++)
@@ -174,54 +213,53 @@ elector_stage_labels_is_free (const ElectorStageScene *self, const ElectorState 
       Box other = label != NULL ? get_box (self, i, label) : (Box) { 0 };
 
       if (covers_disc (self, &box, i) || (elector_status_leads (status) && covers_node (self, &box, i))
-          || covers_box (&box, &other))
+          || (!elector_status_is_up (status) && covers_badge (self, &box, i)) || covers_box (&box, &other))
         return FALSE;
     }
-  for (const ElectorStageZone *zone = self->zones; zone != NULL && zone < self->zones + self->n_zones; zone++)
-    if (zone->text.x >= 0
-        && covers_box (&box, &(Box) { zone->text.x, zone->text.y, zone->text.x + zone->text_size.x,
-                                      zone->text.y + zone->text_size.y }))
-      return FALSE;
+  return !covers_side (self, &box);
+}
+
+/* Whether a box lies in a zone and covers no node and no node's label, whatever becomes of the nodes. */
+gboolean
+elector_stage_labels_has_room (const ElectorStageScene *self, const ElectorStageZone *zone, ElectorPoint corner,
+                               ElectorPoint size)
+{
+  const Box box = { corner.x, corner.y, corner.x + size.x, corner.y + size.y };
+
+  if (!is_inside (&box, zone))
+    return FALSE;
+  for (guint i = 0; i < self->n_nodes; i++)
+    {
+      Box label = self->labels != NULL && self->labels[i].align >= 0 ? get_box (self, i, &self->labels[i]) : (Box) { 0 };
+
+      if (covers_node (self, &box, i) || covers_box (&box, &label))
+        return FALSE;
+    }
   return TRUE;
 }
 
-/* Whether a box touches another zone than this one. */
-static gboolean
-is_elsewhere (const ElectorStageScene *self, const ElectorStageZone *zone, const Box *box)
+static double
+get_contact (const Box *box, double reach, const ElectorSegment *lane)
 {
-  const ElectorPoint corners[] = { { box->left, box->top }, { box->right, box->top }, { box->left, box->bottom },
-                                   { box->right, box->bottom } };
-
-  for (guint i = 0; i < self->n_zones; i++)
-    for (guint k = 0; k < G_N_ELEMENTS (corners) && &self->zones[i] != zone; k++)
-      if (elector_stage_zone_contains (&self->zones[i], corners[k]))
-        return TRUE;
-  return FALSE;
+  return get_entry (&(Box) { box->left - reach, box->top - reach, box->right + reach, box->bottom + reach }, lane);
 }
 
-/* Where a text of this size covers nothing, in a zone or as near to its middle as possible; -1 and -1: nowhere. */
-ElectorPoint
-elector_stage_labels_find_room (const ElectorStageScene *self, const ElectorStageZone *zone, ElectorPoint size)
+/* The share of a lane before a message on it touches the label of a zone or of a node; 1 if it never does. */
+double
+elector_stage_labels_get_clear_share (const ElectorStageScene *self, const ElectorStageZone *zone,
+                                      const ElectorSegment *lane)
 {
-  ElectorPoint room = { -1, -1 }, middle = { 0 };
-  double best = COST_LINK, gap = size.y / 2;
+  double reach = elector_stage_get_message_size (self->node_radius) / 2, share = 1;
 
-  for (guint i = 0; i < zone->n_points; i++)
-    middle = (ElectorPoint) { middle.x + zone->points[i].x / zone->n_points,
-                              middle.y + zone->points[i].y / zone->n_points };
-  for (double y = gap; y + size.y + gap < self->height; y += gap)
-    for (double x = gap; x + size.x + gap < self->width; x += gap)
+  if (zone->text.x >= 0)
+    share = get_contact (&(Box) { zone->text.x, zone->text.y, zone->text.x + zone->text_size.x,
+                                  zone->text.y + zone->text_size.y }, reach, lane);
+  for (guint i = 0; i < self->n_nodes && self->labels_all; i++)
+    if (self->labels[i].align >= 0)
       {
-        /* There is room for a halo at the sides, and a leader may have more to say than its label. */
-        Box box = { x - 9, y - 2, x + size.x + 9, y + size.y + gap };
-        double cost = hypot (x + size.x / 2 - middle.x, y + size.y / 2 - middle.y) * COST_LINK / (2 * self->width);
+        Box label = get_box (self, i, &self->labels[i]);
 
-        if (cost < best)
-          cost += rate (self, self->labels != NULL ? self->n_nodes : 0, &box);
-        if (cost >= best || is_elsewhere (self, zone, &box))
-          continue;
-        best = cost;
-        room = (ElectorPoint) { x, y };
+        share = fmin (share, get_contact (&label, reach / 2, lane));
       }
-  return room;
+  return share;
 }

@@ -92,17 +92,16 @@ is_cut (const ElectorNetwork *network, ElectorLink link)
          && !elector_network_is_open (network, link.to, link.from);
 }
 
-/* Draws the line of a link that is open. Dots have enough contrast, and yet weigh no more than a faint line; the more
- * links there are, the further apart they are. Crosses are drawn after all lines, so that no line runs through them. */
+/* Draws the line of a link that is open. Dots have enough contrast, and yet weigh no more than a faint line.
+ * Crosses are drawn after all lines, so that no line runs through them. */
 static void
 draw_line (cairo_t *cr, const ElectorStageScene *scene, const ElectorNetwork *network, const ElectorPalette *palette,
            ElectorLink link)
 {
   ElectorSegment line = elector_stage_scene_get_link (scene, link.from, link.to);
-  double crowding = scene->n_nodes > ELECTOR_STAGE_MAX_LINK_NODES ? 1 : CLAMP (scene->n_nodes / 7.0, 1, 2.5);
-  const double dots[] = { 0, DOT_PITCH * crowding };
+  const double dots[] = { 0, DOT_PITCH };
 
-  if (is_cut (network, link))
+  if (is_cut (network, link) || !elector_stage_scene_shows_link (scene, network, link))
     return;
   add_segment (cr, &line);
   set_line (cr, palette, ELECTOR_COLOR_OUTLINE, DOT_SIZE, 1);
@@ -133,7 +132,7 @@ elector_stage_links_paint (cairo_t *cr, const ElectorStageScene *scene, const El
 
   if (scene->n_nodes < 2 || network->n_nodes != scene->n_nodes)
     return;
-  elector_stage_zones_draw (cr, scene, state->config, palette);
+  elector_stage_zones_draw (cr, scene, palette);
   links = elector_stage_scene_list_links (scene, network);
   cairo_save (cr);
   for (guint i = 0; i < links->len; i++)

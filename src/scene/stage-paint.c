@@ -401,6 +401,7 @@ paint_message (ElectorPen *pen, const ElectorStageScene *scene, const ElectorSta
   ElectorSegment lane = elector_stage_scene_get_lane (scene, flight->from, flight->to);
   double end = elector_stage_zones_get_end (scene, flight->from, flight->to);
   ElectorPoint place = elector_segment_get_point (&lane, MIN (as_arrow ? 0.5 : progress, end));
+  ElectorSegment way = { lane.start, elector_segment_get_point (&lane, end) };
 
   if (progress >= end && end < 1)
     {
@@ -412,7 +413,7 @@ paint_message (ElectorPen *pen, const ElectorStageScene *scene, const ElectorSta
   if (n_messages > ELECTOR_STAGE_MAX_LETTERS)
     message = elector_sign_get_dot (&message);
   else if (as_arrow && !message.pale)
-    elector_pen_arrow (pen, &message, &lane, 1.5, ELECTOR_LINE_ALPHA, TRUE);
+    elector_pen_arrow (pen, &message, &way, 1.5, ELECTOR_LINE_ALPHA, TRUE);
   else if (n_messages <= ELECTOR_STAGE_MAX_TRAILS && !waits && !message.pale)
     elector_pen_arrow (pen, &message, &(ElectorSegment) { lane.start, place }, MAX (1.5, message.size * 0.06),
                        ELECTOR_LINE_ALPHA, FALSE);

@@ -46,8 +46,8 @@ void elector_stage_paint_timers (ElectorPen *pen, const ElectorStageScene *scene
 void elector_stage_paint_messages (ElectorPen *pen, const ElectorStageScene *scene, const ElectorState *state,
                                    const ElectorFocus *focus, ElectorTime time, gboolean as_arrows);
 
-/* What has to find room on a stage: the sides of a split network, and words. Each side stands on a ground of its own,
- * and its nodes are neighbors on the ring. */
+/* What has to find room on a stage: the sides of a partition, and labels. Each side has a zone of its own. Paint the
+ * messages first, and then the nodes and the labels of the sides, so that no message covers a number or a word. */
 
 /* How bad the place of a label is: it is on the outer side of the ring below the first of these, it covers something
  * from the second one on, and from the last one on there is none. */
@@ -58,16 +58,17 @@ void elector_stage_paint_messages (ElectorPen *pen, const ElectorStageScene *sce
 double elector_stage_labels_place (ElectorStageScene *self);
 gboolean elector_stage_labels_is_free (const ElectorStageScene *self, const ElectorState *state, ElectorPoint middle,
                                        ElectorPoint size);
-ElectorPoint elector_stage_labels_find_room (const ElectorStageScene *self, const ElectorStageZone *zone,
-                                             ElectorPoint size);
+gboolean elector_stage_labels_has_room (const ElectorStageScene *self, const ElectorStageZone *zone,
+                                        ElectorPoint corner, ElectorPoint size);
+double elector_stage_labels_get_clear_share (const ElectorStageScene *self, const ElectorStageZone *zone,
+                                             const ElectorSegment *lane);
 
-gboolean elector_stage_zones_arrange (ElectorStageScene *scene, const ElectorNetwork *network);
-void elector_stage_zones_outline (ElectorStageScene *scene, const ElectorConfig *config, ElectorPen *pen);
+gboolean elector_stage_zones_arrange (ElectorStageScene *scene, const ElectorState *state, ElectorPen *pen);
+gboolean elector_stage_zones_read (ElectorStageScene *scene, const ElectorState *state);
 void elector_stage_zones_clear (ElectorStageScene *scene);
 double elector_stage_zones_get_end (const ElectorStageScene *scene, ElectorNodeId from, ElectorNodeId to);
 
 gboolean elector_stage_zone_contains (const ElectorStageZone *self, ElectorPoint point);
 
-void elector_stage_zones_draw (cairo_t *cr, const ElectorStageScene *scene, const ElectorConfig *config,
-                               const ElectorPalette *palette);
+void elector_stage_zones_draw (cairo_t *cr, const ElectorStageScene *scene, const ElectorPalette *palette);
 void elector_stage_zones_write (ElectorPen *pen, const ElectorStageScene *scene, const ElectorConfig *config);

@@ -137,9 +137,8 @@ fits (ElectorStageScene *self, double radius, guint n_rows)
 static double
 find_radius (ElectorStageScene *self, guint n_rows)
 {
-  double high = CLAMP (MAX_RADIUS_SHARE * MIN (self->width, self->height), 1, MAX_RADIUS), low = 0.5;
+  double high = self->max_radius, low = 0.5;
 
-  high = MAX (high * self->radius_scale, MIN (high, ELECTOR_STAGE_LABEL_RADIUS));
   if (fits (self, high, n_rows))
     return high;
   for (guint i = 0; i < 24; i++)
@@ -250,11 +249,13 @@ lay_out (ElectorStageScene *self, const ElectorConfig *config, ElectorPoint size
          double label_scale, double radius_scale)
 {
   guint n_nodes = config->n_nodes;
+  double largest = CLAMP (MAX_RADIUS_SHARE * MIN (size.x, size.y), 1, MAX_RADIUS);
 
   g_return_if_fail (n_nodes >= 1 && n_nodes <= ELECTOR_MAX_NODES);
 
   *self = (ElectorStageScene) { .n_nodes = n_nodes, .width = MAX (size.x, 1), .height = MAX (size.y, 1), .n_rows = 1,
-                                .squeeze = 1, .label_scale = label_scale, .radius_scale = radius_scale,
+                                .squeeze = 1, .label_scale = label_scale,
+                                .max_radius = MAX (largest * radius_scale, MIN (largest, ELECTOR_STAGE_LABEL_RADIUS)),
                                 .protocol = config->protocol,
                                 .is_ring = config->protocol != NULL && elector_protocol_is_ring (config->protocol) };
   if (n_nodes <= ELECTOR_STAGE_MAX_LABELED_NODES)
@@ -265,7 +266,7 @@ lay_out (ElectorStageScene *self, const ElectorConfig *config, ElectorPoint size
     self->order[i] = elector_config_get_ring_node (config, i);
   if (n_nodes == 1)
     {
-      self->node_radius = CLAMP (MAX_RADIUS_SHARE * MIN (self->width, self->height), 1, MAX_RADIUS);
+      self->node_radius = largest;
       self->center = self->nodes[0] = (ElectorPoint) { self->width / 2, self->height / 2 };
     }
   else if (!squeeze (self, 1) && self->label_size.x > 0)
@@ -280,6 +281,8 @@ lay_out (ElectorStageScene *self, const ElectorConfig *config, ElectorPoint size
       place_labels (self);
     }
   self->slots = g_memdup2 (self->nodes, n_nodes * sizeof *self->nodes);
+  self->whole_radius = self->node_radius;
+  self->whole_labels_all = self->labels_all;
 }
 
 /* Lays out the nodes of a configuration in a stage of this size, which may be 0. label_size: what the words about a
@@ -316,6 +319,44 @@ elector_stage_scene_fit_text (ElectorStageScene *self, const ElectorConfig *conf
       lay_out (self, config, size, (ElectorPoint) { label_size.x * scale, label_size.y * scale }, scale,
                step <= TEXT_STEPS ? SMALL_NODES : 1);
     }
+}
+
+/* Puts some nodes on a ring of their own, in the rectangle whose diagonal is room. share: how much of the room the ring
+ * takes. Returns the largest radius, up to max_radius, that they can have there. */
+double
+elector_stage_scene_place_ring (ElectorStageScene *self, ElectorNodeId *members, guint n_members,
+                                const ElectorSegment *room, double max_radius, double share)
+{
+  ElectorStageScene ring = { .n_nodes = n_members, .nodes = self->nodes, .order = members, .max_radius = max_radius,
+                             .width = room->end.x - room->start.x, .height = room->end.y - room->start.y,
+                             .label_size = self->labels_all ? self->label_size : (ElectorPoint) { 0 } };
+  double half = MIN (ring.width, ring.height) / 2 - 2, radius;
+
+  if (n_members == 1)
+    {
+      self->nodes[members[0] - 1] = elector_segment_get_point (room, 0.5);
+      radius = MIN (half - elector_stage_get_margin (half), (ring.height / 2 - 2) / 1.7);
+      return CLAMP (radius, 0.5, max_radius);
+    }
+  squeeze (&ring, share);
+  radius = ring.node_radius;
+  for (guint i = 0; i < n_members; i++)
+    {
+      ElectorPoint *node = &self->nodes[members[i] - 1];
+
+      if (n_members == 2 && ring.ring_x > ring.ring_y)
+        *node = ellipse_point (ring.center, ring.ring_x, ring.ring_y, G_PI * (i - 0.5));
+      *node = (ElectorPoint) { node->x + room->start.x, node->y + room->start.y };
+    }
+  /* Few nodes are much closer to each other than the way along the ring is long. */
+  for (guint i = 0; i < n_members && n_members <= ELECTOR_STAGE_MAX_LABELED_NODES; i++)
+    for (guint k = 0; k < i; k++)
+      {
+        ElectorPoint p = self->nodes[members[i] - 1], q = self->nodes[members[k] - 1];
+
+        radius = MIN (radius, (hypot (q.x - p.x, q.y - p.y) - 2) / 2.4);
+      }
+  return MAX (radius, 0.5);
 }
 
 /* Whether the scene has the algorithm of a configuration, and its nodes in their order. */
@@ -383,11 +424,17 @@ elector_stage_scene_get_link (const ElectorStageScene *self, ElectorNodeId from,
   return get_segment (self, from, to, 0);
 }
 
-/* The line along which packets go from one node to another: beside the link, on the right-hand side. */
+/* The line along which packets go from one node to another: beside the link, on the right-hand side. Between nodes
+ * that nearly touch, it is so far aside that they do not hide a packet. */
 ElectorSegment
 elector_stage_scene_get_lane (const ElectorStageScene *self, ElectorNodeId from, ElectorNodeId to)
 {
-  return get_segment (self, from, to, MIN (LANE_OFFSET, self->node_radius / 4));
+  ElectorPoint p = elector_stage_scene_get_node (self, from), q = elector_stage_scene_get_node (self, to);
+  double reach = self->node_radius + MIN (elector_stage_get_message_size (self->node_radius) / 2, self->node_radius);
+  double square = reach * reach - ((q.x - p.x) * (q.x - p.x) + (q.y - p.y) * (q.y - p.y)) / 4;
+  double aside = MIN (LANE_OFFSET, self->node_radius / 4);
+
+  return get_segment (self, from, to, square > aside * aside ? sqrt (square) : aside);
 }
 
 /* Whether two nodes are on different sides of a split network. */
@@ -397,8 +444,8 @@ elector_stage_scene_is_split (const ElectorStageScene *self, guint one, guint ot
   return self->sides != NULL && self->sides[one - 1] != self->sides[other - 1];
 }
 
-/* The links that are drawn: of few nodes all, of many those between neighbors, but none between the sides of a split
- * network. Of many nodes also those that were cut one by one. Of ElectorLink. */
+/* The links that a pointer finds: of few nodes all, of many those between neighbors, but none between the sides of a
+ * partition. Of many nodes also those that were cut one by one. Of ElectorLink. */
 GArray *
 elector_stage_scene_list_links (const ElectorStageScene *self, const ElectorNetwork *network)
 {
@@ -421,6 +468,14 @@ elector_stage_scene_list_links (const ElectorStageScene *self, const ElectorNetw
         g_array_append_val (links, cut);
     }
   return links;
+}
+
+/* Whether one of those links is drawn even while the pointer is elsewhere. */
+gboolean
+elector_stage_scene_shows_link (const ElectorStageScene *self, const ElectorNetwork *network, ElectorLink link)
+{
+  return self->n_nodes <= ELECTOR_STAGE_MAX_DRAWN_LINK_NODES || !elector_network_is_open (network, link.from, link.to)
+         || !elector_network_is_open (network, link.to, link.from);
 }
 
 /* After which share of its lane a message is at a time. It begins and ends its way a little outside the nodes, whose
@@ -515,14 +570,14 @@ elector_group_format (guint group)
 
 /* --- Pointer and keyboard --- */
 
-/* Finds the link at this place, the nearest one: those that are drawn can be hit. Returns FALSE when there is none;
+/* Finds the link at this place, the nearest one; one that is drawn goes first. Returns FALSE when there is none;
  * otherwise link->from is the lower id. */
 gboolean
 elector_stage_scene_hit_link (const ElectorStageScene *self, const ElectorNetwork *network, double x, double y,
                               ElectorLink *link)
 {
   g_autoptr (GArray) links = elector_stage_scene_list_links (self, network);
-  double nearest = ELECTOR_STAGE_LINK_REACH;
+  double nearest = G_MAXDOUBLE;
 
   for (guint i = 0; i < links->len; i++)
     {
@@ -530,12 +585,15 @@ elector_stage_scene_hit_link (const ElectorStageScene *self, const ElectorNetwor
       ElectorSegment segment = elector_stage_scene_get_link (self, drawn.from, drawn.to);
       double distance = elector_segment_get_distance (&segment, x, y);
 
-      if (distance >= nearest || elector_stage_scene_is_split (self, drawn.from, drawn.to))
+      if (distance >= ELECTOR_STAGE_LINK_REACH || elector_stage_scene_is_split (self, drawn.from, drawn.to))
+        continue;
+      distance += elector_stage_scene_shows_link (self, network, drawn) ? 0 : ELECTOR_STAGE_LINK_REACH;
+      if (distance >= nearest)
         continue;
       nearest = distance;
       *link = (ElectorLink) { MIN (drawn.from, drawn.to), MAX (drawn.from, drawn.to) };
     }
-  return nearest < ELECTOR_STAGE_LINK_REACH;
+  return nearest < G_MAXDOUBLE;
 }
 
 /* Finds the message that is at this place at a time, the nearest one. Returns FALSE when there is none. */

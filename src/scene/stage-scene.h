@@ -9,9 +9,13 @@
 #pragma once
 
 #include "core/state.h"
+#include "outlook/needs.h"
 
-/* Up to this many nodes, all links are drawn; above it, and for a ring algorithm, only those between neighbors and
- * those that are cut. */
+/* Above this many nodes, a healthy link is drawn only under the pointer. */
+#define ELECTOR_STAGE_MAX_DRAWN_LINK_NODES 9
+
+/* Up to this many nodes, the pointer finds all links; above it, and for a ring algorithm, only those between neighbors
+ * and those that are cut. */
 #define ELECTOR_STAGE_MAX_LINK_NODES 20
 
 /* Above that, at most this many cut links are drawn. */
@@ -33,7 +37,7 @@
 /* The smallest radii of nodes that have a label, a number, a mark, a ring for their timer. */
 #define ELECTOR_STAGE_LABEL_RADIUS 20.0
 #define ELECTOR_STAGE_NUMBER_RADIUS 8.0
-#define ELECTOR_STAGE_MARK_RADIUS 9.0
+#define ELECTOR_STAGE_MARK_RADIUS ELECTOR_STAGE_NUMBER_RADIUS
 #define ELECTOR_STAGE_TIMER_RADIUS 8.0
 
 /* More messages than this are dots: nobody reads so many letters. */
@@ -77,14 +81,19 @@ typedef struct
   double scale; /* of its text, relative to the font of the pen */
 } ElectorStageLabel;
 
-/* One side of a split network. */
+/* One side of a partition. */
 typedef struct
 {
   guint n_nodes;
-  ElectorPoint *points; /* owned; its outline, clockwise, without dents */
+  ElectorNodeId member; /* any of its nodes */
+  ElectorSide side;     /* what its label says */
+  ElectorPoint center;  /* of the ring on which its nodes are */
+  ElectorPoint *points; /* owned; its outline, convex and clockwise */
   guint n_points;
-  ElectorPoint text;    /* the upper left corner of what is written in it; -1: not known, or no room */
+  ElectorPoint text;    /* the upper left corner of its label; -1 and -1: there is no room */
   ElectorPoint text_size;
+  double text_scale;    /* relative to the font of the pen */
+  gboolean has_verdict; /* The label has room for its second line. */
 } ElectorStageZone;
 
 typedef struct
@@ -97,7 +106,7 @@ typedef struct
   double node_radius;
   ElectorPoint label_size; /* what there is room for */
   double label_scale;      /* of the words on the stage; below 1 where enlarged text would have no room */
-  double radius_scale;     /* of the largest radius; below 1 where nodes make room for enlarged text */
+  double max_radius;       /* of the nodes */
   ElectorStageLabel *labels; /* owned; node i at [i - 1]. NULL: there is no room for words */
   gboolean labels_all; /* each node has a label; otherwise those have one that lead */
   double squeeze;        /* of the ring; below 1 where labels need the room */
@@ -108,6 +117,8 @@ typedef struct
   double row_pitch; /* how much smaller the half axes of the next row are */
   ElectorPoint *nodes; /* owned; node i at [i - 1] */
   ElectorPoint *slots; /* owned; where they are while the network is whole */
+  double whole_radius; /* node_radius and labels_all while it is whole */
+  gboolean whole_labels_all;
   ElectorNodeId *order; /* owned; the node at each position of the ring */
   guint16 *sides;      /* owned; of a split network, that of node i at [i - 1], from 1 on; NULL: it is whole */
   ElectorStageZone *zones; /* owned; side i at [i - 1] */
@@ -120,6 +131,8 @@ void elector_stage_scene_init_for (ElectorStageScene *self, const ElectorConfig 
                                    ElectorPoint label_size);
 void elector_stage_scene_fit_text (ElectorStageScene *self, const ElectorConfig *config, ElectorPoint label_size,
                                    double text_scale);
+double elector_stage_scene_place_ring (ElectorStageScene *self, ElectorNodeId *members, guint n_members,
+                                       const ElectorSegment *room, double max_radius, double share);
 gboolean elector_stage_scene_is_for (const ElectorStageScene *self, const ElectorConfig *config);
 void elector_stage_scene_clear (ElectorStageScene *self);
 
@@ -130,6 +143,8 @@ ElectorSegment elector_stage_scene_get_link (const ElectorStageScene *self, Elec
 ElectorSegment elector_stage_scene_get_lane (const ElectorStageScene *self, ElectorNodeId from, ElectorNodeId to);
 gboolean elector_stage_scene_is_split (const ElectorStageScene *self, guint one, guint other);
 GArray *elector_stage_scene_list_links (const ElectorStageScene *self, const ElectorNetwork *network);
+gboolean elector_stage_scene_shows_link (const ElectorStageScene *self, const ElectorNetwork *network,
+                                         ElectorLink link);
 double elector_stage_scene_get_share (const ElectorStageScene *self, const ElectorStateFlight *flight,
                                       ElectorTime time);
 ElectorPoint elector_stage_scene_get_packet (const ElectorStageScene *self, const ElectorStateFlight *flight,

@@ -78,7 +78,7 @@ paint_ruler (ElectorPen *pen, const ElectorTimelineScene *scene)
 static void
 paint_names (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConfig *config)
 {
-  const ElectorInk ink = get_lane_ink (pen, scene->row_height * 0.65, TRUE, ELECTOR_COLOR_FOREGROUND);
+  const ElectorInk ink = get_ink (pen, TRUE, ELECTOR_COLOR_FOREGROUND);
   double half_line = 6 * ink.size / TEXT_SIZE, free_from = scene->top - half_line;
 
   elector_pen_fill (pen, ELECTOR_COLOR_BACKGROUND, 1, 0, 0, scene->left, scene->height);

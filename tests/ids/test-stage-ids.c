@@ -159,6 +159,7 @@ test_order (void)
       run_fixture_make ("[run]\nids=3,32,5,80,6,12\n[faults]\n1=1ms partition 32,5|3,80,6,12\n");
   g_autoptr (ElectorRun) run = elector_run_new (scenario);
   const ElectorConfig *config = elector_scenario_get_config (scenario);
+  g_autoptr (Notes) notes = notes_new ();
   ElectorStageScene scene;
   ElectorStageScene plain;
 
@@ -172,7 +173,7 @@ test_order (void)
 
   /* The nodes of each side are neighbors on the ring, though not by their ids. */
   elector_run_advance (run, 2 * ELECTOR_MSEC);
-  g_assert_false (elector_stage_zones_arrange (&scene, &elector_trace_get_end (elector_run_get_trace (run))->network));
+  g_assert_false (elector_stage_zones_arrange (&scene, elector_trace_get_end (elector_run_get_trace (run)), &notes->pen));
   g_assert_cmpuint (scene.n_zones, ==, 2);
   elector_stage_scene_clear (&scene);
   elector_stage_scene_clear (&plain);

@@ -2,7 +2,7 @@ foreach name : ['log-grid', 'plot-scene', 'resource-scene', 'signs', 'stage-scen
   test(name,
     executable('test-' + name, 'test-@0@.c'.format(name),
       dependencies: [fixture_dep, scene_dep],
-      link_with: run_fixture_lib,
+      link_with: [run_fixture_lib, stage_fixture_lib],
     ),
     env: run_env,
     protocol: 'tap',

@@ -274,7 +274,7 @@ test_hit_link_none (void)
   g_assert_false (elector_stage_scene_hit_link (&scene, NULL, 400, 250, &link));
 }
 
-/* Of many nodes only those links can be hit that are drawn: to the neighbor, and where one is cut. */
+/* Of many nodes only the links to the neighbors can be hit, and those that are cut. */
 static void
 test_hit_link_of_many (void)
 {

@@ -1,81 +1,281 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The sides of a split network stand apart. */
+/* The sides of a partition are apart, and each has a label that says what the outlook says. */
 
+#include "protocols/registry.h"
 #include "scene/stage-paint.h"
+#include "stage-fixture.h"
 
-#define N_RUNS 400
+#include <math.h>
+#include <string.h>
 
-static const ElectorPoint label_size = { 70, 32 };
+#define MAX_EXHAUSTIVE 6
+#define N_RUNS 500
+
+/* The stage in windows of 1920x1080, 1366x768 and 800x600, beside the log grid, and in the Showdown. */
+static const ElectorPoint sizes[] = { { 1240, 720 }, { 880, 430 }, { 790, 176 }, { 448, 440 }, { 430, 176 },
+                                      { 400, 300 } };
+static const char *const algorithms[] = { "raft", "bully", "lease", "ring" };
+
+typedef struct
+{
+  ElectorConfig config;
+  ElectorState state;
+  ElectorStageScene scene;
+} Stage;
+
+static ElectorPen pen;
+static GString *written;
 
 static void
-split (ElectorNetwork *network, guint n_nodes, guint n_sides)
+note_text (ElectorPen *self, PangoLayout *layout, ElectorColor color, double alpha, double x, double y)
 {
-  const ElectorNetworkConfig config = { .delay = { 1, 1 } };
-
-  elector_network_init (network, &config, n_nodes);
-  for (guint i = 1; i <= n_nodes; i++)
-    elector_network_fold (network, &(ElectorRecord) { .kind = ELECTOR_RECORD_GROUP, .node = (ElectorNodeId) i,
-                                                      .a = (guint32) g_test_rand_int_range (0, (gint32) n_sides) });
+  g_string_append_printf (written, "[%s]", pango_layout_get_text (layout));
 }
 
-/* Whatever the sides are, each node stands on the ground of its own, and on none that is as large or smaller. */
 static void
-test_apart (void)
+stage_init (Stage *self, const char *algorithm, guint n_nodes, ElectorPoint size)
 {
+  elector_config_init (&self->config, elector_registry_find_protocol (algorithm), n_nodes);
+  elector_state_init (&self->state, &self->config, &(ElectorNetworkConfig) { .delay = { 1, 1 } });
+  elector_stage_scene_init_for (&self->scene, &self->config, size.x, size.y,
+                                elector_stage_measure_label (&pen, &self->config, FALSE, size.x < 500));
+}
+
+static void
+stage_clear (Stage *self)
+{
+  elector_stage_scene_clear (&self->scene);
+  elector_state_clear (&self->state);
+}
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Stage, stage_clear)
+
+/* Returns whether a node has moved. */
+static gboolean
+split (Stage *self, const guint *groups)
+{
+  for (guint i = 0; i < self->config.n_nodes; i++)
+    elector_network_fold (&self->state.network, &(ElectorRecord) { .kind = ELECTOR_RECORD_GROUP,
+                                                                   .node = (ElectorNodeId) (i + 1), .a = groups[i] });
+  return elector_stage_zones_arrange (&self->scene, &self->state, &pen);
+}
+
+/* Messages to another side end in their own one, and before its label. */
+static void
+check (const ElectorStageScene *scene)
+{
+  stage_fixture_assert_clear (scene);
+  for (ElectorNodeId from = 1; from <= MIN (scene->n_nodes, 12); from++)
+    for (ElectorNodeId to = 1; to <= MIN (scene->n_nodes, 12); to++)
+      if (elector_stage_scene_is_split (scene, from, to))
+        {
+          const ElectorStageZone *zone = &scene->zones[scene->sides[from - 1] - 1];
+          ElectorSegment lane = elector_stage_scene_get_lane (scene, from, to);
+          double end = elector_stage_zones_get_end (scene, from, to);
+
+          g_assert_cmpfloat (end, <, 1);
+          for (guint i = 1; i <= 8 && zone->text.x >= 0; i++)
+            {
+              ElectorPoint place = elector_segment_get_point (&lane, end * i / 8);
+
+              g_assert_false (place.x > zone->text.x && place.x < zone->text.x + zone->text_size.x
+                              && place.y > zone->text.y && place.y < zone->text.y + zone->text_size.y);
+            }
+        }
+}
+
+/* Steps through all partitions, as restricted growth strings. */
+static gboolean
+next_partition (guint *groups, guint n)
+{
+  for (guint i = n - 1; i > 0; groups[i--] = 0)
+    for (guint k = 0; k < i; k++)
+      if (groups[k] >= groups[i])
+        return ++groups[i] > 0;
+  return FALSE;
+}
+
+static void
+test_all_partitions (void)
+{
+  guint n_checked = 0;
+
+  for (guint size = 0; size < G_N_ELEMENTS (sizes); size++)
+    for (guint n = 2; n <= MAX_EXHAUSTIVE; n++)
+      for (guint algorithm = 0; algorithm < 2; algorithm++)
+        {
+          guint groups[MAX_EXHAUSTIVE] = { 0 };
+          g_auto (Stage) stage;
+
+          stage_init (&stage, algorithms[algorithm], n, sizes[size]);
+          for (; next_partition (groups, n); n_checked++)
+            {
+              split (&stage, groups);
+              check (&stage.scene);
+              g_assert_true (stage.scene.zones[0].has_verdict);
+              g_assert_cmpfloat (stage.scene.node_radius, >=, ELECTOR_STAGE_NUMBER_RADIUS);
+              g_assert_true (stage.scene.labels_all || size >= 2 || stage.scene.n_zones > 3);
+            }
+        }
+  g_assert_cmpuint (n_checked, ==, G_N_ELEMENTS (sizes) * 2 * (1 + 4 + 14 + 51 + 202));
+}
+
+static void
+test_seeded_partitions (void)
+{
+  static const guint counts[] = { 7, 7, 8, 9, 9, 9, 10, 12, 15, 30, 100 };
+  g_autoptr (GRand) rand = g_rand_new_with_seed (g_test_thorough () ? (guint32) g_test_rand_int () : 1);
+
   for (guint run = 0; run < N_RUNS; run++)
     {
-      guint n = (guint) g_test_rand_int_range (2, 13);
-      ElectorStageScene scene;
-      ElectorNetwork network;
+      guint n = counts[run % G_N_ELEMENTS (counts)], groups[100];
+      gint32 n_sides = g_rand_int_range (rand, 2, run % 3 == 0 ? 10 : 4);
+      double share = g_rand_double (rand); /* of the nodes that are on the first side in any case */
+      g_auto (Stage) stage;
 
-      split (&network, n, (guint) g_test_rand_int_range (2, 4));
-      elector_stage_scene_init (&scene, n, 900, 560, label_size);
-      elector_stage_zones_arrange (&scene, &network);
-      elector_stage_zones_outline (&scene, NULL, NULL);
-      g_test_message ("%u nodes, %u sides", n, scene.n_zones);
+      stage_init (&stage, algorithms[run % G_N_ELEMENTS (algorithms)], n,
+                  sizes[g_rand_int_range (rand, 0, G_N_ELEMENTS (sizes))]);
+      check (&stage.scene);
       for (guint i = 0; i < n; i++)
-        for (guint zone = 0; zone < scene.n_zones; zone++)
-          if (scene.sides[i] == zone + 1)
-            g_assert_true (elector_stage_zone_contains (&scene.zones[zone], scene.nodes[i]));
-          else if (scene.zones[zone].n_nodes <= scene.zones[scene.sides[i] - 1].n_nodes)
-            g_assert_false (elector_stage_zone_contains (&scene.zones[zone], scene.nodes[i]));
-      elector_stage_scene_clear (&scene);
-      elector_network_clear (&network);
+        groups[i] = g_rand_double (rand) < share ? 0 : (guint) g_rand_int_range (rand, 0, n_sides);
+      split (&stage, groups);
+      check (&stage.scene);
     }
+}
+
+/* Where nothing fits, the layout still ends, with numbers. */
+static void
+test_no_room (void)
+{
+  static const ElectorPoint small[] = { { 0, 0 }, { 30, 20 }, { 880, 430 } };
+  guint groups[ELECTOR_MAX_NODES];
+
+  for (guint i = 0; i < 2 * G_N_ELEMENTS (small); i++)
+    {
+      g_auto (Stage) stage;
+
+      stage_init (&stage, "bully", i % 2 == 0 ? 5 : ELECTOR_MAX_NODES, small[i / 2]);
+      for (guint k = 0; k < ELECTOR_MAX_NODES; k++)
+        groups[k] = k / 2;
+      split (&stage, groups);
+      g_assert_cmpfloat (stage.scene.node_radius, >, 0);
+      for (guint k = 0; k < stage.scene.n_nodes; k++)
+        g_assert_true (isfinite (stage.scene.nodes[k].x) && isfinite (stage.scene.nodes[k].y));
+    }
+}
+
+static void
+assert_labels (Stage *self, const char *expected)
+{
+  g_string_truncate (written, 0);
+  elector_stage_zones_write (&pen, &self->scene, &self->config);
+  g_assert_cmpstr (written->str, ==, expected);
+}
+
+/* Crashed nodes do not count, and a crash moves no node. */
+static void
+test_dead_majority (void)
+{
+  g_auto (Stage) stage;
+
+  stage_init (&stage, "raft", 5, sizes[1]);
+  g_assert_false (split (&stage, (const guint[]) { 0, 1, 1, 1, 0 }));
+  assert_labels (&stage, "[2 of 5 up][no majority][3 of 5 up][majority]");
+  g_assert_true (stage.scene.zones[0].side.is_stuck);
+  g_assert_false (stage.scene.zones[1].side.is_stuck);
+  elector_state_fold (&stage.state, &(ElectorRecord) { .kind = ELECTOR_RECORD_CRASH, .node = 2 });
+  g_assert_true (elector_stage_zones_read (&stage.scene, &stage.state));
+  g_assert_false (elector_stage_zones_arrange (&stage.scene, &stage.state, &pen));
+  assert_labels (&stage, "[2 of 5 up][no majority][2 of 5 up][no majority]");
+  g_assert_true (stage.scene.zones[1].side.is_stuck);
 }
 
 /* Messages to another side end at the edge, and all nodes return to their places when the network is whole. */
 static void
 test_whole_again (void)
 {
-  ElectorStageScene scene, whole;
-  ElectorNetwork network;
+  g_auto (Stage) stage;
+  g_auto (Stage) whole;
 
-  split (&network, 5, 1);
-  elector_stage_scene_init (&scene, 5, 900, 560, label_size);
-  elector_stage_scene_init (&whole, 5, 900, 560, label_size);
-  g_assert_false (elector_stage_zones_arrange (&scene, &network));
-  elector_network_fold (&network, &(ElectorRecord) { .kind = ELECTOR_RECORD_GROUP, .node = 1, .a = 7 });
-  elector_network_fold (&network, &(ElectorRecord) { .kind = ELECTOR_RECORD_GROUP, .node = 3, .a = 7 });
-  g_assert_true (elector_stage_zones_arrange (&scene, &network));
-  elector_stage_zones_outline (&scene, NULL, NULL);
-  g_assert_cmpfloat (elector_stage_zones_get_end (&scene, 1, 2), <, 0.9);
-  g_assert_cmpfloat (elector_stage_zones_get_end (&scene, 1, 2), >, 0);
-  g_assert_cmpfloat (elector_stage_zones_get_end (&scene, 1, 3), ==, 1);
-  elector_network_fold (&network, &(ElectorRecord) { .kind = ELECTOR_RECORD_HEAL });
-  g_assert_true (elector_stage_zones_arrange (&scene, &network));
-  g_assert_cmpmem (scene.nodes, 5 * sizeof *scene.nodes, whole.nodes, 5 * sizeof *whole.nodes);
-  elector_stage_scene_clear (&scene);
-  elector_stage_scene_clear (&whole);
-  elector_network_clear (&network);
+  stage_init (&stage, "bully", 9, sizes[3]);
+  stage_init (&whole, "bully", 9, sizes[3]);
+  g_assert_true (split (&stage, (const guint[9]) { 1, 0, 1 }));
+  g_assert_cmpfloat (elector_stage_zones_get_end (&stage.scene, 1, 2), <, 0.9);
+  g_assert_cmpfloat (elector_stage_zones_get_end (&stage.scene, 1, 2), >, 0);
+  g_assert_cmpfloat (elector_stage_zones_get_end (&stage.scene, 1, 3), ==, 1);
+  elector_network_fold (&stage.state.network, &(ElectorRecord) { .kind = ELECTOR_RECORD_HEAL });
+  g_assert_true (elector_stage_zones_arrange (&stage.scene, &stage.state, &pen));
+  g_assert_cmpmem (stage.scene.nodes, 9 * sizeof (ElectorPoint), whole.scene.nodes, 9 * sizeof (ElectorPoint));
+  g_assert_cmpfloat (stage.scene.node_radius, ==, whole.scene.node_radius);
+  g_assert_cmpint (stage.scene.labels_all, ==, whole.scene.labels_all);
+}
+
+/* Returns whether the links leave any ink. */
+static gboolean
+draws_links (Stage *self)
+{
+  cairo_surface_t *surface = cairo_recording_surface_create (CAIRO_CONTENT_COLOR_ALPHA, NULL);
+  cairo_t *cr = cairo_create (surface);
+  double x, y, width, height;
+
+  elector_stage_links_paint (cr, &self->scene, &self->state, elector_palette_get (ELECTOR_THEME_LIGHT));
+  cairo_recording_surface_ink_extents (surface, &x, &y, &width, &height);
+  cairo_destroy (cr);
+  cairo_surface_destroy (surface);
+  return width > 0;
+}
+
+/* Above nine nodes, only damaged links are drawn. The pointer finds the others too, but prefers those. */
+static void
+test_healthy_links (void)
+{
+  for (guint n = 8; n <= 20; n++)
+    {
+      ElectorSegment segment;
+      ElectorLink link;
+      g_auto (Stage) stage;
+
+      stage_init (&stage, "raft", n, sizes[1]);
+      g_assert_cmpint (draws_links (&stage), ==, n <= 9);
+      segment = elector_stage_scene_get_link (&stage.scene, 1, 5);
+      segment.end = elector_segment_get_point (&segment, 0.37);
+      g_assert_true (elector_stage_scene_hit_link (&stage.scene, &stage.state.network, segment.end.x, segment.end.y,
+                                                   &link));
+      g_assert_true (link.from == 1 && link.to == 5);
+      elector_network_fold (&stage.state.network, &(ElectorRecord) { .kind = ELECTOR_RECORD_CUT, .node = 1, .peer = 5 });
+      g_assert_true (draws_links (&stage));
+      for (guint i = 0; i <= 20 && n > 9; i++)
+        {
+          ElectorPoint place = elector_segment_get_point (&segment, i / 20.0);
+
+          g_assert_true (elector_stage_scene_hit_link (&stage.scene, &stage.state.network, place.x + 4, place.y, &link));
+          g_assert_true (link.from == 1 && link.to == 5);
+        }
+    }
 }
 
 int
 main (int argc, char *argv[])
 {
+  PangoContext *context = pango_font_map_create_context (pango_cairo_font_map_get_default ());
+  g_autoptr (PangoFontDescription) font = pango_font_description_from_string ("Sans 10");
+  int status;
+
   g_test_init (&argc, &argv, NULL);
-  g_test_add_func ("/stage-zones/apart", test_apart);
+  pango_context_set_font_description (context, font);
+  elector_pen_init_cairo (&pen, NULL, context, &(ElectorPalette) { 0 });
+  pen.text = note_text;
+  written = g_string_new (NULL);
+  g_test_add_func ("/stage-zones/dead-majority", test_dead_majority);
   g_test_add_func ("/stage-zones/whole-again", test_whole_again);
-  return g_test_run ();
+  g_test_add_func ("/stage-zones/healthy-links", test_healthy_links);
+  g_test_add_func ("/stage-zones/no-room", test_no_room);
+  g_test_add_func ("/stage-zones/all-partitions", test_all_partitions);
+  g_test_add_func ("/stage-zones/seeded-partitions", test_seeded_partitions);
+  status = g_test_run ();
+  g_string_free (written, TRUE);
+  elector_pen_clear (&pen);
+  g_object_unref (context);
+  return status;
 }

@@ -5,7 +5,7 @@ ui_test_env.set('ELECTOR_DATADIR', meson.project_source_root() / 'data')
 
 ui_fixture_lib = static_library('elector-ui-fixture', 'ui-fixture.c',
   dependencies: [ui_deps, fixture_dep],
-  link_with: run_fixture_lib,
+  link_with: [run_fixture_lib, stage_fixture_lib],
 )
 
 # With a display of its own; with a display and a bus of its own.

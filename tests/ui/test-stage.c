@@ -6,6 +6,7 @@
 #include "ui/stage/elector-log-grid-view.h"
 #include "ui/stage/elector-node-disc.h"
 #include "run-fixture.h"
+#include "stage-fixture.h"
 #include "ui-fixture.h"
 
 #define WIDTH 800
@@ -597,6 +598,34 @@ test_tick (void)
   assert_stands_still (self);
 }
 
+/* The labels and the hatching of the sides follow each fault in the next frame. */
+static void
+test_sides (void)
+{
+  static const struct
+  {
+    const char *fault;
+    guint n_up;
+    const char *verdict;
+  } steps[] = {
+    { "partition 1,5|2,3,4", 3, "majority" }, { "crash 2", 2, "no majority" },
+    { "recover 2", 3, "majority" },           { "cut 2-3", 3, "majority" },
+    { "cut 3-4", 3, "no connected majority" },
+  };
+  g_autoptr (Fixture) self = fixture_new ("[run]\nalgorithm=raft\nnodes=5\n", ELECTOR_SEC, WIDTH, HEIGHT);
+  const ElectorStageScene *scene = elector_stage_get_scene (ELECTOR_STAGE (self->stage));
+
+  for (guint i = 0; i < G_N_ELEMENTS (steps); i++)
+    {
+      ui_fixture_do (self->simulation, steps[i].fault);
+      ui_fixture_wait_frame (self->stage);
+      g_assert_cmpuint (scene->zones[1].side.n_up, ==, steps[i].n_up);
+      g_assert_cmpstr (scene->zones[1].side.verdict, ==, steps[i].verdict);
+      g_assert_cmpint (scene->zones[1].side.is_stuck, ==, g_str_has_prefix (steps[i].verdict, "no"));
+      stage_fixture_assert_clear (scene);
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -617,6 +646,7 @@ main (int argc, char **argv)
   g_test_add_func ("/stage/own-words", test_own_words);
   g_test_add_func ("/stage/bounds", test_bounds);
   g_test_add_func ("/stage/log-grid", test_log_grid);
+  g_test_add_func ("/stage/sides", test_sides);
   g_test_add_func ("/stage/paper", test_paper);
   g_test_add_func ("/stage/tick", test_tick);
   return g_test_run ();

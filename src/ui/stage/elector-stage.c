@@ -67,7 +67,7 @@ struct _ElectorStage
   ElectorPoint label;      /* what the words about a node need */
   GtkWidget *first;        /* the first of those beside each other, maybe this one; NULL: it is alone */
   GskRenderNode *links;    /* a picture of them, or NULL */
-  guint links_hash;        /* of the network that it shows */
+  guint faults_hash;       /* of the faults that the picture and the labels of the sides show */
   ElectorStagePointer pointer;
   gboolean has_resource; /* the shared resource is drawn below the scene */
   GtkWidget *grid;       /* an ElectorLogGridView after the node views, or NULL */
@@ -241,20 +241,12 @@ heal_action (GtkWidget *widget, const char *name, GVariant *parameter)
 }
 
 static void
-outline (ElectorStage *self, gboolean moving)
-{
-  elector_stage_zones_outline (&self->scene, elector_simulation_get_state (self->simulation)->config,
-                               moving ? NULL : elector_view_get_pen (self, NULL));
-  g_clear_pointer (&self->links, gsk_render_node_unref);
-}
-
-static void
 glide_cb (double share, ElectorStage *self)
 {
   for (guint i = 0; i < self->scene.n_nodes; i++)
     self->scene.nodes[i] = (ElectorPoint) { self->from[i].x + share * (self->to[i].x - self->from[i].x),
                                             self->from[i].y + share * (self->to[i].y - self->from[i].y) };
-  outline (self, share < 1);
+  g_clear_pointer (&self->links, gsk_render_node_unref);
   gtk_widget_queue_allocate (GTK_WIDGET (self));
 }
 
@@ -272,17 +264,17 @@ stop_gliding (ElectorStage *self)
 static void
 arrange (ElectorStage *self)
 {
-  const ElectorNetwork *network = elector_simulation_get_network (self->simulation);
+  const ElectorState *state = elector_simulation_get_state (self->simulation);
   gsize size = self->scene.n_nodes * sizeof *self->from;
   g_autofree ElectorPoint *from = g_memdup2 (self->scene.nodes, size);
-  gboolean moved;
 
-  if (self->scene.n_nodes != network->n_nodes)
+  if (self->scene.n_nodes != state->network.n_nodes)
     return;
   stop_gliding (self);
-  moved = elector_stage_zones_arrange (&self->scene, network);
-  outline (self, moved);
-  if (!moved)
+  memcpy (self->scene.nodes, from, size); /* A glide that was cut short continues from there. */
+  g_clear_pointer (&self->links, gsk_render_node_unref);
+  gtk_widget_queue_allocate (GTK_WIDGET (self));
+  if (!elector_stage_zones_arrange (&self->scene, state, elector_view_get_pen (self, NULL)))
     return;
   self->from = g_steal_pointer (&from);
   self->to = g_memdup2 (self->scene.nodes, size);
@@ -314,6 +306,35 @@ update_groups (ElectorStage *self)
   for (guint i = 0; i < n; i++)
     elector_node_disc_set_group (g_ptr_array_index (self->views, i), numbered[i]);
   arrange (self);
+}
+
+/* A hash of the faults that the links and the sides of a partition show. */
+static guint
+hash_faults (const ElectorState *state)
+{
+  const ElectorNetwork *network = &state->network;
+  guint hash = 5381 + network->n_cuts;
+
+  for (guint i = 0; i < network->n_nodes && network->partitioned; i++)
+    hash = (hash * 8191 + network->groups[i]) * 8191 + state->nodes[i].status.condition;
+  for (guint i = 0; i < network->n_cuts; i++)
+    hash = (hash * 8191 + network->cuts[i].from) * 8191 + network->cuts[i].to;
+  return hash;
+}
+
+/* Lets the picture of the links, and the labels and hatching of the sides, follow crashes, recoveries and cuts. */
+static void
+update_faults (ElectorStage *self)
+{
+  const ElectorState *state = elector_simulation_get_state (self->simulation);
+  guint hash = hash_faults (state);
+
+  if (hash == self->faults_hash || self->scene.n_nodes != state->network.n_nodes)
+    return;
+  self->faults_hash = hash;
+  g_clear_pointer (&self->links, gsk_render_node_unref);
+  if (elector_stage_zones_read (&self->scene, state))
+    arrange (self);
 }
 
 /* The focus of the lesson's step; or that of the current key event, if messages are sent in it; or NULL. */
@@ -468,6 +489,7 @@ elector_stage_update (ElectorView *view, ElectorSimulation *simulation)
   if (!elector_stage_scene_is_for (&self->scene, elector_simulation_get_state (simulation)->config))
     gtk_widget_queue_allocate (GTK_WIDGET (self));
   update_groups (self);
+  update_faults (self);
   update_actions (self);
   update_pictures (self);
   update_grid (self);
@@ -580,13 +602,15 @@ elector_stage_size_allocate (GtkWidget *widget, int width, int height, int basel
 {
   ElectorStage *self = ELECTOR_STAGE (widget);
   guint n = MIN (self->views->len, ELECTOR_MAX_NODES);
+  const ElectorState *state;
   const ElectorConfig *config;
   ElectorPoint label;
 
   elector_stage_menu_allocate (widget);
   if (n == 0)
     return;
-  config = elector_simulation_get_state (self->simulation)->config;
+  state = elector_simulation_get_state (self->simulation);
+  config = state->config;
   n = MIN (n, config->n_nodes);
   label = elector_stage_measure_label (elector_view_get_pen (self, NULL), config,
                                        self->first != NULL, /* beside other algorithms */
@@ -605,10 +629,11 @@ elector_stage_size_allocate (GtkWidget *widget, int width, int height, int basel
       elector_stage_scene_clear (&self->scene);
       elector_stage_scene_init_for (&self->scene, config, width, height, label);
       elector_stage_scene_fit_text (&self->scene, config, label, elector_get_text_scale (widget));
-      elector_stage_zones_arrange (&self->scene, elector_simulation_get_network (self->simulation));
       self->label = label;
       elector_view_clear_pen (self);
-      outline (self, FALSE);
+      elector_stage_zones_arrange (&self->scene, state, elector_view_get_pen (self, NULL));
+      self->faults_hash = hash_faults (state);
+      g_clear_pointer (&self->links, gsk_render_node_unref);
     }
   for (guint i = 0; i < n; i++)
     allocate_view (self, i);
@@ -617,35 +642,19 @@ elector_stage_size_allocate (GtkWidget *widget, int width, int height, int basel
 
 /* --- Drawing --- */
 
-/* A hash of what can be seen of a network. */
-static guint
-hash_network (const ElectorNetwork *network)
-{
-  guint hash = 5381 + network->n_cuts;
-
-  for (guint i = 0; i < network->n_nodes; i++)
-    hash = hash * 33 + network->groups[i];
-  for (guint i = 0; i < network->n_cuts; i++)
-    hash = (hash * 33 + network->cuts[i].from) * 33 + network->cuts[i].to;
-  return hash;
-}
-
 /* Appends the links as a picture, which is drawn again only when the network changes: GTK repeats what lies below
  * whatever moves, and copying costs less than drawing lines. */
 static void
 append_links (ElectorStage *self, GtkSnapshot *snapshot, const ElectorState *state, const ElectorPalette *palette)
 {
   graphene_rect_t bounds = GRAPHENE_RECT_INIT (0, 0, (float) self->scene.width, (float) self->scene.height);
-  guint hash = hash_network (&state->network);
 
-  if (self->links == NULL || self->links_hash != hash)
+  if (self->links == NULL)
     {
       cairo_t *cr = elector_stamp_begin (&bounds, gtk_widget_get_scale_factor (GTK_WIDGET (self)));
 
-      g_clear_pointer (&self->links, gsk_render_node_unref);
       elector_stage_links_paint (cr, &self->scene, state, palette);
       self->links = elector_stamp_end (cr, &bounds);
-      self->links_hash = hash;
     }
   gtk_snapshot_append_node (snapshot, self->links);
 }
@@ -719,10 +728,11 @@ elector_stage_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
   if (ready)
     {
       append_links (self, snapshot, state, &pen->palette);
-      elector_stage_zones_write (pen, &self->scene, state->config);
       elector_stage_pointer_snapshot_ground (&self->pointer, pen);
       elector_focus_paint_halos (self->step_focus, pen, &self->scene);
       elector_stage_paint_timers (pen, &self->scene, state, self->step_focus, time);
+      elector_stage_paint_messages (pen, &self->scene, state, get_focus (self), time, !elector_has_motion (widget));
+      elector_stage_zones_write (pen, &self->scene, state->config);
     }
   for (guint i = 0; i < self->views->len; i++)
     gtk_widget_snapshot_child (widget, g_ptr_array_index (self->views, i), snapshot);
@@ -731,7 +741,6 @@ elector_stage_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
   if (self->grid != NULL)
     gtk_widget_snapshot_child (widget, self->grid, snapshot);
   elector_view_get_pen (self, snapshot); /* the nodes were painted with it, too */
-  elector_stage_paint_messages (pen, &self->scene, state, get_focus (self), time, !elector_has_motion (widget));
   paint_bands (self, pen, state);
   paint_invitation (self, pen, state);
   elector_stage_pointer_snapshot_line (&self->pointer, pen);
@@ -1030,4 +1039,12 @@ guint
 elector_stage_get_current (ElectorStage *self)
 {
   return self->entry;
+}
+
+/* The layout of the last frame; it has no nodes before the first one. While nodes glide, they may be outside their
+ * zones. */
+const ElectorStageScene *
+elector_stage_get_scene (ElectorStage *self)
+{
+  return &self->scene;
 }

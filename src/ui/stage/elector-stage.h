@@ -12,6 +12,7 @@
 
 #pragma once
 
+#include "scene/stage-scene.h"
 #include "trace/focus.h"
 #include "ui/widgets/elector-view.h"
 
@@ -40,3 +41,4 @@ void elector_stage_set_first (ElectorStage *self, ElectorStage *first);
 gboolean elector_stage_has_logs (ElectorStage *self);
 void elector_stage_set_needs_grid (ElectorStage *self, gboolean needs_grid);
 guint elector_stage_get_current (ElectorStage *self);
+const ElectorStageScene *elector_stage_get_scene (ElectorStage *self);

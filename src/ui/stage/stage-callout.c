@@ -2,7 +2,37 @@
 
 #include "stage-callout.h"
 
+#include "scene/stage-paint.h"
+
 #include <math.h>
+
+/* The distance between the places that are tried. */
+#define STEP 12.0
+
+/* If a callout covers a node or a label, moves it to the free place that is nearest to its node, if there is one.
+ * Returns whether it has moved. */
+static gboolean
+make_way (const ElectorStageScene *scene, const ElectorState *state, ElectorPoint node, ElectorPoint size, double *x,
+          double *y)
+{
+  double best = G_MAXDOUBLE;
+
+  if (elector_stage_labels_is_free (scene, state, (ElectorPoint) { *x + size.x / 2, *y + size.y / 2 }, size))
+    return FALSE;
+  for (double top = 2; top + size.y < scene->height; top += STEP)
+    for (double left = 2; left + size.x < scene->width; left += STEP)
+      {
+        ElectorPoint middle = { left + size.x / 2, top + size.y / 2 };
+        double dx = CLAMP (node.x, left, left + size.x) - node.x, dy = CLAMP (node.y, top, top + size.y) - node.y;
+
+        if (dx * dx + dy * dy >= best || !elector_stage_labels_is_free (scene, state, middle, size))
+          continue;
+        best = dx * dx + dy * dy;
+        *x = left;
+        *y = top;
+      }
+  return best < G_MAXDOUBLE;
+}
 
 void
 elector_stage_callout_paint (ElectorPen *pen, const ElectorStageScene *scene, const ElectorState *state,
@@ -32,8 +62,9 @@ elector_stage_callout_paint (ElectorPen *pen, const ElectorStageScene *scene, co
       y = node.y + scene->node_radius * 1.3 + pad;
       x = node.x < scene->width / 2 ? MAX (4, node.x + scene->node_radius - width)
                                     : MIN (node.x - scene->node_radius, scene->width - width - 4);
+      make_way (scene, state, node, (ElectorPoint) { width, all }, &x, &y);
     }
-  else
+  else if (!make_way (scene, state, node, (ElectorPoint) { width, all }, &x, &y))
     {
       pen->clip (pen, x, round (y) + all, width, 12);
       pen->push (pen, CLAMP (node.x, x + 16, x + width - 16), y + all - 1, G_PI / 4);

@@ -3,6 +3,7 @@
 #include "stage-pointer.h"
 
 #include "core/node-text.h"
+#include "scene/stage-paint.h"
 #include "session/fault-tools.h"
 #include "stage-menu.h"
 
@@ -232,7 +233,7 @@ find_split_node (ElectorStagePointer *self, double x, double y)
   return ELECTOR_NO_NODE;
 }
 
-/* Puts the carried node on the side of the node next to which it is let go. */
+/* Puts the carried node on the side in whose zone it is let go, or else on that of the nearest node. */
 static void
 change_sides (ElectorStagePointer *self)
 {
@@ -249,6 +250,9 @@ change_sides (ElectorStagePointer *self)
       nearest = distance;
       sides[self->carried - 1] = scene->sides[i];
     }
+  for (guint i = 0; i < scene->n_zones; i++)
+    if (elector_stage_zone_contains (&scene->zones[i], self->line.end))
+      sides[self->carried - 1] = (guint16) (i + 1);
   elector_tools_partition (self->simulation, sides);
 }
 

@@ -242,11 +242,6 @@ test_scene (gconstpointer data)
   double scale = adw_style_manager_get_high_contrast (style) ? 1 : 2;
   ElectorWindow *window;
 
-  if (g_str_equal (scene->name, "crowd"))
-    {
-      g_test_skip ("Known limit: with 30 nodes, messages cover numbers, and the labels of lanes do not grow.");
-      return;
-    }
   scenes_set_text_scale (scale);
   window = scale > 1 ? scenes_open_window (1920, 1080) : scenes_open_window (1280, 800);
   scene->show (window);
