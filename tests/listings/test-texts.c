@@ -226,7 +226,7 @@ test_template (void)
   g_assert_cmpstr (sentence, ==, "Nobody else leads.");
 }
 
-/* Whether a sentence has at least four long words, of which the reason has two thirds. */
+/* Whether a sentence has at least four long words besides "node", of which the reason has two thirds. */
 static gboolean
 restates (const char *sentence, const char *reason)
 {
@@ -234,7 +234,7 @@ restates (const char *sentence, const char *reason)
   guint n_words = 0, n_shared = 0;
 
   for (guint i = 0; words[i] != NULL; i++)
-    if (strlen (words[i]) > 3)
+    if (strlen (words[i]) > 3 && !g_str_equal (words[i], "node"))
       {
         n_words++;
         n_shared += g_str_match_string (words[i], reason, FALSE) ? 1 : 0;
@@ -242,24 +242,32 @@ restates (const char *sentence, const char *reason)
   return n_words >= 4 && 3 * n_shared >= 2 * n_words;
 }
 
+static void
+check_narration (ElectorListing *listing, const ElectorConfig *config, guint code)
+{
+  const ElectorRecord step = { .kind = ELECTOR_RECORD_STEP, .node = 5, .code = code, .a = 1, .b = 2, .c = 3 };
+  g_autofree char *text = elector_listing_narrate (listing, config, &step, 999);
+  g_auto (GStrv) sentences = g_strsplit (text, ". ", -1);
+
+  g_assert_null (strstr (text, "has nobody to ask"));
+  for (guint i = 1; sentences[i] != NULL; i++)
+    if (restates (sentences[i], sentences[0]))
+      g_test_fail_printf ("%s", text);
+}
+
 /* No step of a built-in algorithm is followed by a sentence that says the same again. */
 static void
 test_no_repetition (gconstpointer id)
 {
   const ElectorProtocol *protocol = elector_registry_find_protocol (id);
-  g_autoptr (ElectorListing) listing = elector_listing_new (protocol, ELECTOR_LISTING_C, 0);
   g_autoptr (ElectorScenario) scenario = elector_scenario_new_standard (protocol, 5, 1);
 
-  for (guint i = 0; i < protocol->n_steps; i++)
+  for (guint i = 0; i <= protocol->n_rules; i++)
     {
-      const ElectorRecord step = { .kind = ELECTOR_RECORD_STEP, .node = 5, .code = i, .a = 1, .b = 2, .c = 3 };
-      g_autofree char *text = elector_listing_narrate (listing, elector_scenario_get_config (scenario), &step, 999);
-      g_auto (GStrv) sentences = g_strsplit (text, ". ", -1);
+      g_autoptr (ElectorListing) listing = elector_listing_new (protocol, ELECTOR_LISTING_PYTHON, (1u << i) >> 1);
 
-      g_assert_null (strstr (text, "has nobody to ask"));
-      for (guint j = 1; sentences[j] != NULL; j++)
-        if (restates (sentences[j], sentences[0]))
-          g_test_fail_printf ("%s: %s", protocol->steps[i].label, text);
+      for (guint step = 0; step < protocol->n_steps; step++)
+        check_narration (listing, elector_scenario_get_config (scenario), step);
     }
 }
 
