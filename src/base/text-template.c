@@ -41,7 +41,7 @@ elector_append_number (GString *text, guint32 number, const char *unit)
 
   if (g_str_has_prefix (unit, ":time"))
     {
-      duration = elector_format_duration (number);
+      duration = elector_localize_decimals (elector_format_duration (number));
       g_string_append (text, duration);
     }
   else if (g_str_has_prefix (unit, ":percent"))

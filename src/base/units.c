@@ -123,12 +123,23 @@ elector_parse_duration (const char *text, ElectorTime *duration, GError **error)
   return TRUE;
 }
 
+/* Returns a copy of text in which the decimal mark of the locale is a point. */
+static char *
+delocalize_decimals (const char *text)
+{
+  GString *result = g_string_new (text);
+
+  g_string_replace (result, localeconv ()->decimal_point, ".", 0);
+  return g_string_free (result, FALSE);
+}
+
 /* Reads "0:04.210", minutes and seconds as elector_format_clock() writes them; a duration, "4.2s"; or seconds, "4.2".
- * 0 .. 1 hour, in whole microseconds. */
+ * 0 .. 1 hour, in whole microseconds. The decimal mark is a point, or that of the locale. */
 gboolean
 elector_parse_clock (const char *text, ElectorTime *time, GError **error)
 {
-  g_autofree char *copy = g_strstrip (g_strdup (text));
+  g_autofree char *typed = g_strstrip (g_strdup (text));
+  g_autofree char *copy = delocalize_decimals (typed);
   double minutes = 0, seconds;
   const char *rest = parse_decimal (copy, &seconds);
 
@@ -144,7 +155,7 @@ elector_parse_clock (const char *text, ElectorTime *time, GError **error)
   if (*time >= 0 || elector_parse_duration (copy, time, NULL))
     return TRUE;
   return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
-                         _("“%s” is not a time up to one hour: write it like “4.210 s”"), copy);
+                         _("“%s” is not a time up to one hour: write it like “4.210 s”"), typed);
 }
 
 /* Splits a range, which is changed, at "..", "-" or " to ". Returns its second end, or NULL. */
@@ -268,14 +279,27 @@ elector_format_clock (ElectorTime time)
                           (int) (msec % 1000));
 }
 
-/* "4.210 s": a time of a run, as the window and its pictures write it. */
+/* "4.210 s": a time of a run, as the window and its pictures write it, with the decimal mark of the locale. */
 char *
 elector_format_seconds (ElectorTime time)
 {
-  gint64 msec = time / ELECTOR_MSEC;
-
   /* Translators: seconds, with three decimals */
-  return g_strdup_printf (_("%d.%03d s"), (int) (msec / 1000), (int) (msec % 1000));
+  return g_strdup_printf (_("%.3f s"), (double) (gint64) (time / ELECTOR_MSEC) / 1000);
+}
+
+/* Gives the numbers in a text for files, such as "1.5s..2s", the decimal mark of the locale. Takes over the text. */
+char *
+elector_localize_decimals (char *text)
+{
+  GString *result = g_string_new (NULL);
+
+  for (const char *c = text; *c != '\0'; c++)
+    if (*c == '.' && c > text && g_ascii_isdigit (c[-1]) && g_ascii_isdigit (c[1]))
+      g_string_append (result, localeconv ()->decimal_point);
+    else
+      g_string_append_c (result, *c);
+  g_free (text);
+  return g_string_free (result, FALSE);
 }
 
 /* "1,234,567", with the separator of the locale; a comma where it has none. */

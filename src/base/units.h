@@ -23,4 +23,5 @@ char *elector_format_bounds (const char *low, const char *high);
 char *elector_format_share (guint per_million);
 char *elector_format_clock (ElectorTime time);
 char *elector_format_seconds (ElectorTime time);
+char *elector_localize_decimals (char *text);
 char *elector_format_count (guint64 count);

@@ -159,7 +159,7 @@ append_value (GString *text, const char *name, gconstpointer data)
   else if (g_str_has_prefix (name, "timer"))
     value = g_strdup (elector_protocol_get_timer_name (protocol, record->detail));
   else if (g_str_has_prefix (name, "range"))
-    value = elector_format_range (&(ElectorRange) { record->a, record->b });
+    value = elector_localize_decimals (elector_format_range (&(ElectorRange) { record->a, record->b }));
   else if (g_str_has_prefix (name, "reason"))
     value = elector_config_format_reason (config, record);
   else if (g_str_has_prefix (name, "name"))

@@ -247,7 +247,7 @@ elector_goal_format (const ElectorGoal *self, const ElectorConfig *config)
     [ELECTOR_LANDMARK_CHANGE] = N_("Waiting until the leader changes"),
     [ELECTOR_LANDMARK_STEP] = N_("Waiting until the marked line runs"),
   };
-  g_autofree char *duration = elector_format_duration (self->duration);
+  g_autofree char *duration = elector_localize_decimals (elector_format_duration (self->duration));
   guint32 id = elector_config_get_id (config, self->landmark.node);
 
   switch (self->kind)

@@ -130,7 +130,7 @@ format_miss (ElectorLessonPlayer *player, const ElectorLessonStep *step)
   if (player->failure != NULL || error != NULL)
     return g_strdup_printf (_("The step cannot be played: %s."), error != NULL ? error->message : player->failure);
   goal = elector_goal_format (&step->until, elector_simulation_get_state (player->simulation)->config);
-  limit = elector_format_duration (step->limit);
+  limit = elector_localize_decimals (elector_format_duration (step->limit));
   /* Translators: like "Waiting until an election starts", and a duration */
   return g_strdup_printf (_("%s: this does not happen within %s."), goal, limit);
 }

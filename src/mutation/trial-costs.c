@@ -292,7 +292,8 @@ static char *
 format_mean (guint cost, gint64 sum, guint n_runs)
 {
   if (costs[cost].applies != NULL)
-    return elector_format_duration ((sum / n_runs + ELECTOR_MSEC / 2) / ELECTOR_MSEC * ELECTOR_MSEC);
+    return elector_localize_decimals (
+        elector_format_duration ((sum / n_runs + ELECTOR_MSEC / 2) / ELECTOR_MSEC * ELECTOR_MSEC));
   return g_strdup_printf ("%.1f", (double) sum / n_runs);
 }
 

@@ -63,8 +63,8 @@ elector_equal_timers_apply (const ElectorEqualTimers *self, ElectorConfig *confi
 char *
 elector_equal_timers_format (const ElectorEqualTimers *self)
 {
-  g_autofree char *heartbeat = elector_format_range (&self->heartbeat);
-  g_autofree char *timeout = elector_format_range (&self->timeout);
+  g_autofree char *heartbeat = elector_localize_decimals (elector_format_range (&self->heartbeat));
+  g_autofree char *timeout = elector_localize_decimals (elector_format_range (&self->timeout));
 
   return g_strdup_printf (_ ("Equal timers: heartbeat %s, timeout %s."), heartbeat, timeout);
 }

@@ -456,7 +456,7 @@ elector_timeline_scene_format_tick (const ElectorTimelineScene *self, ElectorTim
     return g_strdup_printf ("%d s", seconds);
   if (self->tick_step % ELECTOR_MSEC == 0)
     return elector_format_seconds (time);
-  return g_strdup_printf ("%d.%06d s", seconds, usec);
+  return elector_localize_decimals (g_strdup_printf ("%d.%06d s", seconds, usec));
 }
 
 /* --- All of it --- */

@@ -5,6 +5,7 @@
 #include "base/units.h"
 
 #include <string.h>
+#include <locale.h>
 
 static void
 test_duration (void)
@@ -265,6 +266,34 @@ test_parse_clock (void)
     }
 }
 
+/* People read the decimal mark of their locale, and may type either; files keep the point. */
+static void
+test_decimal_comma (void)
+{
+  g_autofree char *range = NULL;
+
+  if (setlocale (LC_NUMERIC, "comma") == NULL)
+    {
+      g_test_skip ("localedef has not made the locale");
+      return;
+    }
+  for (ElectorTime time = 0; time < 100 * ELECTOR_SEC; time += 4682 * ELECTOR_MSEC)
+    {
+      g_autofree char *shown = elector_format_seconds (time + 999);
+      g_autofree char *stored = elector_format_duration (time);
+      ElectorTime read = -1;
+
+      g_assert_nonnull (strchr (shown, ','));
+      g_assert_null (strchr (stored, ','));
+      g_assert_true (elector_parse_clock (shown, &read, NULL) && read == time);
+      g_assert_true (elector_parse_clock (g_strdelimit (shown, ",", '.'), &read, NULL) && read == time);
+      g_assert_true (elector_parse_duration (stored, &read, NULL) && read == time);
+    }
+  range = elector_localize_decimals (elector_format_range (&(ElectorRange) { 1500 * ELECTOR_MSEC, 2250 * ELECTOR_MSEC }));
+  g_assert_cmpstr (range, ==, "1,5s..2,25s");
+  setlocale (LC_NUMERIC, "C");
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -275,6 +304,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/units/share", test_share);
   g_test_add_func ("/units/number", test_number);
   g_test_add_func ("/units/round-trip", test_round_trip);
+  g_test_add_func ("/units/decimal-comma", test_decimal_comma);
   g_test_add_func ("/units/clock", test_clock);
   g_test_add_func ("/units/parse-clock", test_parse_clock);
   return g_test_run ();

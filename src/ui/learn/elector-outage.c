@@ -164,7 +164,7 @@ format_settings (const ElectorConfig *config, const char *source)
 
   for (guint i = 0; i < config->protocol->n_parameters; i++)
     {
-      g_autofree char *range = elector_format_range (&config->parameters[i]);
+      g_autofree char *range = elector_localize_decimals (elector_format_range (&config->parameters[i]));
 
       g_string_append_printf (settings, "%s%s %s", i > 0 ? ", " : "", config->protocol->parameters[i].id, range);
     }

@@ -250,7 +250,7 @@ show_changes (ElectorInspector *self)
 static char *
 format_left (ElectorTime left)
 {
-  return elector_format_duration ((left + ELECTOR_MSEC - 1) / ELECTOR_MSEC * ELECTOR_MSEC);
+  return elector_localize_decimals (elector_format_duration ((left + ELECTOR_MSEC - 1) / ELECTOR_MSEC * ELECTOR_MSEC));
 }
 
 static void

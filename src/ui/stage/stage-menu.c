@@ -156,7 +156,7 @@ create_message_menu (const ElectorState *state, guint slot)
   fault.kind = ELECTOR_FAULT_MESSAGE_DELAY;
   for (gsize i = 0; i < G_N_ELEMENTS (delays); i++)
     {
-      g_autofree char *duration = elector_format_duration (delays[i]);
+      g_autofree char *duration = elector_localize_decimals (elector_format_duration (delays[i]));
       g_autofree char *label = g_strdup_printf (_("Delay It by %s"), duration);
 
       fault.delay.low = fault.delay.high = delays[i];
