@@ -94,11 +94,12 @@ dup_start_scenario (ElectorEditor *self)
                                         ELECTOR_STANDARD_SEED);
 }
 
-/* Starts protocol with its defaults, under the same faults and interventions, as the Setup window does. */
+/* Starts protocol from the beginning, with its defaults and under the faults of the scenario. */
 static void
 restart (ElectorEditor *self, const ElectorProtocol *protocol)
 {
   g_autoptr (ElectorScenario) before = dup_start_scenario (self), scenario = NULL;
+  gboolean has_work = elector_branches_have_work (elector_simulation_get_branches (self->simulation));
   ElectorScenarioParts parts;
 
   elector_scenario_parts_copy (&parts, before);
@@ -110,11 +111,10 @@ restart (ElectorEditor *self, const ElectorProtocol *protocol)
   g_clear_pointer (&parts.tag, g_free);
   scenario = elector_scenario_new (&parts);
   g_clear_pointer (&self->inputs, elector_rerun_unref);
-  if (suits_other_algorithms (self))
-    elector_simulation_repeat_in (self->simulation, scenario);
-  else
-    elector_simulation_set_scenario (self->simulation, scenario);
+  elector_simulation_set_scenario (self->simulation, scenario);
   elector_simulation_set_playing (self->simulation, TRUE);
+  if (has_work)
+    g_signal_emit_by_name (self, "restarted");
 }
 
 static ElectorRerun *
@@ -388,7 +388,7 @@ elector_editor_show_draft (ElectorEditor *self, ElectorDraft *draft, gboolean re
   g_signal_emit_by_name (self, "changed");
 }
 
-/* Runs a registered algorithm under the faults of the current run. */
+/* Runs a registered algorithm under the faults of the current scenario. */
 void
 elector_editor_choose (ElectorEditor *self, const ElectorProtocol *protocol)
 {
@@ -581,6 +581,7 @@ elector_editor_class_init (ElectorEditorClass *klass)
   g_signal_new ("replaced", type, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
   g_signal_new ("edited", type, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
   g_signal_new ("changed", type, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
+  g_signal_new ("restarted", type, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
   g_signal_new ("notice", type, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 1, G_TYPE_STRING);
   g_signal_new ("failed", type, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 1, G_TYPE_STRING);
 }

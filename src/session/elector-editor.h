@@ -26,6 +26,7 @@ G_DECLARE_FINAL_TYPE (ElectorEditor, elector_editor, ELECTOR, EDITOR, GObject)
  * "replaced" (): the text is another one, and elector_editor_set_text() is not the reason.
  * "edited" (): elector_editor_set_text() has changed the text.
  * "changed" (): anything else that the getters return may have changed.
+ * "restarted" (): another algorithm has started, and the user's interventions and branches are left to undo.
  * "notice" (string): something that the user should know.
  * "failed" (string): an error that is not about the program's text, or NULL when it is over. */
 ElectorEditor *elector_editor_new (ElectorSimulation *simulation, const char *folder);

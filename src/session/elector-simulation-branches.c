@@ -94,7 +94,8 @@ elector_simulation_intervene_together (ElectorSimulation *self, const ElectorFau
   return happened;
 }
 
-/* What a click on a node does: a node that is up crashes, one that is down recovers, a paused one resumes. */
+/* What a click on a node does: a node that is up crashes, one that is down recovers, a paused one resumes. A run
+ * that has not started then plays, because its first picture shows nothing of what the click has caused. */
 gboolean
 elector_simulation_toggle_crash (ElectorSimulation *self, ElectorNodeId node)
 {
@@ -104,9 +105,14 @@ elector_simulation_toggle_crash (ElectorSimulation *self, ElectorNodeId node)
     [ELECTOR_CONDITION_PAUSED] = ELECTOR_FAULT_RESUME,
   };
   ElectorFault fault = { .node = node };
+  gboolean starts = self->state.time == 0 && !elector_simulation_can_step_back (self) && !self->is_disposable;
 
   fault.kind = toggles[elector_state_get_node (&self->state, node)->status.condition];
-  return elector_simulation_intervene (self, &fault);
+  if (!elector_simulation_intervene (self, &fault))
+    return FALSE;
+  if (starts)
+    elector_simulation_set_playing (self->group != NULL ? self->group->pdata[0] : self, TRUE);
+  return TRUE;
 }
 
 /* Runs on to a cursor whose position is not known, or as far as patience allows. Returns the position. */

@@ -476,6 +476,12 @@ notice_cb (ElectorWindow *self, const char *text)
 }
 
 static void
+restarted_cb (ElectorWindow *self)
+{
+  elector_window_offer_undo (self, _ ("New run. Undo brings the old one back."), "win.undo-run");
+}
+
+static void
 failed_cb (ElectorWindow *self, const char *message)
 {
   g_autoptr (GError) error = message != NULL ? g_error_new_literal (G_IO_ERROR, G_IO_ERROR_FAILED, message) : NULL;
@@ -498,6 +504,7 @@ elector_window_follow_editor (ElectorWindow *self)
   g_signal_connect_object (editor, "replaced", G_CALLBACK (source_changed_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (editor, "edited", G_CALLBACK (source_changed_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (editor, "changed", G_CALLBACK (changed_cb), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (editor, "restarted", G_CALLBACK (restarted_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (editor, "notice", G_CALLBACK (notice_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (editor, "failed", G_CALLBACK (failed_cb), self, G_CONNECT_SWAPPED);
   changed_cb (self);

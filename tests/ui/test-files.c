@@ -7,6 +7,7 @@
 #include "session/elector-document.h"
 #include "ui/elector-window.h"
 #include "ui/simulate/elector-branch-row.h"
+#include "protocols/registry.h"
 #include "ui-fixture.h"
 
 #include <glib/gstdio.h>
@@ -149,6 +150,34 @@ has_one_branch (gpointer window)
   return elector_branches_get_n (get_branches (window)) == 1;
 }
 
+/* Every other algorithm starts at the start, and the window says how to get the old run back. After a reset, a click on
+ * a node lets the run play. */
+static void
+test_new_start (void)
+{
+  ElectorWindow *window = ui_fixture_open_window ();
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
+
+  elector_simulation_seek_time (simulation, 2 * ELECTOR_SEC);
+  elector_simulation_seek_time (simulation, ELECTOR_SEC);
+  elector_simulation_toggle_crash (simulation, 5);
+  g_assert_false (elector_simulation_get_playing (simulation));
+  for (guint i = 1; i < elector_registry_get_n_protocols (); i++)
+    {
+      gtk_widget_activate_action (GTK_WIDGET (window), "win.choose-algorithm", "s",
+                                  elector_registry_get_protocol (i)->id);
+      g_assert_cmpint (elector_simulation_get_time (simulation), ==, 0);
+      g_assert_false (elector_branches_have_work (get_branches (window)));
+      g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (window), "New run. Undo brings the old one back."));
+      ui_fixture_act (window, "win.undo-run");
+      g_assert_cmpuint (elector_branches_get_n (get_branches (window)), ==, 2);
+    }
+  ui_fixture_act (window, "win.reset");
+  elector_simulation_toggle_crash (simulation, 5);
+  g_assert_true (elector_simulation_get_playing (simulation));
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
 /* The tree: a click goes there, and branches can be renamed and deleted, and brought back. */
 static void
 test_tree (void)
@@ -165,6 +194,7 @@ test_tree (void)
   gtk_menu_button_popup (GTK_MENU_BUTTON (ui_fixture_find (button, GTK_TYPE_MENU_BUTTON)));
   ui_fixture_wait_until (has_rows, window);
   g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (window), "Node 5 crashes"));
+  g_assert_true (gtk_widget_is_focus (find_row (window, "Node 5 crashes")));
 
   row = find_row (window, "Original");
   gtk_test_accessible_assert_property (GTK_ACCESSIBLE (row), GTK_ACCESSIBLE_PROPERTY_LABEL,
@@ -426,6 +456,7 @@ main (int argc, char **argv)
   g_test_add_func ("/files/programme", test_programme);
   g_test_add_func ("/files/no-programme", test_no_programme);
   g_test_add_func ("/files/lesson-in-hall", test_lesson_in_hall);
+  g_test_add_func ("/files/new-start", test_new_start);
   g_test_add_func ("/files/tree", test_tree);
   g_test_add_func ("/files/experiment", test_experiment);
   g_test_add_func ("/files/lost", test_lost);

@@ -52,6 +52,21 @@ fill_list (ElectorBranchButton *self)
 }
 
 static void
+focus_current_row (ElectorBranchButton *self)
+{
+  if (gtk_list_box_get_selected_row (self->list) != NULL)
+    gtk_widget_grab_focus (GTK_WIDGET (gtk_list_box_get_selected_row (self->list)));
+}
+
+/* The popover has looked for something to focus before the list had its rows. */
+static void
+show_cb (ElectorBranchButton *self)
+{
+  fill_list (self);
+  focus_current_row (self);
+}
+
+static void
 elector_branch_button_update (ElectorView *view, ElectorSimulation *simulation)
 {
   ElectorBranchButton *self = ELECTOR_BRANCH_BUTTON (view);
@@ -60,8 +75,8 @@ elector_branch_button_update (ElectorView *view, ElectorSimulation *simulation)
   if (!self->stale || !gtk_widget_get_visible (GTK_WIDGET (self->popover)))
     return;
   fill_list (self);
-  if (had_focus && gtk_list_box_get_selected_row (self->list) != NULL)
-    gtk_widget_grab_focus (GTK_WIDGET (gtk_list_box_get_selected_row (self->list)));
+  if (had_focus)
+    focus_current_row (self);
 }
 
 static void
@@ -110,7 +125,7 @@ elector_branch_button_class_init (ElectorBranchButtonClass *klass)
   ELECTOR_VIEW_CLASS (klass)->changed = elector_branch_button_changed;
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-branch-button.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorBranchButton, button, count, popover, list);
-  ELECTOR_BIND_CALLBACKS (widget_class, fill_list, activated_cb);
+  ELECTOR_BIND_CALLBACKS (widget_class, show_cb, activated_cb);
 }
 
 void
