@@ -659,23 +659,31 @@ test_faults (void)
   lab_clear (&lab);
 }
 
-/* The sidebar names an algorithm that the page is about. */
+/* No experiment moves the list. An algorithm that the experiment is not about leads to a question. */
 static void
 test_sidebar (void)
 {
   Lab lab;
   GtkDropDown *algorithm;
   GtkListBox *experiments;
+  graphene_rect_t before, after;
 
   lab_init (&lab, 1200);
   algorithm = ui_fixture_get_child (lab.page, "algorithm");
   experiments = ui_fixture_get_child (lab.page, "experiments");
+  ui_fixture_wait_frame (lab.page);
+  g_assert_true (gtk_widget_compute_bounds (GTK_WIDGET (experiments), lab.page, &before));
+  for (int i = 0; gtk_list_box_get_row_at_index (experiments, i) != NULL; i++)
+    {
+      gtk_list_box_select_row (experiments, gtk_list_box_get_row_at_index (experiments, i));
+      ui_fixture_wait_frame (lab.page);
+      g_assert_true (gtk_widget_compute_bounds (GTK_WIDGET (experiments), lab.page, &after));
+      g_assert_true (graphene_rect_equal (&before, &after));
+    }
   gtk_list_box_select_row (experiments, gtk_list_box_get_row_at_index (experiments, 0));
-  g_assert_cmpstr (elector_registry_get_protocol (gtk_drop_down_get_selected (algorithm))->id, ==, "raft");
-  g_assert_nonnull (gtk_list_box_get_selected_row (experiments));
-  gtk_drop_down_set_selected (algorithm, 0);
+  gtk_drop_down_set_selected (algorithm, (guint) elector_registry_get_index (elector_registry_find_protocol ("ring")));
   g_assert_null (gtk_list_box_get_selected_row (experiments));
-  g_assert_nonnull (strstr (get_text (&lab, "title"), "ully"));
+  g_assert_nonnull (strstr (get_text (&lab, "title"), "ing"));
   lab_clear (&lab);
 }
 

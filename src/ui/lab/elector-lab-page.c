@@ -33,7 +33,6 @@ struct _ElectorLabPage
   const ElectorQuestion *asked; /* last, or NULL: another algorithm is asked the same */
   guint revision;               /* the newest in the registry when the algorithms were listed */
   const ElectorProtocol *listed; /* whose questions are listed, or NULL */
-  gboolean follows;              /* The algorithm is being set to that of an experiment. */
 };
 
 G_DEFINE_FINAL_TYPE (ElectorLabPage, elector_lab_page, ELECTOR_TYPE_VIEW)
@@ -64,26 +63,8 @@ ask (ElectorLabPage *self, const ElectorQuestion *question, int rule)
   show_view (self, self->question);
 }
 
-/* Makes the sidebar name one of the algorithms of the experiment that is shown. */
-static void
-follow_experiment (ElectorLabPage *self)
-{
-  guint32 protocols = elector_experiment_view_get_protocols (self->experiment);
-
-  if (protocols == 0 || (protocols & elector_registry_get_bit (get_protocol (self))) != 0)
-    return;
-  self->follows = TRUE;
-  gtk_drop_down_set_selected (self->algorithm, (guint) g_bit_nth_lsf (protocols, -1));
-  self->follows = FALSE;
-}
-
-static void
-follow_experiment_action (GtkWidget *widget, const char *name, GVariant *parameter)
-{
-  follow_experiment (ELECTOR_LAB_PAGE (widget));
-}
-
-/* Of both lists together one row is selected. */
+/* Of both lists together one row is selected. An experiment leaves the algorithm of the questions alone: another one has
+ * other questions, which would move the row that was just clicked. */
 static void
 experiment_selected_cb (ElectorLabPage *self, GtkListBoxRow *row)
 {
@@ -91,7 +72,6 @@ experiment_selected_cb (ElectorLabPage *self, GtkListBoxRow *row)
     return;
   gtk_list_box_unselect_all (self->questions);
   elector_experiment_view_select (self->experiment, (guint) gtk_list_box_row_get_index (row));
-  follow_experiment (self);
   show_view (self, self->experiment);
 }
 
@@ -304,7 +284,7 @@ algorithm_cb (ElectorLabPage *self)
 static void
 algorithm_chosen_cb (ElectorLabPage *self)
 {
-  if (!self->follows && gtk_list_box_get_selected_row (self->experiments) != NULL
+  if (gtk_list_box_get_selected_row (self->experiments) != NULL
       && (elector_experiment_view_get_protocols (self->experiment) & elector_registry_get_bit (get_protocol (self))) == 0)
     gtk_list_box_unselect_all (self->experiments);
   algorithm_cb (self);
@@ -354,8 +334,6 @@ map_cb (ElectorLabPage *self)
     gtk_drop_down_set_selected (self->algorithm, (guint) elector_registry_get_index (running));
   if (has_changed && row != NULL && gtk_list_box_row_is_selected (row))
     elector_experiment_view_select (self->experiment, (guint) gtk_list_box_row_get_index (row));
-  if (row != NULL && gtk_list_box_row_is_selected (row))
-    follow_experiment (self);
   if (self->listed != get_protocol (self))
     algorithm_cb (self);
 }
@@ -389,7 +367,6 @@ elector_lab_page_class_init (ElectorLabPageClass *klass)
                 ELECTOR_TYPE_SCENARIO, G_TYPE_INT64, G_TYPE_BOOLEAN);
   gtk_widget_class_install_action (widget_class, "lab.ask", "(ui)", ask_action);
   gtk_widget_class_install_action (widget_class, "lab.show-experiment", NULL, show_experiment_action);
-  gtk_widget_class_install_action (widget_class, "lab.follow-experiment", NULL, follow_experiment_action);
   ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_EXPERIMENT_VIEW, ELECTOR_TYPE_QUESTION_VIEW);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-lab-page.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorLabPage, leaflet, list, content, experiments, algorithm, questions,

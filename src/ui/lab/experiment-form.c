@@ -20,12 +20,6 @@ is_fit (const ElectorExperiment *file, guint32 protocol)
   return elector_experiment_set_protocols (experiment, protocol, NULL);
 }
 
-static void
-toggled_cb (GtkWidget *check)
-{
-  gtk_widget_activate_action (check, "lab.follow-experiment", NULL);
-}
-
 /* Makes a choice of algorithms, which is shown if there is one. A file's own are chosen, and others offered. */
 void
 elector_algorithms_show (GtkWidget *algorithms, const ElectorExperiment *experiment)
@@ -46,7 +40,6 @@ elector_algorithms_show (GtkWidget *algorithms, const ElectorExperiment *experim
 
         g_object_set_data (G_OBJECT (check), "protocol", GUINT_TO_POINTER (1u << i));
         gtk_check_button_set_active (GTK_CHECK_BUTTON (check), (own >> i & 1) != 0);
-        g_signal_connect (check, "toggled", G_CALLBACK (toggled_cb), NULL);
         gtk_widget_set_parent (check, algorithms);
       }
   gtk_widget_set_visible (algorithms, gtk_widget_get_first_child (algorithms)
@@ -131,7 +124,7 @@ elector_experiment_describe (const ElectorExperiment *experiment)
     }
   if (sweep->crashes)
     {
-      g_autofree char *crash = elector_format_range (&sweep->crash);
+      g_autofree char *crash = elector_localize_decimals (elector_format_range (&sweep->crash));
 
       /* Translators: a time, or two with two dots between them */
       g_string_append_printf (text, _(" · the leader crashes: %s"), crash);
