@@ -29,6 +29,11 @@
       <summary>Guided pace</summary>
       <description>Speed of guided playback: 2 is twice the normal pace. At 0, the run plays at the constant playback speed.</description>
     </key>
+    <key name="force-screen-reader-mode" type="b">
+      <default>false</default>
+      <summary>Whether screen reader mode is forced on</summary>
+      <description>If true, the window behaves as if a screen reader were on, even if it finds none.</description>
+    </key>
     <key name="pause-at-key-events" type="mb">
       <default>nothing</default>
       <summary>Whether playback pauses at each key event</summary>

@@ -421,11 +421,9 @@ static gboolean
 focus_learn_links (ElectorWindow *self)
 {
   GtkWidget *page = adw_view_stack_get_visible_child (self->pages);
-  GtkWidget *child = ADW_IS_BIN (page) ? adw_bin_get_child (ADW_BIN (page)) : NULL;
 
-  if (GTK_IS_STACK (child))
-    child = gtk_stack_get_visible_child (GTK_STACK (child));
-  return child != NULL && gtk_widget_activate_action (child, "learn.focus-links", NULL);
+  return GTK_IS_STACK (page)
+         && gtk_widget_activate_action (gtk_stack_get_visible_child (GTK_STACK (page)), "learn.focus-links", NULL);
 }
 
 /* A listener hears the name of the page. On Learn, only the Back button returns to where the focus was. */
@@ -549,10 +547,10 @@ page_cb (ElectorWindow *self)
 {
   GtkWidget *page = adw_view_stack_get_visible_child (self->pages);
 
-  if (ADW_IS_BIN (page) && adw_bin_get_child (ADW_BIN (page)) == NULL)
-    adw_bin_set_child (ADW_BIN (page), g_object_new (ELECTOR_TYPE_LEARN_PAGE, NULL));
+  if (GTK_IS_STACK (page) && gtk_widget_get_first_child (page) == NULL)
+    gtk_stack_add_named (GTK_STACK (page), g_object_new (ELECTOR_TYPE_LEARN_PAGE, NULL), "learn");
   if (self->simulation != NULL)
-    hold_run (self, ADW_IS_BIN (page) && ELECTOR_IS_LEARN_PAGE (adw_bin_get_child (ADW_BIN (page))));
+    hold_run (self, GTK_IS_STACK (page));
   if (page == GTK_WIDGET (self->lab))
     elector_lab_page_answer (self->lab);
   gtk_label_set_label (self->page_label, adw_view_stack_page_get_title (adw_view_stack_get_page (self->pages, page)));
@@ -773,17 +771,19 @@ elector_window_set_accelerators (GtkApplication *application)
     gtk_application_set_accels_for_action (application, accelerators[i].action, accelerators[i].keys);
 }
 
-/* What is shown, for menus and keys. */
+/* The settings that menus and keys change, by actions of the same names. */
+static const char *const settings_actions[] = { "show-timeline", "show-inspector", "use-writing-layout",
+                                                "force-screen-reader-mode" };
+
 static void
 add_settings_actions (ElectorWindow *self)
 {
-  g_autoptr (GAction) timeline = g_settings_create_action (self->settings, "show-timeline");
-  g_autoptr (GAction) writing = g_settings_create_action (self->settings, "use-writing-layout");
-  g_autoptr (GAction) inspector = g_settings_create_action (self->settings, "show-inspector");
+  for (gsize i = 0; i < G_N_ELEMENTS (settings_actions); i++)
+    {
+      g_autoptr (GAction) action = g_settings_create_action (self->settings, settings_actions[i]);
 
-  g_action_map_add_action (G_ACTION_MAP (self), timeline);
-  g_action_map_add_action (G_ACTION_MAP (self), inspector);
-  g_action_map_add_action (G_ACTION_MAP (self), writing);
+      g_action_map_add_action (G_ACTION_MAP (self), action);
+    }
 }
 
 static gboolean
@@ -814,9 +814,8 @@ elector_window_dispose (GObject *object)
 
   release_run (self);
   /* GTK 4.8 tells a window of changed actions that is gone, if a file chooser or a dialog keeps its actions. */
-  g_action_map_remove_action (G_ACTION_MAP (self), "show-timeline");
-  g_action_map_remove_action (G_ACTION_MAP (self), "show-inspector");
-  g_action_map_remove_action (G_ACTION_MAP (self), "use-writing-layout");
+  for (gsize i = 0; i < G_N_ELEMENTS (settings_actions); i++)
+    g_action_map_remove_action (G_ACTION_MAP (self), settings_actions[i]);
   if (self->simulate != NULL)
     elector_view_set_simulation (self->simulate, NULL);
   if (self->lab != NULL)

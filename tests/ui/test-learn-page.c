@@ -339,6 +339,31 @@ test_other_run (void)
   ui_fixture_close (GTK_WINDOW (window));
 }
 
+/* After a textbook exercise, the page is where it was, and its buttons work. */
+static void
+test_back_from_exercise (void)
+{
+  ElectorWindow *window;
+  GtkWidget *page = open_page (&window);
+
+  scroll_to (page, 900);
+  ui_fixture_act (window, "win.show-exercise");
+  ui_fixture_wait_frame (GTK_WIDGET (window));
+  ui_fixture_act (window, "win.close-exercise");
+  ui_fixture_wait_frame (page);
+  ui_fixture_wait_frame (page);
+  g_assert_cmpint ((int) gtk_adjustment_get_value (get_adjustment (page)), ==, 900);
+  for (GtkWidget *link = gtk_widget_get_first_child (ui_fixture_get_child (page, "links")); link != NULL;
+       link = gtk_widget_get_next_sibling (link))
+    {
+      scroll_to (page, 0);
+      g_assert_true (gtk_widget_is_sensitive (link));
+      g_signal_emit_by_name (link, "clicked");
+      g_assert_cmpfloat (gtk_adjustment_get_value (get_adjustment (page)), >, 0);
+    }
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
 /* A run with one click is replaced without a word, and undo still brings it back. */
 static void
 test_casual_run (void)
@@ -570,6 +595,7 @@ main (int argc, char **argv)
   g_test_add_func ("/learn/no-frames", test_no_frames);
   g_test_add_func ("/learn/animations-off", test_animations_off);
   g_test_add_func ("/learn/other-run", test_other_run);
+  g_test_add_func ("/learn/back-from-exercise", test_back_from_exercise);
   g_test_add_func ("/learn/card", test_card);
   g_test_add_func ("/learn/casual-run", test_casual_run);
   g_test_add_func ("/learn/reasons", test_reasons);

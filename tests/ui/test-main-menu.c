@@ -8,7 +8,7 @@
 #include "ui/widgets/helpers.h"
 #include "ui/window-recent.h"
 
-#define MAX_ITEMS 12
+#define MAX_ITEMS 14
 
 /* What a screen of 768 pixels leaves below a desktop's panel and the header bar. */
 #define MAX_HEIGHT 640
@@ -22,7 +22,7 @@ typedef enum
   NODE_MENU,
 } Place;
 
-/* The main menu of release 1.0.0. */
+/* Open, and the main menu of release 1.0.0. */
 static const struct
 {
   const char *action;
@@ -36,6 +36,7 @@ static const struct
   { "win.save-algorithm", SIMULATE, "<Ctrl>s", "win.save" },
   { "win.save-algorithm-as", SIMULATE, "<Ctrl><Shift>s", "win.save-as" },
   { "win.diagnose-logs", LEARN },
+  { "win.open", MAIN_MENU, "<Ctrl>o" },
   { "win.open-recent", MAIN_MENU },
   { "win.save-run", MAIN_MENU, "<Ctrl>s", "win.save" },
   { "win.save-run-as", MAIN_MENU, "<Ctrl><Shift>s", "win.save-as" },
