@@ -56,15 +56,15 @@ elector_compat_choose_file (GtkWindow *parent, gboolean save, const char *title,
   gtk_native_dialog_show (GTK_NATIVE_DIALOG (dialog));
 }
 
-/* Has a screen reader announce a text. Returns FALSE where that cannot be relied on: before GTK 4.14, and on the
- * accessibility bus, where old versions of Orca ignore it. */
+/* Has a screen reader announce a text. Returns FALSE before GTK 4.14, and on the accessibility bus unless a client
+ * there listens to announcements. */
 gboolean
-elector_compat_announce (GtkAccessible *accessible, const char *text)
+elector_compat_announce (GtkAccessible *accessible, const char *text, gboolean has_listener)
 {
 #if GTK_CHECK_VERSION(4, 14, 0)
   const char *display = G_OBJECT_TYPE_NAME (gdk_display_get_default ());
 
-  if (!g_str_equal (display, "GdkX11Display") && !g_str_equal (display, "GdkWaylandDisplay"))
+  if (has_listener || (!g_str_equal (display, "GdkX11Display") && !g_str_equal (display, "GdkWaylandDisplay")))
     {
       G_GNUC_BEGIN_IGNORE_DEPRECATIONS
       gtk_accessible_announce (accessible, text, GTK_ACCESSIBLE_ANNOUNCEMENT_PRIORITY_MEDIUM);
@@ -83,6 +83,13 @@ elector_compat_get_text (gpointer accessible, GtkAccessibleProperty property)
   if (!gtk_test_accessible_has_property (accessible, property))
     return NULL;
   return gtk_test_accessible_check_property (accessible, property, "\x01");
+}
+
+/* No version of GTK has a getter for relations either. */
+gboolean
+elector_compat_has_relation (gpointer accessible, GtkAccessibleRelation relation)
+{
+  return gtk_test_accessible_has_relation (accessible, relation);
 }
 
 /* GTK 4.22 lists the links in a label as its children, but gives them no names. */
@@ -240,7 +247,8 @@ expander_mapped_cb (GSignalInvocationHint *hint, guint n_values, const GValue *v
 }
 
 /* GTK 4.8 leaves a surface connected to its window: if that closes while it is resized, the surface asks a window that
- * is gone for its size. It also goes on waiting to show a tooltip in a popover that has lost its surface. */
+ * is gone for its size. It also goes on waiting to show a tooltip in a popover that has lost its surface.
+ * GTK 4.18 does neither. */
 static gboolean
 unrealized_cb (GSignalInvocationHint *hint, guint n_values, const GValue *values, gpointer user_data)
 {
@@ -314,16 +322,19 @@ interface_cb (gpointer user_data, gpointer interface)
     }
 }
 
-/* Mends widgets of GTK in all windows. Call this once, before any popover opens. */
+/* Mends widgets of GTK in all windows. Call this once, before any popover opens. A workaround without a version check
+ * is for code that GTK 4.18 still has, or whose fix is not known. */
 void
 elector_compat_mend_widgets (void)
 {
   g_type_class_ref (GDK_TYPE_SURFACE); /* This creates its signals. */
   g_signal_add_emission_hook (g_signal_lookup ("event", GDK_TYPE_SURFACE), 0, surface_event_cb, NULL, NULL);
-  g_signal_add_emission_hook (g_signal_lookup ("map", GTK_TYPE_WIDGET), 0, mapped_cb, NULL, NULL);
   g_signal_add_emission_hook (g_signal_lookup ("map", GTK_TYPE_WIDGET), 0, guard_mapped_cb, NULL, NULL);
   g_signal_add_emission_hook (g_signal_lookup ("map", GTK_TYPE_WIDGET), 0, expander_mapped_cb, NULL, NULL);
-  g_signal_add_emission_hook (g_signal_lookup ("unrealize", GTK_TYPE_WIDGET), 0, unrealized_cb, NULL, NULL);
+  if (gtk_get_minor_version () > 8)
+    g_signal_add_emission_hook (g_signal_lookup ("map", GTK_TYPE_WIDGET), 0, mapped_cb, NULL, NULL);
+  if (gtk_get_minor_version () < 18)
+    g_signal_add_emission_hook (g_signal_lookup ("unrealize", GTK_TYPE_WIDGET), 0, unrealized_cb, NULL, NULL);
   if (gtk_get_minor_version () <= 18)
     g_type_add_interface_check (NULL, interface_cb);
 }

@@ -12,7 +12,8 @@ typedef void (*ElectorFileChosen) (GFile *file, gpointer user_data);
 void elector_compat_choose_file (GtkWindow *parent, gboolean save, const char *title, const char *suggested_name,
                                  GtkFileFilter *filter, ElectorFileChosen callback, gpointer user_data);
 
-gboolean elector_compat_announce (GtkAccessible *accessible, const char *text);
+gboolean elector_compat_announce (GtkAccessible *accessible, const char *text, gboolean has_listener);
+gboolean elector_compat_has_relation (gpointer accessible, GtkAccessibleRelation relation);
 char *elector_compat_get_text (gpointer accessible, GtkAccessibleProperty property);
 void elector_compat_name_links (GtkLabel *label);
 void elector_compat_mend_widgets (void);

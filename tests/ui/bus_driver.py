@@ -34,11 +34,16 @@ def main():
     return command.run_tests(sys.argv[2:])
 
 
+def list_children(accessible):
+    """Iterating over an accessible would ask the program for the number of children again before each one."""
+    children = (accessible.getChildAtIndex(i) for i in range(accessible.childCount))
+    return (child for child in children if child is not None)
+
+
 def walk(accessible):
     yield accessible
-    for child in accessible:
-        if child is not None:
-            yield from walk(child)
+    for child in list_children(accessible):
+        yield from walk(child)
 
 
 class Program:

@@ -7,30 +7,57 @@
 import os
 import re
 import shutil
+import subprocess
 import sys
 import tempfile
+import threading
+import time
 import unittest
 from unittest import mock
 
-from bus_driver import BUTTON_ROLES, ITEM_ROLES, PATIENCE_S, TESTS, GLib, Hands, Program, main, pyatspi
+from bus_driver import BUTTON_ROLES, ITEM_ROLES, PATIENCE_S, TESTS, GLib, Hands, Program, list_children, main, pyatspi
 from gi.repository import Gio
 
 
-def set_screen_reader(is_on):
-    """Tells programs what a desktop tells them when it starts or ends its screen reader."""
-    Gio.bus_get_sync(Gio.BusType.SESSION).call_sync(
-        'org.a11y.Bus', '/org/a11y/bus', 'org.freedesktop.DBus.Properties', 'Set',
-        GLib.Variant('(ssv)', ('org.a11y.Status', 'ScreenReaderEnabled', GLib.Variant('b', is_on))),
-        None, Gio.DBusCallFlags.NONE, 1000 * PATIENCE_S)
+class NewSession:
+    """A session bus on which org.a11y.Status is that of at-spi2-core 2.61, without ScreenReaderEnabled."""
+
+    INTERFACES = """<node>
+        <interface name="org.a11y.Bus"><method name="GetAddress"><arg type="s" direction="out"/></method></interface>
+        <interface name="org.a11y.Status"><property name="IsEnabled" type="b" access="read"/></interface></node>"""
+
+    def __init__(self):
+        reply = Gio.bus_get_sync(Gio.BusType.SESSION).call_sync(
+            'org.a11y.Bus', '/org/a11y/bus', 'org.a11y.Bus', 'GetAddress', None, None, 0, 1000 * PATIENCE_S)
+        self.daemon = subprocess.Popen(['dbus-daemon', '--session', '--nofork', '--nosyslog', '--print-address'],
+                                       stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True)
+        self.address = self.daemon.stdout.readline().strip()
+        context = GLib.MainContext()
+        context.push_thread_default()
+        flags = Gio.DBusConnectionFlags.AUTHENTICATION_CLIENT | Gio.DBusConnectionFlags.MESSAGE_BUS_CONNECTION
+        self.bus = Gio.DBusConnection.new_for_address_sync(self.address, flags)
+        for interface in Gio.DBusNodeInfo.new_for_xml(self.INTERFACES).interfaces:
+            self.bus.register_object('/org/a11y/bus', interface, lambda *args: args[-1].return_value(reply),
+                                     lambda *args: GLib.Variant('b', True))
+        context.pop_thread_default()
+        self.bus.call_sync('org.freedesktop.DBus', '/', 'org.freedesktop.DBus', 'RequestName',
+                           GLib.Variant('(su)', ('org.a11y.Bus', 0)), None, 0, 1000 * PATIENCE_S)
+        self.loop = GLib.MainLoop(context)
+        threading.Thread(target=self.loop.run, daemon=True).start()
+
+    def end(self):
+        self.loop.quit()
+        self.daemon.terminate()
+        self.daemon.communicate()
 
 
 class Listener:
-    """What Orca speaks by itself: a new description of the object that has the focus."""
+    """What Orca speaks by itself: announcements, and the description of the object that has the focus."""
 
-    KINDS = ('object:state-changed:focused', 'object:property-change:accessible-description')
+    KINDS = ('object:state-changed:focused', 'object:property-change:accessible-description', 'object:announcement')
 
-    def __init__(self, program):
-        self.program = program
+    def __init__(self):
+        self.program = None
         self.focus = None
         self.heard = []
         pyatspi.Registry.registerEventListener(self.note, *self.KINDS)
@@ -38,7 +65,9 @@ class Listener:
     def note(self, event):
         if event.type == self.KINDS[0] and event.detail1:
             self.focus = event.source
-        elif event.type == self.KINDS[1] and event.source == self.focus:
+            self.focus.clear_cache()
+            self.heard.append(self.focus.description)
+        elif event.type == self.KINDS[2] or (event.type == self.KINDS[1] and event.source == self.focus):
             self.heard.append(event.any_data)
 
     def has_heard(self, part):
@@ -79,6 +108,20 @@ judge=winner > 0
 because=nothing fails.
 """
 
+TASK = """\
+[elector]
+version=1
+title=A task
+[lesson]
+[step 1]
+text=Node 5 leads.
+[step 2]
+text=Now it fails.
+task=Click node 5 to crash it.
+wait=crash 5
+until=after 1s
+"""
+
 
 def has_size(accessible):
     """GTK 4.8 also lists the pages that were never shown, whose widgets have no size yet."""
@@ -113,9 +156,10 @@ class Survey:
         if (role in BUTTON_ROLES and parent_role in (*BUTTON_ROLES, 'combo box') and has_size(accessible)
                 and accessible.getState().contains(pyatspi.STATE_SENSITIVE)):
             self.openers.append(accessible)
-        for child in accessible:
-            if child is not None:
-                self.visit(child, role, f'{path} > {name}'[-90:] if is_named else path)
+        if role == 'scroll pane' and not has_size(accessible):
+            return
+        for child in list_children(accessible):
+            self.visit(child, role, f'{path} > {name}'[-90:] if is_named else path)
 
 
 def data_path(*names):
@@ -131,11 +175,18 @@ class WithoutSight(unittest.TestCase):
         self.window = self.program.wait_for_frame()
         self.opened = []
 
+    def listen(self):
+        listener = Listener()
+        listener.program = getattr(self, 'program', None)
+        self.addCleanup(listener.end)
+        return listener
+
     def start_at_rest(self, *args):
         """With a screen reader nothing plays for long, so the program answers each query without a frame's delay."""
-        self.addCleanup(set_screen_reader, False)
-        set_screen_reader(True)
+        listener = self.listen()
         self.start(*args)
+        listener.program = self.program
+        return listener
 
     def survey(self, root=None):
         return self.program.wait(lambda: Survey(root or self.window))
@@ -243,6 +294,7 @@ class WithoutSight(unittest.TestCase):
     def test_names_in_learn(self):
         self.leave_simulate()
         self.hands.press('alt+1')
+        self.program.activate('Pause Animation')
         self.check_page('Bully election')
 
     def test_names_in_exercise(self):
@@ -270,12 +322,12 @@ class WithoutSight(unittest.TestCase):
         self.check_page('Open Folder')
 
     def test_key_events_are_spoken(self):
-        self.start()
+        session = NewSession()
+        self.addCleanup(session.end)
+        with mock.patch.dict(os.environ, DBUS_SESSION_BUS_ADDRESS=session.address):
+            self.start()
         self.program.wait_for('Node 5 is in charge')
-        listener = Listener(self.program)
-        self.addCleanup(listener.end)
-        self.addCleanup(set_screen_reader, False)
-        set_screen_reader(True)
+        listener = self.listen()
         listener.wait_for('F2 says where things stand')
         self.program.activate('Node 5, Leader')
         listener.wait_for('Node 5, the leader, crashes. Nobody is in charge.')
@@ -287,9 +339,22 @@ class WithoutSight(unittest.TestCase):
             n_heard = len(listener.heard)
             self.hands.press('Page_Down')
             self.program.wait(lambda: listener.has_heard('') and len(listener.heard) > n_heard)
+        listener.wait_for('The cluster works.')
+        self.assertFalse(listener.has_heard('Click'))
+        listener.heard.clear()
         self.hands.press('F2')
         listener.wait_for('Node 4 leads.')
-        self.assertFalse(listener.has_heard('Click'))
+        self.assertTrue(listener.has_heard('The cluster works.'))
+
+    def test_lagging_reader_hears_a_step_once(self):
+        listener = self.start_at_rest(self.make_file('task.lesson', TASK))
+        listener.wait_for('F2 says where things stand')
+        self.hands.press('Return')
+        time.sleep(2.5)  # The listener handles no event meanwhile.
+        listener.wait_for('Now it fails.')
+        self.hands.press('ctrl+F2')
+        self.program.wait(lambda: listener.has_heard('') and 'F2 says' in listener.heard[-1])
+        self.assertEqual(' '.join(listener.heard).count('Now it fails.'), 1)
 
 
 if __name__ == '__main__':

@@ -7,6 +7,7 @@
 #include "run/elector-listing.h"
 #include "ui/widgets/elector-view.h"
 #include "ui/widgets/helpers.h"
+#include "ui/widgets/speech.h"
 #include "ui/widgets/template.h"
 
 #include <glib/gi18n-lib.h>
@@ -119,6 +120,7 @@ time_cb (ElectorGoPopover *self)
   if (!elector_parse_clock (gtk_editable_get_text (GTK_EDITABLE (self->time)), &time, &error))
     {
       elector_label_tell (self->error, error->message);
+      elector_speech_say (self, error->message);
       gtk_widget_add_css_class (GTK_WIDGET (self->time), "error");
       gtk_widget_grab_focus (GTK_WIDGET (self->time));
       return;

@@ -8,6 +8,7 @@
 #include "protocols/registry.h"
 #include "session/fault-tools.h"
 #include "ui/widgets/helpers.h"
+#include "ui/widgets/speech.h"
 #include "ui/widgets/template.h"
 
 #include <glib/gi18n.h>
@@ -123,6 +124,7 @@ refuse (ElectorSetupWindow *self, gpointer row, const GError *error)
     label = self->given_error;
   mark_entry (row, FALSE);
   elector_label_tell (label, text);
+  elector_speech_say (self, text);
 }
 
 /* As many nodes as before are renamed, and keep their faults. Another number starts without faults. */

@@ -57,6 +57,7 @@ struct _ElectorStage
   ElectorPoint *to;     /* and to */
   ElectorNarrator narrator;
   ElectorNarration narration;
+  gboolean hurries;           /* see update_waits() */
   gboolean is_waiting_wanted; /* by the user */
   guint n_prompts;
   gboolean is_tabbing; /* Tab is moving the focus */
@@ -382,13 +383,21 @@ waits (ElectorStage *self)
   return self->narration == ELECTOR_NARRATION_ALWAYS && self->step_focus == NULL && self->is_waiting_wanted;
 }
 
+/* The guided pace leaves time to read each caption. A listener has had that time in the pause, and would only hear
+ * silence, so the run plays in real time up to the next key event. A lesson sets its own speed. */
 static void
 update_waits (ElectorStage *self)
 {
+  gboolean hurries;
+
   self->is_waiting_wanted = elector_speech_waits ();
   self->narrator.looks_ahead = elector_speech_is_active ();
+  hurries = waits (self) && elector_speech_is_active ();
   if (self->simulation != NULL)
     elector_simulation_set_waits (self->simulation, waits (self));
+  if (self->simulation != NULL && self->step_focus == NULL && (hurries || self->hurries))
+    elector_simulation_set_guided_speed (self->simulation, hurries ? 1 : 0);
+  self->hurries = hurries;
 }
 
 /* Of stages beside each other, a text says which one it is about. */

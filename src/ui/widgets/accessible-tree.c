@@ -113,17 +113,11 @@ get_purpose (GtkWidget *widget)
   return g_strdup (gtk_widget_get_tooltip_text (widget));
 }
 
-static gboolean
-has_relation (GtkWidget *widget, GtkAccessibleRelation relation)
-{
-  return gtk_test_accessible_has_relation (GTK_ACCESSIBLE (widget), relation);
-}
-
 /* GTK 4.8 would append the labels that a widget is related to, so that its name is spoken twice. */
 static void
 drop_labels (GtkWidget *widget)
 {
-  if (has_relation (widget, GTK_ACCESSIBLE_RELATION_LABELLED_BY))
+  if (elector_compat_has_relation (widget, GTK_ACCESSIBLE_RELATION_LABELLED_BY))
     gtk_accessible_reset_relation (GTK_ACCESSIBLE (widget), GTK_ACCESSIBLE_RELATION_LABELLED_BY);
 }
 
@@ -209,8 +203,8 @@ name_control (GtkWidget *widget)
   /* A control may have a label beside it, or have divided its content into a name and a description. A row as a label
    * yields no name in GTK 4.8. */
   has_label = !GTK_IS_BUTTON (widget) && !ADW_IS_PREFERENCES_ROW (find_control (widget));
-  if (has_relation (widget, GTK_ACCESSIBLE_RELATION_LABELLED_BY)
-      && (content->len == 0 ? has_label : has_relation (widget, GTK_ACCESSIBLE_RELATION_DESCRIBED_BY)))
+  if (elector_compat_has_relation (widget, GTK_ACCESSIBLE_RELATION_LABELLED_BY)
+      && (content->len == 0 ? has_label : elector_compat_has_relation (widget, GTK_ACCESSIBLE_RELATION_DESCRIBED_BY)))
     return;
   name = content->len > 0 ? g_strdup (content->str) : get_purpose (widget);
   give_name (widget, name);
@@ -229,7 +223,7 @@ name_group (GtkWidget *widget)
   /* The list of a group is labelled by its title, even by an empty one. */
   if (group != NULL && *adw_preferences_group_get_title (ADW_PREFERENCES_GROUP (group)) == '\0')
     drop_labels (widget);
-  if (name != NULL || has_relation (widget, GTK_ACCESSIBLE_RELATION_LABELLED_BY))
+  if (name != NULL || elector_compat_has_relation (widget, GTK_ACCESSIBLE_RELATION_LABELLED_BY))
     return;
   if (opener != NULL)
     name = elector_compat_get_text (opener, GTK_ACCESSIBLE_PROPERTY_LABEL);

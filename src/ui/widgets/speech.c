@@ -12,6 +12,10 @@
 #define DELAY_MSEC 60
 #define FOCUS_DELAY_MSEC 1200
 
+/* How long a message waits for a screen reader that does not answer. */
+#define PING_MSEC 10000
+
+#define FORCE_KEY "force-screen-reader-mode"
 #define WAITS_KEY "pause-at-key-events"
 #define VOICE_KEY "elector-voice"
 
@@ -25,29 +29,152 @@ struct _ElectorSpeech
 {
   GObject parent_instance;
 
-  GDBusProxy *status; /* or NULL */
-  gboolean is_known;  /* the desktop has answered, or cannot be asked */
+  GDBusProxy *status;   /* on the session bus, or NULL */
+  GDBusProxy *registry; /* on the accessibility bus, or NULL */
+  gboolean is_connecting;
+  gboolean is_known; /* the desktop has answered, or cannot be asked */
   gboolean is_active;
+
+  char *reader; /* the screen reader's name on the accessibility bus, or NULL */
+  gboolean hears_announcements;
+  guint n_pings;      /* that it has yet to answer */
+  gint64 answer_time; /* of the last ping */
 };
 
 G_DEFINE_FINAL_TYPE (ElectorSpeech, elector_speech, G_TYPE_OBJECT)
 
 /* --- Whether a screen reader runs --- */
 
+/* The registry of the accessibility bus knows which events each client listens to. A client that listens to
+ * announcements or to new descriptions presents text to the user, so it is a screen reader. The property IsEnabled
+ * would not do: any listener sets it, such as a magnifier, and before at-spi2-core 2.61 nothing resets it.
+ * ScreenReaderEnabled counts as well, where it still exists, because a sandbox may hide the registry. */
+
 static void
-status_changed_cb (ElectorSpeech *self)
+update_active (ElectorSpeech *self)
 {
   g_autoptr (GVariant) value =
       self->status != NULL ? g_dbus_proxy_get_cached_property (self->status, "ScreenReaderEnabled") : NULL;
   gboolean is_active =
-      value != NULL && g_variant_is_of_type (value, G_VARIANT_TYPE_BOOLEAN) && g_variant_get_boolean (value);
+      self->reader != NULL || g_settings_get_boolean (elector_settings_get (), FORCE_KEY)
+      || (value != NULL && g_variant_is_of_type (value, G_VARIANT_TYPE_BOOLEAN) && g_variant_get_boolean (value));
 
-  if (self->is_known && self->is_active == is_active)
+  if (self->is_active == is_active && (self->is_known || self->is_connecting))
     return;
-  self->is_known = TRUE;
+  self->is_known |= !self->is_connecting;
   self->is_active = is_active;
   g_object_notify (G_OBJECT (self), "active");
   g_object_notify (G_OBJECT (self), "waits");
+}
+
+/* Any step of connecting may fail, which only means that no screen reader is found. */
+static void
+end_connecting (ElectorSpeech *self)
+{
+  self->is_connecting = FALSE;
+  update_active (self);
+}
+
+static void
+listeners_cb (GObject *source, GAsyncResult *result, gpointer user_data)
+{
+  ElectorSpeech *self = user_data;
+  g_autoptr (GVariant) reply = g_dbus_proxy_call_finish (G_DBUS_PROXY (source), result, NULL);
+  g_autoptr (GVariantIter) listeners = NULL;
+  const char *client = NULL;
+  const char *event = NULL;
+
+  g_clear_pointer (&self->reader, g_free);
+  self->hears_announcements = FALSE;
+  if (reply != NULL && g_variant_is_of_type (reply, G_VARIANT_TYPE ("(a(ss))")))
+    g_variant_get (reply, "(a(ss))", &listeners);
+  while (listeners != NULL && g_variant_iter_next (listeners, "(&s&s)", &client, &event))
+    {
+      gboolean is_announcement = g_str_has_prefix (event, "Object:Announcement");
+
+      self->hears_announcements |= is_announcement;
+      if (self->reader == NULL && g_dbus_is_name (client)
+          && (is_announcement || g_str_equal (event, "Object:PropertyChange:AccessibleDescription")))
+        self->reader = g_strdup (client);
+    }
+  end_connecting (self);
+}
+
+static void
+ask_for_listeners (ElectorSpeech *self)
+{
+  g_dbus_proxy_call (self->registry, "GetRegisteredEvents", NULL, G_DBUS_CALL_FLAGS_NO_AUTO_START, -1, NULL,
+                     listeners_cb, self);
+}
+
+static void
+registry_cb (GObject *source, GAsyncResult *result, gpointer user_data)
+{
+  ElectorSpeech *self = user_data;
+
+  self->registry = g_dbus_proxy_new_finish (result, NULL);
+  if (self->registry == NULL)
+    {
+      end_connecting (self);
+      return;
+    }
+  g_signal_connect_swapped (self->registry, "g-signal", G_CALLBACK (ask_for_listeners), self);
+  g_signal_connect_swapped (self->registry, "notify::g-name-owner", G_CALLBACK (ask_for_listeners), self);
+  ask_for_listeners (self);
+}
+
+static void
+connection_cb (GObject *source, GAsyncResult *result, gpointer user_data)
+{
+  g_autoptr (GDBusConnection) bus = g_dbus_connection_new_for_address_finish (result, NULL);
+
+  if (bus == NULL)
+    end_connecting (user_data);
+  else
+    g_dbus_proxy_new (bus, G_DBUS_PROXY_FLAGS_DO_NOT_AUTO_START | G_DBUS_PROXY_FLAGS_DO_NOT_LOAD_PROPERTIES, NULL,
+                      "org.a11y.atspi.Registry", "/org/a11y/atspi/registry", "org.a11y.atspi.Registry", NULL,
+                      registry_cb, user_data);
+}
+
+static void
+connect_to_address (ElectorSpeech *self, const char *address)
+{
+  g_dbus_connection_new_for_address (
+      address, G_DBUS_CONNECTION_FLAGS_AUTHENTICATION_CLIENT | G_DBUS_CONNECTION_FLAGS_MESSAGE_BUS_CONNECTION, NULL,
+      NULL, connection_cb, self);
+}
+
+static void
+address_cb (GObject *source, GAsyncResult *result, gpointer user_data)
+{
+  g_autoptr (GVariant) reply = g_dbus_proxy_call_finish (G_DBUS_PROXY (source), result, NULL);
+  const char *address = NULL;
+
+  if (reply == NULL || !g_variant_is_of_type (reply, G_VARIANT_TYPE ("(s)")))
+    {
+      end_connecting (user_data);
+      return;
+    }
+  g_variant_get (reply, "(&s)", &address);
+  connect_to_address (user_data, address);
+}
+
+/* Finds the accessibility bus as GTK does, but does not start it. */
+static void
+connect_to_registry (ElectorSpeech *self)
+{
+  const char *address = g_getenv ("AT_SPI_BUS_ADDRESS");
+
+  if (self->registry != NULL || self->is_connecting)
+    return;
+  self->is_connecting = TRUE;
+  if (address != NULL && *address != '\0')
+    connect_to_address (self, address);
+  else if (self->status != NULL)
+    g_dbus_proxy_call (self->status, "org.a11y.Bus.GetAddress", NULL, G_DBUS_CALL_FLAGS_NO_AUTO_START, -1, NULL,
+                       address_cb, self);
+  else
+    end_connecting (self);
 }
 
 static void
@@ -55,14 +182,15 @@ status_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
   ElectorSpeech *self = user_data;
 
-  /* Without a session bus there is no screen reader, which is no error. */
   self->status = g_dbus_proxy_new_for_bus_finish (result, NULL);
   if (self->status != NULL)
     {
-      g_signal_connect_swapped (self->status, "g-properties-changed", G_CALLBACK (status_changed_cb), self);
-      g_signal_connect_swapped (self->status, "notify::g-name-owner", G_CALLBACK (status_changed_cb), self);
+      g_signal_connect_swapped (self->status, "g-properties-changed", G_CALLBACK (update_active), self);
+      g_signal_connect_swapped (self->status, "notify::g-name-owner", G_CALLBACK (connect_to_registry), self);
+      g_signal_connect_swapped (self->status, "notify::g-name-owner", G_CALLBACK (update_active), self);
     }
-  status_changed_cb (self);
+  self->is_connecting = FALSE;
+  connect_to_registry (self);
 }
 
 static void
@@ -103,6 +231,9 @@ static void
 elector_speech_init (ElectorSpeech *self)
 {
   g_signal_connect_swapped (elector_settings_get (), "changed::" WAITS_KEY, G_CALLBACK (waits_changed_cb), self);
+  g_signal_connect_swapped (elector_settings_get (), "changed::" FORCE_KEY, G_CALLBACK (update_active), self);
+  self->is_active = g_settings_get_boolean (elector_settings_get (), FORCE_KEY);
+  self->is_connecting = TRUE;
   g_dbus_proxy_new_for_bus (G_BUS_TYPE_SESSION, G_DBUS_PROXY_FLAGS_DO_NOT_AUTO_START, NULL, "org.a11y.Bus",
                             "/org/a11y/bus", "org.a11y.Status", NULL, status_cb, self);
 }
@@ -207,7 +338,7 @@ deliver (Voice *self, const char *text)
   GtkWidget *focus = gtk_window_get_focus (self->window);
   gboolean is_repeated = FALSE;
 
-  if (elector_compat_announce (GTK_ACCESSIBLE (self->window), text))
+  if (elector_compat_announce (GTK_ACCESSIBLE (self->window), text, elector_speech_get ()->hears_announcements))
     return;
   borrow (self, focus != NULL ? focus : GTK_WIDGET (self->window));
   /* Only a change is spoken. */
@@ -215,6 +346,41 @@ deliver (Voice *self, const char *text)
   g_free (self->message);
   self->message = g_strconcat (text, is_repeated ? " " : "", NULL);
   set_description (self->lender, self->message);
+}
+
+static void
+answer_cb (GObject *source, GAsyncResult *result, gpointer user_data)
+{
+  ElectorSpeech *speech = user_data;
+  g_autoptr (GVariant) reply = g_dbus_connection_call_finish (G_DBUS_CONNECTION (source), result, NULL);
+
+  speech->n_pings--;
+  speech->answer_time = g_get_monotonic_time ();
+}
+
+/* A screen reader that lags would find the next message as the description of the new focus, and then hear of it again.
+ * It answers a ping only after it has received the events before that, so the delay begins with its answer. */
+static void
+note_focus_move (Voice *self)
+{
+  ElectorSpeech *speech = elector_speech_get ();
+
+  self->focus_time = g_get_monotonic_time ();
+  if (speech->reader == NULL)
+    return;
+  speech->n_pings++;
+  g_dbus_connection_call (g_dbus_proxy_get_connection (speech->registry), speech->reader, "/",
+                          "org.freedesktop.DBus.Peer", "Ping", NULL, NULL, G_DBUS_CALL_FLAGS_NO_AUTO_START, PING_MSEC,
+                          NULL, answer_cb, speech);
+}
+
+static gboolean
+is_reading_focus (const Voice *self)
+{
+  const ElectorSpeech *speech = elector_speech_get ();
+  gint64 passed = g_get_monotonic_time () - MAX (self->focus_time, speech->answer_time);
+
+  return speech->n_pings > 0 || passed < FOCUS_DELAY_MSEC * G_TIME_SPAN_MILLISECOND;
 }
 
 /* Orca 48 treats a new name of the focus widget like a move of the focus: it takes the description that it finds then
@@ -227,7 +393,7 @@ note_name (Voice *self)
 
   if (g_strcmp0 (name, self->name) == 0)
     return;
-  self->focus_time = g_get_monotonic_time ();
+  note_focus_move (self);
   g_free (self->name);
   self->name = g_steal_pointer (&name);
 }
@@ -239,7 +405,7 @@ timer_cb (gpointer user_data)
   g_autofree char *text = NULL;
 
   note_name (self);
-  if (g_get_monotonic_time () - self->focus_time < FOCUS_DELAY_MSEC * G_TIME_SPAN_MILLISECOND)
+  if (is_reading_focus (self))
     return G_SOURCE_CONTINUE;
   self->timer = 0;
   text = g_strdup (self->pending->str);
@@ -257,7 +423,7 @@ focus_cb (Voice *self)
 {
   if (self->lender != NULL && self->lender == gtk_window_get_focus (self->window))
     return;
-  self->focus_time = g_get_monotonic_time ();
+  note_focus_move (self);
   note_name (self);
   give_back (self);
 }
@@ -275,8 +441,8 @@ get_voice (gpointer widget)
   if (self != NULL)
     return self;
   self = g_new0 (Voice, 1);
-  *self =
-      (Voice) { .window = GTK_WINDOW (root), .pending = g_string_new (NULL), .focus_time = g_get_monotonic_time () };
+  *self = (Voice) { .window = GTK_WINDOW (root), .pending = g_string_new (NULL) };
+  note_focus_move (self);
   g_object_set_data_full (G_OBJECT (root), VOICE_KEY, self, voice_free);
   g_signal_connect_swapped (root, "notify::focus-widget", G_CALLBACK (focus_cb), self);
   return self;

@@ -2,9 +2,8 @@
 
 /* Status messages for screen readers, and whether one is running.
  *
- * GTK has announcements only from 4.14 on, and Orca 43 ignores them. Every Orca speaks a new description of the widget
- * that has the focus, however. On the accessibility bus a message is therefore that description, until the focus
- * leaves. Other platforms get an announcement. */
+ * A message is an announcement if both GTK (from 4.14 on) and the screen reader (Orca from 45 on) have them. Otherwise
+ * it is the description of the widget that has the focus, until the focus leaves: every Orca speaks a new one. */
 
 #pragma once
 
@@ -13,7 +12,7 @@
 #define ELECTOR_TYPE_SPEECH (elector_speech_get_type ())
 G_DECLARE_FINAL_TYPE (ElectorSpeech, elector_speech, ELECTOR, SPEECH, GObject)
 
-/* Returns the only instance, borrowed. Properties: "active" (boolean: the desktop says that a screen reader is on) and
+/* Returns the only instance, borrowed. Properties: "active" (boolean: a screen reader runs, or the setting says so) and
  * "waits" (boolean: playback pauses at key events; it follows "active" until it is set).
  * Signal "said" (const char *text): a message was delivered. */
 ElectorSpeech *elector_speech_get (void);
