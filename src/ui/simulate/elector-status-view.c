@@ -172,6 +172,7 @@ show_words (ElectorStatusView *self, ElectorVerdict verdict, const char *words)
   gtk_label_set_label (self->words, words);
   gtk_widget_set_tooltip_text (GTK_WIDGET (self->words), self->mode != ELECTOR_STATUS_REMEDIES ? words : NULL);
   gtk_widget_set_child_visible (self->row, *words != '\0');
+  gtk_accessible_update_state (GTK_ACCESSIBLE (self->row), GTK_ACCESSIBLE_STATE_HIDDEN, *words == '\0', -1);
   gtk_accessible_update_property (GTK_ACCESSIBLE (self->button), GTK_ACCESSIBLE_PROPERTY_LABEL, words, -1);
 }
 
