@@ -101,6 +101,7 @@ typedef struct
   guint n_nodes;
   const ElectorProtocol *protocol; /* only to be compared; may be NULL */
   gboolean is_ring;                /* The algorithm runs on a ring. */
+  gboolean is_compared;            /* with other algorithms, so a partition has the same layout for all */
   double width;
   double height;
   double node_radius;

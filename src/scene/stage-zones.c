@@ -32,6 +32,9 @@ static const ElectorInk weak = { 0, FALSE, ELECTOR_COLOR_DIM, 1 };
 #define MAX_RING_SIDES 12
 #define MAX_PANEL_ROWS 64
 
+/* In a scene that is compared, a verdict has this many times the width of the count above it. */
+#define COMPARED_WIDTH 2.0
+
 /* The forms of a side's label, the best first. The first N_RING_FORMS are tried on the ring. */
 #define N_RING_FORMS 3
 static const struct
@@ -271,7 +274,8 @@ choose_form (ElectorStageScene *scene, const ElectorConfig *config, ElectorPen *
   ElectorPoint size;
 
   size.x = elector_pen_measure (pen, count, &first, &size.y);
-  for (guint i = 0; i < scene->n_zones && forms[form].has_verdict; i++)
+  size.x *= scene->is_compared && forms[form].has_verdict ? COMPARED_WIDTH : 1;
+  for (guint i = 0; i < scene->n_zones && forms[form].has_verdict && !scene->is_compared; i++)
     if (i == 0 || scene->zones[i].side.verdict != scene->zones[i - 1].side.verdict)
       size.x = fmax (size.x, elector_pen_measure (pen, scene->zones[i].side.verdict, &second, NULL));
   size.y *= forms[form].has_verdict ? 2 : 1;
@@ -721,11 +725,14 @@ elector_stage_zones_write (ElectorPen *pen, const ElectorStageScene *scene, cons
     {
       const ElectorStageZone *zone = &scene->zones[i];
       const ElectorInk first = elector_pen_scale_ink (pen, &strong, zone->text_scale);
-      const ElectorInk second = elector_pen_scale_ink (pen, &weak, zone->text_scale);
+      ElectorInk second = elector_pen_scale_ink (pen, &weak, zone->text_scale);
+      double width = elector_pen_measure (pen, zone->side.verdict, &second, NULL);
       g_autofree char *count = elector_side_format_count (&zone->side, config);
       double line = zone->text_size.y / (zone->has_verdict ? 2 : 1);
 
       elector_pen_write (pen, count, &first, zone->text.x, zone->text.y + line / 2, 0, G_MAXDOUBLE);
+      if (width > zone->text_size.x)
+        second = elector_pen_scale_ink (pen, &weak, zone->text_scale * zone->text_size.x / width);
       if (zone->has_verdict)
         elector_pen_write (pen, zone->side.verdict, &second, zone->text.x, zone->text.y + line * 1.5, 0, G_MAXDOUBLE);
     }

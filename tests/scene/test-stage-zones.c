@@ -144,6 +144,36 @@ test_seeded_partitions (void)
     }
 }
 
+/* In the Showdown, the nodes of all algorithms have the same places, although the verdicts differ in length. */
+static void
+test_compared (void)
+{
+  for (guint size = 3; size < G_N_ELEMENTS (sizes); size++)
+    {
+      guint groups[5] = { 0 };
+      Stage stages[2];
+
+      for (guint i = 0; i < 2; i++)
+        {
+          stage_init (&stages[i], algorithms[i], 5, sizes[size]);
+          elector_stage_scene_clear (&stages[i].scene);
+          elector_stage_scene_init_for (&stages[i].scene, &stages[i].config, sizes[size].x, sizes[size].y,
+                                        elector_stage_measure_label (&pen, &stages[i].config, TRUE, FALSE));
+          stages[i].scene.is_compared = TRUE;
+        }
+      while (next_partition (groups, 5))
+        {
+          split (&stages[0], groups);
+          split (&stages[1], groups);
+          check (&stages[0].scene);
+          g_assert_cmpmem (stages[0].scene.nodes, 5 * sizeof (ElectorPoint), stages[1].scene.nodes,
+                           5 * sizeof (ElectorPoint));
+        }
+      stage_clear (&stages[0]);
+      stage_clear (&stages[1]);
+    }
+}
+
 /* Where nothing fits, the layout still ends, with numbers. */
 static void
 test_no_room (void)
@@ -270,6 +300,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/stage-zones/dead-majority", test_dead_majority);
   g_test_add_func ("/stage-zones/whole-again", test_whole_again);
   g_test_add_func ("/stage-zones/healthy-links", test_healthy_links);
+  g_test_add_func ("/stage-zones/compared", test_compared);
   g_test_add_func ("/stage-zones/no-room", test_no_room);
   g_test_add_func ("/stage-zones/all-partitions", test_all_partitions);
   g_test_add_func ("/stage-zones/seeded-partitions", test_seeded_partitions);

@@ -638,6 +638,7 @@ elector_stage_size_allocate (GtkWidget *widget, int width, int height, int basel
       elector_stage_scene_clear (&self->scene);
       elector_stage_scene_init_for (&self->scene, config, width, height, label);
       elector_stage_scene_fit_text (&self->scene, config, label, elector_get_text_scale (widget));
+      self->scene.is_compared = self->first != NULL;
       self->label = label;
       elector_view_clear_pen (self);
       elector_stage_zones_arrange (&self->scene, state, elector_view_get_pen (self, NULL));
