@@ -6,6 +6,7 @@
 #include "ui/stage/elector-stage.h"
 #include "ui/stage/stage-menu.h"
 #include "ui/widgets/helpers.h"
+#include "ui/widgets/speech.h"
 #include "ui/window-recent.h"
 
 #define MAX_ITEMS 14
@@ -276,6 +277,24 @@ test_algorithm_names (void)
   ui_fixture_close (GTK_WINDOW (window));
 }
 
+/* Without a screen reader, playback pauses at key events only while the mode is forced. */
+static void
+test_screen_reader_mode (void)
+{
+  ElectorWindow *window = ui_fixture_open_window ();
+
+  g_assert_true (has_item (get_main_menu (window), "win.force-screen-reader-mode"));
+  for (int i = 0; i < 2; i++)
+    {
+      g_assert_cmpint (elector_speech_is_active (), ==, i);
+      g_assert_cmpint (elector_speech_waits (), ==, i);
+      ui_fixture_act (window, "win.force-screen-reader-mode");
+      ui_fixture_iterate ();
+    }
+  g_assert_false (elector_speech_is_active ());
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
 int
 main (int argc, char **argv)
 {
@@ -285,5 +304,6 @@ main (int argc, char **argv)
   g_test_add_func ("/main-menu/recent-names", test_recent_names);
   g_test_add_func ("/main-menu/algorithm-names", test_algorithm_names);
   g_test_add_func ("/main-menu/shortcuts", test_shortcuts);
+  g_test_add_func ("/main-menu/screen-reader-mode", test_screen_reader_mode);
   return g_test_run ();
 }

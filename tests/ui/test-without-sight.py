@@ -335,6 +335,8 @@ class WithoutSight(unittest.TestCase):
         self.hands.press('F2')
         listener.wait_for('There is no leader.')
         self.assertFalse(listener.has_heard('Node 4 is in charge'))
+        self.hands.press('space')
+        listener.wait_for('ELECTION to higher nodes')
         while not listener.has_heard('Node 4 is in charge'):
             n_heard = len(listener.heard)
             self.hands.press('Page_Down')
