@@ -209,7 +209,8 @@ guard_mapped_cb (GSignalInvocationHint *hint, guint n_values, const GValue *valu
   return TRUE;
 }
 
-/* Lets screen readers know what the items of menus are called, which GTK 4.18 keeps from them. */
+/* Lets screen readers know what the items of menus are called, which GTK 4.18 keeps from them. With GTK 4.8,
+ * their names would include their shortcuts. */
 static gboolean
 mapped_cb (GSignalInvocationHint *hint, guint n_values, const GValue *values, gpointer user_data)
 {
@@ -331,8 +332,7 @@ elector_compat_mend_widgets (void)
   g_signal_add_emission_hook (g_signal_lookup ("event", GDK_TYPE_SURFACE), 0, surface_event_cb, NULL, NULL);
   g_signal_add_emission_hook (g_signal_lookup ("map", GTK_TYPE_WIDGET), 0, guard_mapped_cb, NULL, NULL);
   g_signal_add_emission_hook (g_signal_lookup ("map", GTK_TYPE_WIDGET), 0, expander_mapped_cb, NULL, NULL);
-  if (gtk_get_minor_version () > 8)
-    g_signal_add_emission_hook (g_signal_lookup ("map", GTK_TYPE_WIDGET), 0, mapped_cb, NULL, NULL);
+  g_signal_add_emission_hook (g_signal_lookup ("map", GTK_TYPE_WIDGET), 0, mapped_cb, NULL, NULL);
   if (gtk_get_minor_version () < 18)
     g_signal_add_emission_hook (g_signal_lookup ("unrealize", GTK_TYPE_WIDGET), 0, unrealized_cb, NULL, NULL);
   if (gtk_get_minor_version () <= 18)
