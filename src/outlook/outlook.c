@@ -281,15 +281,20 @@ say_stuck (Findings *self)
                                    : _ ("No node starts another election."));
 }
 
+/* Whether a leader that is about to be deposed still commits one more write is a race, and is not claimed. */
 static void
 say_electing (Findings *self)
 {
+  gboolean has_leader = FALSE;
+
+  for (guint node = 1; node <= self->config->n_nodes; node++)
+    has_leader |= elector_status_leads (elector_topology_get_status (&self->topology, node));
   if (self->writers.n > 1)
     say (self, _ ("Several leaders accept writes now, but only one will remain."));
-  else if (self->writers.n == 1)
-    say (self, _ ("Writes are accepted now, but an election is coming. Then the cluster will work again."));
-  else if (say_powerless_leader (self))
-    say (self, _ ("A majority will elect a new leader."));
+  else if (self->writers.n == 0 && self->trial.n_elected > 0 && say_powerless_leader (self))
+    say (self, _ ("The nodes will elect a new leader."));
+  else if (has_leader)
+    say (self, _ ("An election is coming. Then the cluster will work again."));
   else
     say (self, _ ("No write can be accepted until the nodes have elected a leader. They need no help."));
 }

@@ -339,6 +339,8 @@ is_true (const char *sentence, const Future *future)
     return list_peers (self, 1) == 1u << 1 && (parts[1][0] == 'N' || up == 1u << 1);
   if (SAYS ("^(Writes are|Several leaders)"))
     return is_chancy || count (future->writers[0]) > (parts[1][0] == 'S');
+  if (SAYS ("^(An election is coming|The nodes will elect)"))
+    return future->winners != 0;
   if (SAYS ("^(No write can be|No node can get)"))
     return is_chancy || future->writers[0] == 0;
   return SAYS ("^(Elector has looked)") || strpbrk (sentence, "0123456789") == NULL;

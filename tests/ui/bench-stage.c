@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* What a frame of the stage costs while a run plays, in milliseconds of processor time of the whole process. */
+/* What a frame of the stage costs while a run plays, in milliseconds of processor time of the whole process; and
+ * how soon a click is answered. */
 
+#include "ui/simulate/elector-simulate-page.h"
 #include "ui/stage/elector-stage.h"
 
 #include "run-fixture.h"
@@ -55,11 +57,43 @@ bench (const char *text, double speed)
   ui_fixture_close (GTK_WINDOW (window));
 }
 
+/* The elapsed time from a click on the leader until a frame has shown the crash, and until one has shown the outlook. */
+static void
+bench_click (const char *algorithm, guint n_down)
+{
+  g_autofree char *text = g_strdup_printf ("[run]\nalgorithm=%s\nnodes=50\n", algorithm);
+  g_autoptr (ElectorScenario) scenario = run_fixture_make (text);
+  ElectorWindow *window = ui_fixture_open_window ();
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
+  GtkWidget *stage = ui_fixture_find (ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_SIMULATE_PAGE), ELECTOR_TYPE_STAGE);
+  ElectorNodeId leader;
+  gint64 begin, shown;
+
+  elector_simulation_set_scenario (simulation, scenario);
+  elector_simulation_seek_time (simulation, 30 * ELECTOR_SEC);
+  g_assert_cmpuint (elector_state_find_leaders (elector_simulation_get_state (simulation), &leader, 1), ==, 1);
+  for (guint i = 1; i <= n_down; i++)
+    elector_simulation_toggle_crash (simulation, (ElectorNodeId) ((leader + i - 1) % 50 + 1));
+  ui_fixture_wait_outlook (simulation, stage);
+  begin = g_get_monotonic_time ();
+  gtk_widget_activate_action (stage, "stage.tool", "(su)", "toggle-crash", (guint) leader);
+  ui_fixture_wait_frame (stage);
+  shown = g_get_monotonic_time ();
+  ui_fixture_wait_outlook (simulation, stage);
+  g_print ("%s, 50 nodes, %u down: the click shows after %.0f ms, and its outlook after %.0f ms: %s\n", algorithm,
+           n_down + 1, (double) (shown - begin) / 1000, (double) (g_get_monotonic_time () - begin) / 1000,
+           elector_simulation_get_outlook (simulation)->text);
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
 int
 main (int argc, char **argv)
 {
   ui_fixture_init (&argc, &argv);
   g_object_set (gtk_settings_get_default (), "gtk-enable-animations", TRUE, NULL);
+  for (guint n_down = 0; n_down < 50; n_down += 29)
+    for (const char *const *algorithm = (const char *[]) { "bully", "raft", "ring", "lease", "kraft", NULL }; *algorithm != NULL; algorithm++)
+      bench_click (*algorithm, n_down);
   bench ("[run]\nnodes=5\n[faults]\n1=500ms crash 5\n", 0.1);
   bench ("[run]\nnodes=5\n[faults]\n1=500ms crash 5\n", 1);
   bench ("[run]\nnodes=50\n[faults]\n1=500ms crash 50\n", 0.1);

@@ -226,8 +226,8 @@ foreach name : ['showdown', 'stage', 'timeline']
   )
 endforeach
 
-benchmark('learn', xrun,
-  args: ['-b', '-w', '-g', '1366x768', '/usr/bin/python3', files('bench-learn.py'), elector],
+benchmark('idle', xrun,
+  args: ['-b', '-w', '-g', '1366x768', '/usr/bin/python3', files('bench-idle.py'), elector],
   env: ui_test_env,
   suite: 'ui',
   timeout: 600,

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Measures the CPU time that the window's process uses while nobody touches the Learn page.
+"""Measures the CPU time that the window's process uses while nobody touches it: on Learn, and on Simulate.
 
 Run it with "build-aux/xrun -w -g 1366x768". With several programs, such as two releases, the rounds alternate.
 """
@@ -25,6 +25,7 @@ STATES = {
     'paused': (['mousemove', *PAUSE_BUTTON, 'click', '1', 'mousemove', *MARGIN],
                ['mousemove', *PAUSE_BUTTON, 'click', '1', 'mousemove', *MARGIN]),
     'scrolled': (['click', '--repeat', '10', '5'], ['click', '--repeat', '12', '4']),
+    'simulate': (['key', 'alt+2', 'sleep', '8'], ['key', 'alt+1']),
     'other-page': (['key', 'alt+2', 'sleep', '1', 'key', 'space'], ['key', 'alt+1']),  # Simulate, paused
     'minimized': (['windowminimize', 'WINDOW'], ['windowactivate', 'WINDOW']),
 }
