@@ -216,14 +216,21 @@ is_idle (const ElectorWorld *world)
   return world->n_flights == world->n_free_slots;
 }
 
-/* A cluster that has what it needs may merely have been unlucky, as with split votes. */
+/* Whether the outcome could be a matter of luck, so that the trial goes on: a cluster that has what it needs may have
+ * had split votes, and a challenger that reaches a majority may have lost a race with a heartbeat. */
 static gboolean
-may_still_elect (const ElectorWorld *world)
+may_still_change (const ElectorWorld *world, const ElectorOutlookTrial *trial)
 {
   ElectorTopology topology;
 
   ELECTOR_TOPOLOGY_INIT (&topology, &world->config, world);
-  return elector_need_is_met (&topology) && !is_idle (world);
+  if (!elector_need_is_met (&topology) || is_idle (world))
+    return FALSE;
+  for (guint node = 1; node <= world->config.n_nodes; node++)
+    if (elector_node_set_has (&trial->trying, node)
+        && elector_topology_count_reach (&topology, node) > world->config.n_nodes / 2)
+      return TRUE;
+  return trial->writers.n == 0;
 }
 
 ElectorOutlookTrial
@@ -246,7 +253,7 @@ elector_trial_run (ElectorWorld *fork, ElectorAllowance *allowance)
         break;
       is_decided = elector_trial_find_writers (fork, allowance, &trial->writers);
     }
-  while (is_decided && trial->writers.n == 0 && fork->time + watch.period <= limit && may_still_elect (fork));
+  while (is_decided && fork->time + watch.period <= limit && may_still_change (fork, trial));
   if (allowance->n_events <= 0)
     trial->end = ELECTOR_TRIAL_EXHAUSTED;
   else if (fork->error != NULL || !is_decided)

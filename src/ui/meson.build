@@ -120,6 +120,7 @@ subdir('textbook')
 
 # A library of its own, so that tests of widgets can link it.
 ui_lib = static_library('elector-ui', ui_sources,
+  c_pch: 'pch/toolkit.h',
   dependencies: ui_deps,
 )
 

@@ -810,7 +810,8 @@ class Draw(Case):
         for scenario in 'leader-crash', 'split-brain', 'partition-raft':
             text = self.draw(scenario, '--format=html', '-o', '-').decode()
             page = Page(text)
-            beats = [line.split('  ', 1)[1] for line in call('run', scenario, '--beats')[1].decode().splitlines()]
+            captions = call('run', scenario, '--beats')[1].decode().split('\n\n')[0]
+            beats = [line.split('  ', 1)[1] for line in captions.splitlines()]
             self.assertEqual(page.open, [])
             self.assertEqual([text for text in page.texts if text in beats], beats)
             self.assertEqual(len(page.find('svg')), len(beats))

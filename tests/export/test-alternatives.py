@@ -78,7 +78,8 @@ class Alternatives(Case):
         self.assertRegex(description, r'Node 5, Down\..*entry 2 of term 3')
 
     def test_timeline_has_the_key_events(self):
-        events = [line.split('  ', 1)[1] for line in call('run', 'leader-crash', '--beats')[1].decode().splitlines()]
+        captions = call('run', 'leader-crash', '--beats')[1].decode().split('\n\n')[0]
+        events = [line.split('  ', 1)[1] for line in captions.splitlines()]
         self.assertGreater(len(events), 3)
         self.assertRegex(self.read_svg(*TIMELINE)[1], '(?s)' + '.*'.join(map(re.escape, events)))
         self.assertRegex(self.read_pdf(*TIMELINE)[1][0], '(?s)' + '.*'.join(map(re.escape, events)))

@@ -10,7 +10,7 @@ foreach name : ['playback', 'sweep']
   test('outlook-' + name, program,
     env: run_env,
     protocol: 'tap',
-    suite: 'outlook',
+    suite: name == 'sweep' ? ['outlook', 'unsanitized'] : 'outlook',
     timeout: test_timeout,
   )
 endforeach

@@ -100,7 +100,7 @@ test_situations (gconstpointer protocol)
 {
   guint n = 0;
 
-  elector_situations_sweep (protocol, g_test_thorough () ? 7 : 211, check_playback, &n);
+  elector_situations_sweep (protocol, g_test_thorough () ? 37 : 601, check_playback, &n);
   g_assert_cmpuint (n, >, 10);
 }
 
