@@ -27,6 +27,8 @@ fixture_dep = declare_dependency(
   dependencies: [protocols_dep, sim_dep],
   include_directories: test_inc,
   compile_args: test_args,
+  # Nearly 200 programs link the same libraries, and gold does that in half the time.
+  link_args: cc.get_supported_link_arguments('-fuse-ld=gold'),
 )
 
 run_env = test_env

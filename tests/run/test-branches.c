@@ -2,6 +2,7 @@
 
 /* Runs that share a past: what is done in the past makes another, and nothing is lost. */
 
+#include "fixture.h"
 #include "run-fixture.h"
 
 #include "session/elector-simulation.h"
@@ -9,7 +10,7 @@
 
 #include <string.h>
 
-#define N_SEEDS 60
+#define N_SEEDS ELECTOR_FIXTURE_RUNS (60)
 #define N_MOVES 40
 #define N_INTERVENTIONS 2000
 

@@ -2,6 +2,7 @@
 
 /* The search for failures on the built-in algorithms: it finds their bugs, and nothing else. */
 
+#include "fixture.h"
 #include "protocols/registry.h"
 #include "run/elector-run.h"
 #include "search/fuzzer.h"
@@ -9,7 +10,7 @@
 
 #define BIT ELECTOR_PROPERTY_BIT
 
-#define SHORT_SEARCH 1200
+#define SHORT_SEARCH ELECTOR_FIXTURE_RUNS (1200)
 #define SHORT_EFFORT 300
 
 typedef struct

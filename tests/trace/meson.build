@@ -22,7 +22,7 @@ foreach name : [
   )
 endforeach
 
-test('account', executable('test-account', 'test-account.c', dependencies: search_dep),
+test('account', executable('test-account', 'test-account.c', dependencies: [search_dep, fixture_dep]),
   env: run_env,
   protocol: 'tap',
   suite: 'trace',

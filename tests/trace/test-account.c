@@ -3,6 +3,7 @@
 /* The account of a failure, on random runs of Raft: no step of a correct program is marked, and each planted bug is
  * marked with its own rule. Further arguments are values of --algorithm for programs that must not be marked. */
 
+#include "fixture.h"
 #include "protocols/raft.h"
 #include "run/elector-run.h"
 #include "script/script.h"
@@ -13,7 +14,7 @@
 #define N_STEPS 160
 
 static guint64 first_seed = 1;
-static guint n_correct_runs = 6;
+static guint n_correct_runs = ELECTOR_FIXTURE_RUNS (6);
 
 /* --- Random runs --- */
 

@@ -412,7 +412,8 @@ test_width (Fixture *self, gconstpointer data)
   type (self, "        self.leader = 1 if self.id == 1 else None\n");
   settle (self);
   seek (self, ELECTOR_SEC + ELECTOR_MSEC);
-  g_assert_true (shows_text (self->page, "Not all nodes know the leader*"));
+  ui_fixture_wait_outlook (self->simulation, self->page);
+  g_assert_true (shows_text (self->page, "The cluster works*"));
   g_assert_cmpint (gtk_widget_get_width (self->panel), ==, width);
 }
 
