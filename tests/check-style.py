@@ -334,7 +334,7 @@ def check(root):
             check_includes(file, siblings, report)
         if file.is_c and file.top == 'src' and file.folder != 'platform':
             check_portability(file, siblings, report)
-        if file.is_header:
+        if file.is_header and '/pch/' not in file.path:  # GCC refuses the pragma in a precompiled header.
             check_pragma_once(file, report)
             if file.top == 'src':
                 check_public_names(file, report)

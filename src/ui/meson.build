@@ -121,6 +121,7 @@ subdir('textbook')
 # A library of its own, so that tests of widgets can link it.
 ui_lib = static_library('elector-ui', ui_sources,
   c_pch: 'pch/toolkit.h',
+  include_directories: 'pch', # for clang-tidy, which cannot read GCC's precompiled form
   dependencies: ui_deps,
 )
 

@@ -689,7 +689,7 @@ def compare(judge, summary, status):
     items = [item for item in summary.get('properties', []) if item['name'] not in ('progress', 'check-quorum')]
     differences = compare_members({**summary, 'properties': sorted(item['name'] for item in items)},
                                   summarize(judge, summary.get('messages', ())),
-                                  ('idle_faults', 'late_faults', 'not_tested'))
+                                  ('idle_faults', 'late_faults', 'not_tested', 'outlook'))
     differences += [f'{name} is violated, but not tested' for name in summary.get('not_tested', ())
                     if name in verdicts and verdicts[name] != 'holds']
     for item in items:

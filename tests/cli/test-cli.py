@@ -48,7 +48,7 @@ MEMBERS = {
     'leader': {'node', 'leader'},
     'verdict': {'property', 'verdict', 'reason'},
     'summary': {'messages', 'election_messages', 'elections', 'split_votes', 'leaders_elected', 'leader', 'leaders',
-                'leaderless_us', 'properties', 'not_tested', 'not_checked'},
+                'leaderless_us', 'properties', 'not_tested', 'not_checked', 'outlook'},
 }
 MESSAGES = {'ELECTION', 'OK', 'VICTORY', 'HEARTBEAT'}
 PROPERTIES = ['single-leader', 'agreement', 'availability', 'stability']
@@ -142,8 +142,10 @@ class Json(Case):
         text = call('run', *faults)[1].decode()
         self.assertIn('This fault had no effect: 2s crash 2\n', text)
         self.assertIn('This fault comes after the end: 25s crash 5\n', text)
+        notes = [line for line in text.splitlines() if line.startswith('This fault')]
+        self.assertEqual(len(notes), 3)
         for other in ['run', '--beats'], ['draw', '--format=text', '-o', '-'], ['check', '--crashes=0']:
-            self.assertEqual(call(*other, *faults)[2].decode().splitlines(), text.splitlines()[-3:])
+            self.assertEqual(call(*other, *faults)[2].decode().splitlines(), notes)
 
     def test_delivery_to_crashed_node(self):
         """It has an effect: the message is gone."""

@@ -117,7 +117,11 @@ class Searches(StatefulCase):
         """That a saved run shows the same with and without its program. Returns its records of a kind."""
         runs = [call('run', '--format=json', path, '--fail-on=term-vote', *options)
                 for options in ([], [program(*flaws)])]
-        self.assertEqual(parse(runs[0][1])[1:], parse(runs[1][1])[1:])
+        without, with_program = (parse(run[1])[1:] for run in runs)
+        # Only the program can tell what happens after the end.
+        self.assertEqual(without[-1].pop('outlook')['state'], 'unknown')
+        del with_program[-1]['outlook']
+        self.assertEqual(without, with_program)
         self.assertNotEqual(runs[0][0], 0)
         return [record for record in parse(runs[0][1]) if record['kind'] == kind]
 

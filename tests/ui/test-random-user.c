@@ -1,20 +1,31 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* Somebody who does anything, in any order, and often before the window has shown what came of the last thing: nothing
- * may crash, or be complained about.
+ * may crash, or be complained about. A second user stays on Simulate, and looks after each action: the rules of the window
+ * must hold in every situation.
  *
  * Buttons, menus, lists, entries, keys and gestures are found in the windows as they are, so whatever is new there is
  * tried as well. ELECTOR_TEST_SEED=N does the same things again, as far as they do not depend on the time they take;
  * ELECTOR_TEST_ACTIONS=N does more or fewer. Unless it is told, a long run begins with any seed. */
 
 #include "base/units.h"
+#include "fixture.h"
+#include "protocols/registry.h"
 #include "run/elector-library.h"
+#include "session/fault-tools.h"
+#include "stage-fixture.h"
 #include "ui/elector-window.h"
 #include "ui/lab/elector-experiment-view.h"
 #include "ui/lab/elector-question-view.h"
+#include "ui/simulate/elector-log-row.h"
+#include "ui/simulate/elector-log-view.h"
+#include "ui/simulate/elector-simulate-page.h"
+#include "ui/simulate/elector-status-view.h"
+#include "ui/simulate/elector-troubles.h"
 #include "ui/stage/elector-node-disc.h"
 #include "ui/stage/elector-stage.h"
 #include "ui/timeline/elector-timeline.h"
+#include "ui/widgets/helpers.h"
 #include "ui-fixture.h"
 
 #include <gdk/x11/gdkx.h>
@@ -23,6 +34,7 @@
 #include <string.h>
 
 #define N_ACTIONS 300
+#define N_WATCHED_ACTIONS ELECTOR_FIXTURE_RUNS (120)
 
 /* A run grows as long as it plays. */
 #define ACTIONS_PER_WINDOW 500
@@ -556,6 +568,164 @@ test_random_user (void)
   g_rand_free (chance);
 }
 
+/* --- The rules of the window --- */
+
+static GtkWidget *
+find_in_page (GType type)
+{
+  return ui_fixture_find (ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_SIMULATE_PAGE), type);
+}
+
+static void
+click_if_shown (GType type, const char *id)
+{
+  GtkWidget *button = ui_fixture_get_child (find_in_page (type), id);
+
+  if (gtk_widget_get_mapped (button))
+    g_signal_emit_by_name (button, "clicked");
+}
+
+/* Another algorithm, number of nodes and size of the window. */
+static void
+start_anew (ElectorSimulation *simulation)
+{
+  static const int sizes[][2] = { { 800, 600 }, { 1024, 700 }, { 1366, 736 } };
+  const ElectorProtocol *protocol = elector_registry_get_protocol (choose (elector_registry_get_n_protocols ()));
+  guint n_nodes = choose (2) == 0 ? 5 : 2 + choose (protocol->script != NULL ? 6 : 14);
+  g_autoptr (ElectorScenario) scenario = elector_scenario_new_standard (protocol, n_nodes, 1 + choose (100));
+  const int *size = sizes[choose (G_N_ELEMENTS (sizes))];
+
+  gtk_window_set_default_size (GTK_WINDOW (window), size[0], size[1]);
+  elector_simulation_set_scenario (simulation, scenario);
+}
+
+static void
+act_on_cluster (ElectorSimulation *simulation)
+{
+  static const char *const tools[] = { "toggle-crash", "toggle-crash", "toggle-pause", "campaign", "write", "isolate" };
+  const ElectorState *state = elector_simulation_get_state (simulation);
+  guint kind = choose (16);
+
+  if (kind < G_N_ELEMENTS (tools))
+    gtk_widget_activate_action (find_in_page (ELECTOR_TYPE_STAGE), "stage.tool", "(su)", tools[kind],
+                                1 + choose (state->config->n_nodes));
+  else if (kind < 9)
+    click_if_shown (ELECTOR_TYPE_TROUBLES, kind < 8 ? "split" : "write");
+  else if (kind == 9)
+    click_if_shown (ELECTOR_TYPE_STATUS_VIEW, "remedy");
+  else if (kind == 10)
+    elector_player_undo (ELECTOR_PLAYER (simulation));
+  else if (kind == 11)
+    elector_simulation_seek_time (simulation, state->time / 100 * choose (100));
+  else
+    elector_simulation_seek_time (simulation, state->time + choose (kind < 14 ? 200 : 8000) * ELECTOR_MSEC);
+  elector_simulation_halt (simulation);
+}
+
+static GtkWidget *
+find_current_row (GtkWidget *widget)
+{
+  GtkWidget *found = ELECTOR_IS_LOG_ROW (widget) && gtk_widget_has_css_class (widget, "log-now") ? widget : NULL;
+
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL && found == NULL;
+       child = gtk_widget_get_next_sibling (child))
+    found = gtk_widget_get_mapped (child) ? find_current_row (child) : NULL;
+  return found;
+}
+
+/* The middle of the row at the cursor is in view. */
+static gboolean
+shows_cursor (gpointer log)
+{
+  GtkWidget *scrolled = ui_fixture_get_child (log, "scrolled");
+  GtkWidget *row = find_current_row (log);
+  graphene_rect_t bounds;
+
+  return row != NULL && gtk_widget_compute_bounds (row, scrolled, &bounds)
+         && bounds.origin.y + bounds.size.height / 2 > 0
+         && bounds.origin.y + bounds.size.height / 2 < (float) gtk_widget_get_height (scrolled);
+}
+
+/* The row says what the caption says, and names no node that acts only later. */
+static void
+assert_log_tells_the_past (ElectorSimulation *simulation)
+{
+  GtkWidget *log = find_in_page (ELECTOR_TYPE_LOG_VIEW);
+  const ElectorBeat *beat = elector_simulation_get_beat (simulation);
+  ElectorTrace *trace = elector_beats_get_trace (elector_simulation_get_beats (simulation));
+  guint n_events = 0;
+
+  if (beat == NULL || !gtk_widget_get_mapped (log))
+    return;
+  for (guint i = 0; i < beat->records->len; i++)
+    n_events += elector_trace_get_record (trace, g_array_index (beat->records, guint, i))->time
+                <= elector_simulation_get_time (simulation);
+  g_assert_true (n_events == beat->records->len || beat->nodes.n <= n_events);
+  ui_fixture_wait_until (shows_cursor, log);
+  g_assert_cmpstr (gtk_label_get_label (ui_fixture_get_child (find_current_row (log), "text")), ==,
+                   elector_beat_get_sentence (elector_simulation_get_beat (simulation), elector_trace_get_config (trace)));
+}
+
+static graphene_rect_t
+find_write_button (void)
+{
+  graphene_rect_t bounds = { 0 };
+  GtkWidget *button = ui_fixture_get_child (find_in_page (ELECTOR_TYPE_TROUBLES), "write");
+
+  g_assert_true (!gtk_widget_get_mapped (button) || gtk_widget_compute_bounds (button, GTK_WIDGET (window), &bounds));
+  return bounds;
+}
+
+static void
+assert_rules (ElectorSimulation *simulation)
+{
+  GtkWidget *status = find_in_page (ELECTOR_TYPE_STATUS_VIEW);
+
+  ui_fixture_wait_outlook (simulation, status);
+  ui_fixture_assert_explained (window);
+  ui_fixture_wait_outlook (simulation, status);
+  g_assert_true (gtk_widget_get_mapped (ui_fixture_get_child (status, "words")));
+  g_assert_true (g_str_has_prefix (gtk_label_get_label (ui_fixture_get_child (status, "words")),
+                                   elector_simulation_get_outlook (simulation)->text));
+  stage_fixture_assert_clear (elector_stage_get_scene (ELECTOR_STAGE (find_in_page (ELECTOR_TYPE_STAGE))));
+  assert_log_tells_the_past (simulation);
+}
+
+static void
+test_rules (void)
+{
+  guint n = read_number ("ELECTOR_TEST_ACTIONS", N_WATCHED_ACTIONS);
+  ElectorSimulation *simulation;
+
+  chance = g_rand_new_with_seed (read_number ("ELECTOR_TEST_SEED", 1));
+  ui_fixture_ignore_warnings (harmless);
+  g_settings_set_boolean (elector_settings_get (), "has-crashed-node", TRUE);
+  open_window ();
+  gtk_widget_activate_action (GTK_WIDGET (window), "win.show-page", "s", "simulate");
+  simulation = ui_fixture_get_simulation (window);
+  for (guint i = 0; i < n; i++)
+    {
+      const ElectorIntervention *last = elector_run_get_last (elector_simulation_get_run (simulation));
+      gboolean could_redo = elector_player_can_redo (ELECTOR_PLAYER (simulation));
+      guint position = elector_simulation_get_position (simulation);
+      graphene_rect_t before = find_write_button ();
+      gboolean starts = i % 12 == 0;
+
+      (starts ? start_anew : act_on_cluster) (simulation);
+      g_test_message ("%u: %s, %u nodes, at %" G_GINT64_FORMAT " us", i, elector_simulation_get_state (simulation)->config->protocol->id,
+                      elector_simulation_get_state (simulation)->config->n_nodes, elector_simulation_get_time (simulation));
+      /* An intervention ends redo, and undo begins it. */
+      if (!starts && last != elector_run_get_last (elector_simulation_get_run (simulation)) && !could_redo
+          && !elector_player_can_redo (ELECTOR_PLAYER (simulation)))
+        g_assert_cmpuint (elector_beat_get_last_record (elector_simulation_get_beat (simulation)), >=, position);
+      assert_rules (simulation);
+      if (i % 12 > 1)
+        g_assert_cmpfloat (find_write_button ().origin.x, ==, before.origin.x);
+    }
+  close_windows ();
+  g_rand_free (chance);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -564,6 +734,7 @@ main (int argc, char **argv)
 
   ui_fixture_init (&argc, &argv);
   folder = g_dir_make_tmp ("elector-user.XXXXXX", NULL);
+  g_test_add_func ("/rules", test_rules); /* first, because the other user changes the settings */
   g_test_add_func ("/random-user", test_random_user);
   status = g_test_run ();
   command = g_strdup_printf ("rm -r '%s'", folder);

@@ -2,7 +2,5 @@
 
 /* Precompiled for the window's sources: parsing these headers takes longer than compiling most of the files. */
 
-#pragma once
-
 #include <adwaita.h>
 #include <gtksourceview/gtksource.h>
