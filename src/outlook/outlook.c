@@ -135,9 +135,9 @@ say_network (Findings *self)
 {
   const GArray *remedy = self->outlook->remedy;
   ElectorTime bound = elector_config_get_delay_bound (self->config);
-  g_autofree char *delay = elector_format_duration (self->links.delay.high);
-  g_autofree char *allowed = elector_format_duration (MAX (bound, 0));
-  g_autofree char *loss = elector_format_share (self->links.loss);
+  g_autofree char *delay = elector_localize_decimals (elector_format_duration (self->links.delay.high));
+  g_autofree char *allowed = elector_localize_decimals (elector_format_duration (MAX (bound, 0)));
+  g_autofree char *loss = elector_localize_decimals (elector_format_share (self->links.loss));
   gsize before = self->text->len;
 
   if (elector_remedy_has (remedy, ELECTOR_FAULT_DELAY) && self->need != ELECTOR_NEED_UNDECLARED && bound > 0
@@ -302,7 +302,8 @@ say_electing (Findings *self)
 static void
 say_unknown (Findings *self)
 {
-  g_autofree char *span = elector_format_duration (self->trial.span / ELECTOR_SEC * ELECTOR_SEC);
+  g_autofree char *span =
+      elector_localize_decimals (elector_format_duration (self->trial.span / ELECTOR_SEC * ELECTOR_SEC));
 
   if (self->trial.end == ELECTOR_TRIAL_EXHAUSTED)
     say (self, _ ("Elector cannot tell whether the cluster works: looking ahead takes too long."));

@@ -91,7 +91,7 @@ append_range (GString *text, const ElectorBeat *beat)
 {
   g_autofree char *low = elector_format_duration (beat->numbers[0]);
   g_autofree char *high = elector_format_duration (beat->numbers[1]);
-  g_autofree char *range = elector_format_bounds (low, high);
+  g_autofree char *range = elector_localize_decimals (elector_format_bounds (low, high));
 
   g_string_append (text, range);
 }
