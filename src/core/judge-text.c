@@ -232,7 +232,7 @@ elector_state_explain_vacuous (const ElectorState *self, ElectorProperty propert
   if (property == ELECTOR_PROPERTY_AVAILABILITY && !has_connected_majority (self))
     text = N_("No majority is connected, so no leader is required.");
   else if (property == ELECTOR_PROPERTY_AGREEMENT && elector_state_count_up (self) == 0)
-    text = N_("No node is up, so none can disagree.");
+    text = N_("No node is up, so none can disagree about the leader.");
   else if (property == ELECTOR_PROPERTY_WRITES && self->client.accepted == 0)
     text = N_("No write was accepted, so none could be lost.");
   else if (self->leader_changes == 0)

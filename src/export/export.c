@@ -77,7 +77,7 @@ elector_export_check_name (const char *file_name, ElectorExportFormat format, GE
     return TRUE;
   shown = g_filename_display_basename (file_name);
   /* Translators: a file name, a format such as SVG, and its extension */
-  return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("“%s” names another format than %s; use a name that ends in .%s"),
+  return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("“%s” names a format other than %s; use a name that ends in .%s"),
                          shown, _(elector_export_formats[format].name), elector_export_formats[format].extension);
 }
 

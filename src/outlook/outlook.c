@@ -142,7 +142,7 @@ say_network (Findings *self)
 
   if (elector_remedy_has (remedy, ELECTOR_FAULT_DELAY) && self->need != ELECTOR_NEED_UNDECLARED && bound > 0
       && self->links.delay.high > bound)
-    say (self, _ ("Messages take up to %s, but the timeouts are made for %s."), delay, allowed);
+    say (self, _ ("Messages take up to %s, but the timeouts are designed for %s."), delay, allowed);
   else if (elector_remedy_has (remedy, ELECTOR_FAULT_DELAY))
     say (self, _ ("Messages take up to %s."), delay);
   else if (elector_remedy_has (remedy, ELECTOR_FAULT_LOSS))
@@ -308,7 +308,7 @@ say_unknown (Findings *self)
   if (self->trial.end == ELECTOR_TRIAL_EXHAUSTED)
     say (self, _ ("Elector cannot tell whether the cluster works: looking ahead takes too long."));
   else if (self->trial.end == ELECTOR_TRIAL_FAILED)
-    say (self, _ ("Elector cannot tell whether the cluster works: the program did not let it look ahead."));
+    say (self, _ ("Elector cannot tell whether the cluster works: it could not run this algorithm ahead."));
   else if (self->trial.n_elected + self->trial.n_deposed > 0)
     say (self, _ ("Elector has looked %s ahead: leaders come and go."), span);
   else

@@ -207,7 +207,7 @@ elector_outlook_format_remedy (const ElectorOutlook *self, const ElectorConfig *
     const char *label; /* NULL: it names nodes */
   } commands[] = {
     { ELECTOR_FAULT_HEAL, N_ ("Heal") },
-    { ELECTOR_FAULT_LOSS, N_ ("Stop the Loss") },
+    { ELECTOR_FAULT_LOSS, N_ ("Stop Message Loss") },
     { ELECTOR_FAULT_DELAY, N_ ("Reset the Delay") },
     { ELECTOR_FAULT_DUPLICATE, N_ ("Stop the Duplication") },
     { ELECTOR_FAULT_RESUME, NULL },

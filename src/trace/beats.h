@@ -104,10 +104,10 @@
         .asserts = "record=refuse why=no-leader") \
   BEAT (WRITE_TO_FOLLOWER, .one = N_("The write fails: {nodes} is not the leader."), \
         .asserts = "record=refuse why=not-me") \
-  BEAT (WRITE_TO_BUSY, .one = N_("The write fails: {nodes} takes no writes now."), .asserts = "record=refuse why=busy") \
+  BEAT (WRITE_TO_BUSY, .one = N_("The write fails: {nodes} is not accepting writes."), .asserts = "record=refuse why=busy") \
   BEAT (WRITE_ABANDONED, .one = N_("{Nodes} no longer leads, so the write is not confirmed."), \
         .asserts = "record=refuse why=deposed") \
-  BEAT (WRITE_DROPPED, .one = N_("The write fails: it does not get from {peers} to {nodes}."), \
+  BEAT (WRITE_DROPPED, .one = N_("The write fails: it is lost between {peers} and {nodes}."), \
         .asserts = "record=drop message=WRITE") \
   BEAT (APPENDS, .one = N_("{Nodes} appends the write to its log."), .asserts = "record=log role=leader") \
   BEAT (FENCED, .one = N_("A write from {nodes} is rejected: its term is over."), \

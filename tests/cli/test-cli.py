@@ -783,7 +783,7 @@ class Draw(Case):
                 path = os.path.join(folder, name)
                 status, _, errors = call('draw', *self.RUN, '--format=' + form, '-o', path)
                 self.assertEqual((status, os.path.exists(path)), (0, True))
-                self.assertEqual(b'names another format' in errors, warns, name)
+                self.assertEqual(b'names a format other than' in errors, warns, name)
 
     def test_same(self):
         for arguments in (['--format=svg'], ['--format=svg', '--at=1.3s'], ['--format=pdf'], ['--format=html'],
