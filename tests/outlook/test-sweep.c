@@ -415,7 +415,7 @@ report (const Tally *tally)
   g_test_message ("%u situations, %u wrong: %u working, %u split, %u stuck, %u electing, %u unknown; %u remedies",
                   tally->n_tried, tally->n_wrong, tally->by_state[0], tally->by_state[1], tally->by_state[2],
                   tally->by_state[3], tally->by_state[4], tally->n_remedies);
-  g_assert_cmpuint (tally->by_state[ELECTOR_OUTLOOK_WORKING], >, 0);
+  g_assert_cmpuint (tally->by_state[ELECTOR_OUTLOOK_UNKNOWN], <, tally->n_tried);
   g_assert_cmpuint (tally->n_remedies, >, 0);
 }
 

@@ -270,7 +270,7 @@ static void
 test_menu (void)
 {
   ElectorWindow *window = ui_fixture_open_window ();
-  GtkWidget *item = gtk_widget_get_ancestor (ui_fixture_find_label (GTK_WIDGET (window), "_Open Recent"),
+  GtkWidget *item = gtk_widget_get_ancestor (ui_fixture_find_label (GTK_WIDGET (window), "Open Recen_t"),
                                              g_type_from_name ("GtkModelButton"));
 
   gtk_popover_popup (GTK_POPOVER (gtk_widget_get_ancestor (item, GTK_TYPE_POPOVER)));
