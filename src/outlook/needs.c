@@ -3,6 +3,7 @@
 #include "outlook/needs.h"
 
 #include "core/node-ids.h"
+#include "core/node-set.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -104,34 +105,45 @@ format_missing_majority (const ElectorTopology *topology)
   for (guint i = 0; i < n; i++)
     largest = MAX (largest, topology->n_up_in_group[network->groups[i]]);
   if (largest < quorum)
-    return g_strdup_printf (_ ("No side has a majority: a leader needs %u nodes that are up."), quorum);
+    return g_strdup_printf (_ ("No side has a majority: a leader needs %u nodes that are up and connected."), quorum);
   return g_strdup_printf (_ ("Links are cut, so no node reaches the %u nodes that a leader needs."), quorum);
 }
 
 static char *
 format_broken_ring (const ElectorTopology *topology)
 {
+  ElectorNodeSet missing = { 0 };
   ElectorLink gap = { 0 };
 
+  for (guint node = 1; node <= topology->config->n_nodes; node++)
+    if (!elector_topology_is_up (topology, node))
+      elector_node_set_add (&missing, node);
+  if (missing.n > 0)
+    {
+      g_autofree char *list = elector_node_set_format (&missing, topology->config, ELECTOR_OUTLOOK_MAX_NAMED);
+
+      return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "The ring is broken at node %s, so no election can finish.",
+                                           "The ring is broken at nodes %s, so no election can finish.", missing.n),
+                              list);
+    }
   find_gap (topology, &gap);
-  if (gap.from == gap.to)
-    return g_strdup_printf (_ ("The ring is broken at node %u, so no election can finish."),
-                            elector_config_get_id (topology->config, gap.from));
   return g_strdup_printf (_ ("The ring is broken between nodes %u and %u, so no election can finish."),
                           elector_config_get_id (topology->config, gap.from),
                           elector_config_get_id (topology->config, gap.to));
 }
 
-static const char *
-get_missing_server (const ElectorTopology *topology)
+static char *
+format_missing_server (const ElectorTopology *topology)
 {
+  guint id = elector_config_get_id (topology->config, SERVER);
+
   if (elector_topology_get_status (topology, SERVER)->condition == ELECTOR_CONDITION_PAUSED)
-    return _ ("The API server is paused, so nobody can acquire or renew the lease.");
+    return g_strdup_printf (_ ("The API server (node %u) is paused, so nobody can acquire or renew the lease."), id);
   if (!elector_topology_is_up (topology, SERVER))
-    return _ ("The API server is down, so nobody can acquire or renew the lease.");
+    return g_strdup_printf (_ ("The API server (node %u) is down, so nobody can acquire or renew the lease."), id);
   if (topology->n_up == 1)
-    return _ ("Only the API server is up, and it never holds the lease itself.");
-  return _ ("No node that is up reaches the API server, so nobody can acquire or renew the lease.");
+    return g_strdup (_ ("Only the API server is up, and it never holds the lease itself."));
+  return g_strdup (_ ("No node that is up reaches the API server, so nobody can acquire or renew the lease."));
 }
 
 char *
@@ -146,7 +158,7 @@ elector_need_format_obstacle (const ElectorTopology *topology)
     case ELECTOR_NEED_MAJORITY:
       return format_missing_majority (topology);
     case ELECTOR_NEED_SERVER:
-      return g_strdup (get_missing_server (topology));
+      return format_missing_server (topology);
     default:
       return format_broken_ring (topology);
     }

@@ -8,6 +8,9 @@
 #include "core/state.h"
 #include "core/topology.h"
 
+/* Up to so many nodes are named in a sentence. */
+#define ELECTOR_OUTLOOK_MAX_NAMED 4
+
 /* Returns FALSE if no election can succeed anywhere. An algorithm that declares no need needs one node that is up. */
 gboolean elector_need_is_met (const ElectorTopology *topology);
 

@@ -11,9 +11,6 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
-/* Up to so many nodes are named in a sentence. */
-#define MAX_NAMED 4
-
 /* All that is known when the text is written. */
 typedef struct
 {
@@ -195,7 +192,8 @@ say_outsiders (Findings *self)
   ElectorNodeSet climbing = select_followers (self, climbs_in_vain);
   ElectorNodeSet apart = select_followers (self, self->need == ELECTOR_NEED_SERVER ? misses_server : misses_leader);
   const ElectorNodeSet *nodes = climbing.n > 0 ? &climbing : &apart;
-  g_autofree char *list = nodes->n > 0 ? elector_node_set_format (nodes, self->config, MAX_NAMED) : NULL;
+  g_autofree char *list =
+      nodes->n > 0 ? elector_node_set_format (nodes, self->config, ELECTOR_OUTLOOK_MAX_NAMED) : NULL;
 
   if (climbing.n > 0)
     say (self,
@@ -222,7 +220,7 @@ say_working (Findings *self)
   guint n = self->config->n_nodes;
   guint reach = elector_topology_count_reach (&self->topology, elector_node_set_get_first (&self->writers));
 
-  if (!elector_need_is_met (&self->topology))
+  if (self->outlook->is_fragile)
     {
       say (self, _ ("The cluster works, but only as long as it keeps this leader."));
       say_obstacle (self);
@@ -256,7 +254,7 @@ say_split (Findings *self)
 {
   gboolean has_arrived = self->outlook->state == ELECTOR_OUTLOOK_SPLIT;
   const char *name = _ (self->config->protocol->name);
-  g_autofree char *list = elector_node_set_format (&self->trial.writers, self->config, MAX_NAMED);
+  g_autofree char *list = elector_node_set_format (&self->trial.writers, self->config, ELECTOR_OUTLOOK_MAX_NAMED);
 
   say (self,
        has_arrived ? _ ("Split brain: nodes %s accept writes independently.")
@@ -372,6 +370,7 @@ elector_outlook_new (const ElectorWorld *world, ElectorRange usual_delay, GCance
   ELECTOR_TOPOLOGY_INIT (&findings.topology, &world->config, world);
   findings.trial = play_on (world, &allowance);
   find_state (&findings, world, &allowance);
+  self->is_fragile = self->state == ELECTOR_OUTLOOK_WORKING && !elector_need_is_met (&findings.topology);
   if (self->destination == ELECTOR_OUTLOOK_WORKING || findings.trial.end >= ELECTOR_TRIAL_EXHAUSTED)
     self->remedy = g_array_new (FALSE, FALSE, sizeof (ElectorFault));
   else

@@ -25,6 +25,7 @@ typedef struct
 {
   ElectorOutlookState state;
   ElectorOutlookState destination; /* where ELECTING leads; otherwise the same as state */
+  gboolean is_fragile;             /* It works, but could not elect another leader. */
   char *text;                      /* one or two sentences, translated */
   GArray *remedy;                  /* of ElectorFault, after which it works; empty if none is needed or known */
   int option;                      /* a rule with which the same faults leave a working cluster, or -1 */

@@ -314,8 +314,8 @@ is_true (const char *sentence, const Future *future)
            && NUMBER (2) == count (list_peers (self, NUMBER (1))) && (future->writers[0] >> NUMBER (1) & 1) == 0;
   if (SAYS ("^The leader reaches (\\d+) of (\\d+) nodes"))
     return is_chancy || (NUMBER (1) == count (list_peers (self, leader)) && NUMBER (2) == n && 2 * NUMBER (1) > n);
-  if (SAYS ("^The ring is broken at node (\\d+)"))
-    return !is_up (self, NUMBER (1));
+  if (SAYS ("^The ring is broken at nodes? " LIST))
+    return names (parts[1], ((2u << n) - 2) & ~up, TRUE);
   if (SAYS ("^The ring is broken between nodes (\\d+) and (\\d+)"))
     return !passes (self, NUMBER (1), NUMBER (2))
            && (NUMBER (1) % n + 1 == NUMBER (2) || NUMBER (2) % n + 1 == NUMBER (1));
@@ -333,7 +333,7 @@ is_true (const char *sentence, const Future *future)
     return (guint) (g_ascii_strtod (parts[1], NULL) * (parts[2][0] == 's' ? 1000 : 1)) == self->delay;
   if (SAYS ("^(No node is up)"))
     return up == 0;
-  if (SAYS ("^The API server is (down|paused)"))
+  if (SAYS ("^The API server \\(node 1\\) is (down|paused)"))
     return self->conditions[1] == (parts[1][0] == 'd' ? ELECTOR_CONDITION_CRASHED : ELECTOR_CONDITION_PAUSED);
   if (SAYS ("^(No node that is up reaches|Only) the API server"))
     return list_peers (self, 1) == 1u << 1 && (parts[1][0] == 'N' || up == 1u << 1);

@@ -233,6 +233,7 @@ test_remedies (void)
   ui_fixture_do (simulation, "crash 4");
   assert_status (headline, "The cluster works, but only as long as it keeps this leader. "
                            "The ring is broken at node 4, so no election can finish.");
+  g_assert_cmpstr (gtk_image_get_icon_name (GTK_IMAGE (get_part (headline, "icon"))), ==, "dialog-warning-symbolic");
   g_assert_cmpint (gtk_widget_get_height (headline), ==, height);
   elector_player_undo (ELECTOR_PLAYER (simulation));
   ui_fixture_do (simulation, "crash 5");

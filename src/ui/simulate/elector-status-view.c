@@ -228,7 +228,7 @@ weigh (const ElectorOutlook *outlook)
 {
   if (outlook == NULL || outlook->destination == ELECTOR_OUTLOOK_UNKNOWN)
     return ELECTOR_VERDICT_WAITING;
-  if (outlook->destination != ELECTOR_OUTLOOK_WORKING)
+  if (outlook->destination != ELECTOR_OUTLOOK_WORKING || outlook->is_fragile)
     return ELECTOR_VERDICT_BROKEN;
   return outlook->state == ELECTOR_OUTLOOK_WORKING ? ELECTOR_VERDICT_HOLDS : ELECTOR_VERDICT_WAITING;
 }
