@@ -30,8 +30,9 @@ elector_beat_rows_show (GListStore *rows, const ElectorBeats *beats, guint n_ski
         continue;
       if (added->len == 0 && kept < before)
         item = g_list_model_get_item (G_LIST_MODEL (rows), before - 1 - kept);
-      /* A beat may still change, or be told together with others. */
-      if (item != NULL && item->position == beat->position && strcmp (item->text, sentence) == 0)
+      /* A beat may still change, or be told together with others. In another branch, the same one may have another time. */
+      if (item != NULL && item->position == beat->position && item->record.time == beat->time
+          && strcmp (item->text, sentence) == 0)
         kept++;
       else
         {

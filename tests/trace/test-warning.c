@@ -50,7 +50,7 @@ test_causes (void)
       "The network was partitioned, and then node 2 became leader while node 5 still led. The algorithm allows this." },
     /* What the algorithm lacks is the cause, whichever fault came last. */
     { "[run]\nalgorithm=ring\n[faults]\n1=3s crash 2\n2=3s crash 5\n", ELECTOR_PROPERTY_AVAILABILITY,
-      "The ring is broken at node 2, so no election can finish. A connected majority had no leader for at least * s." },
+      "The ring is broken at nodes 2 and 5, so no election can finish. A connected majority had no leader for at least * s." },
     { "[run]\nalgorithm=raft\n[faults]\n1=2s crash 5\n2=2s crash 4\n3=2s crash 1\n", ELECTOR_PROPERTY_AGREEMENT,
       "Only 2 of 5 nodes are up, and a leader needs 3 votes. The nodes did not agree on a leader for at least * s." },
     /* The heartbeats of node 5 go back to its recovery, but it is the healing that lets them through. */

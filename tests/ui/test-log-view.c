@@ -561,6 +561,25 @@ test_other_run (void)
   g_assert_false (gtk_widget_get_mapped (ui_fixture_get_child (self->view, "question")));
 }
 
+/* The same fault in another branch has the same place in the trace and the same caption, but not the same time. */
+static void
+test_branch_time (void)
+{
+  g_autoptr (Fixture) self = fixture_new (10 * ELECTOR_SEC);
+
+  gtk_toggle_button_set_active (ui_fixture_get_child (self->view, "all"), FALSE);
+  for (ElectorTime time = 10 * ELECTOR_SEC; time > 10 * ELECTOR_SEC - 3; time--)
+    {
+      g_autoptr (ElectorTraceItem) item = NULL;
+
+      elector_simulation_seek_time (self->simulation, time);
+      ui_fixture_do (self->simulation, "crash 1");
+      ui_fixture_wait_frame (self->view);
+      item = gtk_tree_list_row_get_item (get_row (self, 0));
+      g_assert_cmpint (item->record.time, ==, time);
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -577,6 +596,7 @@ main (int argc, char **argv)
   g_test_add_func ("/log-view/heartbeats", test_heartbeats);
   g_test_add_func ("/log-view/activate", test_activate);
   g_test_add_func ("/log-view/activate-late", test_activate_late);
+  g_test_add_func ("/log-view/branch-time", test_branch_time);
   g_test_add_func ("/log-view/copy", test_copy);
   g_test_add_func ("/log-view/accessible", test_accessible);
   g_test_add_func ("/log-view/scrolling", test_scrolling);

@@ -312,6 +312,8 @@ test_partition_button (void)
   GtkWidget *button = ui_fixture_get_child (troubles, "split"), *write = ui_fixture_get_child (troubles, "write");
   graphene_rect_t first, bounds;
 
+  /* After a click with the mouse, Space still pauses, and does not press the button again. */
+  g_assert_false (gtk_widget_get_focus_on_click (button) || gtk_widget_get_focus_on_click (write));
   g_assert_true (gtk_widget_grab_focus (button));
   for (guint i = 0; i < 3; i++)
     {

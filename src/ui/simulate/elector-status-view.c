@@ -14,6 +14,9 @@
 /* A new outlook is mostly ready within a frame. For so long the old one stays, so that the row does not flicker. */
 #define PATIENCE_MSEC 150
 
+/* In a narrower row, a second button would leave the text a few words a line. */
+#define TWO_BUTTONS_WIDTH 560
+
 /* The last warning about a property. It is kept, because the status is updated in every frame. */
 typedef struct
 {
@@ -197,8 +200,10 @@ show_remedies (ElectorStatusView *self, const ElectorOutlook *outlook, const Ele
   gboolean offers = outlook != NULL && self->mode == ELECTOR_STATUS_REMEDIES;
   g_autofree char *remedy = offers ? elector_outlook_format_remedy (outlook, config) : NULL;
   g_autofree char *option = NULL;
+  gboolean has_room =
+      gtk_widget_get_width (GTK_WIDGET (self)) >= TWO_BUTTONS_WIDTH * elector_get_text_scale (GTK_WIDGET (self));
 
-  if (offers && outlook->option >= 0)
+  if (offers && outlook->option >= 0 && (remedy == NULL || has_room))
     /* Translators: the name of an option, like "Ring repair" */
     option = g_strdup_printf (_ ("Turn On “%s”"), elector_rule_get_title (&config->protocol->rules[outlook->option]));
   show_button (self, self->remedy, remedy);

@@ -34,7 +34,7 @@
 #define MAX_PROMPTS 3
 
 #define MIN_WIDTH 150
-#define MIN_HEIGHT 176
+#define MIN_HEIGHT 140
 #define NATURAL_WIDTH 800
 #define NATURAL_HEIGHT 500
 
