@@ -173,7 +173,8 @@ test_order (void)
 
   /* The nodes of each side are neighbors on the ring, though not by their ids. */
   elector_run_advance (run, 2 * ELECTOR_MSEC);
-  g_assert_false (elector_stage_zones_arrange (&scene, elector_trace_get_end (elector_run_get_trace (run)), &notes->pen));
+  g_assert_false (
+      elector_stage_zones_arrange (&scene, elector_trace_get_end (elector_run_get_trace (run)), &notes->pen));
   g_assert_cmpuint (scene.n_zones, ==, 2);
   elector_stage_scene_clear (&scene);
   elector_stage_scene_clear (&plain);
