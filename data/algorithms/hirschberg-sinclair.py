@@ -31,7 +31,7 @@ class Node:
             return  # It discards the lower id.
         if origin == self.id:
             if self.candidate:
-                # Its own probe is back: no node discarded it.
+                # Its own probe has come back.
                 self.win()
         elif hops < 2 ** phase:
             # It passes the higher id on.

@@ -113,7 +113,7 @@ assert_names (Fixture *self, guint subject, const char *extension, const char *s
     format++;
   elector_save_as_named (file, content, format, elector_export_dialog_make_as, GTK_WIDGET (self->dialog), &error);
   g_assert_cmpint (g_file_get_contents (path, &data, NULL, NULL), ==, start != NULL);
-  g_assert_true (start != NULL ? g_str_has_prefix (data, start) : strstr (error->message, "another format") != NULL);
+  g_assert_true (start != NULL ? g_str_has_prefix (data, start) : strstr (error->message, "a format other than") != NULL);
   g_remove (path);
   g_assert_cmpint (g_rmdir (folder), ==, 0);
 }
