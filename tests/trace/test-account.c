@@ -14,7 +14,7 @@
 #define N_STEPS 160
 
 static guint64 first_seed = 1;
-static guint n_correct_runs = ELECTOR_FIXTURE_RUNS (6);
+static guint n_correct_runs = 6;
 
 /* --- Random runs --- */
 
