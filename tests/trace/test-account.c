@@ -3,7 +3,6 @@
 /* The account of a failure, on random runs of Raft: no step of a correct program is marked, and each planted bug is
  * marked with its own rule. Further arguments are values of --algorithm for programs that must not be marked. */
 
-#include "fixture.h"
 #include "protocols/raft.h"
 #include "run/elector-run.h"
 #include "script/script.h"
