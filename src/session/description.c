@@ -359,7 +359,15 @@ add_others (GString *text, const ElectorState *state)
     }
 }
 
-/* An outlook explains the lack of one common leader by itself, unless that breaks a guarantee. */
+gboolean
+elector_describe_names_violation (const ElectorState *state, ElectorProperty property, gboolean has_outlook)
+{
+  gboolean is_explained = has_outlook && property <= ELECTOR_PROPERTY_AVAILABILITY;
+
+  return state->judge.findings[property].verdict
+         >= (is_explained ? ELECTOR_VERDICT_BROKEN_PROMISE : ELECTOR_VERDICT_BROKEN);
+}
+
 static void
 add_violations (GString *text, const ElectorState *state, const ElectorOutlook *outlook)
 {
@@ -367,9 +375,7 @@ add_violations (GString *text, const ElectorState *state, const ElectorOutlook *
   guint n = elector_state_list_wrong (state, wrong);
 
   for (guint i = 0; i < n; i++)
-    if (state->judge.findings[wrong[i]].verdict >= ELECTOR_VERDICT_BROKEN
-        && (outlook == NULL || wrong[i] > ELECTOR_PROPERTY_AVAILABILITY
-            || state->judge.findings[wrong[i]].verdict == ELECTOR_VERDICT_BROKEN_PROMISE))
+    if (elector_describe_names_violation (state, wrong[i], outlook != NULL))
       take (text, elector_finding_format (&state->judge.findings[wrong[i]], wrong[i], state->config));
 }
 

@@ -38,3 +38,7 @@ char *elector_describe_state (const ElectorState *state, const ElectorOutlook *o
 /* Fills wrong, which has room for ELECTOR_N_PROPERTIES, with the properties that do not hold and are worth reporting,
  * the worst first. Returns their number. */
 guint elector_state_list_wrong (const ElectorState *state, ElectorProperty *wrong);
+
+/* Whether a status has to name a property as violated. An outlook explains the lack of one common leader by itself,
+ * unless that breaks a guarantee. */
+gboolean elector_describe_names_violation (const ElectorState *state, ElectorProperty property, gboolean has_outlook);

@@ -130,8 +130,7 @@ update_popover (ElectorStatusView *self, const ElectorState *state)
   elector_speech_describe (self->button, sentences);
 }
 
-/* Returns the worst violation that the status has to name, or ELECTOR_N_PROPERTIES. The outlook explains the lack of
- * one common leader by itself, unless that breaks a guarantee. */
+/* Returns the worst violation that the status has to name, or ELECTOR_N_PROPERTIES. */
 static ElectorProperty
 find_violation (ElectorStatusView *self, const ElectorState *state)
 {
@@ -139,13 +138,8 @@ find_violation (ElectorStatusView *self, const ElectorState *state)
   guint n = elector_state_list_wrong (state, wrong);
 
   for (guint i = 0; i < n; i++)
-    {
-      ElectorVerdict verdict = state->judge.findings[wrong[i]].verdict;
-      gboolean is_explained = self->mode != ELECTOR_STATUS_VIOLATIONS && wrong[i] <= ELECTOR_PROPERTY_AVAILABILITY;
-
-      if (verdict >= (is_explained ? ELECTOR_VERDICT_BROKEN_PROMISE : ELECTOR_VERDICT_BROKEN))
-        return wrong[i];
-    }
+    if (elector_describe_names_violation (state, wrong[i], self->mode != ELECTOR_STATUS_VIOLATIONS))
+      return wrong[i];
   return ELECTOR_N_PROPERTIES;
 }
 
