@@ -39,7 +39,7 @@ has_candidate_with_server (const ElectorTopology *topology, guint member)
   return FALSE;
 }
 
-/* Finds where the ring is broken: at a node that is not up, which is then both ends of gap, or else at a link. */
+/* Finds a link of the ring that is not open. */
 static gboolean
 find_gap (const ElectorTopology *topology, ElectorLink *gap)
 {
@@ -47,12 +47,6 @@ find_gap (const ElectorTopology *topology, ElectorLink *gap)
   guint n = config->n_nodes;
   guint step = elector_config_get_need (config) == ELECTOR_NEED_REVERSED_RING ? n - 1 : 1;
 
-  for (guint node = 1; node <= n; node++)
-    {
-      *gap = (ElectorLink) { (ElectorNodeId) node, (ElectorNodeId) node };
-      if (!elector_topology_is_up (topology, node))
-        return TRUE;
-    }
   for (guint i = 0; i < n; i++)
     {
       gap->from = elector_config_get_ring_node (config, i);
@@ -74,7 +68,7 @@ is_met_on_side (const ElectorTopology *topology, guint member)
       return has_majority (topology, member);
     case ELECTOR_NEED_RING:
     case ELECTOR_NEED_REVERSED_RING:
-      return !find_gap (topology, &gap);
+      return topology->n_up == topology->config->n_nodes && !find_gap (topology, &gap);
     case ELECTOR_NEED_SERVER:
       return has_candidate_with_server (topology, member);
     default:
