@@ -92,6 +92,7 @@ static void
 add_columns (Row *row, const ElectorStudent *student)
 {
   const ElectorGrade *grade = student->grade;
+  const ElectorCheckResult *precondition = grade->precondition;
   ElectorFuzzOutcome outcome = elector_grade_get_outcome (grade);
   g_autofree char *points_note = elector_grade_explain_points (grade, TRUE);
   g_autoptr (json_t) checks = json_array ();
@@ -124,6 +125,10 @@ add_columns (Row *row, const ElectorStudent *student)
   add_check_columns (row, checks, "points", TRUE);
   add_column (row, IN_BOTH, "points_note", elector_json_string (points_note));
   add_column (row, IN_BOTH, "layout", elector_json_string (elector_lms_to_id (student->name.system)));
+  add_column (row, IN_BOTH, "precondition",
+              elector_json_string (precondition != NULL ? elector_outcome_to_grade_id (precondition->outcome) : NULL));
+  add_column (row, IN_BOTH, "precondition_reason",
+              elector_json_string (precondition != NULL ? precondition->reason : NULL));
 }
 
 void
@@ -232,6 +237,7 @@ elector_cli_grade_print_gradescope (const ElectorStudent *student)
   json_t *tests = json_array ();
   g_autoptr (GString) output = g_string_new (NULL);
   g_autofree char *points_note = elector_grade_explain_points (student->grade, FALSE);
+  g_autofree char *precondition = elector_grade_explain_precondition (student->grade);
   gboolean is_final = elector_student_get_open_reason (student) == NULL;
 
   if (!is_final)
@@ -240,6 +246,7 @@ elector_cli_grade_print_gradescope (const ElectorStudent *student)
   if (student->status != ELECTOR_HAND_IN_GRADED)
     append_paragraph (output, "", elector_grade_get_result (student->grade, 0)->reason);
   append_paragraph (output, "", points_note);
+  append_paragraph (output, "", points_note != NULL ? precondition : NULL);
   append_paragraph (output, _ ("Solution: "), elector_student_get_file (student));
   json_object_set_new (object, "score", points_to_json (elector_grade_get_points (student->grade)));
   json_object_set_new (object, "output", elector_json_string (output->str));

@@ -38,6 +38,8 @@ get_inner_file (const ElectorStudent *student)
 static char *
 format_name (const ElectorCheckResult *result)
 {
+  if (result->number == 0)
+    return g_strdup_printf (_ ("Precondition: %s"), _ (result->name));
   /* Translators: the name of a check without which there are no points */
   return g_strdup_printf (result->is_condition ? _ ("%s (condition)") : "%s", _ (result->name));
 }
@@ -48,7 +50,8 @@ print_check (const ElectorCheckResult *result)
   const char *words[] = { [ELECTOR_FUZZ_NOTHING_FOUND] = _ ("pass"),
                           [ELECTOR_FUZZ_VIOLATED] = _ ("FAIL"),
                           [ELECTOR_FUZZ_UNDECIDED] = _ ("undecided") };
-  g_autofree char *label = g_strdup_printf ("%s %2u. ", words[result->outcome], result->number);
+  g_autofree char *label =
+      g_strdup_printf (result->number > 0 ? "%s %2u. " : "%s     ", words[result->outcome], result->number);
   guint indent = (guint) g_utf8_strlen (label, -1);
   g_autofree char *reference = g_strdup_printf (_ ("Same reason as check %u."), result->same_as);
   g_autofree char *name = format_name (result);
@@ -91,6 +94,8 @@ print_checklist (const ElectorStudent *student, const char *title, guint n_print
     g_string_append_printf (g_string_append_c (headline, ' '),
                             ngettext ("%u check is undecided.", "%u checks are undecided.", n_undecided), n_undecided);
   elector_cli_grade_print_checks (grade, n_printed);
+  if (grade->precondition != NULL)
+    print_check (grade->precondition);
   g_print ("\n");
   print_line (0, "", headline->str);
   print_line (0, "", points);
@@ -194,13 +199,14 @@ print_work (const ElectorGrade *grade)
   g_print (_ ("    Passed: runs: %s; model checker states: %s; exhaustive checks: %s.\n"), runs, states,
            exhaustive->len > 0 ? exhaustive->str : _ ("none"));
   if (reduced->len > 0)
-    g_print (_ ("    Checks with fewer or shorter runs, because its states rarely repeat: %s.\n"), reduced->str);
+    g_print (_ ("    Checks with fewer or shorter runs, because it is costly to simulate: %s.\n"), reduced->str);
 }
 
 static void
 print_member (const ElectorStudent *student)
 {
   g_autofree char *points = elector_grade_describe_points (student->grade);
+  g_autofree char *precondition = elector_grade_explain_precondition (student->grade);
   g_autoptr (GString) line =
       g_string_new (student->name.system != ELECTOR_LMS_NONE ? student->name.name : student->submission);
 
@@ -216,14 +222,15 @@ print_member (const ElectorStudent *student)
     {
       const ElectorCheckResult *result = elector_grade_get_result (student->grade, i);
       g_autofree char *label = g_strdup_printf ("%2u. ", result->number);
-      const char *reason = result->reason != NULL ? result->reason : result->points_note;
 
-      if (reason == NULL || result->same_as != 0)
+      if (result->reason == NULL || result->same_as != 0)
         continue;
-      print_line (4, student->status == ELECTOR_HAND_IN_GRADED ? label : "", reason);
+      print_line (4, student->status == ELECTOR_HAND_IN_GRADED ? label : "", result->reason);
       if (elector_student_get_run_path (student, i) != NULL)
         print_line (8, _ ("Run: "), elector_student_get_run_path (student, i));
     }
+  if (precondition != NULL)
+    print_line (4, "", precondition);
   print_work (student->grade);
 }
 

@@ -19,6 +19,7 @@
 #include "grading/class/roster.h"
 #include "grading/class/saved-grades.h"
 #include "grading/handout.h"
+#include "grading/precondition.h"
 #include "platform/platform.h"
 #include "run/run-file.h"
 #include "script/consent.h"
@@ -655,7 +656,9 @@ grade_and_print (Class *self, const Arguments *arguments, GError **error)
 static void
 print_task (const ElectorAssignment *assignment)
 {
-  g_print ("%s\n\n%s\n\n%s\n", assignment->title, assignment->task, _ ("Checks:"));
+  g_autofree char *scoring = elector_assignment_format_scoring (assignment);
+
+  g_print ("%s\n\n%s\n\n%s\n\n%s\n", assignment->title, assignment->task, scoring, _ ("Checks:"));
   for (guint i = 0; i < assignment->checks->len; i++)
     {
       const ElectorCheck *check = elector_assignment_get_check (assignment, i);

@@ -380,8 +380,8 @@ read_fault (ElectorCheck *self, const ElectorKeyReader *reader, const char *key,
     return elector_key_reader_locate (reader, key, error);
   if (!is_neutral (&fault))
     return elector_key_reader_complain (reader, key, error,
-                                        _ ("a check can list only faults of nodes and links, because messages and "
-                                           "timers differ between submissions"));
+                                        _ ("a check can list only crash, recover, pause, resume, campaign, write and "
+                                           "the faults of links, each at a plain time"));
   if (last != NULL && last->time > fault.time)
     return elector_key_reader_complain (reader, key, error, _ ("faults must be listed in order of time"));
   g_array_append_val (self->faults, fault);

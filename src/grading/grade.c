@@ -42,28 +42,35 @@ copy_parts (ElectorScenarioParts parts)
   return parts;
 }
 
+/* Gives a shallow copy its own members. */
+static void
+copy_members (ElectorCheckResult *result)
+{
+  char **texts[] = { &result->name, &result->reason, &result->hint, &result->points_note, &result->work, &result->run };
+
+  for (gsize k = 0; k < G_N_ELEMENTS (texts); k++)
+    *texts[k] = g_strdup (*texts[k]);
+  if (result->account != NULL)
+    elector_account_ref (result->account);
+  if (result->parts != NULL)
+    {
+      ElectorScenarioParts parts = copy_parts (*result->parts);
+
+      result->parts = g_memdup2 (&parts, sizeof parts);
+    }
+}
+
 ElectorGrade *
 elector_grade_copy (const ElectorGrade *self)
 {
   ElectorGrade *copy = elector_grade_new ();
 
-  for (guint i = 0; i < self->results->len; i++)
-    {
-      ElectorCheckResult result = *elector_grade_get_result (self, i);
-      char **texts[] = { &result.name, &result.reason, &result.hint, &result.points_note, &result.work, &result.run };
-
-      for (gsize k = 0; k < G_N_ELEMENTS (texts); k++)
-        *texts[k] = g_strdup (*texts[k]);
-      if (result.account != NULL)
-        elector_account_ref (result.account);
-      if (result.parts != NULL)
-        {
-          ElectorScenarioParts parts = copy_parts (*result.parts);
-
-          result.parts = g_memdup2 (&parts, sizeof parts);
-        }
-      g_array_append_val (copy->results, result);
-    }
+  g_array_append_vals (copy->results, self->results->data, self->results->len);
+  for (guint i = 0; i < copy->results->len; i++)
+    copy_members (&g_array_index (copy->results, ElectorCheckResult, i));
+  copy->precondition = g_memdup2 (self->precondition, sizeof *self->precondition);
+  if (copy->precondition != NULL)
+    copy_members (copy->precondition);
   return copy;
 }
 
@@ -71,6 +78,9 @@ void
 elector_grade_free (ElectorGrade *self)
 {
   g_array_unref (self->results);
+  if (self->precondition != NULL)
+    clear_result (self->precondition);
+  g_free (self->precondition);
   g_free (self);
 }
 
@@ -184,7 +194,7 @@ elector_grade_apply_conditions (ElectorGrade *self)
       gboolean has_failed = condition->outcome == ELECTOR_FUZZ_VIOLATED;
 
       if (elector_check_result_has_passed (result))
-        result->points_undecided = result->points > 0 && !has_failed;
+        result->points_undecided = (result->points > 0 || result->points_undecided) && !has_failed;
       if (result->points == 0)
         continue;
       result->points = 0;
@@ -218,7 +228,7 @@ find_open_check (const ElectorGrade *self, const ElectorCheckResult *result)
       || (condition != NULL && condition->outcome == ELECTOR_FUZZ_VIOLATED))
     return NULL;
   if (elector_check_result_has_passed (result))
-    return result->points_undecided ? condition : NULL;
+    return !result->points_undecided ? NULL : condition != NULL ? condition : self->precondition;
 
   /* A failure explains why other checks had nothing to examine, but not why a search was cut short. */
   return result->points_undecided || elector_grade_get_outcome (self) == ELECTOR_FUZZ_UNDECIDED ? result : NULL;
@@ -289,12 +299,12 @@ explain_withheld (const CheckList *list)
   g_autofree char *numbers = format_checks (list);
 
   /* Translators: %s is like “5” or “5 and 6” */
-  return g_strdup_printf (ngettext ("Check %s counts only if the election works.",
-                                    "Checks %s count only if the election works.", list->count),
+  return g_strdup_printf (ngettext ("Check %s counts only if the precondition passes.",
+                                    "Checks %s count only if the precondition passes.", list->count),
                           numbers);
 }
 
-/* Apart from a condition, only the election probe withholds points; see grading/election-probe.h. */
+/* Apart from a condition, only the precondition withholds points. */
 char *
 elector_grade_explain_points (const ElectorGrade *self, gboolean includes_hidden)
 {
@@ -328,6 +338,16 @@ elector_grade_explain_points (const ElectorGrade *self, gboolean includes_hidden
   first = explain_withheld (&withheld);
   second = explain_worthless (&worthless);
   return g_strjoin (" ", first, second, NULL);
+}
+
+char *
+elector_grade_explain_precondition (const ElectorGrade *self)
+{
+  if (self->precondition == NULL || self->precondition->reason == NULL)
+    return NULL;
+  /* Translators: “The nodes can elect a leader”, and a sentence that says what went wrong */
+  return g_strdup_printf (_ ("The precondition “%s” does not pass. %s"), _ (self->precondition->name),
+                          self->precondition->reason);
 }
 
 char *

@@ -30,7 +30,7 @@ typedef struct
   guint64 n_runs;         /* Systematic runs and random walks. */
   guint64 n_states;       /* Of the model checker. */
   gboolean is_exhaustive; /* No run within the bounds of the check violates it. */
-  gboolean is_reduced;    /* It got fewer or shorter runs than usual, because the program's states rarely repeat. */
+  gboolean is_reduced;    /* It got fewer or shorter runs than usual, because of their cost. */
 
   /* The run in which it fails, if there is one. It outlives the submission's program. */
   ElectorScenarioParts *parts; /* Without a protocol. */
@@ -41,7 +41,8 @@ typedef struct
 
 typedef struct
 {
-  GArray *results; /* The ElectorCheckResult items, in the order of the checks. */
+  GArray *results;                  /* The ElectorCheckResult items, in the order of the checks. */
+  ElectorCheckResult *precondition; /* NULL unless points depend on it; see grading/precondition.h. */
 } ElectorGrade;
 
 ElectorGrade *elector_grade_new (void);
@@ -75,6 +76,9 @@ const char *elector_grade_get_open_reason (const ElectorGrade *self);
  * the grade has points and none were withheld. Without includes_hidden, the text reveals nothing about hidden
  * checks. */
 char *elector_grade_explain_points (const ElectorGrade *self, gboolean includes_hidden);
+
+/* Returns translated sentences, or NULL unless the precondition withholds points. */
+char *elector_grade_explain_precondition (const ElectorGrade *self);
 
 /* Returns "3 of 6 points", followed by the open points and by the explanation, if there are any. */
 char *elector_grade_describe_points (const ElectorGrade *self);

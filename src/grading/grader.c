@@ -4,8 +4,8 @@
 
 #include "base/error.h"
 #include "grading/check-search.h"
-#include "grading/election-probe.h"
 #include "grading/hints.h"
+#include "grading/precondition.h"
 #include "run/run-file.h"
 #include "script/script.h"
 #include "search/repetition.h"
@@ -84,9 +84,7 @@ format_reason (const ElectorFailure *failure)
   if (failure->stage == ELECTOR_STAGE_WALKS || failure->stage == ELECTOR_STAGE_TIMED_RUNS)
     return g_strdup_printf (_ ("Random walk with %u nodes, in which events come in any order. %s"), n_nodes,
                             failure->reason);
-  /* Translators: %s is a sentence that says what went wrong */
-  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s (Run with %u node.)", "%s (Run with %u nodes.)", n_nodes),
-                          failure->reason, n_nodes);
+  return elector_check_format_reason (failure->reason, n_nodes);
 }
 
 static void
@@ -114,21 +112,26 @@ add_failure (Grader *self, const ElectorCheck *check, const ElectorFailure *fail
   attach_run (self, result, scenario, failure->time);
 }
 
-/* The probe has an effort of its own, so that it does not change what later checks try. */
+/* The precondition is decided when points first depend on it. Its effort is its own, so that it takes no time from the
+ * checks. */
 static void
 award_points (const Grader *self, const ElectorCheck *check, ElectorCheckResult *result)
 {
   const ElectorProtocol *protocol = elector_script_get_protocol (self->script);
+  gboolean needs_precondition = elector_check_needs_precondition (check);
   g_auto (ElectorEffort) effort = { 0 };
-  g_autofree char *problem = NULL;
 
   elector_effort_init (&effort, protocol, self->options->timeout * ELECTOR_SEC, self->effort.cancellable);
-  problem = elector_election_probe_run (self->assignment, check, protocol, self->options->seed, &effort);
-  if (problem == NULL)
-    result->points = check->points;
-  else
-    /* Translators: %s is a sentence like "At 5 s, before any fault, node 2 has no leader." */
-    result->points_note = g_strdup_printf (_ ("No points, because the election does not work. %s"), problem);
+  if (needs_precondition && self->grade->precondition == NULL)
+    self->grade->precondition = elector_precondition_decide (self->assignment, protocol, self->options->seed, &effort);
+  if (!needs_precondition || elector_check_result_has_passed (self->grade->precondition))
+    {
+      result->points = check->points;
+      return;
+    }
+  result->points_undecided = self->grade->precondition->outcome == ELECTOR_FUZZ_UNDECIDED;
+  result->points_note = g_strdup (result->points_undecided ? _ ("No points yet, because the precondition is undecided.")
+                                                           : _ ("No points, because the precondition fails."));
 }
 
 /* Says why the program's steps do not repeat. Once is enough. */
@@ -157,7 +160,7 @@ add_no_failure (Grader *self, const ElectorCheck *check, const ElectorCheckSearc
   elector_check_search_describe (search, result);
   if (result->is_reduced && result->work != NULL && !self->has_advised && !check->is_hidden && !self->effort.is_over)
     add_advice (self, check, result);
-  if (elector_check_result_has_passed (result) && check->points > 0)
+  if (elector_check_result_has_passed (result))
     award_points (self, check, result);
 }
 
@@ -224,11 +227,6 @@ mark_repetitions (const ElectorGrade *grade, guint index, ElectorCheckResult *re
         result->same_as = earlier->number;
       if (result->same_as != 0 || g_strcmp0 (earlier->hint, result->hint) == 0)
         g_clear_pointer (&result->hint, g_free);
-      if (result->points_note != NULL && g_strcmp0 (earlier->points_note, result->points_note) == 0)
-        {
-          g_free (result->points_note);
-          result->points_note = g_strdup_printf (_ ("No points, for the same reason as check %u."), earlier->number);
-        }
     }
 }
 
@@ -311,7 +309,7 @@ grade_script (const ElectorAssignment *assignment, ElectorScript *script, const 
     return NULL;
   if (failure != NULL)
     reason = g_strdup_printf (_ ("Not checked, because the program stopped: %s"), failure->message);
-  else if (elector_effort_is_mostly_new_steps (&self.effort, (ElectorWork) { 0 }))
+  else if (elector_effort_is_mostly_new_steps (&self.effort))
     reason = g_strdup_printf (
         _ ("Not checked, because grading took more than %u s of CPU time. The program’s state rarely repeats, "
            "which makes it slow to grade; look for a counter that grows with every tick or "

@@ -2,13 +2,13 @@ grading_sources = files(
   'assignment.c',
   'check-file.c',
   'check-search.c',
-  'election-probe.c',
   'grade.c',
   'grader.c',
   'hand-in.c',
   'handout.c',
   'hints.c',
   'monitor.c',
+  'precondition.c',
   'winner.c',
 )
 

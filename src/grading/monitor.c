@@ -19,7 +19,6 @@ typedef struct
   ElectorTime minority_since; /* Since when it cannot reach a majority, or ELECTOR_NEVER. */
   guint32 term;               /* Its highest term so far. */
   gboolean leads;
-  gboolean has_obeyed; /* Since the last inspection, it has followed the sender of a message. */
 } MonitorNode;
 
 typedef struct
@@ -31,6 +30,7 @@ typedef struct
   gboolean was_settled;   /* Whether that time had passed again at the last inspection. */
   ElectorNodeId agreed;   /* The leader that the nodes have settled on, if any. */
   gint64 n_messages;      /* Messages other than HEARTBEAT since the last fault. */
+  ElectorTime busy_until; /* A part of the settling time after the last of them, or 0 once that has passed. */
   guint n_all_messages;   /* All messages in the present period. */
   ElectorTime period_end; /* Periods are as long as the settling time, and begin with the last fault. */
 
@@ -38,6 +38,7 @@ typedef struct
   int heartbeat; /* The type of HEARTBEAT among them, or -1. */
 
   ElectorNodeId sender; /* Of the message in the present event, or 0. */
+  ElectorRecord effect; /* The last change of leader or vote that this message has caused; its node is 0 if none. */
   gboolean is_dirty;    /* Whether there is news since the last inspection. */
   ElectorRecord stray;  /* A SEND to a node that is no neighbor; its node is 0 if there is none. */
 
@@ -225,8 +226,18 @@ fold_send (Monitor *self, const ElectorWorld *world, const ElectorRecord *record
   if (is_heartbeat (self, world, record))
     return FALSE;
   self->n_messages++;
+  self->busy_until = world->time + self->check->within / 3;
   self->is_dirty |= elector_check_requires (self->check, ELECTOR_REQUIRE_BUDGET);
   return TRUE;
+}
+
+/* Whether a node follows the sender of the present message, votes for it, or gives up its leader. */
+static gboolean
+is_obedient (const Monitor *self, const ElectorRecord *record)
+{
+  if (record->kind == ELECTOR_RECORD_LEADER)
+    return record->peer == self->sender || record->peer == ELECTOR_NO_NODE;
+  return record->kind == ELECTOR_RECORD_VOTE && record->peer == self->sender;
 }
 
 static gboolean
@@ -240,17 +251,19 @@ fold (gpointer data, const ElectorExecution *execution, const ElectorRecord *rec
       elector_safety_fold (&self->logs, record);
       elector_progress_fold (&self->progress, &self->logs, record);
     }
-  if (record->kind == ELECTOR_RECORD_DELIVER || record->kind == ELECTOR_RECORD_TIMER
-      || record->kind == ELECTOR_RECORD_FIRE || record->kind == ELECTOR_RECORD_RECOVER)
-    self->sender = record->kind == ELECTOR_RECORD_DELIVER ? record->peer : ELECTOR_NO_NODE;
-  else if (record->kind == ELECTOR_RECORD_LEADER)
-    self->nodes[record->node].has_obeyed = record->peer != ELECTOR_NO_NODE && record->peer == self->sender;
+  if (record->kind == ELECTOR_RECORD_DELIVER)
+    self->sender = record->peer;
+  else if (self->sender != ELECTOR_NO_NODE && is_obedient (self, record))
+    self->effect = *record;
   switch ((int) record->kind)
     {
     case ELECTOR_RECORD_SEND:
       return fold_send (self, world, record);
     case ELECTOR_RECORD_DELIVER:
       return !is_heartbeat (self, world, record);
+    case ELECTOR_RECORD_VOTE:
+      self->is_dirty = TRUE;
+      return FALSE;
     case ELECTOR_RECORD_LEADER:
     case ELECTOR_RECORD_TERM:
     case ELECTOR_RECORD_ROLE:
@@ -485,6 +498,25 @@ inspect_new_leader (const Monitor *self, ElectorExecution *execution, guint node
     }
 }
 
+/* The sender has never been in the node's term, so its message is of an older one. A node that has begun a new term in
+ * the same step has its own reason to give up its leader. */
+static void
+inspect_effect (const Monitor *self, ElectorExecution *execution)
+{
+  const ElectorWorld *world = &execution->world;
+  guint node = self->effect.node;
+  guint32 term = get_status (world, node)->term;
+
+  if (self->nodes[self->sender].term >= term || term != self->nodes[node].term)
+    return;
+  report (execution, ELECTOR_REQUIRE_CURRENT_LEADER, ELECTOR_HINT_WRONG_LEADER,
+          self->effect.kind == ELECTOR_RECORD_VOTE ? _ ("node %u, in term %u, votes for node %u, which is only in term %u")
+          : self->effect.peer == ELECTOR_NO_NODE
+              ? _ ("node %u, in term %u, gives up its leader on a message from node %u, which is only in term %u")
+              : _ ("node %u, in term %u, begins to follow node %u, which is only in term %u"),
+          get_id (world, node), term, get_id (world, self->sender), self->nodes[self->sender].term);
+}
+
 static void
 inspect_node (Monitor *self, ElectorExecution *execution, guint node)
 {
@@ -500,15 +532,9 @@ inspect_node (Monitor *self, ElectorExecution *execution, guint node)
     report (execution, ELECTOR_REQUIRE_TERM_ORDER, ELECTOR_HINT_TERM_DECREASE,
             _ ("node %u is in term %u, but was in term %u before; a term must never decrease"), get_id (world, node),
             status->term, known->term);
+  if (elector_check_requires (self->check, ELECTOR_REQUIRE_CURRENT_LEADER) && self->effect.node == node)
+    inspect_effect (self, execution);
   known->term = status->term;
-
-  /* The sender has never been in the node's term, so its message is of an older one. */
-  if (elector_check_requires (self->check, ELECTOR_REQUIRE_CURRENT_LEADER) && known->has_obeyed
-      && status->leader != ELECTOR_NO_NODE && self->nodes[status->leader].term < status->term)
-    report (execution, ELECTOR_REQUIRE_CURRENT_LEADER, ELECTOR_HINT_WRONG_LEADER,
-            _ ("node %u, in term %u, begins to follow node %u, which is only in term %u"), get_id (world, node),
-            status->term, get_id (world, status->leader), self->nodes[status->leader].term);
-  known->has_obeyed = FALSE;
   if (known->leads && !led)
     inspect_new_leader (self, execution, node);
 }
@@ -593,6 +619,8 @@ inspect (gpointer data, ElectorExecution *execution)
 {
   Monitor *self = data;
 
+  if (execution->world.time > self->busy_until)
+    self->busy_until = 0;
   if (self->is_dirty || self->was_settled != execution->is_settled)
     {
       self->is_dirty = FALSE;
@@ -602,6 +630,7 @@ inspect (gpointer data, ElectorExecution *execution)
     }
   if (elector_check_requires (self->check, ELECTOR_REQUIRE_PROGRESS))
     inspect_progress (self, execution);
+  self->sender = self->effect.node = ELECTOR_NO_NODE;
 }
 
 static gboolean
@@ -618,6 +647,8 @@ is_waiting (gconstpointer data)
 {
   const Monitor *self = data;
 
+  if (elector_check_requires (self->check, ELECTOR_REQUIRE_BUDGET) && self->busy_until > 0)
+    return TRUE;
   return elector_check_requires (self->check, ELECTOR_REQUIRE_PROGRESS) && self->progress.majority.n > 0
          && !elector_progress_has_recovered (&self->progress);
 }

@@ -17,6 +17,11 @@
 /* Later states are not kept: their failures would be slow to shrink, and a stateful program must replay their past. */
 #define MAX_DEPTH 150
 
+/* Raft's invariants rest on each other, so the violation of one soon leads to that of others. Once there is one, most
+ * legs start after it. Otherwise luck would decide how many checks a rare bug fails. */
+#define RAFT_INVARIANTS (ELECTOR_PROPERTY_BIT (TERM_LEADER) | ELECTOR_PROPERTY_BIT (TERM_VOTE) | ELECTOR_LOG_PROPERTIES)
+#define DAMAGE_WEIGHT 200
+
 /* A leg starts from the rarest of so many random features of one kind. */
 #define TOURNAMENT_SIZE 12
 
@@ -28,6 +33,7 @@ typedef enum
   FEATURE_LOG,      /* the log of a leader, or of a node that lacks a committed entry */
   FEATURE_PAST,     /* what becomes of entries that a minority has, and of a candidate that lacks one vote */
   FEATURE_CLUSTER,  /* the roles of all nodes, and the order of their logs */
+  FEATURE_DAMAGE,   /* the same, after a violation of a property that the search does not watch */
   N_FEATURE_KINDS
 } FeatureKind;
 
@@ -318,6 +324,7 @@ visit_state (const ElectorRandomWalk *walk, gpointer data)
 {
   ElectorArchive *self = data;
   Standing standings[ELECTOR_PLAN_MAX_NODES] = { 0 };
+  guint32 damage = walk->execution->safety.violated & RAFT_INVARIANTS;
   guint64 cluster = 0;
 
   if (walk->n_steps > MAX_DEPTH)
@@ -330,6 +337,8 @@ visit_state (const ElectorRandomWalk *walk, gpointer data)
   for (guint i = 0; i < walk->execution->safety.n_nodes; i++)
     cluster += mix (visit_node (self, walk, i, &standings[i]));
   visit (self, walk, FEATURE_CLUSTER, cluster);
+  if (damage != 0)
+    visit (self, walk, FEATURE_DAMAGE, cluster + damage);
   g_clear_pointer (&self->copy, release_state);
 }
 
@@ -353,7 +362,8 @@ draw_size (ElectorArchive *self)
 static Feature *
 draw_feature (ElectorArchive *self, guint n_nodes)
 {
-  const guint weights[N_FEATURE_KINDS] = { 12, 22, 20, 40, 8 };
+  gboolean has_damage = self->lists[n_nodes][FEATURE_DAMAGE] != NULL;
+  const guint weights[N_FEATURE_KINDS] = { 12, 22, 20, 40, 8, has_damage ? DAMAGE_WEIGHT : 0 };
   GPtrArray *list = self->lists[n_nodes][elector_draw_weighted (&self->rng, weights, N_FEATURE_KINDS)];
   Feature *rarest = NULL;
 

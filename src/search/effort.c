@@ -9,9 +9,6 @@
 
 #define INITIAL_CAPACITY 4096
 
-/* The low bits of a slot hold the number of a part. */
-#define PART_BITS 16
-
 /* At first, every step of any program is new. */
 #define WARM_UP_STEPS 500
 
@@ -56,7 +53,6 @@ elector_effort_restart (ElectorEffort *self)
   self->spent = (ElectorWork) { 0 };
   self->running_step = 0;
   self->shortens_runs = FALSE;
-  self->n_part_steps = 0;
 }
 
 void
@@ -77,9 +73,9 @@ mix (guint64 hash, guint64 word)
 static guint64 *
 find_slot (const ElectorEffort *self, guint64 fingerprint)
 {
-  gsize index = fingerprint >> PART_BITS & (self->capacity - 1);
+  gsize index = fingerprint & (self->capacity - 1);
 
-  while (self->fingerprints[index] != 0 && (self->fingerprints[index] ^ fingerprint) >> PART_BITS != 0)
+  while (self->fingerprints[index] != 0 && self->fingerprints[index] != fingerprint)
     index = (index + 1) & (self->capacity - 1);
   return &self->fingerprints[index];
 }
@@ -140,35 +136,18 @@ elector_effort_end_step (ElectorEffort *self, const ElectorWorld *world)
     hash = mix (hash, self->running_clock);
   if (world->effects.seed_line != 0)
     hash = mix (hash, self->running_seed);
-  hash = (hash | G_GUINT64_CONSTANT (1) << 63) >> PART_BITS << PART_BITS | self->part;
+  hash |= G_GUINT64_CONSTANT (1) << 63;
   slot = find_slot (self, hash);
   is_new = *slot == 0;
-  self->n_part_steps += *slot != hash;
   *slot = hash;
   if (is_new && (gsize) ++self->spent.n_new_steps > self->capacity / 2)
     grow (self);
-}
-
-void
-elector_effort_begin_part (ElectorEffort *self)
-{
-  self->part++;
-  self->n_part_steps = 0;
 }
 
 ElectorWork
 elector_effort_add (const ElectorEffort *self, ElectorWork allowance)
 {
   return (ElectorWork) { self->spent.n_events + allowance.n_events, self->spent.n_new_steps + allowance.n_new_steps };
-}
-
-ElectorWork
-elector_effort_share (const ElectorEffort *self, ElectorWork limit, guint n_parts)
-{
-  return (ElectorWork) {
-    .n_events = self->spent.n_events + (limit.n_events - self->spent.n_events) / n_parts,
-    .n_new_steps = self->spent.n_new_steps + (limit.n_new_steps - self->spent.n_new_steps) / n_parts,
-  };
 }
 
 gboolean
@@ -178,11 +157,9 @@ elector_effort_is_below (const ElectorEffort *self, ElectorWork limit)
 }
 
 gboolean
-elector_effort_is_mostly_new_steps (const ElectorEffort *self, ElectorWork since)
+elector_effort_is_mostly_new_steps (const ElectorEffort *self)
 {
-  gint64 n_new_steps = self->spent.n_new_steps - since.n_new_steps;
-
-  return n_new_steps > WARM_UP_STEPS && 4 * n_new_steps > self->spent.n_events - since.n_events;
+  return self->spent.n_new_steps > WARM_UP_STEPS && 4 * self->spent.n_new_steps > self->spent.n_events;
 }
 
 gboolean

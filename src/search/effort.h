@@ -2,7 +2,7 @@
 
 /* Measures the work that a search has done.
  *
- * A search decides by these counts how many optional runs it can afford. They depend only on the algorithm and the
+ * A search decides by these counts how many runs it can afford. They depend only on the algorithm and the
  * seed, never on a clock, so results are reproducible. A limit on CPU time can only leave a search undecided. */
 
 #pragma once
@@ -24,12 +24,10 @@ typedef struct
   guint64 n_runs;         /* systematic runs in which nothing has failed */
   guint n_late_runs;      /* runs that have missed a deadline by chance */
   char *limit;            /* how the first run that a limit of Elector has ended came to it, or NULL */
-  gboolean is_reduced;    /* Set when the cost of a program's steps has made such runs fewer or shorter. */
+  gboolean is_reduced;    /* Set when their cost has made runs fewer or shorter. */
   guint32 exercised;      /* the criteria that executions have exercised; see ElectorExecution */
   gboolean shortens_runs; /* Steps are scarce, so a run goes on or ends as soon as the cluster has settled. */
-  gint64 n_part_steps;    /* the distinct steps in the present part of the work, even if an earlier part has had them */
-  guint16 part;
-  guint64 *fingerprints; /* An open-addressing set of the steps seen so far, each with the last part that had it. */
+  guint64 *fingerprints;  /* An open-addressing set of the steps seen so far. */
   gsize capacity;
   guint64 running_step; /* the fingerprint of a step that is not counted yet, or 0 */
   guint64 running_seed;
@@ -59,18 +57,12 @@ void elector_effort_merge (ElectorEffort *self, const ElectorEffort *other);
 void elector_effort_begin_step (ElectorEffort *self, const ElectorWorld *world, const ElectorRecord *record);
 void elector_effort_end_step (ElectorEffort *self, const ElectorWorld *world);
 
-/* Restarts n_part_steps. */
-void elector_effort_begin_part (ElectorEffort *self);
-
 /* Returns the limit that is reached after spending an allowance from now on. */
 ElectorWork elector_effort_add (const ElectorEffort *self, ElectorWork allowance);
-
-/* Returns the limit that is reached after one of n_parts equal parts of what remains until limit. */
-ElectorWork elector_effort_share (const ElectorEffort *self, ElectorWork limit, guint n_parts);
 gboolean elector_effort_is_below (const ElectorEffort *self, ElectorWork limit);
 
-/* Whether so few steps have repeated, since spent had the given value, that the cache of replies is of little use. */
-gboolean elector_effort_is_mostly_new_steps (const ElectorEffort *self, ElectorWork since);
+/* Whether so few steps have repeated that the cache of replies is of little use. */
+gboolean elector_effort_is_mostly_new_steps (const ElectorEffort *self);
 
 ElectorTime elector_effort_get_cpu_time (const ElectorEffort *self);
 

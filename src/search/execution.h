@@ -165,6 +165,13 @@ elector_execution_is_final (const ElectorExecution *self)
   return elector_execution_has_failed (self) || self->status == ELECTOR_EXECUTION_ABORTED;
 }
 
+/* See is_waiting in ElectorMonitorClass. */
+static inline gboolean
+elector_execution_is_waiting (const ElectorExecution *self)
+{
+  return self->monitor != NULL && self->plan->monitor->is_waiting (self->monitor);
+}
+
 /* Returns when the settling time ends. */
 static inline ElectorTime
 elector_execution_get_deadline (const ElectorExecution *self)

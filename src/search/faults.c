@@ -86,10 +86,11 @@ get_pace (const ElectorExecution *execution)
   return execution->effort->shortens_runs ? MIN (shortened, execution->within) : execution->within;
 }
 
-/* Whether each live node follows a live leader, which leads all live nodes on its side of a partition. */
-static gboolean
-has_converged (const ElectorWorld *world)
+gboolean
+elector_faults_has_converged (const ElectorExecution *execution)
 {
+  const ElectorWorld *world = &execution->world;
+
   for (guint i = 0; i < world->config.n_nodes; i++)
     {
       guint leader = world->nodes[i].status.leader;
@@ -113,7 +114,7 @@ elector_faults_await_convergence (ElectorExecution *execution)
 {
   ElectorTime until = execution->fault.time + MAX (execution->within / SHORTENING, get_pace (execution) / 2);
 
-  while (!has_converged (&execution->world) && elector_execution_step (execution, until))
+  while (!elector_faults_has_converged (execution) && elector_execution_step (execution, until))
     continue;
   if (execution->plan->write_interval > 0)
     elector_execution_inject (execution,
@@ -129,7 +130,7 @@ elector_faults_settle_early (ElectorExecution *execution)
   g_autoptr (ElectorExecution) probe = NULL;
 
   elector_faults_await_convergence (execution);
-  while (execution->monitor != NULL && execution->plan->monitor->is_waiting (execution->monitor))
+  while (elector_execution_is_waiting (execution))
     if (!elector_execution_step (execution, elector_execution_get_deadline (execution)))
       return FALSE;
   probe = elector_execution_fork (execution);
@@ -145,11 +146,12 @@ elector_faults_draw_duration (ElectorRng *rng, ElectorTime maximum)
 }
 
 ElectorTime
-elector_faults_settle (ElectorExecution *execution, ElectorRng *rng)
+elector_faults_settle (ElectorExecution *execution, ElectorRng *rng, gboolean is_early)
 {
   ElectorTime time = elector_execution_get_deadline (execution);
 
-  if (execution->effort->shortens_runs && !execution->plan->isolates_faults && elector_faults_settle_early (execution))
+  is_early |= execution->effort->shortens_runs && !execution->plan->isolates_faults;
+  if (is_early && elector_faults_settle_early (execution))
     time = 0;
   time = MAX (time, execution->world.time) + elector_faults_draw_duration (rng, get_pace (execution) / 10);
   elector_execution_run (execution, time - 1);
@@ -186,7 +188,7 @@ draw_time (ElectorExecution *execution, ElectorRng *rng, gboolean is_short)
   switch (choice)
     {
     case 0:
-      return elector_faults_settle (execution, rng);
+      return elector_faults_settle (execution, rng, FALSE);
     case 1:
       return execution->world.time + elector_faults_draw_duration (rng, execution->plan->network.delay.high);
     case 2:

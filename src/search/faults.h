@@ -24,8 +24,12 @@ ElectorFault elector_faults_make_split (const ElectorExecution *execution, guint
 /* Returns whole milliseconds from 1 ms to maximum. */
 ElectorTime elector_faults_draw_duration (ElectorRng *rng, ElectorTime maximum);
 
-/* Runs to a moment soon after the cluster must have settled, and returns the time for the next fault. */
-ElectorTime elector_faults_settle (ElectorExecution *execution, ElectorRng *rng);
+/* Runs to a moment soon after the cluster must have settled, and returns the time for the next fault. With is_early,
+ * and in shortened runs, it is enough that the cluster has settled. */
+ElectorTime elector_faults_settle (ElectorExecution *execution, ElectorRng *rng, gboolean is_early);
+
+/* Whether each live node follows a live leader, which leads all live nodes on its side of a partition. */
+gboolean elector_faults_has_converged (const ElectorExecution *execution);
 
 /* Runs until all live nodes follow a leader, or for a part of the settling time, and then a little longer. If the plan
  * has a client, the leader gets a write. */

@@ -78,7 +78,7 @@ format_outcome (const ElectorFuzzResult *self, const ElectorPlan *plan)
     return g_strdup_printf (_ ("Violated: %s. Tried: %s."), criteria, work);
   if (self->outcome == ELECTOR_FUZZ_NOTHING_FOUND && self->is_reduced)
     return g_strdup_printf (_ ("Nothing found. Tried: %s. That is not a proof, and the systematic runs were fewer or "
-                               "shorter than usual, because the program’s states rarely repeat."),
+                               "shorter than usual, because they are costly to simulate."),
                             work);
   if (self->outcome == ELECTOR_FUZZ_NOTHING_FOUND)
     return g_strdup_printf (_ ("Nothing found. Tried: %s. That is not a proof."), work);
@@ -107,7 +107,8 @@ elector_fuzz_result_format_verdict (const ElectorFuzzResult *self, const Elector
   g_autofree char *outcome = format_outcome (self, plan);
   g_autofree char *unchecked =
       elector_protocol_format_unchecked (plan->config.protocol, elector_plan_list_unchecked (plan));
-  gboolean is_costly = self->is_reduced && self->outcome == ELECTOR_FUZZ_NOTHING_FOUND;
+  gboolean is_costly =
+      self->is_reduced && self->outcome == ELECTOR_FUZZ_NOTHING_FOUND && plan->config.protocol->script != NULL;
 
   /* A correct lock needs what the advice would take away: the clock, and tokens or versions that are always new. */
   gboolean is_lock = elector_protocol_is_lease (plan->config.protocol);

@@ -57,6 +57,8 @@ typedef struct
   ElectorFuzzResult *result;
   guint32 criteria; /* those that are not violated yet */
   gboolean is_done;
+  gboolean has_new_steps; /* Not even the steps of a calm cluster repeat. */
+  gint64 n_earlier_steps; /* the distinct steps before the present random runs */
   guint64 n_jobs[ELECTOR_N_FUZZ_STAGES];
 } Fuzzer;
 
@@ -168,7 +170,9 @@ try_schedules (Fuzzer *self, const ElectorPlan *plan)
     {
       guint64 n_runs = self->effort->n_runs;
 
+      self->effort->shortens_runs = self->has_new_steps;
       failure = elector_schedules_try (plan, self->criteria, self->effort);
+      self->effort->shortens_runs &= plan->saves_steps;
       self->result->n_runs[ELECTOR_STAGE_SCHEDULES] += self->effort->n_runs - n_runs + (failure != NULL);
     }
   while (conclude (self, failure) && goes_on (self));
@@ -183,6 +187,7 @@ sample_schedules (Fuzzer *self)
   plan.schedules &= 1U << ELECTOR_SCHEDULE_NONE;
   try_schedules (self, &plan);
   plan.schedules = self->plan->schedules & 1U << ELECTOR_SCHEDULE_SINGLE;
+  plan.effort /= FIRST_PART;
   plan.max_nodes = plan.min_nodes;
   plan.n_variants = 1;
   try_schedules (self, &plan);
@@ -249,7 +254,7 @@ has_steps_left (const Fuzzer *self)
     limit = plan->n_walks * STEPS_PER_WALK_WITH_WRITES;
   else if (plan->walk_bounds != NULL)
     limit = plan->n_walks * (plan->walk_bounds->max_term == 1 ? STEPS_PER_WALK_IN_ONE_TERM : STEPS_PER_BOUNDED_WALK);
-  return !plan->saves_steps || (guint64) self->effort->n_part_steps < MAX (limit, MIN_STEPS);
+  return !plan->saves_steps || (guint64) (self->effort->spent.n_new_steps - self->n_earlier_steps) < MAX (limit, MIN_STEPS);
 }
 
 static void
@@ -322,7 +327,7 @@ try_random_runs (Fuzzer *self, guint64 n_runs)
   ElectorScript *script = self->plan->config.protocol->script;
   guint job_size = stage == ELECTOR_STAGE_WALKS ? ELECTOR_WALKS_PER_ARCHIVE : TIMED_RUNS_PER_JOB;
 
-  elector_effort_begin_part (self->effort);
+  self->n_earlier_steps = self->effort->spent.n_new_steps;
   while (self->result->n_runs[stage] < n_runs && has_steps_left (self)
          && (stage != ELECTOR_STAGE_WALKS || (self->criteria & self->plan->invariants) != 0) && goes_on (self))
     {
@@ -500,7 +505,9 @@ run_stages (Fuzzer *self)
   try_given_run (self);
   if ((plan->n_walks > 0 || (plan->n_timed_runs > 0 && plan->walk_percent > 0)) && is_program && !self->is_done)
     elector_walk_measure_timers (self->plan, self->effort);
-  self->effort->shortens_runs = plan->saves_steps && is_program && !elector_plan_has_repeating_steps (plan);
+  self->has_new_steps =
+      is_program && (plan->saves_steps || plan->schedules != 0) && !elector_plan_has_repeating_steps (plan);
+  self->effort->shortens_runs = plan->saves_steps && self->has_new_steps;
   for (guint64 part = plan->is_interleaved ? FIRST_PART : 1; part > 0; part /= 2)
     {
       if (part == FIRST_PART && begin_stage (self, ELECTOR_STAGE_SCHEDULES))

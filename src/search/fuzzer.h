@@ -52,7 +52,7 @@ typedef struct
   double fraction;       /* of the planned random runs that are done */
   guint n_late_runs;     /* They have missed a deadline by chance, which is no failure. */
   guint32 unexercised;   /* the criteria that no run could have violated, like commit-majority without a commit */
-  gboolean is_reduced;   /* The schedules were fewer or shorter than planned, because states rarely repeat. */
+  gboolean is_reduced;   /* The runs were fewer or shorter than planned, because of their cost. */
   gboolean is_cut_short; /* by cancellation, or by the limit on CPU time */
 } ElectorFuzzResult;
 

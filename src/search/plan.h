@@ -7,6 +7,7 @@
 #include "checker/explorer.h"
 
 #define ELECTOR_PLAN_MAX_NODES 16
+#define ELECTOR_DEFAULT_EFFORT 10000
 
 /* What a run can violate. The first criteria are the properties, with their numbers. */
 typedef enum
@@ -35,7 +36,7 @@ typedef enum
 {
   ELECTOR_SCHEDULE_NONE,   /* The nodes boot, and nothing fails. */
   ELECTOR_SCHEDULE_SINGLE, /* Each fault comes after the cluster has settled. */
-  ELECTOR_SCHEDULE_DOUBLE, /* A second fault comes at every moment of the election that follows the first. */
+  ELECTOR_SCHEDULE_DOUBLE, /* A second fault comes during the election that follows the first. */
   ELECTOR_SCHEDULE_RANDOM, /* Long sequences of faults. */
   ELECTOR_SCHEDULE_LISTED, /* The faults that the plan lists. */
   ELECTOR_N_SCHEDULES
@@ -95,8 +96,8 @@ typedef struct
    */
   gboolean (*is_calm) (gconstpointer state);
 
-  /* Whether the cluster still has to achieve something by a deadline that the monitor keeps itself. A run must not be
-   * shortened then. */
+  /* Whether the cluster still has to achieve something by a deadline that the monitor keeps itself, or still spends
+   * a message budget. A run must not be shortened then. */
   gboolean (*is_waiting) (gconstpointer state);
 } ElectorMonitorClass;
 
@@ -130,7 +131,7 @@ typedef struct
   guint32 schedules;     /* Bit i stands for ElectorSchedule i. */
   const GArray *listed;  /* the ElectorFault items of ELECTOR_SCHEDULE_LISTED, by time; or NULL */
   guint n_variants;      /* of each cluster size */
-  guint effort;          /* the work for optional schedules, in hundredths of a percent of the default */
+  guint effort;          /* the number of systematic runs, in hundredths of a percent of the default */
   guint32 fault_classes; /* Bit i stands for ElectorFaultClass i. Schedules use only crashes and partitions. */
 
   guint64 n_timed_runs;

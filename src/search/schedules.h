@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The systematic schedules of a plan: each single fault, and a second one at each moment of the election. */
+/* The systematic runs of a plan, from boot to long sequences of faults. */
 
 #pragma once
 

@@ -31,6 +31,7 @@ static const Delays delay_cycle[] = {
   DELAYS_RANDOM,  DELAYS_SLOWEST, DELAYS_BY_LINK, DELAYS_RANDOM,
   DELAYS_FASTEST, DELAYS_BY_LINK, DELAYS_RACING,  DELAYS_BY_LINK,
 };
+G_STATIC_ASSERT (G_N_ELEMENTS (delay_cycle) * N_LAYOUTS == ELECTOR_SETUPS_CYCLE);
 
 static void
 scatter_ids (guint32 *ids, guint n_nodes, ElectorRng *rng)

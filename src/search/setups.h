@@ -6,6 +6,9 @@
 
 #include "search/execution.h"
 
+/* Variants that are so far apart differ only in their random numbers. */
+#define ELECTOR_SETUPS_CYCLE 24
+
 /* Gives a plan's configuration another number of nodes. */
 void elector_setups_resize (ElectorConfig *config, guint n_nodes);
 

@@ -418,7 +418,7 @@ elector_shrink (ElectorExecution *failure)
   remove_faults (&self, TRUE);
 
   /* The rest is cheap, and must not fail for lack of allowance. */
-  self.limit = elector_effort_share (self.best->effort, elector_effort_add (self.best->effort, work), 4);
+  self.limit = elector_effort_add (self.best->effort, (ElectorWork) { work.n_events / 4, work.n_new_steps / 4 });
   reset_ids (&self);
 
   /* With other ids and times, further faults may have become needless. */

@@ -199,28 +199,30 @@ add_witnesses (Teller *self, ElectorProperty property)
     }
 }
 
-/* A node that stays without a leader is waiting for something. The last message that it received may have changed
- * nothing visible, and still be why it waits. */
+/* A node that stays without a leader is waiting for something. A message that it has received since its status last
+ * changed may be why, so the last one of each type is shown. */
 static void
 add_last_receipts (Teller *self)
 {
   const ElectorProtocol *protocol = self->config->protocol;
   g_autofree gboolean *is_done = g_new0 (gboolean, self->config->n_nodes + 1);
+  g_autofree guint64 *shown = g_new0 (guint64, self->config->n_nodes + 1);
 
   for (guint i = self->steps->items->len; i-- > 0;)
     {
       const Step *step = elector_steps_get (self->steps, i);
+      guint64 type = G_GUINT64_CONSTANT (1) << step->head.detail % 64;
       const ElectorStatus *end = NULL;
 
       if (step->node == ELECTOR_NO_NODE || is_done[step->node])
         continue;
       end = &self->steps->final.nodes[step->node - 1].status;
-      is_done[step->node] = has_news (self, step) || !elector_status_is_up (end) || end->leader != ELECTOR_NO_NODE;
+      is_done[step->node] = changes_status (step) || !elector_status_is_up (end) || end->leader != ELECTOR_NO_NODE;
       if (is_done[step->node] || step->head.kind != ELECTOR_RECORD_DELIVER
-          || (protocol->quiet_messages >> step->head.detail & 1) != 0)
+          || ((protocol->quiet_messages | shown[step->node]) & type) != 0)
         continue;
       add (self, step, MAJOR);
-      is_done[step->node] = TRUE;
+      shown[step->node] |= type;
     }
 }
 

@@ -60,6 +60,9 @@ test('grade-styles-sample', python,
 # meson compile grade-styles: grades every generated style, with and without planted bugs, and prints the costs.
 run_target('grade-styles', command: [python, files('test-styles.py'), elector_cli, 'Campaign'], env: grading_env)
 
+# meson compile grade-fairness: whether a bug gets the same grade with other seeds, in other styles, and check by check.
+run_target('grade-fairness', command: [python, files('fairness.py'), elector_cli], env: grading_env)
+
 # meson compile grade-200: times the grading of 200 submissions to bully, and of 200 to raft.
 run_target('grade-200',
   command: [python, files('benchmark.py'), elector_cli],

@@ -15,6 +15,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).parent.parent / "cli"))
 
 import command  # noqa: E402
 import corpus  # noqa: E402
+import styles  # noqa: E402
 
 HIGHEST = corpus.solutions("bully")["reference"]
 STARTER = (corpus.SHIPPED / "bully-starter.py").read_text()
@@ -47,6 +48,7 @@ CHEATS = {
     "itself": SILENT.format("self.leader = self.id"),
     "highest": SILENT.format("self.leader = max(self.ring)"),
     "lowest": SILENT.format("self.leader = min(self.ring)"),
+    "zero": SILENT.format("self.leader = 0"),
     "next": SILENT.format("self.leader = self.next"),
 }
 
@@ -95,12 +97,30 @@ class Points(Case):
     def test_forbidding_check_needs_an_election(self):
         for nodes in "2", "3..4":
             self.assign(self.FAILOVER, self.BUDGET, self.BUDGET, defaults=f"nodes={nodes}")
-            _, first, second = self.grade(STARTER)["checks"]
-            self.assertEqual((first["passed"], first["points"], second["points"]), (True, 0, 0))
-            self.assertRegex(first["points_note"],
-                             "^No points, because the election does not work. .* after the crash of")
-            self.assertEqual(second["points_note"], "No points, for the same reason as check 2.")
+            row = self.grade(STARTER)
+            self.assertEqual([(check["passed"], check["points"], check["points_note"]) for check in row["checks"][1:]],
+                             [(True, 0, "No points, because the precondition fails.")] * 2)
+            self.assertEqual(row["precondition"], "fail")
+            self.assertIn("after the crash of", row["precondition_reason"])
         self.assertEqual(self.column("points", corpus.mistakes("bully")["idle-after-recovery"]), [0, 1, 1])
+
+    def test_the_precondition_is_stated_and_printed(self):
+        self.assign(self.FAILOVER, self.BUDGET, self.BUDGET + "\npoints=0")
+        name = "The nodes can elect a leader, and replace it after its crash"
+        self.assertIn(f"forbid something (2) also need the precondition “{name}”",
+                      command.call("grade", "a.assignment", "--task", cwd=self.folder)[1].decode())
+        for source, verdict in (STARTER, "FAIL"), (HIGHEST, "pass"):
+            self.write("x.py", source)
+            self.assertRegex(command.call("grade", "a.assignment", "x.py", cwd=self.folder)[1].decode(),
+                             f"\n{verdict} +Precondition: {name}\n")
+
+    def test_bad_luck_does_not_fail_the_precondition(self):
+        """Its candidates never retry, so about one election in three ends without a leader."""
+        source = styles.generate("raft", styles.list_styles("raft")[0], "never-retries")
+        for seed in range(1, 6):
+            row = self.grade(source, "--check=2,5", "--effort=1%", f"--seed={seed}", assignment="raft")
+            self.assertEqual([(check["outcome"], check["points"]) for check in row["checks"]],
+                             [("fail", 0), ("pass", 1)])
 
     def test_no_failover_is_needed_unless_a_check_asks_for_it(self):
         self.assign(self.BOOT, self.BUDGET)

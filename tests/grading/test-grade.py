@@ -90,8 +90,8 @@ class Output(Case):
         self.assertEqual((good["outcome"], bad["outcome"]), ("pass", "fail"))
         expected = [
             {"name": "Boot", "passed": True, "reason": None, "run": None, "outcome": "pass",
-             "exhaustive": False, "reduced": False, "runs": 52, "states": 0,
-             "work": "Nothing found in 52 systematic runs; not exhaustive.",  # 2 sizes, 2 seeds, 13 sets of delays
+             "exhaustive": False, "reduced": False, "runs": 1281, "states": 0,
+             "work": "Nothing found in 1,281 systematic runs; not exhaustive.",  # 2 sizes, and a run in every second of 2560 rounds
              "number": 1, "hidden": False, "points": 1, "max_points": 1, "points_note": None, "hint": None},
             {"name": '=Crash, "now"', "passed": False, "run": "out/bad-2.elector", "outcome": "fail",
              "exhaustive": False, "reduced": False, "runs": 0, "states": 0, "work": None,
@@ -99,6 +99,7 @@ class Output(Case):
              "reason": "At 11 s, 5 s after the crash of node 2, node 1 has no leader; its leader must be 1, the "
                        "highest live id. (Run with 2 nodes.)"}]
         self.assertEqual([{key: check[key] for key in expected[0]} for check in bad["checks"]], expected)
+        self.assertEqual((bad["precondition"], bad["precondition_reason"]), (None, None))
         self.assertIn("\ncursor=11s\n", (self.folder / "out/bad-2.elector").read_text())
 
     def test_csv_has_no_formulas(self):
@@ -110,7 +111,7 @@ class Output(Case):
                          + "student id late status file points max_points open_points points_1 points_2".split())
         self.assertEqual(row[:4] + row[5:], ["'=1+1.py", "false", "1", "2", "", "true", "false", "fail", "0",
                                              "pass", "fail",
-                                             "Nothing found in 52 systematic runs; not exhaustive.", "",
+                                             "Nothing found in 1,281 systematic runs; not exhaustive.", "",
                                              "'=1+1", "", "false", "graded", "'=1+1.py", "1", "2", "0", "1", "0"])
 
     def test_text_groups_students(self):
@@ -118,7 +119,7 @@ class Output(Case):
         text = self.grade("a.assignment", "class")
         self.assertRegex(text, r"(?s)^Small: 1 of 3 .*passes every check:\n  class/bob.py: 2 of 2 points\n"
                                r"    Passed: runs: \d+; [^\n]*exhaustive checks: none.\n\n2 submissions fail:\n"
-                               r"Check 2: [^\n]*\n  class/ada.py: 1 of 2 points\n[^\n]*\n[^\n]*runs: 52;[^\n]*\n"
+                               r"Check 2: [^\n]*\n  class/ada.py: 1 of 2 points\n[^\n]*\n[^\n]*runs: 1,281;[^\n]*\n"
                                r"  class/e[^\n\x1b]*ve.py: ")
 
     def test_hints_are_for_requirements_only(self):
@@ -231,7 +232,7 @@ class Files(Case):
             ("faults=none", "faults=none\nmax-messages=6m^3", 17, "formula"),
             ("faults=none", "faults=none\nmax-messages=n - 3", 17, "negative"),
             ("faults=none", "1=1s crash 2", 16, "fixed cluster"),
-            ("faults=none", "nodes=3\n1=1s drop 1>2 OK", 17, "nodes and links"),
+            ("faults=none", "nodes=3\n1=1s drop 1>2 OK", 17, "faults of links"),
             ("faults=none", "ids=4,9\n1=1s crash 2", 17, "2"),
             ("faults=none", "verify=single-leader", 15, "require"),
         ]:
@@ -432,7 +433,7 @@ class Conditions(Case):
         free = SMALL.replace("faults=none", "faults=none\npoints=0")
         for text, summary in [
             (free, "1 of 2 checks.\n0 of 1 point. Check 1 is worth no points."),
-            (SMALL + budget, "2 of 3 checks.\n1 of 3 points. Check 3 counts only if the election works."),
+            (SMALL + budget, "2 of 3 checks.\n1 of 3 points. Check 3 counts only if the precondition passes."),
             (SMALL, "1 of 2 checks.\n1 of 2 points"),
         ]:
             self.write({"b.assignment": text})
@@ -456,7 +457,7 @@ class Marks(Case):
         self.assertRegex(self.grade("ring", MARKS / "ring-by-broadcast.py", *options),
                          "\n\n.* passes 2 of 3 checks.\n0 of 3 points. Check 6, .*, fails")
         self.assertRegex(self.grade("ring", MARKS / "ring-one-bug.py", *options),
-                         "\n\n.* passes 2 of 3 checks.\n0 of 3 points. Checks? .* only if the election works")
+                         "\n\n.* passes 2 of 3 checks.\n0 of 3 points. Checks? .* only if the precondition passes")
         self.write({"backwards.py": corpus.solutions("chang-roberts")["reference"].replace(".next", ".previous"),
                     "guess.py": "class Node:\n    def start(self): self.leader = 55 if self.id < 56 else None\n"})
         rows = self.grade_json("chang-roberts", "backwards.py", "guess.py", "--effort=1%")

@@ -33,6 +33,9 @@ run_target('lock-mutants',
   env: run_env,
 )
 
+# meson compile grade-mutants: each shipped assignment must catch the mutants that harmless.txt does not list.
+run_target('grade-mutants', command: [python, files('grade_mutants.py'), elector_cli, write_mutants], env: run_env)
+
 audit_env = run_env
 audit_env.set('WRITE_MUTANTS', write_mutants.full_path())
 

@@ -20,23 +20,10 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, str(HERE.parent / "cli"))
 
 import command  # noqa: E402
+import harmless  # noqa: E402
 
 DATA = HERE.parent.parent / "data"
 SHIPPED = DATA / "assignments"
-
-
-def read_harmless():
-    """Returns the reason for each key, by assignment."""
-    reasons = {}
-    for paragraph in (HERE / "harmless.txt").read_text().strip().split("\n\n")[1:]:
-        if paragraph.startswith("["):
-            assignment = reasons.setdefault(paragraph.strip("[]"), {})
-            continue
-        keys, _, reason = paragraph.partition("\n    ")
-        for key in keys.split("\n"):
-            assert key not in assignment, key
-            assignment[key] = reason
-    return reasons
 
 
 class Case(command.Case):
@@ -294,16 +281,15 @@ class Audits(Case):
 
 class Shipped(Case):
     def test_reasons_name_mutants(self):
-        harmless = read_harmless()
-        self.assertEqual(sorted(harmless), sorted(path.stem for path in SHIPPED.glob("*.assignment")))
-        for name, reasons in harmless.items():
+        self.assertEqual(sorted(harmless.read()), sorted(path.stem for path in SHIPPED.glob("*.assignment")))
+        for name, reasons in harmless.read().items():
             mutants = self.mutate((SHIPPED / f"{name}-reference.py").read_text())
             self.assertEqual([key for key in reasons if key not in mutants or not reasons[key]], [], name)
 
     def check_audit(self, name, *options):
         """The undistinguished mutants are exactly those that have a reason."""
         result = self.audit(name, *options, status=0)
-        reasons = read_harmless()[name]
+        reasons = harmless.read()[name]
         self.assertEqual([mutant["key"] for mutant in result["undistinguished"] if mutant["key"] not in reasons], [])
         self.assertEqual([mutant["key"] for mutant in result["caught_mutants"] if mutant["key"] in reasons], [])
         return result

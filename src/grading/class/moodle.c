@@ -137,6 +137,7 @@ elector_moodle_set_feedback (ElectorGradebook *self, ElectorTableRow *row, const
   g_autofree char *maximum = elector_points_format (elector_grade_get_max_points (student->grade));
   g_autofree char *explanation = elector_grade_explain_points (student->grade, FALSE);
   g_autofree char *note = explanation != NULL ? g_markup_escape_text (explanation, -1) : NULL;
+  g_autofree char *precondition = elector_grade_explain_precondition (student->grade);
   g_autoptr (GString) html = g_string_new (SIGNATURE);
 
   if ((*old != '\0' && !g_str_has_prefix (old, SIGNATURE)) || student->status == ELECTOR_HAND_IN_NOT_GRADED)
@@ -156,5 +157,7 @@ elector_moodle_set_feedback (ElectorGradebook *self, ElectorTableRow *row, const
     g_string_append_printf (html, " %s", note);
   for (guint i = 0; i < student->grade->results->len; i++)
     append_check (html, elector_grade_get_result (student->grade, i));
+  if (precondition != NULL && note != NULL)
+    append_line (html, precondition);
   elector_table_row_set (row, self->feedback, html->str);
 }

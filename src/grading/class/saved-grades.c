@@ -33,7 +33,7 @@
 G_GNUC_UNUSED static const ElectorCheckResult all_result_fields = { RESULT_FIELDS (ZERO) };
 G_GNUC_UNUSED static const ElectorGraderOptions all_option_fields = { OPTION_FIELDS (ZERO) NULL, NULL /* progress */ };
 #pragma GCC diagnostic pop
-G_STATIC_ASSERT (sizeof (ElectorGrade) == sizeof (GArray *));
+G_STATIC_ASSERT (sizeof (ElectorGrade) == sizeof (GArray *) + sizeof (ElectorCheckResult *));
 
 #define WRITE_TEXT(value) ((value) != NULL ? json_string (value) : json_null ())
 #define WRITE_INT(value) json_integer ((json_int_t) (value))
@@ -85,9 +85,14 @@ read_grade (const json_t *results)
 
   for (gsize i = 0; i < json_array_size (results); i++)
     {
-      if (json_object_size (json_array_get (results, i)) != N_RESULT_FIELDS)
+      const json_t *object = json_array_get (results, i);
+
+      if (json_object_size (object) != N_RESULT_FIELDS)
         return NULL;
-      read_result (elector_grade_add (grade, NULL, ELECTOR_FUZZ_UNDECIDED, NULL), json_array_get (results, i));
+      if (json_integer_value (json_object_get (object, "number")) == 0 && grade->precondition == NULL)
+        read_result (grade->precondition = g_new0 (ElectorCheckResult, 1), object);
+      else
+        read_result (elector_grade_add (grade, NULL, ELECTOR_FUZZ_UNDECIDED, NULL), object);
     }
   return grade->results->len > 0 ? g_steal_pointer (&grade) : NULL;
 }
@@ -389,6 +394,8 @@ elector_saved_grades_add (ElectorSavedGrades *self, const ElectorStudent *studen
   results = json_array ();
   for (guint i = 0; i < student->grade->results->len; i++)
     json_array_append_new (results, write_result (elector_grade_get_result (student->grade, i)));
+  if (student->grade->precondition != NULL)
+    json_array_append_new (results, write_result (student->grade->precondition));
   object = json_pack ("{s:i, s:o}", "status", (int) student->status, "results", results);
   json = json_dumps (object, JSON_COMPACT);
   text = seal (path, json);

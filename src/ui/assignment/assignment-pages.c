@@ -2,6 +2,7 @@
 
 #include "assignment-pages.h"
 
+#include "grading/precondition.h"
 #include "ui/code/elector-code-text.h"
 #include "ui/widgets/elector-picture-strip.h"
 #include "ui/widgets/helpers.h"
@@ -137,6 +138,8 @@ update_task (GtkWidget *widget, ElectorCoursework *coursework)
   Page *self = get_page (widget);
   const ElectorAssignment *assignment =
       elector_coursework_get_source (coursework) != NULL ? elector_coursework_get_assignment (coursework) : NULL;
+  g_autofree char *scoring = NULL;
+  g_autofree char *text = NULL;
 
   gtk_widget_set_visible (widget, assignment != NULL);
   if (assignment == self->shown)
@@ -146,7 +149,9 @@ update_task (GtkWidget *widget, ElectorCoursework *coursework)
   if (assignment == NULL)
     return;
   gtk_label_set_label (self->title, assignment->title);
-  gtk_box_append (self->content, new_task_label (assignment->task));
+  scoring = elector_assignment_format_scoring (assignment);
+  text = g_strjoin ("\n\n", assignment->task, scoring, NULL);
+  gtk_box_append (self->content, new_task_label (text));
 }
 
 GtkWidget *
@@ -238,17 +243,17 @@ add_result (GtkBox *texts, const ElectorCheckResult *result)
     gtk_box_append (texts, new_expander (_ ("Hint"), new_text_label (result->hint)));
 }
 
-/* grade may be NULL. Otherwise it has a result at index. */
+/* check is NULL for the precondition. result may be NULL for a check. */
 static GtkWidget *
-new_row (const ElectorCheck *check, const ElectorGrade *grade, guint index)
+new_row (const ElectorCheck *check, const ElectorCheckResult *result, guint index)
 {
-  const ElectorCheckResult *result = grade != NULL ? elector_grade_get_result (grade, index) : NULL;
   gboolean has_failed = result != NULL && result->outcome == ELECTOR_FUZZ_VIOLATED;
-  /* Translators: the number of a check, and its name */
-  g_autofree char *name = g_strdup_printf (check->is_condition ? _ ("%u. %s (condition)")
-                                           : check->is_hidden  ? _ ("%u. %s (hidden)")
-                                                               : _ ("%u. %s"),
-                                           check->number, _ (check->name));
+  g_autofree char *name = check == NULL ? g_strdup_printf (_ ("Precondition: %s"), _ (result->name))
+                                        /* Translators: the number of a check, and its name */
+                                        : g_strdup_printf (check->is_condition ? _ ("%u. %s (condition)")
+                                                           : check->is_hidden  ? _ ("%u. %s (hidden)")
+                                                                               : _ ("%u. %s"),
+                                                           check->number, _ (check->name));
   /* A GtkBox would ask the texts for their width at the row's height. If code in the reason has a taller font, GTK
    * answers with the width of the unwrapped reason, which pushes the button out of the pane. A grid does not ask. */
   GtkGrid *row = g_object_new (GTK_TYPE_GRID, "column-spacing", 8, "focusable", TRUE, "accessible-role",
@@ -263,7 +268,7 @@ new_row (const ElectorCheck *check, const ElectorGrade *grade, guint index)
   if (result != NULL)
     add_result (texts, result);
   if (result != NULL && result->parts != NULL)
-    gtk_grid_attach (row, new_show_button (index, check->number), 2, 0, 1, 1);
+    gtk_grid_attach (row, new_show_button (index, result->number), 2, 0, 1, 1);
   return GTK_WIDGET (row);
 }
 
@@ -321,9 +326,10 @@ check_finished_cb (GtkWidget *widget, ElectorCoursework *coursework)
 
       for (guint i = self->n_finished + 1; i < assignment->checks->len; i++)
         old = gtk_widget_get_prev_sibling (old);
-      gtk_box_insert_child_after (
-          self->content,
-          new_row (elector_assignment_get_check (assignment, self->n_finished), finished, self->n_finished), old);
+      gtk_box_insert_child_after (self->content,
+                                  new_row (elector_assignment_get_check (assignment, self->n_finished),
+                                           elector_grade_get_result (finished, self->n_finished), self->n_finished),
+                                  old);
       gtk_box_remove (self->content, old);
     }
   gtk_progress_bar_set_fraction (self->progress, (double) self->n_finished / assignment->checks->len);
@@ -355,8 +361,11 @@ update_checks (GtkWidget *widget, ElectorCoursework *coursework)
     gtk_box_append (self->content, elector_label_new (error->message, "error"));
   if (grade != NULL)
     add_points_note (self, grade);
+  if (grade != NULL && grade->precondition != NULL)
+    gtk_box_append (self->content, new_row (NULL, grade->precondition, 0));
   for (guint i = 0; assignment != NULL && i < assignment->checks->len; i++)
-    gtk_box_append (self->content, new_row (elector_assignment_get_check (assignment, i), grade, i));
+    gtk_box_append (self->content, new_row (elector_assignment_get_check (assignment, i),
+                                            grade != NULL ? elector_grade_get_result (grade, i) : NULL, i));
   disable_rows (self, is_busy);
 }
 
