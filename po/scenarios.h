@@ -1115,8 +1115,9 @@ N_("Between 3 and 5 nodes have arbitrary distinct ids. Messages take 40 to 70 ms
    "other. At any time a node may crash or recover, and the network may be partitioned in two or heal.\n\n"
    "Each node keeps its term in `self.disk.term`, its log in `self.disk.log`, and the number of entries "
    "that it knows to be committed in `self.commit_index`. An entry is its term, or has a `term`. When a "
-   "write reaches the leader, `client_write` appends an entry at once, and returns nothing.\n\nWithin 20 s"
-   " of boot or the last fault, if a majority of the nodes is live and connected, its members agree on "
+   "write reaches the leader, `client_write` appends an entry at once, and returns nothing. A message of"
+   " an older term never makes a node follow the sender, vote for it, or give up its leader.\n\nWithin 20 "
+   "s of boot or the last fault, if a majority of the nodes is live and connected, its members agree on "
    "one `leader`, which they keep, and all of them commit a new write. From then on, they all commit "
    "each write within 4 s. Writes reach the leader at least every 10 s, and no two logs differ by more "
    "than 100 entries.\n\nThe following must hold even if messages are delayed, lost or duplicated, and "
@@ -1245,11 +1246,12 @@ N_("Between 3 and 5 nodes have arbitrary distinct ids. Messages take 40 to 70 ms
    "node may crash or recover, and the network may be partitioned in two or heal.\n\nEach node keeps its "
    "current term, an integer that starts at 0 and grows by 1 with each election, in `self.disk.term`. A "
    "node's term never decreases, not even in a crash, and a message of an older term never makes it "
-   "follow the sender. No term ever has two leaders; this must hold even if messages are delayed, lost "
-   "or duplicated, and timers fire at any time.\n\nFrom 15 s after boot or the last fault, if a majority "
-   "of the nodes is live and connected, its members all have the same member as their `leader`, and keep"
-   " it until the next fault. Election timeouts of 0.4 to 0.8 s are fast enough.\n\nA node that has been "
-   "unable to reach a majority for 1 s does not take the lead. There is no log to replicate.")
+   "follow the sender, vote for it, or give up its leader. No term ever has two leaders; this must hold "
+   "even if messages are delayed, lost or duplicated, and timers fire at any time.\n\nFrom 15 s after boot"
+   " or the last fault, if a majority of the nodes is live and connected, its members all have the same "
+   "member as their `leader`, and keep it until the next fault. Election timeouts of 0.4 to 0.8 s are "
+   "fast enough.\n\nA node that has been unable to reach a majority for 1 s does not take the lead. There "
+   "is no log to replicate.")
 /* Translators: hint-two-leaders of [defaults] in the assignment raft */
 N_("A leader that sees a higher term must step down.")
 /* Translators: hint-dead-leader of [defaults] in the assignment raft */

@@ -510,7 +510,8 @@ inspect_effect (const Monitor *self, ElectorExecution *execution)
   if (self->nodes[self->sender].term >= term || term != self->nodes[node].term)
     return;
   report (execution, ELECTOR_REQUIRE_CURRENT_LEADER, ELECTOR_HINT_WRONG_LEADER,
-          self->effect.kind == ELECTOR_RECORD_VOTE ? _ ("node %u, in term %u, votes for node %u, which is only in term %u")
+          self->effect.kind == ELECTOR_RECORD_VOTE
+              ? _ ("node %u, in term %u, votes for node %u, which is only in term %u")
           : self->effect.peer == ELECTOR_NO_NODE
               ? _ ("node %u, in term %u, gives up its leader on a message from node %u, which is only in term %u")
               : _ ("node %u, in term %u, begins to follow node %u, which is only in term %u"),

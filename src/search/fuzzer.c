@@ -254,7 +254,8 @@ has_steps_left (const Fuzzer *self)
     limit = plan->n_walks * STEPS_PER_WALK_WITH_WRITES;
   else if (plan->walk_bounds != NULL)
     limit = plan->n_walks * (plan->walk_bounds->max_term == 1 ? STEPS_PER_WALK_IN_ONE_TERM : STEPS_PER_BOUNDED_WALK);
-  return !plan->saves_steps || (guint64) (self->effort->spent.n_new_steps - self->n_earlier_steps) < MAX (limit, MIN_STEPS);
+  return !plan->saves_steps
+         || (guint64) (self->effort->spent.n_new_steps - self->n_earlier_steps) < MAX (limit, MIN_STEPS);
 }
 
 static void

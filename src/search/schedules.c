@@ -102,7 +102,8 @@ inject_numbered (Run *self, guint number)
   if (number % n_kinds == 0)
     toggle (self, node, time);
   else
-    inject (self, elector_faults_make_split (self->execution, node, number % n_kinds == 1 ? 1 : self->n_nodes / 2, time));
+    inject (self,
+            elector_faults_make_split (self->execution, node, number % n_kinds == 1 ? 1 : self->n_nodes / 2, time));
 }
 
 static void
@@ -244,9 +245,10 @@ run_second_fault (Run *self)
 
   /* Half of the crashed nodes restart, at once or a little later. */
   if (outage < 2 && !elector_execution_is_up (self->execution, node))
-    toggle (self, node,
-            moment.time
-                + (outage == 0 ? ELECTOR_USEC : elector_faults_draw_duration (&self->rng, self->execution->within / 5)));
+    toggle (
+        self, node,
+        moment.time
+            + (outage == 0 ? ELECTOR_USEC : elector_faults_draw_duration (&self->rng, self->execution->within / 5)));
 }
 
 /* --- Sequences --- */

@@ -14,6 +14,8 @@ benchmark('scaling', python,
   timeout: 600,
 )
 
+benchmark('grading', python, args: [files('grading.py'), elector_cli, meson.project_source_root() / 'data'], timeout: 600)
+
 benchmark('walks', executable('bench-walks', 'bench-walks.c', dependencies: search_dep), timeout: 600)
 
 benchmark('pipe', python,

@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Usage: test-styles.py ELECTOR-CLI [TEST...]
 
-The style of a solution does not change its grade. Campaign grades all programs of styles.py, and prints their CPU
-times; ELECTOR_TEST_ASSIGNMENTS=raft,ring limits it. Sample compares only counts."""
+The style of a solution does not change its grade. Campaign grades all programs of styles.py;
+ELECTOR_TEST_ASSIGNMENTS=raft,ring limits it. Sample compares only counts."""
 
 import collections
 import itertools
@@ -11,7 +11,6 @@ import json
 import os
 import pathlib
 import re
-import resource
 import sys
 import tempfile
 
@@ -30,11 +29,6 @@ ALSO_BROKEN = {"ignores-previous-term": "commit-limit"}
 
 def choose(assignment, **choices):
     return {**styles.list_styles(assignment)[0], **choices}
-
-
-def get_cpu_time():
-    usage = resource.getrusage(resource.RUSAGE_CHILDREN)
-    return usage.ru_utime + usage.ru_stime
 
 
 class Case(command.Case):
@@ -125,6 +119,24 @@ class Sample(Case):
         source = styles.generate("raft", choose("raft"))
         self.assertEqual(self.grade("raft", source, 2, 5)[1], self.grade("raft", source, 5)[0])
 
+    def test_a_smaller_effort_is_a_prefix(self):
+        path = self.write(styles.generate("bully", choose("bully"), "retry-keeps-flag"))
+        small, large = (command.call("grade", "bully", path, "--check=3", f"--effort={effort}")
+                        for effort in ("5%", "300%"))
+        self.assertEqual((small[0], small), (1, large))
+
+    def test_a_stale_message_must_not_depose_a_leader(self):
+        source = corpus.edit(styles.generate("raft", choose("raft")), [
+            ("        self.observe(term)\n        if term == self.disk.term:\n",
+             "        self.observe(term)\n        if term < self.disk.term != 0 and self.leader != self.id:\n"
+             "            self.leader = None\n        if term == self.disk.term:\n")])
+        self.assertIn("gives up its leader on a message", self.grade("raft", source, 4, status=1)[0]["reason"])
+
+    def test_endless_traffic_exceeds_the_budget(self):
+        """An ELECTION circles for ever if its initiator crashes."""
+        check, = self.grade("ring", (corpus.HERE / "mistakes" / "ring-circling.py").read_text(), 5, status=1)
+        self.assertIn("exceed their budget", check["reason"])
+
     def test_shortened_walks_say_so(self):
         source = styles.generate("raft-log", choose("raft-log", timing="clock"))
         check, = self.grade("raft-log", source, 5)
@@ -144,6 +156,8 @@ class Sample(Case):
             ("raft", "deposed-without-timer", {"replies": "all"}),
             ("raft", "forgets-vote", {"timing": "clock", "draw": "scaled"}),
             ("raft", "follows-old-leader", {}),
+            ("raft", "votes-in-old-term", {}),
+            ("raft", "never-retries", {"timing": "clock"}),
             ("bully", "ignores-ok", {"timing": "ticks", "counter": "unused"}),
             ("ring", "result-never-stops", {"timing": "clock"}),
             ("ring", "orphan-token", {"timing": "clock", "draw": "stored"}),
@@ -160,18 +174,12 @@ class Sample(Case):
 
 
 class Campaign(Case):
-    def measure(self, assignment, source):
-        start = get_cpu_time()
-        self.grade(assignment, source)
-        return get_cpu_time() - start
-
     def test_correct_programs(self):
         for assignment in ASSIGNMENTS:
-            reference = self.measure(assignment, corpus.solutions(assignment)["reference"])
             for style in styles.list_styles(assignment):
                 with self.subTest(assignment, style=styles.name_style(style)):
-                    cost = self.measure(assignment, styles.generate(assignment, style)) / reference
-                    print(f"# {assignment} {styles.name_style(style)}: {cost:.1f} times {reference:.1f} s", flush=True)
+                    self.assertTrue(all(check["points"] == check["max_points"]
+                                        for check in self.grade(assignment, styles.generate(assignment, style))))
 
     def test_planted_bugs(self):
         """Each style gets each bug. A mark names the planted rule."""
