@@ -444,7 +444,8 @@ check_coverage (const ElectorCheck *self, const ElectorKeyReader *reader, GError
 
   if (self->requirements == 0 && self->invariants == 0)
     return elector_key_reader_complain (reader, NULL, error, _ ("a check needs “require”, “max-messages” or “verify”"));
-  if (self->n_walks > 0 && (!is_walked || (self->schedules == 0 && (self->requirements & ~BIT (PROGRESS)) != 0)))
+  if (self->n_walks > 0
+      && (!is_walked || (self->schedules == 0 && (self->requirements & ~ELECTOR_WALKED_REQUIREMENTS) != 0)))
     return elector_key_reader_complain (reader, "walks", error,
                                         _ ("random walks test only progress, and safety properties like term-leader"));
   if (self->schedules == 0 && self->n_walks == 0)

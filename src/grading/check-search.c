@@ -12,6 +12,7 @@
 #define BIT ELECTOR_PROPERTY_BIT
 
 #define PROGRESS (ELECTOR_REQUIRE_BIT (PROGRESS) << ELECTOR_CRITERION_CUSTOM)
+#define WALKED (ELECTOR_WALKED_REQUIREMENTS << ELECTOR_CRITERION_CUSTOM)
 
 #define NEEDS_ISOLATED_FAULTS \
   (ELECTOR_REQUIRE_BIT (BUDGET) | ELECTOR_REQUIRE_BIT (TOTAL_BUDGET) | ELECTOR_REQUIRE_BIT (ONLY_WINNER))
@@ -113,15 +114,16 @@ run_walks (ElectorCheckSearch *self, ElectorPlan plan, guint percent, ElectorEff
   plan.invariants &= ELECTOR_SAFETY_PROPERTIES;
   plan.schedules = plan.n_queries = 0;
   plan.listed = NULL;
-  plan.monitored &= PROGRESS;
-  if (plan.monitored != 0)
+  plan.monitored &= WALKED;
+  plan.untimed = WALKED & ~PROGRESS;
+  if ((plan.monitored & PROGRESS) != 0)
     plan.fault_classes |= ELECTOR_FAULT_CLASS_BIT (WRITE);
   if (check->n_walks == 0)
     {
       plan.n_walks = MAX ((guint64) N_WALKS * percent / 100, N_WALKS_MIN);
       plan.walk_bounds = &check->query;
     }
-  else if (plan.monitored != 0)
+  else if ((plan.monitored & PROGRESS) != 0)
     {
       /* The nodes must recover from the state in which a walk leaves them. */
       plan.n_timed_runs = n_walks;
@@ -257,7 +259,7 @@ explain_undecided (const ElectorCheckSearch *self)
   if (is_unfinished (self))
     return g_strdup (_ ("Undecided, because the program has too many states for the model checker."));
   if (self->walks != NULL)
-    unexercised &= self->walks->unexercised | ~(ELECTOR_SAFETY_PROPERTIES | PROGRESS);
+    unexercised &= self->walks->unexercised | ~(ELECTOR_SAFETY_PROPERTIES | WALKED);
   return unexercised != 0 ? g_strdup (explain_unexercised (unexercised)) : NULL;
 }
 

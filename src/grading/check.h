@@ -30,6 +30,9 @@ typedef enum
 
 #define ELECTOR_REQUIRE_BIT(name) (1u << ELECTOR_REQUIRE_##name)
 
+/* Those that random walks test. */
+#define ELECTOR_WALKED_REQUIREMENTS (ELECTOR_REQUIRE_BIT (PROGRESS) | ELECTOR_REQUIRE_BIT (CURRENT_LEADER))
+
 /* Which of the live nodes must lead. */
 typedef enum
 {

@@ -346,7 +346,10 @@ report (ElectorExecution *execution, ElectorRequirement requirement, ElectorHint
   va_start (args, format);
   clause = g_strdup_vprintf (format, args);
   va_end (args);
-  if (execution->n_faults == 0)
+  if (execution->world.is_held)
+    /* Translators: a time, and a clause like "node 2 follows node 3" */
+    sentence = g_strdup_printf (_ ("At %s, %s."), now, clause);
+  else if (execution->n_faults == 0)
     /* Translators: a time, and a clause like "node 2 follows node 3" */
     sentence = g_strdup_printf (_ ("At %s, before any fault, %s."), now, clause);
   else

@@ -216,7 +216,7 @@ plan_deep_checks (const ElectorAssignment *assignment, gboolean is_wide)
 
       schedules.n_walks = 0;
       walks.schedules = 0;
-      walks.requirements &= BIT (PROGRESS);
+      walks.requirements &= ELECTOR_WALKED_REQUIREMENTS;
       if (is_query (check))
         add_deep_query (checks, *check, assignment, is_wide);
       if (check->schedules != 0)

@@ -124,12 +124,12 @@ elector_faults_await_convergence (ElectorExecution *execution)
   elector_execution_run_to (execution, execution->world.time + get_pace (execution) / QUIET_PART);
 }
 
-gboolean
-elector_faults_settle_early (ElectorExecution *execution)
+/* Waits as long as the monitor does. Returns whether the execution would pass if its settling time ended then. */
+static gboolean
+would_pass (ElectorExecution *execution)
 {
   g_autoptr (ElectorExecution) probe = NULL;
 
-  elector_faults_await_convergence (execution);
   while (elector_execution_is_waiting (execution))
     if (!elector_execution_step (execution, elector_execution_get_deadline (execution)))
       return FALSE;
@@ -137,6 +137,13 @@ elector_faults_settle_early (ElectorExecution *execution)
   probe->within = MIN (probe->within, probe->world.time - probe->fault.time);
   elector_execution_finish (probe, 0);
   return !elector_execution_has_ended (probe);
+}
+
+gboolean
+elector_faults_settle_early (ElectorExecution *execution)
+{
+  elector_faults_await_convergence (execution);
+  return would_pass (execution);
 }
 
 ElectorTime
@@ -150,9 +157,13 @@ elector_faults_settle (ElectorExecution *execution, ElectorRng *rng, gboolean is
 {
   ElectorTime time = elector_execution_get_deadline (execution);
 
-  is_early |= execution->effort->shortens_runs && !execution->plan->isolates_faults;
-  if (is_early && elector_faults_settle_early (execution))
-    time = 0;
+  /* The monitor is asked last, so that checks with other monitors make the same runs, and share their steps. */
+  if (is_early || (execution->effort->shortens_runs && !execution->plan->isolates_faults))
+    {
+      elector_faults_await_convergence (execution);
+      if ((is_early && elector_faults_has_converged (execution)) || would_pass (execution))
+        time = 0;
+    }
   time = MAX (time, execution->world.time) + elector_faults_draw_duration (rng, get_pace (execution) / 10);
   elector_execution_run (execution, time - 1);
   return time;

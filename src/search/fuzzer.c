@@ -267,7 +267,7 @@ run_job (Job *self, ElectorEffort *effort)
   g_autoptr (ElectorArchive) archive = NULL;
 
   if (fuzzer->result->stage == ELECTOR_STAGE_WALKS)
-    archive = elector_archive_new (plan, fuzzer->criteria & ~plan->monitored, self->index, effort);
+    archive = elector_archive_new (plan, fuzzer->criteria & (~plan->monitored | plan->untimed), self->index, effort);
   while (self->n_done < self->n_runs && self->failure == NULL && has_steps_left (fuzzer)
          && (is_shared || self->n_done % RUNS_PER_REPORT != 0 || goes_on (fuzzer)))
     {

@@ -113,6 +113,7 @@ typedef struct
 
   guint32 invariants;     /* the safety properties that must hold at all times */
   guint32 monitored;      /* the criteria of the monitor */
+  guint32 untimed;        /* those of them that hold in any order of events, so that walks test them too */
   guint32 demanded;       /* The search is undecided if no run has exercised one of these criteria. */
   gboolean demands_terms; /* Term 0 may have only one leader too, so an algorithm without terms fails term-leader. */
   const ElectorMonitorClass *monitor;

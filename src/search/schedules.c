@@ -123,11 +123,11 @@ repair (Run *self)
                                         : elector_faults_make_split (self->execution, 1, 1, time));
 }
 
-/* Once all variants have booted, their messages race. */
+/* Once all variants have booted, the messages of three runs in four race. */
 static void
 run_boot (Run *self)
 {
-  if (self->index >= self->plan->n_variants)
+  if (self->index >= self->plan->n_variants && draw (self, 4) > 0)
     elector_execution_race (self->execution, elector_rng_next (&self->rng));
 }
 
@@ -410,7 +410,8 @@ advance (Cursor *self, const Row *row, Run *run)
   run->index = self->pass / (distance + 1);
 }
 
-/* Runs in the same variant share the steps of its boot, so further ones join gradually: 0, 1, 0, 1, 2, 0, 1, 2, 3. */
+/* Runs in the same variant share the steps of its boot, so further ones join gradually: 0, 1, 0, 1, 2, 0, 1, 2, 3.
+ * Once all have joined, they return with other random numbers. */
 static guint
 get_variant (const Run *self)
 {
@@ -419,7 +420,7 @@ get_variant (const Run *self)
 
   for (guint n = 2; !is_fixed && index >= n && n < self->plan->n_variants; n++)
     index -= n;
-  return index % self->plan->n_variants;
+  return index % self->plan->n_variants + index / self->plan->n_variants * ELECTOR_SETUPS_CYCLE;
 }
 
 /* Slow failures show soonest in the smallest clusters, so the first runs without overlapping faults are watched longest

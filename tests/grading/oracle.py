@@ -19,7 +19,7 @@ SHOWS = {
     "chang-roberts": [{"highest"}, {"two-leaders"}, {"successor"}, {"worst-case"}, {"best-case"}],
     "raft-log": [{"agreed", "progress"}] * 2 + [
         {"progress"}, {"leader-completeness", "commit-majority", "log-matching", "writes"},
-        {"commit-majority", "log-matching"}, {"leader-completeness", "term-leader"}],
+        {"commit-majority", "log-matching"}, {"leader-completeness", "term-leader", "stale-leader"}],
 }
 
 
@@ -110,6 +110,9 @@ class Run:
             if event["term"] < self.terms[node]:
                 self.broken.setdefault("term-order", time)
             self.terms[node] = event["term"]
+        elif kind == "vote":
+            if self.terms.get(event["vote"], self.terms[node]) < self.terms[node]:
+                self.broken.setdefault("stale-leader", time)
         elif kind == "leader":
             self.leaders[node] = event["leader"] if event["leader"] in self.ring else None
             if self.terms.get(event["leader"], self.terms[node]) < self.terms[node]:

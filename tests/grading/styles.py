@@ -57,7 +57,7 @@ class Bug(NamedTuple):
     check: int  # a check of the assignment that must fail
     rule: str | None  # the rule of Raft that it breaks, as in the assignment's hint-rule keys
     edits: list[tuple[str, str]]  # of the template
-    needs: Style = {}  # the choices without which the edits are harmless
+    needs: Style = {}  # the choices without which the edits are harmless, or cannot be seen
 
 
 VOTES_TWICE = [(" and self.disk.voted_for in (None, sender)", "")]
@@ -88,7 +88,8 @@ BUGS = {
         "counts-old-votes": Bug(6, "stale-vote", [("self.candidate and term == self.disk.term", "self.candidate")]),
         "follows-old-leader": Bug(4, "stale-request", [("if term == self.disk.term:\n            self.follow(sender)",
                                                         "if True:\n            self.follow(sender)")]),
-        "votes-in-old-term": Bug(4, "stale-request", [("granted = term == self.disk.term and ", "granted = ")]),
+        "votes-in-old-term": Bug(4, "stale-request", [("granted = term == self.disk.term and ", "granted = ")],
+                                 {"names": "short"}),
         "never-retries": Bug(2, None, [("def start_election(self):\n",
                                         "def start_election(self):\n        if self.candidate:\n            return\n")]),
         "counts-duplicates": Bug(7, "duplicate-vote", [("= {self.id}", "= [self.id]"), (".add(", ".append(")]),

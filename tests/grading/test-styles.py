@@ -156,7 +156,7 @@ class Sample(Case):
             ("raft", "deposed-without-timer", {"replies": "all"}),
             ("raft", "forgets-vote", {"timing": "clock", "draw": "scaled"}),
             ("raft", "follows-old-leader", {}),
-            ("raft", "votes-in-old-term", {}),
+            ("raft", "votes-in-old-term", {"timing": "ticks", "replies": "all"}),
             ("raft", "never-retries", {"timing": "clock"}),
             ("bully", "ignores-ok", {"timing": "ticks", "counter": "unused"}),
             ("ring", "result-never-stops", {"timing": "clock"}),
