@@ -1122,8 +1122,8 @@ N_("Between 3 and 5 nodes have arbitrary distinct ids. Messages take 40 to 70 ms
    "each write within 4 s. Writes reach the leader at least every 10 s, and no two logs differ by more "
    "than 100 entries.\n\nThe following must hold even if messages are delayed, lost or duplicated, and "
    "timers fire at any time. No term has two leaders. Logs that have an entry of the same index and term"
-   " are identical up to it. A node commits only entries that a majority stores. Each leader has all "
-   "entries that were committed in earlier terms.")
+   " are identical up to it, which also needs one leader per term. A node commits only entries that a "
+   "majority stores. Each leader has all entries that were committed in earlier terms.")
 /* Translators: hint-no-append of [defaults] in the assignment raft-log */
 N_("client_write must append an entry to self.disk.log, and the entry must have a term.")
 /* Translators: hint-no-commit of [defaults] in the assignment raft-log */

@@ -171,8 +171,10 @@ grade_check (Grader *self, const ElectorCheck *check)
   g_auto (ElectorCheckSearch) search = { 0 };
   const ElectorFailure *failure = NULL;
 
-  /* The steps that earlier checks have cached make this one faster, but must not buy it further runs. */
+  /* The steps that earlier checks have cached make this one faster, but must not buy it further runs. Nor does it
+   * matter here that the program has hung or exited in one of them. */
   elector_effort_restart (&self->effort);
+  elector_script_clear_failure (self->script);
   elector_check_search_run (&search, check, elector_script_get_protocol (self->script), self->options->seed,
                             self->options->effort, &self->effort);
   g_debug ("%s, %s: %" G_GINT64_FORMAT " events and %" G_GINT64_FORMAT " distinct steps",
@@ -284,13 +286,12 @@ grade_script (const ElectorAssignment *assignment, ElectorScript *script, const 
               GCancellable *cancellable, GError **error)
 {
   g_autoptr (ElectorGrade) grade = elector_grade_new ();
-  g_autoptr (GError) failure = NULL;
   g_autofree char *reason = NULL;
   guint n_graded = 0;
   Grader self = { .assignment = assignment, .options = options, .script = script, .grade = grade };
 
   elector_effort_init (&self.effort, elector_script_get_protocol (script), options->timeout * ELECTOR_SEC, cancellable);
-  for (guint i = 0; i < assignment->checks->len && failure == NULL; i++)
+  for (guint i = 0; i < assignment->checks->len; i++)
     {
       const ElectorCheck *check = elector_assignment_get_check (assignment, i);
 
@@ -299,7 +300,6 @@ grade_script (const ElectorAssignment *assignment, ElectorScript *script, const 
       if (!grade_check (&self, check))
         break;
       report_result (&self);
-      failure = elector_script_dup_failure (script);
       if (options->stops_at_loss && elector_grade_has_lost_points (grade))
         break;
     }
@@ -307,9 +307,7 @@ grade_script (const ElectorAssignment *assignment, ElectorScript *script, const 
   if (g_cancellable_set_error_if_cancelled (cancellable, error)
       || (assignment->winner != NULL && !elector_winner_check (assignment->winner, error)))
     return NULL;
-  if (failure != NULL)
-    reason = g_strdup_printf (_ ("Not checked, because the program stopped: %s"), failure->message);
-  else if (elector_effort_is_mostly_new_steps (&self.effort))
+  if (elector_effort_is_mostly_new_steps (&self.effort))
     reason = g_strdup_printf (
         _ ("Not checked, because grading took more than %u s of CPU time. The program’s state rarely repeats, "
            "which makes it slow to grade; look for a counter that grows with every tick or "
@@ -319,7 +317,7 @@ grade_script (const ElectorAssignment *assignment, ElectorScript *script, const 
     reason = g_strdup_printf (_ ("Not checked, because grading took more than %u s of CPU time."), options->timeout);
   n_graded = grade->results->len;
   elector_grader_complete (grade, assignment, options, ELECTOR_FUZZ_UNDECIDED, reason);
-  for (guint i = n_graded; i < grade->results->len && failure == NULL; i++)
+  for (guint i = n_graded; i < grade->results->len; i++)
     g_array_index (grade->results, ElectorCheckResult, i).points_undecided =
         elector_grade_get_result (grade, i)->max_points > 0;
   return g_steal_pointer (&grade);

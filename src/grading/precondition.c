@@ -119,6 +119,12 @@ attempt (const ElectorPlan *plan, guint n_nodes, guint variant, gboolean has_cra
   return g_steal_pointer (&calm);
 }
 
+static gboolean
+may_be_bad_luck (const ElectorExecution *execution)
+{
+  return elector_execution_has_failed (execution) && execution->status != ELECTOR_EXECUTION_BROKEN;
+}
+
 ElectorCheckResult *
 elector_precondition_decide (const ElectorAssignment *assignment, const ElectorProtocol *protocol, guint64 seed,
                              ElectorEffort *effort)
@@ -135,7 +141,7 @@ elector_precondition_decide (const ElectorAssignment *assignment, const ElectorP
 
       /* Varied ids always include 0, which a program could name without an election. */
       plan.varies_ids &= n_nodes == check.min_nodes || n_nodes < check.max_nodes;
-      for (guint i = 0; last == NULL || (i < N_ATTEMPTS && last->status == ELECTOR_EXECUTION_VIOLATION); i++)
+      for (guint i = 0; last == NULL || (i < N_ATTEMPTS && may_be_bad_luck (last)); i++)
         {
           g_clear_pointer (&last, elector_execution_free);
           last = attempt (&plan, n_nodes, i * ELECTOR_SETUPS_CYCLE, crashes_any_node (&check), effort);

@@ -19,7 +19,7 @@ SHOWS = {
     "chang-roberts": [{"highest"}, {"two-leaders"}, {"successor"}, {"worst-case"}, {"best-case"}],
     "raft-log": [{"agreed", "progress"}] * 2 + [
         {"progress"}, {"leader-completeness", "commit-majority", "log-matching", "writes"},
-        {"commit-majority", "log-matching"}, {"leader-completeness", "term-leader", "stale-leader"}],
+        {"commit-majority", "log-matching", "term-leader"}, {"leader-completeness", "term-leader", "stale-leader"}],
 }
 
 

@@ -122,6 +122,11 @@ class Points(Case):
             self.assertEqual([(check["outcome"], check["points"]) for check in row["checks"]],
                              [("fail", 0), ("pass", 1)])
 
+    def test_a_program_that_stops_in_one_check_gets_the_others(self):
+        self.assign(self.FAILOVER, self.BOOT)
+        source = HIGHEST + "\n    def recover(self):\n        sum(range(10 ** 15))\n"
+        self.assertEqual(self.column("outcome", source), ["fail", "pass"])
+
     def test_no_failover_is_needed_unless_a_check_asks_for_it(self):
         self.assign(self.BOOT, self.BUDGET)
         self.assertEqual(self.column("points", STARTER), [1, 1])

@@ -118,7 +118,7 @@ class Output(Case):
         self.write({"class/ada.py": BAD, "class/bob.py": GOOD, "class/e\x1b[2J\nve.py": BAD})
         text = self.grade("a.assignment", "class")
         self.assertRegex(text, r"(?s)^Small: 1 of 3 .*passes every check:\n  class/bob.py: 2 of 2 points\n"
-                               r"    Passed: runs: \d+; [^\n]*exhaustive checks: none.\n\n2 submissions fail:\n"
+                               r"    Passed: runs: [\d,]+; [^\n]*exhaustive checks: none.\n\n2 submissions fail:\n"
                                r"Check 2: [^\n]*\n  class/ada.py: 1 of 2 points\n[^\n]*\n[^\n]*runs: 1,281;[^\n]*\n"
                                r"  class/e[^\n\x1b]*ve.py: ")
 

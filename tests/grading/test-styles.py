@@ -125,6 +125,12 @@ class Sample(Case):
                         for effort in ("5%", "300%"))
         self.assertEqual((small[0], small), (1, large))
 
+    def test_a_forgotten_vote_costs_the_same_with_a_clock(self):
+        for timing in "timer", "clock":
+            source = styles.generate("raft-log", choose("raft-log", timing=timing), "forgets-vote")
+            self.assertEqual([check["outcome"] for check in self.grade("raft-log", source, 5, 6, status=1)],
+                             ["fail", "fail"])
+
     def test_a_stale_message_must_not_depose_a_leader(self):
         source = corpus.edit(styles.generate("raft", choose("raft")), [
             ("        self.observe(term)\n        if term == self.disk.term:\n",
