@@ -91,7 +91,7 @@ class Output(Case):
         expected = [
             {"name": "Boot", "passed": True, "reason": None, "run": None, "outcome": "pass",
              "exhaustive": False, "reduced": False, "runs": 1281, "states": 0,
-             "work": "Nothing found in 1,281 systematic runs; not exhaustive.",  # 2 sizes, and a run in every second of 2560 rounds
+             "work": "Nothing found in 1,281 systematic runs; not exhaustive.",  # in 2560 rounds
              "number": 1, "hidden": False, "points": 1, "max_points": 1, "points_note": None, "hint": None},
             {"name": '=Crash, "now"', "passed": False, "run": "out/bad-2.elector", "outcome": "fail",
              "exhaustive": False, "reduced": False, "runs": 0, "states": 0, "work": None,

@@ -112,6 +112,14 @@ class Resume(Case):
         shutil.rmtree(self.folder / "out")
         return runs
 
+    def test_the_precondition_is_saved(self):
+        self.write({"a.assignment": ASSIGNMENT + "[check 3]\nname=Few\nmax-messages=9n^2\nfaults=none\n"})
+        whole, _ = self.resume("--format=json")
+        self.assertEqual([row["precondition"] for row in json.loads(whole)], ["fail", "pass", "fail", None, "fail"])
+        self.interrupt(signal.SIGINT, "--format=json")
+        output, n_graded = self.resume("--format=json")
+        self.assertEqual((output, n_graded < 5), (whole, True))
+
     def test_signals(self):
         arguments = "--format=json", "--save-failures=out"
         whole, n_graded = self.resume(*arguments)

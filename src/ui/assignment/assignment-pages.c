@@ -139,7 +139,6 @@ update_task (GtkWidget *widget, ElectorCoursework *coursework)
   const ElectorAssignment *assignment =
       elector_coursework_get_source (coursework) != NULL ? elector_coursework_get_assignment (coursework) : NULL;
   g_autofree char *scoring = NULL;
-  g_autofree char *text = NULL;
 
   gtk_widget_set_visible (widget, assignment != NULL);
   if (assignment == self->shown)
@@ -150,8 +149,8 @@ update_task (GtkWidget *widget, ElectorCoursework *coursework)
     return;
   gtk_label_set_label (self->title, assignment->title);
   scoring = elector_assignment_format_scoring (assignment);
-  text = g_strjoin ("\n\n", assignment->task, scoring, NULL);
-  gtk_box_append (self->content, new_task_label (text));
+  gtk_box_append (self->content, new_task_label (assignment->task));
+  gtk_box_append (self->content, new_task_label (scoring));
 }
 
 GtkWidget *

@@ -124,10 +124,26 @@ test_undecided (void)
 
   g_assert_nonnull (ui_fixture_find_label (widget, "1 of 3 points · 1 check undecided"));
   g_assert_nonnull (
-      ui_fixture_find_label (widget, "1 of 1 point · Nothing found in 13 systematic runs; not exhaustive."));
+      ui_fixture_find_label (widget, "1 of 1 point · Nothing found in 1,281 systematic runs; not exhaustive."));
   g_assert_nonnull (ui_fixture_find_label (
       widget,
       "Undecided, because no node has reported a log with the terms of its entries. In Python, that is self.disk.log."));
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
+/* The starter never replaces its leader, so it earns nothing for sending few messages. */
+static void
+test_precondition (void)
+{
+  ElectorWindow *window = open_assignment ("few.assignment", "",
+                                           "[check 3]\nname=Any crash\nnodes=3\nrequire=highest-leader\nfaults=single\n"
+                                           "[check 4]\nname=Few\nnodes=2\nmax-messages=9\nfaults=none\n");
+  GtkWidget *widget = GTK_WIDGET (window);
+
+  g_assert_nonnull (
+      ui_fixture_find_label (widget, "Precondition: The nodes can elect a leader, and replace it after its crash"));
+  g_assert_nonnull (ui_fixture_find_label (widget, "No points, because the precondition fails."));
+  g_assert_nonnull (ui_fixture_find_label (widget, "1 of 4 points"));
   ui_fixture_close (GTK_WINDOW (window));
 }
 
@@ -266,6 +282,7 @@ main (int argc, char **argv)
   g_test_add_func ("/assignment/shipped", test_shipped);
   g_test_add_func ("/assignment/solve", test_solve);
   g_test_add_func ("/assignment/undecided", test_undecided);
+  g_test_add_func ("/assignment/precondition", test_precondition);
   g_test_add_func ("/assignment/bad-reference", test_bad_reference);
   g_test_add_func ("/assignment/tab", test_tab);
   g_test_add_func ("/assignment/long-reason", test_long_reason);
