@@ -17,8 +17,8 @@
 /* Later states are not kept: their failures would be slow to shrink, and a stateful program must replay their past. */
 #define MAX_DEPTH 150
 
-/* Raft's invariants rest on each other, so the violation of one soon leads to that of others. Once there is one, most
- * legs start after it. Otherwise luck would decide how many checks a rare bug fails. */
+/* Raft's invariants rest on each other, so the violation of one can lead to that of others. Once there is one, most
+ * legs start after it, which leaves less to luck how many checks a rare bug fails. */
 #define RAFT_INVARIANTS (ELECTOR_PROPERTY_BIT (TERM_LEADER) | ELECTOR_PROPERTY_BIT (TERM_VOTE) | ELECTOR_LOG_PROPERTIES)
 #define DAMAGE_WEIGHT 200
 
