@@ -10,7 +10,7 @@ import statistics
 import subprocess
 import sys
 
-ROUNDS = 3
+ROUNDS = 5
 
 
 def measure(cli, data, assignment):
