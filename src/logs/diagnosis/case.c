@@ -13,9 +13,6 @@
 
 #define SLACK_MAX ELECTOR_SEC
 
-#define PROCESS_ENDS \
-  (ELECTOR_FACT_BIT (SIGNAL) | ELECTOR_FACT_BIT (STOP) | ELECTOR_FACT_BIT (DIED) | ELECTOR_FACT_BIT (START))
-
 /* Returns the time up to which the lines show that the old leader had no successor. */
 static gint64
 find_replacement (const ElectorCase *self)
@@ -39,9 +36,10 @@ find_replacement (const ElectorCase *self)
   delay = elector_case_find_longest (self, self->leader, ELECTOR_FACTS_DELAY);
   if (delay != NULL && elector_fact_get_duration (delay) > self->timeout)
     return delay->time - elector_fact_get_duration (delay) + self->timeout;
-  if (vacancy->doubt == NULL && end != NULL && elector_fact_is (end, PROCESS_ENDS))
+  if (vacancy->doubt == NULL && end != NULL && elector_fact_is (end, ELECTOR_FACTS_PROCESS_END))
     {
-      last = elector_member_find_last (self->leader, ELECTOR_FACTS_ACTIVITY & ~PROCESS_ENDS, G_MININT64, end->time - 1);
+      last = elector_member_find_last (self->leader, ELECTOR_FACTS_ACTIVITY & ~ELECTOR_FACTS_PROCESS_END, G_MININT64,
+                                       end->time - 1);
       if (end->kind == ELECTOR_FACT_START && (vacancy->after == NULL || vacancy->may_end_earlier))
         return last != NULL ? last->time + self->timeout : end->time - 1;
       if (last != NULL && last->kind == ELECTOR_FACT_LEADER && self->cluster->system->election == ELECTOR_ELECTION_LOCK
@@ -56,10 +54,25 @@ find_replacement (const ElectorCase *self)
          + self->slack;
 }
 
+/* Returns the first end of the old leader's process after it was replaced, or NULL. Without the index, each incident
+ * would scan the rest of the log. */
+static const ElectorFact *
+find_process_end (const ElectorCase *self, const GPtrArray *index)
+{
+  const ElectorFact *const *ends = (const ElectorFact *const *) index->pdata;
+  guint i = ELECTOR_BISECT (j, 0, index->len,
+                            ends[j]->member < self->leader_number
+                                || (ends[j]->member == self->leader_number && ends[j]->time <= self->replaced));
+
+  if (i == index->len || ends[i]->member != self->leader_number)
+    return NULL;
+  return elector_member_find_first (self->leader, ELECTOR_FACTS_PROCESS_END, ends[i]->time, ends[i]->time);
+}
+
 /* The gate. The old leader's log ends where its process is stopped, dies or starts again after it was replaced. Its
  * later lines up to there stay, because they show how the process that led spent the loss. */
 static void
-hide_aftermath (ElectorCase *self)
+hide_aftermath (ElectorCase *self, const GPtrArray *process_ends)
 {
   const ElectorFact *first = elector_member_get_fact (self->leader, 0), *end;
 
@@ -67,7 +80,7 @@ hide_aftermath (ElectorCase *self)
   if (self->view.signal != NULL && self->view.signal->time <= self->replaced)
     return;
   self->view.signal = NULL;
-  end = elector_member_find_first (self->leader, PROCESS_ENDS, self->replaced + 1, G_MAXINT64);
+  end = find_process_end (self, process_ends);
   if (end == NULL)
     return;
   self->aftermath = end->time <= self->next_loss ? end : NULL;
@@ -112,7 +125,7 @@ elector_case_init (ElectorCase *self, const ElectorLeadership *leadership, const
       self->leader_number = before->leader;
       self->leader = elector_cluster_get_member (self->cluster, before->leader);
       self->step_down = before->step_down;
-      hide_aftermath (self);
+      hide_aftermath (self, leadership->process_ends);
     }
 }
 

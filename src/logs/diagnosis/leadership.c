@@ -181,6 +181,12 @@ are_tenures_confirmed (const ElectorLeadership *self)
   return TRUE;
 }
 
+static int
+compare_members (gconstpointer one, gconstpointer other)
+{
+  return (int) (*(const ElectorFact *const *) one)->member - (int) (*(const ElectorFact *const *) other)->member;
+}
+
 /* The cluster must outlive the result. */
 ElectorLeadership *
 elector_leadership_new (const ElectorCluster *cluster)
@@ -191,6 +197,8 @@ elector_leadership_new (const ElectorCluster *cluster)
   elector_cluster_get_span (cluster, &self->first, &self->last);
   self->timers = elector_timers_collect (cluster);
   self->delays = elector_cluster_merge_facts (cluster, ELECTOR_FACTS_DELAY);
+  self->process_ends = elector_cluster_merge_facts (cluster, ELECTOR_FACTS_PROCESS_END);
+  g_ptr_array_sort (self->process_ends, compare_members);
   self->tenures = elector_tenures_find (cluster, self->timers);
   self->vacancies = elector_vacancies_find (cluster, self->tenures, self->timers);
   self->periods = g_array_new (FALSE, FALSE, sizeof (ElectorPeriod));
@@ -209,6 +217,7 @@ elector_leadership_free (ElectorLeadership *self)
   g_array_unref (self->vacancies);
   g_ptr_array_unref (self->tenures);
   g_ptr_array_unref (self->delays);
+  g_ptr_array_unref (self->process_ends);
   g_array_unref (self->timers);
   g_free (self);
 }

@@ -30,6 +30,7 @@ typedef struct
   gint64 last;
   GArray *timers;               /* of ElectorTimers */
   GPtrArray *delays;            /* the facts of all members that measure a delay, by time */
+  GPtrArray *process_ends;      /* likewise those that show the end of a process, by member and then by time */
   GPtrArray *tenures;           /* of ElectorTenure */
   GArray *vacancies;            /* of ElectorVacancy */
   GArray *periods;              /* of ElectorPeriod, from first to last without overlap */
