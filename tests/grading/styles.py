@@ -90,8 +90,9 @@ BUGS = {
                                                         "if True:\n            self.follow(sender)")]),
         "votes-in-old-term": Bug(4, "stale-request", [("granted = term == self.disk.term and ", "granted = ")],
                                  {"names": "short"}),
-        "never-retries": Bug(2, None, [("def start_election(self):\n",
-                                        "def start_election(self):\n        if self.candidate:\n            return\n")]),
+        "never-retries": Bug(2, None, [
+            ("def start_election(self):\n",
+             "def start_election(self):\n        if self.candidate:\n            return\n")]),
         "counts-duplicates": Bug(7, "duplicate-vote", [("= {self.id}", "= [self.id]"), (".add(", ".append(")]),
         "half-is-a-majority": Bug(5, "vote-majority", [("> len(self.ring)", ">= len(self.ring)")]),
         "deposed-without-timer": Bug(3, None, [("(self.beat)\n                self.wait()\n", "(self.beat)\n")],

@@ -242,17 +242,11 @@ add_result (GtkBox *texts, const ElectorCheckResult *result)
     gtk_box_append (texts, new_expander (_ ("Hint"), new_text_label (result->hint)));
 }
 
-/* check is NULL for the precondition. result may be NULL for a check. */
+/* result may be NULL. */
 static GtkWidget *
-new_row (const ElectorCheck *check, const ElectorCheckResult *result, guint index)
+new_row (const char *name, const ElectorCheckResult *result, guint index)
 {
   gboolean has_failed = result != NULL && result->outcome == ELECTOR_FUZZ_VIOLATED;
-  g_autofree char *name = check == NULL ? g_strdup_printf (_ ("Precondition: %s"), _ (result->name))
-                                        /* Translators: the number of a check, and its name */
-                                        : g_strdup_printf (check->is_condition ? _ ("%u. %s (condition)")
-                                                           : check->is_hidden  ? _ ("%u. %s (hidden)")
-                                                                               : _ ("%u. %s"),
-                                                           check->number, _ (check->name));
   /* A GtkBox would ask the texts for their width at the row's height. If code in the reason has a taller font, GTK
    * answers with the width of the unwrapped reason, which pushes the button out of the pane. A grid does not ask. */
   GtkGrid *row = g_object_new (GTK_TYPE_GRID, "column-spacing", 8, "focusable", TRUE, "accessible-role",
@@ -269,6 +263,19 @@ new_row (const ElectorCheck *check, const ElectorCheckResult *result, guint inde
   if (result != NULL && result->parts != NULL)
     gtk_grid_attach (row, new_show_button (index, result->number), 2, 0, 1, 1);
   return GTK_WIDGET (row);
+}
+
+/* grade may be NULL. Otherwise it has a result at index. */
+static GtkWidget *
+new_check_row (const ElectorCheck *check, const ElectorGrade *grade, guint index)
+{
+  /* Translators: the number of a check, and its name */
+  g_autofree char *name = g_strdup_printf (check->is_condition ? _ ("%u. %s (condition)")
+                                           : check->is_hidden  ? _ ("%u. %s (hidden)")
+                                                               : _ ("%u. %s"),
+                                           check->number, _ (check->name));
+
+  return new_row (name, grade != NULL ? elector_grade_get_result (grade, index) : NULL, index);
 }
 
 static char *
@@ -301,6 +308,12 @@ add_points_note (Page *self, const ElectorGrade *grade)
 
   if (reason != NULL)
     gtk_box_append (self->content, elector_label_new (reason, NULL));
+  if (grade->precondition != NULL)
+    {
+      g_autofree char *name = g_strdup_printf (_ ("Precondition: %s"), _ (grade->precondition->name));
+
+      gtk_box_append (self->content, new_row (name, grade->precondition, 0));
+    }
 }
 
 static void
@@ -325,10 +338,9 @@ check_finished_cb (GtkWidget *widget, ElectorCoursework *coursework)
 
       for (guint i = self->n_finished + 1; i < assignment->checks->len; i++)
         old = gtk_widget_get_prev_sibling (old);
-      gtk_box_insert_child_after (self->content,
-                                  new_row (elector_assignment_get_check (assignment, self->n_finished),
-                                           elector_grade_get_result (finished, self->n_finished), self->n_finished),
-                                  old);
+      gtk_box_insert_child_after (
+          self->content,
+          new_check_row (elector_assignment_get_check (assignment, self->n_finished), finished, self->n_finished), old);
       gtk_box_remove (self->content, old);
     }
   gtk_progress_bar_set_fraction (self->progress, (double) self->n_finished / assignment->checks->len);
@@ -360,11 +372,8 @@ update_checks (GtkWidget *widget, ElectorCoursework *coursework)
     gtk_box_append (self->content, elector_label_new (error->message, "error"));
   if (grade != NULL)
     add_points_note (self, grade);
-  if (grade != NULL && grade->precondition != NULL)
-    gtk_box_append (self->content, new_row (NULL, grade->precondition, 0));
   for (guint i = 0; assignment != NULL && i < assignment->checks->len; i++)
-    gtk_box_append (self->content, new_row (elector_assignment_get_check (assignment, i),
-                                            grade != NULL ? elector_grade_get_result (grade, i) : NULL, i));
+    gtk_box_append (self->content, new_check_row (elector_assignment_get_check (assignment, i), grade, i));
   disable_rows (self, is_busy);
 }
 
