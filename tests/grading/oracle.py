@@ -18,7 +18,7 @@ SHOWS = {
     "raft": [{"agreed"}] * 3 + [{"term-order", "term-leader", "stale-leader"}, {"minority"}] + [{"term-leader"}] * 2,
     "chang-roberts": [{"highest"}, {"two-leaders"}, {"successor"}, {"worst-case"}, {"best-case"}],
     "raft-log": [{"agreed", "progress"}] * 2 + [
-        {"progress"}, {"leader-completeness", "commit-majority", "log-matching", "writes"},
+        {"progress"}, {"leader-completeness", "commit-majority", "log-matching", "writes", "term-leader"},
         {"commit-majority", "log-matching", "term-leader"}, {"leader-completeness", "term-leader", "stale-leader"}],
 }
 

@@ -102,7 +102,7 @@ BUGS = {
         "forgets-vote": Bug(6, "persist-vote", FORGETS_VOTE),
         "votes-for-any-log": Bug(6, "up-to-date", [("last >= self.last_entry()", "True")]),
         "longest-log-wins": Bug(6, "up-to-date", [("last >= self.last_entry()", "last[1] >= self.last_index()")]),
-        "figure-8": Bug(6, "old-term-commit", [("if self.term_at(stored) == self.disk.term:", "if True:")]),
+        "figure-8": Bug(4, "old-term-commit", [("if self.term_at(stored) == self.disk.term:", "if True:")]),
         "ignores-previous-term": Bug(5, "consistency-check", [(" or self.term_at(prev) != prev_term", "")]),
         "always-truncates": Bug(5, "delete-conflicts", [("log[first:first + len(entries)] != entries", "True")]),
         "commits-on-one-reply": Bug(5, "replica-majority", [("True)[len(self.ring) // 2]", "True)[1]")]),

@@ -168,6 +168,7 @@ class Sample(Case):
             ("ring", "result-never-stops", {"timing": "clock"}),
             ("ring", "orphan-token", {"timing": "clock", "draw": "stored"}),
             ("raft", "half-is-a-majority", {"timing": "clock", "draw": "stored"}),
+            ("raft-log", "figure-8", {}),
             ("raft-log", "waits-for-all", {"timing": "ticks", "draw": "scaled"}),
         ]:
             with self.subTest(bug):
