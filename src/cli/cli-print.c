@@ -10,6 +10,7 @@
 #include "core/node-text.h"
 #include "outlook/header.h"
 #include "outlook/outlook.h"
+#include "script/lock.h"
 #include "search/guarantees.h"
 #include "trace/warning.h"
 
@@ -593,6 +594,15 @@ add_outlook (json_t *object, const ElectorCliPrinter *self, const ElectorConfig 
 }
 
 static void
+add_lock_notes (json_t *object, const ElectorConfig *config)
+{
+  char *notes = elector_script_format_lock_notes (config);
+
+  if (notes != NULL)
+    json_object_set_new (object, "lock_notes", elector_json_take_string (notes));
+}
+
+static void
 print_summary_json (const ElectorCliPrinter *self, const ElectorCounts *counts, const ElectorState *end)
 {
   g_autoptr (json_t) object = new_line (end->time, "summary");
@@ -616,6 +626,7 @@ print_summary_json (const ElectorCliPrinter *self, const ElectorCounts *counts, 
       json_object_set_new (object, "lease_warning",
                            elector_json_take_string (elector_config_format_lease_warning (end->config)));
     }
+  add_lock_notes (object, end->config);
   elector_cli_print_json (object, FALSE);
 }
 
@@ -794,9 +805,12 @@ print_margin (const ElectorConfig *config)
 {
   g_autofree char *margin = elector_config_format_lease_margin (config);
   g_autofree char *warning = elector_config_format_lease_warning (config);
+  g_autofree char *notes = elector_script_format_lock_notes (config);
 
   if (margin != NULL)
     g_print ("\n%s\n", margin);
+  if (notes != NULL)
+    print_escaped (_("Note:"), " ", notes);
   if (warning != NULL)
     print_escaped (_("Warning:"), " ", warning);
 }

@@ -176,6 +176,7 @@ int elector_script_learn_timer (ElectorScript *self, const char *name, GError **
  * since, that is FALSE, and time->high is an estimate. */
 gboolean elector_script_read_lock (ElectorScript *self, GError **error);
 gboolean elector_script_find_time (const ElectorConfig *config, const char *id, ElectorRange *time);
+ElectorTime elector_script_get_failover_time (const ElectorConfig *config);
 void elector_script_describe_lease (const ElectorConfig *config, ElectorLease *lease);
 
 /* discovery.c */

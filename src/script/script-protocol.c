@@ -142,16 +142,13 @@ get_delay_bound (const ElectorConfig *config)
 static ElectorTime
 get_settle_time (const ElectorConfig *config)
 {
-  ElectorRange failover = { 0 };
   ElectorConfig base;
 
   if (config->protocol->script->base.protocol == NULL)
     return 10 * find_durations (config).high;
+  if (elector_protocol_is_lease (config->protocol->script->base.protocol))
+    return elector_script_get_failover_time (config);
   base = get_base_config (config);
-  if (elector_protocol_is_lease (base.protocol))
-    elector_script_find_time (config, "failover-time", &failover);
-  if (failover.high > 0)
-    return failover.high;
   return elector_config_get_settle_time (&base);
 }
 

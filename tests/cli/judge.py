@@ -704,7 +704,7 @@ def compare(judge, summary, status):
     differences = compare_members({**summary, 'properties': sorted(item['name'] for item in items)},
                                   summarize(judge, summary.get('messages', ())),
                                   ('idle_faults', 'late_faults', 'not_tested', 'outlook',
-                                   'lease_margin_us', 'lease_warning'))
+                                   'lease_margin_us', 'lease_warning', 'lock_notes'))
     differences += [f'{name} is violated, but not tested' for name in summary.get('not_tested', ())
                     if name in verdicts and verdicts[name] != 'holds']
     for item in items:

@@ -56,6 +56,14 @@ class Case(command.Case):
     def amend(self, name, *lines):
         return self.write("\n".join([(LOCKS / name).read_text(), *lines, ""]))
 
+    def pipe(self, lock, **members):
+        """A program that never elects."""
+        hello = {"type": "hello", "version": 1, "based_on": "lease", "messages": [], "timers": [], "lock": lock,
+                 **members}
+        replies = json.dumps(hello), json.dumps(dict.fromkeys(("state", "disk", "leader")))
+        path = self.write(f"import sys\nfor i, _ in enumerate(sys.stdin): print({replies}[i > 0], flush=True)\n")
+        return f"exec:{sys.executable} {path}"
+
     def fuzz(self, *arguments, status):
         got, output, errors = command.call("fuzz", "--format=json", "--first", "-n", "3", *arguments)
         self.assertEqual((got, errors), (status, b""), output)
@@ -286,29 +294,79 @@ class Assumptions(Case):
         self.assertIn("Assumptions: 1 store, with the highest id; failover within 39.6 s; handover within 4 s; "
                       "a margin of 3 s; answers may arrive late.", output[1].decode())
 
-    def test_bad_values(self):
-        line = len((LOCKS / "redlock.py").read_text().splitlines()) + 2
-        for name, *values in (("STORES", "0", "2.5", "[1, 2]", "'3'", "True", "1000"),
-                              ("HANDOVER_TIME", "1, 2", "None"),
-                              ("FAILOVER_TIME", "0", "-1", "'60s'", "60000"), ("NEEDS_TIMELY_ANSWERS", "1", "'no'")):
-            for value in values:
-                self.assert_refused("run", "-a", self.amend("redlock.py", f"{name} = {value}"),
-                                    words=[f"lock.py:{line}: `{name}` is "])
-
-    def pipe(self, lock):
-        hello = {"type": "hello", "version": 1, "based_on": "lease", "messages": [], "timers": [], "lock": lock}
-        replies = json.dumps(hello), json.dumps(dict.fromkeys(("state", "disk", "leader")))
-        path = self.write(f"import sys\nfor i, _ in enumerate(sys.stdin): print({replies}[i > 0], flush=True)\n")
-        return f"exec:{sys.executable} {path}"
-
     def test_behind_a_pipe(self):
-        """The program never elects."""
         program = self.pipe({"stores": -1, "failover_time": 7})
         self.assertIn("FAILOVER_TIME is 7 s", self.judge("availability", program, until="8s", status=1)["why"])
         self.play(program, "0s crash 1", until="8s", status=1)
         self.play(program, "0s crash 3", until="8s")
         for name, value in ("stores", 0), ("stores", "1"), ("handover_time", -1), ("needs_timely_answers", 1):
             self.assert_refused("run", "-a", self.pipe({name: value}), words=[name])
+
+
+class OwnConstants(Case):
+    """Programs that use the names of declarations for their own purposes, as they could in 1.3.0."""
+
+    def notes(self, *arguments, **keywords):
+        return self.play(*arguments, **keywords)[1].get("lock_notes") or ""
+
+    def heading(self, path, *options):
+        return command.call("fuzz", "-a", path, "-n", "3", "--runs=1", *options)[1].decode()
+
+    def test_programs_of_an_earlier_release(self):
+        for name, note in (("stores-list.py", "Note: STORES counts as the program’s own"),
+                           ("failover-own.py", "Note: The program reads FAILOVER_TIME")):
+            status, output, errors = command.call("run", "-n", "3", "-u", "100s", "-f", "20s crash 2", "-a",
+                                                  str(LOCKS / name))
+            self.assertEqual((status, errors), (0, b""))
+            self.assertIn(note, output.decode())
+            self.assertIn(note, self.heading(str(LOCKS / name)))
+
+    def test_a_value_that_is_no_declaration(self):
+        for name, *values in (("STORES", "0", "2.5", "1, 2", "[1]", "'3'", "True", "1000", "lambda: 1"),
+                              ("HANDOVER_TIME", "1, 2", "None", "0.0"),
+                              ("FAILOVER_TIME", "0", "-1", "'60s'", "60000", "0.5, 1", "float('nan')"),
+                              ("NEEDS_TIMELY_ANSWERS", "1", "'no'")):
+            for value in values:
+                with self.subTest(name, value=value):
+                    path = self.plant(("STORES = 1", f"{name} = {value}"))
+                    self.assertIn(f"{name} counts as the program’s own", self.notes(path, "5s shutdown 2"))
+
+    def test_an_attribute_of_the_class_declares_nothing(self):
+        members = "STORES = [1]; FAILOVER_TIME = 0.1; HANDOVER_TIME = 0.001; NEEDS_TIMELY_ANSWERS = 'no'"
+        path = self.plant(("STORES = 1", "#"), ("class Node:", f"class Node:\n    {members}"))
+        self.assertEqual(self.notes(path, "5s shutdown 2"), "")
+
+    def test_a_constant_that_is_read_tightens_nothing(self):
+        for name, line, *faults in (("store-last.py", "FAILOVER_TIME = 1", "5s crash 1"),
+                                    ("slow-handover.py", "HANDOVER_TIME = 3", "5s shutdown 2"),
+                                    ("store-last.py", "STORES = 1", "5s crash 3")):
+            constant = line.split()[0]
+            self.play(self.amend(name, line), *faults, status=1)
+            for reader in f"COPY = [{constant}]", f"def get(): return globals()['{constant}']":
+                with self.subTest(line, reader=reader):
+                    self.assertIn(constant, self.notes(self.amend(name, line, reader), *faults))
+
+    def test_a_constant_that_is_read_loosens(self):
+        self.play(self.amend("lockdelay.py"), "5s crash 2", status=1)
+        path = self.amend("lockdelay.py", "FAILOVER_TIME = 45", "COPY = [FAILOVER_TIME]")
+        self.play(path, "5s crash 2")
+        self.assertIn("failover within 28 s", self.heading(path, "--set=failover-time=20"))
+        path = self.amend("lockdelay.py", "HANDOVER_TIME = 45", "COPY = [HANDOVER_TIME]")
+        self.assertIn("handover within 45 s", self.heading(path))
+
+    def test_a_broken_lock_still_fails(self):
+        for line in "STORES = [1]", "FAILOVER_TIME = 1; COPY = [FAILOVER_TIME]", "STORES = 1; COPY = [STORES]":
+            self.play(self.plant(("STORES = 1", line), BUGS["never expires"][1]), "5s crash 2", status=1)
+
+    def test_computed_times_do_not_shorten_the_failover(self):
+        path = self.plant(("LEASE_DURATION = 15", "TTL = 6\nLEASE_DURATION = 2 * TTL"))
+        self.assertIn("failover within 39.6 s; a margin of 0 s", self.heading(path))
+
+    def test_parameters_behind_a_pipe(self):
+        for name, value in ("failover-time", 1), ("failover-time", 0), ("handover-time", [1, 2]), ("stores", 0.5):
+            program = self.pipe(None, parameters=[{"name": name, "value": value}])
+            self.assertIn(name.upper().replace("-", "_"), self.notes(program, until="8s"))
+        self.play(self.pipe({"stores": 1}, parameters=[{"name": "failover-time", "value": 1}]), until="8s", status=1)
 
 
 class Styles(Case):

@@ -4,11 +4,11 @@
 from __future__ import annotations
 
 from parameters import SECONDS_MAX
-from problems import Problem, show
+from source_index import SourceIndex, ast
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
-    from typing import Any
+    from typing import Any, Callable
 
     from program import Evaluation
 
@@ -25,27 +25,35 @@ def _is_seconds_or_range(value: Any) -> bool:
     return all(map(_is_seconds, value)) and value[0] <= value[1] if is_pair else _is_seconds(value)
 
 
-_SECONDS = f'a number of seconds from {_SECONDS_MIN} to {SECONDS_MAX}'
-_ASSUMPTIONS: dict[str, tuple[Any, str]] = {
-    'STORES': (lambda value: type(value) is int and 0 < abs(value) <= _STORES_MAX,
-               'the number of stores: 3 for the three lowest ids, or -1 for the highest id'),
-    'FAILOVER_TIME': (_is_seconds, _SECONDS),
-    'HANDOVER_TIME': (_is_seconds, _SECONDS),
-    'NEEDS_TIMELY_ANSWERS': (lambda value: type(value) is bool, 'True or False'),
+_IS_VALID: dict[str, Callable[[Any], bool]] = {
+    'LEASE_DURATION': _is_seconds_or_range,
+    'RENEW_DEADLINE': _is_seconds_or_range,
+    'RETRY_PERIOD': _is_seconds_or_range,
+    'STORES': lambda value: type(value) is int and 0 < abs(value) <= _STORES_MAX,
+    'FAILOVER_TIME': _is_seconds,
+    'HANDOVER_TIME': _is_seconds,
+    'NEEDS_TIMELY_ANSWERS': lambda value: type(value) is bool,
 }
 
 
-def describe_lock(evaluation: Evaluation) -> dict[str, Any]:
-    names = evaluation.namespace
+def _may_read(index: SourceIndex, name: str) -> bool:
+    """Goes by names alone, and ignores scopes. A program that looks into its namespace may read any constant."""
+    loaded = {node.id for node in index.nodes('Name') if type(node.ctx) is ast.Load}
+    return name in loaded or 'globals' in loaded or name in index.strings()
 
-    # A program may give these names another meaning. Its margin is then unknown.
-    lock = {name.lower(): names[name] for name in ('LEASE_DURATION', 'RENEW_DEADLINE', 'RETRY_PERIOD')
-            if _is_seconds_or_range(names.get(name))}
-    for name, (is_valid, expected) in _ASSUMPTIONS.items():
-        if name not in names:
+
+def describe_lock(evaluation: Evaluation) -> dict[str, Any]:
+    """A program may use these names for its own purposes. The member "own" lists those whose value is no declaration,
+    and those that it reads; script/lock.c decides what follows from that."""
+    lock: dict[str, Any] = {'own': {}}
+    for name, is_valid in _IS_VALID.items():
+        if name not in evaluation.namespace:
             continue
-        if not is_valid(names[name]):
-            raise Problem(f'`{name}` is {expected}. It cannot be {show(names[name])}.',
-                          evaluation.index.line_of_definition(name))
-        lock[name.lower()] = names[name]
+        value = evaluation.namespace[name]
+        if not is_valid(value):
+            lock['own'][name.lower()] = 'invalid'
+            continue
+        lock[name.lower()] = value
+        if _may_read(evaluation.index, name):
+            lock['own'][name.lower()] = 'read'
     return lock
