@@ -43,9 +43,11 @@ play_step (ElectorLessonPlayer *player, const ElectorLessonStep *step, gint64 *n
 static void
 try_values (ElectorLessonPlayer *player, const ElectorLessonStep *step, gint64 *now, GString *answers)
 {
+  guint initial = step->initial != ELECTOR_LESSON_NO_VALUE ? step->initial : 0;
+
   for (guint i = 1; i <= step->n_values; i++)
     {
-      elector_lesson_player_choose (player, (step->initial + i) % step->n_values);
+      elector_lesson_player_choose (player, (initial + i) % step->n_values);
       play_step (player, step, now);
     }
   for (guint i = 0; i < step->n_values; i++)
@@ -81,6 +83,8 @@ compat_walk_lesson (const char *path)
     {
       const ElectorLessonStep *step = elector_lesson_get_step (lesson, i);
 
+      if (step->n_values > 0 && step->initial == ELECTOR_LESSON_NO_VALUE)
+        elector_lesson_player_choose (player, 0);
       play_step (player, step, &now);
       if (step->answer != ELECTOR_ANSWER_NONE)
         g_string_append_printf (answers, "%u ", player->answer.truth);

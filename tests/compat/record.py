@@ -28,7 +28,8 @@ SHARDS = (
 )
 
 # Between them, these use every group of the scenario format.
-SCENARIOS = ('double-vote', 'fencing', 'broken-ring', 'slow-network', 'kafka', 'kubernetes-lease', 'figure-7')
+SCENARIOS = ('double-vote', 'fencing', 'broken-ring', 'slow-network', 'kafka', 'kubernetes-lease', 'figure-7',
+             'two-sites', 'etcd-slow-disk')
 
 # They cause every event of the Python API and of the pipe protocol. No delay or timeout is random.
 PROGRAM_ARGUMENTS = [
@@ -164,7 +165,8 @@ def record_runs(program):
         for branch in branches or [[]]:
             arguments = [str(path.relative_to(program.folder)), *branch, *until]
             runs[shlex.join(arguments)] = program.play(*arguments)
-    runs['keys/epochs.elector'] = program.play('keys/epochs.elector')
+    for name in 'keys/epochs.elector', 'keys/stalls.elector', 'scenarios/etcd-slow-disk.elector':
+        runs[name] = program.play(name)
     return runs
 
 

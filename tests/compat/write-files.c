@@ -108,6 +108,17 @@ write_run_of (const char *algorithm, const char *path)
 }
 
 static void
+write_stalled_run (const char *id, const char *path)
+{
+  g_autoptr (ElectorScenario) scenario = elector_library_load (id, NULL);
+  g_autoptr (ElectorSimulation) simulation = elector_simulation_new (scenario);
+
+  intervene (simulation, 2 * ELECTOR_SEC, "stall 1.3s every 4s");
+  intervene (simulation, 10 * ELECTOR_SEC, "stall 1 off");
+  save (simulation, path);
+}
+
+static void
 write_drafts (void)
 {
   static const char *const ids[] = { "bully", "ring", "raft", "lease", "kraft", "zookeeper" };
@@ -219,6 +230,8 @@ main (void)
   write_run_of ("exec:python3 programs/pipe.py", "runs/exec.elector");
   write_run_from ("raft", ELECTOR_GIVEN_LOGS, "1 1 2 | 1 1 3 | - | 1 | 1 1", "runs/given.elector");
   write_run_from ("zookeeper", ELECTOR_GIVEN_ZXIDS, "8,0x100000002,7,7,8", "runs/zxids.elector");
+  write_stalled_run ("etcd", "runs/etcd.elector");
+  write_stalled_run ("three-sites", "runs/sites.elector");
   write_experiment ();
   write_answers ();
   write_progress ();
