@@ -29,13 +29,59 @@ typedef enum
   OPERAND_SWITCH   /* "on" or "off" */
 } Operand;
 
-#define GRAMMAR(name, word, operand) { word, OPERAND_##operand },
+#define GRAMMAR(name, word, operand, record, undo, disturbs, is_listable, harmless) \
+  { word, OPERAND_##operand, ELECTOR_FAULT_##undo, is_listable },
 
 static const struct
 {
   const char *word;
   Operand operand;
+  ElectorFaultKind undo;
+  gboolean is_listable;
 } grammar[] = { ELECTOR_FAULTS (GRAMMAR) };
+
+const char *
+elector_fault_kind_get_word (ElectorFaultKind kind)
+{
+  return grammar[kind].word;
+}
+
+gboolean
+elector_fault_kind_is_listable (ElectorFaultKind kind)
+{
+  return grammar[kind].is_listable;
+}
+
+gboolean
+elector_fault_kind_names_message (ElectorFaultKind kind)
+{
+  return grammar[kind].operand == OPERAND_MESSAGE || grammar[kind].operand == OPERAND_LATER;
+}
+
+ElectorDisturbance
+elector_record_get_disturbance (const ElectorRecord *self)
+{
+#define DISTURBANCE(name, word, operand, record, undo, disturbs, ...) \
+  [ELECTOR_RECORD_##record] = ELECTOR_DISTURBS_##disturbs,
+  static const guint8 disturbances[ELECTOR_N_RECORDS] = { ELECTOR_FAULTS (DISTURBANCE) };
+
+  return (ElectorDisturbance) disturbances[self->kind];
+}
+
+ElectorFault
+elector_fault_make_undo (const ElectorFault *self, const ElectorNetworkConfig *usual)
+{
+  ElectorFault undo = { .kind = grammar[self->kind].undo, .node = self->node, .peer = self->peer,
+                        .one_way = self->one_way };
+
+  if (undo.kind == ELECTOR_FAULT_DELAY)
+    undo.delay = usual->delay;
+  else if (undo.kind == ELECTOR_FAULT_LOSS || undo.kind == ELECTOR_FAULT_DUPLICATE)
+    undo.per_million = undo.kind == ELECTOR_FAULT_LOSS ? usual->loss : usual->duplicate;
+  else if (undo.kind == ELECTOR_FAULT_CLOCK)
+    undo.per_million = ELECTOR_PER_MILLION;
+  return undo;
+}
 
 static gboolean
 begins_with_link (const char *text)
@@ -437,11 +483,9 @@ elector_fault_format (const ElectorFault *self, const ElectorConfig *config)
 gboolean
 elector_fault_is_known_to (const ElectorFault *self, const ElectorProtocol *protocol)
 {
-  Operand operand = grammar[self->kind].operand;
-
-  if (operand == OPERAND_TIMER)
+  if (grammar[self->kind].operand == OPERAND_TIMER)
     return elector_fault_find_timer (protocol, self->word) >= 0;
-  if (operand == OPERAND_MESSAGE || operand == OPERAND_LATER)
+  if (elector_fault_kind_names_message (self->kind))
     return elector_words_find (&protocol->messages, self->word) >= 0;
   return self->kind != ELECTOR_FAULT_TRANSFER || protocol->can_transfer;
 }

@@ -20,44 +20,61 @@
 #pragma once
 
 #include "base/types.h"
+#include "core/network.h"
 #include "core/protocol.h"
 #include "core/stalls.h"
 
-/* The word for each, and what has to be said with it: an Operand of fault.c. Two kinds share a word where the operand
- * tells them apart. */
+/* The kinds of fault. The columns are:
+ *   1. its name, 2. its word, and 3. what follows the word: an Operand of fault.c. Two kinds share a word where the
+ *      operand tells them apart;
+ *   4. the record that reports it;
+ *   5. the kind that undoes it. A setting is undone by its own kind, with the usual value;
+ *   6. whether it disturbs the cluster: an ElectorDisturbance;
+ *   7. whether an assignment may list it, which it may if it means the same to every submission;
+ *   8. a harmless form, or NULL, where N is a node and M a message in flight. The test harmless-faults adds these to
+ *      runs, undoes them after a millisecond, and demands the same verdicts. */
 #define ELECTOR_FAULTS(FAULT) \
-  FAULT (CRASH, "crash", NODE) \
-  FAULT (RECOVER, "recover", NODE) \
-  FAULT (PAUSE, "pause", NODE) \
-  FAULT (RESUME, "resume", NODE) \
-  FAULT (CAMPAIGN, "campaign", NODE) \
-  FAULT (TRANSFER, "transfer", NODE) \
-  FAULT (FIRE, "fire", TIMER) \
-  FAULT (CUT, "cut", LINK) \
-  FAULT (RESTORE, "restore", LINK) \
-  FAULT (PARTITION, "partition", GROUPS) \
-  FAULT (HEAL, "heal", NONE) \
-  FAULT (LOSS, "loss", SHARE) \
-  FAULT (DELAY, "delay", DELAY) \
-  FAULT (DUPLICATE, "duplicate", SHARE) \
-  FAULT (MESSAGE_DROP, "drop", MESSAGE) \
-  FAULT (MESSAGE_DELIVER, "deliver", MESSAGE) \
-  FAULT (MESSAGE_DUPLICATE, "duplicate", MESSAGE) \
-  FAULT (MESSAGE_DELAY, "delay", LATER) \
-  FAULT (WRITE, "write", TURN) \
-  FAULT (WRITES, "writes", PERIOD) \
-  FAULT (FENCING, "fencing", SWITCH) \
-  FAULT (HOLD, "hold", SWITCH) \
-  FAULT (SHUTDOWN, "shutdown", NODE) \
-  FAULT (CLOCK, "clock", RATE) \
-  FAULT (STALL, "stall", STALLS)
+  FAULT (CRASH,             "crash",     NODE,    CRASH,       RECOVER,   ALWAYS,  TRUE,  NULL) \
+  FAULT (RECOVER,           "recover",   NODE,    RECOVER,     NONE,      ALWAYS,  TRUE,  NULL) \
+  FAULT (PAUSE,             "pause",     NODE,    PAUSE,       RESUME,    IF_LATE, TRUE,  "pause N") \
+  FAULT (RESUME,            "resume",    NODE,    RESUME,      NONE,      IF_LATE, TRUE,  NULL) \
+  FAULT (CAMPAIGN,          "campaign",  NODE,    CAMPAIGN,    NONE,      ALWAYS,  TRUE,  NULL) \
+  FAULT (TRANSFER,          "transfer",  NODE,    TRANSFER,    NONE,      ALWAYS,  FALSE, NULL) \
+  FAULT (FIRE,              "fire",      TIMER,   FIRE,        NONE,      ALWAYS,  FALSE, NULL) \
+  FAULT (CUT,               "cut",       LINK,    CUT,         RESTORE,   ALWAYS,  TRUE,  NULL) \
+  FAULT (RESTORE,           "restore",   LINK,    RESTORE,     NONE,      ALWAYS,  TRUE,  NULL) \
+  FAULT (PARTITION,         "partition", GROUPS,  PARTITION,   HEAL,      ALWAYS,  TRUE,  NULL) \
+  FAULT (HEAL,              "heal",      NONE,    HEAL,        NONE,      ALWAYS,  TRUE,  NULL) \
+  FAULT (LOSS,              "loss",      SHARE,   LOSS,        LOSS,      NEVER,   TRUE,  "loss 0.0001%") \
+  FAULT (DELAY,             "delay",     DELAY,   DELAY,       DELAY,     NEVER,   TRUE,  "delay 41ms..69ms") \
+  FAULT (DUPLICATE,         "duplicate", SHARE,   DUPLICATION, DUPLICATE, NEVER,   TRUE,  "duplicate 0.0001%") \
+  FAULT (MESSAGE_DROP,      "drop",      MESSAGE, DROP,        NONE,      ALWAYS,  FALSE, NULL) \
+  FAULT (MESSAGE_DELIVER,   "deliver",   MESSAGE, DELIVER,     NONE,      IF_LATE, FALSE, "deliver M") \
+  FAULT (MESSAGE_DUPLICATE, "duplicate", MESSAGE, DUPLICATE,   NONE,      IF_LATE, FALSE, NULL) \
+  FAULT (MESSAGE_DELAY,     "delay",     LATER,   POSTPONE,    NONE,      IF_LATE, FALSE, "delay M 1ms") \
+  FAULT (WRITE,             "write",     TURN,    WRITE,       NONE,      NEVER,   TRUE,  NULL) \
+  FAULT (WRITES,            "writes",    PERIOD,  WRITES,      WRITES,    NEVER,   FALSE, NULL) \
+  FAULT (FENCING,           "fencing",   SWITCH,  FENCING,     FENCING,   NEVER,   FALSE, "fencing on") \
+  FAULT (HOLD,              "hold",      SWITCH,  HOLD,        HOLD,      ALWAYS,  FALSE, NULL) \
+  FAULT (SHUTDOWN,          "shutdown",  NODE,    SHUTDOWN,    RECOVER,   ALWAYS,  FALSE, NULL) \
+  FAULT (CLOCK,             "clock",     RATE,    CLOCK,       CLOCK,     IF_LATE, FALSE, "clock N 100.1%") \
+  FAULT (STALL,             "stall",     STALLS,  STALL,       STALL,     NEVER,   FALSE, "stall N 1ms every 500ms")
 
 typedef enum
 {
-#define ELECTOR_FAULT_NUMBER(name, word, operand) ELECTOR_FAULT_##name,
+#define ELECTOR_FAULT_NUMBER(name, ...) ELECTOR_FAULT_##name,
   ELECTOR_FAULTS (ELECTOR_FAULT_NUMBER)
-  ELECTOR_N_FAULTS
+  ELECTOR_N_FAULTS,
+  ELECTOR_FAULT_NONE = ELECTOR_N_FAULTS
 } ElectorFaultKind;
+
+/* Whether a fault restarts the settling time; see core/judge.h. */
+typedef enum
+{
+  ELECTOR_DISTURBS_NEVER,   /* Its effects may: a lost message, a late one, a long pause. */
+  ELECTOR_DISTURBS_IF_LATE, /* only if it breaks a timing assumption */
+  ELECTOR_DISTURBS_ALWAYS,
+} ElectorDisturbance;
 
 typedef struct
 {
@@ -82,3 +99,13 @@ gboolean elector_fault_parse_timed (ElectorFault *fault, const char *text, const
 int elector_fault_find_timer (const ElectorProtocol *protocol, const char *word);
 gboolean elector_fault_is_known_to (const ElectorFault *self, const ElectorProtocol *protocol);
 char *elector_fault_format (const ElectorFault *self, const ElectorConfig *config);
+
+const char *elector_fault_kind_get_word (ElectorFaultKind kind);
+gboolean elector_fault_kind_is_listable (ElectorFaultKind kind);
+gboolean elector_fault_kind_names_message (ElectorFaultKind kind);
+
+/* For a record for which elector_record_is_fault() holds. */
+ElectorDisturbance elector_record_get_disturbance (const ElectorRecord *self);
+
+/* Returns the fault that ends another, in a network with these usual settings. Its kind is NONE if there is none. */
+ElectorFault elector_fault_make_undo (const ElectorFault *self, const ElectorNetworkConfig *usual);

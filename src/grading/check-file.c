@@ -353,15 +353,6 @@ read_budget (ElectorCheck *self, const ElectorKeyReader *reader, ElectorRequirem
   return TRUE;
 }
 
-/* Whether a fault means the same to every submission. */
-static gboolean
-is_neutral (const ElectorFault *fault)
-{
-  return (fault->kind <= ELECTOR_FAULT_CAMPAIGN || fault->kind == ELECTOR_FAULT_WRITE
-          || (fault->kind >= ELECTOR_FAULT_CUT && fault->kind <= ELECTOR_FAULT_DUPLICATE))
-         && fault->n_events == 0;
-}
-
 static gboolean
 read_fault (ElectorCheck *self, const ElectorKeyReader *reader, const char *key, GError **error)
 {
@@ -378,7 +369,7 @@ read_fault (ElectorCheck *self, const ElectorKeyReader *reader, const char *key,
     elector_config_set_ids (&config, &g_array_index (self->ids, guint32, 0), self->ids->len);
   if (!elector_fault_parse_timed (&fault, elector_key_reader_get (reader, key), &config, error))
     return elector_key_reader_locate (reader, key, error);
-  if (!is_neutral (&fault))
+  if (!elector_fault_kind_is_listable (fault.kind) || fault.n_events != 0)
     return elector_key_reader_complain (reader, key, error,
                                         _ ("a check can list only crash, recover, pause, resume, campaign, write and "
                                            "the faults of links, each at a plain time"));

@@ -27,13 +27,6 @@ typedef enum
   N_OUTAGES
 } Outage;
 
-/* A fault, and the one that ends it. */
-typedef struct
-{
-  ElectorFault begin;
-  ElectorFault end;
-} Pair;
-
 static void
 inject (ElectorExecution *execution, ElectorFault fault, ElectorTime time)
 {
@@ -87,9 +80,8 @@ choose_victim (const ElectorExecution *execution, ElectorRng *rng)
   return (ElectorNodeId) (1 + elector_rng_below (rng, execution->setup.config.n_nodes));
 }
 
-static Pair
-draw_link_outage (const ElectorExecution *execution, ElectorRng *rng, Outage outage, ElectorNodeId node,
-                  ElectorNodeId store, const ElectorLease *lease)
+static ElectorFault
+draw_link_outage (ElectorRng *rng, Outage outage, ElectorNodeId node, ElectorNodeId store, const ElectorLease *lease)
 {
   gboolean is_request = elector_rng_below (rng, outage == OUTAGE_SLOW_LINK ? 3 : 2) == 0;
   ElectorFault link = { .kind = ELECTOR_FAULT_CUT,
@@ -97,36 +89,33 @@ draw_link_outage (const ElectorExecution *execution, ElectorRng *rng, Outage out
                         .peer = is_request ? store : node,
                         .one_way = outage != OUTAGE_CUT };
   ElectorTime longest_answer = lease->needs_timely_answers ? MAX (lease->margin, ELECTOR_SEC) : lease->duration;
-  Pair pair = { link, link };
 
-  pair.end.kind = ELECTOR_FAULT_RESTORE;
   if (outage != OUTAGE_SLOW_LINK)
-    return pair;
+    return link;
 
   /* A slow message excuses nothing, unless it is an answer to a lock that needs timely ones. */
-  pair.begin.kind = pair.end.kind = ELECTOR_FAULT_DELAY;
-  pair.begin.delay.low = pair.begin.delay.high =
+  link.kind = ELECTOR_FAULT_DELAY;
+  link.delay.low = link.delay.high =
       elector_faults_draw_duration (rng, is_request ? 2 * lease->duration : longest_answer);
-  pair.end.delay = execution->setup.network.delay;
-  return pair;
+  return link;
 }
 
-static Pair
+static ElectorFault
 draw_outage (const ElectorExecution *execution, ElectorRng *rng, const ElectorLease *lease)
 {
   static const guint weights[N_OUTAGES] = { 4, 3, 3, 1, 5, 5 };
   ElectorNodeId node = choose_victim (execution, rng);
   ElectorNodeId store = choose_store (execution, rng);
   Outage outage = (Outage) elector_draw_weighted (rng, weights, N_OUTAGES);
-  Pair pair = { { .kind = ELECTOR_FAULT_CRASH, .node = node }, { .kind = ELECTOR_FAULT_RECOVER, .node = node } };
+  ElectorFault fault = { .kind = ELECTOR_FAULT_CRASH, .node = node };
 
   if (outage == OUTAGE_SHUTDOWN)
-    pair.begin.kind = ELECTOR_FAULT_SHUTDOWN;
+    fault.kind = ELECTOR_FAULT_SHUTDOWN;
   else if (outage == OUTAGE_PAUSE)
-    pair = (Pair) { { .kind = ELECTOR_FAULT_PAUSE, .node = node }, { .kind = ELECTOR_FAULT_RESUME, .node = node } };
+    fault.kind = ELECTOR_FAULT_PAUSE;
   else if (outage != OUTAGE_CRASH && node != store)
-    pair = draw_link_outage (execution, rng, outage, node, store, lease);
-  return pair;
+    fault = draw_link_outage (rng, outage, node, store, lease);
+  return fault;
 }
 
 /* Returns a short time, one in which the holder may give up before its lease expires, or one in which the lease can
@@ -162,8 +151,7 @@ cut_reverse_link (ElectorExecution *execution, ElectorRng *rng, const ElectorFau
   ElectorFault cut = { .kind = ELECTOR_FAULT_CUT, .node = slow->peer, .peer = slow->node, .one_way = TRUE };
 
   inject (execution, cut, execution->world.time + 1 + elector_faults_draw_duration (rng, slow->delay.high));
-  *end = cut;
-  end->kind = ELECTOR_FAULT_RESTORE;
+  *end = elector_fault_make_undo (&cut, &execution->setup.network);
 }
 
 static guint
@@ -183,7 +171,7 @@ elector_lease_faults_run (ElectorExecution *execution, ElectorRng *rng)
   guint64 n_outages = 1 + elector_rng_below (rng, MAX_OUTAGES);
   ElectorFault pending[2 * MAX_OUTAGES];
   guint n_pending = 0;
-  Pair pair;
+  ElectorFault outage;
 
   elector_faults_await_successor (execution, ELECTOR_NO_NODE);
   if (lease.handover_time > 0 && elector_rng_below (rng, 8) == 0)
@@ -201,16 +189,16 @@ elector_lease_faults_run (ElectorExecution *execution, ElectorRng *rng)
       if (i > 0 && elector_rng_below (rng, 3) == 0)
         gap = 2 * execution->setup.network.delay.low;
       else
-        pair = draw_outage (execution, rng, &lease);
+        outage = draw_outage (execution, rng, &lease);
       elector_execution_run_to (execution, execution->world.time + elector_faults_draw_duration (rng, gap));
-      inject (execution, pair.begin, execution->world.time + 1);
-      if (pair.begin.kind == ELECTOR_FAULT_DELAY && elector_rng_below (rng, 3) > 0)
-        cut_reverse_link (execution, rng, &pair.begin, &pending[n_pending++]);
+      inject (execution, outage, execution->world.time + 1);
+      if (outage.kind == ELECTOR_FAULT_DELAY && elector_rng_below (rng, 3) > 0)
+        cut_reverse_link (execution, rng, &outage, &pending[n_pending++]);
       elector_execution_run_to (execution, execution->world.time + draw_length (rng, &lease));
       if (elector_rng_below (rng, 4) == 0)
-        pending[n_pending++] = pair.end;
+        pending[n_pending++] = elector_fault_make_undo (&outage, &execution->setup.network);
       else
-        inject (execution, pair.end, execution->world.time + 1);
+        inject (execution, elector_fault_make_undo (&outage, &execution->setup.network), execution->world.time + 1);
     }
 
   /* The first outage that has not ended may stay, so that another node must take over. */

@@ -43,12 +43,6 @@ get_action (GArray *actions, guint index)
   return &g_array_index (actions, Action, index);
 }
 
-static gboolean
-names_message (const ElectorFault *fault)
-{
-  return fault->kind >= ELECTOR_FAULT_MESSAGE_DROP && fault->kind <= ELECTOR_FAULT_MESSAGE_DELAY;
-}
-
 static ElectorExecution *
 begin_execution (const ElectorExecution *like, const ElectorSetup *setup)
 {
@@ -84,7 +78,7 @@ describe (const ElectorExecution *failure)
 
       elector_execution_approach (execution, &action.fault);
       action.is_leader_timeout = elector_faults_is_leader_timeout (execution, &action.fault);
-      if (names_message (&action.fault))
+      if (elector_fault_kind_names_message (action.fault.kind))
         action.origin = find_origin (execution, elector_world_find_flight (&execution->world, &action.fault));
       if (goes_on)
         last->is_ticks = TRUE;
@@ -129,7 +123,7 @@ perform (ElectorExecution *execution, const Action *action)
 
   elector_execution_approach (execution, fault);
   execution->origin = action->id;
-  if (names_message (fault))
+  if (elector_fault_kind_names_message (fault->kind))
     {
       guint32 slot = find_message (execution, action);
 

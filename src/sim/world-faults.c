@@ -243,26 +243,42 @@ set_clock (ElectorWorld *self, const ElectorFault *fault)
   return TRUE;
 }
 
-static gboolean (*const appliers[ELECTOR_N_FAULTS]) (ElectorWorld *, const ElectorFault *) = {
-  [ELECTOR_FAULT_CRASH] = apply_to_node,     [ELECTOR_FAULT_RECOVER] = apply_to_node,
-  [ELECTOR_FAULT_PAUSE] = apply_to_node,     [ELECTOR_FAULT_RESUME] = apply_to_node,
-  [ELECTOR_FAULT_CAMPAIGN] = apply_to_node,  [ELECTOR_FAULT_TRANSFER] = transfer,
-  [ELECTOR_FAULT_FIRE] = fire,               [ELECTOR_FAULT_PARTITION] = partition,
-  [ELECTOR_FAULT_CUT] = apply_to_link,       [ELECTOR_FAULT_RESTORE] = apply_to_link,
-  [ELECTOR_FAULT_LOSS] = apply_to_link,      [ELECTOR_FAULT_DELAY] = apply_to_link,
-  [ELECTOR_FAULT_DUPLICATE] = apply_to_link, [ELECTOR_FAULT_HEAL] = apply_to_link,
-  [ELECTOR_FAULT_MESSAGE_DROP] = elector_world_apply_to_message,
-  [ELECTOR_FAULT_MESSAGE_DELIVER] = elector_world_apply_to_message,
-  [ELECTOR_FAULT_MESSAGE_DUPLICATE] = elector_world_apply_to_message,
-  [ELECTOR_FAULT_MESSAGE_DELAY] = elector_world_apply_to_message,
-  [ELECTOR_FAULT_WRITE] = elector_world_apply_to_client,
-  [ELECTOR_FAULT_WRITES] = elector_world_apply_to_client,
-  [ELECTOR_FAULT_FENCING] = elector_world_apply_to_client,
-  [ELECTOR_FAULT_HOLD] = hold,
-  [ELECTOR_FAULT_SHUTDOWN] = apply_to_node,
-  [ELECTOR_FAULT_CLOCK] = set_clock,
-  [ELECTOR_FAULT_STALL] = elector_world_set_stalls,
-};
+typedef gboolean (*Applier) (ElectorWorld *, const ElectorFault *);
+
+/* There is no default, so that the compiler reports a missing kind. */
+static Applier
+get_applier (ElectorFaultKind kind)
+{
+  switch (kind)
+    {
+    case ELECTOR_FAULT_CRASH: case ELECTOR_FAULT_RECOVER: case ELECTOR_FAULT_PAUSE: case ELECTOR_FAULT_RESUME:
+    case ELECTOR_FAULT_CAMPAIGN: case ELECTOR_FAULT_SHUTDOWN:
+      return apply_to_node;
+    case ELECTOR_FAULT_CUT: case ELECTOR_FAULT_RESTORE: case ELECTOR_FAULT_HEAL: case ELECTOR_FAULT_LOSS:
+    case ELECTOR_FAULT_DELAY: case ELECTOR_FAULT_DUPLICATE:
+      return apply_to_link;
+    case ELECTOR_FAULT_MESSAGE_DROP: case ELECTOR_FAULT_MESSAGE_DELIVER: case ELECTOR_FAULT_MESSAGE_DUPLICATE:
+    case ELECTOR_FAULT_MESSAGE_DELAY:
+      return elector_world_apply_to_message;
+    case ELECTOR_FAULT_WRITE: case ELECTOR_FAULT_WRITES: case ELECTOR_FAULT_FENCING:
+      return elector_world_apply_to_client;
+    case ELECTOR_FAULT_TRANSFER:
+      return transfer;
+    case ELECTOR_FAULT_FIRE:
+      return fire;
+    case ELECTOR_FAULT_PARTITION:
+      return partition;
+    case ELECTOR_FAULT_HOLD:
+      return hold;
+    case ELECTOR_FAULT_CLOCK:
+      return set_clock;
+    case ELECTOR_FAULT_STALL:
+      return elector_world_set_stalls;
+    case ELECTOR_FAULT_NONE:
+      break;
+    }
+  g_assert_not_reached ();
+}
 
 /* Lets a fault happen now (its own time is not looked at). Returns FALSE when it changes nothing, like the
  * crash of a node that is down or not there, or the loss of a message that is not on its way. */
@@ -271,7 +287,7 @@ elector_world_apply (ElectorWorld *self, const ElectorFault *fault)
 {
   if (self->error != NULL)
     return FALSE;
-  if (MAX (fault->node, fault->peer) > self->config.n_nodes || !appliers[fault->kind](self, fault))
+  if (MAX (fault->node, fault->peer) > self->config.n_nodes || !get_applier (fault->kind) (self, fault))
     return FALSE;
   self->n_events++;
   return TRUE;
@@ -284,7 +300,7 @@ elector_network_would_change (const ElectorNetwork *self, const ElectorFault *fa
   ElectorWorld world = { .config.n_nodes = self->n_nodes };
   gboolean changed;
 
-  if (fault->kind < ELECTOR_FAULT_CUT || fault->kind > ELECTOR_FAULT_DUPLICATE)
+  if (get_applier (fault->kind) != apply_to_link && fault->kind != ELECTOR_FAULT_PARTITION)
     return TRUE;
   elector_network_copy (&world.network, self);
   changed = elector_world_apply (&world, fault);

@@ -282,15 +282,6 @@ elector_situations_draw (const ElectorProtocol *protocol, guint64 seed, ElectorS
 typedef gboolean (*Injector) (ElectorSituation *self, ElectorFaultKind kind, const ElectorWorld *world,
                               ElectorRng *rng);
 
-static const char *
-get_word (ElectorFaultKind kind)
-{
-#define WORD(name, word, operand) word,
-  static const char *const words[] = { ELECTOR_FAULTS (WORD) };
-
-  return words[kind];
-}
-
 /* Half of the time it is a leader, if there is one. */
 static guint
 draw_node (const ElectorWorld *world, ElectorRng *rng)
@@ -326,7 +317,7 @@ inject_at_node (ElectorSituation *self, ElectorFaultKind kind, const ElectorWorl
   if (self->conditions[node] != ELECTOR_CONDITION_UP
       || (kind == ELECTOR_FAULT_TRANSFER && !self->config.protocol->can_transfer))
     return FALSE;
-  act (self, "%s %u", get_word (kind), node);
+  act (self, "%s %u", elector_fault_kind_get_word (kind), node);
   if (kind == ELECTOR_FAULT_SHUTDOWN)
     self->conditions[node] = ELECTOR_CONDITION_CRASHED;
   return TRUE;
@@ -408,7 +399,7 @@ inject_at_message (ElectorSituation *self, ElectorFaultKind kind, const ElectorW
   if (flight != NULL)
     {
       self->time = later.time + 1;
-      act (self, "%s %u>%u %s%s", get_word (kind), flight->message.from, flight->message.to,
+      act (self, "%s %u>%u %s%s", elector_fault_kind_get_word (kind), flight->message.from, flight->message.to,
            self->config.protocol->messages.ids[flight->message.type], kind == ELECTOR_FAULT_MESSAGE_DELAY ? " 3s" : "");
     }
   elector_world_clear (&later);

@@ -866,7 +866,7 @@ test_random (void)
 static void
 test_kinds (void)
 {
-#define NAME(name, word, operand) #name,
+#define NAME(name, ...) #name,
   static const char *const names[] = { ELECTOR_FAULTS (NAME) };
   Tallies tallies = { 0 };
 

@@ -52,15 +52,12 @@ fill_row (GtkWidget *row, const char *title, const char *description, const char
 static char *
 list_faults (ElectorScenario *scenario)
 {
-#define FAULT_WORD(name, word, operand) word,
-  static const char *const words[] = { ELECTOR_FAULTS (FAULT_WORD) };
-#undef FAULT_WORD
   GString *text = g_string_new (NULL);
   guint n;
   const ElectorFault *faults = elector_scenario_get_faults (scenario, &n);
 
   for (guint i = 0; i < n; i++)
-    g_string_append_printf (text, "%s\n", words[faults[i].kind]);
+    g_string_append_printf (text, "%s\n", elector_fault_kind_get_word (faults[i].kind));
   return g_string_free (text, FALSE);
 }
 
