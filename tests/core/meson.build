@@ -17,3 +17,15 @@ foreach name : [
     timeout: test_timeout,
   )
 endforeach
+
+test('harmless-faults', python,
+  args: [
+    files('test-harmless-faults.py'),
+    elector_cli,
+    executable('list-harmless-faults', 'list-harmless-faults.c', dependencies: fixture_dep),
+  ],
+  priority: 1,
+  protocol: 'tap',
+  suite: ['core', 'unsanitized'],
+  timeout: test_timeout,
+)

@@ -1,0 +1,6 @@
+BASED_ON = "bully"
+
+
+class Node:
+    def start(self):
+        pass
