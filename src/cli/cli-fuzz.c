@@ -9,6 +9,7 @@
 #include "base/units.h"
 #include "cli/cli-terminal.h"
 #include "core/lease.h"
+#include "core/stores.h"
 #include "platform/platform.h"
 #include "run/run-file.h"
 #include "script/lock.h"
@@ -196,6 +197,8 @@ make_plan (Job *self, Options *options, GError **error)
   if (!self->only_shrinks && config->n_nodes > ELECTOR_PLAN_MAX_NODES)
     return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("a search for failures takes at most %u nodes"),
                            ELECTOR_PLAN_MAX_NODES);
+  if (!self->only_shrinks && !elector_config_check_lock (config, error))
+    return FALSE;
   elector_plan_init (&self->plan, config, elector_scenario_get_network (self->start),
                      min_nodes > 0 ? (guint) min_nodes : config->n_nodes, config->n_nodes, properties, n_runs);
   self->plan.owns_script = TRUE;

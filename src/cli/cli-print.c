@@ -724,12 +724,16 @@ cut_repetition (char *text, const char *other)
 static void
 print_failure (ElectorTrace *trace, ElectorProperty property, const ElectorFinding *finding)
 {
-  g_autofree char *warning = elector_warning_format (trace, elector_warning_find (trace, property, finding, G_MAXUINT));
+  guint position = elector_warning_find (trace, property, finding, G_MAXUINT);
+  g_autofree char *warning = elector_warning_format (trace, position);
+  g_autofree char *overlap = elector_warning_format_overlap (trace, position);
   g_autofree char *why = elector_finding_format (finding, property, elector_trace_get_config (trace));
 
   if (warning != NULL)
     {
-      print_escaped ("✗", " ", warning);
+      g_autofree char *line = g_strjoin (" ", warning, overlap, NULL);
+
+      print_escaped ("✗", " ", line);
       cut_repetition (why, warning);
     }
   print_escaped (warning != NULL ? " " : "✗", " ", why);

@@ -42,3 +42,42 @@ elector_clock_move_deadlines (ElectorTime *deadlines, guint n, ElectorTime now, 
     if (deadlines[i] != ELECTOR_NEVER && deadlines[i] > now)
       deadlines[i] = now + elector_clock_to_real (elector_clock_to_local (deadlines[i] - now, old_rate) + 1, new_rate);
 }
+
+/* What a clock has shown so far: an immutable list of spans, the newest first, which copies of a state share. NULL is a
+ * clock that has always been right. */
+typedef struct ElectorClockSpan
+{
+  struct ElectorClockSpan *previous;
+  ElectorTime time;    /* when it began */
+  ElectorTime reading; /* of the clock then */
+  ElectorTime sent;    /* If it began with the arrival of a message: when that was sent. Otherwise time. */
+  guint32 rate;        /* 0: The clock stands still. */
+  guint8 has_jumped;
+  guint8 is_late; /* The message took longer than usual. */
+  gatomicrefcount n_references;
+} ElectorClockSpan;
+
+/* Begins a span. The clock jumps ahead by next.reading. */
+void elector_clock_append (ElectorClockSpan **history, ElectorClockSpan next);
+ElectorClockSpan *elector_clock_ref (ElectorClockSpan *history);
+void elector_clock_unref (ElectorClockSpan *history);
+
+ElectorTime elector_clock_read (const ElectorClockSpan *history, ElectorTime time);
+
+/* Returns the last moment at which a clock that never stands still showed at most this reading. */
+ElectorTime elector_clock_find (const ElectorClockSpan *history, ElectorTime reading);
+
+/* What has happened to a clock in a period. */
+typedef struct
+{
+  ElectorTime stopped; /* for how long it stood still */
+  ElectorTime pauses;  /* the same, but with the whole of a pause that began earlier */
+  guint32 slowest;     /* of the rates other than 0 */
+  guint32 fastest;
+  gboolean has_jumped;
+  ElectorTime late;       /* the most time that passed on it while one late message was in flight */
+  ElectorTime late_delay; /* the delay of that message */
+  ElectorTime usual;      /* likewise, for the other messages that were in flight when the period began */
+} ElectorClockSummary;
+
+ElectorClockSummary elector_clock_summarize (const ElectorClockSpan *history, ElectorTime since, ElectorTime until);

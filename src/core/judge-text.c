@@ -99,7 +99,9 @@ format_deposal (const ElectorFinding *self, const ElectorConfig *config)
   guint32 node = elector_config_get_id (config, self->node), peer = elector_config_get_id (config, self->peer);
   g_autofree char *text = NULL;
 
-  if (self->peer == ELECTOR_NO_NODE)
+  if (elector_protocol_is_lease (config->protocol))
+    text = g_strdup_printf (_("node %u gave up the lock although it could have renewed it"), node);
+  else if (self->peer == ELECTOR_NO_NODE)
     text = g_strdup_printf (_("node %u could reach a majority but stepped down on its own"), node);
   else if (self->b == 0)
     text = g_strdup_printf (_("node %u could reach a majority but stepped down after a message from node "

@@ -10,9 +10,6 @@
 /* A leader that stays for so long is stable. */
 #define MINUTE (60 * ELECTOR_SEC)
 
-/* By how many millionths a clock may be off, if nothing is known about the timing of an algorithm. */
-#define DEFAULT_CLOCK_TOLERANCE 10000
-
 const char *const elector_verdict_ids[] = { "holds", "waiting", "broken", "broken-promise" };
 
 void
@@ -28,66 +25,9 @@ elector_judge_init (ElectorJudge *self, const ElectorConfig *config)
   if (elector_protocol_is_lease (config->protocol))
     self->lease = elector_config_get_lease (config);
   self->stores = elector_config_list_stores (config);
-  self->overlap_due = ELECTOR_NEVER;
+  self->overlap_due = self->pause_due = ELECTOR_NEVER;
+  self->resumed_at = -1;
   self->dirty = TRUE;
-}
-
-/* Returns how long a message may take if any timer may run on the slowest or on the fastest clock; or -1 if every
- * message is late. */
-static ElectorTime
-find_delay_bound (const ElectorConfig *config, guint32 slowest, guint32 fastest)
-{
-  ElectorConfig timing = config->protocol->get_base_config != NULL ? config->protocol->get_base_config (config) : *config;
-  const ElectorProtocol *protocol = timing.protocol;
-  guint32 error = MAX (ELECTOR_PER_MILLION - slowest, fastest - ELECTOR_PER_MILLION);
-
-  if (protocol->clock_tolerance != 0 || protocol->get_delay_bound == NULL || protocol->script != NULL)
-    return error <= MAX (protocol->clock_tolerance, DEFAULT_CLOCK_TOLERANCE) ? elector_config_get_delay_bound (config) : -1;
-  for (guint i = 0; i < protocol->n_parameters; i++)
-    if (!protocol->parameters[i].is_number)
-      timing.parameters[i] = (ElectorRange) { elector_clock_to_real (timing.parameters[i].low, fastest),
-                                              elector_clock_to_real (timing.parameters[i].high, slowest) };
-  return elector_config_get_delay_bound (&timing);
-}
-
-static void
-change_clock (ElectorJudge *self, const ElectorState *state, const ElectorRecord *record)
-{
-  guint32 slowest = ELECTOR_PER_MILLION, fastest = ELECTOR_PER_MILLION;
-  double worst = 1;
-
-  self->clock = (ElectorExcuse) { 0 };
-  for (guint node = 1; node <= state->config->n_nodes; node++)
-    {
-      guint32 rate = node == record->node ? record->a : elector_clock_get_rate (state->nodes[node - 1].clock_rate);
-      double factor = (double) MAX (rate, ELECTOR_PER_MILLION) / MIN (rate, ELECTOR_PER_MILLION);
-
-      slowest = MIN (slowest, rate);
-      fastest = MAX (fastest, rate);
-      if (factor > worst)
-        self->clock = elector_excuse_for_clock (node, rate);
-      worst = MAX (worst, factor);
-    }
-  self->delay_bound = find_delay_bound (state->config, slowest, fastest);
-  self->settle_time = elector_clock_to_real (elector_config_get_settle_time (state->config), slowest);
-  if (!elector_protocol_is_lease (state->config->protocol))
-    return;
-  self->lease.handover_time = elector_clock_to_real (elector_config_get_lease (state->config).handover_time, slowest);
-}
-
-void
-elector_judge_prepare (ElectorState *state, const ElectorRecord *record)
-{
-  ElectorJudge *self = &state->judge;
-
-  if (record->kind == ELECTOR_RECORD_CLOCK)
-    change_clock (self, state, record);
-  else if (self->lease.handover_time > 0 && elector_status_leads (&state->nodes[record->node - 1].status)
-           && (self->disturbed == 0 || record->time - self->disturbed >= self->settle_time))
-    {
-      self->handover_at = record->time;
-      self->handover_by = record->node;
-    }
 }
 
 /* Whether the holder was shut down in a calm cluster, and nothing else has happened since. */
@@ -105,62 +45,27 @@ get_patience (const ElectorJudge *self, ElectorProperty property)
   return is_handover (self, property) ? self->lease.handover_time : self->settle_time;
 }
 
-static void
-fold_stability (ElectorStability *self, const ElectorRecord *record)
-{
-  if (elector_record_is_head (record))
-    self->sender = record->kind == ELECTOR_RECORD_DELIVER ? record->peer : ELECTOR_NO_NODE;
-  if (record->kind == ELECTOR_RECORD_TRANSFER)
-    {
-      self->asked = record->node;
-      self->asked_at = record->time;
-    }
-  else if (record->kind == ELECTOR_RECORD_ROLE && record->node == self->leader)
-    self->trigger = self->sender;
-  if (record->kind == ELECTOR_RECORD_ROLE && record->node == self->asked && record->detail == ELECTOR_ROLE_LEADER)
-    self->asked = ELECTOR_NO_NODE; /* the request concerned its previous leadership */
-}
-
-/* Notes what a record means for the properties; the verdicts follow at the next look. */
-void
-elector_judge_fold (ElectorJudge *self, const ElectorRecord *record)
-{
-  gboolean disturbs = elector_record_is_fault (record) || record->kind == ELECTOR_RECORD_START;
-  ElectorTime until = record->time;
-
-  if (record->kind == ELECTOR_RECORD_SEND || record->kind == ELECTOR_RECORD_DUPLICATE)
-    {
-      /* What takes too long disturbs as long as it is under way. */
-      disturbs |= record->b > self->delay_bound;
-      until += record->b;
-      if (record->b > self->delay_bound && record->b <= self->true_delay_bound)
-        self->clock_disturbed = MAX (self->clock_disturbed, until);
-    }
-  else if (record->kind == ELECTOR_RECORD_POSTPONE)
-    until += MAX (self->delay_bound, 0) + record->b;
-  else if (record->kind == ELECTOR_RECORD_DROP)
-    disturbs |= record->code == ELECTOR_DROP_LOST || (record->code == ELECTOR_DROP_CUT && !self->only_majority);
-  if (disturbs && record->time - self->disturbed >= self->settle_time)
-    self->stability.absent = (ElectorNodeSet) { 0 };
-  if (disturbs && record->kind != ELECTOR_RECORD_CRASH && record->kind != ELECTOR_RECORD_RECOVER)
-    self->stability.disturbed = MAX (self->stability.disturbed, until);
-  if (record->kind == ELECTOR_RECORD_RECOVER)
-    elector_node_set_add (&self->stability.absent, record->node);
-  if (disturbs)
-    self->disturbed = MAX (self->disturbed, until);
-  if (record->kind == ELECTOR_RECORD_HOLD) /* nothing can settle as long as nothing happens by itself */
-    self->disturbed = self->stability.disturbed = record->a != 0 ? ELECTOR_NEVER / 2 : record->time;
-  fold_stability (&self->stability, record);
-
-  /* Messages alone change no verdict; they only move the time from which on a break would be a broken promise. */
-  if (!elector_record_is_message (record))
-    self->dirty |= disturbs || record->kind == ELECTOR_RECORD_ROLE || record->kind == ELECTOR_RECORD_LEADER;
-}
-
 static gboolean
 is_up (const ElectorState *state, guint i)
 {
-  return elector_status_is_up (&state->nodes[i].status);
+  return elector_status_is_present (&state->nodes[i].status);
+}
+
+static guint
+count_up (const ElectorState *state)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < state->config->n_nodes; i++)
+    n += is_up (state, i);
+  return n;
+}
+
+void
+elector_judge_init_topology (const ElectorState *state, ElectorTopology *topology)
+{
+  ELECTOR_TOPOLOGY_INIT (topology, state->config, state);
+  elector_topology_ignore_brief_pauses (topology);
 }
 
 static gboolean
@@ -169,7 +74,7 @@ assumptions_hold (const ElectorState *state)
   if (!elector_network_is_whole (&state->network))
     return FALSE;
   for (guint i = 0; i < state->config->n_nodes; i++)
-    if (state->nodes[i].status.condition == ELECTOR_CONDITION_PAUSED)
+    if (state->nodes[i].status.condition == ELECTOR_CONDITION_PAUSED && !is_up (state, i))
       return FALSE;
   return TRUE;
 }
@@ -192,8 +97,6 @@ look_for_disagreement (const ElectorState *state, ElectorFinding *finding)
 {
   guint first = 0;
 
-  if (elector_state_count_up (state) == 0 || elector_state_find_agreed (state) != ELECTOR_NO_NODE)
-    return TRUE;
   for (guint i = state->config->n_nodes; i > 0; i--)
     {
       ElectorNodeId leader = state->nodes[i - 1].status.leader;
@@ -219,7 +122,7 @@ look_for_disagreement (const ElectorState *state, ElectorFinding *finding)
         finding->a = state->nodes[first].status.leader;
         finding->b = state->nodes[i].status.leader;
       }
-  return FALSE;
+  return finding->node == ELECTOR_NO_NODE;
 }
 
 /* Whether a node is up and can talk with a majority of all nodes, itself included. */
@@ -228,7 +131,7 @@ elector_state_reaches_majority (const ElectorState *state, ElectorNodeId node)
 {
   ElectorTopology topology;
 
-  if (!is_up (state, node - 1u))
+  if (!elector_status_is_up (&state->nodes[node - 1].status))
     return FALSE;
   if (elector_network_is_whole (&state->network))
     return elector_state_count_up (state) > state->config->n_nodes / 2;
@@ -249,7 +152,7 @@ find_candidates (const ElectorState *state)
   Candidates found = { 0 };
   ElectorTopology topology;
 
-  ELECTOR_TOPOLOGY_INIT (&topology, state->config, state);
+  elector_judge_init_topology (state, &topology);
   for (guint node = 1; node <= state->config->n_nodes; node++)
     if (elector_stores_serve (&state->judge.stores, &topology, node))
       {
@@ -265,7 +168,7 @@ lock_owes_holder (const ElectorState *state)
   ElectorNodeSet former_holders = { 0 };
   ElectorTopology topology;
 
-  ELECTOR_TOPOLOGY_INIT (&topology, state->config, state);
+  elector_judge_init_topology (state, &topology);
   for (guint node = 1; node <= state->config->n_nodes; node++)
     if (state->nodes[node - 1].led_since > 0)
       elector_node_set_add (&former_holders, node);
@@ -288,10 +191,10 @@ look_for_missing_leader (const ElectorState *state, ElectorFinding *finding)
     }
   if (elector_network_is_whole (&state->network)) /* all reach all */
     {
-      finding->a = elector_state_count_up (state);
+      finding->a = count_up (state);
       return finding->a <= n / 2 || state->n_leaders > 0;
     }
-  ELECTOR_TOPOLOGY_INIT (&topology, state->config, state);
+  elector_judge_init_topology (state, &topology);
   for (guint i = 0; i < n; i++)
     if (is_up (state, i))
       {
@@ -310,27 +213,27 @@ look_for_missing_leader (const ElectorState *state, ElectorFinding *finding)
   return largest <= n / 2;
 }
 
-/* Whether a leader has the connections of a healthy one. The holder of a lease needs the server too. */
+/* Whether a leader has the connections of a healthy one: to a majority, or to the stores of its lock. */
 static gboolean
 is_well_connected (const ElectorState *state, ElectorNodeId node)
 {
   ElectorTopology topology;
 
-  if (!elector_state_reaches_majority (state, node))
-    return FALSE;
-  if (state->judge.stores.n == 0)
-    return TRUE;
-  ELECTOR_TOPOLOGY_INIT (&topology, state->config, state);
-  return elector_stores_serve (&state->judge.stores, &topology, node);
+  if (state->timings == NULL && elector_network_is_whole (&state->network))
+    return is_up (state, node - 1u) && count_up (state) > state->config->n_nodes / 2;
+  elector_judge_init_topology (state, &topology);
+  if (state->timings == NULL)
+    return elector_topology_count_reach (&topology, node) > state->config->n_nodes / 2;
+  return state->judge.stores.n == 0 ? is_up (state, node - 1u) : elector_stores_serve (&state->judge.stores, &topology, node);
 }
 
-/* Whether a node leads a majority, and all live nodes that it is connected with follow it. */
+/* Whether a leader is well connected and, unless it holds a lock, all live nodes that it is connected with follow it. */
 static gboolean
 is_acknowledged (const ElectorState *state, ElectorNodeId node)
 {
   if (!elector_status_leads (&state->nodes[node - 1].status))
     return FALSE;
-  for (guint i = 0; i < state->config->n_nodes; i++)
+  for (guint i = 0; i < state->config->n_nodes && state->timings == NULL; i++)
     {
       ElectorNodeId other = (ElectorNodeId) (i + 1);
 
@@ -340,6 +243,21 @@ is_acknowledged (const ElectorState *state, ElectorNodeId node)
         return FALSE;
     }
   return is_well_connected (state, node);
+}
+
+/* Whether a disturbance may have cost a holder its lock. It may for one lease duration, but only for half of the time
+ * that the holder can lead without a renewal if it has not even tried to renew since. */
+static gboolean
+is_holder_disturbed (const ElectorState *state, ElectorNodeId node)
+{
+  const ElectorLease *lease = &state->judge.lease;
+  const ElectorNodeTiming *timing = &state->timings[node - 1];
+  ElectorTime disturbed = MAX (timing->disturbed, state->judge.stores_disturbed);
+  gboolean has_tried = !lease->is_stated || (timing->asked_at > disturbed && timing->asked_at < state->time);
+  guint32 rate = MIN (elector_clock_get_rate (state->nodes[node - 1].clock_rate), ELECTOR_PER_MILLION);
+
+  return state->time - disturbed
+         < elector_clock_to_real (has_tried ? MAX (lease->duration, lease->hold) : lease->hold / 2, rate);
 }
 
 static void
@@ -371,9 +289,10 @@ watch_leader (ElectorStability *self, const ElectorState *state)
     self->series.a = 0;
   if (self->leader != ELECTOR_NO_NODE && !is_well_connected (state, self->leader))
     self->leader = ELECTOR_NO_NODE;
-  if (self->leader != ELECTOR_NO_NODE && !elector_status_leads (&state->nodes[self->leader - 1].status))
+  if (self->leader != ELECTOR_NO_NODE && state->nodes[self->leader - 1].status.role != ELECTOR_ROLE_LEADER)
     {
-      if (self->asked != self->leader || state->time - self->asked_at > state->judge.settle_time)
+      if ((self->asked != self->leader || state->time - self->asked_at > state->judge.settle_time)
+          && (state->timings == NULL || !is_holder_disturbed (state, self->leader)))
         note_deposed (self, state);
       self->leader = ELECTOR_NO_NODE;
     }
@@ -425,13 +344,13 @@ is_promised (const ElectorState *state, ElectorProperty property)
     case ELECTOR_PROMISE_ASSUMING:
       return assumptions_hold (state);
     case ELECTOR_PROMISE_ALL_UP:
-      return assumptions_hold (state) && elector_state_count_up (state) == state->config->n_nodes;
+      return assumptions_hold (state) && count_up (state) == state->config->n_nodes;
     case ELECTOR_PROMISE_MAJORITY:
       if (property == ELECTOR_PROPERTY_STABILITY)
         return TRUE;
       if (property == ELECTOR_PROPERTY_AVAILABILITY)
         return state->network.n_cuts == 0;
-      return assumptions_hold (state) && elector_state_count_up (state) > state->config->n_nodes / 2;
+      return assumptions_hold (state) && count_up (state) > state->config->n_nodes / 2;
     case ELECTOR_PROMISE_SERVER:
       return lock_owes_holder (state);
     case ELECTOR_PROMISE_MARGIN:
@@ -440,25 +359,6 @@ is_promised (const ElectorState *state, ElectorProperty property)
     default:
       return FALSE;
     }
-}
-
-/* Two holders of a lease are excused for as long as core/lease.h allows, and a broken promise from then on. */
-static ElectorVerdict
-weigh_overlap (ElectorJudge *self, const ElectorState *state, ElectorFinding *found)
-{
-  const ElectorFinding *before = &self->findings[ELECTOR_PROPERTY_SINGLE_LEADER];
-  ElectorExcuse excuse = { 0 };
-  ElectorTime allowed = elector_lease_allow_overlap (state, found->since, &excuse);
-
-  self->overlap_due = allowed != ELECTOR_NEVER ? found->since + allowed + 1 : ELECTOR_NEVER;
-  if (state->time >= self->overlap_due
-      || (before->verdict == ELECTOR_VERDICT_BROKEN_PROMISE && before->since == found->since))
-    {
-      self->overlap_due = ELECTOR_NEVER;
-      return ELECTOR_VERDICT_BROKEN_PROMISE;
-    }
-  found->b = excuse.number;
-  return allowed > 0 ? ELECTOR_VERDICT_BROKEN : ELECTOR_VERDICT_WAITING;
 }
 
 /* What a property that does not hold since so long amounts to. */
@@ -470,8 +370,6 @@ weigh (ElectorJudge *self, const ElectorState *state, ElectorProperty property, 
   gboolean promised = is_promised (state, property);
   ElectorTime calm = MAX (since, self->disturbed), patience = get_patience (self, property);
 
-  if (promise->kind == ELECTOR_PROMISE_MARGIN)
-    return weigh_overlap (self, state, found);
   if (promise->kind == ELECTOR_PROMISE_ALWAYS)
     return promised ? ELECTOR_VERDICT_BROKEN_PROMISE : ELECTOR_VERDICT_BROKEN;
   if (promised && self->clock_disturbed > 0 && state->time - self->clock_disturbed < self->settle_time)
@@ -526,7 +424,7 @@ is_same_evidence (ElectorProperty property, const ElectorFinding *one, const Ele
   if (property != ELECTOR_PROPERTY_SINGLE_LEADER && property != ELECTOR_PROPERTY_AGREEMENT)
     return TRUE;
   return one->node == other->node && one->peer == other->peer && one->a == other->a
-         && (one->b == other->b || property == ELECTOR_PROPERTY_SINGLE_LEADER);
+         && one->b == other->b;
 }
 
 static void
@@ -564,14 +462,49 @@ judge (ElectorJudge *self, const ElectorState *state, ElectorProperty property)
   note (self, property, &found);
 }
 
+/* Two holders of a lease are excused for as long as core/lease.h allows, and a broken promise from then on. A pause of
+ * one of them does not end their overlap. */
+static void
+judge_holders (ElectorJudge *self, const ElectorState *state)
+{
+  const ElectorFinding *before = &self->findings[ELECTOR_PROPERTY_SINGLE_LEADER];
+  ElectorHolderPair overlap = elector_lease_find_overlap (state);
+  ElectorFinding found = { .since = state->time, .time = state->time, .node = overlap.node, .peer = overlap.peer };
+
+  for (guint i = 0; i < state->config->n_nodes && overlap.node != ELECTOR_NO_NODE; i++)
+    found.a += state->nodes[i].status.role == ELECTOR_ROLE_LEADER
+               && (elector_status_is_alive (&state->nodes[i].status) || i + 1 == overlap.node || i + 1 == overlap.peer);
+  if (found.node == before->node && found.peer == before->peer)
+    {
+      found.since = before->since;
+      overlap.due = before->verdict == ELECTOR_VERDICT_BROKEN_PROMISE ? state->time : overlap.due;
+    }
+  else if (before->verdict == ELECTOR_VERDICT_HOLDS)
+    self->failing[ELECTOR_PROPERTY_SINGLE_LEADER] = state->time;
+  if (overlap.due <= state->time)
+    found.verdict = ELECTOR_VERDICT_BROKEN_PROMISE;
+  else if (overlap.node != ELECTOR_NO_NODE)
+    {
+      found.verdict = overlap.excuse.number != 0 ? ELECTOR_VERDICT_BROKEN : ELECTOR_VERDICT_WAITING;
+      found.b = overlap.excuse.number;
+    }
+  self->overlap_due = overlap.due > state->time ? overlap.due : ELECTOR_NEVER;
+  note (self, ELECTOR_PROPERTY_SINGLE_LEADER, &found);
+}
+
 void
 elector_state_judge (ElectorState *self)
 {
   self->judge.dirty = FALSE;
   self->judge.looked = self->time;
+  if (self->time >= self->judge.pause_due)
+    elector_judge_find_long_pauses (self);
   watch_leader (&self->judge.stability, self);
   for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
-    judge (&self->judge, self, (ElectorProperty) i);
+    if (i == ELECTOR_PROPERTY_SINGLE_LEADER && self->timings != NULL)
+      judge_holders (&self->judge, self);
+    else
+      judge (&self->judge, self, (ElectorProperty) i);
 }
 
 /* When a verdict changes next if nothing else happens, or ELECTOR_NEVER. */
@@ -580,8 +513,7 @@ elector_judge_get_next_deadline (const ElectorJudge *self)
 {
   static const guint8 timed[] = { ELECTOR_PROPERTY_AGREEMENT, ELECTOR_PROPERTY_AVAILABILITY,
                                   ELECTOR_PROPERTY_STABILITY };
-  const ElectorFinding *overlap = &self->findings[ELECTOR_PROPERTY_SINGLE_LEADER];
-  ElectorTime next = overlap->verdict != ELECTOR_VERDICT_HOLDS ? self->overlap_due : ELECTOR_NEVER;
+  ElectorTime next = MIN (self->overlap_due, self->pause_due);
 
   for (guint k = 0; k < G_N_ELEMENTS (timed); k++)
     {

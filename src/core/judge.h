@@ -8,13 +8,20 @@
  *
  * Two holders of a lease are a broken promise as soon as they have overlapped for longer than core/lease.h allows.
  *
+ * A fault disturbs only as ELECTOR_FAULTS says. A pause is brief until it has lasted longer than a message may take.
+ * So far it is like a slow link: the node counts as up, although it does not lead, and the pause disturbs only if a
+ * message is late because it waited for that node, or for one of its timers.
+ *
  * A clock that is off makes timeouts shorter or longer, and so changes how long a message may take and how long the
  * cluster needs to settle. It suspends a guarantee only if a message is then late.
  *
  * Stability: a leader is healthy from the moment at which it is connected with a majority and all live nodes that it is
- * connected with follow it, until it loses that majority, crashes or is paused. The property is violated when a healthy
- * leader stops leading, unless it was asked to transfer leadership within the settle time. It holds again after a minute
- * without a violation. The model checker applies the same definition to its states.
+ * connected with follow it, until it loses that majority, crashes or is paused for long. The property is violated when a
+ * healthy leader stops leading, unless it was asked to transfer leadership within the settle time. It holds again after
+ * a minute without a violation. The model checker applies the same definition to its states.
+ *
+ * The holder of a lock is healthy while it is connected with its stores, and nothing has disturbed it or them for one
+ * lease duration. What the standbys know plays no part.
  *
  * If stability is guaranteed to any majority, the restarts of a minority do not count as a disturbance for it. */
 
@@ -24,6 +31,7 @@
 #include "core/node-set.h"
 #include "core/protocol.h"
 #include "core/record.h"
+#include "core/topology.h"
 
 typedef enum
 {
@@ -86,14 +94,20 @@ typedef struct
   guint breaks[ELECTOR_N_PROPERTIES];         /* how often it broke */
   ElectorStability stability;
   ElectorTime disturbed; /* when something last happened that the algorithm has to digest, or will: late messages */
+  guint n_faults;        /* that have disturbed, and pauses that have become long */
+  ElectorTime pause_due; /* No brief pause becomes long before this. */
+  ElectorTime held_up;   /* by how much a pause has delayed the timer of the present event */
+  ElectorTime resumed_at; /* when a node last resumed */
+  ElectorTime held_until; /* the end of the last hold, or 0 */
   ElectorTime looked;    /* when it last passed its verdicts */
   ElectorTime delay_bound; /* with the present clocks, like the next */
   ElectorTime settle_time;
   ElectorTime true_delay_bound; /* with correct clocks */
   ElectorExcuse clock;          /* the clock that is off the most, if any is */
   ElectorTime clock_disturbed;  /* until when a message disturbs that is late only because of the clocks */
-  ElectorLease lease;           /* if the algorithm is one, like the next four */
+  ElectorLease lease;           /* if the algorithm is one, like the next five */
   ElectorNodeSet stores;
+  ElectorTime stores_disturbed; /* like disturbed, for what concerns all holders */
   ElectorTime overlap_due;   /* when the present holders become a broken promise */
   ElectorTime handover_at;   /* when a holder was last shut down in a calm cluster, or 0 */
   ElectorNodeId handover_by; /* that holder */
@@ -103,9 +117,11 @@ typedef struct
 } ElectorJudge;
 
 void elector_judge_init (ElectorJudge *self, const ElectorConfig *config);
-/* Call it before the state folds a CLOCK or a SHUTDOWN. */
-void elector_judge_prepare (struct ElectorState *state, const ElectorRecord *record);
-void elector_judge_fold (ElectorJudge *self, const ElectorRecord *record);
+/* These two are in judge-disturbances.c. Call the first before the state folds the record. */
+void elector_judge_fold (struct ElectorState *state, const ElectorRecord *record);
+void elector_judge_find_long_pauses (struct ElectorState *state);
+/* Makes the monitor's view of the nodes. */
+void elector_judge_init_topology (const struct ElectorState *state, ElectorTopology *topology);
 ElectorTime elector_judge_get_next_deadline (const ElectorJudge *self);
 guint elector_judge_take_changes (ElectorJudge *self);
 

@@ -177,7 +177,7 @@ elector_config_format_lease_assumptions (const ElectorConfig *self)
   return g_strdup_printf (_ ("Assumptions: %s."), list);
 }
 
-/* --- Tenures --- */
+/* --- The time of each node --- */
 
 /* The default delay of the network is part of every run, so it is never the cause. */
 static gboolean
@@ -189,119 +189,35 @@ is_unusual (ElectorTime delay)
   return delay > standard.delay.high;
 }
 
-/* Whether something at a time can still prolong a tenure, or shorten a wait. */
-static gboolean
-is_recent (const ElectorState *state, guint node, ElectorTime time, ElectorTime now)
-{
-  const ElectorLease *lease = &state->judge.lease;
-  guint32 rate = MIN (elector_clock_get_rate (state->nodes[node - 1].clock_rate), ELECTOR_PER_MILLION);
-
-  return now - time <= elector_clock_to_real (MAX (lease->duration, lease->hold), rate);
-}
-
-static void
-add_delay (ElectorState *state, const ElectorRecord *record, ElectorTime paused, ElectorTime delay)
-{
-  ElectorNodeTiming *self = &state->timings[record->node - 1];
-
-  if (!is_recent (state, record->node, self->delayed_at, record->time))
-    self->paused = self->delay = 0;
-  self->paused += paused;
-  self->delay = MAX (self->delay, delay);
-  if (paused > 0 || is_unusual (delay) || (self->paused == 0 && !is_unusual (self->delay)))
-    self->delayed_at = record->time;
-}
-
-/* A message that arrives during a pause is delivered at its end. */
-static void
-fold_delivery (ElectorState *state, const ElectorRecord *record, gboolean leads)
-{
-  ElectorNodeTiming *self = &state->timings[record->node - 1];
-  const ElectorStateFlight *flight = &state->flights[record->a];
-  ElectorTime arrival = record->time;
-
-  if (self->resumed_at == record->time)
-    arrival = MIN (MAX (flight->due, self->paused_at), record->time);
-  self->last_wait = record->time - arrival;
-  self->last_delay = arrival - flight->sent;
-  if (leads)
-    add_delay (state, record, 0, self->last_delay);
-}
-
-static void
-fold_clock (ElectorState *state, const ElectorRecord *record)
-{
-  ElectorNodeTiming *self = &state->timings[record->node - 1];
-  guint32 rate = elector_clock_get_rate (state->nodes[record->node - 1].clock_rate);
-  gboolean keeps = self->slowest != 0 && is_recent (state, record->node, self->clock_changed_at, record->time);
-
-  self->slowest = keeps ? MIN (self->slowest, rate) : rate;
-  self->fastest = keeps ? MAX (self->fastest, rate) : rate;
-  self->clock_changed_at = record->time;
-}
-
-/* A timer that is forced to expire is a clock that jumps by the rest of its time. A hold lets the user order all events
- * at will, so it may skip a whole lease, besides the time for which it lasts. */
-static void
-skip (ElectorState *state, guint node, ElectorTime amount, ElectorTime now)
-{
-  ElectorNodeTiming *self = &state->timings[node - 1];
-
-  self->skipped = MAX (amount, 0) + (is_recent (state, node, self->skipped_at, now) ? self->skipped : 0);
-  self->skipped_at = now;
-}
-
-static void
-fold_hold (ElectorState *state, const ElectorRecord *record)
-{
-  ElectorNodeTiming *first = state->timings;
-  const ElectorLease *lease = &state->judge.lease;
-
-  if (record->a == 0 && first->is_held)
-    skip (state, 1, MAX (lease->duration, lease->hold) + record->time - first->skipped_at, record->time);
-  else if (record->a != 0 && !first->is_held)
-    skip (state, 1, 0, record->time);
-  first->is_held = record->a != 0;
-}
-
 void
 elector_lease_fold (ElectorState *state, const ElectorRecord *record)
 {
-  ElectorNodeTiming *self = record->node != ELECTOR_NO_NODE ? &state->timings[record->node - 1] : state->timings;
-  gboolean leads = record->node != ELECTOR_NO_NODE && state->nodes[record->node - 1].status.role == ELECTOR_ROLE_LEADER;
+  const ElectorNodeState *node = elector_state_get_node (state, record->node);
+  ElectorNodeTiming *self = &state->timings[MAX (record->node, 1) - 1];
+  ElectorClockSpan next = { .time = record->time, .sent = record->time };
+  gboolean is_paused = node->status.condition == ELECTOR_CONDITION_PAUSED;
+  guint kind = record->kind;
 
-  switch ((int) record->kind)
+  next.rate = kind == ELECTOR_RECORD_CLOCK ? record->a : elector_clock_get_rate (node->clock_rate);
+  self->uses_time |= kind == ELECTOR_RECORD_SET_TIMER || (kind == ELECTOR_RECORD_STEP && record->detail != 0);
+  if (kind == ELECTOR_RECORD_FIRE && node->deadlines[record->detail] != ELECTOR_NEVER)
+    next.reading = elector_clock_to_local (MAX (node->deadlines[record->detail] - record->time, 0), next.rate);
+  if (kind == ELECTOR_RECORD_CLOCK || kind == ELECTOR_RECORD_FIRE)
+    elector_clock_append (&self->clock, next);
+
+  if (kind == ELECTOR_RECORD_DELIVER && state->judge.lease.needs_timely_answers
+      && !elector_node_set_has (&state->judge.stores, record->node))
     {
-    case ELECTOR_RECORD_DELIVER:
-      fold_delivery (state, record, leads);
-      break;
-    case ELECTOR_RECORD_PAUSE:
-      self->paused_at = record->time;
-      break;
-    case ELECTOR_RECORD_RESUME:
-      self->resumed_at = record->time;
-      if (leads)
-        add_delay (state, record, record->time - self->paused_at, 0);
-      break;
-    case ELECTOR_RECORD_ROLE:
-      self->paused = self->delay = 0;
-      if (record->detail == ELECTOR_ROLE_LEADER)
-        add_delay (state, record, self->last_wait, self->last_delay);
-      break;
-    case ELECTOR_RECORD_CLOCK:
-      fold_clock (state, record);
-      break;
-    case ELECTOR_RECORD_FIRE:
-      if (!state->timings->is_held && state->nodes[record->node - 1].deadlines[record->detail] != ELECTOR_NEVER)
-        skip (state, record->node, state->nodes[record->node - 1].deadlines[record->detail] - record->time,
-              record->time);
-      break;
-    case ELECTOR_RECORD_HOLD:
-      fold_hold (state, record);
-      break;
-    default:
-      break;
+      const ElectorStateFlight *flight = &state->flights[record->a];
+
+      next.sent = flight->departure;
+      next.is_late = (guint8) is_unusual (MIN (flight->due, record->time) - flight->departure);
     }
+  if (kind == ELECTOR_RECORD_PAUSE || (kind == ELECTOR_RECORD_CLOCK && is_paused))
+    next.rate = 0;
+  if (kind == ELECTOR_RECORD_PAUSE || kind == ELECTOR_RECORD_RESUME || kind == ELECTOR_RECORD_CLOCK
+      || (kind == ELECTOR_RECORD_CRASH && is_paused) || next.sent < next.time)
+    elector_clock_append (&self->own, next);
 }
 
 /* --- Excuses --- */
@@ -324,87 +240,142 @@ excuse_for_time (ElectorExcuseKind kind, guint node, ElectorTime time)
                            .amount = (guint) CLAMP ((time + unit / 2) / unit, 1, MAX_AMOUNT) };
 }
 
-/* Returns the slowest or the fastest rate that a node's clock has had recently. */
-static guint32
-get_extreme_rate (const ElectorState *state, guint node, ElectorTime since, gboolean is_slowest)
+/* Returns when the wait began that ended at a time, and sets *waiter to the node whose clock has measured it. */
+static ElectorTime
+find_start_of_wait (const ElectorState *state, guint holder, ElectorTime end, guint *waiter)
 {
-  const ElectorNodeTiming *self = &state->timings[node - 1];
-  guint32 rate = elector_clock_get_rate (state->nodes[node - 1].clock_rate);
+  ElectorTime duration = state->judge.lease.duration;
+  ElectorTime start = end - duration;
 
-  if (self->slowest == 0 || !is_recent (state, node, self->clock_changed_at, since))
-    return rate;
-  return is_slowest ? MIN (rate, self->slowest) : MAX (rate, self->fastest);
+  *waiter = ELECTOR_NO_NODE;
+  for (guint node = 1; node <= state->config->n_nodes; node++)
+    {
+      const ElectorNodeTiming *timing = &state->timings[node - 1];
+      ElectorTime time = elector_clock_find (timing->clock, elector_clock_read (timing->clock, end) - duration);
+
+      if (node == holder || !timing->uses_time || (*waiter != ELECTOR_NO_NODE && time <= start))
+        continue;
+      start = time;
+      *waiter = node;
+    }
+  return start;
 }
 
-/* Returns by how much the holder's slow clock and the fastest other one reduce the margin. */
+/* Names the fault that has cost a holder most since the start of the wait. */
+static ElectorExcuse
+find_excuse (const ElectorState *state, guint holder, const ElectorClockSummary *own, ElectorTime drift, guint waiter,
+             ElectorRange wait)
+{
+  ElectorTime skipped = state->judge.lease.duration - (wait.high - wait.low);
+  ElectorTime most = MAX (MAX (own->stopped, own->late), MAX (drift, skipped));
+  ElectorClockSummary clock = { .has_jumped = TRUE };
+
+  if (most == own->stopped)
+    return excuse_for_time (ELECTOR_EXCUSE_PAUSE, holder, own->pauses);
+  if (most == own->late)
+    return excuse_for_time (ELECTOR_EXCUSE_DELAY, holder, own->late_delay);
+  if (most == drift)
+    return elector_excuse_for_clock (holder, own->slowest);
+  if (waiter != ELECTOR_NO_NODE && wait.low > state->judge.held_until)
+    clock = elector_clock_summarize (state->timings[waiter - 1].clock, wait.low, wait.high);
+  return clock.has_jumped ? (ElectorExcuse) { .kind = ELECTOR_EXCUSE_FORCED }
+                          : elector_excuse_for_clock (waiter, clock.fastest);
+}
+
+/* Applies the rule of lease.h to a holder and its successor. Returns when the holder is to blame, and sets *excuse if a
+ * fault allows it any time. */
 static ElectorTime
-measure_drift (const ElectorState *state, guint holder, ElectorTime since, ElectorExcuse *excuse)
+find_due_time (const ElectorState *state, guint holder, guint successor, ElectorExcuse *excuse)
 {
   const ElectorLease *lease = &state->judge.lease;
-  guint32 own = get_extreme_rate (state, holder, since, TRUE);
-  guint32 fastest = 0;
-  guint other = holder;
-  ElectorTime late = elector_clock_to_real (lease->hold, own) - lease->hold;
-  ElectorTime early = 0;
+  const ElectorNodeState *node = &state->nodes[holder - 1];
+  const ElectorClockSpan *own = state->timings[holder - 1].own;
+  ElectorTime taken = state->nodes[successor - 1].led_since;
+  ElectorTime begin = MAX (taken, node->led_since);
+  guint waiter = ELECTOR_NO_NODE;
+  ElectorTime start = find_start_of_wait (state, holder, taken, &waiter);
+  ElectorRange wait = { state->judge.held_until > 0 ? MAX (start, state->judge.held_until) : start, taken };
+  ElectorClockSummary summary = elector_clock_summarize (own, wait.low, state->time);
+  ElectorTime zero = elector_clock_read (own, wait.low);
+  ElectorTime passed = elector_clock_read (own, state->time) - zero;
+  ElectorTime limit = elector_clock_read (own, begin) - zero;
 
-  for (guint node = 1; node <= state->config->n_nodes; node++)
-    if (node != holder && get_extreme_rate (state, node, since, FALSE) > fastest)
-      fastest = get_extreme_rate (state, other = node, since, FALSE);
-  early = lease->duration - elector_clock_to_real (lease->duration, fastest);
-  *excuse = late >= early ? elector_excuse_for_clock (holder, own) : elector_excuse_for_clock (other, fastest);
-  return MAX (late + early, 0);
-}
+  /* Without faults, the holder's own time would show the whole wait. The usual delay of an answer takes up some of the
+   * margin, but is no fault. */
+  ElectorTime lost = lease->duration + begin - taken - limit + MAX (summary.late, summary.usual);
 
-/* Returns how long one holder may outlast its lease. */
-static ElectorTime
-allow_holder (const ElectorState *state, guint holder, ElectorTime since, ElectorExcuse *excuse)
-{
-  const ElectorNodeTiming *self = &state->timings[holder - 1];
-  gboolean was_delayed = is_recent (state, holder, self->delayed_at, since);
-  ElectorTime paused = was_delayed ? self->paused : 0;
-  ElectorTime delay = was_delayed && state->judge.lease.needs_timely_answers ? self->delay : 0;
-  ElectorTime late = is_unusual (delay) ? delay : 0;
-  ElectorTime drift = measure_drift (state, holder, since, excuse);
-  ElectorTime skipped = 0;
-  ElectorTime largest = 0;
-
-  for (guint node = 1; node <= state->config->n_nodes; node++)
-    if (is_recent (state, node, state->timings[node - 1].skipped_at, since))
-      skipped += state->timings[node - 1].skipped;
-  largest = MAX (MAX (paused, late), MAX (drift, skipped));
-  if (largest == skipped)
-    *excuse = (ElectorExcuse) { .kind = ELECTOR_EXCUSE_FORCED };
-  else if (largest > drift)
-    *excuse = excuse_for_time (largest == paused ? ELECTOR_EXCUSE_PAUSE : ELECTOR_EXCUSE_DELAY, holder, largest);
-
-  /* The usual delay of an answer takes up some of the margin, but is no fault. */
-  return paused + delay + drift + skipped > state->judge.lease.margin ? paused + late + drift + skipped : 0;
-}
-
-/* One of the holders is the rightful one, and needs no excuse. That need not be the newest, because a grant can arrive
- * after it has expired. So the overlap may last as long as the second shortest allowance. */
-ElectorTime
-elector_lease_allow_overlap (const ElectorState *state, ElectorTime since, ElectorExcuse *excuse)
-{
-  ElectorTime allowed[2] = { ELECTOR_NEVER, ELECTOR_NEVER };
-  ElectorExcuse excuses[2] = { { .kind = ELECTOR_EXCUSE_FORCED }, { .kind = ELECTOR_EXCUSE_FORCED } };
-
-  for (guint node = 1; node <= state->config->n_nodes && !state->timings->is_held; node++)
+  if (lost > MAX (lease->margin, 0) && lease->duration + summary.late > limit)
     {
-      ElectorExcuse own = { 0 };
-      ElectorTime time = elector_status_leads (&state->nodes[node - 1].status) ? allow_holder (state, node, since, &own)
-                                                                               : ELECTOR_NEVER;
-      guint rank = time < allowed[0] ? 0 : 1;
-
-      if (time >= allowed[1])
-        continue;
-      allowed[1] = allowed[0];
-      excuses[1] = excuses[0];
-      allowed[rank] = time;
-      excuses[rank] = own;
+      limit = lease->duration + summary.late;
+      if (passed <= limit)
+        *excuse =
+            find_excuse (state, holder, &summary, state->time - wait.low - summary.stopped - passed, waiter, wait);
     }
-  *excuse = allowed[1] > 0 ? excuses[1] : (ElectorExcuse) { 0 };
-  return allowed[1];
+  if (passed > limit)
+    return state->time;
+  return elector_status_is_up (&node->status)
+             ? state->time + elector_clock_to_real (limit + 1 - passed, node->clock_rate)
+             : ELECTOR_NEVER;
+}
+
+static gboolean
+has_run_since (const ElectorState *state, guint node, ElectorTime time)
+{
+  const ElectorClockSpan *own = state->timings[node - 1].own;
+
+  return elector_clock_read (own, state->time) > elector_clock_read (own, time);
+}
+
+/* The rightful holder needs no excuse. That need not be the newer one, because a grant can arrive after it has expired.
+ * So the overlap is a violation only once both are to blame. */
+static ElectorHolderPair
+examine_pair (const ElectorState *state, guint one, guint other)
+{
+  guint older = state->nodes[one - 1].led_since <= state->nodes[other - 1].led_since ? one : other;
+  guint newer = one + other - older;
+  ElectorTime begin = state->nodes[newer - 1].led_since;
+  gboolean is_up[] = { elector_status_is_up (&state->nodes[one - 1].status),
+                       elector_status_is_up (&state->nodes[other - 1].status) };
+  gboolean has_run[] = { has_run_since (state, one, begin), has_run_since (state, other, begin) };
+  ElectorHolderPair self = { (ElectorNodeId) one, (ElectorNodeId) other, ELECTOR_NEVER };
+
+  if (!(is_up[0] || has_run[0]) || !(is_up[1] || has_run[1]))
+    return (ElectorHolderPair) { .due = ELECTOR_NEVER };
+
+  /* While one is paused, the other may step down as soon as it has resumed. */
+  if (!(is_up[0] && is_up[1]) && !(has_run[0] && has_run[1]))
+    self.due = state->time + 1;
+  else if (state->judge.held_until > state->time)
+    self.excuse.kind = ELECTOR_EXCUSE_FORCED;
+  else
+    {
+      self.due = find_due_time (state, older, newer, &self.excuse);
+      if (self.excuse.number == 0)
+        {
+          ElectorTime due = find_due_time (state, newer, older, &self.excuse);
+
+          self.due = MAX (self.due, due);
+        }
+    }
+  return self;
+}
+
+ElectorHolderPair
+elector_lease_find_overlap (const ElectorState *state)
+{
+  ElectorHolderPair first = { .due = ELECTOR_NEVER };
+  guint n = state->config->n_nodes;
+
+  for (guint one = 1; one <= n; one++)
+    for (guint other = one + 1; other <= n && state->nodes[one - 1].status.role == ELECTOR_ROLE_LEADER; other++)
+      if (state->nodes[other - 1].status.role == ELECTOR_ROLE_LEADER && first.due > state->time + 1)
+        {
+          ElectorHolderPair overlap = examine_pair (state, one, other);
+
+          if (overlap.node != ELECTOR_NO_NODE && (first.node == ELECTOR_NO_NODE || overlap.due < first.due))
+            first = overlap;
+        }
+  return first;
 }
 
 /* Returns a clause that names the fault. */

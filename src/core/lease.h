@@ -2,12 +2,17 @@
 
 /* The timing assumption of a lease, and the faults that break it.
  *
- * A fault excuses no more than it can cause: two holders may overlap only for as long as the old one was paused, plus
- * the time that the clocks drifted apart during one lease duration. A late answer counts like a pause, but only for a
- * lock that declares that it needs timely answers. Faults that fit into a known, positive margin excuse nothing. */
+ * A successor waits for one lease duration. The old holder is to blame for an overlap once it has had more than that,
+ * in its own time, since the wait began. A node's own time passes at the rate of its clock, and stands still while it
+ * is paused. The wait is measured by the fastest clock of the other nodes that use a timer or read their clock.
+ *
+ * Faults that cost the old holder no more than a known, positive margin excuse nothing. A late answer counts as a
+ * pause, but only for a lock that declares that it needs timely answers. A forced timer is a clock that jumps. A hold
+ * lets the user order all events at will, so no wait begins before its end. */
 
 #pragma once
 
+#include "core/clock.h"
 #include "core/protocol.h"
 #include "core/record.h"
 
@@ -27,22 +32,14 @@ char *elector_config_format_lease_margin (const ElectorConfig *self);
 char *elector_config_format_lease_warning (const ElectorConfig *self);
 char *elector_config_format_lease_assumptions (const ElectorConfig *self);
 
-/* What has recently happened to the timing of one node. */
+/* The time of one node. */
 typedef struct
 {
-  ElectorTime delayed_at; /* when paused or delay last grew */
-  ElectorTime paused;     /* in this tenure, in all */
-  ElectorTime delay;      /* the longest of a message in this tenure */
-  ElectorTime last_wait;  /* of the last message, for the end of a pause; it may begin a tenure */
-  ElectorTime last_delay;
-  ElectorTime paused_at;
-  ElectorTime resumed_at;
-  ElectorTime skipped;    /* by how much its timers have recently been forced or held, in all */
-  ElectorTime skipped_at; /* when that last grew */
-  gboolean is_held;
-  ElectorTime clock_changed_at;
-  guint32 slowest; /* rates of its clock before that; 0: it has never changed */
-  guint32 fastest;
+  ElectorClockSpan *clock; /* by which it waits */
+  ElectorClockSpan *own;
+  gboolean uses_time;    /* It has set a timer, or read its clock. */
+  ElectorTime disturbed; /* like the monitor's, but only for what concerns this node */
+  ElectorTime asked_at;  /* when it first sent a message after that, and after the stores were disturbed */
 } ElectorNodeTiming;
 
 typedef enum
@@ -74,8 +71,17 @@ struct ElectorState;
 /* Call it before the state folds the record. */
 void elector_lease_fold (struct ElectorState *state, const ElectorRecord *record);
 
-/* Several nodes have led since a time. Returns how long they may, and sets *excuse to the reason unless that is 0. */
-ElectorTime elector_lease_allow_overlap (const struct ElectorState *state, ElectorTime since, ElectorExcuse *excuse);
+/* Two nodes that hold the lock, and that have both been running since the second got it. */
+typedef struct
+{
+  ElectorNodeId node; /* 0: There are none. */
+  ElectorNodeId peer;
+  ElectorTime due;      /* when the old holder is to blame, unless something happens; that may be now */
+  ElectorExcuse excuse; /* for the time until then, or 0 */
+} ElectorHolderPair;
+
+/* Returns the overlap that is due first. */
+ElectorHolderPair elector_lease_find_overlap (const struct ElectorState *state);
 
 ElectorExcuse elector_excuse_for_clock (guint node, guint32 rate);
 

@@ -1,9 +1,11 @@
 core_sources = files(
+  'clock.c',
   'effects.c',
   'entries.c',
   'fault.c',
   'given-text.c',
   'given.c',
+  'judge-disturbances.c',
   'judge-text.c',
   'judge.c',
   'lease.c',

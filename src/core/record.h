@@ -46,7 +46,8 @@
                                    /* slot, b, c: its second and third value, cause: the SEND or DUPLICATE */ \
   RECORD (SET_TIMER, "set-timer")  /* node's timer detail runs out in a microseconds */ \
   RECORD (STOP_TIMER, "stop-timer") /* node's timer detail */ \
-  RECORD (STEP, "step")            /* node ran step code at line peer; a, b, c: the numbers in its reason */ \
+  RECORD (STEP, "step")            /* node ran step code at line peer; a, b, c: the numbers in its reason; */ \
+                                   /* detail: 1 if a program has read its clock in this event */ \
   RECORD (ROLE, "role")            /* node's role is detail; a: the token that a leader shows */ \
   RECORD (LEADER, "leader")        /* node believes that peer leads; a: the number of a store's grant, or 0 */ \
   RECORD (TERM, "term")            /* node is in term c */ \

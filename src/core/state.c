@@ -33,6 +33,7 @@ elector_state_init (ElectorState *self, const ElectorConfig *config, const Elect
 {
   memset (self, 0, sizeof *self);
   self->config = config;
+  self->n_nodes = config->n_nodes;
   self->nodes = g_malloc0 (get_nodes_size (config));
   link_timers (self);
   for (guint i = 0; i < config->n_nodes; i++)
@@ -43,6 +44,17 @@ elector_state_init (ElectorState *self, const ElectorConfig *config, const Elect
   elector_safety_init (&self->safety, config);
 }
 
+static void
+release_timings (ElectorState *self)
+{
+  for (guint i = 0; self->timings != NULL && i < self->n_nodes; i++)
+    {
+      elector_clock_unref (self->timings[i].clock);
+      elector_clock_unref (self->timings[i].own);
+    }
+  self->timings = NULL;
+}
+
 /* Makes self, which is initialized or zero, equal to other. */
 void
 elector_state_copy (ElectorState *self, const ElectorState *other)
@@ -50,10 +62,16 @@ elector_state_copy (ElectorState *self, const ElectorState *other)
   ElectorState old = *self;
   gsize size = get_nodes_size (other->config);
 
+  release_timings (self);
   *self = *other;
   self->nodes = g_realloc (old.nodes, size);
   memcpy (self->nodes, other->nodes, size);
   link_timers (self);
+  for (guint i = 0; self->timings != NULL && i < self->n_nodes; i++)
+    {
+      elector_clock_ref (self->timings[i].clock);
+      elector_clock_ref (self->timings[i].own);
+    }
   self->flights_capacity = other->n_flights;
   self->flights = g_renew (ElectorStateFlight, old.flights, other->n_flights);
   if (other->n_flights > 0)
@@ -67,6 +85,7 @@ elector_state_copy (ElectorState *self, const ElectorState *other)
 void
 elector_state_clear (ElectorState *self)
 {
+  release_timings (self);
   g_clear_pointer (&self->nodes, g_free);
   g_clear_pointer (&self->flights, g_free);
   elector_safety_clear (&self->safety);
@@ -187,6 +206,8 @@ add_flight (ElectorState *self, const ElectorRecord *record)
   self->n_flights = MAX (self->n_flights, record->a + 1);
   self->flights[record->a] = (ElectorStateFlight) { .sent = record->time,
                                                      .due = record->time + record->b,
+                                                     .departure = record->time,
+                                                     .held_up = self->judge.held_up,
                                                      .from = record->node,
                                                      .to = record->peer,
                                                      .values = { record->c },
@@ -396,8 +417,8 @@ elector_state_fold (ElectorState *self, const ElectorRecord *record)
   elector_safety_fold (&self->safety, record);
   if (G_UNLIKELY (self->timings != NULL))
     elector_lease_fold (self, record);
-  if (G_UNLIKELY (record->kind == ELECTOR_RECORD_CLOCK || record->kind == ELECTOR_RECORD_SHUTDOWN))
-    elector_judge_prepare (self, record);
+  if (record->kind != ELECTOR_RECORD_VERDICT)
+    elector_judge_fold (self, record);
   if (elector_record_is_message (record))
     fold_message (self, record);
   else if (record->kind == ELECTOR_RECORD_CONTENT)
@@ -416,7 +437,6 @@ elector_state_fold (ElectorState *self, const ElectorRecord *record)
     fold_stalls (self, record);
   else if (!fold_client (&self->client, record) && record->node != ELECTOR_NO_NODE)
     fold_node (self, record);
-  elector_judge_fold (&self->judge, record);
 }
 
 /* Borrowed. A node that is not there, because it has just gone, is like one that has done nothing. */

@@ -30,6 +30,7 @@ typedef struct
   guint32 clock_rate;   /* see core/clock.h */
   guint32 token;        /* of a lock: the one that it last began to lead with; of a store, the last that it gave out */
   ElectorTime led_since; /* when it last began to lead */
+  ElectorTime paused_at; /* when it was last paused */
   ElectorStalls stalls;
 } ElectorNodeState;
 
@@ -37,6 +38,8 @@ typedef struct
 {
   ElectorTime sent;
   ElectorTime due;
+  ElectorTime departure; /* like sent, which a postponement moves back so that the picture does not jump */
+  ElectorTime held_up;   /* by how much a pause has delayed the timer that sent it */
   ElectorNodeId from; /* 0: the slot is free */
   ElectorNodeId to;
   ElectorNodeId id; /* of the node that it is about, or 0 */
@@ -79,6 +82,7 @@ typedef struct ElectorState
 {
   const ElectorConfig *config; /* borrowed */
   ElectorTime time;
+  guint n_nodes;           /* for clearing it, when the configuration may be gone */
   ElectorNodeState *nodes; /* node i at [i - 1]; their timers follow in the same allocation */
   ElectorNodeTiming *timings;  /* likewise, after the timers; NULL unless the algorithm is a lease */
   ElectorStateFlight *flights;

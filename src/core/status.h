@@ -16,6 +16,7 @@ typedef struct
   guint8 electing;      /* it has started an election, and has not known a leader since */
   guint8 failed;        /* it is down because its program raised an error */
   guint8 is_stalled;    /* it is paused by a stall, which ends by itself */
+  guint8 is_paused_briefly; /* in a state: its pause has not lasted longer than a message may take; see core/judge.h */
 } ElectorStatus;
 
 /* These run for every record: inline. */
@@ -31,6 +32,13 @@ static inline gboolean
 elector_status_is_alive (const ElectorStatus *self)
 {
   return self->condition == ELECTOR_CONDITION_UP || self->is_stalled;
+}
+
+/* Whether the monitor counts the node as up. */
+static inline gboolean
+elector_status_is_present (const ElectorStatus *self)
+{
+  return self->condition == ELECTOR_CONDITION_UP || self->is_paused_briefly;
 }
 
 /* Whether the node leads. A paused leader does nothing, so it does not lead; it leads again when it wakes up and still

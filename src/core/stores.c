@@ -2,12 +2,22 @@
 
 #include "core/stores.h"
 
+#include "base/error.h"
 #include "core/lease.h"
+
+#include <glib/gi18n-lib.h>
+
+/* Returns n for the n lowest ids, and -n for the highest. */
+static int
+count_stores (const ElectorConfig *config)
+{
+  return config->protocol->server != NULL ? elector_config_get_lease (config).stores : 0;
+}
 
 ElectorNodeSet
 elector_config_list_stores (const ElectorConfig *self)
 {
-  int stores = self->protocol->server != NULL ? elector_config_get_lease (self).stores : 0;
+  int stores = count_stores (self);
   ElectorNodeSet set = { 0 };
 
   for (guint i = 0; i < MIN ((guint) ABS (stores), self->n_nodes); i++)
@@ -18,9 +28,28 @@ elector_config_list_stores (const ElectorConfig *self)
 gboolean
 elector_config_is_store (const ElectorConfig *self, guint node)
 {
-  ElectorNodeSet stores = elector_config_list_stores (self);
+  int stores = count_stores (self);
 
-  return elector_node_set_has (&stores, node);
+  return node >= 1 && node <= self->n_nodes && ((int) node <= stores || (int) node > (int) self->n_nodes + stores);
+}
+
+gboolean
+elector_config_check_lock (const ElectorConfig *self, GError **error)
+{
+  ElectorLease lease;
+  guint n_stores = 0;
+
+  if (!elector_protocol_is_lease (self->protocol))
+    return TRUE;
+  lease = elector_config_get_lease (self);
+  n_stores = (guint) MAX (ABS (lease.stores), 1);
+  if (lease.declares_stores && lease.stores == 0)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("a lock needs at least one store"));
+  if (self->n_nodes <= n_stores)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                           _ ("no node is a candidate for this lock; use at least %u nodes, for two candidates"),
+                           n_stores + 2);
+  return TRUE;
 }
 
 typedef struct

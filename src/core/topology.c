@@ -2,6 +2,22 @@
 
 #include "core/topology.h"
 
+static void
+count_nodes (ElectorTopology *self)
+{
+  const guint16 *groups = self->network->groups;
+
+  self->n_up = 0;
+  for (guint i = 0; i < self->config->n_nodes; i++)
+    self->n_up_in_group[groups[i]] = 0;
+  for (guint i = 0; i < self->config->n_nodes; i++)
+    if (elector_topology_is_up (self, i + 1))
+      {
+        self->n_up++;
+        self->n_up_in_group[groups[i]]++;
+      }
+}
+
 void
 elector_topology_init (ElectorTopology *self, const ElectorConfig *config, const ElectorNetwork *network,
                        const ElectorStatus *first, gsize stride)
@@ -10,28 +26,23 @@ elector_topology_init (ElectorTopology *self, const ElectorConfig *config, const
   self->network = network;
   self->first = first;
   self->stride = stride;
-  self->ignores_stalls = FALSE;
-  self->n_up = 0;
-  for (guint i = 0; i < config->n_nodes; i++)
-    self->n_up_in_group[network->groups[i]] = 0;
-  for (guint i = 0; i < config->n_nodes; i++)
-    if (elector_topology_is_up (self, i + 1))
-      {
-        self->n_up++;
-        self->n_up_in_group[network->groups[i]]++;
-      }
+  self->ignores_stalls = self->ignores_brief_pauses = FALSE;
+  count_nodes (self);
 }
 
 void
 elector_topology_ignore_stalls (ElectorTopology *self)
 {
-  for (guint node = 1; node <= self->config->n_nodes && !self->ignores_stalls; node++)
-    if (elector_topology_get_status (self, node)->is_stalled)
-      {
-        self->n_up++;
-        self->n_up_in_group[self->network->groups[node - 1]]++;
-      }
   self->ignores_stalls = TRUE;
+  count_nodes (self);
+}
+
+void
+elector_topology_ignore_brief_pauses (ElectorTopology *self)
+{
+  self->ignores_brief_pauses = TRUE;
+  if (self->n_up < self->config->n_nodes)
+    count_nodes (self);
 }
 
 gboolean

@@ -16,6 +16,7 @@ typedef struct
   const ElectorStatus *first; /* of node 1 */
   gsize stride;               /* bytes from one node's status to the next */
   gboolean ignores_stalls;    /* A node that stalls counts as up. */
+  gboolean ignores_brief_pauses;
   guint n_up;
   guint16 n_up_in_group[ELECTOR_MAX_NODES + 1];
 } ElectorTopology;
@@ -25,6 +26,9 @@ void elector_topology_init (ElectorTopology *self, const ElectorConfig *config, 
 
 /* Makes it a view of the long term, in which the nodes that stall at present count as up. */
 void elector_topology_ignore_stalls (ElectorTopology *self);
+
+/* Makes it the monitor's view, in which the nodes that are paused briefly count as up. */
+void elector_topology_ignore_brief_pauses (ElectorTopology *self);
 
 /* For an ElectorState or an ElectorWorld, whose nodes both have a status. */
 #define ELECTOR_TOPOLOGY_INIT(self, config, owner) \
@@ -41,7 +45,8 @@ elector_topology_is_up (const ElectorTopology *self, guint node)
 {
   const ElectorStatus *status = elector_topology_get_status (self, node);
 
-  return self->ignores_stalls ? elector_status_is_alive (status) : elector_status_is_up (status);
+  return elector_status_is_up (status) || (self->ignores_stalls && status->is_stalled)
+         || (self->ignores_brief_pauses && status->is_paused_briefly);
 }
 
 /* Whether both nodes are up, and messages pass between them in both directions. */

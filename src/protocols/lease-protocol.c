@@ -148,8 +148,8 @@ const ElectorProtocol elector_lease = {
   .promises = {
     [ELECTOR_PROPERTY_SINGLE_LEADER] = {
       ELECTOR_PROMISE_MARGIN,
-      N_("Two leaders may overlap only for as long as a pause, a late answer or clock drift explains, and only if that "
-         "exceeds the margin.") },
+      N_("Two leaders may overlap only if pauses, a late answer or clock drift exceed the margin, and only until the "
+         "old one has had a lease duration of its own time.") },
     [ELECTOR_PROPERTY_AGREEMENT] = {
       ELECTOR_PROMISE_ALL_UP,
       N_("A lease guarantees agreement only while all nodes are up, in particular the API server, and all of them can "
@@ -158,6 +158,9 @@ const ElectorProtocol elector_lease = {
       ELECTOR_PROMISE_SERVER,
       N_("A lease guarantees a leader while the server and a node that is connected with it are up, if no node’s link "
          "to the server works in one direction only.") },
+    [ELECTOR_PROPERTY_STABILITY] = {
+      ELECTOR_PROMISE_NEVER,
+      N_("A lock does not guarantee that its holder keeps it.") },
     [ELECTOR_PROPERTY_WRITES] = {
       ELECTOR_PROMISE_NEVER,
       N_("A lease does not guarantee that accepted writes are kept: the resource does not check who holds the "

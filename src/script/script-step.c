@@ -393,6 +393,8 @@ apply (ElectorScript *self, const ElectorTransition *transition, ElectorScriptSt
       ElectorRecord *effect = elector_effects_add (effects, ELECTOR_RECORD_STEP, 0);
 
       *effect = transition->effects[i];
+      if (effect->kind == ELECTOR_RECORD_STEP)
+        effect->detail = transition->clock_line != 0;
       if (effect->kind == ELECTOR_RECORD_SET_TIMER)
         draw_duration (config, &state->rng, effect, effects);
     }

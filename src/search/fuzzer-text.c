@@ -209,7 +209,7 @@ step (ElectorRun *run, ElectorTime until)
   const ElectorJudge *judge = &elector_trace_get_end (elector_run_get_trace (run))->judge;
   ElectorTime due = judge->overlap_due;
 
-  if (judge->findings[ELECTOR_PROPERTY_SINGLE_LEADER].verdict == ELECTOR_VERDICT_HOLDS || due > until)
+  if (due > until)
     return elector_run_step (run, until);
   if (!elector_run_step (run, due))
     elector_run_advance (run, due);

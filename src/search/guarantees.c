@@ -173,7 +173,7 @@ elector_deadlines_init (ElectorDeadlines *self, const ElectorState *state, guint
 {
   const ElectorProtocol *protocol = state->config->protocol;
 
-  *self = (ElectorDeadlines) { .watched = criteria, .n_nodes = state->config->n_nodes, .has_fault = TRUE };
+  *self = (ElectorDeadlines) { .watched = criteria, .n_nodes = state->config->n_nodes, .n_faults = G_MAXUINT };
   elector_progress_init (&self->progress, self->n_nodes, SETTLING_TIMES_FOR_PROGRESS * state->judge.settle_time, FALSE);
 
   /* Elector's own algorithms, and so their copies, may leave the commit index to the leader. */
@@ -212,7 +212,9 @@ fold_quorum (ElectorDeadlines *self, const ElectorState *state, const ElectorRec
       open_window (self, node, record->time);
   else if (record->kind == ELECTOR_RECORD_DELIVER)
     elector_node_set_add (&window->heard, record->peer);
-  if (record->kind == ELECTOR_RECORD_ROLE || record->kind == ELECTOR_RECORD_RESUME
+  if (record->kind == ELECTOR_RECORD_ROLE
+      || (record->kind == ELECTOR_RECORD_RESUME
+          && record->time - state->nodes[record->node - 1].paused_at > state->judge.delay_bound)
       || (record->kind == ELECTOR_RECORD_DELIVER && window->heard.n > self->n_nodes / 2))
     open_window (self, record->node, record->time);
 }
@@ -220,7 +222,6 @@ fold_quorum (ElectorDeadlines *self, const ElectorState *state, const ElectorRec
 void
 elector_deadlines_fold (ElectorDeadlines *self, const ElectorState *state, const ElectorRecord *record)
 {
-  self->has_fault |= elector_record_is_fault (record);
   if (record->kind == ELECTOR_RECORD_HOLD)
     self->is_held = record->a != 0;
   if ((self->watched & ELECTOR_CRITERION_BIT (PROGRESS)) != 0)
@@ -235,13 +236,16 @@ static ElectorNodeSet
 find_majority (const ElectorState *state)
 {
   ElectorNodeSet nodes = { 0 };
+  ElectorTopology topology;
 
   if (state->network.n_cuts > 0 || (!state->judge.only_majority && !elector_network_is_whole (&state->network)))
     return nodes;
+  elector_judge_init_topology (state, &topology);
   for (guint node = 1; node <= state->config->n_nodes; node++)
-    if (state->nodes[node - 1].status.condition == ELECTOR_CONDITION_PAUSED && !state->judge.only_majority)
+    if (state->nodes[node - 1].status.condition == ELECTOR_CONDITION_PAUSED && !elector_topology_is_up (&topology, node)
+        && !state->judge.only_majority)
       return (ElectorNodeSet) { 0 };
-    else if (elector_state_reaches_majority (state, (ElectorNodeId) node))
+    else if (elector_topology_count_reach (&topology, node) > state->config->n_nodes / 2)
       elector_node_set_add (&nodes, node);
   return nodes;
 }
@@ -256,7 +260,7 @@ inspect_progress (ElectorDeadlines *self, const ElectorState *state)
 
   if (self->is_held)
     return NULL;
-  if (self->has_fault)
+  if (self->n_faults != state->judge.n_faults)
     {
       ElectorNodeSet majority = find_majority (state);
 
@@ -264,7 +268,7 @@ inspect_progress (ElectorDeadlines *self, const ElectorState *state)
     }
   else if (self->disturbed != state->judge.disturbed)
     elector_progress_restart (&self->progress, state->judge.disturbed, NULL);
-  self->has_fault = FALSE;
+  self->n_faults = state->judge.n_faults;
   self->disturbed = state->judge.disturbed;
   clause = elector_progress_inspect (&self->progress, &state->safety, state->config, state->time, &stall);
   if (self->progress.n_commits > 0)

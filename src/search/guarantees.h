@@ -41,7 +41,7 @@ typedef struct
   guint32 exercised;
   ElectorProgress progress;
   ElectorTime disturbed; /* as the judge had it at the last inspection */
-  gboolean has_fault;    /* since then */
+  guint n_faults;        /* the monitor's, at the last inspection */
   gboolean is_held;
   ElectorQuorumWindow *windows; /* by node; only with check-quorum */
   ElectorTime quorum_due;       /* No leader is overdue up to this time. */

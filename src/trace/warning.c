@@ -419,6 +419,9 @@ describe_deposal (const Violation *self)
 {
   const ElectorRecord *record = self->record;
 
+  if (elector_protocol_is_lease (self->config->protocol))
+    return (Effect) { .actor = record->node,
+                      .text = g_strdup (_ ("gave up the lock although it could have renewed it")) };
   if (record->peer == ELECTOR_NO_NODE)
     return (Effect) { .actor = record->node, .text = g_strdup (_ ("stepped down although it could reach a majority")) };
   if (leads (self, record->peer, self->position))
@@ -557,11 +560,13 @@ format_obstacle (const Violation *self)
   return obstacle;
 }
 
-/* A lease knows what has exceeded its margin, and if nothing has, no fault is to blame. */
+/* The monitor knows what has exceeded the margin of a lock or disturbed its holder. If nothing has, no fault is to
+ * blame. */
 static gboolean
-is_lease_overlap (const Violation *self)
+is_explained_by_lease (const Violation *self)
 {
-  return self->property == ELECTOR_PROPERTY_SINGLE_LEADER && elector_protocol_is_lease (self->config->protocol);
+  return (self->property == ELECTOR_PROPERTY_SINGLE_LEADER || self->property == ELECTOR_PROPERTY_STABILITY)
+         && elector_protocol_is_lease (self->config->protocol);
 }
 
 char *
@@ -580,7 +585,7 @@ elector_warning_format (ElectorTrace *trace, guint position)
   violation_init (&violation, trace, position);
   effect = describe_effect (&violation);
   obstacle = format_obstacle (&violation);
-  cause = obstacle == NULL && !is_lease_overlap (&violation) ? find_cause (&violation, effect.actor) : NULL;
+  cause = obstacle == NULL && !is_explained_by_lease (&violation) ? find_cause (&violation, effect.actor) : NULL;
   sentence = elector_vocabulary_reword (violation.config, format_sentence (&violation, cause, &effect));
   remark = format_remark (&violation, (ElectorVerdict) record->code, cause, &effect);
   g_free (effect.text);
@@ -593,6 +598,18 @@ static gboolean
 is_leading (const ElectorHistorySpan *span)
 {
   return span->role == ELECTOR_ROLE_LEADER && span->condition == ELECTOR_CONDITION_UP;
+}
+
+/* Whether a span is a pause of a leader that does not end its overlap with another: a brief one, or that of a holder.
+ */
+static gboolean
+is_interlude (ElectorTrace *trace, const ElectorHistorySpan *spans, guint index, guint n)
+{
+  const ElectorState *end = elector_trace_get_end (trace);
+  ElectorTime length = (index + 1 < n ? spans[index + 1].time : end->time) - spans[index].time;
+
+  return spans[index].role == ELECTOR_ROLE_LEADER
+         && (elector_protocol_is_lease (end->config->protocol) || length <= end->judge.delay_bound);
 }
 
 /* Returns the period in which both nodes of a verdict on two leaders led. It ends with the trace at the latest. */
@@ -610,11 +627,11 @@ find_overlap (ElectorTrace *trace, const ElectorRecord *verdict)
       guint first = elector_history_find_span (history, nodes[i], verdict->time);
       guint end = first;
 
-      if (first >= n || !is_leading (&spans[first]))
+      if (first >= n || (!is_leading (&spans[first]) && !is_interlude (trace, spans, first, n)))
         return (ElectorRange) { verdict->time, verdict->time };
-      while (first > 0 && is_leading (&spans[first - 1]))
+      while (first > 0 && is_leading (&spans[first]) && is_leading (&spans[first - 1]))
         first--;
-      while (end < n && is_leading (&spans[end]))
+      while (end < n && (is_leading (&spans[end]) || is_interlude (trace, spans, end, n)))
         end++;
       overlap.low = MAX (overlap.low, spans[first].time);
       overlap.high = end < n ? MIN (overlap.high, spans[end].time) : overlap.high;
@@ -660,10 +677,22 @@ format_overlap (const Violation *self, const ElectorRecord *cause)
     duration = g_strdup_printf (_ ("%.*f ms"), length < ELECTOR_MSEC ? 3 : 0, (double) length / ELECTOR_MSEC);
   clause = g_strdup_printf (overlap.high < elector_trace_get_end (self->trace)->time
                                 ? _ ("Nodes %u and %u both led for %s")
-                                : _ ("Nodes %u and %u both led for the last %s"),
+                                : _ ("Nodes %u and %u have both been leading for the last %s"),
                             get_id (self, self->record->node), get_id (self, self->record->peer), duration);
   /* Translators: "Nodes 4 and 5 both led for 57 ms", and a cause such as "node 5 recovered" */
   return reason != NULL ? g_strdup_printf (_ ("%s, after %s."), clause, reason) : g_strconcat (clause, ".", NULL);
+}
+
+char *
+elector_warning_format_overlap (ElectorTrace *trace, guint position)
+{
+  const ElectorRecord *record = position != NONE ? elector_trace_get_record (trace, position) : NULL;
+  Violation violation;
+
+  if (record == NULL || !is_violation (record) || record->detail != ELECTOR_PROPERTY_SINGLE_LEADER)
+    return NULL;
+  violation_init (&violation, trace, position);
+  return format_overlap (&violation, NULL);
 }
 
 /* Says who allows the violation. What a program is meant to allow is unknown. */
@@ -674,7 +703,7 @@ format_permission (const Violation *self, const ElectorFinding *finding)
 
   if (sacrifice != NULL)
     return g_strdup_printf (_ ("The option “%s” allows this."), sacrifice->id);
-  if (is_lease_overlap (self) && self->record->b != 0)
+  if (self->property == ELECTOR_PROPERTY_SINGLE_LEADER && self->record->b != 0)
     return elector_excuse_format ((ElectorExcuse) { self->record->b }, self->config);
   if (finding->clock.number != 0)
     return elector_excuse_format_timing (finding->clock, self->config);
@@ -702,7 +731,7 @@ elector_warning_format_allowed (ElectorTrace *trace, ElectorProperty property, c
   violation_init (&violation, trace, position);
   effect = describe_effect (&violation);
   obstacle = format_obstacle (&violation);
-  cause = obstacle == NULL && !is_lease_overlap (&violation) ? find_cause (&violation, effect.actor) : NULL;
+  cause = obstacle == NULL && !is_explained_by_lease (&violation) ? find_cause (&violation, effect.actor) : NULL;
   sentence = is_overlap ? format_overlap (&violation, cause) : NULL;
   sentence = elector_vocabulary_reword (violation.config,
                                         sentence != NULL ? sentence : format_sentence (&violation, cause, &effect));

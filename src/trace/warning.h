@@ -23,3 +23,7 @@ guint elector_warning_find (ElectorTrace *trace, ElectorProperty property, const
 
 /* Like elector_record_format(), but a violation gets its warning before its details. */
 char *elector_trace_format_record (ElectorTrace *trace, guint position);
+
+/* Says for how long the two leaders of the verdict at position have led together. NULL for any other verdict, and if
+ * that took no time. */
+char *elector_warning_format_overlap (ElectorTrace *trace, guint position);

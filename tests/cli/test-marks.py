@@ -95,7 +95,7 @@ class Allowed(command.Case):
         roles = [one['time_us'] for one in records if one['kind'] == 'role' and one['node'] == 2]
         self.assertIn(f'! Nodes 2 and 5 both led for {(roles[-1] - roles[-2]) / 1e6:.2f} s, after the network was '
                       'partitioned.', run(*arguments)[1])
-        self.assertIn('both led for the last ', run(*arguments, '-u', '13s')[1])
+        self.assertIn('have both been leading for the last ', run(*arguments, '-u', '13s')[1])
 
     def test_a_standby_need_not_know_the_holder(self):
         for arguments in (*LOCK, '-u', '90s'), ('-a', 'lease', '-n', '3', '-u', '90s', '-f', '0s partition 3|1,2'):

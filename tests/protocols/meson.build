@@ -112,7 +112,7 @@ run_target('raft-oracle-10000', command: ['env', 'ELECTOR_TEST_RUNS=10000', raft
 lock_sample = [
   'Assumptions.test_behind_a_pipe',
   'Assumptions.test_the_search_prints_them',
-  'Excuses.test_an_overlap_may_last_as_long_as_the_pause',
+  'Excuses.test_a_holder_gets_a_lease_duration_of_its_own_time',
   'Search.test_a_negative_margin_is_found',
 ]
 
@@ -129,6 +129,12 @@ test('locks-sample', python,
   protocol: 'tap',
   suite: 'locks',
   timeout: test_timeout,
+)
+
+# meson compile own-time-1000: the verdict on two holders against an oracle, in 1,000 random runs.
+run_target('own-time-1000',
+  command: ['env', 'ELECTOR_TEST_RUNS=1000', python, files('test-locks.py'), elector_cli,
+            'OwnTime.test_verdicts_agree_with_the_oracle'],
 )
 
 # meson compile lock-styles: 24 generated locks pass fuzz, and fail it with each planted bug.

@@ -4,7 +4,9 @@
 
 The guarantees of a lease and of programs that are based on it, and the fault "clock"."""
 
+import collections
 import json
+import os
 import pathlib
 import random
 import sys
@@ -15,6 +17,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).parent.parent / "cli"))
 
 import command  # noqa: E402
 import lock_styles  # noqa: E402
+import own_time  # noqa: E402
 
 EXAMPLE = pathlib.Path(command.DATA, "listings", "ttl_lock.py").read_text()
 LOCKS = pathlib.Path(__file__).parent / "locks"
@@ -212,11 +215,11 @@ class Excuses(Case):
                 self.assertEqual(status, 1, arguments)
         self.assertGreaterEqual(n_long, 10)
 
-    def test_an_overlap_may_last_as_long_as_the_pause(self):
-        """The holder resumes at 17 s, after 16 s, and never stops."""
+    def test_a_holder_gets_a_lease_duration_of_its_own_time(self):
+        """The wait begins before 1 s. The holder resumes at 17 s, and never stops."""
         path, faults = self.amend("misscount.py"), ("1s pause 2", "17s resume 2")
-        self.assertEqual(self.judge("single-leader", path, *faults, until="33s")["verdict"], "broken")
-        found = self.judge("single-leader", path, *faults, until="33.001s", status=1)
+        self.assertEqual(self.judge("single-leader", path, *faults, until="31s")["verdict"], "broken")
+        found = self.judge("single-leader", path, *faults, until="32.5s", status=1)
         self.assertIn("since 17.00 s", found["why"])
         self.assertIn("since 17.00 s", self.judge("single-leader", path, *faults, until="100s", status=1)["why"])
 
@@ -243,6 +246,99 @@ class Excuses(Case):
         faults = "5s cut 1-2", "6s fire 1 expire"
         self.assertEqual(self.judge("single-leader", self.plant(), *faults)["verdict"], "broken")
         self.play(self.plant(NO_DEADLINE), *faults, status=1)
+
+
+def draw_run(rng):
+    """Returns a lock with its options, the nodes that use no time, whether it is correct, and random faults."""
+    lock, clockless, is_correct = rng.choice((
+        (["lease"], [1], True),
+        (["lease", "--rule=release-on-cancel"], [1], False),
+        ([f"{command.DATA}/listings/lease_lock.py"], [1], True),
+        ([f"{command.DATA}/listings/ttl_lock.py"], [], True),
+        ([str(LOCKS / "overstay.py")], [], False),
+        ([str(LOCKS / "forever.py")], [], False)))
+    faults = ["0s cut 1-3", "0s cut 1-4", "400ms heal", f"{rng.randint(5000, 20_000)}ms cut 1-2"]
+    for _ in range(rng.randint(1, 4)):
+        time, node = rng.randint(500, 30_000), rng.choice((1, 2, 2, 2, 3, 4))
+        length = round(10 ** rng.uniform(2.5, 4.5))
+        faults += rng.choice((
+            [f"{time}ms pause {node}", f"{time + length}ms resume {node}"],
+            [f"{time}ms stall {node} {length // 4}ms every {length // rng.randint(1, 3)}ms"],
+            [f"{time}ms clock {node} {round(100 * 3 ** rng.uniform(-1, 1))}%"],
+            [f"{time}ms cut 1-{max(node, 2)}", f"{time + 10_000 + length}ms restore 1-{max(node, 2)}"],
+            [f"{time}ms cut 1-{max(node, 2)}"]))
+    arguments = ["-a", *lock, "-n", "4", "-u", "60s", f"--seed={rng.randint(1, 999)}", "--no-outlook"]
+    return [*arguments, *(f"--fault={fault}" for fault in faults)], clockless, is_correct
+
+
+class OwnTime(Case):
+    def run_text(self, algorithm, until, *faults, options=(), status):
+        got, output, _ = command.call("run", "-a", str(algorithm), "-n", "3", "-u", until, "--beats", *options,
+                                      *(f"--fault={fault}" for fault in faults))
+        self.assertEqual(got, status, faults)
+        return output.decode()
+
+    def test_verdicts_agree_with_the_oracle(self):
+        rng, seen = random.Random(int(os.environ.get("ELECTOR_TEST_SEED", "1"))), collections.Counter()
+        for _ in range(int(os.environ.get("ELECTOR_TEST_RUNS", "50"))):
+            arguments, clockless, is_correct = draw_run(rng)
+            records = command.parse(command.call("run", "--format=json", *arguments)[1])[1:]
+            expected = own_time.judge(records, 4, 15_000_000, records[-1]["lease_margin_us"], clockless)
+            verdict = next(item["verdict"] for item in records[-1]["properties"] if item["name"] == "single-leader")
+            self.assertEqual(verdict == "broken-promise", expected == "blamed", arguments)
+            self.assertFalse(is_correct and expected == "blamed", arguments)
+            self.assertTrue(expected != "excused" or verdict == "broken", arguments)
+            seen[expected] += 1
+        self.assertGreaterEqual(min(seen[name] for name in ("holds", "excused", "blamed")), 3, seen)
+
+    def test_old_stalls_excuse_nothing(self):
+        for lock, *options in [LOCKS / "overstay.py"], ["lease", "--rule=release-on-cancel"]:
+            self.run_text(lock, "360s", "1s stall 2 50ms every 1s", "300s cut 1-2", options=options, status=1)
+
+    def test_a_stall_does_not_end_an_overlap(self):
+        faults = "5s cut 1-2", "5s stall 2 3s every 5s"
+        for until in "599s", "600s", "601s":
+            text = self.run_text(LOCKS / "forever.py", until, *faults, status=1)
+            self.assertRegex(text, r"have both been leading for the last 57\d")
+            self.assertIn("Split brain: nodes 2 and 3 accept", text)
+
+    def test_a_slow_successor_excuses_nothing(self):
+        self.run_text(LOCKS / "overstay.py", "70s", "30s cut 1-2", "1s clock 3 75%", status=1)
+
+    def test_only_a_clock_that_is_used_counts(self):
+        faults = "1s clock 1 110%", "10s cut 1-2"
+        self.run_text("lease", "40s", *faults, options=["--rule=release-on-cancel"], status=1)
+        for lock in "lease", f"{command.DATA}/listings/lease_lock.py":
+            found = self.judge("single-leader", lock, "1s clock 1 300%", "1s clock 3 200%", "10s cut 1-2")
+            self.assertIn("clock of node 3 ran at 200%", found["why"])
+        found = self.judge("single-leader", self.amend("overstay.py"), "1s clock 1 900%", "10s cut 1-2", until="13s")
+        self.assertIn("clock of node 1 ran at 900%", found["why"])
+
+    def test_the_costliest_fault_is_named(self):
+        for words, pause, rate in ("paused for 9 s", "19s", 90), ("node 2 ran at 40%", "11s", 40):
+            found = self.judge("single-leader", self.amend("overstay.py"), f"1s clock 2 {rate}%", "9s cut 1-2",
+                               "10s pause 2", f"{pause} resume 2", until="28s")
+            self.assertIn(words, found["why"])
+
+
+class Stability(Case):
+    def test_a_holder_that_gives_up_undisturbed(self):
+        path = self.amend("fixed-terms.py")
+        for faults in [], ["1s crash 3"], ["1s stall 1ms every 1s"], ["1s cut 1-3"]:
+            found = self.judge("stability", path, *faults, until="100s")
+            self.assertEqual(found["verdict"], "broken")
+            self.assertIn("gave up the lock", found["why"])
+        self.assertEqual(self.fuzz("-a", path, "-p", "stability", status=1)[0]["property"], "stability")
+
+    def test_correct_locks_are_stable(self):
+        for lock in "lease", self.plant(), self.amend("abdicates.py", "FIXED = True"):
+            self.fuzz("-a", lock, "-p", "stability", "--runs=200", status=0)
+
+    def test_a_search_needs_a_store_and_a_candidate(self):
+        path = self.amend("forever.py")
+        self.assert_refused("fuzz", "-a", path, "-n", "1", words=["no node is a candidate", "3 nodes"])
+        self.assert_refused("fuzz", "-a", path, "--set=stores=5", words=["no node is a candidate", "7 nodes"])
+        self.assert_refused("fuzz", "-a", path, "--set=stores=0", words=["store"])
 
 
 class Assumptions(Case):

@@ -2,6 +2,7 @@
 
 #include "elector-fuzz-view.h"
 
+#include "core/stores.h"
 #include "elector-lab-page.h"
 #include "script/script.h"
 #include "search/guarantees.h"
@@ -129,7 +130,7 @@ run_job (gpointer data, GCancellable *cancellable, ElectorBackgroundJob *job)
   const ElectorProtocol *protocol = self->question.config.protocol;
   g_auto (ElectorEffort) effort = { 0 };
 
-  if (protocol->script != NULL)
+  if (elector_config_check_lock (&self->question.config, &self->error) && protocol->script != NULL)
     self->script = elector_script_new_python (elector_script_get_file_name (protocol->script), protocol->source, NULL,
                                               &self->error);
   if (self->error != NULL)
