@@ -2627,6 +2627,19 @@ N_("Only a leader checks its quorum.")
 N_("Starts or restarts the election timer.")
 /* Translators: random-timeout of the listing raft_election */
 N_("The timeout is drawn at random each time, which makes split votes rare and resolves them quickly.")
+/* Translators: kept-timeout of the listing raft_election */
+N_("As in etcd, the timeout is random, but stays the same until the term or role changes. Followers that"
+   " have drawn long timeouts therefore tolerate every short stall of their leader.")
+/* Translators: timeout-drawn of the listing raft_election */
+N_("Further restarts of the timer use the same timeout.")
+/* Translators: term-redraws of the listing raft_election */
+N_("A new term gets a new timeout, so that a split vote does not repeat.")
+/* Translators: if-role-changes of the listing raft_election */
+N_("Was this node a candidate or the leader?")
+/* Translators: role-redraws of the listing raft_election */
+N_("A node that returns to the follower role draws a new timeout.")
+/* Translators: first-redraw of the listing raft_election */
+N_("The node has not drawn a timeout yet.")
 /* Translators: equal-timeout of the listing raft_election */
 N_("This is a deliberate bug: nodes that start waiting together become candidates together, again and "
    "again.")

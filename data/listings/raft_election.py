@@ -15,6 +15,7 @@ class Node:                                           #: class
     def become_candidate(self):                       #: def-become-candidate -leader-stickiness
     #+leader-stickiness def become_candidate(self, forced=False):  #: def-become-candidate-forced
         self.disk.term += 1                           #: start-election
+        #+keeps-timeout self.redraw = True            #: term-redraws
         self.disk.voted_for = self.id                 #: vote-for-itself
         self.leader, self.candidate = None, True      #: become-candidate
         self.votes = {self.id}                        #: own-vote
@@ -89,11 +90,14 @@ class Node:                                           #: class
         if term > self.disk.term:                     #: if-higher-term
             self.disk.term = term                     #: higher-term
             self.disk.voted_for = None                #: new-vote
+            #+keeps-timeout self.redraw = True        #: term-redraws
             self.become_follower(None)                #: observe-follows
             #+pre-vote|leader-stickiness self.lease = False  #: term-ends-lease
             #+pre-vote|leader-stickiness self.cancel(self.end_lease)  #: term-cancels-lease
 
     def become_follower(self, leader):                #: def-become-follower
+        #+keeps-timeout if self.candidate or self.leader == self.id:  #: if-role-changes
+            #+keeps-timeout self.redraw = True        #: role-redraws
         if self.leader == self.id:                    #: if-deposed
             self.reset_election_timer()               #: deposed-waits
         self.leader, self.candidate = leader, False   #: follower-state
@@ -105,9 +109,14 @@ class Node:                                           #: class
         #+check-quorum self.cancel(self.check_quorum)  #: stop-quorum
 
     def reset_election_timer(self):                   #: def-reset-election-timer
-        self.after(ELECTION_TIMEOUT,                  #: random-timeout -equal-timeouts
-                   self.election_timeout,             #: random-timeout -equal-timeouts
-                   routine=True)                      #: random-timeout -equal-timeouts
+        self.after(ELECTION_TIMEOUT,                  #: random-timeout -equal-timeouts -keeps-timeout
+                   self.election_timeout,             #: random-timeout -equal-timeouts -keeps-timeout
+                   routine=True)                      #: random-timeout -equal-timeouts -keeps-timeout
+        #+keeps-timeout self.after_same(ELECTION_TIMEOUT,  #: kept-timeout -equal-timeouts
+                        #+keeps-timeout self.election_timeout,  #: kept-timeout -equal-timeouts
+                        #+keeps-timeout redraw=self.redraw,  #: kept-timeout -equal-timeouts
+                        #+keeps-timeout routine=True)  #: kept-timeout -equal-timeouts
+        #+keeps-timeout self.redraw = False           #: timeout-drawn
         #+equal-timeouts self.after(min(ELECTION_TIMEOUT),  # a bug  #: equal-timeout
                    #+equal-timeouts self.election_timeout,  #: equal-timeout
                    #+equal-timeouts routine=True)     #: equal-timeout
@@ -355,6 +364,7 @@ class Node:                                           #: class
         #+log-repair self.next_index = {}             #: no-next
         #+pre-vote|leader-stickiness self.lease = False  #: first-lease
         #+majority-of-live-nodes self.live = set()    #: first-live
+        #+keeps-timeout self.redraw = True            #: first-redraw
         if self.disk.term is None:                    #: if-first-boot
             self.disk.term, self.disk.log = 0, []     #: first-disk
 
@@ -397,6 +407,7 @@ BASED_ON = "raft"                                     #: based-on
 #+ignores-log BASED_ON += " ignores-log"              #: based-on-option
 #+counts-rejections BASED_ON += " counts-rejections"  #: based-on-option
 #+commits-old-terms BASED_ON += " commits-old-terms"  #: based-on-option
+#+keeps-timeout BASED_ON += " keeps-timeout"          #: based-on-option
 HEARTBEAT = 0.1  # time between heartbeats            #: heartbeat-interval
 ELECTION_TIMEOUT = 0.6, 1.2  # wait for a leader      #: election-timeout
 

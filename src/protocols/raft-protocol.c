@@ -137,6 +137,11 @@ static const ElectorRule rules[RAFT_N_RULES] = {
     N_("A leader commits entries of earlier terms only together with one of its own."),
     N_("Breaks: every later leader has all committed entries"), .implies = 1u << RAFT_RULE_LOG_REPAIR,
     .title = N_("No commit restriction"), .kind = ELECTOR_RULE_KIND_BUG },
+  [RAFT_RULE_KEEPS_TIMEOUT] = { "keeps-timeout",
+    N_("a node draws a new election timeout only when its term or role changes, as in etcd"),
+    N_("A node draws a new election timeout each time it restarts the timer."),
+    N_("Adds: repeated short stalls depose fewer leaders"),
+    .title = N_("Timeout kept within a term"), .kind = ELECTOR_RULE_KIND_FEATURE },
 };
 
 /* A heartbeat has to come before the shortest timeout runs out, and a question and its answer have to fit into what

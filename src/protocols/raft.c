@@ -24,6 +24,21 @@ repairs_log (const ElectorInput *input)
   return (input->config->rules & RAFT_REPAIR_RULES) != 0;
 }
 
+/* With keeps-timeout, the timeout is the generator's next number, which stays there until the term or role changes.
+ * etcd draws in raft.reset(), which runs when a node becomes follower, candidate or leader, but not
+ * pre-candidate. */
+static ElectorTime
+keep_timeout (RaftState *self, ElectorRange range)
+{
+  ElectorRng copy;
+
+  if (!self->has_drawn)
+    elector_rng_next (&self->rng);
+  self->has_drawn = TRUE;
+  copy = self->rng;
+  return elector_rng_range (&copy, range);
+}
+
 static void
 start_timer (RaftState *self, const ElectorInput *input, ElectorEffects *effects, RaftTimer timer)
 {
@@ -34,7 +49,10 @@ start_timer (RaftState *self, const ElectorInput *input, ElectorEffects *effects
     range.low = range.high * (input->config->n_nodes - input->node + 1);
   if (timer != RAFT_TIMER_ELECTION || elector_input_has_rule (input, RAFT_RULE_EQUAL_TIMEOUTS))
     range.high = range.low;
-  elector_effects_set_timer (effects, timer, elector_rng_range (&self->rng, range));
+  if (range.high > range.low && elector_input_has_rule (input, RAFT_RULE_KEEPS_TIMEOUT))
+    elector_effects_set_timer (effects, timer, keep_timeout (self, range));
+  else
+    elector_effects_set_timer (effects, timer, elector_rng_range (&self->rng, range));
 }
 
 static void
@@ -147,7 +165,10 @@ become_follower (RaftState *self, const ElectorInput *input, ElectorEffects *eff
   elector_effects_stop_timer (effects, RAFT_TIMER_TRANSFER);
   set_successor (self, effects, ELECTOR_NO_NODE);
   if (self->role != ELECTOR_ROLE_FOLLOWER)
-    forget_answers (self, input);
+    {
+      forget_answers (self, input);
+      self->has_drawn = FALSE;
+    }
   self->first = 0; /* what only a leader needs does not tell followers apart */
   if (!repairs_log (input))
     self->commit = 0;
@@ -164,6 +185,7 @@ adopt_term (RaftState *self, const ElectorInput *input, ElectorEffects *effects)
   STEP (HIGHER_TERM, input->message.from, input->message.values[RAFT_TERM], self->term);
   self->term = input->message.values[RAFT_TERM];
   self->vote = ELECTOR_NO_NODE;
+  self->has_drawn = FALSE;
   elector_effects_term (effects, self->term);
   become_follower (self, input, effects, ELECTOR_NO_NODE);
   if (self->lease)
@@ -274,6 +296,7 @@ start_election (RaftState *self, const ElectorInput *input, ElectorEffects *effe
 {
   STEP (START_ELECTION, self->term + 1, input->node, 0);
   self->term++;
+  self->has_drawn = FALSE;
   elector_effects_term (effects, self->term);
   self->vote = ELECTOR_NO_NODE;
   elector_effects_role (effects, &self->role, ELECTOR_ROLE_CANDIDATE);

@@ -98,6 +98,7 @@ typedef enum
   RAFT_RULE_IGNORES_LOG,
   RAFT_RULE_COUNTS_REJECTIONS,
   RAFT_RULE_COMMITS_OLD_TERMS,
+  RAFT_RULE_KEEPS_TIMEOUT,
   RAFT_N_RULES
 } RaftRule;
 
@@ -208,7 +209,8 @@ typedef struct
   RaftRuns runs;      /* log-repair: the terms of the entries */
   ElectorNodeId vote; /* for whom it voted in this term, or 0; the last that survives a crash */
   guint8 role;        /* ElectorRole */
-  guint8 lease;       /* it has heard a leader less than the shortest election timeout ago */
+  guint8 lease : 1;   /* it has heard a leader less than the shortest election timeout ago */
+  guint8 has_drawn : 1; /* keeps-timeout: it has drawn an election timeout since its term or role last changed */
   ElectorNodeId leader; /* whom it believes to lead this term, or 0 */
   ElectorNodeId successor; /* leader: to whom it is handing over, or 0 */
   guint32 first;  /* leader: where its own entries begin */

@@ -155,6 +155,7 @@ read_timer (ElectorReply *self, json_t *object, GError **error)
 {
   json_t *seconds = elector_wire_get (object, "seconds");
   ElectorReplyTimer timer = { .cancels = seconds == NULL, .times = 1 };
+  const char *draw = json_string_value (elector_wire_get (object, "draw"));
 
   if (!read_name (object, &timer.name, error) || !read_line (object, &timer.line, error)
       || !require (object, "seconds", error) || !elector_wire_get_boolean (object, "routine", &timer.is_routine, error)
@@ -164,6 +165,10 @@ read_timer (ElectorReply *self, json_t *object, GError **error)
     return FALSE;
   if (timer.times == 0)
     return elector_wire_refuse ("times", _ ("a positive integer"), error);
+  if (g_strcmp0 (draw, "same") == 0)
+    timer.draw = ELECTOR_DRAW_SAME;
+  else if (g_strcmp0 (draw, "new") == 0)
+    timer.draw = ELECTOR_DRAW_NEW;
   g_array_append_val (self->timers, timer);
   return TRUE;
 }

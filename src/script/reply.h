@@ -32,10 +32,19 @@ typedef struct
   json_t *payload; /* or NULL */
 } ElectorReplySend;
 
+/* How a timer gets its random number from the node's generator. */
+typedef enum
+{
+  ELECTOR_DRAW_ONCE, /* It takes the next number. */
+  ELECTOR_DRAW_SAME, /* It leaves that number in the generator, so that a later timer can use it again. */
+  ELECTOR_DRAW_NEW,  /* Likewise, after it has dropped one number. */
+} ElectorDraw;
+
 typedef struct
 {
   const char *name;
   guint32 line;
+  ElectorDraw draw;
   gboolean cancels;
   gboolean is_routine;
   ElectorRange duration;

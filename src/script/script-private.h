@@ -75,8 +75,10 @@ typedef struct
   guint64 clock;
 } ElectorScriptKey;
 
-/* A step that has been asked. A SET_TIMER effect has its range in a and b, its factor in c, and the number of its
- * values in peer.
+#define ELECTOR_SCRIPT_DRAW_SHIFT 16
+
+/* A step that has been asked. A SET_TIMER effect has its range in a and b, and the number of its values in peer. c has
+ * its factor and, from the bit ELECTOR_SCRIPT_DRAW_SHIFT on, its ElectorDraw.
  *
  * If a step uses the seed or the clock, the key without them leads to a transition that only says so. */
 typedef struct

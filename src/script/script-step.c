@@ -360,12 +360,18 @@ static void
 draw_duration (const ElectorConfig *config, ElectorRng *rng, ElectorRecord *effect, ElectorEffects *effects)
 {
   ElectorRange range = { effect->a, effect->b };
+  ElectorDraw draw = (ElectorDraw) (effect->c >> ELECTOR_SCRIPT_DRAW_SHIFT);
+  guint32 factor = effect->c & ((1U << ELECTOR_SCRIPT_DRAW_SHIFT) - 1);
   ElectorTime duration = 0;
+  ElectorRng before;
 
+  if (draw == ELECTOR_DRAW_NEW && range.high > range.low)
+    elector_rng_next (rng);
+  before = *rng;
   if (config->time_unit != 0)
     {
       range = elector_script_count_rounds (config, range);
-      if (range.high * effect->c > ELECTOR_SCRIPT_ROUNDS_MAX)
+      if (range.high * factor > ELECTOR_SCRIPT_ROUNDS_MAX)
         elector_effects_fail (effects, _ ("a lockstep search cannot follow a timer of more than %d rounds"),
                               ELECTOR_SCRIPT_ROUNDS_MAX);
       else if (range.high > range.low && elector_script_count_draws (config) % (range.high - range.low + 1) != 0)
@@ -376,7 +382,9 @@ draw_duration (const ElectorConfig *config, ElectorRng *rng, ElectorRecord *effe
         range.low + (range.high - range.low) * (ElectorTime) elector_rng_below (rng, effect->peer) / (effect->peer - 1);
   else
     duration = elector_rng_range (rng, range);
-  effect->a = (guint32) MIN (duration * effect->c, ELECTOR_MAX_DURATION);
+  if (draw != ELECTOR_DRAW_ONCE)
+    *rng = before;
+  effect->a = (guint32) MIN (duration * factor, ELECTOR_MAX_DURATION);
   effect->b = effect->c = effect->peer = 0;
 }
 

@@ -174,7 +174,7 @@ add_timer (Builder *self, const ElectorReplyTimer *timer, GError **error)
                                 (guint) number);
   effect->a = (guint32) timer->duration.low;
   effect->b = (guint32) timer->duration.high;
-  effect->c = timer->cancels ? 0 : timer->times;
+  effect->c = timer->cancels ? 0 : timer->times | (guint32) timer->draw << ELECTOR_SCRIPT_DRAW_SHIFT;
   effect->peer = timer->cancels ? 0 : (ElectorNodeId) timer->n_values;
   effect->code = timer->is_routine && !timer->cancels ? ELECTOR_RECORD_ROUTINE : 0;
   return TRUE;

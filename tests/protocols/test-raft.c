@@ -609,6 +609,52 @@ test_refusal_resets_timer (void)
         "VOTE-REPLY>1 4\n");
 }
 
+/* Returns whether an input restarts the election timer with another timeout than *timeout, which it updates. */
+static gboolean
+redraws (Subject *self, ElectorInput input, guint32 *timeout)
+{
+  guint32 before = *timeout;
+  guint n_starts = 0;
+
+  input.node = ME;
+  input.config = &self->config;
+  self->effects.length = 0;
+  elector_raft_step (self->state, &input, &self->effects);
+  for (guint i = 0; i < self->effects.length; i++)
+    if (self->effects.items[i].kind == ELECTOR_RECORD_SET_TIMER && self->effects.items[i].detail == RAFT_TIMER_ELECTION)
+      {
+        *timeout = self->effects.items[i].a;
+        n_starts++;
+      }
+  g_assert_cmpuint (n_starts, >, 0);
+  return *timeout != before;
+}
+
+/* The cases are those in which etcd's raft.reset() runs, or does not. Without the option, every restart draws. */
+static void
+test_keeps_timeout (void)
+{
+  for (guint keeps = FALSE; keeps <= TRUE; keeps++)
+    {
+      g_autoptr (Subject) self = subject_new (keeps << RAFT_RULE_KEEPS_TIMEOUT | 1u << RAFT_RULE_PRE_VOTE);
+      guint32 last = 0;
+
+      g_assert_true (redraws (self, (ElectorInput) { .kind = ELECTOR_INPUT_BOOT }, &last));
+      g_assert_cmpint (redraws (self, vote (2, 4, 6, 3), &last), ==, !keeps);
+      g_assert_cmpint (redraws (self, message (RAFT_APPEND, 2, 4, 7, 4, 0), &last), ==, !keeps);
+      g_assert_cmpint (redraws (self, message (RAFT_APPEND, 2, 4, 7, 4, 0), &last), ==, !keeps);
+
+      /* It becomes a pre-candidate, and a follower again. */
+      g_assert_cmpint (redraws (self, timeout (RAFT_TIMER_ELECTION), &last), ==, !keeps);
+      g_assert_true (redraws (self, message (RAFT_APPEND, 2, 4, 7, 4, 0), &last));
+
+      /* It joins term 5, and starts term 6. */
+      g_assert_true (redraws (self, message (RAFT_APPEND, 1, 5, 8, 5, 0), &last));
+      g_assert_cmpint (redraws (self, message (RAFT_APPEND, 1, 5, 8, 5, 0), &last), ==, !keeps);
+      g_assert_true (redraws (self, message (RAFT_TIMEOUT_NOW, 1, 5, 0, 0, 0), &last));
+    }
+}
+
 static void
 test_equal_timeouts (void)
 {
@@ -1019,6 +1065,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/raft/load-plain", test_load_plain);
   g_test_add_func ("/raft/repair-follower", test_repair_follower);
   g_test_add_func ("/raft/repair-leader", test_repair_leader);
+  g_test_add_func ("/raft/keeps-timeout", test_keeps_timeout);
   g_test_add_func ("/raft/commits-old-terms", test_commits_old_terms);
   g_test_add_func ("/raft/snapshot-follower", test_snapshot_follower);
   g_test_add_func ("/raft/snapshot-leader", test_snapshot_leader);

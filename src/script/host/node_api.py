@@ -96,7 +96,7 @@ class Step:
                         'in place of a loop.')
 
     def set_timer(self, name: str, seconds: list[float] | None, routine: bool, times: int = 1,
-                  n_values: int = 0) -> None:
+                  n_values: int = 0, draw: str | None = None) -> None:
         timer = {'name': name, 'seconds': seconds, 'line': self.calling_line()}
         if routine:
             timer['routine'] = True
@@ -104,6 +104,8 @@ class Step:
             timer['times'] = times
         if n_values != 0:
             timer['values'] = n_values
+        if draw is not None:
+            timer['draw'] = draw
         self.timers.append(timer)
         if len(self.timers) > _TIMER_CALLS_MAX:
             # Only the last call for each timer has an effect.
@@ -262,6 +264,14 @@ class NodeApi:
         call = _step.encode_call(self, name, arguments, keywords)
         _step.set_timer(name if call is None else _step.slots.assign(name, call), bounds, routine, times, n_values)
         return method if call is None else (method, arguments, keywords)
+
+    def after_same(self, seconds: Any, method: Any, *, redraw: bool = False, routine: bool = False) -> Any:
+        """Like after(), but repeats the random number of the previous call unless redraw is true."""
+        bounds = _to_range(seconds)
+        name = _step.find_method(self, method, 'after')
+        _step.encode_call(self, name, (), {})
+        _step.set_timer(name, bounds, routine, draw='new' if redraw else 'same')
+        return method
 
     def cancel(self, method: Any, *arguments: Any, **keywords: Any) -> None:
         method, arguments, keywords = _unpack(method, arguments, keywords)

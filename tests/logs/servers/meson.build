@@ -29,6 +29,13 @@ run_target('real-etcd-stalls',
   env: cli_env,
 )
 
+test('etcd-stalls', python,
+  args: ['-B', files('stalls.py'), elector_cli, '--recorded'],
+  env: run_env,
+  suite: ['diagnosis', 'unsanitized'],
+  timeout: test_timeout,
+)
+
 test('cut-logs-oracle', python,
   args: ['-B', files('test-cut-logs.py')],
   env: test_env,

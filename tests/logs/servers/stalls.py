@@ -2,11 +2,14 @@
 """Compares the leader changes per stall of a real etcd with the preset's: stalls.py ELECTOR_CLI [SECONDS]
 
 Each of three members is stopped with SIGSTOP as the fault "stall" pauses a node: for a fixed time, with exponential
-gaps. One cluster runs for each duration, on 127.0.0.1. Fails if the two rates differ by more than a factor of two,
-except for a duration within the range of the election timeout; docs/algorithms.md explains that difference."""
+gaps. One cluster runs for each duration, on 127.0.0.1. Fails if the two rates differ by more than a factor of two.
+With --recorded in place of SECONDS, no etcd runs, and the preset is compared with the figures in RECORDED."""
 
 import json
+import math
+import os
 import random
+import re
 import signal
 import socket
 import subprocess
@@ -20,14 +23,13 @@ from pathlib import Path
 from cluster import MEMBERS
 from systems.etcd import command, version
 
-DURATIONS = (0.7, 1.3, 2.5)
-SHORTEST_TIMEOUT, LONGEST_TIMEOUT = 1, 2
+# For each duration of a stall, the numbers of leader changes and of stalls in 15 minutes of etcd 3.4.23.
+RECORDED = {0.7: (0, 265), 1.3: (12, 269), 2.5: (56, 263)}
+DURATIONS = tuple(RECORDED)
 INTERVAL = 10
 WARM_UP = 10
-SIMULATED_SECONDS = 3600
-
-# Rates below this are too few changes to compare.
-MIN_RATE = 0.02
+SECONDS = 900
+SEEDS = range(1, 21)
 
 
 def find_free_ports(count):
@@ -75,39 +77,53 @@ def measure_etcd(duration, seconds, ports):
         return count_elections(folder) - before, sum(count.result() for count in counts)
 
 
-def measure_preset(cli, duration):
-    """Likewise, with the settings of the scenario "etcd"."""
+def measure_preset(cli, duration, seconds):
+    """Likewise, with the settings of the scenario "etcd", in one run for each seed. The runs are as long as etcd's,
+    because changes become rarer once the followers have drawn long timeouts."""
     def run(*options):
-        return subprocess.Popen([cli, "run", "--format=json", "--no-outlook", *options], stdout=subprocess.PIPE)
+        return subprocess.check_output([cli, "run", "--no-outlook", *options], encoding="utf-8",
+                                       env={**os.environ, "LC_ALL": "C.UTF-8", "LANGUAGE": ""})
 
-    with run("etcd", "--until=0s") as process:
-        preset = json.loads(process.stdout.readlines()[0])
-    changes = stalls = 0
-    with run("--algorithm=raft", f"--nodes={len(MEMBERS)}", f"--until={SIMULATED_SECONDS}s", f"--since={WARM_UP}s",
-             "--set=delay=2ms..4ms", f"--fault={WARM_UP}s stall {duration}s every {INTERVAL}s",
-             *(f"--rule={rule}" for rule in preset["rules"]),
-             *(f"--set={name}={value}" for name, value in preset["parameters"].items())) as process:
-        for record in map(json.loads, process.stdout):
-            changes += record["kind"] == "role" and record["role"] == "leader"
-            stalls += record["kind"] == "pause"
-    return changes, stalls
+    preset = json.loads(run("etcd", "--format=json", "--until=0s").splitlines()[0])
+    text = "".join(run("--algorithm=raft", f"--nodes={len(MEMBERS)}", f"--seed={seed}", "--set=delay=2ms..4ms",
+                       f"--until={WARM_UP + seconds}s", f"--since={WARM_UP}s",
+                       f"--fault={WARM_UP}s stall {duration}s every {INTERVAL}s",
+                       *(f"--rule={rule}" for rule in preset["rules"]),
+                       *(f"--set={name}={value}" for name, value in preset["parameters"].items())) for seed in SEEDS)
+    changes = re.findall(r"^Leaders elected: (\d+)$", text, re.MULTILINE)
+    assert len(changes) == len(SEEDS)
+    return sum(map(int, changes)), text.count(" stalls.\n")
 
 
-def main():
-    seconds = int(sys.argv[2]) if len(sys.argv) > 2 else 900
+def agree(real, preset):
+    """Whether the preset's rate is within a factor of two of etcd's. etcd's changes are few and from one run, so their
+    number counts as uncertain by its square root."""
+    (changes, stalls), rate = real, preset[0] / preset[1]
+    error = math.sqrt(max(changes, 1))
+    return (changes - error) / 2 <= rate * stalls <= 2 * (changes + error)
+
+
+def measure_all(seconds):
+    """Returns what RECORDED has, from a real etcd."""
     size = 2 * len(MEMBERS)
     ports = find_free_ports(size * len(DURATIONS))
     with ThreadPoolExecutor(len(DURATIONS)) as pool:
-        results = [pool.submit(measure_etcd, duration, seconds, ports[i * size:(i + 1) * size])
-                   for i, duration in enumerate(DURATIONS)]
-    print(f"Leader changes per stall, with {version()}")
+        results = {duration: pool.submit(measure_etcd, duration, seconds, ports[i * size:(i + 1) * size])
+                   for i, duration in enumerate(DURATIONS)}
+    return {duration: result.result() for duration, result in results.items()}
+
+
+def main():
+    is_recorded = sys.argv[2:] == ["--recorded"]
+    seconds = SECONDS if is_recorded or len(sys.argv) < 3 else int(sys.argv[2])
+    rows = RECORDED if is_recorded else measure_all(seconds)
+    print(f"Leader changes per stall, with {'the recorded etcd' if is_recorded else version()}")
     agrees = True
-    for duration, result in zip(DURATIONS, results):
-        rates = []
-        for name, (changes, stalls) in ("etcd", result.result()), ("preset", measure_preset(sys.argv[1], duration)):
+    for duration, real in rows.items():
+        preset = measure_preset(sys.argv[1], duration, seconds)
+        for name, (changes, stalls) in ("etcd", real), ("preset", preset):
             print(f"{duration} s  {name:6}  {changes / stalls:.3f}  ({changes} of {stalls})", flush=True)
-            rates.append(max(changes / stalls, MIN_RATE))
-        agrees &= max(rates) <= 2 * min(rates) or SHORTEST_TIMEOUT <= duration <= LONGEST_TIMEOUT
+        agrees &= agree(real, preset)
     return 0 if agrees else 1
 
 
