@@ -18,7 +18,7 @@ PREFIX = '/org/elector/Elector/docs'
 
 # Pages about building, changing and measuring Elector itself.
 FOR_CONTRIBUTORS = {
-    'architecture.md', 'contributing.md', 'install.md', 'performance.md', 'writing-an-algorithm.md',
+    'architecture.md', 'comparisons.md', 'contributing.md', 'install.md', 'performance.md', 'writing-an-algorithm.md',
 }
 
 
