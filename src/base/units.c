@@ -21,6 +21,8 @@ elector_split_word (char *text)
   return g_strstrip (rest);
 }
 
+#define WEEK (7 * 24 * ELECTOR_HOUR)
+
 typedef struct
 {
   const char *name;
@@ -45,6 +47,13 @@ static const Unit units[] = {
   { "mins", 60 * ELECTOR_SEC },
   { "minute", 60 * ELECTOR_SEC },
   { "minutes", 60 * ELECTOR_SEC },
+  { "h", ELECTOR_HOUR },
+  { "hour", ELECTOR_HOUR },
+  { "hours", ELECTOR_HOUR },
+  { "d", 24 * ELECTOR_HOUR },
+  { "day", 24 * ELECTOR_HOUR },
+  { "days", 24 * ELECTOR_HOUR },
+  { "week", WEEK },
 };
 
 static const Unit *
@@ -96,12 +105,11 @@ make_whole (double product, gint64 most)
 {
   gint64 whole = product <= (double) most ? (gint64) (product + 0.5) : -1;
 
-  return ABS (product - (double) whole) < 1e-5 ? whole : -1;
+  return ABS (product - (double) whole) < MAX (1e-5, product * 1e-15) ? whole : -1;
 }
 
-/* Reads "150ms", "1.5 s", "2min". 0 .. 1 hour, in whole microseconds; the unit may be left out only for 0. */
-gboolean
-elector_parse_duration (const char *text, ElectorTime *duration, GError **error)
+static gboolean
+parse_time (const char *text, gboolean is_interval, ElectorTime *duration, GError **error)
 {
   g_autofree char *copy = elector_spelling_normalize (text);
   const Unit *unit = NULL;
@@ -116,11 +124,27 @@ elector_parse_duration (const char *text, ElectorTime *duration, GError **error)
   if (unit == NULL)
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
                            _("“%s” is not a duration: write a number with its unit, like “150ms” or “2s”"), copy);
-  *duration = make_whole (number * (double) unit->usec, ELECTOR_MAX_DURATION);
+  *duration = make_whole (number * (double) unit->usec, is_interval ? WEEK : ELECTOR_MAX_DURATION);
   if (*duration < 0)
     return elector_refuse (error, ELECTOR_ERROR_RANGE,
-                           _("“%s” is out of range: durations are whole microseconds, up to one hour"), copy);
+                           is_interval ? _("“%s” is out of range: intervals are whole microseconds, up to one week")
+                                       : _("“%s” is out of range: durations are whole microseconds, up to one hour"),
+                           copy);
   return TRUE;
+}
+
+/* Reads "150ms", "1.5 s", "2min". 0 .. 1 hour, in whole microseconds; the unit may be left out only for 0. */
+gboolean
+elector_parse_duration (const char *text, ElectorTime *duration, GError **error)
+{
+  return parse_time (text, FALSE, duration, error);
+}
+
+/* Likewise up to one week, for the time between two events that may be further apart than a run is long: "2h". */
+gboolean
+elector_parse_interval (const char *text, ElectorTime *interval, GError **error)
+{
+  return parse_time (text, TRUE, interval, error);
 }
 
 /* Returns a copy of text in which the decimal mark of the locale is a point. */
@@ -249,6 +273,20 @@ elector_format_duration (ElectorTime duration)
 
   g_ascii_formatd (number, sizeof number, "%.15g", (double) duration / (double) unit->usec);
   return g_strconcat (number, unit->name, NULL);
+}
+
+/* Like elector_format_duration(), but beyond one hour in hours or minutes if that is exact: "24h", "1.5h", "100min". */
+char *
+elector_format_interval (ElectorTime interval)
+{
+  gboolean is_hours = interval % (ELECTOR_HOUR / 10) == 0;
+  char number[G_ASCII_DTOSTR_BUF_SIZE];
+
+  if (interval <= ELECTOR_HOUR || interval % (60 * ELECTOR_SEC) != 0)
+    return elector_format_duration (interval);
+  g_ascii_formatd (number, sizeof number, "%.15g",
+                   (double) interval / (double) (is_hours ? ELECTOR_HOUR : 60 * ELECTOR_SEC));
+  return g_strconcat (number, is_hours ? "h" : "min", NULL);
 }
 
 char *

@@ -7,6 +7,7 @@
 #include "base/units.h"
 #include "core/clock.h"
 #include "core/node-text.h"
+#include "core/sites.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -254,12 +255,12 @@ parse_stalls (ElectorFault *self, const char *text, const ElectorConfig *config,
     return FALSE;
   if (n_parts < 5)
     return TRUE;
-  if (!elector_parse_duration (parts[2], &duration, error) || !elector_parse_duration (parts[3], &interval, error))
+  if (!elector_parse_duration (parts[2], &duration, error) || !elector_parse_interval (parts[3], &interval, error))
     return FALSE;
   if (duration < ELECTOR_MSEC || interval <= duration)
     return elector_refuse (error, ELECTOR_ERROR_RANGE,
                            _("a stall must last at least one millisecond, and be shorter than its interval"));
-  self->stalls = (ElectorStalls) { (guint32) duration, (guint32) interval };
+  self->stalls = (ElectorStalls) { duration, interval };
   return TRUE;
 }
 
@@ -342,14 +343,15 @@ elector_fault_parse (ElectorFault *fault, const char *text, const ElectorConfig 
 {
   g_autofree char *word = g_strstrip (g_strdup (text));
   char *rest = elector_split_word (word);
+  g_autofree char *operand = g_strdup (rest); /* Parsing splits rest. */
   ElectorTime time = fault->time;
 
   memset (fault, 0, sizeof *fault);
   fault->time = time;
   fault->kind = find_kind (word, rest);
-  if (fault->kind != ELECTOR_N_FAULTS)
-    return parse_operand (fault, rest, config, error);
-  return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("“%s” is not a known fault; try “crash 5”"), word);
+  if (fault->kind == ELECTOR_N_FAULTS)
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("“%s” is not a known fault; try “crash 5”"), word);
+  return parse_operand (fault, rest, config, error) || elector_config_blame_site (config, operand, error);
 }
 
 /* Reads "2s crash 5" or "2s #118 crash 5", after 118 events. Errors: ELECTOR_ERROR. */
@@ -415,7 +417,7 @@ static char *
 format_stalls (const ElectorFault *self, const ElectorConfig *config)
 {
   g_autofree char *duration = elector_format_duration (self->stalls.duration);
-  g_autofree char *interval = elector_format_duration (self->stalls.interval);
+  g_autofree char *interval = elector_format_interval (self->stalls.interval);
   g_autofree char *value = self->stalls.duration > 0 ? g_strconcat (duration, " every ", interval, NULL) : g_strdup ("off");
 
   if (self->node == ELECTOR_NO_NODE)

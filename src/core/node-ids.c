@@ -167,7 +167,7 @@ elector_config_parse_node (const ElectorConfig *self, const char *text, ElectorN
   guint64 id = 0;
 
   if (!elector_parse_number (text, 0, G_MAXUINT32, &id, error))
-    return FALSE;
+    return elector_config_blame_site (self, text, error);
   *node = elector_config_find_id (self, id);
   if (*node != ELECTOR_NO_NODE)
     return TRUE;

@@ -7,6 +7,7 @@
 #include "core/client.h"
 #include "core/judge.h"
 #include "core/node-text.h"
+#include "core/stalls.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -183,6 +184,9 @@ append_value (GString *text, const char *name, gconstpointer data)
     value = g_strdup (_(protocol->name));
   else if (record->kind == ELECTOR_RECORD_STEP && elector_text_has_node (protocol->steps[record->code].reason, *name))
     value = g_strdup_printf ("%u", elector_config_get_id (config, numbers[CLAMP (*name - 'a', 0, 2)]));
+  else if (record->kind == ELECTOR_RECORD_STALL && *name == 'b')
+    value = elector_localize_decimals (
+      elector_format_interval (elector_stalls_unpack (record->a, record->b, record->c).interval));
   else
     elector_append_number (text, numbers[CLAMP (*name - 'a', 0, 2)], name + 1);
   if (value != NULL)

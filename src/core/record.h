@@ -70,7 +70,8 @@
   RECORD (NEXT_INDEX, "next-index") /* node, which leads, will send entry a to peer next */ \
   RECORD (EXTRA, "extra")          /* like CONTENT, which it follows; a, b, c: the message's extra values */ \
   RECORD (CLOCK, "clock")          /* node's clock runs at a millionths of the right rate */ \
-  RECORD (STALL, "stall")          /* node, or each if it is 0, stalls for a microseconds every b; 0: no more */
+  RECORD (STALL, "stall")          /* node, or each if it is 0, stalls for a microseconds every b + c * 2^32; */ \
+                                   /* 0: no more */
 
 typedef enum
 {

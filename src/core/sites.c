@@ -10,6 +10,9 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+/* Up to so many nodes of a site are named in an error. */
+#define MAX_NAMED 12
+
 static const char *
 get_name (const ElectorSites *self, guint site)
 {
@@ -143,6 +146,42 @@ elector_config_parse_sites (ElectorConfig *self, const char *text, GError **erro
     }
   elector_config_set_sites (self, sites);
   return TRUE;
+}
+
+/* Whether a text has a name as whole words, in any case. A name that is a number is taken for a node. */
+static gboolean
+has_name (const char *text, const char *name)
+{
+  g_autofree char *escaped = g_regex_escape_string (name, -1);
+  g_autofree char *pattern = g_strdup_printf ("(?<![\\pL\\pN])%s(?![\\pL\\pN])", escaped);
+
+  return name[strspn (name, "0123456789")] != '\0' && g_utf8_validate (text, -1, NULL)
+         && g_regex_match_simple (pattern, text, G_REGEX_CASELESS, 0);
+}
+
+gboolean
+elector_config_blame_site (const ElectorConfig *self, const char *text, GError **error)
+{
+  const char *name = "";
+  g_autofree char *list = NULL;
+  ElectorNodeSet members = { 0 };
+
+  /* "East" is a part of "East 2", so the longest name counts. */
+  for (guint site = 1; error != NULL && site <= elector_config_count_sites (self); site++)
+    if (strlen (elector_config_name_site (self, site)) > strlen (name)
+        && has_name (text, elector_config_name_site (self, site)))
+      {
+        name = elector_config_name_site (self, site);
+        members = elector_config_list_site (self, site);
+      }
+  if (members.n == 0)
+    return FALSE;
+  list = elector_node_set_format (&members, self, MAX_NAMED);
+  g_clear_error (error);
+  return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                         g_dngettext (GETTEXT_PACKAGE, "“%s” is a site, not a node: its node is %s",
+                                      "“%s” is a site, not a node: its nodes are %s", members.n),
+                         name, list);
 }
 
 char *

@@ -30,6 +30,10 @@ void elector_config_set_sites (ElectorConfig *self, const ElectorSites *sites);
  * after an error. Errors: ELECTOR_ERROR. */
 gboolean elector_config_parse_sites (ElectorConfig *self, const char *text, GError **error);
 
+/* For a text that was refused where nodes are expected: if it has the name of a site, replaces the error by one that
+ * says so, and names the site's nodes. Returns FALSE. */
+gboolean elector_config_blame_site (const ElectorConfig *self, const char *text, GError **error);
+
 /* Returns what elector_config_parse_sites() reads, or NULL if there are no sites. */
 char *elector_config_format_sites (const ElectorConfig *self);
 

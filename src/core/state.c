@@ -407,7 +407,7 @@ fold_stalls (ElectorState *self, const ElectorRecord *record)
 {
   for (guint node = 1; node <= self->config->n_nodes; node++)
     if (record->node == ELECTOR_NO_NODE || record->node == node)
-      self->nodes[node - 1].stalls = (ElectorStalls) { record->a, record->b };
+      self->nodes[node - 1].stalls = elector_stalls_unpack (record->a, record->b, record->c);
 }
 
 /* Adds one record. Time must have been advanced to the record's. */

@@ -131,8 +131,7 @@ elector_tools_make_stalls (const ElectorConfig *config, guint quarters)
 {
   ElectorTime timeout = CLAMP (elector_config_get_leader_timeout (config), 4 * ELECTOR_MSEC, ELECTOR_MAX_DURATION / 20);
 
-  return quarters > 0 ? (ElectorStalls) { (guint32) (timeout * quarters / 4), (guint32) (20 * timeout) }
-                      : (ElectorStalls) { 0 };
+  return quarters > 0 ? (ElectorStalls) { timeout * quarters / 4, 20 * timeout } : (ElectorStalls) { 0 };
 }
 
 /* Lets a fault name the message that is under way in this slot. */

@@ -9,10 +9,17 @@
 /* Beyond the streams of the network, the nodes and an experiment. */
 #define FIRST_STREAM (2 * ELECTOR_MAX_NODES)
 
+/* Returns time * fraction / 2^32, rounded down, without overflow. */
+static ElectorTime
+scale (ElectorTime time, guint32 fraction)
+{
+  return (time >> 32) * fraction + (ElectorTime) ((guint64) (guint32) time * fraction >> 32);
+}
+
 /* Von Neumann's method, which needs no floating point and so gives the same result on every machine: a fraction is
  * accepted if it begins a descending run of odd length, and each rejection adds one whole mean. */
 static ElectorTime
-draw_exponential (ElectorRng *rng, guint32 mean)
+draw_exponential (ElectorRng *rng, ElectorTime mean)
 {
   for (ElectorTime whole = 0;; whole += mean)
     {
@@ -26,45 +33,80 @@ draw_exponential (ElectorRng *rng, guint32 mean)
           is_odd = !is_odd;
         }
       if (is_odd)
-        return whole + (ElectorTime) ((fraction >> 32) * mean >> 32);
+        return whole + scale (mean, (guint32) (fraction >> 32));
     }
 }
 
 static void
-queue_next (ElectorWorld *self, ElectorNodeId node, gboolean ends)
+queue_event (ElectorWorld *self, ElectorNodeId node, gboolean ends, ElectorTime wait)
 {
   ElectorStaller *staller = &self->stallers[node - 1];
-  ElectorStalls stalls = staller->stalls;
-  ElectorTime wait = ends ? stalls.duration : draw_exponential (&staller->rng, stalls.interval - stalls.duration);
 
   staller->ends_next = ends;
   staller->order =
       elector_queue_push (&self->queue, self->time + wait, ELECTOR_PRIORITY_TIMER, node, ELECTOR_SLOT_OF_STALLS);
 }
 
+static void
+queue_beginning (ElectorWorld *self, ElectorNodeId node)
+{
+  ElectorStaller *staller = &self->stallers[node - 1];
+  ElectorStalls stalls = staller->stalls;
+
+  if (stalls.duration > 0)
+    queue_event (self, node, FALSE, draw_exponential (&staller->rng, stalls.interval - stalls.duration));
+}
+
+/* Returns whether the stall has an effect. */
+static gboolean
+begin_stall (ElectorWorld *self, ElectorNodeId node, ElectorTime duration)
+{
+  queue_event (self, node, TRUE, duration);
+  if (!elector_status_is_up (&self->nodes[node - 1].status))
+    return FALSE;
+  self->stallers[node - 1].last = (ElectorRange) { self->time, self->time + duration };
+  elector_world_change_status (
+      self, &(ElectorRecord) { .kind = ELECTOR_RECORD_PAUSE, .node = node, .code = ELECTOR_RECORD_STALLED });
+  return TRUE;
+}
+
 /* Returns whether a stall has begun or ended. The event may be stale. */
 gboolean
 elector_world_wake_staller (ElectorWorld *self, const ElectorEvent *event)
 {
-  ElectorStaller *staller = &self->stallers[event->node - 1];
-  const ElectorStatus *status = &self->nodes[event->node - 1].status;
-  ElectorRecord record = { .kind = ELECTOR_RECORD_PAUSE, .node = event->node, .code = ELECTOR_RECORD_STALLED };
-  gboolean ends = staller->ends_next;
+  const ElectorStaller *staller = &self->stallers[event->node - 1];
 
   if (event->order != staller->order)
     return FALSE;
-  queue_next (self, event->node, !ends);
-  if (ends ? !status->is_stalled : !elector_status_is_up (status))
+  if (!staller->ends_next)
+    return begin_stall (self, event->node, staller->stalls.duration);
+  queue_beginning (self, event->node);
+  if (!self->nodes[event->node - 1].status.is_stalled)
     return FALSE;
-  if (ends)
-    {
-      record.kind = ELECTOR_RECORD_RESUME;
-      elector_world_resume (self, &record);
-      return TRUE;
-    }
-  staller->last = (ElectorRange) { self->time, self->time + staller->stalls.duration };
-  elector_world_change_status (self, &record);
+  elector_world_resume (
+      self, &(ElectorRecord) { .kind = ELECTOR_RECORD_RESUME, .node = event->node, .code = ELECTOR_RECORD_STALLED });
   return TRUE;
+}
+
+/* Lets no further stall begin by itself. Those in progress last as long as they were going to. It emits no record. */
+void
+elector_world_suspend_stalls (ElectorWorld *self)
+{
+  for (guint i = 0; self->stallers != NULL && i < self->config.n_nodes; i++)
+    {
+      self->stallers[i].stalls = (ElectorStalls) { 0 };
+      if (!self->nodes[i].status.is_stalled)
+        self->stallers[i].order = 0;
+    }
+}
+
+/* Begins one stall now, in a world whose stalls are suspended. */
+void
+elector_world_stall_once (ElectorWorld *self, ElectorNodeId node, ElectorTime duration)
+{
+  g_return_if_fail (self->stallers != NULL);
+
+  begin_stall (self, node, duration);
 }
 
 static void
@@ -79,9 +121,11 @@ add_stallers (ElectorWorld *self)
 gboolean
 elector_world_set_stalls (ElectorWorld *self, const ElectorFault *fault)
 {
-  ElectorRecord record = {
-    .kind = ELECTOR_RECORD_STALL, .node = fault->node, .a = fault->stalls.duration, .b = fault->stalls.interval
-  };
+  ElectorRecord record = { .kind = ELECTOR_RECORD_STALL,
+                           .node = fault->node,
+                           .a = (guint32) fault->stalls.duration,
+                           .b = (guint32) fault->stalls.interval,
+                           .c = (guint32) (fault->stalls.interval >> 32) };
   ElectorNodeId last = fault->node != ELECTOR_NO_NODE ? fault->node : (ElectorNodeId) self->config.n_nodes;
   gboolean has_changed = FALSE;
   guint32 cause = 0;
@@ -100,8 +144,7 @@ elector_world_set_stalls (ElectorWorld *self, const ElectorFault *fault)
       if (self->nodes[node - 1].status.is_stalled)
         elector_world_resume (
             self, &(ElectorRecord) { .kind = ELECTOR_RECORD_RESUME, .node = node, .cause = MAX (cause, 1) });
-      if (fault->stalls.duration > 0)
-        queue_next (self, node, FALSE);
+      queue_beginning (self, node);
     }
   return has_changed;
 }

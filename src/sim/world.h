@@ -122,6 +122,8 @@ ElectorTime elector_world_read_clock (const ElectorWorld *self, ElectorNodeId id
 ElectorTime elector_world_stretch (const ElectorWorld *self, ElectorTime duration);
 gboolean elector_world_apply (ElectorWorld *self, const ElectorFault *fault);
 guint elector_world_get_ordinal (const ElectorWorld *self, guint32 slot);
+void elector_world_suspend_stalls (ElectorWorld *self);
+void elector_world_stall_once (ElectorWorld *self, ElectorNodeId node, ElectorTime duration);
 gboolean elector_network_would_change (const ElectorNetwork *self, const ElectorFault *fault);
 
 /* These are asked for every event: no calls. */

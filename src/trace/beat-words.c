@@ -88,6 +88,21 @@ get_number (const Told *told, char letter)
   return number;
 }
 
+/* The interval of stalls takes both {b} and {c}, as in their record. */
+static gboolean
+is_stall_interval (const ElectorBeat *beat, char letter)
+{
+  return letter == 'b'
+         && (beat->text == &elector_common_beats[ELECTOR_BEAT_WILL_STALL]
+             || beat->text == &elector_common_beats[ELECTOR_BEAT_ALL_WILL_STALL]);
+}
+
+static ElectorTime
+get_stall_interval (const ElectorBeat *beat)
+{
+  return elector_stalls_unpack (beat->numbers[0], beat->numbers[1], beat->numbers[2]).interval;
+}
+
 /* {range} is the durations from {a} to {b}. */
 static void
 append_range (GString *text, const ElectorBeat *beat)
@@ -120,6 +135,12 @@ append_value (GString *text, const char *name, gconstpointer data)
 
       g_string_append (text, message);
     }
+  else if (is_stall_interval (beat, *name))
+    {
+      g_autofree char *interval = elector_localize_decimals (elector_format_interval (get_stall_interval (beat)));
+
+      g_string_append (text, interval);
+    }
   else if (*name == 'n')
     g_string_append_printf (text, "%u", config->n_nodes);
   else
@@ -148,7 +169,8 @@ elector_beat_has_numbers (const ElectorBeat *self, const ElectorRecord *record)
 
   return ((strstr (text, "{a") == NULL && !has_range) || self->numbers[0] == record->a)
          && ((strstr (text, "{b") == NULL && !has_range) || self->numbers[1] == record->b)
-         && ((strstr (text, "{c") == NULL && !has_message) || self->numbers[2] == record->c)
+         && ((strstr (text, "{c") == NULL && !has_message && !is_stall_interval (self, 'b'))
+             || self->numbers[2] == record->c)
          && (!has_message || self->message == record->detail);
 }
 
@@ -161,6 +183,8 @@ append_asserted_value (GString *text, const char *name, gconstpointer data)
     g_string_append (text, told->config->protocol->messages.ids[told->beat->message]);
   else if (g_str_has_prefix (name, "nobody")) /* 0 can be an id */
     g_string_append (text, elector_config_has_ids (told->config) ? "null" : "0");
+  else if (is_stall_interval (told->beat, *name))
+    g_string_append_printf (text, "%" G_GINT64_FORMAT, get_stall_interval (told->beat));
   else
     g_string_append_printf (text, "%u", get_number (told, *name));
 }

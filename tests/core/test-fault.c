@@ -35,6 +35,12 @@ test_good (void)
     { "stall 1.5s every 20s", "stall 1.5s every 20s" },
     { "stall 2 s  every 1min", "stall 2s every 60s" },
     { "stall 3 2 s every 3 s", "stall 3 2s every 3s" },
+    { "stall 1s every 1h", "stall 1s every 3600s" },
+    { "stall 1 30s every 2h", "stall 1 30s every 2h" },
+    { "stall 1s every 61min", "stall 1s every 61min" },
+    { "stall 1s every 100.1 hours", "stall 1s every 100.1h" },
+    { "stall 1s every 7 days", "stall 1s every 168h" },
+    { "stall 1s every 604799.999999s", "stall 1s every 604799.999999s" },
     { "stall 3  off", "stall 3 off" },
     { "stall off", "stall off" },
     { "loss 20%", "loss 20%" },
@@ -160,7 +166,7 @@ test_bad (void)
     "write 9", "write 0", "writes 0", "writes 999us", "writes 61min", "fire 9 A", "loss 1-9 20%", "loss 1>1 20%",
     "loss 1>2 101%", "drop 1>9 ECHO", "drop 2>2 ECHO",
     "drop 1>2 ECHO #0", "delay 1>2 ECHO 61min", "stall 9 off", "stall 0 1s every 2s", "stall 0s every 1s",
-    "stall 2s every 2s", "stall 999us every 1s", "stall 1s every 61min",
+    "stall 2s every 2s", "stall 999us every 1s", "stall 1s every 169h", "stall 61min every 2h",
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (syntax); i++)

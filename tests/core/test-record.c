@@ -30,6 +30,7 @@ static const Sentence sentences[] = {
   { { .kind = ELECTOR_RECORD_PAUSE, .node = 2, .code = ELECTOR_RECORD_STALLED }, "Node 2 stalls." },
   { { .kind = ELECTOR_RECORD_STALL, .a = 1500000, .b = 20000000 }, "Each node will stall for 1.5s about every 20s." },
   { { .kind = ELECTOR_RECORD_STALL, .node = 2, .a = 1000, .b = 2000 }, "Node 2 will stall for 1ms about every 2ms." },
+  { { .kind = ELECTOR_RECORD_STALL, .a = 1000, .b = 2905032704, .c = 1 }, "Each node will stall for 1ms about every 2h." },
   { { .kind = ELECTOR_RECORD_STALL }, "The nodes stop stalling." },
   { { .kind = ELECTOR_RECORD_STALL, .node = 2 }, "Node 2 stops stalling." },
   { { .kind = ELECTOR_RECORD_RESUME, .node = 3 }, "Node 3 resumes." },

@@ -95,6 +95,29 @@ test_seed (void)
   g_assert_false (stall_alike (&elector_bully, 1, 2));
 }
 
+/* Returns how long the first stall is away, in a world in which nothing else is going to happen. */
+static double
+find_first_gap (guint64 seed, const char *fault)
+{
+  g_autoptr (ElectorFixture) fixture = new_stalling (&elector_bully, seed, "crash 1");
+
+  g_assert_true (elector_fixture_do (fixture, "crash 2"));
+  g_assert_true (elector_fixture_do (fixture, "crash 3"));
+  elector_fixture_run (fixture, "60s");
+  g_assert_true (elector_fixture_do (fixture, fault));
+  return (double) (elector_world_get_next_time (&fixture->world) - fixture->world.time);
+}
+
+/* An interval that needs more than 32 bits only stretches the gaps. */
+static void
+test_long_interval (void)
+{
+  for (guint64 seed = 1; seed <= 20; seed++)
+    g_assert_cmpfloat_with_epsilon (find_first_gap (seed, "stall 1 1s every 1week")
+                                        / find_first_gap (seed, "stall 1 1ms every 604.8s"),
+                                    1000, 0.01);
+}
+
 /* What is done to a node during a stall outlasts the stall. */
 static void
 test_other_faults (void)
@@ -136,6 +159,7 @@ main (int argc, char **argv)
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/distribution", test_distribution);
   g_test_add_func ("/seed", test_seed);
+  g_test_add_func ("/long-interval", test_long_interval);
   g_test_add_func ("/other-faults", test_other_faults);
   return g_test_run ();
 }

@@ -111,7 +111,7 @@ static void
 describe_stalls (ElectorTroubles *self, ElectorStalls stalls, gboolean are_alike)
 {
   g_autofree char *duration = elector_localize_decimals (elector_format_duration (stalls.duration));
-  g_autofree char *interval = elector_localize_decimals (elector_format_duration (stalls.interval));
+  g_autofree char *interval = elector_localize_decimals (elector_format_interval (stalls.interval));
   /* Translators: how long a stall lasts, and how often one comes */
   g_autofree char *text = g_strdup_printf (_("%s every %s"), duration, interval);
   const char *value = !are_alike ? _("differ by node") : stalls.duration > 0 ? text : C_("stalls", "none");
@@ -136,9 +136,9 @@ update_stalls (ElectorTroubles *self, const ElectorState *state)
     }
   if (self->timer == 0)
     {
-      double quarter = elector_tools_make_stalls (state->config, 1).duration;
+      double quarter = (double) elector_tools_make_stalls (state->config, 1).duration;
 
-      gtk_range_set_value (self->stalls, longest.duration > 0 ? MAX (round (longest.duration / quarter), 1) : 0);
+      gtk_range_set_value (self->stalls, longest.duration > 0 ? MAX (round ((double) longest.duration / quarter), 1) : 0);
       self->quarters = gtk_range_get_value (self->stalls);
       describe_stalls (self, longest, are_alike);
     }
