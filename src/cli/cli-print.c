@@ -311,7 +311,7 @@ static const struct
   [ELECTOR_RECORD_COMMIT] = { .a = "safe_entries" },
   [ELECTOR_RECORD_WRITES] = { .a = "interval_us" },
   [ELECTOR_RECORD_CLOCK] = { .a = "per_million" },
-  [ELECTOR_RECORD_STALL] = { .a = "duration_us", .b = "interval_us" },
+  [ELECTOR_RECORD_STALL] = { .a = "duration_us" },
 };
 
 /* A record that is about the whole network has no peer. */
@@ -344,6 +344,10 @@ add_details (json_t *object, const ElectorRecord *record, const ElectorConfig *c
     case ELECTOR_RECORD_TIMER:
     case ELECTOR_RECORD_FIRE:
       json_object_set_new (object, "timer", elector_json_string (protocol->timers.ids[record->detail]));
+      break;
+    case ELECTOR_RECORD_STALL:
+      json_object_set_new (object, "interval_us",
+                           json_integer (elector_stalls_unpack (record->a, record->b, record->c).interval));
       break;
     case ELECTOR_RECORD_STEP:
       add_step (object, record, config);
@@ -1112,25 +1116,48 @@ finish (ElectorCliPrinter *self, ElectorTime until)
   check (self->checks, elector_run_get_trace (self->run));
 }
 
+/* The JSON of key events has no summary, so the warning about a lease goes to standard error. */
 static void
-play_beats (ElectorCliPrinter *self, ElectorTime until)
+report_lease_warning (const ElectorConfig *config)
 {
+  g_autofree char *warning = elector_config_format_lease_warning (config);
+  g_autofree char *escaped = warning != NULL ? elector_escape_terminal (warning) : NULL;
+
+  if (escaped != NULL)
+    g_printerr ("%s %s\n", _("Warning:"), escaped);
+}
+
+/* Prints nothing if the key events exceed their limit. */
+static gboolean
+play_beats (ElectorCliPrinter *self, ElectorTime until, GError **error)
+{
+  ElectorTrace *trace = elector_run_get_trace (self->run);
+
   while (step (self, until))
-    ;
+    if (!elector_trace_check_beats (trace, error))
+      return FALSE;
   finish (self, until);
+  elector_trace_get_beats (trace);
+  if (!elector_trace_check_beats (trace, error))
+    return FALSE;
   print_useless_faults (self, g_printerr);
   if (self->format == ELECTOR_CLI_JSON)
     print_recipe_json (self);
-  elector_cli_print_beats (elector_run_get_trace (self->run), self->since, self->format);
+  elector_cli_print_beats (trace, self->since, self->format);
   if (self->format != ELECTOR_CLI_TEXT)
-    return;
+    {
+      report_lease_warning (elector_trace_get_config (trace));
+      return TRUE;
+    }
   print_account (self);
   if (self->checks != NULL && elector_run_get_error (self->run) == NULL)
     {
       g_print ("\n");
-      print_verdicts (self, elector_trace_get_end (elector_run_get_trace (self->run)));
+      print_verdicts (self, elector_trace_get_end (trace));
+      print_margin (elector_trace_get_config (trace));
     }
   print_outlook (self);
+  return TRUE;
 }
 
 static void
@@ -1158,6 +1185,7 @@ elector_cli_print_run (ElectorCliPrinter *self)
   ElectorTime until = elector_scenario_get_until (elector_run_get_scenario (self->run));
   g_autoptr (GPtrArray) idle_faults = g_ptr_array_new_null_terminated (1, g_free, TRUE);
   g_auto (Checks) checks = { 0 };
+  g_autoptr (GError) error = NULL;
   int status;
 
   self->idle_faults = idle_faults;
@@ -1167,8 +1195,13 @@ elector_cli_print_run (ElectorCliPrinter *self)
       self->checks = &checks;
       check (&checks, elector_run_get_trace (self->run));
     }
-  (self->beats ? play_beats : play_records) (self, until);
-  status = conclude (self);
+  if (self->beats)
+    play_beats (self, until, &error);
+  else
+    play_records (self, until);
+  if (error != NULL)
+    g_printerr ("elector-cli: %s\n", error->message);
+  status = error != NULL ? ELECTOR_CLI_USAGE : conclude (self);
   self->checks = NULL;
   return status;
 }

@@ -104,10 +104,7 @@ is_late (const ElectorBeats *self)
 
   if (event->question == NULL || event->starts || event->crowns || event->led || event->fails)
     return FALSE;
-  for (guint i = self->all->len; i > 0 && self->all->pdata[i - 1] != event->question; i--)
-    if (((const ElectorBeat *) self->all->pdata[i - 1])->crowns)
-      return TRUE;
-  return FALSE;
+  return self->crowning != NULL && self->crowning->number > event->question->number;
 }
 
 /* Whether the same was said of the node since an election began, ended, or something was done to the system. */
@@ -235,6 +232,8 @@ begin_beat (ElectorBeats *self, const ElectorBeatText *text, guint step, guint32
   beat->term = term;
   beat->question = event->question;
   beat->crowns = event->crowns;
+  if (beat->crowns)
+    self->crowning = beat;
   beat->starts = starts;
   if (step != 0)
     memcpy (beat->numbers, &elector_trace_get_record (self->trace, step)->a, sizeof beat->numbers);

@@ -100,12 +100,8 @@ add_two_leaders (ElectorBeats *self)
   else if (terms[0] != terms[1])
     kind = is_apart ? ELECTOR_BEAT_OLD_LEADER_APART : ELECTOR_BEAT_OLD_LEADER;
   beat = elector_beats_add (self, &elector_common_beats[kind], self->split_since + TWO_LEADERS_MIN, self->position);
-  for (guint i = self->all->len; i > 0; i--) /* the line by which the last of them began to lead */
-    if (((ElectorBeat *) self->all->pdata[i - 1])->crowns)
-      {
-        beat->step = ((ElectorBeat *) self->all->pdata[i - 1])->step;
-        break;
-      }
+  if (self->crowning != NULL) /* the line by which the last of them began to lead */
+    beat->step = self->crowning->step;
   beat->numbers[0] = n > 2 ? n : terms[old];
   beat->numbers[1] = terms[1 - old];
   for (guint i = 0; i < n; i++)

@@ -45,6 +45,10 @@ struct _ElectorBeats
   GPtrArray *list;     /* those that are told, by time */
   GPtrArray *flights;  /* the beat to which the message in slot i belongs, or NULL */
   GHashTable *events;  /* the beat that tells an event, by the position of its head */
+  guint n_old;         /* So many of all will not get another step. */
+  guint old_step;      /* the last step among those, or 0 */
+  const ElectorBeat *crowning; /* the last of all in which a node begins to lead, or NULL */
+  gboolean is_full;    /* They have reached their memory limit, and read no further record. */
 
   gboolean news;       /* something has changed since all agreed */
   ElectorNodeId agreed;

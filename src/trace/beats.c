@@ -9,6 +9,12 @@
 /* What has happened stays in the eye for so long. */
 #define TOLD_LONGER (300 * ELECTOR_MSEC)
 
+/* A beat may still change its step until so many others have been found. */
+#define RECENT_BEATS 64
+
+/* Bytes for a beat, with its arrays and its entries in the lists. */
+#define BEAT_MEMORY (sizeof (ElectorBeat) + 200)
+
 /* --- The list --- */
 
 static void
@@ -23,14 +29,17 @@ beat_free (gpointer data)
 
 /* What ran last: in the event, or else for the last beat for which anything did. */
 static guint
-find_last_step (const ElectorBeats *self)
+find_last_step (ElectorBeats *self)
 {
   if (self->event.n_steps > 0)
     return self->event.steps[self->event.n_steps - 1];
-  for (guint i = self->all->len; i > 0; i--)
+  for (; self->n_old + RECENT_BEATS < self->all->len; self->n_old++)
+    if (((const ElectorBeat *) self->all->pdata[self->n_old])->step > 0)
+      self->old_step = ((const ElectorBeat *) self->all->pdata[self->n_old])->step;
+  for (guint i = self->all->len; i > self->n_old; i--)
     if (((const ElectorBeat *) self->all->pdata[i - 1])->step > 0)
       return ((const ElectorBeat *) self->all->pdata[i - 1])->step;
-  return 0;
+  return self->old_step;
 }
 
 ElectorBeat *
@@ -39,7 +48,7 @@ elector_beats_add (ElectorBeats *self, const ElectorBeatText *text, ElectorTime 
   ElectorBeat *beat = g_new0 (ElectorBeat, 1);
 
   *beat = (ElectorBeat) { .time = time, .last_time = time, .until = time, .position = position, .n_events = 1,
-                          .text = text, .step = find_last_step (self),
+                          .text = text, .step = find_last_step (self), .number = self->all->len + 1,
                           .records = g_array_new (FALSE, FALSE, sizeof (guint)) };
   g_ptr_array_add (self->all, beat);
   g_ptr_array_add (self->list, beat);
@@ -277,15 +286,31 @@ add_record (ElectorBeats *self, guint position)
   elector_beats_note_leaders (self);
 }
 
+/* Reads the new records. Once the beats take more than limit bytes, they end for good, between two events. */
 void
-elector_beats_update (ElectorBeats *self)
+elector_beats_update (ElectorBeats *self, gsize limit)
 {
   guint length = elector_trace_get_length (self->trace);
 
-  for (; self->position < length; self->position++)
-    add_record (self, self->position);
+  while (self->position < length && !self->is_full)
+    if (self->all->len > limit / BEAT_MEMORY
+        && elector_record_is_head (elector_trace_get_record (self->trace, self->position)))
+      self->is_full = TRUE;
+    else
+      {
+        add_record (self, self->position);
+        self->position++;
+      }
   end_event (self);
-  elector_beats_look_for_two_leaders (self, elector_trace_get_end (self->trace)->time);
+  if (!self->is_full)
+    elector_beats_look_for_two_leaders (self, elector_trace_get_end (self->trace)->time);
+}
+
+/* Returns when the beats reached their memory limit, or ELECTOR_NEVER. */
+ElectorTime
+elector_beats_get_end (const ElectorBeats *self)
+{
+  return self->is_full ? self->state.time : ELECTOR_NEVER;
 }
 
 /* Like past, but for another trace, and with nothing in its lists. */
@@ -349,6 +374,7 @@ elector_beats_new_after (const ElectorBeats *past, ElectorTrace *trace)
   g_hash_table_iter_init (&iter, past->events);
   while (g_hash_table_iter_next (&iter, &event, &told))
     g_hash_table_insert (self->events, event, g_hash_table_lookup (copies, told));
+  self->crowning = g_hash_table_lookup (copies, past->crowning);
   elector_state_copy (&self->state, &past->state);
   self->state.config = config;
   return self;

@@ -192,6 +192,7 @@ struct _ElectorBeat
   const ElectorBeat *question; /* the one that it answers, or NULL */
 
   /*< private >*/
+  guint number;         /* how many had been found when it was, itself included */
   const char *sentence; /* interned; NULL: the beat is not what it was when it was last asked for */
 };
 
@@ -199,7 +200,8 @@ ElectorBeats *elector_beats_new (ElectorTrace *trace);
 ElectorBeats *elector_beats_new_after (const ElectorBeats *past, ElectorTrace *trace);
 void elector_beats_free (ElectorBeats *self);
 
-void elector_beats_update (ElectorBeats *self);
+void elector_beats_update (ElectorBeats *self, gsize limit);
+ElectorTime elector_beats_get_end (const ElectorBeats *self);
 ElectorTrace *elector_beats_get_trace (const ElectorBeats *self);
 guint elector_beats_get_length (const ElectorBeats *self);
 const ElectorBeat *elector_beats_get (const ElectorBeats *self, guint index);

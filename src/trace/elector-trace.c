@@ -4,6 +4,7 @@
 
 #include "base/error.h"
 #include "base/units.h"
+#include "platform/platform.h"
 #include "trace/beats.h"
 #include "trace/history.h"
 
@@ -19,7 +20,10 @@
 /* Forgetting leaves this share of the limit, so that it happens seldom. */
 #define KEPT_SHARE 0.75
 
-static gsize limit = ELECTOR_TRACE_LIMIT;
+/* Records and beats may each take one in so many bytes of a limited address space. */
+#define ADDRESS_SPACE_PARTS 4
+
+static gsize wanted_limit = ELECTOR_TRACE_LIMIT;
 
 typedef struct
 {
@@ -213,9 +217,21 @@ forget (ElectorTrace *self)
                                       .time = elector_trace_get_record (self, first)->time };
 }
 
+static gsize
+get_limit (void)
+{
+  static gsize available; /* 1 more than that, because 0 means not yet known */
+
+  if (g_once_init_enter (&available))
+    g_once_init_leave (&available,
+                       (gsize) MIN (elector_platform_get_memory_limit () / ADDRESS_SPACE_PARTS, G_MAXSIZE / 2) + 1);
+  return MIN (wanted_limit, available - 1);
+}
+
 static void
 hold_limit (ElectorTrace *self)
 {
+  gsize limit = get_limit ();
   gsize kept = (gsize) ((double) limit * KEPT_SHARE);
 
   if (elector_trace_get_memory (self) <= limit || self->checkpoints->len <= 2)
@@ -231,7 +247,7 @@ hold_limit (ElectorTrace *self)
 void
 elector_trace_set_limit (gsize bytes)
 {
-  limit = bytes;
+  wanted_limit = bytes;
 }
 
 /* Adds a record; its time must not lie before the last one's. Returns its position. */
@@ -292,11 +308,26 @@ elector_trace_check_complete (ElectorTrace *self, GError **error)
 
   if (!self->has_forgotten)
     return TRUE;
-  size = g_format_size_full (limit, G_FORMAT_SIZE_IEC_UNITS);
+  size = g_format_size_full (get_limit (), G_FORMAT_SIZE_IEC_UNITS);
   clock = elector_format_seconds (self->full_since);
   return elector_refuse (error, ELECTOR_ERROR_RANGE,
                          _("at %s the run exceeds the trace limit of %s; use a shorter run or fewer nodes"), clock,
                          size);
+}
+
+/* Likewise for the beats, as far as they have been asked for. */
+gboolean
+elector_trace_check_beats (ElectorTrace *self, GError **error)
+{
+  g_autofree char *size = NULL, *clock = NULL;
+
+  if (self->beats == NULL || elector_beats_get_end (self->beats) == ELECTOR_NEVER)
+    return TRUE;
+  size = g_format_size_full (get_limit (), G_FORMAT_SIZE_IEC_UNITS);
+  clock = elector_format_seconds (elector_beats_get_end (self->beats));
+  return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                         _("at %s the key events exceed the trace limit of %s; use a shorter run or fewer faults"),
+                         clock, size);
 }
 
 /* How many events happened among the first records, apart from the start of the system and of its nodes. */
@@ -349,7 +380,7 @@ elector_trace_get_beats (ElectorTrace *self)
 {
   if (self->beats == NULL)
     self->beats = elector_beats_new (self);
-  elector_beats_update (self->beats);
+  elector_beats_update (self->beats, get_limit ());
   return self->beats;
 }
 

@@ -6,8 +6,9 @@
  * events are event ends; at any other, an event is only half told.
  *
  * A trace holds its memory below a limit: it forgets its oldest records. They are still counted, so positions stay
- * what they are; and a run can always be played again. The beats cover the whole run all the same. Whatever needs
- * every record calls elector_trace_check_complete() while the run advances, and stops when that fails. */
+ * what they are; and a run can always be played again. The beats cover the whole run all the same, unless they
+ * exceed the same limit by themselves. Whatever needs every record calls elector_trace_check_complete() while the run
+ * advances, and stops when that fails; elector_trace_check_beats() is the same for the beats. */
 
 #pragma once
 
@@ -16,7 +17,8 @@
 
 #include <gio/gio.h>
 
-/* Bytes that a trace may take, unless elector_trace_set_limit() says otherwise. */
+/* Bytes that a trace may take, unless elector_trace_set_limit() says otherwise. Under a limit on the address space, it
+ * takes at most a quarter of that. */
 #define ELECTOR_TRACE_LIMIT ((gsize) 1024 * 1024 * 1024)
 
 /* For a position: there is no such record. */
@@ -56,6 +58,7 @@ gboolean elector_trace_is_partial (ElectorTrace *self);
 const ElectorConfig *elector_trace_get_config (ElectorTrace *self);
 guint elector_trace_get_length (ElectorTrace *self);
 guint elector_trace_get_first (ElectorTrace *self);
+gboolean elector_trace_check_beats (ElectorTrace *self, GError **error);
 gboolean elector_trace_check_complete (ElectorTrace *self, GError **error);
 guint64 elector_trace_count_events (ElectorTrace *self, guint position);
 const ElectorRecord *elector_trace_get_record (ElectorTrace *self, guint position);

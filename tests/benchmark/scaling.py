@@ -67,8 +67,12 @@ def raft(size):
     return ['-a', 'raft', '-n', '40', '-u', f'{size * 60}s']
 
 
+STALLS = ['-f', '0s stall 1ms every 2ms']
+
 GROWTH = {
     'run --beats, 1 min of 40 nodes': lambda size: ['run', *raft(size), '--beats'],
+    'run --beats, 100 ms of stalls of 100 nodes': lambda size: [
+        'run', '-a', 'raft', '-n', str(size * 100), '-u', '100ms', '--beats', '--no-outlook', *STALLS],
     'run --format=json, 6 s of 40 nodes': lambda size: ['run', *raft(size / 10), '--format=json'],
     'draw, timeline, 1 min of 40 nodes': lambda size: ['draw', *raft(size), '-o', 'x.svg'],
     'draw, web page, same run': lambda size: ['draw', *raft(size), '-o', 'x.html'],
@@ -88,6 +92,7 @@ PAST_LIMITS = {
     'trace, CSV': lambda: ['draw', *LONG, '-o', 'x.csv'],
     'trace, web page': lambda: ['draw', *LONG, '-o', 'x.html'],
     'trace, timeline': lambda: ['draw', *LONG, '-o', 'x.svg'],
+    'key events': lambda: ['run', '-a', 'raft', '-n', '3', '-u', '60min', '--beats', *STALLS],
     'events in an export': lambda: ['draw', *raft(50), '--all', '-o', 'x.txt'],
     'messages in flight, draw': lambda: ['draw', *STORM, '-o', 'x.svg'],
     'messages in flight, run': lambda: ['run', *STORM, '--since=20s'],

@@ -137,7 +137,7 @@ play (ElectorScript *script)
   for (guint i = 0; i < elector_trace_get_length (trace); i++)
     g_free (elector_record_format (elector_trace_get_record (trace, i), config));
   beats = elector_beats_new (trace);
-  elector_beats_update (beats);
+  elector_beats_update (beats, ELECTOR_TRACE_LIMIT);
   for (guint i = 0; i < elector_beats_get_length (beats); i++)
     elector_beat_get_sentence (elector_beats_get (beats, i), config);
   elector_beats_free (beats);

@@ -319,12 +319,35 @@ test_limit (void)
   g_assert_cmpstr (limited->str, ==, whole->str);
 }
 
+/* The key events are bounded too: they end at the limit, and the trace says so. */
+static void
+test_own_limit (void)
+{
+  g_autoptr (ElectorScenario) scenario
+    = run_fixture_make ("[run]\nalgorithm=raft\nnodes=3\n[faults]\n1=0s stall 1ms every 2ms\n");
+  g_autoptr (ElectorRun) run = elector_run_new (scenario);
+  ElectorTrace *trace = elector_run_get_trace (run);
+  g_autoptr (GError) error = NULL;
+  gsize limit = 512 * 1024;
+
+  elector_trace_set_limit (limit);
+  elector_run_advance (run, 100 * ELECTOR_MSEC);
+  g_assert_cmpuint (elector_beats_get_length (elector_trace_get_beats (trace)), >, 200);
+  g_assert_true (elector_trace_check_beats (trace, NULL));
+  elector_run_advance (run, 20 * ELECTOR_SEC);
+  g_assert_cmpuint (elector_beats_get_length (elector_trace_get_beats (trace)) * sizeof (ElectorBeat), <, limit);
+  g_assert_false (elector_trace_check_beats (trace, &error));
+  g_assert_nonnull (strstr (error->message, "key events exceed the trace limit of 512.0"));
+  elector_trace_set_limit (ELECTOR_TRACE_LIMIT);
+}
+
 int
 main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, NULL);
   elector_shipped_register ();
   g_test_add_func ("/beats/scenarios", test_scenarios);
+  g_test_add_func ("/beats/own-limit", test_own_limit);
   g_test_add_func ("/beats/cut", test_cut);
   g_test_add_func ("/beats/cut-rounds", test_cut_rounds);
   g_test_add_func ("/beats/writes", test_writes);
