@@ -209,6 +209,9 @@ elector_header_init (ElectorHeader *self, const ElectorState *state, const Elect
   guint n_failed = count_failed (state, &failed);
 
   *self = (ElectorHeader) { .tone = weigh (outlook), .incident = ELECTOR_NEVER };
+  /* The cluster works despite a short stall of its leader, but the headline names nobody meanwhile. */
+  if (self->tone == ELECTOR_VERDICT_HOLDS && state->n_leaders == 0)
+    self->tone = ELECTOR_VERDICT_WAITING;
   /* An error in the program matters more than who leads. */
   if (n_failed == 0)
     self->headline = format_leaders (state, outlook);

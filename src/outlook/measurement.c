@@ -4,6 +4,7 @@
 
 #include "core/parameter.h"
 #include "outlook/needs.h"
+#include "outlook/stall-effect.h"
 
 #include <string.h>
 
@@ -18,6 +19,10 @@
 /* A sample of a cure lasts for so many stalls of each node, but at most so many times as long as any other. */
 #define STALLS_PER_SAMPLE 2
 #define MAX_SAMPLE_FACTOR 10
+
+/* Stalls are dense if a node's interval is shorter than so many of its stalls. They then often come before the cluster
+ * has recovered from the last one. */
+#define DENSE_STALLS 10
 
 /* So many changes are no accident of one future, and so many give the rate well enough. */
 #define MANY_CHANGES 16
@@ -42,6 +47,7 @@ typedef struct
   ElectorAllowance *allowance;
   gboolean seeks_cure;
   ElectorTime timeout;
+  ElectorStalls stalls;       /* that come by themselves in world */
   guint n_repeated;           /* changes of leader beyond the first of their future */
   guint n_samples[3];         /* with no, one and several writers */
   ElectorNodeSet examples[3]; /* the writers of the first such sample */
@@ -185,11 +191,11 @@ has_contender (const ElectorOutlookMeasurement *self, const ElectorOutlookTrial 
 
 /* Whether one calm period says nothing about the next. */
 static gboolean
-depends_on_chance (const ElectorOutlookMeasurement *self, const ElectorOutlookTrial *trial)
+depends_on_chance (const Meter *self, const ElectorOutlookTrial *trial)
 {
   return !elector_trial_is_idle (trial)
-         && (!is_timely (self, &trial->world) || self->stalls.duration > 0 || self->links.has_cut
-             || has_contender (self, trial));
+         && (!is_timely (self->result, &trial->world) || self->stalls.duration > 0 || self->result->links.has_cut
+             || has_contender (self->result, trial));
 }
 
 static void
@@ -231,9 +237,9 @@ find_sample_interval (const Meter *self)
   ElectorTime usual = MAX (TIMEOUTS_PER_SAMPLE * self->timeout, timeout);
   ElectorTime least = is_timely (result, self->world) && !result->links.has_cut ? 2 * timeout : usual;
 
-  if (!self->seeks_cure || result->stalls.duration == 0)
+  if (!self->seeks_cure || self->stalls.duration == 0)
     return usual;
-  return CLAMP (STALLS_PER_SAMPLE * (ElectorTime) result->stalls.interval, least, MAX_SAMPLE_FACTOR * usual);
+  return CLAMP (STALLS_PER_SAMPLE * self->stalls.interval, least, MAX_SAMPLE_FACTOR * usual);
 }
 
 /* Plays a fixed number of timeouts from the first leader on, and samples who accepts writes. Without loss and stalls,
@@ -256,7 +262,7 @@ sample_future (Meter *self, ElectorOutlookTrial *trial, ElectorNodeSet writers, 
       trial->suspecting = (ElectorNodeSet) { 0 };
       elector_trial_play (trial, interval);
       if ((trial->n_elected + trial->n_deposed > n_elected + n_deposed || self->result->links.loss > 0
-           || self->result->stalls.duration > 0 || elector_trial_has_stopped (trial))
+           || self->stalls.duration > 0 || elector_trial_has_stopped (trial))
           && !probe (self, trial, &writers))
         return;
       if (has_begun)
@@ -328,7 +334,7 @@ play_own_future (Meter *self)
   if (has_settled && result->writers.n == 0)
     result->proof = find_direct_proof (result, &trial);
   if (result->proof != ELECTOR_PROOF_NONE
-      || (has_settled && result->writers.n > 0 && !depends_on_chance (result, &trial)))
+      || (has_settled && result->writers.n > 0 && !depends_on_chance (self, &trial)))
     {
       count_sample (self, &trial, &result->writers);
       result->destination = classify (result->writers.n);
@@ -349,7 +355,7 @@ play_own_future (Meter *self)
     return FALSE;
   keep_activity (result, &trial);
   result->proof = find_direct_proof (result, &trial);
-  if (result->proof == ELECTOR_PROOF_NONE && is_timely (result, self->world) && result->stalls.duration == 0
+  if (result->proof == ELECTOR_PROOF_NONE && is_timely (result, self->world) && self->stalls.duration == 0
       && elector_trial_repeats (&trial, TIMEOUTS_OF_PROOF * elector_world_stretch (self->world, self->timeout)))
     result->proof = ELECTOR_PROOF_REPEATS;
   if (result->proof != ELECTOR_PROOF_NONE)
@@ -384,7 +390,10 @@ conclude (Meter *self)
   if (result->failure != ELECTOR_OUTLOOK_FAILURE_NONE)
     return;
   if (self->n_repeated >= UNSTABLE_CHANGES || (!is_steady && result->n_changes > 1))
-    result->destination = ELECTOR_OUTLOOK_UNSTABLE;
+    {
+      result->destination = ELECTOR_OUTLOOK_UNSTABLE;
+      result->change_interval = result->span / result->n_changes;
+    }
   else if (is_steady && (n >= (N_FUTURES - 1) * N_SAMPLES || result->n_changes == 0))
     {
       result->destination = classify (commonest);
@@ -392,9 +401,10 @@ conclude (Meter *self)
     }
 }
 
-/* Returns FALSE if a cure was sought, and refuted. */
+/* Lets a world play on as it is. This and the following return FALSE if a cure was sought, and refuted. */
 static gboolean
-measure (ElectorOutlookMeasurement *self, const ElectorWorld *world, ElectorAllowance *allowance, gboolean seeks_cure)
+play_futures (ElectorOutlookMeasurement *self, const ElectorWorld *world, ElectorAllowance *allowance,
+              gboolean seeks_cure)
 {
   Meter meter = { self, world, allowance, seeks_cure, elector_config_get_leader_timeout (&world->config) };
   gboolean is_decided = FALSE;
@@ -402,14 +412,7 @@ measure (ElectorOutlookMeasurement *self, const ElectorWorld *world, ElectorAllo
   gboolean is_own_restless = FALSE;
   Meter own;
 
-  *self = (ElectorOutlookMeasurement) { .destination = ELECTOR_OUTLOOK_UNKNOWN };
-  elector_link_survey_init (&self->links, world);
-  elector_topology_init (&self->topology, &world->config, &self->links.network, &world->nodes[0].status,
-                         sizeof world->nodes[0]);
-  elector_topology_ignore_stalls (&self->topology);
-  self->stalls = elector_world_survey_stalls (world, NULL);
-  if (seeks_cure && !elector_need_is_met (&self->topology))
-    return FALSE;
+  meter.stalls = elector_world_survey_stalls (world, NULL);
   is_decided = play_own_future (&meter);
   self->is_restless =
       self->span > 0 && self->n_suspicions * TIMEOUTS_PER_SAMPLE * meter.timeout >= RESTLESS_SUSPICIONS * self->span;
@@ -428,6 +431,132 @@ measure (ElectorOutlookMeasurement *self, const ElectorWorld *world, ElectorAllo
     }
   conclude (&meter);
   return !meter.is_refuted && !elector_allowance_is_spent (allowance);
+}
+
+/* --- Stalls --- */
+
+static void
+add_recurring_changes (ElectorOutlookMeasurement *self, const ElectorStallEffect *effect, double background)
+{
+  double rate = effect->rate + background;
+
+  if (self->destination != ELECTOR_OUTLOOK_UNSTABLE || effect->rate > background)
+    {
+      self->n_changes = effect->n_changes;
+      memcpy (self->triggers, effect->triggers, sizeof self->triggers);
+    }
+  self->destination = ELECTOR_OUTLOOK_UNSTABLE;
+  self->proof = ELECTOR_PROOF_NONE;
+  self->is_random = TRUE;
+  self->change_interval =
+      rate * (double) ELECTOR_MAX_CHANGE_INTERVAL > 1 ? (ElectorTime) (1 / rate) : ELECTOR_MAX_CHANGE_INTERVAL;
+}
+
+/* Corrects the destination that a world has without stalls, which calm is a fork of. It is unstable if stalls keep
+ * changing the leader, however rare they are. If they change the leader only for a while, what they leave behind
+ * counts: a split brain, or else an unknown state if that is not what the cluster has without them. */
+static gboolean
+add_stalls (ElectorOutlookMeasurement *self, const ElectorWorld *world, const ElectorWorld *calm,
+            ElectorAllowance *allowance, gboolean seeks_cure)
+{
+  Meter meter = { self, world, allowance };
+  double background = self->n_changes > 0 ? self->n_changes / (double) self->span : 0;
+  gboolean is_long = 2 * self->stalls.duration > elector_config_get_leader_timeout (&world->config);
+  ElectorOutlookState before = self->destination;
+  g_auto (ElectorOutlookTrial) trial = { 0 };
+  ElectorNodeSet writers;
+  ElectorStallEffect effect;
+  gboolean has_changed = FALSE;
+
+  elector_trial_init (&trial, calm, &self->links, N_FUTURES, allowance);
+  elector_trial_settle (&trial);
+  trial.n_elected = trial.n_deposed = 0;
+  elector_stall_effect_measure (&effect, &trial, world, background, seeks_cure);
+  has_changed = trial.n_elected + trial.n_deposed > 0 && self->n_changes == 0;
+  if (effect.recurs)
+    add_recurring_changes (self, &effect, background);
+  else if (before == ELECTOR_OUTLOOK_UNSTABLE)
+    return FALSE;
+  else if (!probe (&meter, &trial, &writers))
+    {
+      if (self->failure != ELECTOR_OUTLOOK_FAILURE_NONE || has_changed || (is_long && effect.n_rounds == 0))
+        self->destination = ELECTOR_OUTLOOK_UNKNOWN;
+    }
+  else if (has_changed && classify (writers.n) != before)
+    {
+      self->destination = writers.n > 1 ? ELECTOR_OUTLOOK_SPLIT : ELECTOR_OUTLOOK_UNKNOWN;
+      self->writers = writers;
+    }
+  if (self->destination == before)
+    return !elector_allowance_is_spent (allowance);
+  self->proof = ELECTOR_PROOF_NONE;
+  self->horizon = 0;
+  self->is_random = TRUE;
+  return FALSE;
+}
+
+static gboolean
+has_dense_stalls (const ElectorWorld *world)
+{
+  ElectorNodeSet nodes = { 0 };
+
+  elector_world_survey_stalls (world, &nodes);
+  for (guint node = 1; node <= world->config.n_nodes; node++)
+    {
+      ElectorStalls stalls = elector_world_get_stalls (world, node);
+
+      if (elector_node_set_has (&nodes, node) && stalls.interval < DENSE_STALLS * stalls.duration)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* The world is measured without stalls, and then what single ones do. Dense stalls may do more, or less, than the sum
+ * of single ones, so they are also played as they come. That result counts, unless it has missed changes that single
+ * stalls cause, or the allowance did not suffice for it. */
+static gboolean
+play_with_stalls (ElectorOutlookMeasurement *self, const ElectorWorld *world, ElectorAllowance *allowance,
+                  gboolean seeks_cure)
+{
+  ElectorOutlookMeasurement blank = *self;
+  ElectorOutlookMeasurement single;
+  ElectorWorld calm;
+  gboolean holds = FALSE;
+
+  elector_allowance_fork (allowance, &calm, world);
+  elector_world_suspend_stalls (&calm);
+  holds = play_futures (self, &calm, allowance, seeks_cure);
+  if (self->stalls.duration > 0 && (holds || !seeks_cure) && self->failure == ELECTOR_OUTLOOK_FAILURE_NONE
+      && self->proof != ELECTOR_PROOF_NEED)
+    holds = add_stalls (self, world, &calm, allowance, seeks_cure);
+  elector_world_clear (&calm);
+  if ((seeks_cure && !holds) || !has_dense_stalls (world) || self->destination == ELECTOR_OUTLOOK_STUCK
+      || self->failure != ELECTOR_OUTLOOK_FAILURE_NONE)
+    return holds;
+  single = *self;
+  *self = blank;
+  holds = play_futures (self, world, allowance, seeks_cure);
+  if (self->destination != ELECTOR_OUTLOOK_UNSTABLE && self->failure == ELECTOR_OUTLOOK_FAILURE_NONE
+      && (single.destination == ELECTOR_OUTLOOK_UNSTABLE
+          || (self->destination == ELECTOR_OUTLOOK_UNKNOWN && elector_allowance_is_spent (allowance))))
+    *self = single;
+  return holds;
+}
+
+/* --- The measurement --- */
+
+static gboolean
+measure (ElectorOutlookMeasurement *self, const ElectorWorld *world, ElectorAllowance *allowance, gboolean seeks_cure)
+{
+  *self = (ElectorOutlookMeasurement) { .destination = ELECTOR_OUTLOOK_UNKNOWN };
+  elector_link_survey_init (&self->links, world);
+  elector_topology_init (&self->topology, &world->config, &self->links.network, &world->nodes[0].status,
+                         sizeof world->nodes[0]);
+  elector_topology_ignore_stalls (&self->topology);
+  self->stalls = elector_world_survey_stalls (world, NULL);
+  if (seeks_cure && !elector_need_is_met (&self->topology))
+    return FALSE;
+  return (world->stallers != NULL ? play_with_stalls : play_futures) (self, world, allowance, seeks_cure);
 }
 
 void

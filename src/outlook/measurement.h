@@ -5,6 +5,7 @@
 
 #pragma once
 
+#include "base/units.h"
 #include "core/topology.h"
 #include "outlook/trial.h"
 
@@ -25,6 +26,9 @@ typedef enum
   ELECTOR_OUTLOOK_FAILURE_WRITE, /* It did so after it had got a write. */
 } ElectorOutlookFailure;
 
+#define ELECTOR_YEAR (8766 * ELECTOR_HOUR)
+#define ELECTOR_MAX_CHANGE_INTERVAL (100 * ELECTOR_YEAR)
+
 typedef struct
 {
   ElectorOutlookState destination; /* never ELECTING */
@@ -32,7 +36,7 @@ typedef struct
   ElectorOutlookFailure failure;
   ElectorLinkSurvey links;
   ElectorTopology topology; /* of the world, with the surveyed links; it ignores stalls */
-  ElectorStalls stalls;     /* the longest */
+  ElectorStalls stalls;     /* the longest; see elector_world_survey_stalls() */
   gboolean is_random;       /* Chance is involved, so several futures were played. */
   gboolean is_slow;         /* The first leader that can write comes later than the settle time allows. */
   gboolean is_restless;     /* The leader lasts, but followers keep timing out. */
@@ -52,7 +56,8 @@ typedef struct
   /* Of all futures, after the time to settle. */
   guint n_changes;
   ElectorTime span;
-  guint n_suspicions; /* see ElectorOutlookTrial */
+  ElectorTime change_interval; /* the mean time between changes if the destination is UNSTABLE, up to the maximum */
+  guint n_suspicions;          /* see ElectorOutlookTrial */
   ElectorNodeSet suspecting;
   ElectorTriggerTally triggers[ELECTOR_N_TRIGGERS];
 } ElectorOutlookMeasurement;

@@ -5,6 +5,7 @@ outlook_sources = files(
   'outlook.c',
   'remedy.c',
   'settings.c',
+  'stall-effect.c',
   'trial.c',
   'wording.c',
 )

@@ -58,9 +58,9 @@ find_present_writers (const ElectorFindings *self, ElectorAllowance *allowance)
   elector_trial_init (&now, self->world, &self->measurement->links, 0, allowance);
   if (!elector_trial_find_writers (&now, &self->outlook->writers))
     self->outlook->writers = (ElectorNodeSet) { 0 };
-  /* A cluster does not work while its leader stalls. But neither is it stuck yet, if that leader will write again. */
+  /* A cluster does not work during a long stall of its leader. But neither is it stuck, if that leader writes again. */
   for (guint node = 1; node <= self->world->config.n_nodes && self->measurement->writers.n > 0; node++)
-    if (self->world->nodes[node - 1].status.is_stalled)
+    if (elector_world_is_stalled_long (self->world, node))
       elector_node_set_remove (&self->outlook->writers, node);
 }
 
@@ -181,7 +181,8 @@ find_expiry (const ElectorFindings *self)
   if (state == ELECTOR_OUTLOOK_ELECTING || state == ELECTOR_OUTLOOK_UNKNOWN)
     return measurement->failure != ELECTOR_OUTLOOK_FAILURE_NONE ? ELECTOR_NEVER : world->time + 5 * timeout;
   if (self->is_forecast && state == ELECTOR_OUTLOOK_UNSTABLE)
-    return MAX (measurement->first.ended, world->time + timeout);
+    return MAX (measurement->first.ended,
+                world->time + MAX (timeout, measurement->first.ended == 0 ? measurement->change_interval / 4 : 0));
   if (self->is_forecast)
     return world->time + timeout / 4;
   if (measurement->horizon != 0)

@@ -158,8 +158,10 @@ try_factor (Search *self, gboolean all, guint factor)
 static gboolean
 follows_stalls (const ElectorOutlookMeasurement *measurement)
 {
-  return measurement->triggers[ELECTOR_TRIGGER_LEADER_STALL].n + measurement->triggers[ELECTOR_TRIGGER_OTHER_STALL].n
-         > 0;
+  const ElectorTriggerTally *triggers = measurement->triggers;
+
+  return triggers[ELECTOR_TRIGGER_LEADER_STALL].n > 0 || triggers[ELECTOR_TRIGGER_JOINT_STALL].n > 0
+         || triggers[ELECTOR_TRIGGER_OTHER_STALL].n > 0;
 }
 
 /* Doubles the timeouts three times. If changes follow stalls, it begins where the shortest timeout is one and a half
@@ -168,8 +170,7 @@ static gboolean
 try_timeouts (Search *self)
 {
   ElectorTime shortest = elector_config_get_shortest_timeout (self->request->config);
-  ElectorTime needed =
-      follows_stalls (self->measurement) ? (ElectorTime) self->measurement->stalls.duration * 3 / 2 : 0;
+  ElectorTime needed = follows_stalls (self->measurement) ? self->measurement->stalls.duration * 3 / 2 : 0;
   guint first = shortest > 0 ? (guint) CLAMP ((needed + shortest - 1) / shortest, 2, MAX_FIRST_FACTOR) : 2;
 
   for (guint factor = first; factor <= 4 * first; factor *= 2)

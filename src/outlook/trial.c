@@ -33,6 +33,10 @@
 /* A clock is skewed if its rate is off by so much, in millionths. */
 #define MIN_SKEW (ELECTOR_PER_MILLION / 20)
 
+/* A stall is negligible if the leader's timeout lasts for so many of them. However frequent such stalls are, they delay
+ * a message no more than the network's jitter does, because a node handles all that has waited when it resumes. */
+#define NEGLIGIBLE_STALLS_PER_TIMEOUT 100
+
 /* --- The allowance --- */
 
 ElectorAllowance
@@ -166,16 +170,24 @@ elector_world_clock_is_skewed (const ElectorWorld *world, guint node)
   return ABS (rate - (gint64) ELECTOR_PER_MILLION) >= MIN_SKEW;
 }
 
+gboolean
+elector_world_is_stalled_long (const ElectorWorld *world, guint node)
+{
+  return world->nodes[node - 1].status.is_stalled
+         && 2 * elector_world_get_stalls (world, node).duration > elector_config_get_leader_timeout (&world->config);
+}
+
 ElectorStalls
 elector_world_survey_stalls (const ElectorWorld *world, ElectorNodeSet *nodes)
 {
+  ElectorTime negligible = elector_config_get_leader_timeout (&world->config) / NEGLIGIBLE_STALLS_PER_TIMEOUT;
   ElectorStalls longest = { 0 };
 
   for (guint node = 1; world->stallers != NULL && node <= world->config.n_nodes; node++)
     {
       ElectorStalls stalls = elector_world_get_stalls (world, node);
 
-      if (stalls.duration == 0 || !elector_status_is_alive (&world->nodes[node - 1].status))
+      if (stalls.duration <= negligible || !elector_status_is_alive (&world->nodes[node - 1].status))
         continue;
       longest = (ElectorStalls) { MAX (longest.duration, stalls.duration), MAX (longest.interval, stalls.interval) };
       if (nodes != NULL)
@@ -288,8 +300,50 @@ add_to_tally (ElectorTriggerTally *tally, const ElectorLeaderChange *change, gui
   elector_node_set_add (&tally->challengers, challenger);
 }
 
-/* Of the nodes that stalled when a change began, or had just resumed, the first suspect is the leader. A lock's store
- * is the next, and then the challenger. */
+guint
+elector_trial_count_spare_voters (const ElectorOutlookTrial *self, ElectorNodeId leader, ElectorNodeSet *voters)
+{
+  const ElectorConfig *config = &self->world.config;
+  ElectorNeed need = elector_config_get_need (config);
+  ElectorNodeSet stores = elector_config_list_stores (config);
+  guint n_needed = need == ELECTOR_NEED_SERVER ? stores.n / 2 + 1 : config->n_nodes / 2;
+
+  *voters = (ElectorNodeSet) { 0 };
+  if (leader == ELECTOR_NO_NODE || (need != ELECTOR_NEED_SERVER && need != ELECTOR_NEED_MAJORITY))
+    return 0;
+  for (ElectorNodeId node = 1; node <= config->n_nodes; node++)
+    if (node != leader && (need == ELECTOR_NEED_MAJORITY || elector_node_set_has (&stores, node))
+        && elector_status_is_alive (&self->world.nodes[node - 1].status)
+        && elector_network_is_open (&self->links->network, leader, node)
+        && elector_network_is_open (&self->links->network, node, leader))
+      elector_node_set_add (voters, node);
+  if (voters->n < n_needed)
+    *voters = (ElectorNodeSet) { 0 };
+  return voters->n > 0 ? voters->n - n_needed : 0;
+}
+
+/* Counts a change if several voters have stalled, and the leader could not do without them all. Returns whether so. */
+static gboolean
+count_joint_stall (ElectorOutlookTrial *self, const ElectorLeaderChange *change, const ElectorNodeSet *stalled)
+{
+  ElectorTriggerTally *tally = &self->triggers[ELECTOR_TRIGGER_JOINT_STALL];
+  ElectorNodeSet voters;
+  guint n_spare = elector_trial_count_spare_voters (self, change->leader, &voters);
+
+  for (guint node = 1; node <= self->world.config.n_nodes; node++)
+    if (!elector_node_set_has (stalled, node))
+      elector_node_set_remove (&voters, node);
+  if (n_spare == 0 || voters.n <= n_spare)
+    return FALSE;
+  add_to_tally (tally, change, ELECTOR_NO_NODE);
+  for (guint node = 1; node <= self->world.config.n_nodes; node++)
+    if (elector_node_set_has (&voters, node))
+      elector_node_set_add (&tally->challengers, node);
+  return TRUE;
+}
+
+/* Of the nodes that stalled when a change began, or had just resumed, the first suspect is the leader. Next are its
+ * voters together, then a lock's store, and then the challenger. */
 static void
 count_stall (ElectorOutlookTrial *self, const ElectorLeaderChange *change)
 {
@@ -297,6 +351,7 @@ count_stall (ElectorOutlookTrial *self, const ElectorLeaderChange *change)
   ElectorTime earliest = change->began - elector_config_get_leader_timeout (config) / 4;
   guint suspect = ELECTOR_NO_NODE;
   guint best = 0;
+  ElectorNodeSet stalled = { 0 };
 
   for (guint node = 1; self->world.stallers != NULL && node <= config->n_nodes; node++)
     {
@@ -305,11 +360,12 @@ count_stall (ElectorOutlookTrial *self, const ElectorLeaderChange *change)
 
       if (stall.high == 0 || stall.low > change->began || stall.high < earliest)
         continue;
+      elector_node_set_add (&stalled, node);
       rank += node == change->leader ? 3 : elector_config_is_store (config, node) ? 2 : node == change->challenger;
       suspect = rank > best ? node : suspect;
       best = MAX (best, rank);
     }
-  if (suspect != ELECTOR_NO_NODE)
+  if (suspect != ELECTOR_NO_NODE && (suspect == change->leader || !count_joint_stall (self, change, &stalled)))
     add_to_tally (
         &self->triggers[suspect == change->leader ? ELECTOR_TRIGGER_LEADER_STALL : ELECTOR_TRIGGER_OTHER_STALL], change,
         suspect);
@@ -484,7 +540,7 @@ find_last_pending (const ElectorWorld *world, gboolean includes_timers)
       if (elector_status_is_alive (&world->nodes[i].status) && world->nodes[i].deadlines[timer] != ELECTOR_NEVER)
         last = MAX (last, MAX (world->nodes[i].deadlines[timer], 1));
   for (guint i = 0; i < world->config.n_nodes && includes_timers; i++)
-    if (world->nodes[i].status.is_stalled && last != 0)
+    if (world->nodes[i].status.is_stalled)
       last = MAX (last, world->stallers[i].last.high);
   return last;
 }
@@ -571,6 +627,13 @@ elector_trial_settle (ElectorOutlookTrial *self)
                                  MIN (self->calm_since + self->period, start + MAX_PERIODS * self->period)))
     ;
   return self->world.time >= self->calm_since + self->period;
+}
+
+void
+elector_trial_settle_again (ElectorOutlookTrial *self)
+{
+  restart_calm (self, self->world.time);
+  elector_trial_settle (self);
 }
 
 /* --- Repeated states --- */

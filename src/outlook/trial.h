@@ -35,8 +35,10 @@ typedef enum
   ELECTOR_TRIGGER_STEP_DOWN, /* The leader's own timer made it step down. */
   ELECTOR_TRIGGER_TAKEOVER,  /* A node that hears the leader challenged it, because it has a higher priority. */
 
-  /* A change that begins during a stall or just after it is also counted here, with the stalled node as challenger. */
+  /* A change that begins during a stall or just after it is also counted here, with the stalled nodes as challengers.
+   */
   ELECTOR_TRIGGER_LEADER_STALL,
+  ELECTOR_TRIGGER_JOINT_STALL, /* Several nodes stalled together, and left the leader without a majority. */
   ELECTOR_TRIGGER_OTHER_STALL,
   ELECTOR_N_TRIGGERS
 } ElectorTrigger;
@@ -120,8 +122,11 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (ElectorLinkSurvey, elector_link_survey_clear)
 /* Whether a node's clock is so far off that the outlook reckons with it, and may name it as a cause. */
 gboolean elector_world_clock_is_skewed (const ElectorWorld *world, guint node);
 
+/* Whether a node is in a stall that is so long that it does not count as a leader meanwhile. */
+gboolean elector_world_is_stalled_long (const ElectorWorld *world, guint node);
+
 /* Returns the longest duration and the longest interval among the stalls of the nodes that are alive. nodes, which may
- * be NULL, gets those that have any. */
+ * be NULL, gets those that have any. Stalls that are negligible beside the timeout do not count. */
 ElectorStalls elector_world_survey_stalls (const ElectorWorld *world, ElectorNodeSet *nodes);
 
 /* Returns the options that give some nodes priority, as bits, if they are on. */
@@ -143,6 +148,13 @@ void elector_trial_play (ElectorOutlookTrial *self, ElectorTime duration);
 
 /* Plays until the same nodes have led for a period, which it returns; but for a few periods at most. */
 gboolean elector_trial_settle (ElectorOutlookTrial *self);
+
+/* Likewise, for at least one more period. */
+void elector_trial_settle_again (ElectorOutlookTrial *self);
+
+/* Finds the other nodes that count for a leader's majority and are connected with it: its followers, or a lock's
+ * stores. Returns how many of them it can do without. voters is empty if there is no such majority. */
+guint elector_trial_count_spare_voters (const ElectorOutlookTrial *self, ElectorNodeId leader, ElectorNodeSet *voters);
 
 /* Plays on, and returns whether the nodes only returned to states that they had been in before. */
 gboolean elector_trial_repeats (ElectorOutlookTrial *self, ElectorTime duration);

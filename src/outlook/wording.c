@@ -15,6 +15,8 @@
 /* With more loss than this, in millionths, a long wait for a lease may have other reasons than its expiry. */
 #define MAX_TIMELY_LOSS (ELECTOR_PER_MILLION / 20)
 
+#define MINUTE (60 * ELECTOR_SEC)
+
 typedef struct
 {
   const ElectorFindings *findings;
@@ -84,21 +86,44 @@ format_duration (ElectorTime duration)
   return elector_localize_decimals (elector_format_duration (duration));
 }
 
-/* Rounds to two significant digits. */
-static char *
-format_estimate (ElectorTime duration)
+static ElectorTime
+round_to_two_digits (ElectorTime number)
 {
   ElectorTime unit = 1;
 
-  while (duration / unit >= 100)
+  while (number / unit >= 100)
     unit *= 10;
-  return format_duration ((duration + unit / 2) / unit * unit);
+  return (number + unit / 2) / unit * unit;
+}
+
+/* Exact, and beyond ten minutes in minutes or hours if that is possible. */
+static char *
+format_interval (ElectorTime interval)
+{
+  if (interval <= 10 * MINUTE || interval > ELECTOR_HOUR || interval % MINUTE != 0)
+    return elector_localize_decimals (elector_format_interval (interval));
+  return interval == ELECTOR_HOUR ? g_strdup ("1h") : g_strdup_printf ("%umin", (guint) (interval / MINUTE));
+}
+
+/* Rounds to two significant digits, in the unit that suits the duration. */
+static char *
+format_estimate (ElectorTime duration)
+{
+  ElectorTime unit = duration > ELECTOR_HOUR ? ELECTOR_HOUR / 10 : duration > 10 * MINUTE ? MINUTE : 1;
+  guint n_years = (guint) round_to_two_digits ((duration + ELECTOR_YEAR / 2) / ELECTOR_YEAR);
+
+  if (n_years > 1)
+    return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u year", "%u years", n_years), n_years);
+  return format_interval (round_to_two_digits ((duration + unit / 2) / unit) * unit);
 }
 
 static gboolean
 leads (const Writer *self, guint node)
 {
-  return elector_status_leads (elector_topology_get_status (&self->topology, node));
+  const ElectorStatus *status = elector_topology_get_status (&self->topology, node);
+
+  return status->role == ELECTOR_ROLE_LEADER && elector_status_is_alive (status)
+         && !elector_world_is_stalled_long (self->findings->world, node);
 }
 
 static guint
@@ -265,7 +290,7 @@ say_stalls (Writer *self)
   ElectorStalls stalls = elector_world_survey_stalls (world, &nodes);
   g_autofree char *list = nodes.n > 0 ? format_nodes (self, &nodes) : NULL;
   g_autofree char *duration = format_duration (stalls.duration);
-  g_autofree char *interval = format_duration (stalls.interval);
+  g_autofree char *interval = format_interval (stalls.interval);
 
   if (list == NULL)
     return FALSE;
@@ -515,7 +540,7 @@ say_horizon (Writer *self)
   return self->measurement->horizon != 0 && say (self, _ ("This leader lasts at least until %s."), time);
 }
 
-/* Stalls may be too rare to make a cluster unstable, and still depose its leader now and then. */
+/* A cluster works despite long stalls if they spare the node that leads in the end. */
 static gboolean
 say_long_stalls (Writer *self)
 {
@@ -806,6 +831,33 @@ say_takeovers (Writer *self)
               get_id (self, node));
 }
 
+/* A lost majority is followed by further changes if the successor stalls too. So joint stalls drive the changes if
+ * they precede a quarter of them. */
+static gboolean
+say_joint_stalls (Writer *self)
+{
+  const ElectorTriggerTally *tally = &self->measurement->triggers[ELECTOR_TRIGGER_JOINT_STALL];
+  gboolean is_lock = self->need == ELECTOR_NEED_SERVER;
+  g_autofree char *list = NULL;
+
+  if (!elector_remedy_has (self->outlook->remedy, ELECTOR_FAULT_STALL) || 4 * tally->n < self->measurement->n_changes)
+    return FALSE;
+  list = format_nodes (self, &tally->challengers);
+  if (tally->challengers.n == 2)
+    say (self,
+         is_lock ? _ ("The leader reaches too few stores when nodes %s stall together.")
+                 : _ ("The leader loses its majority when nodes %s stall together."),
+         list);
+  else
+    say (self,
+         is_lock ? _ ("The leader reaches too few stores when several of nodes %s stall together.")
+                 : _ ("The leader loses its majority when several of nodes %s stall together."),
+         list);
+  say (self, _ ("That precedes %u of %u simulated changes."), tally->n, self->measurement->n_changes);
+  say_stalls (self);
+  return TRUE;
+}
+
 /* Stalls are blamed only if ending them has helped, and if they precede most changes. */
 static gboolean
 say_stalled_nodes (Writer *self)
@@ -834,16 +886,19 @@ say_unstable (Writer *self)
 {
   const ElectorTriggerTally *triggers = self->measurement->triggers;
   gboolean is_forecast = self->findings->is_forecast;
-  g_autofree char *interval = format_estimate (self->measurement->span / self->measurement->n_changes);
+  g_autofree char *interval = format_estimate (self->measurement->change_interval);
   guint commonest = 0;
 
-  say (self,
-       is_forecast ? _ ("The leader will keep changing, about every %s.")
-                   : _ ("The leader keeps changing, about every %s."),
-       interval);
+  if (self->measurement->change_interval == ELECTOR_MAX_CHANGE_INTERVAL)
+    say (self, _ ("Stalls can change the leader, but less often than once in %s."), interval);
+  else
+    say (self,
+         is_forecast ? _ ("The leader will keep changing, about every %s.")
+                     : _ ("The leader keeps changing, about every %s."),
+         interval);
   for (guint i = 1; i < ELECTOR_TRIGGER_TAKEOVER; i++)
     commonest = triggers[i].n > triggers[commonest].n ? i : commonest;
-  if (say_stalled_nodes (self))
+  if (say_joint_stalls (self) || say_stalled_nodes (self))
     return;
   if (say_takeovers (self))
     say_cause (self);

@@ -34,6 +34,14 @@ test('outlook-summary', python,
   timeout: test_timeout,
 )
 
+test('outlook-stalls', python,
+  args: ['-B', files('test-stalls.py'), elector_cli],
+  env: run_env,
+  protocol: 'tap',
+  suite: ['outlook', 'unsanitized'],
+  timeout: test_timeout,
+)
+
 benchmark('outlook',
   executable('bench-outlook', 'bench-outlook.c', dependencies: run_dep, link_with: situations_lib, build_by_default: false),
   env: run_env,

@@ -176,7 +176,7 @@ class Complaints(Case):
     def test_harmless_stalls(self):
         self.check('-a raft -f "2s stall 100ms every 10s"', 'working')
         self.assertEqual(self.count_wins('-a', 'raft', '-f', '2s stall 100ms every 10s'), 1)
-        self.check('-a raft -f "2s stall 2s every 60min"', 'working', 'outlasts the timeout of 600ms')
+        self.check('-a bully -f "2s stall 1 2s every 60min"', 'working', 'outlasts the timeout of 500ms')
 
     def test_whose_stalls(self):
         self.check('-a bully -f "2s stall 4s every 20s" -u 60s', 'unstable', 'follow a stall of node 5.')

@@ -551,6 +551,13 @@ is_true (const char *sentence, const Future *future)
            && read_msec (parts) * ELECTOR_MSEC <= get_timeout (&self->config);
   if (SAYS ("^Most changes follow (?:a stall|stalls) of nodes? " LIST))
     return names (parts[1], up & self->stalling, FALSE);
+  if (SAYS ("^The leader loses its majority when (?:several of )?nodes " LIST " stall together"))
+    return names (parts[1], up & self->stalling, FALSE) && count (up & self->stalling) > 1
+           && 2 * count (up & ~self->stalling) <= n;
+  if (SAYS ("^That precedes (\\d+) of (\\d+) simulated changes"))
+    return NUMBER (1) > 0 && 4 * NUMBER (1) >= NUMBER (2) && NUMBER (1) <= NUMBER (2);
+  if (SAYS ("^(Stalls can change the leader), but less often"))
+    return self->stalling != 0 && future->n_changes == 0;
   if (SAYS ("^Two \\w+ are coming: nodes " LIST ", for about ([\\d.]+) ?(m?s)"))
     {
       Overlap overlap = find_serious_overlap (future, NULL);
