@@ -32,7 +32,10 @@ elector_beats_look_for_takeover (ElectorBeats *self)
 
   if (self->state.config->start != 0)
     return;
-  elector_state_judge (&self->state);
+  /* A look takes time for each node, and most short pauses leave nothing to look at. */
+  if ((self->event.head->kind != ELECTOR_RECORD_PAUSE && self->event.head->kind != ELECTOR_RECORD_RESUME)
+      || self->state.judge.dirty || self->state.time >= self->state.judge.pause_due)
+    elector_state_judge (&self->state);
   if (stability->n_deposed > n_deposed && self->event.head->kind == ELECTOR_RECORD_DELIVER)
     {
       self->deposed = before;
@@ -50,9 +53,10 @@ void
 elector_beats_look_for_agreement (ElectorBeats *self, guint position)
 {
   ElectorNodeId agreed = elector_state_find_agreed (&self->state);
-  guint up = elector_state_count_up (&self->state), n = self->state.config->n_nodes;
+  gboolean is_new = agreed != ELECTOR_NO_NODE && agreed != self->agreed && self->news;
+  guint up = is_new ? elector_state_count_up (&self->state) : 0, n = self->state.config->n_nodes;
 
-  if (agreed != ELECTOR_NO_NODE && agreed != self->agreed && self->news && up > 1)
+  if (up > 1)
     {
       ElectorCommonBeat kind = up == n ? ELECTOR_BEAT_AGREED : ELECTOR_BEAT_ALIVE_AGREED;
       ElectorBeat *beat;

@@ -25,8 +25,8 @@ static ElectorNodeId
 find_next (const ElectorNodeSet *set, guint node)
 {
   while (node <= ELECTOR_MAX_NODES && (set->bits[node / 32] >> node % 32 & 1) == 0)
-    node++;
-  return (ElectorNodeId) node;
+    node += set->bits[node / 32] == 0 ? 32 - node % 32 : 1;
+  return (ElectorNodeId) MIN (node, ELECTOR_MAX_NODES + 1);
 }
 
 /* "Node 2", "nodes 2 and 4", "Nodes 1 to 4"; or, where names take too much room, "17 nodes". Nodes that have names of
