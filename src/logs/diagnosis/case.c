@@ -13,6 +13,19 @@
 
 #define SLACK_MAX ELECTOR_SEC
 
+/* Whether the leader was deposed, in the very next term, by the member that it had just asked to take over. */
+static gboolean
+has_handed_over (const ElectorCase *self)
+{
+  const ElectorFact *newer = self->step_down;
+  const ElectorFact *request =
+      elector_member_find_last (self->leader, ELECTOR_FACT_BIT (HAND_OVER), self->vacancy->signal->time, newer->time);
+
+  return newer->kind == ELECTOR_FACT_NEWER && request != NULL && request < newer && request->peer != 0
+         && request->peer == newer->peer
+         && (self->vacancy->before->term == 0 || newer->term == self->vacancy->before->term + 1);
+}
+
 /* Returns the time up to which the lines show that the old leader had no successor. */
 static gint64
 find_replacement (const ElectorCase *self)
@@ -28,7 +41,7 @@ find_replacement (const ElectorCase *self)
   if (vacancy->signal != NULL && self->step_down != NULL && vacancy->doubt == NULL
       && (self->step_down->kind == ELECTOR_FACT_ALONE
           || (self->step_down->kind == ELECTOR_FACT_NEWER && vacancy->may_end_earlier))
-      && self->step_down->time - vacancy->signal->time < self->slack)
+      && self->step_down->time - vacancy->signal->time < self->slack && !has_handed_over (self))
     return vacancy->signal->time - 1;
 
   /* It may also have been replaced one timeout into a delay, or into a gap in its regular renewals. A start does not

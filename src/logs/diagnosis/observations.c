@@ -199,6 +199,24 @@ observe_own_end (const ElectorCase *loss, ElectorEvidence *evidence)
   return NOTHING;
 }
 
+/* A watchdog ends a process some time after it began to hang, maybe long after it was replaced. That explains the loss
+ * if the watchdog's limit reaches back to it, and the process logged nothing since. */
+static ElectorObservation
+observe_watchdog (const ElectorCase *loss, ElectorEvidence *evidence)
+{
+  const ElectorFact *end = loss->step_down != NULL ? loss->step_down : loss->aftermath;
+  gint64 detected = loss->vacancy->detected;
+
+  if (end == NULL || !elector_fact_has (end, ELECTOR_FACT_IS_HUNG))
+    return NOTHING;
+  evidence->is_certain = end == loss->step_down;
+  if (!evidence->is_certain
+      && (end->time - elector_fact_get_duration (end) > detected
+          || elector_member_find_sign_of_life (loss->leader, detected, end->time - 1) != NULL))
+    return NOTHING;
+  return note (evidence, SEEN (WATCHDOG), loss->leader_number, end, NULL);
+}
+
 static ElectorObservation
 observe_service (const ElectorCase *loss, ElectorEvidence *evidence)
 {
@@ -1235,6 +1253,7 @@ static const struct
   { observe_removal, ELECTOR_ANY_ELECTION, TRUE },
   { observe_own_error, ELECTOR_ANY_ELECTION, TRUE },
   { observe_own_end, ELECTOR_ANY_ELECTION, TRUE },
+  { observe_watchdog, ELECTOR_ANY_ELECTION, TRUE },
   { observe_service, ELECTOR_BY_LOCK, TRUE },
   { observe_peers_down, ELECTOR_BY_VOTE | ELECTOR_BY_MONITOR, FALSE },
   { observe_connections, ELECTOR_BY_VOTE, FALSE },

@@ -38,6 +38,8 @@ static const ElectorObservationRow table[ELECTOR_N_OBSERVATIONS] = {
   ROW (REMOVED, "removed", STATES, REMOVAL, OTHERS, N_ ("{leader} was removed from the cluster.")),
   ROW (RESIGNED, "resigned", STATES, STATED, OTHERS, N_ ("{leader} gave up leadership by itself, and logged why.")),
   ROW (SIGNALLED, "signalled", STATES, SHUTDOWN, OTHERS, N_ ("{leader} was told to stop.")),
+  ROW (WATCHDOG, "watchdog", STATES, STALL, OTHERS,
+       N_ ("The process of {leader} stopped responding, and the watchdog of its host ended it.")),
   ROW (DIED, "died", STATES, CRASH, OTHERS, N_ ("The process of {leader} died.")),
   ROW (SERVICE_DOWN, "service-down", STATES, CRASH, OTHERS,
        N_ ("The database of {leader} was down while it held the lock.")),

@@ -47,6 +47,16 @@ get_origin_key (const Index *self, const ElectorLogStream *stream, const char *k
   return words != NULL && *words != '\0' ? make_key (stream, kind, g_steal_pointer (&words)) : NULL;
 }
 
+/* The key of "e1" for "e1.example.net". Returns NULL for a name without a domain, and for an address. */
+static char *
+get_short_key (const Index *self, const ElectorLogStream *stream, const char *kind, const char *host)
+{
+  const char *dot = host != NULL ? strchr (host, '.') : NULL;
+  g_autofree char *label = dot != NULL && !g_ascii_isdigit (*host) ? g_strndup (host, (gsize) (dot - host)) : NULL;
+
+  return get_origin_key (self, stream, kind, label);
+}
+
 static char *
 get_file_key (const ElectorLogStream *stream)
 {
@@ -95,22 +105,31 @@ add_log (Index *self, char *key, ElectorLogStream *stream)
     g_hash_table_insert (self->logs, key, stream);
 }
 
+/* Takes over key, which may be NULL. */
+static void
+add_name (Index *self, char *key, gpointer identifier)
+{
+  gpointer known;
+
+  if (key != NULL)
+    g_hash_table_insert (
+        self->names, key,
+        g_hash_table_lookup_extended (self->names, key, NULL, &known) && known != identifier ? NULL : identifier);
+}
+
 static void
 add_names (Index *self, const ElectorLogStream *stream, GHashTable *identifiers)
 {
   GHashTableIter iter;
-  gpointer identifier, known;
+  gpointer identifier;
 
   g_hash_table_iter_init (&iter, identifiers);
   while (g_hash_table_iter_next (&iter, &identifier, NULL))
     {
-      char *key =
-          get_origin_key (self, stream, "name", self->contents->identifiers->pdata[GPOINTER_TO_UINT (identifier)]);
+      const char *name = self->contents->identifiers->pdata[GPOINTER_TO_UINT (identifier)];
 
-      if (key != NULL)
-        g_hash_table_insert (
-            self->names, key,
-            g_hash_table_lookup_extended (self->names, key, NULL, &known) && known != identifier ? NULL : identifier);
+      add_name (self, get_origin_key (self, stream, "name", name), identifier);
+      add_name (self, get_short_key (self, stream, "short", name), identifier);
     }
 }
 
@@ -135,6 +154,7 @@ index_stream (Index *self, ElectorLogStream *stream)
   g_hash_table_insert (self->writers, stream, GUINT_TO_POINTER (writer));
   add_names (self, stream, mentioned);
   add_log (self, get_origin_key (self, stream, "origin", stream->origin), target);
+  add_log (self, get_short_key (self, stream, "short", stream->origin), target);
   if (stream->origin == NULL && get_file (self, stream)->n_origins <= 1)
     add_log (self, get_label_key (self, stream), target);
   add_log (self, get_file_key (stream), target);
@@ -173,6 +193,14 @@ assign (const Index *self, ElectorLogStream *stream)
   if (try_log (self, stream, g_strdup (origin))
       || try_name (self, stream, get_origin_key (self, stream, "name", stream->origin))
       || try_log (self, stream, get_origin_key (self, stream, "name", stream->origin)))
+    return TRUE;
+
+  /* One side may give the host's name with its domain, and the other without. */
+  if (try_log (self, stream, get_short_key (self, stream, "origin", stream->origin))
+      || try_name (self, stream, get_short_key (self, stream, "name", stream->origin))
+      || try_log (self, stream, get_short_key (self, stream, "name", stream->origin))
+      || try_log (self, stream, get_origin_key (self, stream, "short", stream->origin))
+      || try_name (self, stream, get_origin_key (self, stream, "short", stream->origin)))
     return TRUE;
   if (origin == NULL && try_log (self, stream, get_file_key (stream)))
     return TRUE;

@@ -29,8 +29,8 @@
 /* In so many bytes at the beginning of a line without a timestamp, the name of its writer is searched. */
 #define FIRST_WORDS_LENGTH 80
 
-/* Syslog's prefix ends within so many bytes. */
-#define WRAPPER_LENGTH 200
+/* So many units may be stopping at once, before the oldest is forgotten. */
+#define PENDING_STOPS_MAX 64
 
 /* A warning that repeats one of the last few facts within a second is only counted. */
 #define REPEAT_WINDOW 6
@@ -66,11 +66,13 @@ typedef struct
 typedef struct
 {
   ElectorLogStream *stream;
-  guint32 term;      /* the last that a line named */
-  guint16 node;      /* likewise */
-  GHashTable *peers; /* that MEMBER facts have named */
-  guint program;     /* the hash of the process that a wrapper names in its specific lines, or 0 */
-  GArray *writers;   /* of ElectorLogWriter: all such processes */
+  guint32 term;        /* the last that a line named */
+  guint16 node;        /* likewise */
+  GHashTable *peers;   /* that MEMBER facts have named */
+  guint program;       /* the hash of the process that a wrapper names in its specific lines, or 0 */
+  gboolean has_writer; /* It has had such a line. */
+  guint pid;           /* of the process that wrote its last such line, or 0 */
+  GArray *host_facts;  /* They join the others at the end of the file, so that none comes between two of those. */
 } OpenStream;
 
 /* A line that yields no fact, while its file is being read. Hashes keep unrelated names out of the identifiers. */
@@ -80,6 +82,14 @@ typedef struct
   guint origin;
   guint program;
 } OtherLine;
+
+/* Older versions of systemd name a unit that is told to stop only by its description, which may be any text. */
+typedef struct
+{
+  ElectorFact fact;
+  const char *description;
+  guint origin;
+} PendingStop;
 
 typedef struct
 {
@@ -96,7 +106,8 @@ typedef struct
   guint32 line;          /* the number of the last line that is not empty */
   guint32 previous_line; /* and of the one before that */
   gboolean is_unread;    /* its pattern has the flag of that name */
-  guint16 host_group;    /* that the current line of systemd or the kernel is about, or 0 */
+  GArray *stops;         /* of PendingStop */
+  const char *last_unit; /* whose end the host's last line reported, or NULL */
   guint n_facts;
   GError *error;     /* from the end of a file, where reading cannot be stopped */
   GHashTable *names; /* of the files that have been read */
@@ -121,7 +132,7 @@ free_open_stream (gpointer data)
 
   g_clear_pointer (&self->stream, elector_log_stream_free);
   g_hash_table_unref (self->peers);
-  g_array_unref (self->writers);
+  g_array_unref (self->host_facts);
   g_free (self);
 }
 
@@ -233,7 +244,7 @@ open_stream (Reader *self, guint system)
   if (is_vague || self->entry.is_origin_guessed)
     open->stream->origin_kind = is_vague ? ELECTOR_ORIGIN_FIRST_WORDS : ELECTOR_ORIGIN_PREFIX_WORDS;
   open->peers = g_hash_table_new (NULL, NULL);
-  open->writers = g_array_new (FALSE, TRUE, sizeof (ElectorLogWriter));
+  open->host_facts = g_array_new (FALSE, FALSE, sizeof (ElectorFact));
   g_hash_table_insert (self->open, key, open);
   g_ptr_array_add (self->open_order, open);
   return open;
@@ -370,6 +381,48 @@ add_own_term (Reader *self, OpenStream *open, const ElectorLogMatch *match, cons
     append_fact (self, open, &fact);
 }
 
+static void
+add_host_fact (Reader *self, OpenStream *open, ElectorFact fact, const ElectorHostLine *line)
+{
+  fact.flags = ELECTOR_FACT_IS_HOST;
+  fact.duration = self->contents->host_lines->len;
+  g_array_append_vals (self->contents->host_lines, line, 1);
+  g_array_append_val (open->host_facts, fact);
+  self->n_facts++;
+}
+
+/* Notes when another process begins to write a stream. Its id is in the wrapper, or in its first line. */
+static void
+note_writer (Reader *self, OpenStream *open, const ElectorFact *event)
+{
+  const GRegex *regex = open->stream->system->process_id;
+  ElectorHostLine line = { .event = ELECTOR_HOST_WRITER, .pid = self->entry.pid };
+  gboolean is_wrapped = self->entry.program->len > 0;
+  g_autoptr (GMatchInfo) info = NULL;
+
+  if (!is_wrapped && regex != NULL && (!open->has_writer || event->kind == ELECTOR_FACT_START)
+      && g_regex_match (regex, self->entry.text->str, 0, &info))
+    {
+      g_autofree char *digits = g_match_info_fetch (info, 1);
+
+      line.pid = digits != NULL ? (guint) g_ascii_strtoull (digits, NULL, 10) : 0;
+    }
+  if (open->has_writer ? line.pid != 0 && line.pid != open->pid : is_wrapped || line.pid != 0)
+    {
+      line.name =
+          is_wrapped ? g_string_chunk_insert_const (self->contents->host_names, self->entry.program->str) : NULL;
+      add_host_fact (self, open,
+                     (ElectorFact) { .time = event->time,
+                                     .stamp = event->stamp,
+                                     .file = event->file,
+                                     .line = event->line,
+                                     .member = event->member },
+                     &line);
+      open->pid = line.pid;
+    }
+  open->has_writer = TRUE;
+}
+
 static gboolean
 add_match (Reader *self, const Candidate *candidate, const GMatchInfo *info, const ElectorLogRecord *record,
            GError **error)
@@ -384,7 +437,6 @@ add_match (Reader *self, const Candidate *candidate, const GMatchInfo *info, con
     fact = stamp_recent (self, 2, record->number);
   open->stream->is_specific |= !candidate->pattern->is_generic;
   open->stream->is_companion |= candidate->pattern->is_companion;
-  open->stream->has_host_lines |= candidate->pattern->is_host;
   open->stream->n_lines++;
   if (candidate->pattern->unsupported != NULL)
     {
@@ -395,14 +447,8 @@ add_match (Reader *self, const Candidate *candidate, const GMatchInfo *info, con
     open->program = hash_name (self->entry.program->str);
   elector_log_match_fill_fact (&match, &fact);
   fact.pattern = candidate->number;
-  if (candidate->pattern->is_host)
-    fact.group = self->host_group;
-  else if (!candidate->pattern->is_generic && self->entry.program->len > 0)
-    {
-      g_autofree char *prefix = g_strndup (record->content, MIN (record->content_length, WRAPPER_LENGTH));
-
-      elector_log_writers_note (open->writers, self->entry.program->str, prefix, fact.group);
-    }
+  if (!candidate->pattern->is_generic && !candidate->pattern->is_companion)
+    note_writer (self, open, &fact);
   if (candidate->pattern->continues)
     {
       if (!elector_log_match_store_reason (&match, &fact, error))
@@ -433,6 +479,83 @@ add_match (Reader *self, const Candidate *candidate, const GMatchInfo *info, con
     open->node = fact.member;
   if (fact.term != 0 && fact.kind != ELECTOR_FACT_LED)
     open->term = fact.term;
+  return check_limits (self, record->number, error);
+}
+
+/* --- Lines of systemd and the kernel --- */
+
+/* Gives a line to each system whose member it may be about. The logs of that member may come later. */
+static void
+share_host_line (Reader *self, ElectorFact fact, const ElectorHostLine *line)
+{
+  guint origin = GPOINTER_TO_UINT (g_hash_table_lookup (self->contents->numbers, self->entry.origin->str));
+
+  for (guint i = 0; i < self->systems->len; i++)
+    {
+      OpenStream *open = g_hash_table_lookup (self->open, GUINT_TO_POINTER (i << 16 | origin));
+      const char *service = elector_log_system_find_service (self->systems->pdata[i], line->name);
+      const char *group = service != NULL ? strchr (service, '=') : NULL;
+
+      if (service == NULL && line->pid == 0 && (open == NULL || !open->stream->is_specific))
+        continue;
+      open = open_stream (self, i);
+      open->stream->has_host_lines = TRUE;
+      fact.group = group != NULL ? elector_log_identify_text (self->contents, group + 1, strlen (group + 1)) : 0;
+      add_host_fact (self, open, fact, line);
+    }
+}
+
+/* Finds the unit of a stop that has only a description. It is the one whose end directly precedes the line that the
+ * stop is done, or the one whose stop times out while no other is pending. */
+static void
+name_pending_stop (Reader *self, const ElectorHostLine *line, guint origin)
+{
+  ElectorHostLine stop = { ELECTOR_HOST_STOPPING, line->is_unit ? line->name : self->last_unit, TRUE };
+  guint n_found = 0;
+  guint found = 0;
+
+  for (guint i = 0; i < self->stops->len; i++)
+    {
+      const PendingStop *pending = &g_array_index (self->stops, PendingStop, i);
+
+      if (pending->origin == origin && (line->is_unit || pending->description == line->name))
+        {
+          n_found++;
+          found = i;
+        }
+    }
+  if (n_found == 0 || (line->is_unit && n_found > 1))
+    return;
+  if (stop.name != NULL)
+    share_host_line (self, g_array_index (self->stops, PendingStop, found).fact, &stop);
+  g_array_remove_index (self->stops, found);
+}
+
+static gboolean
+add_host_line (Reader *self, const ElectorHostLine *line, ElectorSpan reason, const ElectorLogRecord *record,
+               GError **error)
+{
+  PendingStop own = { stamp_fact (self, &self->entry.time, record->number), line->name,
+                      hash_name (self->entry.origin->str) };
+
+  if (line->event == ELECTOR_HOST_OTHER)
+    return TRUE;
+  if (line->event == ELECTOR_HOST_STOP_FAILED || (line->event == ELECTOR_HOST_STOPPED && !line->is_unit))
+    name_pending_stop (self, line, own.origin);
+  self->last_unit = line->is_unit && line->event > ELECTOR_HOST_STOPPED ? line->name : NULL;
+  if (line->event == ELECTOR_HOST_STOPPED)
+    return TRUE;
+  if (!elector_text_store_add (self->contents->texts, record->raw, record->raw_length, &own.fact.text, error)
+      || (!elector_span_is_empty (reason)
+          && !elector_text_store_add (self->contents->texts, reason.start, elector_span_length (reason),
+                                      &own.fact.reason, error)))
+    return FALSE;
+  own.fact.error = (guint8) elector_error_classify (self->entry.text->str);
+  share_host_line (self, own.fact, line);
+  if (line->event == ELECTOR_HOST_STOPPING && !line->is_unit)
+    g_array_append_val (self->stops, own);
+  if (self->stops->len > PENDING_STOPS_MAX)
+    g_array_remove_index (self->stops, 0);
   return check_limits (self, record->number, error);
 }
 
@@ -512,24 +635,6 @@ get_subject (Reader *self, const Candidate *candidate)
   return self->restored->str;
 }
 
-/* Whether a line of systemd or the kernel is about a member of a system. If so, notes its group. */
-static gboolean
-is_about_member (Reader *self, guint system, const GMatchInfo *info)
-{
-  guint origin = GPOINTER_TO_UINT (g_hash_table_lookup (self->contents->numbers, self->entry.origin->str));
-  const OpenStream *open = g_hash_table_lookup (self->open, GUINT_TO_POINTER (system << 16 | origin));
-  const ElectorLogWriter *writer;
-  const char *group;
-
-  if (!elector_host_line_is_about (info, self->systems->pdata[system], open != NULL ? open->writers : NULL, &writer,
-                                   &group))
-    return FALSE;
-  self->host_group = writer != NULL ? writer->group : 0;
-  if (group != NULL)
-    self->host_group = elector_log_identify_text (self->contents, group, strlen (group));
-  return TRUE;
-}
-
 /* Tries the candidates of one system, which begin at found[*next], and advances *next past them. Returns the first
  * whose pattern matches, and its match; or NULL. */
 static const Candidate *
@@ -546,11 +651,10 @@ try_system (Reader *self, const guint *found, guint n_found, guint *next, GMatch
 
       if (candidate->system != first->system)
         break;
-      if (matched != NULL || candidate->pattern == NULL || !(is_eligible || candidate->pattern->is_host))
+      if (matched != NULL || candidate->pattern == NULL || !is_eligible)
         continue;
       subject = get_subject (self, candidate);
-      if (subject != NULL && g_regex_match (get_regex (candidate), subject, 0, info)
-          && (!candidate->pattern->is_host || is_about_member (self, candidate->system, *info)))
+      if (subject != NULL && g_regex_match (get_regex (candidate), subject, 0, info))
         matched = candidate;
       else
         g_clear_pointer (info, g_match_info_unref);
@@ -640,14 +744,17 @@ read_record (const ElectorLogRecord *record, gpointer data, GError **error)
 {
   Reader *self = data;
   ElectorOtherLineHint hint = ELECTOR_OTHER_LINE_PLAIN;
-  gboolean is_understood = FALSE, is_activity = FALSE;
+  gboolean is_understood = FALSE, is_activity = FALSE, may_be_host = FALSE;
+  ElectorHostLine host_line;
+  ElectorSpan reason = { 0 };
   const guint *found;
-  guint n_found;
+  guint n_found, searches;
 
   if (self->file == NULL)
     return TRUE;
   if (!note_heading (self, record, error))
     return FALSE;
+  searches = self->searches;
   note_edges (self, record);
   if (record->content_length > 0)
     {
@@ -656,8 +763,11 @@ read_record (const ElectorLogRecord *record, gpointer data, GError **error)
     }
   found = elector_literal_set_search (self->literals, record->content, record->content_length, &n_found);
   for (; n_found > 0 && found[n_found - 1] >= self->candidates->len; n_found--)
-    hint = ELECTOR_OTHER_LINE_SUSPECT;
-  if (is_redundant (self, found, n_found))
+    if (found[n_found - 1] < self->candidates->len + G_N_ELEMENTS (error_words))
+      hint = ELECTOR_OTHER_LINE_SUSPECT;
+    else
+      may_be_host = TRUE;
+  if (!may_be_host && is_redundant (self, found, n_found))
     return elector_line_sampler_offer (self->sampler, record, n_found > 0 ? ELECTOR_OTHER_LINE_IGNORED : hint, error);
 
   self->has_event = self->is_unread = self->is_stray = FALSE;
@@ -675,6 +785,16 @@ read_record (const ElectorLogRecord *record, gpointer data, GError **error)
       is_activity = is_activity || candidate->pattern->kind >= ELECTOR_FACT_START;
       if (!candidate->pattern->is_generic)
         break;
+    }
+  if (may_be_host && !is_activity
+      && elector_host_line_parse (&host_line, &self->entry, self->contents->host_names, &reason))
+    {
+      /* The line says nothing about which period the member's log covers, or how completely. */
+      self->n_records--;
+      self->searches = searches;
+      self->file->has_routine = searches == 0;
+      self->head = self->head.line != record->number ? self->head : (ElectorFact) { 0 };
+      return add_host_line (self, &host_line, reason, record, error);
     }
   if (!is_understood && should_be_understood (self))
     self->file->n_unknown++;
@@ -712,6 +832,8 @@ begin_file (const char *name, gpointer data)
   self->has_guesses = self->has_first_words = FALSE;
   self->head = (ElectorFact) { 0 };
   self->n_records = 0;
+  self->last_unit = NULL;
+  g_array_set_size (self->stops, 0);
   self->searches = ~0u;
   elector_line_sampler_reset (self->sampler);
 }
@@ -730,9 +852,9 @@ stamp_last_line (Reader *self)
 static gboolean
 is_worth_keeping (const Reader *self, const ElectorLogStream *stream)
 {
-  return stream->facts->len > 0
-         && (stream->is_specific || stream->is_companion || stream->has_host_lines || self->has_guesses
-             || self->has_first_words);
+  return stream->has_host_lines
+         || (stream->facts->len > 0
+             && (stream->is_specific || stream->is_companion || self->has_guesses || self->has_first_words));
 }
 
 /* Whether another system's stream has the same origin, and no process name tells their lines apart. */
@@ -781,6 +903,14 @@ keep_other_lines (Reader *self, const OpenStream *open)
   elector_other_lines_anchor (self->contents, open->stream, lines);
 }
 
+static int
+compare_lines (gconstpointer a, gconstpointer b)
+{
+  const ElectorFact *first = a, *second = b;
+
+  return (first->line > second->line) - (first->line < second->line);
+}
+
 static void
 end_file (gpointer data)
 {
@@ -802,6 +932,10 @@ end_file (gpointer data)
       open->stream->edges[0] = self->head;
       open->stream->edges[1] = tail;
       keep_other_lines (self, open);
+      if (open->host_facts->len == 0)
+        continue;
+      g_array_prepend_vals (open->stream->facts, open->host_facts->data, open->host_facts->len);
+      g_array_sort (open->stream->facts, compare_lines);
     }
   for (guint i = 0; i < self->open_order->len; i++)
     {
@@ -833,7 +967,7 @@ report_progress (double fraction, gpointer data)
 }
 
 /* The literals are numbered by system, and within a system "Lines" come first and the patterns follow in order. The
- * error words come last, and have no candidate. */
+ * error words and those of the host come last, and have no candidate. */
 static void
 index_literals (Reader *self)
 {
@@ -863,6 +997,8 @@ index_literals (Reader *self)
     }
   for (guint i = 0; i < G_N_ELEMENTS (error_words); i++)
     elector_literal_set_add (self->literals, error_words[i]);
+  for (guint i = 0; elector_host_literals[i] != NULL; i++)
+    elector_literal_set_add (self->literals, elector_host_literals[i]);
 }
 
 static void
@@ -896,6 +1032,7 @@ elector_facts_read (ElectorLogContents *contents, GPtrArray *systems, const Elec
   g_autoptr (GHashTable) open = g_hash_table_new (NULL, NULL);
   g_autoptr (GPtrArray) open_order = g_ptr_array_new_with_free_func (free_open_stream);
   g_autoptr (GArray) other_lines = g_array_new (FALSE, FALSE, sizeof (OtherLine));
+  g_autoptr (GArray) stops = g_array_new (FALSE, FALSE, sizeof (PendingStop));
   g_autoptr (GString) heading = g_string_new (NULL);
   g_autoptr (GString) restored = g_string_new (NULL);
   g_autoptr (ElectorLineSampler) sampler = NULL;
@@ -911,6 +1048,7 @@ elector_facts_read (ElectorLogContents *contents, GPtrArray *systems, const Elec
     .open = open,
     .open_order = open_order,
     .other_lines = other_lines,
+    .stops = stops,
   };
   gboolean is_read;
 

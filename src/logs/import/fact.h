@@ -84,6 +84,8 @@ typedef enum
   /* No pattern sets the following. */
   ELECTOR_FACT_IS_FOREIGN = 1 << 25,  /* another program on the member's host may have written the line */
   ELECTOR_FACT_IS_STOPPING = 1 << 26, /* the line has the words of an orderly shutdown */
+  ELECTOR_FACT_IS_HOST = 1 << 27,     /* it stands for the ElectorHostLine at the index `duration`; see host-lines.h */
+  ELECTOR_FACT_IS_HUNG = 1 << 28,     /* a watchdog ended the process, whose limit was `duration` */
 } ElectorFactFlags;
 
 #define ELECTOR_N_PATTERN_FLAGS 25

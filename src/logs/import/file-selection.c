@@ -166,6 +166,8 @@ elector_log_source_file_format_status (const ElectorLogSourceFile *self)
       return g_strdup (_ ("left out as a text that only quotes log lines"));
     case ELECTOR_FILE_UNASSIGNED:
       return g_strdup (_ ("left out, because neither its name nor its folder tells which member it belongs to"));
+    case ELECTOR_FILE_UNRELATED:
+      return g_strdup (_ ("none of its lines can be tied to the process of a member"));
     case ELECTOR_FILE_UNSUPPORTED:
       /* Translators: %s is the name of a product, such as "Redis Cluster" */
       return g_strdup_printf (_ ("left out, because Elector does not support %s"), self->unsupported);

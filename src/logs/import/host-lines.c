@@ -7,114 +7,153 @@
 /* The kernel cuts the name of a process to this length. */
 #define COMM_LENGTH 15
 
-/* Further programs that write to one log are not remembered. */
-#define WRITERS_MAX 16
+/* Before version 220, systemd wrote no colon, and began the message in lower case. */
+#define UNIT "^(?<unit>[^\\s:]+)\\.service:? "
+#define JOB "\"?(?:(?<unit>[^\\s:]+)\\.service(?: - .*)?|(?<name>.{1,200}?))"
 
-/* An exit with status 0, or by SIGTERM or SIGINT, is no death. */
-static const struct
-{
-  ElectorFactKind kind;
-  const char *name;
-  const char *literal;
-  const char *expression;
-} patterns[] = {
-  { ELECTOR_FACT_SIGNAL, "systemd stops the service", "Stopping",
-    "^Stopping \"?(?<service>[^@]{1,80}?)(?:@\\S*)?(?:\\.service)?(?i: - .*| server| service)?\\.\\.\\.$" },
-  { ELECTOR_FACT_DIED, "systemd sees the process killed", "ain process exited",
-    "^(?<service>[^\\s@]+?)(?:@\\S*)?\\.service: [Mm]ain process exited, "
-    "(?<reason>code=\\w+, status=(?!(?:0|15|130|143)\\b|2/INT)\\S+)" },
-  { ELECTOR_FACT_DIED, "the kernel kills the process", "Killed process",
-    "(?<reason>(?:(?:Memory cgroup o|O)ut of memory: )?Killed process (?<pid>\\d+) \\((?<service>[^)]+)\\))" },
+const char *const elector_host_literals[] = {
+  "systemd",  "kernel:",         "ain process exited", "Killed process",
+  "Stopping", "atchdog timeout", " timed out. ",       "Failed with result",
+  NULL,
 };
 
-/* They come last, so a format's own patterns take precedence. */
-void
-elector_log_system_add_host_patterns (ElectorLogSystem *self)
+/* The first that matches applies. To systemd, SIGHUP, SIGINT and SIGTERM are clean ends; a shell or a JVM turns them
+ * into 128 plus their number. */
+static const struct
 {
-  for (guint i = 0; i < G_N_ELEMENTS (patterns); i++)
+  ElectorHostEvent event;
+  const char *expression;
+} patterns[] = {
+  { ELECTOR_HOST_TERMINATED,
+    UNIT "[Mm]ain process exited, code=\\w+, status=(?:1/HUP|2/INT\\b|15/TERM|(?:129|130|143)\\b)" },
+  { ELECTOR_HOST_DEACTIVATED,
+    UNIT "(?:[Mm]ain process exited, code=exited, status=0\\b|Succeeded|Deactivated successfully)" },
+  { ELECTOR_HOST_DIED, UNIT "[Mm]ain process exited, (?<reason>code=\\w+, status=\\S+)" },
+  { ELECTOR_HOST_DIED, UNIT "(?<reason>Failed with result '(?:oom-kill|signal|core-dump|exit-code)')" },
+  { ELECTOR_HOST_DIED, UNIT "(?<reason>systemd-oomd killed \\w+ process)" },
+  { ELECTOR_HOST_WATCHDOG,
+    UNIT "(?:[Ww]atchdog timeout(?: \\(limit (?<limit>[^)]+)\\))?|Failed with result 'watchdog')" },
+  { ELECTOR_HOST_STOP_FAILED, UNIT "(?:(?:State ')?stop-sigterm'?|[Ss]topping) timed out" },
+  { ELECTOR_HOST_PROCESS, UNIT "(?:Killing|Sent signal \\w+ to main) process (?<pid>\\d+)" },
+  { ELECTOR_HOST_DIED, "(?<reason>(?:(?:Memory cgroup o|O)ut of memory[^:]*: )?Killed process (?<pid>\\d+)"
+                       "(?:, UID \\d+,)? \\((?<name>[^)]+)\\))" },
+  { ELECTOR_HOST_STOPPING, "^Stopping " JOB "\\.\\.\\.$" },
+  { ELECTOR_HOST_STOPPED, "^Stopped " JOB "\\.$" },
+  { ELECTOR_HOST_STARTED, "^Start(?:ed|ing) " JOB "\\.+$" },
+  { ELECTOR_HOST_OTHER, "[Oo]ut of memory: Kill process|\\boom[-_](?:kill|reaper)" },
+};
+
+static GRegex *const *
+get_regexes (void)
+{
+  static GRegex *regexes[G_N_ELEMENTS (patterns)];
+  static gsize is_ready;
+
+  if (g_once_init_enter (&is_ready))
     {
-      ElectorPattern *pattern = g_new0 (ElectorPattern, 1);
-
-      pattern->kind = patterns[i].kind;
-      pattern->name = g_strdup (patterns[i].name);
-      pattern->literal = g_strdup (patterns[i].literal);
-      pattern->regex = g_regex_new (patterns[i].expression, ELECTOR_PATTERN_FLAGS, 0, NULL);
-      pattern->captures = pattern->kind == ELECTOR_FACT_DIED ? (guint64) 1 << ELECTOR_CAPTURE_REASON : 0;
-      pattern->is_generic = pattern->is_host = TRUE;
-      g_ptr_array_add (self->patterns, pattern);
+      for (gsize i = 0; i < G_N_ELEMENTS (patterns); i++)
+        regexes[i] = g_regex_new (patterns[i].expression, ELECTOR_PATTERN_FLAGS, 0, NULL);
+      g_once_init_leave (&is_ready, TRUE);
     }
+  return regexes;
 }
 
-/* Remembers the program that wrote a line. Syslog puts its process id behind its name: "etcd[812]:". */
-void
-elector_log_writers_note (GArray *writers, const char *program, const char *line, guint16 group)
+static ElectorSpan
+get_group (const GMatchInfo *info, const char *name)
 {
-  const char *bracket = strchr (line, '[');
-  gsize length = strlen (program);
-  ElectorLogWriter *writer;
-  guint i = 0;
+  int start = -1;
+  int end = -1;
 
-  if (length == 0 || length >= sizeof writer->program)
-    return;
-  while (i < writers->len && strcmp (g_array_index (writers, ElectorLogWriter, i).program, program) != 0)
-    i++;
-  if (i == WRITERS_MAX)
-    return;
-  g_array_set_size (writers, MAX (writers->len, i + 1));
-  writer = &g_array_index (writers, ElectorLogWriter, i);
-  g_strlcpy (writer->program, program, sizeof writer->program);
-  if (bracket != NULL && (gsize) (bracket - line) >= length && strncmp (bracket - length, program, length) == 0)
-    writer->pid = (guint) g_ascii_strtoull (bracket + 1, NULL, 10);
-  if (group != 0)
-    writer->group = group;
+  if (!g_match_info_fetch_named_pos (info, name, &start, &end) || start < 0)
+    return elector_span ("", 0);
+  return elector_span (g_match_info_get_string (info) + start, (gsize) (end - start));
 }
 
-/* Whether a service is called by the first length bytes of name. */
+/* systemd writes a time span as its parts: "1min 30s". Returns milliseconds. */
+static guint32
+parse_limit (ElectorSpan span)
+{
+  g_autofree char *text = g_strndup (span.start, elector_span_length (span));
+  double total = 0;
+
+  for (char *part = text; g_ascii_isdigit (*part); part += strspn (part, "hminsu "))
+    {
+      double number = g_ascii_strtod (part, &part);
+
+      total += number
+               * (*part == 'h'                     ? 3600e3
+                  : g_str_has_prefix (part, "min") ? 60e3
+                  : *part == 's'                   ? 1e3
+                                                   : *part == 'm');
+    }
+  return (guint32) MIN (total, G_MAXUINT32);
+}
+
+gboolean
+elector_host_line_parse (ElectorHostLine *line, const ElectorLogEntry *entry, GStringChunk *names, ElectorSpan *reason)
+{
+  const char *program = entry->program->str;
+  gboolean is_systemd = g_str_equal (program, "systemd");
+
+  *line = (ElectorHostLine) { ELECTOR_HOST_OTHER };
+  for (gsize i = 0; i < G_N_ELEMENTS (patterns); i++)
+    {
+      g_autoptr (GMatchInfo) info = NULL;
+      g_autofree char *text = NULL;
+      ElectorSpan name;
+
+      if (!g_regex_match (get_regexes ()[i], entry->text->str, 0, &info))
+        continue;
+      line->event = patterns[i].event;
+      line->is_unit = !elector_span_is_empty (get_group (info, "unit"));
+      line->pid = (guint) g_ascii_strtoull (get_group (info, "pid").start, NULL, 10);
+      line->limit = parse_limit (get_group (info, "limit"));
+      name = get_group (info, line->is_unit ? "unit" : "name");
+      text = g_strndup (name.start, elector_span_length (name));
+      line->name = g_string_chunk_insert_const (names, text);
+      *reason = get_group (info, "reason");
+
+      /* "Stopping the server..." may be the member's own line. */
+      return is_systemd || g_str_equal (program, "kernel") || line->is_unit || line->pid != 0;
+    }
+  return is_systemd;
+}
+
+/* A description may go on: "etcd - key-value store", "Apache Kafka Server". */
 static gboolean
-is_called (const char *service, const char *name, gsize length)
+is_called (const char *name, const char *program, gsize length)
 {
-  return (strlen (service) == length || (strlen (service) == COMM_LENGTH && length > COMM_LENGTH))
-         && g_ascii_strncasecmp (service, name, strlen (service)) == 0;
+  gsize own = strcspn (name, "@");
+
+  if (g_ascii_strncasecmp (name, program, MIN (own, length)) != 0)
+    return FALSE;
+  if (own <= length)
+    return own == length || own == COMM_LENGTH;
+  return g_str_has_prefix (name + length, " - ") || g_ascii_strcasecmp (name + length, " server") == 0
+         || g_ascii_strcasecmp (name + length, " service") == 0;
 }
 
-/* Returns the entry of a format's "Services" for a name, or NULL. */
-static const char *
-find_service (const ElectorLogSystem *system, const char *name)
+gboolean
+elector_host_name_is (const char *name, const char *program)
 {
-  for (char **entry = system->services; *entry != NULL; entry++)
+  return is_called (name, program, strlen (program));
+}
+
+const char *
+elector_product_find_service (const ElectorProduct *self, const char *name)
+{
+  for (char **entry = self->services; *entry != NULL; entry++)
     if (is_called (name, *entry, strcspn (*entry, "=")))
       return *entry;
   return NULL;
 }
 
-/* Whether a match of a host pattern is about a member. It is if it has the name or the process id of a program that
- * wrote the member's lines, which is then the writer. Otherwise the format must list the service, and the lines must
- * not be those of another listed service: that Consul was killed says nothing about Vault. The group is then the one
- * that the format gives, or NULL. writers may be NULL. */
-gboolean
-elector_host_line_is_about (const GMatchInfo *info, const ElectorLogSystem *system, const GArray *writers,
-                            const ElectorLogWriter **writer, const char **group)
+const char *
+elector_log_system_find_service (const ElectorLogSystem *self, const char *name)
 {
-  g_autofree char *service = g_match_info_fetch_named (info, "service");
-  g_autofree char *digits = g_match_info_fetch_named (info, "pid");
-  guint64 pid = digits != NULL ? g_ascii_strtoull (digits, NULL, 10) : 0;
-  const char *entry = find_service (system, service);
+  const char *entry = NULL;
 
-  *group = NULL;
-  for (guint i = 0; writers != NULL && i < writers->len; i++)
-    {
-      const char *program = (*writer = &g_array_index (writers, ElectorLogWriter, i))->program;
-
-      if (is_called (service, program, strlen (program)) || (pid != 0 && pid == (*writer)->pid))
-        return TRUE;
-
-      /* "redis" and "redis-server" are one service, and a description such as "Apache Kafka" may be that of any. */
-      if (find_service (system, program) != NULL && strchr (service, ' ') == NULL && strstr (service, program) == NULL
-          && !g_str_has_prefix (program, service))
-        entry = NULL;
-    }
-  *writer = NULL;
-  if (entry != NULL && strchr (entry, '=') != NULL)
-    *group = strchr (entry, '=') + 1;
-  return entry != NULL;
+  for (guint i = 0; i < self->products->len && entry == NULL; i++)
+    entry = elector_product_find_service (self->products->pdata[i], name);
+  return entry;
 }

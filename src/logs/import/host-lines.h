@@ -1,21 +1,52 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* What systemd and the kernel log about a process. Their wording is the same for all systems, so these patterns belong
- * to every format, which only lists the names of its services. */
+/* What systemd and the kernel log about a process. Their wording is the same for all systems, so a format only lists
+ * the names of its services. A host's line is an inert fact with the flag IS_HOST until host-ties.h has decided whether
+ * it is about the member's process. */
 
 #pragma once
 
+#include "logs/import/lines/log-entry.h"
+#include "logs/import/lines/log-span.h"
 #include "logs/import/log-system.h"
 
-/* A process that has written lines of a system, as a wrapper such as the journal names it. */
+typedef enum
+{
+  ELECTOR_HOST_OTHER,       /* It says nothing about the life of a process. */
+  ELECTOR_HOST_WRITER,      /* The member's own line: this process writes its log from here on. */
+  ELECTOR_HOST_STARTED,     /* The unit starts. */
+  ELECTOR_HOST_PROCESS,     /* The unit has the process pid. */
+  ELECTOR_HOST_STOPPING,    /* The unit is told to stop. */
+  ELECTOR_HOST_STOP_FAILED, /* That has taken too long, and systemd ends it. */
+  ELECTOR_HOST_STOPPED,
+  ELECTOR_HOST_TERMINATED,  /* Its process has ended on a signal that asks for that. */
+  ELECTOR_HOST_DEACTIVATED, /* It has ended without an error. */
+  ELECTOR_HOST_WATCHDOG,    /* It is aborted because it has not answered. */
+  ELECTOR_HOST_DIED,
+} ElectorHostEvent;
+
 typedef struct
 {
-  char program[64];
-  guint pid;     /* or 0 */
-  guint16 group; /* the last that its lines named, or 0 */
-} ElectorLogWriter;
+  ElectorHostEvent event;
+  const char *name; /* of the unit without ".service", of the process, or the unit's description; or NULL */
+  gboolean is_unit; /* name is that of a unit */
+  guint pid;        /* or 0 */
+  guint32 limit;    /* of a watchdog, in milliseconds; or 0 */
+} ElectorHostLine;
 
-void elector_log_system_add_host_patterns (ElectorLogSystem *self);
-void elector_log_writers_note (GArray *writers, const char *program, const char *line, guint16 group);
-gboolean elector_host_line_is_about (const GMatchInfo *info, const ElectorLogSystem *system, const GArray *writers,
-                                     const ElectorLogWriter **writer, const char **group);
+/* A line without any of these is not the host's. The list ends with NULL. */
+extern const char *const elector_host_literals[];
+
+/* Returns whether systemd or the kernel wrote an entry about a process. names owns line->name. *reason is the part of
+ * the text that says how the process ended, and may be empty. */
+gboolean elector_host_line_parse (ElectorHostLine *line, const ElectorLogEntry *entry, GStringChunk *names,
+                                  ElectorSpan *reason);
+
+/* Whether the name of a unit or a process is that of a program. The instance of a unit does not count. */
+gboolean elector_host_name_is (const char *name, const char *program);
+
+/* Returns the entry of a product's "Services" for a name, or NULL. */
+const char *elector_product_find_service (const ElectorProduct *self, const char *name);
+
+/* Likewise, of any product. */
+const char *elector_log_system_find_service (const ElectorLogSystem *self, const char *name);

@@ -325,6 +325,7 @@ elector_log_set_new (const ElectorLogInput *inputs, guint n_inputs, const Electo
   if (!elector_streams_put_in_order (&self->contents, error)
       || g_cancellable_set_error_if_cancelled (cancellable, error))
     return NULL;
+  elector_other_lines_sort (&self->contents);
   self->clusters = elector_clusters_form (&self->contents, self->systems, error);
   if (self->clusters == NULL)
     return NULL;

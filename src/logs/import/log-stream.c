@@ -2,6 +2,8 @@
 
 #include "logs/import/log-stream.h"
 
+#include "logs/import/host-lines.h"
+
 ElectorLogStream *
 elector_log_stream_new (const ElectorLogSystem *system, guint16 file, const char *origin)
 {
@@ -55,6 +57,8 @@ elector_log_contents_init (ElectorLogContents *self)
   g_ptr_array_add (self->identifiers, NULL);
   self->numbers = g_hash_table_new (g_str_hash, g_str_equal);
   self->other_lines = g_array_new (FALSE, FALSE, sizeof (ElectorOtherLine));
+  self->host_lines = g_array_new (FALSE, FALSE, sizeof (ElectorHostLine));
+  self->host_names = g_string_chunk_new (1024);
   self->texts = elector_text_store_new ();
   self->programs = g_ptr_array_new ();
   self->companions = g_ptr_array_new ();
@@ -69,6 +73,8 @@ elector_log_contents_clear (ElectorLogContents *self)
   g_hash_table_unref (self->numbers);
   g_ptr_array_unref (self->identifiers);
   g_array_unref (self->other_lines);
+  g_array_unref (self->host_lines);
+  g_string_chunk_free (self->host_names);
   elector_text_store_free (self->texts);
   g_ptr_array_unref (self->programs);
   g_ptr_array_unref (self->companions);

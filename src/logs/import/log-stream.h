@@ -24,6 +24,7 @@ typedef enum
   ELECTOR_FILE_EXCLUDED,    /* by the user */
   ELECTOR_FILE_NOTES,       /* it is a text that quotes log lines */
   ELECTOR_FILE_UNASSIGNED,  /* it is a companion's log, and nothing tells of which member */
+  ELECTOR_FILE_UNRELATED,   /* it has only the host's lines about other processes */
   ELECTOR_FILE_UNSUPPORTED, /* it is from a mode that Elector cannot diagnose */
 } ElectorFileStatus;
 
@@ -65,7 +66,7 @@ struct _ElectorLogStream
   ElectorOriginKind origin_kind;
   gboolean is_specific;         /* a pattern matched that identifies the system */
   gboolean is_companion;        /* a companion's pattern matched */
-  gboolean has_host_lines;      /* likewise, one for systemd or the kernel */
+  gboolean has_host_lines;      /* it has lines of systemd or the kernel */
   const ElectorLogStream *host; /* the log of the member that a companion's log belongs to, or NULL */
   guint n_lines;                /* that a pattern matched */
   guint16 file;
@@ -92,6 +93,8 @@ typedef struct
   GPtrArray *identifiers; /* of char *; the first is NULL */
   GHashTable *numbers;    /* of the identifiers, by text */
   GArray *other_lines;    /* of ElectorOtherLine */
+  GArray *host_lines;     /* of ElectorHostLine */
+  GStringChunk *host_names;
   ElectorTextStore *texts;
   GPtrArray *programs;   /* the names of the programs of all systems, borrowed from those; it ends with NULL */
   GPtrArray *companions; /* likewise, only those that run beside a member */

@@ -5,7 +5,6 @@
 #include "base/error.h"
 #include "base/key-reader.h"
 #include "base/units.h"
-#include "logs/import/host-lines.h"
 #include "protocols/registry.h"
 #include "run/elector-library.h"
 
@@ -78,6 +77,7 @@ free_product (gpointer data)
   g_free (self->name);
   g_strfreev (self->timeout_options);
   g_free (self->set_with);
+  g_strfreev (self->services);
   g_free (self);
 }
 
@@ -110,10 +110,10 @@ elector_log_system_free (ElectorLogSystem *self)
   g_strfreev (self->literals);
   g_strfreev (self->names);
   g_strfreev (self->companions);
-  g_strfreev (self->services);
   g_strfreev (self->routine_fields);
   g_free (self->dump);
   g_clear_pointer (&self->topic, g_regex_unref);
+  g_clear_pointer (&self->process_id, g_regex_unref);
   g_ptr_array_unref (self->products);
   g_ptr_array_unref (self->patterns);
   g_ptr_array_unref (self->warnings);
@@ -163,10 +163,11 @@ elector_log_system_set_up (const ElectorLogSystem *self, guint n_nodes, ElectorS
 
 /* --- Keys --- */
 
-#define PRODUCT_KEYS "DefaultTimeout", "DefaultHeartbeat", "DefaultDeadline", "Timeout", "MaxTimeout", "SetWith"
+#define PRODUCT_KEYS \
+  "DefaultTimeout", "DefaultHeartbeat", "DefaultDeadline", "Timeout", "MaxTimeout", "SetWith", "Services"
 #define FORMAT_KEYS \
   "Name", "Id", "Election", "FirstTerm", "Layer", "Protocol", "Settings", "Rules", "Vocabulary", "PreVote", \
-      "PreVoteSince", "DeadlineSince", "Lines", "Topic", "Names", "Companions", "RoutineFields", "Dump", "Services", \
+      "PreVoteSince", "DeadlineSince", "Lines", "Topic", "Names", "Companions", "RoutineFields", "Dump", "ProcessId", \
       "ForcedStepDown", PRODUCT_KEYS
 #define PATTERN_KEYS \
   "Event", "Contains", "Match", "Example", "Generic", "Companion", "Unsupported", "Product", "Continues", "Unit", \
@@ -291,6 +292,14 @@ read_product (ElectorLogSystem *self, Keys *keys, const char *name, const Electo
   product->name = g_strdup (name);
   product->timeout_options = get_list (keys, "Timeout");
   product->set_with = get_text (keys, "SetWith");
+  product->services = get_list (keys, "Services");
+  if (product->services[0] == NULL)
+    {
+      g_free (product->services);
+      product->services = g_strdupv (base->services != NULL   ? base->services
+                                     : self->names[0] != NULL ? self->names
+                                                              : (char *[]) { self->id, NULL });
+    }
   g_ptr_array_add (self->products, product);
   if (!read_duration (keys, "DefaultHeartbeat", &product->defaults[ELECTOR_SETTING_HEARTBEAT], error)
       || !read_duration (keys, "DefaultDeadline", &product->defaults[ELECTOR_SETTING_DEADLINE], error)
@@ -358,12 +367,6 @@ read_format (ElectorLogSystem *self, Keys *keys, GError **error)
   self->literals = get_list (keys, "Lines");
   self->names = get_list (keys, "Names");
   self->companions = get_list (keys, "Companions");
-  self->services = get_list (keys, "Services");
-  if (self->services[0] == NULL)
-    {
-      g_free (self->services);
-      self->services = g_strdupv (self->names[0] != NULL ? self->names : (char *[]) { self->id, NULL });
-    }
   self->routine_fields = get_list (keys, "RoutineFields");
   self->dump = get_text (keys, "Dump");
   self->first_term = 2;
@@ -371,7 +374,8 @@ read_format (ElectorLogSystem *self, Keys *keys, GError **error)
       || !read_choice (keys, "Layer", numbers, &self->layer, error)
       || !read_choice (keys, "FirstTerm", numbers, &self->first_term, error)
       || !read_boolean (keys, "ForcedStepDown", &self->has_forced_step_down, error)
-      || !read_regex (keys, "Topic", &self->topic, error) || !read_model (self, keys, &defaults, error))
+      || !read_regex (keys, "Topic", &self->topic, error) || !read_regex (keys, "ProcessId", &self->process_id, error)
+      || !read_model (self, keys, &defaults, error))
     return FALSE;
   self->election = (ElectorElection) election;
   return read_product (self, keys, name, &defaults, error);
@@ -506,7 +510,6 @@ read_groups (ElectorLogSystem *self, Keys *keys, GError **error)
                      : !read_pattern (self, keys, error))
         return FALSE;
     }
-  elector_log_system_add_host_patterns (self);
   return TRUE;
 }
 

@@ -47,6 +47,7 @@ typedef struct
   ElectorTime defaults[ELECTOR_N_SETTINGS]; /* the deadline is 0 if an isolated leader never steps down */
   char **timeout_options;                   /* templates of the options that set the timeout; may be empty */
   char *set_with;                           /* the command that sets them once for all members, or NULL */
+  char **services;                          /* its units and processes: "NAME" or "NAME=GROUP" */
   ElectorTime timeout_max;                  /* the longest timeout that the product accepts */
   double timeout_spread;                    /* a member draws its timeout between the setting and this multiple of it */
 } ElectorProduct;
@@ -66,7 +67,6 @@ typedef struct
   ElectorTime unit;              /* of durations that are written without one */
   gboolean is_generic;           /* other programs write such lines too, so a match does not identify the system */
   gboolean is_companion;         /* a program that runs beside each member writes the line, maybe to a log of its own */
-  gboolean is_host;              /* systemd or the kernel writes the line; see host-lines.h */
   gboolean continues;            /* the line only adds flags to the fact of the line before it */
   gboolean has_decimal_ids;      /* the voters are written in decimal, and all other ids in hexadecimal */
   const ElectorProduct *product; /* a match identifies this product; or NULL */
@@ -88,11 +88,11 @@ typedef struct
   char **literals;                 /* a line without any of them is not of this system; may be empty */
   char **names;                    /* of its programs, in lower case; they name no member */
   char **companions;               /* likewise, of the programs that run beside it */
-  char **services;                 /* its units and processes: "NAME" or "NAME=GROUP" */
   gboolean has_forced_step_down;   /* a leader can step down on request without calling an election */
   char **routine_fields;           /* of JSON records, which quotations leave out */
   char *dump;                      /* a quotation ends before this text; or NULL */
   GRegex *topic;                   /* finds lines that the patterns should understand; or NULL */
+  GRegex *process_id;              /* finds the id of the writer's process in a line; or NULL */
   GPtrArray *products;             /* of ElectorProduct; the first applies unless a line identifies another */
   GPtrArray *patterns;             /* of ElectorPattern; the first that matches a line applies */
   GPtrArray *warnings;             /* of char *: about keys that are unknown or repeated, with file and line */

@@ -4,6 +4,7 @@
 
 #include "base/error.h"
 #include "logs/import/false-signals.h"
+#include "logs/import/host-ties.h"
 #include "logs/import/identities.h"
 #include "logs/import/monitor-actions.h"
 #include "logs/import/log-match.h"
@@ -329,13 +330,14 @@ move_facts (const Former *self, ElectorLogStream *stream)
   else if (keeps_array)
     owner->is_filtered = TRUE;
   owner->has_companion |= stream->is_companion;
-  describe_cluster (self, first->cluster, stream);
+  if (stream->is_specific || stream->is_companion)
+    describe_cluster (self, first->cluster, stream);
   for (guint i = 0; i < facts->len; i++)
     {
       ElectorFact fact = g_array_index (facts, ElectorFact, i);
       const Draft *writer = renumber (self, &fact);
 
-      writer->cluster->stamp |= fact.stamp;
+      writer->cluster->stamp |= elector_fact_has (&fact, ELECTOR_FACT_IS_HOST) ? 0 : fact.stamp;
       if (keeps_array && writer == first)
         g_array_index (facts, ElectorFact, n_kept++) = fact;
       else
@@ -409,12 +411,16 @@ add_members (const Former *self, const ElectorLogSystem *system, const char *gro
 }
 
 static void
-finish_member (const Draft *draft)
+finish_member (const Draft *draft, const ElectorLogContents *contents)
 {
   ElectorMember *member = elector_cluster_get_member (draft->cluster, draft->number);
 
   member->is_voter = !member->is_observer && (draft->cluster->n_voters == 0 || draft->identity->is_listed);
   merge_facts (member);
+  if (contents->host_lines->len > 0)
+    elector_member_tie_host_lines (member, draft->cluster,
+                                   draft->identity->stream != NULL ? draft->identity->stream->origin : NULL, contents);
+  member->is_filtered &= elector_member_has_log (member);
   elector_member_drop_false_signals (member, draft->cluster->product->defaults[ELECTOR_SETTING_TIMEOUT]);
   elector_member_read_reconfigurations (member, draft->cluster->product->defaults[ELECTOR_SETTING_TIMEOUT]);
   elector_member_read_attempts (member);
@@ -488,7 +494,7 @@ form_clusters (ElectorLogContents *contents, GPtrArray *streams, const char *gro
   for (guint i = 0; i < streams->len; i++)
     move_facts (&former, streams->pdata[i]);
   for (guint i = 0; i < drafts->len; i++)
-    finish_member (get_draft (drafts, i));
+    finish_member (get_draft (drafts, i), contents);
   return TRUE;
 }
 
@@ -536,10 +542,17 @@ sort_into_groups (ElectorLogContents *contents, ElectorLogStream *stream, GHashT
   guint n_groups, n_shared = 0;
 
   for (guint i = 0; i < stream->facts->len; i++)
-    if (elector_log_stream_get_fact (stream, i)->group != 0)
-      g_hash_table_add (named, GUINT_TO_POINTER (elector_log_stream_get_fact (stream, i)->group));
-    else
-      n_shared++;
+    {
+      ElectorFact *fact = elector_log_stream_get_fact (stream, i);
+
+      /* The group of a service files only a journal that has no lines of a member. */
+      if (stream->is_specific && elector_fact_has (fact, ELECTOR_FACT_IS_HOST))
+        fact->group = 0;
+      if (fact->group != 0)
+        g_hash_table_add (named, GUINT_TO_POINTER (fact->group));
+      else
+        n_shared++;
+    }
   n_groups = g_hash_table_size (named);
   if (n_groups > MAX_GROUPS_PER_LOG || (guint64) n_groups * n_shared > ELECTOR_LOG_MAX_FACTS)
     return elector_refuse (error, ELECTOR_ERROR_RANGE,
@@ -614,6 +627,34 @@ compare_layers (gconstpointer a, gconstpointer b)
   return (first > second) - (first < second);
 }
 
+/* A journal is not used if none of its lines is about a member. */
+static void
+mark_unrelated_journals (ElectorLogContents *contents, GPtrArray *clusters)
+{
+  g_autofree gboolean *is_used = g_new0 (gboolean, contents->files->len);
+
+  for (guint i = 0; i < contents->streams->len; i++)
+    {
+      const ElectorLogStream *stream = contents->streams->pdata[i];
+
+      is_used[stream->file] |= stream->is_specific || stream->is_companion;
+    }
+  for (guint i = 0; i < clusters->len; i++)
+    {
+      g_autoptr (GPtrArray) ends = elector_cluster_merge_facts (clusters->pdata[i], ELECTOR_FACTS_PROCESS_END);
+
+      for (guint j = 0; j < ends->len; j++)
+        is_used[((const ElectorFact *) ends->pdata[j])->file] = TRUE;
+    }
+  for (guint i = 0; i < contents->files->len; i++)
+    {
+      ElectorLogSourceFile *file = contents->files->pdata[i];
+
+      if (file->status == ELECTOR_FILE_USED && !is_used[i])
+        file->status = ELECTOR_FILE_UNRELATED;
+    }
+}
+
 /* Returns the ElectorCluster array, lowest layer first. The facts move from the streams to the members. */
 GPtrArray *
 elector_clusters_form (ElectorLogContents *contents, GPtrArray *systems, GError **error)
@@ -623,6 +664,8 @@ elector_clusters_form (ElectorLogContents *contents, GPtrArray *systems, GError 
   for (guint i = 0; i < systems->len; i++)
     if (!form_system (contents, systems->pdata[i], clusters, error))
       return NULL;
+  if (contents->host_lines->len > 0)
+    mark_unrelated_journals (contents, clusters);
   g_ptr_array_set_size (contents->streams, 0);
   for (guint i = clusters->len; i > 0; i--)
     {

@@ -10,6 +10,7 @@ import_sources = files(
   'false-signals.c',
   'file-selection.c',
   'host-lines.c',
+  'host-ties.c',
   'identities.c',
   'literal-set.c',
   'log-match.c',

@@ -285,9 +285,18 @@ compare_anchors (gconstpointer a, gconstpointer b)
   return (get_anchor (a) > get_anchor (b)) - (get_anchor (a) < get_anchor (b));
 }
 
-static void
-assign_to_member (GArray *lines, ElectorMember *member)
+/* Call it once all files are read. */
+void
+elector_other_lines_sort (ElectorLogContents *contents)
 {
+  g_array_sort (contents->other_lines, compare_anchors);
+}
+
+/* Appends the other lines of a member to found, by time. */
+void
+elector_other_lines_collect (const ElectorLogContents *contents, const ElectorMember *member, GArray *found)
+{
+  const GArray *lines = contents->other_lines;
   const ElectorOtherLine *all = (const ElectorOtherLine *) (gconstpointer) lines->data;
   guint64 previous = 0;
 
@@ -308,23 +317,23 @@ assign_to_member (GArray *lines, ElectorMember *member)
           line.member = anchor->member;
           if (!elector_fact_is_timed (anchor))
             line.stamp = 0;
-          g_array_append_val (member->other_lines, line);
+          g_array_append_val (found, line);
         }
     }
-  g_array_sort (member->other_lines, elector_fact_compare_times);
+  g_array_sort (found, elector_fact_compare_times);
 }
 
 /* Moves the other lines to the members. The times of their facts must be final. */
 void
 elector_other_lines_assign (ElectorLogContents *contents, GPtrArray *clusters)
 {
-  g_array_sort (contents->other_lines, compare_anchors);
   for (guint i = 0; i < clusters->len && contents->other_lines->len > 0; i++)
     {
       const ElectorCluster *cluster = clusters->pdata[i];
 
       for (guint j = 1; j <= cluster->members->len; j++)
-        assign_to_member (contents->other_lines, elector_cluster_get_member (cluster, j));
+        elector_other_lines_collect (contents, elector_cluster_get_member (cluster, j),
+                                     elector_cluster_get_member (cluster, j)->other_lines);
     }
   g_array_set_size (contents->other_lines, 0);
 }

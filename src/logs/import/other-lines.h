@@ -37,4 +37,6 @@ gboolean elector_line_sampler_flush (ElectorLineSampler *self, GError **error);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorLineSampler, elector_line_sampler_free)
 
 void elector_other_lines_anchor (ElectorLogContents *contents, const ElectorLogStream *stream, GArray *lines);
+void elector_other_lines_sort (ElectorLogContents *contents);
+void elector_other_lines_collect (const ElectorLogContents *contents, const ElectorMember *member, GArray *found);
 void elector_other_lines_assign (ElectorLogContents *contents, GPtrArray *clusters);

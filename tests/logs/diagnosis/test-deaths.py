@@ -3,6 +3,8 @@
 """Deaths that the host states, and what silent logs establish: test-deaths.py ELECTOR_CLI"""
 
 import json
+import os
+import random
 import unittest
 from datetime import datetime, timezone
 from itertools import product
@@ -50,6 +52,7 @@ class StatedDeaths(DiagnosisTest):
     def cause(self, message, program="systemd[1]", writer="kube-scheduler"):
         files = read_report("journal-kill")
         log = files["cp1.log"].replace("systemd[1]: " + KILL.format("kube-scheduler"), f"{program}: {message}")
+        log = "".join(line for line in log.splitlines(keepends=True) if "Failed with result" not in line)
         files["cp1.log"] = log.replace("cp1 kube-scheduler[", f"cp1 {writer}[")
         (incident,) = self.diagnose(files)["incidents"]
         return incident["cause"]
@@ -64,7 +67,9 @@ class StatedDeaths(DiagnosisTest):
     def test_the_process_is_known_by_name_or_id(self):
         self.assertEqual(self.cause(KILL.format("shop-operator@a"), writer="shop-operator"), "crash")
         self.assertEqual(self.cause("Out of memory: Killed process 811 (exe) total-vm:1kB", "kernel"), "crash")
-        self.assertEqual(self.cause("Killed process 7 (kube-controller)", "kernel", "kube-controller-manager"), "crash")
+        for pid, cause in (811, "crash"), (7, "unknown"):
+            self.assertEqual(self.cause(f"Killed process {pid} (kube-controller)", "kernel", "kube-controller-manager"),
+                             cause)
         self.assertEqual(self.cause("Stopping kube-scheduler.service - Kubernetes Scheduler..."), "shutdown")
 
     def test_other_processes_do_not_count(self):
@@ -87,7 +92,106 @@ class StatedDeaths(DiagnosisTest):
             "771:M 09 Mar 2031 14:00:02.214 # Background saving terminated by signal 9\n", *lines[3:]])
         self.assertNotIn(" died", self.text(files))
         files["192.0.2.21.log"] = files["192.0.2.21.log"].replace("terminated by signal 9", "terminated with success")
+        self.assertNotIn(" died", self.text(files))
+        files["192.0.2.21.log"] = files["192.0.2.21.log"].replace("process 9120", "process 771")
         self.assertIn(" died", self.text(files))
+
+
+class WhoseLine(DiagnosisTest):
+    def find(self, name, *changes_to_make):
+        files = read_report("host/" + name)
+        for old, new in changes_to_make:
+            self.assertIn(old, "".join(files.values()))
+            files = {file: text.replace(old, new) for file, text in files.items()}
+        return self.diagnose(files)["incidents"][-1]
+
+    def test_reports(self):
+        for name, cause, quoted in (
+                ("other-pid", "slow-disk", "slow fdatasync"), ("other-instance", "slow-disk", "slow fdatasync"),
+                ("other-java", "partition", ""), ("other-program", "partition", ""),
+                ("hang-then-kill", "stall", "Watchdog timeout"), ("stop-then-kill", "shutdown", "stop-sigterm"),
+                ("no-pid", "crash", "9/KILL"), ("fqdn", "crash", "Killed process"), ("sigterm", "shutdown", "15/TERM"),
+                ("result", "crash", "oom-kill"), ("signal-afterwards", "shutdown", "received signal")):
+            with self.subTest(name):
+                incident = self.find(name)
+                self.assertEqual(incident["cause"], cause)
+                self.assertIn(quoted, quotes(incident))
+
+    def test_other_spellings(self):
+        for name, cause, *replaced in (
+                ("hang-then-kill", "stall", "vault.service: Watchdog timeout", "vault.service watchdog timeout"),
+                ("hang-then-kill", "stall", "10:05:05.", "10:06:05.", "limit 5s", "limit 1min 30s"),
+                ("hang-then-kill", "unknown", "10:05:05.", "10:06:05."),
+                ("hang-then-kill", "crash", "Watchdog timeout (limit 5s)!", "Reloading."),
+                ("stop-then-kill", "shutdown", "10:05:28.", "10:06:28."),
+                ("stop-then-kill", "shutdown", ": State 'stop-sigterm' timed", " stop-sigterm timed"),
+                ("stop-then-kill", "crash", "stop-sigterm", "start"),
+                ("sigterm", "shutdown", "code=killed, status=15/TERM", "code=exited, status=143/n/a"),
+                ("result", "crash", "Failed with result 'oom-kill'", "systemd-oomd killed 9 process(es) in this unit"),
+                ("result", "stall", "oom-kill", "watchdog"),
+                ("no-pid", "crash", "code=killed, status=9/KILL", "code=exited, status=2/INVALIDARGUMENT"),
+                ("no-pid", "shutdown", "etcd.service: main process exited, code=killed, status=9/KILL",
+                 "Stopping etcd - highly-available key value store..."),
+                ("no-pid", "crash", "etcd.service", "etcd@e1.service"),
+                ("no-pid", "unknown", "etcd.service", "etcd@test.service"),
+                ("no-pid", "unknown", "etcd.service", "k3s.service"),
+                ("fqdn", "unknown", "(etcd)", "(java)"),
+                ("fqdn", "unknown", "e1.example.net", "e4.example.net")):
+            with self.subTest(name, replaced=replaced):
+                self.assertEqual(self.find(name, *zip(replaced[::2], replaced[1::2]))["cause"], cause)
+
+    def test_an_unrelated_journal_is_named(self):
+        self.assertIn("journal.log: none of its lines can be tied", self.text(read_report("host/other-program")))
+
+
+# The recording of each system, its unit, its process, and the unit of a similar program.
+SYSTEMS = [("etcd", "etcd", "etcd", "k3s"), ("kafka", "kafka", "java", "zookeeper"),
+           ("kubernetes", "kube-scheduler", "kube-scheduler", "kube-controller-manager"),
+           ("mongodb-partitions", "mongod", "mongod", "mongos"), ("patroni", "patroni", "python3", "pgbouncer"),
+           ("sentinel", "redis-server", "redis-server", "memcached"), ("vault", "vault", "vault", "consul"),
+           ("zookeeper", "zookeeper", "java", "kafka")]
+
+
+def draw_unrelated(rng, unit, process, similar):
+    """Returns the lines about the end of another process, program or instance, each with its writer."""
+    other = rng.choice((similar, "nginx", f"{unit}-backup", f"{unit}@test"))
+    has_pid = process in ("java", "python3", "kube-scheduler", "mongod", "redis-server")
+    systemd = rng.choice((
+        [KILL.format(other), f"{other}.service: Failed with result 'signal'."],
+        [f"{other}.service: Watchdog timeout (limit 1min)!", f"{other}.service: Failed with result 'watchdog'."],
+        [f"Stopping {other}.service - Another service...", f"{other}.service: Deactivated successfully."],
+        ["Stopping Some daemon...", f"{other}.service: State 'stop-sigterm' timed out. Killing.", KILL.format(other)],
+        ["Stopping Some daemon...", f"{other}.service: Main process exited, code=killed, status=15/TERM",
+         "Stopped Some daemon."]))
+    kernel = f"Out of memory: Killed process 55555 ({process if has_pid else similar}) total-vm:9000000kB"
+    return rng.choice(([("systemd[1]", line) for line in systemd], [("kernel", kernel)]))
+
+
+class UnrelatedLines(DiagnosisTest):
+    def test_they_change_no_incident(self):
+        def summarize(answer):
+            keys = ("old_leader", "new_leader", "cause", "confidence", "candidates", "start", "end", "reason",
+                    "afterwards", "advice")
+            return [[quotes(incident), *(incident[key] for key in keys)] for incident in answer["incidents"]]
+
+        rng = random.Random(int(os.environ.get("ELECTOR_TEST_SEED", "1")))
+        for system, *names in SYSTEMS:
+            files = read_recording(system)
+            faults = json.loads((RECORDINGS / system / "record.json").read_text())["faults"]
+            expected = summarize(self.diagnose(files))
+            for offset in (-3, 0), (0, 2), (2, 15):
+                added = []
+                for fault in faults:
+                    stamp = datetime.fromtimestamp(fault["start"] + rng.uniform(*offset), timezone.utc)
+                    host = fault["leader_before"] if rng.random() < 0.8 else rng.choice(("n1", "n2", "n3"))
+                    added += [(host, f"{stamp:%Y-%m-%dT%H:%M:%S.%f}+0000 {host} {writer}: {line}\n")
+                              for writer, line in draw_unrelated(rng, *names)]
+                apart = {**files, "journal.log": "".join(line for _, line in added)}
+                inside = {name: text + "".join(line for host, line in added if name == f"{host}.log")
+                          for name, text in files.items()}
+                for variant in apart, inside:
+                    with self.subTest(system, offset=offset, is_apart=variant is apart):
+                        self.assertEqual(summarize(self.diagnose(variant)), nonempty(expected))
 
 
 class WhatIsEstablished(DiagnosisTest):

@@ -134,9 +134,6 @@ load_examples (const ElectorLogSystem *system, const char *path)
       const ElectorPattern *pattern = system->patterns->pdata[i];
       char *example = g_key_file_get_value (file, pattern->name, "Example", NULL);
 
-      /* These come last, and are not in the file. */
-      if (pattern->is_host)
-        break;
       if (example == NULL)
         g_error ("%s: [%s] has no Example", path, pattern->name);
       g_ptr_array_add (examples, example);
@@ -237,11 +234,6 @@ test_lines (void)
     guint flags;
     const char *peer;
   } cases[] = {
-    { "etcd", "Mar 11 02:14:33 n1 systemd[1]: Stopping etcd - highly-available key value store...",
-      ELECTOR_FACT_SIGNAL },
-    { "etcd", "Mar 11 02:14:33 n1 systemd[1]: etcd.service: Main process exited, code=exited, status=2/INVALIDARGUMENT",
-      ELECTOR_FACT_DIED },
-    { "etcd", "Mar 11 02:14:33 n1 systemd[1]: etcd.service: Main process exited, code=killed, status=15/TERM" },
     { "hashicorp-raft", "raft: Node at 192.0.2.1:8300 [Leader] entering Leader state", ELECTOR_FACT_ROLE,
       ELECTOR_FACT_IS_LEADER | ELECTOR_FACT_IS_WON },
     { "hashicorp-raft", "raft: Node at 192.0.2.1:8300 [Follower] entering Follower state (Leader: \"\")",

@@ -88,6 +88,16 @@ set_name (GString *name, const ElectorJsonToken *value)
   elector_json_append (value, name);
 }
 
+static guint
+parse_pid (ElectorSpan text)
+{
+  guint pid = 0;
+
+  for (gsize i = 0; i < 9 && g_ascii_isdigit (elector_span_at (text, i)); i++)
+    pid = 10 * pid + (guint) (elector_span_at (text, i) - '0');
+  return pid;
+}
+
 static void
 parse_object (ElectorLogEntry *self, const ElectorLogObject *object, guint depth)
 {
@@ -102,6 +112,8 @@ parse_object (ElectorLogEntry *self, const ElectorLogObject *object, guint depth
       set_name (self->origin, elector_log_field_find_origin (object->root));
       set_name (self->program, elector_json_get (object->root, "_COMM"));
       set_name (self->program, elector_json_get (object->root, "SYSLOG_IDENTIFIER"));
+      if (elector_json_get (object->root, "_PID") != NULL)
+        self->pid = parse_pid (elector_json_get (object->root, "_PID")->text);
       g_string_truncate (inner, 0);
       elector_json_append (message, inner);
       parse_line (self, elector_span_of (inner), depth + 1);
@@ -176,7 +188,10 @@ take_known_prefix (ElectorLogEntry *self, ElectorSpan *line)
       self->is_origin_guessed = FALSE;
     }
   if (!elector_span_is_empty (prefix.program))
-    elector_span_assign_to (prefix.program, self->program);
+    {
+      elector_span_assign_to (prefix.program, self->program);
+      self->pid = parse_pid (prefix.pid);
+    }
   set_inner_time (self, prefix.time);
   return TRUE;
 }
@@ -257,6 +272,7 @@ elector_log_entry_parse (ElectorLogEntry *self, const ElectorLogRecord *record)
   g_string_truncate (self->text, 0);
   g_string_truncate (self->origin, 0);
   g_string_truncate (self->program, 0);
+  self->pid = 0;
   self->time = (ElectorLogTime) { 0 };
   self->is_origin_guessed = self->is_json = FALSE;
   self->message_start = self->message_end = 0;

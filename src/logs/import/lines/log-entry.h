@@ -19,6 +19,7 @@ typedef struct
   gboolean is_origin_guessed;
   /* The process that a wrapper names, such as "etcd" in a journal, or empty. */
   GString *program;
+  guint pid; /* of that process, or 0 */
   /* The program's own timestamp. A wrapper's timestamp supplies what that one lacks. */
   ElectorLogTime time;
   /* The record is JSON, or has a JSON wrapper. Then text has its message between these offsets, and fields after it. */

@@ -141,16 +141,18 @@ take_syslog_tag (ElectorSpan *line, ElectorLogPrefix *prefix, gboolean is_certai
 
   ElectorSpan program = take_name (&rest, "/@()");
   gboolean has_pid = elector_span_skip (&rest, "[");
+  ElectorSpan pid = has_pid ? rest : (ElectorSpan) { 0 };
 
   if (elector_span_is_empty (program)
       || (has_pid && (elector_span_skip_digits (&rest) == 0 || !elector_span_skip (&rest, "]")))
       || !elector_span_skip (&rest, ":") || !(elector_span_skip_space (&rest) || elector_span_is_empty (rest)))
     return FALSE;
-  if (!has_pid && !is_certain && !elector_span_is (program, "kernel")
+  if (!has_pid && !is_certain && !elector_span_is (program, "kernel") && !elector_span_is (program, "systemd")
       && !(elector_span_has_prefix (rest, "{\"") || (starts_record (rest) && !g_ascii_isdigit (*rest.start))))
     return FALSE;
   prefix->origin = host;
   prefix->program = program;
+  prefix->pid = pid;
   *line = rest;
   return TRUE;
 }
@@ -269,7 +271,7 @@ take_syslog (ElectorSpan *line, ElectorLogPrefix *prefix)
   elector_span_skip_space (line);
   prefix->origin = take_syslog_field (line);
   prefix->program = take_syslog_field (line);
-  take_syslog_field (line);
+  prefix->pid = take_syslog_field (line);
   take_syslog_field (line);
   if (!elector_span_skip (line, "-"))
     while (elector_span_skip (line, "["))

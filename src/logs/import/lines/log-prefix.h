@@ -12,6 +12,7 @@ typedef struct
 {
   ElectorSpan origin;
   ElectorSpan program;
+  ElectorSpan pid; /* begins with the digits of the program's process id, if there is one */
   ElectorLogTime time;
 } ElectorLogPrefix;
 
