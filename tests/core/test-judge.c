@@ -264,7 +264,7 @@ test_disturbances (void)
   } cases[] = {
     { { .kind = ELECTOR_RECORD_CRASH, .node = 3 }, TRUE },
     { { .kind = ELECTOR_RECORD_CAMPAIGN, .node = 1 }, TRUE },
-    { { .kind = ELECTOR_RECORD_LOSS, .a = 5 }, TRUE },
+    { { .kind = ELECTOR_RECORD_LOSS, .a = 5 }, FALSE },
     { { .kind = ELECTOR_RECORD_HEAL }, TRUE },
     { { .kind = ELECTOR_RECORD_DROP, .node = 3, .peer = 5, .code = ELECTOR_DROP_LOST }, TRUE },
     { { .kind = ELECTOR_RECORD_DROP, .node = 3, .peer = 5, .code = ELECTOR_DROP_CUT }, TRUE },
