@@ -58,8 +58,9 @@ find_present_writers (const ElectorFindings *self, ElectorAllowance *allowance)
   elector_trial_init (&now, self->world, &self->measurement->links, 0, allowance);
   if (!elector_trial_find_writers (&now, &self->outlook->writers))
     self->outlook->writers = (ElectorNodeSet) { 0 };
-  /* A cluster does not work during a long stall of its leader. But neither is it stuck, if that leader writes again. */
-  for (guint node = 1; node <= self->world->config.n_nodes && self->measurement->writers.n > 0; node++)
+  /* A cluster does not work during a long stall of its leader. But neither is it stuck, if that leader writes again.
+   * A split brain goes on through the stalls of its leaders. */
+  for (guint node = 1; node <= self->world->config.n_nodes && self->measurement->writers.n == 1; node++)
     if (elector_world_is_stalled_long (self->world, node))
       elector_node_set_remove (&self->outlook->writers, node);
 }

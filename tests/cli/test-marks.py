@@ -17,7 +17,7 @@ import command  # noqa: E402
 DATA = pathlib.Path(command.DATA)
 LOCK = '-a', str(DATA / 'listings' / 'ttl_lock.py'), '-n', '3'
 RECOVERY = '-f', '2s crash 5', '-f', '9s recover 5', '-u', '12s'
-DEPOSED_HOLDER = '-a', 'lease', '-n', '3', '-u', '60s', '-f', '5s loss 2>1 100%'
+DEPOSED_IN_KRAFT = '-a', 'kraft', '-n', '3', '-u', '60s', '-f', '5s delay 3s'
 FORMS = (), ('--beats',)
 
 
@@ -70,7 +70,7 @@ class Crosses(command.Case):
     def test_locks(self):
         self.assertEqual(self.play(*LOCK, '-u', '90s'), 0)
         self.assertEqual(self.play(*LOCK, '-u', '90s', '--fail-on=agreement'), 1)
-        self.play(*DEPOSED_HOLDER, '--fail-on=any')
+        self.play('-a', 'lease', '-n', '3', '-u', '60s', '-f', '5s loss 2>1 100%', '--fail-on=any')
 
     def test_shrink_succeeds(self):
         status, output, _ = command.call('shrink', 'double-vote')
@@ -104,11 +104,11 @@ class Allowed(command.Case):
             self.assertNotRegex(run(*arguments)[1], r'\n[!✗–] |agree|knows no')
 
     def test_no_verdict_on_a_property_that_the_summary_lacks(self):
-        records, summary = self.run_json(*DEPOSED_HOLDER)
+        records, summary = self.run_json(*DEPOSED_IN_KRAFT)
         self.assertIn('stability', [one.get('property') for one in records])
         self.assertNotIn('stability', [one['name'] for one in summary['properties']])
         for form in *FORMS, ('--all',):
-            self.assertNotRegex(run(*DEPOSED_HOLDER, *form)[1], 'deposed|stable|could reach a majority')
+            self.assertNotRegex(run(*DEPOSED_IN_KRAFT, *form)[1], 'deposed|stable|could reach a majority')
 
 
 class FirstRun(command.Case):

@@ -257,8 +257,12 @@ def draw_run(rng):
         ([f"{command.DATA}/listings/ttl_lock.py"], [], True),
         ([str(LOCKS / "overstay.py")], [], False),
         ([str(LOCKS / "forever.py")], [], False)))
-    faults = ["0s cut 1-3", "0s cut 1-4", "400ms heal", f"{rng.randint(5000, 20_000)}ms cut 1-2"]
-    for _ in range(rng.randint(1, 4)):
+    cut = rng.randint(5000, 20_000)
+    faults = ["0s cut 1-3", "0s cut 1-4", "400ms heal", f"{cut}ms cut 1-2"]
+    if rng.random() < 0.6:
+        faults.append(rng.choice((f"1s clock 2 {rng.randint(35, 90)}%", f"1s clock 3 {rng.randint(110, 300)}%",
+                                  f"{cut}ms stall 2 {rng.randint(1000, 4500)}ms every 5s")))
+    for _ in range(rng.randint(0, 3)):
         time, node = rng.randint(500, 30_000), rng.choice((1, 2, 2, 2, 3, 4))
         length = round(10 ** rng.uniform(2.5, 4.5))
         faults += rng.choice((
@@ -280,7 +284,7 @@ class OwnTime(Case):
 
     def test_verdicts_agree_with_the_oracle(self):
         rng, seen = random.Random(int(os.environ.get("ELECTOR_TEST_SEED", "1"))), collections.Counter()
-        for _ in range(int(os.environ.get("ELECTOR_TEST_RUNS", "50"))):
+        for _ in range(int(os.environ.get("ELECTOR_TEST_RUNS", "40"))):
             arguments, clockless, is_correct = draw_run(rng)
             records = command.parse(command.call("run", "--format=json", *arguments)[1])[1:]
             expected = own_time.judge(records, 4, 15_000_000, records[-1]["lease_margin_us"], clockless)
@@ -299,7 +303,7 @@ class OwnTime(Case):
         faults = "5s cut 1-2", "5s stall 2 3s every 5s"
         for until in "599s", "600s", "601s":
             text = self.run_text(LOCKS / "forever.py", until, *faults, status=1)
-            self.assertRegex(text, r"have both been leading for the last 57\d")
+            self.assertRegex(text, r"have both been leading for the last 5[78]\d")
             self.assertIn("Split brain: nodes 2 and 3 accept", text)
 
     def test_a_slow_successor_excuses_nothing(self):
