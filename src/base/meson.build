@@ -11,6 +11,7 @@ base_sources = files(
   'key-text.c',
   'memory.c',
   'spelling.c',
+  'task.c',
   'text-template.c',
   'units.c',
 )

@@ -2,6 +2,7 @@
 
 #include "explorer.h"
 
+#include "base/task.h"
 #include "explorer-walk.h"
 #include "script/script.h"
 
@@ -166,16 +167,25 @@ search_thread (GTask *task, gpointer source, gpointer data, GCancellable *cancel
   g_task_return_boolean (task, TRUE);
 }
 
+/* The outer task holds the source object, so that the worker thread can never drop the last reference to that. */
+static void
+searched_cb (GObject *source, GAsyncResult *result, gpointer user_data)
+{
+  g_autoptr (GTask) outer = user_data;
+
+  g_task_return_boolean (outer, TRUE);
+}
+
 /* Runs the search in its own thread. The callback is called even if it was cancelled. source, which may be NULL, is
  * kept until then. */
 void
 elector_explorer_start (ElectorExplorer *self, gpointer source, GCancellable *cancellable, GAsyncReadyCallback callback,
                         gpointer user_data)
 {
-  g_autoptr (GTask) task = g_task_new (source, cancellable, callback, user_data);
+  g_autoptr (GTask) task =
+      g_task_new (NULL, cancellable, searched_cb, g_task_new (source, cancellable, callback, user_data));
 
-  g_task_set_task_data (task, g_atomic_rc_box_acquire (self), (GDestroyNotify) elector_explorer_unref);
-  g_task_run_in_thread (task, search_thread);
+  elector_task_run (task, search_thread, g_atomic_rc_box_acquire (self), (GDestroyNotify) elector_explorer_unref);
 }
 
 /* --- What it found --- */

@@ -2,6 +2,7 @@
 
 #include "session/elector-document.h"
 
+#include "base/task.h"
 #include "platform/platform.h"
 #include "run/run-file.h"
 
@@ -97,12 +98,28 @@ ensure_lock (ElectorDocument *self)
   return self->lock >= 0;
 }
 
-static void
-write_in_thread (GTask *task, gpointer file, gpointer text, GCancellable *cancellable)
+typedef struct
 {
+  GFile *file;
+  char *text;
+} Autosave;
+
+static void
+autosave_free (gpointer data)
+{
+  g_autofree Autosave *self = data;
+
+  g_object_unref (self->file);
+  g_free (self->text);
+}
+
+static void
+write_in_thread (GTask *task, gpointer source, gpointer data, GCancellable *cancellable)
+{
+  Autosave *autosave = data;
   GError *error = NULL;
 
-  if (elector_run_file_save (file, text, &error))
+  if (elector_run_file_save (autosave->file, autosave->text, &error))
     g_task_return_boolean (task, TRUE);
   else
     g_task_return_error (task, error);
@@ -131,12 +148,12 @@ survive (ElectorDocument *self)
 
   if (self->modified)
     {
+      Autosave autosave = { g_object_ref (file), elector_document_format (self) };
+
       ensure_lock (self); /* if that fails, so does the writing, and tells why */
-      /* The thread may keep the task for a moment longer, and must not keep the lock with it. */
-      task = g_task_new (file, NULL, written_cb, g_object_ref (self));
-      g_task_set_task_data (task, elector_document_format (self), g_free);
+      task = g_task_new (NULL, NULL, written_cb, g_object_ref (self));
       self->writing = TRUE;
-      g_task_run_in_thread (task, write_in_thread);
+      elector_task_run (task, write_in_thread, g_memdup2 (&autosave, sizeof autosave), autosave_free);
     }
   else if (self->lock >= 0)
     {

@@ -5,6 +5,8 @@
 
 #include "session/elector-simulation-private.h"
 
+#include "base/task.h"
+
 typedef struct
 {
   ElectorScenario *inputs; /* with the interventions up to the cursor among its faults */
@@ -98,8 +100,7 @@ begin (ElectorSimulation *self)
                                   .n_leaders = self->state.n_leaders };
   task = g_task_new (NULL, forecast->pending, done_cb, self);
   g_object_set_data (G_OBJECT (task), "simulation", self);
-  g_task_set_task_data (task, job_new (self), job_free);
-  g_task_run_in_thread (task, work);
+  elector_task_run (task, work, job_new (self), job_free);
 }
 
 void

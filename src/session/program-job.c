@@ -2,6 +2,8 @@
 
 #include "session/program-job.h"
 
+#include "base/task.h"
+
 static void
 clear_results (ElectorProgramJob *self)
 {
@@ -85,7 +87,6 @@ work (GTask *task, gpointer source, gpointer data, GCancellable *cancellable)
       g_task_return_boolean (task, TRUE);
       return;
     }
-  clear_results (self);
   if (self->problem.text == NULL)
     self->problem.text = g_strdup (error->message);
   g_task_return_error (task, error);
@@ -98,8 +99,7 @@ elector_program_job_start (ElectorProgramJob *job, GCancellable *cancellable, GA
   g_autoptr (GTask) task = g_task_new (NULL, cancellable, callback, user_data);
 
   job->difference = ELECTOR_NEVER;
-  g_task_set_task_data (task, job, free_job);
-  g_task_run_in_thread (task, work);
+  elector_task_run (task, work, job, free_job);
 }
 
 ElectorProgramJob *
@@ -109,6 +109,7 @@ elector_program_job_finish (GAsyncResult *result, GError **error)
 
   if (g_cancellable_is_cancelled (g_task_get_cancellable (task)))
     return NULL;
-  g_task_propagate_boolean (task, error);
+  if (!g_task_propagate_boolean (task, error))
+    clear_results (g_task_get_task_data (task));
   return g_task_get_task_data (task);
 }

@@ -12,6 +12,7 @@ foreach name : [
   'json',
   'key-text',
   'rng',
+  'task',
   'units',
 ]
   test(name,

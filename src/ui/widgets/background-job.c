@@ -2,6 +2,8 @@
 
 #include "background-job.h"
 
+#include "base/task.h"
+
 #define PROGRESS_INTERVAL 150 /* ms */
 
 struct ElectorBackgroundJob
@@ -71,6 +73,13 @@ done_cb (GObject *source, GAsyncResult *result, gpointer job)
       detach (self);
       self->funcs.done (self->owner, self->data);
     }
+}
+
+static void
+free_job (gpointer job)
+{
+  ElectorBackgroundJob *self = job;
+
   self->funcs.free_data (self->data);
   g_object_unref (self->cancellable);
   g_mutex_clear (&self->mutex);
@@ -91,8 +100,7 @@ elector_background_job_start (ElectorBackgroundJob **handle, const ElectorBackgr
   g_mutex_init (&self->mutex);
   if (funcs->show_progress != NULL)
     self->progress_source = g_timeout_add (PROGRESS_INTERVAL, progress_cb, self);
-  g_task_set_task_data (task, self, NULL);
-  g_task_run_in_thread (task, run_in_thread);
+  elector_task_run (task, run_in_thread, self, free_job);
 }
 
 void
