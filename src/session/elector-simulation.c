@@ -269,20 +269,18 @@ elector_simulation_move (ElectorSimulation *self, guint position, ElectorTime ti
   g_signal_emit_by_name (self, "moved");
 }
 
+/* Only adds or removes nodes at the end, so that the others keep their widgets. */
 static void
 make_nodes (ElectorSimulation *self, guint n_nodes)
 {
-  g_autoptr (GPtrArray) nodes = g_ptr_array_new_with_free_func (g_object_unref);
-  guint before = g_list_model_get_n_items (G_LIST_MODEL (self->nodes));
+  g_autoptr (GPtrArray) added = g_ptr_array_new_with_free_func (g_object_unref);
+  guint before = g_list_model_get_n_items (G_LIST_MODEL (self->nodes)), n_kept = MIN (before, n_nodes);
 
-  if (before == n_nodes)
-    {
-      update_nodes (self);
-      return;
-    }
-  for (guint i = 1; i <= n_nodes; i++)
-    g_ptr_array_add (nodes, elector_node_new ((ElectorNodeId) i, &self->state));
-  g_list_store_splice (self->nodes, 0, before, nodes->pdata, n_nodes);
+  for (guint i = n_kept + 1; i <= n_nodes; i++)
+    g_ptr_array_add (added, elector_node_new ((ElectorNodeId) i, &self->state));
+  if (before != n_nodes)
+    g_list_store_splice (self->nodes, n_kept, before - n_kept, added->pdata, added->len);
+  update_nodes (self);
 }
 
 /* Shows the current branch from position and time on. That its run is another is told before "moved". */

@@ -5,6 +5,7 @@
 #include "platform/platform.h"
 
 #include <adwaita.h>
+#include <gtksourceview/gtksource.h>
 
 typedef struct
 {
@@ -270,31 +271,85 @@ unrealized_cb (GSignalInvocationHint *hint, guint n_values, const GValue *values
   return TRUE;
 }
 
-/* After a layout, GTK sends a motion event to the surface that has the pointer focus, even if that is a popover which
- * has just closed. The event gives the focus back to the popover, again and again, so all clicks are lost until the
- * pointer leaves the popover's former area. A hook cannot stop an emission, so it blocks GTK's handler instead, until
- * the next event. */
+/* After a layout, GTK makes up a motion event to find the widget under the pointer. In two cases that loses clicks.
+ *
+ * It goes to the surface that has the pointer focus, even if that is a popover which has just closed. The event gives
+ * the focus back to the popover, again and again, until the pointer leaves the popover's former area.
+ *
+ * And it has the present state of the buttons, not that of the event queue. On a busy machine it can come between a
+ * press and its release, and say that no button is down. The gesture then cancels the click. */
+static gboolean
+is_harmful_motion (GdkSurface *surface, GdkEvent *event)
+{
+  static gboolean is_pressed;
+  GdkEventType type = gdk_event_get_event_type (event);
+  gboolean is_made_up = gdk_event_get_time (event) == GDK_CURRENT_TIME;
+
+  if (type == GDK_BUTTON_PRESS || type == GDK_BUTTON_RELEASE)
+    is_pressed = type == GDK_BUTTON_PRESS;
+  if (type != GDK_MOTION_NOTIFY)
+    return FALSE;
+  if ((gdk_event_get_modifier_state (event) & (GDK_BUTTON1_MASK | GDK_BUTTON2_MASK | GDK_BUTTON3_MASK)) != 0)
+    return !gdk_surface_get_mapped (surface);
+  is_pressed &= is_made_up; /* The window manager may have taken the release. */
+  return is_pressed || !gdk_surface_get_mapped (surface);
+}
+
+/* A hook cannot stop an emission, so it blocks GTK's handler instead, until the next event. */
 static gboolean
 surface_event_cb (GSignalInvocationHint *hint, guint n_values, const GValue *values, gpointer user_data)
 {
   static const char key[] = "elector-events-blocked";
   GdkSurface *surface = g_value_get_object (values);
-  GtkNative *popover = gtk_native_get_for_surface (surface);
+  GtkNative *native = gtk_native_get_for_surface (surface);
   GSignalMatchType match = G_SIGNAL_MATCH_ID | G_SIGNAL_MATCH_DATA;
-  gboolean is_stale;
+  gboolean is_harmful = is_harmful_motion (surface, g_value_peek_pointer (&values[1]));
 
-  if (!GTK_IS_POPOVER (popover))
+  if (native == NULL || is_harmful == (g_object_get_data (G_OBJECT (surface), key) != NULL))
     return TRUE;
-  is_stale = !gdk_surface_get_mapped (surface)
-             && gdk_event_get_event_type (g_value_peek_pointer (&values[1])) == GDK_MOTION_NOTIFY;
-  if (is_stale == (g_object_get_data (G_OBJECT (surface), key) != NULL))
-    return TRUE;
-  g_object_set_data (G_OBJECT (surface), key, GINT_TO_POINTER (is_stale));
-  if (is_stale)
-    g_signal_handlers_block_matched (surface, match, hint->signal_id, 0, NULL, NULL, popover);
+  g_object_set_data (G_OBJECT (surface), key, GINT_TO_POINTER (is_harmful));
+  if (is_harmful)
+    g_signal_handlers_block_matched (surface, match, hint->signal_id, 0, NULL, NULL, native);
   else
-    g_signal_handlers_unblock_matched (surface, match, hint->signal_id, 0, NULL, NULL, popover);
+    g_signal_handlers_unblock_matched (surface, match, hint->signal_id, 0, NULL, NULL, native);
   return TRUE;
+}
+
+static void
+flush_events_cb (GdkFrameClock *clock)
+{
+  gdk_frame_clock_request_phase (clock, GDK_FRAME_CLOCK_PHASE_FLUSH_EVENTS);
+}
+
+/* GTK 4.8 sends a press to the widget that it found at the last motion, and holds back the motion that it makes up
+ * after a layout until events are next flushed. So a widget that appears under a resting pointer would get no click. */
+static gboolean
+window_realized_cb (GSignalInvocationHint *hint, guint n_values, const GValue *values, gpointer user_data)
+{
+  GtkWidget *widget = g_value_get_object (values);
+
+  if (GTK_IS_WINDOW (widget))
+    g_signal_connect_after (gtk_widget_get_frame_clock (widget), "layout", G_CALLBACK (flush_events_cb), NULL);
+  return TRUE;
+}
+
+/* The columns in the gutter of a GtkSourceView 5.6 hold references to the view, which therefore is never freed by itself. */
+static void
+empty_gutter_cb (GtkSourceView *view)
+{
+  g_autoptr (GtkSourceView) kept = g_object_ref (view);
+  GtkSourceGutter *gutter = gtk_source_view_get_gutter (kept, GTK_TEXT_WINDOW_LEFT);
+  GtkWidget *column;
+
+  while ((column = gtk_widget_get_first_child (GTK_WIDGET (gutter))) != NULL)
+    gtk_source_gutter_remove (gutter, GTK_SOURCE_GUTTER_RENDERER (column));
+}
+
+/* Frees a source view together with its owner. */
+void
+elector_compat_own_source_view (gpointer owner, gpointer view)
+{
+  g_signal_connect_object (owner, "destroy", G_CALLBACK (empty_gutter_cb), view, G_CONNECT_SWAPPED);
 }
 
 /* How GdkPopupInterface begins from GTK 4.8 to 4.18. It is private, but no signal comes before a popover is placed. */
@@ -356,6 +411,7 @@ elector_compat_mend_widgets (void)
   g_signal_add_emission_hook (g_signal_lookup ("map", GTK_TYPE_WIDGET), 0, expander_mapped_cb, NULL, NULL);
   g_signal_add_emission_hook (g_signal_lookup ("map", GTK_TYPE_WIDGET), 0, mapped_cb, NULL, NULL);
   g_signal_add_emission_hook (g_signal_lookup ("realize", GTK_TYPE_WIDGET), 0, popup_realized_cb, NULL, NULL);
+  g_signal_add_emission_hook (g_signal_lookup ("realize", GTK_TYPE_WIDGET), 0, window_realized_cb, NULL, NULL);
   if (gtk_get_minor_version () < 18)
     g_signal_add_emission_hook (g_signal_lookup ("unrealize", GTK_TYPE_WIDGET), 0, unrealized_cb, NULL, NULL);
   if (gtk_get_minor_version () <= 18)

@@ -17,4 +17,5 @@ gboolean elector_compat_announce (GtkAccessible *accessible, const char *text, g
 gboolean elector_compat_has_relation (gpointer accessible, GtkAccessibleRelation relation);
 char *elector_compat_get_text (gpointer accessible, GtkAccessibleProperty property);
 void elector_compat_name_links (GtkLabel *label);
+void elector_compat_own_source_view (gpointer owner, gpointer view);
 void elector_compat_mend_widgets (void);

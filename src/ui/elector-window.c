@@ -77,6 +77,7 @@ struct _ElectorWindow
   GtkWidget *back;
   GtkWidget *left_from; /* weak: what led from another page to a run, or NULL */
   ElectorLabPage *lab;
+  GtkMenuButton *menu_button;
   GMenuModel *main_menu;
   GMenu *recent_menu;
   GtkMenuButton *scenario_button;
@@ -1066,7 +1067,8 @@ elector_window_class_init (ElectorWindowClass *klass)
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-window.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorWindow, toasts, header_fold, header, switcher, page_label, pages, simulate,
                          showdown_page, back, lab, recent_menu, scenario_button, branch_button, file_label,
-                         file_subtitle, lost_bar, lost_text, error_bar, error_text, speech_bar, speech_text, main_menu);
+                         file_subtitle, lost_bar, lost_text, error_bar, error_text, speech_bar, speech_text, main_menu,
+                         menu_button);
   ELECTOR_BIND_CALLBACKS (widget_class, level_cb, page_cb, place_toasts_cb, show_run_cb);
   elector_compat_mend_widgets ();
   elector_accessible_tree_init ();

@@ -3,6 +3,7 @@
 #include "window-consent.h"
 
 #include "script/consent.h"
+#include "ui/compat.h"
 #include "ui/code/elector-code-buffer.h"
 
 #include <glib/gi18n.h>
@@ -49,14 +50,17 @@ new_code_view (const char *code, int height)
   g_autoptr (ElectorCodeBuffer) buffer = elector_code_buffer_new ();
   g_autofree char *text = g_utf8_make_valid (code, -1);
   GtkWidget *view = NULL;
+  GtkWidget *scrolled = NULL;
 
   elector_code_buffer_load (buffer, text, TRUE);
   view = g_object_new (GTK_SOURCE_TYPE_VIEW, "buffer", buffer, "editable", FALSE, "accepts-tab", FALSE, "monospace",
                        TRUE, "show-line-numbers", TRUE, "wrap-mode", GTK_WRAP_WORD_CHAR, "pixels-below-lines", 1,
                        "top-margin", 6, "bottom-margin", 6, "left-margin", 6, NULL);
   gtk_accessible_update_property (GTK_ACCESSIBLE (view), GTK_ACCESSIBLE_PROPERTY_LABEL, _ ("Code in the file"), -1);
-  return g_object_new (GTK_TYPE_SCROLLED_WINDOW, "child", view, "has-frame", TRUE, "hscrollbar-policy",
-                       GTK_POLICY_NEVER, "overlay-scrolling", FALSE, "height-request", height, NULL);
+  scrolled = g_object_new (GTK_TYPE_SCROLLED_WINDOW, "child", view, "has-frame", TRUE, "hscrollbar-policy",
+                           GTK_POLICY_NEVER, "overlay-scrolling", FALSE, "height-request", height, NULL);
+  elector_compat_own_source_view (scrolled, view);
+  return scrolled;
 }
 
 static void

@@ -12,6 +12,7 @@ ui_fixture_lib = static_library('elector-ui-fixture', 'ui-fixture.c',
 # Without a bus GTK's test backend stands for the accessibility bus.
 ui_programs = {}
 foreach name, place : {
+  'clicks': 'display',
   'code-view': 'bus',
   'export': 'display',
   'files': 'display',
@@ -49,6 +50,14 @@ foreach name, place : {
     timeout: test_timeout,
   )
 endforeach
+
+# meson compile clicks-500: best while every processor is busy.
+clicks_env = ui_test_env
+clicks_env.set('ELECTOR_TEST_ACTIONS', '500')
+run_target('clicks-500',
+  command: [xrun, '-b', ui_programs['clicks'], '-p', '/clicks/tour'],
+  env: clicks_env,
+)
 
 narrow = executable('test-narrow', 'test-narrow.c',
   dependencies: [ui_dep, fixture_dep],

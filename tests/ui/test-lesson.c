@@ -13,7 +13,6 @@
 #include "ui/stage/elector-node-disc.h"
 #include "ui/stage/elector-stage.h"
 #include "ui/timeline/elector-timeline.h"
-#include "ui/widgets/elector-wrap.h"
 #include "ui/widgets/helpers.h"
 #include "ui-fixture.h"
 
@@ -106,8 +105,6 @@ get_answer (Fixture *self, guint i)
 {
   GtkWidget *answer = gtk_widget_get_first_child (ui_fixture_get_child (self->bar, "answers"));
 
-  if (ELECTOR_IS_WRAP (answer)) /* nodes are side by side */
-    answer = gtk_widget_get_first_child (answer);
   while (i-- > 0)
     answer = gtk_widget_get_next_sibling (answer);
   return answer;
@@ -161,11 +158,17 @@ assert_described (Fixture *self, const char *pattern)
     g_error ("“%s” does not match “%s”", text, pattern);
 }
 
+/* The icon of an answer's button, or NULL. */
+static const char *
+get_mark (Fixture *self, guint i)
+{
+  return gtk_image_get_icon_name (GTK_IMAGE (ui_fixture_find (get_answer (self, i), GTK_TYPE_IMAGE)));
+}
+
 static void
 test_question (void)
 {
   Fixture self;
-  GtkWidget *icon;
   g_autofree char *step = NULL;
 
   init (&self, "why-a-leader");
@@ -189,11 +192,13 @@ test_question (void)
   g_assert_cmpstr (get_text (&self, "status"), ==, "You answered yes.\nWaiting until all live nodes agree on a leader");
   g_assert_true (elector_simulation_get_playing (self.simulation));
   pass (&self);
-  icon = ui_fixture_get_child (self.bar, "status_icon");
   g_assert_true (g_str_has_prefix (get_text (&self, "status"), "No: node 5 has the higher id"));
   g_assert_true (g_str_has_suffix (get_text (&self, "status"), "\nYou answered yes."));
   assert_described (&self, "*the leader? Your answer was wrong. No: node 5*");
-  g_assert_false (gtk_widget_get_visible (icon)); /* It would stand beside the right answer. */
+  g_assert_cmpstr (get_mark (&self, 0), ==, "window-close-symbolic");
+  g_assert_cmpstr (get_mark (&self, 1), ==, "object-select-symbolic");
+  gtk_test_accessible_assert_property (GTK_ACCESSIBLE (get_answer (&self, 0)), GTK_ACCESSIBLE_PROPERTY_LABEL,
+                                       "Yes, wrong");
   g_assert_true (get_focus (&self) == ui_fixture_get_child (self.bar, "next"));
 
   g_assert_true (gtk_widget_activate_action (self.bar, "lesson.again", NULL));
@@ -201,7 +206,8 @@ test_question (void)
   activate (find_node (&self, 5));
   pass (&self);
   g_assert_true (g_str_has_suffix (get_text (&self, "status"), "\nYou answered correctly."));
-  g_assert_cmpstr (gtk_image_get_icon_name (GTK_IMAGE (icon)), ==, "object-select-symbolic");
+  g_assert_null (get_mark (&self, 0));
+  g_assert_cmpstr (get_mark (&self, 1), ==, "object-select-symbolic");
   assert_described (&self, "*the leader? You answered correctly. No: node 5*bully algorithm.");
   ui_fixture_close (GTK_WINDOW (self.window));
 }
@@ -253,9 +259,9 @@ test_number (void)
   init (&self, "bully-step-by-step");
   skip (&self, 7);
   ui_fixture_iterate ();
-  g_assert_true (GTK_IS_SPIN_BUTTON (get_answer (&self, 0)));
-  gtk_editable_set_text (GTK_EDITABLE (get_answer (&self, 0)), "2");
-  g_signal_emit_by_name (gtk_editable_get_delegate (GTK_EDITABLE (get_answer (&self, 0))), "activate");
+  g_assert_true (gtk_widget_is_visible (ui_fixture_get_child (self.bar, "number")));
+  gtk_editable_set_text (ui_fixture_get_child (self.bar, "number"), "2");
+  g_signal_emit_by_name (gtk_editable_get_delegate (ui_fixture_get_child (self.bar, "number")), "activate");
   pass (&self);
   g_assert_true (g_str_has_suffix (get_text (&self, "status"), "\nYou answered correctly."));
   ui_fixture_close (GTK_WINDOW (self.window));
@@ -472,7 +478,7 @@ test_stage (void)
 static void
 test_click_too_many (void)
 {
-  static const char *const names[] = { "back", "skip", "next" };
+  static const char *const names[] = { "back", "next" };
   graphene_rect_t first[G_N_ELEMENTS (names)] = { 0 }, page;
   Fixture self;
 
@@ -508,14 +514,13 @@ test_click_too_many (void)
                                          ui_fixture_get_child (self.bar, "scroller")));
   ui_fixture_close (GTK_WINDOW (self.window));
 
-  /* Continue and Skip do nothing while a question is open, and Skip stops at the answer. */
+  /* Continue does nothing while a question is open. While the step plays, it goes to the answer. */
   init (&self, "why-a-leader");
   skip (&self, 5);
   g_assert_false (gtk_widget_is_sensitive (ui_fixture_get_child (self.bar, "next")));
-  g_assert_false (gtk_widget_is_sensitive (ui_fixture_get_child (self.bar, "skip")));
   activate (get_answer (&self, 0));
-  activate (ui_fixture_get_child (self.bar, "skip"));
-  activate (ui_fixture_get_child (self.bar, "skip"));
+  g_assert_true (gtk_widget_is_sensitive (ui_fixture_get_child (self.bar, "next")));
+  activate (ui_fixture_get_child (self.bar, "next"));
   g_assert_true (g_str_has_prefix (get_text (&self, "title"), "Step 6 of"));
   g_assert_true (g_str_has_prefix (get_text (&self, "status"), "No: "));
   ui_fixture_close (GTK_WINDOW (self.window));
@@ -619,13 +624,12 @@ assert_quiet (Fixture *self, gboolean quiet)
   g_assert_true (gtk_widget_get_mapped (ui_fixture_get_child (controls, "play")));
 }
 
-/* The controls for exploring a run are there only while the learner wanders, and Skip only while the step plays. */
+/* The controls for exploring a run are there only while the learner wanders. */
 static void
 test_quiet (void)
 {
   ElectorWindow *window = ui_fixture_open_window ();
   Fixture self = { window, ui_fixture_get_simulation (window), NULL };
-  GtkWidget *button;
 
   gtk_window_set_default_size (GTK_WINDOW (window), 1280, 800);
   for (int i = 0; i < 12; i++) /* until the row has room for all controls */
@@ -634,13 +638,9 @@ test_quiet (void)
   g_settings_reset (elector_settings_get (), "lessons");
   start (&self, "bully-step-by-step");
   self.bar = ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_LESSON_BAR);
-  button = ui_fixture_get_child (self.bar, "skip");
   assert_quiet (&self, TRUE);
-  g_assert_false (gtk_widget_get_mapped (button));
   elector_simulation_toggle_crash (self.simulation, 5);
-  g_assert_true (gtk_widget_get_mapped (button));
   ui_fixture_act (self.bar, "lesson.finish");
-  g_assert_false (gtk_widget_get_mapped (button));
   assert_quiet (&self, TRUE);
   elector_simulation_toggle_crash (self.simulation, 1);
   assert_quiet (&self, FALSE);
@@ -777,6 +777,43 @@ test_conflicting_writes (void)
   ui_fixture_close (GTK_WINDOW (self.window));
 }
 
+static void
+set_flag (gpointer flag)
+{
+  *(gboolean *) flag = TRUE;
+}
+
+static gboolean
+is_flag_set (gpointer flag)
+{
+  return *(gboolean *) flag;
+}
+
+/* Answers and nodes keep their widgets, and a closed window keeps none. */
+static void
+test_lifetimes (void)
+{
+  g_autoptr (GtkWidget) answer = NULL, node = NULL;
+  gboolean is_freed = FALSE;
+  Fixture self;
+
+  init (&self, "why-a-leader");
+  skip (&self, 5);
+  answer = g_object_ref (get_answer (&self, 0));
+  node = g_object_ref (find_node (&self, 1));
+  skip (&self, 2);
+  g_assert_true (answer == get_answer (&self, 0));
+  start (&self, "timeouts-and-leases");
+  g_assert_cmpuint (elector_simulation_get_state (self.simulation)->config->n_nodes, ==, 3);
+  g_assert_true (node == find_node (&self, 1));
+  g_clear_object (&answer);
+  g_clear_object (&node);
+  g_object_set_data_full (G_OBJECT (ui_fixture_find (GTK_WIDGET (self.window), GTK_TYPE_TEXT_VIEW)), "flag", &is_freed,
+                          set_flag);
+  ui_fixture_close (GTK_WINDOW (self.window));
+  ui_fixture_wait_until (is_flag_set, &is_freed);
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -803,5 +840,6 @@ main (int argc, char *argv[])
   g_test_add_func ("/lesson/algorithm-and-bug", test_algorithm_and_bug);
   g_test_add_func ("/lesson/explanations", test_explanations);
   g_test_add_func ("/lesson/conflicting-writes", test_conflicting_writes);
+  g_test_add_func ("/lesson/lifetimes", test_lifetimes);
   return g_test_run ();
 }

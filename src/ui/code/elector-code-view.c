@@ -3,6 +3,7 @@
 #include "code-view-private.h"
 
 #include "script/host/spare.h"
+#include "ui/compat.h"
 #include "ui/widgets/template.h"
 
 /* The shipped listings have at most so many characters on a line. */
@@ -259,9 +260,6 @@ elector_code_view_dispose (GObject *object)
   g_clear_pointer (&self->warnings, g_array_unref);
   elector_node_errors_clear (&self->errors);
   elector_view_set_simulation (self, NULL);
-  /* GtkSourceView 5.6 never frees a view that has a gutter. It should not keep the text as well. */
-  if (self->view != NULL)
-    gtk_text_view_set_buffer (self->view, NULL);
   G_OBJECT_CLASS (elector_code_view_parent_class)->dispose (object);
   g_clear_object (&self->buffer);
   g_clear_pointer (&self->lights, g_array_unref);
@@ -319,6 +317,7 @@ elector_code_view_init (ElectorCodeView *self)
   g_signal_connect_object (self->completion, "closed", G_CALLBACK (elector_code_view_queue_warnings), self,
                            G_CONNECT_SWAPPED);
   elector_code_view_init_gutter (self);
+  elector_compat_own_source_view (self, self->view);
   elector_code_view_init_warnings (self);
   elector_code_view_init_bar (self);
 }

@@ -15,10 +15,8 @@
 
 #include <glib/gi18n-lib.h>
 
-#define NUMBER_MAX 999
-
 /* Most steps fit into this height, so the stage seldom changes its size. */
-#define NARROW_HEIGHT 280
+#define NARROW_HEIGHT 240
 
 /* From these widths of the panel on, the text is larger. */
 #define LARGE_WIDTH 400
@@ -32,7 +30,7 @@ struct _ElectorLessonBar
   ElectorLesson *lesson;       /* as shown last, like the next two; borrowed: only to be compared */
   guint step;
   ElectorLessonState state;
-  GtkSpinButton *number;       /* among the answers, borrowed, or NULL */
+  guint n_choices;             /* how many of the answer buttons the question has offered */
   gboolean narrow;
   const char *standing;        /* as a listener last knew it; interned, like the next one */
   const char *outcome;
@@ -46,7 +44,9 @@ struct _ElectorLessonBar
   GtkLabel *text;
   GtkLabel *question;
   GtkLabel *hint;
-  GtkBox *answers;
+  GtkWidget *answers;
+  GtkWidget *number_row;
+  GtkSpinButton *number;
   GtkWidget *control;
   GtkLabel *control_label;
   GtkWidget *values;
@@ -55,14 +55,14 @@ struct _ElectorLessonBar
   GtkImage *status_icon;
   GtkLabel *status;
   GtkLabel *explanation;
+  GtkWidget *buttons;
   GtkWidget *back;
   GtkWidget *show;
-  GtkWidget *skip;
   GtkWidget *again;
   GtkWidget *next;
 };
 
-ELECTOR_DEFINE_TEMPLATE_TYPE (ElectorLessonBar, elector_lesson_bar, ELECTOR_TYPE_VIEW)
+G_DEFINE_FINAL_TYPE (ElectorLessonBar, elector_lesson_bar, ELECTOR_TYPE_VIEW)
 
 static gboolean
 is_challenge (ElectorLessonBar *self)
@@ -86,93 +86,127 @@ number_cb (ElectorLessonBar *self)
 }
 
 static GtkWidget *
-make_answer (const char *text, guint value)
+get_nth_child (GtkWidget *parent, guint n)
 {
-  GtkWidget *button = gtk_button_new (), *label = gtk_label_new (text);
-  g_autoptr (PangoAttrList) attributes = pango_attr_list_new ();
+  GtkWidget *child = gtk_widget_get_first_child (parent);
 
-  gtk_label_set_wrap (GTK_LABEL (label), strchr (text, ' ') != strrchr (text, ' ')); /* but not "Node 3" */
-  gtk_label_set_xalign (GTK_LABEL (label), 0);
-  elector_line_breaks_keep_numbers (attributes, text);
-  gtk_label_set_attributes (GTK_LABEL (label), attributes);
-  gtk_button_set_child (GTK_BUTTON (button), label);
-  gtk_actionable_set_action_target (GTK_ACTIONABLE (button), "u", value);
+  while (child != NULL && n-- > 0)
+    child = gtk_widget_get_next_sibling (child);
+  return child;
+}
+
+static void
+keep_children (GtkWidget *parent, guint n)
+{
+  while (get_nth_child (parent, n) != NULL)
+    gtk_widget_unparent (gtk_widget_get_last_child (parent));
+}
+
+static GtkWidget *
+add_answer (ElectorLessonBar *self)
+{
+  GtkWidget *button = gtk_button_new (), *box = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 6);
+
+  gtk_box_append (GTK_BOX (box), g_object_new (GTK_TYPE_LABEL, "xalign", 0.0, "hexpand", TRUE, NULL));
+  gtk_box_append (GTK_BOX (box), g_object_new (GTK_TYPE_IMAGE, "accessible-role", GTK_ACCESSIBLE_ROLE_PRESENTATION, NULL));
+  gtk_button_set_child (GTK_BUTTON (button), box);
+  gtk_actionable_set_action_target (GTK_ACTIONABLE (button), "u", 0);
   gtk_actionable_set_action_name (GTK_ACTIONABLE (button), "lesson.answer");
   gtk_widget_add_css_class (button, "lesson-answer");
+  gtk_widget_set_parent (button, self->answers);
   return button;
 }
 
+/* Lets the i-th button stand for a value. Once the run has answered, the right one is marked, and so is a wrong guess. */
 static void
-add_number (ElectorLessonBar *self, const char *question)
+set_answer (ElectorLessonBar *self, guint i, guint value)
 {
-  GtkWidget *button = gtk_button_new_with_mnemonic (_("_Answer"));
-  GtkWidget *number = gtk_spin_button_new_with_range (0, NUMBER_MAX, 1);
+  const ElectorLessonAnswer *answer = &self->player->answer;
+  GtkWidget *old = get_nth_child (self->answers, i), *button = old != NULL ? old : add_answer (self);
+  GtkWidget *box = gtk_button_get_child (GTK_BUTTON (button));
+  GtkLabel *label = GTK_LABEL (gtk_widget_get_first_child (box));
+  gboolean done = self->player->state == ELECTOR_LESSON_DONE, chosen = answer->has_guess && answer->guess == value;
+  gboolean right = done && answer->truth == value, wrong = done && chosen && !right;
+  g_autofree char *words = elector_lesson_player_format_answer (self->player, value);
+  g_autofree char *text = elector_lesson_player_get_step (self->player)->answer == ELECTOR_ANSWER_CHOICE
+                            ? g_strdup (words) : elector_text_capitalize (words);
+  /* Translators: %s is an answer, like "Yes" */
+  g_autofree char *name = g_strdup_printf (right ? _("%s, correct") : wrong ? _("%s, wrong") : "%s", text);
+  g_autoptr (PangoAttrList) attributes = pango_attr_list_new ();
 
-  self->number = GTK_SPIN_BUTTON (number);
-  gtk_accessible_update_property (GTK_ACCESSIBLE (number), GTK_ACCESSIBLE_PROPERTY_LABEL, question, -1);
-  g_signal_connect_object (gtk_editable_get_delegate (GTK_EDITABLE (number)), "activate", G_CALLBACK (number_cb), self,
-                           G_CONNECT_SWAPPED);
-  g_signal_connect_object (button, "clicked", G_CALLBACK (number_cb), self, G_CONNECT_SWAPPED);
-  gtk_box_append (self->answers, number);
-  gtk_box_append (self->answers, button);
+  gtk_label_set_label (label, text);
+  gtk_label_set_wrap (label, strchr (text, ' ') != strrchr (text, ' ')); /* but not "Node 3" */
+  elector_line_breaks_keep_numbers (attributes, text);
+  gtk_label_set_attributes (label, attributes);
+  gtk_image_set_from_icon_name (GTK_IMAGE (gtk_widget_get_last_child (box)),
+                                right ? "object-select-symbolic" : wrong ? "window-close-symbolic" : NULL);
+  elector_css_class_set (button, "chosen", chosen && !done);
+  elector_css_class_set (button, "right", right);
+  elector_css_class_set (button, "wrong", wrong);
+  gtk_actionable_set_action_target (GTK_ACTIONABLE (button), "u", value);
+  gtk_accessible_update_property (GTK_ACCESSIBLE (button), GTK_ACCESSIBLE_PROPERTY_LABEL, name, -1);
 }
 
-/* Two in a row: all are seen at once, and the panel keeps its width. A node that is down is no answer. */
 static void
-add_nodes (ElectorLessonBar *self)
+add_value (GArray *values, guint value)
+{
+  for (guint i = 0; i < values->len; i++)
+    if (g_array_index (values, guint, i) == value)
+      return;
+  g_array_append_val (values, value);
+}
+
+/* Lists what can be answered. A node that is down is no answer. */
+static void
+list_choices (ElectorLessonBar *self, const ElectorLessonStep *step, GArray *values)
 {
   const ElectorState *state = elector_simulation_get_state (self->player->simulation);
-  GtkWidget *row = g_object_new (ELECTOR_TYPE_WRAP, "max-columns", 2, "column-width", 76, "spacing", 6,
-                                 "line-spacing", 6, NULL);
 
-  gtk_box_append (self->answers, row);
-  for (guint i = 1; i <= state->config->n_nodes; i++)
-    {
-      g_autofree char *text = g_strdup_printf (_("Node %u"), elector_config_get_id (state->config, i));
-
-      if (state->nodes[i - 1].status.condition != ELECTOR_CONDITION_CRASHED)
-        gtk_widget_set_parent (make_answer (text, i), row);
-    }
+  for (guint i = 1; step->answer == ELECTOR_ANSWER_NODE && i <= state->config->n_nodes; i++)
+    if (state->nodes[i - 1].status.condition != ELECTOR_CONDITION_CRASHED)
+      add_value (values, i);
+  if (step->answer == ELECTOR_ANSWER_YES_NO)
+    g_array_append_vals (values, (const guint[]) { TRUE, FALSE }, 2);
+  for (guint i = 0; step->answer == ELECTOR_ANSWER_CHOICE && i < step->n_choices; i++)
+    add_value (values, step->choices[i].value);
 }
 
+/* The choices stay after the answer. The guess and the right answer join them if they are none, as with a number.
+ * Buttons are reused, because one that is replaced between a press and its release loses the click. */
 static void
-fill_answers (ElectorLessonBar *self)
+update_answers (ElectorLessonBar *self, gboolean moved)
 {
-  const ElectorLessonStep *step = elector_lesson_player_get_step (self->player);
-
-  switch (step->answer)
-    {
-    case ELECTOR_ANSWER_NODE:
-      add_nodes (self);
-      break;
-    case ELECTOR_ANSWER_YES_NO:
-      gtk_box_append (self->answers, make_answer (_("Yes"), 1));
-      gtk_box_append (self->answers, make_answer (_("No"), 0));
-      break;
-    case ELECTOR_ANSWER_NUMBER:
-      add_number (self, elector_lesson_translate (step->question));
-      break;
-    case ELECTOR_ANSWER_CHOICE:
-      for (guint i = 0; i < step->n_choices; i++)
-        gtk_box_append (self->answers, make_answer (elector_lesson_translate (step->choices[i].label),
-                                                    step->choices[i].value));
-      break;
-    case ELECTOR_ANSWER_NONE:
-    default:
-      break;
-    }
-}
-
-static void
-update_answers (ElectorLessonBar *self)
-{
+  const ElectorLessonStep *step = elector_lesson_bar_get_step (self);
+  ElectorAnswerKind kind = step != NULL && !elector_lesson_bar_is_wandering (self) ? step->answer : ELECTOR_ANSWER_NONE;
   gboolean asking = self->player->state == ELECTOR_LESSON_ASKING;
+  g_autoptr (GArray) values = g_array_new (FALSE, FALSE, sizeof (guint));
 
-  self->number = NULL;
-  elector_children_remove (self->answers);
-  gtk_widget_set_visible (GTK_WIDGET (self->answers), asking);
-  if (asking)
-    fill_answers (self);
+  gtk_widget_action_set_enabled (GTK_WIDGET (self), "lesson.answer", asking);
+  gtk_widget_set_visible (self->number_row, asking && kind == ELECTOR_ANSWER_NUMBER);
+  if (kind == ELECTOR_ANSWER_NONE)
+    {
+      gtk_widget_set_visible (self->answers, FALSE);
+      return;
+    }
+  if (asking || moved)
+    {
+      list_choices (self, step, values);
+      self->n_choices = values->len;
+      gtk_spin_button_set_value (self->number, 0);
+      gtk_accessible_update_property (GTK_ACCESSIBLE (self->number), GTK_ACCESSIBLE_PROPERTY_LABEL,
+                                      elector_lesson_translate (step->question), -1);
+    }
+  for (guint i = values->len; i < self->n_choices; i++)
+    add_value (values, g_variant_get_uint32 (gtk_actionable_get_action_target_value (
+                         GTK_ACTIONABLE (get_nth_child (self->answers, i)))));
+  if (self->player->answer.has_guess)
+    add_value (values, self->player->answer.guess);
+  if (self->player->state == ELECTOR_LESSON_DONE)
+    add_value (values, self->player->answer.truth);
+  for (guint i = 0; i < values->len; i++)
+    set_answer (self, i, g_array_index (values, guint, i));
+  keep_children (self->answers, values->len);
+  g_object_set (self->answers, "max-columns", kind == ELECTOR_ANSWER_CHOICE ? 1 : 2, "visible", values->len > 0, NULL);
 }
 
 /* --- The control and the step bar --- */
@@ -187,32 +221,38 @@ value_cb (GtkToggleButton *button, ElectorLessonBar *self)
   elector_lesson_player_choose (self->player, value);
 }
 
-/* The buttons last as long as the step, so that the focus stays on the one that was pressed. */
+static GtkWidget *
+add_value_button (ElectorLessonBar *self)
+{
+  GtkWidget *button = gtk_toggle_button_new ();
+
+  g_signal_connect_object (button, "clicked", G_CALLBACK (value_cb), self, G_CONNECT_AFTER);
+  gtk_widget_set_parent (button, self->values);
+  return button;
+}
+
 static void
-update_control (ElectorLessonBar *self, gboolean moved)
+update_control (ElectorLessonBar *self)
 {
   const ElectorLessonStep *step = elector_lesson_bar_get_step (self);
-  guint n = step != NULL ? step->n_values : 0, i = 0;
+  guint n = step != NULL ? step->n_values : 0;
 
   gtk_widget_set_visible (self->control, n > 0);
-  if (moved)
-    elector_children_remove (self->values);
-  if (n > 0)
-    gtk_label_set_label (self->control_label, elector_lesson_translate (step->control));
-  for (guint k = 0; k < n && moved; k++)
+  if (n == 0)
+    return;
+  gtk_label_set_label (self->control_label, elector_lesson_translate (step->control));
+  for (guint i = 0; i < n; i++)
     {
-      GtkWidget *button = gtk_toggle_button_new_with_label (elector_lesson_translate (step->values[k].label));
-      g_autofree char *name = g_strdup_printf (_("%s: %s"), elector_lesson_translate (step->control),
-                                               elector_lesson_translate (step->values[k].label));
+      GtkWidget *old = get_nth_child (self->values, i), *button = old != NULL ? old : add_value_button (self);
+      const char *label = elector_lesson_translate (step->values[i].label);
+      g_autofree char *name = g_strdup_printf (_("%s: %s"), elector_lesson_translate (step->control), label);
 
+      gtk_button_set_label (GTK_BUTTON (button), label);
       gtk_accessible_reset_relation (GTK_ACCESSIBLE (button), GTK_ACCESSIBLE_RELATION_LABELLED_BY);
       gtk_accessible_update_property (GTK_ACCESSIBLE (button), GTK_ACCESSIBLE_PROPERTY_LABEL, name, -1);
-      g_signal_connect_object (button, "clicked", G_CALLBACK (value_cb), self, G_CONNECT_AFTER);
-      gtk_widget_set_parent (button, self->values);
+      gtk_toggle_button_set_active (GTK_TOGGLE_BUTTON (button), i == self->player->value);
     }
-  for (GtkWidget *button = gtk_widget_get_first_child (self->values); button != NULL;
-       button = gtk_widget_get_next_sibling (button))
-    gtk_toggle_button_set_active (GTK_TOGGLE_BUTTON (button), i++ == self->player->value);
+  keep_children (self->values, n);
 }
 
 static void
@@ -311,21 +351,19 @@ format_status (ElectorLessonBar *self)
   return g_string_free (text, FALSE);
 }
 
-/* Verdicts differ in words, and not only in color. The status begins with the right answer, so a wrong one gets no icon. */
+/* Verdicts differ in words, and not only in color. That on an answer has its mark among the choices. */
 static void
 update_status (ElectorLessonBar *self)
 {
   ElectorLessonState state = self->player->state;
   gboolean done = state == ELECTOR_LESSON_DONE, loud = state == ELECTOR_LESSON_WAITING;
-  gboolean won = is_challenge (self) && done, right = won || (done && self->player->answer.is_right);
-  gboolean wrong = state == ELECTOR_LESSON_MISSED || (done && self->player->answer.is_wrong);
+  gboolean won = is_challenge (self) && done, missed = state == ELECTOR_LESSON_MISSED;
   gboolean wanders = elector_lesson_bar_is_wandering (self);
   g_autofree char *status = format_status (self);
-  const char *icon = won                              ? "elector-crown-symbolic"
-                     : state == ELECTOR_LESSON_MISSED ? "dialog-warning-symbolic"
-                     : right                          ? "object-select-symbolic"
-                     : done || wanders                ? NULL
-                                                      : "elector-waiting-symbolic";
+  const char *icon = won               ? "elector-crown-symbolic"
+                     : missed          ? "dialog-warning-symbolic"
+                     : done || wanders ? NULL
+                                       : "elector-waiting-symbolic";
 
   elector_label_tell (self->status, status);
   gtk_image_set_from_icon_name (self->status_icon, icon);
@@ -333,7 +371,7 @@ update_status (ElectorLessonBar *self)
   gtk_widget_set_visible (GTK_WIDGET (self->status_box), status != NULL);
   gtk_widget_set_css_classes (GTK_WIDGET (self), (const char *[]) { "lesson-bar", won ? "won" : NULL, NULL });
   gtk_widget_set_css_classes (GTK_WIDGET (self->status_box),
-                              (const char *[]) { "lesson-status", right ? "right" : wrong ? "wrong" : loud ? "loud" : NULL,
+                              (const char *[]) { "lesson-status", won ? "right" : missed ? "wrong" : loud ? "loud" : NULL,
                                                  NULL });
   elector_label_tell (self->explanation,
                       won ? elector_lesson_translate (self->player->lesson->challenge->explanation) : NULL);
@@ -389,8 +427,8 @@ elector_lesson_bar_restyled (ElectorView *view)
   elector_view_queue_update (view);
 }
 
-/* In a narrow window the whole page scrolls, so the bar asks for the height of its step. A fixed height would either
- * hide answers or push the buttons out of the window. A scrolled window does not measure height for width by itself. */
+/* In a narrow window the whole page scrolls, so the bar asks for the height of its step. A fixed height would hide
+ * answers. A scrolled window does not measure height for width by itself. */
 static void
 update_height (ElectorLessonBar *self)
 {
@@ -421,25 +459,47 @@ update_buttons (ElectorLessonBar *self)
 
   gtk_widget_set_visible (self->back, !challenge);
   gtk_widget_set_visible (self->show, own);
-  gtk_widget_set_visible (self->skip, !challenge && state != ELECTOR_LESSON_MISSED && !wanders);
-  elector_widget_set_shown (self->skip, state == ELECTOR_LESSON_RUNNING);
   elector_widget_set_shown (self->back, step > 0);
   gtk_widget_set_visible (self->again, challenge || state == ELECTOR_LESSON_MISSED);
   gtk_widget_set_visible (GTK_WIDGET (self->events), !challenge);
-  gtk_actionable_set_action_name (GTK_ACTIONABLE (self->next),
-                                  wanders                                        ? "lesson.come-back"
-                                  : state == ELECTOR_LESSON_MISSED && !challenge ? "lesson.skip"
-                                                                                 : "lesson.next");
+  gtk_widget_set_sensitive (self->next, challenge ? done : !own);
+  gtk_widget_set_sensitive (self->back, step > 0);
   gtk_widget_action_set_enabled (GTK_WIDGET (self), "lesson.finish", state == ELECTOR_LESSON_RUNNING);
   gtk_widget_action_set_enabled (GTK_WIDGET (self), "lesson.next", done);
   gtk_button_set_label (GTK_BUTTON (self->next),
-                        wanders                                                   ? _("Ba_ck to the Lesson")
-                        : next != NULL                                            ? _("_Next lesson")
-                        : !last                                                   ? _("_Continue")
+                        wanders                           ? _("Ba_ck to the Lesson")
+                        : next != NULL                    ? _("_Next lesson")
+                        : !last                           ? _("_Continue")
                         : challenge || lesson->id == NULL ? _("_Finish")
-                                                                              : _("Compare them"));
+                                                          : _("Compare them"));
   gtk_widget_set_tooltip_text (self->next, next != NULL && !wanders ? elector_scenario_get_title (next->scenario) : NULL);
   gtk_widget_action_set_enabled (GTK_WIDGET (self), "lesson.back", !challenge && step > 0);
+}
+
+/* While the step plays, Continue goes to its end. */
+static void
+continue_cb (ElectorLessonBar *self)
+{
+  if (self->player->state == ELECTOR_LESSON_WANDERING)
+    elector_lesson_player_come_back (self->player);
+  else if (self->player->state == ELECTOR_LESSON_MISSED)
+    elector_lesson_player_skip (self->player);
+  else if (self->player->state == ELECTOR_LESSON_RUNNING)
+    elector_lesson_player_finish (self->player);
+  else
+    elector_lesson_player_next (self->player);
+}
+
+static void
+back_cb (ElectorLessonBar *self)
+{
+  elector_lesson_player_back (self->player);
+}
+
+static void
+again_cb (ElectorLessonBar *self)
+{
+  elector_lesson_player_again (self->player);
 }
 
 /* Where one goes on from. While there is something to read, to do or to watch, it is the text, on which Enter does
@@ -630,14 +690,14 @@ show_step (ElectorLessonBar *self, gboolean moved, gboolean ended)
   gboolean is_adjusting = focus == GTK_WIDGET (self->progress)
                           || (!moved && focus != NULL && gtk_widget_is_ancestor (focus, self->control));
   gboolean takes_focus = focus != NULL && !is_adjusting
-                         && (gtk_widget_is_ancestor (focus, GTK_WIDGET (self))
+                         && (gtk_widget_is_ancestor (focus, GTK_WIDGET (self)) || gtk_widget_is_ancestor (focus, self->buttons)
                              || (ended && gtk_widget_get_ancestor (focus, ELECTOR_TYPE_STAGE) != NULL));
 
   update_title (self);
   update_texts (self);
   update_status (self);
-  update_answers (self);
-  update_control (self, moved);
+  update_answers (self, moved);
+  update_control (self);
   update_outcomes (self);
   update_buttons (self);
   elector_view_update (self);
@@ -830,9 +890,25 @@ elector_lesson_bar_class_init (ElectorLessonBarClass *klass)
   g_type_ensure (ELECTOR_TYPE_WRAP);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-lesson-bar.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorLessonBar, title, progress, scroller, page, text, question, hint,
-                         answers, status_box, status_icon, status, back, show, skip, again, next, events, explanation,
-                         control, control_label, values, outcomes);
-  ELECTOR_BIND_CALLBACKS (widget_class, events_cb, progress_cb);
+                         answers, status_box, status_icon, status, back, show, buttons, again, next, events, explanation,
+                         control, control_label, values, outcomes, number_row, number);
+  ELECTOR_BIND_CALLBACKS (widget_class, events_cb, progress_cb, number_cb, continue_cb, back_cb, again_cb);
+}
+
+static void
+elector_lesson_bar_init (ElectorLessonBar *self)
+{
+  gtk_widget_init_template (GTK_WIDGET (self));
+  g_signal_connect_object (gtk_editable_get_delegate (GTK_EDITABLE (self->number)), "activate", G_CALLBACK (number_cb),
+                           self, G_CONNECT_SWAPPED);
+}
+
+/* Returns the row with Back and Continue, borrowed. It has no parent at first: the caller puts it at the bottom, below
+ * whatever else accompanies a step. */
+GtkWidget *
+elector_lesson_bar_get_buttons (ElectorLessonBar *self)
+{
+  return self->buttons;
 }
 
 void

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* Where a lesson speaks: the step's text, its question with the answers, what it waits for, and what the run said. The
- * way back and on stands above the text, always in the same place. Not visible while there is no lesson. */
+/* Where a lesson speaks: the step's text, its question with the answers, what it waits for, and what the run said. Back
+ * and Continue stay in one place below it. Not visible while there is no lesson. */
 
 #pragma once
 
@@ -24,6 +24,7 @@ void elector_lesson_bar_show_events (ElectorLessonBar *self);
 gboolean elector_lesson_bar_asks_for_node (ElectorLessonBar *self);
 const char *elector_lesson_bar_get_task (ElectorLessonBar *self, ElectorNodeId *node);
 char *elector_lesson_bar_describe (ElectorLessonBar *self);
+GtkWidget *elector_lesson_bar_get_buttons (ElectorLessonBar *self);
 void elector_lesson_bar_focus (ElectorLessonBar *self);
 void elector_lesson_bar_set_narrow (ElectorLessonBar *self, gboolean narrow);
 void elector_lesson_bar_set_width (ElectorLessonBar *self, int width);

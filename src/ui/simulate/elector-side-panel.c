@@ -53,6 +53,7 @@ struct _ElectorSidePanel
   GtkWidget *losses;
   ElectorLogView *log;
   AdwBin *inspector_tab;
+  AdwBin *buttons_slot;
 };
 
 G_DEFINE_FINAL_TYPE (ElectorSidePanel, elector_side_panel, ELECTOR_TYPE_VIEW)
@@ -78,7 +79,7 @@ move (gpointer child, gpointer parent)
     adw_bin_set_child (ADW_BIN (old), NULL);
   else if (GTK_IS_STACK (old))
     gtk_stack_remove (GTK_STACK (old), child);
-  else
+  else if (old != NULL)
     gtk_box_remove (GTK_BOX (old), child);
   if (ADW_IS_BIN (parent))
     adw_bin_set_child (parent, child);
@@ -218,7 +219,7 @@ elector_side_panel_class_init (ElectorSidePanelClass *klass)
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-side-panel.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorSidePanel, switcher, log_button, code_button, search, upper, lesson_bar,
                          clamp, side, code, inspector, lines, list_switcher, lists, log, losses, lower, bar,
-                         algorithm_label, chooser, setup, column, inspector_tab);
+                         algorithm_label, chooser, setup, column, inspector_tab, buttons_slot);
   ELECTOR_BIND_CALLBACKS (widget_class, lesson_cb, search_cb, update_turns);
 }
 
@@ -226,6 +227,7 @@ static void
 elector_side_panel_init (ElectorSidePanel *self)
 {
   gtk_widget_init_template (GTK_WIDGET (self));
+  move (elector_lesson_bar_get_buttons (self->lesson_bar), self->buttons_slot);
   g_signal_connect_object (elector_settings_get (), "changed::show-inspector", G_CALLBACK (show_inspector_cb), self,
                            G_CONNECT_SWAPPED);
   gtk_stack_set_visible_child (self->lists, GTK_WIDGET (self->log));
@@ -300,6 +302,8 @@ elector_side_panel_lend_parts (ElectorSidePanel *self, AdwBin *tabs_slot, AdwBin
   self->tabs_slot = tabs_slot;
   self->debug_slot = debug_slot;
   move (self->lower, tabs_slot != NULL ? (gpointer) tabs_slot : self->column);
+  if (tabs_slot == NULL)
+    gtk_box_reorder_child_after (self->column, self->lower, self->upper);
   elector_css_class_set (self->lower, "lent", tabs_slot != NULL);
   elector_code_view_set_compact (self->code, tabs_slot != NULL);
   show_inspector_cb (self);
@@ -316,10 +320,12 @@ elector_side_panel_show_log (ElectorSidePanel *self)
   return self->log;
 }
 
+/* A narrow page scrolls as a whole, so a lesson's buttons then go to buttons_slot, which stays in view. */
 void
-elector_side_panel_set_narrow (ElectorSidePanel *self, gboolean narrow)
+elector_side_panel_set_narrow (ElectorSidePanel *self, gboolean narrow, AdwBin *buttons_slot)
 {
   self->narrow = narrow;
+  move (elector_lesson_bar_get_buttons (self->lesson_bar), narrow ? buttons_slot : self->buttons_slot);
   /* Where its height may be limited, the code asks for more width. */
   gtk_orientable_set_orientation (GTK_ORIENTABLE (self->clamp),
                                   narrow ? GTK_ORIENTATION_HORIZONTAL : GTK_ORIENTATION_VERTICAL);

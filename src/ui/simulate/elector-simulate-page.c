@@ -95,6 +95,7 @@ struct _ElectorSimulatePage
   ElectorCodeView *line; /* folded: what a hall sees of the code */
   ElectorControls *controls;
   ElectorSidePanel *panel;
+  AdwBin *buttons_slot; /* for those of a lesson, in a narrow page */
 };
 
 G_DEFINE_FINAL_TYPE (ElectorSimulatePage, elector_simulate_page, ELECTOR_TYPE_VIEW)
@@ -413,7 +414,7 @@ level_cb (ElectorSimulatePage *self)
 
   elector_css_class_set (self, "narrow", narrow);
   g_object_set (self->headline, "stacked", narrow || self->hall, NULL);
-  elector_side_panel_set_narrow (self->panel, narrow);
+  elector_side_panel_set_narrow (self->panel, narrow, self->buttons_slot);
   gtk_orientable_set_orientation (GTK_ORIENTABLE (self->side_paned),
                                   narrow ? GTK_ORIENTATION_VERTICAL : GTK_ORIENTATION_HORIZONTAL);
   queue_place_panes (self);
@@ -563,7 +564,7 @@ elector_simulate_page_focus (GtkWidget *widget, GtkDirectionType direction)
 {
   ElectorSimulatePage *self = ELECTOR_SIMULATE_PAGE (widget);
   gpointer parts[] = { self->foot, self->steps_slot, self->stage, self->troubles, self->legend, self->timeline,
-                       self->headline, self->tabs_slot, self->debug_slot, self->panel };
+                       self->headline, self->tabs_slot, self->debug_slot, self->panel, self->buttons_slot };
   GtkWidget *focus = gtk_root_get_focus (gtk_widget_get_root (widget));
   int n = G_N_ELEMENTS (parts), step = direction == GTK_DIR_TAB_FORWARD ? 1 : -1, current = step > 0 ? 0 : n - 1;
 
@@ -618,7 +619,7 @@ elector_simulate_page_class_init (ElectorSimulatePageClass *klass)
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-simulate-page.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorSimulatePage, fold, title, headline, side_paned, timeline_paned, stage,
                          troubles, legend, timeline, foot, foot_controls, line, controls, panel, tabs_paned, stage_area,
-                         tabs_slot, debug_slot, steps_slot);
+                         tabs_slot, debug_slot, steps_slot, buttons_slot);
   ELECTOR_BIND_CALLBACKS (widget_class, current_cb, level_cb, position_cb, queue_place_panes);
 }
 

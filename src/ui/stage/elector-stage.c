@@ -643,6 +643,11 @@ items_changed_cb (ElectorStage *self, guint position, guint removed, guint added
     add_view (self, nodes, position + i);
   if (self->entry > self->views->len)
     self->entry = ELECTOR_NO_NODE;
+  for (guint i = 0; i < self->views->len; i++) /* The nodes that stay belong to another cluster now. */
+    {
+      elector_node_disc_set_group (g_ptr_array_index (self->views, i), 0);
+      elector_node_disc_set_selected (g_ptr_array_index (self->views, i), FALSE);
+    }
   g_clear_pointer (&self->groups, g_free);
   elector_stage_pointer_set_simulation (&self->pointer, self->simulation);
   elector_view_queue_update (self);
