@@ -879,6 +879,90 @@ elector_lesson_player_back (ElectorLessonPlayer *self)
   emit_changed (self);
 }
 
+/* Plays a challenge from the last fault of its solution on. */
+static void
+solve_challenge (ElectorLessonPlayer *self)
+{
+  GArray *solution = self->lesson->challenge->solution;
+
+  self->busy++;
+  begin_step (self, 0);
+  for (guint i = 0; i < solution->len; i++)
+    {
+      elector_simulation_seek_time (self->simulation, g_array_index (solution, ElectorFault, i).time);
+      elector_simulation_intervene_here (self->simulation, &g_array_index (solution, ElectorFault, i));
+    }
+  elector_simulation_set_playing (self->simulation, TRUE);
+  watch_challenge (self);
+  self->busy--;
+  emit_changed (self);
+}
+
+/* The first value of the step's control that has not been tried, or ELECTOR_LESSON_NO_VALUE. */
+static guint
+find_untried (ElectorLessonPlayer *self)
+{
+  for (guint i = 0; self->lesson->challenge == NULL && i < elector_lesson_player_get_step (self)->n_values; i++)
+    if ((self->tried >> i & 1) == 0)
+      return i;
+  return ELECTOR_LESSON_NO_VALUE;
+}
+
+/* Whether elector_lesson_player_advance() would leave the lesson. */
+gboolean
+elector_lesson_player_is_at_end (ElectorLessonPlayer *self)
+{
+  return self->state == ELECTOR_LESSON_DONE && self->step + 1 >= self->lesson->steps->len
+         && find_untried (self) == ELECTOR_LESSON_NO_VALUE;
+}
+
+/* The one key of a presenter. It lets the run answer a question, or shows a solution of a task; goes to the end of a
+ * step that plays; tries each value of the step's control; and only then goes to the next step. */
+void
+elector_lesson_player_advance (ElectorLessonPlayer *self)
+{
+  ElectorLessonState state = self->state;
+
+  if (state == ELECTOR_LESSON_DONE && find_untried (self) != ELECTOR_LESSON_NO_VALUE)
+    elector_lesson_player_choose (self, find_untried (self));
+  else if (state == ELECTOR_LESSON_DONE)
+    elector_lesson_player_next (self);
+  else if (self->lesson->challenge != NULL && (state == ELECTOR_LESSON_MISSED || self->stop == ELECTOR_NEVER))
+    solve_challenge (self);
+  else if (state == ELECTOR_LESSON_RUNNING && !elector_simulation_get_playing (self->simulation))
+    elector_simulation_set_playing (self->simulation, TRUE);
+  else if (self->lesson->challenge != NULL)
+    elector_simulation_seek_time (self->simulation, self->stop);
+  else if (state == ELECTOR_LESSON_RUNNING)
+    elector_lesson_player_finish (self);
+  else if (state == ELECTOR_LESSON_WANDERING)
+    elector_lesson_player_come_back (self);
+  else if (state == ELECTOR_LESSON_MISSED)
+    elector_lesson_player_skip (self);
+  else
+    elector_lesson_player_show (self);
+}
+
+/* The presenter's other key. It opens an answered question again, and otherwise shows the end of the previous step. */
+void
+elector_lesson_player_retreat (ElectorLessonPlayer *self)
+{
+  self->busy++;
+  if (self->state == ELECTOR_LESSON_WANDERING)
+    come_back (self);
+  else if (self->step == 0
+           || (elector_lesson_player_get_step (self)->answer != ELECTOR_ANSWER_NONE
+               && self->state != ELECTOR_LESSON_ASKING))
+    begin_step (self, self->step);
+  else
+    {
+      begin_step (self, self->step - 1);
+      reach_goal (self);
+    }
+  self->busy--;
+  emit_changed (self);
+}
+
 /* This step, or the challenge, from its beginning. */
 void
 elector_lesson_player_again (ElectorLessonPlayer *self)

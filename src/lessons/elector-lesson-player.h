@@ -56,6 +56,8 @@ struct _ElectorLessonPlayer
   guint32 tried;         /* bit i: the step has ended with value i, */
   guint outcomes[ELECTOR_LESSON_CHOICES_MAX]; /* and this was measured */
 
+  gboolean is_presented; /* to a class, so there is no score; set by the caller */
+
   ElectorLessonState left; /* while wandering: the state before, */
   ElectorBranch *left_at;  /* and the end of the step's run then */
   double step_speed;       /* the last one that a step has set, or 0 */
@@ -104,3 +106,7 @@ void elector_lesson_player_next (ElectorLessonPlayer *self);
 void elector_lesson_player_skip (ElectorLessonPlayer *self);
 void elector_lesson_player_back (ElectorLessonPlayer *self);
 void elector_lesson_player_again (ElectorLessonPlayer *self);
+
+void elector_lesson_player_advance (ElectorLessonPlayer *self);
+void elector_lesson_player_retreat (ElectorLessonPlayer *self);
+gboolean elector_lesson_player_is_at_end (ElectorLessonPlayer *self);

@@ -24,6 +24,23 @@ elector_lesson_player_format_answer (ElectorLessonPlayer *player, guint value)
   return g_strdup_printf ("%u", value);
 }
 
+/* "crash 5; recover 5" */
+static char *
+format_interventions (ElectorLessonPlayer *player)
+{
+  const ElectorConfig *config = elector_simulation_get_state (player->simulation)->config;
+  GString *text = g_string_new (NULL);
+
+  for (const ElectorIntervention *it = elector_run_get_last (elector_simulation_get_run (player->simulation));
+       it != NULL; it = it->before)
+    {
+      g_autofree char *fault = elector_fault_format (&it->fault, config);
+
+      g_string_prepend (g_string_prepend (text, text->len > 0 ? "; " : ""), fault);
+    }
+  return g_string_free (text, FALSE);
+}
+
 static char *
 format_challenge (ElectorLessonPlayer *player, const ElectorChallenge *challenge)
 {
@@ -31,6 +48,8 @@ format_challenge (ElectorLessonPlayer *player, const ElectorChallenge *challenge
   ElectorLessonState state = player->state;
   const char *foul = elector_lesson_player_get_foul (player);
 
+  if (player->is_presented && n > 0 && state != ELECTOR_LESSON_MISSED)
+    return format_interventions (player);
   if (state == ELECTOR_LESSON_DONE)
     return g_strdup_printf (ngettext ("You did it with %u intervention.", "You did it with %u interventions.", n), n);
   if (state == ELECTOR_LESSON_MISSED && challenge->hint != NULL)
@@ -215,7 +234,7 @@ format_result (ElectorLessonPlayer *player)
 {
   guint n_questions, n = elector_lesson_player_count_right (player, &n_questions);
 
-  if (n_questions == 0)
+  if (n_questions == 0 || player->is_presented)
     return NULL;
   return g_strdup_printf (ngettext ("%u of %u correct on the first "
                                     "try", "%u of %u correct on the first "
@@ -245,6 +264,8 @@ elector_lesson_player_format_remark (ElectorLessonPlayer *player)
       return g_strdup (_("You are trying things out, so the text above no longer describes the run."));
     case ELECTOR_LESSON_RUNNING:
       config = elector_simulation_get_state (player->simulation)->config;
+      if (player->is_presented)
+        return format_outcomes (player, step);
       return join (join (format_guess (player, step), elector_goal_format (&step->until, config)),
                    format_outcomes (player, step));
     case ELECTOR_LESSON_MISSED:

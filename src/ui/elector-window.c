@@ -601,6 +601,7 @@ page_cb (ElectorWindow *self)
     elector_lab_page_answer (self->lab);
   gtk_label_set_label (self->page_label, adw_view_stack_page_get_title (adw_view_stack_get_page (self->pages, page)));
   gtk_widget_set_visible (self->back, FALSE);
+  elector_hall_set_page (&self->hall, page, get_player (self));
   dismiss_undo_toast (self);
   update_titles (self);
   update_actions (self);
@@ -977,12 +978,14 @@ signs_action (GtkWidget *widget, const char *name, GVariant *parameter)
   elector_legend_present_signs (GTK_WINDOW (widget));
 }
 
+/* Presents the current page; from one that has no slides, Simulate. */
 static void
 hall_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
   ElectorWindow *self = ELECTOR_WINDOW (widget);
 
-  show_simulate (self);
+  if (!ELECTOR_IS_PRESENTABLE (elector_window_get_page (self)))
+    show_simulate (self);
   dismiss_undo_toast (self);
   elector_hall_set_on (&self->hall, !self->hall.on);
 }
@@ -1000,8 +1003,9 @@ present_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
   ElectorWindow *self = ELECTOR_WINDOW (widget);
 
-  if (!self->hall.on && !gtk_widget_get_visible (elector_simulate_page_get_lesson_bar (self->simulate)))
-    elector_simulation_seek_time (self->simulation, -1);
+  if (!self->hall.on
+      && (is_showdown (self) || !gtk_widget_get_visible (elector_simulate_page_get_lesson_bar (self->simulate))))
+    elector_player_seek_time (get_player (self), -1);
   hall_action (widget, name, parameter);
 }
 
@@ -1121,7 +1125,7 @@ elector_window_init (ElectorWindow *self)
   g_signal_connect_object (self->editor, "replaced", G_CALLBACK (update_save_shortcuts), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (self->editor, "edited", G_CALLBACK (update_save_shortcuts), self, G_CONNECT_SWAPPED);
   update_save_shortcuts (self);
-  elector_hall_init (&self->hall, GTK_WIDGET (self), GTK_WIDGET (self->header_fold), self->simulate, self->simulation);
+  elector_hall_init (&self->hall, GTK_WIDGET (self), GTK_WIDGET (self->header_fold));
   elector_window_follow_editor (self);
   elector_simulate_page_set_editor (self->simulate, self->editor);
   elector_view_set_simulation (self->simulate, self->simulation);

@@ -89,6 +89,7 @@ ui_sources = files(
   'widgets/background-job.c',
   'widgets/elector-job-bar.c',
   'widgets/elector-picture-strip.c',
+  'widgets/elector-presentable.c',
   'widgets/elector-view.c',
   'widgets/elector-wrap.c',
   'widgets/helpers.c',

@@ -2,85 +2,44 @@
 
 #include "window-hall.h"
 
-#include "trace/landmark.h"
 #include "elector-window.h"
 #include "window-open.h"
 
 /* The controls stay for so long after the pointer has moved. */
 #define SHOW_MSEC 3000
 
-/* How high the letters of a role are, as a share of the picture: who sits eight heights away can read them. */
-#define LETTER_SHARE (34.0 / 1080)
+/* The size of the font, as a share of the height of the screen. One that is narrower than 16:10 goes by its width. */
+#define LETTER_SHARE (30.0 / 1080)
+#define WIDE_RATIO (16.0 / 10)
 
 static void
 blank (ElectorHall *self, gboolean blanked)
 {
   if (blanked)
     {
-      self->resumes = elector_simulation_get_playing (self->simulation);
-      elector_simulation_set_playing (self->simulation, FALSE);
+      self->resumes = elector_player_get_playing (self->player);
+      elector_player_set_playing (self->player, FALSE);
       gtk_widget_add_css_class (self->window, "blank");
       return;
     }
   gtk_widget_remove_css_class (self->window, "blank");
-  elector_simulation_set_playing (self->simulation, self->resumes);
+  elector_player_set_playing (self->player, self->resumes);
 }
 
-/* In a system in which nobody has planned anything, what comes next is what everybody wants to see: the leader crashes,
- * or whoever is down comes back. Returns FALSE if there is no such thing. */
-static gboolean
-make_news (ElectorHall *self)
-{
-  const ElectorState *state = elector_simulation_get_state (self->simulation);
-  ElectorNodeId node = ELECTOR_NO_NODE;
-  guint n_planned;
-
-  elector_scenario_get_faults (elector_simulation_get_scenario (self->simulation), &n_planned);
-  elector_state_find_leaders (state, &node, 1);
-  for (guint i = 1; i <= state->config->n_nodes; i++)
-    if (state->nodes[i - 1].status.condition == ELECTOR_CONDITION_CRASHED)
-      node = (ElectorNodeId) i;
-  return n_planned == 0 && node != ELECTOR_NO_NODE
-         && !gtk_widget_get_visible (elector_simulate_page_get_lesson_bar (self->page))
-         && elector_simulation_toggle_crash (self->simulation, node);
-}
-
-/* Plays up to the next moment; or is there at once, if that is under way. After the last one comes the next file. */
+/* After the end of a page comes the next file, if several were opened. It waits at its start, as the first one does. */
 static void
 go_on (ElectorHall *self)
 {
-  gboolean ends = !elector_simulation_has_next_beat (self->simulation);
+  ElectorPresentableInterface *page = ELECTOR_PRESENTABLE_GET_IFACE (self->page);
 
-  if (ends && elector_files_open_next (elector_window_get_files (ELECTOR_WINDOW (self->window))))
+  if (page->is_at_end == NULL || !page->is_at_end (self->page)
+      || !elector_files_open_next (elector_window_get_files (ELECTOR_WINDOW (self->window))))
+    page->next (self->page);
+  else if (elector_player_get_playing (self->player))
     {
-      /* It waits below its title, as the first file does. A lesson sets its own pace. */
-      if (!gtk_widget_get_visible (elector_simulate_page_get_lesson_bar (self->page))
-          && elector_simulation_get_playing (self->simulation))
-        {
-          elector_simulation_set_playing (self->simulation, FALSE);
-          elector_simulation_seek_time (self->simulation, -1);
-        }
-      return;
+      elector_player_set_playing (self->player, FALSE);
+      elector_player_seek_time (self->player, -1);
     }
-  if (ends && make_news (self))
-    elector_simulation_set_playing (self->simulation, FALSE);
-  else if (ends || elector_simulation_get_playing (self->simulation))
-    gtk_widget_activate_action (GTK_WIDGET (self->page), "moves.next", "(uuu)", ELECTOR_LANDMARK_BEAT, 0, 0);
-  else
-    {
-      self->told = elector_simulation_count_beats (self->simulation) + 1;
-      elector_simulation_set_playing (self->simulation, TRUE);
-    }
-}
-
-/* The next moment has begun: it is there to be talked about. */
-static void
-moved_cb (ElectorHall *self)
-{
-  if (self->told == 0 || elector_simulation_count_beats (self->simulation) < self->told)
-    return;
-  self->told = 0;
-  elector_simulation_set_playing (self->simulation, FALSE);
 }
 
 /* What remotes send, too. */
@@ -103,7 +62,7 @@ key_cb (ElectorHall *self, guint key, guint code, GdkModifierType state)
       return TRUE;
     case GDK_KEY_Page_Up:
     case GDK_KEY_Left:
-      gtk_widget_activate_action (GTK_WIDGET (self->page), "moves.previous", "(uuu)", ELECTOR_LANDMARK_BEAT, 0, 0);
+      ELECTOR_PRESENTABLE_GET_IFACE (self->page)->previous (self->page);
       return TRUE;
     case GDK_KEY_b:
     case GDK_KEY_B:
@@ -114,7 +73,6 @@ key_cb (ElectorHall *self, guint key, guint code, GdkModifierType state)
       elector_hall_set_on (self, FALSE);
       return TRUE;
     default:
-      self->told = 0; /* somebody does something else */
       return FALSE;
     }
 }
@@ -122,12 +80,18 @@ key_cb (ElectorHall *self, guint key, guint code, GdkModifierType state)
 /* --- What is shown --- */
 
 static void
+present (ElectorHall *self, ElectorPresentation presentation)
+{
+  ELECTOR_PRESENTABLE_GET_IFACE (self->page)->present (self->page, presentation);
+}
+
+static void
 hide_cb (gpointer user_data)
 {
   ElectorHall *self = user_data;
 
   self->hide = 0;
-  elector_simulate_page_set_hall (self->page, TRUE, FALSE);
+  present (self, ELECTOR_PRESENTATION_SLIDE);
 }
 
 static void
@@ -139,7 +103,7 @@ motion_cb (ElectorHall *self, double x, double y)
   self->x = x;
   self->y = y;
   if (self->hide == 0)
-    elector_simulate_page_set_hall (self->page, TRUE, TRUE);
+    present (self, ELECTOR_PRESENTATION_CONTROLS);
   g_clear_handle_id (&self->hide, g_source_remove);
   self->hide = g_timeout_add_once (SHOW_MSEC, hide_cb, self);
 }
@@ -148,36 +112,57 @@ motion_cb (ElectorHall *self, double x, double y)
 static void
 layout_cb (ElectorHall *self, int width, int height)
 {
-  g_autofree char *css = g_strdup_printf ("window.hall { font-size: %dpx; }", MAX (10, (int) (height * LETTER_SHARE)));
+  int size = (int) (MIN (height, width / WIDE_RATIO) * LETTER_SHARE);
+  g_autofree char *css = g_strdup_printf ("window.hall { font-size: %dpx; }", MAX (10, size));
 
-  if (self->on)
+  /* Loading a style sheet causes another layout. */
+  if (size != self->font_size)
     gtk_css_provider_load_from_data (self->sizes, css, -1);
+  self->font_size = size;
 }
 
-/* The stage fills the screen, or everything is there again. */
+/* The page fills the screen, or everything is there again. */
 void
 elector_hall_set_on (ElectorHall *self, gboolean on)
 {
   GdkSurface *surface = gtk_native_get_surface (GTK_NATIVE (self->window));
 
-  if (self->on == on)
+  if (self->on == on || self->page == NULL)
     return;
   self->on = on;
-  self->told = 0;
   g_clear_handle_id (&self->hide, g_source_remove);
   gtk_widget_set_visible (self->header, !on);
-  elector_simulate_page_set_hall (self->page, on, !on);
+  present (self, on ? ELECTOR_PRESENTATION_SLIDE : ELECTOR_PRESENTATION_OFF);
   if (on)
     {
-      elector_simulation_set_playing (self->simulation, FALSE); /* whoever talks says when it goes on */
+      elector_player_set_playing (self->player, FALSE); /* whoever talks says when it goes on */
       gtk_widget_add_css_class (self->window, "hall");
       g_signal_connect_data (surface, "layout", G_CALLBACK (layout_cb), self, NULL, G_CONNECT_SWAPPED);
+      layout_cb (self, gdk_surface_get_width (surface), gdk_surface_get_height (surface));
       gtk_window_fullscreen (GTK_WINDOW (self->window));
       return;
     }
   g_signal_handlers_disconnect_by_data (surface, self);
   gtk_widget_remove_css_class (self->window, "hall");
+  gtk_widget_remove_css_class (self->window, "blank");
   gtk_window_unfullscreen (GTK_WINDOW (self->window));
+}
+
+/* Follows the window to another page. One that cannot be presented ends presentation mode. */
+void
+elector_hall_set_page (ElectorHall *self, GtkWidget *page, ElectorPlayer *player)
+{
+  if (self->window == NULL || page == (GtkWidget *) self->page)
+    return;
+  if (!ELECTOR_IS_PRESENTABLE (page))
+    elector_hall_set_on (self, FALSE);
+  if (self->on)
+    present (self, ELECTOR_PRESENTATION_OFF);
+  self->page = ELECTOR_IS_PRESENTABLE (page) ? ELECTOR_PRESENTABLE (page) : NULL;
+  self->player = player;
+  g_clear_handle_id (&self->hide, g_source_remove);
+  if (self->on)
+    present (self, ELECTOR_PRESENTATION_SLIDE);
 }
 
 /* Somebody may have left it by other means. */
@@ -189,13 +174,11 @@ fullscreened_cb (ElectorHall *self)
 }
 
 void
-elector_hall_init (ElectorHall *self, GtkWidget *window, GtkWidget *header, ElectorSimulatePage *page,
-                   ElectorSimulation *simulation)
+elector_hall_init (ElectorHall *self, GtkWidget *window, GtkWidget *header)
 {
   GtkEventController *keys = gtk_event_controller_key_new (), *pointer = gtk_event_controller_motion_new ();
 
-  *self = (ElectorHall) { .window = window, .header = header, .page = page, .simulation = simulation,
-                          .sizes = gtk_css_provider_new () };
+  *self = (ElectorHall) { .window = window, .header = header, .sizes = gtk_css_provider_new () };
   gtk_style_context_add_provider_for_display (gtk_widget_get_display (window), GTK_STYLE_PROVIDER (self->sizes),
                                               GTK_STYLE_PROVIDER_PRIORITY_APPLICATION + 1);
   gtk_event_controller_set_propagation_phase (keys, GTK_PHASE_CAPTURE);
@@ -204,7 +187,6 @@ elector_hall_init (ElectorHall *self, GtkWidget *window, GtkWidget *header, Elec
   g_signal_connect_data (window, "notify::fullscreened", G_CALLBACK (fullscreened_cb), self, NULL, G_CONNECT_SWAPPED);
   gtk_widget_add_controller (window, keys);
   gtk_widget_add_controller (window, pointer);
-  g_signal_connect_data (simulation, "moved", G_CALLBACK (moved_cb), self, NULL, G_CONNECT_SWAPPED | G_CONNECT_AFTER);
 }
 
 void
@@ -213,7 +195,6 @@ elector_hall_clear (ElectorHall *self)
   if (self->window == NULL)
     return;
   g_clear_handle_id (&self->hide, g_source_remove);
-  g_signal_handlers_disconnect_by_data (self->simulation, self);
   gtk_style_context_remove_provider_for_display (gtk_widget_get_display (self->window),
                                                  GTK_STYLE_PROVIDER (self->sizes));
   g_clear_object (&self->sizes);

@@ -1,29 +1,29 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The window in a hall: the stage alone and large, led by the keys of a presenter's remote. Several files are one
- * programme. */
+/* Presentation mode: the current page fills the screen, and follows the keys of a presenter's remote. What it shows, and
+ * what the keys do, is up to the page; see ElectorPresentable. Several files are presented in turn. */
 
 #pragma once
 
-#include "session/elector-simulation.h"
-#include "ui/simulate/elector-simulate-page.h"
+#include "session/elector-player.h"
+#include "ui/widgets/elector-presentable.h"
 
 typedef struct
 {
-  GtkWidget *window; /* borrowed, as the next two */
-  ElectorSimulatePage *page;
-  ElectorSimulation *simulation;
-  GtkWidget *header; /* a hall does not need it, nor what is visible together with it; borrowed */
-  double x;           /* where the pointer was last */
+  GtkWidget *window;        /* borrowed, like the next three */
+  GtkWidget *header;        /* hidden in presentation mode, and so is what is visible together with it */
+  ElectorPresentable *page; /* the current one, or NULL if that cannot be presented */
+  ElectorPlayer *player;    /* of that page */
+  double x;                 /* where the pointer was last */
   double y;
   GtkCssProvider *sizes;
-  guint hide;         /* the controls, after a while */
-  guint told;         /* this many moments were told when the next one was asked for; 0: it plays by itself */
+  int font_size; /* in those, in pixels */
+  guint hide; /* the controls, after a while */
   gboolean on;
-  gboolean resumes;   /* it played when the picture was blanked */
+  gboolean resumes; /* it played when the picture was blanked */
 } ElectorHall;
 
-void elector_hall_init (ElectorHall *self, GtkWidget *window, GtkWidget *header, ElectorSimulatePage *page,
-                        ElectorSimulation *simulation);
+void elector_hall_init (ElectorHall *self, GtkWidget *window, GtkWidget *header);
 void elector_hall_clear (ElectorHall *self);
+void elector_hall_set_page (ElectorHall *self, GtkWidget *page, ElectorPlayer *player);
 void elector_hall_set_on (ElectorHall *self, gboolean on);

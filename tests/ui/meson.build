@@ -59,6 +59,21 @@ run_target('clicks-500',
   env: clicks_env,
 )
 
+test('presentation', xrun,
+  args: [
+    '-b', '-g', '2800x1600', # The pointer, which starts at the center, is outside the window.
+    executable('test-presentation', 'test-presentation.c',
+      dependencies: [ui_dep, fixture_dep],
+      link_with: [ui_fixture_lib, run_fixture_lib],
+    ),
+    '--tap',
+  ],
+  env: ui_test_env,
+  protocol: 'tap',
+  suite: 'ui',
+  timeout: test_timeout,
+)
+
 narrow = executable('test-narrow', 'test-narrow.c',
   dependencies: [ui_dep, fixture_dep],
   link_with: [ui_fixture_lib, run_fixture_lib],

@@ -3,7 +3,6 @@
 #include "elector-lesson-bar.h"
 
 #include "core/node-ids.h"
-#include "lessons/elector-lesson-player.h"
 #include "scene/focus-paint.h"
 #include "scene/line-breaks.h"
 #include "session/description.h"
@@ -17,6 +16,10 @@
 
 /* Most steps fit into this height, so the stage seldom changes its size. */
 #define NARROW_HEIGHT 240
+
+/* The text shrinks by up to so many sizes before it scrolls; in presentation mode by more, since nobody can scroll. */
+#define MAX_TIGHTNESS 1
+#define MAX_SLIDE_TIGHTNESS 4
 
 /* From these widths of the panel on, the text is larger. */
 #define LARGE_WIDTH 400
@@ -32,12 +35,16 @@ struct _ElectorLessonBar
   ElectorLessonState state;
   guint n_choices;             /* how many of the answer buttons the question has offered */
   gboolean narrow;
+  guint tightness;             /* by how many sizes the text is smaller, so that the step fits */
+  guint fit_idle;
+  int width;                   /* of the panel */
   const char *standing;        /* as a listener last knew it; interned, like the next one */
   const char *outcome;
 
   /* Template children */
   GtkLabel *title;
   GtkToggleButton *events;
+  GtkWidget *leave;
   GtkRange *progress;
   GtkScrolledWindow *scroller;
   GtkWidget *page;
@@ -182,7 +189,7 @@ update_answers (ElectorLessonBar *self, gboolean moved)
   g_autoptr (GArray) values = g_array_new (FALSE, FALSE, sizeof (guint));
 
   gtk_widget_action_set_enabled (GTK_WIDGET (self), "lesson.answer", asking);
-  gtk_widget_set_visible (self->number_row, asking && kind == ELECTOR_ANSWER_NUMBER);
+  gtk_widget_set_visible (self->number_row, asking && kind == ELECTOR_ANSWER_NUMBER && !self->player->is_presented);
   if (kind == ELECTOR_ANSWER_NONE)
     {
       gtk_widget_set_visible (self->answers, FALSE);
@@ -317,7 +324,10 @@ update_title (ElectorLessonBar *self)
     /* Translators: which step this is, and the title of its lesson */
     text = g_strdup_printf (_("Step %u of %u · %s"), self->player->step + 1, lesson->steps->len, title);
   gtk_label_set_label (self->title, text);
-  gtk_widget_set_visible (GTK_WIDGET (self->progress), !is_challenge (self));
+  gtk_widget_set_visible (GTK_WIDGET (self->progress), !is_challenge (self) && !self->player->is_presented);
+  gtk_widget_set_visible (self->leave, !self->player->is_presented);
+  gtk_label_set_ellipsize (self->title, self->player->is_presented ? PANGO_ELLIPSIZE_NONE : PANGO_ELLIPSIZE_END);
+  gtk_label_set_wrap (self->title, self->player->is_presented);
   gtk_range_set_range (self->progress, 1, MAX (lesson->steps->len, 2));
   gtk_range_set_fill_level (self->progress, self->player->n_reached);
   gtk_range_set_value (self->progress, self->player->step + 1);
@@ -384,7 +394,7 @@ update_texts (ElectorLessonBar *self)
   const ElectorLessonStep *step = is_challenge (self) ? NULL : elector_lesson_player_get_step (self->player);
   const char *hint = NULL;
 
-  if (self->player->state == ELECTOR_LESSON_ASKING && !elector_speech_is_active ())
+  if (self->player->state == ELECTOR_LESSON_ASKING && !elector_speech_is_active () && !self->player->is_presented)
     hint = step->answer == ELECTOR_ANSWER_NODE
              ? _("Click the node on the stage, or choose it here. The run is paused until you answer.")
              : _("The run is paused until you answer.");
@@ -443,6 +453,40 @@ update_height (ElectorLessonBar *self)
   gtk_widget_set_size_request (GTK_WIDGET (self), -1, self->narrow ? NARROW_HEIGHT : -1);
 }
 
+static void
+set_tightness (ElectorLessonBar *self, guint tightness)
+{
+  static const char *const classes[MAX_SLIDE_TIGHTNESS] = { "tight-1", "tight-2", "tight-3", "tight-4" };
+
+  self->tightness = tightness;
+  for (guint i = 0; i < G_N_ELEMENTS (classes); i++)
+    elector_css_class_set (self->page, classes[i], i + 1 == tightness);
+}
+
+/* A step that is too high gets a smaller font. If that is not enough, the verdict on an answer is scrolled into view. */
+static gboolean
+fit_cb (gpointer user_data)
+{
+  ElectorLessonBar *self = user_data;
+  GtkAdjustment *adjustment = gtk_scrolled_window_get_vadjustment (self->scroller);
+
+  self->fit_idle = 0;
+  if (gtk_adjustment_get_upper (adjustment) <= gtk_adjustment_get_page_size (adjustment) || self->narrow)
+    return G_SOURCE_REMOVE;
+  if (self->tightness < (self->player->is_presented ? MAX_SLIDE_TIGHTNESS : MAX_TIGHTNESS))
+    set_tightness (self, self->tightness + 1);
+  else if (self->player->state == ELECTOR_LESSON_DONE && gtk_widget_get_visible (self->answers))
+    gtk_adjustment_set_value (adjustment, gtk_adjustment_get_upper (adjustment));
+  return G_SOURCE_REMOVE;
+}
+
+static void
+queue_fit (ElectorLessonBar *self)
+{
+  if (self->fit_idle == 0 && self->player != NULL)
+    self->fit_idle = g_idle_add_full (G_PRIORITY_HIGH_IDLE, fit_cb, self, NULL);
+}
+
 /* --- Buttons and focus --- */
 
 /* Each button keeps its place, also while it is hidden or disabled, so a click too many never reaches another one. */
@@ -458,10 +502,10 @@ update_buttons (ElectorLessonBar *self)
   g_autoptr (ElectorLesson) next = last ? elector_lesson_load_next (lesson) : NULL;
 
   gtk_widget_set_visible (self->back, !challenge);
-  gtk_widget_set_visible (self->show, own);
+  gtk_widget_set_visible (self->show, own && !self->player->is_presented);
   elector_widget_set_shown (self->back, step > 0);
   gtk_widget_set_visible (self->again, challenge || state == ELECTOR_LESSON_MISSED);
-  gtk_widget_set_visible (GTK_WIDGET (self->events), !challenge);
+  gtk_widget_set_visible (GTK_WIDGET (self->events), !challenge && !self->player->is_presented);
   gtk_widget_set_sensitive (self->next, challenge ? done : !own);
   gtk_widget_set_sensitive (self->back, step > 0);
   gtk_widget_action_set_enabled (GTK_WIDGET (self), "lesson.finish", state == ELECTOR_LESSON_RUNNING);
@@ -509,7 +553,7 @@ get_main_widget (ElectorLessonBar *self)
 {
   ElectorLessonState state = self->player->state;
 
-  if (elector_speech_is_active ())
+  if (elector_speech_is_active () || self->player->is_presented)
     return self->page;
   if (state == ELECTOR_LESSON_DONE || state == ELECTOR_LESSON_WANDERING)
     return self->next;
@@ -583,7 +627,9 @@ add_outcome (ElectorLessonBar *self, GString *text, const char *standing)
   elector_speech_append (text, standing);
   if (state == ELECTOR_LESSON_ASKING && self->player->focus.last_index > 0)
     elector_speech_append (text, _("Shift+F2 reads the logs."));
-  if (state == ELECTOR_LESSON_ASKING)
+  if (state == ELECTOR_LESSON_ASKING && self->player->is_presented)
+    elector_speech_append (text, _("Page Down shows the answer."));
+  else if (state == ELECTOR_LESSON_ASKING)
     elector_speech_append (text, _("Tab leads to the answers."));
   else if (state == ELECTOR_LESSON_WANDERING)
     elector_speech_append (text, _("Alt+C goes back to the lesson."));
@@ -720,12 +766,16 @@ changed_cb (ElectorLessonBar *self)
   self->step = step;
   self->state = state;
   if (moved)
-    gtk_adjustment_set_value (gtk_scrolled_window_get_vadjustment (self->scroller), 0);
+    {
+      gtk_adjustment_set_value (gtk_scrolled_window_get_vadjustment (self->scroller), 0);
+      set_tightness (self, 0);
+    }
   g_signal_emit_by_name (self, "changed", moved);
   gtk_widget_set_visible (GTK_WIDGET (self), lesson != NULL);
   if (lesson == NULL)
     return;
-  keep_progress (self);
+  if (!self->player->is_presented)
+    keep_progress (self);
   show_step (self, moved, ended);
   narrate (self, moved);
 }
@@ -738,6 +788,7 @@ elector_lesson_bar_changed (ElectorView *view, ElectorSimulation *simulation)
   if (self->player != NULL)
     elector_lesson_player_leave (self->player);
   g_clear_object (&self->player);
+  g_clear_handle_id (&self->fit_idle, g_source_remove);
   if (simulation == NULL)
     return;
   self->player = elector_lesson_player_new (simulation);
@@ -779,7 +830,8 @@ elector_lesson_bar_get_focus (ElectorLessonBar *self)
 gboolean
 elector_lesson_bar_narrates_alone (ElectorLessonBar *self)
 {
-  return elector_lesson_bar_is_quiet (self) && !gtk_toggle_button_get_active (self->events);
+  return elector_lesson_bar_is_quiet (self)
+         && (self->player->is_presented || !gtk_toggle_button_get_active (self->events));
 }
 
 /* Whether the learner follows a lesson's steps, and so needs none of the controls for exploring a run. */
@@ -891,7 +943,7 @@ elector_lesson_bar_class_init (ElectorLessonBarClass *klass)
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-lesson-bar.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorLessonBar, title, progress, scroller, page, text, question, hint,
                          answers, status_box, status_icon, status, back, show, buttons, again, next, events, explanation,
-                         control, control_label, values, outcomes, number_row, number);
+                         control, control_label, values, outcomes, number_row, number, leave);
   ELECTOR_BIND_CALLBACKS (widget_class, events_cb, progress_cb, number_cb, continue_cb, back_cb, again_cb);
 }
 
@@ -901,6 +953,31 @@ elector_lesson_bar_init (ElectorLessonBar *self)
   gtk_widget_init_template (GTK_WIDGET (self));
   g_signal_connect_object (gtk_editable_get_delegate (GTK_EDITABLE (self->number)), "activate", G_CALLBACK (number_cb),
                            self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (gtk_scrolled_window_get_vadjustment (self->scroller), "changed", G_CALLBACK (queue_fit), self,
+                           G_CONNECT_SWAPPED);
+}
+
+/* Borrowed; NULL while there is no simulation. */
+ElectorLessonPlayer *
+elector_lesson_bar_get_player (ElectorLessonBar *self)
+{
+  return self->player;
+}
+
+/* A slide has only the step. Its buttons keep their room while they are hidden. */
+void
+elector_lesson_bar_present (ElectorLessonBar *self, ElectorPresentation presentation)
+{
+  gboolean is_presented = presentation != ELECTOR_PRESENTATION_OFF;
+
+  elector_widget_set_shown (self->buttons, presentation != ELECTOR_PRESENTATION_SLIDE);
+  if (self->player == NULL || self->player->is_presented == is_presented)
+    return;
+  self->player->is_presented = is_presented;
+  set_tightness (self, 0);
+  if (self->player->lesson != NULL)
+    show_step (self, FALSE, FALSE);
+  elector_lesson_bar_focus (self);
 }
 
 /* Returns the row with Back and Continue, borrowed. It has no parent at first: the caller puts it at the bottom, below
@@ -922,8 +999,11 @@ elector_lesson_bar_set_narrow (ElectorLessonBar *self, gboolean narrow)
 void
 elector_lesson_bar_set_width (ElectorLessonBar *self, int width)
 {
-  elector_css_class_set (self->page, "large", width >= LARGE_WIDTH && width < HUGE_WIDTH);
-  elector_css_class_set (self->page, "huge", width >= HUGE_WIDTH);
+  if (self->width != width)
+    set_tightness (self, 0);
+  self->width = width;
+  elector_css_class_set (self->scroller, "large", width >= LARGE_WIDTH && width < HUGE_WIDTH);
+  elector_css_class_set (self->scroller, "huge", width >= HUGE_WIDTH);
 }
 
 /* Returns the label of the line of code that the step explains, or NULL. Beside an open question it could give the

@@ -5,7 +5,8 @@
 
 #pragma once
 
-#include "lessons/elector-lesson.h"
+#include "lessons/elector-lesson-player.h"
+#include "ui/widgets/elector-presentable.h"
 #include "ui/widgets/elector-view.h"
 
 #define ELECTOR_TYPE_LESSON_BAR (elector_lesson_bar_get_type ())
@@ -25,6 +26,8 @@ gboolean elector_lesson_bar_asks_for_node (ElectorLessonBar *self);
 const char *elector_lesson_bar_get_task (ElectorLessonBar *self, ElectorNodeId *node);
 char *elector_lesson_bar_describe (ElectorLessonBar *self);
 GtkWidget *elector_lesson_bar_get_buttons (ElectorLessonBar *self);
+ElectorLessonPlayer *elector_lesson_bar_get_player (ElectorLessonBar *self);
+void elector_lesson_bar_present (ElectorLessonBar *self, ElectorPresentation presentation);
 void elector_lesson_bar_focus (ElectorLessonBar *self);
 void elector_lesson_bar_set_narrow (ElectorLessonBar *self, gboolean narrow);
 void elector_lesson_bar_set_width (ElectorLessonBar *self, int width);

@@ -20,6 +20,7 @@ struct _ElectorSidePanel
   ElectorView parent_instance;
 
   gboolean narrow;
+  gboolean is_slide; /* it has only a lesson's step */
   gboolean has_editor;
   gboolean simple; /* there is only what one needs first */
   gboolean recorded; /* the run that is shown */
@@ -128,8 +129,10 @@ update_turns (ElectorSidePanel *self)
   gtk_button_set_label (GTK_BUTTON (self->code_button), lesson ? _("Lesson") : self->recorded ? _("Log") : _("Code"));
   gtk_button_set_label (GTK_BUTTON (self->log_button), self->recorded ? _("Why?") : self->n_tabs > 0 ? _("Assignment") : _("Events"));
   gtk_widget_set_visible (self->list_switcher, (self->recorded && !self->narrow) || has_tabs);
+  gtk_widget_set_visible (GTK_WIDGET (self->clamp), !self->is_slide);
   gtk_widget_set_visible (self->upper, !self->narrow || !log);
-  gtk_widget_set_visible (self->lower, self->narrow ? log : !elector_lesson_bar_narrates_alone (self->lesson_bar));
+  gtk_widget_set_visible (self->lower,
+                          self->narrow ? log : !self->is_slide && !elector_lesson_bar_narrates_alone (self->lesson_bar));
   /* The log shares spare room with the code. Its height never depends on its rows, so the code keeps its size. */
   gtk_widget_set_vexpand (self->lower, self->narrow || self->recorded || self->tabs_slot != NULL
                                          || (!lesson && !has_tabs && !elector_code_view_needs_room (self->code)));
@@ -330,6 +333,14 @@ elector_side_panel_set_narrow (ElectorSidePanel *self, gboolean narrow, AdwBin *
   gtk_orientable_set_orientation (GTK_ORIENTABLE (self->clamp),
                                   narrow ? GTK_ORIENTATION_HORIZONTAL : GTK_ORIENTATION_VERTICAL);
   elector_lesson_bar_set_narrow (self->lesson_bar, narrow);
+  update_turns (self);
+}
+
+void
+elector_side_panel_present (ElectorSidePanel *self, ElectorPresentation presentation)
+{
+  self->is_slide = presentation != ELECTOR_PRESENTATION_OFF;
+  elector_lesson_bar_present (self->lesson_bar, presentation);
   update_turns (self);
 }
 

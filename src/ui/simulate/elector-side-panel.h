@@ -21,6 +21,7 @@ ElectorLogView *elector_side_panel_show_log (ElectorSidePanel *self);
 GtkStackPage *elector_side_panel_add_tab (ElectorSidePanel *self, GtkWidget *tab, const char *title);
 void elector_side_panel_lend_parts (ElectorSidePanel *self, AdwBin *tabs_slot, AdwBin *debug_slot);
 void elector_side_panel_set_narrow (ElectorSidePanel *self, gboolean narrow, AdwBin *buttons_slot);
+void elector_side_panel_present (ElectorSidePanel *self, ElectorPresentation presentation);
 void elector_side_panel_set_simple (ElectorSidePanel *self, gboolean simple);
 void elector_side_panel_focus_inspector (ElectorSidePanel *self);
 void elector_side_panel_set_node (ElectorSidePanel *self, ElectorNodeId node);

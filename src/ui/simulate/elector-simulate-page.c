@@ -2,6 +2,7 @@
 
 #include "elector-simulate-page.h"
 
+#include "trace/landmark.h"
 #include "ui/code/elector-code-view.h"
 #include "ui/learn/elector-lesson-bar.h"
 #include "ui/page-moves.h"
@@ -39,6 +40,7 @@
 
 /* A lesson's text takes at least this share of the page's width. */
 #define LESSON_SHARE 0.32
+#define SLIDE_SHARE 0.34
 
 /* The share of the height that the diagram of a lesson's step takes from the stage, and the least that it asks for. */
 #define DIAGRAM_SHARE 0.38
@@ -65,7 +67,8 @@ struct _ElectorSimulatePage
   ElectorView parent_instance;
 
   GtkWidget *setup; /* the window that is open, weak */
-  gboolean hall;    /* only what a hall needs is there */
+  gboolean hall;    /* presentation mode is on */
+  guint pause_at;   /* in presentation mode: the number of key events at which playback pauses, or 0 */
   gboolean hides_panel; /* the user's choice */
   ElectorMoves moves;
   ElectorLessonBar *lesson_bar; /* borrowed from the panel */
@@ -90,15 +93,21 @@ struct _ElectorSimulatePage
   GtkWidget *troubles;
   ElectorLegend *legend;
   ElectorTimeline *timeline;
-  GtkStack *foot;
-  GtkWidget *foot_controls;
-  ElectorCodeView *line; /* folded: what a hall sees of the code */
+  GtkWidget *foot;
+  GtkWidget *time_slot;
+  AdwBin *controls_slot;
+  AdwBin *controls_overlay; /* where the controls are in presentation mode */
+  GtkProgressBar *progress; /* through a lesson, in presentation mode */
+  ElectorCodeView *line;    /* folded: the line of code that F9 shows in presentation mode */
   ElectorControls *controls;
   ElectorSidePanel *panel;
   AdwBin *buttons_slot; /* for those of a lesson, in a narrow page */
 };
 
-G_DEFINE_FINAL_TYPE (ElectorSimulatePage, elector_simulate_page, ELECTOR_TYPE_VIEW)
+static void presentable_init (ElectorPresentableInterface *iface);
+
+G_DEFINE_FINAL_TYPE_WITH_CODE (ElectorSimulatePage, elector_simulate_page, ELECTOR_TYPE_VIEW,
+                               G_IMPLEMENT_INTERFACE (ELECTOR_TYPE_PRESENTABLE, presentable_init))
 
 static gboolean
 is_narrow (ElectorSimulatePage *self)
@@ -183,6 +192,8 @@ get_wanted_size (ElectorSimulatePage *self, Pane *pane)
   if (pane->paned == self->timeline_paned && self->diagram_step != NULL)
     return MAX ((int) (get_extent (pane->paned) * DIAGRAM_SHARE),
                 (int) (DIAGRAM_HEIGHT * elector_get_text_scale (GTK_WIDGET (self))));
+  if (pane->paned == self->side_paned && self->hall)
+    return (int) (get_extent (pane->paned) * SLIDE_SHARE);
   if (pane->paned != self->side_paned || chosen != NULL)
     return size;
   needed = elector_code_view_get_good_width (elector_side_panel_get_code (self->panel));
@@ -243,7 +254,7 @@ position_cb (ElectorSimulatePage *self, GParamSpec *pspec, GtkPaned *paned)
   g_object_get (paned, "position", &position, "min-position", &low, "max-position", &high, NULL);
   if (paned == self->side_paned && self->lesson_bar != NULL && !is_narrow (self))
     elector_lesson_bar_set_width (self->lesson_bar, get_extent (paned) - position);
-  if (position <= low || position >= high || !gtk_widget_get_visible (gtk_paned_get_end_child (paned)))
+  if (self->hall || position <= low || position >= high || !gtk_widget_get_visible (gtk_paned_get_end_child (paned)))
     return;
   for (guint i = 0; i < G_N_ELEMENTS (self->panes) - (is_narrow (self) ? 1 : 0); i++)
     if (self->panes[i].paned == paned && self->panes_idle == 0 && self->panes[i].extent == get_extent (paned))
@@ -265,7 +276,7 @@ is_first_start (ElectorSimulatePage *self)
                  && !elector_branches_have_work (elector_simulation_get_branches (simulation))));
 }
 
-/* A lesson's text is in the side panel, and presentation mode has none. */
+/* A lesson's text is in the side panel, and presentation mode has the panel for nothing else. */
 static gboolean
 can_toggle_panel (ElectorSimulatePage *self)
 {
@@ -275,7 +286,8 @@ can_toggle_panel (ElectorSimulatePage *self)
 static void
 update_panel (ElectorSimulatePage *self)
 {
-  gboolean shown = can_toggle_panel (self) ? !self->hides_panel : !self->hall;
+  gboolean shown = can_toggle_panel (self) ? !self->hides_panel
+                                           : elector_lesson_bar_get_lesson (self->lesson_bar) != NULL;
 
   if (shown != gtk_widget_get_visible (GTK_WIDGET (self->panel)))
     queue_place_panes (self);
@@ -306,6 +318,20 @@ update_layout (ElectorSimulatePage *self)
   queue_place_panes (self);
 }
 
+/* Below a lesson's slide, the progress through the lesson replaces the time bar. */
+static void
+update_foot (ElectorSimulatePage *self)
+{
+  ElectorLessonPlayer *player = elector_lesson_bar_get_player (self->lesson_bar);
+  gboolean has_steps = self->hall && elector_lesson_bar_get_step (self->lesson_bar) != NULL;
+
+  elector_css_class_set (self, "lesson-slide", has_steps);
+  gtk_widget_set_visible (GTK_WIDGET (self->progress), has_steps);
+  gtk_widget_set_visible (self->time_slot, !has_steps);
+  if (has_steps)
+    gtk_progress_bar_set_fraction (self->progress, (player->step + 1.0) / player->lesson->steps->len);
+}
+
 /* Whoever has crashed a node, or opened a scenario, finds the rest. In a lesson nobody makes other trouble than it asks
  * for. */
 static void
@@ -320,6 +346,7 @@ update_tools (ElectorSimulatePage *self)
 
   update_panel (self);
   update_layout (self);
+  update_foot (self);
   is_small = is_narrow (self);
   elector_controls_set_simple (self->controls, simple && !lesson);
   elector_controls_set_quiet (self->controls, elector_lesson_bar_is_quiet (self->lesson_bar));
@@ -327,28 +354,28 @@ update_tools (ElectorSimulatePage *self)
   elector_css_class_set (self->controls, "beside-lesson", lesson);
   elector_side_panel_set_simple (self->panel, simple && !lesson);
   elector_stage_set_inviting (self->stage, simple && !lesson && !self->hall);
-  elector_headline_set_silent (self->headline, elector_lesson_bar_narrates_alone (self->lesson_bar) && !self->hall);
+  elector_headline_set_silent (self->headline, elector_lesson_bar_narrates_alone (self->lesson_bar));
   elector_headline_set_status (self->headline, lesson && (is_small || self->hall) ? ELECTOR_STATUS_HIDDEN
                                                : lesson && !wanders               ? ELECTOR_STATUS_VIOLATIONS
                                                : lesson || self->hall             ? ELECTOR_STATUS_OUTLOOK
                                                                                   : ELECTOR_STATUS_REMEDIES);
-  elector_stage_set_narration (self->stage, elector_lesson_bar_narrates_alone (self->lesson_bar) && !self->hall
+  elector_stage_set_narration (self->stage, elector_lesson_bar_narrates_alone (self->lesson_bar)
                                               ? ELECTOR_NARRATION_NEVER : ELECTOR_NARRATION_ALWAYS);
   elector_stage_set_task (self->stage, task, node);
   gtk_widget_set_visible (self->troubles, !lesson && !is_small && !self->hall && !recorded);
-  elector_label_tell (self->title, self->hall && simulation != NULL
+  elector_label_tell (self->title, self->hall && !lesson && simulation != NULL
                                      ? elector_scenario_get_title (elector_simulation_get_scenario (simulation))
                                      : NULL);
   if (simulation != NULL)
     elector_simulation_set_dozes (simulation, !lesson && !self->hall);
   if (simulation != NULL)
     elector_legend_set_config (self->legend, elector_simulation_get_state (simulation)->config);
-  gtk_widget_set_visible (GTK_WIDGET (self->legend), !self->writing && (!lesson || !is_narrow (self)));
+  gtk_widget_set_visible (GTK_WIDGET (self->legend), !self->hall && !self->writing && (!lesson || !is_narrow (self)));
   elector_legend_set_hint (self->legend,
                            !lesson || elector_speech_is_active ()                ? NULL
                            : elector_lesson_bar_asks_for_node (self->lesson_bar) ? _("Click a node to answer.")
                                                                                  : "",
-                           !simple && !self->hall, !is_narrow (self));
+                           !simple, !is_narrow (self));
 }
 
 static void
@@ -400,6 +427,8 @@ lesson_cb (ElectorSimulatePage *self, gboolean moved)
   if (moved || (step != NULL && (step->question != NULL || step->line != NULL)))
     elector_code_view_select_label (elector_side_panel_get_code (self->panel),
                                     elector_lesson_bar_get_line (self->lesson_bar));
+  if (gtk_widget_get_visible (GTK_WIDGET (self->line)))
+    elector_code_view_select_label (self->line, elector_lesson_bar_get_line (self->lesson_bar));
   if (!moved)
     return;
   queue_place_panes (self);
@@ -427,6 +456,8 @@ playing_cb (ElectorSimulatePage *self)
 {
   ElectorSimulation *simulation = elector_view_get_simulation (self);
 
+  if (simulation != NULL && !elector_simulation_get_playing (simulation))
+    self->pause_at = 0;
   if (simulation != NULL && !elector_simulation_get_playing (simulation) && !is_recorded (self)
       && gtk_widget_get_mapped (GTK_WIDGET (self)) && elector_lesson_bar_get_lesson (self->lesson_bar) == NULL
       && elector_simulation_get_time (simulation)
@@ -455,6 +486,16 @@ watch_input (ElectorSimulatePage *self)
   gtk_widget_add_controller (GTK_WIDGET (self), controller);
 }
 
+/* The key event that the presenter has asked for has begun. */
+static void
+moved_cb (ElectorSimulatePage *self, ElectorSimulation *simulation)
+{
+  if (self->pause_at == 0 || elector_simulation_count_beats (simulation) < self->pause_at)
+    return;
+  self->pause_at = 0;
+  elector_simulation_set_playing (simulation, FALSE);
+}
+
 static void
 elector_simulate_page_changed (ElectorView *view, ElectorSimulation *simulation)
 {
@@ -463,6 +504,7 @@ elector_simulate_page_changed (ElectorView *view, ElectorSimulation *simulation)
   elector_moves_set_player (&self->moves, (ElectorPlayer *) simulation);
   if (simulation != NULL)
     {
+      g_signal_connect_object (simulation, "moved", G_CALLBACK (moved_cb), self, G_CONNECT_SWAPPED | G_CONNECT_AFTER);
       g_signal_connect_object (simulation, "notify::playing", G_CALLBACK (playing_cb), self, G_CONNECT_SWAPPED);
       g_signal_connect_object (simulation, "notify::scenario", G_CALLBACK (update_tools), self, G_CONNECT_SWAPPED);
       g_signal_connect_object (simulation, "notify::can-undo", G_CALLBACK (update_tools), self, G_CONNECT_SWAPPED);
@@ -489,16 +531,30 @@ setup_action (GtkWidget *widget, const char *name, GVariant *parameter)
 }
 
 static void
+show_line (ElectorSimulatePage *self, gboolean shown)
+{
+  elector_view_set_simulation (self->line, shown ? elector_view_get_simulation (self) : NULL);
+  gtk_widget_set_visible (GTK_WIDGET (self->line), shown);
+  if (shown)
+    elector_code_view_select_label (self->line, elector_lesson_bar_get_line (self->lesson_bar));
+}
+
+/* In presentation mode, the line of code stands in for the side panel. */
+static void
 toggle_panel_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
   ElectorSimulatePage *self = ELECTOR_SIMULATE_PAGE (widget);
   gpointer parts[] = { self->panel, self->tabs_slot, self->debug_slot };
   GtkWidget *focus = gtk_root_get_focus (gtk_widget_get_root (widget));
 
+  if (self->hall)
+    {
+      show_line (self, !gtk_widget_get_visible (GTK_WIDGET (self->line)));
+      return;
+    }
   if (!can_toggle_panel (self))
     {
-      if (!self->hall)
-        gtk_widget_activate_action (widget, "win.tell", "s", _("The side panel stays open during a lesson"));
+      gtk_widget_activate_action (widget, "win.tell", "s", _("The side panel stays open during a lesson"));
       return;
     }
   for (guint i = 0; i < G_N_ELEMENTS (parts) && focus != NULL; i++)
@@ -554,6 +610,115 @@ note_click_action (GtkWidget *widget, const char *name, GVariant *parameter)
   if (is_recorded (ELECTOR_SIMULATE_PAGE (widget)))
     gtk_widget_activate_action (widget, "win.tell", "s", _("This run is a recording and cannot be changed"));
   g_settings_set_boolean (elector_settings_get (), "has-crashed-node", TRUE);
+}
+
+/* --- Presentation mode --- */
+
+/* The controls float above the foot, so that the nodes stay where they are. */
+static gboolean
+place_controls_cb (ElectorSimulatePage *self, GtkWidget *controls, GdkRectangle *place)
+{
+  int minimum;
+
+  gtk_widget_measure (controls, GTK_ORIENTATION_HORIZONTAL, -1, &minimum, NULL, NULL, NULL);
+  *place = (GdkRectangle) { .width = MAX (minimum, gtk_widget_get_width (self->foot)) };
+  gtk_widget_measure (controls, GTK_ORIENTATION_VERTICAL, place->width, NULL, &place->height, NULL, NULL);
+  place->y = -place->height;
+  return TRUE;
+}
+
+static void
+present (ElectorPresentable *page, ElectorPresentation presentation)
+{
+  ElectorSimulatePage *self = ELECTOR_SIMULATE_PAGE (page);
+  gboolean hall = presentation != ELECTOR_PRESENTATION_OFF, changes = hall != self->hall;
+  g_autoptr (GtkWidget) controls = g_object_ref (GTK_WIDGET (self->controls));
+
+  self->hall = hall;
+  /* A resting pointer would emphasize a link. */
+  gtk_widget_set_can_target (GTK_WIDGET (self->stage), presentation != ELECTOR_PRESENTATION_SLIDE);
+  gtk_widget_set_visible (GTK_WIDGET (self->controls_overlay),
+                          presentation == ELECTOR_PRESENTATION_CONTROLS
+                            && !elector_lesson_bar_is_quiet (self->lesson_bar));
+  if (changes)
+    {
+      self->pause_at = 0;
+      adw_bin_set_child (hall ? self->controls_slot : self->controls_overlay, NULL);
+      adw_bin_set_child (hall ? self->controls_overlay : self->controls_slot, controls);
+      show_line (self, FALSE);
+      level_cb (self);
+    }
+  if (changes && !hall)
+    gtk_widget_activate_action (GTK_WIDGET (self), "moves.focus-play", NULL);
+  elector_side_panel_present (self->panel, presentation);
+  update_tools (self);
+}
+
+/* Where no fault is planned, what comes next is what everybody wants to see: the leader crashes, or a node that is down
+ * recovers. Returns FALSE if there is no such thing. */
+static gboolean
+improvise (ElectorSimulation *simulation)
+{
+  const ElectorState *state = elector_simulation_get_state (simulation);
+  ElectorNodeId node = ELECTOR_NO_NODE;
+  guint n_planned;
+
+  elector_scenario_get_faults (elector_simulation_get_scenario (simulation), &n_planned);
+  elector_state_find_leaders (state, &node, 1);
+  for (guint i = 1; i <= state->config->n_nodes; i++)
+    if (state->nodes[i - 1].status.condition == ELECTOR_CONDITION_CRASHED)
+      node = (ElectorNodeId) i;
+  return n_planned == 0 && node != ELECTOR_NO_NODE && elector_simulation_toggle_crash (simulation, node);
+}
+
+static gboolean
+is_at_end (ElectorPresentable *page)
+{
+  ElectorLessonPlayer *player = elector_lesson_bar_get_player (ELECTOR_SIMULATE_PAGE (page)->lesson_bar);
+
+  return player->lesson != NULL ? elector_lesson_player_is_at_end (player)
+                                : !elector_simulation_has_next_beat (player->simulation);
+}
+
+/* Outside a lesson, plays up to the next key event; or is there at once, if the run is playing. */
+static void
+show_next (ElectorPresentable *page)
+{
+  ElectorSimulatePage *self = ELECTOR_SIMULATE_PAGE (page);
+  ElectorSimulation *simulation = elector_view_get_simulation (self);
+  gboolean ends = is_at_end (page);
+
+  if (elector_lesson_bar_get_lesson (self->lesson_bar) != NULL)
+    elector_lesson_player_advance (elector_lesson_bar_get_player (self->lesson_bar));
+  else if (ends && improvise (simulation))
+    elector_simulation_set_playing (simulation, FALSE);
+  else if (ends || elector_simulation_get_playing (simulation))
+    gtk_widget_activate_action (GTK_WIDGET (self), "moves.next", "(uuu)", ELECTOR_LANDMARK_BEAT, 0, 0);
+  else
+    {
+      self->pause_at = elector_simulation_count_beats (simulation) + 1;
+      elector_simulation_set_playing (simulation, TRUE);
+    }
+}
+
+static void
+show_previous (ElectorPresentable *page)
+{
+  ElectorLessonPlayer *player = elector_lesson_bar_get_player (ELECTOR_SIMULATE_PAGE (page)->lesson_bar);
+
+  if (player->lesson != NULL)
+    elector_lesson_player_retreat (player);
+  else
+    gtk_widget_activate_action (GTK_WIDGET (page), "moves.previous", "(uuu)", ELECTOR_LANDMARK_BEAT, 0, 0);
+}
+
+static void
+presentable_init (ElectorPresentableInterface *iface)
+{
+  iface->present = present;
+  iface->next = show_next;
+  iface->previous = show_previous;
+  iface->is_at_end = is_at_end;
 }
 
 /* --- The class --- */
@@ -618,9 +783,9 @@ elector_simulate_page_class_init (ElectorSimulatePageClass *klass)
                         ELECTOR_TYPE_TIMELINE, ELECTOR_TYPE_TROUBLES, ELECTOR_TYPE_WRAP);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-simulate-page.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorSimulatePage, fold, title, headline, side_paned, timeline_paned, stage,
-                         troubles, legend, timeline, foot, foot_controls, line, controls, panel, tabs_paned, stage_area,
-                         tabs_slot, debug_slot, steps_slot, buttons_slot);
-  ELECTOR_BIND_CALLBACKS (widget_class, current_cb, level_cb, position_cb, queue_place_panes);
+                         troubles, legend, timeline, foot, progress, line, controls, panel, tabs_paned, stage_area,
+                         tabs_slot, debug_slot, steps_slot, buttons_slot, controls_slot, controls_overlay, time_slot);
+  ELECTOR_BIND_CALLBACKS (widget_class, current_cb, level_cb, position_cb, queue_place_panes, place_controls_cb);
 }
 
 static void
@@ -704,18 +869,6 @@ GtkWidget *
 elector_simulate_page_get_lesson_bar (ElectorSimulatePage *self)
 {
   return GTK_WIDGET (self->lesson_bar);
-}
-
-/* Whether only what a hall needs is there; and the controls. */
-void
-elector_simulate_page_set_hall (ElectorSimulatePage *self, gboolean hall, gboolean has_controls)
-{
-  self->hall = hall;
-  elector_view_set_simulation (self->line, hall ? elector_view_get_simulation (self) : NULL);
-  gtk_widget_set_can_target (GTK_WIDGET (self->stage), has_controls); /* or a resting pointer would stress a link */
-  gtk_widget_set_visible (GTK_WIDGET (self->line), hall); /* or it would make the foot of any page higher */
-  gtk_stack_set_visible_child (self->foot, has_controls ? self->foot_controls : GTK_WIDGET (self->line));
-  level_cb (self);
 }
 
 /* What the timeline shows; both 0 if it is hidden. */

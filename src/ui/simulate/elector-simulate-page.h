@@ -15,7 +15,6 @@ void elector_simulate_page_start_lesson (ElectorSimulatePage *self, ElectorLesso
 GtkWidget *elector_simulate_page_get_lesson_bar (ElectorSimulatePage *self);
 GtkStackPage *elector_simulate_page_add_tab (ElectorSimulatePage *self, GtkWidget *tab, const char *title);
 void elector_simulate_page_get_seen (ElectorSimulatePage *self, ElectorTime *since, ElectorTime *until);
-void elector_simulate_page_set_hall (ElectorSimulatePage *self, gboolean hall, gboolean has_controls);
 void elector_simulate_page_set_editor (ElectorSimulatePage *self, ElectorEditor *editor);
 void elector_simulate_page_show_panel (ElectorSimulatePage *self);
 void elector_simulate_page_show_code (ElectorSimulatePage *self, gboolean starts_typing);

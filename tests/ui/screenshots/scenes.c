@@ -132,6 +132,26 @@ show_lesson (ElectorWindow *window)
   ui_fixture_act (bar, "lesson.finish");
 }
 
+/* A question after a wrong guess of the class. */
+static void
+show_slide (ElectorWindow *window)
+{
+  GtkWidget *bar = find (window, ELECTOR_TYPE_LESSON_BAR);
+
+  g_assert_true (
+      gtk_widget_activate_action (GTK_WIDGET (window), "win.show-lesson-step", "(su)", "split-brain-and-terms", 6));
+  ui_fixture_act (window, "win.hall");
+  g_assert_true (gtk_widget_activate_action (bar, "lesson.answer", "u", 1));
+  ui_fixture_act (bar, "lesson.finish");
+}
+
+static void
+show_presentation (ElectorWindow *window)
+{
+  show_simulate (window);
+  ui_fixture_act (window, "win.hall");
+}
+
 static gboolean
 has_plot (gpointer page)
 {
@@ -294,6 +314,8 @@ const Scene scenes[] = {
   { "learn", show_learn, TRUE },
   { "exercise", show_exercise, TRUE },
   { "lesson", show_lesson, TRUE },
+  { "slide", show_slide, TRUE },
+  { "presentation", show_presentation },
   { "showdown", show_showdown, TRUE },
   { "diagnosis", show_diagnosis, TRUE },
   { "editor", show_editor, TRUE },

@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* A page that can be shown in presentation mode. The window hides its header bar, gets the style class "hall" and a font
+ * that grows with the screen, and passes the keys of a presenter's remote to the page. */
+
+#pragma once
+
+#include <gtk/gtk.h>
+
+#define ELECTOR_TYPE_PRESENTABLE (elector_presentable_get_type ())
+G_DECLARE_INTERFACE (ElectorPresentable, elector_presentable, ELECTOR, PRESENTABLE, GtkWidget)
+
+typedef enum
+{
+  ELECTOR_PRESENTATION_OFF,
+  ELECTOR_PRESENTATION_SLIDE,    /* only what the audience needs */
+  ELECTOR_PRESENTATION_CONTROLS, /* the same, and the controls, because the pointer has just moved */
+} ElectorPresentation;
+
+struct _ElectorPresentableInterface
+{
+  GTypeInterface parent;
+
+  /* The picture should not move between SLIDE and CONTROLS. */
+  void (*present) (ElectorPresentable *self, ElectorPresentation presentation);
+
+  void (*next) (ElectorPresentable *self);     /* Page Down */
+  void (*previous) (ElectorPresentable *self); /* Page Up */
+
+  /* Whether the page has nothing more to show. The next one of several opened files then takes the place of next().
+   * May be NULL. */
+  gboolean (*is_at_end) (ElectorPresentable *self);
+};

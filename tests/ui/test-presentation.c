@@ -1,0 +1,316 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Presentation mode: lessons as slides, and the room that the stage gets. */
+
+#include "ui-fixture.h"
+#include "ui/learn/elector-lesson-bar.h"
+#include "ui/stage/elector-node-disc.h"
+#include "ui/stage/elector-stage.h"
+#include "ui/widgets/helpers.h"
+
+/* No step needs more presses of Page Down: two for each value of a control, and one to leave it. */
+#define MAX_PRESSES (2 * ELECTOR_LESSON_CHOICES_MAX + 1)
+
+typedef struct
+{
+  GtkWidget *window;
+  ElectorSimulation *simulation;
+  GtkWidget *page;
+  GtkWidget *bar;
+  ElectorLessonPlayer *player;
+} Fixture;
+
+static gint64
+stopped_clock (gpointer user_data)
+{
+  return 0;
+}
+
+/* Waits until the panes and the fonts have their sizes. */
+static void
+settle (Fixture *self)
+{
+  for (guint i = 0; i < 8; i++)
+    ui_fixture_wait_frame (self->window);
+}
+
+static void
+open_window (Fixture *self, int width, int height)
+{
+  g_settings_set_int (elector_settings_get (), "window-width", width);
+  g_settings_set_int (elector_settings_get (), "window-height", height);
+  self->window = GTK_WIDGET (ui_fixture_open_window ());
+  gtk_widget_activate_action (self->window, "win.discard-lost", NULL);
+  self->simulation = ui_fixture_get_simulation (ELECTOR_WINDOW (self->window));
+  self->page = ui_fixture_get_child (self->window, "simulate");
+  self->bar = ui_fixture_find (self->window, ELECTOR_TYPE_LESSON_BAR);
+  self->player = elector_lesson_bar_get_player (ELECTOR_LESSON_BAR (self->bar));
+  elector_simulation_set_clock (self->simulation, stopped_clock, NULL);
+}
+
+static void
+press (Fixture *self, guint key)
+{
+  gboolean is_taken = FALSE;
+
+  g_signal_emit_by_name (ui_fixture_find_controller (self->window, GTK_TYPE_EVENT_CONTROLLER_KEY), "key-pressed", key,
+                         0, 0, &is_taken);
+  g_assert_true (is_taken);
+}
+
+static void
+show_step (Fixture *self, const char *lesson, guint step)
+{
+  g_assert_true (gtk_widget_activate_action (self->window, "win.show-lesson-step", "(su)", lesson, step - 1));
+}
+
+static const char *
+get_text (Fixture *self, const char *id)
+{
+  GtkLabel *label = ui_fixture_get_child (self->bar, id);
+
+  return gtk_widget_is_visible (GTK_WIDGET (label)) ? gtk_label_get_label (label) : NULL;
+}
+
+static guint
+count_right_marks (Fixture *self)
+{
+  GtkWidget *answer = gtk_widget_get_first_child (ui_fixture_get_child (self->bar, "answers"));
+  guint n = 0;
+
+  for (; answer != NULL; answer = gtk_widget_get_next_sibling (answer))
+    n += gtk_widget_is_visible (answer) && gtk_widget_has_css_class (answer, "right") ? 1 : 0;
+  return n;
+}
+
+/* Presses Page Down until the step has shown all that it has. It must never be missed on the way. */
+static void
+present_step (Fixture *self, ElectorLesson *lesson, guint index)
+{
+  const ElectorLessonStep *step = elector_lesson_get_step (lesson, index);
+  guint32 all_values = (1U << step->n_values) - 1;
+
+  g_assert_true (self->player->lesson == lesson);
+  g_assert_cmpuint (self->player->step, ==, index);
+  g_assert_cmpstr (get_text (self, "text"), ==, step->text);
+  g_assert_cmpstr (get_text (self, "question"), ==, step->question);
+  g_assert_cmpuint (count_right_marks (self), ==, 0);
+  for (guint n = 0; self->player->state != ELECTOR_LESSON_DONE || (self->player->tried & all_values) != all_values; n++)
+    {
+      g_assert_cmpuint (n, <, MAX_PRESSES);
+      press (self, GDK_KEY_Page_Down);
+      g_assert_cmpint (self->player->state, !=, ELECTOR_LESSON_MISSED);
+      g_assert_cmpuint (self->player->step, ==, index);
+    }
+  g_assert_cmpuint (count_right_marks (self), ==, step->question != NULL ? 1 : 0);
+  if (step->question != NULL)
+    g_assert_nonnull (get_text (self, "status"));
+}
+
+/* Page Down alone leads through all lessons, one after the other, and the lecturer gets no score. */
+static void
+test_all_lessons (void)
+{
+  g_autoptr (GPtrArray) lessons = elector_lesson_load_all (FALSE);
+  Fixture self;
+
+  open_window (&self, 1366, 768);
+  show_step (&self, ELECTOR_LESSON (lessons->pdata[0])->id, 1);
+  ui_fixture_act (self.window, "win.hall");
+  for (guint i = 0; i < lessons->len; i++)
+    {
+      g_autoptr (ElectorLesson) lesson = g_object_ref (self.player->lesson);
+
+      g_assert_cmpstr (lesson->id, ==, ELECTOR_LESSON (lessons->pdata[i])->id);
+      for (guint step = 0; step < lesson->steps->len; step++)
+        {
+          g_assert_true (gtk_widget_has_css_class (self.window, "hall"));
+          present_step (&self, lesson, step);
+          press (&self, GDK_KEY_Page_Down);
+        }
+      g_assert_false (elector_lesson_progress_read (elector_settings_get (), lesson).is_done);
+    }
+  g_assert_true (elector_window_get_page (ELECTOR_WINDOW (self.window))
+                 == ui_fixture_get_child (self.window, "showdown_page"));
+  ui_fixture_close (GTK_WINDOW (self.window));
+}
+
+static void
+test_challenges (void)
+{
+  g_autoptr (GPtrArray) challenges = elector_lesson_load_all (TRUE);
+  Fixture self;
+
+  open_window (&self, 1366, 768);
+  ui_fixture_act (self.window, "win.hall");
+  for (guint i = 0; i < challenges->len; i++)
+    {
+      ElectorLesson *challenge = challenges->pdata[i];
+
+      elector_window_show_lesson (ELECTOR_WINDOW (self.window), challenge);
+      for (guint n = 0; n < 2 && self.player->state != ELECTOR_LESSON_DONE; n++)
+        press (&self, GDK_KEY_Page_Down);
+      g_assert_cmpint (self.player->state, ==, ELECTOR_LESSON_DONE);
+      g_assert_cmpstr (get_text (&self, "explanation"), ==, challenge->challenge->explanation);
+      g_assert_false (elector_lesson_progress_read (elector_settings_get (), challenge).is_done);
+    }
+  ui_fixture_close (GTK_WINDOW (self.window));
+}
+
+/* Page Up takes back an answer, and then shows the end of the step before. */
+static void
+test_page_up (void)
+{
+  g_autofree char *speech = NULL;
+  Fixture self;
+
+  open_window (&self, 1366, 768);
+  show_step (&self, "split-brain-and-terms", 8);
+  ui_fixture_act (self.window, "win.hall");
+  speech = elector_lesson_bar_describe (ELECTOR_LESSON_BAR (self.bar));
+  g_assert_true (g_str_has_suffix (speech, "Will node 5 accept the write? Page Down shows the answer."));
+  present_step (&self, self.player->lesson, 7);
+  press (&self, GDK_KEY_Page_Up);
+  g_assert_true (self.player->step == 7 && self.player->state == ELECTOR_LESSON_ASKING);
+  press (&self, GDK_KEY_Page_Up);
+  g_assert_true (self.player->step == 6 && self.player->state == ELECTOR_LESSON_DONE);
+  for (guint i = 0; i < MAX_PRESSES; i++)
+    press (&self, GDK_KEY_Page_Up);
+  g_assert_cmpuint (self.player->step, ==, 0);
+  press (&self, GDK_KEY_Escape);
+  g_assert_true (gtk_widget_get_mapped (ui_fixture_get_child (self.bar, "next")));
+  ui_fixture_close (GTK_WINDOW (self.window));
+}
+
+static int
+measure_node (Fixture *self)
+{
+  settle (self);
+  return gtk_widget_get_width (ui_fixture_find (self->page, ELECTOR_TYPE_NODE_DISC));
+}
+
+static void
+test_node_size (void)
+{
+  static const char *const scenarios[] = { "split-brain", "partition-raft" };
+  Fixture self;
+
+  open_window (&self, 1366, 768);
+  for (guint i = 0; i < 2 * G_N_ELEMENTS (scenarios); i++)
+    {
+      int usual = 0;
+      int presented = 0;
+
+      g_assert_true (gtk_widget_activate_action (self.window, "win.show-scenario", "s", scenarios[i / 2]));
+      elector_simulation_set_playing (self.simulation, FALSE);
+      elector_simulation_seek_time (self.simulation, 500 * ELECTOR_MSEC);
+      if (i % 2 == 1)
+        ui_fixture_do (self.simulation, "partition 1,5|2,3,4");
+      g_assert_cmpuint (elector_simulation_get_state (self.simulation)->config->n_nodes, ==, 5);
+      g_assert_cmpint (elector_simulation_get_network (self.simulation)->partitioned, ==, i % 2);
+      usual = measure_node (&self);
+      ui_fixture_act (self.window, "win.hall");
+      presented = measure_node (&self);
+      g_test_message ("%s, %s: %d pixels in Simulate, %d presented", scenarios[i / 2],
+                      i % 2 == 0 ? "whole" : "partitioned", usual, presented);
+      g_assert_cmpint (presented, >=, usual);
+      ui_fixture_act (self.window, "win.hall");
+    }
+  ui_fixture_close (GTK_WINDOW (self.window));
+}
+
+/* The controls move no node, and the line of code takes room only when it is asked for. */
+static void
+test_extras (void)
+{
+  GtkWidget *stage = NULL;
+  int height = 0;
+  Fixture self;
+
+  open_window (&self, 1366, 768);
+  stage = ui_fixture_get_child (self.page, "stage");
+  ui_fixture_act (self.window, "win.hall");
+  settle (&self);
+  height = gtk_widget_get_height (stage);
+  ELECTOR_PRESENTABLE_GET_IFACE (self.page)->present (ELECTOR_PRESENTABLE (self.page), ELECTOR_PRESENTATION_CONTROLS);
+  settle (&self);
+  g_assert_true (gtk_widget_get_mapped (ui_fixture_get_child (self.page, "controls")));
+  g_assert_cmpint (gtk_widget_get_height (stage), ==, height);
+  g_assert_false (gtk_widget_get_mapped (ui_fixture_get_child (self.page, "line")));
+  ui_fixture_act (self.window, "win.toggle-side-panel");
+  settle (&self);
+  g_assert_true (gtk_widget_get_mapped (ui_fixture_get_child (self.page, "line")));
+  g_assert_cmpint (gtk_widget_get_height (stage), <, height);
+  ui_fixture_close (GTK_WINDOW (self.window));
+}
+
+/* Whether nothing that is shown has to be scrolled, and no text is ellipsized. */
+static gboolean
+is_whole (GtkWidget *widget)
+{
+  GtkAdjustment *place =
+      GTK_IS_SCROLLED_WINDOW (widget) ? gtk_scrolled_window_get_vadjustment (GTK_SCROLLED_WINDOW (widget)) : NULL;
+
+  if (place != NULL && gtk_adjustment_get_upper (place) > gtk_adjustment_get_page_size (place))
+    return FALSE;
+  if (GTK_IS_LABEL (widget) && pango_layout_is_ellipsized (gtk_label_get_layout (GTK_LABEL (widget))))
+    return FALSE;
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL;
+       child = gtk_widget_get_next_sibling (child))
+    if (gtk_widget_get_mapped (child) && !is_whole (child))
+      return FALSE;
+  return TRUE;
+}
+
+static void
+assert_whole (Fixture *self)
+{
+  ui_fixture_wait_frame (self->window);
+  if (!is_whole (self->page))
+    settle (self);
+  if (!is_whole (self->page))
+    g_error ("something is cut off in “%s”", get_text (self, "title"));
+  g_assert_cmpint (gtk_widget_get_width (self->window), <=, 800);
+  g_assert_cmpint (gtk_widget_get_height (self->window), <=, 600);
+}
+
+/* A step is at its fullest when it has ended. */
+static void
+test_small (void)
+{
+  g_autoptr (GPtrArray) lessons = elector_lesson_load_all (FALSE);
+  Fixture self;
+
+  open_window (&self, 800, 600);
+  g_assert_true (gtk_widget_activate_action (self.window, "win.show-scenario", "s", "partition-raft"));
+  ui_fixture_act (self.window, "win.hall");
+  elector_simulation_seek_time (self.simulation, 3 * ELECTOR_SEC);
+  settle (&self);
+  assert_whole (&self);
+  for (guint i = 0; i < lessons->len; i++)
+    {
+      ElectorLesson *lesson = lessons->pdata[i];
+
+      elector_lesson_player_start (self.player, lesson, 0);
+      for (guint step = 0; step < lesson->steps->len; step++)
+        {
+          present_step (&self, lesson, step);
+          assert_whole (&self);
+          press (&self, GDK_KEY_Page_Down);
+        }
+    }
+  ui_fixture_close (GTK_WINDOW (self.window));
+}
+
+int
+main (int argc, char *argv[])
+{
+  ui_fixture_init (&argc, &argv);
+  g_test_add_func ("/presentation/all-lessons", test_all_lessons);
+  g_test_add_func ("/presentation/challenges", test_challenges);
+  g_test_add_func ("/presentation/page-up", test_page_up);
+  g_test_add_func ("/presentation/node-size", test_node_size);
+  g_test_add_func ("/presentation/extras", test_extras);
+  g_test_add_func ("/presentation/small", test_small);
+  return g_test_run ();
+}
