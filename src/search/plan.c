@@ -22,9 +22,6 @@
 #define RUNS_OF_PROGRAM_PER_TIMED_RUN 5
 #define SHORT_PERCENT_OF_PROGRAM 97
 
-/* With fewer nodes, a majority tolerates no fault. */
-#define SMALLEST_CLUSTER 3
-
 /* Beyond a few hundred thousand states, walks find more for the same work. */
 #define QUERY_MEMORY ((guint64) 16 << 20)
 
@@ -118,7 +115,7 @@ elector_plan_init (ElectorPlan *self, const ElectorConfig *config, const Elector
 void
 elector_plan_keep_to_given_run (ElectorPlan *self)
 {
-  self->min_nodes = MIN (self->min_nodes, SMALLEST_CLUSTER);
+  self->min_nodes = MIN (self->min_nodes, ELECTOR_SMALL_CLUSTER);
   self->varies_ids = TRUE;
   self->schedules = 0;
   self->n_timed_runs = self->n_walks = self->n_queries = 0;

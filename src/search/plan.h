@@ -9,6 +9,9 @@
 #define ELECTOR_PLAN_MAX_NODES 16
 #define ELECTOR_DEFAULT_EFFORT 10000
 
+/* The smallest cluster that has a majority without its leader. */
+#define ELECTOR_SMALL_CLUSTER 3
+
 /* What a run can violate. The first criteria are the properties, with their numbers. */
 typedef enum
 {

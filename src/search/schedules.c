@@ -21,9 +21,6 @@
 /* An effort above the default raises it. */
 static const ElectorWork budget = { .n_events = 4000000, .n_new_steps = 24000 };
 
-/* The smallest cluster that has a majority without its leader. */
-#define SMALL_CLUSTER 3
-
 /* Bounds the choice of a second fault in an election that does not end. */
 #define MAX_MOMENTS 200
 
@@ -34,6 +31,7 @@ static const ElectorWork budget = { .n_events = 4000000, .n_new_steps = 24000 };
 typedef struct
 {
   const ElectorPlan *plan;
+  ElectorEffort *effort;
   ElectorWork limit; /* the end of the budget */
   ElectorSchedule schedule;
   guint n_nodes;
@@ -61,12 +59,21 @@ has_overlap (const Run *self)
   return self->schedule == ELECTOR_SCHEDULE_DOUBLE || self->schedule == ELECTOR_SCHEDULE_RANDOM;
 }
 
+/* Call this only if there is more to do: the end of the budget then marks the search as reduced. */
+static gboolean
+has_budget (const Run *self)
+{
+  gboolean is_left = elector_effort_is_below (self->effort, self->limit);
+
+  self->effort->is_reduced |= !is_left;
+  return is_left;
+}
+
 /* A long run also ends with the budget. */
 static gboolean
 goes_on (const Run *self)
 {
-  return !elector_execution_has_ended (self->execution)
-         && elector_effort_is_below (self->execution->effort, self->limit);
+  return !elector_execution_has_ended (self->execution) && has_budget (self);
 }
 
 static void
@@ -251,6 +258,26 @@ run_second_fault (Run *self)
             + (outage == 0 ? ELECTOR_USEC : elector_faults_draw_duration (&self->rng, self->execution->within / 5)));
 }
 
+/* A node recovers and crashes again, so that its messages outlive it. Mostly it is the old leader, and crashes right
+ * after its first step. Another node stays down if two are left, so that finish() has a fault that loses no message. */
+static void
+run_brief_return (Run *self)
+{
+  guint node = 0;
+  guint other = 0;
+
+  inject_numbered (self, 0);
+  node = self->execution->fault.node;
+  other = (node + draw (self, MAX (self->n_nodes, 2) - 1)) % self->n_nodes + 1;
+  if (self->n_nodes > ELECTOR_SMALL_CLUSTER)
+    {
+      toggle (self, other, settle (self));
+      node = self->index % 4 == 3 ? other : node;
+    }
+  toggle (self, node, settle (self));
+  toggle (self, node, self->index % 2 == 0 ? self->execution->world.time + 1 : draw_moment (self).time);
+}
+
 /* --- Sequences --- */
 
 static guint32
@@ -341,9 +368,15 @@ has_faults (const ElectorPlan *plan)
 }
 
 static gboolean
+isolates_faults (const ElectorPlan *plan)
+{
+  return plan->isolates_faults;
+}
+
+static gboolean
 can_cut_off_leader (const ElectorPlan *plan)
 {
-  return has_partitions (plan) && plan->max_nodes >= SMALL_CLUSTER;
+  return has_partitions (plan) && plan->max_nodes >= ELECTOR_SMALL_CLUSTER;
 }
 
 static gboolean
@@ -380,6 +413,7 @@ static const Row rows[] = {
   { ELECTOR_SCHEDULE_RANDOM, run_divergent_logs, 32, SMALL_SIZE, can_diverge },
   { ELECTOR_SCHEDULE_RANDOM, run_passive_nodes, 32, SMALL_SIZE, can_cut_off_leader },
   { ELECTOR_SCHEDULE_RANDOM, run_repetitions, 128, SMALL_SIZE },
+  { ELECTOR_SCHEDULE_DOUBLE, run_brief_return, 32, ALL_SIZES, isolates_faults },
 };
 
 /* How far a row has come. */
@@ -395,7 +429,7 @@ static void
 advance (Cursor *self, const Row *row, Run *run)
 {
   const ElectorPlan *plan = run->plan;
-  guint small = CLAMP (SMALL_CLUSTER, plan->min_nodes, plan->max_nodes);
+  guint small = CLAMP (ELECTOR_SMALL_CLUSTER, plan->min_nodes, plan->max_nodes);
   guint distance = 0;
 
   do
@@ -436,6 +470,36 @@ get_watch (const Run *self)
   return MIN (execution->watch, is_long ? execution->within : execution->within / 3);
 }
 
+static void
+run_while_busy (ElectorExecution *execution)
+{
+  while (elector_execution_is_waiting (execution)
+         && elector_execution_step (execution, elector_execution_get_deadline (execution) + execution->watch))
+    continue;
+}
+
+/* Traffic that overlapping faults have left is held against the nodes only after a fault in a settled cluster. That
+ * fault may end the traffic, and a crash mostly does. So each recovery is tried first, and then any one fault. */
+static void
+isolate_traffic (Run *self)
+{
+  for (guint node = 1; node <= self->n_nodes; node++)
+    if (!elector_execution_is_up (self->execution, node) && goes_on (self))
+      {
+        g_autoptr (ElectorExecution) fork = elector_execution_fork (self->execution);
+        ElectorFault recovery = elector_faults_make_toggle (fork, node, fork->world.time + 1);
+
+        elector_execution_inject (fork, &recovery);
+        run_while_busy (fork);
+        if (!elector_execution_has_ended (fork))
+          continue;
+        elector_execution_free (self->execution);
+        self->execution = g_steal_pointer (&fork);
+        return;
+      }
+  toggle (self, 1 + draw (self, self->n_nodes), self->execution->world.time + 1);
+}
+
 /* Runs on from the last fault. */
 static void
 finish (Run *self, gboolean is_first)
@@ -449,13 +513,9 @@ finish (Run *self, gboolean is_first)
   elector_execution_finish (execution, get_watch (self));
   if (!self->plan->isolates_faults || !elector_execution_is_waiting (execution))
     return;
-
-  /* The nodes are still busy. That is held against them only after a fault in a settled cluster. */
   if (has_overlap (self))
-    toggle (self, 1 + draw (self, self->n_nodes), execution->world.time + 1);
-  while (elector_execution_is_waiting (execution)
-         && elector_execution_step (execution, elector_execution_get_deadline (execution) + execution->watch))
-    continue;
+    isolate_traffic (self);
+  run_while_busy (self->execution);
 }
 
 ElectorExecution *
@@ -465,7 +525,7 @@ elector_schedules_try (const ElectorPlan *plan, guint32 criteria, ElectorEffort 
   ElectorWork allowance = { budget.n_events * scale / ELECTOR_DEFAULT_EFFORT,
                             budget.n_new_steps * scale / ELECTOR_DEFAULT_EFFORT };
   guint64 n_rounds = MAX ((guint64) ROUNDS * plan->effort / ELECTOR_DEFAULT_EFFORT, MIN_ROUNDS);
-  Run run = { .plan = plan, .limit = elector_effort_add (effort, allowance) };
+  Run run = { .plan = plan, .effort = effort, .limit = elector_effort_add (effort, allowance) };
   Cursor cursors[G_N_ELEMENTS (rows)] = { 0 };
   guint64 first = effort->n_runs;
 
@@ -481,11 +541,8 @@ elector_schedules_try (const ElectorPlan *plan, guint32 criteria, ElectorEffort 
         advance (&cursors[i], row, &run);
         if (row->schedule == ELECTOR_SCHEDULE_LISTED && run.index >= plan->n_variants)
           continue;
-        if (!elector_effort_is_below (effort, run.limit))
-          {
-            effort->is_reduced = TRUE;
-            return NULL;
-          }
+        if (!has_budget (&run))
+          return NULL;
         elector_rng_seed (&run.rng, ~plan->seed, (guint64) run.index << 16 | i << 8 | run.n_nodes);
         run.execution = elector_setups_boot (plan, run.n_nodes, get_variant (&run), criteria, effort);
         row->run (&run);

@@ -5,7 +5,7 @@
 #include "core/node-ids.h"
 
 /* Every step must be computed again for other ids, so with faults only clusters up to this size get all layouts. */
-#define SMALL_CLUSTER 4
+#define MAX_NODES_WITH_ALL_LAYOUTS 4
 
 #define RUN_SEEDS 1000000
 
@@ -56,7 +56,7 @@ static void
 choose_ids (ElectorConfig *config, const ElectorPlan *plan, guint index)
 {
   guint n_nodes = config->n_nodes;
-  gboolean has_all = n_nodes <= SMALL_CLUSTER || plan->schedules == 1U << ELECTOR_SCHEDULE_NONE;
+  gboolean has_all = n_nodes <= MAX_NODES_WITH_ALL_LAYOUTS || plan->schedules == 1U << ELECTOR_SCHEDULE_NONE;
   Layout layout = has_all ? (Layout) (index % N_LAYOUTS) : LAYOUT_SCATTERED;
   guint32 ids[ELECTOR_PLAN_MAX_NODES] = { 0 };
   ElectorRng rng;
