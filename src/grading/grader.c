@@ -7,11 +7,12 @@
 #include "grading/hints.h"
 #include "grading/precondition.h"
 #include "run/run-file.h"
-#include "script/script.h"
+#include "script/inference.h"
 #include "search/repetition.h"
 #include "search/guarantees.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
 /* The grading of one submission. */
 typedef struct
@@ -59,16 +60,50 @@ attach_run (const Grader *self, ElectorCheckResult *result, ElectorScenario *sce
   result->run = elector_run_file_format (branches);
 }
 
-/* A task is about Raft if it demands one leader per term or a property of logs, whatever the program says of itself. */
-static gboolean
-is_about_raft (const ElectorAssignment *assignment)
+static guint32
+list_properties (const ElectorAssignment *assignment)
 {
   guint32 properties = 0;
 
   for (guint i = 0; i < assignment->checks->len; i++)
     properties |= elector_assignment_get_check (assignment, i)->invariants
                   | elector_assignment_get_check (assignment, i)->query.properties;
-  return (properties & (ELECTOR_PROPERTY_BIT (TERM_LEADER) | ELECTOR_LOG_PROPERTIES)) != 0;
+  return properties;
+}
+
+/* A task is about Raft if it demands one leader per term or a property of logs, whatever the program says of itself. */
+static gboolean
+is_about_raft (const ElectorAssignment *assignment)
+{
+  return (list_properties (assignment) & (ELECTOR_PROPERTY_BIT (TERM_LEADER) | ELECTOR_LOG_PROPERTIES)) != 0;
+}
+
+/* A name is prescribed if the task has it, or if a check cannot be decided without it. The model checker needs terms to
+ * bound its search. */
+void
+elector_grader_ignore_free_names (const ElectorAssignment *assignment, ElectorScript *script)
+{
+  const char *task = assignment->task != NULL ? assignment->task : "";
+  guint32 properties = list_properties (assignment);
+  ElectorPrescribedNames names = {
+    .term = strstr (task, ".term") != NULL || is_about_raft (assignment),
+    .vote = strstr (task, "voted_for") != NULL || (properties & ELECTOR_PROPERTY_BIT (TERM_VOTE)) != 0,
+    .log =
+        strstr (task, ".log") != NULL || (properties & (ELECTOR_LOG_PROPERTIES | ELECTOR_PROPERTY_BIT (WRITES))) != 0,
+    .heartbeat = strstr (task, "HEARTBEAT") != NULL,
+  };
+
+  for (guint i = 0; i < assignment->checks->len; i++)
+    {
+      const ElectorCheck *check = elector_assignment_get_check (assignment, i);
+
+      names.term |= elector_check_requires (check, ELECTOR_REQUIRE_TERM_ORDER)
+                    || elector_check_requires (check, ELECTOR_REQUIRE_CURRENT_LEADER) || check->query.properties != 0;
+      names.log |= elector_check_requires (check, ELECTOR_REQUIRE_PROGRESS);
+      names.heartbeat |= elector_check_requires (check, ELECTOR_REQUIRE_BUDGET);
+    }
+  names.term |= names.vote || names.log;
+  elector_script_ignore_free_names (script, names);
 }
 
 /* Each reason names the number of nodes. The model checker's does so itself. */
@@ -175,6 +210,8 @@ grade_check (Grader *self, const ElectorCheck *check)
    * matter here that the program has hung or exited in one of them. */
   elector_effort_restart (&self->effort);
   elector_script_clear_failure (self->script);
+  if (check->query.properties != 0)
+    elector_script_renumber_states (self->script);
   elector_check_search_run (&search, check, elector_script_get_protocol (self->script), self->options->seed,
                             self->options->effort, &self->effort);
   g_debug ("%s, %s: %" G_GINT64_FORMAT " events and %" G_GINT64_FORMAT " distinct steps",
@@ -290,6 +327,7 @@ grade_script (const ElectorAssignment *assignment, ElectorScript *script, const 
   guint n_graded = 0;
   Grader self = { .assignment = assignment, .options = options, .script = script, .grade = grade };
 
+  elector_grader_ignore_free_names (assignment, script);
   elector_effort_init (&self.effort, elector_script_get_protocol (script), options->timeout * ELECTOR_SEC, cancellable);
   for (guint i = 0; i < assignment->checks->len; i++)
     {

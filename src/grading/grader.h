@@ -59,3 +59,6 @@ ElectorGrade *elector_grader_grade_command (const ElectorAssignment *assignment,
  * or for which the model checker refuses a query. */
 gboolean elector_grader_check_reference (const ElectorAssignment *assignment, const ElectorGraderOptions *options,
                                          GCancellable *cancellable, GError **error);
+
+/* Grading does this with each script; see script/inference.h. Whoever else runs a check's search must do it first. */
+void elector_grader_ignore_free_names (const ElectorAssignment *assignment, struct ElectorScript *script);

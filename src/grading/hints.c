@@ -20,6 +20,7 @@ static const char *const symptom_ids[ELECTOR_HINT_OTHER] = {
   [ELECTOR_HINT_MISSING_ENTRY] = "missing-entry",
   [ELECTOR_HINT_NO_COMMIT] = "no-commit",
   [ELECTOR_HINT_FOLLOWER_COMMIT] = "follower-commit",
+  [ELECTOR_HINT_NO_TIMER] = "no-timer",
 };
 
 /* A failing run is shrunk, so the faults that are left in it matter. */
@@ -144,6 +145,13 @@ meets (ElectorScenario *run, const Condition *condition)
   return count >= condition->count;
 }
 
+static gboolean
+covers (const Hint *hint, ElectorHintSymptom symptom)
+{
+  return hint->symptom == ELECTOR_HINT_OTHER || hint->symptom == symptom
+         || (hint->symptom == ELECTOR_HINT_NO_LEADER && symptom == ELECTOR_HINT_NO_TIMER);
+}
+
 const char *
 elector_hints_choose (const GArray *hints, ElectorHintSymptom symptom, ElectorScenario *run)
 {
@@ -157,8 +165,7 @@ elector_hints_choose (const GArray *hints, ElectorHintSymptom symptom, ElectorSc
         continue;
       if (is_unconditional (hint))
         fallback = fallback != NULL ? fallback : hint->text;
-      else if ((hint->symptom == ELECTOR_HINT_OTHER || hint->symptom == symptom)
-               && (hint->condition == NULL || meets (run, hint->condition)))
+      else if (covers (hint, symptom) && (hint->condition == NULL || meets (run, hint->condition)))
         return hint->text;
     }
   return fallback;

@@ -22,6 +22,7 @@ typedef enum
   ELECTOR_HINT_MISSING_ENTRY, /* A follower lacks the entry of a write. */
   ELECTOR_HINT_NO_COMMIT,     /* All have the entry, but the leader does not commit it. */
   ELECTOR_HINT_FOLLOWER_COMMIT,
+  ELECTOR_HINT_NO_TIMER, /* A case of ELECTOR_HINT_NO_LEADER: no node of the majority has a timer. */
   ELECTOR_HINT_OTHER,
 } ElectorHintSymptom;
 

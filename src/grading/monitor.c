@@ -34,9 +34,6 @@ typedef struct
   guint n_all_messages;   /* All messages in the present period. */
   ElectorTime period_end; /* Periods are as long as the settling time, and begin with the last fault. */
 
-  guint n_types; /* The message types that were looked at. */
-  int heartbeat; /* The type of HEARTBEAT among them, or -1. */
-
   ElectorNodeId sender; /* Of the message in the present event, or 0. */
   ElectorRecord effect; /* The last change of leader or vote that this message has caused; its node is 0 if none. */
   gboolean is_dirty;    /* Whether there is news since the last inspection. */
@@ -56,7 +53,7 @@ begin (const ElectorExecution *execution)
   Monitor *self = g_new (Monitor, 1);
 
   /* Without faults, a message budget applies to the election at boot. */
-  *self = (Monitor) { .check = check, .heartbeat = -1, .is_isolated = check->schedules == 1u << ELECTOR_SCHEDULE_NONE };
+  *self = (Monitor) { .check = check, .is_isolated = check->schedules == 1u << ELECTOR_SCHEDULE_NONE };
   for (guint node = 1; node <= ELECTOR_PLAN_MAX_NODES; node++)
     self->nodes[node] = (MonitorNode) { .down_until = -1, .minority_since = ELECTOR_NEVER };
   self->period_end = check->within;
@@ -184,14 +181,11 @@ can_skip (const Monitor *self, const ElectorWorld *world, guint from, guint to)
 
 /* --- Input --- */
 
+/* In an assignment with a message budget, only HEARTBEAT is routine; see script/inference.h. */
 static gboolean
-is_heartbeat (Monitor *self, const ElectorWorld *world, const ElectorRecord *record)
+is_heartbeat (const ElectorWorld *world, const ElectorRecord *record)
 {
-  /* A program may name further messages while it runs. */
-  for (; self->n_types <= record->detail; self->n_types++)
-    if (g_ascii_strcasecmp (world->config.protocol->messages.ids[self->n_types], "HEARTBEAT") == 0)
-      self->heartbeat = (int) self->n_types;
-  return record->detail == self->heartbeat;
+  return (world->config.protocol->quiet_messages >> record->detail & 1) != 0;
 }
 
 static gboolean
@@ -223,7 +217,7 @@ fold_send (Monitor *self, const ElectorWorld *world, const ElectorRecord *record
     self->n_all_messages = 0;
   self->n_all_messages++;
   self->is_dirty |= elector_check_requires (self->check, ELECTOR_REQUIRE_TOTAL_BUDGET);
-  if (is_heartbeat (self, world, record))
+  if (is_heartbeat (world, record))
     return FALSE;
   self->n_messages++;
   self->busy_until = world->time + self->check->within / 3;
@@ -260,7 +254,7 @@ fold (gpointer data, const ElectorExecution *execution, const ElectorRecord *rec
     case ELECTOR_RECORD_SEND:
       return fold_send (self, world, record);
     case ELECTOR_RECORD_DELIVER:
-      return !is_heartbeat (self, world, record);
+      return !is_heartbeat (world, record);
     case ELECTOR_RECORD_VOTE:
       self->is_dirty = TRUE;
       return FALSE;
@@ -428,6 +422,18 @@ inspect_winner (const Monitor *self, ElectorExecution *execution)
     }
 }
 
+/* No node of a majority leads. If none of them has a timer either, none will ever begin an election. */
+static ElectorHintSymptom
+classify_lack_of_leader (const ElectorWorld *world)
+{
+  for (guint node = 1; node <= world->config.n_nodes; node++)
+    for (guint timer = 0; timer < world->config.protocol->timers.length; timer++)
+      if (is_live (world, node) && has_majority (world, node)
+          && world->nodes[node - 1].deadlines[timer] != ELECTOR_NEVER)
+        return ELECTOR_HINT_NO_LEADER;
+  return ELECTOR_HINT_NO_TIMER;
+}
+
 /* agreed-leader has three parts, of which availability and stability are also requirements of their own. */
 static void
 inspect_majority (Monitor *self, ElectorExecution *execution)
@@ -450,7 +456,8 @@ inspect_majority (Monitor *self, ElectorExecution *execution)
     self->agreed = (ElectorNodeId) leader;
   if (majority != 0 && leader == ELECTOR_NO_NODE && !(wants_agreement && was_agreed))
     report (execution, wants_agreement ? ELECTOR_REQUIRE_AGREED_LEADER : ELECTOR_REQUIRE_AVAILABILITY,
-            ELECTOR_HINT_NO_LEADER, _ ("a majority of the nodes is live and connected, but none of them leads"));
+            classify_lack_of_leader (world),
+            _ ("a majority of the nodes is live and connected, but none of them leads"));
   if (self->agreed != ELECTOR_NO_NODE)
     execution->exercised |= 1u << (ELECTOR_CRITERION_CUSTOM + ELECTOR_REQUIRE_STABILITY);
   if (!wants_agreement)
@@ -580,11 +587,8 @@ static void
 inspect_progress (Monitor *self, ElectorExecution *execution)
 {
   static const ElectorHintSymptom symptoms[] = {
-    [ELECTOR_STALL_NO_LEADER] = ELECTOR_HINT_NO_LEADER,
-    [ELECTOR_STALL_NO_APPEND] = ELECTOR_HINT_NO_APPEND,
-    [ELECTOR_STALL_MISSING_ENTRY] = ELECTOR_HINT_MISSING_ENTRY,
-    [ELECTOR_STALL_NO_COMMIT] = ELECTOR_HINT_NO_COMMIT,
-    [ELECTOR_STALL_FOLLOWER_COMMIT] = ELECTOR_HINT_FOLLOWER_COMMIT,
+    [ELECTOR_STALL_NO_APPEND] = ELECTOR_HINT_NO_APPEND, [ELECTOR_STALL_MISSING_ENTRY] = ELECTOR_HINT_MISSING_ENTRY,
+    [ELECTOR_STALL_NO_COMMIT] = ELECTOR_HINT_NO_COMMIT, [ELECTOR_STALL_FOLLOWER_COMMIT] = ELECTOR_HINT_FOLLOWER_COMMIT,
     [ELECTOR_STALL_OTHER] = ELECTOR_HINT_OTHER,
   };
   const ElectorWorld *world = &execution->world;
@@ -601,7 +605,8 @@ inspect_progress (Monitor *self, ElectorExecution *execution)
       &self->progress, &self->logs, &world->config,
       execution->is_settled ? world->time : MIN (world->time, self->progress.settled_at - 1), &stall);
   if (clause != NULL)
-    report (execution, ELECTOR_REQUIRE_PROGRESS, symptoms[stall], "%s", clause);
+    report (execution, ELECTOR_REQUIRE_PROGRESS,
+            stall == ELECTOR_STALL_NO_LEADER ? classify_lack_of_leader (world) : symptoms[stall], "%s", clause);
 }
 
 static void

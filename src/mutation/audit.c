@@ -295,6 +295,7 @@ search_deeper (const Auditor *self, ElectorAuditItem *item, GError **error)
 
   if (script == NULL)
     return FALSE;
+  elector_grader_ignore_free_names (self->assignment, script);
   elector_effort_init (&effort, elector_script_get_protocol (script), DEPTH * ELECTOR_SEC * self->options.timeout,
                        self->cancellable);
   item->verdict = ELECTOR_VERDICT_UNDISTINGUISHED;

@@ -76,8 +76,8 @@ elector_script_discover (ElectorScript *self)
 }
 
 /* The user's run may never come to a step that has failed in a trial run, and otherwise fails at its own time. */
-static void
-forget_run (ElectorScript *self, ElectorScriptTraits traits, guint32 seen_fields)
+void
+elector_script_forget_run (ElectorScript *self, ElectorScriptTraits traits, guint32 seen_fields)
 {
   g_clear_error (&self->failure);
   self->traits = traits;
@@ -147,7 +147,7 @@ elector_script_discover_stores (ElectorScript *self)
     continue;
   elector_world_clear (&world);
   self->lock.stores = count_stores (&requests);
-  forget_run (self, traits, seen_fields);
+  elector_script_forget_run (self, traits, seen_fields);
 
   /* A saved run of a command is replayed without the program. */
   if (!json_is_object (lock))
@@ -213,5 +213,5 @@ elector_script_discover_placeholder (ElectorScript *self)
   if (self->failure == NULL && first->log_length == 1 && first->log_term == 0)
     self->skips_placeholder = commits_one_short (&world);
   elector_world_clear (&world);
-  forget_run (self, traits, seen_fields);
+  elector_script_forget_run (self, traits, seen_fields);
 }

@@ -8,6 +8,7 @@ script_sources = files(
   'description.c',
   'discovery.c',
   'history.c',
+  'inference.c',
   'instances.c',
   'lock.c',
   'log-report.c',

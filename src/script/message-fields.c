@@ -130,7 +130,7 @@ elector_script_encode_fields (ElectorScript *self, const ElectorConfig *config, 
     message->values[ELECTOR_FIELDS_VALUE] = add_fields (self, send);
   if (!has_fields)
     return;
-  if (says_no (object))
+  if (self->inference.is_active ? elector_script_is_inferred_rejection (self, message->type, object) : says_no (object))
     message->flags = 0;
   if (content == NULL)
     message->values[0] = message->values[ELECTOR_FIELDS_VALUE];

@@ -158,6 +158,8 @@ elector_script_format_request (ElectorScript *self, const ElectorConfig *config,
     g_string_append (request, ",\"timeout_ranges\":true");
   if (self->skips_placeholder)
     g_string_append (request, ",\"skips_placeholder\":true");
+  if (self->inference.is_active && self->source != NULL)
+    g_string_append (request, ",\"prefers_disk\":true");
   if (key->seed != 0)
     elector_canonical_append_integer (g_string_append (request, ",\"seed\":"), (gint64) key->seed - 1);
   if (key->clock != 0)

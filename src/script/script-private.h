@@ -10,6 +10,7 @@
 #include "script/connection.h"
 #include "script/description.h"
 #include "script/history.h"
+#include "script/inference.h"
 #include "script/instances.h"
 #include "script/script.h"
 #include "script/text-table.h"
@@ -94,6 +95,25 @@ typedef struct
   ElectorRecord effects[];
 } ElectorTransition;
 
+/* The boolean field with which a type of message says yes or no. */
+typedef struct
+{
+  const char *name; /* NULL: unknown */
+  gboolean yes;
+} ElectorConsentField;
+
+/* What stands in for the names that a task leaves free; see inference.h. */
+typedef struct
+{
+  gboolean is_active;
+  ElectorPrescribedNames prescribed;
+  const char *votes[8]; /* the attributes that hold the vote */
+  guint n_votes;
+  gboolean is_vote_on_disk;
+  guint64 routine_types;
+  ElectorConsentField consents[ELECTOR_MAX_MESSAGE_TYPES];
+} ElectorInference;
+
 struct ElectorScript
 {
   ElectorProtocol protocol;
@@ -107,6 +127,7 @@ struct ElectorScript
   ElectorConfig base;         /* the algorithm that it is based on; its protocol may be NULL */
   const char *unknown_option; /* the first word of based_on that is no option of the base, or NULL; interned */
   ElectorLease lock;          /* its stores, and whether it needs timely answers */
+  ElectorInference inference;
   ElectorTextTable *texts;
 
   /* The tables of the protocol. */
@@ -185,6 +206,11 @@ void elector_script_describe_lease (const ElectorConfig *config, ElectorLease *l
 void elector_script_discover_stores (ElectorScript *self);
 void elector_script_discover (ElectorScript *self);
 void elector_script_discover_placeholder (ElectorScript *self);
+void elector_script_forget_run (ElectorScript *self, ElectorScriptTraits traits, guint32 seen_fields);
+
+/* inference.c. Votes are ids, or ELECTOR_REPLY_NO_ID; previous is the one before the step. */
+guint32 elector_script_find_vote (const ElectorScript *self, const ElectorReply *reply, guint32 previous);
+gboolean elector_script_is_inferred_rejection (const ElectorScript *self, guint type, const json_t *fields);
 
 /* script-step.c */
 void elector_script_init_cache (ElectorScript *self);

@@ -49,10 +49,29 @@ static const ElectorRule rules[] = {
   },
 };
 
+/* Returns the fields that the program reports and that count; see inference.h. */
+static guint32
+get_shown_fields (const ElectorScript *self)
+{
+  const ElectorInference *inference = &self->inference;
+  guint32 hidden = 1U << ELECTOR_FIELD_VALUES;
+
+  if (!inference->is_active)
+    return self->description.shows;
+  if (!inference->prescribed.term)
+    hidden |= 1U << ELECTOR_FIELD_TERM;
+  if (!inference->prescribed.log)
+    hidden |= 1U << ELECTOR_FIELD_LOG_LENGTH | 1U << ELECTOR_FIELD_LOG_TERM | 1U << ELECTOR_FIELD_COMMIT;
+  if (inference->prescribed.vote)
+    return self->description.shows & ~hidden;
+  return (self->description.shows & ~(hidden | 1U << ELECTOR_FIELD_VOTE))
+         | (guint32) (inference->n_votes > 0) << ELECTOR_FIELD_VOTE;
+}
+
 static gboolean
 shows (const ElectorScript *self, ElectorField field)
 {
-  return (self->description.shows >> field & 1) != 0;
+  return (get_shown_fields (self) >> field & 1) != 0;
 }
 
 /* --- The algorithm that it is based on --- */
@@ -258,12 +277,24 @@ has_messages_of_base (const ElectorScript *self)
   return n_shared >= n_own;
 }
 
+/* twin is the base's message of the same name, or -1. */
+static gboolean
+is_routine (const ElectorScript *self, guint type, int twin)
+{
+  const GPtrArray *listed = self->description.routine_messages;
+  const ElectorWords routine = { (const char *const *) listed->pdata, listed->len };
+  gboolean is_heartbeat = g_ascii_strcasecmp (self->messages[type], "HEARTBEAT") == 0;
+
+  if (self->inference.is_active)
+    return self->inference.prescribed.heartbeat ? is_heartbeat : (self->inference.routine_types >> type & 1) != 0;
+  return is_heartbeat || elector_words_find (&routine, self->messages[type]) >= 0
+         || (twin >= 0 && (self->base.protocol->quiet_messages >> twin & 1) != 0);
+}
+
 static void
 describe_message (ElectorScript *self, guint type)
 {
   const ElectorProtocol *base = self->base.protocol;
-  const GPtrArray *listed = self->description.routine_messages;
-  const ElectorWords routine = { (const char *const *) listed->pdata, listed->len };
   const char *name = self->messages[type];
   gboolean may_borrow =
       base != NULL && ((type != 0 && type == self->protocol.write_message) || has_messages_of_base (self));
@@ -275,12 +306,15 @@ describe_message (ElectorScript *self, guint type)
   if (twin >= 0 && base->meanings != NULL)
     self->meanings[type] = base->meanings[twin];
   elector_description_get_meaning (&self->description, name, &self->meanings[type]);
-  if (content != NULL && (content->kind != ELECTOR_VALUE_NUMBER || type == self->protocol.write_message))
+
+  /* Where names do not count, a message has no content either, because that is found by the name of a field. */
+  if (self->inference.is_active && (type == 0 || type != self->protocol.write_message))
+    self->meanings[type] = ELECTOR_MEANING_OTHER;
+  else if (content != NULL && (content->kind != ELECTOR_VALUE_NUMBER || type == self->protocol.write_message))
     self->contents[type][0] = *content;
   else if (shows (self, ELECTOR_FIELD_TERM))
     self->contents[type][0] = term_content;
-  if (g_ascii_strcasecmp (name, "HEARTBEAT") == 0 || elector_words_find (&routine, name) >= 0
-      || (twin >= 0 && (base->quiet_messages >> twin & 1) != 0))
+  if (is_routine (self, type, twin))
     self->protocol.quiet_messages |= G_GUINT64_CONSTANT (1) << type;
 }
 
@@ -424,7 +458,12 @@ add_steps (ElectorScript *self)
 static guint32
 get_persistent_fields (const ElectorConfig *config)
 {
-  return config->protocol->script->description.persists & config->protocol->fields & ~(1U << ELECTOR_FIELD_COMMIT);
+  const ElectorInference *inference = &config->protocol->script->inference;
+  guint32 fields = config->protocol->script->description.persists;
+
+  if (inference->is_active && !inference->prescribed.vote)
+    fields = (fields & ~(1U << ELECTOR_FIELD_VOTE)) | (guint32) inference->is_vote_on_disk << ELECTOR_FIELD_VOTE;
+  return fields & config->protocol->fields & ~(1U << ELECTOR_FIELD_COMMIT);
 }
 
 /* A program makes no guarantees itself. These are what any election, or any election by votes, is expected to do. */
@@ -516,7 +555,7 @@ inherit_guarantees (ElectorScript *self)
 void
 elector_script_show_fields (ElectorScript *self)
 {
-  guint32 fields = self->description.shows & ((1U << ELECTOR_FIELD_VALUES) - 1);
+  guint32 fields = get_shown_fields (self) & ((1U << ELECTOR_FIELD_VALUES) - 1);
 
   if (!shows (self, ELECTOR_FIELD_TERM))
     fields &= ~(1U << ELECTOR_FIELD_VOTE); /* A vote belongs to a term. */

@@ -9,7 +9,9 @@
 struct ElectorTextTable
 {
   GMutex mutex;
-  GHashTable *texts; /* by number */
+  GHashTable *texts;    /* by hash */
+  GPtrArray *in_order;  /* If this is not NULL, a text's number is its index here, and otherwise its hash. */
+  GHashTable *ordinals; /* those indexes, by entry */
   gsize size;
 };
 
@@ -27,6 +29,8 @@ void
 elector_text_table_free (ElectorTextTable *self)
 {
   g_hash_table_unref (self->texts);
+  g_clear_pointer (&self->in_order, g_ptr_array_unref);
+  g_clear_pointer (&self->ordinals, g_hash_table_unref);
   g_mutex_clear (&self->mutex);
   g_free (self);
 }
@@ -38,6 +42,21 @@ elector_text_table_clear (ElectorTextTable *self)
 
   g_hash_table_remove_all (self->texts);
   self->size = 0;
+  if (self->in_order == NULL)
+    return;
+  g_ptr_array_set_size (self->in_order, 1);
+  g_hash_table_remove_all (self->ordinals);
+}
+
+void
+elector_text_table_number_in_order (ElectorTextTable *self)
+{
+  if (self->in_order == NULL)
+    {
+      self->in_order = g_ptr_array_new ();
+      self->ordinals = g_hash_table_new (NULL, NULL);
+    }
+  elector_text_table_clear (self);
 }
 
 /* FNV-1a. g_str_hash() collides too often on texts that differ in a few digits. */
@@ -75,8 +94,13 @@ elector_text_table_add_with_data (ElectorTextTable *self, const char *text, cons
           g_stpcpy (g_stpcpy (entry, text) + 1, data);
           g_hash_table_insert (self->texts, GUINT_TO_POINTER (number), entry);
           self->size += size + ENTRY_OVERHEAD;
+          if (self->in_order != NULL)
+            {
+              g_hash_table_insert (self->ordinals, entry, GUINT_TO_POINTER (self->in_order->len));
+              g_ptr_array_add (self->in_order, entry);
+            }
         }
-      return number;
+      return self->in_order != NULL ? GPOINTER_TO_UINT (g_hash_table_lookup (self->ordinals, entry)) : number;
     }
 }
 
@@ -99,6 +123,8 @@ elector_text_table_get (ElectorTextTable *self, guint32 number)
 {
   g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->mutex);
 
+  if (self->in_order != NULL)
+    return number < self->in_order->len ? self->in_order->pdata[number] : NULL;
   return g_hash_table_lookup (self->texts, GUINT_TO_POINTER (number));
 }
 

@@ -2,8 +2,9 @@
 
 /* Numbers that stand for the texts of one script: its states, message fields, remarks and errors.
  *
- * A number is the hash of its text, unless that is taken. So traces do not depend on the order in which threads or
- * earlier runs met the texts. Any thread may call these functions, and a text lives as long as the table. */
+ * A number is the hash of its text, unless that is taken or the table numbers in order. So traces do not depend on the
+ * order in which threads or earlier runs met the texts. Any thread may call these functions, and a text lives as long
+ * as the table. */
 
 #pragma once
 
@@ -25,3 +26,6 @@ const char *elector_text_table_get_data (ElectorTextTable *self, guint32 number)
 
 /* In bytes. */
 gsize elector_text_table_get_size (ElectorTextTable *self);
+
+/* Clears the table, and from now on numbers the texts as they are added, whatever they say. */
+void elector_text_table_number_in_order (ElectorTextTable *self);

@@ -79,11 +79,46 @@ find_node (const Builder *self, guint32 id)
   return id != ELECTOR_REPLY_NO_ID ? elector_config_find_id (self->config, id) : ELECTOR_NO_NODE;
 }
 
+static ElectorNodeId
+find_vote (const Builder *self)
+{
+  guint32 held = self->key->node.vote;
+
+  return find_node (self, elector_script_find_vote (self->script, self->reply,
+                                                    held != ELECTOR_NO_NODE ? elector_config_get_id (self->config, held)
+                                                                            : ELECTOR_REPLY_NO_ID));
+}
+
+/* If the name of the attribute does not count, a node is a candidate from the step in which it begins a term until it
+ * knows a leader, leaves the term or crashes. It begins a term if it enters it on a timer and sends messages, or votes
+ * for itself; a node that enters it and votes for another one does not. */
+static ElectorRole
+find_candidacy (const Builder *self, gboolean is_new_term)
+{
+  ElectorNodeId vote = ELECTOR_NO_NODE;
+  gboolean is_candidate = self->next.role == ELECTOR_ROLE_CANDIDATE;
+
+  if (!self->script->inference.is_active)
+    return self->reply->candidacy;
+  if (is_new_term)
+    {
+      vote = find_vote (self);
+      is_candidate = vote != ELECTOR_NO_NODE ? vote == self->key->id
+                                             : self->key->kind == ELECTOR_INPUT_TIMER && self->reply->sends->len > 1;
+    }
+
+  /* A careless candidate still names the leader of the last term. */
+  if (self->reply->leader != ELECTOR_REPLY_NO_ID && !is_new_term
+      && (find_node (self, self->reply->leader) != self->next.leader || self->key->peer == self->next.leader))
+    is_candidate = FALSE;
+  return is_candidate ? ELECTOR_ROLE_CANDIDATE : ELECTOR_ROLE_FOLLOWER;
+}
+
 static void
 add_role (Builder *self, gboolean is_new_term)
 {
   ElectorNodeId leader = find_node (self, self->reply->leader);
-  ElectorRole role = leader == self->key->id ? ELECTOR_ROLE_LEADER : self->reply->candidacy;
+  ElectorRole role = leader == self->key->id ? ELECTOR_ROLE_LEADER : find_candidacy (self, is_new_term);
   guint8 held = (guint8) self->next.role;
 
   /* A leader of two terms in a row is a new leader. */
@@ -99,7 +134,7 @@ add_role (Builder *self, gboolean is_new_term)
 static void
 add_vote (Builder *self, gboolean is_new_term)
 {
-  ElectorNodeId vote = find_node (self, self->reply->vote);
+  ElectorNodeId vote = find_vote (self);
 
   if (vote != ELECTOR_NO_NODE && (vote != self->next.vote || is_new_term))
     elector_effects_add (&self->effects, ELECTOR_RECORD_VOTE, 0)->peer = vote;
@@ -113,7 +148,8 @@ add_log (Builder *self, gboolean is_new_term)
     self->next.next_indexes = 0; /* Each term's leader reports them anew. */
   elector_script_report_log (self->script, self->reply, &self->next, &self->effects);
   elector_script_report_commit (self->reply, &self->next, &self->effects);
-  elector_script_report_next_indexes (self->script, self->config, self->reply, &self->next, &self->effects);
+  if (!self->script->inference.is_active)
+    elector_script_report_next_indexes (self->script, self->config, self->reply, &self->next, &self->effects);
 }
 
 /* Returns whether the term has changed. */

@@ -76,7 +76,7 @@ has_news (const Teller *self, const Step *step)
            || (step->has_sent_news && !elector_protocol_is_lease (self->config->protocol));
   if (self->is_safety && step->before.status.role == ELECTOR_ROLE_FOLLOWER
       && step->after.status.role == ELECTOR_ROLE_FOLLOWER && step->head.kind == ELECTOR_RECORD_DELIVER)
-    return step->has_voted || step->before.status.term != step->after.status.term
+    return step->has_voted || forgets_vote (step) || step->before.status.term != step->after.status.term
            || (self->tells_logs && elector_run_step_changes_log (step));
   return changes_status (step) || (self->tells_logs && changes_data (step));
 }
@@ -363,6 +363,53 @@ find_last_send (const Teller *self, ElectorNodeId node)
   return NULL;
 }
 
+/* A node that does not lead and has no timer waits for a message, which may never come. If that can explain a lack of
+ * progress, returns the step in which its last timer fired or was stopped, or in which it started without one.
+ * Outside Raft, a node may well wait so while it has a live leader, or in an algorithm that uses no timers. */
+static const Step *
+find_loss_of_timers (const Teller *self, ElectorNodeId node)
+{
+  const ElectorNodeView *nodes = self->steps->final.nodes;
+  const ElectorStatus *status = &nodes[node - 1].status;
+  const ElectorTime *deadlines = elector_trace_get_end (self->steps->trace)->nodes[node - 1].deadlines;
+  const Step *loss = NULL;
+  guint64 running = 0;
+  gboolean uses_timers = self->is_raft;
+
+  if (self->is_safety || elector_protocol_is_lease (self->config->protocol) || !elector_status_is_up (status)
+      || status->role == ELECTOR_ROLE_LEADER
+      || (!self->is_raft && status->leader != ELECTOR_NO_NODE
+          && elector_status_is_up (&nodes[status->leader - 1].status)))
+    return NULL;
+  for (guint timer = 0; timer < self->config->protocol->timers.length; timer++)
+    if (deadlines[timer] != ELECTOR_NEVER)
+      return NULL;
+  for (guint i = 0; i < self->steps->items->len; i++)
+    {
+      const Step *step = elector_steps_get (self->steps, i);
+
+      if (step->node != node)
+        continue;
+      if (step->head.kind == ELECTOR_RECORD_BOOT || step->head.kind == ELECTOR_RECORD_RECOVER)
+        running = 0;
+      if (running != 0 || step->head.kind == ELECTOR_RECORD_BOOT || step->head.kind == ELECTOR_RECORD_RECOVER)
+        loss = step;
+      for (guint position = step->position; position < step->end; position++)
+        {
+          const ElectorRecord *record = elector_trace_get_record (self->steps->trace, position);
+          guint64 bit = G_GUINT64_CONSTANT (1) << record->detail % 64;
+
+          if (record->kind == ELECTOR_RECORD_SET_TIMER)
+            running |= bit;
+          else if (record->kind == ELECTOR_RECORD_STOP_TIMER || record->kind == ELECTOR_RECORD_TIMER
+                   || record->kind == ELECTOR_RECORD_FIRE)
+            running &= ~bit;
+          uses_timers |= running != 0;
+        }
+    }
+  return uses_timers ? loss : NULL;
+}
+
 /* Numbers the steps that are shown. */
 static void
 choose_steps (Teller *self, ElectorProperty property, const ElectorRaftBreach *breach)
@@ -374,6 +421,8 @@ choose_steps (Teller *self, ElectorProperty property, const ElectorRaftBreach *b
   add_witnesses (self, property);
   if (!self->is_safety && !self->is_raft && !elector_protocol_is_lease (self->config->protocol))
     add_last_receipts (self);
+  for (guint node = 1; node <= self->config->n_nodes && self->is_raft; node++)
+    add (self, find_loss_of_timers (self, (ElectorNodeId) node), MAJOR);
   add (self, breach->step, KEY);
   for (guint i = 0; breach->step != NULL && i < breach->evidence->len; i++)
     add (self, breach->evidence->pdata[i], KEY);
@@ -662,7 +711,8 @@ format_node (const Teller *self, ElectorNodeId node)
   guint32 fields = self->config->protocol->fields;
   g_autoptr (GString) text = g_string_new (NULL);
   g_autofree char *log = format_log (view->log);
-  const Step *sent = find_last_send (self, node);
+  const Step *sent = is_waiting_candidate (self, node) ? find_last_send (self, node) : NULL;
+  const Step *loss = find_loss_of_timers (self, node);
 
   if (status->condition != ELECTOR_CONDITION_UP)
     add_clause (text, "%s", status->condition == ELECTOR_CONDITION_PAUSED ? _ ("paused") : _ ("down"));
@@ -680,6 +730,13 @@ format_node (const Teller *self, ElectorNodeId node)
     add_clause (text, _ ("log %s"), log);
   if (view->commit > 0)
     add_clause (text, _ ("committed up to index %u"), view->commit);
+  if (loss != NULL)
+    add_clause (text,
+                loss->before.status.role == ELECTOR_ROLE_LEADER && loss->head.kind != ELECTOR_RECORD_RECOVER
+                        && loss->after.status.role != ELECTOR_ROLE_LEADER
+                    ? _ ("has had no timer since it stepped down at %.3f s")
+                    : _ ("has had no timer since %.3f s"),
+                (double) loss->head.time / ELECTOR_SEC);
   if (is_waiting_candidate (self, node) && sent == NULL)
     add_clause (text, "%s", _ ("has never sent a request"));
   else if (is_waiting_candidate (self, node))

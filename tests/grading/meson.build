@@ -60,6 +60,17 @@ test('grade-styles-sample', python,
 # meson compile grade-styles: grades every generated style, with and without planted bugs, and prints the costs.
 run_target('grade-styles', command: [python, files('test-styles.py'), elector_cli, 'Campaign'], env: grading_env)
 
+test('grade-names-sample', python,
+  args: [files('test-names.py'), elector_cli, 'Sample'],
+  env: grading_env,
+  protocol: 'tap',
+  suite: ['grading', 'unsanitized'],
+  timeout: test_timeout,
+)
+
+# meson compile grade-names: renames all that the task leaves free, in a correct program and in each planted bug.
+run_target('grade-names', command: [python, files('test-names.py'), elector_cli, 'Campaign'], env: grading_env)
+
 # meson compile grade-fairness: whether a bug gets the same grade with other seeds, in other styles, and check by check.
 run_target('grade-fairness', command: [python, files('fairness.py'), elector_cli], env: grading_env)
 

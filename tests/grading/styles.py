@@ -88,8 +88,7 @@ BUGS = {
         "counts-old-votes": Bug(6, "stale-vote", [("self.candidate and term == self.disk.term", "self.candidate")]),
         "follows-old-leader": Bug(4, "stale-request", [("if term == self.disk.term:\n            self.follow(sender)",
                                                         "if True:\n            self.follow(sender)")]),
-        "votes-in-old-term": Bug(4, "stale-request", [("granted = term == self.disk.term and ", "granted = ")],
-                                 {"names": "short"}),
+        "votes-in-old-term": Bug(4, "stale-request", [("granted = term == self.disk.term and ", "granted = ")]),
         "never-retries": Bug(2, None, [
             ("def start_election(self):\n",
              "def start_election(self):\n        if self.candidate:\n            return\n")]),

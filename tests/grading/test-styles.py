@@ -177,7 +177,7 @@ class Sample(Case):
     def test_a_forgotten_vote_is_not_blamed_on_the_vote_handler(self):
         reported = choose("raft-log", draw="stored", timing="clock", placeholder="counted")
         self.assertEqual(self.assert_caught("raft-log", reported, "forgets-vote"), "persist-vote")
-        self.assertIsNone(self.assert_caught("raft", choose("raft", names="paper"), "forgets-vote"))
+        self.assertEqual(self.assert_caught("raft", choose("raft", names="paper"), "forgets-vote"), "persist-vote")
 
 
 class Campaign(Case):

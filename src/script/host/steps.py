@@ -19,11 +19,13 @@ from problems import Problem, show
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
+    from collections.abc import Container
     from typing import Any
 
     from program import Evaluation, Program
 
 _SHOWN_ATTRIBUTES = ('term', 'voted_for', 'log', 'commit_index', 'votes')
+_PERSISTENT_ATTRIBUTES = ('term', 'voted_for', 'log')
 
 
 def _dispatch(node: Any, event: dict[str, Any], evaluation: Evaluation) -> object:
@@ -87,12 +89,17 @@ def _encode(owner: str, attributes: dict[str, Any], encoder: Encoder, evaluation
                             evaluation.index.last_line_with(error.name, recorder.executed_lines())) from None
 
 
-def _add_shown_values(reply: dict[str, Any], node: object, step: node_api.Step, skips_placeholder: bool) -> None:
-    """Adds what Elector draws. A program may use these names for something else, so other values are no error."""
+def _add_shown_values(reply: dict[str, Any], node: object, step: node_api.Step, skips_placeholder: bool,
+                      only_on_disk: Container[str]) -> None:
+    """Adds what Elector draws. A program may use these names for something else, so other values are no error.
+
+    A task prescribes `self.disk.term` and leaves `self.term` free, so in grading the disk takes precedence."""
     candidate = getattr(node, 'candidate', False)
     reply['candidate'] = 'pre' if candidate == 'pre' else candidate is True
     disk = vars(step.disk)
-    term, vote, log, commit, votes = [getattr(node, name, None) for name in _SHOWN_ATTRIBUTES]
+    term, vote, log, commit, votes = [
+        None if name in only_on_disk and name in _PERSISTENT_ATTRIBUTES else getattr(node, name, None)
+        for name in _SHOWN_ATTRIBUTES]
     if is_count(term) or is_count(term := disk.get('term')):
         reply['term'] = term
     if step.is_id(vote) or step.is_id(vote := disk.get('voted_for')):
@@ -201,7 +208,8 @@ class Stepper:
             reply.update(state={given_state.PENDING: event}, send=[], timers=[])
         if result is True and event['kind'] == 'write':
             reply['accept'] = True
-        _add_shown_values(reply, node, step, 'skips_placeholder' in request)
+        _add_shown_values(reply, node, step, 'skips_placeholder' in request,
+                          evaluation.node_class.disk_attributes if 'prefers_disk' in request else ())
         return reply
 
     def _locate_change(self, request: dict[str, Any]) -> int:

@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Elector normally reads meaning from a program's names: voted_for is its vote, and HEARTBEAT is routine. A grade must
+ * not depend on a name that the task leaves free, so the grader has that meaning inferred from behavior. */
+
+#pragma once
+
+#include "script/script.h"
+
+/* The names that keep their meaning, besides leader and the methods that Elector calls. */
+typedef struct
+{
+  gboolean term;
+  gboolean vote; /* voted_for */
+  gboolean log;  /* and commit_index */
+  gboolean heartbeat;
+} ElectorPrescribedNames;
+
+/* Makes the script ignore all other names. This changes what the records of a run report, and never what the nodes do,
+ * so a scenario also plays with a script that reads names. Call it before the script has any world. */
+void elector_script_ignore_free_names (ElectorScript *self, ElectorPrescribedNames prescribed);
+
+/* The model checker chooses among equally short counterexamples by the numbers of states and messages, which are hashes
+ * of their texts, names included. After this call they are numbered as they first occur. It forgets all earlier steps,
+ * so no world of the script may be used afterwards. */
+void elector_script_renumber_states (ElectorScript *self);
