@@ -747,7 +747,6 @@ print_failure (ElectorTrace *trace, ElectorProperty property, const ElectorFindi
 static void
 print_property (const ElectorCliPrinter *self, ElectorProperty property)
 {
-  static const char *const marks[] = { "✓", "–", "!", "!" }; /* by verdict */
   ElectorTrace *trace = elector_run_get_trace (self->run);
   const ElectorState *end = elector_trace_get_end (trace);
   ElectorFinding finding = elector_state_get_worst (end, property);
@@ -765,7 +764,9 @@ print_property (const ElectorCliPrinter *self, ElectorProperty property)
     text = elector_warning_format_allowed (trace, property, &finding);
   if (text == NULL)
     text = elector_finding_format (&finding, property, end->config);
-  print_escaped (vacuous != NULL ? "–" : marks[finding.verdict], " ", vacuous != NULL ? vacuous : text);
+  print_escaped (elector_verdict_get_mark (vacuous != NULL ? ELECTOR_VERDICT_WAITING
+                                                           : MIN (finding.verdict, ELECTOR_VERDICT_BROKEN)), " ",
+                 vacuous != NULL ? vacuous : text);
 }
 
 static void

@@ -15,6 +15,14 @@ static const char *const stray_texts[] = {
   [ELECTOR_STRAY_CUT_OFF] = N_("The leader cannot reach all nodes"),
 };
 
+const char *
+elector_verdict_get_mark (ElectorVerdict self)
+{
+  static const char *const marks[] = { "✓", "–", "!", "✗" };
+
+  return marks[self];
+}
+
 static char *
 format_words (const ElectorFinding *self, ElectorProperty property, const ElectorConfig *config)
 {

@@ -9,3 +9,6 @@
 /* Returns what a violation rests on, translated: "nodes 3 and 5". */
 char *elector_finding_format_evidence (const ElectorFinding *self, ElectorProperty property,
                                        const ElectorConfig *config);
+
+/* Returns the sign before the sentence of a verdict: ✓ holds, – is undecided, ! is allowed, and ✗ is not. */
+const char *elector_verdict_get_mark (ElectorVerdict self);

@@ -30,6 +30,7 @@ ui_sources = files(
   'lab/elector-question-view.c',
   'lab/experiment-form.c',
   'lab/lab-answer.c',
+  'lab/lab-options.c',
   'lab/lab-table.c',
   'lab/search-faults.c',
   'learn/elector-brief.c',

@@ -263,7 +263,8 @@ test_many (void)
   const char *sentences = gtk_label_get_label (get_guarantees (headline, "sentences"));
   const char *details = gtk_label_get_label (get_guarantees (headline, "details"));
 
-  g_assert_true (g_str_has_prefix (sentences, "The network was partitioned, and then node 2 became leader while "));
+  g_assert_true (g_str_has_prefix (sentences, "! The network was partitioned, and then node 2 became leader while "));
+  g_assert_nonnull (strstr (sentences, "\n✓ "));
   g_assert_null (strstr (sentences, "guarantee"));
   g_assert_true (gtk_widget_get_visible (get_guarantees (headline, "disclosure")));
   g_assert_false (gtk_expander_get_expanded (get_guarantees (headline, "disclosure")));

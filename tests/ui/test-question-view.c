@@ -398,6 +398,10 @@ test_given_logs (void)
                                            "commits-old-terms, terms up to 4, 1 crash, any loss or partition."));
   ask (&lab, "raft", 12);
   table = ui_fixture_get_child (lab.page, "table");
+  g_assert_nonnull (ui_fixture_find_label (table, "A leader lacks a committed entry, from given logs"));
+  g_assert_nonnull (ui_fixture_find_label (table, "Prevents"));
+  g_assert_null (ui_fixture_find (table, GTK_TYPE_GRID));
+  gtk_expander_set_expanded (GTK_EXPANDER (ui_fixture_find (table, GTK_TYPE_EXPANDER)), TRUE);
   g_assert_nonnull (ui_fixture_find_label (table, "from given logs"));
   g_assert_nonnull (ui_fixture_find_label (table, "with 1 write"));
   g_assert_nonnull (ui_fixture_find_label (table, "with 0 crashes"));
@@ -451,7 +455,8 @@ test_partial_answer (void)
   lab_init (&lab, 1200);
   elector_lab_page_ask_from (ELECTOR_LAB_PAGE (lab.page), here);
   ui_fixture_wait_until (is_answered, lab.view);
-  g_assert_cmpstr (get_text (&lab, "answer"), ==, "5 properties hold within these bounds.");
+  g_assert_cmpstr (get_text (&lab, "answer"), ==, "No, for the checked properties.");
+  g_assert_nonnull (strstr (get_text (&lab, "sentence"), "\n✓ At most one leader per term.\n✓ "));
   g_assert_false (gtk_widget_has_css_class (ui_fixture_get_child (lab.view, "answer"), "success"));
   g_assert_nonnull (strstr (get_text (&lab, "sentence"), "Not checked: At most one leader at a time."));
   lab_clear (&lab);
@@ -466,7 +471,9 @@ test_table (void)
 
   lab_init (&lab, 1200);
   find_purpose (&lab, "ring", "downwards");
-  cell = ui_fixture_find (ui_fixture_get_child (lab.page, "table"), GTK_TYPE_BUTTON);
+  cell = ui_fixture_find (ui_fixture_get_child (lab.page, "table"), GTK_TYPE_EXPANDER);
+  gtk_expander_set_expanded (GTK_EXPANDER (cell), TRUE);
+  cell = ui_fixture_find (cell, GTK_TYPE_BUTTON);
   g_signal_emit_by_name (cell, "clicked");
   g_assert_true (gtk_widget_get_mapped (lab.view));
   g_assert_cmpstr (get_text (&lab, "title"), ==, "With Ring, can two nodes lead at once?");

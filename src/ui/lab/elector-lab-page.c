@@ -93,7 +93,7 @@ question_selected_cb (ElectorLabPage *self, GtkListBoxRow *row)
         ask (self, &questions[i], ELECTOR_RULE_NONE);
         return;
       }
-  adw_bin_set_child (self->table, elector_answer_make_table (get_protocol (self)));
+  adw_bin_set_child (self->table, elector_answer_make_options (get_protocol (self)));
   show_view (self, self->rules);
 }
 
@@ -268,7 +268,7 @@ algorithm_cb (ElectorLabPage *self)
         selected = &questions[i] == self->asked ? n_rows : selected;
         n_rows++;
       }
-  gtk_list_box_append (self->questions, elector_label_new (_("The run in Simulate has a violation"), NULL));
+  gtk_list_box_append (self->questions, elector_label_new (_("Can the run in Simulate go wrong?"), NULL));
   row = gtk_list_box_get_row_at_index (self->questions, n_rows);
   gtk_list_box_row_set_selectable (row, FALSE); /* it acts, which arrow keys must not do */
   gtk_actionable_set_action_name (GTK_ACTIONABLE (row), "win.ask-from-here");

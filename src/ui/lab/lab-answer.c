@@ -3,34 +3,46 @@
 #include "lab-answer.h"
 
 #include "base/units.h"
+#include "core/judge-text.h"
 #include "ui/widgets/helpers.h"
-#include "lab-table.h"
 
 #include <glib/gi18n.h>
 
-#define RULE_CHARS 24
-#define QUESTION_CHARS 10
-#define BOUNDS_CHARS 11
-
-/* Lists the properties that the algorithm has and a search does not check, or returns NULL if there are none. */
-static char *
-format_unchecked (const ElectorSearch *search)
+static guint32
+list_unchecked (const ElectorSearch *search)
 {
-  g_autoptr (GString) text = g_string_new (NULL);
+  guint32 unchecked = 0;
 
   for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
-    if ((search->properties >> i & 1) == 0 && elector_protocol_knows (search->config.protocol, (ElectorProperty) i))
-      g_string_append_printf (text, "%s%s.", text->len > 0 ? " " : "", elector_property_to_text ((ElectorProperty) i));
-  return text->len > 0 ? g_strdup (text->str) : NULL;
+    unchecked |= (guint32) elector_protocol_knows (search->config.protocol, (ElectorProperty) i) << i;
+  return unchecked & ~search->properties;
 }
 
 /* Whether the question is "Can it go wrong from here?", and the search answers only a part of it. */
 static gboolean
 is_partial (const ElectorSearch *search)
 {
-  g_autofree char *unchecked = search->start != NULL ? format_unchecked (search) : NULL;
+  return search->start != NULL && list_unchecked (search) != 0;
+}
 
-  return unchecked != NULL;
+/* Gives a line to each property, marked as in the terminal. What an unfinished search has not found is undecided. */
+static void
+append_properties (GString *text, const ElectorSearch *search, const ElectorSearchVerdict *verdict)
+{
+  ElectorVerdict checked = verdict->is_no && !verdict->vacant ? ELECTOR_VERDICT_HOLDS : ELECTOR_VERDICT_WAITING;
+
+  for (guint i = 0; i < 2 * ELECTOR_N_PROPERTIES; i++)
+    {
+      ElectorProperty property = (ElectorProperty) (i % ELECTOR_N_PROPERTIES);
+      g_autofree char *sentence = g_strconcat (elector_property_to_text (property), ".", NULL);
+      /* Translators: %s is a property, as a sentence */
+      g_autofree char *note = g_strdup_printf (_("Not checked: %s"), sentence);
+
+      if (i < ELECTOR_N_PROPERTIES && (search->properties >> property & 1) != 0)
+        g_string_append_printf (text, "%s %s\n", elector_verdict_get_mark (checked), sentence);
+      else if (i >= ELECTOR_N_PROPERTIES && (list_unchecked (search) >> property & 1) != 0)
+        g_string_append_printf (text, "%s %s\n", elector_verdict_get_mark (ELECTOR_VERDICT_WAITING), note);
+    }
 }
 
 /* Gives widget the color of an answer. What was found is wrong if the algorithm promised that it does not happen, and
@@ -77,8 +89,6 @@ elector_answer_format_progress (const ElectorSearchProgress *progress, gboolean 
 char *
 elector_answer_format (const ElectorSearch *search, const ElectorSearchVerdict *verdict)
 {
-  guint n_checked = (guint) __builtin_popcount (search->properties);
-
   if (verdict->outcome == ELECTOR_OUTCOME_FOUND && verdict->n_moves == 0)
     return g_strdup (_("Yes, from the start."));
   if (verdict->outcome == ELECTOR_OUTCOME_FOUND)
@@ -86,8 +96,7 @@ elector_answer_format (const ElectorSearch *search, const ElectorSearchVerdict *
   if (verdict->outcome == ELECTOR_OUTCOME_FAILED)
     return g_strdup (_("Unknown: the algorithm fails."));
   if (verdict->is_no && is_partial (search))
-    return g_strdup_printf (ngettext ("%u property holds within these bounds.",
-                                      "%u properties hold within these bounds.", n_checked), n_checked);
+    return g_strdup (_("No, for the checked properties."));
   return g_strdup (verdict->is_no ? _("No, within these bounds.") : _("Not decided."));
 }
 
@@ -173,17 +182,15 @@ char *
 elector_answer_explain (const ElectorSearch *search, const ElectorSearchVerdict *verdict)
 {
   g_autofree char *meaning = explain (search, verdict), *bounds = elector_search_format_bounds (search);
-  g_autofree char *unchecked = search->start != NULL ? format_unchecked (search) : NULL;
   GString *text = g_string_new (meaning);
 
   if (verdict->outcome == ELECTOR_OUTCOME_FOUND)
     return g_string_free (text, FALSE);
+  if (search->start != NULL)
+    append_properties (g_string_append (text, "\n\n"), search, verdict);
   g_string_append_printf (g_string_append_c (text, '\n'), _("Bounds: %s."), bounds);
   g_string_append_printf (g_string_append_c (text, '\n'), _("Assumption: %s"),
                           _(elector_assumptions[search->assumption].explanation));
-  if (unchecked != NULL)
-    /* Translators: %s is a list of properties, each a sentence */
-    g_string_append_printf (g_string_append_c (text, '\n'), _("Not checked: %s"), unchecked);
   return g_string_free (text, FALSE);
 }
 
@@ -215,154 +222,4 @@ elector_answer_make_label (const char *text, const char *css_class)
   gtk_label_set_yalign (GTK_LABEL (label), 0);
   gtk_label_set_width_chars (GTK_LABEL (label), 14);
   return label;
-}
-
-/* --- What each rule is for --- */
-
-static GtkWidget *
-make_cell_label (const char *text, int chars, const char *css_class)
-{
-  GtkWidget *label = elector_answer_make_label (text, css_class);
-
-  gtk_label_set_yalign (GTK_LABEL (label), 0.5);
-  gtk_label_set_width_chars (GTK_LABEL (label), chars);
-  gtk_label_set_max_width_chars (GTK_LABEL (label), chars);
-  return label;
-}
-
-/* tells: the option changes the answer. */
-static char *
-format_cell (const ElectorSearchVerdict *verdict, gboolean tells)
-{
-  const char *word = elector_answer_get_word (verdict);
-
-  if (!verdict->is_no && verdict->outcome != ELECTOR_OUTCOME_FOUND && verdict->outcome != ELECTOR_OUTCOME_NONE)
-    return g_strdup_printf (_("Not decided\nat depth %u"), verdict->depth);
-  if (!tells)
-    return g_strdup (word);
-  /* Translators: an answer that is worse, or better, because of a changed rule */
-  return g_strdup_printf (verdict->outcome == ELECTOR_OUTCOME_FOUND ? _("Worse: %s") : _("Better: %s"), word);
-}
-
-/* Says what qualifies the answer in a cell, or returns NULL. */
-static char *
-format_cell_note (const ElectorQuestion *question, const ElectorSearch *search, const ElectorSearchVerdict *verdict)
-{
-  ElectorSearch column;
-
-  if (verdict->vacant)
-    return g_strdup (verdict->lacks_commit ? C_("qualifies an answer", "but nothing is committed")
-                                           : C_("qualifies an answer", "but no node ever leads"));
-  elector_question_init_search (question, search->config.protocol, ELECTOR_RULE_NONE, &column);
-  return elector_answer_format_difference (search, &column);
-}
-
-/* A button with an answer, and a note in small print. */
-static GtkWidget *
-make_cell_button (const char *answer, const char *note)
-{
-  GtkWidget *box, *small;
-
-  if (note == NULL)
-    return gtk_button_new_with_label (answer);
-  box = g_object_new (GTK_TYPE_BOX, "orientation", GTK_ORIENTATION_VERTICAL, "valign", GTK_ALIGN_CENTER, NULL);
-  small = g_object_new (GTK_TYPE_LABEL, "label", note, "wrap", TRUE, "justify", GTK_JUSTIFY_CENTER, "width-chars",
-                        BOUNDS_CHARS, "max-width-chars", BOUNDS_CHARS, NULL);
-  gtk_widget_add_css_class (small, "caption");
-  gtk_box_append (GTK_BOX (box), gtk_label_new (answer));
-  gtk_box_append (GTK_BOX (box), small);
-  return g_object_new (GTK_TYPE_BUTTON, "child", box, NULL);
-}
-
-/* A button that asks the question with the rule switch on. */
-static GtkWidget *
-make_cell (const ElectorProtocol *protocol, guint question, int rule)
-{
-  guint n;
-  const ElectorQuestion *questions = elector_questions_get (&n);
-  ElectorSearch search;
-  ElectorSearchVerdict verdict;
-  gboolean tells = elector_verdicts_find_purpose (&questions[question], protocol, rule, &search, &verdict);
-  const char *word = elector_answer_get_word (&verdict);
-  g_autofree char *text = format_cell (&verdict, tells);
-  g_autofree char *note = format_cell_note (&questions[question], &search, &verdict);
-  g_autofree char *name = g_strjoin (", ", text, note, NULL);
-  g_autofree char *bounds = elector_search_format_bounds (&search), *states = elector_format_count (verdict.n_states);
-  g_autofree char *tooltip = g_strdup_printf (_("%s: %s, in %s states (%s)"), _(questions[question].event), word,
-                                              states, bounds);
-  GtkWidget *button = make_cell_button (text, note);
-
-  gtk_accessible_update_property (GTK_ACCESSIBLE (button), GTK_ACCESSIBLE_PROPERTY_LABEL, name, -1);
-  elector_answer_show (button, &search, &verdict);
-  gtk_widget_add_css_class (button, tells ? "heading" : "flat");
-  gtk_widget_set_tooltip_text (button, tooltip);
-  gtk_actionable_set_action_target (GTK_ACTIONABLE (button), "(ui)", question, rule);
-  gtk_actionable_set_action_name (GTK_ACTIONABLE (button), "lab.ask");
-  return button;
-}
-
-/* The assumption and the bounds of a column. A cell with another start or other bounds says so. */
-static GtkWidget *
-make_bounds (const ElectorQuestion *question, const ElectorProtocol *protocol)
-{
-  ElectorSearch search;
-  g_autofree char *bounds = NULL;
-  GtkWidget *label;
-
-  elector_question_init_search (question, protocol, ELECTOR_RULE_NONE, &search);
-  bounds = elector_search_format_bounds (&search);
-  label = make_cell_label (bounds, BOUNDS_CHARS, "caption");
-  gtk_label_set_yalign (GTK_LABEL (label), 0);
-  gtk_widget_set_tooltip_text (label, _(elector_assumptions[search.assumption].explanation));
-  return label;
-}
-
-/* A row for each rule, and a column for each question about one of the properties. */
-static GtkWidget *
-make_grid (const ElectorProtocol *protocol, guint32 properties)
-{
-  GtkGrid *grid = GTK_GRID (gtk_grid_new ());
-  guint n;
-  const ElectorQuestion *questions = elector_questions_get (&n);
-
-  gtk_grid_set_column_spacing (grid, 6);
-  gtk_grid_set_row_spacing (grid, 6);
-  gtk_widget_add_css_class (GTK_WIDGET (grid), "lab-table");
-  gtk_grid_attach (grid, make_cell_label (_("Assumptions and bounds"), RULE_CHARS, "dim-label"), 0, 1, 1, 1);
-  for (int rule = ELECTOR_RULE_NONE; rule < (int) protocol->n_rules; rule++)
-    {
-      const ElectorRule *it = rule != ELECTOR_RULE_NONE ? &protocol->rules[rule] : NULL;
-      g_autofree char *title = elector_text_capitalize (it != NULL ? _(it->summary) : _("the original algorithm"));
-      GtkWidget *label = make_cell_label (title, RULE_CHARS, it != NULL ? "body" : "heading");
-
-      gtk_widget_set_tooltip_text (label, it != NULL ? _(it->effect) : NULL);
-      gtk_grid_attach (grid, label, 0, rule + 3, 1, 1);
-    }
-  for (guint i = 0, column = 1; i < n; i++)
-    {
-      if ((properties >> questions[i].property & 1) == 0 || !elector_question_fits (&questions[i], protocol))
-        continue;
-      gtk_grid_attach (grid, make_cell_label (_(questions[i].event), QUESTION_CHARS, "heading"), (int) column, 0, 1, 1);
-      gtk_grid_attach (grid, make_bounds (&questions[i], protocol), (int) column, 1, 1, 1);
-      for (int rule = ELECTOR_RULE_NONE; rule < (int) protocol->n_rules; rule++)
-        gtk_grid_attach (grid, make_cell (protocol, i, rule), (int) column, rule + 3, 1, 1);
-      column++;
-    }
-  return elector_lab_table_scroll (GTK_WIDGET (grid));
-}
-
-/* The log properties have a table of their own, because all columns together are wider than a laptop's screen. */
-GtkWidget *
-elector_answer_make_table (const ElectorProtocol *protocol)
-{
-  GtkWidget *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 12), *title;
-
-  gtk_box_append (GTK_BOX (box), make_grid (protocol, ~ELECTOR_LOG_PROPERTIES));
-  if (!elector_protocol_knows (protocol, ELECTOR_PROPERTY_LOG_MATCHING))
-    return box;
-  title = elector_answer_make_label (_("What does each option do to the logs?"), "title-4");
-  gtk_widget_set_margin_top (title, 12);
-  gtk_box_append (GTK_BOX (box), title);
-  gtk_box_append (GTK_BOX (box), make_grid (protocol, ELECTOR_LOG_PROPERTIES));
-  return box;
 }

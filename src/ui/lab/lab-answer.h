@@ -15,4 +15,6 @@ char *elector_answer_format_progress (const ElectorSearchProgress *progress, gbo
 char *elector_answer_explain (const ElectorSearch *search, const ElectorSearchVerdict *verdict);
 char *elector_answer_format_difference (const ElectorSearch *search, const ElectorSearch *usual);
 GtkWidget *elector_answer_make_label (const char *text, const char *css_class);
-GtkWidget *elector_answer_make_table (const ElectorProtocol *protocol);
+
+/* In lab-options.c. */
+GtkWidget *elector_answer_make_options (const ElectorProtocol *protocol);

@@ -2,6 +2,7 @@
 
 #include "elector-guarantees-button.h"
 
+#include "core/judge-text.h"
 #include "outlook/header.h"
 #include "trace/warning.h"
 #include "ui/widgets/speech.h"
@@ -75,29 +76,32 @@ format_sentences (ElectorGuaranteesButton *self, const ElectorState *state, cons
           finding->verdict == ELECTOR_VERDICT_HOLDS ? elector_state_explain_vacuous (state, listed[i]) : NULL;
 
       if (i > 0)
-        g_string_append (text, finding->verdict == ELECTOR_VERDICT_HOLDS ? "\n" : "\n\n");
-      g_string_append (text, warning != NULL ? warning : vacuous != NULL ? vacuous : sentence);
+        g_string_append (text, state->judge.findings[listed[i - 1]].verdict == ELECTOR_VERDICT_HOLDS ? "\n" : "\n\n");
+      g_string_append_printf (text, "%s %s",
+                              elector_verdict_get_mark (vacuous != NULL ? ELECTOR_VERDICT_WAITING : finding->verdict),
+                              warning != NULL   ? warning
+                              : vacuous != NULL ? vacuous
+                                                : sentence);
       if (warning != NULL)
         g_string_append_printf (details, "%s%s", details->len > 0 ? "\n\n" : "", sentence);
     }
   return g_string_free (text, FALSE);
 }
 
-/* Lists what is violated, or else all that holds. An open popover keeps its text, so that it can be read. */
+/* Lists what is violated, and then what holds. An open popover keeps its text, so that it can be read. */
 static void
 elector_guarantees_button_update (ElectorView *view, ElectorSimulation *simulation)
 {
   ElectorGuaranteesButton *self = ELECTOR_GUARANTEES_BUTTON (view);
   const ElectorState *state = elector_simulation_get_state (simulation);
   ElectorProperty listed[ELECTOR_N_PROPERTIES];
-  guint n_wrong = elector_state_list_wrong (state, listed);
-  guint n = n_wrong;
+  guint n = elector_state_list_wrong (state, listed);
   g_autoptr (GString) details = NULL;
   g_autofree char *sentences = NULL;
 
   if (gtk_widget_get_visible (GTK_WIDGET (self->popover)))
     return;
-  for (guint i = 0; i < ELECTOR_N_PROPERTIES && n_wrong == 0; i++)
+  for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
     if (elector_state_judges (state, (ElectorProperty) i) && state->judge.findings[i].verdict == ELECTOR_VERDICT_HOLDS)
       listed[n++] = (ElectorProperty) i;
   details = g_string_new (NULL);
