@@ -11,8 +11,7 @@ static const struct
   const char *name;
 } speeds[ELECTOR_N_SPEEDS] = {
   { 0.6, N_("Guided, slower") }, { 1, N_("Guided pace") }, { 1.7, N_("Guided, faster") },
-  { 1 / 100.0, "1∕100 ×" }, { 1 / 50.0, "1∕50 ×" }, { 1 / 20.0, "1∕20 ×" }, { 1 / 10.0, "1∕10 ×" },
-  { 1 / 5.0, "1∕5 ×" }, { 1 / 2.0, "1∕2 ×" }, { 1, "1 ×" }, { 2, "2 ×" }, { 5, "5 ×" }, { 10, "10 ×" },
+  { 1 / 10.0, "1∕10 ×" }, { 1, "1 ×" }, { 10, "10 ×" },
 };
 
 G_DEFINE_INTERFACE (ElectorPlayer, elector_player, G_TYPE_OBJECT)

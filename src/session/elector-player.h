@@ -13,7 +13,7 @@
 
 /* The speeds that people choose from: those of the guided pace, and then steady ones. */
 #define ELECTOR_N_PACES 3
-#define ELECTOR_N_SPEEDS 13
+#define ELECTOR_N_SPEEDS 6
 
 typedef enum
 {

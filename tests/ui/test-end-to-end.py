@@ -312,8 +312,6 @@ class Keyboard(unittest.TestCase):
         hands.click('Node 4, Follower', button=3)
         program.wait(lambda: program.has_state('Crash', pyatspi.STATE_FOCUSED))
         hands.press('Down')
-        program.wait(lambda: program.has_state('Shut Down Gracefully', pyatspi.STATE_FOCUSED))
-        hands.press('Down')
         program.wait(lambda: program.has_state('Pause', pyatspi.STATE_FOCUSED))
         hands.press('Return')
         program.wait(lambda: program.has_state('Node 4, Paused', pyatspi.STATE_FOCUSED))

@@ -296,18 +296,30 @@ append_site_of (GMenu *menu, ElectorSimulation *simulation, ElectorNodeId node)
   append_submenu (menu, label, create_site_menu (simulation, site));
 }
 
-/* What reaches into the algorithm: its messages, its timers, and what one asks of a leader. */
-static void
-append_inner_items (GMenu *menu, const ElectorState *state, ElectorNodeId node)
+/* What few people need. Only here may items come and go, so that the others keep their places. */
+static GMenu *
+create_rare_items (ElectorNodeDisc *view, ElectorSimulation *simulation, ElectorNodeId node)
 {
-  append_submenu (menu, _("_Messages"), create_messages (state, node));
-  append_submenu (menu, _("Force a Time_out"), create_timers (state, node));
+  const ElectorState *state = elector_simulation_get_state (simulation);
+  const ElectorStatus *status = &elector_state_get_node (state, node)->status;
+  GMenu *menu = g_menu_new ();
+  g_autoptr (GMenu) inner = g_menu_new (), network = g_menu_new ();
+
+  append_fault (menu, state->config, _("Shut Down _Gracefully"),
+                (ElectorFault) { .kind = ELECTOR_FAULT_SHUTDOWN, .node = node }, elector_status_is_up (status));
   append_submenu (menu, _("Cloc_k Rate"), create_clock_rates (state, node));
   append_submenu (menu, _("St_alls"), create_stalls (state, node));
-  if (state->config->protocol->can_transfer && state->n_leaders > 0
-      && elector_state_get_node (state, node)->status.role != ELECTOR_ROLE_LEADER)
-    append_tool (menu, _("Trans_fer Leadership to This Node"), "transfer", node, NULL, TRUE);
-  append_tool (menu, _("Send a _Write to This Node"), "write", node, "w", TRUE);
+  append_tool (network, elector_node_disc_get_selected (view) ? _("_Deselect") : _("_Select"), "select", node,
+               "<Ctrl>space", TRUE);
+  append_network_items (network);
+  append_site_of (network, simulation, node);
+  if (state->config->protocol->can_transfer && state->n_leaders > 0 && status->role != ELECTOR_ROLE_LEADER)
+    append_tool (inner, _("Trans_fer Leadership to This Node"), "transfer", node, NULL, TRUE);
+  append_submenu (inner, _("Force a Time_out"), create_timers (state, node));
+  append_submenu (inner, _("_Messages"), create_messages (state, node));
+  g_menu_append_section (menu, NULL, G_MENU_MODEL (network));
+  g_menu_append_section (menu, NULL, G_MENU_MODEL (inner));
+  return menu;
 }
 
 /* Opens the menu of a node at its view. */
@@ -320,7 +332,7 @@ elector_stage_menu_popup_for_node (ElectorNodeDisc *view, ElectorSimulation *sim
   gboolean up = condition == ELECTOR_CONDITION_UP, crashed = condition == ELECTOR_CONDITION_CRASHED;
   gboolean paused = condition == ELECTOR_CONDITION_PAUSED;
   g_autoptr (GMenu) menu = g_menu_new ();
-  GMenu *sections[4];
+  GMenu *sections[3];
   g_autofree char *name = elector_config_title_node (state->config, node);
   g_autofree char *why = g_strdup_printf ("simulate.why((uint32 %u, ''))", node);
   g_autofree char *inspect = g_strdup_printf ("simulate.inspect(uint32 %u)", node);
@@ -333,19 +345,14 @@ elector_stage_menu_popup_for_node (ElectorNodeDisc *view, ElectorSimulation *sim
     }
   append_tool (sections[0], crashed ? _("_Recover") : _("_Crash"), crashed ? "recover" : "crash", node,
                paused ? NULL : "Return", TRUE);
-  append_fault (sections[0], state->config, _("Shut Down _Gracefully"),
-                (ElectorFault) { .kind = ELECTOR_FAULT_SHUTDOWN, .node = node }, up);
   append_tool (sections[0], paused ? _("Re_sume") : _("_Pause"), paused ? "resume" : "pause", node, "p", !crashed);
-  append_tool (sections[0], _("Start an _Election"), "campaign", node, "c", up);
-  append_tool (sections[1], _("_Isolate"), "isolate", node, "i", can_isolate);
-  append_tool (sections[1], _("Li_nks…"), "links", node, "l", state->config->n_nodes > 1);
-  append_site_of (sections[1], simulation, node);
-  append_network_items (sections[1]);
-  append_inner_items (sections[2], state, node);
-  append (sections[3], _("Wh_y?"), why, NULL);
-  append (sections[3], _("Inspect"), inspect, "n");
-  append_tool (sections[3], elector_node_disc_get_selected (view) ? _("_Deselect") : _("_Select"), "select", node,
-               "<Ctrl>space", TRUE);
+  append_tool (sections[0], _("_Isolate"), "isolate", node, "i", can_isolate);
+  append_tool (sections[0], _("Li_nks…"), "links", node, "l", state->config->n_nodes > 1);
+  append_tool (sections[1], _("Start an _Election"), "campaign", node, "c", up);
+  append_tool (sections[1], _("Send a _Write to This Node"), "write", node, "w", TRUE);
+  append (sections[2], _("Wh_y?"), why, NULL);
+  append (sections[2], _("Inspect"), inspect, "n");
+  append_submenu (sections[2], _("_More"), create_rare_items (view, simulation, node));
   open_menu (GTK_WIDGET (view), menu, simulation, NULL, name);
 }
 
