@@ -66,7 +66,7 @@
       <description>Height of the tabs below the stage, in pixels.</description>
     </key>
     <key name="timeline-pane-height" type="i">
-      <default>248</default>
+      <default>290</default>
       <summary>Height of the timeline</summary>
       <description>Height of the timeline below the stage, in pixels.</description>
     </key>

@@ -188,7 +188,7 @@ elector_paper_paint_focus (ElectorPen *pen, const ElectorState *state, const Ele
     grid = NULL;
   if (grid != NULL)
     {
-      ElectorBox area = elector_log_layout_split_stage (state->config->n_nodes, focus, font_size, &size);
+      ElectorBox area = elector_log_layout_split_stage (state->config->n_nodes, focus, FALSE, font_size, &size);
 
       elector_log_grid_paint (grid, pen, font_size, area.x, area.y, area.width, area.height);
     }

@@ -422,6 +422,8 @@ lay_out_columns (ElectorLogLayout *self, const ElectorLogGrid *grid, const Group
   self->n_columns = list_columns (&choice, self->indices);
   self->column_pitch =
       room / MIN (choice.capacity, MAX (choice.last, self->is_plain ? 1 : count_reserved_columns (grid->focus)));
+  if (room < MIN_COLUMNS * MIN_COLUMN_PITCH * self->text_size && grid->focus == NULL && !self->is_plain)
+    self->column_pitch = room / MIN (choice.capacity, MAX (choice.last, MIN_LESSON_COLUMNS));
   self->column_pitch = floor (fmin (self->column_pitch, fmax (self->line_pitch * 1.2, FULL_PITCH * self->text_size)));
   self->table.width = self->n_columns * self->column_pitch;
 }
@@ -609,9 +611,10 @@ elector_log_layout_measure (const ElectorLogGrid *grid, ElectorPen *pen, double 
 
 /* Divides a stage of the given size. Returns the area of the grid, and reduces stage to the area of the nodes, which
  * keeps its origin. The areas do not depend on the logs, so the nodes stay in place during a run. A lesson whose
- * focus, which may be NULL, needs few columns leaves more to the nodes. */
+ * focus, which may be NULL, needs few columns leaves more to the nodes, and so does a run whose logs are short. */
 ElectorBox
-elector_log_layout_split_stage (guint n_nodes, const ElectorFocus *focus, double font_size, ElectorPoint *stage)
+elector_log_layout_split_stage (guint n_nodes, const ElectorFocus *focus, gboolean is_short, double font_size,
+                                ElectorPoint *stage)
 {
   ElectorBox area = { 0, 0, stage->x, stage->y };
 
@@ -622,6 +625,8 @@ elector_log_layout_split_stage (guint n_nodes, const ElectorFocus *focus, double
                           (HEAD_WIDTH + MIN_COLUMNS * NATURAL_PITCH) * text_size);
 
       area.width = fmax (stage->x - NODES_ASPECT * stage->y, kept);
+      if (is_short)
+        area.width = (HEAD_WIDTH + MIN_LESSON_COLUMNS * NATURAL_PITCH) * text_size;
       if (focus != NULL && focus->last_index > 0)
         area.width = (HEAD_WIDTH + count_reserved_columns (focus) * FULL_PITCH) * text_size;
       area.width = round (fmin (area.width, stage->x * SHARE_BESIDE));

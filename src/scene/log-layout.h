@@ -83,7 +83,7 @@ char *elector_log_layout_describe_cell (const ElectorLogLayout *self, guint line
 char *elector_log_layout_describe_point (const ElectorLogLayout *self, double x, double y);
 
 ElectorPoint elector_log_layout_measure (const ElectorLogGrid *grid, ElectorPen *pen, double font_size);
-ElectorBox elector_log_layout_split_stage (guint n_nodes, const ElectorFocus *focus, double font_size,
-                                           ElectorPoint *stage);
+ElectorBox elector_log_layout_split_stage (guint n_nodes, const ElectorFocus *focus, gboolean is_short,
+                                           double font_size, ElectorPoint *stage);
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (ElectorLogLayout, elector_log_layout_clear)

@@ -105,6 +105,13 @@ find_margin (ElectorTimelineScene *self, const ElectorHistory *history, ElectorT
     }
 }
 
+/* Of a canceled timer that began before the picture, the rest shows nothing: its length cannot be compared. */
+static gboolean
+is_remnant (const ElectorTimelineScene *self, const ElectorTimerRun *run)
+{
+  return run->fate == ELECTOR_TIMER_CANCELED && run->end - self->start < self->start - run->start;
+}
+
 void
 elector_timeline_scene_update_timers (ElectorTimelineScene *self, ElectorTrace *trace)
 {
@@ -121,7 +128,8 @@ elector_timeline_scene_update_timers (ElectorTimelineScene *self, ElectorTrace *
     {
       const ElectorTimerRun *run = &g_array_index (runs, ElectorTimerRun, i);
 
-      if (self->choice.nodes == 0 || (run->node <= 64 && (self->choice.nodes >> (run->node - 1) & 1) != 0))
+      if ((self->choice.nodes == 0 || (run->node <= 64 && (self->choice.nodes >> (run->node - 1) & 1) != 0))
+          && (self->choice.timers != 0 || !is_remnant (self, run)))
         add_timer (self, run, &last[(gsize) (run->node - 1) * MAX_TRACKS]);
     }
   for (guint i = 0; i < self->timers->len && elector_protocol_is_lease (elector_trace_get_config (trace)->protocol);
@@ -300,8 +308,17 @@ write_over (ElectorPen *pen, const ElectorTimelineScene *scene, const char *text
   elector_pen_write (pen, text, ink, x + LABEL_PADDING, y, 0, G_MAXDOUBLE);
 }
 
-/* Writes the longest label that fits, like "election timer · 712 ms". It hides a message only if it has no other place,
- * and never for a short bar whose timer did not expire. */
+static gboolean
+shows_expiry (const ElectorTimelineScene *scene, guint timer)
+{
+  for (guint i = 0; i < scene->timers->len; i++)
+    if (get_timer (scene, i)->run.timer == timer && get_timer (scene, i)->run.fate == ELECTOR_TIMER_EXPIRED)
+      return TRUE;
+  return FALSE;
+}
+
+/* Writes the longest label that fits, like "election timer · 712 ms". It hides a message only if a lesson has chosen
+ * its timer, and it has no other place. */
 static void
 write_label (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConfig *config,
              const ElectorTimelineTimer *bar, double y)
@@ -321,14 +338,18 @@ write_label (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorCo
                 { full, PLACE_AFTER },           { brief, PLACE_BEFORE },    { brief, PLACE_AFTER },
                 { brief, PLACE_INSIDE, TRUE },   { duration, PLACE_INSIDE }, { brief, PLACE_AFTER, TRUE },
                 { duration, PLACE_INSIDE, TRUE } };
-  gboolean matters = bar->run.fate == ELECTOR_TIMER_EXPIRED || bar->right - bar->x > 2 * LABEL_ROOM;
+  /* The timer that expired has the name. Beside it, only the length of the others matters. */
+  gboolean is_rival =
+      scene->choice.timers == 0 && bar->run.fate != ELECTOR_TIMER_EXPIRED && shows_expiry (scene, bar->run.timer);
+  gboolean matters =
+      scene->choice.timers != 0 && (bar->run.fate == ELECTOR_TIMER_EXPIRED || bar->right - bar->x > 2 * LABEL_ROOM);
 
   for (guint i = 0; i < G_N_ELEMENTS (forms); i++)
     {
       double width = elector_pen_measure (pen, forms[i].text, &ink, NULL) + 2 * LABEL_PADDING;
       double x = place_label (scene, bar, width, forms[i].place, forms[i].may_hide && matters);
 
-      if (x < 0)
+      if (x < 0 || (is_rival && forms[i].text != duration))
         continue;
       write_over (pen, scene, forms[i].text, &ink, x, y, width);
       return;

@@ -203,7 +203,8 @@ shot_new (ElectorRun *run, ElectorTime time)
 {
   Shot *self = g_new0 (Shot, 1);
   ElectorTrace *trace = elector_run_get_trace (run);
-  ElectorBox area = elector_log_layout_split_stage (3, NULL, FONT_SIZE, &(ElectorPoint) { STAGE_WIDTH, STAGE_HEIGHT });
+  ElectorBox area =
+      elector_log_layout_split_stage (3, NULL, FALSE, FONT_SIZE, &(ElectorPoint) { STAGE_WIDTH, STAGE_HEIGHT });
   guint position = G_MAXUINT;
 
   elector_run_advance (run, time);
@@ -281,7 +282,7 @@ test_figure_7 (void)
   g_auto (ElectorLogGrid) grid = { 0 };
   g_auto (ElectorLogLayout) layout = { 0 };
   ElectorPoint stage = { STAGE_WIDTH, STAGE_HEIGHT };
-  ElectorBox area = elector_log_layout_split_stage (7, NULL, FONT_SIZE, &stage);
+  ElectorBox area = elector_log_layout_split_stage (7, NULL, FALSE, FONT_SIZE, &stage);
   ElectorPoint natural;
 
   fill_grid (&grid, FIGURE_7);

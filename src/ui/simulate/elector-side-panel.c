@@ -113,8 +113,14 @@ update_turns (ElectorSidePanel *self)
   gboolean inspects = find_inspector_place (self) == self->inspector_tab;
   gboolean has_line = elector_lesson_bar_get_line (self->lesson_bar) != NULL;
   gboolean has_tabs = self->n_tabs > 0 || inspects;
+  gboolean is_asked = g_settings_get_boolean (elector_settings_get (), "show-inspector");
 
   offer_tab (self, self->inspector_tab, inspects);
+  /* Beside the editor, only an assignment's tabs take room from the stage without a request. */
+  if (self->tabs_slot != NULL)
+    gtk_widget_set_visible (GTK_WIDGET (self->tabs_slot), is_asked || self->n_tabs > 0);
+  if (self->debug_slot != NULL)
+    gtk_widget_set_visible (GTK_WIDGET (self->debug_slot), is_asked);
   elector_css_class_set (self->lower, "has-tabs", has_tabs && self->tabs_slot == NULL);
   gtk_widget_set_visible (self->bar, self->narrow || chooses);
   gtk_widget_set_visible (self->algorithm_label, chooses && !self->narrow);
@@ -302,6 +308,10 @@ elector_side_panel_lend_parts (ElectorSidePanel *self, AdwBin *tabs_slot, AdwBin
 {
   if (self->tabs_slot == tabs_slot && self->debug_slot == debug_slot)
     return;
+  if (self->tabs_slot != NULL && tabs_slot == NULL)
+    gtk_widget_set_visible (GTK_WIDGET (self->tabs_slot), FALSE);
+  if (self->debug_slot != NULL && debug_slot == NULL)
+    gtk_widget_set_visible (GTK_WIDGET (self->debug_slot), FALSE);
   self->tabs_slot = tabs_slot;
   self->debug_slot = debug_slot;
   move (self->lower, tabs_slot != NULL ? (gpointer) tabs_slot : self->column);
@@ -316,6 +326,8 @@ elector_side_panel_lend_parts (ElectorSidePanel *self, AdwBin *tabs_slot, AdwBin
 ElectorLogView *
 elector_side_panel_show_log (ElectorSidePanel *self)
 {
+  if (self->tabs_slot != NULL && !gtk_widget_get_visible (GTK_WIDGET (self->tabs_slot)))
+    g_settings_set_boolean (elector_settings_get (), "show-inspector", TRUE);
   gtk_toggle_button_set_active (self->log_button, TRUE);
   gtk_stack_set_visible_child (self->lists, GTK_WIDGET (self->log));
   elector_lesson_bar_show_events (self->lesson_bar);

@@ -295,7 +295,7 @@ update_panel (ElectorSimulatePage *self)
   elector_headline_set_panel_button (self->headline, can_toggle_panel (self), shown);
 }
 
-/* While the user edits an algorithm, the code has the full height. The tabs then stand below a smaller stage.
+/* While the user edits an algorithm, the code has the full height. The tabs then stand below the stage, on request.
  * With a screen reader they stay where they are: once a GtkStack has moved, Orca cannot trace its pages back to the
  * window, and ignores everything in them. */
 static void
@@ -307,8 +307,6 @@ update_layout (ElectorSimulatePage *self)
                      && g_settings_get_boolean (elector_settings_get (), "use-writing-layout");
   gboolean has_column = writing && elector_fold_get_level (self->fold) == WIDE;
 
-  gtk_widget_set_visible (GTK_WIDGET (self->tabs_slot), writing);
-  gtk_widget_set_visible (GTK_WIDGET (self->debug_slot), has_column);
   elector_side_panel_lend_parts (self->panel, writing ? self->tabs_slot : NULL, has_column ? self->debug_slot : NULL);
   if (self->writing == writing)
     return;

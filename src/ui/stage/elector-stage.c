@@ -79,6 +79,8 @@ struct _ElectorStage
   ElectorStagePointer pointer;
   GtkWidget *grid;       /* an ElectorLogGridView after the node views, or NULL; a narrow stage may hide it */
   GtkWidget *grid_button; /* requests the grid on a narrow stage; NULL unless the user has that choice */
+  gboolean has_short_logs; /* Nothing had been written when the run last stood still. */
+  gconstpointer grid_scenario; /* for which that was decided; only to be compared */
   gboolean needs_grid;   /* because a stage beside this one has a grid */
 };
 
@@ -587,6 +589,17 @@ update_grid (ElectorStage *self)
   gboolean wanted = elector_focus_shows_logs (self->step_focus, state,
                                               has_choice || self->needs_grid || elector_stage_has_logs (self));
 
+  /* The grid gets wider only while the run stands still, so that no node moves while it plays. */
+  if (!elector_simulation_get_playing (self->simulation)
+      || self->grid_scenario != elector_simulation_get_scenario (self->simulation))
+    {
+      gboolean is_short = has_choice && !elector_stage_has_logs (self);
+
+      if (is_short != self->has_short_logs)
+        gtk_widget_queue_allocate (GTK_WIDGET (self));
+      self->has_short_logs = is_short;
+      self->grid_scenario = elector_simulation_get_scenario (self->simulation);
+    }
   if (!wanted)
     g_clear_pointer (&self->grid, gtk_widget_unparent);
   else if (self->grid == NULL)
@@ -729,7 +742,7 @@ static void
 allocate_grid (ElectorStage *self, guint n_nodes, int *width, int *height)
 {
   ElectorPoint rest = { *width, *height };
-  ElectorBox area = elector_log_layout_split_stage (n_nodes, self->step_focus,
+  ElectorBox area = elector_log_layout_split_stage (n_nodes, self->step_focus, self->has_short_logs,
                                                     elector_pen_get_font_size (elector_view_get_pen (self, NULL)),
                                                     &rest);
 

@@ -103,7 +103,11 @@ choose_scale (ElectorTimeline *self)
   ElectorRange delay = elector_scenario_get_network (elector_simulation_get_scenario (self->simulation))->delay;
   ElectorTime timeout = elector_config_get_leader_timeout (elector_trace_get_config (get_trace (self)));
   double span = MAX (TIMEOUTS_IN_VIEW * (double) timeout, FLIGHTS_IN_VIEW * (double) (delay.low + delay.high) / 2);
+  ElectorTime until = elector_scenario_get_until (elector_simulation_get_scenario (self->simulation));
 
+  /* A scenario that forces its elections has timeouts that are far longer than it lasts. */
+  if (until > 0 && until < timeout)
+    span = (double) until;
   if (!self->zoomed && self->scene.n_nodes > 0
       && !elector_run_is_recorded (elector_simulation_get_run (self->simulation)))
     self->scene.usec_per_pixel = span / (self->scene.width - self->scene.left);

@@ -5,6 +5,9 @@
 #include "session/draft-folder.h"
 #include "ui/assignment/window-assignment.h"
 #include "ui/code/elector-code-text.h"
+#include "ui/simulate/elector-time-bar.h"
+#include "ui/stage/elector-log-grid-view.h"
+#include "ui/stage/elector-stage.h"
 #include "ui/widgets/helpers.h"
 #include "ui/window-editor.h"
 
@@ -42,6 +45,7 @@ set_up (Fixture *self, gconstpointer data)
 {
   g_settings_reset (elector_settings_get (), "window-width");
   g_settings_reset (elector_settings_get (), "window-height");
+  g_settings_reset (elector_settings_get (), "show-inspector");
   self->window = ui_fixture_open_window ();
   self->editor = elector_window_get_editor (self->window);
   self->simulation = elector_window_get_simulation (self->window);
@@ -261,9 +265,64 @@ test_partition_stays (Fixture *self, gconstpointer data)
 
   resize (self, 1366, 768);
   open_counter (self);
+  ui_fixture_act (self->window, "win.show-inspector");
   settle (self);
   g_assert_true (gtk_widget_get_mapped (ui_fixture_get_child (self->page, "tabs_slot")));
   g_assert_true (ui_fixture_is_shown (partition));
+  ui_fixture_act (self->window, "win.show-inspector");
+}
+
+/* The editor shows the stage and the code, and the rest on request. */
+static void
+test_room (Fixture *self, gconstpointer data)
+{
+  const ElectorStageScene *scene = elector_stage_get_scene (ui_fixture_get_child (self->page, "stage"));
+
+  resize (self, 1366, 768);
+  type (self, "\n");
+  settle (self);
+  g_assert_nonnull (elector_editor_get_draft (self->editor));
+  g_assert_false (gtk_widget_get_mapped (ui_fixture_get_child (self->panel, "inspector")));
+  g_assert_false (gtk_widget_get_mapped (ui_fixture_get_child (self->panel, "log")));
+  g_assert_cmpfloat (2 * scene->node_radius, >=, 60);
+  ui_fixture_do (self->simulation, "partition 1,5|2,3,4");
+  seek (self, 3 * ELECTOR_SEC);
+  g_assert_cmpfloat (2 * scene->node_radius, >=, 60);
+  gtk_widget_activate_action (self->page, "simulate.why", "(us)", 1, "");
+  settle (self);
+  g_assert_true (gtk_widget_get_mapped (ui_fixture_get_child (self->panel, "log")));
+  ui_fixture_act (self->window, "win.show-inspector");
+}
+
+/* Logs without a write are narrow, and get wider only while the run stands still. The diagram replaces the time bar. */
+static void
+test_logs_and_diagram (Fixture *self, gconstpointer data)
+{
+  GtkWidget *stage = ui_fixture_get_child (self->page, "stage");
+  GtkWidget *time_bar = ui_fixture_find (self->page, ELECTOR_TYPE_TIME_BAR);
+  GtkWidget *grid = NULL;
+  int width = 0;
+
+  resize (self, 1366, 768);
+  gtk_widget_activate_action (GTK_WIDGET (self->window), "win.choose-algorithm", "s", "raft");
+  seek (self, 2 * ELECTOR_SEC);
+  grid = ui_fixture_find (stage, ELECTOR_TYPE_LOG_GRID_VIEW);
+  width = gtk_widget_get_width (grid);
+  g_assert_cmpint (4 * width, <, gtk_widget_get_width (stage));
+  elector_simulation_set_playing (self->simulation, TRUE);
+  ui_fixture_do (self->simulation, "writes 100ms");
+  elector_simulation_seek_time (self->simulation, 3 * ELECTOR_SEC);
+  elector_simulation_set_playing (self->simulation, TRUE);
+  for (guint i = 0; i < 3; i++)
+    ui_fixture_wait_frame (stage);
+  g_assert_cmpint (gtk_widget_get_width (grid), ==, width);
+  settle (self);
+  g_assert_cmpint (gtk_widget_get_width (grid), >, width);
+
+  g_assert_true (gtk_widget_get_mapped (time_bar));
+  ui_fixture_act (self->window, "win.show-timeline");
+  g_assert_false (gtk_widget_get_mapped (time_bar));
+  ui_fixture_act (self->window, "win.show-timeline");
 }
 
 static void
@@ -297,6 +356,7 @@ test_variables (Fixture *self, gconstpointer data)
   GtkWidget *output = ui_fixture_get_child (variables, "output");
 
   open_counter (self);
+  ui_fixture_act (self->window, "win.show-inspector");
   seek (self, 0);
   g_assert_false (shows_text (output, "Output"));
   seek (self, 2 * ELECTOR_SEC);
@@ -651,6 +711,8 @@ main (int argc, char **argv)
   g_test_add ("/workbench/lines", Fixture, NULL, set_up, test_lines, tear_down);
   g_test_add ("/workbench/late-layout", Fixture, NULL, set_up, test_late_layout, tear_down);
   g_test_add ("/workbench/partition-stays", Fixture, NULL, set_up, test_partition_stays, tear_down);
+  g_test_add ("/workbench/room", Fixture, NULL, set_up, test_room, tear_down);
+  g_test_add ("/workbench/logs-and-diagram", Fixture, NULL, set_up, test_logs_and_diagram, tear_down);
   g_test_add ("/workbench/tabs", Fixture, NULL, set_up, test_tabs, tear_down);
   g_test_add ("/workbench/variables", Fixture, NULL, set_up, test_variables, tear_down);
   g_test_add ("/workbench/completion", Fixture, NULL, set_up, test_completion, tear_down);

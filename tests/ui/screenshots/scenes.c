@@ -4,6 +4,7 @@
 
 #include "ui/assignment/window-assignment.h"
 #include "ui/code/elector-code-text.h"
+#include "ui/lab/elector-lab-page.h"
 #include "ui/lab/elector-plot.h"
 #include "ui/learn/elector-learn-page.h"
 #include "ui/learn/elector-lesson-bar.h"
@@ -273,6 +274,32 @@ show_lab (ElectorWindow *window)
 }
 
 static void
+show_options (ElectorWindow *window)
+{
+  GtkWidget *page = NULL;
+
+  show_lab (window);
+  page = find (window, ELECTOR_TYPE_LAB_PAGE);
+  ui_fixture_wait_frame (page);
+  gtk_drop_down_set_selected (ui_fixture_get_child (page, "algorithm"), 1);
+  gtk_list_box_select_row (ui_fixture_get_child (page, "questions"),
+                           GTK_LIST_BOX_ROW (gtk_widget_get_last_child (ui_fixture_get_child (page, "questions"))));
+}
+
+/* Raft without writes, and its diagram after a partition. */
+static void
+show_partition (ElectorWindow *window)
+{
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
+
+  activate (window, "win.choose-algorithm", "raft");
+  pause_at (simulation, 852 * ELECTOR_MSEC);
+  ui_fixture_do (simulation, "partition 1,2,3,4|5");
+  pause_at (simulation, 2200 * ELECTOR_MSEC);
+  g_settings_set_boolean (elector_settings_get (), "show-timeline", TRUE);
+}
+
+static void
 show_logs (ElectorWindow *window)
 {
   ui_fixture_act (window, "win.diagnose-logs");
@@ -325,6 +352,8 @@ const Scene scenes[] = {
   { "crowd", show_crowd },
   { "assignment", show_assignment },
   { "lab", show_lab },
+  { "options", show_options },
+  { "partition", show_partition },
   { "logs", show_logs },
   { "setup", show_setup },
   { "export", show_export },
