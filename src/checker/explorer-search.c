@@ -261,6 +261,10 @@ check_ahead (const ElectorSearch *self, GError **error)
   if (self->eventually && self->assumption != ELECTOR_ASSUMPTION_LOCKSTEP)
     return elector_refuse (error, ELECTOR_ERROR_RANGE,
                            _("only a lockstep search can tell whether agreement is restored"));
+  if ((self->properties & get_bit (ELECTOR_PROPERTY_STABILITY)) != 0 && self->config.protocol->script == NULL
+      && self->config.protocol->server != NULL)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                           _("the stability of a lease depends on time, which the model checker lacks; use “fuzz”"));
   if (((self->properties & get_bit (ELECTOR_PROPERTY_STABILITY)) != 0 || self->max_cuts > 0)
       && self->assumption != ELECTOR_ASSUMPTION_LOCKSTEP)
     return elector_refuse (error, ELECTOR_ERROR_RANGE,
