@@ -1134,6 +1134,9 @@ N_("Followers learn the commit index from the leader's messages, also from those
 /* Translators: hint-missing-entry of [defaults] in the assignment raft-log */
 N_("After a rejection, the leader must try an earlier index. A follower must replace entries that "
    "conflict with the leader's.")
+/* Translators: hint-no-timer of [defaults] in the assignment raft-log */
+N_("No node of the majority has a timer, so none will start an election. A node that does not lead "
+   "always needs its election timer: as a follower, as a candidate, and after it steps down.")
 /* Translators: hint-no-leader of [defaults] in the assignment raft-log */
 N_("A majority must elect without the others. A voter accepts any log that is at least as up to date as "
    "its own, and resets its timer only if it grants its vote.")
