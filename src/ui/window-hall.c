@@ -8,9 +8,9 @@
 /* The controls stay for so long after the pointer has moved. */
 #define SHOW_MSEC 3000
 
-/* The size of the font, as a share of the height of the screen. One that is narrower than 16:10 goes by its width. */
+/* The size of the font, as a share of the height of the screen. One that is narrower than 4:3 goes by its width. */
 #define LETTER_SHARE (30.0 / 1080)
-#define WIDE_RATIO (16.0 / 10)
+#define MIN_ASPECT_RATIO (4.0 / 3)
 
 static void
 blank (ElectorHall *self, gboolean blanked)
@@ -112,7 +112,7 @@ motion_cb (ElectorHall *self, double x, double y)
 static void
 layout_cb (ElectorHall *self, int width, int height)
 {
-  int size = (int) (MIN (height, width / WIDE_RATIO) * LETTER_SHARE);
+  int size = (int) (MIN (height, width / MIN_ASPECT_RATIO) * LETTER_SHARE);
   g_autofree char *css = g_strdup_printf ("window.hall { font-size: %dpx; }", MAX (10, size));
 
   /* Loading a style sheet causes another layout. */

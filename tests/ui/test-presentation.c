@@ -274,7 +274,27 @@ assert_whole (Fixture *self)
   g_assert_cmpint (gtk_widget_get_height (self->window), <=, 600);
 }
 
-/* A step is at its fullest when it has ended. */
+static gsize
+count_letters (const ElectorLessonStep *step)
+{
+  const char *texts[] = { step->text, step->question, step->because, step->wrong };
+  gsize n = 0;
+
+  for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
+    n += texts[i] != NULL ? g_utf8_strlen (texts[i], -1) : 0;
+  return n;
+}
+
+static gboolean
+is_longest (ElectorLesson *lesson, guint step)
+{
+  for (guint i = 0; i < lesson->steps->len; i++)
+    if (count_letters (elector_lesson_get_step (lesson, i)) > count_letters (elector_lesson_get_step (lesson, step)))
+      return FALSE;
+  return TRUE;
+}
+
+/* Looks at the end of the longest step of each lesson; with -m thorough, at that of every step. */
 static void
 test_small (void)
 {
@@ -295,7 +315,8 @@ test_small (void)
       for (guint step = 0; step < lesson->steps->len; step++)
         {
           present_step (&self, lesson, step);
-          assert_whole (&self);
+          if (g_test_thorough () || is_longest (lesson, step))
+            assert_whole (&self);
           press (&self, GDK_KEY_Page_Down);
         }
     }
