@@ -18,6 +18,9 @@ enum
   RAFT
 };
 
+static const char complex_answer[] = N_("Raft must persist its term, vote and log; bully persists nothing.");
+static const char standard_answer[] = N_("etcd uses Raft; Kafka’s controllers and MongoDB use variants of it.");
+
 /* Starts a line about an algorithm. */
 static void
 begin_line (GString *text, const ElectorMeasurement *measurement)
@@ -74,12 +77,20 @@ count_lines (const ElectorProtocol *protocol)
   return n;
 }
 
+/* A program behind a pipe has no listing. */
+static gint64
+inspect_lines (const ElectorProtocol *protocol)
+{
+  return protocol->listing != NULL || protocol->source != NULL ? (gint64) count_lines (protocol) : -1;
+}
+
 static ElectorClaimVerdict
 judge_simple (const ElectorMeasurements *m, GString *verdict, GString *measured)
 {
   guint bully = count_lines (m->items[BULLY].protocol), raft = count_lines (m->items[RAFT].protocol);
+  g_autofree char *score = elector_showdown_claim_format_score (elector_showdown_claims_find ("simple"), bully, raft);
 
-  g_string_append_printf (verdict, _("Bully takes %u lines of Python, Raft %u."), bully, raft);
+  g_string_append (verdict, score);
   for (guint i = 0; i < m->n_items; i++)
     {
       const ElectorProtocol *protocol = m->items[i].protocol;
@@ -218,6 +229,15 @@ get_persistent_fields (const ElectorProtocol *protocol)
   return elector_config_get_persistent_fields (&config);
 }
 
+/* The log is one variable, although two fields describe it. A user's program may persist variables that are no fields. */
+static gint64
+inspect_disk (const ElectorProtocol *protocol)
+{
+  if (protocol->script != NULL || protocol->source != NULL)
+    return -1;
+  return __builtin_popcount (get_persistent_fields (protocol) & ~(1u << ELECTOR_FIELD_LOG_TERM));
+}
+
 static ElectorClaimVerdict
 judge_complex (const ElectorMeasurements *m, GString *verdict, GString *measured)
 {
@@ -225,7 +245,7 @@ judge_complex (const ElectorMeasurements *m, GString *verdict, GString *measured
   gboolean holds = (get_persistent_fields (m->items[RAFT].protocol) & needed) == needed
                    && get_persistent_fields (m->items[BULLY].protocol) == 0;
 
-  g_string_append (verdict, _("Raft must persist its term, vote and log; bully persists nothing."));
+  g_string_append (verdict, _(complex_answer));
   g_string_append (measured, _("A Raft node writes them to disk before it answers. Term and vote have a fixed size; "
                                "the log grows with every write."));
   for (guint i = 0; i < m->n_items; i++)
@@ -239,7 +259,7 @@ judge_complex (const ElectorMeasurements *m, GString *verdict, GString *measured
 static ElectorClaimVerdict
 judge_standard (const ElectorMeasurements *m, GString *verdict, GString *measured)
 {
-  g_string_append (verdict, _("etcd uses Raft; Kafka’s controllers and MongoDB use variants of it."));
+  g_string_append (verdict, _(standard_answer));
   g_string_append (measured, _("Kubernetes stores its state in etcd, but its scheduler and controllers do not vote: "
                                "they compete for a lease. The Learn page shows the failover time of each."));
   return ELECTOR_CLAIM_UNKNOWN;
@@ -284,16 +304,22 @@ static const char for_raft[] = N_("For Raft"), against_raft[] = N_("Against Raft
 
 static const ElectorShowdownClaim claims[] = {
   { .id = "simple", .group = for_bully, .text = N_("Simple to implement"), .judge = judge_simple,
-    .partly = N_("Simpler than Raft."),
-    .question = N_("How much code does bully need?"),
+    .name = NC_("claim", "Simple"), .subject = BULLY, .partly = N_("Simpler than Raft."),
+    .question = N_("How much code does bully need?"), .inspect = inspect_lines,
+    .score = { N_("Bully takes {bully} line of Python, Raft {raft}."),
+               N_("Bully takes {bully} lines of Python, Raft {raft}.") },
+    .unit = { N_("line of Python"), N_("lines of Python") },
+    .reason = N_("Bully only compares ids. Raft also counts votes, keeps terms and replicates a log."),
     .n_nodes = 3, .seed = 1, .until = 8 * ELECTOR_SEC, .faults = { "3s crash 3" } },
   { .id = "predictable", .group = for_bully, .text = N_("The highest node always wins"), .judge = judge_predictable,
+    .name = NC_("claim", "Predictable"), .subject = BULLY,
     .question = N_("Who wins the first election?"), .quantity = "winner",
     .score = { N_("Bully elects node {bully}, Raft node {raft}."), N_("Bully elects node {bully}, Raft node {raft}.") },
     .unit = { N_("is the leader"), N_("is the leader") },
     .reason = N_("With bully, the highest node wins. With Raft, the first node to get a majority of the votes wins."),
     .n_nodes = 5, .seed = 3, .until = 5 * ELECTOR_SEC },
   { .id = "traffic", .group = against_bully, .text = N_("Needs many messages"), .judge = judge_traffic,
+    .name = NC_("claim", "Many messages"), .subject = BULLY, .is_drawback = TRUE,
     .partly = N_("It depends on who starts."),
     .has_chart = TRUE, .question = N_("How many messages does an election take?"), .quantity = "messages",
     .score = { N_("Bully has sent {bully} message, Raft {raft}."),
@@ -304,6 +330,7 @@ static const ElectorShowdownClaim claims[] = {
     .since = 3100 * ELECTOR_MSEC, .n_nodes = 10, .seed = 13, .until = 6 * ELECTOR_SEC,
     .faults = { "3s crash 10", "3.1s campaign 1" } },
   { .id = "ping-pong", .group = against_bully, .text = N_("Ping-pong when node 5 keeps crashing"),
+    .name = NC_("claim", "Ping-pong"), .subject = BULLY, .is_drawback = TRUE,
     .judge = judge_ping_pong, .question = N_("How often does the leader change?"), .quantity = "leaders-elected",
     .score = { N_("Bully has had {bully} new leader, Raft {raft}."),
                N_("Bully has had {bully} new leaders, Raft {raft}.") },
@@ -312,17 +339,19 @@ static const ElectorShowdownClaim claims[] = {
     .since = 3 * ELECTOR_SEC, .n_nodes = 5, .seed = 1, .until = 13 * ELECTOR_SEC,
     .faults = { "3s crash 5", "5s recover 5", "6.5s crash 5", "8.5s recover 5", "10s crash 5", "12s recover 5" } },
   { .id = "robust", .group = for_raft, .text = N_("Robust and safe"), .judge = judge_robust,
+    .name = NC_("claim", "Robust"), .subject = RAFT,
     .partly = N_("Safe, but heavy loss can depose its leader."),
     .question = N_("Which algorithm keeps a healthy leader when a third of the messages are "
                    "lost?"), .quantity = ELECTOR_CLAIM_DEPOSED,
     .score = { N_("Bully has deposed {bully} healthy leader, Raft {raft}."),
                N_("Bully has deposed {bully} healthy leaders, Raft {raft}.") },
     .unit = { N_("healthy leader deposed"), N_("healthy leaders deposed") },
-    .reason = N_("Both mistake lost heartbeats for a crash. With bully, that can add a second leader; with Raft, the "
-                 "new term deposes the old one."),
+    .reason = N_("Lost heartbeats look like a crash. Raft stays safe, but a new term deposes its leader; bully risks "
+                 "two leaders instead."),
     .since = 3 * ELECTOR_SEC, .short_timers = TRUE, .n_nodes = 5, .seed = 1, .until = 12 * ELECTOR_SEC,
     .faults = { "3s loss 33%" } },
   { .id = "partitions", .group = for_raft, .text = N_("Tolerates a partition"), .judge = judge_partitions,
+    .name = NC_("claim", "Survives partitions"), .subject = RAFT,
     .question = N_("Which algorithm loses writes in a partition?"), .quantity = "writes-lost",
     .score = { N_("Bully has lost {bully} write, Raft {raft}."), N_("Bully has lost {bully} writes, Raft {raft}.") },
     .unit = { N_("write lost"), N_("writes lost") },
@@ -331,12 +360,19 @@ static const ElectorShowdownClaim claims[] = {
     .n_nodes = 5, .seed = 1, .until = 10 * ELECTOR_SEC,
     .faults = { "2s writes 200ms", "4s partition 1,5|2,3,4", "7s heal", "9s writes off" } },
   { .id = "standard", .group = for_raft, .text = N_("The industry standard"), .judge = judge_standard,
-    .question = N_("Which systems elect like Raft?"),
+    .name = NC_("claim", "Widely used"), .subject = RAFT,
+    .question = N_("Which systems elect like Raft?"), .score = { standard_answer, standard_answer },
+    .reason = N_("They store data that must not be lost, so only a leader with a majority may commit."),
     .n_nodes = 5, .seed = 1, .until = 9 * ELECTOR_SEC, .faults = { "3s crash 5", "7s recover 5" } },
   { .id = "complex", .group = against_raft, .text = N_("More complex"), .judge = judge_complex,
-    .question = N_("What must a node persist across a crash?"),
+    .name = NC_("claim", "Complex"), .subject = RAFT, .is_drawback = TRUE,
+    .question = N_("What must a node persist across a crash?"), .inspect = inspect_disk,
+    .score = { complex_answer, complex_answer },
+    .unit = { N_("variable on disk"), N_("variables on disk") },
+    .reason = N_("A Raft node that forgot them in a crash could vote twice, or lose a committed write."),
+    .shows_logs = TRUE,
     .n_nodes = 5, .seed = 1, .until = 10 * ELECTOR_SEC,
-    .faults = { "3s crash 5", "6s recover 5", "8s campaign 5" } },
+    .faults = { "1.5s writes 400ms", "2.6s writes off", "3s crash 5", "6s recover 5", "8s campaign 5" } },
   { .id = "few", .group = also, .text = N_("Bully needs no majority"), .judge = judge_few,
     .question = N_("Who has a leader when three of five nodes crash?"), .quantity = "leaders",
     .score = { N_("Bully has {bully} leader, Raft has {raft}."), N_("Bully has {bully} leaders, Raft has {raft}.") },
@@ -405,7 +441,7 @@ elector_showdown_claim_write_script (const ElectorShowdownClaim *self)
 static gboolean
 counts_election (const ElectorShowdownClaim *self)
 {
-  const ElectorQuantity *quantity = elector_quantity_find (self->quantity);
+  const ElectorQuantity *quantity = self->quantity != NULL ? elector_quantity_find (self->quantity) : NULL;
 
   return quantity != NULL && (quantity->flags & ELECTOR_QUANTITY_BY_TYPE) != 0;
 }
@@ -413,7 +449,7 @@ counts_election (const ElectorShowdownClaim *self)
 static gboolean
 counts_winner (const ElectorShowdownClaim *self)
 {
-  return strcmp (self->quantity, "winner") == 0;
+  return g_strcmp0 (self->quantity, "winner") == 0;
 }
 
 /* Whether all nodes have come to agree on a leader since the claim began to count. */

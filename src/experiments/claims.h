@@ -64,6 +64,9 @@ typedef struct
   const char *id;
   const char *group; /* for or against which algorithm it speaks; marked for translation */
   const char *text;  /* the claim; marked for translation */
+  const char *name;  /* on its button; marked for translation. NULL: only the menu has it */
+  guint subject;     /* the algorithm that a claim with a name is about, by its place in the registry */
+  gboolean is_drawback;
   ElectorClaimJudge judge;
   const char *partly; /* which part is true, if the judge can say ELECTOR_CLAIM_PARTLY; marked for translation */
   gboolean has_chart; /* the curves belong to it */
@@ -71,11 +74,13 @@ typedef struct
   /* The run that shows it, the question that it answers, and the answer: a sentence with the numbers of bully and Raft,
    * for one and for any other number of the first, and one that says why. All texts are marked for translation. */
   const char *question;
-  const char *quantity; /* that counts, or ELECTOR_CLAIM_DEPOSED; NULL: what was measured is the answer */
+  const char *quantity; /* that counts, or ELECTOR_CLAIM_DEPOSED; NULL: the run only illustrates the answer */
+  gint64 (*inspect) (const ElectorProtocol *protocol); /* counts without a run, or returns -1; may be NULL */
   const char *score[2];
   const char *unit[2];  /* what the number on a stage counts: for one, and for any other number */
   const char *reason;
   ElectorTime since;    /* from then on it is counted */
+  gboolean shows_logs;
   gboolean short_timers; /* all have bully's default timers, instead of Raft's */
   guint n_nodes;
   guint64 seed;

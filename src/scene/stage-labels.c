@@ -241,6 +241,21 @@ elector_segment_crosses (const ElectorSegment *self, ElectorPoint middle, Electo
                     self) < 1;
 }
 
+/* Whether the middle of a box is at least as near to another node as to this one: it would read as the other's label.
+ * The edge of a site's card leaves no such doubt. */
+static gboolean
+is_ambiguous (const ElectorStageScene *self, guint node, const Box *box)
+{
+  double x = (box->left + box->right) / 2, y = (box->top + box->bottom) / 2;
+  double own = hypot (self->nodes[node].x - x, self->nodes[node].y - y);
+
+  for (guint i = 0; i < self->n_nodes; i++)
+    if (i != node && (self->cards == NULL || self->card_of[i] == self->card_of[node])
+        && hypot (self->nodes[i].x - x, self->nodes[i].y - y) <= own)
+      return TRUE;
+  return FALSE;
+}
+
 /* How bad it is to have the label of a node in a box; some other nodes have theirs. */
 static double
 rate (const ElectorStageScene *self, guint node, const Box *box)
@@ -254,6 +269,8 @@ rate (const ElectorStageScene *self, guint node, const Box *box)
   if (box->left < GAP / 2 || box->top < GAP / 2 || box->right > self->width - GAP / 2
       || box->bottom > self->height - GAP / 2)
     return COST_OUTSIDE;
+  if (is_ambiguous (self, node, box))
+    return COST_COVERS;
   for (guint i = 0; i < self->n_nodes && cost < COST_LINK + MAX_OUTWARD; i++)
     {
       gboolean has_label = i != node && self->labels[i].align >= 0;

@@ -6,7 +6,6 @@
     <file preprocess="xml-stripblanks" alias="elector-outage.ui">learn/elector-outage.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-branch-button.ui">simulate/elector-branch-button.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-branch-row.ui">simulate/elector-branch-row.ui</file>
-    <file preprocess="xml-stripblanks" alias="elector-claim.ui">showdown/elector-claim.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-client-box.ui">simulate/elector-client-box.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-algorithm-chooser.ui">code/elector-algorithm-chooser.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-code-view.ui">code/elector-code-view.ui</file>
@@ -41,6 +40,8 @@
     <file preprocess="xml-stripblanks" alias="elector-question-view.ui">lab/elector-question-view.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-setup-window.ui">simulate/elector-setup-window.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-time-bar.ui">simulate/elector-time-bar.ui</file>
+    <file preprocess="xml-stripblanks" alias="elector-run-details.ui">showdown/elector-run-details.ui</file>
+    <file preprocess="xml-stripblanks" alias="elector-showdown-details.ui">showdown/elector-showdown-details.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-showdown-page.ui">showdown/elector-showdown-page.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-side-panel.ui">simulate/elector-side-panel.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-timeline.ui">timeline/elector-timeline.ui</file>

@@ -4,7 +4,6 @@
  * simulation, the widgets and the drawing; with messages that fly, and with arrows for people who asked for no
  * motion. */
 
-#include "ui/lab/elector-plot.h"
 #include "ui/showdown/elector-showdown-page.h"
 #include "run-fixture.h"
 #include "ui-fixture.h"
@@ -25,14 +24,6 @@ bench_clock (gpointer user_data)
   return ((Bench *) user_data)->clock;
 }
 
-static gboolean
-is_measured (gpointer page)
-{
-  GtkWidget *chart = ui_fixture_find (page, ELECTOR_TYPE_PLOT);
-
-  return chart != NULL && gtk_widget_get_visible (chart);
-}
-
 static int
 compare (gconstpointer a, gconstpointer b)
 {
@@ -41,7 +32,6 @@ compare (gconstpointer a, gconstpointer b)
   return one < other ? -1 : one > other;
 }
 
-/* The page measures its claims on another thread when it is shown first; frames are counted when that is over. */
 static void
 bench (const char *text, guint n_contestants, double speed, gboolean motion)
 {
@@ -58,7 +48,7 @@ bench (const char *text, guint n_contestants, double speed, gboolean motion)
   elector_showdown_set_n_contestants (showdown, n_contestants);
   timekeeper = elector_showdown_get_timekeeper (showdown);
   window = ui_fixture_show (page, 1280, 800);
-  ui_fixture_wait_until (is_measured, page);
+  ui_fixture_wait_frame (page);
   elector_simulation_set_clock (timekeeper, bench_clock, &self);
   elector_simulation_set_speed (timekeeper, speed);
   elector_simulation_set_playing (timekeeper, TRUE);

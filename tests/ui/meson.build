@@ -31,7 +31,7 @@ foreach name, place : {
   'question-view': 'display',
   'setup': 'display',
   'showdown-numbers': 'display',
-  'showdown-page': 'display',
+  'showdown-page': 'large display',
   'stage': 'display',
   'stage-tools': 'display',
   'timeline': 'display',
@@ -43,7 +43,11 @@ foreach name, place : {
   )
   ui_programs += {name: program}
   test(name, xrun,
-    args: {'display': ['-b', program, '--tap'], 'bus': [program, '--tap']}[place],
+    args: {
+      'display': ['-b', program, '--tap'],
+      'large display': ['-b', '-g', '2800x1600', program, '--tap'],
+      'bus': [program, '--tap'],
+    }[place],
     env: ui_test_env,
     protocol: 'tap',
     suite: 'ui',

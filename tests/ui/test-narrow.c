@@ -302,13 +302,13 @@ static void
 test_showdown (void)
 {
   ElectorWindow *window = open_window ("showdown");
-  GtkAdjustment *place = gtk_scrolled_window_get_vadjustment (ui_fixture_get_child (get_page (window), "scroller"));
 
   assert_narrow (window);
-  gtk_adjustment_set_value (place, G_MAXDOUBLE); /* at the claims, which are below the stages */
-  g_assert_cmpfloat (gtk_adjustment_get_value (place), >, 100);
-  gtk_widget_activate_action (get_page (window), "showdown.show-claim", "s", "ping-pong");
-  g_assert_cmpfloat (gtk_adjustment_get_value (place), ==, 0);
+  gtk_widget_activate_action (get_page (window), "showdown.show-claim", "s", "standard");
+  gtk_widget_activate_action (get_page (window), "moves.go-to-time", "x", ELECTOR_SEC);
+  assert_narrow (window);
+  gtk_toggle_button_set_active (ui_fixture_get_child (get_page (window), "details_button"), TRUE);
+  assert_narrow (window);
   gtk_toggle_button_set_active (ui_fixture_get_child (get_page (window), "third"), TRUE);
   assert_narrow (window);
   ui_fixture_close (GTK_WINDOW (window));

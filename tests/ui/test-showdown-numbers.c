@@ -7,6 +7,7 @@
 
 #include "experiments/claims.h"
 #include "export/paper-run.h"
+#include "run/elector-listing.h"
 #include "run/equal-timers.h"
 #include "trace/history.h"
 #include "ui-fixture.h"
@@ -277,6 +278,16 @@ read_numbers (const char *text)
 
 /* --- The page --- */
 
+/* The lines that begin with neither a comment nor their end. */
+static guint
+count_lines (const ElectorProtocol *protocol)
+{
+  g_autoptr (ElectorListing) listing = elector_listing_new (protocol, ELECTOR_LISTING_PYTHON, 0);
+  g_auto (GStrv) parts = g_regex_split_simple ("^ *[^ #\\n]", elector_listing_get_text (listing), G_REGEX_MULTILINE, 0);
+
+  return g_strv_length (parts) - 1;
+}
+
 /* Takes expected. */
 static void
 assert_numbers (gpointer parent, const char *id, char *expected)
@@ -288,22 +299,22 @@ assert_numbers (gpointer parent, const char *id, char *expected)
 }
 
 static void
-check_contestant (GtkWidget *contestant, GtkWidget *row, const ElectorShowdownClaim *claim, const Count *count)
+check_contestant (GtkWidget *contestant, GtkWidget *details, const ElectorShowdownClaim *claim, const Count *count)
 {
-  const char *writes;
-  GtkLabel *note = GTK_LABEL (gtk_widget_get_last_child (gtk_widget_get_last_child (row)));
   g_autofree char *expected_note = format_note (count);
 
-  elector_view_update (contestant);
-  assert_numbers (contestant, "counters", list_counters (count, TRUE, TRUE));
-  assert_numbers (contestant, "stored",
+  elector_view_update (details);
+  assert_numbers (details, "counters", list_counters (count, TRUE, TRUE));
+  assert_numbers (details, "stored",
                   count->asked == 0 ? g_strdup ("")
                   : count->lost > 0 ? g_strdup_printf ("%u %u %u ", count->accepted, count->asked, count->lost)
                                     : g_strdup_printf ("%u %u ", count->accepted, count->asked));
-  writes = gtk_label_get_text (ui_fixture_get_child (contestant, "stored"));
-  g_assert_cmpint (strstr (writes, "Hollow") != NULL, ==, count->accepted < count->asked);
-  g_assert_cmpstr (gtk_label_get_text (note), ==, expected_note);
-  if (claim->quantity == NULL || count->time <= claim->since
+  g_assert_cmpstr (gtk_label_get_text (ui_fixture_get_child (details, "note")), ==, expected_note);
+  if (g_str_equal (claim->id, "complex")) /* term, vote and log */
+    assert_numbers (contestant, "count", g_strdup (g_str_equal (count->config->protocol->id, "raft") ? "3 " : "0 "));
+  else if (g_str_equal (claim->id, "simple"))
+    assert_numbers (contestant, "count", g_strdup_printf ("%u ", count_lines (count->config->protocol)));
+  else if (claim->quantity == NULL || count->time <= claim->since
       || (g_str_equal (claim->quantity, "winner") && count->n_leaders != 1))
     assert_numbers (contestant, "count", g_strdup (""));
   else
@@ -382,7 +393,7 @@ check_time (GtkWidget *page, const ElectorShowdownClaim *claim, ElectorTime time
 {
   ElectorShowdown *showdown = elector_showdown_page_get_showdown (ELECTOR_SHOWDOWN_PAGE (page));
   GtkWidget *contestant = gtk_widget_get_first_child (ui_fixture_get_child (page, "contestants"));
-  GtkWidget *row = gtk_widget_get_first_child (ui_fixture_get_child (page, "bars"));
+  GtkWidget *row = gtk_widget_get_first_child (ui_fixture_get_child (ui_fixture_get_child (page, "details"), "runs"));
 
   elector_player_seek_time (ELECTOR_PLAYER (showdown), time);
   for (guint i = 0; i < ELECTOR_SHOWDOWN_MAX; i++)

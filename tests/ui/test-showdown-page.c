@@ -4,9 +4,11 @@
 
 #include "experiments/claims.h"
 #include "ui/lab/elector-plot.h"
-#include "ui/showdown/elector-claim.h"
 #include "ui/simulate/elector-time-bar.h"
+#include "ui/stage/elector-log-grid-view.h"
 #include "ui/stage/elector-stage.h"
+#include "ui/widgets/helpers.h"
+#include "ui/widgets/speech.h"
 #include "run-fixture.h"
 #include "ui-fixture.h"
 
@@ -39,34 +41,70 @@ is_measured (gpointer page)
   return ui_fixture_find (page, ELECTOR_TYPE_PLOT) != NULL;
 }
 
-/* The page measures by itself, and then every claim has a verdict. */
+static GtkWidget *
+open_details (GtkWidget *page)
+{
+  gtk_toggle_button_set_active (ui_fixture_get_child (page, "details_button"), TRUE);
+  ui_fixture_wait_mapped (ui_fixture_get_child (page, "details"));
+  return ui_fixture_get_child (page, "details");
+}
+
+static const char *
+get_text (gpointer parent, const char *id)
+{
+  return gtk_label_get_text (ui_fixture_get_child (parent, id));
+}
+
+static GtkWidget *
+get_contestant (GtkWidget *page, guint i)
+{
+  GtkWidget *child = gtk_widget_get_first_child (ui_fixture_get_child (page, "contestants"));
+
+  while (i-- > 0)
+    child = gtk_widget_get_next_sibling (child);
+  return child;
+}
+
+static void
+settle (GtkWidget *page)
+{
+  for (guint frame = 0; frame < 3; frame++)
+    ui_fixture_wait_frame (page);
+}
+
+static void
+show_claim (GtkWidget *page, const char *id, ElectorTime time)
+{
+  g_assert_true (gtk_widget_activate_action (page, "showdown.show-claim", "s", id));
+  elector_player_seek_time (ELECTOR_PLAYER (elector_showdown_page_get_showdown (ELECTOR_SHOWDOWN_PAGE (page))), time);
+  settle (page);
+}
+
+/* The details measure by themselves, and then every claim has a verdict. */
 static void
 test_measure (void)
 {
   ElectorShowdown *showdown;
-  GtkWidget *page = show_page (&showdown, 1280);
-  GtkWidget *child = gtk_widget_get_first_child (ui_fixture_get_child (page, "claims"));
-  guint n, found = 0;
+  GtkWidget *page = show_page (&showdown, 1280), *details = open_details (page);
+  guint n;
+  const ElectorShowdownClaim *claims = elector_showdown_claims_get (&n);
   ElectorPlotScene *chart;
 
-  elector_showdown_claims_get (&n);
   ui_fixture_wait_until (is_measured, page);
   chart = elector_plot_get_scene (ELECTOR_PLOT (ui_fixture_find (page, ELECTOR_TYPE_PLOT)));
   g_assert_cmpstr (elector_plot_scene_get_curve (chart, 0)->name, ==, "Bully, lowest");
   g_assert_cmpuint (chart->curves->len, ==, 7); /* of those that can compete */
-  g_assert_null (ui_fixture_find_label (page, "<b>True.</b> Bully has lost 7 writes, Raft none."));
-  g_signal_emit_by_name (gtk_widget_get_parent (ui_fixture_find_label (page, "Show All Answers")), "clicked");
-  g_assert_nonnull (ui_fixture_find_label (page, "<b>True.</b> Bully has lost 7 writes, Raft none."));
-  for (; child != NULL; child = gtk_widget_get_next_sibling (child))
-    if (ELECTOR_IS_CLAIM (child))
-      {
-        g_assert_true (g_str_has_prefix (gtk_label_get_label (ui_fixture_get_child (child, "verdict")), "<b>"));
-        g_assert_null (strstr (elector_claim_get_verdict (ELECTOR_CLAIM (child)), "Partly"));
-        g_assert_cmpstr (gtk_label_get_label (ui_fixture_get_child (child, "measured")), !=, "");
-        g_assert_null (strstr (gtk_label_get_text (ui_fixture_get_child (child, "verdict")), "Not so"));
-        found++;
-      }
-  g_assert_cmpuint (found, ==, n);
+  g_assert_nonnull (strstr (get_text (details, "answers"), "True. Bully has lost 7 writes, Raft none."));
+  for (guint i = 0; i < n; i++)
+    {
+      show_claim (page, claims[i].id, claims[i].until);
+      g_assert_cmpstr (get_text (details, "title"), ==, claims[i].text);
+      g_assert_true (g_str_has_prefix (gtk_label_get_label (ui_fixture_get_child (details, "verdict")), "<b>"));
+      g_assert_nonnull (strstr (get_text (details, "verdict"), get_text (page, "about")));
+      g_assert_nonnull (strstr (get_text (details, "answers"), get_text (details, "verdict")));
+      g_assert_cmpstr (get_text (details, "measured"), !=, "");
+      g_assert_cmpint (gtk_widget_get_mapped (ui_fixture_get_child (details, "chart")), ==, claims[i].has_chart);
+    }
   close_page (page, showdown);
 }
 
@@ -81,21 +119,17 @@ static void
 test_cancel (void)
 {
   ElectorShowdown *showdown;
-  GtkWidget *page = show_page (&showdown, 1280);
+  GtkWidget *page = show_page (&showdown, 1280), *details = open_details (page);
 
-  g_object_add_weak_pointer (G_OBJECT (page), (gpointer *) &page);
+  g_object_add_weak_pointer (G_OBJECT (details), (gpointer *) &details);
   close_page (page, showdown);
-  ui_fixture_wait_until (is_finalized, &page);
+  ui_fixture_wait_until (is_finalized, &details);
 }
 
-static ElectorClaim *
-find_claim (GtkWidget *page, guint i)
+static GtkWidget *
+find_claim (GtkWidget *page, const char *label)
 {
-  GtkWidget *child = gtk_widget_get_first_child (ui_fixture_get_child (page, "claims"));
-
-  while (!ELECTOR_IS_CLAIM (child) || i-- > 0)
-    child = gtk_widget_get_next_sibling (child);
-  return ELECTOR_CLAIM (child);
+  return gtk_widget_get_parent (ui_fixture_find_label (page, label));
 }
 
 static void
@@ -105,9 +139,8 @@ count_cb (guint *count)
 }
 
 static gboolean
-press_space (ElectorClaim *claim)
+press_space (GtkWidget *button)
 {
-  GtkWidget *button = ui_fixture_get_child (claim, "show");
   g_autoptr (GListModel) controllers = gtk_widget_observe_controllers (button);
   gboolean handled = FALSE;
 
@@ -134,32 +167,31 @@ test_space (void)
   g_signal_connect_swapped (toggle, "activate", G_CALLBACK (count_cb), &n_toggles);
   g_action_map_add_action (G_ACTION_MAP (actions), G_ACTION (toggle));
   gtk_widget_insert_action_group (page, "win", G_ACTION_GROUP (actions));
-  g_signal_emit_by_name (ui_fixture_get_child (find_claim (page, 1), "show"), "clicked");
-  g_assert_true (press_space (find_claim (page, 1)));
-  g_assert_false (press_space (find_claim (page, 0)));
+  g_signal_emit_by_name (find_claim (page, "+ Predictable"), "clicked");
+  g_assert_true (press_space (find_claim (page, "+ Predictable")));
+  g_assert_false (press_space (find_claim (page, "+ Simple")));
   g_assert_cmpuint (n_toggles, ==, 1);
   close_page (page, showdown);
 }
 
-/* Wherever the ring is offered, the claims stay beside the contestants, and nothing has to be scrolled sideways. */
+/* The views stay when a third algorithm comes and goes, so that none is replaced under a resting pointer. */
 static void
 test_third (void)
 {
-  for (int width = 1080; width <= 1280; width += 100)
-    {
-      ElectorShowdown *showdown;
-      GtkWidget *page = show_page (&showdown, width);
-      GtkAdjustment *sideways = gtk_scrolled_window_get_hadjustment (ui_fixture_get_child (page, "scroller"));
+  ElectorShowdown *showdown;
+  GtkWidget *page = show_page (&showdown, 1280);
+  g_autoptr (GtkWidget) stage = g_object_ref (ui_fixture_find (page, ELECTOR_TYPE_STAGE));
+  g_autoptr (GtkWidget) node = g_object_ref (gtk_widget_get_first_child (stage));
 
-      ui_fixture_wait_mapped (ui_fixture_get_child (page, "third"));
-      gtk_toggle_button_set_active (ui_fixture_get_child (page, "third"), TRUE);
-      for (guint frame = 0; frame < 3; frame++)
-        ui_fixture_wait_frame (page);
-      g_assert_cmpuint (elector_showdown_get_n_contestants (showdown), ==, 3);
-      g_assert_true (gtk_widget_get_mapped (ui_fixture_get_child (page, "claims_scroller")));
-      g_assert_cmpfloat (gtk_adjustment_get_upper (sideways), <=, gtk_adjustment_get_page_size (sideways));
-      close_page (page, showdown);
+  for (guint n = ELECTOR_SHOWDOWN_MAX; n >= ELECTOR_SHOWDOWN_MIN; n--)
+    {
+      gtk_toggle_button_set_active (ui_fixture_get_child (page, "third"), n == ELECTOR_SHOWDOWN_MAX);
+      settle (page);
+      g_assert_cmpuint (elector_showdown_get_n_contestants (showdown), ==, n);
+      g_assert_cmpint (gtk_widget_get_mapped (get_contestant (page, 2)), ==, n == ELECTOR_SHOWDOWN_MAX);
+      g_assert_true (gtk_widget_get_mapped (node));
     }
+  close_page (page, showdown);
 }
 
 /* The ring never elects again, so stepping records it to another time than the others. */
@@ -169,7 +201,7 @@ test_unfinished_election (void)
   static const char *const units[] = { "messages in one election", "messages in one election",
                                        "sent, election unfinished" };
   ElectorShowdown *showdown;
-  GtkWidget *page = show_page (&showdown, 1280), *row, *contestant;
+  GtkWidget *page = show_page (&showdown, 1280);
   double x[G_N_ELEMENTS (units)];
 
   elector_showdown_set_n_contestants (showdown, G_N_ELEMENTS (units));
@@ -179,18 +211,13 @@ test_unfinished_election (void)
   elector_player_step_forward (ELECTOR_PLAYER (showdown));
   elector_run_advance (elector_simulation_get_run (elector_showdown_get_contestant (showdown, 1)), 60 * ELECTOR_SEC);
   elector_player_step_forward (ELECTOR_PLAYER (showdown));
-  for (guint frame = 0; frame < 3; frame++)
-    ui_fixture_wait_frame (page);
-  row = gtk_widget_get_first_child (ui_fixture_get_child (page, "bars"));
-  contestant = gtk_widget_get_first_child (ui_fixture_get_child (page, "contestants"));
+  settle (page);
   for (guint i = 0; i < G_N_ELEMENTS (units); i++)
     {
-      x[i] = elector_time_bar_get_x (ELECTOR_TIME_BAR (ui_fixture_find (row, ELECTOR_TYPE_TIME_BAR)), 7 * ELECTOR_SEC);
+      x[i] = elector_time_bar_get_x (ui_fixture_get_child (get_contestant (page, i), "bar"), 7 * ELECTOR_SEC);
       g_assert_cmpfloat (x[i], >, 0);
       g_assert_cmpfloat_with_epsilon (x[i], x[0], 1);
-      g_assert_cmpstr (gtk_label_get_label (ui_fixture_get_child (contestant, "count_name")), ==, units[i]);
-      row = gtk_widget_get_next_sibling (row);
-      contestant = gtk_widget_get_next_sibling (contestant);
+      g_assert_cmpstr (get_text (get_contestant (page, i), "count_name"), ==, units[i]);
     }
   close_page (page, showdown);
 }
@@ -214,7 +241,6 @@ test_show_claims (void)
   guint n;
   const ElectorShowdownClaim *claims = elector_showdown_claims_get (&n);
 
-  ui_fixture_wait_until (is_measured, page);
   for (guint i = 0; i < n; i++)
     {
       GtkLabel *about = ui_fixture_get_child (page, "about");
@@ -222,18 +248,15 @@ test_show_claims (void)
       g_assert_true (gtk_widget_activate_action (page, "showdown.show-claim", "s", claims[i].id));
       g_assert_true (elector_simulation_get_playing (timekeeper));
       g_assert_cmpstr (gtk_label_get_label (about), ==, claims[i].question);
-      if (claims[i].quantity != NULL) /* The run has not answered yet. */
-        g_assert_cmpstr (elector_claim_get_verdict (find_claim (page, i)), ==, claims[i].question);
       elector_player_seek_time (ELECTOR_PLAYER (showdown), claims[i].until);
-      ui_fixture_iterate ();
-      if (claims[i].quantity != NULL) /* The card has the score of the run on the stage. */
-        g_assert_nonnull (strstr (elector_claim_get_verdict (find_claim (page, i)), gtk_label_get_label (about)));
+      settle (page);
+      g_assert_cmpstr (get_text (page, "reason"), ==, claims[i].reason);
+      g_assert_null (ui_fixture_find (get_contestant (page, 0), ELECTOR_TYPE_LOG_GRID_VIEW));
+      g_assert_cmpint (ui_fixture_find (page, ELECTOR_TYPE_LOG_GRID_VIEW) != NULL, ==,
+                       strcmp (claims[i].id, "complex") == 0);
       for (guint k = 0; k < G_N_ELEMENTS (answers); k++)
         if (strcmp (claims[i].id, answers[k].id) == 0)
-          {
-            g_assert_cmpstr (gtk_label_get_label (about), ==, answers[k].text);
-            g_assert_cmpstr (gtk_label_get_label (ui_fixture_get_child (page, "reason")), ==, claims[i].reason);
-          }
+          g_assert_cmpstr (gtk_label_get_label (about), ==, answers[k].text);
     }
   close_page (page, showdown);
 }
@@ -281,6 +304,153 @@ test_same_places (void)
     }
 }
 
+static void
+note_cb (GString *said, const char *text)
+{
+  g_string_append (said, text);
+}
+
+static gboolean
+has_result (gpointer said)
+{
+  return strstr (((GString *) said)->str, "Bully has lost 7 writes, Raft none. With bully, both sides") != NULL;
+}
+
+/* A listener hears the result, and can ask for the logs in any claim. */
+static void
+test_result (void)
+{
+  ElectorShowdown *showdown;
+  GtkWidget *page = show_page (&showdown, 1280);
+  g_autoptr (GString) said = g_string_new (NULL);
+
+  g_signal_connect_swapped (elector_speech_get (), "said", G_CALLBACK (note_cb), said);
+  gtk_widget_grab_focus (find_claim (page, "+ Survives partitions"));
+  show_claim (page, "partitions", 10 * ELECTOR_SEC);
+  ui_fixture_wait_until (has_result, said);
+  g_signal_handlers_disconnect_by_data (elector_speech_get (), said);
+  gtk_check_button_set_active (ui_fixture_get_child (ui_fixture_get_child (page, "details"), "logs"), TRUE);
+  g_assert_nonnull (ui_fixture_find (get_contestant (page, 1), ELECTOR_TYPE_LOG_GRID_VIEW));
+  close_page (page, showdown);
+}
+
+/* --- Room --- */
+
+static GtkWidget *
+open_window (int width, int height)
+{
+  ElectorWindow *window;
+
+  g_settings_set_int (elector_settings_get (), "window-width", width);
+  g_settings_set_int (elector_settings_get (), "window-height", height);
+  window = ui_fixture_open_window ();
+  elector_window_show_page (window, "showdown");
+  settle (GTK_WIDGET (window));
+  g_assert_cmpint (gdk_surface_get_width (gtk_native_get_surface (GTK_NATIVE (window))), ==, width);
+  return ui_fixture_get_child (window, "showdown_page");
+}
+
+static const ElectorStageScene *
+get_scene (GtkWidget *page, guint i)
+{
+  return elector_stage_get_scene (ui_fixture_get_child (get_contestant (page, i), "stage"));
+}
+
+static void
+assert_labels_near (const ElectorStageScene *scene)
+{
+  g_assert_true (scene->labels_all);
+  for (guint i = 0; i < scene->n_nodes; i++)
+    {
+      const ElectorStageLabel *label = &scene->labels[i];
+      double x = label->x + (0.5 - label->align) * label->width, y = label->y;
+
+      g_assert_cmpfloat (label->align, >=, 0);
+      for (guint k = 0; k < scene->n_nodes; k++)
+        if (k != i)
+          g_assert_cmpfloat (
+            hypot (x, y), <,
+            hypot (scene->nodes[i].x + x - scene->nodes[k].x, scene->nodes[i].y + y - scene->nodes[k].y));
+    }
+}
+
+/* The nodes of both sides are where they are in a whole network, and one cut passes between them. */
+static void
+assert_same_cut (const ElectorStageScene *one, const ElectorStageScene *other)
+{
+  g_assert_cmpuint (one->n_zones, ==, 2);
+  g_assert_cmpuint (other->n_zones, ==, 2);
+  g_assert_cmpmem (one->nodes, one->n_nodes * sizeof *one->nodes, one->slots, one->n_nodes * sizeof *one->slots);
+  for (guint i = 0; i < 2; i++)
+    g_assert_cmpmem (one->zones[i].points, one->zones[i].n_points * sizeof (ElectorPoint), other->zones[i].points,
+                     other->zones[i].n_points * sizeof (ElectorPoint));
+}
+
+static void
+test_node_size (void)
+{
+  GtkWidget *page = open_window (1366, 768);
+
+  for (int is_split = FALSE; is_split <= TRUE; is_split++)
+    {
+      show_claim (page, "partitions", (is_split ? 6 : 3) * ELECTOR_SEC);
+      for (guint i = 0; i < ELECTOR_SHOWDOWN_MIN; i++)
+        {
+          GtkWidget *node = gtk_widget_get_first_child (ui_fixture_get_child (get_contestant (page, i), "stage"));
+
+          g_test_message ("A node is %d pixels wide", gtk_widget_get_allocated_width (node));
+          g_assert_cmpuint (get_scene (page, i)->n_nodes, ==, 5);
+          g_assert_cmpint (gtk_widget_get_allocated_width (node), >=, 60);
+          assert_labels_near (get_scene (page, i));
+        }
+    }
+  assert_same_cut (get_scene (page, 0), get_scene (page, 1));
+  g_assert_true (gtk_widget_get_mapped (find_claim (page, "− Complex")));
+  ui_fixture_close (GTK_WINDOW (gtk_widget_get_root (page)));
+}
+
+/* All that is shown lies inside the page, and no text is ellipsized. */
+static void
+assert_whole (GtkWidget *widget, GtkWidget *page)
+{
+  graphene_rect_t bounds;
+
+  if (!gtk_widget_get_mapped (widget))
+    return;
+  g_assert_true (gtk_widget_compute_bounds (widget, page, &bounds));
+  g_assert_true (graphene_rect_contains_rect (
+    &GRAPHENE_RECT_INIT (0, 0, (float) gtk_widget_get_width (page), (float) gtk_widget_get_height (page)), &bounds));
+  if (GTK_IS_LABEL (widget) && pango_layout_is_ellipsized (gtk_label_get_layout (GTK_LABEL (widget))))
+    g_test_fail_printf ("“%s” is cut off", gtk_label_get_text (GTK_LABEL (widget)));
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL;
+       child = gtk_widget_get_next_sibling (child))
+    assert_whole (child, page);
+}
+
+static void
+test_small_window (void)
+{
+  GtkWidget *page = open_window (800, 600);
+  guint n;
+  const ElectorShowdownClaim *claims = elector_showdown_claims_get (&n);
+
+  for (guint k = ELECTOR_SHOWDOWN_MIN; k <= ELECTOR_SHOWDOWN_MAX; k++)
+    {
+      elector_showdown_set_n_contestants (elector_showdown_page_get_showdown (ELECTOR_SHOWDOWN_PAGE (page)), k);
+      for (guint i = 0; i < n; i++)
+        {
+          show_claim (page, claims[i].id, claims[i].until);
+          assert_whole (page, page);
+        }
+      show_claim (page, "partitions", 6 * ELECTOR_SEC);
+      assert_whole (page, page);
+      assert_labels_near (get_scene (page, 0));
+      if (k == ELECTOR_SHOWDOWN_MIN)
+        assert_same_cut (get_scene (page, 0), get_scene (page, 1));
+    }
+  ui_fixture_close (GTK_WINDOW (gtk_widget_get_root (page)));
+}
+
 /* Whoever leaves the page pauses it. */
 static void
 test_pause (void)
@@ -303,8 +473,7 @@ test_menu (void)
   GtkWidget *page = show_page (&showdown, 1280), *view, *menu;
   ElectorSimulation *timekeeper = elector_showdown_get_timekeeper (showdown);
 
-  view = gtk_widget_get_last_child (ui_fixture_get_child (page, "contestants"));
-  view = gtk_widget_get_first_child (ui_fixture_find (view, ELECTOR_TYPE_STAGE));
+  view = gtk_widget_get_first_child (ui_fixture_find (get_contestant (page, 1), ELECTOR_TYPE_STAGE));
   elector_simulation_set_playing (timekeeper, TRUE);
   ui_fixture_act (view, "node.menu");
   menu = gtk_widget_get_first_child (view);
@@ -321,23 +490,20 @@ is_below (gpointer sides)
   return gtk_orientable_get_orientation (GTK_ORIENTABLE (sides)) == GTK_ORIENTATION_VERTICAL;
 }
 
-/* In a narrow window the claims are below, and keep the focus. The contestants stay beside each other: comparing them
- * is the point. */
+/* In a narrow window the claims are a menu, which names the current one. The contestants stay beside each other:
+ * comparing them is the point. */
 static void
 test_narrow (void)
 {
   ElectorShowdown *showdown;
   GtkWidget *page = show_page (&showdown, 1280), *claims = ui_fixture_get_child (page, "claims");
-  GtkWidget *claim = ui_fixture_find (claims, GTK_TYPE_BUTTON);
-  GtkRoot *root = gtk_widget_get_root (page);
+  GtkWidget *button = find_claim (claims, "+ Robust");
 
-  g_assert_true (gtk_widget_grab_focus (claim));
-  gtk_window_set_default_size (GTK_WINDOW (root), 360, 700);
+  gtk_window_set_default_size (GTK_WINDOW (gtk_widget_get_root (page)), 360, 700);
   ui_fixture_wait_until (is_below, ui_fixture_get_child (page, "sides"));
-  g_assert_true (gtk_root_get_focus (root) == claim);
-  /* They scroll with the page, and not in a window of their own. */
-  g_assert_true (gtk_widget_get_parent (claims) == ui_fixture_get_child (page, "sides"));
-  ui_fixture_wait_frame (page);
+  show_claim (page, "robust", 0);
+  g_assert_false (gtk_widget_get_mapped (button));
+  g_assert_true (gtk_widget_get_mapped (ui_fixture_find_label (claims, "Robust and safe")));
   g_assert_false (is_below (ui_fixture_get_child (page, "contestants")));
   close_page (page, showdown);
 }
@@ -404,6 +570,9 @@ main (int argc, char **argv)
   g_test_add_func ("/showdown-page/space", test_space);
   g_test_add_func ("/showdown-page/third", test_third);
   g_test_add_func ("/showdown-page/unfinished-election", test_unfinished_election);
+  g_test_add_func ("/showdown-page/result", test_result);
+  g_test_add_func ("/showdown-page/node-size", test_node_size);
+  g_test_add_func ("/showdown-page/small-window", test_small_window);
   g_test_add_func ("/showdown-page/pause", test_pause);
   g_test_add_func ("/showdown-page/menu", test_menu);
   g_test_add_func ("/showdown-page/narrow", test_narrow);

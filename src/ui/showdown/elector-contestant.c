@@ -2,37 +2,40 @@
 
 #include "elector-contestant.h"
 
-#include "trace/quantity.h"
-#include "ui/simulate/elector-headline.h"
+#include "outlook/header.h"
+#include "ui/simulate/elector-time-bar.h"
 #include "ui/stage/elector-stage.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/screen-pen.h"
 #include "ui/widgets/template.h"
+#include "ui/widgets/text-slot.h"
 
 #include <glib/gi18n.h>
 #include <math.h>
-#include <string.h>
 
-/* The newest writes are squares, which get smaller, so that all are in view. Where they have no room for a text, what
- * is lost stands out. */
-#define SQUARE 20.0
-#define SQUARE_NUMBERED 16.0
-#define SQUARE_MARKED 9.0
-#define SQUARE_MIN 5.0
-#define INSET 4.0
+/* The newest writes are marks, which get narrower so that all are in view. Where they have no room for a cross, those
+ * that are lost stand out by their height. Lengths are shares of the height. */
+#define MARK_PITCH 0.85
+#define MARK_CROSSED 0.36
+#define MARK_INSET 0.2
+#define MARK_PITCH_MIN 4.0 /* in pixels */
 
 struct _ElectorContestant
 {
   ElectorView parent_instance;
 
   /* Template children */
+  GtkOrientable *head;
   GtkLabel *name;
+  GtkWidget *state_slot;
+  GtkLabel *state;
+  GtkImage *warning;
   ElectorStage *stage;
-  GtkDrawingArea *writes;
-  GtkLabel *stored;
+  GtkOrientable *score;
   GtkLabel *count;
   GtkLabel *count_name;
-  GtkLabel *counters;
+  GtkDrawingArea *writes;
+  ElectorTimeBar *bar;
 };
 
 ELECTOR_DEFINE_TEMPLATE_TYPE (ElectorContestant, elector_contestant, ELECTOR_TYPE_VIEW)
@@ -47,88 +50,58 @@ find_write (const ElectorStateClient *client, guint number)
   return NULL;
 }
 
-/* Green: it is stored. Red: it was, and got lost. Hollow: nobody accepted it. */
+/* Green: it is accepted. Red: it was, and got lost. Hollow: nobody accepted it. */
 static void
 draw_writes_cb (GtkDrawingArea *area, cairo_t *cr, int width, int height, gpointer user_data)
 {
   const ElectorStateClient *client = &elector_simulation_get_state (elector_view_get_simulation (user_data))->client;
-  guint n = MIN (MIN (client->asked, ELECTOR_STATE_N_WRITES), (guint) (width / SQUARE_MIN));
-  double scale = elector_get_text_scale (GTK_WIDGET (area)), square = round (SQUARE * scale);
-  double pitch = MIN (square * 1.15, floor ((double) width / MAX (n, 1))), size = round (pitch / 1.15);
+  guint n = MIN (MIN (client->asked, ELECTOR_STATE_N_WRITES), (guint) (width / MARK_PITCH_MIN));
+  double pitch = floor (MIN (height * MARK_PITCH, (double) width / MAX (n, 1))), size = floor (pitch * 0.85);
+  gboolean has_crosses = size >= MARK_CROSSED * height;
+  const ElectorInk ink = { MIN (0.55 * height, 1.2 * size), TRUE, ELECTOR_COLOR_ON_MESSAGE, 1 };
   ElectorPen pen;
 
   elector_drawing_begin (&pen, GTK_WIDGET (area), cairo_reference (cr));
   for (guint i = 0; i < n; i++)
     {
-      guint number = client->asked - n + i + 1;
-      const ElectorStateWrite *write = find_write (client, number);
-      const ElectorInk ink = { 11 * scale, TRUE, write != NULL ? ELECTOR_COLOR_ON_MESSAGE : ELECTOR_COLOR_FOREGROUND,
-                               1 };
-      g_autofree char *text = g_strdup_printf ("%u", number);
+      const ElectorStateWrite *write = find_write (client, client->asked - n + i + 1);
       gboolean lost = write != NULL && write->lost;
       ElectorColor color = write == NULL ? ELECTOR_COLOR_OUTLINE : lost ? ELECTOR_COLOR_CUT : ELECTOR_COLOR_ANSWER;
-      double x = i * pitch, top = size < SQUARE_MARKED * scale && !lost ? INSET * scale : 0;
+      double x = i * pitch, top = has_crosses || lost ? 0 : round (MARK_INSET * height);
 
-      pen.box (&pen, color, 1, x, top, size, square - 2 * top, MIN (4, size / 3), write == NULL);
-      if (size >= (lost ? SQUARE_MARKED : SQUARE_NUMBERED) * scale)
-        elector_pen_write (&pen, lost ? "×" : text, &ink, x + size / 2, square / 2, 0.5, square);
+      pen.box (&pen, color, 1, x, top, size, height - 2 * top, MIN (3, size / 3), write == NULL);
+      if (lost && has_crosses)
+        elector_pen_write (&pen, "×", &ink, x + size / 2, height / 2.0, 0.5, height);
     }
   elector_drawing_end (&pen);
 }
 
-/* Whatever of the numbers has been counted, a line for each. */
-static char *
-format_counters (const ElectorCounts *counts, const ElectorConfig *config)
-{
-  g_autoptr (GString) text = g_string_new (NULL);
-  guint n;
-  const ElectorQuantity *quantities = elector_quantities_get (&n);
-
-  for (guint i = 0; i < n; i++)
-    {
-      g_autofree char *number = elector_counts_format (counts, &quantities[i]);
-      g_autofree char *detail = elector_counts_format_detail (counts, &quantities[i], config);
-
-      if ((quantities[i].flags & ELECTOR_QUANTITY_COMPARED) != 0 && elector_counts_uses (counts, &quantities[i]))
-        g_string_append_printf (text, detail != NULL ? "%s%s: %s (%s)" : "%s%s: %s", text->len > 0 ? "\n" : "",
-                                _(quantities[i].name), number, detail);
-    }
-  return g_strdup (text->str);
-}
-
-/* If one of the contestants shows its logs, all do. */
-static void
-share_grid (ElectorContestant *self)
-{
-  GtkWidget *parent = gtk_widget_get_parent (GTK_WIDGET (self));
-  GtkWidget *first = parent != NULL ? gtk_widget_get_first_child (parent) : NULL;
-  gboolean has_logs = FALSE;
-
-  for (GtkWidget *other = first; other != NULL; other = gtk_widget_get_next_sibling (other))
-    has_logs = has_logs || elector_stage_has_logs (ELECTOR_CONTESTANT (other)->stage);
-  for (GtkWidget *other = first; other != NULL; other = gtk_widget_get_next_sibling (other))
-    elector_stage_set_needs_grid (ELECTOR_CONTESTANT (other)->stage, has_logs);
-}
-
+/* Only a warning has an icon, so that it does not depend on color alone. */
 static void
 elector_contestant_update (ElectorView *view, ElectorSimulation *simulation)
 {
   ElectorContestant *self = ELECTOR_CONTESTANT (view);
-  const ElectorState *state = elector_simulation_get_state (simulation);
-  g_autofree char *writes = NULL, *stored = NULL, *counters = NULL;
-  ElectorCounts counts;
+  g_auto (ElectorHeader) header = { 0 };
 
-  elector_counts_read (&counts, state);
-  writes = elector_counts_format_writes (&counts);
-  /* A write that was not accepted may have been rejected, dropped by the network, or still be in flight. */
-  stored = g_strjoin (" ", writes,
-                      counts.writes_accepted < counts.writes_asked ? _("Hollow: not accepted.") : NULL, NULL);
-  counters = format_counters (&counts, state->config);
-  gtk_label_set_label (self->stored, counts.writes_asked > 0 ? stored : "");
-  gtk_label_set_label (self->counters, counters);
-  gtk_drawing_area_set_content_height (self->writes, (int) (SQUARE * elector_get_text_scale (GTK_WIDGET (self))) + 4);
+  elector_header_init (&header, elector_simulation_get_state (simulation), elector_simulation_get_outlook (simulation),
+                       TRUE);
+  gtk_label_set_label (self->state, header.headline);
+  elector_css_class_set (self->head, "broken", header.tone == ELECTOR_VERDICT_BROKEN);
+  elector_css_class_set (self->head, "broken-guarantee", header.tone == ELECTOR_VERDICT_BROKEN_PROMISE);
+  gtk_widget_set_visible (GTK_WIDGET (self->warning), header.tone >= ELECTOR_VERDICT_BROKEN);
   gtk_widget_queue_draw (GTK_WIDGET (self->writes));
-  share_grid (self);
+}
+
+static gboolean
+explain_cb (ElectorContestant *self, int x, int y, gboolean is_keyboard, GtkTooltip *tooltip)
+{
+  ElectorSimulation *simulation = elector_view_get_simulation (self);
+  g_auto (ElectorHeader) header = { 0 };
+
+  elector_header_init (&header, elector_simulation_get_state (simulation), elector_simulation_get_outlook (simulation),
+                       TRUE);
+  gtk_tooltip_set_text (tooltip, header.status);
+  return *header.status != '\0';
 }
 
 static void
@@ -137,32 +110,56 @@ elector_contestant_class_init (ElectorContestantClass *klass)
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
   ELECTOR_VIEW_CLASS (klass)->update = elector_contestant_update;
-  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_HEADLINE, ELECTOR_TYPE_STAGE);
+  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_STAGE, ELECTOR_TYPE_TIME_BAR);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-contestant.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorContestant, name, stage, writes, stored, count, count_name, counters);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorContestant, head, name, state_slot, state, warning, stage, score, count,
+                         count_name, writes, bar);
+  ELECTOR_BIND_CALLBACKS (widget_class, explain_cb);
 }
 
-/* Shows simulation, whose algorithm stays the same. It is called by its algorithm when name is NULL. first: of those
- * beside each other, or NULL: it is this one. */
-GtkWidget *
-elector_contestant_new (ElectorSimulation *simulation, const char *name, ElectorContestant *first)
+/* It has no simulation yet. first: of those beside each other, or NULL: it is this one. */
+ElectorContestant *
+elector_contestant_new (ElectorShowdown *showdown, ElectorContestant *first)
 {
-  ElectorContestant *self = g_object_new (ELECTOR_TYPE_CONTESTANT, "simulation", simulation, NULL);
-  const ElectorConfig *config = elector_scenario_get_config (elector_simulation_get_scenario (simulation));
+  ElectorContestant *self = g_object_new (ELECTOR_TYPE_CONTESTANT, NULL);
 
   elector_stage_set_first (self->stage, first != NULL ? first->stage : self->stage);
+  elector_time_bar_set_showdown (self->bar, showdown);
+  elector_text_slot_reserve (self->state_slot, self->state, "");
   gtk_drawing_area_set_draw_func (self->writes, draw_writes_cb, self, NULL);
-  gtk_label_set_label (self->name, name != NULL ? name : _(config->protocol->name));
-  return GTK_WIDGET (self);
+  return self;
 }
 
-/* Shows the number that counts for a claim; NULL: none does now, and its place stays free. What gets lost is red, and
- * green as long as nothing does. */
+void
+elector_contestant_set_name (ElectorContestant *self, const char *name)
+{
+  gtk_label_set_label (self->name, name);
+}
+
+/* In a narrow column, what shares a line elsewhere takes two. */
+void
+elector_contestant_set_narrow (ElectorContestant *self, gboolean is_narrow)
+{
+  GtkOrientation orientation = is_narrow ? GTK_ORIENTATION_VERTICAL : GTK_ORIENTATION_HORIZONTAL;
+
+  gtk_orientable_set_orientation (self->head, orientation);
+  gtk_orientable_set_orientation (self->score, orientation);
+  gtk_label_set_xalign (self->state, is_narrow ? 0 : 1);
+}
+
+void
+elector_contestant_set_shows_logs (ElectorContestant *self, gboolean shows_logs)
+{
+  elector_stage_set_needs_grid (self->stage, shows_logs);
+}
+
+/* Shows the number that counts for a claim; NULL: none does now, and its place stays free. Lost writes are red, green
+ * as long as there are none, and have their marks beside them. */
 void
 elector_contestant_show_count (ElectorContestant *self, const ElectorShowdownClaim *claim, gint64 value)
 {
   g_autofree char *text = claim != NULL ? elector_showdown_claim_format_count (claim, value) : g_strdup ("");
-  gboolean loses = claim != NULL && strcmp (claim->quantity, "writes-lost") == 0;
+  gboolean loses = claim != NULL && g_strcmp0 (claim->quantity, "writes-lost") == 0;
   const ElectorState *state = elector_simulation_get_state (elector_view_get_simulation (self));
 
   gtk_label_set_label (self->count, text);
@@ -170,4 +167,5 @@ elector_contestant_show_count (ElectorContestant *self, const ElectorShowdownCla
                        claim != NULL ? elector_showdown_claim_get_count_name (claim, value, state) : "");
   elector_css_class_set (self->count, "error", loses && value > 0);
   elector_css_class_set (self->count, "success", loses && value == 0);
+  elector_widget_set_shown (self->writes, loses);
 }

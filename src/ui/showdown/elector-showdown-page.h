@@ -11,5 +11,5 @@
 #define ELECTOR_TYPE_SHOWDOWN_PAGE (elector_showdown_page_get_type ())
 G_DECLARE_FINAL_TYPE (ElectorShowdownPage, elector_showdown_page, ELECTOR, SHOWDOWN_PAGE, AdwBin)
 
-/* It measures when it is first shown, and pauses when it is not shown any more. */
+/* It pauses when it is not shown any more. */
 ElectorShowdown *elector_showdown_page_get_showdown (ElectorShowdownPage *self);

@@ -49,15 +49,14 @@ struct _ElectorControls
   GtkLabel *clock;
   GtkLabel *late; /* says that the speed is not reached */
   GtkLabel *seed;
-  GtkWidget *nodes_label;
   GtkSpinButton *nodes;
   GtkWidget *heal;
-  GtkWidget *network;
   GtkWidget *diagram;
   GtkWidget *previous;
   GtkWidget *next;
   GtkWidget *more;
   GtkWidget *rest; /* what the row has no room for */
+  GtkBox *setup;   /* of several simulations */
   GtkWidget *troubles;
 };
 
@@ -67,7 +66,7 @@ static void
 show_playing (ElectorControls *self, ElectorSimulation *simulation)
 {
   gboolean playing = elector_simulation_get_playing (simulation);
-  gboolean are_several = gtk_widget_get_visible (GTK_WIDGET (self->nodes));
+  gboolean are_several = gtk_widget_get_visible (GTK_WIDGET (self->setup));
   gboolean again = are_several && elector_simulation_has_told_all (simulation);
   gboolean has_begun = elector_player_can_step_back (ELECTOR_PLAYER (simulation));
   /* Translators: "Resume" is on a narrow button, and continues a paused run */
@@ -141,6 +140,7 @@ static void
 update_more (ElectorControls *self)
 {
   gtk_widget_set_visible (self->more, elector_fold_get_level (self->fold) < WIDE
+                                        || gtk_widget_get_visible (GTK_WIDGET (self->setup))
                                         || gtk_widget_get_visible (self->troubles));
 }
 
@@ -176,11 +176,13 @@ static void
 level_cb (ElectorControls *self)
 {
   guint level = elector_fold_get_level (self->fold);
+  gboolean are_several = gtk_widget_get_visible (GTK_WIDGET (self->setup));
+  GtkWidget *first_extra = are_several ? self->diagram : GTK_WIDGET (self->speed);
   GtkWidget *child, *next;
 
   while ((child = gtk_widget_get_first_child (self->rest)) != NULL)
     move (child, self->row, self->more);
-  child = level == WIDE ? self->more : GTK_WIDGET (level == ROOMY ? (gpointer) self->speed : self->go);
+  child = level == WIDE ? self->more : level == ROOMY ? first_extra : GTK_WIDGET (self->go);
   for (; child != self->more; child = next)
     {
       next = gtk_widget_get_next_sibling (child);
@@ -189,6 +191,11 @@ level_cb (ElectorControls *self)
   gtk_widget_set_visible (self->reset_label, level > TINY);
   gtk_widget_set_visible (self->go_label, level < ROOMY);
   gtk_widget_set_hexpand (self->more, level < ROOMY);
+  if (are_several && level == WIDE)
+    gtk_menu_button_set_label (GTK_MENU_BUTTON (self->more), _("Setup"));
+  else if (are_several)
+    gtk_menu_button_set_icon_name (GTK_MENU_BUTTON (self->more), "elector-more-symbolic");
+  elector_css_class_set (self->more, "flat", !are_several || level < WIDE);
   update_more (self);
   update_simple (self);
 }
@@ -206,8 +213,8 @@ elector_controls_class_init (ElectorControlsClass *klass)
                         ELECTOR_TYPE_QUALITY, ELECTOR_TYPE_TROUBLES);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-controls.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorControls, fold, row, play, play_icon, play_label, speed, go, go_popover,
-                         go_label, clock, late, seed, nodes_label, nodes, heal, network, diagram, previous, next,
-                         reset, reset_label, more, rest, troubles);
+                         go_label, clock, late, seed, nodes, heal, diagram, previous, next,
+                         reset, reset_label, more, rest, setup, troubles);
   ELECTOR_BIND_CALLBACKS (widget_class, speed_selected_cb, nodes_changed_cb, heal_cb, level_cb, elector_quality_apply);
 }
 
@@ -250,14 +257,16 @@ elector_controls_set_quiet (ElectorControls *self, gboolean quiet)
 }
 
 /* The simulation is one of several, of different algorithms: one can go only to what all of them have, and their system
- * is set up here. */
+ * is set up behind the last button. The page adds a button to the row, and a setting to that setup. */
 void
-elector_controls_set_are_several (ElectorControls *self)
+elector_controls_set_are_several (ElectorControls *self, GtkWidget *button, GtkWidget *setting)
 {
-  GtkWidget *shown[] = { GTK_WIDGET (self->seed), self->nodes_label, GTK_WIDGET (self->nodes), self->network };
-
-  for (gsize i = 0; i < G_N_ELEMENTS (shown); i++)
-    gtk_widget_set_visible (shown[i], TRUE);
+  gtk_widget_insert_before (button, self->row, self->more);
+  gtk_box_prepend (self->setup, setting);
+  move (GTK_WIDGET (self->speed), GTK_WIDGET (self->setup), GTK_WIDGET (self->seed));
+  gtk_widget_set_visible (GTK_WIDGET (self->setup), TRUE);
+  gtk_widget_set_tooltip_text (self->more, _("Third algorithm, nodes, network and speed"));
+  gtk_accessible_update_property (GTK_ACCESSIBLE (self->more), GTK_ACCESSIBLE_PROPERTY_LABEL, _("Setup"), -1);
   gtk_widget_set_visible (self->diagram, FALSE);
   elector_go_popover_set_is_common (self->go_popover);
 }

@@ -81,7 +81,7 @@ struct _ElectorStage
   GtkWidget *grid_button; /* requests the grid on a narrow stage; NULL unless the user has that choice */
   gboolean has_short_logs; /* Nothing had been written when the run last stood still. */
   gconstpointer grid_scenario; /* for which that was decided; only to be compared */
-  gboolean needs_grid;   /* because a stage beside this one has a grid */
+  gboolean needs_grid;   /* A stage that is one of several shows logs only on request. */
 };
 
 G_DEFINE_FINAL_TYPE (ElectorStage, elector_stage, ELECTOR_TYPE_VIEW)
@@ -581,19 +581,30 @@ add_grid_button (ElectorStage *self)
   return button;
 }
 
+/* Whether its run calls for the log grid, as far as the run is known. */
+static gboolean
+has_logs (ElectorStage *self)
+{
+  ElectorTrace *trace = elector_simulation_get_trace (self->simulation);
+
+  if (self->first != NULL)
+    return self->needs_grid && elector_protocol_shows_log (elector_trace_get_config (trace)->protocol);
+  return elector_log_grid_is_wanted (elector_simulation_get_scenario (self->simulation), trace,
+                                     elector_trace_get_length (trace));
+}
+
 static void
 update_grid (ElectorStage *self)
 {
   const ElectorState *state = elector_simulation_get_state (self->simulation);
   gboolean has_choice = is_free_play (self) && elector_protocol_shows_log (state->config->protocol);
-  gboolean wanted = elector_focus_shows_logs (self->step_focus, state,
-                                              has_choice || self->needs_grid || elector_stage_has_logs (self));
+  gboolean wanted = elector_focus_shows_logs (self->step_focus, state, has_choice || has_logs (self));
 
   /* The grid gets wider only while the run stands still, so that no node moves while it plays. */
   if (!elector_simulation_get_playing (self->simulation)
       || self->grid_scenario != elector_simulation_get_scenario (self->simulation))
     {
-      gboolean is_short = has_choice && !elector_stage_has_logs (self);
+      gboolean is_short = has_choice && !has_logs (self);
 
       if (is_short != self->has_short_logs)
         gtk_widget_queue_allocate (GTK_WIDGET (self));
@@ -1200,17 +1211,7 @@ elector_stage_set_first (ElectorStage *self, ElectorStage *first)
   g_set_weak_pointer (&self->first, GTK_WIDGET (first));
 }
 
-/* Whether its run calls for the log grid, as far as the run is known. */
-gboolean
-elector_stage_has_logs (ElectorStage *self)
-{
-  ElectorTrace *trace = self->simulation != NULL ? elector_simulation_get_trace (self->simulation) : NULL;
-
-  return trace != NULL && elector_log_grid_is_wanted (elector_simulation_get_scenario (self->simulation), trace,
-                                                      elector_trace_get_length (trace));
-}
-
-/* Shows the log grid even if its own run does not call for it: stages beside each other are divided alike. */
+/* Whether a stage that is one of several shows the log grid, if its algorithm has a log. */
 void
 elector_stage_set_needs_grid (ElectorStage *self, gboolean needs_grid)
 {

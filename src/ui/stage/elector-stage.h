@@ -42,7 +42,6 @@ void elector_stage_set_task (ElectorStage *self, const char *task, ElectorNodeId
 void elector_stage_set_focus (ElectorStage *self, const ElectorFocus *focus);
 const ElectorFocus *elector_stage_get_focus (ElectorStage *self);
 void elector_stage_set_first (ElectorStage *self, ElectorStage *first);
-gboolean elector_stage_has_logs (ElectorStage *self);
 void elector_stage_set_needs_grid (ElectorStage *self, gboolean needs_grid);
 guint elector_stage_get_current (ElectorStage *self);
 const ElectorStageScene *elector_stage_get_scene (ElectorStage *self);

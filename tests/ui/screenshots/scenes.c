@@ -166,9 +166,18 @@ show_showdown (ElectorWindow *window)
   GtkWidget *page = find (window, ELECTOR_TYPE_SHOWDOWN_PAGE);
 
   activate (window, "win.show-page", "showdown");
-  ui_fixture_wait_until (has_plot, page);
   activate (page, "showdown.show-claim", "partitions");
   pause_at (elector_showdown_page_get_showdown (ELECTOR_SHOWDOWN_PAGE (page)), 6830 * ELECTOR_MSEC);
+}
+
+static void
+show_showdown_details (ElectorWindow *window)
+{
+  GtkWidget *page = find (window, ELECTOR_TYPE_SHOWDOWN_PAGE);
+
+  show_showdown (window);
+  gtk_toggle_button_set_active (ui_fixture_get_child (page, "details_button"), TRUE);
+  ui_fixture_wait_until (has_plot, page);
 }
 
 static gboolean
@@ -346,6 +355,7 @@ const Scene scenes[] = {
   { "showdown", show_showdown, TRUE },
   { "diagnosis", show_diagnosis, TRUE },
   { "editor", show_editor, TRUE },
+  { "showdown-details", show_showdown_details },
   { "diagram", show_diagram },
   { "inspector", show_inspector },
   { "resource", show_resource },
