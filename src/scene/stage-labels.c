@@ -241,8 +241,7 @@ elector_segment_crosses (const ElectorSegment *self, ElectorPoint middle, Electo
                     self) < 1;
 }
 
-/* Whether the middle of a box is at least as near to another node as to this one: it would read as the other's label.
- * The edge of a site's card leaves no such doubt. */
+/* Whether the middle of a box is at least as near to another node as to this one: it would read as the other's label. */
 static gboolean
 is_ambiguous (const ElectorStageScene *self, guint node, const Box *box)
 {
@@ -250,8 +249,7 @@ is_ambiguous (const ElectorStageScene *self, guint node, const Box *box)
   double own = hypot (self->nodes[node].x - x, self->nodes[node].y - y);
 
   for (guint i = 0; i < self->n_nodes; i++)
-    if (i != node && (self->cards == NULL || self->card_of[i] == self->card_of[node])
-        && hypot (self->nodes[i].x - x, self->nodes[i].y - y) <= own)
+    if (i != node && hypot (self->nodes[i].x - x, self->nodes[i].y - y) <= own)
       return TRUE;
   return FALSE;
 }
@@ -269,7 +267,7 @@ rate (const ElectorStageScene *self, guint node, const Box *box)
   if (box->left < GAP / 2 || box->top < GAP / 2 || box->right > self->width - GAP / 2
       || box->bottom > self->height - GAP / 2)
     return COST_OUTSIDE;
-  if (is_ambiguous (self, node, box))
+  if (self->cards == NULL && is_ambiguous (self, node, box)) /* The card of a site has too few places to be choosy. */
     return COST_COVERS;
   for (guint i = 0; i < self->n_nodes && cost < COST_LINK + MAX_OUTWARD; i++)
     {

@@ -451,6 +451,70 @@ test_small_window (void)
   ui_fixture_close (GTK_WINDOW (gtk_widget_get_root (page)));
 }
 
+static void
+press (GtkWidget *page, guint key)
+{
+  gpointer keys = ui_fixture_find_controller (GTK_WIDGET (gtk_widget_get_root (page)), GTK_TYPE_EVENT_CONTROLLER_KEY);
+  gboolean is_taken = FALSE;
+
+  g_signal_emit_by_name (keys, "key-pressed", key, 0, 0, &is_taken);
+  g_assert_true (is_taken);
+}
+
+static gint64
+read_clock (gpointer clock)
+{
+  return *(gint64 *) clock;
+}
+
+/* Page Down alone leads from the first question to the last result, and Page Up leads back. Every other claim plays to
+ * its end, and the rest are cut short by another press. */
+static void
+test_presentation (void)
+{
+  GtkWidget *page = open_window (1366, 768);
+  ElectorShowdown *showdown = elector_showdown_page_get_showdown (ELECTOR_SHOWDOWN_PAGE (page));
+  ElectorSimulation *timekeeper = elector_showdown_get_timekeeper (showdown);
+  gint64 clock = 0;
+  guint n;
+  const ElectorShowdownClaim *claims = elector_showdown_claims_get (&n);
+
+  elector_simulation_set_clock (timekeeper, read_clock, &clock);
+  ui_fixture_act (page, "win.hall");
+  for (guint i = 0; i < n; i++)
+    {
+      g_assert_cmpstr (get_text (page, "about"), ==, claims[i].question);
+      g_assert_false (elector_simulation_get_playing (timekeeper));
+      press (page, GDK_KEY_Page_Down);
+      g_assert_true (elector_simulation_get_playing (timekeeper));
+      if (i % 2 == 0)
+        press (page, GDK_KEY_Page_Down);
+      for (gint64 start = clock; elector_simulation_get_playing (timekeeper); elector_simulation_update (timekeeper))
+        {
+          g_assert_cmpint (clock - start, <, 600 * G_USEC_PER_SEC);
+          clock += G_USEC_PER_SEC / 10;
+        }
+      g_test_message ("%s ends after %d s", claims[i].id, (int) (clock / G_USEC_PER_SEC));
+      settle (page);
+      g_assert_cmpint (elector_simulation_get_time (timekeeper), ==, claims[i].until);
+      g_assert_cmpstr (get_text (page, "reason"), ==, claims[i].reason);
+      g_assert_true (gtk_widget_get_mapped (page));
+      g_assert_false (gtk_widget_get_mapped (ui_fixture_get_child (page, "controls")));
+      assert_whole (page, page);
+      press (page, GDK_KEY_Page_Down);
+    }
+  for (guint i = n; i-- > 0;)
+    {
+      g_assert_cmpstr (get_text (page, "reason"), ==, claims[i].reason);
+      press (page, GDK_KEY_Page_Up);
+      g_assert_cmpstr (get_text (page, "about"), ==, claims[i].question);
+      press (page, GDK_KEY_Page_Up);
+    }
+  press (page, GDK_KEY_Escape);
+  ui_fixture_wait_mapped (ui_fixture_get_child (page, "controls"));
+  ui_fixture_close (GTK_WINDOW (gtk_widget_get_root (page)));
+}
+
 /* Whoever leaves the page pauses it. */
 static void
 test_pause (void)
@@ -573,6 +637,7 @@ main (int argc, char **argv)
   g_test_add_func ("/showdown-page/result", test_result);
   g_test_add_func ("/showdown-page/node-size", test_node_size);
   g_test_add_func ("/showdown-page/small-window", test_small_window);
+  g_test_add_func ("/showdown-page/presentation", test_presentation);
   g_test_add_func ("/showdown-page/pause", test_pause);
   g_test_add_func ("/showdown-page/menu", test_menu);
   g_test_add_func ("/showdown-page/narrow", test_narrow);

@@ -6,6 +6,7 @@
 #include "ui/page-moves.h"
 #include "ui/simulate/elector-controls.h"
 #include "ui/widgets/elector-fold.h"
+#include "ui/widgets/elector-presentable.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/speech.h"
 #include "ui/widgets/template.h"
@@ -41,6 +42,8 @@ struct _ElectorShowdownPage
   const ElectorShowdownClaim *claim;              /* whose script is played, or NULL */
   gint64 inspected[ELECTOR_SHOWDOWN_MAX];         /* the counts of a claim that needs no run for them, or -1 */
   gboolean had_result;                            /* at the last move */
+  gboolean has_chosen;                            /* A claim has been opened. */
+  gboolean is_presented;
   ElectorContestant *views[ELECTOR_SHOWDOWN_MAX]; /* children of contestants; one that is not needed is hidden */
   ElectorMoves moves;
 
@@ -60,14 +63,17 @@ struct _ElectorShowdownPage
   GtkWidget *details_scroller;
   ElectorShowdownDetails *details;
   ElectorControls *controls;
-  GtkWidget *details_button;
+  GtkToggleButton *details_button;
   GtkWidget *third_box;
   GtkToggleButton *third;
   GtkLabel *third_name;
   GtkMenuButton *third_menu;
 };
 
-G_DEFINE_FINAL_TYPE (ElectorShowdownPage, elector_showdown_page, ADW_TYPE_BIN)
+static void presentable_init (ElectorPresentableInterface *iface);
+
+G_DEFINE_FINAL_TYPE_WITH_CODE (ElectorShowdownPage, elector_showdown_page, ADW_TYPE_BIN,
+                               G_IMPLEMENT_INTERFACE (ELECTOR_TYPE_PRESENTABLE, presentable_init))
 
 /* --- Layout --- */
 
@@ -327,19 +333,101 @@ nodes_requested_cb (ElectorShowdownPage *self, guint n_nodes)
   elector_player_set_playing (player, playing);
 }
 
+/* Shows the question of a claim, paused at the start of its script. */
+static void
+open_claim (ElectorShowdownPage *self, const ElectorShowdownClaim *claim)
+{
+  g_autoptr (ElectorScenario) script = elector_showdown_claim_write_script (claim);
+
+  self->has_chosen = TRUE;
+  elector_showdown_set_script (self->showdown, script);
+  gtk_adjustment_set_value (gtk_scrolled_window_get_vadjustment (self->scroller), 0);
+  if (self->is_presented)
+    elector_speech_say (self, _(claim->question));
+}
+
 static void
 show_claim_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
   ElectorShowdownPage *self = ELECTOR_SHOWDOWN_PAGE (widget);
   const ElectorShowdownClaim *claim = elector_showdown_claims_find (g_variant_get_string (parameter, NULL));
-  g_autoptr (ElectorScenario) script = NULL;
 
   if (claim == NULL)
     return;
-  script = elector_showdown_claim_write_script (claim);
-  elector_showdown_set_script (self->showdown, script);
-  gtk_adjustment_set_value (gtk_scrolled_window_get_vadjustment (self->scroller), 0); /* where it is played */
+  open_claim (self, claim);
   elector_player_set_playing (ELECTOR_PLAYER (self->showdown), TRUE);
+}
+
+/* --- Presentation mode: each claim is a question, a run and a result. Another script goes by its key events. --- */
+
+/* Returns the claim after or before the current one, or NULL. */
+static const ElectorShowdownClaim *
+find_neighbor (ElectorShowdownPage *self, int step)
+{
+  guint n;
+  const ElectorShowdownClaim *claims = elector_showdown_claims_get (&n);
+  gssize i = self->claim - claims + step;
+
+  return i >= 0 && i < (gssize) n ? &claims[i] : NULL;
+}
+
+/* The controls keep their room, so that the stages do not move. A page that nobody has used begins at the first claim. */
+static void
+present (ElectorPresentable *page, ElectorPresentation presentation)
+{
+  ElectorShowdownPage *self = ELECTOR_SHOWDOWN_PAGE (page);
+  gboolean begins = !self->is_presented && presentation != ELECTOR_PRESENTATION_OFF;
+  guint n;
+
+  self->is_presented = presentation != ELECTOR_PRESENTATION_OFF;
+  elector_widget_set_shown (self->controls, presentation != ELECTOR_PRESENTATION_SLIDE);
+  /* A resting pointer would emphasize a link. */
+  gtk_widget_set_can_target (GTK_WIDGET (self->contestants), presentation != ELECTOR_PRESENTATION_SLIDE);
+  if (begins)
+    gtk_toggle_button_set_active (self->details_button, FALSE);
+  if (begins && !self->has_chosen && self->claim != NULL && get_time (self) <= 0)
+    open_claim (self, elector_showdown_claims_get (&n));
+}
+
+static void
+show_next (ElectorPresentable *page)
+{
+  ElectorShowdownPage *self = ELECTOR_SHOWDOWN_PAGE (page);
+  ElectorPlayer *player = ELECTOR_PLAYER (self->showdown);
+
+  if (self->claim == NULL)
+    gtk_widget_activate_action (GTK_WIDGET (self), "moves.next", "(uuu)", ELECTOR_LANDMARK_BEAT, 0, 0);
+  else if (!has_result (self) && elector_player_get_playing (player))
+    elector_player_seek_time (player, self->claim->until);
+  else if (!has_result (self))
+    elector_player_set_playing (player, TRUE);
+  else if (find_neighbor (self, 1) != NULL)
+    open_claim (self, find_neighbor (self, 1));
+}
+
+static void
+show_previous (ElectorPresentable *page)
+{
+  ElectorShowdownPage *self = ELECTOR_SHOWDOWN_PAGE (page);
+  ElectorPlayer *player = ELECTOR_PLAYER (self->showdown);
+
+  if (self->claim == NULL)
+    gtk_widget_activate_action (GTK_WIDGET (self), "moves.previous", "(uuu)", ELECTOR_LANDMARK_BEAT, 0, 0);
+  else if (get_time (self) > 0 || elector_player_get_playing (player))
+    elector_player_seek_time (player, -1);
+  else if (find_neighbor (self, -1) != NULL)
+    {
+      open_claim (self, find_neighbor (self, -1));
+      elector_player_seek_time (player, self->claim->until);
+    }
+}
+
+static void
+presentable_init (ElectorPresentableInterface *iface)
+{
+  iface->present = present;
+  iface->next = show_next;
+  iface->previous = show_previous;
 }
 
 /* --- The widget --- */
@@ -387,7 +475,7 @@ elector_showdown_page_init (ElectorShowdownPage *self)
   elector_text_slot_reserve (self->about_slot, self->about, _(first->question));
   elector_text_slot_reserve (self->reason_slot, self->reason, _(first->reason));
   g_object_bind_property (self->details_button, "active", self->details_scroller, "visible", G_BINDING_DEFAULT);
-  elector_controls_set_are_several (self->controls, self->details_button, self->third_box);
+  elector_controls_set_are_several (self->controls, GTK_WIDGET (self->details_button), self->third_box);
   elector_moves_init (&self->moves, GTK_WIDGET (self), self->controls);
   elector_moves_set_player (&self->moves, ELECTOR_PLAYER (self->showdown));
   elector_view_set_simulation (self->controls, timekeeper);
