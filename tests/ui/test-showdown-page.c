@@ -418,8 +418,10 @@ assert_whole (GtkWidget *widget, GtkWidget *page)
   if (!gtk_widget_get_mapped (widget))
     return;
   g_assert_true (gtk_widget_compute_bounds (widget, page, &bounds));
-  g_assert_true (graphene_rect_contains_rect (
-    &GRAPHENE_RECT_INIT (0, 0, (float) gtk_widget_get_width (page), (float) gtk_widget_get_height (page)), &bounds));
+  graphene_rect_inset (&bounds, 1, 1); /* Paddings are fractions of a pixel. */
+  if (bounds.origin.x < 0 || bounds.origin.x + bounds.size.width > gtk_widget_get_width (page) || bounds.origin.y < 0
+      || bounds.origin.y + bounds.size.height > gtk_widget_get_height (page))
+    g_test_fail_printf ("%s at %g, %g is cut off", G_OBJECT_TYPE_NAME (widget), bounds.origin.x, bounds.origin.y);
   if (GTK_IS_LABEL (widget) && pango_layout_is_ellipsized (gtk_label_get_layout (GTK_LABEL (widget))))
     g_test_fail_printf ("“%s” is cut off", gtk_label_get_text (GTK_LABEL (widget)));
   for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL;
