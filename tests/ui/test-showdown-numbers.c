@@ -315,7 +315,7 @@ check_contestant (GtkWidget *contestant, GtkWidget *details, const ElectorShowdo
   else if (g_str_equal (claim->id, "simple"))
     assert_numbers (contestant, "count", g_strdup_printf ("%u ", count_lines (count->config->protocol)));
   else if (claim->quantity == NULL || count->time <= claim->since
-      || (g_str_equal (claim->quantity, "winner") && count->n_leaders != 1))
+           || (g_str_equal (claim->quantity, "winner") && count->n_leaders != 1))
     assert_numbers (contestant, "count", g_strdup (""));
   else
     assert_numbers (contestant, "count", g_strdup_printf ("%u ", get_score (count, claim->quantity)));

@@ -203,8 +203,8 @@ void
 elector_showdown_details_show (ElectorShowdownDetails *self, ElectorShowdown *showdown,
                                const ElectorShowdownClaim *claim)
 {
-  ElectorEqualTimers timers
-      = elector_equal_timers_read (elector_scenario_get_config (elector_showdown_get_script (showdown)));
+  ElectorEqualTimers timers =
+      elector_equal_timers_read (elector_scenario_get_config (elector_showdown_get_script (showdown)));
   g_autofree char *timers_text = elector_equal_timers_format (&timers);
 
   elector_label_tell (self->timers, elector_showdown_get_branch_name (showdown, 0) == NULL ? timers_text : NULL);
