@@ -40,7 +40,7 @@
     <file preprocess="xml-stripblanks" alias="elector-question-view.ui">lab/elector-question-view.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-setup-window.ui">simulate/elector-setup-window.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-time-bar.ui">simulate/elector-time-bar.ui</file>
-    <file preprocess="xml-stripblanks" alias="elector-run-details.ui">showdown/elector-run-details.ui</file>
+    <file preprocess="xml-stripblanks" alias="elector-contestant-details.ui">showdown/elector-contestant-details.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-showdown-details.ui">showdown/elector-showdown-details.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-showdown-page.ui">showdown/elector-showdown-page.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-side-panel.ui">simulate/elector-side-panel.ui</file>

@@ -56,7 +56,7 @@ ui_sources = files(
   'save.c',
   'showdown/elector-claim-bar.c',
   'showdown/elector-contestant.c',
-  'showdown/elector-run-details.c',
+  'showdown/elector-contestant-details.c',
   'showdown/elector-showdown-details.c',
   'showdown/elector-showdown-page.c',
   'simulate/elector-branch-button.c',

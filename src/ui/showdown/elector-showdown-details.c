@@ -2,7 +2,7 @@
 
 #include "elector-showdown-details.h"
 
-#include "elector-run-details.h"
+#include "elector-contestant-details.h"
 #include "protocols/registry.h"
 #include "run/equal-timers.h"
 #include "scene/plot-scene.h"
@@ -18,7 +18,7 @@ struct _ElectorShowdownDetails
   GtkBox parent_instance;
 
   const ElectorShowdownClaim *claim; /* or NULL */
-  ElectorRunDetails *views[ELECTOR_SHOWDOWN_MAX];
+  ElectorContestantDetails *views[ELECTOR_SHOWDOWN_MAX];
   gboolean has_begun_measuring;
   ElectorBackgroundJob *job;
   GStrv verdicts; /* markup, in the order of the claims; NULL until they are measured */
@@ -194,7 +194,7 @@ elector_showdown_details_init (ElectorShowdownDetails *self)
   gtk_label_set_label (self->answers, _ ("Measuring…"));
   for (guint i = 0; i < ELECTOR_SHOWDOWN_MAX; i++)
     {
-      self->views[i] = g_object_new (ELECTOR_TYPE_RUN_DETAILS, NULL);
+      self->views[i] = g_object_new (ELECTOR_TYPE_CONTESTANT_DETAILS, NULL);
       gtk_box_append (self->runs, GTK_WIDGET (self->views[i]));
     }
 }
@@ -218,7 +218,7 @@ elector_showdown_details_show (ElectorShowdownDetails *self, ElectorShowdown *sh
       elector_view_set_simulation (self->views[i], simulation);
       if (competes && name == NULL)
         name = _ (elector_scenario_get_config (elector_simulation_get_scenario (simulation))->protocol->name);
-      elector_run_details_set_name (self->views[i], name);
+      elector_contestant_details_set_name (self->views[i], name);
     }
   if (claim != self->claim)
     gtk_check_button_set_active (self->logs, claim != NULL && claim->shows_logs);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-#include "elector-run-details.h"
+#include "elector-contestant-details.h"
 
 #include "trace/history.h"
 #include "trace/quantity.h"
@@ -10,7 +10,7 @@
 
 #include <glib/gi18n.h>
 
-struct _ElectorRunDetails
+struct _ElectorContestantDetails
 {
   ElectorView parent_instance;
 
@@ -21,7 +21,7 @@ struct _ElectorRunDetails
   GtkLabel *counters;
 };
 
-ELECTOR_DEFINE_TEMPLATE_TYPE (ElectorRunDetails, elector_run_details, ELECTOR_TYPE_VIEW)
+ELECTOR_DEFINE_TEMPLATE_TYPE (ElectorContestantDetails, elector_contestant_details, ELECTOR_TYPE_VIEW)
 
 /* Returns a line for each quantity that has been counted. */
 static char *
@@ -44,9 +44,9 @@ format_counters (const ElectorCounts *counts, const ElectorConfig *config)
 }
 
 static void
-elector_run_details_update (ElectorView *view, ElectorSimulation *simulation)
+elector_contestant_details_update (ElectorView *view, ElectorSimulation *simulation)
 {
-  ElectorRunDetails *self = ELECTOR_RUN_DETAILS (view);
+  ElectorContestantDetails *self = ELECTOR_CONTESTANT_DETAILS (view);
   const ElectorState *state = elector_simulation_get_state (simulation);
   g_autofree char *note =
       elector_history_format_two_leaders (elector_trace_get_history (elector_simulation_get_trace (simulation)), state);
@@ -63,16 +63,16 @@ elector_run_details_update (ElectorView *view, ElectorSimulation *simulation)
 }
 
 static void
-elector_run_details_class_init (ElectorRunDetailsClass *klass)
+elector_contestant_details_class_init (ElectorContestantDetailsClass *klass)
 {
-  ELECTOR_VIEW_CLASS (klass)->update = elector_run_details_update;
+  ELECTOR_VIEW_CLASS (klass)->update = elector_contestant_details_update;
   ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_HEADLINE);
-  elector_view_class_set_template (klass, "/org/elector/Elector/elector-run-details.ui");
-  ELECTOR_BIND_CHILDREN (GTK_WIDGET_CLASS (klass), ElectorRunDetails, name, note, stored, counters);
+  elector_view_class_set_template (klass, "/org/elector/Elector/elector-contestant-details.ui");
+  ELECTOR_BIND_CHILDREN (GTK_WIDGET_CLASS (klass), ElectorContestantDetails, name, note, stored, counters);
 }
 
 void
-elector_run_details_set_name (ElectorRunDetails *self, const char *name)
+elector_contestant_details_set_name (ElectorContestantDetails *self, const char *name)
 {
   gtk_label_set_label (self->name, name);
 }
