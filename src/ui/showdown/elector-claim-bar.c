@@ -52,11 +52,17 @@ key_pressed_cb (GtkToggleButton *button, guint keyval, guint keycode, GdkModifie
   return gtk_widget_activate_action (GTK_WIDGET (button), "win.toggle-play", NULL);
 }
 
+static const char *
+get_name (const ElectorShowdownClaim *claim)
+{
+  return claim->name != NULL ? g_dpgettext2 (NULL, "claim", claim->name) : _ (claim->text);
+}
+
 /* The sign says whether the claim speaks for or against its algorithm, and not whether it is true. */
 static GtkWidget *
 new_button (ElectorClaimBar *self, const ElectorShowdownClaim *claim)
 {
-  const char *name = g_dpgettext2 (NULL, "claim", claim->name);
+  const char *name = get_name (claim);
   g_autofree char *label = g_strdup_printf ("%s %s", claim->is_drawback ? "−" : "+", name);
   g_autofree char *spoken = g_strdup_printf ("%s: %s", _ (claim->group), name);
   g_autofree char *tooltip = g_strdup_printf ("%s: %s", _ (claim->group), _ (claim->text));
@@ -107,7 +113,7 @@ new_menu (void)
         {
           g_autofree char *action = g_strconcat ("showdown.show-claim::", claims[i].id, NULL);
 
-          g_menu_append (section, _ (claims[i].text), action);
+          g_menu_append (section, get_name (&claims[i]), action);
         }
       g_menu_append_section (menu, _ (group), G_MENU_MODEL (section));
     }
