@@ -264,7 +264,7 @@ test_lesson (void)
         assert_narrow (window);
     }
   focus = gtk_root_get_focus (GTK_ROOT (window));
-  g_assert_true (gtk_widget_is_ancestor (focus, ui_fixture_get_child (get_panel (window), "lesson_bar")));
+  g_assert_true (focus == ui_fixture_get_child (ui_fixture_get_child (get_panel (window), "lesson_bar"), "again"));
   resize (window, 1200, 760);
   g_assert_true (gtk_root_get_focus (GTK_ROOT (window)) == focus);
   assert_narrow (window);

@@ -339,8 +339,12 @@ elector_side_panel_show_log (ElectorSidePanel *self)
 void
 elector_side_panel_set_narrow (ElectorSidePanel *self, gboolean narrow, AdwBin *buttons_slot)
 {
+  GtkWidget *buttons = elector_lesson_bar_get_buttons (self->lesson_bar), *focus = gtk_widget_get_focus_child (buttons);
+
   self->narrow = narrow;
-  move (elector_lesson_bar_get_buttons (self->lesson_bar), narrow ? buttons_slot : self->buttons_slot);
+  move (buttons, narrow ? buttons_slot : self->buttons_slot);
+  if (focus != NULL)
+    gtk_widget_grab_focus (focus);
   /* Where its height may be limited, the code asks for more width. */
   gtk_orientable_set_orientation (GTK_ORIENTABLE (self->clamp),
                                   narrow ? GTK_ORIENTATION_HORIZONTAL : GTK_ORIENTATION_VERTICAL);

@@ -697,8 +697,10 @@ elector_stage_restyled (ElectorView *view)
 /* The height of the band at the bottom. It is kept free before the first write, which must not move the nodes. A stage
  * that is one of several has no room for the resource, and a recording has no client. */
 static int
-get_resource_height (ElectorStage *self, const ElectorPen *pen)
+get_resource_height (ElectorStage *self, ElectorPen *stage_pen)
 {
+  const ElectorPen *pen = &(ElectorPen) { .text_scale = elector_screen_pen_get_slide_scale (stage_pen, GTK_WIDGET (self)) };
+
   if (self->first != NULL || elector_focus_hides (self->step_focus, ELECTOR_HIDE_RESOURCE)
       || (self->simulation != NULL && elector_run_is_recorded (elector_simulation_get_run (self->simulation))))
     return 0;
@@ -875,13 +877,16 @@ paint_bands (ElectorStage *self, ElectorPen *pen, const ElectorState *state)
 {
   double width = gtk_widget_get_width (GTK_WIDGET (self)), bottom = gtk_widget_get_height (GTK_WIDGET (self));
   double figure_height = elector_focus_get_figure_height (self->step_focus, bottom);
+  double text_scale = pen->text_scale;
   gboolean has_button = self->grid_button != NULL && gtk_widget_get_child_visible (self->grid_button);
 
   bottom -= get_resource_height (self, pen);
+  pen->text_scale = elector_screen_pen_get_slide_scale (pen, GTK_WIDGET (self));
   if (get_resource_height (self, pen) > 0 && elector_focus_shows_resource (self->step_focus, state))
     elector_resource_paint (pen, elector_simulation_get_trace (self->simulation),
                             elector_simulation_get_position (self->simulation), state, self->step_focus, bottom,
                             width - (has_button ? gtk_widget_get_allocated_width (self->grid_button) : 0));
+  pen->text_scale = text_scale;
   if (figure_height > 0)
     elector_focus_paint_figure (self->step_focus, pen, bottom - figure_height, width, figure_height);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* A page that can be shown in presentation mode. The window hides its header bar, gets the style class "hall" and a font
- * that grows with the screen, and passes the keys of a presenter's remote to the page. */
+/* A page that can be shown in presentation mode. The window hides its header bar, gets the style class "hall" and a
+ * font that grows with the screen, and passes the keys of a presenter's remote to the page. */
 
 #pragma once
 

@@ -16,6 +16,9 @@
 #define STANDARD_DPI (96.0 * 1024)
 #define STANDARD_FONT_SIZE 11.0
 
+/* In presentation mode, drawings grow from this size of the font on, in pixels. */
+#define SLIDE_FONT_SIZE 18.0
+
 /* --- The theme --- */
 
 ElectorTheme
@@ -291,6 +294,17 @@ elector_screen_pen_clear (ElectorScreenPen *self)
   g_clear_pointer (&self->signs, g_hash_table_unref);
 }
 
+/* Returns the text scale for a drawing of a fixed size, like the diagram: on a slide it grows with the screen. */
+double
+elector_screen_pen_get_slide_scale (ElectorPen *pen, GtkWidget *widget)
+{
+  GtkRoot *root = gtk_widget_get_root (widget);
+
+  if (root == NULL || !gtk_widget_has_css_class (GTK_WIDGET (root), "hall"))
+    return pen->text_scale;
+  return MAX (pen->text_scale, elector_pen_get_font_size (pen) / SLIDE_FONT_SIZE);
+}
+
 /* Returns a pen that paints on snapshot. Borrowed. */
 ElectorPen *
 elector_screen_pen_begin (ElectorScreenPen *self, GtkSnapshot *snapshot)
@@ -301,6 +315,8 @@ elector_screen_pen_begin (ElectorScreenPen *self, GtkSnapshot *snapshot)
   elector_palette_load (&self->pen.palette, self->widget);
   self->pen.text_scale = elector_get_text_scale (self->widget);
   elector_pen_set_context (&self->pen, gtk_widget_get_pango_context (self->widget));
+  if (gtk_widget_has_css_class (self->widget, "grows-on-slides"))
+    self->pen.text_scale = elector_screen_pen_get_slide_scale (&self->pen, self->widget);
   self->signs = g_hash_table_new_full (hash_sign, equal_signs, g_free, (GDestroyNotify) gsk_render_node_unref);
   return &self->pen;
 }

@@ -32,6 +32,7 @@ ElectorTheme elector_theme_get (void);
 void elector_theme_install (GdkDisplay *display);
 void elector_palette_load (ElectorPalette *self, GtkWidget *widget);
 GdkRGBA elector_color_get_rgba (ElectorColor color);
+double elector_screen_pen_get_slide_scale (ElectorPen *pen, GtkWidget *widget);
 double elector_get_text_scale (GtkWidget *widget);
 
 /* Pictures that are drawn once and copied at each frame. */
