@@ -33,6 +33,17 @@
       "these they this those to understand understanding us use used using versus vs was way we were what when where " \
       "whether which while who why will with would you your")
 
+/* Translators: words that help to rank results, but are never reported as unmatched. List the remaining prepositions,
+ * conjunctions and common adverbs of your language, separated by spaces and without accents, instead of translating
+ * these. */
+#define MINOR_WORDS \
+  N_ ("above actually after again against all almost already also although always among another anything around " \
+      "because before behind below between both cannot despite during each either enough even ever every few he her " \
+      "here him his however instead like make makes many maybe might more most much must need needs neither never no " \
+      "nor not now off often once only onto other out over own per quite rather same shall she since something " \
+      "sometimes soon still though through too toward towards under unless until up upon very via want within without " \
+      "won yet")
+
 typedef struct
 {
   ElectorTextIndex *index;
@@ -65,6 +76,21 @@ add_synonyms (Catalog *catalog, const char *list, const char *term)
     elector_text_index_add_synonym (catalog->index, names[i], term);
 }
 
+/* An excerpt stays within one line. Each row of a table is a line, except the header, and so is the text between
+ * tables.
+ */
+static void
+append_block (GString *text, const ElectorHelpBlock *block)
+{
+  const char *rows = block->kind == ELECTOR_HELP_BLOCK_TABLE ? strchr (block->text, '\n') : NULL;
+  g_autofree char *copy = g_strdup (rows != NULL ? rows : block->text);
+
+  if (rows != NULL)
+    g_string_append_printf (text, "%s\n", g_strchomp (copy));
+  else
+    g_string_append_printf (text, "%s ", g_strdelimit (copy, "\n", ' '));
+}
+
 static void
 add_section (Catalog *catalog, const ElectorHelpPage *page, guint first)
 {
@@ -73,6 +99,7 @@ add_section (Catalog *catalog, const ElectorHelpPage *page, guint first)
   gboolean is_how_to = g_str_equal (page->path, ELECTOR_HELP_HOW_TO);
   ElectorHelpTopic topic = { .kind = ELECTOR_HELP_TOPIC_SECTION, .location = { page, heading } };
   g_autoptr (GString) text = g_string_new (NULL);
+  g_autoptr (GString) body = g_string_new (NULL);
 
   for (guint i = first + 1; i < page->blocks->len; i++)
     {
@@ -82,13 +109,14 @@ add_section (Catalog *catalog, const ElectorHelpPage *page, guint first)
         break;
       if (is_glossary && g_str_has_prefix (block->text, SYNONYMS_PREFIX))
         add_synonyms (catalog, block->text + strlen (SYNONYMS_PREFIX), heading->text);
-      g_string_append_printf (text, "%s ", block->text);
+      append_block (text, block);
+      g_string_append_printf (body, "%s ", block->text);
     }
   if (text->len == 0 && first > 0)
     return;
   topic.title = g_strdup (heading->text);
   topic.place = g_strdup (first > 0 ? page->title : _ ("Manual"));
-  topic.text = g_strchomp (g_strdelimit (g_strdup (text->str), "\n", ' '));
+  topic.text = g_strstrip (g_strdup (text->str));
   add_topic (catalog, topic,
              (ElectorTextDocument) {
                  .weight = is_glossary                              ? WEIGHT_DEFINITION
@@ -100,7 +128,7 @@ add_section (Catalog *catalog, const ElectorHelpPage *page, guint first)
              });
   elector_text_index_add_text (catalog->index, ELECTOR_TEXT_TITLE, heading->text, NULL);
   elector_text_index_add_text (catalog->index, ELECTOR_TEXT_CONTEXT, first > 0 ? page->title : NULL, NULL);
-  elector_text_index_add_text (catalog->index, ELECTOR_TEXT_BODY, topic.text, NULL);
+  elector_text_index_add_text (catalog->index, ELECTOR_TEXT_BODY, body->str, NULL);
 }
 
 /* The table of contents would only repeat other results. */
@@ -348,10 +376,15 @@ char *
 elector_help_format_unmatched (const char *query)
 {
   g_auto (GStrv) words = elector_text_index_list_unmatched (get_catalog ()->index, query, N_FIRST_RESULTS);
-  /* Translators: what stands between two quoted words */
-  g_autofree char *list = g_strjoinv (_ ("”, “"), words);
+  g_autofree char *all_minor = g_strjoin (" ", MINOR_WORDS, _ (MINOR_WORDS), NULL);
+  g_auto (GStrv) minor = g_strsplit (all_minor, " ", -1);
+  g_autoptr (GString) list = g_string_new (NULL);
 
-  return words[0] != NULL ? g_strdup_printf (_ ("None of the first results matches “%s”."), list) : NULL;
+  for (guint i = 0; words[i] != NULL; i++)
+    if (!g_strv_contains ((const char *const *) minor, words[i]))
+      /* Translators: what stands between two quoted words */
+      g_string_append_printf (list, "%s%s", list->len > 0 ? _ ("”, “") : "", words[i]);
+  return list->len > 0 ? g_strdup_printf (_ ("None of the first results matches “%s”."), list->str) : NULL;
 }
 
 /* Returns plain text, which may be empty. */

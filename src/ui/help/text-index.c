@@ -30,6 +30,14 @@ static const double length_weights[ELECTOR_TEXT_N_FIELDS] = { 0.6, 0, 0.6 };
 #define FACTOR_TITLE_STEMS 2
 #define FACTOR_TITLE_WORDS 3
 
+/* What a document gains if the query names all of its title and nothing else, and the factor for a definition of which
+ * it names only a part, such as "leader" of "Stale leader". */
+#define BONUS_TITLE 1.0
+#define FACTOR_OTHER_TERM 0.6
+
+/* A word with less than this part of the weight of a query is a minor one. */
+#define MINOR_SHARE 0.3
+
 /* The part of the best score that a document gains by resembling the definition of the query. */
 #define SHARE_RELATED 0.4
 
@@ -45,6 +53,9 @@ static const double length_weights[ELECTOR_TEXT_N_FIELDS] = { 0.6, 0, 0.6 };
 
 /* An excerpt goes on with the next sentence while it has at most so many characters in all. */
 #define EXCERPT_LENGTH 160
+
+/* What stands between the cells of a table's row. */
+#define CELL_SEPARATOR " · "
 
 typedef struct
 {
@@ -551,19 +562,61 @@ is_repeated (const Text *query, guint index)
   return FALSE;
 }
 
+/* Counts a token of the query once for each document that has one of its variants in a title, and adds the weight of
+ * that variant. A synonym of two words counts as both. */
+static void
+add_title_matches (ElectorTextIndex *self, const GArray *variants, guint *n_words, double *weights)
+{
+  g_autofree gboolean *is_counted = g_new0 (gboolean, self->documents->len);
+
+  for (guint i = 0; i < variants->len; i++)
+    {
+      const Variant *variant = &g_array_index (variants, Variant, i);
+
+      for (guint k = 0; k < variant->postings->len; k++)
+        {
+          const Posting *posting = &g_array_index (variant->postings, Posting, k);
+
+          if (posting->counts[ELECTOR_TEXT_TITLE] == 0 || is_counted[posting->document])
+            continue;
+          is_counted[posting->document] = TRUE;
+          n_words[posting->document] += strchr (variant->key, ' ') != NULL ? 2 : 1;
+          weights[posting->document] += variant->weight;
+        }
+    }
+}
+
+/* A title counts by how much of it the query names, if it is more than half of the query. A definition of which
+ * the query names only a part, and that with a minor word, is about another term. */
+static double
+get_title_factor (const Document *document, guint n_words, double share_of_query)
+{
+  double share = MIN (1, (double) n_words / MAX (document->lengths[ELECTOR_TEXT_TITLE], 1));
+
+  if (document->definition != NULL && share > 0 && share < 1 && share_of_query < MINOR_SHARE)
+    return FACTOR_OTHER_TERM;
+  return 1 + BONUS_TITLE * share * share * CLAMP (2 * share_of_query - 1, 0, 1);
+}
+
 static double *
 score_documents (ElectorTextIndex *self, const Text *query)
 {
   double *scores = g_new0 (double, self->documents->len);
   g_autofree double *coverage = g_new0 (double, self->documents->len);
+  g_autofree double *title_weights = g_new0 (double, self->documents->len);
+  g_autofree guint *title_words = g_new0 (guint, self->documents->len);
   g_autoptr (GArray) previous = NULL;
+  double most_coverage;
 
   for (guint i = 0; i < MIN (query->tokens->len, MAX_QUERY_WORDS); i++)
     {
       GArray *variants = find_variants (self, query, i);
 
       if (!is_repeated (query, i))
-        add_scores (self, variants, scores, coverage);
+        {
+          add_scores (self, variants, scores, coverage);
+          add_title_matches (self, variants, title_words, title_weights);
+        }
       if (previous != NULL)
         {
           g_autoptr (GArray) phrases = find_phrases (self, previous, variants);
@@ -575,8 +628,10 @@ score_documents (ElectorTextIndex *self, const Text *query)
     }
 
   /* To match more of the query is better than to match a part of it often. */
-  for (guint i = 0; i < self->documents->len; i++)
-    scores[i] *= sqrt (coverage[i]) * get_document (self, i)->properties.weight;
+  most_coverage = get_maximum (self, coverage);
+  for (guint i = 0; i < self->documents->len && most_coverage > 0; i++)
+    scores[i] *= sqrt (coverage[i]) * get_document (self, i)->properties.weight
+                 * get_title_factor (get_document (self, i), title_words[i], title_weights[i] / most_coverage);
   favor_titles (self, query, scores);
   return scores;
 }
@@ -663,13 +718,46 @@ skip_sentence (const char *at)
   return at;
 }
 
-/* Returns the whole sentences of a text that show best why the query has found it. */
+/* Returns the line that has the most of the query, or the first of several. The words of the title do not count. */
+static const char *
+find_line (ElectorTextIndex *self, const char *query_string, const char *title_string, GStrv lines)
+{
+  g_auto (Text) query = parse_text (self, query_string);
+  g_auto (Text) title = parse_text (self, title_string);
+  const char *best = lines[0] != NULL ? lines[0] : "";
+  double most = 0;
+
+  for (guint k = 0; lines[k] != NULL; k++)
+    {
+      g_auto (Text) line = parse_text (self, lines[k]);
+      double sum = 0;
+
+      for (guint i = 0; i < MIN (query.tokens->len, MAX_QUERY_WORDS); i++)
+        {
+          const char *stem = get_token (&query, i)->stem;
+          const GArray *postings = g_hash_table_lookup (self->postings, stem);
+
+          if (postings != NULL && find_stem (&line, stem) != NULL && find_stem (&title, stem) == NULL)
+            sum += get_rarity (self, postings);
+        }
+      best = sum > most ? lines[k] : best;
+      most = MAX (most, sum);
+    }
+  return best;
+}
+
+/* Returns the whole sentences, from one line of a text, that show best why the query has found it. Those from a row of
+ * a table follow its first cell. */
 char *
 elector_text_index_make_excerpt (ElectorTextIndex *self, const char *query, const char *title, const char *text)
 {
-  const char *match = text + find_match (self, query, title, text);
-  const char *start = text;
-  const char *end = skip_sentence (text);
+  g_auto (GStrv) lines = g_strsplit (text, "\n", -1);
+  const char *line = find_line (self, query, title, lines);
+  const char *match = line + find_match (self, query, title, line);
+  const char *separator = strstr (line, CELL_SEPARATOR);
+  const char *start = line;
+  const char *end = skip_sentence (line);
+  GString *excerpt = g_string_new (NULL);
 
   while (end <= match && *end != '\0')
     {
@@ -678,7 +766,9 @@ elector_text_index_make_excerpt (ElectorTextIndex *self, const char *query, cons
     }
   while (*end != '\0' && g_utf8_pointer_to_offset (start, skip_sentence (end)) <= EXCERPT_LENGTH)
     end = skip_sentence (end);
-  return g_strchomp (g_strndup (start, (gsize) (end - start)));
+  if (separator != NULL && separator < start && separator < skip_sentence (line))
+    g_string_append (g_string_append_len (excerpt, line, separator - line), CELL_SEPARATOR "… ");
+  return g_strchomp (g_string_free (g_string_append_len (excerpt, start, end - start), FALSE));
 }
 
 static gboolean

@@ -213,16 +213,46 @@ test_excerpt (void)
   g_assert_cmpstr (excerpt, ==, "Kafka and ZooKeeper say epoch, and Paxos says ballot.");
 }
 
+/* "Stale leader" has a common word in its title, and many more in its text. */
+static void
+test_partial_titles (void)
+{
+  static const char *const queries[] = { "how does a new leader get elected", "can a leader overwrite its own log",
+                                         "how does the new leader know that it was elected" };
+
+  for (gsize i = 0; i < G_N_ELEMENTS (queries); i++)
+    {
+      g_autofree char *list = list_results (queries[i], 1);
+
+      g_assert_null (strstr (list, "stale-leader"));
+    }
+  assert_finds ("can the leader read without a majority", 3, "glossary.md#stale-read");
+  assert_finds ("leader disk is slow", 1, "scenario etcd-slow-disk");
+  assert_finds ("can an old leader still write", 1, "glossary.md#stale-leader");
+}
+
+static void
+test_table_row (void)
+{
+  g_autoptr (GPtrArray) topics = elector_help_search ("Shift+F2 describes every node", 1);
+  g_autofree char *excerpt =
+      elector_help_topic_make_excerpt (g_ptr_array_index (topics, 0), "Shift+F2 describes every node");
+
+  g_assert_true (g_str_has_prefix (excerpt, "Shift+F2 · describes every node"));
+  g_assert_null (strstr (excerpt + strlen ("Shift+F2 · "), " · "));
+}
+
 static void
 test_code_and_options (void)
 {
   g_autofree char *unmatched = elector_help_format_unmatched ("arbiter that only votes");
 
-  assert_finds ("reset election timer when granting a vote", 3, "code raft \\d+: self.reset_election_timer\\(\\)");
+  assert_finds ("reset election timer when granting a vote", 1, "code raft \\d+: self.reset_election_timer\\(\\)");
   assert_finds ("is it possible to prefer a specific node as leader", 3, "option priorities");
   assert_finds ("bully with quorum", 3, "lesson how-many-nodes \\d+");
   g_assert_nonnull (strstr (unmatched, "arbiter"));
   g_assert_null (strstr (unmatched, "votes"));
+  g_assert_null (elector_help_format_unmatched ("hearbeat despite actually after"));
   g_assert_null (elector_help_format_unmatched ("hearbeat of the primary"));
 }
 
@@ -320,6 +350,8 @@ main (int argc, char **argv)
   g_test_add_func ("/help-search/terms", test_terms);
   g_test_add_func ("/help-search/questions", test_questions);
   g_test_add_func ("/help-search/excerpt", test_excerpt);
+  g_test_add_func ("/help-search/partial-titles", test_partial_titles);
+  g_test_add_func ("/help-search/table-row", test_table_row);
   g_test_add_func ("/help-search/code-and-options", test_code_and_options);
   g_test_add_func ("/help-search/no-answers", test_no_answers);
   g_test_add_func ("/help-search/titles", test_titles);
