@@ -437,8 +437,8 @@ N_("However you divide the nodes between two sites, one has at least half of the
 /* Translators: values of [step 7] in the lesson how-many-nodes */
 N_("Site C")
 /* Translators: text of [step 8] in the lesson how-many-nodes */
-N_("Any two of those three sites have a majority. Would a majority rule also cure bully’s split brain? A"
-   " partition separates nodes 1 and 2 from the others. Try it without the rule, and with it.")
+N_("So Raft works as long as a majority is left. Would a majority rule also cure bully’s split brain? A "
+   "partition separates nodes 1 and 2 from the others. Try it without the rule, and with it.")
 /* Translators: control of [step 8] in the lesson how-many-nodes */
 N_("Majority rule")
 /* Translators: values of [step 8] in the lesson how-many-nodes */
@@ -703,8 +703,8 @@ N_("Leader timeout")
 /* Translators: outcome of [step 3] in the lesson timeouts-and-leases */
 N_("{value}: false alarm: {answer}.")
 /* Translators: text of [step 4] in the lesson timeouts-and-leases */
-N_("This time node 3 really crashes, and no job is assigned until another node leads. Is there a timeout"
-   " that is good in both steps?")
+N_("This time node 3 really crashes, and no job is assigned until another node leads. The box repeats "
+   "the results of step 3. Is there a timeout with no false alarm, and with a new leader within 2 s?")
 /* Translators: outcome of [step 4] in the lesson timeouts-and-leases */
 N_("{value}: a new leader within 2 s: {answer}.")
 /* Translators: text of [step 5] in the lesson timeouts-and-leases */
@@ -726,8 +726,8 @@ N_("Clock rate of node 2")
 /* Translators: outcome of [step 7] in the lesson timeouts-and-leases */
 N_("{value}: two holders at once: {answer}.")
 /* Translators: text of [step 8] in the lesson timeouts-and-leases */
-N_("A pause uses up the margin too. Node 2 holds the lease and assigns jobs, but then freezes. Node 3 "
-   "takes over.")
+N_("A pause can outlast the lease too. Node 2 holds the lease and assigns jobs, but then freezes. It "
+   "cannot renew, so node 3 takes over.")
 /* Translators: text of [step 9] in the lesson timeouts-and-leases */
 N_("Node 2 is about to wake up. The last thing that it knows is that it holds the lease.")
 /* Translators: because of [step 9] in the lesson timeouts-and-leases */
@@ -963,8 +963,8 @@ N_("Why a leader?")
 /* Translators: description of [elector] in the lesson why-a-leader */
 N_("A leader keeps things simple, until it crashes.")
 /* Translators: text of [step 1] in the lesson why-a-leader */
-N_("These five computers, called nodes, keep one shared list. Node 5 is in charge: it is the leader, and"
-   " the others are its followers. Orange always marks what a step is about.")
+N_("These five computers, called nodes, keep one shared list, at the bottom. Node 5 is in charge: it is "
+   "the leader, and the others are its followers. Orange always marks what a step is about.")
 /* Translators: text of [step 2] in the lesson why-a-leader */
 N_("Nodes know each other only through messages. The leader keeps sending a HEARTBEAT, which means “I am"
    " still here.” The thin ring around each follower is its timeout: it runs down, and each heartbeat "

@@ -150,19 +150,27 @@ static char *
 describe_picture (const ElectorLessonPicture *self)
 {
   g_auto (ElectorLogGrid) grid = { 0 };
-  g_autofree char *stage = NULL;
-  g_autofree char *diagram = NULL;
+  g_autofree char *stage = elector_focus_describe (&self->focus, self->trace, self->position, &self->state);
+  GString *text = g_string_new (stage);
   ElectorTimelineScene lanes;
 
   elector_log_grid_init_for (&grid, &self->state, self->trace, self->position);
-  stage = elector_paper_describe_stage (&self->state, shows_logs (self) ? &grid : NULL);
+  if (shows_logs (self))
+    {
+      g_autofree char *logs = elector_log_grid_describe (&grid);
+
+      g_string_append_printf (text, "\n%s", logs);
+    }
   if (has_diagram (self))
     {
+      g_autofree char *diagram = NULL;
+
       init_lanes (&lanes, self);
       diagram = elector_paper_describe_lanes (&lanes, self->trace, &self->state);
+      g_string_append_printf (text, "\n%s", diagram);
       elector_timeline_scene_clear (&lanes);
     }
-  return g_strjoin ("\n", stage, diagram, NULL);
+  return g_string_free (text, FALSE);
 }
 
 static void

@@ -600,6 +600,8 @@ forget_lesson (ElectorLessonPlayer *self)
   self->n_parts = 0;
   self->focus = self->step_focus = (ElectorFocus) { 0 };
   g_clear_pointer (&self->failure, g_free);
+  g_clear_pointer (&self->recalled, g_free);
+  self->recalled_step = 0;
   g_clear_object (&self->end);
   g_clear_object (&self->left_at);
   g_clear_object (&self->lesson);

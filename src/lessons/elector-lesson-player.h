@@ -69,6 +69,8 @@ struct _ElectorLessonPlayer
   guint arrows_since[ELECTOR_LESSON_STEPS_MAX];    /* the position from which messages stay as arrows in each step */
   ElectorFigurePart parts[ELECTOR_LESSON_FIGURE_PARTS_MAX];
   guint n_parts;
+  char *recalled;      /* the table of outcomes of the step before this one, or NULL, */
+  guint recalled_step; /* if this is still the step */
   ElectorFocus step_focus; /* the part of the focus that does not depend on the cursor */
   ElectorNodeId leader; /* when the step began */
   ElectorBranch *end;                              /* and when the step that is done ended */

@@ -438,6 +438,59 @@ note_evidence (ElectorLessonPlayer *self, const ElectorLessonStep *step, const E
     note_replicas (&self->focus, state, self->leader);
 }
 
+/* Whether two steps measure something for the values of the same control. */
+static gboolean
+share_control (const ElectorLessonStep *one, const ElectorLessonStep *other)
+{
+  if (one->control == NULL || g_strcmp0 (one->control, other->control) != 0 || one->n_values != other->n_values
+      || !one->has_measure || !other->has_measure)
+    return FALSE;
+  for (guint i = 0; i < one->n_values; i++)
+    if (!g_str_equal (one->values[i].label, other->values[i].label))
+      return FALSE;
+  return TRUE;
+}
+
+/* Returns a step's table with every value, or NULL. A run of its own measures it, since the learner may skip some. */
+static char *
+measure_table (ElectorLesson *lesson, guint step)
+{
+  g_autoptr (ElectorSimulation) simulation = elector_simulation_new (lesson->scenario);
+  g_autoptr (ElectorLessonPlayer) player = elector_lesson_player_new (simulation);
+
+  elector_lesson_player_start (player, lesson, step);
+  for (guint i = 0; i < elector_lesson_get_step (lesson, step)->n_values; i++)
+    {
+      elector_lesson_player_choose (player, i);
+      elector_lesson_player_finish (player);
+    }
+  return elector_lesson_player_format_table (player);
+}
+
+/* A step with the same control as the one before repeats that step's table, so that the two can be compared. */
+static void
+note_earlier_outcomes (ElectorLessonPlayer *self, const ElectorLessonStep *step)
+{
+  g_auto (GStrv) lines = NULL;
+
+  if (self->step == 0 || step->n_values >= ELECTOR_FOCUS_MAX_NOTES
+      || !share_control (step, elector_lesson_get_step (self->lesson, self->step - 1)))
+    return;
+  if (self->recalled_step != self->step)
+    {
+      g_free (self->recalled);
+      self->recalled = measure_table (self->lesson, self->step - 1);
+      self->recalled_step = self->step;
+    }
+  if (self->recalled == NULL)
+    return;
+  lines = g_strsplit (self->recalled, "\n", -1);
+  /* Translators: the heading of a table, like "False alarm", and the step of the lesson that it is from */
+  add_note (&self->step_focus, _ ("%s, in step %u"), lines[0], self->step)->is_strong = TRUE;
+  for (guint i = 1; lines[i] != NULL; i++)
+    add_note (&self->step_focus, "%s", lines[i]);
+}
+
 /* --- The player's focus --- */
 
 /* Brings self->focus up to date with the cursor. */
@@ -489,7 +542,10 @@ elector_lesson_player_update_focus (ElectorLessonPlayer *self)
       self->step_focus.parts = self->parts;
       self->step_focus.n_parts = self->n_parts;
       if (!wanders)
-        name_nodes (self, step, config);
+        {
+          name_nodes (self, step, config);
+          note_earlier_outcomes (self, step);
+        }
       if (!wanders && step->question != NULL && self->state != ELECTOR_LESSON_DONE)
         hold_back_nodes (&self->step_focus, step, config);
     }

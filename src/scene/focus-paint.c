@@ -4,8 +4,11 @@
 
 #include "scene/line-breaks.h"
 #include "scene/log-paint.h"
+#include "scene/resource-scene.h"
 #include "scene/stage-paint.h"
+#include "session/description.h"
 
+#include <glib/gi18n-lib.h>
 #include <math.h>
 
 /* The figure takes this share of the stage's height. A lower stage has no room for it. */
@@ -25,6 +28,9 @@
 
 /* The opacity of the inside of a halo and of a majority. */
 #define AREA_ALPHA 0.16
+
+/* The space between a label and the edge of a majority. */
+#define LABEL_GAP 2.0
 
 /* The space around the notes, and the distance between the places that are tried for them. */
 #define NOTE_PADDING 6.0
@@ -101,19 +107,41 @@ add_hull (cairo_t *cr, const ElectorStageScene *scene, guint members, double dis
   cairo_close_path (cr);
 }
 
-/* Draws an area around the members of each majority; the second has a dashed edge. self may be NULL. */
+static void
+clip_out_labels (cairo_t *cr, const ElectorStageScene *scene)
+{
+  cairo_set_fill_rule (cr, CAIRO_FILL_RULE_EVEN_ODD);
+  for (guint i = 0; scene->labels != NULL && scene->labels_all && i < scene->n_nodes; i++)
+    {
+      const ElectorStageLabel *label = &scene->labels[i];
+      ElectorPoint size = scene->label_size;
+
+      if (label->align < 0)
+        continue;
+      cairo_rectangle (cr, 0, 0, scene->width, scene->height);
+      cairo_rectangle (cr, scene->nodes[i].x + label->x - label->align * size.x - LABEL_GAP,
+                       scene->nodes[i].y + label->y - size.y / 2, size.x + 2 * LABEL_GAP, size.y);
+      cairo_clip (cr);
+    }
+}
+
+/* Draws an area around the members of each majority; the second has a dashed edge. An edge leaves a gap for each label.
+ * self may be NULL. */
 void
 elector_focus_draw_majorities (const ElectorFocus *self, cairo_t *cr, const ElectorStageScene *scene,
                                const ElectorPalette *palette)
 {
   const double dashes[] = { 8, 5 };
+  double distance = elector_stage_get_clearance (scene->node_radius) - 2;
 
   for (guint i = 0; self != NULL && i < self->n_majorities; i++)
     {
       cairo_save (cr);
-      add_hull (cr, scene, self->majorities[i].members, elector_stage_get_clearance (scene->node_radius) - 2);
+      add_hull (cr, scene, self->majorities[i].members, distance);
       elector_palette_set_source (palette, cr, get_majority_color (i), AREA_ALPHA);
-      cairo_fill_preserve (cr);
+      cairo_fill (cr);
+      clip_out_labels (cr, scene);
+      add_hull (cr, scene, self->majorities[i].members, distance);
       cairo_set_dash (cr, dashes, i > 0 ? G_N_ELEMENTS (dashes) : 0, 0);
       cairo_set_line_width (cr, 2.5);
       elector_palette_set_source (palette, cr, get_majority_color (i), 1);
@@ -234,6 +262,41 @@ elector_focus_paint_figure (const ElectorFocus *self, ElectorPen *pen, double y,
       elector_log_grid_make_plain (&grid);
       elector_log_grid_paint (&grid, pen, font_size, box.x + 4, box.y + 3, box.width - 8, box.height - 6);
     }
+}
+
+/* --- The text alternative --- */
+
+/* Returns the picture of a step in words: first what the step is about, then the nodes, and last the figure. Messages
+ * outside the focus are left out. state is that of the trace at position. */
+char *
+elector_focus_describe (const ElectorFocus *self, ElectorTrace *trace, guint position, const ElectorState *state)
+{
+  g_autofree char *subject = elector_describe_focus (state, self);
+  g_autofree char *cluster = elector_describe_cluster (state, NULL);
+  g_autofree char *resource =
+      elector_focus_shows_resource (self, state) ? elector_resource_describe (trace, position, state) : NULL;
+  const char *const lines[] = { subject, self->has_resource ? resource : NULL, cluster,
+                                self->has_resource ? NULL : resource };
+  GString *text = g_string_new (NULL);
+
+  for (gsize i = 0; i < G_N_ELEMENTS (lines); i++)
+    if (lines[i] != NULL && *lines[i] != '\0')
+      g_string_append_printf (text, "%s%s", text->len > 0 ? "\n" : "", lines[i]);
+  for (guint i = 0; i < self->n_parts; i++)
+    {
+      const ElectorFigurePart *part = &self->parts[i];
+      g_auto (ElectorLogGrid) grid = { 0 };
+      g_autofree char *logs = NULL;
+
+      if (part->trace == NULL)
+        continue;
+      elector_log_grid_init_for (&grid, &part->state, part->trace, part->position);
+      elector_log_grid_make_plain (&grid);
+      logs = elector_log_grid_describe (&grid);
+      /* Translators: a label like "(a)", and the logs in that part */
+      g_string_append_printf (g_string_append_c (text, '\n'), _ ("Part %s of the figure: %s"), part->label, logs);
+    }
+  return g_string_free (text, FALSE);
 }
 
 /* --- Text --- */

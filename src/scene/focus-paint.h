@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* What only a lesson paints: the halos of its focus, its majorities and notes, the figure below the stage, and the
- * marks in its text. */
+ * marks in its text. Also the text alternative of its picture. */
 
 #pragma once
 
@@ -27,6 +27,8 @@ ElectorSegment elector_focus_paint_notes (const ElectorFocus *self, ElectorPen *
 
 double elector_focus_get_figure_height (const ElectorFocus *self, double stage_height);
 void elector_focus_paint_figure (const ElectorFocus *self, ElectorPen *pen, double y, double width, double height);
+
+char *elector_focus_describe (const ElectorFocus *self, ElectorTrace *trace, guint position, const ElectorState *state);
 
 GArray *elector_focus_list_text_marks (const ElectorFocus *self, const char *text, const ElectorState *state,
                                        const ElectorPalette *palette);

@@ -18,6 +18,9 @@
 /* Columns of this width, in multiples of the size of the digits, have room for the prefix of a term. */
 #define PREFIX_PITCH 1.8
 
+/* From this height on, an overwritten entry is legible above its replacement. */
+#define STACK_HEIGHT 18.0
+
 /* The share of a cell that an overwritten entry takes beside its replacement. */
 #define OVERWRITTEN_SHARE 0.46
 
@@ -180,13 +183,14 @@ paint_added (ElectorPen *pen, const ElectorLogGridEntry *entry, ElectorBox box, 
   elector_pen_fill (pen, ELECTOR_COLOR_BACKGROUND, 1, x - 1, y - size / 2 + 2, 2, size - 4);
 }
 
-/* The overwritten entry is above its replacement, or before it in a flat cell. */
+/* The overwritten entry is above its replacement, or before it in a cell that is too low. A gap then keeps their terms
+ * from reading as one number. */
 static void
 paint_replacement (ElectorPen *pen, const ElectorLogCell *cell, ElectorBox box, Digits digits)
 {
   ElectorBox old = box;
 
-  if (box.height >= box.width * 0.75)
+  if (box.height >= fmin (STACK_HEIGHT, box.width * 0.75))
     {
       old.height = round (box.height * OVERWRITTEN_SHARE);
       box.y += old.height;
@@ -198,6 +202,7 @@ paint_replacement (ElectorPen *pen, const ElectorLogCell *cell, ElectorBox box, 
       old.width = round (box.width * OVERWRITTEN_SHARE);
       box.x += old.width;
       box.width -= old.width;
+      old.width -= round (old.width * 0.2);
     }
   paint_overwritten (pen, &cell->overwritten, old, digits);
   paint_entry (pen, &cell->entry, box, digits);
@@ -246,6 +251,7 @@ get_focus_thickness (const ElectorBox *box)
 static void
 paint_cell (ElectorPen *pen, const ElectorLogCell *cell, ElectorBox box, Digits digits)
 {
+  gboolean is_replaced = cell->entry.term != 0 && cell->overwritten.term != 0;
   /* The pointer must not reach text in the lower half of the cell. */
   gboolean is_crowded = cell->entry.term != 0 && (cell->overwritten.term != 0 || cell->entry.write != 0);
   double pointer_size = round (fmin (box.width * 0.55, box.height * (is_crowded ? 0.27 : 0.42)));
@@ -254,8 +260,8 @@ paint_cell (ElectorPen *pen, const ElectorLogCell *cell, ElectorBox box, Digits 
   if (cell->is_compared)
     box = paint_frame (pen, box);
   else if (cell->is_marked)
-    box = grow (box, -floor (get_focus_thickness (&box) / 2) - 2);
-  if (cell->entry.term != 0 && cell->overwritten.term != 0)
+    box = grow (box, -floor (get_focus_thickness (&box) / 2) - (is_replaced ? 0 : 2));
+  if (is_replaced)
     paint_replacement (pen, cell, box, digits);
   else if (cell->is_added && !cell->entry.is_committed && !cell->entry.is_lost)
     paint_added (pen, &cell->entry, box, digits);

@@ -420,9 +420,13 @@ paint_fence (ElectorPen *pen, const ElectorState *state, double x, double y, dou
 }
 
 static char *
-format_lost (guint n, gboolean is_job_queue, gboolean is_brief)
+format_lost (const ElectorState *state, gboolean is_brief)
 {
-  if (is_brief && is_job_queue)
+  guint n = state->client.lost;
+
+  if (state->client.accepted == 0 && n == 0)
+    return g_strdup (C_ ("resource", "empty"));
+  if (elector_resource_is_job_queue (state->config))
     return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u duplicate", "%u duplicates", n), n);
   return g_strdup_printf (is_brief
                               ? g_dngettext (GETTEXT_PACKAGE, "%u write lost", "%u writes lost", n)
@@ -430,19 +434,24 @@ format_lost (guint n, gboolean is_job_queue, gboolean is_brief)
                           n);
 }
 
+static const char *
+get_title (const ElectorConfig *config)
+{
+  return elector_resource_is_job_queue (config) ? _ ("Job queue") : _ ("Shared resource");
+}
+
 /* Paints the heading, and returns its width. */
 static double
 paint_heading (ElectorPen *pen, const ElectorState *state, double y, gboolean is_brief)
 {
-  gboolean is_job_queue = elector_resource_is_job_queue (state->config);
   guint n_lost = state->client.lost;
   const ElectorInk heading_ink = { TEXT_SIZE * pen->text_scale, TRUE, ELECTOR_COLOR_FOREGROUND, 1 };
   const ElectorInk ink = get_ink (pen, n_lost > 0 ? ELECTOR_COLOR_CUT : ELECTOR_COLOR_FOREGROUND);
-  g_autofree char *lost = format_lost (n_lost, is_job_queue, is_brief || is_job_queue);
+  g_autofree char *lost = format_lost (state, is_brief);
   double middle = y + get_box_height (pen) / 2;
 
-  return fmax (elector_pen_write (pen, is_job_queue ? _ ("Job queue") : _ ("Shared resource"), &heading_ink, MARGIN,
-                                  middle - get_half_line (pen), 0, G_MAXDOUBLE),
+  return fmax (elector_pen_write (pen, get_title (state->config), &heading_ink, MARGIN, middle - get_half_line (pen), 0,
+                                  G_MAXDOUBLE),
                elector_pen_write (pen, lost, &ink, MARGIN, middle + get_half_line (pen), 0, G_MAXDOUBLE));
 }
 
@@ -494,4 +503,31 @@ elector_resource_paint (ElectorPen *pen, ElectorTrace *trace, guint position, co
   elector_resource_scene_mark_lost (&resource, &state->client);
   paint_band (&resource, pen, state, y, width);
   pen->text_scale = text_scale;
+}
+
+/* Returns the band in words: its heading, and its cells from the oldest to the newest. */
+char *
+elector_resource_describe (ElectorTrace *trace, guint position, const ElectorState *state)
+{
+  g_autofree char *lost = format_lost (state, FALSE);
+  g_autoptr (GArray) cells = NULL;
+  GString *text = g_string_new (NULL);
+  ElectorResourceScene resource;
+
+  elector_resource_scene_read (&resource, trace, position);
+  elector_resource_scene_mark_lost (&resource, &state->client);
+  cells = list_cells (&resource);
+  g_string_printf (text, _ ("%s: %s"), get_title (state->config), lost);
+  for (guint i = 0; i < cells->len; i++)
+    {
+      const Cell *cell = &g_array_index (cells, Cell, i);
+
+      for (guint k = 0; k < 2 && cell->lines[k] != NULL; k++)
+        {
+          g_string_append_printf (text, "%s%s", k == 0 ? "; " : ", ", cell->lines[k]);
+          if (cell->is_lost[k])
+            g_string_append_printf (text, " (%s)", _ ("lost"));
+        }
+    }
+  return g_string_free (g_string_append_c (text, '.'), FALSE);
 }

@@ -27,6 +27,11 @@
 /* Where there is little room, labels shrink to this share of the size that they have at a text scale of 1. */
 #define MIN_LABEL_SCALE 0.75
 
+/* The client of a step: its arrow, the space around its name, and how many directions are tried to either side. */
+#define CLIENT_ARROW_LENGTH 30.0
+#define CLIENT_PADDING 8.0
+#define CLIENT_TURNS 10
+
 /* Where the arrow of a lost message ends at the latest. */
 #define ARROW_LOST_SHARE 0.86
 
@@ -611,6 +616,59 @@ paint_client (ElectorPen *pen, const ElectorStageScene *scene, const ElectorSign
   elector_pen_write (pen, _("Client"), &ink, way.start.x + side * 4, place.y, side < 0 ? 1 : 0, G_MAXDOUBLE);
 }
 
+/* Paints the client as a box with an arrow to a node, in the free direction that is nearest to the outward one. */
+static void
+paint_client_box (ElectorPen *pen, const ElectorStageScene *scene, const ElectorState *state,
+                  const ElectorSign *message, ElectorNodeId node)
+{
+  const ElectorInk ink = elector_pen_scale_ink (pen, &strong, scene->label_scale);
+  ElectorPoint place = elector_stage_scene_get_node (scene, node), size;
+  double outward = elector_segment_get_angle (&(ElectorSegment) { scene->center, place });
+  double near = elector_stage_get_clearance (scene->node_radius) + 2, far = near + CLIENT_ARROW_LENGTH;
+
+  size.x = ceil (elector_pen_measure (pen, _("Client"), &ink, &size.y)) + 2 * CLIENT_PADDING;
+  size.y = ceil (size.y) + CLIENT_PADDING;
+  for (int i = 1; i < 2 * CLIENT_TURNS; i++)
+    {
+      double angle = outward + (i % 2 == 0 ? 1 : -1) * floor (i / 2.0) * G_PI * 0.7 / CLIENT_TURNS;
+      double dx = cos (angle), dy = sin (angle);
+      double reach = far + 0.5 / fmax (fabs (dx) / size.x, fabs (dy) / size.y);
+      ElectorSegment way = { { place.x + far * dx, place.y + far * dy }, { place.x + near * dx, place.y + near * dy } };
+      ElectorPoint middle = { place.x + reach * dx, place.y + reach * dy };
+      ElectorPoint corner = { round (middle.x - size.x / 2), round (middle.y - size.y / 2) };
+      gboolean is_free = elector_stage_labels_is_free (
+        scene, state, middle, (ElectorPoint) { size.x + 2 * CLIENT_PADDING, size.y + 2 * CLIENT_PADDING });
+
+      for (int k = 0; k < 4; k++)
+        is_free &= elector_stage_labels_is_free (scene, state, elector_segment_get_point (&way, k / 4.0),
+                                                 (ElectorPoint) { 6, 6 });
+      if (!is_free)
+        continue;
+      elector_pen_arrow (pen, message, &way, 2, 1, TRUE);
+      pen->box (pen, ELECTOR_COLOR_BACKGROUND, 1, corner.x, corner.y, size.x, size.y, 6, FALSE);
+      pen->box (pen, ELECTOR_COLOR_FOREGROUND, 1, corner.x, corner.y, size.x, size.y, 6, TRUE);
+      elector_pen_write (pen, _("Client"), &ink, middle.x, middle.y, 0.5, G_MAXDOUBLE);
+      return;
+    }
+}
+
+/* In a step, each node that forwards a write of the focus has the client beside it. */
+static void
+paint_clients (ElectorPen *pen, const ElectorStageScene *scene, const ElectorState *state, const ElectorStageTag *tags,
+               guint n_tags)
+{
+  ElectorNodeSet done = { 0 };
+
+  for (const ElectorStageTag *tag = tags; tag < tags + n_tags; tag++)
+    if (!tag->sign.pale && tag->flight->meaning == ELECTOR_MEANING_WRITE
+        && tag->flight->type == state->config->protocol->write_message
+        && !elector_node_set_has (&done, tag->flight->from))
+      {
+        elector_node_set_add (&done, tag->flight->from);
+        paint_client_box (pen, scene, state, &tag->sign, tag->flight->from);
+      }
+}
+
 /* Whether a message of the focus is at the same place as one outside it. */
 static gboolean
 is_covered (const ElectorState *state, const ElectorFocus *focus, const ElectorStateFlight *flight)
@@ -662,6 +720,8 @@ elector_stage_paint_messages (ElectorPen *pen, const ElectorStageScene *scene, c
   for (guint i = 0; focus != NULL && i < focus->n_arrows; i++)
     tags[n_tags++] = paint_arrow (pen, scene, &focus->arrows[i],
                                   get_sign (state, focus, &focus->arrows[i].flight, size), size);
+  if (is_step (focus) && scene->labels != NULL)
+    paint_clients (pen, scene, state, tags, n_tags);
   notes = elector_focus_paint_notes (focus, pen, scene, state);
   elector_stage_tags_place (tags, n_tags, pen, scene, state, focus, &notes);
   elector_stage_tags_paint (tags, n_tags, pen, is_step (focus) && focus->n_messages > 0);

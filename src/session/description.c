@@ -256,8 +256,9 @@ typedef struct
   ElectorNodeSet receivers;
 } Broadcast;
 
-char *
-elector_describe_messages (const ElectorState *state)
+/* focus may be NULL, which stands for all messages. */
+static char *
+describe_flights (const ElectorState *state, const ElectorFocus *focus)
 {
   g_autoptr (GString) list = g_string_new (NULL);
   Broadcast broadcasts[MAX_ITEMS] = { 0 };
@@ -269,7 +270,7 @@ elector_describe_messages (const ElectorState *state)
       const ElectorStateFlight *flight = &state->flights[i];
       guint k = 0;
 
-      if (flight->from == ELECTOR_NO_NODE)
+      if (flight->from == ELECTOR_NO_NODE || !elector_focus_has_flight (focus, state->config->protocol, flight))
         continue;
       while (k < n && (broadcasts[k].type != flight->type || broadcasts[k].from != flight->from))
         k++;
@@ -297,6 +298,128 @@ elector_describe_messages (const ElectorState *state)
       g_string_append_printf (list, g_dngettext (GETTEXT_PACKAGE, "and %u more", "and %u more", n_omitted), n_omitted);
     }
   return n > 0 ? g_strdup_printf (_ ("In flight: %s."), list->str) : g_strdup ("");
+}
+
+char *
+elector_describe_messages (const ElectorState *state)
+{
+  return describe_flights (state, NULL);
+}
+
+/* --- The focus of a step --- */
+
+/* Appends a line, which it frees. An empty one is left out. */
+static void
+take_line (GString *text, char *line)
+{
+  if (text->len > 0 && *line != '\0')
+    g_string_append_c (text, '\n');
+  take (text, line);
+}
+
+static char *
+format_flight (const ElectorState *state, const ElectorStateFlight *flight)
+{
+  g_autofree char *from = format_node (state, flight->from);
+  g_autofree char *to = format_node (state, flight->to);
+
+  return g_strdup_printf (_ ("%s from %s to %s"),
+                          elector_protocol_get_message_name (state->config->protocol, flight->type), from, to);
+}
+
+static void
+add_arrows (GString *text, const ElectorState *state, const ElectorFocus *focus, gboolean are_lost)
+{
+  g_autoptr (GString) list = g_string_new (NULL);
+
+  for (const ElectorFocusArrow *arrow = focus->arrows; arrow < focus->arrows + focus->n_arrows; arrow++)
+    if (arrow->is_lost == are_lost)
+      {
+        g_autofree char *message = format_flight (state, &arrow->flight);
+
+        g_string_append_printf (list, "%s%s", list->len > 0 ? "; " : "", message);
+        if (arrow->count > 1)
+          g_string_append_printf (list, g_dngettext (GETTEXT_PACKAGE, ", %u time", ", %u times", arrow->count),
+                                  arrow->count);
+      }
+  if (list->len > 0)
+    /* Translators: a list of messages */
+    take_line (text, g_strdup_printf (are_lost ? _ ("Lost: %s.") : _ ("Delivered: %s."), list->str));
+}
+
+/* Names the nodes that forward a write of the focus. */
+static void
+add_client (GString *text, const ElectorState *state, const ElectorFocus *focus)
+{
+  const ElectorProtocol *protocol = state->config->protocol;
+  g_autofree char *list = NULL;
+  ElectorNodeSet nodes = { 0 };
+
+  for (guint i = 0; i < focus->n_arrows + state->n_flights; i++)
+    {
+      gboolean is_arrow = i < focus->n_arrows;
+      const ElectorStateFlight *flight = is_arrow ? &focus->arrows[i].flight : &state->flights[i - focus->n_arrows];
+
+      if (flight->from != ELECTOR_NO_NODE && flight->meaning == ELECTOR_MEANING_WRITE
+          && flight->type == protocol->write_message
+          && (is_arrow || elector_focus_has_flight (focus, protocol, flight)))
+        elector_node_set_add (&nodes, flight->from);
+    }
+  if (nodes.n == 0)
+    return;
+  list = format_nodes (state, &nodes);
+  take_line (text, g_strdup_printf (_ ("The client has sent a write to %s."), list));
+}
+
+static void
+add_refusals (GString *text, const ElectorState *state, const ElectorFocus *focus)
+{
+  for (const ElectorFocusRefusal *it = focus->refusals; it < focus->refusals + focus->n_refusals; it++)
+    {
+      g_autofree char *message = format_flight (state, &it->flight);
+
+      /* Translators: a message, and its answer, like "no: voted for 2" */
+      take_line (text, g_strdup_printf (_ ("%s says %s."), message, it->reason[0] != '\0' ? it->reason : _ ("no")));
+    }
+}
+
+static void
+add_entries (GString *text, const ElectorState *state, const ElectorFocus *focus)
+{
+  g_autoptr (GString) list = g_string_new (NULL);
+
+  for (const ElectorFocusEntries *it = focus->entries; it < focus->entries + focus->n_entries; it++)
+    {
+      g_autofree char *node = it->node != ELECTOR_NO_NODE ? format_node (state, it->node) : g_strdup (_ ("every node"));
+
+      g_string_append (list, list->len > 0 ? "; " : "");
+      if (it->first == it->last)
+        /* Translators: a place in the log of "node 2" or of "every node"; likewise the next one */
+        g_string_append_printf (list, _ ("index %u of %s"), it->first, node);
+      else
+        g_string_append_printf (list, _ ("indices %u to %u of %s"), it->first, it->last, node);
+    }
+  if (list->len > 0)
+    take_line (text, g_strdup_printf (_ ("Marked in the logs: %s."), list->str));
+}
+
+char *
+elector_describe_focus (const ElectorState *state, const ElectorFocus *focus)
+{
+  g_autofree char *nodes = focus->nodes.n > 0 ? format_nodes (state, &focus->nodes) : NULL;
+  GString *text = g_string_new (NULL);
+
+  if (nodes != NULL)
+    take_line (text, g_strdup_printf (_ ("In focus: %s."), nodes));
+  add_client (text, state, focus);
+  take_line (text, describe_flights (state, focus));
+  add_arrows (text, state, focus, FALSE);
+  add_arrows (text, state, focus, TRUE);
+  add_refusals (text, state, focus);
+  add_entries (text, state, focus);
+  for (guint i = 0; i < focus->n_notes; i++)
+    take_line (text, g_strdup_printf (_ ("%s."), focus->notes[i].text));
+  return g_string_free (text, FALSE);
 }
 
 /* --- Where things stand --- */
@@ -376,10 +499,9 @@ elector_describe_standing (const ElectorState *state, const ElectorOutlook *outl
 }
 
 char *
-elector_describe_state (const ElectorState *state, const ElectorOutlook *outlook)
+elector_describe_cluster (const ElectorState *state, const ElectorOutlook *outlook)
 {
   guint n_omitted = state->config->n_nodes - MIN (state->config->n_nodes, MAX_ITEMS);
-  g_autofree char *messages = elector_describe_messages (state);
   GString *text = g_string_new (NULL);
 
   take (text, elector_describe_standing (state, outlook));
@@ -402,7 +524,15 @@ elector_describe_state (const ElectorState *state, const ElectorOutlook *outlook
                                 ? _ ("The resource rejects writes with a token below %u.")
                                 : _ ("The resource rejects writes from before term %u."),
                             state->client.fence);
-  if (*messages != '\0')
-    g_string_append_printf (text, "\n%s", messages);
+  return g_string_free (text, FALSE);
+}
+
+char *
+elector_describe_state (const ElectorState *state, const ElectorOutlook *outlook)
+{
+  GString *text = g_string_new (NULL);
+
+  take_line (text, elector_describe_cluster (state, outlook));
+  take_line (text, elector_describe_messages (state));
   return g_string_free (text, FALSE);
 }

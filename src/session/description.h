@@ -9,6 +9,7 @@
 
 #include "core/state.h"
 #include "outlook/outlook.h"
+#include "trace/focus.h"
 
 /* "Node 3, Follower" */
 char *elector_describe_role (const ElectorState *state, ElectorNodeId node);
@@ -30,3 +31,9 @@ char *elector_describe_standing (const ElectorState *state, const ElectorOutlook
 
 /* All of the above, a line for each: where things stand, the nodes, and the messages. */
 char *elector_describe_state (const ElectorState *state, const ElectorOutlook *outlook);
+
+/* What a lesson's step emphasizes, a line for each: its nodes, messages, log entries and notes. It may be empty. */
+char *elector_describe_focus (const ElectorState *state, const ElectorFocus *focus);
+
+/* Where things stand, and a line for each node. outlook may be NULL. */
+char *elector_describe_cluster (const ElectorState *state, const ElectorOutlook *outlook);

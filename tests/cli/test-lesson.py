@@ -145,10 +145,13 @@ class Lesson(Case):
 
     def test_missing_focus(self):
         for step, words in (('messages=Vote\nuntil=after 1s', 'message Vote'), ('entries=10:9', 'entry 9'),
-                            ('resource=true', 'shared resource'),
                             ('do=crash leader\nuntil=after 1ms\nnodes=leader', 'the leader')):
             steps = self.play(self.write(f'{HEAD}{ELECTED}[step 2]\ntext=B\n{step}\n'), status=1)
             self.assertIn(words, steps[1]['problem'])
+        text = f'{HEAD}{ELECTED}resource=true\n'
+        self.play(self.write(text))
+        steps = self.play(self.write(text.replace('[lesson]\n', '[lesson]\nhide=resource\n')), status=1)
+        self.assertIn('shared resource', steps[0]['problem'])
 
     def test_leader(self):
         """Whoever wins is crashed, so another node wins next."""

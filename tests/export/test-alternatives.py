@@ -111,6 +111,8 @@ class Alternatives(Case):
         self.assertEqual(tags[0], 'H1')
         self.assertGreaterEqual(len(alternatives), tags.count('H1'))
         self.assertGreater(tags.count('H1'), 2)
+        self.assertTrue(alternatives[0].startswith('In focus: node 5.'))
+        self.assertIn('Shared resource: empty.', alternatives[0])
 
     def test_title_stays_text(self):
         path = os.path.join(self.folder, 'a.elector')

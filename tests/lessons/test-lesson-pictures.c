@@ -2,6 +2,7 @@
 
 /* What the pictures of the lessons show, and that nothing in them overlaps. A pen notes what the painter paints. */
 
+#include "core/node-text.h"
 #include "export/paper-run.h"
 #include "lessons/transcript.h"
 #include "scene/focus-paint.h"
@@ -16,6 +17,8 @@
 #define STAGE_HEIGHT 487
 #define STAGE_HEIGHT_WITH_DIAGRAM 262
 #define FONT "Sans 13.333px"
+
+#define MAX_VOTE_SIZE 18.0
 
 /* Things may touch by this much. */
 #define TOLERANCE 1.0
@@ -105,7 +108,7 @@ canvas_new (const ElectorLessonPicture *picture)
   Canvas *self = g_new0 (Canvas, 1);
   PangoContext *context = pango_font_map_create_context (pango_cairo_font_map_get_default ());
   g_autoptr (PangoFontDescription) font = pango_font_description_from_string (FONT);
-  cairo_surface_t *surface = cairo_image_surface_create (CAIRO_FORMAT_ARGB32, 1, 1);
+  cairo_surface_t *surface = cairo_image_surface_create (CAIRO_FORMAT_ARGB32, STAGE_WIDTH, STAGE_HEIGHT);
   const ElectorFocus *focus = &picture->focus;
   double room = picture->diagram.span.high > 0 ? STAGE_HEIGHT_WITH_DIAGRAM : STAGE_HEIGHT;
   double height = room - elector_focus_get_figure_height (focus, room);
@@ -208,6 +211,35 @@ lies_on_wrong_line (const Canvas *canvas, const Thing *text, const Thing *line)
   return TRUE;
 }
 
+/* Majorities are drawn with cairo, so their edges are found by their colors. */
+static gboolean
+lies_on_edge (const Canvas *canvas, const ElectorBox *box)
+{
+  static const ElectorColor colors[] = { ELECTOR_COLOR_TEAL, ELECTOR_COLOR_PINK };
+  cairo_surface_t *surface = cairo_get_target (canvas->pen.cr);
+  const guint32 *pixels = (const guint32 *) (gconstpointer) cairo_image_surface_get_data (surface);
+
+  for (gsize i = 0; i < G_N_ELEMENTS (colors); i++)
+    for (int y = MAX ((int) box->y, 0); y < fmin (box->y + box->height, STAGE_HEIGHT); y++)
+      for (int x = MAX ((int) box->x, 0); x < fmin (box->x + box->width, STAGE_WIDTH); x++)
+        {
+          const ElectorRgba *color = &canvas->pen.palette.colors[colors[i]];
+          guint32 pixel = pixels[y * STAGE_WIDTH + x];
+
+          if (pixel >> 24 == 255 && fabs ((pixel >> 16 & 255) - 255.0 * color->red) < 2
+              && fabs ((pixel >> 8 & 255) - 255.0 * color->green) < 2)
+            return TRUE;
+        }
+  return FALSE;
+}
+
+/* The counter of votes consists of the signs that are smaller than those of messages. */
+static gboolean
+is_vote_on_edge (const Canvas *canvas, const Thing *thing)
+{
+  return thing->kind == KIND_MESSAGE && thing->box.width < MAX_VOTE_SIZE && lies_on_edge (canvas, &thing->box);
+}
+
 static void
 list_overlaps (GString *found, const ElectorLessonPicture *picture, const char *name, guint step)
 {
@@ -215,6 +247,9 @@ list_overlaps (GString *found, const ElectorLessonPicture *picture, const char *
   const Thing *things = (const Thing *) (gconstpointer) canvas->things->data;
 
   g_assert_cmpuint (canvas->things->len, >=, 3 * picture->state.config->n_nodes);
+  for (const Thing *one = things; one < things + canvas->things->len && picture->focus.n_majorities > 0; one++)
+    if (is_vote_on_edge (canvas, one))
+      g_string_append_printf (found, "step %u, %s: an edge crosses \"%s\". ", step, name, one->text);
   for (const Thing *one = things; one < things + canvas->things->len; one++)
     for (const Thing *other = things; other < things + canvas->things->len; other++)
       if ((one->kind != other->kind || one < other)
@@ -263,7 +298,11 @@ test_reasons (void)
     guint step; /* from 1 */
     const char *words;
   } shown[] = {
+    { "why-a-leader", 1, "|Shared resource|" },
+    { "why-a-leader", 1, "|empty|" },
     { "why-a-leader", 3, "|(w1)|" },
+    { "why-a-leader", 3, "|Client|" },
+    { "why-a-leader", 4, "|Client|Client|" },
     { "what-breaks-bully", 5, "|62 messages|15 × ELECTION|15 × OK|32 × VICTORY|" },
     { "raft-election", 3, "|Leader|term 1|(2)|(1)|(3)|" },
     { "raft-election", 3, "|voted for 2|" },
@@ -276,6 +315,7 @@ test_reasons (void)
     { "how-many-nodes", 7, "|Site C|" },
     { "timeouts-and-leases", 2, "|Job queue|" },
     { "timeouts-and-leases", 2, "|job 6|by node 3|job 7, assigned twice|by node 3 and by node 2|" },
+    { "timeouts-and-leases", 4, "|False alarm, in step 3|500 ms: yes|1500 ms: yes|3 s: no|" },
     { "timeouts-and-leases", 5, "|store|" },
     { "timeouts-and-leases", 9, "|job 4, assigned twice|by node 3 and by node 2|" },
     { "timeouts-and-leases", 11, "|rejected: token 1 < 2|" },
@@ -356,10 +396,161 @@ test_left_out (void)
   g_assert_null (strstr (question->words->str, "voted for"));
 }
 
+/* --- Texts and pictures --- */
+
+typedef void (*PictureCheck) (const ElectorTranscriptStep *step, const ElectorLessonPicture *picture, const char *name);
+
+static void
+check_all_pictures (gconstpointer data)
+{
+  const PictureCheck *check = data;
+  g_autoptr (GPtrArray) lessons = elector_lesson_load_all (FALSE);
+
+  g_assert_cmpuint (lessons->len, >, 0);
+  for (guint i = 0; i < lessons->len; i++)
+    {
+      g_autoptr (ElectorTranscript) transcript = elector_transcript_new (g_ptr_array_index (lessons, i));
+
+      for (guint k = 0; k < transcript->steps->len; k++)
+        {
+          const ElectorTranscriptStep *step = &g_array_index (transcript->steps, ElectorTranscriptStep, k);
+          g_autofree char *name = g_strdup_printf ("%s, step %u", transcript->lesson->id, k + 1);
+
+          if (step->asked.trace != NULL)
+            (*check) (step, &step->asked, name);
+          (*check) (step, &step->end, name);
+          for (guint value = 0; value < step->step->n_values; value++)
+            (*check) (step, &step->ends[value], name);
+        }
+    }
+}
+
+/* A partition that the text states as a fact is drawn, also before the answer. */
+static void
+check_partition (const ElectorTranscriptStep *step, const ElectorLessonPicture *picture, const char *name)
+{
+  if (g_regex_match_simple ("\\ba partition (cuts|separates|has)", step->text, G_REGEX_CASELESS, 0)
+      && !picture->state.network.partitioned)
+    g_test_fail_printf ("%s lacks its partition", name);
+}
+
+static void G_GNUC_PRINTF (3, 4) assert_says (const char *text, const char *name, const char *format, ...)
+{
+  g_autofree char *pattern = NULL;
+  va_list args;
+
+  va_start (args, format);
+  pattern = g_strdup_vprintf (format, args);
+  va_end (args);
+  if (g_regex_match_simple (pattern, text, G_REGEX_MULTILINE, 0))
+    return;
+  g_test_message ("%s: %s is not in\n%s", name, pattern, text);
+  g_test_fail ();
+}
+
+static void
+assert_names_message (const char *text, const char *name, const char *heading, const ElectorConfig *config,
+                      const ElectorStateFlight *flight)
+{
+  assert_says (text, name, "^%s:.* %s from node %u to nodes? [^;]*\\b%u\\b", heading,
+               elector_protocol_get_message_name (config->protocol, flight->type),
+               elector_config_get_id (config, flight->from), elector_config_get_id (config, flight->to));
+}
+
+/* The text alternative has every word that is painted in the band of the resource. It says the fence in other words. */
+static void
+check_resource (const ElectorLessonPicture *picture, const char *text, const char *name)
+{
+  g_autoptr (Canvas) canvas = canvas_new (picture);
+
+  g_array_set_size (canvas->things, 0);
+  elector_resource_paint (&canvas->pen, picture->trace, picture->position, &picture->state, &picture->focus, 0,
+                          STAGE_WIDTH);
+  g_assert_cmpuint (canvas->things->len, >=, 2);
+  for (guint i = 0; i < canvas->things->len; i++)
+    {
+      const Thing *thing = &g_array_index (canvas->things, Thing, i);
+
+      if (g_str_has_prefix (thing->text, "needs "))
+        assert_says (text, name, "^The resource rejects .* %u\\.", picture->state.client.fence);
+      else if (thing->kind == KIND_TEXT)
+        assert_says (text, name, "^(?=Job queue|Shared resource).*\\Q%s\\E", thing->text);
+    }
+}
+
+/* The text alternative names all that is in the focus, and no message outside it. */
+static void
+check_alternative (const ElectorTranscriptStep *step, const ElectorLessonPicture *picture, const char *name)
+{
+  const ElectorFocus *focus = &picture->focus;
+  const ElectorState *state = &picture->state;
+  const ElectorConfig *config = state->config;
+  g_autofree char *text = elector_focus_describe (focus, picture->trace, picture->position, state);
+  gboolean has_flights = FALSE;
+
+  for (guint node = 1; node <= config->n_nodes; node++)
+    if (elector_node_set_has (&focus->nodes, node))
+      assert_says (text, name, "\\AIn focus: .*\\b%u\\b", elector_config_get_id (config, node));
+  for (const ElectorStateFlight *flight = state->flights; flight < state->flights + state->n_flights; flight++)
+    if (flight->from != ELECTOR_NO_NODE && elector_focus_has_flight (focus, config->protocol, flight))
+      {
+        assert_names_message (text, name, "In flight", config, flight);
+        has_flights = TRUE;
+      }
+  g_assert_cmpint (strstr (text, "In flight") != NULL, ==, has_flights);
+  for (guint i = 0; i < focus->n_arrows; i++)
+    assert_names_message (text, name, focus->arrows[i].is_lost ? "Lost" : "Delivered", config,
+                          &focus->arrows[i].flight);
+  if (strstr (text, "WRITE from") != NULL)
+    assert_says (text, name, "^The client has sent a write to node");
+  for (guint i = 0; i < focus->n_refusals; i++)
+    assert_says (text, name, "says \\Q%s\\E", focus->refusals[i].reason);
+  for (const ElectorFocusEntries *it = focus->entries; it < focus->entries + focus->n_entries; it++)
+    {
+      g_autofree char *node = it->node == ELECTOR_NO_NODE
+                                  ? g_strdup ("every node")
+                                  : g_strdup_printf ("node %u", elector_config_get_id (config, it->node));
+
+      assert_says (text, name, "^Marked in the logs:.* (index|indices %u to) %u of %s", it->first, it->last, node);
+    }
+  for (guint i = 0; i < focus->n_notes; i++)
+    assert_says (text, name, "^\\Q%s\\E", focus->notes[i].text);
+  for (guint i = 0; i < focus->n_parts; i++)
+    if (focus->parts[i].trace != NULL)
+      assert_says (text, name, "^Part \\Q%s\\E.*Node 1", focus->parts[i].label);
+  if (focus->has_resource)
+    check_resource (picture, text, name);
+}
+
+/* In each row of Figure 8 (d), the term that was overwritten at index 2 is above the one that replaced it. */
+static void
+test_overwritten (void)
+{
+  g_autoptr (ElectorLesson) lesson = elector_lesson_load ("figure-8", NULL);
+  g_autoptr (ElectorTranscript) transcript = elector_transcript_new (lesson);
+
+  for (guint step = 9; step <= 10; step++)
+    {
+      g_autoptr (Canvas) canvas = canvas_new (&g_array_index (transcript->steps, ElectorTranscriptStep, step - 1).end);
+      const Thing *things = (const Thing *) (gconstpointer) canvas->things->data;
+      guint n = 0;
+
+      for (const Thing *old = things; old + 1 < things + canvas->things->len; old++)
+        n += g_str_equal (old->text, "t2") && g_str_equal (old[1].text, "t3")
+             && fabs (get_middle (&old->box).x - get_middle (&old[1].box).x) < 2;
+      g_assert_cmpuint (n, ==, step == 9 ? 3 : 2); /* In step 10, node 1 is still down. */
+    }
+}
+
 int
 main (int argc, char *argv[])
 {
+  static const PictureCheck checks[] = { check_partition, check_alternative };
+
   g_test_init (&argc, &argv, NULL);
+  g_test_add_data_func ("/lesson-pictures/partitions", &checks[0], check_all_pictures);
+  g_test_add_data_func ("/lesson-pictures/alternatives", &checks[1], check_all_pictures);
+  g_test_add_func ("/lesson-pictures/overwritten", test_overwritten);
   g_test_add_func ("/lesson-pictures/overlaps", test_overlaps);
   g_test_add_func ("/lesson-pictures/reasons", test_reasons);
   g_test_add_func ("/lesson-pictures/durations", test_durations);

@@ -528,7 +528,10 @@ elector_stage_describe (ElectorStage *self, gboolean in_full)
   const ElectorState *state = elector_simulation_get_state (self->simulation);
   const ElectorBeat *beat = elector_simulation_get_beat (self->simulation);
   const ElectorOutlook *outlook = !shows_step (self) ? elector_simulation_get_outlook (self->simulation) : NULL;
-  g_autofree char *words = (in_full ? elector_describe_state : elector_describe_standing) (state, outlook);
+  g_autofree char *words = in_full && shows_step (self)
+                             ? elector_focus_describe (self->step_focus, elector_simulation_get_trace (self->simulation),
+                                                       elector_simulation_get_position (self->simulation), state)
+                             : (in_full ? elector_describe_state : elector_describe_standing) (state, outlook);
   g_autofree char *clock = elector_config_format_seconds (state->config, state->time);
   g_autofree char *time = g_strdup_printf (elector_simulation_get_playing (self->simulation) ? _("Playing, at %s.")
                                                                                              : _("Paused at %s."),
