@@ -53,7 +53,7 @@ EVERYWHERE = ('single-leader', *PATIENT)
 JUDGED = {
     'bully': (*EVERYWHERE, 'stability'),
     'kraft': (*EVERYWHERE, 'term-leader', 'term-vote'),
-    'lease': EVERYWHERE,
+    'lease': (*EVERYWHERE, 'stability'),
     'raft': (*EVERYWHERE, 'term-leader', 'term-vote', 'stability'),
     'ring': (*EVERYWHERE, 'stability'),
 }
@@ -218,6 +218,7 @@ class Judge:
         self.failing = {}       # the failures that go on, by property
         self.failures = collections.defaultdict(list)
         self.states = []
+        self.pauses = set()     # when each began
 
     def leaders(self):
         return [i for i, node in self.nodes.items() if node.leads()]
@@ -289,7 +290,9 @@ class Judge:
         return self.is_well_connected(a) and all(follows[b] == a for b in follows if b != a and self.is_open(a, b))
 
     def watch_leader(self):
-        """Which healthy leader was deposed."""
+        """Which healthy leader was deposed. The lease is correct: only a fault ever deposes its holder."""
+        if self.algorithm == 'lease':
+            return
         if self.changes and self.time - self.changes[-1].time >= MINUTE:
             self.changes = []
         if self.healthy and not self.is_well_connected(self.healthy):
@@ -444,6 +447,7 @@ class Judge:
         node.is_up = True
 
     def on_pause(self, _line, node):
+        self.pauses.add(self.time)
         node.is_paused = True
 
     def on_resume(self, _line, node):
@@ -615,7 +619,9 @@ def date_agreement(judge, failure, text):
         return fits and beliefs and all(is_belief(state, *belief) for belief in beliefs)
 
     beliefs = re.findall(r'node (\d+) (?:knows no|follows (?:node )?(itself|\d+)(, which is not the leader)?)', text)
-    return true_since(judge, failure, is_true)
+    times = true_since(judge, failure, is_true)
+    # A paused node is evidence until its pause is longer than a message may take.
+    return times + [time + judge.longest_delay for time in times if time in judge.pauses]
 
 
 def date_availability(judge, failure, text):

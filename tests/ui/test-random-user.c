@@ -26,6 +26,7 @@
 #include "ui/simulate/elector-simulate-page.h"
 #include "ui/simulate/elector-status-view.h"
 #include "ui/simulate/elector-troubles.h"
+#include "ui/stage/elector-log-grid-view.h"
 #include "ui/stage/elector-node-disc.h"
 #include "ui/stage/elector-stage.h"
 #include "ui/timeline/elector-timeline.h"
@@ -770,6 +771,7 @@ describe_layout (ElectorSimulation *simulation)
   const ElectorState *state = elector_simulation_get_state (simulation);
   g_autofree guint16 *sides = g_new0 (guint16, state->config->n_nodes);
   GtkToggleButton *logs = find_logs_button ();
+  GtkWidget *grid = gtk_widget_get_first_child (find_in_page (ELECTOR_TYPE_STAGE));
   GString *text = g_string_new (state->config->protocol->id);
 
   g_string_append_printf (text, " at %dx%d%s, sides", gtk_widget_get_width (GTK_WIDGET (window)),
@@ -777,6 +779,11 @@ describe_layout (ElectorSimulation *simulation)
                           logs != NULL && gtk_toggle_button_get_active (logs) ? " with logs" : "");
   if (!gtk_widget_get_mapped (find_in_page (ELECTOR_TYPE_SIDE_PANEL)))
     g_string_prepend (text, "without the side panel, ");
+  while (grid != NULL && !ELECTOR_IS_LOG_GRID_VIEW (grid))
+    grid = gtk_widget_get_next_sibling (grid);
+  /* The log grid gets wider once, when the run stands still after the first write. */
+  if (grid != NULL && gtk_widget_get_mapped (grid) && gtk_widget_get_width (grid) > 0)
+    g_string_append_printf (text, " (grid %d)", gtk_widget_get_width (grid));
   if (state->network.partitioned)
     elector_groups_number (state->network.groups, state->config->n_nodes, sides);
   for (guint i = 0; i < state->config->n_nodes; i++)

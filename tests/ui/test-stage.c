@@ -459,7 +459,12 @@ test_log_grid (void)
   g_assert_true (gtk_widget_get_mapped (ui_fixture_find (self->stage, ELECTOR_TYPE_LOG_GRID_VIEW)));
   g_assert_false (gtk_widget_get_mapped (ui_fixture_find (self->stage, GTK_TYPE_TOGGLE_BUTTON)));
   get_center (self, 2, &before.x, &before.y);
+
+  /* The first write widens the grid, but not while the run plays. */
+  elector_simulation_set_playing (self->simulation, TRUE);
   g_assert_true (run_fixture_intervene (self->simulation, "write 1"));
+  ui_fixture_wait_frame (self->stage);
+  g_assert_true (is_at (self, 2, before));
   elector_simulation_seek_time (self->simulation, 2 * ELECTOR_SEC);
   ui_fixture_wait_frame (self->stage);
   grid = ELECTOR_LOG_GRID_VIEW (ui_fixture_find (self->stage, ELECTOR_TYPE_LOG_GRID_VIEW));
@@ -468,7 +473,6 @@ test_log_grid (void)
   g_assert_true (gtk_widget_compute_bounds (GTK_WIDGET (grid), self->stage, &area));
   g_assert_cmpfloat (area.size.width, >, WIDTH / 3);
   g_assert_cmpfloat (area.origin.x + area.size.width, ==, gtk_widget_get_width (self->stage));
-  g_assert_true (is_at (self, 2, before));
   for (guint id = 1; id <= 3; id++)
     {
       g_assert_true (gtk_widget_compute_bounds (get_view (self, id), self->stage, &node));
