@@ -346,8 +346,8 @@ static const ElectorShowdownClaim claims[] = {
     .score = { N_("Bully has deposed {bully} healthy leader, Raft {raft}."),
                N_("Bully has deposed {bully} healthy leaders, Raft {raft}.") },
     .unit = { N_("healthy leader deposed"), N_("healthy leaders deposed") },
-    .reason = N_("Lost heartbeats look like a crash. Raft stays safe, but a new term deposes its leader; bully risks "
-                 "two leaders instead."),
+    .reason = N_("The claim is only partly true: Raft stays safe, but lost heartbeats depose its leader. Bully "
+                 "risks two leaders instead."),
     .since = 3 * ELECTOR_SEC, .short_timers = TRUE, .n_nodes = 5, .seed = 1, .until = 12 * ELECTOR_SEC,
     .faults = { "3s loss 33%" } },
   { .id = "partitions", .group = for_raft, .text = N_("Tolerates a partition"), .judge = judge_partitions,
