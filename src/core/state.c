@@ -515,6 +515,17 @@ elector_state_count_votes (const ElectorState *self, ElectorNodeId node)
   return found;
 }
 
+/* Whether a leader of this term can do no harm beside one of the newest term, because a write needs a majority in its own
+ * term. A bug may commit without one. Of a real cluster, that is known only if it elects by votes. */
+gboolean
+elector_config_is_old_leader (const ElectorConfig *self, guint32 term, guint32 newest_term)
+{
+  if (self->start != 0)
+    return term != 0 && term < newest_term && (self->protocol->fields >> ELECTOR_FIELD_TERM & 1) != 0;
+  return term < newest_term && self->protocol->has_log
+         && elector_config_find_sacrifice (self, ELECTOR_PROPERTY_WRITES) == NULL;
+}
+
 /* The newest term of a leader; 0: nobody leads, or there are no terms. */
 guint32
 elector_state_get_newest_term (const ElectorState *self)

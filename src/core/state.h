@@ -119,6 +119,7 @@ guint elector_state_find_leaders (const ElectorState *self, ElectorNodeId *leade
 ElectorNodeId elector_state_find_agreed (const ElectorState *self);
 guint elector_state_count_up (const ElectorState *self);
 guint elector_state_count_votes (const ElectorState *self, ElectorNodeId node);
+gboolean elector_config_is_old_leader (const ElectorConfig *self, guint32 term, guint32 newest_term);
 guint32 elector_state_get_newest_term (const ElectorState *self);
 guint32 elector_state_get_shown_token (const ElectorState *self, ElectorNodeId node);
 guint elector_state_count_flights (const ElectorState *self);

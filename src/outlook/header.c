@@ -22,21 +22,42 @@ count_failed (const ElectorState *state, guint *first)
   return n;
 }
 
-/* A leader with a log commits nothing without a majority, or once a later term has a leader. Any other leader accepts
- * writes alone. An outlook that saw a write accepted overrules this, because a bug may commit without a majority. Logs
- * of a real cluster do not show who reaches whom. */
 static gboolean
-is_in_charge (const ElectorState *state, const ElectorOutlook *outlook, guint node)
+is_current_leader (const ElectorState *state, guint node)
 {
   const ElectorStatus *status = &state->nodes[node - 1].status;
 
-  if (!elector_status_leads (status))
+  return elector_status_leads (status)
+         && !elector_config_is_old_leader (state->config, status->term, elector_state_get_newest_term (state));
+}
+
+/* A leader with a log commits nothing without a majority, or once a later term has a leader. Any other leader accepts
+ * writes alone. An outlook that saw a write accepted overrules this, because a bug may commit without a majority; so
+ * does a rival that only a bug allows. Logs of a real cluster do not show who reaches whom. */
+static gboolean
+is_in_charge (const ElectorState *state, const ElectorOutlook *outlook, guint node)
+{
+  if (!elector_status_leads (&state->nodes[node - 1].status))
     return FALSE;
-  if (!state->config->protocol->has_log || state->config->start != 0
-      || (outlook != NULL && elector_node_set_has (&outlook->writers, node)))
+  if (outlook != NULL && elector_node_set_has (&outlook->writers, node))
     return TRUE;
-  return status->term == elector_state_get_newest_term (state)
-         && elector_state_reaches_majority (state, (ElectorNodeId) node);
+  if (!is_current_leader (state, node))
+    return FALSE;
+  for (guint other = 1; other <= state->config->n_nodes && state->n_leaders > 1; other++)
+    if (other != node && is_current_leader (state, other))
+      return TRUE;
+  return !state->config->protocol->has_log || state->config->start != 0
+         || elector_state_reaches_majority (state, (ElectorNodeId) node);
+}
+
+static guint
+count_in_charge (const ElectorState *state)
+{
+  guint n = 0;
+
+  for (guint node = 1; node <= state->config->n_nodes; node++)
+    n += is_in_charge (state, NULL, node);
+  return n;
 }
 
 /* The leader of the later term is named first. */
@@ -76,7 +97,8 @@ format_leaders (const ElectorState *state, const ElectorOutlook *outlook)
     return g_strdup_printf (_ ("Node %s leads without a majority"), elector_config_name_node (state->config, newest));
   if (n == 1)
     return g_strdup_printf (_ ("Node %s is in charge"), elector_config_name_node (state->config, leaders[0]));
-  return n == 2 ? format_two_leaders (state, leaders) : g_strdup_printf (_ ("%u leaders at once"), n);
+  return elector_vocabulary_reword (state->config, n == 2 ? format_two_leaders (state, leaders)
+                                                          : g_strdup_printf (_ ("%u leaders at once"), n));
 }
 
 char *
@@ -119,7 +141,8 @@ describes_present (ElectorProperty property)
 }
 
 /* Whether the worst violation of a property stays in the status for the rest of the run. A lost write and a broken
- * guarantee do, also one that a bug has given up. What the algorithm allows, such as a takeover, does not. */
+ * guarantee do, also one that a bug has given up. So do two holders of a lock, once that is over, unless the resource
+ * checks tokens. What else the algorithm allows, such as a takeover, does not. */
 static gboolean
 is_lasting (const ElectorState *state, ElectorProperty property)
 {
@@ -129,6 +152,9 @@ is_lasting (const ElectorState *state, ElectorProperty property)
     return FALSE;
   if (verdict == ELECTOR_VERDICT_BROKEN_PROMISE || property == ELECTOR_PROPERTY_WRITES)
     return TRUE;
+  if (property == ELECTOR_PROPERTY_SINGLE_LEADER)
+    return elector_protocol_is_lease (state->config->protocol) && !state->client.fencing
+           && state->judge.findings[property].verdict == ELECTOR_VERDICT_HOLDS;
   return !describes_present (property) && property != ELECTOR_PROPERTY_STABILITY
          && elector_config_get_promise (state->config, property)->kind != ELECTOR_PROMISE_NEVER;
 }
@@ -167,10 +193,7 @@ add_present (ElectorHeader *self, GString *status, const ElectorState *state, El
 {
   ElectorProperty wrong[ELECTOR_N_PROPERTIES];
   guint n = elector_state_list_wrong (state, wrong);
-  guint n_in_charge = 0;
 
-  for (guint node = 1; node <= state->config->n_nodes; node++)
-    n_in_charge += is_in_charge (state, NULL, node);
   for (guint i = 0; i < n && status->len == 0; i++)
     {
       ElectorFinding finding = state->judge.findings[wrong[i]];
@@ -181,7 +204,7 @@ add_present (ElectorHeader *self, GString *status, const ElectorState *state, El
       finding.time = state->time;
       words = elector_finding_format_words (&finding, wrong[i], state->config);
       self->tone = MAX (self->tone, finding.verdict);
-      if (wrong[i] != ELECTOR_PROPERTY_SINGLE_LEADER || n_in_charge < 2)
+      if (wrong[i] != ELECTOR_PROPERTY_SINGLE_LEADER || count_in_charge (state) < 2)
         g_string_printf (status, _ ("%s."), words);
     }
 }
@@ -228,7 +251,7 @@ elector_header_init (ElectorHeader *self, const ElectorState *state, const Elect
     elector_outlook_append_sentence (status, self->tone == ELECTOR_VERDICT_HOLDS && incident != ELECTOR_N_PROPERTIES
                                                  ? outlook->text
                                                  : outlook->detail);
-  else if (!is_monitored && state->n_leaders > 1)
+  else if (!is_monitored && count_in_charge (state) > 1)
     self->tone = ELECTOR_VERDICT_BROKEN;
   else if (is_monitored && !awaits_outlook)
     add_present (self, status, state, incident);

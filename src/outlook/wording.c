@@ -187,6 +187,8 @@ say_powerless_leader (Writer *self)
           return say (self, _ ("Node %u hears no replies, so it can commit nothing."), get_id (self, node));
         if (lacks_nodes (self))
           return say (self, _ ("Node %u can commit nothing."), get_id (self, node));
+        if (reach == 1)
+          return say (self, _ ("Node %u is alone, so it can commit nothing."), get_id (self, node));
         return say (self, _ ("Node %u is connected with only %u of %u nodes, so it can commit nothing."),
                     get_id (self, node), reach, self->config->n_nodes);
       }
@@ -608,6 +610,8 @@ say_doomed_leader (Writer *self)
                 _ (self->config->protocol->server));
   if (lacks_nodes (self))
     return say (self, _ ("Node %u will step down."), get_id (self, leader));
+  if (self->need == ELECTOR_NEED_MAJORITY && elector_topology_count_reach (&self->topology, leader) == 1)
+    return say (self, _ ("Node %u is alone, so it will step down."), get_id (self, leader));
   return self->need == ELECTOR_NEED_MAJORITY
          && say (self, _ ("Node %u is connected with only %u of %u nodes, so it will step down."),
                  get_id (self, leader), elector_topology_count_reach (&self->topology, leader), self->config->n_nodes);

@@ -310,6 +310,9 @@ format_leaders (const ElectorTimelineReign *reign, const ElectorConfig *config)
   if (reign->n_leaders > 1)
     return elector_vocabulary_reword (config, g_strdup_printf (_("%u leaders"), reign->n_leaders));
   leader = elector_config_title_node (config, reign->leader);
+  if (reign->has_old_leader)
+    /* Translators: %s is a node, like "Node 3" */
+    return elector_vocabulary_reword (config, g_strdup_printf (_("%s, beside an old leader"), leader));
   /* Translators: who is in charge, and in which term */
   return reign->term > 0 ? g_strdup_printf (_("%s, term %u"), leader, reign->term) : g_steal_pointer (&leader);
 }
@@ -353,7 +356,7 @@ write_reign (ElectorPen *pen, const ElectorConfig *config, const ElectorTimeline
   return width;
 }
 
-/* Paints it in a bar: gold where one node leads, and hollow where none does. Where several do, it is outlined in the
+/* Paints it in a bar: gold where one node leads, and hollow where none does. Where several can do harm, it is outlined in the
  * color of warnings, and striped behind its label. */
 void
 elector_timeline_paint_reign (ElectorPen *pen, const ElectorConfig *config, const ElectorTimelineReign *reign, double y,

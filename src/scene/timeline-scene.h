@@ -63,7 +63,8 @@ typedef struct
   double width;
   guint32 term;         /* 0: the algorithm has none */
   ElectorNodeId leader; /* 0: nobody, or several */
-  guint n_leaders;
+  guint n_leaders;         /* in charge */
+  gboolean has_old_leader; /* beside those */
   ElectorTime duration; /* written after who leads, where there is room; 0: it is not known yet */
   double label_width;   /* the room for its label; 0: all of its width */
 } ElectorTimelineReign;

@@ -78,12 +78,12 @@ format_reign (const ElectorHistory *history, ElectorTime time)
   g_autofree char *from = elector_format_seconds (reigns[i].time), *to = elector_format_seconds (end);
   const char *name;
 
-  if (reigns[i].n_leaders == 0)
+  if (reigns[i].n_in_charge == 0)
     return g_strdup_printf (_("Nobody is in charge from %s to %s"), from, to);
-  if (reigns[i].n_leaders > 1)
+  if (reigns[i].n_in_charge > 1)
     return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u node is in charge at once from %s to %s",
-                                         "%u nodes are in charge at once from %s to %s", reigns[i].n_leaders),
-                            reigns[i].n_leaders, from, to);
+                                         "%u nodes are in charge at once from %s to %s", reigns[i].n_in_charge),
+                            reigns[i].n_in_charge, from, to);
   name = elector_config_name_node (elector_trace_get_config (elector_history_get_trace (history)), reigns[i].leader);
   return g_strdup_printf (_("Node %s is in charge from %s to %s"), name, from, to);
 }
@@ -151,7 +151,7 @@ elector_timeline_scene_describe (const ElectorTimelineScene *self, const Elector
 
   for (guint i = elector_history_find_reign (history, self->start);
        i + 1 < n && reigns[i].time < stop && n_described < MAX_DESCRIBED; i++)
-    if (reigns[i].n_leaders != 1 && reigns[i + 1].time > reigns[i].time && reigns[i + 1].time <= self->horizon)
+    if (reigns[i].n_in_charge != 1 && reigns[i + 1].time > reigns[i].time && reigns[i + 1].time <= self->horizon)
       {
         g_autofree char *period = format_reign (history, reigns[i].time);
         g_autofree char *duration = elector_timeline_format_period (reigns[i + 1].time - reigns[i].time);

@@ -21,6 +21,25 @@ elector_beats_tell_partition (ElectorBeats *self)
     elector_node_set_add (groups[i] == groups[0] ? &beat->nodes : &beat->peers, i + 1);
 }
 
+/* The stage shows the end of an instant. A leader that resumes and steps down in one instant is never drawn as one that
+ * still leads, so its caption must not say so. */
+void
+elector_beats_note_step_down (ElectorBeats *self, const ElectorRecord *record)
+{
+  for (guint i = self->all->len; i > 0 && record->time == self->state.judge.resumed_at; i--)
+    {
+      ElectorBeat *beat = g_ptr_array_index (self->all, i - 1);
+
+      if (beat->time < record->time)
+        return;
+      if (elector_beat_is (beat, ELECTOR_BEAT_WAKES_LEADING) && elector_node_set_has (&beat->nodes, record->node))
+        {
+          beat->text = &elector_common_beats[ELECTOR_BEAT_WAKES_DEPOSED];
+          beat->sentence = NULL;
+        }
+    }
+}
+
 /* A takeover: a message deposes a leader that the monitor counts as healthy, and the next healthy leader is another
  * node. A fault or a second winner in between makes it an ordinary election. Logs do not show who was healthy. */
 void
@@ -306,6 +325,17 @@ elector_beats_tell_verdict (ElectorBeats *self, const ElectorRecord *record, gui
     elector_node_set_add (&beat->nodes, record->peer);
 }
 
+/* The resource compares terms, or the tokens of a lock. An algorithm may have neither. */
+static ElectorCommonBeat
+choose_fencing (const ElectorProtocol *protocol, gboolean is_on)
+{
+  if (elector_protocol_has_tokens (protocol))
+    return is_on ? ELECTOR_BEAT_TOKEN_FENCING : ELECTOR_BEAT_NO_TOKEN_FENCING;
+  if ((protocol->fields >> ELECTOR_FIELD_TERM & 1) != 0)
+    return is_on ? ELECTOR_BEAT_FENCING : ELECTOR_BEAT_NO_FENCING;
+  return is_on ? ELECTOR_BEAT_IDLE_FENCING : ELECTOR_BEAT_NO_TOKEN_FENCING;
+}
+
 /* What was done to the system, where no algorithm has its own words for it. */
 void
 elector_beats_tell_fault (ElectorBeats *self, const ElectorRecord *record, guint position)
@@ -362,6 +392,8 @@ elector_beats_tell_fault (ElectorBeats *self, const ElectorRecord *record, guint
     kind = ELECTOR_BEAT_STALLS;
   else if (record->kind == ELECTOR_RECORD_RESUME && elector_beats_leads (self, record->node))
     kind = ELECTOR_BEAT_WAKES_LEADING;
+  else if (record->kind == ELECTOR_RECORD_FENCING)
+    kind = choose_fencing (self->state.config->protocol, !ends);
   if (kind != 0 && kind == kinds[record->kind].link)
     tell_link (self, record, position, kind, kinds[record->kind].both);
   else if (kind != 0)

@@ -95,6 +95,7 @@ void elector_beats_cut_rounds (const ElectorBeats *self, guint position, Elector
 const ElectorBeatText *elector_beats_find_script_text (ElectorBeats *self, guint *step);
 void elector_beats_tell_event (ElectorBeats *self);
 void elector_beats_tell_partition (ElectorBeats *self);
+void elector_beats_note_step_down (ElectorBeats *self, const ElectorRecord *record);
 void elector_beats_look_for_takeover (ElectorBeats *self);
 void elector_beats_look_for_agreement (ElectorBeats *self, guint position);
 void elector_beats_look_for_two_leaders (ElectorBeats *self, ElectorTime time);

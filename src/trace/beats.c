@@ -222,9 +222,10 @@ note_record (ElectorBeats *self, const ElectorRecord *record, guint position)
       break;
     case ELECTOR_RECORD_ROLE:
       event->crowns |= record->detail == ELECTOR_ROLE_LEADER;
-      if (record->detail != ELECTOR_ROLE_LEADER)
-        break;
-      elector_node_set_remove (&self->accepted, record->node);
+      if (record->detail == ELECTOR_ROLE_LEADER)
+        elector_node_set_remove (&self->accepted, record->node);
+      else
+        elector_beats_note_step_down (self, record);
       break;
     case ELECTOR_RECORD_LEADER:
       if (record->peer != ELECTOR_NO_NODE && event->n_steps > 0)

@@ -40,6 +40,8 @@
   BEAT (WAKES, .one = N_("{Nodes} resumes."), .many = N_("{Nodes} resume."), .asserts = "record=resume") \
   BEAT (WAKES_LEADING, .one = N_("{Nodes} resumes and still believes that it is the leader."), \
         .asserts = "record=resume role=leader") \
+  BEAT (WAKES_DEPOSED, .one = N_("{Nodes} resumes as the leader, but has to step down immediately."), \
+        .asserts = "record=resume role=leader") \
   BEAT (RETURNS, .one = N_("{Nodes} recovers."), .many = N_("{Nodes} recover."), .asserts = "record=recover") \
   BEAT (SPLIT, .one = N_("A partition separates {nodes} from {peers}."), \
         .asserts = "record=partition groups=2 sides") \
@@ -109,6 +111,10 @@
   BEAT (CLIENT, .one = N_("A client writes every {a:time}."), .asserts = "record=writes interval-us={a}") \
   BEAT (NO_CLIENT, .one = N_("The client stops writing."), .asserts = "record=writes interval-us=0") \
   BEAT (FENCING, .one = N_("From now on, writes from old terms are rejected."), .asserts = "record=fencing on=1") \
+  BEAT (TOKEN_FENCING, .one = N_("From now on, writes with old tokens are rejected."), .asserts = "record=fencing on=1") \
+  BEAT (IDLE_FENCING, .one = N_("Fencing is on, but rejects nothing: this algorithm has no terms."), \
+        .asserts = "record=fencing on=1") \
+  BEAT (NO_TOKEN_FENCING, .one = N_("Fencing is turned off."), .asserts = "record=fencing on=0") \
   BEAT (NO_FENCING, .one = N_("Writes from old terms are accepted again."), .asserts = "record=fencing on=0") \
   BEAT (PASSES_ON, .one = N_("{Nodes} forwards the write to {peers}."), .asserts = "record=send message=WRITE") \
   BEAT (ACCEPTS, .one = N_("{Nodes} accepts a write."), .asserts = "record=accept") \

@@ -89,21 +89,31 @@ add_span (Node *node, ElectorTime time)
   g_array_append_val (spans, span);
 }
 
-/* Of several leaders, a reign names the one with the lowest id. */
+/* Of several leaders in charge, a reign names the one with the lowest id. */
 static void
 add_reign (ElectorHistory *self, const ElectorRecord *record)
 {
   const ElectorHistoryReign *last = &g_array_index (self->reigns, ElectorHistoryReign, self->reigns->len - 1);
   ElectorHistoryReign reign = { .time = record->time, .position = self->position };
+  const ElectorConfig *config = elector_trace_get_config (self->trace);
+  guint32 newest_term = 0;
 
-  for (guint id = elector_trace_get_config (self->trace)->n_nodes; id > 0; id--)
-    if (elector_status_leads (&self->nodes[id - 1].status))
+  for (guint i = 0; i < config->n_nodes; i++)
+    if (elector_status_leads (&self->nodes[i].status))
+      {
+        newest_term = MAX (newest_term, self->nodes[i].status.term);
+        reign.n_leaders++;
+      }
+  for (guint id = config->n_nodes; id > 0; id--)
+    if (elector_status_leads (&self->nodes[id - 1].status)
+        && !elector_config_is_old_leader (config, self->nodes[id - 1].status.term, newest_term))
       {
         reign.leader = (ElectorNodeId) id;
         reign.term = self->nodes[id - 1].status.term;
-        reign.n_leaders++;
+        reign.n_in_charge++;
       }
-  if (last->leader != reign.leader || last->n_leaders != reign.n_leaders || last->term != reign.term)
+  if (last->leader != reign.leader || last->n_leaders != reign.n_leaders || last->n_in_charge != reign.n_in_charge
+      || last->term != reign.term)
     g_array_append_val (self->reigns, reign);
 }
 
@@ -321,11 +331,11 @@ elector_history_format_two_leaders (const ElectorHistory *self, const ElectorSta
   period = elector_format_bounds (from, to);
   if (terms[0] != terms[1] && commits_by_majority (state->config))
     return end == ELECTOR_NEVER
-             ? g_strdup_printf (_("Two leaders, but the old one, node %s, cannot commit new writes."),
+             ? g_strdup_printf (_("Node %s is an old leader, and cannot commit new writes."),
                                 names[terms[1] < terms[0]])
-             /* Translators: a period of time, and a node */
-             : g_strdup_printf (_("Two leaders (%s), but the old one, node %s, could not commit new writes."), period,
-                                names[terms[1] < terms[0]]);
+             /* Translators: a node, and a period of time */
+             : g_strdup_printf (_("Node %s was an old leader (%s), and could not commit new writes."),
+                                names[terms[1] < terms[0]], period);
   last = end == ELECTOR_NEVER ? elector_trace_find_time (self->trace, state->time) : reign[1].position;
   if (state->client.accepted == 0 || !has_accepted (self, nodes[0], reign->position, last)
       || !has_accepted (self, nodes[1], reign->position, last))

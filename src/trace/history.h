@@ -29,8 +29,9 @@ typedef struct
   ElectorTime time;
   guint32 position;     /* of the record that made it so */
   guint32 term;         /* of leader; 0: the algorithm has none, or nobody leads */
-  ElectorNodeId leader; /* the one that leads, or the first of those that do; 0: nobody */
+  ElectorNodeId leader; /* the one that leads, or the first of those in charge; 0: nobody */
   guint16 n_leaders;
+  guint16 n_in_charge; /* the same without old leaders that can commit nothing, as in the header */
 } ElectorHistoryReign;
 
 /* A message that ended at another time than the network had meant it to. */

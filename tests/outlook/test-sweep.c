@@ -8,6 +8,7 @@
  * or options, and many more for each kind of fault. */
 
 #include "outlook/header.h"
+#include "trace/history.h"
 #include "outlook/needs.h"
 #include "protocols/registry.h"
 #include "run/elector-run.h"
@@ -538,6 +539,10 @@ is_true (const char *sentence, const Future *future)
     return elector_status_leads (&future->world->nodes[NUMBER (1) - 1].status) && NUMBER (3) == n
            && NUMBER (2) == count (list_peers (self, NUMBER (1)))
            && (future->writers[parts[4][0] == 'c' ? 0 : 1] >> NUMBER (1) & 1) == 0;
+  if (SAYS ("^Node (\\d+) is alone, so it (can|will)"))
+    return elector_status_leads (&future->world->nodes[NUMBER (1) - 1].status)
+           && count (list_peers (self, NUMBER (1))) == 1
+           && (future->writers[parts[2][0] == 'c' ? 0 : 1] >> NUMBER (1) & 1) == 0;
   if (SAYS ("^Node (\\d+) (can commit nothing|will step down)"))
     return elector_status_leads (&future->world->nodes[NUMBER (1) - 1].status) && 2 * count (up) <= n;
   if (SAYS ("^The clock of node (\\d+) runs at (\\d+) ?%"))
@@ -690,10 +695,16 @@ judge_sides (const Future *future)
 
 /* --- The header --- */
 
-/* Whether a record before the cursor reports a lost write, a broken guarantee, or what only a bug allows. */
+/* Whether a record before the cursor reports harm: a lost write, a broken guarantee, what only a bug allows, or the end
+ * of a time with two holders of a lock that nothing fences. */
 static gboolean
 has_incident (ElectorTrace *trace)
 {
+  const ElectorState *end = elector_trace_get_end (trace);
+
+  if (end->config->protocol->server != NULL && !end->client.fencing && end->judge.breaks[ELECTOR_PROPERTY_SINGLE_LEADER] > 0
+      && end->judge.findings[ELECTOR_PROPERTY_SINGLE_LEADER].verdict == ELECTOR_VERDICT_HOLDS)
+    return TRUE;
   for (guint i = 0; i < elector_trace_get_length (trace); i++)
     {
       const ElectorRecord *record = elector_trace_get_record (trace, i);
@@ -711,8 +722,8 @@ has_incident (ElectorTrace *trace)
 static gboolean
 names_leaders (const char *text, guint leaders)
 {
-  static const char *const patterns[] = { "Node (\\d+) (?:is in charge|leads|is connected with only|hears no)",
-                                          "leaders: nodes " LIST };
+  static const char *const patterns[] = { "Node (\\d+) (?:is in charge|leads|is connected with only|is alone|hears no)",
+                                          "(?:leaders|holders): nodes " LIST };
 
   for (guint i = 0; i < G_N_ELEMENTS (patterns); i++)
     {
@@ -742,7 +753,7 @@ judge_header (const ElectorHeader *header, const Future *future, ElectorTrace *t
   if (says (present, "deposed|No leader for| lost\\b(?<!are lost)"))
     return "the header names an event that is over";
   if (!names_leaders (present, leaders) || says (text, "^Nobody") != (leaders == 0)
-      || (says (text, "^(Two|\\d+) leaders") && count (leaders) < 2))
+      || (says (text, "^(Two|\\d+) (leaders|holders)") && count (leaders) < 2))
     return "the header names other leaders";
   if (header->tone == ELECTOR_VERDICT_HOLDS && (!says (text, "^Node \\d+ is in charge") || says (text, "works\\.")))
     return "the tick stands beside other words";
@@ -771,6 +782,23 @@ note (const ElectorSituation *situation, const char *problem, gboolean is_excusa
   return problem != NULL;
 }
 
+/* The time bar must name the leader of the headline, and be striped exactly if that names several. */
+static const char *
+judge_time_bar (const ElectorHeader *header, ElectorTrace *trace)
+{
+  guint n = 0;
+  const ElectorHistoryReign *last = elector_history_get_reigns (elector_trace_get_history (trace), &n);
+
+  last += n - 1;
+  if (says (header->headline, "stopped$"))
+    return NULL;
+  if (says (header->headline, "^(Two|\\d+) (leaders|holders)") != (last->n_in_charge > 1)
+      || says (header->headline, "^Nobody") != (last->n_in_charge == 0)
+      || (last->n_in_charge == 1 && !names_leaders (header->headline, 1U << last->leader)))
+    return "the header and the time bar disagree";
+  return header->tone == ELECTOR_VERDICT_HOLDS && has_incident (trace) ? "a tick follows harm" : NULL;
+}
+
 static void
 check_header (const ElectorOutlook *outlook, const Future *future, ElectorTrace *trace)
 {
@@ -783,6 +811,7 @@ check_header (const ElectorOutlook *outlook, const Future *future, ElectorTrace 
   elector_header_init (&header, &state, outlook, FALSE);
   text = g_strconcat (header.headline, ". ", header.status, NULL);
   note (future->situation, judge_header (&header, future, trace), FALSE, text);
+  note (future->situation, judge_time_bar (&header, trace), FALSE, text);
   elector_state_clear (&state);
 }
 

@@ -246,10 +246,9 @@ format_note (const Count *count)
     {
       g_assert_cmpuint (overlap->accepted[old], ==, 0);
       if (is_current)
-        return g_strdup_printf ("Two leaders, but the old one, node %u, cannot commit new writes.",
-                                overlap->nodes[old]);
-      return g_strdup_printf ("Two leaders (%s), but the old one, node %u, could not commit new writes.", period,
-                              overlap->nodes[old]);
+        return g_strdup_printf ("Node %u is an old leader, and cannot commit new writes.", overlap->nodes[old]);
+      return g_strdup_printf ("Node %u was an old leader (%s), and could not commit new writes.", overlap->nodes[old],
+                              period);
     }
   if (overlap->accepted[0] == 0 || overlap->accepted[1] == 0)
     return g_strdup ("");
@@ -513,7 +512,7 @@ test_old_leader (void)
   g_autofree char *correct = format_raft_note ("");
   g_autofree char *faulty = format_raft_note ("writes-alone=true");
 
-  g_assert_cmpstr (correct, ==, "Two leaders, but the old one, node 5, cannot commit new writes.");
+  g_assert_cmpstr (correct, ==, "Node 5 is an old leader, and cannot commit new writes.");
   g_assert_cmpstr (faulty, ==, "Two leaders, and both accept writes: nodes 3 and 5.");
 }
 

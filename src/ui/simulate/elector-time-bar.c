@@ -121,7 +121,8 @@ static ElectorTimelineReign
 get_reign (const ElectorBarPeriod *period)
 {
   return (ElectorTimelineReign) { .x = period->x, .width = period->width - (period->width > 2), .leader = period->leader,
-                                  .n_leaders = period->n_leaders, .duration = period->end - period->begin };
+                                  .n_leaders = period->n_leaders, .has_old_leader = period->has_old_leader,
+                                  .duration = period->end - period->begin };
 }
 
 static char *
