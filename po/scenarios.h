@@ -9,225 +9,339 @@ N_("Write to any node")
 /* Translators: description of the scenario ask-any-node */
 N_("A client writes to node 4, and then to each node in turn. Followers forward the writes to node 5, "
    "which orders them.")
+/* Translators: point of the scenario ask-any-node */
+N_("Node 4 forwarded the WRITE to the leader. Node 5 accepted it, so one node decides the order of all "
+   "writes.")
 /* Translators: title of the scenario broken-ring */
 N_("A broken ring")
 /* Translators: description of the scenario broken-ring */
 N_("Ids travel around a ring. Node 5 crashes, so no election can finish until it recovers. With ring "
    "repair turned on in Setup, node 4 takes over.")
+/* Translators: point of the scenario broken-ring */
+N_("Node 5 is down, and every ELECTION that node 4 passes on is lost. No id gets around the ring, so "
+   "nobody leads.")
 /* Translators: title of the scenario cascade */
 N_("Cascading crashes")
 /* Translators: description of the scenario cascade */
 N_("Nodes 5, 4 and 3 crash in turn, node 4 in the middle of its own election. Each time, the highest "
    "live node takes over.")
+/* Translators: point of the scenario cascade */
+N_("Nodes 3, 4 and 5 are down. Node 2 leads, because it is the highest that is left.")
 /* Translators: title of the scenario constrained-election */
 N_("A constrained election")
 /* Translators: description of the scenario constrained-election */
 N_("From the authors of Omni-Paxos: only node 1 reaches a majority, but its log is stale. Even with pre-"
    "vote and check-quorum, Raft elects no leader until the links heal. Omni-Paxos itself is not "
    "simulated.")
+/* Translators: point of the scenario constrained-election */
+N_("Only node 1 reaches a majority, but it lacks entry 2, so it is rejected. Nobody leads.")
 /* Translators: title of the scenario double-vote */
 N_("A forgotten vote")
 /* Translators: description of the scenario double-vote */
 N_("Node 2 votes for node 1, crashes, and forgets its vote. It then votes for node 3 in the same term, "
    "so that term has two leaders.")
+/* Translators: point of the scenario double-vote */
+N_("Node 2 voted twice in term 1, because its crash erased the first vote. Nodes 1 and 3 both lead that "
+   "term.")
 /* Translators: title of the scenario etcd-healed */
 N_("etcd without pre-vote: a node rejoins")
 /* Translators: description of the scenario etcd-healed */
 N_("Node 1 is isolated and keeps starting elections. When it rejoins, its higher term deposes a healthy "
    "leader, and there is no leader for 2.5 s. Since version 3.5, etcd prevents this with pre-vote.")
+/* Translators: point of the scenario etcd-healed */
+N_("Node 1 is back, and its term 5 makes node 3 step down, although that leader had not failed. Nobody "
+   "leads.")
 /* Translators: title of the scenario etcd-slow-disk */
 N_("etcd with a slow disk")
 /* Translators: description of the scenario etcd-slow-disk */
 N_("Each node's disk stalls for 2.5 s now and then. A follower's stall is harmless. The leader's "
    "outlasts the election timeout, so the leader keeps changing. A faster disk or a longer timeout ends "
    "that.")
+/* Translators: point of the scenario etcd-slow-disk */
+N_("Node 3 is stalled for longer than the election timeout, so node 1 leads term 2. Nothing has crashed.")
 /* Translators: title of the scenario etcd */
 N_("Kubernetes: etcd loses its leader")
 /* Translators: description of the scenario etcd */
 N_("Raft with the timeouts and options of etcd, which stores the state of a Kubernetes cluster. The "
    "leader crashes.")
+/* Translators: point of the scenario etcd */
+N_("Node 5 is down. After 1.0 s without a leader, node 4 leads term 2.")
 /* Translators: title of the scenario fencing */
 N_("A fencing token saves the day")
 /* Translators: description of the scenario fencing */
 N_("Node 5 resumes after a pause, unaware that it has been replaced. The resource has seen a newer term,"
    " and rejects its writes.")
+/* Translators: point of the scenario fencing */
+N_("Node 5 resumed and sent its old writes. The resource has seen term 2 and rejected them, so no write "
+   "is lost.")
 /* Translators: title of the scenario figure-7 */
 N_("Figure 7: repairing logs")
 /* Translators: description of the scenario figure-7 */
 N_("The logs of Figure 7 in the Raft paper: node 1 is its leader, and nodes 2 to 7 are its followers (a)"
    " to (f). Node 1 wins term 8, finds where each log differs from its own, and overwrites the rest.")
+/* Translators: point of the scenario figure-7 */
+N_("Node 1 leads term 8, and every log now equals its own. Missing entries were added, and conflicting "
+   "ones overwritten.")
 /* Translators: title of the scenario figure-8 */
 N_("Figure 8: a majority is not enough")
 /* Translators: description of the scenario figure-8 */
 N_("Stages (a) to (d) of Figure 8 in the Raft paper. An entry of term 2 reaches a majority in term 4, "
    "and is overwritten in term 5. Raft has not committed it. With the bug commits-old-terms it has, and "
    "a committed entry is lost.")
+/* Translators: point of the scenario figure-8 */
+N_("Entry 2 was on a majority, but was not committed. Node 5 leads term 5 and has overwritten it at "
+   "nodes 2 and 3.")
 /* Translators: title of the scenario figure-8e */
 N_("Figure 8 (e): the entry is committed")
 /* Translators: description of the scenario figure-8e */
 N_("Stages (a) to (c) of Figure 8 in the Raft paper, and then (e). Before node 1 crashes, its entry of "
    "term 4 also reaches a majority. That commits the entry of term 2 as well, and node 5 can no longer "
    "win.")
+/* Translators: point of the scenario figure-8e */
+N_("Entry 3 is on a majority, which commits it and the entry before it. Nodes 2 and 3 rejected node 5, "
+   "so it cannot win.")
 /* Translators: title of the scenario flaky-follower */
 N_("A flaky follower")
 /* Translators: description of the scenario flaky-follower */
 N_("Node 3 is isolated, and starts one election after another. When it rejoins, its higher term deposes "
    "a healthy leader.")
+/* Translators: point of the scenario flaky-follower */
+N_("Node 3 is back, and its term 3 makes node 5 step down, although that leader had not failed. Nobody "
+   "leads.")
 /* Translators: title of the scenario gc-pause */
 N_("A pause causes two leaders")
 /* Translators: description of the scenario gc-pause */
 N_("Garbage collection pauses node 5, and node 4 takes over. When node 5 resumes, it still believes that"
    " it is the leader.")
+/* Translators: point of the scenario gc-pause */
+N_("Node 5 resumed and still believes that it is the leader. Nodes 4 and 5 both lead.")
 /* Translators: title of the scenario half-connected */
 N_("Two half-connected nodes")
 /* Translators: description of the scenario half-connected */
 N_("From Howard and Abraham: node 4 reaches only node 2, and node 5 only node 3, so they depose every "
    "leader. Unlike in their example, the links heal in the end. Pre-vote, in Setup, keeps the leader.")
+/* Translators: point of the scenario half-connected */
+N_("Nodes 4 and 5 cannot win, but their rising terms have deposed 3 leaders in a row. Nobody leads.")
 /* Translators: title of the scenario kafka */
 N_("Apache Kafka: the controllers lose their leader")
 /* Translators: description of the scenario kafka */
 N_("Three controllers manage a cluster, and the two followers fetch from the leader. When it crashes, "
    "both time out at almost the same moment.")
+/* Translators: point of the scenario kafka */
+N_("Node 3 is down. After 1.9 s without a leader, node 2 leads epoch 2.")
 /* Translators: title of the scenario kubernetes-lease */
 N_("Kubernetes: the active scheduler crashes")
 /* Translators: description of the scenario kubernetes-lease */
 N_("There is no vote: of three schedulers, the one that holds the lease is active. Node 1, the API "
    "server, stores the lease. When node 3 crashes, the others wait for its lease to expire. Unlike here,"
    " kube-scheduler sets ReleaseOnCancel, so one that is cut off can outlast its lease.")
+/* Translators: point of the scenario kubernetes-lease */
+N_("Node 3 is down. The others had to wait for its lease to expire, so node 4 leads only after 16.5 s "
+   "without a leader.")
 /* Translators: title of the scenario leader-crash */
 N_("The leader crashes")
 /* Translators: description of the scenario leader-crash */
 N_("Node 5 crashes, and node 4 takes over. When node 5 recovers, it becomes the leader again.")
+/* Translators: point of the scenario leader-crash */
+N_("Node 5 is down, so node 4 is the highest that is left. It leads, and its VICTORY has reached the "
+   "others.")
 /* Translators: title of the scenario lost-commit */
 N_("No election restriction")
 /* Translators: description of the scenario lost-commit */
 N_("Nodes 4 and 5 miss a committed write. The voters do not compare logs, so node 5 becomes the next "
    "leader, and overwrites that write.")
+/* Translators: point of the scenario lost-commit */
+N_("Node 5 leads term 2 although its log was out of date. It has overwritten entry 3, which was "
+   "committed, so a write is lost.")
 /* Translators: title of the scenario lost-victory */
 N_("A lost VICTORY")
 /* Translators: description of the scenario lost-victory */
 N_("Node 4 wins, but its VICTORY to node 2 is lost. Node 2 times out, starts another election, and "
    "learns who won.")
+/* Translators: point of the scenario lost-victory */
+N_("Node 4 leads, but its VICTORY to node 2 was lost, so that node knows no leader.")
 /* Translators: title of the scenario majority-minority */
 N_("Minority and majority")
 /* Translators: description of the scenario majority-minority */
 N_("The leader is cut off with only one follower. The majority elects a new leader, and the old one "
    "steps down when the network heals.")
+/* Translators: point of the scenario majority-minority */
+N_("Node 3 leads term 2 with a majority. Node 5 remains in term 1 with a minority, so it can commit "
+   "nothing.")
 /* Translators: title of the scenario message-storm */
 N_("Message storm")
 /* Translators: description of the scenario message-storm */
 N_("Every ELECTION starts another election, even if one is already running. A single election grows into"
    " hundreds of messages.")
+/* Translators: point of the scenario message-storm */
+N_("Node 1 started a single election. Since every ELECTION starts another one, there have been 127 such "
+   "messages.")
 /* Translators: title of the scenario mongodb-priority */
 N_("MongoDB: the preferred primary takes over")
 /* Translators: description of the scenario mongodb-priority */
 N_("Node 3 has the highest priority. After recovering from a crash, it follows the new primary for a "
    "while, and then takes over.")
+/* Translators: point of the scenario mongodb-priority */
+N_("Node 3 has the highest priority, so it leads term 3. It made node 2 step down, although that primary"
+   " had not failed.")
 /* Translators: title of the scenario mongodb */
 N_("MongoDB: a replica set loses its primary")
 /* Translators: description of the scenario mongodb */
 N_("The primary handles all writes. When it crashes, the secondaries wait ten seconds, and then one of "
    "them holds a dry-run election before the real one.")
+/* Translators: point of the scenario mongodb */
+N_("Node 5 is down. After 9.4 s without a primary, node 2 leads term 2.")
 /* Translators: title of the scenario no-fencing */
 N_("No fencing token")
 /* Translators: description of the scenario no-fencing */
 N_("Node 5 resumes after a pause, unaware that it has been replaced. It overwrites writes that the new "
    "leader has already accepted.")
+/* Translators: point of the scenario no-fencing */
+N_("Node 5 resumed and sent its old writes. Nothing rejected them, so writes that node 2 had accepted "
+   "are lost.")
 /* Translators: title of the scenario one-failed-link */
 N_("One failed link of three")
 /* Translators: description of the scenario one-failed-link */
 N_("As in Cloudflare’s outage of November 2020, node 1 reaches node 2 but not the leader, and keeps "
    "forcing elections. Here node 2 soon wins; the real etcd was read-only for minutes. Turn on pre-vote "
    "in Setup to prevent this.")
+/* Translators: point of the scenario one-failed-link */
+N_("Node 1 cannot reach node 3 and cannot win, but its rising terms have deposed 3 leaders in a row. "
+   "Nobody leads.")
 /* Translators: title of the scenario one-way-link */
 N_("A one-way link")
 /* Translators: description of the scenario one-way-link */
 N_("Node 5 can hear node 4, but node 4 cannot hear node 5. Node 4 declares itself the leader, but no "
    "other node follows it.")
+/* Translators: point of the scenario one-way-link */
+N_("Node 4 hears nothing from node 5 and takes it for dead. Nodes 4 and 5 both lead.")
 /* Translators: title of the scenario partition-bully */
 N_("Bully loses writes in a partition")
 /* Translators: description of the scenario partition-bully */
 N_("Each side of a partition has a leader that accepts writes, and some of those writes are lost.")
+/* Translators: point of the scenario partition-bully */
+N_("Nodes 2 and 5 both lead, and both write to the resource. A write that node 2 had accepted is lost.")
 /* Translators: title of the scenario partition-raft */
 N_("Raft loses no writes in a partition")
 /* Translators: description of the scenario partition-raft */
 N_("Clients write to both sides of a partition. The minority commits nothing, so no accepted write is "
    "lost.")
+/* Translators: point of the scenario partition-raft */
+N_("Node 3 leads term 2 and commits writes. Node 5 remains in term 1 with a minority, so it can commit "
+   "nothing, and no write is lost.")
 /* Translators: title of the scenario ping-pong */
 N_("Ping-pong")
 /* Translators: description of the scenario ping-pong */
 N_("Node 5 keeps crashing and recovering, and deposes node 4 each time it returns.")
+/* Translators: point of the scenario ping-pong */
+N_("Node 5 has recovered 3 times. Nodes 4 and 5 both lead until its VICTORY arrives and deposes a leader"
+   " that had not failed.")
 /* Translators: title of the scenario pre-vote-deadlock */
 N_("A deadlock with pre-vote")
 /* Translators: description of the scenario pre-vote-deadlock */
 N_("From Howard and Abraham: the leader reaches only node 2, which rejects every pre-vote, so no write "
    "commits. Unlike in their example, the links heal in the end. Check-quorum, in Setup, ends the "
    "deadlock.")
+/* Translators: point of the scenario pre-vote-deadlock */
+N_("Node 4 leads with a minority, so it can commit nothing. Node 2 still hears it, and has rejected "
+   "nodes 1 and 3.")
 /* Translators: title of the scenario pre-vote */
 N_("A flaky follower, with pre-vote")
 /* Translators: description of the scenario pre-vote */
 N_("Node 3 is isolated again, but now it checks whether it could win before it starts a term. Node 5 "
    "remains the leader throughout.")
+/* Translators: point of the scenario pre-vote */
+N_("Node 3 is cut off, and no PreVote gets through. So it remains in term 1, and cannot depose node 5 "
+   "when it returns.")
 /* Translators: title of the scenario raft-election */
 N_("A Raft election")
 /* Translators: description of the scenario raft-election */
 N_("Node 5, the leader of term 1, crashes, and a majority elects a new leader. When node 5 recovers, it "
    "becomes a follower.")
+/* Translators: point of the scenario raft-election */
+N_("Node 5 is down. Each Vote counts, and so does the candidate’s own: 3 of 5 votes are enough, so node "
+   "3 leads term 2.")
 /* Translators: title of the scenario ring-list */
 N_("A ring collects a list of ids")
 /* Translators: description of the scenario ring-list */
 N_("Node 5 crashes, and its predecessor skips it. An ELECTION goes round and collects the live ids, and "
    "a COORDINATOR then announces the highest, node 4.")
+/* Translators: point of the scenario ring-list */
+N_("Node 5 is down. The ELECTION has collected all live ids, so the COORDINATOR names the highest, and "
+   "node 4 leads.")
 /* Translators: title of the scenario same-order */
 N_("One leader, one order")
 /* Translators: description of the scenario same-order */
 N_("A client writes to a Raft cluster. The leader orders the writes, and every node keeps the same log.")
+/* Translators: point of the scenario same-order */
+N_("Node 5 leads and gives each write its place, so every log has the same entries in the same order.")
 /* Translators: title of the scenario slow-network */
 N_("Too slow to answer")
 /* Translators: description of the scenario slow-network */
 N_("A round trip takes longer than the answer timeout. Node 4 mistakes the silence for a crash, and "
    "leads alongside node 5.")
+/* Translators: point of the scenario slow-network */
+N_("The ELECTION from node 4 is still on its way, but its timeout has expired. Nodes 4 and 5 both lead.")
 /* Translators: title of the scenario split-brain */
 N_("Split brain")
 /* Translators: description of the scenario split-brain */
 N_("A partition separates nodes 1 and 2 from the rest. Each side has its own leader until the partition "
    "heals.")
+/* Translators: point of the scenario split-brain */
+N_("Neither side of the partition hears the other, so each has elected a leader. Nodes 2 and 5 both "
+   "lead.")
 /* Translators: title of the scenario split-vote */
 N_("A split vote")
 /* Translators: description of the scenario split-vote */
 N_("All election timeouts are equal, so all nodes become candidates at once and vote for themselves. No "
    "one wins until one node starts early.")
+/* Translators: point of the scenario split-vote */
+N_("All nodes time out at once, and each votes for itself. They are in term 4, and nobody leads.")
 /* Translators: title of the scenario stale-log */
 N_("A stale log cannot win")
 /* Translators: description of the scenario stale-log */
 N_("Node 3 has missed some writes. When the leader crashes, it is the first to request votes, but the "
    "others reject it because their logs are more up to date.")
+/* Translators: point of the scenario stale-log */
+N_("Node 3 lacks entries that the others have. Nodes 2 and 4 rejected node 3, so it cannot win.")
 /* Translators: title of the scenario three-sites */
 N_("Three sites survive the loss of one")
 /* Translators: description of the scenario three-sites */
 N_("No site has more than two of five nodes. One site fails, and later another is cut off; each time, "
    "the other two elect a leader.")
+/* Translators: point of the scenario three-sites */
+N_("Nodes 1 and 2 are down with their site. The other sites still have 3 of 5 votes, so node 3 leads.")
 /* Translators: title of the scenario transfer */
 N_("Leadership transfer")
 /* Translators: description of the scenario transfer */
 N_("Node 5 needs maintenance, so it first transfers leadership to node 2. No timeout has to expire, and "
-   "there is a new leader after 52 ms.")
+   "there is a new leader after 51 ms.")
+/* Translators: point of the scenario transfer */
+N_("Node 5 told node 2 to take over with TimeoutNow. No timeout had to expire, so node 2 leads after "
+   "only 51 ms without a leader.")
 /* Translators: title of the scenario two-sites */
 N_("Two sites are not enough")
 /* Translators: description of the scenario two-sites */
 N_("Frankfurt has three of five nodes. When it fails, the two nodes in Dublin have no majority, and "
    "elect no leader.")
+/* Translators: point of the scenario two-sites */
+N_("Nodes 3, 4 and 5 are down with their site. The other site has only 2 of 5 nodes, so nobody leads.")
 /* Translators: title of the scenario two-way-ring */
 N_("Probes on a two-way ring")
 /* Translators: description of the scenario two-way-ring */
 N_("In Hirschberg–Sinclair, all nodes probe both neighbors. Nodes 3 and 4 get both replies, and probe "
    "twice as far. Then only node 4 is left, and its probes go all the way round.")
+/* Translators: point of the scenario two-way-ring */
+N_("Node 4 leads, because only its PROBE got all the way around the ring.")
 /* Translators: title of the scenario zookeeper */
 N_("ZooKeeper: the latest history wins")
 /* Translators: description of the scenario zookeeper */
 N_("Node 4 misses a write, and then the leader crashes. Node 3 wins although its id is lower, because "
    "its zxid is higher. Node 5 returns and follows it. Heartbeats stand in for Zab, and are ten times as"
    " frequent as ZooKeeper’s.")
+/* Translators: point of the scenario zookeeper */
+N_("Node 5 is down. Node 3 leads although node 4 has a higher id, because that node missed the last "
+   "write.")
 /* Translators: title of [elector] in the lesson bully-step-by-step */
 N_("Bully, step by step")
 /* Translators: description of [elector] in the lesson bully-step-by-step */

@@ -5,6 +5,7 @@
 #include "base/error.h"
 #include "base/units.h"
 #include "export/export.h"
+#include "export/lesson-handout.h"
 #include "export/paper-run.h"
 #include "scene/paper.h"
 
@@ -38,7 +39,8 @@ parse_options (Options *self, int *argc, char ***argv, GError **error)
       N_("svg, pdf, png, html, mermaid, plantuml, text or csv (from the extension of FILE)"), N_("FORMAT") },
     { "what", 0, 0, G_OPTION_ARG_STRING, &self->what,
       N_("stage, timeline, strip, page, sequence or log (depends on the format)"), N_("WHAT") },
-    { "at", 0, 0, G_OPTION_ARG_STRING, &self->at, N_("Draw the stage at this time (the end)"), N_("TIME") },
+    { "at", 0, 0, G_OPTION_ARG_STRING, &self->at,
+      N_("Draw the stage at this time, or at the scenario’s “point” (the end)"), N_("TIME") },
     { "since", 0, 0, G_OPTION_ARG_STRING, &self->since, N_("Start at this time (0s)"), N_("TIME") },
     { "all", 0, 0, G_OPTION_ARG_NONE, &self->all,
       N_("Sequence and log: include routine events, such as heartbeats and timers"), NULL },
@@ -203,6 +205,16 @@ write_out (const char *name, ElectorExportFormat format, GBytes *bytes, GError *
   return TRUE;
 }
 
+/* --at=point */
+static GBytes *
+draw_point (ElectorRun *run, ElectorExportFormat format, GError **error)
+{
+  ElectorScenario *scenario = elector_run_get_scenario (run);
+  ElectorTime time = elector_cli_find_point (scenario, "--at", error);
+
+  return time != ELECTOR_NEVER ? elector_lesson_handout_print_point (scenario, time, format, error) : NULL;
+}
+
 int
 elector_cli_draw (int argc, char **argv, GError **error)
 {
@@ -216,6 +228,12 @@ elector_cli_draw (int argc, char **argv, GError **error)
       || !find_sheet (&options, &export, error) || !find_events (&options, &export, events, error))
     return ELECTOR_CLI_USAGE;
   run = elector_cli_scenario_make_run (&options.scenario, error);
+  if (run != NULL && g_strcmp0 (options.at, "point") == 0)
+    {
+      bytes = find_choice (&options, &export, error) ? draw_point (run, export.format, error) : NULL;
+      return bytes != NULL && write_out (options.output, export.format, bytes, error) ? ELECTOR_CLI_OK
+                                                                                      : ELECTOR_CLI_USAGE;
+    }
   if (run == NULL
       || !find_times (&options, &export, elector_scenario_get_until (elector_run_get_scenario (run)), error))
     return ELECTOR_CLI_USAGE;

@@ -4,6 +4,7 @@
 
 #include "base/error.h"
 #include "base/units.h"
+#include "run/scenario-point.h"
 #include "search/guarantees.h"
 
 #include <glib/gi18n.h>
@@ -86,6 +87,7 @@ elector_cli_run (int argc, char **argv, GError **error)
   static Options options; /* its texts are needed to the end */
   ElectorCliPrinter *printer = &options.printer;
   g_autoptr (ElectorRun) run = NULL;
+  g_autoptr (GError) missed = NULL;
 
   if (!parse_options (&options, argc, argv, error)
       || (run = elector_cli_scenario_make_run (&options.scenario, error)) == NULL)
@@ -97,5 +99,8 @@ elector_cli_run (int argc, char **argv, GError **error)
     return ELECTOR_CLI_USAGE;
   printer->fail_on |= elector_scenario_get_fail_on (elector_run_get_scenario (run));
   printer->run = run;
+  elector_scenario_find_point (elector_run_get_scenario (run), &missed);
+  if (missed != NULL)
+    g_printerr (_("elector-cli: warning: %s\n"), missed->message);
   return elector_cli_print_run (printer);
 }

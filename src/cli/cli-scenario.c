@@ -12,6 +12,7 @@
 #include "run/elector-library.h"
 #include "run/run-file.h"
 #include "run/scenario-names.h"
+#include "run/scenario-point.h"
 #include "run/scenario-program.h"
 #include "script/consent.h"
 #include "script/script.h"
@@ -55,7 +56,7 @@ list_options (ElectorCliScenario *self)
                                                                 "repeated"), N_("NAME") },
     { "no-rule", 0, 0, G_OPTION_ARG_STRING_ARRAY, &self->no_rules,
       N_("Turn off an option that the scenario or --rule turns on; can be repeated"), N_("NAME") },
-    { "until", 'u', 0, G_OPTION_ARG_STRING, &self->until, N_("When to stop (20s)"), N_("TIME") },
+    { "until", 'u', 0, G_OPTION_ARG_STRING, &self->until, N_("When to stop, or “point” (20s)"), N_("TIME") },
     { "branch", 0, 0, G_OPTION_ARG_STRING, &self->branch, N_("Which branch of a saved run to play (the current one)"),
       N_("NAME") },
     elector_cli_get_trust_option (),
@@ -341,11 +342,22 @@ apply_options (const ElectorCliScenario *options, ElectorScenarioParts *parts, G
   for (guint i = 0; options->faults != NULL && options->faults[i] != NULL; i++)
     if (!elector_scenario_parts_add_fault (parts, options->faults[i], error))
       return elector_cli_blame ("--fault", error);
-  if (options->until != NULL && !elector_parse_duration (options->until, &parts->until, error))
+  if (options->until != NULL && strcmp (options->until, "point") != 0
+      && !elector_parse_duration (options->until, &parts->until, error))
     return elector_cli_blame ("--until", error);
   if (parts->until == ELECTOR_NEVER)
     parts->until = DEFAULT_UNTIL;
   return TRUE;
+}
+
+/* Returns the time of the point that an option asks for, or ELECTOR_NEVER with error set. */
+ElectorTime
+elector_cli_find_point (ElectorScenario *scenario, const char *option, GError **error)
+{
+  if (elector_scenario_get_point_text (scenario) != NULL)
+    return elector_scenario_find_point (scenario, error);
+  elector_refuse (error, ELECTOR_ERROR_RANGE, _("%s: the scenario has no point, or its run was changed"), option);
+  return ELECTOR_NEVER;
 }
 
 /* What is to be run, at its start; its scenario has an end. Errors: of the options, of the file. */
@@ -362,6 +374,19 @@ elector_cli_scenario_make_run (const ElectorCliScenario *self, GError **error)
   last = done != NULL ? elector_run_get_last (done) : NULL;
   if (last != NULL && self->until == NULL)
     parts.until = MAX (parts.until, last->fault.time);
+  if (last != NULL)
+    elector_scenario_parts_drop_point (&parts);
   scenario = elector_scenario_new (&parts);
+  if (g_strcmp0 (self->until, "point") == 0)
+    {
+      ElectorTime time = elector_cli_find_point (scenario, "--until", error);
+
+      if (time == ELECTOR_NEVER)
+        return NULL;
+      elector_scenario_parts_copy (&parts, scenario);
+      parts.until = time;
+      g_object_unref (scenario);
+      scenario = elector_scenario_new (&parts);
+    }
   return elector_run_new_planned (scenario, last);
 }

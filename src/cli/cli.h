@@ -51,6 +51,7 @@ gboolean elector_cli_parse (int *argc, char ***argv, const GOptionEntry *entries
 gboolean elector_cli_parse_number (const char *option, const char *text, guint64 minimum, guint64 maximum,
                                    guint64 *number, GError **error);
 ElectorRun *elector_cli_scenario_make_run (const ElectorCliScenario *self, GError **error);
+ElectorTime elector_cli_find_point (ElectorScenario *scenario, const char *option, GError **error);
 const ElectorProtocol *elector_cli_find_algorithm (const char *argument, GError **error);
 gboolean elector_cli_parse_properties (char **ids, guint32 *properties, GError **error);
 char *elector_cli_list_properties (void);

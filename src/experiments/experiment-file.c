@@ -220,6 +220,7 @@ write_scenario (const ElectorExperiment *self, GKeyFile *keys)
   ElectorScenarioParts parts;
 
   elector_scenario_parts_copy (&parts, self->sweep->scenario);
+  elector_scenario_parts_drop_point (&parts);
   parts.seed = self->seed;
   if (parts.title == NULL)
     parts.title = g_strdup (self->title);

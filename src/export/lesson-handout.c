@@ -4,6 +4,7 @@
 
 #include "export/paper-run.h"
 #include "outlook/header.h"
+#include "run/scenario-point.h"
 #include "scene/focus-paint.h"
 #include "scene/resource-scene.h"
 
@@ -213,6 +214,39 @@ paint_picture (ElectorPen *pen, gpointer user_data)
   if (has_diagram (self))
     paint_diagram (pen, self, height + ELECTOR_PAPER_LEGEND_HEIGHT);
   pen->pop (pen);
+}
+
+/* --- The point of a scenario --- */
+
+/* Three lines of the sentence, below the picture. */
+#define POINT_HEIGHT 76.0
+
+static void
+paint_point (ElectorPen *pen, gpointer user_data)
+{
+  const ElectorLessonPicture *self = user_data;
+  const ElectorInk ink = { 15, FALSE, ELECTOR_COLOR_FOREGROUND, 1 };
+
+  paint_picture (pen, user_data);
+  elector_pen_write_lines (pen, elector_scenario_get_point_text (self->scenario), &ink, 8,
+                           get_picture_height (self) + 6, PICTURE_WIDTH - 16);
+}
+
+GBytes *
+elector_lesson_handout_print_point (ElectorScenario *scenario, ElectorTime time, ElectorExportFormat format,
+                                    GError **error)
+{
+  g_autoptr (ElectorRun) run = elector_run_new (scenario);
+  ElectorLessonPicture picture = { .scenario = scenario, .trace = elector_run_get_trace (run), .position = G_MAXUINT };
+  GBytes *bytes;
+
+  elector_run_advance (run, time);
+  elector_trace_seek (picture.trace, &picture.state, &picture.position, elector_trace_get_length (picture.trace), time);
+  elector_scenario_focus_point (scenario, &picture.focus, picture.trace, &picture.state, picture.position);
+  bytes = elector_paper_print (format, PICTURE_WIDTH, get_picture_height (&picture) + POINT_HEIGHT,
+                               elector_scenario_get_point_text (scenario), paint_point, &picture, error);
+  elector_state_clear (&picture.state);
+  return bytes;
 }
 
 /* --- A web page --- */

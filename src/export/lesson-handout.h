@@ -10,3 +10,7 @@
 /* format is HTML or PDF. Errors: see elector_paper_print(). */
 GBytes *elector_lesson_handout_make (const ElectorTranscript *transcript, gboolean has_answers,
                                      ElectorExportFormat format, GError **error);
+
+/* Draws the point of a scenario, which is at time, like a step. format is that of a picture. */
+GBytes *elector_lesson_handout_print_point (ElectorScenario *scenario, ElectorTime time, ElectorExportFormat format,
+                                            GError **error);

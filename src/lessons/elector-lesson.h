@@ -8,7 +8,8 @@
 
 #pragma once
 
-#include "lessons/goal.h"
+#include "lessons/gauge.h"
+#include "run/goal.h"
 #include "run/elector-scenario.h"
 #include "trace/focus.h"
 

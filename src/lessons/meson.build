@@ -2,7 +2,7 @@ lessons_sources = files(
   'elector-lesson-file.c',
   'elector-lesson-player.c',
   'elector-lesson.c',
-  'goal.c',
+  'gauge.c',
   'lesson-focus.c',
   'lesson-status.c',
   'log-measure.c',

@@ -11,6 +11,7 @@
 #include "protocols/registry.h"
 #include "run/run-file.h"
 #include "run/scenario-names.h"
+#include "run/scenario-point.h"
 #include "run/scenario-program.h"
 #include "script/description.h"
 #include "script/script.h"
@@ -83,7 +84,7 @@ check_version (const ElectorKeyReader *self, guint newest, GError **error)
 static gboolean
 check_header (ElectorKeyReader *self, guint newest, GError **error)
 {
-  const char *const known[] = { "version", "title", "description", "tag", NULL };
+  const char *const known[] = { "version", "title", "description", "tag", "point", NULL };
 
   if (!elector_key_reader_enter (self, "elector"))
     return elector_key_reader_complain (self, NULL, error, _("this is not a scenario: it has no [elector] group"));
@@ -271,7 +272,8 @@ elector_scenario_read (ElectorKeyReader *reader, guint newest, const char *const
       && check_groups (reader, parts.config.protocol->id, beyond, error)
       && read_parameters (reader, "network", network, &parts, error)
       && read_parameters (reader, parts.config.protocol->id, NULL, &parts, error)
-      && read_rules (reader, &parts, error) && read_faults (reader, &parts, error))
+      && read_rules (reader, &parts, error) && read_faults (reader, &parts, error)
+      && elector_key_reader_enter (reader, "elector") && elector_scenario_read_point (reader, &parts, error))
     {
       parts.title = g_key_file_get_locale_string (reader->keys, "elector", "title", NULL, NULL);
       parts.description = g_key_file_get_locale_string (reader->keys, "elector", "description", NULL, NULL);
@@ -365,6 +367,8 @@ write_header (GKeyFile *keys, const ElectorScenarioParts *parts, guint version)
     g_key_file_set_string (keys, "elector", "description", parts->description);
   if (parts->tag != NULL)
     g_key_file_set_string (keys, "elector", "tag", parts->tag);
+  if (parts->point != NULL)
+    g_key_file_set_string (keys, "elector", "point", parts->point);
 }
 
 static void

@@ -67,6 +67,31 @@ elector_scenario_parts_copy (ElectorScenarioParts *self, ElectorScenario *scenar
   self->description = g_strdup (self->description);
   self->tag = g_strdup (self->tag);
   self->faults = g_array_copy (self->faults);
+  if (self->point == NULL)
+    return;
+  self->point = g_strdup (self->point);
+  self->point_missed = g_error_copy (self->point_missed);
+  self->origin = g_object_ref (scenario);
+}
+
+/* Leaves the point out. */
+void
+elector_scenario_parts_drop_point (ElectorScenarioParts *self)
+{
+  g_clear_pointer (&self->point, g_free);
+  g_clear_error (&self->point_missed);
+  g_clear_object (&self->origin);
+}
+
+/* Whether self plays the whole run of other. */
+static gboolean
+is_same_run (const ElectorScenarioParts *self, const ElectorScenarioParts *other)
+{
+  return self->seed == other->seed && self->until >= other->until && self->faults->len == other->faults->len
+         && memcmp (&self->config, &other->config, sizeof self->config) == 0
+         && memcmp (&self->network, &other->network, sizeof self->network) == 0
+         && (self->faults->len == 0
+             || memcmp (self->faults->data, other->faults->data, self->faults->len * sizeof (ElectorFault)) == 0);
 }
 
 void
@@ -75,6 +100,7 @@ elector_scenario_parts_clear (ElectorScenarioParts *self)
   g_clear_pointer (&self->title, g_free);
   g_clear_pointer (&self->description, g_free);
   g_clear_pointer (&self->tag, g_free);
+  elector_scenario_parts_drop_point (self);
   g_clear_pointer (&self->faults, g_array_unref);
 }
 
@@ -292,6 +318,9 @@ elector_scenario_new (ElectorScenarioParts *parts)
 {
   ElectorScenario *self = g_object_new (ELECTOR_TYPE_SCENARIO, NULL);
 
+  if (parts->origin != NULL && !is_same_run (parts, &parts->origin->parts))
+    elector_scenario_parts_drop_point (parts);
+  g_clear_object (&parts->origin);
   self->parts = *parts;
   self->network = parts->network;
   if (self->network.order == ELECTOR_LINKS_AS_DECLARED)
@@ -353,6 +382,15 @@ const char *
 elector_scenario_get_tag (ElectorScenario *self)
 {
   return self->parts.tag;
+}
+
+/* Returns the value of the key, or NULL. missed may be NULL. */
+const char *
+elector_scenario_get_point (ElectorScenario *self, const GError **missed)
+{
+  if (missed != NULL)
+    *missed = self->parts.point_missed;
+  return self->parts.point;
 }
 
 const ElectorConfig *

@@ -27,6 +27,9 @@ typedef struct
   char *title;       /* owned, or NULL */
   char *description; /* owned, or NULL */
   char *tag;         /* owned, or NULL */
+  char *point;       /* owned, or NULL; see run/scenario-point.h */
+  GError *point_missed;    /* owned: the complaint, with file and line, if the run never reaches the point */
+  ElectorScenario *origin; /* owned, or NULL: of a copy with a point, which it keeps only if its run is the same */
   ElectorConfig config;
   ElectorNetworkConfig network;
   guint64 seed;
@@ -47,6 +50,7 @@ typedef struct
 void elector_scenario_parts_init (ElectorScenarioParts *self, const ElectorProtocol *protocol, guint n_nodes);
 void elector_scenario_parts_copy (ElectorScenarioParts *self, ElectorScenario *scenario);
 void elector_scenario_parts_clear (ElectorScenarioParts *self);
+void elector_scenario_parts_drop_point (ElectorScenarioParts *self);
 void elector_scenario_parts_end (ElectorScenarioParts *self, ElectorTime until);
 void elector_scenario_parts_set_protocol (ElectorScenarioParts *self, const ElectorProtocol *protocol);
 gboolean elector_scenario_parts_set_ids (ElectorScenarioParts *self, const char *text, GError **error);
@@ -74,6 +78,7 @@ char *elector_scenario_load_text (GFile *file, gsize *length, GError **error);
 const char *elector_scenario_get_title (ElectorScenario *self);
 const char *elector_scenario_get_description (ElectorScenario *self);
 const char *elector_scenario_get_tag (ElectorScenario *self);
+const char *elector_scenario_get_point (ElectorScenario *self, const GError **missed);
 const ElectorConfig *elector_scenario_get_config (ElectorScenario *self);
 const ElectorNetworkConfig *elector_scenario_get_network (ElectorScenario *self);
 guint64 elector_scenario_get_seed (ElectorScenario *self);

@@ -9,11 +9,13 @@ run_sources = files(
   'elector-scenario-file.c',
   'elector-scenario.c',
   'equal-timers.c',
+  'goal.c',
   'intervention.c',
   'python-attributes.c',
   'python-lines.c',
   'run-file.c',
   'scenario-names.c',
+  'scenario-point.c',
   'scenario-program.c',
   'source-notes.c',
 )

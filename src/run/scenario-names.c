@@ -141,3 +141,20 @@ elector_names_find_parameter (const ElectorProtocol *protocol, const char *name,
   add_hint (error, name, ids, list_parameters);
   return -1;
 }
+
+/* Returns the bugs that are turned on, like "Bug: Forgets its vote", translated; or NULL. */
+char *
+elector_names_format_bugs (const ElectorConfig *config)
+{
+  const ElectorProtocol *protocol = config->protocol;
+  GString *text = g_string_new (NULL);
+
+  for (guint i = 0; i < protocol->n_rules; i++)
+    if (elector_config_has_rule (config, i) && elector_rule_is_bug (&protocol->rules[i]))
+      {
+        g_string_append (text, text->len > 0 ? " · " : "");
+        /* Translators: %s is the name of a bug */
+        g_string_append_printf (text, _("Bug: %s"), elector_rule_get_title (&protocol->rules[i]));
+      }
+  return g_string_free (text, text->len == 0);
+}

@@ -11,3 +11,5 @@ const char *elector_names_translate_textbook_name (const char *name);
 const ElectorProtocol *elector_names_find_protocol (const char *name, GError **error);
 int elector_names_find_rule (const ElectorProtocol *protocol, const char *name, GError **error);
 int elector_names_find_parameter (const ElectorProtocol *protocol, const char *name, GError **error);
+
+char *elector_names_format_bugs (const ElectorConfig *config);

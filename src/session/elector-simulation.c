@@ -2,6 +2,7 @@
 
 #include "session/elector-simulation-private.h"
 
+#include "run/scenario-point.h"
 #include "session/elector-node.h"
 
 /* The timer wakes for the next event, but not more often than this. Smooth motion is the business of whoever draws. */
@@ -638,14 +639,35 @@ change_playing (ElectorSimulation *self, gboolean playing)
   g_object_notify (G_OBJECT (self), "playing");
 }
 
-/* Where playing pauses: at what is set, or at the end of the scenario. */
+/* The time of the scenario's point, or ELECTOR_NEVER. A run that was changed has none, nor has one of a lesson or a
+ * Showdown. */
+ElectorTime
+elector_simulation_get_point (ElectorSimulation *self)
+{
+  if (elector_run_get_last (self->run) != NULL || self->is_disposable || self->group != NULL)
+    return ELECTOR_NEVER;
+  return elector_scenario_find_point (elector_simulation_get_scenario (self), NULL);
+}
+
+gboolean
+elector_simulation_is_at_point (ElectorSimulation *self)
+{
+  return !self->playing && self->state.time == elector_simulation_get_point (self)
+         && self->state_position == elector_trace_find_time (elector_run_get_trace (self->run), self->state.time);
+}
+
+/* Where playing pauses next: at what is set, at the point of the scenario, or at its end. */
 static ElectorTime
 get_end (ElectorSimulation *self)
 {
-  ElectorTime until = elector_scenario_get_until (elector_simulation_get_scenario (self));
-  ElectorTime time = elector_simulation_get_time (self);
+  const ElectorTime stops[] = { self->stop, elector_simulation_get_point (self),
+                                elector_scenario_get_until (elector_simulation_get_scenario (self)) };
+  ElectorTime end = ELECTOR_NEVER;
 
-  return self->stop > time ? MIN (self->stop, until > time ? until : ELECTOR_NEVER) : until;
+  for (guint i = 0; i < G_N_ELEMENTS (stops); i++)
+    if (stops[i] > elector_simulation_get_time (self))
+      end = MIN (end, stops[i]);
+  return end;
 }
 
 /* Moves on by the real time that has passed, if it is playing. */

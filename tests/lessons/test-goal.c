@@ -2,7 +2,8 @@
 
 /* Goals and gauges against plain looks at every moment of random runs. */
 
-#include "lessons/goal.h"
+#include "lessons/gauge.h"
+#include "run/goal.h"
 
 #include "run-fixture.h"
 

@@ -3,6 +3,7 @@
 /* Presentation mode: lessons as slides, and the room that the stage gets. */
 
 #include "ui-fixture.h"
+#include "run/scenario-point.h"
 #include "ui/learn/elector-lesson-bar.h"
 #include "ui/stage/elector-node-disc.h"
 #include "ui/stage/elector-stage.h"
@@ -323,6 +324,47 @@ test_small (void)
   ui_fixture_close (GTK_WINDOW (self.window));
 }
 
+static gboolean
+shows_point (Fixture *self, const char *sentence)
+{
+  GtkWidget *stage = ui_fixture_find (self->page, ELECTOR_TYPE_STAGE);
+  const ElectorFocus *focus = elector_stage_get_focus (ELECTOR_STAGE (stage));
+
+  settle (self);
+  g_assert_cmpint (ui_fixture_find_label (self->page, sentence) != NULL, ==, focus != NULL);
+  return focus != NULL && focus->has_resource && elector_node_set_has (&focus->nodes, 5);
+}
+
+/* Page Down stops at the point of a scenario, and then goes on. A run that was changed has none. */
+static void
+test_point (void)
+{
+  const ElectorTime point = 2900 * ELECTOR_MSEC;
+  g_autofree char *sentence = NULL;
+  Fixture self;
+
+  open_window (&self, 1366, 768);
+  g_assert_true (gtk_widget_activate_action (self.window, "win.show-scenario", "s", "fencing"));
+  sentence = g_strdup (elector_scenario_get_point_text (elector_simulation_get_scenario (self.simulation)));
+  ui_fixture_act (self.window, "win.hall");
+  g_assert_false (shows_point (&self, sentence));
+  for (guint n = 0; !elector_simulation_is_at_point (self.simulation); n++)
+    {
+      g_assert_cmpuint (n, <, 60);
+      press (&self, GDK_KEY_Page_Down);
+    }
+  g_assert_cmpint (elector_simulation_get_time (self.simulation), ==, point);
+  g_assert_true (shows_point (&self, sentence));
+  press (&self, GDK_KEY_Page_Down);
+  g_assert_false (shows_point (&self, sentence));
+  elector_simulation_seek_time (self.simulation, point - ELECTOR_MSEC);
+  g_assert_true (elector_simulation_toggle_crash (self.simulation, 1));
+  elector_simulation_seek_time (self.simulation, point);
+  g_assert_false (shows_point (&self, sentence));
+  ui_fixture_act (self.window, "win.hall");
+  ui_fixture_close (GTK_WINDOW (self.window));
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -332,6 +374,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/presentation/page-up", test_page_up);
   g_test_add_func ("/presentation/node-size", test_node_size);
   g_test_add_func ("/presentation/extras", test_extras);
+  g_test_add_func ("/presentation/point", test_point);
   g_test_add_func ("/presentation/small", test_small);
   return g_test_run ();
 }

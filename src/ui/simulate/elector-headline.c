@@ -4,6 +4,8 @@
 
 #include "core/node-ids.h"
 #include "elector-guarantees-button.h"
+#include "run/scenario-names.h"
+#include "run/scenario-point.h"
 #include "session/node-errors.h"
 #include "ui/logs/loss-summary.h"
 #include "ui/widgets/helpers.h"
@@ -89,14 +91,10 @@ tell_error (ElectorHeadline *self, ElectorSimulation *simulation)
 static void
 tell_algorithm (ElectorHeadline *self, const ElectorConfig *config)
 {
-  const ElectorProtocol *protocol = config->protocol;
-  g_autoptr (GString) text = g_string_new (_(protocol->name));
+  g_autofree char *bugs = elector_names_format_bugs (config);
+  g_autofree char *text = g_strjoin (" · ", _(config->protocol->name), bugs, NULL);
 
-  for (guint i = 0; i < protocol->n_rules; i++)
-    if (elector_config_has_rule (config, i) && elector_rule_is_bug (&protocol->rules[i]))
-      /* Translators: follows the name of an algorithm; %s is the name of a bug */
-      g_string_append_printf (text, _(" · Bug: %s"), elector_rule_get_title (&protocol->rules[i]));
-  gtk_label_set_label (self->sentence, text->str);
+  gtk_label_set_label (self->sentence, text);
 }
 
 /* Shows the tone, never by color alone. While there is nothing to say, there is no icon. */
@@ -130,11 +128,14 @@ show_tone (ElectorHeadline *self, ElectorVerdict tone)
 /* The stage lies below the header, so the header's height must not depend on what it says. Only the summary of logs
  * takes the room that it needs. */
 static void
-reserve_room (ElectorHeadline *self, gboolean is_summary)
+reserve_room (ElectorHeadline *self, ElectorSimulation *simulation, gboolean is_summary)
 {
   /* Translators: never shown. The caption is as high as this text needs, so make it as long as a long caption. */
   const char *sample = _("Nodes 1, 3 and 4 time out and send ELECTION to the nodes with higher ids.");
+  const char *point = elector_scenario_get_point_text (elector_simulation_get_scenario (simulation));
 
+  if (point != NULL && strlen (point) > strlen (sample))
+    sample = g_intern_string (point);
   elector_text_slot_reserve (self->answer_slot, self->answer, is_summary ? NULL : "");
   elector_text_slot_reserve (self->sentence_slot, self->sentence, is_summary ? NULL : sample);
 }
@@ -149,10 +150,12 @@ elector_headline_update (ElectorView *view, ElectorSimulation *simulation)
   gboolean looks_ahead = has_status && self->mode < ELECTOR_STATUS_VIOLATIONS;
   const ElectorOutlook *outlook = looks_ahead ? elector_simulation_get_outlook (simulation) : NULL;
   gboolean is_summary = tell_sum (self, simulation);
+  gboolean is_at_point = elector_simulation_is_at_point (simulation);
   g_auto (ElectorHeader) header = { 0 };
 
   elector_header_init (&header, state, outlook, looks_ahead || !has_status);
-  reserve_room (self, is_summary);
+  reserve_room (self, simulation, is_summary);
+  elector_css_class_set (self, "at-point", is_at_point);
   show_tone (self, is_summary ? ELECTOR_VERDICT_WAITING : header.tone);
   gtk_widget_set_visible (GTK_WIDGET (self->status), has_status);
   gtk_widget_set_visible (self->guarantees, looks_ahead || (has_status && header.tone >= ELECTOR_VERDICT_BROKEN));
@@ -163,6 +166,8 @@ elector_headline_update (ElectorView *view, ElectorSimulation *simulation)
   gtk_label_set_label (self->answer, header.headline);
   if (self->is_silent)
     tell_algorithm (self, state->config);
+  else if (is_at_point)
+    gtk_label_set_label (self->sentence, elector_scenario_get_point_text (elector_simulation_get_scenario (simulation)));
   else if (!tell_error (self, simulation))
     gtk_label_set_label (self->sentence, beat != NULL ? elector_beat_get_sentence (beat, state->config) : "\302\240");
 }

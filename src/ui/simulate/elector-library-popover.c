@@ -4,6 +4,8 @@
 
 #include "grading/assignment.h"
 #include "run/elector-library.h"
+#include "run/scenario-point.h"
+#include "ui/stage/elector-vignette.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 
@@ -15,17 +17,20 @@ struct _ElectorLibraryPopover
   GtkPopover parent_instance;
 
   char *wanted; /* what is looked for, folded */
+  GtkListBoxRow *pictured; /* borrowed, or NULL */
 
   /* Template children */
   GtkSearchEntry *search;
   GtkListBox *list;
+  ElectorVignette *picture;
 };
 
 G_DEFINE_FINAL_TYPE (ElectorLibraryPopover, elector_library_popover, GTK_TYPE_POPOVER)
 
 /* --- Rows --- */
 
-/* What a row knows of its scenario: its "id", its "tag", and the "words" that are searched, folded. */
+/* What a row knows of its scenario: its "id", its "tag", and its "title" and all "words" that are searched,
+ * folded. */
 static const char *
 get_datum (GtkListBoxRow *row, const char *key)
 {
@@ -83,6 +88,9 @@ create_row (const char *id)
   g_object_set_data_full (G_OBJECT (row), "id", g_strdup (id), g_free);
   g_object_set_data_full (G_OBJECT (row), "tag", g_strdup (tag), g_free);
   g_object_set_data_full (G_OBJECT (row), "words", g_utf8_casefold (words, -1), g_free);
+  g_object_set_data_full (G_OBJECT (row), "title", g_utf8_casefold (title, -1), g_free);
+  if (scenario != NULL)
+    g_object_set_data_full (G_OBJECT (row), "scenario", g_object_ref (scenario), g_object_unref);
   fill_row (row, title, sentence, algorithm);
   gtk_accessible_update_property (GTK_ACCESSIBLE (row), GTK_ACCESSIBLE_PROPERTY_LABEL, label, -1);
   return row;
@@ -102,6 +110,7 @@ add_assignment (ElectorLibraryPopover *self, const char *id)
   g_object_set_data_full (G_OBJECT (row), "id", g_strdup (id), g_free);
   g_object_set_data_full (G_OBJECT (row), "tag", g_strdup (_("Assignments")), g_free);
   g_object_set_data_full (G_OBJECT (row), "words", g_utf8_casefold (words, -1), g_free);
+  g_object_set_data_full (G_OBJECT (row), "title", g_utf8_casefold (assignment->title, -1), g_free);
   g_object_set_data (G_OBJECT (row), "action", (gpointer) "win.start-assignment");
   fill_row (row, assignment->title, assignment->description, "Python");
   gtk_accessible_update_property (GTK_ACCESSIBLE (row), GTK_ACCESSIBLE_PROPERTY_LABEL, assignment->title, -1);
@@ -151,15 +160,49 @@ activated_cb (ElectorLibraryPopover *self, GtkListBoxRow *row)
   gtk_widget_activate_action (GTK_WIDGET (self), action != NULL ? action : "win.show-scenario", "s", get_datum (row, "id"));
 }
 
+/* Returns the first row with the search text in its title or id, or else the first that is left. */
 static GtkListBoxRow *
 find_first (ElectorLibraryPopover *self)
 {
-  GtkListBoxRow *row;
+  GtkListBoxRow *row, *first = NULL;
 
   for (int i = 0; (row = gtk_list_box_get_row_at_index (self->list, i)) != NULL; i++)
-    if (gtk_widget_get_child_visible (GTK_WIDGET (row)))
-      return row;
-  return NULL;
+    {
+      if (!gtk_widget_get_child_visible (GTK_WIDGET (row)))
+        continue;
+      if (self->wanted == NULL || strstr (get_datum (row, "title"), self->wanted) != NULL
+          || strstr (get_datum (row, "id"), self->wanted) != NULL)
+        return row;
+      first = first != NULL ? first : row;
+    }
+  return first;
+}
+
+/* Shows the point of the scenario in the row that was selected or pointed at last. */
+static void
+picture_cb (ElectorLibraryPopover *self, GtkListBoxRow *row)
+{
+  ElectorScenario *scenario = row != NULL ? g_object_get_data (G_OBJECT (row), "scenario") : NULL;
+  ElectorTime time;
+
+  if (row == NULL || row == self->pictured)
+    return;
+  self->pictured = row;
+  time = scenario != NULL ? elector_scenario_find_point (scenario, NULL) : ELECTOR_NEVER;
+  elector_vignette_show_run (self->picture, time != ELECTOR_NEVER ? scenario : NULL, time);
+}
+
+static void
+motion_cb (ElectorLibraryPopover *self, double x, double y)
+{
+  picture_cb (self, gtk_list_box_get_row_at_y (self->list, (int) y));
+}
+
+static void
+show_cb (ElectorLibraryPopover *self)
+{
+  gtk_widget_grab_focus (GTK_WIDGET (self->search));
+  picture_cb (self, self->pictured != NULL ? self->pictured : find_first (self));
 }
 
 static void
@@ -229,10 +272,11 @@ elector_library_popover_class_init (ElectorLibraryPopoverClass *klass)
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
   G_OBJECT_CLASS (klass)->finalize = elector_library_popover_finalize;
+  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_VIGNETTE);
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-library-popover.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorLibraryPopover, search, list);
-  ELECTOR_BIND_CALLBACKS (widget_class, activated_cb, closed_cb, first_cb, gtk_popover_popdown, gtk_widget_grab_focus,
-                          key_cb, search_cb, stop_cb);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorLibraryPopover, search, list, picture);
+  ELECTOR_BIND_CALLBACKS (widget_class, activated_cb, closed_cb, first_cb, gtk_popover_popdown, key_cb, motion_cb,
+                          picture_cb, search_cb, show_cb, stop_cb);
 }
 
 static void
@@ -242,6 +286,7 @@ elector_library_popover_init (ElectorLibraryPopover *self)
   g_auto (GStrv) assignments = elector_assignment_list ();
 
   gtk_widget_init_template (GTK_WIDGET (self));
+  elector_vignette_hide_sentence (self->picture);
   gtk_list_box_set_sort_func (self->list, sort_cb, NULL, NULL);
   gtk_list_box_set_filter_func (self->list, filter_cb, self, NULL);
   gtk_list_box_set_header_func (self->list, header_cb, NULL, NULL);

@@ -2,6 +2,7 @@
 
 #include "elector-side-panel.h"
 
+#include "run/scenario-names.h"
 #include "ui/code/elector-algorithm-chooser.h"
 #include "ui/logs/elector-log-lines.h"
 #include "ui/logs/elector-loss-list.h"
@@ -37,6 +38,7 @@ struct _ElectorSidePanel
   GtkWidget *algorithm_label;
   ElectorAlgorithmChooser *chooser;
   GtkWidget *setup;
+  GtkLabel *bugs;
   GtkWidget *switcher;
   GtkToggleButton *log_button;
   GtkToggleButton *code_button;
@@ -184,7 +186,10 @@ elector_side_panel_update (ElectorView *view, ElectorSimulation *simulation)
   gboolean recorded = elector_run_get_observation (run) != NULL;
   gboolean runs_script = elector_simulation_get_state (simulation)->config->protocol->script != NULL
                          && !elector_run_is_recorded (run);
+  g_autofree char *bugs = elector_names_format_bugs (elector_simulation_get_state (simulation)->config);
 
+  /* In a lesson, the header names them. */
+  elector_label_tell (self->bugs, elector_lesson_bar_get_lesson (self->lesson_bar) == NULL ? bugs : NULL);
   if (self->runs_script != runs_script)
     {
       self->runs_script = runs_script;
@@ -228,7 +233,7 @@ elector_side_panel_class_init (ElectorSidePanelClass *klass)
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-side-panel.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorSidePanel, switcher, log_button, code_button, search, upper, lesson_bar,
                          clamp, side, code, inspector, lines, list_switcher, lists, log, losses, lower, bar,
-                         algorithm_label, chooser, setup, column, inspector_tab, buttons_slot);
+                         algorithm_label, chooser, setup, column, inspector_tab, buttons_slot, bugs);
   ELECTOR_BIND_CALLBACKS (widget_class, lesson_cb, search_cb, update_turns);
 }
 

@@ -2,6 +2,7 @@
 
 #include "elector-simulate-page.h"
 
+#include "run/scenario-point.h"
 #include "trace/landmark.h"
 #include "ui/code/elector-code-view.h"
 #include "ui/learn/elector-lesson-bar.h"
@@ -69,6 +70,7 @@ struct _ElectorSimulatePage
   GtkWidget *setup; /* the window that is open, weak */
   gboolean hall;    /* presentation mode is on */
   guint pause_at;   /* in presentation mode: the number of key events at which playback pauses, or 0 */
+  ElectorFocus point_focus;
   gboolean hides_panel; /* the user's choice */
   ElectorMoves moves;
   ElectorLessonBar *lesson_bar; /* borrowed from the panel */
@@ -413,6 +415,47 @@ update_diagram (ElectorSimulatePage *self)
   self->diagram_step = step;
 }
 
+/* The stage emphasizes the subject of a lesson's step, or the evidence at the point of a scenario. */
+static void
+update_focus (ElectorSimulatePage *self)
+{
+  ElectorSimulation *simulation = elector_view_get_simulation (self);
+  const ElectorFocus *focus = elector_lesson_bar_get_focus (self->lesson_bar);
+
+  if (focus == NULL && simulation != NULL && elector_simulation_is_at_point (simulation))
+    {
+      elector_scenario_focus_point (elector_simulation_get_scenario (simulation), &self->point_focus,
+                                    elector_simulation_get_trace (simulation), elector_simulation_get_state (simulation),
+                                    elector_simulation_get_position (simulation));
+      focus = &self->point_focus;
+    }
+  elector_stage_set_focus (self->stage, focus);
+}
+
+static void
+follow_point (ElectorSimulatePage *self)
+{
+  ElectorSimulation *simulation = elector_view_get_simulation (self);
+
+  if (simulation == NULL
+      || elector_simulation_is_at_point (simulation) == (elector_stage_get_focus (self->stage) == &self->point_focus))
+    return;
+  update_focus (self);
+  elector_view_update (self->headline);
+}
+
+/* A scenario whose run never reaches its point plays all the same. */
+static void
+scenario_cb (ElectorSimulatePage *self, GParamSpec *pspec, ElectorSimulation *simulation)
+{
+  g_autoptr (GError) missed = NULL;
+
+  update_tools (self);
+  elector_scenario_find_point (elector_simulation_get_scenario (simulation), &missed);
+  if (missed != NULL)
+    gtk_widget_activate_action (GTK_WIDGET (self), "win.tell", "s", missed->message);
+}
+
 /* The stage and the code show what a step of a lesson is about. */
 static void
 lesson_cb (ElectorSimulatePage *self, gboolean moved)
@@ -421,7 +464,7 @@ lesson_cb (ElectorSimulatePage *self, gboolean moved)
 
   update_tools (self);
   update_diagram (self);
-  elector_stage_set_focus (self->stage, elector_lesson_bar_get_focus (self->lesson_bar));
+  update_focus (self);
   if (moved || (step != NULL && (step->question != NULL || step->line != NULL)))
     elector_code_view_select_label (elector_side_panel_get_code (self->panel),
                                     elector_lesson_bar_get_line (self->lesson_bar));
@@ -454,6 +497,7 @@ playing_cb (ElectorSimulatePage *self)
 {
   ElectorSimulation *simulation = elector_view_get_simulation (self);
 
+  follow_point (self);
   if (simulation != NULL && !elector_simulation_get_playing (simulation))
     self->pause_at = 0;
   if (simulation != NULL && !elector_simulation_get_playing (simulation) && !is_recorded (self)
@@ -488,6 +532,7 @@ watch_input (ElectorSimulatePage *self)
 static void
 moved_cb (ElectorSimulatePage *self, ElectorSimulation *simulation)
 {
+  follow_point (self);
   if (self->pause_at == 0 || elector_simulation_count_beats (simulation) < self->pause_at)
     return;
   self->pause_at = 0;
@@ -504,7 +549,7 @@ elector_simulate_page_changed (ElectorView *view, ElectorSimulation *simulation)
     {
       g_signal_connect_object (simulation, "moved", G_CALLBACK (moved_cb), self, G_CONNECT_SWAPPED | G_CONNECT_AFTER);
       g_signal_connect_object (simulation, "notify::playing", G_CALLBACK (playing_cb), self, G_CONNECT_SWAPPED);
-      g_signal_connect_object (simulation, "notify::scenario", G_CALLBACK (update_tools), self, G_CONNECT_SWAPPED);
+      g_signal_connect_object (simulation, "notify::scenario", G_CALLBACK (scenario_cb), self, G_CONNECT_SWAPPED);
       g_signal_connect_object (simulation, "notify::can-undo", G_CALLBACK (update_tools), self, G_CONNECT_SWAPPED);
       update_tools (self);
     }
@@ -670,15 +715,36 @@ improvise (ElectorSimulation *simulation)
 }
 
 static gboolean
+is_before_point (ElectorSimulation *simulation)
+{
+  ElectorTime point = elector_simulation_get_point (simulation);
+
+  return point != ELECTOR_NEVER && elector_simulation_get_time (simulation) < point;
+}
+
+static gboolean
 is_at_end (ElectorPresentable *page)
 {
   ElectorLessonPlayer *player = elector_lesson_bar_get_player (ELECTOR_SIMULATE_PAGE (page)->lesson_bar);
 
   return player->lesson != NULL ? elector_lesson_player_is_at_end (player)
-                                : !elector_simulation_has_next_beat (player->simulation);
+                                : !elector_simulation_has_next_beat (player->simulation)
+                                      && !is_before_point (player->simulation);
 }
 
-/* Outside a lesson, plays up to the next key event; or is there at once, if the run is playing. */
+/* Whether no key event ends between the cursor and the point. */
+static gboolean
+is_point_next (ElectorSimulation *simulation)
+{
+  const ElectorBeats *beats = elector_simulation_get_beats (simulation);
+  guint n = elector_simulation_count_beats (simulation);
+
+  return is_before_point (simulation)
+         && (n >= elector_beats_get_length (beats)
+             || elector_beats_get (beats, n)->last_time >= elector_simulation_get_point (simulation));
+}
+
+/* Outside a lesson, plays up to the next key event or the point; or is there at once, if the run is playing. */
 static void
 show_next (ElectorPresentable *page)
 {
@@ -690,6 +756,8 @@ show_next (ElectorPresentable *page)
     elector_lesson_player_advance (elector_lesson_bar_get_player (self->lesson_bar));
   else if (ends && improvise (simulation))
     elector_simulation_set_playing (simulation, FALSE);
+  else if (elector_simulation_get_playing (simulation) && is_point_next (simulation))
+    elector_simulation_seek_time (simulation, elector_simulation_get_point (simulation));
   else if (ends || elector_simulation_get_playing (simulation))
     gtk_widget_activate_action (GTK_WIDGET (self), "moves.next", "(uuu)", ELECTOR_LANDMARK_BEAT, 0, 0);
   else

@@ -3,6 +3,7 @@
 #include "elector-vignette.h"
 
 #include "export/paper-run.h"
+#include "run/scenario-point.h"
 #include "scene/resource-scene.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/screen-pen.h"
@@ -86,6 +87,19 @@ is_outdated (ElectorVignette *self, const ElectorBeat *beat)
 }
 
 static void
+paint_point (ElectorVignette *self, ElectorPen *pen, double width, double height)
+{
+  ElectorSimulation *simulation = elector_view_get_simulation (self);
+  const ElectorState *state = elector_simulation_get_state (simulation);
+  g_auto (ElectorLogGrid) grid = { 0 };
+  ElectorFocus focus;
+
+  elector_scenario_focus_point (self->scenario, &focus, elector_simulation_get_trace (simulation), state,
+                                elector_simulation_get_position (simulation));
+  elector_paper_paint_focus (pen, state, read_grid (self, &grid), &focus, state->time, width, height);
+}
+
+static void
 elector_vignette_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
 {
   const ElectorInk ink = { 0, TRUE, ELECTOR_COLOR_FOREGROUND, 1 };
@@ -118,8 +132,11 @@ elector_vignette_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
                                  SENTENCE_MARGIN, width - 2 * SENTENCE_MARGIN);
     }
   cairo_translate (pen.cr, 0, top);
-  elector_paper_paint_stage (&pen, state, read_grid (ELECTOR_VIGNETTE (widget), &grid), beat,
-                             elector_simulation_get_time (simulation), width, height - top);
+  if (elector_simulation_is_at_point (simulation))
+    paint_point (ELECTOR_VIGNETTE (widget), &pen, width, height - top);
+  else
+    elector_paper_paint_stage (&pen, state, read_grid (ELECTOR_VIGNETTE (widget), &grid), beat,
+                               elector_simulation_get_time (simulation), width, height - top);
   elector_drawing_end (&pen);
 }
 
@@ -174,12 +191,17 @@ elector_vignette_init (ElectorVignette *self)
   g_signal_connect (self, "unmap", G_CALLBACK (unmap_cb), NULL);
 }
 
-/* Shows a run of scenario at that moment. */
+/* Shows a run of scenario at that moment; or nothing, if it is NULL. */
 void
 elector_vignette_show_run (ElectorVignette *self, ElectorScenario *scenario, ElectorTime moment)
 {
   g_set_object (&self->scenario, scenario);
   self->moment = moment;
+  if (elector_view_get_simulation (self) != NULL)
+    elector_view_set_simulation (self, NULL);
+  if (gtk_widget_get_mapped (GTK_WIDGET (self)))
+    map_cb (self);
+  gtk_widget_queue_draw (GTK_WIDGET (self));
 }
 
 /* Gives all the room to the nodes, for a caller that shows the sentence itself. */

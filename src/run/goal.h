@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* What a lesson or a challenge waits for in a run, in the words of lesson files:
+/* What a lesson, a challenge or the point of a scenario waits for in a run, in the words of their files:
  *
  *   election (a node starts one) · leader · leader 4 (becomes leader) · change (others are in charge than before)
  *   message VICTORY (is sent) · step become-leader · step become-leader 4 (the labeled line runs, at node 4)
@@ -13,10 +13,8 @@
 
 #pragma once
 
-#include "lessons/log-measure.h"
 #include "run/elector-run.h"
 #include "trace/landmark.h"
-#include "trace/quantity.h"
 
 typedef enum
 {
@@ -46,29 +44,3 @@ gboolean elector_goal_parse (ElectorGoal *self, const char *text, const ElectorC
 ElectorTime elector_goal_find (const ElectorGoal *self, ElectorRun *run, guint position, ElectorTime time,
                                ElectorTime limit);
 char *elector_goal_format (const ElectorGoal *self, const ElectorConfig *config);
-
-/* What a lesson measures in a stretch of a run, to judge an answer by it: a quantity, or a part of it, like
- * "elections", "messages ELECTION" or "breaks single-leader".
- *
- * "leaders" is how many led at once, at most. "leaders > 1" is 1 where that is so, and 0 where it is not; likewise with
- * < and =. */
-typedef struct
-{
-  const ElectorQuantity *quantity; /* or NULL: log is measured */
-  int part;     /* of it, or -1 for all */
-  char compare; /* '>', '<', '=', or 0 for the number itself */
-  guint limit;
-  ElectorLogMeasure log;
-} ElectorGauge;
-
-/* Part of a trace. */
-typedef struct
-{
-  guint from; /* positions */
-  guint to;
-  ElectorTime from_time;
-  ElectorTime to_time;
-} ElectorStretch;
-
-gboolean elector_gauge_parse (ElectorGauge *self, const char *text, const ElectorConfig *config, GError **error);
-guint elector_gauge_measure (const ElectorGauge *self, ElectorTrace *trace, const ElectorStretch *stretch);

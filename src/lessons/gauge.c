@@ -1,0 +1,123 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "lessons/gauge.h"
+
+#include "base/error.h"
+#include "base/units.h"
+#include "core/node-text.h"
+#include "trace/history.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+/* Reads " > 1" at the end of text, and cuts it off. */
+static gboolean
+parse_comparison (ElectorGauge *self, char *text, GError **error)
+{
+  char *sign = strpbrk (text, "<>=");
+  guint64 limit;
+
+  if (sign == NULL)
+    return TRUE;
+  self->compare = *sign;
+  *sign = '\0';
+  if (!elector_parse_number (g_strstrip (sign + 1), 0, G_MAXUINT32, &limit, error))
+    return FALSE;
+  self->limit = (guint) limit;
+  return TRUE;
+}
+
+static int
+find_part (const ElectorQuantity *quantity, const ElectorConfig *config, const char *id)
+{
+  for (guint i = 0; i < elector_quantity_get_n_parts (quantity, config); i++)
+    if (strcmp (elector_quantity_get_part_id (quantity, config, i), id) == 0)
+      return (int) i;
+  return -1;
+}
+
+/* Reads "messages ELECTION > 3". Errors: ELECTOR_ERROR. */
+gboolean
+elector_gauge_parse (ElectorGauge *self, const char *text, const ElectorConfig *config, GError **error)
+{
+  g_autofree char *copy = g_strstrip (g_strdup (text));
+  char *part;
+
+  *self = (ElectorGauge) { .part = -1 };
+  if (!parse_comparison (self, copy, error))
+    return FALSE;
+  part = elector_split_word (copy);
+  if (elector_log_measure_find (copy, &self->log.kind))
+    return elector_log_measure_parse_arguments (&self->log, part, config, error);
+  self->quantity = elector_quantity_find (copy);
+  if (self->quantity != NULL && self->quantity->wait == ELECTOR_WAIT_NONE)
+    {
+      self->part = find_part (self->quantity, config, part);
+      if (*part == '\0' || self->part >= 0)
+        return TRUE;
+    }
+  return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("“%s” is not a known measure"), text);
+}
+
+static guint
+find_most_leaders (ElectorTrace *trace, const ElectorStretch *stretch)
+{
+  const ElectorHistory *history = elector_trace_get_history (trace);
+  guint n, most = 0;
+  const ElectorHistoryReign *reigns = elector_history_get_reigns (history, &n);
+
+  for (guint i = 0; i < n && reigns[i].position < stretch->to; i++)
+    if (i + 1 == n || reigns[i + 1].position >= stretch->from)
+      most = MAX (most, reigns[i].n_leaders);
+  return most;
+}
+
+static void
+read_counts (ElectorCounts *self, ElectorTrace *trace, guint position, ElectorTime time)
+{
+  ElectorState state = { 0 };
+  guint state_position = G_MAXUINT;
+
+  elector_trace_seek (trace, &state, &state_position, position, time);
+  elector_counts_read (self, &state);
+  elector_state_clear (&state);
+}
+
+static guint
+measure_logs (const ElectorGauge *self, ElectorTrace *trace, const ElectorStretch *stretch)
+{
+  ElectorState state = { 0 };
+  guint state_position = G_MAXUINT, value;
+
+  elector_trace_seek (trace, &state, &state_position, stretch->to, stretch->to_time);
+  value = elector_log_measure_read (&self->log, &state.safety);
+  elector_state_clear (&state);
+  return value;
+}
+
+static guint
+measure_quantity (const ElectorGauge *self, ElectorTrace *trace, const ElectorStretch *stretch)
+{
+  ElectorCounts from, to;
+
+  read_counts (&from, trace, stretch->from, stretch->from_time);
+  read_counts (&to, trace, stretch->to, stretch->to_time);
+  elector_counts_subtract (&to, &from);
+  if (self->quantity->offset == G_STRUCT_OFFSET (ElectorCounts, leaders))
+    return find_most_leaders (trace, stretch);
+  return (guint) (self->part < 0 ? elector_counts_get (&to, self->quantity)
+                                 : elector_counts_get_part (&to, self->quantity, (guint) self->part));
+}
+
+/* What it shows for a stretch of a trace. */
+guint
+elector_gauge_measure (const ElectorGauge *self, ElectorTrace *trace, const ElectorStretch *stretch)
+{
+  guint value = (self->quantity != NULL ? measure_quantity : measure_logs) (self, trace, stretch);
+
+  if (self->compare == '>')
+    return value > self->limit;
+  if (self->compare == '<')
+    return value < self->limit;
+  return self->compare == '=' ? value == self->limit : value;
+}

@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#pragma once
+
+#include "lessons/log-measure.h"
+#include "trace/elector-trace.h"
+#include "trace/quantity.h"
+
+/* What a lesson measures in a stretch of a run, to judge an answer by it: a quantity, or a part of it, like
+ * "elections", "messages ELECTION" or "breaks single-leader".
+ *
+ * "leaders" is how many led at once, at most. "leaders > 1" is 1 where that is so, and 0 where it is not; likewise with
+ * < and =. */
+typedef struct
+{
+  const ElectorQuantity *quantity; /* or NULL: log is measured */
+  int part;     /* of it, or -1 for all */
+  char compare; /* '>', '<', '=', or 0 for the number itself */
+  guint limit;
+  ElectorLogMeasure log;
+} ElectorGauge;
+
+/* Part of a trace. */
+typedef struct
+{
+  guint from; /* positions */
+  guint to;
+  ElectorTime from_time;
+  ElectorTime to_time;
+} ElectorStretch;
+
+gboolean elector_gauge_parse (ElectorGauge *self, const char *text, const ElectorConfig *config, GError **error);
+guint elector_gauge_measure (const ElectorGauge *self, ElectorTrace *trace, const ElectorStretch *stretch);

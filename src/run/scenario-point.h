@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* The point of a scenario: the moment that it was written to show, and a sentence that says what to see then.
+ *
+ *   point=after 2s; leaders 2: Nodes 2 and 5 both lead.
+ *
+ * The conditions (run/goal.h) are awaited one after the other. The focus is what the sentence names. */
+
+#pragma once
+
+#include "run/elector-scenario.h"
+#include "trace/elector-trace.h"
+#include "trace/focus.h"
+
+/* Reads the key from the current group into parts, whose system is known by then. Errors: ELECTOR_ERROR. */
+gboolean elector_scenario_read_point (const ElectorKeyReader *keys, ElectorScenarioParts *parts, GError **error);
+
+/* Returns the sentence, translated; or NULL if the scenario has no point. */
+const char *elector_scenario_get_point_text (ElectorScenario *self);
+
+/* Returns the time of the point. ELECTOR_NEVER: the scenario has none; or the run ends before it, and error is set. The
+ * first call plays the scenario. */
+ElectorTime elector_scenario_find_point (ElectorScenario *self, GError **error);
+
+/* Sets focus to the evidence, for the state at the point. */
+void elector_scenario_focus_point (ElectorScenario *self, ElectorFocus *focus, ElectorTrace *trace,
+                                   const ElectorState *state, guint position);
