@@ -516,7 +516,9 @@ update_buttons (ElectorLessonBar *self)
                         : !last                           ? _("_Continue")
                         : challenge || lesson->id == NULL ? _("_Finish")
                                                           : _("Compare them"));
-  gtk_widget_set_tooltip_text (self->next, next != NULL && !wanders ? elector_scenario_get_title (next->scenario) : NULL);
+  /* The pointer rests on this button, so a tooltip would cover the summary. */
+  gtk_accessible_update_property (GTK_ACCESSIBLE (self->next), GTK_ACCESSIBLE_PROPERTY_DESCRIPTION,
+                                  next != NULL && !wanders ? elector_scenario_get_title (next->scenario) : "", -1);
   gtk_widget_action_set_enabled (GTK_WIDGET (self), "lesson.back", !challenge && step > 0);
 }
 
