@@ -7,6 +7,7 @@
 
 #include "base/units.h"
 #include "run/elector-run.h"
+#include "script/variables.h"
 #include "search/guarantees.h"
 #include "search/repetition.h"
 
@@ -188,6 +189,58 @@ keep_cleared_votes (ElectorRun *run, GHashTable *cleared, ElectorNodeId *votes)
 }
 
 static gboolean
+has_variable (const GArray *variables, const ElectorScriptVariable *wanted)
+{
+  for (guint i = 0; i < variables->len; i++)
+    {
+      const ElectorScriptVariable *other = &g_array_index (variables, ElectorScriptVariable, i);
+
+      if (other->is_on_disk == wanted->is_on_disk && g_str_equal (other->name, wanted->name))
+        return g_str_equal (other->value, wanted->value);
+    }
+  return FALSE;
+}
+
+/* Returns the names and new values of the attributes that differ, in turn. */
+static char **
+list_assignments (const ElectorProtocol *protocol, ElectorScriptSnapshot before, ElectorScriptSnapshot after)
+{
+  g_autoptr (GArray) old = elector_script_list_variables (protocol, before);
+  g_autoptr (GArray) new = elector_script_list_variables (protocol, after);
+  GPtrArray *words = g_ptr_array_new_null_terminated (1, NULL, TRUE);
+
+  for (guint i = 0; i < new->len; i++)
+    {
+      const ElectorScriptVariable *variable = &g_array_index (new, ElectorScriptVariable, i);
+
+      if (has_variable (old, variable))
+        continue;
+      g_ptr_array_add (words, g_strconcat (variable->is_on_disk ? "disk." : "", variable->name, NULL));
+      g_ptr_array_add (words, g_strdup (variable->value));
+    }
+  return (char **) g_ptr_array_free (words, FALSE);
+}
+
+/* No record tells of a program's own attributes. Only the account of a lock uses them. snapshots is by node. */
+static void
+keep_assignments (ElectorRun *run, GHashTable *assignments, ElectorScriptSnapshot *snapshots)
+{
+  const ElectorWorld *world = elector_run_get_world (run);
+  const ElectorProtocol *protocol = world->config.protocol;
+
+  for (guint i = 0; i < world->config.n_nodes && protocol->script != NULL && elector_protocol_is_lease (protocol); i++)
+    {
+      ElectorScriptSnapshot now =
+          elector_script_take_snapshot (elector_world_get_state (world, (ElectorNodeId) (i + 1)));
+
+      if (now.state != snapshots[i].state || now.disk != snapshots[i].disk)
+        g_hash_table_insert (assignments, GUINT_TO_POINTER (elector_trace_get_length (elector_run_get_trace (run)) - 1),
+                             list_assignments (protocol, snapshots[i], now));
+      snapshots[i] = now;
+    }
+}
+
+static gboolean
 has_violated (ElectorRun *run, guint criterion)
 {
   const ElectorState *end = elector_trace_get_end (elector_run_get_trace (run));
@@ -223,7 +276,10 @@ elector_scenario_explain (ElectorScenario *scenario, guint criterion, ElectorTim
   g_autoptr (GHashTable) messages = g_hash_table_new_full (NULL, NULL, NULL, g_free);
   g_autoptr (GHashTable) cleared_votes = g_hash_table_new (NULL, NULL);
   g_autofree ElectorNodeId *votes = g_new0 (ElectorNodeId, elector_scenario_get_config (scenario)->n_nodes);
-  const ElectorRunDetails details = { messages, cleared_votes };
+  g_autoptr (GHashTable) assignments = g_hash_table_new_full (NULL, NULL, NULL, (GDestroyNotify) g_strfreev);
+  g_autofree ElectorScriptSnapshot *snapshots =
+      g_new0 (ElectorScriptSnapshot, elector_scenario_get_config (scenario)->n_nodes);
+  const ElectorRunDetails details = { messages, cleared_votes, assignments };
   ElectorTrace *trace = elector_run_get_trace (run);
   guint position = 0;
 
@@ -231,6 +287,7 @@ elector_scenario_explain (ElectorScenario *scenario, guint criterion, ElectorTim
     {
       keep_messages (run, messages, &position);
       keep_cleared_votes (run, cleared_votes, votes);
+      keep_assignments (run, assignments, snapshots);
     }
   while (!has_violated (run, criterion) && elector_trace_get_first (trace) == 0 && step (run, until));
   if (elector_run_get_error (run) != NULL || elector_trace_get_first (trace) > 0)

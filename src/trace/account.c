@@ -15,6 +15,9 @@
 /* More entries of one term are written as "3×12". */
 #define MAX_RUN_WRITTEN 4
 
+/* A longer value of an attribute is cut short. In characters. */
+#define MAX_VALUE_LENGTH 40
+
 typedef ElectorRunStep Step;
 
 /* How much a step tells. */
@@ -299,6 +302,14 @@ may_be_store (const Teller *self, guint node)
   return elector_config_is_store (self->config, node) || elector_config_list_stores (self->config).n == 0;
 }
 
+/* Shows a step however long the account is. */
+static void
+show (Teller *self, const Step *step, gboolean *is_omitted)
+{
+  add (self, step, KEY);
+  is_omitted[step->index] = FALSE;
+}
+
 /* A lock that stays without a holder does so in steps that change nothing. What explains it is what a candidate last
  * asked, and was told, since the last holder. These steps are therefore shown:
  *   its last answer, and the step in which the request for it arrived;
@@ -328,10 +339,7 @@ show_last_exchange (Teller *self, ElectorNodeId candidate, gboolean *is_omitted)
   shown[2] = request == NULL ? attempt : answer == NULL || !request->has_sent ? request : NULL;
   for (guint i = 0; i < G_N_ELEMENTS (shown); i++)
     if (shown[i] != NULL)
-      {
-        add (self, shown[i], KEY);
-        is_omitted[shown[i]->index] = FALSE;
-      }
+      show (self, shown[i], is_omitted);
 }
 
 /* If the stores are unknown, a candidate is a node that has sent a message other than in reply to one. */
@@ -351,6 +359,57 @@ is_waiting_candidate (const Teller *self, guint node)
       is_candidate = step->node == node && step->has_sent && step->head.kind != ELECTOR_RECORD_DELIVER;
     }
   return is_candidate;
+}
+
+/* Returns the index of the step since which a store has named its present owner. A restart does not count. */
+static guint
+find_grant (const Teller *self, ElectorNodeId store, ElectorNodeId owner)
+{
+  for (guint i = self->steps->items->len; i-- > 0;)
+    {
+      const Step *step = elector_steps_get (self->steps, i);
+
+      if (step->node == store && step->head.kind != ELECTOR_RECORD_RECOVER && step->before.status.leader != owner
+          && step->after.status.leader == owner)
+        return i;
+    }
+  return 0;
+}
+
+/* If a store names an owner that does not hold the lock, the reason is in that node's own state. These steps of the
+ * owner are therefore shown:
+ *   for each attribute, the last one that changed it, so that a deadline which each renewal moves hides nothing;
+ *   each one since the grant that prints a remark, unless it only repeats an earlier one. */
+static void
+show_owner (Teller *self, ElectorNodeId store, gboolean *is_omitted)
+{
+  ElectorNodeId owner = self->steps->final.nodes[store - 1].status.leader;
+  g_autoptr (GHashTable) last_changes = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GHashTable) remarks = g_hash_table_new (NULL, NULL);
+  guint grant = find_grant (self, store, owner);
+  GHashTableIter iter;
+  gpointer change = NULL;
+
+  for (guint i = 0; i < self->steps->items->len && owner != ELECTOR_NO_NODE; i++)
+    {
+      const Step *step = elector_steps_get (self->steps, i);
+
+      if (step->node != owner)
+        continue;
+      for (char **name = step->assignments; name != NULL && *name != NULL; name += 2)
+        if (step->head.kind != ELECTOR_RECORD_BOOT)
+          g_hash_table_insert (last_changes, *name, (gpointer) step);
+      for (guint position = step->position; position < step->end && i > grant; position++)
+        {
+          const ElectorRecord *record = elector_trace_get_record (self->steps->trace, position);
+
+          if (record->kind == ELECTOR_RECORD_REMARK && g_hash_table_add (remarks, GUINT_TO_POINTER (record->a)))
+            show (self, step, is_omitted);
+        }
+    }
+  g_hash_table_iter_init (&iter, last_changes);
+  while (g_hash_table_iter_next (&iter, NULL, &change))
+    show (self, change, is_omitted);
 }
 
 /* Returns the last step in which a node sent a message, or NULL. */
@@ -441,6 +500,8 @@ choose_steps (Teller *self, ElectorProperty property, const ElectorRaftBreach *b
   for (guint node = 1; node <= self->config->n_nodes; node++)
     if (is_waiting_candidate (self, node))
       show_last_exchange (self, (ElectorNodeId) node, is_omitted);
+    else if (self->lacks_holder && may_be_store (self, node))
+      show_owner (self, (ElectorNodeId) node, is_omitted);
   for (guint i = 0, number = 0; i < n_steps; i++)
     if (self->weights[i] > REPEATED && !is_omitted[i])
       self->numbers[i] = ++number;
@@ -673,6 +734,30 @@ add_send_clauses (const Teller *self, const Step *step, GString *text)
     }
 }
 
+/* What a candidate of a lock without a holder notes for itself, and what it prints. */
+static void
+add_private_clauses (const Teller *self, const Step *step, GString *text)
+{
+  const ElectorProtocol *protocol = self->config->protocol;
+
+  for (char **name = step->assignments; name != NULL && *name != NULL; name += 2)
+    {
+      gboolean is_long = g_utf8_strlen (name[1], -1) > MAX_VALUE_LENGTH;
+      g_autofree char *start = is_long ? g_utf8_substring (name[1], 0, MAX_VALUE_LENGTH) : g_strdup (name[1]);
+      g_autofree char *value = g_strconcat (start, is_long ? "…" : "", NULL);
+
+      /* Translators: an attribute of a program, and its value */
+      add_clause (text, _ ("sets %s to %s"), name[0], value);
+    }
+  for (guint i = step->position; i < step->end; i++)
+    {
+      const ElectorRecord *record = elector_trace_get_record (self->steps->trace, i);
+
+      if (record->kind == ELECTOR_RECORD_REMARK)
+        add_clause (text, _ ("prints “%s”"), protocol->get_text (protocol, record->a));
+    }
+}
+
 static char *
 format_step (const Teller *self, const Step *step)
 {
@@ -688,6 +773,8 @@ format_step (const Teller *self, const Step *step)
       if (sends_rejection (self, step))
         add_clause (clauses, "%s", _ ("rejects the request"));
       add_send_clauses (self, step, clauses);
+      if (is_waiting_candidate (self, step->node))
+        add_private_clauses (self, step, clauses);
     }
   if (clauses->len == 0)
     return g_steal_pointer (&event);

@@ -12,6 +12,7 @@ typedef struct
 {
   GHashTable *messages;      /* the ElectorMessage of each SEND and DUPLICATE record, by position, with all values */
   GHashTable *cleared_votes; /* the position of a record of each event after which a program has lost its vote */
+  GHashTable *assignments;   /* by such a position: the name and the value of each attribute that changed */
 } ElectorRunDetails;
 
 typedef struct ElectorRunStep
@@ -28,6 +29,8 @@ typedef struct ElectorRunStep
   /* If a node's message is delivered or dropped. */
   const struct ElectorRunStep *source; /* the step that sent it, or NULL */
   ElectorMessage message;
+
+  char **assignments; /* Borrowed from the details; or NULL. */
 
   gboolean has_voted;    /* It has a VOTE record. */
   gboolean clears_vote;  /* The node held a vote before, and holds none after. */
