@@ -85,6 +85,7 @@ endif
 if fs.is_dir('lessons')
   install_subdir('lessons', install_dir: get_option('datadir') / 'elector')
 endif
+install_data('listings/session_lock.py', 'listings/ttl_lock.py', install_dir: pkgdatadir / 'listings')
 subdir('adapters')
 subdir('assignments')
 subdir('windows')

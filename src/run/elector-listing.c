@@ -366,9 +366,9 @@ elector_listing_get_template (void)
 }
 
 const char *
-elector_listing_get_lock_template (void)
+elector_listing_get_lock_template (gboolean has_sessions)
 {
-  g_autoptr (GBytes) bytes = load ("ttl_lock.py");
+  g_autoptr (GBytes) bytes = load (has_sessions ? "session_lock.py" : "ttl_lock.py");
 
   return g_bytes_get_data (bytes, NULL);
 }

@@ -38,7 +38,7 @@ ElectorListing *elector_listing_new (const ElectorProtocol *protocol, ElectorLis
 ElectorListing *elector_listing_new_from_text (const ElectorProtocol *protocol, ElectorListingLanguage language,
                                                guint32 rules, const char *text);
 const char *elector_listing_get_template (void); /* the source of a new algorithm; static */
-const char *elector_listing_get_lock_template (void);
+const char *elector_listing_get_lock_template (gboolean has_sessions);
 const char *elector_listing_get_name (ElectorListing *self); /* "bully_algorithm.py" */
 const char *elector_listing_get_text (ElectorListing *self); /* as shown, without labels */
 guint elector_listing_get_n_lines (ElectorListing *self);

@@ -98,10 +98,11 @@ static void
 new_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
   elector_window_complain (ELECTOR_WINDOW (widget), NULL);
-  if (g_str_equal (name, "win.new-lock"))
-    elector_editor_open_new (get_editor (widget), "my-lock.py", elector_listing_get_lock_template ());
-  else
+  if (g_str_equal (name, "win.new-algorithm"))
     elector_editor_open_new (get_editor (widget), "my-algorithm.py", elector_listing_get_template ());
+  else
+    elector_editor_open_new (get_editor (widget), "my-lock.py",
+                             elector_listing_get_lock_template (g_str_equal (name, "win.new-session-lock")));
   show_code (ELECTOR_WINDOW (widget), TRUE);
 }
 
@@ -524,6 +525,7 @@ elector_window_install_editor_actions (GtkWidgetClass *klass)
   gtk_widget_class_install_action (klass, "win.choose-algorithm", "s", choose_action);
   gtk_widget_class_install_action (klass, "win.new-algorithm", NULL, new_action);
   gtk_widget_class_install_action (klass, "win.new-lock", NULL, new_action);
+  gtk_widget_class_install_action (klass, "win.new-session-lock", NULL, new_action);
   gtk_widget_class_install_action (klass, "win.open-algorithm", NULL, open_action);
   gtk_widget_class_install_action (klass, "win.save-algorithm", NULL, save_action);
   gtk_widget_class_install_action (klass, "win.save-algorithm-as", NULL, save_as_action);

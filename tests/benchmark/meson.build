@@ -16,6 +16,11 @@ benchmark('scaling', python,
 
 benchmark('grading', python, args: [files('grading.py'), elector_cli, meson.project_source_root() / 'data'], timeout: 600)
 
+benchmark('locks', python,
+  args: [files('locks.py'), elector_cli, meson.project_source_root() / 'data'],
+  timeout: 600,
+)
+
 benchmark('walks', executable('bench-walks', 'bench-walks.c', dependencies: search_dep), timeout: 600)
 
 benchmark('pipe', python,

@@ -5,6 +5,7 @@
 The guarantees of a lease and of programs that are based on it, and the fault "clock"."""
 
 import collections
+import difflib
 import json
 import os
 import pathlib
@@ -18,6 +19,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).parent.parent / "cli"))
 import command  # noqa: E402
 import lock_styles  # noqa: E402
 import own_time  # noqa: E402
+import session_bugs  # noqa: E402
 
 EXAMPLE = pathlib.Path(command.DATA, "listings", "ttl_lock.py").read_text()
 LOCKS = pathlib.Path(__file__).parent / "locks"
@@ -502,6 +504,56 @@ class Search(Case):
         for name, (violated, change) in BUGS.items():
             with self.subTest(name):
                 self.assertEqual(self.fuzz("-a", self.plant(change), status=1)[0]["property"], violated)
+
+
+class Sessions(Case):
+    PATH = f"{command.DATA}/listings/session_lock.py"
+
+    def list_holders(self, *faults, path=PATH):
+        records, summary = self.play(path, *faults, until="45s")
+        self.assertEqual({item["verdict"] for item in summary["properties"]} - {"holds", "broken"}, set())
+        return [(record["node"], record["time_us"] // 1_000_000) for record in records
+                if record["kind"] == "role" and record["role"] == "leader"]
+
+    def test_the_next_in_line_takes_over(self):
+        """The last keep-alive before the crash is sent between 4 s and 4.8 s."""
+        self.assertEqual(self.list_holders("5s shutdown 2"), [(2, 0), (3, 5)])
+        self.assertEqual(self.list_holders("5s crash 2"), [(2, 0), (3, 19)])
+
+    def test_a_restart_of_the_store_renews_the_sessions(self):
+        self.assertEqual(self.list_holders("5s crash 2", "6s crash 1", "10s recover 1"), [(2, 0), (3, 25)])
+
+    def test_a_deleted_key_goes_to_the_back(self):
+        resign = "\n    def start_election(self): self.disconnect(); self.ask('DELETE', key=self.key)\n"
+        path = self.write(pathlib.Path(self.PATH).read_text() + resign)
+        self.assertEqual(self.list_holders("5s campaign 2", "20s campaign 3", path=path), [(2, 0), (3, 5), (2, 20)])
+
+    def test_the_account_shows_each_bug(self):
+        source = pathlib.Path(self.PATH).read_text()
+        for name, bug in session_bugs.BUGS.items():
+            with self.subTest(name):
+                planted = session_bugs.plant(source, bug)
+                self.assertEqual(planted.partition("class Store")[2], source.partition("class Store")[2])
+                self.assertLessEqual(sum(line[0] in "+-" for line in difflib.ndiff(source.split("\n"),
+                                                                                   planted.split("\n"))), 10)
+                self.play(self.PATH, *bug.faults, until="70s")
+                status, output, _ = command.call("run", "-a", self.write(planted), "-n", "3", "-u", "70s", "--beats",
+                                                 "--set=delay=50ms", "--no-outlook",
+                                                 *(f"--fault={fault}" for fault in bug.faults))
+                self.assertEqual(status, 1)
+                self.assertRegex(output.decode().partition("The steps and messages that matter")[2], "(?m)" + bug.step)
+
+    def test_the_account_shows_what_the_owner_did(self):
+        """The owner notes each answer, long after the step that goes wrong."""
+        note = "        if not ok or"
+        source = (LOCKS / "hook-fails.py").read_text().replace(note, "        self.heard = at\n" + note)
+        remark = 'print("the start-up hook failed")'
+        for variant, pattern in ((source, "sets failed to True.* prints “the start-up hook failed”"),
+                                 (source.replace(remark, "pass"), "sets failed to True"),
+                                 (source.replace(remark, "self.after(5, self.warn)")
+                                  + "\n    def warn(self):\n        print('still down')\n", "prints “still down”")):
+            failure, = self.fuzz("-a", self.write(variant), status=1)
+            self.assertRegex("\n".join(step["text"] for step in failure["account"]["steps"]), pattern)
 
 
 class Clock(Case):

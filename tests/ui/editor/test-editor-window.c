@@ -124,6 +124,25 @@ choose (Fixture *self, const char *label)
   elector_simulation_set_playing (self->simulation, FALSE);
 }
 
+static void
+test_new_lock (Fixture *self, gconstpointer data)
+{
+  static const char *const examples[][2] = {
+    { "New Lock with a Time to Live", "a key with a time to live" },
+    { "New Lock with Sessions", "a store with sessions" },
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (examples); i++)
+    {
+      g_autofree char *text = NULL;
+
+      choose (self, examples[i][0]);
+      settle (self);
+      g_object_get (self->buffer, "text", &text, NULL);
+      g_assert_nonnull (strstr (text, examples[i][1]));
+    }
+}
+
 /* The first screen names the algorithm, and shows the listing from line 1 without wrapping 52 characters. */
 static void
 test_first_screen (Fixture *self, gconstpointer data)
@@ -489,6 +508,7 @@ main (int argc, char **argv)
   ui_fixture_init (&argc, &argv);
   g_assert_cmpstr (g_get_user_data_dir (), ==, data);
   g_test_add ("/editor-window/first-screen", Fixture, NULL, set_up, test_first_screen, tear_down);
+  g_test_add ("/editor-window/new-lock", Fixture, NULL, set_up, test_new_lock, tear_down);
   g_test_add ("/editor-window/keys", Fixture, NULL, set_up, test_keys, tear_down);
   g_test_add ("/editor-window/revert", Fixture, NULL, set_up, test_revert, tear_down);
   g_test_add ("/editor-window/errors", Fixture, NULL, set_up, test_errors, tear_down);
