@@ -199,7 +199,8 @@ elector_lease_fold (ElectorState *state, const ElectorRecord *record)
   guint kind = record->kind;
 
   next.rate = kind == ELECTOR_RECORD_CLOCK ? record->a : elector_clock_get_rate (node->clock_rate);
-  self->uses_time |= kind == ELECTOR_RECORD_SET_TIMER || (kind == ELECTOR_RECORD_STEP && record->detail != 0);
+  self->uses_time |=
+      kind == ELECTOR_RECORD_SET_TIMER || (kind == ELECTOR_RECORD_STEP && (record->detail & ELECTOR_STEP_READS_CLOCK));
   if (kind == ELECTOR_RECORD_FIRE && node->deadlines[record->detail] != ELECTOR_NEVER)
     next.reading = elector_clock_to_local (MAX (node->deadlines[record->detail] - record->time, 0), next.rate);
   if (kind == ELECTOR_RECORD_CLOCK || kind == ELECTOR_RECORD_FIRE)

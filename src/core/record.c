@@ -36,7 +36,7 @@ elector_record_is_notable (const ElectorRecord *self, const ElectorProtocol *pro
     case ELECTOR_RECORD_DROP:
       return elector_record_is_fault (self) || (protocol->quiet_messages >> self->detail & 1) == 0;
     case ELECTOR_RECORD_STEP:
-      return !protocol->steps[self->code].quiet && self->detail == 0;
+      return !protocol->steps[self->code].quiet && (self->detail & ELECTOR_STEP_ROUTINE) == 0;
     case ELECTOR_RECORD_ROLE:
       return self->detail == ELECTOR_ROLE_LEADER;
     case ELECTOR_RECORD_REMARK:

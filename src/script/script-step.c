@@ -401,8 +401,8 @@ apply (ElectorScript *self, const ElectorTransition *transition, ElectorScriptSt
       ElectorRecord *effect = elector_effects_add (effects, ELECTOR_RECORD_STEP, 0);
 
       *effect = transition->effects[i];
-      if (effect->kind == ELECTOR_RECORD_STEP)
-        effect->detail = transition->clock_line != 0;
+      if (effect->kind == ELECTOR_RECORD_STEP && transition->clock_line != 0)
+        effect->detail |= ELECTOR_STEP_READS_CLOCK;
       if (effect->kind == ELECTOR_RECORD_SET_TIMER)
         draw_duration (config, &state->rng, effect, effects);
     }

@@ -235,7 +235,7 @@ mark_routine_steps (Builder *self)
     }
   for (guint i = 0; i < self->effects.length; i++)
     if (self->effects.items[i].kind == ELECTOR_RECORD_STEP)
-      self->effects.items[i].detail = (guint8) is_routine;
+      self->effects.items[i].detail = is_routine ? ELECTOR_STEP_ROUTINE : 0;
 }
 
 static gboolean
