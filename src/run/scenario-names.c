@@ -154,7 +154,7 @@ elector_names_format_bugs (const ElectorConfig *config)
       {
         g_string_append (text, text->len > 0 ? " · " : "");
         /* Translators: %s is the name of a bug */
-        g_string_append_printf (text, _("Bug: %s"), elector_rule_get_title (&protocol->rules[i]));
+        g_string_append_printf (text, _ ("Bug: %s"), elector_rule_get_title (&protocol->rules[i]));
       }
   return g_string_free (text, text->len == 0);
 }

@@ -22,7 +22,7 @@ typedef struct
   double x;
   double width;
   ElectorNodeId leader; /* as in ElectorHistoryReign */
-  guint n_leaders; /* in charge */
+  guint n_leaders;      /* in charge */
   gboolean has_old_leader;
   guint first_fold; /* of a period: the index of its first fold */
   guint n_folds;

@@ -84,7 +84,7 @@ class Run:
 
     def has_rejected(self, voter, node):
         """Whether a candidate has an answer, and has not been elected by it."""
-        answers = [record for record in self.find('deliver', node=node, peer=voter) if 'VOTE-REPLY' in record['message']]
+        answers = [item for item in self.find('deliver', node=node, peer=voter) if 'VOTE-REPLY' in item['message']]
         return answers and voter not in self.voters(node) and node not in self.leaders
 
     def has_lost(self, node):
@@ -133,7 +133,8 @@ CLAIMS = {
     'node N resumed': lambda run, node: run.last(('pause', 'resume'), node)['kind'] == 'resume',
     'node N is stalled': lambda run, node: run.last(('pause', 'resume'), node)['kind'] == 'pause',
     'node N has recovered N times': lambda run, node, n: len(run.find('recover', node=node)) == n,
-    'has seen term N and rejected': lambda run, term: run.find('accept', term=term) and run.find('refuse', why='fenced'),
+    'has seen term N and rejected': lambda run, term: (
+        run.find('accept', term=term) and run.find('refuse', why='fenced')),
     'no write is lost': lambda run: run.summary['writes']['lost'] == 0,
     'a write is lost': lambda run: run.summary['writes']['lost'] == 1,
     'that node N had accepted (?:is|are) lost': Run.has_lost,
@@ -144,7 +145,7 @@ CLAIMS = {
     'entry N was on a majority, but was not committed.* at nodes L': lambda run, index, nodes: (
         not run.find('commit', safe_entries=index) and all(run.has_overwritten(node, index) for node in nodes)),
     'overwritten entry N, which was committed': lambda run, index: (
-        run.find('commit', safe_entries=index) and any(run.has_overwritten(node + 1, index) for node in range(run.size))),
+        run.find('commit', safe_entries=index) and any(run.has_overwritten(i + 1, index) for i in range(run.size))),
     'node N forwarded the WRITE': lambda run, node: run.find('send', node=node, message='WRITE'),
     'node N accepted it': lambda run, node: run.find('accept', node=node),
     'ELECTION that node N passes on is lost': lambda run, node: (
@@ -152,7 +153,7 @@ CLAIMS = {
     'VICTORY to node N was lost': lambda run, node: (
         run.find('drop', node=node, message='VICTORY') and not run.last('leader', node)['leader']),
     'ELECTION from node N is still on its way': lambda run, node: any(
-        record['time_us'] + record['delay_us'] > run.time for record in run.find('send', node=node, message='ELECTION')),
+        sent['time_us'] + sent['delay_us'] > run.time for sent in run.find('send', node=node, message='ELECTION')),
     'node N started a single election': lambda run, node: [record['node'] for record in run.find('campaign')] == [node],
     'there have been N such messages': lambda run, n: run.summary['messages']['ELECTION'] == n,
     'node N told node N to take over': lambda run, node, heir: run.find('transfer', node=node, peer=heir),

@@ -702,7 +702,8 @@ has_incident (ElectorTrace *trace)
 {
   const ElectorState *end = elector_trace_get_end (trace);
 
-  if (end->config->protocol->server != NULL && !end->client.fencing && end->judge.breaks[ELECTOR_PROPERTY_SINGLE_LEADER] > 0
+  if (end->config->protocol->server != NULL && !end->client.fencing
+      && end->judge.breaks[ELECTOR_PROPERTY_SINGLE_LEADER] > 0
       && end->judge.findings[ELECTOR_PROPERTY_SINGLE_LEADER].verdict == ELECTOR_VERDICT_HOLDS)
     return TRUE;
   for (guint i = 0; i < elector_trace_get_length (trace); i++)
