@@ -71,6 +71,7 @@
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-heartbeat-symbolic.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-hint-symbolic.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-holds-symbolic.svg</file>
+    <file preprocess="xml-stripblanks">icons/scalable/actions/elector-inspect-symbolic.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-lab-symbolic.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-open-symbolic.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-pin-symbolic.svg</file>

@@ -96,6 +96,12 @@ paint_point (ElectorVignette *self, ElectorPen *pen, double width, double height
 
   elector_scenario_focus_point (self->scenario, &focus, elector_simulation_get_trace (simulation), state,
                                 elector_simulation_get_position (simulation));
+  if (focus.has_resource)
+    {
+      height -= elector_resource_get_height (pen, state->config, &focus);
+      elector_resource_paint (pen, elector_simulation_get_trace (simulation),
+                              elector_simulation_get_position (simulation), state, &focus, height, width);
+    }
   elector_paper_paint_focus (pen, state, read_grid (self, &grid), &focus, state->time, width, height);
 }
 
