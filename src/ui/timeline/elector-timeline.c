@@ -105,9 +105,9 @@ choose_scale (ElectorTimeline *self)
   double span = MAX (TIMEOUTS_IN_VIEW * (double) timeout, FLIGHTS_IN_VIEW * (double) (delay.low + delay.high) / 2);
   ElectorTime until = elector_scenario_get_until (elector_simulation_get_scenario (self->simulation));
 
-  /* A scenario that forces its elections has timeouts that are far longer than it lasts. */
+  /* A scenario that forces its elections has timeouts that are far longer than it lasts. Its messages set the scale. */
   if (until > 0 && until < timeout)
-    span = (double) until;
+    span = MIN ((double) until, FLIGHTS_IN_VIEW * (double) (delay.low + delay.high));
   if (!self->zoomed && self->scene.n_nodes > 0
       && !elector_run_is_recorded (elector_simulation_get_run (self->simulation)))
     self->scene.usec_per_pixel = span / (self->scene.width - self->scene.left);
