@@ -26,7 +26,7 @@ N_("Cascading crashes")
 N_("Nodes 5, 4 and 3 crash in turn, node 4 in the middle of its own election. Each time, the highest "
    "live node takes over.")
 /* Translators: point of the scenario cascade */
-N_("Nodes 3, 4 and 5 are down. Node 2 leads, because it is the highest that is left.")
+N_("Nodes 3, 4 and 5 are down. Node 2 leads, because it is the highest live node.")
 /* Translators: title of the scenario constrained-election */
 N_("A constrained election")
 /* Translators: description of the scenario constrained-election */
@@ -98,8 +98,8 @@ N_("Stages (a) to (c) of Figure 8 in the Raft paper, and then (e). Before node 1
    "term 4 also reaches a majority. That commits the entry of term 2 as well, and node 5 can no longer "
    "win.")
 /* Translators: point of the scenario figure-8e */
-N_("Entry 3 is on a majority, which commits it and the entry before it. Nodes 2 and 3 rejected node 5, "
-   "so it cannot win.")
+N_("Entry 3 is on a majority, which commits it: its term was still current. Nodes 2 and 3 rejected node "
+   "5, so it cannot win.")
 /* Translators: title of the scenario flaky-follower */
 N_("A flaky follower")
 /* Translators: description of the scenario flaky-follower */
@@ -143,7 +143,7 @@ N_("The leader crashes")
 /* Translators: description of the scenario leader-crash */
 N_("Node 5 crashes, and node 4 takes over. When node 5 recovers, it becomes the leader again.")
 /* Translators: point of the scenario leader-crash */
-N_("Node 5 is down, so node 4 is the highest that is left. It leads, and its VICTORY has reached the "
+N_("Node 5 is down, so node 4 is the highest live node. It leads, and its VICTORY has reached the "
    "others.")
 /* Translators: title of the scenario lost-commit */
 N_("No election restriction")
@@ -174,8 +174,8 @@ N_("Message storm")
 N_("Every ELECTION starts another election, even if one is already running. A single election grows into"
    " hundreds of messages.")
 /* Translators: point of the scenario message-storm */
-N_("Node 1 started a single election. Since every ELECTION starts another one, there have been 127 such "
-   "messages.")
+N_("Node 1 started a single election. Since every ELECTION starts another election, there have been 127 "
+   "such messages.")
 /* Translators: title of the scenario mongodb-priority */
 N_("MongoDB: the preferred primary takes over")
 /* Translators: description of the scenario mongodb-priority */
@@ -214,7 +214,7 @@ N_("A one-way link")
 N_("Node 5 can hear node 4, but node 4 cannot hear node 5. Node 4 declares itself the leader, but no "
    "other node follows it.")
 /* Translators: point of the scenario one-way-link */
-N_("Node 4 hears nothing from node 5 and takes it for dead. Nodes 4 and 5 both lead.")
+N_("Node 4 hears nothing from node 5 and assumes that it has crashed. Nodes 4 and 5 both lead.")
 /* Translators: title of the scenario partition-bully */
 N_("Bully loses writes in a partition")
 /* Translators: description of the scenario partition-bully */
@@ -234,8 +234,8 @@ N_("Ping-pong")
 /* Translators: description of the scenario ping-pong */
 N_("Node 5 keeps crashing and recovering, and deposes node 4 each time it returns.")
 /* Translators: point of the scenario ping-pong */
-N_("Node 5 has recovered 3 times. Nodes 4 and 5 both lead until its VICTORY arrives and deposes a leader"
-   " that had not failed.")
+N_("Node 5 has recovered 3 times. Nodes 4 and 5 both lead until the new VICTORY arrives and deposes a "
+   "leader that had not failed.")
 /* Translators: title of the scenario pre-vote-deadlock */
 N_("A deadlock with pre-vote")
 /* Translators: description of the scenario pre-vote-deadlock */
@@ -281,7 +281,8 @@ N_("Too slow to answer")
 N_("A round trip takes longer than the answer timeout. Node 4 mistakes the silence for a crash, and "
    "leads alongside node 5.")
 /* Translators: point of the scenario slow-network */
-N_("The ELECTION from node 4 is still on its way, but its timeout has expired. Nodes 4 and 5 both lead.")
+N_("The ELECTION from node 4 is still in flight, but the answer timeout has expired. Nodes 4 and 5 both "
+   "lead.")
 /* Translators: title of the scenario split-brain */
 N_("Split brain")
 /* Translators: description of the scenario split-brain */
@@ -296,7 +297,7 @@ N_("A split vote")
 N_("All election timeouts are equal, so all nodes become candidates at once and vote for themselves. No "
    "one wins until one node starts early.")
 /* Translators: point of the scenario split-vote */
-N_("All nodes time out at once, and each votes for itself. They are in term 4, and nobody leads.")
+N_("All nodes time out at once, and each votes for itself. They are in term 2, and nobody leads.")
 /* Translators: title of the scenario stale-log */
 N_("A stale log cannot win")
 /* Translators: description of the scenario stale-log */
@@ -340,8 +341,7 @@ N_("Node 4 misses a write, and then the leader crashes. Node 3 wins although its
    "its zxid is higher. Node 5 returns and follows it. Heartbeats stand in for Zab, and are ten times as"
    " frequent as ZooKeeper’s.")
 /* Translators: point of the scenario zookeeper */
-N_("Node 5 is down. Node 3 leads although node 4 has a higher id, because that node missed the last "
-   "write.")
+N_("Node 5 is down. Node 3 leads although node 4 has a higher id, because node 4 missed the last write.")
 /* Translators: title of [elector] in the lesson bully-step-by-step */
 N_("Bully, step by step")
 /* Translators: description of [elector] in the lesson bully-step-by-step */

@@ -40,7 +40,7 @@ parse_options (Options *self, int *argc, char ***argv, GError **error)
     { "what", 0, 0, G_OPTION_ARG_STRING, &self->what,
       N_("stage, timeline, strip, page, sequence or log (depends on the format)"), N_("WHAT") },
     { "at", 0, 0, G_OPTION_ARG_STRING, &self->at,
-      N_("Draw the stage at this time, or at the scenario’s “point” (the end)"), N_("TIME") },
+      N_("Draw the stage at this time (the end), or at “point”"), N_("TIME") },
     { "since", 0, 0, G_OPTION_ARG_STRING, &self->since, N_("Start at this time (0s)"), N_("TIME") },
     { "all", 0, 0, G_OPTION_ARG_NONE, &self->all,
       N_("Sequence and log: include routine events, such as heartbeats and timers"), NULL },

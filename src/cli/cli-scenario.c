@@ -356,7 +356,7 @@ elector_cli_find_point (ElectorScenario *scenario, const char *option, GError **
 {
   if (elector_scenario_get_point_text (scenario) != NULL)
     return elector_scenario_find_point (scenario, error);
-  elector_refuse (error, ELECTOR_ERROR_RANGE, _("%s: the scenario has no point, or its run was changed"), option);
+  elector_refuse (error, ELECTOR_ERROR_RANGE, _("%s: the scenario has no “point” key, or its run was changed"), option);
   return ELECTOR_NEVER;
 }
 

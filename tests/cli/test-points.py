@@ -103,7 +103,7 @@ CLAIMS = {
     'nodes L both lead': lambda run, nodes: run.leaders == nodes,
     'node N leads (?:term|epoch) N': lambda run, node, term: node in run.leaders and run.term(node) == term,
     r'node N has [^.]*, so it leads term N': lambda run, node, term: run.leaders == [node] and run.term(node) == term,
-    r'node N is the highest that is left\. It leads': lambda run, node: (
+    r'node N is the highest live node\. It leads': lambda run, node: (
         run.leaders == [node] and run.down == set(range(node + 1, run.size + 1))),
     r'([\d.]+) (s|ms) without a': lambda run, number, unit: is_about(run.gap(), number, unit),
     'N of N votes': lambda run, n, size: n == size // 2 + 1 <= len(run.voters(run.leaders[0])) and size == run.size,
@@ -152,13 +152,13 @@ CLAIMS = {
         run.find('drop', peer=node, message='ELECTION') and not run.leaders),
     'VICTORY to node N was lost': lambda run, node: (
         run.find('drop', node=node, message='VICTORY') and not run.last('leader', node)['leader']),
-    'ELECTION from node N is still on its way': lambda run, node: any(
+    'ELECTION from node N is still in flight': lambda run, node: any(
         sent['time_us'] + sent['delay_us'] > run.time for sent in run.find('send', node=node, message='ELECTION')),
     'node N started a single election': lambda run, node: [record['node'] for record in run.find('campaign')] == [node],
     'there have been N such messages': lambda run, n: run.summary['messages']['ELECTION'] == n,
     'node N told node N to take over': lambda run, node, heir: run.find('transfer', node=node, peer=heir),
-    'node N has a higher id, because that node missed': lambda run, node: (
-        node > run.leaders[0] and not run.find('deliver', node=node, message='WRITE') and run.find('cut', node=node)),
+    'node N has a higher id, because node N missed': lambda run, node, same: (
+        same == node > run.leaders[0] and run.find('cut', node=node, peer=run.find('accept')[-1]['node'])),
 }
 
 
@@ -220,7 +220,7 @@ class Own(Case):
     def test_changed_run_has_no_point(self):
         path = self.write('leader 4: Node 4 leads.')
         for change in '--seed=2', '--fault=2s crash 1', '--nodes=6', '--algorithm=ring', '--set=loss=1%':
-            self.assert_refused('run', path, '--until=point', change, words=['no point'])
+            self.assert_refused('run', path, '--until=point', change, words=['no “point” key'])
             self.assertEqual(call('run', path, change)[2], b'')
 
     def test_spelling_of_conditions_does_not_matter(self):

@@ -128,8 +128,8 @@ static void
 test_new_lock (Fixture *self, gconstpointer data)
 {
   static const char *const examples[][2] = {
-    { "New Lock with a Time to Live", "a key with a time to live" },
-    { "New Lock with Sessions", "a store with sessions" },
+    { "New TTL Lock", "a key with a time to live" },
+    { "New Session Lock", "a store with sessions" },
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (examples); i++)
