@@ -3,6 +3,7 @@
 #include "session/narrator.h"
 
 #include "outlook/header.h"
+#include "run/scenario-point.h"
 
 /* A move that passes more key events than this is a jump. */
 #define MAX_PASSED 12
@@ -19,8 +20,8 @@ count_complete (const ElectorNarrator *self, ElectorSimulation *simulation, guin
   return n_begun;
 }
 
-char *
-elector_narrator_follow (ElectorNarrator *self, ElectorSimulation *simulation)
+static char *
+follow_beats (ElectorNarrator *self, ElectorSimulation *simulation)
 {
   const ElectorState *state = elector_simulation_get_state (simulation);
   const ElectorBeats *beats = NULL;
@@ -58,4 +59,18 @@ elector_narrator_follow (ElectorNarrator *self, ElectorSimulation *simulation)
     g_string_append_printf (text, " %s.", headline);
   self->headline = g_intern_string (headline);
   return g_string_free (text, FALSE);
+}
+
+char *
+elector_narrator_follow (ElectorNarrator *self, ElectorSimulation *simulation)
+{
+  g_autofree char *events = follow_beats (self, simulation);
+  gboolean was_at_point = self->is_at_point;
+  const char *point = NULL;
+
+  self->is_at_point = elector_simulation_is_at_point (simulation);
+  if (was_at_point || !self->is_at_point)
+    return g_steal_pointer (&events);
+  point = elector_scenario_get_point_text (elector_simulation_get_scenario (simulation));
+  return events != NULL ? g_strjoin (" ", events, point, NULL) : g_strdup (point);
 }

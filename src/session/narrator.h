@@ -13,8 +13,10 @@ typedef struct
   guint n_told;         /* key events */
   const char *sentence; /* of the last of them; interned, like the next one */
   const char *headline;
+  gboolean is_at_point; /* of the scenario, and has said so */
 } ElectorNarrator;
 
 /* Returns the key events since the last call, and then who is in charge if that has changed; or NULL if there are none.
- * After a move back or a long jump, it returns only the key event at the cursor. */
+ * After a move back or a long jump, it returns only the key event at the cursor. The sentence of a scenario's point
+ * comes last. */
 char *elector_narrator_follow (ElectorNarrator *self, ElectorSimulation *simulation);

@@ -3,6 +3,7 @@
 #include "run-fixture.h"
 
 #include "run/elector-library.h"
+#include "run/scenario-point.h"
 #include "session/description.h"
 #include "session/narrator.h"
 
@@ -144,6 +145,7 @@ test_narration (void)
       beats = elector_trace_get_beats (elector_simulation_get_trace (simulation));
       g_test_message ("%s, case %u:\n%s", ids[i / 4], i % 4, heard);
       g_assert_cmpuint (elector_beats_get_length (beats), >, 3);
+      g_assert_nonnull (strstr (heard, elector_scenario_get_point_text (scenario)));
       for (guint k = 0; k < elector_beats_get_length (beats); k++)
         {
           const char *sentence =
