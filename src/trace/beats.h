@@ -112,7 +112,7 @@
   BEAT (NO_CLIENT, .one = N_("The client stops writing."), .asserts = "record=writes interval-us=0") \
   BEAT (FENCING, .one = N_("From now on, writes from old terms are rejected."), .asserts = "record=fencing on=1") \
   BEAT (TOKEN_FENCING, .one = N_("From now on, writes with old tokens are rejected."), .asserts = "record=fencing on=1") \
-  BEAT (IDLE_FENCING, .one = N_("Fencing is on, but rejects nothing: this algorithm has no terms."), \
+  BEAT (IDLE_FENCING, .one = N_("Fencing has no effect: this algorithm has no terms."), \
         .asserts = "record=fencing on=1") \
   BEAT (NO_TOKEN_FENCING, .one = N_("Fencing is turned off."), .asserts = "record=fencing on=0") \
   BEAT (NO_FENCING, .one = N_("Writes from old terms are accepted again."), .asserts = "record=fencing on=0") \

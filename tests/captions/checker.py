@@ -12,7 +12,7 @@ ABOUT_CLUSTER = {'all-follow', 'all-lead', 'violation', 'sides', 'took-over'}
 
 # A caption that names no node must be about the whole network, the client or the lease's server.
 ALL_NODES = re.compile(r'The network|Messages now|No partition|No node|A client|The client|rites from old|API server'
-                       r'|Each node will stall|The nodes stop stalling')
+                       r'|Each node will stall|The nodes stop stalling|rites with old|^Fencing')
 
 # A sentence with one of these phrases must have one of these assertions.
 PHRASES = {
