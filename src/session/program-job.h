@@ -36,5 +36,5 @@ typedef struct
 void elector_program_job_start (ElectorProgramJob *job, GCancellable *cancellable, GAsyncReadyCallback callback,
                                 gpointer user_data);
 
-/* The job, which is freed when the callback returns; NULL if it was cancelled. error is set if the program has failed. */
+/* The job, which is freed when the callback returns; NULL if it was cancelled. A failed program sets error. */
 ElectorProgramJob *elector_program_job_finish (GAsyncResult *result, GError **error);

@@ -508,12 +508,15 @@ playing_cb (ElectorSimulatePage *self)
                                 _("End of the scenario. Press Resume to keep running."));
 }
 
+/* GTK makes up a motion event without a time after each layout. That is no input. */
 static gboolean
-input_cb (ElectorSimulatePage *self)
+input_cb (ElectorSimulatePage *self, GdkEvent *event)
 {
   ElectorSimulation *simulation = elector_view_get_simulation (self);
 
-  if (simulation != NULL)
+  if (simulation != NULL
+      && (event == NULL || gdk_event_get_event_type (event) != GDK_MOTION_NOTIFY
+          || gdk_event_get_time (event) != GDK_CURRENT_TIME))
     elector_simulation_stir (simulation);
   return GDK_EVENT_PROPAGATE;
 }
