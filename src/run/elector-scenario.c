@@ -83,11 +83,12 @@ elector_scenario_parts_drop_point (ElectorScenarioParts *self)
   g_clear_object (&self->origin);
 }
 
-/* Whether self plays the whole run of other. */
+/* Whether self plays the whole run of other. A scenario without an end may be given any. */
 static gboolean
 is_same_run (const ElectorScenarioParts *self, const ElectorScenarioParts *other)
 {
-  return self->seed == other->seed && self->until >= other->until && self->faults->len == other->faults->len
+  return self->seed == other->seed && (self->until >= other->until || other->until == ELECTOR_NEVER)
+         && self->faults->len == other->faults->len
          && memcmp (&self->config, &other->config, sizeof self->config) == 0
          && memcmp (&self->network, &other->network, sizeof self->network) == 0
          && (self->faults->len == 0

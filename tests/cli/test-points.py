@@ -199,10 +199,10 @@ class Shipped(Case):
 
 
 class Own(Case):
-    def write(self, point):
+    def write(self, point, end='until=3s'):
         folder = self.enterContext(tempfile.TemporaryDirectory())
         path = Path(folder, 'own.elector')
-        path.write_text(f'[elector]\nversion=1\npoint={point}\n[run]\nuntil=3s\n[faults]\n1=1s crash 5\n')
+        path.write_text(f'[elector]\nversion=1\npoint={point}\n[run]\n{end}\n[faults]\n1=1s crash 5\n')
         return str(path)
 
     def test_missed_point_is_reported_and_the_run_plays(self):
@@ -212,6 +212,11 @@ class Own(Case):
             self.assertEqual((status, parse(output)[-1]['time_us']), (0, 3_000_000))
             self.assertIn(f'{path}:3: the run never reaches', errors.decode())
             self.assert_refused('draw', path, '--at=point', '-o', path + '.svg', words=[':3:'])
+
+    def test_scenario_without_an_end_has_its_point(self):
+        _, summary = self.run_json(self.write('after 2s: Text.', end=''), '--until=point')
+        self.assertEqual(summary['time_us'], 2_000_000)
+        self.assertIn(b':3: the run never reaches', call('run', self.write('leader 2: Never.', end=''))[2])
 
     def test_bad_point_names_its_line(self):
         for point in '', 'leader 4', ': Text.', 'leader 9: Text.', 'sunrise: Text.', 'leader 4;: Text.':
