@@ -45,7 +45,8 @@ static const char *const texts[ELECTOR_N_RECORDS][ELECTOR_N_REFUSALS + 1] = {
   [ELECTOR_RECORD_WRITES] = { N_("The client stops writing."), N_("The client writes every {a:time}.") },
   [ELECTOR_RECORD_FENCING] = { N_("The resource accepts writes from any "
                                   "term."), N_("The resource rejects writes from old terms."),
-                               N_("The resource rejects writes with old tokens.") },
+                               N_("The resource rejects writes with old tokens."),
+                               N_("Fencing has no effect: this algorithm has no terms.") },
   [ELECTOR_RECORD_WRITE] = { N_("The client sends write {a} to node {node}.") },
   [ELECTOR_RECORD_DELIVER] = { N_("Node {node} receives {message} from node {peer}."),
                                N_("The {message} from node {peer} is delivered to node {node} immediately.") },
@@ -116,7 +117,11 @@ get_case (const ElectorRecord *self, const ElectorConfig *config)
     case ELECTOR_RECORD_STALL:
       return (self->node != ELECTOR_NO_NODE ? 2u : 0u) + (self->a != 0);
     case ELECTOR_RECORD_FENCING:
-      return self->a == 0 ? 0 : elector_protocol_has_tokens (config->protocol) ? 2 : 1;
+      if (self->a == 0)
+        return 0;
+      if (elector_protocol_has_tokens (config->protocol))
+        return 2;
+      return (config->protocol->fields >> ELECTOR_FIELD_TERM & 1) != 0 ? 1 : 3;
     case ELECTOR_RECORD_HOLD:
     case ELECTOR_RECORD_WRITES:
       return self->a != 0;

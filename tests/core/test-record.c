@@ -72,7 +72,7 @@ static const Sentence sentences[] = {
     "The ELECTION from node 4 to node 5 is dropped." },
   { { .kind = ELECTOR_RECORD_WRITES, .a = 200000 }, "The client writes every 200ms." },
   { { .kind = ELECTOR_RECORD_WRITES }, "The client stops writing." },
-  { { .kind = ELECTOR_RECORD_FENCING, .a = 1 }, "The resource rejects writes from old terms." },
+  { { .kind = ELECTOR_RECORD_FENCING, .a = 1 }, "Fencing has no effect: this algorithm has no terms." },
   { { .kind = ELECTOR_RECORD_FENCING }, "The resource accepts writes from any term." },
   { { .kind = ELECTOR_RECORD_WRITE, .node = 3, .a = 17 }, "The client sends write 17 to node 3." },
   { { .kind = ELECTOR_RECORD_ACCEPT, .node = 5, .a = 17 }, "Node 5 accepts write 17." },
