@@ -24,6 +24,9 @@
 /* A ring shrinks in steps of so many degrees: the screen keeps what it looks like at each. */
 #define RING_STEP 3
 
+/* See paint_ring(). */
+#define MIN_QUARTERED_RADIUS 24.0
+
 /* Where there is little room, labels shrink to this share of the size that they have at a text scale of 1. */
 #define MIN_LABEL_SCALE 0.75
 
@@ -437,13 +440,14 @@ draw_quarter (const ElectorSign *self, cairo_t *cr, const ElectorPalette *palett
   draw_ring (&ring, cr, palette);
 }
 
-/* On the screen, where x and y are whole pixels, only the quarter that changes is painted anew. */
+/* On the screen, where x and y are whole pixels, only the quarter that changes is painted anew. A small
+ * ring costs less as one sign than as four. */
 static void
 paint_ring (ElectorPen *pen, const ElectorSign *ring, double x, double y)
 {
   ElectorSign quarter = *ring;
 
-  if (!pen->snaps)
+  if (!pen->snaps || ring->size < MIN_QUARTERED_RADIUS)
     {
       pen->sign (pen, ring, x, y);
       return;
@@ -535,6 +539,15 @@ get_sign (const ElectorState *state, const ElectorFocus *focus, const ElectorSta
   return sign;
 }
 
+/* In a large cluster, the lines of all heartbeats and acknowledgments would hide the nodes and the other messages. */
+static gboolean
+has_line (const ElectorStageScene *scene, const ElectorStateFlight *flight, const ElectorSign *message)
+{
+  gboolean is_routine = flight->meaning == ELECTOR_MEANING_ALIVE || flight->meaning == ELECTOR_MEANING_HEARD;
+
+  return !message->pale && !(is_routine && scene->n_nodes > ELECTOR_STAGE_MAX_LINK_NODES);
+}
+
 /* Returns where the message is, as a tag that is not wanted if the message has been lost. */
 static ElectorStageTag
 paint_message (ElectorPen *pen, const ElectorStageScene *scene, const ElectorStateFlight *flight, ElectorSign message,
@@ -556,9 +569,9 @@ paint_message (ElectorPen *pen, const ElectorStageScene *scene, const ElectorSta
     }
   if (n_messages > ELECTOR_STAGE_MAX_LETTERS)
     message = elector_sign_get_dot (&message);
-  else if (as_arrow && !message.pale)
+  else if (as_arrow && has_line (scene, flight, &message))
     elector_pen_arrow (pen, &message, &way, 1.5, ELECTOR_LINE_ALPHA, TRUE);
-  else if (n_messages <= ELECTOR_STAGE_MAX_TRAILS && !waits && !message.pale)
+  else if (n_messages <= ELECTOR_STAGE_MAX_TRAILS && !waits && has_line (scene, flight, &message))
     elector_pen_arrow (pen, &message, &(ElectorSegment) { lane.start, place }, MAX (1.5, message.size * 0.06),
                        ELECTOR_LINE_ALPHA, FALSE);
   pen->sign (pen, &message, place.x, place.y);
@@ -709,7 +722,7 @@ elector_stage_paint_messages (ElectorPen *pen, const ElectorStageScene *scene, c
       sign.pale = is_step (focus) && !followed;
       tag = paint_message (pen, scene, flight, sign, time, n, as_arrows);
       tag.is_wanted &= is_step (focus) ? followed : wants_tag (state, flight, followed);
-      if (sign.pale) /* It has no line. */
+      if (!has_line (scene, flight, &sign))
         tag.way = (ElectorSegment) { 0 };
       if (n <= ELECTOR_STAGE_MAX_TAGS)
         tags[n_tags++] = tag;
