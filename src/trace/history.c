@@ -12,6 +12,8 @@ typedef struct
 {
   ElectorStatus status;
   GArray *spans; /* of ElectorHistorySpan, by time; the first is at 0 */
+  guint32 first_new_write; /* of an old leader: the first write since a later term has had a leader; else 0 */
+  gboolean has_accepted;   /* It has accepted such a write, which only a bug allows. */
 } Node;
 
 struct _ElectorHistory
@@ -24,6 +26,7 @@ struct _ElectorHistory
   GArray *marks;  /* of guint32: positions of what was done to the system from outside, and of the judge's verdicts */
   GArray *late;   /* of ElectorHistoryLate, by the end: messages that waited for a paused node */
   ElectorTime longest_flight; /* no message was meant to take longer so far */
+  guint32 last_write;         /* the number of the client's latest write */
 };
 
 /* For the trace alone; everybody else asks elector_trace_get_history(). */
@@ -89,6 +92,23 @@ add_span (Node *node, ElectorTime time)
   g_array_append_val (spans, span);
 }
 
+/* An old leader is not in charge, unless it has accepted a new write. */
+static gboolean
+update_in_charge (ElectorHistory *self, Node *node, guint32 newest_term)
+{
+  gboolean leads = elector_status_leads (&node->status);
+
+  if (leads && elector_config_is_old_leader (elector_trace_get_config (self->trace), node->status.term, newest_term))
+    {
+      if (node->first_new_write == 0)
+        node->first_new_write = self->last_write + 1;
+      return node->has_accepted;
+    }
+  node->first_new_write = 0;
+  node->has_accepted = FALSE;
+  return leads;
+}
+
 /* Of several leaders in charge, a reign names the one with the lowest id. */
 static void
 add_reign (ElectorHistory *self, const ElectorRecord *record)
@@ -105,8 +125,7 @@ add_reign (ElectorHistory *self, const ElectorRecord *record)
         reign.n_leaders++;
       }
   for (guint id = config->n_nodes; id > 0; id--)
-    if (elector_status_leads (&self->nodes[id - 1].status)
-        && !elector_config_is_old_leader (config, self->nodes[id - 1].status.term, newest_term))
+    if (update_in_charge (self, &self->nodes[id - 1], newest_term))
       {
         reign.leader = (ElectorNodeId) id;
         reign.term = self->nodes[id - 1].status.term;
@@ -129,6 +148,17 @@ note_end (ElectorHistory *self, const ElectorRecord *record)
 }
 
 static void
+note_accept (ElectorHistory *self, const ElectorRecord *record)
+{
+  Node *node = &self->nodes[record->node - 1];
+
+  if (node->first_new_write == 0 || record->a < node->first_new_write || node->has_accepted)
+    return;
+  node->has_accepted = TRUE;
+  add_reign (self, record);
+}
+
+static void
 look_at (ElectorHistory *self, const ElectorRecord *record)
 {
   switch ((int) record->kind)
@@ -141,6 +171,12 @@ look_at (ElectorHistory *self, const ElectorRecord *record)
     case ELECTOR_RECORD_DROP:
       note_end (self, record);
       return;
+    case ELECTOR_RECORD_WRITE:
+      self->last_write = record->a;
+      break;
+    case ELECTOR_RECORD_ACCEPT:
+      note_accept (self, record);
+      break;
     default:
       break;
     }
@@ -292,15 +328,13 @@ find_leader_pair (const ElectorHistory *self, ElectorTime time, ElectorNodeId no
   return n_found == 2;
 }
 
-/* Whether a write needs a majority of the leader's term. Once a later term has a leader, there is no such majority.
- * Nothing is known about a user's program, whatever it declares. */
+/* Whether it is certain that one of two leaders can commit nothing. What a user's program declares is no proof. */
 static gboolean
-commits_by_majority (const ElectorConfig *config)
+is_one_powerless (const ElectorConfig *config, const guint32 *terms)
 {
-  const ElectorPromise *promise = elector_config_get_promise (config, ELECTOR_PROPERTY_WRITES);
-
-  return config->protocol->has_log && config->protocol->script == NULL && promise->kind == ELECTOR_PROMISE_ALWAYS
-         && (promise->given_up & config->rules) == 0;
+  return config->protocol->script == NULL
+         && elector_config_get_promise (config, ELECTOR_PROPERTY_WRITES)->kind == ELECTOR_PROMISE_ALWAYS
+         && elector_config_is_old_leader (config, MIN (terms[0], terms[1]), MAX (terms[0], terms[1]));
 }
 
 static gboolean
@@ -329,7 +363,7 @@ elector_history_format_two_leaders (const ElectorHistory *self, const ElectorSta
   from = elector_format_seconds (reign->time);
   to = elector_format_seconds (MIN (end, state->time));
   period = elector_format_bounds (from, to);
-  if (terms[0] != terms[1] && commits_by_majority (state->config))
+  if (is_one_powerless (state->config, terms))
     return end == ELECTOR_NEVER
              ? g_strdup_printf (_("Node %s is an old leader, and cannot commit new writes."),
                                 names[terms[1] < terms[0]])

@@ -56,7 +56,9 @@ assert_reign (const ElectorHistory *history, const ElectorState *state)
   for (guint i = state->config->n_nodes; i > 0; i--)
     if (elector_status_leads (&state->nodes[i - 1].status))
       {
-        leader = (ElectorNodeId) i;
+        if (!elector_config_is_old_leader (state->config, state->nodes[i - 1].status.term,
+                                           elector_state_get_newest_term (state)))
+          leader = (ElectorNodeId) i;
         n++;
       }
   g_assert_cmpuint (reign->n_leaders, ==, n);
@@ -384,11 +386,44 @@ test_memory (void)
     }
 }
 
+/* Returns how many leaders are in charge during a partition, for a Raft that does not declare what its bugs break. */
+static guint
+count_in_charge (const char *rules)
+{
+  g_autofree char *text = g_strconcat ("[run]\nalgorithm=raft\nnodes=5\n[faults]\n1=0s campaign 5\n2=0s writes 7ms\n"
+                                       "3=1s partition 1,2,3|4,5\n4=3s write 5\n[rules]\n", rules, NULL);
+  g_autoptr (ElectorScenario) declared = run_fixture_make (text);
+  ElectorProtocol protocol = *elector_scenario_get_config (declared)->protocol;
+  g_auto (ElectorScenarioParts) parts = { 0 };
+  g_autoptr (ElectorScenario) scenario = NULL;
+  g_autoptr (ElectorRun) run = NULL;
+  const ElectorHistoryReign *reigns;
+  guint n;
+
+  protocol.promises[ELECTOR_PROPERTY_WRITES].given_up = 0;
+  elector_scenario_parts_copy (&parts, declared);
+  parts.config.protocol = &protocol;
+  scenario = elector_scenario_new (&parts);
+  run = elector_run_new (scenario);
+  elector_run_advance (run, 4 * ELECTOR_SEC);
+  reigns = elector_history_get_reigns (elector_trace_get_history (elector_run_get_trace (run)), &n);
+  g_assert_cmpuint (reigns[n - 1].n_leaders, ==, 2);
+  return reigns[n - 1].n_in_charge;
+}
+
+static void
+test_old_leader (void)
+{
+  g_assert_cmpuint (count_in_charge (""), ==, 1);
+  g_assert_cmpuint (count_in_charge ("writes-alone=true"), ==, 2);
+}
+
 int
 main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/history/spans", test_spans);
+  g_test_add_func ("/history/old-leader", test_old_leader);
   g_test_add_func ("/history/portions", test_portions);
   g_test_add_func ("/history/marks", test_marks);
   g_test_add_func ("/history/ends", test_ends);
