@@ -264,7 +264,7 @@ check_ahead (const ElectorSearch *self, GError **error)
   if ((self->properties & get_bit (ELECTOR_PROPERTY_STABILITY)) != 0 && self->config.protocol->script == NULL
       && self->config.protocol->server != NULL)
     return elector_refuse (error, ELECTOR_ERROR_RANGE,
-                           _("the stability of a lease depends on time, which the model checker lacks; use “fuzz”"));
+                           _("the model checker does not model time, so use “fuzz” for the stability of a lease"));
   if (((self->properties & get_bit (ELECTOR_PROPERTY_STABILITY)) != 0 || self->max_cuts > 0)
       && self->assumption != ELECTOR_ASSUMPTION_LOCKSTEP)
     return elector_refuse (error, ELECTOR_ERROR_RANGE,

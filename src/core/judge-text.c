@@ -126,11 +126,11 @@ static char *
 format_lock_limit (const ElectorFinding *self, const ElectorConfig *config)
 {
   if (self->peer != ELECTOR_NO_NODE)
-    return g_strdup_printf (_("node %u was shut down, and HANDOVER_TIME is %g s"),
+    return g_strdup_printf (_("node %u was shut down, and a handover may take %g s; see HANDOVER_TIME"),
                             elector_config_get_id (config, self->peer),
                             (double) elector_config_get_lease (config).handover_time / ELECTOR_SEC);
-  return g_strdup_printf (_("%u connected nodes are up, and FAILOVER_TIME is %g s"), self->a,
-                          (double) elector_config_get_settle_time (config) / ELECTOR_SEC);
+  return g_strdup_printf (_("%u connected nodes are up, and a failover may take %g s; see FAILOVER_TIME"),
+                          self->a, (double) elector_config_get_settle_time (config) / ELECTOR_SEC);
 }
 
 /* Which nodes, writes or numbers the verdict rests on. */

@@ -149,7 +149,7 @@ const ElectorProtocol elector_lease = {
     [ELECTOR_PROPERTY_SINGLE_LEADER] = {
       ELECTOR_PROMISE_MARGIN,
       N_("Two leaders may overlap only if pauses, a late answer or clock drift exceed the margin, and only until the "
-         "old one has had a lease duration of its own time.") },
+         "old one has run for a lease duration, by its own clock.") },
     [ELECTOR_PROPERTY_AGREEMENT] = {
       ELECTOR_PROMISE_ALL_UP,
       N_("A lease guarantees agreement only while all nodes are up, in particular the API server, and all of them can "

@@ -515,7 +515,7 @@ get_lock_guarantee (const ElectorScript *self, ElectorProperty property, Elector
     return (ElectorPromise) { ELECTOR_PROMISE_NEVER, N_ ("The standbys of a lock need not know its holder.") };
   if (property == ELECTOR_PROPERTY_SINGLE_LEADER && !self->lock.needs_timely_answers)
     promise.text = N_ ("Two leaders may overlap only if pauses or clock drift exceed the margin, and only until the "
-                       "old one has had a lease duration of its own time.");
+                       "old one has run for a lease duration, by its own clock.");
   if (property == ELECTOR_PROPERTY_AVAILABILITY)
     promise.text =
         self->lock.declares_stores

@@ -372,7 +372,7 @@ class Assumptions(Case):
         self.fuzz("-a", path, "-n", "5", "--runs=300", status=0)
 
     def test_failover_time(self):
-        self.assertIn("FAILOVER_TIME is 28 s", self.fuzz("-a", self.amend("lockdelay.py"), status=1)[0]["reason"])
+        self.assertIn("failover may take 28 s", self.fuzz("-a", self.amend("lockdelay.py"), status=1)[0]["reason"])
         self.fuzz("-a", self.amend("lockdelay.py", "FAILOVER_TIME = 2 * (2 * LEASE_DURATION + LOCK_DELAY)"),
                   "--runs=300", status=0)
         path = self.amend("lockdelay.py", "FAILOVER_TIME = 45")
@@ -381,7 +381,7 @@ class Assumptions(Case):
 
     def test_handover_time(self):
         path = self.amend("slow-handover.py", "HANDOVER_TIME = 3")
-        self.assertIn("HANDOVER_TIME is 3 s", self.fuzz("-a", path, status=1)[0]["reason"])
+        self.assertIn("handover may take 3 s", self.fuzz("-a", path, status=1)[0]["reason"])
         self.play(path, "5s shutdown 2", status=1)
         self.play(path, "5s crash 2")
         self.play(path, "5s shutdown 2", "6s cut 1-3", "7s heal")
@@ -398,7 +398,7 @@ class Assumptions(Case):
 
     def test_behind_a_pipe(self):
         program = self.pipe({"stores": -1, "failover_time": 7})
-        self.assertIn("FAILOVER_TIME is 7 s", self.judge("availability", program, until="8s", status=1)["why"])
+        self.assertIn("failover may take 7 s", self.judge("availability", program, until="8s", status=1)["why"])
         self.play(program, "0s crash 1", until="8s", status=1)
         self.play(program, "0s crash 3", until="8s")
         for name, value in ("stores", 0), ("stores", "1"), ("handover_time", -1), ("needs_timely_answers", 1):
