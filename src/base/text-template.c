@@ -49,3 +49,15 @@ elector_append_number (GString *text, guint32 number, const char *unit)
   else
     g_string_append_printf (text, "%u", number);
 }
+
+/* Returns text, which is UTF-8, with a capital first letter. */
+char *
+elector_text_capitalize (const char *text)
+{
+  char first[8] = "";
+
+  if (*text == '\0')
+    return g_strdup (text);
+  g_unichar_to_utf8 (g_unichar_totitle (g_utf8_get_char (text)), first);
+  return g_strconcat (first, g_utf8_next_char (text), NULL);
+}

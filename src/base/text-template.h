@@ -10,3 +10,4 @@ const char *elector_translate_format (const char *like, const char *format) G_GN
 char *elector_fill_in (const char *text, void (*append) (GString *filled, const char *name, gconstpointer data),
                        gconstpointer data);
 void elector_append_number (GString *text, guint32 number, const char *unit);
+char *elector_text_capitalize (const char *text);

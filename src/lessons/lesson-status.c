@@ -2,6 +2,7 @@
 
 #include "lessons/elector-lesson-player.h"
 
+#include "base/text-template.h"
 #include "base/units.h"
 #include "core/node-ids.h"
 
@@ -102,23 +103,13 @@ fill_in (const char *text, const char *value)
   return g_strjoinv (value, parts);
 }
 
-static char *
-capitalize (const char *text)
-{
-  GString *result = g_string_new (*text != '\0' ? g_utf8_next_char (text) : "");
-
-  if (*text != '\0')
-    g_string_prepend_unichar (result, g_unichar_totitle (g_utf8_get_char (text)));
-  return g_string_free (result, FALSE);
-}
-
 /* "Yes: three of five is a majority." */
 static char *
 format_reason (const ElectorLessonStep *step, const char *value)
 {
   g_autofree char *reason = fill_in (step->because, value);
   g_autofree char *answer = step->answer == ELECTOR_ANSWER_NUMBER ? g_strdup_printf (_("The answer is %s"), value)
-                                                                  : capitalize (value);
+                                                                  : elector_text_capitalize (value);
 
   return g_strconcat (answer, ": ", reason, NULL);
 }
@@ -183,7 +174,7 @@ elector_lesson_player_format_heading (ElectorLessonPlayer *player)
   if (!g_regex_match (form, elector_lesson_translate (step->outcome), 0, &match))
     return NULL;
   heading = g_match_info_fetch (match, 1);
-  return capitalize (heading);
+  return elector_text_capitalize (heading);
 }
 
 /* Returns the table of outcomes as text: the heading, and a line for each value that was tried. NULL if none is shown. */

@@ -2,6 +2,7 @@
 
 #include "session/elector-draft.h"
 
+#include "base/text-template.h"
 #include "run/elector-listing.h"
 #include "script/consent.h"
 #include "script/script.h"
@@ -62,13 +63,10 @@ char *
 elector_draft_format_title (const char *name)
 {
   g_autofree char *words = g_strndup (name, strlen (name) - (g_str_has_suffix (name, ".py") ? strlen (".py") : 0));
-  GString *title;
 
   if (*g_strstrip (g_strdelimit (words, "-_", ' ')) == '\0')
     return g_strdup (name);
-  title = g_string_new (g_utf8_next_char (words));
-  g_string_prepend_unichar (title, g_unichar_totitle (g_utf8_get_char (words)));
-  return g_string_free (title, FALSE);
+  return elector_text_capitalize (words);
 }
 
 /* The Python program that editing starts from, or NULL if the algorithm has none. */

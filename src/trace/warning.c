@@ -2,6 +2,7 @@
 
 #include "trace/warning.h"
 
+#include "base/text-template.h"
 #include "base/units.h"
 #include "core/node-ids.h"
 #include "outlook/needs.h"
@@ -484,14 +485,6 @@ describe_effect (const Violation *self)
 }
 
 static char *
-capitalize (const char *text)
-{
-  g_autofree char *initial = g_utf8_strup (text, g_utf8_next_char (text) - text);
-
-  return g_strconcat (initial, g_utf8_next_char (text), NULL);
-}
-
-static char *
 format_sentence (const Violation *self, const ElectorRecord *cause, const Effect *effect)
 {
   g_autofree char *reason = cause != NULL ? format_cause (self, cause) : NULL;
@@ -500,7 +493,7 @@ format_sentence (const Violation *self, const ElectorRecord *cause, const Effect
       effect->actor != ELECTOR_NO_NODE
           ? g_strdup_printf (C_ ("effect", "node %u %s"), get_id (self, effect->actor), effect->text)
           : g_strdup (effect->text);
-  g_autofree char *first = capitalize (reason != NULL ? reason : clause);
+  g_autofree char *first = elector_text_capitalize (reason != NULL ? reason : clause);
 
   if (reason == NULL)
     return g_strconcat (first, ".", NULL);

@@ -4,6 +4,8 @@
 
 #include "code-view-private.h"
 
+#include "base/text-template.h"
+
 #include <glib/gi18n-lib.h>
 #include <string.h>
 

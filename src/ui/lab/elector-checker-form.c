@@ -2,6 +2,7 @@
 
 #include "elector-checker-form.h"
 
+#include "base/text-template.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 

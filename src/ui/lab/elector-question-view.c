@@ -2,6 +2,7 @@
 
 #include "elector-question-view.h"
 
+#include "base/text-template.h"
 #include "base/units.h"
 #include "core/given-text.h"
 #include "export/paper-run.h"

@@ -2,6 +2,7 @@
 
 /* "What does each option change?": the answers that change, by option, and behind them the table of all answers. */
 
+#include "base/text-template.h"
 #include "base/units.h"
 #include "lab-answer.h"
 #include "lab-table.h"

@@ -2,6 +2,7 @@
 
 #include "elector-lesson-bar.h"
 
+#include "base/text-template.h"
 #include "core/node-ids.h"
 #include "scene/focus-paint.h"
 #include "scene/line-breaks.h"

@@ -2,6 +2,7 @@
 
 #include "elector-topic-view.h"
 
+#include "base/text-template.h"
 #include "logs/diagnosis/advice-text.h"
 #include "logs/diagnosis/cluster-text.h"
 #include "logs/diagnosis/incident-text.h"

@@ -3,6 +3,7 @@
 #include "file-list.h"
 
 #include "base/escape.h"
+#include "base/text-template.h"
 #include "logs/import/file-selection.h"
 #include "ui/widgets/helpers.h"
 

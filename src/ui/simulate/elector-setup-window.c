@@ -2,6 +2,7 @@
 
 #include "elector-setup-window.h"
 
+#include "base/text-template.h"
 #include "base/units.h"
 #include "core/node-ids.h"
 #include "core/parameter.h"

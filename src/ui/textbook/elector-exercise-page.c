@@ -2,6 +2,7 @@
 
 #include "elector-exercise-page.h"
 
+#include "base/text-template.h"
 #include "ui/widgets/background-job.h"
 #include "textbook/candidates-wording.h"
 #include "textbook/elector-playback.h"

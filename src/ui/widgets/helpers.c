@@ -100,16 +100,6 @@ elector_dialog_fit (GtkWindow *dialog, GtkWindow *parent)
                                fit_size (height, scale, gtk_widget_get_height (GTK_WIDGET (parent))));
 }
 
-/* The same with a capital letter. text is UTF-8 and not empty. */
-char *
-elector_text_capitalize (const char *text)
-{
-  char first[8] = "";
-
-  g_unichar_to_utf8 (g_unichar_toupper (g_utf8_get_char (text)), first);
-  return g_strconcat (first, g_utf8_next_char (text), NULL);
-}
-
 /* Returns a label that shows text as it is, for a menu item or another place where "_" marks a mnemonic. */
 char *
 elector_text_escape_mnemonics (const char *text)

@@ -18,7 +18,6 @@ AdwToast *elector_toast_new (const char *text);
 void elector_label_tell (GtkLabel *label, const char *text);
 
 /* Phrases as titles. */
-char *elector_text_capitalize (const char *text);
 char *elector_text_escape_mnemonics (const char *text);
 
 /* The wheel of the mouse scrolls the page, also over what GTK lets take it. */
