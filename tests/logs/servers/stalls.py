@@ -2,11 +2,10 @@
 """Compares the leader changes per stall of a real etcd with the preset's: stalls.py ELECTOR_CLI [SECONDS]
 
 Each of three members is stopped with SIGSTOP as the fault "stall" pauses a node: for a fixed time, with exponential
-gaps. One cluster runs for each duration, on 127.0.0.1. Fails if the two rates differ by more than a factor of two.
+gaps. The clusters run on 127.0.0.1. Fails if the two rates differ by more than a factor of two.
 With --recorded in place of SECONDS, no etcd runs, and the preset is compared with the figures in RECORDED."""
 
 import json
-import math
 import os
 import random
 import re
@@ -23,11 +22,15 @@ from pathlib import Path
 from cluster import MEMBERS
 from systems.etcd import command, version
 
-# For each duration of a stall, the numbers of leader changes and of stalls in 15 minutes of etcd 3.4.23.
-RECORDED = {0.7: (0, 265), 1.3: (12, 269), 2.5: (56, 263)}
+# For each duration of a stall, the numbers of leader changes and of stalls, in all clusters of etcd 3.4.23.
+RECORDED = {0.7: (0, 265), 1.3: (28, 1602), 2.5: (56, 263)}
 DURATIONS = tuple(RECORDED)
+
+# At 1.3 s, the number of changes depends on which timeouts the followers happen to draw, and varies widely.
+N_CLUSTERS = {0.7: 1, 1.3: 6, 2.5: 1}
 INTERVAL = 10
 WARM_UP = 10
+MAX_WARM_UPS = 6
 SECONDS = 900
 SEEDS = range(1, 21)
 
@@ -55,7 +58,7 @@ def count_elections(folder):
     return sum(log.read_text().count("became leader at term") for log in folder.glob("*.log"))
 
 
-def measure_etcd(duration, seconds, ports):
+def measure_etcd(duration, seconds, ports, number):
     """Returns the numbers of leader changes and of stalls."""
     peers = dict(zip(MEMBERS, ports))
     with ExitStack() as stack:
@@ -66,12 +69,14 @@ def measure_etcd(duration, seconds, ports):
             process = subprocess.Popen([*command(member, client, peers), "--pre-vote=true"], cwd=folder, stderr=log)
             processes.append(stack.enter_context(process))
             stack.callback(process.kill)
-        time.sleep(WARM_UP)
-        before = count_elections(folder)
+        for _ in range(MAX_WARM_UPS):
+            time.sleep(WARM_UP)
+            if before := count_elections(folder):
+                break
         assert before > 0, "etcd has elected no leader"
         end = time.monotonic() + seconds
         with ThreadPoolExecutor(len(MEMBERS)) as pool:
-            counts = [pool.submit(stall, process, duration, end, f"{duration} {member}")
+            counts = [pool.submit(stall, process, duration, end, f"{duration} {number} {member}")
                       for member, process in zip(MEMBERS, processes)]
         time.sleep(WARM_UP)
         return count_elections(folder) - before, sum(count.result() for count in counts)
@@ -96,21 +101,25 @@ def measure_preset(cli, duration, seconds):
 
 
 def agree(real, preset):
-    """Whether the preset's rate is within a factor of two of etcd's. etcd's changes are few and from one run, so their
-    number counts as uncertain by its square root."""
-    (changes, stalls), rate = real, preset[0] / preset[1]
-    error = math.sqrt(max(changes, 1))
-    return (changes - error) / 2 <= rate * stalls <= 2 * (changes + error)
+    """Whether the preset's rate is within a factor of two of etcd's. Less than one change counts as none."""
+    changes, expected = real[0], preset[0] / preset[1] * real[1]
+    return changes / 2 <= expected <= 2 * changes or changes == 0 and expected < 1
 
 
 def measure_all(seconds):
     """Returns what RECORDED has, from a real etcd."""
     size = 2 * len(MEMBERS)
-    ports = find_free_ports(size * len(DURATIONS))
-    with ThreadPoolExecutor(len(DURATIONS)) as pool:
-        results = {duration: pool.submit(measure_etcd, duration, seconds, ports[i * size:(i + 1) * size])
-                   for i, duration in enumerate(DURATIONS)}
-    return {duration: result.result() for duration, result in results.items()}
+    clusters = [duration for duration in DURATIONS for _ in range(N_CLUSTERS[duration])]
+    ports = find_free_ports(size * len(clusters))
+    with ThreadPoolExecutor(len(clusters)) as pool:
+        results = [pool.submit(measure_etcd, duration, seconds, ports[i * size:(i + 1) * size], i)
+                   for i, duration in enumerate(clusters)]
+    rows = dict.fromkeys(DURATIONS, (0, 0))
+    for duration, result in zip(clusters, results):
+        changes, stalls = result.result()
+        print(f"# {duration} s: {changes} of {stalls} in one cluster")
+        rows[duration] = rows[duration][0] + changes, rows[duration][1] + stalls
+    return rows
 
 
 def main():
