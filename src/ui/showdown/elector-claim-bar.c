@@ -22,7 +22,7 @@ struct _ElectorClaimBar
 
 G_DEFINE_FINAL_TYPE (ElectorClaimBar, elector_claim_bar, ADW_TYPE_BIN)
 
-/* Without the row, the menu names the current claim. */
+/* Without the row, the menu names the current claim. With it, the menu is marked if that claim has no button. */
 static void
 update (ElectorClaimBar *self)
 {
@@ -40,6 +40,7 @@ update (ElectorClaimBar *self)
     }
   gtk_label_set_label (self->menu_label, has_row ? _ ("More") : title);
   elector_css_class_set (self->menu, "flat", has_row);
+  elector_css_class_set (self->menu, "current", has_row && self->current != NULL && self->current->name == NULL);
 }
 
 /* Space on the current claim plays and pauses, as everywhere. Enter restarts it. */

@@ -2,11 +2,14 @@
 
 /* take-screenshots FOLDER [NAME…], run from the source root by build-aux/screenshots.
  * take-screenshots FOLDER --large [NAME…], to review all scenes at a text scale of 200 %.
- * take-screenshots FOLDER --steps WIDTH HEIGHT LESSON…, to review lessons. */
+ * take-screenshots FOLDER --steps WIDTH HEIGHT LESSON…, to review lessons.
+ * take-screenshots FOLDER --claims WIDTH HEIGHT, to review the results of the Showdown. */
 
 #include "scenes.h"
 
+#include "experiments/claims.h"
 #include "ui/learn/elector-lesson-bar.h"
+#include "ui/showdown/elector-showdown-page.h"
 
 #define WIDTH 1280
 #define HEIGHT 800
@@ -136,6 +139,33 @@ take_steps (const char *folder, const char *id, int width, int height)
   gtk_window_destroy (GTK_WINDOW (window));
 }
 
+/* Takes a picture of each claim's result, with two and with three algorithms. */
+static void
+take_claims (const char *folder, int width, int height)
+{
+  ElectorWindow *window = scenes_open_window (width, height);
+  GtkWidget *page = NULL;
+  ElectorShowdown *showdown = NULL;
+  guint n_claims = 0;
+  const ElectorShowdownClaim *claims = elector_showdown_claims_get (&n_claims);
+
+  g_assert_true (gtk_widget_activate_action (GTK_WIDGET (window), "win.show-page", "s", "showdown"));
+  page = ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_SHOWDOWN_PAGE);
+  showdown = elector_showdown_page_get_showdown (ELECTOR_SHOWDOWN_PAGE (page));
+  for (guint n = ELECTOR_SHOWDOWN_MIN; n <= ELECTOR_SHOWDOWN_MAX; n++)
+    for (const ElectorShowdownClaim *claim = claims; claim < claims + n_claims; claim++)
+      {
+        g_autofree char *name = g_strdup_printf ("%u-%s", n, claim->id);
+
+        elector_showdown_set_n_contestants (showdown, n);
+        g_assert_true (gtk_widget_activate_action (page, "showdown.show-claim", "s", claim->id));
+        elector_player_seek_time (ELECTOR_PLAYER (showdown), claim->until);
+        elector_player_set_playing (ELECTOR_PLAYER (showdown), FALSE);
+        save (window, folder, name, 2);
+      }
+  gtk_window_destroy (GTK_WINDOW (window));
+}
+
 static gboolean
 is_scene (const char *name)
 {
@@ -164,6 +194,11 @@ main (int argc, char **argv)
       for (int i = 5; i < argc; i++)
         take_steps (argv[1], argv[i], (int) g_ascii_strtoll (argv[3], NULL, 10),
                     (int) g_ascii_strtoll (argv[4], NULL, 10));
+      return 0;
+    }
+  if (argc == 5 && g_str_equal (argv[2], "--claims"))
+    {
+      take_claims (argv[1], (int) g_ascii_strtoll (argv[3], NULL, 10), (int) g_ascii_strtoll (argv[4], NULL, 10));
       return 0;
     }
   for (int i = first; i < argc; i++)
