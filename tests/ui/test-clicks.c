@@ -183,6 +183,22 @@ test_layout_during_click (Fixture *self, gconstpointer data)
   g_assert_cmpuint (n, ==, 1);
 }
 
+/* GTK's own motion event after a layout does not end the low-power mode, but a real one does. */
+static void
+test_layout_is_no_input (Fixture *self, gconstpointer data)
+{
+  g_assert_true (gtk_widget_activate_action (self->window, "win.show-page", "s", "simulate"));
+  elector_simulation_set_playing (self->simulation, FALSE);
+  settle (self);
+  point_at (self, get_node (self));
+  elector_simulation_set_low_power (self->simulation, TRUE);
+  gtk_widget_queue_resize (self->window);
+  xdotool (self, "sleep 0");
+  g_assert_true (elector_simulation_get_low_power (self->simulation));
+  xdotool (self, "mousemove_relative 1 0");
+  g_assert_false (elector_simulation_get_low_power (self->simulation));
+}
+
 /* --- A tour of all kinds of control --- */
 
 /* Clicks a widget, and holds the button for 0 to 90 ms. */
@@ -289,6 +305,7 @@ main (int argc, char *argv[])
   g_test_add ("/clicks/resting-on-answer", Fixture, NULL, set_up, test_resting_on_answer, tear_down);
   g_test_add ("/clicks/resting-on-node", Fixture, NULL, set_up, test_resting_on_node, tear_down);
   g_test_add ("/clicks/layout-during-click", Fixture, NULL, set_up, test_layout_during_click, tear_down);
+  g_test_add ("/clicks/layout-is-no-input", Fixture, NULL, set_up, test_layout_is_no_input, tear_down);
   g_test_add ("/clicks/tour", Fixture, NULL, set_up, test_tour, tear_down);
   return g_test_run ();
 }
