@@ -47,10 +47,11 @@ example_args = '-DELECTOR_ALGORITHMS(X)=' + protocols_list + 'X(example)'
 test('example', python,
   args: [
     files('test-example.py'),
-    executable('elector-cli-example', cli_sources, example_sources,
+    executable('elector-cli-example', example_sources,
+      objects: elector_cli.extract_objects(cli_sources),
       include_directories: include_directories('../../src'),
       dependencies: cli_deps,
-      c_args: [cli_args, example_args],
+      c_args: example_args,
     ),
   ],
   env: test_env,
