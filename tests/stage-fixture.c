@@ -92,6 +92,17 @@ get_distance (const Label *label, double x, double y)
                 CLAMP (y, label->corners[0].y, label->corners[2].y) - y);
 }
 
+static void
+check_owner (const ElectorStageScene *scene, const Label *label, guint owner)
+{
+  ElectorPoint middle = elector_segment_get_point (&(ElectorSegment) { label->corners[0], label->corners[2] }, 0.5);
+  double own = hypot (scene->nodes[owner].x - middle.x, scene->nodes[owner].y - middle.y);
+
+  for (guint i = 0; i < scene->n_nodes && !scene->is_cramped; i++)
+    require (scene, own <= hypot (scene->nodes[i].x - middle.x, scene->nodes[i].y - middle.y) + TOLERANCE,
+             "A label is nearer to another node", owner + 1);
+}
+
 /* Returns the labels of the nodes, and then those of the sides. */
 static GArray *
 list_labels (const ElectorStageScene *scene)
@@ -106,8 +117,10 @@ list_labels (const ElectorStageScene *scene)
                                 scene->sides != NULL ? scene->sides[i] : 0);
 
       require (scene, place->align >= 0 || !scene->labels_all || scene->n_nodes == 1, "A node has no label", i + 1);
-      if (place->align >= 0)
-        g_array_append_val (labels, label);
+      if (place->align < 0)
+        continue;
+      check_owner (scene, &label, i);
+      g_array_append_val (labels, label);
     }
   for (guint i = 0; i < scene->n_zones; i++)
     {

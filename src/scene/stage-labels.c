@@ -267,7 +267,7 @@ rate (const ElectorStageScene *self, guint node, const Box *box)
   if (box->left < GAP / 2 || box->top < GAP / 2 || box->right > self->width - GAP / 2
       || box->bottom > self->height - GAP / 2)
     return COST_OUTSIDE;
-  if (self->cards == NULL && is_ambiguous (self, node, box)) /* The card of a site has too few places to be choosy. */
+  if (!self->is_cramped && is_ambiguous (self, node, box))
     return COST_COVERS;
   for (guint i = 0; i < self->n_nodes && cost < COST_LINK + MAX_OUTWARD; i++)
     {

@@ -153,6 +153,7 @@ typedef struct
   const ElectorSites *sites; /* or NULL */
   ElectorStageZone *cards;   /* owned; NULL: no sites are shown */
   guint n_cards;
+  gboolean is_cramped; /* The cards are so small that a label may be nearer to another node than to its own. */
   guint16 *card_of; /* owned; the index of the card of node i at [i - 1] */
 } ElectorStageScene;
 

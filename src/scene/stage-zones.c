@@ -833,27 +833,38 @@ arrange_sides (ElectorStageScene *scene, const ElectorState *state, ElectorPen *
   try_arrangement (scene, state, pen, arrange_in_panels, 0, 0);
 }
 
-/* Chooses the form of the labels that is best for them and the nodes together. Returns FALSE if there are no sites, or no
- * room for them even where only leaders have labels. */
+/* Finds the form of the labels that is best for them and the nodes together. Returns FALSE if no form has room. */
 static gboolean
-show_sites (ElectorStageScene *scene, const ElectorState *state, ElectorPen *pen)
+find_site_labels (ElectorStageScene *scene, const ElectorState *state, ElectorPen *pen, guint *best_steps)
 {
   double best = -G_MAXDOUBLE;
-  guint best_steps = 0;
 
-  if (scene->sites == NULL)
-    return FALSE;
   for (guint steps = 0, n = count_label_steps (scene); steps <= n && 1 - LABEL_STEP_WORTH * steps > best; steps++)
     if (try_arrangement (scene, state, pen, arrange_sites, 0, steps)
         && scene->node_radius / scene->whole_radius - LABEL_STEP_WORTH * steps > best)
       {
         best = scene->node_radius / scene->whole_radius - LABEL_STEP_WORTH * steps;
-        best_steps = steps;
+        *best_steps = steps;
       }
-  scene->labels_all &= best > -G_MAXDOUBLE;
+  return best > -G_MAXDOUBLE;
+}
+
+/* Returns FALSE if there are no sites, or no room for them even where only leaders have labels. */
+static gboolean
+show_sites (ElectorStageScene *scene, const ElectorState *state, ElectorPen *pen)
+{
+  guint best_steps = 0;
+
+  scene->is_cramped = FALSE;
+  if (scene->sites == NULL)
+    return FALSE;
+  scene->is_cramped = !find_site_labels (scene, state, pen, &best_steps);
+  if (scene->is_cramped)
+    scene->labels_all &= find_site_labels (scene, state, pen, &best_steps);
   if (try_arrangement (scene, state, pen, arrange_sites, 0, best_steps))
     return TRUE;
   scene->labels_all = scene->whole_labels_all;
+  scene->is_cramped = FALSE;
   return FALSE;
 }
 

@@ -205,6 +205,7 @@ test_sites (void)
                           window_sizes[i / G_N_ELEMENTS (algorithms)], sites[k]);
         check (&stage.scene);
         g_assert_cmpuint (stage.scene.n_cards, ==, 2 + k);
+        g_assert_true (!stage.scene.is_cramped || stage.scene.width < 500);
         g_assert_true (stage.scene.labels_all);
         g_assert_false (split (&stage, (const guint[]) { 1, 1, 0, 0, 0 }));
         check (&stage.scene);
