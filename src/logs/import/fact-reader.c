@@ -32,6 +32,10 @@
 /* So many units may be stopping at once, before the oldest is forgotten. */
 #define PENDING_STOPS_MAX 64
 
+/* systemd logs that a stop is complete within this time of the unit's end. An error gets less benefit of the doubt. */
+#define STOPPED_DELAY (100 * ELECTOR_MSEC)
+#define STOPPED_DELAY_AFTER_ERROR (10 * ELECTOR_MSEC)
+
 /* A warning that repeats one of the last few facts within a second is only counted. */
 #define REPEAT_WINDOW 6
 #define REPEATING_KINDS \
@@ -83,13 +87,16 @@ typedef struct
   guint program;
 } OtherLine;
 
-/* Older versions of systemd name a unit that is told to stop only by its description, which may be any text. */
+/* A host's line that a later one may refer to. */
 typedef struct
 {
   ElectorFact fact;
-  const char *description;
+  ElectorHostLine line;
   guint origin;
-} PendingStop;
+  guint first_copy; /* its copies for the systems are these of the host_lines */
+  guint n_copies;
+  gboolean has_timed_out; /* it is a stop, and a timeout has named its unit */
+} RecentLine;
 
 typedef struct
 {
@@ -106,8 +113,8 @@ typedef struct
   guint32 line;          /* the number of the last line that is not empty */
   guint32 previous_line; /* and of the one before that */
   gboolean is_unread;    /* its pattern has the flag of that name */
-  GArray *stops;         /* of PendingStop */
-  const char *last_unit; /* whose end the host's last line reported, or NULL */
+  GArray *stops;         /* of RecentLine: the pending stops that have only a description */
+  RecentLine last_end;   /* the host's last line that reported the end of a unit */
   guint n_facts;
   GError *error;     /* from the end of a file, where reading cannot be stopped */
   GHashTable *names; /* of the files that have been read */
@@ -391,17 +398,17 @@ add_host_fact (Reader *self, OpenStream *open, ElectorFact fact, const ElectorHo
   self->n_facts++;
 }
 
-/* Notes when another process begins to write a stream. Its id is in the wrapper, or in its first line. */
+/* Notes when another process begins to write a stream. Its id is in the wrapper, or else in its own lines. */
 static void
 note_writer (Reader *self, OpenStream *open, const ElectorFact *event)
 {
   const GRegex *regex = open->stream->system->process_id;
-  ElectorHostLine line = { .event = ELECTOR_HOST_WRITER, .pid = self->entry.pid };
-  gboolean is_wrapped = self->entry.program->len > 0;
+  gboolean is_relayed = elector_host_name_is_relay (self->entry.program->str);
+  gboolean is_wrapped = self->entry.program->len > 0 && !is_relayed;
+  ElectorHostLine line = { .event = ELECTOR_HOST_WRITER, .pid = is_relayed ? 0 : self->entry.pid };
   g_autoptr (GMatchInfo) info = NULL;
 
-  if (!is_wrapped && regex != NULL && (!open->has_writer || event->kind == ELECTOR_FACT_START)
-      && g_regex_match (regex, self->entry.text->str, 0, &info))
+  if (!is_wrapped && regex != NULL && g_regex_match (regex, self->entry.text->str, 0, &info))
     {
       g_autofree char *digits = g_match_info_fetch (info, 1);
 
@@ -490,13 +497,15 @@ share_host_line (Reader *self, ElectorFact fact, const ElectorHostLine *line)
 {
   guint origin = GPOINTER_TO_UINT (g_hash_table_lookup (self->contents->numbers, self->entry.origin->str));
 
-  for (guint i = 0; i < self->systems->len; i++)
+  for (guint i = 0; i < self->systems->len && !line->is_foreign; i++)
     {
       OpenStream *open = g_hash_table_lookup (self->open, GUINT_TO_POINTER (i << 16 | origin));
       const char *service = elector_log_system_find_service (self->systems->pdata[i], line->name);
       const char *group = service != NULL ? strchr (service, '=') : NULL;
 
-      if (service == NULL && line->pid == 0 && (open == NULL || !open->stream->is_specific))
+      /* The kill of any unit may tell whose process the kernel has killed. */
+      if (service == NULL && line->pid == 0
+          && (open == NULL || !(open->stream->is_specific || line->event == ELECTOR_HOST_KILLED)))
         continue;
       open = open_stream (self, i);
       open->stream->has_host_lines = TRUE;
@@ -505,53 +514,85 @@ share_host_line (Reader *self, ElectorFact fact, const ElectorHostLine *line)
     }
 }
 
-/* Finds the unit of a stop that has only a description. It is the one whose end directly precedes the line that the
- * stop is done, or the one whose stop times out while no other is pending. */
-static void
-name_pending_stop (Reader *self, const ElectorHostLine *line, guint origin)
+static gboolean
+has_same_manager (const RecentLine *one, const RecentLine *other)
 {
-  ElectorHostLine stop = { ELECTOR_HOST_STOPPING, line->is_unit ? line->name : self->last_unit, TRUE };
+  return one->origin == other->origin && one->line.is_user == other->line.is_user;
+}
+
+/* Replaces the description in a pending stop by the unit of another line. */
+static void
+rename_stop (Reader *self, RecentLine *stop, const ElectorHostLine *unit)
+{
+  ElectorHostLine line = stop->line;
+
+  for (guint i = 0; i < stop->n_copies; i++)
+    g_array_index (self->contents->host_lines, ElectorHostLine, stop->first_copy + i).event = ELECTOR_HOST_OTHER;
+  line.name = unit->name;
+  line.is_unit = TRUE;
+  line.is_foreign = unit->is_foreign;
+  stop->first_copy = self->contents->host_lines->len;
+  share_host_line (self, stop->fact, &line);
+  stop->n_copies = self->contents->host_lines->len - stop->first_copy;
+}
+
+/* Older versions of systemd name a unit that is told to stop only by its description, which may be any text. It is the
+ * unit whose stop times out while no other is pending, or the one that ends in the instant in which the stop is
+ * complete. A stop sends no SIGKILL before it has timed out, so a unit that was killed is another one. */
+static void
+name_pending_stop (Reader *self, const RecentLine *now)
+{
+  const RecentLine *end = &self->last_end;
+  ElectorTime delay = end->line.event == ELECTOR_HOST_DIED ? STOPPED_DELAY_AFTER_ERROR : STOPPED_DELAY;
+  RecentLine *stops = (RecentLine *) (gpointer) self->stops->data;
   guint n_found = 0;
   guint found = 0;
 
   for (guint i = 0; i < self->stops->len; i++)
+    if (has_same_manager (&stops[i], now)
+        && (now->line.is_unit ? !stops[i].has_timed_out : stops[i].line.name == now->line.name))
+      {
+        n_found++;
+        found = i;
+      }
+  if (now->line.is_unit && n_found == 1)
     {
-      const PendingStop *pending = &g_array_index (self->stops, PendingStop, i);
-
-      if (pending->origin == origin && (line->is_unit || pending->description == line->name))
-        {
-          n_found++;
-          found = i;
-        }
+      rename_stop (self, &stops[found], &now->line);
+      stops[found].has_timed_out = TRUE;
     }
-  if (n_found == 0 || (line->is_unit && n_found > 1))
-    return;
-  if (stop.name != NULL)
-    share_host_line (self, g_array_index (self->stops, PendingStop, found).fact, &stop);
-  g_array_remove_index (self->stops, found);
+  else if (!now->line.is_unit && n_found > 0)
+    {
+      if (end->line.is_unit && end->line.event != ELECTOR_HOST_KILLED && has_same_manager (end, now)
+          && now->fact.time <= elector_fact_get_latest (&end->fact) + delay)
+        rename_stop (self, &stops[found], &end->line);
+      g_array_remove_index (self->stops, found);
+    }
 }
 
 static gboolean
 add_host_line (Reader *self, const ElectorHostLine *line, ElectorSpan reason, const ElectorLogRecord *record,
                GError **error)
 {
-  PendingStop own = { stamp_fact (self, &self->entry.time, record->number), line->name,
-                      hash_name (self->entry.origin->str) };
+  RecentLine own = { stamp_fact (self, &self->entry.time, record->number), *line, hash_name (self->entry.origin->str) };
 
   if (line->event == ELECTOR_HOST_OTHER)
     return TRUE;
   if (line->event == ELECTOR_HOST_STOP_FAILED || (line->event == ELECTOR_HOST_STOPPED && !line->is_unit))
-    name_pending_stop (self, line, own.origin);
-  self->last_unit = line->is_unit && line->event > ELECTOR_HOST_STOPPED ? line->name : NULL;
-  if (line->event == ELECTOR_HOST_STOPPED)
-    return TRUE;
+    name_pending_stop (self, &own);
+  if (line->event == ELECTOR_HOST_STOPPED || line->event == ELECTOR_HOST_STARTED)
+    self->last_end = (RecentLine) { 0 };
+  else if (line->is_unit && line->event >= ELECTOR_HOST_TERMINATED)
+    self->last_end = own;
   if (!elector_text_store_add (self->contents->texts, record->raw, record->raw_length, &own.fact.text, error)
       || (!elector_span_is_empty (reason)
           && !elector_text_store_add (self->contents->texts, reason.start, elector_span_length (reason),
                                       &own.fact.reason, error)))
     return FALSE;
-  own.fact.error = (guint8) elector_error_classify (self->entry.text->str);
+  own.fact.error = (guint8) (line->event == ELECTOR_HOST_OOM ? ELECTOR_ERROR_KIND_OUT_OF_MEMORY
+                                                             : elector_error_classify (self->entry.text->str));
+  own.first_copy = self->contents->host_lines->len;
   share_host_line (self, own.fact, line);
+  own.n_copies = self->contents->host_lines->len - own.first_copy;
   if (line->event == ELECTOR_HOST_STOPPING && !line->is_unit)
     g_array_append_val (self->stops, own);
   if (self->stops->len > PENDING_STOPS_MAX)
@@ -832,7 +873,7 @@ begin_file (const char *name, gpointer data)
   self->has_guesses = self->has_first_words = FALSE;
   self->head = (ElectorFact) { 0 };
   self->n_records = 0;
-  self->last_unit = NULL;
+  self->last_end = (RecentLine) { 0 };
   g_array_set_size (self->stops, 0);
   self->searches = ~0u;
   elector_line_sampler_reset (self->sampler);
@@ -1032,7 +1073,7 @@ elector_facts_read (ElectorLogContents *contents, GPtrArray *systems, const Elec
   g_autoptr (GHashTable) open = g_hash_table_new (NULL, NULL);
   g_autoptr (GPtrArray) open_order = g_ptr_array_new_with_free_func (free_open_stream);
   g_autoptr (GArray) other_lines = g_array_new (FALSE, FALSE, sizeof (OtherLine));
-  g_autoptr (GArray) stops = g_array_new (FALSE, FALSE, sizeof (PendingStop));
+  g_autoptr (GArray) stops = g_array_new (FALSE, FALSE, sizeof (RecentLine));
   g_autoptr (GString) heading = g_string_new (NULL);
   g_autoptr (GString) restored = g_string_new (NULL);
   g_autoptr (ElectorLineSampler) sampler = NULL;

@@ -8,35 +8,47 @@
 #define COMM_LENGTH 15
 
 /* Before version 220, systemd wrote no colon, and began the message in lower case. */
-#define UNIT "^(?<unit>[^\\s:]+)\\.service:? "
-#define JOB "\"?(?:(?<unit>[^\\s:]+)\\.service(?: - .*)?|(?<name>.{1,200}?))"
+#define UNIT_NAME "(?<unit>\\S+)\\.(?:service|(?<type>scope|slice|(?:auto)?mount|swap|socket|timer|path|target))"
+#define UNIT "^" UNIT_NAME ":? "
+#define JOB "\"?(?:" UNIT_NAME "(?: - .*)?|(?<name>.{1,200}?))"
+#define EXITED "[Mm]ain process exited, "
+#define RESULT(results) "(?<result>Failed with result '(?:" results ")')"
+#define TIMED_OUT(states) "(?:State ')?(?:" states ")'? timed out"
+
+/* Docker abbreviates the id of a container to this length. */
+#define CONTAINER_ID_LENGTH 12
 
 const char *const elector_host_literals[] = {
-  "systemd",  "kernel:",         "ain process exited", "Killed process",
-  "Stopping", "atchdog timeout", " timed out. ",       "Failed with result",
-  NULL,
+  "systemd",     "kernel:",      "ain process exited", "Killed process", "Stopping", "atchdog timeout",
+  "task_memcg=", " timed out. ", "Failed with result", "OOM killer",     NULL,
 };
 
 /* The first that matches applies. To systemd, SIGHUP, SIGINT and SIGTERM are clean ends; a shell or a JVM turns them
- * into 128 plus their number. */
+ * into 128 plus their number. The state "final-watchdog" follows only a stop that timed out. */
 static const struct
 {
   ElectorHostEvent event;
   const char *expression;
 } patterns[] = {
-  { ELECTOR_HOST_TERMINATED,
-    UNIT "[Mm]ain process exited, code=\\w+, status=(?:1/HUP|2/INT\\b|15/TERM|(?:129|130|143)\\b)" },
+  { ELECTOR_HOST_TERMINATED, UNIT EXITED "code=\\w+, status=(?:1/HUP|2/INT\\b|15/TERM|(?:129|130|143)\\b)" },
   { ELECTOR_HOST_DEACTIVATED,
-    UNIT "(?:[Mm]ain process exited, code=exited, status=0\\b|Succeeded|Deactivated successfully)" },
-  { ELECTOR_HOST_DIED, UNIT "[Mm]ain process exited, (?<reason>code=\\w+, status=\\S+)" },
-  { ELECTOR_HOST_DIED, UNIT "(?<reason>Failed with result '(?:oom-kill|signal|core-dump|exit-code)')" },
-  { ELECTOR_HOST_DIED, UNIT "(?<reason>systemd-oomd killed \\w+ process)" },
-  { ELECTOR_HOST_WATCHDOG,
-    UNIT "(?:[Ww]atchdog timeout(?: \\(limit (?<limit>[^)]+)\\))?|Failed with result 'watchdog')" },
-  { ELECTOR_HOST_STOP_FAILED, UNIT "(?:(?:State ')?stop-sigterm'?|[Ss]topping) timed out" },
-  { ELECTOR_HOST_PROCESS, UNIT "(?:Killing|Sent signal \\w+ to main) process (?<pid>\\d+)" },
-  { ELECTOR_HOST_DIED, "(?<reason>(?:(?:Memory cgroup o|O)ut of memory[^:]*: )?Killed process (?<pid>\\d+)"
-                       "(?:, UID \\d+,)? \\((?<name>[^)]+)\\))" },
+    UNIT "(?:" EXITED "code=exited, status=0\\b|(?<result>Succeeded|Deactivated successfully))" },
+  { ELECTOR_HOST_KILLED, UNIT EXITED "(?<reason>code=killed, status=9\\b\\S*)" },
+  { ELECTOR_HOST_KILLED, UNIT "(?<reason>" RESULT ("oom-kill|signal") "|systemd-oomd killed \\w+ process)" },
+  { ELECTOR_HOST_DIED, UNIT EXITED "(?<reason>code=\\w+, status=\\S+)" },
+  { ELECTOR_HOST_DIED, UNIT "(?<reason>" RESULT ("core-dump|exit-code") ")" },
+  { ELECTOR_HOST_TIMED_OUT, UNIT RESULT ("timeout") },
+  { ELECTOR_HOST_OOM, UNIT "(?<reason>A process of this unit has been killed by the OOM killer"
+                           "|The kernel OOM killer killed some processes in this unit)" },
+  { ELECTOR_HOST_WATCHDOG, UNIT "(?:[Ww]atchdog timeout(?: \\(limit (?<limit>[^)]+)\\))?|" RESULT ("watchdog") ")" },
+  { ELECTOR_HOST_WATCHDOG, UNIT TIMED_OUT ("stop-watchdog|stop-sigabrt") },
+  { ELECTOR_HOST_STOP_FAILED, UNIT TIMED_OUT ("[Ss]topping|stop-post|(?:stop-)?(?:final-)?sigterm|final-watchdog") },
+  { ELECTOR_HOST_STOPPING, UNIT "Service reached runtime time limit" },
+  { ELECTOR_HOST_PROCESS, UNIT "(?:Killing|Sent signal \\w+ to main) process (?<pid>\\d+)(?: \\((?<process>[^)]+))?" },
+  { ELECTOR_HOST_VICTIM,
+    "task_memcg=(?<user>/user\\.slice)?[^,]*/(?<unit>[^/,]+)\\.service,task=[^,]*,pid=(?<pid>\\d+)" },
+  { ELECTOR_HOST_KILLED, "(?<reason>(?:(?:Memory cgroup o|O)ut of memory[^:]*: )?Killed process (?<pid>\\d+)"
+                         "(?:, UID \\d+,)? \\((?<name>[^)]+)\\))" },
   { ELECTOR_HOST_STOPPING, "^Stopping " JOB "\\.\\.\\.$" },
   { ELECTOR_HOST_STOPPED, "^Stopped " JOB "\\.$" },
   { ELECTOR_HOST_STARTED, "^Start(?:ed|ing) " JOB "\\.+$" },
@@ -69,6 +81,21 @@ get_group (const GMatchInfo *info, const char *name)
   return elector_span (g_match_info_get_string (info) + start, (gsize) (end - start));
 }
 
+static gboolean
+has_group (const GMatchInfo *info, const char *name)
+{
+  return !elector_span_is_empty (get_group (info, name));
+}
+
+static const char *
+intern_group (const GMatchInfo *info, const char *name, GStringChunk *names)
+{
+  ElectorSpan span = get_group (info, name);
+  g_autofree char *text = g_strndup (span.start, elector_span_length (span));
+
+  return g_string_chunk_insert_const (names, text);
+}
+
 /* systemd writes a time span as its parts: "1min 30s". Returns milliseconds. */
 static guint32
 parse_limit (ElectorSpan span)
@@ -99,24 +126,34 @@ elector_host_line_parse (ElectorHostLine *line, const ElectorLogEntry *entry, GS
   for (gsize i = 0; i < G_N_ELEMENTS (patterns); i++)
     {
       g_autoptr (GMatchInfo) info = NULL;
-      g_autofree char *text = NULL;
-      ElectorSpan name;
 
       if (!g_regex_match (get_regexes ()[i], entry->text->str, 0, &info))
         continue;
       line->event = patterns[i].event;
-      line->is_unit = !elector_span_is_empty (get_group (info, "unit"));
+      line->is_unit = has_group (info, "unit");
+      line->is_foreign = has_group (info, "type");
+      line->is_user = has_group (info, "user") || (is_systemd && entry->pid > 1);
+      line->is_result = has_group (info, "result");
       line->pid = (guint) g_ascii_strtoull (get_group (info, "pid").start, NULL, 10);
       line->limit = parse_limit (get_group (info, "limit"));
-      name = get_group (info, line->is_unit ? "unit" : "name");
-      text = g_strndup (name.start, elector_span_length (name));
-      line->name = g_string_chunk_insert_const (names, text);
+      line->name = intern_group (info, line->is_unit ? "unit" : "name", names);
+      line->process = intern_group (info, "process", names);
       *reason = get_group (info, "reason");
 
       /* "Stopping the server..." may be the member's own line. */
       return is_systemd || g_str_equal (program, "kernel") || line->is_unit || line->pid != 0;
     }
   return is_systemd;
+}
+
+gboolean
+elector_host_name_is_relay (const char *name)
+{
+  static const char *const names[] = { "docker", "dockerd", "dockerd-current", "containerd", "podman", "conmon", NULL };
+  gsize length = strlen (name);
+
+  return g_strv_contains (names, name) || g_str_has_prefix (name, "docker/")
+         || (length >= CONTAINER_ID_LENGTH && strspn (name, "0123456789abcdef") == length);
 }
 
 /* A description may go on: "etcd - key-value store", "Apache Kafka Server". */

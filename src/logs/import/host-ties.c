@@ -12,6 +12,9 @@
 #define ABORT_TIME (5 * ELECTOR_SEC)
 #define STOP_TIME (300 * ELECTOR_SEC)
 
+/* systemd reports the end of a process within this time of the kernel's kill. */
+#define REAP_TIME (2 * ELECTOR_SEC)
+
 /* A new process may log for so long before the line that marks its start. A bare name gets less benefit of the doubt.
  */
 #define START_UP_TIME (60 * ELECTOR_SEC)
@@ -26,10 +29,15 @@ typedef struct
   const ElectorMember *member;
   const char *origin;
   const GArray *host_lines;
-  GArray *other_lines; /* of the member, as signs of life */
-  GHashTable *units;   /* the names of the units that are known to be the member's */
-  const char *program; /* that writes its log at present, or NULL */
-  guint pid;           /* likewise, or 0 */
+  GArray *other_lines;             /* of the member, as signs of life */
+  GHashTable *units[2];            /* the names of the units that are known to be the member's, by is_user */
+  const char *program;             /* that writes its log at present, or NULL */
+  guint pid;                       /* likewise, or 0 */
+  gboolean logs_starts;            /* its log has a line about its start */
+  const ElectorHostLine *stranger; /* about a unit whose present process is not the member's, or NULL */
+  const ElectorHostLine *looping;  /* about a unit that has failed while the member's process ran, or NULL */
+  guint next_own;                  /* The searches for the member's next line and its unit's next start resume here. */
+  guint next_start;
 } Ties;
 
 static const ElectorHostLine *
@@ -38,6 +46,19 @@ get_line (const Ties *self, const ElectorFact *fact)
   return elector_fact_has (fact, ELECTOR_FACT_IS_HOST)
              ? &g_array_index (self->host_lines, ElectorHostLine, fact->duration)
              : NULL;
+}
+
+static gboolean
+is_same_unit (const ElectorHostLine *one, const ElectorHostLine *other)
+{
+  return one != NULL && other != NULL && one->event > ELECTOR_HOST_WRITER && one->name == other->name
+         && one->is_unit == other->is_unit && one->is_user == other->is_user;
+}
+
+static gboolean
+is_kernel_kill (const ElectorHostLine *line)
+{
+  return line->event == ELECTOR_HOST_KILLED && !line->is_unit;
 }
 
 static void
@@ -89,29 +110,33 @@ names_instance (const Ties *self, const char *name)
          || elector_log_system_find_service (self->cluster->system, name) == NULL;
 }
 
-/* A unit is the member's if systemd names the member's process in it, or if it has the program's name and starts
+/* Also finds out whether the member logs its starts.
+ *
+ * A unit is the member's if systemd names the member's process in it, or if it has the program's name and starts
  * together with a new process of the member. */
 static void
 learn_units (Ties *self)
 {
   const ElectorFact *started = NULL;
+  const ElectorHostLine *unit = NULL;
 
   for (guint i = 0; i < self->member->facts->len; i++)
     {
       const ElectorFact *fact = elector_member_get_fact (self->member, i);
       const ElectorHostLine *line = get_line (self, fact);
 
+      self->logs_starts |= fact->kind == ELECTOR_FACT_START;
       if (line == NULL)
         continue;
       if (line->event == ELECTOR_HOST_WRITER)
         note_writer (self, line);
       if (line->event == ELECTOR_HOST_PROCESS && line->pid == self->pid)
-        g_hash_table_add (self->units, (gpointer) line->name);
+        g_hash_table_add (self->units[line->is_user], (gpointer) line->name);
       else if (line->event == ELECTOR_HOST_STARTED && line->is_unit)
-        started = fact;
+        unit = get_line (self, started = fact);
       else if (line->event == ELECTOR_HOST_WRITER && started != NULL && fact->time - started->time <= QUICK_START
-               && names_program (self, get_line (self, started)->name))
-        g_hash_table_add (self->units, (gpointer) get_line (self, started)->name);
+               && names_program (self, unit->name))
+        g_hash_table_add (self->units[unit->is_user], (gpointer) unit->name);
     }
 }
 
@@ -137,25 +162,49 @@ find_first_writer (Ties *self)
     }
 }
 
+/* Anyone on the host may have a unit of the program's name, so a user's unit must be known to be the member's. */
 static gboolean
 has_name_of_member (const Ties *self, const ElectorHostLine *line)
 {
-  return g_hash_table_contains (self->units, line->name)
-         || (names_program (self, line->name) && names_instance (self, line->name));
+  return g_hash_table_contains (self->units[line->is_user], line->name)
+         || (!line->is_user && names_program (self, line->name) && names_instance (self, line->name));
 }
 
 /* --- Signs of life --- */
 
+/* Whether the member's own log shows a new process. */
 static gboolean
-is_new_start (const Ties *self, const ElectorFact *fact)
+is_own_start (const Ties *self, const ElectorFact *fact)
 {
   const ElectorHostLine *line = get_line (self, fact);
 
   if (line == NULL)
     return fact->kind == ELECTOR_FACT_START;
-  if (line->event == ELECTOR_HOST_WRITER)
-    return line->pid != 0 && self->pid != 0 && line->pid != self->pid;
-  return line->event == ELECTOR_HOST_STARTED && has_name_of_member (self, line);
+  return line->event == ELECTOR_HOST_WRITER && line->pid != 0 && self->pid != 0 && line->pid != self->pid;
+}
+
+static gboolean
+is_unit_start (const Ties *self, const ElectorFact *fact)
+{
+  const ElectorHostLine *line = get_line (self, fact);
+
+  return line != NULL && line->event == ELECTOR_HOST_STARTED && has_name_of_member (self, line);
+}
+
+static gboolean
+is_own_line (const Ties *self, const ElectorFact *fact)
+{
+  return get_line (self, fact) == NULL || get_line (self, fact)->event == ELECTOR_HOST_WRITER;
+}
+
+/* Moves a cursor forward to the first fact after index that passes a test, and returns its time or G_MAXINT64. */
+static gint64
+advance (const Ties *self, guint *cursor, guint index, gboolean (*test) (const Ties *, const ElectorFact *))
+{
+  for (*cursor = MAX (*cursor, index + 1); *cursor < self->member->facts->len; (*cursor)++)
+    if (test (self, elector_member_get_fact (self->member, *cursor)))
+      return elector_member_get_fact (self->member, *cursor)->time;
+  return G_MAXINT64;
 }
 
 /* A companion, such as the database of Patroni, outlives the member's process. */
@@ -168,50 +217,202 @@ is_own_activity (const Ties *self, const ElectorFact *fact)
          && !(fact->pattern != 0 && ((const ElectorPattern *) patterns->pdata[fact->pattern - 1])->is_companion);
 }
 
-/* Whether the member's process logs later than a time, before any new start after the fact at index. */
 static gboolean
-logs_on (const Ties *self, guint index, gint64 time, ElectorTime start_up)
+has_other_line (const Ties *self, gint64 after, gint64 before)
 {
-  gint64 start = G_MAXINT64;
-
-  for (guint i = index + 1; i < self->member->facts->len && start == G_MAXINT64; i++)
-    {
-      const ElectorFact *fact = elector_member_get_fact (self->member, i);
-
-      if (is_new_start (self, fact))
-        start = fact->time;
-      else if (fact->time > time && is_own_activity (self, fact))
-        return TRUE;
-    }
-  for (guint i = elector_facts_seek (self->other_lines, time + 1); i < self->other_lines->len; i++)
+  for (guint i = elector_facts_seek (self->other_lines, after + 1); i < self->other_lines->len; i++)
     {
       const ElectorFact *line = &g_array_index (self->other_lines, ElectorFact, i);
 
       if (elector_fact_is_timed (line) && !elector_fact_has (line, ELECTOR_FACT_IS_FOREIGN))
-        return line->time < start - start_up;
+        return line->time < before;
     }
   return FALSE;
 }
 
+/* Whether the member, between two times, ends a leadership that it has not won since the fact at index. No new
+ * process does that. */
 static gboolean
-is_about_member (const Ties *self, guint index)
+still_leads (const Ties *self, guint index, gint64 after, gint64 until)
+{
+  const guint32 changes = ELECTOR_FACT_BIT (START) | ELECTOR_FACT_BIT (ROLE) | ELECTOR_FACT_BIT (LEADER);
+
+  for (guint i = index; i < self->member->facts->len; i++)
+    {
+      const ElectorFact *fact = elector_member_get_fact (self->member, i);
+
+      if (elector_fact_is (fact, changes) || fact->time > until)
+        break;
+      if (fact->kind == ELECTOR_FACT_ALONE)
+        return fact->time > after;
+    }
+  return FALSE;
+}
+
+/* Whether the member's process logs later than a time, before any new start after the fact at index.
+ *
+ * A unit may start again and again beside the running member. So its start stands for a new process only if the
+ * member's log would not show one. Otherwise it only excuses the routine lines that directly follow it. */
+static gboolean
+logs_on (Ties *self, guint index, gint64 time, ElectorTime start_up)
+{
+  gint64 unit_start = advance (self, &self->next_start, index, is_unit_start);
+  gboolean shows_starts = self->pid != 0 || self->logs_starts;
+  gint64 start = G_MAXINT64;
+
+  advance (self, &self->next_own, index, is_own_line);
+  for (guint i = self->next_own; i < self->member->facts->len && start == G_MAXINT64; i++)
+    {
+      const ElectorFact *fact = elector_member_get_fact (self->member, i);
+
+      if (is_own_start (self, fact))
+        start = fact->time;
+      else if (fact->time > time && is_own_activity (self, fact))
+        {
+          if (i < self->next_start || shows_starts || still_leads (self, i, time, time + STOP_TIME))
+            return TRUE;
+          break;
+        }
+    }
+  return has_other_line (self, time, MIN (start, unit_start) - start_up)
+         || (shows_starts && unit_start < start
+             && has_other_line (self, MAX (time, unit_start + START_UP_TIME), start - start_up));
+}
+
+/* --- Whose line it is --- */
+
+/* What the lines about a unit say, from one of them until the unit has ended. */
+typedef struct
+{
+  const ElectorFact *end;     /* the line that reports it, or NULL */
+  gboolean has_other_process; /* systemd signals a process of the member's program that is not the member's */
+  gboolean is_timed_out;      /* according to systemd's result, which names the first thing that failed */
+  gboolean is_out_of_memory;  /* likewise */
+} Outcome;
+
+static Outcome
+find_outcome (const Ties *self, guint index)
+{
+  const ElectorFact *first = elector_member_get_fact (self->member, index);
+  const ElectorHostLine *unit = get_line (self, first);
+  Outcome outcome = { NULL };
+
+  for (guint i = index; i < self->member->facts->len; i++)
+    {
+      const ElectorFact *fact = elector_member_get_fact (self->member, i);
+      const ElectorHostLine *line = get_line (self, fact);
+
+      if (fact->time > first->time + STOP_TIME || is_own_start (self, fact))
+        break;
+      if (!is_same_unit (line, unit))
+        continue;
+      if (line->event == ELECTOR_HOST_STARTED
+          || (i > index && line->event == ELECTOR_HOST_OOM && unit->event == ELECTOR_HOST_OOM))
+        break;
+      if (line->event == ELECTOR_HOST_PROCESS && outcome.end == NULL && self->pid != 0 && line->pid != self->pid)
+        outcome.has_other_process |= names_program (self, line->process);
+      if (line->is_result || line->event == ELECTOR_HOST_STOPPED)
+        {
+          outcome.end = fact;
+          outcome.is_timed_out = line->event == ELECTOR_HOST_TIMED_OUT;
+          outcome.is_out_of_memory = fact->error == ELECTOR_ERROR_KIND_OUT_OF_MEMORY;
+          break;
+        }
+      if (line->event >= ELECTOR_HOST_TERMINATED && outcome.end == NULL)
+        outcome.end = fact;
+    }
+  return outcome;
+}
+
+/* Whether the line before the kernel's kill at index places its process in a unit that is not the member's. */
+static gboolean
+is_in_other_unit (const Ties *self, guint index)
+{
+  const ElectorFact *kill = elector_member_get_fact (self->member, index);
+
+  for (guint i = elector_member_seek (self->member, kill->time - REAP_TIME); i < index; i++)
+    {
+      const ElectorHostLine *line = get_line (self, elector_member_get_fact (self->member, i));
+
+      if (line != NULL && line->event == ELECTOR_HOST_VICTIM && line->pid == get_line (self, kill)->pid)
+        return !has_name_of_member (self, line);
+    }
+  return FALSE;
+}
+
+/* Whether systemd's next lines show that the kernel's kill at index hit another process of the member's name.
+ *
+ * If they report that the member's unit was killed, that was done by the last kill before the report, and by none if
+ * the report is late and does not blame memory. Otherwise another unit of the program may have been killed at once. */
+static gboolean
+is_kill_of_namesake (const Ties *self, guint index)
+{
+  const ElectorFact *kill = elector_member_get_fact (self->member, index);
+  const ElectorHostLine *victim = get_line (self, kill);
+  gboolean has_later_kill = FALSE;
+  gboolean has_other_unit = FALSE;
+
+  for (guint i = index + 1; i < self->member->facts->len; i++)
+    {
+      const ElectorFact *fact = elector_member_get_fact (self->member, i);
+      const ElectorHostLine *line = get_line (self, fact);
+      gboolean is_late = fact->time > elector_fact_get_latest (kill) + REAP_TIME;
+
+      if (fact->time > kill->time + STOP_TIME || is_own_start (self, fact) || is_unit_start (self, fact))
+        break;
+      if (line == NULL || line->event != ELECTOR_HOST_KILLED)
+        continue;
+      if (is_kernel_kill (line))
+        has_later_kill |= line->name == victim->name && line->pid != victim->pid && !is_in_other_unit (self, i);
+      else if (has_name_of_member (self, line))
+        return has_later_kill || (is_late && !find_outcome (self, i).is_out_of_memory);
+      else
+        has_other_unit |= !is_late && !has_later_kill && g_str_has_prefix (line->name, victim->name);
+    }
+  return has_other_unit;
+}
+
+/* Where both process ids are known, they decide. Otherwise the kernel's kill must have the member's name, nothing may
+ * show that it hit another process of that name, and the member must not log on. */
+static gboolean
+is_kill_of_member (Ties *self, guint index)
 {
   const ElectorFact *fact = elector_member_get_fact (self->member, index);
   const ElectorHostLine *line = get_line (self, fact);
-  ElectorTime grace = line->event == ELECTOR_HOST_STOPPING      ? STOP_TIME
-                      : line->event == ELECTOR_HOST_STOP_FAILED ? STOP_TIME
-                      : line->event == ELECTOR_HOST_WATCHDOG    ? ABORT_TIME
-                                                                : LAST_WORDS;
 
-  if (line->pid != 0 && self->pid != 0)
+  if (self->pid != 0)
     return line->pid == self->pid;
-  if (!has_name_of_member (self, line))
-    return FALSE;
+  return has_name_of_member (self, line) && !is_in_other_unit (self, index) && !is_kill_of_namesake (self, index)
+         && !logs_on (self, index, elector_fact_get_latest (fact) + LAST_WORDS, QUICK_START);
+}
 
-  /* A filter may have removed the line about the new start. */
-  if (line->is_unit && self->member->is_filtered)
+/* Whether a line about a unit of the member's name is about the member's process. It is not if systemd names another
+ * process in the unit, if the member logs on after the unit has ended, or if the unit fails again as it did then. */
+static gboolean
+is_unit_of_member (Ties *self, guint index, const Outcome *outcome)
+{
+  const ElectorFact *fact = elector_member_get_fact (self->member, index);
+  const ElectorHostLine *line = get_line (self, fact);
+  gint64 last_words = elector_fact_get_latest (fact)
+                      + (line->event >= ELECTOR_HOST_TERMINATED ? LAST_WORDS
+                         : line->event == ELECTOR_HOST_WATCHDOG ? ABORT_TIME
+                                                                : STOP_TIME);
+
+  if (outcome->has_other_process && !g_hash_table_contains (self->units[line->is_user], line->name))
+    self->stranger = line;
+  if (is_same_unit (self->stranger, line) || (line->event == ELECTOR_HOST_DIED && is_same_unit (self->looping, line)))
+    return FALSE;
+  if (outcome->end != NULL)
+    last_words = MIN (last_words, elector_fact_get_latest (outcome->end) + LAST_WORDS);
+
+  /* A filter may have removed the lines about a new start and election, but not the process id in each wrapper. */
+  if (line->is_unit && self->member->is_filtered && (self->pid == 0 || self->program == NULL))
+    return !still_leads (self, index, last_words, last_words + QUICK_START);
+  if (!logs_on (self, index, last_words, line->is_unit ? START_UP_TIME : QUICK_START))
     return TRUE;
-  return !logs_on (self, index, elector_fact_get_latest (fact) + grace, line->is_unit ? START_UP_TIME : QUICK_START);
+  if (line->event == ELECTOR_HOST_DIED && (self->pid != 0 || self->logs_starts))
+    self->looping = line;
+  return FALSE;
 }
 
 /* --- What the lines state --- */
@@ -244,16 +445,17 @@ state (End *self, const ElectorFact *fact, const ElectorHostLine *line)
 {
   ElectorFact *end = self->end != 0 ? &g_array_index (self->facts, ElectorFact, self->end - 1) : NULL;
   gboolean is_crash = end != NULL && end->kind == ELECTOR_FACT_DIED && !elector_fact_has (end, ELECTOR_FACT_IS_HUNG);
+  gboolean is_death = line->event >= ELECTOR_HOST_KILLED || line->event == ELECTOR_HOST_OOM;
 
   if (is_crash && line->event == ELECTOR_HOST_WATCHDOG)
     end->flags |= ELECTOR_FACT_IS_HUNG;
-  else if (is_crash && line->event == ELECTOR_HOST_DIED && fact->error > end->error)
+  else if (is_crash && is_death && fact->error > end->error)
     add (self, *fact, ELECTOR_FACT_DIED);
   else if (end != NULL)
     return;
   else if (self->is_stopping && line->event != ELECTOR_HOST_STOPPING)
     add (self, *fact, ELECTOR_FACT_STOP);
-  else if (line->event == ELECTOR_HOST_DIED)
+  else if (is_death)
     add (self, *fact, ELECTOR_FACT_DIED);
   else if (line->event == ELECTOR_HOST_WATCHDOG)
     {
@@ -263,8 +465,36 @@ state (End *self, const ElectorFact *fact, const ElectorHostLine *line)
     }
   else if (line->event != ELECTOR_HOST_DEACTIVATED && !self->is_stopping)
     add (self, *fact, ELECTOR_FACT_SIGNAL);
-  if (line->event == ELECTOR_HOST_TERMINATED && self->end == 0)
+  if ((line->event == ELECTOR_HOST_TERMINATED || line->event == ELECTOR_HOST_TIMED_OUT) && self->end == 0)
     add (self, *fact, ELECTOR_FACT_STOP);
+}
+
+/* Whether a line would give a wrong cause, according to the unit's result. After a timeout, systemd kills the process
+ * itself. When the kernel kills any process of a unit, systemd either stops the unit or lets it run. */
+static gboolean
+is_overruled (const ElectorHostLine *line, const Outcome *outcome)
+{
+  if (line->event == ELECTOR_HOST_OOM)
+    return !outcome->is_out_of_memory;
+  if (line->event >= ELECTOR_HOST_KILLED)
+    return outcome->is_timed_out;
+  return line->event != ELECTOR_HOST_STOPPING && line->event != ELECTOR_HOST_WATCHDOG && outcome->is_out_of_memory;
+}
+
+static void
+read_unit_line (Ties *self, guint index, End *end)
+{
+  const ElectorFact *fact = elector_member_get_fact (self->member, index);
+  const ElectorHostLine *line = get_line (self, fact);
+  Outcome outcome;
+
+  /* After the end of a unit's main process, systemd kills the processes that are left. */
+  if (!has_name_of_member (self, line) || (line->event == ELECTOR_HOST_PROCESS && end->end != 0))
+    return;
+  outcome = find_outcome (self, index);
+  if (is_unit_of_member (self, index, &outcome) && line->event != ELECTOR_HOST_PROCESS
+      && (!is_overruled (line, &outcome) || (end->is_stopping && line->event != ELECTOR_HOST_OOM)))
+    state (end, fact, line);
 }
 
 void
@@ -272,8 +502,9 @@ elector_member_tie_host_lines (ElectorMember *self, const ElectorCluster *cluste
                                const ElectorLogContents *contents)
 {
   g_autoptr (GHashTable) units = g_hash_table_new (NULL, NULL);
+  g_autoptr (GHashTable) user_units = g_hash_table_new (NULL, NULL);
   g_autoptr (GArray) other_lines = g_array_new (FALSE, FALSE, sizeof (ElectorFact));
-  Ties ties = { cluster, self, origin, contents->host_lines, other_lines, units };
+  Ties ties = { cluster, self, origin, contents->host_lines, other_lines, { units, user_units } };
   End end = { g_array_sized_new (FALSE, FALSE, sizeof (ElectorFact), self->facts->len) };
 
   /* The other lines of a log with a companion may be the companion's. */
@@ -286,7 +517,11 @@ elector_member_tie_host_lines (ElectorMember *self, const ElectorCluster *cluste
       const ElectorFact *fact = elector_member_get_fact (self, i);
       const ElectorHostLine *line = get_line (&ties, fact);
 
-      if (is_new_start (&ties, fact)
+      if (is_own_start (&ties, fact))
+        ties.stranger = ties.looping = NULL;
+      else if (is_unit_start (&ties, fact) && is_same_unit (ties.stranger, line))
+        ties.stranger = NULL;
+      if (is_own_start (&ties, fact) || is_unit_start (&ties, fact)
           || (end.end != 0 && line == NULL && is_own_activity (&ties, fact)
               && fact->time > g_array_index (end.facts, ElectorFact, end.end - 1).time + ABORT_TIME))
         end = (End) { end.facts };
@@ -294,8 +529,10 @@ elector_member_tie_host_lines (ElectorMember *self, const ElectorCluster *cluste
         g_array_append_vals (end.facts, fact, 1);
       else if (line->event == ELECTOR_HOST_WRITER)
         note_writer (&ties, line);
-      else if (line->event >= ELECTOR_HOST_STOPPING && is_about_member (&ties, i))
+      else if (is_kernel_kill (line) && is_kill_of_member (&ties, i))
         state (&end, fact, line);
+      else if (!is_kernel_kill (line) && line->event >= ELECTOR_HOST_PROCESS)
+        read_unit_line (&ties, i, &end);
     }
   g_array_unref (self->facts);
   self->facts = end.facts;

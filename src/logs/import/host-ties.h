@@ -7,7 +7,7 @@
  * host are removed, so they can change nothing.
  *
  * Of the lines about one end of the process, the first states the cause: a kill after a stop is part of the shutdown,
- * and an abort after a watchdog's timeout is part of the hang. */
+ * and an abort after a watchdog's timeout is part of the hang. If that line is missing, the unit's result tells. */
 
 #pragma once
 

@@ -5,6 +5,7 @@
 import json
 import os
 import random
+import re
 import unittest
 from datetime import datetime, timezone
 from itertools import product
@@ -20,9 +21,9 @@ def read_report(name):
     return {path.name: path.read_text() for path in nonempty(sorted((HERE / "reports" / name).glob("*.log")))}
 
 
-def journal(time, host, unit):
+def journal(time, host, unit, message=KILL):
     stamp = datetime.fromtimestamp(time, timezone.utc)
-    return f"{stamp:%Y-%m-%dT%H:%M:%S.%f}+0000 {host} systemd[1]: {KILL.format(unit)}\n"
+    return f"{stamp:%Y-%m-%dT%H:%M:%S.%f}+0000 {host} systemd[1]: {message.format(unit)}\n"
 
 
 def quotes(incident):
@@ -144,6 +145,173 @@ class WhoseLine(DiagnosisTest):
         self.assertIn("journal.log: none of its lines can be tied", self.text(read_report("host/other-program")))
 
 
+def host_lines(host, *lines):
+    """Returns a journal. Each line is "MM:SS.ff message", with its writer in front of a "|" unless that is systemd."""
+    text = ""
+    for line in lines:
+        time, message = line.split(" ", 1)
+        writer, _, message = message.rpartition("|")
+        text += f"2026-03-09T10:{time:0<12}+00:00 {host} {writer or 'systemd[1]'}: {message}\n"
+    return text
+
+
+# The reports without their hosts' lines, and the leader in each.
+SLOW = "other-pid", "e1"  # It logs on with the same process id.
+SILENT = "no-pid", "e1"  # It falls silent.
+NO_PID = "fqdn", "e1"  # Likewise, in a log without process ids.
+CUT_OFF = "other-program", "v1"  # It logs on, without process ids.
+HUNG = "hang-then-kill", "v1"
+PATRONI = "stop-then-kill", "db1"
+
+OWN_KILL = "05:00.0 " + KILL.format("etcd"), "05:00.001 etcd.service: Failed with result 'signal'."
+FAILURE = "{}.service: Main process exited, code=exited, status=1/FAILURE"
+OOM = "kernel|Out of memory: Killed process {} (etcd) total-vm:8123456kB"
+VICTIM = "kernel|oom-kill:constraint=CONSTRAINT_NONE,task_memcg=/system.slice/{}.service,task=etcd,pid={},uid=9"
+
+
+class LinesInContext(DiagnosisTest):
+    """The cases take turns: the host's lines are in a file of their own, or in the member's if that is a journal."""
+
+    is_apart = False
+
+    def check(self, cause, report, *lines, replace=("", "")):
+        name, host = report
+        files = {file: re.sub(*replace, re.sub(r".* (kernel|systemd)(\[1\])?: .*\n", "", text))
+                 for file, text in read_report("host/" + name).items() if file != "journal.log"}
+        own, added = files[f"{host}.log"], host_lines(host, *lines)
+        self.is_apart = not self.is_apart or not own.startswith("2026")
+        if self.is_apart:
+            files["journal.log"] = added
+        else:
+            files[f"{host}.log"] = "".join(sorted((own + added).splitlines(keepends=True), key=lambda line: line[:26]))
+        incident = self.diagnose(files)["incidents"][-1]
+        with self.subTest(lines=lines, is_apart=self.is_apart):
+            self.assertEqual(incident["cause"], cause)
+        return incident
+
+    def test_unrelated_stop_around_a_crash(self):
+        session = "session-12.scope - Session 12 of User ada"
+        for job, ended in ((session, "session-12.scope: Deactivated successfully."),
+                           ("Session 12 of user ada", "session-12.scope: Succeeded."),
+                           ("User Runtime Directory", "run-user-1000.mount: Succeeded."), ("Backup", "Reloading.")):
+            for end in OWN_KILL, ("05:00.0 " + FAILURE.format("etcd"),):
+                self.check("crash", SILENT, f"04:58.0 Stopping {job}...", *end, f"05:00.05 {ended}",
+                           f"05:00.051 Stopped {job}.")
+        self.check("crash", SILENT, "04:58.0 Stopping Backup...", *OWN_KILL, "05:00.002 Stopped Backup.")
+        self.check("shutdown", SILENT, "04:59.9 Stopping Our store...", "05:00.0 " + FAILURE.format("etcd"),
+                   "05:00.001 Stopped Our store.")
+
+    def test_completed_stop(self):
+        for job in "etcd.service - etcd", "etcd - key value store":
+            for minute in "01", "04":
+                self.check("slow-disk", SLOW, f"{minute}:59.0 Stopping {job}...", f"{minute}:59.1 Stopped {job}.")
+            self.check("shutdown", SILENT, f"04:59.0 Stopping {job}...", f"04:59.1 Stopped {job}.")
+        self.check("partition", CUT_OFF, "04:00.0 Stopping vault.service...", "04:00.2 vault.service: Succeeded.")
+
+    def test_unit_of_a_user(self):
+        kill = "05:00.0 systemd[2345]|" + KILL.format("etcd")
+        self.check("unknown", SILENT, kill)
+        self.check("crash", SILENT, "00:00.0 systemd[2345]|Started etcd.service - etcd.", kill,
+                   replace=(r"10:00:00\.000", "10:00:00.050"))
+
+    def test_restart_loop(self):
+        def loop(unit, *times):
+            return [f"{time}.{line}" for time in times
+                    for line in ("0 " + FAILURE.format(unit), f"25 Starting {unit}.service - A store...")]
+
+        self.check("slow-disk", SLOW, *loop("etcd", "05:00"))
+        self.check("partition", CUT_OFF, *loop("vault", "05:00"))
+        self.check("partition", CUT_OFF, *loop("vault", "05:00"), replace=(".*(Version:|initial conf).*\n", ""))
+        self.check("partition", CUT_OFF, *loop("vault", "05:00"),
+                   replace=(".*Version:.*\n.*initial conf.*", "2026-03-09T10:00:00.000Z [INFO]  core: ready"))
+        self.check("unknown", SILENT, *loop("etcd", "01:00", "05:00"))
+        self.check("crash", SILENT, *loop("etcd", "01:00"), *OWN_KILL)
+        self.check("crash", SILENT, *loop("etcd", "05:00"))
+        self.check("crash", SLOW, *loop("etcd", "05:00"), replace=(r"(10:05:.* e1 etcd)\[811", r"\1[900"))
+
+    def test_unit_overrides_description(self):
+        for unit, cause in ("etcd@test", "unknown"), ("etcd-defrag", "unknown"), ("etcd", "shutdown"):
+            for end in "Succeeded.", "State 'stop-sigterm' timed out. Killing.":
+                self.check(cause, SILENT, "04:59.0 Stopping etcd - a store...", f"04:59.1 {unit}.service: {end}",
+                           "04:59.11 Stopped etcd - a store.")
+
+    def test_process_id_overrides_unit(self):
+        abort = ("05:00.0 etcd.service: Watchdog timeout (limit 5s)!",
+                 "05:00.001 etcd.service: Killing process {} with signal SIGABRT.",
+                 "05:00.1 etcd.service: Main process exited, code=killed, status=6/ABRT")
+        for report, process, cause in ((SLOW, "4242 (etcd)", "slow-disk"), (SILENT, "4242 (etcd)", "unknown"),
+                                       (SILENT, "811 (etcd)", "stall"), (SILENT, "810 (bash)", "stall")):
+            self.check(cause, report, *(line.format(process) for line in abort))
+        self.check("unknown", SILENT, "04:59.99 etcd.service: Sent signal SIGKILL to main process 4242 (etcd).",
+                   *OWN_KILL)
+        self.check("crash", SILENT, OWN_KILL[0], "05:00.0005 etcd.service: Killing process 4242 (etcd).", OWN_KILL[1])
+
+    def test_unit_overrides_process_name(self):
+        for unit, cause in ("etcd@test", "unknown"), ("etcd", "crash"):
+            self.check(cause, NO_PID, "05:00.0 " + VICTIM.format(unit, 4242), "05:00.001 " + OOM.format(4242))
+            self.check(cause, NO_PID, "05:00.0 " + OOM.format(4242), "05:00.02 " + KILL.format(unit))
+        self.check("crash", NO_PID, "05:00.0 " + OOM.format(4242), "05:00.02 " + KILL.format("nginx"))
+
+    def test_namesake_does_not_move_the_crash(self):
+        for own in OWN_KILL, ("04:59.99 " + OOM.format(811), *OWN_KILL):
+            expected = self.check("crash", NO_PID, *own)
+            for time in ("04:50.0", "04:57.0", "04:59.5")[:len(own)]:
+                incident = self.check("crash", NO_PID, f"{time} " + OOM.format(4242), *own)
+                self.assertEqual((incident["start"], incident["advice"]), (expected["start"], expected["advice"]))
+        slow_end = self.check("crash", NO_PID, "04:57.0 " + OOM.format(811), OWN_KILL[0],
+                              "05:00.001 etcd.service: Failed with result 'oom-kill'.")
+        self.assertIn("Killed process 811", quotes(slow_end))
+
+    def test_process_id_of_a_container_runtime(self):
+        for tag, cause in ("3f2a9c1b7d4e", "crash"), ("dockerd", "crash"), ("etcd", "unknown"):
+            self.check(cause, SILENT, "05:00.0 " + OOM.format(4242), replace=(r" etcd\[\d+", f" {tag}[700"))
+        self.check("slow-disk", SLOW, "05:00.0 " + OOM.format(4242), replace=(r" etcd\[\d+", " dockerd[700"))
+
+    def test_process_id_of_a_daemon(self):
+        files = read_recording("sentinel")
+        files["n1.log"] = files["n1.log"].replace("4493:C", "4492:C").replace("pid=4493", "pid=4492")
+        for pid, cause in (4493, "crash"), (4492, "unknown"):
+            kill = f"2026-12-26T03:17:02.800000+00:00 n1 kernel: Out of memory: Killed process {pid} (redis-server)\n"
+            self.assertEqual(self.diagnose({**files, "journal.log": kill})["incidents"][0]["cause"], cause)
+
+    def test_timeouts(self):
+        kill = "05:28.1 " + KILL.format("patroni")
+        for state in "final-sigterm", "stop-final-sigterm", "stop-post", "final-watchdog":
+            self.check("shutdown", PATRONI, f"05:28.0 patroni.service: State '{state}' timed out. Killing.", kill)
+        self.check("shutdown", PATRONI, "05:28.0 patroni.service: Service reached runtime time limit. Stopping.", kill)
+        self.check("shutdown", PATRONI, kill, "05:28.2 patroni.service: Failed with result 'timeout'.")
+        self.check("crash", PATRONI, kill, "05:28.2 patroni.service: State 'final-sigterm' timed out. Killing.",
+                   "05:28.3 patroni.service: Failed with result 'signal'.")
+        self.check("shutdown", PATRONI, "05:27.0 patroni.service: State 'stop-sigterm' timed out. Aborting.",
+                   "05:28.0 patroni.service: State 'stop-watchdog' timed out. Killing.", kill)
+        for state in "stop-watchdog", "stop-sigabrt":
+            self.check("stall", HUNG, f"05:05.0 vault.service: State '{state}' timed out. Killing.",
+                       "05:05.2 " + KILL.format("vault"))
+
+    def test_stop_for_lack_of_memory(self):
+        oom = "04:59.9 etcd.service: A process of this unit has been killed by the OOM killer."
+        ended = "05:00.0 etcd.service: Main process exited, code=killed, status=15/TERM"
+        result = "05:00.01 etcd.service: Failed with result 'oom-kill'."
+        for lines in (oom, ended), (ended,):
+            self.assertIn("more memory", json.dumps(self.check("crash", SILENT, *lines, result)["advice"]))
+        self.check("unknown", SILENT, oom)
+        self.check("shutdown", SILENT, oom, ended, "05:00.01 etcd.service: Deactivated successfully.")
+        self.check("shutdown", SILENT, "04:59.0 Stopping etcd.service...", oom, ended, result)
+
+    def test_orderly_stop_for_lack_of_memory(self):
+        for system, stop_time in ("etcd", 2), ("vault", 2), ("mongodb", 18):
+            faults = json.loads((RECORDINGS / system / "record.json").read_text())["faults"]
+            fault = next(fault for fault in faults if fault["kind"] == "terminate")
+            lines = "".join(
+                journal(fault["start"] + delay, fault["leader_before"], UNITS[system], "{}.service: " + message)
+                for delay, message in ((-0.05, "A process of this unit has been killed by the OOM killer."),
+                                       (stop_time, "Failed with result 'oom-kill'.")))
+            incidents = self.diagnose({**read_recording(system), "journal.log": lines})["incidents"]
+            with self.subTest(system):
+                self.assertEqual([incident["cause"] for incident in incidents if "OOM" in quotes(incident)], ["crash"])
+                self.assertEqual(len(incidents), len(self.diagnose(read_recording(system))["incidents"]))
+
+
 # The recording of each system, its unit, its process, and the unit of a similar program.
 SYSTEMS = [("etcd", "etcd", "etcd", "k3s"), ("kafka", "kafka", "java", "zookeeper"),
            ("kubernetes", "kube-scheduler", "kube-scheduler", "kube-controller-manager"),
@@ -152,7 +320,7 @@ SYSTEMS = [("etcd", "etcd", "etcd", "k3s"), ("kafka", "kafka", "java", "zookeepe
            ("zookeeper", "zookeeper", "java", "kafka")]
 
 
-def draw_unrelated(rng, unit, process, similar):
+def draw_unrelated(rng, logs_on, unit, process, similar):
     """Returns the lines about the end of another process, program or instance, each with its writer."""
     other = rng.choice((similar, "nginx", f"{unit}-backup", f"{unit}@test"))
     has_pid = process in ("java", "python3", "kube-scheduler", "mongod", "redis-server")
@@ -162,9 +330,22 @@ def draw_unrelated(rng, unit, process, similar):
         [f"Stopping {other}.service - Another service...", f"{other}.service: Deactivated successfully."],
         ["Stopping Some daemon...", f"{other}.service: State 'stop-sigterm' timed out. Killing.", KILL.format(other)],
         ["Stopping Some daemon...", f"{other}.service: Main process exited, code=killed, status=15/TERM",
-         "Stopped Some daemon."]))
-    kernel = f"Out of memory: Killed process 55555 ({process if has_pid else similar}) total-vm:9000000kB"
-    return rng.choice(([("systemd[1]", line) for line in systemd], [("kernel", kernel)]))
+         "Stopped Some daemon."],
+        [f"Stopping {unit} - a helper...", f"{other}.service: Succeeded.", f"Stopped {unit} - a helper."],
+        ["Stopping Session 12 of user ada...", "session-12.scope: Succeeded.", "Stopped Session 12 of user ada."],
+        [f"Stopping {unit}.scope - {unit}...", f"{unit}.scope: Failed with result 'oom-kill'.",
+         f"Stopped {unit}.scope - {unit}."]))
+    namesake = rng.choice((
+        [FAILURE.format(unit), f"{unit}.service: Failed with result 'exit-code'.", f"Starting {unit}.service - A..."],
+        [f"Stopping {unit}.service - A...", f"{unit}.service: Deactivated successfully.",
+         f"Stopped {unit}.service - A."]))
+    kernel = [f"Out of memory: Killed process 55555 ({process if has_pid else similar}) total-vm:9000000kB"]
+    in_unit = [f"oom-kill:constraint=CONSTRAINT_NONE,task_memcg=/system.slice/{other}.service,task={process},pid=55555",
+               f"Out of memory: Killed process 55555 ({process}) total-vm:9000000kB"]
+    # Only the member's later lines tell a system unit of its name from its own.
+    writer, lines = rng.choice((("systemd[1]", systemd), ("systemd[1]", namesake if logs_on else systemd),
+                                ("systemd[2345]", namesake), ("kernel", rng.choice((kernel, in_unit)))))
+    return [(writer, line) for line in lines]
 
 
 class UnrelatedLines(DiagnosisTest):
@@ -184,8 +365,10 @@ class UnrelatedLines(DiagnosisTest):
                 for fault in faults:
                     stamp = datetime.fromtimestamp(fault["start"] + rng.uniform(*offset), timezone.utc)
                     host = fault["leader_before"] if rng.random() < 0.8 else rng.choice(("n1", "n2", "n3"))
+                    logs_on = (fault["kind"] in ("isolate-leader", "freeze-leader") and host == fault["leader_before"]
+                               and offset[1] <= 2)
                     added += [(host, f"{stamp:%Y-%m-%dT%H:%M:%S.%f}+0000 {host} {writer}: {line}\n")
-                              for writer, line in draw_unrelated(rng, *names)]
+                              for writer, line in draw_unrelated(rng, logs_on, *names)]
                 apart = {**files, "journal.log": "".join(line for _, line in added)}
                 inside = {name: text + "".join(line for host, line in added if name == f"{host}.log")
                           for name, text in files.items()}

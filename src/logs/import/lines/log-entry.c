@@ -112,7 +112,9 @@ parse_object (ElectorLogEntry *self, const ElectorLogObject *object, guint depth
       set_name (self->origin, elector_log_field_find_origin (object->root));
       set_name (self->program, elector_json_get (object->root, "_COMM"));
       set_name (self->program, elector_json_get (object->root, "SYSLOG_IDENTIFIER"));
-      if (elector_json_get (object->root, "_PID") != NULL)
+
+      /* With a container's line, the journal records the process id of the runtime. */
+      if (elector_json_get (object->root, "_PID") != NULL && elector_json_get (object->root, "CONTAINER_ID") == NULL)
         self->pid = parse_pid (elector_json_get (object->root, "_PID")->text);
       g_string_truncate (inner, 0);
       elector_json_append (message, inner);
