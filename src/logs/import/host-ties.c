@@ -68,6 +68,71 @@ note_writer (Ties *self, const ElectorHostLine *line)
   self->pid = line->name != NULL || line->pid >= FIRST_HOST_PID ? line->pid : 0;
 }
 
+/* --- Second processes --- */
+
+/* Whether the process that begins to write at index logs a start. */
+static gboolean
+is_new_writer (const Ties *self, guint index)
+{
+  const ElectorFact *writer = elector_member_get_fact (self->member, index);
+
+  for (guint i = index + 1; i < self->member->facts->len; i++)
+    {
+      const ElectorFact *fact = elector_member_get_fact (self->member, i);
+      const ElectorHostLine *line = get_line (self, fact);
+
+      if (fact->kind == ELECTOR_FACT_START)
+        return TRUE;
+      if (fact->time > writer->time + START_UP_TIME || (line != NULL && line->event == ELECTOR_HOST_WRITER))
+        break;
+    }
+  return FALSE;
+}
+
+/* Takes the meaning from the starts, ends and changes of writer that a file has after one fact, up to another. */
+static void
+drop_lifetimes (const Ties *self, const ElectorFact *after, ElectorFact *last)
+{
+  for (ElectorFact *fact = last; fact > after; fact--)
+    {
+      const ElectorHostLine *line = get_line (self, fact);
+
+      if (fact->file != last->file)
+        continue;
+      if (line != NULL && line->event == ELECTOR_HOST_WRITER)
+        fact->flags = fact->duration = 0;
+      else if (elector_fact_is (fact, ELECTOR_FACTS_PROCESS_END))
+        fact->kind = fact->kind == ELECTOR_FACT_DIED ? ELECTOR_FACT_ERROR : ELECTOR_FACT_NONE;
+    }
+}
+
+/* If a process id writes to a file again without a new start, the processes that wrote in between ran beside it. */
+static void
+drop_second_processes (const Ties *self)
+{
+  g_autoptr (GHashTable) displaced = g_hash_table_new (NULL, NULL); /* by process id, the next writer's fact */
+  guint pid = 0;
+  guint16 file = 0;
+
+  for (guint i = 0; i < self->member->facts->len && !self->member->is_filtered; i++)
+    {
+      ElectorFact *fact = &g_array_index (self->member->facts, ElectorFact, i);
+      const ElectorHostLine *line = get_line (self, fact);
+      const ElectorFact *second;
+
+      if (line == NULL || line->event != ELECTOR_HOST_WRITER || line->pid < FIRST_HOST_PID)
+        continue;
+      second = g_hash_table_lookup (displaced, GUINT_TO_POINTER (line->pid));
+      g_hash_table_remove (displaced, GUINT_TO_POINTER (line->pid));
+      if (second != NULL && second->file == fact->file && !is_new_writer (self, i))
+        drop_lifetimes (self, second - 1, fact);
+      else if (fact->file == file && pid != 0 && pid != line->pid)
+        g_hash_table_insert (displaced, GUINT_TO_POINTER (pid), fact);
+      pid = line->pid;
+      file = fact->file;
+    }
+}
+
 /* --- Names --- */
 
 /* Any number of programs on a host have these names. */
@@ -510,6 +575,7 @@ elector_member_tie_host_lines (ElectorMember *self, const ElectorCluster *cluste
   /* The other lines of a log with a companion may be the companion's. */
   if (!self->has_companion)
     elector_other_lines_collect (contents, self, other_lines);
+  drop_second_processes (&ties);
   learn_units (&ties);
   find_first_writer (&ties);
   for (guint i = 0; i < self->facts->len; i++)

@@ -229,6 +229,15 @@ class LinesInContext(DiagnosisTest):
         self.check("crash", SILENT, *loop("etcd", "05:00"))
         self.check("crash", SLOW, *loop("etcd", "05:00"), replace=(r"(10:05:.* e1 etcd)\[811", r"\1[900"))
 
+    def test_second_process_in_the_members_log(self):
+        def start(time, pid):
+            return (f'2026-03-09T10:{time}0000+00:00 e1 etcd[{pid}]: {{"level":"info","ts":"2026-03-09T10:{time}0000Z",'
+                    '"msg":"starting an etcd server","name":"e1"}\n')
+
+        second, failure = start("04:59.95", 4242), "05:00.0 " + FAILURE.format("etcd")
+        self.check("slow-disk", SLOW, failure, replace=("(?=2026.*slow fdatasync)(?<=\n)", second))
+        self.check("crash", SLOW, failure, replace=(".*slow fdatasync.*\n", second + start("05:04.00", 811)))
+
     def test_unit_overrides_description(self):
         for unit, cause in ("etcd@test", "unknown"), ("etcd-defrag", "unknown"), ("etcd", "shutdown"):
             for end in "Succeeded.", "State 'stop-sigterm' timed out. Killing.":
