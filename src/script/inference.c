@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* One run without faults shows which attribute holds a program's vote, which field of a reply says no, and which
- * messages are routine. What that run does not show stays unknown, whatever the program has named it. */
+/* Two short runs show how a program votes, which field of a reply says no, and which messages are routine. What they
+ * do not show stays unknown, whatever the program has named it. */
 
 #include "core/node-ids.h"
 #include "script/script-private.h"
-#include "script/wire.h"
 #include "sim/world.h"
 
 #include <string.h>
@@ -14,6 +13,7 @@
 static const guint32 ids[] = { 70001, 70003, 70009 };
 
 #define EVENTS_MAX 4000
+#define FAST_DELAY (ELECTOR_SEC / 200)
 #define ELECTION_TIME (30 * ELECTOR_SEC)
 
 /* After the first election, the cluster gets this long to settle, and is then watched for as long again. */
@@ -28,90 +28,60 @@ typedef struct
   gboolean is_settled;
   gboolean has_changed; /* A term or a leader has changed since the cluster was to be settled. */
   guint64 settled_types;
+  gboolean has_term;
+  guint64 early_types;     /* of the messages before the first term, such as a pre-vote */
   guint64 election_types;  /* of the messages that have brought a node into a term without a leader */
-  json_t *boot_states[2];  /* of the first node: its attributes in memory, and on disk */
   ElectorMessage received; /* in the present event; its sender is 0 if there is none */
   gboolean enters_term;    /* in the present event */
   guint32 reply_slot;      /* 1 + the slot of a message that the present event sends back, or 0 */
+  guint n_replies;
+  ElectorVoteSample samples[8];
+  guint n_samples;
 } Observer;
 
 /* --- The vote --- */
 
-static const ElectorScriptNode *
-get_node (const Observer *self, guint node)
+static const ElectorScriptState *
+get_state (const Observer *self, guint node)
 {
-  return &((const ElectorScriptState *) elector_world_get_state (&self->world, (ElectorNodeId) node))->node;
+  return elector_world_get_state (&self->world, (ElectorNodeId) node);
 }
 
-/* Returns NULL unless the attributes are a JSON object. */
-static json_t *
-parse_attributes (const Observer *self, guint node, gboolean is_on_disk)
-{
-  const char *text = elector_text_table_get (self->script->texts,
-                                             is_on_disk ? get_node (self, node)->disk : get_node (self, node)->state);
-
-  return text != NULL ? elector_wire_parse_object (text, NULL) : NULL;
-}
-
-static guint32
-get_id (const json_t *attributes, const char *name)
-{
-  json_t *value = json_object_get (attributes, name);
-
-  return json_is_integer (value) && json_integer_value (value) >= 0 && json_integer_value (value) <= ELECTOR_MAX_ID
-             ? (guint32) json_integer_value (value)
-             : ELECTOR_REPLY_NO_ID;
-}
-
-/* An attribute is the vote if two nodes of one term know no leader, and both have the id of the first in it. It must
- * not have had that id since boot, as the highest id of the ring would. */
+/* before has the state of each node before the present event. */
 static void
-compare_attributes (Observer *self, guint candidate, guint voter, gboolean is_on_disk)
+take_sample (Observer *self, const ElectorScriptState *before)
 {
-  ElectorInference *inference = &self->script->inference;
-  g_autoptr (json_t) own = parse_attributes (self, candidate, is_on_disk);
-  g_autoptr (json_t) other = parse_attributes (self, voter, is_on_disk);
-  guint32 id = elector_config_get_id (&self->world.config, candidate);
-  const char *name = NULL;
-  json_t *value = NULL;
+  const ElectorMessage *request = &self->received;
 
-  json_object_foreach (own, name, value)
-    if (get_id (own, name) == id && get_id (other, name) == id && get_id (self->boot_states[is_on_disk], name) != id
-        && inference->n_votes < G_N_ELEMENTS (inference->votes))
-      {
-        inference->votes[inference->n_votes++] = g_string_chunk_insert (self->script->strings, name);
-        inference->is_vote_on_disk = is_on_disk;
-      }
+  if (!self->enters_term || self->n_replies != 1 || get_state (self, request->from)->node.role == ELECTOR_ROLE_LEADER)
+    return;
+  self->n_samples = MIN (self->n_samples, G_N_ELEMENTS (self->samples) - 1);
+  self->samples[self->n_samples++] = (ElectorVoteSample) {
+    .request = *request,
+    .reply = self->world.flights[self->reply_slot - 1].message,
+    .before = before[request->to - 1],
+    .after = *get_state (self, request->to),
+    .candidate = *get_state (self, request->from),
+    .clock = self->world.time,
+  };
 }
 
-/* A vote on disk takes precedence over its copy in memory. */
+static ElectorNodeId
+find_leader (const Observer *self)
+{
+  for (guint node = 1; node <= G_N_ELEMENTS (ids); node++)
+    if (get_state (self, node)->node.role == ELECTOR_ROLE_LEADER)
+      return (ElectorNodeId) node;
+  return ELECTOR_NO_NODE;
+}
+
 static void
-look_for_vote (Observer *self, guint voter)
+apply_to_leader (Observer *self, ElectorFaultKind kind)
 {
-  for (guint candidate = 1; candidate <= G_N_ELEMENTS (ids); candidate++)
-    if (candidate != voter && get_node (self, voter)->term > 0
-        && get_node (self, voter)->term == get_node (self, candidate)->term)
-      for (int is_on_disk = TRUE; is_on_disk >= FALSE && self->script->inference.n_votes == 0; is_on_disk--)
-        compare_attributes (self, candidate, voter, is_on_disk);
-}
+  ElectorFault fault = { .time = self->world.time, .kind = kind, .node = find_leader (self) };
 
-/* If several attributes have behaved like the vote, it is known only while they agree. */
-guint32
-elector_script_find_vote (const ElectorScript *self, const ElectorReply *reply, guint32 previous)
-{
-  const ElectorInference *inference = &self->inference;
-  json_t *attributes = NULL;
-  guint32 vote = ELECTOR_REPLY_NO_ID;
-
-  if (!inference->is_active || inference->prescribed.vote)
-    return reply->vote;
-  if (inference->is_vote_on_disk && reply->keeps_disk)
-    return previous;
-  attributes = json_object_get (reply->root, inference->is_vote_on_disk ? "disk" : "state");
-  for (guint i = 0; i < inference->n_votes; i++)
-    vote = i == 0 || get_id (attributes, inference->votes[i]) == vote ? get_id (attributes, inference->votes[i])
-                                                                      : ELECTOR_REPLY_NO_ID;
-  return vote;
+  if (fault.node != ELECTOR_NO_NODE)
+    elector_world_apply (&self->world, &fault);
 }
 
 /* --- Replies --- */
@@ -161,7 +131,19 @@ elector_script_is_inferred_rejection (const ElectorScript *self, guint type, con
   return json_is_boolean (value) && json_is_true (value) != field->yes;
 }
 
-/* --- The run --- */
+guint64
+elector_script_get_opaque_types (const ElectorScript *self)
+{
+  const ElectorInference *inference = &self->inference;
+  guint64 types = 0;
+
+  for (guint type = 0; type < self->protocol.messages.length; type++)
+    if (inference->is_active && !inference->voting.is_known && inference->consents[type].name == NULL)
+      types |= G_GUINT64_CONSTANT (1) << type;
+  return types;
+}
+
+/* --- The runs --- */
 
 static guint32
 observe_record (ElectorRecord *record, gpointer data)
@@ -171,9 +153,15 @@ observe_record (ElectorRecord *record, gpointer data)
   if (record->kind == ELECTOR_RECORD_DELIVER)
     self->received = self->world.flights[record->a].message;
   if (record->kind == ELECTOR_RECORD_SEND && record->peer == self->received.from)
-    self->reply_slot = record->a + 1;
+    {
+      self->reply_slot = record->a + 1;
+      self->n_replies++;
+    }
   if (record->kind == ELECTOR_RECORD_SEND && self->is_settled)
     self->settled_types |= G_GUINT64_CONSTANT (1) << record->detail;
+  if (record->kind == ELECTOR_RECORD_SEND && !self->has_term)
+    self->early_types |= G_GUINT64_CONSTANT (1) << record->detail;
+  self->has_term |= record->kind == ELECTOR_RECORD_TERM;
   self->enters_term |= record->kind == ELECTOR_RECORD_TERM;
   self->has_leader |= record->kind == ELECTOR_RECORD_LEADER && record->peer != ELECTOR_NO_NODE;
   self->has_changed |=
@@ -184,10 +172,13 @@ observe_record (ElectorRecord *record, gpointer data)
 static gboolean
 observe_event (Observer *self, ElectorTime until)
 {
+  ElectorScriptState before[G_N_ELEMENTS (ids)];
   gboolean is_asked = FALSE;
 
+  for (guint i = 0; i < G_N_ELEMENTS (ids); i++)
+    before[i] = *get_state (self, i + 1);
   self->received = (ElectorMessage) { 0 };
-  self->reply_slot = 0;
+  self->reply_slot = self->n_replies = 0;
   self->enters_term = FALSE;
   if (self->n_events++ >= EVENTS_MAX || !elector_world_step (&self->world, until))
     return FALSE;
@@ -197,9 +188,54 @@ observe_event (Observer *self, ElectorTime until)
   if (self->reply_slot != 0 && self->script->inference.prescribed.term
       && (is_asked || (self->is_settled && !self->has_changed)))
     learn_consent (self, &self->world.flights[self->reply_slot - 1].message);
-  for (guint node = 1; node <= G_N_ELEMENTS (ids) && !self->has_leader; node++)
-    look_for_vote (self, node);
+  take_sample (self, before);
   return TRUE;
+}
+
+static void
+begin_run (Observer *self, const ElectorNetworkConfig *network)
+{
+  ElectorConfig config;
+
+  elector_config_init (&config, &self->script->protocol, G_N_ELEMENTS (ids));
+  elector_config_set_ids (&config, ids, G_N_ELEMENTS (ids));
+  elector_world_init (&self->world, &config, network, 1, observe_record, self);
+  elector_world_boot (&self->world);
+  while (!self->has_leader && observe_event (self, ELECTION_TIME))
+    continue;
+}
+
+/* Two elections, with different terms, candidates and logs, show which fields of a vote are constant. Messages are so
+ * fast that votes are rarely split, which a wrong program might not survive. */
+static void
+observe_votes (ElectorScript *script, guint64 other_types)
+{
+  Observer self = { .script = script };
+  const ElectorVoteSample *first = &self.samples[0];
+  ElectorNetworkConfig network;
+  ElectorTime elected = 0;
+
+  elector_network_config_init (&network);
+  network.delay = (ElectorRange) { FAST_DELAY, FAST_DELAY };
+  begin_run (&self, &network);
+  elected = self.world.time;
+  if (script->inference.prescribed.log)
+    apply_to_leader (&self, ELECTOR_FAULT_WRITE);
+  while (observe_event (&self, elected + (script->inference.prescribed.log ? PHASE : 2 * FAST_DELAY)))
+    continue;
+  apply_to_leader (&self, ELECTOR_FAULT_CRASH);
+  self.n_events = 0;
+  while (self.n_samples > 0 && observe_event (&self, elected + ELECTION_TIME))
+    {
+      const ElectorVoteSample *last = &self.samples[self.n_samples - 1];
+
+      if (last->request.from != first->request.from && last->after.node.term > first->after.node.term)
+        {
+          elector_script_learn_voting (script, &self.world.config, self.samples, self.n_samples, other_types);
+          break;
+        }
+    }
+  elector_world_clear (&self.world);
 }
 
 /* A message is routine if a settled cluster keeps sending it, unless it also asks for votes. With a log none is,
@@ -209,18 +245,10 @@ observe_run (ElectorScript *script)
 {
   Observer self = { .script = script };
   ElectorNetworkConfig network;
-  ElectorConfig config;
   ElectorTime elected = 0;
 
-  elector_config_init (&config, &script->protocol, G_N_ELEMENTS (ids));
-  elector_config_set_ids (&config, ids, G_N_ELEMENTS (ids));
   elector_network_config_init (&network);
-  elector_world_init (&self.world, &config, &network, 1, observe_record, &self);
-  elector_world_boot (&self.world);
-  for (guint i = 0; i < G_N_ELEMENTS (self.boot_states); i++)
-    self.boot_states[i] = parse_attributes (&self, 1, (gboolean) i);
-  while (!self.has_leader && observe_event (&self, ELECTION_TIME))
-    continue;
+  begin_run (&self, &network);
   elected = self.world.time;
   while (observe_event (&self, elected + PHASE))
     continue;
@@ -229,8 +257,8 @@ observe_run (ElectorScript *script)
     continue;
   if (!self.has_changed && !script->inference.prescribed.log)
     script->inference.routine_types = self.settled_types & ~self.election_types;
-  for (guint i = 0; i < G_N_ELEMENTS (self.boot_states); i++)
-    json_decref (self.boot_states[i]);
+  if (script->inference.prescribed.term && !script->inference.prescribed.vote)
+    observe_votes (script, self.settled_types | self.early_types);
   elector_world_clear (&self.world);
 }
 

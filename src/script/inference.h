@@ -20,6 +20,9 @@ typedef struct
  * so a scenario also plays with a script that reads names. Call it before the script has any world. */
 void elector_script_ignore_free_names (ElectorScript *self, ElectorPrescribedNames prescribed);
 
+/* Returns, as bits, the types of messages in which a grant cannot be told from a rejection. */
+guint64 elector_script_get_opaque_types (const ElectorScript *self);
+
 /* The model checker chooses among equally short counterexamples by the numbers of states and messages, which are hashes
  * of their texts, names included. After this call they are numbered as they first occur. It forgets all earlier steps,
  * so no world of the script may be used afterwards. */

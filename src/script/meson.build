@@ -26,6 +26,7 @@ script_sources = files(
   'text-table.c',
   'transition.c',
   'variables.c',
+  'votes.c',
   'winner-function.c',
   'wire.c',
 )

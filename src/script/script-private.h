@@ -14,6 +14,7 @@
 #include "script/instances.h"
 #include "script/script.h"
 #include "script/text-table.h"
+#include "script/votes.h"
 
 /* The step that stands for no line of the source. */
 #define ELECTOR_SCRIPT_STEP_CANDIDATE 0
@@ -102,14 +103,23 @@ typedef struct
   gboolean yes;
 } ElectorConsentField;
 
+/* A step in which a node enters a term on the message of a node that does not lead, and answers it. */
+typedef struct
+{
+  ElectorMessage request;
+  ElectorMessage reply;
+  ElectorScriptState before;
+  ElectorScriptState after;
+  ElectorScriptState candidate;
+  ElectorTime clock;
+} ElectorVoteSample;
+
 /* What stands in for the names that a task leaves free; see inference.h. */
 typedef struct
 {
   gboolean is_active;
   ElectorPrescribedNames prescribed;
-  const char *votes[8]; /* the attributes that hold the vote */
-  guint n_votes;
-  gboolean is_vote_on_disk;
+  ElectorVoting voting;
   guint64 routine_types;
   ElectorConsentField consents[ELECTOR_MAX_MESSAGE_TYPES];
 } ElectorInference;
@@ -208,9 +218,18 @@ void elector_script_discover (ElectorScript *self);
 void elector_script_discover_placeholder (ElectorScript *self);
 void elector_script_forget_run (ElectorScript *self, ElectorScriptTraits traits, guint32 seen_fields);
 
-/* inference.c. Votes are ids, or ELECTOR_REPLY_NO_ID; previous is the one before the step. */
-guint32 elector_script_find_vote (const ElectorScript *self, const ElectorReply *reply, guint32 previous);
+/* inference.c */
 gboolean elector_script_is_inferred_rejection (const ElectorScript *self, guint type, const json_t *fields);
+
+/* votes.c. The samples are of three nodes, and the last has another term and candidate than the first. other_types
+ * are the messages that also occur without an election. Inferring returns the vote that a node holds after a step. */
+void elector_script_learn_voting (ElectorScript *script, const ElectorConfig *config, const ElectorVoteSample *samples,
+                                  guint n_samples, guint64 other_types);
+ElectorNodeId elector_script_infer_vote (ElectorScript *self, const ElectorConfig *config, const ElectorScriptKey *key,
+                                         const ElectorReply *reply);
+gboolean elector_script_rejects_candidate (ElectorScript *self, const ElectorConfig *config,
+                                           const ElectorScriptKey *key, const ElectorReply *reply,
+                                           const ElectorMessage *answer);
 
 /* script-step.c */
 void elector_script_init_cache (ElectorScript *self);

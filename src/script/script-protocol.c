@@ -65,7 +65,7 @@ get_shown_fields (const ElectorScript *self)
   if (inference->prescribed.vote)
     return self->description.shows & ~hidden;
   return (self->description.shows & ~(hidden | 1U << ELECTOR_FIELD_VOTE))
-         | (guint32) (inference->n_votes > 0) << ELECTOR_FIELD_VOTE;
+         | (guint32) inference->voting.is_known << ELECTOR_FIELD_VOTE;
 }
 
 static gboolean
@@ -462,7 +462,8 @@ get_persistent_fields (const ElectorConfig *config)
   guint32 fields = config->protocol->script->description.persists;
 
   if (inference->is_active && !inference->prescribed.vote)
-    fields = (fields & ~(1U << ELECTOR_FIELD_VOTE)) | (guint32) inference->is_vote_on_disk << ELECTOR_FIELD_VOTE;
+    fields =
+        (fields & ~(1U << ELECTOR_FIELD_VOTE)) | (guint32) !inference->voting.is_lost_in_crash << ELECTOR_FIELD_VOTE;
   return fields & config->protocol->fields & ~(1U << ELECTOR_FIELD_COMMIT);
 }
 

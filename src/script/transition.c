@@ -82,11 +82,9 @@ find_node (const Builder *self, guint32 id)
 static ElectorNodeId
 find_vote (const Builder *self)
 {
-  guint32 held = self->key->node.vote;
-
-  return find_node (self, elector_script_find_vote (self->script, self->reply,
-                                                    held != ELECTOR_NO_NODE ? elector_config_get_id (self->config, held)
-                                                                            : ELECTOR_REPLY_NO_ID));
+  if (self->script->inference.is_active && !self->script->inference.prescribed.vote)
+    return elector_script_infer_vote (self->script, self->config, self->key, self->reply);
+  return find_node (self, self->reply->vote);
 }
 
 /* If the name of the attribute does not count, a node is a candidate from the step in which it begins a term until it
@@ -194,6 +192,8 @@ add_send (Builder *self, const ElectorReplySend *send, GError **error)
     return FALSE;
   add_lines (self, send->line);
   elector_script_encode_fields (self->script, self->config, send, &message);
+  if (elector_script_rejects_candidate (self->script, self->config, self->key, self->reply, &message))
+    message.flags = 0;
   elector_effects_send (&self->effects, &message);
   return TRUE;
 }

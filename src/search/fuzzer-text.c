@@ -2,6 +2,7 @@
 
 /* The result of a search in words. */
 
+#include "script/inference.h"
 #include "script/script.h"
 #include "search/fuzzer.h"
 
@@ -279,7 +280,9 @@ elector_scenario_explain (ElectorScenario *scenario, guint criterion, ElectorTim
   g_autoptr (GHashTable) assignments = g_hash_table_new_full (NULL, NULL, NULL, (GDestroyNotify) g_strfreev);
   g_autofree ElectorScriptSnapshot *snapshots =
       g_new0 (ElectorScriptSnapshot, elector_scenario_get_config (scenario)->n_nodes);
-  const ElectorRunDetails details = { messages, cleared_votes, assignments };
+  const ElectorScript *script = elector_scenario_get_config (scenario)->protocol->script;
+  const ElectorRunDetails details = { messages, cleared_votes, assignments,
+                                      script != NULL ? elector_script_get_opaque_types (script) : 0 };
   ElectorTrace *trace = elector_run_get_trace (run);
   guint position = 0;
 

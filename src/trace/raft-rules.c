@@ -175,7 +175,8 @@ has_voted_for (const ElectorNodeView *node, guint32 term, ElectorNodeId candidat
 }
 
 /* Whether a step's message grants a vote. It does if the voter reports that vote. It also does if it reads exactly like
- * a message that has made the same candidate the leader, which shows the votes of a program that reports none. */
+ * a message that has made the same candidate the leader, which shows the votes of a program that reports none, unless
+ * that message may have been a rejection. */
 static gboolean
 is_vote (const Checker *self, const Step *step)
 {
@@ -183,6 +184,8 @@ is_vote (const Checker *self, const Step *step)
     return FALSE;
   if (has_voted_for (&step->source->after, get_sender_term (step->source), step->node))
     return TRUE;
+  if ((self->steps->opaque_types >> step->message.type & 1) != 0)
+    return FALSE;
   for (guint i = 0; i < self->wins->len; i++)
     {
       const Step *win = self->wins->pdata[i];

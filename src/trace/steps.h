@@ -13,6 +13,7 @@ typedef struct
   GHashTable *messages;      /* the ElectorMessage of each SEND and DUPLICATE record, by position, with all values */
   GHashTable *cleared_votes; /* the position of a record of each event after which a program has lost its vote */
   GHashTable *assignments;   /* by such a position: the name and the value of each attribute that changed */
+  guint64 opaque_types;      /* as bits: the messages in which a grant cannot be told from a rejection */
 } ElectorRunDetails;
 
 typedef struct ElectorRunStep
@@ -44,8 +45,9 @@ typedef struct
 {
   ElectorTrace *trace; /* Borrowed. */
   const ElectorConfig *config;
-  GPtrArray *items;    /* of ElectorRunStep */
-  ElectorSafety final; /* the nodes at the end; it owns the entries of all logs */
+  GPtrArray *items;     /* of ElectorRunStep */
+  ElectorSafety final;  /* the nodes at the end; it owns the entries of all logs */
+  guint64 opaque_types; /* see ElectorRunDetails */
 } ElectorSteps;
 
 /* The trace must be complete. */

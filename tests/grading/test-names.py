@@ -22,6 +22,39 @@ import styles  # noqa: E402
 ASSIGNMENTS = os.environ.get("ELECTOR_TEST_ASSIGNMENTS", ",".join(styles.CHOICES)).split(",")
 SEED = int(os.environ.get("ELECTOR_TEST_SEED", "1"))
 
+IS_FREE = "self.disk.voted_for in (None, sender)"
+VOTE_SHAPES = {
+    "id": [],
+    "text": [(IS_FREE, "self.disk.voted_for in (None, str(sender))"), ("voted_for = sender", "voted_for = str(sender)"),
+             ("voted_for = self.id", "voted_for = str(self.id)")],
+    "flag": [(IS_FREE, "not self.disk.voted_for"), ("voted_for = sender", "voted_for = True"),
+             ("voted_for = self.id", "voted_for = True")],
+    "dict": [(IS_FREE, "self.disk.cast.get(self.disk.term, sender) == sender"),
+             ("self.disk.term = 0", "self.disk.term, self.disk.cast = 0, {}"),
+             ("voted_for = sender", "cast[self.disk.term] = sender"),
+             ("voted_for = self.id", "cast[self.disk.term] = self.id")],
+    "no own id": [("voted_for = self.id", "voted_for = -1")],
+}
+
+
+def reply_as(fields, parameters, is_granted):
+    return [("granted=granted", fields),
+            ("term, granted):\n", f"term, {parameters}):\n        granted = {is_granted}\n")]
+
+
+REPLY_SHAPES = {
+    "two booleans": reply_as("ok=granted, stale=term < self.disk.term", "ok, stale", "ok"),
+    "number": reply_as("ok=int(granted)", "ok", "ok == 1"),
+    "word": reply_as("answer='yes' if granted else 'no'", "answer", "answer == 'yes'"),
+    "candidate": reply_as("choice=sender if granted else None", "choice", "choice == self.id"),
+    "nested": reply_as("body={'ok': granted, 'by': self.id}", "body", "body['ok']"),
+}
+UNKNOWN_REPLY = reply_as("choice=f'for {sender}' if granted else ''", "choice", "choice == f'for {self.id}'")
+
+
+def vote_as(edits):
+    return corpus.edit(generate("raft", replies="all"), edits)
+
 
 def read_mistake(name):
     return (corpus.HERE / "mistakes" / f"{name}.py").read_text()
@@ -111,6 +144,38 @@ class Sample(Case):
         source = corpus.edit(generate("raft", replies="all"), [("if granted and self.candidate", "if self.candidate")])
         check = self.assert_caught_with_all_names("raft", source, 6)
         self.assertIn("on a rejection", check["account"]["rule"]["breach"])
+
+    def test_an_attribute_that_resembles_a_vote_costs_nothing(self):
+        for shape, place in ("id", "self.disk.last"), ("flag", "self.last"):
+            source = corpus.edit(vote_as(VOTE_SHAPES[shape]), [
+                ("        self.votes = {self.id}\n", f"        self.votes = {{self.id}}\n        {place} = self.id\n"),
+                ("        granted = term ==", f"        {place} = sender\n        granted = term ==")])
+            with self.subTest(place, shape=shape):
+                self.assertEqual(self.grade("raft", source, "--check=4", "--effort=3%")[0]["outcome"], "pass")
+
+    def test_a_stale_vote_costs_a_point_in_any_shape(self):
+        for (vote, edits), (reply, more) in zip(VOTE_SHAPES.items(), REPLY_SHAPES.items(), strict=True):
+            source = corpus.edit(vote_as(edits + more), [("granted = term == self.disk.term and ", "granted = ")])
+            with self.subTest(vote=vote, reply=reply):
+                check, = self.grade("raft", source, "--check=4")
+                self.assertRegex(check["reason"], r"votes for node \d+, which is only in term")
+
+    def test_a_rejection_in_any_shape_is_no_vote(self):
+        for edits in REPLY_SHAPES["two booleans"], REPLY_SHAPES["number"], UNKNOWN_REPLY:
+            with self.subTest(edits[0][1]):
+                source = corpus.edit(vote_as(edits), [("if granted and self.candidate", "if self.candidate")])
+                rule = self.grade("raft", source, "--check=6")[0]["account"]["rule"]
+                if edits is UNKNOWN_REPLY:
+                    self.assertIsNone(rule)
+                else:
+                    self.assertIn("on a rejection", rule["breach"])
+
+    def test_a_vote_in_memory_is_lost_in_any_shape(self):
+        for shape in "id", "flag":
+            with self.subTest(shape):
+                source = vote_as(VOTE_SHAPES[shape]).replace("self.disk.voted_for", "self.mine")
+                source = corpus.edit(source, [("class Node:\n", "class Node:\n    mine = None\n")])
+                self.assertEqual(self.grade("raft", source, "--check=6")[0]["account"]["rule"]["id"], "persist-vote")
 
     def test_nodes_without_a_timer(self):
         check = self.assert_caught_with_all_names("raft", read_mistake("raft-no-timer"), 3)
