@@ -473,6 +473,7 @@ add_stalls (ElectorOutlookMeasurement *self, const ElectorWorld *world, const El
   trial.n_elected = trial.n_deposed = 0;
   elector_stall_effect_measure (&effect, &trial, world, background, seeks_cure);
   has_changed = trial.n_elected + trial.n_deposed > 0 && self->n_changes == 0;
+  self->n_few_rounds = effect.is_cut_short && is_long ? effect.n_rounds : 0;
   if (effect.recurs)
     add_recurring_changes (self, &effect, background);
   else if (before == ELECTOR_OUTLOOK_UNSTABLE)

@@ -60,6 +60,7 @@ typedef struct
   guint n_suspicions;          /* see ElectorOutlookTrial */
   ElectorNodeSet suspecting;
   ElectorTriggerTally triggers[ELECTOR_N_TRIGGERS];
+  guint n_few_rounds; /* of long stalls, if the allowance did not suffice for more; else 0 */
 } ElectorOutlookMeasurement;
 
 /* The measurement borrows the world, and must not be moved. */

@@ -2,6 +2,9 @@
 
 #include "outlook/stall-effect.h"
 
+#include "core/lease.h"
+#include "core/stores.h"
+
 #include <string.h>
 
 /* A series ends after so many rounds in a row without a change, or with enough changes to give the rate. */
@@ -18,6 +21,9 @@
 
 /* After a change, up to so many successors are deposed by their own stalls. */
 #define MAX_SUCCESSORS 8
+
+/* So many elections in the run itself are more than a failover and its aftermath. */
+#define MANY_ELECTIONS 4
 
 /* A series of rounds in one trial. */
 typedef struct
@@ -156,13 +162,39 @@ play_joint_stalls (Series *self, double *rate)
   return TRUE;
 }
 
+/* Changes can end by themselves only if the lead passes to a node that does not stall. Stalls of a lock's stores depose
+ * any holder. */
+static gboolean
+is_leader_exposed (const Series *self)
+{
+  ElectorNodeSet stores = elector_config_list_stores (&self->world->config);
+
+  for (guint node = 1; node <= self->world->config.n_nodes; node++)
+    if (elector_node_set_has (&self->stalling, node)
+        && (elector_node_set_has (&stores, node) || elector_node_set_has (&self->trial->leaders, node)))
+      return TRUE;
+  return FALSE;
+}
+
+/* What a series leaves of the allowance: for other cures, for joint stalls, or only for a look at the result. */
+static gint64
+get_reserve (const Series *self)
+{
+  ElectorNodeSet voters;
+  gboolean has_no_joint = elector_protocol_is_lease (self->world->config.protocol)
+                          && elector_trial_count_spare_voters (self->trial, get_leader (self), &voters) == 0;
+
+  return self->trial->allowance->n_events / 8 * (self->seeks_cure ? 6 : has_no_joint ? 1 : 4);
+}
+
 /* Changes recur if the second half of the rounds has two, and more than the background explains. The first half does
- * not count for that, because the lead may pass through some nodes that stall until it reaches one that does not. */
+ * not count for that, because the lead may pass through some nodes that stall until it reaches one that does not. If
+ * the allowance ends a series after a few rounds, as it does for most programs, one change has to do. */
 static void
 play_series (Series *self, RoundFunc play_round, ElectorStallEffect *effect)
 {
   ElectorOutlookTrial *trial = self->trial;
-  gint64 reserve = trial->allowance->n_events / 4 * (self->seeks_cure ? 3 : 2);
+  gint64 reserve = get_reserve (self);
   guint max_calm = self->seeks_cure ? CALM_ROUNDS_OF_CURE : CALM_ROUNDS;
   guint n_elected[MAX_ROUNDS + 1] = { trial->n_elected }; /* after each round */
   ElectorTime times[MAX_ROUNDS + 1] = { trial->world.time };
@@ -189,7 +221,31 @@ play_series (Series *self, RoundFunc play_round, ElectorStallEffect *effect)
   half = n / 2;
   expected = self->background * (double) (times[n] - times[half]);
   effect->recurs = self->seeks_cure ? effect->n_changes > 1 : n_elected[n] - n_elected[half] >= 2 + 3 * expected;
+  effect->is_cut_short |= n > 0 && n < max_calm && trial->allowance->n_events <= reserve;
+  if (effect->is_cut_short && self->background == 0 && !self->seeks_cure)
+    effect->recurs |= effect->n_changes > 0 && is_leader_exposed (self);
   memcpy (effect->triggers, trial->triggers, sizeof effect->triggers);
+}
+
+/* The changes at the successors' own stalls would not have come without the joint ones. */
+static void
+credit_joint_stalls (ElectorTriggerTally *triggers)
+{
+  if (triggers[ELECTOR_TRIGGER_JOINT_STALL].n == 0)
+    return;
+  triggers[ELECTOR_TRIGGER_JOINT_STALL].n += triggers[ELECTOR_TRIGGER_LEADER_STALL].n;
+  triggers[ELECTOR_TRIGGER_LEADER_STALL] = (ElectorTriggerTally) { 0 };
+}
+
+/* The run may have had far more stalls than a series. Its own changes recur if two fall into its second half. */
+static void
+consult_run (const Series *self, ElectorStallEffect *effect)
+{
+  const ElectorElections *past = &self->world->elections;
+  ElectorTime span = self->world->time - past->since;
+
+  if (past->n >= MANY_ELECTIONS && past->last[1] > past->since + span / 2 && is_leader_exposed (self))
+    *effect = (ElectorStallEffect) { .n_changes = past->n - 1, .recurs = TRUE, .rate = (past->n - 1) / (double) span };
 }
 
 void
@@ -204,5 +260,10 @@ elector_stall_effect_measure (ElectorStallEffect *self, ElectorOutlookTrial *tri
   elector_world_survey_stalls (world, &series.stalling);
   play_series (&series, play_single_stalls, self);
   if (!self->recurs && !elector_trial_has_stopped (trial))
-    play_series (&series, play_joint_stalls, self);
+    {
+      play_series (&series, play_joint_stalls, self);
+      credit_joint_stalls (self->triggers);
+    }
+  if (!self->recurs && !seeks_cure && background == 0)
+    consult_run (&series, self);
 }

@@ -10,10 +10,11 @@
 
 typedef struct
 {
-  guint n_rounds;  /* that were played to their end */
-  guint n_changes; /* of leader */
-  gboolean recurs; /* The changes do not end once a node leads whose stalls are harmless. */
-  double rate;     /* changes per microsecond, if they recur */
+  guint n_rounds;        /* that were played to their end */
+  gboolean is_cut_short; /* The allowance has ended a series early. */
+  guint n_changes;       /* of leader */
+  gboolean recurs;       /* The changes do not end once a node leads whose stalls are harmless. */
+  double rate;           /* changes per microsecond, if they recur */
   ElectorTriggerTally triggers[ELECTOR_N_TRIGGERS];
 } ElectorStallEffect;
 

@@ -580,6 +580,12 @@ say_working (Writer *self)
       return;
     }
   say_either (self, _ ("The cluster works."), "");
+  if (self->measurement->n_few_rounds > 0)
+    say (self,
+         g_dngettext (GETTEXT_PACKAGE, "Only %u round of stalls was tried, so a rare change may have been missed.",
+                      "Only %u rounds of stalls were tried, so a rare change may have been missed.",
+                      self->measurement->n_few_rounds),
+         self->measurement->n_few_rounds);
   if (say_long_stalls (self))
     return;
   if (say_takeover (self) || say_powerless_leader (self) || say_outsiders (self) || say_timing (self, NULL)

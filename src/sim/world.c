@@ -184,6 +184,9 @@ apply_effect (ElectorWorld *self, ElectorNodeId id, ElectorRecord *effect, guint
       break;
     case ELECTOR_RECORD_ROLE:
       effect->a = elector_protocol_has_tokens (self->config.protocol) ? node->grant : 0;
+      if (effect->detail == ELECTOR_ROLE_LEADER)
+        self->elections = (ElectorElections) { self->elections.since, self->elections.n + 1,
+                                               { self->time, self->elections.last[0] } };
       elector_world_change_status (self, effect);
       elector_world_note_role (self, id, (ElectorRole) effect->detail, cause);
       return;

@@ -63,6 +63,14 @@ typedef struct
   guint8 is_overtaken; /* a fault has delivered a later one: it has left the list, and can only be lost */
 } ElectorTurn;
 
+/* The elections since the last fault other than a write. */
+typedef struct
+{
+  ElectorTime since;
+  guint n;
+  ElectorTime last[2]; /* when the last one was won, and the one before */
+} ElectorElections;
+
 typedef struct
 {
   ElectorConfig config;
@@ -93,6 +101,7 @@ typedef struct
   guint n_idle_faults; /* those before it that changed nothing */
 
   ElectorClient client;
+  ElectorElections elections;
 
   guint64 seed;
   ElectorStaller *stallers; /* node i at [i - 1]; NULL until a node is made to stall */

@@ -11,7 +11,7 @@ import tempfile
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path.insert(0, str(HERE.parent / 'cli'))
 
-from command import Case, call, main, parse  # noqa: E402
+from command import DATA, Case, call, main, parse  # noqa: E402
 
 SECONDS = {'ms': 0.001, 's': 1, 'min': 60, 'h': 3600}
 INTERVALS = {'1min': 60, '1h': 3600, '24h': 86400}
@@ -88,6 +88,26 @@ class Outlook(Case):
         output = call('run', '-a', 'raft', '-n', '3', '-u', '60min', '-f', '1s stall 5s every 30min')[1].decode()
         self.assertIn('Outlook: The leader keeps changing, about every 30min.', output)
         self.assertIn(' Add --set=election-timeout=7.8s..15.6s\n', output)
+
+    def test_a_program_gets_only_a_few_stalls(self):
+        """About one of these stalls in six costs the holder its lock."""
+        listings = shlex.quote(f'{DATA}/listings')
+        for run in 'ttl_lock.py --seed=1', 'ttl_lock.py --seed=3', 'session_lock.py':
+            self.assertEqual(look(f'-a {listings}/{run} -n 3 -u 30s -f "1s stall 8s every 1h"')['state'], 'unstable')
+        outlook = look(f'-a {listings}/lease_lock.py -n 3 -u 30s -f "1s stall 8s every 1h"')
+        self.assertEqual(outlook['state'], 'working')
+        self.assertIn('a rare change may have been missed', outlook['text'])
+
+    def test_changes_that_only_the_run_shows(self):
+        """About one of these stalls of the leader in 150 outlasts a timeout."""
+        run = '-a raft -n 3 -f "1s stall 520ms every 6s" -u 60min'
+        output = call('run', *shlex.split(run))[1].decode()
+        self.assertGreater(int(re.search(r'^Leaders elected: (\d+)', output, re.M)[1]), 3)
+        self.assertIn('Outlook: The leader keeps changing', output)
+
+    def test_successors_do_not_hide_joint_stalls(self):
+        for interval in INTERVALS:
+            self.assertIn('stall together', look(f'etcd -u 30s -f "1s stall 1.3s every {interval}"')['text'])
 
     def test_stalls_that_change_no_leader_for_long(self):
         """They are too short, or the lead passes to a node without them."""
