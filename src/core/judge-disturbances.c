@@ -20,7 +20,7 @@ find_delay_bound (const ElectorConfig *config, guint32 slowest, guint32 fastest)
   const ElectorProtocol *protocol = timing.protocol;
   guint32 error = MAX (ELECTOR_PER_MILLION - slowest, fastest - ELECTOR_PER_MILLION);
 
-  if (protocol->clock_tolerance != 0 || protocol->get_delay_bound == NULL || protocol->script != NULL)
+  if (protocol->clock_tolerance != 0 || protocol->get_delay_bound == NULL)
     return error <= MAX (protocol->clock_tolerance, DEFAULT_CLOCK_TOLERANCE) ? elector_config_get_delay_bound (config)
                                                                              : -1;
   for (guint i = 0; i < protocol->n_parameters; i++)
@@ -137,6 +137,13 @@ fold_message (ElectorState *state, const ElectorRecord *record)
     self->clock_disturbed = MAX (self->clock_disturbed, arrival);
 }
 
+/* A clock that makes every message late does not make every pause long. */
+static ElectorTime
+get_pause_bound (const ElectorJudge *self)
+{
+  return MAX (self->delay_bound >= 0 ? self->delay_bound : self->true_delay_bound, 0);
+}
+
 /* A pause disturbs from its beginning, but only once it is known to be long. */
 void
 elector_judge_find_long_pauses (ElectorState *state)
@@ -148,7 +155,7 @@ elector_judge_find_long_pauses (ElectorState *state)
     {
       ElectorNodeState *node = &state->nodes[i];
       ElectorRecord pause = { .time = node->paused_at, .kind = ELECTOR_RECORD_PAUSE, .node = (ElectorNodeId) (i + 1) };
-      ElectorTime due = node->paused_at + self->delay_bound + 1;
+      ElectorTime due = node->paused_at + get_pause_bound (self) + 1;
 
       if (node->status.is_paused_briefly && due > state->time)
         self->pause_due = MIN (self->pause_due, due);
@@ -187,7 +194,7 @@ fold_timing (ElectorState *state, const ElectorRecord *record)
       /* During a hold, a pause of any length can reorder events. */
       node->status.is_paused_briefly = self->held_until <= record->time;
       node->paused_at = record->time;
-      self->pause_due = MIN (self->pause_due, record->time + MAX (self->delay_bound, 0) + 1);
+      self->pause_due = MIN (self->pause_due, record->time + get_pause_bound (self) + 1);
     }
   return !node->status.is_paused_briefly;
 }

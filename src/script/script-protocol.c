@@ -630,6 +630,7 @@ elector_script_build_protocol (ElectorScript *self, const char *id, const char *
     .n_rules = self->is_shipped ? 0 : count_rules (self),
     .get_persistent_fields = get_persistent_fields,
     .get_delay_bound = get_delay_bound,
+    .clock_tolerance = ELECTOR_PER_MILLION / 100, /* Without a base, its timing is unknown. */
     .get_settle_time = get_settle_time,
     .get_need = get_need,
     .get_leader_timeout = get_leader_timeout,

@@ -10,6 +10,7 @@ import pathlib
 import random
 import subprocess
 import sys
+import tempfile
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).parent.parent / "cli"))
@@ -92,6 +93,20 @@ class HarmlessFaults(command.Case):
             for stall, status in ("1ms every 1s", 1), ("70ms every 100ms", 1), ("80ms every 100ms", 0):
                 self.run_json("-a", str(PROGRAMS / "never.py"), "-n", nodes, "-u", "60s", "--no-outlook",
                               f"--fault=0s stall {stall}", "--since=15s", status=status)
+
+    def test_a_clock_within_the_delay_bound_suspends_nothing(self):
+        """Beyond that, it may make every message late, but no short pause long."""
+        never = (PROGRAMS / "never.py").read_text()
+        chatter = never.replace("pass", "self.broadcast('PING')\n        self.after(0.5, self.start)\n\n"
+                                        "    def on_ping(self, sender):\n        pass")
+        with tempfile.TemporaryDirectory() as folder:
+            path = pathlib.Path(folder, "mine.py")
+            for base in "bully", "raft", "ring-list", "hirschberg-sinclair", "zookeeper":
+                for source, faults in (chatter, ["clock 2 102%"]), (never, ["clock 2 1000%", "stall 1ms every 500ms"]):
+                    with self.subTest(base, faults=faults):
+                        path.write_text(source.replace("bully", base))
+                        self.run_json("-a", str(path), "-n", "3", "-u", "200s", "--no-outlook", "--since=199s",
+                                      *(f"--fault=1s {fault}" for fault in faults), status=1)
 
     def test_no_stall_makes_a_correct_algorithm_violate_a_guarantee(self):
         rng = random.Random(SEED)

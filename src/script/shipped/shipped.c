@@ -53,6 +53,7 @@ apply_traits (ElectorScript *script, const ElectorShippedTraits *traits)
   protocol->is_endless = traits->is_endless;
   protocol->has_phases = traits->has_phases;
   protocol->get_delay_bound = traits->get_delay_bound;
+  protocol->clock_tolerance = 0;
   protocol->get_settle_time = traits->get_settle_time;
   protocol->get_need = traits->get_need;
   for (const ElectorParameterSummary *parameter = traits->parameters; parameter->id != NULL; parameter++)
