@@ -338,12 +338,15 @@ print_heading (const Job *self)
   guint32 unchecked = elector_plan_list_unchecked (&self->plan);
   g_autofree char *criteria = elector_criteria_format ((self->plan.invariants | self->plan.monitored) & ~unchecked);
   g_autofree char *assumptions = elector_config_format_lease_assumptions (&self->plan.config);
+  g_autofree char *warning = elector_config_format_lease_warning (&self->plan.config);
   g_autofree char *notes = elector_script_format_lock_notes (&self->plan.config);
 
   /* Translators: the name of an algorithm, and the names of properties */
   print_line (_ ("%s: checking %s."), _ (self->plan.config.protocol->name), *criteria != '\0' ? criteria : "no-error");
   if (assumptions != NULL)
     print_line ("%s", assumptions);
+  if (warning != NULL)
+    print_line ("%s %s", _ ("Warning:"), warning);
   if (notes != NULL)
     print_line ("%s %s", _ ("Note:"), notes);
   if (self->plan.network.order == ELECTOR_LINKS_ORDERED)

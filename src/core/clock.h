@@ -47,18 +47,36 @@ elector_clock_move_deadlines (ElectorTime *deadlines, guint n, ElectorTime now, 
  * clock that has always been right. */
 typedef struct ElectorClockSpan
 {
-  struct ElectorClockSpan *previous;
   ElectorTime time;    /* when it began */
   ElectorTime reading; /* of the clock then */
   ElectorTime sent;    /* If it began with the arrival of a message: when that was sent. Otherwise time. */
-  guint32 rate;        /* 0: The clock stands still. */
-  guint8 has_jumped;
+  guint32 rate;
+  guint8 is_stopped;
   guint8 is_late; /* The message took longer than usual. */
+
+  /* Private. */
+  guint8 has_jumped;
+  guint8 is_change;    /* It began with a jump, or with another rate. */
+  ElectorTime stopped; /* for how long the clock had stood still before */
+  ElectorTime flight;  /* how far it advanced while the message was in flight */
+  struct ElectorClockSpan *previous;
+  const struct ElectorClockSpan *skip;    /* an earlier span, so that a search takes logarithmic time */
+  const struct ElectorClockSpan *notable; /* the last earlier span that began with a change or a message */
+  guint32 length;                         /* of the list from here on */
+  guint32 n_kept;                         /* its length when it was last pruned */
   gatomicrefcount n_references;
 } ElectorClockSpan;
 
 /* Begins a span. The clock jumps ahead by next.reading. */
 void elector_clock_append (ElectorClockSpan **history, ElectorClockSpan next);
+
+/* Whether a history has grown enough to be worth pruning. */
+gboolean elector_clock_is_long (const ElectorClockSpan *history);
+
+/* Replaces a history by a shorter copy. It can still be read within the periods, and summarized from a time in one of
+ * them to a time in another. */
+void elector_clock_prune (ElectorClockSpan **history, const ElectorRange *periods, guint n_periods);
+
 ElectorClockSpan *elector_clock_ref (ElectorClockSpan *history);
 void elector_clock_unref (ElectorClockSpan *history);
 
@@ -72,7 +90,7 @@ typedef struct
 {
   ElectorTime stopped; /* for how long it stood still */
   ElectorTime pauses;  /* the same, but with the whole of a pause that began earlier */
-  guint32 slowest;     /* of the rates other than 0 */
+  guint32 slowest;
   guint32 fastest;
   gboolean has_jumped;
   ElectorTime late;       /* the most time that passed on it while one late message was in flight */

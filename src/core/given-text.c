@@ -7,6 +7,7 @@
 #include "base/spelling.h"
 #include "core/given.h"
 #include "core/node-ids.h"
+#include "core/sites.h"
 
 #include <glib/gi18n-lib.h>
 #include <inttypes.h>
@@ -399,7 +400,7 @@ parse_down (const ElectorConfig *config, ElectorGiven *draft, const char *text, 
         return FALSE;
       draft->nodes[node - 1].is_down = TRUE;
     }
-  return ids != NULL;
+  return ids != NULL || elector_config_blame_site (config, text, error);
 }
 
 /* --- All parts --- */

@@ -475,10 +475,7 @@ judge_holders (ElectorJudge *self, const ElectorState *state)
     found.a += state->nodes[i].status.role == ELECTOR_ROLE_LEADER
                && (elector_status_is_alive (&state->nodes[i].status) || i + 1 == overlap.node || i + 1 == overlap.peer);
   if (found.node == before->node && found.peer == before->peer)
-    {
-      found.since = before->since;
-      overlap.due = before->verdict == ELECTOR_VERDICT_BROKEN_PROMISE ? state->time : overlap.due;
-    }
+    found.since = before->since;
   else if (before->verdict == ELECTOR_VERDICT_HOLDS)
     self->failing[ELECTOR_PROPERTY_SINGLE_LEADER] = state->time;
   if (overlap.due <= state->time)

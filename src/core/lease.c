@@ -2,11 +2,8 @@
 
 #include "core/lease.h"
 
-#include "base/units.h"
-#include "core/node-ids.h"
+#include "core/parameter.h"
 #include "core/state.h"
-
-#include <glib/gi18n-lib.h>
 
 #define MAX_AMOUNT ((1 << 18) - 1)
 
@@ -24,15 +21,6 @@ elector_protocol_has_tokens (const ElectorProtocol *self)
   return elector_protocol_is_lease (self) && (self->fields >> ELECTOR_FIELD_TERM & 1) == 0;
 }
 
-/* Returns 0 if there is no such parameter. */
-static ElectorTime
-get_parameter (const ElectorConfig *config, const char *id)
-{
-  int index = elector_protocol_find_parameter (config->protocol, id);
-
-  return index >= 0 ? config->parameters[index].low : 0;
-}
-
 void
 elector_lease_set_timing (ElectorLease *self, ElectorTime duration, ElectorTime deadline, ElectorTime retry)
 {
@@ -47,134 +35,16 @@ elector_lease_set_timing (ElectorLease *self, ElectorTime duration, ElectorTime 
 ElectorLease
 elector_config_get_lease (const ElectorConfig *self)
 {
-  ElectorTime duration = get_parameter (self, "lease-duration");
+  ElectorTime duration = elector_config_find_parameter (self, "lease-duration").low;
   ElectorLease lease = { .stores = 1, .declares_stores = TRUE, .needs_timely_answers = TRUE };
 
-  elector_lease_set_timing (&lease, duration, get_parameter (self, "renew-deadline"),
-                            get_parameter (self, "retry-period"));
+  elector_lease_set_timing (&lease, duration, elector_config_find_parameter (self, "renew-deadline").low,
+                            elector_config_find_parameter (self, "retry-period").low);
   if (self->protocol->describe_lease != NULL)
     self->protocol->describe_lease (self, &lease);
   if (!lease.is_stated)
     lease.duration = lease.hold = MAX (duration, elector_config_get_leader_timeout (self));
   return lease;
-}
-
-static char *
-format_time (ElectorTime time)
-{
-  /* Translators: a number of seconds */
-  return g_strdup_printf (_ ("%g s"), (double) time / ELECTOR_SEC);
-}
-
-char *
-elector_config_format_lease_margin (const ElectorConfig *self)
-{
-  g_autofree char *margin = NULL;
-  g_autofree char *hold = NULL;
-  ElectorLease lease;
-
-  if (!elector_protocol_is_lease (self->protocol))
-    return NULL;
-  lease = elector_config_get_lease (self);
-  if (!lease.is_stated)
-    return g_strdup (_ ("The margin is unknown, because Elector does not know all of LEASE_DURATION, RENEW_DEADLINE "
-                        "and RETRY_PERIOD."));
-  margin = format_time (lease.margin);
-  hold = format_time (lease.hold);
-  return g_strdup_printf (_ ("The margin for pauses, delays and clock drift is %s: the lease duration, less the %s for "
-                             "which a holder can lead without a renewal."),
-                          margin, hold);
-}
-
-/* client-go writes the duration into the lease as a number of seconds, and the standbys wait for that long. */
-static char *
-format_rounding (const ElectorLease *lease)
-{
-  ElectorTime fraction = lease->duration % ELECTOR_SEC;
-  g_autofree char *duration = format_time (lease->duration - fraction);
-  g_autofree char *margin = format_time (lease->margin - fraction);
-
-  return g_strdup_printf (_ ("client-go rounds the lease duration down to whole seconds, here to %s, so its margin is "
-                             "%s. This run does not round."),
-                          duration, margin);
-}
-
-/* NewLeaderElector() of client-go makes the first two tests. A program may start its deadline earlier than that. */
-char *
-elector_config_format_lease_warning (const ElectorConfig *self)
-{
-  g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
-  g_auto (GStrv) sentences = NULL;
-  gboolean is_program = self->protocol->script != NULL;
-  ElectorTime deadline = get_parameter (self, "renew-deadline");
-  ElectorLease lease;
-
-  if (!elector_protocol_is_lease (self->protocol))
-    return NULL;
-  lease = elector_config_get_lease (self);
-  if (lease.margin < 0)
-    g_strv_builder_add (builder, is_program ? _ ("The margin is negative. If the renew deadline starts with the next "
-                                                 "renewal, as in client-go, two nodes can lead at once.")
-                                            : _ ("The margin is negative: a leader that is cut off can still lead "
-                                                 "when its lease expires."));
-  if (!is_program && lease.duration <= deadline)
-    g_strv_builder_add (builder, _ ("client-go refuses a lease duration that is not above the renew deadline."));
-  if (!is_program && 10 * deadline <= 12 * get_parameter (self, "retry-period"))
-    g_strv_builder_add (builder, _ ("client-go refuses a renew deadline that is not above 1.2 retry periods."));
-  if (!is_program && lease.duration % ELECTOR_SEC != 0)
-    {
-      g_autofree char *rounding = format_rounding (&lease);
-
-      g_strv_builder_add (builder, rounding);
-    }
-  if (!is_program && get_parameter (self, "retry-period") < ELECTOR_SEC && lease.margin >= 0
-      && lease.margin - lease.duration % ELECTOR_SEC < ELECTOR_SEC)
-    g_strv_builder_add (builder, _ ("client-go’s standbys notice only one renewal per second, which can cost up to 1 s "
-                                    "of the margin."));
-  sentences = g_strv_builder_end (builder);
-  return sentences[0] != NULL ? g_strjoinv (" ", sentences) : NULL;
-}
-
-static char *
-format_stores (const ElectorLease *lease)
-{
-  guint n = (guint) ABS (lease->stores);
-
-  if (!lease->declares_stores)
-    return g_strdup (_ ("STORES is not declared, so any node that has not held the lock may be a store"));
-  return g_strdup_printf (
-      lease->stores > 0
-          ? g_dngettext (GETTEXT_PACKAGE, "%u store, with the lowest id", "%u stores, with the lowest ids", n)
-          : g_dngettext (GETTEXT_PACKAGE, "%u store, with the highest id", "%u stores, with the highest ids", n),
-      n);
-}
-
-char *
-elector_config_format_lease_assumptions (const ElectorConfig *self)
-{
-  g_autoptr (GPtrArray) parts = g_ptr_array_new_null_terminated (0, g_free, TRUE);
-  g_autofree char *failover = NULL;
-  g_autofree char *handover = NULL;
-  g_autofree char *margin = NULL;
-  g_autofree char *list = NULL;
-  ElectorLease lease;
-
-  if (!elector_protocol_is_lease (self->protocol))
-    return NULL;
-  lease = elector_config_get_lease (self);
-  failover = format_time (elector_config_get_settle_time (self));
-  handover = format_time (lease.handover_time);
-  margin = format_time (lease.margin);
-  g_ptr_array_add (parts, format_stores (&lease));
-  g_ptr_array_add (parts, g_strdup_printf (_ ("failover within %s"), failover));
-  if (lease.handover_time > 0)
-    g_ptr_array_add (parts, g_strdup_printf (_ ("handover within %s"), handover));
-  g_ptr_array_add (parts, lease.is_stated ? g_strdup_printf (_ ("a margin of %s"), margin)
-                                          : g_strdup (_ ("an unknown margin")));
-  g_ptr_array_add (
-      parts, g_strdup (lease.needs_timely_answers ? _ ("answers arrive in time") : _ ("answers may arrive late")));
-  list = g_strjoinv ("; ", (char **) parts->pdata);
-  return g_strdup_printf (_ ("Assumptions: %s."), list);
 }
 
 /* --- The time of each node --- */
@@ -187,6 +57,45 @@ is_unusual (ElectorTime delay)
 
   elector_network_config_init (&standard);
   return delay > standard.delay.high;
+}
+
+/* Returns when a wait began that ended at a time, by the clock of a node. */
+static ElectorTime
+look_back (const ElectorState *state, guint node, ElectorTime end)
+{
+  const ElectorClockSpan *clock = state->timings[node - 1].clock;
+
+  return elector_clock_find (clock, elector_clock_read (clock, end) - state->judge.lease.duration);
+}
+
+/* Returns the longest wait that may have ended at a time. */
+static ElectorRange
+find_longest_wait (const ElectorState *state, ElectorTime end)
+{
+  ElectorRange wait = { end - state->judge.lease.duration, end };
+
+  for (guint node = 1; node <= state->n_nodes; node++)
+    wait.low = MIN (wait.low, look_back (state, node, end));
+  return wait;
+}
+
+/* The rule needs a node's own time only during each holder's wait, at the end of a hold, and lately. */
+static void
+prune (ElectorState *state, guint node, ElectorTime now)
+{
+  g_autofree ElectorRange *periods = g_new (ElectorRange, state->n_nodes + 2);
+  guint n = 0;
+
+  periods[n++] = find_longest_wait (state, now);
+  for (guint i = 0; i < state->n_nodes; i++)
+    if (state->nodes[i].status.role == ELECTOR_ROLE_LEADER)
+      periods[n++] = find_longest_wait (state, state->nodes[i].led_since);
+  for (const ElectorStateFlight *flight = state->flights; flight < state->flights + state->n_flights; flight++)
+    if (flight->from != ELECTOR_NO_NODE && flight->to == node)
+      periods[0].low = MIN (periods[0].low, flight->departure);
+  periods[n++] = (ElectorRange) { state->judge.held_until, state->judge.held_until };
+  elector_clock_prune (&state->timings[node - 1].own, periods, n);
+  state->n_spans += state->timings[node - 1].own->length;
 }
 
 void
@@ -214,11 +123,18 @@ elector_lease_fold (ElectorState *state, const ElectorRecord *record)
       next.sent = flight->departure;
       next.is_late = (guint8) is_unusual (MIN (flight->due, record->time) - flight->departure);
     }
-  if (kind == ELECTOR_RECORD_PAUSE || (kind == ELECTOR_RECORD_CLOCK && is_paused))
-    next.rate = 0;
-  if (kind == ELECTOR_RECORD_PAUSE || kind == ELECTOR_RECORD_RESUME || kind == ELECTOR_RECORD_CLOCK
-      || (kind == ELECTOR_RECORD_CRASH && is_paused) || next.sent < next.time)
-    elector_clock_append (&self->own, next);
+  if (kind == ELECTOR_RECORD_CRASH)
+    self->down = (ElectorRange) { record->time, ELECTOR_NEVER };
+  else if (kind == ELECTOR_RECORD_RECOVER)
+    self->down.high = record->time;
+  next.is_stopped = kind == ELECTOR_RECORD_PAUSE || (kind == ELECTOR_RECORD_CLOCK && is_paused);
+  if (kind != ELECTOR_RECORD_PAUSE && kind != ELECTOR_RECORD_RESUME && kind != ELECTOR_RECORD_CLOCK
+      && !(kind == ELECTOR_RECORD_CRASH && is_paused) && next.sent == next.time)
+    return;
+  elector_clock_append (&self->own, next);
+  state->n_spans++;
+  if (elector_clock_is_long (self->own))
+    prune (state, record->node, record->time);
 }
 
 /* --- Excuses --- */
@@ -252,9 +168,10 @@ find_start_of_wait (const ElectorState *state, guint holder, ElectorTime end, gu
   for (guint node = 1; node <= state->config->n_nodes; node++)
     {
       const ElectorNodeTiming *timing = &state->timings[node - 1];
-      ElectorTime time = elector_clock_find (timing->clock, elector_clock_read (timing->clock, end) - duration);
+      ElectorTime time = look_back (state, node, end);
+      gboolean was_down = timing->down.low <= MIN (time, end - duration) && timing->down.high > end;
 
-      if (node == holder || !timing->uses_time || (*waiter != ELECTOR_NO_NODE && time <= start))
+      if (node == holder || !timing->uses_time || was_down || (*waiter != ELECTOR_NO_NODE && time <= start))
         continue;
       start = time;
       *waiter = node;
@@ -338,13 +255,16 @@ examine_pair (const ElectorState *state, guint one, guint other)
   gboolean is_up[] = { elector_status_is_up (&state->nodes[one - 1].status),
                        elector_status_is_up (&state->nodes[other - 1].status) };
   gboolean has_run[] = { has_run_since (state, one, begin), has_run_since (state, other, begin) };
+  const ElectorFinding *before = &state->judge.findings[ELECTOR_PROPERTY_SINGLE_LEADER];
   ElectorHolderPair self = { (ElectorNodeId) one, (ElectorNodeId) other, ELECTOR_NEVER };
 
   if (!(is_up[0] || has_run[0]) || !(is_up[1] || has_run[1]))
     return (ElectorHolderPair) { .due = ELECTOR_NEVER };
 
-  /* While one is paused, the other may step down as soon as it has resumed. */
-  if (!(is_up[0] && is_up[1]) && !(has_run[0] && has_run[1]))
+  /* A violation stays one. While one is paused, the other may step down as soon as it has resumed. */
+  if (before->verdict == ELECTOR_VERDICT_BROKEN_PROMISE && before->node == one && before->peer == other)
+    self.due = state->time;
+  else if (!(is_up[0] && is_up[1]) && !(has_run[0] && has_run[1]))
     self.due = state->time + 1;
   else if (state->judge.held_until > state->time)
     self.excuse.kind = ELECTOR_EXCUSE_FORCED;
@@ -377,46 +297,4 @@ elector_lease_find_overlap (const ElectorState *state)
             first = overlap;
         }
   return first;
-}
-
-/* Returns a clause that names the fault. */
-static char *
-format_cause (ElectorExcuse self, const ElectorConfig *config)
-{
-  guint32 id = elector_config_get_id (config, self.node);
-  g_autofree char *amount = format_time ((ElectorTime) self.amount * (self.is_coarse ? ELECTOR_SEC : ELECTOR_MSEC));
-
-  if (self.kind == ELECTOR_EXCUSE_PAUSE)
-    return g_strdup_printf (_ ("Node %u was paused for %s"), id, amount);
-  if (self.kind == ELECTOR_EXCUSE_DELAY)
-    return g_strdup_printf (_ ("A message to node %u took %s"), id, amount);
-  if (self.kind == ELECTOR_EXCUSE_CLOCK)
-    return g_strdup_printf (_ ("The clock of node %u ran at %g%%"), id, self.amount / 100.0);
-  return g_strdup (_ ("Timers were held or forced to expire"));
-}
-
-char *
-elector_excuse_format_timing (ElectorExcuse self, const ElectorConfig *config)
-{
-  g_autofree char *cause = format_cause (self, config);
-
-  /* Translators: a clause like “The clock of node 2 ran at 25%” */
-  return g_strdup_printf (_ ("%s, which breaks the algorithm’s timing assumption."), cause);
-}
-
-char *
-elector_excuse_format (ElectorExcuse self, const ElectorConfig *config)
-{
-  ElectorLease lease = elector_config_get_lease (config);
-  g_autofree char *cause = format_cause (self, config);
-  g_autofree char *margin = format_time (lease.margin);
-
-  /* Translators: here and below, the first %s is a clause like “Node 2 was paused for 25 s” */
-  if (self.kind == ELECTOR_EXCUSE_DELAY)
-    return g_strdup_printf (_ ("%s, but this lock assumes timely answers; only a fencing token protects the resource."),
-                            cause);
-  if (self.kind == ELECTOR_EXCUSE_FORCED || lease.margin <= 0)
-    return g_strdup_printf (_ ("%s; only a fencing token protects the resource."), cause);
-  return g_strdup_printf (_ ("%s, and the margin of %s was not enough; only a fencing token protects the resource."),
-                          cause, margin);
 }

@@ -4,7 +4,8 @@
  *
  * A successor waits for one lease duration. The old holder is to blame for an overlap once it has had more than that,
  * in its own time, since the wait began. A node's own time passes at the rate of its clock, and stands still while it
- * is paused. The wait is measured by the fastest clock of the other nodes that use a timer or read their clock.
+ * is paused. The wait is measured by the fastest clock of the other nodes that use a timer or read their clock, and
+ * that were not down for all of it.
  *
  * Faults that cost the old holder no more than a known, positive margin excuse nothing. A late answer counts as a
  * pause, but only for a lock that declares that it needs timely answers. A forced timer is a clock that jumps. A hold
@@ -38,6 +39,7 @@ typedef struct
   ElectorClockSpan *clock; /* by which it waits */
   ElectorClockSpan *own;
   gboolean uses_time;    /* It has set a timer, or read its clock. */
+  ElectorRange down;     /* from its last crash to its recovery */
   ElectorTime disturbed; /* like the monitor's, but only for what concerns this node */
   ElectorTime asked_at;  /* when it first sent a message after that, and after the stores were disturbed */
 } ElectorNodeTiming;

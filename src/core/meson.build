@@ -8,6 +8,7 @@ core_sources = files(
   'judge-disturbances.c',
   'judge-text.c',
   'judge.c',
+  'lease-text.c',
   'lease.c',
   'logs.c',
   'network.c',

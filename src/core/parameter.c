@@ -66,3 +66,11 @@ elector_parameter_is_default (const ElectorParameter *self, const ElectorRange *
 {
   return value->low == self->standard.low && value->high == self->standard.high;
 }
+
+ElectorRange
+elector_config_find_parameter (const ElectorConfig *self, const char *id)
+{
+  int index = elector_protocol_find_parameter (self->protocol, id);
+
+  return index >= 0 ? self->parameters[index] : (ElectorRange) { 0 };
+}

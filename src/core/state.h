@@ -85,6 +85,7 @@ typedef struct ElectorState
   guint n_nodes;           /* for clearing it, when the configuration may be gone */
   ElectorNodeState *nodes; /* node i at [i - 1]; their timers follow in the same allocation */
   ElectorNodeTiming *timings;  /* likewise, after the timers; NULL unless the algorithm is a lease */
+  guint64 n_spans;             /* that have been allocated for them so far */
   ElectorStateFlight *flights;
   guint n_flights; /* slots; some may be free */
   guint flights_capacity;

@@ -3,6 +3,7 @@
 #include "core/stores.h"
 
 #include "base/error.h"
+#include "core/given.h"
 #include "core/lease.h"
 
 #include <glib/gi18n-lib.h>
@@ -49,7 +50,10 @@ elector_config_check_lock (const ElectorConfig *self, GError **error)
     return elector_refuse (error, ELECTOR_ERROR_RANGE,
                            _ ("no node is a candidate for this lock; use at least %u nodes, for two candidates"),
                            n_stores + 2);
-  return TRUE;
+  for (guint node = 1; node <= self->n_nodes; node++)
+    if (!elector_config_is_store (self, node) && (self->given == NULL || !self->given->nodes[node - 1].is_down))
+      return TRUE;
+  return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("every candidate for this lock begins crashed"));
 }
 
 typedef struct

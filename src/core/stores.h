@@ -11,7 +11,8 @@
 ElectorNodeSet elector_config_list_stores (const ElectorConfig *self);
 gboolean elector_config_is_store (const ElectorConfig *self, guint node);
 
-/* Refuses a lock without a store or without a candidate, which can violate nothing. Errors: ELECTOR_ERROR. */
+/* Refuses a lock without a store or without a candidate that is up, which can violate nothing. Errors: ELECTOR_ERROR.
+ */
 gboolean elector_config_check_lock (const ElectorConfig *self, GError **error);
 
 /* Whether a node is connected with a majority of the stores, and is none of them. */

@@ -193,12 +193,14 @@ wants_checkpoint (ElectorTrace *self)
          && distance >= elector_state_get_memory (&self->end) / CHECKPOINT_BYTES_PER_RECORD;
 }
 
-/* Bytes, checkpoints included. */
+/* Bytes, checkpoints included. Those keep the spans of all clocks alive, each with its header in the heap. */
 gsize
 elector_trace_get_memory (ElectorTrace *self)
 {
+  guint64 n_spans = self->end.n_spans - g_array_index (self->checkpoints, Checkpoint, 0).state.n_spans;
+
   return (self->chunks->len - self->first / CHUNK_LENGTH) * CHUNK_LENGTH * sizeof (ElectorRecord)
-         + self->checkpoints_memory;
+         + self->checkpoints_memory + (gsize) n_spans * (sizeof (ElectorClockSpan) + sizeof (gsize));
 }
 
 /* Forgets everything before the second checkpoint. */

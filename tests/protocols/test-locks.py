@@ -6,6 +6,7 @@ The guarantees of a lease and of programs that are based on it, and the fault "c
 
 import collections
 import difflib
+import itertools
 import json
 import os
 import pathlib
@@ -297,6 +298,24 @@ class OwnTime(Case):
             seen[expected] += 1
         self.assertGreaterEqual(min(seen[name] for name in ("holds", "excused", "blamed")), 3, seen)
 
+    def test_verdicts_agree_after_thousands_of_stalls(self):
+        """Elector has then forgotten most of them."""
+        seen = set()
+        for lock, stall, until in itertools.product(("overstay.py", "forever.py"), (5, 14, 25), (125, 150)):
+            records = command.parse(command.call(
+                "run", "--format=json", "-a", str(LOCKS / lock), "-n", "3", f"--until={until}s", "--no-outlook",
+                "-f", "0s cut 1-3", "-f", "1s heal", "-f", f"1s stall 2 {stall}ms every 40ms", "-f", "107s cut 1-2")[1])
+            expected = own_time.judge(records[1:], 3, 15_000_000, records[-1]["lease_margin_us"], [])
+            verdict = next(item["verdict"] for item in records[-1]["properties"] if item["name"] == "single-leader")
+            self.assertEqual(verdict, {"blamed": "broken-promise", "excused": "broken"}.get(expected, "holds"))
+            seen.add(expected)
+        self.assertLessEqual({"excused", "blamed"}, seen)
+
+    def test_a_clock_counts_unless_its_node_was_down_for_the_whole_wait(self):
+        for recovery, status in ([], 1), (["60s recover 4"], 1), (["3s recover 4"], 0):
+            self.run_text(LOCKS / "overstay.py", "70s", "30s cut 1-2", "1s crash 4", "2s clock 4 200%", "2s cut 1-4",
+                          *recovery, options=["-n", "4"], status=status)
+
     def test_old_stalls_excuse_nothing(self):
         for lock, *options in [LOCKS / "overstay.py"], ["lease", "--rule=release-on-cancel"]:
             self.run_text(lock, "360s", "1s stall 2 50ms every 1s", "300s cut 1-2", options=options, status=1)
@@ -345,6 +364,11 @@ class Stability(Case):
         self.assert_refused("fuzz", "-a", path, "-n", "1", words=["no node is a candidate", "3 nodes"])
         self.assert_refused("fuzz", "-a", path, "--set=stores=5", words=["no node is a candidate", "7 nodes"])
         self.assert_refused("fuzz", "-a", path, "--set=stores=0", words=["store"])
+        self.assert_refused("fuzz", "-a", path, "-n", "3", "--down=2,3", words=["every candidate"])
+
+    def test_a_search_warns_of_the_settings(self):
+        output = command.call("fuzz", "-a", "lease", "--set=lease-duration=15.5s", "--runs=1")[1].decode()
+        self.assertIn("Warning: client-go rounds", output)
 
 
 class Assumptions(Case):
@@ -444,7 +468,9 @@ class OwnConstants(Case):
                                     ("store-last.py", "STORES = 1", "5s crash 3")):
             constant = line.split()[0]
             self.play(self.amend(name, line), *faults, status=1)
-            for reader in f"COPY = [{constant}]", f"def get(): return globals()['{constant}']":
+            self.play(self.amend(name, line, "def get(node): return vars(node), locals()"), *faults, status=1)
+            for reader in (f"COPY = [{constant}]", f"def get(): return globals()['{constant}']", "ALL = dict(vars())",
+                           f"def get(): return eval('2 * {constant}')"):
                 with self.subTest(line, reader=reader):
                     self.assertIn(constant, self.notes(self.amend(name, line, reader), *faults))
 

@@ -329,6 +329,26 @@ test_limit (void)
   elector_state_clear (&state);
 }
 
+/* A lock's monitor keeps the pauses of the last lease duration, and the trace counts those that its checkpoints keep. */
+static void
+test_memory_of_clocks (void)
+{
+  g_autoptr (ElectorScenario) scenario
+    = run_fixture_make ("[run]\nalgorithm=lease\nnodes=2\n[faults]\n1=0s stall 2 50ms every 100ms\n");
+  g_autoptr (ElectorRun) run = elector_run_new (scenario);
+  ElectorTrace *trace = elector_run_get_trace (run);
+  ElectorState state = { 0 };
+  guint position = G_MAXUINT;
+
+  elector_run_advance (run, 600 * ELECTOR_SEC);
+  elector_trace_seek (trace, &state, &position, elector_trace_get_length (trace), 600 * ELECTOR_SEC);
+  g_assert_cmpuint (state.n_spans, >, 12000);
+  g_assert_cmpuint (state.timings[1].own->length, <, 2000);
+  g_assert_cmpuint (elector_trace_get_memory (trace), >,
+                    elector_trace_get_length (trace) * sizeof (ElectorRecord) + 12000 * sizeof (ElectorClockSpan));
+  elector_state_clear (&state);
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -338,6 +358,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/trace/seek-far", test_seek_far);
   g_test_add_func ("/trace/seek-in-order", test_seek_in_order);
   g_test_add_func ("/trace/memory", test_memory);
+  g_test_add_func ("/trace/memory-of-clocks", test_memory_of_clocks);
   g_test_add_func ("/trace/limit", test_limit);
   g_test_add_func ("/trace/find", test_find);
   g_test_add_func ("/trace/order", test_order);

@@ -4,7 +4,7 @@
 from __future__ import annotations
 
 from parameters import SECONDS_MAX
-from source_index import SourceIndex, ast
+from source_index import SourceIndex, ast, walk
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
@@ -36,10 +36,19 @@ _IS_VALID: dict[str, Callable[[Any], bool]] = {
 }
 
 
+def _looks_into_namespace(index: SourceIndex) -> bool:
+    """vars() and locals() return the module's names only outside functions."""
+    functions = index.nodes('FunctionDef', 'Lambda')
+    return (any(node.id in ('globals', 'eval', 'exec') for node in index.nodes('Name'))
+            or any(node.attr in ('modules', '__globals__', 'f_globals') for node in index.nodes('Attribute'))
+            or any(not call.args and not any(call in walk(function) for function in functions)
+                   for call in index.calls('vars', 'locals')))
+
+
 def _may_read(index: SourceIndex, name: str) -> bool:
     """Goes by names alone, and ignores scopes. A program that looks into its namespace may read any constant."""
     loaded = {node.id for node in index.nodes('Name') if type(node.ctx) is ast.Load}
-    return name in loaded or 'globals' in loaded or name in index.strings()
+    return name in loaded or name in index.strings() or _looks_into_namespace(index)
 
 
 def describe_lock(evaluation: Evaluation) -> dict[str, Any]:

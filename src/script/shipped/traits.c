@@ -2,18 +2,14 @@
 
 #include "script/shipped/traits.h"
 
+#include "core/parameter.h"
+
 #include <glib/gi18n-lib.h>
 
 /* In message delays per node. The list and the result go round once each. With probes, the phases before the last take
  * less than four laps, and the last probe and the announcement one each. */
 #define RING_LIST_LAPS 2
 #define HIRSCHBERG_SINCLAIR_LAPS 6
-
-static ElectorRange
-get_parameter (const ElectorConfig *config, const char *id)
-{
-  return config->parameters[elector_protocol_find_parameter (config->protocol, id)];
-}
 
 /* A message that arrives exactly when a timer fires may be too late, so a bound stays one percent below its limit. */
 static ElectorTime
@@ -28,9 +24,10 @@ leave_margin (ElectorTime limit)
 static ElectorTime
 get_ring_delay_bound (const ElectorConfig *config, ElectorTime laps)
 {
-  ElectorTime ping = get_parameter (config, "ping-interval").low;
-  ElectorTime silence = get_parameter (config, "leader-timeout").low - get_parameter (config, "heartbeat").high;
-  ElectorTime election = get_parameter (config, "election-timeout").low;
+  ElectorTime ping = elector_config_find_parameter (config, "ping-interval").low;
+  ElectorTime silence = elector_config_find_parameter (config, "leader-timeout").low
+                        - elector_config_find_parameter (config, "heartbeat").high;
+  ElectorTime election = elector_config_find_parameter (config, "election-timeout").low;
 
   return leave_margin (MIN (ping / 2, MIN (silence, election / laps)));
 }
@@ -54,8 +51,10 @@ get_ring_settle_time (const ElectorConfig *config)
 {
   ElectorTime n = config->n_nodes;
 
-  return (n + 1) * get_parameter (config, "ping-interval").high + get_parameter (config, "heartbeat").high
-         + get_parameter (config, "leader-timeout").high + 3 * n * get_parameter (config, "election-timeout").high;
+  return (n + 1) * elector_config_find_parameter (config, "ping-interval").high
+         + elector_config_find_parameter (config, "heartbeat").high
+         + elector_config_find_parameter (config, "leader-timeout").high
+         + 3 * n * elector_config_find_parameter (config, "election-timeout").high;
 }
 
 /* These rings skip the nodes that do not answer. */
@@ -98,9 +97,10 @@ static const ElectorPromise ring_promises[ELECTOR_N_PROPERTIES] = {
 static ElectorTime
 get_zookeeper_delay_bound (const ElectorConfig *config)
 {
-  ElectorTime silence = get_parameter (config, "leader-timeout").low - 2 * get_parameter (config, "heartbeat").high;
+  ElectorTime silence = elector_config_find_parameter (config, "leader-timeout").low
+                        - 2 * elector_config_find_parameter (config, "heartbeat").high;
 
-  return leave_margin (MIN (get_parameter (config, "finalize-wait").low / 2, silence / 4));
+  return leave_margin (MIN (elector_config_find_parameter (config, "finalize-wait").low / 2, silence / 4));
 }
 
 /* A node that has long been without a quorum resends its vote only after the longest wait. A few elections may follow
@@ -108,8 +108,11 @@ get_zookeeper_delay_bound (const ElectorConfig *config)
 static ElectorTime
 get_zookeeper_settle_time (const ElectorConfig *config)
 {
-  return MAX (get_parameter (config, "max-resend").high, get_parameter (config, "min-resend").high)
-         + 10 * (get_parameter (config, "leader-timeout").high + get_parameter (config, "finalize-wait").high);
+  return MAX (elector_config_find_parameter (config, "max-resend").high,
+              elector_config_find_parameter (config, "min-resend").high)
+         + 10
+               * (elector_config_find_parameter (config, "leader-timeout").high
+                  + elector_config_find_parameter (config, "finalize-wait").high);
 }
 
 static ElectorNeed
