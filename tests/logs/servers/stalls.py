@@ -23,7 +23,7 @@ from cluster import MEMBERS
 from systems.etcd import command, version
 
 # For each duration of a stall, the numbers of leader changes and of stalls, in all clusters of etcd 3.4.23.
-RECORDED = {0.7: (0, 265), 1.3: (28, 1602), 2.5: (56, 263)}
+RECORDED = {0.7: (0, 283), 1.3: (30, 1610), 2.5: (62, 271)}
 DURATIONS = tuple(RECORDED)
 
 # At 1.3 s, the number of changes depends on which timeouts the followers happen to draw, and varies widely.
