@@ -276,6 +276,20 @@ class LinesInContext(DiagnosisTest):
             self.check(cause, SILENT, "05:00.0 " + OOM.format(4242), replace=(r" etcd\[\d+", f" {tag}[700"))
         self.check("slow-disk", SLOW, "05:00.0 " + OOM.format(4242), replace=(r" etcd\[\d+", " dockerd[700"))
 
+    def test_container_in_a_json_journal(self):
+        def export(line, fields):
+            stamp, host, _, message = line.split(" ", 3)
+            time = round(datetime.strptime(stamp, "%Y-%m-%dT%H:%M:%S.%f%z").timestamp() * 1e6)
+            return json.dumps({"__REALTIME_TIMESTAMP": str(time), "_HOSTNAME": host, "SYSLOG_IDENTIFIER": "etcd",
+                               "_PID": "700", "MESSAGE": message, **fields}) + "\n"
+
+        files = read_report("host/no-pid")
+        lines = [line for line in files["e1.log"].splitlines() if " etcd[" in line]
+        files["journal.log"] = host_lines("e1", "05:00.0 " + OOM.format(4242))
+        for fields, cause in ({"CONTAINER_ID": "3f2a9c1b7d4e"}, "crash"), ({}, "unknown"):
+            files["e1.log"] = "".join(export(line, fields) for line in lines)
+            self.assertEqual(self.diagnose(files)["incidents"][0]["cause"], cause)
+
     def test_process_id_of_a_daemon(self):
         files = read_recording("sentinel")
         files["n1.log"] = files["n1.log"].replace("4493:C", "4492:C").replace("pid=4493", "pid=4492")
