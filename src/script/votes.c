@@ -158,6 +158,7 @@ typedef struct
   const ElectorVoteSample *samples;
   guint n_samples;
   ElectorVoting voting;
+  gboolean has_seen_rejection; /* A voter has answered, but not with a grant. */
 } Learner;
 
 /* Gives each field of the first sample the first kind that fits all samples. Fails if their types differ. */
@@ -203,6 +204,39 @@ learn_form (Learner *self, gboolean is_request, ElectorMessageForm *form)
   return TRUE;
 }
 
+static gboolean
+has_value (const Content *content, const char *value)
+{
+  GHashTableIter iter;
+  gpointer other = NULL;
+
+  for (g_hash_table_iter_init (&iter, content->values); g_hash_table_iter_next (&iter, NULL, &other);)
+    if (strcmp (other, value) == 0)
+      return TRUE;
+  return FALSE;
+}
+
+/* A number that every request has too may be an echo, such as a request id that both candidates have begun at 1. */
+static void
+relax_echoes (Learner *self)
+{
+  ElectorMessageForm *form = &self->voting.grant;
+
+  for (ElectorFormField *field = form->fields; field < form->fields + form->n_fields; field++)
+    {
+      gboolean is_echo = field->kind == ELECTOR_FORM_CONSTANT && g_ascii_isdigit (field->value[0]);
+
+      for (guint i = 0; i < self->n_samples && is_echo; i++)
+        {
+          g_auto (Content) request = read_message (self->script, self->config, &self->samples[i].request);
+
+          is_echo = has_value (&request, field->value);
+        }
+      if (is_echo)
+        field->kind = ELECTOR_FORM_VARYING;
+    }
+}
+
 /* A request is recognized by its type, and by the texts and booleans that name a subtype. A number that has not varied
  * may describe the log, so it counts only if the type also serves another purpose. */
 static void
@@ -236,12 +270,13 @@ readdress (const Learner *self, const ElectorMessage *message, ElectorNodeId fro
   return copy;
 }
 
-/* Performs one step outside the world, and returns whether the node sends a grant. It notes the types of other answers
- * in *answer_types, which may be NULL. */
+/* Performs one step outside the world, and returns whether the node sends a grant. It notes the answers to a request.
+ */
 static gboolean
-try_step (const Learner *self, ElectorScriptState *state, ElectorInput input, guint64 *answer_types)
+try_step (Learner *self, ElectorScriptState *state, ElectorInput input, gboolean is_request)
 {
   ElectorEffects effects;
+  guint64 types = 0;
   gboolean grants = FALSE;
 
   input.config = self->config;
@@ -255,9 +290,10 @@ try_step (const Learner *self, ElectorScriptState *state, ElectorInput input, gu
         guint32 term = 0;
 
         grants |= is_grant (&self->voting, &content, &term);
-        if (answer_types != NULL)
-          *answer_types |= G_GUINT64_CONSTANT (1) << answer.type;
+        types |= is_request ? G_GUINT64_CONSTANT (1) << answer.type : 0;
       }
+  self->voting.answer_types |= types;
+  self->has_seen_rejection |= types != 0 && !grants;
   elector_effects_clear (&effects);
   return grants;
 }
@@ -288,33 +324,33 @@ grants_stale_request (Learner *self)
   ElectorScriptState voter = last->after;
 
   input.message = readdress (self, &self->samples[0].request, input.message.from, input.node);
-  return try_step (self, &voter, input, &self->voting.answer_types);
+  return try_step (self, &voter, input, TRUE);
 }
 
 static gboolean
 grants_rival (Learner *self, ElectorScriptState voter)
 {
-  return try_step (self, &voter, make_rival_request (self, self->samples), &self->voting.answer_types);
+  return try_step (self, &voter, make_rival_request (self, self->samples), TRUE);
 }
 
 /* Among three nodes, one grant elects the first candidate. */
 static gboolean
-elects (const Learner *self, ElectorMessage reply)
+elects (Learner *self, ElectorMessage reply)
 {
   ElectorScriptState candidate = self->samples[0].candidate;
 
-  try_step (self, &candidate, make_delivery (reply, self->samples[0].clock), NULL);
+  try_step (self, &candidate, make_delivery (reply, self->samples[0].clock), FALSE);
   return candidate.node.role == ELECTOR_ROLE_LEADER;
 }
 
-/* Whether a grant elects, and has no field that could say no unnoticed. */
+/* Whether a grant has a field that could say no unnoticed. */
 static gboolean
-is_grant_proven (const Learner *self)
+is_vague (const ElectorMessageForm *grant)
 {
-  for (guint i = 0; i < self->voting.grant.n_fields; i++)
-    if (self->voting.grant.fields[i].kind == ELECTOR_FORM_VARYING)
-      return FALSE;
-  return elects (self, self->samples[0].reply);
+  for (guint i = 0; i < grant->n_fields; i++)
+    if (grant->fields[i].kind == ELECTOR_FORM_VARYING)
+      return TRUE;
+  return FALSE;
 }
 
 /* A boolean is no part of a grant if the candidate is elected with either value. That does not hold for a program that
@@ -411,12 +447,14 @@ grants_rival_after_crash (Learner *self)
 
   memset ((guint8 *) &voter + n_kept, 0, sizeof voter - n_kept);
   try_step (self, &voter,
-            (ElectorInput) { .kind = ELECTOR_INPUT_RECOVER, .node = sample->request.to, .clock = sample->clock }, NULL);
+            (ElectorInput) { .kind = ELECTOR_INPUT_RECOVER, .node = sample->request.to, .clock = sample->clock },
+            FALSE);
   return grants_rival (self, voter);
 }
 
 /* The replies of the samples are grants if a rival's request and a stale one get no such reply. If one of them does,
- * either the program is wrong or the reply does not mean yes, so it takes further proof. */
+ * either the program is wrong or the reply does not mean yes, so it must elect a candidate. A field that
+ * varies may be what says no, unless a rejection has been seen that differs otherwise. */
 void
 elector_script_learn_voting (ElectorScript *script, const ElectorConfig *config, const ElectorVoteSample *samples,
                              guint n_samples, guint64 other_types)
@@ -429,10 +467,13 @@ elector_script_learn_voting (ElectorScript *script, const ElectorConfig *config,
   if (!learn_form (&self, TRUE, &voting->request) || !learn_form (&self, FALSE, &voting->grant))
     return;
   relax_request (&voting->request, (other_types >> voting->request.type & 1) != 0);
+  relax_echoes (&self);
   voting->answer_types = G_GUINT64_CONSTANT (1) << voting->grant.type;
   votes_twice = grants_rival (&self, samples[0].after);
   votes_stale = grants_stale_request (&self);
-  if (((votes_twice || votes_stale) && !is_grant_proven (&self)) || script->failure != NULL)
+  if (is_vague (&voting->grant) && (votes_twice || votes_stale || !self.has_seen_rejection))
+    return;
+  if (((votes_twice || votes_stale) && !elects (&self, samples[0].reply)) || script->failure != NULL)
     return;
   relax_grant (&self, votes_twice, votes_stale);
   voting->is_lost_in_crash = !votes_twice && grants_rival_after_crash (&self);
@@ -463,7 +504,29 @@ has_type (ElectorScript *script, const ElectorReplySend *send, guint type)
   return elector_script_learn_message (script, send->name, NULL) == (int) type;
 }
 
-/* A grant of a past term that leaves the disk alone only repeats a vote. */
+/* Whether a step changes an attribute on disk that holds the vote; or any there, if none is known to hold it. */
+static gboolean
+stores_vote (ElectorScript *script, const ElectorScriptKey *key, const ElectorReply *reply)
+{
+  const ElectorVoting *voting = &script->inference.voting;
+  const char *text = elector_text_table_get (script->texts, key->node.disk);
+  g_autoptr (json_t) before = NULL;
+
+  if (reply->keeps_disk || g_strcmp0 (reply->disk, text) == 0)
+    return FALSE;
+  before = text != NULL ? elector_wire_parse_object (text, NULL) : NULL;
+  for (const ElectorVoteAttribute *it = voting->attributes; it < voting->attributes + voting->n_attributes; it++)
+    {
+      g_autofree char *old = format_attribute (before, it->name);
+      g_autofree char *now = format_attribute (json_object_get (reply->root, "disk"), it->name);
+
+      if (it->is_on_disk && strcmp (old, now) != 0)
+        return TRUE;
+    }
+  return voting->n_attributes == 0;
+}
+
+/* A grant of a past term that stores no vote only repeats one. */
 static gboolean
 sends_grant (ElectorScript *script, const ElectorConfig *config, const ElectorScriptKey *key, const ElectorReply *reply,
              gboolean counts_repetitions)
@@ -480,9 +543,7 @@ sends_grant (ElectorScript *script, const ElectorConfig *config, const ElectorSc
         continue;
       content = read_send (voting->grant.type, elector_config_get_id (config, key->id), send);
       if (is_grant (voting, &content, &term))
-        return counts_repetitions || term >= reply->term
-               || (!reply->keeps_disk
-                   && g_strcmp0 (reply->disk, elector_text_table_get (script->texts, key->node.disk)) != 0);
+        return counts_repetitions || term >= reply->term || stores_vote (script, key, reply);
     }
   return FALSE;
 }

@@ -52,6 +52,40 @@ REPLY_SHAPES = {
 UNKNOWN_REPLY = reply_as("choice=f'for {sender}' if granted else ''", "choice", "choice == f'for {self.id}'")
 
 
+def answer_as(answer, field, is_granted):
+    """Edits the reference solution, so that it answers after its decision."""
+    return [('            self.send(sender, "VOTE", term=term)\n', ""),
+            ("    def on_vote(self, sender, term):\n        if self.candidate and",
+             f"        {answer}\n\n    def on_vote(self, sender, term, {field}):\n        self.observe(term)\n"
+             f"        if {is_granted} and self.candidate and")]
+
+
+# Correct programs whose answer to a stale request reads much like a grant, and the effort that reaches such an answer.
+LOOK_ALIKES = {
+    "varying text": ("3%", answer_as(
+        "if self.disk.voted_for is None or (self.disk.voted_for, self.disk.term) == (sender, term): "
+        "self.send(sender, 'VOTE', term=self.disk.term, choice=str(self.disk.voted_for))",
+        "choice", "choice == str(self.id)")),
+    "request id": ("3%", [
+        ('self.broadcast("REQUEST", ', 'self.disk.rpc = (self.disk.rpc or 0) + 1\n'
+                                       '        self.broadcast("REQUEST", rpc=self.disk.rpc, '),
+        ("on_request(self, sender, ", "on_request(self, sender, rpc, "),
+        *answer_as("if term < self.disk.term or self.disk.voted_for == sender: "
+                   "self.send(sender, 'VOTE', term=self.disk.term, rpc=rpc)", "rpc", "rpc == self.disk.rpc")]),
+    "repeated vote": ("100%", [
+        ('        self.broadcast("REQUEST", term=self.disk.term)\n', '        self.ask()\n'),
+        ("    def on_request(", "    def ask(self):\n        if self.candidate:\n"
+                                "            self.broadcast('REQUEST', term=self.disk.term)\n"
+                                "            self.after(0.1, self.ask)\n\n    def on_request("),
+        ("self.disk.voted_for in (None, sender)", "(self.disk.cast or {}).get(term) in (None, sender)"),
+        ("self.disk.voted_for = sender", "self.disk.cast = {term: sender}"),
+        ("self.disk.voted_for = self.id", "self.disk.cast = {self.disk.term: self.id}"),
+        *answer_as("self.disk.seen = (self.disk.seen or 0) + 1; "
+                   "self.send(sender, 'VOTE', term=term, choice=(self.disk.cast or {}).get(term))",
+                   "choice", "choice == self.id")]),
+}
+
+
 def vote_as(edits):
     return corpus.edit(generate("raft", replies="all"), edits)
 
@@ -152,6 +186,12 @@ class Sample(Case):
                 ("        granted = term ==", f"        {place} = sender\n        granted = term ==")])
             with self.subTest(place, shape=shape):
                 self.assertEqual(self.grade("raft", source, "--check=4", "--effort=3%")[0]["outcome"], "pass")
+
+    def test_a_reply_that_resembles_a_grant_costs_nothing(self):
+        for name, (effort, edits) in LOOK_ALIKES.items():
+            source = corpus.edit(corpus.solutions("raft")["reference"], edits)
+            with self.subTest(name):
+                self.assertEqual(self.grade("raft", source, "--check=4", f"--effort={effort}")[0]["outcome"], "pass")
 
     def test_a_stale_vote_costs_a_point_in_any_shape(self):
         for (vote, edits), (reply, more) in zip(VOTE_SHAPES.items(), REPLY_SHAPES.items(), strict=True):
