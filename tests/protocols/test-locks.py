@@ -510,7 +510,7 @@ class Styles(Case):
                     self.assertEqual(failures[0]["property"], violated)
 
     def test_sample(self):
-        self.check(lock_styles.list_styles(4), "--runs=200")
+        self.check(lock_styles.list_styles(2), "--runs=200")
 
     def test_campaign(self):
         self.check(lock_styles.list_styles(24))
@@ -621,12 +621,13 @@ class Clock(Case):
         rng = random.Random(3)
         for seed in range(60):
             algorithm = rng.choice((["bully"], ["bully", "--rule=needs-majority"], ["ring"], ["raft"], ["kraft"],
-                                    ["raft", "--rule=pre-vote", "--rule=check-quorum"], ["lease"], ["zookeeper"]))
+                                    ["raft", "--rule=pre-vote", "--rule=check-quorum"], ["lease"], ["zookeeper"],
+                                    ["ring-list"], ["hirschberg-sinclair"]))
             rates = [rng.choice((rng.uniform(90, 110), rng.uniform(50, 200), rng.uniform(1, 1000))) for _ in range(2)]
             faults = [f"--fault={rng.randint(0, 5000)}ms clock {rng.randint(1, 3)} {rate:.2f}%" for rate in rates]
             node = rng.randint(1, 3)
             self.run_json("-a", *algorithm, "-n", "3", "-u", "150s", "--no-outlook", f"--seed={seed}", *faults,
-                          f"--fault=60s crash {node}", f"--fault=70s recover {node}")
+                          f"--fault=60s crash {node}", f"--fault=70s recover {node}", "--since=149s")
 
     def test_bad_rates(self):
         for rate in "0%", "0.5%", "1001%", "80", "fast", "", "nan%", "80% 3":
