@@ -1,7 +1,7 @@
 test('docs', python,
   args: ['-B', files('test-docs.py'), meson.project_source_root(), elector_cli],
   env: run_env,
-  suite: 'docs',
+  suite: ['docs', 'unsanitized'],
   timeout: test_timeout,
 )
 
