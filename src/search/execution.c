@@ -3,6 +3,7 @@
 #include "search/execution.h"
 
 #include "core/judge-text.h"
+#include "core/lease.h"
 #include "core/node-ids.h"
 #include "core/ticks.h"
 #include "script/script-error.h"
@@ -140,6 +141,10 @@ take_record (ElectorRecord *record, gpointer data)
     case ELECTOR_RECORD_STEP:
     case ELECTOR_RECORD_SET_TIMER:
     case ELECTOR_RECORD_STOP_TIMER:
+      /* These are most records, and only the verdict on a lock needs them: it asks whose clocks are in use. */
+      if (self->monitor != NULL && elector_protocol_is_lease (self->setup.config.protocol))
+        self->plan->monitor->fold (self->monitor, self, record);
+      return 1;
     case ELECTOR_RECORD_CONTENT:
     case ELECTOR_RECORD_EXTRA:
       return 1;

@@ -518,13 +518,24 @@ class Styles(Case):
 
 class Search(Case):
     def test_correct_locks_pass(self):
-        self.fuzz("-a", "lease", status=0)
+        for seed in 1, 2, 3:  # The last two combine a standby's fast clock with a late answer.
+            self.fuzz("-a", "lease", f"--seed={seed}", status=0)
         self.fuzz("-a", self.plant(), "--runs=500", status=0)
 
     def test_a_negative_margin_is_found(self):
         failure, = self.fuzz("-a", "lease", "--set=lease-duration=11s", status=1)
         self.assertRegex(" ".join(step["text"] for step in failure["account"]["steps"]),
                          "becomes the leader.*timer “lease”.*becomes the leader.$")
+
+    def test_a_violation_of_the_search_is_one_in_a_run(self):
+        with tempfile.TemporaryDirectory() as folder:
+            for seed in range(1, 6):
+                self.fuzz("-a", "lease", "--rule=release-on-cancel", f"--seed={seed}", "-o", f"{folder}/{seed}",
+                          status=1)
+                path, = pathlib.Path(folder, str(seed)).iterdir()
+                _, summary = self.run_json(str(path), status=1)
+                verdicts = {item["name"]: item["verdict"] for item in summary["properties"]}
+                self.assertEqual(verdicts["single-leader"], "broken-promise")
 
     def test_bugs_are_found(self):
         for name, (violated, change) in BUGS.items():
