@@ -140,7 +140,7 @@ elector_script_get_opaque_types (const ElectorScript *self)
   for (guint type = 0; type < self->protocol.messages.length; type++)
     if (inference->is_active && !inference->voting.is_known && inference->consents[type].name == NULL)
       types |= G_GUINT64_CONSTANT (1) << type;
-  return types;
+  return types & inference->reply_types;
 }
 
 /* --- The runs --- */
@@ -185,6 +185,9 @@ observe_event (Observer *self, ElectorTime until)
   is_asked = self->enters_term && !self->has_leader && self->received.from != ELECTOR_NO_NODE;
   if (is_asked)
     self->election_types |= G_GUINT64_CONSTANT (1) << self->received.type;
+  if (is_asked && self->reply_slot != 0)
+    self->script->inference.reply_types |= G_GUINT64_CONSTANT (1)
+                                           << self->world.flights[self->reply_slot - 1].message.type;
   if (self->reply_slot != 0 && self->script->inference.prescribed.term
       && (is_asked || (self->is_settled && !self->has_changed)))
     learn_consent (self, &self->world.flights[self->reply_slot - 1].message);

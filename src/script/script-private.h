@@ -122,6 +122,7 @@ typedef struct
   ElectorVoting voting;
   guint64 routine_types;
   ElectorConsentField consents[ELECTOR_MAX_MESSAGE_TYPES];
+  guint64 reply_types; /* as bits: the messages with which nodes were seen to answer a candidate */
 } ElectorInference;
 
 struct ElectorScript
