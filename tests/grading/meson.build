@@ -8,7 +8,7 @@ foreach name, selection : {'grade-sample': grade_sample, 'grade': ['--except'] +
     args: [files('test-grade.py'), elector_cli, selection],
     env: grading_env,
     protocol: 'tap',
-    suite: 'grading',
+    suite: name == 'grade' ? ['grading', 'unsanitized'] : 'grading',
     timeout: test_timeout,
   )
 endforeach
