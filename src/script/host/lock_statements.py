@@ -4,7 +4,7 @@
 from __future__ import annotations
 
 from parameters import SECONDS_MAX
-from source_index import SourceIndex, ast, walk
+from source_index import SourceIndex, ast, dotted_name, walk
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
@@ -40,7 +40,8 @@ def _looks_into_namespace(index: SourceIndex) -> bool:
     """vars() and locals() return the module's names only outside functions."""
     functions = index.nodes('FunctionDef', 'Lambda')
     return (any(node.id in ('globals', 'eval', 'exec') for node in index.nodes('Name'))
-            or any(node.attr in ('modules', '__globals__', 'f_globals') for node in index.nodes('Attribute'))
+            or any(node.attr in ('__globals__', 'f_globals') or dotted_name(node) == 'sys.modules'
+                   for node in index.nodes('Attribute'))
             or any(not call.args and not any(call in walk(function) for function in functions)
                    for call in index.calls('vars', 'locals')))
 
