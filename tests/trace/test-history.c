@@ -400,6 +400,7 @@ count_in_charge (const char *rules)
   const ElectorHistoryReign *reigns;
   guint n;
 
+  protocol.get_promise = NULL;
   protocol.promises[ELECTOR_PROPERTY_WRITES].given_up = 0;
   elector_scenario_parts_copy (&parts, declared);
   parts.config.protocol = &protocol;
