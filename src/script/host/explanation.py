@@ -60,7 +60,13 @@ def _describe_values(index: SourceIndex, frame: FrameType, line: int) -> str:
     return ', '.join(list(values.values())[:_VALUES_MAX])
 
 
-def _explain_name(name: str, frame: FrameType) -> str:
+def _is_on_disk(name: str, node: NodeApi, index: SourceIndex) -> bool:
+    """Whether the disk has this attribute, or the source mentions it there, if only in a starter's comment."""
+    endings = index.text.split(f'self.disk.{name}')[1:]
+    return name in vars(node.disk) or any(not f'_{ending[:1] or " "}'.isidentifier() for ending in endings)
+
+
+def _explain_name(name: str, frame: FrameType, index: SourceIndex) -> str:
     node = frame.f_locals.get('self')
     if name in REMOVED:
         return REMOVED[name]
@@ -70,12 +76,16 @@ def _explain_name(name: str, frame: FrameType) -> str:
         return '`Node` is not defined here. Elector has no base class: write a plain `class Node:`.'
     if isinstance(node, NodeApi) and name in dir(node):
         return f'`{name}` is not defined. Write `self.{name}`.'
+    if isinstance(node, NodeApi) and _is_on_disk(name, node, index):
+        return f'`{name}` is not defined. There is `self.disk.{name}`.'
     known = [*frame.f_locals, *frame.f_globals, 'True', 'False', 'None']
     similar = closest(name, (other for other in known if other.isidentifier() and not other.startswith('__')))
     return f'`{name}` is not defined. ' + (f'There is `{similar}`.' if similar else 'Assign it before you use it.')
 
 
-def _explain_attribute(name: str, node: object, index: SourceIndex) -> str:
+def _explain_attribute(name: str, node: NodeApi, index: SourceIndex) -> str:
+    if _is_on_disk(name, node, index):
+        return f'`self.{name}` does not exist. There is `self.disk.{name}`.'
     if any(use.attr == name and type(use.ctx) is ast.Store for use in index.nodes('Attribute')):
         return (f'`self.{name}` is not set yet, or was lost in a crash. Give it an initial value in the class or in '
                 '`__init__`.')
@@ -104,7 +114,7 @@ def _explain(error: BaseException, index: SourceIndex | None, frame: FrameType |
     if frame is not None and index is not None:
         node = frame.f_locals.get('self')
         if type(error) is NameError and message.startswith("name '"):
-            return _explain_name(quoted[0], frame)
+            return _explain_name(quoted[0], frame, index)
         if type(error) is AttributeError and message.startswith("'Node' object has no") and isinstance(node, NodeApi):
             return _explain_attribute(quoted[-1], node, index)
     text = f'{type(error).__name__}: {message}' if message else type(error).__name__

@@ -15,6 +15,10 @@ def tell(self, peer): pass
 
 # Each statement is on line 3.
 MISTAKES = {
+    'self.disk.term = 0; self.term += 1': '`self.term` does not exist. There is `self.disk.term`.',
+    'self.disk.term = term': 'There is `self.disk.term`.',
+    'print(self.voted_for)  # self.disk.voted_for': 'There is `self.disk.voted_for`.',
+    'self.disk.terms = 0; self.term += 1': '`self.term` is not set yet',
     'self.send(1, "OKAY")': "No handler for 'OKAY'. There is `on_ok`.",
     'self.broadcast("VOET", term=1)': 'There is `on_vote`.',
     'self.broadcast("NEW-LEADER")': 'Add `def on_new_leader(self, sender)`.',
