@@ -1143,8 +1143,9 @@ N_("Between 2 and 7 nodes have arbitrary distinct ids. Messages take 40 to 70 ms
    " at most 6 n² messages other than HEARTBEAT. After such a crash, only the highest live node takes "
    "the lead.")
 /* Translators: hint-dead-leader of [defaults] in the assignment bully */
-N_("Only a timeout reveals a crash. Followers must notice that their leader is silent, or that a message"
-   " from it is out of date.")
+N_("Only a timeout reveals a crash. If a follower's timer fires and sends nothing, look for the "
+   "condition that stops it, such as a flag from an earlier election. If none fires, start one whenever "
+   "a node follows a leader, because its message may be out of date.")
 /* Translators: hint-two-leaders of [defaults] in the assignment bully */
 N_("A leader that hears from a higher node must give way, and stop its own timers.")
 /* Translators: hint-wrong-leader of [defaults] in the assignment bully */
@@ -1227,16 +1228,17 @@ N_("Replicate, repair and commit a log, and never lose a committed entry.")
 /* Translators: task of [assignment] in the assignment raft-log */
 N_("Between 3 and 5 nodes have arbitrary distinct ids. Messages take 40 to 70 ms, and may overtake each "
    "other. At any time a node may crash or recover, and the network may be partitioned in two or heal.\n\n"
-   "Each node keeps its term in `self.disk.term`, its log in `self.disk.log`, and the number of entries "
-   "that it knows to be committed in `self.commit_index`. An entry is its term, or has a `term`. When a "
-   "write reaches the leader, `client_write` appends an entry at once, and returns nothing. A message of"
-   " an older term never makes a node follow the sender, vote for it, or give up its leader.\n\nWithin 20 "
-   "s of boot or the last fault, if a majority of the nodes is live and connected, its members agree on "
-   "one `leader`, which they keep, and all of them commit a new write. From then on, they all commit "
-   "each write within 4 s. Writes reach the leader at least every 10 s, and no two logs differ by more "
-   "than 100 entries.\n\nThe following must hold even if messages are delayed, lost or duplicated, and "
-   "timers fire at any time. No term has two leaders. Logs that have an entry of the same index and term"
-   " are identical up to it, which also needs one leader per term. A node commits only entries that a "
+   "Each node keeps its term in `self.disk.term`, the id that it has voted for in that term (or `None`) "
+   "in `self.disk.voted_for`, its log in `self.disk.log`, and the number of entries that it knows to be "
+   "committed in `self.commit_index`. An entry is its term, or has a `term`. When a write reaches the "
+   "leader, `client_write` appends an entry at once, and returns nothing. A message of an older term "
+   "never makes a node follow the sender, vote for it, or give up its leader.\n\nWithin 20 s of boot or "
+   "the last fault, if a majority of the nodes is live and connected, its members agree on one `leader`,"
+   " which they keep, and all of them commit a new write. From then on, they all commit each write "
+   "within 4 s. Writes reach the leader at least every 10 s, and no two logs differ by more than 100 "
+   "entries.\n\nThe following must hold even if messages are delayed, lost or duplicated, and timers fire "
+   "at any time. No term has two leaders. Logs that have an entry of the same index and term are "
+   "identical up to it, which also needs one leader per term. A node commits only entries that a "
    "majority stores. Each leader has all entries that were committed in earlier terms.")
 /* Translators: hint-no-append of [defaults] in the assignment raft-log */
 N_("client_write must append an entry to self.disk.log, and the entry must have a term.")
@@ -1361,14 +1363,15 @@ N_("Elect one leader per term by majority vote, despite crashes and partitions."
 N_("Between 3 and 5 nodes have arbitrary distinct ids. Messages take 40 to 70 ms, may overtake each "
    "other, and are lost only if the receiver is down or on the other side of a partition. At any time a "
    "node may crash or recover, and the network may be partitioned in two or heal.\n\nEach node keeps its "
-   "current term, an integer that starts at 0 and grows by 1 with each election, in `self.disk.term`. A "
-   "node's term never decreases, not even in a crash, and a message of an older term never makes it "
-   "follow the sender, vote for it, or give up its leader. No term ever has two leaders; this must hold "
-   "even if messages are delayed, lost or duplicated, and timers fire at any time.\n\nFrom 15 s after boot"
-   " or the last fault, if a majority of the nodes is live and connected, its members all have the same "
-   "member as their `leader`, and keep it until the next fault. Election timeouts of 0.4 to 0.8 s are "
-   "fast enough.\n\nA node that has been unable to reach a majority for 1 s does not take the lead. There "
-   "is no log to replicate.")
+   "current term, an integer that starts at 0 and grows by 1 with each election, in `self.disk.term`. It"
+   " keeps the id that it has voted for in that term, or `None`, in `self.disk.voted_for`. A node's term"
+   " never decreases, not even in a crash, and a message of an older term never makes it follow the "
+   "sender, vote for it, or give up its leader. No term ever has two leaders; this must hold even if "
+   "messages are delayed, lost or duplicated, and timers fire at any time.\n\nFrom 15 s after boot or the "
+   "last fault, if a majority of the nodes is live and connected, its members all have the same member "
+   "as their `leader`, and keep it until the next fault. Election timeouts of 0.4 to 0.8 s are fast "
+   "enough.\n\nA node that has been unable to reach a majority for 1 s does not take the lead. There is no"
+   " log to replicate.")
 /* Translators: hint-two-leaders of [defaults] in the assignment raft */
 N_("A leader that sees a higher term must step down.")
 /* Translators: hint-dead-leader of [defaults] in the assignment raft */
@@ -1423,8 +1426,8 @@ N_("Between 2 and 7 nodes have arbitrary distinct ids, and form a ring in the or
    "After a single crash or recovery that follows 10 s without one, the nodes send at most 6 n² messages"
    " other than HEARTBEAT.")
 /* Translators: hint-dead-leader of [defaults] in the assignment ring */
-N_("Only a timeout reveals a crash. Some node must notice that the leader is gone, and start an "
-   "election.")
+N_("Only a timeout reveals a crash. Some node needs a timer that starts an election. If one fires and "
+   "sends nothing, look for the condition that stops it.")
 /* Translators: hint-two-leaders of [defaults] in the assignment ring */
 N_("A leader must give way when a higher node is elected.")
 /* Translators: hint-wrong-leader of [defaults] in the assignment ring */

@@ -7,7 +7,8 @@ TIMEOUT = 0.4, 0.8  # how long a leader may pause
 class Node:
     def start(self):
         # This runs at boot and after a crash.
-        # Only self.disk survives a crash.
+        # Only self.disk survives a crash. Keep
+        # the vote in self.disk.voted_for.
         if self.disk.term is None:
             self.disk.term = 0
         self.after(TIMEOUT, self.start_election)

@@ -85,12 +85,15 @@ elector_grader_ignore_free_names (const ElectorAssignment *assignment, ElectorSc
 {
   const char *task = assignment->task != NULL ? assignment->task : "";
   guint32 properties = list_properties (assignment);
+  gboolean names_disk_vote = strstr (task, "disk.voted_for") != NULL;
   ElectorPrescribedNames names = {
     .term = strstr (task, ".term") != NULL || is_about_raft (assignment),
-    .vote = strstr (task, "voted_for") != NULL || (properties & ELECTOR_PROPERTY_BIT (TERM_VOTE)) != 0,
+    .vote = (strstr (task, "voted_for") != NULL && !names_disk_vote)
+            || (properties & ELECTOR_PROPERTY_BIT (TERM_VOTE)) != 0,
     .log =
         strstr (task, ".log") != NULL || (properties & (ELECTOR_LOG_PROPERTIES | ELECTOR_PROPERTY_BIT (WRITES))) != 0,
     .heartbeat = strstr (task, "HEARTBEAT") != NULL,
+    .disk_vote = names_disk_vote,
   };
 
   for (guint i = 0; i < assignment->checks->len; i++)
@@ -102,7 +105,7 @@ elector_grader_ignore_free_names (const ElectorAssignment *assignment, ElectorSc
       names.log |= elector_check_requires (check, ELECTOR_REQUIRE_PROGRESS);
       names.heartbeat |= elector_check_requires (check, ELECTOR_REQUIRE_BUDGET);
     }
-  names.term |= names.vote || names.log;
+  names.term |= names.vote || names.disk_vote || names.log;
   elector_script_ignore_free_names (script, names);
 }
 
@@ -123,6 +126,28 @@ format_reason (const ElectorFailure *failure)
 }
 
 static void
+append_sentence (char **text, const char *sentence)
+{
+  g_autofree char *start = *text;
+
+  *text = start != NULL ? g_strjoin (" ", start, sentence, NULL) : g_strdup (sentence);
+}
+
+/* A program cannot exempt its own messages from a budget. */
+static void
+note_ignored_routine (const Grader *self, ElectorCheckResult *result)
+{
+  g_autofree char *names = elector_script_format_ignored_routine (self->script);
+  g_autofree char *note = NULL;
+
+  if (names == NULL)
+    return;
+  /* Translators: %s is a list of messages, like “PING, PONG” */
+  note = g_strdup_printf (_ ("Grading ignores ROUTINE, so the budget includes %s."), names);
+  append_sentence (&result->reason, note);
+}
+
+static void
 add_failure (Grader *self, const ElectorCheck *check, const ElectorFailure *failure, const char *hint)
 {
   g_autofree char *reason = format_reason (failure);
@@ -136,6 +161,9 @@ add_failure (Grader *self, const ElectorCheck *check, const ElectorFailure *fail
   parts.title = g_strdup_printf (_ ("Failed check %u"), check->number);
   parts.description = g_strdup_printf ("%s: %s", _ (check->name), reason);
   scenario = elector_scenario_new (&parts);
+  if (failure->criterion == ELECTOR_CRITERION_CUSTOM + ELECTOR_REQUIRE_BUDGET
+      || failure->criterion == ELECTOR_CRITERION_CUSTOM + ELECTOR_REQUIRE_TOTAL_BUDGET)
+    note_ignored_routine (self, result);
   result->is_error = failure->criterion == ELECTOR_CRITERION_NO_ERROR;
   if (!self->options->stops_at_loss || self->options->keeps_runs)
     result->account = elector_failure_explain (failure, is_about_raft (self->assignment));
@@ -180,11 +208,15 @@ add_advice (Grader *self, const ElectorCheck *check, ElectorCheckResult *result)
   advice = elector_plan_explain_new_steps (&plan);
   self->has_advised = TRUE;
   if (advice != NULL)
-    {
-      g_autofree char *work = result->work;
+    append_sentence (&result->work, advice);
+}
 
-      result->work = g_strjoin (" ", work, advice, NULL);
-    }
+/* Whether a check forbids votes for stale candidates, but the program's votes can be neither read nor inferred. */
+static gboolean
+misses_votes (const Grader *self, const ElectorCheck *check)
+{
+  return is_about_raft (self->assignment) && elector_check_requires (check, ELECTOR_REQUIRE_CURRENT_LEADER)
+         && (elector_script_get_protocol (self->script)->fields >> ELECTOR_FIELD_VOTE & 1) == 0;
 }
 
 static void
@@ -195,6 +227,9 @@ add_no_failure (Grader *self, const ElectorCheck *check, const ElectorCheckSearc
   elector_check_search_describe (search, result);
   if (result->is_reduced && result->work != NULL && !self->has_advised && !check->is_hidden && !self->effort.is_over)
     add_advice (self, check, result);
+  if (misses_votes (self, check))
+    append_sentence (&result->work,
+                     _ ("No vote was seen, so votes for a candidate of an older term were not checked."));
   if (elector_check_result_has_passed (result))
     award_points (self, check, result);
 }

@@ -29,6 +29,7 @@ typedef struct
   gboolean has_changed; /* A term or a leader has changed since the cluster was to be settled. */
   guint64 settled_types;
   gboolean has_term;
+  gboolean has_vote;       /* A node has reported a vote for another one. */
   guint64 early_types;     /* of the messages before the first term, such as a pre-vote */
   guint64 election_types;  /* of the messages that have brought a node into a term without a leader */
   ElectorMessage received; /* in the present event; its sender is 0 if there is none */
@@ -82,6 +83,18 @@ apply_to_leader (Observer *self, ElectorFaultKind kind)
 
   if (fault.node != ELECTOR_NO_NODE)
     elector_world_apply (&self->world, &fault);
+}
+
+/* Whether attributes of a Python program are known to hold its vote, and disk.voted_for is not among them. */
+static gboolean
+keeps_vote_elsewhere (const ElectorScript *script)
+{
+  const ElectorVoting *voting = &script->inference.voting;
+
+  for (guint i = 0; i < voting->n_attributes; i++)
+    if (voting->attributes[i].is_on_disk && g_str_equal (voting->attributes[i].name, "voted_for"))
+      return FALSE;
+  return script->source != NULL && voting->n_attributes > 0;
 }
 
 /* --- Replies --- */
@@ -162,6 +175,7 @@ observe_record (ElectorRecord *record, gpointer data)
   if (record->kind == ELECTOR_RECORD_SEND && !self->has_term)
     self->early_types |= G_GUINT64_CONSTANT (1) << record->detail;
   self->has_term |= record->kind == ELECTOR_RECORD_TERM;
+  self->has_vote |= record->kind == ELECTOR_RECORD_VOTE && record->peer != record->node;
   self->enters_term |= record->kind == ELECTOR_RECORD_TERM;
   self->has_leader |= record->kind == ELECTOR_RECORD_LEADER && record->peer != ELECTOR_NO_NODE;
   self->has_changed |=
@@ -209,8 +223,9 @@ begin_run (Observer *self, const ElectorNetworkConfig *network)
 }
 
 /* Two elections, with different terms, candidates and logs, show which fields of a vote are constant. Messages are so
- * fast that votes are rarely split, which a wrong program might not survive. */
-static void
+ * fast that votes are rarely split, which a wrong program might not survive. Returns whether a node has reported a
+ * vote for another one. */
+static gboolean
 observe_votes (ElectorScript *script, guint64 other_types)
 {
   Observer self = { .script = script };
@@ -239,6 +254,7 @@ observe_votes (ElectorScript *script, guint64 other_types)
         }
     }
   elector_world_clear (&self.world);
+  return self.has_vote;
 }
 
 /* A message is routine if a settled cluster keeps sending it, unless it also asks for votes. With a log none is,
@@ -261,7 +277,8 @@ observe_run (ElectorScript *script)
   if (!self.has_changed && !script->inference.prescribed.log)
     script->inference.routine_types = self.settled_types & ~self.election_types;
   if (script->inference.prescribed.term && !script->inference.prescribed.vote)
-    observe_votes (script, self.settled_types | self.early_types);
+    self.has_vote |= observe_votes (script, self.settled_types | self.early_types);
+  script->inference.reads_disk_vote &= self.has_vote && !keeps_vote_elsewhere (script);
   elector_world_clear (&self.world);
 }
 
@@ -283,6 +300,8 @@ elector_script_ignore_free_names (ElectorScript *self, ElectorPrescribedNames pr
   guint32 seen_fields = self->seen_fields;
 
   self->inference = (ElectorInference) { .is_active = TRUE, .prescribed = prescribed };
+  self->inference.reads_disk_vote =
+      prescribed.disk_vote && (self->source == NULL || (self->description.persists >> ELECTOR_FIELD_VOTE & 1) != 0);
   update_protocol (self);
   elector_script_clear_cache (self);
   if (self->failure != NULL || (prescribed.heartbeat && !prescribed.term))
@@ -295,6 +314,22 @@ elector_script_ignore_free_names (ElectorScript *self, ElectorPrescribedNames pr
   observe_run (self);
   update_protocol (self);
   elector_script_forget_run (self, traits, seen_fields);
+}
+
+char *
+elector_script_format_ignored_routine (const ElectorScript *self)
+{
+  const GPtrArray *declared = self->description.routine_messages;
+  GString *names = g_string_new (NULL);
+
+  for (guint i = 0; i < declared->len; i++)
+    {
+      int type = elector_words_find (&self->protocol.messages, declared->pdata[i]);
+
+      if (type >= 0 && (self->protocol.quiet_messages >> type & 1) == 0)
+        g_string_append_printf (names, "%s%s", names->len > 0 ? ", " : "", self->messages[type]);
+    }
+  return g_string_free (names, names->len == 0);
 }
 
 void

@@ -14,6 +14,7 @@ typedef struct
   gboolean vote; /* voted_for */
   gboolean log;  /* and commit_index */
   gboolean heartbeat;
+  gboolean disk_vote; /* disk.voted_for. Unlike with vote, a vote that is kept elsewhere is still inferred. */
 } ElectorPrescribedNames;
 
 /* Makes the script ignore all other names. This changes what the records of a run report, and never what the nodes do,
@@ -22,6 +23,9 @@ void elector_script_ignore_free_names (ElectorScript *self, ElectorPrescribedNam
 
 /* Returns, as bits, the types of messages in which a grant cannot be told from a rejection. */
 guint64 elector_script_get_opaque_types (const ElectorScript *self);
+
+/* Returns the messages that the program declares routine but that do not count as such, like "PING, PONG"; or NULL. */
+char *elector_script_format_ignored_routine (const ElectorScript *self);
 
 /* The model checker chooses among equally short counterexamples by the numbers of states and messages, which are hashes
  * of their texts, names included. After this call they are numbered as they first occur. It forgets all earlier steps,

@@ -6,6 +6,7 @@
 #include "core/node-ids.h"
 #include "script/canonical.h"
 #include "script/script-private.h"
+#include "script/variables.h"
 #include "script/wire.h"
 
 #include <string.h>
@@ -41,12 +42,36 @@ append_python_value (GString *text, json_t *node)
 
 /* NOLINTEND(misc-no-recursion) */
 
+static void
+append_short_fields (GString *text, json_t *object)
+{
+  g_autofree ElectorJsonMember *fields = elector_canonical_list_members (object);
+
+  for (guint i = 0; i < json_object_size (object); i++)
+    {
+      g_string_append (g_string_append (text, i > 0 ? ", " : ""), fields[i].name);
+      append_python_value (g_string_append_c (text, ' '), fields[i].value);
+    }
+}
+
+static void
+append_fields (ElectorScript *self, GString *text, json_t *object)
+{
+  g_autoptr (GArray) fields = elector_script_list_fields (self, object);
+
+  for (guint i = 0; i < fields->len; i++)
+    {
+      const ElectorScriptVariable *field = &g_array_index (fields, ElectorScriptVariable, i);
+
+      g_string_append_printf (text, "%s%s %s", i > 0 ? ", " : "", field->name, field->value);
+    }
+}
+
 /* Returns a number for the text "term 2, granted true". */
 static guint32
 add_fields (ElectorScript *self, const ElectorReplySend *send)
 {
   gsize n_fields = json_object_size (send->fields);
-  g_autofree ElectorJsonMember *fields = elector_canonical_list_members (send->fields);
   g_autoptr (GString) text = g_string_new (n_fields > 0 ? NULL : "payload");
   g_autoptr (GString) json = g_string_new (n_fields > 0 ? NULL : "{}");
 
@@ -54,13 +79,12 @@ add_fields (ElectorScript *self, const ElectorReplySend *send)
     elector_canonical_append (json, send->fields);
   if (send->payload != NULL)
     elector_canonical_append (g_string_append (json, ",\"payload\":"), send->payload);
-  for (guint i = 0; i < n_fields; i++)
-    {
-      if (i > 0)
-        g_string_append (text, ", ");
-      g_string_append_c (g_string_append (text, fields[i].name), ' ');
-      (self->source != NULL ? append_python_value : elector_canonical_append) (text, fields[i].value);
-    }
+
+  /* A grade quotes values as the student's language prints them. An instance of a class has no short form. */
+  if (self->source == NULL || self->inference.is_active || strstr (json->str, "{\"$object\":") != NULL)
+    append_fields (self, text, send->fields);
+  else
+    append_short_fields (text, send->fields);
   if (text->len > SHOWN_LENGTH_MAX && g_utf8_strlen (text->str, -1) > SHOWN_LENGTH_MAX)
     g_string_append (
         g_string_truncate (text, (gsize) (g_utf8_offset_to_pointer (text->str, SHOWN_LENGTH_MAX) - text->str)), "…");

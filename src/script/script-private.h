@@ -31,10 +31,11 @@ typedef struct
   guint32 log_length;
   guint32 log_term;
   guint32 log_runs; /* a text; 0 if the log is empty, or only its length and last term were reported */
-  guint32 vote;
-  guint32 seed_counter; /* of a stateful program: odd; 0 before the first step, and if the seed never changes */
-  guint32 state;        /* From here on, a crash zeroes all. */
-  guint32 history[2];   /* of a stateful program, which has no state here */
+  ElectorNodeId vote;
+  ElectorNodeId disk_vote; /* disk.voted_for; 0 unless ElectorInference.reads_disk_vote */
+  guint32 seed_counter;    /* of a stateful program: odd; 0 before the first step, and if the seed never changes */
+  guint32 state;           /* From here on, a crash zeroes all. */
+  guint32 history[2];      /* of a stateful program, which has no state here */
   guint32 commit;
   guint32 next_indexes; /* a text; 0 unless it leads */
   guint32 votes;
@@ -119,6 +120,7 @@ typedef struct
 {
   gboolean is_active;
   ElectorPrescribedNames prescribed;
+  gboolean reads_disk_vote; /* The task names disk.voted_for, and the program keeps its vote there. */
   ElectorVoting voting;
   guint64 routine_types;
   ElectorConsentField consents[ELECTOR_MAX_MESSAGE_TYPES];
@@ -257,6 +259,9 @@ char *elector_script_format_history (guint64 history);
 ElectorTransition *elector_transition_new (ElectorScript *script, const ElectorConfig *config,
                                            const ElectorScriptKey *key, const ElectorReply *reply, GError **error);
 void elector_transition_free (gpointer transition);
+
+/* variables.c. Returns the members of an object as an array of ElectorScriptVariable, by name. */
+GArray *elector_script_list_fields (ElectorScript *self, json_t *fields);
 
 /* message-fields.c */
 void elector_script_encode_fields (ElectorScript *self, const ElectorConfig *config, const ElectorReplySend *send,

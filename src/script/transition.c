@@ -79,12 +79,23 @@ find_node (const Builder *self, guint32 id)
   return id != ELECTOR_REPLY_NO_ID ? elector_config_find_id (self->config, id) : ELECTOR_NO_NODE;
 }
 
+/* Where the task names disk.voted_for, each change of it casts or clears a vote. A grant that the node sends without
+ * storing it is a vote too, if grants can be recognized. */
 static ElectorNodeId
 find_vote (const Builder *self)
 {
-  if (self->script->inference.is_active && !self->script->inference.prescribed.vote)
-    return elector_script_infer_vote (self->script, self->config, self->key, self->reply);
-  return find_node (self, self->reply->vote);
+  const ElectorInference *inference = &self->script->inference;
+  const ElectorScriptNode *before = &self->key->node;
+  ElectorNodeId reported = find_node (self, self->reply->vote);
+  ElectorNodeId inferred = ELECTOR_NO_NODE;
+
+  if (!inference->is_active || inference->prescribed.vote
+      || (inference->reads_disk_vote && !inference->voting.is_known))
+    return reported;
+  inferred = elector_script_infer_vote (self->script, self->config, self->key, self->reply);
+  if (inferred != ELECTOR_NO_NODE && (inferred != before->vote || self->reply->term != before->term))
+    return inferred;
+  return inference->reads_disk_vote && reported != before->disk_vote ? reported : inferred;
 }
 
 /* If the name of the attribute does not count, a node is a candidate from the step in which it begins a term until it
@@ -137,6 +148,8 @@ add_vote (Builder *self, gboolean is_new_term)
   if (vote != ELECTOR_NO_NODE && (vote != self->next.vote || is_new_term))
     elector_effects_add (&self->effects, ELECTOR_RECORD_VOTE, 0)->peer = vote;
   self->next.vote = vote;
+  if (self->script->inference.reads_disk_vote)
+    self->next.disk_vote = find_node (self, self->reply->vote);
 }
 
 static void
@@ -192,7 +205,10 @@ add_send (Builder *self, const ElectorReplySend *send, GError **error)
     return FALSE;
   add_lines (self, send->line);
   elector_script_encode_fields (self->script, self->config, send, &message);
-  if (elector_script_rejects_candidate (self->script, self->config, self->key, self->reply, &message))
+
+  /* An answer that looks unlike the known grants is no rejection if the node has just stored that vote. */
+  if ((self->next.disk_vote != message.to || self->key->node.disk_vote == message.to)
+      && elector_script_rejects_candidate (self->script, self->config, self->key, self->reply, &message))
     message.flags = 0;
   elector_effects_send (&self->effects, &message);
   return TRUE;
@@ -365,5 +381,5 @@ elector_transition_free (gpointer transition)
 ElectorNodeId
 elector_script_get_vote (gconstpointer state)
 {
-  return (ElectorNodeId) ((const ElectorScriptState *) state)->node.vote;
+  return ((const ElectorScriptState *) state)->node.vote;
 }

@@ -221,17 +221,12 @@ print (Printer *self, json_t *value)
 }
 
 static void
-add_variables (GArray *variables, ElectorScript *script, guint32 number, gboolean is_on_disk)
+add_members (GArray *variables, ElectorScript *script, json_t *object, gboolean is_on_disk)
 {
-  const char *json = elector_text_table_get (script->texts, number);
-  g_autofree char *wrapped = g_strdup_printf ("{\"%s\":%s}", is_on_disk ? "disk" : "state", json != NULL ? json : "{}");
-  g_autoptr (json_t) root = elector_wire_parse_object (wrapped, NULL);
   g_autoptr (GPtrArray) mutables = g_ptr_array_new ();
   g_autoptr (GPtrArray) open = g_ptr_array_new ();
   Printer printer = { .mutables = mutables, .is_numbering = TRUE, .open = open };
-  /* The state of a program behind a pipe need not be an object. */
-  json_t *value = json_object_iter_value (json_object_iter (root));
-  g_autofree ElectorJsonMember *fields = elector_canonical_list_members (json_is_object (value) ? value : root);
+  g_autofree ElectorJsonMember *fields = elector_canonical_list_members (object);
 
   for (const ElectorJsonMember *field = fields; field->name != NULL; field++)
     {
@@ -251,12 +246,34 @@ add_variables (GArray *variables, ElectorScript *script, guint32 number, gboolea
 }
 
 static void
+add_variables (GArray *variables, ElectorScript *script, guint32 number, gboolean is_on_disk)
+{
+  const char *json = elector_text_table_get (script->texts, number);
+  g_autofree char *wrapped = g_strdup_printf ("{\"%s\":%s}", is_on_disk ? "disk" : "state", json != NULL ? json : "{}");
+  g_autoptr (json_t) root = elector_wire_parse_object (wrapped, NULL);
+  /* The state of a program behind a pipe need not be an object. */
+  json_t *value = json_object_iter_value (json_object_iter (root));
+
+  add_members (variables, script, json_is_object (value) ? value : root, is_on_disk);
+}
+
+static void
 clear_variable (gpointer data)
 {
   ElectorScriptVariable *variable = data;
 
   g_free (variable->name);
   g_free (variable->value);
+}
+
+GArray *
+elector_script_list_fields (ElectorScript *self, json_t *fields)
+{
+  GArray *variables = g_array_new (FALSE, FALSE, sizeof (ElectorScriptVariable));
+
+  g_array_set_clear_func (variables, clear_variable);
+  add_members (variables, self, fields, FALSE);
+  return variables;
 }
 
 ElectorScriptSnapshot

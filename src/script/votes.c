@@ -596,7 +596,7 @@ elector_script_infer_vote (ElectorScript *self, const ElectorConfig *config, con
                            const ElectorReply *reply)
 {
   const ElectorVoting *voting = &self->inference.voting;
-  ElectorNodeId vote = (ElectorNodeId) key->node.vote;
+  ElectorNodeId vote = key->node.vote;
 
   if (!voting->is_known)
     return ELECTOR_NO_NODE;

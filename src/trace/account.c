@@ -37,10 +37,11 @@ typedef struct
   const ElectorConfig *config;
   gboolean is_raft;
   gboolean is_safety;
-  gboolean tells_logs;   /* Logs have no bearing on who is elected twice. */
-  guint8 *weights;       /* by step */
-  guint *numbers;        /* by step: its number in the account, or 0 */
-  gboolean lacks_holder; /* The violation is that no candidate holds a lock. */
+  gboolean tells_logs;        /* Logs have no bearing on who is elected twice. */
+  guint8 *weights;            /* by step */
+  guint *numbers;             /* by step: its number in the account, or 0 */
+  gboolean lacks_holder;      /* The violation is that no candidate holds a lock. */
+  GPtrArray *silent_timeouts; /* the steps that show_silent_timeouts() has chosen */
 } Teller;
 
 /* --- Which steps --- */
@@ -469,6 +470,52 @@ find_loss_of_timers (const Teller *self, ElectorNodeId node)
   return uses_timers ? loss : NULL;
 }
 
+/* Returns the index of the first step after a node's last crash or pause. */
+static guint
+find_outage (const Teller *self, ElectorNodeId node)
+{
+  for (guint i = self->steps->items->len; i-- > 0;)
+    {
+      const Step *step = elector_steps_get (self->steps, i);
+
+      if (step->node == node && elector_status_is_up (&step->before.status))
+        return i + 1;
+    }
+  return 0;
+}
+
+/* A node that ends without a live leader may have timed out and done nothing about it. So the last firing of each of
+ * its timers is shown if it sent nothing, and came after the node's last change or request, and after its
+ * leader went down. */
+static void
+show_silent_timeouts (Teller *self, ElectorNodeId node, gboolean *is_omitted)
+{
+  const ElectorNodeView *nodes = self->steps->final.nodes;
+  ElectorNodeId leader = nodes[node - 1].status.leader;
+  guint first = leader != ELECTOR_NO_NODE ? find_outage (self, leader) : 0;
+  guint64 seen = 0;
+
+  if (!elector_status_is_up (&nodes[node - 1].status)
+      || (leader != ELECTOR_NO_NODE && elector_status_is_up (&nodes[leader - 1].status)))
+    return;
+  for (guint i = self->steps->items->len; i-- > first;)
+    {
+      const Step *step = elector_steps_get (self->steps, i);
+      guint64 timer = G_GUINT64_CONSTANT (1) << step->head.detail % 64;
+
+      if (step->node == node && (changes_status (step) || step->has_sent_news))
+        break;
+      if (step->node != node || step->head.kind != ELECTOR_RECORD_TIMER)
+        continue;
+      if (!step->has_sent && (seen & timer) == 0)
+        {
+          show (self, step, is_omitted);
+          g_ptr_array_add (self->silent_timeouts, (gpointer) step);
+        }
+      seen |= timer;
+    }
+}
+
 /* Numbers the steps that are shown. */
 static void
 choose_steps (Teller *self, ElectorProperty property, const ElectorRaftBreach *breach)
@@ -502,6 +549,9 @@ choose_steps (Teller *self, ElectorProperty property, const ElectorRaftBreach *b
       show_last_exchange (self, (ElectorNodeId) node, is_omitted);
     else if (self->lacks_holder && may_be_store (self, node))
       show_owner (self, (ElectorNodeId) node, is_omitted);
+    else if (!self->is_safety && breach->step == NULL && self->config->protocol->script != NULL
+             && !elector_protocol_is_lease (self->config->protocol))
+      show_silent_timeouts (self, (ElectorNodeId) node, is_omitted);
   for (guint i = 0, number = 0; i < n_steps; i++)
     if (self->weights[i] > REPEATED && !is_omitted[i])
       self->numbers[i] = ++number;
@@ -706,7 +756,23 @@ sends_rejection (const Teller *self, const Step *step)
   return FALSE;
 }
 
-/* Names each type of message once. For Raft, these are only the messages that matter later. */
+/* Counts the messages of a step, from a position on, that have the type and receiver of one. */
+static guint
+count_sends (const Teller *self, const Step *step, guint position, const ElectorRecord *sent)
+{
+  guint n = 0;
+
+  for (guint i = position; i < step->end; i++)
+    {
+      const ElectorRecord *record = elector_trace_get_record (self->steps->trace, i);
+
+      n += record->kind == ELECTOR_RECORD_SEND && record->detail == sent->detail && record->peer == sent->peer;
+    }
+  return n;
+}
+
+/* Names each type of message, and each of its receivers, once. For Raft, these are only the messages that matter later.
+ */
 static void
 add_send_clauses (const Teller *self, const Step *step, GString *text)
 {
@@ -721,10 +787,15 @@ add_send_clauses (const Teller *self, const Step *step, GString *text)
       for (guint i = step->position; i < step->end; i++)
         {
           const ElectorRecord *record = elector_trace_get_record (self->steps->trace, i);
+          guint n_sent = 0;
 
-          if (record->kind == ELECTOR_RECORD_SEND && record->detail == type
-              && (is_news || is_arrival_shown (self, step, record)))
-            g_string_append_printf (receivers, "%s%s", n++ > 0 ? ", " : "", name_node (self, record->peer));
+          if (record->kind != ELECTOR_RECORD_SEND || record->detail != type
+              || !(is_news || is_arrival_shown (self, step, record)) || count_sends (self, step, i + 1, record) > 0)
+            continue;
+          g_string_append_printf (receivers, "%s%s", n++ > 0 ? ", " : "", name_node (self, record->peer));
+          n_sent = count_sends (self, step, step->position, record);
+          if (n_sent > 1)
+            g_string_append_printf (receivers, " (%u×)", n_sent);
         }
       if (n > 0 && self->is_raft)
         add_clause (text, _ ("sends %s"), elector_protocol_get_message_name (protocol, type));
@@ -758,6 +829,37 @@ add_private_clauses (const Teller *self, const Step *step, GString *text)
     }
 }
 
+/* A step records each line only when it first runs, so the last one need not be where it ended. A return statement is
+ * named if it has no value or is that last line. A program behind a pipe has no lines. */
+static void
+add_silence_clauses (const Teller *self, const Step *step, GString *text)
+{
+  const char *source = self->config->protocol->source;
+  g_auto (GStrv) lines = g_strsplit (source != NULL ? source : "", "\n", -1);
+  guint n_lines = g_strv_length (lines);
+  guint last = 0;
+  guint returned = 0;
+
+  for (guint i = step->position; i < step->end; i++)
+    {
+      const ElectorRecord *record = elector_trace_get_record (self->steps->trace, i);
+
+      if (record->kind != ELECTOR_RECORD_STEP || record->peer == 0 || record->peer > n_lines)
+        continue;
+      last = record->peer;
+      if (g_regex_match_simple ("^\\s*return\\s*(#|$)", lines[last - 1], 0, 0))
+        returned = last;
+    }
+  if (last != 0 && g_regex_match_simple ("^\\s*return\\b", lines[last - 1], 0, 0))
+    returned = last;
+  if (returned != 0)
+    add_clause (text, _ ("sends nothing, and returns at line %u"), returned);
+  else if (last != 0)
+    add_clause (text, _ ("sends nothing, and gets as far as line %u"), last);
+  else
+    add_clause (text, "%s", _ ("sends nothing"));
+}
+
 static char *
 format_step (const Teller *self, const Step *step)
 {
@@ -773,6 +875,8 @@ format_step (const Teller *self, const Step *step)
       if (sends_rejection (self, step))
         add_clause (clauses, "%s", _ ("rejects the request"));
       add_send_clauses (self, step, clauses);
+      if (g_ptr_array_find (self->silent_timeouts, step, NULL))
+        add_silence_clauses (self, step, clauses);
       if (is_waiting_candidate (self, step->node))
         add_private_clauses (self, step, clauses);
     }
@@ -888,10 +992,11 @@ elector_account_new (ElectorTrace *trace, const ElectorRunDetails *details, Elec
   g_autoptr (ElectorSteps) steps = elector_steps_new (trace, details);
   g_autofree guint8 *weights = g_new0 (guint8, steps->items->len);
   g_autofree guint *numbers = g_new0 (guint, steps->items->len);
+  g_autoptr (GPtrArray) silent_timeouts = g_ptr_array_new ();
   g_auto (ElectorRaftBreach) breach = { 0 };
   gboolean is_safety = property < ELECTOR_N_PROPERTIES && (ELECTOR_SAFETY_PROPERTIES >> property & 1) != 0;
   ElectorAccount *self = new_account ();
-  Teller teller = { steps, steps->config, is_raft, is_safety, TRUE, weights, numbers };
+  Teller teller = { steps, steps->config, is_raft, is_safety, TRUE, weights, numbers, FALSE, silent_timeouts };
 
   if (is_raft)
     elector_raft_breach_find (&breach, steps, is_safety);

@@ -13,7 +13,8 @@ AT_ONCE = ("        self.after(TIMEOUT, self.nobody_answered)\n",
            "        else:\n"
            "            self.after(TIMEOUT, self.nobody_answered)\n")
 
-# For each assignment: name -> (the solution that is edited, checks that must fail, checks that must pass, edits).
+# For each assignment: name -> (the solution that is edited or a file in mistakes, checks that must fail, checks that
+# must pass, edits).
 MISTAKES = {
     "bully": {
         "no-timer-after-ok": ("textbook", [3], [1, 2, 5, 6], [
@@ -82,6 +83,8 @@ MISTAKES = {
             ("self.votes = {self.id}", "self.votes = [self.id]"), ("votes.add(", "votes.append(")]),
         "half-is-a-majority": ("reference", [5], [], [("> len(self.ring)", ">= len(self.ring)")]),
         "fixed-timeout": ("reference", [1], [], [("TIMEOUT = 0.4, 0.8", "TIMEOUT = 0.4")]),
+        "old-request-prevote": ("raft-old-request-prevote.py", [4], [1], []),
+        "stale-echo": ("raft-stale-echo.py", [4], [1], []),
     },
     "chang-roberts": {
         "reads-the-ring": ("reference", [1], [], [("self.leader = winner", "self.leader = max(self.ring)")]),
@@ -210,7 +213,8 @@ def edit(source, edits):
 def mistakes(assignment):
     """Returns name -> source of the wrong solutions."""
     correct = solutions(assignment)
-    return {name: edit(correct[base], edits) for name, (base, _, _, edits) in MISTAKES[assignment].items()}
+    return {name: edit(correct.get(base) or (HERE / "mistakes" / base).read_text(), edits)
+            for name, (base, _, _, edits) in MISTAKES[assignment].items()}
 
 
 def rare_mistake(assignment, name):

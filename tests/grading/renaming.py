@@ -12,8 +12,8 @@ PRESCRIBED = {
     "chang-roberts": set(),
     "bully": {("message", "heartbeat")},
     "ring": {("message", "heartbeat")},
-    "raft": {("disk", "term")},
-    "raft-log": {("disk", "term"), ("disk", "log"), ("attribute", "commit_index")},
+    "raft": {("disk", "term"), ("disk", "voted_for")},
+    "raft-log": {("disk", "term"), ("disk", "voted_for"), ("disk", "log"), ("attribute", "commit_index")},
 }
 
 # Names to which Elector gives a meaning outside grading.

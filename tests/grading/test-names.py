@@ -135,7 +135,8 @@ class Case(command.Case):
 class Sample(Case):
     def test_only_prescribed_names_are_left(self):
         renamed = renaming.rename("raft", generate("raft"), SEED, False)
-        self.assertNotRegex(renamed, r"(?i)vote|candidate|heartbeat|request|granted|election|(?<!disk\.)term")
+        self.assertNotRegex(renamed, r"(?i)candidate|heartbeat|request|granted|election|(?<!disk\.)(term|vote)")
+        self.assertIn("self.disk.voted_for", renamed)
         self.assertIn("self.disk.term", renamed)
 
     def test_correct_programs(self):
@@ -156,6 +157,46 @@ class Sample(Case):
         for name in "choice", "voted_for":
             check, = self.grade("raft", read_mistake("raft-stale-vote").replace("choice", name), "--check=4")
             self.assertRegex(check["reason"], r"votes for node \d+, which is only in term")
+
+    def test_the_vote_is_read_where_the_task_says(self):
+        for name in "raft-old-request-prevote", "raft-stale-echo":
+            with self.subTest(name):
+                check, = self.grade("raft", read_mistake(name), "--check=4")
+                self.assertRegex(check["reason"], r"votes for node \d+, which is only in term")
+                self.assertNotIn("rejects", check["account"]["steps"][-1]["text"])
+                correct = corpus.edit(read_mistake(name), [(IS_FREE, f"term == self.disk.term and {IS_FREE}")])
+                self.assertEqual(self.grade("raft", correct, "--check=4", "--effort=3%")[0]["outcome"], "pass")
+
+    def test_a_grant_that_is_not_stored_is_a_vote(self):
+        source = vote_as([("granted=granted", "granted=granted or term < self.disk.term")])
+        self.assertRegex(self.grade("raft", source, "--check=4")[0]["reason"], "votes for node .* only in term")
+
+    def test_the_grade_says_if_no_vote_was_seen(self):
+        for name, edits, is_seen in ("voted_for", UNKNOWN_REPLY, True), ("x", [], True), ("x", UNKNOWN_REPLY, False):
+            check, = self.grade("raft", vote_as(edits).replace("voted_for", name), "--check=4", "--effort=1%")
+            self.assertEqual((check["outcome"], "No vote was seen" not in check["work"]), ("pass", is_seen))
+
+    def test_a_cleared_vote_is_marked_despite_pre_vote(self):
+        check, = self.grade("raft", read_mistake("raft-prevote-clears-vote"), "--check=6")
+        marked, = [step["text"] for step in check["account"]["steps"] if step["marked"]]
+        self.assertRegex(marked, "receives HEARTBEAT.*forgets its vote")
+        self.assertNotIn("crash", check["hint"])
+
+    def test_a_timeout_that_sends_nothing_is_shown(self):
+        check, = self.grade("bully", read_mistake("bully-still-electing"), "--check=2")
+        self.assertRegex(check["account"]["steps"][-1]["text"], "start_election.*sends nothing, and returns at line 14")
+        check, = self.grade("bully", corpus.mistakes("bully")["no-failure-detector"], "--check=2")
+        self.assertNotIn("sends nothing", str(check["account"]))
+
+    def test_a_budget_says_that_it_ignores_routine(self):
+        check, = self.grade("bully", read_mistake("bully-ping"), "--check=5")
+        self.assertIn("ignores ROUTINE, so the budget includes PING, PONG.", check["reason"])
+
+    def test_an_account_writes_python_values(self):
+        check, = self.grade("bully", read_mistake("bully-envelope"), "--check=5")
+        self.assertNotIn("ROUTINE", check["reason"])
+        self.assertRegex(str(check["account"]), r"Message\(kind=Kind\.\w+, origin=\d+\)")
+        self.assertRegex(str(check["account"]), r"to node \d+ \(2×\)")
 
     def test_the_step_that_clears_a_vote_is_marked(self):
         check = self.assert_caught_with_all_names("raft", read_mistake("raft-heartbeat-clears-vote"), 6)
@@ -204,7 +245,7 @@ class Sample(Case):
         for edits in REPLY_SHAPES["two booleans"], REPLY_SHAPES["number"], UNKNOWN_REPLY:
             with self.subTest(edits[0][1]):
                 source = corpus.edit(vote_as(edits), [("if granted and self.candidate", "if self.candidate")])
-                rule = self.grade("raft", source, "--check=6")[0]["account"]["rule"]
+                rule = self.grade("raft", source.replace("voted_for", "mine"), "--check=6")[0]["account"]["rule"]
                 if edits is UNKNOWN_REPLY:
                     self.assertIsNone(rule)
                 else:
