@@ -159,7 +159,7 @@ find_direct_proof (const ElectorOutlookMeasurement *self, const ElectorOutlookTr
 {
   if (!elector_need_is_met (&self->topology))
     return ELECTOR_PROOF_NEED;
-  if (elector_trial_is_idle (trial))
+  if (elector_world_get_busy_until (&trial->world) == 0)
     return ELECTOR_PROOF_IDLE;
   for (guint node = 1; node <= trial->world.config.n_nodes; node++)
     if (elector_node_set_has (&trial->leaders, node) && elector_need_is_met_for (&self->topology, node))
@@ -193,7 +193,7 @@ has_contender (const ElectorOutlookMeasurement *self, const ElectorOutlookTrial 
 static gboolean
 depends_on_chance (const Meter *self, const ElectorOutlookTrial *trial)
 {
-  return !elector_trial_is_idle (trial)
+  return elector_world_get_busy_until (&trial->world) != 0
          && (!is_timely (self->result, &trial->world) || self->stalls.duration > 0 || self->result->links.has_cut
              || has_contender (self->result, trial));
 }

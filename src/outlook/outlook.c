@@ -174,8 +174,11 @@ find_expiry (const ElectorFindings *self)
   const ElectorOutlookMeasurement *measurement = self->measurement;
   const ElectorWorld *world = self->world;
   ElectorTime timeout = elector_config_get_leader_timeout (&world->config);
+  ElectorTime busy_until = elector_world_get_busy_until (world);
   ElectorOutlookState state = self->outlook->state;
 
+  if (state == ELECTOR_OUTLOOK_STUCK && measurement->proof == ELECTOR_PROOF_IDLE && busy_until != 0)
+    return MAX (busy_until, world->time + 1);
   /* The wait for a lease is over shortly before the next holder comes. */
   if (self->has_had_holder && measurement->first.leader == ELECTOR_NO_NODE && measurement->first.ended > world->time)
     return MAX (measurement->first.ended - timeout / 8, world->time + timeout / 8);

@@ -603,10 +603,10 @@ elector_trial_has_stopped (const ElectorOutlookTrial *self)
   return elector_allowance_is_spent (self->allowance) || has_failed (&self->world);
 }
 
-gboolean
-elector_trial_is_idle (const ElectorOutlookTrial *self)
+ElectorTime
+elector_world_get_busy_until (const ElectorWorld *world)
 {
-  return find_last_pending (&self->world, TRUE) == 0;
+  return find_last_pending (world, TRUE);
 }
 
 void

@@ -141,8 +141,8 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (ElectorOutlookTrial, elector_trial_clear)
 /* Whether the trial cannot go on: the allowance is spent, a step has failed, or an error has stopped a node. */
 gboolean elector_trial_has_stopped (const ElectorOutlookTrial *self);
 
-/* Whether no timer runs and no message is in flight. */
-gboolean elector_trial_is_idle (const ElectorOutlookTrial *self);
+/* Returns when the last of the running timers and messages in flight is due, or 0 if there are none. */
+ElectorTime elector_world_get_busy_until (const ElectorWorld *world);
 
 void elector_trial_play (ElectorOutlookTrial *self, ElectorTime duration);
 

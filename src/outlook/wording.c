@@ -792,9 +792,11 @@ say_stuck (Writer *self)
         }
       break;
     case ELECTOR_PROOF_IDLE:
-      say (self, self->outlook->state == ELECTOR_OUTLOOK_STUCK
-                     ? _ ("No timer is running, so nothing will happen by itself.")
-                     : _ ("The nodes will come to a halt without a leader that works."));
+      /* The proof is about the end of a trial. It describes the present only if that is idle too. */
+      say (self,
+           self->outlook->state == ELECTOR_OUTLOOK_STUCK && elector_world_get_busy_until (self->findings->world) == 0
+               ? _ ("No timer is running, so nothing will happen by itself.")
+               : _ ("The nodes will come to a halt without a leader that works."));
       break;
     case ELECTOR_PROOF_TOO_SLOW:
       say_powerless_leader (self);

@@ -107,6 +107,14 @@ class Summary(Case):
         self.assertEqual((outlook['state'], outlook['remedy']), ('stuck', ['recover 3']))
         self.assertIn('No timer is running', outlook['text'])
 
+    def test_halt_is_a_forecast_until_nothing_is_pending(self):
+        starter = (ROOT / 'data/assignments/raft-starter.py').read_text()
+        greeter = ('class Node:\n    def start(self):\n        self.broadcast("HELLO")\n'
+                   '    def on_hello(self, sender):\n        pass\n')
+        for source in starter, greeter:
+            self.assertIn('will come to a halt', self.play(source, '-u', '1ms')['text'])
+            self.assertIn('No timer is running', self.play(source)['text'])
+
     def test_program_that_repeats_its_state_is_stuck(self):
         ticking = NO_FAILOVER + '        self.after(0.5, self.start)\n'
         self.assertEqual(self.play(ticking, '-f', '1s crash 3')['state'], 'stuck')
