@@ -380,6 +380,10 @@ elector_editor_show_draft (ElectorEditor *self, ElectorDraft *draft, gboolean re
       attach (self, draft);
       self->is_opening = restarts && get_running_version (self) == NULL;
     }
+  /* The text may have been replaced by the one that runs. A problem or a job of the text before is then obsolete. */
+  if (!self->is_loading_command)
+    cancel (self);
+  clear_problem (self);
   if (needs_loading (self))
     elector_editor_load (self);
   else if (self->job == NULL)

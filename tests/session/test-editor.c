@@ -397,6 +397,51 @@ test_neighbors (Fixture *self, gconstpointer data)
   g_assert_false (has_failed_node (self));
 }
 
+#define STARTER \
+  "class Node:\n    def start(self):\n        self.after(0.5, self.wake)\n    def wake(self):\n        pass\n"
+
+/* Revert discards an edit's problem, and also an edit that is still loading. */
+static void
+test_revert_to_running_text (Fixture *self, gconstpointer data)
+{
+  g_assert_true (elector_editor_open_named (self->editor, "starter.py", STARTER, NULL));
+  editor_fixture_settle (self->editor);
+  edit (self, "class Node:", "class Node");
+  g_assert_nonnull (elector_editor_get_problem (self->editor));
+  g_free (elector_editor_revert (self->editor, NULL));
+  g_assert_null (elector_editor_get_problem (self->editor));
+
+  elector_editor_undo_revert (self->editor);
+  g_assert_true (elector_editor_is_busy (self->editor));
+  g_free (elector_editor_revert (self->editor, NULL));
+  editor_fixture_settle (self->editor);
+  g_assert_null (elector_editor_get_problem (self->editor));
+  g_assert_true (elector_editor_is_running_text (self->editor));
+}
+
+static const char *
+wait_for_outlook (ElectorSimulation *simulation, ElectorTime time)
+{
+  const ElectorOutlook *outlook = NULL;
+
+  elector_simulation_set_playing (simulation, FALSE);
+  elector_simulation_seek_time (simulation, time);
+  while ((outlook = elector_simulation_get_outlook (simulation)) == NULL || outlook->expires <= time)
+    g_main_context_iteration (NULL, TRUE);
+  return outlook->text;
+}
+
+static void
+test_forecast_expires (Fixture *self, gconstpointer data)
+{
+  ElectorSimulation *simulation = elector_editor_get_simulation (self->editor);
+
+  g_assert_true (elector_editor_open_named (self->editor, "starter.py", STARTER, NULL));
+  editor_fixture_settle (self->editor);
+  g_assert_nonnull (strstr (wait_for_outlook (simulation, 0), "will come to a halt"));
+  g_assert_nonnull (strstr (wait_for_outlook (simulation, 500 * ELECTOR_MSEC), "No timer is running"));
+}
+
 int
 main (int argc, char **argv)
 {
@@ -405,6 +450,8 @@ main (int argc, char **argv)
   g_test_add ("/editor/difference", Fixture, NULL, set_up, test_difference, tear_down);
   g_test_add ("/editor/options", Fixture, NULL, set_up, test_options, tear_down);
   g_test_add ("/editor/syntax-error", Fixture, NULL, set_up, test_syntax_error, tear_down);
+  g_test_add ("/editor/revert-to-running-text", Fixture, NULL, set_up, test_revert_to_running_text, tear_down);
+  g_test_add ("/editor/forecast-expires", Fixture, NULL, set_up, test_forecast_expires, tear_down);
   g_test_add ("/editor/exception", Fixture, NULL, set_up, test_exception, tear_down);
   g_test_add ("/editor/refused", Fixture, NULL, set_up, test_refused, tear_down);
   g_test_add ("/editor/never-lost", Fixture, NULL, set_up, test_never_lost, tear_down);
