@@ -10,13 +10,17 @@
 
 #include <glib/gi18n.h>
 
-/* A run that was recorded is in its logs. Says so, and returns FALSE, when there is nothing to save. */
+/* A run file holds the inputs of a simulation, and a recording has none. Says what to keep instead, and returns FALSE. */
 gboolean
 elector_files_can_save (ElectorFiles *self)
 {
+  ElectorRun *run = elector_simulation_get_run (elector_window_get_simulation (self->window));
+
   if (elector_document_is_simulated (self->document))
     return TRUE;
-  elector_window_tell (self->window, _("A replay of logs cannot be saved. Keep the log files instead."));
+  elector_window_tell (self->window, elector_run_get_observation (run) != NULL
+                                       ? _("A replay of logs cannot be saved. Keep the log files instead.")
+                                       : _("An exercise has no run file. Save its sheet on the Learn page."));
   return FALSE;
 }
 

@@ -147,7 +147,7 @@ elector_headline_update (ElectorView *view, ElectorSimulation *simulation)
   const ElectorState *state = elector_simulation_get_state (simulation);
   const ElectorBeat *beat = elector_simulation_get_beat (simulation);
   gboolean has_status = self->mode != ELECTOR_STATUS_HIDDEN && state->config->start == 0; /* Logs are not monitored. */
-  gboolean looks_ahead = has_status && self->mode < ELECTOR_STATUS_VIOLATIONS;
+  gboolean looks_ahead = has_status && elector_status_mode_looks_ahead (self->mode, simulation);
   const ElectorOutlook *outlook = looks_ahead ? elector_simulation_get_outlook (simulation) : NULL;
   gboolean is_summary = tell_sum (self, simulation);
   gboolean is_at_point = elector_simulation_is_at_point (simulation);
@@ -158,7 +158,8 @@ elector_headline_update (ElectorView *view, ElectorSimulation *simulation)
   elector_css_class_set (self, "at-point", is_at_point);
   show_tone (self, is_summary ? ELECTOR_VERDICT_WAITING : header.tone);
   gtk_widget_set_visible (GTK_WIDGET (self->status), has_status);
-  gtk_widget_set_visible (self->guarantees, looks_ahead || (has_status && header.tone >= ELECTOR_VERDICT_BROKEN));
+  gtk_widget_set_visible (self->guarantees,
+                          has_status && (self->mode < ELECTOR_STATUS_VIOLATIONS || header.tone >= ELECTOR_VERDICT_BROKEN));
   if (has_status)
     elector_status_view_show (self->status, &header, outlook);
   if (is_summary)

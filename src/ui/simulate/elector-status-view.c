@@ -139,12 +139,18 @@ patience_cb (gpointer user_data)
     gtk_label_set_label (self->words, _ ("Looking ahead…"));
 }
 
+gboolean
+elector_status_mode_looks_ahead (ElectorStatusMode mode, ElectorSimulation *simulation)
+{
+  return mode < ELECTOR_STATUS_VIOLATIONS && !elector_run_is_recorded (elector_simulation_get_run (simulation));
+}
+
 void
 elector_status_view_show (ElectorStatusView *self, const ElectorHeader *header, const ElectorOutlook *outlook)
 {
   const ElectorConfig *config = elector_simulation_get_state (elector_view_get_simulation (self))->config;
 
-  if (outlook != NULL || self->mode >= ELECTOR_STATUS_VIOLATIONS)
+  if (outlook != NULL || !elector_status_mode_looks_ahead (self->mode, elector_view_get_simulation (self)))
     {
       g_clear_handle_id (&self->patience, g_source_remove);
       self->has_run_out = FALSE;

@@ -15,6 +15,9 @@ typedef enum
   ELECTOR_STATUS_HIDDEN,
 } ElectorStatusMode;
 
+/* Whether an outlook is shown once it is ready. A recorded run has none. */
+gboolean elector_status_mode_looks_ahead (ElectorStatusMode mode, ElectorSimulation *simulation);
+
 #define ELECTOR_TYPE_STATUS_VIEW (elector_status_view_get_type ())
 G_DECLARE_FINAL_TYPE (ElectorStatusView, elector_status_view, ELECTOR, STATUS_VIEW, ElectorView)
 

@@ -402,6 +402,30 @@ test_practice_keeps_typed (Fixture *self, gconstpointer data)
   g_assert_true (g_str_has_prefix (get_headline (self), "Node P300 wins"));
 }
 
+static void
+set_flag_cb (gpointer flag)
+{
+  *(gboolean *) flag = TRUE;
+}
+
+/* A played exercise is a recording, but not of logs, and no outlook is coming for it. */
+static void
+test_recording (Fixture *self, gconstpointer data)
+{
+  GtkWidget *window = GTK_WIDGET (self->window);
+  gboolean has_waited = FALSE;
+
+  ui_fixture_act (self->page, "exercise.play");
+  ui_fixture_wait_frame (window);
+  g_timeout_add_once (400, set_flag_cb, &has_waited); /* The status would appear after 300 ms. */
+  while (!has_waited)
+    g_main_context_iteration (NULL, TRUE);
+  g_assert_null (ui_fixture_find_label (window, "Looking ahead…"));
+  ui_fixture_act (window, "win.save-run");
+  ui_fixture_wait_frame (window);
+  g_assert_nonnull (ui_fixture_find_label (window, "An exercise has no run file. Save its sheet on the Learn page."));
+}
+
 int
 main (int argc, char **argv)
 {
@@ -419,5 +443,6 @@ main (int argc, char **argv)
   g_test_add ("/exercise/names", Fixture, NULL, set_up, test_names, tear_down);
   g_test_add ("/exercise/question-sheet", Fixture, NULL, set_up, test_question_sheet, tear_down);
   g_test_add ("/exercise/print", Fixture, NULL, set_up, test_print, tear_down);
+  g_test_add ("/exercise-page/recording", Fixture, NULL, set_up, test_recording, tear_down);
   return g_test_run ();
 }
