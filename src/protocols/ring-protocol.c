@@ -77,8 +77,8 @@ static const ElectorRule rules[RING_N_RULES] = {
   [RING_RULE_DOWNWARDS] = { "downwards",
     N_("messages travel around the ring in the opposite direction"),
     N_("Messages travel to the next id listed."),
-    N_("Breaks: with ids in ascending order, an election that all nodes start takes 2n − 1 messages, not n(n+1)/2"),
-    .title = N_("Reversed ring"), .kind = ELECTOR_RULE_KIND_BUG },
+    N_("Adds: the worst case for ids in ascending order: n(n+1)/2 ELECTION messages if all nodes start, not 2n − 1"),
+    .title = N_("Reversed ring"), .kind = ELECTOR_RULE_KIND_FEATURE },
 };
 
 /* A heartbeat may be late by as much as the ring is long, and an election goes round at most three times: to the
