@@ -581,7 +581,8 @@ N_("No leader")
 N_("Three of five Raft nodes are up and connected. Cut a single link so that the cluster loses its "
    "leader.")
 /* Translators: hint of [challenge] in the lesson nobody-leads */
-N_("A candidate needs all three votes. Which link can the leader not afford to lose?")
+N_("Wait until a node leads. A candidate needs all three votes. Which link can the leader not afford to "
+   "lose?")
 /* Translators: explanation of [challenge] in the lesson nobody-leads */
 N_("With two nodes down, a candidate needs the votes of all three live nodes, so neither end of the cut "
    "link can win. Nor can it stay leader: the other end times out, and its newer term arrives by way of "

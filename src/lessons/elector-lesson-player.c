@@ -100,14 +100,31 @@ note_place (ElectorLessonPlayer *self, ElectorBranch **place)
   *place = elector_branch_copy (elector_branches_get_current (elector_simulation_get_branches (self->simulation)));
 }
 
+static void
+note_last (ElectorLessonPlayer *self, ElectorIntervention **last)
+{
+  g_clear_pointer (last, elector_intervention_unref);
+  *last = elector_intervention_ref (get_last (self));
+}
+
 /* --- Steps --- */
+
+/* Returns the position from which the step's measure counts. A run is first shown after its nodes have booted, so a step
+ * that joins it there also counts what they did at boot. */
+guint
+elector_lesson_player_get_count_start (ElectorLessonPlayer *self)
+{
+  guint booted = elector_run_get_start (elector_simulation_get_run (self->simulation));
+
+  return self->from_time == 0 && self->from <= booted ? 0 : self->from;
+}
 
 static void
 judge (ElectorLessonPlayer *self)
 {
   const ElectorLessonStep *step = elector_lesson_player_get_step (self);
-  const ElectorStretch stretch = { self->from, elector_branch_get_position (self->end), self->from_time,
-                                  elector_branch_get_time (self->end) };
+  const ElectorStretch stretch = { elector_lesson_player_get_count_start (self), elector_branch_get_position (self->end),
+                                   self->from_time, elector_branch_get_time (self->end) };
 
   self->tried |= 1u << self->value;
   if (step->has_measure)
@@ -151,6 +168,8 @@ finish_step (ElectorLessonPlayer *self)
   update_figure (self, TRUE);
   if (self->lesson->steps->len > 0)
     judge (self);
+  else
+    note_last (self, &self->winning);
   set_state (self, ELECTOR_LESSON_DONE);
 }
 
@@ -325,6 +344,28 @@ watch_challenge (ElectorLessonPlayer *self)
   elector_simulation_set_stop (self->simulation, self->stop);
   if (has_arrived (self))
     arrive (self);
+}
+
+/* A win stands while the run has the interventions that reached the goal, and no other before the goal. */
+static gboolean
+is_still_won (ElectorLessonPlayer *self)
+{
+  const ElectorIntervention *it = get_last (self);
+
+  while (it != NULL && it != self->winning && it->fault.time >= self->stop)
+    it = it->before;
+  return self->state == ELECTOR_LESSON_DONE && it == self->winning;
+}
+
+/* Returns with how many interventions the learner has won the challenge. It is 0 if the goal is not reached, or only by
+ * the solution that was played for a presenter. */
+guint
+elector_lesson_player_count_winning (ElectorLessonPlayer *self)
+{
+  for (const ElectorIntervention *it = self->winning; it != NULL; it = it->before)
+    if (it == self->solution)
+      return 0;
+  return self->state == ELECTOR_LESSON_DONE ? elector_intervention_count (self->winning) : 0;
 }
 
 /* Of several leaders, returns that of the newest term, and of those the one with the highest id. */
@@ -530,7 +571,7 @@ run_changed (ElectorLessonPlayer *self)
   note_run (self);
   if (self->lesson->challenge != NULL)
     {
-      if (self->state != ELECTOR_LESSON_DONE)
+      if (!is_still_won (self))
         watch_challenge (self);
     }
   else if (self->state == ELECTOR_LESSON_WANDERING)
@@ -602,6 +643,8 @@ forget_lesson (ElectorLessonPlayer *self)
   g_clear_pointer (&self->failure, g_free);
   g_clear_pointer (&self->recalled, g_free);
   self->recalled_step = 0;
+  g_clear_pointer (&self->winning, elector_intervention_unref);
+  g_clear_pointer (&self->solution, elector_intervention_unref);
   g_clear_object (&self->end);
   g_clear_object (&self->left_at);
   g_clear_object (&self->lesson);
@@ -894,6 +937,7 @@ solve_challenge (ElectorLessonPlayer *self)
       elector_simulation_seek_time (self->simulation, g_array_index (solution, ElectorFault, i).time);
       elector_simulation_intervene_here (self->simulation, &g_array_index (solution, ElectorFault, i));
     }
+  note_last (self, &self->solution);
   elector_simulation_set_playing (self->simulation, TRUE);
   watch_challenge (self);
   self->busy--;

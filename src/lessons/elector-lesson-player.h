@@ -76,6 +76,8 @@ struct _ElectorLessonPlayer
   ElectorBranch *end;                              /* and when the step that is done ended */
 
   ElectorTrace *trace;   /* that was looked ahead of, borrowed: only to be compared */
+  ElectorIntervention *winning;  /* the last intervention with which a challenge was won */
+  ElectorIntervention *solution; /* the last one that was made for a presenter */
   guint from;            /* what is waited for happens behind this position, */
   ElectorTime from_time; /* and time */
   ElectorTime stop;      /* at this one, or NEVER */
@@ -89,6 +91,8 @@ void elector_lesson_player_start (ElectorLessonPlayer *self, ElectorLesson *less
 void elector_lesson_player_leave (ElectorLessonPlayer *self);
 
 const ElectorLessonStep *elector_lesson_player_get_step (ElectorLessonPlayer *self);
+guint elector_lesson_player_get_count_start (ElectorLessonPlayer *self);
+guint elector_lesson_player_count_winning (ElectorLessonPlayer *self);
 guint elector_lesson_player_count_right (ElectorLessonPlayer *self, guint *n_questions);
 const char *elector_lesson_player_get_foul (ElectorLessonPlayer *self);
 char *elector_lesson_player_format_status (ElectorLessonPlayer *self);

@@ -431,8 +431,8 @@ note_evidence (ElectorLessonPlayer *self, const ElectorLessonStep *step, const E
   if (step->question == NULL || (self->state != ELECTOR_LESSON_RUNNING && self->state != ELECTOR_LESSON_DONE))
     return;
   if (quantity == elector_quantity_find ("messages") || quantity == elector_quantity_find ("election-messages"))
-    note_messages (&self->focus, &step->judge, elector_simulation_get_trace (self->simulation), self->from,
-                   elector_simulation_get_position (self->simulation));
+    note_messages (&self->focus, &step->judge, elector_simulation_get_trace (self->simulation),
+                   elector_lesson_player_get_count_start (self), elector_simulation_get_position (self->simulation));
   else if (quantity == NULL && step->judge.log.kind == ELECTOR_LOG_MEASURE_COMMITTED
            && elector_status_leads (&elector_state_get_node (state, self->leader)->status))
     note_replicas (&self->focus, state, self->leader);

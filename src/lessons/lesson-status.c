@@ -46,13 +46,16 @@ static char *
 format_challenge (ElectorLessonPlayer *player, const ElectorChallenge *challenge)
 {
   guint n = player->n_interventions, most = challenge->n_interventions;
+  guint n_winning = elector_lesson_player_count_winning (player);
   ElectorLessonState state = player->state;
   const char *foul = elector_lesson_player_get_foul (player);
 
-  if (player->is_presented && n > 0 && state != ELECTOR_LESSON_MISSED)
+  if ((player->is_presented && n > 0 && state != ELECTOR_LESSON_MISSED)
+      || (state == ELECTOR_LESSON_DONE && n_winning == 0))
     return format_interventions (player);
   if (state == ELECTOR_LESSON_DONE)
-    return g_strdup_printf (ngettext ("You did it with %u intervention.", "You did it with %u interventions.", n), n);
+    return g_strdup_printf (ngettext ("You did it with %u intervention.", "You did it with %u interventions.", n_winning),
+                            n_winning);
   if (state == ELECTOR_LESSON_MISSED && challenge->hint != NULL)
     /* Translators: what went wrong, and a hint, each of them a sentence */
     return g_strdup_printf (_("%s Hint: %s"), foul, elector_lesson_translate (challenge->hint));

@@ -173,6 +173,17 @@ class Lesson(Case):
     def test_idle_fault(self):
         self.assertIn('“recover 10”', self.play(self.write(f'{HEAD}{ELECTED}do=recover 10\n'))[0]['warning'])
 
+    def test_step_at_the_start_counts_the_boot(self):
+        head = '[elector]\nversion=1\ntitle=T\n[run]\nalgorithm=ring\nnodes=6\n[lesson]\n'
+        ask = 'text=A\nask=B?\nanswer=number\nuntil=leader\njudge=messages ELECTION\nbecause=C.\n'
+        for steps, count in (('[step 1]\n', 11), ('[step 1]\ntext=A\n[step 2]\n', 11),
+                             (f'{ELECTED}[step 2]\nsize=6\nrules=downwards\n', 21),
+                             ('[step 1]\nrules=downwards\nstart=1ms\n', 15)):
+            with self.subTest(steps):
+                status, output, _ = call('lesson', self.write(head + steps + ask))
+                self.assertEqual(status, 0)
+                self.assertIn(f'The answer is {count}:', output.decode())
+
     def test_challenge(self):
         text = (Path(DATA) / 'lessons/nobody-leads.lesson').read_text(encoding='utf-8')
         self.assertIn('problem', self.play(self.write(text.replace('cut 1-2', 'cut 2-3')), status=1)[0])

@@ -4,6 +4,7 @@
 
 #include "log-fixture.h"
 #include "run-fixture.h"
+#include "run/scenario-names.h"
 
 #include <string.h>
 
@@ -853,6 +854,17 @@ test_sizes (void)
   walk_clear (&walk);
 }
 
+/* The header of a lesson names its bugs. The direction of a ring is not one. */
+static void
+test_named_bugs (void)
+{
+  g_autoptr (ElectorScenario) scenario = run_fixture_make ("[run]\nalgorithm=ring\n[rules]\ndownwards=true\n"
+                                                           "forward-everything=true\n");
+  g_autofree char *bugs = elector_names_format_bugs (elector_scenario_get_config (scenario));
+
+  g_assert_cmpstr (bugs, ==, "Bug: No message extinction");
+}
+
 /* --- Challenges --- */
 
 /* Does "1s crash 5", … one after another, each at its time. */
@@ -956,6 +968,86 @@ test_hints (void)
       g_assert_cmpint (walk.player->stop, !=, ELECTOR_NEVER);
       elector_simulation_seek_time (walk.simulation, walk.player->stop);
       g_assert_cmpint (get_state (&walk), ==, ELECTOR_LESSON_DONE);
+      walk_clear (&walk);
+    }
+}
+
+static void
+assert_winning (const Walk *self, guint n)
+{
+  g_autofree char *status = elector_lesson_player_format_status (self->player);
+  g_autofree char *praise = n > 0 ? g_strdup_printf ("You did it with %u ", n) : g_strdup ("You did it");
+
+  g_assert_cmpuint (elector_lesson_player_count_winning (self->player), ==, n);
+  g_assert_cmpint (status != NULL && g_str_has_prefix (status, praise), ==, n > 0);
+}
+
+/* Makes the interventions of the solution as a learner would. */
+static void
+win (const Walk *self)
+{
+  GArray *solution = self->lesson->challenge->solution;
+
+  elector_lesson_player_again (self->player);
+  for (guint i = 0; i < solution->len; i++)
+    {
+      elector_simulation_seek_time (self->simulation, g_array_index (solution, ElectorFault, i).time);
+      g_assert_true (elector_simulation_intervene (self->simulation, &g_array_index (solution, ElectorFault, i)));
+    }
+  elector_simulation_seek_time (self->simulation, self->player->stop);
+  assert_winning (self, solution->len);
+}
+
+static void
+check_win_belongs_to_run (const Walk *self)
+{
+  g_autoptr (ElectorScenario) other = run_fixture_make ("[run]\nalgorithm=bully\nnodes=6\n");
+  ElectorPlayer *controls = ELECTOR_PLAYER (self->simulation);
+  guint n = self->lesson->challenge->solution->len;
+
+  /* A presenter's solution is not the learner's. */
+  while (get_state (self) != ELECTOR_LESSON_DONE)
+    elector_lesson_player_advance (self->player);
+  assert_winning (self, 0);
+
+  win (self);
+  elector_player_reset (controls);
+  g_assert_cmpint (get_state (self), ==, ELECTOR_LESSON_RUNNING);
+  assert_winning (self, 0);
+  elector_player_undo (controls);
+  assert_winning (self, n);
+
+  /* What is done after the goal changes nothing. */
+  win (self);
+  g_assert_true (run_fixture_intervene (self->simulation, "crash 3"));
+  assert_winning (self, n);
+  elector_player_undo (controls);
+  assert_winning (self, n);
+  elector_player_undo (controls);
+  assert_winning (self, 0);
+
+  win (self);
+  elector_simulation_seek_time (self->simulation, 500 * ELECTOR_MSEC);
+  g_assert_true (run_fixture_intervene (self->simulation, "crash 3"));
+  assert_winning (self, 0);
+
+  win (self);
+  elector_simulation_repeat_in (self->simulation, other);
+  g_assert_cmpint (get_state (self), ==, ELECTOR_LESSON_OFF);
+}
+
+static void
+test_win_belongs_to_run (void)
+{
+  g_autoptr (GPtrArray) challenges = elector_lesson_load_all (TRUE);
+
+  for (guint i = 0; i < challenges->len; i++)
+    {
+      Walk walk;
+
+      walk_init (&walk, ELECTOR_LESSON (challenges->pdata[i])->id);
+      elector_lesson_player_start (walk.player, walk.lesson, 0);
+      check_win_belongs_to_run (&walk);
       walk_clear (&walk);
     }
 }
@@ -1236,6 +1328,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/lesson/go-to", test_go_to);
   g_test_add_func ("/lesson/majorities-overlap", test_majorities_overlap);
   g_test_add_func ("/lesson/sizes", test_sizes);
+  g_test_add_func ("/lesson/named-bugs", test_named_bugs);
   g_test_add_func ("/lesson/hints", test_hints);
   for (gsize i = 0; i < G_N_ELEMENTS (attempts); i++)
     {
@@ -1243,6 +1336,7 @@ main (int argc, char *argv[])
 
       g_test_add_data_func (path, &attempts[i], test_challenge);
     }
+  g_test_add_func ("/lesson/win-belongs-to-run", test_win_belongs_to_run);
   g_test_add_func ("/lesson/not-trivial", test_not_trivial);
   g_test_add_func ("/lesson/load-all", test_load_all);
   g_test_add_func ("/lesson/bad-files", test_bad_files);

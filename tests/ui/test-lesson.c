@@ -386,6 +386,9 @@ test_challenge (void)
   g_assert_cmpstr (get_text (&self, "explanation"), ==, "");
   win (&self, TRUE);
   g_assert_cmpstr (get_text (&self, "status"), ==, "You did it with 1 intervention.");
+  elector_player_reset (ELECTOR_PLAYER (self.simulation));
+  g_assert_cmpstr (get_text (&self, "status"), ==, "0 of at most 3 interventions");
+  g_assert_cmpstr (get_text (&self, "explanation"), ==, "");
   activate (ui_fixture_get_child (self.bar, "again"));
   win (&self, FALSE);
   values = g_settings_get_value (settings, "challenges");

@@ -33,7 +33,8 @@ format_state (ElectorCard *self, const ElectorLessonProgress *progress)
   const ElectorChallenge *challenge = self->lesson->challenge;
   guint n_questions = elector_lesson_count_questions (self->lesson), best = progress->n_interventions;
 
-  if (challenge != NULL && progress->is_done)
+  /* Earlier releases could store a score of 0 for a challenge that was won. */
+  if (challenge != NULL && progress->n_interventions > 0)
     return g_strdup_printf (ngettext ("Best: %d intervention", "Best: %d interventions", best), (int) best);
   if (challenge != NULL)
     return g_strdup_printf (ngettext ("At most %u intervention", "At most %u interventions",

@@ -705,11 +705,11 @@ keep_progress (ElectorLessonBar *self)
         elector_lesson_progress_set (elector_settings_get (), self->lesson,
                                      (int) (is_done ? n_steps + n_right : self->step));
     }
-  else if (self->state == ELECTOR_LESSON_DONE)
+  else
     {
-      guint n = self->player->n_interventions;
+      guint n = elector_lesson_player_count_winning (self->player);
 
-      if (!before.is_done || n < before.n_interventions)
+      if (n > 0 && (before.n_interventions == 0 || n < before.n_interventions))
         elector_lesson_progress_set (elector_settings_get (), self->lesson, (int) n);
     }
 }
