@@ -184,7 +184,7 @@ class Sample(Case):
 
     def test_a_timeout_that_sends_nothing_is_shown(self):
         check, = self.grade("bully", read_mistake("bully-still-electing"), "--check=2")
-        self.assertRegex(check["account"]["steps"][-1]["text"], "start_election.*sends nothing, and returns at line 14")
+        self.assertRegex(check["account"]["steps"][-1]["text"], "start_election.*sends nothing, and returns at line 15")
         check, = self.grade("bully", corpus.mistakes("bully")["no-failure-detector"], "--check=2")
         self.assertNotIn("sends nothing", str(check["account"]))
 
