@@ -21,19 +21,10 @@ import command  # noqa: E402
 import lock_styles  # noqa: E402
 import own_time  # noqa: E402
 import session_bugs  # noqa: E402
+from ttl_bugs import BUGS, NO_DEADLINE  # noqa: E402
 
 EXAMPLE = pathlib.Path(command.DATA, "listings", "ttl_lock.py").read_text()
 LOCKS = pathlib.Path(__file__).parent / "locks"
-NO_DEADLINE = "self.after(left, self.stop)", "pass"
-BLIND_DELETE = "token):\n        if self.disk.key == (sender, token):", "token):\n        if True:"
-BUGS = {
-    "no deadline": ("single-leader", NO_DEADLINE),
-    "blind delete": ("single-leader", BLIND_DELETE),
-    "deadline from the answer": ("single-leader", ("sent + RENEW_DEADLINE - now", "LEASE_DURATION")),
-    "no room for drift": ("single-leader", ("sent + RENEW_DEADLINE - now", "sent + LEASE_DURATION - now")),
-    "never expires": ("availability", ("self.after(LEASE_DURATION, self.expire)", "pass")),
-    "no expiry after a restart": ("availability", ("self.set_key(self.disk.key)", "pass")),
-}
 READS_CLOCK = """\
 import time
 class Node:
@@ -470,22 +461,41 @@ class OwnConstants(Case):
             self.play(self.amend(name, line), *faults, status=1)
             bystander = "def get(node): return vars(node), locals(), node.modules"
             self.play(self.amend(name, line, bystander), *faults, status=1)
-            for reader in (f"COPY = [{constant}]", f"def get(): return globals()['{constant}']", "ALL = dict(vars())",
+            for reader in (f"Node.COPY = [{constant}]", f"def get(): return globals()['{constant}']", "ALL = dict(vars())",
                            f"def get(): return eval('2 * {constant}')",
                            "def get(): return vars(sys.modules[__name__])"):
                 with self.subTest(line, reader=reader):
                     self.assertIn(constant, self.notes(self.amend(name, line, reader), *faults))
 
+    def test_a_read_that_cannot_reach_the_node_does_not_count(self):
+        self.assertIn("handover may take 3 s", self.fuzz("-a", self.amend("derived-limit.py"), status=1)[0]["reason"])
+        for reader in ("SLACK: float = max(HANDOVER_TIME, 1); FAILOVER_TIME += SLACK",
+                       "assert HANDOVER_TIME < LEASE_DURATION", "print(f'{HANDOVER_TIME} s')",
+                       "if HANDOVER_TIME > LEASE_DURATION: raise ValueError('too long')",
+                       "import math\ndef add(n): return math.ceil(n + HANDOVER_TIME)\nFAILOVER_TIME = add(20)"):
+            with self.subTest(reader):
+                self.assertEqual(self.notes(self.amend("derived-limit.py", reader), "5s shutdown 2", status=1), "")
+
+    def test_an_indirect_read_counts(self):
+        for reader in ("RENEW_DEADLINE = FAILOVER_TIME - 11", "if HANDOVER_TIME > 1: RENEW_DEADLINE = 9",
+                       "def get(): return 3 * HANDOVER_TIME\nRENEW_DEADLINE = get()",
+                       "def tune(n):\n global RENEW_DEADLINE\n RENEW_DEADLINE = 3 * n\nUNUSED = tune(HANDOVER_TIME)",
+                       "RETRY_PERIOD = ALIAS = [2]; ALIAS += [HANDOVER_TIME]",
+                       "RETRY_PERIOD = [2]; RETRY_PERIOD.append(HANDOVER_TIME)"):
+            with self.subTest(reader):
+                self.assertIn("HANDOVER_TIME", self.notes(self.amend("derived-limit.py", reader), "5s shutdown 2"))
+
     def test_a_constant_that_is_read_loosens(self):
         self.play(self.amend("lockdelay.py"), "5s crash 2", status=1)
-        path = self.amend("lockdelay.py", "FAILOVER_TIME = 45", "COPY = [FAILOVER_TIME]")
+        path = self.amend("lockdelay.py", "FAILOVER_TIME = 45", "Node.COPY = [FAILOVER_TIME]")
         self.play(path, "5s crash 2")
         self.assertIn("failover within 28 s", self.heading(path, "--set=failover-time=20"))
-        path = self.amend("lockdelay.py", "HANDOVER_TIME = 45", "COPY = [HANDOVER_TIME]")
+        path = self.amend("lockdelay.py", "HANDOVER_TIME = 45", "Node.COPY = [HANDOVER_TIME]")
         self.assertIn("handover within 45 s", self.heading(path))
 
     def test_a_broken_lock_still_fails(self):
-        for line in "STORES = [1]", "FAILOVER_TIME = 1; COPY = [FAILOVER_TIME]", "STORES = 1; COPY = [STORES]":
+        for line in ("STORES = [1]", "FAILOVER_TIME = 1\nclass Own: COPY = FAILOVER_TIME",
+                     "STORES = 1\nclass Own: COPY = STORES"):
             self.play(self.plant(("STORES = 1", line), BUGS["never expires"][1]), "5s crash 2", status=1)
 
     def test_computed_times_do_not_shorten_the_failover(self):
