@@ -368,9 +368,9 @@ static void
 list_unused_files (Printer *self)
 {
   static const char *const reasons[] = {
-    [ELECTOR_FILE_QUIET] = "no-facts",  [ELECTOR_FILE_EXCLUDED] = "excluded",
-    [ELECTOR_FILE_NOTES] = "notes",     [ELECTOR_FILE_UNASSIGNED] = "unassigned",
-    [ELECTOR_FILE_UNRELATED] = "quiet", [ELECTOR_FILE_UNSUPPORTED] = "unsupported",
+    [ELECTOR_FILE_QUIET] = "no-facts",     [ELECTOR_FILE_EXCLUDED] = "excluded",
+    [ELECTOR_FILE_NOTES] = "notes",        [ELECTOR_FILE_UNASSIGNED] = "unassigned",
+    [ELECTOR_FILE_UNRELATED] = "no-facts", [ELECTOR_FILE_UNSUPPORTED] = "unsupported",
   };
   GPtrArray *files = elector_log_set_get_files (self->logs);
 

@@ -178,7 +178,7 @@ observe_own_end (const ElectorCase *loss, ElectorEvidence *evidence)
     {
       gboolean is_own_loss = fact->kind == ELECTOR_FACT_LOST && (fact->peer == 0 || fact->peer == fact->member);
 
-      evidence->is_certain = TRUE;
+      evidence->is_certain = fact->kind != ELECTOR_FACT_DIED || !elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE);
       if (fact->kind == ELECTOR_FACT_DIED && fact == loss->step_down)
         return note (evidence, SEEN (DIED), loss->leader_number, fact, NULL);
       if (fact->kind == ELECTOR_FACT_ALONE)

@@ -454,7 +454,7 @@ static gboolean
 ends_tenure (const ElectorCluster *cluster, const ElectorFact *fact)
 {
   if (elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE))
-    return FALSE;
+    return fact->kind == ELECTOR_FACT_DIED;
   switch (fact->kind)
     {
     case ELECTOR_FACT_START:

@@ -75,7 +75,7 @@ typedef struct
   GHashTable *peers;   /* that MEMBER facts have named */
   guint program;       /* the hash of the process that a wrapper names in its specific lines, or 0 */
   gboolean has_writer; /* It has had such a line. */
-  guint pid;           /* of the process that wrote its last such line, or 0 */
+  guint pid, own_pid;  /* of the process that wrote its last such line, or 0 */
   GArray *host_facts;  /* They join the others at the end of the file, so that none comes between two of those. */
 } OpenStream;
 
@@ -408,13 +408,16 @@ note_writer (Reader *self, OpenStream *open, const ElectorFact *event)
   ElectorHostLine line = { .event = ELECTOR_HOST_WRITER, .pid = is_relayed ? 0 : self->entry.pid };
   g_autoptr (GMatchInfo) info = NULL;
 
-  if (!is_wrapped && regex != NULL && g_regex_match (regex, self->entry.text->str, 0, &info))
+  if (regex != NULL && g_regex_match (regex, self->entry.text->str, 0, &info))
     {
       g_autofree char *digits = g_match_info_fetch (info, 1);
 
-      line.pid = digits != NULL ? (guint) g_ascii_strtoull (digits, NULL, 10) : 0;
+      line.own_pid = digits != NULL ? (guint) g_ascii_strtoull (digits, NULL, 10) : 0;
+      line.pid = is_wrapped ? line.pid : line.own_pid;
     }
-  if (open->has_writer ? line.pid != 0 && line.pid != open->pid : is_wrapped || line.pid != 0)
+  if (open->has_writer
+          ? (line.pid != 0 && line.pid != open->pid) || (line.own_pid != 0 && line.own_pid != open->own_pid)
+          : is_wrapped || line.pid != 0)
     {
       line.name =
           is_wrapped ? g_string_chunk_insert_const (self->contents->host_names, self->entry.program->str) : NULL;
@@ -426,6 +429,7 @@ note_writer (Reader *self, OpenStream *open, const ElectorFact *event)
                                      .member = event->member },
                      &line);
       open->pid = line.pid;
+      open->own_pid = line.own_pid;
     }
   open->has_writer = TRUE;
 }

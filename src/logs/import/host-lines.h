@@ -36,6 +36,7 @@ typedef struct
   const char *name;     /* of the unit without ".service", of the process, or the unit's description; or NULL */
   const char *process;  /* the name of the unit's process pid */
   guint pid;            /* or 0 */
+  guint own_pid;        /* of a writer, as its own text states it; or 0. The pid in a tag may be a start script's. */
   guint32 limit;        /* of a watchdog, in milliseconds; or 0 */
   guint is_unit : 1;    /* name is that of a unit */
   guint is_foreign : 1; /* that unit is no service, but a scope, a mount or the like */

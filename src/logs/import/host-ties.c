@@ -15,6 +15,9 @@
 /* systemd reports the end of a process within this time of the kernel's kill. */
 #define REAP_TIME (2 * ELECTOR_SEC)
 
+/* The other members react to a death within this time, plus two timeouts. */
+#define NOTICE_TIME (10 * ELECTOR_SEC)
+
 /* A new process may log for so long before the line that marks its start. A bare name gets less benefit of the doubt.
  */
 #define START_UP_TIME (60 * ELECTOR_SEC)
@@ -33,6 +36,7 @@ typedef struct
   GHashTable *units[2];            /* the names of the units that are known to be the member's, by is_user */
   const char *program;             /* that writes its log at present, or NULL */
   guint pid;                       /* likewise, or 0 */
+  guint own_pid;                   /* likewise, if the process itself logs it */
   gboolean logs_starts;            /* its log has a line about its start */
   const ElectorHostLine *stranger; /* about a unit whose present process is not the member's, or NULL */
   const ElectorHostLine *looping;  /* about a unit that has failed while the member's process ran, or NULL */
@@ -66,6 +70,13 @@ note_writer (Ties *self, const ElectorHostLine *line)
 {
   self->program = line->name != NULL ? line->name : self->program;
   self->pid = line->name != NULL || line->pid >= FIRST_HOST_PID ? line->pid : 0;
+  self->own_pid = line->own_pid >= FIRST_HOST_PID ? line->own_pid : 0;
+}
+
+static gboolean
+has_pid_of_member (const Ties *self, const ElectorHostLine *line)
+{
+  return line->pid != 0 && (line->pid == self->pid || line->pid == self->own_pid);
 }
 
 /* --- Second processes --- */
@@ -83,7 +94,8 @@ is_new_writer (const Ties *self, guint index)
 
       if (fact->kind == ELECTOR_FACT_START)
         return TRUE;
-      if (fact->time > writer->time + START_UP_TIME || (line != NULL && line->event == ELECTOR_HOST_WRITER))
+      if (fact->time > writer->time + START_UP_TIME
+          || (line != NULL && line->event == ELECTOR_HOST_WRITER && line->pid != get_line (self, writer)->pid))
         break;
     }
   return FALSE;
@@ -212,7 +224,7 @@ find_first_writer (Ties *self)
   const ElectorFact *first = NULL;
 
   self->program = NULL;
-  self->pid = 0;
+  self->pid = self->own_pid = 0;
   for (guint i = 0; i < self->member->facts->len; i++)
     {
       const ElectorFact *fact = elector_member_get_fact (self->member, i);
@@ -223,7 +235,7 @@ find_first_writer (Ties *self)
       if (first == NULL && line != NULL && line->event == ELECTOR_HOST_WRITER)
         note_writer (self, get_line (self, first = fact));
       else if (first != NULL && fact->kind == ELECTOR_FACT_START)
-        self->pid = 0;
+        self->pid = self->own_pid = 0;
     }
 }
 
@@ -374,7 +386,8 @@ find_outcome (const Ties *self, guint index)
       if (line->event == ELECTOR_HOST_STARTED
           || (i > index && line->event == ELECTOR_HOST_OOM && unit->event == ELECTOR_HOST_OOM))
         break;
-      if (line->event == ELECTOR_HOST_PROCESS && outcome.end == NULL && self->pid != 0 && line->pid != self->pid)
+      if (line->event == ELECTOR_HOST_PROCESS && outcome.end == NULL && self->pid != 0
+          && !has_pid_of_member (self, line))
         outcome.has_other_process |= names_program (self, line->process);
       if (line->is_result || line->event == ELECTOR_HOST_STOPPED)
         {
@@ -437,17 +450,47 @@ is_kill_of_namesake (const Ties *self, guint index)
   return has_other_unit;
 }
 
-/* Where both process ids are known, they decide. Otherwise the kernel's kill must have the member's name, nothing may
- * show that it hit another process of that name, and the member must not log on. */
+/* Whether the process in the journal's tag may be a start script, whose child the kernel kills at index. It is not if
+ * the host later gives that process the victim's name, or if the member's unit outlasts the kill and then ends for
+ * another reason. */
+static gboolean
+may_be_start_script (const Ties *self, guint index)
+{
+  const ElectorFact *kill = elector_member_get_fact (self->member, index);
+
+  for (guint i = index + 1; i < self->member->facts->len; i++)
+    {
+      const ElectorFact *fact = elector_member_get_fact (self->member, i);
+      const ElectorHostLine *line = get_line (self, fact);
+
+      if (fact->time > kill->time + STOP_TIME || is_own_start (self, fact) || is_unit_start (self, fact))
+        break;
+      if (line == NULL || line->event < ELECTOR_HOST_PROCESS)
+        continue;
+      if (line->pid == self->pid && (is_kernel_kill (line) ? line->name : line->process) == get_line (self, kill)->name)
+        return FALSE;
+      if (line->pid == 0 && has_name_of_member (self, line))
+        return find_outcome (self, i).is_out_of_memory
+               || (line->event != ELECTOR_HOST_WATCHDOG && line->event != ELECTOR_HOST_STOPPING
+                   && fact->time <= elector_fact_get_latest (kill) + REAP_TIME);
+    }
+  return TRUE;
+}
+
+/* Equal process ids decide, and so does another id that the member logs itself. Otherwise the kernel's kill must have
+ * the member's name, nothing may show that it hit another process of that name, and the member must not log on. */
 static gboolean
 is_kill_of_member (Ties *self, guint index)
 {
   const ElectorFact *fact = elector_member_get_fact (self->member, index);
   const ElectorHostLine *line = get_line (self, fact);
 
-  if (self->pid != 0)
-    return line->pid == self->pid;
+  if (has_pid_of_member (self, line))
+    return TRUE;
+  if (self->own_pid != 0)
+    return FALSE;
   return has_name_of_member (self, line) && !is_in_other_unit (self, index) && !is_kill_of_namesake (self, index)
+         && (self->pid == 0 || may_be_start_script (self, index))
          && !logs_on (self, index, elector_fact_get_latest (fact) + LAST_WORDS, QUICK_START);
 }
 
@@ -504,7 +547,7 @@ add (End *self, ElectorFact fact, ElectorFactKind kind)
 }
 
 /* A later line about the same end counts only if it says more about a death: that memory ran out, or that it was the
- * watchdog's doing. */
+ * watchdog's doing. A tentative death becomes certain if systemd reports a kill, and IS_ENDING if the unit fails. */
 static void
 state (End *self, const ElectorFact *fact, const ElectorHostLine *line)
 {
@@ -512,6 +555,8 @@ state (End *self, const ElectorFact *fact, const ElectorHostLine *line)
   gboolean is_crash = end != NULL && end->kind == ELECTOR_FACT_DIED && !elector_fact_has (end, ELECTOR_FACT_IS_HUNG);
   gboolean is_death = line->event >= ELECTOR_HOST_KILLED || line->event == ELECTOR_HOST_OOM;
 
+  if (is_crash && is_death && line->is_unit && elector_fact_has (end, ELECTOR_FACT_IS_TENTATIVE))
+    end->flags = line->event == ELECTOR_HOST_KILLED ? 0 : end->flags | ELECTOR_FACT_IS_ENDING;
   if (is_crash && line->event == ELECTOR_HOST_WATCHDOG)
     end->flags |= ELECTOR_FACT_IS_HUNG;
   else if (is_crash && is_death && fact->error > end->error)
@@ -544,6 +589,30 @@ is_overruled (const ElectorHostLine *line, const Outcome *outcome)
   if (line->event >= ELECTOR_HOST_KILLED)
     return outcome->is_timed_out;
   return line->event != ELECTOR_HOST_STOPPING && line->event != ELECTOR_HOST_WATCHDOG && outcome->is_out_of_memory;
+}
+
+/* A tentative death that systemd has not confirmed must not hide a later end. */
+static gboolean
+has_lapsed (const End *self, const ElectorFact *now)
+{
+  const ElectorFact *end = self->end != 0 ? &g_array_index (self->facts, ElectorFact, self->end - 1) : NULL;
+
+  return end != NULL && end->flags == ELECTOR_FACT_IS_TENTATIVE && now->time > end->time + NOTICE_TIME;
+}
+
+/* A death is tentative if the killed process is not the one in the journal's tag. */
+static void
+read_kernel_kill (Ties *self, guint index, End *end)
+{
+  const ElectorFact *fact = elector_member_get_fact (self->member, index);
+  const ElectorHostLine *line = get_line (self, fact);
+  gboolean is_first = end->end == 0 && !end->is_stopping;
+
+  if (!is_kill_of_member (self, index))
+    return;
+  state (end, fact, line);
+  if (is_first && self->pid != 0 && !has_pid_of_member (self, line))
+    g_array_index (end->facts, ElectorFact, end->end - 1).flags |= ELECTOR_FACT_IS_TENTATIVE;
 }
 
 static void
@@ -591,15 +660,57 @@ elector_member_tie_host_lines (ElectorMember *self, const ElectorCluster *cluste
           || (end.end != 0 && line == NULL && is_own_activity (&ties, fact)
               && fact->time > g_array_index (end.facts, ElectorFact, end.end - 1).time + ABORT_TIME))
         end = (End) { end.facts };
+      if (has_lapsed (&end, fact))
+        end.end = 0;
       if (line == NULL)
         g_array_append_vals (end.facts, fact, 1);
       else if (line->event == ELECTOR_HOST_WRITER)
         note_writer (&ties, line);
-      else if (is_kernel_kill (line) && is_kill_of_member (&ties, i))
-        state (&end, fact, line);
-      else if (!is_kernel_kill (line) && line->event >= ELECTOR_HOST_PROCESS)
+      else if (is_kernel_kill (line))
+        read_kernel_kill (&ties, i, &end);
+      else if (line->event >= ELECTOR_HOST_PROCESS)
         read_unit_line (&ties, i, &end);
     }
   g_array_unref (self->facts);
   self->facts = end.facts;
+}
+
+/* A healthy member may be silent for hours. So if there are other logs, a tentative death counts only if at about that
+ * time its unit fails, it starts again, or another member misses a peer or changes its role. */
+static gboolean
+is_unnoticed (const ElectorCluster *cluster, guint victim, const ElectorFact *death)
+{
+  const guint32 reactions = ELECTOR_FACT_BIT (TIMEOUT) | ELECTOR_FACT_BIT (LOST) | ELECTOR_FACT_BIT (SILENT)
+                            | ELECTOR_FACT_BIT (ROLE) | ELECTOR_FACT_BIT (BLOCKED) | ELECTOR_FACT_BIT (NO_LEADER);
+  ElectorTime window = NOTICE_TIME + 2 * cluster->product->defaults[ELECTOR_SETTING_TIMEOUT];
+  gboolean has_witness = FALSE;
+
+  for (guint i = 1; i <= cluster->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (cluster, i);
+      guint32 kinds = i == victim ? ELECTOR_FACT_BIT (START) : reactions;
+
+      if (elector_member_find_first (member, kinds, death->time - REAP_TIME, death->time + window) != NULL)
+        return FALSE;
+      has_witness |= i != victim && elector_member_has_log (member);
+    }
+  return has_witness && !elector_fact_has (death, ELECTOR_FACT_IS_ENDING);
+}
+
+void
+elector_cluster_drop_unnoticed_kills (ElectorCluster *self)
+{
+  for (guint i = 1; i <= self->members->len; i++)
+    {
+      GArray *facts = elector_cluster_get_member (self, i)->facts;
+
+      for (guint j = facts->len; j-- > 0;)
+        {
+          const ElectorFact *fact = &g_array_index (facts, ElectorFact, j);
+
+          if (fact->kind == ELECTOR_FACT_DIED && elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE)
+              && is_unnoticed (self, i, fact))
+            g_array_remove_index (facts, j);
+        }
+    }
 }

@@ -18,3 +18,6 @@
  * lines of contents are sorted. origin is its host's name, or NULL. */
 void elector_member_tie_host_lines (ElectorMember *self, const ElectorCluster *cluster, const char *origin,
                                     const ElectorLogContents *contents);
+
+/* Once all members are tied, removes the tentative deaths that had no effect on the cluster. */
+void elector_cluster_drop_unnoticed_kills (ElectorCluster *self);

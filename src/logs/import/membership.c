@@ -664,6 +664,8 @@ elector_clusters_form (ElectorLogContents *contents, GPtrArray *systems, GError 
   for (guint i = 0; i < systems->len; i++)
     if (!form_system (contents, systems->pdata[i], clusters, error))
       return NULL;
+  for (guint i = 0; i < clusters->len && contents->host_lines->len > 0; i++)
+    elector_cluster_drop_unnoticed_kills (clusters->pdata[i]);
   if (contents->host_lines->len > 0)
     mark_unrelated_journals (contents, clusters);
   g_ptr_array_set_size (contents->streams, 0);

@@ -141,7 +141,29 @@ class WhoseLine(DiagnosisTest):
             with self.subTest(name, replaced=replaced):
                 self.assertEqual(self.find(name, *zip(replaced[::2], replaced[1::2]))["cause"], cause)
 
+    def test_the_tag_has_the_process_id_of_a_start_script(self):
+        for name in "wrapper", "wrapper-137":
+            incident = self.find(name)
+            self.assertEqual((incident["cause"], incident["confidence"]), ("crash", "likely"))
+            self.assertIn("Killed process 847", quotes(incident))
+            self.assertIn("more memory", json.dumps(incident["advice"]))
+
+    def test_a_namesake_in_a_calm_cluster(self):
+        files = {name: re.sub(r".*T10:05:01.*\n", "", text) for name, text in read_report("host/wrapper").items()}
+        answer = self.diagnose(files)
+        self.assertEqual((answer["incidents"], answer["warnings"]), ([], []))
+
+    def test_the_process_id_in_the_members_text_overrides_the_tag(self):
+        files = read_report("journal-kill")
+        log = re.sub(".*Failed with result.*\n", "", files["cp1.log"]).replace("[811]", "[805]")
+        for pid, confidence in (811, "certain"), (812, "unknown"):
+            files["cp1.log"] = log.replace("systemd[1]: " + KILL.format("kube-scheduler"),
+                                           f"kernel: Out of memory: Killed process {pid} (kube-scheduler)")
+            self.assertEqual(self.diagnose(files)["incidents"][0]["confidence"], confidence)
+
     def test_an_unrelated_journal_is_named(self):
+        self.assertEqual(self.diagnose(read_report("host/other-program"))["left_out"],
+                         [{"file": "journal.log", "reason": "no-facts"}])
         self.assertIn("journal.log: none of its lines can be tied", self.text(read_report("host/other-program")))
 
 
@@ -272,8 +294,9 @@ class LinesInContext(DiagnosisTest):
         self.assertIn("Killed process 811", quotes(slow_end))
 
     def test_process_id_of_a_container_runtime(self):
-        for tag, cause in ("3f2a9c1b7d4e", "crash"), ("dockerd", "crash"), ("etcd", "unknown"):
-            self.check(cause, SILENT, "05:00.0 " + OOM.format(4242), replace=(r" etcd\[\d+", f" {tag}[700"))
+        for tag, confidence in ("3f2a9c1b7d4e", "certain"), ("dockerd", "certain"), ("start.sh", "likely"):
+            found = self.check("crash", SILENT, "05:00.0 " + OOM.format(4242), replace=(r" etcd\[\d+", f" {tag}[700"))
+            self.assertEqual(found["confidence"], confidence)
         self.check("slow-disk", SLOW, "05:00.0 " + OOM.format(4242), replace=(r" etcd\[\d+", " dockerd[700"))
 
     def test_container_in_a_json_journal(self):
@@ -286,9 +309,20 @@ class LinesInContext(DiagnosisTest):
         files = read_report("host/no-pid")
         lines = [line for line in files["e1.log"].splitlines() if " etcd[" in line]
         files["journal.log"] = host_lines("e1", "05:00.0 " + OOM.format(4242))
-        for fields, cause in ({"CONTAINER_ID": "3f2a9c1b7d4e"}, "crash"), ({}, "unknown"):
+        for fields, confidence in ({"CONTAINER_ID": "3f2a9c1b7d4e"}, "certain"), ({}, "likely"):
             files["e1.log"] = "".join(export(line, fields) for line in lines)
-            self.assertEqual(self.diagnose(files)["incidents"][0]["cause"], cause)
+            incident, = self.diagnose(files)["incidents"]
+            self.assertEqual((incident["cause"], incident["confidence"]), ("crash", confidence))
+
+    def test_namesake_of_a_silent_member(self):
+        kill = "05:00.0 " + OOM.format(4242)
+        self.check("unknown", SILENT, "04:00.0 " + OOM.format(4242))
+        self.check("unknown", SILENT, "04:59.99 " + VICTIM.format("etcd@test", 4242), kill)
+        self.check("unknown", SILENT, kill, "05:00.02 " + KILL.format("etcd@test"))
+        self.check("shutdown", SILENT, "04:55.0 " + OOM.format(4242), "04:59.9 Stopping etcd.service...")
+        for time, pid in ("04:59.0", 811), ("04:00.0", 847):
+            incident = self.check("crash", SILENT, f"{time} " + OOM.format(4242), "05:00.0 " + OOM.format(pid))
+            self.assertEqual(re.findall(r"Killed process (\d+)", quotes(incident)), [str(pid)])
 
     def test_process_id_of_a_daemon(self):
         files = read_recording("sentinel")
