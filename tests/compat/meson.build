@@ -28,6 +28,19 @@ test('compat-models', python,
   timeout: test_timeout,
 )
 
+test('compat-findings', python,
+  args: [files('test-findings.py'), elector_cli],
+  env: compat_env,
+  protocol: 'tap',
+  suite: ['compat', 'unsanitized'],
+  timeout: test_timeout,
+)
+
+# meson compile lost-findings: what the build that ELECTOR_OLD_CLI names finds, and this one does not.
+run_target('lost-findings',
+  command: [python, files('lost-findings.py'), elector_cli, '--cache', meson.current_build_dir() / 'findings'],
+)
+
 compat_deps = [lessons_dep, experiments_dep, grading_dep, fixture_dep]
 
 # Fixtures never change, so only a new release outdates the copy.
