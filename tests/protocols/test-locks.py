@@ -461,8 +461,8 @@ class OwnConstants(Case):
             self.play(self.amend(name, line), *faults, status=1)
             bystander = "def get(node): return vars(node), locals(), node.modules"
             self.play(self.amend(name, line, bystander), *faults, status=1)
-            for reader in (f"Node.COPY = [{constant}]", f"def get(): return globals()['{constant}']", "ALL = dict(vars())",
-                           f"def get(): return eval('2 * {constant}')",
+            for reader in (f"Node.COPY = [{constant}]", f"def get(): return globals()['{constant}']",
+                           "ALL = dict(vars())", f"def get(): return eval('2 * {constant}')",
                            "def get(): return vars(sys.modules[__name__])"):
                 with self.subTest(line, reader=reader):
                     self.assertIn(constant, self.notes(self.amend(name, line, reader), *faults))
