@@ -27,6 +27,9 @@ RELEASES = {name: json.loads(fixtures.list_files(name)['contract.json'].read_tex
 # The commands whose recorded command lines take longest. The class Sample runs those of all others.
 SLOW_COMMANDS = {'check', 'draw', 'experiment', 'fuzz', 'grade', 'lesson', 'shrink', 'solve'}
 
+# Recorded statuses that were wrong. This hand-in cuts its link before any node leads, so no leader is lost.
+CORRECTED_STATUSES = {'grade --format=json nobody-leads runs/hand-in.elector': 1}
+
 
 def get_latest(section, key):
     return [recorded[section][key] for recorded in RELEASES.values() if key in recorded[section]][-1]
@@ -104,7 +107,8 @@ class Case(unittest.TestCase):
                     arguments = shlex.split(line)
                     result, fields, columns = contract.observe(program, arguments)
                     seen.get(arguments[0], set()).update(fields)
-                    self.assertEqual(result.returncode, get_latest('statuses', line), result.stderr)
+                    status = CORRECTED_STATUSES.get(line, get_latest('statuses', line))
+                    self.assertEqual(result.returncode, status, result.stderr)
                     if line in recorded['columns']:
                         order = get_latest('columns', line)
                         self.assertEqual(columns[:len(order)], order)

@@ -484,10 +484,11 @@ class Challenges(Case):
         lesson = pathlib.Path(command.DATA) / "lessons" / "nobody-leads.lesson"
         run = ("[elector]\nversion=2\n[run]\nalgorithm=raft\nnodes=5\nseed=2\n[faults]\n1=0s crash 4\n2=0s crash 5\n"
                "[branch 1]\n1=0s cut 1-2\n")
-        cuts = [f"1=100ms cut {link}" for link in ("1-2", "1-3", "2-3")]
+        cuts = [f"1=5s cut {link}" for link in ("1-2", "1-3", "2-3")]
         rows = {}
         cases = {
             **{f"cut-{i}": run.replace("1=0s cut 1-2", cut) for i, cut in enumerate(cuts)},
+            "early": run,
             "harmless": run.replace("0s cut 1-2", "3s cut 4-5"),
             "idle": run.replace("1=0s cut 1-2\n", ""),
             "forbidden": run.replace("cut 1-2", "crash 3"),
@@ -507,7 +508,7 @@ class Challenges(Case):
         self.assertIn([True] * 3, [rows.pop(f"cut-{i}") for i in range(3)])
         self.assertEqual({name: passed.index(False) for name, passed in rows.items()},
                          {"harmless": 2, "idle": 2, "forbidden": 1, "greedy": 1, "other-seed": 0, "own-fault": 0,
-                          "own-network": 0, "garbage": 0})
+                          "own-network": 0, "garbage": 0, "early": 2})
 
 
 if __name__ == "__main__":
