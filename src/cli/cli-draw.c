@@ -227,8 +227,9 @@ elector_cli_draw (int argc, char **argv, GError **error)
   if (!parse_options (&options, &argc, &argv, error) || !find_form (&options, &export, error)
       || !find_sheet (&options, &export, error) || !find_events (&options, &export, events, error))
     return ELECTOR_CLI_USAGE;
+  options.scenario.wants_point = g_strcmp0 (options.at, "point") == 0;
   run = elector_cli_scenario_make_run (&options.scenario, error);
-  if (run != NULL && g_strcmp0 (options.at, "point") == 0)
+  if (run != NULL && options.scenario.wants_point)
     {
       bytes = find_choice (&options, &export, error) ? draw_point (run, export.format, error) : NULL;
       return bytes != NULL && write_out (options.output, export.format, bytes, error) ? ELECTOR_CLI_OK

@@ -87,7 +87,9 @@ elector_cli_run (int argc, char **argv, GError **error)
   static Options options; /* its texts are needed to the end */
   ElectorCliPrinter *printer = &options.printer;
   g_autoptr (ElectorRun) run = NULL;
-  g_autoptr (GError) missed = NULL;
+  const GError *missed;
+  guint start;
+  int status;
 
   if (!parse_options (&options, argc, argv, error)
       || (run = elector_cli_scenario_make_run (&options.scenario, error)) == NULL)
@@ -99,8 +101,10 @@ elector_cli_run (int argc, char **argv, GError **error)
     return ELECTOR_CLI_USAGE;
   printer->fail_on |= elector_scenario_get_fail_on (elector_run_get_scenario (run));
   printer->run = run;
-  elector_scenario_find_point (elector_run_get_scenario (run), &missed);
+  start = elector_trace_get_length (elector_run_get_trace (run));
+  status = elector_cli_print_run (printer);
+  missed = elector_run_check_point (run, start);
   if (missed != NULL)
     g_printerr (_("elector-cli: warning: %s\n"), missed->message);
-  return elector_cli_print_run (printer);
+  return status;
 }

@@ -345,7 +345,7 @@ apply_options (const ElectorCliScenario *options, ElectorScenarioParts *parts, G
   if (options->until != NULL && strcmp (options->until, "point") != 0
       && !elector_parse_duration (options->until, &parts->until, error))
     return elector_cli_blame ("--until", error);
-  if (parts->until == ELECTOR_NEVER)
+  if (parts->until == ELECTOR_NEVER && !options->wants_point && g_strcmp0 (options->until, "point") != 0)
     parts->until = DEFAULT_UNTIL;
   return TRUE;
 }
@@ -360,7 +360,7 @@ elector_cli_find_point (ElectorScenario *scenario, const char *option, GError **
   return ELECTOR_NEVER;
 }
 
-/* What is to be run, at its start; its scenario has an end. Errors: of the options, of the file. */
+/* What is to be run, at its start; its scenario has an end unless wants_point is set. Errors: of the options, of the file. */
 ElectorRun *
 elector_cli_scenario_make_run (const ElectorCliScenario *self, GError **error)
 {
@@ -377,7 +377,7 @@ elector_cli_scenario_make_run (const ElectorCliScenario *self, GError **error)
   if (last != NULL)
     elector_scenario_parts_drop_point (&parts);
   scenario = elector_scenario_new (&parts);
-  if (g_strcmp0 (self->until, "point") == 0)
+  if (g_strcmp0 (self->until, "point") == 0 && !self->wants_point)
     {
       ElectorTime time = elector_cli_find_point (scenario, "--until", error);
 

@@ -43,6 +43,7 @@ typedef struct
   char **no_rules;
   char **settings;
   char **rest;
+  gboolean wants_point; /* The command looks for the point itself, so the scenario gets no end of ours. */
 } ElectorCliScenario;
 
 GOptionEntry elector_cli_get_trust_option (void);

@@ -105,20 +105,13 @@ find_state (const ElectorGoal *self, ElectorTrace *trace, guint position, Electo
   return found;
 }
 
-/* When the run, if nobody does anything more to it, reaches the goal after the first position records, which are told
- * at time: not at that moment itself, but later. ELECTOR_NEVER: not up to limit. The run stays as it is. */
+/* Like elector_goal_find(), in a trace that reaches limit. */
 ElectorTime
-elector_goal_find (const ElectorGoal *self, ElectorRun *run, guint position, ElectorTime time, ElectorTime limit)
+elector_goal_find_in_trace (const ElectorGoal *self, ElectorTrace *trace, guint position, ElectorTime time,
+                            ElectorTime limit)
 {
-  ElectorPlace place = elector_run_get_place (run);
-  g_autoptr (ElectorRun) copy = NULL;
-  ElectorTrace *trace;
-
   if (self->kind == ELECTOR_GOAL_AFTER)
     return time + self->duration;
-  copy = elector_run_new_until (run, &place);
-  elector_run_advance (copy, MAX (limit, elector_run_get_time (copy)));
-  trace = elector_run_get_trace (copy);
   if (self->kind == ELECTOR_GOAL_LEADERLESS)
     return find_leaderless (self, trace, time, limit);
   if (self->kind == ELECTOR_GOAL_DEPOSED)
@@ -127,6 +120,21 @@ elector_goal_find (const ElectorGoal *self, ElectorRun *run, guint position, Ele
   if (self->kind == ELECTOR_GOAL_LANDMARK || self->kind == ELECTOR_GOAL_FLIGHT)
     return find_landmark (self, trace, position, limit);
   return find_state (self, trace, position, limit);
+}
+
+/* When the run, if nobody does anything more to it, reaches the goal after the first position records, which are told
+ * at time: not at that moment itself, but later. ELECTOR_NEVER: not up to limit. The run stays as it is. */
+ElectorTime
+elector_goal_find (const ElectorGoal *self, ElectorRun *run, guint position, ElectorTime time, ElectorTime limit)
+{
+  ElectorPlace place = elector_run_get_place (run);
+  g_autoptr (ElectorRun) copy = NULL;
+
+  if (self->kind == ELECTOR_GOAL_AFTER)
+    return time + self->duration;
+  copy = elector_run_new_until (run, &place);
+  elector_run_advance (copy, MAX (limit, elector_run_get_time (copy)));
+  return elector_goal_find_in_trace (self, elector_run_get_trace (copy), position, time, limit);
 }
 
 /* --- Reading --- */

@@ -41,6 +41,8 @@ typedef struct
 int elector_lesson_find_message (const ElectorProtocol *protocol, const char *word);
 
 gboolean elector_goal_parse (ElectorGoal *self, const char *text, const ElectorConfig *config, GError **error);
+ElectorTime elector_goal_find_in_trace (const ElectorGoal *self, ElectorTrace *trace, guint position, ElectorTime time,
+                                        ElectorTime limit);
 ElectorTime elector_goal_find (const ElectorGoal *self, ElectorRun *run, guint position, ElectorTime time,
                                ElectorTime limit);
 char *elector_goal_format (const ElectorGoal *self, const ElectorConfig *config);

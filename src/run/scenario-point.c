@@ -87,24 +87,57 @@ elector_scenario_get_point_text (ElectorScenario *self)
   return point != NULL ? _ (get_sentence (point)) : NULL;
 }
 
+/* Looks for the conditions, one after the other, in what a run has played. start is the position after its boot. */
 static Found
-search (ElectorScenario *self, const char *point)
+look_up (ElectorRun *run, guint start)
 {
-  g_autoptr (GArray) goals = parse_conditions (point, elector_scenario_get_config (self), NULL);
-  g_autoptr (ElectorRun) run = elector_run_new (self);
-  ElectorTime until = elector_scenario_get_until (self);
-  ElectorTime limit = until != ELECTOR_NEVER ? until : DEFAULT_LIMIT;
+  ElectorScenario *self = elector_run_get_scenario (run);
+  g_autoptr (GArray) goals =
+      parse_conditions (elector_scenario_get_point (self, NULL), elector_scenario_get_config (self), NULL);
+  ElectorTrace *trace = elector_run_get_trace (run);
+  ElectorTime limit = elector_run_get_time (run);
   Found found = { 0 };
 
   for (guint i = 0; i < goals->len; i++)
     {
-      found.since = elector_trace_get_length (elector_run_get_trace (run));
-      found.time = elector_goal_find (&g_array_index (goals, ElectorGoal, i), run, found.since, found.time, limit);
+      found.since = MAX (i > 0 ? elector_trace_find_time (trace, found.time) : start, elector_trace_get_first (trace));
+      found.time =
+          elector_goal_find_in_trace (&g_array_index (goals, ElectorGoal, i), trace, found.since, found.time, limit);
       if (found.time > limit)
         return (Found) { ELECTOR_NEVER, 0 };
-      elector_run_advance (run, found.time);
     }
-  return elector_run_get_error (run) == NULL ? found : (Found) { ELECTOR_NEVER, 0 };
+  return found;
+}
+
+/* Plays the scenario once, in stretches that double, until it has reached the point. */
+static Found
+search (ElectorScenario *self)
+{
+  g_autoptr (ElectorRun) run = elector_run_new (self);
+  guint start = elector_trace_get_length (elector_run_get_trace (run));
+  ElectorTime until = elector_scenario_get_until (self);
+  ElectorTime limit = until != ELECTOR_NEVER ? until : DEFAULT_LIMIT;
+
+  for (ElectorTime time = ELECTOR_SEC;; time *= 2)
+    {
+      Found found;
+
+      elector_run_advance (run, MIN (time, limit));
+      found = look_up (run, start);
+      if (found.time != ELECTOR_NEVER || time >= limit || elector_run_get_error (run) != NULL)
+        return found;
+    }
+}
+
+const GError *
+elector_run_check_point (ElectorRun *run, guint start)
+{
+  const GError *missed = NULL;
+
+  if (elector_scenario_get_point (elector_run_get_scenario (run), &missed) == NULL
+      || elector_trace_get_first (elector_run_get_trace (run)) > start)
+    return NULL;
+  return look_up (run, start).time == ELECTOR_NEVER ? missed : NULL;
 }
 
 static const Found *
@@ -115,7 +148,7 @@ find (ElectorScenario *self)
   if (found == NULL)
     {
       found = g_new (Found, 1);
-      *found = search (self, elector_scenario_get_point (self, NULL));
+      *found = search (self);
       g_object_set_data_full (G_OBJECT (self), CACHE_KEY, found, g_free);
     }
   return found;

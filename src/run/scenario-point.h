@@ -8,7 +8,7 @@
 
 #pragma once
 
-#include "run/elector-scenario.h"
+#include "run/elector-run.h"
 #include "trace/elector-trace.h"
 #include "trace/focus.h"
 
@@ -21,6 +21,10 @@ const char *elector_scenario_get_point_text (ElectorScenario *self);
 /* Returns the time of the point. ELECTOR_NEVER: the scenario has none; or the run ends before it, and error is set. The
  * first call plays the scenario. */
 ElectorTime elector_scenario_find_point (ElectorScenario *self, GError **error);
+
+/* Returns the error if a run that has been played to its end is known to have missed its point, and otherwise NULL.
+ * start is the length that its trace had before it was played. */
+const GError *elector_run_check_point (ElectorRun *run, guint start);
 
 /* Sets focus to the evidence, for the state at the point. */
 void elector_scenario_focus_point (ElectorScenario *self, ElectorFocus *focus, ElectorTrace *trace,

@@ -218,6 +218,14 @@ class Own(Case):
         self.assertEqual(summary['time_us'], 2_000_000)
         self.assertIn(b':3: the run never reaches', call('run', self.write('leader 2: Never.', end=''))[2])
 
+    def test_point_after_the_default_end(self):
+        path = self.write('after 30s: Late.', end='')
+        self.assertEqual(self.run_json(path, '--until=point')[1]['time_us'], 30_000_000)
+        for scenario in path, 'etcd':
+            drawn = [call('draw', scenario, '--at=point', '--format=png', '-o', '-', *more)
+                     for more in ([], ['--until=point'])]
+            self.assertEqual((drawn[0][0], drawn[0]), (0, drawn[1]))
+
     def test_bad_point_names_its_line(self):
         for point in '', 'leader 4', ': Text.', 'leader 9: Text.', 'sunrise: Text.', 'leader 4;: Text.':
             self.assert_refused('run', self.write(point), words=['own.elector:3:'])
