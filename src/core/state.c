@@ -189,6 +189,78 @@ interpret (const ElectorState *self, ElectorStateFlight *flight)
     flight->meaning = ELECTOR_MEANING_WRITE;
 }
 
+static guint64
+get_voter_bit (ElectorNodeId voter)
+{
+  return voter <= ELECTOR_TALLY_N_NODES ? G_GUINT64_CONSTANT (1) << (voter - 1) : 0;
+}
+
+static void
+add_vote (ElectorVoteTally *tally, ElectorNodeId voter)
+{
+  guint8 *place = memchr (tally->order, 0, sizeof tally->order);
+
+  if (place != NULL && (get_voter_bit (voter) & ~tally->yes) != 0)
+    *place = (guint8) voter;
+  tally->yes |= get_voter_bit (voter);
+  tally->no &= ~tally->yes;
+}
+
+/* A pre-candidate counts itself, although it casts no vote. */
+static void
+restart_tally (ElectorNodeState *node, ElectorNodeId id)
+{
+  node->tally = (ElectorVoteTally) { 0 };
+  if (node->status.role == ELECTOR_ROLE_PRE_CANDIDATE)
+    add_vote (&node->tally, id);
+}
+
+static guint32
+get_election (const ElectorNodeState *node)
+{
+  return 2 * node->status.term + (node->status.role == ELECTOR_ROLE_PRE_CANDIDATE ? 2 : 1);
+}
+
+static gboolean
+has_voted_for (const ElectorNodeState *node, ElectorNodeId candidate)
+{
+  return node->vote == candidate && node->vote_term == node->status.term;
+}
+
+/* A reply belongs to the election of its request, whatever term it names. A program's reply of unknown meaning is a
+ * grant if its sender has voted for the receiver. A pre-candidate that asks again has discarded its answers. */
+static void
+note_election (ElectorState *self, ElectorStateFlight *flight, gboolean is_copy)
+{
+  ElectorNodeState *from = &self->nodes[flight->from - 1];
+
+  flight->election = from->status.role != ELECTOR_ROLE_LEADER ? get_election (from) : 0;
+  if (from->asked_by == flight->to
+      && (flight->meaning == ELECTOR_MEANING_YES || flight->meaning == ELECTOR_MEANING_NO
+          || (flight->meaning == ELECTOR_MEANING_OTHER && has_voted_for (from, flight->to))))
+    flight->answers = from->asked_in;
+  if (from->status.role == ELECTOR_ROLE_PRE_CANDIDATE && flight->meaning == ELECTOR_MEANING_QUESTION && !is_copy
+      && (self->config->protocol->quiet_messages >> flight->type & 1) == 0)
+    restart_tally (from, flight->from);
+}
+
+/* An answer counts when it arrives, if the node is still in the election in which it asked, or has won that. */
+static void
+note_answer (ElectorState *self, const ElectorStateFlight *flight)
+{
+  ElectorNodeState *node = &self->nodes[flight->to - 1];
+
+  node->asked_by = flight->from;
+  node->asked_in = flight->election;
+  if (flight->answers != get_election (node)
+      || (node->status.role == ELECTOR_ROLE_FOLLOWER && !has_voted_for (node, flight->to)))
+    return;
+  if (flight->meaning != ELECTOR_MEANING_NO)
+    add_vote (&node->tally, flight->from);
+  else
+    node->tally.no |= get_voter_bit (flight->from) & ~node->tally.yes;
+}
+
 static void
 add_flight (ElectorState *self, const ElectorRecord *record)
 {
@@ -217,26 +289,7 @@ add_flight (ElectorState *self, const ElectorRecord *record)
                                                      .number = (guint32) self->sent[record->detail],
                                                      .is_first = self->sent[record->detail] == 1 };
   interpret (self, &self->flights[record->a]);
-}
-
-/* A candidate hears an answer. One to an older question does not count. */
-static void
-note_answer (ElectorState *self, const ElectorStateFlight *flight)
-{
-  ElectorNodeState *node = &self->nodes[flight->to - 1];
-  guint16 voter = (guint16) (flight->from <= ELECTOR_STATE_N_VOTERS ? 1u << (flight->from - 1) : 0);
-  guint32 term = node->status.term + (node->status.role == ELECTOR_ROLE_PRE_CANDIDATE);
-
-  if (node->status.role != ELECTOR_ROLE_CANDIDATE && node->status.role != ELECTOR_ROLE_PRE_CANDIDATE)
-    return;
-  /* Raft's pre-votes name the next term, and those of KRaft the present one. */
-  if (flight->meaning == ELECTOR_MEANING_YES
-      && (flight->values[0] == term
-          || (flight->values[0] == node->status.term
-              && elector_protocol_find_rule (self->config->protocol, "pre-vote") < 0)))
-    node->yes |= voter;
-  else if (flight->meaning == ELECTOR_MEANING_NO)
-    node->no |= voter;
+  note_election (self, &self->flights[record->a], record->kind == ELECTOR_RECORD_DUPLICATE);
 }
 
 /* On the way it goes on from where it is, and so slower: as if it had been sent earlier. What waits for a paused node
@@ -254,8 +307,8 @@ postpone (ElectorStateFlight *flight, const ElectorRecord *record)
 static void
 note_vote (ElectorNodeState *node, const ElectorRecord *record)
 {
-  if (record->peer == record->node && record->node <= ELECTOR_STATE_N_VOTERS)
-    node->yes |= (guint16) (1u << (record->node - 1));
+  if (record->peer == record->node)
+    add_vote (&node->tally, record->node);
   node->vote_term = record->c;
   node->vote = record->peer;
   node->forgot_vote = FALSE;
@@ -305,17 +358,18 @@ fold_node (ElectorState *self, const ElectorRecord *record)
     case ELECTOR_RECORD_STEP:
       if (self->config->protocol->steps[record->code].starts_election)
         {
-          node->yes = node->no = 0;
+          node->tally = (ElectorVoteTally) { 0 };
           self->elections++;
           self->split_votes += elector_status_start_election (&node->status);
         }
       break;
+    case ELECTOR_RECORD_TERM:
+      restart_tally (node, record->node);
+      break;
     case ELECTOR_RECORD_ROLE:
-      node->no = 0;
-      /* To be a candidate at all, it asks itself first. */
-      node->yes = (guint16) (record->detail == ELECTOR_ROLE_PRE_CANDIDATE && record->node <= ELECTOR_STATE_N_VOTERS
-                               ? 1u << (record->node - 1) : 0);
-      if (record->detail == ELECTOR_ROLE_LEADER)
+      if (record->detail != ELECTOR_ROLE_LEADER)
+        restart_tally (node, record->node);
+      else
         {
           node->led_since = record->time;
           node->token = record->a;
@@ -500,18 +554,6 @@ elector_state_count_up (const ElectorState *self)
 
   for (guint i = 0; i < self->config->n_nodes; i++)
     found += elector_status_is_up (&self->nodes[i].status);
-  return found;
-}
-
-/* How many nodes vote for a candidate in its term, whether it has heard of that or not. */
-guint
-elector_state_count_votes (const ElectorState *self, ElectorNodeId node)
-{
-  guint32 term = self->nodes[node - 1].status.term;
-  guint found = 0;
-
-  for (guint i = 0; i < self->config->n_nodes; i++)
-    found += self->nodes[i].vote == node && self->nodes[i].vote_term == term;
   return found;
 }
 

@@ -13,6 +13,18 @@
 #include "core/stalls.h"
 #include "core/status.h"
 
+/* A tally covers this many nodes, and keeps the order of this many votes. */
+#define ELECTOR_TALLY_N_NODES 64
+#define ELECTOR_TALLY_N_ORDERED 8
+
+/* The answers that have reached a node in its latest election or pre-vote, including its own vote. */
+typedef struct
+{
+  guint64 yes; /* bit i for node i + 1 */
+  guint64 no;
+  guint8 order[ELECTOR_TALLY_N_ORDERED]; /* the first voters of yes as their votes arrived, and then zeros */
+} ElectorVoteTally;
+
 typedef struct
 {
   ElectorStatus status;
@@ -25,8 +37,9 @@ typedef struct
   guint32 values[ELECTOR_MAX_VALUES]; /* the protocol's own */
   ElectorNodeId vote;   /* for whom it did */
   guint8 forgot_vote;   /* it has crashed since it voted, and has not kept the vote */
-  guint16 yes;          /* who has answered its present question: bit i for node i + 1 of the first 16 */
-  guint16 no;
+  ElectorNodeId asked_by; /* the sender of the last message that it received */
+  guint32 asked_in;       /* the election of that message; see ElectorStateFlight */
+  ElectorVoteTally tally;
   guint32 clock_rate;   /* see core/clock.h */
   guint32 token;        /* of a lock: the one that it last began to lead with; of a store, the last that it gave out */
   ElectorTime led_since; /* when it last began to lead */
@@ -50,6 +63,8 @@ typedef struct
   guint8 meaning; /* ElectorMeaning; of the first messages of a leader LEADS, of those with a new entry WRITE */
   guint32 entry;  /* the number of that entry or write, or 0 */
   guint32 number; /* how many messages of its type had been sent, itself included */
+  guint32 election; /* identifies its sender's term, and whether that was in a pre-vote; 0 if the sender led */
+  guint32 answers;  /* the election of the request that it grants or refuses, or 0 */
 } ElectorStateFlight;
 
 /* So many voters are known one by one. */
@@ -119,7 +134,6 @@ const ElectorNodeState *elector_state_get_node (const ElectorState *self, Electo
 guint elector_state_find_leaders (const ElectorState *self, ElectorNodeId *leaders, guint capacity);
 ElectorNodeId elector_state_find_agreed (const ElectorState *self);
 guint elector_state_count_up (const ElectorState *self);
-guint elector_state_count_votes (const ElectorState *self, ElectorNodeId node);
 gboolean elector_config_is_old_leader (const ElectorConfig *self, guint32 term, guint32 newest_term);
 guint32 elector_state_get_newest_term (const ElectorState *self);
 guint32 elector_state_get_shown_token (const ElectorState *self, ElectorNodeId node);

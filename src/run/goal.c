@@ -30,7 +30,7 @@ holds (const ElectorGoal *self, const ElectorState *state)
       return all_up && elector_status_leads (&state->nodes[node - 1].status);
     case ELECTOR_GOAL_ANSWERED:
       return elector_status_leads (&state->nodes[node - 1].status)
-             || (guint) __builtin_popcount (state->nodes[node - 1].yes | state->nodes[node - 1].no)
+             || (guint) __builtin_popcountll (state->nodes[node - 1].tally.yes | state->nodes[node - 1].tally.no)
                   > state->config->n_nodes / 2;
     case ELECTOR_GOAL_LANDMARK:
     case ELECTOR_GOAL_FLIGHT:

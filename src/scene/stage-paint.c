@@ -18,6 +18,8 @@
 #define BALLOT_WIDTH 120.0
 #define NARROW_BALLOT_WIDTH 88.0
 
+G_STATIC_ASSERT (MAX_PLACES <= ELECTOR_TALLY_N_ORDERED && ELECTOR_STAGE_MAX_LABELS <= ELECTOR_TALLY_N_NODES);
+
 /* A vote with a longer id than this shows a tick instead. */
 #define MAX_VOTER_ID 99
 
@@ -52,22 +54,15 @@ has_field (const ElectorProtocol *protocol, ElectorField field)
   return (protocol->fields >> field & 1) != 0;
 }
 
-/* A leader's voters are those that have voted for it, until a newer term makes one of them forget that. */
+/* A leader shows its votes until any node has a newer term. */
 static void
-read_majority (ElectorStageNode *self, const ElectorState *state, const ElectorFocus *focus)
+read_majority (ElectorStageNode *self, const ElectorState *state, const ElectorNodeState *node)
 {
   for (guint i = 0; i < state->config->n_nodes; i++)
     if (state->nodes[i].status.term > self->term)
       return;
-  self->n_voters = state->config->n_nodes;
-  self->n_votes = (guint16) elector_state_count_votes (state, self->id);
-  for (guint i = 0; i < self->n_voters; i++)
-    if (state->nodes[i].vote == self->id && state->nodes[i].vote_term == self->term)
-      self->yes |= (guint16) (1u << i);
-  for (const ElectorFocusRefusal *it = focus->refusals; it < focus->refusals + focus->n_refusals; it++)
-    if (it->flight.to == self->id && it->flight.values[0] == self->term
-        && elector_protocol_is_vote (state->config->protocol, it->flight.type))
-      self->no |= (guint16) (1u << (it->flight.from - 1));
+  self->n_voters = (guint16) state->config->n_nodes;
+  self->tally = node->tally;
 }
 
 static char *
@@ -121,17 +116,15 @@ elector_stage_node_read (ElectorStageNode *self, const ElectorState *state, cons
   if (color == ELECTOR_COLOR_CANDIDATE && elector_status_is_up (&node->status)
       && has_field (protocol, ELECTOR_FIELD_VOTE) && state->config->n_nodes <= ELECTOR_STAGE_MAX_LABELS)
     {
-      self->n_voters = state->config->n_nodes;
-      self->n_votes = (guint16) elector_state_count_votes (state, id);
-      self->yes = node->yes;
-      self->no = node->no;
+      self->n_voters = (guint16) state->config->n_nodes;
+      self->tally = node->tally;
     }
   else if (focus == NULL || !focus->shows_votes || self->pale || !elector_status_is_up (&node->status)
            || node->vote == ELECTOR_NO_NODE || node->vote_term != self->term || node->forgot_vote
            || state->config->n_nodes > ELECTOR_STATE_N_VOTERS)
     return;
   else if (leads)
-    read_majority (self, state, focus);
+    read_majority (self, state, node);
   else
     self->vote = node->vote == id ? C_("voted for", "itself") : elector_config_name_node (state->config, node->vote);
 }
@@ -197,32 +190,25 @@ get_place_size (guint n_voters, double line, double width)
   return MIN (line * 0.9, width / n_voters - 2);
 }
 
-/* A place for each voter, and a line behind the last vote that is needed. Votes come from the left, refusals from the
- * right. */
+/* A place for each voter, and a line behind the last vote that is needed. Votes come from the left in the order of
+ * their arrival, and refusals from the right. */
 static void
 paint_places (ElectorPen *pen, const ElectorStageNode *node, double left, double y, double size)
 {
-  guint yes = 0, no = 0, needed = node->n_voters / 2 + 1;
+  guint no = (guint) __builtin_popcountll (node->tally.no), needed = node->n_voters / 2 + 1;
   const ElectorConfig config = { .n_nodes = node->n_voters, .ids = node->ids };
   double pitch = size + 2;
 
   for (guint i = 0; i < node->n_voters; i++)
     {
-      guint voter = i == 0 ? node->id : i < node->id ? i : i + 1; /* its own vote comes first */
-      gboolean agrees = (node->yes >> (voter - 1) & 1) != 0;
-      gboolean refuses = !agrees && (node->no >> (voter - 1) & 1) != 0;
-      ElectorSign sign = elector_sign_for_meaning (agrees ? ELECTOR_MEANING_YES : ELECTOR_MEANING_NO, size);
+      guint voter = node->tally.order[i];
+      ElectorSign sign = voter != 0                 ? elector_sign_for_meaning (ELECTOR_MEANING_YES, size)
+                         : i + no >= node->n_voters ? elector_sign_for_meaning (ELECTOR_MEANING_NO, size)
+                                                    : elector_sign_for_mark (ELECTOR_MARK_PLACE, size);
 
-      if (agrees && elector_config_get_id (&config, node->n_voters) <= MAX_VOTER_ID)
+      if (voter != 0 && elector_config_get_id (&config, node->n_voters) <= MAX_VOTER_ID)
         elector_sign_set_number (&sign, elector_config_get_id (&config, voter));
-      if (agrees || refuses)
-        pen->sign (pen, &sign, left + pitch * ((agrees ? yes++ : node->n_voters - ++no) + 0.5), y);
-    }
-  for (guint i = yes; i + no < node->n_voters; i++)
-    {
-      ElectorSign place = elector_sign_for_mark (ELECTOR_MARK_PLACE, size);
-
-      pen->sign (pen, &place, left + pitch * (i + 0.5), y);
+      pen->sign (pen, &sign, left + pitch * (i + 0.5), y);
     }
   elector_pen_fill (pen, ELECTOR_COLOR_FOREGROUND, 1, round (left + pitch * needed) - 1, y - size * 0.75, 2,
                     size * 1.5);
@@ -246,7 +232,7 @@ paint_ballot (ElectorPen *pen, const ElectorStageNode *node, const ElectorStageL
       paint_places (pen, node, label->x - label->align * node->n_voters * (size + 2), y, size);
       return;
     }
-  text = format_votes (node->n_votes, node->n_voters);
+  text = format_votes ((guint) __builtin_popcountll (node->tally.yes), node->n_voters);
   write_line (pen, text, &weak, label, y);
 }
 

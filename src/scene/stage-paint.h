@@ -26,11 +26,9 @@ typedef struct
   guint8 pale;     /* It is outside the focus. Its disc keeps the look of its role. */
   guint8 selected;
   guint32 term;    /* 0: there are none */
-  guint32 n_voters; /* whose votes it wants; 0: it has no row of votes */
-  guint16 n_votes;
+  guint16 n_voters; /* whose votes it wants; 0: it has no row of votes */
   guint16 is_server;
-  guint16 yes;     /* who of the first voters has answered: bit i for node i + 1 */
-  guint16 no;
+  ElectorVoteTally tally;
   guint32 token;    /* its fencing token; 0: none is shown */
   guint32 is_stale; /* The resource has seen a higher one. */
   guint64 clock_rate; /* 0: its clock is right */

@@ -307,7 +307,7 @@ test_pre_votes_are_counted (void)
   guint voters = 0;
 
   while (elector_run_step (run, 20 * ELECTOR_SEC))
-    voters |= state->nodes[2].yes;
+    voters |= (guint) state->nodes[2].tally.yes;
   g_assert_cmphex (voters, ==, 1u << 2 | 1u << 3);
 }
 
