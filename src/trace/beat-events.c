@@ -164,6 +164,18 @@ is_outdated (const ElectorBeats *self, const ElectorBeat *beat)
   return beat->position < self->disturbance;
 }
 
+/* For the same reason, a further node joins a beat only while that is going on, or if it answers the same question. */
+static gboolean
+is_closed (const ElectorBeats *self, const ElectorBeat *beat)
+{
+  const ElectorBeatEvent *event = &self->event;
+
+  if (elector_node_set_has (&beat->nodes, event->head->node)
+      || (event->question != NULL && (event->question == beat->question || event->question == beat)))
+    return FALSE;
+  return beat->has_resumed || !elector_beat_is_told (beat, event->head->time);
+}
+
 /* The beat to which the event belongs, told by the same sentence, or NULL. Nothing is said twice in a row. What
  * somebody brings about happens one after the other. */
 static ElectorBeat *
@@ -182,7 +194,7 @@ find_beat (const ElectorBeats *self, const ElectorBeatText *text, guint step, gu
         continue;
       if (beat->text == text && beat->term == term && (!names_peers (text) || elector_node_set_has (&beat->peers, peer))
           && (step == 0 || elector_beat_has_numbers (beat, elector_trace_get_record (self->trace, step)))
-          && (text->many != NULL || elector_node_set_has (&beat->nodes, event->head->node))
+          && (text->many != NULL || elector_node_set_has (&beat->nodes, event->head->node)) && !is_closed (self, beat)
           && ((follows && is_beside (beat, event->question, event->head->time)) || (beat == last && !event->starts)
               || was_said (self, beat)))
         return beat;
@@ -207,7 +219,7 @@ elector_beats_note_messages (ElectorBeats *self, ElectorBeat *beat)
       const ElectorRecord *sent = elector_trace_get_record (self->trace, g_array_index (self->sent, guint, i));
       guint slot = sent->a;
 
-      elector_node_set_add (&beat->receivers, sent->peer);
+      elector_node_set_add (self->event.relays ? &beat->reached : &beat->receivers, sent->peer);
       beat->until = MAX (beat->until, sent->time + sent->b);
 
       if (slot >= self->flights->len)
@@ -273,6 +285,7 @@ elector_beats_tell_event (ElectorBeats *self)
   g_hash_table_insert (self->events, GUINT_TO_POINTER (event->position), beat);
   g_array_append_val (beat->records, event->position);
   beat->n_events++;
+  beat->has_resumed |= !elector_beat_is_told (beat, head->time);
   beat->sentence = NULL;
   beat->last_time = head->time;
   beat->until = MAX (beat->until, head->time);

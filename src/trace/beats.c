@@ -414,7 +414,7 @@ gboolean
 elector_beat_concerns (const ElectorBeat *self, ElectorNodeId node)
 {
   return elector_node_set_has (&self->nodes, node) || elector_node_set_has (&self->peers, node)
-         || elector_node_set_has (&self->receivers, node);
+         || elector_node_set_has (&self->receivers, node) || elector_node_set_has (&self->reached, node);
 }
 
 /* Whether the beat is still going on, or has just been. */
@@ -456,16 +456,16 @@ elector_beats_find (const ElectorBeats *self, guint position, ElectorTime time)
   return 0;
 }
 
-/* Keeps only the receivers of messages from events that began before position. */
+/* Keeps only the receivers of messages from the beat's own events that began before position. */
 static void
-cut_receivers (const ElectorBeats *self, guint position, ElectorBeat *part)
+cut_receivers (const ElectorBeats *self, const ElectorBeat *beat, guint position, ElectorBeat *part)
 {
   part->receivers = (ElectorNodeSet) { 0 };
   for (guint i = 0; i < part->messages->len; i++)
     {
       const ElectorRecord *sent = elector_trace_get_record (self->trace, g_array_index (part->messages, guint, i));
 
-      if (sent->cause < position)
+      if (sent->cause < position && g_hash_table_lookup (self->events, GUINT_TO_POINTER (sent->cause)) == beat)
         elector_node_set_add (&part->receivers, sent->peer);
     }
 }
@@ -494,7 +494,7 @@ elector_beats_cut (const ElectorBeats *self, const ElectorBeat *beat, guint posi
         elector_node_set_add (&part->peers, head->peer);
     }
   if (part->nodes.n > 0 && beat->messages != NULL && strstr (beat->text->one != NULL ? beat->text->one : "", "{receivers}"))
-    cut_receivers (self, position, part);
+    cut_receivers (self, beat, position, part);
   if (part->nodes.n == 0) /* it tells of no event that one node had */
     {
       part->nodes = beat->nodes;

@@ -187,6 +187,7 @@ struct _ElectorBeat
   ElectorNodeSet nodes;        /* who acts */
   ElectorNodeSet peers;        /* for whom, or to whom */
   ElectorNodeSet receivers;    /* of its messages */
+  ElectorNodeSet reached;      /* to whom other nodes have relayed them */
   guint8 message;              /* the type of {message} */
   guint32 numbers[3];          /* in the sentence, as {a}, {b} and {c} */
   guint32 term;                /* 0: the algorithm has none */
@@ -199,6 +200,7 @@ struct _ElectorBeat
 
   /*< private >*/
   guint number;         /* how many had been found when it was, itself included */
+  gboolean has_resumed; /* A node has repeated it after it was over. */
   const char *sentence; /* interned; NULL: the beat is not what it was when it was last asked for */
 };
 

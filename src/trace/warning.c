@@ -399,6 +399,17 @@ typedef struct
   char *text;
 } Effect;
 
+/* Whether a node is up and no leader at the end of an instant. */
+static gboolean
+has_stepped_down (const Violation *self, ElectorNodeId node, ElectorTime time)
+{
+  guint n = 0;
+  const ElectorHistorySpan *spans = elector_history_get_spans (self->history, node, &n);
+  guint index = elector_history_find_span (self->history, node, time);
+
+  return index < n && spans[index].role != ELECTOR_ROLE_LEADER && spans[index].condition == ELECTOR_CONDITION_UP;
+}
+
 static Effect
 describe_two_leaders (const Violation *self)
 {
@@ -408,6 +419,10 @@ describe_two_leaders (const Violation *self)
   if (head->node != self->record->node && head->node != self->record->peer)
     return (Effect) { .text = g_strdup_printf (_ ("node %u and node %u led at once"), get_id (self, self->record->node),
                                                get_id (self, self->record->peer)) };
+  if (head->kind == ELECTOR_RECORD_RESUME && has_stepped_down (self, head->node, head->time))
+    return (Effect) { .actor = head->node,
+                      .text = g_strdup_printf (_ ("stepped down immediately, leaving node %u as the leader"),
+                                               get_id (self, other)) };
   if (head->kind == ELECTOR_RECORD_RESUME)
     return (Effect) { .actor = head->node,
                       .text = g_strdup_printf (_ ("kept leading although node %u also led"), get_id (self, other)) };

@@ -84,10 +84,25 @@ class Captions(Case):
             self.check_event(sentence, comment.rstrip('”'), head, effects)
         if match := re.match(NODES, sentence):
             self.assertEqual(read_nodes(match[1]), {head['node'] for head, _ in events})
-        if match := re.search(f'sends (.*) to {NODES}', sentence):
+        if match := re.search(rf'sends (.*) to (?:{NODES}|(\d+) nodes)', sentence):
             receivers = {record['peer'] for _, effects in events for record in effects
                          if record['kind'] == 'send' and record['message'] in re.findall(NAME, match[1])}
-            self.assertEqual(read_nodes(match[2]), receivers)
+            self.assertEqual(int(match[3]) if match[3] else read_nodes(match[2]),
+                             len(receivers) if match[3] else receivers)
+
+    def read_captions(self, *arguments):
+        return parse(call('run', '--format=json', '--beats', *arguments)[1])[1:]
+
+    def test_relays_are_no_receivers(self):
+        captions = self.read_captions('-a', 'hirschberg-sinclair', '-f', '5s crash 5', '-f', '12s recover 5')
+        self.assertRegex(next(caption['text'] for caption in captions if 'recovers' in caption['text']),
+                         '2 nodes|nodes 1 and 4')
+
+    def test_a_node_does_not_join_a_caption_that_is_over(self):
+        captions = self.read_captions('-a', os.path.join(DATA, 'listings', 'ttl_lock.py'), '-n', '3', '-u', '25s',
+                                      '-f', '10s crash 1')
+        texts = [caption['text'] for caption in captions if 10e6 < caption['time_us'] < 18e6]
+        self.assertEqual({text.partition(' ACQUIRE')[0] for text in texts}, {'Node 3 times out and sends'})
 
     def test_random_runs(self):
         count = 0

@@ -60,6 +60,8 @@ test_causes (void)
       "Node 5 resumed after a pause and took over from a healthy leader." },
     { "[faults]\n1=1s pause 5\n2=5s resume 5\n", ELECTOR_PROPERTY_SINGLE_LEADER,
       "Node 5 resumed after a pause and kept leading although node 4 also led. The algorithm allows this." },
+    { "[run]\nalgorithm=raft\n[faults]\n1=3s pause 5\n2=7s resume 5\n", ELECTOR_PROPERTY_SINGLE_LEADER,
+      "Node 5 resumed after a pause and stepped down immediately, leaving node ? as the leader. *" },
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
