@@ -95,6 +95,24 @@ class Python(ScriptCase):
         self.assertEqual([record['time_us'] for record in asks], [2000000] * 6)
         self.assert_refused('run', '-a', path, '--set=copies=3s', words=['copies', 'number'])
 
+    def test_after_same_repeats_its_timeout(self):
+        source = ('WAIT = 0\nclass Node:\n    def start(self):\n        self.n = 0\n        self.ask()\n'
+                  '    def ask(self):\n        self.n += 1\n'
+                  '        self.after_same((WAIT, 0.9), self.ask, redraw=self.n == 4)\n')
+        records, _ = self.run_json('-a', self.write('same.py', source), '--nodes=1',
+                                   '--set=wait=500ms', '--until=6s')
+        times = [record['duration_us'] for record in records if record['kind'] == 'set-timer']
+        self.assertEqual(times[:6], [times[0]] * 3 + [times[3]] * 3)
+        self.assertNotEqual(times[0], times[3])
+
+    def test_a_program_keeps_its_own_after_same(self):
+        start = 'ROUNDS = 3\nclass Node:\n    def start(self):\n        self.leader = {}after_same(ROUNDS)\n'
+        for source in (start.format('self.') + '    def after_same(self, n):\n        return n\n',
+                       start.format('self.') + '    after_same = lambda self, n: n\n',
+                       start.format('') + 'def after_same(n):\n    return n\n'):
+            _, summary = self.run_json('-a', self.write('own.py', source), '--set=rounds=4', '--until=1s')
+            self.assertEqual(summary['leaders'], [4])
+
     def test_random_timers_follow_the_seed(self):
         path = self.write('asker.py', ASKER)
         times = [[record['duration_us'] for record in self.run_json('-a', path, '-s', seed, '--until=1s')[0]

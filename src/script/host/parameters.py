@@ -85,7 +85,7 @@ class DurationFlow:
                 self._origins.setdefault(last_name(target), []).append(statement.value)
         for function in index.nodes('FunctionDef'):
             self._add_function(function)
-        for call in index.calls('after', 'after_same'):
+        for call in index.calls('after') + index.api_calls('after_same'):
             for argument in call.args[:1] + [word.value for word in call.keywords if word.arg == 'seconds']:
                 self._follow(argument, True)
 

@@ -71,6 +71,20 @@ class SourceIndex:
     def calls(self, *names: str) -> list[Any]:
         return [call for call in self.nodes('Call') if last_name(call.func) in names]
 
+    def api_calls(self, *names: str) -> list[Any]:
+        """Returns the calls of Elector's methods. A name that the program defines itself is its own."""
+        def is_ours(call: Any) -> bool:
+            owner = getattr(call.func, 'value', None)
+            if type(owner) is ast.Call and last_name(owner.func) == 'super':
+                return True
+            return last_name(call.func) not in (functions if owner is None else members)
+
+        functions = {node.name for node in self.nodes('FunctionDef')}
+        members = {last_name(target) for target, _ in self.assignments() if type(target) is ast.Attribute}
+        for statement in (statement for node in self.nodes('ClassDef') for statement in node.body):
+            members |= {getattr(statement, 'name', None), *map(last_name, getattr(statement, 'targets', ()))}
+        return [call for call in self.calls(*names) if is_ours(call)]
+
     def assignments(self) -> list[tuple[Any, Any]]:
         """Returns each target with its value. `a, b = x, y` counts as two assignments."""
         pairs = [(target, node.value) for node in self.nodes('Assign') for target in node.targets]
