@@ -73,7 +73,7 @@ typedef struct
 /* trace may be NULL, which clears the part. */
 void elector_figure_part_set (ElectorFigurePart *self, ElectorTrace *trace, guint position, const ElectorState *state);
 
-/* What a lesson may leave out of its pictures. */
+/* What a lesson or a claim may leave out of its pictures. */
 typedef enum
 {
   ELECTOR_HIDE_LOGS = 1 << 0,
@@ -81,6 +81,8 @@ typedef enum
   ELECTOR_HIDE_TIMEOUTS = 1 << 2,
   ELECTOR_HIDE_NEXT_INDEX = 1 << 3,
   ELECTOR_HIDE_COMPARISONS = 1 << 4,
+  ELECTOR_HIDE_LABELS = 1 << 5,
+  ELECTOR_HIDE_FLIGHTS = 1 << 6, /* the messages in flight */
 } ElectorHidden;
 
 typedef struct
@@ -112,6 +114,8 @@ typedef struct
   ElectorFocusNote notes[ELECTOR_FOCUS_MAX_NOTES];
   guint n_parts;
   const ElectorFigurePart *parts; /* borrowed */
+
+  const struct ElectorEvidence *evidence; /* of a claim (experiments/claims-evidence.h); borrowed, or NULL */
 } ElectorFocus;
 
 void elector_focus_emphasize (ElectorFocus *self, ElectorNodeId node);
