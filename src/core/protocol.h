@@ -625,6 +625,9 @@ struct _ElectorProtocol
 
   /* The algorithm whose timing a program shares, with the program's parameters. May be NULL. */
   ElectorConfig (*get_base_config) (const ElectorConfig *config);
+
+  /* What pictures show on its nodes and messages, or NULL; see core/deciding-values.h. */
+  const struct ElectorDecidingValues *deciding_values;
 };
 
 #define ELECTOR_FIELDS_VALUE 2

@@ -47,7 +47,7 @@
   RECORD (SET_TIMER, "set-timer")  /* node's timer detail runs out in a microseconds */ \
   RECORD (STOP_TIMER, "stop-timer") /* node's timer detail */ \
   RECORD (STEP, "step")            /* node ran step code at line peer; a, b, c: the numbers in its reason; */ \
-                                   /* detail: of ELECTOR_STEP_ROUTINE and ELECTOR_STEP_READS_CLOCK */ \
+                                   /* detail: flags, like ELECTOR_STEP_ROUTINE */ \
   RECORD (ROLE, "role")            /* node's role is detail; a: the token that a leader shows */ \
   RECORD (LEADER, "leader")        /* node believes that peer leads; a: the number of a store's grant, or 0 */ \
   RECORD (TERM, "term")            /* node is in term c */ \
@@ -174,3 +174,6 @@ char *elector_record_format_reason (const ElectorRecord *self, const ElectorProt
 /* Flags of a program's step: it only keeps things as they are; the program has read its clock in this event. */
 #define ELECTOR_STEP_ROUTINE 1
 #define ELECTOR_STEP_READS_CLOCK 2
+
+/* Another flag: a and b are the texts of the node's attributes and of its disk at the end of the event. */
+#define ELECTOR_STEP_HAS_ATTRIBUTES 4

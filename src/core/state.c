@@ -2,6 +2,8 @@
 
 #include "core/state.h"
 
+#include "core/deciding-values.h"
+
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
@@ -320,7 +322,7 @@ crash (const ElectorState *self, ElectorNodeState *node)
 {
   guint32 persistent = elector_config_get_persistent_fields (self->config);
 
-  node->commit = 0;
+  node->commit = node->attributes = 0;
   node->forgot_vote = (persistent & 1u << ELECTOR_FIELD_VOTE) == 0;
   for (guint i = 0; i < ELECTOR_MAX_VALUES; i++)
     if ((persistent >> (ELECTOR_FIELD_VALUES + i) & 1) == 0)
@@ -356,6 +358,11 @@ fold_node (ElectorState *self, const ElectorRecord *record)
       node->deadlines[record->detail] = ELECTOR_NEVER;
       break;
     case ELECTOR_RECORD_STEP:
+      if ((record->detail & ELECTOR_STEP_HAS_ATTRIBUTES) != 0)
+        {
+          node->attributes = record->a;
+          node->disk = record->b;
+        }
       if (self->config->protocol->steps[record->code].starts_election)
         {
           node->tally = (ElectorVoteTally) { 0 };
@@ -403,6 +410,12 @@ fold_node (ElectorState *self, const ElectorRecord *record)
 static void
 fold_message (ElectorState *self, const ElectorRecord *record)
 {
+  const ElectorProtocol *protocol = self->config->protocol;
+
+  if (protocol->deciding_values != NULL && protocol->deciding_values->follow_message != NULL
+      && (protocol->quiet_messages >> record->detail & 1) == 0
+      && (record->kind == ELECTOR_RECORD_SEND || record->kind == ELECTOR_RECORD_DELIVER))
+    protocol->deciding_values->follow_message (self, record);
   if (record->kind == ELECTOR_RECORD_SEND || record->kind == ELECTOR_RECORD_DUPLICATE)
     {
       self->sent[record->detail] += record->kind == ELECTOR_RECORD_SEND;

@@ -40,6 +40,9 @@ typedef struct
   ElectorNodeId asked_by; /* the sender of the last message that it received */
   guint32 asked_in;       /* the election of that message; see ElectorStateFlight */
   ElectorVoteTally tally;
+  guint32 attributes;      /* the texts of a program's attributes and its disk, if its deciding values read them; or 0 */
+  guint32 disk;
+  ElectorNodeId beaten_by; /* the node that has ended its candidacy without telling it, or 0 */
   guint32 clock_rate;   /* see core/clock.h */
   guint32 token;        /* of a lock: the one that it last began to lead with; of a store, the last that it gave out */
   ElectorTime led_since; /* when it last began to lead */

@@ -4,6 +4,8 @@
 
 #include "protocols/raft.h"
 
+#include "core/deciding-values.h"
+
 #include <glib/gi18n-lib.h>
 
 static const char *const messages[RAFT_N_MESSAGES] = {
@@ -335,6 +337,30 @@ get_need (const ElectorConfig *config)
   return elector_config_has_rule (config, RAFT_RULE_LIVE_MAJORITY) ? ELECTOR_NEED_UNDECLARED : ELECTOR_NEED_MAJORITY;
 }
 
+/* A node's priority is the rank of its id. */
+static void
+write_priority (const ElectorConfig *config, guint node, ElectorNodeValues *values)
+{
+  ElectorConfig raft = config->protocol->get_base_config != NULL ? config->protocol->get_base_config (config) : *config;
+
+  if (elector_config_has_rule (&raft, RAFT_RULE_PRIORITIES))
+    g_snprintf (values->lines[0], sizeof values->lines[0], _("priority %u"), node);
+}
+
+static void
+sample_priority (const ElectorConfig *config, ElectorNodeValues *values)
+{
+  write_priority (config, config->n_nodes, values);
+}
+
+static void
+read_priority (const ElectorState *state, ElectorNodeId node, ElectorNodeValues *values)
+{
+  write_priority (state->config, node, values);
+}
+
+static const ElectorDecidingValues deciding_values = { .sample_node = sample_priority, .read_node = read_priority };
+
 const ElectorProtocol elector_raft = {
   .id = "raft",
   .name = N_("Raft"),
@@ -416,6 +442,7 @@ const ElectorProtocol elector_raft = {
   .highest = { "4n − 6", 0, 4, -6 },
   .step = elector_raft_step,
   .get_need = get_need,
+  .deciding_values = &deciding_values,
   .get_promise = get_promise,
   .get_persistent_fields = get_persistent_fields,
   .get_spare_messages = get_spare_messages,

@@ -267,3 +267,32 @@ elector_pen_write_pill (ElectorPen *self, const char *text, const ElectorInk *in
   self->box (self, ELECTOR_COLOR_FOREGROUND, 0.35, left, top, width, height, corner, TRUE);
   elector_pen_write (self, text, ink, x, y, 0.5, G_MAXDOUBLE);
 }
+
+static ElectorInk
+get_value_ink (const ElectorSign *message)
+{
+  return (ElectorInk) { round (MAX (message->size * 0.62, 11)), TRUE, elector_color_for_text_on (message->color), 1 };
+}
+
+/* Returns the size of a message that shows a text in place of its sign. */
+ElectorPoint
+elector_pen_measure_value (ElectorPen *self, const ElectorSign *message, const char *text)
+{
+  ElectorInk ink = get_value_ink (message);
+  double height = round (ink.size * 1.5);
+
+  return (ElectorPoint) { MAX (ceil (elector_pen_measure (self, text, &ink, NULL) + ink.size * 0.8), height), height };
+}
+
+/* Paints such a message. x and y are its middle. */
+void
+elector_pen_write_value (ElectorPen *self, const ElectorSign *message, const char *text, double x, double y)
+{
+  ElectorInk ink = get_value_ink (message);
+  ElectorPoint size = elector_pen_measure_value (self, message, text);
+  double left = elector_pen_snap (self, x - size.x / 2), top = elector_pen_snap (self, y - size.y / 2);
+
+  self->box (self, ELECTOR_COLOR_BACKGROUND, 1, left - 1, top - 1, size.x + 2, size.y + 2, size.y / 6 + 1, FALSE);
+  elector_pen_fill_edged (self, message->color, left, top, size.x, size.y, size.y / 6);
+  elector_pen_write (self, text, &ink, left + size.x / 2, top + size.y / 2, 0.5, G_MAXDOUBLE);
+}

@@ -72,3 +72,5 @@ double elector_pen_write_lines (ElectorPen *self, const char *text, const Electo
 ElectorPoint elector_pen_measure_pill (ElectorPen *self, const char *text, const ElectorInk *ink);
 void elector_pen_write_pill (ElectorPen *self, const char *text, const ElectorInk *ink, ElectorColor ground, double x,
                              double y);
+ElectorPoint elector_pen_measure_value (ElectorPen *self, const ElectorSign *message, const char *text);
+void elector_pen_write_value (ElectorPen *self, const ElectorSign *message, const char *text, double x, double y);

@@ -485,6 +485,17 @@ elector_sign_for_server (ElectorCondition condition, double radius)
   return sign;
 }
 
+/* A candidate that can no longer win. */
+ElectorSign
+elector_sign_for_beaten_node (ElectorCondition condition, double radius)
+{
+  ElectorSign sign = elector_sign_for_node (ELECTOR_ROLE_FOLLOWER, condition, FALSE, radius);
+
+  sign.color = ELECTOR_COLOR_SLATE;
+  sign.pale = TRUE;
+  return sign;
+}
+
 /* A node that an error of its program has stopped. */
 ElectorSign
 elector_sign_for_failed_node (double radius)

@@ -60,6 +60,7 @@ ElectorSign elector_sign_get_dot (const ElectorSign *message);
 ElectorSign elector_sign_get_head (const ElectorSign *message, double angle);
 ElectorSign elector_sign_for_node (ElectorRole role, ElectorCondition condition, gboolean old, double radius);
 ElectorSign elector_sign_for_server (ElectorCondition condition, double radius);
+ElectorSign elector_sign_for_beaten_node (ElectorCondition condition, double radius);
 ElectorSign elector_sign_for_failed_node (double radius);
 ElectorSign elector_sign_for_mark (ElectorMark mark, double size);
 

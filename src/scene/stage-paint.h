@@ -6,6 +6,7 @@
 
 #pragma once
 
+#include "core/deciding-values.h"
 #include "scene/pen.h"
 #include "trace/focus.h"
 
@@ -29,6 +30,7 @@ typedef struct
   guint16 n_voters; /* whose votes it wants; 0: it has no row of votes */
   guint16 is_server;
   ElectorVoteTally tally;
+  ElectorNodeValues values;
   guint32 token;    /* its fencing token; 0: none is shown */
   guint32 is_stale; /* The resource has seen a higher one. */
   guint64 clock_rate; /* 0: its clock is right */

@@ -10,6 +10,7 @@
 
 #pragma once
 
+#include "core/deciding-values.h"
 #include "scene/pen.h"
 #include "trace/history.h"
 #include "trace/timeouts.h"
@@ -52,6 +53,7 @@ typedef struct
   guint32 term; /* 0: the algorithm has none, or several nodes share the row */
   gboolean failed; /* The node was stopped by an error. FALSE if several nodes share the row. */
   gboolean is_store; /* likewise */
+  char value[56];    /* the node's deciding value when the band begins, or empty */
   double x;
   double width;
 } ElectorTimelineBand;
@@ -88,6 +90,7 @@ typedef struct
   ElectorSegment line; /* from the edge of the sender's band to that of the receiver's */
   gboolean has_sign;
   ElectorPoint sign; /* on the line, between two bands */
+  ElectorMessageValues values; /* on the sign */
 } ElectorTimelineArrow;
 
 /* A timeout, as a bar under its node's lane. */

@@ -2,6 +2,7 @@
 
 /* Turns a program's reply into the effects of a step. */
 
+#include "core/deciding-values.h"
 #include "core/node-ids.h"
 #include "script/log-report.h"
 #include "script/script-private.h"
@@ -285,6 +286,25 @@ add_loaded_state (Builder *self)
     elector_script_report_log (self->script, self->reply, &self->next, &self->effects);
 }
 
+/* The numbers of a line are otherwise unused, so the attributes reach the trace without a record of their own. */
+static void
+attach_attributes (Builder *self)
+{
+  const ElectorDecidingValues *deciding = self->script->protocol.deciding_values;
+
+  for (guint i = 0; deciding != NULL && deciding->reads_attributes && i < self->effects.length; i++)
+    {
+      ElectorRecord *effect = &self->effects.items[i];
+
+      if (effect->kind != ELECTOR_RECORD_STEP || effect->code == ELECTOR_SCRIPT_STEP_CANDIDATE)
+        continue;
+      effect->detail |= ELECTOR_STEP_HAS_ATTRIBUTES;
+      effect->a = self->next.state;
+      effect->b = self->next.disk;
+      return;
+    }
+}
+
 static gboolean
 add_reply (Builder *self, GError **error)
 {
@@ -298,6 +318,7 @@ add_reply (Builder *self, GError **error)
     self->next.disk = elector_text_table_add (self->script->texts, self->reply->disk);
   if (self->reply->uses_seed && self->next.seed_counter != 0)
     self->next.seed_counter += 2;
+  attach_attributes (self);
   return TRUE;
 }
 

@@ -294,3 +294,30 @@ elector_script_list_variables (const ElectorProtocol *protocol, ElectorScriptSna
   add_variables (variables, protocol->script, snapshot.disk, TRUE);
   return variables;
 }
+
+json_t *
+elector_script_load_attributes (const ElectorProtocol *protocol, guint32 text)
+{
+  const char *json = elector_text_table_get (protocol->script->texts, text);
+
+  return json != NULL ? json_loads (json, 0, NULL) : NULL;
+}
+
+json_t *
+elector_script_load_fields (const ElectorProtocol *protocol, guint type, guint32 first)
+{
+  if (elector_protocol_get_content (protocol, type, 0) != NULL)
+    return NULL;
+
+  /* A payload may follow the fields. */
+  return json_loads (elector_script_get_fields_json (protocol->script, first), JSON_DISABLE_EOF_CHECK, NULL);
+}
+
+json_t *
+elector_script_get_member (json_t *object, const char *name)
+{
+  json_t *value = json_object_get (object, name);
+  json_t *items = json_object_get (value, json_object_get (value, "$set") != NULL ? "$set" : "$tuple");
+
+  return items != NULL ? items : value;
+}

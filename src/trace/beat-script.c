@@ -61,7 +61,7 @@ note_step (Deeds *self, const ElectorRecord *record, guint position)
   if (record->code == 0 || self->comment != NULL || self->sent != NULL)
     return;
   self->step = position;
-  if (!step->quiet && record->detail == 0 && is_plain (_ (step->reason))
+  if (!step->quiet && (record->detail & ~ELECTOR_STEP_HAS_ATTRIBUTES) == 0 && is_plain (_ (step->reason))
       && elector_beat_count_words (_ (step->reason)) <= COMMENT_WORDS_MAX)
     self->comment = _ (step->reason);
 }

@@ -52,6 +52,7 @@ apply_traits (ElectorScript *script, const ElectorShippedTraits *traits)
   protocol->highest = traits->formula;
   protocol->is_endless = traits->is_endless;
   protocol->has_phases = traits->has_phases;
+  protocol->deciding_values = traits->deciding_values;
   protocol->get_delay_bound = traits->get_delay_bound;
   protocol->clock_tolerance = 0;
   protocol->get_settle_time = traits->get_settle_time;

@@ -4,7 +4,7 @@
 
 #pragma once
 
-#include "core/protocol.h"
+#include "core/deciding-values.h"
 
 #define ELECTOR_SHIPPED_MAX_MEANINGS 5
 
@@ -32,9 +32,15 @@ typedef struct
   ElectorFormula formula;         /* for one initiator, whichever it is */
   gboolean is_endless;
   gboolean has_phases;
+  const ElectorDecidingValues *deciding_values;
   ElectorTime (*get_delay_bound) (const ElectorConfig *config);
   ElectorTime (*get_settle_time) (const ElectorConfig *config);
   ElectorNeed (*get_need) (const ElectorConfig *config);
 } ElectorShippedTraits;
 
 const ElectorShippedTraits *elector_shipped_get_traits (guint *n_traits);
+
+/* values.c */
+extern const ElectorDecidingValues elector_ring_list_values;
+extern const ElectorDecidingValues elector_hirschberg_sinclair_values;
+extern const ElectorDecidingValues elector_zookeeper_values;
