@@ -3425,3 +3425,525 @@ N_("A follower suspects its leader after a random time in this range, in seconds
 N_("An election may take this many seconds, multiplied by the number of nodes.")
 /* Translators: ack-timeout of the listing ring_election */
 N_("This must cover a round trip. A silent node is bypassed after one to two of these timeouts.")
+/* Translators: line-3 of the listing hirschberg-sinclair */
+N_("Candidates probe both ways around the ring, twice as far in each phase, until they meet a higher id."
+   " Few get far, so an election takes O(n log n) messages.")
+/* Translators: line-7 of the listing hirschberg-sinclair */
+N_("Makes this node a candidate. Any number of nodes may start at once.")
+/* Translators: line-8 of the listing hirschberg-sinclair */
+N_("Is this node already a candidate, or the leader?")
+/* Translators: line-9 of the listing hirschberg-sinclair */
+N_("Starting again would throw away the phases that the node has already won.")
+/* Translators: line-10 of the listing hirschberg-sinclair */
+N_("Do all other nodes seem to be down?")
+/* Translators: line-11 of the listing hirschberg-sinclair */
+N_("With no other node to ask, this one leads. If the others are only cut off, they elect a leader of "
+   "their own.")
+/* Translators: line-12 of the listing hirschberg-sinclair */
+N_("A ring of one node needs no messages.")
+/* Translators: line-14 of the listing hirschberg-sinclair */
+N_("The node enters the race. It is never told that it has lost: one of its probes just gets no reply.")
+/* Translators: line-15 of the listing hirschberg-sinclair */
+N_("A beaten candidate waits for the winner’s announcement, but not forever.")
+/* Translators: line-17 of the listing hirschberg-sinclair */
+N_("Phase 0 probes only the two neighbors. Of two adjacent nodes only the higher can advance, so at "
+   "least half of the nodes drop out.")
+/* Translators: line-19 of the listing hirschberg-sinclair */
+N_("Begins a phase. In phase k, the node finds out whether its id is the highest within 2ᵏ hops on both "
+   "sides.")
+/* Translators: line-20 of the listing hirschberg-sinclair */
+N_("The node remembers its phase, so that it can ignore replies from other phases.")
+/* Translators: line-21 of the listing hirschberg-sinclair */
+N_("Each phase needs two new replies, one from each side.")
+/* Translators: line-22 of the listing hirschberg-sinclair */
+N_("A higher id may be on either side, so one probe goes each way.")
+/* Translators: line-23 of the listing hirschberg-sinclair */
+N_("PROBE carries the candidate’s id, its phase and a hop count. From these, each receiver can tell "
+   "whether the probe has gone far enough.")
+/* Translators: line-26 of the listing hirschberg-sinclair */
+N_("Handles PROBE. The origin is the candidate; the sender is only the neighbor that passed the probe "
+   "on.")
+/* Translators: line-28 of the listing hirschberg-sinclair */
+N_("Does this node know no leader? Then it should take part.")
+/* Translators: line-29 of the listing hirschberg-sinclair */
+N_("The probe wakes a node that is not yet a candidate. Otherwise the highest node might stop all probes"
+   " and never send its own.")
+/* Translators: line-30 of the listing hirschberg-sinclair */
+N_("Is the candidate’s id lower than this node’s?")
+/* Translators: line-31 of the listing hirschberg-sinclair */
+N_("The node discards the probe of a lower id. Without a reply from this side, that candidate never "
+   "reaches the next phase.")
+/* Translators: line-32 of the listing hirschberg-sinclair */
+N_("Is this the node’s own probe? Then it has gone all the way around.")
+/* Translators: line-33 of the listing hirschberg-sinclair */
+N_("Both probes come back, one from each side. Only the first should announce the win.")
+/* Translators: line-35 of the listing hirschberg-sinclair */
+N_("Any higher node on the way would have discarded the probe. None did, so this node wins.")
+/* Translators: line-36 of the listing hirschberg-sinclair */
+N_("The candidate is higher than this node. Does its probe have hops left? Phase k allows 2ᵏ: 1, 2, 4, 8"
+   " and so on.")
+/* Translators: line-38 of the listing hirschberg-sinclair */
+N_("The node passes the higher id on in the same direction, and counts the hop.")
+/* Translators: line-40 of the listing hirschberg-sinclair */
+N_("The probe has covered its whole distance without meeting a higher id.")
+/* Translators: line-42 of the listing hirschberg-sinclair */
+N_("The probe turns around as a REPLY. It tells the candidate that no node within this distance on this "
+   "side is higher.")
+/* Translators: line-45 of the listing hirschberg-sinclair */
+N_("Handles REPLY, which is on its way back to a candidate.")
+/* Translators: line-46 of the listing hirschberg-sinclair */
+N_("Is the reply meant for another node?")
+/* Translators: line-48 of the listing hirschberg-sinclair */
+N_("The node passes the reply back. The ids were already compared on the way out.")
+/* Translators: line-50 of the listing hirschberg-sinclair */
+N_("A reply counts only while the node is a candidate, and only for its current phase.")
+/* Translators: line-51 of the listing hirschberg-sinclair */
+N_("The node records which side has replied, so a duplicate cannot count twice.")
+/* Translators: line-52 of the listing hirschberg-sinclair */
+N_("Have both sides replied? One is not enough, because a higher id may be on the other.")
+/* Translators: line-54 of the listing hirschberg-sinclair */
+N_("The node has won this phase, and now probes twice as far. Doubling the distance covers the ring in "
+   "about log₂ n phases.")
+/* Translators: line-56 of the listing hirschberg-sinclair */
+N_("Runs when this node’s own probe has gone around the ring.")
+/* Translators: line-57 of the listing hirschberg-sinclair */
+N_("The node takes the lead. So far, no other node knows the result.")
+/* Translators: line-58 of the listing hirschberg-sinclair */
+N_("ELECTED goes around the ring once, which takes n messages. It ends the wait of the beaten "
+   "candidates.")
+/* Translators: line-60 of the listing hirschberg-sinclair */
+N_("Handles ELECTED, whose origin is the winner.")
+/* Translators: line-61 of the listing hirschberg-sinclair */
+N_("Is the winner higher than this node? If not, the message stops: it is back at the winner, or the "
+   "winner missed this node.")
+/* Translators: line-63 of the listing hirschberg-sinclair */
+N_("The node follows the winner, and gives up its own candidacy.")
+/* Translators: line-64 of the listing hirschberg-sinclair */
+N_("The announcement continues to the next node.")
+/* Translators: line-66 of the listing hirschberg-sinclair */
+N_("Sends a message one hop around the ring, in either direction.")
+/* Translators: line-67 of the listing hirschberg-sinclair */
+N_("Election messages go only to a neighbor, however far they have to travel.")
+/* Translators: line-68 of the listing hirschberg-sinclair */
+N_("If all other nodes are skipped, there is no one to send to.")
+/* Translators: line-69 of the listing hirschberg-sinclair */
+N_("Each message names its candidate and its direction, so the nodes on the way need not remember it.")
+/* Translators: line-72 of the listing hirschberg-sinclair */
+N_("Finds the nearest node in one direction that seems to be alive.")
+/* Translators: line-73 of the listing hirschberg-sinclair */
+N_("A message stops at the node that started it. If that node were skipped, the message could circle "
+   "forever.")
+/* Translators: line-75 of the listing hirschberg-sinclair */
+N_("Direction 1 follows the ring order, and −1 reverses it.")
+/* Translators: line-76 of the listing hirschberg-sinclair */
+N_("The search begins just after this node’s own place in the ring.")
+/* Translators: line-77 of the listing hirschberg-sinclair */
+N_("Nodes that seem to be down are skipped, so a crash does not break the ring. The node that started "
+   "the message is never skipped.")
+/* Translators: line-78 of the listing hirschberg-sinclair */
+N_("The nearest remaining node gets the message. If all others are skipped, that is this node itself.")
+/* Translators: line-81 of the listing hirschberg-sinclair */
+N_("Accepts a node as the leader, which may be this one.")
+/* Translators: line-82 of the listing hirschberg-sinclair */
+N_("Has this node just won? A node that already leads is sending heartbeats anyway.")
+/* Translators: line-85 of the listing hirschberg-sinclair */
+N_("The result is known, so the node is no longer a candidate.")
+/* Translators: line-86 of the listing hirschberg-sinclair */
+N_("The node waits for the next heartbeat. The timeout is drawn at random, so that the followers do not "
+   "all start an election at the same instant.")
+/* Translators: line-89 of the listing hirschberg-sinclair */
+N_("Starts or restarts the wait for the result of an election.")
+/* Translators: line-90 of the listing hirschberg-sinclair */
+N_("Messages travel from node to node, so a larger ring gets more time.")
+/* Translators: line-91 of the listing hirschberg-sinclair */
+N_("A crash or a lost message can stall the election. Without this timeout, the node could wait forever.")
+/* Translators: line-94 of the listing hirschberg-sinclair */
+N_("The election needs to know which nodes are down. The remaining methods find that out with pings and "
+   "heartbeats.")
+/* Translators: line-97 of the listing hirschberg-sinclair */
+N_("A node is not in the race until it starts an election or a probe wakes it.")
+/* Translators: line-98 of the listing hirschberg-sinclair */
+N_("These are the nodes to skip. At first, every node is assumed to be alive.")
+/* Translators: line-99 of the listing hirschberg-sinclair */
+N_("These are the nodes whose PONG is still due.")
+/* Translators: line-102 of the listing hirschberg-sinclair */
+N_("After one interval, the node begins to check whether its neighbors are alive.")
+/* Translators: line-104 of the listing hirschberg-sinclair */
+N_("Every node starts as a candidate. A high node that recovers can therefore displace a healthy leader.")
+/* Translators: line-106 of the listing hirschberg-sinclair */
+N_("Checks regularly where the ring continues.")
+/* Translators: line-107 of the listing hirschberg-sinclair */
+N_("A node that has not answered the last PING counts as down. This is only a guess: a slow link looks "
+   "exactly like a crash.")
+/* Translators: line-108 of the listing hirschberg-sinclair */
+N_("Messages travel both ways, so the node watches both neighbors.")
+/* Translators: line-110 of the listing hirschberg-sinclair */
+N_("A node that is alone has no need to ping itself.")
+/* Translators: line-111 of the listing hirschberg-sinclair */
+N_("Skipped nodes are pinged too, so that they can rejoin the ring.")
+/* Translators: line-112 of the listing hirschberg-sinclair */
+N_("PING asks whether a node is alive. It does not count as an election message.")
+/* Translators: line-113 of the listing hirschberg-sinclair */
+N_("The answers have until the next check to arrive.")
+/* Translators: line-116 of the listing hirschberg-sinclair */
+N_("Handles PING: another node wants to know whether this one is alive.")
+/* Translators: line-117 of the listing hirschberg-sinclair */
+N_("PONG keeps the sender from skipping this node.")
+/* Translators: line-119 of the listing hirschberg-sinclair */
+N_("Handles PONG: the sender is alive.")
+/* Translators: line-120 of the listing hirschberg-sinclair */
+N_("The answer has arrived, so the next check will not count the sender as down.")
+/* Translators: line-121 of the listing hirschberg-sinclair */
+N_("If the sender was being skipped, it is part of the ring again.")
+/* Translators: line-123 of the listing hirschberg-sinclair */
+N_("Runs when the next heartbeat is due.")
+/* Translators: line-124 of the listing hirschberg-sinclair */
+N_("Does this node still lead? If not, its heartbeats end here.")
+/* Translators: line-125 of the listing hirschberg-sinclair */
+N_("HEARTBEAT goes directly to every node, not around the ring. It keeps the followers from starting an "
+   "election.")
+/* Translators: line-126 of the listing hirschberg-sinclair */
+N_("The heartbeats continue for as long as this node leads.")
+/* Translators: line-128 of the listing hirschberg-sinclair */
+N_("Schedules the next heartbeat.")
+/* Translators: line-129 of the listing hirschberg-sinclair */
+N_("The interval must be well below the leader timeout, or followers would suspect a healthy leader.")
+/* Translators: line-132 of the listing hirschberg-sinclair */
+N_("Handles HEARTBEAT: the sender claims to lead.")
+/* Translators: line-133 of the listing hirschberg-sinclair */
+N_("Is the sender at least as high as this node and its leader? Heartbeats from lower nodes are ignored.")
+/* Translators: line-134 of the listing hirschberg-sinclair */
+N_("The node follows the sender. That is how the lower of two leaders steps down after a partition "
+   "heals.")
+/* Translators: line-136 of the listing hirschberg-sinclair */
+N_("Runs when the leader has been silent, or an election has had no result, for too long.")
+/* Translators: line-137 of the listing hirschberg-sinclair */
+N_("A leader gets no heartbeats from itself, so it ignores this timeout.")
+/* Translators: line-138 of the listing hirschberg-sinclair */
+N_("The node abandons any stalled candidacy, so that it can start again from phase 0.")
+/* Translators: line-140 of the listing hirschberg-sinclair */
+N_("The node has not heard from a leader in time, so it starts an election. The leader may have crashed,"
+   " or may only be slow or cut off.")
+/* Translators: line-143 of the listing hirschberg-sinclair */
+N_("An edited copy of this program is checked against the guarantees of this algorithm.")
+/* Translators: line-144 of the listing hirschberg-sinclair */
+N_("These messages only detect failures, so the event log hides them and election counts leave them out.")
+/* Translators: line-147 of the listing hirschberg-sinclair */
+N_("Multiplied by the number of nodes, this must cover all phases and the announcement.")
+/* Translators: line-148 of the listing hirschberg-sinclair */
+N_("This must cover a round trip, or live nodes are skipped.")
+/* Translators: line-2 of the listing ring-list */
+N_("One message goes around the ring and collects the ids of the live nodes. A second one announces the "
+   "highest. With one initiator, that takes 2n messages.")
+/* Translators: line-6 of the listing ring-list */
+N_("Makes this node an initiator. Several nodes may start at once; each one’s list then goes around "
+   "separately.")
+/* Translators: line-10 of the listing ring-list */
+N_("A leader stays in charge while its own list goes around.")
+/* Translators: line-12 of the listing ring-list */
+N_("The initiator counts as a candidate until it learns the result. Starting the election gives it no "
+   "advantage.")
+/* Translators: line-14 of the listing ring-list */
+N_("The list begins with the initiator’s id. That is how the initiator recognizes it when it comes back.")
+/* Translators: line-16 of the listing ring-list */
+N_("Handles ELECTION, which lists the nodes that it has visited, in order.")
+/* Translators: line-17 of the listing ring-list */
+N_("Did this node start the list? Then it has gone all the way around.")
+/* Translators: line-19 of the listing ring-list */
+N_("The list is complete, and its highest id wins. Only the initiator knows that so far, so it sends the"
+   " result around.")
+/* Translators: line-20 of the listing ring-list */
+N_("Another node started this list, and it is still on its way.")
+/* Translators: line-22 of the listing ring-list */
+N_("The node adds its id, whether high or low, and passes the list on. No ids are compared until the "
+   "list is complete.")
+/* Translators: line-24 of the listing ring-list */
+N_("Handles COORDINATOR, which names the winner and the nodes that took part.")
+/* Translators: line-25 of the listing ring-list */
+N_("Is the announcement back at the initiator?")
+/* Translators: line-26 of the listing ring-list */
+N_("Every node on the list has heard the result, so the message stops here.")
+/* Translators: line-28 of the listing ring-list */
+N_("The node accepts the result and passes it on. The winner, too, learns it this way, unless it was the"
+   " initiator.")
+/* Translators: line-30 of the listing ring-list */
+N_("Sends the list one step further around the ring.")
+/* Translators: line-31 of the listing ring-list */
+N_("The list goes to the next node that seems to be alive. Its first id names the initiator.")
+/* Translators: line-32 of the listing ring-list */
+N_("ELECTION carries the whole list, so it grows by one id with each hop. One trip around n live nodes "
+   "takes n messages.")
+/* Translators: line-33 of the listing ring-list */
+N_("The node now expects a result, and starts an election itself if none comes.")
+/* Translators: line-35 of the listing ring-list */
+N_("Accepts the result, and sends it one step further.")
+/* Translators: line-36 of the listing ring-list */
+N_("The node accepts the highest id on the list as the leader. Elections are not numbered, so a late "
+   "result can displace a newer one.")
+/* Translators: line-37 of the listing ring-list */
+N_("The result takes the same route as the list did. After the last id comes the initiator again.")
+/* Translators: line-38 of the listing ring-list */
+N_("COORDINATOR tells the next node who has won. This second trip takes another n messages.")
+/* Translators: line-40 of the listing ring-list */
+N_("The winner may have crashed since it added its id. If no heartbeat comes, this node starts again.")
+/* Translators: line-48 of the listing ring-list */
+N_("Finds the next node in the ring that seems to be alive.")
+/* Translators: line-52 of the listing ring-list */
+N_("These are all nodes in the order in which a message would reach them, ending with this one.")
+/* Translators: line-69 of the listing ring-list */
+N_("The node begins to check whether its successor is alive.")
+/* Translators: line-70 of the listing ring-list */
+N_("The first node of the ring may be down, so every node is prepared to start an election itself.")
+/* Translators: line-71 of the listing ring-list */
+N_("Is this the first node of the ring? One initiator is enough.")
+/* Translators: line-72 of the listing ring-list */
+N_("This starts the first election. Any other initiator would collect the same ids.")
+/* Translators: line-75 of the listing ring-list */
+N_("The node has to find out again which nodes are down.")
+/* Translators: line-76 of the listing ring-list */
+N_("A node that recovers may be the highest one alive, so it starts an election. If it wins, it "
+   "displaces a healthy leader.")
+/* Translators: line-80 of the listing ring-list */
+N_("The node watches its successor, because that is where it sends a list.")
+/* Translators: line-119 of the listing ring-list */
+N_("Multiplied by the number of nodes, this must cover a trip around the ring and the wait for the first"
+   " heartbeat.")
+/* Translators: line-3 of the listing zookeeper */
+N_("Each node votes for itself, and then switches to any better vote that it hears, until a quorum "
+   "agrees. The higher epoch is better, then the higher zxid, then the higher id.")
+/* Translators: line-6 of the listing zookeeper */
+N_("Every node runs this same program. The node with the newest data should lead; ids only break ties.")
+/* Translators: line-7 of the listing zookeeper */
+N_("Runs when the node starts, when a follower loses its leader, and when a leader loses its quorum. "
+   "ZooKeeper calls it lookForLeader.")
+/* Translators: line-8 of the listing zookeeper */
+N_("LOOKING means that the node is taking part in an election. The other states are FOLLOWING and "
+   "LEADING.")
+/* Translators: line-9 of the listing zookeeper */
+N_("The node gives up its old leader, or steps down if it was leading.")
+/* Translators: line-10 of the listing zookeeper */
+N_("A new round keeps votes from earlier elections out of the count. ZooKeeper calls this counter "
+   "logicalclock.")
+/* Translators: line-11 of the listing zookeeper */
+N_("What other nodes said earlier about their leader may be out of date.")
+/* Translators: line-12 of the listing zookeeper */
+N_("Each election begins with the shortest wait before a vote is repeated.")
+/* Translators: line-14 of the listing zookeeper */
+N_("During an election there is no leader or quorum to watch.")
+/* Translators: line-16 of the listing zookeeper */
+N_("The node votes for itself, with its own epoch and zxid. Unlike in Raft, it may change that vote "
+   "within the round.")
+/* Translators: line-18 of the listing zookeeper */
+N_("Handles NOTIFICATION, the election’s only message. It carries the sender’s state, round and vote.")
+/* Translators: line-20 of the listing zookeeper */
+N_("Has this node already decided? Then no vote changes its mind, however good.")
+/* Translators: line-21 of the listing zookeeper */
+N_("Only a sender that is still looking needs an answer.")
+/* Translators: line-23 of the listing zookeeper */
+N_("The node tells the sender who was elected. That is how a node that recovers finds the leader without"
+   " displacing it.")
+/* Translators: line-24 of the listing zookeeper */
+N_("This node is still looking. Has the sender already decided?")
+/* Translators: line-25 of the listing zookeeper */
+N_("The sender reports a result, not a proposal. This node checks whether enough nodes confirm it.")
+/* Translators: line-26 of the listing zookeeper */
+N_("Both nodes are looking. Is the sender in an older round?")
+/* Translators: line-28 of the listing zookeeper */
+N_("A vote from an old round does not count. The answer lets the sender catch up with this round.")
+/* Translators: line-29 of the listing zookeeper */
+N_("The vote belongs to this round or a newer one, so it has to be compared.")
+/* Translators: line-30 of the listing zookeeper */
+N_("Is the sender in a newer round?")
+/* Translators: line-32 of the listing zookeeper */
+N_("The node joins the newer round. The votes of its old round no longer count.")
+/* Translators: line-33 of the listing zookeeper */
+N_("The node compares the sender’s vote with its own epoch, zxid and id, and not with its vote from the "
+   "old round.")
+/* Translators: line-34 of the listing zookeeper */
+N_("The better of the two becomes its first vote in this round.")
+/* Translators: line-35 of the listing zookeeper */
+N_("This comparison decides the election: the higher epoch wins, then the higher zxid, then the higher "
+   "id. ZooKeeper calls it totalOrderPredicate.")
+/* Translators: line-37 of the listing zookeeper */
+N_("The node switches to the better vote and tells all others. The best vote thus spreads until a quorum"
+   " shares it.")
+/* Translators: line-38 of the listing zookeeper */
+N_("Does the sender vote as this node now does? A worse vote is not counted.")
+/* Translators: line-39 of the listing zookeeper */
+N_("The sender is one more supporter of this node’s choice.")
+/* Translators: line-41 of the listing zookeeper */
+N_("Casts a vote, which replaces the node’s previous one.")
+/* Translators: line-42 of the listing zookeeper */
+N_("A vote holds the epoch, zxid and id of the proposed leader, and not those of the voter.")
+/* Translators: line-43 of the listing zookeeper */
+N_("Supporters of the previous vote do not count for this one.")
+/* Translators: line-44 of the listing zookeeper */
+N_("The node is a candidate only while it votes for itself.")
+/* Translators: line-45 of the listing zookeeper */
+N_("If the previous vote had a quorum, the node no longer acts on it.")
+/* Translators: line-46 of the listing zookeeper */
+N_("Every node keeps its own count, so all must hear of the change.")
+/* Translators: line-47 of the listing zookeeper */
+N_("The node’s own vote counts toward the quorum.")
+/* Translators: line-49 of the listing zookeeper */
+N_("Counts a node that votes as this one does.")
+/* Translators: line-50 of the listing zookeeper */
+N_("The supporters form a set, so a repeated vote counts only once.")
+/* Translators: line-51 of the listing zookeeper */
+N_("Do more than half of all nodes share this vote?")
+/* Translators: line-52 of the listing zookeeper */
+N_("With a quorum, there is no need to ask for more votes.")
+/* Translators: line-54 of the listing zookeeper */
+N_("The node has a quorum, but a better vote may still be in flight. It waits briefly before it decides.")
+/* Translators: line-56 of the listing zookeeper */
+N_("Ends the election for this node. Each node decides by itself; no message announces the winner.")
+/* Translators: line-57 of the listing zookeeper */
+N_("A node that joins an elected leader may still be waiting to decide, and must not decide twice.")
+/* Translators: line-58 of the listing zookeeper */
+N_("The node stops repeating its vote.")
+/* Translators: line-60 of the listing zookeeper */
+N_("The node named in the final vote is the leader.")
+/* Translators: line-61 of the listing zookeeper */
+N_("The choice must now prove itself: a follower expects heartbeats, and a leader expects a quorum to "
+   "answer them.")
+/* Translators: line-62 of the listing zookeeper */
+N_("Did the quorum vote for this node?")
+/* Translators: line-63 of the listing zookeeper */
+N_("The node has won: none of its voters had a better epoch, zxid and id. A real leader must synchronize"
+   " a quorum before it accepts writes.")
+/* Translators: line-64 of the listing zookeeper */
+N_("The leader begins to count the nodes that follow it, starting with itself.")
+/* Translators: line-65 of the listing zookeeper */
+N_("The first heartbeat goes out at once.")
+/* Translators: line-66 of the listing zookeeper */
+N_("The quorum voted for another node.")
+/* Translators: line-68 of the listing zookeeper */
+N_("The node follows the winner, which may not have decided yet itself.")
+/* Translators: line-70 of the listing zookeeper */
+N_("Handles the vote of a node that is already following or leading.")
+/* Translators: line-71 of the listing zookeeper */
+N_("This is the round in which the sender decided, and the vote that won.")
+/* Translators: line-72 of the listing zookeeper */
+N_("The node remembers each sender’s leader, whatever the round. ZooKeeper keeps these reports in "
+   "outofelection.")
+/* Translators: line-73 of the listing zookeeper */
+N_("These nodes report the same leader as the sender does.")
+/* Translators: line-75 of the listing zookeeper */
+N_("The leader itself must be among them. Otherwise the node could keep joining a leader that has "
+   "crashed.")
+/* Translators: line-76 of the listing zookeeper */
+N_("Did the sender decide on this node’s own vote, in the same round?")
+/* Translators: line-77 of the listing zookeeper */
+N_("Then the votes that this node has already counted support the same result.")
+/* Translators: line-78 of the listing zookeeper */
+N_("If that vote names this node, it needs no report from the leader.")
+/* Translators: line-79 of the listing zookeeper */
+N_("Joining takes both the leader’s own word and a quorum.")
+/* Translators: line-81 of the listing zookeeper */
+N_("The node accepts the result, even if its own vote was better. A working leader therefore stays in "
+   "charge.")
+/* Translators: line-82 of the listing zookeeper */
+N_("The election is already over, so there is no better vote to wait for.")
+/* Translators: line-84 of the listing zookeeper */
+N_("Runs when the node has waited in vain for a quorum.")
+/* Translators: line-86 of the listing zookeeper */
+N_("The node has no quorum yet, and doubles its wait, up to a limit. A node that is cut off thus sends "
+   "fewer and fewer messages.")
+/* Translators: line-88 of the listing zookeeper */
+N_("The node repeats its vote, because messages may have been lost, or nodes may have come back.")
+/* Translators: line-90 of the listing zookeeper */
+N_("Sends this node’s vote to all others, and waits for theirs.")
+/* Translators: line-91 of the listing zookeeper */
+N_("Each new vote costs n − 1 messages, so a round in which all nodes vote takes at least n(n − 1).")
+/* Translators: line-92 of the listing zookeeper */
+N_("If no quorum forms in time, the node sends its vote again.")
+/* Translators: line-95 of the listing zookeeper */
+N_("Tells some nodes how this one votes.")
+/* Translators: line-96 of the listing zookeeper */
+N_("These are either all other nodes, or the one that needs an answer.")
+/* Translators: line-97 of the listing zookeeper */
+N_("NOTIFICATION carries the vote and its round. The state tells the receiver whether that vote is a "
+   "proposal or a result.")
+/* Translators: line-102 of the listing zookeeper */
+N_("Builds the vote with which this node proposes itself.")
+/* Translators: line-103 of the listing zookeeper */
+N_("The order sets the priority: epoch, then zxid, then id. The epoch numbers the leaders, and the zxid "
+   "identifies the node’s last write.")
+/* Translators: line-106 of the listing zookeeper */
+N_("Checks whether these nodes are enough to elect or keep a leader.")
+/* Translators: line-107 of the listing zookeeper */
+N_("A quorum is more than half of all configured nodes, alive or not. Any two quorums overlap, so at "
+   "most one side of a partition has one.")
+/* Translators: line-110 of the listing zookeeper */
+N_("After the election, ZooKeeper runs Zab to agree on an epoch and replicate writes. This model only "
+   "copies the epoch and the zxid with each heartbeat.")
+/* Translators: line-113 of the listing zookeeper */
+N_("A node that starts knows no leader, even if it led before a crash.")
+/* Translators: line-114 of the listing zookeeper */
+N_("The round is not stored on disk. After a crash, the node learns the current one from the others.")
+/* Translators: line-115 of the listing zookeeper */
+N_("No node has reported a leader yet.")
+/* Translators: line-116 of the listing zookeeper */
+N_("This is how long the node waits for a quorum before it repeats its vote.")
+/* Translators: line-118 of the listing zookeeper */
+N_("Runs at boot, and when the node restarts after a crash. Only its epoch and zxid survive.")
+/* Translators: line-119 of the listing zookeeper */
+N_("A node always begins by voting. If there is a leader already, the answers will say so.")
+/* Translators: line-121 of the listing zookeeper */
+N_("Runs when a client’s write reaches the leader. This model accepts it at once; ZooKeeper commits it "
+   "only when a quorum has it.")
+/* Translators: line-122 of the listing zookeeper */
+N_("Each write raises the zxid, so within an epoch the node with the highest has the newest data.")
+/* Translators: line-124 of the listing zookeeper */
+N_("Runs on the leader whenever a heartbeat is due.")
+/* Translators: line-125 of the listing zookeeper */
+N_("Has a quorum answered since the count last began?")
+/* Translators: line-126 of the listing zookeeper */
+N_("With a quorum behind it, the leader establishes the next epoch. In later elections, nodes that have "
+   "this epoch beat those that missed it.")
+/* Translators: line-127 of the listing zookeeper */
+N_("The count begins again, because the leader must keep its quorum.")
+/* Translators: line-128 of the listing zookeeper */
+N_("The quorum renews the leader’s timeout. A leader that is cut off does not get here, and steps down.")
+/* Translators: line-129 of the listing zookeeper */
+N_("These two numbers stand for the leader’s data.")
+/* Translators: line-130 of the listing zookeeper */
+N_("HEARTBEAT shows that the leader is alive, and carries its epoch and zxid. A node that misses it may "
+   "fall behind.")
+/* Translators: line-136 of the listing zookeeper */
+N_("Only the leader that this node has chosen counts. A heartbeat alone never wins a follower.")
+/* Translators: line-137 of the listing zookeeper */
+N_("The node takes the newer of its own data and the leader’s, so a late heartbeat cannot set it back.")
+/* Translators: line-139 of the listing zookeeper */
+N_("The follower catches up with the leader. Both numbers survive a crash, and make up its vote in the "
+   "next election.")
+/* Translators: line-140 of the listing zookeeper */
+N_("ACK tells the leader that this node still follows it.")
+/* Translators: line-141 of the listing zookeeper */
+N_("The leader is alive, so the wait for a heartbeat starts again.")
+/* Translators: line-143 of the listing zookeeper */
+N_("Handles ACK: a follower has answered a heartbeat.")
+/* Translators: line-144 of the listing zookeeper */
+N_("An ACK that arrives after this node has stepped down means nothing.")
+/* Translators: line-145 of the listing zookeeper */
+N_("The sender counts toward the quorum that keeps this leader in charge.")
+/* Translators: line-147 of the listing zookeeper */
+N_("Starts or restarts a follower’s wait for its leader, or a leader’s wait for a quorum.")
+/* Translators: line-148 of the listing zookeeper */
+N_("Unlike in Raft, this timeout need not be random. Nodes that start together do not split the vote, "
+   "because they all switch to the best one.")
+/* Translators: line-151 of the listing zookeeper */
+N_("Runs when a follower has not heard from its leader, or a leader from a quorum, for a whole timeout.")
+/* Translators: line-153 of the listing zookeeper */
+N_("The node has lost contact with its leader or its quorum, and starts a new election. That succeeds "
+   "only if a quorum agrees.")
+/* Translators: line-159 of the listing zookeeper */
+N_("A node gives up on its leader or its quorum after this many seconds. In ZooKeeper, that limit is "
+   "syncLimit × tickTime.")
+/* Translators: line-160 of the listing zookeeper */
+N_("A longer wait gives a slow node with newer data a chance, but delays every election. ZooKeeper’s "
+   "finalizeWait is 200 ms.")
+/* Translators: line-161 of the listing zookeeper */
+N_("A node first repeats its vote after this many seconds. ZooKeeper calls it minNotificationInterval.")
+/* Translators: line-162 of the listing zookeeper */
+N_("The wait stops doubling at this many seconds. ZooKeeper calls it maxNotificationInterval.")

@@ -241,9 +241,8 @@ load (const char *name)
 
 /* What the lines are good for stands beside the Python listing, in a file of the same name. */
 static void
-load_notes (ElectorListing *self)
+load_notes (ElectorListing *self, const char *listing)
 {
-  const char *listing = self->protocol->listing != NULL ? self->protocol->listing : "";
   g_autofree char *stem = g_strndup (listing, strcspn (listing, ".")), *name = g_strconcat (stem, ".notes", NULL);
   g_autoptr (GBytes) bytes = load (name);
 
@@ -281,7 +280,7 @@ elector_listing_new_from_text (const ElectorProtocol *protocol, ElectorListingLa
 
   self->name = language == ELECTOR_LISTING_PYTHON && protocol->listing != NULL ? g_strdup (protocol->listing)
                                                                                : g_strconcat (protocol->id, ".c", NULL);
-  load_notes (self);
+  load_notes (self, protocol->listing != NULL ? protocol->listing : "");
   for (guint i = 0; lines[i] != NULL; i++)
     add_line (self, lines[i], i > 0 && lines[i - 1][0] == '\0', &removed);
   g_string_truncate (self->text, self->text->len - (self->text->len > 0));
@@ -454,11 +453,8 @@ explain_label (ElectorListing *self, guint line)
 /* Returns the note of a line that is unchanged from the listing that the program is BASED_ON, or NULL. The program may
  * have been copied from any variant, so the plain listing is searched first, and then that of each rule switch. */
 static char *
-find_shipped_note (ElectorListing *self, guint line)
+find_listing_note (ElectorListing *self, const ElectorProtocol *base, guint line)
 {
-  g_autofree char *based_on = elector_source_notes_dup_based_on (self->source);
-  const ElectorProtocol *base = based_on != NULL ? elector_registry_find_protocol (based_on) : NULL;
-
   if (base == NULL || base->script != NULL || base->listing == NULL)
     return NULL;
   for (guint i = 0; i <= base->n_rules; i++)
@@ -473,19 +469,47 @@ find_shipped_note (ElectorListing *self, guint line)
   return NULL;
 }
 
+/* Returns the comment that explains a line's statement, or NULL. It is the reason of a step that is not quiet. */
+static const char *
+get_comment (ElectorListing *self, guint line)
+{
+  guint step = g_array_index (self->source, ElectorPythonLine, line).statement + 1;
+
+  return step < self->protocol->n_steps && !self->protocol->steps[step].quiet ? self->protocol->steps[step].reason : NULL;
+}
+
+/* Like find_listing_note(), for a base that is shipped as a program, and for that program itself. Its labels are those
+ * of its steps. A note says more than the shipped comment, but gives way to a comment of the user's. */
+static char *
+find_program_note (ElectorListing *self, const ElectorProtocol *base, guint line)
+{
+  g_autoptr (ElectorListing) shipped = create_from_source (base);
+  guint subject = elector_source_notes_find_subject (self->source, line);
+  int original = elector_source_notes_find_original (self->source, subject, shipped->source);
+  g_autofree char *label = g_strdup_printf ("line-%d", original + 1), *note = NULL;
+  const char *comment = get_comment (self, subject);
+
+  if (original < 0 || (comment != NULL && g_strcmp0 (comment, get_comment (shipped, (guint) original)) != 0))
+    return NULL;
+  load_notes (shipped, shipped->name);
+  note = g_key_file_get_string (shipped->notes, "notes", label, NULL);
+  return note != NULL ? g_strdup (_(note)) : NULL;
+}
+
 static char *
 explain_source (ElectorListing *self, guint line)
 {
-  guint step;
+  g_autofree char *based_on = elector_source_notes_dup_based_on (self->source);
+  const ElectorProtocol *base = based_on != NULL ? elector_registry_find_protocol (based_on) : NULL;
   char *note;
 
   if (line >= self->source->len)
     return g_strdup (_("An empty line."));
-  /* The reason of a step that is not quiet is its comment. */
-  step = g_array_index (self->source, ElectorPythonLine, line).statement + 1;
-  if (step < self->protocol->n_steps && !self->protocol->steps[step].quiet)
-    return g_strdup (self->protocol->steps[step].reason);
-  note = find_shipped_note (self, line);
+  note = base != NULL && base->source != NULL ? find_program_note (self, base, line) : NULL;
+  if (note == NULL)
+    note = g_strdup (get_comment (self, line));
+  if (note == NULL)
+    note = find_listing_note (self, base, line);
   return note != NULL ? note : g_strdup (elector_source_notes_describe (self->source, line));
 }
 

@@ -25,7 +25,8 @@ run_resources = gnome.compile_resources('elector-listings',
   configure_file(input: 'listings.gresource.xml.in', output: 'listings.gresource.xml',
     configuration: {'FILES': listing_files}),
   c_name: 'elector_listings',
-  source_dir: [meson.project_source_root() / 'data/listings', meson.project_source_root() / 'src/protocols'],
+  source_dir: [meson.project_source_root() / 'data/listings', meson.project_source_root() / 'src/protocols',
+    shipped_folder],
 )
 
 run_lib = static_library('elector-run', run_sources, run_resources,

@@ -129,6 +129,20 @@ elector_source_notes_find_original (const GArray *lines, guint number, const GAr
   return -1;
 }
 
+guint
+elector_source_notes_find_subject (const GArray *lines, guint number)
+{
+  for (; number + 1 < lines->len; number++)
+    {
+      const ElectorPythonLine *line = get_line (lines, number);
+      const ElectorPythonLine *next = get_line (lines, number + 1);
+
+      if (*line->code != '\0' || line->comment == NULL || (*next->code == '\0' && next->comment == NULL))
+        break;
+    }
+  return get_line (lines, number)->statement;
+}
+
 const char *
 elector_source_notes_describe (const GArray *lines, guint number)
 {

@@ -11,6 +11,9 @@
  * changed or moved to another method. */
 int elector_source_notes_find_original (const GArray *lines, guint number, const GArray *originals);
 
+/* Returns the first line of the statement that a line belongs to. A comment belongs to the line directly below it. */
+guint elector_source_notes_find_subject (const GArray *lines, guint number);
+
 /* Returns what can be said of the line from its use of the API alone. The text is translated and never NULL. */
 const char *elector_source_notes_describe (const GArray *lines, guint number);
 

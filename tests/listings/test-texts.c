@@ -8,6 +8,8 @@
 #include "protocols/bully.h"
 #include "run/elector-listing.h"
 #include "run/elector-run.h"
+#include "run/source-notes.h"
+#include "script/shipped/shipped.h"
 
 #include <string.h>
 
@@ -45,6 +47,31 @@ test_variants (gconstpointer data)
   for (guint32 rules = 0; rules < 1U << protocol->n_rules; rules++)
     if (__builtin_popcount (rules) <= 3)
       check_variant (protocol, rules);
+}
+
+/* No line is explained only by its use of the API, or by a comment, which is not translated. */
+static void
+test_no_generic_line (void)
+{
+  g_assert_cmpuint (elector_registry_get_n_protocols (), >=, 8);
+  for (guint i = 0; i < elector_registry_get_n_protocols (); i++)
+    {
+      const ElectorProtocol *protocol = elector_registry_get_protocol (i);
+      g_autoptr (ElectorListing) listing = elector_listing_new (protocol, ELECTOR_LISTING_PYTHON, 0);
+      g_autoptr (GArray) lines = elector_python_lines_split (elector_listing_get_text (listing));
+
+      for (guint k = 0; k < lines->len; k++)
+        {
+          g_autofree char *note = elector_listing_explain (listing, k);
+          const char *generic = elector_source_notes_describe (lines, k);
+
+          if (g_str_equal (generic, EMPTY))
+            g_assert_cmpstr (note, ==, EMPTY);
+          else if (g_str_equal (note, generic) || g_str_equal (note, EMPTY)
+                   || (protocol->source != NULL && strstr (protocol->source, note) != NULL))
+            g_test_fail_printf ("%s, line %u: %s", protocol->id, k + 1, note);
+        }
+    }
 }
 
 /* The constants are the parameters of the C twin, so that a scenario's settings carry over. */
@@ -199,6 +226,25 @@ test_edited (void)
   assert_explains (listing, find_line (listing, "len(self.reached) > half"), "Exactly half is not enough");
 }
 
+static void
+test_edited_program (void)
+{
+  g_autoptr (GString) source = g_string_new (elector_registry_find_protocol ("zookeeper")->source);
+  g_autoptr (ElectorScript) script = NULL;
+  g_autoptr (ElectorListing) listing = NULL;
+
+  g_assert_cmpuint (g_string_replace (source, "vote > self.vote", "vote < self.vote", 0), ==, 1);
+  g_assert_cmpuint (g_string_replace (source, "It has won.", "This is mine.", 0), ==, 1);
+  script = load (g_string_prepend (source, "\n\n")->str);
+  listing = elector_listing_new (elector_script_get_protocol (script), ELECTOR_LISTING_PYTHON, 0);
+  assert_explains (listing, find_line (listing, "vote < self.vote"), "only if this condition holds");
+  assert_explains (listing, find_line (listing, "vote < self.vote") + 1, "A comment.");
+  assert_explains (listing, find_line (listing, "This is mine."), "This is mine.");
+  assert_explains (listing, find_line (listing, "def client_write") + 1, "Each write raises the zxid");
+  assert_explains (listing, find_line (listing, "It says who") + 1, "who was elected");
+  assert_explains (listing, find_line (listing, "of an old round") + 1, "does not count");
+}
+
 /* The template elects the lowest node, and its steps light their lines. */
 static void
 test_template (void)
@@ -307,6 +353,9 @@ main (int argc, char **argv)
   twin_add_tests ("/listing-texts/variants", test_variants);
   twin_add_tests ("/listing-texts/file", test_file);
   twin_add_tests ("/listing-texts/copy", test_copy);
+  elector_shipped_register ();
+  g_test_add_func ("/listing-texts/no-generic-line", test_no_generic_line);
+  g_test_add_func ("/listing-texts/edited-program", test_edited_program);
   g_test_add_func ("/listing-texts/source", test_source);
   g_test_add_func ("/listing-texts/edited", test_edited);
   g_test_add_func ("/listing-texts/template", test_template);

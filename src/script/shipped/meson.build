@@ -10,6 +10,7 @@ foreach algorithm : ['hirschberg-sinclair', 'ring-list', 'zookeeper']
     depend_files: host_modules,
     capture: true,
   )
+  listing_files += '<file>@0@.notes</file>'.format(algorithm)
 endforeach
 
 shipped_resources = gnome.compile_resources('elector-shipped', 'shipped.gresource.xml',
