@@ -199,7 +199,8 @@ find_beat (const ElectorBeats *self, const ElectorBeatText *text, guint step, gu
               || was_said (self, beat)))
         return beat;
       /* What a node does after it has started an election is not reported before that. */
-      if (!event->starts && beat->starts && elector_node_set_has (&beat->nodes, event->head->node))
+      if ((event->keeps_order || (!event->starts && beat->starts))
+          && elector_node_set_has (&beat->nodes, event->head->node))
         break;
     }
   return NULL;

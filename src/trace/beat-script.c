@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The captions of a script. A script has no sentences of its own, so they are made from what a node does in an event,
- * and from the comment of a line that ran. */
+/* The captions of a script. Unless it declares its own, they are made from what a node does in an event, and
+ * from the comment of a line that ran. */
 
 #include "base/intern.h"
 #include "core/node-ids.h"
@@ -331,6 +331,31 @@ tell_phase (Deeds *self, const ElectorConfig *config)
   return intern_text (self, one, many);
 }
 
+/* Whether the event may deserve a declared caption. Reading the values of each heartbeat would be slow. */
+static gboolean
+is_notable (const ElectorBeats *self, const Deeds *deeds)
+{
+  if (deeds->step == 0 || !elector_status_is_up (&elector_state_get_node (&self->state, deeds->head->node)->status))
+    return FALSE;
+  return deeds->sent != NULL || self->event.tells_status
+         || (deeds->head->kind == ELECTOR_RECORD_DELIVER
+             && (deeds->protocol->quiet_messages >> deeds->head->detail & 1) == 0);
+}
+
+static const ElectorBeatText *
+tell_declared (ElectorBeats *self, const Deeds *deeds)
+{
+  ElectorShippedCaption caption =
+      self->caption (&(ElectorShippedEvent) { &self->state, &self->event.before, deeds->head, deeds->sent });
+  g_autofree char *one = caption.one;
+  g_autofree char *many = caption.many;
+
+  self->event.relays = caption.is_minor;
+  self->event.begins_phase = caption.begins_phase;
+  self->event.keeps_order = caption.keeps_order;
+  return one != NULL ? intern_text (deeds, one, many) : NULL;
+}
+
 /* Returns the caption of the event that has just ended, or NULL. Sets *step to the position of its line. */
 const ElectorBeatText *
 elector_beats_find_script_text (ElectorBeats *self, guint *step)
@@ -343,6 +368,15 @@ elector_beats_find_script_text (ElectorBeats *self, guint *step)
   *step = deeds.step;
   if (deeds.error != NULL)
     return tell_error (&deeds);
+  if (self->caption != NULL)
+    {
+      const ElectorBeatText *text = NULL;
+
+      deeds.comment = NULL; /* Comments are not translated. */
+      text = is_notable (self, &deeds) ? tell_declared (self, &deeds) : NULL;
+      if (text != NULL || self->event.relays)
+        return text;
+    }
   if (self->event.crowns && deeds.sent != NULL)
     {
       deeds.has_same_content &= !deeds.protocol->has_phases;

@@ -6,6 +6,7 @@
 
 #pragma once
 
+#include "script/shipped/captions.h"
 #include "trace/beats.h"
 
 /* So many steps of an event are looked at. */
@@ -22,12 +23,14 @@ typedef struct
   gboolean starts;
   gboolean begins_phase; /* see has_phases in ElectorProtocol */
   gboolean relays;       /* It only continues the key event of the message that arrived. */
+  gboolean keeps_order;  /* see ElectorShippedCaption */
   gboolean fails;        /* the node's program has raised an error */
   gboolean tells_status; /* a node is not what it was, or believes in another leader */
   gboolean drops; /* the node has lost entries, and that is worth a caption */
   gboolean is_asked;  /* The user has sent the write that the node handles. */
   gboolean commits;   /* the node has committed entries */
   ElectorEntries log; /* of the node, before it */
+  ElectorNodeState before; /* likewise, if the algorithm declares captions */
   guint32 overwritten_commit; /* the first committed entry that the node has lost, or 0 */
   guint leader_step;  /* position of the step in which the node came to know a leader, or 0 */
   guint n_steps;
@@ -40,6 +43,7 @@ struct _ElectorBeats
   ElectorState state;  /* up to position */
   guint position;
   ElectorBeatEvent event;
+  ElectorCaptionFunc caption; /* of a script that declares captions, or NULL */
   GArray *sent;        /* of guint: what was sent in the event */
   GPtrArray *all;      /* of ElectorBeat, owned, in the order in which they were found */
   GPtrArray *list;     /* those that are told, by time */

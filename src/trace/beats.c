@@ -120,6 +120,8 @@ begin_event (ElectorBeats *self, const ElectorRecord *record, guint position)
                                      .led = elector_beats_leads (self, record->node) };
   if (record->node != ELECTOR_NO_NODE)
     self->event.log = self->state.safety.nodes[record->node - 1].log;
+  if (record->node != ELECTOR_NO_NODE && self->caption != NULL)
+    self->event.before = self->state.nodes[record->node - 1];
   if (is_disturbance (record))
     {
       self->disturbance = position;
@@ -321,6 +323,7 @@ make_like (const ElectorBeats *past, ElectorTrace *trace)
   ElectorBeats *self = g_memdup2 (past, sizeof *past);
 
   self->trace = trace;
+  self->caption = elector_shipped_find_captions (elector_trace_get_config (trace)->protocol);
   elector_state_init (&self->state, elector_trace_get_config (trace), &(ElectorNetworkConfig) { 0 });
   self->sent = g_array_new (FALSE, FALSE, sizeof (guint));
   self->all = g_ptr_array_new_with_free_func (beat_free);

@@ -19,4 +19,4 @@ shipped_resources = gnome.compile_resources('elector-shipped', 'shipped.gresourc
   dependencies: shipped_descriptions,
 )
 
-shipped_sources = [shipped_resources] + files('shipped.c', 'traits.c', 'values.c')
+shipped_sources = [shipped_resources] + files('captions.c', 'shipped.c', 'traits.c', 'values.c')

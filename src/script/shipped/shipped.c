@@ -110,3 +110,19 @@ elector_shipped_register (void)
     }
   g_once_init_leave (&is_registered, TRUE);
 }
+
+ElectorCaptionFunc
+elector_shipped_find_captions (const ElectorProtocol *protocol)
+{
+  guint n_traits = 0;
+  const ElectorShippedTraits *traits = elector_shipped_get_traits (&n_traits);
+
+  for (guint i = 0; i < n_traits && protocol->source != NULL; i++)
+    {
+      const ElectorProtocol *shipped = elector_registry_find_protocol (traits[i].id);
+
+      if (shipped != NULL && g_strcmp0 (shipped->source, protocol->source) == 0)
+        return traits[i].caption;
+    }
+  return NULL;
+}

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "core/deciding-values.h"
+#include "script/shipped/captions.h"
 
 #define ELECTOR_SHIPPED_MAX_MEANINGS 5
 
@@ -33,6 +34,7 @@ typedef struct
   gboolean is_endless;
   gboolean has_phases;
   const ElectorDecidingValues *deciding_values;
+  ElectorCaptionFunc caption;
   ElectorTime (*get_delay_bound) (const ElectorConfig *config);
   ElectorTime (*get_settle_time) (const ElectorConfig *config);
   ElectorNeed (*get_need) (const ElectorConfig *config);
