@@ -21,6 +21,12 @@ enum
 static const char complex_answer[] = N_("Raft must persist its term, vote and log; bully persists nothing.");
 static const char standard_answer[] = N_("etcd uses Raft; Kafka’s controllers and MongoDB use variants of it.");
 
+/* What heavy loss alone does. It is measured for the details of "robust", and never shown. */
+static const ElectorShowdownClaim loss = {
+  .quantity = ELECTOR_CLAIM_DEPOSED, .since = 3 * ELECTOR_SEC, .short_timers = TRUE, .n_nodes = 5,
+  .until = 12 * ELECTOR_SEC, .faults = { "3s loss 33%" },
+};
+
 /* Starts a line about an algorithm. */
 static void
 begin_line (GString *text, const ElectorMeasurement *measurement)
@@ -64,24 +70,37 @@ append_range (GString *text, const ElectorMeasurement *measurement, const Electo
 
 /* --- The judges: what follows from the measurements, and what was measured --- */
 
-/* The lines of the Python listing with all options off, without empty lines and comments. */
-static guint
-count_lines (const ElectorProtocol *protocol)
+/* The lines of the Python listing with all options off, without empty lines and comments. NULL for a program behind a
+ * pipe, which has no listing. */
+GStrv
+elector_showdown_list_code (const ElectorProtocol *protocol)
 {
-  g_autoptr (ElectorListing) listing = elector_listing_new (protocol, ELECTOR_LISTING_PYTHON, 0);
-  g_auto (GStrv) lines = g_strsplit (elector_listing_get_text (listing), "\n", -1);
-  guint n = 0;
+  g_autoptr (GStrvBuilder) code = g_strv_builder_new ();
+  g_autoptr (ElectorListing) listing = NULL;
+  g_auto (GStrv) lines = NULL;
 
+  if (protocol->listing == NULL && protocol->source == NULL)
+    return NULL;
+  listing = elector_listing_new (protocol, ELECTOR_LISTING_PYTHON, 0);
+  lines = g_strsplit (elector_listing_get_text (listing), "\n", -1);
   for (guint i = 0; lines[i] != NULL; i++)
-    n += *g_strchug (lines[i]) != '\0' && *lines[i] != '#';
-  return n;
+    if (*g_strchomp (lines[i]) != '\0' && lines[i][strspn (lines[i], " \t")] != '#')
+      g_strv_builder_add (code, lines[i]);
+  return g_strv_builder_end (code);
 }
 
-/* A program behind a pipe has no listing. */
 static gint64
 inspect_lines (const ElectorProtocol *protocol)
 {
-  return protocol->listing != NULL || protocol->source != NULL ? (gint64) count_lines (protocol) : -1;
+  g_auto (GStrv) lines = elector_showdown_list_code (protocol);
+
+  return lines != NULL ? (gint64) g_strv_length (lines) : -1;
+}
+
+static guint
+count_lines (const ElectorProtocol *protocol)
+{
+  return (guint) inspect_lines (protocol);
 }
 
 static ElectorClaimVerdict
@@ -180,7 +199,7 @@ tell_tally (const ElectorMeasurement *measurement, const ElectorTally *tally, co
     g_string_append_printf (text, _(", in the same term in %u"), tally->clashes);
 }
 
-/* Raft is safe if no term has two leaders, and robust if it also keeps a healthy leader. */
+/* Raft is safe if it loses no write and no term has two leaders, and robust if it also keeps a healthy leader. */
 static ElectorClaimVerdict
 judge_robust (const ElectorMeasurements *m, GString *verdict, GString *measured)
 {
@@ -199,9 +218,17 @@ judge_robust (const ElectorMeasurements *m, GString *verdict, GString *measured)
   begin_tallies (measured);
   for (guint i = 0; i < m->n_items; i++)
     tell_tally (&m->items[i], &m->items[i].rough, "robust", measured);
-  if (raft->clashes > 0)
+  g_string_append_c (measured, '\n');
+  g_string_append (measured, _("With short timeouts, a third of the messages lost, and no other fault:"));
+  for (guint i = 0; i < m->n_items; i++)
+    {
+      begin_line (measured, &m->items[i]);
+      g_string_append_printf (measured, _("a healthy leader was deposed in %u of %u runs"), m->items[i].lossy.nonzero,
+                              ELECTOR_MEASURE_N_RUNS);
+    }
+  if (raft->clashes > 0 || raft->max > 0)
     return ELECTOR_CLAIM_FALSE;
-  return raft->nonzero > 0 ? ELECTOR_CLAIM_PARTLY : ELECTOR_CLAIM_TRUE;
+  return m->items[RAFT].lossy.nonzero > 0 ? ELECTOR_CLAIM_PARTLY : ELECTOR_CLAIM_TRUE;
 }
 
 static ElectorClaimVerdict
@@ -302,6 +329,16 @@ judge_cheapest (const ElectorMeasurements *m, GString *verdict, GString *measure
 static const char for_bully[] = N_("For bully"), against_bully[] = N_("Against bully");
 static const char for_raft[] = N_("For Raft"), against_raft[] = N_("Against Raft"), also[] = N_("Other claims");
 
+static const ElectorClaimSystem raft_systems[] = {
+  { "etcd", "etcd", N_("Stores the state of Kubernetes"), N_("Raft") },
+  { "kafka", "Kafka", N_("Elects its active controller"), N_("A variant of Raft") },
+  { "mongodb", "MongoDB", N_("Elects a replica set’s primary"), N_("A variant of Raft") },
+  { NULL },
+};
+
+/* A claim that shows no run goes from its question to its answer in an instant, in a cluster that has a leader. */
+#define WITHOUT_RUN .n_nodes = 5, .seed = 1, .start = 3 * ELECTOR_SEC - 1, .until = 3 * ELECTOR_SEC
+
 static const ElectorShowdownClaim claims[] = {
   { .id = "simple", .group = for_bully, .text = N_("Simple to implement"), .judge = judge_simple,
     .name = NC_("claim", "Simple"), .subject = BULLY, .partly = N_("Simpler than Raft."),
@@ -310,14 +347,14 @@ static const ElectorShowdownClaim claims[] = {
                N_("Bully takes {bully} lines of Python, Raft {raft}.") },
     .unit = { N_("line of Python"), N_("lines of Python") },
     .reason = N_("Bully only compares ids. Raft also counts votes, keeps terms and replicates a log."),
-    .n_nodes = 3, .seed = 1, .until = 8 * ELECTOR_SEC, .faults = { "3s crash 3" } },
+    .ending = ELECTOR_ENDING_CODE, WITHOUT_RUN },
   { .id = "predictable", .group = for_bully, .text = N_("The highest node always wins"), .judge = judge_predictable,
     .name = NC_("claim", "Predictable"), .subject = BULLY,
     .question = N_("Who wins the first election?"), .quantity = "winner",
     .score = { N_("Bully elects node {bully}, Raft node {raft}."), N_("Bully elects node {bully}, Raft node {raft}.") },
     .unit = { N_("is the leader"), N_("is the leader") },
     .reason = N_("With bully, the highest node wins. With Raft, the first node to get a majority of the votes wins."),
-    .n_nodes = 5, .seed = 3, .until = 5 * ELECTOR_SEC },
+    .ending = ELECTOR_ENDING_WINS, .n_nodes = 5, .seed = 3, .until = 3 * ELECTOR_SEC },
   { .id = "traffic", .group = against_bully, .text = N_("Needs many messages"), .judge = judge_traffic,
     .name = NC_("claim", "Many messages"), .subject = BULLY, .is_drawback = TRUE,
     .partly = N_("It depends on who starts."),
@@ -327,6 +364,7 @@ static const ElectorShowdownClaim claims[] = {
     .unit = { N_("message in one election"), N_("messages in one election") },
     .reason = N_("With bully, each node that is asked asks all higher ones in turn. With Raft, one node asks all "
                  "others once."),
+    .start = 2500 * ELECTOR_MSEC, .ending = ELECTOR_ENDING_MESSAGES,
     .since = 3100 * ELECTOR_MSEC, .n_nodes = 10, .seed = 13, .until = 6 * ELECTOR_SEC,
     .faults = { "3s crash 10", "3.1s campaign 1" } },
   { .id = "ping-pong", .group = against_bully, .text = N_("Ping-pong when node 5 keeps crashing"),
@@ -336,20 +374,20 @@ static const ElectorShowdownClaim claims[] = {
                N_("Bully has had {bully} new leaders, Raft {raft}.") },
     .unit = { N_("new leader"), N_("new leaders") },
     .reason = N_("With bully, node 5 takes over each time it recovers. With Raft, it follows the new leader."),
+    .start = 2500 * ELECTOR_MSEC, .ending = ELECTOR_ENDING_TAKEOVER,
     .since = 3 * ELECTOR_SEC, .n_nodes = 5, .seed = 1, .until = 13 * ELECTOR_SEC,
     .faults = { "3s crash 5", "5s recover 5", "6.5s crash 5", "8.5s recover 5", "10s crash 5", "12s recover 5" } },
   { .id = "robust", .group = for_raft, .text = N_("Robust and safe"), .judge = judge_robust,
     .name = NC_("claim", "Robust"), .subject = RAFT,
     .partly = N_("Safe, but heavy loss can depose its leader."),
-    .question = N_("Which algorithm keeps a healthy leader when a third of the messages are "
-                   "lost?"), .quantity = ELECTOR_CLAIM_DEPOSED,
-    .score = { N_("Bully has deposed {bully} healthy leader, Raft {raft}."),
-               N_("Bully has deposed {bully} healthy leaders, Raft {raft}.") },
-    .unit = { N_("healthy leader deposed"), N_("healthy leaders deposed") },
-    .reason = N_("The claim is only partly true: Raft stays safe, but lost heartbeats depose its leader. Bully "
-                 "risks two leaders instead."),
-    .since = 3 * ELECTOR_SEC, .short_timers = TRUE, .n_nodes = 5, .seed = 1, .until = 12 * ELECTOR_SEC,
-    .faults = { "3s loss 33%" } },
+    .question = N_("Who keeps the data through message loss, a pause and a crash?"), .quantity = "writes-lost",
+    .score = { N_("Bully has lost {bully} write, Raft {raft}."), N_("Bully has lost {bully} writes, Raft {raft}.") },
+    .unit = { N_("write lost"), N_("writes lost") },
+    .reason = N_("With bully, a leader that resumes overwrites its successor’s writes. With Raft, a majority stores "
+                 "each write first."),
+    .start = 2 * ELECTOR_SEC, .ending = ELECTOR_ENDING_WRITES, .evidence_since = 4 * ELECTOR_SEC,
+    .since = 2 * ELECTOR_SEC, .n_nodes = 5, .seed = 1, .until = 10 * ELECTOR_SEC,
+    .faults = { "2s writes 300ms", "3s loss 20%", "4s pause 5", "6.5s resume 5", "8s crash 5", "9s writes off" } },
   { .id = "partitions", .group = for_raft, .text = N_("Tolerates a partition"), .judge = judge_partitions,
     .name = NC_("claim", "Survives partitions"), .subject = RAFT,
     .question = N_("Which algorithm loses writes in a partition?"), .quantity = "writes-lost",
@@ -357,28 +395,28 @@ static const ElectorShowdownClaim claims[] = {
     .unit = { N_("write lost"), N_("writes lost") },
     .reason = N_("With bully, both sides accept writes, and one overwrites the other. With Raft, only the majority "
                  "commits."),
-    .n_nodes = 5, .seed = 1, .until = 10 * ELECTOR_SEC,
-    .faults = { "2s writes 200ms", "4s partition 1,5|2,3,4", "7s heal", "9s writes off" } },
+    .start = 2 * ELECTOR_SEC, .ending = ELECTOR_ENDING_WRITES, .evidence_since = 4 * ELECTOR_SEC,
+    .n_nodes = 5, .seed = 1, .until = 8 * ELECTOR_SEC,
+    .faults = { "2s writes 200ms", "4s partition 1,5|2,3,4", "7.5s writes off" } },
   { .id = "standard", .group = for_raft, .text = N_("The industry standard"), .judge = judge_standard,
     .name = NC_("claim", "Widely used"), .subject = RAFT,
     .question = N_("Which systems elect like Raft?"), .score = { standard_answer, standard_answer },
     .reason = N_("They store data that must not be lost, so only a leader with a majority may commit."),
-    .n_nodes = 5, .seed = 1, .until = 9 * ELECTOR_SEC, .faults = { "3s crash 5", "7s recover 5" } },
+    .ending = ELECTOR_ENDING_SYSTEMS, .systems = raft_systems, WITHOUT_RUN },
   { .id = "complex", .group = against_raft, .text = N_("More complex"), .judge = judge_complex,
     .name = NC_("claim", "Complex"), .subject = RAFT, .is_drawback = TRUE,
     .question = N_("What must a node persist across a crash?"), .inspect = inspect_disk,
     .score = { complex_answer, complex_answer },
     .unit = { N_("variable on disk"), N_("variables on disk") },
     .reason = N_("A Raft node that forgot them in a crash could vote twice, or lose a committed write."),
-    .shows_logs = TRUE,
-    .n_nodes = 5, .seed = 1, .until = 10 * ELECTOR_SEC,
-    .faults = { "1.5s writes 400ms", "2.6s writes off", "3s crash 5", "6s recover 5", "8s campaign 5" } },
+    .ending = ELECTOR_ENDING_DISK, WITHOUT_RUN, .faults = { "1s writes 300ms", "2s writes off" } },
   { .id = "few", .group = also, .text = N_("Bully needs no majority"), .judge = judge_few,
     .question = N_("Who has a leader when three of five nodes crash?"), .quantity = "leaders",
     .score = { N_("Bully has {bully} leader, Raft has {raft}."), N_("Bully has {bully} leaders, Raft has {raft}.") },
     .unit = { N_("leader"), N_("leaders") },
     .reason = N_("With Raft, three of the five nodes must vote for a leader. With bully, the highest remaining node "
                  "leads."),
+    .start = 2500 * ELECTOR_MSEC, .ending = ELECTOR_ENDING_VOTES,
     .since = 3 * ELECTOR_SEC, .n_nodes = 5, .seed = 1, .until = 7 * ELECTOR_SEC,
     .faults = { "3s crash 5", "3s crash 4", "3s crash 3" } },
   { .id = "cheapest", .group = also, .text = N_("Bully has the cheapest best case"), .judge = judge_cheapest,
@@ -388,6 +426,7 @@ static const ElectorShowdownClaim claims[] = {
     .unit = { N_("message in one election"), N_("messages in one election") },
     .reason = N_("With bully, node 4 asks only node 5 and then announces itself. With Raft, it must ask all nodes "
                  "first."),
+    .start = 2500 * ELECTOR_MSEC, .ending = ELECTOR_ENDING_MESSAGES,
     .since = 3100 * ELECTOR_MSEC, .n_nodes = 5, .seed = 1, .until = 5 * ELECTOR_SEC,
     .faults = { "3s crash 5", "3.1s campaign 4" } },
 };
@@ -398,6 +437,12 @@ elector_showdown_claims_get (guint *n_claims)
 {
   *n_claims = G_N_ELEMENTS (claims);
   return claims;
+}
+
+const ElectorShowdownClaim *
+elector_showdown_claims_get_loss (void)
+{
+  return &loss;
 }
 
 /* The claim called id, or NULL. */
@@ -459,6 +504,13 @@ is_election_over (const ElectorShowdownClaim *self, const ElectorState *state)
   const ElectorFinding *agreement = &state->judge.findings[ELECTOR_PROPERTY_AGREEMENT];
 
   return agreement->verdict == ELECTOR_VERDICT_HOLDS && agreement->since > self->since;
+}
+
+/* When they did, or ELECTOR_NEVER. */
+ElectorTime
+elector_showdown_claim_get_election_end (const ElectorShowdownClaim *self, const ElectorState *state)
+{
+  return is_election_over (self, state) ? state->judge.findings[ELECTOR_PROPERTY_AGREEMENT].since : ELECTOR_NEVER;
 }
 
 /* The translated words that follow elector_showdown_claim_format_count(), for the count in a state. */

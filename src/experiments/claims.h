@@ -11,6 +11,7 @@
 
 #define ELECTOR_MEASURE_N_RUNS 100 /* with as many seeds */
 #define ELECTOR_MEASURE_N_NODES 5
+#define ELECTOR_CLAIM_MAX_NODES 10
 
 /* Counts violations of stability, as the monitor defines it: healthy leaders that were deposed. */
 #define ELECTOR_CLAIM_DEPOSED "deposed"
@@ -40,6 +41,7 @@ typedef struct
   guint wins[ELECTOR_MEASURE_N_NODES + 1]; /* of node i, in the claim "predictable"; [0]: nobody in time */
   ElectorTally flapping;                   /* "ping-pong" */
   ElectorTally rough;                      /* "robust" */
+  ElectorTally lossy;                      /* elector_showdown_claims_get_loss() */
   ElectorTally cut;                        /* "partitions" */
   ElectorTally few;                        /* "few" */
 } ElectorMeasurement;
@@ -59,6 +61,29 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorMeasurements, elector_measurements_free)
 typedef ElectorClaimVerdict (*ElectorClaimJudge) (const ElectorMeasurements *measurements, GString *verdict,
                                                   GString *measured);
 
+/* The evidence on which a claim ends. */
+typedef enum
+{
+  ELECTOR_ENDING_MESSAGES, /* an arrow for each message of the score */
+  ELECTOR_ENDING_WINS,     /* how often each node wins, over all seeds */
+  ELECTOR_ENDING_TAKEOVER, /* how often each node was elected, and what followed the last recovery */
+  ELECTOR_ENDING_WRITES,   /* the writes that each node has kept or lost */
+  ELECTOR_ENDING_VOTES,    /* the votes and announcements */
+
+  /* These take the place of the run. */
+  ELECTOR_ENDING_CODE, /* a node's variables and code */
+  ELECTOR_ENDING_DISK, /* its persistent variables */
+  ELECTOR_ENDING_SYSTEMS,
+} ElectorClaimEnding;
+
+typedef struct
+{
+  const char *scenario; /* its id in the library; NULL ends a list */
+  const char *name;
+  const char *purpose; /* marked for translation, like the next */
+  const char *algorithm;
+} ElectorClaimSystem;
+
 typedef struct
 {
   const char *id;
@@ -74,13 +99,16 @@ typedef struct
   /* The run that shows it, the question that it answers, and the answer: a sentence with the numbers of bully and Raft,
    * for one and for any other number of the first, and one that says why. All texts are marked for translation. */
   const char *question;
-  const char *quantity; /* that counts, or ELECTOR_CLAIM_DEPOSED; NULL: the run only illustrates the answer */
+  const char *quantity; /* that counts, or ELECTOR_CLAIM_DEPOSED; NULL: the run is not shown */
   gint64 (*inspect) (const ElectorProtocol *protocol); /* counts without a run, or returns -1; may be NULL */
   const char *score[2];
   const char *unit[2];  /* what the number on a stage counts: for one, and for any other number */
   const char *reason;
   ElectorTime since;    /* from then on it is counted */
-  gboolean shows_logs;
+  ElectorTime start;    /* where playback begins */
+  ElectorClaimEnding ending;
+  ElectorTime evidence_since; /* if that is later than since */
+  const ElectorClaimSystem *systems;
   gboolean short_timers; /* all have bully's default timers, instead of Raft's */
   guint n_nodes;
   guint64 seed;
@@ -90,6 +118,9 @@ typedef struct
 
 const ElectorShowdownClaim *elector_showdown_claims_get (guint *n_claims);
 const ElectorShowdownClaim *elector_showdown_claims_find (const char *id);
+const ElectorShowdownClaim *elector_showdown_claims_get_loss (void);
+GStrv elector_showdown_list_code (const ElectorProtocol *protocol);
+ElectorTime elector_showdown_claim_get_election_end (const ElectorShowdownClaim *self, const ElectorState *state);
 ElectorScenario *elector_showdown_claim_write_script (const ElectorShowdownClaim *self);
 gint64 elector_showdown_claim_count (const ElectorShowdownClaim *self, ElectorTrace *trace, const ElectorState *state);
 gint64 elector_showdown_claim_play (const ElectorShowdownClaim *self, const ElectorProtocol *protocol, guint64 seed,

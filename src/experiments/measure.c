@@ -8,10 +8,9 @@
 #define N_SEEDS 11
 
 static void
-tally (ElectorTally *self, const char *id, const ElectorProtocol *protocol, GCancellable *cancellable)
+tally (ElectorTally *self, const ElectorShowdownClaim *claim, const ElectorProtocol *protocol,
+       GCancellable *cancellable)
 {
-  const ElectorShowdownClaim *claim = elector_showdown_claims_find (id);
-
   for (guint seed = 1; seed <= ELECTOR_MEASURE_N_RUNS && !g_cancellable_is_cancelled (cancellable); seed++)
     {
       ElectorCounts counts;
@@ -32,10 +31,11 @@ measure (ElectorMeasurement *self, GCancellable *cancellable)
 
   for (guint seed = 1; seed <= ELECTOR_MEASURE_N_RUNS; seed++)
     self->wins[elector_showdown_claim_play (predictable, self->protocol, seed, NULL)]++;
-  tally (&self->flapping, "ping-pong", self->protocol, cancellable);
-  tally (&self->rough, "robust", self->protocol, cancellable);
-  tally (&self->cut, "partitions", self->protocol, cancellable);
-  tally (&self->few, "few", self->protocol, cancellable);
+  tally (&self->flapping, elector_showdown_claims_find ("ping-pong"), self->protocol, cancellable);
+  tally (&self->rough, elector_showdown_claims_find ("robust"), self->protocol, cancellable);
+  tally (&self->lossy, elector_showdown_claims_get_loss (), self->protocol, cancellable);
+  tally (&self->cut, elector_showdown_claims_find ("partitions"), self->protocol, cancellable);
+  tally (&self->few, elector_showdown_claims_find ("few"), self->protocol, cancellable);
 }
 
 /* Measures the first n algorithms, on the scripts of the claims. Takes some seconds: not for the main

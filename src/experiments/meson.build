@@ -1,4 +1,5 @@
 experiments_sources = files(
+  'claims-evidence.c',
   'claims.c',
   'experiment-algorithms.c',
   'experiment-file.c',

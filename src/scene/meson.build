@@ -5,6 +5,7 @@ pangocairo_dep = dependency('pangocairo')
 scene_deps = [experiments_dep, session_dep, textbook_dep, m_dep, cairo_dep, pangocairo_dep]
 
 scene_sources = files(
+  'evidence-paint.c',
   'exercise-diagram.c',
   'exercise-logs.c',
   'exercise-paint.c',

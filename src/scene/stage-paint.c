@@ -693,7 +693,7 @@ elector_stage_paint_messages (ElectorPen *pen, const ElectorStageScene *scene, c
 
   while (n / stride > ELECTOR_STAGE_MAX_DOTS)
     stride *= 2;
-  for (guint i = 0; i < state->n_flights; i += stride)
+  for (guint i = 0; i < state->n_flights && !elector_focus_hides (focus, ELECTOR_HIDE_FLIGHTS); i += stride)
     {
       const ElectorStateFlight *flight = &state->flights[i];
       gboolean followed = elector_focus_has_flight (focus, state->config->protocol, flight);

@@ -19,6 +19,7 @@ struct _ElectorShowdown
   GObject parent_instance;
 
   ElectorScenario *script;
+  ElectorTime start;      /* where its playback begins */
   GPtrArray *contestants; /* of ElectorSimulation; the first one keeps the time */
   char *names[ELECTOR_SHOWDOWN_MIN]; /* of the branches that compete; NULL when algorithms do */
   const char *third;      /* the interned id of the third algorithm, or NULL for the third in the registry */
@@ -110,7 +111,7 @@ elector_showdown_set_property (GObject *object, guint prop_id, const GValue *val
 {
   if (prop_id == ELECTOR_PLAYER_PROP_PLAYING && g_value_get_boolean (value)
       && elector_simulation_has_told_all (elector_showdown_get_timekeeper (ELECTOR_SHOWDOWN (object))))
-    elector_player_seek_time (ELECTOR_PLAYER (object), -1);
+    elector_showdown_rewind (ELECTOR_SHOWDOWN (object));
   g_object_set_property (G_OBJECT (elector_showdown_get_timekeeper (ELECTOR_SHOWDOWN (object))), pspec->name, value);
 }
 
@@ -240,6 +241,7 @@ relay_cb (const ElectorFault *fault, gpointer user_data)
         follow (self);
     }
   end_change (self, before);
+  g_signal_emit_by_name (self, "moved");
   return changed;
 }
 
@@ -269,10 +271,27 @@ elector_showdown_set_script (ElectorShowdown *self, ElectorScenario *script)
       elector_simulation_show_run (contestant, elector_run_new (part));
     }
   end_change (self, before);
+  if (self->start > 0)
+    elector_showdown_rewind (self);
   if (!left_branches)
     return;
   set_before (self, NULL);
   g_signal_emit_by_name (self, "contestants-changed");
+}
+
+/* Sets where a new script, a reset and a replay begin. A handler of the timekeeper's "notify::scenario" may call it for
+ * the script that is being set. */
+void
+elector_showdown_set_start (ElectorShowdown *self, ElectorTime start)
+{
+  self->start = start;
+}
+
+/* Goes to that time, and pauses. */
+void
+elector_showdown_rewind (ElectorShowdown *self)
+{
+  elector_player_seek_time (ELECTOR_PLAYER (self), self->start > 0 ? self->start : -1);
 }
 
 ElectorScenario *

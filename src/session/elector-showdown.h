@@ -24,6 +24,8 @@ G_DECLARE_FINAL_TYPE (ElectorShowdown, elector_showdown, ELECTOR, SHOWDOWN, GObj
 ElectorShowdown *elector_showdown_new (ElectorScenario *script);
 
 void elector_showdown_set_script (ElectorShowdown *self, ElectorScenario *script);
+void elector_showdown_set_start (ElectorShowdown *self, ElectorTime start);
+void elector_showdown_rewind (ElectorShowdown *self);
 ElectorScenario *elector_showdown_get_script (ElectorShowdown *self);
 
 void elector_showdown_set_branches (ElectorShowdown *self, ElectorBranch *one, ElectorBranch *other);

@@ -294,7 +294,11 @@ move_action (GtkWidget *widget, const char *name, GVariant *parameter)
 static void
 toggle_panel_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
-  gtk_widget_activate_action (elector_window_get_page (ELECTOR_WINDOW (widget)), "simulate.toggle-panel", NULL);
+  GtkWidget *page = elector_window_get_page (ELECTOR_WINDOW (widget));
+
+  if (!gtk_widget_activate_action (page, "simulate.toggle-panel", NULL)
+      && !gtk_widget_activate_action (page, "showdown.toggle-details", NULL))
+    elector_speech_say (widget, _("This page has no side panel."));
 }
 
 static void

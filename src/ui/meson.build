@@ -54,6 +54,7 @@ ui_sources = files(
   'logs/topic.c',
   'page-moves.c',
   'save.c',
+  'showdown/claim-cards.c',
   'showdown/elector-claim-bar.c',
   'showdown/elector-contestant.c',
   'showdown/elector-contestant-details.c',

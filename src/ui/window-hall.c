@@ -3,7 +3,10 @@
 #include "window-hall.h"
 
 #include "elector-window.h"
+#include "ui/widgets/speech.h"
 #include "window-open.h"
+
+#include <glib/gi18n.h>
 
 /* The controls stay for so long after the pointer has moved. */
 #define SHOW_MSEC 3000
@@ -15,6 +18,8 @@
 static void
 blank (ElectorHall *self, gboolean blanked)
 {
+  elector_speech_say (self->window,
+                      blanked ? _("The screen is blank. Any key shows it again.") : _("The screen is shown."));
   if (blanked)
     {
       self->resumes = elector_player_get_playing (self->player);
@@ -130,6 +135,8 @@ elector_hall_set_on (ElectorHall *self, gboolean on)
   if (self->on == on || self->page == NULL)
     return;
   self->on = on;
+  elector_speech_say (self->window, on ? _("Presentation mode. Page Down continues, and Escape leaves.")
+                                       : _("Presentation mode is off."));
   g_clear_handle_id (&self->hide, g_source_remove);
   gtk_widget_set_visible (self->header, !on);
   present (self, on ? ELECTOR_PRESENTATION_SLIDE : ELECTOR_PRESENTATION_OFF);

@@ -3,6 +3,7 @@
 #include "window-speech.h"
 
 #include "ui/learn/elector-lesson-bar.h"
+#include "ui/showdown/elector-showdown-page.h"
 #include "ui/stage/elector-stage.h"
 #include "ui/widgets/speech.h"
 
@@ -27,6 +28,12 @@ describe_views (GString *text, GtkWidget *widget, gboolean in_full)
 
   if (!gtk_widget_get_mapped (widget))
     return;
+  if (ELECTOR_IS_SHOWDOWN_PAGE (widget))
+    {
+      g_autofree char *claim = elector_showdown_page_describe (ELECTOR_SHOWDOWN_PAGE (widget));
+
+      elector_speech_append (text, claim);
+    }
   if (ELECTOR_IS_STAGE (widget))
     part = elector_stage_describe (ELECTOR_STAGE (widget), in_full);
   else if (ELECTOR_IS_LESSON_BAR (widget) && !in_full)

@@ -2,7 +2,7 @@
 
 /* What the claims of the Showdown rest on: bully, Raft and the ring in their standard form. */
 
-#include "experiments/claims.h"
+#include "experiments/claims-evidence.h"
 
 #include "protocols/bully.h"
 #include "protocols/lease.h"
@@ -26,6 +26,7 @@ test_bully (void)
   g_assert_cmpuint (bully->wins[5], ==, ELECTOR_MEASURE_N_RUNS);
   g_assert_cmpuint (bully->cut.split, ==, ELECTOR_MEASURE_N_RUNS);
   g_assert_cmpint (bully->cut.min, >, 0);
+  g_assert_cmpuint (bully->rough.nonzero, >, ELECTOR_MEASURE_N_RUNS * 9 / 10);
   g_assert_cmpuint (bully->rough.split, >, ELECTOR_MEASURE_N_RUNS / 4);
   g_assert_cmpint (bully->flapping.min, ==, 6); /* three crashes and three recoveries */
   g_assert_cmpint (bully->flapping.max, ==, 6);
@@ -46,7 +47,8 @@ test_raft (void)
   g_assert_cmpuint (raft->cut.clashes + raft->rough.clashes, ==, 0);
   g_assert_cmpuint (raft->cut.split, >, 0);
   g_assert_cmpint (raft->cut.max, ==, 0);
-  g_assert_cmpuint (raft->rough.nonzero, >, ELECTOR_MEASURE_N_RUNS / 2); /* with equal timers it is not calmer */
+  g_assert_cmpint (raft->rough.max, ==, 0);
+  g_assert_cmpuint (raft->lossy.nonzero, >, ELECTOR_MEASURE_N_RUNS / 2); /* with equal timers it is not calmer */
   g_assert_cmpint (raft->flapping.max, <, 6);
   g_assert_cmpint (raft->few.min, ==, 0);
 }
@@ -174,6 +176,47 @@ test_sentences (void)
   g_assert_cmpstr (elector_showdown_claim_get_count_name (predictable, 0, &split), ==, "several leaders");
 }
 
+static void
+check_evidence (const ElectorShowdownClaim *claim, const ElectorMeasurement *item)
+{
+  g_autoptr (ElectorScenario) script = elector_showdown_claim_write_script (claim);
+  g_autoptr (ElectorScenario) scenario = elector_scenario_new_with_equal_timers (script, item->protocol);
+  g_autoptr (ElectorRun) run = elector_run_new (scenario);
+  g_autoptr (ElectorEvidence) evidence = NULL;
+  ElectorTrace *trace = elector_run_get_trace (run);
+  guint n_drawn;
+
+  elector_run_advance (run, claim->until);
+  evidence = elector_evidence_new (claim, run, elector_trace_get_end (trace), elector_trace_get_length (trace));
+  n_drawn = evidence->messages->len;
+  for (guint node = 1; node <= claim->n_nodes; node++)
+    {
+      n_drawn += evidence->counts[node][ELECTOR_EVIDENCE_WON] + evidence->counts[node][ELECTOR_EVIDENCE_LOST];
+      if (claim->ending == ELECTOR_ENDING_WINS)
+        g_assert_cmpuint (evidence->counts[node][ELECTOR_EVIDENCE_WON], ==, item->wins[node]);
+    }
+  if (claim->ending != ELECTOR_ENDING_WINS && claim->ending != ELECTOR_ENDING_VOTES)
+    g_assert_cmpint (n_drawn, ==, elector_showdown_claim_count (claim, trace, elector_trace_get_end (trace)));
+}
+
+/* With any seed, the arrows, crowns or lost writes on a stage add up to its score. */
+static void
+test_evidence (void)
+{
+  guint n;
+  const ElectorShowdownClaim *claims = elector_showdown_claims_get (&n);
+
+  for (guint i = 0; i < n; i++)
+    for (guint k = 0; k < measured->n_items && claims[i].quantity != NULL; k++)
+      {
+        ElectorShowdownClaim claim = claims[i];
+
+        g_assert_cmpuint (claim.n_nodes, <=, ELECTOR_CLAIM_MAX_NODES);
+        for (; claim.seed < claims[i].seed + (claim.ending == ELECTOR_ENDING_WINS ? 1 : 10); claim.seed++)
+          check_evidence (&claim, &measured->items[k]);
+      }
+}
+
 /* A canceled measurement plays no run. */
 static void
 test_cancel (void)
@@ -204,6 +247,7 @@ main (int argc, char **argv)
   g_test_add_func ("/measure/verdicts", test_verdicts);
   g_test_add_func ("/measure/equal-timers", test_equal_timers);
   g_test_add_func ("/measure/sentences", test_sentences);
+  g_test_add_func ("/measure/evidence", test_evidence);
   g_test_add_func ("/measure/cancel", test_cancel);
   status = g_test_run ();
   elector_measurements_free (measured);

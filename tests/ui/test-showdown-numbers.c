@@ -143,6 +143,10 @@ count_record (Count *self, const ElectorRecord *record)
     case ELECTOR_RECORD_RECOVER:
       *node = (Node) { .is_down = record->kind == ELECTOR_RECORD_CRASH, .term = node->term };
       break;
+    case ELECTOR_RECORD_PAUSE:
+    case ELECTOR_RECORD_RESUME:
+      node->is_down = record->kind == ELECTOR_RECORD_PAUSE;
+      break;
     case ELECTOR_RECORD_WRITE:
       self->asked++;
       break;
@@ -418,7 +422,7 @@ test_claim (gconstpointer data)
 
   elector_showdown_set_n_contestants (showdown, ELECTOR_SHOWDOWN_MAX);
   g_assert_true (gtk_widget_activate_action (page, "showdown.show-claim", "s", claim->id));
-  for (ElectorTime time = ELECTOR_SEC / 2; time < claim->until; time += ELECTOR_SEC / 2)
+  for (ElectorTime time = ELECTOR_SEC / 2; time < claim->until && claim->quantity != NULL; time += ELECTOR_SEC / 2)
     check_time (page, claim, time, counts);
   check_time (page, claim, claim->until, counts);
   if (claim->quantity != NULL)
@@ -433,9 +437,9 @@ test_claim (gconstpointer data)
 
 /* Plays a claim with every seed. wins may be NULL; otherwise it counts how often each score occurs. */
 static ElectorTally
-count_seeds (const char *id, const ElectorProtocol *protocol, guint *wins)
+count_seeds (const ElectorShowdownClaim *original, const ElectorProtocol *protocol, guint *wins)
 {
-  ElectorShowdownClaim claim = *elector_showdown_claims_find (id);
+  ElectorShowdownClaim claim = *original;
   ElectorTally tally = { .min = G_MAXINT };
 
   for (claim.seed = 1; claim.seed <= ELECTOR_MEASURE_N_RUNS; claim.seed++)
@@ -462,11 +466,11 @@ count_seeds (const char *id, const ElectorProtocol *protocol, guint *wins)
 }
 
 static void
-check_tally (const char *id, const ElectorProtocol *protocol, const ElectorTally *shown)
+check_tally (const ElectorShowdownClaim *claim, const ElectorProtocol *protocol, const ElectorTally *shown)
 {
-  ElectorTally counted = count_seeds (id, protocol, NULL);
+  ElectorTally counted = count_seeds (claim, protocol, NULL);
 
-  g_test_message ("%s, %s", id, protocol->id);
+  g_test_message ("%s, %s", claim->quantity, protocol->id);
   g_assert_cmpint (shown->min, ==, counted.min);
   g_assert_cmpint (shown->max, ==, counted.max);
   g_assert_cmpuint (shown->split, ==, counted.split);
@@ -484,12 +488,13 @@ test_details (void)
       const ElectorMeasurement *item = &measurements->items[i];
       guint wins[G_N_ELEMENTS (item->wins)] = { 0 };
 
-      count_seeds ("predictable", item->protocol, wins);
+      count_seeds (elector_showdown_claims_find ("predictable"), item->protocol, wins);
       g_assert_cmpmem (item->wins, sizeof item->wins, wins, sizeof wins);
-      check_tally ("ping-pong", item->protocol, &item->flapping);
-      check_tally ("partitions", item->protocol, &item->cut);
-      check_tally ("few", item->protocol, &item->few);
-      check_tally ("robust", item->protocol, &item->rough);
+      check_tally (elector_showdown_claims_find ("ping-pong"), item->protocol, &item->flapping);
+      check_tally (elector_showdown_claims_find ("partitions"), item->protocol, &item->cut);
+      check_tally (elector_showdown_claims_find ("few"), item->protocol, &item->few);
+      check_tally (elector_showdown_claims_find ("robust"), item->protocol, &item->rough);
+      check_tally (elector_showdown_claims_get_loss (), item->protocol, &item->lossy);
     }
 }
 

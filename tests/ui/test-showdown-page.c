@@ -94,7 +94,7 @@ test_measure (void)
   chart = elector_plot_get_scene (ELECTOR_PLOT (ui_fixture_find (page, ELECTOR_TYPE_PLOT)));
   g_assert_cmpstr (elector_plot_scene_get_curve (chart, 0)->name, ==, "Bully, lowest");
   g_assert_cmpuint (chart->curves->len, ==, 7); /* of those that can compete */
-  g_assert_nonnull (strstr (get_text (details, "answers"), "True. Bully has lost 7 writes, Raft none."));
+  g_assert_nonnull (strstr (get_text (details, "answers"), "True. Bully has lost 6 writes, Raft none."));
   for (guint i = 0; i < n; i++)
     {
       show_claim (page, claims[i].id, claims[i].until);
@@ -234,7 +234,7 @@ test_show_claims (void)
   {
     const char *id;
     const char *text;
-  } answers[] = { { "partitions", "Bully has lost 7 writes, Raft none." },
+  } answers[] = { { "partitions", "Bully has lost 6 writes, Raft none." },
                   { "ping-pong", "Bully has had 6 new leaders, Raft 1." },
                   { "traffic", "Bully has sent 89 messages, Raft 34." },
                   { "cheapest", "Bully has sent 4 messages, Raft 14." } };
@@ -244,16 +244,20 @@ test_show_claims (void)
   for (guint i = 0; i < n; i++)
     {
       GtkLabel *about = ui_fixture_get_child (page, "about");
+      ElectorStage *stage = ui_fixture_get_child (get_contestant (page, 1), "stage");
+      gboolean has_run = claims[i].quantity != NULL;
 
       g_assert_true (gtk_widget_activate_action (page, "showdown.show-claim", "s", claims[i].id));
-      g_assert_true (elector_simulation_get_playing (timekeeper));
-      g_assert_cmpstr (gtk_label_get_label (about), ==, claims[i].question);
+      g_assert_cmpint (elector_simulation_get_playing (timekeeper), ==, has_run);
+      g_assert_cmpint (g_str_equal (gtk_label_get_label (about), claims[i].question), ==, has_run);
+      g_assert_null (elector_stage_get_focus (stage));
+      for (guint k = 0; k < ELECTOR_SHOWDOWN_MIN && claims[i].ending != ELECTOR_ENDING_WINS; k++)
+        g_assert_cmpuint (elector_simulation_get_state (elector_showdown_get_contestant (showdown, k))->n_leaders, ==, 1);
       elector_player_seek_time (ELECTOR_PLAYER (showdown), claims[i].until);
       settle (page);
       g_assert_cmpstr (get_text (page, "reason"), ==, claims[i].reason);
-      g_assert_null (ui_fixture_find (get_contestant (page, 0), ELECTOR_TYPE_LOG_GRID_VIEW));
-      g_assert_cmpint (ui_fixture_find (page, ELECTOR_TYPE_LOG_GRID_VIEW) != NULL, ==,
-                       strcmp (claims[i].id, "complex") == 0);
+      g_assert_cmpint (gtk_widget_get_mapped (GTK_WIDGET (stage)), ==, has_run);
+      g_assert_cmpint (elector_stage_get_focus (stage) != NULL, ==, has_run);
       for (guint k = 0; k < G_N_ELEMENTS (answers); k++)
         if (strcmp (claims[i].id, answers[k].id) == 0)
           g_assert_cmpstr (gtk_label_get_label (about), ==, answers[k].text);
@@ -313,7 +317,7 @@ note_cb (GString *said, const char *text)
 static gboolean
 has_result (gpointer said)
 {
-  return strstr (((GString *) said)->str, "Bully has lost 7 writes, Raft none. With bully, both sides") != NULL;
+  return strstr (((GString *) said)->str, "Bully has lost 6 writes, Raft none. With bully, both sides") != NULL;
 }
 
 /* A listener hears the result, and can ask for the logs in any claim. */
@@ -326,8 +330,12 @@ test_result (void)
 
   g_signal_connect_swapped (elector_speech_get (), "said", G_CALLBACK (note_cb), said);
   gtk_widget_grab_focus (find_claim (page, "+ Survives partitions"));
-  show_claim (page, "partitions", 10 * ELECTOR_SEC);
+  show_claim (page, "partitions", elector_showdown_claims_find ("partitions")->until);
   ui_fixture_wait_until (has_result, said);
+  g_assert_nonnull (strstr (said->str, "For Raft: Tolerates a partition. Which algorithm loses writes"));
+  g_assert_nonnull (strstr (said->str, "Bully: 6 writes lost. Node 4: 5 writes lost. Node 5 overwrote 5."));
+  gtk_test_accessible_assert_property (find_claim (page, "+ Survives partitions"), GTK_ACCESSIBLE_PROPERTY_LABEL,
+                                       "For Raft: Survives partitions, selected");
   g_signal_handlers_disconnect_by_data (elector_speech_get (), said);
   gtk_check_button_set_active (ui_fixture_get_child (ui_fixture_get_child (page, "details"), "logs"), TRUE);
   g_assert_nonnull (ui_fixture_find (get_contestant (page, 1), ELECTOR_TYPE_LOG_GRID_VIEW));
@@ -488,8 +496,8 @@ test_presentation (void)
       g_assert_cmpstr (get_text (page, "about"), ==, claims[i].question);
       g_assert_false (elector_simulation_get_playing (timekeeper));
       press (page, GDK_KEY_Page_Down);
-      g_assert_true (elector_simulation_get_playing (timekeeper));
-      if (i % 2 == 0)
+      g_assert_cmpint (elector_simulation_get_playing (timekeeper), ==, claims[i].quantity != NULL);
+      if (i % 2 == 0 && claims[i].quantity != NULL)
         press (page, GDK_KEY_Page_Down);
       for (gint64 start = clock; elector_simulation_get_playing (timekeeper); elector_simulation_update (timekeeper))
         {

@@ -22,12 +22,32 @@ struct _ElectorClaimBar
 
 G_DEFINE_FINAL_TYPE (ElectorClaimBar, elector_claim_bar, ADW_TYPE_BIN)
 
+static const char *
+get_name (const ElectorShowdownClaim *claim)
+{
+  return claim->name != NULL ? g_dpgettext2 (NULL, "claim", claim->name) : _ (claim->text);
+}
+
+/* GTK 4.8 does not tell a screen reader that a toggle button is pressed, so its name does. */
+static void
+update_button (ElectorClaimBar *self, GtkToggleButton *button)
+{
+  const ElectorShowdownClaim *claim = g_object_get_data (G_OBJECT (button), "claim");
+  /* Translators: like “For Raft: Robust, selected” */
+  g_autofree char *spoken = g_strdup_printf (claim == self->current ? _ ("%s: %s, selected") : _ ("%s: %s"),
+                                             _ (claim->group), get_name (claim));
+
+  gtk_toggle_button_set_active (button, claim == self->current);
+  gtk_accessible_update_property (GTK_ACCESSIBLE (button), GTK_ACCESSIBLE_PROPERTY_LABEL, spoken, -1);
+}
+
 /* Without the row, the menu names the current claim. With it, the menu is marked if that claim has no button. */
 static void
 update (ElectorClaimBar *self)
 {
   gboolean has_row = elector_fold_get_level (self->fold) > 0;
   const char *title = self->current != NULL ? _ (self->current->text) : _ ("Common claims");
+  g_autofree char *spoken = g_strdup_printf (_ ("%s: %s, selected"), _ ("Common claims"), title);
 
   for (guint i = 0; i < G_N_ELEMENTS (self->groups); i++)
     {
@@ -35,10 +55,11 @@ update (ElectorClaimBar *self)
       for (GtkWidget *child = gtk_widget_get_first_child (self->groups[i]); child != NULL;
            child = gtk_widget_get_next_sibling (child))
         if (GTK_IS_TOGGLE_BUTTON (child))
-          gtk_toggle_button_set_active (GTK_TOGGLE_BUTTON (child),
-                                        g_object_get_data (G_OBJECT (child), "claim") == self->current);
+          update_button (self, GTK_TOGGLE_BUTTON (child));
     }
   gtk_label_set_label (self->menu_label, has_row ? _ ("More") : title);
+  gtk_accessible_update_property (GTK_ACCESSIBLE (self->menu), GTK_ACCESSIBLE_PROPERTY_LABEL,
+                                  !has_row && self->current != NULL ? spoken : _ ("Common claims"), -1);
   elector_css_class_set (self->menu, "flat", has_row);
   elector_css_class_set (self->menu, "current", has_row && self->current != NULL && self->current->name == NULL);
 }
@@ -53,26 +74,18 @@ key_pressed_cb (GtkToggleButton *button, guint keyval, guint keycode, GdkModifie
   return gtk_widget_activate_action (GTK_WIDGET (button), "win.toggle-play", NULL);
 }
 
-static const char *
-get_name (const ElectorShowdownClaim *claim)
-{
-  return claim->name != NULL ? g_dpgettext2 (NULL, "claim", claim->name) : _ (claim->text);
-}
-
 /* The sign says whether the claim speaks for or against its algorithm, and not whether it is true. */
 static GtkWidget *
 new_button (ElectorClaimBar *self, const ElectorShowdownClaim *claim)
 {
   const char *name = get_name (claim);
   g_autofree char *label = g_strdup_printf ("%s %s", claim->is_drawback ? "−" : "+", name);
-  g_autofree char *spoken = g_strdup_printf ("%s: %s", _ (claim->group), name);
   g_autofree char *tooltip = g_strdup_printf ("%s: %s", _ (claim->group), _ (claim->text));
   GtkWidget *button = g_object_new (GTK_TYPE_TOGGLE_BUTTON, "child", gtk_label_new (label), NULL);
   GtkEventController *keys = gtk_event_controller_key_new ();
 
   g_object_set_data (G_OBJECT (button), "claim", (gpointer) claim);
   gtk_widget_set_tooltip_text (button, tooltip);
-  gtk_accessible_update_property (GTK_ACCESSIBLE (button), GTK_ACCESSIBLE_PROPERTY_LABEL, spoken, -1);
   gtk_actionable_set_action_target (GTK_ACTIONABLE (button), "s", claim->id);
   gtk_actionable_set_action_name (GTK_ACTIONABLE (button), "showdown.show-claim");
   g_signal_connect_object (button, "clicked", G_CALLBACK (update), self, G_CONNECT_SWAPPED | G_CONNECT_AFTER);
@@ -140,7 +153,6 @@ elector_claim_bar_init (ElectorClaimBar *self)
   self->menu_label = g_object_new (GTK_TYPE_LABEL, "ellipsize", PANGO_ELLIPSIZE_END, "width-chars", 5, NULL);
   self->menu = g_object_new (GTK_TYPE_MENU_BUTTON, "menu-model", menu, "child", self->menu_label, "always-show-arrow",
                              TRUE, "tooltip-text", _ ("All claims"), NULL);
-  gtk_accessible_update_property (GTK_ACCESSIBLE (self->menu), GTK_ACCESSIBLE_PROPERTY_LABEL, _ ("Common claims"), -1);
   gtk_box_append (GTK_BOX (second_half), self->menu);
   self->fold = g_object_new (ELECTOR_TYPE_FOLD, "child", row, NULL);
   elector_fold_set_breaks (self->fold, 1, (const int[]) { 0 });

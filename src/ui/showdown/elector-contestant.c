@@ -2,11 +2,14 @@
 
 #include "elector-contestant.h"
 
+#include "claim-cards.h"
+#include "experiments/claims-evidence.h"
 #include "outlook/header.h"
 #include "ui/simulate/elector-time-bar.h"
 #include "ui/stage/elector-stage.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/screen-pen.h"
+#include "ui/widgets/speech.h"
 #include "ui/widgets/template.h"
 #include "ui/widgets/text-slot.h"
 
@@ -24,6 +27,11 @@ struct _ElectorContestant
 {
   ElectorView parent_instance;
 
+  const ElectorShowdownClaim *claim; /* or NULL */
+  guint end_position;                /* at which its evidence was found; 0 while none is shown */
+  ElectorEvidence *evidence;         /* on the stage, or NULL */
+  char *evidence_text;               /* that or the cards in words, or NULL */
+
   /* Template children */
   GtkOrientable *head;
   GtkLabel *name;
@@ -31,6 +39,7 @@ struct _ElectorContestant
   GtkLabel *state;
   GtkImage *warning;
   ElectorStage *stage;
+  GtkBox *cards;
   GtkOrientable *score;
   GtkLabel *count;
   GtkLabel *count_name;
@@ -105,15 +114,26 @@ explain_cb (ElectorContestant *self, int x, int y, gboolean is_keyboard, GtkTool
 }
 
 static void
+elector_contestant_finalize (GObject *object)
+{
+  ElectorContestant *self = ELECTOR_CONTESTANT (object);
+
+  g_clear_pointer (&self->evidence, elector_evidence_free);
+  g_free (self->evidence_text);
+  G_OBJECT_CLASS (elector_contestant_parent_class)->finalize (object);
+}
+
+static void
 elector_contestant_class_init (ElectorContestantClass *klass)
 {
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
+  G_OBJECT_CLASS (klass)->finalize = elector_contestant_finalize;
   ELECTOR_VIEW_CLASS (klass)->update = elector_contestant_update;
   ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_STAGE, ELECTOR_TYPE_TIME_BAR);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-contestant.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorContestant, head, name, state_slot, state, warning, stage, score, count,
-                         count_name, writes, bar);
+                         count_name, writes, bar, cards);
   ELECTOR_BIND_CALLBACKS (widget_class, explain_cb);
 }
 
@@ -153,19 +173,81 @@ elector_contestant_set_shows_logs (ElectorContestant *self, gboolean shows_logs)
   elector_stage_set_needs_grid (self->stage, shows_logs);
 }
 
+static void
+show_evidence (ElectorContestant *self, ElectorSimulation *simulation)
+{
+  const ElectorState *state = elector_simulation_get_state (simulation);
+
+  if (self->claim->ending == ELECTOR_ENDING_CODE || self->claim->ending == ELECTOR_ENDING_DISK)
+    self->evidence_text = elector_claim_cards_add_node (self->cards, self->claim->ending,
+                                                        elector_simulation_get_trace (simulation), state,
+                                                        self->end_position);
+  self->evidence = elector_evidence_new (self->claim, elector_simulation_get_run (simulation), state, self->end_position);
+  if (self->evidence == NULL)
+    return;
+  self->evidence_text = elector_evidence_describe (self->evidence, state->config);
+  elector_stage_set_focus (self->stage, &self->evidence->focus);
+}
+
+/* Shows the parts that a claim needs, and its evidence once it has ended. claim may be NULL. */
+void
+elector_contestant_show_claim (ElectorContestant *self, const ElectorShowdownClaim *claim, gboolean has_ended)
+{
+  ElectorSimulation *simulation = elector_view_get_simulation (self);
+  guint position = has_ended ? elector_simulation_get_position (simulation) : 0;
+  gboolean shows_run = claim == NULL || claim->quantity != NULL;
+
+  if (claim == self->claim && position == self->end_position)
+    return;
+  self->claim = claim;
+  self->end_position = position;
+  elector_stage_set_focus (self->stage, NULL);
+  g_clear_pointer (&self->evidence, elector_evidence_free);
+  g_clear_pointer (&self->evidence_text, g_free);
+  elector_children_remove (self->cards);
+  gtk_widget_set_visible (GTK_WIDGET (self->cards), !shows_run);
+  gtk_widget_set_visible (GTK_WIDGET (self->stage), shows_run);
+  gtk_widget_set_visible (GTK_WIDGET (self->bar), shows_run);
+  gtk_widget_set_visible (gtk_widget_get_parent (self->state_slot), shows_run);
+  elector_time_bar_set_large (self->bar, claim != NULL && claim->ending == ELECTOR_ENDING_TAKEOVER);
+  if (claim != NULL && has_ended)
+    show_evidence (self, simulation);
+}
+
+/* Returns its name, its score and its evidence in words, or NULL without a score. */
+char *
+elector_contestant_describe (ElectorContestant *self)
+{
+  GString *text;
+
+  if (*gtk_label_get_text (self->count) == '\0')
+    return NULL;
+  text = g_string_new (NULL);
+  g_string_printf (text, "%s: %s %s", gtk_label_get_text (self->name), gtk_label_get_text (self->count),
+                   gtk_label_get_text (self->count_name));
+  elector_speech_append (text, self->evidence_text);
+  return g_string_free (text, FALSE);
+}
+
 /* Shows the number that counts for a claim; NULL: none does now, and its place stays free. Lost writes are red, green
- * as long as there are none, and have their marks beside them. */
+ * as long as there are none, and have their marks beside them until the stage shows those. */
 void
 elector_contestant_show_count (ElectorContestant *self, const ElectorShowdownClaim *claim, gint64 value)
 {
   g_autofree char *text = claim != NULL ? elector_showdown_claim_format_count (claim, value) : g_strdup ("");
   gboolean loses = claim != NULL && g_strcmp0 (claim->quantity, "writes-lost") == 0;
   const ElectorState *state = elector_simulation_get_state (elector_view_get_simulation (self));
+  g_autofree char *spoken = NULL;
 
   gtk_label_set_label (self->count, text);
   gtk_label_set_label (self->count_name,
                        claim != NULL ? elector_showdown_claim_get_count_name (claim, value, state) : "");
   elector_css_class_set (self->count, "error", loses && value > 0);
   elector_css_class_set (self->count, "success", loses && value == 0);
-  elector_widget_set_shown (self->writes, loses);
+  elector_widget_set_shown (self->writes, loses && self->evidence == NULL);
+
+  /* Tab stops only at the unit, so that speaks for the whole score. */
+  spoken = elector_contestant_describe (self);
+  gtk_accessible_update_property (GTK_ACCESSIBLE (self->count_name), GTK_ACCESSIBLE_PROPERTY_LABEL,
+                                  spoken != NULL ? spoken : "", -1);
 }

@@ -9,6 +9,7 @@
 #include "ui/lab/elector-plot.h"
 #include "ui/widgets/background-job.h"
 #include "ui/widgets/helpers.h"
+#include "ui/widgets/speech.h"
 #include "ui/widgets/template.h"
 
 #include <glib/gi18n.h>
@@ -55,6 +56,15 @@ show_claim (ElectorShowdownDetails *self)
   gtk_label_set_markup (self->verdict, is_measured ? self->verdicts[self->claim - claims] : _ ("Measuring…"));
   elector_label_tell (self->measured, is_measured ? self->findings[self->claim - claims] : NULL);
   gtk_widget_set_visible (GTK_WIDGET (self->chart), is_measured && self->claim->has_chart);
+}
+
+static void
+say_verdict (ElectorShowdownDetails *self)
+{
+  if (self->claim == NULL || !gtk_widget_get_mapped (GTK_WIDGET (self)))
+    return;
+  elector_speech_say (self, gtk_label_get_text (self->verdict));
+  elector_speech_say (self, gtk_label_get_text (self->measured));
 }
 
 /* --- Measuring --- */
@@ -139,6 +149,7 @@ take_result (gpointer self, gpointer result)
     measurements = g_steal_pointer ((ElectorMeasurements **) result);
   if (measurements != NULL)
     judge_claims (self);
+  say_verdict (self);
 }
 
 static void
@@ -191,6 +202,7 @@ static void
 elector_showdown_details_init (ElectorShowdownDetails *self)
 {
   gtk_widget_init_template (GTK_WIDGET (self));
+  g_signal_connect_after (self, "map", G_CALLBACK (say_verdict), NULL);
   gtk_label_set_label (self->answers, _ ("Measuring…"));
   for (guint i = 0; i < ELECTOR_SHOWDOWN_MAX; i++)
     {
@@ -206,8 +218,10 @@ elector_showdown_details_show (ElectorShowdownDetails *self, ElectorShowdown *sh
   ElectorEqualTimers timers =
       elector_equal_timers_read (elector_scenario_get_config (elector_showdown_get_script (showdown)));
   g_autofree char *timers_text = elector_equal_timers_format (&timers);
+  gboolean shows_run = claim == NULL || claim->quantity != NULL;
 
-  elector_label_tell (self->timers, elector_showdown_get_branch_name (showdown, 0) == NULL ? timers_text : NULL);
+  elector_label_tell (self->timers,
+                      shows_run && elector_showdown_get_branch_name (showdown, 0) == NULL ? timers_text : NULL);
   for (guint i = 0; i < ELECTOR_SHOWDOWN_MAX; i++)
     {
       gboolean competes = i < elector_showdown_get_n_contestants (showdown);
@@ -220,8 +234,8 @@ elector_showdown_details_show (ElectorShowdownDetails *self, ElectorShowdown *sh
         name = _ (elector_scenario_get_config (elector_simulation_get_scenario (simulation))->protocol->name);
       elector_contestant_details_set_name (self->views[i], name);
     }
-  if (claim != self->claim)
-    gtk_check_button_set_active (self->logs, claim != NULL && claim->shows_logs);
+  gtk_widget_set_visible (GTK_WIDGET (self->logs), shows_run);
+  gtk_widget_set_visible (GTK_WIDGET (self->runs), shows_run);
   self->claim = claim;
   show_claim (self);
 }

@@ -17,5 +17,5 @@ G_DECLARE_FINAL_TYPE (ElectorShowdownDetails, elector_showdown_details, ELECTOR,
 void elector_showdown_details_show (ElectorShowdownDetails *self, ElectorShowdown *showdown,
                                     const ElectorShowdownClaim *claim);
 
-/* Returns the button that says whether the stages show logs. Each new claim sets it. */
+/* Returns the button that says whether the stages show logs. */
 GtkCheckButton *elector_showdown_details_get_logs_button (ElectorShowdownDetails *self);

@@ -11,6 +11,7 @@
 #include "ui/widgets/speech.h"
 #include "ui/widgets/template.h"
 #include "ui/widgets/text-slot.h"
+#include "claim-cards.h"
 #include "elector-claim-bar.h"
 #include "elector-contestant.h"
 #include "elector-showdown-details.h"
@@ -141,6 +142,15 @@ has_result (ElectorShowdownPage *self)
   return self->claim != NULL && get_time (self) >= self->claim->until;
 }
 
+/* A run shows its evidence only at its end: the user may play on from there. */
+static gboolean
+shows_evidence (ElectorShowdownPage *self, ElectorSimulation *simulation)
+{
+  ElectorTime time = elector_simulation_get_time (simulation);
+
+  return has_result (self) && time == get_time (self) && (time == self->claim->until || self->claim->quantity == NULL);
+}
+
 /* Shows the number of contestant i, and returns it; or 0 if it has none. A run without a claim counts lost writes, once
  * a client writes. */
 static gint64
@@ -153,13 +163,58 @@ update_count (ElectorShowdownPage *self, guint i)
 
   if (claim == NULL && state->client.asked > 0)
     claim = elector_showdown_claims_find ("partitions");
-  if (claim != NULL && get_time (self) > claim->since)
+  if (claim != NULL && (claim->quantity != NULL ? get_time (self) > claim->since : has_result (self)))
     count = claim->quantity != NULL
               ? elector_showdown_claim_count (claim, elector_simulation_get_trace (simulation), state)
               : self->inspected[i];
   if (elector_view_get_simulation (self->views[i]) == simulation) /* A new one is shown when all have changed. */
-    elector_contestant_show_count (self->views[i], count >= 0 ? claim : NULL, count);
+    {
+      elector_contestant_show_claim (self->views[i], self->claim, shows_evidence (self, simulation));
+      elector_contestant_show_count (self->views[i], count >= 0 ? claim : NULL, count);
+    }
   return MAX (count, 0);
+}
+
+static void
+append_question (ElectorShowdownPage *self, GString *text)
+{
+  g_string_append_printf (text, _("%s: %s"), _(self->claim->group), _(self->claim->text));
+  elector_speech_append (text, _(self->claim->question));
+}
+
+static void
+append_answer (ElectorShowdownPage *self, GString *text)
+{
+  elector_speech_append (text, gtk_label_get_text (self->about));
+  elector_speech_append (text, gtk_label_get_text (self->reason));
+  for (guint i = 0; i < elector_showdown_get_n_contestants (self->showdown); i++)
+    {
+      g_autofree char *side = elector_contestant_describe (self->views[i]);
+
+      elector_speech_append (text, side);
+    }
+}
+
+static void
+say (ElectorShowdownPage *self, void (*append) (ElectorShowdownPage *, GString *))
+{
+  g_autoptr (GString) text = g_string_new (NULL);
+
+  if (self->claim != NULL && gtk_widget_get_mapped (GTK_WIDGET (self)))
+    append (self, text);
+  elector_speech_say (self, text->str);
+}
+
+char *
+elector_showdown_page_describe (ElectorShowdownPage *self)
+{
+  GString *text = g_string_new (NULL);
+
+  if (self->claim != NULL)
+    append_question (self, text);
+  if (self->claim == NULL || *gtk_label_get_text (self->reason) != '\0')
+    append_answer (self, text);
+  return g_string_free (text, FALSE);
 }
 
 /* Asks the question of the claim, and keeps the score while the run answers it. The result is spoken. */
@@ -174,17 +229,36 @@ update_score (ElectorShowdownPage *self)
     counts[i] = update_count (self, i);
   if (claim == NULL)
     return;
-  if (has_result (self) || (claim->quantity != NULL ? counts[0] + counts[1] > 0 : get_time (self) > 0))
+  if (has_result (self) || counts[0] + counts[1] > 0)
     score = elector_showdown_claim_format_score (claim, counts[0], counts[1]);
   gtk_label_set_label (self->about, score != NULL ? score : _(claim->question));
   gtk_label_set_label (self->reason, score != NULL ? _(claim->reason) : "");
   elector_widget_set_shown (self->systems, score != NULL);
-  if (has_result (self) && !self->had_result && gtk_widget_get_mapped (GTK_WIDGET (self)))
-    {
-      elector_speech_say (self, score);
-      elector_speech_say (self, _(claim->reason));
-    }
+  if (has_result (self) && !self->had_result)
+    say (self, append_answer);
   self->had_result = has_result (self);
+}
+
+static void
+map_cb (ElectorShowdownPage *self)
+{
+  say (self, append_question);
+}
+
+static void
+details_toggled_cb (ElectorShowdownPage *self, GtkToggleButton *button)
+{
+  elector_speech_say (self, gtk_toggle_button_get_active (button) ? _("Details are shown.") : _("Details are hidden."));
+}
+
+static void
+toggle_details_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  ElectorShowdownPage *self = ELECTOR_SHOWDOWN_PAGE (widget);
+
+  if (gtk_widget_get_focus_child (self->details_scroller) != NULL)
+    gtk_widget_grab_focus (GTK_WIDGET (self->details_button));
+  gtk_toggle_button_set_active (self->details_button, !gtk_toggle_button_get_active (self->details_button));
 }
 
 static void
@@ -214,13 +288,19 @@ scenario_cb (ElectorShowdownPage *self)
     if (g_strcmp0 (title, _(claims[i].text)) == 0)
       claim = &claims[i];
   self->claim = claim;
+  elector_showdown_set_start (self->showdown, claim != NULL ? claim->start : 0);
+  for (guint i = 0; i < ELECTOR_SHOWDOWN_MAX; i++)
+    elector_contestant_show_claim (self->views[i], claim, FALSE);
   for (guint i = 0; i < elector_showdown_get_n_contestants (self->showdown); i++)
     self->inspected[i] = claim != NULL && claim->inspect != NULL ? claim->inspect (get_protocol (self, i)) : -1;
   elector_claim_bar_set_current (self->claims, claim);
   elector_showdown_details_show (self->details, self->showdown, claim);
   gtk_label_set_label (self->about, title != NULL ? title : _("The same system, the same faults, the same time"));
   gtk_label_set_label (self->reason, "");
-  gtk_widget_set_visible (self->systems, claim != NULL && g_str_equal (claim->id, "standard"));
+  gtk_widget_set_visible (self->systems, claim != NULL && claim->systems != NULL);
+  gtk_widget_set_visible (GTK_WIDGET (self->columns), !gtk_widget_get_visible (self->systems));
+  if (gtk_widget_get_visible (self->systems) && gtk_widget_get_first_child (self->systems) == NULL)
+    elector_claim_cards_add_systems (GTK_BOX (self->systems), claim);
   update_score (self);
 }
 
@@ -342,8 +422,17 @@ open_claim (ElectorShowdownPage *self, const ElectorShowdownClaim *claim)
   self->has_chosen = TRUE;
   elector_showdown_set_script (self->showdown, script);
   gtk_adjustment_set_value (gtk_scrolled_window_get_vadjustment (self->scroller), 0);
-  if (self->is_presented)
-    elector_speech_say (self, _(claim->question));
+  say (self, append_question);
+}
+
+/* A claim without a run gives its answer at once. */
+static void
+play_claim (ElectorShowdownPage *self)
+{
+  if (self->claim->quantity != NULL)
+    elector_player_set_playing (ELECTOR_PLAYER (self->showdown), TRUE);
+  else
+    elector_player_seek_time (ELECTOR_PLAYER (self->showdown), self->claim->until);
 }
 
 static void
@@ -355,7 +444,7 @@ show_claim_action (GtkWidget *widget, const char *name, GVariant *parameter)
   if (claim == NULL)
     return;
   open_claim (self, claim);
-  elector_player_set_playing (ELECTOR_PLAYER (self->showdown), TRUE);
+  play_claim (self);
 }
 
 /* --- Presentation mode: each claim is a question, a run and a result. Another script goes by its key events. --- */
@@ -385,7 +474,7 @@ present (ElectorPresentable *page, ElectorPresentation presentation)
   gtk_widget_set_can_target (GTK_WIDGET (self->contestants), presentation != ELECTOR_PRESENTATION_SLIDE);
   if (begins)
     gtk_toggle_button_set_active (self->details_button, FALSE);
-  if (begins && !self->has_chosen && self->claim != NULL && get_time (self) <= 0)
+  if (begins && !self->has_chosen && self->claim != NULL && get_time (self) <= self->claim->start)
     open_claim (self, elector_showdown_claims_get (&n));
 }
 
@@ -400,7 +489,7 @@ show_next (ElectorPresentable *page)
   else if (!has_result (self) && elector_player_get_playing (player))
     elector_player_seek_time (player, self->claim->until);
   else if (!has_result (self))
-    elector_player_set_playing (player, TRUE);
+    play_claim (self);
   else if (find_neighbor (self, 1) != NULL)
     open_claim (self, find_neighbor (self, 1));
 }
@@ -413,8 +502,11 @@ show_previous (ElectorPresentable *page)
 
   if (self->claim == NULL)
     gtk_widget_activate_action (GTK_WIDGET (self), "moves.previous", "(uuu)", ELECTOR_LANDMARK_BEAT, 0, 0);
-  else if (get_time (self) > 0 || elector_player_get_playing (player))
-    elector_player_seek_time (player, -1);
+  else if (get_time (self) > self->claim->start || elector_player_get_playing (player))
+    {
+      elector_showdown_rewind (self->showdown);
+      say (self, append_question);
+    }
   else if (find_neighbor (self, -1) != NULL)
     {
       open_claim (self, find_neighbor (self, -1));
@@ -451,6 +543,7 @@ elector_showdown_page_class_init (ElectorShowdownPageClass *klass)
   G_OBJECT_CLASS (klass)->dispose = elector_showdown_page_dispose;
   gtk_widget_class_install_action (widget_class, "showdown.show-claim", "s", show_claim_action);
   gtk_widget_class_install_action (widget_class, "showdown.choose-third", "s", choose_third_action);
+  gtk_widget_class_install_action (widget_class, "showdown.toggle-details", NULL, toggle_details_action);
   elector_moves_install_actions (widget_class);
 
   ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_CLAIM_BAR, ELECTOR_TYPE_CONTROLS, ELECTOR_TYPE_FOLD, ELECTOR_TYPE_SHOWDOWN_DETAILS);
@@ -459,7 +552,7 @@ elector_showdown_page_class_init (ElectorShowdownPageClass *klass)
                          reason_slot, reason, systems, back, columns, contestants, details_scroller, details, controls,
                          details_button, third_box, third, third_name, third_menu);
   ELECTOR_BIND_CALLBACKS (widget_class, nodes_requested_cb, back_cb, level_cb, columns_level_cb, third_toggled_cb,
-                          unmap_cb);
+                          details_toggled_cb, unmap_cb);
 }
 
 static void
@@ -485,6 +578,7 @@ elector_showdown_page_init (ElectorShowdownPage *self)
                            G_CONNECT_SWAPPED);
   gtk_menu_button_set_create_popup_func (self->third_menu, make_third_menu_cb, NULL, NULL);
   g_signal_connect (self, "map", G_CALLBACK (renew_third), NULL);
+  g_signal_connect (self, "map", G_CALLBACK (map_cb), NULL);
   g_signal_connect_object (elector_showdown_details_get_logs_button (self->details), "toggled",
                            G_CALLBACK (logs_toggled_cb), self, G_CONNECT_SWAPPED);
   for (guint i = 0; i < ELECTOR_SHOWDOWN_MAX; i++)
@@ -493,6 +587,7 @@ elector_showdown_page_init (ElectorShowdownPage *self)
       gtk_box_append (self->contestants, GTK_WIDGET (self->views[i]));
     }
   contestants_changed_cb (self);
+  elector_showdown_rewind (self->showdown);
 }
 
 /* What competes here. Borrowed. */

@@ -13,3 +13,6 @@ G_DECLARE_FINAL_TYPE (ElectorShowdownPage, elector_showdown_page, ELECTOR, SHOWD
 
 /* It pauses when it is not shown any more. */
 ElectorShowdown *elector_showdown_page_get_showdown (ElectorShowdownPage *self);
+
+/* Returns the claim, its question, and the score and evidence so far, for a screen reader. */
+char *elector_showdown_page_describe (ElectorShowdownPage *self);

@@ -2,6 +2,7 @@
 
 #include "elector-time-bar.h"
 
+#include "core/node-ids.h"
 #include "scene/timeline-scale.h"
 #include "scene/timeline-scene.h"
 #include "ui/widgets/template.h"
@@ -11,6 +12,7 @@
 
 #define BAR_TOP 4.0
 #define BAR_HEIGHT 22.0
+#define LARGE_BAR_HEIGHT 44.0
 #define CURSOR_WIDTH 4.0
 #define FLAG_WIDTH 16.0
 #define FLAG_HEIGHT 12.0
@@ -31,6 +33,7 @@ struct _ElectorTimeBar
   double start_x;         /* of a drag */
 
   ElectorShowdown *showdown; /* whose bars share one linear scale, or NULL */
+  gboolean is_large;
 };
 
 ELECTOR_DEFINE_TEMPLATE_TYPE (ElectorTimeBar, elector_time_bar, ELECTOR_TYPE_VIEW)
@@ -203,6 +206,8 @@ elector_time_bar_changed (ElectorView *view, ElectorSimulation *simulation)
 static double
 get_bar_height (ElectorTimeBar *self, double text_scale)
 {
+  if (self->is_large)
+    return round (LARGE_BAR_HEIGHT * text_scale);
   return round ((self->showdown != NULL ? ELECTOR_TIMELINE_REIGN_HEIGHT : BAR_HEIGHT) * text_scale);
 }
 
@@ -210,6 +215,19 @@ static double
 get_mark_x (const ElectorBarPeriod *fold)
 {
   return round (fold->x + MAX (fold->width / 2, fold->width - FOLD_INSET));
+}
+
+/* On a large bar, a period shows only its leader's id, so that the periods can be counted. */
+static void
+paint_large_period (ElectorPen *pen, const ElectorConfig *config, ElectorTimelineReign reign, double height)
+{
+  const ElectorInk ink = { MIN (height * 0.55, reign.width * 0.9), TRUE, ELECTOR_COLOR_ON_LEADER, 1 };
+
+  reign.label_width = 1;
+  elector_timeline_paint_reign (pen, config, &reign, BAR_TOP, height);
+  if (reign.n_leaders == 1 && reign.width >= FOLD_WIDTH)
+    elector_pen_write (pen, elector_config_name_node (config, reign.leader), &ink, reign.x + reign.width / 2,
+                       BAR_TOP + height / 2, 0.5, reign.width);
 }
 
 static void
@@ -227,7 +245,9 @@ paint_periods (ElectorTimeBar *self, ElectorPen *pen, const ElectorConfig *confi
       if (period->n_folds > 0)
         reign.label_width =
           MAX (get_mark_x (&g_array_index (scale->folds, ElectorBarPeriod, period->first_fold)) - FOLD_WIDTH / 2 - reign.x, 1);
-      if (reign.width >= 0.5)
+      if (reign.width >= 0.5 && self->is_large)
+        paint_large_period (pen, config, reign, height);
+      else if (reign.width >= 0.5)
         elector_timeline_paint_reign (pen, config, &reign, BAR_TOP, height);
     }
   for (guint i = 0; i < scale->folds->len; i++)
@@ -377,4 +397,11 @@ elector_time_bar_set_showdown (ElectorTimeBar *self, ElectorShowdown *showdown)
   elector_time_bar_restyled (ELECTOR_VIEW (self));
   gtk_widget_add_css_class (GTK_WIDGET (self), "even");
   gtk_widget_set_can_target (GTK_WIDGET (self), FALSE);
+}
+
+void
+elector_time_bar_set_large (ElectorTimeBar *self, gboolean is_large)
+{
+  self->is_large = is_large;
+  elector_time_bar_restyled (ELECTOR_VIEW (self));
 }

@@ -14,3 +14,4 @@ void elector_time_bar_set_showdown (ElectorTimeBar *self, ElectorShowdown *showd
 double elector_time_bar_get_x (ElectorTimeBar *self, ElectorTime time);
 char *elector_time_bar_describe (ElectorTimeBar *self, double x);
 void elector_time_bar_paint (ElectorTimeBar *self, ElectorPen *pen);
+void elector_time_bar_set_large (ElectorTimeBar *self, gboolean is_large);

@@ -3,6 +3,8 @@
 #include "elector-stage.h"
 
 #include "core/node-ids.h"
+#include "run/scenario-point.h"
+#include "scene/evidence-paint.h"
 #include "scene/focus-paint.h"
 #include "scene/log-layout.h"
 #include "scene/resource-scene.h"
@@ -387,7 +389,7 @@ hash_faults (const ElectorState *state, const ElectorFocus *focus)
     hash = (hash * 8191 + network->cuts[i].from) * 8191 + network->cuts[i].to;
   for (guint i = 0; focus != NULL && i < focus->n_majorities; i++)
     hash = hash * 8191 + focus->majorities[i].members;
-  return hash;
+  return hash * 2 + (focus != NULL && focus->evidence != NULL);
 }
 
 /* Lets the picture of the links, and the labels and hatching of the sides, follow crashes, recoveries and cuts. */
@@ -409,6 +411,12 @@ static gboolean
 shows_step (ElectorStage *self)
 {
   return self->step_focus != NULL && self->step_focus->is_step;
+}
+
+static const ElectorEvidence *
+get_evidence (ElectorStage *self)
+{
+  return self->step_focus != NULL ? self->step_focus->evidence : NULL;
 }
 
 /* The focus of the lesson's step; or that of the current key event, if messages are sent in it; or NULL. */
@@ -447,11 +455,12 @@ update_pictures (ElectorStage *self)
   for (guint i = 0; i < self->views->len && self->scene.n_nodes == state->config->n_nodes; i++)
     {
       ElectorNodeId id = (ElectorNodeId) (i + 1);
+      const ElectorStageLabel *label = elector_stage_scene_get_label (&self->scene, &state->nodes[i].status, id);
       ElectorStageNode picture;
 
       elector_stage_node_read (&picture, state, focus, newest_term, id);
       elector_node_disc_set_picture (g_ptr_array_index (self->views, i), &picture,
-                                     elector_stage_scene_get_label (&self->scene, &state->nodes[i].status, id),
+                                     elector_focus_hides (focus, ELECTOR_HIDE_LABELS) ? NULL : label,
                                      self->scene.node_radius);
     }
 }
@@ -539,6 +548,8 @@ elector_stage_describe (ElectorStage *self, gboolean in_full)
   g_autofree char *last = NULL;
   GString *text = begin_speech (self);
 
+  if (elector_simulation_is_at_point (self->simulation))
+    elector_speech_append (text, elector_scenario_get_point_text (elector_simulation_get_scenario (self->simulation)));
   elector_speech_append (text, words);
   if (self->narration == ELECTOR_NARRATION_NEVER)
     return g_string_free (text, FALSE);
@@ -790,6 +801,8 @@ elector_stage_size_allocate (GtkWidget *widget, int width, int height, int basel
   label = elector_stage_measure_label (elector_view_get_pen (self, NULL), config,
                                        self->first != NULL, /* beside other algorithms */
                                        shows_grid (self));
+  if (get_evidence (self) != NULL)
+    label = elector_evidence_measure_label (get_evidence (self), label);
   height -= (int) elector_focus_get_figure_height (self->step_focus, height)
             + get_resource_height (self, elector_view_get_pen (self, NULL));
   if (self->first != NULL && self->first != widget)
@@ -803,6 +816,8 @@ elector_stage_size_allocate (GtkWidget *widget, int width, int height, int basel
 
       elector_stage_scene_clear (&self->scene);
       elector_stage_scene_init_for (&self->scene, config, width, height, label);
+      if (get_evidence (self) != NULL)
+        elector_evidence_make_room (get_evidence (self), &self->scene);
       elector_view_clear_pen (self);
       arrange (self, shown);
       self->faults_hash = hash_faults (state, self->step_focus);
@@ -825,7 +840,10 @@ append_links (ElectorStage *self, GtkSnapshot *snapshot, const ElectorState *sta
     {
       cairo_t *cr = elector_stamp_begin (&bounds, gtk_widget_get_scale_factor (GTK_WIDGET (self)));
 
-      elector_stage_links_paint (cr, &self->scene, state, palette);
+      if (get_evidence (self) != NULL && state->network.n_cuts == 0) /* Healthy links would pass for its arrows. */
+        elector_stage_zones_draw (cr, &self->scene, palette);
+      else
+        elector_stage_links_paint (cr, &self->scene, state, palette);
       elector_focus_draw_majorities (self->step_focus, cr, &self->scene, palette);
       self->links = elector_stamp_end (cr, &bounds);
     }
@@ -910,6 +928,8 @@ elector_stage_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
       elector_focus_paint_halos (self->step_focus, pen, &self->scene);
       elector_stage_paint_timers (pen, &self->scene, state, self->step_focus, time);
       elector_stage_paint_messages (pen, &self->scene, state, get_focus (self), time, !elector_has_motion (widget));
+      if (get_evidence (self) != NULL)
+        elector_evidence_paint (get_evidence (self), pen, &self->scene, state);
       elector_stage_zones_write (pen, &self->scene, state->config);
     }
   for (guint i = 0; i < self->views->len; i++)

@@ -235,6 +235,20 @@ name_group (GtkWidget *widget)
     gtk_accessible_update_property (GTK_ACCESSIBLE (widget), GTK_ACCESSIBLE_PROPERTY_LABEL, "", -1);
 }
 
+/* A banner is named after its text, or Orca would speak its class name. */
+static void
+name_banner_of (GtkWidget *label)
+{
+  for (GtkWidget *widget = gtk_widget_get_parent (label); widget != NULL; widget = gtk_widget_get_parent (widget))
+    if (gtk_accessible_get_accessible_role (GTK_ACCESSIBLE (widget)) == GTK_ACCESSIBLE_ROLE_ALERT)
+      {
+        g_autoptr (GString) content = g_string_new (NULL);
+
+        add_content (content, widget);
+        give_name (widget, content->str);
+      }
+}
+
 /* --- Sentences --- */
 
 static gboolean
@@ -302,6 +316,7 @@ label_cb (GtkWidget *label)
     name_control (control);
   else
     update_readable (GTK_LABEL (label));
+  name_banner_of (label);
   elector_compat_name_links (GTK_LABEL (label));
 }
 

@@ -159,7 +159,6 @@ has_plot (gpointer page)
   return ui_fixture_find (page, ELECTOR_TYPE_PLOT) != NULL;
 }
 
-/* The partition is about to heal. */
 static void
 show_showdown (ElectorWindow *window)
 {
@@ -167,7 +166,7 @@ show_showdown (ElectorWindow *window)
 
   activate (window, "win.show-page", "showdown");
   activate (page, "showdown.show-claim", "partitions");
-  pause_at (elector_showdown_page_get_showdown (ELECTOR_SHOWDOWN_PAGE (page)), 6830 * ELECTOR_MSEC);
+  pause_at (elector_showdown_page_get_showdown (ELECTOR_SHOWDOWN_PAGE (page)), 8 * ELECTOR_SEC);
 }
 
 static void
