@@ -267,8 +267,7 @@ N_("A ring collects a list of ids")
 N_("Node 5 crashes, and its predecessor skips it. An ELECTION goes round and collects the live ids, and "
    "a COORDINATOR then announces the highest, node 4.")
 /* Translators: point of the scenario ring-list */
-N_("Node 5 is down. The ELECTION has collected all live ids, so the COORDINATOR names the highest, and "
-   "node 4 leads.")
+N_("Node 5 is down. The ELECTION has collected all live ids, and the highest wins, so node 4 leads.")
 /* Translators: title of the scenario same-order */
 N_("One leader, one order")
 /* Translators: description of the scenario same-order */
@@ -341,7 +340,8 @@ N_("Node 4 misses a write, and then the leader crashes. Node 3 wins although its
    "its zxid is higher. Node 5 returns and follows it. Heartbeats stand in for Zab, and are ten times as"
    " frequent as ZooKeeper’s.")
 /* Translators: point of the scenario zookeeper */
-N_("Node 5 is down. Node 3 leads although node 4 has a higher id, because node 4 missed the last write.")
+N_("Node 5 is down. Node 3 leads although node 4 has a higher id, because node 4 missed the last write "
+   "and has a lower zxid.")
 /* Translators: title of [elector] in the lesson bully-step-by-step */
 N_("Bully, step by step")
 /* Translators: description of [elector] in the lesson bully-step-by-step */

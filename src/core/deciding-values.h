@@ -87,3 +87,21 @@ elector_config_read_message_values (const ElectorConfig *self, guint type, guint
     self->protocol->deciding_values->read_message (self, type, first, &values);
   return values;
 }
+
+/* Returns the fields of a program's message, like "term 2, granted true", or NULL if it is routine, has none, or shows
+ * a deciding value instead. The text is the user's own. */
+static inline const char *
+elector_flight_get_fields (const ElectorStateFlight *self, const ElectorConfig *config)
+{
+  const ElectorProtocol *protocol = config->protocol;
+  ElectorMessageValues values;
+
+  if (protocol->script == NULL || (protocol->quiet_messages >> self->type & 1) != 0)
+    return NULL;
+  values = elector_config_read_message_values (config, self->type, self->values[0]);
+  if (values.about != ELECTOR_NO_NODE || values.text[0] != '\0')
+    return NULL;
+  return protocol->get_text (
+      protocol,
+      self->values[elector_protocol_get_content (protocol, self->type, 0) != NULL ? ELECTOR_FIELDS_VALUE : 0]);
+}

@@ -125,12 +125,16 @@ elector_paper_paint_stage_legend (ElectorPen *pen, const ElectorState *states, g
   guint8 meanings[ELECTOR_MAX_MESSAGE_TYPES] = { 0 };
   Legend legend = { pen, left, right, left, y };
   const char *server = NULL;
+  gboolean has_beaten = FALSE;
 
   for (const ElectorState *state = states; state < states + n_states; state++)
     {
       for (guint i = 0; i < state->config->n_nodes; i++)
         if (state->nodes[i].status.condition == ELECTOR_CONDITION_UP && elector_config_is_store (state->config, i + 1))
           server = elector_vocabulary_get_role (state->config, i + 1, ELECTOR_ROLE_FOLLOWER);
+        else if (state->nodes[i].status.condition == ELECTOR_CONDITION_UP
+                 && elector_state_read_node_values (state, i + 1).is_beaten)
+          has_beaten = TRUE;
         else if (state->nodes[i].status.condition == ELECTOR_CONDITION_UP)
           roles[state->nodes[i].status.role] = TRUE;
         else if (state->nodes[i].status.failed)
@@ -145,6 +149,8 @@ elector_paper_paint_stage_legend (ElectorPen *pen, const ElectorState *states, g
     if (roles[i - 1])
       add_sign (&legend, elector_sign_for_node (i - 1, ELECTOR_CONDITION_UP, FALSE, NODE_RADIUS),
                 elector_vocabulary_get_role (states->config, 0, i - 1));
+  if (has_beaten)
+    add_sign (&legend, elector_sign_for_beaten_node (ELECTOR_CONDITION_UP, NODE_RADIUS), _("Beaten candidate"));
   if (server != NULL)
     add_sign (&legend, elector_sign_for_server (ELECTOR_CONDITION_UP, NODE_RADIUS), server);
   for (guint i = 0; i < ELECTOR_N_CONDITIONS; i++)

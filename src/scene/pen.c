@@ -291,8 +291,9 @@ elector_pen_write_value (ElectorPen *self, const ElectorSign *message, const cha
   ElectorInk ink = get_value_ink (message);
   ElectorPoint size = elector_pen_measure_value (self, message, text);
   double left = elector_pen_snap (self, x - size.x / 2), top = elector_pen_snap (self, y - size.y / 2);
+  double corner = size.y / (message->mark != ELECTOR_MARK_NONE ? 2 : 6); /* The signs with a mark are round. */
 
-  self->box (self, ELECTOR_COLOR_BACKGROUND, 1, left - 1, top - 1, size.x + 2, size.y + 2, size.y / 6 + 1, FALSE);
-  elector_pen_fill_edged (self, message->color, left, top, size.x, size.y, size.y / 6);
+  self->box (self, ELECTOR_COLOR_BACKGROUND, 1, left - 1, top - 1, size.x + 2, size.y + 2, corner + 1, FALSE);
+  elector_pen_fill_edged (self, message->color, left, top, size.x, size.y, corner);
   elector_pen_write (self, text, &ink, left + size.x / 2, top + size.y / 2, 0.5, G_MAXDOUBLE);
 }

@@ -404,7 +404,7 @@ draw_rim (const ElectorSign *self, cairo_t *cr, const ElectorPalette *palette, d
     stroke (cr, palette, color, 1, width);
   else if (self->shape == ELECTOR_CONDITION_PAUSED)
     stroke (cr, palette, elector_color_for_text_on (self->color), 0.85, width);
-  else if (color != self->color)
+  else if (color != self->color || self->pale)
     stroke (cr, palette, color, 1, MAX (1, width * 0.6));
 }
 
@@ -626,7 +626,7 @@ elector_sign_get_text_color (const ElectorSign *self)
   gboolean is_node = self->draw == draw_node;
 
   if (self->pale || (is_node && self->shape == ELECTOR_CONDITION_CRASHED && self->color != ELECTOR_COLOR_CUT))
-    return is_node || self->color != ELECTOR_COLOR_FOREGROUND ? ELECTOR_COLOR_DIM : ELECTOR_COLOR_FOREGROUND;
+    return (is_node ? !self->pale : self->color != ELECTOR_COLOR_FOREGROUND) ? ELECTOR_COLOR_DIM : ELECTOR_COLOR_FOREGROUND;
   if (self->hollow)
     return is_node ? ELECTOR_COLOR_FOREGROUND : self->color;
   return elector_color_for_text_on (self->color);

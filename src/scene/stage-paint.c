@@ -20,6 +20,12 @@
 
 G_STATIC_ASSERT (MAX_PLACES <= ELECTOR_TALLY_N_ORDERED && ELECTOR_STAGE_MAX_LABELS <= ELECTOR_TALLY_N_NODES);
 
+/* More nodes are too small to show their deciding values. */
+#define MAX_NODES_WITH_VALUES 128
+
+/* See has_line(). */
+#define MAX_LINES_AMONG_VALUES 24
+
 /* A vote with a longer id than this shows a tick instead. */
 #define MAX_VOTER_ID 99
 
@@ -113,6 +119,8 @@ elector_stage_node_read (ElectorStageNode *self, const ElectorState *state, cons
   self->is_server = elector_config_is_store (state->config, id);
   self->pale = elector_focus_fades (focus, state, id);
   read_lease (self, state, node);
+  if (state->config->n_nodes <= MAX_NODES_WITH_VALUES)
+    self->values = elector_state_read_node_values (state, id);
   if (color == ELECTOR_COLOR_CANDIDATE && elector_status_is_up (&node->status)
       && has_field (protocol, ELECTOR_FIELD_VOTE) && state->config->n_nodes <= ELECTOR_STAGE_MAX_LABELS)
     {
@@ -171,17 +179,19 @@ static const ElectorInk strong = { 0, TRUE, ELECTOR_COLOR_FOREGROUND, 1 };
 static const ElectorInk plain = { 0, FALSE, ELECTOR_COLOR_FOREGROUND, 1 };
 static const ElectorInk weak = { 0, FALSE, ELECTOR_COLOR_DIM, 1 };
 
-/* Writes one line of a label. A text that is too wide for the label is written smaller. */
-static void
+/* Writes one line of a label, and returns its width. A text that is too wide for the label is written smaller. */
+static double
 write_line (ElectorPen *pen, const char *text, const ElectorInk *look, const ElectorStageLabel *label, double y)
 {
   for (double scale = label->scale; scale > label->scale / 4; scale *= 0.95)
     {
       const ElectorInk ink = elector_pen_scale_ink (pen, look, scale);
+      double width = elector_pen_write (pen, text, &ink, label->x, y, label->align, label->width + 1);
 
-      if (elector_pen_write (pen, text, &ink, label->x, y, label->align, label->width + 1) > 0)
-        return;
+      if (width > 0)
+        return width;
     }
+  return 0;
 }
 
 static double
@@ -275,6 +285,19 @@ widen (ElectorStageLabelSize *size, ElectorPen *pen, const char *text, const Ele
   size->width = fmax (size->width, elector_pen_measure (pen, text, ink, NULL));
 }
 
+static void
+measure_values (ElectorStageLabelSize *size, ElectorPen *pen, const ElectorConfig *config, gboolean of_any)
+{
+  ElectorNodeValues sample = elector_config_sample_node_values (config);
+
+  /* The label for any system has spare lines already. */
+  for (guint i = 0; i < ELECTOR_MAX_NODE_LINES && sample.lines[i][0] != '\0' && !of_any; i++)
+    {
+      widen (size, pen, sample.lines[i], i == 0 ? &strong : &plain);
+      size->height += size->line;
+    }
+}
+
 /* How much room the words about a node of this system need, in the pen's font; or as much as those of any system.
  * is_narrow: the nodes share the stage with the log grid, so ballots are smaller. */
 ElectorStageLabelSize
@@ -301,6 +324,7 @@ elector_stage_measure_label (ElectorPen *pen, const ElectorConfig *config, gbool
         widen (&size, pen, votes, &weak);
       size.height += size.line * ELECTOR_STAGE_BALLOT_LINES;
     }
+  measure_values (&size, pen, config, of_any);
   if (elector_protocol_is_lease (config->protocol) && !of_any) /* the holder, and the token */
     {
       g_autofree char *holder = format_holder (config, (ElectorNodeId) n);
@@ -328,8 +352,19 @@ paint_token (ElectorPen *pen, const ElectorStageNode *node, const ElectorStageLa
   elector_token_paint (pen, text, &ink, node->is_stale, label->x, y, label->align);
 }
 
-/* Writes what the node is; its term, or a store's holder; and its ballot, its token or its vote. A label that is too low
- * leaves out the second of these first. */
+/* Writes the decisive value of a node, and marks it if it is why the node loses. */
+static void
+paint_value (ElectorPen *pen, const ElectorStageNode *node, const ElectorStageLabel *label, double y)
+{
+  double width = write_line (pen, node->values.lines[0], node->values.is_beaten ? &plain : &strong, label, y);
+
+  if (node->values.is_behind)
+    pen->box (pen, ELECTOR_COLOR_FOCUS, 0.22, round (label->x - label->align * width) - 3, round (y - label->line / 2),
+              round (width) + 6, round (label->line), 4, FALSE);
+}
+
+/* Writes what the node is; its decisive value; its term, a store's holder or its other value; and its ballot, its token
+ * or its vote. A label that is too low leaves out the third of these first, and the value last. */
 static void
 paint_label (ElectorPen *pen, const ElectorStageNode *node, const ElectorStageLabel *label)
 {
@@ -337,20 +372,27 @@ paint_label (ElectorPen *pen, const ElectorStageNode *node, const ElectorStageLa
                        ? node->role_text
                        : elector_condition_to_text ((ElectorCondition) node->condition);
   g_autofree char *term = g_strdup_printf (elector_translate_format ("%u", node->term_text), node->term);
-  gboolean has_ballot = node->n_voters > 0 && has_lines (label, 1 + ELECTOR_STAGE_BALLOT_LINES);
-  g_autofree char *vote = node->vote != NULL && has_lines (label, 2) ? g_strdup_printf (_("voted for %s"), node->vote)
-                                                                     : NULL;
-  gboolean has_token = node->token != 0 && has_lines (label, 1 + ELECTOR_STAGE_BALLOT_LINES);
+  const char *other = node->values.lines[1][0] != '\0' ? node->values.lines[1] : node->holder;
+  gboolean has_value = node->values.lines[0][0] != '\0';
+  gboolean has_role = !has_value || (has_lines (label, 2) && !node->values.is_beaten);
+  guint n_first = has_role + has_value;
+  gboolean has_ballot = node->n_voters > 0 && has_lines (label, n_first + ELECTOR_STAGE_BALLOT_LINES);
+  g_autofree char *vote =
+    node->vote != NULL && has_lines (label, n_first + 1) ? g_strdup_printf (_("voted for %s"), node->vote) : NULL;
+  gboolean has_token = node->token != 0 && has_lines (label, n_first + ELECTOR_STAGE_BALLOT_LINES);
   double ballot = has_ballot || has_token ? ELECTOR_STAGE_BALLOT_LINES : vote != NULL ? 1 : 0;
-  gboolean has_term = (node->term > 0 || node->holder != NULL) && has_lines (label, 2 + ballot);
-  double height = (1 + has_term + ballot) * label->line, y = label->y - (height - label->line) / 2;
+  gboolean has_term = (node->term > 0 || other != NULL) && has_lines (label, n_first + 1 + ballot);
+  double height = (n_first + has_term + ballot) * label->line, y = label->y - (height - label->line) / 2;
 
   if (label->align == 0.5) /* Above or below its node, it keeps close to that. */
     y -= copysign (label->height - height, label->y) / 2;
-  write_line (pen, role, node->pale ? &weak : &strong, label, y);
+  if (has_role)
+    write_line (pen, role, node->pale || has_value ? &weak : &strong, label, y);
+  if (has_value)
+    paint_value (pen, node, label, y += has_role * label->line);
   if (has_term)
-    write_line (pen, node->holder != NULL ? node->holder : term, node->holder != NULL && !node->pale ? &plain : &weak,
-                label, y += label->line);
+    write_line (pen, other != NULL ? other : term, other != NULL && !node->pale ? &plain : &weak, label,
+                y += label->line);
   if (has_ballot)
     paint_ballot (pen, node, label, y + (1 + ballot) / 2 * label->line);
   else if (has_token)
@@ -365,9 +407,10 @@ elector_stage_paint_node (ElectorPen *pen, const ElectorStageNode *node, const E
                           double x, double y)
 {
   ElectorCondition condition = (ElectorCondition) node->condition;
-  ElectorSign disc = node->failed      ? elector_sign_for_failed_node (radius)
-                     : node->is_server ? elector_sign_for_server (condition, radius)
-                                       : elector_sign_for_node ((ElectorRole) node->role, condition, node->old, radius);
+  ElectorSign disc = node->failed             ? elector_sign_for_failed_node (radius)
+                     : node->is_server        ? elector_sign_for_server (condition, radius)
+                     : node->values.is_beaten ? elector_sign_for_beaten_node (condition, radius)
+                                              : elector_sign_for_node ((ElectorRole) node->role, condition, node->old, radius);
   ElectorMark mark = disc.mark;
 
   /* A node too small to wear its mark is covered by it. */
@@ -467,6 +510,11 @@ elector_stage_paint_timers (ElectorPen *pen, const ElectorStageScene *scene, con
       ring.color = elector_color_for_role ((ElectorRole) state->nodes[i].status.role);
       ring.angle = (gint16) (RING_STEP * round (share * 360 / RING_STEP));
       ring.pale = is_step (focus) && elector_focus_fades (focus, state, (ElectorNodeId) (i + 1));
+      if (ring.color == ELECTOR_COLOR_CANDIDATE && state->nodes[i].beaten_by != ELECTOR_NO_NODE)
+        {
+          ring.color = ELECTOR_COLOR_SLATE;
+          ring.pale = TRUE;
+        }
       if (share >= 0)
         paint_ring (pen, &ring, elector_pen_snap (pen, scene->nodes[i].x), elector_pen_snap (pen, scene->nodes[i].y));
     }
@@ -506,7 +554,8 @@ get_entry_sign (const ElectorState *state, const ElectorFocus *focus, const Elec
 }
 
 static ElectorSign
-get_sign (const ElectorState *state, const ElectorFocus *focus, const ElectorStateFlight *flight, double size)
+get_sign (const ElectorState *state, const ElectorFocus *focus, const ElectorStateFlight *flight, ElectorNodeId about,
+          double size)
 {
   const ElectorConfig *config = state->config;
   ElectorSign sign = flight->meaning == ELECTOR_MEANING_OTHER
@@ -517,7 +566,10 @@ get_sign (const ElectorState *state, const ElectorFocus *focus, const ElectorSta
   if (flight->meaning == ELECTOR_MEANING_HEARD && focus != NULL && focus->n_entries > 0
       && elector_focus_has_flight (focus, config->protocol, flight))
     sign = elector_sign_for_meaning (ELECTOR_MEANING_YES, size);
-  elector_sign_set_id (&sign, config, flight->id);
+  if (about != ELECTOR_NO_NODE && elector_protocol_has_message_values (config->protocol)) /* also in place of a mark */
+    elector_sign_set_number (&sign, elector_config_get_id (config, about));
+  else
+    elector_sign_set_id (&sign, config, about);
   if (flight->entry > 0 && config->protocol->has_log)
     return get_entry_sign (state, focus, flight, size);
   if (flight->entry > 0 && !elector_resource_is_job_queue (config))
@@ -525,53 +577,65 @@ get_sign (const ElectorState *state, const ElectorFocus *focus, const ElectorSta
   return sign;
 }
 
-/* In a large cluster, the lines of all heartbeats and acknowledgments would hide the nodes and the other messages. */
+/* In a large cluster, the lines of all heartbeats and acknowledgments would hide the nodes and the other messages. Values
+ * are harder to read among lines, so beside them acknowledgments have none, and neither have many broadcasts. */
 static gboolean
-has_line (const ElectorStageScene *scene, const ElectorStateFlight *flight, const ElectorSign *message)
+has_line (const ElectorState *state, const ElectorStageTag *tag, guint n_messages)
 {
-  gboolean is_routine = flight->meaning == ELECTOR_MEANING_ALIVE || flight->meaning == ELECTOR_MEANING_HEARD;
+  guint meaning = tag->flight->meaning;
+  gboolean is_routine = meaning == ELECTOR_MEANING_ALIVE || meaning == ELECTOR_MEANING_HEARD;
 
-  return !message->pale && !(is_routine && scene->n_nodes > ELECTOR_STAGE_MAX_LINK_NODES);
+  if (elector_protocol_has_message_values (state->config->protocol) && tag->values.origin == ELECTOR_NO_NODE
+      && (meaning == ELECTOR_MEANING_HEARD || n_messages > MAX_LINES_AMONG_VALUES))
+    return FALSE;
+  return !tag->sign.pale && !(is_routine && state->n_nodes > ELECTOR_STAGE_MAX_LINK_NODES);
 }
 
-/* Returns where the message is, as a tag that is not wanted if the message has been lost. */
-static ElectorStageTag
-paint_message (ElectorPen *pen, const ElectorStageScene *scene, const ElectorStateFlight *flight, ElectorSign message,
+/* Paints the message of a tag, and notes there where it is. A lost one wants no name, and shows no value. One that
+ * shows a value is left to the tags. */
+static void
+paint_message (ElectorPen *pen, const ElectorStageScene *scene, const ElectorState *state, ElectorStageTag *tag,
                ElectorTime time, guint n_messages, gboolean as_arrow)
 {
+  const ElectorStateFlight *flight = tag->flight;
+  ElectorSign *message = &tag->sign;
   double progress = elector_stage_scene_get_share (scene, flight, time);
   gboolean waits = elector_flight_get_progress (flight, time) >= 1; /* at its receiver */
+  gboolean is_lined = has_line (state, tag, n_messages);
   ElectorSegment lane = elector_stage_scene_get_lane (scene, flight->from, flight->to);
   double end = elector_stage_zones_get_end (scene, flight->from, flight->to);
-  ElectorPoint place = elector_segment_get_point (&lane, MIN (as_arrow ? 0.5 : progress, end));
-  ElectorSegment way = { lane.start, elector_segment_get_point (&lane, end) };
 
+  tag->place = elector_segment_get_point (&lane, MIN (as_arrow ? 0.5 : progress, end));
+  if (is_lined)
+    tag->way = (ElectorSegment) { lane.start, as_arrow ? elector_segment_get_point (&lane, end) : tag->place };
   if (progress >= end && end < 1)
     {
-      guint8 pale = message.pale;
+      guint8 pale = message->pale;
 
-      message = elector_sign_for_mark (ELECTOR_MARK_LOST, message.size * 0.7);
-      message.pale = pale;
+      *message = elector_sign_for_mark (ELECTOR_MARK_LOST, message->size * 0.7);
+      message->pale = pale;
+      tag->is_wanted = FALSE;
+      tag->values.text[0] = '\0';
     }
   if (n_messages > ELECTOR_STAGE_MAX_LETTERS)
-    message = elector_sign_get_dot (&message);
-  else if (as_arrow && has_line (scene, flight, &message))
-    elector_pen_arrow (pen, &message, &way, 1.5, ELECTOR_LINE_ALPHA, TRUE);
-  else if (n_messages <= ELECTOR_STAGE_MAX_TRAILS && !waits && has_line (scene, flight, &message))
-    elector_pen_arrow (pen, &message, &(ElectorSegment) { lane.start, place }, MAX (1.5, message.size * 0.06),
-                       ELECTOR_LINE_ALPHA, FALSE);
-  pen->sign (pen, &message, place.x, place.y);
-  return (ElectorStageTag) { .flight = flight, .sign = message, .place = place,
-                             .way = { lane.start, as_arrow ? way.end : place }, .is_wanted = progress < end || end >= 1 };
+    *message = elector_sign_get_dot (message);
+  else if (as_arrow && is_lined)
+    elector_pen_arrow (pen, message, &tag->way, 1.5, ELECTOR_LINE_ALPHA, TRUE);
+  else if (n_messages <= ELECTOR_STAGE_MAX_TRAILS && !waits && is_lined)
+    elector_pen_arrow (pen, message, &tag->way, MAX (1.5, message->size * 0.06), ELECTOR_LINE_ALPHA, FALSE);
+  if (tag->values.text[0] == '\0')
+    pen->sign (pen, message, tag->place.x, tag->place.y);
 }
 
 /* Paints the whole way of a message that has arrived, or ends it with a cross if the message was lost. Its sign is
  * painted with its tag. */
 static ElectorStageTag
-paint_arrow (ElectorPen *pen, const ElectorStageScene *scene, const ElectorFocusArrow *arrow, ElectorSign message,
-             double size)
+paint_arrow (ElectorPen *pen, const ElectorStageScene *scene, const ElectorState *state, const ElectorFocus *focus,
+             const ElectorFocusArrow *arrow, double size)
 {
   const ElectorStateFlight *flight = &arrow->flight;
+  ElectorMessageValues values = elector_config_read_message_values (state->config, flight->type, flight->values[0]);
+  ElectorSign message = get_sign (state, focus, flight, values.about, size);
   ElectorSegment lane = elector_stage_scene_get_lane (scene, flight->from, flight->to);
   double length = MAX (hypot (lane.end.x - lane.start.x, lane.end.y - lane.start.y), 1);
   double end = 1 - MIN (0.2, (elector_stage_get_margin (scene->node_radius) + 5) / length);
@@ -584,7 +648,8 @@ paint_arrow (ElectorPen *pen, const ElectorStageScene *scene, const ElectorFocus
   elector_pen_arrow (pen, &message, &lane, MAX (2, round (size * 0.1)), ELECTOR_LINE_ALPHA, !arrow->is_lost);
   if (arrow->is_lost)
     pen->sign (pen, &cross, lane.end.x, lane.end.y);
-  return (ElectorStageTag) { .flight = flight, .sign = message, .way = lane, .arrow = arrow, .is_wanted = TRUE };
+  return (ElectorStageTag) { .flight = flight, .sign = message, .way = lane, .arrow = arrow, .is_wanted = TRUE,
+                             .values = values };
 }
 
 /* Whether a message should carry its name. Routine acknowledgments and the messages outside the key event that is told
@@ -596,6 +661,26 @@ wants_tag (const ElectorState *state, const ElectorStateFlight *flight, gboolean
     return flight->meaning == ELECTOR_MEANING_NO
            && flight->values[0] > elector_state_get_node (state, flight->to)->status.term;
   return flight->is_first || (followed && flight->meaning != ELECTOR_MEANING_HEARD);
+}
+
+/* Decides the look of a message in flight. A message that is being relayed keeps its size between key events. One whose
+ * sign can name its subject shows its whole value only in the focus, and among few messages. */
+static void
+begin_tag (ElectorStageTag *tag, const ElectorState *state, const ElectorFocus *focus, const ElectorStateFlight *flight,
+           gboolean followed, guint n_messages, double size)
+{
+  gboolean is_pale = is_step (focus) && !followed;
+  gboolean has_room = n_messages <= ELECTOR_STAGE_MAX_TAGS;
+
+  *tag = (ElectorStageTag) { .flight = flight };
+  tag->is_wanted = has_room && (is_step (focus) ? followed : wants_tag (state, flight, followed));
+  if (n_messages <= ELECTOR_STAGE_MAX_LETTERS)
+    tag->values = elector_config_read_message_values (state->config, flight->type, flight->values[0]);
+  if (is_pale || (tag->values.about != ELECTOR_NO_NODE && !(followed && has_room)))
+    tag->values.text[0] = '\0';
+  followed |= !is_pale && tag->values.origin != ELECTOR_NO_NODE;
+  tag->sign = get_sign (state, focus, flight, tag->values.about, followed ? size : round (size * 0.6));
+  tag->sign.pale = is_pale;
 }
 
 /* Says whose write a node passes on, where nothing else stands beside it. */
@@ -680,45 +765,54 @@ is_covered (const ElectorState *state, const ElectorFocus *focus, const ElectorS
   return FALSE;
 }
 
+/* The messages of a ring carry ids, and do not shrink with nodes that have made room for them. */
+static double
+get_message_size (const ElectorStageScene *scene)
+{
+  double size = elector_stage_get_message_size (scene->node_radius);
+  double gap = G_PI * (scene->ring_x + scene->ring_y) / scene->n_nodes - 2 * scene->node_radius;
+
+  return scene->is_ring ? MAX (size, round (MIN (1.4 * scene->label_need.line, gap / 3))) : size;
+}
+
 /* Paints the messages that are under way: as signs, or as dots if there are many, and the arrows of the focus.
  * as_arrows: show their way by an arrow instead of their place, for people who asked for no motion. */
 void
 elector_stage_paint_messages (ElectorPen *pen, const ElectorStageScene *scene, const ElectorState *state,
                               const ElectorFocus *focus, ElectorTime time, gboolean as_arrows)
 {
-  double size = elector_stage_get_message_size (scene->node_radius);
+  double size = get_message_size (scene);
   guint n = elector_state_count_flights (state), stride = 1, n_tags = 0;
+  /* Routine messages are painted first where they could hide a value. */
+  guint n_passes = n <= ELECTOR_STAGE_MAX_LETTERS && elector_protocol_has_message_values (state->config->protocol) ? 2 : 1;
   ElectorStageTag tags[ELECTOR_STAGE_MAX_TAGS + ELECTOR_FOCUS_MAX_ARROWS];
   ElectorSegment notes;
 
   while (n / stride > ELECTOR_STAGE_MAX_DOTS)
     stride *= 2;
-  for (guint i = 0; i < state->n_flights && !elector_focus_hides (focus, ELECTOR_HIDE_FLIGHTS); i += stride)
+  for (guint i = 0; i < n_passes * state->n_flights && !elector_focus_hides (focus, ELECTOR_HIDE_FLIGHTS); i += stride)
     {
-      const ElectorStateFlight *flight = &state->flights[i];
+      const ElectorStateFlight *flight = &state->flights[i % state->n_flights];
       gboolean followed = elector_focus_has_flight (focus, state->config->protocol, flight);
+      gboolean is_quiet = (state->config->protocol->quiet_messages >> flight->type & 1) != 0;
       ElectorStageTag tag;
-      ElectorSign sign;
 
       /* A step often stops at an event, and what that event sends would cover the step's subject. */
-      if (flight->from == ELECTOR_NO_NODE
+      if (flight->from == ELECTOR_NO_NODE || (n_passes > 1 && is_quiet != (i < state->n_flights))
           || (is_step (focus) && !followed && (flight->sent == time || is_covered (state, focus, flight))))
         continue;
-      sign = get_sign (state, focus, flight, followed ? size : round (size * 0.6));
-      sign.pale = is_step (focus) && !followed;
-      tag = paint_message (pen, scene, flight, sign, time, n, as_arrows);
-      tag.is_wanted &= is_step (focus) ? followed : wants_tag (state, flight, followed);
-      if (!has_line (scene, flight, &sign))
-        tag.way = (ElectorSegment) { 0 };
-      if (n <= ELECTOR_STAGE_MAX_TAGS)
+      begin_tag (&tag, state, focus, flight, followed, n, size);
+      if (n_tags == ELECTOR_STAGE_MAX_TAGS)
+        tag.values.text[0] = '\0';
+      paint_message (pen, scene, state, &tag, time, n, as_arrows);
+      if (n <= ELECTOR_STAGE_MAX_TAGS || tag.values.text[0] != '\0')
         tags[n_tags++] = tag;
       if (focus != NULL && followed && flight->meaning == ELECTOR_MEANING_WRITE
           && flight->type == state->config->protocol->write_message)
-        paint_client (pen, scene, &sign, flight->from);
+        paint_client (pen, scene, &tag.sign, flight->from);
     }
   for (guint i = 0; focus != NULL && i < focus->n_arrows; i++)
-    tags[n_tags++] = paint_arrow (pen, scene, &focus->arrows[i],
-                                  get_sign (state, focus, &focus->arrows[i].flight, size), size);
+    tags[n_tags++] = paint_arrow (pen, scene, state, focus, &focus->arrows[i], size);
   if (is_step (focus) && scene->labels != NULL)
     paint_clients (pen, scene, state, tags, n_tags);
   notes = elector_focus_paint_notes (focus, pen, scene, state);

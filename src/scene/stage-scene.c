@@ -17,6 +17,11 @@
 #define MAX_RADIUS_SHARE 0.09
 #define LEGIBLE_RADIUS_SHARE 0.125
 
+/* The messages of a ring algorithm need room between neighbors. So the radii of all its nodes add up to at most this
+ * share of that side, unless that makes a radius less than this many lines of text. */
+#define RING_RADII_SHARE 0.55
+#define RING_RADIUS_LINES 1.3
+
 /* How small the ring may get for the sake of labels, and in which steps. */
 #define SQUEEZE_MIN 0.69
 #define SQUEEZE_LAST_RESORT 0.54
@@ -339,6 +344,9 @@ elector_stage_scene_init_for (ElectorStageScene *self, const ElectorConfig *conf
                                 .max_radius = CLAMP (radius, 1, MAX_RADIUS), .protocol = protocol,
                                 .is_ring = protocol != NULL && elector_protocol_is_ring (protocol),
                                 .server = find_only_store (config), .sites = elector_config_get_sites (config) };
+  if (self->is_ring && label_need.line > 0)
+    self->max_radius =
+      MIN (self->max_radius, MAX (RING_RADII_SHARE * side / n_nodes, RING_RADIUS_LINES * label_need.line));
   self->nodes = g_new0 (ElectorPoint, n_nodes);
   self->order = g_new (ElectorNodeId, n_nodes);
   for (guint i = 0; i < n_nodes; i++)

@@ -12,8 +12,14 @@
 /* The distance between a tag and anything else. */
 #define GAP 2.0
 
-/* Longer names of users' messages are cut off. */
+/* Longer names and fields of users' messages are cut off. */
 #define MAX_NAME_LENGTH 24
+#define MAX_FIELDS_LENGTH 36
+#define MAX_BRIEF_FIELDS_LENGTH 16
+
+/* A value that has no room is tried at so many places along its lane, and then at so many toward the ring's middle. */
+#define N_LANE_PLACES 24
+#define N_INWARD_PLACES 12
 
 /* A sign has no room for a longer id, so the tag repeats it. */
 #define MAX_ID_ON_SIGN 999
@@ -46,7 +52,7 @@ typedef struct
 typedef enum
 {
   FORM_DETAIL,
-  FORM_WRAPPED, /* a reason in two lines */
+  FORM_WRAPPED, /* a reason in two lines, or fewer fields */
   FORM_NAME,
   FORM_ID,
 } Form;
@@ -61,15 +67,49 @@ get_ink (const ElectorPen *pen, const ElectorStageTag *tag)
 }
 
 static void
-append_name (GString *text, const ElectorStateFlight *flight, const ElectorConfig *config)
+append_shortened (GString *text, const char *part, glong max_length)
+{
+  if (g_utf8_strlen (part, -1) <= max_length)
+    g_string_append (text, part);
+  else
+    g_string_append (g_string_append_len (text, part, g_utf8_offset_to_pointer (part, max_length) - part), "…");
+}
+
+/* Leaves out whole fields, or whole items of a list, if it can. */
+static void
+append_fields (GString *text, const char *fields, glong max_length)
+{
+  const char *comma = g_utf8_strlen (fields, -1) > max_length
+                          ? g_strrstr_len (fields, g_utf8_offset_to_pointer (fields, max_length) - fields, ", ")
+                          : NULL;
+
+  if (comma != NULL)
+    g_string_append (g_string_append_len (text, fields, comma - fields), ", …");
+  else
+    append_shortened (text, fields, max_length);
+}
+
+/* Of the copies in a broadcast, only one shows its fields. */
+static const char *
+get_fields (const ElectorStageTag *self, const Room *room)
+{
+  const char *fields = elector_flight_get_fields (self->flight, room->state->config);
+
+  for (const ElectorStageTag *other = room->tags; fields != NULL && other < room->tags + room->n_tags; other++)
+    if (other != self && strchr (other->text, '\n') != NULL && other->flight->from == self->flight->from
+        && other->flight->type == self->flight->type
+        && memcmp (other->flight->values, self->flight->values, sizeof self->flight->values) == 0)
+      return NULL;
+  return fields;
+}
+
+static void
+append_name (GString *text, const ElectorStateFlight *flight, guint32 id, const ElectorConfig *config)
 {
   const ElectorProtocol *protocol = config->protocol;
   const char *name = elector_protocol_get_message_name (protocol, flight->type);
-  guint32 id = elector_config_get_id (config, flight->id);
 
-  g_string_assign (text, name);
-  if (g_utf8_strlen (name, -1) > MAX_NAME_LENGTH)
-    g_string_append (g_string_truncate (text, (gsize) (g_utf8_offset_to_pointer (name, MAX_NAME_LENGTH) - name)), "…");
+  append_shortened (text, name, MAX_NAME_LENGTH);
   /* Real systems have other names for their messages; what matters in their logs is a newer term. */
   if (config->start != 0)
     g_string_printf (text, _ ("term %u"), flight->values[0]);
@@ -123,27 +163,31 @@ set_text (ElectorStageTag *self, Room *room, Form form)
   const char *reason = config->start == 0 ? elector_focus_get_reason (room->focus, flight) : NULL;
   gboolean has_entry = room->is_step && flight->entry > 0 && config->protocol->has_log
                        && !elector_focus_hides (room->focus, ELECTOR_HIDE_LOGS);
-  guint32 id = elector_config_get_id (config, flight->id);
+  const char *fields = form <= FORM_WRAPPED && reason == NULL && !has_entry ? get_fields (self, room) : NULL;
+  guint32 id = self->value == NULL ? elector_config_get_id (config, self->values.about) : 0;
   guint32 entry = has_entry ? elector_stage_tags_get_entry (room->state, room->focus, flight) : 0;
   ElectorInk ink = get_ink (room->pen, self);
   g_autoptr (GString) text = NULL;
   const char *end = NULL;
 
-  if ((form == FORM_DETAIL && reason == NULL && !has_entry) || (form == FORM_WRAPPED && reason == NULL)
+  if ((form <= FORM_WRAPPED && reason == NULL && fields == NULL && !(form == FORM_DETAIL && has_entry))
       || (form == FORM_ID && id <= MAX_ID_ON_SIGN))
     return FALSE;
   text = g_string_new (NULL);
-  append_name (text, flight, config);
+  append_name (text, flight, id, config);
   if (form == FORM_ID)
     g_string_printf (text, "%u", id);
   else if (form != FORM_NAME && reason != NULL)
     g_string_assign (text, reason);
+  else if (fields != NULL)
+    append_fields (g_string_append_c (text, '\n'), fields,
+                   form == FORM_DETAIL ? MAX_FIELDS_LENGTH : MAX_BRIEF_FIELDS_LENGTH);
   else if (form == FORM_DETAIL && (entry != flight->entry || !carries_whole_log (room->state, flight)))
     /* Translators: follows the name of a message, as in "AppendEntries: entry 3"; likewise the next one */
     g_string_append_printf (text, _ (": entry %u"), entry);
   else if (form == FORM_DETAIL)
     g_string_append_printf (text, _ (": up to entry %u"), flight->entry);
-  if (form == FORM_WRAPPED)
+  if (form == FORM_WRAPPED && reason != NULL)
     wrap (text->str);
   if (self->arrow != NULL && self->arrow->count > 1)
     g_string_append_printf (text, " ×%u", self->arrow->count);
@@ -171,7 +215,7 @@ overlap (ElectorPoint middle, ElectorPoint size, ElectorPoint other_middle, Elec
 static ElectorPoint
 get_sign_size (const ElectorStageTag *self)
 {
-  return (ElectorPoint) { self->sign.size, self->sign.size };
+  return self->value != NULL ? self->value_size : (ElectorPoint) { self->sign.size, self->sign.size };
 }
 
 /* Whether a box of a message covers the notes, the cross of a lost message, or the sign or the tag of another one. */
@@ -237,8 +281,8 @@ put_beside (ElectorStageTag *self, const Room *room, double angle, double gap)
 {
   double x = cos (angle);
   double y = sin (angle);
-  double across = ((self->size.x + self->sign.size) / 2 + GAP) / fmax (fabs (x), 1e-6);
-  double down = ((self->size.y + self->sign.size) / 2 + GAP) / fmax (fabs (y), 1e-6);
+  double across = ((self->size.x + get_sign_size (self).x) / 2 + GAP) / fmax (fabs (x), 1e-6);
+  double down = ((self->size.y + get_sign_size (self).y) / 2 + GAP) / fmax (fabs (y), 1e-6);
   double distance = fmin (across, down) + gap;
 
   self->middle = (ElectorPoint) { self->place.x + distance * x, self->place.y + distance * y };
@@ -300,6 +344,18 @@ get_last_form (const ElectorStageTag *self, const Room *room)
   return elector_focus_get_reason (room->focus, self->flight) != NULL ? FORM_WRAPPED : FORM_ID;
 }
 
+/* A message whose value says what it is needs its name only once in a picture. */
+static gboolean
+repeats_name (const ElectorStageTag *self, const Room *room)
+{
+  const ElectorConfig *config = room->state->config;
+  gboolean is_legible = self->value != NULL
+                        || (self->values.about != ELECTOR_NO_NODE
+                            && elector_config_get_id (config, self->values.about) <= MAX_ID_ON_SIGN);
+
+  return elector_protocol_has_message_values (config->protocol) && is_legible && !is_needed (self, room);
+}
+
 static void
 place_tag (ElectorStageTag *self, Room *room)
 {
@@ -351,6 +407,75 @@ place_sign (ElectorStageTag *self, Room *room)
   self->text[0] = '\0';
 }
 
+/* A value may lie over routine messages, but over nothing else. */
+static gboolean
+put_value (ElectorStageTag *self, const Room *room, ElectorPoint place)
+{
+  if (!elector_stage_labels_is_free (room->scene, room->state, place, self->value_size))
+    return FALSE;
+  for (const ElectorStageTag *other = room->tags; other < room->tags + room->n_tags; other++)
+    if (other != self && other->has_sign && !other->sign.pale
+        && (room->state->config->protocol->quiet_messages >> other->flight->type & 1) == 0
+        && overlap (place, self->value_size, other->place, get_sign_size (other)))
+      return FALSE;
+  self->place = place;
+  return TRUE;
+}
+
+/* Tries the message's own place, and then fixed ones toward the middle of its lane, so that the value waits beside a
+ * node instead of jumping. If may_stray, it may also leave a lane that is too short. */
+static gboolean
+find_value_place (ElectorStageTag *self, const Room *room, gboolean may_stray)
+{
+  const ElectorStageScene *scene = room->scene;
+  ElectorSegment lane =
+      self->arrow != NULL ? self->way : elector_stage_scene_get_lane (scene, self->flight->from, self->flight->to);
+  ElectorSegment inward = { elector_segment_get_point (&lane, 0.5), scene->center };
+  ElectorPoint own = self->arrow != NULL ? inward.start : self->place;
+  double share = hypot (own.x - lane.start.x, own.y - lane.start.y)
+                 / fmax (hypot (lane.end.x - lane.start.x, lane.end.y - lane.start.y), 1);
+  double reach = fmax (hypot (inward.end.x - inward.start.x, inward.end.y - inward.start.y), 1);
+
+  if (put_value (self, room, own))
+    return TRUE;
+  if (self->values.about != ELECTOR_NO_NODE)
+    return FALSE;
+  for (int i = (int) (fabs (share - 0.5) * N_LANE_PLACES); i >= 0; i--)
+    if (put_value (self, room, elector_segment_get_point (&lane, 0.5 + copysign (i, share - 0.5) / N_LANE_PLACES)))
+      return TRUE;
+  for (guint i = 1; i <= (may_stray ? N_INWARD_PLACES : 1); i++)
+    if (put_value (self, room, elector_segment_get_point (&inward, fmin (i * self->value_size.y / 3 / reach, 1))))
+      return TRUE;
+  return FALSE;
+}
+
+/* A value is spelled out once, if the signs of its copies name its subject. Of the hops of a relayed message only the
+ * newest, which comes first, may stray; an earlier one without room is a bare arrow. */
+static void
+place_value (ElectorStageTag *self, const Room *room)
+{
+  const char *const forms[] = { self->values.text, self->values.brief };
+  gboolean has_subject = self->values.about != ELECTOR_NO_NODE;
+  gboolean is_newest = TRUE;
+
+  if (self->values.text[0] == '\0')
+    return;
+  for (const ElectorStageTag *other = room->tags; other < self; other++)
+    {
+      if (other->value != NULL && has_subject && g_str_equal (other->values.text, self->values.text))
+        return;
+      if (other->value != NULL && other->values.origin == self->values.origin)
+        is_newest = self->arrow == NULL;
+    }
+  for (gsize i = 0; i < G_N_ELEMENTS (forms) && forms[i][0] != '\0' && self->value == NULL; i++)
+    {
+      self->value_size = elector_pen_measure_value (room->pen, &self->sign, forms[i]);
+      self->value = find_value_place (self, room, is_newest) ? forms[i] : NULL;
+    }
+  self->has_sign |= self->value != NULL;
+  self->is_wanted &= self->value != NULL || has_subject || is_newest;
+}
+
 static guint
 get_rank (const ElectorStageTag *self, const ElectorProtocol *protocol)
 {
@@ -369,15 +494,18 @@ elector_stage_tags_place (ElectorStageTag *tags, guint n_tags, ElectorPen *pen, 
     {
       tag->text[0] = '\0';
       tag->has_sign = tag->arrow == NULL;
+      tag->value = NULL;
     }
+  for (ElectorStageTag *tag = tags; tag < tags + n_tags; tag++)
+    place_value (tag, &room);
   for (guint rank = 0; rank < 3; rank++)
     for (ElectorStageTag *tag = tags; tag < tags + n_tags; tag++)
       {
         if (!tag->is_wanted || get_rank (tag, state->config->protocol) != rank)
           continue;
-        if (tag->arrow != NULL)
+        if (tag->arrow != NULL && tag->value == NULL)
           place_sign (tag, &room);
-        if (tag->has_sign)
+        if (tag->has_sign && !repeats_name (tag, &room))
           place_tag (tag, &room);
       }
 }
@@ -405,7 +533,9 @@ elector_stage_tags_paint (const ElectorStageTag *tags, guint n_tags, ElectorPen 
     {
       ElectorInk ink = get_ink (pen, tag);
 
-      if (tag->arrow != NULL && tag->has_sign)
+      if (tag->value != NULL)
+        elector_pen_write_value (pen, &tag->sign, tag->value, tag->place.x, tag->place.y);
+      else if (tag->has_sign && (tag->arrow != NULL || tag->values.text[0] != '\0'))
         pen->sign (pen, &tag->sign, tag->place.x, tag->place.y);
       if (tag->text[0] == '\0')
         continue;

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* Tags: the names that messages carry beside their signs, or the reason of a refusal. A tag covers no node, label,
- * message or other tag, and in a lesson no other message's line. A message without room for one shows only its sign. */
+ * message or other tag, and in a lesson no other message's line. A message without room for one shows only its sign.
+ * One that carries a deciding value, like a list of ids, shows that in place of its sign. */
 
 #pragma once
 
+#include "core/deciding-values.h"
 #include "scene/pen.h"
 #include "trace/focus.h"
 
@@ -19,6 +21,7 @@ typedef struct
   ElectorSegment way; /* the line that is painted for it */
   ElectorPoint place; /* the middle of the sign; that of an arrow is set by elector_stage_tags_place() */
   gboolean is_wanted;
+  ElectorMessageValues values; /* If they have a text, the message is painted by elector_stage_tags_paint(). */
 
   /* Set by elector_stage_tags_place(). */
   gboolean has_sign; /* An arrow may have no room for it. */
@@ -26,6 +29,8 @@ typedef struct
   char text[96];     /* empty: there is no tag */
   ElectorPoint middle;
   ElectorPoint size;
+  const char *value; /* the form of values that replaces the sign, or NULL */
+  ElectorPoint value_size;
 } ElectorStageTag;
 
 /* Returns the index of the entry by which a message is shown, or 0. focus may be NULL. */

@@ -5,6 +5,7 @@
 #include "scene/timeline-scene.h"
 
 #include "base/rng.h"
+#include "core/deciding-values.h"
 
 #include <math.h>
 
@@ -16,6 +17,10 @@
 #define SIGN_LENGTH 34.0
 #define MAX_SIGNS 48
 #define USUAL_WIDTH 900.0
+
+/* The most that a character of a value takes, and the height of a value. */
+#define VALUE_LETTER_WIDTH 7.7
+#define VALUE_HEIGHT 18.0
 
 /* Routine messages, or the others. */
 typedef struct
@@ -109,6 +114,50 @@ thin_out_signs (ElectorTimelineScene *self)
         arrows[i].has_sign = !arrows[j].has_sign
                              || hypot (arrows[i].sign.x - arrows[j].sign.x, arrows[i].sign.y - arrows[j].sign.y)
                                   >= ELECTOR_TIMELINE_MESSAGE_SIZE;
+    }
+}
+
+static double
+get_sign_width (const char *value)
+{
+  return *value != '\0' ? (g_utf8_strlen (value, -1) + 1) * VALUE_LETTER_WIDTH : ELECTOR_TIMELINE_MESSAGE_SIZE;
+}
+
+static gboolean
+has_room_for_value (const ElectorTimelineScene *self, const ElectorTimelineArrow *arrow, const char *value)
+{
+  const ElectorTimelineArrow *arrows = (const ElectorTimelineArrow *) (gpointer) self->arrows->data;
+  double half = get_sign_width (value) / 2;
+
+  for (const ElectorTimelineArrow *other = arrows; other < arrows + self->arrows->len; other++)
+    if (other != arrow && other->has_sign && fabs (other->sign.y - arrow->sign.y) < VALUE_HEIGHT
+        && fabs (other->sign.x - arrow->sign.x) < half + get_sign_width (other->value) / 2 - 2)
+      return FALSE;
+  return *value != '\0' && strlen (value) < sizeof arrow->value && arrow->sign.x - half >= self->left
+         && arrow->sign.x + half <= self->width;
+}
+
+/* Replaces each sign by the longest form of its message's value that has room, or leaves it out if none has. */
+static void
+add_values (ElectorTimelineScene *self, ElectorTrace *trace)
+{
+  const ElectorConfig *config = elector_trace_get_config (trace);
+
+  for (guint i = 0; i < self->arrows->len; i++)
+    {
+      ElectorTimelineArrow *arrow = &g_array_index (self->arrows, ElectorTimelineArrow, i);
+      ElectorMessageValues values;
+      const char *forms[] = { values.text, values.brief, "" };
+
+      if (!arrow->has_sign)
+        continue;
+      values = elector_config_read_message_values (config, arrow->type, elector_trace_get_record (trace, arrow->sent)->c);
+      if (values.about != ELECTOR_NO_NODE)
+        forms[2] = elector_config_name_node (config, values.about);
+      for (gsize k = 0; k < G_N_ELEMENTS (forms) && arrow->value[0] == '\0'; k++)
+        if (has_room_for_value (self, arrow, forms[k]))
+          g_strlcpy (arrow->value, forms[k], sizeof arrow->value);
+      arrow->has_sign = arrow->value[0] != '\0' || (*forms[0] == '\0' && *forms[2] == '\0');
     }
 }
 
@@ -210,4 +259,5 @@ elector_timeline_scene_update_messages (ElectorTimelineScene *self, const Electo
         add_arrow (self, history, i, group);
     }
   thin_out_signs (self);
+  add_values (self, trace);
 }

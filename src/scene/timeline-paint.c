@@ -275,6 +275,7 @@ paint_band (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorCon
             const ElectorTimelineBand *band)
 {
   double height = elector_timeline_scene_get_band_height (scene);
+  double y = elector_timeline_scene_get_row_y (scene, band->row), room = band->width - WORD_ROOM;
   gboolean has_word = height >= LETTER_HEIGHT && scene->nodes_per_row == 1;
   const ElectorInk ink = get_lane_ink (
     pen, height, FALSE, band->state == ELECTOR_TIMELINE_LEADER ? ELECTOR_COLOR_ON_LEADER : ELECTOR_COLOR_FOREGROUND);
@@ -285,9 +286,11 @@ paint_band (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorCon
       return;
     }
   paint_edges (pen, scene, band);
-  if (has_word && band->width >= WORD_ROOM + 6)
+  if (has_word && band->value[0] != '\0')
+    room -= elector_pen_write (pen, band->value, &ink, band->x + band->width - 4, y, 1, room) + WORD_ROOM;
+  if (has_word && room >= 6)
     write_word (pen, elector_vocabulary_get_role (config, band->row + 1, get_role (band)), band->term, &ink,
-                band->x + 4, elector_timeline_scene_get_row_y (scene, band->row), band->width - WORD_ROOM);
+                band->x + 4, y, room);
 }
 
 /* --- Who is in charge --- */
@@ -606,7 +609,9 @@ elector_timeline_paint_arrows (ElectorPen *pen, const ElectorTimelineScene *scen
           ElectorSign message =
             elector_sign_for_message (protocol, arrows[i].type, arrows[i].flags, ELECTOR_TIMELINE_MESSAGE_SIZE);
 
-          if (signs)
+          if (signs && arrows[i].value[0] != '\0')
+            elector_pen_write_value (pen, &message, arrows[i].value, arrows[i].sign.x, arrows[i].sign.y);
+          else if (signs)
             pen->sign (pen, &message, arrows[i].sign.x, arrows[i].sign.y);
           else
             paint_arrow (pen, scene, &arrows[i], &message, strong);

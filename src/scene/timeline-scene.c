@@ -3,6 +3,7 @@
 #include "scene/timeline-scene.h"
 
 #include "base/units.h"
+#include "core/deciding-values.h"
 #include "core/node-ids.h"
 #include "core/stores.h"
 
@@ -311,12 +312,36 @@ paint_node (const ElectorTimelineScene *self, const ElectorHistory *history, Ele
     }
 }
 
+/* Narrower bands have no room for a value. */
+#define MIN_VALUE_WIDTH 36
+
+/* Reads the deciding value with which a node ends the candidacy in one of its spans. */
+static void
+read_value (ElectorTimelineBand *band, const ElectorHistory *history, guint index)
+{
+  ElectorTrace *trace = elector_history_get_trace (history);
+  guint n, position = G_MAXUINT;
+  const ElectorHistorySpan *spans = elector_history_get_spans (history, band->row + 1, &n);
+  ElectorTime end = index + 1 < n ? spans[index + 1].time - 1 : elector_trace_get_end (trace)->time;
+  ElectorState state = { 0 };
+  ElectorNodeValues values;
+
+  if (elector_trace_find_time (trace, end) <= elector_trace_get_first (trace))
+    return;
+  elector_trace_seek (trace, &state, &position, elector_trace_find_time (trace, end), end);
+  values = elector_state_read_node_values (&state, (ElectorNodeId) (band->row + 1));
+  g_strlcpy (band->value, values.lines[0], sizeof band->value);
+  elector_state_clear (&state);
+}
+
 static void
 update_bands (ElectorTimelineScene *self, const ElectorHistory *history)
 {
   guint n = (guint) ceil (self->width - self->left);
   g_autofree guint32 *columns = g_new (guint32, n + 1);
   const ElectorConfig *config = elector_trace_get_config (elector_history_get_trace (history));
+  gboolean has_values = self->n_nodes <= ELECTOR_STAGE_MAX_LABELED_NODES
+                        && elector_config_sample_node_values (config).lines[0][0] != '\0';
 
   for (guint row = 0; row < self->n_rows; row++)
     {
@@ -343,6 +368,8 @@ update_bands (ElectorTimelineScene *self, const ElectorHistory *history)
               band.term = span->term;
               band.failed = span->failed;
               band.is_store = elector_config_is_store (config, row + 1);
+              if (has_values && band.state == ELECTOR_TIMELINE_CANDIDATE && band.width >= MIN_VALUE_WIDTH)
+                read_value (&band, history, COLUMN_INDEX (columns[from]));
             }
           g_array_append_val (self->bands, band);
         }

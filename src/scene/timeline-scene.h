@@ -10,7 +10,6 @@
 
 #pragma once
 
-#include "core/deciding-values.h"
 #include "scene/pen.h"
 #include "trace/history.h"
 #include "trace/timeouts.h"
@@ -53,7 +52,7 @@ typedef struct
   guint32 term; /* 0: the algorithm has none, or several nodes share the row */
   gboolean failed; /* The node was stopped by an error. FALSE if several nodes share the row. */
   gboolean is_store; /* likewise */
-  char value[56];    /* the node's deciding value when the band begins, or empty */
+  char value[56];    /* the deciding value with which a candidacy ends, or empty */
   double x;
   double width;
 } ElectorTimelineBand;
@@ -90,7 +89,7 @@ typedef struct
   ElectorSegment line; /* from the edge of the sender's band to that of the receiver's */
   gboolean has_sign;
   ElectorPoint sign; /* on the line, between two bands */
-  ElectorMessageValues values; /* on the sign */
+  char value[40];    /* what it shows in place of its sign, or empty */
 } ElectorTimelineArrow;
 
 /* A timeout, as a bar under its node's lane. */

@@ -3,6 +3,7 @@
 #include "session/description.h"
 
 #include "base/text-template.h"
+#include "core/deciding-values.h"
 #include "core/node-text.h"
 #include "core/sites.h"
 #include "core/stores.h"
@@ -143,6 +144,20 @@ format_vote (const ElectorState *state, ElectorNodeId id)
   return g_strdup_printf (_ ("Voted for %s."), candidate);
 }
 
+static void
+add_values (GString *text, const ElectorState *state, ElectorNodeId id)
+{
+  ElectorNodeValues values = elector_state_read_node_values (state, id);
+
+  for (guint i = 0; i < ELECTOR_MAX_NODE_LINES; i++)
+    if (values.lines[i][0] != '\0')
+      {
+        g_autofree char *line = elector_text_capitalize (values.lines[i]);
+
+        take (text, g_strdup_printf (_ ("%s."), line));
+      }
+}
+
 char *
 elector_describe_node (const ElectorState *state, ElectorNodeId id)
 {
@@ -155,6 +170,7 @@ elector_describe_node (const ElectorState *state, ElectorNodeId id)
   if (holds (state, node, ELECTOR_FIELD_TERM))
     take (text, g_strdup_printf (_ ("Term %u."), node->status.term));
   take (text, format_belief (state, id));
+  add_values (text, state, id);
   if (token != 0)
     take (text,
           g_strdup_printf (token < state->client.fence ? _ ("Token %u, which the resource rejects.") : _ ("Token %u."),
@@ -248,10 +264,24 @@ elector_describe_links (const ElectorState *state)
   return g_string_free (text, FALSE);
 }
 
-/* The messages of one type from one sender. */
+/* Returns the name of a message with what the stage shows on it, like "ELECTION (2 3)". */
+static char *
+name_flight (const ElectorConfig *config, const ElectorStateFlight *flight)
+{
+  ElectorMessageValues values = elector_config_read_message_values (config, flight->type, flight->values[0]);
+  const char *name = elector_protocol_get_message_name (config->protocol, flight->type);
+  const char *value = values.text;
+
+  if (*value == '\0')
+    value = values.about != ELECTOR_NO_NODE ? elector_config_name_node (config, values.about)
+                                            : elector_flight_get_fields (flight, config);
+  return value != NULL ? g_strdup_printf ("%s (%s)", name, value) : g_strdup (name);
+}
+
+/* The messages from one sender that have the same name and value. */
 typedef struct
 {
-  guint type;
+  char *name;
   ElectorNodeId from;
   ElectorNodeSet receivers;
 } Broadcast;
@@ -268,14 +298,16 @@ describe_flights (const ElectorState *state, const ElectorFocus *focus)
   for (guint i = 0; i < state->n_flights; i++)
     {
       const ElectorStateFlight *flight = &state->flights[i];
+      g_autofree char *name = NULL;
       guint k = 0;
 
       if (flight->from == ELECTOR_NO_NODE || !elector_focus_has_flight (focus, state->config->protocol, flight))
         continue;
-      while (k < n && (broadcasts[k].type != flight->type || broadcasts[k].from != flight->from))
+      name = name_flight (state->config, flight);
+      while (k < n && (broadcasts[k].from != flight->from || !g_str_equal (broadcasts[k].name, name)))
         k++;
       if (k == n && n < MAX_ITEMS)
-        broadcasts[n++] = (Broadcast) { .type = flight->type, .from = flight->from };
+        broadcasts[n++] = (Broadcast) { .name = g_steal_pointer (&name), .from = flight->from };
       if (k < n)
         elector_node_set_add (&broadcasts[k].receivers, flight->to);
       else
@@ -288,9 +320,8 @@ describe_flights (const ElectorState *state, const ElectorFocus *focus)
 
       g_string_append (list, k > 0 ? "; " : "");
       /* Translators: the name of a message, its sender and its receivers */
-      g_string_append_printf (list, _ ("%s from %s to %s"),
-                              elector_protocol_get_message_name (state->config->protocol, broadcasts[k].type), from,
-                              to);
+      g_string_append_printf (list, _ ("%s from %s to %s"), broadcasts[k].name, from, to);
+      g_free (broadcasts[k].name);
     }
   if (n_omitted > 0)
     {
@@ -322,9 +353,9 @@ format_flight (const ElectorState *state, const ElectorStateFlight *flight)
 {
   g_autofree char *from = format_node (state, flight->from);
   g_autofree char *to = format_node (state, flight->to);
+  g_autofree char *name = name_flight (state->config, flight);
 
-  return g_strdup_printf (_ ("%s from %s to %s"),
-                          elector_protocol_get_message_name (state->config->protocol, flight->type), from, to);
+  return g_strdup_printf (_ ("%s from %s to %s"), name, from, to);
 }
 
 static void

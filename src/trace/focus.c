@@ -3,6 +3,7 @@
 #include "trace/focus.h"
 
 #include "base/units.h"
+#include "core/deciding-values.h"
 #include "core/node-text.h"
 #include "trace/beats-private.h"
 #include "trace/log-comparisons.h"
@@ -321,12 +322,71 @@ find_reasons (ElectorFocus *self, ElectorTrace *trace, const ElectorState *state
     find_added (self, state, since);
 }
 
+/* Whether a link has an arrow already, or a message in flight that is not routine. */
+static gboolean
+is_link_taken (const ElectorFocus *self, const ElectorState *state, const ElectorStateFlight *hop)
+{
+  for (guint i = 0; i < self->n_arrows; i++)
+    if (share_link (&self->arrows[i].flight, hop))
+      return TRUE;
+  for (const ElectorStateFlight *it = state->flights; it < state->flights + state->n_flights; it++)
+    if (share_link (it, hop) && (state->config->protocol->quiet_messages >> it->type & 1) == 0)
+      return TRUE;
+  return FALSE;
+}
+
+/* Returns the send of the message on whose arrival another one was sent, or NULL. */
+static const ElectorRecord *
+find_previous_hop (ElectorTrace *trace, const ElectorRecord *send)
+{
+  guint first = elector_trace_get_first (trace);
+  const ElectorRecord *head = send->cause >= first ? elector_trace_get_record (trace, send->cause) : NULL;
+
+  return head != NULL && head->kind == ELECTOR_RECORD_DELIVER && head->cause >= first
+             ? elector_trace_get_record (trace, head->cause)
+             : NULL;
+}
+
+/* A relayed message leaves its earlier hops as arrows, back to its origin. A reply shows those of its request. */
+static void
+add_hops (ElectorFocus *self, ElectorTrace *trace, const ElectorState *state, const ElectorStateFlight *flight,
+          guint position)
+{
+  const ElectorConfig *config = state->config;
+  ElectorNodeId origin = elector_config_read_message_values (config, flight->type, flight->values[0]).origin;
+  guint sent = origin != ELECTOR_NO_NODE ? find_send (trace, flight, position) : ELECTOR_NO_RECORD;
+  const ElectorRecord *send = sent != ELECTOR_NO_RECORD ? elector_trace_get_record (trace, sent) : NULL;
+
+  for (guint i = 0; send != NULL && send->node != origin && i < 2 * config->n_nodes; i++)
+    {
+      ElectorStateFlight hop;
+
+      send = find_previous_hop (trace, send);
+      if (send == NULL || elector_config_read_message_values (config, send->detail, send->c).origin != origin)
+        return;
+      hop = (ElectorStateFlight) {
+        .from = send->node, .to = send->peer, .values = { send->c }, .type = send->detail, .flags = (guint8) send->code
+      };
+      hop.meaning = (guint8) elector_protocol_get_meaning (config->protocol, hop.type, hop.flags);
+      if (hop.meaning == ELECTOR_MEANING_QUESTION && self->n_arrows < ELECTOR_FOCUS_MAX_ARROWS
+          && !is_link_taken (self, state, &hop))
+        self->arrows[self->n_arrows++] = (ElectorFocusArrow) { hop, FALSE, 1 };
+    }
+}
+
 /* Makes it the focus of a key event. state is that at position. Without a trace, refusals have no reasons. */
 void
 elector_focus_set_beat (ElectorFocus *self, const ElectorBeat *beat, ElectorTrace *trace, const ElectorState *state,
                         guint position)
 {
+  gboolean shows_hops = trace != NULL && elector_protocol_has_message_values (state->config->protocol)
+                        && state->config->n_nodes <= ELECTOR_FOCUS_MAX_ARROWS;
+
   self->beat = beat;
+  self->n_arrows = 0;
+  for (guint i = 0; shows_hops && i < state->n_flights; i++)
+    if (state->flights[i].from != ELECTOR_NO_NODE)
+      add_hops (self, trace, state, &state->flights[i], position);
   self->shows_votes = beat->crowns && state->config->n_nodes <= ELECTOR_STATE_N_VOTERS;
   find_reasons (self, trace, state, position, beat->time);
 }

@@ -1,14 +1,21 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* Compares what the stage shows of a node with the trace. */
+/* Compares what the stage shows of nodes and messages with the trace. */
 
 #include "scene/stage-paint.h"
 
+#include "core/node-ids.h"
 #include "run-fixture.h"
+#include "script/script.h"
+#include "script/shipped/shipped.h"
+#include "session/description.h"
 
+#include <math.h>
 #include <string.h>
 
 #define MAX_NODES 20
+
+/* --- Tallies --- */
 
 /* The voters that a candidate has counted, as its labeled steps report them. */
 typedef struct
@@ -71,7 +78,8 @@ check_tallies (ElectorScenario *scenario)
       elector_stage_node_read (&node, state, &focus, 0, id);
       if (node.n_voters == 0)
         continue;
-      check_tally (&node, &counted[id], node.role == ELECTOR_ROLE_LEADER && state->nodes[id - 1].led_since < state->time);
+      check_tally (&node, &counted[id],
+                   node.role == ELECTOR_ROLE_LEADER && state->nodes[id - 1].led_since < state->time);
       n_checked += node.role == ELECTOR_ROLE_LEADER;
     }
   return n_checked;
@@ -96,12 +104,313 @@ test_tallies (gconstpointer algorithm)
   g_assert_cmpuint (n_checked, >, 1000);
 }
 
+/* --- What is painted --- */
+
+typedef struct
+{
+  ElectorPen pen;
+  ElectorStageScene scene;
+  GString *texts;
+} Reader;
+
+static void
+read_text (ElectorPen *pen, PangoLayout *layout, ElectorColor color, double alpha, double x, double y)
+{
+  Reader *self = (Reader *) pen;
+  int width = 0;
+  int height = 0;
+
+  pango_layout_get_pixel_size (layout, &width, &height);
+  for (const ElectorPoint *node = self->scene.nodes; node < self->scene.nodes + self->scene.n_nodes; node++)
+    g_assert_cmpfloat (hypot (CLAMP (node->x, x, x + width) - node->x, CLAMP (node->y, y, y + height) - node->y), >,
+                       self->scene.node_radius);
+  g_string_append_printf (self->texts, "%s|", pango_layout_get_text (layout));
+}
+
+/* Returns the texts of the messages between bars, and checks that none covers a node. */
+static char *
+paint_messages (const ElectorState *state, const ElectorFocus *focus, double width)
+{
+  PangoContext *context = pango_font_map_create_context (pango_cairo_font_map_get_default ());
+  cairo_surface_t *surface = cairo_image_surface_create (CAIRO_FORMAT_A8, 1, 1);
+  cairo_t *cr = cairo_create (surface);
+  Reader self = { .texts = g_string_new ("|") };
+
+  elector_pen_init_cairo (&self.pen, cr, context, elector_palette_get (ELECTOR_THEME_LIGHT));
+  self.pen.text = read_text;
+  elector_stage_scene_init_for (&self.scene, state->config, width, width * 0.6, (ElectorStageLabelSize) { 0 });
+  elector_stage_paint_messages (&self.pen, &self.scene, state, focus, state->time + 20 * ELECTOR_MSEC, FALSE);
+  elector_stage_scene_clear (&self.scene);
+  elector_pen_clear (&self.pen);
+  g_object_unref (context);
+  cairo_destroy (cr);
+  cairo_surface_destroy (surface);
+  return g_string_free (self.texts, FALSE);
+}
+
+/* --- Deciding values --- */
+
+/* A node's values, derived from its messages by the rules of the algorithms, and not from its attributes. */
+typedef struct
+{
+  guint epoch;
+  guint zxid;
+  guint vote;
+  guint phase;
+  ElectorNodeId beaten_by;
+} Expected;
+
+/* Returns the index-th number after a name in the fields of a message, as the event log writes them. */
+static guint
+read_number (const ElectorConfig *config, const ElectorRecord *record, const char *name, guint index)
+{
+  char *text = strstr (config->protocol->get_text (config->protocol, record->c), name);
+  guint64 number = 0;
+
+  for (guint i = 0; i <= index; i++)
+    number = g_ascii_strtoull (text + strcspn (text, "0123456789"), &text, 10);
+  return (guint) number;
+}
+
+static gboolean
+is (const ElectorConfig *config, const ElectorRecord *record, ElectorRecordKind kind, const char *message)
+{
+  return record->kind == kind && g_str_equal (config->protocol->messages.ids[record->detail], message);
+}
+
+/* The list is the nodes that the message has come through. A shortened one keeps the highest. */
+static void
+check_list (ElectorTrace *trace, const ElectorRecord *send, const ElectorMessageValues *values)
+{
+  const ElectorConfig *config = elector_trace_get_config (trace);
+  g_autoptr (GString) list = g_string_new (NULL);
+  g_autoptr (GString) pattern = g_string_new (values->text);
+  g_auto (GStrv) brief = g_strsplit (values->brief, " ", -1);
+  ElectorNodeId highest = 0;
+
+  while (send != NULL)
+    {
+      const ElectorRecord *head = elector_trace_get_record (trace, send->cause);
+
+      g_string_prepend (g_string_prepend (list, list->len > 0 ? " " : ""),
+                        elector_config_name_node (config, send->node));
+      highest = MAX (highest, send->node);
+      send = head->kind == ELECTOR_RECORD_DELIVER ? elector_trace_get_record (trace, head->cause) : NULL;
+    }
+  g_string_replace (pattern, "…", "*", 0);
+  g_assert_true (g_pattern_match_simple (pattern->str, list->str));
+  g_assert_cmpuint (g_utf8_strlen (values->text, -1), <=, 26);
+  g_assert_true (g_strv_contains ((const char *const *) brief, elector_config_name_node (config, highest)));
+}
+
+static void
+check_message (ElectorTrace *trace, const ElectorRecord *send)
+{
+  const ElectorConfig *config = elector_trace_get_config (trace);
+  ElectorMessageValues values = elector_config_read_message_values (config, send->detail, send->c);
+  guint32 about = elector_config_get_id (config, values.about);
+
+  if (is (config, send, ELECTOR_RECORD_SEND, "ELECTION"))
+    check_list (trace, send, &values);
+  else if (is (config, send, ELECTOR_RECORD_SEND, "COORDINATOR"))
+    g_assert_cmpuint (about, ==, read_number (config, send, "leader", 0));
+  else if (is (config, send, ELECTOR_RECORD_SEND, "NOTIFICATION"))
+    {
+      g_autofree char *vote = g_strdup_printf ("%u · zxid %u", read_number (config, send, "vote", 2),
+                                               read_number (config, send, "vote", 1));
+
+      g_assert_cmpstr (values.text, ==, vote);
+    }
+  else if ((config->protocol->quiet_messages >> send->detail & 1) == 0)
+    g_assert_cmpuint (about, ==, read_number (config, send, "origin", 0));
+}
+
+static void
+expect (Expected *nodes, const ElectorState *state, const ElectorRecord *record)
+{
+  const ElectorConfig *config = state->config;
+  Expected *self = &nodes[record->node];
+  gboolean is_send = record->kind == ELECTOR_RECORD_SEND;
+  ElectorRecordKind kind = is_send ? ELECTOR_RECORD_SEND : ELECTOR_RECORD_DELIVER;
+
+  self->zxid += record->kind == ELECTOR_RECORD_ACCEPT;
+  if (is (config, record, ELECTOR_RECORD_SEND, "NOTIFICATION"))
+    self->vote = read_number (config, record, "vote", 2);
+  if (config->protocol->loads_zxid && is (config, record, kind, "HEARTBEAT")
+      && (is_send || state->nodes[record->node - 1].status.leader == record->peer))
+    {
+      guint epoch = read_number (config, record, "epoch", 0);
+      guint zxid = read_number (config, record, "zxid", 0);
+
+      if (!is_send && (epoch > self->epoch || (epoch == self->epoch && zxid > self->zxid)))
+        self->zxid = zxid;
+      self->epoch = MAX (self->epoch, epoch);
+    }
+  if (is (config, record, kind, "PROBE"))
+    {
+      ElectorNodeId origin = elector_config_find_id (config, read_number (config, record, "origin", 0));
+      guint phase = read_number (config, record, "phase", 0);
+
+      if (is_send && origin == record->node)
+        *self = (Expected) { .phase = phase };
+      if (!is_send && origin < record->node && nodes[origin].phase == phase && nodes[origin].beaten_by == 0)
+        nodes[origin].beaten_by = record->node;
+    }
+}
+
+static void
+check_node (const Expected *self, const ElectorState *state, ElectorNodeId id)
+{
+  const ElectorConfig *config = state->config;
+  const ElectorStatus *status = &state->nodes[id - 1].status;
+  g_autoptr (GString) first = g_string_new (NULL);
+  g_autoptr (GString) second = g_string_new (NULL);
+  ElectorStageNode node;
+
+  elector_stage_node_read (&node, state, NULL, 0, id);
+  if (config->protocol->loads_zxid)
+    {
+      g_string_printf (first, "zxid %u", self->zxid);
+      g_strdelimit (node.values.lines[0], ",", '\0');
+      if (status->leader != ELECTOR_NO_NODE)
+        g_string_printf (second, "voted for %u", elector_config_get_id (config, status->leader));
+      else if (status->condition != ELECTOR_CONDITION_CRASHED)
+        g_string_printf (second, "votes for %u", self->vote);
+    }
+  else if (config->protocol->has_phases && status->role == ELECTOR_ROLE_CANDIDATE)
+    g_string_printf (first, self->beaten_by != 0 ? "lost to %u" : "phase %u",
+                     self->beaten_by != 0 ? elector_config_get_id (config, self->beaten_by) : self->phase);
+  g_assert_cmpstr (node.values.lines[0], ==, first->str);
+  g_assert_cmpstr (node.values.lines[1], ==, second->str);
+}
+
+static ElectorScenario *
+make_random (const char *algorithm, guint seed)
+{
+  g_autoptr (GRand) random = g_rand_new_with_seed (seed);
+  g_autoptr (GString) text = g_string_new (NULL);
+  guint n = 3 + seed * 2;
+  guint highest = 0;
+  guint other = 0;
+
+  g_string_printf (text, "[run]\nalgorithm=%s\nseed=%u\nids=", algorithm, seed);
+  for (guint i = 0; i < n; i++)
+    {
+      guint id = (guint) g_rand_int_range (random, 0, 90) * MAX_NODES + i;
+
+      g_string_append_printf (text, "%s%u", i > 0 ? "," : "", id);
+      other = MIN (id, highest);
+      highest = MAX (id, highest);
+    }
+  g_string_append_printf (text,
+                          "\n[faults]\n1=0s loss %u%%\n2=600ms cut %u-%u\n3=700ms write %u\n4=1200ms crash %u\n"
+                          "5=2s heal\n6=3s recover %u\n7=3100ms pause %u\n8=3500ms resume %u\n",
+                          seed % 2 * 5, other, highest, highest, highest, highest, other, other);
+  return run_fixture_make (text->str);
+}
+
+static void
+test_values (gconstpointer algorithm)
+{
+  for (guint seed = 0; seed < 5; seed++)
+    {
+      g_autoptr (ElectorScenario) scenario = make_random (algorithm, seed);
+      g_autoptr (ElectorRun) run = elector_run_new (scenario);
+      ElectorTrace *trace = elector_run_get_trace (run);
+      const ElectorState *state = elector_trace_get_end (trace);
+      Expected nodes[MAX_NODES + 1] = { 0 };
+      guint position = 0;
+
+      for (guint n_events = 0; elector_run_step (run, 4500 * ELECTOR_MSEC); n_events++)
+        {
+          for (; position < elector_trace_get_length (trace); position++)
+            {
+              const ElectorRecord *record = elector_trace_get_record (trace, position);
+
+              expect (nodes, state, record);
+              if (record->kind == ELECTOR_RECORD_SEND)
+                check_message (trace, record);
+            }
+          for (guint id = 1; id <= state->n_nodes; id++)
+            check_node (&nodes[id], state, (ElectorNodeId) id);
+          if (n_events % 40 == 0)
+            g_free (paint_messages (state, NULL, n_events % 80 == 0 ? 450 : 900));
+        }
+      g_assert_cmpuint (state->elections, >, 0);
+    }
+}
+
+static void
+test_list_leaves_its_hops (void)
+{
+  g_autoptr (ElectorScenario) scenario =
+      run_fixture_make ("[run]\nalgorithm=ring-list\nids=7,30,2,9\n[network]\ndelay=40ms");
+  g_autoptr (ElectorRun) run = elector_run_new (scenario);
+  ElectorTrace *trace = elector_run_get_trace (run);
+  g_autofree char *texts = NULL;
+  g_autofree char *spoken = NULL;
+  ElectorFocus focus = { 0 };
+
+  elector_run_advance (run, 121 * ELECTOR_MSEC);
+  elector_focus_set_beat (&focus, elector_beats_get (elector_trace_get_beats (trace), 0), trace,
+                          elector_trace_get_end (trace), elector_trace_get_length (trace));
+  texts = paint_messages (elector_trace_get_end (trace), &focus, 900);
+  spoken = elector_describe_messages (elector_trace_get_end (trace));
+  g_assert_true (g_pattern_match_simple ("*|7 30 2 9|*7 30 2|*7 30|*7|*", texts));
+  g_assert_nonnull (strstr (spoken, "ELECTION (7 30 2 9) from node 9 to node 7"));
+}
+
+/* A copy whose fields have another form gets no deciding value, and shows them as any program does. */
+static void
+test_fields_of_a_program (void)
+{
+  static const char source[] = "BASED_ON = 'ring-list'\nclass Node:\n    def start(self):\n        if self.id == 1:\n"
+                               "            self.send(3, 'ELECTION', ids=['<b>%s'] * 40)\n"
+                               "    def on_election(self, sender, ids): pass\n";
+  g_autoptr (ElectorScript) script = elector_script_new_python ("own.py", source, NULL, NULL);
+  g_autoptr (ElectorScenario) scenario = NULL;
+  g_autoptr (ElectorRun) run = NULL;
+  g_autofree char *texts = NULL;
+  ElectorScenarioParts parts;
+
+  elector_scenario_parts_init (&parts, elector_script_get_protocol (script), 5);
+  scenario = elector_scenario_new (&parts);
+  run = elector_run_new (scenario);
+  texts = paint_messages (elector_trace_get_end (elector_run_get_trace (run)), NULL, 900);
+  g_assert_cmpstr (texts, ==, "|ELECTION\nids [\"<b>%s\", \"<b>%s\", \"<b>%s\", …|");
+}
+
+static void
+test_priority (void)
+{
+  for (guint is_on = 0; is_on <= 1; is_on++)
+    {
+      g_autofree char *text =
+          g_strdup_printf ("[run]\nalgorithm=raft\nids=40,8,15\n[rules]\npriorities=%s", is_on ? "true" : "false");
+      g_autoptr (ElectorScenario) scenario = run_fixture_make (text);
+      g_autoptr (ElectorRun) run = elector_run_new (scenario);
+      const ElectorState *state = elector_trace_get_end (elector_run_get_trace (run));
+      ElectorStageNode leader;
+
+      elector_run_advance (run, 30 * ELECTOR_SEC);
+      elector_stage_node_read (&leader, state, NULL, 0, elector_state_find_agreed (state));
+      g_assert_cmpstr (leader.values.lines[0], ==, is_on ? "priority 3" : "");
+    }
+}
+
 int
 main (int argc, char *argv[])
 {
   g_test_init (&argc, &argv, NULL);
+  elector_shipped_register ();
   g_test_add_data_func ("/stage-values/tally/raft", "raft", test_tallies);
   g_test_add_data_func ("/stage-values/tally/pre-vote", "raft\n[rules]\npre-vote=true", test_tallies);
   g_test_add_data_func ("/stage-values/tally/kraft", "kraft", test_tallies);
+  g_test_add_data_func ("/stage-values/random/ring-list", "ring-list", test_values);
+  g_test_add_data_func ("/stage-values/random/hirschberg-sinclair", "hirschberg-sinclair", test_values);
+  g_test_add_data_func ("/stage-values/random/zookeeper", "zookeeper", test_values);
+  g_test_add_func ("/stage-values/list-leaves-its-hops", test_list_leaves_its_hops);
+  g_test_add_func ("/stage-values/fields-of-a-program", test_fields_of_a_program);
+  g_test_add_func ("/stage-values/priority", test_priority);
   return g_test_run ();
 }
