@@ -46,10 +46,13 @@ show_last_run (ElectorCodeView *self)
       const ElectorConfig *config = elector_trace_get_config (self->runs.trace);
       g_autofree char *time = elector_config_format_seconds (config, record->time);
       g_autofree char *reason = elector_config_format_reason (config, record);
+      guint id = elector_config_get_id (config, record->node);
 
-      /* Translators: a node's number, a time as in "2.310 s", and why the node ran the line, without a subject */
-      text = g_strdup_printf (_ ("Last run by node %u at %s: %s."), elector_config_get_id (config, record->node), time,
-                              reason);
+      if (config->protocol->source != NULL) /* A program's reason only repeats the line or its comment. */
+        text = g_strdup_printf (_ ("Last run by node %u at %s."), id, time);
+      else
+        /* Translators: a node's number, a time as in "2.310 s", and why the node ran the line, without a subject */
+        text = g_strdup_printf (_ ("Last run by node %u at %s: %s."), id, time, reason);
     }
   gtk_label_set_label (self->last_run, text);
 }
