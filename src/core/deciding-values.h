@@ -17,7 +17,7 @@ typedef struct
   char lines[ELECTOR_MAX_NODE_LINES][56]; /* like "zxid 7", the decisive one first; empty: nothing */
   gboolean is_behind;                     /* The first line is why it loses, and is marked. */
   gboolean is_beaten;                     /* It counts itself a candidate, but can no longer win. */
-} ElectorNodeValues;
+} ElectorLabelValues;
 
 /* What is shown on a message. A painter takes the longest form that has room. */
 typedef struct
@@ -33,8 +33,8 @@ typedef struct
 typedef struct ElectorDecidingValues
 {
   /* Fills in the lines that a label must have room for. */
-  void (*sample_node) (const ElectorConfig *config, ElectorNodeValues *values);
-  void (*read_node) (const ElectorState *state, ElectorNodeId node, ElectorNodeValues *values);
+  void (*sample_node) (const ElectorConfig *config, ElectorLabelValues *values);
+  void (*read_node) (const ElectorState *state, ElectorNodeId node, ElectorLabelValues *values);
 
   /* first is the first value of the message, which for a program stands for its fields. */
   void (*read_message) (const ElectorConfig *config, guint type, guint32 first, ElectorMessageValues *values);
@@ -46,22 +46,22 @@ typedef struct ElectorDecidingValues
   gboolean reads_attributes;
 } ElectorDecidingValues;
 
-static inline ElectorNodeValues
+static inline ElectorLabelValues
 elector_config_sample_node_values (const ElectorConfig *self)
 {
   const ElectorDecidingValues *deciding = self->protocol->deciding_values;
-  ElectorNodeValues values = { 0 };
+  ElectorLabelValues values = { 0 };
 
   if (deciding != NULL && deciding->sample_node != NULL)
     deciding->sample_node (self, &values);
   return values;
 }
 
-static inline ElectorNodeValues
+static inline ElectorLabelValues
 elector_state_read_node_values (const ElectorState *self, ElectorNodeId node)
 {
   const ElectorDecidingValues *deciding = self->config->protocol->deciding_values;
-  ElectorNodeValues values = { 0 };
+  ElectorLabelValues values = { 0 };
 
   if (deciding != NULL && deciding->read_node != NULL && node >= 1 && node <= self->config->n_nodes)
     deciding->read_node (self, node, &values);

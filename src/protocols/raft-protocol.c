@@ -339,7 +339,7 @@ get_need (const ElectorConfig *config)
 
 /* A node's priority is the rank of its id. */
 static void
-write_priority (const ElectorConfig *config, guint node, ElectorNodeValues *values)
+write_priority (const ElectorConfig *config, guint node, ElectorLabelValues *values)
 {
   ElectorConfig raft = config->protocol->get_base_config != NULL ? config->protocol->get_base_config (config) : *config;
 
@@ -348,13 +348,13 @@ write_priority (const ElectorConfig *config, guint node, ElectorNodeValues *valu
 }
 
 static void
-sample_priority (const ElectorConfig *config, ElectorNodeValues *values)
+sample_priority (const ElectorConfig *config, ElectorLabelValues *values)
 {
   write_priority (config, config->n_nodes, values);
 }
 
 static void
-read_priority (const ElectorState *state, ElectorNodeId node, ElectorNodeValues *values)
+read_priority (const ElectorState *state, ElectorNodeId node, ElectorLabelValues *values)
 {
   write_priority (state->config, node, values);
 }

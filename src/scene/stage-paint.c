@@ -288,7 +288,7 @@ widen (ElectorStageLabelSize *size, ElectorPen *pen, const char *text, const Ele
 static void
 measure_values (ElectorStageLabelSize *size, ElectorPen *pen, const ElectorConfig *config, gboolean of_any)
 {
-  ElectorNodeValues sample = elector_config_sample_node_values (config);
+  ElectorLabelValues sample = elector_config_sample_node_values (config);
 
   /* The label for any system has spare lines already. */
   for (guint i = 0; i < ELECTOR_MAX_NODE_LINES && sample.lines[i][0] != '\0' && !of_any; i++)

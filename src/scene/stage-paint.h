@@ -30,7 +30,7 @@ typedef struct
   guint16 n_voters; /* whose votes it wants; 0: it has no row of votes */
   guint16 is_server;
   ElectorVoteTally tally;
-  ElectorNodeValues values;
+  ElectorLabelValues values;
   guint32 token;    /* its fencing token; 0: none is shown */
   guint32 is_stale; /* The resource has seen a higher one. */
   guint64 clock_rate; /* 0: its clock is right */

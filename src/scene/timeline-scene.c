@@ -324,7 +324,7 @@ read_value (ElectorTimelineBand *band, const ElectorHistory *history, guint inde
   const ElectorHistorySpan *spans = elector_history_get_spans (history, band->row + 1, &n);
   ElectorTime end = index + 1 < n ? spans[index + 1].time - 1 : elector_trace_get_end (trace)->time;
   ElectorState state = { 0 };
-  ElectorNodeValues values;
+  ElectorLabelValues values;
 
   if (elector_trace_find_time (trace, end) <= elector_trace_get_first (trace))
     return;

@@ -147,7 +147,7 @@ format_vote (const ElectorState *state, ElectorNodeId id)
 static void
 add_values (GString *text, const ElectorState *state, ElectorNodeId id)
 {
-  ElectorNodeValues values = elector_state_read_node_values (state, id);
+  ElectorLabelValues values = elector_state_read_node_values (state, id);
 
   for (guint i = 0; i < ELECTOR_MAX_NODE_LINES; i++)
     if (values.lines[i][0] != '\0')

@@ -3,6 +3,7 @@
 #include "script/shipped/captions.h"
 
 #include "core/node-ids.h"
+#include "script/shipped/traits.h"
 #include "script/variables.h"
 
 #include <glib/gi18n-lib.h>
@@ -128,24 +129,6 @@ has_higher_initiator (json_t *fields, json_t *other)
   return get_listed_id (fields, 0) > get_listed_id (other, 0);
 }
 
-/* A long list keeps its first, highest and last id. */
-static char *
-format_ids (const json_t *fields)
-{
-  GString *text = g_string_new (NULL);
-  gsize n = json_array_size (json_object_get (fields, "ids"));
-  guint highest = 0;
-
-  for (gsize i = 0; i < n; i++)
-    highest = MAX (highest, get_listed_id (fields, i));
-  for (gsize i = 0; i < n; i++)
-    if (n <= MAX_LISTED_IDS || i == 0 || i == n - 1 || get_listed_id (fields, i) == highest)
-      g_string_append_printf (text, "%s%u", i > 0 ? ", " : "", get_listed_id (fields, i));
-    else if (!g_str_has_suffix (text->str, "…"))
-      g_string_append (text, ", …");
-  return g_string_free (text, FALSE);
-}
-
 static ElectorShippedCaption
 caption_new_list (const ElectorShippedEvent *event)
 {
@@ -166,7 +149,8 @@ elector_caption_ring_list (const ElectorShippedEvent *event)
   g_autoptr (json_t) announced = load_message (event, event->head, "COORDINATOR");
   g_autoptr (json_t) list = load_message (event, event->sent, "ELECTION");
   g_autoptr (json_t) result = load_message (event, event->sent, "COORDINATOR");
-  g_autofree char *ids = format_ids (list != NULL ? list : result);
+  g_autofree char *ids =
+      elector_shipped_format_ids (json_object_get (list != NULL ? list : result, "ids"), ", ", MAX_LISTED_IDS);
 
   if (list != NULL && received == NULL)
     return caption_new_list (event);

@@ -4,6 +4,7 @@
 
 #pragma once
 
+#include "base/json.h"
 #include "core/deciding-values.h"
 #include "script/shipped/captions.h"
 
@@ -46,3 +47,6 @@ const ElectorShippedTraits *elector_shipped_get_traits (guint *n_traits);
 extern const ElectorDecidingValues elector_ring_list_values;
 extern const ElectorDecidingValues elector_hirschberg_sinclair_values;
 extern const ElectorDecidingValues elector_zookeeper_values;
+
+/* A list of more than max_listed ids keeps its first, highest and last one. */
+char *elector_shipped_format_ids (const json_t *ids, const char *separator, gsize max_listed);

@@ -11,8 +11,9 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
-/* A list with more characters is always shortened. */
+/* A list with more characters is always shortened, and one with more ids where room is short. */
 #define MAX_LIST_LENGTH 26
+#define MAX_BRIEF_IDS 4
 
 /* Leaves out a text that does not fit, rather than a part of a number. */
 #define SET_TEXT(buffer, ...) set_text (buffer, sizeof (buffer), g_strdup_printf (__VA_ARGS__))
@@ -41,9 +42,8 @@ is_message (const ElectorConfig *config, guint type, const char *name)
 
 /* --- The ring with a list --- */
 
-/* The brief form keeps the initiator, the highest id and the newest one. */
-static char *
-format_list (const ElectorConfig *config, const json_t *ids, gboolean is_brief)
+char *
+elector_shipped_format_ids (const json_t *ids, const char *separator, gsize max_listed)
 {
   GString *text = g_string_new (NULL);
   gsize n = json_array_size (ids);
@@ -53,11 +53,11 @@ format_list (const ElectorConfig *config, const json_t *ids, gboolean is_brief)
     if (json_integer_value (json_array_get (ids, i)) > json_integer_value (json_array_get (ids, highest)))
       highest = i;
   for (gsize i = 0; i < n; i++)
-    if (!is_brief || n <= 4 || i == 0 || i == highest || i == n - 1)
-      g_string_append_printf (text, "%s%s", i > 0 ? " " : "",
-                              elector_config_name_node (config, find_node (config, json_array_get (ids, i))));
+    if (n <= max_listed || i == 0 || i == highest || i == n - 1)
+      g_string_append_printf (text, "%s%" JSON_INTEGER_FORMAT, i > 0 ? separator : "",
+                              json_integer_value (json_array_get (ids, i)));
     else if (!g_str_has_suffix (text->str, "…"))
-      g_string_append (text, " …");
+      g_string_append_printf (text, "%s…", separator);
   return g_string_free (text, FALSE);
 }
 
@@ -75,8 +75,8 @@ read_list_message (const ElectorConfig *config, guint type, guint32 first, Elect
   for (gsize i = 0; i < json_array_size (ids); i++)
     if (find_node (config, json_array_get (ids, i)) == ELECTOR_NO_NODE)
       return;
-  whole = format_list (config, ids, FALSE);
-  brief = format_list (config, ids, TRUE);
+  whole = elector_shipped_format_ids (ids, " ", MAX_LIST_LENGTH);
+  brief = elector_shipped_format_ids (ids, " ", MAX_BRIEF_IDS);
   SET_TEXT (values->text, "%s", strlen (whole) <= MAX_LIST_LENGTH ? whole : brief);
   SET_TEXT (values->brief, "%s", brief);
   values->origin = find_node (config, json_array_get (ids, 0));
@@ -120,7 +120,7 @@ follow_probe (ElectorState *state, const ElectorRecord *record)
 }
 
 static void
-write_phase (ElectorNodeValues *values, const ElectorConfig *config, json_int_t phase, ElectorNodeId beaten_by)
+write_phase (ElectorLabelValues *values, const ElectorConfig *config, json_int_t phase, ElectorNodeId beaten_by)
 {
   values->is_beaten = beaten_by != ELECTOR_NO_NODE;
   if (values->is_beaten)
@@ -131,13 +131,13 @@ write_phase (ElectorNodeValues *values, const ElectorConfig *config, json_int_t 
 }
 
 static void
-sample_phase (const ElectorConfig *config, ElectorNodeValues *values)
+sample_phase (const ElectorConfig *config, ElectorLabelValues *values)
 {
   write_phase (values, config, 0, (ElectorNodeId) config->n_nodes);
 }
 
 static void
-read_phase (const ElectorState *state, ElectorNodeId id, ElectorNodeValues *values)
+read_phase (const ElectorState *state, ElectorNodeId id, ElectorLabelValues *values)
 {
   const ElectorNodeState *node = &state->nodes[id - 1];
   g_autoptr (json_t) attributes = NULL;
@@ -189,7 +189,7 @@ read_notification (const ElectorConfig *config, guint type, guint32 first, Elect
 }
 
 static void
-sample_zxid (const ElectorConfig *config, ElectorNodeValues *values)
+sample_zxid (const ElectorConfig *config, ElectorLabelValues *values)
 {
   guint64 highest = 0;
 
@@ -201,7 +201,7 @@ sample_zxid (const ElectorConfig *config, ElectorNodeValues *values)
 
 /* The epoch decides before the zxid, so a node says when its own is older than that of its vote. */
 static void
-read_zxid (const ElectorState *state, ElectorNodeId id, ElectorNodeValues *values)
+read_zxid (const ElectorState *state, ElectorNodeId id, ElectorLabelValues *values)
 {
   const ElectorConfig *config = state->config;
   const ElectorNodeState *node = &state->nodes[id - 1];
