@@ -65,6 +65,11 @@
       <summary>Height of the tabs in the writing layout</summary>
       <description>Height of the tabs below the stage, in pixels.</description>
     </key>
+    <key name="writing-tabs-width" type="i">
+      <default>350</default>
+      <summary>Width of an assignment’s tabs beside the stage</summary>
+      <description>Width of the task and the checks in a wide window, in pixels.</description>
+    </key>
     <key name="timeline-pane-height" type="i">
       <default>290</default>
       <summary>Height of the timeline</summary>

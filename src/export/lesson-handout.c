@@ -7,6 +7,7 @@
 #include "run/scenario-point.h"
 #include "scene/focus-paint.h"
 #include "scene/resource-scene.h"
+#include "scene/timeout-chart.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -184,10 +185,27 @@ paint_diagram (ElectorPen *pen, const ElectorLessonPicture *self, double top)
   elector_timeline_scene_clear (&lanes);
 }
 
+/* Where the messages in flight are hidden, the legend explains the arrows instead. */
 static void
-paint_picture (ElectorPen *pen, gpointer user_data)
+paint_legend (ElectorPen *pen, const ElectorLessonPicture *self, double y)
 {
-  const ElectorLessonPicture *self = user_data;
+  ElectorStateFlight arrows[ELECTOR_FOCUS_MAX_ARROWS];
+  ElectorState shown = self->state;
+
+  if (elector_focus_hides (&self->focus, ELECTOR_HIDE_FLIGHTS))
+    {
+      for (guint i = 0; i < self->focus.n_arrows; i++)
+        arrows[i] = self->focus.arrows[i].flight;
+      shown.flights = arrows;
+      shown.n_flights = self->focus.n_arrows;
+    }
+  elector_paper_paint_stage_legend (pen, &shown, 1, 8, PICTURE_WIDTH, y);
+}
+
+/* width is that of the nodes and their logs. */
+static void
+paint_stage (ElectorPen *pen, const ElectorLessonPicture *self, double width)
+{
   const ElectorInk ink = { 18, TRUE, ELECTOR_COLOR_FOREGROUND, 1 };
   const ElectorState *state = &self->state;
   const ElectorFocus *focus = &self->focus;
@@ -209,11 +227,17 @@ paint_picture (ElectorPen *pen, gpointer user_data)
     elector_focus_paint_figure (focus, pen, bottom, PICTURE_WIDTH, figure_height);
   elector_log_grid_init_for (&grid, state, self->trace, self->position);
   elector_log_grid_set_focus (&grid, focus);
-  elector_paper_paint_focus (pen, state, shows_logs (self) ? &grid : NULL, focus, state->time, PICTURE_WIDTH, bottom);
-  elector_paper_paint_stage_legend (pen, state, 1, 8, PICTURE_WIDTH, height + ELECTOR_PAPER_LEGEND_HEIGHT / 2);
+  elector_paper_paint_focus (pen, state, shows_logs (self) ? &grid : NULL, focus, state->time, width, bottom);
+  paint_legend (pen, self, height + ELECTOR_PAPER_LEGEND_HEIGHT / 2);
   if (has_diagram (self))
     paint_diagram (pen, self, height + ELECTOR_PAPER_LEGEND_HEIGHT);
   pen->pop (pen);
+}
+
+static void
+paint_picture (ElectorPen *pen, gpointer user_data)
+{
+  paint_stage (pen, user_data, PICTURE_WIDTH);
 }
 
 /* --- The point of a scenario --- */
@@ -226,8 +250,17 @@ paint_point (ElectorPen *pen, gpointer user_data)
 {
   const ElectorLessonPicture *self = user_data;
   const ElectorInk ink = { 15, FALSE, ELECTOR_COLOR_FOREGROUND, 1 };
+  int timer = elector_scenario_get_point_timer (self->scenario);
+  g_auto (ElectorTimeoutChart) chart = { 0 };
 
-  paint_picture (pen, user_data);
+  paint_stage (pen, self, timer >= 0 ? PICTURE_WIDTH / 2 : PICTURE_WIDTH);
+  if (timer >= 0)
+    {
+      elector_timeout_chart_init (&chart, self->trace, &self->state, (guint) timer);
+      pen->push (pen, PICTURE_WIDTH / 2, HEADLINE_HEIGHT, 0);
+      elector_timeout_chart_paint (&chart, pen, PICTURE_WIDTH / 2, STAGE_HEIGHT);
+      pen->pop (pen);
+    }
   elector_pen_write_lines (pen, elector_scenario_get_point_text (self->scenario), &ink, 8,
                            get_picture_height (self) + 6, PICTURE_WIDTH - 16);
 }

@@ -7,6 +7,7 @@
 #include "base/units.h"
 #include "core/fault.h"
 #include "core/node-text.h"
+#include "run/scenario-point.h"
 #include "trace/log-comparisons.h"
 
 #include <glib/gi18n-lib.h>
@@ -44,32 +45,10 @@ check_room (guint n_items, GError **error)
                             ELECTOR_FOCUS_MAX_ITEMS);
 }
 
-/* "Vote", "Vote from 2", "Vote to 5" or "Vote from 2 to 5" */
 static gboolean
 parse_messages (char *item, const ElectorConfig *config, ElectorLessonStep *step, GError **error)
 {
-  char *word = elector_split_word (item);
-  int type = elector_lesson_find_message (config->protocol, item);
-  ElectorFocusMessages messages = { .type = (guint) type };
-
-  if (type < 0)
-    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("the algorithm has no message “%s”"), item);
-  while (*word != '\0')
-    {
-      char *id = elector_split_word (word);
-      char *rest = elector_split_word (id);
-      gboolean is_sender = elector_spelling_is_same_name (word, "from");
-
-      if (*id == '\0' || (!is_sender && !elector_spelling_is_same_name (word, "to")))
-        return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("write messages like “%s from 1 to 2”"), item);
-      if (!elector_config_parse_node (config, id, is_sender ? &messages.from : &messages.to, error))
-        return FALSE;
-      word = rest;
-    }
-  if (!check_room (step->focus.n_messages, error))
-    return FALSE;
-  step->focus.messages[step->focus.n_messages++] = messages;
-  return TRUE;
+  return elector_focus_parse_messages (&step->focus, item, config, error);
 }
 
 /* "5:11", "5:11..12" or "all:3" */
@@ -184,21 +163,11 @@ elector_lesson_read_focus (const ElectorKeyReader *keys, const ElectorConfig *co
 gboolean
 elector_lesson_read_hidden (const ElectorKeyReader *keys, guint *hidden, GError **error)
 {
-  /* In the order of ElectorHidden. */
-  static const char *const words[] = { "logs", "resource", "timeouts", "next-index", "comparisons", NULL };
   g_auto (GStrv) items = elector_key_reader_split (keys, "hide", ",");
 
   for (guint i = 0; items[i] != NULL; i++)
-    {
-      g_autofree char *choices = g_strjoinv (", ", (char **) words);
-      guint k = 0;
-
-      while (words[k] != NULL && !elector_spelling_is_same_name (words[k], items[i]))
-        k++;
-      if (words[k] == NULL)
-        return elector_key_reader_complain (keys, "hide", error, _ ("“%s” is not one of: %s"), items[i], choices);
-      *hidden |= 1U << k;
-    }
+    if (!elector_focus_parse_hidden (items[i], hidden, error))
+      return elector_key_reader_locate (keys, "hide", error);
   return TRUE;
 }
 
@@ -297,27 +266,6 @@ find_last_index (ElectorLesson *lesson)
 
 /* --- Notes --- */
 
-static ElectorFocusNote *add_note (ElectorFocus *focus, const char *format, ...) G_GNUC_PRINTF (2, 3);
-
-/* A note for which there is no room replaces the last one. */
-static ElectorFocusNote *
-add_note (ElectorFocus *focus, const char *format, ...)
-{
-  ElectorFocusNote *note;
-  const char *end = NULL;
-  va_list args;
-
-  focus->n_notes = MIN (focus->n_notes + 1, ELECTOR_FOCUS_MAX_NOTES);
-  note = &focus->notes[focus->n_notes - 1];
-  *note = (ElectorFocusNote) { 0 };
-  va_start (args, format);
-  g_vsnprintf (note->text, sizeof note->text, format, args);
-  va_end (args);
-  g_utf8_validate (note->text, -1, &end);
-  note->text[end - note->text] = '\0';
-  return note;
-}
-
 /* Returns "nodes 1, 2, 3". */
 static char *
 format_members (guint members, const ElectorConfig *config)
@@ -355,12 +303,13 @@ note_majorities (ElectorFocus *focus, const ElectorState *state)
 
       /* Translators: a candidate, and a list of nodes */
       if (majority->members != 0)
-        add_note (focus, have_all_voted (majority, state) ? _ ("Voted for node %s: %s") : _ ("Asked by node %s: %s"),
-                  name, members)
+        elector_focus_add_note (
+            focus, have_all_voted (majority, state) ? _ ("Voted for node %s: %s") : _ ("Asked by node %s: %s"), name,
+            members)
             ->majority = i + 1;
     }
   if (shared != 0)
-    add_note (focus, _ ("In both: %s"), shared_names)->is_strong = TRUE;
+    elector_focus_add_note (focus, _ ("In both: %s"), shared_names)->is_strong = TRUE;
 }
 
 /* Names the clocks in the focus that run slow or fast. The rate on a node's disc is easily missed. */
@@ -369,8 +318,9 @@ note_clocks (ElectorFocus *focus, const ElectorState *state)
 {
   for (guint node = 1; node <= state->config->n_nodes; node++)
     if (state->nodes[node - 1].clock_rate != 0 && elector_node_set_has (&focus->nodes, node))
-      add_note (focus, _ ("The clock of node %s runs at %g%%"), elector_config_name_node (state->config, node),
-                100.0 * state->nodes[node - 1].clock_rate / ELECTOR_PER_MILLION)
+      elector_focus_add_note (focus, _ ("The clock of node %s runs at %g%%"),
+                              elector_config_name_node (state->config, node),
+                              100.0 * state->nodes[node - 1].clock_rate / ELECTOR_PER_MILLION)
           ->is_strong = TRUE;
 }
 
@@ -394,10 +344,11 @@ note_messages (ElectorFocus *focus, const ElectorGauge *judge, ElectorTrace *tra
         }
     }
   if (judge->part < 0)
-    add_note (focus, g_dngettext (GETTEXT_PACKAGE, "%u message", "%u messages", sum), sum)->is_strong = TRUE;
+    elector_focus_add_note (focus, g_dngettext (GETTEXT_PACKAGE, "%u message", "%u messages", sum), sum)->is_strong =
+        TRUE;
   for (guint type = 0; type < protocol->messages.length && focus->n_notes < ELECTOR_FOCUS_MAX_NOTES; type++)
     if (judge->part < 0 ? counts[type] > 0 : (int) type == judge->part)
-      add_note (focus, "%u × %s", counts[type], elector_protocol_get_message_name (protocol, type));
+      elector_focus_add_note (focus, "%u × %s", counts[type], elector_protocol_get_message_name (protocol, type));
 }
 
 /* Counts the nodes that store each of the leader's entries in the focus. */
@@ -415,10 +366,11 @@ note_replicas (ElectorFocus *focus, const ElectorState *state, ElectorNodeId lea
       for (guint i = 0; i < state->config->n_nodes; i++)
         n += elector_entries_get_term (state->safety.nodes[i].log, index) == term;
       if (elector_focus_has_entry (focus, leader, index))
-        add_note (focus,
-                  term == state->nodes[leader - 1].status.term ? _ ("Entry %u, current term: on %u of %u nodes")
-                                                               : _ ("Entry %u, earlier term: on %u of %u nodes"),
-                  index, n, state->config->n_nodes);
+        elector_focus_add_note (focus,
+                                term == state->nodes[leader - 1].status.term
+                                    ? _ ("Entry %u, current term: on %u of %u nodes")
+                                    : _ ("Entry %u, earlier term: on %u of %u nodes"),
+                                index, n, state->config->n_nodes);
     }
 }
 
@@ -486,9 +438,9 @@ note_earlier_outcomes (ElectorLessonPlayer *self, const ElectorLessonStep *step)
     return;
   lines = g_strsplit (self->recalled, "\n", -1);
   /* Translators: the heading of a table, like "False alarm", and the step of the lesson that it is from */
-  add_note (&self->step_focus, _ ("%s, in step %u"), lines[0], self->step)->is_strong = TRUE;
+  elector_focus_add_note (&self->step_focus, _ ("%s, in step %u"), lines[0], self->step)->is_strong = TRUE;
   for (guint i = 1; lines[i] != NULL; i++)
-    add_note (&self->step_focus, "%s", lines[i]);
+    elector_focus_add_note (&self->step_focus, "%s", lines[i]);
 }
 
 /* --- The player's focus --- */

@@ -142,9 +142,8 @@ elector_names_find_parameter (const ElectorProtocol *protocol, const char *name,
   return -1;
 }
 
-/* Returns the bugs that are turned on, like "Bug: Forgets its vote", translated; or NULL. */
-char *
-elector_names_format_bugs (const ElectorConfig *config)
+static char *
+format_bugs (const ElectorConfig *config, gboolean is_by_design)
 {
   const ElectorProtocol *protocol = config->protocol;
   GString *text = g_string_new (NULL);
@@ -153,8 +152,23 @@ elector_names_format_bugs (const ElectorConfig *config)
     if (elector_config_has_rule (config, i) && elector_rule_is_bug (&protocol->rules[i]))
       {
         g_string_append (text, text->len > 0 ? " · " : "");
-        /* Translators: %s is the name of a bug */
-        g_string_append_printf (text, _ ("Bug: %s"), elector_rule_get_title (&protocol->rules[i]));
+        /* Translators: %s is the name of an option */
+        g_string_append_printf (text, is_by_design ? _ ("Variant: %s") : _ ("Bug: %s"),
+                                elector_rule_get_title (&protocol->rules[i]));
       }
   return g_string_free (text, text->len == 0);
+}
+
+/* Returns the bugs that are turned on, like "Bug: Forgets its vote", translated; or NULL. */
+char *
+elector_names_format_bugs (const ElectorConfig *config)
+{
+  return format_bugs (config, FALSE);
+}
+
+/* The same without calling them bugs. */
+char *
+elector_names_format_deviations (const ElectorConfig *config)
+{
+  return format_bugs (config, TRUE);
 }

@@ -13,3 +13,4 @@ int elector_names_find_rule (const ElectorProtocol *protocol, const char *name, 
 int elector_names_find_parameter (const ElectorProtocol *protocol, const char *name, GError **error);
 
 char *elector_names_format_bugs (const ElectorConfig *config);
+char *elector_names_format_deviations (const ElectorConfig *config);

@@ -4,7 +4,8 @@
  *
  *   point=after 2s; leaders 2: Nodes 2 and 5 both lead.
  *
- * The conditions (run/goal.h) are awaited one after the other. The focus is what the sentence names. */
+ * The conditions (run/goal.h) are awaited one after the other. The focus is what the sentence names, and what
+ * the items that begin with "show" or "hide" declare. */
 
 #pragma once
 
@@ -29,3 +30,17 @@ const GError *elector_run_check_point (ElectorRun *run, guint start);
 /* Sets focus to the evidence, for the state at the point. */
 void elector_scenario_focus_point (ElectorScenario *self, ElectorFocus *focus, ElectorTrace *trace,
                                    const ElectorState *state, guint position);
+
+/* Returns the timer whose chart (scene/timeout-chart.h) stands beside the stage at the point, or -1. */
+int elector_scenario_get_point_timer (ElectorScenario *self);
+
+/* --- Shared with the steps of lessons. Errors: ELECTOR_ERROR. --- */
+
+/* Adds "Vote", "Vote from 2", "Vote to 5" or "Vote from 2 to 5". Overwrites item. */
+gboolean elector_focus_parse_messages (ElectorFocus *self, char *item, const ElectorConfig *config, GError **error);
+
+/* Adds the ElectorHidden of a word like "logs". */
+gboolean elector_focus_parse_hidden (const char *word, guint *hidden, GError **error);
+
+/* A note for which there is no room replaces the last one. */
+ElectorFocusNote *elector_focus_add_note (ElectorFocus *self, const char *format, ...) G_GNUC_PRINTF (2, 3);

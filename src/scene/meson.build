@@ -36,6 +36,7 @@ scene_sources = files(
   'timeline-scene.c',
   'timeline-timers.c',
   'timeline-words.c',
+  'timeout-chart.c',
 )
 
 scene_lib = static_library('elector-scene', scene_sources,

@@ -133,6 +133,8 @@ elector_focus_has_flight (const ElectorFocus *self, const ElectorProtocol *proto
            && flight->sent <= self->beat->last_time;
   if (self == NULL || !self->is_step)
     return TRUE;
+  if (elector_focus_hides (self, ELECTOR_HIDE_FLIGHTS))
+    return FALSE;
   for (guint i = 0; i < self->n_arrows && is_heartbeat (flight); i++)
     if (share_link (&self->arrows[i].flight, flight))
       return FALSE;
@@ -178,7 +180,7 @@ add_arrow (ElectorFocus *self, const ElectorState *state, const ElectorFocusArro
 {
   guint at = 0;
 
-  for (guint i = 0; i < state->n_flights; i++)
+  for (guint i = 0; i < state->n_flights && !elector_focus_hides (self, ELECTOR_HIDE_FLIGHTS); i++)
     if (lists (self, &state->flights[i]) && replaces (&state->flights[i], &arrow->flight))
       return;
   while (at < self->n_arrows && !share_link (&self->arrows[at].flight, &arrow->flight))

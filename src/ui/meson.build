@@ -77,6 +77,7 @@ ui_sources = files(
   'simulate/elector-simulate-page.c',
   'simulate/elector-status-view.c',
   'simulate/elector-time-bar.c',
+  'simulate/elector-timeout-view.c',
   'simulate/elector-troubles.c',
   'stage/elector-legend.c',
   'stage/elector-link-dialog.c',

@@ -7,8 +7,11 @@ of the run up to the point."""
 
 import collections
 import re
+import shutil
+import subprocess
 import sys
 import tempfile
+import unittest
 from pathlib import Path
 
 import command
@@ -198,6 +201,35 @@ class Shipped(Case):
                          ['Node 4 is down', 'Node 3 leads term 3', '1'])
 
 
+@unittest.skipUnless(shutil.which('pdftotext'), 'needs pdftotext')
+class Pictures(Case):
+    def read(self, name):
+        """Returns the words of a point's picture, without its sentence."""
+        pdf = call('draw', name, '--at=point', '--format=pdf', '-o', '-')[1]
+        text = subprocess.run(['pdftotext', '-raw', '-', '-'], input=pdf, capture_output=True, check=True).stdout
+        sentence = re.search(r'point=[^:]*: (.{12})', (SCENARIOS / f'{name}.elector').read_text())[1]
+        return ' '.join(text.decode().replace('ﬁ', 'fi').split()).rpartition(sentence)[0]
+
+    def test_wait_is_that_of_the_records(self):
+        for name, fault in ('etcd', 'crash'), ('kafka', 'crash'), ('mongodb', 'crash'), ('etcd-slow-disk', 'pause'):
+            run = Run(call('run', name, '--until=point', '--format=json')[1])
+            wait = run.last('role', run.leaders[0])['time_us'] - run.find(fault)[-1]['time_us']
+            text = self.read(name)
+            self.assertIn(f'{wait / 1e6:.1f} s without a', text)
+            self.assertEqual(text.count('expired first'), fault == 'crash', text)
+
+    def test_reasons(self):
+        for name, reason in {
+            'double-vote': 'votes for node 1 .* crashes .* recovers .* votes for node 3',
+            'etcd-slow-disk': r'Paused for 2\.4 s',
+            'fencing': 'rejected: term 1 < 2 .* Node 5 pauses .* Node 2 is elected .* Node 5 resumes',
+            'kafka': '2 s, expired 2[56] ms later',
+            'pre-vote-deadlock': 'no: I have a leader.* AppendEntries',
+        }.items():
+            self.assertRegex(self.read(name), reason)
+        self.assertNotIn('voted for', self.read('fencing'))
+
+
 class Own(Case):
     def write(self, point, end='until=3s'):
         folder = self.enterContext(tempfile.TemporaryDirectory())
@@ -229,6 +261,11 @@ class Own(Case):
     def test_bad_point_names_its_line(self):
         for point in '', 'leader 4', ': Text.', 'leader 9: Text.', 'sunrise: Text.', 'leader 4;: Text.':
             self.assert_refused('run', self.write(point), words=['own.elector:3:'])
+
+    def test_bad_picture_names_its_line(self):
+        for item in 'show', 'show timer', 'show timer egg', 'show events 9', 'show HELLO', 'hide sun', 'hide logs,':
+            self.assert_refused('run', self.write(f'leader 4; {item}: Text.'), words=['own.elector:3:'])
+        self.assert_refused('run', self.write('hide logs: Text.'), words=['write a condition'])
 
     def test_changed_run_has_no_point(self):
         path = self.write('leader 4: Node 4 leads.')

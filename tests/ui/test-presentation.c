@@ -365,6 +365,26 @@ test_point (void)
   ui_fixture_close (GTK_WINDOW (self.window));
 }
 
+/* The chart of timeouts is there only at the point, and etcd's options are not called bugs. */
+static void
+test_point_of_wait (void)
+{
+  GtkWidget *chart = NULL;
+  Fixture self;
+
+  open_window (&self, 1366, 768);
+  chart = ui_fixture_get_child (self.page, "timeouts");
+  g_assert_true (gtk_widget_activate_action (self.window, "win.show-scenario", "s", "etcd"));
+  elector_simulation_set_playing (self.simulation, FALSE);
+  elector_simulation_seek_time (self.simulation, elector_simulation_get_point (self.simulation));
+  g_assert_cmpint (measure_node (&self), >=, 60);
+  g_assert_true (gtk_widget_get_mapped (chart));
+  g_assert_nonnull (ui_fixture_find_label (self.page, "Variant: Timer reset on rejection"));
+  elector_simulation_seek_time (self.simulation, ELECTOR_SEC);
+  g_assert_false (gtk_widget_get_visible (chart));
+  ui_fixture_close (GTK_WINDOW (self.window));
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -375,6 +395,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/presentation/node-size", test_node_size);
   g_test_add_func ("/presentation/extras", test_extras);
   g_test_add_func ("/presentation/point", test_point);
+  g_test_add_func ("/presentation/point-of-wait", test_point_of_wait);
   g_test_add_func ("/presentation/small", test_small);
   return g_test_run ();
 }

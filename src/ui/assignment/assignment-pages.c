@@ -23,6 +23,7 @@ typedef struct
   GtkBox *content;
   gconstpointer shown; /* The assignment or the grade in content. It is only compared. */
   guint n_finished;    /* The rows that show a result of the grading in progress. */
+  guint64 opened;      /* Bit i: the row of check i is open. The precondition is check 0. */
 } Page;
 
 static Page *
@@ -194,7 +195,7 @@ static GtkWidget *
 new_show_button (guint index, guint number)
 {
   g_autofree char *name = g_strdup_printf (_ ("Show the run of check %u"), number);
-  GtkWidget *button = g_object_new (GTK_TYPE_BUTTON, "label", _ ("Show"), "valign", GTK_ALIGN_START, "tooltip-text",
+  GtkWidget *button = g_object_new (GTK_TYPE_BUTTON, "label", _ ("Show"), "halign", GTK_ALIGN_START, "tooltip-text",
                                     _ ("Open the run at the moment at which it goes wrong"), NULL);
 
   gtk_accessible_update_property (GTK_ACCESSIBLE (button), GTK_ACCESSIBLE_PROPERTY_LABEL, name, -1);
@@ -242,32 +243,59 @@ add_result (GtkBox *texts, const ElectorCheckResult *result)
     gtk_box_append (texts, new_expander (_ ("Hint"), new_text_label (result->hint)));
 }
 
-/* result may be NULL. */
-static GtkWidget *
-new_row (const char *name, const ElectorCheckResult *result, guint index)
+/* An open row has its whole name, and stays open when the code is graded again. */
+static void
+expanded_cb (GtkExpander *expander, GParamSpec *pspec, Page *self)
 {
-  gboolean has_failed = result != NULL && result->outcome == ELECTOR_FUZZ_VIOLATED;
-  /* A GtkBox would ask the texts for their width at the row's height. If code in the reason has a taller font, GTK
-   * answers with the width of the unwrapped reason, which pushes the button out of the pane. A grid does not ask. */
-  GtkGrid *row = g_object_new (GTK_TYPE_GRID, "column-spacing", 8, "focusable", TRUE, "accessible-role",
-                               GTK_ACCESSIBLE_ROLE_LIST_ITEM, NULL);
-  GtkBox *texts =
-      g_object_new (GTK_TYPE_BOX, "orientation", GTK_ORIENTATION_VERTICAL, "spacing", 2, "hexpand", TRUE, NULL);
+  guint number = GPOINTER_TO_UINT (g_object_get_data (G_OBJECT (expander), "number"));
+  guint64 bit = number < 64 ? G_GUINT64_CONSTANT (1) << number : 0;
+  gboolean is_open = gtk_expander_get_expanded (expander);
 
+  self->opened = is_open ? self->opened | bit : self->opened & ~bit;
+  g_object_set (gtk_widget_get_next_sibling (GTK_WIDGET (expander)), "wrap", is_open, "ellipsize",
+                is_open ? PANGO_ELLIPSIZE_NONE : PANGO_ELLIPSIZE_END, NULL);
+}
+
+/* A row is one line until it is opened. For a screen reader it begins open. result may be NULL. */
+static GtkWidget *
+new_row (Page *self, const char *name, guint number, const ElectorCheckResult *result, guint index)
+{
+  gboolean is_open = elector_speech_is_active () || (number < 64 && (self->opened >> number & 1) != 0);
+  /* A GtkBox would ask the texts for their width at the row's height. If code in the reason has a taller font, GTK
+   * answers with the width of the unwrapped reason, which is wider than the pane. A grid does not ask. */
+  GtkGrid *row = g_object_new (GTK_TYPE_GRID, "column-spacing", 2, "row-spacing", 4, "focusable", TRUE,
+                               "accessible-role", GTK_ACCESSIBLE_ROLE_LIST_ITEM, NULL);
+  /* The name is outside the expander, which would give a wrapped label the height of one line. */
+  GtkExpander *expander =
+      g_object_new (GTK_TYPE_EXPANDER, "expanded", is_open, "valign", GTK_ALIGN_START, "margin-top", 2, NULL);
+  GtkWidget *label = elector_label_new (name, NULL);
+  GtkGesture *click = gtk_gesture_click_new ();
+  GtkBox *texts = GTK_BOX (gtk_box_new (GTK_ORIENTATION_VERTICAL, 4));
+
+  g_object_set (label, "hexpand", TRUE, "tooltip-text", name, "margin-top", 2, NULL);
+  g_signal_connect_object (click, "released", G_CALLBACK (gtk_widget_activate), expander, G_CONNECT_SWAPPED);
+  gtk_widget_add_controller (label, GTK_EVENT_CONTROLLER (click));
   gtk_widget_add_css_class (GTK_WIDGET (row), "readable");
   gtk_grid_attach (row, new_status_icon (result), 0, 0, 1, 1);
-  gtk_grid_attach (row, GTK_WIDGET (texts), 1, 0, 1, 1);
-  gtk_box_append (texts, elector_label_new (name, has_failed ? "heading" : NULL));
+  gtk_grid_attach (row, GTK_WIDGET (expander), 1, 0, 1, 1);
+  gtk_grid_attach (row, label, 2, 0, 1, 1);
+  gtk_grid_attach (row, GTK_WIDGET (texts), 2, 1, 1, 1);
+  gtk_accessible_update_property (GTK_ACCESSIBLE (expander), GTK_ACCESSIBLE_PROPERTY_LABEL, name, -1);
+  g_object_set_data (G_OBJECT (expander), "number", GUINT_TO_POINTER (number));
+  g_object_bind_property (expander, "expanded", texts, "visible", G_BINDING_SYNC_CREATE);
+  g_signal_connect (expander, "notify::expanded", G_CALLBACK (expanded_cb), self);
+  expanded_cb (expander, NULL, self);
   if (result != NULL)
     add_result (texts, result);
   if (result != NULL && result->parts != NULL)
-    gtk_grid_attach (row, new_show_button (index, result->number), 2, 0, 1, 1);
+    gtk_box_insert_child_after (texts, new_show_button (index, result->number),
+                                gtk_widget_get_first_child (GTK_WIDGET (texts)));
   return GTK_WIDGET (row);
 }
 
 /* grade may be NULL. Otherwise it has a result at index. */
 static GtkWidget *
-new_check_row (const ElectorCheck *check, const ElectorGrade *grade, guint index)
+new_check_row (Page *self, const ElectorCheck *check, const ElectorGrade *grade, guint index)
 {
   /* Translators: the number of a check, and its name */
   g_autofree char *name = g_strdup_printf (check->is_condition ? _ ("%u. %s (condition)")
@@ -275,7 +303,7 @@ new_check_row (const ElectorCheck *check, const ElectorGrade *grade, guint index
                                                                : _ ("%u. %s"),
                                            check->number, _ (check->name));
 
-  return new_row (name, grade != NULL ? elector_grade_get_result (grade, index) : NULL, index);
+  return new_row (self, name, check->number, grade != NULL ? elector_grade_get_result (grade, index) : NULL, index);
 }
 
 static char *
@@ -312,7 +340,7 @@ add_points_note (Page *self, const ElectorGrade *grade)
     {
       g_autofree char *name = g_strdup_printf (_ ("Precondition: %s"), _ (grade->precondition->name));
 
-      gtk_box_append (self->content, new_row (name, grade->precondition, 0));
+      gtk_box_append (self->content, new_row (self, name, 0, grade->precondition, 0));
     }
 }
 
@@ -340,7 +368,8 @@ check_finished_cb (GtkWidget *widget, ElectorCoursework *coursework)
         old = gtk_widget_get_prev_sibling (old);
       gtk_box_insert_child_after (
           self->content,
-          new_check_row (elector_assignment_get_check (assignment, self->n_finished), finished, self->n_finished), old);
+          new_check_row (self, elector_assignment_get_check (assignment, self->n_finished), finished, self->n_finished),
+          old);
       gtk_box_remove (self->content, old);
     }
   gtk_progress_bar_set_fraction (self->progress, (double) self->n_finished / assignment->checks->len);
@@ -355,9 +384,11 @@ update_checks (GtkWidget *widget, ElectorCoursework *coursework)
   const GError *error = elector_coursework_get_error (coursework);
   gboolean is_busy = elector_coursework_is_busy (coursework);
   g_autofree char *summary = format_summary (coursework);
+  g_autoptr (GString) lines = g_string_new (summary);
 
   gtk_widget_set_visible (widget, elector_coursework_get_source (coursework) != NULL);
-  gtk_label_set_label (self->title, summary);
+  g_string_replace (lines, " · ", "\n", 1); /* The column is too narrow for both parts. */
+  gtk_label_set_label (self->title, lines->str);
   gtk_widget_set_visible (GTK_WIDGET (self->progress), is_busy);
   gtk_progress_bar_set_fraction (self->progress, 0);
 
@@ -373,7 +404,7 @@ update_checks (GtkWidget *widget, ElectorCoursework *coursework)
   if (grade != NULL)
     add_points_note (self, grade);
   for (guint i = 0; assignment != NULL && i < assignment->checks->len; i++)
-    gtk_box_append (self->content, new_check_row (elector_assignment_get_check (assignment, i), grade, i));
+    gtk_box_append (self->content, new_check_row (self, elector_assignment_get_check (assignment, i), grade, i));
   disable_rows (self, is_busy);
 }
 

@@ -31,6 +31,7 @@ struct _ElectorSidePanel
   /* In the writing layout, the places beside the panel; otherwise NULL. Borrowed. */
   AdwBin *tabs_slot;
   AdwBin *debug_slot;
+  gboolean is_flat; /* tabs_slot is wide and low */
 
   /* Template children */
   GtkBox *column;
@@ -144,8 +145,9 @@ update_turns (ElectorSidePanel *self)
   /* The log shares spare room with the code. Its height never depends on its rows, so the code keeps its size. */
   gtk_widget_set_vexpand (self->lower, self->narrow || self->recorded || self->tabs_slot != NULL
                                          || (!lesson && !has_tabs && !elector_code_view_needs_room (self->code)));
-  /* A tab whose title changes must not move the others. */
-  gtk_box_layout_set_homogeneous (GTK_BOX_LAYOUT (gtk_widget_get_layout_manager (self->list_switcher)), !self->narrow);
+  /* A tab whose title changes must not move the others, unless there is no room for equal ones. */
+  gtk_box_layout_set_homogeneous (GTK_BOX_LAYOUT (gtk_widget_get_layout_manager (self->list_switcher)),
+                                  !self->narrow && (self->tabs_slot == NULL || self->is_flat));
   elector_log_view_set_untitled (self->log, self->narrow);
 }
 
@@ -165,7 +167,7 @@ show_inspector_cb (ElectorSidePanel *self)
 
   move (self->inspector, place);
   elector_inspector_set_layout (self->inspector,
-                                is_tab && self->tabs_slot != NULL ? GTK_ORIENTATION_HORIZONTAL : GTK_ORIENTATION_VERTICAL,
+                                is_tab && self->is_flat ? GTK_ORIENTATION_HORIZONTAL : GTK_ORIENTATION_VERTICAL,
                                 place == self->side);
   gtk_stack_set_visible_child (self->side, shown && place == self->side ? GTK_WIDGET (self->inspector) : usual);
   if (shown)
@@ -177,6 +179,19 @@ show_inspector_cb (ElectorSidePanel *self)
     gtk_stack_set_visible_child (self->lists, GTK_WIDGET (self->log));
 }
 
+/* Names the bugs that are turned on; in a lesson, the header does. A real system may have such an option by design,
+ * so its scenario only says how it differs. */
+static void
+update_bugs (ElectorSidePanel *self, ElectorSimulation *simulation)
+{
+  const ElectorConfig *config = elector_simulation_get_state (simulation)->config;
+  gboolean is_real = g_strcmp0 (elector_scenario_get_tag (elector_simulation_get_scenario (simulation)), "systems") == 0;
+  g_autofree char *text = is_real ? elector_names_format_deviations (config) : elector_names_format_bugs (config);
+
+  elector_label_tell (self->bugs, elector_lesson_bar_get_lesson (self->lesson_bar) == NULL ? text : NULL);
+  elector_css_class_set (self->bugs, "warning", !is_real);
+}
+
 /* Where a simulated run has its code, one that was recorded has the lines of its logs. */
 static void
 elector_side_panel_update (ElectorView *view, ElectorSimulation *simulation)
@@ -186,10 +201,8 @@ elector_side_panel_update (ElectorView *view, ElectorSimulation *simulation)
   gboolean recorded = elector_run_get_observation (run) != NULL;
   gboolean runs_script = elector_simulation_get_state (simulation)->config->protocol->script != NULL
                          && !elector_run_is_recorded (run);
-  g_autofree char *bugs = elector_names_format_bugs (elector_simulation_get_state (simulation)->config);
 
-  /* In a lesson, the header names them. */
-  elector_label_tell (self->bugs, elector_lesson_bar_get_lesson (self->lesson_bar) == NULL ? bugs : NULL);
+  update_bugs (self, simulation);
   if (self->runs_script != runs_script)
     {
       self->runs_script = runs_script;
@@ -306,12 +319,12 @@ elector_side_panel_add_tab (ElectorSidePanel *self, GtkWidget *tab, const char *
   return page;
 }
 
-/* For the writing layout, leaves only the code in the panel: the tabs go to tabs_slot.
+/* For the writing layout, leaves only the code in the panel: the tabs go to tabs_slot, which is flat or a column.
  * The inspector goes to debug_slot, or is a tab if that is NULL. Two NULLs bring everything back. */
 void
-elector_side_panel_lend_parts (ElectorSidePanel *self, AdwBin *tabs_slot, AdwBin *debug_slot)
+elector_side_panel_lend_parts (ElectorSidePanel *self, AdwBin *tabs_slot, AdwBin *debug_slot, gboolean is_flat)
 {
-  if (self->tabs_slot == tabs_slot && self->debug_slot == debug_slot)
+  if (self->tabs_slot == tabs_slot && self->debug_slot == debug_slot && self->is_flat == is_flat)
     return;
   if (self->tabs_slot != NULL && tabs_slot == NULL)
     gtk_widget_set_visible (GTK_WIDGET (self->tabs_slot), FALSE);
@@ -319,6 +332,7 @@ elector_side_panel_lend_parts (ElectorSidePanel *self, AdwBin *tabs_slot, AdwBin
     gtk_widget_set_visible (GTK_WIDGET (self->debug_slot), FALSE);
   self->tabs_slot = tabs_slot;
   self->debug_slot = debug_slot;
+  self->is_flat = is_flat;
   move (self->lower, tabs_slot != NULL ? (gpointer) tabs_slot : self->column);
   if (tabs_slot == NULL)
     gtk_box_reorder_child_after (self->column, self->lower, self->upper);

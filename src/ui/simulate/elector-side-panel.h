@@ -19,7 +19,7 @@ ElectorLessonBar *elector_side_panel_get_lesson_bar (ElectorSidePanel *self);
 ElectorCodeView *elector_side_panel_get_code (ElectorSidePanel *self);
 ElectorLogView *elector_side_panel_show_log (ElectorSidePanel *self);
 GtkStackPage *elector_side_panel_add_tab (ElectorSidePanel *self, GtkWidget *tab, const char *title);
-void elector_side_panel_lend_parts (ElectorSidePanel *self, AdwBin *tabs_slot, AdwBin *debug_slot);
+void elector_side_panel_lend_parts (ElectorSidePanel *self, AdwBin *tabs_slot, AdwBin *debug_slot, gboolean is_flat);
 void elector_side_panel_set_narrow (ElectorSidePanel *self, gboolean narrow, AdwBin *buttons_slot);
 void elector_side_panel_present (ElectorSidePanel *self, ElectorPresentation presentation);
 void elector_side_panel_set_simple (ElectorSidePanel *self, gboolean simple);

@@ -21,6 +21,7 @@
 #include "elector-setup-window.h"
 #include "elector-side-panel.h"
 #include "elector-time-bar.h"
+#include "elector-timeout-view.h"
 #include "elector-troubles.h"
 
 #include <glib/gi18n.h>
@@ -35,6 +36,9 @@
 /* From this width on, the writing layout has a column for the inspector. */
 #define WIDE_WIDTH 1180
 #define WIDE 3
+
+/* From this width on, a chart of timeouts beside the stage can be read. */
+#define CHART_WIDTH 1000
 
 /* By default the code does not grow at the expense of a stage narrower than this. */
 #define STAGE_WIDTH 720
@@ -75,6 +79,7 @@ struct _ElectorSimulatePage
   ElectorMoves moves;
   ElectorLessonBar *lesson_bar; /* borrowed from the panel */
   ElectorEditor *editor;        /* weak */
+  GtkWidget *assignment_tab;    /* borrowed from the panel, or NULL; visible during an assignment */
   gboolean writing;             /* the writing layout is on */
   const ElectorLessonStep *diagram_step; /* whose diagram is shown, or NULL; only to be compared */
   Pane panes[3];                /* the outer one last */
@@ -91,6 +96,7 @@ struct _ElectorSimulatePage
   AdwBin *tabs_slot;
   AdwBin *debug_slot;
   ElectorStage *stage;
+  ElectorTimeoutView *timeouts;
   AdwBin *steps_slot; /* for the steps of a counterexample, in the place of the stage */
   GtkWidget *troubles;
   ElectorLegend *legend;
@@ -129,6 +135,19 @@ static gboolean
 has_draft (ElectorSimulatePage *self)
 {
   return self->editor != NULL && elector_editor_get_draft (self->editor) != NULL;
+}
+
+/* Shows the chart that the point of a scenario declares. */
+static void
+update_timeouts (ElectorSimulatePage *self)
+{
+  ElectorSimulation *simulation = elector_view_get_simulation (self);
+  int timer = -1;
+
+  if (simulation != NULL && elector_simulation_is_at_point (simulation)
+      && (self->hall || gtk_widget_get_width (GTK_WIDGET (self)) >= CHART_WIDTH))
+    timer = elector_scenario_get_point_timer (elector_simulation_get_scenario (simulation));
+  elector_timeout_view_set_timer (self->timeouts, timer);
 }
 
 static void queue_place_panes (ElectorSimulatePage *self);
@@ -235,6 +254,7 @@ place_panes_cb (gpointer user_data)
         gtk_paned_set_position (pane->paned, extent - size);
       pane->extent = extent;
     }
+  update_timeouts (self);
   return G_SOURCE_REMOVE;
 }
 
@@ -298,6 +318,7 @@ update_panel (ElectorSimulatePage *self)
 }
 
 /* While the user edits an algorithm, the code has the full height. The tabs then stand below the stage, on request.
+ * A wide page has a column beside the stage: for the tabs during an assignment, and otherwise for the inspector.
  * With a screen reader they stay where they are: once a GtkStack has moved, Orca cannot trace its pages back to the
  * window, and ignores everything in them. */
 static void
@@ -308,8 +329,17 @@ update_layout (ElectorSimulatePage *self)
                      && !elector_speech_is_active () && elector_lesson_bar_get_lesson (self->lesson_bar) == NULL
                      && g_settings_get_boolean (elector_settings_get (), "use-writing-layout");
   gboolean has_column = writing && elector_fold_get_level (self->fold) == WIDE;
+  gboolean is_beside = has_column && self->assignment_tab != NULL && gtk_widget_get_visible (self->assignment_tab);
+  GtkOrientation orientation = is_beside ? GTK_ORIENTATION_HORIZONTAL : GTK_ORIENTATION_VERTICAL;
 
-  elector_side_panel_lend_parts (self->panel, writing ? self->tabs_slot : NULL, has_column ? self->debug_slot : NULL);
+  if (orientation != gtk_orientable_get_orientation (GTK_ORIENTABLE (self->tabs_paned)))
+    {
+      queue_place_panes (self);
+      self->panes[0].key = is_beside ? "writing-tabs-width" : "writing-tabs-height";
+      gtk_orientable_set_orientation (GTK_ORIENTABLE (self->tabs_paned), orientation);
+    }
+  elector_side_panel_lend_parts (self->panel, writing ? self->tabs_slot : NULL,
+                                 has_column && !is_beside ? self->debug_slot : NULL, writing && !is_beside);
   if (self->writing == writing)
     return;
   self->writing = writing;
@@ -430,6 +460,7 @@ update_focus (ElectorSimulatePage *self)
       focus = &self->point_focus;
     }
   elector_stage_set_focus (self->stage, focus);
+  update_timeouts (self);
 }
 
 static void
@@ -822,8 +853,9 @@ elector_simulate_page_dispose (GObject *object)
   if (self->editor != NULL)
     g_signal_handlers_disconnect_by_data (self->editor, self);
   g_clear_weak_pointer (&self->editor);
+  self->assignment_tab = NULL;
   if (self->panel != NULL)
-    elector_side_panel_lend_parts (self->panel, NULL, NULL);
+    elector_side_panel_lend_parts (self->panel, NULL, NULL, FALSE);
   G_OBJECT_CLASS (elector_simulate_page_parent_class)->dispose (object);
   g_clear_handle_id (&self->panes_idle, g_source_remove);
 }
@@ -850,10 +882,12 @@ elector_simulate_page_class_init (ElectorSimulatePageClass *klass)
   ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_CONTROLS, ELECTOR_TYPE_FOLD, ELECTOR_TYPE_HEADLINE, ELECTOR_TYPE_LEGEND,
                         ELECTOR_TYPE_CODE_VIEW, ELECTOR_TYPE_SIDE_PANEL, ELECTOR_TYPE_STAGE, ELECTOR_TYPE_TIME_BAR,
                         ELECTOR_TYPE_TIMELINE, ELECTOR_TYPE_TROUBLES, ELECTOR_TYPE_WRAP);
+  g_type_ensure (ELECTOR_TYPE_TIMEOUT_VIEW);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-simulate-page.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorSimulatePage, fold, title, headline, side_paned, timeline_paned, stage,
                          troubles, legend, timeline, foot, progress, line, controls, panel, tabs_paned, stage_area,
-                         tabs_slot, debug_slot, steps_slot, buttons_slot, controls_slot, controls_overlay, time_slot);
+                         tabs_slot, debug_slot, steps_slot, buttons_slot, controls_slot, controls_overlay, time_slot,
+                         timeouts);
   ELECTOR_BIND_CALLBACKS (widget_class, current_cb, level_cb, position_cb, queue_place_panes, place_controls_cb);
 }
 
@@ -958,5 +992,9 @@ elector_simulate_page_get_seen (ElectorSimulatePage *self, ElectorTime *since, E
 GtkStackPage *
 elector_simulate_page_add_tab (ElectorSimulatePage *self, GtkWidget *tab, const char *title)
 {
+  self->assignment_tab = tab;
+  g_signal_connect_object (tab, "notify::visible", G_CALLBACK (update_layout), self,
+                           G_CONNECT_SWAPPED | G_CONNECT_AFTER);
+  update_layout (self);
   return elector_side_panel_add_tab (self->panel, tab, title);
 }

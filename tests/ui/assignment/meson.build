@@ -1,6 +1,6 @@
 test('assignment', xrun,
   args: [
-    '-b',
+    '-b', '-g', '1400x800',
     executable('test-assignment', 'test-assignment.c',
       dependencies: [ui_dep, fixture_dep],
       link_with: [ui_fixture_lib, run_fixture_lib],

@@ -7,7 +7,9 @@
 #include "ui/assignment/assignment-pages.h"
 #include "ui/assignment/window-assignment.h"
 #include "ui/code/elector-code-text.h"
+#include "ui/stage/elector-node-disc.h"
 #include "ui/widgets/elector-view.h"
+#include "ui/widgets/helpers.h"
 #include "ui/window-editor.h"
 
 #include <glib/gstdio.h>
@@ -95,7 +97,7 @@ test_solve (void)
   /* The fix replays the failing run. */
   elector_editor_set_text (elector_window_get_editor (window), solution);
   ui_fixture_wait_until (is_idle, window);
-  g_assert_nonnull (ui_fixture_find_label (widget, "2 of 2 points · all checks pass"));
+  g_assert_nonnull (ui_fixture_find_label (widget, "2 of 2 points\nall checks pass"));
   g_assert_cmpstr (elector_scenario_get_title (elector_simulation_get_scenario (simulation)), ==, "Run from check 2");
   g_assert_cmpint (elector_simulation_get_time (simulation), ==, 6 * ELECTOR_SEC);
   g_assert_cmpuint (elector_simulation_get_state (simulation)->nodes[0].status.leader, ==, 1);
@@ -122,7 +124,7 @@ test_undecided (void)
       "log.assignment", "", "[check 3]\nname=Log\nnodes=2\nseeds=1\nrequire=log-matching\nfaults=none\n");
   GtkWidget *widget = GTK_WIDGET (window);
 
-  g_assert_nonnull (ui_fixture_find_label (widget, "1 of 3 points · 1 check undecided"));
+  g_assert_nonnull (ui_fixture_find_label (widget, "1 of 3 points\n1 check undecided"));
   g_assert_nonnull (
       ui_fixture_find_label (widget, "1 of 1 point · Nothing found in 1,281 systematic runs; not exhaustive."));
   g_assert_nonnull (ui_fixture_find_label (
@@ -184,6 +186,7 @@ test_long_reason (void)
                            "class Node:\n    def start(self):\n        self.cancel(lead)\n    def lead(self): pass\n");
   ui_fixture_wait_until (is_idle, window);
   page = elector_assignment_page_new_checks (coursework);
+  gtk_expander_set_expanded (GTK_EXPANDER (ui_fixture_find (page, GTK_TYPE_EXPANDER)), TRUE);
   holder = ui_fixture_show (page, 700, 400);
   text =
       elector_code_text_format_error (elector_grade_get_result (elector_coursework_get_grade (coursework), 0)->reason);
@@ -207,6 +210,41 @@ test_long_reason (void)
         }
     }
   ui_fixture_close (GTK_WINDOW (holder));
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
+static GtkWidget *
+find_row (GtkWidget *window, const char *name)
+{
+  for (guint i = 0; i < 4; i++)
+    ui_fixture_wait_frame (window);
+  return gtk_widget_get_ancestor (ui_fixture_find_label (window, name), GTK_TYPE_GRID);
+}
+
+/* On a laptop the nodes have room for their values, and a check is one line until it is opened. */
+static void
+test_room (void)
+{
+  ElectorWindow *window = NULL;
+  GtkWidget *stage = NULL;
+  GtkWidget *row = NULL;
+
+  g_settings_set_int (elector_settings_get (), "window-width", 1366);
+  g_settings_set_int (elector_settings_get (), "window-height", 768);
+  window = open_assignment ("room.assignment", "", "");
+  gtk_widget_activate_action (GTK_WIDGET (window), "win.focus-assignment", "s", "checks");
+  row = find_row (GTK_WIDGET (window), "2. Crash");
+  stage = ui_fixture_get_child (ui_fixture_get_child (window, "simulate"), "stage");
+  g_assert_cmpuint (elector_simulation_get_state (elector_window_get_simulation (window))->config->n_nodes, ==, 5);
+  g_assert_cmpint (gtk_widget_get_width (ui_fixture_find (stage, ELECTOR_TYPE_NODE_DISC)), >=, 60);
+  g_assert_cmpint (gtk_widget_get_height (row), <, 2 * gtk_widget_get_height (ui_fixture_find_label (row, "2. Crash")));
+
+  /* The row stays open after an edit. */
+  gtk_widget_activate (ui_fixture_find (row, GTK_TYPE_EXPANDER));
+  elector_editor_set_text (elector_window_get_editor (window),
+                           "class Node:\n    def start(self):\n        self.leader = 2\n");
+  ui_fixture_wait_until (is_idle, window);
+  g_assert_true (gtk_widget_get_mapped (ui_fixture_find_label (find_row (GTK_WIDGET (window), "2. Crash"), "Show")));
   ui_fixture_close (GTK_WINDOW (window));
 }
 
@@ -286,5 +324,6 @@ main (int argc, char **argv)
   g_test_add_func ("/assignment/bad-reference", test_bad_reference);
   g_test_add_func ("/assignment/tab", test_tab);
   g_test_add_func ("/assignment/long-reason", test_long_reason);
+  g_test_add_func ("/assignment/room", test_room);
   return g_test_run ();
 }

@@ -1,0 +1,301 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "scene/timeout-chart.h"
+
+#include "core/node-ids.h"
+#include "core/node-text.h"
+#include "core/vocabulary.h"
+#include "scene/timeline-scene.h"
+
+#include <glib/gi18n-lib.h>
+#include <math.h>
+
+/* These are multiples of the font size, which grows with the chart. */
+#define MIN_WIDTH 28.0
+#define TITLE_HEIGHT 2.2
+#define FOOT_HEIGHT 3.0
+#define MIN_ROW_HEIGHT 3.0
+#define MAX_ROW_HEIGHT 4.8
+
+#define CORNER 3.0
+
+/* --- Measuring --- */
+
+static const ElectorTimerRun *
+get_run (GArray *runs, guint i)
+{
+  return &g_array_index (runs, ElectorTimerRun, i);
+}
+
+static void
+find_gap (ElectorTimeoutChart *self)
+{
+  const ElectorHistory *history = elector_trace_get_history (self->trace);
+  const ElectorHistoryReign *reigns = elector_history_get_reigns (history, NULL);
+  guint i = elector_history_find_reign (history, self->state->time);
+
+  self->gap.high = self->state->time;
+  for (; reigns[i].n_leaders > 0; i--)
+    {
+      self->gap.high = reigns[i].time;
+      self->winner = reigns[i].leader;
+      if (i == 0)
+        break;
+    }
+  self->gap.low = reigns[i].time;
+}
+
+static gboolean
+ends_while_up (const ElectorHistory *history, const ElectorTimerRun *run)
+{
+  guint n;
+  const ElectorHistorySpan *spans = elector_history_get_spans (history, run->node, &n);
+
+  return spans[elector_history_find_span (history, run->node, MAX (run->end - 1, 0))].condition == ELECTOR_CONDITION_UP;
+}
+
+/* The race is decided by the winner's last expiry in the gap. Its runs are those that were running then, and those that
+ * had expired in vain. The timer of a node that is paused or down takes no part. */
+void
+elector_timeout_chart_init (ElectorTimeoutChart *self, ElectorTrace *trace, const ElectorState *state, guint timer)
+{
+  g_autoptr (GArray) runs = NULL;
+  ElectorTime decided;
+
+  *self = (ElectorTimeoutChart) { trace, state, timer, .first_expiry = ELECTOR_NEVER,
+                                  .runs = g_array_new (FALSE, FALSE, sizeof (ElectorTimerRun)) };
+  find_gap (self);
+  decided = self->gap.high;
+  runs = elector_timeouts_find (trace, self->gap.low, self->gap.high, state->time, G_GUINT64_CONSTANT (1) << timer);
+  for (guint i = 0; i < runs->len; i++)
+    {
+      const ElectorTimerRun *run = get_run (runs, i);
+
+      if (run->node == self->winner && run->fate == ELECTOR_TIMER_EXPIRED && run->end <= self->gap.high)
+        decided = run->end;
+    }
+  for (guint i = 0; i < runs->len; i++)
+    {
+      const ElectorTimerRun *run = get_run (runs, i);
+      gboolean has_expired = run->fate == ELECTOR_TIMER_EXPIRED;
+
+      if (run->start >= decided || run->end < (has_expired ? self->gap.low : decided)
+          || !ends_while_up (elector_trace_get_history (trace), run))
+        continue;
+      g_array_append_val (self->runs, *run);
+      if (has_expired)
+        self->first_expiry = MIN (self->first_expiry, run->end);
+    }
+}
+
+void
+elector_timeout_chart_clear (ElectorTimeoutChart *self)
+{
+  g_clear_pointer (&self->runs, g_array_unref);
+}
+
+/* --- Words --- */
+
+static char *
+format_title (const ElectorTimeoutChart *self)
+{
+  /* Translators: the name of a timer, like "election" */
+  return g_strdup_printf (_ ("Each node’s %s timeout"),
+                          elector_protocol_get_timer_name (self->state->config->protocol, self->timer));
+}
+
+static char *
+format_gap (const ElectorTimeoutChart *self)
+{
+  g_autofree char *period = elector_timeline_format_period (self->gap.high - self->gap.low);
+
+  /* Translators: a duration */
+  return elector_vocabulary_reword (self->state->config, g_strdup_printf (_ ("%s without a leader"), period));
+}
+
+/* Expiries that look simultaneous decide an election, so a rival of the first one says how much later it was. That
+ * holds only if all timers ran at once. */
+static char *
+format_run (const ElectorTimeoutChart *self, const ElectorTimerRun *run)
+{
+  g_autofree char *timeout = elector_timeline_format_timeout (run->due - run->start);
+  g_autofree char *lag = NULL;
+
+  if (run->fate != ELECTOR_TIMER_EXPIRED)
+    return g_steal_pointer (&timeout);
+  if (get_run (self->runs, self->runs->len - 1)->start >= self->first_expiry)
+    return g_strdup_printf (_ ("%s, expired"), timeout);
+  if (run->end == self->first_expiry) /* Translators: the duration of a timeout */
+    return g_strdup_printf (_ ("%s, expired first"), timeout);
+  lag = elector_timeline_format_period (run->end - self->first_expiry);
+  /* Translators: the duration of a timeout, and the time since another one expired */
+  return g_strdup_printf (_ ("%s, expired %s later"), timeout, lag);
+}
+
+char *
+elector_timeout_chart_describe (const ElectorTimeoutChart *self)
+{
+  g_autofree char *title = format_title (self);
+  g_autofree char *gap = format_gap (self);
+  GString *text = g_string_new (NULL);
+
+  g_string_printf (text, "%s. %s.", gap, title);
+  for (guint i = 0; i < self->runs->len; i++)
+    {
+      g_autofree char *label = format_run (self, get_run (self->runs, i));
+
+      g_string_append_printf (g_string_append_c (text, ' '), _ ("Node %s: %s."),
+                              elector_config_name_node (self->state->config, get_run (self->runs, i)->node), label);
+    }
+  return g_string_free (text, FALSE);
+}
+
+/* --- Painting --- */
+
+typedef struct
+{
+  const ElectorTimeoutChart *chart;
+  ElectorPen *pen;
+  double em; /* the font size */
+  double bar_height;
+  ElectorRange span; /* from left to right */
+  double left;
+  double right;
+} Painter;
+
+static double
+get_x (const Painter *self, ElectorTime time)
+{
+  double share = (double) (time - self->span.low) / (double) MAX (self->span.high - self->span.low, 1);
+
+  return round (self->left + CLAMP (share, 0, 1) * (self->right - self->left));
+}
+
+static void
+paint_bar (const Painter *self, ElectorColor color, double alpha, ElectorRange time, double y, gboolean is_hollow)
+{
+  double x = get_x (self, time.low);
+  double width = get_x (self, time.high) - x - 1;
+
+  if (width > 0)
+    self->pen->box (self->pen, color, alpha, x, y - self->bar_height / 2, width, self->bar_height, CORNER, is_hollow);
+}
+
+/* Writes above a bar, clear of the line at which the gap begins. Returns FALSE if the text is longer than the bar. */
+static gboolean
+write_label (const Painter *self, const char *text, gboolean is_strong, ElectorRange time, double y)
+{
+  const ElectorInk ink = { self->em, is_strong, ELECTOR_COLOR_FOREGROUND, 1 };
+  double x = get_x (self, MAX (time.low, self->chart->gap.low)) + 0.4 * self->em;
+
+  if (x + elector_pen_measure (self->pen, text, &ink, NULL) > get_x (self, time.high))
+    return FALSE;
+  elector_pen_write (self->pen, text, &ink, x, y - self->bar_height / 2 - 0.7 * self->em, 0, G_MAXDOUBLE);
+  return TRUE;
+}
+
+/* A timeout is a gray track, which is filled for as long as its timer ran. */
+static void
+paint_run (const Painter *self, const ElectorTimerRun *run, double y)
+{
+  gboolean wins = run->fate == ELECTOR_TIMER_EXPIRED && run->node == self->chart->winner;
+  const ElectorRange whole = { run->start, MAX (run->due, run->end) };
+  g_autofree char *label = format_run (self->chart, run);
+  g_autofree char *brief = elector_timeline_format_timeout (run->due - run->start);
+
+  paint_bar (self, ELECTOR_COLOR_FOREGROUND, 0.12, whole, y, FALSE);
+  paint_bar (self, wins ? ELECTOR_COLOR_FOCUS : ELECTOR_COLOR_FOLLOWER, wins ? 1 : ELECTOR_LINE_ALPHA,
+             (ElectorRange) { run->start, run->end }, y, FALSE);
+  if (!write_label (self, label, wins, whole, y) && !write_label (self, label, FALSE, whole, y))
+    write_label (self, brief, wins, whole, y);
+}
+
+/* Paints when a node led, and when it was paused or down, up to the end of the gap. */
+static void
+paint_conditions (const Painter *self, ElectorNodeId node, double y)
+{
+  const ElectorHistory *history = elector_trace_get_history (self->chart->trace);
+  ElectorTime end = self->chart->gap.high;
+  guint n;
+  const ElectorHistorySpan *spans = elector_history_get_spans (history, node, &n);
+
+  for (guint i = elector_history_find_span (history, node, self->span.low); i < n && spans[i].time < end; i++)
+    {
+      const ElectorRange time = { spans[i].time, i + 1 < n ? MIN (spans[i + 1].time, end) : end };
+      g_autofree char *period = elector_timeline_format_period (time.high - time.low);
+      /* Translators: a duration */
+      g_autofree char *paused = g_strdup_printf (_ ("Paused for %s"), period);
+
+      if (spans[i].condition == ELECTOR_CONDITION_UP && spans[i].role == ELECTOR_ROLE_LEADER)
+        {
+          paint_bar (self, ELECTOR_COLOR_LEADER, 1, time, y, FALSE);
+          paint_bar (self, ELECTOR_COLOR_LEADER_EDGE, 1, time, y, TRUE);
+        }
+      if (spans[i].condition == ELECTOR_CONDITION_UP)
+        continue;
+      paint_bar (self, ELECTOR_COLOR_OUTLINE, 1, time, y, TRUE);
+      if (spans[i].condition == ELECTOR_CONDITION_CRASHED)
+        write_label (self, _ ("Down"), FALSE, time, y);
+      else
+        write_label (self, time.low < self->span.low ? _ ("Paused") : paused, time.low == self->chart->gap.low, time,
+                     y);
+    }
+}
+
+static void
+paint_row (const Painter *self, ElectorNodeId node, double y)
+{
+  const ElectorTimeoutChart *chart = self->chart;
+  const ElectorInk ink = { 1.25 * self->em, TRUE, ELECTOR_COLOR_FOREGROUND, 1 };
+  ElectorSign crown = elector_sign_for_mark (ELECTOR_MARK_CROWN, round (1.7 * self->em));
+
+  elector_pen_write (self->pen, elector_config_name_node (chart->state->config, node), &ink,
+                     self->left - 0.6 * self->em, y, 1, self->left - 0.6 * self->em);
+  paint_conditions (self, node, y);
+  for (guint i = 0; i < chart->runs->len; i++)
+    if (get_run (chart->runs, i)->node == node)
+      paint_run (self, get_run (chart->runs, i), y);
+  if (node == chart->winner)
+    self->pen->sign (self->pen, &crown, round (get_x (self, chart->gap.high) + 1.2 * self->em), y);
+}
+
+static void
+paint_gap (const Painter *self, double top, double bottom)
+{
+  const ElectorInk ink = { 1.15 * self->em, TRUE, ELECTOR_COLOR_FOREGROUND, 1 };
+  g_autofree char *text = format_gap (self->chart);
+  double left = get_x (self, self->chart->gap.low) - 1;
+  double right = get_x (self, self->chart->gap.high);
+  double half = elector_pen_measure (self->pen, text, &ink, NULL) / 2;
+
+  elector_pen_fill (self->pen, ELECTOR_COLOR_OUTLINE, 1, left, top, 1, bottom - top + self->em);
+  elector_pen_fill (self->pen, ELECTOR_COLOR_OUTLINE, 1, right, top, 1, bottom - top + self->em);
+  elector_timeline_paint_dimension (self->pen, ELECTOR_COLOR_FOREGROUND, left, right, round (bottom + self->em / 2),
+                                    TRUE, self->chart->winner != ELECTOR_NO_NODE);
+  elector_pen_write (self->pen, text, &ink, CLAMP ((left + right) / 2, half, self->right - half), bottom + 2 * self->em,
+                     0.5, G_MAXDOUBLE);
+}
+
+void
+elector_timeout_chart_paint (const ElectorTimeoutChart *self, ElectorPen *pen, double width, double height)
+{
+  guint n = self->state->config->n_nodes;
+  double em = fmax (1, floor (fmin (width / MIN_WIDTH, height / (TITLE_HEIGHT + n * MIN_ROW_HEIGHT + FOOT_HEIGHT))));
+  double row = floor (fmin (MAX_ROW_HEIGHT * em, (height - (TITLE_HEIGHT + FOOT_HEIGHT) * em) / n));
+  double top = round ((height - n * row + (TITLE_HEIGHT - FOOT_HEIGHT) * em) / 2);
+  Painter painter = { self, pen, em, 2 * round (row * 0.19), self->gap, 2.4 * em, width - 2.4 * em };
+  g_autofree char *title = format_title (self);
+
+  /* The end of the old leader's tenure is in view. */
+  painter.span.low = MAX (0, self->gap.low - (self->gap.high - self->gap.low) / 10);
+  for (guint i = 0; i < self->runs->len; i++)
+    {
+      painter.span.low = MIN (painter.span.low, get_run (self->runs, i)->start);
+      painter.span.high = MAX (painter.span.high, get_run (self->runs, i)->due);
+    }
+  elector_pen_write (pen, title, &(ElectorInk) { em, TRUE, ELECTOR_COLOR_FOREGROUND, 1 }, painter.left,
+                     top - TITLE_HEIGHT * em / 2, 0, width - painter.left);
+  paint_gap (&painter, top, top + n * row);
+  for (guint i = 0; i < n; i++)
+    paint_row (&painter, (ElectorNodeId) (i + 1), round (top + (i + 0.5) * row + 0.6 * em));
+}
