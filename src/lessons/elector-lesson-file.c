@@ -540,7 +540,7 @@ read_step (gpointer reader, GError **error)
                                 "start", "because", "messages", "entries", "resource", "figure", "click", "solution",
                                 "votes", "majorities", "diagram", "timers", "timers-of", "sites", "faults",
                                 "control", "values", "set", "initial", "outcome", "do-1", "do-2", "do-3", "do-4", "do-5",
-                                "do-6", "do-7", "do-8", "size", NULL };
+                                "do-6", "do-7", "do-8", "size", "title", NULL };
   Reader *self = reader;
   GArray *steps = self->lesson->steps;
   ElectorLessonStep *step;
@@ -549,6 +549,7 @@ read_step (gpointer reader, GError **error)
     return FALSE;
   g_array_set_size (steps, steps->len + 1);
   step = &g_array_index (steps, ElectorLessonStep, steps->len - 1);
+  step->title = get (self, "title");
   step->text = get (self, "text");
   if (step->text == NULL)
     return elector_key_reader_complain (&self->keys, NULL, error, _("a step needs a “text”"));
@@ -681,7 +682,7 @@ migrate_message_counts (ElectorLesson *lesson)
 static gboolean
 read_all (Reader *self, GError **error)
 {
-  const char *const known[] = { "order", "picture", "hide", NULL };
+  const char *const known[] = { "order", "picture", "hide", "part", NULL };
   gboolean is_lesson = elector_key_reader_enter (&self->keys, "lesson");
   gboolean has_picture = is_lesson && get (self, "picture") != NULL;
   guint64 order = 0;
@@ -695,6 +696,7 @@ read_all (Reader *self, GError **error)
       || !read_picture (self, error))
     return FALSE;
   self->lesson->order = (guint) order;
+  self->lesson->part = get (self, "part");
   if (is_lesson ? !elector_key_reader_check_keys (&self->keys, known, error) : !read_challenge (self, error))
     return FALSE;
   if (!elector_lesson_read_hidden (&self->keys, &self->lesson->hidden, error)

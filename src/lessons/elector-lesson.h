@@ -57,6 +57,7 @@ typedef struct
  * until something has happened. Each of them may be missing. Texts are untranslated: elector_lesson_translate(). */
 typedef struct
 {
+  const char *title; /* or NULL */
   const char *text;
   ElectorScenario *scenario; /* what is run from here on, or NULL: it goes on */
   ElectorTime start;         /* the time at which the step joins that run */
@@ -113,6 +114,7 @@ struct _ElectorLesson
   char *id; /* the name of its file without the ending; NULL: it is none of those that come with the program */
   ElectorScenario *scenario; /* what it begins with; it has the title, and a description if there is one */
   guint order;
+  const char *part; /* of the course, untranslated; or NULL */
   guint hidden; /* of ElectorHidden */
   ElectorScenario *picture; /* a run whose picture stands for the lesson, at picture_time */
   ElectorTime picture_time;
