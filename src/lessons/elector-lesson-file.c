@@ -8,6 +8,7 @@
 #include "base/units.h"
 #include "core/node-ids.h"
 #include "core/sites.h"
+#include "lessons/lesson-exercise.h"
 #include "lessons/lesson-focus.h"
 #include "run/elector-library.h"
 #include "run/scenario-names.h"
@@ -99,7 +100,7 @@ read_system (Reader *self, ElectorLessonStep *step, GError **error)
 
   if (id == NULL && get (self, "algorithm") == NULL && get (self, "rules") == NULL && get (self, "logs") == NULL
       && get (self, "set") == NULL && get (self, "size") == NULL && get (self, "sites") == NULL
-      && get (self, "faults") == NULL)
+      && get (self, "faults") == NULL && !elector_lesson_starts_exercise (&self->keys))
     return start == NULL
            || elector_key_reader_complain (&self->keys, "start", error, _("“%s” needs “%s”"), "start", "scenario");
   base = id != NULL ? elector_library_load (id, error) : g_object_ref (self->lesson->scenario);
@@ -121,9 +122,12 @@ read_system (Reader *self, ElectorLessonStep *step, GError **error)
     }
   if (!read_changes (self, &parts, error))
     return FALSE;
-  self->scenario = step->scenario = elector_scenario_new (&parts);
+  /* With a control, each of its values has an exercise. */
+  self->scenario = step->scenario = elector_lesson_starts_exercise (&self->keys) && get (self, "set") == NULL
+                                      ? elector_lesson_read_exercise (&self->keys, &parts, NULL, error)
+                                      : elector_scenario_new (&parts);
   self->smallest = NULL;
-  return TRUE;
+  return step->scenario != NULL;
 }
 
 /* Describes what a step without a "task" waits for. The text is translated, and owned by the lesson. words are
@@ -199,7 +203,9 @@ read_until (Reader *self, ElectorLessonStep *step, GError **error)
   const char *until = get (self, "until");
 
   step->has_until = until != NULL;
-  if (until != NULL && !elector_goal_parse (&step->until, until, get_config (self), error))
+  if (g_strcmp0 (until, "end") == 0)
+    step->until.kind = ELECTOR_GOAL_END;
+  else if (until != NULL && !elector_goal_parse (&step->until, until, get_config (self), error))
     return elector_key_reader_locate (&self->keys, "until", error);
   return read_limit (self, &step->limit, error);
 }
@@ -252,7 +258,13 @@ read_click (Reader *self, ElectorLessonStep *step, GError **error)
   return TRUE;
 }
 
-/* "set" names the number of nodes, an option or a parameter. */
+static gboolean
+is_exercise_setting (const char *name)
+{
+  return elector_spelling_is_same_name (name, "ids") || elector_spelling_is_same_name (name, "initiators");
+}
+
+/* "set" names the number of nodes, an option, a parameter, or the ids or initiators of an exercise. */
 static ElectorScenario *
 make_variant (Reader *self, const char *name, const char *value, GError **error)
 {
@@ -262,13 +274,21 @@ make_variant (Reader *self, const char *name, const char *value, GError **error)
   elector_scenario_parts_copy (&parts, self->scenario);
   if (elector_spelling_is_same_name (name, "nodes"))
     is_valid = set_size (&parts, value, error);
+  else if (is_exercise_setting (name))
+    is_valid = TRUE;
   else if (elector_names_find_rule (parts.config.protocol, name, NULL) < 0)
     is_valid = elector_scenario_parts_set (&parts, name, value, error);
   else if (elector_parse_boolean (value, &on))
     is_valid = elector_scenario_parts_set_rule (&parts, name, on, error);
   else
     elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("“%s” is neither “on” nor “off”"), value);
-  return is_valid ? elector_scenario_new (&parts) : NULL;
+  if (!is_valid)
+    {
+      elector_key_reader_locate (&self->keys, "values", error);
+      return NULL;
+    }
+  return elector_lesson_starts_exercise (&self->keys) ? elector_lesson_read_exercise (&self->keys, &parts, value, error)
+                                                      : elector_scenario_new (&parts);
 }
 
 static gboolean
@@ -287,7 +307,10 @@ check_setting (Reader *self, const char *name, GError **error)
 {
   const ElectorProtocol *protocol = get_config (self)->protocol;
 
-  if (name == NULL || elector_spelling_is_same_name (name, "nodes") || is_network_setting (name)
+  if (name != NULL && is_network_setting (name) && elector_lesson_starts_exercise (&self->keys))
+    return elector_key_reader_complain (&self->keys, "set", error,
+                                        _("“%s” cannot be used in an election with “ids” or “initiators”"), name);
+  if (name == NULL || elector_spelling_is_same_name (name, "nodes") || is_network_setting (name) || is_exercise_setting (name)
       || elector_names_find_rule (protocol, name, NULL) >= 0 || elector_names_find_parameter (protocol, name, error) >= 0)
     return TRUE;
   return elector_key_reader_locate (&self->keys, "set", error);
@@ -303,7 +326,7 @@ read_value (Reader *self, ElectorLessonValue *value, guint number, GError **erro
 
   value->acts = elector_key_reader_split (&self->keys, key, ";");
   if (get (self, "set") != NULL && (value->scenario = make_variant (self, get (self, "set"), value->label, error)) == NULL)
-    return elector_key_reader_locate (&self->keys, "values", error);
+    return FALSE;
   if (value->scenario != NULL)
     self->scenario = value->scenario;
   if (value->scenario != NULL
@@ -351,6 +374,11 @@ read_control (Reader *self, ElectorLessonStep *step, GError **error)
     }
   if (step->values[step->initial].scenario != NULL)
     self->scenario = step->values[step->initial].scenario;
+  else if (step->values[0].scenario != NULL && elector_lesson_starts_exercise (&self->keys))
+    {
+      g_set_object (&step->scenario, step->values[0].scenario); /* It is shown until a value is chosen. */
+      self->scenario = step->scenario;
+    }
   step->has_measure = step->outcome != NULL && get (self, "judge") != NULL;
   if (step->has_measure && !elector_gauge_parse (&step->judge, get (self, "judge"), get_config (self), error))
     return elector_key_reader_locate (&self->keys, "judge", error);
@@ -518,7 +546,8 @@ check_combination (Reader *self, GError **error)
     { "control", "values" }, { "control", "until" }, { "control", "set", "do-1" }, { "values", "control" },
     { "set", "control" }, { "initial", "control" }, { "timers", "diagram" }, { "timers-of", "diagram" },
   };
-  static const char *const excludes[][2] = { { "click", "wait" }, { "control", "ask" }, { "outcome", "ask" } };
+  static const char *const excludes[][2] = { { "click", "wait" }, { "control", "ask" }, { "outcome", "ask" },
+                                             { "size", "ids" } };
 
   for (guint i = 0; i < G_N_ELEMENTS (needs); i++)
     if (get (self, needs[i][0]) != NULL && get (self, needs[i][1]) == NULL
@@ -540,7 +569,7 @@ read_step (gpointer reader, GError **error)
                                 "start", "because", "messages", "entries", "resource", "figure", "click", "solution",
                                 "votes", "majorities", "diagram", "timers", "timers-of", "sites", "faults",
                                 "control", "values", "set", "initial", "outcome", "do-1", "do-2", "do-3", "do-4", "do-5",
-                                "do-6", "do-7", "do-8", "size", "title", NULL };
+                                "do-6", "do-7", "do-8", "size", "title", "ids", "initiators", "crashed", "detected", NULL };
   Reader *self = reader;
   GArray *steps = self->lesson->steps;
   ElectorLessonStep *step;
@@ -562,7 +591,8 @@ read_step (gpointer reader, GError **error)
   return read_system (self, step, error) && read_control (self, step, error) && read_acts (self, step, error)
          && read_click (self, step, error) && read_until (self, step, error)
          && elector_lesson_read_focus (&self->keys, get_config (self), step, error) && read_looks (self, step, error)
-         && read_question (self, step, error) && check_numbers (self, error);
+         && read_question (self, step, error) && check_numbers (self, error)
+         && elector_lesson_fit_step (&self->keys, self->scenario, step, error);
 }
 
 /* --- A challenge --- */

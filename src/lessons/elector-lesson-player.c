@@ -2,7 +2,9 @@
 
 #include "lessons/elector-lesson-player.h"
 
+#include "lessons/lesson-exercise.h"
 #include "lessons/lesson-focus.h"
+#include "textbook/elector-playback.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -119,12 +121,22 @@ elector_lesson_player_get_count_start (ElectorLessonPlayer *self)
   return self->from_time == 0 && self->from <= booted ? 0 : self->from;
 }
 
+/* How long the run takes if it is a textbook election, and otherwise zeros. */
+static ElectorElapsed
+get_elapsed (ElectorLessonPlayer *self)
+{
+  ElectorRecording *recording = elector_run_get_recording (elector_simulation_get_run (self->simulation));
+
+  return ELECTOR_IS_PLAYBACK (recording) ? elector_playback_get_elapsed (ELECTOR_PLAYBACK (recording))
+                                         : (ElectorElapsed) { 0 };
+}
+
 static void
 judge (ElectorLessonPlayer *self)
 {
   const ElectorLessonStep *step = elector_lesson_player_get_step (self);
   const ElectorStretch stretch = { elector_lesson_player_get_count_start (self), elector_branch_get_position (self->end),
-                                   self->from_time, elector_branch_get_time (self->end) };
+                                   self->from_time, elector_branch_get_time (self->end), get_elapsed (self).n_delays };
 
   self->tried |= 1u << self->value;
   if (step->has_measure)
@@ -399,6 +411,20 @@ get_scenario (ElectorLessonPlayer *self, const ElectorLessonStep *step)
   return step->values[self->value].scenario != NULL ? step->values[self->value].scenario : step->scenario;
 }
 
+static void
+begin_run (ElectorLessonPlayer *self, const ElectorLessonStep *step)
+{
+  g_autoptr (GError) error = NULL;
+  ElectorRun *run = elector_lesson_begin_run (get_scenario (self, step), &error);
+
+  /* The step's focus needs the nodes of its scenario even if it cannot be played. */
+  elector_simulation_show_run (self->simulation, run != NULL ? run : elector_run_new (get_scenario (self, step)));
+  if (error != NULL)
+    self->failure = g_strdup (error->message);
+  else if (step->start > 0)
+    elector_simulation_seek_time (self->simulation, step->start);
+}
+
 /* Begins the step, or the challenge, where the simulation is, or anew. */
 static void
 begin_step (ElectorLessonPlayer *self, guint index)
@@ -422,22 +448,22 @@ begin_step (ElectorLessonPlayer *self, guint index)
   self->idle_act = NULL;
   self->stop = ELECTOR_NEVER;
   if (step != NULL && get_scenario (self, step) != NULL)
-    {
-      elector_simulation_show_run (self->simulation, elector_run_new (get_scenario (self, step)));
-      if (step->start > 0)
-        elector_simulation_seek_time (self->simulation, step->start);
-    }
+    begin_run (self, step);
   else if (self->begins[index] != NULL)
     elector_simulation_return_to (self->simulation, self->begins[index]);
   elector_simulation_mark_disposable (self->simulation);
   note_place (self, &self->begins[index]);
   if (step != NULL)
     note_start (self, step);
+  if (step != NULL && step->judge.is_delays && get_elapsed (self).n_timeouts > 0)
+    self->failure = g_strdup (_("its election waits for a timeout, which is no number of message delays"));
   if (step == NULL)
     {
       watch_challenge (self);
       elector_simulation_set_playing (self->simulation, TRUE);
     }
+  else if (self->failure != NULL)
+    set_state (self, ELECTOR_LESSON_MISSED);
   else if (step->answer != ELECTOR_ANSWER_NONE)
     set_state (self, ELECTOR_LESSON_ASKING);
   else

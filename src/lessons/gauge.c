@@ -47,6 +47,9 @@ elector_gauge_parse (ElectorGauge *self, const char *text, const ElectorConfig *
   if (!parse_comparison (self, copy, error))
     return FALSE;
   part = elector_split_word (copy);
+  self->is_delays = g_str_equal (copy, "delays") && *part == '\0';
+  if (self->is_delays)
+    return TRUE;
   if (elector_log_measure_find (copy, &self->log.kind))
     return elector_log_measure_parse_arguments (&self->log, part, config, error);
   self->quantity = elector_quantity_find (copy);
@@ -113,7 +116,8 @@ measure_quantity (const ElectorGauge *self, ElectorTrace *trace, const ElectorSt
 guint
 elector_gauge_measure (const ElectorGauge *self, ElectorTrace *trace, const ElectorStretch *stretch)
 {
-  guint value = (self->quantity != NULL ? measure_quantity : measure_logs) (self, trace, stretch);
+  guint value = self->is_delays ? stretch->n_delays
+                                : (self->quantity != NULL ? measure_quantity : measure_logs) (self, trace, stretch);
 
   if (self->compare == '>')
     return value > self->limit;

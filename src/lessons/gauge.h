@@ -13,11 +13,12 @@
  * < and =. */
 typedef struct
 {
-  const ElectorQuantity *quantity; /* or NULL: log is measured */
+  const ElectorQuantity *quantity; /* or NULL: log or is_delays says what is measured */
   int part;     /* of it, or -1 for all */
   char compare; /* '>', '<', '=', or 0 for the number itself */
   guint limit;
   ElectorLogMeasure log;
+  gboolean is_delays; /* "delays": how many message delays a textbook election takes */
 } ElectorGauge;
 
 /* Part of a trace. */
@@ -27,6 +28,7 @@ typedef struct
   guint to;
   ElectorTime from_time;
   ElectorTime to_time;
+  guint n_delays; /* of the textbook election that it ends */
 } ElectorStretch;
 
 gboolean elector_gauge_parse (ElectorGauge *self, const char *text, const ElectorConfig *config, GError **error);

@@ -374,18 +374,26 @@ note_replicas (ElectorFocus *focus, const ElectorState *state, ElectorNodeId lea
     }
 }
 
-/* Writes down what the answer to a question counts, from the time that it is given. */
+static gboolean
+counts_messages (const ElectorLessonStep *step)
+{
+  return step->judge.quantity == elector_quantity_find ("messages")
+         || step->judge.quantity == elector_quantity_find ("election-messages");
+}
+
+/* Writes down what an outcome or the answer to a question counts, from the time that it is given. */
 static void
 note_evidence (ElectorLessonPlayer *self, const ElectorLessonStep *step, const ElectorState *state)
 {
   const ElectorQuantity *quantity = step->judge.quantity;
 
-  if (step->question == NULL || (self->state != ELECTOR_LESSON_RUNNING && self->state != ELECTOR_LESSON_DONE))
+  if ((step->question == NULL && !counts_messages (step))
+      || (self->state != ELECTOR_LESSON_RUNNING && self->state != ELECTOR_LESSON_DONE))
     return;
-  if (quantity == elector_quantity_find ("messages") || quantity == elector_quantity_find ("election-messages"))
+  if (counts_messages (step) && self->step_focus.n_notes == 0)
     note_messages (&self->focus, &step->judge, elector_simulation_get_trace (self->simulation),
                    elector_lesson_player_get_count_start (self), elector_simulation_get_position (self->simulation));
-  else if (quantity == NULL && step->judge.log.kind == ELECTOR_LOG_MEASURE_COMMITTED
+  else if (quantity == NULL && !step->judge.is_delays && step->judge.log.kind == ELECTOR_LOG_MEASURE_COMMITTED
            && elector_status_leads (&elector_state_get_node (state, self->leader)->status))
     note_replicas (&self->focus, state, self->leader);
 }
@@ -490,6 +498,8 @@ elector_lesson_player_update_focus (ElectorLessonPlayer *self)
         self->step_focus.hidden |= ELECTOR_HIDE_RESOURCE; /* The diagram needs its room. */
       self->step_focus.takes_clicks = (self->state == ELECTOR_LESSON_WAITING && step->click[0] != NULL)
                                       || (self->state == ELECTOR_LESSON_ASKING && step->answer == ELECTOR_ANSWER_NODE);
+      self->step_focus.counts_messages =
+          counts_messages (step) || (step->scenario != NULL && step->has_until && step->until.kind == ELECTOR_GOAL_END);
       self->step_focus.last_index = find_last_index (self->lesson);
       self->step_focus.parts = self->parts;
       self->step_focus.n_parts = self->n_parts;

@@ -3,6 +3,7 @@ lessons_sources = files(
   'elector-lesson-player.c',
   'elector-lesson.c',
   'gauge.c',
+  'lesson-exercise.c',
   'lesson-focus.c',
   'lesson-status.c',
   'log-measure.c',
@@ -11,10 +12,10 @@ lessons_sources = files(
 )
 
 lessons_lib = static_library('elector-lessons', lessons_sources,
-  dependencies: session_dep,
+  dependencies: [session_dep, textbook_dep],
 )
 
 lessons_dep = declare_dependency(
   link_with: lessons_lib,
-  dependencies: session_dep,
+  dependencies: [session_dep, textbook_dep],
 )

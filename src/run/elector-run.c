@@ -109,6 +109,65 @@ elector_run_new_recorded (ElectorRecording *recording)
   return self;
 }
 
+/* Whether it shows the whole trace of a recording, so that its time cannot go on. */
+gboolean
+elector_run_is_complete (ElectorRun *self)
+{
+  return self->source != NULL && self->trace == elector_recording_get_trace (self->source);
+}
+
+/* Returns the next record of the recording, or NULL. A trace adds its own verdicts, at the same positions. */
+static const ElectorRecord *
+peek_recording (ElectorRun *self)
+{
+  ElectorTrace *whole = elector_recording_get_trace (self->source);
+
+  for (guint i = elector_trace_get_length (self->trace); i < elector_trace_get_length (whole); i++)
+    if (elector_trace_get_record (whole, i)->kind != ELECTOR_RECORD_VERDICT)
+      return elector_trace_get_record (whole, i);
+  return NULL;
+}
+
+/* Copies the next event of the recording, if it comes at until or before. */
+static gboolean
+replay_event (ElectorRun *self, ElectorTime until)
+{
+  const ElectorRecord *next = peek_recording (self);
+
+  if (next == NULL || next->time > until)
+    return FALSE;
+  elector_world_set_time (&self->world, next->time);
+  self->world.n_events++;
+  do
+    {
+      ElectorRecord record = *next;
+
+      elector_trace_append (self->trace, &record);
+      next = peek_recording (self);
+    }
+  while (next != NULL && !elector_record_is_head (next));
+  elector_trace_advance (self->trace, self->world.time);
+  return TRUE;
+}
+
+/* A recording at time 0, whose trace grows with time like that of a simulated run, so that no view shows what is still
+ * to come. Nobody can do anything in it. scenario describes it. */
+ElectorRun *
+elector_run_new_replayed (ElectorScenario *scenario, ElectorRecording *recording)
+{
+  ElectorRun *self = elector_run_new (scenario);
+  const ElectorConfig *config = elector_trace_get_config (elector_recording_get_trace (recording));
+
+  self->source = g_object_ref (recording);
+  self->trace = elector_trace_new (config, elector_scenario_get_network (scenario));
+  self->interventions = g_ptr_array_new ();
+  elector_world_init (&self->world, config, elector_scenario_get_network (scenario), 0, NULL, NULL);
+  elector_run_advance (self, 0);
+  self->start = elector_trace_get_length (self->trace);
+  self->world.n_events = elector_trace_count_events (self->trace, self->start);
+  return self;
+}
+
 /* The same as elector_trace_count_events(), and quick at the end. */
 guint64
 elector_run_count_events (ElectorRun *self, guint position)
@@ -123,7 +182,9 @@ elector_run_count_events (ElectorRun *self, guint position)
 ElectorRun *
 elector_run_new_until (ElectorRun *other, const ElectorPlace *place)
 {
-  ElectorRun *self = elector_run_new_planned (other->scenario, elector_intervention_find_before (other->last, place));
+  ElectorRun *self = other->source != NULL && !elector_run_is_complete (other)
+                       ? elector_run_new_replayed (other->scenario, other->source)
+                       : elector_run_new_planned (other->scenario, elector_intervention_find_before (other->last, place));
 
   ensure (self);
   while (self->world.n_events < place->n_events && elector_run_step (self, ELECTOR_NEVER))
@@ -141,7 +202,7 @@ elector_run_new_ahead (ElectorRun *other)
   ElectorRun *self;
 
   if (other->source != NULL)
-    return g_object_ref (other);
+    return elector_run_is_complete (other) ? g_object_ref (other) : elector_run_new_recorded (other->source);
   ensure (other);
   self = elector_run_new_planned (other->scenario, other->last);
   elector_world_copy (&self->world, &other->world);
@@ -289,6 +350,8 @@ elector_run_get_next_time (ElectorRun *self)
   const ElectorIntervention *planned;
 
   ensure (self);
+  if (self->source != NULL && peek_recording (self) != NULL)
+    return peek_recording (self)->time;
   planned = get_planned (self);
   return MIN (elector_world_get_next_time (&self->world), planned != NULL ? planned->fault.time : ELECTOR_NEVER);
 }
@@ -401,7 +464,7 @@ elector_run_step (ElectorRun *self, ElectorTime until)
 
   ensure (self);
   if (self->source != NULL)
-    return FALSE;
+    return replay_event (self, until);
   happened = step_planned (self, until) || elector_world_step (&self->world, until);
   elector_trace_advance (self->trace, self->world.time);
   return happened;
@@ -411,9 +474,9 @@ void
 elector_run_advance (ElectorRun *self, ElectorTime until)
 {
   ensure (self);
-  if (self->source != NULL)
+  if (elector_run_is_complete (self))
     return;
-  while (step_planned (self, until))
+  while (self->source != NULL ? replay_event (self, until) : step_planned (self, until))
     ;
   elector_world_run (&self->world, until);
   elector_trace_advance (self->trace, self->world.time);

@@ -19,10 +19,12 @@ ElectorRun *elector_run_new (ElectorScenario *scenario);
 ElectorRun *elector_run_new_planned (ElectorScenario *scenario, ElectorIntervention *last);
 ElectorRun *elector_run_new_ahead (ElectorRun *other);
 ElectorRun *elector_run_new_recorded (ElectorRecording *recording);
+ElectorRun *elector_run_new_replayed (ElectorScenario *scenario, ElectorRecording *recording);
 ElectorRun *elector_run_new_until (ElectorRun *other, const ElectorPlace *place);
 ElectorScenario *elector_run_make_scenario (ElectorRun *self, const ElectorPlace *place);
 ElectorScenario *elector_run_copy_inputs (ElectorRun *self, const ElectorPlace *place);
 
+gboolean elector_run_is_complete (ElectorRun *self);
 gboolean elector_run_is_recorded (ElectorRun *self);
 ElectorRecording *elector_run_get_recording (ElectorRun *self);
 ElectorRecording *elector_run_get_observation (ElectorRun *self);

@@ -37,6 +37,7 @@ holds (const ElectorGoal *self, const ElectorState *state)
     case ELECTOR_GOAL_AFTER:
     case ELECTOR_GOAL_LEADERLESS:
     case ELECTOR_GOAL_DEPOSED:
+    case ELECTOR_GOAL_END:
     default:
       g_return_val_if_reached (FALSE);
     }
@@ -122,6 +123,14 @@ elector_goal_find_in_trace (const ElectorGoal *self, ElectorTrace *trace, guint 
   return find_state (self, trace, position, limit);
 }
 
+static ElectorTime
+find_end (ElectorRecording *recording)
+{
+  ElectorTrace *trace = elector_recording_get_trace (recording);
+
+  return elector_trace_get_record (trace, elector_trace_get_length (trace) - 1)->time;
+}
+
 /* When the run, if nobody does anything more to it, reaches the goal after the first position records, which are told
  * at time: not at that moment itself, but later. ELECTOR_NEVER: not up to limit. The run stays as it is. */
 ElectorTime
@@ -132,6 +141,8 @@ elector_goal_find (const ElectorGoal *self, ElectorRun *run, guint position, Ele
 
   if (self->kind == ELECTOR_GOAL_AFTER)
     return time + self->duration;
+  if (self->kind == ELECTOR_GOAL_END)
+    return elector_run_is_recorded (run) ? MAX (time, find_end (elector_run_get_recording (run))) : ELECTOR_NEVER;
   copy = elector_run_new_until (run, &place);
   elector_run_advance (copy, MAX (limit, elector_run_get_time (copy)));
   return elector_goal_find_in_trace (self, elector_run_get_trace (copy), position, time, limit);
@@ -273,6 +284,7 @@ elector_goal_format (const ElectorGoal *self, const ElectorConfig *config)
     [ELECTOR_GOAL_LEADS] = N_("Waiting until node %u leads while all nodes are up"),
     [ELECTOR_GOAL_DEPOSED] = N_("Waiting until the cluster loses its leader"),
     [ELECTOR_GOAL_ANSWERED] = N_("Waiting until a majority has answered node %u"),
+    [ELECTOR_GOAL_END] = N_("Waiting until the election is over"),
   };
   static const char *const landmarks[ELECTOR_N_LANDMARKS] = {
     [ELECTOR_LANDMARK_ELECTION] = N_("Waiting until an election starts"),

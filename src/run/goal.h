@@ -28,6 +28,7 @@ typedef enum
   ELECTOR_GOAL_LEADERLESS,
   ELECTOR_GOAL_DEPOSED,
   ELECTOR_GOAL_ANSWERED,
+  ELECTOR_GOAL_END, /* the last event of a recording. It has no word here, because only a lesson can wait for it. */
 } ElectorGoalKind;
 
 typedef struct

@@ -634,7 +634,7 @@ paint_arrow (ElectorPen *pen, const ElectorStageScene *scene, const ElectorState
              const ElectorFocusArrow *arrow, double size)
 {
   const ElectorStateFlight *flight = &arrow->flight;
-  ElectorMessageValues values = elector_config_read_message_values (state->config, flight->type, flight->values[0]);
+  ElectorMessageValues values = elector_focus_arrow_read_values (arrow, state->config);
   ElectorSign message = get_sign (state, focus, flight, values.about, size);
   ElectorSegment lane = elector_stage_scene_get_lane (scene, flight->from, flight->to);
   double length = MAX (hypot (lane.end.x - lane.start.x, lane.end.y - lane.start.y), 1);

@@ -20,6 +20,7 @@
 /* A value that has no room is tried at so many places along its lane, and then at so many toward the ring's middle. */
 #define N_LANE_PLACES 24
 #define N_INWARD_PLACES 12
+#define N_NEAR_PLACES 4
 
 /* A sign has no room for a longer id, so the tag repeats it. */
 #define MAX_ID_ON_SIGN 999
@@ -353,7 +354,7 @@ repeats_name (const ElectorStageTag *self, const Room *room)
                         || (self->values.about != ELECTOR_NO_NODE
                             && elector_config_get_id (config, self->values.about) <= MAX_ID_ON_SIGN);
 
-  return elector_protocol_has_message_values (config->protocol) && is_legible && !is_needed (self, room);
+  return (room->is_step || elector_protocol_has_message_values (config->protocol)) && is_legible && !is_needed (self, room);
 }
 
 static void
@@ -423,9 +424,9 @@ put_value (ElectorStageTag *self, const Room *room, ElectorPoint place)
 }
 
 /* Tries the message's own place, and then fixed ones toward the middle of its lane, so that the value waits beside a
- * node instead of jumping. If may_stray, it may also leave a lane that is too short. */
+ * node instead of jumping. It may leave a lane that is too short by up to n_inward places. */
 static gboolean
-find_value_place (ElectorStageTag *self, const Room *room, gboolean may_stray)
+find_value_place (ElectorStageTag *self, const Room *room, guint n_inward)
 {
   const ElectorStageScene *scene = room->scene;
   ElectorSegment lane =
@@ -443,7 +444,7 @@ find_value_place (ElectorStageTag *self, const Room *room, gboolean may_stray)
   for (int i = (int) (fabs (share - 0.5) * N_LANE_PLACES); i >= 0; i--)
     if (put_value (self, room, elector_segment_get_point (&lane, 0.5 + copysign (i, share - 0.5) / N_LANE_PLACES)))
       return TRUE;
-  for (guint i = 1; i <= (may_stray ? N_INWARD_PLACES : 1); i++)
+  for (guint i = 1; i <= n_inward; i++)
     if (put_value (self, room, elector_segment_get_point (&inward, fmin (i * self->value_size.y / 3 / reach, 1))))
       return TRUE;
   return FALSE;
@@ -456,6 +457,7 @@ place_value (ElectorStageTag *self, const Room *room)
 {
   const char *const forms[] = { self->values.text, self->values.brief };
   gboolean has_subject = self->values.about != ELECTOR_NO_NODE;
+  gboolean is_relayed = self->values.origin != ELECTOR_NO_NODE;
   gboolean is_newest = TRUE;
 
   if (self->values.text[0] == '\0')
@@ -470,10 +472,10 @@ place_value (ElectorStageTag *self, const Room *room)
   for (gsize i = 0; i < G_N_ELEMENTS (forms) && forms[i][0] != '\0' && self->value == NULL; i++)
     {
       self->value_size = elector_pen_measure_value (room->pen, &self->sign, forms[i]);
-      self->value = find_value_place (self, room, is_newest) ? forms[i] : NULL;
+      self->value = find_value_place (self, room, !is_relayed ? N_NEAR_PLACES : is_newest ? N_INWARD_PLACES : 1) ? forms[i] : NULL;
     }
   self->has_sign |= self->value != NULL;
-  self->is_wanted &= self->value != NULL || has_subject || is_newest;
+  self->is_wanted &= self->value != NULL || has_subject || (is_relayed && is_newest);
 }
 
 static guint

@@ -266,9 +266,10 @@ elector_describe_links (const ElectorState *state)
 
 /* Returns the name of a message with what the stage shows on it, like "ELECTION (2 3)". */
 static char *
-name_flight (const ElectorConfig *config, const ElectorStateFlight *flight)
+name_flight (const ElectorConfig *config, const ElectorFocusArrow *arrow)
 {
-  ElectorMessageValues values = elector_config_read_message_values (config, flight->type, flight->values[0]);
+  const ElectorStateFlight *flight = &arrow->flight;
+  ElectorMessageValues values = elector_focus_arrow_read_values (arrow, config);
   const char *name = elector_protocol_get_message_name (config->protocol, flight->type);
   const char *value = values.text;
 
@@ -303,7 +304,7 @@ describe_flights (const ElectorState *state, const ElectorFocus *focus)
 
       if (flight->from == ELECTOR_NO_NODE || !elector_focus_has_flight (focus, state->config->protocol, flight))
         continue;
-      name = name_flight (state->config, flight);
+      name = name_flight (state->config, &(ElectorFocusArrow) { *flight });
       while (k < n && (broadcasts[k].from != flight->from || !g_str_equal (broadcasts[k].name, name)))
         k++;
       if (k == n && n < MAX_ITEMS)
@@ -349,11 +350,12 @@ take_line (GString *text, char *line)
 }
 
 static char *
-format_flight (const ElectorState *state, const ElectorStateFlight *flight)
+format_flight (const ElectorState *state, const ElectorFocusArrow *arrow)
 {
+  const ElectorStateFlight *flight = &arrow->flight;
   g_autofree char *from = format_node (state, flight->from);
   g_autofree char *to = format_node (state, flight->to);
-  g_autofree char *name = name_flight (state->config, flight);
+  g_autofree char *name = name_flight (state->config, arrow);
 
   return g_strdup_printf (_ ("%s from %s to %s"), name, from, to);
 }
@@ -366,7 +368,7 @@ add_arrows (GString *text, const ElectorState *state, const ElectorFocus *focus,
   for (const ElectorFocusArrow *arrow = focus->arrows; arrow < focus->arrows + focus->n_arrows; arrow++)
     if (arrow->is_lost == are_lost)
       {
-        g_autofree char *message = format_flight (state, &arrow->flight);
+        g_autofree char *message = format_flight (state, arrow);
 
         g_string_append_printf (list, "%s%s", list->len > 0 ? "; " : "", message);
         if (arrow->count > 1)
@@ -407,7 +409,7 @@ add_refusals (GString *text, const ElectorState *state, const ElectorFocus *focu
 {
   for (const ElectorFocusRefusal *it = focus->refusals; it < focus->refusals + focus->n_refusals; it++)
     {
-      g_autofree char *message = format_flight (state, &it->flight);
+      g_autofree char *message = format_flight (state, &(ElectorFocusArrow) { it->flight });
 
       /* Translators: a message, and its answer, like "no: voted for 2" */
       take_line (text, g_strdup_printf (_ ("%s says %s."), message, it->reason[0] != '\0' ? it->reason : _ ("no")));

@@ -73,7 +73,7 @@ elector_simulation_seek_time (ElectorSimulation *self, ElectorTime time)
   guint position;
 
   elector_simulation_set_playing (self, FALSE);
-  if (elector_run_is_recorded (self->run))
+  if (elector_run_is_complete (self->run))
     time = MIN (time, elector_run_get_time (self->run));
   if (time >= elector_run_get_time (self->run))
     elector_run_advance (self->run, time);

@@ -43,7 +43,7 @@ look_ahead (ElectorSimulation *self)
   if (self->ahead != NULL)
     {
       trace = elector_run_get_trace (self->ahead);
-      if (elector_run_get_time (self->ahead) < elector_run_get_time (self->run)
+      if ((elector_run_get_time (self->ahead) < elector_run_get_time (self->run) && !elector_run_is_complete (self->ahead))
           || elector_trace_get_length (trace) - elector_trace_get_first (trace) > AHEAD_MAX_RECORDS)
         g_clear_object (&self->ahead);
     }

@@ -695,7 +695,7 @@ elector_simulation_update (ElectorSimulation *self)
     }
   if (!moves)
     return;
-  if (elector_run_is_recorded (self->run))
+  if (elector_run_is_complete (self->run))
     target = MIN (target, elector_run_get_time (self->run));
   ends = self->state.time < until && until <= target;
   pause = self->waits ? MAX (elector_simulation_find_pause (self), self->state.time) : ELECTOR_NEVER;

@@ -14,6 +14,7 @@ struct _ElectorPlayback
   GObject parent_instance;
 
   ElectorExercise exercise;
+  ElectorElapsed elapsed;
   char *question;
   ElectorTrace *trace;
 };
@@ -95,6 +96,7 @@ elector_playback_new (ElectorSolution *solution)
 
   elector_network_config_init (&network);
   self->exercise = solution->exercise;
+  self->elapsed = solution->elapsed;
   self->question = elector_exercise_format_question (&solution->exercise);
 
   /* The explanations of the code say "node 3", which matches "S3" on the stage, but not "c". */
@@ -113,6 +115,12 @@ elector_playback_new (ElectorSolution *solution)
     }
   elector_trace_advance (self->trace, end + EPILOGUE);
   return self;
+}
+
+ElectorElapsed
+elector_playback_get_elapsed (ElectorPlayback *self)
+{
+  return self->elapsed;
 }
 
 ElectorScenario *

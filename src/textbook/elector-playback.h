@@ -11,6 +11,7 @@
 G_DECLARE_FINAL_TYPE (ElectorPlayback, elector_playback, ELECTOR, PLAYBACK, GObject)
 
 ElectorPlayback *elector_playback_new (ElectorSolution *solution);
+ElectorElapsed elector_playback_get_elapsed (ElectorPlayback *self);
 
 /* A solution with candidates has no records. This is a run from its logs, which a single candidate opens at once. */
 ElectorScenario *elector_playback_make_election (const ElectorSolution *solution);

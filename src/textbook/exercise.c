@@ -590,3 +590,25 @@ elector_exercise_omits_crashed (const ElectorExercise *self)
   return elector_exercise_count_live (self) < self->config.n_nodes
          && (self->known_crashed || elector_exercise_is_ring (self));
 }
+
+ElectorConfig
+elector_exercise_get_run_config (const ElectorExercise *self)
+{
+  ElectorConfig config = self->config;
+  guint32 ids[ELECTOR_EXERCISE_MAX_NODES];
+  guint n = 0;
+
+  if (!elector_exercise_omits_crashed (self))
+    return config;
+  for (guint position = 0; position < config.n_nodes; position++)
+    {
+      guint node = elector_config_get_ring_node (&config, position);
+
+      if (!self->crashed[node])
+        ids[n++] = elector_config_get_id (&config, node);
+    }
+  elector_config_set_ids (&config, ids, n);
+  elector_config_carry_given (&config, &self->config);
+  elector_exercise_name_nodes (self, &config);
+  return config;
+}

@@ -107,3 +107,6 @@ gboolean elector_protocol_is_ring (const ElectorProtocol *protocol);
 
 /* Whether the algorithm runs among the live nodes only, so that no message goes to a crashed one. */
 gboolean elector_exercise_omits_crashed (const ElectorExercise *self);
+
+/* Returns what the algorithm runs with. */
+ElectorConfig elector_exercise_get_run_config (const ElectorExercise *self);

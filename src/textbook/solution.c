@@ -568,28 +568,6 @@ run (Model *self, GCancellable *cancellable, GError **error)
 /* --- The solution --- */
 
 static void
-configure (ElectorSolution *self)
-{
-  const ElectorConfig *config = &self->exercise.config;
-  guint32 ids[ELECTOR_EXERCISE_MAX_NODES];
-  guint n = 0;
-
-  self->run_config = *config;
-  if (!elector_exercise_omits_crashed (&self->exercise))
-    return;
-  for (guint position = 0; position < config->n_nodes; position++)
-    {
-      guint node = elector_config_get_ring_node (config, position);
-
-      if (!self->exercise.crashed[node])
-        ids[n++] = elector_config_get_id (config, node);
-    }
-  elector_config_set_ids (&self->run_config, ids, n);
-  elector_config_carry_given (&self->run_config, config);
-  elector_exercise_name_nodes (&self->exercise, &self->run_config);
-}
-
-static void
 model_init (Model *self, ElectorSolution *solution)
 {
   const ElectorConfig *config = &solution->run_config;
@@ -640,7 +618,7 @@ elector_solution_new (const ElectorExercise *exercise, GCancellable *cancellable
   self->rounds = g_array_new (FALSE, FALSE, sizeof (ElectorRound));
   self->records = g_array_new (FALSE, FALSE, sizeof (ElectorRecord));
   self->contents = g_string_chunk_new (256);
-  configure (self);
+  self->run_config = elector_exercise_get_run_config (exercise);
   if (elector_exercise_has_logs (exercise))
     {
       self->candidates = elector_candidates_find (exercise, cancellable, error);

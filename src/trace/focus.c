@@ -3,7 +3,6 @@
 #include "trace/focus.h"
 
 #include "base/units.h"
-#include "core/deciding-values.h"
 #include "core/node-text.h"
 #include "trace/beats-private.h"
 #include "trace/log-comparisons.h"
@@ -12,7 +11,7 @@
 #include <string.h>
 
 /* Limits the cost of a frame. Older messages get no arrow. */
-#define MAX_ARRIVALS 512
+#define MAX_ARRIVALS 1024
 
 /* --- Nodes and entries --- */
 
@@ -174,6 +173,18 @@ are_alike (const ElectorFocusArrow *one, const ElectorFocusArrow *other)
          && memcmp (one->flight.values, other->flight.values, sizeof one->flight.values) == 0;
 }
 
+static void
+add_subject (ElectorFocusArrow *self, const ElectorConfig *config, const ElectorStateFlight *flight)
+{
+  ElectorNodeId about = elector_config_read_message_values (config, flight->type, flight->values[0]).about;
+
+  if (about == ELECTOR_NO_NODE || flight->type != self->flight.type)
+    return;
+  if (self->n_subjects < ELECTOR_FOCUS_MAX_SUBJECTS)
+    self->subjects[self->n_subjects] = about;
+  self->n_subjects++;
+}
+
 /* Adds an arrow that is older than all others, unless a newer message replaces it. */
 static void
 add_arrow (ElectorFocus *self, const ElectorState *state, const ElectorFocusArrow *arrow)
@@ -187,10 +198,31 @@ add_arrow (ElectorFocus *self, const ElectorState *state, const ElectorFocusArro
     at++;
   if (at < self->n_arrows && are_alike (&self->arrows[at], arrow))
     self->arrows[at].count++;
+  if (at < self->n_arrows && self->counts_messages)
+    add_subject (&self->arrows[at], state->config, &arrow->flight);
   if (at == ELECTOR_FOCUS_MAX_ARROWS || (at < self->n_arrows && replaces (&self->arrows[at].flight, &arrow->flight)))
     return;
   self->arrows[at] = *arrow;
+  add_subject (&self->arrows[at], state->config, &arrow->flight);
   self->n_arrows = MAX (self->n_arrows, at + 1);
+}
+
+/* Returns what an arrow shows. Several ids are listed in the order of their arrival, or else counted. */
+ElectorMessageValues
+elector_focus_arrow_read_values (const ElectorFocusArrow *self, const ElectorConfig *config)
+{
+  ElectorMessageValues values = { 0 };
+  g_autoptr (GString) list = g_string_new (NULL);
+
+  if (self->n_subjects < 2)
+    return elector_config_read_message_values (config, self->flight.type, self->flight.values[0]);
+  for (guint i = MIN (self->n_subjects, ELECTOR_FOCUS_MAX_SUBJECTS); i > 0; i--)
+    g_string_append_printf (list, "%s%s", elector_config_name_node (config, self->subjects[i - 1]), i > 1 ? ", " : "");
+  g_snprintf (values.brief, sizeof values.brief, "×%u", self->n_subjects);
+  g_strlcpy (values.text,
+             self->n_subjects <= ELECTOR_FOCUS_MAX_SUBJECTS && list->len < sizeof values.text ? list->str : values.brief,
+             sizeof values.text);
+  return values;
 }
 
 /* --- Reasons --- */
@@ -503,6 +535,7 @@ elector_focus_follow_messages (ElectorFocus *self, ElectorTrace *trace, const El
     }
   elector_state_clear (&before);
   self->n_arrows = 0;
+  self->counts_messages &= arrivals->len < MAX_ARRIVALS;
   for (guint i = 0; i < arrivals->len; i++)
     if (arrows[i].flight.from != ELECTOR_NO_NODE)
       add_arrow (self, state, &arrows[i]);

@@ -6,11 +6,13 @@
 
 #pragma once
 
+#include "core/deciding-values.h"
 #include "trace/beats.h"
 
 #define ELECTOR_FOCUS_MAX_ITEMS 16
 #define ELECTOR_FOCUS_MAX_ARROWS 32
 #define ELECTOR_FOCUS_MAX_MAJORITIES 2
+#define ELECTOR_FOCUS_MAX_SUBJECTS 8
 #define ELECTOR_FOCUS_MAX_NOTES 6
 
 /* The messages of a type. */
@@ -35,7 +37,11 @@ typedef struct
   ElectorStateFlight flight;
   gboolean is_lost;
   guint count; /* of the messages that it stands for: those of its link with the same content and fate */
+  guint n_subjects; /* how many messages of its type and link were about a node, */
+  ElectorNodeId subjects[ELECTOR_FOCUS_MAX_SUBJECTS]; /* and those nodes, the newest first */
 } ElectorFocusArrow;
+
+ElectorMessageValues elector_focus_arrow_read_values (const ElectorFocusArrow *self, const ElectorConfig *config);
 
 /* A reply that says no, in flight or as an arrow. */
 typedef struct
@@ -103,6 +109,7 @@ typedef struct
   guint n_entries;
   ElectorFocusEntries entries[ELECTOR_FOCUS_MAX_ITEMS];
   gboolean has_resource;
+  gboolean counts_messages; /* An arrow shows all ids that have taken its link, and not only the newest. */
   gboolean takes_clicks; /* The step decides what a click on a node does. */
   guint32 last_index;    /* the highest that any step of the lesson marks, or 0 */
   guint hidden;          /* of ElectorHidden */

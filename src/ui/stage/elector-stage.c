@@ -218,7 +218,8 @@ tool_action (GtkWidget *widget, const char *name, GVariant *parameter)
   g_variant_get (parameter, "(&su)", &tool, &node);
   if (self->simulation == NULL || node > elector_simulation_get_state (self->simulation)->config->n_nodes)
     return; /* it has just gone, and is still on the screen */
-  recorded = elector_run_is_recorded (elector_simulation_get_run (self->simulation));
+  recorded = elector_run_is_recorded (elector_simulation_get_run (self->simulation))
+             && !(self->step_focus != NULL && self->step_focus->takes_clicks && g_str_equal (tool, "toggle-crash"));
   if (g_str_equal (tool, "inspect"))
     {
       gtk_widget_activate_action (widget, "simulate.inspect", "u", node);
