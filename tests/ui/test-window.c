@@ -226,12 +226,18 @@ count_controls (GtkWidget *widget)
   return n;
 }
 
+static GtkWidget *
+get_stage_area (gpointer window)
+{
+  return ui_fixture_get_child (ui_fixture_get_child (window, "simulate"), "stage_area");
+}
+
 static gboolean
 has_room_for_picture (gpointer window)
 {
   GtkWidget *stage = ui_fixture_find (window, ELECTOR_TYPE_STAGE);
 
-  return get_share (window, gtk_widget_get_parent (stage), G_TYPE_INVALID) >= 0.48
+  return get_share (window, get_stage_area (window), G_TYPE_INVALID) >= 0.48
          && get_share (window, stage, ELECTOR_TYPE_NODE_DISC) >= 0.20;
 }
 
@@ -257,7 +263,7 @@ test_layout (void)
         ui_fixture_wait_frame (widget);
       ui_fixture_wait_until (has_room_for_picture, widget);
       g_test_message ("state %u: stage %.3f, nodes %.3f, controls %u", state,
-                      get_share (widget, gtk_widget_get_parent (stage), G_TYPE_INVALID),
+                      get_share (widget, get_stage_area (window), G_TYPE_INVALID),
                       get_share (widget, stage, ELECTOR_TYPE_NODE_DISC), count_controls (widget));
       g_assert_cmpuint (count_controls (widget), <=, state == 0 ? 15 : 30);
     }
