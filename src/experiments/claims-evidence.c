@@ -19,7 +19,7 @@ typedef struct
 
 /* Lists the messages that the score counts: heartbeats only until the election is over. */
 static void
-find_messages (ElectorEvidence *self, const Span *span, ElectorTime election_end)
+find_messages (ElectorClaimEvidence *self, const Span *span, ElectorTime election_end)
 {
   guint lanes[ELECTOR_CLAIM_MAX_NODES + 1][ELECTOR_CLAIM_MAX_NODES + 1] = { 0 };
 
@@ -28,7 +28,8 @@ find_messages (ElectorEvidence *self, const Span *span, ElectorTime election_end
       const ElectorRecord *record = elector_trace_get_record (span->trace, i);
 
       if (record->kind != ELECTOR_RECORD_SEND
-          || (record->time > election_end && (span->state->config->protocol->quiet_messages >> record->detail & 1) != 0))
+          || (record->time > election_end
+              && (span->state->config->protocol->quiet_messages >> record->detail & 1) != 0))
         continue;
       g_array_append_vals (self->messages,
                            &(ElectorEvidenceMessage) { record->node, record->peer, record->detail,
@@ -39,7 +40,7 @@ find_messages (ElectorEvidence *self, const Span *span, ElectorTime election_end
 
 /* Keeps the focus's messages from a position on as arrows. Those in flight are hidden, so they replace no arrow. */
 static void
-follow_messages (ElectorEvidence *self, const Span *span, guint since)
+follow_messages (ElectorClaimEvidence *self, const Span *span, guint since)
 {
   ElectorState calm = *span->state;
 
@@ -47,10 +48,10 @@ follow_messages (ElectorEvidence *self, const Span *span, guint since)
   elector_focus_follow_messages (&self->focus, span->trace, &calm, since, span->end);
 }
 
-/* Counts each node's elections, and shows what became of the node that recovered last: its first messages as the leader,
- * or else the leader's first message to it. */
+/* Counts each node's elections, and shows what became of the node that recovered last: its first messages as the
+ * leader, or else the leader's first message to it. */
 static void
-find_takeover (ElectorEvidence *self, const Span *span)
+find_takeover (ElectorClaimEvidence *self, const Span *span)
 {
   ElectorNodeId leader = ELECTOR_NO_NODE;
   ElectorNodeId recovered = ELECTOR_NO_NODE;
@@ -84,7 +85,7 @@ find_takeover (ElectorEvidence *self, const Span *span)
 
 /* Shows what makes a leader in the last election: votes, or a mere announcement. */
 static void
-find_votes (ElectorEvidence *self, const Span *span)
+find_votes (ElectorClaimEvidence *self, const Span *span)
 {
   const ElectorProtocol *protocol = span->state->config->protocol;
   guint since = span->begin;
@@ -105,7 +106,7 @@ find_votes (ElectorEvidence *self, const Span *span)
 
 /* Counts the writes from number first on in each log. keepers: by number, the node that accepted a write. */
 static void
-count_logged_writes (ElectorEvidence *self, const ElectorState *state, const ElectorNodeId *keepers, guint32 first)
+count_logged_writes (ElectorClaimEvidence *self, const ElectorState *state, const ElectorNodeId *keepers, guint32 first)
 {
   for (guint node = 1; node <= state->config->n_nodes; node++)
     {
@@ -126,7 +127,7 @@ count_logged_writes (ElectorEvidence *self, const ElectorState *state, const Ele
 /* A lost write counts at the node that accepted it, however old it is. Any other write of the span counts at each node
  * that has it in its log or, without logs, at the node that accepted it. */
 static void
-find_writes (ElectorEvidence *self, const Span *span)
+find_writes (ElectorClaimEvidence *self, const Span *span)
 {
   guint32 n_writes = span->state->client.asked;
   g_autofree ElectorNodeId *keepers = g_new0 (ElectorNodeId, n_writes + 1);
@@ -154,20 +155,21 @@ find_writes (ElectorEvidence *self, const Span *span)
       self->counts[keepers[number]][ELECTOR_EVIDENCE_KEPT]++;
 }
 
-ElectorEvidence *
-elector_evidence_new (const ElectorShowdownClaim *claim, ElectorRun *run, const ElectorState *state, guint position)
+ElectorClaimEvidence *
+elector_claim_evidence_new (const ElectorShowdownClaim *claim, ElectorRun *run, const ElectorState *state,
+                            guint position)
 {
   ElectorTrace *trace = elector_run_get_trace (run);
   const ElectorProtocol *protocol = state->config->protocol;
   guint begin = elector_trace_find_time (trace, MAX (claim->since, claim->evidence_since) - 1);
   const Span span = { trace, state, MAX (begin, elector_trace_get_first (trace)), position };
-  ElectorEvidence *self = NULL;
+  ElectorClaimEvidence *self = NULL;
 
   /* Other seeds say nothing about a run that the user has changed, and a program may take too long for them. */
   if (claim->quantity == NULL || state->config->n_nodes != claim->n_nodes
       || (claim->ending == ELECTOR_ENDING_WINS && (elector_run_get_last (run) != NULL || protocol->script != NULL)))
     return NULL;
-  self = g_new0 (ElectorEvidence, 1);
+  self = g_new0 (ElectorClaimEvidence, 1);
   self->ending = claim->ending;
   self->messages = g_array_new (FALSE, FALSE, sizeof (ElectorEvidenceMessage));
   self->focus.is_step = TRUE;
@@ -189,7 +191,7 @@ elector_evidence_new (const ElectorShowdownClaim *claim, ElectorRun *run, const 
 }
 
 void
-elector_evidence_free (ElectorEvidence *self)
+elector_claim_evidence_free (ElectorClaimEvidence *self)
 {
   g_array_unref (self->messages);
   g_free (self);
@@ -197,7 +199,7 @@ elector_evidence_free (ElectorEvidence *self)
 
 /* Lost writes matter most. Without any, the words are about what the node has most of. */
 char *
-elector_evidence_format_node (const ElectorEvidence *self, ElectorNodeId node, ElectorEvidenceCount *count)
+elector_claim_evidence_format_node (const ElectorClaimEvidence *self, ElectorNodeId node, ElectorEvidenceCount *count)
 {
   const guint *counts = self->counts[node];
   guint n = 0;
@@ -223,7 +225,7 @@ elector_evidence_format_node (const ElectorEvidence *self, ElectorNodeId node, E
 }
 
 char *
-elector_evidence_describe (const ElectorEvidence *self, const ElectorConfig *config)
+elector_claim_evidence_describe (const ElectorClaimEvidence *self, const ElectorConfig *config)
 {
   GString *text = g_string_new (NULL);
   guint sent[ELECTOR_MAX_MESSAGE_TYPES] = { 0 };
@@ -236,7 +238,7 @@ elector_evidence_describe (const ElectorEvidence *self, const ElectorConfig *con
   for (ElectorNodeId node = 1; node <= config->n_nodes; node++)
     {
       ElectorEvidenceCount count = ELECTOR_EVIDENCE_WON;
-      g_autofree char *words = elector_evidence_format_node (self, node, &count);
+      g_autofree char *words = elector_claim_evidence_format_node (self, node, &count);
       g_autofree char *name = elector_config_title_node (config, node);
 
       if (words != NULL)

@@ -30,20 +30,21 @@ typedef struct
 typedef struct ElectorEvidence
 {
   ElectorClaimEnding ending;
-  ElectorFocus focus; /* refers to this evidence */
-  GArray *messages;   /* of ElectorEvidenceMessage */
-  guint counts[ELECTOR_CLAIM_MAX_NODES + 1][ELECTOR_EVIDENCE_N_COUNTS];       /* by node */
+  ElectorFocus focus;                                                        /* refers to this evidence */
+  GArray *messages;                                                          /* of ElectorEvidenceMessage */
+  guint counts[ELECTOR_CLAIM_MAX_NODES + 1][ELECTOR_EVIDENCE_N_COUNTS];      /* by node */
   guint overwrote[ELECTOR_CLAIM_MAX_NODES + 1][ELECTOR_CLAIM_MAX_NODES + 1]; /* writes, by culprit and victim */
-} ElectorEvidence;
+} ElectorClaimEvidence;
 
 /* state is that of the run at position. Returns NULL if the stage has no evidence to show. */
-ElectorEvidence *elector_evidence_new (const ElectorShowdownClaim *claim, ElectorRun *run, const ElectorState *state,
-                                       guint position);
-void elector_evidence_free (ElectorEvidence *self);
-G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorEvidence, elector_evidence_free)
+ElectorClaimEvidence *elector_claim_evidence_new (const ElectorShowdownClaim *claim, ElectorRun *run,
+                                                  const ElectorState *state, guint position);
+void elector_claim_evidence_free (ElectorClaimEvidence *self);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorClaimEvidence, elector_claim_evidence_free)
 
 /* Returns the words at a node, like "6 lost", or NULL. count gets what they are about. */
-char *elector_evidence_format_node (const ElectorEvidence *self, ElectorNodeId node, ElectorEvidenceCount *count);
+char *elector_claim_evidence_format_node (const ElectorClaimEvidence *self, ElectorNodeId node,
+                                          ElectorEvidenceCount *count);
 
 /* Returns the picture in sentences. */
-char *elector_evidence_describe (const ElectorEvidence *self, const ElectorConfig *config);
+char *elector_claim_evidence_describe (const ElectorClaimEvidence *self, const ElectorConfig *config);

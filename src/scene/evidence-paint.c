@@ -7,6 +7,7 @@
 
 /* The room for the counts at a node, and the largest mark, in lines of text. */
 #define LABEL_WIDTH 6.4
+#define WINS_WIDTH 7.2
 #define LABEL_HEIGHT 3.4
 #define MAX_PITCH 1.2
 #define MAX_CROWN_PITCH 2.0
@@ -21,19 +22,19 @@
 #define MAX_LANE 3
 
 ElectorStageLabelSize
-elector_evidence_measure_label (const ElectorEvidence *self, ElectorStageLabelSize usual)
+elector_claim_evidence_measure_label (const ElectorClaimEvidence *self, ElectorStageLabelSize usual)
 {
   if (self->ending == ELECTOR_ENDING_MESSAGES)
     return (ElectorStageLabelSize) { 0 };
   if (!elector_focus_hides (&self->focus, ELECTOR_HIDE_LABELS))
     return usual;
-  usual.width = usual.line_width = LABEL_WIDTH * usual.line;
+  usual.width = usual.line_width = (self->ending == ELECTOR_ENDING_WINS ? WINS_WIDTH : LABEL_WIDTH) * usual.line;
   usual.height = LABEL_HEIGHT * usual.line;
   return usual;
 }
 
 void
-elector_evidence_make_room (const ElectorEvidence *self, ElectorStageScene *scene)
+elector_claim_evidence_make_room (const ElectorClaimEvidence *self, ElectorStageScene *scene)
 {
   double radius = fmax (round (scene->node_radius * SHRUNK_RADIUS), ELECTOR_STAGE_TARGET_RADIUS);
 
@@ -73,10 +74,11 @@ paint_message (const ElectorEvidenceMessage *message, ElectorPen *pen, const Ele
 
 /* Points from a node to the one whose writes it overwrote. Two opposite arrows share the word. */
 static void
-paint_overwriting (const ElectorEvidence *self, ElectorPen *pen, const ElectorStageScene *scene, ElectorNodeId from,
-                   ElectorNodeId to)
+paint_overwriting (const ElectorClaimEvidence *self, ElectorPen *pen, const ElectorStageScene *scene,
+                   ElectorNodeId from, ElectorNodeId to)
 {
-  const ElectorInk ink = elector_pen_scale_ink (pen, &(ElectorInk) { 0, TRUE, ELECTOR_COLOR_CUT, 1 }, scene->label_scale);
+  const ElectorInk ink =
+      elector_pen_scale_ink (pen, &(ElectorInk) { 0, TRUE, ELECTOR_COLOR_CUT, 1 }, scene->label_scale);
   guint back = self->overwrote[to][from];
   ElectorSegment way = get_way (scene, from, to, back > 0 ? 6 : 0, 2);
   ElectorSegment link = elector_stage_scene_get_link (scene, from, to);
@@ -94,7 +96,7 @@ paint_overwriting (const ElectorEvidence *self, ElectorPen *pen, const ElectorSt
 
 /* Paints one run, election or write in a square. ELECTOR_EVIDENCE_N_COUNTS is a run that the node did not win. */
 static void
-paint_mark (const ElectorEvidence *self, ElectorPen *pen, guint count, double x, double y, double pitch)
+paint_mark (const ElectorClaimEvidence *self, ElectorPen *pen, guint count, double x, double y, double pitch)
 {
   double size = pitch - fmax (1, round (pitch * 0.12));
   const ElectorInk ink = { size * 0.85, TRUE, ELECTOR_COLOR_ON_MESSAGE, 1 };
@@ -118,7 +120,7 @@ paint_mark (const ElectorEvidence *self, ElectorPen *pen, guint count, double x,
 }
 
 static guint
-count_marks (const ElectorEvidence *self, guint node)
+count_marks (const ElectorClaimEvidence *self, guint node)
 {
   guint n = 0;
 
@@ -129,7 +131,7 @@ count_marks (const ElectorEvidence *self, guint node)
 
 /* Returns the largest pitch at which the marks of every node fit below its words, or 0. */
 static double
-find_pitch (const ElectorEvidence *self, const ElectorStageLabel *label)
+find_pitch (const ElectorClaimEvidence *self, const ElectorStageLabel *label)
 {
   int pitch = (int) (label->line * (self->ending == ELECTOR_ENDING_TAKEOVER ? MAX_CROWN_PITCH : MAX_PITCH));
 
@@ -142,10 +144,10 @@ find_pitch (const ElectorEvidence *self, const ElectorStageLabel *label)
 
 /* Paints the words of a node, and below them a mark for each thing that was counted, column by column. */
 static void
-paint_counts (const ElectorEvidence *self, ElectorPen *pen, ElectorNodeId node, const ElectorStageLabel *label)
+paint_counts (const ElectorClaimEvidence *self, ElectorPen *pen, ElectorNodeId node, const ElectorStageLabel *label)
 {
   ElectorEvidenceCount topic = ELECTOR_EVIDENCE_WON;
-  g_autofree char *words = elector_evidence_format_node (self, node, &topic);
+  g_autofree char *words = elector_claim_evidence_format_node (self, node, &topic);
   gboolean has_any = self->counts[node][topic] > 0;
   ElectorInk ink = { elector_pen_get_font_size (pen) * label->scale, has_any,
                      has_any ? ELECTOR_COLOR_FOREGROUND : ELECTOR_COLOR_DIM, 1 };
@@ -172,8 +174,8 @@ paint_counts (const ElectorEvidence *self, ElectorPen *pen, ElectorNodeId node, 
 }
 
 void
-elector_evidence_paint (const ElectorEvidence *self, ElectorPen *pen, const ElectorStageScene *scene,
-                        const ElectorState *state)
+elector_claim_evidence_paint (const ElectorClaimEvidence *self, ElectorPen *pen, const ElectorStageScene *scene,
+                              const ElectorState *state)
 {
   for (guint i = 0; i < self->messages->len; i++)
     paint_message (&g_array_index (self->messages, ElectorEvidenceMessage, i), pen, scene, state->config->protocol);

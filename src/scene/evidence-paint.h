@@ -8,9 +8,10 @@
 #include "scene/pen.h"
 
 /* Returns the room that it needs at each node, given that of the usual label. */
-ElectorStageLabelSize elector_evidence_measure_label (const ElectorEvidence *self, ElectorStageLabelSize usual);
+ElectorStageLabelSize elector_claim_evidence_measure_label (const ElectorClaimEvidence *self,
+                                                            ElectorStageLabelSize usual);
 
 /* Shrinks the nodes of a new scene, if the arrows need the room. */
-void elector_evidence_make_room (const ElectorEvidence *self, ElectorStageScene *scene);
-void elector_evidence_paint (const ElectorEvidence *self, ElectorPen *pen, const ElectorStageScene *scene,
-                             const ElectorState *state);
+void elector_claim_evidence_make_room (const ElectorClaimEvidence *self, ElectorStageScene *scene);
+void elector_claim_evidence_paint (const ElectorClaimEvidence *self, ElectorPen *pen, const ElectorStageScene *scene,
+                                   const ElectorState *state);

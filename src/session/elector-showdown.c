@@ -12,6 +12,7 @@ typedef struct
   ElectorScenario *script;
   GPtrArray *runs; /* of ElectorRun, one a contestant */
   ElectorTime time;
+  ElectorTime start;
 } Shown;
 
 struct _ElectorShowdown
@@ -181,6 +182,7 @@ look (ElectorShowdown *self)
 
   *shown = (Shown) { .script = g_object_ref (self->script),
                      .runs = g_ptr_array_new_with_free_func (g_object_unref),
+                     .start = self->start,
                      .time = elector_player_get_time (ELECTOR_PLAYER (self)) };
   for (guint i = 0; i < self->contestants->len; i++)
     g_ptr_array_add (shown->runs, g_object_ref (elector_simulation_get_run (self->contestants->pdata[i])));
@@ -207,7 +209,8 @@ end_change (ElectorShowdown *self, Shown *before)
   follow (self);
   for (guint i = 0; i < before->runs->len; i++)
     replaced |= elector_simulation_get_run (self->contestants->pdata[i]) != before->runs->pdata[i]
-                && (elector_run_get_time (before->runs->pdata[i]) > 0
+                && ((before->start > 0 ? before->time != before->start
+                                       : elector_run_get_time (before->runs->pdata[i]) > 0)
                     || elector_run_get_last (before->runs->pdata[i]) != NULL);
   if (!replaced)
     {

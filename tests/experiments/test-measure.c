@@ -182,12 +182,12 @@ check_evidence (const ElectorShowdownClaim *claim, const ElectorMeasurement *ite
   g_autoptr (ElectorScenario) script = elector_showdown_claim_write_script (claim);
   g_autoptr (ElectorScenario) scenario = elector_scenario_new_with_equal_timers (script, item->protocol);
   g_autoptr (ElectorRun) run = elector_run_new (scenario);
-  g_autoptr (ElectorEvidence) evidence = NULL;
+  g_autoptr (ElectorClaimEvidence) evidence = NULL;
   ElectorTrace *trace = elector_run_get_trace (run);
   guint n_drawn;
 
   elector_run_advance (run, claim->until);
-  evidence = elector_evidence_new (claim, run, elector_trace_get_end (trace), elector_trace_get_length (trace));
+  evidence = elector_claim_evidence_new (claim, run, elector_trace_get_end (trace), elector_trace_get_length (trace));
   n_drawn = evidence->messages->len;
   for (guint node = 1; node <= claim->n_nodes; node++)
     {

@@ -341,6 +341,7 @@ test_point (void)
 {
   const ElectorTime point = 2900 * ELECTOR_MSEC;
   g_autofree char *sentence = NULL;
+  g_autofree char *spoken = NULL;
   Fixture self;
 
   open_window (&self, 1366, 768);
@@ -355,6 +356,8 @@ test_point (void)
     }
   g_assert_cmpint (elector_simulation_get_time (self.simulation), ==, point);
   g_assert_true (shows_point (&self, sentence));
+  spoken = elector_stage_describe (ui_fixture_get_child (self.page, "stage"), FALSE);
+  g_assert_true (g_str_has_prefix (spoken, sentence));
   press (&self, GDK_KEY_Page_Down);
   g_assert_false (shows_point (&self, sentence));
   elector_simulation_seek_time (self.simulation, point - ELECTOR_MSEC);

@@ -320,6 +320,12 @@ has_result (gpointer said)
   return strstr (((GString *) said)->str, "Bully has lost 6 writes, Raft none. With bully, both sides") != NULL;
 }
 
+static gboolean
+has_verdict (gpointer said)
+{
+  return strstr (((GString *) said)->str, "True. Bully has lost 6 writes, Raft none. The same script") != NULL;
+}
+
 /* A listener hears the result, and can ask for the logs in any claim. */
 static void
 test_result (void)
@@ -336,6 +342,8 @@ test_result (void)
   g_assert_nonnull (strstr (said->str, "Bully: 6 writes lost. Node 4: 5 writes lost. Node 5 overwrote 5."));
   gtk_test_accessible_assert_property (find_claim (page, "+ Survives partitions"), GTK_ACCESSIBLE_PROPERTY_LABEL,
                                        "For Raft: Survives partitions, selected");
+  ui_fixture_act (page, "showdown.toggle-details");
+  ui_fixture_wait_until (has_verdict, said);
   g_signal_handlers_disconnect_by_data (elector_speech_get (), said);
   gtk_check_button_set_active (ui_fixture_get_child (ui_fixture_get_child (page, "details"), "logs"), TRUE);
   g_assert_nonnull (ui_fixture_find (get_contestant (page, 1), ELECTOR_TYPE_LOG_GRID_VIEW));

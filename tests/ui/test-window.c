@@ -132,7 +132,7 @@ test_double_reset (void)
       ui_fixture_do (simulation, "crash 5");
       ui_fixture_act (window, "win.reset");
       ui_fixture_act (window, "win.reset");
-      g_assert_cmpint (elector_simulation_get_time (simulation), ==, 0);
+      g_assert_cmpint (elector_simulation_get_time (simulation), ==, i == 0 ? 0 : 2 * ELECTOR_SEC);
       ui_fixture_act (window, "win.undo");
       g_assert_cmpint (elector_simulation_get_time (simulation), ==, ELECTOR_SEC);
       g_assert_nonnull (elector_run_get_last (elector_simulation_get_run (simulation)));

@@ -33,9 +33,10 @@ static void
 update_button (ElectorClaimBar *self, GtkToggleButton *button)
 {
   const ElectorShowdownClaim *claim = g_object_get_data (G_OBJECT (button), "claim");
+  const char *group = _ (claim->group);
   /* Translators: like “For Raft: Robust, selected” */
-  g_autofree char *spoken = g_strdup_printf (claim == self->current ? _ ("%s: %s, selected") : _ ("%s: %s"),
-                                             _ (claim->group), get_name (claim));
+  g_autofree char *spoken =
+      g_strdup_printf (claim == self->current ? _ ("%s: %s, selected") : _ ("%s: %s"), group, get_name (claim));
 
   gtk_toggle_button_set_active (button, claim == self->current);
   gtk_accessible_update_property (GTK_ACCESSIBLE (button), GTK_ACCESSIBLE_PROPERTY_LABEL, spoken, -1);

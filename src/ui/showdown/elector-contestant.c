@@ -29,7 +29,7 @@ struct _ElectorContestant
 
   const ElectorShowdownClaim *claim; /* or NULL */
   guint end_position;                /* at which its evidence was found; 0 while none is shown */
-  ElectorEvidence *evidence;         /* on the stage, or NULL */
+  ElectorClaimEvidence *evidence;    /* on the stage, or NULL */
   char *evidence_text;               /* that or the cards in words, or NULL */
 
   /* Template children */
@@ -118,7 +118,7 @@ elector_contestant_finalize (GObject *object)
 {
   ElectorContestant *self = ELECTOR_CONTESTANT (object);
 
-  g_clear_pointer (&self->evidence, elector_evidence_free);
+  g_clear_pointer (&self->evidence, elector_claim_evidence_free);
   g_free (self->evidence_text);
   G_OBJECT_CLASS (elector_contestant_parent_class)->finalize (object);
 }
@@ -182,10 +182,11 @@ show_evidence (ElectorContestant *self, ElectorSimulation *simulation)
     self->evidence_text = elector_claim_cards_add_node (self->cards, self->claim->ending,
                                                         elector_simulation_get_trace (simulation), state,
                                                         self->end_position);
-  self->evidence = elector_evidence_new (self->claim, elector_simulation_get_run (simulation), state, self->end_position);
+  self->evidence =
+    elector_claim_evidence_new (self->claim, elector_simulation_get_run (simulation), state, self->end_position);
   if (self->evidence == NULL)
     return;
-  self->evidence_text = elector_evidence_describe (self->evidence, state->config);
+  self->evidence_text = elector_claim_evidence_describe (self->evidence, state->config);
   elector_stage_set_focus (self->stage, &self->evidence->focus);
 }
 
@@ -202,7 +203,7 @@ elector_contestant_show_claim (ElectorContestant *self, const ElectorShowdownCla
   self->claim = claim;
   self->end_position = position;
   elector_stage_set_focus (self->stage, NULL);
-  g_clear_pointer (&self->evidence, elector_evidence_free);
+  g_clear_pointer (&self->evidence, elector_claim_evidence_free);
   g_clear_pointer (&self->evidence_text, g_free);
   elector_children_remove (self->cards);
   gtk_widget_set_visible (GTK_WIDGET (self->cards), !shows_run);

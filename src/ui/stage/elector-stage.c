@@ -414,7 +414,7 @@ shows_step (ElectorStage *self)
   return self->step_focus != NULL && self->step_focus->is_step;
 }
 
-static const ElectorEvidence *
+static const ElectorClaimEvidence *
 get_evidence (ElectorStage *self)
 {
   return self->step_focus != NULL ? self->step_focus->evidence : NULL;
@@ -803,7 +803,7 @@ elector_stage_size_allocate (GtkWidget *widget, int width, int height, int basel
                                        self->first != NULL, /* beside other algorithms */
                                        shows_grid (self));
   if (get_evidence (self) != NULL)
-    label = elector_evidence_measure_label (get_evidence (self), label);
+    label = elector_claim_evidence_measure_label (get_evidence (self), label);
   height -= (int) elector_focus_get_figure_height (self->step_focus, height)
             + get_resource_height (self, elector_view_get_pen (self, NULL));
   if (self->first != NULL && self->first != widget)
@@ -818,7 +818,7 @@ elector_stage_size_allocate (GtkWidget *widget, int width, int height, int basel
       elector_stage_scene_clear (&self->scene);
       elector_stage_scene_init_for (&self->scene, config, width, height, label);
       if (get_evidence (self) != NULL)
-        elector_evidence_make_room (get_evidence (self), &self->scene);
+        elector_claim_evidence_make_room (get_evidence (self), &self->scene);
       elector_view_clear_pen (self);
       arrange (self, shown);
       self->faults_hash = hash_faults (state, self->step_focus);
@@ -930,7 +930,7 @@ elector_stage_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
       elector_stage_paint_timers (pen, &self->scene, state, self->step_focus, time);
       elector_stage_paint_messages (pen, &self->scene, state, get_focus (self), time, !elector_has_motion (widget));
       if (get_evidence (self) != NULL)
-        elector_evidence_paint (get_evidence (self), pen, &self->scene, state);
+        elector_claim_evidence_paint (get_evidence (self), pen, &self->scene, state);
       elector_stage_zones_write (pen, &self->scene, state->config);
     }
   for (guint i = 0; i < self->views->len; i++)
