@@ -158,7 +158,7 @@ test_learn (void)
 {
   ElectorWindow *window = open_window ("learn");
   GtkWidget *stage = ui_fixture_get_child (ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_LEARN_PAGE), "stage");
-  GtkWidget *section = gtk_widget_get_parent (stage);
+  GtkWidget *section = gtk_widget_get_parent (gtk_widget_get_parent (stage));
   graphene_rect_t bounds;
 
   assert_narrow (window);
@@ -205,8 +205,9 @@ test_stage (void)
   g_settings_set_boolean (elector_settings_get (), "has-crashed-node", TRUE);
   resize (window, WIDTH, 640);
   g_test_message ("the stage has %d pixels, with its text %d", gtk_widget_get_height (stage),
-                  gtk_widget_get_height (gtk_widget_get_parent (stage)));
-  g_assert_cmpint (gtk_widget_get_height (gtk_widget_get_parent (stage)), >=, 640 * 55 / 100);
+                  gtk_widget_get_height (gtk_widget_get_parent (gtk_widget_get_parent (stage))));
+  g_assert_cmpint (gtk_widget_get_height (gtk_widget_get_parent (gtk_widget_get_parent (stage))), >=,
+                   640 * 55 / 100);
   g_assert_cmpint (gtk_widget_get_height (legend), <, 40);
   g_settings_reset (elector_settings_get (), "has-crashed-node");
   ui_fixture_close (GTK_WINDOW (window));
