@@ -27,7 +27,7 @@ typedef struct
   guint lane; /* how many earlier messages took the same way */
 } ElectorEvidenceMessage;
 
-typedef struct ElectorEvidence
+typedef struct ElectorClaimEvidence
 {
   ElectorClaimEnding ending;
   ElectorFocus focus;                                                        /* refers to this evidence */

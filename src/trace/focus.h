@@ -122,7 +122,7 @@ typedef struct
   guint n_parts;
   const ElectorFigurePart *parts; /* borrowed */
 
-  const struct ElectorEvidence *evidence; /* of a claim (experiments/claims-evidence.h); borrowed, or NULL */
+  const struct ElectorClaimEvidence *evidence; /* of a claim (experiments/claims-evidence.h); borrowed, or NULL */
 } ElectorFocus;
 
 void elector_focus_emphasize (ElectorFocus *self, ElectorNodeId node);
