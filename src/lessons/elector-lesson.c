@@ -6,6 +6,7 @@
 #include "core/node-ids.h"
 #include "platform/platform.h"
 #include "run/elector-library.h"
+#include "script/shipped/shipped.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -77,6 +78,7 @@ elector_lesson_load (const char *id, GError **error)
       g_set_error (error, ELECTOR_ERROR, ELECTOR_ERROR_SYNTAX, _("there is no lesson “%s”"), id);
       return NULL;
     }
+  elector_shipped_register (); /* Some lessons use these algorithms. */
   data = elector_scenario_load_text (file, &length, error);
   self = data != NULL ? elector_lesson_new_from_data (data, (gssize) length, path, error) : NULL;
   if (self != NULL)

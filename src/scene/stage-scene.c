@@ -19,7 +19,7 @@
 
 /* The messages of a ring algorithm need room between neighbors. So the radii of all its nodes add up to at most this
  * share of that side, unless that makes a radius less than this many lines of text. */
-#define RING_RADII_SHARE 0.55
+#define RING_RADII_SHARE 0.46
 #define RING_RADIUS_LINES 1.3
 
 /* How small the ring may get for the sake of labels, and in which steps. */

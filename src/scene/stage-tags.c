@@ -20,7 +20,7 @@
 /* A value that has no room is tried at so many places along its lane, and then at so many toward the ring's middle. */
 #define N_LANE_PLACES 24
 #define N_INWARD_PLACES 12
-#define N_NEAR_PLACES 4
+#define N_NEAR_PLACES 5
 
 /* A sign has no room for a longer id, so the tag repeats it. */
 #define MAX_ID_ON_SIGN 999
@@ -472,7 +472,7 @@ place_value (ElectorStageTag *self, const Room *room)
   for (gsize i = 0; i < G_N_ELEMENTS (forms) && forms[i][0] != '\0' && self->value == NULL; i++)
     {
       self->value_size = elector_pen_measure_value (room->pen, &self->sign, forms[i]);
-      self->value = find_value_place (self, room, !is_relayed ? N_NEAR_PLACES : is_newest ? N_INWARD_PLACES : 1) ? forms[i] : NULL;
+      self->value = find_value_place (self, room, !is_relayed ? N_NEAR_PLACES : is_newest ? N_INWARD_PLACES : 2) ? forms[i] : NULL;
     }
   self->has_sign |= self->value != NULL;
   self->is_wanted &= self->value != NULL || has_subject || (is_relayed && is_newest);

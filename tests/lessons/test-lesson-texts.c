@@ -9,6 +9,7 @@
 #include <string.h>
 
 #define MAX_WORDS 50
+#define MAX_TITLE_WORDS 8
 
 static guint
 count_words (const char *text)
@@ -38,6 +39,29 @@ test_length (void)
 
           if (n > MAX_WORDS)
             g_test_fail_printf ("%s, step %u, has %u words before its answer", lesson->id, k + 1, n);
+        }
+    }
+}
+
+/* The title of a question is its topic, so the answer is not in it. */
+static void
+test_titles (void)
+{
+  g_autoptr (GPtrArray) lessons = elector_lesson_load_all (FALSE);
+
+  for (guint i = 0; i < lessons->len; i++)
+    {
+      g_autoptr (ElectorTranscript) transcript = elector_transcript_new (lessons->pdata[i]);
+
+      for (guint k = 0; k < transcript->steps->len; k++)
+        {
+          const ElectorTranscriptStep *it = &g_array_index (transcript->steps, ElectorTranscriptStep, k);
+          g_autofree char *answer = it->answer != NULL ? g_strdup_printf ("\\b\\Q%s\\E\\b", it->answer) : NULL;
+          guint n = count_words (it->step->title);
+
+          if (n == 0 || n > MAX_TITLE_WORDS
+              || (answer != NULL && g_regex_match_simple (answer, it->step->title, G_REGEX_CASELESS, 0)))
+            g_test_fail_printf ("%s, step %u, has a bad title", transcript->lesson->id, k + 1);
         }
     }
 }
@@ -95,6 +119,7 @@ main (int argc, char *argv[])
 {
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/lesson-texts/length", test_length);
+  g_test_add_func ("/lesson-texts/titles", test_titles);
   g_test_add_func ("/lesson-texts/table", test_table);
   g_test_add_func ("/lesson-texts/line-breaks", test_line_breaks);
   return g_test_run ();
