@@ -591,6 +591,19 @@ hold_run (ElectorWindow *self, gboolean hold)
     }
 }
 
+/* The Learn tab is a stack, of which only the exercise has slides. */
+static void
+update_presented_page (ElectorWindow *self)
+{
+  GtkWidget *page;
+
+  if (self->hall.window == NULL)
+    return;
+  page = elector_window_get_page (self);
+  elector_hall_set_page (&self->hall, GTK_IS_STACK (page) ? gtk_stack_get_visible_child (GTK_STACK (page)) : page,
+                         get_player (self));
+}
+
 /* An offer to undo is about the page that one has left. */
 static void
 page_cb (ElectorWindow *self)
@@ -605,7 +618,7 @@ page_cb (ElectorWindow *self)
     elector_lab_page_answer (self->lab);
   gtk_label_set_label (self->page_label, adw_view_stack_page_get_title (adw_view_stack_get_page (self->pages, page)));
   gtk_widget_set_visible (self->back, FALSE);
-  elector_hall_set_page (&self->hall, page, get_player (self));
+  update_presented_page (self);
   dismiss_undo_toast (self);
   update_titles (self);
   update_actions (self);
@@ -988,7 +1001,7 @@ hall_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
   ElectorWindow *self = ELECTOR_WINDOW (widget);
 
-  if (!ELECTOR_IS_PRESENTABLE (elector_window_get_page (self)))
+  if (self->hall.page == NULL)
     show_simulate (self);
   dismiss_undo_toast (self);
   elector_hall_set_on (&self->hall, !self->hall.on);
@@ -1077,7 +1090,7 @@ elector_window_class_init (ElectorWindowClass *klass)
                          showdown_page, back, lab, recent_menu, scenario_button, branch_button, file_label,
                          file_subtitle, lost_bar, lost_text, error_bar, error_text, speech_bar, speech_text, main_menu,
                          menu_button);
-  ELECTOR_BIND_CALLBACKS (widget_class, level_cb, page_cb, place_toasts_cb, show_run_cb);
+  ELECTOR_BIND_CALLBACKS (widget_class, level_cb, page_cb, place_toasts_cb, show_run_cb, update_presented_page);
   elector_compat_mend_widgets ();
   elector_accessible_tree_init ();
 }

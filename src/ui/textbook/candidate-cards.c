@@ -15,6 +15,7 @@
 #include <math.h>
 
 #define FONT_SIZE 14.0
+#define SLIDE_FONT_SHARE (1.0 / 32) /* of the shorter side */
 #define MAX_GRID_HEIGHT 720
 #define CARD_WIDTH_CHARS 32
 
@@ -22,11 +23,13 @@ static void
 draw_logs_cb (GtkDrawingArea *area, cairo_t *cr, int width, int height, gpointer exercise)
 {
   g_auto (ElectorLogGrid) grid = { 0 };
+  gboolean fills_slide = gtk_drawing_area_get_content_height (area) == 0;
+  double font_size = fills_slide ? fmax (FONT_SIZE, MIN (width, height) * SLIDE_FONT_SHARE) : FONT_SIZE;
   ElectorPen pen;
 
   elector_log_grid_init_for_exercise (&grid, exercise);
   elector_exercise_drawing_begin (&pen, GTK_WIDGET (area), cairo_reference (cr));
-  elector_log_grid_paint (&grid, &pen, FONT_SIZE, 0, 0, width, height);
+  elector_log_grid_paint (&grid, &pen, font_size, 0, 0, width, height);
   elector_drawing_end (&pen);
 }
 
@@ -58,6 +61,15 @@ elector_exercise_logs_new (const ElectorExercise *exercise)
                                        (int) MIN (ceil (measure_height (&grid, area)), MAX_GRID_HEIGHT));
   gtk_drawing_area_set_draw_func (GTK_DRAWING_AREA (area), draw_logs_cb, g_memdup2 (exercise, sizeof *exercise),
                                   g_free);
+  return area;
+}
+
+GtkWidget *
+elector_exercise_logs_new_for_slide (const ElectorExercise *exercise)
+{
+  GtkWidget *area = elector_exercise_logs_new (exercise);
+
+  gtk_drawing_area_set_content_height (GTK_DRAWING_AREA (area), 0);
   return area;
 }
 

@@ -10,6 +10,9 @@
 
 GtkWidget *elector_exercise_logs_new (const ElectorExercise *exercise);
 
+/* The logs grow with their allocation. */
+GtkWidget *elector_exercise_logs_new_for_slide (const ElectorExercise *exercise);
+
 /* Returns NULL if it is unknown which entries are safe. */
 GtkWidget *elector_exercise_commit_bound_new (const ElectorExercise *exercise);
 

@@ -6,6 +6,7 @@
 #include "ui/widgets/screen-pen.h"
 
 #include <glib/gi18n.h>
+#include <math.h>
 
 /* Pixels per point, where there is room. */
 #define SCALE 1.45
@@ -20,6 +21,7 @@ struct _ElectorExerciseFigure
   ElectorCircle circle;
   ElectorDiagrams *diagrams; /* NULL for the question */
   guint index;
+  gboolean fills_slide;
 };
 
 G_DEFINE_FINAL_TYPE (ElectorExerciseFigure, elector_exercise_figure, GTK_TYPE_WIDGET)
@@ -41,10 +43,13 @@ get_natural_scale (gpointer self)
   return SCALE * elector_get_text_scale (self);
 }
 
-static double
-get_scale (ElectorExerciseFigure *self)
+double
+elector_exercise_figure_get_scale (ElectorExerciseFigure *self)
 {
-  return CLAMP (gtk_widget_get_width (GTK_WIDGET (self)) / self->circle.width, 0.1, get_natural_scale (self));
+  GtkWidget *widget = GTK_WIDGET (self);
+  double limit = self->fills_slide ? gtk_widget_get_height (widget) / self->circle.height : get_natural_scale (self);
+
+  return fmax (0.1, fmin (gtk_widget_get_width (widget) / self->circle.width, limit));
 }
 
 static ElectorPoint
@@ -58,18 +63,20 @@ ElectorPoint
 elector_exercise_figure_locate (ElectorExerciseFigure *self, guint node)
 {
   ElectorPoint center = get_center (self);
+  double scale = elector_exercise_figure_get_scale (self);
 
-  return (ElectorPoint) { center.x + self->circle.nodes[node].x * get_scale (self),
-                          center.y + self->circle.nodes[node].y * get_scale (self) };
+  return (ElectorPoint) { center.x + self->circle.nodes[node].x * scale,
+                          center.y + self->circle.nodes[node].y * scale };
 }
 
 static ElectorNodeId
 pick (ElectorExerciseFigure *self, double x, double y)
 {
   ElectorPoint center = get_center (self);
+  double scale = elector_exercise_figure_get_scale (self);
 
   return elector_circle_pick (&self->circle, &self->exercise,
-                              (ElectorPoint) { (x - center.x) / get_scale (self), (y - center.y) / get_scale (self) });
+                              (ElectorPoint) { (x - center.x) / scale, (y - center.y) / scale });
 }
 
 /* Otherwise the list of rounds would focus the card, and scroll the node away from the pointer. */
@@ -103,6 +110,8 @@ elector_exercise_figure_measure (GtkWidget *widget, GtkOrientation orientation, 
   *natural =
       (int) (get_natural_scale (widget) * (orientation == GTK_ORIENTATION_HORIZONTAL ? circle->width : circle->height));
   *minimum = orientation == GTK_ORIENTATION_HORIZONTAL ? MIN_WIDTH : *natural;
+  if (ELECTOR_EXERCISE_FIGURE (widget)->fills_slide)
+    *minimum = 0;
 }
 
 static void
@@ -110,12 +119,13 @@ elector_exercise_figure_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
 {
   ElectorExerciseFigure *self = ELECTOR_EXERCISE_FIGURE (widget);
   ElectorPoint center = get_center (self);
+  double scale = elector_exercise_figure_get_scale (self);
   cairo_t *cr =
       gtk_snapshot_append_cairo (snapshot, &GRAPHENE_RECT_INIT (0, 0, (float) (2 * center.x), (float) (2 * center.y)));
   ElectorPen pen;
 
   cairo_translate (cr, center.x, center.y);
-  cairo_scale (cr, get_scale (self), get_scale (self));
+  cairo_scale (cr, scale, scale);
   elector_exercise_drawing_begin (&pen, widget, cr);
   elector_pen_set_context (&pen, self->context);
   if (self->diagrams != NULL)
@@ -183,4 +193,13 @@ elector_exercise_figure_new_for_question (const ElectorExercise *exercise, Pango
   gtk_accessible_update_property (GTK_ACCESSIBLE (self), GTK_ACCESSIBLE_PROPERTY_LABEL, _ ("The nodes on a circle"),
                                   -1);
   return GTK_WIDGET (self);
+}
+
+void
+elector_exercise_figure_fill_slide (ElectorExerciseFigure *self, const ElectorDiagrams *diagrams)
+{
+  self->fills_slide = TRUE;
+  if (diagrams != NULL)
+    self->circle = diagrams->circle;
+  gtk_widget_set_can_target (GTK_WIDGET (self), FALSE);
 }

@@ -17,6 +17,13 @@ GtkWidget *elector_exercise_figure_new (ElectorDiagrams *diagrams, guint index, 
 /* Shows only the nodes of an exercise, which need not be valid. */
 GtkWidget *elector_exercise_figure_new_for_question (const ElectorExercise *exercise, PangoContext *context);
 
+/* Makes the figure as large as its allocation, and ignores clicks. Its nodes stand where they do in diagrams, unless
+ * that is NULL. */
+void elector_exercise_figure_fill_slide (ElectorExerciseFigure *self, const ElectorDiagrams *diagrams);
+
+/* Returns the pixels per point. */
+double elector_exercise_figure_get_scale (ElectorExerciseFigure *self);
+
 /* Returns the center of a node in the widget's coordinates. */
 ElectorPoint elector_exercise_figure_locate (ElectorExerciseFigure *self, guint node);
 

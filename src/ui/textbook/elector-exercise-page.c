@@ -10,6 +10,7 @@
 #include "textbook/wording.h"
 #include "ui/compat.h"
 #include "ui/save.h"
+#include "ui/widgets/elector-presentable.h"
 #include "ui/widgets/elector-wrap.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/speech.h"
@@ -19,6 +20,7 @@
 #include "elector-exercise-quiz.h"
 #include "exercise-cards.h"
 #include "exercise-print.h"
+#include "exercise-slides.h"
 
 #include <glib/gi18n.h>
 
@@ -35,6 +37,9 @@ struct _ElectorExercisePage
   ElectorRng rng;
   gboolean focuses_quiz; /* when its questions are ready */
   gboolean shows_answer;
+
+  ElectorExerciseSlides *slides; /* NULL outside presentation mode */
+  guint slide_index;
 
   guint solve_source;
   guint patience_source;
@@ -54,14 +59,16 @@ struct _ElectorExercisePage
   GtkFlowBox *rounds;
   AdwBin *tallies;
   GtkLabel *conventions;
+  AdwBin *slide;
 };
 
-G_DEFINE_FINAL_TYPE (ElectorExercisePage, elector_exercise_page, ADW_TYPE_BIN)
+static void presentable_init (ElectorPresentableInterface *iface);
+
+G_DEFINE_FINAL_TYPE_WITH_CODE (ElectorExercisePage, elector_exercise_page, ADW_TYPE_BIN,
+                               G_IMPLEMENT_INTERFACE (ELECTOR_TYPE_PRESENTABLE, presentable_init))
 
 static guint play_signal;
 static guint simulate_signal;
-
-/* --- What is shown --- */
 
 static void
 set_card (AdwBin *card, GtkWidget *child)
@@ -69,6 +76,98 @@ set_card (AdwBin *card, GtkWidget *child)
   adw_bin_set_child (card, child);
   gtk_widget_set_visible (GTK_WIDGET (card), child != NULL);
 }
+
+static const char *
+get_prompt (const ElectorSolution *solution)
+{
+  return solution->candidates != NULL ? _ ("How many votes does each candidate get?")
+                                      : _ ("Who wins, and how many messages are sent?");
+}
+
+/* --- Presentation mode --- */
+
+static void
+show_slide (ElectorExercisePage *self, guint index)
+{
+  g_autoptr (GString) speech = g_string_new (NULL);
+
+  self->slide_index = index;
+  gtk_widget_grab_focus (GTK_WIDGET (self->slide));
+  adw_bin_set_child (self->slide, elector_exercise_slides_build (self->slides, index, speech));
+  elector_speech_say (self, speech->str);
+}
+
+/* Begins with the question, even if the page shows the answer. A busy page's solution is that of an older exercise. */
+static void
+start_slides (ElectorExercisePage *self)
+{
+  gboolean is_busy = elector_exercise_page_is_busy (self);
+  const char *prompt = is_busy                  ? _ ("Solving…")
+                       : self->solution != NULL ? get_prompt (self->solution)
+                                                : gtk_label_get_label (self->headline);
+
+  g_clear_pointer (&self->slides, elector_exercise_slides_free);
+  self->slides = elector_exercise_slides_new (is_busy ? NULL : self->solution, prompt, self->context);
+  show_slide (self, 0);
+}
+
+static void
+present (ElectorPresentable *page, ElectorPresentation presentation)
+{
+  ElectorExercisePage *self = ELECTOR_EXERCISE_PAGE (page);
+  GtkWidget *slide = GTK_WIDGET (self->slide);
+  GtkStack *stack = GTK_STACK (gtk_widget_get_parent (slide));
+
+  if (presentation == ELECTOR_PRESENTATION_OFF)
+    {
+      gtk_stack_set_visible_child (stack, gtk_widget_get_prev_sibling (slide));
+      set_card (self->slide, NULL);
+      g_clear_pointer (&self->slides, elector_exercise_slides_free);
+    }
+  else if (self->slides == NULL)
+    {
+      gtk_widget_set_visible (slide, TRUE);
+      gtk_stack_set_visible_child (stack, slide);
+      start_slides (self);
+    }
+}
+
+static gboolean
+is_at_end (ElectorPresentable *page)
+{
+  ElectorExercisePage *self = ELECTOR_EXERCISE_PAGE (page);
+
+  return self->slide_index + 1 == elector_exercise_slides_count (self->slides);
+}
+
+static void
+next_slide (ElectorPresentable *page)
+{
+  ElectorExercisePage *self = ELECTOR_EXERCISE_PAGE (page);
+
+  if (!is_at_end (page))
+    show_slide (self, self->slide_index + 1);
+}
+
+static void
+previous_slide (ElectorPresentable *page)
+{
+  ElectorExercisePage *self = ELECTOR_EXERCISE_PAGE (page);
+
+  if (self->slide_index > 0)
+    show_slide (self, self->slide_index - 1);
+}
+
+static void
+presentable_init (ElectorPresentableInterface *iface)
+{
+  iface->present = present;
+  iface->next = next_slide;
+  iface->previous = previous_slide;
+  iface->is_at_end = is_at_end;
+}
+
+/* --- What is shown --- */
 
 static void
 set_headline (ElectorExercisePage *self, const char *text, const char *css_class)
@@ -221,10 +320,7 @@ show_result (ElectorExercisePage *self, ElectorSolution *solution, const GError 
     }
   else if (practices || !gtk_toggle_button_get_active (self->reveal))
     {
-      show_question (self,
-                     solution->candidates != NULL ? _ ("How many votes does each candidate get?")
-                                                  : _ ("Who wins, and how many messages are sent?"),
-                     NULL);
+      show_question (self, get_prompt (solution), NULL);
       enable_actions (self, !practices, self->exercise.config.n_nodes <= ELECTOR_DIAGRAMS_MAX_NODES);
     }
   else
@@ -232,7 +328,10 @@ show_result (ElectorExercisePage *self, ElectorSolution *solution, const GError 
   if (self->focuses_quiz)
     gtk_widget_grab_focus (GTK_WIDGET (self->quiz));
   self->focuses_quiz = FALSE;
-  elector_speech_say (self, gtk_label_get_label (self->headline));
+  if (self->slides != NULL)
+    start_slides (self);
+  else
+    elector_speech_say (self, gtk_label_get_label (self->headline));
 }
 
 /* --- Solving --- */
@@ -491,6 +590,7 @@ elector_exercise_page_dispose (GObject *object)
     g_signal_handlers_disconnect_by_data (self->form, self);
   stop_solving (self);
   g_clear_pointer (&self->solution, elector_solution_unref);
+  g_clear_pointer (&self->slides, elector_exercise_slides_free);
   g_clear_object (&self->context);
   gtk_widget_dispose_template (GTK_WIDGET (self), ELECTOR_TYPE_EXERCISE_PAGE);
   G_OBJECT_CLASS (elector_exercise_page_parent_class)->dispose (object);
@@ -515,7 +615,7 @@ elector_exercise_page_class_init (ElectorExercisePageClass *klass)
   ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_EXERCISE_FORM, ELECTOR_TYPE_EXERCISE_QUIZ, ELECTOR_TYPE_WRAP);
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-exercise-page.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorExercisePage, reveal, practice, question, headline, form, quiz, totals,
-                         formula, warning, hint, rounds, tallies, conventions);
+                         formula, warning, hint, rounds, tallies, conventions, slide);
   ELECTOR_BIND_CALLBACKS (widget_class, queue_solve, practice_cb, checked_cb);
 }
 

@@ -6,6 +6,7 @@ ui_sources += files(
   'elector-exercise-quiz.c',
   'exercise-cards.c',
   'exercise-print.c',
+  'exercise-slides.c',
   'exercise-window.c',
 )
 

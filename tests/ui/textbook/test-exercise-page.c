@@ -8,6 +8,8 @@
 #include "ui/textbook/elector-exercise-figure.h"
 #include "ui/textbook/elector-exercise-page.h"
 #include "ui/textbook/exercise-print.h"
+#include "ui/widgets/elector-presentable.h"
+#include "ui/widgets/speech.h"
 
 #include <glib/gstdio.h>
 
@@ -426,6 +428,156 @@ test_recording (Fixture *self, gconstpointer data)
   g_assert_nonnull (ui_fixture_find_label (window, "An exercise has no run file. Save its sheet on the Learn page."));
 }
 
+/* --- Presentation mode --- */
+
+#define MIN_SLIDE_TEXT 18
+
+static void
+press (Fixture *self, guint key)
+{
+  g_autoptr (GListModel) controllers = gtk_widget_observe_controllers (GTK_WIDGET (self->window));
+  gboolean is_handled = FALSE;
+
+  for (guint i = 0; i < g_list_model_get_n_items (controllers) && !is_handled; i++)
+    {
+      g_autoptr (GtkEventController) keys = g_list_model_get_item (controllers, i);
+
+      if (GTK_IS_EVENT_CONTROLLER_KEY (keys) && gtk_event_controller_get_propagation_phase (keys) == GTK_PHASE_CAPTURE)
+        g_signal_emit_by_name (keys, "key-pressed", key, 0, 0, &is_handled);
+    }
+  g_assert_true (is_handled);
+}
+
+static gboolean
+slide_has (Fixture *self, const char *text)
+{
+  return ui_fixture_find_label (ui_fixture_get_child (self->page, "slide"), text) != NULL;
+}
+
+static void
+said_cb (GString *said, const char *text)
+{
+  g_string_append (said, text);
+}
+
+static gboolean
+has_said_total (gpointer said)
+{
+  return strstr (((GString *) said)->str, "Total. 15. k²") != NULL;
+}
+
+static void
+test_slide_keys (Fixture *self, gconstpointer data)
+{
+  static const char *const titles[] = {
+    "Who wins, and how many messages are sent?", "Round 1", "Round 2", "Round 3", "Round 4",
+    "Node 6 wins after 15 messages in 4 rounds",
+  };
+  g_autoptr (GString) said = g_string_new (NULL);
+
+  g_signal_connect_swapped (elector_speech_get (), "said", G_CALLBACK (said_cb), said);
+  ui_fixture_act (self->window, "win.hall");
+  g_assert_false (gtk_widget_get_mapped (self->form));
+  for (gsize i = 0; i < G_N_ELEMENTS (titles); i++)
+    {
+      g_assert_true (slide_has (self, titles[i]));
+      press (self, GDK_KEY_Page_Down);
+    }
+  ui_fixture_wait_until (has_said_total, said);
+  g_signal_handlers_disconnect_by_data (elector_speech_get (), said);
+  g_assert_nonnull (strstr (said->str, "Message 1: ELECTION from node 4 to node 5."));
+  for (gsize i = G_N_ELEMENTS (titles); i > 0; i--)
+    {
+      g_assert_true (slide_has (self, titles[i - 1]));
+      press (self, GDK_KEY_Page_Up);
+    }
+  g_assert_true (slide_has (self, titles[0]));
+  press (self, GDK_KEY_Escape);
+  g_assert_true (gtk_widget_get_mapped (self->form));
+
+  /* Learn itself has no slides. */
+  ui_fixture_act (self->window, "win.hall");
+  ui_fixture_act (self->window, "win.close-exercise");
+  g_assert_false (gtk_widget_has_css_class (GTK_WIDGET (self->window), "hall"));
+}
+
+static void
+assert_readable (GtkWidget *widget)
+{
+  const PangoFontDescription *font = pango_context_get_font_description (gtk_widget_get_pango_context (widget));
+
+  if (GTK_IS_LABEL (widget))
+    g_assert_cmpint (pango_font_description_get_size (font), >=, MIN_SLIDE_TEXT * PANGO_SCALE);
+  if (ELECTOR_IS_EXERCISE_FIGURE (widget))
+    g_assert_cmpfloat (elector_exercise_figure_get_scale (ELECTOR_EXERCISE_FIGURE (widget)), >=,
+                       MIN_SLIDE_TEXT / ELECTOR_DIAGRAM_FONT_SIZE);
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL;
+       child = gtk_widget_get_next_sibling (child))
+    {
+      if (GTK_IS_VIEWPORT (widget))
+        {
+          g_assert_cmpint (gtk_widget_get_allocated_width (child), <=, gtk_widget_get_width (widget));
+          g_assert_cmpint (gtk_widget_get_allocated_height (child), <=, gtk_widget_get_height (widget));
+        }
+      assert_readable (child);
+    }
+}
+
+static gboolean
+fills_screen (gpointer slide)
+{
+  return gtk_widget_get_allocated_width (slide) == 1366 && gtk_widget_get_allocated_height (slide) == 768;
+}
+
+/* Rounds, notes, phases, votes and logs: all text is large, and none is cut off. */
+static void
+test_slide_layout (Fixture *self, gconstpointer data)
+{
+  static const char *const algorithms[] = { "Bully", "Raft", "Ring with a list", "Hirschberg–Sinclair", "ZooKeeper" };
+  ElectorPresentable *page = ELECTOR_PRESENTABLE (self->page);
+  GtkWidget *slide = ui_fixture_get_child (page, "slide");
+
+  gtk_widget_set_size_request (GTK_WIDGET (self->window), 1366, 768);
+  ui_fixture_act (self->window, "win.hall");
+  ui_fixture_wait_until (fills_screen, slide);
+  for (gsize i = 0; i < G_N_ELEMENTS (algorithms); i++)
+    {
+      guint n_slides = 0;
+
+      choose (self, algorithms[i]);
+      if (i >= 2)
+        set_field (self, "ids", "3, 32, 5");
+      ui_fixture_wait_until (is_solved, page);
+      for (gboolean is_last = FALSE; !is_last; n_slides++)
+        {
+          ui_fixture_wait_frame (slide);
+          assert_readable (slide);
+          is_last = ELECTOR_PRESENTABLE_GET_IFACE (page)->is_at_end (page);
+          press (self, GDK_KEY_Page_Down);
+        }
+      g_assert_cmpuint (n_slides, ==, count_cards (self) + 2);
+      g_assert_true (slide_has (self, get_headline (self)));
+    }
+}
+
+/* An exercise that is too large to draw still has its result, and an invalid one has its error. */
+static void
+test_undrawn_slides (Fixture *self, gconstpointer data)
+{
+  static const char *const ids[] = { "1..32", "1, 1" };
+
+  choose (self, "Ring");
+  for (gsize i = 0; i < G_N_ELEMENTS (ids); i++)
+    {
+      set_field (self, "ids", ids[i]);
+      ui_fixture_act (self->window, "win.hall");
+      ui_fixture_wait_until (is_solved, self->page);
+      press (self, GDK_KEY_Page_Down);
+      g_assert_true (slide_has (self, get_headline (self)));
+      press (self, GDK_KEY_Escape);
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -444,5 +596,8 @@ main (int argc, char **argv)
   g_test_add ("/exercise/question-sheet", Fixture, NULL, set_up, test_question_sheet, tear_down);
   g_test_add ("/exercise/print", Fixture, NULL, set_up, test_print, tear_down);
   g_test_add ("/exercise-page/recording", Fixture, NULL, set_up, test_recording, tear_down);
+  g_test_add ("/exercise/slides/keys", Fixture, NULL, set_up, test_slide_keys, tear_down);
+  g_test_add ("/exercise/slides/layout", Fixture, NULL, set_up, test_slide_layout, tear_down);
+  g_test_add ("/exercise/slides/undrawn", Fixture, NULL, set_up, test_undrawn_slides, tear_down);
   return g_test_run ();
 }
