@@ -130,6 +130,39 @@ test_question (void)
   ui_fixture_close (GTK_WINDOW (window));
 }
 
+/* Each lesson stands below the heading of its part, and all cards have one size. */
+static void
+test_parts (void)
+{
+  ElectorWindow *window;
+  GtkWidget *grid = ui_fixture_get_child (open_page (&window), "lessons");
+  GtkWidget *first = ui_fixture_find (grid, ELECTOR_TYPE_CARD);
+  GtkAllocation heading = { 0 }, card = { 0 };
+  const char *part = NULL;
+  guint n_parts = 0, n_cards = 0;
+
+  for (GtkWidget *child = gtk_widget_get_first_child (grid); child != NULL; child = gtk_widget_get_next_sibling (child))
+    if (GTK_IS_LABEL (child))
+      {
+        part = gtk_label_get_text (GTK_LABEL (child));
+        gtk_widget_get_allocation (child, &heading);
+        g_assert_cmpint (heading.y, >=, card.y + card.height);
+        n_parts++;
+      }
+    else
+      {
+        gtk_widget_get_allocation (child, &card);
+        g_assert_cmpstr (elector_card_get_lesson (ELECTOR_CARD (child))->part, ==, part);
+        g_assert_cmpint (card.y, >=, heading.y + heading.height);
+        g_assert_cmpint (card.width, ==, gtk_widget_get_allocated_width (first));
+        g_assert_cmpint (card.height, ==, gtk_widget_get_allocated_height (first));
+        n_cards++;
+      }
+  g_assert_cmpuint (n_parts, ==, 4);
+  g_assert_cmpuint (n_cards, ==, 13);
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
 /* One lesson is marked: the first that is not done. */
 static void
 test_next_lesson (void)
@@ -139,7 +172,7 @@ test_next_lesson (void)
   GtkLabel *progress = ui_fixture_get_child (page, "progress"), *state;
   ElectorLesson *lesson;
 
-  cards[0] = gtk_widget_get_first_child (ui_fixture_get_child (page, "lessons"));
+  cards[0] = ui_fixture_find (ui_fixture_get_child (page, "lessons"), ELECTOR_TYPE_CARD);
   cards[1] = gtk_widget_get_next_sibling (cards[0]);
   lesson = elector_card_get_lesson (ELECTOR_CARD (cards[0]));
   state = ui_fixture_get_child (cards[0], "state");
@@ -650,6 +683,7 @@ main (int argc, char **argv)
   ui_fixture_init (&argc, &argv);
   g_test_add_func ("/learn/sections", test_sections);
   g_test_add_func ("/learn/question", test_question);
+  g_test_add_func ("/learn/parts", test_parts);
   g_test_add_func ("/learn/next-lesson", test_next_lesson);
   g_test_add_func ("/learn/one-plays", test_one_plays);
   g_test_add_func ("/learn/pause-button", test_pause_button);

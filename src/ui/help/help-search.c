@@ -197,6 +197,7 @@ static void
 add_steps (Catalog *catalog, ElectorLesson *lesson)
 {
   ElectorScenario *scenario = lesson->scenario;
+  const char *title = elector_scenario_get_title (scenario);
   g_auto (ElectorScenarioParts) english = { 0 };
 
   elector_scenario_parts_copy (&english, lesson->scenario);
@@ -208,8 +209,9 @@ add_steps (Catalog *catalog, ElectorLesson *lesson)
         .kind = ELECTOR_HELP_TOPIC_STEP,
         .id = g_strdup (lesson->id),
         .step = i,
-        .title = g_strdup (elector_scenario_get_title (lesson->scenario)),
-        .place = g_strdup_printf (_ ("Lesson, step %u"), i + 1),
+        .title = g_strdup (step->title != NULL ? elector_lesson_translate (step->title) : title),
+        /* Translators: the title of a lesson */
+        .place = g_strdup_printf (_ ("Lesson “%s”, step %u"), title, i + 1),
         .text = g_strjoin (" ", step->text != NULL ? elector_lesson_translate (step->text) : "",
                            elector_lesson_translate (step->question), NULL),
       };
@@ -218,7 +220,8 @@ add_steps (Catalog *catalog, ElectorLesson *lesson)
         scenario = step->scenario;
       add_topic (catalog, topic,
                  (ElectorTextDocument) { .weight = WEIGHT_EXPLANATION, .group = g_intern_string (lesson->id) });
-      elector_text_index_add_text (catalog->index, ELECTOR_TEXT_CONTEXT, english.title, topic.title);
+      elector_text_index_add_text (catalog->index, ELECTOR_TEXT_CONTEXT, english.title, title);
+      add_translatable (catalog, ELECTOR_TEXT_TITLE, step->title);
       add_algorithm (catalog, scenario);
       for (gsize k = 0; k < G_N_ELEMENTS (texts); k++)
         add_translatable (catalog, ELECTOR_TEXT_BODY, texts[k]);
@@ -278,7 +281,7 @@ add_option (Catalog *catalog, const ElectorProtocol *protocol, const ElectorRule
 }
 
 /* Adds the first line of each label that is not in the set yet. A label and a function's name are words about the line
- * too. */
+ * too. A shipped program has no labels: there, the set has the explanations of the statements in its class. */
 static void
 add_lines (Catalog *catalog, const ElectorProtocol *protocol, guint32 rules, GHashTable *labels)
 {
@@ -290,16 +293,19 @@ add_lines (Catalog *catalog, const ElectorProtocol *protocol, guint32 rules, GHa
     {
       const char *label = elector_listing_get_label (listing, i);
       ElectorHelpTopic topic = { .kind = ELECTOR_HELP_TOPIC_CODE, .step = i, .rules = rules };
+      gboolean is_statement = protocol->source != NULL && lines[i][0] == ' ' && *g_strchug (lines[i]) != '#';
+      g_autofree char *note = is_statement ? elector_listing_explain (listing, i) : NULL;
+      const char *key = is_statement ? note : label;
 
       if (label != NULL && g_str_has_prefix (label, "def-"))
         function = label + strlen ("def-");
-      if (label == NULL || !g_hash_table_add (labels, g_strdup (label)))
+      if (key == NULL || !g_hash_table_add (labels, g_strdup (key)))
         continue;
       topic.id = g_strdup (protocol->id);
       topic.title = g_strdup (g_strstrip (lines[i]));
       /* Translators: the name of an algorithm, and a line of its code */
       topic.place = g_strdup_printf (_ ("%s, line %u"), _ (protocol->name), i + 1);
-      topic.text = elector_listing_explain (listing, i);
+      topic.text = note != NULL ? g_steal_pointer (&note) : elector_listing_explain (listing, i);
       add_topic (catalog, topic, (ElectorTextDocument) { .weight = WEIGHT_CODE, .group = protocol, .is_detail = TRUE });
       add_translatable (catalog, ELECTOR_TEXT_CONTEXT, protocol->name);
       elector_text_index_add_text (catalog->index, ELECTOR_TEXT_BODY, topic.text, NULL);
@@ -318,7 +324,7 @@ add_algorithms (Catalog *catalog)
       const ElectorProtocol *protocol = elector_registry_get_protocol (i);
       g_autoptr (GHashTable) labels = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
 
-      if (protocol->script != NULL || protocol->listing == NULL || find_options (protocol).page == NULL)
+      if ((protocol->source == NULL && protocol->listing == NULL) || elector_help_find_algorithm (protocol) == NULL)
         continue;
       add_lines (catalog, protocol, 0, labels);
       for (guint k = 0; k < protocol->n_rules; k++)

@@ -27,6 +27,11 @@
 /* In pixels: the space above the search field while it is at the top. */
 #define SEARCH_MARGIN 12
 
+/* The grid of lessons; lengths are in pixels. */
+#define MAX_COLUMNS 5
+#define MIN_CARD_WIDTH 138
+#define CARD_SPACING 15
+
 /* What the user has asked for with the pause button. */
 typedef enum
 {
@@ -58,7 +63,7 @@ struct _ElectorLearnPage
   GtkSearchEntry *search;
   ElectorSearchResults *results;
   GtkLabel *progress;
-  ElectorWrap *lessons;
+  GtkWidget *lessons; /* the heading of each part, followed by its cards */
   ElectorWrap *reasons;
   ElectorWrap *systems;
   GtkWidget *bully_card;
@@ -285,16 +290,88 @@ make_cluster (ElectorLearnPage *self)
   moved_cb (self);
 }
 
+/* --- The grid of lessons --- */
+
+/* Returns the largest minimum size among the children of a type. */
+static int
+measure_largest (GtkWidget *grid, GType type, GtkOrientation orientation, int for_size)
+{
+  int largest = 0;
+
+  for (GtkWidget *child = gtk_widget_get_first_child (grid); child != NULL; child = gtk_widget_get_next_sibling (child))
+    {
+      int size = 0;
+
+      if (G_TYPE_CHECK_INSTANCE_TYPE (child, type))
+        gtk_widget_measure (child, orientation, for_size, &size, NULL, NULL, NULL);
+      largest = MAX (largest, size);
+    }
+  return largest;
+}
+
+/* All cards have the same size, and a heading has a line to itself. Returns the height of the grid. */
+static int
+lay_out_grid (GtkWidget *grid, int width, gboolean allocates)
+{
+  int narrowest = measure_largest (grid, ELECTOR_TYPE_CARD, GTK_ORIENTATION_HORIZONTAL, -1);
+  int n_columns = CLAMP ((width + CARD_SPACING) / (MAX (narrowest, MIN_CARD_WIDTH) + CARD_SPACING), 1, MAX_COLUMNS);
+  int card_width = MAX (narrowest, (width + CARD_SPACING) / n_columns - CARD_SPACING);
+  int card_height = measure_largest (grid, ELECTOR_TYPE_CARD, GTK_ORIENTATION_VERTICAL, card_width);
+  int heading_height = measure_largest (grid, GTK_TYPE_LABEL, GTK_ORIENTATION_VERTICAL, width);
+  int x = 0, y = 0, next_y = 0;
+
+  for (GtkWidget *child = gtk_widget_get_first_child (grid); child != NULL; child = gtk_widget_get_next_sibling (child))
+    {
+      gboolean is_card = ELECTOR_IS_CARD (child);
+      GtkAllocation place = { .width = is_card ? card_width : width, .height = is_card ? card_height : heading_height };
+
+      if (x + place.width > width)
+        {
+          x = 0;
+          y = next_y;
+        }
+      place.x = gtk_widget_get_direction (grid) == GTK_TEXT_DIR_RTL ? width - x - place.width : x;
+      place.y = y;
+      if (allocates)
+        gtk_widget_size_allocate (child, &place, -1);
+      x += place.width + CARD_SPACING;
+      next_y = y + place.height + (is_card ? CARD_SPACING : 0);
+    }
+  return MAX (0, next_y - CARD_SPACING);
+}
+
+static GtkSizeRequestMode
+get_grid_mode (GtkWidget *grid)
+{
+  return GTK_SIZE_REQUEST_HEIGHT_FOR_WIDTH;
+}
+
+static void
+measure_grid (GtkWidget *grid, GtkOrientation orientation, int for_size, int *minimum, int *natural,
+              int *minimum_baseline, int *natural_baseline)
+{
+  if (orientation == GTK_ORIENTATION_HORIZONTAL)
+    *minimum = *natural = measure_largest (grid, GTK_TYPE_WIDGET, orientation, -1);
+  else
+    *minimum = *natural = lay_out_grid (grid, for_size >= 0 ? for_size : G_MAXINT16, FALSE);
+}
+
+static void
+allocate_grid (GtkWidget *grid, int width, int height, int baseline)
+{
+  lay_out_grid (grid, width, TRUE);
+}
+
 /* --- What is below --- */
 
 static void
-add (ElectorWrap *section, GtkWidget *child)
+add (gpointer section, GtkWidget *child)
 {
   gtk_widget_insert_before (child, GTK_WIDGET (section), NULL);
 }
 
 static void
-add_card (ElectorLearnPage *self, ElectorWrap *section, GtkWidget *card)
+add_card (ElectorLearnPage *self, gpointer section, GtkWidget *card)
 {
   g_signal_connect_object (card, "state-flags-changed", G_CALLBACK (card_state_cb), self, G_CONNECT_SWAPPED);
   add (section, card);
@@ -319,12 +396,22 @@ add_reasons (ElectorLearnPage *self)
 }
 
 static void
-add_lessons (ElectorLearnPage *self, ElectorWrap *section, gboolean challenges)
+add_lessons (ElectorLearnPage *self, gpointer section, gboolean challenges)
 {
   g_autoptr (GPtrArray) lessons = elector_lesson_load_all (challenges);
+  const char *part = NULL;
 
   for (guint i = 0; i < lessons->len; i++)
-    add_card (self, section, elector_card_new_for_lesson (g_ptr_array_index (lessons, i), i + 1));
+    {
+      ElectorLesson *lesson = g_ptr_array_index (lessons, i);
+
+      if (lesson->part != NULL && g_strcmp0 (lesson->part, part) != 0)
+        add (section, g_object_new (GTK_TYPE_LABEL, "label", elector_lesson_translate (lesson->part), "wrap", TRUE,
+                                    "xalign", 0.0, "accessible-role", GTK_ACCESSIBLE_ROLE_HEADING, "css-classes",
+                                    (const char *[]) { "title-4", "learn-part", NULL }, NULL));
+      part = lesson->part;
+      add_card (self, section, elector_card_new_for_lesson (lesson, i + 1));
+    }
 }
 
 /* The first lesson that is not done is marked, and the one button leads there. */
@@ -338,9 +425,13 @@ update_start (ElectorLearnPage *self)
   for (GtkWidget *card = gtk_widget_get_first_child (GTK_WIDGET (self->lessons)); card != NULL;
        card = gtk_widget_get_next_sibling (card))
     {
-      ElectorLesson *lesson = elector_card_get_lesson (ELECTOR_CARD (card));
-      gboolean done = elector_lesson_progress_read (elector_settings_get (), lesson).is_done;
+      ElectorLesson *lesson;
+      gboolean done;
 
+      if (!ELECTOR_IS_CARD (card))
+        continue;
+      lesson = elector_card_get_lesson (ELECTOR_CARD (card));
+      done = elector_lesson_progress_read (elector_settings_get (), lesson).is_done;
       elector_card_set_mark (ELECTOR_CARD (card), done || next != NULL ? NULL
                                                   : n_done > 0         ? _("Next")
                                                                        : _("Start here"));
@@ -532,6 +623,7 @@ elector_learn_page_init (ElectorLearnPage *self)
   g_signal_connect_object (self->search, "changed", G_CALLBACK (scroll_to_search), self, G_CONNECT_SWAPPED);
   make_cluster (self);
   add_reasons (self);
+  gtk_widget_set_layout_manager (self->lessons, gtk_custom_layout_new (get_grid_mode, measure_grid, allocate_grid));
   add_lessons (self, self->lessons, FALSE);
   add_comparison (self);
   g_signal_connect_object (elector_settings_get (), "changed::lessons", G_CALLBACK (update_start), self,
