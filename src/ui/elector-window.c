@@ -1019,8 +1019,9 @@ static void
 present_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
   ElectorWindow *self = ELECTOR_WINDOW (widget);
+  gboolean is_exercise = GTK_IS_STACK (elector_window_get_page (self)) && self->hall.page != NULL;
 
-  if (!self->hall.on
+  if (!self->hall.on && !is_exercise
       && (is_showdown (self) || !gtk_widget_get_visible (elector_simulate_page_get_lesson_bar (self->simulate))))
     elector_player_seek_time (get_player (self), -1);
   hall_action (widget, name, parameter);
