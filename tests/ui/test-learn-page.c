@@ -158,6 +158,7 @@ test_parts (void)
         g_assert_cmpint (card.height, ==, gtk_widget_get_allocated_height (first));
         n_cards++;
       }
+  g_assert_cmpstr (part, ==, "In practice");
   g_assert_cmpuint (n_parts, ==, 4);
   g_assert_cmpuint (n_cards, ==, 13);
   ui_fixture_close (GTK_WINDOW (window));
