@@ -346,24 +346,38 @@ N_("Node 5 is down. Node 3 leads although node 4 has a higher id, because node 4
 N_("Bully, step by step")
 /* Translators: description of [elector] in the lesson bully-step-by-step */
 N_("Challenge every higher node. If none answers in time, you win.")
+/* Translators: part of [lesson] in the lesson bully-step-by-step */
+N_("The classic algorithms")
+/* Translators: title of [step 1] in the lesson bully-step-by-step */
+N_("The highest live id leads")
 /* Translators: text of [step 1] in the lesson bully-step-by-step */
 N_("The bully algorithm rests on one idea: the live node with the highest id leads. That is node 5. We "
    "crash it, to watch an election in slow motion. The bars below show when each follower’s timeout "
    "ends.")
 /* Translators: task of [step 1] in the lesson bully-step-by-step */
 N_("Click node 5 to crash it.")
+/* Translators: title of [step 2] in the lesson bully-step-by-step */
+N_("A candidate asks every higher node")
 /* Translators: text of [step 2] in the lesson bully-step-by-step */
 N_("The timeout of node 1 runs out first. It cannot see which nodes are alive, so it asks: it sends "
    "ELECTION to every higher node, which means “Are you there?”")
+/* Translators: title of [step 3] in the lesson bully-step-by-step */
+N_("Live higher nodes answer OK")
 /* Translators: text of [step 3] in the lesson bully-step-by-step */
 N_("Nodes 2, 3 and 4 are alive, so each answers node 1 with OK, which means “I am here, leave it to me.”"
    " Node 5 is down, and stays silent.")
+/* Translators: title of [step 4] in the lesson bully-step-by-step */
+N_("Each of them starts its own election")
 /* Translators: text of [step 4] in the lesson bully-step-by-step */
 N_("Having said “leave it to me”, nodes 2, 3 and 4 have started elections of their own. Each sends "
    "ELECTION to the nodes above it.")
+/* Translators: title of [step 5] in the lesson bully-step-by-step */
+N_("An OK makes a candidate stand down")
 /* Translators: text of [step 5] in the lesson bully-step-by-step */
 N_("A candidate that receives an OK stands down, and waits for the winner. That happens to nodes 1, 2 "
    "and 3. Only node 4 gets no OK, because the one node above it is down.")
+/* Translators: title of [step 6] in the lesson bully-step-by-step */
+N_("The end of the election")
 /* Translators: text of [step 6] in the lesson bully-step-by-step */
 N_("Node 4 is still a candidate. Its ring shows how much longer it will wait for an OK from node 5.")
 /* Translators: ask of [step 6] in the lesson bully-step-by-step */
@@ -375,9 +389,13 @@ N_("It is down, and cannot answer.")
 /* Translators: because of [step 6] in the lesson bully-step-by-step */
 N_("no higher node has answered in time, so it wins and sends VICTORY to all lower nodes. Most textbooks"
    " call this message COORDINATOR.")
+/* Translators: title of [step 7] in the lesson bully-step-by-step */
+N_("A second crash, and another initiator")
 /* Translators: text of [step 7] in the lesson bully-step-by-step */
 N_("That election took ten ELECTION messages, because the lowest node started it. Now node 4 crashes "
    "too, and this time node 3 has the shortest timeout.")
+/* Translators: title of [step 8] in the lesson bully-step-by-step */
+N_("The cost of this election")
 /* Translators: text of [step 8] in the lesson bully-step-by-step */
 N_("The ring of node 3 has almost run out, so it is about to start an election. It does not know which "
    "nodes are down.")
@@ -392,6 +410,8 @@ N_("It does not ask the lower nodes.")
 /* Translators: because of [step 8] in the lesson bully-step-by-step */
 N_("node 3 asks nodes 4 and 5. Neither answers, so it wins. The higher the first candidate, the cheaper "
    "the election.")
+/* Translators: title of [step 9] in the lesson bully-step-by-step */
+N_("The highest node recovers")
 /* Translators: text of [step 9] in the lesson bully-step-by-step */
 N_("Node 5 is about to recover. It remembers nothing from before its crash.")
 /* Translators: ask of [step 9] in the lesson bully-step-by-step */
@@ -410,31 +430,137 @@ N_("It does send four messages, but of another kind.")
 N_("node 5 has no higher node to ask, so it sends VICTORY at once.")
 /* Translators: task of [step 9] in the lesson bully-step-by-step */
 N_("Click node 5 to recover it.")
+/* Translators: title of [step 10] in the lesson bully-step-by-step */
+N_("Ask upward, and lead if nobody answers")
 /* Translators: text of [step 10] in the lesson bully-step-by-step */
 N_("So node 5 has bullied its way back with VICTORY. In short: ask all higher nodes, unless you are "
    "already asking. Lead if none answers. If one does, wait for its VICTORY, and start again if that "
    "does not come. But what if an answer is merely late?")
+/* Translators: title of [elector] in the lesson election-cost */
+N_("What an election costs")
+/* Translators: description of [elector] in the lesson election-cost */
+N_("Messages and time for n nodes: from 2n to n², and back to n log n.")
+/* Translators: title of [step 1] in the lesson election-cost */
+N_("Bully’s best case")
+/* Translators: text of [step 1] in the lesson election-cost */
+N_("An election costs messages and time. We count both for n nodes, without heartbeats. Here n = 5. Node"
+   " 4 knows that node 5 has crashed, and starts the election.")
+/* Translators: ask of [step 1] in the lesson election-cost */
+N_("How many messages will be sent?")
+/* Translators: because of [step 1] in the lesson election-cost */
+N_("node 4 has nobody to ask, and only sends VICTORY to the lower nodes. That makes n − 2 messages.")
+/* Translators: title of [step 2] in the lesson election-cost */
+N_("Bully’s worst case is quadratic")
+/* Translators: text of [step 2] in the lesson election-cost */
+N_("If node 1 starts and nobody knows of the crash, each live node sends ELECTION to all higher ones. "
+   "With the OK and VICTORY messages, that makes n² − n − 1. Compare the sizes.")
+/* Translators: control of [step 2] in the lesson election-cost */
+N_("Number of nodes")
+/* Translators: outcome of [step 2] in the lesson election-cost */
+N_("{value}: messages: {answer}.")
+/* Translators: title of [step 3] in the lesson election-cost */
+N_("How long bully takes")
+/* Translators: text of [step 3] in the lesson election-cost */
+N_("Time is counted in message delays, and messages that travel at once count as one. Node 1 asks all "
+   "higher nodes (one delay). The highest live node waits in vain for an answer (two), and sends VICTORY"
+   " (one). Does the size matter?")
+/* Translators: control of [step 3] in the lesson election-cost */
+N_("Cluster size")
+/* Translators: outcome of [step 3] in the lesson election-cost */
+N_("{value}: message delays: {answer}.")
+/* Translators: title of [step 4] in the lesson election-cost */
+N_("A ring with one initiator")
+/* Translators: text of [step 4] in the lesson election-cost */
+N_("Now Chang–Roberts runs on n = 6 nodes. The only initiator is node 6, the highest. Count both "
+   "ELECTION and ELECTED.")
+/* Translators: replies of [step 4] in the lesson election-cost */
+N_("The announcement takes a second lap.")
+/* Translators: because of [step 4] in the lesson election-cost */
+N_("its id makes one lap, and the announcement another. That is the best case, 2n.")
+/* Translators: title of [step 5] in the lesson election-cost */
+N_("One initiator costs 2n to 3n − 1")
+/* Translators: text of [step 5] in the lesson election-cost */
+N_("Any other initiator’s ELECTION must first reach node 6, which takes up to n − 1 more hops. Each "
+   "arrow lists the ids that took it. The messages travel one after another, so each also costs a "
+   "message delay.")
+/* Translators: control of [step 5] in the lesson election-cost */
+N_("Initiator")
+/* Translators: title of [step 6] in the lesson election-cost */
+N_("All start, with descending ids")
+/* Translators: text of [step 6] in the lesson election-cost */
+N_("Now all six nodes start, and the ids descend clockwise. Each id travels until it meets a higher one,"
+   " or gets back home.")
+/* Translators: replies of [step 6] in the lesson election-cost */
+N_("That is only the first hop of each id.")
+/* Translators: because of [step 6] in the lesson election-cost */
+N_("every id travels as far as node 6, so id k makes k hops. The sum 1 + 2 + … + n is n(n + 1)/2.")
+/* Translators: title of [step 7] in the lesson election-cost */
+N_("Hirschberg–Sinclair probes both neighbors first")
+/* Translators: text of [step 7] in the lesson election-cost */
+N_("This algorithm stops ids early, on a two-way ring. In phase 0, each node sends a PROBE one hop in "
+   "each direction. A higher node discards it, and a lower one replies. Only nodes 6, 7 and 8 beat both "
+   "neighbors.")
+/* Translators: title of [step 8] in the lesson election-cost */
+N_("Each phase probes twice as far")
+/* Translators: text of [step 8] in the lesson election-cost */
+N_("In phase 1, a PROBE goes two hops, and node 6 loses to node 8. In phase k it goes 2ᵏ hops, so the "
+   "survivors get ever farther apart. A phase costs at most 8n messages, and there are about log₂ n "
+   "phases.")
+/* Translators: title of [step 9] in the lesson election-cost */
+N_("Chang–Roberts grows with n²")
+/* Translators: text of [step 9] in the lesson election-cost */
+N_("Let us compare the two on descending ids, with all nodes starting. With its announcement, "
+   "Chang–Roberts takes n(n + 1)/2 + n messages. Twice the nodes cost more than three times as much.")
+/* Translators: outcome of [step 9] in the lesson election-cost */
+N_("{value}: Chang–Roberts: {answer}.")
+/* Translators: title of [step 10] in the lesson election-cost */
+N_("Hirschberg–Sinclair on the same rings")
+/* Translators: text of [step 10] in the lesson election-cost */
+N_("Probes in both directions, and their replies, cost extra. But the total grows only with n log n, at "
+   "worst. From which size on does that pay off? The box repeats the messages of Chang–Roberts.")
+/* Translators: outcome of [step 10] in the lesson election-cost */
+N_("{value}: Hirschberg–Sinclair: {answer}.")
+/* Translators: title of [step 11] in the lesson election-cost */
+N_("Bully saves time, and phases save messages")
+/* Translators: text of [step 11] in the lesson election-cost */
+N_("At worst, bully sends O(n²) messages, but its time does not grow with n. Both rings take O(n) "
+   "message delays. Chang–Roberts, shown here, sends O(n) messages with one initiator, and up to O(n²) "
+   "with all. Hirschberg–Sinclair never needs more than O(n log n).")
 /* Translators: title of [elector] in the lesson figure-8 */
 N_("Figure 8: when is an entry safe?")
 /* Translators: description of [elector] in the lesson figure-8 */
 N_("An entry is on a majority, and is overwritten all the same.")
+/* Translators: part of [lesson] in the lesson figure-8 */
+N_("Raft’s log")
+/* Translators: title of [step 1] in the lesson figure-8 */
+N_("(a) An entry reaches one follower")
 /* Translators: text of [step 1] in the lesson figure-8 */
 N_("Is an entry safe once a majority stores it? Figure 8 of the Raft paper says no, in the five parts "
    "below. In (a), node 1 leads term 2, and appends a term-2 entry. The network loses most of its "
    "AppendEntries, so only node 2 gets it.")
+/* Translators: title of [step 2] in the lesson figure-8 */
+N_("A node without the entry wins")
 /* Translators: text of [step 2] in the lesson figure-8 */
 N_("Node 1 crashes, and node 5 campaigns for term 3. (The lesson decides who campaigns, so there are no "
    "timeout rings.) Nodes 3 and 4 have never seen the term-2 entry, so each grants its Vote. Node 2 "
    "refuses, but three of five are enough.")
+/* Translators: title of [step 3] in the lesson figure-8 */
+N_("(b) Two entries compete for one index")
 /* Translators: text of [step 3] in the lesson figure-8 */
 N_("That is (b). Node 5 appends a term-3 entry, also at index 2, but every AppendEntries is lost. Two "
    "entries now compete for that index, and neither is committed.")
+/* Translators: title of [step 4] in the lesson figure-8 */
+N_("The first leader returns")
 /* Translators: text of [step 4] in the lesson figure-8 */
 N_("Node 5 crashes, and node 1 recovers. It wins term 4 with a Vote from nodes 2, 3 and 4. Like every "
    "new leader, it appends an entry of its own term: the term-4 entry, at index 3.")
+/* Translators: title of [step 5] in the lesson figure-8 */
+N_("The old entry reaches a majority")
 /* Translators: text of [step 5] in the lesson figure-8 */
 N_("Node 1 repairs the log of node 3: AppendEntries copies the old term-2 entry there. The new term-4 "
    "entry has reached only node 2.")
+/* Translators: title of [step 6] in the lesson figure-8 */
+N_("(c) An old entry on a majority")
 /* Translators: text of [step 6] in the lesson figure-8 */
 N_("This is (c), except that in the paper node 2 lacks the term-4 entry. The term-2 entry, at index 2, "
    "is on three of five nodes. Node 1, now the leader of term 4, is about to learn that.")
@@ -443,9 +569,13 @@ N_("Will node 1 commit the term-2 entry?")
 /* Translators: because of [step 6] in the lesson figure-8 */
 N_("the entry is from an earlier term. A leader commits nothing until an entry of its own term is on a "
    "majority, so even the first cells stay hollow. The next part shows why.")
+/* Translators: title of [step 7] in the lesson figure-8 */
+N_("The rival campaigns again")
 /* Translators: text of [step 7] in the lesson figure-8 */
 N_("Node 1 crashes again. Node 5 recovers, and sends RequestVote for term 5. It lacks the term-2 entry "
    "that a majority stores: at index 2 it has its term-3 entry.")
+/* Translators: title of [step 8] in the lesson figure-8 */
+N_("Comparing the last entries")
 /* Translators: text of [step 8] in the lesson figure-8 */
 N_("Voters compare the terms of the last entries, which are marked. Node 5 needs two votes besides its "
    "own.")
@@ -454,10 +584,14 @@ N_("Can node 5 win?")
 /* Translators: because of [step 8] in the lesson figure-8 */
 N_("at the vote, its log ends in term 3. Those of nodes 3 and 4 end in older terms, so each grants its "
    "Vote. Only node 2 has a newer last entry, and refuses.")
+/* Translators: title of [step 9] in the lesson figure-8 */
+N_("(d) An entry on a majority is overwritten")
 /* Translators: text of [step 9] in the lesson figure-8 */
 N_("That leads to (d). Node 1 recovers, and node 5 copies its log to all nodes, with a term-5 entry that"
    " the paper leaves out. That overwrites the term-2 entry at index 2, although a majority stored it. "
    "No harm is done: that entry was never committed.")
+/* Translators: title of [step 10] in the lesson figure-8 */
+N_("Committing by counting replicas")
 /* Translators: text of [step 10] in the lesson figure-8 */
 N_("Here is (c) again, but with a bug: node 1 commits any entry that a majority stores. So it commits "
    "the term-2 entry, and would tell its client. Part (d) is about to follow, exactly as before.")
@@ -466,9 +600,13 @@ N_("Will the committed entry survive?")
 /* Translators: because of [step 10] in the lesson figure-8 */
 N_("a commit changes no log, so node 5 wins as before, and overwrites index 2. A committed entry is "
    "lost. That is why Raft did not commit it.")
+/* Translators: title of [step 11] in the lesson figure-8 */
+N_("The new entry reaches a majority")
 /* Translators: text of [step 11] in the lesson figure-8 */
 N_("Back to (c) without the bug, for the other ending. Node 1 stays up a little longer, and its "
    "AppendEntries brings the term-4 entry to node 3 as well.")
+/* Translators: title of [step 12] in the lesson figure-8 */
+N_("(e) A new entry on a majority")
 /* Translators: text of [step 12] in the lesson figure-8 */
 N_("This is (e). The term-4 entry, at index 3, is on three of five nodes. It is of the leader’s own "
    "term, and node 1 is about to learn that a majority has it.")
@@ -481,8 +619,12 @@ N_("The old entry is committed only because the new one is.")
 /* Translators: because of [step 12] in the lesson figure-8 */
 N_("committing an entry of the leader’s own term also commits all entries before it. Now the term-2 "
    "entry is safe.")
+/* Translators: title of [step 13] in the lesson figure-8 */
+N_("The rival campaigns once more")
 /* Translators: text of [step 13] in the lesson figure-8 */
 N_("As in (d), node 1 crashes. Node 5 recovers, and sends RequestVote for term 5.")
+/* Translators: title of [step 14] in the lesson figure-8 */
+N_("Comparing the last entries again")
 /* Translators: text of [step 14] in the lesson figure-8 */
 N_("Again the last entries are marked. Node 5 needs two votes besides its own.")
 /* Translators: ask of [step 14] in the lesson figure-8 */
@@ -490,6 +632,8 @@ N_("Can node 5 win this time?")
 /* Translators: because of [step 14] in the lesson figure-8 */
 N_("the logs of nodes 2 and 3 end in term 4, so they refuse their Vote. Only a node with the term-4 "
    "entry can win now, and each of those has the term-2 entry too.")
+/* Translators: title of [step 15] in the lesson figure-8 */
+N_("Commit old entries only with a new one")
 /* Translators: text of [step 15] in the lesson figure-8 */
 N_("In (d), an old entry on a majority loses to the newer one of node 5. In (e), an entry of the "
    "leader’s own term is on a majority, so no such rival can win. That is why a leader commits old "
@@ -498,11 +642,17 @@ N_("In (d), an old entry on a majority loses to the newer one of node 5. In (e),
 N_("How many nodes?")
 /* Translators: description of [elector] in the lesson how-many-nodes */
 N_("Why majorities overlap, why clusters are odd, and where to put the nodes.")
+/* Translators: part of [lesson] in the lesson how-many-nodes */
+N_("Majorities and terms")
+/* Translators: title of [step 1] in the lesson how-many-nodes */
+N_("A candidate needs a majority")
 /* Translators: text of [step 1] in the lesson how-many-nodes */
 N_("Nodes 1 and 5 are both candidates in term 1, and each needs a majority: three of five votes, its own"
    " included. All messages wait, so you decide who votes for whom.")
 /* Translators: task of [step 1] in the lesson how-many-nodes */
 N_("Pick a majority for node 1: click two of nodes 2, 3 and 4.")
+/* Translators: title of [step 2] in the lesson how-many-nodes */
+N_("Looking for a second majority")
 /* Translators: text of [step 2] in the lesson how-many-nodes */
 N_("Node 1 has its majority. If node 5 got another one, term 1 would have two leaders.")
 /* Translators: task of [step 2] in the lesson how-many-nodes */
@@ -510,6 +660,8 @@ N_("Pick a majority for node 5: click two more nodes, and try to avoid those tha
 /* Translators: outcome of [step 2] in the lesson how-many-nodes */
 N_("The two groups overlap. A node that is in both has already given its one vote to node 1, so it "
    "refuses.")
+/* Translators: title of [step 3] in the lesson how-many-nodes */
+N_("The remaining votes")
 /* Translators: text of [step 3] in the lesson how-many-nodes */
 N_("Now the remaining messages arrive, so node 5 gets to ask all the others.")
 /* Translators: ask of [step 3] in the lesson how-many-nodes */
@@ -517,15 +669,17 @@ N_("Can node 5 still win term 1?")
 /* Translators: because of [step 3] in the lesson how-many-nodes */
 N_("two majorities of three would need six nodes, and there are five. So any two share a node, and it "
    "has one vote per term.")
+/* Translators: title of [step 4] in the lesson how-many-nodes */
+N_("Cluster size and crashes")
 /* Translators: text of [step 4] in the lesson how-many-nodes */
 N_("How many crashes does it take to stop a cluster? Here a leader that loses its majority steps down. "
    "Find out for several sizes, and compare 3 with 4, and 5 with 6.")
 /* Translators: task of [step 4] in the lesson how-many-nodes */
 N_("Click nodes to crash them, until no leader can be elected.")
-/* Translators: control of [step 4] in the lesson how-many-nodes */
-N_("Number of nodes")
 /* Translators: outcome of [step 4] in the lesson how-many-nodes */
 N_("{value}: crashes that stop it: {answer}.")
+/* Translators: title of [step 5] in the lesson how-many-nodes */
+N_("A cluster of six")
 /* Translators: text of [step 5] in the lesson how-many-nodes */
 N_("A cluster works while more than half of its nodes are up and connected. This one has six nodes, and "
    "nodes 4, 5 and 6 are about to crash.")
@@ -534,6 +688,8 @@ N_("Can the other three elect a leader?")
 /* Translators: because of [step 5] in the lesson how-many-nodes */
 N_("a majority of six is four. Six nodes survive two crashes, just like five: the sixth node also raises"
    " the majority by one. That is why clusters usually have an odd size.")
+/* Translators: title of [step 6] in the lesson how-many-nodes */
+N_("Two sites")
 /* Translators: text of [step 6] in the lesson how-many-nodes */
 N_("A whole site, such as a data center, can fail at once. Here five nodes are divided between two "
    "sites. Choose the one that fails.")
@@ -545,11 +701,15 @@ N_("Site A")
 N_("Site B")
 /* Translators: outcome of [step 6] in the lesson how-many-nodes */
 N_("{value}: the cluster survives: {answer}.")
+/* Translators: title of [step 7] in the lesson how-many-nodes */
+N_("Three sites")
 /* Translators: text of [step 7] in the lesson how-many-nodes */
 N_("However you divide the nodes between two sites, one has at least half of them, and its loss stops "
    "the cluster. So add a third site. Which one may fail now?")
 /* Translators: values of [step 7] in the lesson how-many-nodes */
 N_("Site C")
+/* Translators: title of [step 8] in the lesson how-many-nodes */
+N_("Bully with a majority rule")
 /* Translators: text of [step 8] in the lesson how-many-nodes */
 N_("So Raft works as long as a majority is left. Would a majority rule also cure bully’s split brain? A "
    "partition separates nodes 1 and 2 from the others. Try it without the rule, and with it.")
@@ -561,9 +721,13 @@ N_("off")
 N_("on")
 /* Translators: outcome of [step 8] in the lesson how-many-nodes */
 N_("{value}: leaders at once: {answer}.")
+/* Translators: title of [step 9] in the lesson how-many-nodes */
+N_("A paused leader is replaced")
 /* Translators: text of [step 9] in the lesson how-many-nodes */
 N_("The rule keeps the minority from electing a leader. But now node 5 is paused, as by a long garbage "
    "collection, and the others elect node 4.")
+/* Translators: title of [step 10] in the lesson how-many-nodes */
+N_("The paused leader wakes up")
 /* Translators: text of [step 10] in the lesson how-many-nodes */
 N_("Node 5 is about to wake up. It counted a majority before the pause.")
 /* Translators: ask of [step 10] in the lesson how-many-nodes */
@@ -571,6 +735,8 @@ N_("Will two nodes lead at once?")
 /* Translators: because of [step 10] in the lesson how-many-nodes */
 N_("node 5 relies on its old count: it repeats its VICTORY, and accepts writes alone until it counts "
    "again. Bully’s majority is only a head count, with no terms to tell the old leader from the new one.")
+/* Translators: title of [step 11] in the lesson how-many-nodes */
+N_("Use an odd size and three sites")
 /* Translators: text of [step 11] in the lesson how-many-nodes */
 N_("So use an odd number of nodes: 2f + 1 survive f crashes. Spread them over at least three sites, each"
    " with less than half of the nodes. And an occasional head count does not protect writes: Raft needs "
@@ -591,13 +757,19 @@ N_("With two nodes down, a candidate needs the votes of all three live nodes, so
 N_("Raft’s election")
 /* Translators: description of [elector] in the lesson raft-election */
 N_("Terms, votes, majorities and randomized timeouts.")
+/* Translators: title of [step 1] in the lesson raft-election */
+N_("The shortest random timeout starts first")
 /* Translators: text of [step 1] in the lesson raft-election */
 N_("In Raft, a high id is no advantage. All nodes start as followers, and each waits for a random "
    "election timeout, shown by its ring and by its bar below. That of node 2 happens to be the shortest.")
+/* Translators: title of [step 2] in the lesson raft-election */
+N_("A candidate begins a new term")
 /* Translators: text of [step 2] in the lesson raft-election */
 N_("Node 2 times out and becomes a candidate. Each election has a number, its term, and this is term 1. "
    "Terms are a logical clock: they count elections instead of seconds. Node 2 votes for itself, and "
    "sends RequestVote to all the others.")
+/* Translators: title of [step 3] in the lesson raft-election */
+N_("Counting the votes")
 /* Translators: text of [step 3] in the lesson raft-election */
 N_("The row of dots beside node 2 counts its votes. It needs a majority: three of five. Each node has "
    "one vote per term, and here gives it to the first candidate that asks.")
@@ -606,9 +778,13 @@ N_("Will node 2 win, although three nodes have higher ids?")
 /* Translators: because of [step 3] in the lesson raft-election */
 N_("no other candidate has asked, so each node grants its Vote. Any two majorities share a node, so a "
    "term can never have two leaders.")
+/* Translators: title of [step 4] in the lesson raft-election */
+N_("Heartbeats prevent new elections")
 /* Translators: text of [step 4] in the lesson raft-election */
 N_("Node 2 now leads term 1. Its heartbeat is a message called AppendEntries. Each one refills the "
    "timeout of a follower, so no other node starts an election while they keep arriving.")
+/* Translators: title of [step 5] in the lesson raft-election */
+N_("The leader crashes")
 /* Translators: text of [step 5] in the lesson raft-election */
 N_("Node 2, the leader of term 1, is about to crash. Then the first follower to time out will start an "
    "election.")
@@ -622,6 +798,8 @@ N_("The first candidate wins here, so one new term is enough.")
 N_("each election starts a new term, in which every node has a fresh Vote. Node 1 has won it.")
 /* Translators: task of [step 5] in the lesson raft-election */
 N_("Click node 2 to crash it.")
+/* Translators: title of [step 6] in the lesson raft-election */
+N_("Three of five nodes")
 /* Translators: text of [step 6] in the lesson raft-election */
 N_("Node 1 is about to crash too. That will leave only nodes 3, 4 and 5.")
 /* Translators: ask of [step 6] in the lesson raft-election */
@@ -629,6 +807,8 @@ N_("Can three of five nodes elect a leader?")
 /* Translators: because of [step 6] in the lesson raft-election */
 N_("three of five is a majority, also called a quorum. Node 3 gets a Vote from both others, and has its "
    "own.")
+/* Translators: title of [step 7] in the lesson raft-election */
+N_("Two of five nodes")
 /* Translators: text of [step 7] in the lesson raft-election */
 N_("Node 3 is about to crash as well. That will leave only nodes 4 and 5.")
 /* Translators: ask of [step 7] in the lesson raft-election */
@@ -636,17 +816,25 @@ N_("Can two of five nodes elect a leader?")
 /* Translators: because of [step 7] in the lesson raft-election */
 N_("a candidate gets one Vote besides its own, and needs three however many nodes are down. Term after "
    "term fails. Raft would rather have no leader than two in one term.")
+/* Translators: title of [step 8] in the lesson raft-election */
+N_("Term and vote survive a crash")
 /* Translators: text of [step 8] in the lesson raft-election */
 N_("Node 3 crashed in term 3. It has kept its term and its vote on disk, and comes back with both. So "
    "even a crash cannot make it vote twice in one term.")
 /* Translators: task of [step 8] in the lesson raft-election */
 N_("Click node 3 to recover it.")
+/* Translators: title of [step 9] in the lesson raft-election */
+N_("A majority can elect again")
 /* Translators: text of [step 9] in the lesson raft-election */
 N_("With node 3 back, three nodes are up, and a candidate can collect a majority again. Node 3 learns "
    "the newest term from the candidate’s request, and has a fresh Vote in it.")
+/* Translators: title of [step 10] in the lesson raft-election */
+N_("Equal timeouts make everyone a candidate")
 /* Translators: text of [step 10] in the lesson raft-election */
 N_("Why are the timeouts random? In this new run they are all equal. So all five nodes become candidates"
    " at the same moment, and each votes for itself. Node 1 sends RequestVote, and so do all the others.")
+/* Translators: title of [step 11] in the lesson raft-election */
+N_("Five candidates at once")
 /* Translators: text of [step 11] in the lesson raft-election */
 N_("Each of the five nodes has only its own vote so far.")
 /* Translators: ask of [step 11] in the lesson raft-election */
@@ -654,12 +842,18 @@ N_("Will node 1 win this term?")
 /* Translators: because of [step 11] in the lesson raft-election */
 N_("every Vote is a rejection, since each node has already voted for itself. The same happens to the "
    "other four. This is a split vote.")
+/* Translators: title of [step 12] in the lesson raft-election */
+N_("The split vote repeats forever")
 /* Translators: text of [step 12] in the lesson raft-election */
 N_("With equal timeouts and equal delays, all five nodes time out together again. The split vote repeats"
    " term after term, and there is never a leader.")
+/* Translators: title of [step 13] in the lesson raft-election */
+N_("Random timeouts break the tie")
 /* Translators: text of [step 13] in the lesson raft-election */
 N_("Here is the same split vote, but with random timeouts again. All five nodes have lost term 1, and "
    "each has drawn a new timeout. That of node 5 ends first.")
+/* Translators: title of [step 14] in the lesson raft-election */
+N_("Randomness gives liveness, majorities give safety")
 /* Translators: text of [step 14] in the lesson raft-election */
 N_("Node 5 starts term 2 alone, and gets every Vote. That is how random timeouts give Raft liveness: "
    "usually one node starts first and wins, and otherwise they try again. Majorities give it safety: no "
@@ -668,10 +862,14 @@ N_("Node 5 starts term 2 alone, and gets every Vote. That is how random timeouts
 N_("Repairing logs")
 /* Translators: description of [elector] in the lesson repairing-logs */
 N_("Figure 7 of the Raft paper: the consistency check, nextIndex and overwriting.")
+/* Translators: title of [step 1] in the lesson repairing-logs */
+N_("Crashes leave logs in disorder")
 /* Translators: text of [step 1] in the lesson repairing-logs */
 N_("Crashes leave logs in disorder. These seven are from Figure 7 of the Raft paper. Compared with node "
    "1, some lack entries, and some have extra ones: the marks show where each log differs. All cells are"
    " hollow, because no node knows yet what is committed.")
+/* Translators: title of [step 2] in the lesson repairing-logs */
+N_("An election among seven logs")
 /* Translators: text of [step 2] in the lesson repairing-logs */
 N_("There are no timeout rings, because the lesson decides who campaigns: node 1, for term 8. It needs "
    "four of seven votes. The last entry of each log is marked.")
@@ -680,13 +878,19 @@ N_("Will node 1 win?")
 /* Translators: because of [step 2] in the lesson repairing-logs */
 N_("only nodes 4 and 5 have more up-to-date logs, and refuse their Vote. Like every new leader, node 1 "
    "appends a no-op.")
+/* Translators: title of [step 3] in the lesson repairing-logs */
+N_("The leader keeps a nextIndex per follower")
 /* Translators: text of [step 3] in the lesson repairing-logs */
 N_("For each follower, the leader keeps a nextIndex: the next entry to send. The triangles show it. At "
    "first the leader assumes that all logs match its own, so each AppendEntries carries only its new "
    "entry 11.")
+/* Translators: title of [step 4] in the lesson repairing-logs */
+N_("A follower checks the preceding entry")
 /* Translators: text of [step 4] in the lesson repairing-logs */
 N_("AppendEntries also names the entry before the new one: index 10, term 6. A follower accepts the "
    "message only if it has that entry, as nodes 4 and 5 do. This is the consistency check.")
+/* Translators: title of [step 5] in the lesson repairing-logs */
+N_("Conflicting entries")
 /* Translators: text of [step 5] in the lesson repairing-logs */
 N_("Node 5 will pass the check. But its entries 11 and 12 are of term 7, and the leader’s entry 11 is of"
    " term 8.")
@@ -699,9 +903,13 @@ N_("They are deleted")
 /* Translators: because of [step 5] in the lesson repairing-logs */
 N_("a follower deletes a conflicting entry and all that follow it. These two were never committed, so no"
    " client relied on them.")
+/* Translators: title of [step 6] in the lesson repairing-logs */
+N_("A mismatch is rejected")
 /* Translators: text of [step 6] in the lesson repairing-logs */
 N_("Nodes 2, 3, 6 and 7 fail the check: at index 10 they have nothing, or an entry of another term. "
    "Their AppendEntriesReply is a rejection.")
+/* Translators: title of [step 7] in the lesson repairing-logs */
+N_("Searching for the match")
 /* Translators: text of [step 7] in the lesson repairing-logs */
 N_("After each rejection, the leader lowers that follower’s nextIndex and tries again, until the entry "
    "before nextIndex matches. Compare the logs of nodes 1 and 7.")
@@ -716,26 +924,126 @@ N_("The leader tries that, but the entry before it does not match either.")
 /* Translators: because of [step 7] in the lesson repairing-logs */
 N_("the two logs match up to entry 3, so the triangle stops just after it. Each rejection here skips a "
    "whole term, to save round trips.")
+/* Translators: title of [step 8] in the lesson repairing-logs */
+N_("Followers take the leader’s entries")
 /* Translators: text of [step 8] in the lesson repairing-logs */
 N_("From index 4 on, AppendEntries replaces the entries of node 7 with those of the leader, one term at "
    "a time. A leader never overwrites its own entries; it only makes the followers’ logs match it.")
+/* Translators: title of [step 9] in the lesson repairing-logs */
+N_("Matching entries imply matching prefixes")
 /* Translators: text of [step 9] in the lesson repairing-logs */
 N_("Soon all seven logs are equal, and committed up to entry 11. Checking a single entry was enough, "
    "because two logs that have the same term at an index are identical up to it. This property is called"
    " log matching.")
+/* Translators: title of [elector] in the lesson rings */
+N_("Elections on a ring")
+/* Translators: description of [elector] in the lesson rings */
+N_("Each node knows only its successor. The highest id goes all the way around.")
+/* Translators: title of [step 1] in the lesson rings */
+N_("An election must be safe and live")
+/* Translators: text of [step 1] in the lesson rings */
+N_("Safety: at most one node is elected. Liveness: eventually one is, and all know which. Leader "
+   "election is hard because no node sees the whole system. On this ring, each knows only its own id, "
+   "and can send only to the next node clockwise.")
+/* Translators: title of [step 2] in the lesson rings */
+N_("The initiator sends its id clockwise")
+/* Translators: text of [step 2] in the lesson rings */
+N_("This is the algorithm of Chang and Roberts. A node that starts an election is an initiator. Here it "
+   "is node 32: it becomes a candidate, and sends an ELECTION message with its id.")
+/* Translators: title of [step 3] in the lesson rings */
+N_("A higher id replaces a lower one")
+/* Translators: text of [step 3] in the lesson rings */
+N_("Each node compares the id in the ELECTION with its own. Node 5 is lower, so it forwards 32. Node 80 "
+   "is higher, so it sends its own id instead.")
+/* Translators: title of [step 4] in the lesson rings */
+N_("Around the ring")
+/* Translators: text of [step 4] in the lesson rings */
+N_("A node wins when an ELECTION brings its own id back. The initiator was node 32.")
+/* Translators: ask of [step 4] in the lesson rings */
+N_("Which node will win?")
+/* Translators: replies of [step 4] in the lesson rings */
+N_("Starting gives no advantage: its id was replaced.")
+/* Translators: because of [step 4] in the lesson rings */
+N_("every other node has forwarded its id, so none is higher. Only the highest id can get all the way "
+   "around, and that gives safety.")
+/* Translators: title of [step 5] in the lesson rings */
+N_("A second lap announces the winner")
+/* Translators: text of [step 5] in the lesson rings */
+N_("So far, only node 80 knew the result. Its ELECTED message goes around once, and each node follows "
+   "it. That gives liveness, as long as no node crashes and no message is lost.")
+/* Translators: title of [step 6] in the lesson rings */
+N_("All nodes start at once")
+/* Translators: text of [step 6] in the lesson rings */
+N_("Now all six nodes are initiators, and each sends its id in an ELECTION. A node that has already sent"
+   " a higher id discards a lower one.")
+/* Translators: ask of [step 6] in the lesson rings */
+N_("How many nodes will be elected?")
+/* Translators: because of [step 6] in the lesson rings */
+N_("each lower id is discarded at the first higher node. The arrows list the ids that took each link, "
+   "and only 80 is on all of them.")
+/* Translators: title of [step 7] in the lesson rings */
+N_("A ring without comparisons")
+/* Translators: text of [step 7] in the lesson rings */
+N_("Do we need the comparison? In this broken variant, no node is higher than another: all start "
+   "together, forward every ELECTION, and win when their own comes back.")
+/* Translators: ask of [step 7] in the lesson rings */
+N_("How many nodes will declare themselves leader?")
+/* Translators: replies of [step 7] in the lesson rings */
+N_("Nothing sets one node apart.")
+/* Translators: because of [step 7] in the lesson rings */
+N_("all nodes take the same steps at the same time, so all get the same result.")
+/* Translators: title of [step 8] in the lesson rings */
+N_("Equal nodes cannot elect a leader")
+/* Translators: text of [step 8] in the lesson rings */
+N_("No deterministic algorithm does better. Nodes without ids begin in the same state, send the same "
+   "messages, and so stay equal: all lead, or none. Something must break the symmetry: unique ids, as in"
+   " Chang–Roberts, or randomness, as in Raft’s timeouts.")
+/* Translators: title of [step 9] in the lesson rings */
+N_("A crash on the ring")
+/* Translators: text of [step 9] in the lesson rings */
+N_("Back to the correct algorithm. Node 80 leads, and is about to crash. The others will time out, and "
+   "send ELECTION messages as before.")
+/* Translators: ask of [step 9] in the lesson rings */
+N_("Will the five live nodes elect a leader?")
+/* Translators: because of [step 9] in the lesson rings */
+N_("node 5 can send only to node 80, so each ELECTION that it sends is lost, and no id gets around. The "
+   "election is still safe, but no longer live.")
+/* Translators: title of [step 10] in the lesson rings */
+N_("The ring with a list")
+/* Translators: text of [step 10] in the lesson rings */
+N_("In this other algorithm, each node knows the whole ring, and skips a successor that does not answer."
+   " Node 80 is down. Node 6 starts an ELECTION, and each node adds its id to it.")
+/* Translators: replies of [step 10] in the lesson rings */
+N_("It only collects the list.")
+/* Translators: because of [step 10] in the lesson rings */
+N_("node 5 skips node 80, so the list gets back to node 6, which announces its highest id.")
+/* Translators: title of [step 11] in the lesson rings */
+N_("Ids give safety, a whole ring gives liveness")
+/* Translators: text of [step 11] in the lesson rings */
+N_("Unique ids break the symmetry, and one lap of ELECTION finds the highest. A crash breaks the ring, "
+   "unless nodes skip it. But skipping takes silence for a crash, as bully does, so a partition can give"
+   " two leaders.")
 /* Translators: title of [elector] in the lesson split-brain-and-terms */
 N_("Split brain and terms")
 /* Translators: description of [elector] in the lesson split-brain-and-terms */
 N_("Two leaders lose a client’s writes. Terms and majorities prevent the loss.")
+/* Translators: title of [step 1] in the lesson split-brain-and-terms */
+N_("One leader writes to a shared resource")
 /* Translators: text of [step 1] in the lesson split-brain-and-terms */
 N_("What harm can two leaders do? Here node 5 leads a bully cluster. It has accepted a client’s WRITE, "
    "and stored it as w1 in the shared resource at the bottom.")
+/* Translators: title of [step 2] in the lesson split-brain-and-terms */
+N_("A partition gives bully two leaders")
 /* Translators: text of [step 2] in the lesson split-brain-and-terms */
 N_("A partition cuts nodes 1 and 2 off. They take the silence for a crash and elect node 2, while node 5"
    " still leads the other side. Both leaders can reach the shared resource.")
+/* Translators: title of [step 3] in the lesson split-brain-and-terms */
+N_("The second leader accepts a write")
 /* Translators: text of [step 3] in the lesson split-brain-and-terms */
 N_("A client sends a WRITE to node 1. Its leader, node 2, accepts it, and stores it as w2 in the next "
    "free slot. Node 5 knows nothing of this.")
+/* Translators: title of [step 4] in the lesson split-brain-and-terms */
+N_("A write on the other side")
 /* Translators: text of [step 4] in the lesson split-brain-and-terms */
 N_("Another client is about to write on the side of node 5, which believes that the second slot is still"
    " free.")
@@ -744,12 +1052,18 @@ N_("Will an accepted write be lost?")
 /* Translators: because of [step 4] in the lesson split-brain-and-terms */
 N_("node 5 overwrites w2, although node 2 had told its client that the write was stored. This is split "
    "brain.")
+/* Translators: title of [step 5] in the lesson split-brain-and-terms */
+N_("Healing does not bring the write back")
 /* Translators: text of [step 5] in the lesson split-brain-and-terms */
 N_("The partition heals. Node 2 hears from node 5, and follows it. There is one leader again, but w2 is "
    "gone for good.")
+/* Translators: title of [step 6] in the lesson split-brain-and-terms */
+N_("Raft commits only with a majority")
 /* Translators: text of [step 6] in the lesson split-brain-and-terms */
 N_("Now the cluster runs Raft. Node 5 leads term 1, and gets a write. It first copies the write to the "
    "followers with AppendEntries. Only when a majority has it is the write committed, and accepted.")
+/* Translators: title of [step 7] in the lesson split-brain-and-terms */
+N_("The leader in the minority")
 /* Translators: text of [step 7] in the lesson split-brain-and-terms */
 N_("This time the partition will put the leader in the minority: it leaves node 5 with only node 1. The "
    "other three nodes are a majority.")
@@ -766,6 +1080,8 @@ N_("Nothing tells node 5 that it has been replaced.")
 /* Translators: because of [step 7] in the lesson split-brain-and-terms */
 N_("the majority elects node 3 for term 2. In basic Raft, an old leader like node 5 carries on until it "
    "hears of a newer term.")
+/* Translators: title of [step 8] in the lesson split-brain-and-terms */
+N_("A write to the old leader")
 /* Translators: text of [step 8] in the lesson split-brain-and-terms */
 N_("Node 5 still believes that it leads. A client is about to send it a write.")
 /* Translators: ask of [step 8] in the lesson split-brain-and-terms */
@@ -773,12 +1089,18 @@ N_("Will node 5 accept the write?")
 /* Translators: because of [step 8] in the lesson split-brain-and-terms */
 N_("its AppendEntries reaches only node 1, and two of five is not a majority. An old leader can still do"
    " harm: it may answer reads with stale data, or write to another system.")
+/* Translators: title of [step 9] in the lesson split-brain-and-terms */
+N_("The majority’s leader commits")
 /* Translators: text of [step 9] in the lesson split-brain-and-terms */
 N_("Node 3, the new leader, gets a write too. Its AppendEntries reaches nodes 2 and 4. That is a "
    "majority, so it commits w3. No accepted write is lost.")
+/* Translators: title of [step 10] in the lesson split-brain-and-terms */
+N_("A higher term deposes the old leader")
 /* Translators: text of [step 10] in the lesson split-brain-and-terms */
 N_("The partition heals, and node 5 sends another write in term 1. Nodes 2, 3 and 4 are in term 2, so "
    "each AppendEntriesReply rejects it. Node 5 sees the higher term, and steps down.")
+/* Translators: title of [step 11] in the lesson split-brain-and-terms */
+N_("Terms fence off old leaders")
 /* Translators: text of [step 11] in the lesson split-brain-and-terms */
 N_("While cut off, node 5 could not know that it was replaced. But each AppendEntriesReply could reject "
    "it, because a number grows with each new leader. Raft calls it the term. A shared resource that "
@@ -799,9 +1121,15 @@ N_("Bully elects the highest node that answers, so node 1 wins only while no oth
 N_("Timeouts and leases")
 /* Translators: description of [elector] in the lesson timeouts-and-leases */
 N_("How one scheduler stays the only one: timeouts, leases, clocks and fencing tokens.")
+/* Translators: part of [lesson] in the lesson timeouts-and-leases */
+N_("In practice")
+/* Translators: title of [step 1] in the lesson timeouts-and-leases */
+N_("Only the leader may assign jobs")
 /* Translators: text of [step 1] in the lesson timeouts-and-leases */
 N_("Three schedulers share one job queue. Only the leader, node 3, may write to it. Each write assigns "
    "the next job to a worker.")
+/* Translators: title of [step 2] in the lesson timeouts-and-leases */
+N_("The leader is cut off")
 /* Translators: text of [step 2] in the lesson timeouts-and-leases */
 N_("A partition cuts node 3 off. The others will time out and elect node 2. Both sides still reach the "
    "queue.")
@@ -810,6 +1138,8 @@ N_("Will a job be assigned twice?")
 /* Translators: because of [step 2] in the lesson timeouts-and-leases */
 N_("each leader takes the job that it believes to be next. A timeout cannot tell a crashed leader from "
    "one that is only silent.")
+/* Translators: title of [step 3] in the lesson timeouts-and-leases */
+N_("Timeouts and a pause")
 /* Translators: text of [step 3] in the lesson timeouts-and-leases */
 N_("How long should the others wait? Node 3 is healthy, but a garbage collection pauses it for 2 s. Find"
    " a timeout that raises no false alarm.")
@@ -817,14 +1147,20 @@ N_("How long should the others wait? Node 3 is healthy, but a garbage collection
 N_("Leader timeout")
 /* Translators: outcome of [step 3] in the lesson timeouts-and-leases */
 N_("{value}: false alarm: {answer}.")
+/* Translators: title of [step 4] in the lesson timeouts-and-leases */
+N_("Timeouts and a crash")
 /* Translators: text of [step 4] in the lesson timeouts-and-leases */
 N_("This time node 3 really crashes, and no job is assigned until another node leads. The box repeats "
    "the results of step 3. Is there a timeout with no false alarm, and with a new leader within 2 s?")
 /* Translators: outcome of [step 4] in the lesson timeouts-and-leases */
 N_("{value}: a new leader within 2 s: {answer}.")
+/* Translators: title of [step 5] in the lesson timeouts-and-leases */
+N_("A lease has one holder at a time")
 /* Translators: text of [step 5] in the lesson timeouts-and-leases */
 N_("No timeout gives both, so a false alarm must be made harmless. That is what a lease is for. Node 1 "
    "is now a store that grants the lease to one scheduler at a time. The holder renews it every 2 s.")
+/* Translators: title of [step 6] in the lesson timeouts-and-leases */
+N_("The holder is cut off")
 /* Translators: text of [step 6] in the lesson timeouts-and-leases */
 N_("Node 2 is about to be cut off. It tries to renew after 2 s, and gives up 10 s later. Node 3 waits "
    "until the lease has not changed for 15 s.")
@@ -833,6 +1169,8 @@ N_("Will two schedulers hold the lease at once?")
 /* Translators: because of [step 6] in the lesson timeouts-and-leases */
 N_("node 2 stops 3.1 s before the timer of node 3 runs out. That is the margin. Node 3 takes over at its"
    " next retry, so nobody holds the lease for 4.0 s. The two clocks need not show the same time.")
+/* Translators: title of [step 7] in the lesson timeouts-and-leases */
+N_("Leases and clock drift")
 /* Translators: text of [step 7] in the lesson timeouts-and-leases */
 N_("But the clocks must run at about the same rate. A slow clock stretches the holder’s timers. Find a "
    "rate at which node 2 still leads when node 3 takes over.")
@@ -840,18 +1178,26 @@ N_("But the clocks must run at about the same rate. A slow clock stretches the h
 N_("Clock rate of node 2")
 /* Translators: outcome of [step 7] in the lesson timeouts-and-leases */
 N_("{value}: two holders at once: {answer}.")
+/* Translators: title of [step 8] in the lesson timeouts-and-leases */
+N_("A pause can outlast the lease")
 /* Translators: text of [step 8] in the lesson timeouts-and-leases */
 N_("A pause can outlast the lease too. Node 2 holds the lease and assigns jobs, but then freezes. It "
    "cannot renew, so node 3 takes over.")
+/* Translators: title of [step 9] in the lesson timeouts-and-leases */
+N_("The old holder wakes up")
 /* Translators: text of [step 9] in the lesson timeouts-and-leases */
 N_("Node 2 is about to wake up. The last thing that it knows is that it holds the lease.")
 /* Translators: because of [step 9] in the lesson timeouts-and-leases */
 N_("node 2 goes on where it stopped. Checking the lease first would not help, because a pause can also "
    "come between the check and the write.")
+/* Translators: title of [step 10] in the lesson timeouts-and-leases */
+N_("Each write carries a fencing token")
 /* Translators: text of [step 10] in the lesson timeouts-and-leases */
 N_("Only the queue itself can stop that. The store numbers its grants, and each write carries that "
    "number as a fencing token. The queue remembers the highest token that it has seen. Node 2 freezes "
    "once more.")
+/* Translators: title of [step 11] in the lesson timeouts-and-leases */
+N_("Waking up with an old token")
 /* Translators: text of [step 11] in the lesson timeouts-and-leases */
 N_("Node 2 is about to wake up, with token 1.")
 /* Translators: ask of [step 11] in the lesson timeouts-and-leases */
@@ -859,6 +1205,8 @@ N_("Will a job be assigned twice now?")
 /* Translators: because of [step 11] in the lesson timeouts-and-leases */
 N_("node 2 still acts as the holder, but the queue rejects its write: token 1 is older than token 2, "
    "which the queue has seen.")
+/* Translators: title of [step 12] in the lesson timeouts-and-leases */
+N_("Timeouts, leases and fencing work together")
 /* Translators: text of [step 12] in the lesson timeouts-and-leases */
 N_("So a timeout trades false alarms against slow failover. A lease makes the old holder stop first, as "
    "long as pauses, delays and clock drift stay within its margin. A fencing token protects the resource"
@@ -878,9 +1226,13 @@ N_("A majority has elected a leader for a newer term, and no message has told th
 N_("What breaks bully")
 /* Translators: description of [elector] in the lesson what-breaks-bully */
 N_("A slow network, a missing check, a missing timeout and a partition.")
+/* Translators: title of [step 1] in the lesson what-breaks-bully */
+N_("A slow network looks like a crash")
 /* Translators: text of [step 1] in the lesson what-breaks-bully */
 N_("Bully takes silence for a crash, and waits only 0.15 s for an answer. But the network has become "
    "slow: a message now takes 0.3 s. Node 4 has sent ELECTION to node 5, which is alive and well.")
+/* Translators: title of [step 2] in the lesson what-breaks-bully */
+N_("A late answer")
 /* Translators: text of [step 2] in the lesson what-breaks-bully */
 N_("The ring of node 4 has almost run out, and its ELECTION has not even reached node 5.")
 /* Translators: ask of [step 2] in the lesson what-breaks-bully */
@@ -888,13 +1240,19 @@ N_("Will there be two leaders at once?")
 /* Translators: because of [step 2] in the lesson what-breaks-bully */
 N_("node 4 gets no answer in time, and declares VICTORY while node 5 still leads. Bully assumes a "
    "synchronous system, where every answer arrives in time.")
+/* Translators: title of [step 3] in the lesson what-breaks-bully */
+N_("The answer arrives, and one leader remains")
 /* Translators: text of [step 3] in the lesson what-breaks-bully */
 N_("The network is fast again. Node 5 finally gets the question, and repeats its VICTORY. Node 4 steps "
    "down, and there is one leader again.")
+/* Translators: title of [step 4] in the lesson what-breaks-bully */
+N_("A common bug repeats elections")
 /* Translators: text of [step 4] in the lesson what-breaks-bully */
 N_("This new run has a bug that is common in published code: every ELECTION starts another election, "
    "even if one is already running. Node 1 started just one. But node 3 got an ELECTION from node 1 and "
    "another from node 2, so it has asked each higher node twice.")
+/* Translators: title of [step 5] in the lesson what-breaks-bully */
+N_("The cost of the bug")
 /* Translators: text of [step 5] in the lesson what-breaks-bully */
 N_("Here is the same election from its start. Without the bug, it would take 24 messages, not counting "
    "heartbeats.")
@@ -903,9 +1261,13 @@ N_("Will it be more than 40 with the bug?")
 /* Translators: because of [step 5] in the lesson what-breaks-bully */
 N_("node 3 asks twice and node 4 four times, and each ELECTION gets its answers. That makes 62 messages."
    " Every further node roughly doubles the total.")
+/* Translators: title of [step 6] in the lesson what-breaks-bully */
+N_("Another bug: waiting without a timeout")
 /* Translators: text of [step 6] in the lesson what-breaks-bully */
 N_("This run has another bug: after an OK, a node waits for VICTORY without a timeout. Node 5 has "
    "crashed. Node 3 has started an election, got an OK from node 4, and stood down.")
+/* Translators: title of [step 7] in the lesson what-breaks-bully */
+N_("A crash during the election")
 /* Translators: text of [step 7] in the lesson what-breaks-bully */
 N_("Node 3 now relies on node 4. But node 4 is about to crash before it can win.")
 /* Translators: ask of [step 7] in the lesson what-breaks-bully */
@@ -913,9 +1275,13 @@ N_("Will one of the three live nodes lead within 4 s?")
 /* Translators: because of [step 7] in the lesson what-breaks-bully */
 N_("node 3 waits forever for node 4, and has told nodes 1 and 2 to wait too. None of them has a timeout "
    "ring. A wait for another node needs a timeout.")
+/* Translators: title of [step 8] in the lesson what-breaks-bully */
+N_("A partition blocks every message")
 /* Translators: text of [step 8] in the lesson what-breaks-bully */
 N_("The last run has no bug, and a fast network. But a partition has cut nodes 1 and 2 off: no message "
    "gets from one side to the other, not even the HEARTBEAT of node 5.")
+/* Translators: title of [step 9] in the lesson what-breaks-bully */
+N_("Bully in a partition")
 /* Translators: text of [step 9] in the lesson what-breaks-bully */
 N_("The timeouts of nodes 1 and 2 are running down. All five nodes are up.")
 /* Translators: replies of [step 9] in the lesson what-breaks-bully */
@@ -925,14 +1291,18 @@ N_("Node 2 cannot hear that node 5 is alive.")
 /* Translators: because of [step 9] in the lesson what-breaks-bully */
 N_("nodes 1 and 2 cannot tell a partition from a crash, so node 2 declares VICTORY on its side. Node 5 "
    "still leads the other.")
+/* Translators: title of [step 10] in the lesson what-breaks-bully */
+N_("Silence must not mean victory")
 /* Translators: text of [step 10] in the lesson what-breaks-bully */
 N_("Nodes 2 and 5 will both lead for as long as the partition lasts. No bug is to blame: bully assumes a"
    " network that is never slow and never partitioned. On a real one, silence must not mean victory. "
-   "Raft counts votes instead.")
+   "Raft, in a later lesson, counts votes instead.")
 /* Translators: title of [elector] in the lesson which-one */
 N_("Bully or Raft?")
 /* Translators: description of [elector] in the lesson which-one */
 N_("Bully and Raft face the same faults, with different results.")
+/* Translators: title of [step 1] in the lesson which-one */
+N_("Bully after one crash")
 /* Translators: text of [step 1] in the lesson which-one */
 N_("Let us put two algorithms through the same faults. Bully goes first. Node 5 leads, and is about to "
    "crash.")
@@ -941,6 +1311,8 @@ N_("Will the election take more than 10 messages?")
 /* Translators: because of [step 1] in the lesson which-one */
 N_("all four live nodes send ELECTION, and the higher ones answer OK. With the announcement of the "
    "winner, that makes 19 messages.")
+/* Translators: title of [step 2] in the lesson which-one */
+N_("Raft after one crash")
 /* Translators: text of [step 2] in the lesson which-one */
 N_("Now Raft runs on the same nodes and the same network. Node 5 happens to lead here too, and is about "
    "to crash.")
@@ -949,8 +1321,12 @@ N_("Will Raft’s election take more than 10 messages?")
 /* Translators: because of [step 2] in the lesson which-one */
 N_("RequestVote and Vote take 7. As with bully, the announcement counts too: the first AppendEntries and"
    " their replies make it 14. A split vote or lost messages would cost more.")
+/* Translators: title of [step 3] in the lesson which-one */
+N_("Bully loses three of five nodes")
 /* Translators: text of [step 3] in the lesson which-one */
 N_("Now bully faces a bigger failure: three of the five nodes have crashed. Only nodes 1 and 2 are left.")
+/* Translators: title of [step 4] in the lesson which-one */
+N_("Bully with two nodes left")
 /* Translators: text of [step 4] in the lesson which-one */
 N_("The timeouts of nodes 1 and 2 are running down.")
 /* Translators: ask of [step 4] in the lesson which-one */
@@ -958,17 +1334,25 @@ N_("Will bully elect a leader?")
 /* Translators: because of [step 4] in the lesson which-one */
 N_("no higher node answers node 2, so it declares VICTORY. Bully needs no majority, and keeps going with"
    " two nodes, or even one.")
+/* Translators: title of [step 5] in the lesson which-one */
+N_("Raft loses three of five nodes")
 /* Translators: text of [step 5] in the lesson which-one */
 N_("The same three nodes have crashed under Raft. Again only nodes 1 and 2 are left.")
+/* Translators: title of [step 6] in the lesson which-one */
+N_("Raft with two nodes left")
 /* Translators: ask of [step 6] in the lesson which-one */
 N_("Will Raft elect a leader?")
 /* Translators: because of [step 6] in the lesson which-one */
 N_("a candidate gets one Vote besides its own, and two of five is not a majority. Raft is unavailable "
    "until a third node recovers.")
+/* Translators: title of [step 7] in the lesson which-one */
+N_("A partition looks like crashes")
 /* Translators: text of [step 7] in the lesson which-one */
 N_("Why so cautious? To nodes 1 and 2, this partition looks exactly like those three crashes. Bully "
    "assumes a crash and keeps accepting writes, at the price of a second leader. Raft waits for a "
    "majority, and stays consistent: there is only one history of accepted writes.")
+/* Translators: title of [step 8] in the lesson which-one */
+N_("An algorithm for a database")
 /* Translators: text of [step 8] in the lesson which-one */
 N_("So ask what two leaders would cost you. If they only duplicate some work, bully may do. But here "
    "clients are about to write to both nodes 2 and 5.")
@@ -980,6 +1364,8 @@ N_("Bully")
 N_("Raft")
 /* Translators: because of [step 8] in the lesson which-one */
 N_("bully’s two leaders overwrite each other, and lose writes that they had accepted.")
+/* Translators: title of [step 9] in the lesson which-one */
+N_("Raft loses no accepted write")
 /* Translators: text of [step 9] in the lesson which-one */
 N_("Under Raft, only the side with a majority accepts writes. The other side’s are not accepted, and no "
    "accepted write is lost. That is why etcd and Consul use Raft, and Kafka and MongoDB use close "
@@ -988,27 +1374,39 @@ N_("Under Raft, only the side with a majority accepts writes. The other side’s
 N_("Who may lead?")
 /* Translators: description of [elector] in the lesson who-may-lead */
 N_("Logs, commits, and why Raft’s voters compare logs.")
+/* Translators: title of [step 1] in the lesson who-may-lead */
+N_("Each node keeps a log")
 /* Translators: text of [step 1] in the lesson who-may-lead */
 N_("Each Raft node keeps a log of entries, numbered by index: one row of the grid. Node 1 has won term "
    "1, and begun with an empty entry, a no-op. Its “t1” means “created in term 1”. No timeouts run here:"
    " the lesson decides who campaigns.")
+/* Translators: title of [step 2] in the lesson who-may-lead */
+N_("The leader appends a write")
 /* Translators: text of [step 2] in the lesson who-may-lead */
 N_("A client sends a write to the leader, which appends it as entry 2. The small “w1” says that it holds"
    " the first write. The cell is hollow: only node 1 has it, so it is not committed yet. AppendEntries "
    "carries it to the followers.")
+/* Translators: title of [step 3] in the lesson who-may-lead */
+N_("A majority commits the entry")
 /* Translators: text of [step 3] in the lesson who-may-lead */
 N_("The followers store entry 2, and each sends an AppendEntriesReply. Once a majority has this new "
    "entry, the leader commits it and tells the client. Committed cells are filled, and must never be "
    "lost.")
+/* Translators: title of [step 4] in the lesson who-may-lead */
+N_("A partition holds an entry back")
 /* Translators: text of [step 4] in the lesson who-may-lead */
 N_("A partition cuts nodes 1 and 2 off. The next write becomes entry 3. Its AppendEntries reaches node "
    "2, and is lost on the way to the other three.")
+/* Translators: title of [step 5] in the lesson who-may-lead */
+N_("An entry on two nodes")
 /* Translators: text of [step 5] in the lesson who-may-lead */
 N_("Nodes 1 and 2 store entry 3, and node 2 is about to confirm that.")
 /* Translators: ask of [step 5] in the lesson who-may-lead */
 N_("Will entry 3 be committed?")
 /* Translators: because of [step 5] in the lesson who-may-lead */
 N_("two of five nodes are not a majority. The cells stay hollow, and the client keeps waiting.")
+/* Translators: title of [step 6] in the lesson who-may-lead */
+N_("An entry on three nodes")
 /* Translators: text of [step 6] in the lesson who-may-lead */
 N_("Node 3 is about to rejoin the leader, and will get entry 3 too. The other two nodes stay cut off.")
 /* Translators: ask of [step 6] in the lesson who-may-lead */
@@ -1016,14 +1414,20 @@ N_("Will entry 3 be committed now?")
 /* Translators: because of [step 6] in the lesson who-may-lead */
 N_("three of five nodes store it. The leader does not wait for nodes 4 and 5, which now lack a committed"
    " entry.")
+/* Translators: title of [step 7] in the lesson who-may-lead */
+N_("Some logs lack a committed entry")
 /* Translators: text of [step 7] in the lesson who-may-lead */
 N_("Now the leader crashes, and the partition heals. Danger: followers copy the log of whoever leads "
    "next, and nodes 4 and 5 lack entry 3.")
 /* Translators: task of [step 7] in the lesson who-may-lead */
 N_("Click node 1 to crash it.")
+/* Translators: title of [step 8] in the lesson who-may-lead */
+N_("A candidate says where its log ends")
 /* Translators: text of [step 8] in the lesson who-may-lead */
 N_("Node 5 campaigns: it becomes a candidate. Its RequestVote says where its log ends: at index 2, in "
    "term 1. Each voter compares that with the end of its own log.")
+/* Translators: title of [step 9] in the lesson who-may-lead */
+N_("A candidate with a shorter log")
 /* Translators: text of [step 9] in the lesson who-may-lead */
 N_("The last entries of the live nodes are marked. Node 5 needs two votes besides its own.")
 /* Translators: ask of [step 9] in the lesson who-may-lead */
@@ -1031,10 +1435,14 @@ N_("Will node 5 win?")
 /* Translators: because of [step 9] in the lesson who-may-lead */
 N_("nodes 2 and 3 reject it, since their logs are more up to date: they end in the same term, and are "
    "longer. Only node 4 grants its Vote. This rule is the election restriction.")
+/* Translators: title of [step 10] in the lesson who-may-lead */
+N_("Any two majorities share a node")
 /* Translators: text of [step 10] in the lesson who-may-lead */
 N_("Why is that enough? A committed entry, like entry 3, is on a majority: nodes 1, 2 and 3. A winner "
    "needs votes from a majority. Two majorities always share a node, and that node rejects a candidate "
    "without the entry.")
+/* Translators: title of [step 11] in the lesson who-may-lead */
+N_("The followers of a new leader")
 /* Translators: text of [step 11] in the lesson who-may-lead */
 N_("Node 2 is about to campaign for term 3. No log is more up to date than its own, so it will win.")
 /* Translators: ask of [step 11] in the lesson who-may-lead */
@@ -1051,6 +1459,8 @@ N_("A leader brings every follower up to date.")
 N_("A leader only appends to its log, so its no-op becomes the fourth entry.")
 /* Translators: because of [step 11] in the lesson who-may-lead */
 N_("node 2 copies entry 3 to node 5 with AppendEntries. The committed write has survived the crash.")
+/* Translators: title of [step 12] in the lesson who-may-lead */
+N_("The longest log")
 /* Translators: text of [step 12] in the lesson who-may-lead */
 N_("In this new cluster, no node knows yet what is committed. Node 1 has the longest log: it led term 1,"
    " and kept appending while cut off. Meanwhile, nodes 2, 3 and 4 went on to term 2. Now node 1 "
@@ -1058,6 +1468,8 @@ N_("In this new cluster, no node knows yet what is committed. Node 1 has the lon
 /* Translators: because of [step 12] in the lesson who-may-lead */
 N_("the log whose last entry has the higher term is more up to date, so nodes 2, 3 and 4 refuse their "
    "Vote. Length only breaks a tie.")
+/* Translators: title of [step 13] in the lesson who-may-lead */
+N_("Voting without comparing logs")
 /* Translators: text of [step 13] in the lesson who-may-lead */
 N_("Back to the first cluster, but with a bug: voters do not compare logs. Entry 3 is committed, and "
    "node 5 lacks it. It is about to campaign again.")
@@ -1066,9 +1478,13 @@ N_("Will node 5 win this time?")
 /* Translators: because of [step 13] in the lesson who-may-lead */
 N_("even nodes 2 and 3 grant their Vote. Node 5 puts its own no-op at index 3, so the committed entry "
    "there is doomed, and turns red.")
+/* Translators: title of [step 14] in the lesson who-may-lead */
+N_("A committed write is overwritten")
 /* Translators: text of [step 14] in the lesson who-may-lead */
 N_("Followers give way to the leader’s log. So the AppendEntries from node 5 overwrites entry 3 on nodes"
    " 2 and 3. The client was told that its write was committed, and now it is lost.")
+/* Translators: title of [step 15] in the lesson who-may-lead */
+N_("A leader has every committed entry")
 /* Translators: text of [step 15] in the lesson who-may-lead */
 N_("The election restriction prevents this loss of entry 3. A leader’s log must be at least as up to "
    "date as those of a majority: last terms count first, then lengths. So a leader has all entries "
@@ -1077,32 +1493,48 @@ N_("The election restriction prevents this loss of entry 3. A leader’s log mus
 N_("Why a leader?")
 /* Translators: description of [elector] in the lesson why-a-leader */
 N_("A leader keeps things simple, until it crashes.")
+/* Translators: title of [step 1] in the lesson why-a-leader */
+N_("One node leads, and the others follow")
 /* Translators: text of [step 1] in the lesson why-a-leader */
 N_("These five computers, called nodes, keep one shared list, at the bottom. Node 5 is in charge: it is "
    "the leader, and the others are its followers. Orange always marks what a step is about.")
+/* Translators: title of [step 2] in the lesson why-a-leader */
+N_("Heartbeats show that the leader is alive")
 /* Translators: text of [step 2] in the lesson why-a-leader */
 N_("Nodes know each other only through messages. The leader keeps sending a HEARTBEAT, which means “I am"
    " still here.” The thin ring around each follower is its timeout: it runs down, and each heartbeat "
    "refills it.")
+/* Translators: title of [step 3] in the lesson why-a-leader */
+N_("Every write goes through the leader")
 /* Translators: text of [step 3] in the lesson why-a-leader */
 N_("A client, a program that uses the list, sends a write to node 2, which forwards the WRITE to the "
    "leader. An arrowhead means that it has arrived. Node 5 stores the write in the list, the shared "
    "resource at the bottom. “w1” is the first write.")
+/* Translators: title of [step 4] in the lesson why-a-leader */
+N_("The leader puts writes in order")
 /* Translators: text of [step 4] in the lesson why-a-leader */
 N_("Now nodes 1 and 3 each forward a WRITE at the same moment. Which comes first? Node 5 decides. That "
    "is what a leader is for: one node picks the order, so everyone sees the same list.")
+/* Translators: title of [step 5] in the lesson why-a-leader */
+N_("A crash is silent")
 /* Translators: text of [step 5] in the lesson why-a-leader */
 N_("But everything now depends on node 5. If it crashes, it simply falls silent: no message tells the "
    "others.")
+/* Translators: title of [step 6] in the lesson why-a-leader */
+N_("A write after the crash")
 /* Translators: text of [step 6] in the lesson why-a-leader */
 N_("Node 2 still follows node 5. The client is about to send node 2 another write.")
 /* Translators: ask of [step 6] in the lesson why-a-leader */
 N_("Will this write be accepted?")
 /* Translators: because of [step 6] in the lesson why-a-leader */
 N_("node 2 forwards the WRITE to node 5, which is down. The cross shows where the message is lost.")
+/* Translators: title of [step 7] in the lesson why-a-leader */
+N_("A timeout reveals the crash")
 /* Translators: text of [step 7] in the lesson why-a-leader */
 N_("Without heartbeats, the timeouts run down. That of node 2 expires first, so it concludes that the "
    "leader is gone. It becomes a candidate for leader, and sends ELECTION messages.")
+/* Translators: title of [step 8] in the lesson why-a-leader */
+N_("Choosing the next leader")
 /* Translators: text of [step 8] in the lesson why-a-leader */
 N_("The live nodes must now choose a new leader, with nothing but messages. This is leader election. In "
    "the algorithm used here, a higher id beats a lower one.")
@@ -1118,9 +1550,13 @@ N_("It has to give way to node 4.")
 N_("It is down, and does not recover by itself.")
 /* Translators: because of [step 8] in the lesson why-a-leader */
 N_("it is the highest live node. It has announced its VICTORY to the others.")
+/* Translators: title of [step 9] in the lesson why-a-leader */
+N_("No writes are accepted during failover")
 /* Translators: text of [step 9] in the lesson why-a-leader */
 N_("Writes are accepted again: node 2 now forwards its WRITE to node 4. The fourth write, w4, was never "
    "accepted, because it came while there was no leader. That gap is the failover time.")
+/* Translators: title of [step 10] in the lesson why-a-leader */
+N_("The old leader recovers")
 /* Translators: text of [step 10] in the lesson why-a-leader */
 N_("Node 4 is a perfectly good leader. But node 5 is about to recover.")
 /* Translators: ask of [step 10] in the lesson why-a-leader */
@@ -1128,6 +1564,8 @@ N_("Will node 4 remain the leader?")
 /* Translators: because of [step 10] in the lesson why-a-leader */
 N_("node 5 has the higher id, and declares VICTORY without asking anyone. That is why this is called the"
    " bully algorithm.")
+/* Translators: title of [step 11] in the lesson why-a-leader */
+N_("Lead, detect the crash, elect again")
 /* Translators: text of [step 11] in the lesson why-a-leader */
 N_("Node 5 leads again, and sends every follower a HEARTBEAT. You have seen the whole cycle: a leader "
    "decides for all, silence reveals its crash, and an election replaces it. The next lesson looks "
