@@ -627,6 +627,8 @@ toggle_panel_action (GtkWidget *widget, const char *name, GVariant *parameter)
   if (self->hall)
     {
       show_line (self, !gtk_widget_get_visible (GTK_WIDGET (self->line)));
+      elector_speech_say (self, gtk_widget_get_visible (GTK_WIDGET (self->line)) ? _("The line of code is shown.")
+                                                                                 : _("The line of code is hidden."));
       return;
     }
   if (!can_toggle_panel (self))
