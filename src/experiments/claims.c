@@ -529,7 +529,9 @@ elector_showdown_claim_get_count_name (const ElectorShowdownClaim *self, gint64 
 char *
 elector_showdown_claim_format_count (const ElectorShowdownClaim *self, gint64 count)
 {
-  return counts_winner (self) && count == ELECTOR_NO_NODE ? g_strdup ("–") : g_strdup_printf ("%" PRIi64, count);
+  if (!counts_winner (self))
+    return g_strdup_printf ("%" PRIi64, count);
+  return count == ELECTOR_NO_NODE ? g_strdup ("–") : g_strdup_printf (_("Node %u"), (guint) count);
 }
 
 /* Makes state, which is zeroed and has to be cleared, that just before a time. */

@@ -129,8 +129,9 @@ gboolean
 elector_lesson_fit_step (const ElectorKeyReader *keys, ElectorScenario *scenario, ElectorLessonStep *step,
                          GError **error)
 {
-  static const char *const simulated[] = { "scenario", "logs", "sites", "faults", "start", "do",   "wait", "click", "do-1",
-                                           "do-2",     "do-3", "do-4",  "do-5",   "do-6",  "do-7", "do-8", NULL };
+  static const char *const simulated[] = { "scenario", "logs",  "sites", "faults", "start", "do",
+                                           "wait",     "click", "do-1",  "do-2",   "do-3",  "do-4",
+                                           "do-5",     "do-6",  "do-7",  "do-8",   NULL };
   static const char *const given[] = { "crashed", "detected", NULL };
   gboolean ends = step->has_until && step->until.kind == ELECTOR_GOAL_END;
 

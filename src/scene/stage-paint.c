@@ -119,7 +119,7 @@ elector_stage_node_read (ElectorStageNode *self, const ElectorState *state, cons
   self->is_server = elector_config_is_store (state->config, id);
   self->pale = elector_focus_fades (focus, state, id);
   read_lease (self, state, node);
-  if (state->config->n_nodes <= MAX_NODES_WITH_VALUES)
+  if (state->config->n_nodes <= MAX_NODES_WITH_VALUES && !elector_focus_hides (focus, ELECTOR_HIDE_VALUES))
     self->values = elector_state_read_node_values (state, id);
   if (color == ELECTOR_COLOR_CANDIDATE && elector_status_is_up (&node->status)
       && has_field (protocol, ELECTOR_FIELD_VOTE) && state->config->n_nodes <= ELECTOR_STAGE_MAX_LABELS)

@@ -89,6 +89,7 @@ typedef enum
   ELECTOR_HIDE_COMPARISONS = 1 << 4,
   ELECTOR_HIDE_LABELS = 1 << 5,
   ELECTOR_HIDE_FLIGHTS = 1 << 6, /* the messages in flight */
+  ELECTOR_HIDE_VALUES = 1 << 7,  /* the deciding values beside the nodes */
 } ElectorHidden;
 
 typedef struct

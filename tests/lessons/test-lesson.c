@@ -1178,7 +1178,7 @@ static const char *const bad_files[][2] = {
   { HEAD "[lesson]\n[step 1]\ntext=A\nuntil=agreed\nask=B\njudge=next-index 6\nright=R\nwrong=W\nanswer=number\n",
     ":9: there is no node 6: the nodes are 1 to 5" },
   { HEAD "[lesson]\nhide=all\n[step 1]\ntext=A\n",
-    ":5: “all” is not one of: logs, resource, timeouts, next-index, comparisons, in-flight" },
+    ":5: “all” is not one of: logs, resource, timeouts, next-index, comparisons, in-flight, values" },
   { HEAD "[lesson]\n[step 1]\ntext=A\nmessages=PING\n", ":7: the algorithm has no message “ping”" },
   { HEAD "[lesson]\n[step 1]\ntext=A\nmessages=OK by 1\n", ":7: write messages like “ok from 1 to 2”" },
   { HEAD "[lesson]\n[step 1]\ntext=A\nmessages=OK from 6\n", ":7: there is no node 6: the nodes are 1 to 5" },

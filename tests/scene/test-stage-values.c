@@ -395,6 +395,8 @@ test_priority (void)
       elector_run_advance (run, 30 * ELECTOR_SEC);
       elector_stage_node_read (&leader, state, NULL, 0, elector_state_find_agreed (state));
       g_assert_cmpstr (leader.values.lines[0], ==, is_on ? "priority 3" : "");
+      elector_stage_node_read (&leader, state, &(ElectorFocus) { .hidden = ELECTOR_HIDE_VALUES }, 0, leader.id);
+      g_assert_cmpstr (leader.values.lines[0], ==, "");
     }
 }
 

@@ -150,7 +150,7 @@ elector_claim_cards_add_node (GtkBox *box, ElectorClaimEnding ending, ElectorTra
   elector_inspection_init (&node);
   elector_inspection_set_node (&node, trace, 1);
   elector_inspection_update (&node, state, position);
-  add_disk (box, &node, persistent, is_known ? _ ("nothing") : _ ("unknown"), text);
+  add_disk (box, &node, persistent, is_known ? _ ("needs nothing") : _ ("unknown"), text);
   elector_inspection_clear (&node);
   return g_string_free (text, FALSE);
 }
