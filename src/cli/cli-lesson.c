@@ -85,9 +85,12 @@ print_step (const ElectorTranscriptStep *step, guint number, gboolean has_answer
   g_autofree char *headline = elector_state_format_headline (&step->end.state);
   g_autofree char *focus = format_focus (&step->end);
   g_autofree char *end = g_strdup_printf ("%s. %s.", time, headline);
+  g_autofree char *title = step->title != NULL ? elector_escape_terminal (step->title) : NULL;
 
   g_print ("\n");
-  if (step->step != NULL)
+  if (title != NULL)
+    g_print (_ ("Step %u: %s\n"), number, title);
+  else if (step->step != NULL)
     g_print (_ ("Step %u\n"), number);
   print_lines ("", step->text);
   print_lines (_ ("Question:"), step->question);
@@ -219,6 +222,7 @@ step_to_json (const ElectorTranscriptStep *step, gboolean has_answers)
   add_text (object, "warning", step->warning);
   add_text (object, "problem", step->problem);
   add_text (object, "choices", step->choices);
+  add_text (object, "title", step->title);
   return object;
 }
 

@@ -27,6 +27,7 @@
 
 typedef enum
 {
+  BLOCK_TITLE,
   BLOCK_TEXT,
   BLOCK_QUESTION,
   BLOCK_PICTURE,
@@ -69,6 +70,7 @@ list_blocks (const Handout *self, guint i)
 
   if (i < steps->len)
     {
+      add_block (blocks, BLOCK_TITLE, step->title, first);
       add_block (blocks, BLOCK_TEXT, step->text, first);
       add_block (blocks, BLOCK_PICTURE, NULL, first);
       add_block (blocks, BLOCK_QUESTION, step->question, first);
@@ -327,6 +329,14 @@ append_paragraph (GString *page, const Block *block)
   g_string_append (page, "</p>\n");
 }
 
+static void
+append_title (GString *page, const char *title)
+{
+  g_string_append (page, "<h2 style=\"margin:0.2em 0\">");
+  append_escaped (page, title, 0, -1);
+  g_string_append (page, "</h2>\n");
+}
+
 static gboolean
 append_picture (GString *page, const ElectorLessonPicture *picture, GError **error)
 {
@@ -358,7 +368,9 @@ make_page (const Handout *handout, GError **error)
         {
           const Block *block = &g_array_index (blocks, Block, k);
 
-          if (block->kind != BLOCK_PICTURE)
+          if (block->kind == BLOCK_TITLE)
+            append_title (items, block->text);
+          else if (block->kind != BLOCK_PICTURE)
             append_paragraph (items, block);
           else if (!append_picture (items, block->picture, error))
             return NULL;
@@ -427,6 +439,13 @@ paint_block (Pages *self, const Block *block)
   g_autofree char *description = NULL;
   double height = 0;
 
+  if (block->kind == BLOCK_TITLE)
+    {
+      const ElectorInk large = { 16, TRUE, ELECTOR_COLOR_FOREGROUND, 1 };
+
+      write_paragraph (self, ELECTOR_PAPER_HEADING, block->text, &large, NULL);
+      return;
+    }
   if (block->kind != BLOCK_PICTURE)
     {
       g_autoptr (PangoAttrList) marks =

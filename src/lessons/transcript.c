@@ -177,6 +177,7 @@ static gboolean
 play_step (ElectorTranscriptStep *self, ElectorLessonPlayer *player)
 {
   self->step = elector_lesson_player_get_step (player);
+  self->title = elector_lesson_translate (self->step->title);
   self->text = g_strdup (elector_lesson_translate (self->step->text));
   self->question = g_strdup (elector_lesson_translate (self->step->question));
   self->task = g_strdup (elector_lesson_translate (self->step->task));

@@ -21,6 +21,7 @@ typedef struct
 /* The texts are translated. A challenge has one step. */
 typedef struct
 {
+  const char *title; /* borrowed from the lesson, or NULL */
   char *text;
   char *question; /* or NULL, like the next six */
   char *choices;  /* the answers on offer, or the control and its values */

@@ -68,6 +68,15 @@ class Lesson(Case):
         self.assertEqual(result['ok'], status == 0)
         return result['steps']
 
+    def test_titles(self):
+        path = self.write(HEAD + ELECTED + 'title=<i> wins\n[step 2]\ntext=B\n')
+        self.assertEqual([step.get('title') for step in self.play(path)], ['<i> wins', None])
+        output = call('lesson', path, '-o', str(self.folder / 'own.html'))[1]
+        self.assertEqual(re.findall(rb'(?m)^Step.*', output), [b'Step 1: <i> wins', b'Step 2'])
+        page = Page((self.folder / 'own.html').read_text(encoding='utf-8'))
+        self.assertIn('<i> wins', page.text)
+        self.assertEqual(page.tags.count('h2'), 1)
+
     def test_no_named_node_is_faded(self):
         """Also that every lesson of every release reaches its goals."""
         n_faded = 0
