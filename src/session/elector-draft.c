@@ -8,13 +8,11 @@
 #include "script/script.h"
 #include "session/draft-folder.h"
 #include "session/file-link.h"
+#include "session/file-watch.h"
 
 #include <glib/gi18n-lib.h>
 #include <glib/gstdio.h>
 #include <string.h>
-
-/* Some editors save by deleting the file and writing it again. */
-#define DELETED_MSEC 500
 
 struct _ElectorDraft
 {
@@ -43,8 +41,7 @@ struct _ElectorDraft
   char *file_text;  /* as it was last read or saved; without a linked file, the text that was last read */
   gboolean is_lost; /* the linked file is gone, or cannot be read */
   char *news;       /* what the user has not been told yet, or NULL */
-  GFileMonitor *monitor;
-  guint deleted_timer;
+  ElectorFileWatch watch;
 };
 
 G_DEFINE_FINAL_TYPE (ElectorDraft, elector_draft, G_TYPE_OBJECT)
@@ -92,31 +89,9 @@ dup_watched_file (ElectorDraft *self)
 }
 
 static void
-deleted_cb (gpointer user_data)
+file_changed_cb (gpointer user_data)
 {
-  ElectorDraft *self = user_data;
-
-  self->deleted_timer = 0;
-  elector_draft_check_file (self);
-}
-
-static void
-monitor_cb (ElectorDraft *self, GFile *file, GFile *other, GFileMonitorEvent event)
-{
-  /* A file that is written in place is incomplete until the hint comes. */
-  if (event == G_FILE_MONITOR_EVENT_CHANGES_DONE_HINT)
-    elector_draft_check_file (self);
-  else if (event == G_FILE_MONITOR_EVENT_DELETED && self->deleted_timer == 0)
-    self->deleted_timer = g_timeout_add_once (DELETED_MSEC, deleted_cb, self);
-}
-
-static void
-unwatch (ElectorDraft *self)
-{
-  g_clear_handle_id (&self->deleted_timer, g_source_remove);
-  if (self->monitor != NULL)
-    g_file_monitor_cancel (self->monitor);
-  g_clear_object (&self->monitor);
+  elector_draft_check_file (user_data);
 }
 
 static void
@@ -124,10 +99,7 @@ watch (ElectorDraft *self)
 {
   g_autoptr (GFile) file = dup_watched_file (self);
 
-  unwatch (self);
-  self->monitor = file != NULL ? g_file_monitor_file (file, G_FILE_MONITOR_NONE, NULL, NULL) : NULL;
-  if (self->monitor != NULL)
-    g_signal_connect_object (self->monitor, "changed", G_CALLBACK (monitor_cb), self, G_CONNECT_SWAPPED);
+  elector_file_watch_set (&self->watch, file, file_changed_cb, self);
 }
 
 /* Keeps a text as a draft of its own, and returns the name of that. */
@@ -464,7 +436,7 @@ elector_draft_abandon (ElectorDraft *self)
 {
   g_clear_handle_id (&self->timer, g_source_remove);
   self->is_removed = TRUE;
-  unwatch (self);
+  elector_file_watch_clear (&self->watch);
 }
 
 /* Moves the autosaved copy to the folder of removed drafts. A linked file is left alone. */
@@ -520,7 +492,7 @@ elector_draft_finalize (GObject *object)
   if (self->timer != 0)
     write_copy (self, TRUE, NULL);
   g_clear_handle_id (&self->timer, g_source_remove);
-  unwatch (self);
+  elector_file_watch_clear (&self->watch);
   g_clear_object (&self->file);
   g_free (self->folder);
   g_free (self->name);

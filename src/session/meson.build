@@ -15,6 +15,7 @@ session_sources = files(
   'elector-simulation.c',
   'fault-tools.c',
   'file-link.c',
+  'file-watch.c',
   'line-diff.c',
   'narrator.c',
   'node-errors.c',
