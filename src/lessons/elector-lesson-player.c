@@ -980,7 +980,7 @@ find_untried (ElectorLessonPlayer *self)
   return ELECTOR_LESSON_NO_VALUE;
 }
 
-/* Whether elector_lesson_player_advance() would leave the lesson. */
+/* Whether the lesson has nothing more to show. */
 gboolean
 elector_lesson_player_is_at_end (ElectorLessonPlayer *self)
 {
@@ -989,12 +989,15 @@ elector_lesson_player_is_at_end (ElectorLessonPlayer *self)
 }
 
 /* The one key of a presenter. It lets the run answer a question, or shows a solution of a task; goes to the end of a
- * step that plays; tries each value of the step's control; and only then goes to the next step. */
+ * step that plays; tries each value of the step's control; and only then goes to the next step. A lesson that is not part
+ * of the course stays on its last slide. */
 void
 elector_lesson_player_advance (ElectorLessonPlayer *self)
 {
   ElectorLessonState state = self->state;
 
+  if (elector_lesson_player_is_at_end (self) && self->lesson->id == NULL && self->lesson->challenge == NULL)
+    return;
   if (state == ELECTOR_LESSON_DONE && find_untried (self) != ELECTOR_LESSON_NO_VALUE)
     elector_lesson_player_choose (self, find_untried (self));
   else if (state == ELECTOR_LESSON_DONE)
@@ -1015,22 +1018,93 @@ elector_lesson_player_advance (ElectorLessonPlayer *self)
     elector_lesson_player_show (self);
 }
 
-/* The presenter's other key. It opens an answered question again, and otherwise shows the end of the previous step. */
+/* Shows a step that has just begun as a presenter leaves it: at its end, with every value of its control tried. */
+static void
+complete_step (ElectorLessonPlayer *self)
+{
+  reach_goal (self);
+  while (self->state == ELECTOR_LESSON_DONE && find_untried (self) != ELECTOR_LESSON_NO_VALUE)
+    {
+      elector_lesson_player_choose (self, find_untried (self));
+      reach_goal (self);
+    }
+}
+
+/* Shows the last slide of a lesson that has steps. */
+void
+elector_lesson_player_start_at_end (ElectorLessonPlayer *self, ElectorLesson *lesson)
+{
+  self->busy++;
+  elector_lesson_player_start (self, lesson, lesson->steps->len - 1);
+  complete_step (self);
+  self->busy--;
+  emit_changed (self);
+}
+
+/* Begins the step again. Returns whether that has taken back an answer or a solution. */
+static gboolean
+reopen_step (ElectorLessonPlayer *self)
+{
+  ElectorLessonState before = self->state;
+
+  begin_step (self, self->step);
+  if (self->state == before || (self->state != ELECTOR_LESSON_ASKING && self->state != ELECTOR_LESSON_WAITING))
+    return FALSE;
+  self->tried &= ~(1u << self->value);
+  return TRUE;
+}
+
+/* Takes back the value of the step's control, unless it is the initial one. The others are tried in their order. */
+static gboolean
+undo_value (ElectorLessonPlayer *self)
+{
+  guint initial = elector_lesson_player_get_step (self)->initial;
+  int last;
+
+  if (self->value == initial)
+    return FALSE;
+  self->tried &= ~(1u << self->value);
+  last = g_bit_nth_msf (self->tried & ~(1u << initial), -1);
+  elector_lesson_player_choose (self, last >= 0 ? (guint) last : initial);
+  if (!awaits_value (self))
+    reach_goal (self);
+  return TRUE;
+}
+
+/* Goes to the end of the step before, which may be the last one of the course's previous lesson. */
+static void
+undo_step (ElectorLessonPlayer *self)
+{
+  g_autoptr (GPtrArray) course = NULL;
+
+  if (self->step > 0)
+    {
+      begin_step (self, self->step - 1);
+      complete_step (self);
+      return;
+    }
+  course = elector_lesson_load_all (FALSE);
+  for (guint i = 1; i < course->len; i++)
+    if (g_strcmp0 (ELECTOR_LESSON (course->pdata[i])->id, self->lesson->id) == 0)
+      {
+        elector_lesson_player_start_at_end (self, course->pdata[i - 1]);
+        return;
+      }
+}
+
+/* The presenter's other key. It returns to the previous slide at which elector_lesson_player_advance() comes to rest. */
 void
 elector_lesson_player_retreat (ElectorLessonPlayer *self)
 {
+  g_autoptr (ElectorLesson) shown = g_object_ref (self->lesson); /* Views borrow from it until they hear of the change. */
+
   self->busy++;
   if (self->state == ELECTOR_LESSON_WANDERING)
     come_back (self);
-  else if (self->step == 0
-           || (elector_lesson_player_get_step (self)->answer != ELECTOR_ANSWER_NONE
-               && self->state != ELECTOR_LESSON_ASKING))
-    begin_step (self, self->step);
-  else
-    {
-      begin_step (self, self->step - 1);
-      reach_goal (self);
-    }
+  else if (shown->challenge != NULL)
+    begin_step (self, 0);
+  else if (!reopen_step (self) && !undo_value (self))
+    undo_step (self);
   self->busy--;
   emit_changed (self);
 }

@@ -88,6 +88,7 @@ struct _ElectorLessonPlayer
 ElectorLessonPlayer *elector_lesson_player_new (ElectorSimulation *simulation);
 
 void elector_lesson_player_start (ElectorLessonPlayer *self, ElectorLesson *lesson, guint step);
+void elector_lesson_player_start_at_end (ElectorLessonPlayer *self, ElectorLesson *lesson);
 void elector_lesson_player_leave (ElectorLessonPlayer *self);
 
 const ElectorLessonStep *elector_lesson_player_get_step (ElectorLessonPlayer *self);

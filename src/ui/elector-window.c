@@ -402,6 +402,19 @@ show_lesson_step_action (GtkWidget *widget, const char *name, GVariant *paramete
 }
 
 static void
+show_course_end_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  ElectorLessonBar *bar = ELECTOR_LESSON_BAR (elector_simulate_page_get_lesson_bar (ELECTOR_WINDOW (widget)->simulate));
+  g_autoptr (GPtrArray) course = elector_lesson_load_all (FALSE);
+
+  if (course->len == 0)
+    return;
+  show_simulate (ELECTOR_WINDOW (widget));
+  elector_lesson_player_start_at_end (elector_lesson_bar_get_player (bar), course->pdata[course->len - 1]);
+  elector_lesson_bar_focus (bar);
+}
+
+static void
 start_lesson_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
   g_autoptr (GError) error = NULL;
@@ -1050,6 +1063,7 @@ install_actions (GtkWidgetClass *klass)
   gtk_widget_class_install_action (klass, "win.show-moment", "(sxb)", show_moment_action);
   gtk_widget_class_install_action (klass, "win.start-lesson", "s", start_lesson_action);
   gtk_widget_class_install_action (klass, "win.show-lesson-step", "(su)", show_lesson_step_action);
+  gtk_widget_class_install_action (klass, "win.show-course-end", NULL, show_course_end_action);
   gtk_widget_class_install_action (klass, "win.show-page", "s", show_page_action);
   gtk_widget_class_install_action (klass, "win.find-purpose", "(ss)", find_purpose_action);
   gtk_widget_class_install_action (klass, "win.ask-from-here", NULL, ask_from_here_action);
@@ -1127,7 +1141,8 @@ elector_window_init (ElectorWindow *self)
   add_settings_actions (self);
   watch_input (self);
   elector_window_init_speech (self, self->speech_bar, self->speech_text);
-  elector_files_init (&self->files, self, self->simulation, self->recent_menu);
+  elector_files_init (&self->files, self, self->simulation, self->recent_menu,
+                      elector_simulate_page_get_lesson_bar (self->simulate));
   g_signal_connect_object (self->files.document, "changed", G_CALLBACK (document_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (elector_simulate_page_get_lesson_bar (self->simulate), "notify::visible",
                            G_CALLBACK (update_titles), self, G_CONNECT_SWAPPED);

@@ -29,9 +29,11 @@ elector_files_install_actions (GtkWidgetClass *klass)
 
 /* window is the widget that has the actions; simulation is what it shows; recent will list the last files. */
 void
-elector_files_init (ElectorFiles *self, ElectorWindow *window, ElectorSimulation *simulation, GMenu *recent)
+elector_files_init (ElectorFiles *self, ElectorWindow *window, ElectorSimulation *simulation, GMenu *recent,
+                    GtkWidget *lesson_bar)
 {
   self->window = window;
+  self->lesson_bar = lesson_bar;
   self->recent = g_object_ref (recent);
   self->folder = elector_document_get_standard_folder ();
   self->document = elector_document_new (simulation, self->folder);
@@ -44,6 +46,8 @@ void
 elector_files_clear (ElectorFiles *self)
 {
   self->closed = TRUE;
+  elector_file_watch_clear (&self->lesson_watch);
+  g_clear_weak_pointer (&self->lesson);
   g_clear_object (&self->document);
   g_clear_object (&self->recent);
   g_clear_object (&self->lost);

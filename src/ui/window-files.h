@@ -6,6 +6,7 @@
 #pragma once
 
 #include "session/elector-document.h"
+#include "session/file-watch.h"
 #include "elector-window.h"
 
 #include <adwaita.h>
@@ -18,10 +19,14 @@ struct _ElectorFiles
   char *folder;    /* where unsaved runs survive */
   GFile *lost;     /* what is offered, or NULL */
   GQueue later; /* of GFile: dropped together with one that was opened */
+  GtkWidget *lesson_bar; /* borrowed */
+  ElectorLesson *lesson; /* the last one that was read from a file; weak */
+  ElectorFileWatch lesson_watch;
   gboolean closed;
 };
 
 void elector_files_install_actions (GtkWidgetClass *klass);
-void elector_files_init (ElectorFiles *self, ElectorWindow *window, ElectorSimulation *simulation, GMenu *recent);
+void elector_files_init (ElectorFiles *self, ElectorWindow *window, ElectorSimulation *simulation, GMenu *recent,
+                         GtkWidget *lesson_bar);
 void elector_files_clear (ElectorFiles *self);
 char *elector_files_format_title (ElectorFiles *self);

@@ -36,15 +36,30 @@ static void
 go_on (ElectorHall *self)
 {
   ElectorPresentableInterface *page = ELECTOR_PRESENTABLE_GET_IFACE (self->page);
+  const ElectorPresentable *before = self->page;
 
   if (page->is_at_end == NULL || !page->is_at_end (self->page)
       || !elector_files_open_next (elector_window_get_files (ELECTOR_WINDOW (self->window))))
-    page->next (self->page);
+    {
+      page->next (self->page);
+      self->follows_course |= self->page != before;
+    }
   else if (elector_player_get_playing (self->player))
     {
       elector_player_set_playing (self->player, FALSE);
       elector_player_seek_time (self->player, -1);
     }
+}
+
+static void
+go_back (ElectorHall *self)
+{
+  ElectorPresentableInterface *page = ELECTOR_PRESENTABLE_GET_IFACE (self->page);
+
+  if (self->follows_course && page->is_at_start != NULL && page->is_at_start (self->page))
+    gtk_widget_activate_action (self->window, "win.show-course-end", NULL);
+  else
+    page->previous (self->page);
 }
 
 /* What remotes send, too. */
@@ -67,7 +82,7 @@ key_cb (ElectorHall *self, guint key, guint code, GdkModifierType state)
       return TRUE;
     case GDK_KEY_Page_Up:
     case GDK_KEY_Left:
-      ELECTOR_PRESENTABLE_GET_IFACE (self->page)->previous (self->page);
+      go_back (self);
       return TRUE;
     case GDK_KEY_b:
     case GDK_KEY_B:
@@ -167,6 +182,7 @@ elector_hall_set_page (ElectorHall *self, GtkWidget *page, ElectorPlayer *player
     present (self, ELECTOR_PRESENTATION_OFF);
   self->page = ELECTOR_IS_PRESENTABLE (page) ? ELECTOR_PRESENTABLE (page) : NULL;
   self->player = player;
+  self->follows_course = FALSE;
   g_clear_handle_id (&self->hide, g_source_remove);
   if (self->on)
     present (self, ELECTOR_PRESENTATION_SLIDE);

@@ -20,6 +20,7 @@ typedef struct
   int font_size; /* in those, in pixels */
   guint hide; /* the controls, after a while */
   gboolean on;
+  gboolean follows_course; /* Page Down has led from the last lesson to the current page */
   gboolean resumes; /* it played when the picture was blanked */
 } ElectorHall;
 

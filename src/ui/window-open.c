@@ -4,6 +4,7 @@
 
 #include "run/run-file.h"
 #include "ui/assignment/window-assignment.h"
+#include "ui/learn/elector-lesson-bar.h"
 #include "compat.h"
 #include "file-names.h"
 #include "window-consent.h"
@@ -28,6 +29,44 @@ elector_files_show_run (ElectorFiles *self, ElectorBranches *branches, GFile *fi
     adw_toast_set_timeout (elector_window_tell (self->window, notice), NOTICE_SECONDS);
 }
 
+/* Reads the file of the open lesson again, and stays at its step. After an error, the lesson remains as it is. */
+static void
+reload_lesson (ElectorWindow *window, const char *unused)
+{
+  ElectorFiles *self = elector_window_get_files (window);
+  ElectorLessonPlayer *player = elector_lesson_bar_get_player (ELECTOR_LESSON_BAR (self->lesson_bar));
+  g_autoptr (ElectorLesson) lesson = NULL;
+  g_autoptr (GError) error = NULL;
+  g_autofree char *name = NULL, *data = NULL;
+  gsize length;
+
+  if (self->lesson == NULL || player == NULL || player->lesson != self->lesson)
+    return;
+  name = g_file_get_parse_name (self->lesson_watch.file);
+  data = elector_scenario_load_text (self->lesson_watch.file, &length, &error);
+  lesson = data != NULL ? elector_lesson_new_from_data (data, (gssize) length, name, &error) : NULL;
+  elector_window_complain_or_ask (window, error, reload_lesson, NULL);
+  if (lesson == NULL)
+    return;
+  g_set_weak_pointer (&self->lesson, lesson);
+  elector_lesson_player_start (player, lesson, player->step);
+}
+
+static void
+lesson_saved_cb (gpointer window)
+{
+  reload_lesson (window, NULL);
+}
+
+/* file may be NULL. */
+static void
+show_lesson (ElectorFiles *self, ElectorLesson *lesson, GFile *file)
+{
+  elector_window_show_lesson (self->window, lesson);
+  g_set_weak_pointer (&self->lesson, file != NULL ? lesson : NULL);
+  elector_file_watch_set (&self->lesson_watch, file, lesson_saved_cb, self->window);
+}
+
 /* Shows the run, the experiment or the lesson that a text is, or says what is wrong with it. file may be NULL; name is
  * what complaints call the text. */
 static gboolean
@@ -50,7 +89,7 @@ open_data (ElectorFiles *self, const char *data, gssize length, const char *name
   if (experiment != NULL)
     elector_window_show_experiment (self->window, experiment);
   else if (lesson != NULL)
-    elector_window_show_lesson (self->window, lesson);
+    show_lesson (self, lesson, file);
   else if (branches != NULL)
     elector_files_show_run (self, branches, file);
   else if (file != NULL)

@@ -16,6 +16,7 @@
 #include "ui/widgets/helpers.h"
 #include "ui-fixture.h"
 
+#include <glib/gstdio.h>
 #include <string.h>
 
 typedef struct
@@ -179,7 +180,8 @@ test_question (void)
   g_assert_null (get_answer (&self, 2));
   assert_reading (&self);
   step = elector_lesson_bar_describe (ELECTOR_LESSON_BAR (self.bar));
-  g_assert_cmpstr (step, ==, "Step 10 of 11 · Why a leader? Node 4 is a perfectly good leader. But node 5 is about to "
+  g_assert_cmpstr (step, ==, "Step 10 of 11 · Why a leader? The old leader recovers. "
+                             "Node 4 is a perfectly good leader. But node 5 is about to "
                              "recover. Will node 4 remain the leader? Tab leads to the answers.");
   gtk_test_accessible_assert_property (GTK_ACCESSIBLE (get_answer (&self, 0)), GTK_ACCESSIBLE_PROPERTY_LABEL, "Yes");
 
@@ -426,7 +428,7 @@ test_small (void)
 static gboolean
 has_caption (GtkWidget *label)
 {
-  return !g_str_equal (gtk_label_get_label (GTK_LABEL (label)), "Bully");
+  return !g_str_has_suffix (gtk_label_get_label (GTK_LABEL (label)), " · Bully");
 }
 
 static void
@@ -440,11 +442,11 @@ test_algorithm_and_bug (void)
                                 "sentence");
   ui_fixture_wait_frame (GTK_WIDGET (self.window));
   g_assert_true (ui_fixture_is_shown (GTK_WIDGET (label)));
-  g_assert_cmpstr (gtk_label_get_label (label), ==, "Bully");
+  g_assert_true (g_str_has_suffix (gtk_label_get_label (label), " · Bully"));
   for (guint i = 0; i < 3; i++)
     g_assert_true (gtk_widget_activate_action (self.bar, "lesson.skip", NULL));
   ui_fixture_wait_frame (GTK_WIDGET (self.window));
-  g_assert_cmpstr (gtk_label_get_label (label), ==, "Bully · Bug: Concurrent elections");
+  g_assert_true (g_str_has_suffix (gtk_label_get_label (label), " · Bully · Bug: Concurrent elections"));
   ui_fixture_close (GTK_WINDOW (self.window));
 }
 
@@ -682,6 +684,7 @@ test_outcomes (void)
   ui_fixture_act (self.bar, "lesson.finish");
   g_assert_cmpstr (get_cell (&self, 1, 2), ==, "no");
   g_assert_cmpstr (get_text (&self, "status"), ==, "");
+  g_assert_null (ui_fixture_find (ui_fixture_get_child (self.bar, "outcomes"), GTK_TYPE_PROGRESS_BAR));
   assert_described (&self, "*A leader. 10ms: yes. 2s: no*");
   ui_fixture_close (GTK_WINDOW (self.window));
 }
@@ -818,6 +821,173 @@ test_lifetimes (void)
   ui_fixture_wait_until (is_flag_set, &is_freed);
 }
 
+static ElectorLessonPlayer *
+get_player (Fixture *self)
+{
+  return elector_lesson_bar_get_player (ELECTOR_LESSON_BAR (self->bar));
+}
+
+static const char *
+get_header (Fixture *self, const char *label)
+{
+  ui_fixture_wait_frame (GTK_WIDGET (self->window));
+  return gtk_label_get_label (
+    ui_fixture_get_child (ui_fixture_find (GTK_WIDGET (self->window), ELECTOR_TYPE_HEADLINE), label));
+}
+
+/* The title heads the stage, until the run leaves the step. */
+static void
+test_title (void)
+{
+  Fixture self;
+
+  init (&self, "why-a-leader");
+  skip (&self, 9);
+  g_assert_cmpstr (get_header (&self, "answer"), ==, elector_lesson_player_get_step (get_player (&self))->title);
+  g_assert_cmpstr (get_header (&self, "sentence"), ==, "Node 4 is in charge · Bully");
+  ui_fixture_do (self.simulation, "crash 1");
+  g_assert_cmpstr (get_header (&self, "answer"), ==, "Node 4 is in charge");
+  ui_fixture_close (GTK_WINDOW (self.window));
+}
+
+static double
+get_bar (Fixture *self, int row)
+{
+  GtkWidget *cell = gtk_grid_get_child_at (ui_fixture_get_child (self->bar, "outcomes"), 2, row);
+
+  return gtk_progress_bar_get_fraction (GTK_PROGRESS_BAR (ui_fixture_find (cell, GTK_TYPE_PROGRESS_BAR)));
+}
+
+static void
+test_bars (void)
+{
+  ElectorLessonPlayer *player;
+  Fixture self;
+
+  init (&self, "election-cost");
+  player = get_player (&self);
+  while (elector_lesson_player_get_step (player)->n_values < 3)
+    skip (&self, 1);
+  for (guint i = 0; i < 2; i++)
+    {
+      elector_lesson_player_choose (player, i);
+      elector_lesson_player_finish (player);
+    }
+  g_assert_cmpuint (player->outcomes[0], !=, player->outcomes[1]);
+  g_assert_cmpfloat_with_epsilon (get_bar (&self, 1) / get_bar (&self, 2),
+                                  (double) player->outcomes[0] / player->outcomes[1], 1e-6);
+  g_assert_cmpfloat (get_bar (&self, 3), <=, 0);
+  ui_fixture_close (GTK_WINDOW (self.window));
+}
+
+/* The discs are 3, 5, 6, 12, 32, 80. One question is about a recorded election, and the other about a live run. */
+static void
+test_node_with_id (void)
+{
+  static const struct
+  {
+    guint step, position;
+    const char *verdict;
+  } clicks[] = {
+    { 3, 6, "*You answered correctly. Node 80: *" },
+    { 3, 5, "*Node 80: *You answered node 32. Starting gives*" },
+    { 9, 5, "*You answered correctly. Node 32: *" },
+    { 9, 3, "*Node 32: *You answered node 6. It only*" },
+  };
+  Fixture self;
+
+  init (&self, "rings");
+  for (guint i = 0; i < G_N_ELEMENTS (clicks); i++)
+    {
+      g_assert_true (gtk_widget_activate_action (self.bar, "lesson.start-at", "u", clicks[i].step));
+      ui_fixture_wait_frame (self.bar);
+      activate (find_node (&self, clicks[i].position));
+      elector_lesson_player_finish (get_player (&self));
+      assert_described (&self, clicks[i].verdict);
+      g_assert_null (ui_fixture_find_label (GTK_WIDGET (self.window), "This run is a recording and cannot be changed"));
+    }
+  ui_fixture_close (GTK_WINDOW (self.window));
+}
+
+/* These were lessons 4 and 11 in 1.5.0. Their progress does not pass to the lessons that have those numbers now. */
+static void
+test_renumbered_progress (void)
+{
+  Fixture self;
+
+  init (&self, "why-a-leader");
+  g_settings_set_value (elector_settings_get (), "lessons",
+                        g_variant_new_parsed ("{'raft-election/14/5': 6, 'which-one/9/5': 12}"));
+  g_assert_true (is_on_learn_page ("3 of 5 correct"));
+  start (&self, "raft-election");
+  g_assert_cmpuint (get_player (&self)->step, ==, 6);
+  start (&self, "rings");
+  g_assert_cmpuint (get_player (&self)->step, ==, 0);
+  start (&self, "figure-8");
+  g_assert_false (elector_lesson_progress_read (elector_settings_get (), get_player (&self)->lesson).is_done);
+  ui_fixture_close (GTK_WINDOW (self.window));
+}
+
+static void
+save_lesson (GFile *file, const char *rest)
+{
+  g_autofree char *text = g_strconcat ("[elector]\nversion=1\ntitle=T\n[run]\nalgorithm=bully\n[lesson]\n"
+                                       "[step 1]\ntext=A\nuntil=agreed\n", rest, NULL);
+
+  g_assert_true (g_file_set_contents (g_file_peek_path (file), text, -1, NULL));
+}
+
+static gboolean
+has_error (gpointer window)
+{
+  return gtk_revealer_get_reveal_child (ui_fixture_get_child (window, "error_bar"));
+}
+
+static gboolean
+has_no_error (gpointer window)
+{
+  return !has_error (window);
+}
+
+static gboolean
+is_at_first_step (gpointer self)
+{
+  return get_player (self)->step == 0;
+}
+
+static void
+test_reload (void)
+{
+  g_autofree char *folder = g_dir_make_tmp ("elector-XXXXXX", NULL);
+  g_autoptr (GFile) file = g_file_new_build_filename (folder, "own.lesson", NULL);
+  g_autofree char *uri = g_file_get_uri (file);
+  Fixture self;
+
+  init (&self, "why-a-leader");
+  save_lesson (file, "[step 2]\ntext=B\n");
+  g_assert_true (gtk_widget_activate_action (GTK_WIDGET (self.window), "win.open-recent", "s", uri));
+  skip (&self, 1);
+  g_assert_cmpstr (get_header (&self, "answer"), ==, "Node 5 is in charge");
+  g_assert_cmpstr (get_header (&self, "sentence"), ==, "Bully");
+
+  save_lesson (file, "[step 2]\ntext=C\nuntil=nonsense\n");
+  ui_fixture_wait_until (has_error, self.window);
+  g_assert_nonnull (strstr (gtk_label_get_label (ui_fixture_get_child (self.window, "error_text")), "own.lesson:12"));
+  g_assert_cmpstr (get_text (&self, "text"), ==, "B");
+
+  save_lesson (file, "[step 2]\ntitle=<b>\ntext=C\n[step 3]\ntext=D\n");
+  ui_fixture_wait_until (has_no_error, self.window);
+  g_assert_cmpstr (get_text (&self, "text"), ==, "C");
+  g_assert_cmpstr (get_header (&self, "answer"), ==, "<b>");
+
+  save_lesson (file, "");
+  ui_fixture_wait_until (is_at_first_step, &self);
+  g_assert_cmpstr (get_text (&self, "title"), ==, "Step 1 of 1 · T");
+  ui_fixture_close (GTK_WINDOW (self.window));
+  g_assert_true (g_file_delete (file, NULL, NULL));
+  g_rmdir (folder);
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -845,5 +1015,10 @@ main (int argc, char *argv[])
   g_test_add_func ("/lesson/explanations", test_explanations);
   g_test_add_func ("/lesson/conflicting-writes", test_conflicting_writes);
   g_test_add_func ("/lesson/lifetimes", test_lifetimes);
+  g_test_add_func ("/lesson/title", test_title);
+  g_test_add_func ("/lesson/bars", test_bars);
+  g_test_add_func ("/lesson/renumbered-progress", test_renumbered_progress);
+  g_test_add_func ("/lesson/reload", test_reload);
+  g_test_add_func ("/lesson/node-with-id", test_node_with_id);
   return g_test_run ();
 }

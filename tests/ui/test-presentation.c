@@ -19,6 +19,7 @@ typedef struct
   GtkWidget *page;
   GtkWidget *bar;
   ElectorLessonPlayer *player;
+  GPtrArray *slides; /* those at rest that Page Down has left; NULL if they are not noted */
 } Fixture;
 
 static gint64
@@ -40,6 +41,7 @@ open_window (Fixture *self, int width, int height)
 {
   g_settings_set_int (elector_settings_get (), "window-width", width);
   g_settings_set_int (elector_settings_get (), "window-height", height);
+  self->slides = NULL;
   self->window = GTK_WIDGET (ui_fixture_open_window ());
   gtk_widget_activate_action (self->window, "win.discard-lost", NULL);
   self->simulation = ui_fixture_get_simulation (ELECTOR_WINDOW (self->window));
@@ -49,11 +51,23 @@ open_window (Fixture *self, int width, int height)
   elector_simulation_set_clock (self->simulation, stopped_clock, NULL);
 }
 
+static char *
+describe_slide (Fixture *self)
+{
+  g_autofree char *status = elector_lesson_player_format_status (self->player);
+
+  return g_strdup_printf ("%s, step %u, state %u, value %u, at %" G_GINT64_FORMAT ": %s", self->player->lesson->id,
+                          self->player->step + 1, self->player->state, self->player->value,
+                          elector_simulation_get_time (self->simulation), status != NULL ? status : "");
+}
+
 static void
 press (Fixture *self, guint key)
 {
   gboolean is_taken = FALSE;
 
+  if (self->slides != NULL && self->player->state != ELECTOR_LESSON_RUNNING)
+    g_ptr_array_add (self->slides, describe_slide (self));
   g_signal_emit_by_name (ui_fixture_find_controller (self->window, GTK_TYPE_EVENT_CONTROLLER_KEY), "key-pressed", key,
                          0, 0, &is_taken);
   g_assert_true (is_taken);
@@ -108,14 +122,18 @@ present_step (Fixture *self, ElectorLesson *lesson, guint index)
     g_assert_nonnull (get_text (self, "status"));
 }
 
-/* Page Down alone leads through all lessons, one after the other, and the lecturer gets no score. */
+/* Page Down alone leads through all lessons, one after the other, and the lecturer gets no score. Page Up leads
+ * back from the Showdown through the same slides. */
 static void
 test_all_lessons (void)
 {
   g_autoptr (GPtrArray) lessons = elector_lesson_load_all (FALSE);
+  g_autoptr (GPtrArray) slides = g_ptr_array_new_with_free_func (g_free);
   Fixture self;
 
   open_window (&self, 1366, 768);
+  self.slides = slides;
+  elector_lesson_progress_set (elector_settings_get (), lessons->pdata[1], 3);
   show_step (&self, ELECTOR_LESSON (lessons->pdata[0])->id, 1);
   ui_fixture_act (self.window, "win.hall");
   for (guint i = 0; i < lessons->len; i++)
@@ -133,6 +151,45 @@ test_all_lessons (void)
     }
   g_assert_true (elector_window_get_page (ELECTOR_WINDOW (self.window))
                  == ui_fixture_get_child (self.window, "showdown_page"));
+  self.slides = NULL;
+  press (&self, GDK_KEY_Page_Down);
+  press (&self, GDK_KEY_Page_Up);
+  g_assert_null (self.player->lesson);
+  for (guint i = slides->len; i > 0; i--)
+    {
+      g_autofree char *slide = NULL;
+
+      press (&self, GDK_KEY_Page_Up);
+      g_assert_true (elector_window_get_page (ELECTOR_WINDOW (self.window)) == self.page);
+      slide = describe_slide (&self);
+      g_assert_cmpstr (slide, ==, slides->pdata[i - 1]);
+    }
+  press (&self, GDK_KEY_Page_Up);
+  g_assert_cmpstr (self.player->lesson->id, ==, ELECTOR_LESSON (lessons->pdata[0])->id);
+  g_assert_cmpuint (self.player->step, ==, 0);
+  ui_fixture_close (GTK_WINDOW (self.window));
+}
+
+/* A slide says that it is playing. A lesson outside the course stays on its last slide. */
+static void
+test_own_lesson (void)
+{
+  g_autoptr (ElectorLesson) lesson = elector_lesson_new_from_data (
+      "[elector]\nversion=1\ntitle=T\n[run]\nalgorithm=raft\n[lesson]\n[step 1]\ntext=A\nuntil=after 1s\n", -1, "test",
+      NULL);
+  Fixture self;
+
+  open_window (&self, 1366, 768);
+  elector_window_show_lesson (ELECTOR_WINDOW (self.window), lesson);
+  ui_fixture_act (self.window, "win.hall");
+  g_assert_cmpstr (get_text (&self, "status"), ==, "Paused");
+  press (&self, GDK_KEY_Page_Down);
+  g_assert_cmpstr (get_text (&self, "status"), ==, "Playing…");
+  press (&self, GDK_KEY_Page_Down);
+  g_assert_null (get_text (&self, "status"));
+  press (&self, GDK_KEY_Page_Down);
+  press (&self, GDK_KEY_Page_Up);
+  g_assert_true (self.player->lesson == lesson && self.player->is_presented);
   ui_fixture_close (GTK_WINDOW (self.window));
 }
 
@@ -175,9 +232,6 @@ test_page_up (void)
   g_assert_true (self.player->step == 7 && self.player->state == ELECTOR_LESSON_ASKING);
   press (&self, GDK_KEY_Page_Up);
   g_assert_true (self.player->step == 6 && self.player->state == ELECTOR_LESSON_DONE);
-  for (guint i = 0; i < MAX_PRESSES; i++)
-    press (&self, GDK_KEY_Page_Up);
-  g_assert_cmpuint (self.player->step, ==, 0);
   press (&self, GDK_KEY_Escape);
   g_assert_true (gtk_widget_get_mapped (ui_fixture_get_child (self.bar, "next")));
   ui_fixture_close (GTK_WINDOW (self.window));
@@ -393,6 +447,7 @@ main (int argc, char *argv[])
 {
   ui_fixture_init (&argc, &argv);
   g_test_add_func ("/presentation/all-lessons", test_all_lessons);
+  g_test_add_func ("/presentation/own-lesson", test_own_lesson);
   g_test_add_func ("/presentation/challenges", test_challenges);
   g_test_add_func ("/presentation/page-up", test_page_up);
   g_test_add_func ("/presentation/node-size", test_node_size);

@@ -264,14 +264,39 @@ update_control (ElectorLessonBar *self)
 }
 
 static void
-add_cell (ElectorLessonBar *self, int column, int row, const char *text, const char *css_class)
+add_cell (ElectorLessonBar *self, int column, int row, int width, const char *text, const char *css_class)
 {
-  GtkWidget *label = g_object_new (GTK_TYPE_LABEL, "label", text, "xalign", 0.0, "wrap", TRUE, "wrap-mode",
-                                   PANGO_WRAP_WORD_CHAR, "hexpand", column > 0, "can-focus", FALSE, NULL);
+  gboolean is_number = column == 1 && width == 1;
+  GtkWidget *label = g_object_new (GTK_TYPE_LABEL, "label", text, "xalign", 0.0, "wrap", !is_number, "wrap-mode",
+                                   PANGO_WRAP_WORD_CHAR, "hexpand", width > 1, "can-focus", FALSE, NULL);
 
   if (css_class != NULL)
     gtk_widget_add_css_class (label, css_class);
-  gtk_grid_attach (self->outcomes, label, column, row, 1, 1);
+  gtk_grid_attach (self->outcomes, label, column, row, width, 1);
+}
+
+/* Returns the outcome that fills a bar: the highest so far. It is 0 if the outcomes are yes and no, which have no bars. */
+static guint
+find_full_bar (ElectorLessonPlayer *player, const ElectorLessonStep *step)
+{
+  guint full = 1;
+
+  for (guint i = 0; i < step->n_values; i++)
+    if ((player->tried >> i & 1) != 0)
+      full = MAX (full, player->outcomes[i]);
+  return step->judge.compare == 0 ? full : 0;
+}
+
+static void
+add_bar (ElectorLessonBar *self, int row, double fraction, const char *css_class)
+{
+  GtkWidget *bar = g_object_new (GTK_TYPE_PROGRESS_BAR, "fraction", fraction, "valign", GTK_ALIGN_CENTER,
+                                 "accessible-role", GTK_ACCESSIBLE_ROLE_PRESENTATION, NULL);
+  GtkWidget *cell = g_object_new (ADW_TYPE_BIN, "child", bar, "hexpand", TRUE, NULL);
+
+  if (css_class != NULL)
+    gtk_widget_add_css_class (cell, css_class);
+  gtk_grid_attach (self->outcomes, cell, 2, row, 1, 1);
 }
 
 /* Every value has its row, so the table keeps its size and shows what is left to try. */
@@ -281,21 +306,24 @@ update_outcomes (ElectorLessonBar *self)
   const ElectorLessonStep *step = elector_lesson_bar_get_step (self);
   g_autofree char *table = elector_lesson_player_format_table (self->player);
   g_autofree char *heading = table != NULL ? elector_lesson_player_format_heading (self->player) : NULL;
+  guint full = table != NULL ? find_full_bar (self->player, step) : 0;
 
   while (gtk_widget_get_first_child (GTK_WIDGET (self->outcomes)) != NULL)
     gtk_grid_remove_row (self->outcomes, 0);
   gtk_widget_set_visible (GTK_WIDGET (self->outcomes), table != NULL);
   if (table == NULL)
     return;
-  add_cell (self, 0, 0, elector_lesson_translate (step->control), "column-heading");
-  add_cell (self, 1, 0, heading, "column-heading");
+  add_cell (self, 0, 0, 1, elector_lesson_translate (step->control), "column-heading");
+  add_cell (self, 1, 0, 2, heading, "column-heading");
   for (guint i = 0; i < step->n_values; i++)
     {
       g_autofree char *outcome = elector_lesson_player_format_outcome (self->player, i);
       const char *css_class = i == self->player->value ? "chosen" : outcome == NULL ? "untried" : NULL;
 
-      add_cell (self, 0, (int) i + 1, elector_lesson_translate (step->values[i].label), css_class);
-      add_cell (self, 1, (int) i + 1, outcome != NULL ? outcome : "?", css_class);
+      add_cell (self, 0, (int) i + 1, 1, elector_lesson_translate (step->values[i].label), css_class);
+      add_cell (self, 1, (int) i + 1, full > 0 ? 1 : 2, outcome != NULL ? outcome : "?", css_class);
+      if (full > 0)
+        add_bar (self, (int) i + 1, outcome != NULL ? (double) self->player->outcomes[i] / full : 0, css_class);
     }
 }
 
@@ -334,7 +362,7 @@ update_title (ElectorLessonBar *self)
   gtk_range_set_value (self->progress, self->player->step + 1);
 }
 
-/* A listener gets the task with the key that does it. */
+/* A slide says that its step has not ended yet. A listener gets the task with the key that does it. */
 static char *
 format_status (ElectorLessonBar *self)
 {
@@ -344,6 +372,13 @@ format_status (ElectorLessonBar *self)
   g_autofree char *by_key = NULL;
   GString *text;
 
+  if (self->player->is_presented && self->player->state == ELECTOR_LESSON_RUNNING && !is_challenge (self))
+    {
+      g_autofree char *outcomes = status;
+
+      return g_strjoin ("\n", elector_simulation_get_playing (self->player->simulation) ? _("Playing…") : _("Paused"),
+                        outcomes, NULL);
+    }
   if (status != NULL && self->player->focus.takes_clicks && elector_speech_is_active ())
     {
       g_autofree char *plain = status;
@@ -648,6 +683,7 @@ elector_lesson_bar_describe (ElectorLessonBar *self)
 
   if (!elector_lesson_bar_is_wandering (self))
     {
+      elector_speech_append (text, elector_lesson_bar_get_step_title (self));
       elector_speech_append (text, gtk_label_get_label (self->text));
       elector_speech_append (text, gtk_label_get_label (self->question));
     }
@@ -721,6 +757,13 @@ finished_cb (ElectorLessonBar *self, ElectorLesson *lesson)
   g_autoptr (ElectorLesson) next = elector_lesson_load_next (lesson);
   gboolean compares = lesson->challenge == NULL && lesson->id != NULL;
 
+  /* The presenter's own progress must not skip slides. */
+  if (next != NULL && self->player->is_presented)
+    {
+      elector_lesson_player_start (self->player, next, 0);
+      elector_lesson_bar_focus (self);
+      return;
+    }
   gtk_widget_activate_action (GTK_WIDGET (self), next != NULL ? "win.start-lesson" : "win.show-page", "s",
                               next != NULL ? next->id
                               : compares   ? "showdown"
@@ -784,6 +827,15 @@ changed_cb (ElectorLessonBar *self)
 }
 
 static void
+playing_cb (ElectorLessonBar *self)
+{
+  if (elector_lesson_bar_get_step (self) == NULL || !self->player->is_presented || self->player->busy > 0)
+    return;
+  update_status (self);
+  elector_view_queue_update (self);
+}
+
+static void
 elector_lesson_bar_changed (ElectorView *view, ElectorSimulation *simulation)
 {
   ElectorLessonBar *self = ELECTOR_LESSON_BAR (view);
@@ -795,6 +847,7 @@ elector_lesson_bar_changed (ElectorView *view, ElectorSimulation *simulation)
   if (simulation == NULL)
     return;
   self->player = elector_lesson_player_new (simulation);
+  g_signal_connect_object (simulation, "notify::playing", G_CALLBACK (playing_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (self->player, "changed", G_CALLBACK (changed_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (self->player, "finished", G_CALLBACK (finished_cb), self, G_CONNECT_SWAPPED);
 }
@@ -820,6 +873,13 @@ elector_lesson_bar_get_step (ElectorLessonBar *self)
 {
   return elector_lesson_bar_get_lesson (self) != NULL && !is_challenge (self)
            ? elector_lesson_player_get_step (self->player) : NULL;
+}
+
+/* The translated title of that step, or NULL. It does not apply to a run that has left the step. */
+const char *
+elector_lesson_bar_get_step_title (ElectorLessonBar *self)
+{
+  return elector_lesson_bar_is_quiet (self) ? elector_lesson_translate (elector_lesson_bar_get_step (self)->title) : NULL;
 }
 
 /* The focus of the step that a lesson is at, or NULL. Borrowed; it follows the cursor. */

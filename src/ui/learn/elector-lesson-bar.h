@@ -16,6 +16,7 @@ G_DECLARE_FINAL_TYPE (ElectorLessonBar, elector_lesson_bar, ELECTOR, LESSON_BAR,
 void elector_lesson_bar_start (ElectorLessonBar *self, ElectorLesson *lesson);
 ElectorLesson *elector_lesson_bar_get_lesson (ElectorLessonBar *self);
 const ElectorLessonStep *elector_lesson_bar_get_step (ElectorLessonBar *self);
+const char *elector_lesson_bar_get_step_title (ElectorLessonBar *self);
 const ElectorFocus *elector_lesson_bar_get_focus (ElectorLessonBar *self);
 const char *elector_lesson_bar_get_line (ElectorLessonBar *self);
 gboolean elector_lesson_bar_is_quiet (ElectorLessonBar *self);

@@ -514,12 +514,25 @@ show_previous (ElectorPresentable *page)
     }
 }
 
+static gboolean
+is_at_start (ElectorPresentable *page)
+{
+  ElectorShowdownPage *self = ELECTOR_SHOWDOWN_PAGE (page);
+
+  if (elector_player_get_playing (ELECTOR_PLAYER (self->showdown)))
+    return FALSE;
+  if (self->claim == NULL)
+    return get_time (self) <= 0;
+  return get_time (self) <= self->claim->start && find_neighbor (self, -1) == NULL;
+}
+
 static void
 presentable_init (ElectorPresentableInterface *iface)
 {
   iface->present = present;
   iface->next = show_next;
   iface->previous = show_previous;
+  iface->is_at_start = is_at_start;
 }
 
 /* --- The widget --- */

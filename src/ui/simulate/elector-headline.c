@@ -23,6 +23,7 @@ struct _ElectorHeadline
   ElectorNodeErrors errors;
   ElectorStatusMode mode;
   gboolean is_silent;
+  char *title; /* of a lesson's step, or NULL */
 
   /* Template children */
   GtkWidget *answer_slot;
@@ -64,6 +65,15 @@ tell_sum (ElectorHeadline *self, ElectorSimulation *simulation)
   return TRUE;
 }
 
+/* Below a title, the caption begins with who is in charge. text may be NULL. */
+static void
+set_caption (ElectorHeadline *self, const ElectorHeader *header, const char *text)
+{
+  g_autofree char *caption = self->title != NULL ? g_strjoin (" · ", header->headline, text, NULL) : g_strdup (text);
+
+  gtk_label_set_label (self->sentence, caption != NULL ? caption : "\302\240");
+}
+
 /* An exception in the program replaces the caption. Returns FALSE if no node is stopped by one. */
 static gboolean
 tell_error (ElectorHeadline *self, ElectorSimulation *simulation)
@@ -89,12 +99,12 @@ tell_error (ElectorHeadline *self, ElectorSimulation *simulation)
 
 /* A lesson changes the algorithm and its bugs from step to step, and the stage shows neither. */
 static void
-tell_algorithm (ElectorHeadline *self, const ElectorConfig *config)
+tell_algorithm (ElectorHeadline *self, const ElectorHeader *header, const ElectorConfig *config)
 {
   g_autofree char *bugs = elector_names_format_bugs (config);
   g_autofree char *text = g_strjoin (" · ", _(config->protocol->name), bugs, NULL);
 
-  gtk_label_set_label (self->sentence, text);
+  set_caption (self, header, text);
 }
 
 /* Shows the tone, never by color alone. While there is nothing to say, there is no icon. */
@@ -114,6 +124,10 @@ show_tone (ElectorHeadline *self, ElectorVerdict tone)
   };
   const char *name = looks[tone].name != NULL ? _(looks[tone].name) : NULL;
 
+  /* An empty icon keeps its room, but must not indent the caption. */
+  if (self->title != NULL && (gtk_widget_get_prev_sibling (self->sentence_slot) == NULL) != (name == NULL))
+    gtk_box_reorder_child_after (GTK_BOX (gtk_widget_get_parent (self->sentence_slot)), GTK_WIDGET (self->icon),
+                                 name == NULL ? self->sentence_slot : NULL);
   if (gtk_widget_has_css_class (GTK_WIDGET (self), looks[tone].css_class))
     return;
   for (guint i = 0; i < G_N_ELEMENTS (looks); i++)
@@ -164,13 +178,13 @@ elector_headline_update (ElectorView *view, ElectorSimulation *simulation)
     elector_status_view_show (self->status, &header, outlook);
   if (is_summary)
     return;
-  gtk_label_set_label (self->answer, header.headline);
+  gtk_label_set_label (self->answer, self->title != NULL ? self->title : header.headline);
   if (self->is_silent)
-    tell_algorithm (self, state->config);
+    tell_algorithm (self, &header, state->config);
   else if (is_at_point)
-    gtk_label_set_label (self->sentence, elector_scenario_get_point_text (elector_simulation_get_scenario (simulation)));
+    set_caption (self, &header, elector_scenario_get_point_text (elector_simulation_get_scenario (simulation)));
   else if (!tell_error (self, simulation))
-    gtk_label_set_label (self->sentence, beat != NULL ? elector_beat_get_sentence (beat, state->config) : "\302\240");
+    set_caption (self, &header, beat != NULL ? elector_beat_get_sentence (beat, state->config) : NULL);
 }
 
 /* In a narrow column, and in a hall, no room is kept for "Why?". */
@@ -184,6 +198,7 @@ static void
 elector_headline_dispose (GObject *object)
 {
   g_clear_weak_pointer (&ELECTOR_HEADLINE (object)->source);
+  g_clear_pointer (&ELECTOR_HEADLINE (object)->title, g_free);
   elector_node_errors_clear (&ELECTOR_HEADLINE (object)->errors);
   G_OBJECT_CLASS (elector_headline_parent_class)->dispose (object);
 }
@@ -235,5 +250,30 @@ elector_headline_set_silent (ElectorHeadline *self, gboolean silent)
   self->is_silent = silent;
   elector_css_class_set (self, "silent", silent);
   gtk_widget_set_child_visible (self->why, !silent);
+  elector_view_update (self);
+}
+
+/* A title, which may be NULL, takes the first line. Who is in charge then moves to the second one, with its icon, so the
+ * header needs no further line. */
+void
+elector_headline_set_title (ElectorHeadline *self, const char *title)
+{
+  g_autoptr (GtkWidget) icon = g_object_ref (GTK_WIDGET (self->icon));
+  gboolean has_title = title != NULL;
+  GtkWidget *row = gtk_widget_get_parent (has_title ? self->sentence_slot : self->answer_slot);
+
+  if (g_strcmp0 (title, self->title) == 0)
+    return;
+  g_free (self->title);
+  self->title = g_strdup (title);
+  if (row != gtk_widget_get_parent (icon))
+    {
+      gtk_box_remove (GTK_BOX (gtk_widget_get_parent (icon)), icon);
+      gtk_box_insert_child_after (GTK_BOX (row), icon, has_title ? NULL : self->answer_slot);
+      g_object_set (icon, "hexpand", !has_title, "valign", has_title ? GTK_ALIGN_START : GTK_ALIGN_FILL, NULL);
+      gtk_widget_set_hexpand (self->answer_slot, has_title);
+      elector_text_slot_reserve (self->answer_slot, self->answer, NULL); /* A long title has shrunk the font. */
+      elector_css_class_set (self, "titled", has_title);
+    }
   elector_view_update (self);
 }

@@ -13,3 +13,4 @@ G_DECLARE_FINAL_TYPE (ElectorHeadline, elector_headline, ELECTOR, HEADLINE, Elec
 void elector_headline_set_status (ElectorHeadline *self, ElectorStatusMode mode);
 void elector_headline_set_panel_button (ElectorHeadline *self, gboolean offered, gboolean is_panel_shown);
 void elector_headline_set_silent (ElectorHeadline *self, gboolean silent);
+void elector_headline_set_title (ElectorHeadline *self, const char *title);

@@ -384,6 +384,7 @@ update_tools (ElectorSimulatePage *self)
   elector_css_class_set (self->controls, "beside-lesson", lesson);
   elector_side_panel_set_simple (self->panel, simple && !lesson);
   elector_stage_set_inviting (self->stage, simple && !lesson && !self->hall);
+  elector_headline_set_title (self->headline, elector_lesson_bar_get_step_title (self->lesson_bar));
   elector_headline_set_silent (self->headline, elector_lesson_bar_narrates_alone (self->lesson_bar));
   elector_headline_set_status (self->headline, lesson && (is_small || self->hall) ? ELECTOR_STATUS_HIDDEN
                                                : lesson && !wanders               ? ELECTOR_STATUS_VIOLATIONS
@@ -686,7 +687,9 @@ why_action (GtkWidget *widget, const char *name, GVariant *parameter)
 static void
 note_click_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
-  if (is_recorded (ELECTOR_SIMULATE_PAGE (widget)))
+  ElectorSimulatePage *self = ELECTOR_SIMULATE_PAGE (widget);
+
+  if (is_recorded (self) && !elector_lesson_bar_asks_for_node (self->lesson_bar))
     gtk_widget_activate_action (widget, "win.tell", "s", _("This run is a recording and cannot be changed"));
   g_settings_set_boolean (elector_settings_get (), "has-crashed-node", TRUE);
 }

@@ -30,4 +30,8 @@ struct _ElectorPresentableInterface
   /* Whether the page has nothing more to show. The next one of several opened files then takes the place of next().
    * May be NULL. */
   gboolean (*is_at_end) (ElectorPresentable *self);
+
+  /* Whether previous() has nothing to go back to. If the course has led to this page, its last slide is then shown.
+   * May be NULL. */
+  gboolean (*is_at_start) (ElectorPresentable *self);
 };
