@@ -261,7 +261,7 @@ write_copy (ElectorDraft *self, gboolean durable, GError **error)
       set_string (&self->stored_text, self->text);
       self->is_durable = FALSE;
     }
-  if (g_str_equal (self->text, self->stored_text) && (self->is_durable || !durable))
+  if (g_strcmp0 (self->text, self->stored_text) == 0 && (self->is_durable || !durable))
     return TRUE;
   if (!elector_draft_folder_write (self->folder, self->stored_name, self->text, durable, error))
     return FALSE;
