@@ -943,8 +943,8 @@ N_("Each node knows only its successor. The highest id goes all the way around."
 N_("An election must be safe and live")
 /* Translators: text of [step 1] in the lesson rings */
 N_("Safety: at most one node is elected. Liveness: eventually one is, and all know which. Leader "
-   "election is hard because no node sees the whole system. On this ring, each knows only its own id, "
-   "and can send only to the next node clockwise.")
+   "election is hard because no node sees the whole system. On this ring, each node knows only its own "
+   "id, and can send only to the next one clockwise: node 32 to node 5.")
 /* Translators: title of [step 2] in the lesson rings */
 N_("The initiator sends its id clockwise")
 /* Translators: text of [step 2] in the lesson rings */
