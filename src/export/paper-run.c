@@ -207,7 +207,7 @@ elector_paper_paint_focus (ElectorPen *pen, const ElectorState *state, const Ele
   elector_focus_paint_halos (focus, pen, &scene);
   elector_stage_paint_timers (pen, &scene, state, focus, time);
   elector_stage_paint_messages (pen, &scene, state, focus, time, FALSE);
-  elector_stage_zones_write (pen, &scene, state->config);
+  elector_stage_zones_write (pen, &scene, state->config, focus);
   paint_nodes (pen, &scene, state, focus);
   elector_stage_scene_clear (&scene);
 }

@@ -545,6 +545,7 @@ check_combination (Reader *self, GError **error)
     { "wrong", "ask" },  { "click", "until" }, { "click", "task" },  { "solution", "click" },
     { "control", "values" }, { "control", "until" }, { "control", "set", "do-1" }, { "values", "control" },
     { "set", "control" }, { "initial", "control" }, { "timers", "diagram" }, { "timers-of", "diagram" },
+    { "chart", "timers" },
   };
   static const char *const excludes[][2] = { { "click", "wait" }, { "control", "ask" }, { "outcome", "ask" },
                                              { "size", "ids" } };
@@ -567,7 +568,7 @@ read_step (gpointer reader, GError **error)
   const char *const known[] = { "text", "algorithm", "rules", "wait", "task", "do", "until", "limit", "speed", "nodes",
                                 "line", "ask", "answer", "choices", "replies", "judge", "right", "wrong", "scenario", "logs",
                                 "start", "because", "messages", "entries", "resource", "figure", "click", "solution",
-                                "votes", "majorities", "diagram", "timers", "timers-of", "sites", "faults",
+                                "votes", "majorities", "diagram", "timers", "timers-of", "sites", "faults", "chart",
                                 "control", "values", "set", "initial", "outcome", "do-1", "do-2", "do-3", "do-4", "do-5",
                                 "do-6", "do-7", "do-8", "size", "title", "ids", "initiators", "crashed", "detected", NULL };
   Reader *self = reader;

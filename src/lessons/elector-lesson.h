@@ -51,6 +51,7 @@ typedef struct
   ElectorRange span; /* empty: there is none */
   guint64 timers;    /* bit i: timer i of the algorithm; 0: the decisive ones */
   guint64 nodes;     /* bit i: the timers of node i + 1; 0: those of all nodes */
+  guint chart;       /* 1 + the timer whose chart replaces the diagram in a wide window, or 0 */
 } ElectorLessonDiagram;
 
 /* In this order: a new run, a question, something that the learner does, what the lesson does, and then time goes on

@@ -130,6 +130,19 @@ parse_timer_node (char *item, const ElectorConfig *config, ElectorLessonStep *st
   return TRUE;
 }
 
+static gboolean
+read_chart (const ElectorKeyReader *keys, ElectorLessonDiagram *diagram, GError **error)
+{
+  gboolean has_chart = FALSE;
+
+  if (!elector_key_reader_get_boolean (keys, "chart", &has_chart, error))
+    return FALSE;
+  if (has_chart && __builtin_popcountll (diagram->timers) != 1)
+    return elector_key_reader_complain (keys, "chart", error, _ ("a chart shows exactly one timer"));
+  diagram->chart = has_chart ? 1 + (guint) __builtin_ctzll (diagram->timers) : 0;
+  return TRUE;
+}
+
 gboolean
 elector_lesson_read_focus (const ElectorKeyReader *keys, const ElectorConfig *config, ElectorLessonStep *step,
                            GError **error)
@@ -157,7 +170,8 @@ elector_lesson_read_focus (const ElectorKeyReader *keys, const ElectorConfig *co
           return elector_key_reader_locate (keys, lists[i].key, error);
     }
   return elector_key_reader_get_boolean (keys, "resource", &step->focus.has_resource, error)
-         && elector_key_reader_get_boolean (keys, "votes", &step->focus.shows_votes, error);
+         && elector_key_reader_get_boolean (keys, "votes", &step->focus.shows_votes, error)
+         && read_chart (keys, &step->diagram, error);
 }
 
 gboolean

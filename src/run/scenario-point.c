@@ -75,9 +75,9 @@ elector_focus_parse_hidden (const char *word, guint *hidden, GError **error)
 {
   static const ElectorHidden parts[] = { ELECTOR_HIDE_LOGS,       ELECTOR_HIDE_RESOURCE,    ELECTOR_HIDE_TIMEOUTS,
                                          ELECTOR_HIDE_NEXT_INDEX, ELECTOR_HIDE_COMPARISONS, ELECTOR_HIDE_FLIGHTS,
-                                         ELECTOR_HIDE_VALUES };
-  static const char *const words[] = { "logs",        "resource",  "timeouts", "next-index",
-                                       "comparisons", "in-flight", "values",   NULL };
+                                         ELECTOR_HIDE_VALUES,     ELECTOR_HIDE_VERDICTS };
+  static const char *const words[] = { "logs",      "resource", "timeouts", "next-index", "comparisons",
+                                       "in-flight", "values",   "verdicts", NULL };
   g_autofree char *choices = g_strjoinv (", ", (char **) words);
 
   for (guint i = 0; words[i] != NULL; i++)

@@ -10,6 +10,7 @@
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
+#include <string.h>
 
 /* The figure takes this share of the stage's height. A lower stage has no room for it. */
 #define FIGURE_SHARE 0.30
@@ -35,6 +36,18 @@
 /* The space around the notes, and the distance between the places that are tried for them. */
 #define NOTE_PADDING 6.0
 #define NOTE_STEP 16.0
+#define NOTE_ROW_STEP 3.0
+
+/* Multiples of the font size: the least for text in the focus, and that of a count in the middle of a ring. */
+#define TEXT_SCALE 0.87
+#define COUNT_SCALE 3.2
+
+/* Returns the least size of a text that a step is about. It follows the font, which is large on a slide. */
+double
+elector_focus_get_text_size (ElectorPen *pen)
+{
+  return round (TEXT_SCALE * elector_pen_get_font_size (pen));
+}
 
 /* --- Halos --- */
 
@@ -152,7 +165,8 @@ elector_focus_draw_majorities (const ElectorFocus *self, cairo_t *cr, const Elec
 
 /* --- Notes --- */
 
-/* Finds the free place along the top or the bottom edge that is nearest to a corner. */
+/* Finds the free place along the top or the bottom edge that is nearest to a corner; or else the middle of a ring, or
+ * a place along the left or the right edge. */
 static gboolean
 place_notes (const ElectorStageScene *scene, const ElectorState *state, ElectorPoint size, ElectorPoint *corner)
 {
@@ -163,6 +177,17 @@ place_notes (const ElectorStageScene *scene, const ElectorState *state, ElectorP
 
         corner->x = round (i % 2 == 0 ? inset : scene->width - inset - size.x);
         corner->y = round (i < 2 ? 2 : scene->height - 2 - size.y);
+        if (elector_stage_labels_is_free (scene, state,
+                                          (ElectorPoint) { corner->x + size.x / 2, corner->y + size.y / 2 }, size))
+          return TRUE;
+      }
+  *corner = (ElectorPoint) { round (scene->center.x - size.x / 2), round (scene->center.y - size.y / 2) };
+  if (scene->is_ring && elector_stage_labels_is_free (scene, state, scene->center, size))
+    return TRUE;
+  for (guint step = 1; step * NOTE_ROW_STEP + size.y < scene->height; step++)
+    for (guint i = 0; i < 2; i++)
+      {
+        *corner = (ElectorPoint) { i == 0 ? NOTE_PADDING : scene->width - NOTE_PADDING - size.x, step * NOTE_ROW_STEP };
         if (elector_stage_labels_is_free (scene, state,
                                           (ElectorPoint) { corner->x + size.x / 2, corner->y + size.y / 2 }, size))
           return TRUE;
@@ -193,14 +218,51 @@ write_note (ElectorPen *pen, const ElectorFocusNote *note, double scale, double 
   elector_pen_write (pen, note->text, &ink, x + (note->majority > 0 ? line : 0), y, 0, G_MAXDOUBLE);
 }
 
+/* No message crosses the middle of a whole ring, so notes that begin with a count stand there, with that count large.
+ * Returns FALSE if they do not, or have no room. */
+static gboolean
+paint_count (const ElectorFocus *self, ElectorPen *pen, const ElectorStageScene *scene, const ElectorState *state,
+             ElectorSegment *box)
+{
+  const char *first = self->notes[0].text;
+  g_autofree char *count = g_strndup (first, strspn (first, "0123456789"));
+  const char *unit = first + strlen (count);
+  const ElectorInk large = { round (COUNT_SCALE * elector_pen_get_font_size (pen)), TRUE, ELECTOR_COLOR_FOREGROUND, 1 };
+  ElectorPoint middle = scene->center;
+  ElectorPoint size = { 0 };
+  double line = 0;
+
+  if (!scene->is_ring || scene->sides != NULL || scene->cards != NULL || *count == '\0' || *unit != ' ')
+    return FALSE;
+  unit += g_str_has_prefix (unit, " × ") ? strlen (" × ") : 1;
+  size.x = elector_pen_measure (pen, count, &large, NULL);
+  for (guint i = 0; i < self->n_notes; i++)
+    size.x = fmax (size.x, elector_pen_measure (pen, i == 0 ? unit : self->notes[i].text,
+                                                &(ElectorInk) { .bold = i == 0 }, &line));
+  size.y = large.size + self->n_notes * line;
+  if (!elector_stage_labels_is_free (scene, state, middle, (ElectorPoint) { size.x + 2 * line, size.y + line }))
+    return FALSE;
+  *box = (ElectorSegment) { { middle.x - size.x / 2, middle.y - size.y / 2 },
+                            { middle.x + size.x / 2, middle.y + size.y / 2 } };
+  elector_pen_write (pen, count, &large, middle.x, box->start.y + large.size / 2, 0.5, G_MAXDOUBLE);
+  for (guint i = 0; i < self->n_notes; i++)
+    elector_pen_write (pen, i == 0 ? unit : self->notes[i].text,
+                       &(ElectorInk) { 0, i == 0, ELECTOR_COLOR_FOREGROUND, 1 }, middle.x,
+                       box->start.y + large.size + (i + 0.5) * line, 0.5, G_MAXDOUBLE);
+  return TRUE;
+}
+
 /* Paints the notes where they cover nothing, in smaller text if need be. Returns the diagonal of their box, which is
  * empty if there is none. self may be NULL. */
 ElectorSegment
 elector_focus_paint_notes (const ElectorFocus *self, ElectorPen *pen, const ElectorStageScene *scene,
                            const ElectorState *state)
 {
-  static const double scales[] = { 1, 0.87, 0.75 };
+  static const double scales[] = { 1, TEXT_SCALE, 0.75 };
+  ElectorSegment box;
 
+  if (self != NULL && self->n_notes > 0 && self->counts_messages && paint_count (self, pen, scene, state, &box))
+    return box;
   for (gsize k = 0; self != NULL && self->n_notes > 0 && k < G_N_ELEMENTS (scales); k++)
     {
       ElectorPoint size = { 0 };

@@ -294,7 +294,7 @@ elector_log_mark_paint (ElectorLogMark mark, ElectorPen *pen, double x, double y
   else if (mark == ELECTOR_LOG_MARK_COMPARED)
     paint_frame (pen, grow (box, -2));
   else
-    paint_cell (pen, &samples[mark], box, (Digits) { size * 0.7, "" });
+    paint_cell (pen, &samples[mark], box, (Digits) { size * 0.7, ELECTOR_TERM_PREFIX });
 }
 
 /* --- Headings and key --- */
@@ -368,7 +368,7 @@ static void
 paint_line (const ElectorLogLayout *self, ElectorPen *pen, guint line)
 {
   const ElectorInk dots = { self->digit_size * 0.8, FALSE, ELECTOR_COLOR_DIM, 1 };
-  gboolean has_prefix = self->knows_commits && !self->is_plain && self->column_pitch >= PREFIX_PITCH * self->digit_size;
+  gboolean has_prefix = self->knows_commits && self->column_pitch >= PREFIX_PITCH * self->digit_size;
   const Digits digits = { self->digit_size, has_prefix ? ELECTOR_TERM_PREFIX : "" };
 
   paint_head (self, pen, line);

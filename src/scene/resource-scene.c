@@ -22,6 +22,7 @@
 
 #define TEXT_SIZE 12.0
 #define JOB_SCALE 1.3
+#define SUBJECT_SCALE 1.4
 
 static ElectorInk
 get_ink (const ElectorPen *pen, ElectorColor color)
@@ -48,18 +49,35 @@ get_band_height (const ElectorPen *pen)
   return get_box_height (pen) + 2 * GAP;
 }
 
-/* A lesson's job queue is its subject, and is drawn larger. */
-static double
-get_text_scale (const ElectorPen *pen, const ElectorConfig *config, const ElectorFocus *focus)
+static gboolean
+is_subject (const ElectorFocus *focus)
 {
+  return focus != NULL && focus->has_resource;
+}
+
+/* In the focus, the heading has a line of its own, which leaves the whole width to the entries. */
+static double
+get_heading_height (const ElectorPen *pen, const ElectorFocus *focus)
+{
+  return is_subject (focus) ? 2 * get_half_line (pen) + 3 * GAP : 0;
+}
+
+/* A lesson's job queue is drawn larger. A resource in the focus is larger still, and never smaller than the font. */
+static double
+get_text_scale (ElectorPen *pen, const ElectorConfig *config, const ElectorFocus *focus)
+{
+  if (is_subject (focus))
+    return fmax (SUBJECT_SCALE, elector_pen_get_font_size (pen) / TEXT_SIZE);
   return focus != NULL && elector_resource_is_job_queue (config) ? fmax (pen->text_scale, JOB_SCALE) : pen->text_scale;
 }
 
 /* Returns the height of the band that the resource is painted in. Outside lessons, focus and config may be NULL. */
 double
-elector_resource_get_height (const ElectorPen *pen, const ElectorConfig *config, const ElectorFocus *focus)
+elector_resource_get_height (ElectorPen *pen, const ElectorConfig *config, const ElectorFocus *focus)
 {
-  return get_band_height (&(ElectorPen) { .text_scale = get_text_scale (pen, config, focus) });
+  const ElectorPen scaled = { .text_scale = get_text_scale (pen, config, focus) };
+
+  return get_band_height (&scaled) + get_heading_height (&scaled, focus);
 }
 
 /* Whether each write assigns what its leader takes to be the next job. A replicated log has positions of its own. */
@@ -440,9 +458,9 @@ get_title (const ElectorConfig *config)
   return elector_resource_is_job_queue (config) ? _ ("Job queue") : _ ("Shared resource");
 }
 
-/* Paints the heading, and returns its width. */
+/* Paints the heading in one line or in two, and returns its width. */
 static double
-paint_heading (ElectorPen *pen, const ElectorState *state, double y, gboolean is_brief)
+paint_heading (ElectorPen *pen, const ElectorState *state, double y, gboolean is_brief, gboolean is_one_line)
 {
   guint n_lost = state->client.lost;
   const ElectorInk heading_ink = { TEXT_SIZE * pen->text_scale, TRUE, ELECTOR_COLOR_FOREGROUND, 1 };
@@ -450,6 +468,13 @@ paint_heading (ElectorPen *pen, const ElectorState *state, double y, gboolean is
   g_autofree char *lost = format_lost (state, is_brief);
   double middle = y + get_box_height (pen) / 2;
 
+  if (is_one_line)
+    {
+      double x = MARGIN + GAP;
+
+      x += elector_pen_write (pen, get_title (state->config), &heading_ink, x, middle, 0, G_MAXDOUBLE) + ink.size;
+      return x + elector_pen_write (pen, lost, &ink, x, middle, 0, G_MAXDOUBLE) - MARGIN;
+    }
   return fmax (elector_pen_write (pen, get_title (state->config), &heading_ink, MARGIN, middle - get_half_line (pen), 0,
                                   G_MAXDOUBLE),
                elector_pen_write (pen, lost, &ink, MARGIN, middle + get_half_line (pen), 0, G_MAXDOUBLE));
@@ -457,21 +482,28 @@ paint_heading (ElectorPen *pen, const ElectorState *state, double y, gboolean is
 
 /* Paints as many of the newest entries as fit in the band that begins at y. */
 static void
-paint_band (const ElectorResourceScene *self, ElectorPen *pen, const ElectorState *state, double y, double width)
+paint_band (const ElectorResourceScene *self, ElectorPen *pen, const ElectorState *state, double y, double width,
+            double heading_height)
 {
   g_autoptr (GArray) cells = list_cells (self);
   gboolean is_brief = width < LONG_HEADING_WIDTH * pen->text_scale;
-  double top = y + (get_band_height (pen) - get_box_height (pen)) / 2;
-  double left = 2 * MARGIN + ceil (paint_heading (pen, state, top, is_brief));
+  gboolean is_stacked = heading_height > 0;
+  double top = y + (is_stacked ? (heading_height + GAP - get_box_height (pen)) / 2 : GAP);
+  double left = 2 * MARGIN + ceil (paint_heading (pen, state, top, is_brief, is_stacked));
   double widths[2 * ELECTOR_RESOURCE_MAX_ENTRIES];
   double room = width - GAP - left;
   guint first = cells->len;
 
   /* A rejected write states the fence itself, so it has priority. */
-  if (first > 0 && g_array_index (cells, Cell, first - 1).is_rejected)
+  if (!is_stacked && first > 0 && g_array_index (cells, Cell, first - 1).is_rejected)
     room -= measure_cell (&g_array_index (cells, Cell, first - 1), pen) + GAP;
   if (state->client.fencing && state->client.fence > 0)
     left += paint_fence (pen, state, left, top, room, is_brief);
+  if (is_stacked)
+    {
+      left = MARGIN + GAP;
+      top = y + heading_height;
+    }
   for (room = width - GAP - left; first > 0; first--)
     {
       widths[first - 1] = measure_cell (&g_array_index (cells, Cell, first - 1), pen);
@@ -490,18 +522,19 @@ elector_resource_paint (ElectorPen *pen, ElectorTrace *trace, guint position, co
 {
   const double border = 2;
   const double text_scale = pen->text_scale;
+  const double height = elector_resource_get_height (pen, state->config, focus);
   ElectorResourceScene resource;
 
   pen->text_scale = get_text_scale (pen, state->config, focus);
-  if (focus != NULL && focus->has_resource)
+  if (is_subject (focus))
     {
-      pen->box (pen, ELECTOR_COLOR_FOCUS, 1, GAP, y, width - 2 * GAP, get_band_height (pen), 10, FALSE);
+      pen->box (pen, ELECTOR_COLOR_FOCUS, 1, GAP, y, width - 2 * GAP, height, 10, FALSE);
       pen->box (pen, ELECTOR_COLOR_BACKGROUND, 1, GAP + border, y + border, width - 2 * (GAP + border),
-                get_band_height (pen) - 2 * border, 10 - border, FALSE);
+                height - 2 * border, 10 - border, FALSE);
     }
   elector_resource_scene_read (&resource, trace, position);
   elector_resource_scene_mark_lost (&resource, &state->client);
-  paint_band (&resource, pen, state, y, width);
+  paint_band (&resource, pen, state, y, width, get_heading_height (pen, focus));
   pen->text_scale = text_scale;
 }
 

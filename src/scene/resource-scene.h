@@ -39,7 +39,7 @@ typedef struct
 } ElectorResourceScene;
 
 gboolean elector_resource_is_job_queue (const ElectorConfig *config);
-double elector_resource_get_height (const ElectorPen *pen, const ElectorConfig *config, const ElectorFocus *focus);
+double elector_resource_get_height (ElectorPen *pen, const ElectorConfig *config, const ElectorFocus *focus);
 void elector_resource_scene_read (ElectorResourceScene *self, ElectorTrace *trace, guint position);
 void elector_resource_scene_mark_lost (ElectorResourceScene *self, const ElectorStateClient *client);
 

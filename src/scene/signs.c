@@ -382,6 +382,13 @@ elector_sign_get_head (const ElectorSign *message, double angle)
 
 /* --- Nodes --- */
 
+/* It is pale but solid, so that it does not look crashed. */
+static gboolean
+is_old_leader (const ElectorSign *self)
+{
+  return self->hollow && self->mark == ELECTOR_MARK_CROWN;
+}
+
 /* The rim is dashed or dotted, so that a node's state can be seen without its color. */
 static void
 draw_rim (const ElectorSign *self, cairo_t *cr, const ElectorPalette *palette, double width)
@@ -396,7 +403,7 @@ draw_rim (const ElectorSign *self, cairo_t *cr, const ElectorPalette *palette, d
     }
   if (self->shape == ELECTOR_CONDITION_PAUSED)
     cairo_set_dash (cr, dots, G_N_ELEMENTS (dots), 0);
-  else if (self->hollow)
+  else if (self->hollow && !is_old_leader (self))
     cairo_set_dash (cr, dashes, G_N_ELEMENTS (dashes), 0);
   if (self->shape == ELECTOR_CONDITION_CRASHED)
     stroke (cr, palette, ELECTOR_COLOR_OUTLINE, 1, width);
@@ -450,6 +457,8 @@ draw_node (const ElectorSign *self, cairo_t *cr, const ElectorPalette *palette)
   fill_body (self, cr, palette);
   if (self->color == ELECTOR_COLOR_CANDIDATE)
     fill (cr, palette, self->color, 0.2);
+  else if (is_old_leader (self))
+    fill (cr, palette, self->color, 0.35);
   add_outline (self, cr, radius - rim * (self->color == ELECTOR_COLOR_CANDIDATE ? 1.5 : 0.5));
   draw_rim (self, cr, palette, rim);
   if (self->mark != ELECTOR_MARK_NONE)

@@ -797,9 +797,11 @@ elector_stage_paint_messages (ElectorPen *pen, const ElectorStageScene *scene, c
       gboolean is_quiet = (state->config->protocol->quiet_messages >> flight->type & 1) != 0;
       ElectorStageTag tag;
 
-      /* A step often stops at an event, and what that event sends would cover the step's subject. */
+      /* A step often stops at an event, and what that event sends would cover the step's subject. On a ring, so
+       * would any other message, since all share the same few links. */
       if (flight->from == ELECTOR_NO_NODE || (n_passes > 1 && is_quiet != (i < state->n_flights))
-          || (is_step (focus) && !followed && (flight->sent == time || is_covered (state, focus, flight))))
+          || (is_step (focus) && !followed
+              && (flight->sent == time || (scene->is_ring && focus->n_messages > 0) || is_covered (state, focus, flight))))
         continue;
       begin_tag (&tag, state, focus, flight, followed, n, size);
       if (n_tags == ELECTOR_STAGE_MAX_TAGS)

@@ -83,7 +83,8 @@ gboolean elector_stage_zone_contains (const ElectorStageZone *self, ElectorPoint
 
 void elector_stage_zones_draw (cairo_t *cr, const ElectorStageScene *scene, const ElectorPalette *palette);
 void elector_stage_zone_draw (cairo_t *cr, const ElectorStageZone *self, const ElectorPalette *palette);
-void elector_stage_zones_write (ElectorPen *pen, const ElectorStageScene *scene, const ElectorConfig *config);
+void elector_stage_zones_write (ElectorPen *pen, const ElectorStageScene *scene, const ElectorConfig *config,
+                                const ElectorFocus *focus);
 
 gboolean elector_stage_sites_place (ElectorStageScene *scene, const ElectorStageZone *side_label);
 void elector_stage_sites_extend (ElectorStageScene *scene);

@@ -3,6 +3,7 @@
 #include "scene/stage-tags.h"
 
 #include "core/node-text.h"
+#include "scene/focus-paint.h"
 #include "scene/stage-paint.h"
 
 #include <glib/gi18n-lib.h>
@@ -22,12 +23,16 @@
 #define N_INWARD_PLACES 12
 #define N_NEAR_PLACES 5
 
+/* See get_wanted_text_size(). */
+#define COUNT_SCALE 1.3
+#define MAX_ARROWS_WITH_LARGE_COUNTS 6
+
 /* A sign has no room for a longer id, so the tag repeats it. */
 #define MAX_ID_ON_SIGN 999
 
 /* In a lesson, a tag is tried in so many directions from its sign, and at so many further distances. */
 #define N_DIRECTIONS 16
-#define N_DISTANCES 7
+#define N_DISTANCES 10
 
 /* What makes a place on an arrow bad for its sign, the worst first. From the first on, the sign is left out. */
 #define COST_COVERS 100
@@ -46,7 +51,8 @@ typedef struct
   const ElectorFocus *focus;
   gboolean is_step;
   const ElectorSegment *taken;
-  ElectorStageTag measured; /* the messages of a broadcast share one measurement */
+  ElectorStageTag measured;  /* the messages of a broadcast share one measurement */
+  gboolean avoids_all_lines; /* also that of its own message */
 } Room;
 
 /* What a tag says, from the longest form to the shortest. */
@@ -63,8 +69,9 @@ typedef enum
 static ElectorInk
 get_ink (const ElectorPen *pen, const ElectorStageTag *tag)
 {
-  return (ElectorInk) { round (CLAMP (tag->sign.size * 0.36, 11 * pen->text_scale, 18 * pen->text_scale)), TRUE,
-                        ELECTOR_COLOR_FOREGROUND, 1 };
+  double size = CLAMP (tag->sign.size * 0.36, 11 * pen->text_scale, 18 * pen->text_scale);
+
+  return (ElectorInk) { round (fmax (size, tag->min_text_size)), TRUE, ELECTOR_COLOR_FOREGROUND, 1 };
 }
 
 static void
@@ -195,7 +202,7 @@ set_text (ElectorStageTag *self, Room *room, Form form)
   g_strlcpy (self->text, text->str, sizeof self->text);
   g_utf8_validate (self->text, -1, &end);
   self->text[end - self->text] = '\0';
-  if (!g_str_equal (self->text, room->measured.text) || self->sign.size != room->measured.sign.size)
+  if (!g_str_equal (self->text, room->measured.text) || ink.size != get_ink (room->pen, &room->measured).size)
     {
       room->measured = *self;
       room->measured.size = elector_pen_measure_pill (room->pen, self->text, &ink);
@@ -288,6 +295,10 @@ put_beside (ElectorStageTag *self, const Room *room, double angle, double gap)
 
   self->middle = (ElectorPoint) { self->place.x + distance * x, self->place.y + distance * y };
   self->is_far = gap > 0;
+  for (guint i = 0; room->avoids_all_lines && i < room->n_tags; i++)
+    if (elector_segment_crosses (&room->tags[i].way, self->middle,
+                                 (ElectorPoint) { self->size.x + 2 * GAP, self->size.y + 2 * GAP }))
+      return FALSE;
   return !covers_other (self, room, self->middle, self->size) && count_lines (self, room, self->middle, self->size) == 0
          && (self->arrow == NULL || !overlap (self->middle, self->size, self->way.end, (ElectorPoint) { 8, 8 }))
          && elector_stage_labels_is_free (room->scene, room->state, self->middle, self->size)
@@ -326,14 +337,26 @@ is_needed (const ElectorStageTag *self, const Room *room)
   return is_first || (self->arrow != NULL && self->arrow->count > 1);
 }
 
-/* Finds the longest form up to last that has room beside the sign or, if may_stray, as near to it as can be. */
+/* Finds the longest form up to last that has room beside the sign or, if may_stray, as near to it as can be. In a
+ * step, a tag covers its own line only if it is needed or gives a reason, and has no other place. */
 static gboolean
 place_form (ElectorStageTag *self, Room *room, Form last, gboolean may_stray)
 {
-  for (guint i = 0; i <= (may_stray ? N_DISTANCES : 0); i++)
-    for (Form form = 0; form <= last; form++)
-      if (set_text (self, room, form) && put_around (self, room, i * get_ink (room->pen, self).size))
-        return TRUE;
+  guint n_passes = may_stray || (room->is_step && last == FORM_WRAPPED) ? 2 : 1;
+
+  for (guint pass = 0; pass < n_passes; pass++)
+    {
+      room->avoids_all_lines = room->is_step && pass == 0;
+      for (Form form = 0; form <= last; form++)
+        {
+          guint n_distances = !may_stray ? 0 : pass == 0 ? N_DISTANCES / 3 : N_DISTANCES;
+          gboolean has_form = set_text (self, room, form);
+
+          for (guint i = 0; has_form && i <= n_distances; i++)
+            if (put_around (self, room, i * get_ink (room->pen, self).size))
+              return TRUE;
+        }
+    }
   self->text[0] = '\0';
   return FALSE;
 }
@@ -354,16 +377,39 @@ repeats_name (const ElectorStageTag *self, const Room *room)
                         || (self->values.about != ELECTOR_NO_NODE
                             && elector_config_get_id (config, self->values.about) <= MAX_ID_ON_SIGN);
 
-  return (room->is_step || elector_protocol_has_message_values (config->protocol)) && is_legible && !is_needed (self, room);
+  return (room->is_step || elector_protocol_has_message_values (config->protocol)) && is_legible
+         && !is_needed (self, room);
 }
 
+/* In a step, a tag is as large as other text in the focus. Among few messages, one with a count is larger still. */
+static double
+get_wanted_text_size (const ElectorStageTag *self, const Room *room)
+{
+  gboolean stands_out =
+      self->arrow != NULL && self->arrow->count > 1 && room->focus->n_arrows <= MAX_ARROWS_WITH_LARGE_COUNTS;
+
+  return room->is_step ? elector_focus_get_text_size (room->pen) * (stands_out ? COUNT_SCALE : 1) : 0;
+}
+
+/* Only a tag that the picture needs shrinks to find room. */
 static void
 place_tag (ElectorStageTag *self, Room *room)
 {
+  static const double scales[] = { 1, 0.85, 0.72, 0 };
   gboolean may_stray = room->is_step && is_needed (self, room);
   Form last = get_last_form (self, room);
 
-  if (!place_form (self, room, last, may_stray) && last != FORM_ID)
+  if (place_form (self, room, last, may_stray))
+    return;
+  for (gsize i = 0; may_stray && i < G_N_ELEMENTS (scales); i++)
+    {
+      double before = get_ink (room->pen, self).size;
+
+      self->min_text_size = scales[i] * elector_focus_get_text_size (room->pen);
+      if (get_ink (room->pen, self).size < before && place_form (self, room, last, TRUE))
+        return;
+    }
+  if (last != FORM_ID)
     place_form (self, room, FORM_ID, FALSE);
 }
 
@@ -472,7 +518,12 @@ place_value (ElectorStageTag *self, const Room *room)
   for (gsize i = 0; i < G_N_ELEMENTS (forms) && forms[i][0] != '\0' && self->value == NULL; i++)
     {
       self->value_size = elector_pen_measure_value (room->pen, &self->sign, forms[i]);
-      self->value = find_value_place (self, room, !is_relayed ? N_NEAR_PLACES : is_newest ? N_INWARD_PLACES : 2) ? forms[i] : NULL;
+      self->value = find_value_place (self, room,
+                                      !is_relayed ? N_NEAR_PLACES
+                                      : is_newest ? N_INWARD_PLACES
+                                                  : 2)
+                        ? forms[i]
+                        : NULL;
     }
   self->has_sign |= self->value != NULL;
   self->is_wanted &= self->value != NULL || has_subject || (is_relayed && is_newest);
@@ -497,6 +548,7 @@ elector_stage_tags_place (ElectorStageTag *tags, guint n_tags, ElectorPen *pen, 
       tag->text[0] = '\0';
       tag->has_sign = tag->arrow == NULL;
       tag->value = NULL;
+      tag->min_text_size = get_wanted_text_size (tag, &room);
     }
   for (ElectorStageTag *tag = tags; tag < tags + n_tags; tag++)
     place_value (tag, &room);

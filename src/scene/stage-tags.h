@@ -27,6 +27,7 @@ typedef struct
   gboolean has_sign; /* An arrow may have no room for it. */
   gboolean is_far;   /* A line leads from the sign to the tag. */
   char text[96];     /* empty: there is no tag */
+  double min_text_size;
   ElectorPoint middle;
   ElectorPoint size;
   const char *value; /* the form of values that replaces the sign, or NULL */

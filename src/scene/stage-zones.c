@@ -987,7 +987,8 @@ elector_stage_zones_draw (cairo_t *cr, const ElectorStageScene *scene, const Ele
 
 /* Writes how many nodes of each side are up, and what follows from it; and the names of the sites. */
 void
-elector_stage_zones_write (ElectorPen *pen, const ElectorStageScene *scene, const ElectorConfig *config)
+elector_stage_zones_write (ElectorPen *pen, const ElectorStageScene *scene, const ElectorConfig *config,
+                           const ElectorFocus *focus)
 {
   elector_stage_sites_write (pen, scene, config);
   for (guint i = 0; i < scene->n_zones && scene->zones[i].text.x >= 0; i++)
@@ -1003,7 +1004,7 @@ elector_stage_zones_write (ElectorPen *pen, const ElectorStageScene *scene, cons
       elector_pen_write (pen, count, &first, x, zone->text.y + line / 2, zone->text_align, G_MAXDOUBLE);
       if (width > zone->text_size.x)
         second = elector_pen_scale_ink (pen, &weak, zone->text_scale * zone->text_size.x / width);
-      if (zone->has_verdict)
+      if (zone->has_verdict && !elector_focus_hides (focus, ELECTOR_HIDE_VERDICTS))
         elector_pen_write (pen, zone->side.verdict, &second, x, zone->text.y + line * 1.5, zone->text_align,
                            G_MAXDOUBLE);
     }

@@ -11,7 +11,8 @@
 #include <math.h>
 
 /* These are multiples of the font size, which grows with the chart. */
-#define MIN_WIDTH 28.0
+#define GOOD_WIDTH 28.0
+#define MIN_WIDTH 22.0
 #define TITLE_HEIGHT 2.2
 #define FOOT_HEIGHT 3.0
 #define MIN_ROW_HEIGHT 3.0
@@ -46,6 +47,12 @@ find_gap (ElectorTimeoutChart *self)
 }
 
 static gboolean
+has_gap (const ElectorTimeoutChart *self)
+{
+  return self->gap.high > self->gap.low;
+}
+
+static gboolean
 ends_while_up (const ElectorHistory *history, const ElectorTimerRun *run)
 {
   guint n;
@@ -55,9 +62,11 @@ ends_while_up (const ElectorHistory *history, const ElectorTimerRun *run)
 }
 
 /* The race is decided by the winner's last expiry in the gap. Its runs are those that were running then, and those that
- * had expired in vain. The timer of a node that is paused or down takes no part. */
+ * had expired in vain. The timer of a node that is paused or down takes no part. A gap that was over by since is
+ * ignored: the chart then shows the timers that are running. */
 void
-elector_timeout_chart_init (ElectorTimeoutChart *self, ElectorTrace *trace, const ElectorState *state, guint timer)
+elector_timeout_chart_init_since (ElectorTimeoutChart *self, ElectorTrace *trace, const ElectorState *state,
+                                  guint timer, ElectorTime since)
 {
   g_autoptr (GArray) runs = NULL;
   ElectorTime decided;
@@ -65,6 +74,8 @@ elector_timeout_chart_init (ElectorTimeoutChart *self, ElectorTrace *trace, cons
   *self = (ElectorTimeoutChart) { trace, state, timer, .first_expiry = ELECTOR_NEVER,
                                   .runs = g_array_new (FALSE, FALSE, sizeof (ElectorTimerRun)) };
   find_gap (self);
+  if (self->gap.high <= since)
+    self->gap = (ElectorRange) { state->time, state->time };
   decided = self->gap.high;
   runs = elector_timeouts_find (trace, self->gap.low, self->gap.high, state->time, G_GUINT64_CONSTANT (1) << timer);
   for (guint i = 0; i < runs->len; i++)
@@ -79,13 +90,20 @@ elector_timeout_chart_init (ElectorTimeoutChart *self, ElectorTrace *trace, cons
       const ElectorTimerRun *run = get_run (runs, i);
       gboolean has_expired = run->fate == ELECTOR_TIMER_EXPIRED;
 
-      if (run->start >= decided || run->end < (has_expired ? self->gap.low : decided)
+      if ((run->start >= decided && has_gap (self)) || (!has_gap (self) && run->fate != ELECTOR_TIMER_RUNNING)
+          || run->end < (has_expired ? self->gap.low : decided)
           || !ends_while_up (elector_trace_get_history (trace), run))
         continue;
       g_array_append_val (self->runs, *run);
       if (has_expired)
         self->first_expiry = MIN (self->first_expiry, run->end);
     }
+}
+
+void
+elector_timeout_chart_init (ElectorTimeoutChart *self, ElectorTrace *trace, const ElectorState *state, guint timer)
+{
+  elector_timeout_chart_init_since (self, trace, state, timer, -1);
 }
 
 void
@@ -139,7 +157,9 @@ elector_timeout_chart_describe (const ElectorTimeoutChart *self)
   g_autofree char *gap = format_gap (self);
   GString *text = g_string_new (NULL);
 
-  g_string_printf (text, "%s. %s.", gap, title);
+  if (has_gap (self))
+    g_string_printf (text, "%s. ", gap);
+  g_string_append_printf (text, "%s.", title);
   for (guint i = 0; i < self->runs->len; i++)
     {
       g_autofree char *label = format_run (self, get_run (self->runs, i));
@@ -194,11 +214,35 @@ write_label (const Painter *self, const char *text, gboolean is_strong, ElectorR
   return TRUE;
 }
 
+/* Returns when the node's next run begins, or else the end of the chart. */
+static ElectorTime
+find_next_start (const Painter *self, const ElectorTimerRun *run)
+{
+  GArray *runs = self->chart->runs;
+
+  for (const ElectorTimerRun *next = run + 1; next < get_run (runs, runs->len); next++)
+    if (next->node == run->node)
+      return next->start;
+  return self->span.high;
+}
+
+/* Whether a run made its node the winner or, before any has expired, is due before all others. */
+static gboolean
+is_decisive (const ElectorTimeoutChart *self, const ElectorTimerRun *run)
+{
+  if (self->winner != ELECTOR_NO_NODE || self->first_expiry != ELECTOR_NEVER)
+    return run->fate == ELECTOR_TIMER_EXPIRED && run->node == self->winner;
+  for (guint i = 0; i < self->runs->len; i++)
+    if (get_run (self->runs, i) != run && get_run (self->runs, i)->due <= run->due)
+      return FALSE;
+  return TRUE;
+}
+
 /* A timeout is a gray track, which is filled for as long as its timer ran. */
 static void
 paint_run (const Painter *self, const ElectorTimerRun *run, double y)
 {
-  gboolean wins = run->fate == ELECTOR_TIMER_EXPIRED && run->node == self->chart->winner;
+  gboolean wins = is_decisive (self->chart, run);
   const ElectorRange whole = { run->start, MAX (run->due, run->end) };
   g_autofree char *label = format_run (self->chart, run);
   g_autofree char *brief = elector_timeline_format_timeout (run->due - run->start);
@@ -207,10 +251,19 @@ paint_run (const Painter *self, const ElectorTimerRun *run, double y)
   paint_bar (self, wins ? ELECTOR_COLOR_FOCUS : ELECTOR_COLOR_FOLLOWER, wins ? 1 : ELECTOR_LINE_ALPHA,
              (ElectorRange) { run->start, run->end }, y, FALSE);
   if (!write_label (self, label, wins, whole, y) && !write_label (self, label, FALSE, whole, y))
-    write_label (self, brief, wins, whole, y);
+    write_label (self, brief, wins, (ElectorRange) { whole.low, find_next_start (self, run) }, y);
 }
 
-/* Paints when a node led, and when it was paused or down, up to the end of the gap. */
+/* Bars end with the gap, except a pause, whose label states its length. */
+static ElectorTime
+find_bar_end (const ElectorTimeoutChart *self, const ElectorHistorySpan *spans, guint n, guint i)
+{
+  ElectorTime limit = spans[i].condition == ELECTOR_CONDITION_PAUSED ? self->state->time : self->gap.high;
+
+  return i + 1 < n ? MIN (spans[i + 1].time, limit) : limit;
+}
+
+/* Paints when a node led, and when it was paused or down. */
 static void
 paint_conditions (const Painter *self, ElectorNodeId node, double y)
 {
@@ -221,7 +274,7 @@ paint_conditions (const Painter *self, ElectorNodeId node, double y)
 
   for (guint i = elector_history_find_span (history, node, self->span.low); i < n && spans[i].time < end; i++)
     {
-      const ElectorRange time = { spans[i].time, i + 1 < n ? MIN (spans[i + 1].time, end) : end };
+      const ElectorRange time = { spans[i].time, find_bar_end (self->chart, spans, n, i) };
       g_autofree char *period = elector_timeline_format_period (time.high - time.low);
       /* Translators: a duration */
       g_autofree char *paused = g_strdup_printf (_ ("Paused for %s"), period);
@@ -280,7 +333,8 @@ void
 elector_timeout_chart_paint (const ElectorTimeoutChart *self, ElectorPen *pen, double width, double height)
 {
   guint n = self->state->config->n_nodes;
-  double em = fmax (1, floor (fmin (width / MIN_WIDTH, height / (TITLE_HEIGHT + n * MIN_ROW_HEIGHT + FOOT_HEIGHT))));
+  double wanted = CLAMP (elector_pen_get_font_size (pen), width / GOOD_WIDTH, width / MIN_WIDTH);
+  double em = fmax (1, floor (fmin (wanted, height / (TITLE_HEIGHT + n * MIN_ROW_HEIGHT + FOOT_HEIGHT))));
   double row = floor (fmin (MAX_ROW_HEIGHT * em, (height - (TITLE_HEIGHT + FOOT_HEIGHT) * em) / n));
   double top = round ((height - n * row + (TITLE_HEIGHT - FOOT_HEIGHT) * em) / 2);
   Painter painter = { self, pen, em, 2 * round (row * 0.19), self->gap, 2.4 * em, width - 2.4 * em };
@@ -293,9 +347,19 @@ elector_timeout_chart_paint (const ElectorTimeoutChart *self, ElectorPen *pen, d
       painter.span.low = MIN (painter.span.low, get_run (self->runs, i)->start);
       painter.span.high = MAX (painter.span.high, get_run (self->runs, i)->due);
     }
+  for (guint node = 1; node <= n; node++)
+    {
+      const ElectorHistory *history = elector_trace_get_history (self->trace);
+      guint last = elector_history_find_span (history, (ElectorNodeId) node, self->gap.high);
+      guint n_spans;
+      const ElectorHistorySpan *spans = elector_history_get_spans (history, (ElectorNodeId) node, &n_spans);
+
+      painter.span.high = MAX (painter.span.high, find_bar_end (self, spans, n_spans, last));
+    }
   elector_pen_write (pen, title, &(ElectorInk) { em, TRUE, ELECTOR_COLOR_FOREGROUND, 1 }, painter.left,
                      top - TITLE_HEIGHT * em / 2, 0, width - painter.left);
-  paint_gap (&painter, top, top + n * row);
+  if (has_gap (self))
+    paint_gap (&painter, top, top + n * row);
   for (guint i = 0; i < n; i++)
     paint_row (&painter, (ElectorNodeId) (i + 1), round (top + (i + 0.5) * row + 0.6 * em));
 }

@@ -20,6 +20,8 @@ typedef struct
 
 void elector_timeout_chart_init (ElectorTimeoutChart *self, ElectorTrace *trace, const ElectorState *state,
                                  guint timer);
+void elector_timeout_chart_init_since (ElectorTimeoutChart *self, ElectorTrace *trace, const ElectorState *state,
+                                       guint timer, ElectorTime since);
 void elector_timeout_chart_clear (ElectorTimeoutChart *self);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (ElectorTimeoutChart, elector_timeout_chart_clear)
 

@@ -36,7 +36,7 @@ typedef struct
 {
   ElectorStateFlight flight;
   gboolean is_lost;
-  guint count; /* of the messages that it stands for: those of its link with the same content and fate */
+  guint count;      /* of the messages that it stands for: those of its link with the same content and fate */
   guint n_subjects; /* how many messages of its type and link were about a node, */
   ElectorNodeId subjects[ELECTOR_FOCUS_MAX_SUBJECTS]; /* and those nodes, the newest first */
 } ElectorFocusArrow;
@@ -88,8 +88,9 @@ typedef enum
   ELECTOR_HIDE_NEXT_INDEX = 1 << 3,
   ELECTOR_HIDE_COMPARISONS = 1 << 4,
   ELECTOR_HIDE_LABELS = 1 << 5,
-  ELECTOR_HIDE_FLIGHTS = 1 << 6, /* the messages in flight */
-  ELECTOR_HIDE_VALUES = 1 << 7,  /* the deciding values beside the nodes */
+  ELECTOR_HIDE_FLIGHTS = 1 << 6,  /* the messages in flight */
+  ELECTOR_HIDE_VALUES = 1 << 7,   /* the deciding values beside the nodes */
+  ELECTOR_HIDE_VERDICTS = 1 << 8, /* what each side of a partition can do */
 } ElectorHidden;
 
 typedef struct
@@ -111,9 +112,9 @@ typedef struct
   ElectorFocusEntries entries[ELECTOR_FOCUS_MAX_ITEMS];
   gboolean has_resource;
   gboolean counts_messages; /* An arrow shows all ids that have taken its link, and not only the newest. */
-  gboolean takes_clicks; /* The step decides what a click on a node does. */
-  guint32 last_index;    /* the highest that any step of the lesson marks, or 0 */
-  guint hidden;          /* of ElectorHidden */
+  gboolean takes_clicks;    /* The step decides what a click on a node does. */
+  guint32 last_index;       /* the highest that any step of the lesson marks, or 0 */
+  guint hidden;             /* of ElectorHidden */
   guint n_arrows;
   ElectorFocusArrow arrows[ELECTOR_FOCUS_MAX_ARROWS];
   guint n_majorities;

@@ -237,7 +237,7 @@ focus_on_rivals (Reader *self, guint number)
  * expiry leads to its node's victory; one that has run at least half of its time; and one that is running while no node
  * leads. The last two exclude timers that have routine expiries. */
 static void
-find_focus (Reader *self, gboolean is_leaderless)
+find_focus (Reader *self, gboolean wants_running)
 {
   guint64 routine = self->chosen != 0 ? 0 : self->config->protocol->quiet_timers;
 
@@ -266,7 +266,7 @@ find_focus (Reader *self, gboolean is_leaderless)
 
       if ((routine >> run->timer & 1) == 0 && !entry->has_crashed)
         entry->is_in_focus |= 2 * (run->end - run->start) >= run->due - run->start
-                              || (is_leaderless && run->fate == ELECTOR_TIMER_RUNNING);
+                              || (wants_running && run->fate == ELECTOR_TIMER_RUNNING);
     }
 }
 
@@ -280,7 +280,7 @@ compare_starts (gconstpointer a, gconstpointer b)
 
 /* Returns the ElectorTimerRun that are in focus and touch the time from since to until, by their start. timers: bit i
  * chooses timer i, and then no expiry counts as routine; 0 leaves the choice to the rule above. What happens after
- * horizon is not known; it may be ELECTOR_NEVER. */
+ * horizon is not known; it may be ELECTOR_NEVER. If since is the horizon, all chosen timers that run are in focus. */
 GArray *
 elector_timeouts_find (ElectorTrace *trace, ElectorTime since, ElectorTime until, ElectorTime horizon, guint64 timers)
 {
@@ -300,16 +300,15 @@ elector_timeouts_find (ElectorTrace *trace, ElectorTime since, ElectorTime until
                   running,
                   rates };
   GArray *runs = g_array_new (FALSE, FALSE, sizeof (ElectorTimerRun));
+  guint n_leaders;
 
   if (since > self.horizon || last < first || last - first > MAX_RECORDS)
     return runs;
   reached = read_records (&self, first, last, until + margin);
   for (guint i = 1; i <= entries->len; i++)
     get_entry (&self, i)->run.end = MIN (get_entry (&self, i)->run.end, reached);
-  find_focus (&self,
-              reached == self.horizon
-                  && elector_history_get_reigns (history, NULL)[elector_history_find_reign (history, reached)].n_leaders
-                         == 0);
+  n_leaders = elector_history_get_reigns (history, NULL)[elector_history_find_reign (history, reached)].n_leaders;
+  find_focus (&self, reached == self.horizon && (n_leaders == 0 || (timers != 0 && since == horizon)));
   g_array_sort (entries, compare_starts);
   for (guint i = 1; i <= entries->len; i++)
     {

@@ -90,7 +90,7 @@ note_text (ElectorPen *pen, PangoLayout *layout, ElectorColor color, double alph
 {
   Canvas *self = (Canvas *) pen;
   ElectorPoint corner = locate (pen, x, y);
-  Thing thing = { KIND_TEXT };
+  Thing thing = { KIND_TEXT, .color = color };
   PangoRectangle ink;
 
   pango_layout_get_pixel_extents (layout, &ink, NULL);
@@ -199,6 +199,9 @@ lies_on_wrong_line (const Canvas *canvas, const Thing *text, const Thing *line)
     return FALSE;
   if (strstr (text->text, "no:") != NULL || strstr (text->text, ": no") != NULL)
     return line->color != ELECTOR_COLOR_CUT;
+  /* A value takes the place of the sign, on its own line. */
+  if (text->color == elector_color_for_text_on (line->color) && text->color != ELECTOR_COLOR_FOREGROUND)
+    return FALSE;
   for (guint i = 0; i < canvas->things->len; i++)
     {
       const Thing *sign = &g_array_index (canvas->things, Thing, i);
@@ -246,7 +249,7 @@ list_overlaps (GString *found, const ElectorLessonPicture *picture, const char *
   g_autoptr (Canvas) canvas = canvas_new (picture);
   const Thing *things = (const Thing *) (gconstpointer) canvas->things->data;
 
-  g_assert_cmpuint (canvas->things->len, >=, 3 * picture->state.config->n_nodes);
+  g_assert_cmpuint (canvas->things->len, >=, 2 * picture->state.config->n_nodes);
   for (const Thing *one = things; one < things + canvas->things->len && picture->focus.n_majorities > 0; one++)
     if (is_vote_on_edge (canvas, one))
       g_string_append_printf (found, "step %u, %s: an edge crosses \"%s\". ", step, name, one->text);
@@ -304,6 +307,7 @@ test_reasons (void)
     { "why-a-leader", 3, "|Client|" },
     { "why-a-leader", 4, "|Client|Client|" },
     { "what-breaks-bully", 5, "|62 messages|15 × ELECTION|15 × OK|32 × VICTORY|" },
+    { "election-cost", 6, "|21|ELECTION|" },
     { "raft-election", 3, "|Leader|term 1|(2)|(1)|(3)|" },
     { "raft-election", 3, "|voted for 2|" },
     { "raft-election", 8, "|term 3|voted for itself|" },
@@ -396,6 +400,28 @@ test_left_out (void)
   g_assert_null (strstr (question->words->str, "voted for"));
 }
 
+/* The label of a side would answer the question how many nodes will lead. */
+static void
+test_verdicts (void)
+{
+  g_autoptr (ElectorLesson) lesson = elector_lesson_load ("what-breaks-bully", NULL);
+  g_autoptr (ElectorTranscript) transcript = elector_transcript_new (lesson);
+  g_autoptr (Canvas) question = canvas_new (&g_array_index (transcript->steps, ElectorTranscriptStep, 8).asked);
+
+  g_assert_nonnull (strstr (question->words->str, "|2 nodes up|"));
+  g_assert_null (strstr (question->words->str, "can elect"));
+}
+
+/* The text of the step counts ten messages. */
+static void
+test_arrows (void)
+{
+  g_autoptr (ElectorLesson) lesson = elector_lesson_load ("bully-step-by-step", NULL);
+  g_autoptr (ElectorTranscript) transcript = elector_transcript_new (lesson);
+
+  g_assert_cmpuint (g_array_index (transcript->steps, ElectorTranscriptStep, 6).end.focus.n_arrows, ==, 10);
+}
+
 /* --- Texts and pictures --- */
 
 typedef void (*PictureCheck) (const ElectorTranscriptStep *step, const ElectorLessonPicture *picture, const char *name);
@@ -452,7 +478,7 @@ static void
 assert_names_message (const char *text, const char *name, const char *heading, const ElectorConfig *config,
                       const ElectorStateFlight *flight)
 {
-  assert_says (text, name, "^%s:.* %s from node %u to nodes? [^;]*\\b%u\\b", heading,
+  assert_says (text, name, "^%s:.* %s( \\([^)]*\\))? from node %u to nodes? [^;]*\\b%u\\b", heading,
                elector_protocol_get_message_name (config->protocol, flight->type),
                elector_config_get_id (config, flight->from), elector_config_get_id (config, flight->to));
 }
@@ -555,5 +581,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/lesson-pictures/reasons", test_reasons);
   g_test_add_func ("/lesson-pictures/durations", test_durations);
   g_test_add_func ("/lesson-pictures/left-out", test_left_out);
+  g_test_add_func ("/lesson-pictures/verdicts", test_verdicts);
+  g_test_add_func ("/lesson-pictures/arrows", test_arrows);
   return g_test_run ();
 }

@@ -322,7 +322,7 @@ static void
 assert_labels (Stage *self, const char *expected)
 {
   g_string_truncate (written, 0);
-  elector_stage_zones_write (&pen, &self->scene, &self->config);
+  elector_stage_zones_write (&pen, &self->scene, &self->config, NULL);
   g_assert_cmpstr (written->str, ==, expected);
 }
 

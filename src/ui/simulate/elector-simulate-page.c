@@ -49,6 +49,7 @@
 
 /* The share of the height that the diagram of a lesson's step takes from the stage, and the least that it asks for. */
 #define DIAGRAM_SHARE 0.38
+#define SLIDE_DIAGRAM_SHARE 0.5
 #define DIAGRAM_HEIGHT 220
 
 /* The line numbers get slightly wider when one is bold. That must not move the stage. */
@@ -137,20 +138,37 @@ has_draft (ElectorSimulatePage *self)
   return self->editor != NULL && elector_editor_get_draft (self->editor) != NULL;
 }
 
-/* Shows the chart that the point of a scenario declares. */
+static gboolean
+has_room_for_chart (ElectorSimulatePage *self)
+{
+  return self->hall || gtk_widget_get_width (GTK_WIDGET (self)) >= CHART_WIDTH;
+}
+
+/* Whether a chart of timeouts replaces the diagram of a step, which may be NULL. */
+static gboolean
+shows_chart (ElectorSimulatePage *self, const ElectorLessonStep *step)
+{
+  return step != NULL && step->diagram.chart > 0 && has_room_for_chart (self)
+         && !elector_lesson_bar_is_wandering (self->lesson_bar);
+}
+
+/* Shows the chart that a lesson's step or the point of a scenario declares. */
 static void
 update_timeouts (ElectorSimulatePage *self)
 {
   ElectorSimulation *simulation = elector_view_get_simulation (self);
+  const ElectorLessonStep *step = elector_lesson_bar_get_step (self->lesson_bar);
   int timer = -1;
 
-  if (simulation != NULL && elector_simulation_is_at_point (simulation)
-      && (self->hall || gtk_widget_get_width (GTK_WIDGET (self)) >= CHART_WIDTH))
+  if (shows_chart (self, step))
+    timer = (int) step->diagram.chart - 1;
+  else if (simulation != NULL && elector_simulation_is_at_point (simulation) && has_room_for_chart (self))
     timer = elector_scenario_get_point_timer (elector_simulation_get_scenario (simulation));
-  elector_timeout_view_set_timer (self->timeouts, timer);
+  elector_timeout_view_set_timer (self->timeouts, timer, step != NULL ? step->diagram.span.low : -1);
 }
 
 static void queue_place_panes (ElectorSimulatePage *self);
+static void update_diagram (ElectorSimulatePage *self);
 
 /* --- The size of the text --- */
 
@@ -211,7 +229,7 @@ get_wanted_size (ElectorSimulatePage *self, Pane *pane)
   int needed;
 
   if (pane->paned == self->timeline_paned && self->diagram_step != NULL)
-    return MAX ((int) (get_extent (pane->paned) * DIAGRAM_SHARE),
+    return MAX ((int) (get_extent (pane->paned) * (self->hall ? SLIDE_DIAGRAM_SHARE : DIAGRAM_SHARE)),
                 (int) (DIAGRAM_HEIGHT * elector_get_text_scale (GTK_WIDGET (self))));
   if (pane->paned == self->side_paned && self->hall)
     return (int) (get_extent (pane->paned) * SLIDE_SHARE);
@@ -254,6 +272,9 @@ place_panes_cb (gpointer user_data)
         gtk_paned_set_position (pane->paned, extent - size);
       pane->extent = extent;
     }
+  if (shows_chart (self, elector_lesson_bar_get_step (self->lesson_bar))
+      != gtk_widget_get_visible (GTK_WIDGET (self->timeouts)))
+    update_diagram (self);
   update_timeouts (self);
   return G_SOURCE_REMOVE;
 }
@@ -431,7 +452,7 @@ update_diagram (ElectorSimulatePage *self)
     }
   if (step != NULL)
     {
-      gtk_widget_set_visible (GTK_WIDGET (self->timeline), TRUE);
+      gtk_widget_set_visible (GTK_WIDGET (self->timeline), !shows_chart (self, step));
       elector_timeline_show_span (self->timeline, &step->diagram.span,
                                   &(ElectorTimelineChoice) { step->diagram.timers, step->diagram.nodes,
                                                              .hides_messages = step->focus.n_messages == 0 });
@@ -442,7 +463,11 @@ update_diagram (ElectorSimulatePage *self)
       bind_diagram (self);
     }
   if (step != self->diagram_step)
-    queue_place_panes (self);
+    {
+      elector_css_class_set (self->timeline, "in-focus", step != NULL);
+      elector_view_clear_pen (self->timeline);
+      queue_place_panes (self);
+    }
   self->diagram_step = step;
 }
 

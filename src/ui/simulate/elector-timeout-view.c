@@ -9,6 +9,7 @@ struct _ElectorTimeoutView
   ElectorView parent_instance;
 
   guint timer;
+  ElectorTime since;
 };
 
 G_DEFINE_FINAL_TYPE (ElectorTimeoutView, elector_timeout_view, ELECTOR_TYPE_VIEW)
@@ -21,7 +22,7 @@ init_chart (ElectorTimeoutView *self, ElectorTimeoutChart *chart)
 
   if (state == NULL || self->timer >= state->config->protocol->timers.length)
     return FALSE;
-  elector_timeout_chart_init (chart, elector_simulation_get_trace (simulation), state, self->timer);
+  elector_timeout_chart_init_since (chart, elector_simulation_get_trace (simulation), state, self->timer, self->since);
   return TRUE;
 }
 
@@ -59,12 +60,13 @@ elector_timeout_view_class_init (ElectorTimeoutViewClass *klass)
 static void
 elector_timeout_view_init (ElectorTimeoutView *self)
 {
-  elector_timeout_view_set_timer (self, -1);
+  elector_timeout_view_set_timer (self, -1, -1);
 }
 
 void
-elector_timeout_view_set_timer (ElectorTimeoutView *self, int timer)
+elector_timeout_view_set_timer (ElectorTimeoutView *self, int timer, ElectorTime since)
 {
+  self->since = since;
   self->timer = (guint) timer;
   gtk_widget_set_visible (GTK_WIDGET (self), timer >= 0);
   if (timer >= 0)

@@ -10,4 +10,4 @@
 G_DECLARE_FINAL_TYPE (ElectorTimeoutView, elector_timeout_view, ELECTOR, TIMEOUT_VIEW, ElectorView)
 
 /* Chooses a timer of the algorithm. -1 hides the view. */
-void elector_timeout_view_set_timer (ElectorTimeoutView *self, int timer);
+void elector_timeout_view_set_timer (ElectorTimeoutView *self, int timer, ElectorTime since);

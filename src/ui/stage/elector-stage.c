@@ -714,7 +714,8 @@ elector_stage_restyled (ElectorView *view)
 static int
 get_resource_height (ElectorStage *self, ElectorPen *stage_pen)
 {
-  const ElectorPen *pen = &(ElectorPen) { .text_scale = elector_screen_pen_get_slide_scale (stage_pen, GTK_WIDGET (self)) };
+  ElectorPen *pen = &(ElectorPen) { .layout = stage_pen->layout,
+                                    .text_scale = elector_screen_pen_get_slide_scale (stage_pen, GTK_WIDGET (self)) };
 
   if (self->first != NULL || elector_focus_hides (self->step_focus, ELECTOR_HIDE_RESOURCE)
       || (self->simulation != NULL && elector_run_is_recorded (elector_simulation_get_run (self->simulation))))
@@ -931,7 +932,7 @@ elector_stage_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
       elector_stage_paint_messages (pen, &self->scene, state, get_focus (self), time, !elector_has_motion (widget));
       if (get_evidence (self) != NULL)
         elector_claim_evidence_paint (get_evidence (self), pen, &self->scene, state);
-      elector_stage_zones_write (pen, &self->scene, state->config);
+      elector_stage_zones_write (pen, &self->scene, state->config, self->step_focus);
     }
   for (guint i = 0; i < self->views->len; i++)
     gtk_widget_snapshot_child (widget, g_ptr_array_index (self->views, i), snapshot);

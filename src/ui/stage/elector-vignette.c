@@ -98,6 +98,7 @@ paint_point (ElectorVignette *self, ElectorPen *pen, double width, double height
                                 elector_simulation_get_position (simulation));
   if (focus.has_resource)
     {
+      focus.has_resource = FALSE; /* A card has no room for the large form. */
       height -= elector_resource_get_height (pen, state->config, &focus);
       elector_resource_paint (pen, elector_simulation_get_trace (simulation),
                               elector_simulation_get_position (simulation), state, &focus, height, width);

@@ -2,6 +2,9 @@
 
 #include "screen-pen.h"
 
+#include "scene/focus-paint.h"
+#include "scene/timeline-scene.h"
+
 #include <adwaita.h>
 #include <math.h>
 #include <string.h>
@@ -317,6 +320,9 @@ elector_screen_pen_begin (ElectorScreenPen *self, GtkSnapshot *snapshot)
   elector_pen_set_context (&self->pen, gtk_widget_get_pango_context (self->widget));
   if (gtk_widget_has_css_class (self->widget, "grows-on-slides"))
     self->pen.text_scale = elector_screen_pen_get_slide_scale (&self->pen, self->widget);
+  if (gtk_widget_has_css_class (self->widget, "in-focus")) /* the diagram of a lesson's step */
+    self->pen.text_scale =
+      fmax (self->pen.text_scale, elector_focus_get_text_size (&self->pen) / ELECTOR_TIMELINE_TEXT_SIZE);
   self->signs = g_hash_table_new_full (hash_sign, equal_signs, g_free, (GDestroyNotify) gsk_render_node_unref);
   return &self->pen;
 }

@@ -439,3 +439,52 @@ scenes_set_text_scale (double scale)
 {
   g_object_set (gtk_settings_get_default (), "gtk-xft-dpi", (int) (scale * 96 * 1024), NULL);
 }
+
+/* Returns the button for a value of the step's control. */
+static GtkWidget *
+find_value (ElectorLessonBar *bar, guint value)
+{
+  GtkWidget *button = gtk_widget_get_first_child (
+      GTK_WIDGET (gtk_widget_get_template_child (GTK_WIDGET (bar), ELECTOR_TYPE_LESSON_BAR, "values")));
+
+  while (value-- > 0)
+    button = gtk_widget_get_next_sibling (button);
+  return button;
+}
+
+/* Visits each step of a lesson at its end, and also while it waits for the learner. */
+void
+scenes_walk_lesson (ElectorWindow *window, const char *id, gboolean as_slides, SceneVisitor visit, gpointer data)
+{
+  ElectorLessonBar *bar = ELECTOR_LESSON_BAR (ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_LESSON_BAR));
+  guint n_steps;
+
+  g_assert_true (gtk_widget_activate_action (GTK_WIDGET (window), "win.start-lesson", "s", id));
+  g_assert_nonnull (elector_lesson_bar_get_lesson (bar));
+  if (as_slides)
+    ui_fixture_act (window, "win.hall");
+  n_steps = elector_lesson_bar_get_lesson (bar)->steps->len;
+  for (guint i = 1; i <= n_steps; i++)
+    {
+      g_autofree char *question = g_strdup_printf ("%s-%02u-a", id, i);
+      const ElectorLessonStep *step = elector_lesson_bar_get_step (bar);
+
+      if (step->question != NULL || step->task != NULL || step->initial == ELECTOR_LESSON_NO_VALUE)
+        visit (window, question, data);
+      for (guint k = 0; k < MAX (step->n_values, 1); k++)
+        {
+          g_autofree char *end =
+              step->n_values > 0 ? g_strdup_printf ("%s-%02u-b%u", id, i, k + 1) : g_strdup_printf ("%s-%02u-b", id, i);
+
+          if (step->n_values > 0)
+            g_signal_emit_by_name (find_value (bar, k), "clicked");
+          gtk_widget_activate_action (GTK_WIDGET (bar), "lesson.show", NULL);
+          gtk_widget_activate_action (GTK_WIDGET (bar), "lesson.finish", NULL);
+          visit (window, end, data);
+        }
+      if (i < n_steps)
+        ui_fixture_act (bar, "lesson.next");
+    }
+  if (as_slides)
+    ui_fixture_act (window, "win.hall");
+}

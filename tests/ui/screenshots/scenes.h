@@ -23,3 +23,7 @@ GtkWidget *scenes_get_front_window (ElectorWindow *window);
 void scenes_close_windows (ElectorWindow *window);
 GskRenderNode *scenes_snapshot (GtkWidget *window);
 void scenes_set_text_scale (double scale);
+
+typedef void (*SceneVisitor) (ElectorWindow *window, const char *name, gpointer data);
+
+void scenes_walk_lesson (ElectorWindow *window, const char *id, gboolean as_slides, SceneVisitor visit, gpointer data);

@@ -92,50 +92,18 @@ take (const char *folder, const Scene *scene, gboolean is_large)
   scenes_close_windows (window);
 }
 
-/* Returns the button for a value of the step's control. */
-static GtkWidget *
-find_value (ElectorLessonBar *bar, guint value)
+static void
+save_step_cb (ElectorWindow *window, const char *name, gpointer folder)
 {
-  GtkWidget *button = gtk_widget_get_first_child (
-      GTK_WIDGET (gtk_widget_get_template_child (GTK_WIDGET (bar), ELECTOR_TYPE_LESSON_BAR, "values")));
-
-  while (value-- > 0)
-    button = gtk_widget_get_next_sibling (button);
-  return button;
+  save (window, folder, name, 1);
 }
 
-/* Takes a picture at the end of each step of a lesson, and another one while its question is open. */
 static void
-take_steps (const char *folder, const char *id, int width, int height)
+take_steps (char *folder, const char *id, gboolean as_slides, int width, int height)
 {
   ElectorWindow *window = scenes_open_window (width, height);
-  ElectorLessonBar *bar = ELECTOR_LESSON_BAR (ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_LESSON_BAR));
-  guint n_steps;
 
-  g_assert_true (gtk_widget_activate_action (GTK_WIDGET (window), "win.start-lesson", "s", id));
-  g_assert_nonnull (elector_lesson_bar_get_lesson (bar));
-  n_steps = elector_lesson_bar_get_lesson (bar)->steps->len;
-  for (guint i = 1; i <= n_steps; i++)
-    {
-      g_autofree char *question = g_strdup_printf ("%s-%02u-a", id, i);
-      const ElectorLessonStep *step = elector_lesson_bar_get_step (bar);
-
-      if (step->question != NULL || step->initial == ELECTOR_LESSON_NO_VALUE)
-        save (window, folder, question, 1);
-      for (guint k = 0; k < MAX (step->n_values, 1); k++)
-        {
-          g_autofree char *end =
-              step->n_values > 0 ? g_strdup_printf ("%s-%02u-b%u", id, i, k + 1) : g_strdup_printf ("%s-%02u-b", id, i);
-
-          if (step->n_values > 0)
-            g_signal_emit_by_name (find_value (bar, k), "clicked");
-          gtk_widget_activate_action (GTK_WIDGET (bar), "lesson.show", NULL);
-          gtk_widget_activate_action (GTK_WIDGET (bar), "lesson.finish", NULL);
-          save (window, folder, end, 1);
-        }
-      if (i < n_steps)
-        ui_fixture_act (bar, "lesson.next");
-    }
+  scenes_walk_lesson (window, id, as_slides, save_step_cb, folder);
   gtk_window_destroy (GTK_WINDOW (window));
 }
 
@@ -189,10 +157,10 @@ main (int argc, char **argv)
     }
   /* Without animations, the stage would draw messages in its reduced-motion style. */
   g_object_set (gtk_settings_get_default (), "gtk-enable-animations", TRUE, "gtk-cursor-blink", FALSE, NULL);
-  if (argc > 5 && g_str_equal (argv[2], "--steps"))
+  if (argc > 5 && (g_str_equal (argv[2], "--steps") || g_str_equal (argv[2], "--slides")))
     {
       for (int i = 5; i < argc; i++)
-        take_steps (argv[1], argv[i], (int) g_ascii_strtoll (argv[3], NULL, 10),
+        take_steps (argv[1], argv[i], g_str_equal (argv[2], "--slides"), (int) g_ascii_strtoll (argv[3], NULL, 10),
                     (int) g_ascii_strtoll (argv[4], NULL, 10));
       return 0;
     }

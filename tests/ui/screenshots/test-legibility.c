@@ -10,6 +10,12 @@
 
 #include "scenes.h"
 
+#include "lessons/elector-lesson.h"
+#include "scene/resource-scene.h"
+#include "ui/simulate/elector-simulate-page.h"
+#include "ui/simulate/elector-timeout-view.h"
+#include "ui/stage/elector-stage.h"
+#include "ui/timeline/elector-timeline.h"
 #include "ui/widgets/screen-pen.h"
 
 #include <math.h>
@@ -23,6 +29,7 @@ typedef struct
 {
   graphene_point_t place; /* in the window */
   double size;            /* of the font, in pixels */
+  graphene_rect_t bounds;
 } Text;
 
 typedef struct
@@ -44,6 +51,7 @@ copy_text (Copy *self, GskRenderNode *node, GskTransform *transform)
   gtk_snapshot_append_color (self->snapshot, gsk_text_node_get_color (node),
                              &GRAPHENE_RECT_INIT (middle.x - 2, middle.y - 2, 4, 4));
   gsk_transform_transform_point (transform, &middle, &text.place);
+  gsk_transform_transform_bounds (transform, &bounds, &text.bounds);
   g_array_append_val (self->texts, text);
 }
 
@@ -255,6 +263,150 @@ test_scene (gconstpointer data)
   adw_style_manager_set_color_scheme (style, ADW_COLOR_SCHEME_DEFAULT);
 }
 
+/* --- Slides --- */
+
+#define SLIDE_WIDTH 1366
+#define SLIDE_HEIGHT 768
+#define SMALLEST_SLIDE_TEXT 18.0
+
+/* The texts of a picture that may be smaller, as patterns for the slide and the text. The letters inside signs are not
+ * written with a pen, and are not measured. */
+static const char *const small_texts[][2] = {
+  /* Not part of a focus: the label of a side, and the task, which the lesson's text repeats. */
+  { "", "^\\d nodes? up$|^Click node" },
+  /* Rings of 16 and 32 nodes. */
+  { "^election-cost-(09|10)-b[^1]", "^[×\\d, ]+$" },
+  /* Beside the logs: the labels of nodes, the key, overwritten entries, and the parts of the figure. */
+  { "^(who-may-lead|repairing-logs|figure-8)", "^(Follower|Candidate|Leader|Down|voted for \\d|t?\\d+)$" },
+  /* Notes and tags that have no room beside the logs. */
+  { "^figure-8-(06|12)", "^Entry" },
+  { "^(who-may-lead-03|repairing-logs-0[236])", "^(AppendEntries|no:)" },
+  /* It shrinks to the width of a label. */
+  { "", "^voted for itself$" },
+  /* The rate of a clock inside a node, which a note repeats. */
+  { "^timeouts-and-leases-07", "^\\d+%$" },
+};
+
+static struct
+{
+  const char *name;
+  ElectorPen pen;      /* as it was */
+  double focus_bottom; /* Below it is a resource that is not in the focus. */
+  const char *note;    /* the last of the focus, until it is written */
+} slide;
+
+/* Stands in for the function with which a view's pen writes. Dim text is outside the focus. */
+static void
+measure_text (ElectorPen *pen, PangoLayout *layout, ElectorColor color, double alpha, double x, double y)
+{
+  const char *text = pango_layout_get_text (layout);
+  double size = pen->font.size > 0 ? pen->font.size : elector_pen_get_font_size (pen);
+  gboolean is_fine =
+      size > SMALLEST_SLIDE_TEXT - 0.01 || color == ELECTOR_COLOR_DIM || y >= slide.focus_bottom || *text == '\0';
+
+  slide.pen.text (pen, layout, color, alpha, x, y);
+  if (slide.note != NULL && strlen (text) > 3 && g_str_has_suffix (slide.note, text))
+    slide.note = NULL;
+  for (gsize i = 0; i < G_N_ELEMENTS (small_texts) && !is_fine; i++)
+    is_fine = g_regex_match_simple (small_texts[i][0], slide.name, 0, 0)
+              && g_regex_match_simple (small_texts[i][1], text, 0, 0);
+  if (is_fine)
+    return;
+  g_test_message ("%s: \"%s\" has %.1f pixels", slide.name, text, size);
+  g_test_fail ();
+}
+
+static double
+find_focus_bottom (GtkWidget *stage, ElectorPen pen)
+{
+  const ElectorFocus *focus = elector_stage_get_focus (ELECTOR_STAGE (stage));
+  const ElectorState *state =
+      elector_simulation_get_state (ui_fixture_get_simulation (ELECTOR_WINDOW (gtk_widget_get_root (stage))));
+
+  if (focus->has_resource || !elector_focus_shows_resource (focus, state))
+    return G_MAXDOUBLE;
+  pen.text_scale = elector_screen_pen_get_slide_scale (&pen, stage);
+  return gtk_widget_get_height (stage) - elector_resource_get_height (&pen, state->config, focus);
+}
+
+static void
+check_view (GtkWidget *window, GtkWidget *view)
+{
+  g_autoptr (GArray) texts = g_array_new (FALSE, FALSE, sizeof (Text));
+  g_autoptr (GskTransform) identity = gsk_transform_new ();
+  g_autoptr (GtkSnapshot) unused = gtk_snapshot_new ();
+  g_autoptr (GskRenderNode) node = NULL;
+  GtkSnapshot *snapshot = gtk_snapshot_new ();
+  ElectorPen *pen = elector_view_get_pen (view, NULL);
+  graphene_rect_t bounds;
+
+  for (GtkWidget *child = gtk_widget_get_first_child (view); child != NULL; child = gtk_widget_get_next_sibling (child))
+    gtk_widget_queue_draw (child);
+  slide.pen = *pen;
+  slide.focus_bottom = ELECTOR_IS_STAGE (view) ? find_focus_bottom (view, *pen) : G_MAXDOUBLE;
+  pen->text = measure_text;
+  GTK_WIDGET_GET_CLASS (view)->snapshot (view, snapshot);
+  pen->text = slide.pen.text;
+  node = gtk_snapshot_free_to_node (snapshot);
+  copy_node (&(Copy) { unused, texts }, node, identity);
+  g_assert_cmpuint (texts->len, >=, 2);
+
+  g_assert_true (gtk_widget_compute_bounds (view, window, &bounds));
+  g_assert_true (graphene_rect_contains_rect (&GRAPHENE_RECT_INIT (0, 0, SLIDE_WIDTH, SLIDE_HEIGHT), &bounds));
+  /* The bounds of a text node are a pixel larger than its ink. */
+  graphene_rect_init (&bounds, -1, -1, bounds.size.width + 2, bounds.size.height + 2);
+  for (guint i = 0; i < texts->len; i++)
+    {
+      const Text *text = &g_array_index (texts, Text, i);
+
+      if (graphene_rect_contains_rect (&bounds, &text->bounds))
+        continue;
+      g_test_message ("%s: the text at %.0f, %.0f of %s is cut off", slide.name, text->place.x, text->place.y,
+                      G_OBJECT_TYPE_NAME (view));
+      g_test_fail ();
+    }
+}
+
+static void
+check_slide_cb (ElectorWindow *window, const char *name, gpointer page)
+{
+  const GType types[] = { ELECTOR_TYPE_STAGE, ELECTOR_TYPE_TIMEOUT_VIEW, ELECTOR_TYPE_TIMELINE };
+  const ElectorFocus *focus = elector_stage_get_focus (ELECTOR_STAGE (ui_fixture_find (page, ELECTOR_TYPE_STAGE)));
+
+  slide.name = name;
+  gtk_widget_set_opacity (page, 0); /* The layout is enough, and rendering is slow. */
+  for (guint i = 0; i < 2; i++)
+    ui_fixture_wait_frame (GTK_WIDGET (window));
+  slide.note = focus->n_notes > 0 ? focus->notes[focus->n_notes - 1].text : NULL;
+  for (gsize i = 0; i < G_N_ELEMENTS (types); i++)
+    {
+      GtkWidget *view = ui_fixture_find (page, types[i]);
+
+      if (i == 0 || (view != NULL && gtk_widget_get_mapped (view)))
+        check_view (GTK_WIDGET (window), view);
+    }
+  if (slide.note == NULL)
+    return;
+  g_test_message ("%s: the note \"%s\" has no room", name, slide.note);
+  g_test_fail ();
+}
+
+/* The picture of every slide can be read from the back of a room, and none of its text is cut off. */
+static void
+test_slides (void)
+{
+  g_autoptr (GPtrArray) lessons = elector_lesson_load_all (FALSE);
+  ElectorWindow *window;
+
+  scenes_set_text_scale (1);
+  window = scenes_open_window (SLIDE_WIDTH, SLIDE_HEIGHT);
+  g_assert_cmpuint (lessons->len, >, 0);
+  for (guint i = 0; i < lessons->len; i++)
+    scenes_walk_lesson (window, ((ElectorLesson *) lessons->pdata[i])->id, TRUE, check_slide_cb,
+                        ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_SIMULATE_PAGE));
+  scenes_close_windows (window);
+}
+
 /* A line that is half scrolled out of view fades on purpose. */
 static void
 remove_fading (void)
@@ -278,5 +430,7 @@ main (int argc, char **argv)
       if (elector_theme_get () == ELECTOR_THEME_LIGHT || is_checked_in_all_themes (scene))
         g_test_add_data_func (path, scene, test_scene);
     }
+  if (elector_theme_get () == ELECTOR_THEME_LIGHT)
+    g_test_add_func ("/legibility/slides", test_slides);
   return g_test_run ();
 }
