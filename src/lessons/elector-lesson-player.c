@@ -544,6 +544,8 @@ relay_cb (const ElectorFault *fault, gpointer user_data)
     return elector_simulation_intervene_here (self->simulation, fault);
   if (self->state == ELECTOR_LESSON_WAITING && takes_clicks (self) && is_click)
     has_effect = click (self, fault->node);
+  else if (elector_run_is_recorded (elector_simulation_get_run (self->simulation)))
+    return FALSE; /* A textbook election takes no faults, so it does not leave the step. */
   else
     {
       wander (self, TRUE);

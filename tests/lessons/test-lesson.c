@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 #include "lessons/transcript.h"
+#include "script/shipped/shipped.h"
 
 #include "log-fixture.h"
 #include "run-fixture.h"
@@ -118,8 +119,9 @@ find_answer (const char *id, guint step)
 }
 
 static const char *const lesson_ids[] = {
-  "why-a-leader", "bully-step-by-step", "what-breaks-bully", "raft-election", "split-brain-and-terms",
-  "how-many-nodes", "who-may-lead", "repairing-logs", "figure-8", "timeouts-and-leases", "which-one",
+  "why-a-leader", "bully-step-by-step", "what-breaks-bully", "rings", "election-cost", "raft-election",
+  "split-brain-and-terms", "how-many-nodes", "who-may-lead", "repairing-logs", "figure-8", "timeouts-and-leases",
+  "which-one",
 };
 
 /* --- Walking --- */
@@ -234,6 +236,9 @@ test_answers (void)
     { "which-one", 4, TRUE },
     { "which-one", 6, FALSE },
     { "which-one", 8, TRUE },
+    /* A node counts by the rank of its id: 80 is the sixth, and 32 the fifth. */
+    { "rings", 4, 6 }, { "rings", 6, 1 }, { "rings", 7, 6 }, { "rings", 9, FALSE }, { "rings", 10, 5 },
+    { "election-cost", 1, 3 }, { "election-cost", 4, 12 }, { "election-cost", 6, 21 },
   };
   guint n = 0;
 
@@ -365,7 +370,7 @@ test_figure (void)
 
 /* The values that a learner can choose from as an answer. */
 static GArray *
-list_answers (const ElectorLessonStep *step)
+list_answers (const ElectorLessonStep *step, guint n_nodes)
 {
   GArray *values = g_array_new (FALSE, FALSE, sizeof (guint));
 
@@ -373,7 +378,7 @@ list_answers (const ElectorLessonStep *step)
     g_array_append_val (values, step->choices[i].value);
   for (guint i = 0; step->answer == ELECTOR_ANSWER_YES_NO && i <= 1; i++)
     g_array_append_val (values, i);
-  for (guint i = 1; step->answer == ELECTOR_ANSWER_NODE && i <= 5; i++)
+  for (guint i = 1; step->answer == ELECTOR_ANSWER_NODE && i <= n_nodes; i++)
     g_array_append_val (values, i);
   return values;
 }
@@ -402,7 +407,7 @@ test_replies (gconstpointer id)
   for (guint i = 0; i < lesson->steps->len; i++)
     {
       const ElectorLessonStep *step = elector_lesson_get_step (lesson, i);
-      g_autoptr (GArray) answers = list_answers (step);
+      g_autoptr (GArray) answers = list_answers (step, elector_scenario_get_config (lesson->scenario)->n_nodes);
       guint right = step->answer != ELECTOR_ANSWER_NONE ? find_answer (id, i) : 0;
 
       for (guint k = 0; k < step->n_replies; k++)
@@ -647,6 +652,8 @@ can_elect (const ElectorState *state)
 {
   gboolean needs_majority = elector_config_get_need (state->config) == ELECTOR_NEED_MAJORITY;
 
+  if (elector_config_get_need (state->config) == ELECTOR_NEED_RING)
+    return elector_state_count_up (state) == state->config->n_nodes;
   if (elector_config_get_need (state->config) == ELECTOR_NEED_SERVER)
     {
       for (ElectorNodeId node = 2; node <= state->config->n_nodes; node++)
@@ -680,6 +687,12 @@ wander_and_come_back (const Walk *self)
 
   if (before == ELECTOR_LESSON_WAITING && fault.kind == self->player->wait.kind && fault.node == self->player->wait.node)
     fault.kind = ELECTOR_FAULT_SHUTDOWN;
+  if (elector_run_is_recorded (elector_simulation_get_run (self->simulation)))
+    {
+      g_assert_false (elector_simulation_intervene (self->simulation, &fault));
+      g_assert_cmpint (get_state (self), ==, before);
+      return;
+    }
   g_assert_true (elector_simulation_intervene (self->simulation, &fault));
   g_assert_cmpint (get_state (self), ==, ELECTOR_LESSON_WANDERING);
   g_assert_false (self->player->focus.is_step);
@@ -1120,7 +1133,9 @@ static const char *const bad_files[][2] = {
   { HEAD "[lesson]\n[step 1]\n", ":5: a step needs a “text”" },
   { HEAD "[lesson]\n[step 1]\ntext=A\ntxet=B\n", ":7: unknown key “txet” in [step 1]" },
   { HEAD "[lesson]\n[step one]\ntext=A\n", ":5: groups must be numbered in order: expected [step 1]" },
-  { HEAD "[lesson]\n[step 1]\ntext=A\nalgorithm=paxos\n", ":7: there is no algorithm “paxos” (the algorithms are bully, raft, ring, lease, kraft)" },
+  { HEAD "[lesson]\n[step 1]\ntext=A\nalgorithm=paxos\n",
+    ":7: there is no algorithm “paxos” (the algorithms are bully, raft, ring, lease, kraft, "
+    "ring-list, hirschberg-sinclair, zookeeper)" },
   { HEAD "[lesson]\n[step 1]\ntext=A\nrules=nice\n", ":7: the algorithm has no option “nice”" },
   { HEAD "[lesson]\n[step 1]\ntext=A\ndo=crash 9\nuntil=agreed\n",
     ":7: there is no node 9: the nodes are 1 to 5" },
@@ -1314,6 +1329,7 @@ int
 main (int argc, char *argv[])
 {
   g_test_init (&argc, &argv, NULL);
+  elector_shipped_register ();
   add_lessons ("right", test_right);
   add_lessons ("wrong", test_wrong);
   add_lessons ("replies", test_replies);
