@@ -385,8 +385,8 @@ repeats_name (const ElectorStageTag *self, const Room *room)
 static double
 get_wanted_text_size (const ElectorStageTag *self, const Room *room)
 {
-  gboolean stands_out =
-      self->arrow != NULL && self->arrow->count > 1 && room->focus->n_arrows <= MAX_ARROWS_WITH_LARGE_COUNTS;
+  gboolean stands_out = room->is_step && self->arrow != NULL && self->arrow->count > 1
+                        && room->focus->n_arrows <= MAX_ARROWS_WITH_LARGE_COUNTS;
 
   return room->is_step ? elector_focus_get_text_size (room->pen) * (stands_out ? COUNT_SCALE : 1) : 0;
 }
