@@ -352,8 +352,7 @@ N_("The classic algorithms")
 N_("The highest live id leads")
 /* Translators: text of [step 1] in the lesson bully-step-by-step */
 N_("The bully algorithm rests on one idea: the live node with the highest id leads. That is node 5. We "
-   "crash it, to watch an election in slow motion. The bars below show when each follower’s timeout "
-   "ends.")
+   "crash it, to watch an election in slow motion. The bars show when each follower’s timeout ends.")
 /* Translators: task of [step 1] in the lesson bully-step-by-step */
 N_("Click node 5 to crash it.")
 /* Translators: title of [step 2] in the lesson bully-step-by-step */
@@ -390,15 +389,15 @@ N_("It is down, and cannot answer.")
 N_("no higher node has answered in time, so it wins and sends VICTORY to all lower nodes. Most textbooks"
    " call this message COORDINATOR.")
 /* Translators: title of [step 7] in the lesson bully-step-by-step */
-N_("A second crash, and another initiator")
+N_("The lowest node starts the costliest election")
 /* Translators: text of [step 7] in the lesson bully-step-by-step */
-N_("That election took ten ELECTION messages, because the lowest node started it. Now node 4 crashes "
-   "too, and this time node 3 has the shortest timeout.")
+N_("Here is that election again. Node 1 starts it, so every live node asks all the higher ones. That "
+   "takes ten ELECTION messages: 4 + 3 + 2 + 1.")
 /* Translators: title of [step 8] in the lesson bully-step-by-step */
-N_("The cost of this election")
+N_("A second crash, and another initiator")
 /* Translators: text of [step 8] in the lesson bully-step-by-step */
-N_("The ring of node 3 has almost run out, so it is about to start an election. It does not know which "
-   "nodes are down.")
+N_("Node 4 is about to crash too. This time node 3 has the shortest timeout, so it will start the "
+   "election. It does not know which nodes are down.")
 /* Translators: ask of [step 8] in the lesson bully-step-by-step */
 N_("How many ELECTION messages will be sent?")
 /* Translators: replies of [step 8] in the lesson bully-step-by-step */
@@ -761,7 +760,7 @@ N_("Terms, votes, majorities and randomized timeouts.")
 N_("The shortest random timeout starts first")
 /* Translators: text of [step 1] in the lesson raft-election */
 N_("In Raft, a high id is no advantage. All nodes start as followers, and each waits for a random "
-   "election timeout, shown by its ring and by its bar below. That of node 2 happens to be the shortest.")
+   "election timeout, shown by its ring and by its bar. That of node 2 happens to be the shortest.")
 /* Translators: title of [step 2] in the lesson raft-election */
 N_("A candidate begins a new term")
 /* Translators: text of [step 2] in the lesson raft-election */
@@ -963,6 +962,8 @@ N_("A node wins when an ELECTION brings its own id back. The initiator was node 
 N_("Which node will win?")
 /* Translators: replies of [step 4] in the lesson rings */
 N_("Starting gives no advantage: its id was replaced.")
+/* Translators: replies of [step 4] in the lesson rings */
+N_("It only forwards a higher id.")
 /* Translators: because of [step 4] in the lesson rings */
 N_("every other node has forwarded its id, so none is higher. Only the highest id can get all the way "
    "around, and that gives safety.")
@@ -1015,6 +1016,10 @@ N_("In this other algorithm, each node knows the whole ring, and skips a success
    " Node 80 is down. Node 6 starts an ELECTION, and each node adds its id to it.")
 /* Translators: replies of [step 10] in the lesson rings */
 N_("It only collects the list.")
+/* Translators: replies of [step 10] in the lesson rings */
+N_("The list has a higher id.")
+/* Translators: replies of [step 10] in the lesson rings */
+N_("It is down.")
 /* Translators: because of [step 10] in the lesson rings */
 N_("node 5 skips node 80, so the list gets back to node 6, which announces its highest id.")
 /* Translators: title of [step 11] in the lesson rings */
@@ -1068,7 +1073,7 @@ N_("The leader in the minority")
 N_("This time the partition will put the leader in the minority: it leaves node 5 with only node 1. The "
    "other three nodes are a majority.")
 /* Translators: ask of [step 7] in the lesson split-brain-and-terms */
-N_("How many nodes will lead at the same time?")
+N_("How many nodes will believe that they lead?")
 /* Translators: choices of [step 7] in the lesson split-brain-and-terms */
 N_("One")
 /* Translators: choices of [step 7] in the lesson split-brain-and-terms */
@@ -1078,8 +1083,8 @@ N_("Three nodes are enough to elect a leader.")
 /* Translators: replies of [step 7] in the lesson split-brain-and-terms */
 N_("Nothing tells node 5 that it has been replaced.")
 /* Translators: because of [step 7] in the lesson split-brain-and-terms */
-N_("the majority elects node 3 for term 2. In basic Raft, an old leader like node 5 carries on until it "
-   "hears of a newer term.")
+N_("the majority elects node 3 for term 2, and only that node is in charge. But in basic Raft, an old "
+   "leader like node 5 believes that it leads until it hears of a newer term.")
 /* Translators: title of [step 8] in the lesson split-brain-and-terms */
 N_("A write to the old leader")
 /* Translators: text of [step 8] in the lesson split-brain-and-terms */
@@ -1284,6 +1289,8 @@ N_("The last run has no bug, and a fast network. But a partition has cut nodes 1
 N_("Bully in a partition")
 /* Translators: text of [step 9] in the lesson what-breaks-bully */
 N_("The timeouts of nodes 1 and 2 are running down. All five nodes are up.")
+/* Translators: ask of [step 9] in the lesson what-breaks-bully */
+N_("How many nodes will lead at the same time?")
 /* Translators: replies of [step 9] in the lesson what-breaks-bully */
 N_("Node 5 keeps leading its own side.")
 /* Translators: replies of [step 9] in the lesson what-breaks-bully */
@@ -1348,9 +1355,9 @@ N_("a candidate gets one Vote besides its own, and two of five is not a majority
 /* Translators: title of [step 7] in the lesson which-one */
 N_("A partition looks like crashes")
 /* Translators: text of [step 7] in the lesson which-one */
-N_("Why so cautious? To nodes 1 and 2, this partition looks exactly like those three crashes. Bully "
-   "assumes a crash and keeps accepting writes, at the price of a second leader. Raft waits for a "
-   "majority, and stays consistent: there is only one history of accepted writes.")
+N_("Why wait for a majority? Here is bully again, which does not. To nodes 1 and 2, this partition looks"
+   " exactly like those three crashes, so node 2 takes over while node 5 still leads. Bully stays "
+   "available, but not consistent: there is no longer one history of accepted writes.")
 /* Translators: title of [step 8] in the lesson which-one */
 N_("An algorithm for a database")
 /* Translators: text of [step 8] in the lesson which-one */
@@ -1365,7 +1372,7 @@ N_("Raft")
 /* Translators: because of [step 8] in the lesson which-one */
 N_("bully’s two leaders overwrite each other, and lose writes that they had accepted.")
 /* Translators: title of [step 9] in the lesson which-one */
-N_("Raft loses no accepted write")
+N_("Choose Raft if no write may be lost")
 /* Translators: text of [step 9] in the lesson which-one */
 N_("Under Raft, only the side with a majority accepts writes. The other side’s are not accepted, and no "
    "accepted write is lost. That is why etcd and Consul use Raft, and Kafka and MongoDB use close "
