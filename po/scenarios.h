@@ -492,19 +492,20 @@ N_("Now all six nodes start, and the ids descend clockwise. Each id travels unti
 /* Translators: replies of [step 6] in the lesson election-cost */
 N_("That is only the first hop of each id.")
 /* Translators: because of [step 6] in the lesson election-cost */
-N_("every id travels as far as node 6, so id k makes k hops. The sum 1 + 2 + … + n is n(n + 1)/2.")
+N_("every id travels as far as node 6, so id k makes k hops. The sum 1 + 2 + … + n is n(n + 1)/2. A "
+   "crowded arrow shows a count, like ×6.")
 /* Translators: title of [step 7] in the lesson election-cost */
 N_("Hirschberg–Sinclair probes both neighbors first")
 /* Translators: text of [step 7] in the lesson election-cost */
 N_("This algorithm stops ids early, on a two-way ring. In phase 0, each node sends a PROBE one hop in "
-   "each direction. A higher node discards it, and a lower one replies. Only nodes 6, 7 and 8 beat both "
-   "neighbors.")
+   "each direction, and loses if it meets a higher node. Only nodes 6, 7 and 8 beat both neighbors. "
+   "Their probes are drawn.")
 /* Translators: title of [step 8] in the lesson election-cost */
 N_("Each phase probes twice as far")
 /* Translators: text of [step 8] in the lesson election-cost */
-N_("In phase 1, a PROBE goes two hops, and node 6 loses to node 8. In phase k it goes 2ᵏ hops, so the "
-   "survivors get ever farther apart. A phase costs at most 8n messages, and there are about log₂ n "
-   "phases.")
+N_("In phase 1, a PROBE goes two hops, as drawn for node 8. In phase k it goes 2ᵏ hops, so the survivors"
+   " get ever farther apart. A phase costs at most 8n messages, and there are about log₂ n phases. A "
+   "node wins when its probe gets all the way around.")
 /* Translators: title of [step 9] in the lesson election-cost */
 N_("Chang–Roberts grows with n²")
 /* Translators: text of [step 9] in the lesson election-cost */
@@ -515,8 +516,9 @@ N_("{value}: Chang–Roberts: {answer}.")
 /* Translators: title of [step 10] in the lesson election-cost */
 N_("Hirschberg–Sinclair on the same rings")
 /* Translators: text of [step 10] in the lesson election-cost */
-N_("Probes in both directions, and their replies, cost extra. But the total grows only with n log n, at "
-   "worst. From which size on does that pay off? The box repeats the messages of Chang–Roberts.")
+N_("Descending ids are the worst case of Chang–Roberts, whose messages the box repeats. For "
+   "Hirschberg–Sinclair they are easy, because only one node survives phase 0. But its later phases cost"
+   " extra. At which of these sizes do they pay off?")
 /* Translators: outcome of [step 10] in the lesson election-cost */
 N_("{value}: Hirschberg–Sinclair: {answer}.")
 /* Translators: title of [step 11] in the lesson election-cost */
@@ -985,8 +987,8 @@ N_("each lower id is discarded at the first higher node. The arrows list the ids
 /* Translators: title of [step 7] in the lesson rings */
 N_("A ring without comparisons")
 /* Translators: text of [step 7] in the lesson rings */
-N_("Do we need the comparison? In this broken variant, no node is higher than another: all start "
-   "together, forward every ELECTION, and win when their own comes back.")
+N_("Do we need the comparison? In this broken variant, each node forwards every ELECTION, whatever its "
+   "id. All start together, and the rule for winning is the same.")
 /* Translators: ask of [step 7] in the lesson rings */
 N_("How many nodes will declare themselves leader?")
 /* Translators: replies of [step 7] in the lesson rings */
@@ -996,9 +998,9 @@ N_("all nodes take the same steps at the same time, so all get the same result."
 /* Translators: title of [step 8] in the lesson rings */
 N_("Equal nodes cannot elect a leader")
 /* Translators: text of [step 8] in the lesson rings */
-N_("No deterministic algorithm does better. Nodes without ids begin in the same state, send the same "
-   "messages, and so stay equal: all lead, or none. Something must break the symmetry: unique ids, as in"
-   " Chang–Roberts, or randomness, as in Raft’s timeouts.")
+N_("That variant treats all nodes as equal. If they really have no ids, no deterministic algorithm does "
+   "better: they begin in the same state, send the same messages, and so stay equal. All lead, or none. "
+   "Something must break the symmetry: unique ids, or random numbers.")
 /* Translators: title of [step 9] in the lesson rings */
 N_("A crash on the ring")
 /* Translators: text of [step 9] in the lesson rings */
@@ -1013,7 +1015,8 @@ N_("node 5 can send only to node 80, so each ELECTION that it sends is lost, and
 N_("The ring with a list")
 /* Translators: text of [step 10] in the lesson rings */
 N_("In this other algorithm, each node knows the whole ring, and skips a successor that does not answer."
-   " Node 80 is down. Node 6 starts an ELECTION, and each node adds its id to it.")
+   " Node 80 is down. Node 6 starts an ELECTION, and each node adds its id to it. The highest id in the "
+   "list wins.")
 /* Translators: replies of [step 10] in the lesson rings */
 N_("It only collects the list.")
 /* Translators: replies of [step 10] in the lesson rings */
@@ -1021,13 +1024,13 @@ N_("The list has a higher id.")
 /* Translators: replies of [step 10] in the lesson rings */
 N_("It is down.")
 /* Translators: because of [step 10] in the lesson rings */
-N_("node 5 skips node 80, so the list gets back to node 6, which announces its highest id.")
+N_("node 5 skips node 80, so the list gets back to node 6 without that id.")
 /* Translators: title of [step 11] in the lesson rings */
-N_("Ids give safety, a whole ring gives liveness")
+N_("A ring needs unique ids, and no gap")
 /* Translators: text of [step 11] in the lesson rings */
-N_("Unique ids break the symmetry, and one lap of ELECTION finds the highest. A crash breaks the ring, "
-   "unless nodes skip it. But skipping takes silence for a crash, as bully does, so a partition can give"
-   " two leaders.")
+N_("Unique ids break the symmetry, and ELECTION messages find the highest. A crash breaks the ring, "
+   "unless nodes skip it, as here. But skipping takes silence for a crash, as bully does, so a partition"
+   " could give two leaders.")
 /* Translators: title of [elector] in the lesson split-brain-and-terms */
 N_("Split brain and terms")
 /* Translators: description of [elector] in the lesson split-brain-and-terms */
