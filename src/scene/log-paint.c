@@ -276,9 +276,8 @@ paint_cell (ElectorPen *pen, const ElectorLogCell *cell, ElectorBox box, Digits 
     paint_pointer (pen, box.x + box.width / 2, pointer_y, pointer_size);
 }
 
-/* Paints a sample of a mark in a square; x and y are its upper left corner. */
-void
-elector_log_mark_paint (ElectorLogMark mark, ElectorPen *pen, double x, double y, double size)
+static void
+paint_sample (ElectorLogMark mark, ElectorPen *pen, double x, double y, double size, const char *prefix)
 {
   static const ElectorLogCell samples[ELECTOR_N_LOG_MARKS] = {
     [ELECTOR_LOG_MARK_LOST] = { .entry = { .term = SAMPLE_TERM, .is_lost = TRUE } },
@@ -294,10 +293,24 @@ elector_log_mark_paint (ElectorLogMark mark, ElectorPen *pen, double x, double y
   else if (mark == ELECTOR_LOG_MARK_COMPARED)
     paint_frame (pen, grow (box, -2));
   else
-    paint_cell (pen, &samples[mark], box, (Digits) { size * 0.7, ELECTOR_TERM_PREFIX });
+    paint_cell (pen, &samples[mark], box, (Digits) { size * 0.7, prefix });
+}
+
+/* Paints a sample of a mark in a square; x and y are its upper left corner. */
+void
+elector_log_mark_paint (ElectorLogMark mark, ElectorPen *pen, double x, double y, double size)
+{
+  paint_sample (mark, pen, x, y, size, "");
 }
 
 /* --- Headings and key --- */
+
+/* The cells and the key write a term in the same way. */
+static const char *
+get_prefix (const ElectorLogLayout *self)
+{
+  return self->knows_commits && self->column_pitch >= PREFIX_PITCH * self->digit_size ? ELECTOR_TERM_PREFIX : "";
+}
 
 /* Where the numbers are wider than the columns, some are skipped, counted from the end. */
 static void
@@ -368,8 +381,7 @@ static void
 paint_line (const ElectorLogLayout *self, ElectorPen *pen, guint line)
 {
   const ElectorInk dots = { self->digit_size * 0.8, FALSE, ELECTOR_COLOR_DIM, 1 };
-  gboolean has_prefix = self->knows_commits && self->column_pitch >= PREFIX_PITCH * self->digit_size;
-  const Digits digits = { self->digit_size, has_prefix ? ELECTOR_TERM_PREFIX : "" };
+  const Digits digits = { self->digit_size, get_prefix (self) };
 
   paint_head (self, pen, line);
   paint_focus (self, pen, line);
@@ -442,7 +454,7 @@ paint_key (const ElectorLogLayout *self, ElectorPen *pen, double top)
         }
       if (line >= self->n_key_lines)
         break;
-      elector_log_mark_paint (mark, pen, x, top + (line + 0.6) * pitch - sample / 2, sample);
+      paint_sample (mark, pen, x, top + (line + 0.6) * pitch - sample / 2, sample, get_prefix (self));
       elector_pen_write (pen, words[mark], &ink, x + sample * 1.3, top + (line + 0.6) * pitch, 0, G_MAXDOUBLE);
       x += width + self->text_size * 0.9;
     }
