@@ -443,7 +443,7 @@ paint_block (Pages *self, const Block *block)
     {
       const ElectorInk large = { 16, TRUE, ELECTOR_COLOR_FOREGROUND, 1 };
 
-      write_paragraph (self, ELECTOR_PAPER_HEADING, block->text, &large, NULL);
+      write_paragraph (self, ELECTOR_PAPER_SUBHEADING, block->text, &large, NULL);
       return;
     }
   if (block->kind != BLOCK_PICTURE)

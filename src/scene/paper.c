@@ -59,7 +59,10 @@ void
 elector_paper_begin_element (ElectorPen *pen, ElectorPaperElement element, const char *text)
 {
   static const char *const tags[] = {
-    [ELECTOR_PAPER_HEADING] = "H1", [ELECTOR_PAPER_PARAGRAPH] = "P", [ELECTOR_PAPER_FIGURE] = "Figure"
+    [ELECTOR_PAPER_HEADING] = "H1",
+    [ELECTOR_PAPER_SUBHEADING] = "H2",
+    [ELECTOR_PAPER_PARAGRAPH] = "P",
+    [ELECTOR_PAPER_FIGURE] = "Figure",
   };
   Structure *self = get_structure (pen);
   g_autofree char *words = NULL;

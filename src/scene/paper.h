@@ -50,6 +50,7 @@ extern const ElectorSheet elector_sheet_sizes[ELECTOR_N_SHEET_SIZES];
 typedef enum
 {
   ELECTOR_PAPER_HEADING,
+  ELECTOR_PAPER_SUBHEADING,
   ELECTOR_PAPER_PARAGRAPH,
   ELECTOR_PAPER_FIGURE,
 } ElectorPaperElement;

@@ -108,7 +108,7 @@ class Alternatives(Case):
 
     def test_lesson(self):
         tags, alternatives = self.read_pdf('lesson', 'why-a-leader')
-        self.assertEqual(tags[0], 'H1')
+        self.assertEqual(tags[:2], ['H1', 'H2'])
         self.assertGreaterEqual(len(alternatives), tags.count('H1'))
         self.assertGreater(tags.count('H1'), 2)
         self.assertTrue(alternatives[0].startswith('In focus: node 5.'))
