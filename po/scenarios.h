@@ -503,9 +503,9 @@ N_("This algorithm stops ids early, on a two-way ring. In phase 0, each node sen
 /* Translators: title of [step 8] in the lesson election-cost */
 N_("Each phase probes twice as far")
 /* Translators: text of [step 8] in the lesson election-cost */
-N_("In phase 1, a PROBE goes two hops, as drawn for node 8. In phase k it goes 2ᵏ hops, so the survivors"
-   " get ever farther apart. A phase costs at most 8n messages, and there are about log₂ n phases. A "
-   "node wins when its probe gets all the way around.")
+N_("In phase 1, a PROBE goes two hops, as drawn for node 8. In phase k it goes 2ᵏ hops, so ever fewer "
+   "nodes survive. A phase costs at most 8n messages, and there are about log₂ n phases. A node wins "
+   "when its probe gets all the way around.")
 /* Translators: title of [step 9] in the lesson election-cost */
 N_("Chang–Roberts grows with n²")
 /* Translators: text of [step 9] in the lesson election-cost */
