@@ -232,13 +232,15 @@ get_stage_area (gpointer window)
   return ui_fixture_get_child (ui_fixture_get_child (window, "simulate"), "stage_area");
 }
 
+/* A resource in the focus is drawn large, and takes some room from the nodes. */
 static gboolean
 has_room_for_picture (gpointer window)
 {
   GtkWidget *stage = ui_fixture_find (window, ELECTOR_TYPE_STAGE);
+  const ElectorFocus *focus = elector_stage_get_focus (ELECTOR_STAGE (stage));
 
   return get_share (window, get_stage_area (window), G_TYPE_INVALID) >= 0.48
-         && get_share (window, stage, ELECTOR_TYPE_NODE_DISC) >= 0.20;
+         && get_share (window, stage, ELECTOR_TYPE_NODE_DISC) >= (focus != NULL && focus->has_resource ? 0.18 : 0.20);
 }
 
 /* The picture is what people came for; beside it, the code needs 52 columns. The window may need some frames until
