@@ -220,7 +220,8 @@ elector_focus_arrow_read_values (const ElectorFocusArrow *self, const ElectorCon
     g_string_append_printf (list, "%s%s", elector_config_name_node (config, self->subjects[i - 1]), i > 1 ? ", " : "");
   g_snprintf (values.brief, sizeof values.brief, "×%u", self->n_subjects);
   g_strlcpy (values.text,
-             self->n_subjects <= ELECTOR_FOCUS_MAX_SUBJECTS && list->len < sizeof values.text ? list->str : values.brief,
+             self->n_subjects <= ELECTOR_FOCUS_MAX_SUBJECTS && list->len < sizeof values.text ? list->str
+                                                                                              : values.brief,
              sizeof values.text);
   return values;
 }
