@@ -406,11 +406,13 @@ elector_simulation_set_scenario (ElectorSimulation *self, ElectorScenario *scena
 }
 
 /* Does to another scenario what was done to this one up to the cursor, and shows what comes of the last of it, paused.
- * Undo brings back what was. */
+ * Undo brings back what was. Faults name nodes, so none is repeated in a cluster of another size. */
 void
 elector_simulation_repeat_in (ElectorSimulation *self, ElectorScenario *scenario)
 {
   const ElectorProtocol *protocol = elector_scenario_get_config (scenario)->protocol;
+  gboolean has_same_size = elector_scenario_get_config (scenario)->n_nodes
+                           == elector_scenario_get_config (elector_run_get_scenario (self->run))->n_nodes;
   g_autoptr (ElectorRun) run = elector_run_new (scenario);
   g_autoptr (GPtrArray) done = NULL;
   const ElectorPlace *cursor;
@@ -422,7 +424,7 @@ elector_simulation_repeat_in (ElectorSimulation *self, ElectorScenario *scenario
     {
       const ElectorFault *fault = &((const ElectorIntervention *) done->pdata[i])->fault;
 
-      if (!elector_fault_is_known_to (fault, protocol))
+      if (!has_same_size || !elector_fault_is_known_to (fault, protocol))
         continue;
       elector_run_advance (run, fault->time);
       elector_run_intervene (run, fault);
