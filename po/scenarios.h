@@ -859,6 +859,100 @@ N_("Randomness gives liveness, majorities give safety")
 N_("Node 5 starts term 2 alone, and gets every Vote. That is how random timeouts give Raft liveness: "
    "usually one node starts first and wins, and otherwise they try again. Majorities give it safety: no "
    "term has two leaders.")
+/* Translators: title of [elector] in the lesson real-systems */
+N_("Real systems")
+/* Translators: description of [elector] in the lesson real-systems */
+N_("How Kubernetes, etcd, MongoDB and ZooKeeper choose a leader, and how long it takes.")
+/* Translators: part of [lesson] in the lesson real-systems */
+N_("In practice")
+/* Translators: title of [step 1] in the lesson real-systems */
+N_("Kubernetes elects twice: first, in etcd")
+/* Translators: text of [step 1] in the lesson real-systems */
+N_("Kubernetes keeps its state in etcd, a store whose members run Raft. Their leader, node 5, crashes. "
+   "Each follower waits for a random timeout of about 1 to 2 s. That of node 4 expires first, so it asks"
+   " for votes and wins.")
+/* Translators: title of [step 2] in the lesson real-systems */
+N_("The second election: the scheduler’s lease")
+/* Translators: text of [step 2] in the lesson real-systems */
+N_("One scheduler at a time assigns pods to machines. Nobody votes: it holds a lease, which the API "
+   "server, node 1, stores in etcd. The lease lasts 15 s. Its holder, node 3, has just crashed.")
+/* Translators: ask of [step 2] in the lesson real-systems */
+N_("Will another scheduler take over within 10 s?")
+/* Translators: replies of [step 2] in the lesson real-systems */
+N_("The lease outlives its holder.")
+/* Translators: because of [step 2] in the lesson real-systems */
+N_("each must see the lease unchanged for 15 s, and then asks at its next retry. Node 4 asks first.")
+/* Translators: title of [step 3] in the lesson real-systems */
+N_("An etcd member returns from a partition")
+/* Translators: text of [step 3] in the lesson real-systems */
+N_("This is etcd with its defaults before version 3.5. Node 1 is cut off, and has raised its term with "
+   "each election that it could not win. Node 3 still leads the majority. Now the partition heals.")
+/* Translators: ask of [step 3] in the lesson real-systems */
+N_("Will node 3 remain the leader?")
+/* Translators: replies of [step 3] in the lesson real-systems */
+N_("A majority does not protect a leader from a higher term.")
+/* Translators: because of [step 3] in the lesson real-systems */
+N_("node 1 replies with term 5, and a leader that sees a higher term steps down. Writes must wait for a "
+   "needless election.")
+/* Translators: title of [step 4] in the lesson real-systems */
+N_("Pre-vote protects etcd’s healthy leader")
+/* Translators: text of [step 4] in the lesson real-systems */
+N_("Since version 3.5, etcd uses pre-vote by default: a node raises its term only after a majority says "
+   "that it could win. Node 1 gets no answer while it is cut off. Compare the terms after its return.")
+/* Translators: control of [step 4] in the lesson real-systems */
+N_("Pre-vote")
+/* Translators: outcome of [step 4] in the lesson real-systems */
+N_("{value}: node 3 still leads: {answer}.")
+/* Translators: title of [step 5] in the lesson real-systems */
+N_("MongoDB waits ten seconds")
+/* Translators: text of [step 5] in the lesson real-systems */
+N_("MongoDB elects its leader, the primary, much as Raft does. But its timeout is at least 10 s from the"
+   " last heartbeat. That rides out short stalls, and makes a crash costly. Node 2 times out just before"
+   " node 3, and wins despite its low priority.")
+/* Translators: title of [step 6] in the lesson real-systems */
+N_("MongoDB’s priorities")
+/* Translators: text of [step 6] in the lesson real-systems */
+N_("Priorities say which member you prefer as primary; by default, all are equal. Here node 3 has the "
+   "highest. It crashed, and node 2 replaced it. Now node 3 is back, and has caught up.")
+/* Translators: ask of [step 6] in the lesson real-systems */
+N_("Will node 3 replace the healthy primary?")
+/* Translators: replies of [step 6] in the lesson real-systems */
+N_("Node 2 would stay only if its priority were at least as high.")
+/* Translators: because of [step 6] in the lesson real-systems */
+N_("node 3 sees a primary of lower priority, waits, and calls an election. Unlike in bully, it still "
+   "needs a majority of the votes.")
+/* Translators: title of [step 7] in the lesson real-systems */
+N_("ZooKeeper compares histories")
+/* Translators: text of [step 7] in the lesson real-systems */
+N_("ZooKeeper numbers each write with a rising zxid. Every node backs the candidate with the newest "
+   "history, and the higher id breaks a tie. Node 4 missed the last write, and the leader, node 5, has "
+   "crashed.")
+/* Translators: ask of [step 7] in the lesson real-systems */
+N_("Which node will lead?")
+/* Translators: replies of [step 7] in the lesson real-systems */
+N_("Node 3 has the same zxid, and a higher id.")
+/* Translators: replies of [step 7] in the lesson real-systems */
+N_("Its zxid is lower, and that counts before the id.")
+/* Translators: replies of [step 7] in the lesson real-systems */
+N_("It is down.")
+/* Translators: because of [step 7] in the lesson real-systems */
+N_("it shares the highest zxid with nodes 1 and 2, and its id breaks the tie.")
+/* Translators: title of [step 8] in the lesson real-systems */
+N_("The timeout decides the failover time")
+/* Translators: text of [step 8] in the lesson real-systems */
+N_("Each bar is one simulated crash, with default timeouts. Only ZooKeeper’s is a tenth of the usual 10 "
+   "s. Most of the time goes into waiting for a timeout, and little into the election. A shorter timeout"
+   " gives a faster failover, but more false alarms.")
+/* Translators: chart of [step 8] in the lesson real-systems */
+N_("etcd")
+/* Translators: chart of [step 8] in the lesson real-systems */
+N_("Kafka controller")
+/* Translators: chart of [step 8] in the lesson real-systems */
+N_("MongoDB")
+/* Translators: chart of [step 8] in the lesson real-systems */
+N_("Kubernetes scheduler")
+/* Translators: chart of [step 8] in the lesson real-systems */
+N_("ZooKeeper, with a shortened timeout")
 /* Translators: title of [elector] in the lesson repairing-logs */
 N_("Repairing logs")
 /* Translators: description of [elector] in the lesson repairing-logs */
@@ -1021,8 +1115,6 @@ N_("In this other algorithm, each node knows the whole ring, and skips a success
 N_("It only collects the list.")
 /* Translators: replies of [step 10] in the lesson rings */
 N_("The list has a higher id.")
-/* Translators: replies of [step 10] in the lesson rings */
-N_("It is down.")
 /* Translators: because of [step 10] in the lesson rings */
 N_("node 5 skips node 80, so the list gets back to node 6 without that id.")
 /* Translators: title of [step 11] in the lesson rings */
@@ -1129,8 +1221,6 @@ N_("Bully elects the highest node that answers, so node 1 wins only while no oth
 N_("Timeouts and leases")
 /* Translators: description of [elector] in the lesson timeouts-and-leases */
 N_("How one scheduler stays the only one: timeouts, leases, clocks and fencing tokens.")
-/* Translators: part of [lesson] in the lesson timeouts-and-leases */
-N_("In practice")
 /* Translators: title of [step 1] in the lesson timeouts-and-leases */
 N_("Only the leader may assign jobs")
 /* Translators: text of [step 1] in the lesson timeouts-and-leases */

@@ -21,7 +21,7 @@ typedef enum
 
 /* The keys are those of scenarios, saved runs, lessons, experiments and assignments. Numbered keys hold faults. */
 static ValueKind
-get_value_kind (const char *group, const char *key)
+get_value_kind (const char *group, const char *key, const char *value)
 {
   static const char *const prose[] = {
     "title",   "description", "tag",     "name",    "text",   "task",    "ask",     "choices",
@@ -36,6 +36,9 @@ get_value_kind (const char *group, const char *key)
     return g_str_equal (key, "task") ? VALUE_PROSE : VALUE_PATH;
   /* Likewise, the "values" of a lesson's step are labels. */
   if (g_str_equal (key, "values") && group != NULL && g_str_has_prefix (group, "step"))
+    return VALUE_PROSE;
+  /* A step's "chart" is a list with labels, or else a boolean, which a comment may follow. */
+  if (g_str_equal (key, "chart") && value[strcspn (value, ":#;")] == ':')
     return VALUE_PROSE;
   if (g_strv_contains (prose, key) || g_str_has_prefix (key, "replies-") || g_str_has_prefix (key, "hint-"))
     return VALUE_PROSE;
@@ -149,7 +152,7 @@ append_entry (GString *text, const char *group, const char *line, const char *se
   const char *locale = key + strcspn (key, "["); /* as in "title[pt_BR]", which keeps its case */
   g_autofree char *base = g_strndup (key, (gsize) (locale - key));
   g_autofree char *name = elector_spelling_normalize_name (base);
-  g_autofree char *value = normalize_value (separator + 1, get_value_kind (group, name));
+  g_autofree char *value = normalize_value (separator + 1, get_value_kind (group, name, separator + 1));
 
   g_string_append (text, name);
   g_string_append (text, locale);

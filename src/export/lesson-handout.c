@@ -151,7 +151,7 @@ get_picture_height (const ElectorLessonPicture *self)
 }
 
 static char *
-describe_picture (const ElectorLessonPicture *self)
+describe_stage (const ElectorLessonPicture *self)
 {
   g_auto (ElectorLogGrid) grid = { 0 };
   g_autofree char *stage = elector_focus_describe (&self->focus, self->trace, self->position, &self->state);
@@ -175,6 +175,15 @@ describe_picture (const ElectorLessonPicture *self)
       elector_timeline_scene_clear (&lanes);
     }
   return g_string_free (text, FALSE);
+}
+
+static char *
+describe_picture (const ElectorLessonPicture *self)
+{
+  const ElectorLessonFailovers *chart = &self->failovers;
+
+  return chart->length > 0 ? elector_failover_chart_describe (chart->labels, chart->times, chart->length)
+                           : describe_stage (self);
 }
 
 static void
@@ -239,7 +248,14 @@ paint_stage (ElectorPen *pen, const ElectorLessonPicture *self, double width)
 static void
 paint_picture (ElectorPen *pen, gpointer user_data)
 {
-  paint_stage (pen, user_data, PICTURE_WIDTH);
+  const ElectorLessonPicture *self = user_data;
+  const ElectorLessonFailovers *chart = &self->failovers;
+
+  if (chart->length > 0)
+    elector_failover_chart_paint (chart->labels, chart->times, chart->length, pen, PICTURE_WIDTH,
+                                  get_picture_height (self));
+  else
+    paint_stage (pen, self, PICTURE_WIDTH);
 }
 
 /* --- The point of a scenario --- */

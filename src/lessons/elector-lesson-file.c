@@ -110,11 +110,13 @@ read_system (Reader *self, ElectorLessonStep *step, GError **error)
     return elector_key_reader_locate (&self->keys, "start", error);
   if (step->start > elector_scenario_get_until (base))
     return elector_key_reader_complain (&self->keys, "start", error, _("“start” is after the end of the scenario"));
+  step->scenario_id = id;
   elector_scenario_parts_copy (&parts, base);
   if (id != NULL)
     {
       /* Like the lesson's own scenario, it must not stop playback, nor describe what the learner is to predict. */
       parts.until = ELECTOR_NEVER;
+      elector_scenario_parts_drop_point (&parts);
       g_free (parts.title);
       g_free (parts.description);
       parts.title = g_strdup (elector_scenario_get_title (self->lesson->scenario));
@@ -545,7 +547,6 @@ check_combination (Reader *self, GError **error)
     { "wrong", "ask" },  { "click", "until" }, { "click", "task" },  { "solution", "click" },
     { "control", "values" }, { "control", "until" }, { "control", "set", "do-1" }, { "values", "control" },
     { "set", "control" }, { "initial", "control" }, { "timers", "diagram" }, { "timers-of", "diagram" },
-    { "chart", "timers" },
   };
   static const char *const excludes[][2] = { { "click", "wait" }, { "control", "ask" }, { "outcome", "ask" },
                                              { "size", "ids" } };

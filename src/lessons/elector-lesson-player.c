@@ -425,6 +425,17 @@ begin_run (ElectorLessonPlayer *self, const ElectorLessonStep *step)
     elector_simulation_seek_time (self->simulation, step->start);
 }
 
+static void
+measure_failovers (ElectorLessonFailovers *failovers, const ElectorLessonStep *step)
+{
+  failovers->length = step->n_chart_items;
+  for (guint i = 0; i < step->n_chart_items; i++)
+    {
+      failovers->labels[i] = elector_lesson_translate (step->chart_items[i].label);
+      failovers->times[i] = elector_gauge_measure_failover (step->chart_items[i].scenario);
+    }
+}
+
 /* Begins the step, or the challenge, where the simulation is, or anew. */
 static void
 begin_step (ElectorLessonPlayer *self, guint index)
@@ -438,6 +449,7 @@ begin_step (ElectorLessonPlayer *self, guint index)
     {
       self->value = step->initial;
       self->tried = 0;
+      measure_failovers (&self->failovers, step);
     }
   if (self->state == ELECTOR_LESSON_WANDERING)
     set_speed (self, self->step_speed);
@@ -671,6 +683,7 @@ forget_lesson (ElectorLessonPlayer *self)
   g_clear_pointer (&self->failure, g_free);
   g_clear_pointer (&self->recalled, g_free);
   self->recalled_step = 0;
+  self->failovers.length = 0;
   g_clear_pointer (&self->winning, elector_intervention_unref);
   g_clear_pointer (&self->solution, elector_intervention_unref);
   g_clear_object (&self->end);

@@ -36,6 +36,14 @@ typedef struct
   gboolean is_wrong;
 } ElectorLessonAnswer;
 
+/* The measured chart items of a step. */
+typedef struct
+{
+  guint length;
+  const char *labels[ELECTOR_LESSON_CHOICES_MAX]; /* translated; borrowed from the lesson */
+  ElectorTime times[ELECTOR_LESSON_CHOICES_MAX];  /* ELECTOR_NEVER: the run has no failover */
+} ElectorLessonFailovers;
+
 struct _ElectorLessonPlayer
 {
   GObject parent_instance;
@@ -55,6 +63,7 @@ struct _ElectorLessonPlayer
   guint value;           /* which of the step's values its control has */
   guint32 tried;         /* bit i: the step has ended with value i, */
   guint outcomes[ELECTOR_LESSON_CHOICES_MAX]; /* and this was measured */
+  ElectorLessonFailovers failovers;
 
   gboolean is_presented; /* to a class, so there is no score; set by the caller */
 

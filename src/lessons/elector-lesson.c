@@ -25,6 +25,7 @@ clear_step (gpointer data)
   g_clear_pointer (&step->click, g_strfreev);
   for (guint i = 0; i < ELECTOR_LESSON_CHOICES_MAX; i++)
     {
+      g_clear_object (&step->chart_items[i].scenario);
       g_clear_object (&step->values[i].scenario);
       g_clear_pointer (&step->values[i].acts, g_strfreev);
     }
@@ -138,6 +139,16 @@ elector_lesson_get_step (ElectorLesson *self, guint step)
 {
   g_return_val_if_fail (step < self->steps->len, NULL);
   return &g_array_index (self->steps, ElectorLessonStep, step);
+}
+
+/* Returns the first step that starts a bundled scenario, or 0 if none does. */
+guint
+elector_lesson_find_scenario (ElectorLesson *self, const char *id)
+{
+  for (guint i = 0; i < self->steps->len; i++)
+    if (g_strcmp0 (elector_lesson_get_step (self, i)->scenario_id, id) == 0)
+      return i;
+  return 0;
 }
 
 /* The texts of lessons are translated like all others. */

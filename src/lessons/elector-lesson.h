@@ -54,6 +54,13 @@ typedef struct
   guint chart;       /* 1 + the timer whose chart replaces the diagram in a wide window, or 0 */
 } ElectorLessonDiagram;
 
+/* A bar in a step's chart of failover times. */
+typedef struct
+{
+  const char *label;         /* untranslated */
+  ElectorScenario *scenario; /* whose run gives the time */
+} ElectorLessonChartItem;
+
 /* In this order: a new run, a question, something that the learner does, what the lesson does, and then time goes on
  * until something has happened. Each of them may be missing. Texts are untranslated: elector_lesson_translate(). */
 typedef struct
@@ -61,6 +68,7 @@ typedef struct
   const char *title; /* or NULL */
   const char *text;
   ElectorScenario *scenario; /* what is run from here on, or NULL: it goes on */
+  const char *scenario_id;   /* the bundled scenario that this run is based on, or NULL */
   ElectorTime start;         /* the time at which the step joins that run */
   const char *wait;          /* the fault that the learner is to inject, or NULL; see elector_lesson_parse_fault() */
   const char *task;          /* the instruction for it */
@@ -77,6 +85,8 @@ typedef struct
   const char *line;   /* the label of the line of code that it is about, or NULL */
   const char *figure; /* the label under which its last picture becomes a part of the figure, or NULL */
   ElectorLessonDiagram diagram;
+  ElectorLessonChartItem chart_items[ELECTOR_LESSON_CHOICES_MAX]; /* If there are any, their chart replaces the stage. */
+  guint n_chart_items;
 
   const char *control; /* the label of its control, or NULL */
   ElectorLessonValue values[ELECTOR_LESSON_NO_VALUE + 1]; /* the last one is empty */
@@ -130,6 +140,7 @@ GPtrArray *elector_lesson_load_all (gboolean challenges);
 ElectorLesson *elector_lesson_load_next (ElectorLesson *self);
 
 const ElectorLessonStep *elector_lesson_get_step (ElectorLesson *self, guint step);
+guint elector_lesson_find_scenario (ElectorLesson *self, const char *id);
 const char *elector_lesson_translate (const char *text);
 gboolean elector_lesson_parse_fault (ElectorFault *fault, const char *text, const ElectorConfig *config,
                                      ElectorNodeId leader, GError **error);

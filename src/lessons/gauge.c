@@ -5,10 +5,14 @@
 #include "base/error.h"
 #include "base/units.h"
 #include "core/node-text.h"
+#include "run/elector-run.h"
 #include "trace/history.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
+
+/* How long a scenario without an end is searched for a failover. */
+#define MAX_RUN (60 * ELECTOR_SEC)
 
 /* Reads " > 1" at the end of text, and cuts it off. */
 static gboolean
@@ -124,4 +128,34 @@ elector_gauge_measure (const ElectorGauge *self, ElectorTrace *trace, const Elec
   if (self->compare == '<')
     return value < self->limit;
   return self->compare == '=' ? value == self->limit : value;
+}
+
+static gboolean
+has_crash_at (ElectorScenario *scenario, ElectorNodeId node, ElectorTime time)
+{
+  guint n;
+  const ElectorFault *faults = elector_scenario_get_faults (scenario, &n);
+
+  for (guint i = 0; i < n; i++)
+    if (faults[i].kind == ELECTOR_FAULT_CRASH && faults[i].node == node && faults[i].time == time)
+      return TRUE;
+  return FALSE;
+}
+
+/* Runs a scenario, and returns the time from the first crash of its only leader until a node leads again, or
+ * ELECTOR_NEVER. The first election does not count, nor does one after a leader has stepped down. */
+ElectorTime
+elector_gauge_measure_failover (ElectorScenario *scenario)
+{
+  g_autoptr (ElectorRun) run = elector_run_new (scenario);
+  ElectorTime until = elector_scenario_get_until (scenario);
+  const ElectorHistoryReign *reigns;
+  guint n;
+
+  elector_run_advance (run, until != ELECTOR_NEVER ? until : MAX_RUN);
+  reigns = elector_history_get_reigns (elector_trace_get_history (elector_run_get_trace (run)), &n);
+  for (guint i = 1; i + 1 < n; i++)
+    if (reigns[i].n_leaders == 0 && has_crash_at (scenario, reigns[i - 1].leader, reigns[i].time))
+      return reigns[i + 1].time - reigns[i].time;
+  return ELECTOR_NEVER;
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "lessons/log-measure.h"
+#include "run/elector-scenario.h"
 #include "trace/elector-trace.h"
 #include "trace/quantity.h"
 
@@ -33,3 +34,4 @@ typedef struct
 
 gboolean elector_gauge_parse (ElectorGauge *self, const char *text, const ElectorConfig *config, GError **error);
 guint elector_gauge_measure (const ElectorGauge *self, ElectorTrace *trace, const ElectorStretch *stretch);
+ElectorTime elector_gauge_measure_failover (ElectorScenario *scenario);

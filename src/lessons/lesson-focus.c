@@ -7,6 +7,7 @@
 #include "base/units.h"
 #include "core/fault.h"
 #include "core/node-text.h"
+#include "run/elector-library.h"
 #include "run/scenario-point.h"
 #include "trace/log-comparisons.h"
 
@@ -130,13 +131,53 @@ parse_timer_node (char *item, const ElectorConfig *config, ElectorLessonStep *st
   return TRUE;
 }
 
+/* "mongodb:MongoDB" */
 static gboolean
-read_chart (const ElectorKeyReader *keys, ElectorLessonDiagram *diagram, GError **error)
+parse_chart_item (const char *text, GStringChunk *labels, ElectorLessonStep *step, GError **error)
 {
+  g_auto (GStrv) parts = g_strsplit (text, ":", 2);
+  ElectorLessonChartItem *item = NULL;
+
+  if (g_strv_length (parts) != 2 || *g_strstrip (parts[1]) == '\0')
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
+                           _ ("“chart” must be true, false, or scenarios with labels, like “%s”"),
+                           "kafka:Kafka | mongodb:MongoDB");
+  if (step->n_chart_items == ELECTOR_LESSON_CHOICES_MAX)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("the list can have at most %d items"),
+                           ELECTOR_LESSON_CHOICES_MAX);
+  item = &step->chart_items[step->n_chart_items++];
+  item->label = g_string_chunk_insert (labels, parts[1]);
+  item->scenario = elector_library_load (g_strstrip (parts[0]), error);
+  return item->scenario != NULL;
+}
+
+/* A chart of failover times replaces the stage, so its step cannot play or draw a run. */
+static gboolean
+read_chart_items (const ElectorKeyReader *keys, ElectorLessonStep *step, GError **error)
+{
+  static const char *const excluded[] = { "until", "diagram" };
+  g_auto (GStrv) items = elector_key_reader_split (keys, "chart", "|");
+
+  for (guint i = 0; i < MAX (g_strv_length (items), 1); i++)
+    if (!parse_chart_item (items[i] != NULL ? items[i] : "", keys->values, step, error))
+      return elector_key_reader_locate (keys, "chart", error);
+  for (gsize i = 0; i < G_N_ELEMENTS (excluded); i++)
+    if (elector_key_reader_get (keys, excluded[i]) != NULL)
+      return elector_key_reader_complain (keys, excluded[i], error,
+                                          _ ("a step with a chart of scenarios cannot have “%s”"), excluded[i]);
+  return TRUE;
+}
+
+static gboolean
+read_chart (const ElectorKeyReader *keys, ElectorLessonStep *step, GError **error)
+{
+  ElectorLessonDiagram *diagram = &step->diagram;
   gboolean has_chart = FALSE;
 
-  if (!elector_key_reader_get_boolean (keys, "chart", &has_chart, error))
-    return FALSE;
+  if (!elector_key_reader_get_boolean (keys, "chart", &has_chart, NULL))
+    return read_chart_items (keys, step, error);
+  if (has_chart && diagram->timers == 0)
+    return elector_key_reader_complain (keys, "chart", error, _ ("“%s” needs “%s”"), "chart", "timers");
   if (has_chart && __builtin_popcountll (diagram->timers) != 1)
     return elector_key_reader_complain (keys, "chart", error, _ ("a chart shows exactly one timer"));
   diagram->chart = has_chart ? 1 + (guint) __builtin_ctzll (diagram->timers) : 0;
@@ -171,7 +212,7 @@ elector_lesson_read_focus (const ElectorKeyReader *keys, const ElectorConfig *co
     }
   return elector_key_reader_get_boolean (keys, "resource", &step->focus.has_resource, error)
          && elector_key_reader_get_boolean (keys, "votes", &step->focus.shows_votes, error)
-         && read_chart (keys, &step->diagram, error);
+         && read_chart (keys, step, error);
 }
 
 gboolean

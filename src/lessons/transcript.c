@@ -32,6 +32,7 @@ take_step_picture (ElectorLessonPicture *self, ElectorLessonPlayer *player)
 {
   take_picture (self, player->simulation, &player->focus);
   self->diagram = elector_lesson_player_get_step (player)->diagram;
+  self->failovers = player->failovers;
 }
 
 static void
@@ -88,6 +89,10 @@ check_focus (const ElectorLessonStep *step, const ElectorLessonPicture *end)
   const ElectorFocus *focus = &end->focus;
   const ElectorState *state = &end->state;
 
+  for (guint i = 0; i < end->failovers.length; i++)
+    if (end->failovers.times[i] == ELECTOR_NEVER)
+      return g_strdup_printf (_ ("Its chart has “%s”, whose run replaces no crashed leader."),
+                              end->failovers.labels[i]);
   if (step->focuses_leader && state->n_leaders == 0)
     return g_strdup (_ ("Its focus is the leader, but there is none when it stops."));
   for (guint i = 0; i < focus->n_messages; i++)

@@ -16,6 +16,7 @@ typedef struct
   ElectorState state;
   ElectorFocus focus;
   ElectorLessonDiagram diagram;
+  ElectorLessonFailovers failovers; /* If there are any, their chart is the whole picture. */
 } ElectorLessonPicture;
 
 /* The texts are translated. A challenge has one step. */

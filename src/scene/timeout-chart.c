@@ -13,6 +13,7 @@
 /* These are multiples of the font size, which grows with the chart. */
 #define GOOD_WIDTH 28.0
 #define MIN_WIDTH 22.0
+#define FAILOVER_WIDTH 40.0
 #define TITLE_HEIGHT 2.2
 #define FOOT_HEIGHT 3.0
 #define MIN_ROW_HEIGHT 3.0
@@ -362,4 +363,66 @@ elector_timeout_chart_paint (const ElectorTimeoutChart *self, ElectorPen *pen, d
     paint_gap (&painter, top, top + n * row);
   for (guint i = 0; i < n; i++)
     paint_row (&painter, (ElectorNodeId) (i + 1), round (top + (i + 0.5) * row + 0.6 * em));
+}
+
+/* --- Several runs --- */
+
+static const char *
+get_failover_title (void)
+{
+  return _ ("From the crash to a new leader");
+}
+
+static char *
+format_failover (const char *label, ElectorTime time)
+{
+  g_autofree char *period = time != ELECTOR_NEVER ? elector_timeline_format_period (time) : g_strdup (_ ("unknown"));
+
+  return g_strdup_printf (_ ("%s: %s"), label, period);
+}
+
+char *
+elector_failover_chart_describe (const char *const *labels, const ElectorTime *times, guint n)
+{
+  GString *text = g_string_new (get_failover_title ());
+
+  for (guint i = 0; i < n; i++)
+    {
+      g_autofree char *row = format_failover (labels[i], times[i]);
+
+      g_string_append_printf (text, ". %s", row);
+    }
+  return g_string_free (g_string_append_c (text, '.'), FALSE);
+}
+
+void
+elector_failover_chart_paint (const char *const *labels, const ElectorTime *times, guint n, ElectorPen *pen,
+                              double width, double height)
+{
+  double wanted = CLAMP (elector_pen_get_font_size (pen), width / FAILOVER_WIDTH, width / GOOD_WIDTH);
+  double em = fmax (1, floor (fmin (wanted, height / (TITLE_HEIGHT + n * MIN_ROW_HEIGHT + 1))));
+  double row = floor (fmin (MAX_ROW_HEIGHT * em, (height - (TITLE_HEIGHT + 1) * em) / n));
+  double top = round ((height - n * row + TITLE_HEIGHT * em) / 2);
+  const ElectorInk ink = { em, FALSE, ELECTOR_COLOR_FOREGROUND, 1 };
+  ElectorSign crown = elector_sign_for_mark (ELECTOR_MARK_CROWN, round (1.4 * em));
+  Painter painter = { NULL, pen, em, 2 * round (row * 0.17), { 0, 0 }, round (1.2 * em), width - 2.4 * em };
+
+  for (guint i = 0; i < n; i++)
+    if (times[i] != ELECTOR_NEVER)
+      painter.span.high = MAX (painter.span.high, times[i]);
+  elector_pen_write (pen, get_failover_title (), &(ElectorInk) { em, TRUE, ELECTOR_COLOR_FOREGROUND, 1 }, painter.left,
+                     top - TITLE_HEIGHT * em / 2, 0, width - painter.left);
+  elector_pen_fill (pen, ELECTOR_COLOR_OUTLINE, 1, painter.left - 1, top, 1, n * row);
+  for (guint i = 0; i < n; i++)
+    {
+      g_autofree char *text = format_failover (labels[i], times[i]);
+      double y = round (top + (i + 0.5) * row + 0.6 * em);
+
+      elector_pen_write (pen, text, &ink, painter.left + 0.4 * em, y - painter.bar_height / 2 - 0.75 * em, 0,
+                         width - painter.left - em);
+      if (times[i] == ELECTOR_NEVER)
+        continue;
+      paint_bar (&painter, ELECTOR_COLOR_FOCUS, 1, (ElectorRange) { 0, times[i] }, y, FALSE);
+      pen->sign (pen, &crown, get_x (&painter, times[i]) + em, y);
+    }
 }

@@ -27,3 +27,8 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (ElectorTimeoutChart, elector_timeout_chart_cle
 
 void elector_timeout_chart_paint (const ElectorTimeoutChart *self, ElectorPen *pen, double width, double height);
 char *elector_timeout_chart_describe (const ElectorTimeoutChart *self);
+
+/* The waits of several runs on one scale, with a row for each run. A time of ELECTOR_NEVER is unknown. */
+void elector_failover_chart_paint (const char *const *labels, const ElectorTime *times, guint n, ElectorPen *pen,
+                                   double width, double height);
+char *elector_failover_chart_describe (const char *const *labels, const ElectorTime *times, guint n);

@@ -129,7 +129,8 @@ class Lesson(Case):
                 with self.subTest(path=path, step=number):
                     self.assert_focus(keys[f'step {number}'], step)
                     self.assertTrue(path not in SHIPPED or step['emphasized'] or step['entries']
-                                    or 'control' in keys[f'step {number}'])
+                                    or 'control' in keys[f'step {number}']
+                                    or ':' in keys[f'step {number}'].get('chart', ''))  # It has no stage.
                     self.assertTrue(path not in SHIPPED or 'warning' not in step)
 
     def test_rejection(self):

@@ -332,6 +332,9 @@ test_reasons (void)
     { "figure-8", 6, "|Entry 2, earlier term: on 3 of 5 nodes|" },
     { "figure-8", 8, "|added after the vote|" },
     { "figure-8", 11, "|(t4)|AppendEntries: entry 3|" },
+    { "real-systems", 3, "no: I am in term 5|" },
+    { "real-systems", 6, "priority 3" },
+    { "real-systems", 7, "zxid 0" },
     { "which-one", 1, "|19 messages|" },
     { "which-one", 2, "|14 messages|" },
   };

@@ -121,7 +121,7 @@ find_answer (const char *id, guint step)
 static const char *const lesson_ids[] = {
   "why-a-leader", "bully-step-by-step", "what-breaks-bully", "rings", "election-cost", "raft-election",
   "split-brain-and-terms", "how-many-nodes", "who-may-lead", "repairing-logs", "figure-8", "timeouts-and-leases",
-  "which-one",
+  "real-systems", "which-one",
 };
 
 /* --- Walking --- */
@@ -231,6 +231,10 @@ test_answers (void)
     { "timeouts-and-leases", 6, FALSE },
     { "timeouts-and-leases", 9, TRUE },
     { "timeouts-and-leases", 11, FALSE },
+    { "real-systems", 2, FALSE },
+    { "real-systems", 3, FALSE },
+    { "real-systems", 6, TRUE },
+    { "real-systems", 7, 3 },
     { "which-one", 1, TRUE },
     { "which-one", 2, TRUE },
     { "which-one", 4, TRUE },
@@ -366,6 +370,26 @@ test_figure (void)
   for (guint i = 0; i < G_N_ELEMENTS (parts); i++)
     g_assert_cmpint (walk.player->focus.parts[i].trace != NULL, ==, i < 2);
   walk_clear (&walk);
+}
+
+/* The times are those that the scenarios' points and event logs state. A takeover after the failover does not count,
+ * nor does a leader that steps down. */
+static void
+test_failovers (void)
+{
+  static const double seconds[] = { 1.0, 16.5, 9.4, 8.7 };
+  g_autoptr (ElectorLesson) lesson = elector_lesson_new_from_data (
+    "[elector]\nversion=1\ntitle=T\n[lesson]\n[step 1]\ntext=A\n"
+    "chart=etcd:A | kubernetes-lease:B | mongodb:C | mongodb-priority:D | etcd-healed:E\n[step 2]\ntext=B\n"
+    "chart=False # like this: a comment\n",
+    -1, "test", NULL);
+  g_autoptr (ElectorTranscript) transcript = elector_transcript_new (lesson);
+  const ElectorTranscriptStep *steps = &g_array_index (transcript->steps, ElectorTranscriptStep, 0);
+
+  for (gsize i = 0; i < G_N_ELEMENTS (seconds); i++)
+    g_assert_cmpfloat_with_epsilon ((double) steps[0].end.failovers.times[i] / ELECTOR_SEC, seconds[i], 0.05);
+  g_assert_cmpstr (steps[0].problem, ==, "Its chart has “E”, whose run replaces no crashed leader.");
+  g_assert_cmpuint (steps[1].end.failovers.length, ==, 0);
 }
 
 /* The values that a learner can choose from as an answer. */
@@ -1123,7 +1147,16 @@ static const char *const bad_files[][2] = {
   { HEAD "[lesson]\n[step 1]\ntext=A\ntimers=leader\n", ":7: “timers” needs “diagram”" },
   { HEAD "[lesson]\n[step 1]\ntext=A\ndiagram=0s..2s\ntimers=lease\n", ":8: the algorithm has no timer “lease”" },
   { HEAD "[lesson]\n[step 1]\ntext=A\ndiagram=0s..2s\ntimers-of=9\n", NULL },
-  { HEAD "[lesson]\n[step 1]\ntext=A\ndiagram=0s..2s\nchart=true\n", NULL },
+  { HEAD "[lesson]\n[step 1]\ntext=A\ndiagram=0s..2s\nchart=true\n", ":8: “chart” needs “timers”" },
+  { HEAD "[lesson]\n[step 1]\ntext=A\nchart=etcd\n",
+    ":7: “chart” must be true, false, or scenarios with labels, like “kafka:Kafka | mongodb:MongoDB”" },
+  { HEAD "[lesson]\n[step 1]\ntext=A\nchart=etcd:\n", NULL },
+  { HEAD "[lesson]\n[step 1]\ntext=A\nchart=|\n", NULL },
+  { HEAD "[lesson]\n[step 1]\ntext=A\nchart=nothing:A\n", NULL },
+  { HEAD "[lesson]\n[step 1]\ntext=A\nchart=etcd:A|etcd:A|etcd:A|etcd:A|etcd:A|etcd:A|etcd:A|etcd:A|etcd:A\n",
+    ":7: the list can have at most 8 items" },
+  { HEAD "[lesson]\n[step 1]\ntext=A\nchart=etcd:A\nuntil=agreed\n",
+    ":8: a step with a chart of scenarios cannot have “until”" },
   { HEAD "[lesson]\n[step 1]\ntext=A\nsites=1,2|2,3\n", NULL },
   { HEAD "[lesson]\n[step 1]\ntext=A\nfaults=crash 1\n", NULL },
   { HEAD "[lesson]\nordr=1\n", ":5: unknown key “ordr” in [lesson]" },
@@ -1339,6 +1372,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/lesson/log-texts", test_log_texts);
   g_test_add_func ("/lesson/message-counts", test_message_counts);
   g_test_add_func ("/lesson/figure", test_figure);
+  g_test_add_func ("/lesson/failovers", test_failovers);
   g_test_add_func ("/lesson/kept-answer", test_kept_answer);
   g_test_add_func ("/lesson/result", test_result);
   g_test_add_func ("/lesson/question", test_question);

@@ -160,7 +160,7 @@ test_parts (void)
       }
   g_assert_cmpstr (part, ==, "In practice");
   g_assert_cmpuint (n_parts, ==, 4);
-  g_assert_cmpuint (n_cards, ==, 13);
+  g_assert_cmpuint (n_cards, ==, 14);
   ui_fixture_close (GTK_WINDOW (window));
 }
 
@@ -627,6 +627,33 @@ test_systems (void)
   ui_fixture_close (GTK_WINDOW (window));
 }
 
+/* A card opens its lesson at the step on its system, and shows its settings only on request. */
+static void
+test_system_lessons (void)
+{
+  static const struct
+  {
+    const char *lesson;
+    guint step; /* from 1 */
+  } targets[] = { { "real-systems", 1 }, { "real-systems", 2 }, { "real-systems", 1 }, { "real-systems", 5 } };
+  ElectorWindow *window;
+  GtkWidget *page = open_page (&window);
+  GtkWidget *system = ui_fixture_find (page, ELECTOR_TYPE_OUTAGE);
+
+  for (gsize i = 0; i < G_N_ELEMENTS (targets); i++, system = gtk_widget_get_next_sibling (system))
+    {
+      const ElectorLessonPlayer *player;
+
+      g_assert_false (gtk_widget_is_visible (ui_fixture_get_child (system, "settings")));
+      g_signal_emit_by_name (gtk_widget_get_last_child (ui_fixture_get_child (system, "buttons")), "clicked");
+      player = elector_lesson_bar_get_player (
+          ELECTOR_LESSON_BAR (ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_LESSON_BAR)));
+      g_assert_cmpstr (player->lesson->id, ==, targets[i].lesson);
+      g_assert_cmpuint (player->step + 1, ==, targets[i].step);
+    }
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
 /* Without any scenario file the page is shown all the same, and says what is missing. */
 static void
 test_missing_scenarios (void)
@@ -642,7 +669,7 @@ test_missing_scenarios (void)
   ui_fixture_wait_frame (page);
   system = ui_fixture_find (page, ELECTOR_TYPE_OUTAGE);
   g_assert_cmpstr (gtk_label_get_text (ui_fixture_get_child (system, "value")), ==, "Not available");
-  g_assert_nonnull (strstr (gtk_label_get_text (ui_fixture_get_child (system, "settings")), "etcd"));
+  g_assert_nonnull (strstr (gtk_label_get_text (ui_fixture_get_child (system, "method")), "etcd"));
   ui_fixture_close (GTK_WINDOW (window));
   g_setenv ("ELECTOR_DATADIR", datadir, TRUE);
   g_assert_cmpint (g_rmdir (empty), ==, 0);
@@ -699,6 +726,7 @@ main (int argc, char **argv)
   g_test_add_func ("/learn/reasons", test_reasons);
   g_test_add_func ("/learn/comparison", test_comparison);
   g_test_add_func ("/learn/systems", test_systems);
+  g_test_add_func ("/learn/system-lessons", test_system_lessons);
   g_test_add_func ("/learn/missing-scenarios", test_missing_scenarios);
   g_test_add_func ("/learn/brief", test_brief);
   g_test_add_func ("/learn/close", test_close);

@@ -442,12 +442,33 @@ test_point_of_wait (void)
   ui_fixture_close (GTK_WINDOW (self.window));
 }
 
+/* A chart of failover times replaces the stage, also in a narrow window, and only during its step. */
+static void
+test_failover_chart (void)
+{
+  Fixture self;
+
+  open_window (&self, 800, 600);
+  show_step (&self, "real-systems", 3);
+  settle (&self);
+  g_assert_nonnull (ui_fixture_find_label (self.page, "Node 3 is in charge · Raft"));
+  show_step (&self, "real-systems", 8);
+  settle (&self);
+  g_assert_cmpint (gtk_widget_get_height (ui_fixture_get_child (self.page, "timeouts")), >=, 180);
+  g_assert_false (gtk_widget_get_visible (ui_fixture_get_child (self.page, "stage")));
+  elector_lesson_player_leave (self.player);
+  g_assert_false (gtk_widget_get_visible (ui_fixture_get_child (self.page, "timeouts")));
+  g_assert_true (gtk_widget_get_visible (ui_fixture_get_child (self.page, "stage")));
+  ui_fixture_close (GTK_WINDOW (self.window));
+}
+
 int
 main (int argc, char *argv[])
 {
   ui_fixture_init (&argc, &argv);
   g_test_add_func ("/presentation/all-lessons", test_all_lessons);
   g_test_add_func ("/presentation/own-lesson", test_own_lesson);
+  g_test_add_func ("/presentation/failover-chart", test_failover_chart);
   g_test_add_func ("/presentation/challenges", test_challenges);
   g_test_add_func ("/presentation/page-up", test_page_up);
   g_test_add_func ("/presentation/node-size", test_node_size);

@@ -509,19 +509,19 @@ add_rest_cb (GtkWidget *widget, GdkFrameClock *clock, gpointer data)
     }
   add_lessons (self, self->challenges, TRUE);
   elector_assignment_cards_add (self->assignments);
-  add (self->systems, elector_outage_new ("Kubernetes", "etcd, Raft", "etcd",
+  add (self->systems, elector_outage_new ("Kubernetes", "etcd, Raft", "etcd", "real-systems",
                                           _("Its store, etcd, elects a leader that orders all changes."),
                                           "https://etcd.io/docs/v3.5/tuning/"));
-  add (self->systems, elector_outage_new ("Kubernetes", _("scheduler, Lease"), "kubernetes-lease",
+  add (self->systems, elector_outage_new ("Kubernetes", _("scheduler, Lease"), "kubernetes-lease", "real-systems",
                                           _("The holder of the lease is active. If cut off, it may stop too late."),
                                           "https://kubernetes.io/docs/reference/command-line-tools-reference/"
                                           "kube-scheduler/"));
-  add (self->systems, elector_outage_new ("Apache Kafka", "KRaft", "kafka",
+  add (self->systems, elector_outage_new ("Apache Kafka", "KRaft", "kafka", "real-systems",
                                           _("The controllers elect a leader, which appoints the leaders of all "
                                             "partitions."),
                                           "https://kafka.apache.org/documentation/"
                                           "#brokerconfigs_controller.quorum.fetch.timeout.ms"));
-  add (self->systems, elector_outage_new ("MongoDB", _("replica set"), "mongodb",
+  add (self->systems, elector_outage_new ("MongoDB", _("replica set"), "mongodb", "real-systems",
                                           _("The members of a replica set elect a primary, which takes all writes."),
                                           "https://www.mongodb.com/docs/manual/core/replica-set-elections/"));
   return G_SOURCE_REMOVE;

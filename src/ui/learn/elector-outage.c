@@ -5,6 +5,7 @@
 #include "ui/widgets/background-job.h"
 #include "base/units.h"
 #include "experiments/results.h"
+#include "lessons/elector-lesson.h"
 #include "run/elector-library.h"
 #include "ui/widgets/screen-pen.h"
 #include "ui/widgets/template.h"
@@ -17,13 +18,12 @@
 #define SPAN (20 * ELECTOR_SEC)
 #define CRASH ELECTOR_SEC
 
-/* The run is watched from so long before the crash on, which is the last thing that is done in it. */
-#define PROLOGUE ELECTOR_SEC
-
 struct _ElectorOutage
 {
   AdwBin parent_instance;
 
+  const char *lesson_id;     /* interned, like the next one */
+  const char *scenario_id;
   ElectorScenario *scenario; /* NULL: its file is missing or invalid */
   gboolean has_begun;
   ElectorBackgroundJob *job;
@@ -35,8 +35,10 @@ struct _ElectorOutage
   GtkLabel *text;
   GtkWidget *bar;
   GtkLabel *value;
+  GtkLabel *method;
   GtkLabel *settings;
-  GtkActionable *watch;
+  GtkLinkButton *source;
+  GtkWidget *buttons;
 };
 
 G_DEFINE_FINAL_TYPE (ElectorOutage, elector_outage, ADW_TYPE_BIN)
@@ -121,6 +123,19 @@ draw_cb (GtkDrawingArea *bar, cairo_t *cr, int width, int height, gpointer user_
 
 /* --- The widget --- */
 
+/* The window reports a lesson that cannot be read. */
+static void
+open_lesson_cb (ElectorOutage *self)
+{
+  g_autoptr (ElectorLesson) lesson = elector_lesson_load (self->lesson_id, NULL);
+
+  if (lesson == NULL)
+    gtk_widget_activate_action (GTK_WIDGET (self), "win.start-lesson", "s", self->lesson_id);
+  else
+    gtk_widget_activate_action (GTK_WIDGET (self), "win.show-lesson-step", "(su)", self->lesson_id,
+                                elector_lesson_find_scenario (lesson, self->scenario_id));
+}
+
 static void
 elector_outage_dispose (GObject *object)
 {
@@ -139,7 +154,8 @@ elector_outage_class_init (ElectorOutageClass *klass)
 
   G_OBJECT_CLASS (klass)->dispose = elector_outage_dispose;
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-outage.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorOutage, name, caption, text, bar, value, settings, watch);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorOutage, name, caption, text, bar, value, method, settings, source, buttons);
+  ELECTOR_BIND_CALLBACKS (widget_class, open_lesson_cb);
 }
 
 static void
@@ -150,34 +166,34 @@ elector_outage_init (ElectorOutage *self)
   gtk_drawing_area_set_draw_func (GTK_DRAWING_AREA (self->bar), draw_cb, self, NULL);
 }
 
-/* What the runs were made with, and where it is documented that the system has these settings. */
+/* Lists the parameters of the runs, one on each line. */
 static char *
-format_settings (const ElectorConfig *config, const char *source)
+format_settings (const ElectorConfig *config)
 {
-  g_autoptr (GString) settings = g_string_new (NULL);
+  GString *settings = g_string_new (NULL);
 
   for (guint i = 0; i < config->protocol->n_parameters; i++)
     {
       g_autofree char *range = elector_localize_decimals (elector_format_range (&config->parameters[i]));
 
-      g_string_append_printf (settings, "%s%s %s", i > 0 ? ", " : "", config->protocol->parameters[i].id, range);
+      g_string_append_printf (settings, "%s%s %s", i > 0 ? "\n" : "", config->protocol->parameters[i].id, range);
     }
-  /* Translators: how many runs were made, how many nodes they have, and the settings with their documentation */
-  return g_strdup_printf (_("The median of %u simulated runs with %u nodes. <a href=\"%s\">Default settings</a>: %s"),
-                          N_RUNS, config->n_nodes, source, settings->str);
+  return g_string_free (settings, FALSE);
 }
 
-/* scenario is the name of one that comes with the program; source is the address of a page about its
- * settings. */
+/* scenario and lesson are the ids of bundled ones. The card opens the lesson at the first step that starts the scenario,
+ * or else at its beginning. source is the address of a page about the system's settings. */
 GtkWidget *
-elector_outage_new (const char *name, const char *caption, const char *scenario, const char *text, const char *source)
+elector_outage_new (const char *name, const char *caption, const char *scenario, const char *lesson, const char *text,
+                    const char *source)
 {
   ElectorOutage *self = g_object_new (ELECTOR_TYPE_OUTAGE, NULL);
   g_autoptr (GError) error = NULL;
   g_autofree char *settings = NULL;
-  const ElectorFault *faults;
-  guint n;
+  g_autofree char *method = NULL;
 
+  self->lesson_id = g_intern_string (lesson);
+  self->scenario_id = g_intern_string (scenario);
   gtk_label_set_label (self->name, name);
   gtk_label_set_label (self->caption, caption);
   gtk_label_set_label (self->text, text);
@@ -185,16 +201,16 @@ elector_outage_new (const char *name, const char *caption, const char *scenario,
   if (self->scenario == NULL)
     {
       gtk_label_set_text (self->value, _("Not available"));
-      gtk_label_set_text (self->settings, error->message);
+      gtk_label_set_text (self->method, error->message);
       gtk_widget_set_visible (self->bar, FALSE);
-      gtk_widget_set_visible (GTK_WIDGET (self->watch), FALSE);
+      gtk_widget_set_visible (self->buttons, FALSE);
       return GTK_WIDGET (self);
     }
-  settings = format_settings (elector_scenario_get_config (self->scenario), source);
-  faults = elector_scenario_get_faults (self->scenario, &n);
-  gtk_label_set_markup (self->settings, settings);
-  gtk_actionable_set_action_target (self->watch, "(sxb)", scenario, n > 0 ? MAX (faults[n - 1].time - PROLOGUE, 0) : 0,
-                                    TRUE);
-  gtk_actionable_set_action_name (self->watch, "win.show-moment");
+  settings = format_settings (elector_scenario_get_config (self->scenario));
+  method = g_strdup_printf (_("The median of %u simulated runs with %u nodes."), N_RUNS,
+                            elector_scenario_get_config (self->scenario)->n_nodes);
+  gtk_label_set_text (self->method, method);
+  gtk_label_set_text (self->settings, settings);
+  gtk_link_button_set_uri (self->source, source);
   return GTK_WIDGET (self);
 }

@@ -9,6 +9,6 @@
 #define ELECTOR_TYPE_OUTAGE (elector_outage_get_type ())
 G_DECLARE_FINAL_TYPE (ElectorOutage, elector_outage, ELECTOR, OUTAGE, AdwBin)
 
-GtkWidget *elector_outage_new (const char *name, const char *caption, const char *scenario, const char *text,
-                               const char *source);
+GtkWidget *elector_outage_new (const char *name, const char *caption, const char *scenario, const char *lesson,
+                               const char *text, const char *source);
 void elector_outage_measure (ElectorOutage *self);

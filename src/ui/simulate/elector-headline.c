@@ -97,11 +97,14 @@ tell_error (ElectorHeadline *self, ElectorSimulation *simulation)
   return TRUE;
 }
 
-/* A lesson changes the algorithm and its bugs from step to step, and the stage shows neither. */
+/* A lesson changes the algorithm and its bugs from step to step, and the stage shows neither. The options of a
+ * real system are not bugs. */
 static void
-tell_algorithm (ElectorHeadline *self, const ElectorHeader *header, const ElectorConfig *config)
+tell_algorithm (ElectorHeadline *self, const ElectorHeader *header, ElectorSimulation *simulation)
 {
-  g_autofree char *bugs = elector_names_format_bugs (config);
+  const ElectorConfig *config = elector_simulation_get_state (simulation)->config;
+  gboolean is_real = g_strcmp0 (elector_scenario_get_tag (elector_simulation_get_scenario (simulation)), "systems") == 0;
+  g_autofree char *bugs = is_real ? NULL : elector_names_format_bugs (config);
   g_autofree char *text = g_strjoin (" · ", _(config->protocol->name), bugs, NULL);
 
   set_caption (self, header, text);
@@ -180,7 +183,7 @@ elector_headline_update (ElectorView *view, ElectorSimulation *simulation)
     return;
   gtk_label_set_label (self->answer, self->title != NULL ? self->title : header.headline);
   if (self->is_silent)
-    tell_algorithm (self, &header, state->config);
+    tell_algorithm (self, &header, simulation);
   else if (is_at_point)
     set_caption (self, &header, elector_scenario_get_point_text (elector_simulation_get_scenario (simulation)));
   else if (!tell_error (self, simulation))
@@ -251,6 +254,13 @@ elector_headline_set_silent (ElectorHeadline *self, gboolean silent)
   elector_css_class_set (self, "silent", silent);
   gtk_widget_set_child_visible (self->why, !silent);
   elector_view_update (self);
+}
+
+/* The caption is about the run on the stage. While something else is shown there, it only keeps its room. */
+void
+elector_headline_set_caption_shown (ElectorHeadline *self, gboolean is_shown)
+{
+  gtk_widget_set_child_visible (gtk_widget_get_parent (self->sentence_slot), is_shown);
 }
 
 /* A title, which may be NULL, takes the first line. Who is in charge then moves to the second one, with its icon, so the

@@ -14,3 +14,4 @@ void elector_headline_set_status (ElectorHeadline *self, ElectorStatusMode mode)
 void elector_headline_set_panel_button (ElectorHeadline *self, gboolean offered, gboolean is_panel_shown);
 void elector_headline_set_silent (ElectorHeadline *self, gboolean silent);
 void elector_headline_set_title (ElectorHeadline *self, const char *title);
+void elector_headline_set_caption_shown (ElectorHeadline *self, gboolean is_shown);

@@ -152,6 +152,15 @@ shows_chart (ElectorSimulatePage *self, const ElectorLessonStep *step)
          && !elector_lesson_bar_is_wandering (self->lesson_bar);
 }
 
+/* Whether a chart of failover times replaces the stage. */
+static gboolean
+shows_failovers (ElectorSimulatePage *self)
+{
+  const ElectorLessonStep *step = elector_lesson_bar_get_step (self->lesson_bar);
+
+  return step != NULL && step->n_chart_items > 0 && !elector_lesson_bar_is_wandering (self->lesson_bar);
+}
+
 /* Shows the chart that a lesson's step or the point of a scenario declares. */
 static void
 update_timeouts (ElectorSimulatePage *self)
@@ -160,6 +169,13 @@ update_timeouts (ElectorSimulatePage *self)
   const ElectorLessonStep *step = elector_lesson_bar_get_step (self->lesson_bar);
   int timer = -1;
 
+  gtk_widget_set_visible (GTK_WIDGET (self->stage),
+                          !shows_failovers (self) && !gtk_widget_get_visible (GTK_WIDGET (self->steps_slot)));
+  if (shows_failovers (self))
+    {
+      elector_timeout_view_set_failovers (self->timeouts, &elector_lesson_bar_get_player (self->lesson_bar)->failovers);
+      return;
+    }
   if (shows_chart (self, step))
     timer = (int) step->diagram.chart - 1;
   else if (simulation != NULL && elector_simulation_is_at_point (simulation) && has_room_for_chart (self))
@@ -406,11 +422,13 @@ update_tools (ElectorSimulatePage *self)
   elector_side_panel_set_simple (self->panel, simple && !lesson);
   elector_stage_set_inviting (self->stage, simple && !lesson && !self->hall);
   elector_headline_set_title (self->headline, elector_lesson_bar_get_step_title (self->lesson_bar));
+  elector_headline_set_caption_shown (self->headline, !shows_failovers (self));
   elector_headline_set_silent (self->headline, elector_lesson_bar_narrates_alone (self->lesson_bar));
-  elector_headline_set_status (self->headline, lesson && (is_small || self->hall) ? ELECTOR_STATUS_HIDDEN
-                                               : lesson && !wanders               ? ELECTOR_STATUS_VIOLATIONS
-                                               : lesson || self->hall             ? ELECTOR_STATUS_OUTLOOK
-                                                                                  : ELECTOR_STATUS_REMEDIES);
+  elector_headline_set_status (self->headline, shows_failovers (self)               ? ELECTOR_STATUS_HIDDEN
+                                               : lesson && (is_small || self->hall) ? ELECTOR_STATUS_HIDDEN
+                                               : lesson && !wanders                 ? ELECTOR_STATUS_VIOLATIONS
+                                               : lesson || self->hall               ? ELECTOR_STATUS_OUTLOOK
+                                                                                    : ELECTOR_STATUS_REMEDIES);
   elector_stage_set_narration (self->stage, elector_lesson_bar_narrates_alone (self->lesson_bar)
                                               ? ELECTOR_NARRATION_NEVER : ELECTOR_NARRATION_ALWAYS);
   elector_stage_set_task (self->stage, task, node);
@@ -422,7 +440,8 @@ update_tools (ElectorSimulatePage *self)
     elector_simulation_set_dozes (simulation, !lesson && !self->hall);
   if (simulation != NULL)
     elector_legend_set_config (self->legend, elector_simulation_get_state (simulation)->config);
-  gtk_widget_set_visible (GTK_WIDGET (self->legend), !self->hall && !self->writing && (!lesson || !is_narrow (self)));
+  gtk_widget_set_visible (GTK_WIDGET (self->legend),
+                          !self->hall && !self->writing && !shows_failovers (self) && (!lesson || !is_narrow (self)));
   elector_legend_set_hint (self->legend,
                            !lesson || elector_speech_is_active ()                ? NULL
                            : elector_lesson_bar_asks_for_node (self->lesson_bar) ? _("Click a node to answer.")

@@ -10,6 +10,7 @@ struct _ElectorTimeoutView
 
   guint timer;
   ElectorTime since;
+  const ElectorLessonFailovers *failovers; /* or NULL */
 };
 
 G_DEFINE_FINAL_TYPE (ElectorTimeoutView, elector_timeout_view, ELECTOR_TYPE_VIEW)
@@ -29,12 +30,16 @@ init_chart (ElectorTimeoutView *self, ElectorTimeoutChart *chart)
 static void
 elector_timeout_view_update (ElectorView *view, ElectorSimulation *simulation)
 {
+  const ElectorLessonFailovers *failovers = ELECTOR_TIMEOUT_VIEW (view)->failovers;
   g_auto (ElectorTimeoutChart) chart = { 0 };
   g_autofree char *text = NULL;
 
-  if (!init_chart (ELECTOR_TIMEOUT_VIEW (view), &chart))
+  if (failovers != NULL)
+    text = elector_failover_chart_describe (failovers->labels, failovers->times, failovers->length);
+  else if (init_chart (ELECTOR_TIMEOUT_VIEW (view), &chart))
+    text = elector_timeout_chart_describe (&chart);
+  else
     return;
-  text = elector_timeout_chart_describe (&chart);
   gtk_accessible_update_property (GTK_ACCESSIBLE (view), GTK_ACCESSIBLE_PROPERTY_LABEL, text, -1);
   gtk_widget_queue_draw (GTK_WIDGET (view));
 }
@@ -42,9 +47,14 @@ elector_timeout_view_update (ElectorView *view, ElectorSimulation *simulation)
 static void
 elector_timeout_view_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
 {
+  const ElectorLessonFailovers *failovers = ELECTOR_TIMEOUT_VIEW (widget)->failovers;
   g_auto (ElectorTimeoutChart) chart = { 0 };
 
-  if (init_chart (ELECTOR_TIMEOUT_VIEW (widget), &chart))
+  if (failovers != NULL)
+    elector_failover_chart_paint (failovers->labels, failovers->times, failovers->length,
+                                  elector_view_get_pen (widget, snapshot), gtk_widget_get_width (widget),
+                                  gtk_widget_get_height (widget));
+  else if (init_chart (ELECTOR_TIMEOUT_VIEW (widget), &chart))
     elector_timeout_chart_paint (&chart, elector_view_get_pen (widget, snapshot), gtk_widget_get_width (widget),
                                  gtk_widget_get_height (widget));
 }
@@ -60,15 +70,25 @@ elector_timeout_view_class_init (ElectorTimeoutViewClass *klass)
 static void
 elector_timeout_view_init (ElectorTimeoutView *self)
 {
+  gtk_widget_set_vexpand (GTK_WIDGET (self), TRUE);
   elector_timeout_view_set_timer (self, -1, -1);
 }
 
 void
 elector_timeout_view_set_timer (ElectorTimeoutView *self, int timer, ElectorTime since)
 {
+  self->failovers = NULL;
   self->since = since;
   self->timer = (guint) timer;
   gtk_widget_set_visible (GTK_WIDGET (self), timer >= 0);
   if (timer >= 0)
     elector_view_queue_update (self);
+}
+
+void
+elector_timeout_view_set_failovers (ElectorTimeoutView *self, const ElectorLessonFailovers *failovers)
+{
+  self->failovers = failovers;
+  gtk_widget_set_visible (GTK_WIDGET (self), TRUE);
+  elector_view_queue_update (self);
 }

@@ -382,7 +382,7 @@ check_slide_cb (ElectorWindow *window, const char *name, gpointer page)
     {
       GtkWidget *view = ui_fixture_find (page, types[i]);
 
-      if (i == 0 || (view != NULL && gtk_widget_get_mapped (view)))
+      if (view != NULL && (i == 0 ? gtk_widget_get_visible (view) : gtk_widget_get_mapped (view)))
         check_view (GTK_WIDGET (window), view);
     }
   if (slide.note == NULL)
