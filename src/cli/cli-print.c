@@ -165,7 +165,7 @@ is_irrelevant (const ElectorState *state, ElectorProperty property, ElectorVerdi
 {
   return !elector_state_judges (state, property)
          || (property == ELECTOR_PROPERTY_AGREEMENT && verdict != ELECTOR_VERDICT_HOLDS
-             && elector_protocol_is_lease (state->config->protocol));
+             && elector_protocol_get_selection (state->config->protocol) == ELECTOR_SELECTION_LOCK);
 }
 
 /* Returns the criteria that need something that the program does not report, and that are therefore not shown. */

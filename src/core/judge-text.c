@@ -26,11 +26,8 @@ elector_verdict_get_mark (ElectorVerdict self)
 static char *
 format_words (const ElectorFinding *self, ElectorProperty property, const ElectorConfig *config)
 {
-  if (self->verdict == ELECTOR_VERDICT_HOLDS && property == ELECTOR_PROPERTY_AVAILABILITY
-      && elector_protocol_is_lease (config->protocol))
-    return g_strdup (_("The nodes that are connected with the server have a leader"));
   if (self->verdict == ELECTOR_VERDICT_HOLDS)
-    return g_strdup (elector_property_to_text (property));
+    return g_strdup (elector_protocol_describe_property (config->protocol, property));
   switch (property)
     {
     case ELECTOR_PROPERTY_SINGLE_LEADER:
@@ -107,7 +104,7 @@ format_deposal (const ElectorFinding *self, const ElectorConfig *config)
   guint32 node = elector_config_get_id (config, self->node), peer = elector_config_get_id (config, self->peer);
   g_autofree char *text = NULL;
 
-  if (elector_protocol_is_lease (config->protocol))
+  if (elector_protocol_get_selection (config->protocol) == ELECTOR_SELECTION_LOCK)
     text = g_strdup_printf (_("node %u gave up the lock although it could have renewed it"), node);
   else if (self->peer == ELECTOR_NO_NODE)
     text = g_strdup_printf (_("node %u could reach a majority but stepped down on its own"), node);

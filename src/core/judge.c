@@ -24,7 +24,7 @@ elector_judge_init (ElectorJudge *self, const ElectorConfig *config)
          || elector_config_get_promise (config, (ElectorProperty) i)->kind == ELECTOR_PROMISE_SERVER;
   if (elector_protocol_is_lease (config->protocol))
     self->lease = elector_config_get_lease (config);
-  self->stores = elector_config_list_stores (config);
+  self->stores = elector_config_list_servers (config);
   self->overlap_due = self->pause_due = ELECTOR_NEVER;
   self->resumed_at = -1;
   self->dirty = TRUE;
@@ -131,12 +131,17 @@ elector_state_reaches_majority (const ElectorState *state, ElectorNodeId node)
 {
   ElectorTopology topology;
 
-  if (!elector_status_is_up (&state->nodes[node - 1].status))
-    return FALSE;
-  if (elector_network_is_whole (&state->network))
-    return elector_state_count_up (state) > state->config->n_nodes / 2;
   ELECTOR_TOPOLOGY_INIT (&topology, state->config, state);
-  return elector_topology_count_reach (&topology, node) > state->config->n_nodes / 2;
+  return elector_topology_reaches_majority (&topology, node);
+}
+
+gboolean
+elector_state_can_commit (const ElectorState *state, ElectorNodeId leader)
+{
+  ElectorTopology topology;
+
+  ELECTOR_TOPOLOGY_INIT (&topology, state->config, state);
+  return elector_need_can_commit (&topology, leader);
 }
 
 /* The candidates that the stores of a lock serve. */
@@ -154,7 +159,7 @@ find_candidates (const ElectorState *state)
 
   elector_judge_init_topology (state, &topology);
   for (guint node = 1; node <= state->config->n_nodes; node++)
-    if (elector_stores_serve (&state->judge.stores, &topology, node))
+    if (elector_need_serves (&topology, &state->judge.stores, node))
       {
         found.n_served++;
         found.has_leader |= elector_status_leads (&state->nodes[node - 1].status);
@@ -179,7 +184,7 @@ static gboolean
 look_for_missing_leader (const ElectorState *state, ElectorFinding *finding)
 {
   ElectorTopology topology;
-  guint n = state->config->n_nodes, largest = 0;
+  guint n = state->config->n_nodes, majority = elector_config_get_majority (state->config), largest = 0;
   Candidates candidates = state->judge.stores.n > 0 ? find_candidates (state) : (Candidates) { 0 };
 
   if (candidates.n_served > 0) /* a lease needs no majority of all nodes */
@@ -192,7 +197,7 @@ look_for_missing_leader (const ElectorState *state, ElectorFinding *finding)
   if (elector_network_is_whole (&state->network)) /* all reach all */
     {
       finding->a = count_up (state);
-      return finding->a <= n / 2 || state->n_leaders > 0;
+      return finding->a < majority || state->n_leaders > 0;
     }
   elector_judge_init_topology (state, &topology);
   for (guint i = 0; i < n; i++)
@@ -200,7 +205,7 @@ look_for_missing_leader (const ElectorState *state, ElectorFinding *finding)
       {
         guint reach = elector_topology_count_reach (&topology, i + 1);
 
-        if (reach > n / 2 && elector_status_leads (&state->nodes[i].status))
+        if (reach >= majority && elector_status_leads (&state->nodes[i].status))
           return TRUE;
         if (finding->node == ELECTOR_NO_NODE && elector_status_leads (&state->nodes[i].status))
           {
@@ -210,7 +215,7 @@ look_for_missing_leader (const ElectorState *state, ElectorFinding *finding)
         largest = MAX (largest, reach);
       }
   finding->a = largest;
-  return largest <= n / 2;
+  return largest < majority;
 }
 
 /* Whether a leader has the connections of a healthy one: to a majority, or to the stores of its lock. */
@@ -220,10 +225,10 @@ is_well_connected (const ElectorState *state, ElectorNodeId node)
   ElectorTopology topology;
 
   if (state->timings == NULL && elector_network_is_whole (&state->network))
-    return is_up (state, node - 1u) && count_up (state) > state->config->n_nodes / 2;
+    return is_up (state, node - 1u) && count_up (state) >= elector_config_get_majority (state->config);
   elector_judge_init_topology (state, &topology);
   if (state->timings == NULL)
-    return elector_topology_count_reach (&topology, node) > state->config->n_nodes / 2;
+    return elector_topology_reaches_majority (&topology, node);
   return state->judge.stores.n == 0 ? is_up (state, node - 1u) : elector_stores_serve (&state->judge.stores, &topology, node);
 }
 
@@ -350,7 +355,7 @@ is_promised (const ElectorState *state, ElectorProperty property)
         return TRUE;
       if (property == ELECTOR_PROPERTY_AVAILABILITY)
         return state->network.n_cuts == 0;
-      return assumptions_hold (state) && count_up (state) > state->config->n_nodes / 2;
+      return assumptions_hold (state) && count_up (state) >= elector_config_get_majority (state->config);
     case ELECTOR_PROMISE_SERVER:
       return lock_owes_holder (state);
     case ELECTOR_PROMISE_MARGIN:

@@ -28,6 +28,7 @@
 #pragma once
 
 #include "core/lease.h"
+#include "core/needs.h"
 #include "core/node-set.h"
 #include "core/protocol.h"
 #include "core/record.h"

@@ -17,7 +17,7 @@
 #include "core/protocol.h"
 #include "core/record.h"
 
-/* Whether the algorithm is a lease, or is based on one. */
+/* Whether the algorithm has the timing of a lease, or is based on one that has. */
 gboolean elector_protocol_is_lease (const ElectorProtocol *self);
 
 /* Whether its leaders show the resource the number of their grant, because they have no terms. */

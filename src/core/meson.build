@@ -11,6 +11,7 @@ core_sources = files(
   'lease-text.c',
   'lease.c',
   'logs.c',
+  'needs.c',
   'network.c',
   'node-ids-parse.c',
   'node-ids.c',

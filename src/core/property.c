@@ -233,3 +233,11 @@ elector_property_to_text (ElectorProperty property)
   g_return_val_if_fail (property < ELECTOR_N_PROPERTIES, NULL);
   return _ (properties[property].text);
 }
+
+const char *
+elector_protocol_describe_property (const ElectorProtocol *self, ElectorProperty property)
+{
+  if (property != ELECTOR_PROPERTY_AVAILABILITY || elector_protocol_elects (self))
+    return elector_property_to_text (property);
+  return _ ("The nodes that are connected with the server have a leader");
+}

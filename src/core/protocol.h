@@ -512,6 +512,22 @@ typedef enum
   ELECTOR_NEED_SERVER,        /* A node is connected with a majority of the stores of the lease. */
 } ElectorNeed;
 
+/* How a node becomes the leader. */
+typedef enum
+{
+  ELECTOR_SELECTION_UNSTATED, /* LOCK if single-leader is guaranteed with a margin, otherwise ELECTION */
+  ELECTOR_SELECTION_ELECTION, /* The nodes decide among themselves. */
+  ELECTOR_SELECTION_LOCK,     /* Candidates compete for a lock that servers store. Standbys need not know the holder. */
+} ElectorSelection;
+
+/* Which nodes must store a write before the leader accepts it. */
+typedef enum
+{
+  ELECTOR_COMMIT_UNSTATED, /* MAJORITY with has_log, otherwise ALONE */
+  ELECTOR_COMMIT_ALONE,
+  ELECTOR_COMMIT_MAJORITY,
+} ElectorCommitRule;
+
 /* The timing of a lock, and what it assumes. Its failover time is the settle time. */
 typedef struct
 {
@@ -587,7 +603,7 @@ struct _ElectorProtocol
   ElectorTime (*get_settle_time) (const ElectorConfig *config);
 
   const char *vocabulary; /* id of its default vocabulary; NULL: "default" */
-  const char *server;     /* what a store is called, which never leads; marked for translation. Or NULL. */
+  const char *server;     /* what a node that never leads is called; marked for translation. Or NULL. */
 
   gboolean handles_shutdown; /* whether step() gets ELECTOR_INPUT_SHUTDOWN; otherwise a node just stops */
   guint revision;            /* raised when a correction changes the runs of existing scenarios; saved runs store it */
@@ -628,7 +644,37 @@ struct _ElectorProtocol
 
   /* What pictures show on its nodes and messages, or NULL; see core/deciding-values.h. */
   const struct ElectorDecidingValues *deciding_values;
+
+  ElectorSelection selection;
+  ElectorCommitRule commit_rule;
+  guint n_servers; /* With server: so many of the lowest ids never lead. 0: the stores of its lease. */
 };
+
+/* Neither of these returns UNSTATED. */
+
+static inline ElectorSelection
+elector_protocol_get_selection (const ElectorProtocol *self)
+{
+  if (self->selection != ELECTOR_SELECTION_UNSTATED)
+    return self->selection;
+  return self->promises[ELECTOR_PROPERTY_SINGLE_LEADER].kind == ELECTOR_PROMISE_MARGIN ? ELECTOR_SELECTION_LOCK
+                                                                                       : ELECTOR_SELECTION_ELECTION;
+}
+
+static inline ElectorCommitRule
+elector_protocol_get_commit_rule (const ElectorProtocol *self)
+{
+  if (self->commit_rule != ELECTOR_COMMIT_UNSTATED)
+    return self->commit_rule;
+  return self->has_log ? ELECTOR_COMMIT_MAJORITY : ELECTOR_COMMIT_ALONE;
+}
+
+/* Whether the nodes choose the leader among themselves, rather than through servers. */
+static inline gboolean
+elector_protocol_elects (const ElectorProtocol *self)
+{
+  return elector_protocol_get_selection (self) == ELECTOR_SELECTION_ELECTION;
+}
 
 #define ELECTOR_FIELDS_VALUE 2
 
@@ -669,3 +715,5 @@ void elector_protocol_forget (const ElectorProtocol *self, gpointer state, guint
 const char *elector_property_to_id (ElectorProperty property);
 gboolean elector_property_from_id (const char *id, ElectorProperty *property);
 const char *elector_property_to_text (ElectorProperty property);
+/* The same in the words that suit an algorithm. */
+const char *elector_protocol_describe_property (const ElectorProtocol *self, ElectorProperty property);

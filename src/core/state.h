@@ -132,6 +132,7 @@ void elector_state_fold (ElectorState *self, const ElectorRecord *record);
 void elector_state_look (ElectorState *self);
 void elector_state_judge (ElectorState *self);
 gboolean elector_state_reaches_majority (const ElectorState *self, ElectorNodeId node);
+gboolean elector_state_can_commit (const ElectorState *self, ElectorNodeId leader);
 
 const ElectorNodeState *elector_state_get_node (const ElectorState *self, ElectorNodeId node);
 guint elector_state_find_leaders (const ElectorState *self, ElectorNodeId *leaders, guint capacity);

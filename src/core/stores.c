@@ -12,11 +12,13 @@
 static int
 count_stores (const ElectorConfig *config)
 {
+  if (config->protocol->n_servers > 0)
+    return (int) config->protocol->n_servers;
   return config->protocol->server != NULL ? elector_config_get_lease (config).stores : 0;
 }
 
 ElectorNodeSet
-elector_config_list_stores (const ElectorConfig *self)
+elector_config_list_servers (const ElectorConfig *self)
 {
   int stores = count_stores (self);
   ElectorNodeSet set = { 0 };
@@ -27,7 +29,7 @@ elector_config_list_stores (const ElectorConfig *self)
 }
 
 gboolean
-elector_config_is_store (const ElectorConfig *self, guint node)
+elector_config_is_server (const ElectorConfig *self, guint node)
 {
   int stores = count_stores (self);
 
@@ -40,7 +42,7 @@ elector_config_check_lock (const ElectorConfig *self, GError **error)
   ElectorLease lease;
   guint n_stores = 0;
 
-  if (!elector_protocol_is_lease (self->protocol))
+  if (elector_protocol_get_selection (self->protocol) != ELECTOR_SELECTION_LOCK)
     return TRUE;
   lease = elector_config_get_lease (self);
   n_stores = (guint) MAX (ABS (lease.stores), 1);
@@ -51,7 +53,7 @@ elector_config_check_lock (const ElectorConfig *self, GError **error)
                            _ ("no node is a candidate for this lock; use at least %u nodes, for two candidates"),
                            n_stores + 2);
   for (guint node = 1; node <= self->n_nodes; node++)
-    if (!elector_config_is_store (self, node) && (self->given == NULL || !self->given->nodes[node - 1].is_down))
+    if (!elector_config_is_server (self, node) && (self->given == NULL || !self->given->nodes[node - 1].is_down))
       return TRUE;
   return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("every candidate for this lock begins crashed"));
 }

@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The nodes that store a lock, and which candidates can use them. */
+/* The servers, such as the stores of a lock, and which candidates can use them. */
 
 #pragma once
 
 #include "core/node-set.h"
 #include "core/topology.h"
 
-/* Returns the nodes that store the lock. The set is empty unless the algorithm is a lock whose stores are known. */
-ElectorNodeSet elector_config_list_stores (const ElectorConfig *self);
-gboolean elector_config_is_store (const ElectorConfig *self, guint node);
+/* Returns the nodes that never lead. The set is empty if there are none, or if the stores of a lock are unknown. */
+ElectorNodeSet elector_config_list_servers (const ElectorConfig *self);
+gboolean elector_config_is_server (const ElectorConfig *self, guint node);
 
 /* Refuses a lock without a store or without a candidate that is up, which can violate nothing. Errors: ELECTOR_ERROR.
  */

@@ -49,6 +49,13 @@ elector_topology_is_up (const ElectorTopology *self, guint node)
          || (self->ignores_brief_pauses && status->is_paused_briefly);
 }
 
+/* Whether a node is on the side of a partition that member is on. A member of 0 stands for any side. */
+static inline gboolean
+elector_topology_is_beside (const ElectorTopology *self, guint node, guint member)
+{
+  return member == ELECTOR_NO_NODE || self->network->groups[node - 1] == self->network->groups[member - 1];
+}
+
 /* Whether both nodes are up, and messages pass between them in both directions. */
 gboolean elector_topology_connects (const ElectorTopology *self, guint one, guint other);
 

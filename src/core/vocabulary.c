@@ -145,7 +145,7 @@ elector_vocabulary_get_word (const ElectorConfig *config, const char *word)
 const char *
 elector_vocabulary_get_role (const ElectorConfig *config, guint node, ElectorRole role)
 {
-  if (elector_config_is_store (config, node))
+  if (elector_config_is_server (config, node))
     return elector_vocabulary_get_word (config, _(config->protocol->server));
   return elector_vocabulary_get_word (config, elector_role_to_text (role));
 }

@@ -130,7 +130,7 @@ elector_paper_paint_stage_legend (ElectorPen *pen, const ElectorState *states, g
   for (const ElectorState *state = states; state < states + n_states; state++)
     {
       for (guint i = 0; i < state->config->n_nodes; i++)
-        if (state->nodes[i].status.condition == ELECTOR_CONDITION_UP && elector_config_is_store (state->config, i + 1))
+        if (state->nodes[i].status.condition == ELECTOR_CONDITION_UP && elector_config_is_server (state->config, i + 1))
           server = elector_vocabulary_get_role (state->config, i + 1, ELECTOR_ROLE_FOLLOWER);
         else if (state->nodes[i].status.condition == ELECTOR_CONDITION_UP
                  && elector_state_read_node_values (state, i + 1).is_beaten)

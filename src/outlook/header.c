@@ -46,8 +46,7 @@ is_in_charge (const ElectorState *state, const ElectorOutlook *outlook, guint no
   for (guint other = 1; other <= state->config->n_nodes && state->n_leaders > 1; other++)
     if (other != node && is_current_leader (state, other))
       return TRUE;
-  return !state->config->protocol->has_log || state->config->start != 0
-         || elector_state_reaches_majority (state, (ElectorNodeId) node);
+  return state->config->start != 0 || elector_state_can_commit (state, (ElectorNodeId) node);
 }
 
 static guint
@@ -153,7 +152,7 @@ is_lasting (const ElectorState *state, ElectorProperty property)
   if (verdict == ELECTOR_VERDICT_BROKEN_PROMISE || property == ELECTOR_PROPERTY_WRITES)
     return TRUE;
   if (property == ELECTOR_PROPERTY_SINGLE_LEADER)
-    return elector_protocol_is_lease (state->config->protocol) && !state->client.fencing
+    return elector_protocol_get_selection (state->config->protocol) == ELECTOR_SELECTION_LOCK && !state->client.fencing
            && state->judge.findings[property].verdict == ELECTOR_VERDICT_HOLDS;
   return !describes_present (property) && property != ELECTOR_PROPERTY_STABILITY
          && elector_config_get_promise (state->config, property)->kind != ELECTOR_PROMISE_NEVER;

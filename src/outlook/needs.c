@@ -7,37 +7,6 @@
 
 #include <glib/gi18n-lib.h>
 
-/* In the place of a member of a side: the whole cluster. */
-#define ANY_SIDE ELECTOR_NO_NODE
-
-static gboolean
-is_on_side (const ElectorTopology *topology, guint node, guint member)
-{
-  return member == ANY_SIDE || topology->network->groups[node - 1] == topology->network->groups[member - 1];
-}
-
-static gboolean
-has_majority (const ElectorTopology *topology, guint member)
-{
-  guint n = topology->config->n_nodes;
-
-  for (guint node = 1; node <= n; node++)
-    if (is_on_side (topology, node, member) && elector_topology_count_reach (topology, node) > n / 2)
-      return TRUE;
-  return FALSE;
-}
-
-static gboolean
-has_candidate_with_server (const ElectorTopology *topology, guint member)
-{
-  ElectorNodeSet stores = elector_config_list_stores (topology->config);
-
-  for (guint node = 1; node <= topology->config->n_nodes; node++)
-    if (is_on_side (topology, node, member) && elector_stores_serve (&stores, topology, node))
-      return TRUE;
-  return FALSE;
-}
-
 static guint
 count_stores_up (const ElectorTopology *topology, const ElectorNodeSet *stores, guint member)
 {
@@ -45,73 +14,8 @@ count_stores_up (const ElectorTopology *topology, const ElectorNodeSet *stores, 
 
   for (guint node = 1; node <= topology->config->n_nodes; node++)
     n += elector_node_set_has (stores, node) && elector_topology_is_up (topology, node)
-         && is_on_side (topology, node, member);
+         && elector_topology_is_beside (topology, node, member);
   return n;
-}
-
-/* Finds a link of the ring that is not open. */
-static gboolean
-find_gap (const ElectorTopology *topology, ElectorLink *gap)
-{
-  const ElectorConfig *config = topology->config;
-  guint n = config->n_nodes;
-  guint step = elector_config_get_need (config) == ELECTOR_NEED_REVERSED_RING ? n - 1 : 1;
-
-  for (guint i = 0; i < n; i++)
-    {
-      gap->from = elector_config_get_ring_node (config, i);
-      gap->to = elector_config_get_ring_node (config, (i + step) % n);
-      if (!elector_network_is_open (topology->network, gap->from, gap->to))
-        return TRUE;
-    }
-  return FALSE;
-}
-
-static gboolean
-is_met_on_side (const ElectorTopology *topology, guint member)
-{
-  ElectorLink gap;
-
-  switch (elector_config_get_need (topology->config))
-    {
-    case ELECTOR_NEED_MAJORITY:
-      return has_majority (topology, member);
-    case ELECTOR_NEED_RING:
-    case ELECTOR_NEED_REVERSED_RING:
-      return topology->n_up == topology->config->n_nodes && !find_gap (topology, &gap);
-    case ELECTOR_NEED_SERVER:
-      return has_candidate_with_server (topology, member);
-    default:
-      return (member == ANY_SIDE ? topology->n_up : topology->n_up_in_group[topology->network->groups[member - 1]]) > 0;
-    }
-}
-
-gboolean
-elector_need_is_met (const ElectorTopology *topology)
-{
-  return is_met_on_side (topology, ANY_SIDE);
-}
-
-gboolean
-elector_need_is_met_beside (const ElectorTopology *topology, guint member)
-{
-  return is_met_on_side (topology, member);
-}
-
-gboolean
-elector_need_is_met_for (const ElectorTopology *topology, guint node)
-{
-  ElectorNodeSet stores = elector_config_list_stores (topology->config);
-
-  switch (elector_config_get_need (topology->config))
-    {
-    case ELECTOR_NEED_MAJORITY:
-      return elector_topology_count_reach (topology, node) > topology->config->n_nodes / 2;
-    case ELECTOR_NEED_SERVER:
-      return elector_stores_serve (&stores, topology, node);
-    default:
-      return elector_topology_is_up (topology, node);
-    }
 }
 
 /* --- What is missing --- */
@@ -121,7 +25,7 @@ format_missing_majority (const ElectorTopology *topology)
 {
   const ElectorNetwork *network = topology->network;
   guint n = topology->config->n_nodes;
-  guint quorum = n / 2 + 1;
+  guint quorum = elector_config_get_majority (topology->config);
   guint largest = 0;
 
   if (topology->n_up < quorum)
@@ -152,7 +56,7 @@ format_broken_ring (const ElectorTopology *topology)
                                            "The ring is broken at nodes %s, so no election can finish.", missing.n),
                               list);
     }
-  find_gap (topology, &gap);
+  elector_topology_find_ring_gap (topology, &gap);
   return g_strdup_printf (_ ("The ring is broken between nodes %u and %u, so no election can finish."),
                           elector_config_get_id (topology->config, gap.from),
                           elector_config_get_id (topology->config, gap.to));
@@ -177,8 +81,8 @@ format_missing_store (const ElectorTopology *topology, guint store)
 static char *
 format_missing_stores (const ElectorTopology *topology)
 {
-  ElectorNodeSet stores = elector_config_list_stores (topology->config);
-  guint n_up = count_stores_up (topology, &stores, ANY_SIDE);
+  ElectorNodeSet stores = elector_config_list_servers (topology->config);
+  guint n_up = count_stores_up (topology, &stores, ELECTOR_NO_NODE);
 
   if (stores.n == 1)
     return format_missing_store (topology, elector_node_set_get_first (&stores));
@@ -215,7 +119,7 @@ elector_need_format_obstacle (const ElectorTopology *topology)
 static const char *
 get_lease_obstacle (const ElectorTopology *topology, ElectorNodeId member)
 {
-  ElectorNodeSet stores = elector_config_list_stores (topology->config);
+  ElectorNodeSet stores = elector_config_list_servers (topology->config);
   g_autofree char *text = NULL;
 
   if (count_stores_up (topology, &stores, member) > stores.n / 2)
@@ -236,7 +140,7 @@ get_side_verdict (const ElectorTopology *topology, const ElectorSide *side, Elec
     case ELECTOR_NEED_MAJORITY:
       if (!side->is_stuck)
         return _ ("majority");
-      return side->n_up > topology->config->n_nodes / 2 ? _ ("no connected majority") : _ ("no majority");
+      return side->n_up >= elector_config_get_majority (topology->config) ? _ ("no connected majority") : _ ("no majority");
     case ELECTOR_NEED_RING:
     case ELECTOR_NEED_REVERSED_RING:
       return _ ("ring broken");
@@ -257,7 +161,7 @@ elector_side_read (const ElectorState *state, ElectorNodeId member)
 
   ELECTOR_TOPOLOGY_INIT (&topology, state->config, state);
   side.n_up = topology.n_up_in_group[state->network.groups[member - 1]];
-  side.is_stuck = !is_met_on_side (&topology, member);
+  side.is_stuck = !elector_need_is_met_beside (&topology, member);
   side.verdict = get_side_verdict (&topology, &side, member);
   return side;
 }

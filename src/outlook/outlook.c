@@ -278,7 +278,7 @@ look_ahead (ElectorFindings *self, const ElectorOutlookRequest *request, Elector
   self->is_forecast = (outlook->state == ELECTOR_OUTLOOK_UNSTABLE || (outlook->is_impaired && measurement.is_restless))
                       && !has_happened (self, request, cancellable);
   self->has_had_holder = outlook->state == ELECTOR_OUTLOOK_ELECTING
-                         && elector_protocol_is_lease (request->config->protocol)
+                         && elector_protocol_get_selection (request->config->protocol) == ELECTOR_SELECTION_LOCK
                          && has_had_leader (request, cancellable);
   outlook->expires = find_expiry (self);
   if ((outlook->destination != ELECTOR_OUTLOOK_WORKING || outlook->is_impaired)

@@ -167,7 +167,7 @@ play_joint_stalls (Series *self, double *rate)
 static gboolean
 is_leader_exposed (const Series *self)
 {
-  ElectorNodeSet stores = elector_config_list_stores (&self->world->config);
+  ElectorNodeSet stores = elector_config_list_servers (&self->world->config);
 
   for (guint node = 1; node <= self->world->config.n_nodes; node++)
     if (elector_node_set_has (&self->stalling, node)
@@ -181,7 +181,7 @@ static gint64
 get_reserve (const Series *self)
 {
   ElectorNodeSet voters;
-  gboolean has_no_joint = elector_protocol_is_lease (self->world->config.protocol)
+  gboolean has_no_joint = !elector_protocol_elects (self->world->config.protocol)
                           && elector_trial_count_spare_voters (self->trial, get_leader (self), &voters) == 0;
 
   return self->trial->allowance->n_events / 8 * (self->seeks_cure ? 6 : has_no_joint ? 1 : 4);

@@ -245,7 +245,7 @@ note_event (ElectorOutlookTrial *self, const ElectorRecord *record)
     self->stale_timers[record->node] = G_MAXUINT64;
   /* A node that tries again suspects the one leader anew. The standbys of a lock always try. */
   if ((self->was_candidate || leader == ELECTOR_NO_NODE) && self->leaders.n == 1
-      && !elector_protocol_is_lease (self->world.config.protocol))
+      && elector_protocol_elects (self->world.config.protocol))
     leader = elector_node_set_get_first (&self->leaders);
   if (record->kind != ELECTOR_RECORD_TIMER || status->role == ELECTOR_ROLE_LEADER || leader == ELECTOR_NO_NODE
       || !elector_node_set_has (&self->leaders, leader))
@@ -305,7 +305,7 @@ elector_trial_count_spare_voters (const ElectorOutlookTrial *self, ElectorNodeId
 {
   const ElectorConfig *config = &self->world.config;
   ElectorNeed need = elector_config_get_need (config);
-  ElectorNodeSet stores = elector_config_list_stores (config);
+  ElectorNodeSet stores = elector_config_list_servers (config);
   guint n_needed = need == ELECTOR_NEED_SERVER ? stores.n / 2 + 1 : config->n_nodes / 2;
 
   *voters = (ElectorNodeSet) { 0 };
@@ -361,7 +361,7 @@ count_stall (ElectorOutlookTrial *self, const ElectorLeaderChange *change)
       if (stall.high == 0 || stall.low > change->began || stall.high < earliest)
         continue;
       elector_node_set_add (&stalled, node);
-      rank += node == change->leader ? 3 : elector_config_is_store (config, node) ? 2 : node == change->challenger;
+      rank += node == change->leader ? 3 : elector_config_is_server (config, node) ? 2 : node == change->challenger;
       suspect = rank > best ? node : suspect;
       best = MAX (best, rank);
     }

@@ -65,7 +65,7 @@ say (Writer *self, const char *format, ...)
 static gboolean
 say_by_kind (Writer *self, const char *of_election, const char *of_lease)
 {
-  return say (self, "%s", elector_protocol_is_lease (self->config->protocol) ? of_lease : of_election);
+  return say (self, "%s", elector_protocol_get_selection (self->config->protocol) == ELECTOR_SELECTION_LOCK ? of_lease : of_election);
 }
 
 static guint
@@ -389,7 +389,7 @@ climbs_in_vain (const Writer *self, guint node)
 static gboolean
 misses_leader (const Writer *self, guint node)
 {
-  return !elector_protocol_is_lease (self->config->protocol)
+  return elector_protocol_get_selection (self->config->protocol) != ELECTOR_SELECTION_LOCK
          && !elector_topology_connects (&self->topology, node, elector_node_set_get_first (&self->outlook->writers));
 }
 
@@ -397,14 +397,14 @@ static gboolean
 misses_server (const Writer *self, guint node)
 {
   return self->need == ELECTOR_NEED_SERVER && elector_need_is_met (&self->topology)
-         && !elector_config_is_store (self->config, node) && !elector_need_is_met_for (&self->topology, node);
+         && !elector_config_is_server (self->config, node) && !elector_need_is_met_for (&self->topology, node);
 }
 
 /* A standby of a lock need not know the holder. */
 static gboolean
 stays_leaderless (const Writer *self, guint node)
 {
-  return !elector_protocol_is_lease (self->config->protocol)
+  return elector_protocol_get_selection (self->config->protocol) != ELECTOR_SELECTION_LOCK
          && elector_node_set_has (&self->measurement->leaderless, node)
          && elector_topology_get_status (&self->topology, node)->leader == ELECTOR_NO_NODE;
 }
@@ -437,7 +437,7 @@ say_storeless (Writer *self)
 
   if (list == NULL)
     return FALSE;
-  if (elector_config_list_stores (self->config).n > 1)
+  if (elector_config_list_servers (self->config).n > 1)
     return say (
         self,
         g_dngettext (GETTEXT_PACKAGE, "Node %s reaches too few stores.", "Nodes %s reach too few stores.", nodes.n),
@@ -530,7 +530,7 @@ say_overlap (Writer *self)
     say_either (self, _ ("Several nodes lead now, but only one will remain."), _ ("Only one will remain."));
   if (!say_timing (self, &overlap->nodes) && !say_negative_margin (self))
     say_cause (self);
-  if (elector_protocol_is_lease (self->config->protocol) && !world->client.fencing)
+  if (elector_protocol_get_selection (self->config->protocol) == ELECTOR_SELECTION_LOCK && !world->client.fencing)
     say (self, _ ("Only fencing protects the resource."));
 }
 
@@ -608,7 +608,7 @@ say_doomed_leader (Writer *self)
 
   if (!elector_node_set_has (&self->outlook->writers, leader) || elector_need_is_met_for (&self->topology, leader))
     return FALSE;
-  if (self->need == ELECTOR_NEED_SERVER && elector_config_list_stores (self->config).n > 1)
+  if (self->need == ELECTOR_NEED_SERVER && elector_config_list_servers (self->config).n > 1)
     return say (self, _ ("Node %u reaches too few stores, so its lease will expire."), get_id (self, leader));
   if (self->need == ELECTOR_NEED_SERVER)
     /* Translators: a node, and "API server" or "store" */
@@ -658,7 +658,7 @@ say_electing (Writer *self)
       g_autofree char *wait = format_estimate (next->ended - self->findings->world->time);
 
       say (self,
-           elector_protocol_is_lease (self->config->protocol)
+           elector_protocol_get_selection (self->config->protocol) == ELECTOR_SELECTION_LOCK
                ? _ ("Requests for the lease seldom succeed: the next leader comes in about %s.")
                : _ ("Elections seldom succeed: the next leader comes in about %s."),
            wait);
@@ -923,7 +923,7 @@ say_unstable (Writer *self)
         say_cause (self);
     }
   /* The standbys of a lock may only poll, and leave the timeout to the store. */
-  else if (elector_protocol_is_lease (self->config->protocol) && self->config->protocol->script != NULL)
+  else if (elector_protocol_get_selection (self->config->protocol) == ELECTOR_SELECTION_LOCK && self->config->protocol->script != NULL)
     say_timeouts (self, &(ElectorNodeSet) { 0 });
   else if (self->measurement->stalls.duration > 0 && triggers[ELECTOR_TRIGGER_LEADER_STALL].n > 0)
     say_cause (self);

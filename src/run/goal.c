@@ -31,7 +31,7 @@ holds (const ElectorGoal *self, const ElectorState *state)
     case ELECTOR_GOAL_ANSWERED:
       return elector_status_leads (&state->nodes[node - 1].status)
              || (guint) __builtin_popcountll (state->nodes[node - 1].tally.yes | state->nodes[node - 1].tally.no)
-                  > state->config->n_nodes / 2;
+                  >= elector_config_get_majority (state->config);
     case ELECTOR_GOAL_LANDMARK:
     case ELECTOR_GOAL_FLIGHT:
     case ELECTOR_GOAL_AFTER:
@@ -304,7 +304,8 @@ elector_goal_format (const ElectorGoal *self, const ElectorConfig *config)
                                 elector_protocol_get_message_name (config->protocol, self->landmark.type));
       if (self->landmark.kind == ELECTOR_LANDMARK_BREAK)
         return g_strdup_printf (_("Waiting until the status of “%s” changes"),
-                                elector_property_to_text ((ElectorProperty) (self->landmark.type - 1)));
+                                elector_protocol_describe_property (config->protocol,
+                                                                    (ElectorProperty) (self->landmark.type - 1)));
       if (self->landmark.kind == ELECTOR_LANDMARK_ELECTED && self->landmark.node != ELECTOR_NO_NODE)
         return g_strdup_printf (_("Waiting until node %u becomes leader"), id);
       return g_strdup (_(landmarks[self->landmark.kind]));

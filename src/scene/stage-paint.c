@@ -116,7 +116,7 @@ elector_stage_node_read (ElectorStageNode *self, const ElectorState *state, cons
                               : elector_vocabulary_get_role (state->config, id, (ElectorRole) node->status.role);
   self->term_text = elector_vocabulary_get_word (state->config, _("term %u"));
   self->clock_rate = node->clock_rate;
-  self->is_server = elector_config_is_store (state->config, id);
+  self->is_server = elector_config_is_server (state->config, id);
   self->pale = elector_focus_fades (focus, state, id);
   read_lease (self, state, node);
   if (state->config->n_nodes <= MAX_NODES_WITH_VALUES && !elector_focus_hides (focus, ELECTOR_HIDE_VALUES))
@@ -325,7 +325,7 @@ elector_stage_measure_label (ElectorPen *pen, const ElectorConfig *config, gbool
       size.height += size.line * ELECTOR_STAGE_BALLOT_LINES;
     }
   measure_values (&size, pen, config, of_any);
-  if (elector_protocol_is_lease (config->protocol) && !of_any) /* the holder, and the token */
+  if (elector_protocol_get_selection (config->protocol) == ELECTOR_SELECTION_LOCK && !of_any) /* the holder, and the token */
     {
       g_autofree char *holder = format_holder (config, (ElectorNodeId) n);
 

@@ -105,7 +105,7 @@ elector_stage_get_message_size (double radius)
 static ElectorNodeId
 find_only_store (const ElectorConfig *config)
 {
-  ElectorNodeSet stores = config->protocol != NULL ? elector_config_list_stores (config) : (ElectorNodeSet) { 0 };
+  ElectorNodeSet stores = config->protocol != NULL ? elector_config_list_servers (config) : (ElectorNodeSet) { 0 };
 
   return stores.n == 1 ? elector_node_set_get_first (&stores) : ELECTOR_NO_NODE;
 }

@@ -367,7 +367,7 @@ update_bands (ElectorTimelineScene *self, const ElectorHistory *history)
 
               band.term = span->term;
               band.failed = span->failed;
-              band.is_store = elector_config_is_store (config, row + 1);
+              band.is_store = elector_config_is_server (config, row + 1);
               if (has_values && band.state == ELECTOR_TIMELINE_CANDIDATE && band.width >= MIN_VALUE_WIDTH)
                 read_value (&band, history, COLUMN_INDEX (columns[from]));
             }

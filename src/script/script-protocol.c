@@ -538,7 +538,7 @@ inherit_guarantees (ElectorScript *self)
     {
       ElectorPromise promise = *elector_config_get_promise (&cluster, (ElectorProperty) i);
 
-      if (elector_protocol_is_lease (cluster.protocol))
+      if (elector_protocol_get_selection (cluster.protocol) == ELECTOR_SELECTION_LOCK)
         promise = get_lock_guarantee (self, (ElectorProperty) i, promise);
       if (self->protocol.promises[i].kind == ELECTOR_PROMISE_NONE || promise.kind == ELECTOR_PROMISE_NONE)
         continue;
@@ -597,7 +597,7 @@ inherit_traits (ElectorScript *self, GError **error)
   if (self->source != NULL) /* Only Python reports its lines, which carry the attributes. */
     self->protocol.deciding_values = base->deciding_values;
   self->protocol.get_base_config = get_base_config;
-  if (!elector_protocol_is_lease (base))
+  if (elector_protocol_get_selection (base) != ELECTOR_SELECTION_LOCK)
     return TRUE;
   self->protocol.server = N_ ("store");
   self->protocol.describe_lease = elector_script_describe_lease;

@@ -113,8 +113,8 @@ elector_fuzz_result_format_verdict (const ElectorFuzzResult *self, const Elector
       self->is_reduced && self->outcome == ELECTOR_FUZZ_NOTHING_FOUND && plan->config.protocol->script != NULL;
 
   /* A correct lock needs what the advice would take away: the clock, and tokens or versions that are always new. */
-  gboolean is_lock = elector_protocol_is_lease (plan->config.protocol);
-  g_autofree char *advice = is_costly && !is_lock ? elector_plan_explain_new_steps (plan) : NULL;
+  gboolean has_servers = !elector_protocol_elects (plan->config.protocol);
+  g_autofree char *advice = is_costly && !has_servers ? elector_plan_explain_new_steps (plan) : NULL;
   GString *text = g_string_new (outcome);
 
   if (advice != NULL)
@@ -229,7 +229,7 @@ keep_assignments (ElectorRun *run, GHashTable *assignments, ElectorScriptSnapsho
   const ElectorWorld *world = elector_run_get_world (run);
   const ElectorProtocol *protocol = world->config.protocol;
 
-  for (guint i = 0; i < world->config.n_nodes && protocol->script != NULL && elector_protocol_is_lease (protocol); i++)
+  for (guint i = 0; i < world->config.n_nodes && protocol->script != NULL && !elector_protocol_elects (protocol); i++)
     {
       ElectorScriptSnapshot now =
           elector_script_take_snapshot (elector_world_get_state (world, (ElectorNodeId) (i + 1)));

@@ -160,7 +160,7 @@ elector_config_list_deadlines (const ElectorConfig *self)
   int rule = elector_protocol_find_rule (protocol, "check-quorum");
   guint32 criteria = 0;
 
-  if (protocol->has_log && availability != ELECTOR_PROMISE_NONE && availability != ELECTOR_PROMISE_NEVER)
+  if (elector_protocol_get_commit_rule (protocol) == ELECTOR_COMMIT_MAJORITY && availability != ELECTOR_PROMISE_NONE && availability != ELECTOR_PROMISE_NEVER)
     criteria |= ELECTOR_CRITERION_BIT (PROGRESS);
   if (protocol->script != NULL ? elector_script_has_base_option (protocol->script, "check-quorum")
                                : rule >= 0 && elector_config_has_rule (self, (guint) rule))
@@ -215,7 +215,7 @@ fold_quorum (ElectorDeadlines *self, const ElectorState *state, const ElectorRec
   if (record->kind == ELECTOR_RECORD_ROLE
       || (record->kind == ELECTOR_RECORD_RESUME
           && record->time - state->nodes[record->node - 1].paused_at > state->judge.delay_bound)
-      || (record->kind == ELECTOR_RECORD_DELIVER && window->heard.n > self->n_nodes / 2))
+      || (record->kind == ELECTOR_RECORD_DELIVER && window->heard.n >= elector_config_get_majority (state->config)))
     open_window (self, record->node, record->time);
 }
 
@@ -245,7 +245,7 @@ find_majority (const ElectorState *state)
     if (state->nodes[node - 1].status.condition == ELECTOR_CONDITION_PAUSED && !elector_topology_is_up (&topology, node)
         && !state->judge.only_majority)
       return (ElectorNodeSet) { 0 };
-    else if (elector_topology_count_reach (&topology, node) > state->config->n_nodes / 2)
+    else if (elector_need_can_commit (&topology, node))
       elector_node_set_add (&nodes, node);
   return nodes;
 }

@@ -60,7 +60,7 @@ static ElectorNodeId
 choose_store (const ElectorExecution *execution, ElectorRng *rng)
 {
   const ElectorConfig *config = &execution->setup.config;
-  ElectorNodeSet stores = elector_config_list_stores (config);
+  ElectorNodeSet stores = elector_config_list_servers (config);
 
   if (stores.n == 0)
     return (ElectorNodeId) (1 + elector_rng_below (rng, config->n_nodes));

@@ -2,7 +2,7 @@
 
 #include "search/plan.h"
 
-#include "core/lease.h"
+#include "core/stores.h"
 #include "core/node-ids.h"
 #include "script/script.h"
 #include "search/guarantees.h"
@@ -100,9 +100,9 @@ elector_plan_init (ElectorPlan *self, const ElectorConfig *config, const Elector
   };
   choose_criteria (self, properties);
 
-  /* Most runs have the fewest nodes, and a lock is put to the test only by two candidates. */
-  if (elector_protocol_is_lease (config->protocol))
-    self->min_nodes = CLAMP ((guint) ABS (elector_config_get_lease (config).stores) + 2, min_nodes, max_nodes);
+  /* Most runs have the fewest nodes, and servers are put to the test only by two candidates. */
+  if (!elector_protocol_elects (config->protocol))
+    self->min_nodes = CLAMP (elector_config_list_servers (config).n + 2, min_nodes, max_nodes);
   if (n_runs == 0)
     n_runs = is_program ? DEFAULT_RUNS_OF_PROGRAM : DEFAULT_RUNS;
   self->n_timed_runs = (n_runs + period - 1) / period;

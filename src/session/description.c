@@ -114,7 +114,7 @@ static char *
 format_belief (const ElectorState *state, ElectorNodeId id)
 {
   const ElectorStatus *status = &elector_state_get_node (state, id)->status;
-  gboolean is_store = elector_config_is_store (state->config, id);
+  gboolean is_store = elector_config_is_server (state->config, id);
   g_autofree char *leader = NULL;
 
   if (status->condition == ELECTOR_CONDITION_CRASHED || (is_store && elector_state_get_node (state, id)->token == 0))

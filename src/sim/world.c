@@ -192,7 +192,7 @@ apply_effect (ElectorWorld *self, ElectorNodeId id, ElectorRecord *effect, guint
       return;
     case ELECTOR_RECORD_LEADER:
       if (self->config.protocol->server != NULL && effect->peer != ELECTOR_NO_NODE
-          && elector_config_is_store (&self->config, id))
+          && elector_config_is_server (&self->config, id))
         effect->a = self->nodes[effect->peer - 1].grant = ++self->client.n_grants;
       break;
     case ELECTOR_RECORD_VOTE:

@@ -77,7 +77,7 @@ has_news (const Teller *self, const Step *step)
 {
   if (!self->is_raft)
     return changes_status (step) || changes_data (step)
-           || (step->has_sent_news && !elector_protocol_is_lease (self->config->protocol));
+           || (step->has_sent_news && elector_protocol_elects (self->config->protocol));
   if (self->is_safety && step->before.status.role == ELECTOR_ROLE_FOLLOWER
       && step->after.status.role == ELECTOR_ROLE_FOLLOWER && step->head.kind == ELECTOR_RECORD_DELIVER)
     return step->has_voted || forgets_vote (step) || step->before.status.term != step->after.status.term
@@ -300,7 +300,7 @@ is_receipt_from (const Step *step, guint sender)
 static gboolean
 may_be_store (const Teller *self, guint node)
 {
-  return elector_config_is_store (self->config, node) || elector_config_list_stores (self->config).n == 0;
+  return elector_config_is_server (self->config, node) || elector_config_list_servers (self->config).n == 0;
 }
 
 /* Shows a step however long the account is. */
@@ -349,7 +349,7 @@ is_waiting_candidate (const Teller *self, guint node)
 {
   gboolean is_candidate = FALSE;
 
-  if (!self->lacks_holder || elector_config_is_store (self->config, node)
+  if (!self->lacks_holder || elector_config_is_server (self->config, node)
       || !elector_status_is_up (&self->steps->final.nodes[node - 1].status))
     return FALSE;
   is_candidate = !may_be_store (self, node);
@@ -436,7 +436,7 @@ find_loss_of_timers (const Teller *self, ElectorNodeId node)
   guint64 running = 0;
   gboolean uses_timers = self->is_raft;
 
-  if (self->is_safety || elector_protocol_is_lease (self->config->protocol) || !elector_status_is_up (status)
+  if (self->is_safety || !elector_protocol_elects (self->config->protocol) || !elector_status_is_up (status)
       || status->role == ELECTOR_ROLE_LEADER
       || (!self->is_raft && status->leader != ELECTOR_NO_NODE
           && elector_status_is_up (&nodes[status->leader - 1].status)))
@@ -525,7 +525,7 @@ choose_steps (Teller *self, ElectorProperty property, const ElectorRaftBreach *b
   guint n_shown = 0;
 
   add_witnesses (self, property);
-  if (!self->is_safety && !self->is_raft && !elector_protocol_is_lease (self->config->protocol))
+  if (!self->is_safety && !self->is_raft && elector_protocol_elects (self->config->protocol))
     add_last_receipts (self);
   for (guint node = 1; node <= self->config->n_nodes && self->is_raft; node++)
     add (self, find_loss_of_timers (self, (ElectorNodeId) node), MAJOR);
@@ -550,7 +550,7 @@ choose_steps (Teller *self, ElectorProperty property, const ElectorRaftBreach *b
     else if (self->lacks_holder && may_be_store (self, node))
       show_owner (self, (ElectorNodeId) node, is_omitted);
     else if (!self->is_safety && breach->step == NULL && self->config->protocol->script != NULL
-             && !elector_protocol_is_lease (self->config->protocol))
+             && elector_protocol_elects (self->config->protocol))
       show_silent_timeouts (self, (ElectorNodeId) node, is_omitted);
   for (guint i = 0, number = 0; i < n_steps; i++)
     if (self->weights[i] > REPEATED && !is_omitted[i])
@@ -690,7 +690,7 @@ add_status_clauses (const Teller *self, const Step *step, GString *text)
     add_clause (text, "%s", _ ("becomes a pre-candidate"));
   else if (after->role == ELECTOR_ROLE_CANDIDATE && before->role != after->role)
     add_clause (text, "%s", _ ("becomes a candidate"));
-  else if (after->leader != before->leader && elector_config_is_store (self->config, step->node)
+  else if (after->leader != before->leader && elector_config_is_server (self->config, step->node)
            && step->head.kind != ELECTOR_RECORD_RECOVER)
     add_clause (text,
                 after->leader != ELECTOR_NO_NODE ? _ ("gives the lease to node %s") : _ ("ends the lease of node %s"),
@@ -911,7 +911,7 @@ format_node (const Teller *self, ElectorNodeId node)
     add_clause (text, "%s", _ ("leader"));
   else if (status->leader != ELECTOR_NO_NODE)
     add_clause (text,
-                elector_config_is_store (self->config, node) ? _ ("gives the lease to node %s") : _ ("follows node %s"),
+                elector_config_is_server (self->config, node) ? _ ("gives the lease to node %s") : _ ("follows node %s"),
                 name_node (self, status->leader));
   else
     add_clause (text, "%s", status->role == ELECTOR_ROLE_CANDIDATE ? _ ("candidate") : _ ("knows no leader"));
@@ -1003,7 +1003,7 @@ elector_account_new (ElectorTrace *trace, const ElectorRunDetails *details, Elec
   teller.tells_logs = (property != ELECTOR_PROPERTY_TERM_LEADER && property != ELECTOR_PROPERTY_TERM_VOTE)
                       || breach.rule == ELECTOR_RAFT_UP_TO_DATE;
   teller.lacks_holder =
-      property == ELECTOR_PROPERTY_AVAILABILITY && elector_protocol_is_lease (steps->config->protocol);
+      property == ELECTOR_PROPERTY_AVAILABILITY && elector_protocol_get_selection (steps->config->protocol) == ELECTOR_SELECTION_LOCK;
   choose_steps (&teller, property, &breach);
   add_steps (&teller, self, breach.step);
   self->rule = breach.rule;

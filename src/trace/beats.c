@@ -191,7 +191,7 @@ note_log (ElectorBeats *self, const ElectorRecord *record, guint position)
       elector_node_set_remove (&self->unsafe, node);
     }
   else if (!self->event.crowns && (self->event.is_asked || !elector_node_set_has (&self->unsafe, node))
-           && !elector_state_reaches_majority (&self->state, node))
+           && !elector_state_can_commit (&self->state, node))
     {
       elector_beats_tell (self, ELECTOR_BEAT_UNSAFE, position, node, ELECTOR_NO_NODE);
       elector_node_set_add (&self->unsafe, node);

@@ -446,7 +446,7 @@ static void
 find_majority (ElectorFocusMajority *self, ElectorTrace *trace, guint position)
 {
   const ElectorConfig *config = elector_trace_get_config (trace);
-  guint needed = config->n_nodes / 2 + 1;
+  guint needed = elector_config_get_majority (config);
   guint own = 1U << (self->candidate - 1);
   guint voted = 0;
   guint answered = 0;

@@ -208,7 +208,7 @@ elector_counts_format_detail (const ElectorCounts *self, const ElectorQuantity *
       else if (value > 0)
         /* Translators: a separator, how often a guarantee was violated, and the guarantee */
         g_string_append_printf (text, _("%s%u× “%s”"), text->len > 0 ? " · " : "", (guint) value,
-                                elector_property_to_text ((ElectorProperty) i));
+                                elector_protocol_describe_property (config->protocol, (ElectorProperty) i));
     }
   if (quiet > 0)
     g_string_append_printf (text, "%s%s %" PRIi64, text->len > 0 ? " · " : "",

@@ -435,7 +435,7 @@ describe_deposal (const Violation *self)
 {
   const ElectorRecord *record = self->record;
 
-  if (elector_protocol_is_lease (self->config->protocol))
+  if (elector_protocol_get_selection (self->config->protocol) == ELECTOR_SELECTION_LOCK)
     return (Effect) { .actor = record->node,
                       .text = g_strdup (_ ("gave up the lock although it could have renewed it")) };
   if (record->peer == ELECTOR_NO_NODE)

@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Whether the connected nodes can have a leader, and whether a leader can commit.
+ *
+ * The answers follow from what the algorithm declares (ElectorNeed and ElectorCommitRule) and from a view of the nodes
+ * and links. Nothing is simulated. The monitor, the outlook, the search, the captions and the stage all ask here. */
+
+#pragma once
+
+#include "core/node-set.h"
+#include "core/topology.h"
+
+/* Returns the smallest majority of all configured nodes. */
+static inline guint
+elector_config_get_majority (const ElectorConfig *self)
+{
+  return self->n_nodes / 2 + 1;
+}
+
+/* Whether a node is up and connected with a majority of all nodes, itself included. */
+gboolean elector_topology_reaches_majority (const ElectorTopology *self, guint node);
+
+/* Finds a link of the ring that is not open. */
+gboolean elector_topology_find_ring_gap (const ElectorTopology *self, ElectorLink *gap);
+
+/* Whether the servers could make a node the leader, and let it know. */
+gboolean elector_need_serves (const ElectorTopology *topology, const ElectorNodeSet *servers, guint node);
+
+/* Returns FALSE if no election can succeed anywhere. An algorithm that declares no need needs one node that is up. */
+gboolean elector_need_is_met (const ElectorTopology *topology);
+
+/* Likewise on the side of a partition that member is on. */
+gboolean elector_need_is_met_beside (const ElectorTopology *topology, guint member);
+
+/* Whether a node has what it needs in order to stay the leader. */
+gboolean elector_need_is_met_for (const ElectorTopology *topology, guint node);
+
+/* Whether a leader reaches the nodes that it needs in order to accept a write now. */
+gboolean elector_need_can_commit (const ElectorTopology *topology, guint leader);
