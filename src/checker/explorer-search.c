@@ -406,6 +406,10 @@ check_durations (const ElectorSearch *self, GError **error)
 gboolean
 elector_search_check (const ElectorSearch *self, GError **error)
 {
+  if (self->config.protocol->reads_clock)
+    return elector_refuse (error, ELECTOR_ERROR_RANGE,
+                           _("“%s” keeps its deadlines by a clock, and the model checker has none; search for failures "
+                             "with “elector-cli fuzz” instead"), self->config.protocol->id);
   for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
     if ((self->properties & get_bit ((ElectorProperty) i)) != 0
         && !elector_protocol_knows (self->config.protocol, (ElectorProperty) i))

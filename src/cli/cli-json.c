@@ -21,11 +21,23 @@ elector_cli_json_node (const ElectorConfig *config, guint node)
   return json_integer (elector_config_get_id (config, node));
 }
 
+static json_t *
+mask_to_json (const ElectorConfig *config, guint32 mask)
+{
+  json_t *nodes = json_array ();
+
+  for (; mask != 0; mask &= mask - 1)
+    json_array_append_new (nodes, elector_cli_json_node (config, (guint) __builtin_ctz (mask) + 1));
+  return nodes;
+}
+
 void
 elector_cli_add_value (json_t *object, const ElectorValue *value, const ElectorConfig *config, guint32 number)
 {
   if (value->kind == ELECTOR_VALUE_NODE)
     json_object_set_new (object, value->id, elector_cli_json_node (config, number));
+  else if (value->kind == ELECTOR_VALUE_NODES)
+    json_object_set_new (object, value->id, mask_to_json (config, number));
   else
     json_object_set_new (object, value->id, json_integer (number));
 }

@@ -269,7 +269,8 @@ apply_algorithm (const ElectorCliScenario *options, ElectorScenarioParts *parts,
                              _("%s cannot start from the scenario’s “%s”; remove them with --%s=none"), protocol->id,
                              elector_given_part_to_id (part), elector_given_part_to_id (part));
   if (protocol != old.protocol)
-    elector_config_init (&parts->config, protocol, old.n_nodes);
+    elector_config_init (&parts->config, protocol,
+                         options->rest == NULL ? elector_protocol_get_default_size (protocol, old.n_nodes) : old.n_nodes);
   if (old.protocol->script != NULL && elector_script_is_argument (options->algorithm))
     elector_config_carry_parameters (&parts->config, &old);
   elector_script_carry_options (&parts->config, &old);
@@ -328,6 +329,7 @@ apply_options (const ElectorCliScenario *options, ElectorScenarioParts *parts, G
   if (!apply_algorithm (options, parts, error))
     return elector_cli_blame ("--algorithm", error);
   if (!apply_nodes (options, parts, error) || !apply_given (options, parts, error)
+      || !elector_protocol_check_size (parts->config.protocol, parts->config.n_nodes, error)
       || !elector_cli_parse_number ("--seed", options->seed, 0, G_MAXUINT64, &parts->seed, error))
     return FALSE;
   for (guint i = 0; options->settings != NULL && options->settings[i] != NULL; i++)

@@ -261,5 +261,6 @@ elector_judge_fold (ElectorState *state, const ElectorRecord *record)
     disturb (state, record, record->time);
   fold_stability (&self->stability, record);
   self->dirty |= record->kind == ELECTOR_RECORD_ROLE || record->kind == ELECTOR_RECORD_LEADER
-                 || record->kind == ELECTOR_RECORD_GROUP || record->kind == ELECTOR_RECORD_START;
+                 || record->kind == ELECTOR_RECORD_GROUP || record->kind == ELECTOR_RECORD_START
+                 || (record->kind == ELECTOR_RECORD_VALUE && state->config->protocol->read_replicas != NULL);
 }

@@ -150,6 +150,8 @@ format_evidence (const ElectorFinding *self, ElectorProperty property, const Ele
                                 self->b);
       if (config->protocol->script != NULL && elector_protocol_is_lease (config->protocol))
         return format_lock_limit (self, config);
+      if (config->protocol->selection == ELECTOR_SELECTION_APPOINTMENT)
+        return g_strdup (_("the controller is connected with a node that may lead"));
       return g_strdup_printf (_("%u connected nodes are up"), self->a);
     case ELECTOR_PROPERTY_TERM_LEADER:
       return g_strdup_printf (_("nodes %u and %u"), node, peer);
@@ -257,7 +259,9 @@ elector_state_explain_vacuous (const ElectorState *self, ElectorProperty propert
   };
   const char *text = NULL;
 
-  if (property == ELECTOR_PROPERTY_AVAILABILITY && self->judge.stores.n > 0)
+  if (property == ELECTOR_PROPERTY_AVAILABILITY && self->config->protocol->selection == ELECTOR_SELECTION_APPOINTMENT)
+    text = self->n_leaders == 0 ? N_("The controller cannot appoint any node, so no leader is required.") : NULL;
+  else if (property == ELECTOR_PROPERTY_AVAILABILITY && self->judge.stores.n > 0)
     text = self->n_leaders == 0 && !has_connected_majority (self) ? N_("No candidate is connected with the server, so "
                                                                        "no leader is required.") : NULL;
   else if (property == ELECTOR_PROPERTY_AVAILABILITY && !has_connected_majority (self))

@@ -177,7 +177,9 @@ lock_owes_holder (const ElectorState *state)
   for (guint node = 1; node <= state->config->n_nodes; node++)
     if (state->nodes[node - 1].led_since > 0)
       elector_node_set_add (&former_holders, node);
-  return elector_stores_owe_holder (&state->judge.stores, state->judge.lease.declares_stores, &former_holders, &topology);
+  return elector_stores_owe_holder (&state->judge.stores,
+                                    state->judge.lease.declares_stores || state->config->protocol->n_servers > 0,
+                                    &former_holders, &topology);
 }
 
 static gboolean
@@ -194,6 +196,8 @@ look_for_missing_leader (const ElectorState *state, ElectorFinding *finding)
         finding->a += elector_node_set_has (&state->judge.stores, node) && is_up (state, node - 1);
       return candidates.has_leader;
     }
+  if (state->config->protocol->selection == ELECTOR_SELECTION_APPOINTMENT) /* It owes no leader to other nodes. */
+    return TRUE;
   if (elector_network_is_whole (&state->network)) /* all reach all */
     {
       finding->a = count_up (state);
@@ -501,7 +505,8 @@ elector_state_judge (ElectorState *self)
   self->judge.looked = self->time;
   if (self->time >= self->judge.pause_due)
     elector_judge_find_long_pauses (self);
-  watch_leader (&self->judge.stability, self);
+  if (self->config->protocol->selection != ELECTOR_SELECTION_APPOINTMENT) /* A controller may move a healthy leader. */
+    watch_leader (&self->judge.stability, self);
   for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
     if (i == ELECTOR_PROPERTY_SINGLE_LEADER && self->timings != NULL)
       judge_holders (&self->judge, self);

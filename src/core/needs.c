@@ -5,6 +5,22 @@
 #include "core/node-ids.h"
 #include "core/stores.h"
 
+ElectorReplicas
+elector_config_read_replicas (const ElectorConfig *self, const guint32 *values)
+{
+  ElectorReplicas replicas = { 0 };
+
+  if (self->protocol->read_replicas != NULL)
+    self->protocol->read_replicas (self, values, &replicas);
+  return replicas;
+}
+
+ElectorReplicas
+elector_topology_read_replicas (const ElectorTopology *self, guint node)
+{
+  return elector_config_read_replicas (self->config, self->values + (node - 1) * self->stride / sizeof *self->values);
+}
+
 gboolean
 elector_topology_reaches_majority (const ElectorTopology *self, guint node)
 {
@@ -30,7 +46,9 @@ elector_topology_find_ring_gap (const ElectorTopology *self, ElectorLink *gap)
 gboolean
 elector_need_serves (const ElectorTopology *topology, const ElectorNodeSet *servers, guint node)
 {
-  return elector_stores_serve (servers, topology, node);
+  return elector_stores_serve (servers, topology, node)
+         && (topology->config->protocol->selection != ELECTOR_SELECTION_APPOINTMENT
+             || elector_node_mask_has (elector_topology_read_replicas (topology, ELECTOR_CONTROLLER).eligible, node));
 }
 
 static gboolean
@@ -41,6 +59,7 @@ can_win (const ElectorTopology *topology, ElectorNeed need, const ElectorNodeSet
     case ELECTOR_NEED_MAJORITY:
       return elector_topology_reaches_majority (topology, node);
     case ELECTOR_NEED_SERVER:
+    case ELECTOR_NEED_CONTROLLER:
       return elector_need_serves (topology, servers, node);
     default:
       return elector_topology_is_up (topology, node);
@@ -74,7 +93,29 @@ elector_need_is_met_for (const ElectorTopology *topology, guint node)
   ElectorNeed need = elector_config_get_need (topology->config);
   ElectorNodeSet servers = elector_config_list_servers (topology->config);
 
+  /* Only a running controller replaces a leader, and only one whose heartbeats it misses. */
+  if (need == ELECTOR_NEED_CONTROLLER)
+    return node != ELECTOR_CONTROLLER && elector_topology_is_up (topology, node)
+           && (!elector_topology_is_up (topology, ELECTOR_CONTROLLER)
+               || elector_network_is_open (topology->network, (ElectorNodeId) node, ELECTOR_CONTROLLER));
   return can_win (topology, need, &servers, node);
+}
+
+/* A leader goes by its own view of the in-sync replicas. One that has moved on to a later term no longer helps it. */
+static gboolean
+reaches_in_sync (const ElectorTopology *topology, guint leader)
+{
+  ElectorReplicas replicas = elector_topology_read_replicas (topology, leader);
+  guint32 term = elector_topology_get_status (topology, leader)->term;
+
+  if (replicas.accepts_alone)
+    return TRUE;
+  for (guint node = 1; node <= topology->config->n_nodes; node++)
+    if (node != leader && elector_node_mask_has (replicas.in_sync, node)
+        && (!elector_topology_connects (topology, leader, node)
+            || elector_topology_get_status (topology, node)->term > term))
+      return FALSE;
+  return (guint) __builtin_popcount (replicas.in_sync) >= replicas.minimum;
 }
 
 gboolean
@@ -84,6 +125,8 @@ elector_need_can_commit (const ElectorTopology *topology, guint leader)
     {
     case ELECTOR_COMMIT_MAJORITY:
       return elector_topology_reaches_majority (topology, leader);
+    case ELECTOR_COMMIT_IN_SYNC:
+      return elector_topology_is_up (topology, leader) && reaches_in_sync (topology, leader);
     default:
       return elector_topology_is_up (topology, leader);
     }

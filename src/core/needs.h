@@ -17,6 +17,13 @@ elector_config_get_majority (const ElectorConfig *self)
   return self->n_nodes / 2 + 1;
 }
 
+/* The controller of an algorithm that appoints its leader. */
+#define ELECTOR_CONTROLLER 1
+
+/* These return what a node with these values knows about the replicas; zeros if the algorithm has none. */
+ElectorReplicas elector_config_read_replicas (const ElectorConfig *self, const guint32 *values);
+ElectorReplicas elector_topology_read_replicas (const ElectorTopology *self, guint node);
+
 /* Whether a node is up and connected with a majority of all nodes, itself included. */
 gboolean elector_topology_reaches_majority (const ElectorTopology *self, guint node);
 

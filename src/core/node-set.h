@@ -34,6 +34,19 @@ elector_node_set_remove (ElectorNodeSet *self, guint node)
   self->bits[node / 32] &= ~(1u << node % 32);
 }
 
+/* mask has bit i for node i + 1, like ElectorReplicas. */
+static inline ElectorNodeSet
+elector_node_set_from_mask (guint32 mask)
+{
+  return (ElectorNodeSet) { { mask << 1, mask >> 31 }, (guint) __builtin_popcount (mask) };
+}
+
+static inline gboolean
+elector_node_mask_has (guint32 mask, guint node)
+{
+  return node - 1 < 32 && (mask >> (node - 1) & 1) != 0;
+}
+
 /* Returns the lowest node, or ELECTOR_NO_NODE. */
 ElectorNodeId elector_node_set_get_first (const ElectorNodeSet *self);
 

@@ -31,11 +31,22 @@ parse_numbers (const ElectorParameter *self, const char *text, ElectorRange *val
   return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("%s is a number from 0 to 3600, without a unit"), self->id);
 }
 
+static gboolean
+parse_count (const ElectorParameter *self, const char *text, ElectorRange *value, GError **error)
+{
+  if (parse_numbers (self, text, value, NULL) && value->low % ELECTOR_PER_MILLION == 0 && value->low >= self->minimum)
+    return TRUE;
+  return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("%s is a whole number from %u to 3600"), self->id,
+                         (guint) (self->minimum / ELECTOR_PER_MILLION));
+}
+
 gboolean
 elector_parameter_parse (const ElectorParameter *self, const char *text, ElectorRange *value, GError **error)
 {
   g_autofree char *minimum = NULL;
 
+  if (self->is_count)
+    return parse_count (self, text, value, error);
   if (self->is_number)
     return parse_numbers (self, text, value, error);
   if (!elector_parse_range (text, value, error))

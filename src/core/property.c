@@ -239,5 +239,7 @@ elector_protocol_describe_property (const ElectorProtocol *self, ElectorProperty
 {
   if (property != ELECTOR_PROPERTY_AVAILABILITY || elector_protocol_elects (self))
     return elector_property_to_text (property);
+  if (self->selection == ELECTOR_SELECTION_APPOINTMENT)
+    return _ ("There is a leader whenever the controller can appoint one");
   return _ ("The nodes that are connected with the server have a leader");
 }

@@ -140,7 +140,7 @@ check_values (const char *member, const ElectorValue *values, GError **error)
   for (guint i = 0; i < ELECTOR_MAX_VALUES; i++)
     if (values[i].id != NULL
         && (!check_id (member, values[i].id, NULL, error) || !check_text (name, values[i].name, error)
-            || !check_value (kind, (guint) values[i].kind <= ELECTOR_VALUE_NODE, error)))
+            || !check_value (kind, (guint) values[i].kind <= ELECTOR_VALUE_NODES, error)))
       return FALSE;
   return TRUE;
 }
@@ -277,6 +277,23 @@ check_beats (const ElectorProtocol *self, GError **error)
   return TRUE;
 }
 
+static gboolean
+check_structure (const ElectorProtocol *self, GError **error)
+{
+  gboolean is_appointed = self->selection == ELECTOR_SELECTION_APPOINTMENT;
+  gboolean has_replicas = is_appointed || self->commit_rule == ELECTOR_COMMIT_IN_SYNC;
+
+  return check_value ("selection", (guint) self->selection <= ELECTOR_SELECTION_APPOINTMENT, error)
+         && check_value ("commit_rule", (guint) self->commit_rule <= ELECTOR_COMMIT_IN_SYNC, error)
+         && check_value ("n_servers", !is_appointed || self->n_servers == 1, error)
+         && check_present ("server", self->n_servers == 0 || self->server != NULL, error)
+         && check_present ("read_replicas", !has_replicas || self->read_replicas != NULL, error)
+         && (!has_replicas || check_limits ("sizes.maximum", self->sizes.maximum, 1, 32, error))
+         && (self->sizes.maximum == 0
+             || (check_limits ("sizes.standard", self->sizes.standard, self->sizes.minimum, self->sizes.maximum, error)
+                 && check_text ("sizes.error", self->sizes.error, error)));
+}
+
 /* Returns whether the simulator, the model checker and the views can use the protocol safely. It calls none of the
  * protocol's functions. Errors: ELECTOR_PROTOCOL_ERROR, for the first fault. */
 gboolean
@@ -294,7 +311,8 @@ elector_protocol_validate (const ElectorProtocol *self, GError **error)
       && check_timers (self, error) && check_steps (self, error) && check_values ("values", self->values, error)
       && check_mask ("fields", self->fields, ELECTOR_N_FIELDS, error) && check_parameters (self, error)
       && check_rules (self, error) && check_promises (self, error) && check_beats (self, error)
-      && check_vocabulary (self->vocabulary, error) && check_optional_text ("server", self->server, error))
+      && check_vocabulary (self->vocabulary, error) && check_optional_text ("server", self->server, error)
+      && check_structure (self, error))
     return TRUE;
   g_prefix_error (error, _ ("invalid algorithm “%s”: "), self->id);
   return FALSE;

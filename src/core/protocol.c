@@ -2,6 +2,7 @@
 
 #include "core/protocol.h"
 
+#include "base/error.h"
 #include "base/intern.h"
 #include "base/units.h"
 #include "core/node-text.h"
@@ -36,6 +37,27 @@ elector_config_init (ElectorConfig *self, const ElectorProtocol *protocol, guint
   self->n_nodes = n_nodes;
   for (guint i = 0; i < protocol->n_parameters; i++)
     self->parameters[i] = protocol->parameters[i].standard;
+}
+
+/* Returns the nearest number of nodes that the algorithm can run with. */
+guint
+elector_protocol_clamp_size (const ElectorProtocol *self, guint n_nodes)
+{
+  return self->sizes.maximum != 0 ? CLAMP (n_nodes, self->sizes.minimum, self->sizes.maximum) : n_nodes;
+}
+
+/* Errors: ELECTOR_ERROR. */
+gboolean
+elector_protocol_check_size (const ElectorProtocol *self, guint n_nodes, GError **error)
+{
+  return elector_protocol_clamp_size (self, n_nodes) == n_nodes
+         || elector_refuse (error, ELECTOR_ERROR_RANGE, "%s", _(self->sizes.error));
+}
+
+guint
+elector_protocol_get_default_size (const ElectorProtocol *self, guint fallback)
+{
+  return self->sizes.standard != 0 ? self->sizes.standard : fallback;
 }
 
 /* Names node i names[i - 1]. The names are interned, n_nodes of them; and so is their list from now on. */
@@ -97,6 +119,8 @@ is_implied (const ElectorProtocol *self, ElectorProperty property)
 {
   guint32 fields = 1u << ELECTOR_FIELD_TERM | 1u << ELECTOR_FIELD_LOG_LENGTH;
 
+  if (property == ELECTOR_PROPERTY_COMMIT_MAJORITY && self->commit_rule == ELECTOR_COMMIT_IN_SYNC)
+    return FALSE;
   return (ELECTOR_LOG_PROPERTIES >> property & 1) != 0 && self->promises[property].kind == ELECTOR_PROMISE_NONE
          && (self->fields & fields) == fields;
 }
@@ -262,10 +286,23 @@ elector_protocol_get_field_name (const ElectorProtocol *self, ElectorField field
   return field <= ELECTOR_FIELD_LEADER || (self->fields >> field & 1) != 0 ? _(names[field]) : NULL;
 }
 
-/* "node 4", "nobody", "17": translated, owned. */
+static char *
+format_mask (const ElectorConfig *config, guint32 mask)
+{
+  GString *text = g_string_new ("{");
+
+  for (; mask != 0; mask &= mask - 1)
+    g_string_append_printf (text, "%s%u", text->len > 1 ? ", " : "",
+                            elector_config_get_id (config, (guint) __builtin_ctz (mask) + 1));
+  return g_string_free (g_string_append_c (text, '}'), FALSE);
+}
+
+/* "node 4", "nobody", "17", "{2, 3}": translated, owned. */
 char *
 elector_config_format_value (const ElectorConfig *self, const ElectorValue *value, guint32 number)
 {
+  if (value->kind == ELECTOR_VALUE_NODES)
+    return format_mask (self, number);
   if (value->kind != ELECTOR_VALUE_NODE)
     return g_strdup_printf ("%u", number);
   return number == ELECTOR_NO_NODE ? g_strdup (_("nobody"))
@@ -337,10 +374,14 @@ elector_config_format_message (const ElectorConfig *config, guint type, const gu
   for (guint i = 0; i < n_values; i++)
     {
       const ElectorValue *content = elector_protocol_get_content (self, type, i);
+      g_autofree char *value = NULL;
 
-      if (content != NULL && values[i] != 0)
-        g_string_append_printf (text, "%s%s %u", n++ == 0 ? " (" : ", ", _(content->name),
-                                elector_config_show_value (config, content, values[i]));
+      if (content == NULL || values[i] == 0)
+        continue;
+      value = content->kind == ELECTOR_VALUE_NODES
+                ? format_mask (config, values[i])
+                : g_strdup_printf ("%u", elector_config_show_value (config, content, values[i]));
+      g_string_append_printf (text, "%s%s %s", n++ == 0 ? " (" : ", ", _(content->name), value);
     }
   if (n > 0)
     g_string_append_c (text, ')');

@@ -3,8 +3,8 @@
 /* The contract between an election algorithm and everything that runs it.
  *
  * An algorithm is one pure function, step(): it gets what happened to one node (an input), changes that
- * node's state, and says what follows (effects). It does no I/O, reads no clock, allocates nothing and
- * knows no other node but through messages. The same function is simulated, explored, measured and shown.
+ * node's state, and says what follows (effects). It does no I/O, allocates nothing, has no clock but that of
+ * its input, and knows no other node but through messages. The same function is simulated, explored and shown.
  *
  * A node's state is plain data without pointers: it may be copied, compared and hashed byte by byte.
  *   - It begins with an ElectorRng, the node's only source of randomness.
@@ -63,6 +63,9 @@ typedef enum
   ELECTOR_VALUE_NODE, /* 0: nobody */
 } ElectorValueKind;
 
+/* A set of nodes, with bit i for node i + 1. Like ELECTOR_INPUT_SHUTDOWN, it leaves existing switches complete. */
+#define ELECTOR_VALUE_NODES ((ElectorValueKind) (ELECTOR_VALUE_NODE + 1))
+
 /* A number that the algorithm gives a meaning, and a name: in a message, or of a node. */
 typedef struct
 {
@@ -116,7 +119,7 @@ typedef struct
   guint timer;                  /* ELECTOR_INPUT_TIMER: which */
   ElectorNodeId target;         /* ELECTOR_INPUT_TRANSFER: to whom */
   ElectorMessage message;       /* ELECTOR_INPUT_MESSAGE */
-  ElectorTime clock;            /* the node's clock in a simulation, for scripts; 0 in the model checker */
+  ElectorTime clock;            /* the node's clock in a simulation; 0 in the model checker. See reads_clock. */
 } ElectorInput;
 
 static inline gboolean
@@ -400,6 +403,7 @@ typedef struct
   gboolean is_number;  /* not a duration but a plain number, in millionths */
   guint32 only_with;   /* bit i: it has an effect only while option i is on; 0: always */
   ElectorTimeout timeout;
+  gboolean is_count; /* with is_number: only whole numbers from the minimum on */
 } ElectorParameter;
 
 /* Never returns ELECTOR_TIMEOUT_UNSTATED. */
@@ -510,6 +514,7 @@ typedef enum
   ELECTOR_NEED_RING,          /* All nodes are up, and each reaches the next in the ring order. */
   ELECTOR_NEED_REVERSED_RING, /* Likewise, the previous. */
   ELECTOR_NEED_SERVER,        /* A node is connected with a majority of the stores of the lease. */
+  ELECTOR_NEED_CONTROLLER,    /* An eligible replica is connected with the controller. A leader lasts without that. */
 } ElectorNeed;
 
 /* How a node becomes the leader. */
@@ -518,6 +523,7 @@ typedef enum
   ELECTOR_SELECTION_UNSTATED, /* LOCK if single-leader is guaranteed with a margin, otherwise ELECTION */
   ELECTOR_SELECTION_ELECTION, /* The nodes decide among themselves. */
   ELECTOR_SELECTION_LOCK,     /* Candidates compete for a lock that servers store. Standbys need not know the holder. */
+  ELECTOR_SELECTION_APPOINTMENT, /* Node 1 is a controller, and appoints one of the others, the replicas. */
 } ElectorSelection;
 
 /* Which nodes must store a write before the leader accepts it. */
@@ -526,7 +532,27 @@ typedef enum
   ELECTOR_COMMIT_UNSTATED, /* MAJORITY with has_log, otherwise ALONE */
   ELECTOR_COMMIT_ALONE,
   ELECTOR_COMMIT_MAJORITY,
+  ELECTOR_COMMIT_IN_SYNC, /* all in-sync replicas, of which there must be a minimum */
 } ElectorCommitRule;
+
+/* What one node knows about the replicas. The sets have bit i for node i + 1. */
+typedef struct
+{
+  guint32 in_sync;
+  guint32 complete;       /* controller only: those that it trusts to have every committed entry */
+  guint32 eligible;       /* controller only: those that it may appoint, now or once those before them are gone */
+  guint minimum;          /* of in-sync replicas for a commit */
+  gboolean accepts_alone; /* The leader accepts a write before it is committed. */
+} ElectorReplicas;
+
+/* The numbers of nodes that an algorithm can run with. Zeros allow any. */
+typedef struct
+{
+  guint minimum;
+  guint maximum;
+  guint standard;    /* the default */
+  const char *error; /* the message for any other number; marked for translation */
+} ElectorClusterSizes;
 
 /* The timing of a lock, and what it assumes. Its failover time is the settle time. */
 typedef struct
@@ -648,6 +674,14 @@ struct _ElectorProtocol
   ElectorSelection selection;
   ElectorCommitRule commit_rule;
   guint n_servers; /* With server: so many of the lowest ids never lead. 0: the stores of its lease. */
+  guint32 server_values; /* bit i: only servers have value i */
+
+  /* Interprets the values of a node. An appointment, a controller and in-sync replicas all need it; otherwise NULL. */
+  void (*read_replicas) (const ElectorConfig *config, const guint32 *values, ElectorReplicas *replicas);
+
+  ElectorClusterSizes sizes;
+  gboolean reads_clock;         /* step() reads input->clock, so the model checker refuses the algorithm. */
+  gboolean client_finds_leader; /* A write that names no node goes to the leader that the next live replica knows. */
 };
 
 /* Neither of these returns UNSTATED. */
@@ -681,6 +715,9 @@ elector_protocol_elects (const ElectorProtocol *self)
 int elector_words_find (const ElectorWords *self, const char *word);
 
 void elector_config_init (ElectorConfig *self, const ElectorProtocol *protocol, guint n_nodes);
+gboolean elector_protocol_check_size (const ElectorProtocol *self, guint n_nodes, GError **error);
+guint elector_protocol_clamp_size (const ElectorProtocol *self, guint n_nodes);
+guint elector_protocol_get_default_size (const ElectorProtocol *self, guint fallback);
 void elector_config_set_names (ElectorConfig *self, const char *const *names);
 const char *elector_config_name_node (const ElectorConfig *self, guint node);
 char *elector_config_title_node (const ElectorConfig *self, guint node);

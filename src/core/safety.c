@@ -140,7 +140,8 @@ fold_commit (ElectorSafety *self, const ElectorRecord *record)
   if (commit.entries.length == 0)
     return;
   node->commit = commit.entries.length;
-  if (elector_entries_count_common (commit.entries, self->on_majority) < node->commit)
+  if (self->protocol->commit_rule != ELECTOR_COMMIT_IN_SYNC
+      && elector_entries_count_common (commit.entries, self->on_majority) < node->commit)
     {
       self->committer = record->node;
       self->unchecked |= BIT (COMMIT_MAJORITY);
@@ -190,6 +191,11 @@ fold_accept (ElectorSafety *self, const ElectorRecord *record)
   self->write = self->write == record->a ? 0 : self->write;
   if (accepted != NULL)
     accepted->is_accepted = TRUE;
+  if (accepted != NULL && accepted->index > self->nodes[record->node - 1].commit)
+    {
+      self->has_early_writes = self->accepts_early = TRUE;
+      self->unchecked |= BIT (WRITES);
+    }
   if (record->b == 0 || (replaced != NULL && replaced->is_lost))
     return;
   if (replaced != NULL)
@@ -280,12 +286,12 @@ get_view (const ElectorSafety *self)
   };
 }
 
-/* Counts each accepted write that a leader lacks, once. */
+/* Counts each accepted write from the first on that a leader lacks, once. */
 static void
-check_writes (ElectorSafety *self, ElectorClusterView view)
+check_writes (ElectorSafety *self, ElectorClusterView view, guint first)
 {
   view.n_writes = 1;
-  for (guint i = 0; i < self->logs.writes->len; i++)
+  for (guint i = first; i < self->logs.writes->len; i++)
     {
       ElectorLoggedWrite *write = &g_array_index (self->logs.writes, ElectorLoggedWrite, i);
       ElectorWitness loss;
@@ -335,12 +341,17 @@ elector_safety_check (ElectorSafety *self)
   if (check (self, ELECTOR_PROPERTY_COMMIT_MAJORITY, &view) && self->committer != ELECTOR_NO_NODE)
     self->on_majority =
         elector_entries_get_prefix (self->nodes[self->committer - 1].log, self->nodes[self->committer - 1].commit);
-  /* An accepted write is committed, so only an incomplete leader can lack one. */
-  if (!check (self, ELECTOR_PROPERTY_LEADER_COMPLETENESS, &view))
+  /* Only an incomplete leader can lack a committed write. Any new leader can lack one that was accepted early. */
+  if (!check (self, ELECTOR_PROPERTY_LEADER_COMPLETENESS, &view)
+      || (self->has_early_writes && (self->unchecked & BIT (LEADER_COMPLETENESS)) != 0
+          && self->new_commit.node == ELECTOR_NO_NODE))
     {
-      check_writes (self, view);
+      check_writes (self, view, 0);
       has_news = TRUE;
     }
+  else if (self->accepts_early && !self->logs.is_unknown)
+    check_writes (self, view, self->logs.writes->len - 1);
+  self->accepts_early = FALSE;
   self->unchecked = 0;
   self->actor = self->committer = self->new_commit.node = ELECTOR_NO_NODE;
   self->has_actor = FALSE;

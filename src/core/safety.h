@@ -17,6 +17,7 @@ typedef struct
   GArray *leaders;           /* of ElectorTermLeader, sorted by term */
   gboolean counts_term_zero; /* Otherwise a leader of term 0 is taken to have no term. */
   ElectorLogs logs;
+  gboolean has_early_writes; /* A leader has accepted a write in its log before it had committed it. */
 
   guint32 violated; /* bit i: property i */
   ElectorWitness violations[ELECTOR_N_PROPERTIES];
@@ -28,6 +29,7 @@ typedef struct
   gboolean has_actor;
   ElectorNodeId committer;
   guint32 write;              /* the write that a leader is being given, or 0 */
+  gboolean accepts_early;     /* The newest write was accepted without a commit. */
   gboolean is_partial;        /* ENTRIES records have begun to change a log */
   ElectorEntries old_log;     /* that log before them */
   guint first_new_leader;     /* in leaders */

@@ -185,7 +185,8 @@ interpret (const ElectorState *self, ElectorStateFlight *flight)
   flight->meaning = (guint8) elector_protocol_get_meaning (self->config->protocol, flight->type, flight->flags);
   if (flight->meaning == ELECTOR_MEANING_WRITE && !self->config->protocol->has_log)
     flight->entry = flight->values[0];
-  if (flight->meaning != ELECTOR_MEANING_ALIVE || !elector_status_leads (&from->status))
+  if (flight->meaning != ELECTOR_MEANING_ALIVE || !elector_status_leads (&from->status)
+      || flight->to <= self->config->protocol->n_servers)
     return;
   if (self->config->protocol->has_log && (flight->entry = find_new_entry (self, flight)) != 0)
     flight->meaning = ELECTOR_MEANING_WRITE;

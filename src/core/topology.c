@@ -20,11 +20,12 @@ count_nodes (ElectorTopology *self)
 
 void
 elector_topology_init (ElectorTopology *self, const ElectorConfig *config, const ElectorNetwork *network,
-                       const ElectorStatus *first, gsize stride)
+                       const ElectorStatus *first, const guint32 *values, gsize stride)
 {
   self->config = config;
   self->network = network;
   self->first = first;
+  self->values = values;
   self->stride = stride;
   self->ignores_stalls = self->ignores_brief_pauses = FALSE;
   count_nodes (self);

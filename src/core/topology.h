@@ -14,7 +14,8 @@ typedef struct
   const ElectorConfig *config;
   const ElectorNetwork *network;
   const ElectorStatus *first; /* of node 1 */
-  gsize stride;               /* bytes from one node's status to the next */
+  const guint32 *values;      /* the protocol's own, likewise */
+  gsize stride;               /* bytes from one node to the next */
   gboolean ignores_stalls;    /* A node that stalls counts as up. */
   gboolean ignores_brief_pauses;
   guint n_up;
@@ -22,7 +23,7 @@ typedef struct
 } ElectorTopology;
 
 void elector_topology_init (ElectorTopology *self, const ElectorConfig *config, const ElectorNetwork *network,
-                            const ElectorStatus *first, gsize stride);
+                            const ElectorStatus *first, const guint32 *values, gsize stride);
 
 /* Makes it a view of the long term, in which the nodes that stall at present count as up. */
 void elector_topology_ignore_stalls (ElectorTopology *self);
@@ -30,9 +31,10 @@ void elector_topology_ignore_stalls (ElectorTopology *self);
 /* Makes it the monitor's view, in which the nodes that are paused briefly count as up. */
 void elector_topology_ignore_brief_pauses (ElectorTopology *self);
 
-/* For an ElectorState or an ElectorWorld, whose nodes both have a status. */
+/* For an ElectorState or an ElectorWorld, whose nodes both have a status and values. */
 #define ELECTOR_TOPOLOGY_INIT(self, config, owner) \
-  elector_topology_init (self, config, &(owner)->network, &(owner)->nodes[0].status, sizeof (owner)->nodes[0])
+  elector_topology_init (self, config, &(owner)->network, &(owner)->nodes[0].status, (owner)->nodes[0].values, \
+                         sizeof (owner)->nodes[0])
 
 static inline const ElectorStatus *
 elector_topology_get_status (const ElectorTopology *self, guint node)

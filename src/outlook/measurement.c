@@ -552,7 +552,7 @@ measure (ElectorOutlookMeasurement *self, const ElectorWorld *world, ElectorAllo
   *self = (ElectorOutlookMeasurement) { .destination = ELECTOR_OUTLOOK_UNKNOWN };
   elector_link_survey_init (&self->links, world);
   elector_topology_init (&self->topology, &world->config, &self->links.network, &world->nodes[0].status,
-                         sizeof world->nodes[0]);
+                         world->nodes[0].values, sizeof world->nodes[0]);
   elector_topology_ignore_stalls (&self->topology);
   self->stalls = elector_world_survey_stalls (world, NULL);
   if (seeks_cure && !elector_need_is_met (&self->topology))

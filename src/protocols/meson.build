@@ -6,6 +6,7 @@ algorithms = {
   'ring': 'ring_election.py',
   'lease': 'lease_lock.py',
   'kraft': 'kraft_election.py',
+  'kafka-partition': '',
 }
 
 fs = import('fs')
@@ -13,7 +14,7 @@ protocols_sources = files('registry.c')
 protocols_list = ''
 listing_files = ''
 foreach algorithm, listing : algorithms
-  protocols_list += 'X(@0@)'.format(algorithm)
+  protocols_list += 'X(@0@)'.format(algorithm.underscorify())
   listing_files += '<file>@0@.c</file>'.format(algorithm)
   if listing != ''
     listing_files += '<file>@0@</file><file>@1@</file>'.format(listing, fs.replace_suffix(listing, '.notes'))

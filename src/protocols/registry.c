@@ -107,14 +107,15 @@ elector_registry_get_bit (const ElectorProtocol *protocol)
   return index >= 0 ? 1u << index : 0;
 }
 
-/* Returns the set of algorithms that are written in C. Comparisons use these unless the user names others. */
+/* Returns the set of algorithms that are written in C and run with any number of nodes. Comparisons use these unless the
+ * user names others. */
 guint32
 elector_registry_get_native (void)
 {
   guint32 native = 0;
 
   for (guint i = 0; i < elector_registry_get_n_protocols (); i++)
-    if (elector_registry_get_protocol (i)->script == NULL)
+    if (elector_registry_get_protocol (i)->script == NULL && elector_registry_get_protocol (i)->sizes.maximum == 0)
       native |= 1u << i;
   return native;
 }

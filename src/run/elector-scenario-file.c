@@ -169,7 +169,7 @@ read_run (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **error)
 {
   const char *const known[] = { "algorithm", "nodes", "ids", "seed", "until", "vocabulary", "logs", "zxids", "down",
                                 "fail-on", "sites", NULL };
-  guint64 n_nodes = ELECTOR_STANDARD_NODES, seed = ELECTOR_STANDARD_SEED;
+  guint64 n_nodes = 0, seed = ELECTOR_STANDARD_SEED;
   const ElectorProtocol *protocol = self->algorithm != NULL ? self->algorithm : elector_registry_get_protocol (0);
   const ElectorProtocol *program = NULL;
   const char *algorithm, *until;
@@ -190,9 +190,12 @@ read_run (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **error)
     protocol = elector_names_find_protocol (algorithm, error);
   if (protocol == NULL)
     return elector_key_reader_locate (self, "algorithm", error);
+  n_nodes = elector_protocol_get_default_size (protocol, ELECTOR_STANDARD_NODES);
   if (!elector_key_reader_get_number (self, "nodes", 1, ELECTOR_MAX_NODES, &n_nodes, error)
       || !elector_key_reader_get_number (self, "seed", 0, G_MAXUINT64, &seed, error))
     return FALSE;
+  if (!elector_protocol_check_size (protocol, (guint) n_nodes, error))
+    return elector_key_reader_locate (self, "nodes", error);
   elector_scenario_parts_init (parts, protocol, (guint) n_nodes);
   parts->seed = seed;
   if (!read_ids (self, parts, error) || !read_given (self, parts, error) || !read_sites (self, &parts->config, error)

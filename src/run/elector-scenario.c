@@ -157,7 +157,8 @@ replace_nodes (ElectorScenarioParts *self, ElectorConfig *config, GError **error
   gboolean can_rename = config->n_nodes == self->config.n_nodes;
   GArray *faults = NULL;
 
-  if (!can_rename && !carry_given_over (self, config, error))
+  if (!elector_protocol_check_size (config->protocol, config->n_nodes, error)
+      || (!can_rename && !carry_given_over (self, config, error)))
     return FALSE;
   if (!can_rename || config->given == NULL)
     faults = carry_faults_over (self, config, can_rename ? NULL : error);

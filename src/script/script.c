@@ -413,7 +413,7 @@ elector_protocol_takes_seed (const ElectorProtocol *protocol)
 gboolean
 elector_protocol_reads_clock (const ElectorProtocol *protocol)
 {
-  return protocol->script != NULL && protocol->script->description.reads_clock;
+  return protocol->reads_clock || (protocol->script != NULL && protocol->script->description.reads_clock);
 }
 
 void

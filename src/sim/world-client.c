@@ -3,6 +3,7 @@
 /* The client's writes on their way to the resource; see core/client.h. */
 
 #include "core/lease.h"
+#include "core/stores.h"
 #include "sim/world-private.h"
 
 /* What a leader shows to a resource that fences. */
@@ -160,6 +161,25 @@ elector_world_receive_write (ElectorWorld *self, const ElectorMessage *message, 
     refuse (self, message->to, message->values[0], by_hand, ELECTOR_REFUSAL_NOT_ME, cause);
 }
 
+/* Returns the next node in turn. A client that finds the leader itself asks the next live replica who that is. */
+static ElectorNodeId
+choose_node (ElectorWorld *self)
+{
+  ElectorNodeId *turn = &self->client.turn;
+
+  for (guint i = 0; i < self->config.n_nodes; i++)
+    {
+      const ElectorStatus *status = &self->nodes[*turn % self->config.n_nodes].status;
+
+      *turn = (ElectorNodeId) (*turn % self->config.n_nodes + 1);
+      if (!self->config.protocol->client_finds_leader)
+        return *turn;
+      if (elector_status_is_up (status) && !elector_config_is_server (&self->config, *turn))
+        return status->leader != ELECTOR_NO_NODE ? status->leader : *turn;
+    }
+  return *turn;
+}
+
 /* The client makes its next write, by the node or, with 0, by the next in turn. */
 static void
 write_by (ElectorWorld *self, ElectorNodeId id, gboolean by_hand)
@@ -169,7 +189,7 @@ write_by (ElectorWorld *self, ElectorNodeId id, gboolean by_hand)
   guint32 number = ++client->n_writes, cause;
 
   if (id == ELECTOR_NO_NODE)
-    id = client->turn = (ElectorNodeId) (client->turn % self->config.n_nodes + 1);
+    id = choose_node (self);
   node = &self->nodes[id - 1];
   cause = elector_world_emit (self, &(ElectorRecord) { .kind = ELECTOR_RECORD_WRITE,
                                                        .node = id,

@@ -192,8 +192,11 @@ apply_effect (ElectorWorld *self, ElectorNodeId id, ElectorRecord *effect, guint
       return;
     case ELECTOR_RECORD_LEADER:
       if (self->config.protocol->server != NULL && effect->peer != ELECTOR_NO_NODE
-          && elector_config_is_server (&self->config, id))
+          && self->config.protocol->selection != ELECTOR_SELECTION_APPOINTMENT && elector_config_is_server (&self->config, id))
         effect->a = self->nodes[effect->peer - 1].grant = ++self->client.n_grants;
+      break;
+    case ELECTOR_RECORD_VALUE:
+      node->values[effect->detail] = effect->a;
       break;
     case ELECTOR_RECORD_VOTE:
       effect->c = node->status.term;
@@ -342,7 +345,11 @@ load_given (ElectorWorld *self)
 void
 elector_world_boot (ElectorWorld *self)
 {
+  GError *error = NULL;
+
   elector_world_emit (self, &(ElectorRecord) { .kind = ELECTOR_RECORD_START, .a = self->config.n_nodes });
+  if (!elector_protocol_check_size (self->config.protocol, self->config.n_nodes, &error))
+    stop (self, error);
   if (self->config.given != NULL)
     load_given (self);
   for (guint i = 1; i <= self->config.n_nodes && self->error == NULL; i++)

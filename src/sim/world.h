@@ -31,6 +31,7 @@ typedef struct
   guint32 token;                             /* what grant was when it began to lead */
   ElectorStatus status; /* as its records say */
   guint32 n_seen;       /* leader: how many positions of the resource it knows of */
+  guint32 values[ELECTOR_MAX_VALUES]; /* the protocol's own, as it last reported them */
 } ElectorWorldNode;
 
 /* The stalls of one node; see world-stalls.c. */

@@ -120,6 +120,15 @@
   BEAT (ACCEPTS, .one = N_("{Nodes} accepts a write."), .asserts = "record=accept") \
   BEAT (ACCEPTS_SAFE, .one = N_("{Nodes} commits a write of its term: a majority has it."), \
         .asserts = "record=accept replicated") \
+  BEAT (ACCEPTS_IN_SYNC, .one = N_("{Nodes} acknowledges a write: every in-sync replica has it."), \
+        .asserts = "record=accept on-isr") \
+  BEAT (ACCEPTS_EARLY, .one = N_("{Nodes} acknowledges a write before any other replica has it."), \
+        .asserts = "record=accept one-copy") \
+  BEAT (BELOW_MINIMUM, .one = N_("{Nodes} refuses a write: too few replicas are in sync."), \
+        .asserts = "record=refuse why=busy below-minimum") \
+  BEAT (AWAITS_IN_SYNC, .one = N_("{Nodes} appends a write, and waits for its in-sync replicas."), \
+        .asserts = "record=log role=leader one-copy") \
+  BEAT (NOT_APPOINTED, .one = N_("The controller still has no working leader."), .asserts = "violation=availability") \
   BEAT (ACCEPTS_ALONE, .one = N_("{Nodes} accepts a write without replicating it."), \
         .asserts = "record=accept silent") \
   BEAT (REFUSED, .one = N_("No node can accept the client’s write."), .asserts = "record=refuse leaders=0") \
