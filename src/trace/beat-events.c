@@ -96,13 +96,15 @@ is_beside (const ElectorBeat *self, const ElectorBeat *question, ElectorTime tim
   return self->messages != NULL ? !self->heard : self->time == time;
 }
 
-/* Whether the event answers a question that decides nothing any more: somebody has won since it was asked. */
+/* Whether the event answers a question that decides nothing any more: somebody has won since it was asked. A
+ * request to a controller still counts then. */
 static gboolean
 is_late (const ElectorBeats *self)
 {
   const ElectorBeatEvent *event = &self->event;
 
-  if (event->question == NULL || event->starts || event->crowns || event->led || event->fails)
+  if (event->question == NULL || event->starts || event->crowns || event->led || event->fails
+      || elector_beats_have_controller (self))
     return FALSE;
   return self->crowning != NULL && self->crowning->number > event->question->number;
 }
@@ -253,6 +255,27 @@ begin_beat (ElectorBeats *self, const ElectorBeatText *text, guint step, guint32
   return beat;
 }
 
+/* A step that ran once for each of several replicas gets a caption for each. */
+static void
+tell_other_replicas (ElectorBeats *self, const ElectorBeat *first)
+{
+  const ElectorBeatEvent *event = &self->event;
+
+  for (guint i = 0; i < event->n_steps; i++)
+    {
+      const ElectorRecord *record = elector_trace_get_record (self->trace, event->steps[i]);
+      ElectorBeat *beat;
+
+      if (record->code != first->text->step || elector_beat_has_numbers (first, record))
+        continue;
+      beat = begin_beat (self, first->text, event->steps[i], first->term);
+      beat->n_events = 1;
+      beat->nodes = first->nodes;
+      beat->until = first->until;
+      g_array_append_val (beat->records, event->position);
+    }
+}
+
 /* The event is complete. */
 void
 elector_beats_tell_event (ElectorBeats *self)
@@ -277,6 +300,8 @@ elector_beats_tell_event (ElectorBeats *self)
         elector_beats_tell (self, ELECTOR_BEAT_TRANSFER, event->position, head->node, head->peer);
       return;
     }
+  /* A decision may undo the previous one, so it is news even if it was made before. */
+  self->event.keeps_order |= elector_beats_have_controller (self) && self->sent->len > 0;
   if (event->begins_phase && !elector_record_is_fault (head))
     beat = find_phase (self, text);
   else
@@ -294,4 +319,6 @@ elector_beats_tell_event (ElectorBeats *self)
   if (head->kind != ELECTOR_RECORD_TIMER)
     elector_node_set_add (&beat->peers, head->peer);
   elector_beats_note_messages (self, beat);
+  if (step != 0 && elector_beats_commit_in_sync (self))
+    tell_other_replicas (self, beat);
 }

@@ -3,6 +3,7 @@
 #include "trace/beats-private.h"
 
 #include "core/client.h"
+#include "core/needs.h"
 #include "core/topology.h"
 
 /* Two leaders for a shorter time, while an announcement is on its way, are no beat. */
@@ -224,11 +225,21 @@ choose_acceptance (const ElectorBeats *self, ElectorNodeId node)
 {
   if (!self->state.config->protocol->has_log)
     return ELECTOR_BEAT_ACCEPTS;
+  if (elector_beats_commit_in_sync (self))
+    return self->event.commits ? ELECTOR_BEAT_ACCEPTS_IN_SYNC : ELECTOR_BEAT_ACCEPTS_EARLY;
   if (!self->event.commits)
     return ELECTOR_BEAT_ACCEPTS_ALONE;
   if (is_commit_on_majority (&self->state.safety, node) && commits_own_write (&self->state.safety, node))
     return ELECTOR_BEAT_ACCEPTS_SAFE;
   return ELECTOR_BEAT_ACCEPTS;
+}
+
+static gboolean
+is_below_minimum (const ElectorState *state, ElectorNodeId leader)
+{
+  ElectorReplicas replicas = elector_config_read_replicas (state->config, state->nodes[leader - 1].values);
+
+  return elector_node_set_from_mask (replicas.in_sync).n < replicas.minimum;
 }
 
 /* Each write of the user gets its outcome. Of a client that writes by itself, only the changes are reported. */
@@ -248,7 +259,15 @@ elector_beats_tell_client (ElectorBeats *self, const ElectorRecord *record, guin
       if (is_asked || !elector_node_set_has (&self->accepted, record->node))
         elector_beats_tell (self, choose_acceptance (self, record->node), position, record->node, ELECTOR_NO_NODE);
       elector_node_set_add (&self->accepted, record->node);
+      elector_node_set_remove (&self->short_of_replicas, record->node);
       self->refusing = FALSE;
+    }
+  else if (why == ELECTOR_REFUSAL_BUSY && is_below_minimum (&self->state, record->node))
+    {
+      if (is_asked || !elector_node_set_has (&self->short_of_replicas, record->node))
+        elector_beats_tell (self, ELECTOR_BEAT_BELOW_MINIMUM, position, record->node, ELECTOR_NO_NODE);
+      elector_node_set_add (&self->short_of_replicas, record->node);
+      elector_node_set_remove (&self->accepted, record->node);
     }
   else if (is_asked || why == ELECTOR_REFUSAL_FENCED)
     {
@@ -314,8 +333,12 @@ elector_beats_tell_verdict (ElectorBeats *self, const ElectorRecord *record, gui
   if ((self->broken & ~before) == 0 || kind == 0
       || (record->detail == ELECTOR_PROPERTY_AGREEMENT && self->state.n_leaders != 1))
     return;
+  if (kind == ELECTOR_BEAT_NO_LEADER && elector_beats_have_controller (self))
+    kind = ELECTOR_BEAT_NOT_APPOINTED;
   beat = elector_beats_tell (self, kind, position, ELECTOR_NO_NODE, ELECTOR_NO_NODE);
-  if (kind == ELECTOR_BEAT_NO_LEADER)
+  if (kind == ELECTOR_BEAT_NOT_APPOINTED)
+    elector_node_set_add (&beat->nodes, ELECTOR_CONTROLLER);
+  else if (kind == ELECTOR_BEAT_NO_LEADER)
     name_majority (&self->state, beat);
   else if (kind == ELECTOR_BEAT_DISAGREE)
     name_dissenters (&self->state, beat);

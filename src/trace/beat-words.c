@@ -12,6 +12,35 @@
 
 const ElectorBeatText elector_common_beats[ELECTOR_N_BEATS] = { ELECTOR_COMMON_BEATS (TEXT) };
 
+/* Where a controller appoints the leader, these take their place: no node wins, the controller follows none, and a
+ * partition may also be what the replicas store. */
+static const ElectorBeatText appointment_beats[ELECTOR_N_BEATS] = {
+  TEXT (SPLIT, .one = N_("A network partition separates {nodes} from {peers}."),
+        .asserts = "record=partition groups=2 sides")
+  TEXT (ONE_GROUP, .one = N_("No network partition separates the nodes now."), .asserts = "record=partition groups=1")
+  TEXT (AGREED, .one = N_("All nodes know that {nodes} leads."), .asserts = "all-follow all-up")
+  TEXT (ALIVE_AGREED, .one = N_("All live nodes know that {nodes} leads."), .asserts = "all-follow")
+  TEXT (DISAGREE, .one = N_("{Nodes} still does not regard {peers} as the leader."),
+        .many = N_("{Nodes} still do not regard {peers} as leader."),
+        .asserts = "violation=agreement leaders=1 dissent")
+  TEXT (OLD_LEADER, .one = N_("{Nodes} has not stepped down, although {peers} leads term {b}."),
+        .asserts = "leaders=2 all-lead old-term={a} new-term={b}")
+  TEXT (MANY_LEADERS, .many = N_("{Nodes} were each appointed; none has stepped down."),
+        .asserts = "leaders={a} all-lead")
+  TEXT (DROPS_ENTRIES, .one = N_("{Nodes} discards uncommitted entries that diverge from the leader’s log."),
+        .many = N_("{Nodes} discard uncommitted entries that the leader lacks."),
+        .asserts = "discards-entries diverged")
+};
+
+static const ElectorBeatText *
+get_words (const ElectorBeat *beat, const ElectorConfig *config)
+{
+  if (elector_beat_is_common (beat) && elector_protocol_get_selection (config->protocol) == ELECTOR_SELECTION_APPOINTMENT
+      && appointment_beats[beat->text - elector_common_beats].asserts != NULL)
+    return &appointment_beats[beat->text - elector_common_beats];
+  return beat->text;
+}
+
 /* A sentence has at most so many words. */
 #define MAX_WORDS 14
 
@@ -150,7 +179,7 @@ append_value (GString *text, const char *name, gconstpointer data)
 static char *
 format (const ElectorBeat *beat, const ElectorConfig *config, gboolean briefly)
 {
-  const ElectorBeatText *words = beat->text;
+  const ElectorBeatText *words = get_words (beat, config);
   const char *text = words->one;
 
   if (beat->nodes.n > 1 && words->many != NULL)
@@ -193,9 +222,9 @@ append_asserted_value (GString *text, const char *name, gconstpointer data)
 char *
 elector_beat_format_assertions (const ElectorBeat *self, const ElectorConfig *config)
 {
-  const char *asserts = self->text->asserts != NULL ? self->text->asserts : "";
+  const char *asserts = get_words (self, config)->asserts;
 
-  return elector_fill_in (asserts, append_asserted_value, &(Told) { self, config, FALSE });
+  return elector_fill_in (asserts != NULL ? asserts : "", append_asserted_value, &(Told) { self, config, FALSE });
 }
 
 guint

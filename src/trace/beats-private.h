@@ -61,7 +61,8 @@ struct _ElectorBeats
   gboolean refusing;   /* the client was refused last */
   guint broken;        /* bit i: property i does not hold */
   ElectorNodeSet accepted;  /* who has accepted a write since it began to lead */
-  ElectorNodeSet unsafe;    /* who has stored one that it could not bring to a majority */
+  ElectorNodeSet unsafe;    /* who has stored one that it could not commit */
+  ElectorNodeSet short_of_replicas; /* who has refused one for that reason since it last accepted one */
   ElectorNodeSet answer_sent; /* to whom a "yes" was sent since it last started an election */
   ElectorNodeSet answer_lost; /* to whom one was dropped since then */
   guint disturbance;        /* position of the last fault that stopped or started a node or a link, or 0 */
@@ -86,6 +87,18 @@ static inline gboolean
 elector_beats_leads (const ElectorBeats *self, ElectorNodeId node)
 {
   return node != ELECTOR_NO_NODE && elector_status_leads (&self->state.nodes[node - 1].status);
+}
+
+static inline gboolean
+elector_beats_have_controller (const ElectorBeats *self)
+{
+  return elector_protocol_get_selection (self->state.config->protocol) == ELECTOR_SELECTION_APPOINTMENT;
+}
+
+static inline gboolean
+elector_beats_commit_in_sync (const ElectorBeats *self)
+{
+  return elector_protocol_get_commit_rule (self->state.config->protocol) == ELECTOR_COMMIT_IN_SYNC;
 }
 
 gboolean elector_beat_has_numbers (const ElectorBeat *self, const ElectorRecord *record);

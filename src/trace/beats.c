@@ -164,7 +164,7 @@ end_event (ElectorBeats *self)
 }
 
 /* The loss of a committed entry is always reported. That of other entries is if the algorithm deletes them one by one,
- * or if a caption has said that too few nodes have them. */
+ * if it commits on in-sync replicas, or if a caption has said that too few nodes have them. */
 static void
 note_overwriting (ElectorBeats *self, const ElectorRecord *record)
 {
@@ -176,10 +176,11 @@ note_overwriting (ElectorBeats *self, const ElectorRecord *record)
     return;
   if (elector_logs_count_committed (&safety->logs, event->log) > n_kept)
     event->overwritten_commit = n_kept + 1;
-  event->drops = record->code == ELECTOR_RECORD_EXACT || elector_node_set_has (&self->unsafe, record->node);
+  event->drops = record->code == ELECTOR_RECORD_EXACT || elector_beats_commit_in_sync (self)
+                 || elector_node_set_has (&self->unsafe, record->node);
 }
 
-/* A leader that is cut off stores what no majority will have; later its log gives way to that of another leader. */
+/* A leader that is cut off stores what it cannot commit; later its log gives way to that of another leader. */
 static void
 note_log (ElectorBeats *self, const ElectorRecord *record, guint position)
 {
@@ -193,7 +194,8 @@ note_log (ElectorBeats *self, const ElectorRecord *record, guint position)
   else if (!self->event.crowns && (self->event.is_asked || !elector_node_set_has (&self->unsafe, node))
            && !elector_state_can_commit (&self->state, node))
     {
-      elector_beats_tell (self, ELECTOR_BEAT_UNSAFE, position, node, ELECTOR_NO_NODE);
+      elector_beats_tell (self, elector_beats_commit_in_sync (self) ? ELECTOR_BEAT_AWAITS_IN_SYNC : ELECTOR_BEAT_UNSAFE,
+                          position, node, ELECTOR_NO_NODE);
       elector_node_set_add (&self->unsafe, node);
     }
   else if (self->event.is_asked)
@@ -439,8 +441,9 @@ elector_beat_reports_rival_leaders (const ElectorBeat *self)
 gboolean
 elector_beat_has_lasted (const ElectorBeat *self)
 {
-  return self->text >= &elector_common_beats[ELECTOR_BEAT_TWO_LEADERS]
-         && self->text <= &elector_common_beats[ELECTOR_BEAT_DISAGREE];
+  return (self->text >= &elector_common_beats[ELECTOR_BEAT_TWO_LEADERS]
+          && self->text <= &elector_common_beats[ELECTOR_BEAT_DISAGREE])
+         || elector_beat_is (self, ELECTOR_BEAT_NOT_APPOINTED);
 }
 
 /* How many beats have begun after the first position records, at time: the last of them is the one that is told. */

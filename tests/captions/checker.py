@@ -10,9 +10,14 @@ from model import DISTURBANCES, Cluster, says_yes, split_events
 # The assertions with which "nodes" and "peers" are not taken from the records.
 ABOUT_CLUSTER = {'all-follow', 'all-lead', 'violation', 'sides', 'took-over'}
 
-# A caption that names no node must be about the whole network, the client or the lease's server.
+# A caption that names no node must be about the whole network, the client or a server.
 ALL_NODES = re.compile(r'The network|Messages now|No partition|No node|A client|The client|rites from old|API server'
-                       r'|Each node will stall|The nodes stop stalling|rites with old|^Fencing')
+                       r'|Each node will stall|The nodes stop stalling|rites with old|^Fencing|^The controller'
+                       r'|No network partition')
+
+# The assertions whose value is a node that the sentence may name.
+ABOUT_NODE = ('sent-to', 'follows', 'appoints', 'fences', 'unfences', 'restarted', 'restarted-in-session', 'joins-isr',
+              'leaves-isr', 'lags', 'caught-up')
 
 # A sentence with one of these phrases must have one of these assertions.
 PHRASES = {
@@ -28,7 +33,7 @@ PHRASES = {
     r'without replicating': {'silent'},
     r'Everyone': {'all-up'},
     r'(Everyone|live nodes) follows?': {'all-follow'},
-    r'rejects?\b|says? no|refuses': {'rejects'},
+    r'rejects?\b|says? no|refuses': {'rejects', 'below-minimum'},
     r'ignores?\b': {'silent'},
     r'(?<!would )(?<!for )\bvotes? for node': {'voted-for-peer'},
     r'voted for itself': {'voted-for-itself'},
@@ -47,8 +52,14 @@ PHRASES = {
     r'out of date|missed a write': {'peer-log-behind'},
     r'(has|not) stepped down|none steps down': {'all-lead'},
     r'cut off': {'cut-off'},
-    r'no working leader': {'leaderless-majority'},
-    r'not follow': {'dissent'},
+    r'have no working leader': {'leaderless-majority'},
+    r'appoints (?!the leader)': {'appoints'},
+    r'\bfences|session.* expires': {'fences', 'fences-leader'},
+    r'may (not )?lead': {'none-may-lead'},
+    r'out.of.sync': {'out-of-sync'},
+    r'every in-sync replica': {'on-isr'},
+    r'nodes know that': {'all-follow'},
+    r'not (follow|regard)': {'dissent'},
     r'taken over': {'took-over'},
     r'The write fails': {'why', 'message'},
     r'none has won|but has not won\.': {'no-winner'},
@@ -394,6 +405,103 @@ class Assertions:
         stored = self._cluster.nodes[self._peer].stored
         return self._node.log != self._before.log and stored.issuperset(enumerate(self._node.log, 1))
 
+    # A controller and its replicas
+
+    def _change(self, name):
+        """One of the node's sets, before and after the event."""
+        return set(self._before.values.get(name, ())), set(self._node.values.get(name, ()))
+
+    def _proposals(self):
+        return [set(record['isr']) for record in self._sent('ALTER-PARTITION')]
+
+    def appoints(self, number):
+        return self._node.number == 1 and self.follows(number) and self.term(self._before.term + 1)
+
+    def first_replica(self, number):
+        return number == 2
+
+    def first_in_sync(self, number):
+        return number == min(self._change('isr')[0] & self._cluster.unfenced, default=None)
+
+    def isr_was_empty(self, _value):
+        return not self._change('isr')[0] & self._cluster.unfenced
+
+    def elr_is_empty(self, _value):
+        before, after = self._change('elr')
+        return before <= {self._peer} and not after
+
+    def was_eligible(self, number):
+        return number in self._change('elr')[0]
+
+    def led_last(self, number):
+        return self._before.values.get('last_leader') == number
+
+    def out_of_sync(self, number):
+        return number not in self._change('isr')[0] and (not self.was_eligible(number) or self.restarted(number))
+
+    def none_may_lead(self, _value):
+        allowed = self._change('isr')[1] | self._change('elr')[1] or {self._node.values['last_leader']}
+        if self.rule('unclean-election'):
+            allowed = self._cluster.nodes
+        return self.follows(0) and self._cluster.unfenced.isdisjoint(allowed)
+
+    def fences(self, number):
+        return self._before.unfenced - self._cluster.unfenced == {number} and number not in self._change('isr')[1]
+
+    def fences_leader(self, _value):
+        return self.fences(self._before.leader)
+
+    def unfences(self, number):
+        return self._cluster.unfenced - self._before.unfenced == {number}
+
+    def restarted(self, number):
+        return self._peer == number and self._cluster.nodes[number].restarts > 0
+
+    def restarted_in_session(self, number):
+        return (self._peer == number and number in self._cluster.unfenced
+                and self._cluster.nodes[number].restarts > self._cluster.registered[number])
+
+    def renews_sessions(self, _value):
+        return self._node.number == 1 and self.timer_running('session') == bool(self._cluster.unfenced)
+
+    def joins_isr(self, number):
+        before, after = self._change('isr')
+        return number in after - before
+
+    def leaves_isr(self, number):
+        before, after = self._change('isr')
+        return number in before - after
+
+    def leaves_elr(self, number):
+        before, after = self._change('elr')
+        return number in before - after
+
+    def asks_to_add(self, number):
+        return any(number in isr - self._change('isr')[1] for isr in self._proposals())
+
+    def asks_to_remove(self, number):
+        return any(number in self._change('isr')[1] - isr for isr in self._proposals())
+
+    def lags(self, number):
+        return 'lag' in self._node.expired and number in self._change('isr')[1]
+
+    def caught_up(self, number):
+        own = [entry for entry in enumerate(self._node.log, 1) if self._cluster.committed.get(entry) == self._node.term]
+        return self.receives('FETCH') and self._peer == number and self._cluster.nodes[number].stored.issuperset(own)
+
+    def on_isr(self, _value):
+        entry = self._cluster.accepted[self._record['write']]
+        return all(entry in self._cluster.nodes[i].stored for i in self._node.values['isr'])
+
+    def one_copy(self, _value):
+        return self._holders(self._node.last_entry()) == 1
+
+    def below_minimum(self, _value):
+        return len(self._node.values['isr']) < float(self._cluster.run['parameters']['min-insync-replicas'])
+
+    def diverged(self, value):
+        return self.follows_peer(value) and self.copies_log(value)
+
     # The cluster
 
     def all_follow(self, _value):
@@ -545,8 +653,7 @@ def check_text(caption, size):
             yield f'"{phrase}" needs one of {sorted(needed)}'
     for match in phrases:
         if not any(is_named(match, numbers, size)
-                   for numbers in (caption['nodes'], caption['peers'], [assertions.get('sent-to')],
-                                   [assertions.get('follows')])):
+                   for numbers in (caption['nodes'], caption['peers'], *([assertions.get(name)] for name in ABOUT_NODE))):
             yield f'"{match[0]}" is not in its data'
     values = [value for value in assertions.values() if type(value) is int]
     for number, unit in QUANTITY.findall(NODES.sub('', text)):

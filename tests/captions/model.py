@@ -10,7 +10,7 @@ HEADS = {'start', 'boot', 'crash', 'shutdown', 'recover', 'pause', 'resume', 'ca
 
 DISTURBANCES = {'crash', 'shutdown', 'recover', 'pause', 'resume', 'cut', 'restore', 'partition', 'heal'}
 
-Before = collections.namedtuple('Before', 'leads role leader term log timers sent_to')
+Before = collections.namedtuple('Before', 'leads role leader term log timers sent_to values unfenced')
 
 
 def says_yes(record):
@@ -43,6 +43,7 @@ class Node:
         self.log = ()  # the term of each entry
         self.stored = set()  # (index, term) of each entry that it has ever had
         self.commit = 0
+        self.restarts = 0
         self.timers = {}  # the position at which each running timer was started
         self.expired = set()
         self.values = {}
@@ -83,6 +84,9 @@ class Cluster:
         self.cuts = set()
         self.deposed = set()  # leaders of a majority that a message has made step down since the last disturbance
         self.term_after = {}  # of the node, by the position of its event
+        self.has_controller = run['algorithm'] == 'kafka-partition'
+        self.unfenced = frozenset()  # as the controller has last published it
+        self.registered = {}  # likewise, the incarnation of each broker
         self.event = []
         self.before = None
 
@@ -105,7 +109,9 @@ class Cluster:
         self.event = event
         node = self.nodes.get(event[0].get('node'))
         self.before = node and Before(node.leads(), node.role, node.leader, node.term, node.log, dict(node.timers),
-                                      node.sent_to)
+                                      node.sent_to, dict(node.values), self.unfenced)
+        if any(record.get('step') in ('fence', 'let-go') for record in event):
+            self.unfenced = frozenset()  # If no broker is left, no message says so.
         for i, record in enumerate(event, position):
             handler = getattr(self, 'on_' + record['kind'].replace('-', '_'), None)
             if handler:
@@ -114,7 +120,7 @@ class Cluster:
         if event[0]['kind'] in DISTURBANCES:
             self.deposed = set()
         elif (event[0]['kind'] == 'deliver' and self.before.leads and not node.leads()
-              and self.is_majority(len(self.reach(node.number)))):
+              and (self.has_controller or self.is_majority(len(self.reach(node.number))))):
             self.deposed.add(node.number)
 
     def on_partition(self, _node, _record, _position):
@@ -140,8 +146,10 @@ class Cluster:
 
     def on_recover(self, node, _record, _position):
         node.condition = 'up'
+        node.restarts += 1
 
-    on_resume = on_recover
+    def on_resume(self, node, _record, _position):
+        node.condition = 'up'
 
     def on_role(self, node, record, _position):
         node.role = record['role']
@@ -200,6 +208,9 @@ class Cluster:
 
     def on_extra(self, node, record, _position):
         self.previous[node.number, record['peer']].add((record.get('prev_log_index'), record.get('prev_log_term')))
+        if 'unfenced' in record:
+            self.unfenced = frozenset(record['unfenced'])
+            self.registered[record['peer']] = record.get('incarnation', 0)
 
     def on_commit(self, node, record, _position):
         node.commit = record['safe_entries']
@@ -211,5 +222,7 @@ class Cluster:
         n_later = sum(other['kind'] == 'accept' for other in self.event[self.event.index(record) + 1:])
         is_logged = any(other['kind'] == 'commit' for other in self.event)
         self.accepted[record['write']] = (node.commit - n_later, node.term) if is_logged else None
+        if 'acks-one' in self.run['rules']:
+            self.accepted[record['write']] = node.last_entry()
         self.acceptors[record['write']] = node.number
         self.lost.add(record.get('lost'))

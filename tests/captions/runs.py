@@ -17,7 +17,10 @@ import checker
 PYTHON_ALGORITHMS = 'ring-list', 'hirschberg-sinclair', 'zookeeper'
 
 # By how much the timers of an algorithm are longer than those of bully.
-SLOWNESS = {'lease': 8, 'kraft': 2, 'ring': 2}
+SLOWNESS = {'lease': 8, 'kraft': 2, 'ring': 2, 'kafka-partition': 20}
+
+# What must not be said about a leader that a controller appoints.
+FOREIGN_WORDS = re.compile(r'.*(?:majority|quorum|\bvot(?:e|ing)|\blease|\bwon\b|\bterms?\b|\bA partition).*')
 
 
 def call(program, *arguments):
@@ -40,7 +43,7 @@ def list_variants(program):
     """Returns (algorithm, option) for every option that the program lists, and (algorithm, None)."""
     variants, in_options = [], False
     for line in call(program, 'list').split('Network parameters')[0].splitlines():
-        if match := re.match(r'([a-z]+)  ', line):
+        if match := re.match(r'([a-z][a-z-]*)  ', line):
             variants.append((match[1], None))
         elif re.match(r'  \S', line):
             in_options = '--rule' in line
@@ -63,6 +66,8 @@ def make_fault(rng, algorithm, size):
               'writes 400ms', 'writes off', f'write {a}', 'fencing on', f'shutdown {a}', f'shutdown {b}']
     if algorithm == 'raft':
         faults += [f'transfer {a}', f'fire {a} election', f'drop {a}>{b} APPEND', f'delay {a}>{b} APPEND 1s']
+    if algorithm == 'kafka-partition':
+        faults += [f'{fault} {node}' for fault in ('crash', 'shutdown', 'recover', 'recover') for node in (2, a, b)]
     return rng.choice(faults)
 
 
@@ -75,13 +80,24 @@ def make_arguments(algorithm, option, seed):
         arguments.append(f'--rule={option}')
     if algorithm == 'raft' and option and seed % 3 == 0 and option != 'log-repair':
         arguments.append('--rule=log-repair')
+    if algorithm == 'kafka-partition':
+        arguments += [f'--set=min-insync-replicas={1 + seed % 2}', '--set=rebalance-interval=45s',
+                      '--set=fetch-wait=2s']
     times = sorted(rng.randint(0, 5000 * slowness) for _ in range(rng.randint(2, 12)))
     return arguments + [f'--fault={time}ms {make_fault(rng, algorithm, size)}' for time in times]
 
 
+def find_foreign_words(records, captions):
+    texts = {record.get('reason', '') for record in records} | {caption['text'] for caption in captions}
+    return sorted(filter(FOREIGN_WORDS.match, texts))
+
+
 def check_run(program, arguments):
     run, records, captions = play(program, *arguments)
-    return len(captions), checker.check(run, records, captions)
+    problems = checker.check(run, records, captions)
+    if run['algorithm'] == 'kafka-partition':
+        problems += find_foreign_words(records, captions)
+    return len(captions), problems
 
 
 def main():

@@ -98,6 +98,9 @@ class Captions(Case):
         self.assertEqual(list(checker.check_disturbances(records, captions)), [], arguments)
         for caption in captions:
             subject = checker.NODES.match(caption['text'])
+            if subject and any(checker.is_named(subject, [caption['assertions'].get(name)], 5)
+                               for name in checker.ABOUT_NODE):
+                continue
             if subject and checker.ABOUT_CLUSTER.isdisjoint(caption['assertions']):
                 nodes = [sorted({records[i].get(field, 0) for i in caption['records']}) for field in ('node', 'peer')]
                 self.assertTrue(any(checker.is_named(subject, numbers, 5) for numbers in nodes), (arguments, caption))
@@ -115,7 +118,8 @@ class Captions(Case):
             for node in rng.sample(range(1, 6), 4):
                 stop, start = rng.choice((('crash', 'recover'), ('pause', 'resume')))
                 faults += [f'1ms {stop} {node}', f'{rng.randint(500, 4000) * slowness}ms {start} {node}']
-            self.assertTrue(self.check_subjects('-a', algorithm, f'--seed={seed}', f'--until={6 * slowness}s',
+            self.assertTrue(self.check_subjects('-a', algorithm, '--nodes=5', f'--seed={seed}',
+                                                f'--until={6 * slowness}s',
                                                 *(f'--fault={fault}' for fault in faults)))
 
     def test_isolated_node(self):
@@ -214,7 +218,8 @@ class Captions(Case):
         self.assertIn('Node 3 replaces its log with a snapshot from node 2.', texts)
 
     def test_every_assertion_is_documented_and_checked(self):
-        tables = [ROOT / 'src' / 'trace' / 'beats.h', *(ROOT / 'src' / 'protocols').glob('*-protocol.c')]
+        tables = [ROOT / 'src' / 'trace' / 'beats.h', ROOT / 'src' / 'trace' / 'beat-words.c',
+                  *(ROOT / 'src' / 'protocols').glob('*-protocol.c')]
         used = {word.split('=')[0] for path in tables
                 for text in re.findall(r'\.asserts = "(.*?)"', path.read_text(encoding='utf-8'))
                 for word in text.split()}
