@@ -71,7 +71,7 @@ watch (KafkaState *self, const ElectorInput *input, ElectorEffects *effects, Kaf
   if (set == 0)
     elector_effects_stop_timer (effects, timer);
   else if (due != self->due)
-    elector_effects_set_timer (effects, timer, MAX (due - input->clock, 0));
+    elector_effects_set_timer (effects, timer, MAX (due - input->clock, 1));
   self->due = due;
 }
 
@@ -441,9 +441,9 @@ take_role (KafkaState *self, const ElectorInput *input, ElectorEffects *effects,
     STEP (FOLLOW, leader, epoch);
   else
     STEP (WAIT, epoch, 0);
-  elector_effects_role (effects, &self->role, ELECTOR_ROLE_FOLLOWER);
   if (epoch != self->epoch)
     elector_effects_term (effects, epoch);
+  elector_effects_role (effects, &self->role, ELECTOR_ROLE_FOLLOWER);
   self->epoch = epoch;
   self->start_length = self->log_length;
   self->start_epoch = self->log_epoch;

@@ -6,7 +6,7 @@ algorithms = {
   'ring': 'ring_election.py',
   'lease': 'lease_lock.py',
   'kraft': 'kraft_election.py',
-  'kafka-partition': '',
+  'kafka-partition': 'kafka_partition.py',
 }
 
 fs = import('fs')

@@ -310,7 +310,9 @@ describe_message (ElectorScript *self, guint type)
   /* Where names do not count, a message has no content either, because that is found by the name of a field. */
   if (self->inference.is_active && (type == 0 || type != self->protocol.write_message))
     self->meanings[type] = ELECTOR_MEANING_OTHER;
-  else if (content != NULL && (content->kind != ELECTOR_VALUE_NUMBER || type == self->protocol.write_message))
+  else if (content != NULL
+           && (content->kind == ELECTOR_VALUE_TERM || content->kind == ELECTOR_VALUE_NODE
+               || type == self->protocol.write_message))
     self->contents[type][0] = *content;
   else if (shows (self, ELECTOR_FIELD_TERM))
     self->contents[type][0] = term_content;
@@ -464,7 +466,10 @@ get_persistent_fields (const ElectorConfig *config)
   if (inference->is_active && !inference->prescribed.vote)
     fields =
         (fields & ~(1U << ELECTOR_FIELD_VOTE)) | (guint32) !inference->voting.is_lost_in_crash << ELECTOR_FIELD_VOTE;
-  return fields & config->protocol->fields & ~(1U << ELECTOR_FIELD_COMMIT);
+  fields &= config->protocol->fields & ~(1U << ELECTOR_FIELD_COMMIT);
+  if (config->protocol->read_replicas != NULL)
+    fields |= ((1U << ELECTOR_MAX_VALUES) - 1) << ELECTOR_FIELD_VALUES;
+  return fields;
 }
 
 /* A program makes no guarantees itself. These are what any election, or any election by votes, is expected to do. */
@@ -537,16 +542,24 @@ inherit_guarantees (ElectorScript *self)
   for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
     {
       ElectorPromise promise = *elector_config_get_promise (&cluster, (ElectorProperty) i);
+      const ElectorRule *sacrifice = elector_config_find_sacrifice (&cluster, (ElectorProperty) i);
 
       if (elector_protocol_get_selection (cluster.protocol) == ELECTOR_SELECTION_LOCK)
         promise = get_lock_guarantee (self, (ElectorProperty) i, promise);
-      if (self->protocol.promises[i].kind == ELECTOR_PROMISE_NONE || promise.kind == ELECTOR_PROMISE_NONE)
+
+      /* What is expected of any election does not apply to an appointed leader. */
+      if (self->protocol.promises[i].kind == ELECTOR_PROMISE_NONE
+          || (promise.kind == ELECTOR_PROMISE_NONE && cluster.protocol->selection != ELECTOR_SELECTION_APPOINTMENT))
         continue;
 
       /* An election alone cannot keep writes as its model does. */
       if (i == ELECTOR_PROPERTY_WRITES && (self->base.protocol->fields >> ELECTOR_FIELD_LOG_LENGTH & 1) != 0
           && !shows (self, ELECTOR_FIELD_LOG_LENGTH))
         continue;
+
+      /* A copy with a bug still owes the guarantee. One with a setting that trades it away does not. */
+      if (sacrifice != NULL && !elector_rule_is_bug (sacrifice) && promise.kind == ELECTOR_PROMISE_ALWAYS)
+        promise.kind = ELECTOR_PROMISE_NEVER;
       promise.given_up = 0;
       self->protocol.promises[i] = promise;
     }
@@ -562,7 +575,8 @@ elector_script_show_fields (ElectorScript *self)
     fields &= ~(1U << ELECTOR_FIELD_VOTE); /* A vote belongs to a term. */
   self->protocol.fields = fields | 1U << ELECTOR_FIELD_ROLE | 1U << ELECTOR_FIELD_LEADER;
   self->protocol.loads_log = self->description.loads_log && shows (self, ELECTOR_FIELD_LOG_LENGTH);
-  if (shows (self, ELECTOR_FIELD_VALUES) && (fields >> ELECTOR_FIELD_VOTE & 1) == 0)
+  if (shows (self, ELECTOR_FIELD_VALUES) && (fields >> ELECTOR_FIELD_VOTE & 1) == 0
+      && self->protocol.read_replicas == NULL)
     self->protocol.values[0] = votes_value;
   for (guint type = 0; type < self->protocol.messages.length; type++)
     describe_message (self, type);
@@ -586,6 +600,29 @@ count_rules (const ElectorScript *self)
   return ELECTOR_SCRIPT_RULE_TIMEOUT_RANGES + (self->source != NULL ? 1 : 0);
 }
 
+static void
+read_replicas (const ElectorConfig *config, const guint32 *values, ElectorReplicas *replicas)
+{
+  ElectorConfig base = get_base_config (config);
+
+  base.protocol->read_replicas (&base, values, replicas);
+}
+
+/* The program reports the base's values by keeping them on its disk, under their ids. */
+static void
+inherit_replicas (ElectorProtocol *protocol, const ElectorProtocol *base)
+{
+  memcpy (protocol->values, base->values, sizeof protocol->values);
+  protocol->read_replicas = read_replicas;
+  protocol->server = base->server;
+  protocol->n_servers = base->n_servers;
+  protocol->server_values = base->server_values;
+  protocol->selection = base->selection;
+  protocol->commit_rule = base->commit_rule;
+  protocol->sizes = base->sizes;
+  protocol->client_finds_leader = base->client_finds_leader;
+}
+
 static gboolean
 inherit_traits (ElectorScript *self, GError **error)
 {
@@ -597,6 +634,8 @@ inherit_traits (ElectorScript *self, GError **error)
   if (self->source != NULL) /* Only Python reports its lines, which carry the attributes. */
     self->protocol.deciding_values = base->deciding_values;
   self->protocol.get_base_config = get_base_config;
+  if (base->read_replicas != NULL)
+    inherit_replicas (&self->protocol, base);
   if (elector_protocol_get_selection (base) != ELECTOR_SELECTION_LOCK)
     return TRUE;
   self->protocol.server = N_ ("store");

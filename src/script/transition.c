@@ -175,6 +175,45 @@ add_term (Builder *self)
   return TRUE;
 }
 
+static ElectorNodeId
+read_node (const Builder *self, const json_t *id)
+{
+  return json_is_integer (id) ? elector_config_find_id (self->config, (guint64) json_integer_value (id))
+                              : ELECTOR_NO_NODE;
+}
+
+/* Reads a node, or a set or list of nodes. Anything else counts as none. */
+static guint32
+read_stored_value (const Builder *self, const json_t *disk, const ElectorValue *value)
+{
+  const json_t *member = json_object_get (disk, value->id);
+  const json_t *ids = json_is_object (member) ? json_object_get (member, "$set") : member;
+  guint32 mask = 0;
+
+  if (value->kind != ELECTOR_VALUE_NODES)
+    return read_node (self, member);
+  for (gsize i = 0; i < json_array_size (ids); i++)
+    mask |= (guint32) (G_GUINT64_CONSTANT (1) << read_node (self, json_array_get (ids, i)) >> 1);
+  return mask;
+}
+
+static void
+add_stored_values (Builder *self)
+{
+  const ElectorValue *values = self->script->protocol.values;
+  const char *stored = elector_text_table_get (self->script->texts, self->key->node.disk);
+  g_autoptr (json_t) before = NULL;
+  g_autoptr (json_t) after = NULL;
+
+  if (self->reply->keeps_disk || g_strcmp0 (stored, self->reply->disk) == 0)
+    return;
+  before = json_loads (stored, 0, NULL);
+  after = json_loads (self->reply->disk, 0, NULL);
+  for (guint i = 0; i < ELECTOR_MAX_VALUES && values[i].id != NULL; i++)
+    if (read_stored_value (self, after, &values[i]) != read_stored_value (self, before, &values[i]))
+      elector_effects_value (&self->effects, i, read_stored_value (self, after, &values[i]));
+}
+
 /* Adds what has changed in the fields that are drawn. */
 static void
 add_status (Builder *self)
@@ -189,7 +228,9 @@ add_status (Builder *self)
     add_log (self, is_new_term);
   else if (self->key->kind == ELECTOR_INPUT_WRITE)
     elector_effects_commit (&self->effects, 0); /* Without a log there is nothing to wait for. */
-  if (self->script->protocol.values[0].id != NULL && reply->votes != self->next.votes)
+  if (self->script->protocol.read_replicas != NULL)
+    add_stored_values (self);
+  else if (self->script->protocol.values[0].id != NULL && reply->votes != self->next.votes)
     {
       elector_effects_value (&self->effects, 0, reply->votes);
       self->next.votes = reply->votes;

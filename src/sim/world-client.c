@@ -73,7 +73,8 @@ accept (ElectorWorld *self, ElectorNodeId id, guint32 position, guint32 number, 
   if (position > client->written->len)
     g_array_set_size (client->written, position);
   place = &g_array_index (client->written, ElectorWritten, position - 1);
-  if (place->number != number)
+  /* In-sync replicas are the resource themselves. Their logs decide which write is lost, and not who wrote last. */
+  if (place->number != number && self->config.protocol->commit_rule != ELECTOR_COMMIT_IN_SYNC)
     before = *place;
   *place = (ElectorWritten) { number, id };
   elector_world_emit (self, &(ElectorRecord) { .kind = ELECTOR_RECORD_ACCEPT,

@@ -14,11 +14,13 @@
 
 #include <string.h>
 
+/* A program that reads the clock gets half as many, because its steps cannot be cached. */
 #define DEFAULT_RUNS 50
 #define NODES_MAX 7
 
 /* A run lasts for so many of the algorithm's longest default timeouts. */
 #define TIMEOUTS_PER_RUN 10
+#define TIMEOUT_MAX (15 * ELECTOR_SEC)
 
 /* Some bugs cause message storms. A run ends after so many events. */
 #define EVENTS_MAX 3000
@@ -72,6 +74,11 @@ draw_parameters (ElectorRng *rng, ElectorConfig *config)
       ElectorRange *range = &config->parameters[i];
       ElectorTime percent = 60 + draw (rng, 100);
 
+      if (config->protocol->parameters[i].is_count)
+        {
+          range->low = range->high = (ElectorTime) (1 + draw (rng, 3)) * ELECTOR_PER_MILLION;
+          continue;
+        }
       range->low = range->low * percent / 100 / 128 * 128;
       range->high = draw (rng, 4) == 0 ? range->low : range->high * percent / 100 / 128 * 128;
     }
@@ -162,8 +169,9 @@ draw_scenario (const ElectorProtocol *protocol, guint run)
 
   for (guint i = 0; i < protocol->n_parameters; i++)
     timeout = MAX (timeout, protocol->parameters[i].standard.high);
+  timeout = MIN (timeout, TIMEOUT_MAX);
   elector_rng_seed (&rng, run, 0);
-  elector_scenario_parts_init (&parts, protocol, 1 + draw (&rng, NODES_MAX));
+  elector_scenario_parts_init (&parts, protocol, elector_protocol_clamp_size (protocol, 1 + draw (&rng, NODES_MAX)));
   parts.seed = run;
   parts.until = TIMEOUTS_PER_RUN * timeout;
   parts.config.rules = draw_rules (&rng, protocol, run);
@@ -210,7 +218,8 @@ append_record (GString *text, const ElectorRecord *record, const ElectorProtocol
       if (record->kind == ELECTOR_RECORD_SEND)
         g_string_append_printf (text, " delay %u meaning %u", record->b,
                                 elector_protocol_get_meaning (protocol, record->detail, record->code));
-      if (record->kind == ELECTOR_RECORD_SEND && content != NULL && content->kind != ELECTOR_VALUE_NUMBER)
+      if (record->kind == ELECTOR_RECORD_SEND && content != NULL
+          && (content->kind == ELECTOR_VALUE_TERM || content->kind == ELECTOR_VALUE_NODE))
         g_string_append_printf (text, " %s %u", content->id, record->c);
     }
   else if (record->kind != ELECTOR_RECORD_TIMER && record->kind != ELECTOR_RECORD_FIRE)
@@ -232,6 +241,8 @@ append_nodes (GString *text, const ElectorState *state, const ElectorConfig *con
       for (guint k = 0; k < runs->len; k++)
         g_string_append_printf (text, " %u×%u", g_array_index (runs, ElectorTermRun, k).count,
                                 g_array_index (runs, ElectorTermRun, k).term);
+      for (guint k = 0; k < ELECTOR_MAX_VALUES && config->protocol->read_replicas != NULL; k++)
+        g_string_append_printf (text, " %s %x", config->protocol->values[k].id, node->values[k]);
       g_string_append_printf (text, " next %u\n", state->safety.logs.nodes[i].next_index);
     }
 }
@@ -281,13 +292,27 @@ has_left_listing (ElectorRun *run)
   return FALSE;
 }
 
+/* The timers of a Python program that reads the clock fire 1 µs late. */
+static ElectorScenario *
+delay_timers (ElectorScenario *scenario)
+{
+  g_auto (ElectorScenarioParts) parts = { 0 };
+
+  elector_scenario_parts_copy (&parts, scenario);
+  for (guint i = 0; i < parts.config.protocol->n_parameters && parts.config.protocol->reads_clock; i++)
+    if (!parts.config.protocol->parameters[i].is_number)
+      parts.config.parameters[i].high = ++parts.config.parameters[i].low;
+  return elector_scenario_new (&parts);
+}
+
 /* Counts the C steps that have run in steps, unless that is NULL. */
 static void
 compare (ElectorScenario *scenario, ElectorScript *script, ElectorTime until, guint *steps)
 {
   const ElectorProtocol *protocol = elector_scenario_get_config (scenario)->protocol;
   g_autoptr (ElectorScenario) adopted = twin_adopt (scenario, script);
-  g_autoptr (ElectorRun) c = elector_run_new (scenario);
+  g_autoptr (ElectorScenario) delayed = delay_timers (scenario);
+  g_autoptr (ElectorRun) c = elector_run_new (delayed);
   g_autoptr (ElectorRun) python = elector_run_new (adopted);
   ElectorTrace *trace = elector_run_get_trace (c);
   guint c_from = 0;
@@ -323,7 +348,8 @@ test_random (gconstpointer data)
 {
   const ElectorProtocol *protocol = data;
   const char *wanted = g_getenv ("ELECTOR_TEST_RUNS");
-  guint n_runs = wanted != NULL ? (guint) g_ascii_strtoull (wanted, NULL, 10) : DEFAULT_RUNS;
+  guint n_runs =
+      wanted != NULL ? (guint) g_ascii_strtoull (wanted, NULL, 10) : DEFAULT_RUNS / (protocol->reads_clock ? 2 : 1);
   g_autoptr (ElectorScript) plain = twin_new (protocol, 0);
   g_autofree guint *steps = g_new0 (guint, protocol->n_steps);
   guint n_missed = 0;

@@ -89,7 +89,7 @@ check_parameters (const ElectorProtocol *protocol, const ElectorProtocol *script
       g_assert_cmpint (own->standard.low, ==, protocol->parameters[twin].standard.low);
       g_assert_cmpint (own->standard.high, ==, protocol->parameters[twin].standard.high);
       g_assert_cmpint (own->is_range, ==, protocol->parameters[twin].is_range);
-      g_assert_false (own->is_number);
+      g_assert_cmpint (own->is_number, ==, protocol->parameters[twin].is_number);
     }
   g_assert_cmpuint (script->n_parameters, >, 0);
 }
@@ -365,5 +365,6 @@ main (int argc, char **argv)
   g_test_add_data_func ("/listing-texts/no-repetition/raft", "raft", test_no_repetition);
   g_test_add_data_func ("/listing-texts/no-repetition/kraft", "kraft", test_no_repetition);
   g_test_add_data_func ("/listing-texts/no-repetition/lease", "lease", test_no_repetition);
+  g_test_add_data_func ("/listing-texts/no-repetition/kafka-partition", "kafka-partition", test_no_repetition);
   return g_test_run ();
 }

@@ -40,6 +40,19 @@ test('kraft-recordings',
   timeout: test_timeout,
 )
 
+kafka_partition = executable('test-kafka-partition', 'test-kafka-partition.c', dependencies: fixture_dep)
+
+test('kafka-partition', kafka_partition,
+  args: files('kafka-partition.jsonl'),
+  env: test_env,
+  protocol: 'tap',
+  suite: 'protocols',
+  timeout: test_timeout,
+)
+
+# meson compile kafka-10000: no acknowledged write is lost in 10,000 random runs.
+run_target('kafka-10000', command: ['env', 'ELECTOR_TEST_RUNS=10000', kafka_partition, files('kafka-partition.jsonl')])
+
 # An algorithm is one file and one line: with both, the program has one more.
 example_sources = files('example.c', '../../src/protocols/registry.c')
 example_args = '-DELECTOR_ALGORITHMS(X)=' + protocols_list + 'X(example)'
