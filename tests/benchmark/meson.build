@@ -21,6 +21,8 @@ benchmark('locks', python,
   timeout: 600,
 )
 
+benchmark('kafka-losses', python, args: [files('kafka-losses.py'), elector_cli], timeout: 600)
+
 benchmark('walks', executable('bench-walks', 'bench-walks.c', dependencies: search_dep), timeout: 600)
 
 benchmark('pipe', python,
