@@ -12,6 +12,7 @@
 #include "scene/timeline-scene.h"
 #include "session/description.h"
 #include "trace/history.h"
+#include "trace/node-labels.h"
 #include "trace/quantity.h"
 
 #include <glib/gi18n-lib.h>
@@ -131,7 +132,7 @@ elector_paper_paint_stage_legend (ElectorPen *pen, const ElectorState *states, g
     {
       for (guint i = 0; i < state->config->n_nodes; i++)
         if (state->nodes[i].status.condition == ELECTOR_CONDITION_UP && elector_config_is_server (state->config, i + 1))
-          server = elector_vocabulary_get_role (state->config, i + 1, ELECTOR_ROLE_FOLLOWER);
+          server = elector_node_label_get_role (state->config, i + 1, ELECTOR_ROLE_FOLLOWER);
         else if (state->nodes[i].status.condition == ELECTOR_CONDITION_UP
                  && elector_state_read_node_values (state, i + 1).is_beaten)
           has_beaten = TRUE;
@@ -148,7 +149,7 @@ elector_paper_paint_stage_legend (ElectorPen *pen, const ElectorState *states, g
   for (guint i = ELECTOR_N_ROLES; i > 0; i--)
     if (roles[i - 1])
       add_sign (&legend, elector_sign_for_node (i - 1, ELECTOR_CONDITION_UP, FALSE, NODE_RADIUS),
-                elector_vocabulary_get_role (states->config, 0, i - 1));
+                elector_node_label_get_role (states->config, 0, i - 1));
   if (has_beaten)
     add_sign (&legend, elector_sign_for_beaten_node (ELECTOR_CONDITION_UP, NODE_RADIUS), _("Beaten candidate"));
   if (server != NULL)

@@ -2,6 +2,7 @@
 
 #include "scene/focus-paint.h"
 
+#include "core/stores.h"
 #include "scene/line-breaks.h"
 #include "scene/log-paint.h"
 #include "scene/resource-scene.h"
@@ -364,9 +365,12 @@ elector_focus_describe (const ElectorFocus *self, ElectorTrace *trace, guint pos
 /* --- Text --- */
 
 static void
-color_node (ElectorTextMark *mark, const ElectorStatus *status, const ElectorPalette *palette)
+color_node (ElectorTextMark *mark, const ElectorState *state, ElectorNodeId node, const ElectorPalette *palette)
 {
-  ElectorColor color = elector_color_for_role ((ElectorRole) status->role);
+  const ElectorStatus *status = &elector_state_get_node (state, node)->status;
+  ElectorColor color = elector_config_is_server (state->config, node)
+                           ? ELECTOR_COLOR_SLATE
+                           : elector_color_for_role ((ElectorRole) status->role);
 
   mark->is_node = TRUE;
   mark->ground = palette->colors[color];
@@ -402,7 +406,7 @@ elector_focus_list_text_marks (const ElectorFocus *self, const char *text, const
 
       mark.ground.alpha = HIGHLIGHT_ALPHA;
       if (mention->kind == ELECTOR_MENTION_NODE)
-        color_node (&mark, &state->nodes[mention->value - 1].status, palette);
+        color_node (&mark, state, mention->value, palette);
       if (mark.is_node || is_emphasized (self, mention))
         g_array_append_val (marks, mark);
     }

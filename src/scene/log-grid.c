@@ -4,6 +4,7 @@
 
 #include "session/description.h"
 #include "trace/log-comparisons.h"
+#include "trace/node-labels.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -57,11 +58,11 @@ elector_log_grid_init (ElectorLogGrid *self)
 ElectorLogGridRow *
 elector_log_grid_add_row (ElectorLogGrid *self, const char *name, const ElectorTermRun *runs, guint n_runs)
 {
-  ElectorLogGridRow row = { .name = g_intern_string (name) };
+  ElectorLogGridRow row = { .name = g_intern_string (name), .node = (ElectorNodeId) (self->rows->len + 1) };
 
   for (guint i = 0; i < n_runs; i++)
-    row.log = elector_entry_store_extend (&self->store, row.log, row.log.length + runs[i].count, runs[i].term,
-                                          (ElectorNodeId) (self->rows->len + 1));
+    row.log =
+        elector_entry_store_extend (&self->store, row.log, row.log.length + runs[i].count, runs[i].term, row.node);
   g_array_append_val (self->rows, row);
   return &g_array_index (self->rows, ElectorLogGridRow, self->rows->len - 1);
 }
@@ -74,6 +75,7 @@ read_row (ElectorLogGrid *self, const ElectorState *state, ElectorNodeId id, gui
   const ElectorStatus *leader = &elector_state_get_node (state, history->next_leader)->status;
   ElectorLogGridRow row = {
     .name = elector_config_name_node (state->config, id),
+    .node = id,
     .role = (ElectorRole) node->status.role,
     .condition = (ElectorCondition) node->status.condition,
     .is_old = elector_status_leads (&node->status) && node->status.term < newest_term,
@@ -131,6 +133,13 @@ find_newest_log (const ElectorSafety *safety, ElectorEntries *log)
 }
 
 static void
+add_lost_range (ElectorLogGrid *self, guint32 first, guint32 last)
+{
+  self->first_lost = self->first_lost == 0 ? first : MIN (self->first_lost, first);
+  self->last_lost = MAX (self->last_lost, last);
+}
+
+static void
 read_losses (ElectorLogGrid *self, const ElectorSafety *safety)
 {
   const GArray *commits = safety->logs.commits;
@@ -145,8 +154,27 @@ read_losses (ElectorLogGrid *self, const ElectorSafety *safety)
       if (commit->term >= term || loss.n_kept == loss.entries.length)
         continue;
       g_array_append_val (self->losses, loss);
-      self->first_lost = self->first_lost == 0 ? loss.n_kept + 1 : MIN (self->first_lost, loss.n_kept + 1);
-      self->last_lost = MAX (self->last_lost, loss.entries.length);
+      add_lost_range (self, loss.n_kept + 1, loss.entries.length);
+    }
+}
+
+static gboolean
+has_in_sync_replicas (const ElectorLogGrid *self)
+{
+  return self->config != NULL && elector_protocol_get_commit_rule (self->config->protocol) == ELECTOR_COMMIT_IN_SYNC;
+}
+
+/* A write that was acknowledged before its commit can be lost although no commit is. */
+static void
+read_lost_writes (ElectorLogGrid *self)
+{
+  self->has_lost_writes = TRUE;
+  for (guint i = 0; i < self->logs->writes->len; i++)
+    {
+      const ElectorLoggedWrite *write = &g_array_index (self->logs->writes, ElectorLoggedWrite, i);
+
+      if (write->is_lost)
+        add_lost_range (self, write->index, write->index);
     }
 }
 
@@ -164,8 +192,13 @@ elector_log_grid_init_for (ElectorLogGrid *self, const ElectorState *state, Elec
   if (!elector_protocol_shows_log (state->config->protocol))
     return;
   for (guint id = 1; id <= state->config->n_nodes; id++)
-    read_row (self, state, (ElectorNodeId) id, newest_term);
-  read_refusals (self, trace, position, state->time);
+    if (elector_node_has_field (state->config, id, ELECTOR_FIELD_LOG_LENGTH))
+      read_row (self, state, (ElectorNodeId) id, newest_term);
+  if (self->rows->len == state->config->n_nodes) /* Nobody votes where a controller has no row. */
+    read_refusals (self, trace, position, state->time);
+  if (has_in_sync_replicas (self) && state->safety.has_early_writes
+      && (state->safety.violated & ELECTOR_PROPERTY_BIT (WRITES)) != 0)
+    read_lost_writes (self);
   if ((state->safety.violated & ELECTOR_PROPERTY_BIT (LEADER_COMPLETENESS)) != 0)
     read_losses (self, &state->safety);
 }
@@ -184,7 +217,7 @@ elector_log_grid_set_focus (ElectorLogGrid *self, const ElectorFocus *focus)
       if (elector_focus_hides (focus, ELECTOR_HIDE_COMPARISONS))
         row->is_compared = FALSE;
       for (guint k = 0; k < focus->n_entries; k++)
-        row->is_marked |= focus->entries[k].node == i + 1;
+        row->is_marked |= focus->entries[k].node == row->node;
     }
 }
 
@@ -241,6 +274,8 @@ elector_log_grid_get_entry (const ElectorLogGrid *self, ElectorEntries log, guin
   log = elector_entries_get_prefix (log, index);
   entry.write = find_write (self, index, entry.term);
   entry.is_committed = elector_logs_count_committed (self->logs, log) == index;
+  if (self->has_lost_writes && entry.write != 0)
+    entry.is_lost = elector_logs_find_write (self->logs, index, entry.term)->is_lost;
   for (guint i = 0; i < self->losses->len; i++)
     {
       const Loss *loss = &g_array_index (self->losses, Loss, i);
@@ -250,7 +285,7 @@ elector_log_grid_get_entry (const ElectorLogGrid *self, ElectorEntries log, guin
   return entry;
 }
 
-/* Returns the committed entry that was most recently lost at an index; its term is 0 if there is none. */
+/* Returns the entry that was most recently lost at an index; its term is 0 if there is none. */
 ElectorLogGridEntry
 elector_log_grid_get_lost (const ElectorLogGrid *self, guint32 index)
 {
@@ -261,7 +296,32 @@ elector_log_grid_get_lost (const ElectorLogGrid *self, guint32 index)
       if (index > loss->n_kept && index <= loss->entries.length)
         return elector_log_grid_get_entry (self, loss->entries, index);
     }
+  for (guint i = self->has_lost_writes ? self->logs->writes->len : 0; i > 0; i--)
+    {
+      const ElectorLoggedWrite *write = &g_array_index (self->logs->writes, ElectorLoggedWrite, i - 1);
+
+      if (write->is_lost && write->index == index)
+        return (ElectorLogGridEntry) { .term = write->term, .write = write->number, .is_lost = TRUE };
+    }
   return (ElectorLogGridEntry) { 0 };
+}
+
+/* Returns the number of the acknowledged write that another log has at an index beyond the end of a row, or 0. It would
+ * be lost if that replica were appointed now. Where voters compare logs that cannot happen, so nothing is marked. */
+guint32
+elector_log_grid_get_missing (const ElectorLogGrid *self, const ElectorLogGridRow *row, guint32 index)
+{
+  if (index <= row->log.length || !has_in_sync_replicas (self))
+    return 0;
+  for (guint i = 0; i < self->rows->len; i++)
+    {
+      guint32 term = elector_entries_get_term (g_array_index (self->rows, ElectorLogGridRow, i).log, index);
+      const ElectorLoggedWrite *write = term != 0 ? elector_logs_find_write (self->logs, index, term) : NULL;
+
+      if (write != NULL && write->is_accepted && !write->is_lost)
+        return write->number;
+    }
+  return 0;
 }
 
 /* --- In words --- */
@@ -289,6 +349,8 @@ elector_log_grid_describe_row (const ElectorLogGrid *self, const ElectorLogGridR
   g_string_append_printf (text, ": %s", terms);
   if (n_committed > 0)
     g_string_append_printf (text, _ ("; committed up to index %u"), n_committed);
+  if (elector_log_grid_get_missing (self, row, row->log.length + 1) != 0)
+    g_string_append_printf (text, _ ("; lacks acknowledged writes from index %u"), row->log.length + 1);
   if (row->overwritten.length > 0)
     g_string_append_printf (text, _ ("; overwritten from index %u"), row->n_kept + 1);
   if (row->next_index > 0)
@@ -313,7 +375,10 @@ elector_log_grid_describe (const ElectorLogGrid *self)
   if (self->first_lost != 0)
     {
       g_string_append_c (text, ' ');
-      g_string_append_printf (text, _ ("Committed entries are lost, beginning at index %u."), self->first_lost);
+      g_string_append_printf (text,
+                              self->has_lost_writes ? _ ("Acknowledged writes are lost, beginning at index %u.")
+                                                    : _ ("Committed entries are lost, beginning at index %u."),
+                              self->first_lost);
     }
   for (guint i = 0; i + n_omitted < self->rows->len; i++)
     {

@@ -16,12 +16,13 @@ typedef struct
   guint32 term;          /* 0: there is no entry */
   guint32 write;         /* the number of the client's write that it holds, or 0 */
   gboolean is_committed; /* by any node, whether or not this one knows */
-  gboolean is_lost;      /* It was committed, and the newest leader lacks it. */
+  gboolean is_lost;      /* It was committed or acknowledged, and a later leader lacks it. */
 } ElectorLogGridEntry;
 
 typedef struct
 {
   const char *name; /* interned */
+  ElectorNodeId node;
   ElectorRole role;
   ElectorCondition condition;
   gboolean is_old; /* It leads, but there is a leader of a newer term. */
@@ -46,6 +47,7 @@ typedef struct
 
   /*< private >*/
   GArray *losses;
+  gboolean has_lost_writes; /* that were acknowledged before their commit */
   gboolean has_rival_leaders;
   ElectorEntryStore store;
 } ElectorLogGrid;
@@ -62,6 +64,7 @@ void elector_log_grid_clear (ElectorLogGrid *self);
 
 ElectorLogGridEntry elector_log_grid_get_entry (const ElectorLogGrid *self, ElectorEntries log, guint32 index);
 ElectorLogGridEntry elector_log_grid_get_lost (const ElectorLogGrid *self, guint32 index);
+guint32 elector_log_grid_get_missing (const ElectorLogGrid *self, const ElectorLogGridRow *row, guint32 index);
 const char *elector_log_grid_get_word (const ElectorLogGrid *self, const char *word);
 char *elector_log_grid_describe_row (const ElectorLogGrid *self, const ElectorLogGridRow *row);
 char *elector_log_grid_describe (const ElectorLogGrid *self);

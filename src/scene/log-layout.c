@@ -268,14 +268,14 @@ init_cell (ElectorLogCell *self, const ElectorLogGrid *grid, const Group *group,
 {
   const ElectorLogGridRow *row = group->rows[0];
   const ElectorFocusEntries *added = grid->focus != NULL ? &grid->focus->added : NULL;
-  ElectorNodeId node = (ElectorNodeId) (row - get_row (grid, 0) + 1);
 
   self->entry = elector_log_grid_get_entry (grid, row->log, index);
   if (index > row->n_kept)
     self->overwritten = elector_log_grid_get_entry (grid, row->overwritten, index);
+  self->missing = elector_log_grid_get_missing (grid, row, index);
   self->is_compared = row->is_compared && index == MAX (row->compared, 1);
-  self->is_marked = elector_focus_has_entry (grid->focus, node, index);
-  self->is_added = added != NULL && added->node == node && index >= added->first && index <= added->last;
+  self->is_marked = elector_focus_has_entry (grid->focus, row->node, index);
+  self->is_added = added != NULL && added->node == row->node && index >= added->first && index <= added->last;
   self->is_next = index == group->next_index;
 }
 
@@ -521,7 +521,9 @@ format_entry (const ElectorLogLayout *self, const ElectorLogGridEntry *entry)
       g_string_append (text, ", ");
       g_string_append_printf (text, _ ("write %u"), entry->write);
     }
-  if (self->knows_commits)
+  if (entry->is_lost && !entry->is_committed)
+    g_string_append_printf (text, ", %s", C_ ("log entry", "acknowledged, but lost"));
+  else if (self->knows_commits)
     g_string_append_printf (text, ", %s",
                             entry->is_lost        ? C_ ("log entry", "committed, but lost")
                             : entry->is_committed ? C_ ("log entry", "committed")
@@ -542,7 +544,10 @@ describe_cell (const ElectorLogLayout *self, const ElectorLogLine *line, const E
     /* Translators: "Node 3, index 2: term 1, committed" */
     g_string_printf (text, _ ("%s, index %u: %s"), node, index, entry);
   if (cell->entry.is_lost || cell->overwritten.is_lost)
-    g_string_append_printf (text, "\n%s", _ ("A later leader was elected without this committed entry."));
+    g_string_append_printf (text, "\n%s", _ ("A later leader took over without this entry."));
+  if (cell->missing != 0)
+    g_string_append_printf (g_string_append_c (text, '\n'), _ ("It lacks write %u, which was acknowledged."),
+                            cell->missing);
   if (cell->overwritten.term != 0)
     {
       g_autofree char *old = format_entry (self, &cell->overwritten);
@@ -584,7 +589,7 @@ elector_log_layout_describe_point (const ElectorLogLayout *self, double x, doubl
   column = (guint) (x / self->column_pitch);
   cell = elector_log_layout_get_cell (self, line, column);
   if (self->indices[column] != ELECTOR_LOG_GAP && cell->entry.term == 0 && cell->overwritten.term == 0
-      && !cell->is_compared && !cell->is_next)
+      && cell->missing == 0 && !cell->is_compared && !cell->is_next)
     return NULL;
   return elector_log_layout_describe_cell (self, line, column);
 }

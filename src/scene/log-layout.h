@@ -29,6 +29,7 @@ typedef struct
 {
   ElectorLogGridEntry entry;
   ElectorLogGridEntry overwritten; /* what the node had at this index a moment ago */
+  guint32 missing;                 /* the acknowledged write that belongs in this empty cell, or 0 */
   gboolean is_compared;            /* An empty log has this mark in its first cell. */
   gboolean is_marked;              /* It is in the focus of a lesson's step. */
   gboolean is_added;               /* The winner of the vote in the focus has appended it since. */

@@ -167,6 +167,21 @@ paint_overwritten (ElectorPen *pen, const ElectorLogGridEntry *entry, ElectorBox
   write_entry (pen, entry, &box, ELECTOR_COLOR_FOREGROUND, (Digits) { digits.size * 0.85, digits.prefix });
 }
 
+/* The place of a missing write has a broken border. write is its number, or 0 for a sample. */
+static void
+paint_missing (ElectorPen *pen, guint32 write, ElectorBox box, double digit_size)
+{
+  g_autofree char *text = g_strdup_printf (ELECTOR_WRITE_PREFIX "%u", write);
+  const ElectorInk ink = { digit_size * 0.62, FALSE, ELECTOR_COLOR_DIM, 1 };
+  double arm = round (fmin (box.width, box.height) * 0.3);
+
+  outline_box (pen, ELECTOR_COLOR_DIM, box, get_corner (&box), fmax (1, round (arm * 0.12)));
+  elector_pen_fill (pen, ELECTOR_COLOR_BACKGROUND, 1, box.x + arm, box.y - 0.5, box.width - 2 * arm, box.height + 1);
+  elector_pen_fill (pen, ELECTOR_COLOR_BACKGROUND, 1, box.x - 0.5, box.y + arm, box.width + 1, box.height - 2 * arm);
+  if (write != 0 && ink.size >= SMALLEST_TEXT)
+    elector_pen_write (pen, text, &ink, box.x + box.width / 2, box.y + box.height / 2, 0.5, box.width - 2);
+}
+
 /* An entry that did not exist at the vote is faint, and has a badge with a plus. */
 static void
 paint_added (ElectorPen *pen, const ElectorLogGridEntry *entry, ElectorBox box, Digits digits)
@@ -269,6 +284,8 @@ paint_cell (ElectorPen *pen, const ElectorLogCell *cell, ElectorBox box, Digits 
     paint_entry (pen, &cell->entry, box, digits);
   else if (cell->overwritten.term != 0)
     paint_overwritten (pen, &cell->overwritten, box, digits);
+  else if (cell->missing != 0)
+    paint_missing (pen, cell->missing, box, digits.size);
   else if (cell->is_compared)
     elector_pen_write (pen, "–", &(ElectorInk) { digits.size, TRUE, ELECTOR_COLOR_FOREGROUND, 1 },
                        box.x + box.width / 2, box.y + box.height / 2, 0.5, G_MAXDOUBLE);
@@ -290,6 +307,8 @@ paint_sample (ElectorLogMark mark, ElectorPen *pen, double x, double y, double s
 
   if (mark == ELECTOR_LOG_MARK_NEXT)
     paint_pointer (pen, x + size / 2, y + size / 2, round (size * 0.7));
+  else if (mark == ELECTOR_LOG_MARK_MISSING)
+    paint_missing (pen, 0, box, size);
   else if (mark == ELECTOR_LOG_MARK_COMPARED)
     paint_frame (pen, grow (box, -2));
   else
@@ -412,6 +431,7 @@ find_marks (const ElectorLogLayout *self, gboolean *used)
       const ElectorLogCell *cell = &self->cells[i];
 
       used[ELECTOR_LOG_MARK_LOST] |= cell->entry.is_lost || cell->overwritten.is_lost;
+      used[ELECTOR_LOG_MARK_MISSING] |= cell->missing != 0;
       used[ELECTOR_LOG_MARK_COMPARED] |= cell->is_compared;
       used[ELECTOR_LOG_MARK_ADDED] |= cell->is_added && !cell->entry.is_committed && !cell->entry.is_lost;
       used[ELECTOR_LOG_MARK_OVERWRITTEN] |= cell->overwritten.term != 0;
@@ -420,12 +440,22 @@ find_marks (const ElectorLogLayout *self, gboolean *used)
   used[ELECTOR_LOG_MARK_COMMITTED] = used[ELECTOR_LOG_MARK_UNCOMMITTED] = self->knows_commits;
 }
 
+static const char *
+name_losses (const ElectorLogLayout *self)
+{
+  for (guint i = 0; i < self->n_lines * self->n_columns; i++)
+    if (self->cells[i].entry.is_lost && !self->cells[i].entry.is_committed)
+      return C_ ("log entry", "acknowledged, but lost");
+  return C_ ("log entry", "committed, but lost");
+}
+
 /* Explains the marks that are in use, as far as there is room. */
 static void
 paint_key (const ElectorLogLayout *self, ElectorPen *pen, double top)
 {
   const char *const words[ELECTOR_N_LOG_MARKS] = {
-    [ELECTOR_LOG_MARK_LOST] = C_ ("log entry", "committed, but lost"),
+    [ELECTOR_LOG_MARK_LOST] = name_losses (self),
+    [ELECTOR_LOG_MARK_MISSING] = C_ ("log entry", "missing"),
     [ELECTOR_LOG_MARK_COMPARED] = C_ ("log entry", "compared for a vote"),
     [ELECTOR_LOG_MARK_ADDED] = C_ ("log entry", "added after the vote"),
     [ELECTOR_LOG_MARK_OVERWRITTEN] = C_ ("log entry", "overwritten"),

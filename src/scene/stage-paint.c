@@ -8,6 +8,7 @@
 #include "scene/focus-paint.h"
 #include "scene/resource-scene.h"
 #include "scene/stage-tags.h"
+#include "trace/node-labels.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -71,6 +72,14 @@ read_majority (ElectorStageNode *self, const ElectorState *state, const ElectorN
   self->tally = node->tally;
 }
 
+static ElectorLabelValues
+read_values (const ElectorState *state, const ElectorFocus *focus, ElectorNodeId id)
+{
+  if (state->config->n_nodes > MAX_NODES_WITH_VALUES || elector_focus_hides (focus, ELECTOR_HIDE_VALUES))
+    return (ElectorLabelValues) { 0 };
+  return elector_node_label_read (state, id);
+}
+
 static char *
 format_holder (const ElectorConfig *config, ElectorNodeId holder)
 {
@@ -83,7 +92,8 @@ format_holder (const ElectorConfig *config, ElectorNodeId holder)
 static void
 read_lease (ElectorStageNode *self, const ElectorState *state, const ElectorNodeState *node)
 {
-  if (self->is_server && node->token != 0 && node->status.condition != ELECTOR_CONDITION_CRASHED)
+  if (self->is_server && elector_protocol_get_selection (state->config->protocol) == ELECTOR_SELECTION_LOCK
+      && node->token != 0 && node->status.condition != ELECTOR_CONDITION_CRASHED)
     {
       g_autofree char *holder = format_holder (state->config, node->status.leader);
 
@@ -113,14 +123,13 @@ elector_stage_node_read (ElectorStageNode *self, const ElectorState *state, cons
   self->term = has_field (protocol, ELECTOR_FIELD_TERM) ? node->status.term : 0;
   self->old = leads && node->status.term < newest_term;
   self->role_text = self->old ? elector_vocabulary_get_word (state->config, _("Old leader"))
-                              : elector_vocabulary_get_role (state->config, id, (ElectorRole) node->status.role);
+                              : elector_node_label_get_role (state->config, id, (ElectorRole) node->status.role);
   self->term_text = elector_vocabulary_get_word (state->config, _("term %u"));
   self->clock_rate = node->clock_rate;
   self->is_server = elector_config_is_server (state->config, id);
   self->pale = elector_focus_fades (focus, state, id);
   read_lease (self, state, node);
-  if (state->config->n_nodes <= MAX_NODES_WITH_VALUES && !elector_focus_hides (focus, ELECTOR_HIDE_VALUES))
-    self->values = elector_state_read_node_values (state, id);
+  self->values = read_values (state, focus, id);
   if (color == ELECTOR_COLOR_CANDIDATE && elector_status_is_up (&node->status)
       && has_field (protocol, ELECTOR_FIELD_VOTE) && state->config->n_nodes <= ELECTOR_STAGE_MAX_LABELS)
     {
@@ -288,7 +297,7 @@ widen (ElectorStageLabelSize *size, ElectorPen *pen, const char *text, const Ele
 static void
 measure_values (ElectorStageLabelSize *size, ElectorPen *pen, const ElectorConfig *config, gboolean of_any)
 {
-  ElectorLabelValues sample = elector_config_sample_node_values (config);
+  ElectorLabelValues sample = elector_node_label_sample (config);
 
   /* The label for any system has spare lines already. */
   for (guint i = 0; i < ELECTOR_MAX_NODE_LINES && sample.lines[i][0] != '\0' && !of_any; i++)
@@ -312,7 +321,7 @@ elector_stage_measure_label (ElectorPen *pen, const ElectorConfig *config, gbool
   size.height = size.line;
   for (guint role = 0; role < ELECTOR_N_ROLES && !of_any; role++)
     for (guint node = 1; node <= 2 && role != ELECTOR_ROLE_PRE_CANDIDATE; node++) /* It is rare, and may shrink. */
-      widen (&size, pen, elector_vocabulary_get_role (config, node, (ElectorRole) role), &strong);
+      widen (&size, pen, elector_node_label_get_role (config, node, (ElectorRole) role), &strong);
   size.line_width = size.width;
   if (of_any || has_field (config->protocol, ELECTOR_FIELD_TERM))
     size.height += size.line;
@@ -510,7 +519,7 @@ elector_stage_paint_timers (ElectorPen *pen, const ElectorStageScene *scene, con
       ring.color = elector_color_for_role ((ElectorRole) state->nodes[i].status.role);
       ring.angle = (gint16) (RING_STEP * round (share * 360 / RING_STEP));
       ring.pale = is_step (focus) && elector_focus_fades (focus, state, (ElectorNodeId) (i + 1));
-      if (ring.color == ELECTOR_COLOR_CANDIDATE && state->nodes[i].beaten_by != ELECTOR_NO_NODE)
+      if (ring.color == ELECTOR_COLOR_CANDIDATE && read_values (state, focus, (ElectorNodeId) (i + 1)).is_beaten)
         {
           ring.color = ELECTOR_COLOR_SLATE;
           ring.pale = TRUE;

@@ -102,12 +102,15 @@ elector_stage_get_message_size (double radius)
   return round (CLAMP (radius * 0.62, 14, 50));
 }
 
+/* The candidates of a lock talk only to its stores. Replicas also talk to each other. */
 static ElectorNodeId
 find_only_store (const ElectorConfig *config)
 {
   ElectorNodeSet stores = config->protocol != NULL ? elector_config_list_servers (config) : (ElectorNodeSet) { 0 };
 
-  return stores.n == 1 ? elector_node_set_get_first (&stores) : ELECTOR_NO_NODE;
+  if (stores.n != 1 || elector_protocol_get_selection (config->protocol) == ELECTOR_SELECTION_APPOINTMENT)
+    return ELECTOR_NO_NODE;
+  return elector_node_set_get_first (&stores);
 }
 
 /* The smallest distance between the centers of two nodes of this radius. Labeled ones stand further apart. */
@@ -443,7 +446,9 @@ elector_stage_scene_get_node (const ElectorStageScene *self, ElectorNodeId node)
 const ElectorStageLabel *
 elector_stage_scene_get_label (const ElectorStageScene *self, const ElectorStatus *status, ElectorNodeId node)
 {
-  if (self->labels == NULL || (!self->labels_all && !elector_status_leads (status) && node != self->server))
+  gboolean is_server = node == self->server || (self->protocol != NULL && node <= self->protocol->n_servers);
+
+  if (self->labels == NULL || (!self->labels_all && !elector_status_leads (status) && !is_server))
     return NULL;
   return self->labels[node - 1].align < 0 ? NULL : &self->labels[node - 1];
 }

@@ -2,6 +2,9 @@
 
 #include "scene/timeline-scene.h"
 
+#include "base/text-template.h"
+#include "trace/node-labels.h"
+
 #include <glib/gi18n-lib.h>
 #include <math.h>
 
@@ -129,16 +132,25 @@ paint_names (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorCo
 
 /* --- Bands --- */
 
-/* Writes the longest text that fits: the word with its term, the word, or its first letter. */
+static char *
+format_with_term (const ElectorConfig *config, const char *subject, guint32 term)
+{
+  /* Translators: a node or its role, and the term that it is in */
+  const char *format = elector_vocabulary_get_word (config, _("%s, term %u"));
+
+  return g_strdup_printf (elector_translate_format ("%s %u", format), subject, term);
+}
+
+/* Writes the longest text that fits: the word with its term, the word, or its first letter. Only a term needs config. */
 static void
-write_word (ElectorPen *pen, const char *word, guint32 term, const ElectorInk *ink, double x, double y, double room)
+write_word (ElectorPen *pen, const ElectorConfig *config, const char *word, guint32 term, const ElectorInk *ink,
+            double x, double y, double room)
 {
   char letter[8] = { 0 };
 
   if (term > 0)
     {
-      /* Translators: what a node is, and the term that it is in */
-      g_autofree char *text = g_strdup_printf (_("%s, term %u"), word, term);
+      g_autofree char *text = format_with_term (config, word, term);
 
       if (elector_pen_write (pen, text, ink, x, y, 0, room) > 0)
         return;
@@ -173,7 +185,7 @@ paint_gap (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorTime
   if (crashed && width <= band->width)
     elector_timeline_clear_behind (pen, scene, band->x + 1, middle - height / 2, width, height);
   if (!crashed || width <= band->width)
-    write_word (pen, word, 0, &ink, band->x + 4, middle, band->width - WORD_ROOM);
+    write_word (pen, NULL, word, 0, &ink, band->x + 4, middle, band->width - WORD_ROOM);
 }
 
 static ElectorRole
@@ -289,8 +301,8 @@ paint_band (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorCon
   if (has_word && band->value[0] != '\0')
     room -= elector_pen_write (pen, band->value, &ink, band->x + band->width - 4, y, 1, room) + WORD_ROOM;
   if (has_word && room >= 6)
-    write_word (pen, elector_vocabulary_get_role (config, band->row + 1, get_role (band)), band->term, &ink,
-                band->x + 4, y, room);
+    write_word (pen, config, elector_node_label_get_role (config, band->row + 1, get_role (band)), band->term,
+                &ink, band->x + 4, y, room);
 }
 
 /* --- Who is in charge --- */
@@ -316,8 +328,9 @@ format_leaders (const ElectorTimelineReign *reign, const ElectorConfig *config)
   if (reign->has_old_leader)
     /* Translators: %s is a node, like "Node 3" */
     return elector_vocabulary_reword (config, g_strdup_printf (_("%s, beside an old leader"), leader));
-  /* Translators: who is in charge, and in which term */
-  return reign->term > 0 ? g_strdup_printf (_("%s, term %u"), leader, reign->term) : g_steal_pointer (&leader);
+  if (reign->term == 0)
+    return g_steal_pointer (&leader);
+  return format_with_term (config, leader, reign->term);
 }
 
 /* Returns the full label, like "Node 5 · 2.1 s". */

@@ -6,6 +6,7 @@
 
 #include "base/error.h"
 #include "base/units.h"
+#include "trace/node-labels.h"
 #include "trace/warning.h"
 
 #include <glib/gi18n-lib.h>
@@ -106,7 +107,7 @@ format_row (const ElectorTimelineScene *scene, const ElectorHistory *history, gu
                           span->failed ? _("Stopped by an error")
                           : span->condition != ELECTOR_CONDITION_UP
                             ? elector_condition_to_text ((ElectorCondition) span->condition)
-                            : elector_vocabulary_get_role (config, first, (ElectorRole) span->role));
+                            : elector_node_label_get_role (config, first, (ElectorRole) span->role));
 }
 
 /* A sentence, translated, or NULL when there is nothing to say. x: where the pointer is. */

@@ -9,6 +9,7 @@
 #include "core/stores.h"
 #include "outlook/header.h"
 #include "trace/beats.h"
+#include "trace/node-labels.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -63,7 +64,7 @@ char *
 elector_describe_role (const ElectorState *state, ElectorNodeId node)
 {
   const ElectorStatus *status = &elector_state_get_node (state, node)->status;
-  const char *role = elector_vocabulary_get_role (state->config, node, (ElectorRole) status->role);
+  const char *role = elector_node_label_get_role (state->config, node, (ElectorRole) status->role);
 
   if (status->failed)
     role = _ ("Stopped by an error");
@@ -103,10 +104,10 @@ elector_describe_log (ElectorEntries log)
 
 /* Whether a node has a field now. A crash leaves only the persistent ones. */
 static gboolean
-holds (const ElectorState *state, const ElectorNodeState *node, ElectorField field)
+holds (const ElectorState *state, ElectorNodeId id, ElectorField field)
 {
-  return has_field (state, field)
-         && (node->status.condition != ELECTOR_CONDITION_CRASHED
+  return elector_node_has_field (state->config, id, field)
+         && (elector_state_get_node (state, id)->status.condition != ELECTOR_CONDITION_CRASHED
              || (elector_config_get_persistent_fields (state->config) >> field & 1) != 0);
 }
 
@@ -114,7 +115,8 @@ static char *
 format_belief (const ElectorState *state, ElectorNodeId id)
 {
   const ElectorStatus *status = &elector_state_get_node (state, id)->status;
-  gboolean is_store = elector_config_is_server (state->config, id);
+  gboolean is_server = elector_config_is_server (state->config, id);
+  gboolean is_store = is_server && elector_protocol_get_selection (state->config->protocol) == ELECTOR_SELECTION_LOCK;
   g_autofree char *leader = NULL;
 
   if (status->condition == ELECTOR_CONDITION_CRASHED || (is_store && elector_state_get_node (state, id)->token == 0))
@@ -124,6 +126,8 @@ format_belief (const ElectorState *state, ElectorNodeId id)
   if (status->leader == ELECTOR_NO_NODE)
     return g_strdup (is_store ? _ ("The lease is free.") : _ ("Knows no leader."));
   leader = format_node (state, status->leader);
+  if (is_server && !is_store)
+    return g_strdup_printf (_ ("Has appointed %s."), leader);
   return g_strdup_printf (is_store ? _ ("Has given the lease to %s.") : _ ("Follows %s."), leader);
 }
 
@@ -147,7 +151,7 @@ format_vote (const ElectorState *state, ElectorNodeId id)
 static void
 add_values (GString *text, const ElectorState *state, ElectorNodeId id)
 {
-  ElectorLabelValues values = elector_state_read_node_values (state, id);
+  ElectorLabelValues values = elector_node_label_read (state, id);
 
   for (guint i = 0; i < ELECTOR_MAX_NODE_LINES; i++)
     if (values.lines[i][0] != '\0')
@@ -167,7 +171,7 @@ elector_describe_node (const ElectorState *state, ElectorNodeId id)
   GString *description = g_string_new (NULL);
   GString *text = g_string_new (NULL);
 
-  if (holds (state, node, ELECTOR_FIELD_TERM))
+  if (holds (state, id, ELECTOR_FIELD_TERM))
     take (text, g_strdup_printf (_ ("Term %u."), node->status.term));
   take (text, format_belief (state, id));
   add_values (text, state, id);
@@ -175,15 +179,15 @@ elector_describe_node (const ElectorState *state, ElectorNodeId id)
     take (text,
           g_strdup_printf (token < state->client.fence ? _ ("Token %u, which the resource rejects.") : _ ("Token %u."),
                            token));
-  if (holds (state, node, ELECTOR_FIELD_VOTE))
+  if (holds (state, id, ELECTOR_FIELD_VOTE))
     take (text, format_vote (state, id));
-  if (holds (state, node, ELECTOR_FIELD_LOG_LENGTH))
+  if (holds (state, id, ELECTOR_FIELD_LOG_LENGTH))
     {
       g_autofree char *log = elector_describe_log (state->safety.nodes[id - 1].log);
 
       take (text, g_strdup_printf (_ ("Log: %s."), state->safety.logs.is_unknown ? _ ("Unknown") : log));
     }
-  if (holds (state, node, ELECTOR_FIELD_COMMIT) && node->commit > 0)
+  if (holds (state, id, ELECTOR_FIELD_COMMIT) && node->commit > 0)
     take (text, g_strdup_printf (_ ("Commit index %u."), node->commit));
   take (description, finish (state, text));
 

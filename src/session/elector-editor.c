@@ -3,6 +3,7 @@
 #include "session/elector-editor-private.h"
 
 #include "protocols/registry.h"
+#include "session/fault-tools.h"
 #include "session/program-job.h"
 
 #include <glib/gi18n-lib.h>
@@ -103,7 +104,7 @@ restart (ElectorEditor *self, const ElectorProtocol *protocol)
   ElectorScenarioParts parts;
 
   elector_scenario_parts_copy (&parts, before);
-  elector_scenario_parts_set_protocol (&parts, protocol);
+  elector_tools_switch_protocol (&parts, protocol, FALSE);
   if (self->is_opening)
     parts.config.rules = self->required_rules;
   g_clear_pointer (&parts.title, g_free);

@@ -16,6 +16,7 @@ struct _ElectorNode
   const ElectorProtocol *protocol; /* only compared */
   ElectorStatus status;
   guint32 values[6]; /* the others that the description has */
+  ElectorReplicas replicas; /* as the controller sees them */
   char *label;
   char *description;
 };
@@ -102,16 +103,20 @@ elector_node_update (ElectorNode *self, const ElectorState *state)
   const char *name = elector_config_name_node (state->config, self->id);
   const guint32 values[G_N_ELEMENTS (self->values)] = { node->vote_term, node->vote, node->forgot_vote,
                                                         node->log_length, node->log_term, node->commit };
+  ElectorReplicas replicas =
+    elector_config_read_replicas (state->config, elector_state_get_node (state, ELECTOR_CONTROLLER)->values);
 
   if (self->name == name && self->status.role == status->role && self->status.condition == status->condition
       && self->status.leader == status->leader && self->status.failed == status->failed
       && self->status.term == status->term && memcmp (self->values, values, sizeof values) == 0
+      && memcmp (&self->replicas, &replicas, sizeof replicas) == 0
       && self->ids == state->config->ids && self->protocol == state->config->protocol)
     return;
   self->name = name;
   self->ids = state->config->ids;
   self->protocol = state->config->protocol;
   self->status = *status;
+  self->replicas = replicas;
   memcpy (self->values, values, sizeof values);
   g_free (self->label);
   g_free (self->description);

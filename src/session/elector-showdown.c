@@ -256,20 +256,33 @@ get_protocol (ElectorShowdown *self, guint i)
                                                           : elector_registry_get_protocol (i);
 }
 
+/* Returns the script, or its system without faults if a contestant needs another number of nodes. */
+static ElectorScenario *
+fit_script (ElectorShowdown *self, ElectorScenario *script)
+{
+  guint wanted = elector_scenario_get_config (script)->n_nodes;
+  guint n_nodes = wanted;
+
+  for (guint i = 0; i < self->contestants->len; i++)
+    n_nodes = elector_protocol_clamp_size (get_protocol (self, i), n_nodes);
+  return n_nodes == wanted ? g_object_ref (script) : elector_scenario_new_resized (script, n_nodes);
+}
+
 /* Starts another script from its beginning, paused. Undo brings back what was. */
 void
 elector_showdown_set_script (ElectorShowdown *self, ElectorScenario *script)
 {
   gboolean left_branches = leave_branches (self);
   Shown *before = look (self);
+  g_autoptr (ElectorScenario) fitted = fit_script (self, script);
 
   self->changing = TRUE;
-  g_set_object (&self->script, script);
+  g_set_object (&self->script, fitted);
   for (guint i = 0; i < self->contestants->len; i++)
     {
       ElectorSimulation *contestant = elector_showdown_get_contestant (self, i);
       const ElectorProtocol *protocol = get_protocol (self, i);
-      g_autoptr (ElectorScenario) part = elector_scenario_new_with_equal_timers (script, protocol);
+      g_autoptr (ElectorScenario) part = elector_scenario_new_with_equal_timers (fitted, protocol);
 
       elector_simulation_show_run (contestant, elector_run_new (part));
     }

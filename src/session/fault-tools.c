@@ -156,6 +156,28 @@ elector_tools_name_message (const ElectorState *state, guint slot, ElectorFault 
     }
 }
 
+/* Changes the algorithm, and the number of nodes to the nearest that it can run with, which drops the faults. A default
+ * cluster takes the new default size, unless the scenario or the caller (needs_nodes) refers to its nodes. */
+void
+elector_tools_switch_protocol (ElectorScenarioParts *parts, const ElectorProtocol *protocol, gboolean needs_nodes)
+{
+  const ElectorConfig *config = &parts->config;
+  gboolean is_default = !needs_nodes && parts->faults->len == 0 && config->ids == NULL && config->given == NULL
+                        && elector_config_get_sites (config) == NULL
+                        && config->n_nodes == elector_protocol_get_default_size (config->protocol, ELECTOR_STANDARD_NODES);
+  guint n_nodes = is_default ? elector_protocol_get_default_size (protocol, ELECTOR_STANDARD_NODES)
+                             : elector_protocol_clamp_size (protocol, config->n_nodes);
+
+  if (n_nodes != config->n_nodes)
+    {
+      g_autoptr (ElectorScenario) old = elector_scenario_new (parts);
+      g_autoptr (ElectorScenario) resized = elector_scenario_new_resized (old, n_nodes);
+
+      elector_scenario_parts_copy (parts, resized);
+    }
+  elector_scenario_parts_set_protocol (parts, protocol);
+}
+
 /* Repeats the interventions in the scenario that parts describe, and takes parts over. The title and the description
  * were about another system, and are dropped. */
 void

@@ -3,7 +3,10 @@
 #include "trace/inspection.h"
 
 #include "base/units.h"
+#include "core/node-text.h"
+#include "core/stores.h"
 #include "trace/history.h"
+#include "trace/node-labels.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -200,10 +203,12 @@ elector_inspection_format_value (const ElectorInspection *self, ElectorField fie
   guint32 value = self->values.fields[field];
 
   if (field == ELECTOR_FIELD_ROLE)
-    return g_strdup (elector_vocabulary_get_role (config, self->node, (ElectorRole) value));
+    return g_strdup (elector_node_label_get_role (config, self->node, (ElectorRole) value));
   if (field == ELECTOR_FIELD_COMMIT && value == 0)
     /* Translators: how many entries of a log are safe */
     return g_strdup (_("Unknown"));
+  if (field >= ELECTOR_FIELD_VALUES && config->protocol->values[field - ELECTOR_FIELD_VALUES].kind == ELECTOR_VALUE_NODES)
+    return elector_config_format_value (config, &config->protocol->values[field - ELECTOR_FIELD_VALUES], value);
   if (!is_node (config->protocol, field))
     return g_strdup_printf ("%u", value);
   if (value == ELECTOR_NO_NODE)
@@ -239,6 +244,7 @@ elector_format_log_terms (ElectorEntries log)
 char *
 elector_inspection_format_belief (const ElectorInspection *self)
 {
+  const ElectorConfig *config = elector_trace_get_config (self->trace);
   guint32 leader = self->values.fields[ELECTOR_FIELD_LEADER];
   g_autofree char *since = NULL;
 
@@ -249,8 +255,9 @@ elector_inspection_format_belief (const ElectorInspection *self)
     return g_strdup_printf (_("Has had no leader since %s"), since);
   if (leader == self->node)
     return g_strdup_printf (_("Has considered itself the leader since %s"), since);
-  return g_strdup_printf (_("Has followed node %s since %s"),
-                          elector_config_name_node (elector_trace_get_config (self->trace), leader), since);
+  return g_strdup_printf (elector_config_is_server (config, self->node) ? _("Has recorded node %s as the leader since %s")
+                                                                        : _("Has followed node %s since %s"),
+                          elector_config_name_node (config, leader), since);
 }
 
 static void

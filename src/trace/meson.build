@@ -17,6 +17,7 @@ trace_sources = files(
   'landmark.c',
   'log-comparisons.c',
   'log-export.c',
+  'node-labels.c',
   'pace.c',
   'progress.c',
   'quantity.c',

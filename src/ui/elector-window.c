@@ -5,6 +5,7 @@
 #include "protocols/registry.h"
 #include "run/elector-library.h"
 #include "session/draft-folder.h"
+#include "session/fault-tools.h"
 #include "ui/assignment/window-assignment.h"
 #include "ui/help/elector-help-window.h"
 #include "ui/lab/elector-lab-page.h"
@@ -358,7 +359,7 @@ show_line_action (GtkWidget *widget, const char *name, GVariant *parameter)
 
   g_variant_get (parameter, "(&suu)", &id, &rules, &line);
   elector_scenario_parts_copy (&parts, standard);
-  elector_scenario_parts_set_protocol (&parts, elector_registry_find_protocol (id));
+  elector_tools_switch_protocol (&parts, elector_registry_find_protocol (id), FALSE);
   parts.config.rules = rules;
   scenario = elector_scenario_new (&parts);
   show_run_cb (self, scenario, 0, FALSE);
@@ -1005,7 +1006,11 @@ help_action (GtkWidget *widget, const char *name, GVariant *parameter)
 static void
 signs_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
-  elector_legend_present_signs (GTK_WINDOW (widget));
+  ElectorWindow *self = ELECTOR_WINDOW (widget);
+  gboolean has_one_run = adw_view_stack_get_visible_child (self->pages) == GTK_WIDGET (self->simulate);
+
+  elector_legend_present_signs (GTK_WINDOW (self),
+                                has_one_run ? elector_simulation_get_state (self->simulation)->config : NULL);
 }
 
 /* Presents the current page; from one that has no slides, Simulate. */

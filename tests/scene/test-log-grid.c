@@ -533,7 +533,7 @@ test_lost (void)
   g_assert_cmpuint (shot->notes->n_red, >=, 3);
   assert_tooltip (&shot->layout, 3, 1,
                   "Index 2: term 1, write 1, committed, but lost\n"
-                  "A later leader was elected without this committed entry.");
+                  "A later leader took over without this entry.");
   assert_run (run, 420 * ELECTOR_MSEC, "index 1 2\n1: [1] [1#1]\n2: [1] [1#1]\n3: [1] -");
   assert_run (run, 5 * ELECTOR_SEC, "index 1 2\n1: [1] !1#1!\n2: [1] [2]\n3: [1] [2]\nlost: - !1#1!");
 }

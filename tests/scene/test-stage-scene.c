@@ -414,7 +414,7 @@ test_ring_links (void)
   {
     const char *algorithm;
     guint n_links;
-  } cases[] = { { "ring", 6 }, { "bully", 15 }, { "lease", 5 } };
+  } cases[] = { { "ring", 6 }, { "bully", 15 }, { "lease", 5 }, { "kafka-partition", 15 } };
 
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
     {
@@ -428,7 +428,7 @@ test_ring_links (void)
       elector_stage_scene_init_for (&scene, &config, 600, 400, no_labels);
       links = elector_stage_scene_list_links (&scene, &network);
       g_assert_cmpuint (links->len, ==, cases[i].n_links);
-      for (guint k = 0; k < links->len && config.protocol->server != NULL; k++)
+      for (guint k = 0; k < links->len && config.protocol->selection == ELECTOR_SELECTION_LOCK; k++)
         g_assert_cmpuint (g_array_index (links, ElectorLink, k).to, ==, 1);
       elector_network_clear (&network);
     }

@@ -6,9 +6,12 @@
 
 #include "core/node-ids.h"
 #include "run-fixture.h"
+#include "scene/log-grid.h"
 #include "script/script.h"
 #include "script/shipped/shipped.h"
 #include "session/description.h"
+#include "trace/inspection.h"
+#include "trace/node-labels.h"
 
 #include <math.h>
 #include <string.h>
@@ -400,6 +403,151 @@ test_priority (void)
     }
 }
 
+/* --- Replicas --- */
+
+/* The steps that appoint a leader, and the label that it must have had. */
+static const char *const appointments[][3] = {
+  { "appoint-in-sync", "in sync", "may lead" },
+  { "appoint-eligible", "may lead", "not in ISR" },
+  { "appoint-unclean", "out of sync", "last resort" },
+};
+
+static ElectorScenario *
+make_broker_faults (guint seed)
+{
+  g_autoptr (GRand) rand = g_rand_new_with_seed (seed);
+  g_autoptr (GString) text = g_string_new (NULL);
+
+  g_string_printf (text,
+                   "[run]\nalgorithm=kafka-partition\nseed=%u\n[kafka-partition]\nmin-insync-replicas=%u\n[rules]\n"
+                   "unclean-election=%s\n[faults]\n1=0s writes 3s\n",
+                   seed, 1 + seed % 2, seed % 4 >= 2 ? "true" : "false");
+  for (guint i = 2; i < 24; i++)
+    g_string_append_printf (text, "%u=%us %s %d\n", i, 2 * i, g_rand_boolean (rand) ? "shutdown" : "recover",
+                            g_rand_int_range (rand, 2, 5));
+  return run_fixture_make (text->str);
+}
+
+/* Reads the labels of the brokers. Without options, one that lacks a write cannot lead. */
+static void
+read_brokers (ElectorTrace *trace, ElectorStageNode *nodes)
+{
+  const ElectorState *state = elector_trace_get_end (trace);
+  g_auto (ElectorLogGrid) grid = { 0 };
+
+  elector_log_grid_init_for (&grid, state, trace, elector_trace_get_length (trace));
+  g_assert_cmpuint (grid.rows->len, ==, 3);
+  for (guint i = 0; i < grid.rows->len; i++)
+    {
+      const ElectorLogGridRow *row = &g_array_index (grid.rows, ElectorLogGridRow, i);
+
+      elector_stage_node_read (&nodes[row->node], state, NULL, 0, row->node);
+      if (state->config->rules == 0 && elector_log_grid_get_missing (&grid, row, row->log.length + 1) != 0)
+        g_assert_cmpstr (nodes[row->node].values.lines[1], ==, "cannot lead");
+    }
+}
+
+static void
+check_appointment (const ElectorProtocol *protocol, const ElectorRecord *record, const ElectorStageNode *nodes,
+                   guint *counts)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (appointments) && record->kind == ELECTOR_RECORD_STEP && record->time > 0; i++)
+    if (g_str_equal (protocol->steps[record->code].label, appointments[i][0]))
+      {
+        g_assert_cmpstr (nodes[record->a].values.lines[0], ==, appointments[i][1]);
+        g_assert_cmpstr (nodes[record->a].values.lines[1], ==, appointments[i][2]);
+        counts[i]++;
+      }
+}
+
+/* The picture before each appointment gives the reason that the controller's step then reports. */
+static void
+test_appointments (void)
+{
+  guint counts[G_N_ELEMENTS (appointments)] = { 0 };
+
+  for (guint seed = 0; seed < 120; seed++)
+    {
+      g_autoptr (ElectorScenario) scenario = make_broker_faults (seed);
+      g_autoptr (ElectorRun) run = elector_run_new (scenario);
+      ElectorTrace *trace = elector_run_get_trace (run);
+      ElectorStageNode nodes[5] = { 0 };
+      guint position = 0;
+
+      while (elector_run_step (run, 50 * ELECTOR_SEC))
+        {
+          for (; position < elector_trace_get_length (trace); position++)
+            check_appointment (elector_trace_get_config (trace)->protocol, elector_trace_get_record (trace, position),
+                               nodes, counts);
+          read_brokers (trace, nodes);
+        }
+    }
+  for (guint i = 0; i < G_N_ELEMENTS (counts); i++)
+    g_assert_cmpuint (counts[i], >, 10);
+}
+
+#define EARLY_WRITE \
+  "[run]\nalgorithm=kafka-partition\nids=10,20,30\n[faults]\n1=1s write 20\n2=2s cut 20-30\n3=3s write 20\n" \
+  "4=4s crash 20\n5=16s recover 20\n6=16s heal\n"
+
+/* Write 2 reaches no follower. It is missing, and later lost, only if it was acknowledged. */
+static void
+test_early_write (void)
+{
+  for (guint is_early = 0; is_early < 2; is_early++)
+    {
+      g_autoptr (ElectorScenario) scenario =
+          run_fixture_make (is_early ? EARLY_WRITE "[rules]\nacks-one=true" : EARLY_WRITE);
+      g_autoptr (ElectorRun) run = elector_run_new (scenario);
+      ElectorTrace *trace = elector_run_get_trace (run);
+
+      for (guint second = 5; second <= 25; second += 10)
+        {
+          g_auto (ElectorLogGrid) grid = { 0 };
+          const ElectorLogGridRow *rows = NULL;
+
+          elector_run_advance (run, second * ELECTOR_SEC);
+          elector_log_grid_init_for (&grid, elector_trace_get_end (trace), trace, elector_trace_get_length (trace));
+          rows = &g_array_index (grid.rows, ElectorLogGridRow, 0);
+          g_assert_cmpuint (elector_log_grid_get_missing (&grid, &rows[1], 2), ==, is_early && second == 5 ? 2 : 0);
+          g_assert_cmpuint (elector_log_grid_get_lost (&grid, 2).write, ==, is_early && second > 5 ? 2 : 0);
+          g_assert_cmpint (elector_log_grid_get_entry (&grid, rows[0].log, 2).is_lost, ==, is_early && second == 15);
+          g_assert_false (elector_log_grid_get_entry (&grid, rows[0].log, 1).is_lost);
+        }
+    }
+}
+
+static void
+test_controller (void)
+{
+  g_autoptr (ElectorScenario) scenario = run_fixture_make (EARLY_WRITE);
+  g_autoptr (ElectorRun) run = elector_run_new (scenario);
+  ElectorTrace *trace = elector_run_get_trace (run);
+  const ElectorState *state = elector_trace_get_end (trace);
+  g_autofree char *text = NULL;
+  g_autofree char *isr = NULL;
+  ElectorInspection inspection;
+  ElectorStageNode node;
+
+  elector_run_advance (run, 15 * ELECTOR_SEC);
+  elector_stage_node_read (&node, state, NULL, 0, ELECTOR_CONTROLLER);
+  g_assert_true (node.is_server);
+  g_assert_null (node.holder);
+  text = elector_describe_cluster (state, NULL);
+  g_assert_nonnull (strstr (text, "\nNode 10, Controller. Epoch 2. Has appointed node 30. ISR {30}.\n"
+                                  "Node 20, Down. Epoch 1. Out of sync. Cannot lead. Log: "));
+  g_assert_true (elector_node_has_field (state->config, 1, ELECTOR_FIELD_VALUES + 1));
+  g_assert_false (elector_node_has_field (state->config, 2, ELECTOR_FIELD_VALUES + 1));
+
+  /* The node view has the broker's own, outdated ISR. */
+  elector_inspection_init (&inspection);
+  elector_inspection_set_node (&inspection, trace, 2);
+  elector_inspection_update (&inspection, state, elector_trace_get_length (trace));
+  isr = elector_inspection_format_value (&inspection, ELECTOR_FIELD_VALUES);
+  g_assert_cmpstr (isr, ==, "{20, 30}");
+  elector_inspection_clear (&inspection);
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -414,5 +562,8 @@ main (int argc, char *argv[])
   g_test_add_func ("/stage-values/list-leaves-its-hops", test_list_leaves_its_hops);
   g_test_add_func ("/stage-values/fields-of-a-program", test_fields_of_a_program);
   g_test_add_func ("/stage-values/priority", test_priority);
+  g_test_add_func ("/stage-values/appointments", test_appointments);
+  g_test_add_func ("/stage-values/early-write", test_early_write);
+  g_test_add_func ("/stage-values/controller", test_controller);
   return g_test_run ();
 }

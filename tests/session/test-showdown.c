@@ -664,6 +664,21 @@ test_landmarks (void)
     }
 }
 
+/* All contestants get a number of nodes that the third can run with. */
+static void
+test_sizes (void)
+{
+  g_autoptr (ElectorShowdown) showdown = new_showdown ("[run]\nnodes=40\n[faults]\n1=1s crash 40\n");
+  g_autoptr (ElectorScenario) single = run_fixture_make ("[run]\nnodes=1\n");
+
+  elector_showdown_set_third (showdown, elector_registry_find_protocol ("kafka-partition"));
+  for (guint i = 0; i < 3; i++)
+    g_assert_cmpuint (get_state (showdown, i)->n_nodes, ==, 32);
+  elector_showdown_set_script (showdown, single);
+  for (guint i = 0; i < 3; i++)
+    g_assert_cmpuint (get_state (showdown, i)->n_nodes, ==, 2);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -688,5 +703,6 @@ main (int argc, char **argv)
   g_test_add_func ("/showdown/outlived", test_outlived);
   g_test_add_func ("/showdown/branches", test_branches);
   g_test_add_func ("/showdown/longer-branch", test_longer_branch);
+  g_test_add_func ("/showdown/sizes", test_sizes);
   return g_test_run ();
 }

@@ -762,6 +762,27 @@ test_progress (void)
   g_assert_cmpstr (during, ==, "25 states explored");
 }
 
+/* The model checker says why it refuses an algorithm, and the search for failures answers instead. */
+static void
+test_refused (void)
+{
+  GtkWidget *risk, *fuzz;
+  Lab lab;
+
+  lab_init (&lab, 1200);
+  ask (&lab, "kafka-partition", 0);
+  g_assert_true (gtk_widget_is_visible (ui_fixture_get_child (lab.view, "tried")));
+  g_assert_nonnull (strstr (get_text (&lab, "tried"), "clock"));
+  g_assert_false (mentions (GTK_WIDGET (get_questions (&lab)), "majority"));
+  elector_lab_page_find_purpose (ELECTOR_LAB_PAGE (lab.page), elector_registry_find_protocol ("kafka-partition"), 0);
+  risk = ui_fixture_find_label (ui_fixture_get_child (lab.page, "table"), "An accepted write is lost");
+  g_signal_emit_by_name (gtk_widget_get_parent (risk), "clicked");
+  fuzz = ui_fixture_get_child (lab.view, "fuzz");
+  ui_fixture_act (fuzz, "fuzz.search");
+  g_assert_cmpstr (await_outcome (fuzz), ==, "Violated");
+  lab_clear (&lab);
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -791,5 +812,6 @@ main (int argc, char *argv[])
   g_test_add_func ("/question-view/marked-step", test_marked_step);
   g_test_add_func ("/question-view/stuck", test_stuck);
   g_test_add_func ("/question-view/progress", test_progress);
+  g_test_add_func ("/question-view/refused", test_refused);
   return g_test_run ();
 }

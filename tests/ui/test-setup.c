@@ -2,6 +2,7 @@
 
 /* The network's popover, and the window that says what is run. */
 
+#include "base/text-template.h"
 #include "protocols/registry.h"
 #include "ui/simulate/elector-client-box.h"
 #include "ui/simulate/elector-controls.h"
@@ -326,8 +327,9 @@ test_algorithms (void)
         {
           const ElectorRule *rule = &protocol->rules[j];
           GtkWidget *group = ui_fixture_get_child (window, elector_rule_is_bug (rule) ? "bugs" : "features");
+          g_autofree char *title = elector_text_capitalize (rule->title);
 
-          g_assert_true (gtk_widget_is_visible (ui_fixture_find_label (group, rule->title)));
+          g_assert_true (gtk_widget_is_visible (ui_fixture_find_label (group, title)));
         }
     }
   ui_fixture_close (window);
@@ -612,6 +614,34 @@ test_purpose (void)
   ui_fixture_close (GTK_WINDOW (parent));
 }
 
+static void
+test_sizes (void)
+{
+  static const struct
+  {
+    const char *scenario;
+    guint n_nodes;
+  } cases[] = { { "[run]\nnodes=5\n", 4 },
+                { "[run]\nnodes=5\n[faults]\n1=1s crash 5\n", 5 },
+                { "[run]\nnodes=1\n", 2 },
+                { "[run]\nnodes=40\n[faults]\n1=1s crash 40\n", 32 } };
+
+  for (gsize i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autoptr (ElectorSimulation) simulation = ui_fixture_simulate (cases[i].scenario, 0);
+      GtkWindow *window = open_setup (simulation);
+
+      adw_combo_row_set_selected (ui_fixture_get_child (window, "algorithm"),
+                                  (guint) elector_registry_get_index (elector_registry_find_protocol ("kafka-partition")));
+      apply_text (ui_fixture_get_child (window, "ids"), "1..33");
+      g_assert_true (gtk_widget_get_visible (ui_fixture_get_child (window, "ids_error")));
+      g_assert_cmpuint (get_system (simulation)->n_nodes, ==, cases[i].n_nodes);
+      gtk_spin_button_set_value (ui_fixture_get_child (window, "nodes"), 1);
+      g_assert_cmpuint (get_system (simulation)->n_nodes, ==, 2);
+      ui_fixture_close (window);
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -638,5 +668,6 @@ main (int argc, char **argv)
   g_test_add_func ("/setup/sites", test_sites);
   g_test_add_func ("/setup/given", test_given);
   g_test_add_func ("/setup/new-algorithm", test_new_algorithm);
+  g_test_add_func ("/setup/sizes", test_sizes);
   return g_test_run ();
 }

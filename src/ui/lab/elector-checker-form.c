@@ -113,7 +113,7 @@ list_checks (ElectorCheckerForm *self, const ElectorProtocol *protocol)
   g_ptr_array_set_size (self->checks, 0);
   for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
     if (elector_protocol_knows (protocol, (ElectorProperty) i))
-      add_check (self, i, elector_property_to_text ((ElectorProperty) i),
+      add_check (self, i, elector_protocol_describe_property (protocol, (ElectorProperty) i),
                  _(elector_config_get_promise (&original, (ElectorProperty) i)->text));
   for (guint i = 0; i < protocol->n_rules; i++)
     {

@@ -43,6 +43,15 @@ get_protocol (ElectorLabPage *self)
   return elector_registry_get_protocol (gtk_drop_down_get_selected (self->algorithm));
 }
 
+/* Where the model checker refuses the algorithm, the questions remain that the search for failures can answer. */
+static gboolean
+is_listed (const ElectorQuestion *question, const ElectorProtocol *protocol)
+{
+  if (protocol->reads_clock)
+    return !question->at_rest && elector_protocol_knows (protocol, question->property);
+  return elector_question_fits (question, protocol);
+}
+
 static void
 show_view (ElectorLabPage *self, gpointer view)
 {
@@ -87,7 +96,7 @@ question_selected_cb (ElectorLabPage *self, GtkListBoxRow *row)
     return;
   gtk_list_box_unselect_all (self->experiments);
   for (guint i = 0; i < n; i++)
-    if (elector_question_fits (&questions[i], get_protocol (self)) && index++ == gtk_list_box_row_get_index (row))
+    if (is_listed (&questions[i], get_protocol (self)) && index++ == gtk_list_box_row_get_index (row))
       {
         self->asked = &questions[i];
         ask (self, &questions[i], ELECTOR_RULE_NONE);
@@ -262,7 +271,7 @@ algorithm_cb (ElectorLabPage *self)
   while ((row = gtk_list_box_get_row_at_index (self->questions, 0)) != NULL)
     gtk_list_box_remove (self->questions, GTK_WIDGET (row));
   for (guint i = 0; i < n; i++)
-    if (elector_question_fits (&questions[i], get_protocol (self)))
+    if (is_listed (&questions[i], get_protocol (self)))
       {
         add_question (self, &questions[i]);
         selected = &questions[i] == self->asked ? n_rows : selected;

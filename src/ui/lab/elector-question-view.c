@@ -597,7 +597,7 @@ show_question (ElectorQuestionView *self)
   for (guint i = 0; i < ELECTOR_N_PROPERTIES && (title == NULL || search->start != NULL); i++)
     if ((search->properties >> i & 1) != 0)
       g_string_append_printf (changes, "%s%s. ", n_named++ == 0 ? _("This must hold: ") : "",
-                              elector_property_to_text ((ElectorProperty) i));
+                              elector_protocol_describe_property (protocol, (ElectorProperty) i));
   for (guint i = 0; i < protocol->n_rules; i++)
     if (elector_config_has_rule (&search->config, i))
       {

@@ -34,7 +34,8 @@ append_properties (GString *text, const ElectorSearch *search, const ElectorSear
   for (guint i = 0; i < 2 * ELECTOR_N_PROPERTIES; i++)
     {
       ElectorProperty property = (ElectorProperty) (i % ELECTOR_N_PROPERTIES);
-      g_autofree char *sentence = g_strconcat (elector_property_to_text (property), ".", NULL);
+      g_autofree char *sentence =
+        g_strconcat (elector_protocol_describe_property (search->config.protocol, property), ".", NULL);
       /* Translators: %s is a property, as a sentence */
       g_autofree char *note = g_strdup_printf (_("Not checked: %s"), sentence);
 

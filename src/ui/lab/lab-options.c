@@ -254,8 +254,8 @@ add_option (GtkBox **groups, const ElectorProtocol *protocol, int rule, GtkSizeG
   return strongest >= EFFECT_UNDECIDED ? strongest : N_EFFECTS;
 }
 
-GtkWidget *
-elector_answer_make_options (const ElectorProtocol *protocol)
+static GtkWidget *
+make_checked_options (const ElectorProtocol *protocol)
 {
   const char *titles[] = { C_ ("an option", "Prevents"), C_ ("an option", "Causes"),
                            _ ("Changes none of the decided answers"), _ ("Changes none of the answers") };
@@ -294,4 +294,47 @@ elector_answer_make_options (const ElectorProtocol *protocol)
   gtk_box_append (box, expander);
   gtk_widget_add_css_class (GTK_WIDGET (box), "lab-options");
   return GTK_WIDGET (box);
+}
+
+/* Adds a button for each guarantee that an option gives up by its declaration. */
+static void
+add_risks (GtkWidget *row, const ElectorProtocol *protocol, int rule)
+{
+  guint n = 0;
+  const ElectorQuestion *questions = elector_questions_get (&n);
+
+  for (guint i = 0; i < n; i++)
+    {
+      ElectorSearch search;
+      GtkWidget *button = NULL;
+
+      elector_question_init_search (&questions[i], protocol, rule, &search);
+      if (questions[i].at_rest || elector_config_find_sacrifice (&search.config, questions[i].property) == NULL)
+        continue;
+      button = gtk_button_new_with_label (_ (questions[i].event));
+      gtk_actionable_set_action_target (GTK_ACTIONABLE (button), "(ui)", i, rule);
+      gtk_actionable_set_action_name (GTK_ACTIONABLE (button), "lab.ask");
+      gtk_widget_set_parent (button, row);
+    }
+}
+
+static GtkWidget *
+make_unchecked_options (const ElectorProtocol *protocol)
+{
+  GtkBox *box = g_object_new (GTK_TYPE_BOX, "orientation", GTK_ORIENTATION_VERTICAL, "spacing", 6, NULL);
+  g_autoptr (GtkSizeGroup) names = gtk_size_group_new (GTK_SIZE_GROUP_HORIZONTAL);
+  const char *note = _ ("The model checker has no clock, which this algorithm needs. These are the risks that the "
+                        "algorithm declares for each option. Choose one to search for a run that shows it.");
+
+  gtk_box_append (box, elector_answer_make_label (note, NULL));
+  for (guint rule = 0; rule < protocol->n_rules; rule++)
+    add_risks (add_row (box, &protocol->rules[rule], names), protocol, (int) rule);
+  gtk_widget_add_css_class (GTK_WIDGET (box), "lab-options");
+  return GTK_WIDGET (box);
+}
+
+GtkWidget *
+elector_answer_make_options (const ElectorProtocol *protocol)
+{
+  return protocol->reads_clock ? make_unchecked_options (protocol) : make_checked_options (protocol);
 }

@@ -6,6 +6,7 @@
 #include "core/node-text.h"
 #include "trace/inspection.h"
 #include "session/elector-node.h"
+#include "trace/node-labels.h"
 #include "ui/debug/elector-output-view.h"
 #include "ui/debug/elector-variables-view.h"
 #include "ui/widgets/helpers.h"
@@ -191,8 +192,10 @@ show_fields (ElectorInspector *self, const ElectorState *state)
       g_autofree char *value = name != NULL ? elector_inspection_format_value (&self->inspection, field) : NULL;
       gboolean survives = (persistent >> field & 1) != 0, changed;
 
-      if (name == NULL)
+      if (!elector_node_has_field (config, self->node, field))
         continue;
+      if (field < ELECTOR_FIELD_VALUES)
+        name = elector_vocabulary_get_word (config, name);
       changed = elector_inspection_has_changed (&self->inspection, field);
       show_row (survives ? self->persistent : self->fleeting, survives ? n_persistent++ : n_fleeting++, name, value,
                 changed, FALSE);
@@ -221,7 +224,7 @@ show_condition (ElectorInspector *self)
   else if (elector_state_get_node (state, self->node)->status.failed)
     text = _("Stopped by an error");
   else if (condition == ELECTOR_CONDITION_UP)
-    text = elector_vocabulary_get_role (state->config, self->node, (ElectorRole) role);
+    text = elector_node_label_get_role (state->config, self->node, (ElectorRole) role);
   else
     text = elector_condition_to_text ((ElectorCondition) condition);
   gtk_label_set_label (self->condition, text);

@@ -79,8 +79,12 @@ algorithm_selected_cb (ElectorSetupWindow *self)
     return;
   copy_parts (self, &parts);
   old = parts.config;
-  elector_scenario_parts_set_protocol (&parts, elector_registry_get_protocol (selected));
-  if (parts.config.given != old.given)
+  elector_tools_switch_protocol (&parts, elector_registry_get_protocol (selected),
+                                 elector_branches_have_work (elector_simulation_get_branches (self->simulation)));
+  if (elector_protocol_clamp_size (parts.config.protocol, old.n_nodes) != old.n_nodes)
+    adw_preferences_window_add_toast (ADW_PREFERENCES_WINDOW (self),
+                                      adw_toast_new (_("This algorithm needs another number of nodes")));
+  else if (parts.config.given != old.given)
     adw_preferences_window_add_toast (ADW_PREFERENCES_WINDOW (self),
                                       adw_toast_new (elector_config_has_given (&old, ELECTOR_GIVEN_LOGS)
                                                        ? _("This algorithm starts without the logs")
@@ -146,7 +150,7 @@ ids_applied_cb (ElectorSetupWindow *self)
   g_autoptr (ElectorScenario) resized = NULL, scenario = NULL;
   g_auto (ElectorScenarioParts) parts = { 0 };
 
-  if (ids == NULL)
+  if (ids == NULL || !elector_protocol_check_size (elector_scenario_get_config (old)->protocol, ids->len, &error))
     {
       refuse (self, self->ids, error);
       return;
@@ -507,7 +511,8 @@ scenario_cb (ElectorSetupWindow *self)
   self->updating = TRUE;
   fill_rows (self, config->protocol);
   list_algorithms (self);
-  gtk_spin_button_set_range (self->nodes, 1, MAX (config->n_nodes, NODES_MAX));
+  gtk_spin_button_set_range (self->nodes, elector_protocol_clamp_size (config->protocol, 1),
+                             elector_protocol_clamp_size (config->protocol, MAX (config->n_nodes, NODES_MAX)));
   gtk_spin_button_set_value (self->nodes, config->n_nodes);
   adw_action_row_set_subtitle (ADW_ACTION_ROW (self->algorithm), summary);
   show_text (self->sites, sites != NULL ? sites : "");

@@ -41,7 +41,8 @@ G_DEFINE_FINAL_TYPE (ElectorTroubles, elector_troubles, ELECTOR_TYPE_VIEW)
 
 /* --- Partitions and writes --- */
 
-/* Leaves the leader on the smaller side, with its next neighbors: so it can be seen what becomes of it. */
+/* Leaves the leader on the smaller side, with its next neighbors: so it can be seen what becomes of it. A controller
+ * stays on the other side. */
 static void
 partition (ElectorSimulation *simulation)
 {
@@ -58,6 +59,8 @@ partition (ElectorSimulation *simulation)
 
       groups[elector_config_get_ring_node (state->config, position) - 1] = 1;
     }
+  if (elector_protocol_get_selection (state->config->protocol) == ELECTOR_SELECTION_APPOINTMENT)
+    groups[ELECTOR_CONTROLLER - 1] = 0;
   elector_tools_partition (simulation, groups);
 }
 
@@ -81,7 +84,7 @@ set_heals (ElectorTroubles *self, gboolean heals)
                                   heals ? _("Heal") : _("Partition"), -1);
   gtk_widget_set_tooltip_text (self->split,
                                heals ? _("Heal the network: all nodes can reach each other again (Shift+H)")
-                                     : _("Cut the leader off from the majority. To choose the sides, draw a line across "
+                                     : _("Cut the leader off from most nodes. To choose the sides, draw a line across "
                                          "the stage, or select nodes with Ctrl+Space and press Shift+I"));
 }
 

@@ -8,6 +8,7 @@
 #include "scene/stage-paint.h"
 #include "scene/timeline-scale.h"
 #include "scene/timeline-scene.h"
+#include "trace/node-labels.h"
 #include "ui/widgets/elector-wrap.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/screen-pen.h"
@@ -144,7 +145,9 @@ elector_legend_set_config (ElectorLegend *self, const ElectorConfig *config)
 {
   for (guint i = 0; i < ELECTOR_N_ROLES; i++)
     if (self->roles[i] != NULL)
-      gtk_label_set_label (self->roles[i], elector_vocabulary_get_role (config, ELECTOR_NO_NODE, (ElectorRole) i));
+      gtk_label_set_label (self->roles[i], elector_node_label_get_role (config, ELECTOR_NO_NODE, (ElectorRole) i));
+  gtk_widget_set_visible (gtk_widget_get_parent (GTK_WIDGET (self->roles[ELECTOR_ROLE_CANDIDATE])),
+                          elector_protocol_get_selection (config->protocol) != ELECTOR_SELECTION_APPOINTMENT);
 }
 
 /* What one can do with the nodes now, in a sentence; "" keeps its line free, and NULL does not. all: a click shows all
@@ -160,36 +163,110 @@ elector_legend_set_hint (ElectorLegend *self, const char *hint, gboolean all, gb
   gtk_widget_set_visible (self->timeout, says_so);
 }
 
-/* Opens a window that says what each sign means. */
-void
-elector_legend_present_signs (GtkWindow *parent)
+/* The algorithms that an entry of the full legend applies to. */
+typedef enum
+{
+  WITH_CANDIDATES = 1 << 0,
+  WITH_CONTROLLER = 1 << 1,
+  WITH_ANY = WITH_CANDIDATES | WITH_CONTROLLER,
+} Scope;
+
+static Scope
+get_scope (const ElectorConfig *config)
+{
+  if (config == NULL)
+    return WITH_ANY;
+  return elector_protocol_get_selection (config->protocol) == ELECTOR_SELECTION_APPOINTMENT ? WITH_CONTROLLER
+                                                                                            : WITH_CANDIDATES;
+}
+
+static void
+add_nodes (GtkWidget *entries, Scope scope)
+{
+  add_entry (entries, elector_sign_for_node (ELECTOR_ROLE_LEADER, ELECTOR_CONDITION_UP, FALSE, NODE_RADIUS),
+             _("A leader"));
+  add_entry (entries, elector_stage_get_timer_sign (NODE_RADIUS),
+             scope == WITH_CONTROLLER
+               ? _("The controller’s timeout for the replica that has been silent for longest")
+               : _("A node’s timeout: the ring shrinks until the node acts. A heartbeat resets that of a follower"));
+  add_entry (entries, elector_sign_for_node (ELECTOR_ROLE_LEADER, ELECTOR_CONDITION_UP, TRUE, NODE_RADIUS),
+             _("An old leader: a newer term has begun without it. Terms are numbered, and each has at most one "
+               "leader"));
+  add_entry (entries, elector_sign_for_node (ELECTOR_ROLE_FOLLOWER, ELECTOR_CONDITION_CRASHED, FALSE, NODE_RADIUS),
+             _("A crashed node; a small × on a link marks where a message is lost"));
+  if ((scope & WITH_CONTROLLER) != 0)
+    {
+      add_entry (entries, elector_sign_for_server (ELECTOR_CONDITION_UP, NODE_RADIUS),
+                 _("A controller: it records the in-sync replicas (ISR), appoints the leader, and never leads"));
+      add_entry (entries, elector_sign_for_node (ELECTOR_ROLE_FOLLOWER, ELECTOR_CONDITION_UP, FALSE, NODE_RADIUS),
+                 _("A replica. Its label is the controller’s view, also while it is down. A “last resort” is out of "
+                   "sync, and leads only if no other can"));
+    }
+  if ((scope & WITH_CANDIDATES) == 0)
+    return;
+  add_entry (entries, elector_sign_for_node (ELECTOR_ROLE_CANDIDATE, ELECTOR_CONDITION_UP, FALSE, NODE_RADIUS),
+             _("A candidate; the line in its row of votes marks the majority that it needs"));
+  add_entry (entries, elector_sign_for_server (ELECTOR_CONDITION_UP, NODE_RADIUS),
+             _("A store, such as the API server: it records who holds the lease, and never leads"));
+  add_picture (entries, draw_token_cb, NULL,
+               _("A fencing token: the number of a grant. It turns red when the resource has seen a higher one"));
+}
+
+static void
+add_messages (GtkWidget *entries, Scope scope)
 {
   static const struct
   {
     ElectorMeaning meaning;
+    Scope scope;
     const char *text;
   } messages[] = {
-    { ELECTOR_MEANING_QUESTION, N_("A request, such as ELECTION or RequestVote") },
-    { ELECTOR_MEANING_YES, N_("A positive reply, such as OK or a granted Vote") },
-    { ELECTOR_MEANING_NO, N_("A negative reply, such as a rejected Vote") },
-    { ELECTOR_MEANING_LEADS, N_("A new leader’s announcement, such as VICTORY") },
-    { ELECTOR_MEANING_ALIVE, N_("A heartbeat, such as an empty AppendEntries") },
-    { ELECTOR_MEANING_HEARD, N_("The acknowledgment of a heartbeat") },
-    { ELECTOR_MEANING_WRITE, N_("A client’s write, such as w2, or a message that carries a log entry: t3 is one of term 3") },
+    { ELECTOR_MEANING_QUESTION, WITH_CANDIDATES, N_("A request, such as ELECTION or RequestVote") },
+    { ELECTOR_MEANING_QUESTION, WITH_CONTROLLER, N_("A follower’s request for new log entries") },
+    { ELECTOR_MEANING_YES, WITH_CANDIDATES, N_("A positive reply, such as OK or a granted Vote") },
+    { ELECTOR_MEANING_NO, WITH_CANDIDATES, N_("A negative reply, such as a rejected Vote") },
+    { ELECTOR_MEANING_LEADS, WITH_CANDIDATES, N_("A new leader’s announcement, such as VICTORY") },
+    { ELECTOR_MEANING_ALIVE, WITH_CANDIDATES, N_("A heartbeat, such as an empty AppendEntries") },
+    { ELECTOR_MEANING_ALIVE, WITH_CONTROLLER, N_("A heartbeat to the controller, or the leader’s reply to a follower") },
+    { ELECTOR_MEANING_HEARD, WITH_CANDIDATES, N_("The acknowledgment of a heartbeat") },
+    { ELECTOR_MEANING_WRITE, WITH_ANY,
+      N_("A client’s write, such as w2, or a message that carries a log entry: t3 is one of term 3") },
   };
+
+  for (gsize i = 0; i < G_N_ELEMENTS (messages); i++)
+    if ((messages[i].scope & scope) != 0)
+      add_entry (entries, elector_sign_for_meaning (messages[i].meaning, SIGN_SIZE - 7), _(messages[i].text));
+}
+
+static void
+add_log_marks (GtkWidget *entries, Scope scope)
+{
   static const struct
   {
     ElectorLogMark mark;
+    Scope scope;
     const char *text;
   } marks[] = {
-    { ELECTOR_LOG_MARK_COMMITTED, N_("A committed log entry; t3 or 3 is its term, like its color, and w2 means write 2") },
-    { ELECTOR_LOG_MARK_UNCOMMITTED, N_("A log entry that is not committed") },
-    { ELECTOR_LOG_MARK_NEXT, N_("The leader’s nextIndex for this follower") },
-    { ELECTOR_LOG_MARK_COMPARED, N_("The last entries that were compared when a vote was refused") },
-    { ELECTOR_LOG_MARK_ADDED, N_("An entry that the winner of an election has appended after the vote") },
-    { ELECTOR_LOG_MARK_OVERWRITTEN, N_("An entry that has just been overwritten") },
-    { ELECTOR_LOG_MARK_LOST, N_("A committed entry that is lost: a later leader does not have it") },
+    { ELECTOR_LOG_MARK_COMMITTED, WITH_ANY,
+      N_("A committed log entry; t3 or 3 is its term, like its color, and w2 means write 2") },
+    { ELECTOR_LOG_MARK_UNCOMMITTED, WITH_ANY, N_("A log entry that is not committed") },
+    { ELECTOR_LOG_MARK_MISSING, WITH_CONTROLLER, N_("An acknowledged write that this replica lacks") },
+    { ELECTOR_LOG_MARK_NEXT, WITH_CANDIDATES, N_("The leader’s nextIndex for this follower") },
+    { ELECTOR_LOG_MARK_COMPARED, WITH_CANDIDATES, N_("The last entries that were compared when a vote was refused") },
+    { ELECTOR_LOG_MARK_ADDED, WITH_CANDIDATES, N_("An entry that the winner of an election has appended after the vote") },
+    { ELECTOR_LOG_MARK_OVERWRITTEN, WITH_ANY, N_("An entry that has just been overwritten") },
+    { ELECTOR_LOG_MARK_LOST, WITH_ANY, N_("A committed or acknowledged entry that is lost: a later leader lacks it") },
   };
+
+  for (gsize i = 0; i < G_N_ELEMENTS (marks); i++)
+    if ((marks[i].scope & scope) != 0)
+      add_picture (entries, draw_log_mark_cb, g_memdup2 (&marks[i].mark, sizeof marks[i].mark), _(marks[i].text));
+}
+
+/* Opens a window that explains the signs of a system, or of all systems if config is NULL. */
+void
+elector_legend_present_signs (GtkWindow *parent, const ElectorConfig *config)
+{
   static const struct
   {
     ElectorStageZone zone;
@@ -207,31 +284,16 @@ elector_legend_present_signs (GtkWindow *parent)
   GtkWidget *window = g_object_new (GTK_TYPE_WINDOW, "title", _("Legend"), "transient-for", parent, "child", scrolled,
                                     "destroy-with-parent", TRUE, "default-width", LEGEND_WIDTH, NULL);
   GtkEventController *keys = gtk_shortcut_controller_new ();
+  Scope scope = get_scope (config);
   int width, height;
 
-  add_entry (entries, elector_sign_for_node (ELECTOR_ROLE_LEADER, ELECTOR_CONDITION_UP, FALSE, NODE_RADIUS),
-             _("A leader"));
-  add_entry (entries, elector_stage_get_timer_sign (NODE_RADIUS),
-             _("A node’s timeout: the ring shrinks until the node acts. A heartbeat resets that of a follower"));
-  add_entry (entries, elector_sign_for_node (ELECTOR_ROLE_LEADER, ELECTOR_CONDITION_UP, TRUE, NODE_RADIUS),
-             _("An old leader: a newer term has begun without it. Terms are numbered, and each has at most one "
-               "leader"));
-  add_entry (entries, elector_sign_for_node (ELECTOR_ROLE_CANDIDATE, ELECTOR_CONDITION_UP, FALSE, NODE_RADIUS),
-             _("A candidate; the line in its row of votes marks the majority that it needs"));
-  add_entry (entries, elector_sign_for_node (ELECTOR_ROLE_FOLLOWER, ELECTOR_CONDITION_CRASHED, FALSE, NODE_RADIUS),
-             _("A crashed node; a small × on a link marks where a message is lost"));
-  add_entry (entries, elector_sign_for_server (ELECTOR_CONDITION_UP, NODE_RADIUS),
-             _("A store, such as the API server: it records who holds the lease, and never leads"));
-  add_picture (entries, draw_token_cb, NULL,
-               _("A fencing token: the number of a grant. It turns red when the resource has seen a higher one"));
+  add_nodes (entries, scope);
   add_entry (entries, elector_focus_get_halo_sign (NODE_RADIUS, 2), _("Orange marks what a step of a lesson is about"));
   add_entry (entries, elector_sign_for_failed_node (NODE_RADIUS), _("A node that an error in its program has stopped"));
   for (gsize i = 0; i < G_N_ELEMENTS (zones); i++)
     add_picture (entries, draw_zone_cb, g_memdup2 (&zones[i].zone, sizeof zones[i].zone), _(zones[i].text));
-  for (gsize i = 0; i < G_N_ELEMENTS (messages); i++)
-    add_entry (entries, elector_sign_for_meaning (messages[i].meaning, SIGN_SIZE - 7), _(messages[i].text));
-  for (gsize i = 0; i < G_N_ELEMENTS (marks); i++)
-    add_picture (entries, draw_log_mark_cb, g_memdup2 (&marks[i].mark, sizeof marks[i].mark), _(marks[i].text));
+  add_messages (entries, scope);
+  add_log_marks (entries, scope);
   add_entry (entries, elector_timeline_get_timer_sign (TRUE), _("In the diagram: a timer that runs until it expires"));
   add_entry (entries, elector_timeline_get_timer_sign (FALSE),
              _("In the diagram: the time that a timer had left, and when it was due"));

@@ -1,0 +1,108 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "trace/node-labels.h"
+
+#include "base/text-template.h"
+#include "core/node-text.h"
+#include "core/stores.h"
+#include "core/vocabulary.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+/* A longer list of in-sync replicas is replaced by their number. */
+#define LONGEST_LIST "{2, 3, 4, 5}"
+
+const char *
+elector_node_label_get_role (const ElectorConfig *config, guint node, ElectorRole role)
+{
+  const char *word = elector_vocabulary_get_role (config, node, role);
+  g_autofree char *title = elector_config_is_server (config, node) ? elector_text_capitalize (word) : NULL;
+
+  return title != NULL ? g_intern_string (title) : word;
+}
+
+static gboolean
+has_controller (const ElectorConfig *config)
+{
+  return elector_protocol_get_selection (config->protocol) == ELECTOR_SELECTION_APPOINTMENT;
+}
+
+/* A controller is no replica, so it has no log. Some values exist only on servers. */
+gboolean
+elector_node_has_field (const ElectorConfig *config, guint node, ElectorField field)
+{
+  if (elector_protocol_get_field_name (config->protocol, field) == NULL)
+    return FALSE;
+  if (field == ELECTOR_FIELD_LOG_LENGTH || field == ELECTOR_FIELD_LOG_TERM || field == ELECTOR_FIELD_COMMIT)
+    return !has_controller (config) || node != ELECTOR_CONTROLLER;
+  return field < ELECTOR_FIELD_VALUES || (config->protocol->server_values >> (field - ELECTOR_FIELD_VALUES) & 1) == 0
+         || elector_config_is_server (config, node);
+}
+
+static ElectorLabelValues
+make_lines (const char *first, const char *second)
+{
+  ElectorLabelValues values = { 0 };
+
+  g_strlcpy (values.lines[0], first, sizeof values.lines[0]);
+  g_strlcpy (values.lines[1], second, sizeof values.lines[1]);
+  return values;
+}
+
+/* A replica's second line takes the place of its term. */
+ElectorLabelValues
+elector_node_label_sample (const ElectorConfig *config)
+{
+  return has_controller (config) ? make_lines (_ ("out of sync"), "") : elector_config_sample_node_values (config);
+}
+
+static ElectorLabelValues
+read_controller (const ElectorConfig *config, guint32 in_sync)
+{
+  g_autofree char *set = elector_config_format_value (config, &(ElectorValue) { .kind = ELECTOR_VALUE_NODES }, in_sync);
+  g_autofree char *text = NULL;
+
+  if (in_sync == 0)
+    return make_lines ("", _ ("ISR is empty"));
+  if (strlen (set) > strlen (LONGEST_LIST))
+    /* Translators: a number of replicas */
+    text = g_strdup_printf (_ ("ISR size %d"), __builtin_popcount (in_sync));
+  else
+    /* Translators: the in-sync replicas, like "{2, 3}" */
+    text = g_strdup_printf (_ ("ISR %s"), set);
+  return make_lines ("", text);
+}
+
+/* A replica may lead if the controller trusts it to have every committed entry, in the ISR or not. Any other is out of
+ * sync, and at best a last resort. A node that believes it leads shows its term instead of its prospects. */
+static ElectorLabelValues
+read_replica (const ElectorReplicas *replicas, ElectorNodeId node, gboolean leads)
+{
+  /* Translators: stands beside a replica that becomes the leader only if no other can; keep it short */
+  const char *prospect = elector_node_mask_has (replicas->eligible, node) ? _ ("last resort") : _ ("cannot lead");
+  ElectorLabelValues values;
+
+  if (elector_node_mask_has (replicas->in_sync, node))
+    return make_lines (_ ("in sync"), leads ? "" : _ ("may lead"));
+  if (elector_node_mask_has (replicas->complete, node))
+    return make_lines (_ ("may lead"), leads ? "" : _ ("not in ISR"));
+  values = make_lines (_ ("out of sync"), leads ? "" : prospect);
+  values.is_behind = TRUE;
+  return values;
+}
+
+ElectorLabelValues
+elector_node_label_read (const ElectorState *state, ElectorNodeId node)
+{
+  const ElectorNodeState *controller = elector_state_get_node (state, ELECTOR_CONTROLLER);
+  ElectorReplicas replicas;
+
+  /* A controller has no view before its first appointment. */
+  if (!has_controller (state->config) || controller->status.term == 0)
+    return elector_state_read_node_values (state, node);
+  replicas = elector_config_read_replicas (state->config, controller->values);
+  if (node == ELECTOR_CONTROLLER)
+    return read_controller (state->config, replicas.in_sync);
+  return read_replica (&replicas, node, elector_status_leads (&elector_state_get_node (state, node)->status));
+}

@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* What the views say of a node: its role, which fields it has, and the values that decide whether it leads.
+ *
+ * Where a controller appoints the leader, those values are the controller's view of the replicas. A node's own view may
+ * be out of date, and decides nothing. */
+
+#pragma once
+
+#include "core/deciding-values.h"
+
+/* Returns a translated, interned word that can stand alone, like "Follower" or "Controller". */
+const char *elector_node_label_get_role (const ElectorConfig *config, guint node, ElectorRole role);
+
+gboolean elector_node_has_field (const ElectorConfig *config, guint node, ElectorField field);
+
+/* Returns the lines that a label needs room for, besides the role and the term. */
+ElectorLabelValues elector_node_label_sample (const ElectorConfig *config);
+ElectorLabelValues elector_node_label_read (const ElectorState *state, ElectorNodeId node);
