@@ -122,6 +122,27 @@ N_("From Howard and Abraham: node 4 reaches only node 2, and node 5 only node 3,
    "leader. Unlike in their example, the links heal in the end. Pre-vote, in Setup, keeps the leader.")
 /* Translators: point of the scenario half-connected */
 N_("Nodes 4 and 5 cannot win, but their rising terms have deposed 3 leaders in a row. Nobody leads.")
+/* Translators: title of the scenario kafka-acks-one */
+N_("Apache Kafka: acks=1 loses a write")
+/* Translators: description of the scenario kafka-acks-one */
+N_("The followers pause briefly. The leader acknowledges a write that only it has, and crashes. Its "
+   "successor counts as in sync, but lacks that write.")
+/* Translators: point of the scenario kafka-acks-one */
+N_("Node 2 acknowledged write 2 before any follower had it. Node 3 leads without it.")
+/* Translators: title of the scenario kafka-failover */
+N_("Apache Kafka: a partition fails over")
+/* Translators: description of the scenario kafka-failover */
+N_("The leader of a partition crashes. When its session expires, the controller appoints an in-sync "
+   "replica. The old leader returns as a follower.")
+/* Translators: point of the scenario kafka-failover */
+N_("Node 2 is down. The controller has appointed node 3, the first in-sync replica.")
+/* Translators: title of the scenario kafka-unclean */
+N_("Apache Kafka: an unclean election")
+/* Translators: description of the scenario kafka-unclean */
+N_("The followers stop one after the other and miss writes. Then the leader crashes. The controller "
+   "appoints a broker that is out of sync, instead of waiting.")
+/* Translators: point of the scenario kafka-unclean */
+N_("Node 3 was out of sync, but leads. It lacks 2 acknowledged writes, which are lost.")
 /* Translators: title of the scenario kafka */
 N_("Apache Kafka: the controllers lose their leader")
 /* Translators: description of the scenario kafka */
@@ -742,6 +763,131 @@ N_("Use an odd size and three sites")
 N_("So use an odd number of nodes: 2f + 1 survive f crashes. Spread them over at least three sites, each"
    " with less than half of the nodes. And an occasional head count does not protect writes: Raft needs "
    "a majority for each one.")
+/* Translators: title of [elector] in the lesson kafka */
+N_("Kafka’s partition leaders")
+/* Translators: description of [elector] in the lesson kafka */
+N_("A leader without a vote: in-sync replicas, acks, and the unclean election.")
+/* Translators: part of [lesson] in the lesson kafka */
+N_("In practice")
+/* Translators: title of [step 1] in the lesson kafka */
+N_("Kafka’s controllers vote")
+/* Translators: text of [step 1] in the lesson kafka */
+N_("Kafka has two kinds of leader. A few controllers keep a log of the cluster’s metadata, and elect "
+   "their leader with KRaft, a variant of Raft. Here node 3 crashes, and node 2 wins a majority. It is "
+   "now the active controller. Kafka calls a term an epoch.")
+/* Translators: title of [step 2] in the lesson kafka */
+N_("The active controller appoints the other leaders")
+/* Translators: text of [step 2] in the lesson kafka */
+N_("Kafka splits its data into logs called partitions; these are not network partitions. Servers called "
+   "brokers each store a replica. From here on, node 1 stands for the controllers. It appoints node 2 to"
+   " lead this partition, and announces that in Metadata. No broker votes.")
+/* Translators: title of [step 3] in the lesson kafka */
+N_("A write waits for all in-sync replicas")
+/* Translators: text of [step 3] in the lesson kafka */
+N_("The followers fetch each write from the leader. The leader and those that keep up are the in-sync "
+   "replicas (ISR). A write is committed once the whole ISR has it. By default (acks=all), only then is "
+   "it acknowledged. Here “w1” is the write, and “t1” its epoch.")
+/* Translators: title of [step 4] in the lesson kafka */
+N_("The leader of the partition crashes")
+/* Translators: text of [step 4] in the lesson kafka */
+N_("Brokers send heartbeats to the controller. After 9 s without one, it removes that broker from the "
+   "ISR. The replicas are listed in the order 2, 3, 4. The leader is about to crash.")
+/* Translators: ask of [step 4] in the lesson kafka */
+N_("Which node will lead next?")
+/* Translators: replies of [step 4] in the lesson kafka */
+N_("The controller stores no replica.")
+/* Translators: replies of [step 4] in the lesson kafka */
+N_("It is down.")
+/* Translators: replies of [step 4] in the lesson kafka */
+N_("It may lead too, but comes later in the list.")
+/* Translators: because of [step 4] in the lesson kafka */
+N_("it is the first replica left in the ISR. The controller compares no logs: all members have every "
+   "committed write.")
+/* Translators: title of [step 5] in the lesson kafka */
+N_("The ISR shrinks")
+/* Translators: text of [step 5] in the lesson kafka */
+N_("Now node 4 will shut down too, and tell the controller. That leaves one of the three brokers. Then a"
+   " client sends it a write, with acks=all.")
+/* Translators: ask of [step 5] in the lesson kafka */
+N_("Will the write be acknowledged?")
+/* Translators: replies of [step 5] in the lesson kafka */
+N_("Raft would stop here, but Kafka waits only for the current ISR.")
+/* Translators: because of [step 5] in the lesson kafka */
+N_("the ISR shrinks to node 3, so “all” means one replica. The write has a single copy.")
+/* Translators: title of [step 6] in the lesson kafka */
+N_("The ISR grows again")
+/* Translators: text of [step 6] in the lesson kafka */
+N_("Node 2 returns, and fetches the write that it missed. Then the leader asks the controller, with "
+   "AlterPartition, to add it to the ISR. Only now may it lead again. A follower that lags for 30 s is "
+   "removed by such a request too.")
+/* Translators: title of [step 7] in the lesson kafka */
+N_("A write with acks=1")
+/* Translators: text of [step 7] in the lesson kafka */
+N_("In this new run, the client uses acks=1: the leader acknowledges without waiting. It did so for w2 "
+   "while the followers were briefly paused, and crashed. They still count as in sync.")
+/* Translators: ask of [step 7] in the lesson kafka */
+N_("Will w2 survive?")
+/* Translators: replies of [step 7] in the lesson kafka */
+N_("“In sync” covers only committed writes: those that reached the whole ISR.")
+/* Translators: because of [step 7] in the lesson kafka */
+N_("node 3 is appointed without it. With acks=all, the client would have had no acknowledgment, and "
+   "could retry.")
+/* Translators: title of [step 8] in the lesson kafka */
+N_("The last in-sync replica crashes")
+/* Translators: text of [step 8] in the lesson kafka */
+N_("A new run, with acks=all. Nodes 3 and 4 shut down in turn, and missed writes. Then node 2 crashed. "
+   "The other two are back, and the controller is about to notice the crash.")
+/* Translators: ask of [step 8] in the lesson kafka */
+N_("Which node will lead?")
+/* Translators: choices of [step 8] in the lesson kafka */
+N_("Node 3")
+/* Translators: choices of [step 8] in the lesson kafka */
+N_("Node 4")
+/* Translators: choices of [step 8] in the lesson kafka */
+N_("Nobody")
+/* Translators: replies of [step 8] in the lesson kafka */
+N_("It lacks w2 and w3.")
+/* Translators: replies of [step 8] in the lesson kafka */
+N_("Its log is longer than that of node 3, but lacks w3.")
+/* Translators: because of [step 8] in the lesson kafka */
+N_("only node 2 is known to have every acknowledged write. It leaves the ISR but stays eligible, and the"
+   " controller waits for it.")
+/* Translators: title of [step 9] in the lesson kafka */
+N_("Wait or lose: the unclean election")
+/* Translators: text of [step 9] in the lesson kafka */
+N_("By default, the partition is unavailable until node 2 returns. An unclean election instead appoints "
+   "the first live replica, even if another has a longer log. Its log then counts, and the writes that "
+   "it lacks are lost. Try both.")
+/* Translators: control of [step 9] in the lesson kafka */
+N_("Unclean election")
+/* Translators: outcome of [step 9] in the lesson kafka */
+N_("{value}: acknowledged writes lost: {answer}.")
+/* Translators: title of [step 10] in the lesson kafka */
+N_("A minimum of 2 costs availability")
+/* Translators: text of [step 10] in the lesson kafka */
+N_("The trouble began when w3 was acknowledged with one copy. Go back to that moment: only node 2 is up."
+   " A leader refuses acks=all writes while the ISR is smaller than min.insync.replicas. Compare the "
+   "default, 1, with 2.")
+/* Translators: control of [step 10] in the lesson kafka */
+N_("Minimum ISR size")
+/* Translators: outcome of [step 10] in the lesson kafka */
+N_("{value}: write accepted: {answer}.")
+/* Translators: title of [step 11] in the lesson kafka */
+N_("A minimum of 2 buys a second copy")
+/* Translators: text of [step 11] in the lesson kafka */
+N_("Again node 2 crashes, and the others return. With a minimum of 2, nothing was acknowledged after "
+   "node 4 shut down. So the controller keeps it as an eligible leader replica (ELR), and can appoint it"
+   " without losing a write.")
+/* Translators: control of [step 11] in the lesson kafka */
+N_("Minimum")
+/* Translators: outcome of [step 11] in the lesson kafka */
+N_("{value}: a new leader: {answer}.")
+/* Translators: title of [step 12] in the lesson kafka */
+N_("Kafka tracks in advance who may lead")
+/* Translators: text of [step 12] in the lesson kafka */
+N_("The controllers vote, and their leader appoints a replica that has every committed write. Unclean "
+   "elections and acks=1 can lose acknowledged writes. A typical setup has three replicas, acks=all and "
+   "a minimum of 2: one broker can fail, and writing resumes with nothing lost.")
 /* Translators: title of [elector] in the lesson nobody-leads */
 N_("No leader")
 /* Translators: description of [elector] in the lesson nobody-leads */
@@ -863,8 +1009,6 @@ N_("Node 5 starts term 2 alone, and gets every Vote. That is how random timeouts
 N_("Real systems")
 /* Translators: description of [elector] in the lesson real-systems */
 N_("How Kubernetes, etcd, MongoDB and ZooKeeper choose a leader, and how long it takes.")
-/* Translators: part of [lesson] in the lesson real-systems */
-N_("In practice")
 /* Translators: title of [step 1] in the lesson real-systems */
 N_("Kubernetes elects twice: first, in etcd")
 /* Translators: text of [step 1] in the lesson real-systems */
@@ -927,14 +1071,10 @@ N_("ZooKeeper compares histories")
 N_("ZooKeeper numbers each write with a rising zxid. Every node backs the candidate with the newest "
    "history, and the higher id breaks a tie. Node 4 missed the last write, and the leader, node 5, has "
    "crashed.")
-/* Translators: ask of [step 7] in the lesson real-systems */
-N_("Which node will lead?")
 /* Translators: replies of [step 7] in the lesson real-systems */
 N_("Node 3 has the same zxid, and a higher id.")
 /* Translators: replies of [step 7] in the lesson real-systems */
 N_("Its zxid is lower, and that counts before the id.")
-/* Translators: replies of [step 7] in the lesson real-systems */
-N_("It is down.")
 /* Translators: because of [step 7] in the lesson real-systems */
 N_("it shares the highest zxid with nodes 1 and 2, and its id breaks the tie.")
 /* Translators: title of [step 8] in the lesson real-systems */
@@ -947,6 +1087,8 @@ N_("Each bar is one simulated crash, with default timeouts. Only ZooKeeper’s i
 N_("etcd")
 /* Translators: chart of [step 8] in the lesson real-systems */
 N_("Kafka controller")
+/* Translators: chart of [step 8] in the lesson real-systems */
+N_("Kafka partition")
 /* Translators: chart of [step 8] in the lesson real-systems */
 N_("MongoDB")
 /* Translators: chart of [step 8] in the lesson real-systems */
@@ -2338,6 +2480,452 @@ N_("A follower suspects its leader after a random time in this range, in seconds
 N_("This must cover a round trip, that is, twice the longest message delay.")
 /* Translators: victory-timeout of the listing bully_algorithm */
 N_("This must give the highest live node time to ask, to wait in vain and to announce itself.")
+/* Translators: import-time of the listing kafka_partition */
+N_("Deadlines are kept by the node’s clock.")
+/* Translators: class of the listing kafka_partition */
+N_("The lowest id runs this program as the controller, and all other nodes as brokers. Kafka’s leader "
+   "epoch is stored as the term.")
+/* Translators: section-controller of the listing kafka_partition */
+N_("The controller decides who leads. It stores no writes.")
+/* Translators: def-choose-leader of the listing kafka_partition */
+N_("Runs whenever a broker is fenced or unfenced. Nobody votes, and no logs are compared.")
+/* Translators: choose-disk of the listing kafka_partition */
+N_("Only an unfenced broker can lead.")
+/* Translators: if-leader-stays of the listing kafka_partition */
+N_("Is the leader still unfenced?")
+/* Translators: leader-stays of the listing kafka_partition */
+N_("A working leader is not replaced.")
+/* Translators: if-in-sync of the listing kafka_partition */
+N_("Is any replica in sync?")
+/* Translators: appoint-in-sync of the listing kafka_partition */
+N_("Each member of the ISR has every committed write, so any of them will do.")
+/* Translators: if-eligible of the listing kafka_partition */
+N_("Is an eligible leader replica (ELR) available?")
+/* Translators: appoint-eligible of the listing kafka_partition */
+N_("Nothing has been committed since this broker left the ISR.")
+/* Translators: if-last of the listing kafka_partition */
+N_("Have all eligible replicas crashed, and is the last leader back?")
+/* Translators: appoint-last of the listing kafka_partition */
+N_("It is the most likely to have every write.")
+/* Translators: if-unclean of the listing kafka_partition */
+N_("Is any broker available?")
+/* Translators: clear-elr of the listing kafka_partition */
+N_("From now on, the new leader’s log counts.")
+/* Translators: appoint-unclean of the listing kafka_partition */
+N_("The partition works again, but any write that this broker lacks is lost.")
+/* Translators: else-nobody of the listing kafka_partition */
+N_("No available broker may lead.")
+/* Translators: no-leader of the listing kafka_partition */
+N_("The partition stays offline until a suitable replica returns.")
+/* Translators: def-appoint of the listing kafka_partition */
+N_("Changes the leader, which may be none.")
+/* Translators: own-disk of the listing kafka_partition */
+N_("The disk survives a crash.")
+/* Translators: if-other-leader of the listing kafka_partition */
+N_("Is this a change?")
+/* Translators: store-leader of the listing kafka_partition */
+N_("The brokers learn it from the next metadata.")
+/* Translators: next-epoch of the listing kafka_partition */
+N_("Each change starts a new leader epoch, so that brokers can recognize an old leader.")
+/* Translators: if-has-leader of the listing kafka_partition */
+N_("Is there a leader?")
+/* Translators: leader-in-isr of the listing kafka_partition */
+N_("The leader is in sync by definition.")
+/* Translators: last-leader of the listing kafka_partition */
+N_("The controller remembers it in case all replicas crash.")
+/* Translators: def-set-isr of the listing kafka_partition */
+N_("Changes the in-sync replicas (ISR).")
+/* Translators: grow-elr of the listing kafka_partition */
+N_("Below the minimum nothing is committed, so a broker that leaves the ISR stays eligible.")
+/* Translators: if-enough of the listing kafka_partition */
+N_("Does the ISR have its minimum?")
+/* Translators: empty-elr of the listing kafka_partition */
+N_("Writes are committed without the other brokers, so those may not lead.")
+/* Translators: store-isr of the listing kafka_partition */
+N_("Only the controller changes the ISR.")
+/* Translators: def-expire of the listing kafka_partition */
+N_("Runs when a broker has sent no heartbeat for a whole session timeout.")
+/* Translators: timer-done of the listing kafka_partition */
+N_("The timer is free for the next broker.")
+/* Translators: fence of the listing kafka_partition */
+N_("The controller cannot tell a crash from a pause or a cut link.")
+/* Translators: def-on-shutdown of the listing kafka_partition */
+N_("Handles a broker’s notice that it stops.")
+/* Translators: if-registered of the listing kafka_partition */
+N_("Is the message from the process that is registered?")
+/* Translators: note-stopped of the listing kafka_partition */
+N_("A late heartbeat of that process must not unfence it.")
+/* Translators: if-has-session of the listing kafka_partition */
+N_("Does the broker still have a session?")
+/* Translators: let-go of the listing kafka_partition */
+N_("Nobody waits for a timeout, so this failover is quick.")
+/* Translators: def-fence of the listing kafka_partition */
+N_("Ends a broker’s session.")
+/* Translators: mark-fenced of the listing kafka_partition */
+N_("A fenced broker can neither lead nor join the ISR.")
+/* Translators: leave-isr of the listing kafka_partition */
+N_("The leader need no longer wait for it.")
+/* Translators: call-publish of the listing kafka_partition */
+N_("The brokers have to learn of the change.")
+/* Translators: def-on-heartbeat of the listing kafka_partition */
+N_("Handles a heartbeat. The incarnation counts the broker’s restarts.")
+/* Translators: if-restarted of the listing kafka_partition */
+N_("Has the broker restarted?")
+/* Translators: call-admit of the listing kafka_partition */
+N_("A new process has to register first.")
+/* Translators: if-unregistered of the listing kafka_partition */
+N_("Is the sender’s process unregistered, or has it stopped?")
+/* Translators: ignore of the listing kafka_partition */
+N_("The message is ignored.")
+/* Translators: hear-broker of the listing kafka_partition */
+N_("The timeout starts again.")
+/* Translators: if-fenced of the listing kafka_partition */
+N_("Was the broker fenced?")
+/* Translators: unfence of the listing kafka_partition */
+N_("It still has to catch up before it is in sync again.")
+/* Translators: if-old-version of the listing kafka_partition */
+N_("Does the sender have outdated metadata?")
+/* Translators: resend-metadata of the listing kafka_partition */
+N_("The last update may have been lost.")
+/* Translators: watch-sessions of the listing kafka_partition */
+N_("The timer runs for the session that expires next.")
+/* Translators: def-admit of the listing kafka_partition */
+N_("Registers a broker that has restarted.")
+/* Translators: duplicate of the listing kafka_partition */
+N_("The previous process might still be running. So even a quick restart of the leader causes a "
+   "failover.")
+/* Translators: is-clean of the listing kafka_partition */
+N_("Only a graceful shutdown of the registered process counts.")
+/* Translators: register of the listing kafka_partition */
+N_("Messages of earlier processes no longer count.")
+/* Translators: not-stopped of the listing kafka_partition */
+N_("The new process is running.")
+/* Translators: if-crashed of the listing kafka_partition */
+N_("Has an eligible replica crashed?")
+/* Translators: distrust of the listing kafka_partition */
+N_("Kafka does not flush each write to disk, so a real broker may have lost some.")
+/* Translators: def-on-alter of the listing kafka_partition */
+N_("Handles the leader’s request to change the ISR.")
+/* Translators: old-request of the listing kafka_partition */
+N_("This stops a replaced leader from shrinking the ISR and committing alone.")
+/* Translators: if-grows of the listing kafka_partition */
+N_("Does the ISR grow?")
+/* Translators: add-to-isr of the listing kafka_partition */
+N_("From now on, that follower may lead.")
+/* Translators: else-shrinks of the listing kafka_partition */
+N_("The ISR shrinks.")
+/* Translators: remove-from-isr of the listing kafka_partition */
+N_("The leader stops waiting for that follower.")
+/* Translators: def-rebalance of the listing kafka_partition */
+N_("Runs every five minutes by default.")
+/* Translators: rebalance-timer of the listing kafka_partition */
+N_("Schedules the next check for the preferred replica.")
+/* Translators: preferred of the listing kafka_partition */
+N_("The first replica is the preferred leader.")
+/* Translators: if-preferred of the listing kafka_partition */
+N_("Is it an in-sync follower?")
+/* Translators: appoint-preferred of the listing kafka_partition */
+N_("With many partitions, this spreads the leaders evenly over the brokers.")
+/* Translators: def-publish of the listing kafka_partition */
+N_("Completes a change of the metadata.")
+/* Translators: call-choose of the listing kafka_partition */
+N_("The change may call for a new leader.")
+/* Translators: next-version of the listing kafka_partition */
+N_("Each change has a higher version.")
+/* Translators: for-unfenced of the listing kafka_partition */
+N_("A fenced broker learns of it after its next heartbeat.")
+/* Translators: call-send-metadata of the listing kafka_partition */
+N_("Real brokers fetch this from the controller’s log.")
+/* Translators: def-send-metadata of the listing kafka_partition */
+N_("Tells one broker the state of the partition.")
+/* Translators: send-metadata of the listing kafka_partition */
+N_("The message is complete, so it does not matter if an earlier one was lost.")
+/* Translators: section-leader of the listing kafka_partition */
+N_("The leader takes the writes, and tracks which followers keep up.")
+/* Translators: def-client-write of the listing kafka_partition */
+N_("Handles a producer’s write.")
+/* Translators: if-too-few of the listing kafka_partition */
+N_("Is the ISR below its minimum?")
+/* Translators: too-few of the listing kafka_partition */
+N_("The producer gets the error NOT_ENOUGH_REPLICAS.")
+/* Translators: append-write of the listing kafka_partition */
+N_("So far, only the leader has it.")
+/* Translators: for-fetchers of the listing kafka_partition */
+N_("These followers have fetched in this epoch.")
+/* Translators: if-waits of the listing kafka_partition */
+N_("Is its fetch still waiting for new entries?")
+/* Translators: call-answer of the listing kafka_partition */
+N_("The follower gets what it lacks.")
+/* Translators: call-review of the listing kafka_partition */
+N_("This may change who lags, and what is committed.")
+/* Translators: acknowledge of the listing kafka_partition */
+N_("If the leader fails before a follower has fetched it, it can be lost.")
+/* Translators: def-on-fetch of the listing kafka_partition */
+N_("Handles a fetch, which also says where the follower’s log ends.")
+/* Translators: if-not-leading of the listing kafka_partition */
+N_("Is the fetch meant for another epoch or leader?")
+/* Translators: hear-follower of the listing kafka_partition */
+N_("A fetch confirms all entries before it.")
+/* Translators: agrees of the listing kafka_partition */
+N_("The logs agree if the follower’s ends in this epoch, or where this epoch began.")
+/* Translators: if-agrees of the listing kafka_partition */
+N_("Does the follower have only entries that the leader has?")
+/* Translators: call-note-fetch of the listing kafka_partition */
+N_("Then its length counts.")
+/* Translators: set-target of the listing kafka_partition */
+N_("The follower should have this much by its next fetch.")
+/* Translators: hold-fetch of the listing kafka_partition */
+N_("The fetch waits a little for new entries.")
+/* Translators: if-differs of the listing kafka_partition */
+N_("Do the two logs differ?")
+/* Translators: def-note-fetch of the listing kafka_partition */
+N_("Tracks the progress of a follower.")
+/* Translators: own-match of the listing kafka_partition */
+N_("The leader knows how many entries each follower has.")
+/* Translators: set-match of the listing kafka_partition */
+N_("Fetches can arrive out of order.")
+/* Translators: if-behind of the listing kafka_partition */
+N_("Does it lack entries that the leader had at its previous fetch?")
+/* Translators: still-behind of the listing kafka_partition */
+N_("Its lag keeps growing.")
+/* Translators: caught-up of the listing kafka_partition */
+N_("The follower has caught up, so its lag is zero.")
+/* Translators: not-silent of the listing kafka_partition */
+N_("It need not leave the ISR.")
+/* Translators: if-may-join of the listing kafka_partition */
+N_("Is it outside the ISR, unfenced, and does it have all committed entries? Only one request may be "
+   "open.")
+/* Translators: ask-to-expand of the listing kafka_partition */
+N_("Commits wait for this follower from now on.")
+/* Translators: def-review of the listing kafka_partition */
+N_("Drops the followers that lag, and commits what it can.")
+/* Translators: own-isr of the listing kafka_partition */
+N_("This is the ISR as the controller last reported it.")
+/* Translators: late of the listing kafka_partition */
+N_("A silent follower lags only if it may lack an entry.")
+/* Translators: if-late of the listing kafka_partition */
+N_("Does a follower lag, and is no request open?")
+/* Translators: ask-to-shrink of the listing kafka_partition */
+N_("The leader must not decide alone, or a broker without the latest writes could be appointed.")
+/* Translators: for-isr of the listing kafka_partition */
+N_("A proposed member may already be in the ISR, so it counts.")
+/* Translators: if-follower of the listing kafka_partition */
+N_("Is it a follower?")
+/* Translators: lowest-match of the listing kafka_partition */
+N_("The slowest in-sync replica sets the limit.")
+/* Translators: if-commits of the listing kafka_partition */
+N_("Is there more to commit, and does the ISR have its minimum?")
+/* Translators: commit of the listing kafka_partition */
+N_("Kafka calls this the high watermark. With acks=all, the producer gets its acknowledgment now.")
+/* Translators: watch-lag of the listing kafka_partition */
+N_("The timer runs for the follower that caught up longest ago.")
+/* Translators: def-propose of the listing kafka_partition */
+N_("Asks the controller for another ISR.")
+/* Translators: note-proposal of the listing kafka_partition */
+N_("The request stays open until new metadata arrives.")
+/* Translators: send-alter of the listing kafka_partition */
+N_("The version shows the controller what the leader knew.")
+/* Translators: def-answer of the listing kafka_partition */
+N_("Answers a fetch.")
+/* Translators: fetch-done of the listing kafka_partition */
+N_("Each fetch gets at most one response.")
+/* Translators: send-log of the listing kafka_partition */
+N_("The model sends the whole log, and Kafka only the difference.")
+/* Translators: section-broker of the listing kafka_partition */
+N_("A broker does what the metadata says.")
+/* Translators: def-heartbeat of the listing kafka_partition */
+N_("Runs every two seconds by default.")
+/* Translators: heartbeat of the listing kafka_partition */
+N_("This keeps the broker’s session alive.")
+/* Translators: heartbeat-timer of the listing kafka_partition */
+N_("Schedules the next heartbeat.")
+/* Translators: if-open of the listing kafka_partition */
+N_("Is a request for another ISR unanswered?")
+/* Translators: repeat-proposal of the listing kafka_partition */
+N_("It may have been lost.")
+/* Translators: def-on-metadata of the listing kafka_partition */
+N_("Handles the controller’s decisions.")
+/* Translators: if-old-metadata of the listing kafka_partition */
+N_("Is the message outdated, or is this process not yet registered?")
+/* Translators: adopt-isr of the listing kafka_partition */
+N_("The broker adopts the controller’s view.")
+/* Translators: adopt-unfenced of the listing kafka_partition */
+N_("Only these brokers may join the ISR.")
+/* Translators: close-proposal of the listing kafka_partition */
+N_("No request for another ISR is open.")
+/* Translators: if-new-epoch of the listing kafka_partition */
+N_("Is there a new epoch or leader?")
+/* Translators: call-take-role of the listing kafka_partition */
+N_("An old leader steps down here.")
+/* Translators: if-leads of the listing kafka_partition */
+N_("Is this broker the leader?")
+/* Translators: def-take-role of the listing kafka_partition */
+N_("Makes the broker the leader or a follower.")
+/* Translators: enter-epoch of the listing kafka_partition */
+N_("Messages of other epochs no longer count.")
+/* Translators: call-reset of the listing kafka_partition */
+N_("The node knows nothing about the others yet.")
+/* Translators: stop-fetching of the listing kafka_partition */
+N_("It stops fetching from the old leader.")
+/* Translators: become-leader of the listing kafka_partition */
+N_("It needs no consent from the other brokers.")
+/* Translators: follow of the listing kafka_partition */
+N_("It will make its log equal to that broker’s.")
+/* Translators: call-fetch of the listing kafka_partition */
+N_("The follower fetches at once.")
+/* Translators: wait of the listing kafka_partition */
+N_("A broker cannot take over by itself.")
+/* Translators: def-fetch of the listing kafka_partition */
+N_("Asks the leader for new entries.")
+/* Translators: fetch of the listing kafka_partition */
+N_("Followers pull; the leader sends nothing unasked.")
+/* Translators: fetch-timer of the listing kafka_partition */
+N_("Without a response, the follower asks again.")
+/* Translators: def-on-fetch-response of the listing kafka_partition */
+N_("Handles the leader’s entries.")
+/* Translators: own-log of the listing kafka_partition */
+N_("The log lists the epoch of each entry.")
+/* Translators: if-nothing-new of the listing kafka_partition */
+N_("Is the response from an old leader, or does it bring nothing new?")
+/* Translators: copy-log of the listing kafka_partition */
+N_("Entries that the leader lacks are discarded, even if they were acknowledged.")
+/* Translators: def-shutdown of the listing kafka_partition */
+N_("Runs when the node is shut down gracefully.")
+/* Translators: if-broker of the listing kafka_partition */
+N_("Is this node a broker?")
+/* Translators: mark-clean of the listing kafka_partition */
+N_("The next process will know that the log is complete.")
+/* Translators: shut-down of the listing kafka_partition */
+N_("In Kafka this is a heartbeat with a flag, and the broker waits for the answer.")
+/* Translators: section-housekeeping of the listing kafka_partition */
+N_("The rest starts the node, and keeps its deadlines.")
+/* Translators: def-start of the listing kafka_partition */
+N_("Runs at boot and after each recovery.")
+/* Translators: is-new of the listing kafka_partition */
+N_("The disk is empty at the first start.")
+/* Translators: if-new of the listing kafka_partition */
+N_("Is this the first start?")
+/* Translators: call-format of the listing kafka_partition */
+N_("Kafka’s storage has to be formatted once.")
+/* Translators: if-controller of the listing kafka_partition */
+N_("Is this node the controller?")
+/* Translators: call-start-controller of the listing kafka_partition */
+N_("It stands for a whole KRaft quorum.")
+/* Translators: if-boot of the listing kafka_partition */
+N_("Does the broker start together with the cluster?")
+/* Translators: else-restart of the listing kafka_partition */
+N_("The node has restarted.")
+/* Translators: recover of the listing kafka_partition */
+N_("It neither leads nor follows until the controller answers.")
+/* Translators: first-heartbeat of the listing kafka_partition */
+N_("The first heartbeat stands for the registration.")
+/* Translators: def-start-controller of the listing kafka_partition */
+N_("Starts the controller.")
+/* Translators: all-unfenced of the listing kafka_partition */
+N_("All brokers begin with a session.")
+/* Translators: create of the listing kafka_partition */
+N_("Their logs are empty, and so equal.")
+/* Translators: new-sessions of the listing kafka_partition */
+N_("The metadata has survived, but the times of the heartbeats have not.")
+/* Translators: def-start-election of the listing kafka_partition */
+N_("Runs when you ask this node for an election.")
+/* Translators: no-campaign of the listing kafka_partition */
+N_("There are no candidates here.")
+/* Translators: call-rebalance of the listing kafka_partition */
+N_("Kafka calls this a preferred leader election.")
+/* Translators: def-format-disk of the listing kafka_partition */
+N_("Gives the disk its first values.")
+/* Translators: first-numbers of the listing kafka_partition */
+N_("All counters begin at zero.")
+/* Translators: first-isr of the listing kafka_partition */
+N_("The ISR and the ELR are empty.")
+/* Translators: first-sessions of the listing kafka_partition */
+N_("No broker has a session yet.")
+/* Translators: first-registered of the listing kafka_partition */
+N_("The first process of each broker is registered.")
+/* Translators: def-reset of the listing kafka_partition */
+N_("Forgets what the node knew about the others.")
+/* Translators: reset-heard of the listing kafka_partition */
+N_("Each node gets a full timeout from now.")
+/* Translators: reset-match of the listing kafka_partition */
+N_("No follower has fetched yet.")
+/* Translators: reset-waits of the listing kafka_partition */
+N_("No fetch is waiting.")
+/* Translators: reset-silent of the listing kafka_partition */
+N_("No follower lags, and no request is open.")
+/* Translators: reset-commit of the listing kafka_partition */
+N_("A leader learns from the fetches what is committed.")
+/* Translators: epoch-start of the listing kafka_partition */
+N_("The epoch begins at the end of this log.")
+/* Translators: stop-lag-timer of the listing kafka_partition */
+N_("The lag of the last epoch no longer counts.")
+/* Translators: def-lag of the listing kafka_partition */
+N_("Runs when a follower has not caught up for the lag time.")
+/* Translators: mark-silent of the listing kafka_partition */
+N_("It will leave the ISR as soon as it lacks an entry.")
+/* Translators: def-watch of the listing kafka_partition */
+N_("Keeps one timer for the deadlines of all brokers.")
+/* Translators: next-node of the listing kafka_partition */
+N_("Only the earliest deadline needs a timer.")
+/* Translators: if-nobody of the listing kafka_partition */
+N_("Is there nobody to watch?")
+/* Translators: stop-timer of the listing kafka_partition */
+N_("Then no timer runs.")
+/* Translators: else-watch of the listing kafka_partition */
+N_("A deadline is ahead.")
+/* Translators: due of the listing kafka_partition */
+N_("It counts from that node’s last sign of life.")
+/* Translators: if-moved of the listing kafka_partition */
+N_("Has the deadline moved?")
+/* Translators: time-left of the listing kafka_partition */
+N_("After a pause, it may have passed.")
+/* Translators: set-timer of the listing kafka_partition */
+N_("The timer fires at the deadline.")
+/* Translators: store-due of the listing kafka_partition */
+N_("The node remembers what the timer is set to.")
+/* Translators: def-oldest of the listing kafka_partition */
+N_("Returns the node that has been silent for longest.")
+/* Translators: watched-brokers of the listing kafka_partition */
+N_("The controller watches all sessions.")
+/* Translators: watched-followers of the listing kafka_partition */
+N_("A leader watches its in-sync followers.")
+/* Translators: return-oldest of the listing kafka_partition */
+N_("The lower id breaks a tie.")
+/* Translators: def-log-end of the listing kafka_partition */
+N_("Returns the epoch of the last entry, and the length of the log.")
+/* Translators: return-end of the listing kafka_partition */
+N_("These two numbers identify the whole log.")
+/* Translators: def-leads of the listing kafka_partition */
+N_("Does this node lead that epoch?")
+/* Translators: return-leads of the listing kafka_partition */
+N_("The controller may have replaced it without its knowing.")
+/* Translators: def-min-isr of the listing kafka_partition */
+N_("Returns how many replicas must be in sync.")
+/* Translators: return-min-isr of the listing kafka_partition */
+N_("Kafka never demands more replicas than there are.")
+/* Translators: def-brokers of the listing kafka_partition */
+N_("Returns the ids of the brokers.")
+/* Translators: return-brokers of the listing kafka_partition */
+N_("Each has a replica of the partition.")
+/* Translators: based-on of the listing kafka_partition */
+N_("Elector expects this algorithm’s guarantees of a copy, and draws disk.isr, disk.elr and "
+   "disk.last_leader.")
+/* Translators: based-on-option of the listing kafka_partition */
+N_("This option gives up a guarantee.")
+/* Translators: heartbeat-interval of the listing kafka_partition */
+N_("Kafka’s setting is broker.heartbeat.interval.ms.")
+/* Translators: session-timeout of the listing kafka_partition */
+N_("Kafka’s setting is broker.session.timeout.ms.")
+/* Translators: fetch-wait of the listing kafka_partition */
+N_("Kafka’s setting is replica.fetch.wait.max.ms.")
+/* Translators: replica-lag-time of the listing kafka_partition */
+N_("Kafka’s setting is replica.lag.time.max.ms.")
+/* Translators: rebalance-interval of the listing kafka_partition */
+N_("Kafka’s setting is leader.imbalance.check.interval.seconds.")
+/* Translators: min-insync-replicas of the listing kafka_partition */
+N_("Kafka’s setting is min.insync.replicas.")
+/* Translators: message-ids of the listing kafka_partition */
+N_("Scenario files and JSON use these short names for the messages.")
 /* Translators: class of the listing kraft_election */
 N_("Every Kafka controller runs this same program. It is Raft with the direction reversed: the followers"
    " fetch from the leader. Kafka calls a term an epoch.")
@@ -4142,8 +4730,6 @@ N_("HEARTBEAT goes directly to every node, not around the ring. It keeps the fol
    "election.")
 /* Translators: line-126 of the listing hirschberg-sinclair */
 N_("The heartbeats continue for as long as this node leads.")
-/* Translators: line-128 of the listing hirschberg-sinclair */
-N_("Schedules the next heartbeat.")
 /* Translators: line-129 of the listing hirschberg-sinclair */
 N_("The interval must be well below the leader timeout, or followers would suspect a healthy leader.")
 /* Translators: line-132 of the listing hirschberg-sinclair */

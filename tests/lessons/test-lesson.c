@@ -121,7 +121,7 @@ find_answer (const char *id, guint step)
 static const char *const lesson_ids[] = {
   "why-a-leader", "bully-step-by-step", "what-breaks-bully", "rings", "election-cost", "raft-election",
   "split-brain-and-terms", "how-many-nodes", "who-may-lead", "repairing-logs", "figure-8", "timeouts-and-leases",
-  "real-systems", "which-one",
+  "real-systems", "kafka", "which-one",
 };
 
 /* --- Walking --- */
@@ -235,6 +235,10 @@ test_answers (void)
     { "real-systems", 3, FALSE },
     { "real-systems", 6, TRUE },
     { "real-systems", 7, 3 },
+    { "kafka", 4, 3 },
+    { "kafka", 5, TRUE },
+    { "kafka", 7, FALSE },
+    { "kafka", 8, 0 },
     { "which-one", 1, TRUE },
     { "which-one", 2, TRUE },
     { "which-one", 4, TRUE },
@@ -674,22 +678,10 @@ choose_victim (const ElectorState *state)
 static gboolean
 can_elect (const ElectorState *state)
 {
-  gboolean needs_majority = elector_config_get_need (state->config) == ELECTOR_NEED_MAJORITY;
+  ElectorTopology topology;
 
-  if (elector_config_get_need (state->config) == ELECTOR_NEED_RING)
-    return elector_state_count_up (state) == state->config->n_nodes;
-  if (elector_config_get_need (state->config) == ELECTOR_NEED_SERVER)
-    {
-      for (ElectorNodeId node = 2; node <= state->config->n_nodes; node++)
-        if (elector_status_is_up (&state->nodes[node - 1].status) && elector_network_is_open (&state->network, 1, node))
-          return elector_status_is_up (&state->nodes[0].status);
-      return FALSE;
-    }
-  for (guint node = 1; node <= state->config->n_nodes; node++)
-    if (needs_majority ? elector_state_reaches_majority (state, (ElectorNodeId) node)
-                       : elector_status_is_up (&state->nodes[node - 1].status))
-      return TRUE;
-  return FALSE;
+  ELECTOR_TOPOLOGY_INIT (&topology, state->config, state);
+  return elector_need_is_met (&topology);
 }
 
 /* Crashes a node, watches what follows for at most a minute of real time, and comes back. Where a click means something
@@ -1167,7 +1159,7 @@ static const char *const bad_files[][2] = {
   { HEAD "[lesson]\n[step 1]\ntext=A\ntxet=B\n", ":7: unknown key “txet” in [step 1]" },
   { HEAD "[lesson]\n[step one]\ntext=A\n", ":5: groups must be numbered in order: expected [step 1]" },
   { HEAD "[lesson]\n[step 1]\ntext=A\nalgorithm=paxos\n",
-    ":7: there is no algorithm “paxos” (the algorithms are bully, raft, ring, lease, kraft, "
+    ":7: there is no algorithm “paxos” (the algorithms are bully, raft, ring, lease, kraft, kafka-partition, "
     "ring-list, hirschberg-sinclair, zookeeper)" },
   { HEAD "[lesson]\n[step 1]\ntext=A\nrules=nice\n", ":7: the algorithm has no option “nice”" },
   { HEAD "[lesson]\n[step 1]\ntext=A\ndo=crash 9\nuntil=agreed\n",

@@ -160,7 +160,7 @@ test_parts (void)
       }
   g_assert_cmpstr (part, ==, "In practice");
   g_assert_cmpuint (n_parts, ==, 4);
-  g_assert_cmpuint (n_cards, ==, 14);
+  g_assert_cmpuint (n_cards, ==, 15);
   ui_fixture_close (GTK_WINDOW (window));
 }
 
@@ -635,7 +635,7 @@ test_system_lessons (void)
   {
     const char *lesson;
     guint step; /* from 1 */
-  } targets[] = { { "real-systems", 1 }, { "real-systems", 2 }, { "real-systems", 1 }, { "real-systems", 5 } };
+  } targets[] = { { "real-systems", 1 }, { "real-systems", 2 }, { "kafka", 1 }, { "real-systems", 5 } };
   ElectorWindow *window;
   GtkWidget *page = open_page (&window);
   GtkWidget *system = ui_fixture_find (page, ELECTOR_TYPE_OUTAGE);

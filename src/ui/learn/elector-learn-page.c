@@ -516,7 +516,7 @@ add_rest_cb (GtkWidget *widget, GdkFrameClock *clock, gpointer data)
                                           _("The holder of the lease is active. If cut off, it may stop too late."),
                                           "https://kubernetes.io/docs/reference/command-line-tools-reference/"
                                           "kube-scheduler/"));
-  add (self->systems, elector_outage_new ("Apache Kafka", "KRaft", "kafka", "real-systems",
+  add (self->systems, elector_outage_new ("Apache Kafka", "KRaft", "kafka", "kafka",
                                           _("The controllers elect a leader, which appoints the leaders of all "
                                             "partitions."),
                                           "https://kafka.apache.org/documentation/"
