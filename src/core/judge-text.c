@@ -195,7 +195,12 @@ format_promise (const ElectorFinding *self, ElectorProperty property, const Elec
 {
   const char *promise = _(elector_config_get_promise (config, property)->text);
   const ElectorRule *sacrifice = elector_config_find_sacrifice (config, property);
+  guint32 rules = elector_config_get_promise (config, property)->given_up & config->rules;
+  const ElectorRule *last = rules != 0 ? &config->protocol->rules[g_bit_nth_msf (rules, -1)] : NULL;
 
+  /* A finding does not tell which of two features is to blame; trace/warning.c does. */
+  if (last != NULL && last != sacrifice && property == ELECTOR_PROPERTY_WRITES && !elector_rule_is_bug (last))
+    return g_strdup_printf (_("The options “%s” and “%s” each give up this guarantee."), sacrifice->id, last->id);
   if (sacrifice != NULL)
     return g_strdup_printf (_("The option “%s” gives up this guarantee."), sacrifice->id);
   if (property == ELECTOR_PROPERTY_SINGLE_LEADER && self->b != 0)

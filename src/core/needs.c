@@ -101,19 +101,29 @@ elector_need_is_met_for (const ElectorTopology *topology, guint node)
   return can_win (topology, need, &servers, node);
 }
 
-/* A leader goes by its own view of the in-sync replicas. One that has moved on to a later term no longer helps it. */
+/* A replica helps a leader that it follows in the same term, or of which the controller can still tell it. */
+static gboolean
+can_follow (const ElectorTopology *topology, guint node, guint leader)
+{
+  const ElectorStatus *status = elector_topology_get_status (topology, node);
+  guint32 term = elector_topology_get_status (topology, leader)->term;
+
+  if (status->term < term)
+    return elector_topology_connects (topology, ELECTOR_CONTROLLER, node);
+  return status->term == term && status->leader == leader;
+}
+
+/* A leader goes by its own view of the in-sync replicas. */
 static gboolean
 reaches_in_sync (const ElectorTopology *topology, guint leader)
 {
   ElectorReplicas replicas = elector_topology_read_replicas (topology, leader);
-  guint32 term = elector_topology_get_status (topology, leader)->term;
 
   if (replicas.accepts_alone)
     return TRUE;
   for (guint node = 1; node <= topology->config->n_nodes; node++)
     if (node != leader && elector_node_mask_has (replicas.in_sync, node)
-        && (!elector_topology_connects (topology, leader, node)
-            || elector_topology_get_status (topology, node)->term > term))
+        && (!elector_topology_connects (topology, leader, node) || !can_follow (topology, node, leader)))
       return FALSE;
   return (guint) __builtin_popcount (replicas.in_sync) >= replicas.minimum;
 }

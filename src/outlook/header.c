@@ -27,13 +27,17 @@ is_current_leader (const ElectorState *state, guint node)
 {
   const ElectorStatus *status = &state->nodes[node - 1].status;
 
+  for (guint other = 1; other <= state->config->n_nodes && elector_status_leads (status); other++)
+    if (elector_status_leads (&state->nodes[other - 1].status) && state->nodes[other - 1].status.term > status->term
+        && elector_replica_is_superseded (state->config, state->nodes[node - 1].values, other))
+      return FALSE;
   return elector_status_leads (status)
          && !elector_config_is_old_leader (state->config, status->term, elector_state_get_newest_term (state));
 }
 
-/* A leader with a log commits nothing without a majority, or once a later term has a leader. Any other leader accepts
- * writes alone. An outlook that saw a write accepted overrules this, because a bug may commit without a majority; so
- * does a rival that only a bug allows. Logs of a real cluster do not show who reaches whom. */
+/* A leader with a log commits nothing without its majority or ISR, or once a later term has a leader. Any other leader
+ * accepts writes alone. An outlook that saw a write accepted overrules this, because a bug may commit without a
+ * majority; so does a rival that only a bug allows. Logs of a real cluster do not show who reaches whom. */
 static gboolean
 is_in_charge (const ElectorState *state, const ElectorOutlook *outlook, guint node)
 {
@@ -75,6 +79,20 @@ format_two_leaders (const ElectorState *state, const guint *leaders)
 }
 
 static char *
+format_powerless_leader (const ElectorState *state, guint leader)
+{
+  const char *name = elector_config_name_node (state->config, leader);
+  ElectorTopology topology;
+
+  if (elector_protocol_get_commit_rule (state->config->protocol) != ELECTOR_COMMIT_IN_SYNC)
+    return g_strdup_printf (_ ("Node %s leads without a majority"), name);
+  ELECTOR_TOPOLOGY_INIT (&topology, state->config, state);
+  return g_strdup_printf (elector_replica_refuses (&topology, leader) ? _ ("Node %s leads, but refuses writes")
+                                                                      : _ ("Node %s leads, but writes wait"),
+                          name);
+}
+
+static char *
 format_leaders (const ElectorState *state, const ElectorOutlook *outlook)
 {
   guint leaders[2] = { 0 };
@@ -93,7 +111,7 @@ format_leaders (const ElectorState *state, const ElectorOutlook *outlook)
   if (newest == 0)
     return g_strdup (_ ("Nobody is in charge"));
   if (n == 0)
-    return g_strdup_printf (_ ("Node %s leads without a majority"), elector_config_name_node (state->config, newest));
+    return format_powerless_leader (state, newest);
   if (n == 1)
     return g_strdup_printf (_ ("Node %s is in charge"), elector_config_name_node (state->config, leaders[0]));
   return elector_vocabulary_reword (state->config, n == 2 ? format_two_leaders (state, leaders)
@@ -233,6 +251,10 @@ elector_header_init (ElectorHeader *self, const ElectorState *state, const Elect
   *self = (ElectorHeader) { .tone = weigh (outlook), .incident = ELECTOR_NEVER };
   /* The cluster works despite a short stall of its leader, but the headline names nobody meanwhile. */
   if (self->tone == ELECTOR_VERDICT_HOLDS && state->n_leaders == 0)
+    self->tone = ELECTOR_VERDICT_WAITING;
+  /* After an unclean election, the headline also names an old leader that may commit again. */
+  if (self->tone == ELECTOR_VERDICT_HOLDS && elector_config_has_controller (state->config)
+      && count_in_charge (state) > 1)
     self->tone = ELECTOR_VERDICT_WAITING;
   /* An error in the program matters more than who leads. */
   if (n_failed == 0)

@@ -153,10 +153,49 @@ is_timely (const ElectorOutlookMeasurement *self, const ElectorWorld *world)
          && !elector_world_has_skewed_clock (world);
 }
 
+static void
+keep_replicas (ElectorOutlookMeasurement *self, const ElectorOutlookTrial *trial)
+{
+  const ElectorConfig *config = self->topology.config;
+  ElectorWorldNode *nodes = self->settled_nodes;
+
+  if (!elector_config_has_controller (config) || config->n_nodes > ELECTOR_MAX_REPLICA_NODES)
+    return;
+  for (guint i = 0; i < config->n_nodes; i++)
+    {
+      nodes[i] = trial->world.nodes[i];
+      nodes[i].deadlines = NULL;
+    }
+  elector_topology_init (&self->settled, config, &self->links.network, &nodes->status, nodes->values, sizeof *nodes);
+  elector_topology_ignore_stalls (&self->settled);
+  self->replicas_change = trial->replicas_change;
+  self->expired = trial->expired;
+}
+
+/* A leader outlasts its controller, so an unmet need proves nothing by itself: the leaders must be blocked too. If a
+ * successor could work, it still never comes while the heartbeats are timely, because every timer has fired in the calm
+ * period. */
+static ElectorProof
+find_replica_proof (const ElectorOutlookMeasurement *self, const ElectorOutlookTrial *trial)
+{
+  const ElectorTopology *settled = elector_outlook_measurement_get_settled (self);
+
+  if (elector_replicas_leader_may_accept (settled))
+    return ELECTOR_PROOF_NONE;
+  if (!elector_replicas_successor_may_accept (settled))
+    return ELECTOR_PROOF_NEED;
+  return is_timely (self, &trial->world) && self->stalls.duration == 0
+                 && trial->world.time >= trial->calm_since + trial->period
+             ? ELECTOR_PROOF_REPEATS
+             : ELECTOR_PROOF_NONE;
+}
+
 /* The proofs that take no further playing, for a trial that has settled without a writer. */
 static ElectorProof
 find_direct_proof (const ElectorOutlookMeasurement *self, const ElectorOutlookTrial *trial)
 {
+  if (elector_config_has_controller (self->topology.config))
+    return find_replica_proof (self, trial);
   if (!elector_need_is_met (&self->topology))
     return ELECTOR_PROOF_NEED;
   if (elector_world_get_busy_until (&trial->world) == 0)
@@ -183,7 +222,8 @@ has_contender (const ElectorOutlookMeasurement *self, const ElectorOutlookTrial 
       if (elector_topology_is_up (topology, node) && elector_need_is_met_beside (topology, node)
           && (elector_node_set_has (&trial->active, node) || role == ELECTOR_ROLE_PRE_CANDIDATE)
           && (elector_config_get_need (topology->config) != ELECTOR_NEED_UNDECLARED
-              || topology->n_up_in_group[topology->network->groups[node - 1]] > topology->config->n_nodes / 2))
+              || topology->n_up_in_group[topology->network->groups[node - 1]]
+                     >= elector_config_get_majority (topology->config)))
         return TRUE;
     }
   return FALSE;
@@ -287,6 +327,7 @@ sample_future (Meter *self, ElectorOutlookTrial *trial, ElectorNodeSet writers, 
 static void
 keep_activity (ElectorOutlookMeasurement *self, const ElectorOutlookTrial *trial)
 {
+  keep_replicas (self, trial);
   self->first = trial->first;
   self->active = trial->active;
   self->climbing = trial->climbing;
@@ -496,17 +537,23 @@ add_stalls (ElectorOutlookMeasurement *self, const ElectorWorld *world, const El
   return FALSE;
 }
 
+/* A controller completes a recovery only when its longest timer moves the leadership back. */
 static gboolean
 has_dense_stalls (const ElectorWorld *world)
 {
+  const ElectorConfig *config = &world->config;
+  ElectorTime recovery = 0;
   ElectorNodeSet nodes = { 0 };
 
+  for (guint i = 0; i < config->protocol->n_parameters && elector_config_has_controller (config); i++)
+    if (!config->protocol->parameters[i].is_number)
+      recovery = MAX (recovery, config->parameters[i].high);
   elector_world_survey_stalls (world, &nodes);
   for (guint node = 1; node <= world->config.n_nodes; node++)
     {
       ElectorStalls stalls = elector_world_get_stalls (world, node);
 
-      if (elector_node_set_has (&nodes, node) && stalls.interval < DENSE_STALLS * stalls.duration)
+      if (elector_node_set_has (&nodes, node) && stalls.interval < MAX (DENSE_STALLS * stalls.duration, recovery))
         return TRUE;
     }
   return FALSE;
@@ -575,12 +622,28 @@ elector_outlook_measurement_clear (ElectorOutlookMeasurement *self)
   elector_link_survey_clear (&self->links);
 }
 
+const ElectorTopology *
+elector_outlook_measurement_get_settled (const ElectorOutlookMeasurement *self)
+{
+  return self->settled.config != NULL ? &self->settled : &self->topology;
+}
+
+guint
+elector_outlook_measurement_count_copies (const ElectorOutlookMeasurement *self)
+{
+  if (self->settled.config == NULL || self->destination != ELECTOR_OUTLOOK_WORKING)
+    return 0;
+  return elector_replicas_count_available (&self->settled, elector_node_set_get_first (&self->writers));
+}
+
 gboolean
-elector_world_is_cured (const ElectorWorld *world, ElectorTime max_overlap, ElectorAllowance *allowance)
+elector_world_is_cured (const ElectorWorld *world, ElectorCureGoal goal, ElectorAllowance *allowance)
 {
   g_auto (ElectorOutlookMeasurement) measurement = { 0 };
 
   return !world->is_held && measure (&measurement, world, allowance, TRUE)
          && measurement.destination == ELECTOR_OUTLOOK_WORKING
-         && measurement.overlap.ended - measurement.overlap.began <= max_overlap;
+         && measurement.overlap.ended - measurement.overlap.began <= goal.max_overlap
+         && elector_need_is_met (elector_outlook_measurement_get_settled (&measurement))
+         && elector_outlook_measurement_count_copies (&measurement) >= goal.min_copies;
 }

@@ -7,6 +7,7 @@
 
 #include "base/units.h"
 #include "core/topology.h"
+#include "outlook/replicas.h"
 #include "outlook/trial.h"
 
 /* Why a cluster that accepts no write never will. */
@@ -53,6 +54,12 @@ typedef struct
   ElectorNodeSet climbing;
   ElectorNodeSet rivals; /* the candidates, if every vote splits */
 
+  /* Likewise, with a controller. */
+  ElectorTime replicas_change; /* see ElectorOutlookTrial */
+  ElectorNodeId expired;
+  ElectorTopology settled; /* of these nodes; without a config if there is none */
+  ElectorWorldNode settled_nodes[ELECTOR_MAX_REPLICA_NODES];
+
   /* Of all futures, after the time to settle. */
   guint n_changes;
   ElectorTime span;
@@ -69,9 +76,23 @@ void elector_outlook_measurement_init (ElectorOutlookMeasurement *self, const El
 void elector_outlook_measurement_clear (ElectorOutlookMeasurement *self);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (ElectorOutlookMeasurement, elector_outlook_measurement_clear)
 
-/* Whether a world soon has one leader that lasts, is followed and can be replaced; and whether several nodes lead for
- * at most max_overlap on the way. It stops at the first sign to the contrary. */
-gboolean elector_world_is_cured (const ElectorWorld *world, ElectorTime max_overlap, ElectorAllowance *allowance);
+/* Returns the view that says whether the algorithm has what it needs in the end. It differs from the present one only
+ * with a controller, whose eligible replicas change. */
+const ElectorTopology *elector_outlook_measurement_get_settled (const ElectorOutlookMeasurement *self);
+
+/* Returns how many replicas stay in sync in a cluster that works in the end; otherwise, or without replicas, 0. */
+guint elector_outlook_measurement_count_copies (const ElectorOutlookMeasurement *self);
+
+/* What a cure has to achieve besides a leader. */
+typedef struct
+{
+  ElectorTime max_overlap; /* Several nodes lead for at most so long on the way. */
+  guint min_copies;
+} ElectorCureGoal;
+
+/* Whether a world soon has one leader that lasts, is followed and can be replaced; and whether it meets the
+ * goal. It stops at the first sign to the contrary. */
+gboolean elector_world_is_cured (const ElectorWorld *world, ElectorCureGoal goal, ElectorAllowance *allowance);
 
 /* Whether the clock of a node that is up is skewed. */
 gboolean elector_world_has_skewed_clock (const ElectorWorld *world);

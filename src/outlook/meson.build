@@ -4,9 +4,11 @@ outlook_sources = files(
   'needs.c',
   'outlook.c',
   'remedy.c',
+  'replicas.c',
   'settings.c',
   'stall-effect.c',
   'trial.c',
+  'wording-replicas.c',
   'wording.c',
 )
 

@@ -4,6 +4,7 @@
 
 #include "core/node-ids.h"
 #include "core/stores.h"
+#include "outlook/replicas.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -95,6 +96,34 @@ format_missing_stores (const ElectorTopology *topology)
   return g_strdup_printf (_ ("No candidate reaches the %u stores that the lease needs."), stores.n / 2 + 1);
 }
 
+static char *
+format_missing_appointment (const ElectorTopology *topology)
+{
+  ElectorNodeSet awaited =
+      elector_node_set_from_mask (elector_topology_read_replicas (topology, ELECTOR_CONTROLLER).eligible);
+  g_autofree char *list = NULL;
+
+  if (!elector_topology_is_up (topology, ELECTOR_CONTROLLER))
+    return g_strdup_printf (elector_topology_get_status (topology, ELECTOR_CONTROLLER)->condition
+                                    == ELECTOR_CONDITION_PAUSED
+                                ? _ ("The controller (node %u) is paused, so no leader can be appointed.")
+                                : _ ("The controller (node %u) is down, so no leader can be appointed."),
+                            elector_config_get_id (topology->config, ELECTOR_CONTROLLER));
+  if (topology->n_up == 1)
+    return g_strdup (_ ("Only the controller is up, and it never leads."));
+  if (elector_topology_count_reach (topology, ELECTOR_CONTROLLER) == 1)
+    return g_strdup (_ ("No replica is connected with the controller."));
+  if (awaited.n == 0)
+    return g_strdup (_ ("No replica may lead."));
+  list = elector_node_set_format (&awaited, topology->config, ELECTOR_OUTLOOK_MAX_NAMED);
+  return g_strdup_printf (
+      g_dngettext (GETTEXT_PACKAGE,
+                   "The controller waits for node %s, because the replicas that it reaches may lack committed writes.",
+                   "The controller waits for nodes %s, because the replicas that it reaches may lack committed writes.",
+                   awaited.n),
+      list);
+}
+
 char *
 elector_need_format_obstacle (const ElectorTopology *topology)
 {
@@ -108,6 +137,8 @@ elector_need_format_obstacle (const ElectorTopology *topology)
       return format_missing_majority (topology);
     case ELECTOR_NEED_SERVER:
       return format_missing_stores (topology);
+    case ELECTOR_NEED_CONTROLLER:
+      return format_missing_appointment (topology);
     default:
       return format_broken_ring (topology);
     }
@@ -140,7 +171,8 @@ get_side_verdict (const ElectorTopology *topology, const ElectorSide *side, Elec
     case ELECTOR_NEED_MAJORITY:
       if (!side->is_stuck)
         return _ ("majority");
-      return side->n_up >= elector_config_get_majority (topology->config) ? _ ("no connected majority") : _ ("no majority");
+      return side->n_up >= elector_config_get_majority (topology->config) ? _ ("no connected majority")
+                                                                          : _ ("no majority");
     case ELECTOR_NEED_RING:
     case ELECTOR_NEED_REVERSED_RING:
       return _ ("ring broken");
@@ -153,6 +185,27 @@ get_side_verdict (const ElectorTopology *topology, const ElectorSide *side, Elec
     }
 }
 
+/* A side needs no controller while its leader can commit, and has no use for one without enough replicas. */
+static void
+label_replicas (ElectorSide *side, const ElectorTopology *topology, ElectorNodeId member)
+{
+  gboolean has_controller = elector_topology_is_up (topology, ELECTOR_CONTROLLER)
+                            && elector_topology_is_beside (topology, ELECTOR_CONTROLLER, member);
+  gboolean can_appoint = elector_need_is_met_beside (topology, member);
+  gboolean commits = FALSE;
+
+  for (guint node = 1; node <= topology->config->n_nodes; node++)
+    commits |= elector_topology_is_beside (topology, node, member) && elector_replica_leads (topology, node)
+               && elector_need_can_commit (topology, node);
+  side->is_stuck = !commits && !(can_appoint && elector_replicas_suffice_beside (topology, member));
+  if (!has_controller)
+    side->verdict = commits ? _ ("leader, no controller") : _ ("no controller");
+  else if (side->is_stuck)
+    side->verdict = can_appoint ? _ ("too few replicas") : _ ("no eligible replica");
+  else
+    side->verdict = _ ("has the controller");
+}
+
 ElectorSide
 elector_side_read (const ElectorState *state, ElectorNodeId member)
 {
@@ -163,6 +216,8 @@ elector_side_read (const ElectorState *state, ElectorNodeId member)
   side.n_up = topology.n_up_in_group[state->network.groups[member - 1]];
   side.is_stuck = !elector_need_is_met_beside (&topology, member);
   side.verdict = get_side_verdict (&topology, &side, member);
+  if (elector_config_has_controller (state->config))
+    label_replicas (&side, &topology, member);
   return side;
 }
 

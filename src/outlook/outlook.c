@@ -63,6 +63,10 @@ find_present_writers (const ElectorFindings *self, ElectorAllowance *allowance)
   for (guint node = 1; node <= self->world->config.n_nodes && self->measurement->writers.n == 1; node++)
     if (elector_world_is_stalled_long (self->world, node))
       elector_node_set_remove (&self->outlook->writers, node);
+  /* The probe repeats its write, so it also finds a leader that refuses writes until its ISR has grown. */
+  for (guint node = 1; node <= self->world->config.n_nodes; node++)
+    if (elector_replica_refuses (&self->measurement->topology, node))
+      elector_node_set_remove (&self->outlook->writers, node);
 }
 
 /* Whether the one leader that writes now has what it needs, and goes on for a while: for a timeout, or until the node
@@ -75,8 +79,14 @@ keeps_working (ElectorFindings *self)
   ElectorTime timeout = elector_config_get_leader_timeout (&self->world->config);
   ElectorNodeId leader = elector_node_set_get_first (&self->outlook->writers);
 
-  if (self->outlook->writers.n != 1 || next->leader != leader
-      || !elector_need_is_met_for (&measurement->topology, leader))
+  if (self->outlook->writers.n != 1 || !elector_need_is_met_for (&measurement->topology, leader))
+    return FALSE;
+  if (elector_config_has_controller (&self->world->config))
+    {
+      self->is_takeover = elector_leader_change_is_planned (next, leader);
+      return self->is_takeover || next->ended > self->world->time + timeout;
+    }
+  if (next->leader != leader)
     return FALSE;
   self->is_takeover = next->successor == next->challenger && next->successor != leader
                       && next->ended - next->began < timeout / 2 && measurement->links.loss == 0
@@ -97,7 +107,7 @@ find_state (ElectorFindings *self, ElectorAllowance *allowance)
   if (outlook->state == ELECTOR_OUTLOOK_UNSTABLE || measurement->failure != ELECTOR_OUTLOOK_FAILURE_NONE)
     return;
   if (outlook->state != ELECTOR_OUTLOOK_UNKNOWN && !measurement->has_changes && measurement->stalls.duration == 0
-      && (!measurement->is_random || measurement->horizon != 0))
+      && measurement->replicas_change == 0 && (!measurement->is_random || measurement->horizon != 0))
     {
       outlook->writers = measurement->writers;
       return;
@@ -111,14 +121,21 @@ find_state (ElectorFindings *self, ElectorAllowance *allowance)
     outlook->state = ELECTOR_OUTLOOK_ELECTING;
 }
 
+/* Whether only one of several replicas stays in sync. */
+static gboolean
+lacks_copies (const ElectorOutlookMeasurement *measurement)
+{
+  return elector_outlook_measurement_count_copies (measurement) == 1 && measurement->topology.config->n_nodes > 2;
+}
+
 /* A cluster that works in the end deserves a warning if it takes long to elect a leader, cannot replace it, has several
- * on the way, or has followers that keep timing out. */
+ * on the way, lacks copies, or has followers that keep timing out. */
 static gboolean
 is_impaired (const ElectorOutlookMeasurement *measurement)
 {
   return measurement->destination == ELECTOR_OUTLOOK_WORKING
-         && (measurement->is_slow || !elector_need_is_met (&measurement->topology) || measurement->overlap.nodes.n > 0
-             || measurement->is_restless);
+         && (measurement->is_slow || !elector_need_is_met (elector_outlook_measurement_get_settled (measurement))
+             || lacks_copies (measurement) || measurement->overlap.nodes.n > 0 || measurement->is_restless);
 }
 
 /* Whether the run has already shown what the measurement predicts: since the last fault, the leader has changed twice,
@@ -202,6 +219,24 @@ find_expiry (const ElectorFindings *self)
   return ELECTOR_NEVER;
 }
 
+/* What is said of replicas holds until a node's view of them changes. If a follower is missing, any write can do that.
+ */
+static ElectorTime
+find_replica_expiry (const ElectorFindings *self)
+{
+  const ElectorTopology *topology = &self->measurement->topology;
+  ElectorTime change = self->measurement->replicas_change;
+  ElectorTime expiry = change != 0 ? MAX (change, self->world->time + 1) : ELECTOR_NEVER;
+
+  if (!elector_config_has_controller (topology->config) || self->outlook->state == ELECTOR_OUTLOOK_UNSTABLE)
+    return ELECTOR_NEVER;
+  for (guint node = 1; node <= topology->config->n_nodes; node++)
+    if (elector_replica_leads (topology, node) && elector_replica_is_heard (topology, node)
+        && elector_replicas_list_missing (topology, node).n > 0)
+      return MIN (expiry, self->world->time + elector_config_get_leader_timeout (topology->config) / 2);
+  return expiry;
+}
+
 /* --- Remedies --- */
 
 static void
@@ -234,16 +269,15 @@ find_remedies (ElectorFindings *self, const ElectorOutlookRequest *request, GCan
   ElectorOutlook *outlook = self->outlook;
   ElectorAllowance allowance = elector_allowance_make (request->config, cancellable);
   gint64 reserve = allowance.n_events;
-  ElectorTime max_overlap = get_max_overlap (self);
+  ElectorCureGoal goal = { get_max_overlap (self), lacks_copies (self->measurement) ? 2 : 0 };
 
   g_array_unref (outlook->remedy);
-  outlook->remedy = elector_remedy_find (self->world, request->network->delay, max_overlap, &allowance);
-  self->slow_link =
-      elector_remedy_find_link (self->world, outlook->remedy, ELECTOR_FAULT_DELAY, max_overlap, &allowance);
-  self->lossy_link =
-      elector_remedy_find_link (self->world, outlook->remedy, ELECTOR_FAULT_LOSS, max_overlap, &allowance);
+  outlook->remedy = elector_remedy_find (self->world, request->network->delay, goal, &allowance);
+  self->slow_link = elector_remedy_find_link (self->world, outlook->remedy, ELECTOR_FAULT_DELAY, goal, &allowance);
+  self->lossy_link = elector_remedy_find_link (self->world, outlook->remedy, ELECTOR_FAULT_LOSS, goal, &allowance);
   allowance.n_events = MAX (allowance.n_events, 0) + reserve;
-  outlook->settings = elector_settings_find (request, self->measurement, &allowance);
+  outlook->settings = elector_settings_find (request, self->measurement, goal.min_copies, &allowance);
+  self->n_lost_by_settings = elector_settings_count_lost_writes (&outlook->settings, request, cancellable);
   /* Any fault can shift the timers of nodes that split every vote, and that would only hide the bug. */
   if (self->measurement->rivals.n > 0 && self->measurement->proof == ELECTOR_PROOF_REPEATS
       && outlook->settings.config.protocol != NULL && !elector_remedy_has (outlook->remedy, ELECTOR_FAULT_HEAL))
@@ -280,7 +314,7 @@ look_ahead (ElectorFindings *self, const ElectorOutlookRequest *request, Elector
   self->has_had_holder = outlook->state == ELECTOR_OUTLOOK_ELECTING
                          && elector_protocol_get_selection (request->config->protocol) == ELECTOR_SELECTION_LOCK
                          && has_had_leader (request, cancellable);
-  outlook->expires = find_expiry (self);
+  outlook->expires = MIN (find_expiry (self), find_replica_expiry (self));
   if ((outlook->destination != ELECTOR_OUTLOOK_WORKING || outlook->is_impaired)
       && measurement.failure == ELECTOR_OUTLOOK_FAILURE_NONE)
     {

@@ -16,7 +16,7 @@ typedef struct
   const ElectorWorld *world;
   GArray *undos; /* of ElectorFault: one for each active fault, the preferred ones first */
   gboolean *chosen;
-  ElectorTime max_overlap;
+  ElectorCureGoal goal;
   ElectorAllowance *allowance;
 } Search;
 
@@ -115,8 +115,7 @@ try_chosen (Search *self, gboolean plays_on)
   self->allowance->n_events -= self->undos->len;
   ELECTOR_TOPOLOGY_INIT (&topology, &fork.config, &fork);
   elector_topology_ignore_stalls (&topology);
-  works = elector_need_is_met (&topology)
-          && (!plays_on || elector_world_is_cured (&fork, self->max_overlap, self->allowance));
+  works = elector_need_is_met (&topology) && (!plays_on || elector_world_is_cured (&fork, self->goal, self->allowance));
   elector_world_clear (&fork);
   return works;
 }
@@ -174,12 +173,12 @@ choose (Search *self)
 }
 
 GArray *
-elector_remedy_find (const ElectorWorld *world, ElectorRange usual_delay, ElectorTime max_overlap,
+elector_remedy_find (const ElectorWorld *world, ElectorRange usual_delay, ElectorCureGoal goal,
                      ElectorAllowance *allowance)
 {
   g_autoptr (GArray) undos = list_undos (world, usual_delay);
   g_autofree gboolean *chosen = g_new0 (gboolean, undos->len + 1);
-  Search search = { world, undos, chosen, max_overlap, allowance };
+  Search search = { world, undos, chosen, goal, allowance };
   GArray *remedy = g_array_new (FALSE, FALSE, sizeof (ElectorFault));
 
   if (!choose (&search))
@@ -201,7 +200,7 @@ elector_remedy_has (const GArray *remedy, ElectorFaultKind kind)
 
 static gboolean
 is_cured_by_link (const ElectorWorld *world, const GArray *remedy, ElectorFaultKind kind, ElectorLink link,
-                  ElectorTime max_overlap, ElectorAllowance *allowance)
+                  ElectorCureGoal goal, ElectorAllowance *allowance)
 {
   ElectorWorld fork;
   gboolean works = FALSE;
@@ -215,14 +214,14 @@ is_cured_by_link (const ElectorWorld *world, const GArray *remedy, ElectorFaultK
                                                 .peer = link.to,
                                                 .per_million = world->network.config.loss,
                                                 .delay = world->network.config.delay });
-  works = elector_world_is_cured (&fork, max_overlap, allowance);
+  works = elector_world_is_cured (&fork, goal, allowance);
   elector_world_clear (&fork);
   return works;
 }
 
 const ElectorLinkConfig *
-elector_remedy_find_link (const ElectorWorld *world, const GArray *remedy, ElectorFaultKind kind,
-                          ElectorTime max_overlap, ElectorAllowance *allowance)
+elector_remedy_find_link (const ElectorWorld *world, const GArray *remedy, ElectorFaultKind kind, ElectorCureGoal goal,
+                          ElectorAllowance *allowance)
 {
   const ElectorNetwork *network = &world->network;
 
@@ -233,7 +232,7 @@ elector_remedy_find_link (const ElectorWorld *world, const GArray *remedy, Elect
                                                      : link->config.delay.high > network->config.delay.high;
 
       if (is_worse && !elector_allowance_is_spent (allowance)
-          && is_cured_by_link (world, remedy, kind, link->link, max_overlap, allowance))
+          && is_cured_by_link (world, remedy, kind, link->link, goal, allowance))
         return link;
     }
   return NULL;

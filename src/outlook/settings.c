@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 #include "core/parameter.h"
+#include "core/safety.h"
 #include "outlook/needs.h"
 #include "outlook/remedy.h"
 #include "script/script.h"
@@ -18,6 +19,7 @@ typedef struct
   const ElectorOutlookMeasurement *measurement;
   ElectorAllowance *allowance;
   guint n_faults; /* up to the request's place */
+  ElectorCureGoal goal;
   ElectorOutlookSettings found;
 } Search;
 
@@ -55,9 +57,8 @@ works_with (const Search *self, const ElectorConfig *config)
   elector_outlook_request_begin (self->request, config, &world);
   while (world.next_fault < self->n_faults && elector_allowance_step (self->allowance, &world, end))
     ;
-  works =
-      world.first_node_error.kind != ELECTOR_RECORD_ERROR && meets_same_faults (self, &world)
-      && elector_world_is_cured (&world, self->measurement->overlap.nodes.n > 0 ? 0 : ELECTOR_NEVER, self->allowance);
+  works = world.first_node_error.kind != ELECTOR_RECORD_ERROR && meets_same_faults (self, &world)
+          && elector_world_is_cured (&world, self->goal, self->allowance);
   elector_world_clear (&world);
   return works;
 }
@@ -100,12 +101,39 @@ try_without (Search *self, guint32 suspects)
   return (suspects & (suspects - 1)) != 0 && try_rules (self, rules & ~suspects);
 }
 
-/* Tries each feature that is off, or each pair of them. */
+static guint32
+list_risky_features (const ElectorConfig *config)
+{
+  return list_rules (config, FALSE) & elector_config_get_promise (config, ELECTOR_PROPERTY_WRITES)->given_up;
+}
+
+/* A feature that can lose writes is offered only to a cluster that is stuck because no node may lead, and only if it
+ * lets one. */
+static gboolean
+try_risky_features (Search *self)
+{
+  ElectorTopology topology = *elector_outlook_measurement_get_settled (self->measurement);
+  ElectorConfig config = *self->request->config;
+  guint32 features = list_risky_features (&config);
+
+  if (self->measurement->destination != ELECTOR_OUTLOOK_STUCK || elector_need_is_met (&topology))
+    return FALSE;
+  topology.config = &config;
+  for (guint32 rule = 1; rule != 0; rule <<= 1)
+    {
+      config.rules = self->request->config->rules | rule;
+      if ((features & rule) != 0 && elector_need_is_met (&topology) && try_rules (self, config.rules))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Tries each other feature that is off, or each pair of them. */
 static gboolean
 try_features (Search *self, gboolean pairs)
 {
   guint32 rules = self->request->config->rules;
-  guint32 features = list_rules (self->request->config, FALSE) & ~rules;
+  guint32 features = list_rules (self->request->config, FALSE) & ~list_risky_features (self->request->config) & ~rules;
 
   for (guint32 one = 1; one != 0; one <<= 1)
     for (guint32 other = one; other != 0 && (features & one) != 0; other <<= 1)
@@ -194,28 +222,79 @@ is_matter_of_timing (const ElectorOutlookMeasurement *measurement, const Elector
              || triggers[ELECTOR_TRIGGER_TIMEOUT].n > 0 || measurement->is_restless || follows_stalls (measurement));
 }
 
-/* A bug is the first suspect, and priorities are the next if nodes take over. Then comes the smallest change that
+static guint
+count_past_faults (const ElectorOutlookRequest *request)
+{
+  guint n = 0;
+
+  while (n < request->n_faults && request->faults[n].time <= request->time)
+    n++;
+  return n;
+}
+
+/* A bug is the first suspect. Next are priorities if nodes take over, and features that can lose writes if the brain is
+ * split. Then comes the smallest change that
  * addresses the cause. Giving up another feature is the last resort, and no answer to a cluster that is stuck: the
  * feature may be what keeps it safe. */
 ElectorOutlookSettings
 elector_settings_find (const ElectorOutlookRequest *request, const ElectorOutlookMeasurement *measurement,
-                       ElectorAllowance *allowance)
+                       guint min_copies, ElectorAllowance *allowance)
 {
-  Search self = { request, measurement, allowance };
+  Search self = { request, measurement, allowance, count_past_faults (request) };
   const ElectorConfig *config = request->config;
   guint32 features = list_rules (config, FALSE);
   guint32 priorities =
       measurement->triggers[ELECTOR_TRIGGER_TAKEOVER].n > 1 ? features & elector_config_get_priority_rules (config) : 0;
 
-  while (self.n_faults < request->n_faults && request->faults[self.n_faults].time <= request->time)
-    self.n_faults++;
+  self.goal = (ElectorCureGoal) { measurement->overlap.nodes.n > 0 ? 0 : ELECTOR_NEVER, min_copies };
   if (!try_without (&self, list_rules (config, TRUE)) && !try_without (&self, priorities)
+      && !(measurement->destination == ELECTOR_OUTLOOK_SPLIT && try_without (&self, list_risky_features (config)))
       && !((measurement->proof == ELECTOR_PROOF_TOO_SLOW || is_matter_of_timing (measurement, config))
            && try_timeouts (&self))
-      && !try_features (&self, FALSE) && !try_features (&self, TRUE)
+      && !try_features (&self, FALSE) && !try_features (&self, TRUE) && !try_risky_features (&self)
       && (measurement->destination == ELECTOR_OUTLOOK_UNSTABLE || measurement->overlap.nodes.n > 0))
     try_without (&self, features & ~priorities);
   return self.found;
+}
+
+/* --- Lost writes --- */
+
+guint32
+elector_settings_get_risky_rules (const ElectorOutlookSettings *self, const ElectorConfig *config)
+{
+  return self->config.rules & ~config->rules & list_risky_features (config);
+}
+
+static guint32
+fold_safety (ElectorRecord *record, gpointer safety)
+{
+  elector_safety_fold (safety, record);
+  return 0;
+}
+
+guint
+elector_settings_count_lost_writes (const ElectorOutlookSettings *self, const ElectorOutlookRequest *request,
+                                    GCancellable *cancellable)
+{
+  ElectorAllowance allowance = elector_allowance_make (request->config, cancellable);
+  ElectorTime settle_time = elector_config_get_settle_time (request->config);
+  ElectorSafety safety;
+  ElectorWorld world;
+  guint n = 0;
+
+  if (elector_settings_get_risky_rules (self, request->config) == 0)
+    return 0;
+  elector_safety_init (&safety, &self->config);
+  elector_world_init (&world, &self->config, request->network, request->seed, fold_safety, &safety);
+  elector_world_schedule (&world, request->faults, count_past_faults (request));
+  elector_world_boot (&world);
+  while (elector_allowance_step (&allowance, &world, request->time + elector_world_stretch (&world, settle_time)))
+    elector_safety_check (&safety);
+  if (!elector_allowance_is_spent (&allowance))
+    n = safety.violations[ELECTOR_PROPERTY_WRITES].b;
+  elector_world_clear (&world);
+  elector_safety_clear (&safety);
+  return n;
 }
 
 /* --- Words --- */
@@ -275,6 +354,12 @@ elector_outlook_format_settings (const ElectorOutlook *self, const ElectorConfig
                                        : _ ("The same run works with timeouts %u times as long."),
                             self->settings.factor);
   rules = format_rules (other->protocol, other->rules ^ config->rules);
+  if (elector_settings_get_risky_rules (&self->settings, config) != 0)
+    /* Translators: the name of an option, like “Unclean election” */
+    return g_strdup_printf (is_command ? _ ("Replay with %s (Can Lose Writes)")
+                            : is_done  ? _ ("Run replayed with %s, which can lose writes")
+                                       : _ ("The same run works with %s, which can lose acknowledged writes."),
+                            rules);
   if ((other->rules & ~config->rules) != 0)
     /* Translators: the names of options, like “Pre-vote” */
     return g_strdup_printf (is_command ? _ ("Replay with %s")

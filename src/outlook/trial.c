@@ -7,6 +7,7 @@
 #include "core/lease.h"
 #include "core/stores.h"
 #include "core/topology.h"
+#include "outlook/replicas.h"
 #include "script/script.h"
 
 /* The state, the remedies and the settings each get an allowance of so many events. A state that takes more is unknown,
@@ -248,7 +249,7 @@ note_event (ElectorOutlookTrial *self, const ElectorRecord *record)
       && elector_protocol_elects (self->world.config.protocol))
     leader = elector_node_set_get_first (&self->leaders);
   if (record->kind != ELECTOR_RECORD_TIMER || status->role == ELECTOR_ROLE_LEADER || leader == ELECTOR_NO_NODE
-      || !elector_node_set_has (&self->leaders, leader))
+      || !elector_node_set_has (&self->leaders, leader) || elector_config_has_controller (&self->world.config))
     return;
   self->is_takeover = record->node > leader && (self->stale_timers[record->node] >> record->detail & 1) != 0
                       && elector_config_get_priority_rules (&self->world.config) != 0;
@@ -306,7 +307,7 @@ elector_trial_count_spare_voters (const ElectorOutlookTrial *self, ElectorNodeId
   const ElectorConfig *config = &self->world.config;
   ElectorNeed need = elector_config_get_need (config);
   ElectorNodeSet stores = elector_config_list_servers (config);
-  guint n_needed = need == ELECTOR_NEED_SERVER ? stores.n / 2 + 1 : config->n_nodes / 2;
+  guint n_needed = need == ELECTOR_NEED_SERVER ? stores.n / 2 + 1 : elector_config_get_majority (config) - 1;
 
   *voters = (ElectorNodeSet) { 0 };
   if (leader == ELECTOR_NO_NODE || (need != ELECTOR_NEED_SERVER && need != ELECTOR_NEED_MAJORITY))
@@ -414,6 +415,9 @@ note_elected (ElectorOutlookTrial *self, const ElectorRecord *record)
                                           record->time };
   else if (self->n_elected == 0)
     self->first = change;
+  if (self->n_elected == 0)
+    self->first.in_sync =
+        elector_config_read_replicas (&self->world.config, self->world.nodes[ELECTOR_CONTROLLER - 1].values).in_sync;
   self->change = (ElectorLeaderChange) { 0 };
   self->origins[record->node] = ELECTOR_NO_NODE;
   elector_node_set_add (&self->leaders, record->node);
@@ -479,6 +483,22 @@ note_role (ElectorOutlookTrial *self, const ElectorRecord *record)
   restart_calm (self, record->time);
 }
 
+/* A cluster has not settled while its ISR changes, because that decides who commits and who may lead. */
+static void
+note_replicas (ElectorOutlookTrial *self, const ElectorRecord *record)
+{
+  if (!elector_config_has_controller (&self->world.config))
+    return;
+  if (record->kind == ELECTOR_RECORD_LEADER && record->node == ELECTOR_CONTROLLER && self->appointed != ELECTOR_NO_NODE)
+    {
+      self->expired = self->head.kind == ELECTOR_RECORD_TIMER ? self->appointed : ELECTOR_NO_NODE;
+      self->appointed = ELECTOR_NO_NODE;
+    }
+  if (self->replicas_change == 0)
+    self->replicas_change = record->time;
+  restart_calm (self, record->time);
+}
+
 static guint32
 watch (ElectorRecord *record, gpointer user_data)
 {
@@ -514,7 +534,13 @@ watch (ElectorRecord *record, gpointer user_data)
       note_origin (self, record);
       note_activity (self, record);
       break;
+    case ELECTOR_RECORD_VALUE:
+      note_replicas (self, record);
+      break;
     case ELECTOR_RECORD_LEADER:
+      note_replicas (self, record);
+      note_activity (self, record);
+      break;
     case ELECTOR_RECORD_VOTE:
       note_activity (self, record);
       break;
@@ -571,6 +597,7 @@ elector_trial_init (ElectorOutlookTrial *self, const ElectorWorld *world, const 
   if (future > 0)
     reseed (&self->world, future);
   self->world.first_node_error = (ElectorRecord) { 0 };
+  self->appointed = world->nodes[ELECTOR_CONTROLLER - 1].status.leader;
   self->world.sink = watch;
   self->world.sink_data = self;
   for (guint node = 1; node <= world->config.n_nodes; node++)

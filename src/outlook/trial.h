@@ -50,7 +50,15 @@ typedef struct
   ElectorNodeId successor;  /* ELECTOR_NO_NODE until a node has won */
   ElectorTime began;        /* when the leader stepped down, or the successor won beside it */
   ElectorTime ended;        /* when the successor won */
+  guint32 in_sync;          /* the controller's ISR then, if there is one; only in a trial's first change */
 } ElectorLeaderChange;
+
+/* Whether a controller moves the leadership away from a leader that stays in sync. */
+static inline gboolean
+elector_leader_change_is_planned (const ElectorLeaderChange *self, guint leader)
+{
+  return self->successor != leader && elector_node_mask_has (self->in_sync, leader);
+}
 
 /* The changes that one kind of trigger has started. */
 typedef struct
@@ -85,6 +93,10 @@ typedef struct
   guint n_suspicions;        /* how often a follower gave up on a leader with which it is connected */
   ElectorNodeSet suspecting; /* those followers */
 
+  /* With a controller. */
+  ElectorTime replicas_change; /* when a node's view of the replicas first changed, or 0 */
+  ElectorNodeId expired;       /* the appointed node, if a timer of the controller was the first to replace it */
+
   /* Since shortly after calm_since. */
   ElectorNodeSet active;   /* the nodes that changed their role, term or leader, or started an election */
   ElectorNodeSet climbing; /* those whose term rose */
@@ -94,6 +106,7 @@ typedef struct
 
   /* Private. */
   ElectorTime quiet_after;
+  ElectorNodeId appointed;  /* when the trial began, until it is replaced */
   ElectorRecord head;       /* of the event in progress */
   gboolean was_candidate;   /* its node, before it */
   gboolean starts_election; /* in it */

@@ -65,7 +65,9 @@ say (Writer *self, const char *format, ...)
 static gboolean
 say_by_kind (Writer *self, const char *of_election, const char *of_lease)
 {
-  return say (self, "%s", elector_protocol_get_selection (self->config->protocol) == ELECTOR_SELECTION_LOCK ? of_lease : of_election);
+  return say (self, "%s",
+              elector_protocol_get_selection (self->config->protocol) == ELECTOR_SELECTION_LOCK ? of_lease
+                                                                                                : of_election);
 }
 
 static guint
@@ -170,7 +172,7 @@ lacks_majority (const Writer *self, guint node)
 static gboolean
 lacks_nodes (const Writer *self)
 {
-  return self->need == ELECTOR_NEED_MAJORITY && self->topology.n_up <= self->config->n_nodes / 2
+  return self->need == ELECTOR_NEED_MAJORITY && self->topology.n_up < elector_config_get_majority (self->config)
          && (self->measurement->proof == ELECTOR_PROOF_NEED || self->outlook->state == ELECTOR_OUTLOOK_UNKNOWN);
 }
 
@@ -553,6 +555,18 @@ say_long_stalls (Writer *self)
          && say (self, _ ("That outlasts the timeout of %s."), timeout);
 }
 
+static void
+say_few_rounds (Writer *self)
+{
+  guint n = self->measurement->n_few_rounds;
+
+  if (n > 0)
+    say (self,
+         g_dngettext (GETTEXT_PACKAGE, "Only %u round of stalls was tried, so a rare change may have been missed.",
+                      "Only %u rounds of stalls were tried, so a rare change may have been missed.", n),
+         n);
+}
+
 /* The one remark is about what looks most alarming on the stage. */
 static void
 say_working (Writer *self)
@@ -580,20 +594,15 @@ say_working (Writer *self)
       return;
     }
   say_either (self, _ ("The cluster works."), "");
-  if (self->measurement->n_few_rounds > 0)
-    say (self,
-         g_dngettext (GETTEXT_PACKAGE, "Only %u round of stalls was tried, so a rare change may have been missed.",
-                      "Only %u rounds of stalls were tried, so a rare change may have been missed.",
-                      self->measurement->n_few_rounds),
-         self->measurement->n_few_rounds);
+  say_few_rounds (self);
   if (say_long_stalls (self))
     return;
   if (say_takeover (self) || say_powerless_leader (self) || say_outsiders (self) || say_timing (self, NULL)
       || say_horizon (self))
     return;
-  if (self->need == ELECTOR_NEED_MAJORITY && reach < n && reach > n / 2)
+  if (self->need == ELECTOR_NEED_MAJORITY && reach < n && reach >= elector_config_get_majority (self->config))
     say (self, _ ("The leader reaches %u of %u nodes, a majority."), reach, n);
-  else if (self->need == ELECTOR_NEED_ONE_NODE && reach <= n / 2)
+  else if (self->need == ELECTOR_NEED_ONE_NODE && reach < elector_config_get_majority (self->config))
     /* Translators: the name of an algorithm */
     say (self, _ ("%s works with any number of nodes."), _ (self->config->protocol->name));
   else if (self->measurement->links.loss > 0)
@@ -912,7 +921,13 @@ say_unstable (Writer *self)
     commonest = triggers[i].n > triggers[commonest].n ? i : commonest;
   if (say_joint_stalls (self) || say_stalled_nodes (self))
     return;
-  if (say_takeovers (self))
+  if (self->need == ELECTOR_NEED_CONTROLLER)
+    {
+      say (self, _ ("The controller replaces a leader whose session expires."));
+      if (!say_rare_heartbeats (self))
+        say_cause (self);
+    }
+  else if (say_takeovers (self))
     say_cause (self);
   else if (commonest == ELECTOR_TRIGGER_CUT && elector_remedy_has (self->outlook->remedy, ELECTOR_FAULT_HEAL))
     say_cut_challengers (self, &triggers[commonest]);
@@ -923,7 +938,8 @@ say_unstable (Writer *self)
         say_cause (self);
     }
   /* The standbys of a lock may only poll, and leave the timeout to the store. */
-  else if (elector_protocol_get_selection (self->config->protocol) == ELECTOR_SELECTION_LOCK && self->config->protocol->script != NULL)
+  else if (elector_protocol_get_selection (self->config->protocol) == ELECTOR_SELECTION_LOCK
+           && self->config->protocol->script != NULL)
     say_timeouts (self, &(ElectorNodeSet) { 0 });
   else if (self->measurement->stalls.duration > 0 && triggers[ELECTOR_TRIGGER_LEADER_STALL].n > 0)
     say_cause (self);
@@ -968,6 +984,31 @@ say_unknown (Writer *self)
     say_split_votes (self);
 }
 
+/* Frames what wording-replicas.c says with the state, and with the faults of the network and the clocks. */
+static void
+say_replicas (Writer *self)
+{
+  const ElectorOutlook *outlook = self->outlook;
+  g_autofree char *sentences = elector_findings_describe_replicas (self->findings);
+
+  if (outlook->state == ELECTOR_OUTLOOK_WORKING && !outlook->is_impaired)
+    say_either (self, _ ("The cluster works."), "");
+  else if (outlook->destination == ELECTOR_OUTLOOK_SPLIT)
+    say_split (self);
+  say (self, "%s", sentences);
+  if (outlook->destination == ELECTOR_OUTLOOK_SPLIT)
+    return;
+  if (outlook->destination == ELECTOR_OUTLOOK_UNKNOWN || elector_remedy_has (outlook->remedy, ELECTOR_FAULT_LOSS))
+    say_cause (self);
+  else if (outlook->destination == ELECTOR_OUTLOOK_WORKING)
+    {
+      say_few_rounds (self);
+      if (!say_long_stalls (self) && !say_timing (self, NULL) && !say_horizon (self)
+          && self->measurement->links.loss > 0)
+        say (self, _ ("Some messages are lost."));
+    }
+}
+
 /* A cluster that cannot play on, or whose program has an error, is not measured. */
 static void
 say_halted (Writer *self)
@@ -1010,6 +1051,9 @@ elector_findings_write (const ElectorFindings *self)
   elector_topology_ignore_stalls (&writer.topology);
   if (self->measurement == NULL)
     say_halted (&writer);
+  else if (writer.need == ELECTOR_NEED_CONTROLLER && outlook->state != ELECTOR_OUTLOOK_UNSTABLE
+           && self->measurement->failure == ELECTOR_OUTLOOK_FAILURE_NONE)
+    say_replicas (&writer);
   else if (self->measurement->overlap.nodes.n > 0)
     say_overlap (&writer);
   else if (outlook->state == ELECTOR_OUTLOOK_ELECTING && outlook->destination == ELECTOR_OUTLOOK_WORKING)

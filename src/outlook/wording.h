@@ -18,10 +18,14 @@ typedef struct
   gboolean is_forecast;                /* The leader has yet to keep changing, or the followers to keep timing out. */
   gboolean has_had_holder;             /* It is a lease between two holders. */
   gboolean has_hung;                   /* The program failed by not answering. */
+  guint n_lost_by_settings;            /* see elector_settings_count_lost_writes() */
 } ElectorFindings;
 
 /* Sets the outlook's text and detail. */
 void elector_findings_write (const ElectorFindings *self);
+
+/* Returns the sentences about a controller and its replicas, which may be none. The cluster is not unstable. */
+char *elector_findings_describe_replicas (const ElectorFindings *self);
 
 /* Appends a sentence, which may be empty, with a space if text precedes it. */
 void elector_outlook_append_sentence (GString *text, const char *sentence);

@@ -5,12 +5,14 @@
 #include "base/text-template.h"
 #include "base/units.h"
 #include "core/node-text.h"
+#include "outlook/replicas.h"
 
 #include <glib/gi18n-lib.h>
 
 typedef struct
 {
   ElectorStatus status;
+  guint32 values[ELECTOR_MAX_VALUES]; /* only with replicas */
   GArray *spans; /* of ElectorHistorySpan, by time; the first is at 0 */
   guint32 first_new_write; /* of an old leader: the first write since a later term has had a leader; else 0 */
   gboolean has_accepted;   /* It has accepted such a write, which only a bug allows. */
@@ -92,13 +94,25 @@ add_span (Node *node, ElectorTime time)
   g_array_append_val (spans, span);
 }
 
+static gboolean
+is_old_leader (const ElectorHistory *self, const Node *node, guint32 newest_term)
+{
+  const ElectorConfig *config = elector_trace_get_config (self->trace);
+
+  for (guint i = 0; i < config->n_nodes && node->status.term < newest_term; i++)
+    if (elector_status_leads (&self->nodes[i].status) && self->nodes[i].status.term > node->status.term
+        && elector_replica_is_superseded (config, node->values, i + 1))
+      return TRUE;
+  return elector_config_is_old_leader (config, node->status.term, newest_term);
+}
+
 /* An old leader is not in charge, unless it has accepted a new write. */
 static gboolean
 update_in_charge (ElectorHistory *self, Node *node, guint32 newest_term)
 {
   gboolean leads = elector_status_leads (&node->status);
 
-  if (leads && elector_config_is_old_leader (elector_trace_get_config (self->trace), node->status.term, newest_term))
+  if (leads && is_old_leader (self, node, newest_term))
     {
       if (node->first_new_write == 0)
         node->first_new_write = self->last_write + 1;
@@ -170,6 +184,12 @@ look_at (ElectorHistory *self, const ElectorRecord *record)
     case ELECTOR_RECORD_DELIVER:
     case ELECTOR_RECORD_DROP:
       note_end (self, record);
+      return;
+    case ELECTOR_RECORD_VALUE:
+      if (elector_trace_get_config (self->trace)->protocol->read_replicas == NULL)
+        return;
+      self->nodes[record->node - 1].values[record->detail] = record->a;
+      add_reign (self, record);
       return;
     case ELECTOR_RECORD_WRITE:
       self->last_write = record->a;

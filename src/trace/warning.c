@@ -201,6 +201,55 @@ is_harmless_delay (const Violation *self, const ElectorRecord *fault, const Elec
          && timeout->time - fault->time > elector_config_get_settle_time (self->config);
 }
 
+static gboolean
+has_controller (const Violation *self)
+{
+  return elector_protocol_get_selection (self->config->protocol) == ELECTOR_SELECTION_APPOINTMENT;
+}
+
+/* Returns why a replica's session expired in an event, or NONE: it is down or paused, it has restarted within the
+ * session, or its last heartbeat did not arrive. */
+static guint
+find_expiry_cause (const Violation *self, guint event, ElectorNodeId node)
+{
+  ElectorTime began = get_record (self, event)->time - elector_config_get_leader_timeout (self->config);
+  guint outage = elector_history_find_last (self->history, 0, event, KIND (CRASH) | KIND (PAUSE), node);
+  guint end = elector_history_find_last (self->history, outage, event, KIND (RECOVER) | KIND (RESUME), node);
+  guint last = event;
+
+  if (outage != NONE
+      && (end == NONE
+          || (get_record (self, end)->kind == ELECTOR_RECORD_RECOVER && get_record (self, end)->time > began)))
+    return elector_trace_find_event (self->trace, outage);
+  do
+    last = elector_history_find_last (self->history, 0, last, KIND (DELIVER) | KIND (DROP), ELECTOR_CONTROLLER);
+  while (last != NONE && get_record (self, last)->peer != node);
+  if (last == NONE || get_record (self, last)->kind != ELECTOR_RECORD_DROP
+      || get_record (self, last)->code == ELECTOR_DROP_CRASHED)
+    return NONE;
+  return get_record (self, last)->code == ELECTOR_DROP_CUT
+             ? elector_cause_find_act (self->trace, last, KIND (CUT) | KIND (PARTITION), node, ELECTOR_CONTROLLER)
+             : last;
+}
+
+/* With a controller, no timeout is a cause. One that replaces the leader leads to what silenced that leader, and any
+ * other is normal operation, unless a pause has held it up. */
+static guint
+explain_replica_timeout (const Violation *self, guint event)
+{
+  const ElectorRecord *head = get_record (self, event);
+  guint end = elector_trace_find_event_end (self->trace, event);
+  guint before = elector_history_find_last (self->history, 0, event, KIND (LEADER), ELECTOR_CONTROLLER);
+  guint resume = elector_history_find_last (self->history, elector_trace_find_time (self->trace, head->time - 1), event,
+                                            KIND (RESUME), head->node);
+  guint cause = NONE;
+
+  if ((self->config->protocol->quiet_timers >> head->detail & 1) == 0 && before != NONE
+      && elector_history_find_last (self->history, event, end, KIND (LEADER), ELECTOR_CONTROLLER) != NONE)
+    cause = find_expiry_cause (self, event, get_record (self, before)->peer);
+  return cause != NONE ? cause : resume;
+}
+
 /* Takes one step back from a timeout. Returns the event that explains it, or NONE where the chain reaches normal
  * operation: a periodic timer of a leader that no pause has held up, or a timer that a heartbeat had set. What came
  * before that, such as the crash that once led to this leader's election, has no part in the violation. cause gets the
@@ -259,6 +308,8 @@ follow_chain (const Violation *self)
         found = event;
       if (found != NONE)
         return found;
+      if (head->kind == ELECTOR_RECORD_TIMER && has_controller (self))
+        return explain_replica_timeout (self, event);
       event = head->kind == ELECTOR_RECORD_TIMER ? follow_timeout (self, event, &cause)
                                                  : elector_cause_find (self->trace, event);
     }
@@ -489,8 +540,11 @@ describe_effect (const Violation *self)
       return (Effect) { .text = g_strdup_printf (_ ("the nodes did not agree on a leader for at least %.1f s"),
                                                  (double) tenths / 10) };
     case ELECTOR_PROPERTY_AVAILABILITY:
-      return (Effect) { .text = g_strdup_printf (_ ("a connected majority had no leader for at least %.1f s"),
-                                                 (double) tenths / 10) };
+      return (Effect) { .text = g_strdup_printf (
+                            has_controller (self)
+                                ? _ ("the replicas that reach the controller had no leader for at least %.1f s")
+                                : _ ("a connected majority had no leader for at least %.1f s"),
+                            (double) tenths / 10) };
     case ELECTOR_PROPERTY_TERM_LEADER:
       return (Effect) { .text = g_strdup_printf (_ ("node %u and node %u both won term %u"),
                                                  get_id (self, record->node), get_id (self, record->peer), record->a) };
@@ -528,11 +582,44 @@ always_takes_over (const ElectorConfig *config)
          && elector_protocol_find_rule (config->protocol, "recovered-does-not-bully") >= 0;
 }
 
+static gboolean
+was_committed (const ElectorLogs *logs, guint32 number)
+{
+  for (guint i = 0; i < logs->writes->len; i++)
+    {
+      const ElectorLoggedWrite *write = &g_array_index (logs->writes, ElectorLoggedWrite, i);
+
+      for (guint k = 0; k < logs->commits->len && write->number == number; k++)
+        if (elector_entries_get_term (g_array_index (logs->commits, ElectorCommit, k).entries, write->index)
+            == write->term)
+          return TRUE;
+    }
+  return FALSE;
+}
+
+/* Returns the option that allows the violation, or NULL. A write that the whole ISR had can only be lost by an option
+ * that gives up leader completeness. Any other lost write was acknowledged too early, which is another option's doing.
+ */
+static const ElectorRule *
+find_sacrifice (const Violation *self)
+{
+  ElectorConfig suspects = *self->config;
+  guint32 incomplete = elector_config_get_promise (self->config, ELECTOR_PROPERTY_LEADER_COMPLETENESS)->given_up;
+  const ElectorRule *found = NULL;
+
+  if (self->property == ELECTOR_PROPERTY_WRITES
+      && elector_protocol_get_commit_rule (self->config->protocol) == ELECTOR_COMMIT_IN_SYNC)
+    suspects.rules &=
+        was_committed (&elector_trace_get_end (self->trace)->safety.logs, self->record->a) ? incomplete : ~incomplete;
+  found = elector_config_find_sacrifice (&suspects, self->property);
+  return found != NULL ? found : elector_config_find_sacrifice (self->config, self->property);
+}
+
 /* Says in a sentence whether the violation is to be expected. Returns NULL if that depends on the conditions. */
 static char *
 format_remark (const Violation *self, ElectorVerdict verdict, const ElectorRecord *cause, const Effect *effect)
 {
-  const ElectorRule *sacrifice = elector_config_find_sacrifice (self->config, self->property);
+  const ElectorRule *sacrifice = find_sacrifice (self);
 
   if (sacrifice != NULL)
     return g_strdup_printf (_ ("The option “%s” allows this."), sacrifice->id);
@@ -707,7 +794,7 @@ elector_warning_format_overlap (ElectorTrace *trace, guint position)
 static char *
 format_permission (const Violation *self, const ElectorFinding *finding)
 {
-  const ElectorRule *sacrifice = elector_config_find_sacrifice (self->config, self->property);
+  const ElectorRule *sacrifice = find_sacrifice (self);
 
   if (sacrifice != NULL)
     return g_strdup_printf (_ ("The option “%s” allows this."), sacrifice->id);

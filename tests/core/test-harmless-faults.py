@@ -31,6 +31,8 @@ RUNS = [
     (0, 30, ["raft"], ["5s crash 1", "5s crash 2"]),
     (0, 30, ["raft", "--rule=pre-vote", "--rule=check-quorum"], ["1s writes 1s", "5s partition 1|2,3"]),
     (0, 40, ["kraft"], ["5s crash 1"]),
+    (0, 20, ["kafka-partition"], ["1s writes 1s", "5s crash 2"]),
+    (0, 20, ["kafka-partition", "--set=min-insync-replicas=2"], ["5s crash 3"]),
     (0, 20, ["ring"], []),
     (0, 20, ["ring-list"], ["5s crash 3"]),
     (0, 20, ["hirschberg-sinclair"], []),
@@ -112,7 +114,7 @@ class HarmlessFaults(command.Case):
         rng = random.Random(SEED)
         for seed in range(int(os.environ.get("ELECTOR_TEST_RUNS", "40"))):
             algorithm = rng.choice((["bully"], ["bully", "--rule=needs-majority"], ["ring"], ["raft"], ["kraft"],
-                                    ["raft", "--rule=pre-vote", "--rule=check-quorum"], ["lease"]))
+                                    ["raft", "--rule=pre-vote", "--rule=check-quorum"], ["lease"], ["kafka-partition"]))
             length = round(10 ** rng.uniform(0, 3.3))
             stall = f"{rng.choice(('', '1 ', '3 '))}{length}ms every {round(length * 10 ** rng.uniform(0, 2)) + 1}ms"
             node = rng.randint(1, 3)

@@ -42,6 +42,14 @@ test('outlook-stalls', python,
   timeout: test_timeout,
 )
 
+test('outlook-replicas', python,
+  args: ['-B', files('test-replicas.py'), elector_cli],
+  env: run_env,
+  protocol: 'tap',
+  suite: 'outlook',
+  timeout: test_timeout,
+)
+
 benchmark('outlook',
   executable('bench-outlook', 'bench-outlook.c', dependencies: run_dep, link_with: situations_lib, build_by_default: false),
   env: run_env,

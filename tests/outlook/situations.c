@@ -257,6 +257,10 @@ elector_situations_draw (const ElectorProtocol *protocol, guint64 seed, ElectorS
   elector_rng_seed (&rng, seed, 0);
   self = begin (protocol, 2 + (guint) elector_rng_below (&rng, MAX_NODES - 1), seed, faults);
   self.is_plain = seed % 3 == 0;
+  for (guint i = 0; i < protocol->n_parameters; i++)
+    if (protocol->parameters[i].is_count)
+      self.config.parameters[i].low = self.config.parameters[i].high =
+          (ElectorTime) (1 + elector_rng_below (&rng, 3)) * ELECTOR_PER_MILLION;
   for (guint i = 0; i < protocol->n_rules && !self.is_plain; i++)
     self.config.rules |= (guint32) (elector_rng_below (&rng, elector_rule_is_bug (&protocol->rules[i]) ? 12 : 3) == 0)
                          << i;

@@ -38,6 +38,7 @@ typedef struct
   guint n_changes;              /* how often a node began to lead after the second sample */
   ElectorTime span;             /* from then to the end */
   guint32 terms[MAX_NODES + 1]; /* at the end */
+  guint in_sync[MAX_NODES + 1]; /* Kafka: the ISR that each node knows then, after a write */
 } Future;
 
 typedef struct
@@ -104,6 +105,21 @@ list_senders (const ElectorSituation *self, guint node)
   for (guint i = 1; i <= self->config.n_nodes; i++)
     nodes |= (guint) (i != node && is_up (self, i) && passes (self, i, node) && self->loss < 100) << i;
   return nodes;
+}
+
+/* Returns 0 if the algorithm has no such parameter. */
+static ElectorTime
+get_parameter (const ElectorConfig *config, const char *id)
+{
+  int found = elector_protocol_find_parameter (config->protocol, id);
+
+  return found >= 0 ? config->parameters[found].high : 0;
+}
+
+static gboolean
+is_kafka (const ElectorProtocol *protocol)
+{
+  return g_str_equal (protocol->id, "kafka-partition");
 }
 
 /* --- Playing on --- */
@@ -179,6 +195,7 @@ get_patience (const ElectorWorld *world, const ElectorSituation *situation)
 static guint
 send_writes (const ElectorWorld *world, const ElectorSituation *situation)
 {
+  gboolean is_quick = situation->is_plain && !is_kafka (world->config.protocol); /* Its writes wait for the ISR. */
   guint n_rounds = situation->is_plain ? 2 : 12;
   ElectorWorld copy;
   Observer observer;
@@ -190,8 +207,7 @@ send_writes (const ElectorWorld *world, const ElectorSituation *situation)
     {
       for (guint i = 1; i <= world->config.n_nodes; i++)
         elector_world_apply (&copy, &(ElectorFault) { .kind = ELECTOR_FAULT_WRITE, .node = (ElectorNodeId) i });
-      elector_world_run (&copy,
-                         copy.time + (situation->is_plain ? ELECTOR_SEC : get_patience (world, situation) / n_rounds));
+      elector_world_run (&copy, copy.time + (is_quick ? ELECTOR_SEC : get_patience (world, situation) / n_rounds));
     }
   elector_world_clear (&copy);
   return observer.acceptors;
@@ -201,7 +217,8 @@ send_writes (const ElectorWorld *world, const ElectorSituation *situation)
 static ElectorTime
 get_timeout (const ElectorConfig *config)
 {
-  static const char *const ids[] = { "leader-timeout", "fetch-timeout", "lease-duration", "election-timeout" };
+  static const char *const ids[] = { "leader-timeout", "fetch-timeout", "lease-duration", "election-timeout",
+                                     "session-timeout" };
   int found = -1;
 
   for (guint i = 0; found < 0; i++)
@@ -219,6 +236,25 @@ run_observed (ElectorWorld *copy, ElectorTime duration, const Observer *observer
   elector_world_run (copy, end);
 }
 
+static void
+find_in_sync (ElectorWorld *world, Future *future)
+{
+  for (guint i = 1; i <= world->config.n_nodes; i++)
+    elector_world_apply (world, &(ElectorFault) { .kind = ELECTOR_FAULT_WRITE, .node = (ElectorNodeId) i });
+  elector_world_run (world, world->time + get_patience (world, future->situation));
+  for (guint i = 1; i <= world->config.n_nodes; i++)
+    future->in_sync[i] = world->nodes[i - 1].values[0] << 1;
+}
+
+/* Whether Kafka's last leader is alone in its ISR. */
+static gboolean
+has_one_copy (const Future *future)
+{
+  guint writers = future->writers[future->n_samples - 1];
+
+  return count (writers) == 1 && future->in_sync[g_bit_nth_lsf (writers, -1)] == writers;
+}
+
 /* Applies faults, which may be NULL, except the one at left_out; and plays on. */
 static Future
 play_on (const ElectorWorld *world, const ElectorSituation *situation, const GArray *faults, guint left_out)
@@ -233,7 +269,8 @@ play_on (const ElectorWorld *world, const ElectorSituation *situation, const GAr
       g_assert_true (elector_world_apply (&copy, &g_array_index (faults, ElectorFault, i)));
   future.span = situation->is_plain ? 4 * get_patience (&copy, situation) : N_TIMEOUTS * get_timeout (&copy.config);
   future.writers[0] = send_writes (&copy, situation);
-  run_observed (&copy, 2 * get_patience (&copy, situation), &observer, &future);
+  run_observed (&copy, 2 * get_patience (&copy, situation) + get_parameter (&copy.config, "rebalance-interval"),
+                &observer, &future);
   future.n_changes = observer.n_wins;
   for (guint i = 1; i < future.n_samples; i++)
     {
@@ -245,6 +282,8 @@ play_on (const ElectorWorld *world, const ElectorSituation *situation, const GAr
   future.winners = observer.winners;
   for (guint i = 1; i <= world->config.n_nodes; i++)
     future.terms[i] = copy.nodes[i - 1].status.term;
+  if (is_kafka (copy.config.protocol))
+    find_in_sync (&copy, &future);
   elector_world_clear (&copy);
   return future;
 }
@@ -331,6 +370,9 @@ ends_as (const Future *future, ElectorOutlookState state)
     first++;
   for (guint i = first; i < future->n_samples; i++)
     n += classify (future->writers[i]) == state;
+  /* A controller may keep appointing leaders that all refuse writes. */
+  if (state == ELECTOR_OUTLOOK_STUCK && is_kafka (future->world->config.protocol))
+    return n == future->n_samples - first;
   if (state == ELECTOR_OUTLOOK_STUCK || future->situation->is_plain)
     return n == future->n_samples - first && future->n_changes == 0;
   return 2 * n >= future->n_samples - first && future->n_changes <= N_TIMEOUTS / 50;
@@ -371,8 +413,11 @@ judge_state (const ElectorOutlook *outlook, const Future *future)
     return "no warning of several leaders";
   if (is_left_to_chance (future->situation) && outlook->state != ELECTOR_OUTLOOK_STUCK)
     return NULL;
+  if (has_one_copy (future) && strstr (outlook->text, "one copy") == NULL)
+    return "no warning of a single copy";
   if (outlook->state == ELECTOR_OUTLOOK_ELECTING)
-    return is_constant ? "electing, but nothing changes" : NULL;
+    return is_constant && strstr (outlook->text, "refuses writes until") == NULL ? "electing, but nothing changes"
+                                                                                 : NULL;
   if (future->situation->is_plain && !is_constant && strstr (outlook->text, "take over") == NULL)
     return "the state does not last";
   return classify (future->writers[0]) == outlook->state ? NULL : "the state has not been reached";
@@ -387,6 +432,7 @@ judge_remedy (const ElectorOutlook *outlook, const Future *future)
   gboolean needs_all = g_str_equal (future->world->config.protocol->id, "ring");
   Overlap overlap =
       outlook->destination == ELECTOR_OUTLOOK_WORKING ? find_serious_overlap (future, NULL) : (Overlap) { 0 };
+  gboolean needs_copy = has_one_copy (future) && future->world->config.n_nodes > 2;
   Future cured;
 
   /* An old holder that has woken up leads until its deadline, whatever is undone. */
@@ -397,13 +443,20 @@ judge_remedy (const ElectorOutlook *outlook, const Future *future)
   cured = play_on (future->world, future->situation, remedy, G_MAXUINT);
   if (!ends_as (&cured, ELECTOR_OUTLOOK_WORKING))
     return "the remedy does not work";
+  if (future->situation->is_plain && needs_copy && has_one_copy (&cured))
+    return "the remedy adds no copy";
   if (overlap.nodes != 0 && find_serious_overlap (future, remedy).duration >= overlap.duration)
     return "the remedy does not shorten the overlap";
   for (guint i = 0;
        i < remedy->len && remedy->len > 1 && future->situation->is_plain && !needs_all && overlap.nodes == 0; i++)
     {
+      const ElectorFault *fault = &g_array_index (remedy, ElectorFault, i);
+
+      /* Kafka keeps a leader too, but replaces it only with a controller that reaches the brokers. */
+      if (is_kafka (future->world->config.protocol) && (fault->node == 1 || fault->kind == ELECTOR_FAULT_HEAL))
+        continue;
       cured = play_on (future->world, future->situation, remedy, i);
-      if (ends_as (&cured, ELECTOR_OUTLOOK_WORKING))
+      if (ends_as (&cured, ELECTOR_OUTLOOK_WORKING) && !(needs_copy && has_one_copy (&cured)))
         return "a smaller remedy works";
     }
   return NULL;
@@ -516,6 +569,63 @@ get_wait_msec (const Future *future)
   return (double) (future->first_win - future->world->time) / ELECTOR_MSEC;
 }
 
+#define SAYS(pattern) (g_strfreev (parts), parts = g_regex_split_simple (pattern, sentence, 0, 0), parts[1] != NULL)
+#define NUMBER(i) ((guint) g_ascii_strtoull (parts[i], NULL, 10))
+
+/* Continues is_true(). */
+static gboolean
+is_true_of_replicas (const char *sentence, const Future *future)
+{
+  const ElectorSituation *self = future->situation;
+  const ElectorWorldNode *nodes = future->world->nodes;
+  guint minimum = MIN (get_parameter (&self->config, "min-insync-replicas") / 1000000, self->config.n_nodes - 1);
+  guint served = self->loss < 100 ? list_peers (self, 1) & ~2u : 0;
+  guint last = future->writers[future->n_samples - 1];
+  guint leader = future->writers[0] != 0 ? (guint) g_bit_nth_lsf (future->writers[0], -1) : 0;
+  gboolean is_random = is_left_to_chance (self);
+  g_auto (GStrv) parts = NULL;
+
+  if (SAYS ("^The controller waits for the session of node (\\d+) to expire, after ([\\d.]+) ?(m?s)"))
+    return nodes[0].status.leader == NUMBER (1) && (list_senders (self, 1) >> NUMBER (1) & 1) == 0
+           && read_msec (parts + 1) * ELECTOR_MSEC == get_timeout (&self->config);
+  if (SAYS ("^Node (\\d+) has restarted"))
+    return nodes[0].status.leader == NUMBER (1) && is_up (self, NUMBER (1)) && nodes[NUMBER (1) - 1].status.leader == 0;
+  if (SAYS ("^Node (\\d+) will lead (?:a new term )?from ([\\d.]+)\\W*(s)"))
+    return names (parts[1], future->winners, FALSE) && fabs (read_msec (parts + 1) - future->first_win / 1000.0) < 100;
+  if (SAYS ("^Node (\\d+) is the preferred"))
+    return NUMBER (1) == 2 && (names (parts[1], future->winners, FALSE) || self->stalling != 0);
+  if (SAYS ("^Writes wait until nodes? " LIST " leave"))
+    return leader == 0 ? is_random : names (parts[1], nodes[leader - 1].values[0] << 1 & ~future->writers[0], FALSE);
+  if (SAYS ("^(A session expires after|The leader drops .* for) ([\\d.]+) ?(m?s)"))
+    return read_msec (parts + 1) * ELECTOR_MSEC
+           == get_parameter (&self->config, parts[1][0] == 'A' ? "session-timeout" : "replica-lag-time");
+  if (SAYS ("^Node (\\d+) still believes"))
+    return nodes[NUMBER (1) - 1].status.role == ELECTOR_ROLE_LEADER && !names (parts[1], future->writers[0], FALSE);
+  if (SAYS ("^Nodes? " LIST " (?:is|are) cut off from the controller"))
+    return names (parts[1], list_up (self, 0) & ~served & ~2u, TRUE);
+  if (SAYS ("^Nodes? " LIST " (?:is|are) cut off from node (\\d+)"))
+    return names (parts[1], list_up (self, 0) & ~list_peers (self, NUMBER (2)) & ~2u, TRUE);
+  if (SAYS ("^Only node (\\d+) stays in sync"))
+    return is_random || (names (parts[1], last, TRUE) && (has_one_copy (future) || self->config.rules != 0));
+  if (SAYS ("^Node (\\d+) refuses writes(?: until|: it needs) (\\d+)"))
+    return NUMBER (2) == minimum && !names (parts[1], list_writable (future), FALSE);
+  if (SAYS ("^Node (\\d+) will refuse writes: it needs (\\d+)"))
+    return NUMBER (2) == minimum && (is_random || count (future->in_sync[NUMBER (1)]) < minimum);
+  if (SAYS ("^Node (\\d+) needs nodes? " LIST " to commit"))
+    return !names (parts[1], served | last, FALSE) && names (parts[2], future->in_sync[NUMBER (1)], FALSE);
+  if (SAYS ("choice is node (\\d+)"))
+    return passes (self, NUMBER (1), 1) && !passes (self, 1, NUMBER (1));
+  if (SAYS ("^The controller \\(node 1\\) is (down|paused)"))
+    return self->conditions[1] == (parts[1][0] == 'd' ? ELECTOR_CONDITION_CRASHED : ELECTOR_CONDITION_PAUSED);
+  if (SAYS ("^(Only|No replica is connected with) the controller"))
+    return is_up (self, 1) && served == 0 && (parts[1][0] == 'O') == (list_up (self, 0) == 2);
+  if (SAYS ("^The controller waits for nodes? " LIST))
+    return served != 0 && names (parts[1], ~served, FALSE) && (last & served) == 0;
+  if (SAYS ("but loses (\\d+) acknowledged"))
+    return NUMBER (1) <= future->world->client.n_writes;
+  return strpbrk (sentence, "0123456789") == NULL;
+}
+
 /* Whether the sentence is true. Any sentence with a number has to be known here. */
 static gboolean
 is_true (const char *sentence, const Future *future)
@@ -527,8 +637,6 @@ is_true (const char *sentence, const Future *future)
   gboolean is_random = is_left_to_chance (self);
   g_auto (GStrv) parts = NULL;
 
-#define SAYS(pattern) (g_strfreev (parts), parts = g_regex_split_simple (pattern, sentence, 0, 0), parts[1] != NULL)
-#define NUMBER(i) ((guint) g_ascii_strtoull (parts[i], NULL, 10))
   if (SAYS ("^Only (\\d+) of (\\d+) nodes (?:is|are) up, and a leader needs (\\d+) votes"))
     return NUMBER (1) == count (up) && NUMBER (2) == n && NUMBER (3) == n / 2 + 1 && NUMBER (1) < NUMBER (3);
   if (SAYS ("^No side has a majority: a leader needs (\\d+) nodes"))
@@ -644,7 +752,7 @@ is_true (const char *sentence, const Future *future)
     return future->writers[future->n_samples - 1] == 0;
   if (SAYS ("^(No leader gets|Every election fails|No node starts|No node acquires|Its heartbeats prevent)"))
     return future->winners == 0 && future->writers[0] == 0;
-  return strpbrk (sentence, "0123456789") == NULL;
+  return is_true_of_replicas (sentence, future);
 }
 
 static const char *
@@ -660,6 +768,9 @@ judge_text (const ElectorOutlook *outlook, const Future *future)
   if (elector_protocol_find_parameter (future->world->config.protocol, "lease-duration") >= 0
       && says (outlook->text, "(?i)elect|vote|majority"))
     return "a lease has words of voting";
+  if (is_kafka (future->world->config.protocol)
+      && says (outlook->text, "(?i)(?<!unclean )elect|vote|majority|lease|\\bring|times? out"))
+    return "an appointment has words of other algorithms";
   return NULL;
 }
 
@@ -673,7 +784,10 @@ judge_sides (const Future *future)
   const ElectorState state = { .config = &world->config, .nodes = nodes, .network = world->network };
 
   for (guint i = 0; i < world->config.n_nodes; i++)
-    nodes[i].status = world->nodes[i].status;
+    {
+      nodes[i].status = world->nodes[i].status;
+      memcpy (nodes[i].values, world->nodes[i].values, sizeof world->nodes[i].values);
+    }
   for (guint i = 1; i <= world->config.n_nodes && world->network.partitioned; i++)
     {
       ElectorSide side = elector_side_read (&state, (ElectorNodeId) i);
@@ -685,6 +799,10 @@ judge_sides (const Future *future)
         members &= ~((guint) world->nodes[node - 1].status.is_stalled << node);
       if (side.n_up != count (members))
         return "a side has another number of nodes";
+      /* Kafka's labels follow the ISR, so they hold for good only once that has settled. */
+      if (is_kafka (world->config.protocol)
+          && (future->winners != 0 || future->in_sync[1] != world->nodes[0].values[0] << 1))
+        continue;
       if (situation->is_plain && !may_keep_leader && side.is_stuck != (writers == 0))
         return "a side's label is wrong";
       if (situation->is_plain && may_keep_leader && !side.is_stuck)
@@ -702,7 +820,7 @@ has_incident (ElectorTrace *trace)
 {
   const ElectorState *end = elector_trace_get_end (trace);
 
-  if (end->config->protocol->server != NULL && !end->client.fencing
+  if (end->config->protocol->server != NULL && !is_kafka (end->config->protocol) && !end->client.fencing
       && end->judge.breaks[ELECTOR_PROPERTY_SINGLE_LEADER] > 0
       && end->judge.findings[ELECTOR_PROPERTY_SINGLE_LEADER].verdict == ELECTOR_VERDICT_HOLDS)
     return TRUE;
@@ -751,6 +869,8 @@ judge_header (const ElectorHeader *header, const Future *future, ElectorTrace *t
     return "the header misses an incident, or invents one";
   if (incident != NULL)
     *incident = '\0';
+  if (is_kafka (future->world->config.protocol) && says (text, "majority"))
+    return "the header counts a majority";
   if (says (present, "deposed|No leader for| lost\\b(?<!are lost)"))
     return "the header names an event that is over";
   if (!names_leaders (present, leaders) || says (text, "^Nobody") != (leaders == 0)
@@ -892,9 +1012,24 @@ test_random (void)
       guint n_sampled = protocol->script != NULL ? 3 : 45;
       guint n_all = protocol->script != NULL ? 25 : 585;
 
-      for (guint64 seed = 1; seed <= (g_test_thorough () ? n_all : n_sampled); seed++)
+      for (guint64 seed = 1; seed <= (g_test_thorough () ? n_all : n_sampled) && !is_kafka (protocol); seed++)
         elector_situations_draw (protocol, seed, judge, &tallies);
     }
+  check_shares ("plain", &tallies.plain);
+  check_shares ("other", &tallies.others);
+}
+
+/* Kafka's runs are long, so the sample has few of them, and /random and /kinds leave them out. */
+static void
+test_replicas (void)
+{
+  const ElectorProtocol *protocol = elector_registry_find_protocol ("kafka-partition");
+  Tallies tallies = { 0 };
+
+  for (guint64 seed = 1; seed <= (g_test_thorough () ? 585 : 30); seed++)
+    elector_situations_draw (protocol, seed, judge, &tallies);
+  for (guint i = 0; i < ELECTOR_N_FAULTS * (g_test_thorough () ? 20 : 1); i++)
+    elector_situations_inject (protocol, i % ELECTOR_N_FAULTS, i, judge, &tallies);
   check_shares ("plain", &tallies.plain);
   check_shares ("other", &tallies.others);
 }
@@ -918,7 +1053,7 @@ test_kinds (void)
           guint n_sampled = protocol->script != NULL ? 0 : is_varied ? 30 : 2;
           guint n_all = protocol->script != NULL ? 2 : is_varied ? 100 : 20;
 
-          for (guint n = 0; n < (g_test_thorough () ? n_all : n_sampled); n++)
+          for (guint n = 0; n < (g_test_thorough () ? n_all : n_sampled) && !is_kafka (protocol); n++)
             elector_situations_inject (protocol, kind, 100 * i + n, judge, &tallies);
         }
       if ((tallies.others.n_tried > n_before) == (elector_situations_get_exclusion (kind) != NULL))
@@ -974,6 +1109,7 @@ main (int argc, char **argv)
     }
   g_test_add_func ("/random", test_random);
   g_test_add_func ("/kinds", test_kinds);
+  g_test_add_func ("/replicas", test_replicas);
   g_test_add_func ("/sample", test_sample);
   g_test_add_func ("/late-takeover", test_late_takeover);
   return g_test_run ();
