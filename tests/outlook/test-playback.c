@@ -3,6 +3,8 @@
 /* What the window's model owes a user in generated situations: an answer to each action, a clock that does not race,
  * and the outlook at the cursor. */
 
+#include "outlook/header.h"
+#include "outlook/needs.h"
 #include "protocols/registry.h"
 #include "run-fixture.h"
 #include "script/shipped/shipped.h"
@@ -55,6 +57,15 @@ has_answer (ElectorSimulation *simulation, guint position)
   return beat != NULL && elector_beat_get_last_record (beat) >= position;
 }
 
+/* Returns 0 if the algorithm has no such parameter. */
+static ElectorTime
+get_parameter (const ElectorConfig *config, const char *id)
+{
+  int found = elector_protocol_find_parameter (config->protocol, id);
+
+  return found >= 0 ? config->parameters[found].high : 0;
+}
+
 static void
 check_playback (const ElectorSituation *situation, gpointer user_data)
 {
@@ -83,14 +94,17 @@ check_playback (const ElectorSituation *situation, gpointer user_data)
   if (destination == ELECTOR_OUTLOOK_UNKNOWN)
     return;
 
-  /* Long after the last action, a second of the run takes at least a second, and the event log has stopped growing. */
-  elector_simulation_seek_time (simulation, situation->time + 4 * elector_config_get_settle_time (&situation->config));
+  /* Long after the last action, a second or a heartbeat interval, whichever is longer, takes at least a second, and the
+   * event log has stopped growing. */
+  elector_simulation_seek_time (simulation, situation->time + get_parameter (&situation->config, "rebalance-interval")
+                                                + 4 * elector_config_get_settle_time (&situation->config));
   g_object_set (simulation, "pace", 1.0, "playing", TRUE, NULL);
   watch (simulation, &clock, 2 * SECOND);
   before = elector_simulation_get_time (simulation);
   n_rows = elector_simulation_count_beats (simulation);
   watch (simulation, &clock, 10 * SECOND);
-  if (elector_simulation_get_time (simulation) - before > 11 * ELECTOR_SEC)
+  if (elector_simulation_get_time (simulation) - before
+      > 11 * MAX (ELECTOR_SEC, get_parameter (&situation->config, "heartbeat")))
     elector_situation_fail (situation, "the clock races", elector_simulation_get_beat (simulation)->text->one);
   else if (elector_simulation_count_beats (simulation) > n_rows)
     elector_situation_fail (situation, "the log keeps growing", elector_simulation_get_beat (simulation)->text->one);
@@ -279,6 +293,53 @@ test_progress_and_cancellation (void)
   g_assert_cmpuint (cancelled->remedy->len, ==, 0);
 }
 
+/* The headline, and the labels of the sides of the controller and of node 2. */
+static void
+test_replica_labels (void)
+{
+  static const struct
+  {
+    guint minimum;
+    const char *sides;
+    const char *headline;
+    const char *labels[2];
+  } cases[] = {
+    { 1, "1,3,4|2", "Node 3 is in charge", { "has the controller", "no controller" } },
+    { 1, "1|2,3,4", "Node 2 is in charge", { "no eligible replica", "leader, no controller" } },
+    { 1, "1|2|3,4", "Node 2 leads, but writes wait", { "no eligible replica", "no controller" } },
+    { 2, "1,4|2,3", "Node 4 leads, but refuses writes", { "too few replicas", "no controller" } },
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autofree char *text =
+          g_strdup_printf ("[run]\nalgorithm=kafka-partition\nnodes=4\n[rules]\nunclean-election=true\n"
+                           "[kafka-partition]\nmin-insync-replicas=%u\n[faults]\n1=3s partition %s\n",
+                           cases[i].minimum, cases[i].sides);
+      g_autoptr (ElectorSimulation) simulation = simulate (text, 20 * ELECTOR_SEC);
+      const ElectorState *state = elector_simulation_get_state (simulation);
+      g_autofree char *headline = elector_state_format_headline (state);
+
+      g_assert_cmpstr (headline, ==, cases[i].headline);
+      g_assert_cmpstr (elector_side_read (state, 1).verdict, ==, cases[i].labels[0]);
+      g_assert_cmpstr (elector_side_read (state, 2).verdict, ==, cases[i].labels[1]);
+    }
+}
+
+/* The ISR shrinks without a fault or a change of leader, and that outdates the outlook. */
+static void
+test_isr_shrinks (void)
+{
+  g_autoptr (ElectorSimulation) simulation =
+      simulate ("[run]\nalgorithm=kafka-partition\n[faults]\n1=3s crash 3\n", 4 * ELECTOR_SEC);
+
+  g_assert_nonnull (strstr (wait_for_outlook (simulation)->text, "Writes wait"));
+  elector_simulation_seek_time (simulation, 12 * ELECTOR_SEC);
+  while (wait_for_outlook (simulation)->expires <= 12 * ELECTOR_SEC)
+    g_main_context_iteration (NULL, TRUE);
+  g_assert_cmpstr (wait_for_outlook (simulation)->text, ==, "The cluster works.");
+}
+
 /* Low-power mode begins when nothing has happened for a while, and input or a key event ends it. */
 static void
 test_doze (void)
@@ -325,6 +386,8 @@ main (int argc, char **argv)
   g_test_add_func ("/playback/lease-expires", test_lease_expires);
   g_test_add_func ("/playback/forecast", test_forecast);
   g_test_add_func ("/playback/progress-and-cancellation", test_progress_and_cancellation);
+  g_test_add_func ("/playback/replica-labels", test_replica_labels);
+  g_test_add_func ("/playback/isr-shrinks", test_isr_shrinks);
   g_test_add_func ("/playback/doze", test_doze);
   return g_test_run ();
 }
