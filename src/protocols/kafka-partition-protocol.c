@@ -157,10 +157,11 @@ read_replicas (const ElectorConfig *config, const guint32 *values, ElectorReplic
   replicas->in_sync = values[KAFKA_VALUE_ISR];
   replicas->complete = values[KAFKA_VALUE_ISR] | values[KAFKA_VALUE_ELR];
   if (replicas->complete == 0)
-    replicas->complete = last_leader != ELECTOR_NO_NODE ? 1U << (last_leader - 1) : kafka_get_brokers (config);
-  replicas->eligible =
-      elector_config_has_rule (config, KAFKA_RULE_UNCLEAN_ELECTION) ? kafka_get_brokers (config) : replicas->complete;
-  replicas->minimum = kafka_get_min_isr (config);
+    replicas->complete = last_leader != ELECTOR_NO_NODE ? 1U << (last_leader - 1) : elector_kafka_get_brokers (config);
+  replicas->eligible = elector_config_has_rule (config, KAFKA_RULE_UNCLEAN_ELECTION)
+                           ? elector_kafka_get_brokers (config)
+                           : replicas->complete;
+  replicas->minimum = elector_kafka_get_min_isr (config);
   replicas->accepts_alone = elector_config_has_rule (config, KAFKA_RULE_ACKS_ONE);
 }
 

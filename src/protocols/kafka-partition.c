@@ -96,7 +96,7 @@ publish (KafkaState *self, const ElectorInput *input, ElectorEffects *effects)
 static void
 set_isr (KafkaState *self, const ElectorInput *input, ElectorEffects *effects, guint32 isr)
 {
-  guint32 elr = count (isr) < kafka_get_min_isr (input->config) ? (self->elr | self->isr) & ~isr : 0;
+  guint32 elr = count (isr) < elector_kafka_get_min_isr (input->config) ? (self->elr | self->isr) & ~isr : 0;
 
   set_value (effects, KAFKA_VALUE_ISR, &self->isr, isr);
   set_value (effects, KAFKA_VALUE_ELR, &self->elr, elr);
@@ -252,7 +252,7 @@ receive_alter (KafkaState *self, const ElectorInput *input, ElectorEffects *effe
 static void
 rebalance (KafkaState *self, const ElectorInput *input, ElectorEffects *effects)
 {
-  ElectorNodeId preferred = first (kafka_get_brokers (input->config));
+  ElectorNodeId preferred = first (elector_kafka_get_brokers (input->config));
 
   start_timer (input, effects, KAFKA_TIMER_REBALANCE);
   if (self->appointed == preferred || !has (self->isr, preferred))
@@ -271,7 +271,7 @@ start_controller (KafkaState *self, const ElectorInput *input, ElectorEffects *e
   if (self->version == 0)
     {
       STEP (CREATE, 0, 0);
-      self->unfenced = kafka_get_brokers (input->config);
+      self->unfenced = elector_kafka_get_brokers (input->config);
       set_isr (self, input, effects, self->unfenced);
       choose_leader (self, input, effects);
       publish (self, input, effects);
@@ -291,7 +291,7 @@ commit (KafkaState *self, const ElectorInput *input, ElectorEffects *effects)
 
   for (guint32 left = (self->isr | self->proposal) & ~only (input->node); left != 0; left &= left - 1)
     index = MIN (index, self->peers[first (left) - 1].match);
-  if (index <= self->commit || count (self->isr) < kafka_get_min_isr (input->config))
+  if (index <= self->commit || count (self->isr) < elector_kafka_get_min_isr (input->config))
     return;
   STEP (COMMIT, index, 0);
   self->commit = index;
@@ -387,9 +387,9 @@ receive_write (KafkaState *self, const ElectorInput *input, ElectorEffects *effe
 {
   gboolean acks_one = elector_input_has_rule (input, KAFKA_RULE_ACKS_ONE);
 
-  if (!acks_one && count (self->isr) < kafka_get_min_isr (input->config))
+  if (!acks_one && count (self->isr) < elector_kafka_get_min_isr (input->config))
     {
-      STEP (TOO_FEW, count (self->isr), kafka_get_min_isr (input->config));
+      STEP (TOO_FEW, count (self->isr), elector_kafka_get_min_isr (input->config));
       return;
     }
   STEP (APPEND_WRITE, self->log_length + 1, self->epoch);

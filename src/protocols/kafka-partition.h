@@ -22,8 +22,11 @@
 #include "base/units.h"
 #include "core/protocol.h"
 
-#define KAFKA_CONTROLLER 1
-#define KAFKA_MAX_NODES 32
+enum
+{
+  KAFKA_CONTROLLER = 1,
+  KAFKA_MAX_NODES = 32,
+};
 
 typedef enum
 {
@@ -36,8 +39,10 @@ typedef enum
   KAFKA_N_MESSAGES
 } KafkaMessage;
 
-/* The flag of a heartbeat whose sender's previous incarnation was shut down gracefully. */
-#define KAFKA_FLAG_CLEAN 1
+typedef enum
+{
+  KAFKA_FLAG_CLEAN = 1, /* in a heartbeat: The sender's previous incarnation was shut down gracefully. */
+} KafkaFlag;
 
 typedef enum
 {
@@ -50,7 +55,10 @@ typedef enum
 } KafkaTimer;
 
 /* Parameter i is the duration of timer i. This one follows them. */
-#define KAFKA_PARAMETER_MIN_ISR KAFKA_N_TIMERS
+enum
+{
+  KAFKA_PARAMETER_MIN_ISR = KAFKA_N_TIMERS
+};
 
 typedef enum
 {
@@ -162,14 +170,14 @@ typedef struct
 extern const ElectorProtocol elector_kafka_partition;
 
 static inline guint32
-kafka_get_brokers (const ElectorConfig *config)
+elector_kafka_get_brokers (const ElectorConfig *config)
 {
   return G_MAXUINT32 >> (KAFKA_MAX_NODES - CLAMP (config->n_nodes, 1, KAFKA_MAX_NODES)) & ~1U;
 }
 
 /* Kafka lowers the minimum to the number of replicas. */
 static inline guint
-kafka_get_min_isr (const ElectorConfig *config)
+elector_kafka_get_min_isr (const ElectorConfig *config)
 {
   return MIN ((guint) (config->parameters[KAFKA_PARAMETER_MIN_ISR].low / ELECTOR_PER_MILLION), config->n_nodes - 1);
 }

@@ -410,7 +410,7 @@ play_random (guint32 rules, guint64 seed)
   repair (self);
   apply (self, "campaign", KAFKA_CONTROLLER);
   wait_for (self, 1000);
-  g_assert_cmphex (get_node (self, KAFKA_CONTROLLER)->isr, ==, kafka_get_brokers (&self->config));
+  g_assert_cmphex (get_node (self, KAFKA_CONTROLLER)->isr, ==, elector_kafka_get_brokers (&self->config));
   g_assert_cmpstr (write_to (self, 2), ==, "acknowledged");
   g_assert_cmpstr (elector_fixture_find_broken_promise (self), ==, NULL);
   lost = list_lost (self);
