@@ -6,6 +6,7 @@
 #include "base/units.h"
 #include "core/client.h"
 #include "core/judge.h"
+#include "core/needs.h"
 #include "core/node-text.h"
 #include "core/stalls.h"
 
@@ -74,7 +75,9 @@ static const char *const texts[ELECTOR_N_RECORDS][ELECTOR_N_REFUSALS + 1] = {
     [ELECTOR_ROLE_LEADER] = N_("Node {node} is the new LEADER."),
   },
   [ELECTOR_RECORD_LEADER] = { N_("Node {node} accepts node {peer} as its leader."),
-                              N_("Node {node} considers itself the leader."), N_("Node {node} knows no leader.") },
+                              N_("Node {node} considers itself the leader."), N_("Node {node} knows no leader."),
+                              N_("Node {node} lists node {peer} as the appointed leader."),
+                              N_("Node {node} lists no appointed leader.") },
   [ELECTOR_RECORD_TERM] = { N_("Node {node} is in term {c}.") },
   [ELECTOR_RECORD_VOTE] = { N_("Node {node} votes for node {peer} in term {c}.") },
   [ELECTOR_RECORD_LOG] = { N_("Node {node} has a log of length {a}, whose last entry is from term {c}.") },
@@ -131,6 +134,9 @@ get_case (const ElectorRecord *self, const ElectorConfig *config)
     case ELECTOR_RECORD_ROLE:
       return self->detail;
     case ELECTOR_RECORD_LEADER:
+      if (elector_protocol_get_selection (config->protocol) == ELECTOR_SELECTION_APPOINTMENT
+          && self->node == ELECTOR_CONTROLLER)
+        return self->peer != ELECTOR_NO_NODE ? 3 : 4;
       return self->peer == ELECTOR_NO_NODE ? 2 : self->peer == self->node;
     case ELECTOR_RECORD_ACCEPT:
       return self->b != 0;

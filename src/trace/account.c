@@ -2,6 +2,7 @@
 
 #include "trace/account.h"
 
+#include "core/needs.h"
 #include "core/node-text.h"
 #include "core/stores.h"
 #include "trace/causes.h"
@@ -69,6 +70,50 @@ changes_data (const Step *step)
   return elector_run_step_changes_log (step) || step->after.commit > step->before.commit || step->has_accepted;
 }
 
+static gboolean
+is_controller (const Teller *self, guint node)
+{
+  return elector_protocol_get_selection (self->config->protocol) == ELECTOR_SELECTION_APPOINTMENT
+         && node == ELECTOR_CONTROLLER;
+}
+
+/* Returns the last record by which a step sets a value that is a set of replicas, or NULL. */
+static const ElectorRecord *
+find_set (const Teller *self, const Step *step, guint value)
+{
+  for (guint i = step->end; i-- > step->position && self->config->protocol->values[value].kind == ELECTOR_VALUE_NODES;)
+    {
+      const ElectorRecord *record = elector_trace_get_record (self->steps->trace, i);
+
+      if (record->kind == ELECTOR_RECORD_VALUE && record->detail == value)
+        return record;
+    }
+  return NULL;
+}
+
+/* Likewise, if the set ends up different. Only the sets of the controller and of a leader decide anything. */
+static const ElectorRecord *
+find_set_change (const Teller *self, const Step *step, guint value)
+{
+  const ElectorRecord *after = find_set (self, step, value);
+  const ElectorRecord *before = NULL;
+
+  if (after == NULL || !(is_controller (self, step->node) || step->after.status.role == ELECTOR_ROLE_LEADER))
+    return NULL;
+  for (const Step *other = step->previous; other != NULL && before == NULL; other = other->previous)
+    before = find_set (self, other, value);
+  return after->a != (before != NULL ? before->a : 0) ? after : NULL;
+}
+
+static gboolean
+changes_sets (const Teller *self, const Step *step)
+{
+  for (guint i = 0; i < ELECTOR_MAX_VALUES; i++)
+    if (find_set_change (self, step, i) != NULL)
+      return TRUE;
+  return FALSE;
+}
+
 /* The messages of Raft matter through what they change. So do those of a lease, which polls. Those of other algorithms
  * are all that there is to see. Raft's safety does not depend on whom a follower follows, or on what it knows to be
  * committed. */
@@ -76,7 +121,7 @@ static gboolean
 has_news (const Teller *self, const Step *step)
 {
   if (!self->is_raft)
-    return changes_status (step) || changes_data (step)
+    return changes_status (step) || changes_data (step) || changes_sets (self, step)
            || (step->has_sent_news && elector_protocol_elects (self->config->protocol));
   if (self->is_safety && step->before.status.role == ELECTOR_ROLE_FOLLOWER
       && step->after.status.role == ELECTOR_ROLE_FOLLOWER && step->head.kind == ELECTOR_RECORD_DELIVER)
@@ -236,7 +281,7 @@ add_last_receipts (Teller *self)
 static gboolean
 may_be_idle (const Teller *self, const Step *step, const gboolean *is_source)
 {
-  return self->weights[step->index] == MINOR && !changes_data (step)
+  return self->weights[step->index] == MINOR && !changes_data (step) && !changes_sets (self, step)
          && (!self->is_safety || (step->source == NULL && !is_source[step->index]));
 }
 
@@ -579,6 +624,19 @@ add_clause (GString *text, const char *format, ...)
   va_end (arguments);
 }
 
+/* Puts text, which must quote no program, into the vocabulary of an algorithm with terms. The account of a Raft keeps
+ * the words of the rules that it cites. */
+static void
+reword (const Teller *self, GString *text)
+{
+  g_autofree char *words = NULL;
+
+  if (self->is_raft || (self->config->protocol->fields >> ELECTOR_FIELD_TERM & 1) == 0)
+    return;
+  words = elector_vocabulary_reword (self->config, g_strdup (text->str));
+  g_string_assign (text, words);
+}
+
 /* Returns the terms of the entries, like "[1 1 3×12]". */
 static char *
 format_log (ElectorEntries log)
@@ -707,6 +765,32 @@ add_status_clauses (const Teller *self, const Step *step, GString *text)
     add_clause (text, _ ("votes for node %s"), name_node (self, step->after.ballot.vote));
   else if (forgets_vote (step))
     add_clause (text, "%s", _ ("forgets its vote"));
+}
+
+static void
+add_appointment_clause (const Teller *self, const Step *step, GString *text)
+{
+  const ElectorStatus *after = &step->after.status;
+
+  if (after->term != step->before.status.term && after->leader != ELECTOR_NO_NODE)
+    add_clause (text, _ ("appoints node %s for term %u"), name_node (self, after->leader), after->term);
+  else if (after->term != step->before.status.term)
+    add_clause (text, _ ("starts term %u without a leader"), after->term);
+}
+
+static void
+add_set_clauses (const Teller *self, const Step *step, GString *text)
+{
+  for (guint i = 0; i < ELECTOR_MAX_VALUES; i++)
+    {
+      const ElectorValue *value = &self->config->protocol->values[i];
+      const ElectorRecord *change = find_set_change (self, step, i);
+      g_autofree char *set = change != NULL ? elector_config_format_value (self->config, value, change->a) : NULL;
+
+      if (set != NULL)
+        /* Translators: like "changes its ISR to {2, 3}" */
+        add_clause (text, _ ("changes its %s to %s"), _ (value->name), set);
+    }
 }
 
 static void
@@ -870,7 +954,12 @@ format_step (const Teller *self, const Step *step)
     add_clause (clauses, "%s", _ ("stops with an error"));
   else if (step->node != ELECTOR_NO_NODE && step->head.kind != ELECTOR_RECORD_CRASH)
     {
-      add_status_clauses (self, step, clauses);
+      if (is_controller (self, step->node))
+        add_appointment_clause (self, step, clauses);
+      else
+        add_status_clauses (self, step, clauses);
+      reword (self, clauses);
+      add_set_clauses (self, step, clauses);
       add_data_clauses (step, clauses);
       if (sends_rejection (self, step))
         add_clause (clauses, "%s", _ ("rejects the request"));
@@ -894,6 +983,23 @@ knows_logs (const Teller *self)
   return (self->config->protocol->fields >> ELECTOR_FIELD_LOG_LENGTH & 1) != 0 && !self->steps->final.logs.is_unknown;
 }
 
+static void
+add_final_sets (const Teller *self, ElectorNodeId node, GString *text)
+{
+  const ElectorProtocol *protocol = self->config->protocol;
+  const ElectorNodeState *state = &elector_trace_get_end (self->steps->trace)->nodes[node - 1];
+
+  for (guint i = 0; i < ELECTOR_MAX_VALUES; i++)
+    if (protocol->values[i].kind == ELECTOR_VALUE_NODES
+        && (is_controller (self, node)
+            || (state->status.role == ELECTOR_ROLE_LEADER && (protocol->server_values >> i & 1) == 0)))
+      {
+        g_autofree char *set = elector_config_format_value (self->config, &protocol->values[i], state->values[i]);
+
+        add_clause (text, "%s %s", _ (protocol->values[i].name), set);
+      }
+}
+
 static char *
 format_node (const Teller *self, ElectorNodeId node)
 {
@@ -905,19 +1011,27 @@ format_node (const Teller *self, ElectorNodeId node)
   const Step *sent = is_waiting_candidate (self, node) ? find_last_send (self, node) : NULL;
   const Step *loss = find_loss_of_timers (self, node);
 
+  if (is_controller (self, node))
+    add_clause (text, "%s", _ (self->config->protocol->server));
   if (status->condition != ELECTOR_CONDITION_UP)
     add_clause (text, "%s", status->condition == ELECTOR_CONDITION_PAUSED ? _ ("paused") : _ ("down"));
   else if (status->role == ELECTOR_ROLE_LEADER)
     add_clause (text, "%s", _ ("leader"));
+  else if (is_controller (self, node) && status->leader != ELECTOR_NO_NODE)
+    add_clause (text, _ ("has appointed node %s"), name_node (self, status->leader));
+  else if (is_controller (self, node))
+    add_clause (text, "%s", _ ("has appointed no leader"));
   else if (status->leader != ELECTOR_NO_NODE)
-    add_clause (text,
-                elector_config_is_server (self->config, node) ? _ ("gives the lease to node %s") : _ ("follows node %s"),
-                name_node (self, status->leader));
+    add_clause (
+        text, elector_config_is_server (self->config, node) ? _ ("gives the lease to node %s") : _ ("follows node %s"),
+        name_node (self, status->leader));
   else
     add_clause (text, "%s", status->role == ELECTOR_ROLE_CANDIDATE ? _ ("candidate") : _ ("knows no leader"));
   if ((fields >> ELECTOR_FIELD_TERM & 1) != 0)
     add_clause (text, _ ("term %u"), status->term);
-  if (knows_logs (self))
+  reword (self, text);
+  add_final_sets (self, node, text);
+  if (knows_logs (self) && !is_controller (self, node))
     add_clause (text, _ ("log %s"), log);
   if (view->commit > 0)
     add_clause (text, _ ("committed up to index %u"), view->commit);
@@ -941,6 +1055,25 @@ static void
 clear_step (gpointer data)
 {
   g_free (((ElectorAccountStep *) data)->text);
+}
+
+static const char *
+get_heading (const ElectorAccount *self)
+{
+  if (self->heading != NULL)
+    return self->heading;
+  return self->has_logs ? _ ("The steps and messages that matter (a log lists the terms of its entries):")
+                        : _ ("The steps and messages that matter:");
+}
+
+static void
+reword_heading (const Teller *self, ElectorAccount *account)
+{
+  g_autoptr (GString) heading = g_string_new (get_heading (account));
+
+  reword (self, heading);
+  if (!g_str_equal (heading->str, get_heading (account)))
+    account->heading = g_strdup (heading->str);
 }
 
 static ElectorAccount *
@@ -1002,12 +1135,13 @@ elector_account_new (ElectorTrace *trace, const ElectorRunDetails *details, Elec
     elector_raft_breach_find (&breach, steps, is_safety);
   teller.tells_logs = (property != ELECTOR_PROPERTY_TERM_LEADER && property != ELECTOR_PROPERTY_TERM_VOTE)
                       || breach.rule == ELECTOR_RAFT_UP_TO_DATE;
-  teller.lacks_holder =
-      property == ELECTOR_PROPERTY_AVAILABILITY && elector_protocol_get_selection (steps->config->protocol) == ELECTOR_SELECTION_LOCK;
+  teller.lacks_holder = property == ELECTOR_PROPERTY_AVAILABILITY
+                        && elector_protocol_get_selection (steps->config->protocol) == ELECTOR_SELECTION_LOCK;
   choose_steps (&teller, property, &breach);
   add_steps (&teller, self, breach.step);
   self->rule = breach.rule;
   self->has_logs = knows_logs (&teller);
+  reword_heading (&teller, self);
   self->breach = g_steal_pointer (&breach.text);
   self->nodes = g_new0 (char *, steps->config->n_nodes + 1);
   for (guint i = 0; i < steps->config->n_nodes; i++)
@@ -1027,6 +1161,7 @@ clear_account (gpointer data)
   ElectorAccount *self = data;
 
   g_array_unref (self->steps);
+  g_free (self->heading);
   g_free (self->breach);
   g_strfreev (self->nodes);
 }
@@ -1057,9 +1192,7 @@ elector_account_format (const ElectorAccount *self)
   const ElectorAccountStep *steps = (gconstpointer) self->steps->data;
   gboolean shows_times = self->steps->len > 0 && steps[self->steps->len - 1].time > 0;
 
-  add_line (lines, "%s",
-            self->has_logs ? _ ("The steps and messages that matter (a log lists the terms of its entries):")
-                           : _ ("The steps and messages that matter:"));
+  add_line (lines, "%s", get_heading (self));
   for (guint i = 0; i < self->steps->len; i++)
     {
       g_autofree char *time =
@@ -1102,9 +1235,9 @@ elector_account_to_json (const ElectorAccount *self)
     breach = json_pack ("{s:s, s:o, s:o}", "id", elector_raft_rule_to_id (self->rule), "text",
                         elector_json_string (elector_raft_rule_to_text (self->rule)), "breach",
                         elector_json_string (self->breach));
-  return json_pack ("{s:o, s:o?, s:o, s:I, s:b}", "steps", steps, "rule", breach, "nodes",
-                    elector_json_strings (self->nodes), "ticks", (json_int_t) self->n_ticks, "has_logs",
-                    self->has_logs);
+  return json_pack ("{s:o, s:o?, s:o, s:I, s:b, s:s*}", "steps", steps, "rule", breach, "nodes",
+                    elector_json_strings (self->nodes), "ticks", (json_int_t) self->n_ticks, "has_logs", self->has_logs,
+                    "heading", self->heading);
 }
 
 static char *
@@ -1145,6 +1278,7 @@ elector_account_new_from_json (const json_t *object)
   for (gsize i = 0; i < json_array_size (nodes); i++)
     self->nodes[i] = dup_text (json_array_get (nodes, i));
   self->has_logs = json_is_true (json_object_get (object, "has_logs"));
+  self->heading = g_strdup (json_string_value (json_object_get (object, "heading")));
   self->n_ticks = (guint) json_integer_value (json_object_get (object, "ticks"));
   return self;
 }

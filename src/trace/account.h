@@ -28,6 +28,7 @@ typedef struct
   char **nodes;         /* a line for each node at the end, with its log */
   gboolean has_logs;    /* Those lines show logs. */
   guint n_ticks;        /* timers that the scenario fires, and that only pass the time; they are not faults */
+  char *heading;        /* above the steps, if the algorithm has its own words for it; or NULL */
 } ElectorAccount;
 
 /* The trace ends with the violation. property is ELECTOR_N_PROPERTIES if something else is violated, like progress.

@@ -23,6 +23,8 @@ static const ElectorBeatText appointment_beats[ELECTOR_N_BEATS] = {
   TEXT (DISAGREE, .one = N_("{Nodes} still does not regard {peers} as the leader."),
         .many = N_("{Nodes} still do not regard {peers} as leader."),
         .asserts = "violation=agreement leaders=1 dissent")
+  TEXT (NOT_APPOINTED, .one = N_("The controller still has no working leader."),
+        .asserts = "violation=availability no-appointee-leads")
   TEXT (OLD_LEADER, .one = N_("{Nodes} has not stepped down, although {peers} leads term {b}."),
         .asserts = "leaders=2 all-lead old-term={a} new-term={b}")
   TEXT (MANY_LEADERS, .many = N_("{Nodes} were each appointed; none has stepped down."),

@@ -2,6 +2,8 @@
 
 #include "trace/causes.h"
 
+#include "core/needs.h"
+#include "core/node-text.h"
 #include "trace/beats-private.h"
 #include "trace/history.h"
 #include "trace/landmark.h"
@@ -70,6 +72,44 @@ find_silence (ElectorTrace *trace, guint heard, guint event, ElectorNodeId other
   return act != NONE ? act : elector_cause_find_act (trace, event, KIND (DELAY) | KIND (POSTPONE), node, other);
 }
 
+/* Returns the node that a step is about, or 0. */
+static ElectorNodeId
+get_subject (const ElectorProtocol *protocol, const ElectorRecord *record)
+{
+  return record->kind == ELECTOR_RECORD_STEP && protocol->source == NULL
+             && elector_text_has_node (protocol->steps[record->code].reason, 'a')
+           ? (ElectorNodeId) record->a
+           : ELECTOR_NO_NODE;
+}
+
+/* One timer may watch all replicas. If its first step gives up on one of them, returns why that one has been silent
+ * since the last routine step about it. Otherwise NONE. */
+static guint
+find_replica_silence (ElectorTrace *trace, guint event)
+{
+  const ElectorProtocol *protocol = elector_trace_get_config (trace)->protocol;
+  const ElectorRecord *step = elector_trace_get_record (trace, MIN (event + 1, elector_trace_get_length (trace) - 1));
+  ElectorNodeId replica = get_subject (protocol, step);
+  guint first = elector_trace_get_first (trace);
+
+  if (replica == ELECTOR_NO_NODE || protocol->steps[step->code].quiet || protocol->steps[step->code].starts_election)
+    return NONE;
+  for (guint i = event; i-- > first;)
+    {
+      const ElectorRecord *record = elector_trace_get_record (trace, i), *head;
+
+      if (record->kind == ELECTOR_RECORD_BOOT && record->node == replica)
+        return find_silence (trace, i, event, replica);
+      if (record->node != step->node || get_subject (protocol, record) != replica
+          || !protocol->steps[record->code].quiet)
+        continue;
+      head = elector_trace_get_record (trace, elector_trace_find_event (trace, i));
+      if (head->kind == ELECTOR_RECORD_DELIVER && head->peer == replica && head->cause >= first)
+        return find_silence (trace, head->cause, event, replica);
+    }
+  return elector_history_find_last (elector_trace_get_history (trace), 0, event, KIND (CRASH), replica);
+}
+
 /* A timer was started by an event. If that was a message, it may be the next one that did not come: from the leader in
  * which the node believes, or, if it now wants an election, from whoever had made it wait. */
 static guint
@@ -86,6 +126,11 @@ find_timer_cause (ElectorTrace *trace, guint event)
   while (set != NONE && elector_trace_get_record (trace, set)->detail != fired->detail);
   if (set == NONE)
     return NONE;
+  if (elector_protocol_get_selection (elector_trace_get_config (trace)->protocol) == ELECTOR_SELECTION_APPOINTMENT)
+    {
+      cause = find_replica_silence (trace, event);
+      return cause != NONE ? cause : set;
+    }
   head = elector_trace_get_record (trace, elector_trace_find_event (trace, set));
   if (head->kind != ELECTOR_RECORD_DELIVER)
     return set;
@@ -185,6 +230,10 @@ format_question (const ElectorConfig *config, const ElectorStatus *status, Elect
     return g_strdup_printf (_("Why does node %s not answer?"), name);
   if (status->role == ELECTOR_ROLE_LEADER)
     return g_strdup_printf (_("Why does node %s lead?"), name);
+  if (elector_protocol_get_selection (config->protocol) == ELECTOR_SELECTION_APPOINTMENT && node == ELECTOR_CONTROLLER)
+    return status->leader == ELECTOR_NO_NODE ? g_strdup (_("Why has the controller appointed no leader?"))
+                                             : g_strdup_printf (_("Why has the controller appointed node %s?"),
+                                                                elector_config_name_node (config, status->leader));
   if (status->leader == ELECTOR_NO_NODE)
     return g_strdup_printf (_("Why does node %s have no leader?"), name);
   return g_strdup_printf (_("Why does node %s follow node %s?"), name,

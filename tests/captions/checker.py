@@ -445,6 +445,9 @@ class Assertions:
             allowed = self._cluster.nodes
         return self.follows(0) and self._cluster.unfenced.isdisjoint(allowed)
 
+    def no_appointee_leads(self, _value):
+        return self._cluster.nodes[1].leader not in self._cluster.leaders()
+
     def fences(self, number):
         return self._before.unfenced - self._cluster.unfenced == {number} and number not in self._change('isr')[1]
 
@@ -653,7 +656,8 @@ def check_text(caption, size):
             yield f'"{phrase}" needs one of {sorted(needed)}'
     for match in phrases:
         if not any(is_named(match, numbers, size)
-                   for numbers in (caption['nodes'], caption['peers'], *([assertions.get(name)] for name in ABOUT_NODE))):
+                   for numbers in (caption['nodes'], caption['peers'],
+                                   *([assertions.get(name)] for name in ABOUT_NODE))):
             yield f'"{match[0]}" is not in its data'
     values = [value for value in assertions.values() if type(value) is int]
     for number, unit in QUANTITY.findall(NODES.sub('', text)):

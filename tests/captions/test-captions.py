@@ -217,6 +217,32 @@ class Captions(Case):
                           '-f', '20s recover 3', '-u', '21s')
         self.assertIn('Node 3 replaces its log with a snapshot from node 2.', texts)
 
+    def test_every_decision_of_a_controller(self):
+        minimum, unclean = '--set=min-insync-replicas=2', '--rule=unclean-election'
+        texts = []
+        for faults, *options in (
+                ('1s shutdown 2; 2s recover 2; 4s campaign 3; 5s campaign 1; 6s crash 1; 7s recover 1; 8s crash 2; '
+                 '9s recover 2',),
+                ('1s cut 2-3; 1s cut 2-4; 1s writes 35s; 38s write 2; 39s shutdown 3; 40s crash 2', minimum),
+                ('1s shutdown 3; 2s crash 4; 12s recover 4; 14s shutdown 4; 15s shutdown 2; 16s recover 3; '
+                 '17s recover 4', minimum),
+                ('1s shutdown 3; 2s crash 4; 12s crash 2; 25s recover 4; 26s recover 2', minimum),
+                ('1s shutdown 3; 1s shutdown 4; 2s shutdown 2; 3s recover 3', unclean),
+                ('1s shutdown 3; 1s shutdown 4; 2s crash 2; 3s recover 3', unclean),
+                ('1s cut 1>2',),
+                ('1s cut 1>3; 1s crash 2',),
+                ('1s partition 2|1,3,4; 2s write 2; 12s shutdown 4; 13s shutdown 3; 14s heal; 18s recover 3',)):
+            texts += self.play('-a', 'kafka-partition', '--until=55s', '--set=fetch-wait=2s', *options,
+                               *(f'--fault={fault}' for fault in faults.split('; ')))
+            self.assertEqual(runs.find_foreign_words(self.records, self.captions), [])
+        source = (ROOT / 'src' / 'protocols' / 'kafka-partition-protocol.c').read_text(encoding='utf-8')
+        sentences = re.findall(r'BEAT \(\w+, \w+,\s+N_ \("(.*?)"', source)
+        self.assertGreater(len(sentences), 20)
+        sentences += ['removes node 3 from the in-sync', 'removes node 4 from the in-sync', 'too few replicas',
+                      'waits for its in-sync', 'that diverge', 'A network partition', 'no working leader']
+        self.assertEqual([sentence for sentence in sentences
+                          if not re.search(re.sub('{.*?}', '.+', sentence), '\n'.join(texts))], [])
+
     def test_every_assertion_is_documented_and_checked(self):
         tables = [ROOT / 'src' / 'trace' / 'beats.h', ROOT / 'src' / 'trace' / 'beat-words.c',
                   *(ROOT / 'src' / 'protocols').glob('*-protocol.c')]
@@ -278,6 +304,15 @@ class PlantedFaults(Case):
         self.play('leader-crash')
         self.find('taken over')['peers'] = [3]
         self.assert_found('took-over=True is false')
+
+    def test_wrong_reason_for_an_appointment(self):
+        self.play('kafka-unclean')
+        self.find('unclean election')['assertions'].update({'first-in-sync': 3, 'was-eligible': 3, 'led-last': 3})
+        for name in 'first-in-sync', 'was-eligible', 'led-last':
+            self.assert_found(f'{name}=3 is false')
+        self.play('kafka-acks-one')
+        self.find('before any other')['assertions']['on-isr'] = True
+        self.assert_found('on-isr=True is false')
 
     def test_missing_caption(self):
         self.play('leader-crash')

@@ -118,6 +118,27 @@ test_random (gconstpointer data)
     }
 }
 
+/* A controller has one timer for all sessions. Neither the leader's pause nor the restart is why one expires. */
+static void
+test_silent_replica (void)
+{
+  static const char file[] = "[elector]\nversion=1\n[run]\nalgorithm=kafka-partition\n"
+                             "[faults]\n1=3s crash 4\n2=3.5s recover 4\n3=6s pause 2\n4=7s resume 2\n";
+  g_autoptr (ElectorScenario) scenario = elector_scenario_new_from_data (file, -1, "test", NULL);
+  g_autoptr (ElectorRun) run = elector_run_new (scenario);
+  ElectorTrace *trace = elector_run_get_trace (run);
+  const ElectorBeats *beats;
+  const ElectorBeat *fencing;
+  const ElectorRecord *cause;
+
+  elector_run_advance (run, 11200 * ELECTOR_MSEC);
+  beats = elector_trace_get_beats (trace);
+  fencing = elector_beats_get (beats, elector_beats_get_length (beats) - 1);
+  cause = elector_trace_get_record (trace, elector_cause_find (trace, fencing->position));
+  g_assert_cmpint (cause->kind, ==, ELECTOR_RECORD_CRASH);
+  g_assert_cmpint (cause->node, ==, 4);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -127,5 +148,6 @@ main (int argc, char **argv)
   g_test_add_data_func ("/causes/random/bully", "bully", test_random);
   g_test_add_data_func ("/causes/random/raft", "raft", test_random);
   g_test_add_data_func ("/causes/random/ring", "ring", test_random);
+  g_test_add_func ("/causes/silent-replica", test_silent_replica);
   return g_test_run ();
 }

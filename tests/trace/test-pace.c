@@ -197,9 +197,12 @@ test_random (gconstpointer algorithm)
 static void
 assert_calm (const ElectorProtocol *protocol, const char *rules, const char *fault)
 {
-  g_autofree char *text = g_strdup_printf ("[run]\nalgorithm=%s\n[rules]\n%s\n[faults]\n1=3s %s\n", protocol->id, rules, fault);
+  g_autofree char *text =
+    g_strdup_printf ("[run]\nalgorithm=%s\nnodes=5\n[rules]\n%s\n[faults]\n1=3s %s\n", protocol->id, rules, fault);
   g_autoptr (ElectorScenario) scenario = run_fixture_make (text);
   const ElectorTime until = 40 * ELECTOR_SEC, since = 30 * ELECTOR_SEC;
+  int heartbeat = elector_protocol_find_parameter (protocol, "heartbeat");
+  double speed = heartbeat >= 0 ? MAX (1, (double) protocol->parameters[heartbeat].standard.low / ELECTOR_SEC) : 1;
   ElectorPace *live;
   Told told;
 
@@ -207,7 +210,7 @@ assert_calm (const ElectorProtocol *protocol, const char *rules, const char *fau
   told_init (&told, scenario, until);
   live = elector_pace_new (told.beats, until, TRUE);
   if (elector_beats_get (told.beats, elector_beats_get_length (told.beats) - 1)->time < since)
-    g_assert_cmpfloat (elector_pace_get_length (live) - elector_pace_get_playing_time (live, since), >=, 9.9);
+    g_assert_cmpfloat (elector_pace_get_length (live) - elector_pace_get_playing_time (live, since), >=, 9.9 / speed);
   elector_pace_free (live);
   told_clear (&told);
 }
