@@ -99,7 +99,8 @@ static void
 offer_algorithms (const Completion *self)
 {
   for (guint i = 0; i < elector_registry_get_n_protocols (); i++)
-    if (!is_command (self, "solve") || elector_exercise_accepts (elector_registry_get_protocol (i), NULL))
+    if ((!is_command (self, "solve") || elector_exercise_accepts (elector_registry_get_protocol (i), NULL))
+        && (!is_command (self, "check") || !elector_registry_get_protocol (i)->reads_clock))
       offer (self, elector_registry_get_protocol (i)->id, _ (elector_registry_get_protocol (i)->summary));
 }
 

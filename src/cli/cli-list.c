@@ -4,6 +4,7 @@
 
 #include "base/units.h"
 #include "cli/cli.h"
+#include "core/parameter.h"
 #include "protocols/registry.h"
 #include "run/elector-library.h"
 
@@ -20,7 +21,8 @@ parameters_to_json (const ElectorProtocol *protocol)
       json_t *object = json_pack ("{s:s}", "id", parameter->id);
 
       json_object_set_new (object, "summary", elector_json_string (_ (parameter->summary)));
-      json_object_set_new (object, "default", elector_json_take_string (elector_format_range (&parameter->standard)));
+      json_object_set_new (object, "default",
+                           elector_json_take_string (elector_parameter_format (parameter, &parameter->standard)));
       json_object_set_new (object, "range", json_boolean (parameter->is_range));
       json_array_append_new (parameters, object);
     }

@@ -230,7 +230,7 @@ add_content (json_t *object, const ElectorRecord *record, const ElectorConfig *c
 {
   const ElectorValue *content = elector_protocol_get_content (config->protocol, record->detail, i);
 
-  if (content != NULL && value != 0)
+  if (content != NULL && (value != 0 || content->kind == ELECTOR_VALUE_NODES))
     elector_cli_add_value (object, content, config, value);
   else if (config->protocol->script != NULL && value != 0)
     json_object_set_new (object, "fields", elector_json_string (config->protocol->get_text (config->protocol, value)));

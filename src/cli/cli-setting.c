@@ -2,6 +2,7 @@
 
 #include "cli/cli-setting.h"
 
+#include "base/units.h"
 #include "cli/cli.h"
 
 /* For the name “election-timeout”, adds election_timeout_low_us and election_timeout_high_us. */
@@ -13,6 +14,14 @@ add_range (json_t *object, const char *name, ElectorRange range)
 
   json_object_set_new (object, g_strdelimit (low, "-", '_'), json_integer (range.low));
   json_object_set_new (object, g_strdelimit (high, "-", '_'), json_integer (range.high));
+}
+
+static void
+add_count (json_t *object, const char *name, ElectorRange millionths)
+{
+  g_autofree char *key = g_strdelimit (g_strdup (name), "-", '_');
+
+  json_object_set_new (object, key, json_integer (millionths.low / ELECTOR_PER_MILLION));
 }
 
 /* Counts the crashes of the scenario and that of the leader. */
@@ -37,7 +46,10 @@ elector_cli_add_setting_numbers (json_t *object, const ElectorSetting *setting)
 
   json_object_set_new (object, "failed", json_integer (count_crashes (setting)));
   for (guint i = 0; i < config->protocol->n_parameters; i++)
-    add_range (object, config->protocol->parameters[i].id, config->parameters[i]);
+    if (config->protocol->parameters[i].is_count)
+      add_count (object, config->protocol->parameters[i].id, config->parameters[i]);
+    else
+      add_range (object, config->protocol->parameters[i].id, config->parameters[i]);
   add_range (object, "latency", elector_setting_get_latency (setting));
   json_object_set_new (object, "loss_per_million",
                        json_integer (elector_scenario_get_network (setting->scenario)->loss));

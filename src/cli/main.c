@@ -12,6 +12,7 @@
 #include "cli/cli-terminal.h"
 #include "cli/cli-words.h"
 #include "platform/platform.h"
+#include "core/parameter.h"
 #include "protocols/registry.h"
 #include "script/consent.h"
 #include "script/shipped/shipped.h"
@@ -30,7 +31,7 @@ print_protocol (const ElectorProtocol *protocol)
   g_print ("  %s\n", _("Parameters (--set NAME=VALUE):"));
   for (guint i = 0; i < protocol->n_parameters; i++)
     {
-      g_autofree char *standard = elector_format_range (&protocol->parameters[i].standard);
+      g_autofree char *standard = elector_parameter_format (&protocol->parameters[i], &protocol->parameters[i].standard);
 
       g_print ("    %-22s %-14s %s\n", protocol->parameters[i].id, standard, _(protocol->parameters[i].summary));
     }

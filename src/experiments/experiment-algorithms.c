@@ -96,6 +96,15 @@ add_like (ElectorExperiment *self, const ElectorSetting *model, const ElectorPro
     setting->statement = model->statement;
 }
 
+/* An algorithm may limit its number of nodes. Where a controller appoints the leader, no node can be the starter. */
+static gboolean
+suits (const ElectorSetting *setting, const ElectorProtocol *protocol)
+{
+  return elector_protocol_check_size (protocol, elector_scenario_get_config (setting->scenario)->n_nodes, NULL)
+         && (setting->starter == ELECTOR_STARTER_TIMEOUT
+             || elector_protocol_get_selection (protocol) != ELECTOR_SELECTION_APPOINTMENT);
+}
+
 static guint
 add_settings_of (ElectorExperiment *self, const ElectorExperiment *other, const ElectorProtocol *model,
                  const ElectorProtocol *protocol)
@@ -103,7 +112,7 @@ add_settings_of (ElectorExperiment *self, const ElectorExperiment *other, const 
   guint n_before = self->settings->len;
 
   for (guint i = 0; i < other->settings->len; i++)
-    if (get_protocol (other, i) == model)
+    if (get_protocol (other, i) == model && suits (elector_experiment_get_setting (other, i), protocol))
       add_like (self, elector_experiment_get_setting (other, i), protocol);
   return self->settings->len - n_before;
 }

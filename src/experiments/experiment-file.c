@@ -55,6 +55,17 @@ read_measure (Reader *self, GError **error)
   return TRUE;
 }
 
+/* A file that never uses its program's present id means that program by the former one. */
+static gboolean
+is_own_former_id (const Reader *self, char **ids, const char *id)
+{
+  const ElectorProtocol *own = elector_scenario_get_config (self->sweep.scenario)->protocol;
+  g_autofree char *stated = g_key_file_get_string (self->keys.keys, "run", "algorithm", NULL);
+
+  return elector_names_is_former_id (own, id) && g_strcmp0 (stated, own->id) != 0
+         && !g_strv_contains ((const char *const *) ids, own->id);
+}
+
 static gboolean
 read_algorithms (Reader *self, GError **error)
 {
@@ -64,7 +75,9 @@ read_algorithms (Reader *self, GError **error)
     self->sweep.protocols = elector_registry_get_bit (elector_scenario_get_config (self->sweep.scenario)->protocol);
   for (guint i = 0; ids[i] != NULL; i++)
     {
-      const ElectorProtocol *protocol = elector_names_find_protocol (ids[i], error);
+      const ElectorProtocol *protocol = is_own_former_id (self, ids, ids[i])
+                                          ? elector_scenario_get_config (self->sweep.scenario)->protocol
+                                          : elector_names_find_protocol (ids[i], error);
 
       if (protocol == NULL)
         return elector_key_reader_locate (&self->keys, "algorithms", error);
@@ -171,7 +184,7 @@ make (const Reader *self, GError **error)
   experiment->seed = elector_scenario_get_seed (self->sweep.scenario);
   if (!elector_experiment_add_sweep (experiment, &self->sweep, error))
     {
-      elector_key_reader_locate (&self->keys, "values", error);
+      elector_key_reader_locate (&self->keys, self->values != NULL ? "values" : "algorithms", error);
       return NULL;
     }
   return g_steal_pointer (&experiment);

@@ -163,7 +163,7 @@ set_value (ElectorScenarioParts *parts, const ElectorSweep *sweep, const char *v
   before = key >= 0 ? parts->config.parameters[key].low : 0;
   if (!elector_scenario_parts_set (parts, sweep->axis, value, error))
     return FALSE;
-  if (sweep->keeps_ratio && key >= 0)
+  if (sweep->keeps_ratio && key >= 0 && !parts->config.protocol->parameters[key].is_count)
     scale_others (&parts->config, (guint) key, before);
   return TRUE;
 }
@@ -195,7 +195,7 @@ add_value (ElectorExperiment *self, const ElectorSweep *sweep, const ElectorProt
 
   elector_scenario_parts_copy (&parts, sweep->scenario);
   elector_scenario_parts_set_protocol (&parts, protocol);
-  if (!set_value (&parts, sweep, value, error))
+  if (!set_value (&parts, sweep, value, error) || !elector_protocol_check_size (protocol, parts.config.n_nodes, error))
     return FALSE;
   if (sweep->axis != NULL)
     {

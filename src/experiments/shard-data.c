@@ -4,6 +4,7 @@
 
 #include "base/error.h"
 #include "base/units.h"
+#include "run/scenario-names.h"
 
 #include <glib/gi18n-lib.h>
 #include <inttypes.h>
@@ -156,10 +157,16 @@ match_settings (const ElectorShardData *self, ElectorExperiment *experiment, GEr
 
   while (matched->len < experiment->settings->len)
     {
-      const char *name = elector_experiment_get_setting (experiment, matched->len)->name;
+      const ElectorSetting *setting = elector_experiment_get_setting (experiment, matched->len);
+      const ElectorProtocol *protocol = elector_scenario_get_config (setting->scenario)->protocol;
+      const char *name = setting->name;
+      g_autoptr (GString) former_name = g_string_new (name);
       gpointer stored = NULL;
 
-      if (g_hash_table_steal_extended (unmatched, name, NULL, &stored))
+      if (elector_names_get_former_id (protocol) != NULL)
+        g_string_replace (former_name, protocol->id, elector_names_get_former_id (protocol), 1);
+      if (g_hash_table_steal_extended (unmatched, name, NULL, &stored)
+          || g_hash_table_steal_extended (unmatched, former_name->str, NULL, &stored))
         g_ptr_array_add (matched, stored);
       else if (experiment->text == NULL && self->settings->len > 0)
         g_ptr_array_remove_index (experiment->settings, matched->len);

@@ -3,6 +3,7 @@
 /* One run of an experiment. */
 
 #include "core/given.h"
+#include "core/needs.h"
 #include "experiments/experiment.h"
 #include "run/elector-run.h"
 
@@ -120,11 +121,13 @@ find_leading (const Trial *self)
   return ELECTOR_NO_NODE;
 }
 
-/* A node that has heard of a leader other than itself, or 0. */
+/* A node that has heard of a leader other than itself, or 0. A controller does not count: it knows first. */
 static ElectorNodeId
 find_hearer (const Trial *self)
 {
-  for (guint i = 1; self->n_leaders > 0 && i <= self->world.config.n_nodes; i++)
+  gboolean appoints = elector_protocol_get_selection (self->world.config.protocol) == ELECTOR_SELECTION_APPOINTMENT;
+
+  for (guint i = appoints ? ELECTOR_CONTROLLER + 1 : 1; self->n_leaders > 0 && i <= self->world.config.n_nodes; i++)
     if (self->nodes[i].leader != i && elector_status_leads (&self->nodes[self->nodes[i].leader]))
       return (ElectorNodeId) i;
   return ELECTOR_NO_NODE;

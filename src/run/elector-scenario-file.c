@@ -186,7 +186,7 @@ read_run (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **error)
   else if (algorithm != NULL && elector_script_is_argument (algorithm))
     return elector_key_reader_complain (self, "algorithm", error,
                                         _("a file cannot start a program; pass it with --algorithm instead"));
-  else if (algorithm != NULL)
+  else if (algorithm != NULL && !elector_names_is_former_id (protocol, algorithm))
     protocol = elector_names_find_protocol (algorithm, error);
   if (protocol == NULL)
     return elector_key_reader_locate (self, "algorithm", error);
@@ -203,6 +203,14 @@ read_run (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **error)
     return FALSE;
   return until == NULL || elector_parse_duration (until, &parts->until, error)
          || elector_key_reader_locate (self, "until", error);
+}
+
+static const char *
+find_parameter_group (const ElectorKeyReader *self, const ElectorProtocol *protocol)
+{
+  const char *former = elector_names_get_former_id (protocol);
+
+  return former != NULL && !g_key_file_has_group (self->keys, protocol->id) ? former : protocol->id;
 }
 
 /* known: the keys that there are, or NULL: the parameters of the algorithm. */
@@ -272,9 +280,9 @@ elector_scenario_read (ElectorKeyReader *reader, guint newest, const char *const
   g_auto (ElectorScenarioParts) parts = { 0 };
 
   if (check_header (reader, newest, error) && read_run (reader, &parts, error)
-      && check_groups (reader, parts.config.protocol->id, beyond, error)
+      && check_groups (reader, find_parameter_group (reader, parts.config.protocol), beyond, error)
       && read_parameters (reader, "network", network, &parts, error)
-      && read_parameters (reader, parts.config.protocol->id, NULL, &parts, error)
+      && read_parameters (reader, find_parameter_group (reader, parts.config.protocol), NULL, &parts, error)
       && read_rules (reader, &parts, error) && read_faults (reader, &parts, error)
       && elector_key_reader_enter (reader, "elector") && elector_scenario_read_point (reader, &parts, error))
     {

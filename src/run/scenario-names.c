@@ -114,6 +114,33 @@ elector_names_find_protocol (const char *name, GError **error)
   return NULL;
 }
 
+/* Whether a user's program could have this id of a shipped algorithm in an earlier release. */
+gboolean
+elector_names_was_free (const char *id)
+{
+  static const char *const added[] = { "kafka-partition", NULL };
+
+  return g_strv_contains (added, id);
+}
+
+/* A program with the name of a shipped algorithm gets the prefix "my-". Returns the id that it has in the files of
+ * releases without that algorithm, or NULL. */
+const char *
+elector_names_get_former_id (const ElectorProtocol *protocol)
+{
+  const char *id = g_str_has_prefix (protocol->id, "my-") ? protocol->id + strlen ("my-") : "";
+
+  return protocol->script != NULL && elector_names_was_free (id) ? id : NULL;
+}
+
+gboolean
+elector_names_is_former_id (const ElectorProtocol *protocol, const char *name)
+{
+  const char *id = elector_names_get_former_id (protocol);
+
+  return id != NULL && elector_spelling_is_same_name (id, name);
+}
+
 /* Returns the index of a rule, or -1 with ELECTOR_ERROR set. */
 int
 elector_names_find_rule (const ElectorProtocol *protocol, const char *name, GError **error)

@@ -9,6 +9,9 @@
 
 const char *elector_names_translate_textbook_name (const char *name);
 const ElectorProtocol *elector_names_find_protocol (const char *name, GError **error);
+gboolean elector_names_was_free (const char *id);
+const char *elector_names_get_former_id (const ElectorProtocol *protocol);
+gboolean elector_names_is_former_id (const ElectorProtocol *protocol, const char *name);
 int elector_names_find_rule (const ElectorProtocol *protocol, const char *name, GError **error);
 int elector_names_find_parameter (const ElectorProtocol *protocol, const char *name, GError **error);
 

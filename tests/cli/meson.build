@@ -1,7 +1,7 @@
 cli_env = test_env
 cli_env.set('ELECTOR_DATADIR', meson.project_source_root() / 'data')
 
-foreach name : ['check', 'completion', 'consent', 'input', 'lesson-elections', 'marks', 'points']
+foreach name : ['check', 'completion', 'consent', 'input', 'kafka-commands', 'lesson-elections', 'marks', 'points']
   test(name, python,
     args: [files('test-@0@.py'.format(name)), elector_cli],
     env: cli_env,

@@ -90,6 +90,10 @@ class Run:
         answers = [item for item in self.find('deliver', node=node, peer=voter) if 'VOTE-REPLY' in item['message']]
         return answers and voter not in self.voters(node) and node not in self.leaders
 
+    def isrs(self):
+        """Each version of the controller's ISR."""
+        return [record['isr'] for record in self.find('value', node=1) if 'isr' in record]
+
     def has_lost(self, node):
         return self.summary['writes']['lost'] > 0 and any('lost' in record for record in self.find('accept', peer=node))
 
@@ -160,6 +164,14 @@ CLAIMS = {
     'node N started a single election': lambda run, node: [record['node'] for record in run.find('campaign')] == [node],
     'there have been N such messages': lambda run, n: run.summary['messages']['ELECTION'] == n,
     'node N told node N to take over': lambda run, node, heir: run.find('transfer', node=node, peer=heir),
+    'has appointed node N, the first in-sync replica': lambda run, node: (
+        run.leaders == [run.last('leader', 1)['leader']] == [node] == [min(run.isrs()[-1])] and node in run.isrs()[-2]),
+    r'node N was out of sync, but leads\. It lacks N acknowledged writes, which are lost': lambda run, node, n: (
+        run.leaders == [node] and node not in [isr for isr in run.isrs() if isr][-2]
+        and len(run.find('accept')) - len(run.logs(node)[-1]) == n == run.summary['writes']['lost']),
+    r'node N acknowledged write N before any follower had it\. Node N leads without it': (
+        lambda run, node, write, heir: run.find('accept', node=node, write=write) and run.leaders == [heir]
+        and {record['node'] for record in run.find('log', log_length=write)} == {node}),
     'node N has a higher id, because node N missed': lambda run, node, same: (
         same == node > run.leaders[0] and run.find('cut', node=node, peer=run.find('accept')[-1]['node'])),
 }

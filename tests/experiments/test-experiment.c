@@ -309,7 +309,7 @@ test_scenario (void)
     {
       g_autoptr (ElectorExperiment) experiment = elector_experiment_new_for_scenario (scenario, &quantities[k]);
 
-      g_assert_cmpuint (experiment->settings->len, ==, elector_registry_get_n_protocols ());
+      g_assert_cmpuint (experiment->settings->len, ==, (guint) __builtin_popcount (elector_registry_get_native ()));
       for (guint i = 0; i < experiment->settings->len; i++)
         {
           const ElectorSetting *setting = elector_experiment_get_setting (experiment, i);

@@ -22,7 +22,7 @@ import command  # noqa: E402
 OFFSET = 870000
 RELABELLED = re.compile(r'(?<![\d.])870(\d\d\d)\b')
 
-ALGORITHMS = ['bully', 'raft', 'ring', 'lease', 'kraft']
+ALGORITHMS = ['bully', 'raft', 'ring', 'lease', 'kraft', 'kafka-partition']
 FAULTS = ['1500ms writes 700ms', '2s partition 1,2|3,4,5', '4s heal', '4500ms crash 5', '5s pause 4', '5500ms cut 2>3',
           '6s loss 1-3 30%', '6500ms resume 4', '7s recover 5', '7500ms campaign 2', '8s shutdown 3', '9s write 4']
 
@@ -30,7 +30,7 @@ FAULTS = ['1500ms writes 700ms', '2s partition 1,2|3,4,5', '4s heal', '4500ms cr
 NOT_NODES = re.compile('|'.join([
     r'\d+:\d\d\.\d+', r'[\d.]+ ?(?:us|ms|s|%|KiB|MiB)(?![a-z])', r'\d+ of (?:the )?\d+', r'\d+e-\d+',
     r'(?:terms?|epochs?|entry|entries|version|write|length|group|rank|number|line|messages|log|depth|time'
-    r'|minority of|index|leaderCommit):? '
+    r'|minority of|index|incarnation|leaderCommit):? '
     r'(?:up to )?\d+(?: to \d+|, not \d+)?',
     r'(?<=nextIndex for node ) to \d+',
     r'[\d,]+ (?:connected |more |accepted )?(?:nodes?|groups|entries|leaders|elections|writes?|times|steps?'
@@ -39,7 +39,9 @@ NOT_NODES = re.compile('|'.join([
 
 # The members of JSON objects that hold nodes.
 NODE_MEMBERS = {'node', 'peer', 'leader', 'vote', 'id', 'holder', 'successor', 'peers', 'from', 'held_up',
-                'follows', 'first-id', 'sent-to'}
+                'follows', 'first-id', 'sent-to', 'isr', 'elr', 'unfenced', 'last_leader', 'appoints', 'first-replica',
+                'first-in-sync', 'out-of-sync', 'fences', 'unfences', 'restarted-in-session', 'joins-isr', 'caught-up',
+                'asks-to-add'}
 
 
 def output(*arguments):
@@ -131,7 +133,7 @@ class Relabelling(command.Case):
         for algorithm in ALGORITHMS:
             with self.subTest(algorithm):
                 common = ['-a', algorithm, '--until=25s' if algorithm == 'lease' else '--until=11s']
-                self.compare_run([*common, *(f'--fault={fault}' for fault in FAULTS)],
+                self.compare_run([*common, '--nodes=5', *(f'--fault={fault}' for fault in FAULTS)],
                                  [*common, name_ids(5), *(f'--fault={fault}' for fault in renamed)])
 
     def test_counterexamples(self):

@@ -129,7 +129,7 @@ class Solve(unittest.TestCase):
         self.refused('at most 24 nodes', '-n', '25', '-o', 'sheet.pdf')
         self.refused('50,000 messages', '-n', '30', '--rule=restart-while-running')
         self.refused('the algorithms are bully, raft, ring', '-a', 'paxos')
-        for algorithm in ['raft', 'kraft', 'lease']:
+        for algorithm in ['raft', 'kraft', 'lease', 'kafka-partition']:
             self.refused('round-based model', '-a', algorithm)
         self.assertEqual(os.listdir(self.folder), [])
 
