@@ -189,6 +189,12 @@ look_for_missing_leader (const ElectorState *state, ElectorFinding *finding)
   guint n = state->config->n_nodes, majority = elector_config_get_majority (state->config), largest = 0;
   Candidates candidates = state->judge.stores.n > 0 ? find_candidates (state) : (Candidates) { 0 };
 
+  /* A controller owes a leader only if it can appoint one. The one that it has appointed need not hear it any more. */
+  if (state->config->protocol->selection == ELECTOR_SELECTION_APPOINTMENT
+      && (candidates.n_served == 0
+          || elector_status_leads (
+            &elector_state_get_node (state, state->nodes[ELECTOR_CONTROLLER - 1].status.leader)->status)))
+    return TRUE;
   if (candidates.n_served > 0) /* a lease needs no majority of all nodes */
     {
       finding->a = candidates.n_served;
@@ -196,8 +202,6 @@ look_for_missing_leader (const ElectorState *state, ElectorFinding *finding)
         finding->a += elector_node_set_has (&state->judge.stores, node) && is_up (state, node - 1);
       return candidates.has_leader;
     }
-  if (state->config->protocol->selection == ELECTOR_SELECTION_APPOINTMENT) /* It owes no leader to other nodes. */
-    return TRUE;
   if (elector_network_is_whole (&state->network)) /* all reach all */
     {
       finding->a = count_up (state);

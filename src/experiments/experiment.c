@@ -181,6 +181,8 @@ read_value (const ElectorScenarioParts *parts, const char *axis)
     return parts->network.loss;
   if (strcmp (axis, "duplicate") == 0)
     return parts->network.duplicate;
+  if (key >= 0 && parts->config.protocol->parameters[key].is_number)
+    return (double) (range->low + range->high) / 2 / ELECTOR_PER_MILLION;
   return (double) (range->low + range->high) / 2;
 }
 

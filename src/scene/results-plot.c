@@ -168,6 +168,15 @@ add_curves (ElectorPlotScene *scene, const ElectorResults *results)
     }
 }
 
+static gboolean
+sweeps_number (const ElectorExperiment *experiment)
+{
+  const ElectorConfig *config = elector_scenario_get_config (elector_experiment_get_setting (experiment, 0)->scenario);
+  int key = elector_protocol_find_parameter (config->protocol, experiment->axis);
+
+  return g_str_equal (experiment->axis, "nodes") || (key >= 0 && config->protocol->parameters[key].is_number);
+}
+
 /* The plot of results that have at least one run of each setting. */
 ElectorPlotScene *
 elector_results_plot_new (const ElectorResults *results)
@@ -188,7 +197,7 @@ elector_results_plot_new (const ElectorResults *results)
         add_distribution (scene, results, i);
       return scene;
     }
-  if (g_str_equal (experiment->axis, "nodes"))
+  if (sweeps_number (experiment))
     swept_unit = ELECTOR_PLOT_NUMBER;
   else if (g_str_equal (experiment->axis, "loss") || g_str_equal (experiment->axis, "duplicate"))
     swept_unit = ELECTOR_PLOT_PER_MILLION;

@@ -334,11 +334,7 @@ elector_beats_tell_verdict (ElectorBeats *self, const ElectorRecord *record, gui
       || (record->detail == ELECTOR_PROPERTY_AGREEMENT && self->state.n_leaders != 1))
     return;
   if (kind == ELECTOR_BEAT_NO_LEADER && elector_beats_have_controller (self))
-    {
-      if (elector_beats_leads (self, self->state.nodes[ELECTOR_CONTROLLER - 1].status.leader))
-        return;
-      kind = ELECTOR_BEAT_NOT_APPOINTED;
-    }
+    kind = ELECTOR_BEAT_NOT_APPOINTED;
   beat = elector_beats_tell (self, kind, position, ELECTOR_NO_NODE, ELECTOR_NO_NODE);
   if (kind == ELECTOR_BEAT_NOT_APPOINTED)
     elector_node_set_add (&beat->nodes, ELECTOR_CONTROLLER);

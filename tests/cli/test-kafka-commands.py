@@ -40,6 +40,11 @@ class Commands(Case):
         defaults = {item['id']: item['default'] for algorithm in algorithms for item in algorithm['parameters']}
         self.assertEqual(defaults['min-insync-replicas'], '1')
 
+    def test_a_leader_need_not_hear_its_controller(self):
+        run = 'run', KAFKA, '--until=70s', '--fail-on=availability'
+        self.output(*run, '-f', '2s cut 1>2')
+        self.output(*run, '-f', '2s cut 1>3', '-f', '2s crash 2', status=1)
+
     def test_completion(self):
         for words, offer in ((['run', '-a', 'ka'], 'kafka-partition'), (['check', '-a', 'ka'], ''),
                              (['run', 'kafka-failover', '--rule', 'a'], 'acks-one'),
