@@ -24,6 +24,9 @@ G_STATIC_ASSERT (MAX_PLACES <= ELECTOR_TALLY_N_ORDERED && ELECTOR_STAGE_MAX_LABE
 /* More nodes are too small to show their deciding values. */
 #define MAX_NODES_WITH_VALUES 128
 
+/* The mark of a value reaches this far beyond each end of its text. */
+#define MARK_PADDING 3
+
 /* See has_line(). */
 #define MAX_LINES_AMONG_VALUES 24
 
@@ -305,6 +308,8 @@ measure_values (ElectorStageLabelSize *size, ElectorPen *pen, const ElectorConfi
       widen (size, pen, sample.lines[i], i == 0 ? &strong : &plain);
       size->height += size->line;
     }
+  if (sample.is_behind && !of_any)
+    size->width += 2 * MARK_PADDING;
 }
 
 /* How much room the words about a node of this system need, in the pen's font; or as much as those of any system.
@@ -368,8 +373,8 @@ paint_value (ElectorPen *pen, const ElectorStageNode *node, const ElectorStageLa
   double width = write_line (pen, node->values.lines[0], node->values.is_beaten ? &plain : &strong, label, y);
 
   if (node->values.is_behind)
-    pen->box (pen, ELECTOR_COLOR_FOCUS, 0.22, round (label->x - label->align * width) - 3, round (y - label->line / 2),
-              round (width) + 6, round (label->line), 4, FALSE);
+    pen->box (pen, ELECTOR_COLOR_FOCUS, 0.22, round (label->x - label->align * width) - MARK_PADDING,
+              round (y - label->line / 2), round (width) + 2 * MARK_PADDING, round (label->line), 4, FALSE);
 }
 
 /* Writes what the node is; its decisive value; its term, a store's holder or its other value; and its ballot, its token

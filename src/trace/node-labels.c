@@ -11,7 +11,7 @@
 #include <string.h>
 
 /* A longer list of in-sync replicas is replaced by their number. */
-#define LONGEST_LIST "{2, 3, 4, 5}"
+#define LONGEST_LIST "{2,3,4,5}"
 
 const char *
 elector_node_label_get_role (const ElectorConfig *config, guint node, ElectorRole role)
@@ -50,27 +50,38 @@ make_lines (const char *first, const char *second)
   return values;
 }
 
+static ElectorLabelValues
+make_out_of_sync (const char *second)
+{
+  ElectorLabelValues values = make_lines (_ ("out of sync"), second);
+
+  values.is_behind = TRUE;
+  return values;
+}
+
 /* A replica's second line takes the place of its term. */
 ElectorLabelValues
 elector_node_label_sample (const ElectorConfig *config)
 {
-  return has_controller (config) ? make_lines (_ ("out of sync"), "") : elector_config_sample_node_values (config);
+  return has_controller (config) ? make_out_of_sync ("") : elector_config_sample_node_values (config);
 }
 
 static ElectorLabelValues
 read_controller (const ElectorConfig *config, guint32 in_sync)
 {
   g_autofree char *set = elector_config_format_value (config, &(ElectorValue) { .kind = ELECTOR_VALUE_NODES }, in_sync);
+  g_autoptr (GString) narrow = g_string_new (set);
   g_autofree char *text = NULL;
 
+  g_string_replace (narrow, " ", "", 0);
   if (in_sync == 0)
     return make_lines ("", _ ("ISR is empty"));
-  if (strlen (set) > strlen (LONGEST_LIST))
+  if (narrow->len > strlen (LONGEST_LIST))
     /* Translators: a number of replicas */
     text = g_strdup_printf (_ ("ISR size %d"), __builtin_popcount (in_sync));
   else
-    /* Translators: the in-sync replicas, like "{2, 3}" */
-    text = g_strdup_printf (_ ("ISR %s"), set);
+    /* Translators: the in-sync replicas, like "{2,3}" */
+    text = g_strdup_printf (_ ("ISR %s"), narrow->str);
   return make_lines ("", text);
 }
 
@@ -81,15 +92,12 @@ read_replica (const ElectorReplicas *replicas, ElectorNodeId node, gboolean lead
 {
   /* Translators: stands beside a replica that becomes the leader only if no other can; keep it short */
   const char *prospect = elector_node_mask_has (replicas->eligible, node) ? _ ("last resort") : _ ("cannot lead");
-  ElectorLabelValues values;
 
   if (elector_node_mask_has (replicas->in_sync, node))
     return make_lines (_ ("in sync"), leads ? "" : _ ("may lead"));
   if (elector_node_mask_has (replicas->complete, node))
     return make_lines (_ ("may lead"), leads ? "" : _ ("not in ISR"));
-  values = make_lines (_ ("out of sync"), leads ? "" : prospect);
-  values.is_behind = TRUE;
-  return values;
+  return make_out_of_sync (leads ? "" : prospect);
 }
 
 ElectorLabelValues

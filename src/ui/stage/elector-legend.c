@@ -272,7 +272,7 @@ elector_legend_present_signs (GtkWindow *parent, const ElectorConfig *config)
     ElectorStageZone zone;
     const char *text;
   } zones[] = {
-    { { .side.is_stuck = FALSE }, N_("One side of a partition: no message crosses the gap to another side") },
+    { { .side.is_stuck = FALSE }, N_("One side of a network partition: no message crosses the gap to another side") },
     { { .side.is_stuck = TRUE }, N_("A side that cannot elect a leader, or a site that is down") },
     { { .site = 1 }, N_("A site, such as a data center; a click on its name opens its menu") },
   };
