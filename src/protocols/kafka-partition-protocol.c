@@ -77,7 +77,7 @@ static const ElectorRule rules[KAFKA_N_RULES] = {
   [KAFKA_RULE_ACKS_ONE] = { "acks-one", N_ ("the leader acknowledges a write as soon as it has appended it"),
                             N_ ("The leader acknowledges a write when all in-sync replicas have it (acks=all)."),
                             N_ ("Adds: faster acknowledgments, at the risk of losing acknowledged writes"),
-                            .title = N_ ("acks=1"), .kind = ELECTOR_RULE_KIND_FEATURE },
+                            .title = N_ ("Writes with acks=1"), .kind = ELECTOR_RULE_KIND_FEATURE },
 };
 
 static const ElectorStep steps[KAFKA_N_STEPS] = { ELECTOR_KAFKA_STEPS (ELECTOR_STEP) };
@@ -223,7 +223,7 @@ const ElectorProtocol elector_kafka_partition = {
   .values = {
     [KAFKA_VALUE_ISR] = ISR,
     [KAFKA_VALUE_ELR] = { "elr", N_ ("ELR"), ELECTOR_VALUE_NODES },
-    [KAFKA_VALUE_LAST_LEADER] = { "last_leader", N_ ("last leader"), ELECTOR_VALUE_NODE },
+    [KAFKA_VALUE_LAST_LEADER] = { "last_leader", N_ ("Last leader"), ELECTOR_VALUE_NODE },
   },
   .server_values = 1U << KAFKA_VALUE_ELR | 1U << KAFKA_VALUE_LAST_LEADER,
   .messages = { messages, KAFKA_N_MESSAGES },

@@ -19,6 +19,16 @@ find_parameters (const ElectorProtocol *protocol, int *heartbeat, int *timeout)
   return *heartbeat >= 0 && *timeout >= 0;
 }
 
+/* Whether an algorithm can take the equal timers. Any other keeps its own. */
+gboolean
+elector_equal_timers_fit (const ElectorProtocol *protocol)
+{
+  int heartbeat;
+  int timeout;
+
+  return find_parameters (protocol, &heartbeat, &timeout);
+}
+
 /* The ring multiplies its timeout parameter by the number of nodes. */
 static ElectorTime
 get_timeout_factor (const ElectorConfig *config)

@@ -13,6 +13,7 @@ typedef struct
   ElectorRange timeout;   /* Time without a heartbeat after which a follower starts an election. */
 } ElectorEqualTimers;
 
+gboolean elector_equal_timers_fit (const ElectorProtocol *protocol);
 ElectorEqualTimers elector_equal_timers_read (const ElectorConfig *config);
 void elector_equal_timers_apply (const ElectorEqualTimers *self, ElectorConfig *config);
 char *elector_equal_timers_format (const ElectorEqualTimers *self);

@@ -211,13 +211,31 @@ elector_showdown_details_init (ElectorShowdownDetails *self)
     }
 }
 
+static char *
+format_timers (ElectorShowdown *showdown)
+{
+  ElectorEqualTimers timers =
+      elector_equal_timers_read (elector_scenario_get_config (elector_showdown_get_script (showdown)));
+  g_autofree char *equal = elector_equal_timers_format (&timers);
+  GString *text = g_string_new (equal);
+
+  for (guint i = 0; i < elector_showdown_get_n_contestants (showdown); i++)
+    {
+      const ElectorProtocol *protocol =
+          elector_simulation_get_state (elector_showdown_get_contestant (showdown, i))->config->protocol;
+
+      if (!elector_equal_timers_fit (protocol))
+        /* Translators: the name of an algorithm */
+        g_string_append_printf (g_string_append_c (text, ' '), _ ("%s keeps its own."), _ (protocol->name));
+    }
+  return g_string_free (text, FALSE);
+}
+
 void
 elector_showdown_details_show (ElectorShowdownDetails *self, ElectorShowdown *showdown,
                                const ElectorShowdownClaim *claim)
 {
-  ElectorEqualTimers timers =
-      elector_equal_timers_read (elector_scenario_get_config (elector_showdown_get_script (showdown)));
-  g_autofree char *timers_text = elector_equal_timers_format (&timers);
+  g_autofree char *timers_text = format_timers (showdown);
   gboolean shows_run = claim == NULL || claim->quantity != NULL;
 
   elector_label_tell (self->timers,
