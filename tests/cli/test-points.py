@@ -228,12 +228,12 @@ class Pictures(Case):
             wait = run.last('role', run.leaders[0])['time_us'] - run.find(fault)[-1]['time_us']
             text = self.read(name)
             self.assertIn(f'{wait / 1e6:.1f} s without a', text)
-            self.assertEqual(text.count('expired first'), fault == 'crash', text)
+            self.assertEqual(text.count('expired first'), 1, text)
 
     def test_reasons(self):
         for name, reason in {
             'double-vote': 'votes for node 1 .* crashes .* recovers .* votes for node 3',
-            'etcd-slow-disk': r'Paused for 2\.4 s',
+            'etcd-slow-disk': r'Paused for 1\.2 s',
             'fencing': 'rejected: term 1 < 2 .* Node 5 pauses .* Node 2 is elected .* Node 5 resumes',
             'kafka': '2 s, expired 2[56] ms later',
             'pre-vote-deadlock': 'no: I have a leader.* AppendEntries',

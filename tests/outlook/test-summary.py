@@ -191,7 +191,7 @@ class Complaints(Case):
         outlook = self.check('-a lease -f "2s stall 1 14s every 60s" -u 200s', 'unstable', 'follow a stall of node 1.',
                              settings='--set=lease-duration=30s --set=renew-deadline=20s')
         self.assertEqual(outlook['remedy'], ['stall 1 off'])
-        self.check('etcd-slow-disk', 'unstable', 'a stall of the leader', settings='--set=election-timeout=4s..7.6s')
+        self.check('etcd-slow-disk', 'unstable', 'a stall of the leader', settings='--set=election-timeout=4.5s..9.5s')
 
     def test_short_fetch_timeout(self):
         self.check('-a kraft -n 3 --set fetch-timeout=400ms', 'unstable', settings='--set=fetch-timeout=800ms')

@@ -32,7 +32,7 @@ static const Expected expected[] = {
   { "double-vote", 3, 1, { BROKEN, HOLDS, HOLDS, BROKEN, BROKEN }, { 1, 0, 0, 1, 1 }, 0 },
   { "etcd", 5, 4, { HOLDS }, { 0 }, 1 },
   { "etcd-healed", 3, 2, { [ELECTOR_PROPERTY_STABILITY] = BROKEN }, { [ELECTOR_PROPERTY_STABILITY] = 1 }, 0 },
-  { "etcd-slow-disk", 3, 3, { BROKEN }, { 2 }, 0 },
+  { "etcd-slow-disk", 3, 2, { BROKEN }, { 2 }, 0 },
   { "fencing", 5, 2, { BROKEN }, { 1 }, 0 },
   { "figure-7", 7, 1, { HOLDS }, { 0 }, 0 },
   { "figure-8", 5, 5, { HOLDS }, { 0 }, 0 },

@@ -46,6 +46,15 @@ elector_model_result_clear (ElectorModelResult *self)
   g_clear_object (&self->example);
 }
 
+/* Scales a range to another setting. Before and after, it lies below its setting by a lead of one tick, or none. */
+static ElectorRange
+scale (ElectorRange range, ElectorTime old_lead, ElectorTime setting, ElectorTime lead)
+{
+  double high = (double) (range.high + old_lead) * (double) setting / (double) (range.low + old_lead);
+
+  return (ElectorRange) { setting - lead, (ElectorTime) high - lead };
+}
+
 static gboolean
 set_up (const ElectorCluster *cluster, const ElectorTimers *timers, ElectorScenarioParts *parts)
 {
@@ -60,7 +69,7 @@ set_up (const ElectorCluster *cluster, const ElectorTimers *timers, ElectorScena
   if (cluster->system->election == ELECTOR_ELECTION_LOCK)
     n_nodes++;
   if (protocol == NULL || n_nodes < 2 || timers->timeout * (SETTLING_MAX + AFTERMATH) > ELECTOR_MAX_DURATION
-      || timers->heartbeat * 1000 < timers->timeout
+      || (timers->heartbeat > 0 && timers->heartbeat * 1000 < timers->timeout)
       || !elector_log_system_set_up (cluster->system, n_nodes, parts, NULL))
     return FALSE;
   for (guint i = 0; i < G_N_ELEMENTS (parameters); i++)
@@ -71,8 +80,10 @@ set_up (const ElectorCluster *cluster, const ElectorTimers *timers, ElectorScena
 
       if (strcmp (protocol->id, parameters[i].protocol) != 0 || index < 0 || value <= 0)
         continue;
-      range->high = (ElectorTime) ((double) range->high * (double) value / (double) range->low);
-      range->low = value;
+      if (parameters[i].setting == ELECTOR_SETTING_TIMEOUT && cluster->system->timeout_lead > 0)
+        *range = scale (*range, cluster->system->timeout_lead, value, MIN (timers->heartbeat, value / 2));
+      else
+        *range = scale (*range, 0, value, 0);
     }
   return elector_protocol_find_rule (protocol, "pre-vote") < 0
          || elector_scenario_parts_set_rule (parts, "pre-vote", timers->has_pre_vote, NULL);

@@ -5,7 +5,9 @@
 #include "base/error.h"
 #include "base/key-reader.h"
 #include "base/units.h"
+#include "core/parameter.h"
 #include "protocols/registry.h"
+#include "run/elector-library.h"
 #include "run/elector-library.h"
 
 #include <glib/gi18n-lib.h>
@@ -102,6 +104,7 @@ elector_log_system_free (ElectorLogSystem *self)
 {
   g_free (self->id);
   g_free (self->vocabulary);
+  g_clear_object (&self->preset);
   g_strfreev (self->settings);
   g_strfreev (self->rules);
   g_free (self->pre_vote_option);
@@ -147,6 +150,14 @@ gboolean
 elector_log_system_set_up (const ElectorLogSystem *self, guint n_nodes, ElectorScenarioParts *parts, GError **error)
 {
   elector_scenario_parts_init (parts, self->protocol, n_nodes);
+  if (self->preset != NULL)
+    {
+      const ElectorConfig *config = elector_scenario_get_config (self->preset);
+
+      memcpy (parts->config.parameters, config->parameters, sizeof config->parameters);
+      parts->config.rules = config->rules;
+      parts->network = *elector_scenario_get_network (self->preset);
+    }
   for (guint i = 0; self->settings[i] != NULL; i++)
     {
       g_auto (GStrv) setting = g_strsplit (self->settings[i], "=", 2);
@@ -156,7 +167,8 @@ elector_log_system_set_up (const ElectorLogSystem *self, guint n_nodes, ElectorS
         return FALSE;
     }
   for (guint i = 0; self->rules[i] != NULL; i++)
-    if (!elector_scenario_parts_set_rule (parts, self->rules[i], TRUE, error))
+    if (!elector_scenario_parts_set_rule (parts, self->rules[i] + (*self->rules[i] == '-'), *self->rules[i] != '-',
+                                          error))
       return FALSE;
   return TRUE;
 }
@@ -168,7 +180,7 @@ elector_log_system_set_up (const ElectorLogSystem *self, guint n_nodes, ElectorS
 #define FORMAT_KEYS \
   "Name", "Id", "Election", "FirstTerm", "Layer", "Protocol", "Settings", "Rules", "Vocabulary", "PreVote", \
       "PreVoteSince", "DeadlineSince", "Lines", "Topic", "Names", "Companions", "RoutineFields", "Dump", "ProcessId", \
-      "ForcedStepDown", PRODUCT_KEYS
+      "ForcedStepDown", "Preset", PRODUCT_KEYS
 #define PATTERN_KEYS \
   "Event", "Contains", "Match", "Example", "Generic", "Companion", "Unsupported", "Product", "Continues", "Unit", \
       "EachVoter", "DecimalVoters", "Reason", "Message"
@@ -309,33 +321,60 @@ read_product (ElectorLogSystem *self, Keys *keys, const char *name, const Electo
   return product->defaults[ELECTOR_SETTING_TIMEOUT] > 0 || refuse_missing (keys, error);
 }
 
-/* A format that simulates Raft need not repeat its settings as defaults. */
 static gboolean
-derive_defaults (const ElectorLogSystem *self, ElectorProduct *product, GError **error)
+has_rule (const ElectorConfig *config, const char *id)
+{
+  int rule = elector_protocol_find_rule (config->protocol, id);
+
+  return rule >= 0 && elector_config_has_rule (config, (guint) rule);
+}
+
+/* A format that simulates Raft need not repeat its settings as defaults. setting is the timeout that a preset stands
+ * for, or 0. A system that counts ticks times out up to one heartbeat before that, because the first tick has begun. */
+static gboolean
+derive_defaults (ElectorLogSystem *self, ElectorTime setting, ElectorProduct *product, GError **error)
 {
   g_auto (ElectorScenarioParts) parts = { 0 };
-  int timeout = elector_protocol_find_parameter (self->protocol, "election-timeout");
-  int heartbeat = elector_protocol_find_parameter (self->protocol, "heartbeat");
+  ElectorRange timeout;
+  ElectorTime heartbeat;
 
   if (!elector_log_system_set_up (self, 3, &parts, error))
     return FALSE;
-  if (timeout < 0 || heartbeat < 0)
+  timeout = elector_config_find_parameter (&parts.config, "election-timeout");
+  heartbeat = elector_config_find_parameter (&parts.config, "heartbeat").low;
+  if (timeout.low == 0 || heartbeat == 0)
     return TRUE;
-  product->defaults[ELECTOR_SETTING_TIMEOUT] = parts.config.parameters[timeout].low;
-  product->timeout_spread =
-      (double) parts.config.parameters[timeout].high / (double) parts.config.parameters[timeout].low;
-  product->defaults[ELECTOR_SETTING_HEARTBEAT] = parts.config.parameters[heartbeat].low;
-  product->defaults[ELECTOR_SETTING_PRE_VOTE] = g_strv_contains ((const char *const *) self->rules, "pre-vote");
-  if (g_strv_contains ((const char *const *) self->rules, "check-quorum"))
-    product->defaults[ELECTOR_SETTING_DEADLINE] = 2 * parts.config.parameters[timeout].low;
+  self->timeout_lead = CLAMP (setting - timeout.low, 0, heartbeat);
+  timeout = (ElectorRange) { timeout.low + self->timeout_lead, timeout.high + self->timeout_lead };
+  product->defaults[ELECTOR_SETTING_TIMEOUT] = timeout.low;
+  product->timeout_spread = (double) timeout.high / (double) timeout.low;
+  product->defaults[ELECTOR_SETTING_HEARTBEAT] = heartbeat;
+  product->defaults[ELECTOR_SETTING_PRE_VOTE] = has_rule (&parts.config, "pre-vote");
+  if (has_rule (&parts.config, "check-quorum"))
+    product->defaults[ELECTOR_SETTING_DEADLINE] = 2 * timeout.low;
   return TRUE;
+}
+
+static gboolean
+read_preset (ElectorLogSystem *self, Keys *keys, const char *id, ElectorTime *timeout, GError **error)
+{
+  keys->key = "Preset";
+  self->preset = elector_library_load (id, error);
+  if (self->preset == NULL)
+    return FALSE;
+  self->protocol = elector_scenario_get_config (self->preset)->protocol;
+  return read_duration (keys, "DefaultTimeout", timeout, error);
 }
 
 static gboolean
 read_model (ElectorLogSystem *self, Keys *keys, ElectorProduct *defaults, GError **error)
 {
+  g_autofree char *preset = get_text (keys, "Preset");
   g_autofree char *protocol = get_text (keys, "Protocol");
+  ElectorTime timeout = 0;
 
+  if (preset != NULL && protocol != NULL)
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("a preset has its own algorithm; leave “Protocol” out"));
   self->settings = get_list (keys, "Settings");
   self->rules = get_list (keys, "Rules");
   if (protocol != NULL && g_ascii_strcasecmp (protocol, "none") == 0)
@@ -343,8 +382,10 @@ read_model (ElectorLogSystem *self, Keys *keys, ElectorProduct *defaults, GError
   self->protocol = elector_registry_find_protocol (protocol != NULL ? protocol : "raft");
   if (self->protocol == NULL)
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("there is no algorithm “%s”"), protocol);
+  if (preset != NULL && !read_preset (self, keys, preset, &timeout, error))
+    return FALSE;
   keys->key = "Settings";
-  return derive_defaults (self, defaults, error);
+  return derive_defaults (self, timeout, defaults, error);
 }
 
 static gboolean

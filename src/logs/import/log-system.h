@@ -80,6 +80,8 @@ typedef struct
   guint first_term;                /* of a new cluster's first leader, if its first election succeeds */
   char *vocabulary;                /* or NULL */
   const ElectorProtocol *protocol; /* the model that simulates it, or NULL */
+  ElectorScenario *preset;         /* whose settings the model begins with, or NULL */
+  ElectorTime timeout_lead;        /* by how much the preset's shortest timeout falls below the default setting */
   char **settings;                 /* of the model: "heartbeat=100ms" */
   char **rules;                    /* of the model */
   char *pre_vote_option;           /* or NULL */

@@ -1,3 +1,11 @@
+test('fault-model',
+  executable('test-fault-model', 'test-fault-model.c', dependencies: diagnosis_dep),
+  env: run_env,
+  protocol: 'tap',
+  suite: 'diagnosis',
+  timeout: test_timeout,
+)
+
 test('diagnosis-table',
   executable('test-table', 'test-table.c', dependencies: diagnosis_dep),
   env: {'ELECTOR_MANUAL_PAGE': meson.project_source_root() / 'docs' / 'log-formats.md'},

@@ -368,6 +368,8 @@ test_faulty_files (void)
     { "[Format]\nName=Toy\n\nProtocol=nonesuch\n", 4 },
     { "[Format]\nName=Toy\nSettings=heartbeat=soon\n", 3 },
     { "[Format]\nName=Toy\nProtocol=none\n", 1 },
+    { "[Format]\nName=Toy\nPreset=nonesuch\n", 3 },
+    { "[Format]\nName=Toy\nPreset=etcd\nProtocol=raft\n", 4 },
     { "[Format]\nName=Toy\n[Product Big]\nMaxTimeout=long\n", 4 },
     { "[Format]\nName=Toy\n[wins]\nEvent=victory\nContains=leads\nMatch=leads\n", 4 },
     { "[Format]\nName=Toy\n[wins]\nEvent=role\nMatch=leads\n", 3 },
