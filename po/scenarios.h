@@ -779,8 +779,8 @@ N_("Kafka has two kinds of leader. A few controllers keep a log of the cluster�
 N_("The active controller appoints the other leaders")
 /* Translators: text of [step 2] in the lesson kafka */
 N_("Kafka splits its data into logs called partitions; these are not network partitions. Servers called "
-   "brokers each store a replica. From here on, node 1 stands for the controllers. It appoints node 2 to"
-   " lead this partition, and announces that in Metadata. No broker votes.")
+   "brokers each store a replica. From here on, node 1 stands for the controllers, and the others are "
+   "brokers. It appoints node 2 to lead this partition, and announces that in Metadata.")
 /* Translators: title of [step 3] in the lesson kafka */
 N_("A write waits for all in-sync replicas")
 /* Translators: text of [step 3] in the lesson kafka */
@@ -824,7 +824,8 @@ N_("Node 2 returns, and fetches the write that it missed. Then the leader asks t
 N_("A write with acks=1")
 /* Translators: text of [step 7] in the lesson kafka */
 N_("In this new run, the client uses acks=1: the leader acknowledges without waiting. It did so for w2 "
-   "while the followers were briefly paused, and crashed. They still count as in sync.")
+   "during a brief pause of the followers. Then the leader crashed. The controller still counts all "
+   "three as in sync.")
 /* Translators: ask of [step 7] in the lesson kafka */
 N_("Will w2 survive?")
 /* Translators: replies of [step 7] in the lesson kafka */
@@ -850,14 +851,14 @@ N_("It lacks w2 and w3.")
 /* Translators: replies of [step 8] in the lesson kafka */
 N_("Its log is longer than that of node 3, but lacks w3.")
 /* Translators: because of [step 8] in the lesson kafka */
-N_("only node 2 is known to have every acknowledged write. It leaves the ISR but stays eligible, and the"
-   " controller waits for it.")
+N_("only node 2 has every acknowledged write. Nothing can be committed without it, so it may still lead,"
+   " and the controller waits.")
 /* Translators: title of [step 9] in the lesson kafka */
 N_("Wait or lose: the unclean election")
 /* Translators: text of [step 9] in the lesson kafka */
-N_("By default, the partition is unavailable until node 2 returns. An unclean election instead appoints "
-   "the first live replica, even if another has a longer log. Its log then counts, and the writes that "
-   "it lacks are lost. Try both.")
+N_("By default, the partition is unavailable until node 2 returns. As a last resort, an unclean election"
+   " appoints the first live replica, even if another has a longer log. The others then discard every "
+   "write that the new leader lacks. Try both.")
 /* Translators: control of [step 9] in the lesson kafka */
 N_("Unclean election")
 /* Translators: outcome of [step 9] in the lesson kafka */
@@ -875,9 +876,9 @@ N_("{value}: write accepted: {answer}.")
 /* Translators: title of [step 11] in the lesson kafka */
 N_("A minimum of 2 buys a second copy")
 /* Translators: text of [step 11] in the lesson kafka */
-N_("Again node 2 crashes, and the others return. With a minimum of 2, nothing was acknowledged after "
-   "node 4 shut down. So the controller keeps it as an eligible leader replica (ELR), and can appoint it"
-   " without losing a write.")
+N_("Again node 2 crashes, and the others return. Try both values. With a minimum of 2, nothing was "
+   "acknowledged after node 4 shut down. So it stays an eligible leader replica (ELR), and is appointed "
+   "without any loss. Only then does node 3 catch up.")
 /* Translators: control of [step 11] in the lesson kafka */
 N_("Minimum")
 /* Translators: outcome of [step 11] in the lesson kafka */
@@ -1018,14 +1019,15 @@ N_("Kubernetes keeps its state in etcd, a store whose members run Raft. Their le
 /* Translators: title of [step 2] in the lesson real-systems */
 N_("The second election: the scheduler’s lease")
 /* Translators: text of [step 2] in the lesson real-systems */
-N_("One scheduler at a time assigns pods to machines. Nobody votes: it holds a lease, which the API "
-   "server, node 1, stores in etcd. The lease lasts 15 s. Its holder, node 3, has just crashed.")
+N_("One scheduler at a time assigns work to machines. Nobody votes: it keeps renewing a lease, which the"
+   " API server, node 1, stores in etcd. The lease lasts 15 s. Its holder, node 3, has just crashed.")
 /* Translators: ask of [step 2] in the lesson real-systems */
 N_("Will another scheduler take over within 10 s?")
 /* Translators: replies of [step 2] in the lesson real-systems */
 N_("The lease outlives its holder.")
 /* Translators: because of [step 2] in the lesson real-systems */
-N_("each must see the lease unchanged for 15 s, and then asks at its next retry. Node 4 asks first.")
+N_("each waits 15 s from when it sees the last renewal, and then asks at its next retry. Node 4 asks "
+   "first.")
 /* Translators: title of [step 3] in the lesson real-systems */
 N_("An etcd member returns from a partition")
 /* Translators: text of [step 3] in the lesson real-systems */
@@ -1050,9 +1052,9 @@ N_("{value}: node 3 still leads: {answer}.")
 /* Translators: title of [step 5] in the lesson real-systems */
 N_("MongoDB waits ten seconds")
 /* Translators: text of [step 5] in the lesson real-systems */
-N_("MongoDB elects its leader, the primary, much as Raft does. But its timeout is at least 10 s from the"
-   " last heartbeat. That rides out short stalls, and makes a crash costly. Node 2 times out just before"
-   " node 3, and wins despite its low priority.")
+N_("MongoDB elects its leader, the primary, much as Raft does. But it waits at least 10 s from the last "
+   "heartbeat, which came before the crash. That rides out short stalls, and makes a crash costly. Node "
+   "2 times out milliseconds before node 3, and wins for now.")
 /* Translators: title of [step 6] in the lesson real-systems */
 N_("MongoDB’s priorities")
 /* Translators: text of [step 6] in the lesson real-systems */
@@ -1080,9 +1082,9 @@ N_("it shares the highest zxid with nodes 1 and 2, and its id breaks the tie.")
 /* Translators: title of [step 8] in the lesson real-systems */
 N_("The timeout decides the failover time")
 /* Translators: text of [step 8] in the lesson real-systems */
-N_("Each bar is one simulated crash, with default timeouts. Only ZooKeeper’s is a tenth of the usual 10 "
-   "s. Most of the time goes into waiting for a timeout, and little into the election. A shorter timeout"
-   " gives a faster failover, but more false alarms.")
+N_("Each bar is one simulated crash. It lasts about as long as that system’s default timeout. ZooKeeper "
+   "runs with 1 s here; its sample configuration has 10 s. A shorter timeout gives a faster failover, "
+   "but more false alarms. The next lesson explains Kafka’s two bars.")
 /* Translators: chart of [step 8] in the lesson real-systems */
 N_("etcd")
 /* Translators: chart of [step 8] in the lesson real-systems */
