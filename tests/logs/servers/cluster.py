@@ -19,6 +19,8 @@ class Cluster:
     """Three members in a private network namespace. A subclass in systems/ supplies the commands and the API calls."""
 
     faults = ()  # The names in faults.FAULTS that this system supports.
+    operations = ()  # The names in faults.OPERATIONS that it supports.
+    monitors = {}  # Maps a member to the process on its host that watches the leader, if that is a separate one.
     timeout = None  # Seconds of silence after which a member suspects the leader, with the default settings.
     durations = None  # The range of a fault's duration in seconds, long enough for a failover.
     quiet_period = 3.0  # Seconds without any change of role before the next fault.
@@ -104,6 +106,17 @@ class Cluster:
 
     def set_foreign(self, member, foreign):
         """Gives the stopped `member` the id of another cluster, or its own again."""
+        raise NotImplementedError
+
+    def replace(self, member):
+        """Starts a new member without data in place of the stopped `member`."""
+        raise NotImplementedError
+
+    def back_up(self, leader):
+        raise NotImplementedError
+
+    def restore(self, member):
+        """Replaces the data of the stopped `member` with the backup."""
         raise NotImplementedError
 
     def has_pre_vote(self):

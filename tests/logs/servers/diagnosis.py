@@ -12,10 +12,19 @@ def load(folder):
     return json.loads((folder / "record.json").read_text())
 
 
-def diagnose(cli, folder, recording, logs=None):
-    """Returns the JSON diagnosis of `logs`, or of all logs, in `folder`. Raises RuntimeError if Elector gives none."""
-    command = [cli, "import", "--why", "--format=json", *(logs or SYSTEMS[recording["system"]].all_logs())]
-    result = subprocess.run(command, cwd=folder, env={**os.environ, "TZ": "UTC"}, capture_output=True, text=True)
+def report(cli, folder, logs, form):
+    command = [cli, "import", "--why", f"--format={form}", *logs]
+    environment = {**os.environ, "TZ": "UTC", "LANGUAGE": "en"}
+    result = subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True)
     if result.returncode != 0:
         raise RuntimeError(f"{folder}: elector-cli exited with {result.returncode}: {result.stderr.strip()}")
-    return json.loads(result.stdout)
+    return result.stdout
+
+
+def diagnose(cli, folder, recording, logs=None):
+    """Returns the JSON diagnosis of `logs`, or of all logs, in `folder`. Raises RuntimeError if Elector gives none."""
+    logs = logs or SYSTEMS[recording["system"]].all_logs()
+    answer = json.loads(report(cli, folder, logs, "json"))
+    if recording.get("operation"):  # Only the text has the number of voters.
+        answer["headline"] = report(cli, folder, logs, "text").partition("\n")[0]
+    return answer

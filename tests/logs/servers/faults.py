@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The faults, and the cause that each one stands for."""
+"""The faults and the steps of routine operations, and the cause that each one stands for."""
 
 import random
 import signal
@@ -15,6 +15,8 @@ from polling import wait_for
 
 BRIEF_SHARE = 0.15
 GRACE_SECONDS = 20
+RESTART_SECONDS = 2
+EVERY_MEMBER = ("leader", "follower", "other-follower")
 
 
 @contextmanager
@@ -112,6 +114,48 @@ def preferred(cluster, hosts):
     cluster.prefer(None)
 
 
+@contextmanager
+def left_alone(cluster, hosts):
+    yield
+
+
+@contextmanager
+def restarted_in_turn(cluster, hosts):
+    """Restarts the monitors and the followers one at a time. The first host is the leader, which keeps running."""
+    for host in (*cluster.monitors.values(), *hosts[1:]):
+        with terminated(cluster, [host]):
+            time.sleep(RESTART_SECONDS)
+        wait_for(f"{host} to rejoin", lambda: cluster.healthy(hosts[0]))
+        time.sleep(RESTART_SECONDS)
+    yield
+
+
+@contextmanager
+def replaced(cluster, hosts):
+    with terminated(cluster, [*hosts, *(cluster.monitors[host] for host in hosts if cluster.monitors)]):
+        yield
+        cluster.replace(*hosts)
+
+
+@contextmanager
+def backed_up(cluster, hosts):
+    cluster.back_up(*hosts)
+    yield
+
+
+@contextmanager
+def restored(cluster, hosts):
+    """Stops everything, and starts it from the backup. If the members elect, the old leader starts too late to win."""
+    with terminated(cluster, cluster.monitors.values()), terminated(cluster, hosts):
+        yield
+        for host in hosts:
+            cluster.restore(host)
+        if not cluster.monitors:
+            for host in hosts[1:]:
+                cluster.start(host)
+            wait_for("a leader", lambda: any(cluster.probe(host)[0] for host in hosts[1:]))
+
+
 def followed_by(effect: Callable, signal_number: int) -> Callable:
     """Returns a compound fault: when `effect` has cost the leader its role, its process is ended and restarted."""
     @contextmanager
@@ -137,6 +181,7 @@ class Fault:
     needs_lag: bool = False  # Whether the replicas fall behind first.
     writes: bool = False  # Whether the leader accepts a write that it cannot replicate.
     error: str | None = None  # A regular expression for the error that the diagnosis must name.
+    starts_over: bool = False  # Whether the cluster begins a new history, so that no failover need be reported.
 
 
 FAULTS = {
@@ -160,6 +205,22 @@ FAULTS = {
     "freeze-apiserver": Fault(frozen, ("apiserver",), "store-unreachable"),
     "freeze-etcd": Fault(frozen, ("etcd",), "store-unreachable"),
     "slow-etcd-disk": Fault(disk_stalled, ("etcd",), "store-unreachable"),
+    "idle": Fault(left_alone, (), None),
+    "restart-followers": Fault(restarted_in_turn, EVERY_MEMBER, None),
+    "replace-follower": Fault(replaced, ("follower",), None),
+    "replace-leader": Fault(replaced, ("leader",), "shutdown"),
+    "back-up": Fault(backed_up, ("leader",), None),
+    "restore": Fault(restored, EVERY_MEMBER, "shutdown", starts_over=True),
+}
+
+# The routine operations, as pairs of kind and duration. Each runs on a cluster of its own.
+OPERATIONS = {
+    "calm": [("idle", 30)],
+    "rolling-restart": [("restart-followers", 0), ("terminate", None)],
+    "quick-restart": [("terminate", 0.5)],
+    "handover": [("transfer", None), ("idle", 5), ("transfer", None)],  # Sentinels can undo one that comes too soon.
+    "replace": [("replace-follower", 6), ("replace-leader", None)],
+    "restore": [("back-up", 0), ("restore", 2), ("restore", 2)],  # The second repeats the terms of the first.
 }
 
 # Compound faults, such as "freeze-leader+kill". The second part is aftermath, so the cause is that of the first.

@@ -32,7 +32,9 @@ def incident(recording, loss, undecidable):
     else:
         label.update(optional=True, note="observed, but no fault explains it")
     if loss.brief:
-        label.update(optional=True, note="the winner logged this tenure, but it was too brief to be observed")
+        label.update(note="the winner logged this tenure, but it was too brief to be observed")
+    if not truth.must_be_reported(recording, loss):
+        label["optional"] = True
     return label
 
 

@@ -109,6 +109,20 @@ def campaign(options):
     return (options.system != "etcd" or try_advice(options)) and passed
 
 
+def routine(options):
+    options.output.mkdir(parents=True, exist_ok=True)
+    output = Path(tempfile.mkdtemp(prefix="routine-", dir=options.output))
+    print(f"The recordings are in {output}", flush=True)
+    with pool(options.jobs) as workers:
+        runs = [workers.submit(recorder.record, system, output / system / name, faults.OPERATIONS[name], options.seed,
+                               niceness=options.nice, operation=name)
+                for system in options.system or SYSTEMS for name in SYSTEMS[system].operations]
+        for run in runs:
+            run.result()
+    options.folders = [output]
+    return score(options)
+
+
 def time_failovers(options):
     options.output.mkdir(parents=True, exist_ok=True)
     folder = Path(tempfile.mkdtemp(prefix="kafka-", dir=options.output)) / "failovers"
@@ -154,21 +168,24 @@ def parse_arguments():
     judging = command("causes", score_causes, "score only the causes, with all logs and with each log alone")
     advising = command("advice", try_advice, "repeat each fault on etcd with the settings recommended for it")
     everything = command("campaign", campaign, "record, score, and for etcd try the advice")
+    operating = command("routine", routine, "record and score routine operations, which must raise no false alarm")
+    operating.add_argument("--system", action="append", choices=[name for name in SYSTEMS if SYSTEMS[name].operations],
+                           help="only these systems")
     timing = command("failovers", time_failovers, "measure Kafka's failover times, and compare the preset with them")
     comparing = command("compare", compare_failovers, "compare Kafka's preset with failover times that were measured")
-    for subparser in (scoring, judging, advising, everything, timing, comparing):
+    for subparser in (scoring, judging, advising, everything, operating, timing, comparing):
         subparser.add_argument("cli", type=executable, help="elector-cli")
     for subparser in (labelling, scoring, judging, advising):
         subparser.add_argument("folders", type=Path, nargs="+", help="searched for recordings")
     everything.add_argument("system", choices=SYSTEMS)
     comparing.add_argument("times", type=Path, help="a failovers.json")
-    for subparser in (recording, everything, timing):
+    for subparser in (recording, everything, operating, timing):
         subparser.add_argument("--seed", type=int, default=1)
         subparser.add_argument("--nice", type=int, default=recorder.NICENESS, help="the niceness of the servers")
-    for subparser in (advising, everything, timing):
+    for subparser in (advising, everything, operating, timing):
         subparser.add_argument("--output", type=Path, default=Path(tempfile.gettempdir()), help="for new recordings")
-    for subparser in (advising, everything):
-        subparser.add_argument("--jobs", type=int, default=4, help="clusters that try advice at the same time")
+    for subparser, jobs in (advising, 4), (everything, 4), (operating, 3):
+        subparser.add_argument("--jobs", type=int, default=jobs, help="clusters that run at the same time")
     return parser.parse_args()
 
 

@@ -16,6 +16,13 @@ foreach system : ['etcd', 'mongodb', 'kubernetes', 'vault', 'zookeeper', 'sentin
   )
 endforeach
 
+# meson compile real-routine: routine operations on real etcd, ZooKeeper and Sentinel must raise no false alarm.
+run_target('real-routine',
+  command: ['/usr/bin/python3', '-B', files('main.py'), 'routine', elector_cli,
+            '--output', meson.current_build_dir() / 'recordings'],
+  env: cli_env,
+)
+
 # meson compile real-kafka-failovers: measures the failover times of Kafka, and compares the preset with them.
 run_target('real-kafka-failovers',
   command: ['/usr/bin/python3', '-B', files('main.py'), 'failovers', elector_cli,

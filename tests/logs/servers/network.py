@@ -49,6 +49,16 @@ class Network:
     def heal(self):
         self._nft("flush chain ip faults input")
 
+    @staticmethod
+    def listeners():
+        """Returns the listening sockets of the namespace. Raises RuntimeError unless all are bound to 127.0.0.1."""
+        table = subprocess.run(["ss", "-Hlntu"], capture_output=True, text=True, check=True).stdout
+        addresses = sorted(line.split()[4] for line in table.splitlines())
+        for address in addresses:
+            if address.rpartition(":")[0] not in ("127.0.0.1", "[::ffff:127.0.0.1]"):
+                raise RuntimeError(f"a server listens on {address}")
+        return addresses
+
     def _mark(self, source, target):
         return 1 + self._hosts.index(source) * len(self._hosts) + self._hosts.index(target)
 

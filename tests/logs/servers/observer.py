@@ -7,16 +7,20 @@ import time
 from cluster import MEMBERS
 from polling import UNAVAILABLE
 
+TICK = 0.05
+
 
 class Observer:
     """A role is "leader", "follower" (any member that denies leading), "down" or "silent" (running, but no answer)."""
 
     def __init__(self, cluster):
         self.observations = []
+        self.delays = []  # The periods in which a thread woke late, or a server was slow to answer.
         self._cluster = cluster
         self._latest = {}
         self._stopping = threading.Event()
         self._threads = [threading.Thread(target=self._watch, args=(member,), daemon=True) for member in MEMBERS]
+        self._threads.append(threading.Thread(target=self._watch_load, daemon=True))
 
     def __enter__(self):
         for thread in self._threads:
@@ -37,10 +41,21 @@ class Observer:
             return None
         return next(seen["member"] for seen in latest if seen["role"] == "leader")
 
+    def _watch_load(self):
+        before = time.time()
+        while not self._stopping.wait(TICK):
+            now = time.time()
+            if now - before > 2 * TICK:
+                self.delays.append((before, now))
+            before = now
+
     def _watch(self, member):
         while not self._stopping.wait(self._cluster.poll_interval):
             try:
+                asked = time.time()
                 leads, term = self._cluster.probe(member)
+                if time.time() - asked > TICK:
+                    self.delays.append((asked, time.time()))
                 role = "leader" if leads else "follower"
             except UNAVAILABLE:
                 role, term = "silent" if self._cluster.processes[member].running else "down", None

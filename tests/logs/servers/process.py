@@ -4,6 +4,7 @@
 import os
 import signal
 import subprocess
+import time
 
 
 class Process:
@@ -16,6 +17,11 @@ class Process:
         self._log = log
         self._environment = {"PATH": os.environ["PATH"], "HOME": str(folder), "TZ": "UTC", **(environment or {})}
         self._child = None
+        self.runs = []  # When each run started and, if it got SIGTERM, when it was "stopped".
+
+    def add_arguments(self, *arguments):
+        """Extends the command of later runs."""
+        self._command += arguments
 
     @property
     def pid(self):
@@ -29,12 +35,15 @@ class Process:
         """Starts the process unless it is running."""
         if self.running:
             return
+        self.runs.append({"started": time.time()})
         with open(self._log, "ab") as log:
             self._child = subprocess.Popen(self._command, cwd=self._folder, env=self._environment,
                                            stdin=subprocess.DEVNULL, stdout=log, stderr=log)
 
     def send(self, number):
         if self.running:
+            if number == signal.SIGTERM:
+                self.runs[-1].setdefault("stopped", time.time())
             self._child.send_signal(number)
 
     def wait(self, seconds=90):

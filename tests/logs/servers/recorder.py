@@ -49,21 +49,26 @@ def run(cluster, steps, seed):
         await_first_leader(cluster, observer)
         leader = settle(cluster, observer)
         aliases = {member: cluster.aliases(member) for member in MEMBERS}
+        listeners = set(cluster.network.listeners())
         for kind, duration in steps:
             followers = generator.sample([member for member in MEMBERS if member != leader], 2)
             fault = faults.apply(cluster, kind, duration, leader, followers)
             time.sleep(cluster.quiet_period)
             leader = settle(cluster, observer)
+            listeners.update(cluster.network.listeners())
+            for member, known in aliases.items():  # A replaced member has a new id.
+                known += [alias for alias in cluster.aliases(member) if alias not in known]
             if faults.FAULTS[kind].writes:
                 fault["write_lost"] = not any(cluster.has_write(member) for member in MEMBERS)
             applied.append({**fault, "leader_after": leader, "settled": time.time(), "load": os.getloadavg()[0]})
             print(f"{cluster.logs.name}: {kind} for {fault['duration']} s: {fault['leader_before']} -> {leader}",
                   flush=True)
-    return {"aliases": aliases, "faults": applied,
+    return {"aliases": aliases, "faults": applied, "listeners": sorted(listeners), "delays": observer.delays,
+            "runs": {name: process.runs for name, process in cluster.processes.items()},
             "observations": sorted(observer.observations, key=lambda seen: seen["time"])}
 
 
-def record(system, folder, steps, seed=0, settings=(), niceness=NICENESS):
+def record(system, folder, steps, seed=0, settings=(), niceness=NICENESS, operation=None):
     """Writes a recording to the new `folder`. Call it once per process: it enters a network namespace for good."""
     folder = Path(folder).resolve()
     folder.mkdir(parents=True)
@@ -73,7 +78,7 @@ def record(system, folder, steps, seed=0, settings=(), niceness=NICENESS):
         cluster = SYSTEMS[system](Path(data), folder, list(settings))
         try:
             recording = {"system": system, "version": cluster.version(), "seed": seed, "settings": list(settings),
-                         "pre_vote": cluster.has_pre_vote(), **run(cluster, steps, seed)}
+                         "pre_vote": cluster.has_pre_vote(), "operation": operation, **run(cluster, steps, seed)}
         finally:
             cluster.stop()
     recording["logged_elections"] = cluster.logged_elections(folder)

@@ -6,6 +6,7 @@ from collections import Counter
 from dataclasses import dataclass, field
 from datetime import datetime, timezone
 
+import alarms
 import truth
 from faults import FAULTS
 from labels import timestamp
@@ -22,7 +23,8 @@ class Score:
     def passed(self):
         faults = sum(self.counts[verdict] for verdict in VERDICTS)
         false_claims = sum(self.counts[name] for name in ("wrong", "invented", "clock shifts", "violations"))
-        return faults > 0 and false_claims == 0 and 100 * self.counts["right"] >= REQUIRED_PERCENT * faults
+        accepted = self.counts["right"] + self.counts["tolerated"]
+        return faults > 0 and false_claims == 0 and 100 * accepted >= REQUIRED_PERCENT * faults
 
     def __str__(self):
         return ", ".join(f"{self.counts[name]} {name}" for name in (*VERDICTS, "clock shifts", "violations"))
@@ -84,6 +86,20 @@ def stated_errors(answer):
                                                                   for entry in answer["incidents"]]
 
 
+def false_alarms(recording, answer):
+    """Yields the time, if any, and the text of each false warning, headline and violation of a routine operation."""
+    year = timestamp(recording["observations"][0]["time"])[:4]
+    for warning in answer["warnings"]:
+        for time in seconds(warning["first"], year), seconds(warning["last"], year):
+            if time is None or not alarms.is_true_warning(recording, warning, time):
+                yield time, f"false warning: {warning['text']}"
+                break
+    if not alarms.is_true_headline(recording, answer["headline"]):
+        yield None, f"false headline: {answer['headline']}"
+    for violation in answer["violations"]:
+        yield None, f"false violation: {violation['kind']}"
+
+
 def score(recording, answer):
     """Each fault gets the worst verdict of its losses. One that caused none is right if none is reported."""
     result = Score()
@@ -96,13 +112,23 @@ def score(recording, answer):
             fault = faults[index]
             result.findings.append(f"{timestamp(fault['start'], dated=False)} {fault['kind']}: {verdict}: {text}")
 
+    def fault_at(time):
+        return max((index for index, fault in enumerate(faults) if time and fault["start"] <= time), default=0)
+
+    if recording.get("operation"):
+        for time, text in false_alarms(recording, answer):
+            note(fault_at(time or faults[-1]["start"]), "wrong", text)
+        if "cannot rule" in answer["headline"]:
+            note(len(faults) - 1, "unknown", answer["headline"])
+        if delays := alarms.long_delays(recording):
+            result.findings.append(f"delays long enough to cause a real timeout: {len(delays)}")
     pairs, unmatched = match(recording, answer)
     for loss, incident in pairs:
         if loss.fault is not None:
             expected = f"observed {loss.old_leader} -> {loss.new_leaders[0]}, {loss.cause or 'unexplained'}"
             if incident is not None:
                 note(loss.fault, judge(incident, loss, recording), f"{expected}; reported {describe(incident)}")
-            elif not loss.brief:
+            elif truth.must_be_reported(recording, loss):
                 note(loss.fault, "missed", expected)
     for index, fault in enumerate(faults):
         error = FAULTS[fault["kind"]].error
@@ -111,15 +137,16 @@ def score(recording, answer):
     for incident in unmatched:
         start = start_of(incident, recording)
         if start is None or start >= recording["observations"][0]["time"]:  # Nothing was observed before that.
-            index = max((index for index, fault in enumerate(faults) if start and fault["start"] <= start), default=0)
-            note(index, "invented", f"reported {describe(incident)} at {incident.get('start')}")
+            note(fault_at(start), "invented", f"reported {describe(incident)} at {incident.get('start')}")
 
     result.counts.update(verdicts)
+    if recording.get("operation"):  # "Unknown" is no false alarm, and ZooKeeper does not log why it stops.
+        result.counts["tolerated"] = result.counts["unknown"]
     freezes = sum(fault["kind"] == "freeze-leader" for fault in faults)
     claims = {"clock shifts": answer["clock_shifts"], "violations": false_violations(answer, freezes)}
     for name, entries in claims.items():  # All members share one clock.
         result.counts[name] = len(entries)
-        result.findings += [f"{name}: {entry}" for entry in entries]
+        result.findings += [f"{name}: {entry.get('text', entry)}" for entry in entries]
     return result
 
 

@@ -107,5 +107,84 @@ class ScorerTest(unittest.TestCase):
         self.assertTrue(recommendations.survived(trial, steady))
 
 
+def routine(kind="terminate", system="etcd", successor="n2"):
+    """n1 leads, and is stopped from 10 to 12. `successor` leads afterwards."""
+    roles = [(0, "n1", "leader"), (0, "n2", "follower"), (0, "n3", "follower"), (10.2, "n1", "down"),
+             (12.2, "n1", "follower"), (12.3, successor, "leader")]
+    runs = {name: [{"started": EPOCH - 1}] for name in ("n1", "n2", "n3", "s1", "s2", "s3")}
+    runs["n1"] = runs["s1"] = [{"started": EPOCH - 1, "stopped": EPOCH + 10}, {"started": EPOCH + 12}]
+    return recording() | {
+        "system": system, "operation": "quick-restart", "runs": runs, "delays": [], "logged_elections": [],
+        "observations": [{"time": EPOCH + time, "member": member, "role": role} for time, member, role in roles],
+        "faults": [{"kind": kind, "start": EPOCH + 10, "end": EPOCH + 12, "settled": EPOCH + 15, "duration": 2,
+                    "leader_before": "n1", "leader_after": successor}]}
+
+
+def warning(kind, member, first=11, last=11, reason=None):
+    return {"kind": kind, "member": member, "first": timestamp(EPOCH + first), "last": timestamp(EPOCH + last),
+            "reason": reason, "text": kind}
+
+
+class RoutineTest(unittest.TestCase):
+    def check(self, verdict, record, **changes):
+        right = {"incidents": [incident(10, "n1", "n2", "shutdown")], "warnings": [],
+                 "headline": "etcd, 3 voting members, 08:00:00 to 08:00:15: 1 leader change"}
+        score = scorer.score(record, answer() | right | changes)
+        self.assertEqual((score.counts[verdict], score.passed()), (1, verdict != "wrong"), (changes, score.findings))
+
+    def test_true_warnings(self):
+        for true in warning("peer-unreachable", "a1"), warning("member-stopped", "n1"):
+            self.check("right", routine(), warnings=[true])
+
+    def test_false_warnings(self):
+        for false in (warning("peer-unreachable", "n3"), warning("peer-unreachable", "n1", first=5),
+                      warning("peer-unreachable", "n1", last=20), warning("member-stopped", "n2", 0, 0),
+                      warning("failing-elections", "n2"), warning("late-heartbeat", "n2"), warning("clock", "n2"),
+                      warning("member-died", "n1"), warning("error", "n1"), warning("a-new-kind", "n1")):
+            self.check("wrong", routine(), warnings=[false])
+
+    def test_a_stated_problem_must_have_happened(self):
+        sentinel = routine(system="sentinel")
+        for verdict, record, time, reason in (
+                ("right", routine("replace-leader"), 11, "a member was removed"),
+                ("wrong", routine(), 11, "a member was removed"),
+                ("right", sentinel, 11, "another sentinel does not answer: 127.0.0.1 27121"),
+                ("wrong", sentinel, 11, "another sentinel does not answer: 127.0.0.1 27123"),
+                ("right", sentinel, 11, "a replica cannot connect to its master"),
+                ("wrong", sentinel, 20, "a replica cannot connect to its master")):
+            self.check(verdict, record, warnings=[warning("error", "n2", time, time, reason)])
+
+    def test_load_explains_only_what_it_can_cause(self):
+        for verdict, kind, start, end in (("right", "late-heartbeat", 10.8, 11), ("right", "failing-elections", 10, 11),
+                                          ("wrong", "failing-elections", 10.8, 11), ("wrong", "member-died", 10, 11),
+                                          ("wrong", "failing-elections", 4, 5)):
+            self.check(verdict, routine() | {"delays": [(EPOCH + start, EPOCH + end)]}, warnings=[warning(kind, "n2")])
+
+    def test_false_headlines(self):
+        for headline in ("etcd, 4 voting members: 1 leader change", "etcd: 2 leader changes",
+                         "etcd: The leader was lost, and Elector recognized no successor",
+                         "etcd: 1 loss of the leader, without a known successor",
+                         "etcd: No leader change in these lines: n2 leads"):
+            self.check("wrong", routine(), headline=headline)
+
+    def test_a_master_that_returns_in_time_still_leads(self):
+        for verdict, claim in (("right", "No leader change in these lines: n1 leads"), ("wrong", "1 leader change"),
+                               ("wrong", "No leader change in these lines: n2 leads"),
+                               ("unknown", "Elector recognized no other leader than n1, but cannot rule out a change")):
+            self.check(verdict, routine(system="sentinel", successor="n1"), incidents=[], headline=f"Redis: {claim}")
+
+    def test_a_restore_is_neither_a_violation_nor_a_failover(self):
+        separate = "etcd: Elector recognized no failover in these logs, which are of separate runs"
+        self.check("wrong", routine("restore"), violations=[{"kind": "two-leaders-in-term"}])
+        self.check("right", routine("restore"), incidents=[], headline=separate)
+        self.check("wrong", routine(), incidents=[], headline=separate)
+
+    def test_terms_may_start_again_after_all_members_were_down(self):
+        roles = [("n1", "leader", 5), *((member, "down", None) for member in ("n1", "n2", "n3")), ("n2", "leader", 2)]
+        seen = [{"time": time, "member": member, "role": role, "term": term}
+                for time, (member, role, term) in enumerate(roles)]
+        self.assertEqual([tenure.leader for tenure in truth.tenures(seen)], ["n1", "n2"])
+
+
 if __name__ == "__main__":
     unittest.main()

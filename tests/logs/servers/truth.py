@@ -3,6 +3,7 @@
 
 from dataclasses import dataclass
 
+from cluster import MEMBERS
 from faults import FAULTS
 from systems import SYSTEMS
 
@@ -39,13 +40,26 @@ def accepted_causes(recording, loss):
     return [twin, loss.cause] if twin else [loss.cause]
 
 
+def must_be_reported(recording, loss):
+    """A restore is no failover. Nor is the restart of a leader that its monitors did not replace."""
+    if loss.brief or loss.fault is None or FAULTS[recording["faults"][loss.fault]["kind"]].starts_over:
+        return False
+    system = SYSTEMS[recording["system"]]
+    return not (system.monitors and loss.new_leaders == [loss.old_leader]
+                and recording["faults"][loss.fault]["duration"] < system.timeout)
+
+
 def tenures(observations):
     """A tenure ends when its leader denies leading, exits, or is succeeded. A stale claim starts none."""
     found = []
     claiming = {}
+    roles = {}
     newest = 0
     for seen in observations:
         member = seen["member"]
+        roles[member] = seen["role"]
+        if all(roles.get(other) == "down" for other in MEMBERS):  # A restore may start the terms again.
+            newest = 0
         if seen["role"] == "leader" and member not in claiming:
             if (term := seen.get("term") or newest) < newest:  # A slow answer from a leader that has been succeeded.
                 continue

@@ -2,11 +2,13 @@
 """etcd 3.4 and later."""
 
 import re
+import shutil
+import subprocess
 from contextlib import suppress
 from datetime import datetime
 
 from cluster import MEMBERS, Cluster, first_line, number
-from polling import UNAVAILABLE, fetch, fetch_json
+from polling import UNAVAILABLE, fetch, fetch_json, wait_for
 
 KEY = "a2V5"  # The JSON gateway takes base64.
 
@@ -21,6 +23,10 @@ def peer_port(member):
 
 def metrics_port(member):
     return 23810 + number(member)
+
+
+def peer_url(member):
+    return f"http://127.0.0.1:{peer_port(member)}"
 
 
 def command(name, client, peers):
@@ -46,6 +52,7 @@ def put(port):
 class Etcd(Cluster):
     faults = ("kill", "terminate", "freeze-leader", "freeze-followers", "transfer", "isolate-leader",
               "isolate-follower", "slow-disk", "kill-followers", "kill-majority")
+    operations = ("calm", "rolling-restart", "quick-restart", "handover", "replace", "restore")
     timeout = 1.0
     durations = (2.5, 7.0)
     quiet_period = 2.5
@@ -101,6 +108,32 @@ class Etcd(Cluster):
 
     def write(self, host):
         put(client_port(host))
+
+    def replace(self, member):
+        port = client_port(next(other for other in MEMBERS if other != member))
+
+        def change(action, body):  # etcd refuses a change until its members have been connected for five seconds.
+            return wait_for(f"member {action}", lambda: fetch_json(port, f"/v3/cluster/member/{action}", body, None, 9))
+
+        change("remove", next({"ID": old["ID"]} for old in change("list", {})["members"] if old["name"] == member))
+        change("add", {"peerURLs": [peer_url(member)]})
+        shutil.rmtree(self.data / member)
+        self.processes[member].add_arguments("--initial-cluster-state=existing")
+        self.start(member)
+
+    def back_up(self, leader):
+        self._run("etcdctl", f"--endpoints=127.0.0.1:{client_port(leader)}", "snapshot", "save", "backup.db")
+
+    def restore(self, member):
+        shutil.rmtree(self.data / member)
+        self._run(shutil.which("etcdutl") or "etcdctl", "snapshot", "restore", "backup.db", f"--name={member}",
+                  f"--data-dir={member}", f"--initial-advertise-peer-urls={peer_url(member)}",
+                  "--initial-cluster=" + ",".join(f"{peer}={peer_url(peer)}" for peer in MEMBERS))
+
+    def _run(self, *arguments):
+        result = subprocess.run(arguments, cwd=self.data, capture_output=True, text=True, timeout=60)
+        if result.returncode != 0:
+            raise RuntimeError(f"{' '.join(arguments)}: {result.stderr.strip()}")
 
     def _status(self, member, timeout=5):
         return fetch_json(client_port(member), "/v3/maintenance/status", {}, timeout=timeout)

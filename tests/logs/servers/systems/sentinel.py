@@ -1,11 +1,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Three Redis servers, each with a Sentinel on its host. The leader is the master."""
+"""Three Redis or Valkey servers, each with a Sentinel on its host. The leader is the master."""
 
+import shutil
 import socket
 from contextlib import suppress
 
 from cluster import MEMBERS, Cluster, first_line, number
 from polling import wait_for
+
+
+def server():
+    return "valkey-server" if shutil.which("valkey-server") else "redis-server"
 
 
 def data_port(member):
@@ -37,6 +42,8 @@ def ask(port, command):
 
 class Sentinel(Cluster):
     faults = ("kill", "terminate", "freeze-leader", "transfer", "isolate-leader", "kill-master-and-sentinels")
+    operations = ("calm", "rolling-restart", "quick-restart", "handover", "replace", "restore")
+    monitors = {member: f"s{number(member)}" for member in MEMBERS}
     timeout = 3.0
     durations = (9.0, 14.0)
     quiet_period = 11.0  # A Sentinel starts no failover within twice the failover-timeout of the last one.
@@ -52,19 +59,18 @@ class Sentinel(Cluster):
         return [data_port(host), sentinel_port(host)]
 
     def version(self):
-        return "Redis " + first_line("redis-server", "--version").split()[2].removeprefix("v=")
+        release = first_line(server(), "--version").partition("v=")[2].split()[0]
+        return f"{server().removesuffix('-server').title()} {release}"
 
     def bootstrap(self):
-        for member in MEMBERS:
-            (self.data / member).mkdir()
-            replication = [] if member == "n1" else [f"replicaof 127.0.0.1 {data_port('n1')}"]
-            self._launch(member, member, [], [f"port {data_port(member)}", f"dir {self.data / member}", 'save ""',
-                                              "repl-diskless-sync-delay 0", *replication])
+        for member, monitor in self.monitors.items():
+            self._configure(member, "n1")
+            self.define(member, [server(), self.data / f"{member}.conf"])
+            self.define(monitor, [server(), self.data / f"{monitor}.conf", "--sentinel"], member)
+            self.start(member)
         wait_for("replication", lambda: self._replicating("n1"))
-        for member in MEMBERS:
-            self._launch(f"s{number(member)}", member, ["--sentinel"], [
-                f"port {sentinel_port(member)}", f"sentinel monitor main 127.0.0.1 {data_port('n1')} 2",
-                "sentinel down-after-milliseconds main 3000", "sentinel failover-timeout main 5000", *self.settings])
+        for monitor in self.monitors.values():
+            self.start(monitor)
 
     def probe(self, member):
         # A former master keeps its role until a Sentinel demotes it, so the Sentinels have the last word.
@@ -87,11 +93,39 @@ class Sentinel(Cluster):
     def transfer(self, leader, successor):
         ask(sentinel_port(successor), "SENTINEL failover main")
 
+    def replace(self, member):
+        others = [other for other in MEMBERS if other != member]
+        master = wait_for("a master", lambda: next((other for other in others if self.probe(other)[0]), None))
+        shutil.rmtree(self.data / member)
+        self._configure(member, master)
+        self.start(member)
+        wait_for("replication", lambda: self._replicating(master))
+        self.start(self.monitors[member])
+        for other in others:  # A Sentinel never forgets a peer by itself.
+            port = sentinel_port(other)
+            wait_for("the failover to end", lambda: str(data_port(master)) in ask(port, "SENTINEL master main"))
+            ask(port, "SENTINEL reset main")
+            wait_for("rediscovery", lambda: "slaves=2,sentinels=3" in ask(port, "INFO sentinel"))
+
+    def back_up(self, leader):
+        ask(data_port(leader), "SAVE")
+        shutil.copy(self.data / leader / "dump.rdb", self.data / "backup.rdb")
+
+    def restore(self, member):
+        shutil.copy(self.data / "backup.rdb", self.data / member / "dump.rdb")
+
     def _replicating(self, leader):
         return all(ask(data_port(member), "ROLE")[2:4] == [str(data_port(leader)), "connected"]
                    for member in MEMBERS if member != leader)
 
-    def _launch(self, name, host, options, lines):
-        (self.data / f"{name}.conf").write_text("\n".join(["bind 127.0.0.1", *lines]) + "\n")
-        self.define(name, ["redis-server", self.data / f"{name}.conf", *options], host)
-        self.start(name)
+    def _configure(self, member, master):
+        """Creates the folder of `member`, and the configuration of its server and its Sentinel."""
+        (self.data / member).mkdir()
+        address = f"127.0.0.1 {data_port(master)}"
+        files = {member: [f"port {data_port(member)}", f"dir {self.data / member}", 'save ""',
+                          "repl-diskless-sync-delay 0", *([] if member == master else [f"replicaof {address}"])],
+                 self.monitors[member]: [f"port {sentinel_port(member)}", f"sentinel monitor main {address} 2",
+                                         "sentinel down-after-milliseconds main 3000",
+                                         "sentinel failover-timeout main 5000", *self.settings]}
+        for name, lines in files.items():
+            (self.data / f"{name}.conf").write_text("\n".join(["bind 127.0.0.1", *lines]) + "\n")

@@ -2,6 +2,7 @@
 """A ZooKeeper ensemble, from Debian's jar files, with the timing of its sample configuration."""
 
 import re
+import shutil
 import socket
 import zipfile
 
@@ -18,6 +19,7 @@ log4j.appender.CONSOLE.layout.ConversionPattern=%d{ISO8601} [myid:%X{myid}] - %-
 
 class ZooKeeper(Cluster):
     faults = ("kill", "terminate", "freeze-leader", "freeze-followers", "isolate-leader", "kill-followers")
+    operations = ("calm", "rolling-restart", "quick-restart", "replace", "restore")  # It has no transfer command.
     timeout = 10.0
     durations = (16.0, 22.0)
     quiet_period = 11.0
@@ -58,6 +60,17 @@ class ZooKeeper(Cluster):
 
     def aliases(self, member):
         return [str(number(member))]
+
+    def replace(self, member):
+        shutil.rmtree(self.data / member / "version-2")
+        self.start(member)
+
+    def back_up(self, leader):
+        shutil.copytree(self.data / leader / "version-2", self.data / "backup")
+
+    def restore(self, member):
+        shutil.rmtree(self.data / member / "version-2")
+        shutil.copytree(self.data / "backup", self.data / member / "version-2")
 
     def _report(self, member):
         with socket.create_connection(("127.0.0.1", self.ports(member)[0]), timeout=1) as connection:
