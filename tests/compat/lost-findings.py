@@ -46,14 +46,14 @@ def collect(cli, inputs, cache):
 
 
 def read_false_alarms(path):
-    """Returns the reason for each "INPUT: FINDING"."""
+    """Returns the reasons for each "INPUT: FINDING"."""
     reasons = {}
     for number, line in enumerate(path.read_text().splitlines(), 1):
         if line and not line.startswith("#"):
             finding, _, reason = line.partition(" | ")
             if not reason.strip():
                 raise RuntimeError(f"{path}:{number}: expected INPUT: FINDING | REASON")
-            reasons[finding] = reason
+            reasons.setdefault(finding, []).append(reason)
     return reasons
 
 
@@ -62,7 +62,8 @@ def compare(old, new, false_alarms):
     n_lost = 0
     for name in old:
         for finding in (old[name] - new[name]).elements():
-            reason = false_alarms.pop(f"{name}: {finding}", None)
+            reasons = false_alarms.get(f"{name}: {finding}")
+            reason = reasons.pop() if reasons else None
             print(f"false alarm {name}: {finding} | {reason}" if reason else f"LOST {name}: {finding}")
             n_lost += reason is None
         if not name.startswith("logs/") and not old[name] and not new[name]:

@@ -4,6 +4,7 @@
 
 #include "logs/diagnosis/incident-text.h"
 #include "logs/diagnosis/time-text.h"
+#include "logs/import/operations.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -63,6 +64,7 @@ elector_incident_format_next_step (const ElectorIncident *self)
       vacancy->before != NULL ? elector_cluster_get_member (cluster, vacancy->before->leader) : NULL;
   g_autoptr (GString) names = g_string_new (NULL);
   guint n_logs = 0;
+  gboolean all_end_early = TRUE;
 
   if (self->finding.cause != ELECTOR_ROOT_CAUSE_UNKNOWN)
     return NULL;
@@ -90,10 +92,18 @@ elector_incident_format_next_step (const ElectorIncident *self)
       const ElectorMember *member = elector_cluster_get_member (cluster, i);
 
       n_logs += elector_member_has_log (member);
-      if (member->is_voter && (elector_member_has_log (member) || elector_cluster_lacks_log (cluster, i))
+      if (elector_member_is_voter_at (member, vacancy->detected)
+          && (elector_member_has_log (member) || elector_cluster_lacks_log (cluster, i))
           && (member->is_filtered || !elector_member_covers (member, vacancy->horizon, vacancy->silent_since)))
-        g_string_append_printf (names, "%s%s", names->len > 0 ? ", " : "", member->name);
+        {
+          g_string_append_printf (names, "%s%s", names->len > 0 ? ", " : "", member->name);
+          all_end_early &= !member->is_filtered && elector_member_covers (member, vacancy->horizon, G_MININT64);
+        }
     }
+  if (names->len > 0 && all_end_early)
+    return g_strdup_printf (_ ("The logs of these members end before that time: %s. Add any later lines, and the "
+                               "journals of their hosts."),
+                            names->str);
   if (names->len > 0)
     return g_strdup_printf (_ ("Add the whole logs of these members from that time: %s."), names->str);
   if (n_logs == 1)
@@ -115,6 +125,9 @@ choose_fix (const ElectorIncident *self)
   if (!is_planned && finding->cause != ELECTOR_ROOT_CAUSE_REMOVAL && self->reason != NULL
       && error_fixes[self->reason->error] != NULL)
     return error_fixes[self->reason->error];
+  if (finding->cause == ELECTOR_ROOT_CAUSE_CRASH && (finding->candidates >> ELECTOR_ROOT_CAUSE_SHUTDOWN & 1) != 0)
+    return N_ ("None if {leader} was stopped on purpose, which looks the same in these logs. Otherwise find out from "
+               "the journal of its host why its process ended.");
   switch (finding->observation)
     {
     case ELECTOR_OBSERVED_STORE_DOWN:

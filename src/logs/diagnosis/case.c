@@ -8,6 +8,9 @@
 /* Peers probe an unreachable member every few seconds, so they report it within this time. */
 #define PROBE_TIME (10 * ELECTOR_SEC)
 
+/* Some probe a member that is known to be down less often. */
+#define SLOW_PROBE_TIME (40 * ELECTOR_SEC)
+
 /* So many delays of other members or kinds are skipped in the search for one that is logged late. */
 #define DELAY_LOOKAHEAD 1000
 
@@ -311,6 +314,26 @@ find_refusal (const ElectorCase *self, guint member, gint64 moment)
   return refusal;
 }
 
+/* Returns a reporter's refused connection to a member that it had lost before a moment, or NULL. Its last line about
+ * the member until then is that refusal, or a closed connection which the refusal follows. */
+static const ElectorFact *
+find_earlier_loss (const ElectorMember *reporter, guint member, gint64 moment)
+{
+  const ElectorFact *last = NULL;
+
+  for (guint i = elector_member_seek (reporter, moment - SLOW_PROBE_TIME); i < reporter->facts->len; i++)
+    {
+      const ElectorFact *fact = elector_member_get_fact (reporter, i);
+
+      if (fact->time > moment + SLOW_PROBE_TIME
+          || (fact->time > moment && (last == NULL || last->error != ELECTOR_ERROR_KIND_CLOSED)))
+        break;
+      if (fact->peer == member && elector_fact_is (fact, ELECTOR_FACTS_ACTIVITY))
+        last = fact;
+    }
+  return last != NULL && elector_fact_has (last, ELECTOR_FACT_IS_REFUSED) ? last : NULL;
+}
+
 /* Returns a line which shows that a member's process was not running when the loss was noticed, or NULL. */
 const ElectorFact *
 elector_case_find_downtime (const ElectorCase *self, guint member)
@@ -321,6 +344,7 @@ elector_case_find_downtime (const ElectorCase *self, guint member)
   gint64 moment = vacancy->detected;
   const ElectorFact *last = elector_member_find_last (subject, telling, G_MININT64, moment - 1);
   const ElectorFact *next = elector_member_find_first (subject, telling, moment, G_MAXINT64);
+  const ElectorFact *refusal;
 
   if (next != NULL && next->kind != ELECTOR_FACT_START && last != NULL && !subject->is_filtered)
     return NULL;
@@ -335,5 +359,15 @@ elector_case_find_downtime (const ElectorCase *self, guint member)
     return next;
   if (next != NULL && next->kind != ELECTOR_FACT_START && next->time <= vacancy->horizon + self->timeout)
     return NULL;
-  return find_refusal (self, member, moment);
+  refusal = find_refusal (self, member, moment);
+
+  /* A follower whose whole log ends before the leader misses its majority may have been down for a while. */
+  if (refusal == NULL && self->step_down != NULL && self->step_down->kind == ELECTOR_FACT_ALONE && last != NULL
+      && !subject->is_filtered)
+    {
+      refusal = find_earlier_loss (self->leader, member, moment);
+      if (refusal != NULL && elector_member_covers (subject, G_MAXINT64, MIN (refusal->time, moment)))
+        return NULL;
+    }
+  return refusal;
 }

@@ -420,6 +420,15 @@ add_rollbacks (const ElectorClusterReport *self, GStrvBuilder *list)
   g_strv_builder_add (list, sentence);
 }
 
+static void
+add_restores (const ElectorClusterReport *self, GStrvBuilder *list)
+{
+  const GPtrArray *tenures = self->leadership->tenures;
+
+  if (tenures->len > 0 && ((const ElectorTenure *) tenures->pdata[tenures->len - 1])->era > 0)
+    g_strv_builder_add (list, _ ("The terms start over in these logs, as they do after a restore from a backup."));
+}
+
 /* Whether each leader is known to follow the one before it directly: it has the next term, the old leader left on
  * purpose, or it took a lock whose holder's log is whole. */
 static gboolean
@@ -451,6 +460,7 @@ elector_cluster_report_list_caveats (const ElectorClusterReport *self)
   g_autofree char *longest = format_longest_workaround (self);
 
   add_rollbacks (self, list);
+  add_restores (self, list);
   for (guint i = 1; i <= self->cluster->members->len; i++)
     {
       g_autofree char *shift = elector_cluster_report_format_shift (self, i);

@@ -2,6 +2,8 @@
 
 #include "logs/diagnosis/continuity.h"
 
+#include "logs/import/operations.h"
+
 /* Members without a leader say so at least once in so many timeouts. A longer gap may hide a whole tenure. */
 #define SIGN_GAP 4
 
@@ -151,7 +153,7 @@ has_all_logs (const ElectorCluster *cluster, gint64 from, gint64 to)
       n_complete += member->is_voter && has_complete_log (member, from, from)
                     && (elector_member_covers (member, from, to) || cluster->system->election == ELECTOR_ELECTION_VOTE);
     }
-  return n_complete >= elector_cluster_count_voters (cluster);
+  return n_complete >= elector_cluster_count_voters_at (cluster, from);
 }
 
 /* Whether another member may have led between the first sign of the loss and the successor's election. If so, also
@@ -315,6 +317,11 @@ elector_tenure_is_confirmed (const ElectorTenure *self, const ElectorCluster *cl
           if (self->elected == NULL && elector_fact_is_grant (fact) && fact->term > cluster->system->first_term
               && fact->time <= self->start && fact->time - from > MIN (timeout, ELECTOR_SEC) / 4)
             return FALSE;
+
+          /* Monitors that start together with the leader have missed nothing. */
+          if (election == ELECTOR_ELECTION_MONITOR && fact->kind == ELECTOR_FACT_START && fact->time < from + timeout
+              && elector_member_find_first (leader, ELECTOR_FACT_BIT (START), from, from + timeout) != NULL)
+            continue;
 
           /* A leader asks for no votes. */
           if (fact->kind == ELECTOR_FACT_ANSWER && fact->peer == self->leader && fact->time - self->start > timeout)

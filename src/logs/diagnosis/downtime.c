@@ -47,6 +47,10 @@ is_unbroken (const ElectorVacancy *self, const ElectorCluster *cluster, gint64 l
   if (self->end == ELECTOR_UNKNOWN_TIME || self->may_end_earlier || self->is_broken)
     return FALSE;
 
+  /* A monitor notices a restart only when it next polls. */
+  if (self->after->claim->kind == ELECTOR_FACT_RESTARTED)
+    return FALSE;
+
   /* Without a line of the old leader, one member may have missed it too early. */
   if (cluster->system->election == ELECTOR_ELECTION_VOTE)
     return self->is_covered && !is_seen_only_in_isolation (self, cluster)

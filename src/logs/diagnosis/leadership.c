@@ -136,18 +136,47 @@ build_periods (ElectorLeadership *self)
     extend (&builder, (ElectorPeriod) { .state = ELECTOR_PERIOD_LED, .tenure = last }, self->last);
 }
 
+/* Returns the known tenure whose election a line announces, or NULL. The line follows the win within a timeout, or the
+ * winner's whole log shows that it went on leading. previous is what the same member has announced before. */
+static const ElectorTenure *
+find_announced (const ElectorLeadership *self, const ElectorFact *line, const ElectorTenure *previous)
+{
+  ElectorTime timeout = elector_timers_find (self->timers, line->time)->timeout;
+  const ElectorPeriod *period = elector_leadership_find_period (self, elector_fact_get_latest (line));
+  const ElectorTenure *tenure = period != NULL ? period->tenure : NULL;
+  const ElectorMember *leader;
+
+  if (!elector_fact_has (line, ELECTOR_FACT_IS_WON) || tenure == NULL || tenure->elected == NULL)
+    return NULL;
+  if (tenure != previous && line->time - tenure->start <= timeout)
+    return tenure;
+  leader = elector_cluster_get_member (self->cluster, tenure->leader);
+  return !leader->is_filtered && period->to > line->time + timeout
+                 && elector_member_covers (leader, tenure->start, line->time + timeout)
+             ? tenure
+             : NULL;
+}
+
 static const ElectorFact *
-find_unread (const ElectorCluster *cluster)
+find_unread (const ElectorLeadership *self)
 {
   const ElectorFact *first = NULL;
 
-  for (guint i = 1; i <= cluster->members->len; i++)
+  for (guint i = 1; i <= self->cluster->members->len; i++)
     {
-      const ElectorFact *line = elector_member_find_other_line (elector_cluster_get_member (cluster, i),
-                                                                ELECTOR_FACT_IS_UNREAD, G_MININT64, G_MAXINT64);
+      GArray *lines = elector_cluster_get_member (self->cluster, i)->other_lines;
+      const ElectorTenure *announced = NULL;
 
-      if (line != NULL && (first == NULL || line->time < first->time))
-        first = line;
+      for (guint j = 0; j < lines->len; j++)
+        {
+          const ElectorFact *line = &g_array_index (lines, ElectorFact, j);
+
+          if (!elector_fact_has (line, ELECTOR_FACT_IS_UNREAD) || (first != NULL && line->time >= first->time))
+            continue;
+          announced = find_announced (self, line, announced);
+          if (announced == NULL)
+            first = line;
+        }
     }
   return first;
 }
@@ -203,7 +232,7 @@ elector_leadership_new (const ElectorCluster *cluster)
   self->vacancies = elector_vacancies_find (cluster, self->tenures, self->timers);
   self->periods = g_array_new (FALSE, FALSE, sizeof (ElectorPeriod));
   build_periods (self);
-  self->unread = find_unread (cluster);
+  self->unread = find_unread (self);
   self->is_known_throughout =
       self->is_known_throughout && (self->vacancies->len > 0 || self->unread == NULL) && are_tenures_confirmed (self);
   self->is_unchanged = self->is_known_throughout && self->vacancies->len == 0;

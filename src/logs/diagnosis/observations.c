@@ -7,6 +7,7 @@
 #include "logs/diagnosis/case.h"
 #include "logs/diagnosis/continuity.h"
 #include "logs/diagnosis/prelude.h"
+#include "logs/import/operations.h"
 
 #define SEEN(name) ELECTOR_OBSERVED_##name
 #define NOTHING SEEN (NOTHING)
@@ -84,7 +85,8 @@ has_other_successor (const ElectorCase *loss)
 static gboolean
 is_elector (const ElectorCase *loss, const ElectorMember *member)
 {
-  return is_elected_by (loss, ELECTOR_ELECTION_MONITOR) ? member->is_observer : member->is_voter;
+  return is_elected_by (loss, ELECTOR_ELECTION_MONITOR) ? member->is_observer
+                                                        : elector_member_is_voter_at (member, loss->vacancy->detected);
 }
 
 static guint
@@ -101,7 +103,10 @@ count_electors (const ElectorCase *loss)
 static guint
 count_minority (const ElectorCase *loss)
 {
-  return ((loss->cluster->n_voters > 0 ? loss->cluster->n_voters : MAX (count_electors (loss), 3)) - 1) / 2;
+  return ((loss->cluster->n_voters > 0 ? elector_cluster_count_voters_at (loss->cluster, loss->vacancy->detected)
+                                       : MAX (count_electors (loss), 3))
+          - 1)
+         / 2;
 }
 
 /* --- What the leader announces --- */
@@ -451,6 +456,18 @@ has_waited (const ElectorCase *loss)
                                        G_MININT64));
 }
 
+/* Whether the leader's log reaches its next start without a line about a stop. */
+static gboolean
+restarts_without_stop (const ElectorCase *loss)
+{
+  const ElectorFact *next = loss->vacancy->before->step_down, *last;
+
+  if (next == NULL || next->kind != ELECTOR_FACT_START || loss->cluster->system->has_silent_stop)
+    return FALSE;
+  last = elector_member_find_last (loss->leader, ELECTOR_FACTS_PROCESS_END, G_MININT64, next->time - 1);
+  return last == NULL || last->kind == ELECTOR_FACT_START;
+}
+
 /* The leader's complete log has no line about an orderly stop. It may end early only if the process did. */
 static ElectorObservation
 observe_no_stop (const ElectorCase *loss, ElectorEvidence *evidence)
@@ -471,7 +488,8 @@ observe_no_stop (const ElectorCase *loss, ElectorEvidence *evidence)
       && elector_member_covers (loss->leader, MIN (vacancy->silent_since, to - loss->slack),
                                 find_end_of_process (loss) != NULL ? G_MININT64 : to)
       && (ends_by (loss, ELECTOR_FACT_START)
-          || elector_member_find_sign_of_life (loss->leader, loss->earliest, to) != NULL))
+          || elector_member_find_sign_of_life (loss->leader, loss->earliest, to) != NULL
+          || restarts_without_stop (loss)))
     return SEEN (NO_SIGNAL);
   return NOTHING;
 }
@@ -668,7 +686,8 @@ observe_peers_down (const ElectorCase *loss, ElectorEvidence *evidence)
           n_unresponsive++;
           has_returned = TRUE;
         }
-      else if (ends_by (loss, ELECTOR_FACT_ALONE) && member->is_voter && !elector_member_has_log (member))
+      else if (ends_by (loss, ELECTOR_FACT_ALONE) && is_elector (loss, member)
+               && !elector_member_covers (member, G_MAXINT64, vacancy->silent_since))
         {
           /* One refused connection shows that the leader's own network works. */
           sign = elector_case_find_report (loss, i, 0, vacancy->silent_since - 2 * loss->timeout,
@@ -799,7 +818,7 @@ observe_peers_frozen (const ElectorCase *loss, ElectorEvidence *evidence)
       const ElectorMember *member = elector_case_get_member (loss, i);
       const ElectorFact *delay;
 
-      if (i == loss->leader_number || !member->is_voter)
+      if (i == loss->leader_number || !is_elector (loss, member))
         continue;
       delay = elector_case_find_longest (loss, member, ELECTOR_FACT_BIT (SLOW_DISK) | ELECTOR_FACT_BIT (PAUSE));
       if (delay == NULL && !elector_case_is_silent (loss, i, loss->step_down->time - loss->slack, due))

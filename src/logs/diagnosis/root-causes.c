@@ -222,6 +222,16 @@ exclude (ElectorCauseFinding *self, guint32 set, ElectorObservation by, const El
   return set & ~exclusion.causes;
 }
 
+/* Whether only the lack of a line speaks against a shutdown, in a system that may not write one. */
+static gboolean
+may_hide_shutdown (const ElectorLogSystem *system, guint64 observed)
+{
+  for (ElectorObservation i = 0; i < ELECTOR_N_OBSERVATIONS; i++)
+    if ((observed >> i & 1) != 0 && i != ELECTOR_OBSERVED_NO_SIGNAL && (table[i].excludes & SHUTDOWN) != 0)
+      return FALSE;
+  return system->has_silent_stop && (observed & SEEN (STEPPED_DOWN)) == 0;
+}
+
 /* An open cause gets no workaround, and quotes the lines that show the loss. */
 static void
 quote_loss (ElectorEvidence *evidence, const ElectorVacancy *vacancy)
@@ -267,6 +277,8 @@ elector_cause_finding_decide (ElectorCauseFinding *self, const ElectorLeadership
     }
   else if ((supported & remaining) == 0)
     remaining = (remaining | supported) != 0 ? remaining | supported : possible;
+  if (may_hide_shutdown (leadership->cluster->system, counted))
+    remaining |= SHUTDOWN;
   self->evidence = evidence[self->observation];
   self->candidates = remaining & ~(1u << self->cause);
   self->exclusions = g_array_new (FALSE, FALSE, sizeof (ElectorExclusion));

@@ -2,6 +2,7 @@
 
 #include "logs/diagnosis/tenures.h"
 
+#include "logs/diagnosis/case.h"
 #include "logs/diagnosis/continuity.h"
 #include "logs/diagnosis/first-leader.h"
 
@@ -10,6 +11,12 @@
 
 /* A leader that is replaced within this time of its restart has not resumed: the failover was already under way. */
 #define RESUMPTION_MIN (3 * ELECTOR_SEC)
+
+/* Servers and monitors that are started together log their starts within this time. */
+#define JOINT_START (15 * ELECTOR_SEC)
+
+/* A monitor notices a restart within this time. */
+#define RESTART_NOTICED (30 * ELECTOR_SEC)
 
 /* A message of an outdated term shows a tenure only if the next one begins within so many timeouts. */
 #define OUTDATED_MAX 3
@@ -35,6 +42,8 @@ typedef struct
   const ElectorFact *win;  /* its first line in its latest tenure that is logged once for each win, or NULL */
   gboolean is_doubted;     /* a member has timed out on it since the last line that named it as the leader */
   guint configured;        /* the leader that its configuration names against the other lines, or 0 */
+  gboolean is_starting;    /* it has named no term since its start */
+  gboolean is_reset;       /* it has started without its earlier term, and has known no leader since */
 } MemberState;
 
 typedef struct
@@ -47,6 +56,7 @@ typedef struct
   ElectorTenure *current;  /* the one with the highest rank */
   ElectorTenure *previous; /* the one before that */
   guint era;
+  gint64 first; /* the time of the first line */
 } Finder;
 
 /* Ranks leave room below each term for the tenures that are only known to come before it. */
@@ -68,6 +78,8 @@ add_tenure (Finder *self, guint leader, guint32 term, gint64 rank, const Elector
   g_ptr_array_add (self->tenures, tenure);
   state->has_restarted = state->has_campaigned = state->is_doubted = FALSE;
   state->win = NULL;
+  for (guint i = 1; i <= self->cluster->members->len; i++)
+    self->members[i].is_reset = FALSE;
   if (term != 0 && !g_hash_table_contains (self->by_term, GUINT_TO_POINTER (term)))
     g_hash_table_insert (self->by_term, GUINT_TO_POINTER (term), tenure);
   if (self->current == NULL || rank >= self->current->rank)
@@ -91,11 +103,49 @@ append_tenure (Finder *self, guint leader, const ElectorFact *claim)
   return add_tenure (self, leader, 0, rank, claim);
 }
 
-/* A member that names the leader of a lower term than before has been restored from a backup, or is a new cluster. */
-static void
-begin_era_if_reset (Finder *self, MemberState *state, guint32 term)
+/* Whether a member logs anything from a time on, before it starts again. */
+static gboolean
+is_running (const ElectorMember *member, gint64 time)
 {
-  if (term < state->leader_term)
+  const ElectorFact *next = elector_member_find_first (member, ELECTOR_FACTS_ACTIVITY, time, G_MAXINT64);
+
+  return (next != NULL && next->kind != ELECTOR_FACT_START)
+         || elector_member_find_sign_of_life (member, time,
+                                              next != NULL ? next->time - ELECTOR_START_UP_TIME : G_MAXINT64)
+                != NULL;
+}
+
+/* Whether a term is won again because the whole cluster was restored: every member that runs has lost its term, and
+ * the old leader's process has ended or a majority has started over. If only some of the running members have lost
+ * their state, a second winner is a real violation. */
+static gboolean
+is_restored (const Finder *self, guint leader, guint32 term, const ElectorFact *fact)
+{
+  const ElectorTenure *old = self->current, *known = g_hash_table_lookup (self->by_term, GUINT_TO_POINTER (term));
+  gint64 election = fact->time - elector_timers_find (self->timers, fact->time)->timeout / 4;
+  guint n_reset = 0;
+
+  if (!self->members[fact->member].is_reset || old == NULL || rank_term (term) > old->rank
+      || (known != NULL && known->leader == leader && !self->members[leader].is_reset))
+    return FALSE;
+  for (guint i = 1; i <= self->cluster->members->len; i++)
+    if (self->members[i].is_reset)
+      n_reset++;
+    else if (is_running (elector_cluster_get_member (self->cluster, i), election))
+      return FALSE;
+  return n_reset > elector_cluster_count_voters (self->cluster) / 2
+         || elector_member_find_first (elector_cluster_get_member (self->cluster, old->leader),
+                                       ELECTOR_FACTS_PROCESS_END, old->start, G_MAXINT64)
+                != NULL;
+}
+
+/* The terms start over after a restore. A member that names the leader of a lower term than before shows that too. */
+static void
+begin_era_if_reset (Finder *self, guint leader, guint32 term, const ElectorFact *fact)
+{
+  MemberState *state = &self->members[fact->member];
+
+  if (term < state->leader_term || is_restored (self, leader, term, fact))
     {
       self->era++;
       self->current = self->previous = NULL;
@@ -104,6 +154,7 @@ begin_era_if_reset (Finder *self, MemberState *state, guint32 term)
         self->members[i].leader_term = 0;
     }
   state->leader_term = term;
+  state->is_reset = FALSE;
 }
 
 /* Returns the tenure of a leader in a known term. */
@@ -112,7 +163,7 @@ find_by_term (Finder *self, guint leader, guint32 term, const ElectorFact *fact)
 {
   ElectorTenure *tenure, *own = self->members[leader].own;
 
-  begin_era_if_reset (self, &self->members[fact->member], term);
+  begin_era_if_reset (self, leader, term, fact);
   tenure = g_hash_table_lookup (self->by_term, GUINT_TO_POINTER (term));
   if (tenure != NULL && tenure->leader == leader)
     return tenure;
@@ -363,6 +414,9 @@ static void
 read_restart (Finder *self, const ElectorFact *fact)
 {
   MemberState *leader = &self->members[fact->peer];
+  const ElectorFact *own = elector_member_find_last (elector_cluster_get_member (self->cluster, fact->peer),
+                                                     ELECTOR_FACT_BIT (START) | ELECTOR_FACT_BIT (ROLE),
+                                                     fact->time - RESTART_NOTICED, fact->time);
   const ElectorTenure *current;
 
   if (self->current == NULL)
@@ -374,10 +428,39 @@ read_restart (Finder *self, const ElectorFact *fact)
           && current->claim->member != fact->member
           && fact->time - current->start < elector_timers_find (self->timers, fact->time)->timeout))
     return;
-  if (leader->is_doubted || elector_member_has_log (elector_cluster_get_member (self->cluster, fact->peer)))
+
+  /* Its own log shows that this tenure began after that restart, or that it has come back as a follower. */
+  if (own != NULL && !current->is_inherited
+      && (own->kind == ELECTOR_FACT_START ? own->time <= current->start : own->flags == 0))
+    return;
+  if (leader->is_doubted)
     leader->has_restarted = TRUE;
   else
     append_tenure (self, fact->peer, fact)->is_resumed = TRUE;
+}
+
+/* Whether a member starts for the first time, just after a monitor that is configured to watch it. */
+static gboolean
+is_first_start (const Finder *self, const ElectorTenure *tenure, const ElectorFact *start)
+{
+  const ElectorMember *member = elector_cluster_get_member (self->cluster, start->member);
+
+  return start->kind == ELECTOR_FACT_START && tenure != NULL && tenure->claim->member != start->member
+         && tenure->term == 0 && elector_fact_has (tenure->claim, ELECTOR_FACT_IS_TENTATIVE)
+         && start->time - self->first < JOINT_START
+         && elector_member_find_first (member, ELECTOR_FACTS_ACTIVITY, G_MININT64, start->time) == start;
+}
+
+/* Reads a line that a follower has connected to its writer. A leader that has restarted then leads again, unless a
+ * monitor has missed it and may be replacing it. */
+static void
+read_follower (Finder *self, const ElectorFact *fact)
+{
+  const MemberState *state = &self->members[fact->member];
+
+  if (self->cluster->system->election == ELECTOR_ELECTION_MONITOR && self->current != NULL
+      && self->current->leader == fact->member && state->has_restarted && !state->is_doubted)
+    append_tenure (self, fact->member, fact)->is_resumed = TRUE;
 }
 
 /* Whether a line shows that the current leader has kept its role across a restart, which an outside lock or monitor
@@ -495,6 +578,23 @@ is_overruled (const Finder *self, const ElectorFact *fact)
   return self->current != NULL && self->current->leader != leader;
 }
 
+/* A member has lost its term if its start says so, or if its first term after a start is one that it had left. */
+static void
+read_term (MemberState *state, const ElectorFact *fact)
+{
+  state->is_starting |= fact->kind == ELECTOR_FACT_START;
+  state->is_reset |= elector_fact_has (fact, ELECTOR_FACT_IS_BOOTSTRAP);
+  if (fact->term == 0)
+    return;
+  state->is_reset |= state->is_starting && fact->term < state->term;
+  state->is_starting = FALSE;
+  if (fact->term != state->term)
+    {
+      state->earlier_term = state->term;
+      state->term = fact->term;
+    }
+}
+
 static void
 read_fact (Finder *self, const ElectorFact *fact)
 {
@@ -518,21 +618,19 @@ read_fact (Finder *self, const ElectorFact *fact)
     }
   if (fact->kind == ELECTOR_FACT_ROLE && fact->previous != 0)
     read_implied (self, fact->previous, fact);
-  if (fact->term != 0 && fact->term != state->term)
-    {
-      state->earlier_term = state->term;
-      state->term = fact->term;
-    }
+  read_term (state, fact);
   if (ends_tenure (self->cluster, fact))
     state->leads = FALSE;
   if (fact->kind == ELECTOR_FACT_TIMEOUT && !elector_fact_has (fact, ELECTOR_FACT_IS_IMMEDIATE))
     state->has_campaigned = TRUE;
-  if (fact->kind == ELECTOR_FACT_START)
+  if (fact->kind == ELECTOR_FACT_START && !is_first_start (self, state->own, fact))
     state->has_restarted = TRUE;
   if (elector_fact_is_grant (fact) && fact->kind == ELECTOR_FACT_ANSWER)
     state->vote = fact;
   if (fact->kind == ELECTOR_FACT_RESTARTED && names_other)
     read_restart (self, fact);
+  if (elector_fact_has (fact, ELECTOR_FACT_IS_FOLLOWER))
+    read_follower (self, fact);
 
   if (fact->kind == ELECTOR_FACT_ROLE && elector_fact_has (fact, ELECTOR_FACT_IS_LEADER) && may_lead)
     read_election (self, fact);
@@ -628,7 +726,8 @@ find_step_downs (const Finder *self)
       end = elector_member_get_fact (leader, 0) + leader->facts->len;
       fact = find_first_candidate (leader, tenure, elector_timers_find (self->timers, tenure->start)->timeout);
       for (; fact < end && fact->time <= next_starts[tenure->leader] && tenure->step_down == NULL; fact++)
-        if (ends_tenure (self->cluster, fact) && !is_before_tenure (leader, tenure, fact))
+        if (ends_tenure (self->cluster, fact) && !is_before_tenure (leader, tenure, fact)
+            && !is_first_start (self, tenure, fact))
           tenure->step_down = fact;
 
       /* The line may belong to the leader's next tenure, or only show that it follows a much later leader. */
@@ -812,6 +911,7 @@ elector_tenures_find (const ElectorCluster *cluster, GArray *timers)
     .tenures = g_ptr_array_new_with_free_func (g_free),
     .by_term = by_term,
     .members = members,
+    .first = facts->len > 0 ? ((const ElectorFact *) facts->pdata[0])->time : 0,
   };
 
   for (guint i = 0; i < facts->len; i++)

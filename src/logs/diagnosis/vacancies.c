@@ -5,6 +5,7 @@
 #include "logs/diagnosis/continuity.h"
 #include "logs/diagnosis/downtime.h"
 #include "logs/diagnosis/prelude.h"
+#include "logs/import/operations.h"
 
 /* Signs of doubt that are more timeouts apart do not belong to the same loss of the leader. */
 #define DOUBT_GAP 4
@@ -18,8 +19,13 @@ typedef struct
   GArray *timers;
   gint64 first; /* the times of the first and the last line */
   gint64 last;
-  guint majority;
 } Finder;
+
+static guint
+count_majority (const Finder *self, const ElectorVacancy *vacancy)
+{
+  return elector_cluster_count_voters_at (self->cluster, vacancy->horizon) / 2 + 1;
+}
 
 /* Whether a fact shows that its writer tried to get elected. */
 gboolean
@@ -188,7 +194,7 @@ choose_doubt (const Finder *self, ElectorVacancy *vacancy)
     first++;
 
   /* A leader that keeps its majority is not lost because one member misses it. */
-  while (step_down != NULL && vacancy->n_doubters < self->majority && first < doubts->len
+  while (step_down != NULL && vacancy->n_doubters < count_majority (self, vacancy) && first < doubts->len
          && ((const ElectorFact *) doubts->pdata[first])->time
                 < step_down->time - (step_down->kind == ELECTOR_FACT_NEWER ? 0 : DOUBT_GAP * vacancy->timers->timeout))
     first++;
@@ -424,6 +430,20 @@ backdate_start (const Finder *self, ElectorVacancy *vacancy)
     vacancy->is_estimated = vacancy->may_start_earlier = TRUE;
 }
 
+/* Whether the member that misses the leader has just started, and so cannot tell since when there has been none. */
+static gboolean
+is_doubted_at_start (const Finder *self, const ElectorVacancy *vacancy)
+{
+  const ElectorFact *doubt = vacancy->doubt, *last;
+
+  if (doubt == NULL || doubt->peer != 0 || self->cluster->system->election != ELECTOR_ELECTION_VOTE)
+    return FALSE;
+  last = elector_member_find_last (
+      elector_cluster_get_member (self->cluster, doubt->member), ELECTOR_FACT_BIT (START) | ELECTOR_FACT_BIT (LEADER),
+      MAX (doubt->time - DOUBT_GAP * vacancy->timers->timeout, vacancy->before->start), doubt->time);
+  return last != NULL && last->kind == ELECTOR_FACT_START;
+}
+
 static void
 find_start (const Finder *self, ElectorVacancy *vacancy)
 {
@@ -447,7 +467,8 @@ find_start (const Finder *self, ElectorVacancy *vacancy)
   estimate = estimate_silence (self, vacancy, &is_assumed);
 
   /* A leader that learns from the others that they have given up on it had stopped acting before. */
-  if (logged != NULL && logged->kind != ELECTOR_FACT_ALONE && vacancy->n_doubters >= self->majority && takeover == NULL)
+  if (logged != NULL && logged->kind != ELECTOR_FACT_ALONE && vacancy->n_doubters >= count_majority (self, vacancy)
+      && takeover == NULL)
     logged = NULL;
   if (logged == NULL && takeover != NULL && takeover->time <= vacancy->detected + ELECTOR_SEC)
     logged = takeover;
@@ -469,6 +490,7 @@ find_start (const Finder *self, ElectorVacancy *vacancy)
     vacancy->silent_since = vacancy->start;
   vacancy->is_assumed = logged == NULL && is_assumed;
   backdate_start (self, vacancy);
+  vacancy->may_start_earlier |= logged == NULL && is_doubted_at_start (self, vacancy);
 
   /* A monitor reports a leader as down only after it has been silent for the timeout. */
   if (self->cluster->system->election == ELECTOR_ELECTION_MONITOR && logged == NULL && vacancy->doubt != NULL
@@ -536,7 +558,7 @@ survives_doubt (const Finder *self, const ElectorVacancy *vacancy)
   gint64 from = vacancy->doubt->time, to = from + ELECTOR_DOUBT_SPREAD * vacancy->timers->timeout;
   guint n_content = 0;
 
-  if (vacancy->n_doubters >= self->majority)
+  if (vacancy->n_doubters >= count_majority (self, vacancy))
     return FALSE;
 
   /* A lock is free for all members, and monitors attempt a failover only if they agree. */
@@ -655,8 +677,8 @@ is_covered (const Finder *self, const ElectorVacancy *vacancy)
     case ELECTOR_ELECTION_VOTE:
       /* Where followers do not name their leader, a member without a log can lead unnoticed. */
       if (!names_leaders && vacancy->horizon - vacancy->detected > 2 * vacancy->timers->timeout)
-        return n_covering >= elector_cluster_count_voters (self->cluster);
-      return n_covering >= self->majority;
+        return n_covering >= elector_cluster_count_voters_at (self->cluster, vacancy->horizon);
+      return n_covering >= count_majority (self, vacancy);
     case ELECTOR_ELECTION_LOCK:
       return before != NULL && after != NULL && before->step_down != NULL && after->elected != NULL;
     default:
@@ -748,7 +770,7 @@ examine_loss (const Finder *self, ElectorVacancy *vacancy)
 
   /* A leader that hands over was there, whatever one member thought before. */
   takeover = find_takeover (self, vacancy);
-  if (takeover != NULL && vacancy->doubt != NULL && vacancy->n_doubters < self->majority
+  if (takeover != NULL && vacancy->doubt != NULL && vacancy->n_doubters < count_majority (self, vacancy)
       && vacancy->doubt->time < takeover->time - ELECTOR_SEC)
     {
       vacancy->doubt = NULL;
@@ -780,7 +802,7 @@ GArray *
 elector_vacancies_find (const ElectorCluster *cluster, GPtrArray *tenures, GArray *timers)
 {
   GArray *vacancies = g_array_new (FALSE, FALSE, sizeof (ElectorVacancy));
-  Finder finder = { .cluster = cluster, .timers = timers, .majority = elector_cluster_count_voters (cluster) / 2 + 1 };
+  Finder finder = { .cluster = cluster, .timers = timers };
 
   elector_cluster_get_span (cluster, &finder.first, &finder.last);
   find_initial (&finder, tenures->len > 0 ? tenures->pdata[0] : NULL, vacancies);

@@ -3,9 +3,13 @@
 #include "logs/diagnosis/warnings.h"
 
 #include "logs/diagnosis/elector-diagnosis.h"
+#include "logs/import/operations.h"
+#include "trace/elector-trace.h"
 
 /* Reports of one outage follow each other within two timeouts and this time. */
 #define REPORT_INTERVAL (10 * ELECTOR_SEC)
+
+#define RECONNECT_TIME (5 * ELECTOR_SEC)
 
 #define NEVER (G_MININT64 / 2)
 
@@ -45,20 +49,79 @@ free_warning (gpointer data)
   g_free (self);
 }
 
+/* Whether an election has a harmless reason in its member's own log: it was told to take over, or it has just started
+ * and has not yet heard the leader. */
+static gboolean
+is_expected (const ElectorLeadership *leadership, const ElectorFact *election)
+{
+  const ElectorMember *member = elector_cluster_get_member (leadership->cluster, election->member);
+  ElectorTime timeout = elector_timers_find (leadership->timers, election->time)->timeout;
+
+  for (const ElectorFact *fact = election; fact > elector_member_get_fact (member, 0);)
+    {
+      fact--;
+      if (election->time - fact->time > ELECTOR_DOUBT_SPREAD * timeout
+          || elector_fact_is (fact, ELECTOR_FACT_BIT (LEADER) | ELECTOR_FACT_BIT (TIMEOUT)))
+        break;
+      if (fact->kind == ELECTOR_FACT_START)
+        return election->peer == 0;
+      if (fact->kind == ELECTOR_FACT_TAKE_OVER)
+        return election->time <= elector_fact_get_latest (fact) + timeout / 4;
+    }
+  return FALSE;
+}
+
+/* Whether a leader had ended by a time, or had just been told to stop or to transfer its leadership. */
+static gboolean
+is_leaving (const ElectorLeadership *leadership, const ElectorTenure *tenure, const ElectorFact *election)
+{
+  ElectorTime timeout = elector_timers_find (leadership->timers, election->time)->timeout;
+  gint64 time = elector_fact_get_latest (election);
+
+  return (tenure->step_down != NULL && tenure->step_down->time <= time)
+         || elector_member_find_last (elector_cluster_get_member (leadership->cluster, tenure->leader),
+                                      ELECTOR_FACT_BIT (SIGNAL) | ELECTOR_FACT_BIT (HAND_OVER),
+                                      MAX (election->time - timeout, tenure->start), time)
+                != NULL;
+}
+
+/* Whether a leader may have been dead at a time: no line dates its loss, and it logs nothing until its next start. */
+static gboolean
+may_have_died (const ElectorLeadership *leadership, const ElectorTenure *tenure, gint64 time)
+{
+  const GArray *all = leadership->vacancies;
+  guint next = ELECTOR_BISECT (i, 0, all->len, g_array_index (all, ElectorVacancy, i).horizon < time);
+  const ElectorVacancy *loss = next < all->len ? &g_array_index (all, ElectorVacancy, next) : NULL;
+  const ElectorFact *start = loss != NULL && loss->before == tenure ? tenure->step_down : NULL;
+
+  return start != NULL && start->kind == ELECTOR_FACT_START
+         && (loss->start == ELECTOR_UNKNOWN_TIME || loss->may_start_earlier)
+         && elector_member_find_first (elector_cluster_get_member (leadership->cluster, start->member),
+                                       ELECTOR_FACTS_ACTIVITY, time, start->time)
+                == start;
+}
+
 /* Whether a member timed out while another one led, and went on leading. */
 static gboolean
 is_in_vain (const ElectorLeadership *leadership, const ElectorFact *timeout)
 {
   const ElectorPeriod *period = elector_leadership_find_period (leadership, timeout->time);
   const ElectorPeriod *last;
+  ElectorTime heartbeat = elector_timers_find (leadership->timers, timeout->time)->heartbeat;
 
   if (period == NULL || period->state != ELECTOR_PERIOD_LED || elector_fact_has (timeout, ELECTOR_FACT_IS_WANTED))
     return FALSE;
+  if (is_leaving (leadership, period->tenure, timeout)
+      || (timeout->kind == ELECTOR_FACT_TIMEOUT && is_expected (leadership, timeout)))
+    return FALSE;
   last = &g_array_index (leadership->periods, ElectorPeriod, leadership->periods->len - 1);
+  if (may_have_died (leadership, period->tenure, timeout->time))
+    return FALSE;
 
   /* Just before and after a change of leader, a timeout belongs to that change. */
   return (period->tenure->leader != timeout->member || timeout->kind == ELECTOR_FACT_ANSWER)
-         && timeout->time > elector_fact_get_latest (period->tenure->claim)
+         && timeout->time
+                > elector_fact_get_latest (period->tenure->claim) + (period->tenure->elected != NULL ? heartbeat : 0)
          && (period == last || period[1].vacancy == NULL || period[1].vacancy->doubt == NULL
              || period[1].vacancy->doubt->time > timeout->time);
 }
@@ -86,7 +149,7 @@ classify (const ElectorLeadership *leadership, const ElectorFact *fact)
     case ELECTOR_FACT_ERROR:
       if (elector_fact_has (fact, ELECTOR_FACT_IS_ATTEMPT))
         return ELECTOR_WARNING_FAILOVER_ABORTED;
-      return ELECTOR_WARNING_ERROR;
+      return elector_fact_has (fact, ELECTOR_FACT_IS_REMOVED) ? ELECTOR_N_WARNINGS : ELECTOR_WARNING_ERROR;
     case ELECTOR_FACT_NO_LEADER:
       return elector_error_is_lasting (fact->error) ? ELECTOR_WARNING_ERROR : ELECTOR_N_WARNINGS;
     case ELECTOR_FACT_SIGNAL:
@@ -140,6 +203,42 @@ static ElectorTime
 get_interval (const ElectorLeadership *leadership, gint64 time)
 {
   return 2 * elector_timers_find (leadership->timers, time)->timeout + REPORT_INTERVAL;
+}
+
+/* --- Routine operations --- */
+
+/* Peers need a moment to reconnect to a member that is back. */
+static gboolean
+is_away (const ElectorCluster *cluster, guint member, const ElectorFact *fact)
+{
+  return elector_member_find_absence (elector_cluster_get_member (cluster, member), fact->time - RECONNECT_TIME,
+                                      elector_fact_get_latest (fact))
+         != NULL;
+}
+
+/* Whether a line only shows that a member was restarted, added or removed on purpose. */
+static gboolean
+is_routine (const ElectorLeadership *leadership, ElectorWarningKind kind, const ElectorFact *fact)
+{
+  const ElectorCluster *cluster = leadership->cluster;
+  const ElectorMember *writer = elector_cluster_get_member (cluster, fact->member);
+  gboolean is_absent = elector_member_find_absence (writer, fact->time, fact->time) != NULL;
+
+  if (elector_error_is_lasting (fact->error) && fact->error != ELECTOR_ERROR_KIND_DNS)
+    return FALSE;
+  if (kind == ELECTOR_WARNING_PEER_UNREACHABLE)
+    return is_absent || is_away (cluster, fact->peer, fact);
+  if (kind == ELECTOR_WARNING_MEMBER_STOPPED || kind == ELECTOR_WARNING_FAILING_ELECTIONS)
+    return is_absent;
+  if (!elector_fact_has (fact, ELECTOR_FACT_IS_ABSENT) || leadership->tenures->len == 0)
+    return FALSE;
+
+  /* The line is about a member of the writer's own sort, which it does not name. */
+  for (guint i = 1; i <= cluster->members->len; i++)
+    if (i != fact->member && elector_cluster_get_member (cluster, i)->is_observer == writer->is_observer
+        && is_away (cluster, i, fact))
+      return TRUE;
+  return FALSE;
 }
 
 /* --- Reports by an isolated member --- */
@@ -305,7 +404,8 @@ elector_warnings_find (const ElectorLeadership *leadership, GArray *incidents)
       if (fact->kind == ELECTOR_FACT_START || fact->kind == ELECTOR_FACT_SIGNAL)
         is_stopping[fact->member] = fact->kind == ELECTOR_FACT_SIGNAL;
       if (kind == ELECTOR_N_WARNINGS || (kind == ELECTOR_WARNING_PEER_UNREACHABLE && is_stopping[fact->member])
-          || marks[i] == (MISSES_OTHERS | IS_MISSED) || is_explained (&explanations, kind, member, fact))
+          || marks[i] == (MISSES_OTHERS | IS_MISSED) || is_explained (&explanations, kind, member, fact)
+          || is_routine (leadership, kind, fact))
         continue;
       slot = &table[kind * n_members + member - 1];
       if (*slot == NULL)

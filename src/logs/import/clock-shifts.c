@@ -151,14 +151,20 @@ index_members (Bounds *self)
     {
       const ElectorMember *member = elector_cluster_get_member (self->cluster, i);
       guint32 term = 0;
+      gboolean has_run = FALSE, is_reset = FALSE;
 
       for (guint j = 0; j < member->facts->len; j++)
         {
           const ElectorFact *fact = elector_member_get_fact (member, j);
 
+          is_reset |= has_run && fact->kind == ELECTOR_FACT_START && elector_fact_has (fact, ELECTOR_FACT_IS_BOOTSTRAP);
+          is_reset &= fact->kind != ELECTOR_FACT_LEADER;
+          has_run |=
+              fact->kind == ELECTOR_FACT_ROLE && (fact->term == 0 || fact->term >= self->cluster->system->first_term);
           if (!is_pairable (fact))
             continue;
-          if (fact->kind == ELECTOR_FACT_LEADER && fact->term < term)
+          if ((fact->kind == ELECTOR_FACT_LEADER && fact->term < term)
+              || (is_reset && elector_fact_has (fact, ELECTOR_FACT_IS_LEADER)))
             return FALSE;
           if (fact->kind == ELECTOR_FACT_LEADER)
             term = fact->term;

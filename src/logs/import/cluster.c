@@ -15,6 +15,7 @@ free_member (gpointer data)
   g_free (self->id);
   g_array_unref (self->facts);
   g_array_unref (self->other_lines);
+  g_array_unref (self->absences);
   g_free (self);
 }
 
@@ -26,6 +27,7 @@ elector_cluster_new (const ElectorLogSystem *system)
   self->system = system;
   self->product = system->products->pdata[0];
   self->members = g_ptr_array_new_with_free_func (free_member);
+  self->sizes = g_array_new (FALSE, FALSE, sizeof (ElectorFact));
   return self;
 }
 
@@ -35,6 +37,7 @@ elector_cluster_free (ElectorCluster *self)
   g_free (self->version);
   g_free (self->group);
   g_ptr_array_unref (self->members);
+  g_array_unref (self->sizes);
   g_free (self);
 }
 
@@ -46,6 +49,7 @@ elector_cluster_add_member (ElectorCluster *self)
 
   member->facts = g_array_new (FALSE, FALSE, sizeof (ElectorFact));
   member->other_lines = g_array_new (FALSE, FALSE, sizeof (ElectorFact));
+  member->absences = g_array_new (FALSE, FALSE, sizeof (ElectorAbsence));
   g_ptr_array_add (self->members, member);
   return member;
 }

@@ -14,12 +14,21 @@ typedef enum
   ELECTOR_SHIFT_USER,
 } ElectorShiftReason;
 
+/* A period in which a member was meant not to run; see operations.h. */
+typedef struct
+{
+  gint64 from;
+  gint64 to;
+  gboolean is_removal;
+} ElectorAbsence;
+
 typedef struct
 {
   char *name;             /* printable UTF-8, and unique in its cluster */
   char *id;               /* how the logs refer to it, or NULL */
   GArray *facts;          /* of ElectorFact, by time; empty if its log is missing */
   GArray *other_lines;    /* likewise, a sample of the lines that yield no fact: of the kind ERROR, or else NONE */
+  GArray *absences;       /* of ElectorAbsence, by time */
   gboolean is_voter;      /* also if the logs do not say who votes */
   gboolean is_observer;   /* it never leads; also set for lines whose writer cannot be told */
   gboolean is_filtered;   /* its log looks like the output of grep, which may lack any line */
@@ -36,7 +45,8 @@ typedef struct
   char *version;               /* or NULL */
   char *group;                 /* the name of the lock or of the monitored group, or NULL */
   GPtrArray *members;          /* of ElectorMember, by name; member i is at i - 1 */
-  guint n_voters;              /* 0 unless a line lists the voters */
+  guint n_voters;              /* at the end of the logs; 0 unless a line lists the voters */
+  GArray *sizes;               /* of ElectorFact: the lists of voters that applied, by time */
   guint8 stamp;                /* the ElectorStamp bits that at least one of its timestamps has */
   gint32 offset;               /* of the zone in which its times are shown, in seconds */
   gboolean has_clock_conflict; /* the timestamps contradict each other in a way that no shift resolves */

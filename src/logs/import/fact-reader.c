@@ -72,6 +72,7 @@ typedef struct
   ElectorLogStream *stream;
   guint32 term;        /* the last that a line named */
   guint16 node;        /* likewise */
+  guint n_voters;      /* in the last list */
   GHashTable *peers;   /* that MEMBER facts have named */
   guint program;       /* the hash of the process that a wrapper names in its specific lines, or 0 */
   gboolean has_writer; /* It has had such a line. */
@@ -106,7 +107,8 @@ typedef struct
   GArray *candidates; /* of Candidate, by literal */
   const ElectorReadOptions *options;
   ElectorLogEntry entry;
-  GString *restored; /* the text of the entry, with the id that it has lost */
+  GString *restored;             /* the text of the entry, with the id that it has lost */
+  const ElectorProduct *product; /* that the current record identifies, or NULL */
   ElectorLineSampler *sampler;
   gboolean has_event;    /* the current record yielded one of EVENT_KINDS */
   gboolean is_stray;     /* it continues a line that yielded no fact */
@@ -300,7 +302,7 @@ is_informative (OpenStream *open, const ElectorFact *fact)
          || (fact->term != 0 && fact->term != open->term);
 }
 
-/* Adds the facts for the groups that any pattern may have besides its event: names and settings. */
+/* Adds the facts for the groups that any pattern may have besides its event: names, settings and voters. */
 static void
 add_attributes (Reader *self, OpenStream *open, const ElectorLogMatch *match, const ElectorFact *event)
 {
@@ -313,6 +315,7 @@ add_attributes (Reader *self, OpenStream *open, const ElectorLogMatch *match, co
     .time = event->time, .stamp = event->stamp, .file = event->file, .line = event->line, .member = event->member
   };
   guint16 version = elector_log_match_get_identifier (match, ELECTOR_CAPTURE_VERSION);
+  ElectorFact list = blank;
 
   for (guint i = 0; i < G_N_ELEMENTS (names); i++)
     {
@@ -335,9 +338,15 @@ add_attributes (Reader *self, OpenStream *open, const ElectorLogMatch *match, co
     }
   if (version != 0)
     open->stream->version = self->contents->identifiers->pdata[version];
-  if (match->pattern->product != NULL)
-    open->stream->product = match->pattern->product;
-  elector_log_match_read_members (match, open->stream);
+  if (self->product != NULL)
+    open->stream->product = self->product;
+  list.kind = ELECTOR_FACT_MEMBER;
+  list.duration = elector_log_match_read_members (match, open->stream);
+  if (list.duration != 0 && list.duration != open->n_voters)
+    {
+      open->n_voters = list.duration;
+      append_fact (self, open, &list);
+    }
 }
 
 /* Adds the flags and the reason of a continuation line, such as a Java exception, to the fact of the line before it.
@@ -680,6 +689,17 @@ get_subject (Reader *self, const Candidate *candidate)
   return self->restored->str;
 }
 
+/* A pattern that does nothing but identify a product also applies to a line that an earlier pattern has matched. */
+static void
+try_product (Reader *self, Candidate *candidate)
+{
+  const ElectorPattern *pattern = candidate->pattern;
+
+  if (self->product == NULL && pattern != NULL && pattern->product != NULL && pattern->kind == ELECTOR_FACT_NONE
+      && pattern->captures == 0 && g_regex_match (get_regex (candidate), self->entry.text->str, 0, NULL))
+    self->product = pattern->product;
+}
+
 /* Tries the candidates of one system, which begin at found[*next], and advances *next past them. Returns the first
  * whose pattern matches, and its match; or NULL. */
 static const Candidate *
@@ -696,11 +716,16 @@ try_system (Reader *self, const guint *found, guint n_found, guint *next, GMatch
 
       if (candidate->system != first->system)
         break;
+      if (matched != NULL)
+        try_product (self, candidate);
       if (matched != NULL || candidate->pattern == NULL || !is_eligible)
         continue;
       subject = get_subject (self, candidate);
       if (subject != NULL && g_regex_match (get_regex (candidate), subject, 0, info))
-        matched = candidate;
+        {
+          matched = candidate;
+          self->product = candidate->pattern->product;
+        }
       else
         g_clear_pointer (info, g_match_info_unref);
       if (self->file->resembled == NULL && !candidate->pattern->is_generic
@@ -758,7 +783,9 @@ read_other_line (const ElectorLogRecord *record, ElectorOtherLineHint hint, gpoi
   line.fact = stamp_fact (self, &self->entry.time, record->number);
   line.origin = hash_name (self->entry.origin->str);
   line.program = hash_name (self->entry.program->str);
-  if (hint == ELECTOR_OTHER_LINE_UNREAD || (hint != ELECTOR_OTHER_LINE_IGNORED && should_be_understood (self)))
+  if (hint == ELECTOR_OTHER_LINE_UNREAD)
+    line.fact.flags = ELECTOR_FACT_IS_UNREAD | ELECTOR_FACT_IS_WON;
+  else if (hint != ELECTOR_OTHER_LINE_IGNORED && should_be_understood (self))
     line.fact.flags = ELECTOR_FACT_IS_UNREAD;
   if (hint != ELECTOR_OTHER_LINE_IGNORED && elector_line_mentions_shutdown (self->entry.text->str))
     line.fact.flags |= ELECTOR_FACT_IS_STOPPING;

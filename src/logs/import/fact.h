@@ -11,7 +11,7 @@ typedef enum
 {
   ELECTOR_FACT_NONE,           /* nothing beyond the member's identity and term */
   ELECTOR_FACT_NAME,           /* peer is an identifier of the member; `previous` is an ElectorNameKind */
-  ELECTOR_FACT_MEMBER,         /* peer belongs to the cluster */
+  ELECTOR_FACT_MEMBER,         /* peer belongs to the cluster, or that has `duration` voters */
   ELECTOR_FACT_SETTING,        /* the setting `previous` has the value `duration` */
   ELECTOR_FACT_START,          /* the process started */
   ELECTOR_FACT_SIGNAL,         /* it was told to stop */
@@ -69,7 +69,7 @@ typedef enum
   ELECTOR_FACT_IS_OBSERVER = 1 << 11,  /* the writer of the log watches the cluster, and never leads */
   ELECTOR_FACT_IS_UNRENEWED = 1 << 12, /* the lock is given up because its renewal deadline has passed */
   ELECTOR_FACT_IS_TENTATIVE = 1 << 13, /* the line usually means this, but other lines may overrule it */
-  ELECTOR_FACT_IS_BOOTSTRAP = 1 << 14, /* the stop is a step in setting up a new cluster */
+  ELECTOR_FACT_IS_BOOTSTRAP = 1 << 14, /* the line is a step in setting up a new cluster or member */
   ELECTOR_FACT_IS_DONE = 1 << 15,      /* the transfer has finished */
   ELECTOR_FACT_IS_HELD = 1 << 16,      /* the writer holds the lock, although it cannot serve */
   ELECTOR_FACT_IS_UNREAD = 1 << 17,    /* the line is about elections, and no pattern understands it */
@@ -80,15 +80,16 @@ typedef enum
   ELECTOR_FACT_IS_PROMOTED = 1 << 22,     /* the new leader was a replica of another */
   ELECTOR_FACT_IS_FOLLOWER = 1 << 23,     /* peer has answered as a follower */
   ELECTOR_FACT_IS_REPLY = 1 << 24,        /* the message answers one that only a leader sends */
+  ELECTOR_FACT_IS_ABSENT = 1 << 25,       /* the error is also logged when another member is down */
 
   /* No pattern sets the following. */
-  ELECTOR_FACT_IS_FOREIGN = 1 << 25,  /* another program on the member's host may have written the line */
-  ELECTOR_FACT_IS_STOPPING = 1 << 26, /* the line has the words of an orderly shutdown */
-  ELECTOR_FACT_IS_HOST = 1 << 27,     /* it stands for the ElectorHostLine at the index `duration`; see host-lines.h */
-  ELECTOR_FACT_IS_HUNG = 1 << 28,     /* a watchdog ended the process, whose limit was `duration` */
+  ELECTOR_FACT_IS_FOREIGN = 1 << 26,  /* another program on the member's host may have written the line */
+  ELECTOR_FACT_IS_STOPPING = 1 << 27, /* the line has the words of an orderly shutdown */
+  ELECTOR_FACT_IS_HOST = 1 << 28,     /* it stands for the ElectorHostLine at the index `duration`; see host-lines.h */
+  ELECTOR_FACT_IS_HUNG = 1 << 29,     /* a watchdog ended the process, whose limit was `duration` */
 } ElectorFactFlags;
 
-#define ELECTOR_N_PATTERN_FLAGS 25
+#define ELECTOR_N_PATTERN_FLAGS 26
 
 /* What went wrong according to a line. The later kinds explain more. */
 typedef enum

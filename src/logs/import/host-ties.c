@@ -494,6 +494,19 @@ is_kill_of_member (Ties *self, guint index)
          && !logs_on (self, index, elector_fact_get_latest (fact) + LAST_WORDS, QUICK_START);
 }
 
+/* Whether a name is the service of one product among several, and no line says which of them the member runs. */
+static gboolean
+may_be_other_product (const Ties *self, const char *name)
+{
+  const GPtrArray *products = self->cluster->system->products;
+  guint n_owners = 0;
+
+  for (guint i = 1; i < products->len; i++)
+    n_owners += elector_product_find_service (products->pdata[i], name) != NULL;
+  return self->program == NULL && self->cluster->product == products->pdata[0] && n_owners > 0
+         && n_owners < products->len - 1;
+}
+
 /* Whether a line about a unit of the member's name is about the member's process. It is not if systemd names another
  * process in the unit, if the member logs on after the unit has ended, or if the unit fails again as it did then. */
 static gboolean
@@ -510,6 +523,8 @@ is_unit_of_member (Ties *self, guint index, const Outcome *outcome)
     self->stranger = line;
   if (is_same_unit (self->stranger, line) || (line->event == ELECTOR_HOST_DIED && is_same_unit (self->looping, line)))
     return FALSE;
+  if (line->event == ELECTOR_HOST_STOPPING && may_be_other_product (self, line->name))
+    last_words = elector_fact_get_latest (fact) + LAST_WORDS;
   if (outcome->end != NULL)
     last_words = MIN (last_words, elector_fact_get_latest (outcome->end) + LAST_WORDS);
 

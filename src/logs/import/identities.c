@@ -226,6 +226,116 @@ assign_writers (ElectorIdentities *self, ElectorLogStream *stream)
   return is_unknown ? 0 : writer;
 }
 
+/* --- Members that were replaced --- */
+
+/* The lines that were written under one id. */
+typedef struct
+{
+  guint16 id;
+  guint16 name; /* that its process logged before them, or 0 */
+  guint16 log;  /* the placeholder of its first stream */
+  gboolean is_named_like_log;
+  gint64 first;
+  gint64 last;
+} Incarnation;
+
+static gboolean
+is_log_of (const ElectorIdentities *self, const ElectorLogStream *stream, const char *name)
+{
+  const ElectorLogSourceFile *file = self->contents->files->pdata[stream->file];
+  g_autofree char *base = elector_log_name_get_base (file->name);
+  g_autofree char *label = elector_log_name_get_label (base, 0);
+
+  return g_strcmp0 (name, label) == 0 || g_strcmp0 (name, stream->origin) == 0;
+}
+
+static void
+collect_incarnations (ElectorIdentities *self, const ElectorLogStream *stream, GHashTable *by_id)
+{
+  guint16 name = 0;
+
+  for (guint i = 0; i < stream->facts->len; i++)
+    {
+      const ElectorFact *fact = elector_log_stream_get_fact (stream, i);
+      Incarnation *writer;
+
+      if (fact->kind == ELECTOR_FACT_NAME && fact->previous == ELECTOR_NAME_DISPLAY)
+        name = fact->peer;
+      if (fact->member == 0 || !elector_fact_is_timed (fact))
+        continue;
+      writer = g_hash_table_lookup (by_id, GUINT_TO_POINTER (fact->member));
+      if (writer == NULL)
+        {
+          writer = g_new (Incarnation, 1);
+          *writer =
+              (Incarnation) { fact->member, 0, get_placeholder (self, stream, ""), FALSE, fact->time, fact->time };
+          g_hash_table_insert (by_id, GUINT_TO_POINTER (fact->member), writer);
+        }
+      writer->first = MIN (writer->first, fact->time);
+      writer->last = MAX (writer->last, fact->time);
+      if (name != 0)
+        {
+          writer->name = name;
+          writer->is_named_like_log = is_log_of (self, stream, get_text (self, name));
+        }
+      name = 0;
+    }
+}
+
+static int
+compare_incarnations (gconstpointer a, gconstpointer b)
+{
+  const Incarnation *first = a, *second = b;
+
+  return first->log != second->log ? first->log - second->log
+                                   : (first->first > second->first) - (first->first < second->first);
+}
+
+/* Members log a removal again whenever they replay it. That must not be taken for the removal of the successor. */
+static void
+rename_replaced (ElectorIdentities *self, ElectorLogStream *stream, GHashTable *successors)
+{
+  for (guint i = 0; i < stream->facts->len; i++)
+    {
+      ElectorFact *fact = elector_log_stream_get_fact (stream, i);
+      const Incarnation *successor = g_hash_table_lookup (successors, GUINT_TO_POINTER (fact->peer));
+
+      if (successor != NULL && fact->time >= successor->first && elector_fact_has (fact, ELECTOR_FACT_IS_REMOVED))
+        {
+          fact->kind = ELECTOR_FACT_NONE;
+          fact->flags = 0;
+        }
+      if (g_hash_table_contains (successors, GUINT_TO_POINTER (fact->member)))
+        fact->member = elector_identities_find (self, fact->member)->key;
+    }
+}
+
+/* A member that is replaced or restored gets a new id. Two ids are one member if they write the same log one after the
+ * other, under the same name. If the log lacks the first one's start, the name must be that of the log. */
+static void
+join_replaced (ElectorIdentities *self, GPtrArray *streams)
+{
+  g_autoptr (GHashTable) by_id = g_hash_table_new_full (NULL, NULL, NULL, g_free);
+  g_autoptr (GHashTable) successors = g_hash_table_new (NULL, NULL);
+  g_autoptr (GList) all = NULL;
+
+  for (guint i = 0; i < streams->len; i++)
+    collect_incarnations (self, streams->pdata[i], by_id);
+  all = g_list_sort (g_hash_table_get_values (by_id), compare_incarnations);
+  for (const GList *link = all; link != NULL && link->next != NULL; link = link->next)
+    {
+      const Incarnation *old = link->data, *next = link->next->data;
+
+      if (old->log != next->log || old->last >= next->first
+          || !(old->name != 0 ? old->name == next->name : next->is_named_like_log))
+        continue;
+      merge_identifiers (self, next->id, old->id);
+      g_hash_table_insert (successors, GUINT_TO_POINTER (old->id), (gpointer) next);
+    }
+  for (guint i = 0; i < streams->len && g_hash_table_size (successors) > 0; i++)
+    rename_replaced (self, streams->pdata[i], successors);
+}
+
 /* --- What the lines state --- */
 
 static void
@@ -484,6 +594,7 @@ elector_identities_new (ElectorLogContents *contents, GPtrArray *streams)
   self->identities = g_hash_table_new_full (NULL, NULL, NULL, free_identity);
   for (guint i = 0; i < streams->len; i++)
     read_lists (self, streams->pdata[i]);
+  join_replaced (self, streams);
   for (guint i = 0; i < streams->len; i++)
     {
       writers[i] = assign_writers (self, streams->pdata[i]);

@@ -231,7 +231,7 @@ identify_voter (const ElectorLogMatch *self, const GMatchInfo *info, const char 
   return elector_log_contents_identify (self->contents, hex);
 }
 
-static void
+static guint
 read_voters (const ElectorLogMatch *self, ElectorLogStream *stream, const char *text, gsize length)
 {
   static GRegex *each_word;
@@ -253,10 +253,11 @@ read_voters (const ElectorLogMatch *self, ElectorLogStream *stream, const char *
       add_alias (stream, voter, identify_voter (self, info, "peeraddress"));
     }
   stream->n_voters = MAX (stream->n_voters, n_voters);
+  return n_voters;
 }
 
-/* Records in the stream who votes, and which id belongs to which address. */
-void
+/* Records in the stream who votes, and which id belongs to which address. Returns the number of voters listed. */
+guint
 elector_log_match_read_members (const ElectorLogMatch *self, ElectorLogStream *stream)
 {
   const char *text;
@@ -265,6 +266,7 @@ elector_log_match_read_members (const ElectorLogMatch *self, ElectorLogStream *s
   if (elector_log_match_get_text (self, ELECTOR_CAPTURE_PEER_ADDRESS, &text, &length))
     add_alias (stream, elector_log_match_get_identifier (self, ELECTOR_CAPTURE_PEER),
                elector_log_match_get_identifier (self, ELECTOR_CAPTURE_PEER_ADDRESS));
-  if (elector_log_match_get_text (self, ELECTOR_CAPTURE_VOTERS, &text, &length))
-    read_voters (self, stream, text, length);
+  if (!elector_log_match_get_text (self, ELECTOR_CAPTURE_VOTERS, &text, &length))
+    return 0;
+  return read_voters (self, stream, text, length);
 }

@@ -20,6 +20,6 @@ gboolean elector_log_match_get_setting (const ElectorLogMatch *self, ElectorTime
 guint32 elector_log_match_get_term (const ElectorLogMatch *self, ElectorCapture capture);
 void elector_log_match_fill_fact (const ElectorLogMatch *self, ElectorFact *fact);
 gboolean elector_log_match_store_reason (const ElectorLogMatch *self, ElectorFact *fact, GError **error);
-void elector_log_match_read_members (const ElectorLogMatch *self, ElectorLogStream *stream);
+guint elector_log_match_read_members (const ElectorLogMatch *self, ElectorLogStream *stream);
 
 guint16 elector_log_identify_text (ElectorLogContents *contents, const char *text, gsize length);

@@ -6,6 +6,8 @@
 #include "logs/import/clock-shifts.h"
 #include "logs/import/file-selection.h"
 #include "logs/import/membership.h"
+#include "logs/import/monitor-actions.h"
+#include "logs/import/operations.h"
 #include "logs/import/other-lines.h"
 #include "logs/import/stream-order.h"
 #include "logs/import/time-zones.h"
@@ -336,6 +338,11 @@ elector_log_set_new (const ElectorLogInput *inputs, guint n_inputs, const Electo
     {
       elector_cluster_align_time_zones (self->clusters->pdata[i]);
       elector_cluster_correct_clocks (self->clusters->pdata[i]);
+    }
+  for (guint i = 0; i < self->clusters->len; i++)
+    {
+      elector_cluster_drop_undone_promotions (self->clusters->pdata[i]);
+      elector_cluster_find_operations (self->clusters->pdata[i]);
     }
   elector_other_lines_assign (&self->contents, self->clusters);
   for (guint i = 0; i < self->clusters->len; i++)

@@ -56,11 +56,12 @@ static const char *const election_names[] = { "vote", "lock", "monitor", NULL };
 
 /* In the order of ElectorCapture, ElectorTimerSetting and ElectorFactFlags. */
 static const char *const capture_names[] = {
-  "node",     "address",   "port",         "name",     "peer",      "peeraddress", "previous",  "group",     "term",
-  "duration", "voters",    "version",      "reason",   "ownterm",   "namespace",   "timeout",   "heartbeat", "deadline",
-  "prevote",  "yes",       "pre",          "loyal",    "asking",    "candidate",   "leader",    "wanted",    "ending",
-  "refused",  "immediate", "taken",        "observer", "unrenewed", "tentative",   "bootstrap", "done",      "held",
-  "unread",   "attempt",   "reconfigured", "removed",  "won",       "promoted",    "follower",  "reply",
+  "node",      "address",   "port",     "name",    "peer",       "peeraddress", "previous",     "group",
+  "term",      "duration",  "voters",   "version", "reason",     "ownterm",     "namespace",    "timeout",
+  "heartbeat", "deadline",  "prevote",  "yes",     "pre",        "loyal",       "asking",       "candidate",
+  "leader",    "wanted",    "ending",   "refused", "immediate",  "taken",       "observer",     "unrenewed",
+  "tentative", "bootstrap", "done",     "held",    "unread",     "attempt",     "reconfigured", "removed",
+  "won",       "promoted",  "follower", "reply",   "peerabsent",
 };
 
 G_STATIC_ASSERT (G_N_ELEMENTS (capture_names) == ELECTOR_N_CAPTURES);
@@ -180,7 +181,7 @@ elector_log_system_set_up (const ElectorLogSystem *self, guint n_nodes, ElectorS
 #define FORMAT_KEYS \
   "Name", "Id", "Election", "FirstTerm", "Layer", "Protocol", "Settings", "Rules", "Vocabulary", "PreVote", \
       "PreVoteSince", "DeadlineSince", "Lines", "Topic", "Names", "Companions", "RoutineFields", "Dump", "ProcessId", \
-      "ForcedStepDown", "Preset", PRODUCT_KEYS
+      "ForcedStepDown", "SilentStop", "Preset", PRODUCT_KEYS
 #define PATTERN_KEYS \
   "Event", "Contains", "Match", "Example", "Generic", "Companion", "Unsupported", "Product", "Continues", "Unit", \
       "EachVoter", "DecimalVoters", "Reason", "Message"
@@ -415,6 +416,7 @@ read_format (ElectorLogSystem *self, Keys *keys, GError **error)
       || !read_choice (keys, "Layer", numbers, &self->layer, error)
       || !read_choice (keys, "FirstTerm", numbers, &self->first_term, error)
       || !read_boolean (keys, "ForcedStepDown", &self->has_forced_step_down, error)
+      || !read_boolean (keys, "SilentStop", &self->has_silent_stop, error)
       || !read_regex (keys, "Topic", &self->topic, error) || !read_regex (keys, "ProcessId", &self->process_id, error)
       || !read_model (self, keys, &defaults, error))
     return FALSE;

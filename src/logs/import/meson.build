@@ -21,6 +21,7 @@ import_sources = files(
   'membership.c',
   'monitor-actions.c',
   'note-files.c',
+  'operations.c',
   'origins.c',
   'other-lines.c',
   'repetitions.c',

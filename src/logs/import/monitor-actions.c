@@ -61,10 +61,52 @@ elector_member_read_attempts (ElectorMember *self)
         down = fact->peer;
       else if (fact->kind == ELECTOR_FACT_LEADER && !elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE))
         {
+          /* A requested attempt goes on although the leader is reported to be up. */
+          if (request != NULL && start != NULL && fact->peer == start->peer)
+            {
+              fact->kind = ELECTOR_FACT_NONE;
+              continue;
+            }
           if (start != NULL && fact->previous == start->peer)
             start->kind = ELECTOR_FACT_TIMEOUT;
           request = start = NULL;
           down = 0;
+        }
+    }
+}
+
+static void
+drop_undone_promotion (ElectorMember *self, gint64 from, gint64 to)
+{
+  const ElectorFact *first = elector_member_find_first (self, ELECTOR_FACT_BIT (ROLE), from, to);
+
+  if (first != NULL && elector_fact_has (first, ELECTOR_FACT_IS_PROMOTED)
+      && elector_member_find_last (self, ELECTOR_FACT_BIT (ROLE), from, to)->flags == 0)
+    {
+      ElectorFact *promotion = get_fact (self, (guint) (first - get_fact (self, 0)));
+
+      promotion->kind = ELECTOR_FACT_NONE;
+      promotion->flags = 0;
+    }
+}
+
+/* A replica that is promoted and demoted again within an aborted attempt has not replaced the healthy leader. */
+void
+elector_cluster_drop_undone_promotions (ElectorCluster *self)
+{
+  for (guint i = 1; i <= self->members->len; i++)
+    {
+      ElectorMember *monitor = elector_cluster_get_member (self, i);
+      const ElectorFact *start = NULL;
+
+      for (guint j = 0; j < monitor->facts->len && monitor->is_observer; j++)
+        {
+          const ElectorFact *fact = get_fact (monitor, j);
+
+          for (guint k = 1; k <= self->members->len && start != NULL && is_attempt (fact, ELECTOR_FACT_ERROR); k++)
+            drop_undone_promotion (elector_cluster_get_member (self, k), start->time, fact->time);
+          if (elector_fact_has (fact, ELECTOR_FACT_IS_ATTEMPT))
+            start = fact->kind == ELECTOR_FACT_NONE ? fact : NULL;
         }
     }
 }

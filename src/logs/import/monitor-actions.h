@@ -7,5 +7,6 @@
 
 #include "logs/import/cluster.h"
 
+void elector_cluster_drop_undone_promotions (ElectorCluster *self);
 void elector_member_read_attempts (ElectorMember *self);
 void elector_member_read_reconfigurations (ElectorMember *self, ElectorTime timeout);
