@@ -32,7 +32,7 @@
   [ELECTOR_OBSERVED_## \
       name] = { id, ELECTOR_WEIGHT_##weight, supports, (excludes) & ~(guint32) (supports), sentence, __VA_ARGS__ }
 
-/* What each observation supports, and what it rules out. docs/log-formats.md has the same table. Of two statements,
+/* What each observation supports, and what it rules out. elector-cli(1) lists the observations. Of two statements,
  * the earlier row is the reason for the later one: a leader that is told to stop also hands over. */
 static const ElectorObservationRow table[ELECTOR_N_OBSERVATIONS] = {
   ROW (REMOVED, "removed", STATES, REMOVAL, OTHERS, N_ ("{leader} was removed from the cluster.")),
@@ -121,7 +121,7 @@ static const ElectorObservationRow table[ELECTOR_N_OBSERVATIONS] = {
       N_ ("{leader} ended, or hung until it was killed: a running leader reports trouble before it can be replaced, and its whole log shows none.")),
   ROW (
       SILENT_END, "silent-end", DESCRIBES, 0, PLANNED | DISRUPTION,
-      N_ ("{leader} ended or hung, or was killed before it noticed that it was cut off: its whole log ends silently.")),
+      N_ ("{leader} ended or hung, or was killed before it noticed that it was cut off: that process logged nothing more.")),
   ROW (ANSWERED, "answered", NARROWS, 0, ENDED,
        N_ ("{leader} was still sending as the leader when a reply told it of a higher term.")),
   ROW (STEPPED_DOWN, "stepped-down", NARROWS, 0, CRASH,

@@ -70,8 +70,9 @@ class RollingRestart(Routine):
         self.assertGreater(warning["first"], "2026-12-27T10:27")
 
     def test_zookeeper_logs_no_stop(self):
-        incidents = self.diagnose(read_recording("zookeeper"))["incidents"]
-        self.assertIn("shutdown", incidents[0]["candidates"] + incidents[0]["not_ruled_out"])
+        incident, = self.diagnose(load("zookeeper-restart"))["incidents"]
+        self.assertEqual(incident["not_ruled_out"], ["shutdown"])
+        self.assertIn("stopped on purpose", incident["advice"][0]["text"])
 
     def test_a_follower_stays_down(self):
         self.check(until(load("etcd-rolling"), "06:30:15"), [], [("peer-unreachable", "n2"), ("member-stopped", "n2")])

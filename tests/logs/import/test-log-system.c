@@ -15,7 +15,7 @@
 #define ANY_PEER (CAPTURE_BIT (PEER) | CAPTURE_BIT (PEER_ADDRESS))
 #define ANY_SETTING (((1u << ELECTOR_N_SETTINGS) - 1) << ELECTOR_CAPTURE_SETTINGS | CAPTURE_BIT (VERSION))
 
-/* An event is of no use unless its line yields at least one of these groups. */
+/* An event is of no use unless its line yields at least one of these groups. A follower need not be named. */
 static const guint32 needed_captures[ELECTOR_N_FACT_KINDS] = {
   [ELECTOR_FACT_NAME] = CAPTURE_BIT (NAME) | CAPTURE_BIT (ADDRESS) | CAPTURE_BIT (PORT),
   [ELECTOR_FACT_MEMBER] = ANY_PEER | CAPTURE_BIT (NODE) | CAPTURE_BIT (VOTERS),
@@ -156,7 +156,8 @@ check_examples (const char *path)
       if (reading.pattern != pattern)
         g_test_fail_printf ("%s: the example of [%s] is read by [%s]", path, pattern->name,
                             reading.pattern != NULL ? reading.pattern->name : "");
-      else if (needed != 0 && (reading.captures & needed) == 0)
+      else if (needed != 0 && !elector_fact_has (&reading.fact, ELECTOR_FACT_IS_FOLLOWER)
+               && (reading.captures & needed) == 0)
         g_test_fail_printf ("%s: the example of [%s] lacks a group that its event needs", path, pattern->name);
     }
 }
