@@ -8,7 +8,7 @@ test('fault-model',
 
 test('diagnosis-table',
   executable('test-table', 'test-table.c', dependencies: diagnosis_dep),
-  env: {'ELECTOR_MANUAL_PAGE': meson.project_source_root() / 'docs' / 'log-formats.md'},
+  env: {'ELECTOR_MANUAL_PAGE': meson.project_source_root() / 'data' / 'man' / 'elector-cli.1'},
   protocol: 'tap',
   suite: 'diagnosis',
   timeout: test_timeout,
