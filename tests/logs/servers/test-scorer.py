@@ -56,6 +56,11 @@ class ScorerTest(unittest.TestCase):
         self.assertEqual([scorer.score(record, diagnosis).findings for diagnosis in (answer(), apart)], [[], []])
         self.assertFalse(scorer.score(recording(), apart).passed())
 
+    def test_a_late_poll_does_not_reorder_tenures(self):
+        record = recording()
+        record["logged_elections"].insert(2, {"time": EPOCH + 11.45, "member": "n3"})
+        self.assertEqual([loss.old_leader for loss in truth.losses(record)], ["n1", "n2", "n3"])
+
     def test_right(self):
         for changes in ({}, {"old_leader": "a1"}, {"start": "--01-15T08:00:10.000"}):
             self.check(answer(**changes), True, {"right": 3})

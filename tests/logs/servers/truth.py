@@ -16,6 +16,7 @@ class Tenure:
     leader: str
     start: float
     end: float = float("inf")
+    elected: float | None = None  # When the winner logged its election. A poll sees it later.
 
 
 @dataclass
@@ -87,11 +88,12 @@ def explain(recording, fault, tenure):
 
 
 def unobserved(elections, history):
-    """Returns the tenures that the winner logged, but that ended before a poll could see them."""
+    """Dates the elections of `history`. Returns the logged tenures that ended before a poll could see them."""
     remaining = list(elections)
     for tenure in history:
         if won := [entry for entry in remaining if entry["member"] == tenure.leader and entry["time"] <= tenure.start]:
             remaining.remove(won[-1])
+        tenure.elected = won[-1]["time"] if won else tenure.start
     return [Tenure(entry["member"], entry["time"], entry["time"]) for entry in remaining]
 
 
@@ -104,7 +106,7 @@ def losses(recording):
     for old, new in zip(history, history[1:]):
         earlier = [index for index, fault in enumerate(recording["faults"]) if fault["start"] <= old.end]
         index = earlier[-1] if earlier else None
-        chain = [old, *(tenure for tenure in brief if old.start < tenure.start < new.start), new]
+        chain = [old, *(tenure for tenure in brief if old.elected < tenure.start < new.elected), new]
         for position, tenure in enumerate(chain[:-1]):
             cause, since = explain(recording, recording["faults"][index], tenure) if earlier else (None, old.start)
             successors = list(dict.fromkeys(later.leader for later in chain[position + 1:]))
