@@ -9,6 +9,7 @@
 #include "search/faults.h"
 #include "search/guarantees.h"
 #include "search/lease-faults.h"
+#include "search/lock-gaps.h"
 #include "search/query.h"
 #include "search/repetition.h"
 #include "search/schedules.h"
@@ -159,8 +160,10 @@ try_given_run (Fuzzer *self)
 
 /* --- Schedules --- */
 
+typedef ElectorExecution *(*SystematicRuns) (const ElectorPlan *plan, guint32 criteria, ElectorEffort *effort);
+
 static void
-try_schedules (Fuzzer *self, const ElectorPlan *plan)
+try_schedules (Fuzzer *self, const ElectorPlan *plan, SystematicRuns try_runs)
 {
   ElectorExecution *failure = NULL;
 
@@ -171,26 +174,38 @@ try_schedules (Fuzzer *self, const ElectorPlan *plan)
       guint64 n_runs = self->effort->n_runs;
 
       self->effort->shortens_runs = self->has_new_steps;
-      failure = elector_schedules_try (plan, self->criteria, self->effort);
+      failure = try_runs (plan, self->criteria, self->effort);
       self->effort->shortens_runs &= plan->saves_steps;
       self->result->n_runs[ELECTOR_STAGE_SCHEDULES] += self->effort->n_runs - n_runs + (failure != NULL);
     }
   while (conclude (self, failure) && goes_on (self));
 }
 
-/* All runs without faults come first. Otherwise a program that tolerates no crash would hide a bug behind that. */
 static void
-sample_schedules (Fuzzer *self)
+try_without_faults (Fuzzer *self)
 {
   ElectorPlan plan = *self->plan;
 
   plan.schedules &= 1U << ELECTOR_SCHEDULE_NONE;
-  try_schedules (self, &plan);
+  try_schedules (self, &plan, elector_schedules_try);
+}
+
+/* All runs without faults come first. Otherwise a program that tolerates no crash would hide a bug behind that.
+ * Those of a lock come late instead: it reads the clock, so they take seconds, and few of its bugs show in them. */
+static void
+sample_schedules (Fuzzer *self, gboolean is_lock)
+{
+  ElectorPlan plan = *self->plan;
+
+  if (is_lock)
+    try_schedules (self, &plan, elector_lock_gaps_try);
+  else
+    try_without_faults (self);
   plan.schedules = self->plan->schedules & 1U << ELECTOR_SCHEDULE_SINGLE;
   plan.effort /= FIRST_PART;
   plan.max_nodes = plan.min_nodes;
   plan.n_variants = 1;
-  try_schedules (self, &plan);
+  try_schedules (self, &plan, elector_schedules_try);
 }
 
 /* --- Random runs --- */
@@ -502,6 +517,7 @@ run_stages (Fuzzer *self)
 {
   const ElectorPlan *plan = self->plan;
   gboolean is_program = plan->config.protocol->script != NULL;
+  gboolean is_lock = elector_protocol_is_lease (plan->config.protocol);
 
   try_given_run (self);
   if ((plan->n_walks > 0 || (plan->n_timed_runs > 0 && plan->walk_percent > 0)) && is_program && !self->is_done)
@@ -512,9 +528,11 @@ run_stages (Fuzzer *self)
   for (guint64 part = plan->is_interleaved ? FIRST_PART : 1; part > 0; part /= 2)
     {
       if (part == FIRST_PART && begin_stage (self, ELECTOR_STAGE_SCHEDULES))
-        sample_schedules (self);
+        sample_schedules (self, is_lock);
+      if (part == 1 && is_lock && plan->is_interleaved && begin_stage (self, ELECTOR_STAGE_SCHEDULES))
+        try_without_faults (self);
       if (part == 1 && begin_stage (self, ELECTOR_STAGE_SCHEDULES))
-        try_schedules (self, plan);
+        try_schedules (self, plan, elector_schedules_try);
       if (begin_stage (self, ELECTOR_STAGE_TIMED_RUNS))
         try_random_runs (self, plan->n_timed_runs / part);
       if (begin_stage (self, ELECTOR_STAGE_WALKS))

@@ -7,6 +7,7 @@ search_sources = files(
   'fuzzer.c',
   'guarantees.c',
   'lease-faults.c',
+  'lock-gaps.c',
   'plan.c',
   'query.c',
   'repetition.c',

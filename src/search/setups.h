@@ -9,6 +9,9 @@
 /* Variants that are so far apart differ only in their random numbers. */
 #define ELECTOR_SETUPS_CYCLE 24
 
+/* The index of a setup in which every message takes the longest delay of the plan. */
+#define ELECTOR_SETUP_EQUAL_DELAYS 1
+
 /* Gives a plan's configuration another number of nodes. */
 void elector_setups_resize (ElectorConfig *config, guint n_nodes);
 
