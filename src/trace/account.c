@@ -5,602 +5,15 @@
 #include "core/needs.h"
 #include "core/node-text.h"
 #include "core/stores.h"
-#include "trace/causes.h"
+#include "trace/account-private.h"
 
 #include <glib/gi18n-lib.h>
-
-/* A longer account leaves out steps, the least important and oldest first. */
-#define MAX_STEPS 36
-#define MAX_STEPS_OF_LIVENESS 20
 
 /* More entries of one term are written as "3×12". */
 #define MAX_RUN_WRITTEN 4
 
 /* A longer value of an attribute is cut short. In characters. */
 #define MAX_VALUE_LENGTH 40
-
-typedef ElectorRunStep Step;
-
-/* How much a step tells. */
-typedef enum
-{
-  UNRELATED, /* The violation does not depend on it. */
-  ROUTINE,   /* It only connects other steps, like a heartbeat. */
-  REPEATED,  /* It is like steps before and after it, with nothing important between. */
-  MINOR,
-  MAJOR, /* a fault, or a change of the leader */
-  KEY,   /* the marked step, its evidence, and the last step */
-} Weight;
-
-typedef struct
-{
-  const ElectorSteps *steps;
-  const ElectorConfig *config;
-  gboolean is_raft;
-  gboolean is_safety;
-  gboolean tells_logs;        /* Logs have no bearing on who is elected twice. */
-  guint8 *weights;            /* by step */
-  guint *numbers;             /* by step: its number in the account, or 0 */
-  gboolean lacks_holder;      /* The violation is that no candidate holds a lock. */
-  GPtrArray *silent_timeouts; /* the steps that show_silent_timeouts() has chosen */
-} Teller;
-
-/* --- Which steps --- */
-
-static gboolean
-forgets_vote (const Step *step)
-{
-  return step->clears_vote && step->before.ballot.term == step->after.status.term
-         && step->before.ballot.vote != ELECTOR_NO_NODE;
-}
-
-static gboolean
-changes_status (const Step *step)
-{
-  const ElectorStatus *before = &step->before.status;
-  const ElectorStatus *after = &step->after.status;
-
-  return step->has_voted || before->term != after->term || before->role != after->role
-         || before->leader != after->leader || before->condition != after->condition;
-}
-
-static gboolean
-changes_data (const Step *step)
-{
-  return elector_run_step_changes_log (step) || step->after.commit > step->before.commit || step->has_accepted;
-}
-
-static gboolean
-is_controller (const Teller *self, guint node)
-{
-  return elector_protocol_get_selection (self->config->protocol) == ELECTOR_SELECTION_APPOINTMENT
-         && node == ELECTOR_CONTROLLER;
-}
-
-/* Returns the last record by which a step sets a value that is a set of replicas, or NULL. */
-static const ElectorRecord *
-find_set (const Teller *self, const Step *step, guint value)
-{
-  for (guint i = step->end; i-- > step->position && self->config->protocol->values[value].kind == ELECTOR_VALUE_NODES;)
-    {
-      const ElectorRecord *record = elector_trace_get_record (self->steps->trace, i);
-
-      if (record->kind == ELECTOR_RECORD_VALUE && record->detail == value)
-        return record;
-    }
-  return NULL;
-}
-
-/* Likewise, if the set ends up different. Only the sets of the controller and of a leader decide anything. */
-static const ElectorRecord *
-find_set_change (const Teller *self, const Step *step, guint value)
-{
-  const ElectorRecord *after = find_set (self, step, value);
-  const ElectorRecord *before = NULL;
-
-  if (after == NULL || !(is_controller (self, step->node) || step->after.status.role == ELECTOR_ROLE_LEADER))
-    return NULL;
-  for (const Step *other = step->previous; other != NULL && before == NULL; other = other->previous)
-    before = find_set (self, other, value);
-  return after->a != (before != NULL ? before->a : 0) ? after : NULL;
-}
-
-static gboolean
-changes_sets (const Teller *self, const Step *step)
-{
-  for (guint i = 0; i < ELECTOR_MAX_VALUES; i++)
-    if (find_set_change (self, step, i) != NULL)
-      return TRUE;
-  return FALSE;
-}
-
-/* The messages of Raft matter through what they change. So do those of a lease, which polls. Those of other algorithms
- * are all that there is to see. Raft's safety does not depend on whom a follower follows, or on what it knows to be
- * committed. */
-static gboolean
-has_news (const Teller *self, const Step *step)
-{
-  if (!self->is_raft)
-    return changes_status (step) || changes_data (step) || changes_sets (self, step)
-           || (step->has_sent_news && elector_protocol_elects (self->config->protocol));
-  if (self->is_safety && step->before.status.role == ELECTOR_ROLE_FOLLOWER
-      && step->after.status.role == ELECTOR_ROLE_FOLLOWER && step->head.kind == ELECTOR_RECORD_DELIVER)
-    return step->has_voted || forgets_vote (step) || step->before.status.term != step->after.status.term
-           || (self->tells_logs && elector_run_step_changes_log (step));
-  return changes_status (step) || (self->tells_logs && changes_data (step));
-}
-
-/* In a held run, deliveries and timeouts are faults too, but they are only the order of its events. */
-static gboolean
-is_disturbance (const Step *step)
-{
-  ElectorRecordKind kind = (ElectorRecordKind) step->head.kind;
-
-  return elector_record_is_fault (&step->head) && kind != ELECTOR_RECORD_DELIVER && kind != ELECTOR_RECORD_FIRE
-         && kind != ELECTOR_RECORD_HOLD;
-}
-
-static gboolean
-is_tick (const Step *step)
-{
-  return step->head.kind == ELECTOR_RECORD_FIRE && !changes_status (step) && !changes_data (step)
-         && !step->has_sent_news;
-}
-
-static void
-add (Teller *self, const Step *step, Weight weight)
-{
-  if (step != NULL)
-    self->weights[step->index] = (guint8) MAX (self->weights[step->index], weight);
-}
-
-static const Step *
-find_last_news (const Teller *self, const Step *step)
-{
-  while (step != NULL && !has_news (self, step))
-    step = step->previous;
-  return step;
-}
-
-/* A node that wins, or a leader that commits, has counted replies that changed nothing visible. These are the first one
- * of each node that could count: a reply to its requests, or one from a log that was long enough. */
-static void
-add_counted_replies (Teller *self, const Step *step)
-{
-  gboolean wins = elector_run_step_wins (step);
-  g_autofree const Step **first = g_new0 (const Step *, self->config->n_nodes + 1);
-
-  for (const Step *other = step; other != NULL && other->before.status.term == step->after.status.term
-                                 && (wins || other->before.log.length >= step->after.commit);
-       other = other->previous)
-    if (elector_steps_is_receipt (self->steps, other) && !elector_steps_is_rejection (self->steps, other)
-        && other->source->head.kind == ELECTOR_RECORD_DELIVER && other->source->head.peer == step->node
-        && (wins
-            || (other->before.status.role == ELECTOR_ROLE_LEADER
-                && other->source->after.log.length >= step->after.commit)))
-      first[other->head.peer] = other;
-  for (guint node = 1; node <= self->config->n_nodes; node++)
-    if (step->head.kind != ELECTOR_RECORD_DELIVER || node != step->head.peer)
-      add (self, first[node], MINOR);
-}
-
-/* A message is late if its sender has changed since it sent it. The reader must then see when that was. */
-static gboolean
-is_late (const Teller *self, const Step *step)
-{
-  for (guint i = step->source->index + 1; i < step->index; i++)
-    {
-      const Step *other = elector_steps_get (self->steps, i);
-
-      if (other->node == step->source->node && (changes_status (other) || elector_run_step_changes_log (other)))
-        return TRUE;
-    }
-  return FALSE;
-}
-
-/* A step depends on its cause, as Why? finds it, and on the step that last changed its node. */
-static void
-add_causes (Teller *self, const Step *step)
-{
-  gboolean is_leader = step->after.status.role == ELECTOR_ROLE_LEADER;
-  guint cause = ELECTOR_NO_RECORD;
-
-  if (has_news (self, step))
-    add (self, step, elector_run_step_wins (step) ? MAJOR : MINOR);
-  if (step->source != NULL && self->weights[step->index] == KEY)
-    add (self, step->source, has_news (self, step->source) || is_late (self, step) ? MAJOR : ROUTINE);
-  else if (step->source != NULL)
-    add (self, step->source, self->weights[step->index] > ROUTINE && is_late (self, step) ? MINOR : ROUTINE);
-  else if (step->head.kind == ELECTOR_RECORD_TIMER && self->weights[step->index] > ROUTINE)
-    cause = elector_cause_find (self->steps->trace, step->position);
-  if (cause < step->position)
-    add (self, elector_steps_find (self->steps, cause), ROUTINE);
-  add (self, find_last_news (self, step->previous), ROUTINE);
-  if (self->is_raft && is_leader
-      && (elector_run_step_wins (step) || (self->tells_logs && step->after.commit > step->before.commit)))
-    add_counted_replies (self, step);
-}
-
-/* Adds the last change of each node that the violation is about. Without a witness, those are all. */
-static void
-add_witnesses (Teller *self, ElectorProperty property)
-{
-  const ElectorSafety *final = &self->steps->final;
-  gboolean has_witness =
-      self->is_safety && (final->violated >> property & 1) != 0 && property != ELECTOR_PROPERTY_COMMIT_MAJORITY;
-  g_autofree gboolean *is_done = g_new0 (gboolean, self->config->n_nodes + 1);
-  gboolean is_last = TRUE;
-
-  for (guint i = self->steps->items->len; i-- > 0;)
-    {
-      const Step *step = elector_steps_get (self->steps, i);
-
-      if (is_disturbance (step))
-        add (self, step, MAJOR);
-      if (step->node == ELECTOR_NO_NODE || is_done[step->node]
-          || !(has_news (self, step) || (is_last && changes_data (step))))
-        continue;
-      is_done[step->node] = TRUE;
-      if (is_last || !has_witness || step->node == final->violations[property].node
-          || step->node == final->violations[property].peer)
-        add (self, step, is_last ? KEY : MINOR);
-      is_last = FALSE;
-    }
-}
-
-/* A node that stays without a leader is waiting for something. A message that it has received since its status last
- * changed may be why, so the last one of each type is shown. */
-static void
-add_last_receipts (Teller *self)
-{
-  const ElectorProtocol *protocol = self->config->protocol;
-  g_autofree gboolean *is_done = g_new0 (gboolean, self->config->n_nodes + 1);
-  g_autofree guint64 *shown = g_new0 (guint64, self->config->n_nodes + 1);
-
-  for (guint i = self->steps->items->len; i-- > 0;)
-    {
-      const Step *step = elector_steps_get (self->steps, i);
-      guint64 type = G_GUINT64_CONSTANT (1) << step->head.detail % 64;
-      const ElectorStatus *end = NULL;
-
-      if (step->node == ELECTOR_NO_NODE || is_done[step->node])
-        continue;
-      end = &self->steps->final.nodes[step->node - 1].status;
-      is_done[step->node] = changes_status (step) || !elector_status_is_up (end) || end->leader != ELECTOR_NO_NODE;
-      if (is_done[step->node] || step->head.kind != ELECTOR_RECORD_DELIVER
-          || ((protocol->quiet_messages | shown[step->node]) & type) != 0)
-        continue;
-      add (self, step, MAJOR);
-      shown[step->node] |= type;
-    }
-}
-
-/* Whether a step only goes round in a cycle, as that of a candidate who times out again. The safety of a run depends on
- * each of its messages, so there only a timeout can be idle, and only if no step that is shown receives what it sends.
- */
-static gboolean
-may_be_idle (const Teller *self, const Step *step, const gboolean *is_source)
-{
-  return self->weights[step->index] == MINOR && !changes_data (step) && !changes_sets (self, step)
-         && (!self->is_safety || (step->source == NULL && !is_source[step->index]));
-}
-
-/* Of the idle steps of one kind between two important steps, keeps the first and the last. */
-static void
-fold_repetitions (Teller *self)
-{
-  guint n_steps = self->steps->items->len;
-  g_autofree gboolean *is_source = g_new0 (gboolean, n_steps);
-  g_autoptr (GHashTable) latest = g_hash_table_new_full (g_int64_hash, g_int64_equal, g_free, NULL);
-
-  for (guint i = 0; i < n_steps; i++)
-    if (self->weights[i] > ROUTINE && elector_steps_get (self->steps, i)->source != NULL)
-      is_source[elector_steps_get (self->steps, i)->source->index] = TRUE;
-  for (guint i = 0; i < n_steps; i++)
-    {
-      const Step *step = elector_steps_get (self->steps, i);
-      guint64 kind = (guint64) step->node << 48 | (guint64) step->head.peer << 32 | (guint64) step->head.detail << 16
-                     | (guint64) step->head.kind << 8 | step->after.status.role;
-      gpointer previous = NULL;
-      gboolean is_repeated = FALSE;
-
-      if (self->weights[i] >= MAJOR)
-        g_hash_table_remove_all (latest);
-      if (!may_be_idle (self, step, is_source))
-        continue;
-      is_repeated = g_hash_table_lookup_extended (latest, &kind, NULL, &previous);
-      if (previous != NULL)
-        self->weights[((const Step *) previous)->index] = REPEATED;
-      g_hash_table_insert (latest, g_memdup2 (&kind, sizeof kind), is_repeated ? (gpointer) step : NULL);
-    }
-}
-
-static guint
-count_shown (const Teller *self)
-{
-  guint n = 0;
-
-  for (guint i = 0; i < self->steps->items->len; i++)
-    n += self->weights[i] > REPEATED;
-  return n;
-}
-
-/* Returns the index of the first step after the last one that a holder of the lease took. */
-static guint
-find_gap (const Teller *self)
-{
-  guint i = self->steps->items->len;
-
-  while (i > 0 && !elector_status_leads (&elector_steps_get (self->steps, i - 1)->before.status))
-    i--;
-  return i;
-}
-
-static gboolean
-is_receipt_from (const Step *step, guint sender)
-{
-  return step->head.kind == ELECTOR_RECORD_DELIVER && step->source != NULL && step->head.peer == sender;
-}
-
-static gboolean
-may_be_store (const Teller *self, guint node)
-{
-  return elector_config_is_server (self->config, node) || elector_config_list_servers (self->config).n == 0;
-}
-
-/* Shows a step however long the account is. */
-static void
-show (Teller *self, const Step *step, gboolean *is_omitted)
-{
-  add (self, step, KEY);
-  is_omitted[step->index] = FALSE;
-}
-
-/* A lock that stays without a holder does so in steps that change nothing. What explains it is what a candidate last
- * asked, and was told, since the last holder. These steps are therefore shown:
- *   its last answer, and the step in which the request for it arrived;
- *   its last request that arrived, if that got no answer;
- *   if none arrived, the last step in which it sent one. */
-static void
-show_last_exchange (Teller *self, ElectorNodeId candidate, gboolean *is_omitted)
-{
-  const Step *answer = NULL;
-  const Step *request = NULL;
-  const Step *attempt = NULL;
-  const Step *shown[3] = { NULL };
-
-  for (guint i = find_gap (self); i < self->steps->items->len; i++)
-    {
-      const Step *step = elector_steps_get (self->steps, i);
-
-      if (step->node == candidate && step->has_sent)
-        attempt = step;
-      if (step->node == candidate && is_receipt_from (step, step->head.peer) && may_be_store (self, step->head.peer))
-        answer = step;
-      if (is_receipt_from (step, candidate) && may_be_store (self, step->node))
-        request = step;
-    }
-  shown[0] = answer;
-  shown[1] = answer != NULL ? answer->source : NULL;
-  shown[2] = request == NULL ? attempt : answer == NULL || !request->has_sent ? request : NULL;
-  for (guint i = 0; i < G_N_ELEMENTS (shown); i++)
-    if (shown[i] != NULL)
-      show (self, shown[i], is_omitted);
-}
-
-/* If the stores are unknown, a candidate is a node that has sent a message other than in reply to one. */
-static gboolean
-is_waiting_candidate (const Teller *self, guint node)
-{
-  gboolean is_candidate = FALSE;
-
-  if (!self->lacks_holder || elector_config_is_server (self->config, node)
-      || !elector_status_is_up (&self->steps->final.nodes[node - 1].status))
-    return FALSE;
-  is_candidate = !may_be_store (self, node);
-  for (guint i = 0; i < self->steps->items->len && !is_candidate; i++)
-    {
-      const Step *step = elector_steps_get (self->steps, i);
-
-      is_candidate = step->node == node && step->has_sent && step->head.kind != ELECTOR_RECORD_DELIVER;
-    }
-  return is_candidate;
-}
-
-/* Returns the index of the step since which a store has named its present owner. A restart does not count. */
-static guint
-find_grant (const Teller *self, ElectorNodeId store, ElectorNodeId owner)
-{
-  for (guint i = self->steps->items->len; i-- > 0;)
-    {
-      const Step *step = elector_steps_get (self->steps, i);
-
-      if (step->node == store && step->head.kind != ELECTOR_RECORD_RECOVER && step->before.status.leader != owner
-          && step->after.status.leader == owner)
-        return i;
-    }
-  return 0;
-}
-
-/* If a store names an owner that does not hold the lock, the reason is in that node's own state. These steps of the
- * owner are therefore shown:
- *   for each attribute, the last one that changed it, so that a deadline which each renewal moves hides nothing;
- *   each one since the grant that prints a remark, unless it only repeats an earlier one. */
-static void
-show_owner (Teller *self, ElectorNodeId store, gboolean *is_omitted)
-{
-  ElectorNodeId owner = self->steps->final.nodes[store - 1].status.leader;
-  g_autoptr (GHashTable) last_changes = g_hash_table_new (g_str_hash, g_str_equal);
-  g_autoptr (GHashTable) remarks = g_hash_table_new (NULL, NULL);
-  guint grant = find_grant (self, store, owner);
-  GHashTableIter iter;
-  gpointer change = NULL;
-
-  for (guint i = 0; i < self->steps->items->len && owner != ELECTOR_NO_NODE; i++)
-    {
-      const Step *step = elector_steps_get (self->steps, i);
-
-      if (step->node != owner)
-        continue;
-      for (char **name = step->assignments; name != NULL && *name != NULL; name += 2)
-        if (step->head.kind != ELECTOR_RECORD_BOOT)
-          g_hash_table_insert (last_changes, *name, (gpointer) step);
-      for (guint position = step->position; position < step->end && i > grant; position++)
-        {
-          const ElectorRecord *record = elector_trace_get_record (self->steps->trace, position);
-
-          if (record->kind == ELECTOR_RECORD_REMARK && g_hash_table_add (remarks, GUINT_TO_POINTER (record->a)))
-            show (self, step, is_omitted);
-        }
-    }
-  g_hash_table_iter_init (&iter, last_changes);
-  while (g_hash_table_iter_next (&iter, NULL, &change))
-    show (self, change, is_omitted);
-}
-
-/* Returns the last step in which a node sent a message, or NULL. */
-static const Step *
-find_last_send (const Teller *self, ElectorNodeId node)
-{
-  for (guint i = self->steps->items->len; i-- > 0;)
-    if (elector_steps_get (self->steps, i)->node == node && elector_steps_get (self->steps, i)->has_sent)
-      return elector_steps_get (self->steps, i);
-  return NULL;
-}
-
-/* A node that does not lead and has no timer waits for a message, which may never come. If that can explain a lack of
- * progress, returns the step in which its last timer fired or was stopped, or in which it started without one.
- * Outside Raft, a node may well wait so while it has a live leader, or in an algorithm that uses no timers. */
-static const Step *
-find_loss_of_timers (const Teller *self, ElectorNodeId node)
-{
-  const ElectorNodeView *nodes = self->steps->final.nodes;
-  const ElectorStatus *status = &nodes[node - 1].status;
-  const ElectorTime *deadlines = elector_trace_get_end (self->steps->trace)->nodes[node - 1].deadlines;
-  const Step *loss = NULL;
-  guint64 running = 0;
-  gboolean uses_timers = self->is_raft;
-
-  if (self->is_safety || !elector_protocol_elects (self->config->protocol) || !elector_status_is_up (status)
-      || status->role == ELECTOR_ROLE_LEADER
-      || (!self->is_raft && status->leader != ELECTOR_NO_NODE
-          && elector_status_is_up (&nodes[status->leader - 1].status)))
-    return NULL;
-  for (guint timer = 0; timer < self->config->protocol->timers.length; timer++)
-    if (deadlines[timer] != ELECTOR_NEVER)
-      return NULL;
-  for (guint i = 0; i < self->steps->items->len; i++)
-    {
-      const Step *step = elector_steps_get (self->steps, i);
-
-      if (step->node != node)
-        continue;
-      if (step->head.kind == ELECTOR_RECORD_BOOT || step->head.kind == ELECTOR_RECORD_RECOVER)
-        running = 0;
-      if (running != 0 || step->head.kind == ELECTOR_RECORD_BOOT || step->head.kind == ELECTOR_RECORD_RECOVER)
-        loss = step;
-      for (guint position = step->position; position < step->end; position++)
-        {
-          const ElectorRecord *record = elector_trace_get_record (self->steps->trace, position);
-          guint64 bit = G_GUINT64_CONSTANT (1) << record->detail % 64;
-
-          if (record->kind == ELECTOR_RECORD_SET_TIMER)
-            running |= bit;
-          else if (record->kind == ELECTOR_RECORD_STOP_TIMER || record->kind == ELECTOR_RECORD_TIMER
-                   || record->kind == ELECTOR_RECORD_FIRE)
-            running &= ~bit;
-          uses_timers |= running != 0;
-        }
-    }
-  return uses_timers ? loss : NULL;
-}
-
-/* Returns the index of the first step after a node's last crash or pause. */
-static guint
-find_outage (const Teller *self, ElectorNodeId node)
-{
-  for (guint i = self->steps->items->len; i-- > 0;)
-    {
-      const Step *step = elector_steps_get (self->steps, i);
-
-      if (step->node == node && elector_status_is_up (&step->before.status))
-        return i + 1;
-    }
-  return 0;
-}
-
-/* A node that ends without a live leader may have timed out and done nothing about it. So the last firing of each of
- * its timers is shown if it sent nothing, and came after the node's last change or request, and after its
- * leader went down. */
-static void
-show_silent_timeouts (Teller *self, ElectorNodeId node, gboolean *is_omitted)
-{
-  const ElectorNodeView *nodes = self->steps->final.nodes;
-  ElectorNodeId leader = nodes[node - 1].status.leader;
-  guint first = leader != ELECTOR_NO_NODE ? find_outage (self, leader) : 0;
-  guint64 seen = 0;
-
-  if (!elector_status_is_up (&nodes[node - 1].status)
-      || (leader != ELECTOR_NO_NODE && elector_status_is_up (&nodes[leader - 1].status)))
-    return;
-  for (guint i = self->steps->items->len; i-- > first;)
-    {
-      const Step *step = elector_steps_get (self->steps, i);
-      guint64 timer = G_GUINT64_CONSTANT (1) << step->head.detail % 64;
-
-      if (step->node == node && (changes_status (step) || step->has_sent_news))
-        break;
-      if (step->node != node || step->head.kind != ELECTOR_RECORD_TIMER)
-        continue;
-      if (!step->has_sent && (seen & timer) == 0)
-        {
-          show (self, step, is_omitted);
-          g_ptr_array_add (self->silent_timeouts, (gpointer) step);
-        }
-      seen |= timer;
-    }
-}
-
-/* Numbers the steps that are shown. */
-static void
-choose_steps (Teller *self, ElectorProperty property, const ElectorRaftBreach *breach)
-{
-  guint n_steps = self->steps->items->len;
-  g_autofree gboolean *is_omitted = g_new0 (gboolean, n_steps);
-  guint n_shown = 0;
-
-  add_witnesses (self, property);
-  if (!self->is_safety && !self->is_raft && elector_protocol_elects (self->config->protocol))
-    add_last_receipts (self);
-  for (guint node = 1; node <= self->config->n_nodes && self->is_raft; node++)
-    add (self, find_loss_of_timers (self, (ElectorNodeId) node), MAJOR);
-  add (self, breach->step, KEY);
-  for (guint i = 0; breach->step != NULL && i < breach->evidence->len; i++)
-    add (self, breach->evidence->pdata[i], KEY);
-  for (guint i = n_steps; i-- > 0;)
-    if (self->weights[i] != UNRELATED)
-      add_causes (self, elector_steps_get (self->steps, i));
-  fold_repetitions (self);
-  n_shown = count_shown (self);
-  for (Weight weight = MINOR; weight < KEY; weight++)
-    for (guint i = 0; i < n_steps && n_shown > (self->is_safety ? MAX_STEPS : MAX_STEPS_OF_LIVENESS); i++)
-      if (self->weights[i] == weight)
-        {
-          is_omitted[i] = TRUE;
-          n_shown--;
-        }
-  for (guint node = 1; node <= self->config->n_nodes; node++)
-    if (is_waiting_candidate (self, node))
-      show_last_exchange (self, (ElectorNodeId) node, is_omitted);
-    else if (self->lacks_holder && may_be_store (self, node))
-      show_owner (self, (ElectorNodeId) node, is_omitted);
-    else if (!self->is_safety && breach->step == NULL && self->config->protocol->script != NULL
-             && elector_protocol_elects (self->config->protocol))
-      show_silent_timeouts (self, (ElectorNodeId) node, is_omitted);
-  for (guint i = 0, number = 0; i < n_steps; i++)
-    if (self->weights[i] > REPEATED && !is_omitted[i])
-      self->numbers[i] = ++number;
-}
 
 /* --- Words --- */
 
@@ -705,13 +118,57 @@ format_partition (const Teller *self, const Step *step)
   return g_strdup_printf (_ ("The network is partitioned: %s."), groups->str);
 }
 
+/* A fault in both directions of a link has a record for each. Returns the second one, or NULL. */
+static const ElectorRecord *
+find_reverse_fault (const Teller *self, const Step *step)
+{
+  for (guint i = step->position + 1; i < step->end && step->node == ELECTOR_NO_NODE; i++)
+    {
+      const ElectorRecord *record = elector_trace_get_record (self->steps->trace, i);
+
+      if (record->kind == step->head.kind && record->node == step->head.peer && record->peer == step->head.node)
+        return record;
+    }
+  return NULL;
+}
+
+static char *
+format_two_way_fault (const Teller *self, const ElectorRecord *head, const ElectorRecord *reverse)
+{
+  g_autofree char *there = elector_record_format (head, self->config);
+  g_autofree char *back = elector_record_format (reverse, self->config);
+
+  if (head->kind != ELECTOR_RECORD_CUT && head->kind != ELECTOR_RECORD_RESTORE)
+    return g_strjoin (" ", there, back, NULL);
+  return g_strdup_printf (head->kind == ELECTOR_RECORD_CUT ? _ ("The link between nodes %s and %s is cut.")
+                                                           : _ ("The link between nodes %s and %s is restored."),
+                          name_node (self, MIN (head->node, head->peer)),
+                          name_node (self, MAX (head->node, head->peer)));
+}
+
+static char *
+format_loss (const Teller *self, const Step *step)
+{
+  g_autofree char *message = format_message (self, &step->message);
+
+  return g_strdup_printf (step->head.code == ELECTOR_DROP_CRASHED
+                              ? _ ("A message is lost: %s from node %s to node %s, which is down.")
+                              : _ ("A message is lost: %s from node %s to node %s."),
+                          message, name_node (self, step->head.peer), name_node (self, step->head.node));
+}
+
 /* Returns a sentence that says what happens to the node. */
 static char *
 format_event (const Teller *self, const Step *step)
 {
   const ElectorRecord *head = &step->head;
+  const ElectorRecord *reverse = find_reverse_fault (self, step);
   g_autofree char *message = NULL;
 
+  if (reverse != NULL)
+    return format_two_way_fault (self, head, reverse);
+  if (head->kind == ELECTOR_RECORD_DROP && step->source != NULL && !elector_record_is_fault (head))
+    return format_loss (self, step);
   if (head->kind == ELECTOR_RECORD_PARTITION)
     return format_partition (self, step);
   if (head->kind == ELECTOR_RECORD_FIRE || head->kind == ELECTOR_RECORD_TIMER)
@@ -784,7 +241,7 @@ add_set_clauses (const Teller *self, const Step *step, GString *text)
   for (guint i = 0; i < ELECTOR_MAX_VALUES; i++)
     {
       const ElectorValue *value = &self->config->protocol->values[i];
-      const ElectorRecord *change = find_set_change (self, step, i);
+      const ElectorRecord *change = elector_account_find_set_change (self, step, i);
       g_autofree char *set = change != NULL ? elector_config_format_value (self->config, value, change->a) : NULL;
 
       if (set != NULL)
@@ -966,7 +423,7 @@ format_step (const Teller *self, const Step *step)
       add_send_clauses (self, step, clauses);
       if (g_ptr_array_find (self->silent_timeouts, step, NULL))
         add_silence_clauses (self, step, clauses);
-      if (is_waiting_candidate (self, step->node))
+      if (elector_account_is_waiting_candidate (self, step->node))
         add_private_clauses (self, step, clauses);
     }
   if (clauses->len == 0)
@@ -1000,6 +457,16 @@ add_final_sets (const Teller *self, ElectorNodeId node, GString *text)
       }
 }
 
+/* Returns the last step in which a node sent a message, or NULL. */
+static const Step *
+find_last_send (const Teller *self, ElectorNodeId node)
+{
+  for (guint i = self->steps->items->len; i-- > 0;)
+    if (elector_steps_get (self->steps, i)->node == node && elector_steps_get (self->steps, i)->has_sent)
+      return elector_steps_get (self->steps, i);
+  return NULL;
+}
+
 static char *
 format_node (const Teller *self, ElectorNodeId node)
 {
@@ -1008,8 +475,8 @@ format_node (const Teller *self, ElectorNodeId node)
   guint32 fields = self->config->protocol->fields;
   g_autoptr (GString) text = g_string_new (NULL);
   g_autofree char *log = format_log (view->log);
-  const Step *sent = is_waiting_candidate (self, node) ? find_last_send (self, node) : NULL;
-  const Step *loss = find_loss_of_timers (self, node);
+  const Step *sent = elector_account_is_waiting_candidate (self, node) ? find_last_send (self, node) : NULL;
+  const Step *loss = elector_account_find_loss_of_timers (self, node);
 
   if (is_controller (self, node))
     add_clause (text, "%s", _ (self->config->protocol->server));
@@ -1042,9 +509,9 @@ format_node (const Teller *self, ElectorNodeId node)
                     ? _ ("has had no timer since it stepped down at %.3f s")
                     : _ ("has had no timer since %.3f s"),
                 (double) loss->head.time / ELECTOR_SEC);
-  if (is_waiting_candidate (self, node) && sent == NULL)
+  if (elector_account_is_waiting_candidate (self, node) && sent == NULL)
     add_clause (text, "%s", _ ("has never sent a request"));
-  else if (is_waiting_candidate (self, node))
+  else if (elector_account_is_waiting_candidate (self, node))
     add_clause (text, _ ("sent its last request at %.3f s"), (double) sent->head.time / ELECTOR_SEC);
   return g_strdup_printf (_ ("Node %s: %s"), name_node (self, node), text->str);
 }
@@ -1084,6 +551,13 @@ new_account (void)
   self->steps = g_array_new (FALSE, FALSE, sizeof (ElectorAccountStep));
   g_array_set_clear_func (self->steps, clear_step);
   return self;
+}
+
+static gboolean
+is_tick (const Step *step)
+{
+  return step->head.kind == ELECTOR_RECORD_FIRE && !changes_status (step) && !changes_data (step)
+         && !step->has_sent_news;
 }
 
 static void
@@ -1137,7 +611,7 @@ elector_account_new (ElectorTrace *trace, const ElectorRunDetails *details, Elec
                       || breach.rule == ELECTOR_RAFT_UP_TO_DATE;
   teller.lacks_holder = property == ELECTOR_PROPERTY_AVAILABILITY
                         && elector_protocol_get_selection (steps->config->protocol) == ELECTOR_SELECTION_LOCK;
-  choose_steps (&teller, property, &breach);
+  elector_account_choose_steps (&teller, property, &breach);
   add_steps (&teller, self, breach.step);
   self->rule = breach.rule;
   self->has_logs = knows_logs (&teller);

@@ -4,6 +4,7 @@
  * from the comment of a line that ran. */
 
 #include "base/intern.h"
+#include "core/lease.h"
 #include "core/node-ids.h"
 #include "trace/beats-private.h"
 
@@ -356,6 +357,45 @@ tell_declared (ElectorBeats *self, const Deeds *deeds)
   return one != NULL ? intern_text (deeds, one, many) : NULL;
 }
 
+/* Returns, as bits, the types of the messages that the event at a position sends. */
+static guint64
+list_sent_types (ElectorTrace *trace, guint event)
+{
+  guint64 types = 0;
+
+  for (guint i = elector_trace_find_event_end (trace, event); i-- > event;)
+    if (elector_trace_get_record (trace, i)->kind == ELECTOR_RECORD_SEND)
+      types |= G_GUINT64_CONSTANT (1) << elector_trace_get_record (trace, i)->detail;
+  return types;
+}
+
+/* A lock's keep-alives and polls carry timestamps, so no two captions are alike. An event only repeats one if it
+ * changes no status, answers no key event, and sends the same types as the node did for that timer or message the last
+ * time, within one lease duration. */
+static gboolean
+repeats_poll (const ElectorBeats *self)
+{
+  const ElectorRecord *head = self->event.head;
+  ElectorTime since = 0;
+
+  if (!elector_protocol_is_lease (self->state.config->protocol) || self->event.tells_status
+      || self->event.question != NULL || elector_record_is_fault (head)
+      || (head->kind != ELECTOR_RECORD_TIMER && head->kind != ELECTOR_RECORD_DELIVER))
+    return FALSE;
+  since = head->time - elector_config_get_lease (self->state.config).duration;
+  for (guint i = self->event.position; i-- > elector_trace_get_first (self->trace);)
+    {
+      const ElectorRecord *other = elector_trace_get_record (self->trace, i);
+
+      if (other->time < since)
+        break;
+      if (other->kind == head->kind && other->node == head->node && other->peer == head->peer
+          && other->detail == head->detail)
+        return list_sent_types (self->trace, i) == list_sent_types (self->trace, self->event.position);
+    }
+  return FALSE;
+}
+
 /* Returns the caption of the event that has just ended, or NULL. Sets *step to the position of its line. */
 const ElectorBeatText *
 elector_beats_find_script_text (ElectorBeats *self, guint *step)
@@ -402,6 +442,8 @@ elector_beats_find_script_text (ElectorBeats *self, guint *step)
       if (self->event.begins_phase || self->event.relays)
         return text;
     }
+  if (repeats_poll (self))
+    return NULL;
   if (deeds.sent != NULL)
     return tell_sending (&deeds);
   if (deeds.head->kind == ELECTOR_RECORD_DELIVER)

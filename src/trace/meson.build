@@ -1,4 +1,5 @@
 trace_sources = files(
+  'account-steps.c',
   'account.c',
   'beat-events.c',
   'beat-rounds.c',

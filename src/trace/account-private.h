@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Shared by account-steps.c, which chooses the steps of an account, and account.c, which puts them into words. */
+
+#pragma once
+
+#include "core/needs.h"
+#include "trace/raft-rules.h"
+
+typedef ElectorRunStep Step;
+
+/* How much a step tells. */
+typedef enum
+{
+  UNRELATED, /* The violation does not depend on it. */
+  ROUTINE,   /* It only connects other steps, like a heartbeat. */
+  REPEATED,  /* It is like steps before and after it, with nothing important between. */
+  MINOR,
+  MAJOR, /* a fault, or a change of the leader */
+  KEY,   /* the marked step, its evidence, and the last step */
+} Weight;
+
+typedef struct
+{
+  const ElectorSteps *steps;
+  const ElectorConfig *config;
+  gboolean is_raft;
+  gboolean is_safety;
+  gboolean tells_logs;        /* Logs have no bearing on who is elected twice. */
+  guint8 *weights;            /* by step */
+  guint *numbers;             /* by step: its number in the account, or 0 */
+  gboolean lacks_holder;      /* The violation is that no candidate holds a lock. */
+  GPtrArray *silent_timeouts; /* the steps that show_silent_timeouts() has chosen */
+} Teller;
+
+static inline gboolean
+forgets_vote (const Step *step)
+{
+  return step->clears_vote && step->before.ballot.term == step->after.status.term
+         && step->before.ballot.vote != ELECTOR_NO_NODE;
+}
+
+static inline gboolean
+changes_status (const Step *step)
+{
+  const ElectorStatus *before = &step->before.status;
+  const ElectorStatus *after = &step->after.status;
+
+  return step->has_voted || before->term != after->term || before->role != after->role
+         || before->leader != after->leader || before->condition != after->condition;
+}
+
+static inline gboolean
+changes_data (const Step *step)
+{
+  return elector_run_step_changes_log (step) || step->after.commit > step->before.commit || step->has_accepted;
+}
+
+static inline gboolean
+is_controller (const Teller *self, guint node)
+{
+  return elector_protocol_get_selection (self->config->protocol) == ELECTOR_SELECTION_APPOINTMENT
+         && node == ELECTOR_CONTROLLER;
+}
+
+void elector_account_choose_steps (Teller *self, ElectorProperty property, const ElectorRaftBreach *breach);
+const ElectorRecord *elector_account_find_set_change (const Teller *self, const Step *step, guint value);
+gboolean elector_account_is_waiting_candidate (const Teller *self, guint node);
+const Step *elector_account_find_loss_of_timers (const Teller *self, ElectorNodeId node);
