@@ -131,7 +131,7 @@ lock_sample = [
 ]
 
 test('locks', python,
-  args: [files('test-locks.py'), elector_cli, '--except', lock_sample, 'Styles.test_campaign'],
+  args: [files('test-locks.py'), elector_cli, '--except', lock_sample, 'Styles.test_campaign', 'WholeSearches'],
   priority: 1,
   protocol: 'tap',
   suite: ['locks', 'unsanitized'],
@@ -150,6 +150,9 @@ run_target('own-time-1000',
   command: ['env', 'ELECTOR_TEST_RUNS=1000', python, files('test-locks.py'), elector_cli,
             'OwnTime.test_verdicts_agree_with_the_oracle'],
 )
+
+# meson compile lock-searches: whole searches, mostly of correct locks.
+run_target('lock-searches', command: [python, files('test-locks.py'), elector_cli, 'WholeSearches'])
 
 # meson compile lock-styles: 24 generated locks pass fuzz, and fail it with each planted bug.
 run_target('lock-styles', command: [python, files('test-locks.py'), elector_cli, 'Styles.test_campaign'])

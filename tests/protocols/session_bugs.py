@@ -3,6 +3,8 @@
 
 import typing
 
+from session_variants import edit
+
 
 class Bug(typing.NamedTuple):
     violated: str
@@ -25,16 +27,16 @@ BUGS = {
         FORGET_SESSION: "self.cancel(self.poll)\n            self.after(RETRY_PERIOD, self.retry)\n\n"
                         f"    def retry(self):\n        {CREATE}\n        self.after(RETRY_PERIOD, self.retry)"}),
     "ignores the notice of expiry": Bug("availability", r"receives EXPIRED [^.]*\.$", EXPIRY, {
-        f"self.disconnect()\n            {FORGET_SESSION}": "pass"}),
+        f"self.disconnect()\n            self.queued = self.first = False\n            {FORGET_SESSION}": "pass"}),
     "never notices a lost connection": Bug("single-leader", r"timer “expire”.* gives the lease", CUT_OFF, {
         "self.after(left, self.disconnect)": "pass"}),
     "a request that timed out leaks the lock": Bug("availability", r"timer “time.out”.* sets key to .*-retry", CRASH, {
         "self.on_alive(sender, session, sent)":
             "self.on_alive(sender, session, sent)\n            self.after(5, self.time_out)\n\n"
             "    def time_out(self):\n        if self.session and self.leader != self.id:\n"
-            '            self.key += "-retry"'}),
+            '            self.key += "-retry"\n            self.queued = False'}),
     "a failed start keeps the lock": Bug("availability", r"receives FIRST .*the start failed", CRASH, {
-        "connected = False\n\n": "connected = failed = False\n\n",
+        "connected = queued": "connected = failed = queued",
         TAKE_LOCK: "if not self.failed and self.session == 2:\n"
                    '                print("the start failed")\n                self.failed = True\n'
                    f"            if not self.failed:\n                {TAKE_LOCK}"}),
@@ -44,7 +46,4 @@ BUGS = {
 
 
 def plant(source, bug):
-    for old, new in bug.changes.items():
-        assert source.count(old) == 1, old
-        source = source.replace(old, new)
-    return source
+    return edit(source, bug.changes)

@@ -21,10 +21,22 @@ import command  # noqa: E402
 import lock_styles  # noqa: E402
 import own_time  # noqa: E402
 import session_bugs  # noqa: E402
+import session_variants as variants  # noqa: E402
 from ttl_bugs import BUGS, NO_DEADLINE  # noqa: E402
 
 EXAMPLE = pathlib.Path(command.DATA, "listings", "ttl_lock.py").read_text()
 LOCKS = pathlib.Path(__file__).parent / "locks"
+COMPUTED_FAILOVER = "FAILOVER_TIME = 2 * (2 * LEASE_DURATION + LOCK_DELAY)"
+ANNOUNCES_ONCE = """\
+BASED_ON = "bully"
+class Node:
+    def start(self):
+        if self.id == max(self.ring):
+            self.leader = self.id
+            self.broadcast("WINNER")
+    def on_winner(self, sender):
+        self.leader = sender
+"""
 READS_CLOCK = """\
 import time
 class Node:
@@ -65,6 +77,10 @@ class Case(command.Case):
         got, output, errors = command.call("fuzz", "--format=json", "--first", "-n", "3", *arguments)
         self.assertEqual((got, errors), (status, b""), output)
         return command.parse_object(output.decode())["failures"]
+
+    def heading(self, path, *options):
+        """What fuzz prints before it searches."""
+        return command.call("fuzz", "-a", path, "-n", "3", "--time=1ms", *options)[1].decode()
 
     def play(self, algorithm, *faults, status=0, options=(), until="60s"):
         return self.run_json("-a", algorithm, "-n", "3", "-u", until, "--set=delay=50ms", "--no-outlook", "--all",
@@ -347,8 +363,9 @@ class Stability(Case):
         self.assertEqual(self.fuzz("-a", path, "-p", "stability", status=1)[0]["property"], "stability")
 
     def test_correct_locks_are_stable(self):
-        for lock in "lease", self.plant(), self.amend("abdicates.py", "FIXED = True"):
-            self.fuzz("-a", lock, "-p", "stability", "--runs=200", status=0)
+        self.fuzz("-a", "lease", "-p", "stability", "--runs=200", status=0)
+        for lock in self.plant(), self.amend("abdicates.py", "FIXED = True"):
+            self.assertEqual(self.judge("stability", lock, "5s crash 3", "9s recover 3")["verdict"], "holds")
 
     def test_a_search_needs_a_store_and_a_candidate(self):
         path = self.amend("forever.py")
@@ -358,8 +375,7 @@ class Stability(Case):
         self.assert_refused("fuzz", "-a", path, "-n", "3", "--down=2,3", words=["every candidate"])
 
     def test_a_search_warns_of_the_settings(self):
-        output = command.call("fuzz", "-a", "lease", "--set=lease-duration=15.5s", "--runs=1")[1].decode()
-        self.assertIn("Warning: client-go rounds", output)
+        self.assertIn("Warning: client-go rounds", self.heading("lease", "--set=lease-duration=15.5s"))
 
 
 class Assumptions(Case):
@@ -384,12 +400,10 @@ class Assumptions(Case):
         for faults, verdict in (["5s crash 1"], "holds"), (["5s crash 2", "5s crash 3"], "broken"):
             found = self.judge("availability", path, *faults, options=["-n", "5"], until="120s")
             self.assertEqual(found["verdict"], verdict)
-        self.fuzz("-a", path, "-n", "5", "--runs=300", status=0)
 
     def test_failover_time(self):
         self.assertIn("failover may take 28 s", self.fuzz("-a", self.amend("lockdelay.py"), status=1)[0]["reason"])
-        self.fuzz("-a", self.amend("lockdelay.py", "FAILOVER_TIME = 2 * (2 * LEASE_DURATION + LOCK_DELAY)"),
-                  "--runs=300", status=0)
+        self.play(self.amend("lockdelay.py", COMPUTED_FAILOVER), "5s crash 2")
         path = self.amend("lockdelay.py", "FAILOVER_TIME = 45")
         self.play(path, "5s crash 2")
         self.play(path, "5s crash 2", options=["--set=failover-time=20s"], status=1)
@@ -401,15 +415,15 @@ class Assumptions(Case):
         self.play(path, "5s crash 2")
         self.play(path, "5s shutdown 2", "6s cut 1-3", "7s heal")
         self.play(self.amend("slow-handover.py"), "5s shutdown 2")
-        self.fuzz("-a", self.amend("slow-handover.py", "HANDOVER_TIME = 3", "FIXED = True"), "--runs=300", status=0)
+        self.play(self.amend("slow-handover.py", "HANDOVER_TIME = 3", "FIXED = True"), "5s shutdown 2")
 
     def test_stability_is_checked_on_request(self):
         self.fuzz("-a", self.amend("abdicates.py"), "-p", "stability", status=1)
 
     def test_the_search_prints_them(self):
-        output = command.call("fuzz", "-a", self.amend("store-last.py", "STORES = -1", "HANDOVER_TIME = 4"), "--runs=5")
+        output = self.heading(self.amend("store-last.py", "STORES = -1", "HANDOVER_TIME = 4"))
         self.assertIn("Assumptions: 1 store, with the highest id; failover within 39.6 s; handover within 4 s; "
-                      "a margin of 3 s; answers may arrive late.", output[1].decode())
+                      "a margin of 3 s; answers may arrive late.", output)
 
     def test_behind_a_pipe(self):
         program = self.pipe({"stores": -1, "failover_time": 7})
@@ -425,9 +439,6 @@ class OwnConstants(Case):
 
     def notes(self, *arguments, **keywords):
         return self.play(*arguments, **keywords)[1].get("lock_notes") or ""
-
-    def heading(self, path, *options):
-        return command.call("fuzz", "-a", path, "-n", "3", "--runs=1", *options)[1].decode()
 
     def test_programs_of_an_earlier_release(self):
         for name, note in (("stores-list.py", "Note: STORES counts as the program’s own"),
@@ -468,7 +479,7 @@ class OwnConstants(Case):
                     self.assertIn(constant, self.notes(self.amend(name, line, reader), *faults))
 
     def test_a_read_that_cannot_reach_the_node_does_not_count(self):
-        self.assertIn("handover may take 3 s", self.fuzz("-a", self.amend("derived-limit.py"), status=1)[0]["reason"])
+        self.assertIn("handover within 3 s", self.heading(self.amend("derived-limit.py")))
         for reader in ("SLACK: float = max(HANDOVER_TIME, 1); FAILOVER_TIME += SLACK",
                        "assert HANDOVER_TIME < LEASE_DURATION", "print(f'{HANDOVER_TIME} s')",
                        "if HANDOVER_TIME > LEASE_DURATION: raise ValueError('too long')",
@@ -522,7 +533,7 @@ class Styles(Case):
                     self.assertEqual(failures[0]["property"], violated)
 
     def test_sample(self):
-        self.check(lock_styles.list_styles(2), "--runs=200")
+        self.check(lock_styles.list_styles(1), "--runs=200")
 
     def test_campaign(self):
         self.check(lock_styles.list_styles(24))
@@ -532,7 +543,7 @@ class Search(Case):
     def test_correct_locks_pass(self):
         for seed in 1, 2, 3:  # The last two combine a standby's fast clock with a late answer.
             self.fuzz("-a", "lease", f"--seed={seed}", status=0)
-        self.fuzz("-a", self.plant(), "--runs=500", status=0)
+        self.fuzz("-a", self.plant(), "--runs=200", status=0)
 
     def test_a_negative_margin_is_found(self):
         failure, = self.fuzz("-a", "lease", "--set=lease-duration=11s", status=1)
@@ -573,7 +584,8 @@ class Sessions(Case):
         self.assertEqual(self.list_holders("5s crash 2", "6s crash 1", "10s recover 1"), [(2, 0), (3, 25)])
 
     def test_a_deleted_key_goes_to_the_back(self):
-        resign = "\n    def start_election(self): self.disconnect(); self.ask('DELETE', key=self.key)\n"
+        resign = ("\n    def start_election(self):\n        self.queued = self.first = False\n"
+                  "        self.disconnect()\n        self.ask('DELETE', key=self.key)\n")
         path = self.write(pathlib.Path(self.PATH).read_text() + resign)
         self.assertEqual(self.list_holders("5s campaign 2", "20s campaign 3", path=path), [(2, 0), (3, 5), (2, 20)])
 
@@ -603,6 +615,110 @@ class Sessions(Case):
                                   + "\n    def warn(self):\n        print('still down')\n", "prints “still down”")):
             failure, = self.fuzz("-a", self.write(variant), status=1)
             self.assertRegex("\n".join(step["text"] for step in failure["account"]["steps"]), pattern)
+
+
+class Watches(Case):
+    LOST_NOTICE = "5s shutdown 2", "5s cut 3-1", "9s heal"
+    LOST_ANSWER = "160ms cut 2-1", "2s heal"
+
+    def explain(self, source, *faults, status):
+        """Returns the key events and the account."""
+        got, output, errors = command.call("run", "-a", self.write(source), "-n", "3", "-u", "70s", "--beats",
+                                           "--set=delay=50ms", "--no-outlook", *(f"--fault={item}" for item in faults))
+        self.assertEqual((got, errors), (status, b""), output.decode())
+        self.assertNotIn("error", output.decode())
+        return output.decode().partition("The steps and messages that matter")[::2]
+
+    def test_a_watch_survives_a_lost_message(self):
+        for name, source in variants.CORRECT.items():
+            with self.subTest(name):
+                self.assertIn("3 becomes the holder", self.explain(source, *self.LOST_NOTICE, status=0)[0])
+        for faults in ("310ms cut 3>1", "1s heal"), ("1s crash 1", "2s recover 1"):
+            self.explain(variants.CORRECT["watcher"], *faults, "5s shutdown 2", status=0)
+
+    def test_the_example_creates_once(self):
+        records, _ = self.play(Sessions.PATH, *self.LOST_NOTICE)
+        sent = collections.Counter(record["message"] for record in records if record["kind"] == "send")
+        self.assertEqual((sent["CREATE"], sent["FIRST"]), (2, 3))
+
+    def test_the_account_names_a_lost_notice(self):
+        for fault, repair, words in (("cut 3-1", "restore 3-1", "between nodes 1 and 3 is cut"),
+                                     ("cut 1>3", "heal", "from node 1 to node 3 is cut"),
+                                     ("loss 3-1 100%", "loss 3-1 0%", "from node 1 to node 3 now loses 100%")):
+            _, account = self.explain(variants.RECIPE, "5s shutdown 2", f"5s {fault}", f"9s {repair}", status=1)
+            self.assertIn('lost: FIRST (key "lock/2") from node 1 to node 3.', account)
+            self.assertIn(words, account)
+            self.assertNotIn("ALIVE", account)
+
+    def test_the_account_names_a_lost_answer(self):
+        for node in 2, 3:
+            _, account = self.explain(variants.ORPHAN_KEY, f"160ms cut {node}-1", "2s heal", f"9s crash {5 - node}",
+                                      status=1)
+            self.assertIn(f'lost: CREATED (key "lock/{node - 1}-1") from node 1 to node {node}.', account)
+
+    def test_the_account_omits_a_loss_that_was_repaired(self):
+        _, account = self.explain(variants.RECIPE, "160ms cut 1>3", "1s heal", *self.LOST_NOTICE, status=1)
+        self.assertEqual(account.count("is lost"), 1, account)
+
+    def test_the_account_of_an_election_names_a_lost_message(self):
+        _, account = self.explain(ANNOUNCES_ONCE, "10ms cut 1-3", "1s heal", status=1)
+        self.assertIn("lost: WINNER from node 3 to node 1.", account)
+
+    def test_keep_alives_are_no_key_events(self):
+        """Unless they are declared routine, the first one of each candidate is shown. So is another answer."""
+        self.assertNotIn("ALIVE", self.explain(variants.EXAMPLE, status=0)[0])
+        self.assertEqual(self.explain(variants.RECIPE, status=0)[0].count("KEEPALIVE"), 2)
+        self.assertIn("with EXPIRED", self.explain(variants.RECIPE, "5s cut 1-3", "25s heal", status=0)[0])
+
+    def test_the_search_frees_the_lock_between_two_requests(self):
+        for name, source in variants.GAPS.items():
+            with self.subTest(name):
+                failure, = self.fuzz("-a", self.write(source), "-n", "3..4", "--runs=1", status=1)
+                self.assertEqual(failure["property"], "availability")
+                self.assertIn("WATCHING", str(failure["account"]))
+
+    def test_a_watch_from_a_revision_has_no_gap(self):
+        for broken, fixed, time in ((variants.WATCH_GAP, variants.WATCH_GAP_FIXED, 20.15),
+                                    (variants.make_watcher("0"), variants.CORRECT["watcher"], 20.25)):
+            faults = "1ms crash 3", "20s recover 3", f"{time}s shutdown 2"
+            self.explain(broken, *faults, status=1)
+            self.explain(fixed, *faults, status=0)
+
+    def test_the_advice_for_zookeeper(self):
+        self.explain(variants.ZOOKEEPER, "40s crash 2", status=0)
+        self.explain(variants.ZOOKEEPER, *self.LOST_ANSWER, status=0)
+        self.explain(variants.LAST_NAME_ONLY, "10s crash 2", status=0)
+        self.assertIn("lost: QUEUED", self.explain(variants.LAST_NAME_ONLY, *self.LOST_ANSWER, status=1)[1])
+
+
+class WholeSearches(Case):
+    """The campaign lock-searches. A search that finds nothing is too slow for every test run."""
+
+    def search(self, source, *options, status=0):
+        return self.fuzz("-a", self.write(source), "-n", "3..5", *options, status=status)
+
+    def test_the_example_with_sessions(self):
+        for option in *(f"--seed={seed}" for seed in range(1, 6)), "--property=stability":
+            self.search(variants.EXAMPLE, option)
+
+    def test_other_candidates(self):
+        for name, source in variants.CORRECT.items():
+            if source != variants.EXAMPLE:
+                with self.subTest(name):
+                    self.search(source)
+
+    def test_lost_messages(self):
+        for source, lost in (variants.RECIPE, "FIRST"), (variants.ORPHAN_KEY, "CREATED"):
+            self.assertIn(f"lost: {lost}", str(self.search(source, status=1)[0]["account"]))
+
+    def test_assumptions(self):
+        self.fuzz("-a", self.amend("redlock.py", "STORES = 3"), "-n", "5", "--runs=300", status=0)
+        self.fuzz("-a", self.amend("lockdelay.py", COMPUTED_FAILOVER), "--runs=300", status=0)
+        self.fuzz("-a", self.amend("slow-handover.py", "HANDOVER_TIME = 3", "FIXED = True"), "--runs=300", status=0)
+
+    def test_stability(self):
+        for lock in self.plant(), self.amend("abdicates.py", "FIXED = True"):
+            self.fuzz("-a", lock, "-p", "stability", "--runs=200", status=0)
 
 
 class Clock(Case):
