@@ -7,8 +7,6 @@
 #include "core/needs.h"
 #include "trace/raft-rules.h"
 
-typedef ElectorRunStep Step;
-
 /* How much a step tells. */
 typedef enum
 {
@@ -34,14 +32,14 @@ typedef struct
 } Teller;
 
 static inline gboolean
-forgets_vote (const Step *step)
+elector_run_step_forgets_vote (const ElectorRunStep *step)
 {
   return step->clears_vote && step->before.ballot.term == step->after.status.term
          && step->before.ballot.vote != ELECTOR_NO_NODE;
 }
 
 static inline gboolean
-changes_status (const Step *step)
+elector_run_step_changes_status (const ElectorRunStep *step)
 {
   const ElectorStatus *before = &step->before.status;
   const ElectorStatus *after = &step->after.status;
@@ -51,19 +49,19 @@ changes_status (const Step *step)
 }
 
 static inline gboolean
-changes_data (const Step *step)
+elector_run_step_changes_data (const ElectorRunStep *step)
 {
   return elector_run_step_changes_log (step) || step->after.commit > step->before.commit || step->has_accepted;
 }
 
 static inline gboolean
-is_controller (const Teller *self, guint node)
+elector_account_is_controller (const Teller *self, guint node)
 {
   return elector_protocol_get_selection (self->config->protocol) == ELECTOR_SELECTION_APPOINTMENT
          && node == ELECTOR_CONTROLLER;
 }
 
 void elector_account_choose_steps (Teller *self, ElectorProperty property, const ElectorRaftBreach *breach);
-const ElectorRecord *elector_account_find_set_change (const Teller *self, const Step *step, guint value);
+const ElectorRecord *elector_account_find_set_change (const Teller *self, const ElectorRunStep *step, guint value);
 gboolean elector_account_is_waiting_candidate (const Teller *self, guint node);
-const Step *elector_account_find_loss_of_timers (const Teller *self, ElectorNodeId node);
+const ElectorRunStep *elector_account_find_loss_of_timers (const Teller *self, ElectorNodeId node);

@@ -17,6 +17,8 @@
 /* Lost messages are shown in addition. */
 #define MAX_LOSSES 4
 
+typedef ElectorRunStep Step;
+
 /* Returns the last record by which a step sets a value that is a set of replicas, or NULL. */
 static const ElectorRecord *
 find_set (const Teller *self, const Step *step, guint value)
@@ -38,7 +40,8 @@ elector_account_find_set_change (const Teller *self, const Step *step, guint val
   const ElectorRecord *after = find_set (self, step, value);
   const ElectorRecord *before = NULL;
 
-  if (after == NULL || !(is_controller (self, step->node) || step->after.status.role == ELECTOR_ROLE_LEADER))
+  if (after == NULL
+      || !(elector_account_is_controller (self, step->node) || step->after.status.role == ELECTOR_ROLE_LEADER))
     return NULL;
   for (const Step *other = step->previous; other != NULL && before == NULL; other = other->previous)
     before = find_set (self, other, value);
@@ -61,13 +64,14 @@ static gboolean
 has_news (const Teller *self, const Step *step)
 {
   if (!self->is_raft)
-    return changes_status (step) || changes_data (step) || changes_sets (self, step)
+    return elector_run_step_changes_status (step) || elector_run_step_changes_data (step) || changes_sets (self, step)
            || (step->has_sent_news && elector_protocol_elects (self->config->protocol));
   if (self->is_safety && step->before.status.role == ELECTOR_ROLE_FOLLOWER
       && step->after.status.role == ELECTOR_ROLE_FOLLOWER && step->head.kind == ELECTOR_RECORD_DELIVER)
-    return step->has_voted || forgets_vote (step) || step->before.status.term != step->after.status.term
+    return step->has_voted || elector_run_step_forgets_vote (step)
+           || step->before.status.term != step->after.status.term
            || (self->tells_logs && elector_run_step_changes_log (step));
-  return changes_status (step) || (self->tells_logs && changes_data (step));
+  return elector_run_step_changes_status (step) || (self->tells_logs && elector_run_step_changes_data (step));
 }
 
 /* In a held run, deliveries and timeouts are faults too, but they are only the order of its events. */
@@ -125,7 +129,8 @@ is_late (const Teller *self, const Step *step)
     {
       const Step *other = elector_steps_get (self->steps, i);
 
-      if (other->node == step->source->node && (changes_status (other) || elector_run_step_changes_log (other)))
+      if (other->node == step->source->node
+          && (elector_run_step_changes_status (other) || elector_run_step_changes_log (other)))
         return TRUE;
     }
   return FALSE;
@@ -171,7 +176,7 @@ add_witnesses (Teller *self, ElectorProperty property)
       if (is_disturbance (step))
         add (self, step, MAJOR);
       if (step->node == ELECTOR_NO_NODE || is_done[step->node]
-          || !(has_news (self, step) || (is_last && changes_data (step))))
+          || !(has_news (self, step) || (is_last && elector_run_step_changes_data (step))))
         continue;
       is_done[step->node] = TRUE;
       if (is_last || !has_witness || step->node == final->violations[property].node
@@ -199,7 +204,8 @@ add_last_receipts (Teller *self)
       if (step->node == ELECTOR_NO_NODE || is_done[step->node])
         continue;
       end = &self->steps->final.nodes[step->node - 1].status;
-      is_done[step->node] = changes_status (step) || !elector_status_is_up (end) || end->leader != ELECTOR_NO_NODE;
+      is_done[step->node] =
+          elector_run_step_changes_status (step) || !elector_status_is_up (end) || end->leader != ELECTOR_NO_NODE;
       if (is_done[step->node] || step->head.kind != ELECTOR_RECORD_DELIVER
           || ((protocol->quiet_messages | shown[step->node]) & type) != 0)
         continue;
@@ -214,7 +220,7 @@ add_last_receipts (Teller *self)
 static gboolean
 may_be_idle (const Teller *self, const Step *step, const gboolean *is_source)
 {
-  return self->weights[step->index] == MINOR && !changes_data (step) && !changes_sets (self, step)
+  return self->weights[step->index] == MINOR && !elector_run_step_changes_data (step) && !changes_sets (self, step)
          && (!self->is_safety || (step->source == NULL && !is_source[step->index]));
 }
 
@@ -298,7 +304,7 @@ is_kept_alive (const Teller *self, const Step *step)
   const Step *poll = step->source != NULL ? step->source->source : NULL;
 
   if (!elector_protocol_is_lease (protocol) || protocol->script == NULL || poll == NULL || poll->node != step->node
-      || poll->head.kind != ELECTOR_RECORD_TIMER || changes_status (step)
+      || poll->head.kind != ELECTOR_RECORD_TIMER || elector_run_step_changes_status (step)
       || elector_steps_is_rejection (self->steps, step))
     return FALSE;
   for (guint i = step->position; i < step->end; i++)
@@ -532,7 +538,7 @@ show_silent_timeouts (Teller *self, ElectorNodeId node, gboolean *is_omitted)
       const Step *step = elector_steps_get (self->steps, i);
       guint64 timer = G_GUINT64_CONSTANT (1) << step->head.detail % 64;
 
-      if (step->node == node && (changes_status (step) || step->has_sent_news))
+      if (step->node == node && (elector_run_step_changes_status (step) || step->has_sent_news))
         break;
       if (step->node != node || step->head.kind != ELECTOR_RECORD_TIMER)
         continue;
@@ -610,7 +616,7 @@ show_losses (Teller *self, gboolean *is_omitted)
             g_hash_table_insert (deliveries, get_channel (step), later = g_ptr_array_new ());
           g_ptr_array_add (later, (gpointer) step);
         }
-      else if ((keep_alives >> step->head.detail & 1) == 0 || changes_status (source))
+      else if ((keep_alives >> step->head.detail & 1) == 0 || elector_run_step_changes_status (source))
         ranks[i] = rate_loss (self, step, later, self->weights[source->index] > REPEATED && !is_omitted[source->index]);
     }
   for (guint rank = LOSS_ALL_SIGNS; rank > 0; rank--)

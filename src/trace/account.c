@@ -15,6 +15,8 @@
 /* A longer value of an attribute is cut short. In characters. */
 #define MAX_VALUE_LENGTH 40
 
+typedef ElectorRunStep Step;
+
 /* --- Words --- */
 
 static const char *
@@ -220,7 +222,7 @@ add_status_clauses (const Teller *self, const Step *step, GString *text)
     add_clause (text, "%s", _ ("votes for itself"));
   else if (step->has_voted)
     add_clause (text, _ ("votes for node %s"), name_node (self, step->after.ballot.vote));
-  else if (forgets_vote (step))
+  else if (elector_run_step_forgets_vote (step))
     add_clause (text, "%s", _ ("forgets its vote"));
 }
 
@@ -411,7 +413,7 @@ format_step (const Teller *self, const Step *step)
     add_clause (clauses, "%s", _ ("stops with an error"));
   else if (step->node != ELECTOR_NO_NODE && step->head.kind != ELECTOR_RECORD_CRASH)
     {
-      if (is_controller (self, step->node))
+      if (elector_account_is_controller (self, step->node))
         add_appointment_clause (self, step, clauses);
       else
         add_status_clauses (self, step, clauses);
@@ -448,7 +450,7 @@ add_final_sets (const Teller *self, ElectorNodeId node, GString *text)
 
   for (guint i = 0; i < ELECTOR_MAX_VALUES; i++)
     if (protocol->values[i].kind == ELECTOR_VALUE_NODES
-        && (is_controller (self, node)
+        && (elector_account_is_controller (self, node)
             || (state->status.role == ELECTOR_ROLE_LEADER && (protocol->server_values >> i & 1) == 0)))
       {
         g_autofree char *set = elector_config_format_value (self->config, &protocol->values[i], state->values[i]);
@@ -478,15 +480,15 @@ format_node (const Teller *self, ElectorNodeId node)
   const Step *sent = elector_account_is_waiting_candidate (self, node) ? find_last_send (self, node) : NULL;
   const Step *loss = elector_account_find_loss_of_timers (self, node);
 
-  if (is_controller (self, node))
+  if (elector_account_is_controller (self, node))
     add_clause (text, "%s", _ (self->config->protocol->server));
   if (status->condition != ELECTOR_CONDITION_UP)
     add_clause (text, "%s", status->condition == ELECTOR_CONDITION_PAUSED ? _ ("paused") : _ ("down"));
   else if (status->role == ELECTOR_ROLE_LEADER)
     add_clause (text, "%s", _ ("leader"));
-  else if (is_controller (self, node) && status->leader != ELECTOR_NO_NODE)
+  else if (elector_account_is_controller (self, node) && status->leader != ELECTOR_NO_NODE)
     add_clause (text, _ ("has appointed node %s"), name_node (self, status->leader));
-  else if (is_controller (self, node))
+  else if (elector_account_is_controller (self, node))
     add_clause (text, "%s", _ ("has appointed no leader"));
   else if (status->leader != ELECTOR_NO_NODE)
     add_clause (
@@ -498,7 +500,7 @@ format_node (const Teller *self, ElectorNodeId node)
     add_clause (text, _ ("term %u"), status->term);
   reword (self, text);
   add_final_sets (self, node, text);
-  if (knows_logs (self) && !is_controller (self, node))
+  if (knows_logs (self) && !elector_account_is_controller (self, node))
     add_clause (text, _ ("log %s"), log);
   if (view->commit > 0)
     add_clause (text, _ ("committed up to index %u"), view->commit);
@@ -556,8 +558,8 @@ new_account (void)
 static gboolean
 is_tick (const Step *step)
 {
-  return step->head.kind == ELECTOR_RECORD_FIRE && !changes_status (step) && !changes_data (step)
-         && !step->has_sent_news;
+  return step->head.kind == ELECTOR_RECORD_FIRE && !elector_run_step_changes_status (step)
+         && !elector_run_step_changes_data (step) && !step->has_sent_news;
 }
 
 static void

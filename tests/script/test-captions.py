@@ -115,8 +115,11 @@ class Captions(Case):
                          '2 nodes|nodes 1 and 4')
 
     def test_a_node_does_not_join_a_caption_that_is_over(self):
-        captions = self.read_captions('-a', os.path.join(DATA, 'listings', 'ttl_lock.py'), '-n', '3', '-u', '25s',
-                                      '-f', '10s crash 1')
+        """The program is not declared a lock here, so that each of its polls gets a caption."""
+        with open(os.path.join(DATA, 'listings', 'ttl_lock.py')) as lock, \
+                tempfile.NamedTemporaryFile('w', suffix='.py') as file:
+            print(lock.read().replace('BASED_ON = "lease"', 'ROUTINE = "RENEW",'), file=file, flush=True)
+            captions = self.read_captions('-a', file.name, '-n', '3', '-u', '25s', '-f', '10s crash 1')
         texts = [caption['text'] for caption in captions if 10e6 < caption['time_us'] < 18e6]
         self.assertEqual({text.partition(' ACQUIRE')[0] for text in texts}, {'Node 3 times out and sends'})
 
