@@ -253,8 +253,9 @@ format_warning_claim (const ElectorClusterReport *self, const ElectorWarning *wa
     case ELECTOR_WARNING_PEER_UNREACHABLE:
       return g_strdup_printf (_ ("%s was reported unreachable"), name);
     default:
-      return is_measured ? g_strdup_printf (_ ("The clock of %s differs from a peer's by up to %s"), name, worst)
-                         : g_strdup_printf (_ ("The clock of %s was reported to be off"), name);
+      return is_measured
+                 ? g_strdup_printf (_ ("The clock of %s was reported to differ from a peer's by up to %s"), name, worst)
+                 : g_strdup_printf (_ ("The clock of %s was reported to be off"), name);
     }
 }
 

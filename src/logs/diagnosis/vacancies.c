@@ -253,7 +253,12 @@ find_signal (const Finder *self, const ElectorVacancy *vacancy)
     to = MIN (to, elector_fact_get_latest (vacancy->after->elected));
   fact = elector_member_find_last (leader, ELECTOR_FACT_BIT (SIGNAL),
                                    tenure->is_inherited ? from : MAX (from, tenure->start), to);
-  if (fact == NULL
+
+  /* When all members are stopped together, leadership can be transferred to one that is already stopping. */
+  if (fact == NULL && tenure->elected != NULL && self->cluster->system->election == ELECTOR_ELECTION_VOTE)
+    fact = elector_member_find_last (leader, ELECTOR_FACTS_PROCESS_END,
+                                     MAX (from, tenure->start - vacancy->timers->timeout), tenure->start);
+  if (fact == NULL || fact->kind != ELECTOR_FACT_SIGNAL
       || (tenure->step_down != NULL && tenure->step_down->kind == ELECTOR_FACT_START && tenure->step_down < fact))
     return NULL;
   return fact;
@@ -477,6 +482,8 @@ find_start (const Finder *self, ElectorVacancy *vacancy)
 
   vacancy->is_estimated = logged == NULL;
   vacancy->start = logged != NULL ? MIN (logged->time, vacancy->horizon) : estimate;
+  if (logged != NULL && logged == vacancy->signal && vacancy->before->elected != NULL)
+    vacancy->start = MAX (vacancy->start, vacancy->before->start);
   if (logged == NULL && any_step_down != NULL && any_step_down->time <= vacancy->horizon)
     vacancy->start = estimate == ELECTOR_UNKNOWN_TIME ? any_step_down->time : MIN (estimate, any_step_down->time);
 

@@ -2,6 +2,7 @@
 
 #include "logs/diagnosis/warnings.h"
 
+#include "logs/diagnosis/continuity.h"
 #include "logs/diagnosis/elector-diagnosis.h"
 #include "logs/import/operations.h"
 #include "trace/elector-trace.h"
@@ -60,8 +61,12 @@ is_expected (const ElectorLeadership *leadership, const ElectorFact *election)
   for (const ElectorFact *fact = election; fact > elector_member_get_fact (member, 0);)
     {
       fact--;
-      if (election->time - fact->time > ELECTOR_DOUBT_SPREAD * timeout
-          || elector_fact_is (fact, ELECTOR_FACT_BIT (LEADER) | ELECTOR_FACT_BIT (TIMEOUT)))
+      if (election->time - fact->time > ELECTOR_DOUBT_SPREAD * timeout || fact->kind == ELECTOR_FACT_LEADER)
+        break;
+
+      /* One failed attempt to join has several lines. Older ones show an earlier attempt, or that it had joined. */
+      if (election->time - fact->time > timeout / 2
+          && (fact->kind == ELECTOR_FACT_TIMEOUT || elector_fact_follows_unnamed_leader (fact, leadership->cluster)))
         break;
       if (fact->kind == ELECTOR_FACT_START)
         return election->peer == 0;

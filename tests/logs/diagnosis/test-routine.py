@@ -70,9 +70,16 @@ class RollingRestart(Routine):
         self.assertGreater(warning["first"], "2026-12-27T10:27")
 
     def test_zookeeper_logs_no_stop(self):
-        incident, = self.diagnose(load("zookeeper-restart"))["incidents"]
+        incident, = self.check(load("zookeeper-restart"), [("n3", "n2", "crash")])["incidents"]
         self.assertEqual(incident["not_ruled_out"], ["shutdown"])
         self.assertIn("stopped on purpose", incident["advice"][0]["text"])
+
+    def test_the_successor_is_already_stopping(self):
+        files = until(load("etcd-rolling"), "06:30:32")
+        files["n2.log"] += etcd("06:30:33.000", f"{N2} stepped down to follower since quorum is not active")
+        stopping = replace(files, "^(?=.*received MsgTimeoutNow)", etcd("06:30:31.100", "closing etcd server"))
+        self.assertEqual(changes(self.diagnose(stopping))[1], ("n2", None, "shutdown"))
+        self.assertNotEqual(changes(self.diagnose(files))[1][2], "shutdown")
 
     def test_a_follower_stays_down(self):
         self.check(until(load("etcd-rolling"), "06:30:15"), [], [("peer-unreachable", "n2"), ("member-stopped", "n2")])
