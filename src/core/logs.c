@@ -139,11 +139,13 @@ elector_logs_find_write (const ElectorLogs *self, guint32 index, guint32 term)
   return NULL;
 }
 
+/* Of the copies of a duplicated write, finds the last one that was accepted. */
 ElectorLoggedWrite *
 elector_logs_find_number (ElectorLogs *self, guint32 number)
 {
   for (guint i = self->writes->len; i-- > 0;)
-    if (g_array_index (self->writes, ElectorLoggedWrite, i).number == number)
+    if (g_array_index (self->writes, ElectorLoggedWrite, i).number == number
+        && g_array_index (self->writes, ElectorLoggedWrite, i).is_accepted)
       return &g_array_index (self->writes, ElectorLoggedWrite, i);
   return NULL;
 }

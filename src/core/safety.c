@@ -181,11 +181,30 @@ lose_write (ElectorSafety *self, ElectorWitness loss)
   self->violated |= BIT (WRITES);
 }
 
+/* A duplicated request is appended twice. A leader accepts the writes of its term in order, so this is its oldest copy
+ * after the last one that it has accepted. */
+static ElectorLoggedWrite *
+find_accepted (ElectorSafety *self, const ElectorRecord *record)
+{
+  ElectorLoggedWrite *found = NULL;
+
+  for (guint i = self->logs.writes->len; i-- > 0;)
+    {
+      ElectorLoggedWrite *write = &g_array_index (self->logs.writes, ElectorLoggedWrite, i);
+
+      if (write->node == record->node && found != NULL && (write->is_accepted || write->term != found->term))
+        break;
+      if (write->node == record->node && write->number == record->a)
+        found = write;
+    }
+  return found;
+}
+
 /* A write that is accepted while the leader is still being given it bypasses the log. */
 static void
 fold_accept (ElectorSafety *self, const ElectorRecord *record)
 {
-  ElectorLoggedWrite *accepted = self->write != record->a ? elector_logs_find_number (&self->logs, record->a) : NULL;
+  ElectorLoggedWrite *accepted = self->write != record->a ? find_accepted (self, record) : NULL;
   ElectorLoggedWrite *replaced = record->b != 0 ? elector_logs_find_number (&self->logs, record->b) : NULL;
 
   self->write = self->write == record->a ? 0 : self->write;

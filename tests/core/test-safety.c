@@ -253,6 +253,31 @@ test_unaccepted_write (void)
   g_assert_cmpuint (safety.violated, ==, BIT (LEADER_COMPLETENESS));
 }
 
+/* The second copy of a duplicated write may be dropped, unless it was accepted too, even without a commit. */
+static void
+test_duplicated_write (void)
+{
+  for (guint n_accepted = 1; n_accepted <= 2; n_accepted++)
+    {
+      g_auto (ElectorSafety) safety = { 0 };
+
+      begin (&safety);
+      lead (&safety, 1, 1);
+      for (guint32 index = 1; index <= 2; index++)
+        {
+          FOLD (&safety, WRITE, .node = 1, .a = 7);
+          FOLD (&safety, LOG, .node = 1, .a = index, .c = 1);
+        }
+      set_log (&safety, 2, "1");
+      FOLD (&safety, COMMIT, .node = 1, .a = 1);
+      for (guint i = 0; i < n_accepted; i++)
+        FOLD (&safety, ACCEPT, .node = 1, .a = 7, .c = 1);
+      follow (&safety, 1, 2);
+      lead (&safety, 2, 2);
+      g_assert_cmpuint (safety.violated, ==, n_accepted == 2 ? BIT (WRITES) : 0);
+    }
+}
+
 static void
 test_log_matching (void)
 {
@@ -423,6 +448,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/safety/stale-leader", test_stale_leader);
   g_test_add_func ("/safety/leader-truncates", test_leader_truncates);
   g_test_add_func ("/safety/unaccepted-write", test_unaccepted_write);
+  g_test_add_func ("/safety/duplicated-write", test_duplicated_write);
   g_test_add_func ("/safety/log-matching", test_log_matching);
   g_test_add_func ("/safety/no-verdict-before-commit", test_no_verdict_before_commit);
   g_test_add_func ("/safety/inference", test_inference);
