@@ -150,7 +150,7 @@ format_evidence (const ElectorFinding *self, ElectorProperty property, const Ele
                                 self->b);
       if (config->protocol->script != NULL && elector_protocol_is_lease (config->protocol))
         return format_lock_limit (self, config);
-      if (config->protocol->selection == ELECTOR_SELECTION_APPOINTMENT)
+      if (elector_config_has_controller (config))
         return g_strdup (_("the controller is connected with a node that may lead"));
       return g_strdup_printf (_("%u connected nodes are up"), self->a);
     case ELECTOR_PROPERTY_TERM_LEADER:
@@ -264,7 +264,7 @@ elector_state_explain_vacuous (const ElectorState *self, ElectorProperty propert
   };
   const char *text = NULL;
 
-  if (property == ELECTOR_PROPERTY_AVAILABILITY && self->config->protocol->selection == ELECTOR_SELECTION_APPOINTMENT)
+  if (property == ELECTOR_PROPERTY_AVAILABILITY && elector_config_has_controller (self->config))
     text = self->n_leaders == 0 ? N_("The controller cannot appoint any node, so no leader is required.") : NULL;
   else if (property == ELECTOR_PROPERTY_AVAILABILITY && self->judge.stores.n > 0)
     text = self->n_leaders == 0 && !has_connected_majority (self) ? N_("No candidate is connected with the server, so "

@@ -190,7 +190,7 @@ look_for_missing_leader (const ElectorState *state, ElectorFinding *finding)
   Candidates candidates = state->judge.stores.n > 0 ? find_candidates (state) : (Candidates) { 0 };
 
   /* A controller owes a leader only if it can appoint one. The one that it has appointed need not hear it any more. */
-  if (state->config->protocol->selection == ELECTOR_SELECTION_APPOINTMENT
+  if (elector_config_has_controller (state->config)
       && (candidates.n_served == 0
           || elector_status_leads (
             &elector_state_get_node (state, state->nodes[ELECTOR_CONTROLLER - 1].status.leader)->status)))
@@ -509,7 +509,7 @@ elector_state_judge (ElectorState *self)
   self->judge.looked = self->time;
   if (self->time >= self->judge.pause_due)
     elector_judge_find_long_pauses (self);
-  if (self->config->protocol->selection != ELECTOR_SELECTION_APPOINTMENT) /* A controller may move a healthy leader. */
+  if (!elector_config_has_controller (self->config)) /* A controller may move a healthy leader. */
     watch_leader (&self->judge.stability, self);
   for (guint i = 0; i < ELECTOR_N_PROPERTIES; i++)
     if (i == ELECTOR_PROPERTY_SINGLE_LEADER && self->timings != NULL)

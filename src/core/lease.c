@@ -18,7 +18,8 @@ elector_protocol_is_lease (const ElectorProtocol *self)
 gboolean
 elector_protocol_has_tokens (const ElectorProtocol *self)
 {
-  return elector_protocol_get_selection (self) == ELECTOR_SELECTION_LOCK && (self->fields >> ELECTOR_FIELD_TERM & 1) == 0;
+  return elector_protocol_get_selection (self) == ELECTOR_SELECTION_LOCK
+         && (self->fields >> ELECTOR_FIELD_TERM & 1) == 0;
 }
 
 void

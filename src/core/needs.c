@@ -47,7 +47,7 @@ gboolean
 elector_need_serves (const ElectorTopology *topology, const ElectorNodeSet *servers, guint node)
 {
   return elector_stores_serve (servers, topology, node)
-         && (topology->config->protocol->selection != ELECTOR_SELECTION_APPOINTMENT
+         && (!elector_config_has_controller (topology->config)
              || elector_node_mask_has (elector_topology_read_replicas (topology, ELECTOR_CONTROLLER).eligible, node));
 }
 

@@ -20,6 +20,18 @@ elector_config_get_majority (const ElectorConfig *self)
 /* The controller of an algorithm that appoints its leader. */
 #define ELECTOR_CONTROLLER 1
 
+static inline gboolean
+elector_config_has_controller (const ElectorConfig *self)
+{
+  return self->protocol->selection == ELECTOR_SELECTION_APPOINTMENT;
+}
+
+static inline gboolean
+elector_config_is_controller (const ElectorConfig *self, guint node)
+{
+  return node == ELECTOR_CONTROLLER && elector_config_has_controller (self);
+}
+
 /* These return what a node with these values knows about the replicas; zeros if the algorithm has none. */
 ElectorReplicas elector_config_read_replicas (const ElectorConfig *self, const guint32 *values);
 ElectorReplicas elector_topology_read_replicas (const ElectorTopology *self, guint node);

@@ -134,8 +134,7 @@ get_case (const ElectorRecord *self, const ElectorConfig *config)
     case ELECTOR_RECORD_ROLE:
       return self->detail;
     case ELECTOR_RECORD_LEADER:
-      if (elector_protocol_get_selection (config->protocol) == ELECTOR_SELECTION_APPOINTMENT
-          && self->node == ELECTOR_CONTROLLER)
+      if (elector_config_is_controller (config, self->node))
         return self->peer != ELECTOR_NO_NODE ? 3 : 4;
       return self->peer == ELECTOR_NO_NODE ? 2 : self->peer == self->node;
     case ELECTOR_RECORD_ACCEPT:

@@ -125,7 +125,7 @@ find_leading (const Trial *self)
 static ElectorNodeId
 find_hearer (const Trial *self)
 {
-  gboolean appoints = elector_protocol_get_selection (self->world.config.protocol) == ELECTOR_SELECTION_APPOINTMENT;
+  gboolean appoints = elector_config_has_controller (&self->world.config);
 
   for (guint i = appoints ? ELECTOR_CONTROLLER + 1 : 1; self->n_leaders > 0 && i <= self->world.config.n_nodes; i++)
     if (self->nodes[i].leader != i && elector_status_leads (&self->nodes[self->nodes[i].leader]))

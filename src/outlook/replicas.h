@@ -9,12 +9,6 @@
 /* The sets of ElectorReplicas have room for so many nodes. */
 #define ELECTOR_MAX_REPLICA_NODES 32
 
-static inline gboolean
-elector_config_has_controller (const ElectorConfig *config)
-{
-  return elector_config_get_need (config) == ELECTOR_NEED_CONTROLLER;
-}
-
 /* Whether a node is up and believes that it leads. */
 gboolean elector_replica_leads (const ElectorTopology *topology, guint node);
 

@@ -108,7 +108,7 @@ find_only_store (const ElectorConfig *config)
 {
   ElectorNodeSet stores = config->protocol != NULL ? elector_config_list_servers (config) : (ElectorNodeSet) { 0 };
 
-  if (stores.n != 1 || elector_protocol_get_selection (config->protocol) == ELECTOR_SELECTION_APPOINTMENT)
+  if (stores.n != 1 || elector_config_has_controller (config))
     return ELECTOR_NO_NODE;
   return elector_node_set_get_first (&stores);
 }

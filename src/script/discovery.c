@@ -136,7 +136,8 @@ elector_script_discover_stores (ElectorScript *self)
   ElectorConfig config;
   ElectorWorld world;
 
-  if (elector_protocol_get_selection (&self->protocol) != ELECTOR_SELECTION_LOCK || self->lock.declares_stores || self->failure != NULL)
+  if (elector_protocol_get_selection (&self->protocol) != ELECTOR_SELECTION_LOCK || self->lock.declares_stores
+      || self->failure != NULL)
     return;
   elector_config_init (&config, &self->protocol, LOCK_NODES);
   config.rules = self->description.is_stateful ? 1U << ELECTOR_SCRIPT_RULE_SAME_SEED : 0;

@@ -4,6 +4,7 @@
  * on. */
 
 #include "core/lease.h"
+#include "core/needs.h"
 #include "core/protocol-validate.h"
 #include "protocols/registry.h"
 #include "script/script-private.h"
@@ -549,7 +550,7 @@ inherit_guarantees (ElectorScript *self)
 
       /* What is expected of any election does not apply to an appointed leader. */
       if (self->protocol.promises[i].kind == ELECTOR_PROMISE_NONE
-          || (promise.kind == ELECTOR_PROMISE_NONE && cluster.protocol->selection != ELECTOR_SELECTION_APPOINTMENT))
+          || (promise.kind == ELECTOR_PROMISE_NONE && !elector_config_has_controller (&cluster)))
         continue;
 
       /* An election alone cannot keep writes as its model does. */

@@ -160,7 +160,8 @@ elector_config_list_deadlines (const ElectorConfig *self)
   int rule = elector_protocol_find_rule (protocol, "check-quorum");
   guint32 criteria = 0;
 
-  if (elector_protocol_get_commit_rule (protocol) == ELECTOR_COMMIT_MAJORITY && availability != ELECTOR_PROMISE_NONE && availability != ELECTOR_PROMISE_NEVER)
+  if (elector_protocol_get_commit_rule (protocol) == ELECTOR_COMMIT_MAJORITY && availability != ELECTOR_PROMISE_NONE
+      && availability != ELECTOR_PROMISE_NEVER)
     criteria |= ELECTOR_CRITERION_BIT (PROGRESS);
   if (protocol->script != NULL ? elector_script_has_base_option (protocol->script, "check-quorum")
                                : rule >= 0 && elector_config_has_rule (self, (guint) rule))

@@ -6,6 +6,7 @@
 #include "base/units.h"
 #include "core/given.h"
 #include "core/lease.h"
+#include "core/needs.h"
 #include "core/stores.h"
 
 #include <glib/gi18n-lib.h>
@@ -192,7 +193,7 @@ apply_effect (ElectorWorld *self, ElectorNodeId id, ElectorRecord *effect, guint
       return;
     case ELECTOR_RECORD_LEADER:
       if (self->config.protocol->server != NULL && effect->peer != ELECTOR_NO_NODE
-          && self->config.protocol->selection != ELECTOR_SELECTION_APPOINTMENT && elector_config_is_server (&self->config, id))
+          && !elector_config_has_controller (&self->config) && elector_config_is_server (&self->config, id))
         effect->a = self->nodes[effect->peer - 1].grant = ++self->client.n_grants;
       break;
     case ELECTOR_RECORD_VALUE:

@@ -54,13 +54,6 @@ elector_run_step_changes_data (const ElectorRunStep *step)
   return elector_run_step_changes_log (step) || step->after.commit > step->before.commit || step->has_accepted;
 }
 
-static inline gboolean
-elector_account_is_controller (const Teller *self, guint node)
-{
-  return elector_protocol_get_selection (self->config->protocol) == ELECTOR_SELECTION_APPOINTMENT
-         && node == ELECTOR_CONTROLLER;
-}
-
 void elector_account_choose_steps (Teller *self, ElectorProperty property, const ElectorRaftBreach *breach);
 const ElectorRecord *elector_account_find_set_change (const Teller *self, const ElectorRunStep *step, guint value);
 gboolean elector_account_is_waiting_candidate (const Teller *self, guint node);

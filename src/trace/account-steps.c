@@ -2,7 +2,6 @@
 
 /* Chooses the steps that the account of a failure shows. */
 
-#include "core/lease.h"
 #include "core/needs.h"
 #include "core/stores.h"
 #include "trace/account-private.h"
@@ -41,7 +40,7 @@ elector_account_find_set_change (const Teller *self, const Step *step, guint val
   const ElectorRecord *before = NULL;
 
   if (after == NULL
-      || !(elector_account_is_controller (self, step->node) || step->after.status.role == ELECTOR_ROLE_LEADER))
+      || !(elector_config_is_controller (self->config, step->node) || step->after.status.role == ELECTOR_ROLE_LEADER))
     return NULL;
   for (const Step *other = step->previous; other != NULL && before == NULL; other = other->previous)
     before = find_set (self, other, value);
@@ -303,7 +302,7 @@ is_kept_alive (const Teller *self, const Step *step)
   const ElectorProtocol *protocol = self->config->protocol;
   const Step *poll = step->source != NULL ? step->source->source : NULL;
 
-  if (!elector_protocol_is_lease (protocol) || protocol->script == NULL || poll == NULL || poll->node != step->node
+  if (elector_protocol_elects (protocol) || protocol->script == NULL || poll == NULL || poll->node != step->node
       || poll->head.kind != ELECTOR_RECORD_TIMER || elector_run_step_changes_status (step)
       || elector_steps_is_rejection (self->steps, step))
     return FALSE;

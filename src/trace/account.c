@@ -413,7 +413,7 @@ format_step (const Teller *self, const Step *step)
     add_clause (clauses, "%s", _ ("stops with an error"));
   else if (step->node != ELECTOR_NO_NODE && step->head.kind != ELECTOR_RECORD_CRASH)
     {
-      if (elector_account_is_controller (self, step->node))
+      if (elector_config_is_controller (self->config, step->node))
         add_appointment_clause (self, step, clauses);
       else
         add_status_clauses (self, step, clauses);
@@ -450,7 +450,7 @@ add_final_sets (const Teller *self, ElectorNodeId node, GString *text)
 
   for (guint i = 0; i < ELECTOR_MAX_VALUES; i++)
     if (protocol->values[i].kind == ELECTOR_VALUE_NODES
-        && (elector_account_is_controller (self, node)
+        && (elector_config_is_controller (self->config, node)
             || (state->status.role == ELECTOR_ROLE_LEADER && (protocol->server_values >> i & 1) == 0)))
       {
         g_autofree char *set = elector_config_format_value (self->config, &protocol->values[i], state->values[i]);
@@ -480,15 +480,15 @@ format_node (const Teller *self, ElectorNodeId node)
   const Step *sent = elector_account_is_waiting_candidate (self, node) ? find_last_send (self, node) : NULL;
   const Step *loss = elector_account_find_loss_of_timers (self, node);
 
-  if (elector_account_is_controller (self, node))
+  if (elector_config_is_controller (self->config, node))
     add_clause (text, "%s", _ (self->config->protocol->server));
   if (status->condition != ELECTOR_CONDITION_UP)
     add_clause (text, "%s", status->condition == ELECTOR_CONDITION_PAUSED ? _ ("paused") : _ ("down"));
   else if (status->role == ELECTOR_ROLE_LEADER)
     add_clause (text, "%s", _ ("leader"));
-  else if (elector_account_is_controller (self, node) && status->leader != ELECTOR_NO_NODE)
+  else if (elector_config_is_controller (self->config, node) && status->leader != ELECTOR_NO_NODE)
     add_clause (text, _ ("has appointed node %s"), name_node (self, status->leader));
-  else if (elector_account_is_controller (self, node))
+  else if (elector_config_is_controller (self->config, node))
     add_clause (text, "%s", _ ("has appointed no leader"));
   else if (status->leader != ELECTOR_NO_NODE)
     add_clause (
@@ -500,7 +500,7 @@ format_node (const Teller *self, ElectorNodeId node)
     add_clause (text, _ ("term %u"), status->term);
   reword (self, text);
   add_final_sets (self, node, text);
-  if (knows_logs (self) && !elector_account_is_controller (self, node))
+  if (knows_logs (self) && !elector_config_is_controller (self->config, node))
     add_clause (text, _ ("log %s"), log);
   if (view->commit > 0)
     add_clause (text, _ ("committed up to index %u"), view->commit);

@@ -104,7 +104,7 @@ is_late (const ElectorBeats *self)
   const ElectorBeatEvent *event = &self->event;
 
   if (event->question == NULL || event->starts || event->crowns || event->led || event->fails
-      || elector_beats_have_controller (self))
+      || elector_config_has_controller (self->state.config))
     return FALSE;
   return self->crowning != NULL && self->crowning->number > event->question->number;
 }
@@ -301,7 +301,7 @@ elector_beats_tell_event (ElectorBeats *self)
       return;
     }
   /* A decision may undo the previous one, so it is news even if it was made before. */
-  self->event.keeps_order |= elector_beats_have_controller (self) && self->sent->len > 0;
+  self->event.keeps_order |= elector_config_has_controller (self->state.config) && self->sent->len > 0;
   if (event->begins_phase && !elector_record_is_fault (head))
     beat = find_phase (self, text);
   else

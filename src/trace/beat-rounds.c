@@ -177,7 +177,7 @@ elector_beats_fold_rounds (ElectorBeats *self, ElectorNodeId starter, guint32 te
   ElectorBeat *rounds = begin > 0 && elector_beat_repeats (self->list->pdata[begin - 1]) ? self->list->pdata[begin - 1] : NULL;
 
   /* The winner may be missing, and a controller does not try to win. */
-  if (elector_trace_is_partial (self->trace) || elector_beats_have_controller (self))
+  if (elector_trace_is_partial (self->trace) || elector_config_has_controller (self->state.config))
     return;
   if (rounds == NULL)
     begin = find_first_repetition (self, begin);

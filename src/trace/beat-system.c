@@ -333,7 +333,7 @@ elector_beats_tell_verdict (ElectorBeats *self, const ElectorRecord *record, gui
   if ((self->broken & ~before) == 0 || kind == 0
       || (record->detail == ELECTOR_PROPERTY_AGREEMENT && self->state.n_leaders != 1))
     return;
-  if (kind == ELECTOR_BEAT_NO_LEADER && elector_beats_have_controller (self))
+  if (kind == ELECTOR_BEAT_NO_LEADER && elector_config_has_controller (self->state.config))
     kind = ELECTOR_BEAT_NOT_APPOINTED;
   beat = elector_beats_tell (self, kind, position, ELECTOR_NO_NODE, ELECTOR_NO_NODE);
   if (kind == ELECTOR_BEAT_NOT_APPOINTED)

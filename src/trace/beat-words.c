@@ -37,7 +37,7 @@ static const ElectorBeatText appointment_beats[ELECTOR_N_BEATS] = {
 static const ElectorBeatText *
 get_words (const ElectorBeat *beat, const ElectorConfig *config)
 {
-  if (elector_beat_is_common (beat) && elector_protocol_get_selection (config->protocol) == ELECTOR_SELECTION_APPOINTMENT
+  if (elector_beat_is_common (beat) && elector_config_has_controller (config)
       && appointment_beats[beat->text - elector_common_beats].asserts != NULL)
     return &appointment_beats[beat->text - elector_common_beats];
   return beat->text;

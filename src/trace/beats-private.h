@@ -90,12 +90,6 @@ elector_beats_leads (const ElectorBeats *self, ElectorNodeId node)
 }
 
 static inline gboolean
-elector_beats_have_controller (const ElectorBeats *self)
-{
-  return elector_protocol_get_selection (self->state.config->protocol) == ELECTOR_SELECTION_APPOINTMENT;
-}
-
-static inline gboolean
 elector_beats_commit_in_sync (const ElectorBeats *self)
 {
   return elector_protocol_get_commit_rule (self->state.config->protocol) == ELECTOR_COMMIT_IN_SYNC;

@@ -126,7 +126,7 @@ find_timer_cause (ElectorTrace *trace, guint event)
   while (set != NONE && elector_trace_get_record (trace, set)->detail != fired->detail);
   if (set == NONE)
     return NONE;
-  if (elector_protocol_get_selection (elector_trace_get_config (trace)->protocol) == ELECTOR_SELECTION_APPOINTMENT)
+  if (elector_config_has_controller (elector_trace_get_config (trace)))
     {
       cause = find_replica_silence (trace, event);
       return cause != NONE ? cause : set;
@@ -230,7 +230,7 @@ format_question (const ElectorConfig *config, const ElectorStatus *status, Elect
     return g_strdup_printf (_("Why does node %s not answer?"), name);
   if (status->role == ELECTOR_ROLE_LEADER)
     return g_strdup_printf (_("Why does node %s lead?"), name);
-  if (elector_protocol_get_selection (config->protocol) == ELECTOR_SELECTION_APPOINTMENT && node == ELECTOR_CONTROLLER)
+  if (elector_config_is_controller (config, node))
     return status->leader == ELECTOR_NO_NODE ? g_strdup (_("Why has the controller appointed no leader?"))
                                              : g_strdup_printf (_("Why has the controller appointed node %s?"),
                                                                 elector_config_name_node (config, status->leader));

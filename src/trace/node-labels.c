@@ -22,12 +22,6 @@ elector_node_label_get_role (const ElectorConfig *config, guint node, ElectorRol
   return title != NULL ? g_intern_string (title) : word;
 }
 
-static gboolean
-has_controller (const ElectorConfig *config)
-{
-  return elector_protocol_get_selection (config->protocol) == ELECTOR_SELECTION_APPOINTMENT;
-}
-
 /* A controller is no replica, so it has no log. Some values exist only on servers. */
 gboolean
 elector_node_has_field (const ElectorConfig *config, guint node, ElectorField field)
@@ -35,7 +29,7 @@ elector_node_has_field (const ElectorConfig *config, guint node, ElectorField fi
   if (elector_protocol_get_field_name (config->protocol, field) == NULL)
     return FALSE;
   if (field == ELECTOR_FIELD_LOG_LENGTH || field == ELECTOR_FIELD_LOG_TERM || field == ELECTOR_FIELD_COMMIT)
-    return !has_controller (config) || node != ELECTOR_CONTROLLER;
+    return !elector_config_is_controller (config, node);
   return field < ELECTOR_FIELD_VALUES || (config->protocol->server_values >> (field - ELECTOR_FIELD_VALUES) & 1) == 0
          || elector_config_is_server (config, node);
 }
@@ -63,7 +57,7 @@ make_out_of_sync (const char *second)
 ElectorLabelValues
 elector_node_label_sample (const ElectorConfig *config)
 {
-  return has_controller (config) ? make_out_of_sync ("") : elector_config_sample_node_values (config);
+  return elector_config_has_controller (config) ? make_out_of_sync ("") : elector_config_sample_node_values (config);
 }
 
 static ElectorLabelValues
@@ -107,7 +101,7 @@ elector_node_label_read (const ElectorState *state, ElectorNodeId node)
   ElectorReplicas replicas;
 
   /* A controller has no view before its first appointment. */
-  if (!has_controller (state->config) || controller->status.term == 0)
+  if (!elector_config_has_controller (state->config) || controller->status.term == 0)
     return elector_state_read_node_values (state, node);
   replicas = elector_config_read_replicas (state->config, controller->values);
   if (node == ELECTOR_CONTROLLER)

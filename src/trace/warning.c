@@ -201,12 +201,6 @@ is_harmless_delay (const Violation *self, const ElectorRecord *fault, const Elec
          && timeout->time - fault->time > elector_config_get_settle_time (self->config);
 }
 
-static gboolean
-has_controller (const Violation *self)
-{
-  return elector_protocol_get_selection (self->config->protocol) == ELECTOR_SELECTION_APPOINTMENT;
-}
-
 /* Returns why a replica's session expired in an event, or NONE: it is down or paused, it has restarted within the
  * session, or its last heartbeat did not arrive. */
 static guint
@@ -308,7 +302,7 @@ follow_chain (const Violation *self)
         found = event;
       if (found != NONE)
         return found;
-      if (head->kind == ELECTOR_RECORD_TIMER && has_controller (self))
+      if (head->kind == ELECTOR_RECORD_TIMER && elector_config_has_controller (self->config))
         return explain_replica_timeout (self, event);
       event = head->kind == ELECTOR_RECORD_TIMER ? follow_timeout (self, event, &cause)
                                                  : elector_cause_find (self->trace, event);
@@ -541,7 +535,7 @@ describe_effect (const Violation *self)
                                                  (double) tenths / 10) };
     case ELECTOR_PROPERTY_AVAILABILITY:
       return (Effect) { .text = g_strdup_printf (
-                            has_controller (self)
+                            elector_config_has_controller (self->config)
                                 ? _ ("the replicas that reach the controller had no leader for at least %.1f s")
                                 : _ ("a connected majority had no leader for at least %.1f s"),
                             (double) tenths / 10) };

@@ -59,7 +59,7 @@ partition (ElectorSimulation *simulation)
 
       groups[elector_config_get_ring_node (state->config, position) - 1] = 1;
     }
-  if (elector_protocol_get_selection (state->config->protocol) == ELECTOR_SELECTION_APPOINTMENT)
+  if (elector_config_has_controller (state->config))
     groups[ELECTOR_CONTROLLER - 1] = 0;
   elector_tools_partition (simulation, groups);
 }

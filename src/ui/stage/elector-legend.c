@@ -147,7 +147,7 @@ elector_legend_set_config (ElectorLegend *self, const ElectorConfig *config)
     if (self->roles[i] != NULL)
       gtk_label_set_label (self->roles[i], elector_node_label_get_role (config, ELECTOR_NO_NODE, (ElectorRole) i));
   gtk_widget_set_visible (gtk_widget_get_parent (GTK_WIDGET (self->roles[ELECTOR_ROLE_CANDIDATE])),
-                          elector_protocol_get_selection (config->protocol) != ELECTOR_SELECTION_APPOINTMENT);
+                          !elector_config_has_controller (config));
 }
 
 /* What one can do with the nodes now, in a sentence; "" keeps its line free, and NULL does not. all: a click shows all
@@ -176,7 +176,7 @@ get_scope (const ElectorConfig *config)
 {
   if (config == NULL)
     return WITH_ANY;
-  return elector_protocol_get_selection (config->protocol) == ELECTOR_SELECTION_APPOINTMENT ? WITH_CONTROLLER
+  return elector_config_has_controller (config) ? WITH_CONTROLLER
                                                                                             : WITH_CANDIDATES;
 }
 
