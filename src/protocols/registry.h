@@ -8,8 +8,8 @@
 #include "core/protocol-error.h"
 #include "core/protocol.h"
 
-/* The number of different ids, built-in ones included. A set of algorithms, and 1 << their number, fit 32 bits. */
-#define ELECTOR_REGISTRY_MAX_PROTOCOLS 31
+/* The number of different ids, built-in ones included. A set of algorithms fits 32 bits. */
+#define ELECTOR_REGISTRY_MAX_PROTOCOLS 32
 
 gboolean elector_registry_add (const ElectorProtocol *protocol, GError **error);
 

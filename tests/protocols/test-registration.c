@@ -143,7 +143,7 @@ test_replace_and_fill (void)
       g_assert_true (elector_registry_add (&others[i], NULL));
       g_assert_cmpuint (elector_registry_get_bit (&others[i]), ==, 1U << i);
     }
-  ASSERT_REFUSED (LIMIT, "at most 31 algorithms", p.id = "one-more");
+  ASSERT_REFUSED (LIMIT, "at most 32 algorithms", p.id = "one-more");
   g_assert_true (elector_registry_add (&versions[0], NULL));
 }
 
