@@ -63,7 +63,9 @@ typedef struct
   guint32 term;
   ElectorNodeId node;
   guint8 is_accepted;
-  guint8 is_lost;
+  guint8 is_lost : 1;        /* The newest leader lacks it, or it is overwritten. */
+  guint8 was_lost : 1;       /* It has violated the property, even if a later leader has it. */
+  guint8 is_overwritten : 1; /* in the resource, and so for good */
 } ElectorLoggedWrite;
 
 /* The evidence of a violation:

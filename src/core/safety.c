@@ -181,6 +181,16 @@ lose_write (ElectorSafety *self, ElectorWitness loss)
   self->violated |= BIT (WRITES);
 }
 
+/* Marks a write that has violated the property as lost, or as restored. */
+static void
+set_lost (ElectorSafety *self, ElectorLoggedWrite *write, gboolean is_lost)
+{
+  self->n_restored -= write->was_lost && !write->is_lost;
+  self->n_restored += !is_lost;
+  write->was_lost = TRUE;
+  write->is_lost = is_lost != FALSE;
+}
+
 /* A duplicated request is appended twice. A leader accepts the writes of its term in order, so this is its oldest copy
  * after the last one that it has accepted. */
 static ElectorLoggedWrite *
@@ -215,11 +225,15 @@ fold_accept (ElectorSafety *self, const ElectorRecord *record)
       self->has_early_writes = self->accepts_early = TRUE;
       self->unchecked |= BIT (WRITES);
     }
-  if (record->b == 0 || (replaced != NULL && replaced->is_lost))
+  if (record->b == 0)
     return;
+  if (replaced == NULL || !replaced->was_lost)
+    lose_write (self, (ElectorWitness) { record->node, record->peer, record->b, 1 });
   if (replaced != NULL)
-    replaced->is_lost = TRUE;
-  lose_write (self, (ElectorWitness) { record->node, record->peer, record->b, 1 });
+    {
+      replaced->is_overwritten = TRUE;
+      set_lost (self, replaced, TRUE);
+    }
   self->unchecked |= BIT (WRITES);
 }
 
@@ -305,10 +319,33 @@ get_view (const ElectorSafety *self)
   };
 }
 
-/* Counts each accepted write from the first on that a leader lacks, once. */
+guint32
+elector_safety_find_newest_log (const ElectorSafety *self, ElectorEntries *log)
+{
+  guint32 newest = 0;
+
+  for (const ElectorNodeView *node = self->nodes; node < self->nodes + self->n_nodes; node++)
+    {
+      guint32 term = node->status.role == ELECTOR_ROLE_LEADER ? node->status.term
+                                                              : elector_entries_get_term (node->log, node->log.length);
+
+      if (term > newest)
+        {
+          newest = term;
+          *log = node->log;
+        }
+    }
+  return newest;
+}
+
+/* Counts each accepted write from the first on that a leader lacks, once. Such a write stays lost only while the newest
+ * leader lacks it: a replica that was away in between can become the leader, and still have it. */
 static void
 check_writes (ElectorSafety *self, ElectorClusterView view, guint first)
 {
+  ElectorEntries log = { 0 };
+  guint32 term = elector_safety_find_newest_log (self, &log);
+
   view.n_writes = 1;
   for (guint i = first; i < self->logs.writes->len; i++)
     {
@@ -316,11 +353,13 @@ check_writes (ElectorSafety *self, ElectorClusterView view, guint first)
       ElectorWitness loss;
 
       view.writes = write;
-      if (write->is_accepted && !write->is_lost && !elector_property_holds (ELECTOR_PROPERTY_WRITES, &view, &loss))
+      if (write->is_accepted && !write->was_lost && !elector_property_holds (ELECTOR_PROPERTY_WRITES, &view, &loss))
         {
-          write->is_lost = TRUE;
+          set_lost (self, write, TRUE);
           lose_write (self, loss);
         }
+      if (write->was_lost && !write->is_overwritten && term > write->term)
+        set_lost (self, write, elector_entries_get_term (log, write->index) != write->term);
     }
 }
 
@@ -360,10 +399,11 @@ elector_safety_check (ElectorSafety *self)
   if (check (self, ELECTOR_PROPERTY_COMMIT_MAJORITY, &view) && self->committer != ELECTOR_NO_NODE)
     self->on_majority =
         elector_entries_get_prefix (self->nodes[self->committer - 1].log, self->nodes[self->committer - 1].commit);
-  /* Only an incomplete leader can lack a committed write. Any new leader can lack one that was accepted early. */
+  /* Only an incomplete leader can lack a committed write. Any new leader can lack one that was accepted early, or
+   * have one that was lost. */
   if (!check (self, ELECTOR_PROPERTY_LEADER_COMPLETENESS, &view)
-      || (self->has_early_writes && (self->unchecked & BIT (LEADER_COMPLETENESS)) != 0
-          && self->new_commit.node == ELECTOR_NO_NODE))
+      || ((self->has_early_writes || (self->violated & BIT (WRITES)) != 0)
+          && (self->unchecked & BIT (LEADER_COMPLETENESS)) != 0 && self->new_commit.node == ELECTOR_NO_NODE))
     {
       check_writes (self, view, 0);
       has_news = TRUE;

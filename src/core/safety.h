@@ -21,6 +21,7 @@ typedef struct
 
   guint32 violated; /* bit i: property i */
   ElectorWitness violations[ELECTOR_N_PROPERTIES];
+  guint32 n_restored; /* the writes that one leader lacked, and that the newest has */
 
   /* The present event. */
   guint32 unchecked; /* bit i: it may have violated property i */
@@ -66,6 +67,17 @@ elector_safety_fold (ElectorSafety *self, const ElectorRecord *record)
 /* Checks what the last event may have violated. Call it between events. Returns whether violated or its evidence may
  * have changed. */
 gboolean elector_safety_check (ElectorSafety *self);
+
+/* Finds the log of the newest leader and returns its term. If that leader is gone, a log that ends in its term stands
+ * in: it has all the entries that the leader had from earlier terms. */
+guint32 elector_safety_find_newest_log (const ElectorSafety *self, ElectorEntries *log);
+
+/* Returns how many accepted writes are lost now. */
+static inline guint32
+elector_safety_count_lost (const ElectorSafety *self)
+{
+  return self->violations[ELECTOR_PROPERTY_WRITES].b - self->n_restored;
+}
 
 /* Whether the run has shown anything that could violate a log property, and all entries are known. */
 gboolean elector_safety_has_evidence (const ElectorSafety *self, ElectorProperty property);

@@ -109,14 +109,15 @@ count_lost_writes (ElectorState *self)
 {
   ElectorStateClient *client = &self->client;
 
-  if (client->lost == self->safety.violations[ELECTOR_PROPERTY_WRITES].b)
+  if (self->safety.violations[ELECTOR_PROPERTY_WRITES].b == 0)
     return;
-  client->lost = self->safety.violations[ELECTOR_PROPERTY_WRITES].b;
+  client->lost = elector_safety_count_lost (&self->safety);
   for (guint i = 0; i < client->n_recent; i++)
     {
       const ElectorLoggedWrite *write = elector_logs_find_number (&self->safety.logs, client->recent[i].number);
 
-      client->recent[i].lost |= write != NULL && write->is_lost;
+      if (write != NULL && write->was_lost)
+        client->recent[i].lost = write->is_lost;
     }
 }
 

@@ -198,8 +198,13 @@ add_incident (ElectorHeader *self, GString *status, const ElectorState *state, E
   /* Translators: a time, and a violation such as "2 accepted writes lost" */
   g_autofree char *sentence = g_strdup_printf (
       property == ELECTOR_PROPERTY_WRITES && finding.b > 1 ? _ ("Since %s: %s.") : _ ("At %s: %s."), time, words);
+  guint n = property == ELECTOR_PROPERTY_WRITES ? state->safety.n_restored : 0;
+  g_autofree char *restored = g_strdup_printf (
+      g_dngettext (GETTEXT_PACKAGE, "A later leader restored %u write.", "A later leader restored %u writes.", n), n);
 
   elector_outlook_append_sentence (status, sentence);
+  if (n > 0)
+    elector_outlook_append_sentence (status, restored);
   self->tone = MAX (self->tone, finding.verdict);
   self->incident = finding.since;
 }

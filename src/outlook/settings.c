@@ -291,7 +291,7 @@ elector_settings_count_lost_writes (const ElectorOutlookSettings *self, const El
   while (elector_allowance_step (&allowance, &world, request->time + elector_world_stretch (&world, settle_time)))
     elector_safety_check (&safety);
   if (!elector_allowance_is_spent (&allowance))
-    n = safety.violations[ELECTOR_PROPERTY_WRITES].b;
+    n = elector_safety_count_lost (&safety);
   elector_world_clear (&world);
   elector_safety_clear (&safety);
   return n;

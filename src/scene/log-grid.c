@@ -111,27 +111,6 @@ read_refusals (ElectorLogGrid *self, ElectorTrace *trace, guint position, Electo
     }
 }
 
-/* Finds the log of the newest leader and returns its term. If that leader is gone, a log that ends in its term stands
- * in: it has all the entries that the leader had from earlier terms. */
-static guint32
-find_newest_log (const ElectorSafety *safety, ElectorEntries *log)
-{
-  guint32 newest = 0;
-
-  for (const ElectorNodeView *node = safety->nodes; node < safety->nodes + safety->n_nodes; node++)
-    {
-      guint32 term = node->status.role == ELECTOR_ROLE_LEADER ? node->status.term
-                                                              : elector_entries_get_term (node->log, node->log.length);
-
-      if (term > newest)
-        {
-          newest = term;
-          *log = node->log;
-        }
-    }
-  return newest;
-}
-
 static void
 add_lost_range (ElectorLogGrid *self, guint32 first, guint32 last)
 {
@@ -144,7 +123,7 @@ read_losses (ElectorLogGrid *self, const ElectorSafety *safety)
 {
   const GArray *commits = safety->logs.commits;
   ElectorEntries log = { 0 };
-  guint32 term = find_newest_log (safety, &log);
+  guint32 term = elector_safety_find_newest_log (safety, &log);
 
   for (guint i = commits->len; i > 0 && self->losses->len < MAX_LOSSES; i--)
     {

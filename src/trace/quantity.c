@@ -130,6 +130,7 @@ elector_counts_subtract (ElectorCounts *self, const ElectorCounts *before)
 
   for (gsize i = 0; i < G_STRUCT_OFFSET (ElectorCounts, winner) / sizeof *numbers; i++)
     numbers[i] -= old[i];
+  self->writes_lost = MAX (self->writes_lost, 0); /* A later leader can restore writes. */
 }
 
 gboolean

@@ -97,6 +97,14 @@ class Replicas(Case):
                                  f'! Node 2 crashed, and then node 3 led without write .* “{option[7:]}” allows')
             self.assertIn('Writes lost: 0\n', self.summarize(30, faults))
 
+    def test_later_leader_restores_a_write(self):
+        faults = '1s pause 3; 1s pause 4; 12s write 2; 13s pause 2; 24s resume 3; 26s pause 3; 37s resume 2'
+        self.assertIn('Writes lost: 1\n', self.summarize(36, faults, UNCLEAN))
+        self.assertIn('Writes lost: 0\n', self.summarize(40, faults, UNCLEAN))
+        self.assertIn('led without write 1', self.summarize(40, faults, UNCLEAN))
+        self.assertIn('Writes lost: 0\n', self.summarize(40, faults + '; 39s write 2', UNCLEAN, '--since=30s'))
+        self.assertIn('Writes lost: 1\n', self.summarize(60, faults + '; 40s crash 2; 41s resume 4', UNCLEAN))
+
     def test_warning_names_what_silenced_the_leader(self):
         for fault, cause in (('pause 2', 'Node 2 was paused'), ('crash 2; 5s recover 2', 'Node 2 crashed'),
                              ('cut 2>1', 'A link was cut'), ('shutdown 2', 'Node 2 was shut down')):

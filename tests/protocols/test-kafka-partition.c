@@ -414,9 +414,7 @@ play_random (guint32 rules, guint64 seed)
   g_assert_cmpstr (write_to (self, 2), ==, "acknowledged");
   g_assert_cmpstr (elector_fixture_find_broken_promise (self), ==, NULL);
   lost = list_lost (self);
-
-  /* The monitor also counts a write that one leader lacked, and a later one has again. */
-  g_assert_cmpuint (self->state.client.lost, >=, lost->len);
+  g_assert_cmpuint (self->state.client.lost, ==, lost->len);
   return lost->len;
 }
 

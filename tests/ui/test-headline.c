@@ -285,6 +285,22 @@ get_button_label (GtkWidget *headline, const char *id)
   return gtk_widget_get_mapped (GTK_WIDGET (button)) ? gtk_label_get_label (GTK_LABEL (gtk_button_get_child (button))) : NULL;
 }
 
+static void
+test_restored_write (void)
+{
+  g_autoptr (ElectorSimulation) simulation = ui_fixture_simulate (
+    "[run]\nalgorithm=kafka-partition\nnodes=3\n[rules]\nunclean-election=true\n[faults]\n"
+    "1=1s crash 3\n2=12s write 2\n3=13s crash 2\n4=24s recover 3\n5=26s crash 3\n6=37s recover 2\n", 40 * ELECTOR_SEC);
+  GtkWidget *headline = g_object_new (ELECTOR_TYPE_HEADLINE, "simulation", simulation, NULL);
+  GtkWidget *window = ui_fixture_show (headline, 780, 200);
+
+  elector_headline_set_status (ELECTOR_HEADLINE (headline), ELECTOR_STATUS_REMEDIES);
+  ui_fixture_wait_outlook (simulation, headline);
+  g_assert_true (g_str_has_suffix (gtk_label_get_label (get_part (headline, "words")),
+                                   "1 accepted write lost. A later leader restored 1 write."));
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
 /* A lost write stays in the status of a cluster that works again, and its button goes there. */
 static void
 test_incident (void)
@@ -462,6 +478,7 @@ main (int argc, char **argv)
   g_test_add_data_func ("/headline/follow/narrow", GINT_TO_POINTER (400), test_follow);
   g_test_add_data_func ("/headline/follow/wide", GINT_TO_POINTER (900), test_follow);
   g_test_add_func ("/headline/incident", test_incident);
+  g_test_add_func ("/headline/restored-write", test_restored_write);
   g_test_add_func ("/headline/many", test_many);
   g_test_add_func ("/headline/remedies", test_remedies);
   g_test_add_func ("/headline/unstable", test_unstable);
