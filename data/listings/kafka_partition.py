@@ -47,6 +47,8 @@ class Node:                                           #: class
         disk = self.disk                              #: own-disk
         if incarnation == disk.registered[sender]:    #: if-registered
             disk.stopped.add(sender)                  #: note-stopped
+            self.waits[sender] = (time.monotonic()    #: keep-session
+                                  + SESSION_TIMEOUT)  #: keep-session
             if sender in disk.unfenced:               #: if-has-session
                 self.fence(sender)                    #: let-go
 
@@ -73,7 +75,9 @@ class Node:                                           #: class
 
     def admit(self, broker, incarnation, clean):      #: def-admit
         disk = self.disk                              #: own-disk
-        if broker in disk.unfenced:                   #: if-has-session
+        end = self.waits.get(broker, 0)               #: session-end
+        if (broker in disk.unfenced                   #: if-old-session
+                or time.monotonic() < end):           #: if-old-session
             return                                    #: duplicate
         clean &= (incarnation                         #: is-clean
                   == disk.registered[broker] + 1)     #: is-clean

@@ -170,6 +170,7 @@ expire_session (KafkaState *self, const ElectorInput *input, ElectorEffects *eff
   fence (self, input, effects, broker);
 }
 
+/* Kafka's notice is a heartbeat, so it renews the session, although the broker is fenced. */
 static void
 receive_shutdown (KafkaState *self, const ElectorInput *input, ElectorEffects *effects)
 {
@@ -178,6 +179,7 @@ receive_shutdown (KafkaState *self, const ElectorInput *input, ElectorEffects *e
   if (input->message.values[0] != self->registered[broker - 1])
     return;
   self->stopped |= only (broker);
+  self->peers[broker - 1].waits_until = input->clock + input->config->parameters[KAFKA_TIMER_SESSION].low;
   if (!has (self->unfenced, broker))
     return;
   STEP (LET_GO, broker, 0);
@@ -192,7 +194,7 @@ register_broker (KafkaState *self, const ElectorInput *input, ElectorEffects *ef
   guint32 incarnation = input->message.values[1];
   gboolean is_clean = input->message.flags == KAFKA_FLAG_CLEAN && incarnation == self->registered[broker - 1] + 1;
 
-  if (has (self->unfenced, broker))
+  if (has (self->unfenced, broker) || input->clock < self->peers[broker - 1].waits_until)
     {
       STEP (DUPLICATE, broker, 0);
       return;

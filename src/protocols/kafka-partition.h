@@ -126,7 +126,7 @@ typedef enum
 typedef struct
 {
   ElectorTime heard;       /* when its last heartbeat came, or when it had last caught up */
-  ElectorTime waits_until; /* Until then, its fetch waits for new entries. */
+  ElectorTime waits_until; /* Until then, its fetch waits for new entries, or its session outlasts its shutdown. */
   guint32 match;           /* how many entries of the leader's log it has */
   guint32 target;          /* the length of that log at its last fetch */
 } KafkaPeer;

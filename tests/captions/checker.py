@@ -461,7 +461,7 @@ class Assertions:
         return self._peer == number and self._cluster.nodes[number].restarts > 0
 
     def restarted_in_session(self, number):
-        return (self._peer == number and number in self._cluster.unfenced
+        return (self._peer == number and self._cluster.has_session(number)
                 and self._cluster.nodes[number].restarts > self._cluster.registered[number])
 
     def renews_sessions(self, _value):

@@ -87,11 +87,15 @@ class Cluster:
         self.has_controller = run['algorithm'] == 'kafka-partition'
         self.unfenced = frozenset()  # as the controller has last published it
         self.registered = {}  # likewise, the incarnation of each broker
+        self.stopped = {}  # the incarnation of each broker when the controller last heard of its shutdown
         self.event = []
         self.before = None
 
     def is_majority(self, count):
         return 2 * count > self.size
+
+    def has_session(self, number):
+        return number in self.unfenced or self.stopped.get(number) == self.registered[number]
 
     def leaders(self):
         return [node.number for node in self.nodes.values() if node.leads()]
@@ -112,6 +116,8 @@ class Cluster:
                                       node.sent_to, dict(node.values), self.unfenced)
         if any(record.get('step') in ('fence', 'let-go') for record in event):
             self.unfenced = frozenset()  # If no broker is left, no message says so.
+        if event[0]['kind'] == 'deliver' and event[0]['message'] == 'SHUTDOWN' and self.has_controller:
+            self.stopped[event[0]['peer']] = event[0].get('incarnation', 0)
         for i, record in enumerate(event, position):
             handler = getattr(self, 'on_' + record['kind'].replace('-', '_'), None)
             if handler:

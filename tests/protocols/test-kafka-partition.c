@@ -271,6 +271,9 @@ test_rules (void)
 {
   /* A restart within the session has to wait for its end. */
   check_script (1, "crash 2; 1; recover 2; 6; = 2/234/; 4; = 3/234/");
+  /* So does one after a graceful shutdown, as on a real Kafka 4.4.0. A restarted controller forgets that session. */
+  check_script (1, "shutdown 3; 1; recover 3; 7; = 2/24/; 4; = 2/234/");
+  check_script (1, "shutdown 3; 1; crash 1; recover 1; recover 3; 1; = 2/234/");
   /* A follower lags for 30 s before it is dropped, and only if it lacks an entry. */
   check_script (1, "cut 2-3; write 2; 29; = 2/234/; 2; = 2/24/; heal; 2; = 2/234/");
   check_script (1, "cut 2>3; write 2; 29; = 2/234/; 3; = 2/24/; 60; = 2/24/");
@@ -283,10 +286,10 @@ test_rules (void)
   /* The last leader has to wait for each eligible replica. */
   check_script (2, "shutdown 3; crash 4; 10; crash 2; 10; recover 2; 30; = 0//4; recover 4; 2; = 2/24/");
   /* The preferred replica takes over, but only if it is in sync. */
-  check_script (1, "shutdown 2; 1; recover 2; 297; = 3/234/; 2; = 2/234/");
+  check_script (1, "shutdown 2; 9; recover 2; 289; = 3/234/; 2; = 2/234/");
   check_script (1, "shutdown 2; 310; = 3/34/; recover 2; 2; campaign 1; 1; = 2/234/");
   /* A minimum above the number of replicas counts as that number. */
-  check_script (5, "shutdown 4; 1; = 2/23/4; recover 4; 2; = 2/234/");
+  check_script (5, "shutdown 4; 10; = 2/23/4; recover 4; 2; = 2/234/");
 }
 
 /* Real failovers took 7.9 to 9.2 s after a kill, and 0.04 to 0.13 s after a shutdown. */
