@@ -818,8 +818,8 @@ N_("the ISR shrinks to node 3, so “all” means one replica. The write has a s
 N_("The ISR grows again")
 /* Translators: text of [step 6] in the lesson kafka */
 N_("Node 2 returns, and fetches the write that it missed. Then the leader asks the controller, with "
-   "AlterPartition, to add it to the ISR. Only now may it lead again. A follower that lags for 30 s is "
-   "removed by such a request too.")
+   "AlterPartition, to add node 2 to the ISR. Only now may node 2 lead again. A follower that lags for "
+   "30 s is removed by such a request too.")
 /* Translators: title of [step 7] in the lesson kafka */
 N_("A write with acks=1")
 /* Translators: text of [step 7] in the lesson kafka */
@@ -851,8 +851,8 @@ N_("It lacks w2 and w3.")
 /* Translators: replies of [step 8] in the lesson kafka */
 N_("Its log is longer than that of node 3, but lacks w3.")
 /* Translators: because of [step 8] in the lesson kafka */
-N_("only node 2 has every acknowledged write. Nothing can be committed without it, so it may still lead,"
-   " and the controller waits.")
+N_("only node 2 has every acknowledged write. The controller removes it from the ISR, but lists it as an"
+   " eligible leader replica (ELR), and waits for it.")
 /* Translators: title of [step 9] in the lesson kafka */
 N_("Wait or lose: the unclean election")
 /* Translators: text of [step 9] in the lesson kafka */
@@ -867,20 +867,20 @@ N_("{value}: acknowledged writes lost: {answer}.")
 N_("A minimum of 2 costs availability")
 /* Translators: text of [step 10] in the lesson kafka */
 N_("The trouble began when w3 was acknowledged with one copy. Go back to that moment: only node 2 is up."
-   " A leader refuses acks=all writes while the ISR is smaller than min.insync.replicas. Compare the "
-   "default, 1, with 2.")
+   " A leader refuses acks=all writes while the ISR is smaller than min.insync.replicas. With 2 instead "
+   "of the default of 1, node 4 misses nothing, and may still lead.")
 /* Translators: control of [step 10] in the lesson kafka */
 N_("Minimum ISR size")
 /* Translators: outcome of [step 10] in the lesson kafka */
-N_("{value}: write accepted: {answer}.")
+N_("{value}: write acknowledged: {answer}.")
 /* Translators: title of [step 11] in the lesson kafka */
 N_("A minimum of 2 buys a second copy")
 /* Translators: text of [step 11] in the lesson kafka */
 N_("Again node 2 crashes, and the others return. Try both values. With a minimum of 2, nothing was "
-   "acknowledged after node 4 shut down. So it stays an eligible leader replica (ELR), and is appointed "
-   "without any loss. Only then does node 3 catch up.")
+   "acknowledged after node 4 shut down. So node 4 is an eligible leader replica, and is appointed "
+   "without any loss. It takes writes once node 3 is in sync.")
 /* Translators: control of [step 11] in the lesson kafka */
-N_("Minimum")
+N_("Minimum ISR")
 /* Translators: outcome of [step 11] in the lesson kafka */
 N_("{value}: a new leader: {answer}.")
 /* Translators: title of [step 12] in the lesson kafka */
@@ -1019,8 +1019,9 @@ N_("Kubernetes keeps its state in etcd, a store whose members run Raft. Their le
 /* Translators: title of [step 2] in the lesson real-systems */
 N_("The second election: the scheduler’s lease")
 /* Translators: text of [step 2] in the lesson real-systems */
-N_("One scheduler at a time assigns work to machines. Nobody votes: it keeps renewing a lease, which the"
-   " API server, node 1, stores in etcd. The lease lasts 15 s. Its holder, node 3, has just crashed.")
+N_("One scheduler at a time assigns work to machines. Nobody votes: that scheduler keeps renewing a "
+   "lease, which the API server, node 1, stores in etcd. The lease lasts 15 s. Its holder, node 3, has "
+   "just crashed.")
 /* Translators: ask of [step 2] in the lesson real-systems */
 N_("Will another scheduler take over within 10 s?")
 /* Translators: replies of [step 2] in the lesson real-systems */
@@ -1054,7 +1055,7 @@ N_("MongoDB waits ten seconds")
 /* Translators: text of [step 5] in the lesson real-systems */
 N_("MongoDB elects its leader, the primary, much as Raft does. But it waits at least 10 s from the last "
    "heartbeat, which came before the crash. That rides out short stalls, and makes a crash costly. Node "
-   "2 times out milliseconds before node 3, and wins for now.")
+   "2 times out just before node 3, and wins despite its low priority.")
 /* Translators: title of [step 6] in the lesson real-systems */
 N_("MongoDB’s priorities")
 /* Translators: text of [step 6] in the lesson real-systems */
@@ -1065,8 +1066,8 @@ N_("Will node 3 replace the healthy primary?")
 /* Translators: replies of [step 6] in the lesson real-systems */
 N_("Node 2 would stay only if its priority were at least as high.")
 /* Translators: because of [step 6] in the lesson real-systems */
-N_("node 3 sees a primary of lower priority, waits, and calls an election. Unlike in bully, it still "
-   "needs a majority of the votes.")
+N_("node 3 sees a primary of lower priority, waits, and calls an election. It still needs a majority of "
+   "the votes.")
 /* Translators: title of [step 7] in the lesson real-systems */
 N_("ZooKeeper compares histories")
 /* Translators: text of [step 7] in the lesson real-systems */
@@ -1083,14 +1084,14 @@ N_("it shares the highest zxid with nodes 1 and 2, and its id breaks the tie.")
 N_("The timeout decides the failover time")
 /* Translators: text of [step 8] in the lesson real-systems */
 N_("Each bar is one simulated crash. It lasts about as long as that system’s default timeout. ZooKeeper "
-   "runs with 1 s here; its sample configuration has 10 s. A shorter timeout gives a faster failover, "
-   "but more false alarms. The next lesson explains Kafka’s two bars.")
+   "has 1 s here; a real one waits until the connection closes, or else 10 s. A shorter timeout gives a "
+   "faster failover, but more false alarms. The next lesson explains Kafka’s two bars.")
 /* Translators: chart of [step 8] in the lesson real-systems */
 N_("etcd")
 /* Translators: chart of [step 8] in the lesson real-systems */
 N_("Kafka controller")
 /* Translators: chart of [step 8] in the lesson real-systems */
-N_("Kafka partition")
+N_("Kafka broker")
 /* Translators: chart of [step 8] in the lesson real-systems */
 N_("MongoDB")
 /* Translators: chart of [step 8] in the lesson real-systems */
@@ -2557,12 +2558,15 @@ N_("Handles a broker’s notice that it stops.")
 N_("Is the message from the process that is registered?")
 /* Translators: note-stopped of the listing kafka_partition */
 N_("A late heartbeat of that process must not unfence it.")
+/* Translators: keep-session of the listing kafka_partition */
+N_("As in Kafka 4.4, the notice counts as a heartbeat. So the broker cannot register again for one "
+   "session timeout.")
 /* Translators: if-has-session of the listing kafka_partition */
-N_("Does the broker still have a session?")
+N_("Is the broker still unfenced?")
 /* Translators: let-go of the listing kafka_partition */
 N_("Nobody waits for a timeout, so this failover is quick.")
 /* Translators: def-fence of the listing kafka_partition */
-N_("Ends a broker’s session.")
+N_("Takes a broker out of service.")
 /* Translators: mark-fenced of the listing kafka_partition */
 N_("A fenced broker can neither lead nor join the ISR.")
 /* Translators: leave-isr of the listing kafka_partition */
@@ -2593,6 +2597,10 @@ N_("The last update may have been lost.")
 N_("The timer runs for the session that expires next.")
 /* Translators: def-admit of the listing kafka_partition */
 N_("Registers a broker that has restarted.")
+/* Translators: session-end of the listing kafka_partition */
+N_("A session outlasts a graceful shutdown.")
+/* Translators: if-old-session of the listing kafka_partition */
+N_("Does the previous process still have a session?")
 /* Translators: duplicate of the listing kafka_partition */
 N_("The previous process might still be running. So even a quick restart of the leader causes a "
    "failover.")
@@ -5064,8 +5072,8 @@ N_("Runs when a follower has not heard from its leader, or a leader from a quoru
 N_("The node has lost contact with its leader or its quorum, and starts a new election. That succeeds "
    "only if a quorum agrees.")
 /* Translators: line-159 of the listing zookeeper */
-N_("A node gives up on its leader or its quorum after this many seconds. In ZooKeeper, that limit is "
-   "syncLimit × tickTime.")
+N_("A node gives up on its leader or its quorum after this many seconds. ZooKeeper waits for syncLimit ×"
+   " tickTime, or until the connection closes.")
 /* Translators: line-160 of the listing zookeeper */
 N_("A longer wait gives a slow node with newer data a chance, but delays every election. ZooKeeper’s "
    "finalizeWait is 200 ms.")
