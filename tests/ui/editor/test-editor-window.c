@@ -256,9 +256,12 @@ test_distant_error (Fixture *self, gconstpointer data)
   settle (self);
   line = elector_code_text_get_error_line (self->text);
   g_assert_cmpint (line, >, 0);
-  g_assert_false (elector_code_text_shows_line (self->text, line));
   title = g_strdup_printf ("Error in line %d", line + 1);
-  g_assert_cmpstr (get_label (self->code, "status_title"), ==, title);
+
+  /* The status follows a scroll one frame later. */
+  while (!g_str_equal (get_label (self->code, "status_title"), title))
+    ui_fixture_wait_frame (self->code);
+  g_assert_false (elector_code_text_shows_line (self->text, line));
   g_assert_true (g_str_has_prefix (gtk_label_get_text (status), "self.set_leader does not exist."));
   elector_code_text_handle_key (self->text, GDK_KEY_Escape, 0);
   while (g_str_equal (get_label (self->code, "status_title"), title))
