@@ -479,14 +479,18 @@ observe_no_stop (const ElectorCase *loss, ElectorEvidence *evidence)
   /* The others may still name a leader that is stopping, so its signal can precede the first line about its tenure. */
   const ElectorFact *last = elector_member_find_last (
       loss->leader, ELECTOR_FACT_BIT (SIGNAL) | ELECTOR_FACT_BIT (START), to - loss->timeout, to - 1);
+  gint64 begin = MIN (vacancy->silent_since, to - loss->slack);
 
   if (vacancy->departure != NULL || vacancy->last_renewal != NULL || (last != NULL && last->kind == ELECTOR_FACT_SIGNAL)
       || vacancy->signal != NULL
       || elector_member_find_other_line (loss->leader, ELECTOR_FACT_IS_STOPPING, from, to) != NULL)
     return NOTHING;
+
+  /* A log need not reach back further than the start of the process that led. */
+  if (last != NULL && ends_by (loss, ELECTOR_FACT_START) && !vacancy->before->is_inherited)
+    begin = MAX (begin, last->time);
   if (would_show_signal (loss)
-      && elector_member_covers (loss->leader, MIN (vacancy->silent_since, to - loss->slack),
-                                find_end_of_process (loss) != NULL ? G_MININT64 : to)
+      && elector_member_covers (loss->leader, begin, find_end_of_process (loss) != NULL ? G_MININT64 : to)
       && (ends_by (loss, ELECTOR_FACT_START)
           || elector_member_find_sign_of_life (loss->leader, loss->earliest, to) != NULL
           || restarts_without_stop (loss)))

@@ -120,6 +120,12 @@ class MasterRestart(Routine):
         self.assertEqual(incident["confidence"], "likely")
         self.check(without(load("valkey-rolling"), "^19441.*(shutdown|shutting|exit)"), [("n1", "n1", "crash")])
 
+    def test_it_is_killed_within_a_timeout_of_its_first_start(self):
+        files = without(load("valkey-rolling"), "^19441.*(shutdown|shutting|exit)| 06:30:[123]")
+        files = replace(files, " 06:30:0", " 06:30:3")
+        self.check(files, [("n1", "n1", "crash")])
+        self.assertEqual(changes(self.diagnose(without(files, "^19441"))), [("n1", "n1", "unknown")])
+
     def test_it_may_have_hung_without_a_refused_connection(self):
         self.check(without(load("valkey-kill"), "refused"), [("n1", "n3", "unknown")])
 
