@@ -439,14 +439,19 @@ backdate_start (const Finder *self, ElectorVacancy *vacancy)
 static gboolean
 is_doubted_at_start (const Finder *self, const ElectorVacancy *vacancy)
 {
-  const ElectorFact *doubt = vacancy->doubt, *last;
+  const ElectorFact *doubt = vacancy->doubt, *first;
+  gint64 from;
 
   if (doubt == NULL || doubt->peer != 0 || self->cluster->system->election != ELECTOR_ELECTION_VOTE)
     return FALSE;
-  last = elector_member_find_last (
-      elector_cluster_get_member (self->cluster, doubt->member), ELECTOR_FACT_BIT (START) | ELECTOR_FACT_BIT (LEADER),
-      MAX (doubt->time - DOUBT_GAP * vacancy->timers->timeout, vacancy->before->start), doubt->time);
-  return last != NULL && last->kind == ELECTOR_FACT_START;
+  first = elector_member_get_fact (elector_cluster_get_member (self->cluster, doubt->member), 0);
+  from = MAX (doubt->time - DOUBT_GAP * vacancy->timers->timeout, vacancy->before->start);
+
+  /* The line about the next leader may have the same timestamp, so the order of the lines decides. */
+  for (const ElectorFact *fact = doubt; fact > first && fact[-1].time >= from; fact--)
+    if (elector_fact_is (fact - 1, ELECTOR_FACT_BIT (START) | ELECTOR_FACT_BIT (LEADER)))
+      return fact[-1].kind == ELECTOR_FACT_START;
+  return FALSE;
 }
 
 static void

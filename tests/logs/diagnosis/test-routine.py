@@ -150,6 +150,11 @@ class Restore(Routine):
         incident, = self.diagnose(load("zookeeper-restore"))["incidents"]
         self.assertIsNone(incident["downtime_ms"])
 
+    def test_nor_does_one_that_wins_at_once(self):
+        files = without(load("etcd-restore"), "T06:36:5[5-9]|T06:37:0[0-5]")
+        incident, = self.diagnose(replace(files, r"T06:37:08\.2[23]\d+", "T06:37:08.235"))["incidents"]
+        self.assertIsNone(incident["downtime_ms"])
+
     def test_with_new_ids(self):
         files = without(load("etcd-restore"), "switched to")
         files = replace(files, r"T06:37:0[6-9].*|T06:37:1.*",
