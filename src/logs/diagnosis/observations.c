@@ -124,6 +124,18 @@ observe_signal (const ElectorCase *loss, ElectorEvidence *evidence)
   return note (evidence, SEEN (SIGNALLED), loss->leader_number, signal, exit);
 }
 
+/* Whether a member reports the removal of a peer before it has found a leader after its start. Then it replays its
+ * stored log, or is forced to form a new cluster. */
+static gboolean
+is_removal_at_start (const ElectorMember *member, const ElectorFact *removal)
+{
+  const ElectorFact *last = elector_member_find_last (member, ELECTOR_FACT_BIT (START) | ELECTOR_FACT_BIT (LEADER),
+                                                      removal->time - ELECTOR_START_UP_TIME, removal->time);
+
+  return removal->peer != 0 && removal->peer != removal->member && last != NULL && last->kind == ELECTOR_FACT_START
+         && elector_member_would_show (member, ELECTOR_FACT_BIT (LEADER));
+}
+
 /* Any member may log that the leader was removed. It must not have been missed well before that. */
 static ElectorObservation
 observe_removal (const ElectorCase *loss, ElectorEvidence *evidence)
@@ -142,7 +154,8 @@ observe_removal (const ElectorCase *loss, ElectorEvidence *evidence)
           if (fact->time > vacancy->detected + loss->slack)
             break;
           if (elector_fact_has (fact, ELECTOR_FACT_IS_REMOVED)
-              && (fact->peer != 0 ? fact->peer : fact->member) == loss->leader_number)
+              && (fact->peer != 0 ? fact->peer : fact->member) == loss->leader_number
+              && !is_removal_at_start (member, fact))
             {
               evidence->is_certain = TRUE;
               return note (evidence, SEEN (REMOVED), loss->leader_number, fact, loss->step_down);

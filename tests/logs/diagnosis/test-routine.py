@@ -176,6 +176,9 @@ class Restore(Routine):
             files[name] += etcd("06:37:20.000", f"{node} became leader at term 2")
             self.assertEqual(violations(self.diagnose(files)), TWO_LEADERS)
 
+    def test_a_forced_new_cluster_did_not_remove_the_leader(self):
+        self.assertIn(changes(self.diagnose(load("etcd-forced")))[0][2], ("unknown", "crash", "quorum-loss"))
+
     def test_a_new_consul_cluster(self):
         first = load("consul-calm")
         second = replace(replace(first, "T06:40", "T06:42"), r":83([13])0", lambda port: f":83{4 - int(port[1])}0")
