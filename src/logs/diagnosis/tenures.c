@@ -5,6 +5,7 @@
 #include "logs/diagnosis/case.h"
 #include "logs/diagnosis/continuity.h"
 #include "logs/diagnosis/first-leader.h"
+#include "logs/import/operations.h"
 
 /* How many later facts are searched for the term of a line that names none. */
 #define TERM_LOOKAHEAD 20
@@ -133,7 +134,7 @@ is_restored (const Finder *self, guint leader, guint32 term, const ElectorFact *
       n_reset++;
     else if (is_running (elector_cluster_get_member (self->cluster, i), election))
       return FALSE;
-  return n_reset > elector_cluster_count_voters (self->cluster) / 2
+  return n_reset > elector_cluster_count_voters_at (self->cluster, old->start) / 2
          || elector_member_find_first (elector_cluster_get_member (self->cluster, old->leader),
                                        ELECTOR_FACTS_PROCESS_END, old->start, G_MAXINT64)
                 != NULL;

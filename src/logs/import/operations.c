@@ -32,8 +32,36 @@ is_superseded (const ElectorMember *writer, const ElectorFact *list)
   return FALSE;
 }
 
+/* Counts the members whose process logs again from a time on. */
+static guint
+count_running (const ElectorCluster *self, gint64 time)
+{
+  guint n = 0;
+
+  for (guint i = 1; i <= self->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (self, i);
+      const ElectorFact *next = elector_member_find_first (member, ELECTOR_FACTS_ACTIVITY, time, G_MAXINT64);
+
+      n += member->is_voter && next != NULL && next->kind != ELECTOR_FACT_START;
+    }
+  return n;
+}
+
+/* Whether a member wins an election before it logs another list, and no more voters run than it has listed. */
+static gboolean
+wins_with (const ElectorCluster *self, const ElectorMember *writer, const ElectorFact *list)
+{
+  const ElectorFact *end = elector_member_get_fact (writer, 0) + writer->facts->len;
+
+  for (const ElectorFact *fact = list + 1; fact < end && !is_list (fact); fact++)
+    if (fact->kind == ELECTOR_FACT_ROLE && elector_fact_has (fact, ELECTOR_FACT_IS_LEADER))
+      return count_running (self, fact->time) <= list->duration;
+  return FALSE;
+}
+
 /* The latest list of voters applies. A list that a member logs at its start may be outdated, so it counts only if it
- * is longer than all before it. */
+ * is longer than all before it, or if that member is then elected. */
 static void
 find_sizes (ElectorCluster *self)
 {
@@ -48,7 +76,8 @@ find_sizes (ElectorCluster *self)
       if (!is_list (fact) || is_superseded (writer, fact))
         continue;
       if (fact->duration <= longest
-          && elector_member_find_last (writer, ELECTOR_FACT_BIT (START), fact->time - REPLAY_GAP, fact->time) != NULL)
+          && elector_member_find_last (writer, ELECTOR_FACT_BIT (START), fact->time - REPLAY_GAP, fact->time) != NULL
+          && !wins_with (self, writer, fact))
         continue;
       self->n_voters = fact->duration;
       longest = MAX (longest, fact->duration);

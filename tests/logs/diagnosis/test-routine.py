@@ -179,6 +179,15 @@ class Restore(Routine):
     def test_a_forced_new_cluster_did_not_remove_the_leader(self):
         self.assertIn(changes(self.diagnose(load("etcd-forced")))[0][2], ("unknown", "crash", "quorum-loss"))
 
+    def test_fewer_voters(self):
+        self.assertIn(" 1 voting member,", self.text(load("etcd-forced")))
+        self.assertIn(" 3 voting members", self.text(without(load("etcd-forced"), "became leader at term 3")))
+
+    def test_the_other_voters_keep_running(self):
+        files = load("etcd-forced")
+        files["n1.log"] += etcd("22:40:55.000", "request cluster ID mismatch")
+        self.assertIn(" 3 voting members", self.text(files))
+
     def test_a_new_consul_cluster(self):
         first = load("consul-calm")
         second = replace(replace(first, "T06:40", "T06:42"), r":83([13])0", lambda port: f":83{4 - int(port[1])}0")
