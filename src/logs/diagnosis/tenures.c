@@ -158,11 +158,27 @@ begin_era_if_reset (Finder *self, guint leader, guint32 term, const ElectorFact 
   state->is_reset = FALSE;
 }
 
+/* Returns another member's win of a term if the current leader's process keeps running after a line. The cluster as a
+ * whole was then not restored. */
+static const ElectorFact *
+find_rival (const Finder *self, guint leader, guint32 term, const ElectorFact *fact)
+{
+  const ElectorTenure *old = self->current, *known = g_hash_table_lookup (self->by_term, GUINT_TO_POINTER (term));
+  const ElectorMember *member = old != NULL ? elector_cluster_get_member (self->cluster, old->leader) : NULL;
+
+  if (member == NULL || known == NULL || known->leader == leader || member->is_filtered
+      || !self->members[old->leader].leads || !is_running (member, fact->time))
+    return NULL;
+  return known->elected;
+}
+
 /* Returns the tenure of a leader in a known term. */
 static ElectorTenure *
 find_by_term (Finder *self, guint leader, guint32 term, const ElectorFact *fact)
 {
   ElectorTenure *tenure, *own = self->members[leader].own;
+  const ElectorFact *rival =
+      term < self->members[fact->member].leader_term ? find_rival (self, leader, term, fact) : NULL;
 
   begin_era_if_reset (self, leader, term, fact);
   tenure = g_hash_table_lookup (self->by_term, GUINT_TO_POINTER (term));
@@ -183,7 +199,9 @@ find_by_term (Finder *self, guint leader, guint32 term, const ElectorFact *fact)
       g_hash_table_insert (self->by_term, GUINT_TO_POINTER (term), own);
       return own;
     }
-  return add_tenure (self, leader, term, rank_term (term), fact);
+  tenure = add_tenure (self, leader, term, rank_term (term), fact);
+  tenure->rival = rival;
+  return tenure;
 }
 
 /* Whether a member that leads has won again, and so must have lost its leadership in between. One election has several

@@ -17,6 +17,7 @@ typedef struct
   const ElectorFact *claim;     /* the first line that shows the tenure */
   const ElectorFact *elected;   /* the leader's own line about winning, or NULL */
   const ElectorFact *step_down; /* its first own line that shows that it no longer leads, or NULL */
+  const ElectorFact *rival;     /* another member's win of its term in the era before, which has not ended; or NULL */
   gboolean is_inherited;        /* it began before the logs, which only show how it ends */
   gboolean is_resumed;          /* its leader also had the tenure before it, and lines show a time without a leader */
   gboolean is_configured;       /* only a change of a monitor's configuration shows it, and no failover */

@@ -31,6 +31,8 @@ check_succession (const ElectorCluster *cluster, const ElectorTenure *before, co
 {
   const ElectorFact *step_down = before->step_down;
 
+  if (after->elected != NULL && after->rival != NULL && after->start - after->rival->time < SAME_RUN)
+    add_violation (violations, ELECTOR_VIOLATION_TWO_LEADERS, after->term, after->rival, after->elected);
   if (after->elected == NULL || before->leader == after->leader)
     return;
   if (before->elected != NULL && before->era == after->era && before->elected->term != 0

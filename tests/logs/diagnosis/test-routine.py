@@ -170,6 +170,15 @@ class Restore(Routine):
         files = {**replace(files, r"(T06:37:.*? term:?) 1\b", r"\1 2"), "n2.log": files["n2.log"]}
         self.assertEqual(violations(self.diagnose(files)), TWO_LEADERS)
 
+    def test_two_winners_of_an_earlier_term_after_one_member_lost_its_state(self):
+        files = until(load("etcd-rolling"), "06:30:40")
+        files["n3.log"] += (etcd("06:30:41.000", f"newRaft {N3} [peers: [{N3}], term: 1, commit: 1]")
+                            + etcd("06:30:42.000", f"{N3} became leader at term 2"))
+        running = {**files, "n2.log": files["n2.log"] + etcd("06:30:43.000", "request cluster ID mismatch")}
+        stopped = {**files, "n2.log": files["n2.log"] + etcd("06:30:40.500", "closed etcd server")}
+        self.assertEqual(violations(self.diagnose(running)), TWO_LEADERS)
+        self.assertEqual(violations(self.diagnose(stopped)), [])
+
     def test_two_winners_after_the_restore(self):
         for name, node in ("n1.log", N1), ("n3.log", N3):
             files = without(load("etcd-restore"), f"T06:37:.*{node} elected")
