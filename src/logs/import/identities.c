@@ -10,6 +10,9 @@
 
 #include <string.h>
 
+/* A process says within so many facts that it is a new member. */
+#define START_FACTS 10
+
 struct _ElectorIdentities
 {
   ElectorLogContents *contents;
@@ -163,8 +166,22 @@ count_writers (const ElectorLogStream *stream, guint *n_changes, guint16 *last)
   return g_hash_table_size (writers);
 }
 
+/* Whether the writer whose first fact is at index starts as a new member. */
+static gboolean
+is_new_member (const ElectorLogStream *stream, guint index)
+{
+  for (guint i = index; i < MIN (stream->facts->len, index + START_FACTS); i++)
+    {
+      const ElectorFact *fact = elector_log_stream_get_fact (stream, i);
+
+      if (fact->kind == ELECTOR_FACT_START && elector_fact_has (fact, ELECTOR_FACT_IS_BOOTSTRAP))
+        return fact->member == elector_log_stream_get_fact (stream, index)->member;
+    }
+  return FALSE;
+}
+
 /* Assigns the facts without a writer in a stream whose writers follow one another. Between two writers, the later one
- * gets the facts from its start on; who wrote the others is unknown. */
+ * gets the facts from its start on. Who wrote the others is unknown, unless the later one is new. */
 static void
 assign_in_sequence (ElectorLogStream *stream, guint16 unknown)
 {
@@ -178,7 +195,10 @@ assign_in_sequence (ElectorLogStream *stream, guint16 unknown)
       while (end < stream->facts->len && elector_log_stream_get_fact (stream, end)->member == 0)
         end++;
       after = end < stream->facts->len ? elector_log_stream_get_fact (stream, end)->member : before;
-      writer = before == 0 || before == after ? after : unknown;
+      if (before == 0 || before == after)
+        writer = after;
+      else
+        writer = is_new_member (stream, end) ? before : unknown;
       for (; i < end; i++)
         {
           ElectorFact *fact = elector_log_stream_get_fact (stream, i);

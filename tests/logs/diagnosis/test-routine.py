@@ -161,6 +161,16 @@ class Restore(Routine):
                         lambda line: re.sub(f"{N1}|{N2}|{N3}", lambda old: old[0][:-3] + "000", line[0]))
         self.assertEqual(self.check(files, [("n3", "n2", "shutdown")])["members"], ["n1", "n2", "n3"])
 
+    def test_with_new_ids_and_names(self):
+        def rename(line):
+            return re.sub(f"{N1}|{N2}|{N3}", lambda old: old[0][:-3] + "000", line[0]).replace('"name":"n', '"name":"m')
+
+        files = replace(without(load("etcd-restore"), "switched to"), r"T06:37:0[6-9].*|T06:37:1.*", rename)
+        files = replace(files, r'(T06:36:5[5-9].*"msg":"(?:received signal|clos).*?)".*', r'\1"}')
+        report = self.text(files)
+        self.assertNotRegex(report, "was lost|violation|#2")
+        self.assertIn("after m2 became leader", report)
+
     def test_two_winners_after_a_mere_restart(self):
         files = replace(load("etcd-restore"), r"(T06:37:.*? term:?) 1\b", r"\1 2")
         self.assertEqual(violations(self.diagnose(files)), TWO_LEADERS)
