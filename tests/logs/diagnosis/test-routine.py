@@ -84,6 +84,12 @@ class RollingRestart(Routine):
     def test_a_follower_stays_down(self):
         self.check(until(load("etcd-rolling"), "06:30:15"), [], [("peer-unreachable", "n2"), ("member-stopped", "n2")])
 
+    def test_a_follower_comes_back_without_its_data(self):
+        files = until(load("etcd-rolling"), "06:30:15")
+        files["n2.log"] += ("2026-12-30 06:30:15.100000 I | etcdmain: etcd Version: 3.4.16\n"
+                            f"2026-12-30 06:30:15.200000 C | etcdmain: member {N2} has already been bootstrapped\n")
+        self.assertIn(("member-died", "n2"), warnings(self.diagnose(files)))
+
     def test_followers_are_killed(self):
         files = without(until(load("etcd-rolling"), "06:30:30"), "signal|clos.* etcd server|context canceled")
         self.assertIn(("peer-unreachable", "n2"), warnings(self.diagnose(files)))
