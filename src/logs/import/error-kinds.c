@@ -30,7 +30,8 @@ static const char *const phrases[ELECTOR_N_ERROR_KINDS][PHRASES_MAX] = {
   [ELECTOR_ERROR_KIND_IN_USE] = { "already in use", "already a node named", "already running", "in another process" },
   [ELECTOR_ERROR_KIND_OPEN_FILES] = { "too many open files" },
   [ELECTOR_ERROR_KIND_OUT_OF_MEMORY] = { "out of memory", "outofmemoryerror", "cannot allocate memory", "oom-kill",
-                                         "systemd-oomd killed", "due to memory pressure", "due to memory used" },
+                                         "systemd-oomd killed", "due to memory pressure", "due to memory used",
+                                         "due to swap used" },
   [ELECTOR_ERROR_KIND_DISK_FAILURE] = { "input/output error", "read-only file system" },
   [ELECTOR_ERROR_KIND_DISK_FULL] = { "no space left", "disk quota exceeded", "not enough space on the disk" },
 };

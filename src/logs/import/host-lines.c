@@ -36,7 +36,7 @@ static const struct
   { ELECTOR_HOST_KILLED, UNIT EXITED "(?<reason>code=killed, status=9\\b\\S*)" },
   { ELECTOR_HOST_KILLED, UNIT "(?<reason>" RESULT ("oom-kill|signal") "|systemd-oomd killed \\w+ process[^.]*)" },
   { ELECTOR_HOST_KILLED,
-    "^(?<reason>Killed (?<user>/user\\.slice)?\\S*/(?<unit>[^/ ]+)\\.service due to memory (?:pressure|used).*)" },
+    "^(?<reason>Killed (?<user>/user\\.slice)?\\S*/(?<unit>[^/ ]+)\\.service due to (?:memory pressure|(?:memory|swap) used).*)" },
   { ELECTOR_HOST_DIED, UNIT EXITED "(?<reason>code=\\w+, status=\\S+)" },
   { ELECTOR_HOST_DIED, UNIT "(?<reason>" RESULT ("core-dump|exit-code") ")" },
   { ELECTOR_HOST_TIMED_OUT, UNIT RESULT ("timeout") },

@@ -272,6 +272,10 @@ class Host(Routine):
             line = f"systemd-oomd[70]: Killed /system.slice/{unit}.service due to memory pressure for /system.slice"
             self.assertIn(advice, self.text(replace(files, r"systemd\[1\].*oomd.*", line)))
 
+    def test_oomd_for_swap(self):
+        line = "systemd-oomd[70]: Killed /system.slice/etcd.service due to swap used (95) / total (100)"
+        self.assertIn("Give e1 more memory", self.text(replace(load("host-oomd"), r"systemd\[1\](?s:.*)", line)))
+
 
 if __name__ == "__main__":
     unittest.main()
