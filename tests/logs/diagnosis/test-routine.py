@@ -229,6 +229,13 @@ class Membership(Routine):
                             [("peer-unreachable", "n1")])
         self.assertEqual(answer["members"], ["n1", "n2", "n3"])
 
+    def test_a_peer_that_restarts_dials_an_old_id(self):
+        for time, expected in ("06:30:17.000", []), ("06:30:50.000", [("error", "n3")]):
+            files = load("etcd-rolling")
+            lines = [*files["n3.log"].splitlines(True), etcd(time, "ignored streaming request; ID mismatch")]
+            files["n3.log"] = "".join(sorted(lines, key=lambda line: re.search(r"T06:[\d:.]+", line)[0]))
+            self.check(files, [("n1", "n2", "shutdown")], expected)
+
     def test_another_name_is_another_member(self):
         files = replace(load("etcd-replace"), r'(T06:(?:34:57|35).*"name":)"n1"', r'\1"n5"')
         self.assertLessEqual({"n1", "n5"}, set(self.diagnose(files)["members"]))
