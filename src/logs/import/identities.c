@@ -104,6 +104,7 @@ merge (ElectorIdentities *self, ElectorIdentity *kept, ElectorIdentity *other)
   if (kept == other)
     return;
   kept->id = kept->id != 0 ? kept->id : other->id;
+  kept->named_at = kept->name != 0 ? kept->named_at : other->named_at;
   kept->name = kept->name != 0 ? kept->name : other->name;
   kept->port = kept->port != 0 ? kept->port : other->port;
   if (kept->stream == NULL)
@@ -364,7 +365,13 @@ read_name (ElectorIdentities *self, ElectorIdentity *writer, const ElectorFact *
   if (writer->is_observer)
     return;
   if (fact->previous == ELECTOR_NAME_DISPLAY)
-    writer->name = fact->peer;
+    {
+      /* The latest name applies, in whatever order the files are given. */
+      if (writer->name != 0 && fact->time < writer->named_at)
+        return;
+      writer->name = fact->peer;
+      writer->named_at = fact->time;
+    }
   else if (fact->previous == ELECTOR_NAME_PORT)
     writer->port = fact->peer;
   else

@@ -13,6 +13,7 @@ typedef struct
   guint16 id;                     /* the id or address by which the logs refer to it, or 0 */
   guint16 name;                   /* the name that it gives itself, or 0 */
   guint16 port;                   /* the port that it says it listens on, or 0 */
+  gint64 named_at;                /* the time of the line that gives that name */
   const ElectorLogStream *stream; /* the first with facts of its own, or NULL */
   gboolean shares_stream;         /* that stream has facts of other members too */
   gboolean knows_own_id;          /* its own log says by which id the others call it */

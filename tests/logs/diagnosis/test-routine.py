@@ -167,6 +167,12 @@ class Restore(Routine):
                         lambda line: re.sub(f"{N1}|{N2}|{N3}", lambda old: old[0][:-3] + "000", line[0]))
         self.assertEqual(self.check(files, [("n3", "n2", "shutdown")])["members"], ["n1", "n2", "n3"])
 
+    def test_with_new_names_in_new_files(self):
+        files = load("etcd-restore")
+        new = replace(without(files, "T06:36|T06:37:0[0-5]"), '"name":"n', '"name":"m')
+        files = {**{"m" + name[1:]: text for name, text in new.items()}, **until(files, "06:37:06")}
+        self.check(files, [("m3", "m2", "shutdown")])
+
     def test_with_new_ids_and_names(self):
         def rename(line):
             return re.sub(f"{N1}|{N2}|{N3}", lambda old: old[0][:-3] + "000", line[0]).replace('"name":"n', '"name":"m')
