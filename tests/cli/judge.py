@@ -205,7 +205,9 @@ class Judge:
         self.is_offered = False  # this event gives a node a write, which it has not appended yet
         self.order = itertools.count()
         self.accepted = {}      # the Entry of each accepted write that is in a log
-        self.lost = set()
+        self.lost = set()       # the writes that were ever lost
+        self.overwritten = set()
+        self.restored = set()   # the lost writes that the newest leader has
         self.groups = {}
         self.cuts = set()
         self.healthy = None     # the healthy leader
@@ -313,7 +315,8 @@ class Judge:
 
     def lose(self, write, acceptor, leader):
         self.lost.add(write)
-        self.writes['lost'] = len(self.lost)
+        self.restored.discard(write)
+        self.writes['lost'] = len(self.lost - self.restored)
         self.clash('writes', [acceptor, write, leader])
 
     def check_majority(self, commit):
@@ -344,6 +347,20 @@ class Judge:
             for i, node in leaders.items():
                 if entry.term < node.term and node.log[entry.index - 1:entry.index] != (entry.term,):
                     self.lose(write, entry.node, i)
+        self.restore_writes()
+
+    def restore_writes(self):
+        """The log of the newest leader decides. Once it is gone, a log that ends in its term stands in."""
+        def term_of(node):
+            return node.term if node.role == 'leader' else node.log[-1] if node.log else 0
+
+        newest = max(self.nodes.values(), key=term_of)
+        for write in self.lost - self.overwritten:
+            entry = self.accepted[write]
+            if entry.term < term_of(newest):
+                has_it = newest.log[entry.index - 1:entry.index] == (entry.term,)
+                (self.restored.add if has_it else self.restored.discard)(write)
+        self.writes['lost'] = len(self.lost - self.restored)
 
     def look_at_logs(self):
         if self.committed:
@@ -538,6 +555,7 @@ class Judge:
             self.accepted[line['write']] = node.pending.pop(0)
         self.is_offered = False
         if 'lost' in line:
+            self.overwritten.add(line['lost'])
             self.lose(line['lost'], line['peer'], line['node'])
 
     def on_refuse(self, line, node):
@@ -657,7 +675,7 @@ def date_clash(failure, text, numbers):
 def date_evidence(judge, name, text):
     failure = judge.worst(name)
     if name in judge.clashes:
-        return date_clash(failure, text, ([judge.writes['lost']] if name == 'writes' else []) + judge.clashes[name])
+        return date_clash(failure, text, ([len(judge.lost)] if name == 'writes' else []) + judge.clashes[name])
     return {'single-leader': date_leaders, 'agreement': date_agreement, 'availability': date_availability,
             'stability': date_stability}[name](judge, failure, text)
 
