@@ -36,6 +36,19 @@ is_false (const ElectorMember *self, guint index, ElectorTime timeout)
   return FALSE;
 }
 
+/* Whether a process dies directly after the signal, before it has taken a role or found a leader. The line is then a
+ * part of its own cleanup. */
+static gboolean
+ends_failed_start (const ElectorMember *self, const ElectorFact *signal)
+{
+  const guint32 progress = ELECTOR_FACT_BIT (START) | ELECTOR_FACT_BIT (LEADER) | ELECTOR_FACT_BIT (ROLE);
+  const ElectorFact *last = elector_member_find_last (self, progress, signal->time - START_TIME, signal->time);
+  const ElectorFact *next = elector_member_find_first (self, ELECTOR_FACT_BIT (START) | ELECTOR_FACT_BIT (DIED),
+                                                       signal->time, signal->time + ELECTOR_SEC);
+
+  return last != NULL && last->kind == ELECTOR_FACT_START && next != NULL && next->kind == ELECTOR_FACT_DIED;
+}
+
 /* A member that sets up a new cluster elects itself once, before it serves anyone. That election does not count. */
 static void
 drop_bootstrap (ElectorMember *self, guint index)
@@ -122,8 +135,9 @@ elector_member_drop_false_signals (ElectorMember *self, ElectorTime timeout)
 
       if (fact->kind == ELECTOR_FACT_SIGNAL && elector_fact_has (fact, ELECTOR_FACT_IS_BOOTSTRAP))
         drop_bootstrap (self, i);
-      if (fact->kind == ELECTOR_FACT_SIGNAL && elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE)
-          && is_false (self, i, timeout))
+      if (fact->kind == ELECTOR_FACT_SIGNAL
+          && (ends_failed_start (self, fact)
+              || (elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE) && is_false (self, i, timeout))))
         fact->kind = ELECTOR_FACT_NONE;
       if (fact->kind != ELECTOR_FACT_START || !elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE))
         continue;

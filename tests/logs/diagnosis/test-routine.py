@@ -90,6 +90,14 @@ class RollingRestart(Routine):
                             f"2026-12-30 06:30:15.200000 C | etcdmain: member {N2} has already been bootstrapped\n")
         self.assertIn(("member-died", "n2"), warnings(self.diagnose(files)))
 
+    def test_a_failed_start_is_no_stop(self):
+        files = until(load("etcd-rolling"), "06:30:15")
+        lines = [etcd("06:30:15.100", "starting an etcd server"), etcd("06:30:15.200", "closing etcd server"),
+                 etcd("06:30:15.204", "discovery failed error=member has already been bootstrapped")]
+        answer = self.diagnose({**files, "n2.log": files["n2.log"] + "".join(lines)})
+        self.assertIn(("member-died", "n2"), warnings(answer))
+        self.assertEqual(answer, self.diagnose({**files, "n2.log": files["n2.log"] + lines[0] + "\n" + lines[2]}))
+
     def test_followers_are_killed(self):
         files = without(until(load("etcd-rolling"), "06:30:30"), "signal|clos.* etcd server|context canceled")
         self.assertIn(("peer-unreachable", "n2"), warnings(self.diagnose(files)))
