@@ -448,9 +448,15 @@ read_brokers (ElectorTrace *trace, ElectorStageNode *nodes)
 }
 
 static void
-check_appointment (const ElectorProtocol *protocol, const ElectorRecord *record, const ElectorStageNode *nodes,
-                   guint *counts)
+check_appointment (const ElectorProtocol *protocol, const ElectorRecord *record, ElectorStageNode *nodes, guint *counts)
 {
+  /* A broker that shuts down before it has registered restarts uncleanly. One event can then remove it from the ELR,
+   * and appoint it all the same. */
+  if (record->kind == ELECTOR_RECORD_STEP && g_str_equal (protocol->steps[record->code].label, "distrust"))
+    {
+      g_assert_cmpstr (nodes[record->a].values.lines[1], ==, "not in ISR");
+      nodes[record->a].values = (ElectorLabelValues) { .lines = { "out of sync", "last resort" } };
+    }
   for (guint i = 0; i < G_N_ELEMENTS (appointments) && record->kind == ELECTOR_RECORD_STEP && record->time > 0; i++)
     if (g_str_equal (protocol->steps[record->code].label, appointments[i][0]))
       {
