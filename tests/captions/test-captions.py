@@ -221,14 +221,14 @@ class Captions(Case):
         minimum, unclean = '--set=min-insync-replicas=2', '--rule=unclean-election'
         texts = []
         for faults, *options in (
-                ('1s shutdown 2; 2s recover 2; 4s campaign 3; 5s campaign 1; 6s crash 1; 7s recover 1; 8s crash 2; '
-                 '9s recover 2',),
+                ('1s shutdown 2; 2s recover 2; 14s campaign 3; 15s campaign 1; 16s crash 1; 17s recover 1; '
+                 '18s crash 2; 19s recover 2',),
                 ('1s cut 2-3; 1s cut 2-4; 1s writes 35s; 38s write 2; 39s shutdown 3; 40s crash 2', minimum),
                 ('1s shutdown 3; 2s crash 4; 12s recover 4; 14s shutdown 4; 15s shutdown 2; 16s recover 3; '
                  '17s recover 4', minimum),
                 ('1s shutdown 3; 2s crash 4; 12s crash 2; 25s recover 4; 26s recover 2', minimum),
                 ('1s shutdown 3; 1s shutdown 4; 2s shutdown 2; 3s recover 3', unclean),
-                ('1s shutdown 3; 1s shutdown 4; 2s crash 2; 3s recover 3', unclean),
+                ('1s shutdown 3; 1s shutdown 4; 11s recover 3; 11s crash 2', unclean),
                 ('1s cut 1>2',),
                 ('1s cut 1>3; 1s crash 2',),
                 ('1s partition 2|1,3,4; 2s write 2; 12s shutdown 4; 13s shutdown 3; 14s heal; 18s recover 3',)):
