@@ -129,6 +129,7 @@ add_columns (Row *row, const ElectorStudent *student)
               elector_json_string (precondition != NULL ? elector_outcome_to_grade_id (precondition->outcome) : NULL));
   add_column (row, IN_BOTH, "precondition_reason",
               elector_json_string (precondition != NULL ? precondition->reason : NULL));
+  add_column (row, IN_BOTH, "note", elector_json_string (elector_grade_get_note (grade)));
 }
 
 void
@@ -247,6 +248,7 @@ elector_cli_grade_print_gradescope (const ElectorStudent *student)
     append_paragraph (output, "", elector_grade_get_result (student->grade, 0)->reason);
   append_paragraph (output, "", points_note);
   append_paragraph (output, "", points_note != NULL ? precondition : NULL);
+  append_paragraph (output, "", elector_grade_get_note (student->grade));
   append_paragraph (output, _ ("Solution: "), elector_student_get_file (student));
   json_object_set_new (object, "score", points_to_json (elector_grade_get_points (student->grade)));
   json_object_set_new (object, "output", elector_json_string (output->str));

@@ -99,6 +99,8 @@ print_checklist (const ElectorStudent *student, const char *title, guint n_print
   g_print ("\n");
   print_line (0, "", headline->str);
   print_line (0, "", points);
+  if (elector_grade_get_note (grade) != NULL)
+    print_line (0, _ ("Note: "), elector_grade_get_note (grade));
   if (get_inner_file (student) != NULL)
     print_line (0, _ ("Solution: "), get_inner_file (student));
   for (guint i = 0; i < grade->results->len; i++)
@@ -231,6 +233,8 @@ print_member (const ElectorStudent *student)
     }
   if (precondition != NULL)
     print_line (4, "", precondition);
+  if (elector_grade_get_note (student->grade) != NULL)
+    print_line (4, _ ("Note: "), elector_grade_get_note (student->grade));
   print_work (student->grade);
 }
 

@@ -350,6 +350,17 @@ elector_grade_explain_precondition (const ElectorGrade *self)
                           self->precondition->reason);
 }
 
+const char *
+elector_grade_get_note (const ElectorGrade *self)
+{
+  for (guint i = 0; i < self->results->len; i++)
+    if (elector_grade_get_result (self, i)->lacks_vote)
+      return _ (
+          "The task asks for the id of each vote in voted_for, but the program was not seen to keep it there. "
+          "So votes for a candidate of an older term, and second votes in a term, could not be checked reliably.");
+  return NULL;
+}
+
 char *
 elector_grade_describe_points (const ElectorGrade *self)
 {

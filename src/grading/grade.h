@@ -37,6 +37,8 @@ typedef struct
   ElectorTime time;            /* When it fails. */
   char *run;                   /* The text of the saved run, if that was asked for. */
   ElectorAccount *account;     /* or NULL */
+
+  gboolean lacks_vote; /* The task names voted_for, but the check could not read the votes there. */
 } ElectorCheckResult;
 
 typedef struct
@@ -79,6 +81,9 @@ char *elector_grade_explain_points (const ElectorGrade *self, gboolean includes_
 
 /* Returns translated sentences, or NULL unless the precondition withholds points. */
 char *elector_grade_explain_precondition (const ElectorGrade *self);
+
+/* Returns translated sentences on what could not be checked, or NULL. That has no effect on the points. */
+const char *elector_grade_get_note (const ElectorGrade *self);
 
 /* Returns "3 of 6 points", followed by the open points and by the explanation, if there are any. */
 char *elector_grade_describe_points (const ElectorGrade *self);

@@ -240,6 +240,7 @@ grade_check (Grader *self, const ElectorCheck *check)
 {
   g_auto (ElectorCheckSearch) search = { 0 };
   const ElectorFailure *failure = NULL;
+  const char *task = self->assignment->task;
 
   /* The steps that earlier checks have cached make this one faster, but must not buy it further runs. Nor does it
    * matter here that the program has hung or exited in one of them. */
@@ -257,6 +258,8 @@ grade_check (Grader *self, const ElectorCheck *check)
     add_failure (self, check, failure, search.hint);
   else
     add_no_failure (self, check, &search);
+  g_array_index (self->grade->results, ElectorCheckResult, self->grade->results->len - 1).lacks_vote =
+      task != NULL && strstr (task, "voted_for") != NULL && elector_script_lacks_vote (self->script);
   return failure != NULL || !elector_check_search_is_cut_short (&search);
 }
 

@@ -279,6 +279,8 @@ observe_run (ElectorScript *script)
   if (script->inference.prescribed.term && !script->inference.prescribed.vote)
     self.has_vote |= observe_votes (script, self.settled_types | self.early_types);
   script->inference.reads_disk_vote &= self.has_vote && !keeps_vote_elsewhere (script);
+  script->inference.lacks_vote =
+      script->inference.prescribed.vote ? !self.has_vote : !script->inference.reads_disk_vote;
   elector_world_clear (&self.world);
 }
 
@@ -314,6 +316,12 @@ elector_script_ignore_free_names (ElectorScript *self, ElectorPrescribedNames pr
   observe_run (self);
   update_protocol (self);
   elector_script_forget_run (self, traits, seen_fields);
+}
+
+gboolean
+elector_script_lacks_vote (const ElectorScript *self)
+{
+  return self->inference.lacks_vote;
 }
 
 char *

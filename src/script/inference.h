@@ -21,6 +21,9 @@ typedef struct
  * so a scenario also plays with a script that reads names. Call it before the script has any world. */
 void elector_script_ignore_free_names (ElectorScript *self, ElectorPrescribedNames prescribed);
 
+/* Whether the program was not seen to keep its vote in voted_for, so that its votes are at best inferred. */
+gboolean elector_script_lacks_vote (const ElectorScript *self);
+
 /* Returns, as bits, the types of messages in which a grant cannot be told from a rejection. */
 guint64 elector_script_get_opaque_types (const ElectorScript *self);
 

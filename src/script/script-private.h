@@ -121,6 +121,7 @@ typedef struct
   gboolean is_active;
   ElectorPrescribedNames prescribed;
   gboolean reads_disk_vote; /* The task names disk.voted_for, and the program keeps its vote there. */
+  gboolean lacks_vote;      /* The trial elections have shown no vote under the prescribed name. */
   ElectorVoting voting;
   guint64 routine_types;
   ElectorConsentField consents[ELECTOR_MAX_MESSAGE_TYPES];

@@ -176,6 +176,24 @@ class Sample(Case):
             check, = self.grade("raft", vote_as(edits).replace("voted_for", name), "--check=4", "--effort=1%")
             self.assertEqual((check["outcome"], "No vote was seen" not in check["work"]), ("pass", is_seen))
 
+    def test_an_unused_voted_for_gets_a_note(self):
+        wrong = read_mistake("raft-stale-votedFor")
+        sources = {"renamed": wrong, "flag": vote_as(VOTE_SHAPES["flag"]), "dict": vote_as(VOTE_SHAPES["dict"]),
+                   "in-memory": wrong.replace("disk.votedFor", "voted_for"), "used": vote_as([])}
+        words = "could not be checked"
+        with tempfile.TemporaryDirectory() as folder:
+            paths = corpus.write(pathlib.Path(folder), sources)
+
+            def report(*arguments):
+                return command.call("grade", "raft", "--check=4", "--effort=1%", *arguments)[1].decode()
+
+            rows = {pathlib.Path(row["submission"]).stem: row for row in json.loads(report(*paths, "--format=json"))}
+            self.assertEqual([name for name, row in rows.items() if row["note"] is None], ["used"])
+            self.assertEqual(rows["renamed"]["points"], rows["renamed"]["max_points"])
+            self.assertEqual(report(paths[0], paths[-1]).count(words), 1)
+            for name in "text", "csv":
+                self.assertIn(words, report(paths[0], f"--format={name}"))
+
     def test_a_cleared_vote_is_marked_despite_pre_vote(self):
         check, = self.grade("raft", read_mistake("raft-prevote-clears-vote"), "--check=6")
         marked, = [step["text"] for step in check["account"]["steps"] if step["marked"]]

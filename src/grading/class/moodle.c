@@ -159,5 +159,7 @@ elector_moodle_set_feedback (ElectorGradebook *self, ElectorTableRow *row, const
     append_check (html, elector_grade_get_result (student->grade, i));
   if (precondition != NULL && note != NULL)
     append_line (html, precondition);
+  if (elector_grade_get_note (student->grade) != NULL)
+    append_line (html, elector_grade_get_note (student->grade));
   elector_table_row_set (row, self->feedback, html->str);
 }

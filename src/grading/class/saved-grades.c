@@ -21,7 +21,8 @@
   F (name, TEXT) F (number, INT) F (is_hidden, INT) F (is_condition, INT) F (outcome, INT) F (is_error, INT) \
   F (is_refused, INT) F (reason, TEXT) F (same_as, INT) F (hint, TEXT) F (points, REAL) F (max_points, REAL) \
   F (points_undecided, INT) F (points_note, TEXT) F (work, TEXT) F (n_runs, INT) F (n_states, INT) \
-  F (is_exhaustive, INT) F (is_reduced, INT) F (parts, NONE) F (time, INT) F (run, TEXT) F (account, ACCOUNT)
+  F (is_exhaustive, INT) F (is_reduced, INT) F (parts, NONE) F (time, INT) F (run, TEXT) F (account, ACCOUNT) \
+  F (lacks_vote, INT)
 #define OPTION_FIELDS(F) \
   F (seed, INT) F (effort, INT) F (timeout, INT) F (keeps_runs, INT) F (isolates, INT) F (folder, TEXT) \
   F (checks, INT) F (stops_at_loss, INT)

@@ -336,6 +336,8 @@ add_points_note (Page *self, const ElectorGrade *grade)
 
   if (reason != NULL)
     gtk_box_append (self->content, elector_label_new (reason, NULL));
+  if (elector_grade_get_note (grade) != NULL)
+    gtk_box_append (self->content, elector_label_new (elector_grade_get_note (grade), NULL));
   if (grade->precondition != NULL)
     {
       g_autofree char *name = g_strdup_printf (_ ("Precondition: %s"), _ (grade->precondition->name));
