@@ -387,6 +387,79 @@ show_last_exchange (Teller *self, ElectorNodeId candidate, gboolean *is_omitted)
     show (self, last.request, is_omitted);
 }
 
+/* Returns a text that two steps share if they are the same kind of event with the same kinds of effects. */
+static char *
+classify_step (const Teller *self, const Step *step)
+{
+  GString *text = g_string_new (NULL);
+
+  g_string_printf (text, "%u %u %u %u %u %d", step->node, step->head.kind, step->head.detail, step->before.status.role,
+                   step->after.status.role, step->source != NULL && elector_steps_is_rejection (self->steps, step));
+  for (char **name = step->assignments; name != NULL && *name != NULL; name += 2)
+    g_string_append_printf (text, " %s", *name);
+  for (guint i = step->position; i < step->end; i++)
+    if (elector_trace_get_record (self->steps->trace, i)->kind == ELECTOR_RECORD_SEND)
+      g_string_append_printf (text, " %u", elector_trace_get_record (self->steps->trace, i)->detail);
+  return g_string_free (text, FALSE);
+}
+
+/* Returns these steps since a candidate last started:
+ *   each message that it got from a store, even if it ignored it;
+ *   each of its requests that a store did not answer;
+ *   each timer that changed its state.
+ * A successful keep-alive counts only if it causes a request, or follows such a timer that sent nothing: a deadline. */
+static GPtrArray *
+list_history (const Teller *self, ElectorNodeId candidate)
+{
+  GPtrArray *history = g_ptr_array_new ();
+  gboolean has_timed_out = FALSE;
+
+  for (guint i = 0; i < self->steps->items->len; i++)
+    {
+      const Step *step = elector_steps_get (self->steps, i);
+      gboolean counts = FALSE;
+
+      if (step->node != candidate)
+        counts = is_receipt_from (step, candidate) && may_be_store (self, step->node) && !step->has_sent;
+      else if (step->head.kind == ELECTOR_RECORD_RECOVER)
+        g_ptr_array_set_size (history, 0);
+      else if (step->head.kind == ELECTOR_RECORD_TIMER || step->head.kind == ELECTOR_RECORD_FIRE)
+        counts = elector_run_step_changes_status (step) || (step->assignments != NULL && *step->assignments != NULL);
+      else if (is_receipt_from (step, step->head.peer) && may_be_store (self, step->head.peer))
+        counts = step->has_sent || has_timed_out || !is_kept_alive (self, step);
+      if (!counts)
+        continue;
+      g_ptr_array_add (history, (gpointer) step);
+      has_timed_out = step->source == NULL && !step->has_sent;
+    }
+  return history;
+}
+
+/* A race or an ignored answer may lie long before the last exchange. So a candidate's history is shown too, and with
+ * each answer the step that sent it. Of like steps, such as those of polling, only the first and the last are shown. */
+static void
+show_history (Teller *self, ElectorNodeId candidate, gboolean *is_omitted)
+{
+  g_autoptr (GPtrArray) history = list_history (self, candidate);
+
+  for (guint pass = 0; pass < 2; pass++)
+    {
+      g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+
+      for (guint i = 0; i < history->len; i++)
+        {
+          const Step *step = history->pdata[pass == 0 ? i : history->len - 1 - i];
+
+          add (self, step, REPEATED);
+          if (!g_hash_table_add (seen, classify_step (self, step)))
+            continue;
+          show (self, step, is_omitted);
+          if (step->node == candidate && step->source != NULL)
+            show (self, step->source, is_omitted);
+        }
+    }
+}
+
 /* If the stores are unknown, a candidate is a node that has sent a message other than in reply to one. */
 gboolean
 elector_account_is_waiting_candidate (const Teller *self, guint node)
@@ -654,7 +727,10 @@ elector_account_choose_steps (Teller *self, ElectorProperty property, const Elec
         }
   for (guint node = 1; node <= self->config->n_nodes; node++)
     if (elector_account_is_waiting_candidate (self, node))
-      show_last_exchange (self, (ElectorNodeId) node, is_omitted);
+      {
+        show_history (self, (ElectorNodeId) node, is_omitted);
+        show_last_exchange (self, (ElectorNodeId) node, is_omitted);
+      }
     else if (self->lacks_holder && may_be_store (self, node))
       show_owner (self, (ElectorNodeId) node, is_omitted);
     else if (!self->is_safety && breach->step == NULL && self->config->protocol->script != NULL

@@ -677,6 +677,19 @@ class Watches(Case):
                 self.assertEqual(failure["property"], "availability")
                 self.assertIn("WATCHING", str(failure["account"]))
 
+    def test_the_account_shows_both_halves_of_a_race(self):
+        failure, = self.fuzz("-a", str(LOCKS / "late-watch.py"), "--first", status=1)
+        account = " ".join(step["text"] for step in failure["account"]["steps"])
+        self.assertRegex(account, "3 recovers.*receives READ.*receives CLOSE.*receives WATCH ")
+        self.assertEqual((account.count("receives KEYS"), account.count("ALIVE")), (1, 0))
+
+    def test_the_account_shows_a_deadline_and_an_ignored_answer(self):
+        source = (LOCKS / "late-watch.py").read_text().replace("self.connected = self.watching =", "self.connected =")
+        source = source.replace("revision):\n        self.watching = False", "revision):\n        pass")
+        _, account = self.explain(source, "1ms crash 3", "1s recover 3", "4s cut 1>3", "16s heal", "20s shutdown 2",
+                                  status=1)
+        self.assertRegex(account, "(?s)receives KEYS.*“disconnect” of node 3.*connected to True.*receives CHANGED")
+
     def test_a_watch_from_a_revision_has_no_gap(self):
         for broken, fixed, time in ((variants.WATCH_GAP, variants.WATCH_GAP_FIXED, 20.15),
                                     (variants.make_watcher("0"), variants.CORRECT["watcher"], 20.25)):
