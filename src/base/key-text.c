@@ -42,7 +42,7 @@ get_value_kind (const char *group, const char *key, const char *value)
     return VALUE_PROSE;
   if (g_strv_contains (prose, key) || g_str_has_prefix (key, "replies-") || g_str_has_prefix (key, "hint-"))
     return VALUE_PROSE;
-  if (g_str_equal (key, "sites"))
+  if (g_str_equal (key, "sites") || (g_str_equal (key, "ids") && group != NULL && g_str_has_prefix (group, "step")))
     return VALUE_LABELS;
   if (g_strv_contains (goals, key))
     return VALUE_GOAL;

@@ -13,6 +13,7 @@
 #include "export/lesson-handout.h"
 #include "outlook/header.h"
 #include "run/elector-library.h"
+#include "scene/timeout-chart.h"
 
 #include <glib/gi18n.h>
 #include <string.h>
@@ -53,7 +54,7 @@ format_focus (const ElectorLessonPicture *picture)
     if (elector_node_set_has (&focus->nodes, i))
       {
         g_string_append (text, ", ");
-        g_string_append_printf (text, _ ("node %u"), elector_config_get_id (config, i));
+        g_string_append_printf (text, _ ("node %s"), elector_config_name_node (config, i));
       }
   for (guint i = 0; i < focus->n_messages; i++)
     g_string_append_printf (text, ", %u × %s",
@@ -70,8 +71,8 @@ format_focus (const ElectorLessonPicture *picture)
       if (entries->node == ELECTOR_NO_NODE)
         g_string_append_printf (text, _ ("index %s of all logs"), indices);
       else
-        g_string_append_printf (text, _ ("index %s of node %u"), indices,
-                                elector_config_get_id (config, entries->node));
+        g_string_append_printf (text, _ ("index %s of node %s"), indices,
+                                elector_config_name_node (config, entries->node));
     }
   if (focus->has_resource)
     g_string_append_printf (text, ", %s", _ ("the shared resource"));
@@ -86,6 +87,9 @@ print_step (const ElectorTranscriptStep *step, guint number, gboolean has_answer
   g_autofree char *focus = format_focus (&step->end);
   g_autofree char *end = g_strdup_printf ("%s. %s.", time, headline);
   g_autofree char *title = step->title != NULL ? elector_escape_terminal (step->title) : NULL;
+  const ElectorLessonFailovers *bars = &step->end.failovers;
+  g_autofree char *chart =
+      bars->length > 0 ? elector_failover_chart_describe (bars->labels, bars->times, bars->length) : NULL;
 
   g_print ("\n");
   if (title != NULL)
@@ -93,6 +97,7 @@ print_step (const ElectorTranscriptStep *step, guint number, gboolean has_answer
   else if (step->step != NULL)
     g_print (_ ("Step %u\n"), number);
   print_lines ("", step->text);
+  print_lines (_ ("Chart:"), chart);
   print_lines (_ ("Question:"), step->question);
   print_lines (step->question != NULL ? _ ("Choices:") : "", step->choices);
   print_lines (_ ("Task:"), step->task);
@@ -100,6 +105,9 @@ print_step (const ElectorTranscriptStep *step, guint number, gboolean has_answer
     {
       print_lines (_ ("Answer:"), step->answer);
       print_lines ("", step->verdict);
+    }
+  if (has_answers && chart == NULL)
+    {
       print_lines (_ ("Stops at:"), step->step != NULL || step->asked.trace != NULL ? end : NULL);
       print_lines (_ ("Focus:"), focus);
     }
@@ -201,6 +209,18 @@ add_text (json_t *object, const char *key, const char *text)
 }
 
 static json_t *
+chart_to_json (const ElectorLessonFailovers *chart)
+{
+  json_t *bars = json_array ();
+
+  for (guint i = 0; i < chart->length; i++)
+    json_array_append_new (bars,
+                           json_pack ("{s:o, s:o?}", "label", elector_json_string (chart->labels[i]), "failover_us",
+                                      chart->times[i] != ELECTOR_NEVER ? json_integer (chart->times[i]) : NULL));
+  return bars;
+}
+
+static json_t *
 step_to_json (const ElectorTranscriptStep *step, gboolean has_answers)
 {
   json_t *object = json_object ();
@@ -223,6 +243,8 @@ step_to_json (const ElectorTranscriptStep *step, gboolean has_answers)
   add_text (object, "problem", step->problem);
   add_text (object, "choices", step->choices);
   add_text (object, "title", step->title);
+  if (step->end.failovers.length > 0)
+    json_object_set_new (object, "chart", chart_to_json (&step->end.failovers));
   return object;
 }
 

@@ -590,8 +590,10 @@ read_step (gpointer reader, GError **error)
   if (get (self, "figure") != NULL && ++self->n_figure_parts > ELECTOR_LESSON_FIGURE_PARTS_MAX)
     return elector_key_reader_complain (&self->keys, "figure", error, _("a figure can have at most %u parts"),
                                         ELECTOR_LESSON_FIGURE_PARTS_MAX);
-  return read_system (self, step, error) && read_control (self, step, error) && read_acts (self, step, error)
-         && read_click (self, step, error) && read_until (self, step, error)
+  if (!read_system (self, step, error) || !read_control (self, step, error))
+    return FALSE;
+  elector_lesson_resolve_names (&self->keys, self->scenario);
+  return read_acts (self, step, error) && read_click (self, step, error) && read_until (self, step, error)
          && elector_lesson_read_focus (&self->keys, get_config (self), step, error) && read_looks (self, step, error)
          && read_question (self, step, error) && check_numbers (self, error)
          && elector_lesson_fit_step (&self->keys, self->scenario, step, error);

@@ -4,6 +4,7 @@
 
 #include "base/spelling.h"
 #include "textbook/elector-playback.h"
+#include "trace/node-labels.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -113,6 +114,47 @@ elector_lesson_read_exercise (const ElectorKeyReader *keys, ElectorScenarioParts
 }
 
 static gboolean
+resolve_name_cb (const GMatchInfo *match, GString *result, gpointer config)
+{
+  g_autofree char *word = g_match_info_fetch (match, 0);
+  ElectorNodeId node = elector_config_find_name (config, word);
+
+  if (node != ELECTOR_NO_NODE)
+    g_string_append_printf (result, "%u", elector_config_get_id (config, node));
+  else
+    g_string_append (result, word);
+  return FALSE;
+}
+
+void
+elector_lesson_resolve_names (ElectorKeyReader *keys, ElectorScenario *scenario)
+{
+  /* The keys that take nodes, and where. The unit in "after 2 s" is no node. */
+  static const char *const places[][2] = {
+    { "nodes", "\\w+" },
+    { "timers-of", "\\w+" },
+    { "majorities", "\\w+" },
+    { "entries", "\\w+(?=\\s*:)" },
+    { "replies", "(^|\\|)\\s*\\K\\w+" },
+    { "messages", "\\s(from|to)\\s+\\K\\w+" },
+    { "until", "(^|\\s)[a-z]\\S*\\s+\\K\\w+(?=\\s*$)" },
+  };
+  const ElectorExercise *exercise = get_exercise (scenario);
+
+  for (gsize i = 0; i < G_N_ELEMENTS (places) && exercise != NULL && exercise->config.names != NULL; i++)
+    {
+      const char *text = elector_key_reader_get (keys, places[i][0]);
+      g_autoptr (GRegex) regex = g_regex_new (places[i][1], G_REGEX_CASELESS, 0, NULL);
+      g_autofree char *resolved = text != NULL ? g_regex_replace_eval (regex, text, -1, 0, 0, resolve_name_cb,
+                                                                       (gpointer) &exercise->config, NULL)
+                                               : NULL;
+
+      if (resolved != NULL)
+        g_key_file_set_string (keys->keys, keys->group, places[i][0], resolved);
+    }
+}
+
+static gboolean
 refuse_keys (const ElectorKeyReader *keys, const char *const *names, gboolean is_exercise, GError **error)
 {
   for (; *names != NULL; names++)
@@ -157,6 +199,6 @@ elector_lesson_begin_run (ElectorScenario *scenario, GError **error)
   solution = elector_solution_new (get_exercise (scenario), NULL, error);
   if (solution == NULL)
     return NULL;
-  playback = elector_playback_new (solution);
+  playback = elector_playback_new_named (solution);
   return elector_run_new_replayed (scenario, ELECTOR_RECORDING (playback));
 }

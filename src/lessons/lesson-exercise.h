@@ -16,6 +16,10 @@ gboolean elector_lesson_starts_exercise (const ElectorKeyReader *keys);
 ElectorScenario *elector_lesson_read_exercise (const ElectorKeyReader *keys, ElectorScenarioParts *parts,
                                                const char *value, GError **error);
 
+/* If the scenario's exercise has ids like "a" or "S1", replaces them with numbers in the step's keys that take nodes.
+ */
+void elector_lesson_resolve_names (ElectorKeyReader *keys, ElectorScenario *scenario);
+
 /* Checks that a step does nothing that its scenario does not allow: faults in an exercise, or the goal "end" and the
  * measure "delays" outside one. In an exercise, it makes "messages" leave out routine ones, as the textbooks do. */
 gboolean elector_lesson_fit_step (const ElectorKeyReader *keys, ElectorScenario *scenario, ElectorLessonStep *step,

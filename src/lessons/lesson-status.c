@@ -16,7 +16,8 @@ elector_lesson_player_format_answer (ElectorLessonPlayer *player, guint value)
   const ElectorConfig *config = elector_simulation_get_state (player->simulation)->config;
 
   if (step->answer == ELECTOR_ANSWER_NODE)
-    return value == 0 ? g_strdup (_("nobody")) : g_strdup_printf (_("node %u"), elector_config_get_id (config, value));
+    return value == 0 ? g_strdup (_("nobody"))
+                      : g_strdup_printf (_("node %s"), elector_config_name_node (config, value));
   if (step->answer == ELECTOR_ANSWER_YES_NO)
     return g_strdup (value != 0 ? _("yes") : _("no"));
   for (guint i = 0; i < step->n_choices; i++)

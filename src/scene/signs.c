@@ -3,6 +3,7 @@
 #include "scene/signs.h"
 
 #include "core/node-ids.h"
+#include "trace/node-labels.h"
 
 #include <math.h>
 #include <pango/pangocairo.h>
@@ -320,8 +321,11 @@ elector_sign_set_prefixed (ElectorSign *self, const char *prefix, guint number)
 void
 elector_sign_set_id (ElectorSign *self, const ElectorConfig *config, ElectorNodeId node)
 {
-  if (node != ELECTOR_NO_NODE && self->letter[0] != '\0')
-    elector_sign_set_number (self, elector_config_get_id (config, node));
+  if (node == ELECTOR_NO_NODE || self->letter[0] == '\0')
+    return;
+  elector_sign_set_number (self, elector_config_get_id (config, node));
+  if (elector_config_has_letters (config) && node <= config->n_nodes)
+    memcpy (self->letter, elector_config_name_node (config, node), 2);
 }
 
 static void

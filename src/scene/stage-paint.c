@@ -582,8 +582,7 @@ get_sign (const ElectorState *state, const ElectorFocus *focus, const ElectorSta
     sign = elector_sign_for_meaning (ELECTOR_MEANING_YES, size);
   if (about != ELECTOR_NO_NODE && elector_protocol_has_message_values (config->protocol)) /* also in place of a mark */
     elector_sign_set_number (&sign, elector_config_get_id (config, about));
-  else
-    elector_sign_set_id (&sign, config, about);
+  elector_sign_set_id (&sign, config, about);
   if (flight->entry > 0 && config->protocol->has_log)
     return get_entry_sign (state, focus, flight, size);
   if (flight->entry > 0 && !elector_resource_is_job_queue (config))

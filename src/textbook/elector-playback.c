@@ -85,8 +85,8 @@ elector_playback_init (ElectorPlayback *self)
 {
 }
 
-ElectorPlayback *
-elector_playback_new (ElectorSolution *solution)
+static ElectorPlayback *
+new_playback (ElectorSolution *solution, gboolean has_names)
 {
   ElectorPlayback *self = g_object_new (ELECTOR_TYPE_PLAYBACK, NULL);
   g_autofree guint32 *positions = g_new0 (guint32, solution->records->len);
@@ -99,8 +99,7 @@ elector_playback_new (ElectorSolution *solution)
   self->elapsed = solution->elapsed;
   self->question = elector_exercise_format_question (&solution->exercise);
 
-  /* The explanations of the code say "node 3", which matches "S3" on the stage, but not "c". */
-  if (solution->exercise.notation.first_letter != '\0')
+  if (!has_names)
     config.names = NULL;
   self->trace = elector_trace_new (&config, &network);
 
@@ -115,6 +114,19 @@ elector_playback_new (ElectorSolution *solution)
     }
   elector_trace_advance (self->trace, end + EPILOGUE);
   return self;
+}
+
+/* The explanations of the code say "node 3", which matches "S3" on the stage, but not "c". */
+ElectorPlayback *
+elector_playback_new (ElectorSolution *solution)
+{
+  return new_playback (solution, solution->exercise.notation.first_letter == '\0');
+}
+
+ElectorPlayback *
+elector_playback_new_named (ElectorSolution *solution)
+{
+  return new_playback (solution, TRUE);
 }
 
 ElectorElapsed

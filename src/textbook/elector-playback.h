@@ -11,6 +11,9 @@
 G_DECLARE_FINAL_TYPE (ElectorPlayback, elector_playback, ELECTOR, PLAYBACK, GObject)
 
 ElectorPlayback *elector_playback_new (ElectorSolution *solution);
+
+/* Likewise, but ids that are letters stay letters. */
+ElectorPlayback *elector_playback_new_named (ElectorSolution *solution);
 ElectorElapsed elector_playback_get_elapsed (ElectorPlayback *self);
 
 /* A solution with candidates has no records. This is a run from its logs, which a single candidate opens at once. */

@@ -5,6 +5,7 @@
 #include "base/units.h"
 #include "core/node-text.h"
 #include "trace/beats-private.h"
+#include "trace/node-labels.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -67,7 +68,7 @@ append_nodes (GString *text, const ElectorConfig *config, const ElectorNodeSet *
               gboolean briefly)
 {
   guint first = find_next (set, 1), last = first, node = first;
-  gboolean named = config->names != NULL;
+  gboolean named = config->names != NULL && !elector_config_has_letters (config);
   g_autoptr (GString) names = NULL;
 
   if (set->n == 1)
@@ -105,18 +106,26 @@ typedef struct
   gboolean briefly;
 } Told;
 
-/* Returns {a}, {b} or {c} as it is shown. Any sentence of the beat may mark it as a node. */
-static guint32
-get_number (const Told *told, char letter)
+/* Whether {a}, {b} or {c} is a node. Any sentence of the beat may mark it as one. */
+static gboolean
+is_node (const Told *told, char letter)
 {
   const ElectorBeatText *words = told->beat->text;
   const char *const texts[] = { words->one, words->many, words->all, words->asserts };
-  guint32 number = told->beat->numbers[CLAMP (letter - 'a', 0, 2)];
 
   for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
     if (texts[i] != NULL && elector_text_has_node (texts[i], letter))
-      return elector_config_get_id (told->config, number);
-  return number;
+      return TRUE;
+  return FALSE;
+}
+
+/* Returns that number as it is shown. */
+static guint32
+get_number (const Told *told, char letter)
+{
+  guint32 number = told->beat->numbers[CLAMP (letter - 'a', 0, 2)];
+
+  return is_node (told, letter) ? elector_config_get_id (told->config, number) : number;
 }
 
 /* The interval of stalls takes both {b} and {c}, as in their record. */
@@ -174,6 +183,9 @@ append_value (GString *text, const char *name, gconstpointer data)
     }
   else if (*name == 'n')
     g_string_append_printf (text, "%u", config->n_nodes);
+  else if (elector_config_has_letters (config) && is_node (told, *name)
+           && elector_config_find_id (config, get_number (told, *name)) != ELECTOR_NO_NODE)
+    g_string_append (text, elector_config_name_node (config, beat->numbers[CLAMP (*name - 'a', 0, 2)]));
   else
     elector_append_number (text, get_number (told, *name), name + 1);
 }

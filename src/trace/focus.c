@@ -6,6 +6,7 @@
 #include "core/node-text.h"
 #include "trace/beats-private.h"
 #include "trace/log-comparisons.h"
+#include "trace/node-labels.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -652,8 +653,10 @@ static gboolean
 is_quantity (const char *text, guint start, guint end)
 {
   const char *next = g_unichar_isspace (g_utf8_get_char (text + end)) ? g_utf8_next_char (text + end) : text + end;
-  g_autofree char *unit = g_strndup (next, strcspn (next, " .,;:?!)"));
+  char unit[16] = "";
 
+  for (gsize i = 0; i + 1 < sizeof unit && strchr (" .,;:?!)", next[i]) == NULL; i++)
+    unit[i] = next[i];
   return (start > 0 && text[start - 1] == '#') || (text[end] == '.' && g_ascii_isdigit (text[end + 1]))
          || (start > 1 && text[start - 1] == '.' && g_ascii_isdigit (text[start - 2])) || elector_is_time_unit (unit);
 }
@@ -665,8 +668,16 @@ scan_word (Scanner *self, guint start, guint end)
   gboolean has_prefix = strchr ("NPSnp", word[0]) != NULL;
   const ElectorProtocol *protocol = self->config->protocol;
   WordKind kind = classify (word);
+  ElectorNodeId named = self->config->start == 0 ? elector_config_find_name (self->config, word) : ELECTOR_NO_NODE;
   guint64 number = 0;
 
+  /* A letter alone may be an article or a variable. */
+  if (named != ELECTOR_NO_NODE && (word[1] != '\0' || self->noun == WORD_NODE || self->noun == WORD_NODES))
+    {
+      self->noun = self->noun == WORD_NODE ? WORD_NODE : WORD_NODES;
+      add_number (self, elector_config_get_id (self->config, named), start, end);
+      return;
+    }
   if (g_ascii_string_to_unsigned (word + (has_prefix ? 1 : 0), 10, 0, G_MAXUINT32, &number, NULL)
       && !is_quantity (self->text, start, end))
     {

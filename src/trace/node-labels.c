@@ -108,3 +108,18 @@ elector_node_label_read (const ElectorState *state, ElectorNodeId node)
     return read_controller (state->config, replicas.in_sync);
   return read_replica (&replicas, node, elector_status_leads (&elector_state_get_node (state, node)->status));
 }
+
+ElectorNodeId
+elector_config_find_name (const ElectorConfig *self, const char *name)
+{
+  for (guint i = 0; self->names != NULL && i < self->n_nodes; i++)
+    if (g_ascii_strcasecmp (self->names[i], name) == 0)
+      return (ElectorNodeId) (i + 1);
+  return ELECTOR_NO_NODE;
+}
+
+gboolean
+elector_config_has_letters (const ElectorConfig *self)
+{
+  return self->names != NULL && self->start == 0 && g_ascii_isalpha (self->names[0][0]) && self->names[0][1] == '\0';
+}

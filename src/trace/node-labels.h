@@ -17,3 +17,9 @@ gboolean elector_node_has_field (const ElectorConfig *config, guint node, Electo
 /* Returns the lines that a label needs room for, besides the role and the term. */
 ElectorLabelValues elector_node_label_sample (const ElectorConfig *config);
 ElectorLabelValues elector_node_label_read (const ElectorState *state, ElectorNodeId node);
+
+/* Returns the node that has this name, in any case, or ELECTOR_NO_NODE. */
+ElectorNodeId elector_config_find_name (const ElectorConfig *self, const char *name);
+
+/* Whether the nodes are those of an exercise whose ids are letters. A reader does not know their numbers. */
+gboolean elector_config_has_letters (const ElectorConfig *self);

@@ -52,6 +52,20 @@ class Elections(Case):
                 expected += counts.values()
             self.assertEqual(self.measure(steps), expected, algorithm)
 
+    def test_nodes_keep_their_names(self):
+        for ids in 'c,a,d,b', 'Q,P,S,A', 'S3,S0,S12,S2', 'srv3,srv1,srv4,srv2':
+            named, starter, winner, _ = ids.split(',')
+            path = self.write(f'[step 1]\ntext=See node {named}.\nalgorithm=ring\nids={ids}\ninitiators={starter}\n'
+                              f'nodes={starter}\nmessages=ELECTION from {starter} to {winner}\nuntil=leader {winner}\n'
+                              f'ask=Who?\nanswer=node\njudge=winner\nbecause=so.\nreplies={starter}:No | {named}:No\n'
+                              f'[step 2]\ntext=A\nnodes={named}\nuntil=after 0.1 s\n')
+            status, output, errors = call('lesson', path)
+            self.assertEqual((status, errors), (0, b''), output)
+            for words in (f'Answer: node {winner}', f'Node {winner} is in charge', f'Focus: node {starter},',
+                          f'Focus: node {named}'):
+                self.assertIn(words, output.decode())
+            self.assertEqual(len(parse_object(call('lesson', '--format=json', path)[1])['steps'][0]['faded']), 1)
+
     def test_formulas(self):
         lesson = configparser.ConfigParser(interpolation=None)
         lesson.read(Path(DATA, 'lessons', 'election-cost.lesson'), encoding='utf-8')

@@ -149,8 +149,10 @@ elector_caption_ring_list (const ElectorShippedEvent *event)
   g_autoptr (json_t) announced = load_message (event, event->head, "COORDINATOR");
   g_autoptr (json_t) list = load_message (event, event->sent, "ELECTION");
   g_autoptr (json_t) result = load_message (event, event->sent, "COORDINATOR");
-  g_autofree char *ids =
-      elector_shipped_format_ids (json_object_get (list != NULL ? list : result, "ids"), ", ", MAX_LISTED_IDS);
+  g_autofree char *ids = elector_shipped_format_ids (
+      event->state->config, json_object_get (list != NULL ? list : result, "ids"), ", ", MAX_LISTED_IDS);
+  g_autoptr (json_t) winners = json_pack ("[I]", (json_int_t) get_number (result, "leader"));
+  g_autofree char *winner = elector_shipped_format_ids (event->state->config, winners, "", 1);
 
   if (list != NULL && received == NULL)
     return caption_new_list (event);
@@ -162,7 +164,7 @@ elector_caption_ring_list (const ElectorShippedEvent *event)
   if (result != NULL && wins (event))
     return FORMAT_ONE (_ ("{Nodes} leads: its id is highest among %s."), ids);
   if (result != NULL && received != NULL && !steps_down (event))
-    return FORMAT_ONE (_ ("{Nodes} gets back %s and announces the highest: %u."), ids, get_number (result, "leader"));
+    return FORMAT_ONE (_ ("{Nodes} gets back %s and announces the highest: %s."), ids, winner);
   if (result != NULL)
     return caption_result (event, get_number (result, "leader"));
   if (announced != NULL)

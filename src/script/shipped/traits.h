@@ -49,4 +49,5 @@ extern const ElectorDecidingValues elector_hirschberg_sinclair_values;
 extern const ElectorDecidingValues elector_zookeeper_values;
 
 /* A list of more than max_listed ids keeps its first, highest and last one. */
-char *elector_shipped_format_ids (const json_t *ids, const char *separator, gsize max_listed);
+char *elector_shipped_format_ids (const ElectorConfig *config, const json_t *ids, const char *separator,
+                                  gsize max_listed);

@@ -43,7 +43,7 @@ is_message (const ElectorConfig *config, guint type, const char *name)
 /* --- The ring with a list --- */
 
 char *
-elector_shipped_format_ids (const json_t *ids, const char *separator, gsize max_listed)
+elector_shipped_format_ids (const ElectorConfig *config, const json_t *ids, const char *separator, gsize max_listed)
 {
   GString *text = g_string_new (NULL);
   gsize n = json_array_size (ids);
@@ -53,11 +53,18 @@ elector_shipped_format_ids (const json_t *ids, const char *separator, gsize max_
     if (json_integer_value (json_array_get (ids, i)) > json_integer_value (json_array_get (ids, highest)))
       highest = i;
   for (gsize i = 0; i < n; i++)
-    if (n <= max_listed || i == 0 || i == highest || i == n - 1)
-      g_string_append_printf (text, "%s%" JSON_INTEGER_FORMAT, i > 0 ? separator : "",
-                              json_integer_value (json_array_get (ids, i)));
-    else if (!g_str_has_suffix (text->str, "…"))
-      g_string_append_printf (text, "%s…", separator);
+    {
+      ElectorNodeId node = find_node (config, json_array_get (ids, i));
+      gboolean is_listed = n <= max_listed || i == 0 || i == highest || i == n - 1;
+
+      if (is_listed && node != ELECTOR_NO_NODE)
+        g_string_append_printf (text, "%s%s", i > 0 ? separator : "", elector_config_name_node (config, node));
+      else if (is_listed)
+        g_string_append_printf (text, "%s%" JSON_INTEGER_FORMAT, i > 0 ? separator : "",
+                                json_integer_value (json_array_get (ids, i)));
+      else if (!g_str_has_suffix (text->str, "…"))
+        g_string_append_printf (text, "%s…", separator);
+    }
   return g_string_free (text, FALSE);
 }
 
@@ -75,8 +82,8 @@ read_list_message (const ElectorConfig *config, guint type, guint32 first, Elect
   for (gsize i = 0; i < json_array_size (ids); i++)
     if (find_node (config, json_array_get (ids, i)) == ELECTOR_NO_NODE)
       return;
-  whole = elector_shipped_format_ids (ids, " ", MAX_LIST_LENGTH);
-  brief = elector_shipped_format_ids (ids, " ", MAX_BRIEF_IDS);
+  whole = elector_shipped_format_ids (config, ids, " ", MAX_LIST_LENGTH);
+  brief = elector_shipped_format_ids (config, ids, " ", MAX_BRIEF_IDS);
   SET_TEXT (values->text, "%s", strlen (whole) <= MAX_LIST_LENGTH ? whole : brief);
   SET_TEXT (values->brief, "%s", brief);
   values->origin = find_node (config, json_array_get (ids, 0));
