@@ -2,6 +2,8 @@
 
 #include "export/lesson-handout.h"
 
+#include "base/error.h"
+#include "base/units.h"
 #include "export/paper-run.h"
 #include "outlook/header.h"
 #include "run/scenario-point.h"
@@ -24,6 +26,13 @@
 #define BLOCK_GAP 7.0
 #define TITLE_HEIGHT 24.0
 #define PICTURE_SCALE 0.56
+
+/* Pango takes quadratic time to wrap a paragraph, so it gets at most this many bytes at once. */
+#define PIECE_LENGTH 2000
+
+/* Limits of a PDF, in bytes: one word, and all its text. */
+#define MAX_WORD_LENGTH 500000
+#define MAX_TOTAL_LENGTH 3000000
 
 typedef enum
 {
@@ -417,25 +426,40 @@ make_room (Pages *self, double height)
   self->y = PAGE_MARGIN;
 }
 
-/* Writes line by line, because a paragraph may be longer than a page. attributes may be NULL. */
-static void
-write_paragraph (Pages *self, ElectorPaperElement element, const char *text, const ElectorInk *ink,
-                 PangoAttrList *attributes)
+/* Writes the start of a text line by line, because it may be longer than a page. Returns the rest. */
+static const char *
+write_piece (Pages *self, ElectorPaperElement element, const char *text, const ElectorInk *ink,
+             const ElectorLessonPicture *picture)
 {
   const double pitch = ink->size * 1.35;
+  const char *rest = strlen (text) > PIECE_LENGTH ? g_utf8_prev_char (text + PIECE_LENGTH) : text + strlen (text);
+  g_autofree char *piece = g_strndup (text, (gsize) (rest - text));
+  g_autoptr (PangoAttrList) marks =
+      picture != NULL ? elector_focus_mark_text (&picture->focus, piece, &picture->state, &self->pen->palette) : NULL;
   g_autoptr (PangoLayout) layout = NULL;
+  GSList *line = NULL;
+  GSList *end = NULL;
 
-  elector_pen_measure (self->pen, text, ink, NULL);
+  elector_pen_measure (self->pen, "", ink, NULL); /* Sets the font. */
   layout = pango_layout_copy (self->pen->layout);
+  pango_layout_set_text (layout, piece, -1);
   pango_layout_set_single_paragraph_mode (layout, FALSE);
   pango_layout_set_wrap (layout, PANGO_WRAP_WORD_CHAR);
   pango_layout_set_width (layout, pango_units_from_double (self->width));
-  pango_layout_set_attributes (layout, attributes);
-  for (GSList *line = pango_layout_get_lines_readonly (layout); line != NULL;)
+  pango_layout_set_attributes (layout, marks);
+  line = pango_layout_get_lines_readonly (layout);
+
+  /* The last line is incomplete, so it begins the next piece. */
+  if (*rest != '\0' && line->next != NULL)
+    {
+      end = g_slist_last (line);
+      rest = text + ((PangoLayoutLine *) end->data)->start_index;
+    }
+  while (line != end)
     {
       make_room (self, pitch);
-      elector_paper_begin_element (self->pen, element, text);
-      for (; line != NULL && self->y + pitch <= self->bottom; line = line->next)
+      elector_paper_begin_element (self->pen, element, piece);
+      for (; line != end && self->y + pitch <= self->bottom; line = line->next)
         {
           elector_palette_set_source (&self->pen->palette, self->pen->cr, ink->color, ink->alpha);
           cairo_move_to (self->pen->cr, PAGE_MARGIN, self->y + ink->size);
@@ -444,6 +468,16 @@ write_paragraph (Pages *self, ElectorPaperElement element, const char *text, con
         }
       elector_paper_end_element (self->pen);
     }
+  return rest;
+}
+
+/* Marks the nodes as they look in picture, unless that is NULL. */
+static void
+write_paragraph (Pages *self, ElectorPaperElement element, const char *text, const ElectorInk *ink,
+                 const ElectorLessonPicture *picture)
+{
+  while (*text != '\0')
+    text = write_piece (self, element, text, ink, picture);
   self->y += BLOCK_GAP;
 }
 
@@ -464,10 +498,7 @@ paint_block (Pages *self, const Block *block)
     }
   if (block->kind != BLOCK_PICTURE)
     {
-      g_autoptr (PangoAttrList) marks =
-          elector_focus_mark_text (&block->picture->focus, block->text, &block->picture->state, &self->pen->palette);
-
-      write_paragraph (self, ELECTOR_PAPER_PARAGRAPH, block->text, &ink, marks);
+      write_paragraph (self, ELECTOR_PAPER_PARAGRAPH, block->text, &ink, block->picture);
       return;
     }
   height = get_picture_height (block->picture);
@@ -516,6 +547,47 @@ paint_pages (ElectorPen *pen, gpointer user_data)
     }
 }
 
+/* Adds the length of a text, which may be NULL, to total. */
+static gboolean
+check_length (const char *place, const char *text, gsize *total, GError **error)
+{
+  g_autofree char *word_limit = elector_format_count (MAX_WORD_LENGTH);
+  g_autofree char *total_limit = elector_format_count (MAX_TOTAL_LENGTH);
+
+  for (gsize word = 0; text != NULL && *text != '\0'; text++, ++*total)
+    {
+      word = g_ascii_isspace (*text) ? 0 : word + 1;
+      if (word > MAX_WORD_LENGTH)
+        /* Translators: a part of a lesson, like "Step 1 of 3", and a number */
+        return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("%s: a word exceeds the limit of %s bytes for a PDF"),
+                               place, word_limit);
+    }
+  return *total <= MAX_TOTAL_LENGTH
+         || elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("the lesson’s text exceeds the limit of %s bytes for a PDF"),
+                            total_limit);
+}
+
+/* The title counts once for each heading. */
+static gboolean
+check_lengths (const Handout *self, GError **error)
+{
+  const char *title = elector_scenario_get_title (self->transcript->lesson->scenario);
+  gsize total = 0;
+
+  for (guint i = 0; i < 2 * self->transcript->steps->len; i++)
+    {
+      g_autoptr (GArray) blocks = list_blocks (self, i);
+      g_autofree char *position = format_position (self->transcript, i);
+
+      if (blocks->len > 0 && !check_length (_ ("The title"), title, &total, error))
+        return FALSE;
+      for (guint k = 0; k < blocks->len; k++)
+        if (!check_length (position, g_array_index (blocks, Block, k).text, &total, error))
+          return FALSE;
+    }
+  return TRUE;
+}
+
 GBytes *
 elector_lesson_handout_make (const ElectorTranscript *transcript, gboolean has_answers, ElectorExportFormat format,
                              GError **error)
@@ -525,6 +597,8 @@ elector_lesson_handout_make (const ElectorTranscript *transcript, gboolean has_a
 
   if (format == ELECTOR_EXPORT_HTML)
     return make_page (&handout, error);
+  if (!check_lengths (&handout, error))
+    return NULL;
   return elector_paper_print (format, sheet->height, sheet->width,
                               elector_scenario_get_title (transcript->lesson->scenario), paint_pages, &handout, error);
 }

@@ -7,7 +7,7 @@
 #include "lessons/transcript.h"
 #include "scene/paper.h"
 
-/* format is HTML or PDF. Errors: see elector_paper_print(). */
+/* format is HTML or PDF. Errors: ELECTOR_ERROR if a PDF has too much text; and see elector_paper_print(). */
 GBytes *elector_lesson_handout_make (const ElectorTranscript *transcript, gboolean has_answers,
                                      ElectorExportFormat format, GError **error);
 

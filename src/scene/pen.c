@@ -5,6 +5,10 @@
 #include "scene/paper.h"
 
 #include <math.h>
+#include <string.h>
+
+/* A longer text is cut off, in bytes. Pango can take quadratic time to lay it out. */
+#define MAX_TEXT_LENGTH 30000
 
 /* --- The pen that draws with cairo --- */
 
@@ -195,6 +199,7 @@ elector_pen_scale_ink (ElectorPen *self, const ElectorInk *ink, double scale)
 double
 elector_pen_measure (ElectorPen *self, const char *text, const ElectorInk *ink, double *height)
 {
+  int length = strlen (text) > MAX_TEXT_LENGTH ? (int) (g_utf8_prev_char (text + MAX_TEXT_LENGTH + 1) - text) : -1;
   PangoRectangle logical;
 
   if (self->font.size != ink->size || self->font.bold != ink->bold)
@@ -208,7 +213,7 @@ elector_pen_measure (ElectorPen *self, const char *text, const ElectorInk *ink, 
       pango_layout_set_font_description (self->layout, font);
       self->font = *ink;
     }
-  pango_layout_set_text (self->layout, text, -1);
+  pango_layout_set_text (self->layout, text, length);
   pango_layout_get_extents (self->layout, NULL, &logical);
   if (height != NULL)
     *height = logical.height / (double) PANGO_SCALE;

@@ -268,6 +268,39 @@ class Lesson(Case):
             self.assertIn(word, text)
             self.assertIn(text.count('\f'), counts)
 
+    def test_a_long_text_is_complete_in_a_pdf(self):
+        if shutil.which('pdftotext') is None:
+            self.skipTest('pdftotext is not installed')
+        words = [f'wö{i}' for i in range(2000)]
+        self.play(self.write(f'{HEAD}[step 1]\ntext={" ".join(words)} {"ß" * 5000}\n'), '-o', f'{self.folder}/out.pdf')
+        text = subprocess.check_output(['pdftotext', '-raw', self.folder / 'out.pdf', '-'], encoding='utf-8')
+        self.assertEqual((re.findall(r'wö\d+', text), text.count('ß')), (words, 5000))
+
+    def test_a_pdf_limits_its_texts(self):
+        word = 'x' * 900_000
+        steps = ''.join(f'[step {i}]\ntext=A\n' for i in range(1, 9))
+        for text, words in ((HEAD.replace('=T', f'={word}') + ELECTED, ['The title', 'limit of 500,000']),
+                            (f'{HEAD}{ELECTED}title={word}\n', ['Step 1', 'limit of 500,000']),
+                            (f'{HEAD}{ELECTED}outcome={word}\n', ['step 1', 'limit of 500,000']),
+                            (HEAD.replace('=T', f'={word[:400_000]}') + steps, ['limit of 3,000,000'])):
+            self.assert_refused('lesson', self.write(text), '-o', f'{self.folder}/out.pdf', words=words)
+            self.play(self.write(text), '-o', f'{self.folder}/out.html')
+
+    def test_a_picture_cuts_off_a_long_text(self):
+        scenario = self.folder / 'long.elector'
+        scenario.write_text(f'[elector]\nversion=1\ntitle={"a" * 900_000}\n')
+        self.assertEqual(call('draw', str(scenario), '-o', f'{self.folder}/out.svg')[0], 0)
+        self.assertLess((self.folder / 'out.svg').read_text(encoding='utf-8').count('<use'), 100_000)
+
+    def test_a_chart_has_its_values(self):
+        *others, last = self.play('real-systems')
+        self.assertFalse([step for step in others if 'chart' in step])
+        times = {bar['label']: bar['failover_us'] for bar in last['chart']}
+        self.assertTrue(0 < times['etcd'] < times['MongoDB'] < times['Kubernetes scheduler'])
+        text = call('lesson', 'real-systems')[1].decode().partition('Step 8')[2]
+        self.assertRegex(text, 'Chart: ' + ''.join(rf'.*{label}\D+\d' for label in times))
+        self.assertNotIn('in charge', text)
+
 
 if __name__ == '__main__':
     sys.exit(main())
