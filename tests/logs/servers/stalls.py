@@ -3,7 +3,7 @@
 
 Each of three members is stopped with SIGSTOP as the fault "stall" pauses a node: for a fixed time, with exponential
 gaps. The clusters run on 127.0.0.1. Fails if the two rates differ by more than a factor of two.
-With --recorded in place of SECONDS, no etcd runs, and the preset is compared with the figures in RECORDED."""
+With --recorded in place of SECONDS, no etcd runs, and the preset is compared with the figures in the manual."""
 
 import json
 import os
@@ -22,12 +22,11 @@ from pathlib import Path
 from cluster import MEMBERS
 from systems.etcd import command, version
 
-# For each duration of a stall, the numbers of leader changes and of stalls, in all clusters of etcd 3.4.23.
-RECORDED = {0.7: (0, 283), 1.3: (30, 1610), 2.5: (62, 271)}
-DURATIONS = tuple(RECORDED)
+MANUAL = Path(__file__).resolve().parents[3] / "docs" / "comparisons.md"
 
 # At 1.3 s, the number of changes depends on which timeouts the followers happen to draw, and varies widely.
 N_CLUSTERS = {0.7: 1, 1.3: 6, 2.5: 1}
+DURATIONS = tuple(N_CLUSTERS)
 INTERVAL = 10
 WARM_UP = 10
 MAX_WARM_UPS = 6
@@ -106,8 +105,15 @@ def agree(real, preset):
     return changes / 2 <= expected <= 2 * changes or changes == 0 and expected < 1
 
 
+def read_recorded():
+    """Returns the numbers of leader changes and of stalls for each duration, from the manual's column for etcd."""
+    text = MANUAL.read_text(encoding="utf-8").replace(",", "")
+    return {duration: tuple(map(int, re.search(rf"(?m)^\| {duration} s \|[^|]*?(\d+) of (\d+)", text).groups()))
+            for duration in DURATIONS}
+
+
 def measure_all(seconds):
-    """Returns what RECORDED has, from a real etcd."""
+    """Likewise, from a real etcd."""
     size = 2 * len(MEMBERS)
     clusters = [duration for duration in DURATIONS for _ in range(N_CLUSTERS[duration])]
     ports = find_free_ports(size * len(clusters))
@@ -125,7 +131,7 @@ def measure_all(seconds):
 def main():
     is_recorded = sys.argv[2:] == ["--recorded"]
     seconds = SECONDS if is_recorded or len(sys.argv) < 3 else int(sys.argv[2])
-    rows = RECORDED if is_recorded else measure_all(seconds)
+    rows = read_recorded() if is_recorded else measure_all(seconds)
     print(f"Leader changes per stall, with {'the recorded etcd' if is_recorded else version()}")
     agrees = True
     for duration, real in rows.items():
