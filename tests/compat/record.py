@@ -29,7 +29,7 @@ SHARDS = (
 
 # Between them, these use every group of the scenario format.
 SCENARIOS = ('double-vote', 'fencing', 'broken-ring', 'slow-network', 'kafka', 'kubernetes-lease', 'figure-7',
-             'two-sites', 'etcd-slow-disk')
+             'two-sites', 'etcd-slow-disk', 'kafka-unclean')
 
 # They cause every event of the Python API and of the pipe protocol. No delay or timeout is random.
 PROGRAM_ARGUMENTS = [

@@ -123,13 +123,21 @@ test_saved_run (gconstpointer release)
   assert_run_opens_whole (file, 12 * ELECTOR_SEC);
 }
 
+static gboolean
+has_kafka (const char *release)
+{
+  g_autofree char *path = g_build_filename (release, "runs", "kafka.elector", NULL);
+
+  return g_file_test (path, G_FILE_TEST_EXISTS);
+}
+
 /* The file of the exec: program has replies for 6 s, and its command would fail in this folder. */
 static void
 test_algorithm_runs (gconstpointer release)
 {
-  static const char *const names[] = { "raft", "kraft", "zookeeper", "python", "exec" };
+  static const char *const names[] = { "raft", "kraft", "zookeeper", "python", "exec", "kafka" };
 
-  for (gsize i = 0; i < G_N_ELEMENTS (names); i++)
+  for (gsize i = 0; i < G_N_ELEMENTS (names) - !has_kafka (release); i++)
     {
       g_autofree char *name = g_strconcat (names[i], ".elector", NULL);
       g_autoptr (GFile) file = g_file_new_build_filename (release, "runs", name, NULL);
@@ -189,7 +197,7 @@ test_drafts (gconstpointer release)
   g_autofree char *folder = g_build_filename (release, "drafts", NULL);
   g_auto (GStrv) names = elector_draft_folder_list (folder);
 
-  g_assert_cmpuint (g_strv_length (names), ==, 6);
+  g_assert_cmpuint (g_strv_length (names), ==, has_kafka (release) ? 7 : 6);
   for (guint i = 0; names[i] != NULL; i++)
     {
       g_autofree char *path = g_build_filename (folder, names[i], NULL);

@@ -33,6 +33,11 @@ class Models(command.Case):
                 self.assertNotIn(b'does not fit', errors)
                 self.assertIn(b'model was corrected', errors)
 
+    def test_kafka_run_opens_with_a_notice(self):
+        status, _, errors = command.call('run', RUNS.parents[1] / 'releases/02c52cae/runs/kafka.elector')
+        self.assertEqual(status, 0)
+        self.assertIn(b'model was corrected', errors)
+
     def test_woken_holder_leads_until_its_renew_deadline(self):
         for deadline in 10, 6:
             records, _ = self.run_json('-a', 'lease', '-n', '4', '--set=delay=2ms..4ms', '-u', '50s',

@@ -121,7 +121,7 @@ write_stalled_run (const char *id, const char *path)
 static void
 write_drafts (void)
 {
-  static const char *const ids[] = { "bully", "ring", "raft", "lease", "kraft", "zookeeper" };
+  static const char *const ids[] = { "bully", "ring", "raft", "lease", "kraft", "zookeeper", "kafka-partition" };
 
   for (guint i = 0; i < G_N_ELEMENTS (ids); i++)
     {
@@ -225,6 +225,7 @@ main (void)
   write_drafts ();
   write_run_of ("raft", "runs/raft.elector");
   write_run_of ("kraft", "runs/kraft.elector");
+  write_run_of ("kafka-partition", "runs/kafka.elector");
   write_run_of ("zookeeper", "runs/zookeeper.elector");
   write_run_of ("drafts/my-raft.py", "runs/python.elector");
   write_run_of ("exec:python3 programs/pipe.py", "runs/exec.elector");
