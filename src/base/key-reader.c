@@ -18,8 +18,8 @@
 #define LINE_LENGTH_MAX 1000000
 
 /* Where a key stands; where its group does, if the key is missing or NULL. */
-static guint
-find_line (const ElectorKeyReader *self, const char *key)
+guint
+elector_key_reader_find_line (const ElectorKeyReader *self, const char *key)
 {
   g_autofree char *place = g_strconcat (self->group, "\n", key, NULL);
   guint line = GPOINTER_TO_UINT (g_hash_table_lookup (self->lines, place));
@@ -32,7 +32,7 @@ find_line (const ElectorKeyReader *self, const char *key)
 gboolean
 elector_key_reader_complain (const ElectorKeyReader *self, const char *key, GError **error, const char *format, ...)
 {
-  guint line = self->line != 0 ? self->line : find_line (self, key);
+  guint line = self->line != 0 ? self->line : elector_key_reader_find_line (self, key);
   g_autofree char *message = NULL, *shown = NULL;
   glong length;
   va_list args;

@@ -35,6 +35,7 @@ gboolean elector_key_reader_enter (ElectorKeyReader *self, const char *group);
 gboolean elector_key_reader_read_numbered (ElectorKeyReader *self, const char *beginning, ElectorGroupFunc read,
                                            gpointer user_data, GError **error);
 
+guint elector_key_reader_find_line (const ElectorKeyReader *self, const char *key);
 gboolean elector_key_reader_complain (const ElectorKeyReader *self, const char *key, GError **error,
                                       const char *format, ...) G_GNUC_PRINTF (4, 5);
 gboolean elector_key_reader_locate (const ElectorKeyReader *self, const char *key, GError **error);

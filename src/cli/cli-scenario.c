@@ -342,6 +342,8 @@ apply_given (const ElectorCliScenario *options, ElectorScenarioParts *parts, GEr
 static gboolean
 apply_options (const ElectorCliScenario *options, ElectorScenarioParts *parts, GError **error)
 {
+  guint n_nodes = parts->config.n_nodes;
+
   /* What an option replaces need not suit the new algorithm or the new nodes. */
   for (ElectorGivenPart part = 0; part < ELECTOR_N_GIVEN_PARTS; part++)
     if (options->given[part] != NULL)
@@ -361,6 +363,8 @@ apply_options (const ElectorCliScenario *options, ElectorScenarioParts *parts, G
   for (guint i = 0; options->no_rules != NULL && options->no_rules[i] != NULL; i++)
     if (!elector_scenario_parts_set_rule (parts, options->no_rules[i], FALSE, error))
       return elector_cli_blame ("--no-rule", error);
+  if (parts->config.n_nodes != n_nodes)
+    elector_scenario_parts_follow_leader (parts);
   for (guint i = 0; options->faults != NULL && options->faults[i] != NULL; i++)
     if (!elector_scenario_parts_add_fault (parts, options->faults[i], error))
       return elector_cli_blame ("--fault", error);

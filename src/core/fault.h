@@ -89,6 +89,7 @@ typedef struct
   gboolean on;          /* fencing, hold */
   const char *word;     /* the message's type, or the timer; static, from the protocol */
   guint ordinal;        /* which of several such messages, by arrival; 0 and 1: the first */
+  guint line;           /* in the file of its scenario, or 0 */
   const guint16 *groups; /* partition: the group of node i at [i - 1], n_nodes long; interned, if the fault is kept */
   ElectorStalls stalls; /* stall */
 } ElectorFault;

@@ -554,6 +554,13 @@ typedef struct
   const char *error; /* the message for any other number; marked for translation */
 } ElectorClusterSizes;
 
+/* What the real system calls a parameter or an option. */
+typedef struct
+{
+  const char *name;
+  const char *id;
+} ElectorNativeSetting;
+
 /* The timing of a lock, and what it assumes. Its failover time is the settle time. */
 typedef struct
 {
@@ -682,6 +689,12 @@ struct _ElectorProtocol
   ElectorClusterSizes sizes;
   gboolean reads_clock;         /* step() reads input->clock, so the model checker refuses the algorithm. */
   gboolean client_finds_leader; /* A write that names no node goes to the leader that the next live replica knows. */
+
+  /* If set, its messages use connections, which need both directions of a link. Returns for how long one direction
+   * still delivers after the other has failed. */
+  ElectorTime (*get_connection_timeout) (const ElectorConfig *config);
+
+  const ElectorNativeSetting *native_settings; /* for hints in errors; the last has no name. May be NULL. */
 };
 
 /* Neither of these returns UNSTATED. */

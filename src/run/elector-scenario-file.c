@@ -147,6 +147,15 @@ read_sites (ElectorKeyReader *self, ElectorConfig *config, GError **error)
 }
 
 static gboolean
+read_leader (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **error)
+{
+  const char *text = elector_key_reader_get (self, "leader");
+
+  return text == NULL || elector_config_parse_node (&parts->config, text, &parts->leader, error)
+         || elector_key_reader_locate (self, "leader", error);
+}
+
+static gboolean
 read_fail_on (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **error)
 {
   const char *text = elector_key_reader_get (self, "fail-on");
@@ -168,7 +177,7 @@ static gboolean
 read_run (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **error)
 {
   const char *const known[] = { "algorithm", "nodes", "ids", "seed", "until", "vocabulary", "logs", "zxids", "down",
-                                "fail-on", "sites", NULL };
+                                "fail-on", "sites", "leader", NULL };
   guint64 n_nodes = 0, seed = ELECTOR_STANDARD_SEED;
   const ElectorProtocol *protocol = self->algorithm != NULL ? self->algorithm : elector_registry_get_protocol (0);
   const ElectorProtocol *program = NULL;
@@ -199,7 +208,8 @@ read_run (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **error)
   elector_scenario_parts_init (parts, protocol, (guint) n_nodes);
   parts->seed = seed;
   if (!read_ids (self, parts, error) || !read_given (self, parts, error) || !read_sites (self, &parts->config, error)
-      || !read_vocabulary (self, &parts->config, error) || !read_fail_on (self, parts, error))
+      || !read_vocabulary (self, &parts->config, error) || !read_fail_on (self, parts, error)
+      || !read_leader (self, parts, error))
     return FALSE;
   return until == NULL || elector_parse_duration (until, &parts->until, error)
          || elector_key_reader_locate (self, "until", error);
@@ -226,7 +236,11 @@ read_parameters (ElectorKeyReader *self, const char *group, const char *const *k
     {
       if (known != NULL ? !g_strv_contains (known, keys[i])
                         : elector_names_find_parameter (parts->config.protocol, keys[i], NULL) < 0)
-        return elector_key_reader_complain (self, keys[i], error, _("unknown key “%s” in [%s]"), keys[i], group);
+        {
+          elector_key_reader_complain (self, keys[i], error, _("unknown key “%s” in [%s]"), keys[i], group);
+          elector_names_hint_at_setting (error, parts->config.protocol, keys[i]);
+          return FALSE;
+        }
       if (!elector_scenario_parts_set (parts, keys[i], elector_key_reader_get (self, keys[i]), error))
         return elector_key_reader_locate (self, keys[i], error);
     }
@@ -259,6 +273,7 @@ read_faults (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **error
 
   elector_key_reader_enter (self, "faults");
   keys = elector_key_reader_list (self);
+  parts->file = g_intern_string (self->name);
   for (guint i = 0; keys[i] != NULL; i++)
     {
       guint64 number;
@@ -267,6 +282,7 @@ read_faults (ElectorKeyReader *self, ElectorScenarioParts *parts, GError **error
         return elector_key_reader_complain (self, keys[i], error, _("faults must be numbered, like “1=2s crash 5”"));
       if (!elector_scenario_parts_add_fault (parts, elector_key_reader_get (self, keys[i]), error))
         return elector_key_reader_locate (self, keys[i], error);
+      g_array_index (parts->faults, ElectorFault, parts->faults->len - 1).line = elector_key_reader_find_line (self, keys[i]);
     }
   return TRUE;
 }
@@ -418,6 +434,9 @@ write_system (GKeyFile *keys, const ElectorScenarioParts *parts, gboolean comple
   if (parts->until != ELECTOR_NEVER)
     elector_run_file_set (keys, "run", "until", elector_format_duration (parts->until));
   write_fail_on (keys, parts->fail_on);
+  /* The actions of a saved run would not move with the leader. */
+  if (parts->leader != ELECTOR_NO_NODE && !complete)
+    g_key_file_set_uint64 (keys, "run", "leader", elector_config_get_id (config, parts->leader));
   set_range (keys, "network", "delay", &parts->network.delay, complete ? NULL : &standard.delay);
   set_share (keys, "loss", parts->network.loss, complete);
   set_share (keys, "duplicate", parts->network.duplicate, complete);

@@ -3,11 +3,13 @@
 #include "run/elector-scenario.h"
 
 #include "base/error.h"
+#include "base/intern.h"
 #include "base/spelling.h"
 #include "base/units.h"
 #include "core/node-ids.h"
 #include "core/parameter.h"
 #include "core/sites.h"
+#include "core/stores.h"
 #include "run/scenario-names.h"
 #include "script/description.h"
 #include "script/script.h"
@@ -125,13 +127,91 @@ carry_faults_over (const ElectorScenarioParts *self, const ElectorConfig *config
     {
       ElectorFault *fault = &g_array_index (faults, ElectorFault, i);
       g_autofree char *text = elector_fault_format (fault, &self->config);
-      guint64 n_events = fault->n_events;
+      const ElectorFault old = *fault;
 
       if (!elector_fault_parse (fault, text, config, error))
-        return NULL;
-      fault->n_events = n_events;
+        {
+          if (old.line != 0 && self->file != NULL)
+            g_prefix_error (error, "%s:%u: “%s”: ", self->file, old.line, text);
+          return NULL;
+        }
+      fault->n_events = old.n_events;
+      fault->line = old.line;
     }
   return g_steal_pointer (&faults);
+}
+
+/* Moves a node by as many ranks as the leader, unless it is a server. Returns FALSE if config has no such node. */
+static gboolean
+move_node (const ElectorScenarioParts *self, const ElectorConfig *config, ElectorNodeId leader, ElectorNodeId *node)
+{
+  int moved = *node + leader - self->leader;
+
+  if (*node == ELECTOR_NO_NODE || elector_config_is_server (&self->config, *node))
+    return *node <= config->n_nodes;
+  *node = (ElectorNodeId) moved;
+  return moved >= 1 && moved <= (int) config->n_nodes && !elector_config_is_server (config, *node);
+}
+
+/* Gives the leader's part in the faults to a node of config. Returns FALSE, and changes nothing, if they do not fit. */
+static gboolean
+move_faults (ElectorScenarioParts *self, const ElectorConfig *config, ElectorNodeId leader)
+{
+  g_autoptr (GArray) faults = g_array_copy (self->faults);
+
+  for (guint i = 0; i < faults->len; i++)
+    {
+      ElectorFault *fault = &g_array_index (faults, ElectorFault, i);
+      guint16 groups[ELECTOR_MAX_NODES] = { 0 };
+
+      if (!move_node (self, config, leader, &fault->node) || !move_node (self, config, leader, &fault->peer))
+        return FALSE;
+      for (guint k = 0; fault->groups != NULL && k < self->config.n_nodes; k++)
+        {
+          ElectorNodeId node = (ElectorNodeId) (k + 1);
+
+          if (move_node (self, config, leader, &node))
+            groups[node - 1] = fault->groups[k];
+        }
+      if (fault->groups != NULL)
+        fault->groups = elector_intern (groups, config->n_nodes * sizeof *groups);
+    }
+  g_array_unref (self->faults);
+  self->faults = g_steal_pointer (&faults);
+  self->leader = leader;
+  g_clear_pointer (&self->description, g_free); /* It names the old nodes. */
+  return TRUE;
+}
+
+/* Plays the run up to the first fault that stops the declared leader. If another node leads then, the faults move to
+ * that one. Call it after a change of size, once the seed and the settings are final. */
+void
+elector_scenario_parts_follow_leader (ElectorScenarioParts *self)
+{
+  ElectorScenarioParts copy = { .config = self->config, .network = self->network, .seed = self->seed,
+                                .faults = g_array_copy (self->faults) };
+  g_autoptr (ElectorScenario) scenario = elector_scenario_new (&copy);
+  ElectorTime time = ELECTOR_NEVER;
+  ElectorWorld world;
+
+  for (guint i = 0; i < self->faults->len; i++)
+    {
+      const ElectorFault *fault = &g_array_index (self->faults, ElectorFault, i);
+
+      if (fault->node == self->leader
+          && (fault->kind == ELECTOR_FAULT_CRASH || fault->kind == ELECTOR_FAULT_SHUTDOWN
+              || fault->kind == ELECTOR_FAULT_PAUSE))
+        time = MIN (time, fault->time);
+    }
+  if (time == ELECTOR_NEVER)
+    return;
+  elector_scenario_begin (scenario, &world, NULL, NULL);
+  elector_world_run (&world, time - 1);
+  for (guint node = 1; node <= self->config.n_nodes; node++)
+    if (!elector_status_leads (&world.nodes[self->leader - 1].status)
+        && elector_status_leads (&world.nodes[node - 1].status))
+      move_faults (self, &self->config, (ElectorNodeId) node);
+  elector_world_clear (&world);
 }
 
 /* Sets the given state of config, which has another number of nodes. Fails if any of it would be lost or made up. */
@@ -163,9 +243,15 @@ replace_nodes (ElectorScenarioParts *self, ElectorConfig *config, GError **error
   if (!can_rename || config->given == NULL)
     faults = carry_faults_over (self, config, can_rename ? NULL : error);
   if (faults == NULL && !can_rename)
-    return FALSE;
+    {
+      if (self->leader == ELECTOR_NO_NODE || !move_faults (self, config, (ElectorNodeId) MIN (self->leader, config->n_nodes)))
+        return FALSE;
+      g_clear_error (error);
+    }
   if (faults != NULL)
     {
+      if (self->leader != ELECTOR_NO_NODE)
+        self->leader = elector_config_find_id (config, elector_config_get_id (&self->config, self->leader));
       g_array_unref (self->faults);
       self->faults = faults;
     }

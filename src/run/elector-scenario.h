@@ -36,6 +36,8 @@ typedef struct
   ElectorTime until; /* when it has told its story, although a run can go on; ELECTOR_NEVER: it names no end */
   guint32 fail_on;   /* Bit i: a violation of ElectorProperty i fails the run, even if it is not guaranteed. */
   GArray *faults;    /* of ElectorFault, owned, in any order */
+  const char *file;  /* interned, or NULL: where the faults with a line are from */
+  ElectorNodeId leader; /* the node that the faults take for the leader, or 0; they move with it to another size */
 } ElectorScenarioParts;
 
 /* The versions of the formats. A run is a scenario and branches of what was done to it. */
@@ -55,6 +57,7 @@ void elector_scenario_parts_end (ElectorScenarioParts *self, ElectorTime until);
 void elector_scenario_parts_set_protocol (ElectorScenarioParts *self, const ElectorProtocol *protocol);
 gboolean elector_scenario_parts_set_ids (ElectorScenarioParts *self, const char *text, GError **error);
 gboolean elector_scenario_parts_set_n_nodes (ElectorScenarioParts *self, guint n_nodes, GError **error);
+void elector_scenario_parts_follow_leader (ElectorScenarioParts *self);
 gboolean elector_scenario_parts_set_given (ElectorScenarioParts *self, ElectorGivenPart part, const char *text,
                                            gboolean may_resize, GError **error);
 gboolean elector_scenario_parts_set (ElectorScenarioParts *self, const char *key, const char *value, GError **error);

@@ -66,6 +66,31 @@ add_hint (GError **error, const char *name, const char *const *ids, ListIds list
   elector_spelling_suggest (error, name, ids);
 }
 
+/* Adds a hint to *error if name is what the real system calls a parameter or an option, and returns whether it is. */
+gboolean
+elector_names_hint_at_setting (GError **error, const ElectorProtocol *protocol, const char *name)
+{
+  g_autofree char *dotted = g_strdelimit (g_ascii_strdown (name, (gssize) strcspn (name, "=")), "-_", '.');
+
+  for (const ElectorNativeSetting *setting = protocol->native_settings;
+       error != NULL && setting != NULL && setting->name != NULL; setting++)
+    {
+      gboolean is_rule = elector_protocol_find_rule (protocol, setting->id) >= 0;
+      g_autofree char *message = NULL;
+
+      if (!g_str_equal (setting->name, dotted)
+          || (!is_rule && elector_protocol_find_parameter (protocol, setting->id) < 0))
+        continue;
+      message = (*error)->message;
+      /* Translators: an error message, and twice the id of an option or parameter */
+      (*error)->message = g_strdup_printf (is_rule ? _ ("%s; see the option “%s” (--rule %s)")
+                                                   : _ ("%s; see the parameter “%s” (--set %s=…)"),
+                                           message, setting->id, setting->id);
+      return TRUE;
+    }
+  return FALSE;
+}
+
 /* Textbooks name some algorithms after their authors. Returns the id for such a name, or else the name. */
 const char *
 elector_names_translate_textbook_name (const char *name)
@@ -151,7 +176,8 @@ elector_names_find_rule (const ElectorProtocol *protocol, const char *name, GErr
   if (found >= 0)
     return found;
   elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("the algorithm has no option “%s”"), name);
-  add_hint (error, name, ids, list_rules);
+  if (!elector_names_hint_at_setting (error, protocol, name))
+    add_hint (error, name, ids, list_rules);
   return -1;
 }
 
@@ -165,7 +191,8 @@ elector_names_find_parameter (const ElectorProtocol *protocol, const char *name,
   if (found >= 0)
     return found;
   elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("there is no parameter “%s”"), name);
-  add_hint (error, name, ids, list_parameters);
+  if (!elector_names_hint_at_setting (error, protocol, name))
+    add_hint (error, name, ids, list_parameters);
   return -1;
 }
 

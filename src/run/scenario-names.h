@@ -17,3 +17,4 @@ int elector_names_find_parameter (const ElectorProtocol *protocol, const char *n
 
 char *elector_names_format_bugs (const ElectorConfig *config);
 char *elector_names_format_deviations (const ElectorConfig *config);
+gboolean elector_names_hint_at_setting (GError **error, const ElectorProtocol *protocol, const char *name);
