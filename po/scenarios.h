@@ -819,7 +819,7 @@ N_("The ISR grows again")
 /* Translators: text of [step 6] in the lesson kafka */
 N_("Node 2 returns, and fetches the write that it missed. Then the leader asks the controller, with "
    "AlterPartition, to add node 2 to the ISR. Only now may node 2 lead again. A follower that lags for "
-   "30 s is removed by such a request too.")
+   "over 30 s is removed by such a request too.")
 /* Translators: title of [step 7] in the lesson kafka */
 N_("A write with acks=1")
 /* Translators: text of [step 7] in the lesson kafka */
@@ -2604,8 +2604,6 @@ N_("Does the previous process still have a session?")
 /* Translators: duplicate of the listing kafka_partition */
 N_("The previous process might still be running. So even a quick restart of the leader causes a "
    "failover.")
-/* Translators: is-clean of the listing kafka_partition */
-N_("Only a graceful shutdown of the registered process counts.")
 /* Translators: register of the listing kafka_partition */
 N_("Messages of earlier processes no longer count.")
 /* Translators: not-stopped of the listing kafka_partition */
@@ -2667,7 +2665,7 @@ N_("Is its fetch still waiting for new entries?")
 /* Translators: call-answer of the listing kafka_partition */
 N_("The follower gets what it lacks.")
 /* Translators: call-review of the listing kafka_partition */
-N_("This may change who lags, and what is committed.")
+N_("This may change what is committed.")
 /* Translators: acknowledge of the listing kafka_partition */
 N_("If the leader fails before a follower has fetched it, it can be lost.")
 /* Translators: def-on-fetch of the listing kafka_partition */
@@ -2700,21 +2698,29 @@ N_("Does it lack entries that the leader had at its previous fetch?")
 N_("Its lag keeps growing.")
 /* Translators: caught-up of the listing kafka_partition */
 N_("The follower has caught up, so its lag is zero.")
-/* Translators: not-silent of the listing kafka_partition */
-N_("It need not leave the ISR.")
 /* Translators: if-may-join of the listing kafka_partition */
 N_("Is it outside the ISR, unfenced, and does it have all committed entries? Only one request may be "
    "open.")
 /* Translators: ask-to-expand of the listing kafka_partition */
 N_("Commits wait for this follower from now on.")
 /* Translators: def-review of the listing kafka_partition */
-N_("Drops the followers that lag, and commits what it can.")
+N_("Commits what the whole ISR has.")
 /* Translators: own-isr of the listing kafka_partition */
 N_("This is the ISR as the controller last reported it.")
+/* Translators: def-lag of the listing kafka_partition */
+N_("Runs twice in each lag time, so a follower is dropped after 30 to 45 seconds by default.")
+/* Translators: lag-timer of the listing kafka_partition */
+N_("Schedules the next check for followers that lag.")
+/* Translators: if-no-check of the listing kafka_partition */
+N_("Is this broker a follower, or is a request open?")
+/* Translators: no-check of the listing kafka_partition */
+N_("Only the leader shrinks the ISR, with one request at a time.")
+/* Translators: lag-limit of the listing kafka_partition */
+N_("A follower must have caught up since then.")
 /* Translators: late of the listing kafka_partition */
 N_("A silent follower lags only if it may lack an entry.")
 /* Translators: if-late of the listing kafka_partition */
-N_("Does a follower lag, and is no request open?")
+N_("Do any followers lag? They leave the ISR together.")
 /* Translators: ask-to-shrink of the listing kafka_partition */
 N_("The leader must not decide alone, or a broker without the latest writes could be appointed.")
 /* Translators: for-isr of the listing kafka_partition */
@@ -2727,8 +2733,6 @@ N_("The slowest in-sync replica sets the limit.")
 N_("Is there more to commit, and does the ISR have its minimum?")
 /* Translators: commit of the listing kafka_partition */
 N_("Kafka calls this the high watermark. With acks=all, the producer gets its acknowledgment now.")
-/* Translators: watch-lag of the listing kafka_partition */
-N_("The timer runs for the follower that caught up longest ago.")
 /* Translators: def-propose of the listing kafka_partition */
 N_("Asks the controller for another ISR.")
 /* Translators: note-proposal of the listing kafka_partition */
@@ -2757,6 +2761,8 @@ N_("It may have been lost.")
 N_("Handles the controller’s decisions.")
 /* Translators: if-old-metadata of the listing kafka_partition */
 N_("Is the message outdated, or is this process not yet registered?")
+/* Translators: open-log of the listing kafka_partition */
+N_("A registered broker opens its log. From now on, a crash may damage it.")
 /* Translators: adopt-isr of the listing kafka_partition */
 N_("The broker adopts the controller’s view.")
 /* Translators: adopt-unfenced of the listing kafka_partition */
@@ -2803,6 +2809,8 @@ N_("Entries that the leader lacks are discarded, even if they were acknowledged.
 N_("Runs when the node is shut down gracefully.")
 /* Translators: if-broker of the listing kafka_partition */
 N_("Is this node a broker?")
+/* Translators: if-opened of the listing kafka_partition */
+N_("Has this process opened the log? If not, the log stays as it was.")
 /* Translators: mark-clean of the listing kafka_partition */
 N_("The next process will know that the log is complete.")
 /* Translators: shut-down of the listing kafka_partition */
@@ -2821,6 +2829,14 @@ N_("Kafka’s storage has to be formatted once.")
 N_("Is this node the controller?")
 /* Translators: call-start-controller of the listing kafka_partition */
 N_("It stands for a whole KRaft quorum.")
+/* Translators: else-broker of the listing kafka_partition */
+N_("This node is a broker.")
+/* Translators: call-start-broker of the listing kafka_partition */
+N_("It stores a replica of the partition.")
+/* Translators: def-start-broker of the listing kafka_partition */
+N_("Starts a broker.")
+/* Translators: not-registered of the listing kafka_partition */
+N_("The controller has not answered this process yet.")
 /* Translators: if-boot of the listing kafka_partition */
 N_("Does the broker start together with the cluster?")
 /* Translators: else-restart of the listing kafka_partition */
@@ -2861,18 +2877,10 @@ N_("Each node gets a full timeout from now.")
 N_("No follower has fetched yet.")
 /* Translators: reset-waits of the listing kafka_partition */
 N_("No fetch is waiting.")
-/* Translators: reset-silent of the listing kafka_partition */
-N_("No follower lags, and no request is open.")
 /* Translators: reset-commit of the listing kafka_partition */
 N_("A leader learns from the fetches what is committed.")
 /* Translators: epoch-start of the listing kafka_partition */
 N_("The epoch begins at the end of this log.")
-/* Translators: stop-lag-timer of the listing kafka_partition */
-N_("The lag of the last epoch no longer counts.")
-/* Translators: def-lag of the listing kafka_partition */
-N_("Runs when a follower has not caught up for the lag time.")
-/* Translators: mark-silent of the listing kafka_partition */
-N_("It will leave the ISR as soon as it lacks an entry.")
 /* Translators: def-watch of the listing kafka_partition */
 N_("Keeps one timer for the deadlines of all brokers.")
 /* Translators: next-node of the listing kafka_partition */
@@ -2895,10 +2903,6 @@ N_("The timer fires at the deadline.")
 N_("The node remembers what the timer is set to.")
 /* Translators: def-oldest of the listing kafka_partition */
 N_("Returns the node that has been silent for longest.")
-/* Translators: watched-brokers of the listing kafka_partition */
-N_("The controller watches all sessions.")
-/* Translators: watched-followers of the listing kafka_partition */
-N_("A leader watches its in-sync followers.")
 /* Translators: return-oldest of the listing kafka_partition */
 N_("The lower id breaks a tie.")
 /* Translators: def-log-end of the listing kafka_partition */
@@ -4959,7 +4963,7 @@ N_("Handles the vote of a node that is already following or leading.")
 N_("This is the round in which the sender decided, and the vote that won.")
 /* Translators: line-72 of the listing zookeeper */
 N_("The node remembers each sender’s leader, whatever the round. ZooKeeper keeps these reports in "
-   "outofelection.")
+   "outofelection, and counts them only if their epochs match too.")
 /* Translators: line-73 of the listing zookeeper */
 N_("These nodes report the same leader as the sender does.")
 /* Translators: line-75 of the listing zookeeper */
@@ -5047,7 +5051,8 @@ N_("HEARTBEAT shows that the leader is alive, and carries its epoch and zxid. A 
 /* Translators: line-136 of the listing zookeeper */
 N_("Only the leader that this node has chosen counts. A heartbeat alone never wins a follower.")
 /* Translators: line-137 of the listing zookeeper */
-N_("The node takes the newer of its own data and the leader’s, so a late heartbeat cannot set it back.")
+N_("The node takes the newer of its own data and the leader’s, so a late heartbeat cannot set it back. A"
+   " real follower truncates entries that its leader lacks.")
 /* Translators: line-139 of the listing zookeeper */
 N_("The follower catches up with the leader. Both numbers survive a crash, and make up its vote in the "
    "next election.")

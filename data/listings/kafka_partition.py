@@ -71,7 +71,7 @@ class Node:                                           #: class
             self.publish()                            #: call-publish
         elif version < disk.version:                  #: if-old-version
             self.send_metadata(sender)                #: resend-metadata
-        self.watch(SESSION_TIMEOUT, self.expire)      #: watch-sessions
+        self.watch_sessions()                         #: watch-sessions
 
     def admit(self, broker, incarnation, clean):      #: def-admit
         disk = self.disk                              #: own-disk
@@ -79,8 +79,6 @@ class Node:                                           #: class
         if (broker in disk.unfenced                   #: if-old-session
                 or time.monotonic() < end):           #: if-old-session
             return                                    #: duplicate
-        clean &= (incarnation                         #: is-clean
-                  == disk.registered[broker] + 1)     #: is-clean
         disk.registered[broker] = incarnation         #: register
         disk.stopped.discard(broker)                  #: not-stopped
         if not clean and broker in disk.elr:          #: if-crashed
@@ -109,7 +107,7 @@ class Node:                                           #: class
         self.disk.version += 1                        #: next-version
         for broker in sorted(self.disk.unfenced):     #: for-unfenced
             self.send_metadata(broker)                #: call-send-metadata
-        self.watch(SESSION_TIMEOUT, self.expire)      #: watch-sessions
+        self.watch_sessions()                         #: watch-sessions
 
     def send_metadata(self, to):                      #: def-send-metadata
         disk = self.disk                              #: own-disk
@@ -154,7 +152,6 @@ class Node:                                           #: class
         if length < self.target.get(peer, 0):         #: if-behind
             return                                    #: still-behind
         self.heard[peer] = time.monotonic()           #: caught-up
-        self.silent.discard(peer)                     #: not-silent
         if (peer in disk.unfenced - disk.isr          #: if-may-join
                 and match[peer] >= self.commit_index  #: if-may-join
                 and not self.proposal):               #: if-may-join
@@ -162,17 +159,24 @@ class Node:                                           #: class
 
     def review(self):                                 #: def-review
         isr, n = self.disk.isr, len(self.disk.log)    #: own-isr
-        late = {peer for peer in isr & self.silent    #: late
-                if self.match.get(peer, -1) < n}      #: late
-        if late and not self.proposal:                #: if-late
-            self.propose(isr - late)                  #: ask-to-shrink
         for peer in isr | self.proposal:              #: for-isr
             if peer != self.id:                       #: if-follower
                 n = min(n, self.match.get(peer, 0))   #: lowest-match
         if (n > self.commit_index                     #: if-commits
                 and len(isr) >= self.min_isr()):      #: if-commits
             self.commit_index = n                     #: commit
-        self.watch(REPLICA_LAG_TIME, self.lag)        #: watch-lag
+
+    def lag(self):                                    #: def-lag
+        self.after(REPLICA_LAG_TIME / 2, self.lag)    #: lag-timer
+        if self.leader != self.id or self.proposal:   #: if-no-check
+            return                                    #: no-check
+        isr, n = self.disk.isr, len(self.disk.log)    #: own-isr
+        limit = time.monotonic() - REPLICA_LAG_TIME   #: lag-limit
+        late = {peer for peer in isr - {self.id}      #: late
+                if self.heard[peer] < limit           #: late
+                and self.match.get(peer, -1) < n}     #: late
+        if late:                                      #: if-late
+            self.propose(isr - late)                  #: ask-to-shrink
 
     def propose(self, isr):                           #: def-propose
         self.proposal = isr                           #: note-proposal
@@ -193,7 +197,7 @@ class Node:                                           #: class
         self.send(min(self.ring), "BrokerHeartbeat",  #: heartbeat
                   version=disk.version,               #: heartbeat
                   incarnation=disk.restarts,          #: heartbeat
-                  clean=disk.clean == disk.restarts)  #: heartbeat
+                  clean=not disk.dirty)               #: heartbeat
         self.after(HEARTBEAT, self.heartbeat)         #: heartbeat-timer
         if self.proposal:                             #: if-open
             self.propose(self.proposal)               #: repeat-proposal
@@ -205,6 +209,7 @@ class Node:                                           #: class
         if (version <= disk.version                   #: if-old-metadata
                 or incarnation != disk.restarts):     #: if-old-metadata
             return                                    #: ignore
+        self.registered = disk.dirty = True           #: open-log
         disk.version, disk.isr = version, isr         #: adopt-isr
         disk.unfenced = unfenced                      #: adopt-unfenced
         self.proposal = set()                         #: close-proposal
@@ -244,7 +249,8 @@ class Node:                                           #: class
     def shutdown(self):                               #: def-shutdown
         disk = self.disk                              #: own-disk
         if self.id in self.brokers():                 #: if-broker
-            disk.clean = disk.restarts + 1            #: mark-clean
+            if self.registered:                       #: if-opened
+                disk.dirty = False                    #: mark-clean
             self.send(min(self.ring),                 #: shut-down
                       "ControlledShutdown",           #: shut-down
                       incarnation=disk.restarts)      #: shut-down
@@ -258,7 +264,13 @@ class Node:                                           #: class
         self.reset()                                  #: call-reset
         if self.id not in self.brokers():             #: if-controller
             self.start_controller(is_new)             #: call-start-controller
-        elif is_new and time.monotonic() == 0:        #: if-boot
+        else:                                         #: else-broker
+            self.start_broker(is_new)                 #: call-start-broker
+
+    def start_broker(self, is_new):                   #: def-start-broker
+        self.registered = False                       #: not-registered
+        self.after(REPLICA_LAG_TIME / 2, self.lag)    #: lag-timer
+        if is_new and time.monotonic() == 0:          #: if-boot
             self.after(HEARTBEAT, self.heartbeat)     #: heartbeat-timer
         else:                                         #: else-restart
             self.disk.restarts += 1                   #: recover
@@ -273,7 +285,7 @@ class Node:                                           #: class
             self.publish()                            #: call-publish
         else:                                         #: else-restart
             self.leader = self.disk.leader            #: new-sessions
-        self.watch(SESSION_TIMEOUT, self.expire)      #: watch-sessions
+        self.watch_sessions()                         #: watch-sessions
 
     def start_election(self):                         #: def-start-election
         if self.id in self.brokers():                 #: if-broker
@@ -293,32 +305,23 @@ class Node:                                           #: class
                                    time.monotonic())  #: reset-heard
         self.match, self.target = {}, {}              #: reset-match
         self.waits = {}                               #: reset-waits
-        self.silent, self.proposal = set(), set()     #: reset-silent
+        self.proposal = set()                         #: close-proposal
         self.commit_index, self.due = 0, None         #: reset-commit
         self.start_end = self.log_end()               #: epoch-start
-        self.cancel(self.lag)                         #: stop-lag-timer
 
-    def lag(self):                                    #: def-lag
-        self.due = None                               #: timer-done
-        self.silent.add(self.oldest())                #: mark-silent
-        self.review()                                 #: call-review
-
-    def watch(self, timeout, timer):                  #: def-watch
+    def watch_sessions(self):                         #: def-watch
         node, due = self.oldest(), None               #: next-node
         if node is None:                              #: if-nobody
-            self.cancel(timer)                        #: stop-timer
+            self.cancel(self.expire)                  #: stop-timer
         else:                                         #: else-watch
-            due = self.heard[node] + timeout          #: due
+            due = self.heard[node] + SESSION_TIMEOUT  #: due
         if due not in (None, self.due):               #: if-moved
             left = max(due - time.monotonic(), 0)     #: time-left
-            self.after(left, timer)                   #: set-timer
+            self.after(left, self.expire)             #: set-timer
         self.due = due                                #: store-due
 
     def oldest(self):                                 #: def-oldest
-        nodes = self.disk.unfenced                    #: watched-brokers
-        if self.id in self.brokers():                 #: if-broker
-            nodes = self.disk.isr - self.silent       #: watched-followers
-        return min(sorted(nodes - {self.id}),         #: return-oldest
+        return min(sorted(self.disk.unfenced),        #: return-oldest
                    key=self.heard.get, default=None)  #: return-oldest
 
     def log_end(self):                                #: def-log-end

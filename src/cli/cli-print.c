@@ -983,8 +983,7 @@ print_summary (ElectorCliPrinter *self)
   const ElectorState *end = elector_trace_get_end (elector_run_get_trace (self->run));
   ElectorCounts counts;
 
-  elector_counts_read (&counts, end);
-  elector_counts_subtract (&counts, &self->before);
+  elector_counts_read_since (&counts, end, &self->before);
   if (self->format == ELECTOR_CLI_JSON)
     print_summary_json (self, &counts, end);
   else

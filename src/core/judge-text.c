@@ -76,6 +76,10 @@ format_belief (const ElectorConfig *config, ElectorNodeId node, guint32 leader)
 {
   guint32 id = elector_config_get_id (config, node);
 
+  if (elector_config_is_controller (config, node))
+    return leader != ELECTOR_NO_NODE
+             ? g_strdup_printf (_("the controller has appointed node %u"), elector_config_get_id (config, leader))
+             : g_strdup (_("the controller has appointed no leader"));
   if (leader == ELECTOR_NO_NODE)
     return g_strdup_printf (_("node %u knows no leader"), id);
   if (leader == node)
@@ -158,6 +162,11 @@ format_evidence (const ElectorFinding *self, ElectorProperty property, const Ele
     case ELECTOR_PROPERTY_TERM_VOTE:
       return g_strdup_printf (_("for node %u and for node %u"), peer, elector_config_get_id (config, self->b));
     case ELECTOR_PROPERTY_WRITES:
+      if (self->b > 1)
+        return g_strdup_printf (config->protocol->has_log
+                                  ? _("node %u had accepted write %u, the first of %u, and node %u led without it")
+                                  : _("node %u had accepted write %u, the first of %u, and node %u overwrote it"),
+                                peer, self->a, self->b, node);
       return g_strdup_printf (config->protocol->has_log ? _("node %u had accepted write %u, and node %u led without it")
                                                         : _("node %u had accepted write %u, and node %u overwrote it"),
                               peer, self->a, node);

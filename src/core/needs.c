@@ -97,7 +97,7 @@ elector_need_is_met_for (const ElectorTopology *topology, guint node)
   if (need == ELECTOR_NEED_CONTROLLER)
     return node != ELECTOR_CONTROLLER && elector_topology_is_up (topology, node)
            && (!elector_topology_is_up (topology, ELECTOR_CONTROLLER)
-               || elector_network_is_open (topology->network, (ElectorNodeId) node, ELECTOR_CONTROLLER));
+               || elector_topology_delivers (topology, node, ELECTOR_CONTROLLER));
   return can_win (topology, need, &servers, node);
 }
 

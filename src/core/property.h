@@ -66,6 +66,7 @@ typedef struct
   guint8 is_lost : 1;        /* The newest leader lacks it, or it is overwritten. */
   guint8 was_lost : 1;       /* It has violated the property, even if a later leader has it. */
   guint8 is_overwritten : 1; /* in the resource, and so for good */
+  guint32 loss;              /* ElectorSafety.n_losses when it was last lost */
 } ElectorLoggedWrite;
 
 /* The evidence of a violation:

@@ -187,6 +187,9 @@ set_lost (ElectorSafety *self, ElectorLoggedWrite *write, gboolean is_lost)
 {
   self->n_restored -= write->was_lost && !write->is_lost;
   self->n_restored += !is_lost;
+  self->n_lost_entries += (is_lost != FALSE) - write->is_lost;
+  if (is_lost && !write->is_lost)
+    write->loss = ++self->n_losses;
   write->was_lost = TRUE;
   write->is_lost = is_lost != FALSE;
 }

@@ -21,7 +21,9 @@ typedef struct
 
   guint32 violated; /* bit i: property i */
   ElectorWitness violations[ELECTOR_N_PROPERTIES];
-  guint32 n_restored; /* the writes that one leader lacked, and that the newest has */
+  guint32 n_restored;     /* the writes that one leader lacked, and that the newest has */
+  guint32 n_losses;       /* how often a write in the logs has become lost */
+  guint32 n_lost_entries; /* how many of those writes are lost now */
 
   /* The present event. */
   guint32 unchecked; /* bit i: it may have violated property i */

@@ -75,8 +75,7 @@ count_contacts (const ElectorNodeSet *set, const ElectorTopology *topology, guin
       if (!elector_node_set_has (set, other))
         continue;
       n_seen++;
-      if (other != node && elector_topology_is_up (topology, other)
-          && elector_network_is_open (topology->network, (ElectorNodeId) node, (ElectorNodeId) other))
+      if (other != node && elector_topology_delivers (topology, node, other))
         {
           found.n_reached++;
           found.n_connected += elector_topology_connects (topology, node, other);
@@ -116,8 +115,7 @@ find_stores_in_use (const ElectorNodeSet *stores, const ElectorTopology *topolog
   for (guint store = 1; store <= n; store++)
     for (guint node = 1; node <= n && elector_node_set_has (stores, store); node++)
       if (!elector_node_set_has (stores, node) && elector_topology_is_up (topology, node)
-          && elector_topology_is_up (topology, store)
-          && elector_network_is_open (topology->network, (ElectorNodeId) node, (ElectorNodeId) store))
+          && elector_topology_delivers (topology, node, store))
         elector_node_set_add (&used, store);
   return used;
 }

@@ -74,3 +74,12 @@ elector_topology_count_reach (const ElectorTopology *self, guint node)
     }
   return reach;
 }
+
+gboolean
+elector_topology_delivers (const ElectorTopology *self, guint from, guint to)
+{
+  return elector_topology_is_up (self, to)
+         && elector_network_is_open (self->network, (ElectorNodeId) from, (ElectorNodeId) to)
+         && (self->config->protocol->get_connection_timeout == NULL
+             || elector_network_is_open (self->network, (ElectorNodeId) to, (ElectorNodeId) from));
+}

@@ -61,5 +61,8 @@ elector_topology_is_beside (const ElectorTopology *self, guint node, guint membe
 /* Whether both nodes are up, and messages pass between them in both directions. */
 gboolean elector_topology_connects (const ElectorTopology *self, guint one, guint other);
 
+/* Whether the messages of one node keep arriving at another that is up. A connection needs both directions for that. */
+gboolean elector_topology_delivers (const ElectorTopology *self, guint from, guint to);
+
 /* Returns with how many nodes a node is connected, itself included; 0 if it is not up. */
 guint elector_topology_count_reach (const ElectorTopology *self, guint node);

@@ -2,6 +2,7 @@
 
 #include "core/vocabulary.h"
 
+#include "core/node-ids.h"
 #include "core/protocol.h"
 #include "core/stores.h"
 
@@ -86,7 +87,7 @@ name_nodes (const ElectorConfig *config, GString *words)
   for (guint i = config->n_nodes; i > 0; i--)
     for (guint j = 0; j < 2; j++)
       {
-        g_autofree char *number = g_strdup_printf ("%u", i), *node = NULL;
+        g_autofree char *number = g_strdup_printf ("%u", elector_config_get_id (config, i)), *node = NULL;
 
         node = g_strdup_printf (j == 0 ? _("Node %s") : _("node %s"), number);
         g_string_replace (words, node, config->names[i - 1], 0);

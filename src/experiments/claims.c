@@ -555,7 +555,7 @@ count_since (ElectorTrace *trace, ElectorTime time, const ElectorState *state, E
     return;
   seek_before (trace, time, &old);
   elector_counts_read (&before, &old);
-  elector_counts_subtract (counts, &before);
+  elector_counts_read_since (counts, state, &before);
   elector_state_clear (&old);
 }
 

@@ -80,13 +80,13 @@ find_most_leaders (ElectorTrace *trace, const ElectorStretch *stretch)
 }
 
 static void
-read_counts (ElectorCounts *self, ElectorTrace *trace, guint position, ElectorTime time)
+read_counts (ElectorCounts *self, const ElectorCounts *before, ElectorTrace *trace, guint position, ElectorTime time)
 {
   ElectorState state = { 0 };
   guint state_position = G_MAXUINT;
 
   elector_trace_seek (trace, &state, &state_position, position, time);
-  elector_counts_read (self, &state);
+  elector_counts_read_since (self, &state, before);
   elector_state_clear (&state);
 }
 
@@ -107,9 +107,8 @@ measure_quantity (const ElectorGauge *self, ElectorTrace *trace, const ElectorSt
 {
   ElectorCounts from, to;
 
-  read_counts (&from, trace, stretch->from, stretch->from_time);
-  read_counts (&to, trace, stretch->to, stretch->to_time);
-  elector_counts_subtract (&to, &from);
+  read_counts (&from, &(ElectorCounts) { 0 }, trace, stretch->from, stretch->from_time);
+  read_counts (&to, &from, trace, stretch->to, stretch->to_time);
   if (self->quantity->offset == G_STRUCT_OFFSET (ElectorCounts, leaders))
     return find_most_leaders (trace, stretch);
   return (guint) (self->part < 0 ? elector_counts_get (&to, self->quantity)

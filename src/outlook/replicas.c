@@ -16,6 +16,18 @@ elector_replica_is_heard (const ElectorTopology *topology, guint node)
 }
 
 gboolean
+elector_replica_is_outdated (const ElectorTopology *topology, guint leader)
+{
+  if (!topology->config->protocol->client_finds_leader)
+    return FALSE;
+  for (guint node = ELECTOR_CONTROLLER + 1; node <= topology->config->n_nodes; node++)
+    if (elector_topology_is_up (topology, node)
+        && elector_topology_get_status (topology, node)->term > elector_topology_get_status (topology, leader)->term)
+      return TRUE;
+  return FALSE;
+}
+
+gboolean
 elector_replica_refuses (const ElectorTopology *topology, guint leader)
 {
   ElectorReplicas replicas = elector_topology_read_replicas (topology, leader);
@@ -102,7 +114,7 @@ gboolean
 elector_replicas_leader_may_accept (const ElectorTopology *settled)
 {
   for (guint node = 1; node <= settled->config->n_nodes; node++)
-    if (elector_replica_leads (settled, node)
+    if (elector_replica_leads (settled, node) && !elector_replica_is_outdated (settled, node)
         && (reaches_controller (settled, node) ? has_enough (settled, node) : elector_need_can_commit (settled, node)))
       return TRUE;
   return FALSE;

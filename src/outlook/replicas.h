@@ -15,6 +15,9 @@ gboolean elector_replica_leads (const ElectorTopology *topology, guint node);
 /* Whether the controller is up, and gets the heartbeats of a node. */
 gboolean elector_replica_is_heard (const ElectorTopology *topology, guint node);
 
+/* Whether a replica that is up knows a later term than a leader's, so that clients do not keep to that leader. */
+gboolean elector_replica_is_outdated (const ElectorTopology *topology, guint leader);
+
 /* Whether a leader refuses writes at present, because its ISR is below the minimum. */
 gboolean elector_replica_refuses (const ElectorTopology *topology, guint leader);
 

@@ -8,6 +8,7 @@
 #include "core/stores.h"
 #include "core/topology.h"
 #include "outlook/replicas.h"
+#include "outlook/replicas.h"
 #include "script/script.h"
 
 /* The state, the remedies and the settings each get an allowance of so many events. A state that takes more is unknown,
@@ -741,6 +742,17 @@ watch_writes (ElectorRecord *record, gpointer user_data)
   return 0;
 }
 
+/* An outdated leader makes a split brain beside another one, but no working cluster by itself. */
+static gboolean
+is_outdated (const ElectorWorld *world, ElectorNodeId leader)
+{
+  ElectorTopology topology;
+
+  ELECTOR_TOPOLOGY_INIT (&topology, &world->config, world);
+  elector_topology_ignore_stalls (&topology);
+  return elector_replica_is_outdated (&topology, leader);
+}
+
 gboolean
 elector_trial_find_writers (const ElectorOutlookTrial *self, ElectorNodeSet *writers)
 {
@@ -766,5 +778,7 @@ elector_trial_find_writers (const ElectorOutlookTrial *self, ElectorNodeSet *wri
     }
   is_decided = !has_failed (&fork) && (probe.waiting.n == 0 || !elector_allowance_is_spent (self->allowance));
   elector_world_clear (&fork);
+  if (writers->n == 1 && is_outdated (&self->world, elector_node_set_get_first (writers)))
+    *writers = (ElectorNodeSet) { 0 };
   return is_decided;
 }

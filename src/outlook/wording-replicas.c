@@ -127,7 +127,7 @@ say_successor (Writer *self)
 
 /* --- A cluster that works --- */
 
-/* A follower that is connected with the leader but does not fetch may have restarted, or be deaf to the controller. */
+/* A follower that is connected with the leader but does not fetch may have restarted. */
 static gboolean
 say_waiting_writes (Writer *self, guint leader)
 {
@@ -152,7 +152,9 @@ say_waiting_writes (Writer *self, guint leader)
   if (n_lagging > 0 && lag >= 0)
     {
       wait = elector_localize_decimals (elector_format_duration (self->config->parameters[lag].high));
-      return SAY (self, _ ("The leader drops a follower that lacks a write and has not fetched for %s."), wait);
+      return SAY (self,
+                  _ ("The leader drops a follower that lacks a write and has not fetched for %s, at its next check."),
+                  wait);
     }
   wait = format_session (self);
   return n_unheard < missing.n || SAY (self, _ ("A session expires after %s without a heartbeat."), wait);
@@ -262,19 +264,31 @@ say_blocked_leader (Writer *self, guint leader)
 }
 
 static void
+say_outdated_leader (Writer *self, guint leader)
+{
+  if (elector_topology_get_status (self->settled, ELECTOR_CONTROLLER)->leader != ELECTOR_NO_NODE
+      || !elector_topology_is_up (self->settled, ELECTOR_CONTROLLER))
+    SAY (self, _ ("Other brokers direct no client to node %u once they know a later term."), get_id (self, leader));
+  else if (get_appointed (self->now) == ELECTOR_NO_NODE)
+    SAY (self, _ ("The controller names no leader, so clients find none unless they ask node %u itself."),
+         get_id (self, leader));
+  else
+    SAY (self, _ ("The controller will name no leader, so clients will find none unless they ask node %u itself."),
+         get_id (self, leader));
+}
+
+static void
 say_obstacles (Writer *self)
 {
   guint leader = find_newest_leader (self->settled);
-  guint appointed = get_appointed (self->settled);
 
-  if (leader != ELECTOR_NO_NODE)
+  if (leader != ELECTOR_NO_NODE && elector_replica_is_outdated (self->settled, leader)
+      && elector_need_can_commit (self->settled, leader))
+    say_outdated_leader (self, leader);
+  else if (leader != ELECTOR_NO_NODE)
     say_blocked_leader (self, leader);
-  if (appointed != ELECTOR_NO_NODE && elector_replica_is_heard (self->settled, appointed)
-      && !elector_topology_connects (self->settled, ELECTOR_CONTROLLER, appointed))
-    SAY (self, _ ("The controller’s choice is node %u, which sends it heartbeats but hears nothing from it."),
-         get_id (self, appointed));
-  else if (!take (self, elector_need_format_obstacle (self->settled))
-           && (leader == ELECTOR_NO_NODE || !say_cut_off (self, leader)))
+  if (!take (self, elector_need_format_obstacle (self->settled))
+      && (leader == ELECTOR_NO_NODE || !say_cut_off (self, leader)))
     say_cut_off (self, ELECTOR_CONTROLLER);
 }
 

@@ -182,8 +182,27 @@ get_settle_time (const ElectorConfig *config)
 {
   const ElectorRange *p = config->parameters;
 
-  return 2 * p[KAFKA_TIMER_SESSION].high + p[KAFKA_TIMER_HEARTBEAT].high + p[KAFKA_TIMER_LAG].high;
+  return 2 * p[KAFKA_TIMER_SESSION].high + p[KAFKA_TIMER_HEARTBEAT].high + p[KAFKA_TIMER_LAG].high * 3 / 2;
 }
+
+/* One more heartbeat arrives. It gets no answer, and the broker cannot connect again. */
+static ElectorTime
+get_connection_timeout (const ElectorConfig *config)
+{
+  return config->parameters[KAFKA_TIMER_HEARTBEAT].high;
+}
+
+static const ElectorNativeSetting native_settings[] = {
+  { "acks", "acks-one" },
+  { "broker.heartbeat.interval.ms", "heartbeat" },
+  { "broker.session.timeout.ms", "session-timeout" },
+  { "leader.imbalance.check.interval.seconds", "rebalance-interval" },
+  { "min.insync.replicas", "min-insync-replicas" },
+  { "replica.fetch.wait.max.ms", "fetch-wait" },
+  { "replica.lag.time.max.ms", "replica-lag-time" },
+  { "unclean.leader.election.enable", "unclean-election" },
+  { NULL },
+};
 
 #define STORED_FIELDS (1U << ELECTOR_FIELD_TERM | 1U << ELECTOR_FIELD_LOG_LENGTH | 1U << ELECTOR_FIELD_LOG_TERM)
 
@@ -252,7 +271,7 @@ const ElectorProtocol elector_kafka_partition = {
     [ELECTOR_PROPERTY_AVAILABILITY] = {
       ELECTOR_PROMISE_SERVER,
       N_ ("Kafka guarantees a leader while the controller is connected with a broker that may lead, if messages arrive "
-          "in time and no link to the controller works in one direction only.") },
+          "in time.") },
     [ELECTOR_PROPERTY_TERM_LEADER] = {
       ELECTOR_PROMISE_ALWAYS,
       N_ ("Kafka always guarantees at most one leader per epoch: only the controller starts an epoch.") },
@@ -275,4 +294,7 @@ const ElectorProtocol elector_kafka_partition = {
   .get_persistent_fields = get_persistent_fields,
   .get_delay_bound = get_delay_bound,
   .get_settle_time = get_settle_time,
+  .get_connection_timeout = get_connection_timeout,
+  .native_settings = native_settings,
+  .revision = 1,
 };

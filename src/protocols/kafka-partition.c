@@ -43,39 +43,42 @@ set_value (ElectorEffects *effects, KafkaValue which, guint32 *held, guint32 set
   *held = set;
 }
 
+/* Kafka checks for lag twice in each lag time. */
 static void
 start_timer (const ElectorInput *input, ElectorEffects *effects, KafkaTimer timer)
 {
-  elector_effects_set_timer (effects, timer, input->config->parameters[timer].low);
-}
+  ElectorTime duration = input->config->parameters[timer].low;
 
-/* Returns the member of a set that has been silent for longest, or 0. */
-static ElectorNodeId
-find_oldest (const KafkaState *self, guint32 set)
-{
-  ElectorNodeId oldest = first (set);
-
-  for (; set != 0; set &= set - 1)
-    if (self->peers[first (set) - 1].heard < self->peers[oldest - 1].heard)
-      oldest = first (set);
-  return oldest;
-}
-
-/* One timer serves all members of a set: it runs for the one that has been silent for longest. */
-static void
-watch (KafkaState *self, const ElectorInput *input, ElectorEffects *effects, KafkaTimer timer, guint32 set)
-{
-  ElectorTime due =
-      set != 0 ? self->peers[find_oldest (self, set) - 1].heard + input->config->parameters[timer].low : 0;
-
-  if (set == 0)
-    elector_effects_stop_timer (effects, timer);
-  else if (due != self->due)
-    elector_effects_set_timer (effects, timer, MAX (due - input->clock, 1));
-  self->due = due;
+  elector_effects_set_timer (effects, timer, timer == KAFKA_TIMER_LAG ? (duration + 1) / 2 : duration);
 }
 
 /* --- The controller --- */
+
+/* Returns the unfenced broker that has been silent for longest, or 0. */
+static ElectorNodeId
+find_oldest (const KafkaState *self)
+{
+  ElectorNodeId oldest = first (self->unfenced);
+
+  for (guint32 left = self->unfenced; left != 0; left &= left - 1)
+    if (self->peers[first (left) - 1].heard < self->peers[oldest - 1].heard)
+      oldest = first (left);
+  return oldest;
+}
+
+/* One timer serves all sessions: it runs for the one that expires next. */
+static void
+watch_sessions (KafkaState *self, const ElectorInput *input, ElectorEffects *effects)
+{
+  ElectorTime timeout = input->config->parameters[KAFKA_TIMER_SESSION].low;
+  ElectorTime due = self->unfenced != 0 ? self->peers[find_oldest (self) - 1].heard + timeout : 0;
+
+  if (self->unfenced == 0)
+    elector_effects_stop_timer (effects, KAFKA_TIMER_SESSION);
+  else if (due != self->due)
+    elector_effects_set_timer (effects, KAFKA_TIMER_SESSION, MAX (due - input->clock, 1));
+  self->due = due;
+}
 
 static void
 send_metadata (const KafkaState *self, const ElectorInput *input, ElectorEffects *effects, ElectorNodeId broker)
@@ -163,7 +166,7 @@ fence (KafkaState *self, const ElectorInput *input, ElectorEffects *effects, Ele
 static void
 expire_session (KafkaState *self, const ElectorInput *input, ElectorEffects *effects)
 {
-  ElectorNodeId broker = find_oldest (self, self->unfenced);
+  ElectorNodeId broker = find_oldest (self);
 
   STEP (FENCE, broker, 0);
   self->due = 0;
@@ -192,7 +195,7 @@ register_broker (KafkaState *self, const ElectorInput *input, ElectorEffects *ef
 {
   ElectorNodeId broker = input->message.from;
   guint32 incarnation = input->message.values[1];
-  gboolean is_clean = input->message.flags == KAFKA_FLAG_CLEAN && incarnation == self->registered[broker - 1] + 1;
+  gboolean is_clean = input->message.flags == KAFKA_FLAG_CLEAN;
 
   if (has (self->unfenced, broker) || input->clock < self->peers[broker - 1].waits_until)
     {
@@ -307,33 +310,34 @@ propose (KafkaState *self, const ElectorInput *input, ElectorEffects *effects, g
   SEND (ALTER, KAFKA_CONTROLLER, .values = { isr, self->version });
 }
 
-/* A silent follower lags only if it may lack an entry. */
+/* One request removes all followers that may lack an entry, and have not caught up for the lag time. */
 static void
-shrink_isr (KafkaState *self, const ElectorInput *input, ElectorEffects *effects)
+check_lag (KafkaState *self, const ElectorInput *input, ElectorEffects *effects)
 {
   guint32 isr = self->isr;
 
-  for (guint32 left = self->isr & self->silent; left != 0 && self->proposal == 0; left &= left - 1)
-    if (!has (self->fetchers, first (left)) || self->peers[first (left) - 1].match < self->log_length)
-      {
-        STEP (ASK_TO_SHRINK, first (left), 0);
-        isr &= ~only (first (left));
-      }
+  start_timer (input, effects, KAFKA_TIMER_LAG);
+  if (self->role != ELECTOR_ROLE_LEADER || self->proposal != 0)
+    return;
+  for (guint32 left = self->isr & ~only (input->node); left != 0; left &= left - 1)
+    {
+      const KafkaPeer *peer = &self->peers[first (left) - 1];
+
+      if (input->clock - peer->heard > input->config->parameters[KAFKA_TIMER_LAG].low
+          && (!has (self->fetchers, first (left)) || peer->match < self->log_length))
+        {
+          STEP (ASK_TO_SHRINK, first (left), 0);
+          isr &= ~only (first (left));
+        }
+    }
   if (isr != self->isr)
     propose (self, input, effects, isr);
-}
-
-static guint32
-list_watched (const KafkaState *self, const ElectorInput *input)
-{
-  return self->role == ELECTOR_ROLE_LEADER ? self->isr & ~self->silent & ~only (input->node) : 0;
 }
 
 static void
 note_caught_up (KafkaState *self, const ElectorInput *input, ElectorEffects *effects, ElectorNodeId follower)
 {
   self->peers[follower - 1].heard = input->clock;
-  self->silent &= ~only (follower);
   if (self->proposal == 0 && has (self->unfenced & ~self->isr, follower)
       && self->peers[follower - 1].match >= self->commit)
     {
@@ -449,7 +453,7 @@ take_role (KafkaState *self, const ElectorInput *input, ElectorEffects *effects,
   self->epoch = epoch;
   self->start_length = self->log_length;
   self->start_epoch = self->log_epoch;
-  self->commit = self->fetchers = self->silent = 0;
+  self->commit = self->fetchers = 0;
   for (guint i = 0; i < input->config->n_nodes; i++)
     self->peers[i] = (KafkaPeer) { .heard = input->clock };
   elector_effects_stop_timer (effects, KAFKA_TIMER_FETCH);
@@ -470,6 +474,7 @@ receive_metadata (KafkaState *self, const ElectorInput *input, ElectorEffects *e
 
   if (message->extra[0] <= self->version || message->extra[2] != self->incarnation)
     return;
+  self->is_registered = self->is_dirty = TRUE;
   self->version = message->extra[0];
   self->unfenced = message->extra[1];
   self->proposal = 0;
@@ -484,7 +489,7 @@ send_heartbeat (KafkaState *self, const ElectorInput *input, ElectorEffects *eff
 {
   STEP (HEARTBEAT, 0, 0);
   SEND (HEARTBEAT, KAFKA_CONTROLLER, .values = { self->version, self->incarnation },
-        .flags = self->clean_start == self->incarnation ? KAFKA_FLAG_CLEAN : 0);
+        .flags = self->is_dirty ? 0 : KAFKA_FLAG_CLEAN);
   start_timer (input, effects, KAFKA_TIMER_HEARTBEAT);
   if (self->proposal != 0)
     propose (self, input, effects, self->proposal);
@@ -504,15 +509,14 @@ receive_timeout (KafkaState *self, const ElectorInput *input, ElectorEffects *ef
   else if (input->timer == KAFKA_TIMER_REBALANCE)
     rebalance (self, input, effects);
   else
-    {
-      self->silent |= only (find_oldest (self, list_watched (self, input)));
-      self->due = 0;
-    }
+    check_lag (self, input, effects);
 }
 
 static void
 operate_broker (KafkaState *self, const ElectorInput *input, ElectorEffects *effects)
 {
+  if (input->kind == ELECTOR_INPUT_BOOT || input->kind == ELECTOR_INPUT_RECOVER)
+    start_timer (input, effects, KAFKA_TIMER_LAG);
   if (input->kind == ELECTOR_INPUT_BOOT)
     start_timer (input, effects, KAFKA_TIMER_HEARTBEAT);
   else if (input->kind == ELECTOR_INPUT_WRITE)
@@ -526,7 +530,8 @@ operate_broker (KafkaState *self, const ElectorInput *input, ElectorEffects *eff
   else if (input->kind == ELECTOR_INPUT_SHUTDOWN)
     {
       STEP (SHUT_DOWN, 0, 0);
-      self->clean_start = self->incarnation + 1;
+      if (self->is_registered)
+        self->is_dirty = FALSE;
       SEND (SHUTDOWN, KAFKA_CONTROLLER, .values = { self->incarnation });
     }
   else if (input->kind == ELECTOR_INPUT_CAMPAIGN)
@@ -555,12 +560,7 @@ elector_kafka_partition_step (gpointer state, const ElectorInput *input, Elector
     start_controller (self, input, effects);
 
   if (self->role == ELECTOR_ROLE_LEADER)
-    {
-      shrink_isr (self, input, effects);
-      commit (self, input, effects);
-    }
+    commit (self, input, effects);
   if (input->node == KAFKA_CONTROLLER)
-    watch (self, input, effects, KAFKA_TIMER_SESSION, self->unfenced);
-  else
-    watch (self, input, effects, KAFKA_TIMER_LAG, list_watched (self, input));
+    watch_sessions (self, input, effects);
 }

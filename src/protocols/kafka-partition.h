@@ -41,7 +41,7 @@ typedef enum
 
 typedef enum
 {
-  KAFKA_FLAG_CLEAN = 1, /* in a heartbeat: The sender's previous incarnation was shut down gracefully. */
+  KAFKA_FLAG_CLEAN = 1, /* in a heartbeat: The sender's log is not dirty. */
 } KafkaFlag;
 
 typedef enum
@@ -49,12 +49,12 @@ typedef enum
   KAFKA_TIMER_HEARTBEAT,
   KAFKA_TIMER_SESSION,   /* controller: until the next session expires */
   KAFKA_TIMER_FETCH,     /* follower: until it fetches again */
-  KAFKA_TIMER_LAG,       /* leader: until the next follower has lagged for too long */
+  KAFKA_TIMER_LAG,       /* broker: until the next check for followers that lag */
   KAFKA_TIMER_REBALANCE, /* controller: until it tries the first replica */
   KAFKA_N_TIMERS
 } KafkaTimer;
 
-/* Parameter i is the duration of timer i. This one follows them. */
+/* Parameter i sets the duration of timer i. This one follows them. */
 enum
 {
   KAFKA_PARAMETER_MIN_ISR = KAFKA_N_TIMERS
@@ -150,20 +150,20 @@ typedef struct
 
   /* A broker's disk. */
   guint32 incarnation; /* how often it has restarted */
-  guint32 clean_start; /* the incarnation that follows its last graceful shutdown */
+  gboolean is_dirty;   /* A process has opened the log, and has not shut down gracefully. */
   guint32 log_length;
   guint32 log_epoch; /* of the last entry, or 0 */
 
   /* A crash erases the rest. */
-  guint8 role; /* ElectorRole */
+  guint8 role;          /* ElectorRole */
+  guint8 is_registered; /* Only then has this process opened the log. */
   ElectorNodeId leader;
-  ElectorTime due;      /* of the session or lag timer, or 0 */
+  ElectorTime due;      /* of the session timer, or 0 */
   guint32 start_length; /* leader: its log when its epoch began */
   guint32 start_epoch;
   guint32 commit;   /* leader: the high watermark */
   guint32 proposal; /* leader: the ISR that it has asked for in this version, or 0 */
   guint32 fetchers; /* leader: the followers whose match it knows */
-  guint32 silent;   /* leader: the followers that have not caught up for the lag time */
   KafkaPeer peers[];
 } KafkaState;
 

@@ -609,6 +609,14 @@ read_replicas (const ElectorConfig *config, const guint32 *values, ElectorReplic
   base.protocol->read_replicas (&base, values, replicas);
 }
 
+static ElectorTime
+get_connection_timeout (const ElectorConfig *config)
+{
+  ElectorConfig base = get_base_config (config);
+
+  return base.protocol->get_connection_timeout (&base);
+}
+
 /* The program reports the base's values by keeping them on its disk, under their ids. */
 static void
 inherit_replicas (ElectorProtocol *protocol, const ElectorProtocol *base)
@@ -635,6 +643,9 @@ inherit_traits (ElectorScript *self, GError **error)
   if (self->source != NULL) /* Only Python reports its lines, which carry the attributes. */
     self->protocol.deciding_values = base->deciding_values;
   self->protocol.get_base_config = get_base_config;
+  self->protocol.native_settings = base->native_settings;
+  if (base->get_connection_timeout != NULL)
+    self->protocol.get_connection_timeout = get_connection_timeout;
   if (base->read_replicas != NULL)
     inherit_replicas (&self->protocol, base);
   if (elector_protocol_get_selection (base) != ELECTOR_SELECTION_LOCK)

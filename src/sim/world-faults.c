@@ -290,7 +290,10 @@ elector_world_apply (ElectorWorld *self, const ElectorFault *fault)
   if (MAX (fault->node, fault->peer) > self->config.n_nodes || !get_applier (fault->kind) (self, fault))
     return FALSE;
   if (fault->kind != ELECTOR_FAULT_WRITE && fault->kind != ELECTOR_FAULT_WRITES)
-    self->elections = (ElectorElections) { .since = self->time };
+    {
+      self->elections = (ElectorElections) { .since = self->time };
+      elector_world_update_connections (self);
+    }
   self->n_events++;
   return TRUE;
 }

@@ -161,6 +161,33 @@ tell_content (ElectorWorld *self, const ElectorMessage *message, guint32 slot, g
                                                  .cause = sent });
 }
 
+static gboolean
+can_deliver (const ElectorNetwork *network, ElectorNodeId from, ElectorNodeId to)
+{
+  return elector_network_is_open (network, from, to)
+         && elector_network_get_config (network, from, to)->loss < ELECTOR_PER_MILLION;
+}
+
+/* A connection whose reverse direction fails delivers until its timeout. A crash ends it sooner, and a new one needs
+ * both directions. */
+void
+elector_world_update_connections (ElectorWorld *self)
+{
+  ElectorTime *until = self->connected_until;
+
+  for (ElectorNodeId from = 1; until != NULL && from <= self->config.n_nodes; from++)
+    for (ElectorNodeId to = 1; to <= self->config.n_nodes; to++, until++)
+      if (!can_deliver (&self->network, from, to))
+        *until = -1;
+      else if (can_deliver (&self->network, to, from))
+        *until = ELECTOR_NEVER;
+      else if (elector_status_is_alive (&self->nodes[from - 1].status)
+               && elector_status_is_alive (&self->nodes[to - 1].status))
+        *until = MIN (*until, self->time + self->config.protocol->get_connection_timeout (&self->config));
+      else
+        *until = -1;
+}
+
 /* Puts one copy of a message on its way, by a link that is like config. What will not arrive flies half the way, and is
  * dropped there. */
 static void
@@ -173,6 +200,12 @@ launch (ElectorWorld *self, const ElectorNetworkConfig *config, const ElectorMes
   guint32 slot = take_slot (self);
   ElectorFlight *flight = &self->flights[slot];
 
+  if (G_UNLIKELY (self->connected_until != NULL)
+      && self->time > self->connected_until[(message->from - 1) * self->config.n_nodes + message->to - 1])
+    {
+      open = open && elector_network_is_open (&self->network, message->to, message->from);
+      lost = TRUE;
+    }
   if (G_UNLIKELY (self->turns != NULL))
     delay = join_link (self, message, slot, delay);
   *flight = (ElectorFlight) { .due = self->time + delay, .message = *message };

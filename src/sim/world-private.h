@@ -29,6 +29,7 @@ gboolean elector_world_apply_to_client (ElectorWorld *self, const ElectorFault *
 /* Tells the queued event of a stall from a wake-up of the node's timers, whose slot is 0. */
 #define ELECTOR_SLOT_OF_STALLS 1
 
+void elector_world_update_connections (ElectorWorld *self);
 gboolean elector_world_set_stalls (ElectorWorld *self, const ElectorFault *fault);
 gboolean elector_world_wake_staller (ElectorWorld *self, const ElectorEvent *event);
 

@@ -25,6 +25,12 @@ get_tails_size (const ElectorWorld *self)
                                                      : 0;
 }
 
+static gsize
+get_connections_size (const ElectorConfig *config)
+{
+  return config->protocol->get_connection_timeout != NULL ? sizeof (ElectorTime) * config->n_nodes * config->n_nodes : 0;
+}
+
 /* Points each node at its deadlines, which follow the last node. */
 static void
 link_deadlines (ElectorWorld *self)
@@ -60,6 +66,8 @@ elector_world_init (ElectorWorld *self, const ElectorConfig *config, const Elect
       for (guint timer = 0; timer < config->protocol->timers.length; timer++)
         self->nodes[i].deadlines[timer] = ELECTOR_NEVER;
     }
+  self->connected_until = g_malloc0 (get_connections_size (config));
+  elector_world_update_connections (self);
   self->client.written = g_array_new (FALSE, TRUE, sizeof (ElectorWritten));
   self->client.pending = g_array_new (FALSE, TRUE, sizeof (ElectorPendingWrite));
   self->held = g_array_new (FALSE, FALSE, sizeof (ElectorEvent));
@@ -94,6 +102,7 @@ elector_world_copy (ElectorWorld *self, const ElectorWorld *other)
   self->free_slots = g_memdup2 (other->free_slots, other->flights_capacity * sizeof *other->free_slots);
   self->turns = g_memdup2 (other->turns, other->flights_capacity * sizeof *other->turns);
   self->tails = g_memdup2 (other->tails, get_tails_size (other));
+  self->connected_until = g_memdup2 (other->connected_until, get_connections_size (&other->config));
   self->client.written = g_array_copy (other->client.written);
   self->client.pending = g_array_copy (other->client.pending);
   self->held = g_array_copy (other->held);
@@ -119,6 +128,7 @@ elector_world_clear (ElectorWorld *self)
   g_clear_pointer (&self->free_slots, g_free);
   g_clear_pointer (&self->turns, g_free);
   g_clear_pointer (&self->tails, g_free);
+  g_clear_pointer (&self->connected_until, g_free);
   g_clear_pointer (&self->stallers, g_free);
   g_clear_pointer (&self->held, g_array_unref);
 }

@@ -95,6 +95,7 @@ typedef struct
   guint n_free_slots;
   ElectorTurn *turns; /* by slot; as large as flights. Only with ordered links, like the next. */
   guint32 *tails;     /* the last message of each link, as 1 + slot, or 0; n_nodes² of them */
+  ElectorTime *connected_until; /* when each link last delivers; n_nodes² of them, or NULL without connections */
 
   const ElectorFault *faults; /* what is going to be done to it, by time; borrowed */
   guint n_faults;

@@ -335,6 +335,8 @@ elector_beats_tell_verdict (ElectorBeats *self, const ElectorRecord *record, gui
     return;
   if (kind == ELECTOR_BEAT_NO_LEADER && elector_config_has_controller (self->state.config))
     kind = ELECTOR_BEAT_NOT_APPOINTED;
+  if (kind == ELECTOR_BEAT_LOST_WRITE && record->b > 1)
+    kind = ELECTOR_BEAT_LOST_WRITES;
   beat = elector_beats_tell (self, kind, position, ELECTOR_NO_NODE, ELECTOR_NO_NODE);
   if (kind == ELECTOR_BEAT_NOT_APPOINTED)
     elector_node_set_add (&beat->nodes, ELECTOR_CONTROLLER);
@@ -343,7 +345,7 @@ elector_beats_tell_verdict (ElectorBeats *self, const ElectorRecord *record, gui
   else if (kind == ELECTOR_BEAT_DISAGREE)
     name_dissenters (&self->state, beat);
   else
-    elector_node_set_add (&beat->nodes, kind == ELECTOR_BEAT_LOST_WRITE ? record->peer : record->node);
+    elector_node_set_add (&beat->nodes, record->detail == ELECTOR_PROPERTY_WRITES ? record->peer : record->node);
   if (kind == ELECTOR_BEAT_TERM_WINNERS || kind == ELECTOR_BEAT_LOG_MISMATCH)
     elector_node_set_add (&beat->nodes, record->peer);
 }

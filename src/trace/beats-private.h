@@ -32,6 +32,7 @@ typedef struct
   ElectorEntries log; /* of the node, before it */
   ElectorNodeState before; /* likewise, if the algorithm declares captions */
   guint32 overwritten_commit; /* the first committed entry that the node has lost, or 0 */
+  guint32 n_overwritten;      /* how many such entries it has lost */
   guint leader_step;  /* position of the step in which the node came to know a leader, or 0 */
   guint n_steps;
   guint steps[ELECTOR_BEAT_MAX_STEPS]; /* positions */

@@ -152,8 +152,13 @@ end_event (ElectorBeats *self)
   else if (self->event.head->kind == ELECTOR_RECORD_PARTITION)
     elector_beats_tell_partition (self);
   if (self->event.overwritten_commit > 0)
-    elector_beats_tell (self, ELECTOR_BEAT_DROPS_COMMITTED, self->event.position, self->event.head->node, 0)
-      ->numbers[0] = self->event.overwritten_commit;
+    {
+      ElectorCommonBeat kind = self->event.n_overwritten > 1 ? ELECTOR_BEAT_DROPS_COMMITS : ELECTOR_BEAT_DROPS_COMMITTED;
+      ElectorBeat *beat = elector_beats_tell (self, kind, self->event.position, self->event.head->node, 0);
+
+      beat->numbers[0] = self->event.overwritten_commit;
+      beat->numbers[1] = self->event.n_overwritten;
+    }
   else if (self->event.drops)
     elector_beats_tell (self, ELECTOR_BEAT_DROPS_ENTRIES, self->event.position, self->event.head->node, 0);
   if (self->event.tells_status || elector_record_is_fault (self->event.head))
@@ -175,7 +180,10 @@ note_overwriting (ElectorBeats *self, const ElectorRecord *record)
   if (n_kept == event->log.length || safety->logs.is_unknown)
     return;
   if (elector_logs_count_committed (&safety->logs, event->log) > n_kept)
-    event->overwritten_commit = n_kept + 1;
+    {
+      event->overwritten_commit = n_kept + 1;
+      event->n_overwritten = elector_logs_count_committed (&safety->logs, event->log) - n_kept;
+    }
   event->drops = record->code == ELECTOR_RECORD_EXACT || elector_beats_commit_in_sync (self)
                  || elector_node_set_has (&self->unsafe, record->node);
 }

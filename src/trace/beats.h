@@ -152,6 +152,8 @@
         .asserts = "discards-entries") \
   BEAT (DROPS_COMMITTED, .one = N_("{Nodes} discards entry {a}, although it was committed."), \
         .asserts = "discards-committed={a}") \
+  BEAT (DROPS_COMMITS, .one = N_("{Nodes} discards {b} committed entries, beginning with entry {a}."), \
+        .asserts = "discards-committed={a} discarded-commits={b}") \
   BEAT (MINORITY_COMMIT, .one = N_("No majority stores entry {a}, which {nodes} has committed."), \
         .asserts = "violation=commit-majority minority-commit={a}") \
   BEAT (INCOMPLETE_LEADER, .one = N_("{Nodes} is a leader but lacks committed entry {a}."), \
@@ -159,7 +161,9 @@
   BEAT (LOG_MISMATCH, .many = N_("{Nodes} share entry {a} but differ at entry {b}."), \
         .asserts = "violation=log-matching share-entry={a} differ-at={b}") \
   BEAT (LOST_WRITE, .one = N_("Write {a}, which {nodes} had accepted, is now lost."), \
-        .asserts = "violation=writes lost-write={a}") \
+        .asserts = "violation=writes lost-write={a} lost-writes=1") \
+  BEAT (LOST_WRITES, .one = N_("{b} accepted writes are now lost, beginning with write {a} of {nodes}."), \
+        .asserts = "violation=writes lost-write={a} lost-writes={b}") \
   BEAT (TERM_WINNERS, .many = N_("{Nodes} have both won term {a}."), .asserts = "violation=term-leader won-term={a}") \
   BEAT (TERM_VOTES, .one = N_("{Nodes} votes twice in term {a}."), .asserts = "violation=term-vote voted-twice={a}") \
   BEAT (ROUND, .one = N_("{Nodes} starts one more election, but has not won."), .asserts = "no-winner elections=1") \

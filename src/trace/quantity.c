@@ -104,7 +104,9 @@ elector_counts_read (ElectorCounts *self, const ElectorState *state)
                            .writes_asked = state->client.asked,
                            .writes_accepted = state->client.accepted,
                            .writes_refused = state->client.refused,
-                           .writes_lost = state->client.lost };
+                           .writes_lost = state->client.lost,
+                           .n_losses = state->safety.n_losses,
+                           .n_lost_entries = state->safety.n_lost_entries };
   for (guint i = 0; i < protocol->messages.length; i++)
     {
       self->messages[i] = (gint64) state->sent[i];
@@ -130,7 +132,24 @@ elector_counts_subtract (ElectorCounts *self, const ElectorCounts *before)
 
   for (gsize i = 0; i < G_STRUCT_OFFSET (ElectorCounts, winner) / sizeof *numbers; i++)
     numbers[i] -= old[i];
-  self->writes_lost = MAX (self->writes_lost, 0); /* A later leader can restore writes. */
+}
+
+/* Reads what was counted after an earlier time. A later leader can restore the writes in a log, so those are counted
+ * one by one: an older write that returns does not offset a new loss. */
+void
+elector_counts_read_since (ElectorCounts *self, const ElectorState *state, const ElectorCounts *before)
+{
+  const GArray *writes = state->safety.logs.writes;
+
+  elector_counts_read (self, state);
+  elector_counts_subtract (self, before);
+  self->writes_lost -= self->n_lost_entries - before->n_lost_entries;
+  for (guint i = 0; self->n_losses > before->n_losses && i < writes->len; i++)
+    {
+      const ElectorLoggedWrite *write = &g_array_index (writes, ElectorLoggedWrite, i);
+
+      self->writes_lost += write->is_lost && write->loss > before->n_losses;
+    }
 }
 
 gboolean

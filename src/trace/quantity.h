@@ -27,6 +27,8 @@ typedef struct
   gint64 winner;
   gint64 leaders;
   gint64 term;
+  gint64 n_losses; /* these two as in ElectorSafety */
+  gint64 n_lost_entries;
 } ElectorCounts;
 
 typedef enum
@@ -74,6 +76,7 @@ guint elector_quantity_get_n_parts (const ElectorQuantity *self, const ElectorCo
 const char *elector_quantity_get_part_id (const ElectorQuantity *self, const ElectorConfig *config, guint part);
 
 void elector_counts_read (ElectorCounts *self, const ElectorState *state);
+void elector_counts_read_since (ElectorCounts *self, const ElectorState *state, const ElectorCounts *before);
 void elector_counts_subtract (ElectorCounts *self, const ElectorCounts *before);
 gboolean elector_counts_uses (const ElectorCounts *self, const ElectorQuantity *quantity);
 gint64 elector_counts_get (const ElectorCounts *self, const ElectorQuantity *quantity);

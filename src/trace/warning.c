@@ -498,12 +498,19 @@ format_safety_predicate (const Violation *self)
 {
   const ElectorRecord *record = self->record;
   guint32 peer = get_id (self, record->peer);
+  guint32 n_lost = elector_trace_get_end (self->trace)->safety.violations[ELECTOR_PROPERTY_WRITES].b;
 
   switch ((int) self->property)
     {
     case ELECTOR_PROPERTY_TERM_VOTE:
       return g_strdup_printf (_ ("voted a second time in term %u"), record->a);
     case ELECTOR_PROPERTY_WRITES:
+      if (n_lost > 1)
+        return g_strdup_printf (
+            self->config->protocol->has_log
+                ? _ ("led without write %u, which node %u had accepted, the first of %u lost writes")
+                : _ ("overwrote write %u, which node %u had accepted, the first of %u lost writes"),
+            record->a, peer, n_lost);
       return g_strdup_printf (self->config->protocol->has_log ? _ ("led without write %u, which node %u had accepted")
                                                               : _ ("overwrote write %u, which node %u had accepted"),
                               record->a, peer);

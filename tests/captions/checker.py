@@ -384,6 +384,9 @@ class Assertions:
     def discards_committed(self, index):
         return any(entry[0] == index and entry in self._cluster.committed for entry in self._discarded())
 
+    def discarded_commits(self, count):
+        return sum(entry in self._cluster.committed for entry in self._discarded()) == count
+
     def commits(self, index):
         return any(record['safe_entries'] == index for record in self._of_kind('commit'))
 
@@ -556,8 +559,12 @@ class Assertions:
         return len(set(self._named[0].votes[term])) >= 2
 
     def lost_write(self, number):
-        if [self._cluster.acceptors.get(number)] != self._caption['nodes']:
-            return False
+        return [self._cluster.acceptors.get(number)] == self._caption['nodes'] and self._is_lost(number)
+
+    def lost_writes(self, count):
+        return sum(map(self._is_lost, self._cluster.accepted)) == count
+
+    def _is_lost(self, number):
         entry = self._cluster.accepted[number]
         return number in self._cluster.lost or entry is not None and any(
             node.role == 'leader' and node.term > entry[1] and not node.has(*entry)

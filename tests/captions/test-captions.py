@@ -190,7 +190,7 @@ class Captions(Case):
                 ('stale-candidate', 'ignores-log',
                  ['Node 2 votes for node 3, whose log is out of date.',
                   'Node 3 is a leader but lacks committed entry 1.',
-                  'Node 2 discards entry 1, although it was committed.']),
+                  'Node 2 discards 2 committed entries, beginning with entry 1.']),
                 ('figure-8-five-nodes', 'commits-old-terms',
                  ['Node 3 rejects AppendEntries from node 1: it has no entry 2.',
                   'Node 1 commits entry 2 from old term 2 by counting replicas.',
@@ -223,7 +223,7 @@ class Captions(Case):
         for faults, *options in (
                 ('1s shutdown 2; 2s recover 2; 14s campaign 3; 15s campaign 1; 16s crash 1; 17s recover 1; '
                  '18s crash 2; 19s recover 2',),
-                ('1s cut 2-3; 1s cut 2-4; 1s writes 35s; 38s write 2; 39s shutdown 3; 40s crash 2', minimum),
+                ('1s cut 2-3; 1s cut 2-4; 1s writes 35s; 48s write 2; 49s shutdown 3; 50s crash 2', minimum),
                 ('1s shutdown 3; 2s crash 4; 12s recover 4; 14s shutdown 4; 15s shutdown 2; 16s recover 3; '
                  '17s recover 4', minimum),
                 ('1s shutdown 3; 2s crash 4; 12s crash 2; 25s recover 4; 26s recover 2', minimum),
@@ -231,8 +231,9 @@ class Captions(Case):
                 ('1s shutdown 3; 1s shutdown 4; 11s recover 3; 11s crash 2', unclean),
                 ('1s cut 1>2',),
                 ('1s cut 1>3; 1s crash 2',),
+                ('1s delay 1>3 90s; 1s crash 2',),
                 ('1s partition 2|1,3,4; 2s write 2; 12s shutdown 4; 13s shutdown 3; 14s heal; 18s recover 3',)):
-            texts += self.play('-a', 'kafka-partition', '--until=55s', '--set=fetch-wait=2s', *options,
+            texts += self.play('-a', 'kafka-partition', '--until=70s', '--set=fetch-wait=2s', *options,
                                *(f'--fault={fault}' for fault in faults.split('; ')))
             self.assertEqual(runs.find_foreign_words(self.records, self.captions), [])
         source = (ROOT / 'src' / 'protocols' / 'kafka-partition-protocol.c').read_text(encoding='utf-8')

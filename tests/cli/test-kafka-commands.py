@@ -40,10 +40,12 @@ class Commands(Case):
         defaults = {item['id']: item['default'] for algorithm in algorithms for item in algorithm['parameters']}
         self.assertEqual(defaults['min-insync-replicas'], '1')
 
-    def test_a_leader_need_not_hear_its_controller(self):
-        run = 'run', KAFKA, '--until=70s', '--fail-on=availability'
-        self.output(*run, '-f', '2s cut 1>2')
-        self.output(*run, '-f', '2s cut 1>3', '-f', '2s crash 2', status=1)
+    def test_own_names_of_settings(self):
+        self.assert_refused('run', KAFKA, '--set=acks=1', words=['--rule acks-one'])
+        self.assert_refused('run', KAFKA, '--rule=unclean.leader.election.enable', words=['--rule unclean-election'])
+        self.assert_refused('run', KAFKA, '--set=replica.lag.time.max.ms=9', words=['--set replica-lag-time='])
+        self.assert_refused('run', self.write('[kafka-partition]\nbroker.session.timeout.ms=9'),
+                            words=['own.elector:6:', '“session-timeout”'])
 
     def test_completion(self):
         for words, offer in ((['run', '-a', 'ka'], 'kafka-partition'), (['check', '-a', 'ka'], ''),
@@ -93,6 +95,65 @@ class Commands(Case):
                 text = self.output('run', *arguments, form)
                 for line in text.replace('term-leader', '').splitlines():
                     self.assertNotRegex(line, FOREIGN_WORDS + '|Node 1 (accepts|follows)', arguments)
+
+
+def flags(faults):
+    return [f'--fault={fault}' for fault in faults.split('; ')]
+
+
+class CutLinks(Case):
+    ISOLATED = KAFKA, '--until=130s', *flags('1s writes 2s; 10s cut 2-3; 10s cut 2-4; 60s cut 1-2')
+
+    def test_a_leader_must_hear_its_controller(self):
+        for nodes in 3, 4, 7:
+            run = KAFKA, f'--nodes={nodes}', f'--seed={nodes}', '--rule=acks-one', '--until=50s'
+            records, summary = self.run_json(*run, *flags('1s writes 2s; 10s cut 1>2'))
+            self.assertEqual([(record['node'], round(record['time_us'] / 1e6)) for record in records
+                              if record.get('role') == 'leader'], [(2, 0), (3, 21)])
+            self.assertGreater(summary['writes']['lost'], 0)
+            self.assertEqual(summary['outlook']['state'], 'split')
+        self.output('run', KAFKA, '--until=90s', '--fail-on=availability', *flags('2s cut 1>3; 2s crash 2'))
+
+    def test_clients_find_no_deposed_leader(self):
+        outlook = self.run_json(*self.ISOLATED)[1]['outlook']
+        self.assertEqual(outlook['state'], 'stuck')
+        self.assertIn('The controller names no leader, so clients find none', outlook['text'])
+        unaware = self.run_json(KAFKA, '--until=130s', *flags('1s writes 2s; 10s partition 1|2,3,4'))[1]
+        self.assertEqual((unaware['outlook']['state'], unaware['writes']['refused']), ('working', 0))
+
+    def test_lost_writes_are_counted(self):
+        text = self.output('run', '--beats', *self.ISOLATED, '--rule=unclean-election', '--fault=80s heal')
+        self.assertIn('29 accepted writes are now lost', text)
+        self.assertIn('discards 31 committed entries', text)
+        self.assertIn('the first of 31 lost writes', text)
+
+    def test_controller_follows_nobody(self):
+        text = self.output('run', '--beats', KAFKA, '--until=58s', '--fault=10s cut 1-2')
+        self.assertNotRegex(text, '[Nn]ode 1 follow')
+        self.assertIn('the controller has appointed node 3', text)
+
+    def test_restored_write_hides_no_new_loss(self):
+        run = KAFKA, '--nodes=3', '--rule=unclean-election', '--until=40s', *flags(
+            '1s crash 3; 12s write 2; 13s crash 2; 24s recover 3; 26s crash 3; 37s recover 2')
+        self.assertEqual(self.run_json(*run, '--since=25s', '--fault=25.5s write 3')[1]['writes']['lost'], 1)
+        self.assertEqual(self.run_json(*run, '--since=25s', '--fault=38s write 2')[1]['writes']['lost'], 0)
+
+
+class Presets(Case):
+    def test_leader_fails_at_any_size(self):
+        for name in 'etcd', 'mongodb', 'kafka', 'kafka-failover', 'kubernetes-lease', 'zookeeper':
+            for options in ['--nodes=3'], ['--nodes=7'], ['--nodes=6', '--seed=2'], ['--ids=10,20,30']:
+                with self.subTest(name=name, options=options):
+                    records, summary = self.run_json(name, *options)
+                    crash = next(i for i, record in enumerate(records) if record['kind'] == 'crash')
+                    roles = {record['node']: record['role'] for record in records[:crash] if 'role' in record}
+                    self.assertEqual(roles[records[crash]['node']], 'leader')
+                    self.assertEqual(len(summary['leaders']), 1)
+
+    def test_other_scenarios_name_the_line(self):
+        path = self.write('nodes=5\n[faults]\n1=2s crash 2\n2=1s crash 5', 'raft')
+        self.assert_refused('run', path, '--nodes=3', words=['own.elector:8:', 'crash 5', 'there is no node 5'])
+        self.assert_refused('run', self.write('leader=9'), words=['own.elector:5:', 'there is no node 9'])
 
 
 class Experiments(Case):

@@ -85,7 +85,7 @@ class Replicas(Case):
         self.check((60, '3s cut 2-3'), 'working', 'Writes wait until node 3 .* 30s')
         self.check((60, '3s cut 2-3; 4s write 2'), 'working', r'works\. Node 3 is cut off from node 2')
         self.check((5, '3s cut 2-3; 3s cut 2-4', MINIMUM), 'stuck', 'will refuse writes', ['heal'])
-        self.check((30, '3s cut 1>3; 4s crash 2'), 'stuck', 'node 3, which sends it heartbeats', ['heal'])
+        self.check((30, '3s cut 1>3; 4s crash 2'), 'working', 'Node 3 is cut off from the controller', ['heal'])
 
     def test_slow_clock(self):
         self.check((30, '3s clock 2 10%'), 'unstable', 'session expires. The clock of node 2', ['clock 2 100%'], None)
@@ -110,7 +110,7 @@ class Replicas(Case):
                              ('cut 2>1', 'A link was cut'), ('shutdown 2', 'Node 2 was shut down')):
             self.assertIn(f'! {cause}, and then node 3 led without',
                           self.summarize(30, UNREPLICATED.replace('crash 2', fault), ACKS_ONE))
-        self.assertIn('reach the controller had no leader', self.summarize(90, '3s cut 1>3; 4s crash 2'))
+        self.assertIn('reach the controller had no leader', self.summarize(90, '3s delay 1>3 100s; 4s crash 2'))
 
 
 if __name__ == '__main__':

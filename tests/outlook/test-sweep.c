@@ -210,6 +210,12 @@ send_writes (const ElectorWorld *world, const ElectorSituation *situation)
       elector_world_run (&copy, copy.time + (is_quick ? ELECTOR_SEC : get_patience (world, situation) / n_rounds));
     }
   elector_world_clear (&copy);
+  /* Kafka's clients leave a leader once any broker tells them of a later epoch. */
+  for (guint i = 2; i <= world->config.n_nodes && is_kafka (world->config.protocol) && count (observer.acceptors) == 1;
+       i++)
+    if (is_up (situation, i)
+        && world->nodes[i - 1].status.term > world->nodes[g_bit_nth_lsf (observer.acceptors, -1) - 1].status.term)
+      return 0;
   return observer.acceptors;
 }
 
@@ -586,7 +592,7 @@ is_true_of_replicas (const char *sentence, const Future *future)
   g_auto (GStrv) parts = NULL;
 
   if (SAYS ("^The controller waits for the session of node (\\d+) to expire, after ([\\d.]+) ?(m?s)"))
-    return nodes[0].status.leader == NUMBER (1) && (list_senders (self, 1) >> NUMBER (1) & 1) == 0
+    return nodes[0].status.leader == NUMBER (1) && (served >> NUMBER (1) & 1) == 0
            && read_msec (parts + 1) * ELECTOR_MSEC == get_timeout (&self->config);
   if (SAYS ("^Node (\\d+) has restarted"))
     return nodes[0].status.leader == NUMBER (1) && is_up (self, NUMBER (1)) && nodes[NUMBER (1) - 1].status.leader == 0;
@@ -613,8 +619,8 @@ is_true_of_replicas (const char *sentence, const Future *future)
     return NUMBER (2) == minimum && (is_random || count (future->in_sync[NUMBER (1)]) < minimum);
   if (SAYS ("^Node (\\d+) needs nodes? " LIST " to commit"))
     return !names (parts[1], served | last, FALSE) && names (parts[2], future->in_sync[NUMBER (1)], FALSE);
-  if (SAYS ("choice is node (\\d+)"))
-    return passes (self, NUMBER (1), 1) && !passes (self, 1, NUMBER (1));
+  if (SAYS ("(?:unless they ask|direct no client to) node (\\d+)"))
+    return !names (parts[1], served | last, FALSE) && (is_random || future->terms[NUMBER (1)] < future->terms[1]);
   if (SAYS ("^The controller \\(node 1\\) is (down|paused)"))
     return self->conditions[1] == (parts[1][0] == 'd' ? ELECTOR_CONDITION_CRASHED : ELECTOR_CONDITION_PAUSED);
   if (SAYS ("^(Only|No replica is connected with) the controller"))

@@ -274,14 +274,15 @@ test_rules (void)
   /* So does one after a graceful shutdown, as on a real Kafka 4.4.0. A restarted controller forgets that session. */
   check_script (1, "shutdown 3; 1; recover 3; 7; = 2/24/; 4; = 2/234/");
   check_script (1, "shutdown 3; 1; crash 1; recover 1; recover 3; 1; = 2/234/");
-  /* A follower lags for 30 s before it is dropped, and only if it lacks an entry. */
-  check_script (1, "cut 2-3; write 2; 29; = 2/234/; 2; = 2/24/; heal; 2; = 2/234/");
-  check_script (1, "cut 2>3; write 2; 29; = 2/234/; 3; = 2/24/; 60; = 2/24/");
-  check_script (1, "cut 2-3; 100; = 2/234/; write 2; 1; = 2/24/");
+  /* A follower is dropped at the first check after a lag of 30 s, and only if it lacks an entry. */
+  check_script (1, "cut 2-3; write 2; 43; = 2/234/; 2; = 2/24/; heal; 2; = 2/234/");
+  check_script (1, "cut 2>3; write 2; 43; = 2/234/; 2; = 2/24/; 60; = 2/24/");
+  check_script (1, "cut 2-3; 100; = 2/234/; write 2; 3; = 2/234/; 2; = 2/24/");
+  check_script (1, "13; cut 2-3; write 2; 30; = 2/234/; 2; = 2/24/");
   /* A fenced broker cannot join the ISR, although it has the whole log. */
   check_script (1, "cut 1-3; 60; = 2/24/");
   /* A lagging follower stays eligible below the minimum, and so does one that was shut down. */
-  check_script (2, "shutdown 3; cut 2-4; 1; write 2; 31; = 2/2/4; crash 2; 10; = 4/4/2");
+  check_script (2, "shutdown 3; cut 2-4; 1; write 2; 44; = 2/2/4; crash 2; 10; = 4/4/2");
   check_script (2, "shutdown 3; 1; shutdown 4; 1; crash 2; 10; = 0//24; recover 4; 1; = 4/4/2");
   /* The last leader has to wait for each eligible replica. */
   check_script (2, "shutdown 3; crash 4; 10; crash 2; 10; recover 2; 30; = 0//4; recover 4; 2; = 2/24/");
@@ -290,6 +291,29 @@ test_rules (void)
   check_script (1, "shutdown 2; 310; = 3/34/; recover 2; 2; campaign 1; 1; = 2/234/");
   /* A minimum above the number of replicas counts as that number. */
   check_script (5, "shutdown 4; 10; = 2/23/4; recover 4; 2; = 2/234/");
+}
+
+/* The first script of each group was played on a real Kafka 4.4.0. */
+static void
+test_cut_links (void)
+{
+  /* Followers that lag together leave together, so both stay eligible. */
+  check_script (2, "writes 2s; 9; cut 2-3; cut 2-4; 48; = 2/2/34; crash 4; 12; crash 2; 10; recover 4; 30; = 3/34/");
+  /* A connection needs both directions. */
+  check_script (1, "9; cut 1>2; 11; = 2/234/; 1; = 3/34/; 60; = 3/34/; heal; 3; = 3/234/");
+  check_script (1, "9; loss 1>2 100%; 12; = 3/34/");
+  check_script (1, "cut 1>3; crash 2; 12; = 4/4/");
+  check_script (1, "cut 1>2; 5; restore 1>2; 30; = 2/234/");
+}
+
+/* A process that was never registered has not opened the log, so it does not matter how it ends. The first script was
+ * played on a real Kafka 4.4.0. */
+static void
+test_unregistered_process (void)
+{
+  check_script (2, "shutdown 3; 1; shutdown 4; 1; crash 2; 1; recover 4; 2; shutdown 4; 14; recover 4; 1; = 4/4/2");
+  check_script (2, "shutdown 3; 1; shutdown 4; 1; crash 2; 1; recover 4; 2; crash 4; 14; recover 4; 1; = 4/4/2");
+  check_script (2, "shutdown 3; 1; crash 4; 3; crash 2; 1; recover 4; 2; shutdown 4; 14; recover 4; 1; = 0//2");
 }
 
 /* Real failovers took 7.9 to 9.2 s after a kill, and 0.04 to 0.13 s after a shutdown. */
@@ -464,6 +488,8 @@ main (int argc, char **argv)
   g_test_add_data_func ("/kafka-partition/recordings", argv[1], test_recordings);
   g_test_add_func ("/kafka-partition/rules", test_rules);
   g_test_add_func ("/kafka-partition/failover-time", test_failover_time);
+  g_test_add_func ("/kafka-partition/cut-links", test_cut_links);
+  g_test_add_func ("/kafka-partition/unregistered-process", test_unregistered_process);
   g_test_add_func ("/kafka-partition/largest", test_largest);
   g_test_add_func ("/kafka-partition/random", test_random);
   g_test_add_func ("/kafka-partition/options-lose-writes", test_options_lose_writes);
