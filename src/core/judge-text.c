@@ -162,11 +162,6 @@ format_evidence (const ElectorFinding *self, ElectorProperty property, const Ele
     case ELECTOR_PROPERTY_TERM_VOTE:
       return g_strdup_printf (_("for node %u and for node %u"), peer, elector_config_get_id (config, self->b));
     case ELECTOR_PROPERTY_WRITES:
-      if (self->b > 1)
-        return g_strdup_printf (config->protocol->has_log
-                                  ? _("node %u had accepted write %u, the first of %u, and node %u led without it")
-                                  : _("node %u had accepted write %u, the first of %u, and node %u overwrote it"),
-                                peer, self->a, self->b, node);
       return g_strdup_printf (config->protocol->has_log ? _("node %u had accepted write %u, and node %u led without it")
                                                         : _("node %u had accepted write %u, and node %u overwrote it"),
                               peer, self->a, node);
