@@ -33,6 +33,13 @@ gio_dep = dependency('gio-2.0', version: '>= ' + glib_floor)
 json_dep = dependency('jansson', version: '>= 2.14')
 archive_dep = dependency('libarchive', version: '>= 3.6')
 m_dep = cc.find_library('m', required: false)
+if get_option('gui')
+  toolkit_deps = [
+    dependency('gtk4', version: '>= ' + gtk_floor),
+    dependency('libadwaita-1', version: '>= ' + adw_floor),
+    dependency('gtksourceview-5', version: '>= ' + source_floor),
+  ]
+endif
 
 floor_args = []
 foreach name, floor : {'GLIB': glib_floor, 'GDK': gtk_floor, 'ADW': adw_floor, 'GTK_SOURCE': source_floor}
@@ -57,6 +64,7 @@ add_project_arguments(cc.get_supported_arguments(
   '-Wno-unused-parameter',
   '-Wno-missing-field-initializers',
   '-fno-strict-aliasing',
+  '-pipe',
 ), language: 'c')
 
 if host_machine.system() == 'windows'
@@ -74,11 +82,13 @@ xrun = find_program('build-aux/xrun', required: is_linux)
 # Ends a test that hangs. It is no measure of speed: with all cores busy a test may take many times as long.
 test_timeout = 1200
 
+test_args = ['-UG_DISABLE_ASSERT', '-DG_LOG_DOMAIN="elector-tests"']
 test_fonts = meson.project_source_root() / 'tests/fonts'
 
 # What the programs read from the build directory: the settings schema and the translations.
 catalogs = []
 
+subdir('build-aux/pch')
 subdir('data')
 subdir('docs')
 subdir('src')

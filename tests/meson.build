@@ -2,7 +2,10 @@
 #
 # A failing random test prints its seed and the one command that repeats it.
 test_inc = include_directories('.')
-test_args = ['-UG_DISABLE_ASSERT', '-DG_LOG_DOMAIN="elector-tests"']
+
+# Nearly 200 programs link the same libraries, and gold does that in half the time.
+linker_dep = declare_dependency(link_args: cc.get_supported_link_arguments('-fuse-ld=gold'))
+test_dep = declare_dependency(dependencies: [pch['test'], linker_dep], include_directories: test_inc)
 
 test_env = environment({
   'G_DEBUG': 'gc-friendly,fatal-warnings',
@@ -18,18 +21,10 @@ test_env = environment({
 
 # What tests of more than one module do.
 fixture_lib = static_library('elector-fixture', 'fixture.c',
-  dependencies: [protocols_dep, sim_dep],
-  c_args: test_args,
+  dependencies: [protocols_dep, sim_dep, test_dep],
 )
 
-fixture_dep = declare_dependency(
-  link_with: fixture_lib,
-  dependencies: [protocols_dep, sim_dep],
-  include_directories: test_inc,
-  compile_args: test_args,
-  # Nearly 200 programs link the same libraries, and gold does that in half the time.
-  link_args: cc.get_supported_link_arguments('-fuse-ld=gold'),
-)
+fixture_dep = declare_dependency(link_with: fixture_lib, dependencies: [protocols_dep, sim_dep, test_dep])
 
 run_env = test_env
 run_env.set('ELECTOR_DATADIR', meson.project_source_root() / 'data')

@@ -17,7 +17,7 @@ base_sources = files(
 )
 
 base_lib = static_library('elector-base', base_sources,
-  dependencies: [glib_dep, json_dep, m_dep],
+  dependencies: [glib_dep, json_dep, m_dep, pch['library']],
   include_directories: src_inc,
 )
 

@@ -26,7 +26,7 @@ checker_resources = gnome.compile_resources('elector-searches', 'searches.gresou
 )
 
 checker_lib = static_library('elector-checker', checker_sources, checker_resources,
-  dependencies: [run_dep, m_dep],
+  dependencies: [run_dep, m_dep, pch['library']],
   c_args: '-DELECTOR_VERSION="@0@"'.format(meson.project_version()),
 )
 

@@ -30,7 +30,7 @@ cli_deps = [replay_dep, class_dep, textbook_dep, mutation_dep, checker_dep, expo
 cli_args = ['-DELECTOR_LOCALEDIR="@0@"'.format(localedir), '-DELECTOR_VERSION="@0@"'.format(meson.project_version())]
 
 elector_cli = executable('elector-cli', cli_sources, program_resources['elector-cli'],
-  dependencies: cli_deps,
+  dependencies: [cli_deps, pch['program']],
   c_args: cli_args,
   install: true,
 )

@@ -33,7 +33,7 @@ core_sources = files(
 )
 
 core_lib = static_library('elector-core', core_sources,
-  dependencies: base_dep,
+  dependencies: [base_dep, pch['library']],
 )
 
 core_dep = declare_dependency(

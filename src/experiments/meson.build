@@ -16,7 +16,7 @@ experiments_sources = files(
 )
 
 experiments_lib = static_library('elector-experiments', experiments_sources,
-  dependencies: [run_dep, m_dep],
+  dependencies: [run_dep, m_dep, pch['library']],
   c_args: '-DELECTOR_VERSION="@0@"'.format(meson.project_version()),
 )
 

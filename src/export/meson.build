@@ -15,7 +15,7 @@ export_sources = files(
 export_resources = gnome.compile_resources('hand-out-frame', 'hand-out.gresource.xml', c_name: 'elector_hand_out')
 
 export_lib = static_library('elector-export', export_sources, export_resources,
-  dependencies: [scene_dep, lessons_dep],
+  dependencies: [scene_dep, lessons_dep, pch['library']],
 )
 
 export_dep = declare_dependency(

@@ -13,7 +13,7 @@ grading_sources = files(
 )
 
 grading_lib = static_library('elector-grading', grading_sources,
-  dependencies: [lessons_dep, search_dep],
+  dependencies: [lessons_dep, search_dep, pch['library']],
 )
 
 grading_dep = declare_dependency(

@@ -12,7 +12,7 @@ lessons_sources = files(
 )
 
 lessons_lib = static_library('elector-lessons', lessons_sources,
-  dependencies: [session_dep, textbook_dep],
+  dependencies: [session_dep, textbook_dep, pch['library']],
 )
 
 lessons_dep = declare_dependency(

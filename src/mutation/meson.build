@@ -9,7 +9,7 @@ mutation_sources = files(
 )
 
 mutation_lib = static_library('elector-mutation', mutation_sources,
-  dependencies: grading_dep,
+  dependencies: [grading_dep, pch['library']],
 )
 
 mutation_dep = declare_dependency(

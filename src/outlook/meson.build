@@ -13,7 +13,7 @@ outlook_sources = files(
 )
 
 outlook_lib = static_library('elector-outlook', outlook_sources,
-  dependencies: script_dep,
+  dependencies: [script_dep, pch['library']],
 )
 
 outlook_dep = declare_dependency(

@@ -31,7 +31,7 @@ typedef struct
   guint factor;         /* by which timeouts were multiplied, or 0 */
 } ElectorOutlookSettings;
 
-typedef struct
+typedef struct ElectorOutlook
 {
   ElectorOutlookState state;
   ElectorOutlookState destination; /* where ELECTING leads; otherwise the same as state */
@@ -46,7 +46,7 @@ typedef struct
 } ElectorOutlook;
 
 /* A place in a run. The inputs are needed to repeat the run with other settings. All pointers are borrowed. */
-typedef struct
+typedef struct ElectorOutlookRequest
 {
   const ElectorConfig *config;
   const ElectorNetworkConfig *network;

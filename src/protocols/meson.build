@@ -27,7 +27,7 @@ foreach algorithm, listing : algorithms
 endforeach
 
 protocols_lib = static_library('elector-protocols', protocols_sources,
-  dependencies: core_dep,
+  dependencies: [core_dep, pch['library']],
   c_args: '-DELECTOR_ALGORITHMS(X)=' + protocols_list,
 )
 

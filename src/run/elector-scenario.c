@@ -10,6 +10,7 @@
 #include "core/parameter.h"
 #include "core/sites.h"
 #include "core/stores.h"
+#include "outlook/outlook.h"
 #include "run/scenario-names.h"
 #include "script/description.h"
 #include "script/script.h"

@@ -9,7 +9,6 @@
 #include "core/given-text.h"
 #include "core/network.h"
 #include "core/protocol.h"
-#include "outlook/outlook.h"
 #include "sim/world.h"
 
 #include <gio/gio.h>
@@ -90,6 +89,6 @@ ElectorTime elector_scenario_get_until (ElectorScenario *self);
 guint32 elector_scenario_get_fail_on (ElectorScenario *self);
 const ElectorFault *elector_scenario_get_faults (ElectorScenario *self, guint *n_faults);
 void elector_scenario_begin (ElectorScenario *self, ElectorWorld *world, ElectorSink sink, gpointer sink_data);
-ElectorOutlookRequest elector_scenario_request_outlook (ElectorScenario *self, ElectorTime time, guint64 n_events,
-                                                        const ElectorWorld *world);
+struct ElectorOutlookRequest elector_scenario_request_outlook (ElectorScenario *self, ElectorTime time, guint64 n_events,
+                                                               const ElectorWorld *world);
 char *elector_scenario_format_fault (ElectorScenario *self, const ElectorFault *fault);

@@ -30,7 +30,7 @@ run_resources = gnome.compile_resources('elector-listings',
 )
 
 run_lib = static_library('elector-run', run_sources, run_resources,
-  dependencies: trace_dep,
+  dependencies: [trace_dep, pch['library']],
   c_args: [
     '-DELECTOR_PKGDATADIR="@0@"'.format(pkgdatadir),
     '-DELECTOR_VERSION="@0@"'.format(meson.project_version()),

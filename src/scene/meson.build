@@ -40,7 +40,7 @@ scene_sources = files(
 )
 
 scene_lib = static_library('elector-scene', scene_sources,
-  dependencies: scene_deps,
+  dependencies: [scene_deps, pch['library']],
 )
 
 scene_dep = declare_dependency(

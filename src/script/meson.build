@@ -34,7 +34,7 @@ script_sources = files(
 script_deps = [protocols_dep, sim_dep, gio_dep, m_dep]
 
 script_lib = static_library('elector-script', script_sources, host_sources, shipped_sources,
-  dependencies: script_deps,
+  dependencies: [script_deps, pch['library']],
 )
 
 script_dep = declare_dependency(

@@ -18,7 +18,7 @@ search_sources = files(
 )
 
 search_lib = static_library('elector-search', search_sources,
-  dependencies: checker_dep,
+  dependencies: [checker_dep, pch['library']],
 )
 
 search_dep = declare_dependency(

@@ -4,6 +4,7 @@
 
 #pragma once
 
+#include "outlook/outlook.h"
 #include "session/elector-simulation.h"
 #include "trace/pace.h"
 

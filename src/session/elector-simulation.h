@@ -9,7 +9,6 @@
 
 #include "core/fault.h"
 #include "core/state.h"
-#include "outlook/outlook.h"
 #include "run/elector-branches.h"
 #include "session/elector-player.h"
 #include "trace/beats.h"
@@ -64,7 +63,7 @@ const ElectorState *elector_simulation_get_state (ElectorSimulation *self);
 const ElectorNetwork *elector_simulation_get_network (ElectorSimulation *self);
 const GError *elector_simulation_get_error (ElectorSimulation *self);
 guint elector_simulation_get_position (ElectorSimulation *self);
-const ElectorOutlook *elector_simulation_get_outlook (ElectorSimulation *self);
+const struct ElectorOutlook *elector_simulation_get_outlook (ElectorSimulation *self);
 
 const ElectorBeats *elector_simulation_get_beats (ElectorSimulation *self);
 guint elector_simulation_count_beats (ElectorSimulation *self);

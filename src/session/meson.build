@@ -25,7 +25,7 @@ session_sources = files(
 )
 
 session_lib = static_library('elector-session', session_sources,
-  dependencies: run_dep,
+  dependencies: [run_dep, pch['library']],
 )
 
 session_dep = declare_dependency(

@@ -8,7 +8,7 @@ sim_sources = files(
 )
 
 sim_lib = static_library('elector-sim', sim_sources,
-  dependencies: core_dep,
+  dependencies: [core_dep, pch['library']],
 )
 
 sim_dep = declare_dependency(

@@ -13,7 +13,7 @@ textbook_sources = files(
 )
 
 textbook_lib = static_library('elector-textbook', textbook_sources,
-  dependencies: run_dep,
+  dependencies: [run_dep, pch['library']],
 )
 
 textbook_dep = declare_dependency(

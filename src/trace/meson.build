@@ -29,7 +29,7 @@ trace_sources = files(
 )
 
 trace_lib = static_library('elector-trace', trace_sources,
-  dependencies: outlook_dep,
+  dependencies: [outlook_dep, pch['library']],
 )
 
 trace_dep = declare_dependency(

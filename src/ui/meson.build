@@ -1,7 +1,3 @@
-gtk_dep = dependency('gtk4', version: '>= ' + gtk_floor)
-adw_dep = dependency('libadwaita-1', version: '>= ' + adw_floor)
-source_dep = dependency('gtksourceview-5', version: '>= ' + source_floor)
-
 ui_sources = files(
   'code/changes-popover.c',
   'code/code-bar.c',
@@ -119,7 +115,7 @@ ui_resources = [gnome.compile_resources('elector-resources', 'elector.gresource.
 
 ui_deps = [
   replay_dep, grading_dep, textbook_dep, mutation_dep, lessons_dep, export_dep, checker_dep,
-  gtk_dep, adw_dep, source_dep,
+  toolkit_deps,
 ]
 
 # These add their own sources, resources and dependencies to the three lists.
@@ -129,8 +125,7 @@ subdir('textbook')
 
 # A library of its own, so that tests of widgets can link it.
 ui_lib = static_library('elector-ui', ui_sources,
-  c_pch: 'pch/toolkit.h',
-  include_directories: 'pch', # for clang-tidy, which cannot read GCC's precompiled form
+  c_pch: toolkit_header,
   dependencies: ui_deps,
 )
 

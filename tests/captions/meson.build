@@ -8,7 +8,7 @@ test('captions', python,
 )
 
 test('captions-random', python,
-  args: ['-B', caption_runs, elector_cli, '--runs=' + (get_option('b_sanitize') == 'none' ? '5' : '1')],
+  args: ['-B', caption_runs, elector_cli],
   env: run_env,
   priority: 1,
   suite: 'captions',

@@ -33,22 +33,16 @@ test('cli-lesson', python,
 
 judge = files('judge.py')
 
-# With sanitizers a run takes ten times as long.
 foreach algorithm : ['bully', 'kraft', 'lease', 'raft', 'ring']
   test('judge-' + algorithm, python,
-    args: [
-      judge,
-      elector_cli,
-      '--algorithm=' + algorithm,
-      '--runs=' + (get_option('b_sanitize') == 'none' ? '100' : '10'),
-    ],
+    args: [judge, elector_cli, '--algorithm=' + algorithm],
     env: cli_env,
     suite: 'cli',
     timeout: test_timeout,
   )
 endforeach
 
-# meson compile judge-10000: ten thousand random runs of each algorithm, instead of the hundred of the test.
+# meson compile judge-10000: ten thousand random runs of each algorithm, instead of a sample.
 run_target('judge-10000',
   command: [python, judge, elector_cli, '--runs=10000'],
   env: cli_env,

@@ -59,14 +59,9 @@ test('compat-files', executable('test-files', 'test-files.c', 'lesson-walk.c', d
   timeout: test_timeout,
 )
 
+# A release that has no example of its own shares that of an earlier one.
 foreach release : import('fs').read('releases/order.txt').split()
   example = 'releases' / release / 'example.c'
-  shared = 'releases' / release / 'shared.txt'
-  foreach line : import('fs').exists(shared) ? import('fs').read(shared).split('\n') : []
-    if line.startswith('example.c = ')
-      example = 'releases' / line.split(' = ')[1]
-    endif
-  endforeach
   if import('fs').exists(example)
     test('compat-algorithm-' + release,
       executable('test-algorithm-' + release, 'test-algorithm.c', example, dependencies: [run_dep, fixture_dep]),

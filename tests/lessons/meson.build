@@ -15,7 +15,7 @@ foreach name : [
 endforeach
 
 test('lesson-pictures',
-  executable('test-lesson-pictures', 'test-lesson-pictures.c', dependencies: export_dep),
+  executable('test-lesson-pictures', 'test-lesson-pictures.c', dependencies: [export_dep, test_dep]),
   env: run_env,
   protocol: 'tap',
   suite: 'lessons',
@@ -23,7 +23,7 @@ test('lesson-pictures',
 )
 
 test('lesson-texts',
-  executable('test-lesson-texts', 'test-lesson-texts.c', dependencies: export_dep),
+  executable('test-lesson-texts', 'test-lesson-texts.c', dependencies: [export_dep, test_dep]),
   env: run_env,
   protocol: 'tap',
   suite: 'lessons',

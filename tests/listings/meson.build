@@ -1,14 +1,12 @@
 twin_lib = static_library('elector-twin', 'twin.c',
-  dependencies: run_dep,
-  c_args: test_args,
+  dependencies: [run_dep, test_dep],
 )
 
 listing_programs = {}
 foreach name : ['log-bugs', 'runs', 'searches', 'texts']
   program = executable('test-' + name, 'test-@0@.c'.format(name),
-    dependencies: [run_dep, checker_dep],
+    dependencies: [run_dep, checker_dep, test_dep],
     link_with: twin_lib,
-    c_args: test_args,
   )
   listing_programs += {name: program}
   test('listing-' + name, program,
@@ -20,7 +18,7 @@ foreach name : ['log-bugs', 'runs', 'searches', 'texts']
   )
 endforeach
 
-# meson compile listings-1000: 1,000 random runs of each listing against its C twin, instead of 50.
+# meson compile listings-1000: 1,000 random runs of each listing against its C twin, instead of a sample.
 run_target('listings-1000',
   command: ['env', 'ELECTOR_TEST_RUNS=1000', listing_programs['runs'], '-p', '/listing-runs/random'],
 )

@@ -3,6 +3,7 @@
 /* The CPU time of the outlook in generated situations of 2 to 9 nodes (situations.h), until it has the state and until
  * it has the remedies. It includes a program's processes, which start anew for each situation, as they do in "run". */
 
+#include "outlook/outlook.h"
 #include "protocols/registry.h"
 #include "script/script.h"
 #include "script/shipped/shipped.h"

@@ -1,4 +1,4 @@
-situations_lib = static_library('elector-situations', 'situations.c', dependencies: run_dep, c_args: test_args)
+situations_lib = static_library('elector-situations', 'situations.c', dependencies: [run_dep, test_dep])
 
 outlook_programs = {}
 foreach name : ['playback', 'sweep']
@@ -56,7 +56,7 @@ benchmark('outlook',
   timeout: test_timeout,
 )
 
-test('outlook-programs', executable('test-programs', 'test-programs.c', dependencies: run_dep, c_args: test_args),
+test('outlook-programs', executable('test-programs', 'test-programs.c', dependencies: [run_dep, test_dep]),
   args: [python.full_path(), files('../script/trial-program.py')],
   env: run_env,
   protocol: 'tap',

@@ -1,5 +1,4 @@
 # These tests run on every system, so they use nothing from tests/meson.build.
-platform_test_args = ['-UG_DISABLE_ASSERT', '-DG_LOG_DOMAIN="elector-tests"']
 
 platform_tests = {
   'platform-command-lines': files('test-command-lines.c', '../../src/platform/windows/command-line.c'),
@@ -18,7 +17,7 @@ endif
 # G_TEST_OPTION_ISOLATE_DIRS leaks on purpose. The tests of child processes and files look for leaks in these functions.
 foreach name, sources : platform_tests
   test(name,
-    executable('test-' + name, sources, program_resources['elector-cli'], dependencies: script_dep, c_args: platform_test_args),
+    executable('test-' + name, sources, program_resources['elector-cli'], dependencies: script_dep, c_args: test_args),
     env: {'G_DEBUG': 'fatal-warnings', 'LANGUAGE': '', 'LC_ALL': 'C.UTF-8', 'ASAN_OPTIONS': 'detect_leaks=0'},
     protocol: 'tap',
     suite: 'platform',

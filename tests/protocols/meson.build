@@ -104,7 +104,7 @@ test('relay-cli', python,
   timeout: test_timeout,
 )
 
-# meson compile raft-100000: a hundred thousand random runs of Raft, instead of the ten thousand of the tests.
+# meson compile raft-100000: a hundred thousand random runs of Raft, instead of a sample.
 run_target('raft-100000',
   command: ['env', 'ELECTOR_TEST_RUNS=100000', protocols_programs['raft-random'],
             '-p', '/raft-random/promises'],

@@ -19,7 +19,7 @@ foreach name, file : {
 endforeach
 
 test('replies',
-  executable('test-replies', 'test-replies.c', dependencies: script_dep, c_args: test_args),
+  executable('test-replies', 'test-replies.c', dependencies: [script_dep, test_dep]),
   env: test_env,
   protocol: 'tap',
   suite: 'script',
@@ -28,8 +28,7 @@ test('replies',
 
 test('reply-mutations',
   executable('test-reply-mutations', 'test-reply-mutations.c', '../fuzz/fuzz-reply.c',
-    dependencies: run_dep,
-    c_args: test_args,
+    dependencies: [run_dep, test_dep],
   ),
   env: test_env,
   protocol: 'tap',

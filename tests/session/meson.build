@@ -23,7 +23,7 @@ editor_fixture = files('editor-fixture.c')
 
 foreach name : ['attributes', 'drafts', 'editor', 'node-steps']
   test(name,
-    executable('test-' + name, 'test-@0@.c'.format(name), editor_fixture, dependencies: session_dep),
+    executable('test-' + name, 'test-@0@.c'.format(name), editor_fixture, dependencies: [session_dep, test_dep]),
     env: run_env,
     protocol: 'tap',
     suite: 'session',

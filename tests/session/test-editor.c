@@ -2,6 +2,7 @@
 
 /* The editor repeats the run with each version, keeps the last one that works, and loses no text. */
 
+#include "outlook/outlook.h"
 #include "protocols/registry.h"
 #include "run/elector-listing.h"
 #include "run/run-file.h"

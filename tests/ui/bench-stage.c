@@ -3,6 +3,7 @@
 /* What a frame of the stage costs while a run plays, in milliseconds of processor time of the whole process; and
  * how soon a click is answered. */
 
+#include "outlook/outlook.h"
 #include "ui/simulate/elector-simulate-page.h"
 #include "ui/stage/elector-stage.h"
 

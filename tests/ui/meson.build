@@ -4,8 +4,16 @@ ui_test_env.set('GSETTINGS_SCHEMA_DIR', meson.project_build_root() / 'data')
 ui_test_env.set('ELECTOR_DATADIR', meson.project_source_root() / 'data')
 
 ui_fixture_lib = static_library('elector-ui-fixture', 'ui-fixture.c',
-  dependencies: [ui_deps, fixture_dep],
+  dependencies: [ui_deps, pch['window-test']],
+  include_directories: test_inc,
   link_with: [run_fixture_lib, stage_fixture_lib],
+  pic: false,
+)
+
+ui_test_dep = declare_dependency(
+  dependencies: [ui_dep, pch['window-test'], linker_dep],
+  include_directories: test_inc,
+  link_with: [ui_fixture_lib, run_fixture_lib, fixture_lib],
 )
 
 # With a display of its own; with a display and a bus of its own.
@@ -37,17 +45,15 @@ foreach name, place : {
   'timeline': 'display',
   'window': 'display',
 }
-  program = executable('test-' + name, 'test-' + name + '.c',
-    dependencies: [ui_dep, fixture_dep],
-    link_with: [ui_fixture_lib, run_fixture_lib],
-  )
+  program = executable('test-' + name, 'test-' + name + '.c', dependencies: ui_test_dep)
   ui_programs += {name: program}
-  test(name, xrun,
+  test(name == 'lesson' ? 'lesson-window' : name, xrun,
     args: {
       'display': ['-b', program, '--tap'],
       'large display': ['-b', '-g', '2800x1600', program, '--tap'],
       'bus': [program, '--tap'],
     }[place],
+    priority: name in ['learn-page', 'question-view', 'window'] ? 1 : 0,
     env: ui_test_env,
     protocol: 'tap',
     suite: 'ui',
@@ -66,10 +72,7 @@ run_target('clicks-500',
 test('presentation', xrun,
   args: [
     '-b', '-g', '2800x1600', # The pointer, which starts at the center, is outside the window.
-    executable('test-presentation', 'test-presentation.c',
-      dependencies: [ui_dep, fixture_dep],
-      link_with: [ui_fixture_lib, run_fixture_lib],
-    ),
+    executable('test-presentation', 'test-presentation.c', dependencies: ui_test_dep),
     '--tap',
   ],
   env: ui_test_env,
@@ -78,18 +81,14 @@ test('presentation', xrun,
   timeout: test_timeout,
 )
 
-narrow = executable('test-narrow', 'test-narrow.c',
-  dependencies: [ui_dep, fixture_dep],
-  link_with: [ui_fixture_lib, run_fixture_lib],
-)
+narrow = executable('test-narrow', 'test-narrow.c', dependencies: ui_test_dep)
 
 # Newer C libraries translate nothing in C.UTF-8, and no other locale need be installed. The same one by another name does.
 locales = meson.current_build_dir() / 'locales'
 run_command('sh', '-c', 'mkdir -p "$0" && ln -sfn /usr/lib/locale/C.utf8 "$0/en_US.utf8"', locales, check: true)
 
 random_user = executable('test-random-user', 'test-random-user.c',
-  dependencies: [ui_dep, fixture_dep, dependency('x11')],
-  link_with: [ui_fixture_lib, run_fixture_lib],
+  dependencies: [ui_test_dep, dependency('x11')],
 )
 
 # In a build with -Db_sanitize=address,undefined these find what is wrong with memory. They pass over leaks, since GTK 4.8
@@ -162,9 +161,8 @@ test('example-window', xrun,
   args: [
     '-b',
     executable('test-example', 'test-example.c', example_sources,
-      dependencies: [ui_dep, fixture_dep],
+      dependencies: ui_test_dep,
       include_directories: include_directories('../../src'),
-      link_with: [ui_fixture_lib, run_fixture_lib],
       c_args: example_args,
     ),
     '--tap',
@@ -180,8 +178,8 @@ test('relay-window', xrun,
   args: [
     '-b',
     executable('test-relay-window', 'test-relay-window.c', '../protocols/relay-register.c',
-      dependencies: [ui_dep, fixture_dep],
-      link_with: [ui_fixture_lib, run_fixture_lib, relay_lib],
+      dependencies: ui_test_dep,
+      link_with: relay_lib,
     ),
     '--tap',
   ],
@@ -201,7 +199,7 @@ foreach name : ['end-to-end', 'without-sight']
   test(name, xrun,
     args: ['-w', '/usr/bin/python3', '-B', files('test-@0@.py'.format(name)), elector],
     env: end_to_end_env,
-    priority: 1,
+    priority: 2,
     suite: 'ui',
     timeout: test_timeout,
   )
@@ -243,10 +241,7 @@ run_target('wayland-starts',
 foreach name : ['showdown', 'stage', 'timeline']
   benchmark(name, xrun,
     args: ['-b',
-      executable('bench-' + name, 'bench-' + name + '.c',
-        dependencies: [ui_dep, fixture_dep],
-        link_with: [ui_fixture_lib, run_fixture_lib],
-      ),
+      executable('bench-' + name, 'bench-' + name + '.c', dependencies: ui_test_dep),
     ],
     env: ui_test_env,
     suite: 'ui',

@@ -2,6 +2,7 @@
 
 #include "ui-fixture.h"
 
+#include "outlook/outlook.h"
 #include "ui/code/elector-code-view.h"
 
 #include "run-fixture.h"

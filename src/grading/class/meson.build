@@ -22,7 +22,7 @@ class_sources = files(
 
 class_lib = static_library('elector-class', class_sources,
   c_args: '-DELECTOR_VERSION="@0@"'.format(meson.project_version()),
-  dependencies: [grading_dep, archive_dep],
+  dependencies: [grading_dep, archive_dep, pch['library']],
 )
 
 class_dep = declare_dependency(

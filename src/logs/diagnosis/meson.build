@@ -25,7 +25,7 @@ diagnosis_sources = files(
 )
 
 diagnosis_lib = static_library('elector-diagnosis', diagnosis_sources,
-  dependencies: import_dep,
+  dependencies: [import_dep, pch['library']],
 )
 
 diagnosis_dep = declare_dependency(

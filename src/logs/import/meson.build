@@ -32,7 +32,7 @@ import_sources = files(
 )
 
 import_lib = static_library('elector-import', import_sources,
-  dependencies: [run_dep, log_lines_dep],
+  dependencies: [run_dep, log_lines_dep, pch['library']],
 )
 
 import_dep = declare_dependency(

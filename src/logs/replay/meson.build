@@ -6,7 +6,7 @@ replay_sources = files(
 )
 
 replay_lib = static_library('elector-replay', replay_sources,
-  dependencies: diagnosis_dep,
+  dependencies: [diagnosis_dep, pch['library']],
 )
 
 replay_dep = declare_dependency(

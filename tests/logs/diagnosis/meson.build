@@ -1,5 +1,5 @@
 test('fault-model',
-  executable('test-fault-model', 'test-fault-model.c', dependencies: diagnosis_dep),
+  executable('test-fault-model', 'test-fault-model.c', dependencies: [diagnosis_dep, test_dep]),
   env: run_env,
   protocol: 'tap',
   suite: 'diagnosis',
@@ -7,7 +7,7 @@ test('fault-model',
 )
 
 test('diagnosis-table',
-  executable('test-table', 'test-table.c', dependencies: diagnosis_dep),
+  executable('test-table', 'test-table.c', dependencies: [diagnosis_dep, test_dep]),
   env: {'ELECTOR_MANUAL_PAGE': meson.project_source_root() / 'data' / 'man' / 'elector-cli.1'},
   protocol: 'tap',
   suite: 'diagnosis',

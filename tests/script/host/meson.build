@@ -1,8 +1,8 @@
 # Makes child.h available to tests in Python.
-child_driver = executable('child-driver', 'child-driver.c', dependencies: script_dep, c_args: test_args)
+child_driver = executable('child-driver', 'child-driver.c', dependencies: [script_dep, test_dep])
 
 test('child',
-  executable('test-child', 'test-child.c', dependencies: [script_dep, seccomp_dep], c_args: test_args),
+  executable('test-child', 'test-child.c', dependencies: [script_dep, seccomp_dep, test_dep]),
   env: test_env,
   protocol: 'tap',
   suite: 'script',

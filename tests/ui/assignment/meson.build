@@ -1,10 +1,7 @@
 test('assignment', xrun,
   args: [
     '-b', '-g', '1400x800',
-    executable('test-assignment', 'test-assignment.c',
-      dependencies: [ui_dep, fixture_dep],
-      link_with: [ui_fixture_lib, run_fixture_lib],
-    ),
+    executable('test-assignment', 'test-assignment.c', dependencies: ui_test_dep),
     '--tap',
   ],
   env: ui_test_env,

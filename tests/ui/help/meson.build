@@ -1,10 +1,7 @@
 test('help', xrun,
   args: [
     '-b',
-    executable('test-help', 'test-help.c',
-      dependencies: [ui_dep, fixture_dep],
-      link_with: [ui_fixture_lib, run_fixture_lib],
-    ),
+    executable('test-help', 'test-help.c', dependencies: ui_test_dep),
     '--tap',
   ],
   env: ui_test_env,
@@ -13,7 +10,7 @@ test('help', xrun,
   timeout: test_timeout,
 )
 
-help_search = executable('test-help-search', 'test-help-search.c', dependencies: [ui_dep, fixture_dep])
+help_search = executable('test-help-search', 'test-help-search.c', dependencies: ui_test_dep)
 
 foreach language : ['', 'de']
   search_env = ui_test_env

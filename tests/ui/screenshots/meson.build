@@ -1,13 +1,7 @@
 # build-aux/screenshots runs this program.
-executable('take-screenshots', 'take-screenshots.c', 'scenes.c',
-  dependencies: [ui_dep, fixture_dep],
-  link_with: [ui_fixture_lib, run_fixture_lib],
-)
+executable('take-screenshots', 'take-screenshots.c', 'scenes.c', dependencies: ui_test_dep)
 
-legibility = executable('test-legibility', 'test-legibility.c', 'scenes.c',
-  dependencies: [ui_dep, fixture_dep],
-  link_with: [ui_fixture_lib, run_fixture_lib],
-)
+legibility = executable('test-legibility', 'test-legibility.c', 'scenes.c', dependencies: ui_test_dep)
 
 # A program cannot turn high contrast on for itself.
 foreach name, high_contrast : {'legibility': '0', 'legibility-high-contrast': '1'}

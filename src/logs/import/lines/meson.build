@@ -25,7 +25,7 @@ log_lines_sources = files(
 )
 
 log_lines_lib = static_library('elector-log-lines', log_lines_sources,
-  dependencies: [base_dep, gio_dep, archive_dep],
+  dependencies: [base_dep, gio_dep, archive_dep, pch['library']],
 )
 
 log_lines_dep = declare_dependency(

@@ -1,6 +1,5 @@
 lines_fixture_lib = static_library('elector-lines-fixture', 'lines-fixture.c',
-  dependencies: log_lines_dep,
-  c_args: test_args,
+  dependencies: [log_lines_dep, test_dep],
 )
 
 foreach name : [
@@ -13,9 +12,8 @@ foreach name : [
 ]
   test('lines-' + name,
     executable('test-' + name, 'test-@0@.c'.format(name),
-      dependencies: log_lines_dep,
+      dependencies: [log_lines_dep, test_dep],
       link_with: lines_fixture_lib,
-      c_args: test_args,
     ),
     env: test_env,
     protocol: 'tap',
