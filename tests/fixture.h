@@ -4,16 +4,10 @@
 
 #pragma once
 
+#include "size.h"
+
 #include "core/state.h"
 #include "sim/world.h"
-
-/* The size of a random sample. The sanitizers make each run ten times as slow, and look for faults in the use of memory,
- * which a tenth of the runs shows as well. */
-#ifdef __SANITIZE_ADDRESS__
-#define ELECTOR_FIXTURE_RUNS(n) (((n) + 9) / 10)
-#else
-#define ELECTOR_FIXTURE_RUNS(n) (n)
-#endif
 
 typedef struct
 {

@@ -9,7 +9,7 @@
 #include "protocols/registry.h"
 #include "script/shipped/shipped.h"
 
-#define N_RUNS 30
+#define N_RUNS elector_test_scale (40)
 #define MAX_NODES 6
 #define N_FAULTS 10
 

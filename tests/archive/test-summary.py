@@ -48,6 +48,12 @@ class Summary(unittest.TestCase):
         status, lines = self.summarize('passes', 'fails')
         self.assertEqual((status, lines[1:]), (1, ['test:   the reason', '1 passed, 1 failed']))
 
+    def test_slowest_come_first(self):
+        log = self.folder / 'times.json'
+        log.write_text(''.join(f'{{"name": "t{n}", "duration": {n}, "result": "OK"}}\n' for n in (9, 30, 10)))
+        output = subprocess.check_output([ROOT / 'build-aux/test-summary', '--slowest=2', log], text=True)
+        self.assertEqual([line.split()[4] for line in output.splitlines()[:-1]], ['t30', 't10'])
+
     def test_a_failed_step_counts(self):
         self.assertEqual(self.summarize('passes', options=['--passed=2', '--failed=1']), (1, ['3 passed, 1 failed']))
 

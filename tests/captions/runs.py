@@ -10,8 +10,12 @@ import re
 import shlex
 import subprocess
 import sys
+from pathlib import Path
 
 import checker
+
+sys.path.append(str(Path(__file__).resolve().parents[1] / 'cli'))
+import size  # noqa: E402
 
 # Their captions carry no assertions. tests/script/test-captions.py checks their sentences instead.
 PYTHON_ALGORITHMS = 'ring-list', 'hirschberg-sinclair', 'zookeeper'
@@ -103,7 +107,7 @@ def check_run(program, arguments):
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument('program')
-    parser.add_argument('--runs', type=int, default=3, help='runs of each algorithm with each option')
+    parser.add_argument('--runs', type=int, default=size.scale(8), help='runs of each algorithm with each option')
     parser.add_argument('--algorithm', action='append', help='only this one; can be repeated')
     options = parser.parse_args()
     variants = [variant for variant in list_variants(options.program)

@@ -41,7 +41,7 @@ test_begins_with_run (void)
 {
   guint n_found = 0;
 
-  for (guint64 seed = 1; seed <= ELECTOR_FIXTURE_RUNS (60); seed++)
+  for (guint64 seed = 1; seed <= elector_test_scale (60); seed++)
     {
       g_autoptr (ElectorScenario) faults = run_fixture_make_random_of ("raft", seed, 3 + seed % 3, 3 * ELECTOR_SEC);
       g_autoptr (ElectorScenario) start = NULL;
@@ -62,7 +62,7 @@ test_begins_with_run (void)
         assert_happens_again (explorer);
       n_found += progress.outcome == ELECTOR_OUTCOME_FOUND;
     }
-  g_assert_cmpuint (n_found, >, ELECTOR_FIXTURE_RUNS (30));
+  g_assert_cmpuint (n_found, >, elector_test_scale (30));
 }
 
 /* Nodes that stand differently are not taken for each other, and what was found once can be searched from again. */
@@ -251,7 +251,7 @@ test_writes_after_any_run (void)
 {
   guint n_found = 0;
 
-  for (guint64 seed = 1; seed <= ELECTOR_FIXTURE_RUNS (24); seed++)
+  for (guint64 seed = 1; seed <= elector_test_scale (24); seed++)
     {
       g_autoptr (ElectorScenario) faults
         = run_fixture_make_random_of (seed % 4 == 0 ? "bully" : "raft", seed, 3, 3 * ELECTOR_SEC);
@@ -270,7 +270,7 @@ test_writes_after_any_run (void)
       g_assert_true (seed % 4 != 2 || n_moves == 0);
       n_found += n_moves > 0;
     }
-  g_assert_cmpuint (n_found, >=, ELECTOR_FIXTURE_RUNS (9));
+  g_assert_cmpuint (n_found, >=, elector_test_scale (9));
 }
 
 int

@@ -7,6 +7,8 @@ import subprocess
 import sys
 import unittest
 
+import size  # noqa: F401
+
 HERE = os.path.dirname(os.path.abspath(__file__))
 DATA = os.path.join(HERE, '..', '..', 'data')
 CLI = 'elector-cli'

@@ -19,6 +19,8 @@ import shlex
 import subprocess
 import sys
 
+import size
+
 MILLISECOND = 1000
 SECOND = 1_000_000
 MINUTE = 60_000_000
@@ -758,7 +760,7 @@ def play(command):
 def main():
     parser = argparse.ArgumentParser()
     parser.add_argument('program')
-    parser.add_argument('--runs', type=int, default=100)
+    parser.add_argument('--runs', type=int, default=size.scale(160))
     parser.add_argument('--first-seed', type=int, default=1)
     parser.add_argument('--algorithm', action='append')
     options = parser.parse_args()

@@ -45,7 +45,7 @@ class Input(NamedTuple):
         return hashlib.sha256(json.dumps(self).encode()).hexdigest()
 
 
-def list_programs():
+def list_programs(prefix=""):
     """Only the checks that must fail are run, because one that passes uses up its whole effort."""
     def program(assignment, name, source, *checks):
         return Input(f"grade/{assignment}/{name}", ["grade", assignment, "mine.py", *(f"--check={n}" for n in checks)],
@@ -61,6 +61,8 @@ def list_programs():
         yield program(name.split("-")[0], f"{name}.py", (corpus.HERE / "mistakes" / f"{name}.py").read_text(), check)
     for assignment, bugs in styles.BUGS.items():
         for i, (name, bug) in enumerate(bugs.items()):
+            if not prefix.startswith(f"grade/{assignment}/{name}/"[:len(prefix)]):
+                continue
             choices = styles.list_styles_with_bug(assignment, name)
             style = choices[i % len(choices)]
             yield program(assignment, f"{name}/{styles.name_style(style)}", styles.generate(assignment, style, name),
@@ -100,7 +102,7 @@ def list_logs():
 
 
 def list_inputs(prefix):
-    kinds = {"logs": list_logs, "lock": list_locks, "grade": list_programs}
+    kinds = {"logs": list_logs, "lock": list_locks, "grade": lambda: list_programs(prefix)}
     return [item for kind, generate in kinds.items() if kind.startswith(prefix.partition("/")[0])
             for item in generate() if item.name.startswith(prefix)]
 

@@ -19,10 +19,12 @@ import unittest
 import command
 import contract
 import fixtures
+import size
 
 HERE = pathlib.Path(__file__).resolve().parent
 RELEASES = {name: json.loads(fixtures.list_files(name)['contract.json'].read_text(encoding='utf-8'))
             for name in fixtures.list_releases()}
+QUICK_RELEASES = [list(RELEASES)[0], list(RELEASES)[-1]]
 
 # The commands whose recorded command lines take longest. The class Sample runs those of all others.
 SLOW_COMMANDS = {'check', 'draw', 'experiment', 'fuzz', 'grade', 'lesson', 'shrink', 'solve'}
@@ -89,7 +91,7 @@ class Case(unittest.TestCase):
     maxDiff = None
 
     def setUp(self):
-        self.releases = [open_release(name) for name in RELEASES]
+        self.releases = [open_release(name) for name in (QUICK_RELEASES if size.NAME == 'quick' else RELEASES)]
 
     def list_recorded(self, section):
         """Returns the command lines and results of a section that older releases lack."""
@@ -264,7 +266,9 @@ class Rest(Case):
 
     def test_assignments(self):
         """Each check gives the reference solution and the starter code the verdict that it did."""
-        for name, program, line, expected in self.list_recorded('grades'):
+        cases = self.list_recorded('grades')
+        corrected = [case for case in cases if case[0] == '9381dbf8' and 'raft-starter' in case[2]]
+        for name, program, line, expected in size.sample(cases) + corrected:
             with self.subTest(release=name, line=line):
                 if name == '9381dbf8' and 'assignments/raft-starter.py' in expected:
                     # That release passed the checks of leaders for a program that never elects one.
@@ -305,12 +309,13 @@ class Rest(Case):
                 self.assertEqual([line for line in program.follow(*arguments) if line.endswith(' error')], [])
 
     def test_log_formats(self):
-        """The data folder holds nothing but the release's .format files."""
+        """The data folder holds nothing but the release's .format files, and the preset that one of them names."""
         paths = [path for _, _, program in self.releases for path in program.folder.glob('systems/*.format')]
         self.assertTrue(paths)
         for path in paths:
             with self.subTest(format=path.name):
                 folder = path.parents[1]
+                shutil.copy(pathlib.Path(command.DATA, 'scenarios/etcd.elector'), folder / 'scenarios')
                 program = contract.Program(command.CLI, folder, folder)
                 logs = sorted(folder.glob(f'logs/{path.stem}-*.log'))
                 self.assertEqual(program.call('import', '--why', *logs).returncode, 0)

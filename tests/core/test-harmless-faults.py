@@ -16,6 +16,7 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).parent.parent / "cli"))
 
 import command  # noqa: E402
+import size  # noqa: E402
 
 LISTER = sys.argv.pop(2)
 SEED = int(os.environ.get("ELECTOR_TEST_SEED", "1"))
@@ -73,13 +74,13 @@ class HarmlessFaults(command.Case):
         lines = subprocess.run([LISTER], capture_output=True, text=True, check=True).stdout.splitlines()
         kinds = command.nonempty(zip(*[iter(line.split("\t") for line in lines)] * 3))
         rng = random.Random(SEED)
-        for status, seconds, (algorithm, *options), faults in RUNS:
+        for turn, (status, seconds, (algorithm, *options), faults) in enumerate(RUNS):
             arguments = ["-a", str(algorithm), "-n", "3", "-u", f"{seconds}s", *options]
             arguments += [f"--fault={fault}" for fault in faults]
             expected, output = self.play(arguments)
             self.assertEqual(expected[0], status, arguments)
             sends = [record for record in command.parse(output) if record["kind"] == "send"]
-            for form, undo in (rng.choice(forms) for forms in kinds):
+            for form, undo in (rng.choice(forms) for forms in size.sample(kinds, turn)):
                 for added in self.list_faults(rng, form, undo, seconds, sends):
                     more = [f"--since={seconds}s", *(f"--fault={fault}" for fault in added)]
                     with self.subTest(" ".join(arguments), added=added[:2], ELECTOR_TEST_SEED=SEED):
@@ -112,7 +113,7 @@ class HarmlessFaults(command.Case):
 
     def test_no_stall_makes_a_correct_algorithm_violate_a_guarantee(self):
         rng = random.Random(SEED)
-        for seed in range(int(os.environ.get("ELECTOR_TEST_RUNS", "40"))):
+        for seed in range(int(os.environ.get("ELECTOR_TEST_RUNS", size.scale(80)))):
             algorithm = rng.choice((["bully"], ["bully", "--rule=needs-majority"], ["ring"], ["raft"], ["kraft"],
                                     ["raft", "--rule=pre-vote", "--rule=check-quorum"], ["lease"], ["kafka-partition"]))
             length = round(10 ** rng.uniform(0, 3.3))

@@ -135,7 +135,7 @@ class Class:
 
 
 LAYOUTS = [name[len("layout_"):] for name in vars(Class) if name.startswith("layout_")]
-RUNS = int(os.environ.get("ELECTOR_TEST_RUNS", 3 * len(LAYOUTS)))
+RUNS = int(os.environ.get("ELECTOR_TEST_RUNS", command.size.scale(4) * len(LAYOUTS)))
 
 
 class RandomClasses(Case):

@@ -20,6 +20,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).parent.parent / "cli"))
 import command  # noqa: E402
 import corpus  # noqa: E402
 import oracle  # noqa: E402
+import size  # noqa: E402
 import ticks  # noqa: E402
 
 ALL = {"bully": range(1, 7), "ring": range(1, 7), "raft": range(1, 8), "chang-roberts": range(1, 6),
@@ -34,6 +35,12 @@ REPAIRED_BY_TICKS = {("silence-below-jitter", 10)}
 QUICK_LOG_MISTAKES = ["figure-8", "no-restriction", "ignores-previous-term", "no-backtracking", "commits-on-one-reply",
                       "accepts-at-once", "commit-is-one-short", "never-commits", "hides-its-log", "ignores-writes",
                       "any-term-restarts-timer"]
+
+
+def list_solutions(assignment):
+    """Only those of raft-log are costly."""
+    sources = corpus.solutions(assignment)
+    return dict(size.sample(sources.items())) if assignment == "raft-log" and not EFFORT else sources
 
 
 class Verdicts(command.Case):
@@ -52,7 +59,7 @@ class Verdicts(command.Case):
         return {pathlib.Path(row["submission"]).stem: dict(zip(numbers, row["checks"])) for row in json.loads(output)}
 
     def check_solutions(self, assignment, quick_checks):
-        sources = corpus.solutions(assignment)
+        sources = list_solutions(assignment)
         numbers = ALL[assignment] if EFFORT else quick_checks
         self.assertEqual(list(self.grade(assignment, numbers, sources, "1%", 0)), list(sources))
 
@@ -128,7 +135,7 @@ class Verdicts(command.Case):
 
     def test_raft_log_solutions(self):
         self.check_solutions("raft-log", [1, 3])
-        self.grade("raft-log", [5, 6], corpus.solutions("raft-log"), "3%", 0)
+        self.grade("raft-log", [5, 6], list_solutions("raft-log"), "3%", 0)
 
     def test_raft_log_mistakes(self):
         sources = corpus.mistakes("raft-log")

@@ -18,6 +18,7 @@ import tempfile
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '..', 'cli'))
 
 import command  # noqa: E402
+import size  # noqa: E402
 
 OFFSET = 870000
 RELABELLED = re.compile(r'(?<![\d.])870(\d\d\d)\b')
@@ -30,7 +31,7 @@ FAULTS = ['1500ms writes 700ms', '2s partition 1,2|3,4,5', '4s heal', '4500ms cr
 NOT_NODES = re.compile('|'.join([
     r'\d+:\d\d\.\d+', r'[\d.]+ ?(?:us|ms|s|%|KiB|MiB)(?![a-z])', r'\d+ of (?:the )?\d+', r'\d+e-\d+',
     r'(?:terms?|epochs?|entry|entries|version|write|length|group|rank|number|line|messages|log|depth|time'
-    r'|minority of|index|incarnation|leaderCommit):? '
+    r'|minority of|first of|index|incarnation|leaderCommit):? '
     r'(?:up to )?\d+(?: to \d+|, not \d+)?',
     r'(?<=nextIndex for node ) to \d+',
     r'[\d,]+ (?:connected |more |accepted )?(?:nodes?|groups|entries|leaders|elections|writes?|times|steps?'
@@ -122,7 +123,7 @@ class Relabelling(command.Case):
             algorithm = re.search(r'^algorithm=(.*)', text, re.MULTILINE)
             if not re.search('^ids=', text, re.MULTILINE) and (not algorithm or algorithm[1] in ALGORITHMS):
                 paths.append(path)
-        for path in command.nonempty(paths):
+        for path in size.sample(paths):
             with self.subTest(path):
                 n = command.parse(output('run', '--format=json', '--until=0', path).encode())[0]['nodes']
                 self.compare_run([path], [path, name_ids(n)])

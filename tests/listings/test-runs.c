@@ -3,6 +3,7 @@
 /* A listing gives the same run as its C twin: the same events at the same microseconds, and the same state of each node
  * after each of them. ELECTOR_TEST_RUNS sets the number of random runs for each listing. */
 
+#include "size.h"
 #include "twin.h"
 
 #include "core/node-ids.h"
@@ -15,7 +16,7 @@
 #include <string.h>
 
 /* A program that reads the clock gets half as many, because its steps cannot be cached. */
-#define DEFAULT_RUNS 50
+#define DEFAULT_RUNS 100
 #define NODES_MAX 7
 
 /* A run lasts for so many of the algorithm's longest default timeouts. */
@@ -349,7 +350,7 @@ test_random (gconstpointer data)
   const ElectorProtocol *protocol = data;
   const char *wanted = g_getenv ("ELECTOR_TEST_RUNS");
   guint n_runs =
-      wanted != NULL ? (guint) g_ascii_strtoull (wanted, NULL, 10) : DEFAULT_RUNS / (protocol->reads_clock ? 2 : 1);
+      wanted != NULL ? (guint) g_ascii_strtoull (wanted, NULL, 10) : elector_test_scale (DEFAULT_RUNS) / (protocol->reads_clock ? 2 : 1);
   g_autoptr (ElectorScript) plain = twin_new (protocol, 0);
   g_autofree guint *steps = g_new0 (guint, protocol->n_steps);
   guint n_missed = 0;

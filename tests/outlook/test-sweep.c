@@ -7,6 +7,7 @@
  * By default this is a sample. With "-m thorough" it is the whole sweep, 2,000 situations with loss, delay, cut links
  * or options, and many more for each kind of fault. */
 
+#include "size.h"
 #include "outlook/header.h"
 #include "trace/history.h"
 #include "outlook/needs.h"
@@ -1015,7 +1016,7 @@ test_random (void)
   for (guint i = 0; i < elector_registry_get_n_protocols (); i++)
     {
       const ElectorProtocol *protocol = elector_registry_get_protocol (i);
-      guint n_sampled = protocol->script != NULL ? 3 : 45;
+      guint n_sampled = elector_test_scale (protocol->script != NULL ? 4 : 90);
       guint n_all = protocol->script != NULL ? 25 : 585;
 
       for (guint64 seed = 1; seed <= (g_test_thorough () ? n_all : n_sampled) && !is_kafka (protocol); seed++)
@@ -1056,7 +1057,7 @@ test_kinds (void)
       for (guint i = 0; i < elector_registry_get_n_protocols (); i++)
         {
           const ElectorProtocol *protocol = elector_registry_get_protocol (i);
-          guint n_sampled = protocol->script != NULL ? 0 : is_varied ? 30 : 2;
+          guint n_sampled = elector_test_scale (protocol->script != NULL ? 0 : is_varied ? 60 : 8);
           guint n_all = protocol->script != NULL ? 2 : is_varied ? 100 : 20;
 
           for (guint n = 0; n < (g_test_thorough () ? n_all : n_sampled) && !is_kafka (protocol); n++)

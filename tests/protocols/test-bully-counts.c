@@ -8,7 +8,7 @@
 
 #define N_MIN 3
 #define N_MAX 10
-#define N_SEEDS ELECTOR_FIXTURE_RUNS (25)
+#define N_SEEDS elector_test_scale (25)
 
 /* Fixed, and as in a new scenario; in both the longest delay is less than twice the shortest, so that an ELECTION
  * sent at the start arrives before any VICTORY that answers another one. */

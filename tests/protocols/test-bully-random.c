@@ -10,7 +10,7 @@
 #include "fixture.h"
 #include "protocols/bully.h"
 
-#define N_RUNS ELECTOR_FIXTURE_RUNS (10000)
+#define N_RUNS elector_test_scale (10000)
 #define MAX_FAULTS 24
 #define AFTERWARDS (3 * ELECTOR_SEC)
 

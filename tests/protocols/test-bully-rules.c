@@ -13,7 +13,7 @@
 
 #include <string.h>
 
-#define N_RUNS ELECTOR_FIXTURE_RUNS (2000)
+#define N_RUNS elector_test_scale (2000)
 #define N_RUNS_TO_CATCH 200
 #define MAX_FAULTS 16
 #define MAJORITY (1u << BULLY_RULE_NEEDS_MAJORITY)

@@ -449,7 +449,7 @@ static void
 test_random (void)
 {
   const char *wanted = g_getenv ("ELECTOR_TEST_RUNS");
-  guint64 n_runs = wanted != NULL ? g_ascii_strtoull (wanted, NULL, 10) : ELECTOR_FIXTURE_RUNS (500);
+  guint64 n_runs = wanted != NULL ? g_ascii_strtoull (wanted, NULL, 10) : elector_test_scale (500);
 
   for (guint64 seed = 0; seed < n_runs; seed++)
     if (play_random (0, seed) > 0)

@@ -22,6 +22,7 @@ import lock_styles  # noqa: E402
 import own_time  # noqa: E402
 import session_bugs  # noqa: E402
 import session_variants as variants  # noqa: E402
+import size  # noqa: E402
 from ttl_bugs import BUGS, NO_DEADLINE  # noqa: E402
 
 EXAMPLE = pathlib.Path(command.DATA, "listings", "ttl_lock.py").read_text()
@@ -294,7 +295,7 @@ class OwnTime(Case):
 
     def test_verdicts_agree_with_the_oracle(self):
         rng, seen = random.Random(int(os.environ.get("ELECTOR_TEST_SEED", "1"))), collections.Counter()
-        for _ in range(int(os.environ.get("ELECTOR_TEST_RUNS", "40"))):
+        for _ in range(int(os.environ.get("ELECTOR_TEST_RUNS", size.scale(80)))):
             arguments, clockless, is_correct = draw_run(rng)
             records = command.parse(command.call("run", "--format=json", *arguments)[1])[1:]
             expected = own_time.judge(records, 4, 15_000_000, records[-1]["lease_margin_us"], clockless)
@@ -533,7 +534,7 @@ class Styles(Case):
                     self.assertEqual(failures[0]["property"], violated)
 
     def test_sample(self):
-        self.check(lock_styles.list_styles(1), "--runs=200")
+        self.check(lock_styles.list_styles(1), f"--runs={size.scale(200)}")
 
     def test_campaign(self):
         self.check(lock_styles.list_styles(24))
@@ -543,7 +544,7 @@ class Search(Case):
     def test_correct_locks_pass(self):
         for seed in 1, 2, 3:  # The last two combine a standby's fast clock with a late answer.
             self.fuzz("-a", "lease", f"--seed={seed}", status=0)
-        self.fuzz("-a", self.plant(), "--runs=200", status=0)
+        self.fuzz("-a", self.plant(), f"--runs={size.scale(200)}", status=0)
 
     def test_a_negative_margin_is_found(self):
         failure, = self.fuzz("-a", "lease", "--set=lease-duration=11s", status=1)

@@ -19,17 +19,17 @@
 
 #include <string.h>
 
-#define N_RUNS ELECTOR_FIXTURE_RUNS (10000)
+#define N_RUNS elector_test_scale (10000)
 #define N_RUNS_TO_CATCH 3000
-#define N_RUNS_TO_FENCE ELECTOR_FIXTURE_RUNS (1000)
-#define N_RUNS_TO_COMPARE ELECTOR_FIXTURE_RUNS (1500)
+#define N_RUNS_TO_FENCE elector_test_scale (1000)
+#define N_RUNS_TO_COMPARE elector_test_scale (1500)
 #define MAX_FAULTS 30
 #define ALL_RULES_OFF 0u
 #define GOOD_RULES (1u << RAFT_RULE_PRE_VOTE | 1u << RAFT_RULE_STICKINESS | 1u << RAFT_RULE_CHECK_QUORUM)
 
 static const ElectorProtocol *protocol = &elector_raft;
 static guint64 the_seed; /* or 0 */
-static guint64 n_runs = N_RUNS;
+static guint64 n_runs;
 static ElectorTime leaderless; /* how long nobody led, in all runs since it was set to 0 */
 
 static char *
@@ -275,6 +275,7 @@ main (int argc, char *argv[])
 
   g_set_prgname (argv[0]);
   g_test_init (&argc, &argv, NULL);
+  n_runs = N_RUNS;
   the_seed = seed != NULL ? g_ascii_strtoull (seed, NULL, 10) : 0;
   if (runs != NULL)
     n_runs = g_ascii_strtoull (runs, NULL, 10);

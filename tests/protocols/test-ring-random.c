@@ -199,7 +199,7 @@ test_random (gconstpointer data)
 {
   const Kind *kind = data;
 
-  for (guint64 seed = the_seed > 0 ? the_seed : 1; seed <= (the_seed > 0 ? the_seed : ELECTOR_FIXTURE_RUNS (kind->n_runs)); seed++)
+  for (guint64 seed = the_seed > 0 ? the_seed : 1; seed <= (the_seed > 0 ? the_seed : elector_test_scale (kind->n_runs)); seed++)
     {
       g_autoptr (ElectorFixture) fixture = NULL;
       g_autoptr (GPtrArray) faults = NULL;

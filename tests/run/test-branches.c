@@ -10,7 +10,7 @@
 
 #include <string.h>
 
-#define N_SEEDS ELECTOR_FIXTURE_RUNS (60)
+#define N_SEEDS elector_test_scale (60)
 #define N_MOVES 40
 #define N_INTERVENTIONS 2000
 

@@ -2,6 +2,7 @@
 
 /* The sides of a partition are apart, and each has a label that says what the outlook says. */
 
+#include "size.h"
 #include "protocols/registry.h"
 #include "scene/stage-paint.h"
 #include "stage-fixture.h"
@@ -10,7 +11,7 @@
 #include <string.h>
 
 #define MAX_EXHAUSTIVE 6
-#define N_RUNS 500
+#define N_RUNS elector_test_scale (500)
 
 /* The stage in windows of 1920x1080, 1366x768 and 800x600, beside the log grid, and in the Showdown. */
 static const ElectorPoint sizes[] = { { 1240, 720 }, { 880, 430 }, { 790, 176 }, { 448, 440 }, { 430, 176 },
@@ -116,6 +117,8 @@ test_all_partitions (void)
           stage_init (&stage, algorithms[algorithm], n, sizes[size]);
           for (; next_partition (groups, n); n_checked++)
             {
+              if (n > 4 && n_checked % elector_test_get_stride () != 0)
+                continue;
               split (&stage, groups);
               check (&stage.scene);
               g_assert_true (stage.scene.zones[0].has_verdict);

@@ -15,7 +15,7 @@ import shipped  # noqa: E402
 from command import DATA, Case, call, main, parse  # noqa: E402
 from runs import PYTHON_ALGORITHMS, make_arguments  # noqa: E402
 
-RUNS = int(os.environ.get('ELECTOR_TEST_RUNS', '4'))
+RUNS = int(os.environ.get('ELECTOR_TEST_RUNS', command.size.scale(8)))
 NODES = r'[Nn]odes? (\d+(?:(?:, | and | to )\d+)*)'
 NAME = r'[A-Z][A-Z-]+'
 VOTER = '''

@@ -19,6 +19,7 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).parent.parent / "cli"))
 
 import command  # noqa: E402
+import size  # noqa: E402
 
 LISTING = pathlib.Path(command.DATA, "listings", "raft_election.py").read_text()
 
@@ -329,7 +330,7 @@ class Outcomes(Case):
     def test_shipped_programs(self):
         for name in "ring-list", "hirschberg-sinclair", "zookeeper":
             with self.subTest(name):
-                result = self.search("-a", name, "-n", "3..4", "--runs=480", status=0)
+                result = self.search("-a", name, "-n", "3..4", f"--runs={size.scale(480)}", status=0)
                 self.assertEqual(result["not_tested"], [])
 
     def test_zookeeper_rejoins_followers_of_different_rounds(self):

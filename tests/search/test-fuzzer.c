@@ -10,7 +10,7 @@
 
 #define BIT ELECTOR_PROPERTY_BIT
 
-#define SHORT_SEARCH ELECTOR_FIXTURE_RUNS (1200)
+#define SHORT_SEARCH elector_test_scale (1200)
 #define SHORT_EFFORT 300
 
 typedef struct

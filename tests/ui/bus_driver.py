@@ -12,6 +12,7 @@ TESTS = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 sys.path.insert(0, os.path.join(TESTS, 'cli'))
 
 import command  # noqa: E402
+import size  # noqa: E402, F401
 
 try:
     import pyatspi

@@ -14,7 +14,7 @@ import sys
 import tempfile
 import unittest
 
-from bus_driver import ITEM_ROLES, PATIENCE_S, TESTS, GLib, Hands, Program, main, pyatspi, walk
+from bus_driver import ITEM_ROLES, PATIENCE_S, TESTS, GLib, Hands, Program, main, pyatspi, size, walk
 
 
 class FocusWatch:
@@ -283,7 +283,7 @@ class Keyboard(unittest.TestCase):
         self.wait_for_calm()
         launch = self.read_header()
         self.assertEqual(launch[:2], ['Node 5 is in charge', 'The cluster works.'])
-        for _ in range(3):
+        for _ in range(size.scale(3)):
             hands.click('Node 5, Leader')
             program.wait_for('Node 4 is in charge')
             hands.click('Node 5, Down')

@@ -39,7 +39,7 @@
 #include <string.h>
 
 #define N_ACTIONS 300
-#define N_WATCHED_ACTIONS ELECTOR_FIXTURE_RUNS (120)
+#define N_WATCHED_ACTIONS elector_test_scale (120)
 
 /* A run grows as long as it plays. */
 #define ACTIONS_PER_WINDOW 500
