@@ -12,10 +12,10 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path[:0] = [os.path.join(HERE, '..', 'cli'), os.path.join(HERE, '..', 'captions')]
 
 import shipped  # noqa: E402
-from command import DATA, Case, call, main, parse  # noqa: E402
+from command import DATA, Case, call, main, parse, size  # noqa: E402
 from runs import PYTHON_ALGORITHMS, make_arguments  # noqa: E402
 
-RUNS = int(os.environ.get('ELECTOR_TEST_RUNS', command.size.scale(8)))
+RUNS = int(os.environ.get('ELECTOR_TEST_RUNS', size.scale(8)))
 NODES = r'[Nn]odes? (\d+(?:(?:, | and | to )\d+)*)'
 NAME = r'[A-Z][A-Z-]+'
 VOTER = '''
