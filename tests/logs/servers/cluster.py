@@ -9,10 +9,11 @@ from network import Network
 from process import Process
 
 MEMBERS = ("n1", "n2", "n3")
+SPARE = "n4"  # The member that a random sequence may add.
 
 
 def number(member):
-    return MEMBERS.index(member) + 1
+    return (*MEMBERS, SPARE).index(member) + 1
 
 
 class Cluster:
@@ -20,6 +21,7 @@ class Cluster:
 
     faults = ()  # The names in faults.FAULTS that this system supports.
     operations = ()  # The names in faults.OPERATIONS that it supports.
+    resizable = False  # Whether it has add() and remove(), which random sequences need.
     monitors = {}  # Maps a member to the process on its host that watches the leader, if that is a separate one.
     timeout = None  # Seconds of silence after which a member suspects the leader, with the default settings.
     durations = None  # The range of a fault's duration in seconds, long enough for a failover.
@@ -39,7 +41,8 @@ class Cluster:
         self.logs = logs
         self.settings = settings
         self.processes = {}
-        self.network = Network({host: self.ports(host) for host in (*MEMBERS, *self.lower_layers)})
+        hosts = (*MEMBERS, *self.lower_layers, *([SPARE] if self.resizable else []))
+        self.network = Network({host: self.ports(host) for host in hosts})
 
     @classmethod
     def all_logs(cls):
@@ -49,6 +52,11 @@ class Cluster:
     def logged_elections(cls, logs):
         """Returns the time and the winner of each election in the folder `logs`, if polling can miss a tenure."""
         return []
+
+    @classmethod
+    def processes_of(cls, member):
+        """Returns `member` and its monitor, if any. The last of them votes."""
+        return [member]
 
     def ports(self, host):
         """Returns the ports on which a member or a lower layer listens."""
@@ -110,6 +118,14 @@ class Cluster:
 
     def replace(self, member):
         """Starts a new member without data in place of the stopped `member`."""
+        raise NotImplementedError
+
+    def add(self, member, leader, others):
+        """Starts the new `member` beside `others`, and returns its aliases. Raises OSError if they refuse."""
+        raise NotImplementedError
+
+    def remove(self, member, leader, others):
+        """Makes `others` forget `member`. Raises OSError if they refuse."""
         raise NotImplementedError
 
     def back_up(self, leader):

@@ -12,8 +12,8 @@ def load(folder):
     return json.loads((folder / "record.json").read_text())
 
 
-def report(cli, folder, logs, form):
-    command = [cli, "import", "--why", f"--format={form}", *logs]
+def report(cli, folder, logs, form, *flags):
+    command = [cli, "import", "--why", *flags, f"--format={form}", *logs]
     environment = {**os.environ, "TZ": "UTC", "LANGUAGE": "en"}
     result = subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True)
     if result.returncode != 0:
@@ -23,6 +23,9 @@ def report(cli, folder, logs, form):
 
 def diagnose(cli, folder, recording, logs=None):
     """Returns the JSON diagnosis of `logs`, or of all logs, in `folder`. Raises RuntimeError if Elector gives none."""
+    if "actions" in recording:
+        logs = logs or [f"{process}.log" for process in sorted(recording["runs"])]
+        return json.loads(report(cli, folder, logs, "json", "--all"))
     logs = logs or SYSTEMS[recording["system"]].all_logs()
     answer = json.loads(report(cli, folder, logs, "json"))
     if recording.get("operation"):  # Only the text has the number of voters.

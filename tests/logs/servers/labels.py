@@ -67,8 +67,34 @@ def write_set(folder, recording, logs, undecidable):
     (folder / "labels.json").write_text(json.dumps(content, indent=1) + "\n")
 
 
+def sequence(recording):
+    """Returns the lines that say what a random sequence did, and who led."""
+    events = [(recording["end"], "the recording ends")]
+    for action in recording["actions"]:
+        text = f"{action['kind']} {' '.join(action['targets'])}"
+        if (duration := action["end"] - action["start"]) >= 0.5:
+            text += f" ({duration:.1f} s)"
+        events.append((action["start"], text + (f", failed: {action['error']}" if "error" in action else "")))
+    for process, runs in recording["runs"].items():
+        events += [(run["exited"], f"  {process} exits by itself")
+                   for run in runs if set(run) == {"started", "exited"}]
+    leaders = set()
+    for seen in recording["observations"]:
+        member, leads = seen["member"], seen["role"] == "leader"
+        if leads != (member in leaders):
+            leaders ^= {member}
+            events.append((seen["time"], f"  {member} leads" if leads else f"  {member} is {seen['role']}"))
+    down = [process for process, runs in recording["runs"].items() if "exited" in runs[-1]]
+    return [" ".join([f"{recording['version']}, seed {recording['seed']}", *recording["settings"]]),
+            *(f"{timestamp(time, dated=False)} {text}" for time, text in sorted(events)),
+            f"leader: {' '.join(sorted(leaders)) or 'none'}; down: {' '.join(down) or 'none'}"]
+
+
 def write(folder, recording):
     """A system with further logs gets a second set, which passes all of them."""
+    if "actions" in recording:
+        (folder / "scenes.txt").write_text("\n".join(sequence(recording)) + "\n")
+        return
     system = SYSTEMS[recording["system"]]
     (folder / "scenes.txt").write_text(scenes(recording, truth.losses(recording)))
     write_set(folder, recording, system.member_logs, system.undecidable)

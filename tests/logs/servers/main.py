@@ -7,6 +7,7 @@ import multiprocessing
 import shutil
 import sys
 import tempfile
+from collections import Counter
 from concurrent.futures import ProcessPoolExecutor
 from pathlib import Path
 
@@ -14,11 +15,15 @@ import diagnosis
 import failovers
 import faults
 import labels
+import mistakes
 import recommendations
 import recorder
 import scorer
 import thinning
+from sequence_oracle import Oracle, read_lines
 from systems import SYSTEMS
+
+RESIZABLE = [name for name, system in SYSTEMS.items() if system.resizable]
 
 
 def pool(jobs):
@@ -54,9 +59,31 @@ def thin(options):
 
 
 def score(options):
-    total = scorer.Score()
+    groups = {}
     for folder, recording in recordings(options.folders):
-        result = scorer.score(recording, diagnosis.diagnose(options.cli, folder, recording))
+        groups.setdefault(score_sequences if "actions" in recording else score_faults, []).append((folder, recording))
+    results = [function(options.cli, group) for function, group in groups.items()]
+    return all(results)
+
+
+def score_sequences(cli, group):
+    kinds, wrong = Counter(), 0
+    for folder, recording in group:
+        lines = {process: read_lines(folder / f"{process}.log") for process in recording["runs"]}
+        found = mistakes.find(Oracle(recording, lines), diagnosis.diagnose(cli, folder, recording))
+        for kind, details in found:
+            print(f"{folder}: {kind}: {details}")
+        kinds.update({kind for kind, _ in found})
+        wrong += bool(found)
+    print(f"{wrong} of {len(group)} reports are wrong", *(f"{kinds[kind]:4} {kind}" for kind in mistakes.KINDS),
+          sep="\n")
+    return wrong == 0
+
+
+def score_faults(cli, group):
+    total = scorer.Score()
+    for folder, recording in group:
+        result = scorer.score(recording, diagnosis.diagnose(cli, folder, recording))
         print(f"{folder.name} ({recording['version']}): {result}", *result.findings, sep="\n  ")
         total.counts.update(result.counts)
     print(f"total: {total}")
@@ -123,6 +150,28 @@ def routine(options):
     return score(options)
 
 
+def record_random(options):
+    """The seeds take turns with the settings of the system's campaign, such as etcd's pre-vote."""
+    with pool(options.jobs) as workers:
+        runs = {}
+        for seed in range(options.seed, options.seed + options.count):
+            for system in options.system or RESIZABLE:
+                folder, clusters = options.folder / f"{system}-{seed}", SYSTEMS[system].campaign
+                runs[folder] = workers.submit(recorder.record, system, folder, None, seed,
+                                              clusters[seed % len(clusters)][1], options.nice)
+        for folder, run in runs.items():
+            print(f"{folder}: {run.exception() or 'recorded'}", flush=True)
+    return not any(run.exception() for run in runs.values())
+
+
+def random_campaign(options):
+    options.output.mkdir(parents=True, exist_ok=True)
+    options.folder = Path(tempfile.mkdtemp(prefix="random-", dir=options.output))
+    options.folders = [options.folder]
+    complete = record_random(options)
+    return score(options) and complete
+
+
 def time_failovers(options):
     options.output.mkdir(parents=True, exist_ok=True)
     folder = Path(tempfile.mkdtemp(prefix="kafka-", dir=options.output)) / "failovers"
@@ -171,20 +220,26 @@ def parse_arguments():
     operating = command("routine", routine, "record and score routine operations, which must raise no false alarm")
     operating.add_argument("--system", action="append", choices=[name for name in SYSTEMS if SYSTEMS[name].operations],
                            help="only these systems")
+    drawing = command("record-random", record_random, "record random sequences of actions, without scoring them")
+    drawing.add_argument("folder", type=Path, help="gets a folder SYSTEM-SEED for each")
+    sampling = command("random", random_campaign, "record and score random sequences of actions")
+    for subparser in (drawing, sampling):
+        subparser.add_argument("--system", action="append", choices=RESIZABLE, help="only these systems")
+        subparser.add_argument("--count", type=int, default=15, help="sequences per system, with consecutive seeds")
     timing = command("failovers", time_failovers, "measure Kafka's failover times, and compare the preset with them")
     comparing = command("compare", compare_failovers, "compare Kafka's preset with failover times that were measured")
-    for subparser in (scoring, judging, advising, everything, operating, timing, comparing):
+    for subparser in (scoring, judging, advising, everything, operating, sampling, timing, comparing):
         subparser.add_argument("cli", type=executable, help="elector-cli")
     for subparser in (labelling, scoring, judging, advising):
         subparser.add_argument("folders", type=Path, nargs="+", help="searched for recordings")
     everything.add_argument("system", choices=SYSTEMS)
     comparing.add_argument("times", type=Path, help="a failovers.json")
-    for subparser in (recording, everything, operating, timing):
+    for subparser in (recording, everything, operating, drawing, sampling, timing):
         subparser.add_argument("--seed", type=int, default=1)
         subparser.add_argument("--nice", type=int, default=recorder.NICENESS, help="the niceness of the servers")
-    for subparser in (advising, everything, operating, timing):
+    for subparser in (advising, everything, operating, sampling, timing):
         subparser.add_argument("--output", type=Path, default=Path(tempfile.gettempdir()), help="for new recordings")
-    for subparser, jobs in (advising, 4), (everything, 4), (operating, 3):
+    for subparser, jobs in (advising, 4), (everything, 4), (operating, 3), (drawing, 10), (sampling, 10):
         subparser.add_argument("--jobs", type=int, default=jobs, help="clusters that run at the same time")
     return parser.parse_args()
 

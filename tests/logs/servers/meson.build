@@ -5,6 +5,13 @@ test('real-server-scorer', python,
   timeout: test_timeout,
 )
 
+test('random-sequence-scorer', python,
+  args: ['-B', files('test-mistakes.py')],
+  env: test_env,
+  suite: 'diagnosis',
+  timeout: test_timeout,
+)
+
 # meson compile real-etcd, real-mongodb, ...: applies faults to a real cluster, and scores the diagnosis of its logs.
 # These need root and the system's programs on PATH. The recordings stay in this folder of the build directory.
 foreach system : ['etcd', 'mongodb', 'kubernetes', 'vault', 'zookeeper', 'sentinel', 'patroni', 'patroni-files',
@@ -19,6 +26,13 @@ endforeach
 # meson compile real-routine: routine operations on real etcd, ZooKeeper and Sentinel must raise no false alarm.
 run_target('real-routine',
   command: ['/usr/bin/python3', '-B', files('main.py'), 'routine', elector_cli,
+            '--output', meson.current_build_dir() / 'recordings'],
+  env: cli_env,
+)
+
+# meson compile real-random: random sequences of actions on real etcd and Sentinel must get no wrong report.
+run_target('real-random',
+  command: ['/usr/bin/python3', '-B', files('main.py'), 'random', elector_cli,
             '--output', meson.current_build_dir() / 'recordings'],
   env: cli_env,
 )

@@ -32,6 +32,15 @@ class Observer:
         for thread in self._threads:
             thread.join()
 
+    def add(self, member):
+        self._threads.append(threading.Thread(target=self._watch, args=(member,), daemon=True))
+        self._threads[-1].start()
+
+    def leader(self):
+        """Returns the member with the newest claim to lead, or None."""
+        claims = [seen for seen in list(self._latest.values()) if seen["role"] == "leader"]
+        return max(claims, key=lambda seen: (seen["term"] or 0, seen["time"]))["member"] if claims else None
+
     def stable_leader(self):
         """Returns the leader if the others follow and nothing has changed for the cluster's quiet period."""
         latest = list(self._latest.values())

@@ -4,7 +4,9 @@
 import os
 import signal
 import subprocess
+import threading
 import time
+from contextlib import suppress
 
 
 class Process:
@@ -17,7 +19,7 @@ class Process:
         self._log = log
         self._environment = {"PATH": os.environ["PATH"], "HOME": str(folder), "TZ": "UTC", **(environment or {})}
         self._child = None
-        self.runs = []  # When each run started and, if it got SIGTERM, when it was "stopped".
+        self.runs = []  # When each run "started", was "stopped" by SIGTERM or "killed" by SIGKILL, and "exited".
 
     def add_arguments(self, *arguments):
         """Extends the command of later runs."""
@@ -39,11 +41,20 @@ class Process:
         with open(self._log, "ab") as log:
             self._child = subprocess.Popen(self._command, cwd=self._folder, env=self._environment,
                                            stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+        threading.Thread(target=self._note_exit, args=(self._child.pid, self.runs[-1]), daemon=True).start()
+
+    @staticmethod
+    def _note_exit(pid, run):
+        with suppress(ChildProcessError):
+            os.waitid(os.P_PID, pid, os.WEXITED | os.WNOWAIT)
+        run["exited"] = time.time()
 
     def send(self, number):
         if self.running:
             if number == signal.SIGTERM:
                 self.runs[-1].setdefault("stopped", time.time())
+            elif number == signal.SIGKILL:
+                self.runs[-1].setdefault("killed", time.time())
             self._child.send_signal(number)
 
     def wait(self, seconds=90):

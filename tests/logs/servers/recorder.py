@@ -14,6 +14,7 @@ import labels
 from cluster import MEMBERS
 from observer import Observer
 from polling import wait_for
+from sequences import Sequence
 from systems import SYSTEMS
 
 NICENESS = -15
@@ -63,13 +64,35 @@ def run(cluster, steps, seed):
             applied.append({**fault, "leader_after": leader, "settled": time.time(), "load": os.getloadavg()[0]})
             print(f"{cluster.logs.name}: {kind} for {fault['duration']} s: {fault['leader_before']} -> {leader}",
                   flush=True)
-    return {"aliases": aliases, "faults": applied, "listeners": sorted(listeners), "delays": observer.delays,
-            "runs": {name: process.runs for name, process in cluster.processes.items()},
+    return {"aliases": aliases, "faults": applied, "listeners": sorted(listeners), **observed(cluster, observer)}
+
+
+def run_random(cluster, seed):
+    cluster.poll_interval *= 2  # Many clusters run side by side.
+    cluster.bootstrap()
+    with Observer(cluster) as observer:
+        await_first_leader(cluster, observer)
+        settle(cluster, observer)
+        listeners = set(cluster.network.listeners())
+        sequence = Sequence(cluster, observer, seed)
+        sequence.play()
+        listeners.update(cluster.network.listeners())
+    return {"aliases": sequence.aliases, "actions": sequence.actions, "listeners": sorted(listeners),
+            "end": time.time(), **observed(cluster, observer)}
+
+
+def observed(cluster, observer):
+    """Copies the runs, so that they do not show the kills that end the recording."""
+    return {"delays": observer.delays,
+            "runs": {name: [dict(run) for run in process.runs] for name, process in cluster.processes.items()},
             "observations": sorted(observer.observations, key=lambda seen: seen["time"])}
 
 
 def record(system, folder, steps, seed=0, settings=(), niceness=NICENESS, operation=None):
-    """Writes a recording to the new `folder`. Call it once per process: it enters a network namespace for good."""
+    """Writes a recording to the new `folder`. Call it once per process: it enters a network namespace for good.
+
+    If `steps` is None, it draws a random sequence from `seed`.
+    """
     folder = Path(folder).resolve()
     folder.mkdir(parents=True)
     with suppress(PermissionError):
@@ -78,7 +101,8 @@ def record(system, folder, steps, seed=0, settings=(), niceness=NICENESS, operat
         cluster = SYSTEMS[system](Path(data), folder, list(settings))
         try:
             recording = {"system": system, "version": cluster.version(), "seed": seed, "settings": list(settings),
-                         "pre_vote": cluster.has_pre_vote(), "operation": operation, **run(cluster, steps, seed)}
+                         "pre_vote": cluster.has_pre_vote(), "operation": operation,
+                         **(run_random(cluster, seed) if steps is None else run(cluster, steps, seed))}
         finally:
             cluster.stop()
     recording["logged_elections"] = cluster.logged_elections(folder)

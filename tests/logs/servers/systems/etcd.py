@@ -11,6 +11,7 @@ from cluster import MEMBERS, Cluster, first_line, number
 from polling import UNAVAILABLE, fetch, fetch_json, wait_for
 
 KEY = "a2V5"  # The JSON gateway takes base64.
+CHANGE_SECONDS = 6
 
 
 def client_port(member):
@@ -49,10 +50,24 @@ def put(port):
         fetch_json(port, "/v3/kv/put", {"key": KEY, "value": KEY}, timeout=0.05)
 
 
+def ask_membership(peer, action, body, seconds=120):
+    """Retries, because etcd refuses a change until its members have been connected for five seconds."""
+    return wait_for(f"member {action}",
+                    lambda: fetch_json(client_port(peer), f"/v3/cluster/member/{action}", body, timeout=9), seconds)
+
+
+def listed_id(peer, member):
+    for entry in ask_membership(peer, "list", {})["members"]:
+        if peer_url(member) in entry["peerURLs"]:
+            return entry["ID"]
+    raise ConnectionError(f"{peer} does not list {member}")
+
+
 class Etcd(Cluster):
     faults = ("kill", "terminate", "freeze-leader", "freeze-followers", "transfer", "isolate-leader",
               "isolate-follower", "slow-disk", "kill-followers", "kill-majority")
     operations = ("calm", "rolling-restart", "quick-restart", "handover", "replace", "restore")
+    resizable = True
     timeout = 1.0
     durations = (2.5, 7.0)
     quiet_period = 2.5
@@ -62,11 +77,11 @@ class Etcd(Cluster):
     def logged_elections(cls, logs):
         # Without pre-vote, the reply to its first message can depose a leader within a millisecond.
         elections = []
-        for member in MEMBERS:
-            for line in (logs / f"{member}.log").read_text().splitlines():
+        for log in logs.glob("n?.log"):
+            for line in log.read_text().splitlines():
                 if "became leader at term" in line:
                     written = re.search(r"\d{4}[-/]\d\d[-/]\d\d[T ][\d:.]+", line)[0].replace("/", "-")
-                    elections.append({"time": datetime.fromisoformat(f"{written}Z").timestamp(), "member": member})
+                    elections.append({"time": datetime.fromisoformat(f"{written}Z").timestamp(), "member": log.stem})
         return sorted(elections, key=lambda election: election["time"])
 
     def ports(self, host):
@@ -80,11 +95,8 @@ class Etcd(Cluster):
         return not flags[-1].endswith("=false") if flags else not self.version().startswith("etcd 3.4.")
 
     def bootstrap(self):
-        peers = {member: peer_port(member) for member in MEMBERS}
         for member in MEMBERS:
-            metrics = f"--listen-metrics-urls=http://127.0.0.1:{metrics_port(member)}"
-            self.define(member, [*command(member, client_port(member), peers), metrics, *self.settings])
-            self.start(member)
+            self._launch(member, MEMBERS)
 
     def probe(self, member):
         try:
@@ -110,16 +122,20 @@ class Etcd(Cluster):
         put(client_port(host))
 
     def replace(self, member):
-        port = client_port(next(other for other in MEMBERS if other != member))
-
-        def change(action, body):  # etcd refuses a change until its members have been connected for five seconds.
-            return wait_for(f"member {action}", lambda: fetch_json(port, f"/v3/cluster/member/{action}", body, None, 9))
-
-        change("remove", next({"ID": old["ID"]} for old in change("list", {})["members"] if old["name"] == member))
-        change("add", {"peerURLs": [peer_url(member)]})
+        peer = next(other for other in MEMBERS if other != member)
+        ask_membership(peer, "remove", {"ID": listed_id(peer, member)})
+        ask_membership(peer, "add", {"peerURLs": [peer_url(member)]})
         shutil.rmtree(self.data / member)
         self.processes[member].add_arguments("--initial-cluster-state=existing")
         self.start(member)
+
+    def add(self, member, leader, others):
+        added = ask_membership(leader, "add", {"peerURLs": [peer_url(member)]}, CHANGE_SECONDS)["member"]
+        self._launch(member, [*others, member], "--initial-cluster-state=existing")
+        return [f"{int(added['ID']):x}"]
+
+    def remove(self, member, leader, others):
+        ask_membership(leader, "remove", {"ID": listed_id(leader, member)}, CHANGE_SECONDS)
 
     def back_up(self, leader):
         self._run("etcdctl", f"--endpoints=127.0.0.1:{client_port(leader)}", "snapshot", "save", "backup.db")
@@ -129,6 +145,12 @@ class Etcd(Cluster):
         self._run(shutil.which("etcdutl") or "etcdctl", "snapshot", "restore", "backup.db", f"--name={member}",
                   f"--data-dir={member}", f"--initial-advertise-peer-urls={peer_url(member)}",
                   "--initial-cluster=" + ",".join(f"{peer}={peer_url(peer)}" for peer in MEMBERS))
+
+    def _launch(self, member, members, *flags):
+        peers = {peer: peer_port(peer) for peer in members}
+        metrics = f"--listen-metrics-urls=http://127.0.0.1:{metrics_port(member)}"
+        self.define(member, [*command(member, client_port(member), peers), metrics, *flags, *self.settings])
+        self.start(member)
 
     def _run(self, *arguments):
         result = subprocess.run(arguments, cwd=self.data, capture_output=True, text=True, timeout=60)

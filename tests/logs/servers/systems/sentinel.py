@@ -5,7 +5,7 @@ import shutil
 import socket
 from contextlib import suppress
 
-from cluster import MEMBERS, Cluster, first_line, number
+from cluster import MEMBERS, SPARE, Cluster, first_line, number
 from polling import wait_for
 
 
@@ -19,6 +19,10 @@ def data_port(member):
 
 def sentinel_port(member):
     return 27120 + number(member)
+
+
+def monitor_of(member):
+    return f"s{number(member)}"
 
 
 def read_reply(stream):
@@ -43,7 +47,8 @@ def ask(port, command):
 class Sentinel(Cluster):
     faults = ("kill", "terminate", "freeze-leader", "transfer", "isolate-leader", "kill-master-and-sentinels")
     operations = ("calm", "rolling-restart", "quick-restart", "handover", "replace", "restore")
-    monitors = {member: f"s{number(member)}" for member in MEMBERS}
+    monitors = {member: monitor_of(member) for member in MEMBERS}
+    resizable = True
     timeout = 3.0
     durations = (9.0, 14.0)
     quiet_period = 11.0  # A Sentinel starts no failover within twice the failover-timeout of the last one.
@@ -55,6 +60,10 @@ class Sentinel(Cluster):
     def all_logs(cls):
         return cls.member_logs + [f"{member}.log" for member in MEMBERS]
 
+    @classmethod
+    def processes_of(cls, member):
+        return [member, monitor_of(member)]
+
     def ports(self, host):
         return [data_port(host), sentinel_port(host)]
 
@@ -63,11 +72,8 @@ class Sentinel(Cluster):
         return f"{server().removesuffix('-server').title()} {release}"
 
     def bootstrap(self):
-        for member, monitor in self.monitors.items():
-            self._configure(member, "n1")
-            self.define(member, [server(), self.data / f"{member}.conf"])
-            self.define(monitor, [server(), self.data / f"{monitor}.conf", "--sentinel"], member)
-            self.start(member)
+        for member in MEMBERS:
+            self._launch(member, "n1")
         wait_for("replication", lambda: self._replicating("n1"))
         for monitor in self.monitors.values():
             self.start(monitor)
@@ -77,7 +83,7 @@ class Sentinel(Cluster):
         if ask(data_port(member), "ROLE")[0] != "master":
             return False, None
         votes = []
-        for host in MEMBERS:
+        for host in self.processes.keys() & {*MEMBERS, SPARE}:
             with suppress(OSError):
                 votes.append(ask(sentinel_port(host), "SENTINEL get-master-addr-by-name main")[1])
         return 2 * votes.count(str(data_port(member))) > len(votes), None
@@ -107,12 +113,30 @@ class Sentinel(Cluster):
             ask(port, "SENTINEL reset main")
             wait_for("rediscovery", lambda: "slaves=2,sentinels=3" in ask(port, "INFO sentinel"))
 
+    def add(self, member, leader, others):
+        self._launch(member, leader)
+        self.start(monitor_of(member))
+        return self.aliases(member)
+
+    def remove(self, member, leader, others):
+        for other in others:
+            with suppress(OSError):
+                ask(sentinel_port(other), "SENTINEL reset main")
+
     def back_up(self, leader):
         ask(data_port(leader), "SAVE")
         shutil.copy(self.data / leader / "dump.rdb", self.data / "backup.rdb")
 
     def restore(self, member):
         shutil.copy(self.data / "backup.rdb", self.data / member / "dump.rdb")
+
+    def _launch(self, member, master):
+        """Defines both processes of `member`, and starts its server."""
+        monitor = monitor_of(member)
+        self._configure(member, master)
+        self.define(member, [server(), self.data / f"{member}.conf"])
+        self.define(monitor, [server(), self.data / f"{monitor}.conf", "--sentinel"], member)
+        self.start(member)
 
     def _replicating(self, leader):
         return all(ask(data_port(member), "ROLE")[2:4] == [str(data_port(leader)), "connected"]
@@ -124,8 +148,8 @@ class Sentinel(Cluster):
         address = f"127.0.0.1 {data_port(master)}"
         files = {member: [f"port {data_port(member)}", f"dir {self.data / member}", 'save ""',
                           "repl-diskless-sync-delay 0", *([] if member == master else [f"replicaof {address}"])],
-                 self.monitors[member]: [f"port {sentinel_port(member)}", f"sentinel monitor main {address} 2",
-                                         "sentinel down-after-milliseconds main 3000",
-                                         "sentinel failover-timeout main 5000", *self.settings]}
+                 monitor_of(member): [f"port {sentinel_port(member)}", f"sentinel monitor main {address} 2",
+                                      "sentinel down-after-milliseconds main 3000",
+                                      "sentinel failover-timeout main 5000", *self.settings]}
         for name, lines in files.items():
             (self.data / f"{name}.conf").write_text("\n".join(["bind 127.0.0.1", *lines]) + "\n")

@@ -1,0 +1,142 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Draws a seeded sequence of actions whose effects may overlap, and applies it to a running cluster.
+
+Each action is drawn from those that are possible at its time. So a seed repeats its sequence only as far as the
+elections have the same winners.
+"""
+
+import random
+import signal
+import subprocess
+import threading
+import time
+from contextlib import suppress
+
+from cluster import MEMBERS, SPARE
+from faults import GRACE_SECONDS
+from polling import UNAVAILABLE, wait_for
+
+WEIGHTS = {"stop": 3, "kill": 3, "pause": 3, "start": 7, "transfer": 2, "add": 1.5, "remove": 1.5}
+ORDERLY_EVERY = 5  # Chance alone would rarely give a sequence with only orderly restarts.
+LEADER_SHARE = 0.5
+HASTY_SHARE = 0.35  # Of the actions that follow the previous one before a timeout can expire.
+
+
+class Sequence:
+    def __init__(self, cluster, observer, seed):
+        self.actions = []
+        self.aliases = {member: cluster.aliases(member) for member in MEMBERS}
+        self._cluster = cluster
+        self._observer = observer
+        self._random = random.Random(f"{type(cluster).__name__} {seed}")
+        self._orderly = seed % ORDERLY_EVERY == 0
+        self._members = list(MEMBERS)
+        self._pauses = {}  # Maps a process to the timer that resumes it.
+
+    def play(self):
+        if self._orderly:
+            self._restart_in_turn()
+        else:
+            for _ in range(self._random.randint(3, 6)):
+                self._apply(*self._draw())
+                self._wait()
+        for timer in self._pauses.values():
+            timer.join()
+        time.sleep(self._cluster.durations[1] + self._cluster.timeout)
+
+    def _restart_in_turn(self):
+        for process in self._random.sample(sorted(self._cluster.processes), self._random.randint(2, 3)):
+            self._apply("stop", [process])
+            self._wait()
+            self._apply("start", [process])
+            wait_for("a healthy cluster",
+                     lambda: (leader := self._observer.stable_leader()) and self._cluster.healthy(leader))
+
+    def _wait(self):
+        timeout = self._cluster.timeout
+        hasty = self._random.random() < HASTY_SHARE
+        time.sleep(self._random.uniform(*((0.2, timeout) if hasty else (timeout, self._cluster.durations[1]))))
+
+    def _runs(self, process):
+        return self._cluster.processes[process].running
+
+    def _answers(self, process):
+        return self._runs(process) and not (process in self._pauses and self._pauses[process].is_alive())
+
+    def _host(self, member):
+        return self._cluster.processes_of(member)
+
+    def _draw(self):
+        """Returns a kind of action and its targets: one process, or all those of a member."""
+        leader = self._observer.leader()
+        hosts = [self._host(member) for member in self._members]
+        groups = hosts + [[process] for host in hosts if len(host) > 1 for process in host]
+        awake = [group for group in groups if all(map(self._answers, group))]
+        choices = {"stop": awake, "pause": awake, "kill": [group for group in groups if all(map(self._runs, group))],
+                   "start": [group for group in groups if not any(map(self._runs, group))]}
+        if [leader] in awake and 2 * sum(host in awake for host in hosts) > len(hosts):
+            choices["transfer"] = [host[:1] for host in hosts if host in awake and leader not in host]
+            if SPARE not in self._cluster.processes:
+                choices["add"] = [self._host(SPARE)]
+            if len(hosts) >= len(MEMBERS):  # Monitors have no command that removes the leader.
+                choices["remove"] = [host for host in hosts if not (self._cluster.monitors and leader in host)]
+        kinds = [kind for kind in WEIGHTS if choices.get(kind)]
+        kind = self._random.choices(kinds, [WEIGHTS[kind] for kind in kinds])[0]
+        at_leader = self._random.random() < LEADER_SHARE
+        preferred = [group for group in choices[kind] if (leader in group) == at_leader]
+        return kind, self._random.choice(preferred or choices[kind]), leader
+
+    def _apply(self, kind, targets, leader=None):
+        action = {"kind": kind, "targets": targets, "start": time.time()}
+        self.actions.append(action)
+        try:
+            if kind == "pause":
+                self._pause(action)
+                return
+            if kind == "stop":
+                self._stop(targets)
+            elif kind == "kill":
+                for process in targets:
+                    self._cluster.processes[process].kill()
+            elif kind == "start":
+                for process in targets:
+                    self._cluster.start(process)
+            elif kind == "transfer":
+                self._cluster.transfer(leader, targets[0])
+            elif kind == "add":
+                self.aliases[SPARE] = self._cluster.add(SPARE, leader, self._members)
+                self._members.append(SPARE)
+                self._observer.add(SPARE)
+            else:
+                self._remove(targets, leader)
+        except UNAVAILABLE as error:
+            action["error"] = str(error)
+        action["end"] = time.time()
+
+    def _pause(self, action):
+        duration = self._random.uniform(0.5 * self._cluster.timeout, 1.3 * self._cluster.durations[1])
+        action["end"] = action["start"] + duration
+        for process in action["targets"]:
+            self._cluster.send(process, signal.SIGSTOP)
+            self._pauses[process] = threading.Timer(duration, self._cluster.send, (process, signal.SIGCONT))
+            self._pauses[process].start()
+
+    def _stop(self, targets):
+        for process in targets:
+            self._cluster.send(process, signal.SIGTERM)
+        for process in targets:
+            try:
+                self._cluster.processes[process].wait(GRACE_SECONDS)
+            except subprocess.TimeoutExpired:
+                self._apply("kill", [process])
+
+    def _remove(self, targets, leader):
+        member = targets[0]
+        others = [other for other in self._members if other != member]
+        if self._cluster.monitors:  # They would discover a running member again.
+            self._stop(targets)
+        self._cluster.remove(member, leader, others)
+        self._members = others
+        with suppress(subprocess.TimeoutExpired):  # A member that learns of its removal exits.
+            self._cluster.processes[member].wait(3 * self._cluster.timeout)
+        self._stop(targets)

@@ -1,0 +1,143 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Tests the scorer of random sequences with planted wrong reports and correct look-alikes. It starts no server."""
+
+import unittest
+
+import mistakes
+from cluster import MEMBERS
+from labels import timestamp
+from sequence_oracle import Oracle
+
+EPOCH = 1_800_000_000
+PAUSE = 8
+CALLED_DOWN, RULED_OUT, INVENTED, ALARM, SILENT = mistakes.KINDS
+RESTART = [(10, "stop", "n3"), (20, "start", "n3")]
+
+
+def oracle(actions, roles=(), said="idle", elected=(), delays=()):
+    """n1 leads an etcd cluster at first. At 50 s, each running member logs `said`."""
+    runs = {member: [{"started": EPOCH}] for member in MEMBERS}
+    lines = {member: [(EPOCH, "starting")] for member in MEMBERS}
+    done = []
+    for offset, kind, member in actions:
+        time = EPOCH + offset
+        done.append({"kind": kind, "targets": [member], "start": time, "end": time + PAUSE * (kind == "pause")})
+        if kind == "start":
+            runs[member].append({"started": time})
+            lines[member].append((time, "starting"))
+        elif kind == "kill":
+            runs[member][-1].update(killed=time, exited=time)
+        elif kind in ("stop", "remove"):
+            runs[member][-1].update(stopped=time, exited=time)
+            lines[member].append((time, "received signal"))
+    for member in MEMBERS:
+        if "exited" not in runs[member][-1]:
+            lines[member].append((EPOCH + 50, said))
+    return Oracle({"system": "etcd", "actions": done, "runs": runs, "end": EPOCH + 60,
+                   "aliases": {member: [f"id-{member}"] for member in MEMBERS},
+                   "delays": [(EPOCH + time, EPOCH + time + 0.2) for time in delays],
+                   "logged_elections": [{"time": EPOCH + time, "member": member} for time, member in elected],
+                   "observations": [{"time": EPOCH + time, "member": member, "role": role}
+                                    for time, member, role in ((1, "n1", "leader"), *roles)]}, lines)
+
+
+def at(time):
+    return time and timestamp(EPOCH + time)
+
+
+def absence(member, start, end, cause="unknown"):
+    return "absences", {"member": member, "start": at(start), "end": at(end), "cause": cause}
+
+
+def warning(kind, member, time=15):
+    return "warnings", {"kind": kind, "member": member, "first": at(time), "last": at(time)}
+
+
+def incident(start, end, cause="unknown", excluded=(), **fields):
+    return "incidents", {"start": at(start), "end": at(end), "old_leader": "n1", "new_leader": "n2", "cause": cause,
+                         "ruled_out": [{"causes": excluded}], "observations": [], **fields}
+
+
+class Mistakes(unittest.TestCase):
+    def check(self, expected, facts, *entries):
+        answer = {"incidents": [], "warnings": [], "violations": []}
+        for field, entry in entries:
+            answer.setdefault(field, []).append(entry)
+        self.assertEqual([kind for kind, _ in mistakes.find(facts, answer)], [expected] if expected else [])
+
+    def test_a_paused_member_runs(self):
+        facts = oracle([(10, "pause", "n3")])
+        self.check(None, facts, warning("peer-unreachable", "n3"))
+        self.check(CALLED_DOWN, facts, absence("n3", 10, 12))
+        for kind in "still-down", "died", "restart-loop":
+            self.check(CALLED_DOWN, facts, warning(kind, "n3"))
+
+    def test_an_absence_has_its_bounds_and_its_cause(self):
+        facts = oracle(RESTART)
+        self.check(None, facts, absence("id-n3", 9, 21, "shutdown"))
+        self.check(CALLED_DOWN, facts, absence("n3", 10, None))
+        self.check(CALLED_DOWN, facts, absence("n3", 2, 20))
+        self.check(RULED_OUT, facts, absence("n3", 10, 20, "crash"))
+
+    def test_neither_part_of_an_incident_may_be_ruled_out(self):
+        facts = oracle([RESTART[0], (12, "kill", "n1"), RESTART[1]], [(12.1, "n1", "down"), (21, "n2", "leader")])
+        self.check(None, facts, incident(12, 21, "crash", ["stall"], contributing_causes=["quorum-loss"]))
+        self.check(None, facts, incident(12, 21))
+        self.check(RULED_OUT, facts, incident(12, 21, "crash", ["quorum-loss"]))
+        self.check(RULED_OUT, facts, incident(12, 21, "quorum-loss", ["crash"]))
+        self.check(RULED_OUT, facts, incident(12, 21, "partition"))
+        for expected, culprit in (None, "n3"), (CALLED_DOWN, "n2"):
+            self.check(expected, facts,
+                       incident(12, 21, "quorum-loss", observations=["peers-down"], culprits=[culprit]))
+
+    def test_the_aftermath_is_no_cause(self):
+        facts = oracle([(10, "pause", "n1"), (15, "kill", "n1")], [(12, "n2", "leader"), (15.1, "n1", "down")])
+        self.check(None, facts, incident(10, 12, "stall", ["crash", "quorum-loss"]))
+        self.check(RULED_OUT, facts, incident(10, 12, "crash"))
+        self.check(CALLED_DOWN, facts, incident(10, 12, "stall", contributing_causes=["quorum-loss"]))
+
+    def test_a_pause_that_the_leader_survives_is_no_cause(self):
+        facts = oracle([(10, "pause", "n1"), (10, "kill", "n2"), (17, "kill", "n3")], [(19.5, "n1", "follower")])
+        self.check(None, facts, incident(19.5, None, "quorum-loss", ["stall"], new_leader=None))
+
+    def test_a_change_needs_an_election(self):
+        facts = oracle([(10, "transfer", "n2")], [(10.1, "n2", "leader")])
+        self.check(None, facts, incident(10, 10, "transfer"))
+        self.check(INVENTED, facts, incident(10, 10), incident(10, 10))
+        self.check(INVENTED, facts, incident(10, 10, new_leader="n3"))
+        self.check(INVENTED, facts, incident(30, 31))
+        self.check(INVENTED, oracle(RESTART), incident(10, None, new_leader=None))
+
+    def test_a_tenure_that_no_poll_saw_is_optional(self):
+        facts = oracle([(10, "pause", "n1")], [(13, "n2", "leader")], elected=[(11, "n3")])
+        self.check(None, facts, incident(10, 13))
+        self.check(None, facts, incident(10, 11, new_leader="n3"), incident(11, 13, old_leader="n3"))
+
+    def test_orderly_restarts_get_no_warning(self):
+        unreachable = warning("peer-unreachable", "n3")
+        self.check(ALARM, oracle(RESTART, delays=[15]), unreachable)
+        self.check(None, oracle([(10, "kill", "n3"), RESTART[1]]), unreachable)
+        self.check(None, oracle([*RESTART, (30, "stop", "n3"), (32, "start", "n3")]), unreachable)
+        self.check(ALARM, oracle(RESTART), warning("late-heartbeat", "n1"))
+        self.check(None, oracle(RESTART, delays=[15]), warning("late-heartbeat", "n1"))
+
+    def test_a_voter_that_stays_down_needs_a_warning(self):
+        for facts in oracle([(10, "stop", "n3")]), oracle([(10, "kill", "n3")], said="id-n3: connection refused"):
+            self.check(None, facts, warning("still-down", "n3"))
+            self.check(SILENT, facts, absence("n3", 10, None))
+            self.check(SILENT, facts, warning("peer-unreachable", "n2"))
+            self.check(SILENT, facts, warning("peer-unreachable", "n3", 2))
+
+    def test_a_removal_without_an_answer_counts_if_the_member_exits(self):
+        facts = oracle([(10, "remove", "n3")])
+        facts.recording["actions"][0]["error"] = "connection refused"
+        self.check(None, facts)
+
+    def test_excused_silence(self):
+        self.check(None, oracle([(10, "kill", "n3")]))
+        self.check(None, oracle([(10, "remove", "n3")]))
+        self.check(None, oracle([(10, "stop", "n3"), (11, "stop", "n2"), (12, "stop", "n1")]))
+
+
+if __name__ == "__main__":
+    unittest.main()
