@@ -115,7 +115,9 @@ def read_grade(item, output):
 
 def read_diagnosis(output):
     """Times and prose may change between releases, so a finding has neither. Of a stated reason, it has the line."""
-    found = [f"{kind} {entry['kind']}" for kind in ("violation", "warning") for entry in output[kind + "s"]]
+    found = [f"violation {entry['kind']}" for entry in output["violations"]]
+    found += [f"warning {entry['kind']}" + (f" of {entry['member']}" if entry["member"] else "")
+              for entry in output["warnings"]]
     for incident in output["incidents"]:
         found.append("an incident")
         if incident["cause"] != "unknown":

@@ -30,7 +30,7 @@ def collect(cli, inputs, cache):
     """Returns the findings by input name. They are saved one by one, and reused while build and input are the same."""
     cli = cli.resolve(strict=True)
     data = find_data(cli)
-    build = hashlib.sha256()
+    build = hashlib.sha256(Path(findings.__file__).read_bytes())  # That module decides the form of a finding.
     for path in cli, *sorted(data.glob("assignments/*.*")), *sorted(data.glob("systems/*.*")):
         build.update(path.read_bytes())
     cache.mkdir(parents=True, exist_ok=True)
@@ -63,6 +63,8 @@ def compare(old, new, false_alarms):
     for name in old:
         for finding in (old[name] - new[name]).elements():
             reasons = false_alarms.get(f"{name}: {finding}")
+            if not reasons and finding.startswith("warning "):
+                reasons = false_alarms.get(f"{name}: {finding.partition(' of ')[0]}")
             reason = reasons.pop() if reasons else None
             print(f"false alarm {name}: {finding} | {reason}" if reason else f"LOST {name}: {finding}")
             n_lost += reason is None

@@ -4,10 +4,14 @@
 
 The campaign lost-findings reports a loss, unless it is a listed false alarm."""
 
+import contextlib
+import importlib
+import io
 import json
 import subprocess
 import sys
 import tempfile
+from collections import Counter
 from pathlib import Path
 
 import command
@@ -35,6 +39,17 @@ class LostFindings(command.Case):
                                         stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
                 self.assertEqual(result.returncode, status, result.stdout)
                 self.assertIn(words, result.stdout)
+
+    def test_a_warning_about_another_member_is_a_loss(self):
+        def warn(member):
+            output = {"violations": [], "incidents": [], "warnings": [{"kind": "pause", "member": member}]}
+            return {"logs/a": Counter(findings.read_diagnosis(output))}
+
+        compare = importlib.import_module("lost-findings").compare
+        for member, listed, n_lost in (("n1", "", 0), ("n2", "", 1), (None, "", 1), ("n2", "warning pause of n1", 0),
+                                       ("n2", "warning pause of n3", 1), ("n2", "warning pause", 0)):
+            with self.subTest(member=member, listed=listed), contextlib.redirect_stdout(io.StringIO()):
+                self.assertEqual(compare(warn("n1"), warn(member), {f"logs/a: {listed}": ["a reason"]}), n_lost)
 
     def test_locks_and_logs_have_findings(self):
         for inputs, name, finding in ((findings.list_locks(), "lock/ttl/never-expires", "a violation"),
