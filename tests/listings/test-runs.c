@@ -17,6 +17,7 @@
 
 /* A program that reads the clock gets half as many, because its steps cannot be cached. */
 #define DEFAULT_RUNS 100
+#define MIN_RUNS 50 /* to reach nearly all steps */
 #define NODES_MAX 7
 
 /* A run lasts for so many of the algorithm's longest default timeouts. */
@@ -349,8 +350,9 @@ test_random (gconstpointer data)
 {
   const ElectorProtocol *protocol = data;
   const char *wanted = g_getenv ("ELECTOR_TEST_RUNS");
-  guint n_runs =
-      wanted != NULL ? (guint) g_ascii_strtoull (wanted, NULL, 10) : elector_test_scale (DEFAULT_RUNS) / (protocol->reads_clock ? 2 : 1);
+  /* Raft has so many options that it needs all of its runs. */
+  guint usual = protocol == &elector_raft ? DEFAULT_RUNS : MAX (elector_test_scale (DEFAULT_RUNS), MIN_RUNS);
+  guint n_runs = wanted != NULL ? (guint) g_ascii_strtoull (wanted, NULL, 10) : usual / (protocol->reads_clock ? 2 : 1);
   g_autoptr (ElectorScript) plain = twin_new (protocol, 0);
   g_autofree guint *steps = g_new0 (guint, protocol->n_steps);
   guint n_missed = 0;
