@@ -80,7 +80,9 @@ class HarmlessFaults(command.Case):
             expected, output = self.play(arguments)
             self.assertEqual(expected[0], status, arguments)
             sends = [record for record in command.parse(output) if record["kind"] == "send"]
-            for form, undo in (rng.choice(forms) for forms in size.sample(kinds, turn)):
+            # Only a missed deadline shows that a fault restarts the time to settle, so one such run gets all kinds.
+            chosen = kinds if algorithm == PROGRAMS / "never.py" else size.sample(kinds, turn)
+            for form, undo in (rng.choice(forms) for forms in chosen):
                 for added in self.list_faults(rng, form, undo, seconds, sends):
                     more = [f"--since={seconds}s", *(f"--fault={fault}" for fault in added)]
                     with self.subTest(" ".join(arguments), added=added[:2], ELECTOR_TEST_SEED=SEED):
