@@ -37,12 +37,6 @@ QUICK_LOG_MISTAKES = ["figure-8", "no-restriction", "ignores-previous-term", "no
                       "any-term-restarts-timer"]
 
 
-def list_solutions(assignment):
-    """Only those of raft-log are costly."""
-    sources = corpus.solutions(assignment)
-    return dict(size.sample(sources.items())) if assignment == "raft-log" and not EFFORT else sources
-
-
 class Verdicts(command.Case):
     def grade(self, assignment, numbers, sources, effort, status):
         """Grades against some checks of an assignment, without its reference. Returns name -> number -> check."""
@@ -59,7 +53,7 @@ class Verdicts(command.Case):
         return {pathlib.Path(row["submission"]).stem: dict(zip(numbers, row["checks"])) for row in json.loads(output)}
 
     def check_solutions(self, assignment, quick_checks):
-        sources = list_solutions(assignment)
+        sources = corpus.solutions(assignment)
         numbers = ALL[assignment] if EFFORT else quick_checks
         self.assertEqual(list(self.grade(assignment, numbers, sources, "1%", 0)), list(sources))
 
@@ -135,7 +129,8 @@ class Verdicts(command.Case):
 
     def test_raft_log_solutions(self):
         self.check_solutions("raft-log", [1, 3])
-        self.grade("raft-log", [5, 6], list_solutions("raft-log"), "3%", 0)
+        sources = corpus.solutions("raft-log")
+        self.grade("raft-log", [5, 6], sources if EFFORT else dict(size.sample(sources.items())), "3%", 0)
 
     def test_raft_log_mistakes(self):
         sources = corpus.mistakes("raft-log")
