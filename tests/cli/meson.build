@@ -6,7 +6,7 @@ foreach name : ['check', 'completion', 'consent', 'input', 'kafka-commands', 'le
     args: [files('test-@0@.py'.format(name)), elector_cli],
     env: cli_env,
     protocol: 'tap',
-    suite: name == 'check' ? ['cli', 'unsanitized'] : 'cli',
+    suite: name in ['check', 'marks', 'points'] ? ['cli', 'unsanitized'] : 'cli',
     timeout: test_timeout,
   )
 endforeach
@@ -18,7 +18,7 @@ foreach name, selection : {'cli-sample': cli_sample, 'cli': ['--except'] + cli_s
     args: [files('test-cli.py'), elector_cli, selection],
     env: cli_env,
     protocol: 'tap',
-    suite: 'cli',
+    suite: name == 'cli' ? ['cli', 'unsanitized'] : 'cli',
     timeout: test_timeout,
   )
 endforeach

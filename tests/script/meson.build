@@ -10,7 +10,9 @@ foreach name, file : {
   'script-trials': 'test-trials.py',
 }
   test(name, python,
-    args: [files(file), elector_cli],
+    # Under the sanitizers, the search for a death takes minutes, and the other searches cover its code.
+    args: [files(file), elector_cli] + (name == 'script-stateful' and get_option('b_sanitize') != 'none'
+                                        ? ['--except', 'Searches.test_a_death_is_found_and_shrunk'] : []),
     env: cli_env,
     protocol: 'tap',
     suite: name in ['script-captions', 'script-ordinary-code'] ? ['script', 'unsanitized'] : 'script',
