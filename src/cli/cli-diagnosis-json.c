@@ -242,6 +242,8 @@ list_incidents (Printer *self)
       add_downtime (object, vacancy);
       add_statements (self, object, incident);
       add_elimination (self, object, incident);
+      json_object_set_new (object, "contributing_causes",
+                           causes_to_json (1u << incident->finding.contributing & ~(1u << ELECTOR_ROOT_CAUSE_UNKNOWN)));
       print_element (self, object);
     }
 }
@@ -273,6 +275,8 @@ list_cluster (Printer *self)
   json_object_set_new (object, "answer",
                        elector_json_take_string (elector_cluster_report_format_answer (self->report)));
   json_object_set_new (object, "leader_unchanged", json_boolean (leadership->is_unchanged));
+  json_object_set_new (object, "final_state",
+                       elector_json_take_string (elector_cluster_report_format_final_state (self->report)));
   json_object_set_new (object, "not_understood",
                        lines_to_json (self, &leadership->unread, leadership->unread != NULL ? 1 : 0));
   print_element (self, object);
@@ -343,6 +347,33 @@ list_violations (Printer *self)
       json_object_set_new (object, "evidence",
                            lines_to_json (self, violation->evidence, G_N_ELEMENTS (violation->evidence)));
       print_element (self, object);
+    }
+}
+
+static void
+list_absences (Printer *self)
+{
+  for (guint i = 1; i <= self->report->cluster->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (self->report->cluster, i);
+
+      for (guint k = 0; k < member->processes->len; k++)
+        {
+          const ElectorMemberProcess *process = elector_member_get_process (member, k);
+          json_t *object = process->end != NULL ? new_element (self) : NULL;
+
+          if (object == NULL)
+            continue;
+          json_object_set_new (object, "member", member_to_json (self, i));
+          json_object_set_new (object, "start",
+                               time_to_json (self, process->down_from, elector_fact_is_timed (process->first)));
+          json_object_set_new (object, "end",
+                               time_to_json (self, process->down_to,
+                                             process->down_to != G_MAXINT64 && elector_fact_is_timed (process->first)));
+          json_object_set_new (object, "cause", json_string (elector_process_end_to_id (process->exit)));
+          json_object_set_new (object, "evidence", lines_to_json (self, &process->end, 1));
+          print_element (self, object);
+        }
     }
 }
 
@@ -424,5 +455,6 @@ elector_cli_print_diagnosis_json (ElectorDiagnosis *diagnosis)
   print_list (&printer, "clusters", list_cluster, reports, reports->len);
   print_list (&printer, "notes", list_notes, reports, 1);
   print_list (&printer, "left_out", list_unused_files, reports, 1);
+  print_list (&printer, "absences", list_absences, reports, reports->len);
   fputs ("}\n", stdout);
 }

@@ -8,9 +8,6 @@
 /* Peers probe an unreachable member every few seconds, so they report it within this time. */
 #define PROBE_TIME (10 * ELECTOR_SEC)
 
-/* Some probe a member that is known to be down less often. */
-#define SLOW_PROBE_TIME (40 * ELECTOR_SEC)
-
 /* So many delays of other members or kinds are skipped in the search for one that is logged late. */
 #define DELAY_LOOKAHEAD 1000
 
@@ -314,60 +311,29 @@ find_refusal (const ElectorCase *self, guint member, gint64 moment)
   return refusal;
 }
 
-/* Returns a reporter's refused connection to a member that it had lost before a moment, or NULL. Its last line about
- * the member until then is that refusal, or a closed connection which the refusal follows. */
-static const ElectorFact *
-find_earlier_loss (const ElectorMember *reporter, guint member, gint64 moment)
-{
-  const ElectorFact *last = NULL;
-
-  for (guint i = elector_member_seek (reporter, moment - SLOW_PROBE_TIME); i < reporter->facts->len; i++)
-    {
-      const ElectorFact *fact = elector_member_get_fact (reporter, i);
-
-      if (fact->time > moment + SLOW_PROBE_TIME
-          || (fact->time > moment && (last == NULL || last->error != ELECTOR_ERROR_KIND_CLOSED)))
-        break;
-      if (fact->peer == member && elector_fact_is (fact, ELECTOR_FACTS_ACTIVITY))
-        last = fact;
-    }
-  return last != NULL && elector_fact_has (last, ELECTOR_FACT_IS_REFUSED) ? last : NULL;
-}
-
-/* Returns a line which shows that a member's process was not running when the loss was noticed, or NULL. */
+/* Returns a line which shows that a member took no part when the loss was noticed, because its process had ended or
+ * logged nothing until it did; or NULL. Of the old leader's timeline, only its own lines before the gate count. */
 const ElectorFact *
 elector_case_find_downtime (const ElectorCase *self, guint member)
 {
   const ElectorMember *subject = elector_case_get_member (self, member);
-  const ElectorVacancy *vacancy = self->vacancy;
-  const guint32 telling = ELECTOR_FACTS_ACTIVITY & ~ELECTOR_FACT_BIT (ERROR);
-  gint64 moment = vacancy->detected;
-  const ElectorFact *last = elector_member_find_last (subject, telling, G_MININT64, moment - 1);
-  const ElectorFact *next = elector_member_find_first (subject, telling, moment, G_MAXINT64);
-  const ElectorFact *refusal;
+  gint64 moment = self->vacancy->detected;
+  const ElectorMemberProcess *process = elector_member_find_process (subject, moment - 1);
+  const ElectorMemberProcess *next = elector_member_find_next_process (subject, moment - 1);
+  const ElectorFact *line =
+      elector_member_find_first (subject, ELECTOR_FACTS_ACTIVITY & ~ELECTOR_FACT_BIT (ERROR), moment, G_MAXINT64);
 
-  if (next != NULL && next->kind != ELECTOR_FACT_START && last != NULL && !subject->is_filtered)
+  if (line != NULL && line->kind != ELECTOR_FACT_START)
+    return (process != NULL && !subject->is_filtered) || line->time <= self->vacancy->horizon + self->timeout
+               ? NULL
+               : find_refusal (self, member, moment);
+  if (process != NULL && process->down_from < moment && (process->down_to >= moment || subject->is_filtered)
+      && (member != self->leader_number
+          || elector_fact_is (process->end, ELECTOR_FACT_BIT (STOP) | ELECTOR_FACT_BIT (DIED))))
+    return process->end;
+  if (line != NULL && process != NULL && process->last_seen >= moment + self->slack)
     return NULL;
-  if (last != NULL && elector_fact_is (last, ELECTOR_FACT_BIT (STOP) | ELECTOR_FACT_BIT (DIED))
-      && (next == NULL || next->kind == ELECTOR_FACT_START))
-    return last;
-  if (next != NULL && next->kind == ELECTOR_FACT_START
-      && elector_member_find_sign_of_life (subject, moment + self->slack, next->time - ELECTOR_START_UP_TIME) != NULL)
-    return NULL;
-  if (next != NULL && next->kind == ELECTOR_FACT_START && last != NULL && shows_elections (subject)
-      && next->time > self->earliest)
-    return next;
-  if (next != NULL && next->kind != ELECTOR_FACT_START && next->time <= vacancy->horizon + self->timeout)
-    return NULL;
-  refusal = find_refusal (self, member, moment);
-
-  /* A follower whose whole log ends before the leader misses its majority may have been down for a while. */
-  if (refusal == NULL && self->step_down != NULL && self->step_down->kind == ELECTOR_FACT_ALONE && last != NULL
-      && !subject->is_filtered)
-    {
-      refusal = find_earlier_loss (self->leader, member, moment);
-      if (refusal != NULL && elector_member_covers (subject, G_MAXINT64, MIN (refusal->time, moment)))
-        return NULL;
-    }
-  return refusal;
+  if (line != NULL && process != NULL && next != NULL && shows_elections (subject) && line->time > self->earliest)
+    return next->first;
+  return find_refusal (self, member, moment);
 }

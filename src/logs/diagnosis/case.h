@@ -7,9 +7,6 @@
 
 #include "logs/diagnosis/leadership.h"
 
-/* A process may log for so long before the line that marks its start. */
-#define ELECTOR_START_UP_TIME (60 * ELECTOR_SEC)
-
 typedef struct
 {
   const ElectorCluster *cluster;

@@ -100,6 +100,8 @@ format_quiet_answer (const ElectorClusterReport *self)
   if (leadership->tenures->len > 1)
     return g_strdup_printf (_ ("Elector recognized no failover, but a monitor was reconfigured from %s to %s"), name,
                             get_name (self, ((const ElectorTenure *) leadership->tenures->pdata[1])->leader));
+  if (self->violations->len > 0 && leadership->second_leaders->len > 0)
+    return g_strdup (_ ("Several leaders at once, and no line shows a leader change"));
   since = tenure->elected != NULL && elector_fact_is_timed (tenure->elected)
               ? elector_cluster_report_format_time (self, tenure->start)
               : NULL;
@@ -235,7 +237,10 @@ format_warning_claim (const ElectorClusterReport *self, const ElectorWarning *wa
     case ELECTOR_WARNING_RENEWAL_FAILED:
       return g_strdup_printf (_ ("Requests from %s to the lock store failed"), name);
     case ELECTOR_WARNING_MEMBER_DIED:
-      return g_strdup_printf (_ ("The process of %s died"), name);
+      return g_strdup_printf (warning->worst->kind == ELECTOR_FACT_DIED
+                                  ? _ ("The process of %s died")
+                                  : _ ("The process of %s ended, and its log shows no shutdown"),
+                              name);
     case ELECTOR_WARNING_ROLLBACK:
       if (elector_fact_has (warning->worst, ELECTOR_FACT_IS_TENTATIVE))
         return g_strdup_printf (_ ("%s rolled back log entries, so writes may have been lost"), name);
@@ -247,7 +252,9 @@ format_warning_claim (const ElectorClusterReport *self, const ElectorWarning *wa
         return g_strdup_printf (_ ("%s reported a problem"), name);
       return g_strdup_printf (_ ("%s ran out of a resource, or its disk failed"), name);
     case ELECTOR_WARNING_MEMBER_STOPPED:
-      return g_strdup_printf (_ ("%s was told to stop"), name);
+      return g_strdup_printf (_ ("%s is still down at the end of the logs"), name);
+    case ELECTOR_WARNING_RESTART_LOOP:
+      return g_strdup_printf (_ ("%s restarted at least three times within ten minutes"), name);
     case ELECTOR_WARNING_FAILOVER_ABORTED:
       return g_strdup_printf (_ ("%s aborted a failover"), name);
     case ELECTOR_WARNING_PEER_UNREACHABLE:

@@ -21,3 +21,8 @@ char *elector_cluster_report_format_statement (const ElectorClusterReport *self,
 char *elector_cluster_report_format_violation (const ElectorClusterReport *self, const ElectorViolation *violation);
 char **elector_cluster_report_list_missing (const ElectorClusterReport *self);
 char **elector_cluster_report_list_caveats (const ElectorClusterReport *self);
+
+/* In member-text.c. The first says who leads and who is down at the end, or is NULL if the lines show neither. The list
+ * has a line for each member that was down, and for each that was a second leader. */
+char *elector_cluster_report_format_final_state (const ElectorClusterReport *self);
+char **elector_cluster_report_list_members (const ElectorClusterReport *self);

@@ -329,7 +329,8 @@ elector_tenure_is_confirmed (const ElectorTenure *self, const ElectorCluster *cl
           if (self->term != 0 && fact->term == self->term
               && (fact->kind == ELECTOR_FACT_LEADER || elector_fact_has (fact, ELECTOR_FACT_IS_LOYAL)))
             confirmed = MAX (confirmed, fact->time);
-          else if (fact->time >= settled && questions (self, fact))
+          else if (fact->time >= settled && questions (self, fact)
+                   && (fact->kind != ELECTOR_FACT_SILENT || !elector_member_is_stopping (member, fact->time)))
             questioned = MAX (questioned, fact->time);
         }
     }

@@ -165,8 +165,14 @@ elector_incident_format_title (const ElectorIncident *self)
 char *
 elector_incident_format_aftermath (const ElectorIncident *self)
 {
+  const ElectorMemberProcess *process = NULL;
+
   if (self->aftermath == NULL)
     return NULL;
+  process = elector_member_find_process (elector_cluster_get_member (get_cluster (self), self->aftermath->member),
+                                         self->aftermath->time);
+  if (process != NULL && process->first == self->aftermath && process->primary != NULL)
+    return elector_incident_fill_in (self, _ ("{leader} started again, as a leader."));
   return elector_incident_fill_in (self, self->aftermath->kind == ELECTOR_FACT_START ? _ ("{leader} started again.")
                                          : self->aftermath->kind == ELECTOR_FACT_SIGNAL
                                              ? _ ("{leader} was told to stop.")
@@ -205,9 +211,15 @@ char *
 elector_incident_format_cause (const ElectorIncident *self)
 {
   g_autofree char *sentence = elector_incident_fill_in (self, describe (self));
-  g_autofree char *candidates = format_causes (self->finding.candidates);
+  /* A late election leaves a missing majority open, but not as a rival of a cause that rules it out. */
+  guint32 rivals = self->finding.cause == ELECTOR_ROOT_CAUSE_UNKNOWN
+                       ? self->finding.candidates
+                       : self->finding.candidates
+                             & ~(elector_observation_get_row (self->finding.observation)->excludes
+                                 & 1u << ELECTOR_ROOT_CAUSE_QUORUM_LOSS);
+  g_autofree char *candidates = format_causes (rivals);
 
-  if (self->finding.candidates == 0)
+  if (rivals == 0)
     return g_steal_pointer (&sentence);
   if (self->finding.cause == ELECTOR_ROOT_CAUSE_UNKNOWN && self->finding.exclusions->len == 0
       && self->finding.observation == ELECTOR_OBSERVED_NOTHING)
@@ -227,6 +239,19 @@ elector_incident_format_observation (const ElectorIncident *self, const ElectorE
                           &(const Subject) { self, &exclusion->evidence });
 }
 
+/* Returns the other part of an incident with its name, or NULL. */
+char *
+elector_incident_format_contribution (const ElectorIncident *self)
+{
+  g_autofree char *sentence = NULL;
+
+  if (self->finding.contributing == ELECTOR_ROOT_CAUSE_UNKNOWN)
+    return NULL;
+  sentence = elector_incident_format_observation (self, &self->finding.contribution);
+  /* Translators: a cause, and a sentence about it */
+  return g_strdup_printf (_ ("Likely also: %s. %s"), elector_root_cause_to_text (self->finding.contributing), sentence);
+}
+
 /* Returns which causes are ruled out, and why; or NULL if a line states the cause, which needs no such argument. */
 char *
 elector_incident_format_exclusion (const ElectorIncident *self, const ElectorExclusion *exclusion)
@@ -236,7 +261,8 @@ elector_incident_format_exclusion (const ElectorIncident *self, const ElectorExc
 
   if (elector_observation_get_row (exclusion->observation)->weight == ELECTOR_WEIGHT_STATES)
     return NULL;
-  if (exclusion->observation == self->finding.observation)
+  if (exclusion->observation == self->finding.observation
+      || exclusion->observation == self->finding.contribution.observation)
     /* Translators: a list of causes that are ruled out */
     return g_strdup_printf (_ ("%s, by the evidence above."), causes);
   /* Translators: a list of causes that are ruled out, and a sentence that says why */
@@ -312,6 +338,10 @@ elector_incident_format_rollback (const ElectorIncident *self, ElectorLogSet *lo
   if (self->rollback == NULL)
     return NULL;
   name = elector_cluster_get_member (get_cluster (self), self->rollback->member)->name;
+  if (elector_fact_has (self->rollback, ELECTOR_FACT_IS_EMPTY))
+    return g_strdup_printf (
+        _ ("Possibly. The restarted leader resynchronized %s from offset 0, so data that the leader had not saved is lost."),
+        name);
   if (elector_fact_has (self->rollback, ELECTOR_FACT_IS_TENTATIVE))
     sentence = g_strdup_printf (_ ("Possibly. %s rolled back the log entries that the new leader lacks."), name);
   else
@@ -339,6 +369,7 @@ elector_incident_list_evidence (const ElectorIncident *self)
 
   for (guint i = 0; i < self->finding.evidence.n_lines; i++)
     add_line (lines, self->finding.evidence.lines[i]);
+  add_line (lines, self->finding.contribution.evidence.lines[0]);
   add_line (lines, underlying->stall);
   if (underlying->incident != NULL && underlying->incident->finding.evidence.n_lines > 0)
     add_line (lines, underlying->incident->finding.evidence.lines[0]);

@@ -229,7 +229,8 @@ elector_leadership_new (const ElectorCluster *cluster)
   self->process_ends = elector_cluster_merge_facts (cluster, ELECTOR_FACTS_PROCESS_END);
   g_ptr_array_sort (self->process_ends, compare_members);
   self->tenures = elector_tenures_find (cluster, self->timers);
-  self->vacancies = elector_vacancies_find (cluster, self->tenures, self->timers);
+  self->second_leaders = elector_second_leaders_extract (cluster, self->tenures);
+  self->vacancies = elector_vacancies_find (cluster, self->tenures, self->second_leaders, self->timers);
   self->periods = g_array_new (FALSE, FALSE, sizeof (ElectorPeriod));
   build_periods (self);
   self->unread = find_unread (self);
@@ -244,6 +245,7 @@ elector_leadership_free (ElectorLeadership *self)
 {
   g_array_unref (self->periods);
   g_array_unref (self->vacancies);
+  g_array_unref (self->second_leaders);
   g_ptr_array_unref (self->tenures);
   g_ptr_array_unref (self->delays);
   g_ptr_array_unref (self->process_ends);

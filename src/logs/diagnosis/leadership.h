@@ -5,6 +5,7 @@
 
 #pragma once
 
+#include "logs/diagnosis/second-leaders.h"
 #include "logs/diagnosis/vacancies.h"
 
 typedef enum
@@ -32,6 +33,7 @@ typedef struct
   GPtrArray *delays;            /* the facts of all members that measure a delay, by time */
   GPtrArray *process_ends;      /* likewise those that show the end of a process, by member and then by time */
   GPtrArray *tenures;           /* of ElectorTenure */
+  GArray *second_leaders;       /* of ElectorSecondLeader */
   GArray *vacancies;            /* of ElectorVacancy */
   GArray *periods;              /* of ElectorPeriod, from first to last without overlap */
   gboolean is_known_throughout; /* from the first election on, no period is NOT_COVERED, and none can hide a change */

@@ -124,19 +124,8 @@ observe_signal (const ElectorCase *loss, ElectorEvidence *evidence)
   return note (evidence, SEEN (SIGNALLED), loss->leader_number, signal, exit);
 }
 
-/* Whether a member reports the removal of a peer before it has found a leader after its start. Then it replays its
- * stored log, or is forced to form a new cluster. */
-static gboolean
-is_removal_at_start (const ElectorMember *member, const ElectorFact *removal)
-{
-  const ElectorFact *last = elector_member_find_last (member, ELECTOR_FACT_BIT (START) | ELECTOR_FACT_BIT (LEADER),
-                                                      removal->time - ELECTOR_START_UP_TIME, removal->time);
-
-  return removal->peer != 0 && removal->peer != removal->member && last != NULL && last->kind == ELECTOR_FACT_START
-         && elector_member_would_show (member, ELECTOR_FACT_BIT (LEADER));
-}
-
-/* Any member may log that the leader was removed. It must not have been missed well before that. */
+/* Any member may log that the leader was removed. It must not have been missed well before that. A peer that has
+ * not found a leader since its start only replays its stored log, or is forced to form a new cluster. */
 static ElectorObservation
 observe_removal (const ElectorCase *loss, ElectorEvidence *evidence)
 {
@@ -155,7 +144,9 @@ observe_removal (const ElectorCase *loss, ElectorEvidence *evidence)
             break;
           if (elector_fact_has (fact, ELECTOR_FACT_IS_REMOVED)
               && (fact->peer != 0 ? fact->peer : fact->member) == loss->leader_number
-              && !is_removal_at_start (member, fact))
+              && (fact->member == loss->leader_number || !elector_member_would_show (member, ELECTOR_FACT_BIT (LEADER))
+                  || !elector_member_is_starting (member, fact, ELECTOR_FACT_BIT (LEADER),
+                                                  fact->time - ELECTOR_START_UP_TIME)))
             {
               evidence->is_certain = TRUE;
               return note (evidence, SEEN (REMOVED), loss->leader_number, fact, loss->step_down);
@@ -341,6 +332,7 @@ find_end_of_process (const ElectorCase *loss)
 {
   const ElectorVacancy *vacancy = loss->vacancy;
   const ElectorFact *first, *refusal, *sign_of_life;
+  const ElectorMemberProcess *absence;
 
   if (vacancy->after != NULL && vacancy->after->claim->kind == ELECTOR_FACT_RESTARTED)
     return vacancy->after->claim;
@@ -380,7 +372,10 @@ find_end_of_process (const ElectorCase *loss)
   if (first == NULL) /* a replica's error does not name its primary */
     first = elector_case_find_report (loss, 0, ELECTOR_FACT_IS_REFUSED, vacancy->silent_since - loss->slack,
                                       MIN (vacancy->detected, loss->replaced));
-  return first != NULL && has_fallen_silent (loss, first->time) ? first : NULL;
+  if (first != NULL && has_fallen_silent (loss, first->time))
+    return first;
+  absence = elector_member_find_absence (loss->leader, MIN (vacancy->detected - loss->slack, loss->replaced));
+  return absence != NULL && absence->end->member != loss->leader_number ? absence->end : NULL;
 }
 
 /* Returns a line that only the process that led can have written when it stepped down, or NULL. A restarted process
@@ -492,12 +487,16 @@ observe_no_stop (const ElectorCase *loss, ElectorEvidence *evidence)
   /* The others may still name a leader that is stopping, so its signal can precede the first line about its tenure. */
   const ElectorFact *last = elector_member_find_last (
       loss->leader, ELECTOR_FACT_BIT (SIGNAL) | ELECTOR_FACT_BIT (START), to - loss->timeout, to - 1);
+  const ElectorMemberProcess *absence = elector_member_find_absence (loss->leader, to);
   gint64 begin = MIN (vacancy->silent_since, to - loss->slack);
 
   if (vacancy->departure != NULL || vacancy->last_renewal != NULL || (last != NULL && last->kind == ELECTOR_FACT_SIGNAL)
       || vacancy->signal != NULL
       || elector_member_find_other_line (loss->leader, ELECTOR_FACT_IS_STOPPING, from, to) != NULL)
     return NOTHING;
+
+  if (absence != NULL && absence->exit == ELECTOR_PROCESS_END_CRASH)
+    return SEEN (NO_SIGNAL);
 
   /* A log need not reach back further than the start of the process that led. */
   if (last != NULL && ends_by (loss, ELECTOR_FACT_START) && !vacancy->before->is_inherited)
@@ -727,6 +726,70 @@ observe_peers_down (const ElectorCase *loss, ElectorEvidence *evidence)
     return NOTHING;
   return note (evidence, n_down > minority ? SEEN (PEERS_DOWN) : SEEN (PEERS_UNRESPONSIVE), 0,
                ends_by (loss, ELECTOR_FACT_ALONE) ? loss->step_down : vacancy->doubt, NULL);
+}
+
+/* Whether too few electors can have run at a time, for lack of others than the old leader. Blames those. A leader that
+ * has logged nothing since its loss gives no vote either. */
+static gboolean
+lacks_majority (const ElectorCase *loss, gint64 time, ElectorEvidence *evidence)
+{
+  guint n_missing = 0;
+
+  *evidence = (ElectorEvidence) { 0 };
+  for (guint i = 1; i <= loss->cluster->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (loss->cluster, i);
+      const ElectorMemberProcess *absence = elector_member_find_absence (member, time);
+
+      if (!is_elector (loss, member))
+        continue;
+      if (absence != NULL && i != loss->leader_number)
+        blame (evidence, i, absence->end);
+      n_missing += absence != NULL
+                   || (i == loss->leader_number && elector_case_is_silent (loss, i, loss->vacancy->detected, time));
+    }
+  return evidence->n_culprits > 0 && n_missing > count_minority (loss);
+}
+
+/* Returns the next time at which a member goes down or returns. */
+static gint64
+find_next_change (const ElectorCluster *cluster, gint64 time)
+{
+  gint64 change = G_MAXINT64;
+
+  for (guint i = 1; i <= cluster->members->len; i++)
+    {
+      const ElectorMemberProcess *process = elector_member_find_process (elector_cluster_get_member (cluster, i), time);
+      const ElectorMemberProcess *next =
+          elector_member_find_next_process (elector_cluster_get_member (cluster, i), time);
+
+      if (process != NULL && process->down_to > time)
+        change = MIN (change, process->down_from > time ? process->down_from : process->down_to);
+      else if (next != NULL)
+        change = MIN (change, next->first->time);
+    }
+  return change;
+}
+
+/* The successor was late, whatever had happened to the leader. */
+static ElectorObservation
+observe_wait (const ElectorCase *loss, ElectorEvidence *evidence)
+{
+  const ElectorVacancy *vacancy = loss->vacancy;
+  gint64 time = vacancy->start != ELECTOR_UNKNOWN_TIME ? vacancy->start : vacancy->detected;
+
+  for (gint64 next; vacancy->is_timed && time < vacancy->horizon; time = next)
+    {
+      ElectorEvidence found;
+
+      next = MIN (find_next_change (loss->cluster, time), vacancy->horizon);
+      if (!lacks_majority (loss, time + (next - time) / 2, &found))
+        continue;
+      if (evidence->measure == 0)
+        *evidence = found;
+      evidence->measure += next - time;
+    }
+  return evidence->measure > 2 * loss->slack ? SEEN (WAITED) : NOTHING;
 }
 
 /* Returns a member's line about a lasting failure to reach peer during the outage, or NULL. */
@@ -1292,6 +1355,7 @@ static const struct
   { observe_watchdog, ELECTOR_ANY_ELECTION, TRUE },
   { observe_service, ELECTOR_BY_LOCK, TRUE },
   { observe_peers_down, ELECTOR_BY_VOTE | ELECTOR_BY_MONITOR, FALSE },
+  { observe_wait, ELECTOR_BY_VOTE | ELECTOR_BY_MONITOR, FALSE },
   { observe_connections, ELECTOR_BY_VOTE, FALSE },
   { observe_obstacle, ELECTOR_BY_VOTE, FALSE },
   { observe_departure, ELECTOR_ANY_ELECTION, TRUE },

@@ -222,10 +222,17 @@ find_refusal (Search *self)
     self->incident->blocked = NULL;
 }
 
-/* The old leader discards its last writes when it returns, which can be much later. */
+/* The old leader discards its last writes when it returns, which can be much later. If it restarts without its
+ * history and leads again, its earlier replicas discard theirs. */
 static void
 consider_rollback (Search *self, const ElectorFact *line)
 {
+  const ElectorVacancy *vacancy = self->loss.vacancy;
+
+  if (elector_fact_has (line, ELECTOR_FACT_IS_EMPTY) && self->incident->rollback == NULL && vacancy->after != NULL
+      && vacancy->after->leader == self->loss.leader_number
+      && elector_member_find_process (elector_case_get_member (&self->loss, line->member), vacancy->detected) != NULL)
+    self->incident->rollback = line;
   if (line->kind == ELECTOR_FACT_ROLLBACK && (self->loss.leader == NULL || line->member == self->loss.leader_number)
       && rank (line) > rank (self->incident->rollback))
     self->incident->rollback = line;

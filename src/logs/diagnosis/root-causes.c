@@ -22,6 +22,9 @@
 #define UNHEARD (DISK | STALL | PARTITION)
 #define OTHERS (~0u)
 
+/* An election that succeeds within this time, and within a timeout, had its majority. */
+#define PROMPT_ELECTION (2 * ELECTOR_SEC)
+
 #define SEEN(name) ELECTOR_OBSERVATION_BIT (name)
 #define NO_QUORUM (SEEN (PEERS_DOWN) | SEEN (PEERS_UNRESPONSIVE) | SEEN (PEERS_UNUSABLE))
 #define DELAYED (SEEN (SLOW_SYNC) | SEEN (PAUSED) | SEEN (LATE_HEARTBEAT) | SEEN (OVERDUE) | SEEN (ALL_AT_ONCE))
@@ -137,6 +140,8 @@ static const ElectorObservationRow table[ELECTOR_N_OBSERVATIONS] = {
        SEEN (HIGHER_TERM)),
   ROW (PRE_VOTE, "pre-vote", NARROWS, 0, DISRUPTION, N_ ("The members ask for pre-votes before they raise their term."),
        SEEN (HIGHER_TERM)),
+  ROW (WAITED, "waited", NARROWS, 0, 0,
+       N_ ("The election waited {measure} for a majority, because these members were down: {culprits}.")),
 };
 
 /* A cause is considered in a system that elects in one of these ways, and that has a line of the given kind. */
@@ -249,13 +254,12 @@ quote_loss (ElectorEvidence *evidence, const ElectorVacancy *vacancy)
 }
 
 /* A statement is the answer, and nothing else counts. Otherwise the causes that no observation rules out remain, and
- * the cause is the only one of them that has support. Observations that rule out each other's causes prove nothing. */
-void
-elector_cause_finding_decide (ElectorCauseFinding *self, const ElectorLeadership *leadership,
-                              const ElectorVacancy *vacancy)
+ * the cause is the only one of them that has support. Observations that rule out each other's causes prove nothing.
+ * The causes in open are not ruled out in any case. */
+static void
+decide (ElectorCauseFinding *self, const ElectorLeadership *leadership, guint64 observed,
+        const ElectorEvidence *evidence, guint32 open)
 {
-  ElectorEvidence evidence[ELECTOR_N_OBSERVATIONS] = { { 0 } };
-  guint64 observed = drop_replaced (elector_vacancy_observe (vacancy, leadership, evidence));
   ElectorObservation statement = find_first (observed, ELECTOR_WEIGHT_STATES, 0);
   guint64 counted = statement != ELECTOR_OBSERVED_NOTHING ? G_GUINT64_CONSTANT (1) << statement : observed;
   guint32 possible = list_possible_causes (leadership->cluster->system), supported = 0, excluded = 0, remaining;
@@ -279,6 +283,7 @@ elector_cause_finding_decide (ElectorCauseFinding *self, const ElectorLeadership
     remaining = (remaining | supported) != 0 ? remaining | supported : possible;
   if (may_hide_shutdown (leadership->cluster->system, counted))
     remaining |= SHUTDOWN;
+  remaining |= open & possible;
   self->evidence = evidence[self->observation];
   self->candidates = remaining & ~(1u << self->cause);
   self->exclusions = g_array_new (FALSE, FALSE, sizeof (ElectorExclusion));
@@ -288,6 +293,54 @@ elector_cause_finding_decide (ElectorCauseFinding *self, const ElectorLeadership
   for (ElectorObservation i = ELECTOR_N_OBSERVATIONS - 1; i > ELECTOR_OBSERVED_NOTHING; i--)
     if ((counted >> i & 1) != 0)
       excluded = exclude (self, excluded, i, evidence);
+}
+
+/* An incident answers two questions: why was the leader lost, and why was its successor late? A missing majority
+ * answers both only if a running leader stepped down for lack of it. Otherwise the leader's fate is decided without it.
+ */
+void
+elector_cause_finding_decide (ElectorCauseFinding *self, const ElectorLeadership *leadership,
+                              const ElectorVacancy *vacancy)
+{
+  ElectorEvidence evidence[ELECTOR_N_OBSERVATIONS] = { { 0 } };
+  guint64 observed = elector_vacancy_observe (vacancy, leadership, evidence);
+  guint64 absent = observed & (SEEN (PEERS_DOWN) | SEEN (PEERS_UNRESPONSIVE));
+  const ElectorFact *step_down = vacancy->before != NULL ? vacancy->before->step_down : NULL;
+  gboolean is_late = (observed & (absent | SEEN (WAITED))) != 0 || vacancy->after == NULL
+                     || vacancy->horizon - vacancy->detected > MIN (vacancy->timers->timeout, PROMPT_ELECTION);
+
+  decide (self, leadership, drop_replaced (observed), evidence, is_late ? QUORUM : 0);
+  if (self->cause != ELECTOR_ROOT_CAUSE_QUORUM_LOSS && (observed & (absent | SEEN (WAITED))) != 0)
+    {
+      ElectorObservation by =
+          (observed & SEEN (WAITED)) != 0 ? ELECTOR_OBSERVED_WAITED : find_first (absent, ELECTOR_WEIGHT_NARROWS, 0);
+
+      self->contributing = ELECTOR_ROOT_CAUSE_QUORUM_LOSS;
+      self->contribution = (ElectorExclusion) { 0, by, evidence[by] };
+    }
+  if (absent != 0 && table[self->observation].weight != ELECTOR_WEIGHT_STATES
+      && (step_down == NULL || step_down->kind != ELECTOR_FACT_ALONE || (observed & DELAYED) != 0))
+    {
+      ElectorCauseFinding leader;
+
+      decide (&leader, leadership, drop_replaced (observed & ~(absent | SEEN (CUT_OFF))), evidence, QUORUM);
+      g_array_unref (self->exclusions);
+      if (self->cause == ELECTOR_ROOT_CAUSE_UNKNOWN)
+        {
+          self->cause = leader.cause;
+          self->observation = leader.observation;
+          self->evidence = leader.evidence;
+        }
+      else if (leader.cause != self->cause && leader.cause != ELECTOR_ROOT_CAUSE_UNKNOWN)
+        {
+          self->contributing = leader.cause;
+          self->contribution = (ElectorExclusion) { 0, leader.observation, leader.evidence };
+        }
+      self->observed |= leader.observed;
+      self->exclusions = leader.exclusions;
+      self->candidates = leader.candidates & ~QUORUM;
+    }
+  self->candidates &= ~(1u << self->contributing);
   if (self->cause == ELECTOR_ROOT_CAUSE_UNKNOWN)
     quote_loss (&self->evidence, vacancy);
   else

@@ -65,6 +65,10 @@ typedef struct
   ElectorEvidence evidence;       /* of that observation */
   guint32 candidates;             /* the other causes that are not ruled out */
   GArray *exclusions;             /* of ElectorExclusion; the owner of the finding frees it */
+
+  /* The other part of an incident in which the leader failed and a majority was missing; else UNKNOWN. */
+  ElectorRootCause contributing;
+  ElectorExclusion contribution; /* its observation and evidence, without causes */
 } ElectorCauseFinding;
 
 const ElectorObservationRow *elector_observation_get_row (ElectorObservation observation);

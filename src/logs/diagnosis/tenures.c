@@ -104,18 +104,6 @@ append_tenure (Finder *self, guint leader, const ElectorFact *claim)
   return add_tenure (self, leader, 0, rank, claim);
 }
 
-/* Whether a member logs anything from a time on, before it starts again. */
-static gboolean
-is_running (const ElectorMember *member, gint64 time)
-{
-  const ElectorFact *next = elector_member_find_first (member, ELECTOR_FACTS_ACTIVITY, time, G_MAXINT64);
-
-  return (next != NULL && next->kind != ELECTOR_FACT_START)
-         || elector_member_find_sign_of_life (member, time,
-                                              next != NULL ? next->time - ELECTOR_START_UP_TIME : G_MAXINT64)
-                != NULL;
-}
-
 /* Whether a term is won again because the whole cluster was restored: every member that runs has lost its term, and
  * the old leader's process has ended or a majority has started over. If only some of the running members have lost
  * their state, a second winner is a real violation. */
@@ -124,6 +112,7 @@ is_restored (const Finder *self, guint leader, guint32 term, const ElectorFact *
 {
   const ElectorTenure *old = self->current, *known = g_hash_table_lookup (self->by_term, GUINT_TO_POINTER (term));
   gint64 election = fact->time - elector_timers_find (self->timers, fact->time)->timeout / 4;
+  guint n_voters = old != NULL ? elector_cluster_count_voters_at (self->cluster, old->start) : 0;
   guint n_reset = 0;
 
   if (!self->members[fact->member].is_reset || old == NULL || rank_term (term) > old->rank
@@ -132,9 +121,10 @@ is_restored (const Finder *self, guint leader, guint32 term, const ElectorFact *
   for (guint i = 1; i <= self->cluster->members->len; i++)
     if (self->members[i].is_reset)
       n_reset++;
-    else if (is_running (elector_cluster_get_member (self->cluster, i), election))
+    else if (elector_member_runs_at (elector_cluster_get_member (self->cluster, i), election))
       return FALSE;
-  return n_reset > elector_cluster_count_voters_at (self->cluster, old->start) / 2
+  /* The majority of a cluster of one is its leader. */
+  return (n_voters > 1 && n_reset > n_voters / 2)
          || elector_member_find_first (elector_cluster_get_member (self->cluster, old->leader),
                                        ELECTOR_FACTS_PROCESS_END, old->start, G_MAXINT64)
                 != NULL;
@@ -167,7 +157,7 @@ find_rival (const Finder *self, guint leader, guint32 term, const ElectorFact *f
   const ElectorMember *member = old != NULL ? elector_cluster_get_member (self->cluster, old->leader) : NULL;
 
   if (member == NULL || known == NULL || known->leader == leader || member->is_filtered
-      || !self->members[old->leader].leads || !is_running (member, fact->time))
+      || !self->members[old->leader].leads || !elector_member_runs_at (member, fact->time))
     return NULL;
   return known->elected;
 }
@@ -663,6 +653,8 @@ read_fact (Finder *self, const ElectorFact *fact)
                || elector_fact_has (fact, ELECTOR_FACT_IS_DONE | ELECTOR_FACT_IS_HELD)))
     read_implied (self, fact->member, fact);
 
+  if (!may_lead && state->view != NULL)
+    state->view->is_monitored = TRUE;
   if (elector_fact_has (fact, ELECTOR_FACT_IS_WON) && state->win == NULL)
     state->win = fact;
   if (fact->kind == ELECTOR_FACT_TIMEOUT)

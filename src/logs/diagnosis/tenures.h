@@ -5,6 +5,7 @@
 #pragma once
 
 #include "logs/diagnosis/timers.h"
+#include "logs/import/processes.h"
 
 /* Lines that are further apart belong to separate runs of a cluster. */
 #define ELECTOR_RUN_GAP (7 * 24 * 3600 * ELECTOR_SEC)
@@ -21,6 +22,7 @@ typedef struct
   gboolean is_inherited;        /* it began before the logs, which only show how it ends */
   gboolean is_resumed;          /* its leader also had the tenure before it, and lines show a time without a leader */
   gboolean is_configured;       /* only a change of a monitor's configuration shows it, and no failover */
+  gboolean is_monitored;        /* a monitor has named or missed its leader */
   gboolean is_new_run;          /* its cluster was started long after all earlier lines */
   guint32 term_max;             /* an upper bound for an unknown term, or 0 */
   guint era;                    /* counts how often the terms have started over */

@@ -189,6 +189,7 @@ write_incident (Writer *self, const ElectorIncident *incident)
 
   write_heading (self, 2, heading);
   take_item (self, label, g_strjoin (" ", cause, underlying, NULL));
+  take_item (self, NULL, elector_incident_format_contribution (incident));
   take_item (self, _ ("Reason:"), elector_incident_format_reason (incident, self->logs));
   take_item (self, _ ("Failover blocked:"), elector_incident_format_blockage (incident, self->logs));
   take_item (self, _ ("Lost writes:"), elector_incident_format_rollback (incident, self->logs));
@@ -328,14 +329,18 @@ write_report (Writer *self, const ElectorClusterReport *report)
   g_autofree char *heading = g_strconcat (subject, ": ", answer, NULL);
   g_autofree char *tally = elector_cluster_report_format_tally (report);
   g_auto (GStrv) caveats = elector_cluster_report_list_caveats (report);
+  g_auto (GStrv) members = elector_cluster_report_list_members (report);
   g_auto (GStrv) missing = elector_cluster_report_list_missing (report);
   g_autofree char *all_missing = missing[0] != NULL ? g_strjoinv (", ", missing) : NULL;
 
   g_hash_table_remove_all (self->advice);
   write_heading (self, 1, heading);
+  take_item (self, NULL, elector_cluster_report_format_final_state (report));
   write_item (self, _ ("Causes:"), tally);
   for (guint i = 0; caveats[i] != NULL; i++)
     write_item (self, NULL, caveats[i]);
+  for (guint i = 0; members[i] != NULL; i++)
+    write_item (self, NULL, members[i]);
   write_item (self, _ ("Missing:"), all_missing);
   write_unread (self, report);
   write_violations (self, report);

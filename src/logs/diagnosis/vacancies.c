@@ -17,7 +17,8 @@ typedef struct
 {
   const ElectorCluster *cluster;
   GArray *timers;
-  gint64 first; /* the times of the first and the last line */
+  GHashTable *separate; /* the processes that have formed a cluster of their own */
+  gint64 first;         /* the times of the first and the last line */
   gint64 last;
 } Finder;
 
@@ -128,7 +129,7 @@ find_doubts (const Finder *self, const ElectorVacancy *vacancy)
         const ElectorMember *member = elector_cluster_get_member (self->cluster, i);
         const ElectorFact *doubt = i != vacancy->before->leader ? find_member_doubt (member, vacancy, pass > 0) : NULL;
 
-        if (doubt != NULL)
+        if (doubt != NULL && !g_hash_table_contains (self->separate, elector_member_find_process (member, doubt->time)))
           g_ptr_array_add (doubts, (gpointer) doubt);
       }
   g_ptr_array_sort (doubts, elector_fact_compare_pointers);
@@ -435,25 +436,6 @@ backdate_start (const Finder *self, ElectorVacancy *vacancy)
     vacancy->is_estimated = vacancy->may_start_earlier = TRUE;
 }
 
-/* Whether the member that misses the leader has just started, and so cannot tell since when there has been none. */
-static gboolean
-is_doubted_at_start (const Finder *self, const ElectorVacancy *vacancy)
-{
-  const ElectorFact *doubt = vacancy->doubt, *first;
-  gint64 from;
-
-  if (doubt == NULL || doubt->peer != 0 || self->cluster->system->election != ELECTOR_ELECTION_VOTE)
-    return FALSE;
-  first = elector_member_get_fact (elector_cluster_get_member (self->cluster, doubt->member), 0);
-  from = MAX (doubt->time - DOUBT_GAP * vacancy->timers->timeout, vacancy->before->start);
-
-  /* The line about the next leader may have the same timestamp, so the order of the lines decides. */
-  for (const ElectorFact *fact = doubt; fact > first && fact[-1].time >= from; fact--)
-    if (elector_fact_is (fact - 1, ELECTOR_FACT_BIT (START) | ELECTOR_FACT_BIT (LEADER)))
-      return fact[-1].kind == ELECTOR_FACT_START;
-  return FALSE;
-}
-
 static void
 find_start (const Finder *self, ElectorVacancy *vacancy)
 {
@@ -502,7 +484,12 @@ find_start (const Finder *self, ElectorVacancy *vacancy)
     vacancy->silent_since = vacancy->start;
   vacancy->is_assumed = logged == NULL && is_assumed;
   backdate_start (self, vacancy);
-  vacancy->may_start_earlier |= logged == NULL && is_doubted_at_start (self, vacancy);
+  /* A member that has just started cannot tell since when there has been no leader. */
+  if (logged == NULL && vacancy->doubt != NULL && vacancy->doubt->peer == 0
+      && self->cluster->system->election == ELECTOR_ELECTION_VOTE)
+    vacancy->may_start_earlier |= elector_member_is_starting (
+        elector_cluster_get_member (self->cluster, vacancy->doubt->member), vacancy->doubt, ELECTOR_FACT_BIT (LEADER),
+        MAX (vacancy->doubt->time - DOUBT_GAP * vacancy->timers->timeout, vacancy->before->start));
 
   /* A monitor reports a leader as down only after it has been silent for the timeout. */
   if (self->cluster->system->election == ELECTOR_ELECTION_MONITOR && logged == NULL && vacancy->doubt != NULL
@@ -811,11 +798,21 @@ detach (ElectorVacancy *vacancy)
 
 /* Returns the ElectorVacancy array in the order of the tenures. */
 GArray *
-elector_vacancies_find (const ElectorCluster *cluster, GPtrArray *tenures, GArray *timers)
+elector_vacancies_find (const ElectorCluster *cluster, GPtrArray *tenures, GArray *seconds, GArray *timers)
 {
   GArray *vacancies = g_array_new (FALSE, FALSE, sizeof (ElectorVacancy));
-  Finder finder = { .cluster = cluster, .timers = timers };
+  g_autoptr (GHashTable) separate = g_hash_table_new (NULL, NULL);
+  Finder finder = { .cluster = cluster, .timers = timers, .separate = separate };
 
+  for (guint i = 0; i < seconds->len; i++)
+    {
+      const ElectorSecondLeader *second = &g_array_index (seconds, ElectorSecondLeader, i);
+
+      if (second->rival != NULL)
+        g_hash_table_add (separate,
+                          (gpointer) elector_member_find_process (
+                              elector_cluster_get_member (cluster, second->claim->member), second->claim->time));
+    }
   elector_cluster_get_span (cluster, &finder.first, &finder.last);
   find_initial (&finder, tenures->len > 0 ? tenures->pdata[0] : NULL, vacancies);
   for (guint i = 0; i < tenures->len; i++)

@@ -4,7 +4,7 @@
 
 #pragma once
 
-#include "logs/diagnosis/tenures.h"
+#include "logs/diagnosis/second-leaders.h"
 
 /* A time that the logs do not give. */
 #define ELECTOR_UNKNOWN_TIME G_MININT64
@@ -53,6 +53,6 @@ typedef struct
   gint64 known_until;              /* the lines up to this time are about this loss; the horizon unless it is broken */
 } ElectorVacancy;
 
-GArray *elector_vacancies_find (const ElectorCluster *cluster, GPtrArray *tenures, GArray *timers);
+GArray *elector_vacancies_find (const ElectorCluster *cluster, GPtrArray *tenures, GArray *seconds, GArray *timers);
 ElectorTime elector_vacancy_get_patience (const ElectorVacancy *vacancy, const ElectorCluster *cluster);
 gboolean elector_fact_is_campaign (const ElectorFact *fact);

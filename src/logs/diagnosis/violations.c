@@ -75,6 +75,13 @@ elector_violations_find (const ElectorLeadership *leadership)
 
   for (guint i = 1; i < leadership->tenures->len; i++)
     check_succession (cluster, leadership->tenures->pdata[i - 1], leadership->tenures->pdata[i], violations);
+  for (guint i = 0; i < leadership->second_leaders->len; i++)
+    {
+      const ElectorSecondLeader *second = &g_array_index (leadership->second_leaders, ElectorSecondLeader, i);
+
+      if (second->rival != NULL && ABS (second->claim->time - second->rival->time) < SAME_RUN)
+        add_violation (violations, ELECTOR_VIOLATION_TWO_LEADERS, second->term, second->rival, second->claim);
+    }
 
   /* A log that does not name its writer may be a mixture of several. */
   for (guint i = 1; i <= cluster->members->len; i++)

@@ -12,13 +12,17 @@
 
 #define RECONNECT_TIME (5 * ELECTOR_SEC)
 
+/* So many restarts within this time are a loop. */
+#define LOOP_RESTARTS 3
+#define LOOP_TIME (600 * ELECTOR_SEC)
+
 #define NEVER (G_MININT64 / 2)
 
 #define WARNING_FACTS \
   (ELECTOR_FACT_BIT (SLOW_DISK) | ELECTOR_FACT_BIT (LATE_HEARTBEAT) | ELECTOR_FACT_BIT (PAUSE) \
    | ELECTOR_FACT_BIT (TIMEOUT) | ELECTOR_FACT_BIT (RENEWAL_FAILED) | ELECTOR_FACT_BIT (SILENT) \
-   | ELECTOR_FACT_BIT (CLOCK) | ELECTOR_FACT_BIT (ANSWER) | ELECTOR_FACT_BIT (START) | ELECTOR_FACT_BIT (SIGNAL) \
-   | ELECTOR_FACT_BIT (DIED) | ELECTOR_FACT_BIT (ROLLBACK) | ELECTOR_FACT_BIT (ERROR) | ELECTOR_FACT_BIT (NO_LEADER))
+   | ELECTOR_FACT_BIT (CLOCK) | ELECTOR_FACT_BIT (ANSWER) | ELECTOR_FACT_BIT (DIED) | ELECTOR_FACT_BIT (ROLLBACK) \
+   | ELECTOR_FACT_BIT (ERROR) | ELECTOR_FACT_BIT (NO_LEADER))
 
 const char *
 elector_warning_kind_to_id (ElectorWarningKind kind)
@@ -36,6 +40,7 @@ elector_warning_kind_to_id (ElectorWarningKind kind)
     [ELECTOR_WARNING_ERROR] = "error",
     [ELECTOR_WARNING_FAILOVER_ABORTED] = "failover-aborted",
     [ELECTOR_WARNING_MEMBER_STOPPED] = "member-stopped",
+    [ELECTOR_WARNING_RESTART_LOOP] = "restart-loop",
   };
 
   return ids[kind];
@@ -90,22 +95,6 @@ is_leaving (const ElectorLeadership *leadership, const ElectorTenure *tenure, co
                 != NULL;
 }
 
-/* Whether a leader may have been dead at a time: no line dates its loss, and it logs nothing until its next start. */
-static gboolean
-may_have_died (const ElectorLeadership *leadership, const ElectorTenure *tenure, gint64 time)
-{
-  const GArray *all = leadership->vacancies;
-  guint next = ELECTOR_BISECT (i, 0, all->len, g_array_index (all, ElectorVacancy, i).horizon < time);
-  const ElectorVacancy *loss = next < all->len ? &g_array_index (all, ElectorVacancy, next) : NULL;
-  const ElectorFact *start = loss != NULL && loss->before == tenure ? tenure->step_down : NULL;
-
-  return start != NULL && start->kind == ELECTOR_FACT_START
-         && (loss->start == ELECTOR_UNKNOWN_TIME || loss->may_start_earlier)
-         && elector_member_find_first (elector_cluster_get_member (leadership->cluster, start->member),
-                                       ELECTOR_FACTS_ACTIVITY, time, start->time)
-                == start;
-}
-
 /* Whether a member timed out while another one led, and went on leading. */
 static gboolean
 is_in_vain (const ElectorLeadership *leadership, const ElectorFact *timeout)
@@ -120,8 +109,12 @@ is_in_vain (const ElectorLeadership *leadership, const ElectorFact *timeout)
       || (timeout->kind == ELECTOR_FACT_TIMEOUT && is_expected (leadership, timeout)))
     return FALSE;
   last = &g_array_index (leadership->periods, ElectorPeriod, leadership->periods->len - 1);
-  if (may_have_died (leadership, period->tenure, timeout->time))
-    return FALSE;
+  if (period->tenure->step_down != NULL && period->tenure->step_down->kind == ELECTOR_FACT_START
+      && !elector_member_runs_at (elector_cluster_get_member (leadership->cluster, period->tenure->leader),
+                                  timeout->time)
+      && (period == last || period[1].vacancy == NULL || period[1].vacancy->start == ELECTOR_UNKNOWN_TIME
+          || period[1].vacancy->may_start_earlier))
+    return FALSE; /* No line dates the leader's death. */
 
   /* Just before and after a change of leader, a timeout belongs to that change. */
   return (period->tenure->leader != timeout->member || timeout->kind == ELECTOR_FACT_ANSWER)
@@ -157,8 +150,6 @@ classify (const ElectorLeadership *leadership, const ElectorFact *fact)
       return elector_fact_has (fact, ELECTOR_FACT_IS_REMOVED) ? ELECTOR_N_WARNINGS : ELECTOR_WARNING_ERROR;
     case ELECTOR_FACT_NO_LEADER:
       return elector_error_is_lasting (fact->error) ? ELECTOR_WARNING_ERROR : ELECTOR_N_WARNINGS;
-    case ELECTOR_FACT_SIGNAL:
-      return leadership->vacancies->len == 0 ? ELECTOR_WARNING_MEMBER_STOPPED : ELECTOR_N_WARNINGS;
     case ELECTOR_FACT_CLOCK:
       return ELECTOR_WARNING_CLOCK;
     case ELECTOR_FACT_ANSWER:
@@ -216,8 +207,8 @@ get_interval (const ElectorLeadership *leadership, gint64 time)
 static gboolean
 is_away (const ElectorCluster *cluster, guint member, const ElectorFact *fact)
 {
-  return elector_member_find_absence (elector_cluster_get_member (cluster, member), fact->time - RECONNECT_TIME,
-                                      elector_fact_get_latest (fact))
+  return elector_member_find_operation (elector_cluster_get_member (cluster, member), fact->time - RECONNECT_TIME,
+                                        elector_fact_get_latest (fact))
          != NULL;
 }
 
@@ -227,13 +218,13 @@ is_routine (const ElectorLeadership *leadership, ElectorWarningKind kind, const 
 {
   const ElectorCluster *cluster = leadership->cluster;
   const ElectorMember *writer = elector_cluster_get_member (cluster, fact->member);
-  gboolean is_absent = elector_member_find_absence (writer, fact->time, fact->time) != NULL;
+  gboolean is_absent = elector_member_find_operation (writer, fact->time, fact->time) != NULL;
 
   if (elector_error_is_lasting (fact->error) && fact->error != ELECTOR_ERROR_KIND_DNS)
     return FALSE;
   if (kind == ELECTOR_WARNING_PEER_UNREACHABLE)
     return is_absent || is_away (cluster, fact->peer, fact);
-  if (kind == ELECTOR_WARNING_MEMBER_STOPPED || kind == ELECTOR_WARNING_FAILING_ELECTIONS)
+  if (kind == ELECTOR_WARNING_FAILING_ELECTIONS)
     return is_absent;
   if (!elector_fact_has (fact, ELECTOR_FACT_IS_ABSENT) || leadership->tenures->len == 0)
     return FALSE;
@@ -346,7 +337,10 @@ is_explained (Explanations *self, ElectorWarningKind kind, guint member, const E
   if (kind == ELECTOR_WARNING_ROLLBACK)
     return latest != NULL && latest->rollback != NULL && latest->rollback->member == member;
 
-  /* A failover causes errors of its own. */
+  /* A failover causes errors of its own, but takes no monitor down. */
+  if (elector_fact_has (fact, ELECTOR_FACT_IS_ABSENT)
+      && elector_cluster_get_member (self->leadership->cluster, member)->is_observer)
+    return FALSE;
   if (kind == ELECTOR_WARNING_ERROR && fact->error < ELECTOR_ERROR_KIND_DENIED)
     return latest != NULL && fact->time <= latest->vacancy->horizon + get_interval (self->leadership, fact->time);
   if (kind == ELECTOR_WARNING_ERROR)
@@ -375,6 +369,94 @@ is_all_quoted (const Explanations *self, const ElectorWarning *warning)
   return TRUE;
 }
 
+/* table has a warning or NULL for each kind and member. */
+static void
+add_line (ElectorWarning **table, const ElectorCluster *cluster, ElectorWarningKind kind, guint member,
+          const ElectorFact *fact)
+{
+  ElectorWarning **slot = &table[kind * cluster->members->len + member - 1];
+
+  if (*slot == NULL)
+    {
+      *slot = g_new0 (ElectorWarning, 1);
+      **slot = (ElectorWarning) { .kind = kind, .member = member, .facts = g_ptr_array_new (), .worst = fact };
+    }
+  (*slot)->count += fact->count;
+  g_ptr_array_add ((*slot)->facts, (gpointer) fact);
+  if (fact->duration > (*slot)->worst->duration
+      || (kind == ELECTOR_WARNING_ROLLBACK && !elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE))
+      || (fact->duration == (*slot)->worst->duration && fact->error > (*slot)->worst->error))
+    (*slot)->worst = fact;
+}
+
+/* --- Absences --- */
+
+/* Whether another member has logged since a time, without stopping too. */
+static gboolean
+is_outlived (const ElectorLeadership *leadership, gint64 time)
+{
+  for (guint i = 1; i <= leadership->cluster->members->len; i++)
+    {
+      const ElectorMemberProcess *last =
+          elector_member_find_process (elector_cluster_get_member (leadership->cluster, i), G_MAXINT64);
+
+      if (last != NULL && last->last_seen >= time && last->signal == NULL && last->end == NULL)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Whether an incident is about the end of a process: it led, and logged nothing once it was replaced. */
+static gboolean
+has_incident (const ElectorLeadership *leadership, const ElectorMemberProcess *process)
+{
+  const ElectorVacancy *all = (const ElectorVacancy *) (gconstpointer) leadership->vacancies->data;
+  guint i = ELECTOR_BISECT (j, 0, leadership->vacancies->len, all[j].horizon <= process->last_seen);
+
+  for (guint end = MIN (i + 2, leadership->vacancies->len); i < end; i++)
+    if (all[i].before != NULL && all[i].before->leader == process->first->member
+        && (all[i].before->start < process->down_to || all[i].before->is_inherited))
+      return TRUE;
+  return FALSE;
+}
+
+/* The report states every absence. Three things deserve a warning: a crash that no incident explains, a loop of
+ * restarts, and a voter that stays down while the cluster goes on. The candidates for a lock do not vote. */
+static void
+warn_of_absences (ElectorWarning **table, const ElectorLeadership *leadership, guint number)
+{
+  const ElectorCluster *cluster = leadership->cluster;
+  const ElectorMember *member = elector_cluster_get_member (cluster, number);
+  g_autoptr (GPtrArray) restarts = g_ptr_array_new ();
+  ElectorWarning *died = NULL;
+  guint n_listed = 0;
+
+  for (guint i = 0; i < member->processes->len; i++)
+    {
+      const ElectorMemberProcess *process = elector_member_get_process (member, i);
+
+      if (process->exit == ELECTOR_PROCESS_END_CRASH && process->end->kind != ELECTOR_FACT_DIED
+          && !has_incident (leadership, process))
+        add_line (table, cluster, ELECTOR_WARNING_MEMBER_DIED, number, process->end);
+      if (process->end != NULL && process->down_to == G_MAXINT64 && cluster->system->election != ELECTOR_ELECTION_LOCK
+          && (member->is_observer || elector_member_is_voter_at (member, leadership->last))
+          && is_outlived (leadership, process->signal != NULL ? process->signal->time : process->down_from))
+        add_line (table, cluster, ELECTOR_WARNING_MEMBER_STOPPED, number,
+                  process->signal != NULL ? process->signal : process->end);
+      if (!process->is_restart || !elector_fact_is_timed (process->first))
+        continue;
+      g_ptr_array_add (restarts, (gpointer) process->first);
+      if (restarts->len >= LOOP_RESTARTS
+          && process->first->time - ((const ElectorFact *) restarts->pdata[restarts->len - LOOP_RESTARTS])->time
+                 <= LOOP_TIME)
+        for (n_listed = MAX (n_listed, restarts->len - LOOP_RESTARTS); n_listed < restarts->len; n_listed++)
+          add_line (table, cluster, ELECTOR_WARNING_RESTART_LOOP, number, restarts->pdata[n_listed]);
+    }
+  died = table[ELECTOR_WARNING_MEMBER_DIED * cluster->members->len + number - 1];
+  if (died != NULL)
+    g_ptr_array_sort (died->facts, elector_fact_compare_pointers);
+}
+
 /* Returns the ElectorWarning array, by kind and member. */
 GPtrArray *
 elector_warnings_find (const ElectorLeadership *leadership, GArray *incidents)
@@ -382,7 +464,6 @@ elector_warnings_find (const ElectorLeadership *leadership, GArray *incidents)
   guint n_members = leadership->cluster->members->len;
   g_autoptr (GPtrArray) facts = collect_lines (leadership);
   g_autofree ElectorWarning **table = g_new0 (ElectorWarning *, (gsize) ELECTOR_N_WARNINGS * n_members);
-  g_autofree gboolean *is_stopping = g_new0 (gboolean, n_members + 1);
   GPtrArray *warnings = g_ptr_array_new_with_free_func (free_warning);
   g_autofree guint8 *marks = g_new0 (guint8, facts->len + 1);
   g_autofree gint64 *absent_until = g_new (gint64, n_members + 1);
@@ -403,30 +484,23 @@ elector_warnings_find (const ElectorLeadership *leadership, GArray *incidents)
       gboolean is_about_peer = kind == ELECTOR_WARNING_PEER_UNREACHABLE || fact->kind == ELECTOR_FACT_ANSWER
                                || (kind == ELECTOR_WARNING_CLOCK && fact->peer != 0);
       guint member = is_about_peer ? fact->peer : fact->member;
-      ElectorWarning **slot;
 
       /* A member that is shutting down closes its own connections, and reports its peers as unreachable. */
-      if (fact->kind == ELECTOR_FACT_START || fact->kind == ELECTOR_FACT_SIGNAL)
-        is_stopping[fact->member] = fact->kind == ELECTOR_FACT_SIGNAL;
-      if (kind == ELECTOR_N_WARNINGS || (kind == ELECTOR_WARNING_PEER_UNREACHABLE && is_stopping[fact->member])
+      if (kind == ELECTOR_N_WARNINGS
+          || (kind == ELECTOR_WARNING_PEER_UNREACHABLE
+              && elector_member_is_stopping (elector_cluster_get_member (leadership->cluster, fact->member),
+                                             fact->time))
           || marks[i] == (MISSES_OTHERS | IS_MISSED) || is_explained (&explanations, kind, member, fact)
           || is_routine (leadership, kind, fact))
         continue;
-      slot = &table[kind * n_members + member - 1];
-      if (*slot == NULL)
-        {
-          *slot = g_new0 (ElectorWarning, 1);
-          **slot = (ElectorWarning) { .kind = kind, .member = member, .facts = g_ptr_array_new (), .worst = fact };
-        }
-      (*slot)->count += fact->count;
-      g_ptr_array_add ((*slot)->facts, (gpointer) fact);
-      if (fact->duration > (*slot)->worst->duration
-          || (kind == ELECTOR_WARNING_ROLLBACK && !elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE))
-          || (fact->duration == (*slot)->worst->duration && fact->error > (*slot)->worst->error))
-        (*slot)->worst = fact;
+      add_line (table, leadership->cluster, kind, member, fact);
     }
+  for (guint i = 1; i <= n_members; i++)
+    warn_of_absences (table, leadership, i);
   for (guint i = 0; i < ELECTOR_N_WARNINGS * n_members; i++)
-    if (table[i] != NULL && is_all_quoted (&explanations, table[i]))
+    if (table[i] != NULL && table[i]->kind < ELECTOR_WARNING_MEMBER_STOPPED
+        && (table[i]->kind != ELECTOR_WARNING_MEMBER_DIED || table[i]->worst->kind == ELECTOR_FACT_DIED)
+        && is_all_quoted (&explanations, table[i]))
       free_warning (table[i]);
     else if (table[i] != NULL)
       g_ptr_array_add (warnings, table[i]);

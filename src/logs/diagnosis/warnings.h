@@ -19,7 +19,8 @@ typedef enum
   ELECTOR_WARNING_ROLLBACK,
   ELECTOR_WARNING_ERROR,            /* a member states a problem, such as a full disk or a rejected certificate */
   ELECTOR_WARNING_FAILOVER_ABORTED, /* while no line shows that the leader was down */
-  ELECTOR_WARNING_MEMBER_STOPPED,   /* in logs without an incident */
+  ELECTOR_WARNING_MEMBER_STOPPED,   /* and it is still down at the last line */
+  ELECTOR_WARNING_RESTART_LOOP,
   ELECTOR_N_WARNINGS
 } ElectorWarningKind;
 

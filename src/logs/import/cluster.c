@@ -3,6 +3,7 @@
 #include "logs/import/cluster.h"
 
 #include "logs/import/log-names.h"
+#include "logs/import/processes.h"
 
 #include <string.h>
 
@@ -15,7 +16,8 @@ free_member (gpointer data)
   g_free (self->id);
   g_array_unref (self->facts);
   g_array_unref (self->other_lines);
-  g_array_unref (self->absences);
+  g_array_unref (self->operations);
+  g_array_unref (self->processes);
   g_free (self);
 }
 
@@ -49,7 +51,8 @@ elector_cluster_add_member (ElectorCluster *self)
 
   member->facts = g_array_new (FALSE, FALSE, sizeof (ElectorFact));
   member->other_lines = g_array_new (FALSE, FALSE, sizeof (ElectorFact));
-  member->absences = g_array_new (FALSE, FALSE, sizeof (ElectorAbsence));
+  member->operations = g_array_new (FALSE, FALSE, sizeof (ElectorOperation));
+  member->processes = g_array_new (FALSE, FALSE, sizeof (ElectorMemberProcess));
   g_ptr_array_add (self->members, member);
   return member;
 }

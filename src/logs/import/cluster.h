@@ -20,7 +20,7 @@ typedef struct
   gint64 from;
   gint64 to;
   gboolean is_removal;
-} ElectorAbsence;
+} ElectorOperation;
 
 typedef struct
 {
@@ -28,7 +28,8 @@ typedef struct
   char *id;               /* how the logs refer to it, or NULL */
   GArray *facts;          /* of ElectorFact, by time; empty if its log is missing */
   GArray *other_lines;    /* likewise, a sample of the lines that yield no fact: of the kind ERROR, or else NONE */
-  GArray *absences;       /* of ElectorAbsence, by time */
+  GArray *operations;     /* of ElectorOperation, by time */
+  GArray *processes;      /* of ElectorMemberProcess, by time; see processes.h */
   gboolean is_voter;      /* also if the logs do not say who votes */
   gboolean is_observer;   /* it never leads; also set for lines whose writer cannot be told */
   gboolean is_filtered;   /* its log looks like the output of grep, which may lack any line */

@@ -333,7 +333,7 @@ add_attributes (Reader *self, OpenStream *open, const ElectorLogMatch *match, co
 
       fact.kind = ELECTOR_FACT_SETTING;
       fact.previous = (guint16) i;
-      if (elector_log_match_get_setting (match, (ElectorTimerSetting) i, &fact.duration))
+      if (elector_log_match_get_setting (match, (ElectorTimerSetting) i, &fact.setting))
         append_fact (self, open, &fact);
     }
   if (version != 0)
@@ -341,10 +341,10 @@ add_attributes (Reader *self, OpenStream *open, const ElectorLogMatch *match, co
   if (self->product != NULL)
     open->stream->product = self->product;
   list.kind = ELECTOR_FACT_MEMBER;
-  list.duration = elector_log_match_read_members (match, open->stream);
-  if (list.duration != 0 && list.duration != open->n_voters)
+  list.n_voters = elector_log_match_read_members (match, open->stream);
+  if (list.n_voters != 0 && list.n_voters != open->n_voters)
     {
-      open->n_voters = list.duration;
+      open->n_voters = list.n_voters;
       append_fact (self, open, &list);
     }
 }
@@ -401,7 +401,7 @@ static void
 add_host_fact (Reader *self, OpenStream *open, ElectorFact fact, const ElectorHostLine *line)
 {
   fact.flags = ELECTOR_FACT_IS_HOST;
-  fact.duration = self->contents->host_lines->len;
+  fact.host_line = self->contents->host_lines->len;
   g_array_append_vals (self->contents->host_lines, line, 1);
   g_array_append_val (open->host_facts, fact);
   self->n_facts++;
@@ -483,7 +483,7 @@ add_match (Reader *self, const Candidate *candidate, const GMatchInfo *info, con
 
   if (!elector_fact_is (&fact, ELECTOR_FACTS_ACTIVITY))
     {
-      if (is_informative (open, &fact))
+      if (is_informative (open, &fact) || elector_fact_has (&fact, ELECTOR_FACT_IS_PRIMARY | ELECTOR_FACT_IS_EMPTY))
         append_fact (self, open, &fact);
     }
   else if (!count_repetition (open->stream, &fact))

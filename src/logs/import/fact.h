@@ -11,8 +11,8 @@ typedef enum
 {
   ELECTOR_FACT_NONE,           /* nothing beyond the member's identity and term */
   ELECTOR_FACT_NAME,           /* peer is an identifier of the member; `previous` is an ElectorNameKind */
-  ELECTOR_FACT_MEMBER,         /* peer belongs to the cluster, or that has `duration` voters */
-  ELECTOR_FACT_SETTING,        /* the setting `previous` has the value `duration` */
+  ELECTOR_FACT_MEMBER,         /* peer belongs to the cluster, or that has `n_voters` */
+  ELECTOR_FACT_SETTING,        /* the setting `previous` has the value `setting` */
   ELECTOR_FACT_START,          /* the process started */
   ELECTOR_FACT_SIGNAL,         /* it was told to stop */
   ELECTOR_FACT_STOP,           /* it exited */
@@ -81,15 +81,17 @@ typedef enum
   ELECTOR_FACT_IS_FOLLOWER = 1 << 23,     /* peer has answered as a follower */
   ELECTOR_FACT_IS_REPLY = 1 << 24,        /* the message answers one that only a leader sends */
   ELECTOR_FACT_IS_ABSENT = 1 << 25,       /* the error is also logged when another member is down */
+  ELECTOR_FACT_IS_PRIMARY = 1 << 26,      /* the process has started as a leader, without an election */
+  ELECTOR_FACT_IS_EMPTY = 1 << 27,        /* the writer replaces its data with that of a leader without a history */
 
   /* No pattern sets the following. */
-  ELECTOR_FACT_IS_FOREIGN = 1 << 26,  /* another program on the member's host may have written the line */
-  ELECTOR_FACT_IS_STOPPING = 1 << 27, /* the line has the words of an orderly shutdown */
-  ELECTOR_FACT_IS_HOST = 1 << 28,     /* it stands for the ElectorHostLine at the index `duration`; see host-lines.h */
-  ELECTOR_FACT_IS_HUNG = 1 << 29,     /* a watchdog ended the process, whose limit was `duration` */
+  ELECTOR_FACT_IS_FOREIGN = 1 << 28,  /* another program on the member's host may have written the line */
+  ELECTOR_FACT_IS_STOPPING = 1 << 29, /* the line has the words of an orderly shutdown */
+  ELECTOR_FACT_IS_HOST = 1 << 30,     /* it stands for the ElectorHostLine at `host_line`; see host-lines.h */
+  ELECTOR_FACT_IS_HUNG = 1U << 31,    /* a watchdog ended the process, whose limit was `duration` */
 } ElectorFactFlags;
 
-#define ELECTOR_N_PATTERN_FLAGS 26
+#define ELECTOR_N_PATTERN_FLAGS 28
 
 /* What went wrong according to a line. The later kinds explain more. */
 typedef enum
@@ -142,14 +144,20 @@ typedef enum
  * the numbers of identifiers. */
 typedef struct
 {
-  gint64 time;      /* microseconds since 1970 */
-  guint64 text;     /* where its line is in the text store */
-  guint64 reason;   /* likewise for the reason that it states; 0: none */
-  guint32 line;     /* in its file, from 1 */
-  guint32 term;     /* 0: the line names none */
-  guint32 duration; /* in milliseconds; 0: the line names none */
-  guint32 flags;    /* ElectorFactFlags */
-  guint16 count;    /* how many equal lines within a second it stands for */
+  gint64 time;    /* microseconds since 1970 */
+  guint64 text;   /* where its line is in the text store */
+  guint64 reason; /* likewise for the reason that it states; 0: none */
+  guint32 line;   /* in its file, from 1 */
+  guint32 term;   /* 0: the line names none */
+  union
+  {
+    guint32 duration;  /* in milliseconds; 0: the line names none */
+    guint32 setting;   /* SETTING: a duration, or 1 or 0 for pre-vote */
+    guint32 n_voters;  /* MEMBER: how many the line lists, or 0 */
+    guint32 host_line; /* with ELECTOR_FACT_IS_HOST: an index */
+  };
+  guint32 flags; /* ElectorFactFlags */
+  guint16 count; /* how many equal lines within a second it stands for */
   guint16 file;
   guint16 member; /* who wrote the line */
   guint16 peer;

@@ -2,6 +2,8 @@
 
 #include "logs/import/false-signals.h"
 
+#include "logs/import/processes.h"
+
 #define OWN_REASONS \
   (ELECTOR_FACT_BIT (LOST) | ELECTOR_FACT_BIT (HAND_OVER) | ELECTOR_FACT_BIT (RENEWAL_FAILED) | ELECTOR_FACT_BIT (DIED))
 
@@ -36,17 +38,16 @@ is_false (const ElectorMember *self, guint index, ElectorTime timeout)
   return FALSE;
 }
 
-/* Whether a process dies directly after the signal, before it has taken a role or found a leader. The line is then a
- * part of its own cleanup. */
+/* Whether a process dies directly after the signal, before it has taken a role or found a leader. */
 static gboolean
-ends_failed_start (const ElectorMember *self, const ElectorFact *signal)
+is_cleanup (const ElectorMember *self, const ElectorFact *signal)
 {
-  const guint32 progress = ELECTOR_FACT_BIT (START) | ELECTOR_FACT_BIT (LEADER) | ELECTOR_FACT_BIT (ROLE);
-  const ElectorFact *last = elector_member_find_last (self, progress, signal->time - START_TIME, signal->time);
   const ElectorFact *next = elector_member_find_first (self, ELECTOR_FACT_BIT (START) | ELECTOR_FACT_BIT (DIED),
                                                        signal->time, signal->time + ELECTOR_SEC);
 
-  return last != NULL && last->kind == ELECTOR_FACT_START && next != NULL && next->kind == ELECTOR_FACT_DIED;
+  return next != NULL && next->kind == ELECTOR_FACT_DIED
+         && elector_member_is_starting (self, signal, ELECTOR_FACT_BIT (LEADER) | ELECTOR_FACT_BIT (ROLE),
+                                        signal->time - START_TIME);
 }
 
 /* A member that sets up a new cluster elects itself once, before it serves anyone. That election does not count. */
@@ -136,7 +137,7 @@ elector_member_drop_false_signals (ElectorMember *self, ElectorTime timeout)
       if (fact->kind == ELECTOR_FACT_SIGNAL && elector_fact_has (fact, ELECTOR_FACT_IS_BOOTSTRAP))
         drop_bootstrap (self, i);
       if (fact->kind == ELECTOR_FACT_SIGNAL
-          && (ends_failed_start (self, fact)
+          && (is_cleanup (self, fact)
               || (elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE) && is_false (self, i, timeout))))
         fact->kind = ELECTOR_FACT_NONE;
       if (fact->kind != ELECTOR_FACT_START || !elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE))

@@ -48,7 +48,7 @@ static const ElectorHostLine *
 get_line (const Ties *self, const ElectorFact *fact)
 {
   return elector_fact_has (fact, ELECTOR_FACT_IS_HOST)
-             ? &g_array_index (self->host_lines, ElectorHostLine, fact->duration)
+             ? &g_array_index (self->host_lines, ElectorHostLine, fact->host_line)
              : NULL;
 }
 
@@ -112,7 +112,7 @@ drop_lifetimes (const Ties *self, const ElectorFact *after, ElectorFact *last)
       if (fact->file != last->file)
         continue;
       if (line != NULL && line->event == ELECTOR_HOST_WRITER)
-        fact->flags = fact->duration = 0;
+        fact->flags = fact->host_line = 0;
       else if (elector_fact_is (fact, ELECTOR_FACTS_PROCESS_END))
         fact->kind = fact->kind == ELECTOR_FACT_DIED ? ELECTOR_FACT_ERROR : ELECTOR_FACT_NONE;
     }
@@ -552,7 +552,7 @@ static ElectorFact *
 add (End *self, ElectorFact fact, ElectorFactKind kind)
 {
   fact.kind = (guint8) kind;
-  fact.flags = fact.duration = 0;
+  fact.flags = fact.host_line = 0;
   if (kind != ELECTOR_FACT_DIED)
     fact.reason = fact.error = 0;
   g_array_append_val (self->facts, fact);

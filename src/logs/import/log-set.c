@@ -9,6 +9,7 @@
 #include "logs/import/monitor-actions.h"
 #include "logs/import/operations.h"
 #include "logs/import/other-lines.h"
+#include "logs/import/processes.h"
 #include "logs/import/stream-order.h"
 #include "logs/import/time-zones.h"
 
@@ -340,11 +341,13 @@ elector_log_set_new (const ElectorLogInput *inputs, guint n_inputs, const Electo
       elector_cluster_correct_clocks (self->clusters->pdata[i]);
     }
   for (guint i = 0; i < self->clusters->len; i++)
+    elector_cluster_drop_undone_promotions (self->clusters->pdata[i]);
+  elector_other_lines_assign (&self->contents, self->clusters);
+  for (guint i = 0; i < self->clusters->len; i++)
     {
-      elector_cluster_drop_undone_promotions (self->clusters->pdata[i]);
+      elector_cluster_find_processes (self->clusters->pdata[i]);
       elector_cluster_find_operations (self->clusters->pdata[i]);
     }
-  elector_other_lines_assign (&self->contents, self->clusters);
   for (guint i = 0; i < self->clusters->len; i++)
     for (guint j = 1; j <= ((const ElectorCluster *) self->clusters->pdata[i])->members->len; j++)
       note_untied (self, self->clusters->pdata[i], j);

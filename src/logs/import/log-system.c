@@ -56,12 +56,12 @@ static const char *const election_names[] = { "vote", "lock", "monitor", NULL };
 
 /* In the order of ElectorCapture, ElectorTimerSetting and ElectorFactFlags. */
 static const char *const capture_names[] = {
-  "node",      "address",   "port",     "name",    "peer",       "peeraddress", "previous",     "group",
-  "term",      "duration",  "voters",   "version", "reason",     "ownterm",     "namespace",    "timeout",
-  "heartbeat", "deadline",  "prevote",  "yes",     "pre",        "loyal",       "asking",       "candidate",
-  "leader",    "wanted",    "ending",   "refused", "immediate",  "taken",       "observer",     "unrenewed",
-  "tentative", "bootstrap", "done",     "held",    "unread",     "attempt",     "reconfigured", "removed",
-  "won",       "promoted",  "follower", "reply",   "peerabsent",
+  "node",      "address",   "port",     "name",    "peer",       "peeraddress",   "previous",     "group",
+  "term",      "duration",  "voters",   "version", "reason",     "ownterm",       "namespace",    "timeout",
+  "heartbeat", "deadline",  "prevote",  "yes",     "pre",        "loyal",         "asking",       "candidate",
+  "leader",    "wanted",    "ending",   "refused", "immediate",  "taken",         "observer",     "unrenewed",
+  "tentative", "bootstrap", "done",     "held",    "unread",     "attempt",       "reconfigured", "removed",
+  "won",       "promoted",  "follower", "reply",   "peerabsent", "startsleading", "emptysync",
 };
 
 G_STATIC_ASSERT (G_N_ELEMENTS (capture_names) == ELECTOR_N_CAPTURES);

@@ -24,6 +24,7 @@ import_sources = files(
   'operations.c',
   'origins.c',
   'other-lines.c',
+  'processes.c',
   'repetitions.c',
   'stream-order.c',
   'text-store.c',

@@ -2,6 +2,7 @@
 
 #include "logs/import/operations.h"
 
+#include "logs/import/processes.h"
 #include "trace/elector-trace.h"
 
 /* A stop is part of a restart or a removal if that follows within this time. */
@@ -18,7 +19,7 @@
 static gboolean
 is_list (const ElectorFact *fact)
 {
-  return fact->kind == ELECTOR_FACT_MEMBER && fact->duration != 0;
+  return fact->kind == ELECTOR_FACT_MEMBER && fact->n_voters != 0;
 }
 
 static gboolean
@@ -32,22 +33,6 @@ is_superseded (const ElectorMember *writer, const ElectorFact *list)
   return FALSE;
 }
 
-/* Counts the members whose process logs again from a time on. */
-static guint
-count_running (const ElectorCluster *self, gint64 time)
-{
-  guint n = 0;
-
-  for (guint i = 1; i <= self->members->len; i++)
-    {
-      const ElectorMember *member = elector_cluster_get_member (self, i);
-      const ElectorFact *next = elector_member_find_first (member, ELECTOR_FACTS_ACTIVITY, time, G_MAXINT64);
-
-      n += member->is_voter && next != NULL && next->kind != ELECTOR_FACT_START;
-    }
-  return n;
-}
-
 /* Whether a member wins an election before it logs another list, and no more voters run than it has listed. */
 static gboolean
 wins_with (const ElectorCluster *self, const ElectorMember *writer, const ElectorFact *list)
@@ -56,7 +41,14 @@ wins_with (const ElectorCluster *self, const ElectorMember *writer, const Electo
 
   for (const ElectorFact *fact = list + 1; fact < end && !is_list (fact); fact++)
     if (fact->kind == ELECTOR_FACT_ROLE && elector_fact_has (fact, ELECTOR_FACT_IS_LEADER))
-      return count_running (self, fact->time) <= list->duration;
+      {
+        guint n = 0;
+
+        for (guint i = 1; i <= self->members->len; i++)
+          n += elector_cluster_get_member (self, i)->is_voter
+               && elector_member_runs_at (elector_cluster_get_member (self, i), fact->time);
+        return n <= list->n_voters;
+      }
   return FALSE;
 }
 
@@ -75,12 +67,12 @@ find_sizes (ElectorCluster *self)
 
       if (!is_list (fact) || is_superseded (writer, fact))
         continue;
-      if (fact->duration <= longest
+      if (fact->n_voters <= longest
           && elector_member_find_last (writer, ELECTOR_FACT_BIT (START), fact->time - REPLAY_GAP, fact->time) != NULL
           && !wins_with (self, writer, fact))
         continue;
-      self->n_voters = fact->duration;
-      longest = MAX (longest, fact->duration);
+      self->n_voters = fact->n_voters;
+      longest = MAX (longest, fact->n_voters);
       g_array_append_vals (self->sizes, fact, 1);
     }
 }
@@ -92,7 +84,7 @@ elector_cluster_count_voters_at (const ElectorCluster *self, gint64 time)
 
   if (self->sizes->len == 0)
     return elector_cluster_count_voters (self);
-  return g_array_index (self->sizes, ElectorFact, MAX (next, 1) - 1).duration;
+  return g_array_index (self->sizes, ElectorFact, MAX (next, 1) - 1).n_voters;
 }
 
 /* --- Planned absences --- */
@@ -109,9 +101,9 @@ typedef struct
 static void
 add_absence (ElectorMember *member, gint64 from, gint64 to, gboolean is_removal)
 {
-  ElectorAbsence absence = { from, to, is_removal };
+  ElectorOperation absence = { from, to, is_removal };
 
-  g_array_append_val (member->absences, absence);
+  g_array_append_val (member->operations, absence);
 }
 
 /* boot is the first start of a new cluster, as long as all logs begin with a start and show no leader; or NULL. */
@@ -119,7 +111,7 @@ static void
 read_start (ElectorMember *member, Presence *presence, const ElectorFact *start, const ElectorFact *boot)
 {
   if (presence->is_removed)
-    g_array_index (member->absences, ElectorAbsence, member->absences->len - 1).to = start->time;
+    g_array_index (member->operations, ElectorOperation, member->operations->len - 1).to = start->time;
   else if (presence->signal != NULL && start->time - presence->signal->time <= RESTART_TIME)
     add_absence (member, presence->signal->time, start->time, FALSE);
   else if (!presence->has_run
@@ -181,19 +173,19 @@ elector_cluster_find_operations (ElectorCluster *self)
   find_absences (self);
 }
 
-const ElectorAbsence *
-elector_member_find_absence (const ElectorMember *self, gint64 from, gint64 to)
+const ElectorOperation *
+elector_member_find_operation (const ElectorMember *self, gint64 from, gint64 to)
 {
-  const ElectorAbsence *all = (const ElectorAbsence *) (gconstpointer) self->absences->data;
-  guint i = ELECTOR_BISECT (j, 0, self->absences->len, all[j].to < from);
+  const ElectorOperation *all = (const ElectorOperation *) (gconstpointer) self->operations->data;
+  guint i = ELECTOR_BISECT (j, 0, self->operations->len, all[j].to < from);
 
-  return i < self->absences->len && all[i].from <= to ? &all[i] : NULL;
+  return i < self->operations->len && all[i].from <= to ? &all[i] : NULL;
 }
 
 gboolean
 elector_member_is_voter_at (const ElectorMember *self, gint64 time)
 {
-  const ElectorAbsence *absence = elector_member_find_absence (self, time, time);
+  const ElectorOperation *absence = elector_member_find_operation (self, time, time);
 
   return self->is_voter && (absence == NULL || !absence->is_removal);
 }

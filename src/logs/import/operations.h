@@ -6,13 +6,13 @@
 
 #include "logs/import/cluster.h"
 
-/* Fills in the sizes of the cluster and the absences of its members. Their clocks must be final. */
+/* Fills in the sizes of the cluster and the planned absences of its members. It needs their processes. */
 void elector_cluster_find_operations (ElectorCluster *self);
 
 /* Like elector_cluster_count_voters(), for the configuration at a time. */
 guint elector_cluster_count_voters_at (const ElectorCluster *self, gint64 time);
 
 /* Returns the first planned absence that overlaps a period, or NULL. */
-const ElectorAbsence *elector_member_find_absence (const ElectorMember *self, gint64 from, gint64 to);
+const ElectorOperation *elector_member_find_operation (const ElectorMember *self, gint64 from, gint64 to);
 
 gboolean elector_member_is_voter_at (const ElectorMember *self, gint64 time);

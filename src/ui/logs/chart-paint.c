@@ -122,6 +122,39 @@ paint_tenure (Painter *self, const ElectorTopic *topic, gboolean is_cluster)
   return right;
 }
 
+/* Writes a label into a bar if it fits whole. */
+static void
+label_bar (Painter *self, const char *label, ElectorColor color, double left, double right)
+{
+  int width;
+
+  pango_layout_set_text (self->layout, label, -1);
+  pango_layout_set_width (self->layout, -1);
+  pango_layout_get_pixel_size (self->layout, &width, NULL);
+  set_color (self, color, 1);
+  if (width + TRIANGLE_SIZE + LABEL_PADDING <= right - left)
+    write_text (self, label, left + TRIANGLE_SIZE, self->top + self->chart->lane_height / 2.0, right - left);
+}
+
+static double
+paint_absence (Painter *self, const ElectorTopic *topic, gboolean is_cluster)
+{
+  const char *const labels[ELECTOR_N_PROCESS_ENDS] = { "", C_ ("process", "stopped"), C_ ("process", "crashed"),
+                                                       C_ ("process", "down") };
+  double left, right;
+
+  get_extent (self, topic, INCIDENT_WIDTH_MIN, &left, &right);
+  cairo_rectangle (self->cr, left + 0.5, self->top + BAR_INSET + 0.5, right - left - 1,
+                   self->chart->lane_height - 2 * BAR_INSET - 1);
+  set_color (self, ELECTOR_COLOR_BACKGROUND, 1);
+  cairo_fill_preserve (self->cr);
+  set_color (self, ELECTOR_COLOR_DIM, 1);
+  cairo_stroke (self->cr);
+  label_bar (self, labels[((const ElectorMemberProcess *) topic->subject)->exit], ELECTOR_COLOR_FOREGROUND, left,
+             right);
+  return right;
+}
+
 /* An incident is taller than a tenure. Where the logs do not cover it, the hatching remains visible. */
 static double
 paint_incident (Painter *self, const ElectorTopic *topic)
@@ -133,6 +166,10 @@ paint_incident (Painter *self, const ElectorTopic *topic)
   set_color (self, ELECTOR_COLOR_CUT, incident->vacancy->is_covered || right - left <= HATCH_SPACING ? 1 : 0.45);
   cairo_rectangle (self->cr, left, self->top + 2, right - left, self->chart->lane_height - 4);
   cairo_fill (self->cr);
+  if (incident->vacancy->is_covered
+      && (incident->finding.cause == ELECTOR_ROOT_CAUSE_QUORUM_LOSS
+          || incident->finding.contributing == ELECTOR_ROOT_CAUSE_QUORUM_LOSS))
+    label_bar (self, _ ("no majority"), ELECTOR_COLOR_BACKGROUND, left, right);
   return right;
 }
 
@@ -186,6 +223,7 @@ paint_lane (Painter *self, guint number)
   cairo_fill (self->cr);
   paint_layer (self, lane->gaps, number == 0, paint_gap);
   paint_layer (self, lane->tenures, number == 0, paint_tenure);
+  paint_layer (self, lane->absences, number == 0, paint_absence);
   paint_layer (self, lane->events, number == 0, paint_event);
 }
 

@@ -38,6 +38,7 @@ struct _ElectorReportView
   GtkDropDown *clusters;
   GtkLabel *answer;
   GtkLabel *subject;
+  GtkLabel *final_state;
   GtkLabel *tally;
   GtkWidget *caveat_box;
   GtkLabel *caveats;
@@ -273,6 +274,7 @@ show_overview (ElectorReportView *self)
 {
   g_autofree char *answer = elector_cluster_report_format_answer (self->report);
   g_autofree char *subject = elector_cluster_report_format_subject (self->report);
+  g_autofree char *final_state = elector_cluster_report_format_final_state (self->report);
   g_autofree char *tally = elector_cluster_report_format_tally (self->report);
   g_autofree char *causes = tally != NULL ? g_strjoin (" ", _ ("Causes:"), tally, NULL) : NULL;
   g_auto (GStrv) caveats = elector_topic_list_caveats (self->report);
@@ -280,6 +282,7 @@ show_overview (ElectorReportView *self)
 
   gtk_label_set_label (self->answer, answer);
   gtk_label_set_label (self->subject, subject);
+  elector_label_tell (self->final_state, final_state);
   elector_label_tell (self->tally, causes);
   gtk_label_set_label (self->caveats, all_caveats);
   gtk_widget_set_visible (self->caveat_box, caveats[0] != NULL);
@@ -417,6 +420,7 @@ bind_template (GtkWidgetClass *klass)
   gtk_widget_class_bind_template_child (klass, ElectorReportView, answer);
   gtk_widget_class_bind_template_child (klass, ElectorReportView, subject);
   gtk_widget_class_bind_template_child (klass, ElectorReportView, tally);
+  gtk_widget_class_bind_template_child (klass, ElectorReportView, final_state);
   gtk_widget_class_bind_template_child (klass, ElectorReportView, caveat_box);
   gtk_widget_class_bind_template_child (klass, ElectorReportView, caveats);
   gtk_widget_class_bind_template_child (klass, ElectorReportView, chart);

@@ -4,7 +4,7 @@
 
 #include "trace/elector-trace.h"
 
-#define N_LAYERS 3
+#define N_LAYERS 4
 
 static void
 clear_lane (gpointer data)
@@ -13,6 +13,7 @@ clear_lane (gpointer data)
 
   g_array_unref (self->tenures);
   g_array_unref (self->gaps);
+  g_array_unref (self->absences);
   g_array_unref (self->events);
 }
 
@@ -62,7 +63,8 @@ add_member_gaps (ElectorLane *lane, const ElectorLeadership *leadership, guint n
 {
   const ElectorMember *member = elector_cluster_get_member (leadership->cluster, number);
   ElectorTime timeout = elector_timers_find (leadership->timers, leadership->first)->timeout;
-  gint64 first, last;
+  const ElectorMemberProcess *absence = elector_member_find_absence (member, leadership->last);
+  gint64 first, last, end = absence != NULL ? absence->down_from : leadership->last;
 
   if (!elector_member_has_log (member))
     {
@@ -73,8 +75,36 @@ add_member_gaps (ElectorLane *lane, const ElectorLeadership *leadership, guint n
   last = elector_member_get_fact (member, member->facts->len - 1)->time;
   if (first - leadership->first > timeout)
     add (lane->gaps, (ElectorTopic) { ELECTOR_TOPIC_GAP, number, leadership->first, first });
-  if (leadership->last - last > timeout)
-    add (lane->gaps, (ElectorTopic) { ELECTOR_TOPIC_GAP, number, last, leadership->last });
+  if (end - last > timeout)
+    add (lane->gaps, (ElectorTopic) { ELECTOR_TOPIC_GAP, number, last, end });
+}
+
+static void
+add_absences (ElectorLane *lane, const ElectorLeadership *leadership, guint number)
+{
+  const ElectorMember *member = elector_cluster_get_member (leadership->cluster, number);
+
+  for (guint i = 0; i < member->processes->len; i++)
+    {
+      const ElectorMemberProcess *process = elector_member_get_process (member, i);
+
+      if (process->end != NULL)
+        add (lane->absences, (ElectorTopic) { ELECTOR_TOPIC_ABSENCE, number, MIN (process->down_from, leadership->last),
+                                              MIN (process->down_to, leadership->last), process, process->end });
+    }
+}
+
+static void
+add_second_leaders (ElectorLane *lanes, const ElectorLeadership *leadership)
+{
+  for (guint i = 0; i < leadership->second_leaders->len; i++)
+    {
+      const ElectorSecondLeader *second = &g_array_index (leadership->second_leaders, ElectorSecondLeader, i);
+
+      add (lanes[second->claim->member].tenures,
+           (ElectorTopic) { ELECTOR_TOPIC_SECOND_LEADER, second->claim->member, second->claim->time,
+                            MIN (second->to, leadership->last), second, second->claim });
+    }
 }
 
 static void
@@ -104,16 +134,23 @@ elector_lanes_new (const ElectorClusterReport *report)
       lanes[i].tenures = g_array_new (FALSE, FALSE, sizeof (ElectorTopic));
       lanes[i].gaps = g_array_new (FALSE, FALSE, sizeof (ElectorTopic));
       lanes[i].events = g_array_new (FALSE, FALSE, sizeof (ElectorTopic));
-      if (i > 0)
-        add_member_gaps (&lanes[i], report->leadership, i);
+      lanes[i].absences = g_array_new (FALSE, FALSE, sizeof (ElectorTopic));
+      if (i == 0)
+        continue;
+      add_member_gaps (&lanes[i], report->leadership, i);
+      add_absences (&lanes[i], report->leadership, i);
     }
   add_periods (lanes, report->leadership);
+  add_second_leaders (lanes, report->leadership);
   for (guint i = 0; i < report->incidents->len; i++)
     add (lanes[0].events, elector_topic_for_incident (elector_cluster_report_get_incident (report, i)));
   for (guint i = 0; i < report->warnings->len; i++)
     add_warning (lanes, report->warnings->pdata[i]);
   for (guint i = 0; i < array->len; i++)
-    g_array_sort (lanes[i].events, compare_topics);
+    {
+      g_array_sort (lanes[i].events, compare_topics);
+      g_array_sort (lanes[i].tenures, compare_topics);
+    }
   return array;
 }
 
@@ -134,7 +171,7 @@ get_distance (const ElectorTopic *topic, gint64 time)
 const ElectorTopic *
 elector_lane_find_near (const ElectorLane *self, gint64 time, gint64 tolerance)
 {
-  GArray *layers[N_LAYERS] = { self->events, self->tenures, self->gaps };
+  GArray *layers[N_LAYERS] = { self->events, self->absences, self->tenures, self->gaps };
 
   for (guint i = 0; i < N_LAYERS; i++)
     {
@@ -164,7 +201,7 @@ precedes (const ElectorTopic *one, const ElectorTopic *other)
 const ElectorTopic *
 elector_lane_step (const ElectorLane *self, const ElectorTopic *from, int direction)
 {
-  GArray *layers[N_LAYERS] = { self->events, self->tenures, self->gaps };
+  GArray *layers[N_LAYERS] = { self->events, self->absences, self->tenures, self->gaps };
   const ElectorTopic *best = NULL;
 
   for (guint i = 0; i < N_LAYERS; i++)

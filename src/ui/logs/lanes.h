@@ -11,6 +11,7 @@ typedef struct
 {
   GArray *tenures;
   GArray *gaps;
+  GArray *absences;
   GArray *events; /* incidents in lane 0, and otherwise the lines of warnings */
 } ElectorLane;
 

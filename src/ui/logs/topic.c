@@ -132,6 +132,15 @@ format_gap (const ElectorTopic *self, const ElectorClusterReport *report)
 }
 
 static char *
+format_absence (const ElectorMemberProcess *process, const char *name)
+{
+  if (process->exit == ELECTOR_PROCESS_END_SHUTDOWN)
+    return g_strdup_printf (_ ("%s was down after a shutdown"), name);
+  return g_strdup_printf (
+      process->exit == ELECTOR_PROCESS_END_CRASH ? _ ("%s was down after a crash") : _ ("%s was down"), name);
+}
+
+static char *
 format_tenure (const ElectorTenure *tenure, const ElectorClusterReport *report)
 {
   const char *name = elector_cluster_get_member (report->cluster, tenure->leader)->name;
@@ -154,6 +163,11 @@ elector_topic_format_title (const ElectorTopic *self, const ElectorClusterReport
       return elector_cluster_report_format_warning (report, self->subject);
     case ELECTOR_TOPIC_TENURE:
       return format_tenure (self->subject, report);
+    case ELECTOR_TOPIC_ABSENCE:
+      return format_absence (self->subject, elector_cluster_get_member (report->cluster, self->member)->name);
+    case ELECTOR_TOPIC_SECOND_LEADER:
+      return g_strdup_printf (_ ("%s was a second leader"),
+                              elector_cluster_get_member (report->cluster, self->member)->name);
     case ELECTOR_TOPIC_GAP:
       return format_gap (self, report);
     case ELECTOR_TOPIC_FILES:

@@ -11,10 +11,12 @@ typedef enum
   ELECTOR_TOPIC_VIOLATION,
   ELECTOR_TOPIC_INCIDENT,
   ELECTOR_TOPIC_WARNING,
-  ELECTOR_TOPIC_NOTES,  /* caveats, missing logs and notes on the input */
-  ELECTOR_TOPIC_FILES,  /* which files were used */
-  ELECTOR_TOPIC_TENURE, /* a period in which a member led */
-  ELECTOR_TOPIC_GAP,    /* a period that a member's log does not cover; without a member, one with no known leader */
+  ELECTOR_TOPIC_NOTES,   /* caveats, missing logs and notes on the input */
+  ELECTOR_TOPIC_FILES,   /* which files were used */
+  ELECTOR_TOPIC_TENURE,  /* a period in which a member led */
+  ELECTOR_TOPIC_GAP,     /* a period that a member's log does not cover; without a member, one with no known leader */
+  ELECTOR_TOPIC_ABSENCE, /* a period in which a member was down; its subject is the ElectorMemberProcess before it */
+  ELECTOR_TOPIC_SECOND_LEADER, /* a period in which a member acted beside the leader */
 } ElectorTopicKind;
 
 typedef struct
@@ -25,7 +27,7 @@ typedef struct
   gint64 to;
   gconstpointer
       subject; /* the ElectorViolation, ElectorIncident, ElectorWarning, ElectorTenure or, for files, ElectorLogSet */
-  const ElectorFact *fact; /* the selected line of a warning */
+  const ElectorFact *fact; /* the selected line of a warning, or the one that shows an absence or a second leader */
 } ElectorTopic;
 
 /* The list of a report: violations, incidents, warnings, notes if there are any, and files if there are several. */

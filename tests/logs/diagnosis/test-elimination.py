@@ -63,7 +63,7 @@ class Candidates(DiagnosisTest):
         causes = ["crash", "disruptive-member", "partition", "quorum-loss", "shutdown", "slow-disk", "stall",
                   "transfer"]
         for incident in nonempty(self.diagnose(read_recording("etcd"))["incidents"]):
-            listed = [incident["cause"], *incident["not_ruled_out"],
+            listed = [incident["cause"], *incident["not_ruled_out"], *incident["contributing_causes"],
                       *(cause for entry in incident["ruled_out"] for cause in entry["causes"])]
             self.assertEqual(sorted(set(listed) - {"unknown"}), causes)
             self.assertEqual(len(listed), len(set(listed)))
@@ -148,7 +148,8 @@ class StatedReasons(DiagnosisTest):
     def test_without_an_incident(self):
         answer = self.diagnose({"a.log": etcd((1, "rafthttp: request cluster ID mismatch (got 1 want 2)"),
                                               (2, "pkg/osutil: received terminated signal, shutting down..."))})
-        self.assertEqual((changes(answer), kinds(answer)), ([], [("error", "a"), ("member-stopped", "a")]))
+        self.assertEqual((changes(answer), kinds(answer)), ([], [("error", "a")]))
+        self.assertEqual([(entry["member"], entry["cause"]) for entry in answer["absences"]], [("a", "shutdown")])
 
 
 class Losses(DiagnosisTest):

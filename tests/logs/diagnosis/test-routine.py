@@ -115,16 +115,17 @@ class MasterRestart(Routine):
         self.assertIsNone(incident["downtime_ms"])
 
     def test_before_anything_happens(self):
+        self.assertIn("Valkey Sentinel 9.1.0", self.text(load("valkey-rolling")))
         self.assertIn("No leader change", self.text(until(load("valkey-rolling"), "06:30:15")))
 
     def test_an_aborted_handover(self):
         files = load("valkey-aborted")
         answer = self.check(files, [("n1", "n2", "transfer")], [("failover-aborted", "s3")])
         self.assertEqual(answer["clusters"][0]["product"], "Valkey Sentinel")
-        self.assertEqual(changes(self.diagnose(without(files, "38.764")))[1][:2], ("n2", "n1"))
+        self.assertIn("n2 leads; n1 acts as leader too", self.text(without(files, "38.764")))
 
     def test_it_stays_down(self):
-        self.check(until(load("valkey-rolling"), "06:30:49.5"), [("n1", None, "shutdown")])
+        self.check(until(load("valkey-rolling"), "06:30:49.5"), [("n1", None, "shutdown")], [("member-stopped", "n1")])
 
     def test_it_never_serves_again(self):
         self.check(without(load("valkey-rolling"), "asks for|reboot master"), [("n1", None, "shutdown")])
@@ -240,7 +241,7 @@ class Restore(Routine):
 class Membership(Routine):
     def test_a_replaced_member_keeps_its_name(self):
         answer = self.check(load("etcd-replace"), [("n3", "n1", "transfer"), ("n1", "n3", "crash")],
-                            [("peer-unreachable", "n1")])
+                            [("peer-unreachable", "n1"), ("member-died", "n1")])
         self.assertEqual(answer["members"], ["n1", "n2", "n3"])
 
     def test_a_peer_that_restarts_dials_an_old_id(self):

@@ -159,7 +159,7 @@ class Clocks(DiagnosisTest):
     def test_smallest_shift_that_restores_causality(self):
         self.assertEqual(self.shifts(stalled_leader(offset=-7)), [("c", 7.0, "causality")])
         self.assertEqual(self.shifts(stalled_leader(offset=0.02)), [])
-        self.assertIn("The times of c were shifted by +7.0 s", self.text(stalled_leader(offset=-7)).split("\n")[1])
+        self.assertIn("The times of c were shifted by +7.0 s", self.text(stalled_leader(offset=-7)).split("\n")[2])
 
     def test_contradictory_bounds_shift_nothing(self):
         files = stalled_leader()

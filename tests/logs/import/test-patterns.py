@@ -69,6 +69,8 @@ class PatternTest(unittest.TestCase):
                 if expected is None:
                     self.assertNotIn("unknown", reading)
                     self.assertEqual(patterns[reading["pattern"]]["Event"] if reading else "none", "none")
+                elif (name, expected["pattern"]) == ("syslog", "starts as a master"):
+                    self.assertFalse(reading, "Redis does not write its role to syslog")
                 elif expected["pattern"] != KLOG_ONLY or name in ("as written", "journal", "Docker"):
                     lost = {LOST_GROUPS.get((system, name)): None}
                     self.assertEqual({**reading, **lost}, {**expected, **lost})

@@ -121,7 +121,8 @@ class Report(DiagnosisTest):
     def test_the_headline_counts_its_causes(self):
         text, answer = self.both(a=leads(0, "a", 5) + record(10, "toyd dies", node="a"),
                                  b=leads(11, "b", 6) + record(30, "toyd dies", node="b"))
-        self.assertIn(": 2 losses of the leader, the last without a known successor\n  Causes: 2 × crash\n", text)
+        self.assertIn(": 2 losses of the leader, the last without a known successor\n"
+                      "  At the end, no leader is known; a, b are down.\n  Causes: 2 × crash\n", text)
         self.assertEqual(len(answer["incidents"]), 2)
 
     def test_recordings(self):

@@ -49,11 +49,11 @@ def running_called_down(oracle, answer):
     for warning in answer["warnings"]:
         member = oracle.process(warning["member"])
         absences = oracle.absences(member)
-        least = {"died": 1, "member-died": 1, "member-stopped": 1, "restart-loop": 3}.get(warning["kind"], 0)
+        least = {"member-died": 1, "member-stopped": 1, "restart-loop": 3}.get(warning["kind"], 0)
         if len(absences) < least:
             yield f"{warning['kind']} of {member}, which ended {len(absences)} times"
-        if warning["kind"] == "still-down" and not any(gone.end == inf for gone in absences):
-            yield f"still-down of {member}, which runs at the end"
+        if warning["kind"] == "member-stopped" and not any(gone.end == inf for gone in absences):
+            yield f"member-stopped of {member}, which runs at the end"
     for incident in answer["incidents"]:
         start, end = period(oracle, incident)
         span = start - TOLERANCE, end
@@ -82,7 +82,7 @@ def true_cause_ruled_out(oracle, answer):
             yield f"quorum-loss (no majority for {waited:.1f} s) in {describe(oracle, incident)}"
     claims = [(entry["member"], entry["cause"], period(oracle, entry)) for entry in answer.get("absences", [])]
     claims += [(entry["member"], "crash", (0, inf)) for entry in answer["warnings"]
-               if entry["kind"] in ("died", "member-died")]
+               if entry["kind"] == "member-died"]
     for member, cause, span in claims:
         causes = {gone.cause for gone in absences_during(oracle, member, span)}
         if cause != "unknown" and causes and not causes & {cause, None}:
@@ -139,9 +139,9 @@ def reports_absence(oracle, warning, voter, since):
     kind, name = warning["kind"], warning["member"]
     if kind == "error":  # Its member is the sentinel that complains.
         name = (warning["reason"] or "").partition("sentinel does not answer: ")[2]
-    elif kind not in ("still-down", "died", "member-died", "member-stopped", "peer-unreachable"):
+    elif kind not in ("member-died", "member-stopped", "peer-unreachable"):
         return False
-    current = kind == "still-down" or period(oracle, warning, "first", "last")[1] >= since - ROUNDING
+    current = kind == "member-stopped" or period(oracle, warning, "first", "last")[1] >= since - ROUNDING
     return current and oracle.process(name) == voter
 
 

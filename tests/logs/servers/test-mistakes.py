@@ -69,7 +69,7 @@ class Mistakes(unittest.TestCase):
         facts = oracle([(10, "pause", "n3")])
         self.check(None, facts, warning("peer-unreachable", "n3"))
         self.check(CALLED_DOWN, facts, absence("n3", 10, 12))
-        for kind in "still-down", "died", "restart-loop":
+        for kind in "member-stopped", "member-died", "restart-loop":
             self.check(CALLED_DOWN, facts, warning(kind, "n3"))
 
     def test_an_absence_has_its_bounds_and_its_cause(self):
@@ -123,7 +123,7 @@ class Mistakes(unittest.TestCase):
 
     def test_a_voter_that_stays_down_needs_a_warning(self):
         for facts in oracle([(10, "stop", "n3")]), oracle([(10, "kill", "n3")], said="id-n3: connection refused"):
-            self.check(None, facts, warning("still-down", "n3"))
+            self.check(None, facts, warning("member-stopped", "n3"))
             self.check(SILENT, facts, absence("n3", 10, None))
             self.check(SILENT, facts, warning("peer-unreachable", "n2"))
             self.check(SILENT, facts, warning("peer-unreachable", "n3", 2))

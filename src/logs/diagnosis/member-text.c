@@ -1,0 +1,174 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* What the report states about the members, whether or not that deserves a warning. */
+
+#include "logs/diagnosis/cluster-text.h"
+#include "logs/diagnosis/time-text.h"
+#include "logs/import/operations.h"
+
+#include <glib/gi18n-lib.h>
+
+/* Takes over a clause, and appends it to a list. */
+static void
+add_clause (GString *text, const char *separator, char *clause)
+{
+  g_string_append_printf (text, "%s%s", text->len > 0 ? separator : "", clause);
+  g_free (clause);
+}
+
+static const char *
+get_name (const ElectorClusterReport *self, guint member)
+{
+  return elector_cluster_get_member (self->cluster, member)->name;
+}
+
+/* --- The end of the logs --- */
+
+static void
+add_leader (const ElectorClusterReport *self, GString *text)
+{
+  const ElectorLeadership *leadership = self->leadership;
+  const ElectorTenure *last =
+      leadership->tenures->len > 0 ? leadership->tenures->pdata[leadership->tenures->len - 1] : NULL;
+  const ElectorMember *member = last != NULL ? elector_cluster_get_member (self->cluster, last->leader) : NULL;
+
+  if (member == NULL)
+    return;
+  if (last->step_down != NULL || elector_member_find_absence (member, leadership->last) != NULL
+      || (self->incidents->len > 0
+          && elector_cluster_report_get_incident (self, self->incidents->len - 1)->vacancy->after == NULL))
+    g_string_append (text, _ ("no leader is known"));
+  else if (leadership->is_known_throughout || (last->elected != NULL && !member->is_filtered))
+    g_string_append_printf (text, _ ("%s leads"), member->name);
+  else
+    g_string_append_printf (text, _ ("%s is the last known leader"), member->name);
+}
+
+char *
+elector_cluster_report_format_final_state (const ElectorClusterReport *self)
+{
+  const GArray *seconds = self->leadership->second_leaders;
+  g_autoptr (GString) text = g_string_new (NULL);
+  g_autoptr (GString) down = g_string_new (NULL);
+  guint n_down = 0;
+
+  add_leader (self, text);
+  for (guint i = 0; i < seconds->len; i++)
+    if (g_array_index (seconds, ElectorSecondLeader, i).to == G_MAXINT64)
+      add_clause (text, "; ",
+                  g_strdup_printf (_ ("%s acts as leader too"),
+                                   get_name (self, g_array_index (seconds, ElectorSecondLeader, i).claim->member)));
+  for (guint i = 1; i <= self->cluster->members->len; i++)
+    {
+      const ElectorMember *member = elector_cluster_get_member (self->cluster, i);
+      const ElectorOperation *operation = elector_member_find_operation (member, G_MAXINT64, G_MAXINT64);
+
+      if (elector_member_find_absence (member, G_MAXINT64 - 1) == NULL)
+        continue;
+      add_clause (down, ", ",
+                  operation != NULL && operation->is_removal ? g_strdup_printf (_ ("%s (removed)"), member->name)
+                                                             : g_strdup (member->name));
+      n_down++;
+    }
+  if (n_down > 0)
+    add_clause (text, "; ",
+                g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s is down", "%s are down", n_down), down->str));
+  else if (text->len > 0)
+    add_clause (text, "; ", g_strdup (_ ("no member is known to be down")));
+  /* Translators: clauses like "n1 leads; n2 is down" */
+  return text->len > 0 ? g_strdup_printf (_ ("At the end, %s."), text->str) : NULL;
+}
+
+/* --- Each member --- */
+
+static char *
+format_exits (ElectorProcessEnd exit, guint n)
+{
+  g_autofree char *times =
+      n == 1 ? g_strdup (_ ("once")) : g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u time", "%u times", n), n);
+
+  /* Translators: these follow the name of a member; %s is "once" or "3 times" */
+  return g_strdup_printf (exit == ELECTOR_PROCESS_END_SHUTDOWN ? _ ("was stopped %s")
+                          : exit == ELECTOR_PROCESS_END_CRASH  ? _ ("crashed %s")
+                                                               : _ ("was down %s"),
+                          times);
+}
+
+static char *
+format_absences (const ElectorMember *member)
+{
+  g_autoptr (GString) text = g_string_new (NULL);
+  g_autofree char *duration = NULL;
+  guint counts[ELECTOR_N_PROCESS_ENDS] = { 0 };
+  gboolean is_open = FALSE;
+  ElectorTime total = 0;
+  guint n_measured = 0;
+
+  for (guint i = 0; i < member->processes->len; i++)
+    {
+      const ElectorMemberProcess *process = elector_member_get_process (member, i);
+
+      counts[process->exit]++;
+      is_open = process->end != NULL && process->down_to == G_MAXINT64;
+      if (process->end == NULL || is_open || process->down_to == process->down_from
+          || !elector_fact_is_timed (process->first))
+        continue;
+      total += process->down_to - process->down_from;
+      n_measured++;
+    }
+  for (ElectorProcessEnd exit = ELECTOR_PROCESS_END_SHUTDOWN; exit < ELECTOR_N_PROCESS_ENDS; exit++)
+    if (counts[exit] > 0)
+      add_clause (text, _ (" and "), format_exits (exit, counts[exit]));
+  if (text->len == 0)
+    return NULL;
+  duration = elector_format_elapsed (total);
+  if (is_open)
+    /* Translators: here and below, a member, "was stopped once", and perhaps a duration */
+    return g_strdup_printf (_ ("%s %s, and no line shows its return."), member->name, text->str);
+  if (n_measured == 0)
+    return g_strdup_printf (_ ("%s %s, for an unknown time."), member->name, text->str);
+  return g_strdup_printf (n_measured + counts[ELECTOR_PROCESS_END_NONE] < member->processes->len
+                              ? _ ("%s %s, for at least %s.")
+                          : n_measured > 1 ? _ ("%s %s, for %s in all.")
+                                           : _ ("%s %s, for %s."),
+                          member->name, text->str, duration);
+}
+
+static char *
+format_second_leader (const ElectorClusterReport *self, guint member)
+{
+  const GArray *seconds = self->leadership->second_leaders;
+  g_autofree char *duration = NULL;
+  ElectorTime total = 0;
+
+  for (guint i = 0; i < seconds->len; i++)
+    {
+      const ElectorSecondLeader *second = &g_array_index (seconds, ElectorSecondLeader, i);
+
+      if (second->claim->member == member && second->to == G_MAXINT64)
+        return g_strdup_printf (_ ("%s became a second leader, and no line shows that it was demoted."),
+                                get_name (self, member));
+      if (second->claim->member == member && elector_fact_is_timed (second->claim))
+        total += second->to - second->claim->time;
+    }
+  duration = elector_format_elapsed (total);
+  return total > 0 ? g_strdup_printf (_ ("%s was a second leader for %s."), get_name (self, member), duration) : NULL;
+}
+
+char **
+elector_cluster_report_list_members (const ElectorClusterReport *self)
+{
+  g_autoptr (GStrvBuilder) list = g_strv_builder_new ();
+
+  for (guint i = 1; i <= self->cluster->members->len; i++)
+    {
+      g_autofree char *absences = format_absences (elector_cluster_get_member (self->cluster, i));
+      g_autofree char *second = format_second_leader (self, i);
+
+      if (absences != NULL)
+        g_strv_builder_add (list, absences);
+      if (second != NULL)
+        g_strv_builder_add (list, second);
+    }
+  return g_strv_builder_end (list);
+}

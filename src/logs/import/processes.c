@@ -1,0 +1,361 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+#include "logs/import/processes.h"
+
+#include "trace/elector-trace.h"
+
+/* The lines of a process trail its stop, and usually precede its start, by less than this. */
+#define MARGIN (5 * ELECTOR_SEC)
+
+/* Peers try a broken connection again within this time. */
+#define RETRY_TIME (12 * ELECTOR_SEC)
+
+#define ENDS (ELECTOR_FACT_BIT (STOP) | ELECTOR_FACT_BIT (DIED))
+
+static ElectorMemberProcess *
+get_process (ElectorMember *member, guint i)
+{
+  return &g_array_index (member->processes, ElectorMemberProcess, i);
+}
+
+/* --- The member's own log --- */
+
+/* One start has several lines, but each of them only once. A log may also lack the start that follows an end. starts
+ * has the patterns of the current process's start, and is 0 once that is over. */
+static gboolean
+begins_process (const ElectorMemberProcess *current, guint64 starts, const ElectorFact *fact)
+{
+  if (fact->kind == ELECTOR_FACT_START)
+    return starts == 0 || (starts >> fact->pattern % 64 & 1) != 0;
+  if (fact->kind == ELECTOR_FACT_ERROR)
+    return FALSE;
+  return current == NULL || (current->end != NULL && fact->time - current->last_seen > MARGIN);
+}
+
+static void
+read_own_line (ElectorMemberProcess *process, const ElectorFact *fact)
+{
+  gboolean is_certain = !elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE);
+
+  if (fact->kind != ELECTOR_FACT_ERROR || process->end == NULL)
+    process->last_seen = fact->time;
+  if (fact->kind == ELECTOR_FACT_START && elector_fact_has (fact, ELECTOR_FACT_IS_BOOTSTRAP))
+    process->is_restart = FALSE;
+  if (fact->kind == ELECTOR_FACT_SIGNAL && is_certain && process->signal == NULL && process->end == NULL)
+    process->signal = fact;
+  if (fact->kind == ELECTOR_FACT_DIED ? process->end == NULL || process->end->kind != ELECTOR_FACT_DIED
+                                      : fact->kind == ELECTOR_FACT_STOP && is_certain && process->end == NULL)
+    process->end = fact;
+}
+
+static void
+split_log (ElectorMember *member)
+{
+  ElectorMemberProcess *current = NULL;
+  gboolean is_setting_up = FALSE; /* The next start is a step in setting up a new cluster. */
+  guint64 starts = 0;
+
+  for (guint i = 0; i < member->facts->len; i++)
+    {
+      const ElectorFact *fact = elector_member_get_fact (member, i);
+
+      if (current != NULL && elector_fact_has (fact, ELECTOR_FACT_IS_PRIMARY))
+        current->primary = fact;
+      is_setting_up |=
+          current != NULL && fact->kind == ELECTOR_FACT_NONE && elector_fact_has (fact, ELECTOR_FACT_IS_BOOTSTRAP);
+      if (!elector_fact_is (fact, ELECTOR_FACTS_ACTIVITY))
+        continue;
+      if (!is_setting_up && begins_process (current, starts, fact))
+        {
+          ElectorMemberProcess next = { .first = fact,
+                                        .is_restart = current != NULL && fact->kind == ELECTOR_FACT_START };
+
+          g_array_append_val (member->processes, next);
+          current = get_process (member, member->processes->len - 1);
+          starts = 0;
+        }
+      is_setting_up = is_setting_up && !elector_fact_is (fact, ELECTOR_FACTS_PROCESS_END);
+      if (fact->kind == ELECTOR_FACT_START)
+        starts |= G_GUINT64_CONSTANT (1) << fact->pattern % 64;
+      else if (elector_fact_is (fact, ELECTOR_FACTS_PROCESS_END | ELECTOR_FACT_BIT (LEADER)))
+        starts = 0;
+      if (current != NULL)
+        read_own_line (current, fact);
+    }
+}
+
+/* Unrecognized lines show that a process ran too, unless they may be the first ones of the next. */
+static void
+read_other_lines (const ElectorMember *member, ElectorMemberProcess *process, const ElectorFact *next)
+{
+  guint i = next != NULL ? elector_facts_seek (member->other_lines, next->time - MARGIN) : member->other_lines->len;
+
+  while (i-- > 0 && process->end == NULL)
+    {
+      const ElectorFact *line = &g_array_index (member->other_lines, ElectorFact, i);
+
+      if (line->time <= process->last_seen)
+        break;
+      if (elector_fact_is_timed (line) && !elector_fact_has (line, ELECTOR_FACT_IS_FOREIGN))
+        process->last_seen = line->time;
+    }
+}
+
+/* --- What its peers log --- */
+
+static gboolean
+shows_life (const ElectorFact *fact)
+{
+  const guint32 messages = ELECTOR_FACT_BIT (REACHABLE) | ELECTOR_FACT_BIT (VOTE) | ELECTOR_FACT_BIT (ANSWER)
+                           | ELECTOR_FACT_BIT (NEWER) | ELECTOR_FACT_BIT (LED) | ELECTOR_FACT_BIT (TAKE_OVER)
+                           | ELECTOR_FACT_BIT (RESTARTED) | ELECTOR_FACT_BIT (LEADER);
+
+  return elector_fact_is (fact, messages) && !elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE);
+}
+
+static gboolean
+shows_broken_connection (const ElectorFact *fact)
+{
+  return elector_fact_is (fact, ELECTOR_FACT_BIT (SILENT) | ELECTOR_FACT_BIT (ERROR))
+         && (elector_fact_has (fact, ELECTOR_FACT_IS_REFUSED) || fact->error == ELECTOR_ERROR_KIND_CLOSED);
+}
+
+/* Returns for each member the other members' lines about it, by time. A process that stops closes its own connections,
+ * so its errors do not count. A refusal that names no peer is about the leader. Only the first of a series counts, and
+ * none just after a start, because the writer may still follow a former leader. */
+static GPtrArray *
+collect_mentions (const ElectorCluster *self)
+{
+  g_autoptr (GPtrArray) facts = elector_cluster_merge_facts (self, ELECTOR_FACTS_ACTIVITY);
+  g_autofree gint64 *outdated_until = g_new0 (gint64, self->members->len + 1);
+  GPtrArray *mentions = g_ptr_array_new_with_free_func ((GDestroyNotify) g_ptr_array_unref);
+  guint leader = 0;
+
+  for (guint i = 0; i < self->members->len; i++)
+    g_ptr_array_add (mentions, g_ptr_array_new ());
+  for (guint i = 0; i < facts->len; i++)
+    {
+      const ElectorFact *fact = facts->pdata[i];
+      gboolean is_unnamed =
+          fact->kind == ELECTOR_FACT_ERROR && fact->peer == 0 && elector_fact_has (fact, ELECTOR_FACT_IS_REFUSED);
+      guint subject = is_unnamed && fact->time > outdated_until[fact->member] ? leader : fact->peer;
+
+      if (fact->kind == ELECTOR_FACT_LEADER && (leader == 0 || shows_life (fact)))
+        leader = fact->peer != 0 ? fact->peer : fact->member;
+      if (is_unnamed || fact->kind == ELECTOR_FACT_START)
+        outdated_until[fact->member] = fact->time + MARGIN / 2;
+      if (subject != 0 && subject != fact->member
+          && (shows_life (fact)
+              || !elector_member_is_stopping (elector_cluster_get_member (self, fact->member), fact->time)))
+        g_ptr_array_add (mentions->pdata[subject - 1], (gpointer) fact);
+    }
+  return mentions;
+}
+
+/* What the peers log about a process between its last line and the next process. */
+typedef struct
+{
+  const ElectorFact *broken; /* the first closed or refused connection since the last sign of life */
+  gboolean is_confirmed;     /* A refusal follows, so that was not the network's doing. */
+  const ElectorFact *life;   /* the first sign of life that cannot be a message in flight */
+  gboolean is_orderly;       /* A peer has seen it shut down. */
+} Reports;
+
+/* A prober may repeat its last refusal for a while after a start, so that begins no absence. */
+static Reports
+read_reports (const GPtrArray *mentions, const ElectorMemberProcess *process, gint64 to)
+{
+  gint64 stale_until = process->first->kind == ELECTOR_FACT_START ? process->first->time + RETRY_TIME : G_MININT64;
+  gint64 from = process->last_seen;
+  const ElectorFact *const *lines = (const ElectorFact *const *) mentions->pdata;
+  Reports reports = { 0 };
+
+  for (guint i = ELECTOR_BISECT (j, 0, mentions->len, lines[j]->time < from); i < mentions->len && lines[i]->time < to;
+       i++)
+    {
+      const ElectorFact *line = lines[i];
+
+      if (reports.life != NULL && reports.is_confirmed && line->time - reports.life->time > RETRY_TIME)
+        break;
+      if (reports.broken == NULL && line->peer != 0 && line->time < stale_until
+          && elector_fact_has (line, ELECTOR_FACT_IS_REFUSED))
+        continue;
+      reports.is_orderly |= line->kind == ELECTOR_FACT_PEER_STOPPED;
+      if (shows_life (line) && reports.life == NULL && line->time > from + ELECTOR_SEC)
+        reports.life = line;
+      if (shows_broken_connection (line))
+        {
+          /* A peer that was paused reads old messages, and at once finds the connection closed. */
+          if (reports.life != NULL && line->time - reports.life->time < ELECTOR_SEC)
+            reports.life = NULL;
+          reports.broken = reports.broken != NULL ? reports.broken : line;
+          reports.is_confirmed |= line->peer != 0 && elector_fact_has (line, ELECTOR_FACT_IS_REFUSED);
+        }
+      else if (line->kind == ELECTOR_FACT_TIMEOUT && reports.broken != NULL && reports.broken->peer == 0)
+        reports.is_confirmed = TRUE;
+      else if (!reports.is_confirmed && (shows_life (line) || line->error == ELECTOR_ERROR_KIND_TIMEOUT))
+        reports.broken = NULL;
+    }
+  return reports;
+}
+
+/* --- Absences --- */
+
+/* A crash needs a line that says so, or a whole log that would have shown a shutdown. */
+static ElectorProcessEnd
+find_exit (const ElectorCluster *self, const ElectorMember *member, const ElectorMemberProcess *process,
+           const Reports *reports)
+{
+  if (process->signal != NULL || reports->is_orderly || process->end->kind == ELECTOR_FACT_STOP)
+    return ELECTOR_PROCESS_END_SHUTDOWN;
+  if (process->end->kind == ELECTOR_FACT_DIED)
+    return ELECTOR_PROCESS_END_CRASH;
+  if (member->is_filtered || self->system->has_silent_stop
+      || !elector_log_system_logs (self->system, ELECTOR_FACT_STOP, 0)
+      || elector_member_find_other_line (member, ELECTOR_FACT_IS_STOPPING, process->last_seen - MARGIN,
+                                         process->down_from)
+             != NULL)
+    return ELECTOR_PROCESS_END_UNKNOWN;
+  return ELECTOR_PROCESS_END_CRASH;
+}
+
+/* next is the first line of the next process, or NULL. */
+static void
+find_absence (const ElectorCluster *self, const ElectorMember *member, ElectorMemberProcess *process,
+              const ElectorFact *next, const GPtrArray *mentions)
+{
+  gint64 back = next != NULL ? next->time : G_MAXINT64;
+  gboolean restarts = next != NULL && next->kind == ELECTOR_FACT_START;
+  Reports reports = read_reports (mentions, process, back);
+
+  /* A signal stands for the stop, unless the process has gone on, or reports an error instead. */
+  if (process->end == NULL && process->signal != NULL
+      && process->last_seen - process->signal->time < ELECTOR_START_UP_TIME
+      && (restarts
+          || elector_member_find_first (member, ELECTOR_FACT_BIT (ERROR), process->signal->time, back) == NULL))
+    process->end = process->signal;
+  process->down_from = process->end != NULL ? process->last_seen : back;
+  process->down_to = back;
+
+  /* A peer that goes on would have logged a new connection. */
+  if (reports.broken != NULL && reports.broken->peer != 0)
+    {
+      const ElectorMember *peer = elector_cluster_get_member (self, reports.broken->member);
+
+      reports.is_confirmed |= !peer->is_filtered && (peer->kinds & ELECTOR_FACT_BIT (REACHABLE)) != 0
+                              && elector_member_covers (peer, reports.broken->time, reports.broken->time + MARGIN);
+    }
+
+  /* A log that ends while the peers still hear the member is an excerpt. */
+  if (process->end == NULL && !member->is_filtered && reports.broken != NULL
+      && (restarts || (reports.is_confirmed && (reports.life == NULL || reports.life->time > reports.broken->time))))
+    {
+      process->end = reports.broken;
+      process->down_from = reports.broken->time;
+    }
+  process->end = process->end != NULL ? process->end : next;
+  if (process->end == NULL)
+    return;
+  if (reports.life != NULL && reports.life->time > process->down_from)
+    process->down_to = reports.life->time;
+  else if (!restarts && (next != NULL || !elector_member_would_show (member, ELECTOR_FACT_BIT (START))))
+    process->down_to = process->down_from;
+  process->exit = find_exit (self, member, process, &reports);
+
+  /* A log that lacks the return may lack the shutdown too. */
+  if (!restarts && reports.life != NULL && process->end == reports.broken && process->exit == ELECTOR_PROCESS_END_CRASH)
+    process->exit = ELECTOR_PROCESS_END_UNKNOWN;
+}
+
+void
+elector_cluster_find_processes (ElectorCluster *self)
+{
+  g_autoptr (GPtrArray) mentions = NULL;
+
+  for (guint i = 1; i <= self->members->len; i++)
+    split_log (elector_cluster_get_member (self, i));
+  mentions = collect_mentions (self);
+  for (guint i = 1; i <= self->members->len; i++)
+    {
+      ElectorMember *member = elector_cluster_get_member (self, i);
+
+      for (guint k = 0; k < member->processes->len; k++)
+        {
+          const ElectorFact *next = k + 1 < member->processes->len ? get_process (member, k + 1)->first : NULL;
+
+          read_other_lines (member, get_process (member, k), next);
+          find_absence (self, member, get_process (member, k), next, mentions->pdata[i - 1]);
+        }
+    }
+}
+
+/* --- Questions --- */
+
+static guint
+count_begun (const ElectorMember *self, gint64 time)
+{
+  return ELECTOR_BISECT (i, 0, self->processes->len, elector_member_get_process (self, i)->first->time <= time);
+}
+
+const ElectorMemberProcess *
+elector_member_find_process (const ElectorMember *self, gint64 time)
+{
+  guint n = count_begun (self, time);
+
+  return n > 0 ? elector_member_get_process (self, n - 1) : NULL;
+}
+
+const ElectorMemberProcess *
+elector_member_find_next_process (const ElectorMember *self, gint64 time)
+{
+  guint n = count_begun (self, time);
+
+  return n < self->processes->len ? elector_member_get_process (self, n) : NULL;
+}
+
+const ElectorMemberProcess *
+elector_member_find_absence (const ElectorMember *self, gint64 time)
+{
+  const ElectorMemberProcess *process = elector_member_find_process (self, time);
+
+  return process != NULL && process->down_from <= time && time < process->down_to ? process : NULL;
+}
+
+/* A log that does not begin with a start is that of a process which ran before. */
+gboolean
+elector_member_runs_at (const ElectorMember *self, gint64 time)
+{
+  const ElectorMemberProcess *process = elector_member_find_process (self, time);
+
+  if (process == NULL)
+    return self->processes->len > 0 && elector_member_get_process (self, 0)->first->kind != ELECTOR_FACT_START;
+  return time <= process->last_seen;
+}
+
+gboolean
+elector_member_is_stopping (const ElectorMember *self, gint64 time)
+{
+  const ElectorMemberProcess *process = elector_member_find_process (self, time);
+
+  return process != NULL
+         && ((process->signal != NULL && process->signal->time <= time)
+             || (process->end != NULL && elector_fact_is (process->end, ENDS) && process->end->time <= time));
+}
+
+/* Lines may have the same timestamp, so their order decides. */
+gboolean
+elector_member_is_starting (const ElectorMember *self, const ElectorFact *line, guint32 progress, gint64 since)
+{
+  for (const ElectorFact *fact = line; fact > elector_member_get_fact (self, 0) && fact[-1].time >= since; fact--)
+    if (elector_fact_is (fact - 1, ELECTOR_FACT_BIT (START) | progress))
+      return fact[-1].kind == ELECTOR_FACT_START;
+  return FALSE;
+}
+
+const char *
+elector_process_end_to_id (ElectorProcessEnd exit)
+{
+  static const char *const ids[ELECTOR_N_PROCESS_ENDS] = { NULL, "shutdown", "crash", "unknown" };
+
+  return ids[exit];
+}
