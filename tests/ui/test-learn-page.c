@@ -77,7 +77,7 @@ test_sections (void)
     { "Why do we need a leader?", "Split brain" },
     { "Lessons", "Open a Lesson File…" },
     { "Real systems", "Diagnose Cluster Logs…" },
-    { "The code", "Watch this line run" },
+    { "The code", "Watch This Line Run" },
     { "Bully or Raft?", "No committed write is lost in a partition. Uncommitted ones can be." },
     { "Challenges", "Can you break it?" },
     { "Exercises", "Textbook Exercise" },

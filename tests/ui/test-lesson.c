@@ -343,7 +343,7 @@ test_progress (void)
   g_assert_cmpstr (get_text (&self, "status"), ==, "0 of 3 correct on the first try");
   g_assert_true (is_on_learn_page ("0 of 3 correct")); /* done, however the learner leaves it */
   elector_lesson_bar_focus (ELECTOR_LESSON_BAR (self.bar));
-  g_assert_cmpstr (gtk_button_get_label (GTK_BUTTON (get_focus (&self))), ==, "_Next lesson");
+  g_assert_cmpstr (gtk_button_get_label (GTK_BUTTON (get_focus (&self))), ==, "_Next Lesson");
   g_assert_false (gtk_widget_get_has_tooltip (get_focus (&self)));
   press_enter (&self);
   g_assert_cmpstr (get_text (&self, "title"), ==, "Step 1 of 10 · Bully, step by step");

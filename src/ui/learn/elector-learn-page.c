@@ -447,7 +447,7 @@ update_start (ElectorLearnPage *self)
     {
       g_autofree char *text = g_strdup_printf (_("Continue: %s"), elector_scenario_get_title (next->scenario));
 
-      adw_button_content_set_label (self->start_content, n_done > 0 ? text : _("Start the first lesson"));
+      adw_button_content_set_label (self->start_content, n_done > 0 ? text : _("Start the First Lesson"));
       gtk_actionable_set_action_target (self->start, "s", next->id);
       gtk_actionable_set_action_name (self->start, "win.start-lesson");
     }

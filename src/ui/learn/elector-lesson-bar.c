@@ -548,10 +548,10 @@ update_buttons (ElectorLessonBar *self)
   gtk_widget_action_set_enabled (GTK_WIDGET (self), "lesson.next", done);
   gtk_button_set_label (GTK_BUTTON (self->next),
                         wanders                           ? _("Ba_ck to the Lesson")
-                        : next != NULL                    ? _("_Next lesson")
+                        : next != NULL                    ? _("_Next Lesson")
                         : !last                           ? _("_Continue")
                         : challenge || lesson->id == NULL ? _("_Finish")
-                                                          : _("Compare them"));
+                                                          : _("Compare Them"));
   /* The pointer rests on this button, so a tooltip would cover the summary. */
   gtk_accessible_update_property (GTK_ACCESSIBLE (self->next), GTK_ACCESSIBLE_PROPERTY_DESCRIPTION,
                                   next != NULL && !wanders ? elector_scenario_get_title (next->scenario) : "", -1);
