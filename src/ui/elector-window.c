@@ -1039,8 +1039,10 @@ present_action (GtkWidget *widget, const char *name, GVariant *parameter)
   ElectorWindow *self = ELECTOR_WINDOW (widget);
   gboolean is_exercise = GTK_IS_STACK (elector_window_get_page (self)) && self->hall.page != NULL;
 
-  if (!self->hall.on && !is_exercise
-      && (is_showdown (self) || !gtk_widget_get_visible (elector_simulate_page_get_lesson_bar (self->simulate))))
+  if (!self->hall.on && is_showdown (self))
+    gtk_widget_activate_action (GTK_WIDGET (self->showdown_page), "showdown.show-first", NULL);
+  else if (!self->hall.on && !is_exercise
+           && !gtk_widget_get_visible (elector_simulate_page_get_lesson_bar (self->simulate)))
     elector_player_seek_time (get_player (self), -1);
   hall_action (widget, name, parameter);
 }
