@@ -49,7 +49,7 @@ def running_called_down(oracle, answer):
     for warning in answer["warnings"]:
         member = oracle.process(warning["member"])
         absences = oracle.absences(member)
-        least = {"member-died": 1, "member-stopped": 1, "restart-loop": 3}.get(warning["kind"], 0)
+        least = {"member-died": 1, "restart-loop": 3}.get(warning["kind"], 0)
         if len(absences) < least:
             yield f"{warning['kind']} of {member}, which ended {len(absences)} times"
         if warning["kind"] == "member-stopped" and not any(gone.end == inf for gone in absences):
