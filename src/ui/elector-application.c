@@ -9,6 +9,7 @@
 #include "script/consent.h"
 #include "script/shipped/shipped.h"
 #include "ui/widgets/screen-pen.h"
+#include "window-info.h"
 
 #include <glib/gi18n.h>
 #include <gtksourceview/gtksource.h>
@@ -17,19 +18,7 @@
 static void
 about_action (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
-  const char *authors[] = { _("The Elector authors"), NULL };
-
-  gtk_show_about_dialog (gtk_application_get_active_window (user_data),
-                         "program-name", "Elector",
-                         "version", ELECTOR_VERSION,
-                         "logo-icon-name", "org.elector.Elector",
-                         "comments", _("Watch, break and understand leader election"),
-                         "copyright", "© 2026 The Elector authors",
-                         "license-type", GTK_LICENSE_GPL_3_0,
-                         "authors", authors,
-                         /* Translators: your names, one a line */
-                         "translator-credits", _("translator-credits"),
-                         NULL);
+  elector_about_present (gtk_application_get_active_window (user_data), ELECTOR_VERSION);
 }
 
 static void

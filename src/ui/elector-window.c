@@ -31,6 +31,7 @@
 #include "window-files.h"
 #include "window-save.h"
 #include "window-hall.h"
+#include "window-info.h"
 #include "window-size.h"
 #include "window-open.h"
 #include "window-recovery.h"
@@ -840,50 +841,6 @@ document_cb (ElectorWindow *self)
 
 /* --- Setting up --- */
 
-/* What keys activate everywhere; those of the other shortcuts in help-overlay.ui are bound by widgets. */
-static const struct
-{
-  const char *action;
-  const char *keys[3];
-} accelerators[] = {
-  { "window.close", { "<Ctrl>w" } },
-  { "win.new", { "<Ctrl>n" } },
-  { "win.open", { "<Ctrl>o" } },
-  { "win.save", { "<Ctrl>s" } },
-  { "win.save-as", { "<Ctrl><Shift>s" } },
-  { "win.export", { "<Ctrl>e" } },
-  { "win.show-page::learn", { "<Alt>1" } },
-  { "win.show-page::simulate", { "<Alt>2" } },
-  { "win.show-page::showdown", { "<Alt>3" } },
-  { "win.show-page::lab", { "<Alt>4" } },
-  { "win.show-logs", { "<Alt>5" } },
-  { "win.show-help-overlay", { "<Ctrl>question" } },
-  { "win.help", { "F1" } },
-  { "win.say-standing", { "F2" } },
-  { "win.say-state", { "<Shift>F2" } },
-  { "win.say-keys", { "<Ctrl>F2" } },
-  { "win.toggle-waiting", { "F3" } },
-  { "win.focus-assignment::checks", { "F6" } },
-  { "win.focus-assignment::task", { "<Shift>F6" } },
-  { "win.focus-code", { "<Ctrl>F6" } },
-  { "app.quit", { "<Ctrl>q" } },
-  { "win.toggle-side-panel", { "F9" } },
-  { "win.hall", { "F11" } },
-  { "win.present", { "F5" } },
-  { "win.show-timeline", { "<Ctrl>d" } },
-  { "win.show-inspector", { "<Ctrl>i" } },
-  { "win.reset", { "<Ctrl>r" } },
-  { "win.undo", { "<Ctrl>z" } },
-  { "win.redo", { "<Ctrl><Shift>z" } },
-};
-
-void
-elector_window_set_accelerators (GtkApplication *application)
-{
-  for (gsize i = 0; i < G_N_ELEMENTS (accelerators); i++)
-    gtk_application_set_accels_for_action (application, accelerators[i].action, accelerators[i].keys);
-}
-
 /* The settings that menus and keys change, by actions of the same names. */
 static const char *const settings_actions[] = { "show-timeline", "show-inspector", "use-writing-layout",
                                                 "force-screen-reader-mode" };
@@ -1004,13 +961,16 @@ help_action (GtkWidget *widget, const char *name, GVariant *parameter)
 }
 
 static void
+shortcuts_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  elector_shortcuts_present (GTK_WINDOW (widget));
+}
+
+static void
 signs_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
-  ElectorWindow *self = ELECTOR_WINDOW (widget);
-  gboolean has_one_run = adw_view_stack_get_visible_child (self->pages) == GTK_WIDGET (self->simulate);
-
-  elector_legend_present_signs (GTK_WINDOW (self),
-                                has_one_run ? elector_simulation_get_state (self->simulation)->config : NULL);
+  elector_legend_present_signs (GTK_WINDOW (widget),
+                                elector_simulation_get_state (ELECTOR_WINDOW (widget)->simulation)->config);
 }
 
 /* Presents the current page; from one that has no slides, Simulate. */
@@ -1076,6 +1036,7 @@ install_actions (GtkWidgetClass *klass)
   gtk_widget_class_install_action (klass, "win.ask-from-here", NULL, ask_from_here_action);
   gtk_widget_class_install_action (klass, "win.close-error", NULL, close_error_action);
   gtk_widget_class_install_action (klass, "win.help", NULL, help_action);
+  gtk_widget_class_install_action (klass, "win.show-help-overlay", NULL, shortcuts_action);
   gtk_widget_class_install_action (klass, "win.signs", NULL, signs_action);
   gtk_widget_class_install_action (klass, "win.hall", NULL, hall_action);
   gtk_widget_class_install_action (klass, "win.present", NULL, present_action);

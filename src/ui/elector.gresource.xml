@@ -48,7 +48,6 @@
     <file preprocess="xml-stripblanks" alias="elector-troubles.ui">simulate/elector-troubles.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-simulate-page.ui">simulate/elector-simulate-page.ui</file>
     <file preprocess="xml-stripblanks">elector-window.ui</file>
-    <file preprocess="xml-stripblanks" alias="gtk/help-overlay.ui">help-overlay.ui</file>
     <file alias="lab.css">lab/lab.css</file>
     <file alias="learn.css">learn/learn.css</file>
     <file alias="lesson.css">learn/lesson.css</file>
@@ -58,6 +57,7 @@
     <file alias="stage.css">stage/stage.css</file>
     <file>style.css</file>
     <file alias="timeline.css">timeline/timeline.css</file>
+    <file alias="icons/scalable/apps/org.elector.Elector.svg">../../data/icons/hicolor/scalable/apps/org.elector.Elector.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-branch-symbolic.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-crown-symbolic.svg</file>
     <file preprocess="xml-stripblanks">icons/scalable/actions/elector-side-panel-symbolic.svg</file>

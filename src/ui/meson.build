@@ -102,6 +102,7 @@ ui_sources = files(
   'window-editor.c',
   'window-files.c',
   'window-hall.c',
+  'window-info.c',
   'window-logs.c',
   'window-open.c',
   'window-recent.c',

@@ -5,6 +5,7 @@
 #include "ui/widgets/helpers.h"
 #include "window-files.h"
 
+#include <glib/gi18n.h>
 #include <string.h>
 
 #define RECENT_MAX 8
@@ -28,6 +29,8 @@ elector_files_fill_recent (ElectorFiles *self)
       g_menu_item_set_action_and_target (item, "win.open-recent", "s", uris[i]);
       g_menu_append_item (self->recent, item);
     }
+  if (uris[0] == NULL) /* An item whose action does not exist is insensitive. */
+    g_menu_append (self->recent, _("No Recent Files"), "win.none");
 }
 
 /* Puts a file to the top of the list, or takes it off. */

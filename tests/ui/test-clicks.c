@@ -266,6 +266,8 @@ tour_simulate (Fixture *self)
     {
       ui_fixture_wait_mapped (GTK_WIDGET (gtk_menu_button_get_popover (menu)));
       settle (self);
+      click_button (self, "submenu", find_text (GTK_WIDGET (menu), "Edit"));
+      settle (self);
       click_button (self, "menu item", find_text (GTK_WIDGET (menu), "Undo"));
       gtk_menu_button_popdown (menu);
     }

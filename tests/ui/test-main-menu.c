@@ -1,15 +1,19 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The main menu is short, and what release 1.0.0 had in it can still be reached by mouse and by its shortcut. */
+/* The main menu is short, and what earlier releases had in menus can still be reached by mouse and by its shortcut. */
 
+#include "core/node-text.h"
+#include "protocols/registry.h"
 #include "ui-fixture.h"
+#include "ui/code/elector-algorithm-chooser.h"
+#include "ui/simulate/elector-troubles.h"
 #include "ui/stage/elector-stage.h"
 #include "ui/stage/stage-menu.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/speech.h"
 #include "ui/window-recent.h"
 
-#define MAX_ITEMS 14
+#define MAX_ITEMS 12
 
 /* What a screen of 768 pixels leaves below a desktop's panel and the header bar. */
 #define MAX_HEIGHT 640
@@ -23,7 +27,7 @@ typedef enum
   NODE_MENU,
 } Place;
 
-/* Open, and the main menu of release 1.0.0. */
+/* The main menu and the Algorithm menu of releases 1.0.0 to 1.6.0. */
 static const struct
 {
   const char *action;
@@ -33,6 +37,10 @@ static const struct
   const char *by_mouse; /* likewise for the mouse */
 } old_items[] = {
   { "win.new-algorithm", SIMULATE },
+  { "win.new-lock", SIMULATE },
+  { "win.new-session-lock", SIMULATE },
+  { "win.run-program", SIMULATE },
+  { "win.force-screen-reader-mode", MAIN_MENU },
   { "win.open-algorithm", SIMULATE },
   { "win.save-algorithm", SIMULATE, "<Ctrl>s", "win.save" },
   { "win.save-algorithm-as", SIMULATE, "<Ctrl><Shift>s", "win.save-as" },
@@ -50,10 +58,20 @@ static const struct
   { "win.show-timeline", STAGE_MENU, "<Ctrl>d" },
   { "win.show-inspector", NODE_MENU, "<Ctrl>i", NULL, "simulate.inspect" },
   { "win.use-writing-layout", SIMULATE },
-  { "win.signs", STAGE_MENU },
+  { "win.signs", STAGE_MENU, NULL, NULL, "stage.legend" },
   { "win.show-help-overlay", MAIN_MENU, "<Ctrl>question" },
   { "win.help", MAIN_MENU, "F1" },
   { "app.about", MAIN_MENU },
+};
+
+/* The other accelerators of release 1.6.0. */
+static const char *const old_keys[][2] = {
+  { "<Ctrl>w", "window.close" },           { "<Ctrl>n", "win.new" },         { "<Alt>1", "win.show-page" },
+  { "<Alt>2", "win.show-page" },           { "<Alt>3", "win.show-page" },    { "<Alt>4", "win.show-page" },
+  { "<Alt>5", "win.show-logs" },           { "F2", "win.say-standing" },     { "<Shift>F2", "win.say-state" },
+  { "<Ctrl>F2", "win.say-keys" },          { "F3", "win.toggle-waiting" },   { "F6", "win.focus-assignment" },
+  { "<Shift>F6", "win.focus-assignment" }, { "<Ctrl>F6", "win.focus-code" }, { "<Ctrl>q", "app.quit" },
+  { "F9", "win.toggle-side-panel" },       { "F5", "win.present" },          { "<Ctrl>r", "win.reset" },
 };
 
 static GMenuModel *
@@ -100,6 +118,8 @@ has_button (GtkWidget *widget, const char *action)
       && (!gtk_widget_get_visible (widget) || !gtk_widget_get_child_visible (widget)
           || !gtk_widget_get_can_target (widget) || !gtk_widget_get_sensitive (widget)))
     return FALSE;
+  if (GTK_IS_POPOVER_MENU (widget))
+    return has_item (gtk_popover_menu_get_menu_model (GTK_POPOVER_MENU (widget)), action);
   if (GTK_IS_ACTIONABLE (widget) && g_strcmp0 (gtk_actionable_get_action_name (GTK_ACTIONABLE (widget)), action) == 0)
     return TRUE;
   for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL;
@@ -224,6 +244,9 @@ test_shortcuts (void)
         && !is_bound (window, old_items[i].keys,
                       old_items[i].by_keys != NULL ? old_items[i].by_keys : old_items[i].action))
       g_test_fail_printf ("%s has lost %s", old_items[i].action, old_items[i].keys);
+  for (gsize i = 0; i < G_N_ELEMENTS (old_keys); i++)
+    if (!is_bound (window, old_keys[i][0], old_keys[i][1]))
+      g_test_fail_printf ("%s has lost %s", old_keys[i][1], old_keys[i][0]);
   ui_fixture_close (GTK_WINDOW (window));
 }
 
@@ -317,6 +340,105 @@ test_screen_reader_bar (void)
   g_settings_reset (elector_settings_get (), "pause-at-key-events");
 }
 
+static void
+append_labels (GString *text, GtkWidget *widget)
+{
+  if (GTK_IS_LABEL (widget) && *gtk_label_get_text (GTK_LABEL (widget)) != '\0')
+    g_string_append_printf (text, "%s|", gtk_label_get_text (GTK_LABEL (widget)));
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL;
+       child = gtk_widget_get_next_sibling (child))
+    append_labels (text, child);
+}
+
+/* Returns the labels on the page of the dialog that an action opens. */
+static char *
+read_dialog (ElectorWindow *window, const char *action)
+{
+  GListModel *windows = gtk_window_get_toplevels ();
+  GString *text = g_string_new (NULL);
+  g_autoptr (GtkWidget) dialog = NULL;
+
+  ui_fixture_act (window, action);
+  dialog = g_list_model_get_item (windows, g_list_model_get_n_items (windows) - 1);
+  append_labels (text, ui_fixture_find (dialog, ADW_TYPE_PREFERENCES_PAGE));
+  gtk_window_destroy (GTK_WINDOW (dialog));
+  return g_string_free (text, FALSE);
+}
+
+/* The legend names each message of the algorithm, and has an entry only for the algorithms that can show it. */
+static void
+test_legend (void)
+{
+  static const char *const entries[][5] = {
+    { "VICTORY", "bully" },
+    { "nextIndex", "raft" },
+    { "Fencing token", "lease" },
+    { "|Store|", "lease" },
+    { "|Controller|", "kafka-partition" },
+    { "Log Entries", "raft", "kraft", "kafka-partition" },
+    { "Negative reply", "raft", "kraft", "lease" },
+  };
+  ElectorWindow *window = ui_fixture_open_window ();
+
+  for (guint i = 0; i < elector_registry_get_n_protocols (); i++)
+    {
+      const ElectorProtocol *protocol = elector_registry_get_protocol (i);
+      g_autofree char *text = NULL;
+
+      gtk_widget_activate_action (GTK_WIDGET (window), "win.choose-algorithm", "s", protocol->id);
+      text = read_dialog (window, "win.signs");
+      g_test_message ("%s: %s", protocol->id, text);
+      for (guint type = 0; type < protocol->messages.length; type++)
+        g_assert_true (strstr (text, elector_protocol_get_message_name (protocol, type)) != NULL
+                       || elector_protocol_get_meaning (protocol, type, 0) == ELECTOR_MEANING_WRITE);
+      for (gsize k = 0; k < G_N_ELEMENTS (entries); k++)
+        if ((strstr (text, entries[k][0]) != NULL) != g_strv_contains (entries[k] + 1, protocol->id))
+          g_test_fail_printf ("%s: %s", protocol->id, entries[k][0]);
+    }
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
+static void
+test_order (void)
+{
+  ElectorWindow *window = ui_fixture_open_window ();
+  GtkWidget *chooser = ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_ALGORITHM_CHOOSER);
+  g_autofree char *shortcuts = read_dialog (window, "win.show-help-overlay");
+  g_autoptr (GString) menu = g_string_new (NULL);
+
+  g_assert_true (g_str_has_prefix (shortcuts, "Playback|Start or pause|"));
+  gtk_menu_button_popup (ui_fixture_get_child (chooser, "button"));
+  append_labels (menu, ui_fixture_get_child (chooser, "list"));
+  g_assert_cmpstr (
+      menu->str, ==,
+      "Textbook|Bully|highest id|Ring|Chang–Roberts|Ring with a list|Hirschberg–Sinclair|two-way ring|"
+      "Real Systems|Raft|etcd, MongoDB|Lease|Kubernetes|KRaft|Kafka’s controllers|Kafka partition|ZooKeeper|");
+  gtk_menu_button_popdown (ui_fixture_get_child (chooser, "button"));
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
+static void
+test_sliders (void)
+{
+  static const char *const names[] = { "slowness", "loss", "stalls" };
+  ElectorWindow *window = ui_fixture_open_window ();
+  GtkWidget *troubles = ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_TROUBLES);
+  GdkRectangle troughs[G_N_ELEMENTS (names)];
+
+  gtk_menu_button_popup (ui_fixture_get_child (troubles, "quality"));
+  ui_fixture_wait_mapped (ui_fixture_get_child (troubles, "loss"));
+  for (gsize i = 0; i < G_N_ELEMENTS (names); i++)
+    {
+      gtk_range_get_range_rect (ui_fixture_get_child (troubles, names[i]), &troughs[i]);
+      g_assert_true (gdk_rectangle_equal (&troughs[i], &troughs[0]));
+    }
+  g_assert_true (shows_text (troubles, "normal"));
+  gtk_range_set_value (ui_fixture_get_child (troubles, "slowness"), 3);
+  g_assert_true (shows_text (troubles, "3 × normal"));
+  gtk_menu_button_popdown (ui_fixture_get_child (troubles, "quality"));
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
 int
 main (int argc, char **argv)
 {
@@ -328,5 +450,8 @@ main (int argc, char **argv)
   g_test_add_func ("/main-menu/shortcuts", test_shortcuts);
   g_test_add_func ("/main-menu/screen-reader-mode", test_screen_reader_mode);
   g_test_add_func ("/main-menu/screen-reader-bar", test_screen_reader_bar);
+  g_test_add_func ("/main-menu/legend", test_legend);
+  g_test_add_func ("/main-menu/order", test_order);
+  g_test_add_func ("/main-menu/sliders", test_sliders);
   return g_test_run ();
 }

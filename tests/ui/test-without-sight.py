@@ -233,11 +233,11 @@ class WithoutSight(unittest.TestCase):
     def list_dialogs(self):
         return [window for window in self.program.root if window is not None and window != self.window]
 
-    def check_dialog(self, needs_title=True):
+    def check_dialog(self):
         """Checks the dialog that is opening, and closes it."""
         dialog = self.program.wait(self.list_dialogs)[0]
         self.program.wait(lambda: has_size(dialog))
-        self.assertTrue(dialog.name or not needs_title, 'a dialog has no title')
+        self.assertTrue(dialog.name, 'a dialog has no title')
         self.check(dialog)
         actions = dialog.queryAction()
         actions.doAction([actions.getName(i) for i in range(actions.nActions)].index('window.close'))
@@ -258,8 +258,7 @@ class WithoutSight(unittest.TestCase):
         self.check_dialog()
         for action in 'win.export', 'win.signs', 'win.run-program', 'win.help', 'win.show-help-overlay':
             self.program.act(action)
-            # GTK 4.22 reports no name for its shortcuts window, even if that has a title and a label.
-            self.check_dialog(needs_title=action != 'win.show-help-overlay')
+            self.check_dialog()
         self.program.wait_for('Main menu')[0].queryAction().doAction(0)
         self.program.activate('About Elector', ITEM_ROLES)
         self.check_dialog()

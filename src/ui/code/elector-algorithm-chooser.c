@@ -2,6 +2,7 @@
 
 #include "elector-algorithm-chooser.h"
 
+#include "protocols/registry.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 
@@ -18,10 +19,28 @@ struct _ElectorAlgorithmChooser
   GtkLabel *name;
   GtkPopover *popover;
   GtkBox *list;
-  GtkWidget *setup;
+  GMenu *setup;
 };
 
 ELECTOR_DEFINE_TEMPLATE_TYPE (ElectorAlgorithmChooser, elector_algorithm_chooser, ADW_TYPE_BIN)
+
+/* The bundled algorithms, in the order of the menu. */
+static const struct
+{
+  const char *id;
+  const char *note;    /* or NULL */
+  const char *heading; /* of the group that begins here, or NULL */
+} bundled[] = {
+  { "bully", N_ ("highest id"), N_ ("Textbook") },
+  { "ring", N_ ("Chang–Roberts") },
+  { "ring-list" },
+  { "hirschberg-sinclair", N_ ("two-way ring") },
+  { "raft", N_ ("etcd, MongoDB"), N_ ("Real Systems") },
+  { "lease", N_ ("Kubernetes") },
+  { "kraft", N_ ("Kafka’s controllers") },
+  { "kafka-partition" },
+  { "zookeeper" },
+};
 
 static void
 close_cb (ElectorAlgorithmChooser *self)
@@ -71,6 +90,33 @@ add_draft (ElectorAlgorithmChooser *self, const ElectorDraftEntry *entry)
   gtk_box_append (self->list, row);
 }
 
+static void
+add_heading (ElectorAlgorithmChooser *self, const char *text)
+{
+  if (gtk_widget_get_first_child (GTK_WIDGET (self->list)) != NULL)
+    gtk_box_append (self->list, gtk_separator_new (GTK_ORIENTATION_HORIZONTAL));
+  gtk_box_append (self->list, g_object_new (GTK_TYPE_LABEL, "label", text, "xalign", 0.0, "css-classes",
+                                            (const char *[]) { "caption-heading", "dim-label", NULL }, NULL));
+}
+
+static void
+add_protocol (ElectorAlgorithmChooser *self, const ElectorProtocol *protocol, const char *note)
+{
+  ElectorScenario *scenario = elector_simulation_get_scenario (elector_editor_get_simulation (self->editor));
+  gboolean is_current =
+      elector_editor_get_draft (self->editor) == NULL && protocol == elector_scenario_get_config (scenario)->protocol;
+  const char *summary = protocol->summary != NULL && *protocol->summary != '\0' ? _ (protocol->summary) : NULL;
+  GtkWidget *item = new_item (self, _ (protocol->name), summary, is_current, "win.choose-algorithm", protocol->id);
+
+  gtk_box_append (self->list, item);
+  if (note == NULL)
+    return;
+  gtk_box_append (GTK_BOX (gtk_button_get_child (GTK_BUTTON (item))),
+                  g_object_new (GTK_TYPE_LABEL, "label", _ (note), "xalign", 1.0, "hexpand", TRUE, "margin-start", 12,
+                                "css-classes", (const char *[]) { "caption", "dim-label", NULL }, NULL));
+  gtk_accessible_update_property (GTK_ACCESSIBLE (item), GTK_ACCESSIBLE_PROPERTY_DESCRIPTION, _ (note), -1);
+}
+
 /* The list is made when the popover opens: drafts may have come and gone in their folder. */
 static void
 fill_cb (GtkMenuButton *button, gpointer user_data)
@@ -78,21 +124,21 @@ fill_cb (GtkMenuButton *button, gpointer user_data)
   ElectorAlgorithmChooser *self = user_data;
   g_autoptr (GPtrArray) protocols = elector_editor_list_protocols (self->editor);
   g_autoptr (GArray) drafts = elector_editor_list_drafts (self->editor);
-  ElectorScenario *scenario = elector_simulation_get_scenario (elector_editor_get_simulation (self->editor));
-  gboolean shows_draft = elector_editor_get_draft (self->editor) != NULL;
 
   elector_children_remove (self->list);
-  for (guint i = 0; i < protocols->len; i++)
+  for (gsize i = 0; i < G_N_ELEMENTS (bundled); i++)
     {
-      const ElectorProtocol *protocol = protocols->pdata[i];
-      gboolean is_current = !shows_draft && protocol == elector_scenario_get_config (scenario)->protocol;
-      const char *summary = protocol->summary != NULL && *protocol->summary != '\0' ? _ (protocol->summary) : NULL;
+      const ElectorProtocol *protocol = elector_registry_find_protocol (bundled[i].id);
 
-      gtk_box_append (self->list,
-                      new_item (self, _ (protocol->name), summary, is_current, "win.choose-algorithm", protocol->id));
+      if (bundled[i].heading != NULL)
+        add_heading (self, _ (bundled[i].heading));
+      if (g_ptr_array_remove (protocols, (gpointer) protocol))
+        add_protocol (self, protocol, bundled[i].note);
     }
-  if (drafts->len > 0)
-    gtk_box_append (self->list, elector_label_new (_ ("Your Algorithms"), "library-tag"));
+  if (protocols->len + drafts->len > 0)
+    add_heading (self, _ ("Your Algorithms"));
+  for (guint i = 0; i < protocols->len; i++)
+    add_protocol (self, protocols->pdata[i], NULL);
   for (guint i = 0; i < drafts->len; i++)
     add_draft (self, &g_array_index (drafts, ElectorDraftEntry, i));
 }
@@ -129,14 +175,16 @@ elector_algorithm_chooser_class_init (ElectorAlgorithmChooserClass *klass)
   G_OBJECT_CLASS (klass)->dispose = elector_algorithm_chooser_dispose;
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-algorithm-chooser.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorAlgorithmChooser, button, name, popover, list, setup);
-  ELECTOR_BIND_CALLBACKS (widget_class, close_cb);
 }
 
 /* Whether the menu has Setup, because there is no button for it. */
 void
 elector_algorithm_chooser_set_has_setup (ElectorAlgorithmChooser *self, gboolean has_setup)
 {
-  gtk_widget_set_visible (self->setup, has_setup);
+  if (!has_setup)
+    g_menu_remove_all (self->setup);
+  else if (g_menu_model_get_n_items (G_MENU_MODEL (self->setup)) == 0)
+    g_menu_append (self->setup, _ ("Setup…"), "simulate.setup");
 }
 
 /* Call it once. */
@@ -145,6 +193,7 @@ elector_algorithm_chooser_set_editor (ElectorAlgorithmChooser *self, ElectorEdit
 {
   g_set_weak_pointer (&self->editor, editor);
   g_signal_connect_object (editor, "changed", G_CALLBACK (update_name), self, G_CONNECT_SWAPPED);
+  gtk_popover_menu_add_child (GTK_POPOVER_MENU (self->popover), GTK_WIDGET (self->list), "list");
   gtk_menu_button_set_create_popup_func (GTK_MENU_BUTTON (self->button), fill_cb, self, NULL);
   update_name (self);
 }

@@ -34,6 +34,8 @@ struct _ElectorTroubles
   GtkRange *slowness;
   GtkRange *loss;
   GtkRange *stalls;
+  GtkLabel *slowness_value;
+  GtkLabel *loss_value;
   GtkLabel *stalls_value;
 };
 
@@ -111,6 +113,25 @@ get_chosen_stalls (ElectorTroubles *self, ElectorSimulation *simulation)
 }
 
 static void
+show_value (GtkRange *range, GtkLabel *label, const char *value)
+{
+  if (g_str_equal (value, gtk_label_get_text (label)))
+    return;
+  gtk_label_set_text (label, value);
+  gtk_accessible_update_property (GTK_ACCESSIBLE (range), GTK_ACCESSIBLE_PROPERTY_VALUE_TEXT, value, -1);
+}
+
+static void
+describe_network (ElectorTroubles *self, double factor, double percent)
+{
+  g_autofree char *loss = elector_quality_format_percent (NULL, percent, NULL);
+  g_autofree char *delay = g_strdup_printf (_("%g × normal"), round (factor * 100) / 100);
+
+  show_value (self->slowness, self->slowness_value, factor == 1 ? C_("delay", "normal") : delay);
+  show_value (self->loss, self->loss_value, loss);
+}
+
+static void
 describe_stalls (ElectorTroubles *self, ElectorStalls stalls, gboolean are_alike)
 {
   g_autofree char *duration = elector_localize_decimals (elector_format_duration (stalls.duration));
@@ -119,10 +140,7 @@ describe_stalls (ElectorTroubles *self, ElectorStalls stalls, gboolean are_alike
   g_autofree char *text = g_strdup_printf (_("%s every %s"), duration, interval);
   const char *value = !are_alike ? _("differ by node") : stalls.duration > 0 ? text : C_("stalls", "none");
 
-  if (g_str_equal (value, gtk_label_get_text (self->stalls_value)))
-    return;
-  gtk_label_set_text (self->stalls_value, value);
-  gtk_accessible_update_property (GTK_ACCESSIBLE (self->stalls), GTK_ACCESSIBLE_PROPERTY_VALUE_TEXT, value, -1);
+  show_value (self->stalls, self->stalls_value, value);
 }
 
 /* Shows the longest stalls of any node, and returns whether there are any. */
@@ -177,14 +195,9 @@ changed_cb (ElectorTroubles *self)
     return;
   g_clear_handle_id (&self->timer, g_source_remove);
   self->timer = g_timeout_add_once (SETTLE_MSEC, settled_cb, self);
+  describe_network (self, gtk_range_get_value (self->slowness), gtk_range_get_value (self->loss));
   if (gtk_range_get_value (self->stalls) != self->quarters)
     describe_stalls (self, get_chosen_stalls (self, elector_view_get_simulation (self)), TRUE);
-}
-
-static char *
-format_slowness_cb (GtkScale *scale, double value, gpointer user_data)
-{
-  return g_strdup_printf (_("%g × slower"), value);
 }
 
 /* --- The widget --- */
@@ -212,6 +225,7 @@ elector_troubles_update (ElectorView *view, ElectorSimulation *simulation)
     return;
   gtk_range_set_value (self->slowness, factor);
   gtk_range_set_value (self->loss, network->config.loss * 100.0 / ELECTOR_PER_MILLION);
+  describe_network (self, factor, network->config.loss * 100.0 / ELECTOR_PER_MILLION);
 }
 
 static void
@@ -230,7 +244,7 @@ elector_troubles_class_init (ElectorTroublesClass *klass)
   ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_CLIENT_BOX, ELECTOR_TYPE_WRAP);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-troubles.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorTroubles, split, faces, write, client, client_box, quality, slowness,
-                         loss, stalls, stalls_value);
+                         loss, stalls, slowness_value, loss_value, stalls_value);
   ELECTOR_BIND_CALLBACKS (widget_class, changed_cb, split_cb, write_cb);
 }
 
@@ -240,6 +254,4 @@ elector_troubles_init (ElectorTroubles *self)
   gtk_widget_init_template (GTK_WIDGET (self));
   set_heals (self, FALSE);
   gtk_range_set_range (self->stalls, 0, ELECTOR_TOOLS_MAX_QUARTERS);
-  gtk_scale_set_format_value_func (GTK_SCALE (self->slowness), format_slowness_cb, NULL, NULL);
-  gtk_scale_set_format_value_func (GTK_SCALE (self->loss), elector_quality_format_percent, NULL, NULL);
 }

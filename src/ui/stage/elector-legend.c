@@ -2,6 +2,9 @@
 
 #include "elector-legend.h"
 
+#include "core/lease.h"
+#include "core/node-text.h"
+#include "core/sites.h"
 #include "scene/focus-paint.h"
 #include "scene/log-paint.h"
 #include "scene/resource-scene.h"
@@ -13,14 +16,17 @@
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/screen-pen.h"
 
+#include <adwaita.h>
 #include <glib/gi18n.h>
 #include <string.h>
 
 #define SPACING 7
 #define SIGN_SIZE 22
+#define MESSAGE_SIZE 15
 #define SIGN_WIDTH 18
 #define NODE_RADIUS 7.0
-#define LEGEND_WIDTH 720
+#define LEGEND_WIDTH 520
+#define LEGEND_HEIGHT 680
 
 struct _ElectorLegend
 {
@@ -82,28 +88,36 @@ draw_zone_cb (GtkDrawingArea *area, cairo_t *cr, int width, int height, gpointer
   g_free (zone.points);
 }
 
-/* Adds a picture and its word, which is returned. Takes data. Screen readers read only the word. */
-static GtkLabel *
-add_picture (GtkWidget *entries, GtkDrawingAreaDrawFunc draw, gpointer data, const char *word)
+/* Takes data. Screen readers read only the words beside a picture. */
+static GtkWidget *
+new_picture (GtkDrawingAreaDrawFunc draw, gpointer data)
 {
-  GtkWidget *entry = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 4);
-  GtkLabel *label = g_object_new (GTK_TYPE_LABEL, "label", word, "wrap", strchr (word, ' ') != NULL, "xalign", 0.0,
-                                   NULL);
   GtkWidget *area = g_object_new (GTK_TYPE_DRAWING_AREA, "content-width", SIGN_WIDTH, "content-height", SIGN_SIZE,
                                   "valign", GTK_ALIGN_CENTER, NULL);
 
   gtk_drawing_area_set_draw_func (GTK_DRAWING_AREA (area), draw, data, g_free);
   gtk_accessible_update_state (GTK_ACCESSIBLE (area), GTK_ACCESSIBLE_STATE_HIDDEN, TRUE, -1);
-  gtk_box_append (GTK_BOX (entry), area);
-  gtk_box_append (GTK_BOX (entry), GTK_WIDGET (label));
-  gtk_widget_set_parent (entry, entries);
-  return label;
+  return area;
 }
 
+static GtkWidget *
+new_sign (ElectorSign sign)
+{
+  return new_picture (draw_cb, g_memdup2 (&sign, sizeof sign));
+}
+
+/* Adds a sign and its word, which is returned. */
 static GtkLabel *
 add_entry (GtkWidget *entries, ElectorSign sign, const char *word)
 {
-  return add_picture (entries, draw_cb, g_memdup2 (&sign, sizeof sign), word);
+  GtkWidget *entry = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 4);
+  GtkLabel *label = g_object_new (GTK_TYPE_LABEL, "label", word, "wrap", strchr (word, ' ') != NULL, "xalign", 0.0,
+                                   NULL);
+
+  gtk_box_append (GTK_BOX (entry), new_sign (sign));
+  gtk_box_append (GTK_BOX (entry), GTK_WIDGET (label));
+  gtk_widget_set_parent (entry, entries);
+  return label;
 }
 
 static void
@@ -163,154 +177,198 @@ elector_legend_set_hint (ElectorLegend *self, const char *hint, gboolean all, gb
   gtk_widget_set_visible (self->timeout, says_so);
 }
 
-/* The algorithms that an entry of the full legend applies to. */
-typedef enum
-{
-  WITH_CANDIDATES = 1 << 0,
-  WITH_CONTROLLER = 1 << 1,
-  WITH_ANY = WITH_CANDIDATES | WITH_CONTROLLER,
-} Scope;
+/* --- The full legend --- */
 
-static Scope
-get_scope (const ElectorConfig *config)
+static AdwPreferencesGroup *
+add_group (AdwPreferencesPage *page, const char *title)
 {
-  if (config == NULL)
-    return WITH_ANY;
-  return elector_config_has_controller (config) ? WITH_CONTROLLER
-                                                                                            : WITH_CANDIDATES;
+  AdwPreferencesGroup *group = g_object_new (ADW_TYPE_PREFERENCES_GROUP, "title", title, NULL);
+
+  adw_preferences_page_add (page, group);
+  return group;
+}
+
+/* note may be NULL. */
+static void
+add_row (AdwPreferencesGroup *group, GtkWidget *picture, const char *title, const char *note)
+{
+  g_autofree char *heading = g_markup_escape_text (title, -1);
+  g_autofree char *subtitle = g_markup_escape_text (note != NULL ? note : "", -1);
+  GtkWidget *row = g_object_new (ADW_TYPE_ACTION_ROW, "title", heading, "subtitle", subtitle, NULL);
+
+  adw_action_row_add_prefix (ADW_ACTION_ROW (row), picture);
+  gtk_widget_add_css_class (row, "sign");
+  adw_preferences_group_add (group, row);
 }
 
 static void
-add_nodes (GtkWidget *entries, Scope scope)
+add_role (AdwPreferencesGroup *group, const ElectorConfig *config, ElectorRole role, const char *note)
 {
-  add_entry (entries, elector_sign_for_node (ELECTOR_ROLE_LEADER, ELECTOR_CONDITION_UP, FALSE, NODE_RADIUS),
-             _("A leader"));
-  add_entry (entries, elector_stage_get_timer_sign (NODE_RADIUS),
-             scope == WITH_CONTROLLER
-               ? _("The controller’s timeout for the replica that has been silent for longest")
-               : _("A node’s timeout: the ring shrinks until the node acts. A heartbeat resets that of a follower"));
-  add_entry (entries, elector_sign_for_node (ELECTOR_ROLE_LEADER, ELECTOR_CONDITION_UP, TRUE, NODE_RADIUS),
-             _("An old leader: a newer term has begun without it. Terms are numbered, and each has at most one "
-               "leader"));
-  add_entry (entries, elector_sign_for_node (ELECTOR_ROLE_FOLLOWER, ELECTOR_CONDITION_CRASHED, FALSE, NODE_RADIUS),
-             _("A crashed node; a small × on a link marks where a message is lost"));
-  if ((scope & WITH_CONTROLLER) != 0)
-    {
-      add_entry (entries, elector_sign_for_server (ELECTOR_CONDITION_UP, NODE_RADIUS),
-                 _("A controller: it records the in-sync replicas (ISR), appoints the leader, and never leads"));
-      add_entry (entries, elector_sign_for_node (ELECTOR_ROLE_FOLLOWER, ELECTOR_CONDITION_UP, FALSE, NODE_RADIUS),
-                 _("A replica. Its label is the controller’s view, also while it is down. A “last resort” is out of "
-                   "sync, and leads only if no other can"));
-    }
-  if ((scope & WITH_CANDIDATES) == 0)
-    return;
-  add_entry (entries, elector_sign_for_node (ELECTOR_ROLE_CANDIDATE, ELECTOR_CONDITION_UP, FALSE, NODE_RADIUS),
-             _("A candidate; the line in its row of votes marks the majority that it needs"));
-  add_entry (entries, elector_sign_for_server (ELECTOR_CONDITION_UP, NODE_RADIUS),
-             _("A store, such as the API server: it records who holds the lease, and never leads"));
-  add_picture (entries, draw_token_cb, NULL,
-               _("A fencing token: the number of a grant. It turns red when the resource has seen a higher one"));
+  add_row (group, new_sign (elector_sign_for_node (role, ELECTOR_CONDITION_UP, FALSE, NODE_RADIUS)),
+           elector_node_label_get_role (config, ELECTOR_NO_NODE, role), note);
+}
+
+static gboolean
+has_field (const ElectorConfig *config, ElectorField field)
+{
+  return (config->protocol->fields >> field & 1) != 0;
 }
 
 static void
-add_messages (GtkWidget *entries, Scope scope)
+add_nodes (AdwPreferencesGroup *group, const ElectorConfig *config)
 {
-  static const struct
-  {
-    ElectorMeaning meaning;
-    Scope scope;
-    const char *text;
-  } messages[] = {
-    { ELECTOR_MEANING_QUESTION, WITH_CANDIDATES, N_("A request, such as ELECTION or RequestVote") },
-    { ELECTOR_MEANING_QUESTION, WITH_CONTROLLER, N_("A follower’s request for new log entries") },
-    { ELECTOR_MEANING_YES, WITH_CANDIDATES, N_("A positive reply, such as OK or a granted Vote") },
-    { ELECTOR_MEANING_NO, WITH_CANDIDATES, N_("A negative reply, such as a rejected Vote") },
-    { ELECTOR_MEANING_LEADS, WITH_CANDIDATES, N_("A new leader’s announcement, such as VICTORY") },
-    { ELECTOR_MEANING_ALIVE, WITH_CANDIDATES, N_("A heartbeat, such as an empty AppendEntries") },
-    { ELECTOR_MEANING_ALIVE, WITH_CONTROLLER, N_("A heartbeat to the controller, or the leader’s reply to a follower") },
-    { ELECTOR_MEANING_HEARD, WITH_CANDIDATES, N_("The acknowledgment of a heartbeat") },
-    { ELECTOR_MEANING_WRITE, WITH_ANY,
-      N_("A client’s write, such as w2, or a message that carries a log entry: t3 is one of term 3") },
+  gboolean has_controller = elector_config_has_controller (config);
+
+  add_role (group, config, ELECTOR_ROLE_LEADER, NULL);
+  if (has_field (config, ELECTOR_FIELD_TERM))
+    add_row (group, new_sign (elector_sign_for_node (ELECTOR_ROLE_LEADER, ELECTOR_CONDITION_UP, TRUE, NODE_RADIUS)),
+             elector_vocabulary_get_word (config, _("Old leader")), _("It does not know yet that it was replaced"));
+  add_role (group, config, ELECTOR_ROLE_FOLLOWER,
+            has_controller ? _("Its label is the controller’s view. A “last resort” leads only if no other can") : NULL);
+  if (!has_controller)
+    add_role (group, config, ELECTOR_ROLE_CANDIDATE,
+              has_field (config, ELECTOR_FIELD_VOTE) ? _("The line in its row of votes marks a majority") : NULL);
+  if (!elector_protocol_elects (config->protocol))
+    add_row (group, new_sign (elector_sign_for_server (ELECTOR_CONDITION_UP, NODE_RADIUS)),
+             has_controller ? _("Controller") : _("Store"),
+             has_controller ? _("Records the in-sync replicas (ISR), and appoints the leader")
+                            : _("Records who holds the lease, and never leads"));
+  if (elector_protocol_has_tokens (config->protocol))
+    add_row (group, new_picture (draw_token_cb, NULL), _("Fencing token"),
+             _("Turns red when the resource has seen a higher one"));
+  add_row (group, new_sign (elector_stage_get_timer_sign (NODE_RADIUS)), _("Timeout"),
+           has_controller ? _("For the replica that has been silent for longest")
+                          : _("The ring shrinks until the node acts"));
+  add_row (group,
+           new_sign (elector_sign_for_node (ELECTOR_ROLE_FOLLOWER, ELECTOR_CONDITION_CRASHED, FALSE, NODE_RADIUS)),
+           elector_condition_to_text (ELECTOR_CONDITION_CRASHED), _("On a link, a small × marks a lost message"));
+  if (config->protocol->script != NULL)
+    add_row (group, new_sign (elector_sign_for_failed_node (NODE_RADIUS)), _("Stopped by an error in its program"), NULL);
+  add_row (group, new_sign (elector_focus_get_halo_sign (NODE_RADIUS, 2)), _("What the current step is about"), NULL);
+}
+
+/* Returns the names of the messages that can have a meaning, or NULL. Which messages of a program can refuse is not
+ * known in advance. */
+static char *
+list_messages (const ElectorProtocol *protocol, ElectorMeaning meaning)
+{
+  GString *names = g_string_new (NULL);
+
+  for (guint type = 0; type < protocol->messages.length; type++)
+    if (elector_protocol_get_meaning (protocol, type, ELECTOR_ALL_FLAGS) == meaning
+        || (protocol->script == NULL && elector_protocol_get_meaning (protocol, type, 0) == meaning))
+      g_string_append_printf (names, "%s%s", names->len > 0 ? ", " : "",
+                              elector_protocol_get_message_name (protocol, type));
+  return g_string_free (names, names->len == 0);
+}
+
+static void
+add_messages (AdwPreferencesGroup *group, const ElectorConfig *config)
+{
+  static const char *const titles[ELECTOR_N_MEANINGS] = {
+    [ELECTOR_MEANING_QUESTION] = N_("Request"),
+    [ELECTOR_MEANING_YES] = N_("Positive reply"),
+    [ELECTOR_MEANING_NO] = N_("Negative reply"),
+    [ELECTOR_MEANING_LEADS] = N_("Announcement of a leader"),
+    [ELECTOR_MEANING_ALIVE] = N_("Heartbeat"),
+    [ELECTOR_MEANING_HEARD] = N_("Routine message"),
+    [ELECTOR_MEANING_WRITE] = N_("Client’s write"),
   };
+  const ElectorProtocol *protocol = config->protocol;
+  gboolean refuses = has_field (config, ELECTOR_FIELD_VOTE)
+                     || elector_protocol_get_selection (protocol) == ELECTOR_SELECTION_LOCK;
 
-  for (gsize i = 0; i < G_N_ELEMENTS (messages); i++)
-    if ((messages[i].scope & scope) != 0)
-      add_entry (entries, elector_sign_for_meaning (messages[i].meaning, SIGN_SIZE - 7), _(messages[i].text));
+  for (ElectorMeaning meaning = ELECTOR_MEANING_QUESTION; meaning < ELECTOR_N_MEANINGS; meaning++)
+    {
+      g_autofree char *names = list_messages (protocol, meaning);
+      ElectorSign sign = elector_sign_for_meaning (meaning, MESSAGE_SIZE);
+
+      if (meaning == ELECTOR_MEANING_WRITE && has_field (config, ELECTOR_FIELD_LOG_LENGTH))
+        add_row (group, new_sign (sign), _("Write or log entry"), _("w2 is write 2, and t3 an entry of term 3"));
+      else if (names != NULL || (meaning == ELECTOR_MEANING_NO && refuses))
+        add_row (group, new_sign (sign), _(titles[meaning]), names);
+    }
+  for (guint type = 0; type < protocol->messages.length; type++)
+    if (elector_protocol_get_meaning (protocol, type, ELECTOR_ALL_FLAGS) == ELECTOR_MEANING_OTHER)
+      add_row (group, new_sign (elector_sign_for_message (protocol, type, ELECTOR_ALL_FLAGS, MESSAGE_SIZE)),
+               elector_protocol_get_message_name (protocol, type), NULL);
 }
 
+/* Only a leader that sends entries and gets acknowledgments has a nextIndex; otherwise the followers fetch. */
 static void
-add_log_marks (GtkWidget *entries, Scope scope)
+add_log_marks (AdwPreferencesGroup *group, const ElectorConfig *config)
 {
-  static const struct
+  g_autofree char *acknowledgments = list_messages (config->protocol, ELECTOR_MEANING_HEARD);
+  gboolean elects = elector_protocol_elects (config->protocol);
+  const struct
   {
     ElectorLogMark mark;
-    Scope scope;
-    const char *text;
+    gboolean applies;
+    const char *title;
+    const char *note;
   } marks[] = {
-    { ELECTOR_LOG_MARK_COMMITTED, WITH_ANY,
-      N_("A committed log entry; t3 or 3 is its term, like its color, and w2 means write 2") },
-    { ELECTOR_LOG_MARK_UNCOMMITTED, WITH_ANY, N_("A log entry that is not committed") },
-    { ELECTOR_LOG_MARK_MISSING, WITH_CONTROLLER, N_("An acknowledged write that this replica lacks") },
-    { ELECTOR_LOG_MARK_NEXT, WITH_CANDIDATES, N_("The leader’s nextIndex for this follower") },
-    { ELECTOR_LOG_MARK_COMPARED, WITH_CANDIDATES, N_("The last entries that were compared when a vote was refused") },
-    { ELECTOR_LOG_MARK_ADDED, WITH_CANDIDATES, N_("An entry that the winner of an election has appended after the vote") },
-    { ELECTOR_LOG_MARK_OVERWRITTEN, WITH_ANY, N_("An entry that has just been overwritten") },
-    { ELECTOR_LOG_MARK_LOST, WITH_ANY, N_("A committed or acknowledged entry that is lost: a later leader lacks it") },
+    { ELECTOR_LOG_MARK_COMMITTED, TRUE, _("Committed"), _("Its number and its color show its term") },
+    { ELECTOR_LOG_MARK_UNCOMMITTED, TRUE, _("Not committed") },
+    { ELECTOR_LOG_MARK_MISSING, !elects, _("Acknowledged, but missing on this replica") },
+    { ELECTOR_LOG_MARK_NEXT, acknowledgments != NULL || config->protocol->script != NULL,
+      _("The leader’s nextIndex for this follower") },
+    { ELECTOR_LOG_MARK_COMPARED, elects, _("Compared when a vote was rejected") },
+    { ELECTOR_LOG_MARK_ADDED, elects, _("Appended by the winner after the vote") },
+    { ELECTOR_LOG_MARK_OVERWRITTEN, TRUE, _("Just overwritten") },
+    { ELECTOR_LOG_MARK_LOST, TRUE, _("Lost"), _("Committed or acknowledged, but a later leader lacks it") },
   };
 
   for (gsize i = 0; i < G_N_ELEMENTS (marks); i++)
-    if ((marks[i].scope & scope) != 0)
-      add_picture (entries, draw_log_mark_cb, g_memdup2 (&marks[i].mark, sizeof marks[i].mark), _(marks[i].text));
+    if (marks[i].applies)
+      add_row (group, new_picture (draw_log_mark_cb, g_memdup2 (&marks[i].mark, sizeof marks[i].mark)), marks[i].title,
+               marks[i].note);
 }
 
-/* Opens a window that explains the signs of a system, or of all systems if config is NULL. */
+static GtkWidget *
+new_zone (ElectorStageZone zone)
+{
+  return new_picture (draw_zone_cb, g_memdup2 (&zone, sizeof zone));
+}
+
+static void
+add_zones (AdwPreferencesGroup *group, const ElectorConfig *config)
+{
+  add_row (group, new_zone ((ElectorStageZone) { 0 }), _("Side of a partition"), _("No message crosses the gap"));
+  if (elector_config_get_need (config) != ELECTOR_NEED_ONE_NODE)
+    add_row (group, new_zone ((ElectorStageZone) { .side.is_stuck = TRUE }), _("Side that cannot elect a leader"), NULL);
+  if (elector_config_get_sites (config) != NULL)
+    add_row (group, new_zone ((ElectorStageZone) { .site = 1 }), _("Site, such as a data center"),
+             _("Hatched while it is down. Click its name for its menu"));
+}
+
+static void
+add_times (AdwPreferencesGroup *group)
+{
+  add_row (group, new_sign (elector_timeline_get_timer_sign (TRUE)), _("Timer that expires"), NULL);
+  add_row (group, new_sign (elector_timeline_get_timer_sign (FALSE)), _("Time that a timer had left"), NULL);
+  add_row (group, new_sign (elector_timeline_get_gap_sign ()), _("Time with no leader, or with several"), NULL);
+  add_row (group, new_sign (elector_time_scale_get_fold_sign (SIGN_SIZE - 6)), _("Calm period, compressed"), NULL);
+}
+
+/* Opens a dialog that explains the signs that an algorithm can show. */
 void
 elector_legend_present_signs (GtkWindow *parent, const ElectorConfig *config)
 {
-  static const struct
-  {
-    ElectorStageZone zone;
-    const char *text;
-  } zones[] = {
-    { { .side.is_stuck = FALSE }, N_("One side of a network partition: no message crosses the gap to another side") },
-    { { .side.is_stuck = TRUE }, N_("A side that cannot elect a leader, or a site that is down") },
-    { { .site = 1 }, N_("A site, such as a data center; a click on its name opens its menu") },
-  };
-  int column_width = (int) (300 * elector_get_text_scale (GTK_WIDGET (parent)));
-  GtkWidget *entries =
-      g_object_new (ELECTOR_TYPE_WRAP, "max-columns", 2, "column-width", column_width, "line-spacing", 6, NULL);
-  GtkWidget *scrolled = g_object_new (GTK_TYPE_SCROLLED_WINDOW, "child", entries, "hscrollbar-policy", GTK_POLICY_NEVER,
-                                      NULL);
-  GtkWidget *window = g_object_new (GTK_TYPE_WINDOW, "title", _("Legend"), "transient-for", parent, "child", scrolled,
-                                    "destroy-with-parent", TRUE, "default-width", LEGEND_WIDTH, NULL);
-  GtkEventController *keys = gtk_shortcut_controller_new ();
-  Scope scope = get_scope (config);
-  int width, height;
+  /* Translators: the name of an algorithm */
+  g_autofree char *title = g_strdup_printf (_("Legend: %s"), _(config->protocol->name));
+  GtkWindow *dialog = g_object_new (ADW_TYPE_PREFERENCES_WINDOW, "title", title, "transient-for", parent,
+                                    "destroy-with-parent", TRUE, "modal", FALSE, "search-enabled", FALSE,
+                                    "default-width", LEGEND_WIDTH, "default-height", LEGEND_HEIGHT, NULL);
+  AdwPreferencesPage *page = ADW_PREFERENCES_PAGE (adw_preferences_page_new ());
 
-  add_nodes (entries, scope);
-  add_entry (entries, elector_focus_get_halo_sign (NODE_RADIUS, 2), _("Orange marks what a step of a lesson is about"));
-  add_entry (entries, elector_sign_for_failed_node (NODE_RADIUS), _("A node that an error in its program has stopped"));
-  for (gsize i = 0; i < G_N_ELEMENTS (zones); i++)
-    add_picture (entries, draw_zone_cb, g_memdup2 (&zones[i].zone, sizeof zones[i].zone), _(zones[i].text));
-  add_messages (entries, scope);
-  add_log_marks (entries, scope);
-  add_entry (entries, elector_timeline_get_timer_sign (TRUE), _("In the diagram: a timer that runs until it expires"));
-  add_entry (entries, elector_timeline_get_timer_sign (FALSE),
-             _("In the diagram: the time that a timer had left, and when it was due"));
-  add_entry (entries, elector_timeline_get_gap_sign (), _("In the diagram: a time with no leader, or with several"));
-  add_entry (entries, elector_time_scale_get_fold_sign (SIGN_SIZE - 6),
-             _("On the time bar: a calm period of more than ten timeouts, which is compressed"));
-  gtk_widget_add_css_class (entries, "signs");
-  gtk_shortcut_controller_add_shortcut (GTK_SHORTCUT_CONTROLLER (keys),
-                                        gtk_shortcut_new (gtk_keyval_trigger_new (GDK_KEY_Escape, 0),
-                                                          gtk_named_action_new ("window.close")));
-  gtk_widget_add_controller (window, keys);
-
-  /* The window is as tall as its entries are at its width, and scrolls if its parent is less tall. */
-  elector_dialog_fit (GTK_WINDOW (window), parent);
-  gtk_window_get_default_size (GTK_WINDOW (window), &width, &height);
-  gtk_widget_measure (entries, GTK_ORIENTATION_VERTICAL, width, NULL, &height, NULL, NULL);
-  gtk_scrolled_window_set_min_content_height (GTK_SCROLLED_WINDOW (scrolled),
-                                              MIN (height, gtk_widget_get_height (GTK_WIDGET (parent)) * 9 / 10));
-  gtk_window_present (GTK_WINDOW (window));
+  add_nodes (add_group (page, _("Nodes")), config);
+  if (config->protocol->messages.length > 0)
+    add_messages (add_group (page, _("Messages")), config);
+  if (has_field (config, ELECTOR_FIELD_LOG_LENGTH))
+    add_log_marks (add_group (page, _("Log Entries")), config);
+  add_zones (add_group (page, _("Network")), config);
+  add_times (add_group (page, _("Diagram and Time Bar")));
+  adw_preferences_window_add (ADW_PREFERENCES_WINDOW (dialog), page);
+  elector_dialog_fit (dialog, parent);
+  gtk_window_present (dialog);
 }

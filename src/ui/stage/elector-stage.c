@@ -15,6 +15,7 @@
 #include "trace/log-comparisons.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/speech.h"
+#include "elector-legend.h"
 #include "elector-link-dialog.h"
 #include "elector-log-grid-view.h"
 #include "elector-node-disc.h"
@@ -205,6 +206,13 @@ use_tool (ElectorStage *self, const char *tool, ElectorNodeId node)
     elector_stage_menu_popup_for_node (view, self->simulation, isolate (self, node, FALSE));
   else
     do_fault (self, fault);
+}
+
+static void
+legend_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  elector_legend_present_signs (GTK_WINDOW (gtk_widget_get_root (widget)),
+                                elector_simulation_get_state (elector_view_get_simulation (widget))->config);
 }
 
 static void
@@ -1074,6 +1082,7 @@ install_actions (GtkWidgetClass *klass)
   };
 
   gtk_widget_class_install_action (klass, "stage.tool", "(su)", tool_action);
+  gtk_widget_class_install_action (klass, "stage.legend", NULL, legend_action);
   gtk_widget_class_install_action (klass, "stage.site", "(su)", site_action);
   gtk_widget_class_install_action (klass, "stage.fault", "s", fault_action);
   gtk_widget_class_install_action (klass, "stage.isolate-selected", NULL, isolate_selected_action);

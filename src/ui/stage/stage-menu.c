@@ -422,6 +422,6 @@ elector_stage_menu_popup_for_stage (GtkWidget *stage, ElectorSimulation *simulat
   append_network_items (menu);
   append (menu, _("_Deselect All"), "stage.deselect", "Escape");
   append (menu, _("Dia_gram"), "win.show-timeline", NULL);
-  append (menu, _("L_egend"), "win.signs", NULL);
+  append (menu, _("L_egend"), "stage.legend", NULL);
   open_menu (stage, menu, simulation, &(GdkRectangle) { (int) x, (int) y, 1, 1 }, _("Network"));
 }

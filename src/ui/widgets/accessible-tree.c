@@ -107,10 +107,7 @@ get_purpose (GtkWidget *widget)
         g_string_replace (title, "_", "", 1);
       return g_string_free (title, FALSE);
     }
-  /* GTK 4.8 gives the search button of its shortcuts window nothing but an icon. */
-  if (GTK_IS_TOGGLE_BUTTON (widget) && GTK_IS_SHORTCUTS_WINDOW (gtk_widget_get_root (widget)))
-    return g_strdup (_ ("Search"));
-  /* So does libadwaita 1.2 with the button that closes a toast. */
+  /* libadwaita 1.2 gives the button that closes a toast nothing but an icon. */
   if (GTK_IS_BUTTON (widget) && gtk_widget_get_tooltip_text (widget) == NULL
       && g_strcmp0 (gtk_button_get_icon_name (GTK_BUTTON (widget)), "window-close-symbolic") == 0)
     return g_strdup (_ ("Close"));

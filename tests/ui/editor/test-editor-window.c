@@ -120,7 +120,7 @@ choose (Fixture *self, const char *label)
   gtk_menu_button_popup (ui_fixture_get_child (self->chooser, "button"));
   item = ui_fixture_find_label (ui_fixture_get_child (self->chooser, "popover"), label);
   g_assert_nonnull (item);
-  g_signal_emit_by_name (gtk_widget_get_ancestor (item, GTK_TYPE_BUTTON), "clicked");
+  g_signal_emit_by_name (gtk_widget_get_ancestor (item, GTK_TYPE_ACTIONABLE), "clicked");
   elector_simulation_set_playing (self->simulation, FALSE);
 }
 
