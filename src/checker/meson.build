@@ -1,4 +1,5 @@
 checker_sources = files(
+  'counterexample.c',
   'explorer-async.c',
   'explorer-client.c',
   'explorer-exact.c',

@@ -19,6 +19,7 @@ ui_sources = files(
   'elector-window.c',
   'file-names.c',
   'lab/elector-checker-form.c',
+  'lab/elector-counterexample-view.c',
   'lab/elector-experiment-view.c',
   'lab/elector-fuzz-view.c',
   'lab/elector-lab-page.c',

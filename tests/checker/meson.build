@@ -1,6 +1,7 @@
 check_tests = [
   'async',
   'commits',
+  'counterexample',
   'explorer',
   'explorer-ring',
   'explorer-start',

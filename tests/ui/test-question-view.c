@@ -12,9 +12,7 @@
 #include "ui/lab/elector-lab-page.h"
 #include "ui/lab/lab-answer.h"
 #include "ui/widgets/elector-job-bar.h"
-#include "ui/widgets/elector-picture-strip.h"
 #include "run-fixture.h"
-#include "ui/stage/elector-vignette.h"
 #include "ui-fixture.h"
 
 #include <string.h>
@@ -84,6 +82,23 @@ count_children (gpointer widget)
   return n;
 }
 
+static GtkListBox *
+get_steps (Lab *self)
+{
+  return GTK_LIST_BOX (ui_fixture_find (ui_fixture_get_child (self->view, "example"), GTK_TYPE_LIST_BOX));
+}
+
+static gboolean
+mentions (GtkWidget *widget, const char *text)
+{
+  if (GTK_IS_LABEL (widget))
+    return strstr (gtk_label_get_label (GTK_LABEL (widget)), text) != NULL;
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL; child = gtk_widget_get_next_sibling (child))
+    if (mentions (child, text))
+      return TRUE;
+  return FALSE;
+}
+
 /* Returns the worst verdict about a single leader up to this time. */
 static ElectorVerdict
 judge (ElectorScenario *scenario, ElectorTime time)
@@ -99,7 +114,6 @@ static void
 test_yes (void)
 {
   Lab lab;
-  GtkWidget *strip;
   ElectorSearchVerdict verdict;
   ElectorTime end;
   g_autofree char *answer = NULL;
@@ -113,15 +127,41 @@ test_yes (void)
   g_assert_cmpstr (get_text (&lab, "answer"), ==, answer);
   g_assert_true (g_str_has_prefix (get_text (&lab, "promise"), "No. The bully algorithm does not"));
   g_assert_true (gtk_widget_has_css_class (ui_fixture_get_child (lab.view, "answer"), "warning"));
-  strip = adw_bin_get_child (ui_fixture_get_child (lab.view, "strip"));
-  g_assert_cmpuint (count_children (strip), >=, verdict.n_moves);
   g_signal_emit_by_name (ui_fixture_get_child (lab.view, "watch"), "clicked");
   g_assert_nonnull (lab.shown);
   g_assert_cmpint (lab.time, ==, 0);
   g_assert_cmpint (judge (lab.shown, end - 1), ==, ELECTOR_VERDICT_HOLDS);
   g_assert_cmpint (judge (lab.shown, end), ==, ELECTOR_VERDICT_BROKEN);
-  g_signal_emit_by_name (gtk_widget_get_last_child (strip), "clicked");
-  g_assert_cmpint (lab.time, >, end);
+  g_signal_emit_by_name (get_steps (&lab), "row-activated", gtk_list_box_get_selected_row (get_steps (&lab)));
+  g_assert_cmpint (lab.time, ==, end);
+  lab_clear (&lab);
+}
+
+/* Every stored "Yes" lists as many steps as its headline says, and begins on the last. */
+static void
+test_stored_steps (void)
+{
+  guint n;
+  const ElectorQuestion *questions = elector_questions_get (&n);
+  Lab lab;
+
+  lab_init (&lab, 1200);
+  for (guint i = 0; i < n * elector_registry_get_n_protocols (); i++)
+    for (int rule = ELECTOR_RULE_NONE; rule < (int) elector_registry_get_protocol (i / n)->n_rules; rule++)
+      {
+        g_autofree char *headline = NULL;
+        ElectorSearchVerdict verdict;
+        ElectorSearch search;
+
+        elector_question_init_search (&questions[i % n], elector_registry_get_protocol (i / n), rule, &search);
+        if (!elector_verdicts_look_up (&search, &verdict) || verdict.n_moves == 0)
+          continue;
+        elector_question_view_ask (ELECTOR_QUESTION_VIEW (lab.view), &search);
+        headline = g_strdup_printf ("Yes, in %u step", count_children (get_steps (&lab)));
+        g_assert_true (g_str_has_prefix (get_text (&lab, "answer"), headline));
+        g_assert_cmpint (gtk_list_box_row_get_index (gtk_list_box_get_selected_row (get_steps (&lab))) + 1, ==,
+                         verdict.n_moves);
+      }
   lab_clear (&lab);
 }
 
@@ -136,8 +176,8 @@ test_no (void)
   ask (&lab, "ring", 0);
   g_assert_cmpstr (get_text (&lab, "answer"), ==, "No, within these bounds.");
   g_assert_true (g_str_has_prefix (get_text (&lab, "sentence"), "It happens in none of the "));
-  g_assert_nonnull (strstr (get_text (&lab, "sentence"), "Bounds: 3 nodes, synchronous, "));
-  g_assert_nonnull (strstr (get_text (&lab, "sentence"), "1 crash, 1 partition."));
+  g_assert_nonnull (strstr (get_text (&lab, "bounds"), "Bounds: 3 nodes, synchronous, "));
+  g_assert_nonnull (strstr (get_text (&lab, "bounds"), "1 crash, 1 partition."));
   g_assert_true (gtk_widget_has_css_class (ui_fixture_get_child (lab.view, "answer"), "success"));
   g_assert_false (gtk_widget_get_visible (ui_fixture_get_child (lab.view, "watch")));
   rules = ui_fixture_get_child (lab.view, "rules");
@@ -172,7 +212,7 @@ test_blanks (void)
   form = ui_fixture_get_child (lab.view, "form");
   g_assert_cmpuint (elector_checker_form_get_search (form)->config.n_nodes, ==, 4);
   g_assert_true (g_str_has_prefix (get_text (&lab, "answer"), "Yes, in "));
-  steps = ui_fixture_get_child (lab.view, "steps");
+  steps = get_steps (&lab);
   g_assert_nonnull (gtk_list_box_get_row_at_index (steps, 2));
   g_assert_nonnull (strstr (get_text (&lab, "details"), "the probability that one was missed"));
   g_signal_emit_by_name (steps, "row-activated", gtk_list_box_get_row_at_index (steps, 1));
@@ -187,10 +227,10 @@ test_blanks (void)
   /* This answer is known, and has no details. */
   ask (&lab, "bully", 0);
   gtk_drop_down_set_selected (ui_fixture_get_child (lab.view, "nodes"), ELECTOR_QUESTION_NODES - 2);
-  g_assert_null (gtk_list_box_get_row_at_index (steps, 0));
+  g_assert_cmpstr (get_text (&lab, "details"), ==, "");
   gtk_expander_set_expanded (ui_fixture_get_child (lab.view, "experts"), TRUE);
   ui_fixture_wait_until (is_answered, lab.view);
-  while (gtk_list_box_get_row_at_index (steps, 0) == NULL)
+  while (*get_text (&lab, "details") == '\0')
     g_main_context_iteration (NULL, TRUE);
   lab_clear (&lab);
 }
@@ -422,7 +462,7 @@ test_logs_from_here (void)
   elector_lab_page_ask_from (ELECTOR_LAB_PAGE (lab.page), here);
   ui_fixture_wait_until (is_answered, lab.view);
   g_assert_cmpstr (get_text (&lab, "answer"), ==, "Yes, in 5 steps.");
-  g_assert_nonnull (strstr (get_text (&lab, "details"), "a leader lacks an entry"));
+  g_assert_true (mentions (lab.view, "A leader lacks committed entry 1: "));
   lab_clear (&lab);
 }
 
@@ -536,6 +576,7 @@ start_fuzz (Lab *self, const ElectorProtocol *protocol, const char *rule, Electo
   elector_search_init (&search, elector_scenario_get_config (scenario));
   elector_search_set_properties (&search, 1U << property);
   elector_question_view_ask (ELECTOR_QUESTION_VIEW (self->view), &search);
+  g_assert_nonnull (strstr (get_text (self, "tried"), "Choose fewer nodes in Simulate"));
   g_assert_true (gtk_widget_get_visible (fuzz));
   ui_fixture_act (fuzz, "fuzz.search");
   return fuzz;
@@ -548,29 +589,17 @@ await_outcome (GtkWidget *fuzz)
   return gtk_label_get_label (ui_fixture_get_child (fuzz, "outcome"));
 }
 
-static gboolean
-mentions (GtkWidget *widget, const char *text)
-{
-  if (GTK_IS_LABEL (widget))
-    return strstr (gtk_label_get_label (GTK_LABEL (widget)), text) != NULL;
-  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL; child = gtk_widget_get_next_sibling (child))
-    if (mentions (child, text))
-      return TRUE;
-  return FALSE;
-}
-
 static void
 test_marked_step (void)
 {
   g_autoptr (ElectorScenario) scenario = NULL;
   ElectorScenarioParts parts;
   ElectorSearch search;
-  GtkWidget *picture, *strip;
+  GtkListBoxRow *row;
   guint n_marked = 0;
   Lab lab;
 
   lab_init (&lab, 1200);
-  strip = ui_fixture_get_child (lab.view, "strip");
   elector_scenario_parts_init (&parts, elector_registry_find_protocol ("raft"), 3);
   g_assert_true (elector_scenario_parts_set_rule (&parts, "counts-stale-votes", TRUE, NULL));
   scenario = elector_scenario_new (&parts);
@@ -578,8 +607,8 @@ test_marked_step (void)
   elector_search_set_properties (&search, ELECTOR_PROPERTY_BIT (TERM_LEADER));
   elector_question_view_ask (ELECTOR_QUESTION_VIEW (lab.view), &search);
   ui_fixture_wait_until (is_answered, lab.view);
-  for (guint i = 0; (picture = elector_picture_strip_get_picture (ELECTOR_PICTURE_STRIP (strip), i)) != NULL; i++)
-    n_marked += mentions (picture, "in term 2, counted a vote from term 1") ? 1 : 0;
+  for (int i = 0; (row = gtk_list_box_get_row_at_index (get_steps (&lab), i)) != NULL; i++)
+    n_marked += mentions (GTK_WIDGET (row), "in term 2, counted a vote from term 1") ? 1 : 0;
   g_assert_cmpuint (n_marked, ==, 1);
   lab_clear (&lab);
 }
@@ -708,11 +737,12 @@ test_picture_size (void)
       ask (&lab, "raft", 0);
       for (guint k = 0; k < 3; k++)
         ui_fixture_wait_frame (lab.page);
-      picture = gtk_widget_get_first_child (ui_fixture_get_child (lab.view, "strip"));
-      heights[i] = gtk_widget_get_height (ui_fixture_find (picture, ELECTOR_TYPE_VIGNETTE));
+      picture = ui_fixture_find (ui_fixture_get_child (lab.view, "example"), GTK_TYPE_DRAWING_AREA);
+      heights[i] = gtk_widget_get_height (picture);
       lab_clear (&lab);
     }
-  g_assert_cmpint (heights[1], >=, heights[0] + 40);
+  g_assert_cmpint (heights[0], >=, 300);
+  g_assert_cmpint (heights[1], >, heights[0]);
 }
 
 /* The answers about liveness say what getting stuck means, in the words of their own question. */
@@ -726,7 +756,7 @@ test_stuck (void)
     const char *pattern;
   } cases[] = {
     { "raft", ELECTOR_PROPERTY_AVAILABILITY, "An election may fail, but *up to term 1, allowing 4 more terms*" },
-    { "bully", ELECTOR_PROPERTY_AGREEMENT, "The nodes may disagree for a while*majority is up.\nBounds: *" },
+    { "bully", ELECTOR_PROPERTY_AGREEMENT, "The nodes may disagree for a while*majority is up." },
     { "ring", ELECTOR_PROPERTY_AVAILABILITY, "The cluster is stuck after step 1. *does not elect a leader*" },
   };
   Lab lab;
@@ -788,6 +818,7 @@ main (int argc, char *argv[])
 {
   ui_fixture_init (&argc, &argv);
   g_test_add_func ("/question-view/yes", test_yes);
+  g_test_add_func ("/question-view/stored-steps", test_stored_steps);
   g_test_add_func ("/question-view/faults", test_faults);
   g_test_add_func ("/question-view/sidebar", test_sidebar);
   g_test_add_func ("/question-view/picture-size", test_picture_size);

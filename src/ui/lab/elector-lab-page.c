@@ -242,7 +242,7 @@ searched_cb (ElectorLabPage *self)
 static void
 add_question (ElectorLabPage *self, const ElectorQuestion *question)
 {
-  GtkWidget *box = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 6), *answer = gtk_label_new (NULL);
+  GtkWidget *box = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 12), *answer = gtk_label_new (NULL);
   GtkWidget *event = elector_label_new (_(question->event), NULL);
 
   gtk_widget_add_css_class (answer, "heading");
@@ -347,26 +347,6 @@ map_cb (ElectorLabPage *self)
     algorithm_cb (self);
 }
 
-/* The wider the page, the higher the pictures of a counterexample. */
-static gboolean
-size_pictures_cb (GtkWidget *scroller, GdkFrameClock *clock, gpointer question)
-{
-  int width = gtk_widget_get_width (scroller);
-
-  elector_css_class_set (question, "lab-medium", width >= 840);
-  elector_css_class_set (question, "lab-large", width >= 1240);
-  elector_css_class_set (question, "lab-huge", width >= 1540);
-  return G_SOURCE_REMOVE;
-}
-
-/* The width changes during layout, when no style may change. */
-static void
-width_cb (ElectorLabPage *self)
-{
-  if (self->scroller != NULL)
-    gtk_widget_add_tick_callback (GTK_WIDGET (self->scroller), size_pictures_cb, self->question, NULL);
-}
-
 static void
 elector_lab_page_class_init (ElectorLabPageClass *klass)
 {
@@ -391,8 +371,6 @@ elector_lab_page_init (ElectorLabPage *self)
   g_autoptr (GtkStringList) names = gtk_string_list_new (NULL);
 
   gtk_widget_init_template (GTK_WIDGET (self));
-  g_signal_connect_object (gtk_scrolled_window_get_hadjustment (self->scroller), "notify::page-size",
-                           G_CALLBACK (width_cb), self, G_CONNECT_SWAPPED);
   join_list (self, self->questions);
   join_list (self, self->experiments);
   gtk_drop_down_set_model (self->algorithm, G_LIST_MODEL (names));

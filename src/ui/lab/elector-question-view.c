@@ -5,17 +5,13 @@
 #include "base/text-template.h"
 #include "base/units.h"
 #include "core/given-text.h"
-#include "export/paper-run.h"
-#include "run/elector-run.h"
-#include "search/guarantees.h"
-#include "trace/beats.h"
 #include "ui/save.h"
-#include "ui/widgets/elector-picture-strip.h"
 #include "ui/widgets/elector-wrap.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/speech.h"
 #include "ui/widgets/template.h"
 #include "elector-checker-form.h"
+#include "elector-counterexample-view.h"
 #include "elector-fuzz-view.h"
 #include "elector-lab-page.h"
 #include "lab-answer.h"
@@ -67,7 +63,7 @@ struct _ElectorQuestionView
   GtkWidget *watch;
   GtkWidget *more;
   GtkLabel *sentence;
-  ElectorPictureStrip *strip;
+  ElectorCounterexampleView *example;
   GtkWidget *rules;
   GtkLabel *method;
   GtkLabel *promise_title;
@@ -76,7 +72,6 @@ struct _ElectorQuestionView
   GtkExpander *experts;
   GtkLabel *bounds;
   GtkLabel *details;
-  GtkListBox *steps;
   ElectorCheckerForm *form;
 };
 
@@ -107,7 +102,7 @@ get_search (ElectorQuestionView *self, int rule)
   return elector_verdicts_look_up (&stored, &verdict) ? stored : search;
 }
 
-/* --- Runs and their pictures --- */
+/* --- Runs --- */
 
 static void
 watch_action (GtkWidget *widget, const char *name, GVariant *parameter)
@@ -127,67 +122,10 @@ watch_action (GtkWidget *widget, const char *name, GVariant *parameter)
                            MAX (time, elector_search_get_begin (&search)), plays);
 }
 
-/* Adds the key events of a counterexample to the strip; or, if row is not NULL, only the last one to row. Nothing
- * happens between two steps, so a picture of the time right after an event shows what led to the next. */
 static void
-add_pictures (ElectorQuestionView *self, GtkWidget *row, int rule)
+step_cb (ElectorQuestionView *self, gint64 time)
 {
-  gboolean only_last = row != NULL;
-  ElectorSearch search = get_search (self, rule);
-  g_autoptr (ElectorScenario) scenario = elector_verdicts_load_run (&search, NULL);
-  g_autoptr (ElectorRun) run = scenario != NULL ? elector_run_new (scenario) : NULL;
-  ElectorHandOut story;
-  ElectorTime since = elector_search_get_begin (&search), until;
-  g_autoptr (ElectorAccount) account = NULL;
-  ElectorTime marked = -1; /* the time of the first step that breaks a rule of Raft */
-  guint last_step = 0;
-
-  if (run == NULL)
-    return;
-  until = elector_counterexample_get_last_step (scenario);
-  elector_run_advance (run, until);
-  if (!only_last && is_found (&self->verdict) && elector_protocol_is_raft (search.config.protocol))
-    account = elector_scenario_explain (scenario, self->verdict.broken, until, TRUE);
-  for (guint i = 0; account != NULL && i < account->steps->len; i++)
-    if (g_array_index (account->steps, ElectorAccountStep, i).is_marked)
-      marked = g_array_index (account->steps, ElectorAccountStep, i).time;
-  if (elector_hand_out_init (&story, scenario, elector_run_get_trace (run), since, until, ELECTOR_HAND_OUT_PAGE_MAX,
-                             NULL))
-    for (guint i = only_last ? story.n - 1 : 0; i < story.n; i++)
-      {
-        const ElectorBeat *beat = story.beats[i];
-        const char *sentence = elector_beat_get_sentence (beat, &search.config);
-        guint step = (guint) ((beat->last_time - since) / ELECTOR_EXPLORER_STEP_TIME);
-        ElectorTime time = beat->last_time + ELECTOR_EXPLORER_STEP_TIME / 2;
-        g_autofree char *text = NULL;
-        GtkWidget *picture;
-
-        if (beat->text == &elector_common_beats[ELECTOR_BEAT_TIMER] && !only_last)
-          continue; /* the next one says what comes of it */
-        if (step > last_step + 1 && !only_last)
-          text = g_strdup_printf (_("Steps %u–%u: %s"), last_step + 1, step, sentence);
-        else if (step > 0)
-          /* Translators: the number of a step, and what happens in it */
-          text = g_strdup_printf (_("Step %u: %s"), step, sentence);
-        last_step = step;
-        if (marked >= since && marked < time)
-          {
-            g_autofree char *mark = elector_account_format_mark (account), *caption = text;
-
-            text = g_strjoin ("\n", caption != NULL ? caption : sentence, mark, NULL);
-            marked = -1;
-          }
-        if (only_last)
-          {
-            picture = elector_picture_new_single (scenario, time, text != NULL ? text : sentence);
-            gtk_widget_insert_before (picture, row, NULL);
-          }
-        else
-          picture = elector_picture_strip_append (self->strip, scenario, time, text != NULL ? text : sentence);
-        gtk_actionable_set_action_target (GTK_ACTIONABLE (picture), "(ixb)", rule, time, FALSE);
-        gtk_actionable_set_action_name (GTK_ACTIONABLE (picture), "question.watch");
-      }
-  elector_hand_out_clear (&story);
+  gtk_widget_activate_action (GTK_WIDGET (self), "question.watch", "(ixb)", QUESTION, time, FALSE);
 }
 
 /* --- The answer in words --- */
@@ -216,53 +154,38 @@ show_promise (ElectorQuestionView *self)
 
 /* --- For experts --- */
 
-static void
-show_steps (ElectorQuestionView *self)
+/* Returns the error of an algorithm that fails, and the steps to it. They are not replayed, since the last may hang. */
+static char *
+format_failure (ElectorQuestionView *self)
 {
-  const GArray *moves = self->done != NULL ? elector_explorer_get_finding (self->done)->moves : NULL;
-  guint n = moves != NULL ? moves->len : 0;
-  GtkListBoxRow *row;
+  const GArray *moves = elector_explorer_get_finding (self->done)->moves;
+  g_autofree char *verdict = elector_explorer_format_verdict (self->done);
+  GString *text = g_string_new (verdict);
 
-  while ((row = gtk_list_box_get_row_at_index (self->steps, 0)) != NULL)
-    gtk_list_box_remove (self->steps, GTK_WIDGET (row));
-  for (guint i = 0; i < n; i++)
+  for (guint i = 0; moves != NULL && i < moves->len; i++)
     {
-      const ElectorMove *move = &g_array_index (moves, ElectorMove, i);
-      g_autofree char *text = elector_move_format (move, &self->search.config);
-      g_autofree char *line = g_strdup_printf ("%u  %s", i + 1, text);
+      g_autofree char *move = elector_move_format (&g_array_index (moves, ElectorMove, i), &self->search.config);
 
-      gtk_list_box_append (self->steps, elector_answer_make_label (line, "lab-sentence"));
+      g_string_append_printf (g_string_append_c (text, '\n'), _("Step %u: %s"), i + 1, move);
     }
-  gtk_widget_set_visible (GTK_WIDGET (self->steps), n > 0);
-}
-
-static void
-step_cb (ElectorQuestionView *self, GtkListBoxRow *row)
-{
-  gint64 time = elector_search_get_begin (&self->search)
-                + (gtk_list_box_row_get_index (row) + 1) * ELECTOR_EXPLORER_STEP_TIME;
-
-  gtk_widget_activate_action (GTK_WIDGET (self), "question.watch", "(ixb)", QUESTION, time, FALSE);
+  return g_string_free (text, FALSE);
 }
 
 /* What the search says of itself; a known answer has none until somebody looks here. */
 static void
 show_details (ElectorQuestionView *self)
 {
-  g_autofree char *verdict = NULL, *doubt = NULL, *numbers = NULL, *coverage = NULL, *text = NULL;
+  g_autofree char *doubt = NULL, *numbers = NULL, *coverage = NULL, *text = NULL;
   ElectorSearchProgress progress;
 
-  show_steps (self);
   gtk_label_set_label (self->details, "");
   if (self->done == NULL)
     return;
   elector_explorer_get_progress (self->done, &progress);
-  verdict = elector_explorer_format_verdict (self->done);
   doubt = elector_explorer_format_doubt (self->done);
   numbers = elector_search_format_progress (&progress);
   coverage = elector_explorer_format_coverage (self->done);
-  text = g_strconcat (verdict, "\n", _(elector_assumptions[self->search.assumption].explanation), "\n", numbers, doubt,
-                      "\n", coverage, NULL);
+  text = g_strconcat (numbers, doubt, "\n", coverage, NULL);
   gtk_label_set_label (self->details, text);
 }
 
@@ -282,11 +205,14 @@ static void
 show_bounds (ElectorQuestionView *self)
 {
   g_autofree char *bounds = elector_search_format_bounds (&self->answered);
-  g_autofree char *text = g_strdup_printf (_("Details: %s"), bounds);
+  g_autoptr (GString) text = g_string_new (NULL);
   g_autofree char *faults = elector_search_format_other_faults (&self->answered);
 
   elector_label_tell (self->faults, faults);
-  gtk_label_set_label (self->bounds, text);
+  g_string_printf (text, _("Bounds: %s."), bounds);
+  g_string_append_printf (g_string_append_c (text, '\n'), _("Assumption: %s"),
+                          _(elector_assumptions[self->answered.assumption].explanation));
+  gtk_label_set_label (self->bounds, text->str);
 }
 
 /* --- Searching --- */
@@ -308,24 +234,23 @@ show_answer (ElectorQuestionView *self)
   const ElectorSearchVerdict *verdict = &self->verdict;
   g_autofree char *answer = elector_answer_format (&self->search, verdict);
   g_autofree char *sentence = verdict->outcome == ELECTOR_OUTCOME_FAILED
-                                ? elector_explorer_format_verdict (self->done)
+                                ? format_failure (self)
                                 : elector_answer_explain (&self->answered, verdict);
   g_autofree char *states = elector_format_count (verdict->n_states), *method = NULL;
 
   gtk_label_set_label (self->answer, answer);
   elector_answer_show (GTK_WIDGET (self->answer), &self->search, verdict);
-  gtk_label_set_label (self->sentence, sentence);
+  elector_label_tell (self->sentence, sentence);
   if (gtk_widget_get_mapped (GTK_WIDGET (self)))
     {
       elector_speech_say (self, answer);
-      elector_speech_say (self, sentence);
+      elector_speech_say (self, *sentence != '\0' ? sentence : _("Tab leads to the list of steps."));
     }
   gtk_widget_set_visible (self->watch, is_found (verdict));
   gtk_widget_set_visible (self->more,
                           verdict->outcome == ELECTOR_OUTCOME_CANCELLED || verdict->outcome == ELECTOR_OUTCOME_MEMORY);
   gtk_widget_action_set_enabled (GTK_WIDGET (self), "question.save", is_found (verdict));
-  elector_picture_strip_clear (self->strip);
-  add_pictures (self, NULL, QUESTION);
+  elector_counterexample_view_set_search (self->example, &self->answered);
   if (verdict->outcome == ELECTOR_OUTCOME_HOLDS && verdict->n_states == 1)
     method = g_strdup (_("The model checker gives each node every message that it could ever receive, in every order. "
                          "No node ever does this."));
@@ -338,7 +263,7 @@ show_answer (ElectorQuestionView *self)
     method = g_strdup_printf (_("The model checker tries every order in which messages can arrive, nodes can crash and "
                                 "timers can expire, and stops at the first violation. It has explored %s states. A "
                                 "state consists of what each node knows and which messages are in flight."), states);
-  gtk_label_set_label (self->method, method);
+  elector_label_tell (self->method, method);
   if (is_found (verdict) || verdict->is_no || verdict->outcome == ELECTOR_OUTCOME_FAILED)
     elector_fuzz_view_withdraw (self->fuzz);
   else
@@ -414,6 +339,16 @@ run (ElectorQuestionView *self)
   elector_explorer_start (self->explorer, self, self->cancellable, finished_cb, NULL);
 }
 
+static char *
+format_refusal (const ElectorSearch *search, const GError *error)
+{
+  if (search->config.n_nodes > ELECTOR_EXPLORER_MAX_NODES && !search->config.protocol->reads_clock)
+    return g_strdup_printf (_("The model checker can explore at most %d nodes, and this run has %u. Choose fewer nodes "
+                              "in Simulate, or search for failures below."),
+                            ELECTOR_EXPLORER_MAX_NODES, search->config.n_nodes);
+  return g_strdup (error != NULL ? error->message : _("Choose a property to check."));
+}
+
 static void
 start (ElectorQuestionView *self, int rule)
 {
@@ -427,7 +362,9 @@ start (ElectorQuestionView *self, int rule)
   gtk_widget_action_set_enabled (GTK_WIDGET (self), "question.stop", self->explorer != NULL);
   if (self->explorer == NULL)
     {
-      gtk_label_set_label (self->tried, error != NULL ? error->message : _("Choose a property to check."));
+      g_autofree char *refusal = format_refusal (&search, error);
+
+      gtk_label_set_label (self->tried, refusal);
       gtk_widget_set_visible (self->waiting, TRUE);
       gtk_widget_set_visible (self->outcome, FALSE);
       if (rule == QUESTION)
@@ -472,12 +409,12 @@ add_rule (ElectorQuestionView *self, guint rule, const ElectorSearch *other, con
   const ElectorRule *it = &self->search.config.protocol->rules[rule];
   g_autofree char *summary = elector_text_capitalize (_(it->summary));
   g_autofree char *changed = g_strdup_printf ("%s (%s).", summary, it->id);
-  g_autofree char *answer = elector_answer_format (other, verdict), *bounds = elector_answer_explain (other, verdict);
+  g_autofree char *answer = elector_answer_format (other, verdict), *meaning = elector_answer_explain (other, verdict);
   /* Translators: the answer to the same question, if nodes do what stands beside it, or do not */
   g_autofree char *text = g_strdup_printf (found ? _("With it: %s") : _("Without it: %s"), answer);
   g_autofree char *difference = elector_answer_format_difference (other, &self->search);
   gboolean on = elector_config_has_rule (found ? &other->config : &self->search.config, rule);
-  GtkWidget *row = g_object_new (ELECTOR_TYPE_WRAP, "spacing", 24, "line-spacing", 6, "max-columns", found ? 2 : 3,
+  GtkWidget *row = g_object_new (ELECTOR_TYPE_WRAP, "spacing", 24, "line-spacing", 6, "max-columns", 2,
                                  "column-width", 170, NULL);
   GtkWidget *words = gtk_box_new (GTK_ORIENTATION_VERTICAL, 6), *label = elector_answer_make_label (text, "heading");
 
@@ -489,13 +426,11 @@ add_rule (ElectorQuestionView *self, guint rule, const ElectorSearch *other, con
                                                      "rules") : _("These rules matter"), "title-4"));
   gtk_box_append (GTK_BOX (self->rules), gtk_separator_new (GTK_ORIENTATION_HORIZONTAL));
   gtk_widget_insert_before (elector_answer_make_label (on ? changed : _(it->standard), "heading"), row, NULL);
-  if (!found)
-    add_pictures (self, row, (int) rule);
   elector_answer_show (label, other, verdict);
   gtk_box_append (GTK_BOX (words), label);
   gtk_box_append (GTK_BOX (words),
-                  elector_answer_make_label (found ? bounds : on ? _(it->standard) : changed, "lab-plain"));
-  if (!found && difference != NULL)
+                  elector_answer_make_label (found ? meaning : on ? _(it->standard) : changed, "lab-plain"));
+  if (difference != NULL)
     {
       g_autofree char *own = elector_search_format_bounds (other), *note = g_strdup_printf (_("Bounds: %s."), own);
 
@@ -633,6 +568,8 @@ elector_question_view_ask (ElectorQuestionView *self, const ElectorSearch *searc
   self->search = *search;
   self->answered = elector_verdicts_get_search (search);
   show_question (self);
+  elector_label_tell (self->method, "");
+  show_details (self);
   gtk_widget_set_visible (self->waiting, FALSE);
   gtk_widget_set_sensitive (self->outcome, known);
   if (known)
@@ -740,11 +677,12 @@ elector_question_view_class_init (ElectorQuestionViewClass *klass)
   gtk_widget_class_install_action (widget_class, "question.stop", NULL, stop_action);
   gtk_widget_class_install_action (widget_class, "question.go-on", NULL, go_on_action);
   gtk_widget_class_install_action (widget_class, "question.save", NULL, save_action);
-  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_CHECKER_FORM, ELECTOR_TYPE_FUZZ_VIEW, ELECTOR_TYPE_PICTURE_STRIP, ELECTOR_TYPE_WRAP);
+  ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_CHECKER_FORM, ELECTOR_TYPE_COUNTEREXAMPLE_VIEW, ELECTOR_TYPE_FUZZ_VIEW,
+                        ELECTOR_TYPE_WRAP);
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-question-view.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorQuestionView, title, changes, nodes, crashes, assumption, waiting, tried,
-                         outcome, answer, watch, more, sentence, strip, rules, method, promise_title, promise, experts,
-                         fuzz, bounds, details, steps, form, partition, faults);
+                         outcome, answer, watch, more, sentence, example, rules, method, promise_title, promise, experts,
+                         fuzz, bounds, details, form, partition, faults);
   ELECTOR_BIND_CALLBACKS (widget_class, blank_cb, expanded_cb, form_cb, step_cb);
 }
 

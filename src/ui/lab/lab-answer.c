@@ -118,7 +118,7 @@ explain_stuck (const ElectorSearch *search, const ElectorSearchVerdict *verdict)
                                      "leader by themselves.")
                                  : _("In whatever order messages arrive and timers expire, the majority does not elect "
                                      "a leader by itself."),
-                    _("The last pictures show one attempt."), terms, NULL);
+                    terms, NULL);
 }
 
 /* Explains that a path leads from every state to a leader, or to agreement. */
@@ -150,11 +150,7 @@ explain (const ElectorSearch *search, const ElectorSearchVerdict *verdict)
     return g_strdup (_("The other nodes keep one node from becoming a candidate for longer than the longest timeout. "
                        "That delays an election, but need not prevent it."));
   if (verdict->outcome == ELECTOR_OUTCOME_FOUND)
-    return g_strjoin (" ", _("The pictures show the shortest run in which it happens: a counterexample. "
-                             "A step is a message delivery, a timeout, or a fault "
-                             "such as a crash or a partition. The small symbols on the links are messages."),
-                      search->assumption == ELECTOR_ASSUMPTION_LOCKSTEP
-                        ? NULL : _("A timer may expire at any time, even if the leader is alive."), NULL);
+    return g_strdup ("");
   if (!verdict->is_no && verdict->n_states == 0)
     return g_strdup (_("The search stopped while it was still being prepared."));
   if (!verdict->is_no)
@@ -172,27 +168,22 @@ explain (const ElectorSearch *search, const ElectorSearchVerdict *verdict)
     return g_strdup_printf (_("Nothing goes wrong in any of the %s states within the bounds. That the cluster never "
                               "gets stuck was checked up to term %u."), states, elector_search_get_judged_term (search));
   if (verdict->outcome == ELECTOR_OUTCOME_NO_ROOM)
-    return g_strdup_printf (_("It happens in none of the %s states within the bounds below. Runs with more messages in "
+    return g_strdup_printf (_("It happens in none of the %s states within the bounds. Runs with more messages in "
                               "flight were not searched."), states);
-  return g_strdup_printf (_("It happens in none of the %s states within the bounds below. Runs with more nodes or more "
+  return g_strdup_printf (_("It happens in none of the %s states within the bounds. Runs with more nodes or more "
                             "faults were not searched."), states);
 }
 
-/* Says what the answer means. Unless it is a "Yes", adds what was assumed and what was left out. Translated. */
+/* Says what the answer means. Empty where the counterexample says it all. Translated. */
 char *
 elector_answer_explain (const ElectorSearch *search, const ElectorSearchVerdict *verdict)
 {
-  g_autofree char *meaning = explain (search, verdict), *bounds = elector_search_format_bounds (search);
+  g_autofree char *meaning = explain (search, verdict);
   GString *text = g_string_new (meaning);
 
-  if (verdict->outcome == ELECTOR_OUTCOME_FOUND)
-    return g_string_free (text, FALSE);
-  if (search->start != NULL)
+  if (verdict->outcome != ELECTOR_OUTCOME_FOUND && search->start != NULL)
     append_properties (g_string_append (text, "\n\n"), search, verdict);
-  g_string_append_printf (g_string_append_c (text, '\n'), _("Bounds: %s."), bounds);
-  g_string_append_printf (g_string_append_c (text, '\n'), _("Assumption: %s"),
-                          _(elector_assumptions[search->assumption].explanation));
-  return g_string_free (text, FALSE);
+  return g_strchomp (g_string_free (text, FALSE));
 }
 
 /* Says in a few words how the start or the bounds of a search differ from those of the one that it is compared with,

@@ -8,8 +8,6 @@
 
 #include <glib/gi18n.h>
 
-#define SINGLE_HEIGHT 104
-
 /* Sizes are in pixels. A picture with logs is twice as wide. */
 typedef struct
 {
@@ -107,15 +105,6 @@ elector_picture_strip_get_picture (ElectorPictureStrip *self, guint index)
   for (guint i = 0; i < index && picture != NULL; i++)
     picture = gtk_widget_get_next_sibling (picture);
   return picture;
-}
-
-GtkWidget *
-elector_picture_new_single (ElectorScenario *run, ElectorTime time, const char *caption)
-{
-  GtkWidget *button = new_button (run, time, caption, regular.picture_width, SINGLE_HEIGHT);
-
-  gtk_widget_set_tooltip_text (button, caption);
-  return button;
 }
 
 /* --- The account in words --- */

@@ -25,9 +25,6 @@ void elector_picture_strip_clear (ElectorPictureStrip *self);
 /* Returns the button of a picture, counted from 0, or NULL. */
 GtkWidget *elector_picture_strip_get_picture (ElectorPictureStrip *self, guint index);
 
-/* Returns a button with a single picture, whose caption is its tooltip. */
-GtkWidget *elector_picture_new_single (ElectorScenario *run, ElectorTime time, const char *caption);
-
 /* Returns the steps of an account as a list, and the state of the nodes at the end. */
 GtkWidget *elector_account_new_widget (const ElectorAccount *account);
 
