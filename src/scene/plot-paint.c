@@ -161,13 +161,21 @@ paint_line (const ElectorPlotScene *scene, ElectorPen *pen, guint i)
   if (curve->is_steps && curve->vertices->len > 0)
     cairo_line_to (cr, scene->left + scene->width, before);
   stroke_curve (cr, &pen->palette, i);
-  if (scene->y.unit == ELECTOR_PLOT_ROW && curve->vertices->len > 0) /* the line of a row says where it is */
-    {
-      const ElectorPlotVertex *top = &g_array_index (curve->vertices, ElectorPlotVertex, curve->vertices->len - 1);
-      g_autofree char *text = elector_plot_unit_format (scene->x.unit, round (top->x / 1000) * 1000);
+}
 
-      write_text (pen, text, elector_plot_scene_get_x (scene, top->x) + GAP / 2, before + GAP / 2, 0);
-    }
+/* The median of a row is a line across its dots, with its value above them. */
+static void
+paint_median (const ElectorPlotScene *scene, ElectorPen *pen, GArray *vertices)
+{
+  const ElectorPlotVertex *ends = &g_array_index (vertices, ElectorPlotVertex, 0);
+  g_autofree char *text = elector_plot_unit_format (scene->x.unit, round (ends->x / 1000) * 1000);
+  double x = elector_pen_snap (pen, elector_plot_scene_get_x (scene, ends->x)), line = get_line_height (pen);
+  double top = elector_plot_scene_get_y (scene, ends[1].y) - line;
+  double height = elector_plot_scene_get_y (scene, ends[0].y) - top;
+
+  elector_pen_fill (pen, ELECTOR_COLOR_BACKGROUND, 1, x - LINE_WIDTH, top, 2 * LINE_WIDTH, height);
+  elector_pen_fill (pen, ELECTOR_COLOR_FOREGROUND, 1, x - LINE_WIDTH / 2, top, LINE_WIDTH, height);
+  write_text (pen, text, x + GAP / 2, top + line / 2, 0);
 }
 
 static void
@@ -270,10 +278,12 @@ elector_plot_paint (const ElectorPlotScene *scene, ElectorPen *pen, gboolean has
     if (elector_plot_scene_get_curve (scene, i)->has_band)
       paint_band (scene, pen, i);
   for (guint i = 0; i < scene->curves->len; i++)
-    {
-      paint_dots (scene, pen, i);
+    paint_dots (scene, pen, i);
+  for (guint i = 0; i < scene->curves->len; i++)
+    if (scene->y.unit != ELECTOR_PLOT_ROW)
       paint_line (scene, pen, i);
-    }
+    else if (elector_plot_scene_get_curve (scene, i)->vertices->len > 0)
+      paint_median (scene, pen, elector_plot_scene_get_curve (scene, i)->vertices);
   for (guint i = 0; i < scene->curves->len; i++)
     paint_marks (scene, pen, i);
   if (has_legend && scene->y.unit != ELECTOR_PLOT_ROW)

@@ -17,8 +17,8 @@
 #define ROW_PLACES 150
 #define ROW_STEP 0.035
 
-/* So far from the middle of its row is the last dot at most. */
-#define ROW_HALF 0.42
+/* So far from the middle of its row is the last dot at most. The label of the median stands above that. */
+#define ROW_HALF 0.26
 
 /* --- Names --- */
 
