@@ -19,7 +19,10 @@ enum
 };
 
 static const char complex_answer[] = N_("Raft must persist its term, vote and log; bully persists nothing.");
+static const char predictable_answer[] = N_("Node 5 wins {bully} of 100 elections with bully, and {raft} with Raft.");
 static const char standard_answer[] = N_("etcd uses Raft; Kafka’s controllers and MongoDB use variants of it.");
+
+G_STATIC_ASSERT (ELECTOR_MEASURE_N_NODES == 5 && ELECTOR_MEASURE_N_RUNS == 100);
 
 /* What heavy loss alone does. It is measured for the details of "robust", and never shown. */
 static const ElectorShowdownClaim loss = {
@@ -122,12 +125,28 @@ judge_simple (const ElectorMeasurements *m, GString *verdict, GString *measured)
   return bully < raft ? ELECTOR_CLAIM_PARTLY : ELECTOR_CLAIM_FALSE;
 }
 
+/* In how many runs the highest node wins. A program may take too long for them. */
+static gint64
+inspect_wins (const ElectorProtocol *protocol)
+{
+  const ElectorShowdownClaim *claim = elector_showdown_claims_find ("predictable");
+  gint64 wins = 0;
+
+  if (protocol->script != NULL)
+    return -1;
+  for (guint seed = 1; seed <= ELECTOR_MEASURE_N_RUNS; seed++)
+    wins += elector_showdown_claim_play (claim, protocol, seed, NULL) == claim->n_nodes;
+  return wins;
+}
+
 static ElectorClaimVerdict
 judge_predictable (const ElectorMeasurements *m, GString *verdict, GString *measured)
 {
   guint wins = m->items[BULLY].wins[ELECTOR_MEASURE_N_NODES];
+  g_autofree char *score = elector_showdown_claim_format_score (elector_showdown_claims_find ("predictable"), wins,
+                                                                m->items[RAFT].wins[ELECTOR_MEASURE_N_NODES]);
 
-  append_score (verdict, m, "predictable");
+  g_string_append (verdict, score);
   begin_tallies (measured);
   for (guint i = 0; i < m->n_items; i++)
     {
@@ -336,8 +355,8 @@ static const ElectorClaimSystem raft_systems[] = {
   { NULL },
 };
 
-/* A claim that shows no run goes from its question to its answer in an instant, in a cluster that has a leader. */
-#define WITHOUT_RUN .n_nodes = 5, .seed = 1, .start = 3 * ELECTOR_SEC - 1, .until = 3 * ELECTOR_SEC
+/* The cards of a claim that shows no run are read from a cluster that has a leader. */
+#define WITHOUT_RUN .n_nodes = 5, .seed = 1, .start = 3 * ELECTOR_SEC, .until = 3 * ELECTOR_SEC
 
 static const ElectorShowdownClaim claims[] = {
   { .id = "simple", .group = for_bully, .text = N_("Simple to implement"), .judge = judge_simple,
@@ -351,8 +370,8 @@ static const ElectorShowdownClaim claims[] = {
   { .id = "predictable", .group = for_bully, .text = N_("The highest node always wins"), .judge = judge_predictable,
     .name = NC_("claim", "Predictable"), .subject = BULLY,
     .question = N_("Who wins the first election?"), .quantity = "winner",
-    .score = { N_("Bully elects node {bully}, Raft node {raft}."), N_("Bully elects node {bully}, Raft node {raft}.") },
-    .unit = { N_("is the leader"), N_("is the leader") },
+    .inspect = inspect_wins, .more_is_better = TRUE, .score = { predictable_answer, predictable_answer },
+    .unit = { N_("won by node 5"), N_("won by node 5") },
     .reason = N_("With bully, the highest node wins. With Raft, the first node to get a majority of the votes wins."),
     .ending = ELECTOR_ENDING_WINS, .n_nodes = 5, .seed = 3, .until = 3 * ELECTOR_SEC },
   { .id = "traffic", .group = against_bully, .text = N_("Needs many messages"), .judge = judge_traffic,
@@ -413,7 +432,7 @@ static const ElectorShowdownClaim claims[] = {
   { .id = "few", .group = also, .text = N_("Bully needs no majority"), .judge = judge_few,
     .question = N_("Who has a leader when three of five nodes crash?"), .quantity = "leaders",
     .score = { N_("Bully has {bully} leader, Raft has {raft}."), N_("Bully has {bully} leaders, Raft has {raft}.") },
-    .unit = { N_("leader"), N_("leaders") },
+    .unit = { N_("leader"), N_("leaders") }, .more_is_better = TRUE,
     .reason = N_("With Raft, three of the five nodes must vote for a leader. With bully, the highest remaining node "
                  "leads."),
     .start = 2500 * ELECTOR_MSEC, .ending = ELECTOR_ENDING_VOTES,
@@ -513,12 +532,17 @@ elector_showdown_claim_get_election_end (const ElectorShowdownClaim *self, const
   return is_election_over (self, state) ? state->judge.findings[ELECTOR_PROPERTY_AGREEMENT].since : ELECTOR_NEVER;
 }
 
+/* Whether the score in a state can be the better one. A cluster that has stopped working costs and loses nothing. */
+gboolean
+elector_showdown_claim_is_comparable (const ElectorShowdownClaim *self, const ElectorState *state)
+{
+  return self->inspect != NULL || (counts_election (self) ? is_election_over (self, state) : state->n_leaders > 0);
+}
+
 /* The translated words that follow elector_showdown_claim_format_count(), for the count in a state. */
 const char *
 elector_showdown_claim_get_count_name (const ElectorShowdownClaim *self, gint64 count, const ElectorState *state)
 {
-  if (counts_winner (self) && count == ELECTOR_NO_NODE)
-    return state->n_leaders == 0 ? _("no leader") : _("several leaders");
   if (counts_election (self) && !is_election_over (self, state))
     /* Translators: follows a number of messages */
     return _("sent, election unfinished");
@@ -531,7 +555,7 @@ elector_showdown_claim_format_count (const ElectorShowdownClaim *self, gint64 co
 {
   if (!counts_winner (self))
     return g_strdup_printf ("%" PRIi64, count);
-  return count == ELECTOR_NO_NODE ? g_strdup ("–") : g_strdup_printf (_("Node %u"), (guint) count);
+  return g_strdup_printf (_("%u of %u"), (guint) count, ELECTOR_MEASURE_N_RUNS);
 }
 
 /* Makes state, which is zeroed and has to be cleared, that just before a time. */
@@ -610,25 +634,12 @@ elector_showdown_claim_play (const ElectorShowdownClaim *self, const ElectorProt
   return elector_showdown_claim_count (self, trace, elector_trace_get_end (trace));
 }
 
-/* Node 0 is no node, so it needs other sentences. */
-static const char *
-get_score_text (const ElectorShowdownClaim *self, gint64 bully_count, gint64 raft_count)
-{
-  if (!counts_winner (self) || (bully_count != ELECTOR_NO_NODE && raft_count != ELECTOR_NO_NODE))
-    return _(self->score[bully_count != 1]);
-  if (bully_count != ELECTOR_NO_NODE)
-    return _("Bully elects node {bully}; Raft is still undecided.");
-  if (raft_count != ELECTOR_NO_NODE)
-    return _("Raft elects node {raft}; bully is still undecided.");
-  return _("Both are still undecided.");
-}
-
 /* "Bully has lost 4 writes, Raft none.", translated. */
 char *
 elector_showdown_claim_format_score (const ElectorShowdownClaim *self, gint64 bully_count, gint64 raft_count)
 {
   g_autofree char *one = g_strdup_printf ("%" PRIi64, bully_count), *other = g_strdup_printf ("%" PRIi64, raft_count);
-  GString *text = g_string_new (get_score_text (self, bully_count, raft_count));
+  GString *text = g_string_new (_(self->score[bully_count != 1]));
 
   g_string_replace (text, "{bully}", one, 0);
   /* Translators: what Raft has not had: “Bully has lost 4 writes, Raft none.” */

@@ -100,7 +100,8 @@ typedef struct
    * for one and for any other number of the first, and one that says why. All texts are marked for translation. */
   const char *question;
   const char *quantity; /* that counts, or ELECTOR_CLAIM_DEPOSED; NULL: the run is not shown */
-  gint64 (*inspect) (const ElectorProtocol *protocol); /* counts without a run, or returns -1; may be NULL */
+  gint64 (*inspect) (const ElectorProtocol *protocol); /* the score if no single run has it, or -1; may be NULL */
+  gboolean more_is_better;
   const char *score[2];
   const char *unit[2];  /* what the number on a stage counts: for one, and for any other number */
   const char *reason;
@@ -125,6 +126,7 @@ ElectorScenario *elector_showdown_claim_write_script (const ElectorShowdownClaim
 gint64 elector_showdown_claim_count (const ElectorShowdownClaim *self, ElectorTrace *trace, const ElectorState *state);
 gint64 elector_showdown_claim_play (const ElectorShowdownClaim *self, const ElectorProtocol *protocol, guint64 seed,
                                     ElectorCounts *counts);
+gboolean elector_showdown_claim_is_comparable (const ElectorShowdownClaim *self, const ElectorState *state);
 const char *elector_showdown_claim_get_count_name (const ElectorShowdownClaim *self, gint64 count,
                                                    const ElectorState *state);
 char *elector_showdown_claim_format_count (const ElectorShowdownClaim *self, gint64 count);

@@ -2,9 +2,12 @@
 
 #include "session/elector-showdown.h"
 
+#include "core/node-ids.h"
 #include "protocols/registry.h"
 #include "run/equal-timers.h"
 #include "session/elector-simulation-private.h"
+
+#include <glib/gi18n-lib.h>
 
 /* What was shown at some time. */
 typedef struct
@@ -295,15 +298,96 @@ elector_showdown_set_script (ElectorShowdown *self, ElectorScenario *script)
   g_signal_emit_by_name (self, "contestants-changed");
 }
 
-/* Sets where a new script, a reset and a replay begin. A handler of the timekeeper's "notify::scenario" may call it for
- * the script that is being set. */
+/* A new script, a reset and a replay begin at start. Before end, the guided pace stops only at faults and new leaders.
+ * A handler of the timekeeper's "notify::scenario" may call it for the script that is being set. */
 void
-elector_showdown_set_start (ElectorShowdown *self, ElectorTime start)
+elector_showdown_set_period (ElectorShowdown *self, ElectorTime start, ElectorTime end)
 {
   self->start = start;
+  elector_showdown_get_timekeeper (self)->brief = (ElectorRange) { start, end };
 }
 
-/* Goes to that time, and pauses. */
+/* Returns the last fault up to the cursor as a key event that holds for every algorithm. Without one, it has no text. */
+static ElectorBeat
+find_last_fault (ElectorSimulation *simulation)
+{
+  static const ElectorCommonBeat neutral[ELECTOR_N_RECORDS] = {
+    [ELECTOR_RECORD_CRASH] = ELECTOR_BEAT_CRASHES,     [ELECTOR_RECORD_SHUTDOWN] = ELECTOR_BEAT_SHUTS_DOWN,
+    [ELECTOR_RECORD_RECOVER] = ELECTOR_BEAT_RETURNS,   [ELECTOR_RECORD_RESUME] = ELECTOR_BEAT_WAKES,
+    [ELECTOR_RECORD_CAMPAIGN] = ELECTOR_BEAT_CAMPAIGN,
+  };
+  const ElectorBeats *beats = elector_simulation_get_beats (simulation);
+  guint n = elector_simulation_count_beats (simulation), seen = G_MAXUINT;
+  ElectorBeat last = { 0 };
+
+  for (guint i = 0; i < n; i++)
+    {
+      ElectorBeat beat = *elector_beats_get (beats, i);
+      const ElectorRecord *fault = elector_simulation_find_fault (simulation, &beat);
+
+      if (fault == NULL || beat.position == seen)
+        continue;
+      seen = beat.position;
+      if (neutral[fault->kind] != 0)
+        {
+          beat.text = &elector_common_beats[neutral[fault->kind]];
+          beat.sentence = NULL;
+          if (beat.text->many == NULL || beat.last_time > beat.time)
+            beat.nodes = (ElectorNodeSet) { 0 };
+          elector_node_set_add (&beat.nodes, fault->node);
+          for (guint node = 1; node <= simulation->state.n_nodes && beat.text->many != NULL; node++)
+            if (last.text == beat.text && last.time == beat.time && elector_node_set_has (&last.nodes, node))
+              elector_node_set_add (&beat.nodes, node);
+        }
+      last = beat;
+    }
+  return last;
+}
+
+/* Returns the last key event up to the cursor in which one of the current leaders has won, or NULL. */
+static const ElectorBeat *
+find_last_win (ElectorSimulation *simulation)
+{
+  const ElectorBeats *beats = elector_simulation_get_beats (simulation);
+
+  for (guint i = elector_simulation_count_beats (simulation); i > 0; i--)
+    {
+      const ElectorBeat *beat = elector_beats_get (beats, i - 1);
+
+      if (beat->crowns && elector_status_leads (&simulation->state.nodes[elector_node_set_get_first (&beat->nodes) - 1].status))
+        return beat;
+    }
+  return NULL;
+}
+
+/* Names the last fault, and the last leader that each algorithm has elected since, in order. The result may be empty. */
+char *
+elector_showdown_format_caption (ElectorShowdown *self)
+{
+  ElectorSimulation *timekeeper = elector_showdown_get_timekeeper (self);
+  ElectorBeat fault = find_last_fault (timekeeper);
+  GString *text = g_string_new (fault.text != NULL ? elector_beat_get_sentence (&fault, timekeeper->state.config) : "");
+
+  for (ElectorTime time = MAX (fault.time, self->start), next; time != ELECTOR_NEVER; time = next)
+    {
+      next = ELECTOR_NEVER;
+      for (guint i = 0; i < self->contestants->len; i++)
+        {
+          const ElectorConfig *config = elector_showdown_get_contestant (self, i)->state.config;
+          const ElectorBeat *win = find_last_win (self->contestants->pdata[i]);
+
+          if (win != NULL && win->time > time)
+            next = MIN (next, win->time);
+          else if (win != NULL && win->time == time)
+            /* Translators: an algorithm, and the id of a node */
+            g_string_append_printf (g_string_append_c (text, ' '), _("%s elects node %s."), _(config->protocol->name),
+                                    elector_config_name_node (config, elector_node_set_get_first (&win->nodes)));
+        }
+    }
+  return g_strchug (g_string_free (text, FALSE));
+}
+
+/* Goes to the start of the period, and pauses. */
 void
 elector_showdown_rewind (ElectorShowdown *self)
 {

@@ -24,7 +24,8 @@ G_DECLARE_FINAL_TYPE (ElectorShowdown, elector_showdown, ELECTOR, SHOWDOWN, GObj
 ElectorShowdown *elector_showdown_new (ElectorScenario *script);
 
 void elector_showdown_set_script (ElectorShowdown *self, ElectorScenario *script);
-void elector_showdown_set_start (ElectorShowdown *self, ElectorTime start);
+void elector_showdown_set_period (ElectorShowdown *self, ElectorTime start, ElectorTime end);
+char *elector_showdown_format_caption (ElectorShowdown *self);
 void elector_showdown_rewind (ElectorShowdown *self);
 ElectorScenario *elector_showdown_get_script (ElectorShowdown *self);
 

@@ -182,6 +182,56 @@ stay (ElectorSimulation *self, ElectorTime time, double playing)
   return self->told != told;
 }
 
+/* Returns the fault with which a key event begins, or NULL. */
+const ElectorRecord *
+elector_simulation_find_fault (ElectorSimulation *self, const ElectorBeat *beat)
+{
+  ElectorTrace *trace = elector_beats_get_trace (elector_simulation_get_beats (self));
+  const ElectorRecord *record;
+
+  if (elector_beat_has_lasted (beat) || beat->position < elector_trace_get_first (trace))
+    return NULL;
+  record = elector_trace_get_record (trace, beat->position);
+  return elector_record_is_fault (record) ? record : NULL;
+}
+
+/* Returns the time after some more seconds of the brief pace, which the whole group shares. */
+static ElectorTime
+follow_brief_pace (ElectorSimulation *self, double seconds)
+{
+  g_autoptr (GArray) highlights = g_array_new (FALSE, FALSE, sizeof (ElectorHighlight));
+  ElectorTime begin = self->state.time < self->brief.low ? 0 : self->brief.low;
+  ElectorPace *pace;
+  double playing;
+
+  for (guint i = 0; i < self->group->len; i++)
+    {
+      ElectorSimulation *member = self->group->pdata[i];
+      const ElectorBeats *beats;
+
+      look_ahead (member);
+      member->told = 0;
+      beats = elector_simulation_get_beats (member);
+      for (guint k = 0; k < elector_beats_get_length (beats); k++)
+        {
+          const ElectorBeat *beat = elector_beats_get (beats, k);
+          gboolean is_fault = elector_simulation_find_fault (member, beat) != NULL;
+
+          if (beat->time > begin && beat->time < self->brief.high && (beat->crowns || is_fault))
+            g_array_append_vals (highlights, &(ElectorHighlight) { beat->time, !is_fault }, 1);
+        }
+    }
+  pace = elector_pace_new_brief (highlights, begin, self->brief.high);
+  playing = elector_pace_get_playing_time (pace, self->state.time) + seconds;
+  if (!self->acted && self->told_time == self->state.time)
+    playing += self->told_since;
+  self->acted = FALSE;
+  self->told_time = MAX (elector_pace_get_run_time (pace, playing), self->state.time);
+  self->told_since = playing - elector_pace_get_playing_time (pace, self->told_time);
+  elector_pace_free (pace);
+  return self->told_time;
+}
+
 /* Finds where the cursor has to be when one has watched for some seconds more. Of several that are told together, the
  * slowest decides; where two stand still, the first is read first. Returns whether there is anything new to be seen. */
 gboolean
@@ -192,6 +242,11 @@ elector_simulation_follow_pace (ElectorSimulation *self, double seconds, Elector
   g_autofree double *playing = g_new (double, n);
   gboolean changed = FALSE;
 
+  if (self->group != NULL && self->state.time < self->brief.high)
+    {
+      *time = follow_brief_pace (self, seconds * self->pace);
+      return *time > self->state.time;
+    }
   *time = ELECTOR_NEVER;
   for (guint i = 0; i < n; i++)
     {

@@ -62,6 +62,7 @@ struct _ElectorSimulation
   ElectorRun *ahead;      /* what will happen if nobody does anything, or NULL */
   ElectorPace *table;     /* of all that is known ahead, or NULL: more has become known */
   GPtrArray *group;       /* borrowed: of ElectorSimulation, all that are told together, or NULL; the first plays */
+  ElectorRange brief;     /* the period in which that group stops only at faults and new leaders; may be empty */
   ElectorBeat beat;       /* the one that is told, as long as not all who act in it have; zeroed until then */
   gboolean acted;         /* something was done since the pace was last followed */
   guint told;             /* how many beats were told at told_time */
@@ -91,6 +92,7 @@ void elector_simulation_watch (ElectorSimulation *self);
 void elector_simulation_forget_ahead (ElectorSimulation *self);
 void elector_simulation_forget_outlook (ElectorSimulation *self);
 gboolean elector_simulation_follow_pace (ElectorSimulation *self, double seconds, ElectorTime *time);
+const ElectorRecord *elector_simulation_find_fault (ElectorSimulation *self, const ElectorBeat *beat);
 ElectorTime elector_simulation_find_pause (ElectorSimulation *self);
 gboolean elector_simulation_can_step_back (ElectorSimulation *self);
 void elector_simulation_init_moves (ElectorPlayerInterface *iface);

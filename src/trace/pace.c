@@ -20,6 +20,13 @@
 #define CALM_AFTER (10 * ELECTOR_SEC) /* without a beat: the cluster is healthy ... */
 #define CALM_HEARTBEAT 1.0            /* ... and from one heartbeat to the next it takes so long */
 
+/* The brief pace, in seconds of playing time. */
+#define BRIEF_MAX 22.0
+#define BRIEF_STILL 1.2 /* at each highlight, but at most half of the time */
+#define BRIEF_SLOW 10.0 /* for a second of run time near a highlight; any other takes one */
+#define BRIEF_ELECTION (350 * ELECTOR_MSEC) /* "near": before a new leader ... */
+#define BRIEF_EFFECT (80 * ELECTOR_MSEC)    /* ... and after any highlight */
+
 /* What is told again is known already: its share of the time, by how often it was told before. */
 static const double repetition[] = { 1, 0.5, 0.28 };
 
@@ -188,6 +195,54 @@ elector_pace_new (const ElectorBeats *beats, ElectorTime end, gboolean live)
           stretch->length += j == still ? missing : 0;
           stretch->start += j == still ? 0 : missing;
         }
+    }
+  return self;
+}
+
+static int
+compare_highlights (gconstpointer a, gconstpointer b)
+{
+  const ElectorHighlight *one = a, *other = b;
+
+  return (one->time > other->time) - (one->time < other->time);
+}
+
+/* A pace that stops only at the highlights, which it sorts, and takes at most BRIEF_MAX from begin to end. All
+ * highlights lie in that period. */
+ElectorPace *
+elector_pace_new_brief (GArray *highlights, ElectorTime begin, ElectorTime end)
+{
+  ElectorPace *self = g_new0 (ElectorPace, 1);
+  double still = 0, start = 0, still_scale, motion_scale;
+
+  self->stretches = g_array_new (FALSE, FALSE, sizeof (ElectorPaceStretch));
+  g_array_sort (highlights, compare_highlights);
+  for (guint i = 0; i <= highlights->len; i++)
+    {
+      ElectorHighlight next = i < highlights->len ? g_array_index (highlights, ElectorHighlight, i)
+                                                  : (ElectorHighlight) { end, FALSE };
+      ElectorTime calm = MIN (begin + BRIEF_EFFECT, next.time);
+      const ElectorTime cuts[] = { begin, calm, MAX (calm, next.time - (next.ends_election ? BRIEF_ELECTION : 0)), next.time };
+
+      for (guint k = 0; k + 1 < G_N_ELEMENTS (cuts); k++)
+        add_stretch (self, cuts[k], cuts[k + 1], 0,
+                     (k == 1 ? 1 : BRIEF_SLOW) * (double) (cuts[k + 1] - cuts[k]) / ELECTOR_SEC);
+      if (i < highlights->len && next.time > begin)
+        {
+          add_stretch (self, next.time, next.time, 0, BRIEF_STILL);
+          still += BRIEF_STILL;
+        }
+      begin = next.time;
+    }
+  still_scale = BRIEF_MAX / MAX (2 * still, BRIEF_MAX);
+  motion_scale = MIN (1, (BRIEF_MAX - still * still_scale) / MAX (elector_pace_get_length (self) - still, 1));
+  for (guint i = 0; i < self->stretches->len; i++)
+    {
+      ElectorPaceStretch *stretch = &g_array_index (self->stretches, ElectorPaceStretch, i);
+
+      stretch->start = start;
+      stretch->length *= stretch->begin == stretch->end ? still_scale : motion_scale;
+      start += stretch->length;
     }
   return self;
 }

@@ -23,7 +23,15 @@ typedef struct
   GArray *stretches; /* of ElectorPaceStretch, without gaps, from the start of the run on */
 } ElectorPace;
 
+/* A fault or a new leader. */
+typedef struct
+{
+  ElectorTime time;
+  gboolean ends_election;
+} ElectorHighlight;
+
 ElectorPace *elector_pace_new (const ElectorBeats *beats, ElectorTime end, gboolean live);
+ElectorPace *elector_pace_new_brief (GArray *highlights, ElectorTime begin, ElectorTime end);
 void elector_pace_free (ElectorPace *self);
 
 double elector_pace_get_length (const ElectorPace *self);

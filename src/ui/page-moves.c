@@ -142,13 +142,15 @@ go_to_start_action (GtkWidget *widget, const char *name, GVariant *parameter)
   go_to_time (get_moves (widget), -1);
 }
 
-/* To the end of what is recorded. */
 static void
 go_to_end_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
   ElectorMoves *self = get_moves (widget);
 
-  if (self->player != NULL)
+  cancel (self);
+  if (self->player != NULL && self->end > 0)
+    elector_player_seek_time (self->player, self->end);
+  else if (self->player != NULL)
     go_to_time (self, elector_trace_get_end (elector_player_get_trace (self->player))->time);
 }
 

@@ -22,6 +22,7 @@ typedef struct
   ElectorPlayer *player;     /* owned, or NULL */
   GtkWidget *page;           /* borrowed */
   ElectorControls *controls; /* borrowed */
+  ElectorTime end;           /* where "moves.go-to-end" goes; 0: to the end of what is recorded */
 
   /* The search that goes on */
   guint idle;

@@ -164,16 +164,11 @@ static void
 test_sentences (void)
 {
   const ElectorShowdownClaim *ping_pong = elector_showdown_claims_find ("ping-pong");
-  const ElectorShowdownClaim *predictable = elector_showdown_claims_find ("predictable");
-  const ElectorState leaderless = { 0 }, split = { .n_leaders = 2 };
+  const ElectorState split = { .n_leaders = 2 };
 
-  assert_score ("predictable", 5, 2, "Bully elects node 5, Raft node 2.");
-  assert_score ("predictable", 5, 0, "Bully elects node 5; Raft is still undecided.");
-  assert_score ("predictable", 0, 2, "Raft elects node 2; bully is still undecided.");
+  assert_score ("predictable", 100, 20, "Node 5 wins 100 of 100 elections with bully, and 20 with Raft.");
   g_assert_cmpstr (elector_showdown_claim_get_count_name (ping_pong, 1, &split), ==, "new leader");
   g_assert_cmpstr (elector_showdown_claim_get_count_name (ping_pong, 2, &split), ==, "new leaders");
-  g_assert_cmpstr (elector_showdown_claim_get_count_name (predictable, 0, &leaderless), ==, "no leader");
-  g_assert_cmpstr (elector_showdown_claim_get_count_name (predictable, 0, &split), ==, "several leaders");
 }
 
 static void

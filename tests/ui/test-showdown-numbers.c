@@ -301,6 +301,17 @@ assert_numbers (gpointer parent, const char *id, char *expected)
   g_free (expected);
 }
 
+static ElectorTally count_seeds (const ElectorShowdownClaim *original, const ElectorProtocol *protocol, guint *wins);
+
+static guint
+count_wins_of_highest (const ElectorShowdownClaim *claim, const Count *count)
+{
+  guint wins[MAX_NODES + 1] = { 0 };
+
+  count_seeds (claim, count->config->protocol, wins);
+  return wins[claim->n_nodes];
+}
+
 static void
 check_contestant (GtkWidget *contestant, GtkWidget *details, const ElectorShowdownClaim *claim, const Count *count)
 {
@@ -317,8 +328,9 @@ check_contestant (GtkWidget *contestant, GtkWidget *details, const ElectorShowdo
     assert_numbers (contestant, "count", g_strdup (g_str_equal (count->config->protocol->id, "raft") ? "3 " : "0 "));
   else if (g_str_equal (claim->id, "simple"))
     assert_numbers (contestant, "count", g_strdup_printf ("%u ", count_lines (count->config->protocol)));
-  else if (claim->quantity == NULL || count->time <= claim->since
-           || (g_str_equal (claim->quantity, "winner") && count->n_leaders != 1))
+  else if (g_str_equal (claim->id, "predictable") && count->time == claim->until)
+    assert_numbers (contestant, "count", g_strdup_printf ("%u 100 ", count_wins_of_highest (claim, count)));
+  else if (claim->quantity == NULL || count->time <= claim->since || g_str_equal (claim->id, "predictable"))
     assert_numbers (contestant, "count", g_strdup (""));
   else
     assert_numbers (contestant, "count", g_strdup_printf ("%u ", get_score (count, claim->quantity)));
@@ -425,7 +437,9 @@ test_claim (gconstpointer data)
   for (ElectorTime time = ELECTOR_SEC / 2; time < claim->until && claim->quantity != NULL; time += ELECTOR_SEC / 2)
     check_time (page, claim, time, counts);
   check_time (page, claim, claim->until, counts);
-  if (claim->quantity != NULL)
+  if (g_str_equal (claim->id, "predictable"))
+    assert_numbers (page, "about", g_strdup_printf ("5 100 100 %u ", count_wins_of_highest (claim, &counts[1])));
+  else if (claim->quantity != NULL)
     assert_numbers (
         page, "about",
         g_strdup_printf ("%u %u ", get_score (&counts[0], claim->quantity), get_score (&counts[1], claim->quantity)));

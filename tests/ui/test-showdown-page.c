@@ -485,6 +485,137 @@ read_clock (gpointer clock)
   return *(gint64 *) clock;
 }
 
+static void
+assert_filled (GtkWidget *page, const ElectorShowdownClaim *claim)
+{
+  g_assert_cmpstr (get_text (page, "about"), !=, "");
+  for (guint i = 0; i < ELECTOR_SHOWDOWN_MIN; i++)
+    {
+      GtkWidget *content = claim->systems != NULL
+                             ? ui_fixture_get_child (page, "systems")
+                             : ui_fixture_get_child (get_contestant (page, i), claim->quantity != NULL ? "stage" : "cards");
+
+      g_assert_true (gtk_widget_get_mapped (content));
+      g_assert_nonnull (gtk_widget_get_first_child (content));
+    }
+}
+
+static void
+assert_result (GtkWidget *page, const char *expected)
+{
+  g_autofree char *result = elector_showdown_page_describe (ELECTOR_SHOWDOWN_PAGE (page));
+
+  g_assert_cmpstr (result, ==, expected);
+}
+
+/* Plays a claim at the guided pace, and returns its captions, one on each line. */
+static char *
+watch_claim (GtkWidget *page, const ElectorShowdownClaim *claim, gint64 *clock)
+{
+  ElectorShowdown *showdown = elector_showdown_page_get_showdown (ELECTOR_SHOWDOWN_PAGE (page));
+  ElectorSimulation *timekeeper = elector_showdown_get_timekeeper (showdown);
+  GString *captions = g_string_new (NULL);
+  gint64 start = *clock;
+
+  g_object_set (showdown, "pace", 1.0, NULL);
+  gtk_widget_activate_action (page, "showdown.show-claim", "s", claim->id);
+  for (; elector_simulation_get_playing (timekeeper); elector_simulation_update (timekeeper))
+    {
+      if (!g_str_has_suffix (captions->str, get_text (page, "reason")))
+        g_string_append_printf (captions, "\n%s", get_text (page, "reason"));
+      *clock += G_USEC_PER_SEC / 10;
+      g_assert_cmpint (*clock - start, <=, 25 * G_USEC_PER_SEC);
+    }
+  g_test_message ("%s takes %.1f s:%s", claim->id, (double) (*clock - start) / G_USEC_PER_SEC, captions->str);
+  return g_string_free (captions, FALSE);
+}
+
+/* Uses the action of each playback control and key at a time. End then leads to the result. */
+static void
+use_controls (GtkWidget *page, const ElectorShowdownClaim *claim, ElectorTime time, const char *result)
+{
+  static const char *const actions[] = { "win.toggle-play", "win.reset", "win.step-back", "win.step-forward",
+                                         "win.faster", "win.slower", "moves.go-to-start", "moves.go-to-end" };
+  static const guint landmarks[] = { ELECTOR_LANDMARK_BEAT, ELECTOR_LANDMARK_ARRIVAL, ELECTOR_LANDMARK_ELECTION,
+                                     ELECTOR_LANDMARK_CHANGE, ELECTOR_LANDMARK_BREAK };
+  const guint n_moves = 2 * G_N_ELEMENTS (landmarks);
+
+  for (guint i = 0; i < n_moves + G_N_ELEMENTS (actions); i++)
+    {
+      elector_player_seek_time (ELECTOR_PLAYER (elector_showdown_page_get_showdown (ELECTOR_SHOWDOWN_PAGE (page))), time);
+      if (i < n_moves)
+        gtk_widget_activate_action (page, i % 2 == 0 ? "moves.next" : "moves.previous", "(uuu)", landmarks[i / 2], 0, 0);
+      else
+        g_assert_true (gtk_widget_activate_action (page, actions[i - n_moves], NULL));
+      assert_filled (page, claim);
+      if (claim->quantity != NULL)
+        gtk_widget_activate_action (page, "moves.go-to-end", NULL);
+      assert_result (page, result);
+    }
+}
+
+/* No control empties the page, and skipping gives the same result as waiting. */
+static void
+test_playback (void)
+{
+  static const char *const bully_wins[] = { "simple", "predictable", "complex", "few", "cheapest", NULL };
+  GtkWidget *page = open_window (1366, 768), *bar = ui_fixture_get_child (get_contestant (page, 1), "bar");
+  ElectorShowdown *showdown = elector_showdown_page_get_showdown (ELECTOR_SHOWDOWN_PAGE (page));
+  gint64 clock = 0;
+  guint n;
+  const ElectorShowdownClaim *claims = elector_showdown_claims_get (&n);
+
+  for (guint i = 0; i < ELECTOR_SHOWDOWN_MIN; i++)
+    elector_simulation_set_clock (elector_showdown_get_contestant (showdown, i), read_clock, &clock);
+  for (const ElectorShowdownClaim *claim = claims; claim < claims + n; claim++)
+    {
+      g_autofree char *captions = watch_claim (page, claim, &clock);
+      g_autofree char *result = elector_showdown_page_describe (ELECTOR_SHOWDOWN_PAGE (page));
+      GtkWidget *play = ui_fixture_get_child (ui_fixture_get_child (page, "controls"), "play");
+
+      g_assert_nonnull (strstr (result, claim->reason));
+      g_assert_cmpint (gtk_widget_get_mapped (play), ==, claim->quantity != NULL);
+      g_assert_cmpint (strstr (captions, "Bully elects node") != NULL, ==, claim->quantity != NULL);
+      if (g_str_equal (claim->id, "few"))
+        g_assert_cmpstr (captions, ==, "\nNodes 3 to 5 crash.\nNodes 3 to 5 crash. Bully elects node 2.");
+      for (guint i = 0; i < ELECTOR_SHOWDOWN_MIN && claim->systems == NULL; i++)
+        g_assert_cmpint (gtk_widget_get_mapped (ui_fixture_get_child (get_contestant (page, i), "best")), ==,
+                         g_strv_contains (bully_wins, claim->id) == (i == 0));
+      gtk_widget_activate_action (page, "win.reset", NULL);
+      settle (page);
+      if (claim->quantity != NULL)
+        g_signal_emit_by_name (ui_fixture_find_controller (bar, GTK_TYPE_GESTURE_DRAG), "drag-begin",
+                               (double) gtk_widget_get_width (bar), 5.0);
+      assert_result (page, result);
+      for (int half = 0; half <= 2; half++)
+        use_controls (page, claim, claim->start + (claim->until - claim->start) * half / 2, result);
+    }
+  ui_fixture_close (GTK_WINDOW (gtk_widget_get_root (page)));
+}
+
+/* The page plays when it is first shown, if animations are on. More has only the claims without a button. */
+static void
+test_first_view (void)
+{
+  for (int has_motion = TRUE; has_motion >= FALSE; has_motion--)
+    {
+      GtkWidget *page = g_object_new (ELECTOR_TYPE_SHOWDOWN_PAGE, NULL);
+      ElectorPlayer *player = ELECTOR_PLAYER (elector_showdown_page_get_showdown (ELECTOR_SHOWDOWN_PAGE (page)));
+      GtkWidget *more = ui_fixture_find (ui_fixture_get_child (page, "claims"), GTK_TYPE_MENU_BUTTON);
+
+      g_object_set (gtk_settings_get_default (), "gtk-enable-animations", has_motion, NULL);
+      g_object_set (player, "speed", ELECTOR_SPEED_MIN, NULL);
+      ui_fixture_show (page, 1366, 700);
+      settle (page);
+      g_assert_cmpint (elector_player_get_playing (player), ==, has_motion);
+      g_assert_cmpint (g_menu_model_get_n_items (gtk_menu_button_get_menu_model (GTK_MENU_BUTTON (more))), ==, 1);
+      gtk_widget_set_visible (page, FALSE);
+      gtk_widget_set_visible (page, TRUE);
+      g_assert_false (elector_player_get_playing (player));
+      ui_fixture_close (GTK_WINDOW (gtk_widget_get_root (page)));
+    }
+}
+
 /* Page Down alone leads from the first question to the last result, and Page Up leads back. Every other claim plays to
  * its end, and the rest are cut short by another press. */
 static void
@@ -499,9 +630,14 @@ test_presentation (void)
 
   elector_simulation_set_clock (timekeeper, read_clock, &clock);
   ui_fixture_act (page, "win.hall");
+  g_assert_cmpstr (get_text (page, "about"), ==, elector_showdown_claims_find ("partitions")->question);
+  ui_fixture_act (page, "win.hall");
+  ui_fixture_act (page, "win.present");
   for (guint i = 0; i < n; i++)
     {
       g_assert_cmpstr (get_text (page, "about"), ==, claims[i].question);
+      assert_filled (page, &claims[i]);
+      g_assert_true (claims[i].quantity != NULL || *get_text (get_contestant (page, 0), "count") == '\0');
       g_assert_false (elector_simulation_get_playing (timekeeper));
       press (page, GDK_KEY_Page_Down);
       g_assert_cmpint (elector_simulation_get_playing (timekeeper), ==, claims[i].quantity != NULL);
@@ -656,6 +792,8 @@ main (int argc, char **argv)
   g_test_add_func ("/showdown-page/node-size", test_node_size);
   g_test_add_func ("/showdown-page/small-window", test_small_window);
   g_test_add_func ("/showdown-page/presentation", test_presentation);
+  g_test_add_func ("/showdown-page/playback", test_playback);
+  g_test_add_func ("/showdown-page/first-view", test_first_view);
   g_test_add_func ("/showdown-page/pause", test_pause);
   g_test_add_func ("/showdown-page/menu", test_menu);
   g_test_add_func ("/showdown-page/narrow", test_narrow);

@@ -155,12 +155,28 @@ elector_claim_cards_add_node (GtkBox *box, ElectorClaimEnding ending, ElectorTra
   return g_string_free (text, FALSE);
 }
 
+/* A still picture cannot show that a higher priority takes over later, so the card has no priorities. */
+static ElectorScenario *
+load_system (const ElectorClaimSystem *system)
+{
+  g_autoptr (ElectorScenario) scenario = elector_library_load (system->scenario, NULL);
+  ElectorScenarioParts parts = { 0 };
+
+  if (scenario == NULL)
+    return NULL;
+  elector_scenario_parts_copy (&parts, scenario);
+  elector_scenario_parts_drop_point (&parts);
+  if (parts.config.protocol == &elector_raft)
+    parts.config.rules &= ~(1U << RAFT_RULE_PRIORITIES);
+  return elector_scenario_new (&parts);
+}
+
 void
 elector_claim_cards_add_systems (GtkBox *box, const ElectorShowdownClaim *claim)
 {
   for (const ElectorClaimSystem *it = claim->systems; it->scenario != NULL; it++)
     {
-      g_autoptr (ElectorScenario) scenario = elector_library_load (it->scenario, NULL);
+      g_autoptr (ElectorScenario) scenario = load_system (it);
       GtkWidget *card = gtk_box_new (GTK_ORIENTATION_VERTICAL, 2);
       GtkWidget *button =
           g_object_new (GTK_TYPE_BUTTON, "child", card, "tooltip-text", _ ("Open this system in Simulate"), NULL);

@@ -112,10 +112,12 @@ new_group (ElectorClaimBar *self, guint subject)
   return group;
 }
 
-static GMenuModel *
-new_menu (void)
+/* The menu has the claims whose buttons are not shown. */
+static void
+level_cb (ElectorClaimBar *self)
 {
-  GMenu *menu = g_menu_new ();
+  g_autoptr (GMenu) menu = g_menu_new ();
+  gboolean has_row = elector_fold_get_level (self->fold) > 0;
   guint n;
   const ElectorShowdownClaim *claims = elector_showdown_claims_get (&n);
 
@@ -128,11 +130,14 @@ new_menu (void)
         {
           g_autofree char *action = g_strconcat ("showdown.show-claim::", claims[i].id, NULL);
 
-          g_menu_append (section, get_name (&claims[i]), action);
+          if (!has_row || claims[i].name == NULL)
+            g_menu_append (section, get_name (&claims[i]), action);
         }
-      g_menu_append_section (menu, _ (group), G_MENU_MODEL (section));
+      if (g_menu_model_get_n_items (G_MENU_MODEL (section)) > 0)
+        g_menu_append_section (menu, has_row ? NULL : _ (group), G_MENU_MODEL (section));
     }
-  return G_MENU_MODEL (menu);
+  gtk_menu_button_set_menu_model (GTK_MENU_BUTTON (self->menu), G_MENU_MODEL (menu));
+  update (self);
 }
 
 static void
@@ -145,22 +150,21 @@ elector_claim_bar_init (ElectorClaimBar *self)
 {
   GtkWidget *row = g_object_new (GTK_TYPE_BOX, "homogeneous", TRUE, NULL); /* Its halves begin where the stages do. */
   GtkWidget *second_half = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 6);
-  g_autoptr (GMenuModel) menu = new_menu ();
 
   for (guint i = 0; i < G_N_ELEMENTS (self->groups); i++)
     gtk_box_append (GTK_BOX (i == 0 ? row : second_half), self->groups[i] = new_group (self, i));
   gtk_box_append (GTK_BOX (row), second_half);
   gtk_widget_add_css_class (row, "claim-row");
   self->menu_label = g_object_new (GTK_TYPE_LABEL, "ellipsize", PANGO_ELLIPSIZE_END, "width-chars", 5, NULL);
-  self->menu = g_object_new (GTK_TYPE_MENU_BUTTON, "menu-model", menu, "child", self->menu_label, "always-show-arrow",
-                             TRUE, "tooltip-text", _ ("All claims"), NULL);
+  self->menu = g_object_new (GTK_TYPE_MENU_BUTTON, "child", self->menu_label, "always-show-arrow", TRUE, "tooltip-text",
+                             _ ("Other claims"), NULL);
   gtk_box_append (GTK_BOX (second_half), self->menu);
   self->fold = g_object_new (ELECTOR_TYPE_FOLD, "child", row, NULL);
   elector_fold_set_breaks (self->fold, 1, (const int[]) { 0 });
-  g_signal_connect_object (self->fold, "notify::level", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (self->fold, "notify::level", G_CALLBACK (level_cb), self, G_CONNECT_SWAPPED);
   adw_bin_set_child (ADW_BIN (self), GTK_WIDGET (self->fold));
   gtk_widget_add_css_class (GTK_WIDGET (self), "claim-bar");
-  update (self);
+  level_cb (self);
 }
 
 void

@@ -41,6 +41,7 @@ struct _ElectorContestant
   ElectorStage *stage;
   GtkBox *cards;
   GtkOrientable *score;
+  GtkWidget *best;
   GtkLabel *count;
   GtkLabel *count_name;
   GtkDrawingArea *writes;
@@ -133,7 +134,7 @@ elector_contestant_class_init (ElectorContestantClass *klass)
   ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_STAGE, ELECTOR_TYPE_TIME_BAR);
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-contestant.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorContestant, head, name, state_slot, state, warning, stage, score, count,
-                         count_name, writes, bar, cards);
+                         count_name, writes, bar, cards, best);
   ELECTOR_BIND_CALLBACKS (widget_class, explain_cb);
 }
 
@@ -173,15 +174,23 @@ elector_contestant_set_shows_logs (ElectorContestant *self, gboolean shows_logs)
   elector_stage_set_needs_grid (self->stage, shows_logs);
 }
 
+/* The cards have a run of their own, so that no playback key changes them. */
+static void
+show_cards (ElectorContestant *self, ElectorSimulation *simulation)
+{
+  g_autoptr (ElectorRun) run = elector_run_new (elector_simulation_get_scenario (simulation));
+  ElectorTrace *trace = elector_run_get_trace (run);
+
+  elector_run_advance (run, self->claim->until);
+  self->evidence_text = elector_claim_cards_add_node (self->cards, self->claim->ending, trace,
+                                                      elector_trace_get_end (trace), elector_trace_get_length (trace));
+}
+
 static void
 show_evidence (ElectorContestant *self, ElectorSimulation *simulation)
 {
   const ElectorState *state = elector_simulation_get_state (simulation);
 
-  if (self->claim->ending == ELECTOR_ENDING_CODE || self->claim->ending == ELECTOR_ENDING_DISK)
-    self->evidence_text = elector_claim_cards_add_node (self->cards, self->claim->ending,
-                                                        elector_simulation_get_trace (simulation), state,
-                                                        self->end_position);
   self->evidence =
     elector_claim_evidence_new (self->claim, elector_simulation_get_run (simulation), state, self->end_position);
   if (self->evidence == NULL)
@@ -211,8 +220,8 @@ elector_contestant_show_claim (ElectorContestant *self, const ElectorShowdownCla
   gtk_widget_set_visible (GTK_WIDGET (self->bar), shows_run);
   gtk_widget_set_visible (gtk_widget_get_parent (self->state_slot), shows_run);
   elector_time_bar_set_large (self->bar, claim != NULL && claim->ending == ELECTOR_ENDING_TAKEOVER);
-  if (claim != NULL && has_ended)
-    show_evidence (self, simulation);
+  if (claim != NULL && has_ended && claim->systems == NULL)
+    (shows_run ? show_evidence : show_cards) (self, simulation);
 }
 
 /* Returns its name, its score and its evidence in words, or NULL without a score. */
@@ -226,14 +235,17 @@ elector_contestant_describe (ElectorContestant *self)
   text = g_string_new (NULL);
   g_string_printf (text, "%s: %s %s", gtk_label_get_text (self->name), gtk_label_get_text (self->count),
                    gtk_label_get_text (self->count_name));
+  if (gtk_widget_get_visible (self->best))
+    elector_speech_append (text, _("The better result"));
   elector_speech_append (text, self->evidence_text);
   return g_string_free (text, FALSE);
 }
 
-/* Shows the number that counts for a claim; NULL: none does now, and its place stays free. Lost writes are red, green
- * as long as there are none, and have their marks beside them until the stage shows those. */
+/* Shows the number that counts for a claim; NULL: none does now, and its place stays free. Lost writes are red, and
+ * have their marks beside them until the stage shows those. */
 void
-elector_contestant_show_count (ElectorContestant *self, const ElectorShowdownClaim *claim, gint64 value)
+elector_contestant_show_count (ElectorContestant *self, const ElectorShowdownClaim *claim, gint64 value,
+                               gboolean is_best)
 {
   g_autofree char *text = claim != NULL ? elector_showdown_claim_format_count (claim, value) : g_strdup ("");
   gboolean loses = claim != NULL && g_strcmp0 (claim->quantity, "writes-lost") == 0;
@@ -243,8 +255,9 @@ elector_contestant_show_count (ElectorContestant *self, const ElectorShowdownCla
   gtk_label_set_label (self->count, text);
   gtk_label_set_label (self->count_name,
                        claim != NULL ? elector_showdown_claim_get_count_name (claim, value, state) : "");
-  elector_css_class_set (self->count, "error", loses && value > 0);
-  elector_css_class_set (self->count, "success", loses && value == 0);
+  elector_css_class_set (self->count, "error", loses && value > 0 && !is_best);
+  elector_css_class_set (self->count, "success", is_best);
+  gtk_widget_set_visible (self->best, is_best);
   elector_widget_set_shown (self->writes, loses && self->evidence == NULL);
 
   /* Tab stops only at the unit, so that speaks for the whole score. */

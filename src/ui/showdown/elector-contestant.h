@@ -15,6 +15,7 @@ ElectorContestant *elector_contestant_new (ElectorShowdown *showdown, ElectorCon
 void elector_contestant_set_name (ElectorContestant *self, const char *name);
 void elector_contestant_set_narrow (ElectorContestant *self, gboolean is_narrow);
 void elector_contestant_set_shows_logs (ElectorContestant *self, gboolean shows_logs);
-void elector_contestant_show_count (ElectorContestant *self, const ElectorShowdownClaim *claim, gint64 value);
+void elector_contestant_show_count (ElectorContestant *self, const ElectorShowdownClaim *claim, gint64 value,
+                                    gboolean is_best);
 void elector_contestant_show_claim (ElectorContestant *self, const ElectorShowdownClaim *claim, gboolean has_ended);
 char *elector_contestant_describe (ElectorContestant *self);

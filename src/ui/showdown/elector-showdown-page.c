@@ -41,7 +41,10 @@ struct _ElectorShowdownPage
 
   ElectorShowdown *showdown;
   const ElectorShowdownClaim *claim;              /* whose script is played, or NULL */
-  gint64 inspected[ELECTOR_SHOWDOWN_MAX];         /* the counts of a claim that needs no run for them, or -1 */
+  gint64 inspected[ELECTOR_SHOWDOWN_MAX];         /* the results of the claim's inspect() ... */
+  const ElectorProtocol *inspected_for[ELECTOR_SHOWDOWN_MAX]; /* ... for these algorithms; NULL: not yet called */
+  gboolean hides_answer;                          /* of a claim without a run, on a slide */
+  gboolean was_shown;
   gboolean had_result;                            /* at the last move */
   gboolean has_chosen;                            /* A claim has been opened. */
   gboolean is_presented;
@@ -137,42 +140,86 @@ get_time (ElectorShowdownPage *self)
 }
 
 static gboolean
-has_result (ElectorShowdownPage *self)
+has_run (ElectorShowdownPage *self)
 {
-  return self->claim != NULL && get_time (self) >= self->claim->until;
+  return self->claim == NULL || self->claim->quantity != NULL;
 }
 
-/* A run shows its evidence only at its end: the user may play on from there. */
+static gboolean
+has_result (ElectorShowdownPage *self)
+{
+  return self->claim != NULL && (has_run (self) ? get_time (self) >= self->claim->until : !self->hides_answer);
+}
+
+/* A run shows its evidence only at its end: the user may play on from there. Cards are always shown. */
 static gboolean
 shows_evidence (ElectorShowdownPage *self, ElectorSimulation *simulation)
 {
   ElectorTime time = elector_simulation_get_time (simulation);
 
-  return has_result (self) && time == get_time (self) && (time == self->claim->until || self->claim->quantity == NULL);
+  return self->claim != NULL && time == get_time (self) && (time == self->claim->until || !has_run (self));
 }
 
-/* Shows the number of contestant i, and returns it; or 0 if it has none. A run without a claim counts lost writes, once
- * a client writes. */
+/* Returns the number of contestant i, or -1 if it has none. */
 static gint64
-update_count (ElectorShowdownPage *self, guint i)
+get_count (ElectorShowdownPage *self, const ElectorShowdownClaim *claim, guint i)
 {
   ElectorSimulation *simulation = elector_showdown_get_contestant (self->showdown, i);
   const ElectorState *state = elector_simulation_get_state (simulation);
-  const ElectorShowdownClaim *claim = self->claim;
-  gint64 count = -1;
 
-  if (claim == NULL && state->client.asked > 0)
-    claim = elector_showdown_claims_find ("partitions");
-  if (claim != NULL && (claim->quantity != NULL ? get_time (self) > claim->since : has_result (self)))
-    count = claim->quantity != NULL
-              ? elector_showdown_claim_count (claim, elector_simulation_get_trace (simulation), state)
-              : self->inspected[i];
-  if (elector_view_get_simulation (self->views[i]) == simulation) /* A new one is shown when all have changed. */
+  if (claim->inspect != NULL && has_result (self))
     {
-      elector_contestant_show_claim (self->views[i], self->claim, shows_evidence (self, simulation));
-      elector_contestant_show_count (self->views[i], count >= 0 ? claim : NULL, count);
+      if (self->inspected_for[i] != state->config->protocol)
+        self->inspected[i] = claim->inspect (state->config->protocol);
+      self->inspected_for[i] = state->config->protocol;
+      return self->inspected[i];
     }
-  return MAX (count, 0);
+  if (claim->inspect != NULL || claim->quantity == NULL || get_time (self) <= claim->since
+      || (self->claim == NULL && state->client.asked == 0))
+    return -1;
+  return elector_showdown_claim_count (claim, elector_simulation_get_trace (simulation), state);
+}
+
+/* A number is marked if it beats another and no comparable one beats it. The user's own faults may change which is
+ * better, so a run with them has no mark. */
+static gboolean
+is_best (ElectorShowdownPage *self, const gint64 *counts, guint i)
+{
+  gboolean beats_any = FALSE;
+
+  for (guint k = 0; k < elector_showdown_get_n_contestants (self->showdown) && has_result (self); k++)
+    {
+      ElectorSimulation *other = elector_showdown_get_contestant (self->showdown, k);
+      gint64 lead = self->claim->more_is_better ? counts[i] - counts[k] : counts[k] - counts[i];
+      gboolean is_comparable =
+        counts[k] >= 0 && elector_showdown_claim_is_comparable (self->claim, elector_simulation_get_state (other));
+
+      if ((is_comparable ? lead < 0 : k == i) || elector_run_get_last (elector_simulation_get_run (other)) != NULL)
+        return FALSE;
+      beats_any |= counts[k] >= 0 && lead > 0;
+    }
+  return beats_any;
+}
+
+/* Shows the contestants' numbers, and stores them in counts. A run without a claim counts lost writes, once a client
+ * writes. */
+static void
+update_counts (ElectorShowdownPage *self, gint64 *counts)
+{
+  const ElectorShowdownClaim *claim = self->claim != NULL ? self->claim : elector_showdown_claims_find ("partitions");
+  guint n = elector_showdown_get_n_contestants (self->showdown);
+
+  for (guint i = 0; i < n; i++)
+    counts[i] = get_count (self, claim, i);
+  for (guint i = 0; i < n; i++)
+    {
+      ElectorSimulation *simulation = elector_showdown_get_contestant (self->showdown, i);
+
+      if (elector_view_get_simulation (self->views[i]) != simulation) /* A new one is shown when all have changed. */
+        continue;
+      elector_contestant_show_claim (self->views[i], self->claim, shows_evidence (self, simulation));
+      elector_contestant_show_count (self->views[i], counts[i] >= 0 ? claim : NULL, counts[i], is_best (self, counts, i));
+    }
 }
 
 static void
@@ -185,7 +232,8 @@ append_question (ElectorShowdownPage *self, GString *text)
 static void
 append_answer (ElectorShowdownPage *self, GString *text)
 {
-  elector_speech_append (text, gtk_label_get_text (self->about));
+  if (self->claim == NULL || !g_str_equal (gtk_label_get_text (self->about), _(self->claim->question)))
+    elector_speech_append (text, gtk_label_get_text (self->about));
   elector_speech_append (text, gtk_label_get_text (self->reason));
   for (guint i = 0; i < elector_showdown_get_n_contestants (self->showdown); i++)
     {
@@ -223,26 +271,54 @@ update_score (ElectorShowdownPage *self)
 {
   const ElectorShowdownClaim *claim = self->claim;
   gint64 counts[ELECTOR_SHOWDOWN_MAX] = { 0 };
-  g_autofree char *score = NULL;
+  g_autofree char *score = NULL, *caption = NULL;
 
-  for (guint i = 0; i < elector_showdown_get_n_contestants (self->showdown); i++)
-    counts[i] = update_count (self, i);
+  update_counts (self, counts);
   if (claim == NULL)
     return;
   if (has_result (self) || counts[0] + counts[1] > 0)
     score = elector_showdown_claim_format_score (claim, counts[0], counts[1]);
   gtk_label_set_label (self->about, score != NULL ? score : _(claim->question));
-  gtk_label_set_label (self->reason, score != NULL ? _(claim->reason) : "");
-  elector_widget_set_shown (self->systems, score != NULL);
+  if (has_result (self))
+    caption = g_strdup (_(claim->reason));
+  else if (has_run (self) && get_time (self) > claim->start)
+    caption = elector_showdown_format_caption (self->showdown);
+  gtk_label_set_label (self->reason, caption != NULL ? caption : "");
   if (has_result (self) && !self->had_result)
     say (self, append_answer);
   self->had_result = has_result (self);
 }
 
 static void
+set_hides_answer (ElectorShowdownPage *self, gboolean hides_answer)
+{
+  self->hides_answer = hides_answer;
+  update_score (self);
+}
+
+/* Starting a claim without a run shows its answer. */
+static void
+playing_cb (ElectorShowdownPage *self)
+{
+  if (!has_run (self) && elector_simulation_halt (elector_showdown_get_timekeeper (self->showdown)) != NULL)
+    set_hides_answer (self, FALSE);
+}
+
+/* Whether the window is in presentation mode, perhaps still with another page. */
+static gboolean
+is_window_presenting (ElectorShowdownPage *self)
+{
+  return gtk_widget_has_css_class (GTK_WIDGET (gtk_widget_get_root (GTK_WIDGET (self))), "hall");
+}
+
+static void
 map_cb (ElectorShowdownPage *self)
 {
   say (self, append_question);
+  if (!self->was_shown && self->claim != NULL && !is_window_presenting (self) && elector_has_motion (GTK_WIDGET (self))
+      && !elector_speech_is_active ())
+    elector_player_set_playing (ELECTOR_PLAYER (self->showdown), TRUE);
+  self->was_shown = TRUE;
 }
 
 static void
@@ -288,11 +364,17 @@ scenario_cb (ElectorShowdownPage *self)
     if (g_strcmp0 (title, _(claims[i].text)) == 0)
       claim = &claims[i];
   self->claim = claim;
-  elector_showdown_set_start (self->showdown, claim != NULL ? claim->start : 0);
+  self->moves.end = claim != NULL ? claim->until : 0;
+  elector_showdown_set_period (self->showdown, claim != NULL ? claim->start : 0, self->moves.end);
   for (guint i = 0; i < ELECTOR_SHOWDOWN_MAX; i++)
-    elector_contestant_show_claim (self->views[i], claim, FALSE);
-  for (guint i = 0; i < elector_showdown_get_n_contestants (self->showdown); i++)
-    self->inspected[i] = claim != NULL && claim->inspect != NULL ? claim->inspect (get_protocol (self, i)) : -1;
+    {
+      elector_contestant_show_claim (self->views[i], claim, FALSE);
+      self->inspected_for[i] = NULL;
+    }
+  elector_controls_set_has_run (self->controls, has_run (self));
+  gtk_widget_action_set_enabled (GTK_WIDGET (self), "moves.go", has_run (self));
+  gtk_widget_action_set_enabled (GTK_WIDGET (self), "moves.next", has_run (self));
+  gtk_widget_action_set_enabled (GTK_WIDGET (self), "moves.previous", has_run (self));
   elector_claim_bar_set_current (self->claims, claim);
   elector_showdown_details_show (self->details, self->showdown, claim);
   gtk_label_set_label (self->about, title != NULL ? title : _("The same system, the same faults, the same time"));
@@ -420,19 +502,22 @@ open_claim (ElectorShowdownPage *self, const ElectorShowdownClaim *claim)
   g_autoptr (ElectorScenario) script = elector_showdown_claim_write_script (claim);
 
   self->has_chosen = TRUE;
+  self->hides_answer = claim->quantity == NULL;
   elector_showdown_set_script (self->showdown, script);
   gtk_adjustment_set_value (gtk_scrolled_window_get_vadjustment (self->scroller), 0);
   say (self, append_question);
 }
 
-/* A claim without a run gives its answer at once. */
 static void
-play_claim (ElectorShowdownPage *self)
+show_first_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
-  if (self->claim->quantity != NULL)
-    elector_player_set_playing (ELECTOR_PLAYER (self->showdown), TRUE);
+  ElectorShowdownPage *self = ELECTOR_SHOWDOWN_PAGE (widget);
+  guint n;
+
+  if (self->claim != NULL)
+    open_claim (self, elector_showdown_claims_get (&n));
   else
-    elector_player_seek_time (ELECTOR_PLAYER (self->showdown), self->claim->until);
+    elector_showdown_rewind (self->showdown);
 }
 
 static void
@@ -444,7 +529,7 @@ show_claim_action (GtkWidget *widget, const char *name, GVariant *parameter)
   if (claim == NULL)
     return;
   open_claim (self, claim);
-  play_claim (self);
+  elector_player_set_playing (ELECTOR_PLAYER (self->showdown), TRUE);
 }
 
 /* --- Presentation mode: each claim is a question, a run and a result. Another script goes by its key events. --- */
@@ -460,7 +545,8 @@ find_neighbor (ElectorShowdownPage *self, int step)
   return i >= 0 && i < (gssize) n ? &claims[i] : NULL;
 }
 
-/* The controls keep their room, so that the stages do not move. A page that nobody has used begins at the first claim. */
+/* The controls keep their room, so that the stages do not move. A presentation that comes from another page begins
+ * at the first claim, unless one was chosen. */
 static void
 present (ElectorPresentable *page, ElectorPresentation presentation)
 {
@@ -474,8 +560,16 @@ present (ElectorPresentable *page, ElectorPresentation presentation)
   gtk_widget_set_can_target (GTK_WIDGET (self->contestants), presentation != ELECTOR_PRESENTATION_SLIDE);
   if (begins)
     gtk_toggle_button_set_active (self->details_button, FALSE);
-  if (begins && !self->has_chosen && self->claim != NULL && get_time (self) <= self->claim->start)
+  if (begins && !self->has_chosen && self->claim != NULL && is_window_presenting (self))
     open_claim (self, elector_showdown_claims_get (&n));
+  if (!self->is_presented)
+    set_hides_answer (self, FALSE);
+}
+
+static gboolean
+is_past_question (ElectorShowdownPage *self)
+{
+  return has_run (self) ? get_time (self) > self->claim->start : has_result (self);
 }
 
 static void
@@ -489,7 +583,7 @@ show_next (ElectorPresentable *page)
   else if (!has_result (self) && elector_player_get_playing (player))
     elector_player_seek_time (player, self->claim->until);
   else if (!has_result (self))
-    play_claim (self);
+    elector_player_set_playing (player, TRUE);
   else if (find_neighbor (self, 1) != NULL)
     open_claim (self, find_neighbor (self, 1));
 }
@@ -502,14 +596,16 @@ show_previous (ElectorPresentable *page)
 
   if (self->claim == NULL)
     gtk_widget_activate_action (GTK_WIDGET (self), "moves.previous", "(uuu)", ELECTOR_LANDMARK_BEAT, 0, 0);
-  else if (get_time (self) > self->claim->start || elector_player_get_playing (player))
+  else if (is_past_question (self) || elector_player_get_playing (player))
     {
+      self->hides_answer = !has_run (self);
       elector_showdown_rewind (self->showdown);
       say (self, append_question);
     }
   else if (find_neighbor (self, -1) != NULL)
     {
       open_claim (self, find_neighbor (self, -1));
+      self->hides_answer = FALSE;
       elector_player_seek_time (player, self->claim->until);
     }
 }
@@ -523,7 +619,7 @@ is_at_start (ElectorPresentable *page)
     return FALSE;
   if (self->claim == NULL)
     return get_time (self) <= 0;
-  return get_time (self) <= self->claim->start && find_neighbor (self, -1) == NULL;
+  return !is_past_question (self) && find_neighbor (self, -1) == NULL;
 }
 
 static void
@@ -555,6 +651,7 @@ elector_showdown_page_class_init (ElectorShowdownPageClass *klass)
 
   G_OBJECT_CLASS (klass)->dispose = elector_showdown_page_dispose;
   gtk_widget_class_install_action (widget_class, "showdown.show-claim", "s", show_claim_action);
+  gtk_widget_class_install_action (widget_class, "showdown.show-first", NULL, show_first_action);
   gtk_widget_class_install_action (widget_class, "showdown.choose-third", "s", choose_third_action);
   gtk_widget_class_install_action (widget_class, "showdown.toggle-details", NULL, toggle_details_action);
   elector_moves_install_actions (widget_class);
@@ -586,6 +683,7 @@ elector_showdown_page_init (ElectorShowdownPage *self)
   elector_moves_set_player (&self->moves, ELECTOR_PLAYER (self->showdown));
   elector_view_set_simulation (self->controls, timekeeper);
   g_signal_connect_object (timekeeper, "notify::scenario", G_CALLBACK (scenario_cb), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (timekeeper, "notify::playing", G_CALLBACK (playing_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (self->showdown, "moved", G_CALLBACK (update_score), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (self->showdown, "contestants-changed", G_CALLBACK (contestants_changed_cb), self,
                            G_CONNECT_SWAPPED);

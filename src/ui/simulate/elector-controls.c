@@ -33,6 +33,7 @@ struct _ElectorControls
 
   gboolean simple; /* the row shows only what one needs first */
   gboolean quiet;  /* the same without Reset, beside a lesson */
+  gboolean lacks_run;
 
   /* Template children */
   ElectorFold *fold;
@@ -154,10 +155,12 @@ update_simple (ElectorControls *self)
   gboolean is_only_clock = simple && gtk_widget_get_parent (GTK_WIDGET (self->go)) == self->row;
 
   for (gsize i = 0; i < G_N_ELEMENTS (others); i++)
-    elector_widget_set_shown (others[i], !simple || gtk_widget_get_parent (others[i]) != self->row);
+    elector_widget_set_shown (others[i], !self->lacks_run && (!simple || gtk_widget_get_parent (others[i]) != self->row));
   if (self->quiet && gtk_toggle_button_get_active (GTK_TOGGLE_BUTTON (self->diagram)))
     elector_widget_set_shown (self->diagram, TRUE);
-  elector_widget_set_shown (self->reset, !self->quiet);
+  elector_widget_set_shown (self->reset, !self->quiet && !self->lacks_run);
+  elector_widget_set_shown (self->play, !self->lacks_run);
+  elector_widget_set_shown (self->go, !self->lacks_run);
   gtk_widget_set_can_target (GTK_WIDGET (self->go), !is_only_clock);
   gtk_widget_set_can_focus (GTK_WIDGET (self->go), !is_only_clock);
 }
@@ -253,6 +256,14 @@ void
 elector_controls_set_quiet (ElectorControls *self, gboolean quiet)
 {
   self->quiet = quiet;
+  update_simple (self);
+}
+
+/* Without a run, only the page's button and the setup remain. */
+void
+elector_controls_set_has_run (ElectorControls *self, gboolean has_run)
+{
+  self->lacks_run = !has_run;
   update_simple (self);
 }
 

@@ -12,6 +12,7 @@ G_DECLARE_FINAL_TYPE (ElectorControls, elector_controls, ELECTOR, CONTROLS, Elec
 
 /* Signal "nodes-requested" (guint n_nodes): the person wants another number of nodes. */
 void elector_controls_set_simple (ElectorControls *self, gboolean simple);
+void elector_controls_set_has_run (ElectorControls *self, gboolean has_run);
 void elector_controls_set_quiet (ElectorControls *self, gboolean quiet);
 void elector_controls_set_are_several (ElectorControls *self, GtkWidget *button, GtkWidget *setting);
 void elector_controls_set_has_troubles (ElectorControls *self, gboolean has_troubles);

@@ -313,7 +313,8 @@ seek (ElectorTimeBar *self, double x)
   ElectorSimulation *simulation = elector_view_get_simulation (self);
 
   if (simulation != NULL && get_width (self) > 0)
-    elector_simulation_seek_time (simulation, elector_time_scale_get_time (get_scale (self), x));
+    elector_player_seek_time (self->showdown != NULL ? ELECTOR_PLAYER (self->showdown) : ELECTOR_PLAYER (simulation),
+                              elector_time_scale_get_time (get_scale (self), x));
 }
 
 static void
@@ -387,7 +388,7 @@ elector_time_bar_get_x (ElectorTimeBar *self, ElectorTime time)
   return get_x (self, time);
 }
 
-/* Uses the linear scale that all bars of showdown share, so that they can be compared. The bar then ignores clicks. */
+/* Uses the linear scale that all bars of showdown share, so that they can be compared. A click then moves all runs. */
 void
 elector_time_bar_set_showdown (ElectorTimeBar *self, ElectorShowdown *showdown)
 {
@@ -396,7 +397,6 @@ elector_time_bar_set_showdown (ElectorTimeBar *self, ElectorShowdown *showdown)
   elector_time_scale_clear (&self->scale);
   elector_time_bar_restyled (ELECTOR_VIEW (self));
   gtk_widget_add_css_class (GTK_WIDGET (self), "even");
-  gtk_widget_set_can_target (GTK_WIDGET (self), FALSE);
 }
 
 void
