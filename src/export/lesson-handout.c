@@ -9,7 +9,9 @@
 #include "run/scenario-point.h"
 #include "scene/focus-paint.h"
 #include "scene/resource-scene.h"
+#include "scene/stage-paint.h"
 #include "scene/timeout-chart.h"
+#include "textbook/exercise.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -205,20 +207,21 @@ paint_diagram (ElectorPen *pen, const ElectorLessonPicture *self, double top)
   elector_timeline_scene_clear (&lanes);
 }
 
-/* Where the messages in flight are hidden, the legend explains the arrows instead. */
+/* The legend explains only the messages that the picture shows: its arrows, and some of those in flight. */
 static void
 paint_legend (ElectorPen *pen, const ElectorLessonPicture *self, double y)
 {
-  ElectorStateFlight arrows[ELECTOR_FOCUS_MAX_ARROWS];
+  g_autofree ElectorStateFlight *flights = g_new (ElectorStateFlight, ELECTOR_FOCUS_MAX_ARROWS + self->state.n_flights);
+  gboolean is_ring = elector_protocol_is_ring (self->state.config->protocol);
   ElectorState shown = self->state;
 
-  if (elector_focus_hides (&self->focus, ELECTOR_HIDE_FLIGHTS))
-    {
-      for (guint i = 0; i < self->focus.n_arrows; i++)
-        arrows[i] = self->focus.arrows[i].flight;
-      shown.flights = arrows;
-      shown.n_flights = self->focus.n_arrows;
-    }
+  shown.flights = flights;
+  shown.n_flights = 0;
+  for (guint i = 0; i < self->focus.n_arrows; i++)
+    flights[shown.n_flights++] = self->focus.arrows[i].flight;
+  for (guint i = 0; i < self->state.n_flights; i++)
+    if (elector_stage_shows_flight (&self->state, &self->focus, &self->state.flights[i], self->state.time, is_ring))
+      flights[shown.n_flights++] = self->state.flights[i];
   elector_paper_paint_stage_legend (pen, &shown, 1, 8, PICTURE_WIDTH, y);
 }
 

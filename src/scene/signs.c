@@ -442,7 +442,7 @@ add_outline (const ElectorSign *self, cairo_t *cr, double radius)
 {
   cairo_new_path (cr);
   if (self->dot == DOT_SQUARE)
-    add_shape (cr, SHAPE_SQUARE, 1.9 * radius);
+    add_shape (cr, SHAPE_SQUARE, 1.7 * radius); /* Its corners stay inside the timer's ring. */
   else
     add_shape (cr, SHAPE_CIRCLE, 2 * radius);
 }

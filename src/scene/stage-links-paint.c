@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* The links of the stage, drawn with cairo. */
+/* The links of the stage. */
 
 #include "scene/stage-paint.h"
+
+#include <math.h>
 
 #define CROSS_SIZE 16.0
 #define SMALL_CROSS_SIZE 12.0
@@ -110,6 +112,65 @@ draw_line (cairo_t *cr, const ElectorStageScene *scene, const ElectorNetwork *ne
   cairo_stroke (cr);
 }
 
+static gboolean
+is_successor (const ElectorStageScene *scene, ElectorNodeId node, ElectorNodeId next)
+{
+  for (guint i = 0; i < scene->n_nodes; i++)
+    if (scene->order[i] == node)
+      return scene->order[(i + 1) % scene->n_nodes] == next;
+  return FALSE;
+}
+
+/* Elections in phases probe in both directions, and so may a program that knows its predecessor. */
+static gboolean
+is_one_way (const ElectorStageScene *scene, const ElectorProtocol *protocol)
+{
+  return scene->is_ring && scene->n_nodes > 2 && !protocol->has_phases
+         && (protocol->source == NULL
+             || !g_regex_match_simple ("^[^#\\n]*\\bself\\.previous\\b", protocol->source, G_REGEX_MULTILINE, 0));
+}
+
+/* Draws the arrowhead of an open link, clear of the successor's timer. */
+static void
+draw_direction (cairo_t *cr, const ElectorStageScene *scene, const ElectorNetwork *network,
+                const ElectorPalette *palette, ElectorLink link)
+{
+  ElectorSegment line = elector_stage_scene_get_link (scene, link.from, link.to);
+  double size = CLAMP (scene->node_radius / 4, 4, 12);
+  double tip = -elector_stage_get_margin (scene->node_radius) - 1;
+
+  if (!elector_network_is_open (network, link.from, link.to) || !elector_stage_scene_shows_link (scene, network, link)
+      || hypot (line.end.x - line.start.x, line.end.y - line.start.y) < size - tip)
+    return;
+  cairo_save (cr);
+  cairo_translate (cr, line.end.x, line.end.y);
+  cairo_rotate (cr, elector_segment_get_angle (&line));
+  cairo_move_to (cr, tip - size, -size / 2);
+  cairo_line_to (cr, tip, 0);
+  cairo_line_to (cr, tip - size, size / 2);
+  set_line (cr, palette, ELECTOR_COLOR_OUTLINE, DOT_SIZE, 1);
+  cairo_stroke (cr);
+  cairo_restore (cr);
+}
+
+/* Paints the link of a message that leaves the ring, as when it skips a crashed node. */
+void
+elector_stage_paint_chord (ElectorPen *pen, const ElectorStageScene *scene, const ElectorNetwork *network,
+                           const ElectorStateFlight *flight)
+{
+  ElectorLink link = { MIN (flight->from, flight->to), MAX (flight->from, flight->to) };
+  ElectorSegment line = elector_stage_scene_get_link (scene, link.from, link.to);
+  guint n_dots = (guint) (hypot (line.end.x - line.start.x, line.end.y - line.start.y) / DOT_PITCH);
+
+  if (link.from == link.to || is_successor (scene, link.from, link.to) || is_successor (scene, link.to, link.from)
+      || is_cut (network, link) || !elector_stage_scene_shows_link (scene, network, link))
+    return;
+  pen->push (pen, line.start.x, line.start.y, elector_segment_get_angle (&line));
+  for (guint i = 0; i < n_dots; i++)
+    elector_pen_fill (pen, ELECTOR_COLOR_OUTLINE, 1, i * DOT_PITCH, -DOT_SIZE / 2, DOT_SIZE, DOT_SIZE);
+  pen->pop (pen);
+}
+
 static void
 draw_damage (cairo_t *cr, const ElectorStageScene *scene, const ElectorNetwork *network, const ElectorPalette *palette,
              ElectorLink link)
@@ -137,6 +198,10 @@ elector_stage_links_paint (cairo_t *cr, const ElectorStageScene *scene, const El
   cairo_save (cr);
   for (guint i = 0; i < links->len; i++)
     draw_line (cr, scene, network, palette, g_array_index (links, ElectorLink, i));
+  if (is_one_way (scene, state->config->protocol))
+    for (guint i = 0; i < scene->n_nodes; i++)
+      draw_direction (cr, scene, network, palette,
+                      (ElectorLink) { scene->order[i], scene->order[(i + 1) % scene->n_nodes] });
   for (guint i = 0; i < links->len; i++)
     draw_damage (cr, scene, network, palette, g_array_index (links, ElectorLink, i));
   cairo_restore (cr);

@@ -778,6 +778,18 @@ is_covered (const ElectorState *state, const ElectorFocus *focus, const ElectorS
   return FALSE;
 }
 
+/* Whether a message in flight is painted. A step often stops at an event, and what that event sends would cover the
+ * step's subject. On a ring, so would any other message, since all share the same few links. */
+gboolean
+elector_stage_shows_flight (const ElectorState *state, const ElectorFocus *focus, const ElectorStateFlight *flight,
+                            ElectorTime time, gboolean is_ring)
+{
+  if (flight->from == ELECTOR_NO_NODE || elector_focus_hides (focus, ELECTOR_HIDE_FLIGHTS))
+    return FALSE;
+  return !is_step (focus) || elector_focus_has_flight (focus, state->config->protocol, flight)
+         || !(flight->sent == time || (is_ring && focus->n_messages > 0) || is_covered (state, focus, flight));
+}
+
 /* The messages of a ring carry ids, and do not shrink with nodes that have made room for them. */
 static double
 get_message_size (const ElectorStageScene *scene)
@@ -803,18 +815,20 @@ elector_stage_paint_messages (ElectorPen *pen, const ElectorStageScene *scene, c
 
   while (n / stride > ELECTOR_STAGE_MAX_DOTS)
     stride *= 2;
-  for (guint i = 0; i < n_passes * state->n_flights && !elector_focus_hides (focus, ELECTOR_HIDE_FLIGHTS); i += stride)
+  for (guint i = 0; i < state->n_flights && scene->is_ring && n <= ELECTOR_STAGE_MAX_TRAILS; i++)
+    if (elector_stage_shows_flight (state, focus, &state->flights[i], time, TRUE))
+      elector_stage_paint_chord (pen, scene, &state->network, &state->flights[i]);
+  for (guint i = 0; focus != NULL && i < focus->n_arrows && scene->is_ring; i++)
+    elector_stage_paint_chord (pen, scene, &state->network, &focus->arrows[i].flight);
+  for (guint i = 0; i < n_passes * state->n_flights; i += stride)
     {
       const ElectorStateFlight *flight = &state->flights[i % state->n_flights];
       gboolean followed = elector_focus_has_flight (focus, state->config->protocol, flight);
       gboolean is_quiet = (state->config->protocol->quiet_messages >> flight->type & 1) != 0;
       ElectorStageTag tag;
 
-      /* A step often stops at an event, and what that event sends would cover the step's subject. On a ring, so
-       * would any other message, since all share the same few links. */
-      if (flight->from == ELECTOR_NO_NODE || (n_passes > 1 && is_quiet != (i < state->n_flights))
-          || (is_step (focus) && !followed
-              && (flight->sent == time || (scene->is_ring && focus->n_messages > 0) || is_covered (state, focus, flight))))
+      if ((n_passes > 1 && is_quiet != (i < state->n_flights))
+          || !elector_stage_shows_flight (state, focus, flight, time, scene->is_ring))
         continue;
       begin_tag (&tag, state, focus, flight, followed, n, size);
       if (n_tags == ELECTOR_STAGE_MAX_TAGS)

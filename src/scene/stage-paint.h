@@ -48,6 +48,10 @@ void elector_stage_paint_node (ElectorPen *pen, const ElectorStageNode *node, co
 ElectorSign elector_stage_get_timer_sign (double radius);
 void elector_stage_paint_timers (ElectorPen *pen, const ElectorStageScene *scene, const ElectorState *state,
                                  const ElectorFocus *focus, ElectorTime time);
+gboolean elector_stage_shows_flight (const ElectorState *state, const ElectorFocus *focus, const ElectorStateFlight *flight,
+                                     ElectorTime time, gboolean is_ring);
+void elector_stage_paint_chord (ElectorPen *pen, const ElectorStageScene *scene, const ElectorNetwork *network,
+                                const ElectorStateFlight *flight);
 void elector_stage_paint_messages (ElectorPen *pen, const ElectorStageScene *scene, const ElectorState *state,
                                    const ElectorFocus *focus, ElectorTime time, gboolean as_arrows);
 

@@ -525,7 +525,7 @@ elector_stage_scene_list_links (const ElectorStageScene *self, const ElectorNetw
   return links;
 }
 
-/* Whether one of those links is drawn even while the pointer is elsewhere. */
+/* Whether one of those links is drawn even while the pointer is elsewhere. A ring has few, so it keeps them longer. */
 gboolean
 elector_stage_scene_shows_link (const ElectorStageScene *self, const ElectorNetwork *network, ElectorLink link)
 {
@@ -534,6 +534,7 @@ elector_stage_scene_shows_link (const ElectorStageScene *self, const ElectorNetw
 
   return self->n_nodes <= (joins_sites && is_mesh ? ELECTOR_STAGE_MAX_SITE_LINK_NODES
                                                   : ELECTOR_STAGE_MAX_DRAWN_LINK_NODES)
+         || (self->is_ring && self->n_nodes <= ELECTOR_STAGE_MAX_LINK_NODES)
          || !elector_network_is_open (network, link.from, link.to)
          || !elector_network_is_open (network, link.to, link.from);
 }

@@ -222,6 +222,9 @@ class Pictures(Case):
         sentence = re.search(r'point=[^:]*: (.{12})', (SCENARIOS / f'{name}.elector').read_text())[1]
         return ' '.join(text.decode().replace('ﬁ', 'fi').split()).rpartition(sentence)[0]
 
+    def test_legend_has_only_the_messages_shown(self):
+        self.assertEqual(set(re.findall('ELECTION|COORDINATOR|P[IO]NG', self.read('ring-list'))), {'ELECTION'})
+
     def test_wait_is_that_of_the_records(self):
         for name, fault in ('etcd', 'crash'), ('kafka', 'crash'), ('mongodb', 'crash'), ('etcd-slow-disk', 'pause'):
             run = Run(call('run', name, '--until=point', '--format=json')[1])
@@ -233,7 +236,8 @@ class Pictures(Case):
     def test_reasons(self):
         for name, reason in {
             'double-vote': 'votes for node 1 .* crashes .* recovers .* votes for node 3',
-            'etcd-slow-disk': r'Paused for 1\.2 s',
+            'etcd-slow-disk': 'Still paused',
+            'mongodb': r'11\.14 s, expired first(?!.*11\.14).* Expired 0\.9\d* ms later',
             'fencing': 'rejected: term 1 < 2 .* Node 5 pauses .* Node 2 is elected .* Node 5 resumes',
             'kafka': '2 s, expired 2[56] ms later',
             'pre-vote-deadlock': 'no: I have a leader.* AppendEntries',

@@ -588,6 +588,41 @@ test_healthy_links (void)
     }
 }
 
+/* Returns the sum of the opacities in the picture of the links. */
+static guint
+weigh_links (Stage *self)
+{
+  cairo_surface_t *surface = cairo_image_surface_create (CAIRO_FORMAT_A8, 800, 600);
+  cairo_t *cr = cairo_create (surface);
+  guint sum = 0;
+
+  elector_stage_links_paint (cr, &self->scene, &self->state, elector_palette_get (ELECTOR_THEME_LIGHT));
+  cairo_destroy (cr);
+  cairo_surface_flush (surface);
+  for (guint i = 0; i < 800 * 600; i++)
+    sum += cairo_image_surface_get_data (surface)[i];
+  cairo_surface_destroy (surface);
+  return sum;
+}
+
+/* Only a one-way ring has arrowheads. */
+static void
+test_arrowheads (void)
+{
+  for (guint n = 3; n <= 12; n += 3)
+    {
+      ElectorProtocol two_way = *elector_registry_find_protocol ("ring");
+      g_auto (Stage) stage;
+      guint with_heads;
+
+      stage_init (&stage, "ring", n, (ElectorPoint) { 800, 600 });
+      with_heads = weigh_links (&stage);
+      two_way.has_phases = TRUE;
+      stage.config.protocol = &two_way;
+      g_assert_cmpuint (with_heads, >, weigh_links (&stage) + n * 5 * 255);
+    }
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -600,6 +635,7 @@ main (int argc, char *argv[])
   elector_pen_init_cairo (&pen, NULL, context, &(ElectorPalette) { 0 });
   pen.text = note_text;
   written = g_string_new (NULL);
+  g_test_add_func ("/stage-zones/arrowheads", test_arrowheads);
   g_test_add_func ("/stage-zones/dead-majority", test_dead_majority);
   g_test_add_func ("/stage-zones/crashes-move-nothing", test_crashes_move_nothing);
   g_test_add_func ("/stage-zones/small-window", test_small_window);
