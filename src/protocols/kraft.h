@@ -75,7 +75,7 @@ typedef enum
 #define ELECTOR_KRAFT_STEPS(STEP) \
   STEP (HIGHER_EPOCH, "higher-epoch", N_("learns of epoch {b} from node {a} and moves to it")) \
   STEP (FETCH, "fetch", N_("fetches from node {a} (log length {b})"), .quiet = TRUE) \
-  STEP (COMMIT, "commit", N_("commits entry {a}, which {b} of {c} nodes have"), .quiet = TRUE) \
+  STEP (COMMIT, "commit", N_("commits entry {a}, which {b} of {c} nodes have confirmed"), .quiet = TRUE) \
   STEP (ANNOUNCE, "announce", N_("announces epoch {a} to the nodes that are not fetching"), .quiet = TRUE) \
   STEP (BECOME_LEADER, "become-leader", N_("becomes the leader of epoch {a} and starts it with entry {b}")) \
   STEP (START_ELECTION, "start-election", \

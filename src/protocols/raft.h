@@ -113,7 +113,7 @@ enum
 #define ELECTOR_RAFT_STEPS(STEP) \
   STEP (HIGHER_TERM, "higher-term", N_("learns of term {b} from node {a} and moves to it")) \
   STEP (HEARTBEAT, "heartbeat", N_("sends its heartbeat for term {b}"), .quiet = TRUE) \
-  STEP (COMMIT, "commit", N_("commits entry {a}, which {b} of {c} nodes have"), .quiet = TRUE) \
+  STEP (COMMIT, "commit", N_("commits entry {a}, which {b} of {c} nodes have confirmed"), .quiet = TRUE) \
   STEP (BECOME_LEADER, "become-leader", N_("becomes the leader of term {a}")) \
   STEP (APPEND_NOOP, "append-noop", N_("starts its term by appending entry {a} in term {b}")) \
   STEP (START_ELECTION, "start-election", \

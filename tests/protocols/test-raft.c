@@ -543,7 +543,7 @@ test_alone (void)
         "log 1/1\n"
         "Node 1 sends its heartbeat for term 1.\n"
         "start heartbeat\n"
-        "Node 1 commits entry 1, which 1 of 1 nodes have.\n"
+        "Node 1 commits entry 1, which 1 of 1 nodes have confirmed.\n"
         "commit 1\n");
 }
 
@@ -694,7 +694,7 @@ test_writes (void)
         "Node 3 learns that node 1 has 7 of 7 entries.\n");
   tell (self, message (RAFT_APPEND_REPLY, 2, 5, 7, 0, RAFT_FLAG_GRANTED),
         "Node 3 learns that node 2 has 7 of 7 entries.\n"
-        "Node 3 commits entry 7, which 3 of 5 nodes have.\n"
+        "Node 3 commits entry 7, which 3 of 5 nodes have confirmed.\n"
         "commit 7\n");
   tell (self, message (RAFT_APPEND_REPLY, 4, 5, 7, 0, RAFT_FLAG_GRANTED),
         "Node 3 learns that node 4 has 7 of 7 entries.\n");
@@ -720,7 +720,7 @@ test_writes (void)
         "Node 3 learns that node 4 has 8 of 9 entries.\n");
   tell (self, message (RAFT_APPEND_REPLY, 5, 5, 9, 0, RAFT_FLAG_GRANTED),
         "Node 3 learns that node 5 has 9 of 9 entries.\n" /* two nodes have entry 9, and three have entry 8 */
-        "Node 3 commits entry 8, which 3 of 5 nodes have.\n"
+        "Node 3 commits entry 8, which 3 of 5 nodes have confirmed.\n"
         "commit 8\n");
   tell (self, transfer (2),
         "Node 3 starts to transfer leadership to node 2 and sends its log.\n"
@@ -779,7 +779,7 @@ test_reordered_reply (void)
   tell (self, success (1, 5, 7), "Node 3 learns that node 1 has 7 of 7 entries.\n");
   tell (self, success (1, 5, 6), "Node 3 learns that node 1 has 6 of 7 entries.\n");
   tell (self, success (2, 5, 7),
-        "Node 3 learns that node 2 has 7 of 7 entries.\nNode 3 commits entry 7, which 3 of 5 nodes have.\ncommit 7\n");
+        "Node 3 learns that node 2 has 7 of 7 entries.\nNode 3 commits entry 7, which 3 of 5 nodes have confirmed.\ncommit 7\n");
 }
 
 static void
@@ -792,7 +792,7 @@ test_counts_rejections (void)
   tell (self, rejection (4, 5, 49),
         REJECTED_BY (4) "Node 3 mistakes the rejection from node 4 for a success.\n"
                         "Node 3 learns that node 4 has 7 of 7 entries.\n"
-                        "Node 3 commits entry 7, which 3 of 5 nodes have.\ncommit 7\n");
+                        "Node 3 commits entry 7, which 3 of 5 nodes have confirmed.\ncommit 7\n");
 }
 
 static void
@@ -940,7 +940,7 @@ test_repair_leader (void)
   tell (self, success (1, 5, 5),
         MATCH (1, 5) "next 1: 6\nNode 3 sends node 1 the next entries, from index 6.\n"
                      "APPEND>1 5 after 5/2 to 6/5 commit 0\n");
-  tell (self, success (1, 5, 6), MATCH (1, 6) "Node 3 commits entry 6, which 2 of 3 nodes have.\ncommit 6\nnext 1: 7\n");
+  tell (self, success (1, 5, 6), MATCH (1, 6) "Node 3 commits entry 6, which 2 of 3 nodes have confirmed.\ncommit 6\nnext 1: 7\n");
   tell (self, success (1, 5, 5), MATCH (1, 5));
   tell (self, timeout (RAFT_TIMER_HEARTBEAT),
         "Node 3 sends its heartbeat for term 5.\n"
@@ -956,7 +956,7 @@ test_commits_old_terms (void)
   elect (self);
   tell (self, success (1, 5, 5),
         MATCH (1, 5) "Node 3 counts the replicas of entry 5, although it is from the earlier term 2.\n"
-                     "Node 3 commits entry 5, which 2 of 3 nodes have.\ncommit 5\n"
+                     "Node 3 commits entry 5, which 2 of 3 nodes have confirmed.\ncommit 5\n"
                      "next 1: 6\nNode 3 sends node 1 the next entries, from index 6.\n"
                      "APPEND>1 5 after 5/2 to 6/5 commit 5\n");
 }

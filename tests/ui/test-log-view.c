@@ -8,6 +8,7 @@
 #include "ui/simulate/elector-log-row.h"
 #include "run-fixture.h"
 #include "ui-fixture.h"
+#include "ui/widgets/helpers.h"
 
 #include <string.h>
 
@@ -580,6 +581,26 @@ test_branch_time (void)
     }
 }
 
+/* Another algorithm ends the simple first view. Below its tab, the log has a search button but no heading. */
+static void
+test_below_tab (void)
+{
+  g_autoptr (ElectorScenario) scenario = run_fixture_make ("[run]\nalgorithm=ring-list\n");
+  ElectorWindow *window;
+  GtkWidget *page, *panel;
+
+  g_settings_reset (elector_settings_get (), "has-crashed-node");
+  window = ui_fixture_open_window ();
+  page = ui_fixture_get_child (window, "simulate");
+  panel = ui_fixture_get_child (page, "panel");
+  elector_simulation_set_scenario (ui_fixture_get_simulation (window), scenario);
+  ui_fixture_wait_mapped (ui_fixture_get_child (ui_fixture_get_child (page, "controls"), "next"));
+  ui_fixture_wait_mapped (ui_fixture_get_child (panel, "list_switcher"));
+  g_assert_false (gtk_widget_get_mapped (ui_fixture_get_child (ui_fixture_get_child (panel, "log"), "bar")));
+  g_assert_true (gtk_widget_get_mapped (ui_fixture_get_child (panel, "search")));
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
 int
 main (int argc, char **argv)
 {
@@ -602,5 +623,6 @@ main (int argc, char **argv)
   g_test_add_func ("/log-view/scrolling", test_scrolling);
   g_test_add_func ("/log-view/placeholder", test_placeholder);
   g_test_add_func ("/log-view/warning", test_warning);
+  g_test_add_func ("/log-view/below-tab", test_below_tab);
   return g_test_run ();
 }

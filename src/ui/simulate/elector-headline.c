@@ -2,6 +2,7 @@
 
 #include "elector-headline.h"
 
+#include "core/stores.h"
 #include "core/node-ids.h"
 #include "elector-guarantees-button.h"
 #include "run/scenario-names.h"
@@ -157,12 +158,37 @@ reserve_room (ElectorHeadline *self, ElectorSimulation *simulation, gboolean is_
   elector_text_slot_reserve (self->sentence_slot, self->sentence, is_summary ? NULL : sample);
 }
 
+/* Returns the key event for the caption, or NULL. Late messages of an election may follow its outcome. Once they are
+ * over and have changed nothing, the caption returns to that outcome. A controller's decisions are outcomes themselves. */
+static const ElectorBeat *
+find_caption (ElectorSimulation *simulation)
+{
+  const ElectorState *state = elector_simulation_get_state (simulation);
+  const ElectorBeat *last = elector_simulation_get_beat (simulation);
+  ElectorNodeId leader = elector_state_find_agreed (state);
+
+  if (last == NULL || leader == ELECTOR_NO_NODE || elector_beat_is_told (last, state->time)
+      || elector_config_has_controller (state->config))
+    return last;
+  for (guint i = elector_simulation_count_beats (simulation); i > 0; i--)
+    {
+      const ElectorBeat *beat = elector_beats_get (elector_simulation_get_beats (simulation), i - 1);
+
+      if (beat->text == &elector_common_beats[ELECTOR_BEAT_AGREED]
+          || beat->text == &elector_common_beats[ELECTOR_BEAT_ALIVE_AGREED])
+        return elector_node_set_has (&beat->nodes, leader) ? beat : last;
+      if (beat->text >= elector_common_beats && beat->text < elector_common_beats + ELECTOR_N_BEATS)
+        break;
+    }
+  return last;
+}
+
 static void
 elector_headline_update (ElectorView *view, ElectorSimulation *simulation)
 {
   ElectorHeadline *self = ELECTOR_HEADLINE (view);
   const ElectorState *state = elector_simulation_get_state (simulation);
-  const ElectorBeat *beat = elector_simulation_get_beat (simulation);
+  const ElectorBeat *beat = find_caption (simulation);
   gboolean has_status = self->mode != ELECTOR_STATUS_HIDDEN && state->config->start == 0; /* Logs are not monitored. */
   gboolean looks_ahead = has_status && elector_status_mode_looks_ahead (self->mode, simulation);
   const ElectorOutlook *outlook = looks_ahead ? elector_simulation_get_outlook (simulation) : NULL;

@@ -52,6 +52,7 @@ struct _ElectorSidePanel
   ElectorInspector *inspector;
   ElectorLogLines *lines;
   GtkWidget *lower;
+  GtkWidget *tab_row;
   GtkWidget *list_switcher;
   GtkStack *lists;
   GtkWidget *losses;
@@ -106,6 +107,19 @@ find_inspector_place (ElectorSidePanel *self)
   return self->side;
 }
 
+/* Below its tab the log has no heading, and its search button stands beside the tabs, which must not move. */
+static void
+update_search (ElectorSidePanel *self)
+{
+  gboolean shows_log = gtk_stack_get_visible_child (self->lists) == GTK_WIDGET (self->log);
+
+  move (self->search, self->narrow ? self->bar : self->tab_row);
+  gtk_widget_set_visible (self->search, !self->simple
+                                          && (!self->narrow || (shows_log && gtk_toggle_button_get_active (self->log_button))));
+  gtk_widget_set_sensitive (self->search, shows_log);
+  elector_log_view_set_untitled (self->log, self->narrow || gtk_widget_get_visible (self->list_switcher));
+}
+
 /* In a narrow window, code and log take turns. */
 static void
 update_turns (ElectorSidePanel *self)
@@ -131,8 +145,6 @@ update_turns (ElectorSidePanel *self)
   gtk_widget_set_visible (self->setup, chooses && !self->narrow);
   elector_algorithm_chooser_set_has_setup (self->chooser, self->narrow);
   gtk_widget_set_visible (self->switcher, self->narrow);
-  gtk_widget_set_visible (self->search, self->narrow && log && !self->simple
-                                          && gtk_stack_get_visible_child (self->lists) == GTK_WIDGET (self->log));
   gtk_widget_set_visible (GTK_WIDGET (self->side), !lesson || (!self->narrow && has_line)
                                                      || gtk_stack_get_visible_child (self->side) != GTK_WIDGET (self->code));
   gtk_button_set_label (GTK_BUTTON (self->code_button), lesson ? _("Lesson") : self->recorded ? _("Log") : _("Code"));
@@ -148,7 +160,7 @@ update_turns (ElectorSidePanel *self)
   /* A tab whose title changes must not move the others, unless there is no room for equal ones. */
   gtk_box_layout_set_homogeneous (GTK_BOX_LAYOUT (gtk_widget_get_layout_manager (self->list_switcher)),
                                   !self->narrow && (self->tabs_slot == NULL || self->is_flat));
-  elector_log_view_set_untitled (self->log, self->narrow);
+  update_search (self);
 }
 
 static void
@@ -246,7 +258,7 @@ elector_side_panel_class_init (ElectorSidePanelClass *klass)
   elector_view_class_set_template (klass, "/org/elector/Elector/elector-side-panel.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorSidePanel, switcher, log_button, code_button, search, upper, lesson_bar,
                          clamp, side, code, inspector, lines, list_switcher, lists, log, losses, lower, bar,
-                         algorithm_label, chooser, setup, column, inspector_tab, buttons_slot, bugs);
+                         algorithm_label, chooser, setup, column, inspector_tab, buttons_slot, bugs, tab_row);
   ELECTOR_BIND_CALLBACKS (widget_class, lesson_cb, search_cb, update_turns);
 }
 
@@ -259,6 +271,7 @@ elector_side_panel_init (ElectorSidePanel *self)
                            G_CONNECT_SWAPPED);
   gtk_stack_set_visible_child (self->lists, GTK_WIDGET (self->log));
   gtk_stack_page_set_visible (gtk_stack_get_page (self->lists, self->losses), FALSE);
+  g_signal_connect_object (self->lists, "notify::visible-child", G_CALLBACK (update_search), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (self->lesson_bar, "changed", G_CALLBACK (update_turns), self, G_CONNECT_SWAPPED);
   show_inspector_cb (self);
 }

@@ -2,6 +2,7 @@
 
 #include "elector-simulate-page.h"
 
+#include "protocols/registry.h"
 #include "run/scenario-point.h"
 #include "trace/landmark.h"
 #include "ui/code/elector-code-view.h"
@@ -332,6 +333,7 @@ is_first_start (ElectorSimulatePage *self)
   return !g_settings_get_boolean (elector_settings_get (), "has-crashed-node") && !has_draft (self)
          && (simulation == NULL
              || (elector_scenario_get_title (elector_simulation_get_scenario (simulation)) == NULL
+                 && elector_simulation_get_state (simulation)->config->protocol == elector_registry_get_protocol (0)
                  && !elector_branches_have_work (elector_simulation_get_branches (simulation))));
 }
 
