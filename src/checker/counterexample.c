@@ -180,7 +180,8 @@ static gboolean
 is_between_witnesses (const ElectorCounterexample *self, const ElectorStateFlight *flight)
 {
   return elector_node_set_has (&self->focus.nodes, flight->from)
-         && elector_node_set_has (&self->focus.nodes, flight->to) && flight->meaning != ELECTOR_MEANING_ALIVE;
+         && elector_node_set_has (&self->focus.nodes, flight->to)
+         && (self->state.config->protocol->quiet_messages >> flight->type & 1) == 0;
 }
 
 /* Keeps the messages in flight that were sent since a time, and turns the lost ones among them into arrows. */
@@ -197,7 +198,12 @@ focus_flights (ElectorCounterexample *self, ElectorTime since, gboolean is_last)
           if (is_lost (self, i, is_last))
             add_lost_arrow (&self->focus, flight);
           else if (!is_last || is_between_witnesses (self, flight))
-            continue;
+            {
+              /* A held message is overdue. This puts it on its link, ahead of newer ones. */
+              flight->sent -= ELECTOR_EXPLORER_STEP_TIME;
+              flight->due = self->state.time + 2 * ELECTOR_EXPLORER_STEP_TIME;
+              continue;
+            }
         }
       flight->from = ELECTOR_NO_NODE;
     }

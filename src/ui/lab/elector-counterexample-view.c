@@ -68,9 +68,8 @@ draw_cb (GtkDrawingArea *area, cairo_t *cr, int width, int height, gpointer user
       elector_resource_paint (&pen, example->trace, example->position, &example->state, &example->focus, bottom,
                               width / zoom);
     }
-  /* One step later, the messages that were just sent have left their nodes. */
-  elector_paper_paint_focus (&pen, &example->state, read_grid (example, &grid), &example->focus,
-                             example->state.time + ELECTOR_EXPLORER_STEP_TIME, width / zoom, bottom);
+  elector_paper_paint_focus (&pen, &example->state, read_grid (example, &grid), &example->focus, example->state.time,
+                             width / zoom, bottom);
   elector_pen_clear (&pen);
 }
 
