@@ -90,6 +90,18 @@ read_changes (Reader *self, ElectorScenarioParts *parts, GError **error)
          || elector_key_reader_locate (&self->keys, "logs", error);
 }
 
+static gboolean
+read_start_time (Reader *self, ElectorScenario *scenario, ElectorTime *time, GError **error)
+{
+  const char *start = get (self, "start");
+
+  if (start != NULL && !elector_parse_duration (start, time, error))
+    return elector_key_reader_locate (&self->keys, "start", error);
+  if (*time > elector_scenario_get_until (scenario))
+    return elector_key_reader_complain (&self->keys, "start", error, _("“start” is after the end of the scenario"));
+  return TRUE;
+}
+
 /* Reads the keys with which a step starts a new run. */
 static gboolean
 read_system (Reader *self, ElectorLessonStep *step, GError **error)
@@ -106,10 +118,8 @@ read_system (Reader *self, ElectorLessonStep *step, GError **error)
   base = id != NULL ? elector_library_load (id, error) : g_object_ref (self->lesson->scenario);
   if (base == NULL)
     return elector_key_reader_locate (&self->keys, "scenario", error);
-  if (start != NULL && !elector_parse_duration (start, &step->start, error))
-    return elector_key_reader_locate (&self->keys, "start", error);
-  if (step->start > elector_scenario_get_until (base))
-    return elector_key_reader_complain (&self->keys, "start", error, _("“start” is after the end of the scenario"));
+  if (!read_start_time (self, base, &step->start, error))
+    return FALSE;
   step->scenario_id = id;
   elector_scenario_parts_copy (&parts, base);
   if (id != NULL)
@@ -571,7 +581,8 @@ read_step (gpointer reader, GError **error)
                                 "start", "because", "messages", "entries", "resource", "figure", "click", "solution",
                                 "votes", "majorities", "diagram", "timers", "timers-of", "sites", "faults", "chart",
                                 "control", "values", "set", "initial", "outcome", "do-1", "do-2", "do-3", "do-4", "do-5",
-                                "do-6", "do-7", "do-8", "size", "title", "ids", "initiators", "crashed", "detected", NULL };
+                                "do-6", "do-7", "do-8", "size", "title", "ids", "initiators", "crashed", "detected",
+                                "spoilers", NULL };
   Reader *self = reader;
   GArray *steps = self->lesson->steps;
   ElectorLessonStep *step;
@@ -656,7 +667,7 @@ static gboolean
 read_challenge (Reader *self, GError **error)
 {
   const char *const known[] = { "order", "picture", "goal", "interventions", "allow", "limit", "hint", "explanation",
-                                "solution", NULL };
+                                "solution", "start", NULL };
   ElectorChallenge *challenge = g_new0 (ElectorChallenge, 1);
   const char *goal = get (self, "goal");
   guint64 n = 10;
@@ -670,7 +681,8 @@ read_challenge (Reader *self, GError **error)
   if (!elector_goal_parse (&challenge->goal, goal, get_config (self), error))
     return elector_key_reader_locate (&self->keys, "goal", error);
   if (!elector_key_reader_get_number (&self->keys, "interventions", 1, 1000, &n, error)
-      || !read_limit (self, &challenge->limit, error))
+      || !read_limit (self, &challenge->limit, error)
+      || !read_start_time (self, self->lesson->scenario, &challenge->start, error))
     return FALSE;
   challenge->n_interventions = (guint) n;
   challenge->hint = get (self, "hint");
@@ -733,7 +745,7 @@ read_all (Reader *self, GError **error)
   self->lesson->part = get (self, "part");
   if (is_lesson ? !elector_key_reader_check_keys (&self->keys, known, error) : !read_challenge (self, error))
     return FALSE;
-  if (!elector_lesson_read_hidden (&self->keys, &self->lesson->hidden, error)
+  if (!elector_lesson_read_hidden (&self->keys, "hide", &self->lesson->hidden, error)
       || !elector_key_reader_read_numbered (&self->keys, STEP, read_step, self, error))
     return FALSE;
   if (self->has_legacy_syntax && !has_picture)

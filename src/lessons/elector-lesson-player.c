@@ -819,6 +819,8 @@ elector_lesson_player_start (ElectorLessonPlayer *self, ElectorLesson *lesson, g
   self->lesson = lesson;
   self->speed_before = elector_simulation_get_speed (self->simulation);
   elector_simulation_set_scenario (self->simulation, lesson->scenario);
+  if (lesson->challenge != NULL && lesson->challenge->start > 0)
+    elector_simulation_seek_time (self->simulation, lesson->challenge->start);
   begin_step (self, 0);
   for (guint i = 0; i < step && i + 1 < lesson->steps->len; i++)
     elector_lesson_player_skip (self);
@@ -985,14 +987,27 @@ solve_challenge (ElectorLessonPlayer *self)
   emit_changed (self);
 }
 
-/* The first value of the step's control that has not been tried, or ELECTOR_LESSON_NO_VALUE. */
-static guint
-find_untried (ElectorLessonPlayer *self)
+/* A step that begins on the last value of its control returns to it after the others. */
+static gboolean
+ends_on_initial (const ElectorLessonStep *step)
 {
-  for (guint i = 0; self->lesson->challenge == NULL && i < elector_lesson_player_get_step (self)->n_values; i++)
+  return step->initial + 1 == step->n_values;
+}
+
+/* The value of the step's control that a presenter shows next, or ELECTOR_LESSON_NO_VALUE: the first that has not been
+ * tried. */
+static guint
+find_next_value (ElectorLessonPlayer *self)
+{
+  const ElectorLessonStep *step;
+
+  if (self->lesson->challenge != NULL)
+    return ELECTOR_LESSON_NO_VALUE;
+  step = elector_lesson_player_get_step (self);
+  for (guint i = 0; i < step->n_values; i++)
     if ((self->tried >> i & 1) == 0)
       return i;
-  return ELECTOR_LESSON_NO_VALUE;
+  return ends_on_initial (step) && self->value != step->initial ? step->initial : ELECTOR_LESSON_NO_VALUE;
 }
 
 /* Whether the lesson has nothing more to show. */
@@ -1000,7 +1015,7 @@ gboolean
 elector_lesson_player_is_at_end (ElectorLessonPlayer *self)
 {
   return self->state == ELECTOR_LESSON_DONE && self->step + 1 >= self->lesson->steps->len
-         && find_untried (self) == ELECTOR_LESSON_NO_VALUE;
+         && find_next_value (self) == ELECTOR_LESSON_NO_VALUE;
 }
 
 /* The one key of a presenter. It lets the run answer a question, or shows a solution of a task; goes to the end of a
@@ -1013,8 +1028,8 @@ elector_lesson_player_advance (ElectorLessonPlayer *self)
 
   if (elector_lesson_player_is_at_end (self) && self->lesson->id == NULL && self->lesson->challenge == NULL)
     return;
-  if (state == ELECTOR_LESSON_DONE && find_untried (self) != ELECTOR_LESSON_NO_VALUE)
-    elector_lesson_player_choose (self, find_untried (self));
+  if (state == ELECTOR_LESSON_DONE && find_next_value (self) != ELECTOR_LESSON_NO_VALUE)
+    elector_lesson_player_choose (self, find_next_value (self));
   else if (state == ELECTOR_LESSON_DONE)
     elector_lesson_player_next (self);
   else if (self->lesson->challenge != NULL && (state == ELECTOR_LESSON_MISSED || self->stop == ELECTOR_NEVER))
@@ -1038,9 +1053,9 @@ static void
 complete_step (ElectorLessonPlayer *self)
 {
   reach_goal (self);
-  while (self->state == ELECTOR_LESSON_DONE && find_untried (self) != ELECTOR_LESSON_NO_VALUE)
+  while (self->state == ELECTOR_LESSON_DONE && find_next_value (self) != ELECTOR_LESSON_NO_VALUE)
     {
-      elector_lesson_player_choose (self, find_untried (self));
+      elector_lesson_player_choose (self, find_next_value (self));
       reach_goal (self);
     }
 }
@@ -1069,16 +1084,17 @@ reopen_step (ElectorLessonPlayer *self)
   return TRUE;
 }
 
-/* Takes back the value of the step's control, unless it is the initial one. The others are tried in their order. */
+/* Takes back the value of the step's control, in the reverse order of find_next_value(). */
 static gboolean
 undo_value (ElectorLessonPlayer *self)
 {
   guint initial = elector_lesson_player_get_step (self)->initial;
   int last;
 
-  if (self->value == initial)
+  if (self->value != initial)
+    self->tried &= ~(1u << self->value);
+  else if (!ends_on_initial (elector_lesson_player_get_step (self)) || (self->tried & ~(1u << initial)) == 0)
     return FALSE;
-  self->tried &= ~(1u << self->value);
   last = g_bit_nth_msf (self->tried & ~(1u << initial), -1);
   elector_lesson_player_choose (self, last >= 0 ? (guint) last : initial);
   if (!awaits_value (self))

@@ -80,6 +80,7 @@ struct _ElectorLessonPlayer
   guint n_parts;
   char *recalled;      /* the table of outcomes of the step before this one, or NULL, */
   guint recalled_step; /* if this is still the step */
+  guint recalled_outcomes[ELECTOR_LESSON_CHOICES_MAX];
   ElectorFocus step_focus; /* the part of the focus that does not depend on the cursor */
   ElectorNodeId leader; /* when the step began */
   ElectorBranch *end;                              /* and when the step that is done ended */
@@ -107,6 +108,7 @@ guint elector_lesson_player_count_right (ElectorLessonPlayer *self, guint *n_que
 const char *elector_lesson_player_get_foul (ElectorLessonPlayer *self);
 char *elector_lesson_player_format_status (ElectorLessonPlayer *self);
 char *elector_lesson_player_format_remark (ElectorLessonPlayer *self);
+gboolean elector_lesson_player_compares (ElectorLessonPlayer *player);
 char *elector_lesson_player_format_table (ElectorLessonPlayer *self);
 char *elector_lesson_player_format_heading (ElectorLessonPlayer *self);
 char *elector_lesson_player_format_outcome (ElectorLessonPlayer *self, guint value);

@@ -81,6 +81,7 @@ typedef struct
   ElectorTime limit;  /* how long that is waited for */
   double speed;       /* 0: as it was */
   ElectorFocus focus; /* as far as the file gives it */
+  guint spoilers;     /* of ElectorHidden: left out while the question is open */
   gboolean focuses_leader;
   const char *line;   /* the label of the line of code that it is about, or NULL */
   const char *figure; /* the label under which its last picture becomes a part of the figure, or NULL */
@@ -112,6 +113,7 @@ typedef struct
   ElectorGoal goal;
   guint n_interventions; /* at most so many */
   guint32 allowed;       /* bit i: ElectorFaultKind i is; 0: all are */
+  ElectorTime start;     /* when the learner joins the run */
   ElectorTime limit;     /* how long after the last intervention the goal is waited for */
   const char *hint;      /* untranslated, or NULL, like the next one */
   const char *explanation; /* why a solution works */

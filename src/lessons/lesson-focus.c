@@ -212,17 +212,17 @@ elector_lesson_read_focus (const ElectorKeyReader *keys, const ElectorConfig *co
     }
   return elector_key_reader_get_boolean (keys, "resource", &step->focus.has_resource, error)
          && elector_key_reader_get_boolean (keys, "votes", &step->focus.shows_votes, error)
-         && read_chart (keys, step, error);
+         && elector_lesson_read_hidden (keys, "spoilers", &step->spoilers, error) && read_chart (keys, step, error);
 }
 
 gboolean
-elector_lesson_read_hidden (const ElectorKeyReader *keys, guint *hidden, GError **error)
+elector_lesson_read_hidden (const ElectorKeyReader *keys, const char *key, guint *hidden, GError **error)
 {
-  g_auto (GStrv) items = elector_key_reader_split (keys, "hide", ",");
+  g_auto (GStrv) items = elector_key_reader_split (keys, key, ",");
 
   for (guint i = 0; items[i] != NULL; i++)
     if (!elector_focus_parse_hidden (items[i], hidden, error))
-      return elector_key_reader_locate (keys, "hide", error);
+      return elector_key_reader_locate (keys, key, error);
   return TRUE;
 }
 
@@ -468,7 +468,7 @@ share_control (const ElectorLessonStep *one, const ElectorLessonStep *other)
 
 /* Returns a step's table with every value, or NULL. A run of its own measures it, since the learner may skip some. */
 static char *
-measure_table (ElectorLesson *lesson, guint step)
+measure_table (ElectorLesson *lesson, guint step, guint *outcomes)
 {
   g_autoptr (ElectorSimulation) simulation = elector_simulation_new (lesson->scenario);
   g_autoptr (ElectorLessonPlayer) player = elector_lesson_player_new (simulation);
@@ -478,6 +478,7 @@ measure_table (ElectorLesson *lesson, guint step)
     {
       elector_lesson_player_choose (player, i);
       elector_lesson_player_finish (player);
+      outcomes[i] = player->outcomes[i];
     }
   return elector_lesson_player_format_table (player);
 }
@@ -494,10 +495,10 @@ note_earlier_outcomes (ElectorLessonPlayer *self, const ElectorLessonStep *step)
   if (self->recalled_step != self->step)
     {
       g_free (self->recalled);
-      self->recalled = measure_table (self->lesson, self->step - 1);
+      self->recalled = measure_table (self->lesson, self->step - 1, self->recalled_outcomes);
       self->recalled_step = self->step;
     }
-  if (self->recalled == NULL)
+  if (self->recalled == NULL || elector_lesson_player_compares (self))
     return;
   lines = g_strsplit (self->recalled, "\n", -1);
   /* Translators: the heading of a table, like "False alarm", and the step of the lesson that it is from */
@@ -549,6 +550,8 @@ elector_lesson_player_update_focus (ElectorLessonPlayer *self)
       if (!wanders)
         self->step_focus = step->focus;
       self->step_focus.hidden = self->lesson->hidden & ~(wanders ? ELECTOR_HIDE_TIMEOUTS : 0u);
+      if (self->state == ELECTOR_LESSON_ASKING)
+        self->step_focus.hidden |= step->spoilers;
       if (!wanders && step->diagram.span.high > 0 && !step->focus.has_resource)
         self->step_focus.hidden |= ELECTOR_HIDE_RESOURCE; /* The diagram needs its room. */
       self->step_focus.takes_clicks = (self->state == ELECTOR_LESSON_WAITING && step->click[0] != NULL)

@@ -181,6 +181,21 @@ elector_lesson_player_format_heading (ElectorLessonPlayer *player)
   return elector_text_capitalize (heading);
 }
 
+/* Whether the step before has counted the same for the same values. Its table then continues this step's. */
+gboolean
+elector_lesson_player_compares (ElectorLessonPlayer *player)
+{
+  g_autofree char *heading = NULL;
+  const ElectorGauge *own, *other;
+
+  if (player->recalled == NULL || player->recalled_step != player->step)
+    return FALSE;
+  heading = elector_lesson_player_format_heading (player);
+  own = &elector_lesson_player_get_step (player)->judge;
+  other = &elector_lesson_get_step (player->lesson, player->step - 1)->judge;
+  return heading != NULL && own->compare == 0 && other->compare == 0 && own->quantity == other->quantity;
+}
+
 /* Returns the table of outcomes as text: the heading, and a line for each value that was tried. NULL if none is shown. */
 char *
 elector_lesson_player_format_table (ElectorLessonPlayer *player)
@@ -200,7 +215,7 @@ elector_lesson_player_format_table (ElectorLessonPlayer *player)
       if (outcome != NULL)
         lines = join (lines, g_strdup_printf (_("%s: %s"), elector_lesson_translate (step->values[i].label), outcome));
     }
-  return lines;
+  return elector_lesson_player_compares (player) ? join (lines, g_strdup (player->recalled)) : lines;
 }
 
 /* An outcome that is a sentence, once for each value that was tried; or NULL. */

@@ -190,6 +190,8 @@ play_step (ElectorTranscriptStep *self, ElectorLessonPlayer *player)
   try_values (self, player);
   if (player->state == ELECTOR_LESSON_ASKING || self->step->outcome != NULL || player->value == ELECTOR_LESSON_NO_VALUE)
     take_step_picture (&self->asked, player);
+  if (player->state == ELECTOR_LESSON_ASKING && (self->step->spoilers & ELECTOR_HIDE_TIMEOUTS) != 0)
+    self->asked.diagram = (ElectorLessonDiagram) { 0 };
   elector_lesson_player_finish (player);
   take_step_picture (&self->end, player);
   if (player->state != ELECTOR_LESSON_DONE)

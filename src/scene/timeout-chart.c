@@ -132,6 +132,21 @@ format_gap (const ElectorTimeoutChart *self)
   return elector_vocabulary_reword (self->state->config, g_strdup_printf (_ ("%s without a leader"), period));
 }
 
+/* Whether a timeout differs from the one that expired first, but is rounded to the same text. */
+static gboolean
+looks_like_first (const ElectorTimeoutChart *self, const ElectorTimerRun *run, const char *text)
+{
+  for (const ElectorTimerRun *first = get_run (self->runs, 0); first < get_run (self->runs, self->runs->len); first++)
+    {
+      g_autofree char *other = elector_timeline_format_timeout (first->due - first->start);
+
+      if (first->end == self->first_expiry && first->due - first->start != run->due - run->start
+          && g_str_equal (text, other))
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* Expiries that look simultaneous decide an election, so a rival of the first one says how much later it was. That
  * holds only if all timers ran at once. */
 static char *
@@ -147,6 +162,8 @@ format_run (const ElectorTimeoutChart *self, const ElectorTimerRun *run)
   if (run->end == self->first_expiry) /* Translators: the duration of a timeout */
     return g_strdup_printf (_ ("%s, expired first"), timeout);
   lag = elector_timeline_format_period (run->end - self->first_expiry);
+  if (looks_like_first (self, run, timeout)) /* Translators: the time since another timeout expired */
+    return g_strdup_printf (_ ("Expired %s later"), lag);
   /* Translators: the duration of a timeout, and the time since another one expired */
   return g_strdup_printf (_ ("%s, expired %s later"), timeout, lag);
 }
@@ -255,11 +272,25 @@ paint_run (const Painter *self, const ElectorTimerRun *run, double y)
     write_label (self, brief, wins, (ElectorRange) { whole.low, find_next_start (self, run) }, y);
 }
 
-/* Bars end with the gap, except a pause, whose label states its length. */
+static gboolean
+leads_now (const ElectorTimeoutChart *self, ElectorNodeId node)
+{
+  return elector_status_leads (&elector_state_get_node (self->state, node)->status);
+}
+
+/* The chart ends with the gap. If its winner no longer leads, it goes on, so that it crowns the same node as the stage.
+ */
+static ElectorTime
+get_end (const ElectorTimeoutChart *self)
+{
+  return self->winner == ELECTOR_NO_NODE || leads_now (self, self->winner) ? self->gap.high : self->state->time;
+}
+
+/* Bars end with the chart, except a pause, whose label states its length. */
 static ElectorTime
 find_bar_end (const ElectorTimeoutChart *self, const ElectorHistorySpan *spans, guint n, guint i)
 {
-  ElectorTime limit = spans[i].condition == ELECTOR_CONDITION_PAUSED ? self->state->time : self->gap.high;
+  ElectorTime limit = spans[i].condition == ELECTOR_CONDITION_PAUSED ? self->state->time : get_end (self);
 
   return i + 1 < n ? MIN (spans[i + 1].time, limit) : limit;
 }
@@ -269,7 +300,7 @@ static void
 paint_conditions (const Painter *self, ElectorNodeId node, double y)
 {
   const ElectorHistory *history = elector_trace_get_history (self->chart->trace);
-  ElectorTime end = self->chart->gap.high;
+  ElectorTime end = get_end (self->chart);
   guint n;
   const ElectorHistorySpan *spans = elector_history_get_spans (history, node, &n);
 
@@ -290,6 +321,8 @@ paint_conditions (const Painter *self, ElectorNodeId node, double y)
       paint_bar (self, ELECTOR_COLOR_OUTLINE, 1, time, y, TRUE);
       if (spans[i].condition == ELECTOR_CONDITION_CRASHED)
         write_label (self, _ ("Down"), FALSE, time, y);
+      else if (i + 1 == n || spans[i + 1].time > self->chart->state->time) /* Its length is not known yet. */
+        write_label (self, _ ("Still paused"), FALSE, time, y);
       else
         write_label (self, time.low < self->span.low ? _ ("Paused") : paused, time.low == self->chart->gap.low, time,
                      y);
@@ -309,8 +342,8 @@ paint_row (const Painter *self, ElectorNodeId node, double y)
   for (guint i = 0; i < chart->runs->len; i++)
     if (get_run (chart->runs, i)->node == node)
       paint_run (self, get_run (chart->runs, i), y);
-  if (node == chart->winner)
-    self->pen->sign (self->pen, &crown, round (get_x (self, chart->gap.high) + 1.2 * self->em), y);
+  if (get_end (chart) > chart->gap.high ? leads_now (chart, node) : node == chart->winner)
+    self->pen->sign (self->pen, &crown, round (get_x (self, get_end (chart)) + 1.2 * self->em), y);
 }
 
 static void
@@ -351,7 +384,7 @@ elector_timeout_chart_paint (const ElectorTimeoutChart *self, ElectorPen *pen, d
   for (guint node = 1; node <= n; node++)
     {
       const ElectorHistory *history = elector_trace_get_history (self->trace);
-      guint last = elector_history_find_span (history, (ElectorNodeId) node, self->gap.high);
+      guint last = elector_history_find_span (history, (ElectorNodeId) node, get_end (self));
       guint n_spans;
       const ElectorHistorySpan *spans = elector_history_get_spans (history, (ElectorNodeId) node, &n_spans);
 

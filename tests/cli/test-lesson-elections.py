@@ -85,6 +85,14 @@ class Elections(Case):
                 steps = [{key: value.format(n=n, second=n - 1) for key, value in keys.items()} for n in SIZES]
                 self.assertEqual(self.measure(steps), [formula(n) for n in SIZES])
 
+    def test_averages(self):
+        text = Path(DATA, 'lessons', 'election-cost.lesson').read_text(encoding='utf-8')
+        rings = [join(random.Random(seed).sample(range(32), 32)) for seed in range(8)]
+        for algorithm, average in ('ring', 160), ('hirschberg-sinclair', 520):
+            self.assertIn(f'about {average}', text)
+            total = sum(solve({'algorithm': algorithm, 'ids': ids})['total'] for ids in rings)
+            self.assertAlmostEqual(total / len(rings), average, delta=average * 0.06)
+
     def test_bounds_of_hirschberg_sinclair(self):
         """At most 8n messages in each of about log n phases, and O(n) message delays."""
         for n in 5, 16, 27:

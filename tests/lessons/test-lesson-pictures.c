@@ -419,6 +419,16 @@ test_verdicts (void)
   g_assert_null (strstr (question->words->str, "can elect"));
 }
 
+static void
+test_spoilers (void)
+{
+  g_autoptr (ElectorLesson) lesson = elector_lesson_load ("kafka", NULL);
+  g_autoptr (ElectorTranscript) transcript = elector_transcript_new (lesson);
+  g_autoptr (Canvas) question = canvas_new (&g_array_index (transcript->steps, ElectorTranscriptStep, 7).asked);
+
+  g_assert_null (strstr (question->words->str, " lead|"));
+}
+
 /* The text of the step counts ten messages. */
 static void
 test_arrows (void)
@@ -590,5 +600,6 @@ main (int argc, char *argv[])
   g_test_add_func ("/lesson-pictures/left-out", test_left_out);
   g_test_add_func ("/lesson-pictures/verdicts", test_verdicts);
   g_test_add_func ("/lesson-pictures/arrows", test_arrows);
+  g_test_add_func ("/lesson-pictures/spoilers", test_spoilers);
   return g_test_run ();
 }

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #define MAX_WORDS 50
+#define MAX_AVERAGE_WORDS 35
 #define MAX_TITLE_WORDS 8
 
 static guint
@@ -31,6 +32,7 @@ test_length (void)
   for (guint i = 0; i < lessons->len; i++)
     {
       ElectorLesson *lesson = g_ptr_array_index (lessons, i);
+      guint total = 0;
 
       for (guint k = 0; k < lesson->steps->len; k++)
         {
@@ -39,7 +41,10 @@ test_length (void)
 
           if (n > MAX_WORDS)
             g_test_fail_printf ("%s, step %u, has %u words before its answer", lesson->id, k + 1, n);
+          total += count_words (step->text);
         }
+      if (total > MAX_AVERAGE_WORDS * lesson->steps->len)
+        g_test_fail_printf ("%s has %u words in %u steps", lesson->id, total, lesson->steps->len);
     }
 }
 

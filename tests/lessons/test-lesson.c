@@ -969,8 +969,35 @@ test_challenge (gconstpointer data)
                       g_strv_length ((char **) attempt->faults));
   elector_lesson_player_again (walk.player);
   g_assert_cmpint (get_state (&walk), ==, ELECTOR_LESSON_RUNNING);
-  g_assert_cmpint (elector_simulation_get_time (walk.simulation), ==, 0);
+  g_assert_cmpint (elector_simulation_get_time (walk.simulation), ==, walk.lesson->challenge->start);
+  if (g_str_equal (attempt->id, "nobody-leads"))
+    g_assert_cmpuint (elector_simulation_get_state (walk.simulation)->n_leaders, ==, 1);
   walk_clear (&walk);
+}
+
+/* A presenter leaves these steps on the value that their titles are about. */
+static void
+test_last_value (void)
+{
+  static const struct
+  {
+    const char *id;
+    guint step;
+    const char *value;
+  } steps[] = { { "real-systems", 4, "on" }, { "kafka", 10, "2" }, { "kafka", 11, "2" } };
+
+  for (guint i = 0; i < G_N_ELEMENTS (steps); i++)
+    {
+      const char *shown = NULL;
+      Walk walk;
+
+      walk_init (&walk, steps[i].id);
+      elector_lesson_player_start (walk.player, walk.lesson, steps[i].step - 1);
+      for (; walk.player->step < steps[i].step; elector_lesson_player_advance (walk.player))
+        shown = elector_lesson_player_get_step (walk.player)->values[walk.player->value].label;
+      g_assert_cmpstr (shown, ==, steps[i].value);
+      walk_clear (&walk);
+    }
 }
 
 /* The idea of each hint wins at any moment, and whichever follower it is applied to. */
@@ -1391,5 +1418,6 @@ main (int argc, char *argv[])
   g_test_add_func ("/lesson/first-release", test_first_release);
   g_test_add_func ("/lesson/manual", test_manual);
   g_test_add_func ("/lesson/spoiled-files", test_spoiled_files);
+  g_test_add_func ("/lesson/last-value", test_last_value);
   return g_test_run ();
 }

@@ -877,6 +877,11 @@ test_bars (void)
   g_assert_cmpfloat_with_epsilon (get_bar (&self, 1) / get_bar (&self, 2),
                                   (double) player->outcomes[0] / player->outcomes[1], 1e-6);
   g_assert_cmpfloat (get_bar (&self, 3), <=, 0);
+
+  /* Both ring algorithms have bars at one scale. */
+  g_assert_true (gtk_widget_activate_action (self.bar, "lesson.start-at", "u", 9));
+  elector_lesson_player_finish (player);
+  g_assert_cmpfloat_with_epsilon (get_bar (&self, 1) / get_bar (&self, 5), 72.0 / 44, 1e-6);
   ui_fixture_close (GTK_WINDOW (self.window));
 }
 

@@ -110,7 +110,9 @@ present_step (Fixture *self, ElectorLesson *lesson, guint index)
   g_assert_cmpstr (get_text (self, "text"), ==, step->text);
   g_assert_cmpstr (get_text (self, "question"), ==, step->question);
   g_assert_cmpuint (count_right_marks (self), ==, 0);
-  for (guint n = 0; self->player->state != ELECTOR_LESSON_DONE || (self->player->tried & all_values) != all_values; n++)
+  for (guint n = 0; self->player->state != ELECTOR_LESSON_DONE || (self->player->tried & all_values) != all_values
+                    || (step->initial + 1 == step->n_values && self->player->value != step->initial);
+       n++)
     {
       g_assert_cmpuint (n, <, MAX_PRESSES);
       press (self, GDK_KEY_Page_Down);

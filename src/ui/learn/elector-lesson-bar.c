@@ -284,6 +284,8 @@ find_full_bar (ElectorLessonPlayer *player, const ElectorLessonStep *step)
   for (guint i = 0; i < step->n_values; i++)
     if ((player->tried >> i & 1) != 0)
       full = MAX (full, player->outcomes[i]);
+  for (guint i = 0; i < step->n_values && elector_lesson_player_compares (player); i++)
+    full = MAX (full, player->recalled_outcomes[i]);
   return step->judge.compare == 0 ? full : 0;
 }
 
@@ -297,6 +299,26 @@ add_bar (ElectorLessonBar *self, int row, double fraction, const char *css_class
   if (css_class != NULL)
     gtk_widget_add_css_class (cell, css_class);
   gtk_grid_attach (self->outcomes, cell, 2, row, 1, 1);
+}
+
+/* Repeats the table of the step before, with bars at the same scale. */
+static void
+add_recalled (ElectorLessonBar *self, const ElectorLessonStep *step, guint full)
+{
+  g_autofree char *heading = g_strndup (self->player->recalled, strcspn (self->player->recalled, "\n"));
+  int row = (int) step->n_values + 1;
+
+  add_cell (self, 0, row, 1, "", NULL);
+  add_cell (self, 1, row++, 2, heading, "column-heading");
+  for (guint i = 0; i < step->n_values; i++, row++)
+    {
+      g_autofree char *outcome = g_strdup_printf ("%u", self->player->recalled_outcomes[i]);
+      const char *css_class = i == self->player->value ? "chosen" : NULL;
+
+      add_cell (self, 0, row, 1, elector_lesson_translate (step->values[i].label), css_class);
+      add_cell (self, 1, row, 1, outcome, css_class);
+      add_bar (self, row, (double) self->player->recalled_outcomes[i] / full, css_class);
+    }
 }
 
 /* Every value has its row, so the table keeps its size and shows what is left to try. */
@@ -325,6 +347,8 @@ update_outcomes (ElectorLessonBar *self)
       if (full > 0)
         add_bar (self, (int) i + 1, outcome != NULL ? (double) self->player->outcomes[i] / full : 0, css_class);
     }
+  if (elector_lesson_player_compares (self->player))
+    add_recalled (self, step, full);
 }
 
 /* Only the learner's own move of the slider comes here. */

@@ -466,6 +466,9 @@ update_diagram (ElectorSimulatePage *self)
 
   if (step != NULL && (step->diagram.span.high == 0 || elector_lesson_bar_is_wandering (self->lesson_bar)))
     step = NULL;
+  if (step != NULL && (step->spoilers & ELECTOR_HIDE_TIMEOUTS) != 0
+      && elector_lesson_bar_get_player (self->lesson_bar)->state == ELECTOR_LESSON_ASKING)
+    step = NULL;
   if (step != NULL && self->diagram_step == NULL)
     {
       g_settings_unbind (self->timeline, "visible");
