@@ -55,6 +55,9 @@ INCLUDE = re.compile(r'\s*#\s*include\s*(["<])([^">]+)[">]')
 PUBLIC_NAME = re.compile(r'elector_|ELECTOR_')
 TRANSLATABLE_C = re.compile(r'\b(?:_|N_|C_|NC_|Q_|g_dpgettext2?|g_dngettext|g_dgettext|\w*gettext)\s*\(')
 TRANSLATABLE_UI = re.compile(r'translatable="(?:yes|true|1)"')
+BUTTON_LABEL = re.compile(r'(?:class="(?:Gtk(?:Menu)?Button|AdwButtonContent)"(?:(?!</?object|<accessibility).)*?'
+                          r'<property|<attribute) name="label"[^>]*>([^<]*)', re.DOTALL)
+MINOR_WORDS = 'a an and as at by for from in of on or the to with'.split()
 TOKEN = re.compile(r'/\*.*?\*/|//[^\n]*|"(?:\\.|[^"\\\n])*"|\'(?:\\.|[^\'\\\n])*\'', re.DOTALL)
 
 
@@ -111,6 +114,13 @@ def check_whitespace(file, report):
             report(file.path, number, 'tab')
         if line != line.rstrip():
             report(file.path, number, 'space at the end of the line')
+
+
+def check_capitalization(file, report):
+    """The labels of buttons and menu items have header capitalization."""
+    for match in BUTTON_LABEL.finditer(file.text):
+        if any(word.islower() and word not in MINOR_WORDS for word in match.group(1).replace('_', '').split()):
+            report(file.path, file.text.count('\n', 0, match.end()) + 1, f'"{match.group(1)}" lacks header capitalization')
 
 
 def check_header_comment(file, report):
@@ -329,6 +339,8 @@ def check(root):
     for file in files:
         if not file.path.endswith(('.c', '.h', '.py')):
             check_whitespace(file, report)
+        if file.path.endswith('.ui'):
+            check_capitalization(file, report)
         if file.is_c:
             check_header_comment(file, report)
             check_includes(file, siblings, report)

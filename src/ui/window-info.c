@@ -115,12 +115,12 @@ elector_window_set_accelerators (GtkApplication *application)
                                              (const char *[]) { shortcuts[i].keys, NULL });
 }
 
-/* In a narrow dialog, the keys go below the title. Screen readers get their names instead of the symbols. */
+/* In a narrow dialog, the keys go below the title. Screen readers and the search get their names. */
 static GtkWidget *
 new_row (const char *title, const char *keys)
 {
   GtkWidget *line = g_object_new (ELECTOR_TYPE_WRAP, "spacing", 12, "line-spacing", 3, NULL);
-  GtkWidget *row = g_object_new (ADW_TYPE_PREFERENCES_ROW, "title", title, "child", line, "activatable", FALSE, NULL);
+  GtkWidget *row = g_object_new (ADW_TYPE_PREFERENCES_ROW, "child", line, "activatable", FALSE, NULL);
   GtkWidget *label = elector_label_new (title, NULL);
   g_autoptr (GString) spoken = g_string_new (title);
   g_auto (GStrv) accelerators = g_strsplit (keys, " ", -1);
@@ -136,8 +136,11 @@ new_row (const char *title, const char *keys)
       gtk_accelerator_parse (accelerators[i], &key, &modifiers);
       name = gtk_accelerator_get_label (key, modifiers);
       g_string_append_printf (spoken, "%s %s", i == 0 ? ":" : ",", name);
-      gtk_widget_set_parent (gtk_shortcut_label_new (accelerators[i]), line);
+      gtk_widget_set_parent (
+          g_object_new (GTK_TYPE_SHORTCUT_LABEL, "accelerator", accelerators[i], "valign", GTK_ALIGN_CENTER, NULL),
+          line);
     }
+  adw_preferences_row_set_title (ADW_PREFERENCES_ROW (row), spoken->str);
   gtk_widget_add_css_class (row, "shortcut");
   gtk_accessible_update_property (GTK_ACCESSIBLE (row), GTK_ACCESSIBLE_PROPERTY_LABEL, spoken->str, -1);
   return row;
@@ -150,7 +153,7 @@ elector_shortcuts_present (GtkWindow *parent)
   GtkWindow *dialog =
       g_object_new (ADW_TYPE_PREFERENCES_WINDOW, "title", _ ("Keyboard Shortcuts"), "transient-for", parent,
                     "destroy-with-parent", TRUE, "default-width", 720, "default-height", 680, NULL);
-  AdwPreferencesPage *page = ADW_PREFERENCES_PAGE (adw_preferences_page_new ());
+  AdwPreferencesPage *page = g_object_new (ADW_TYPE_PREFERENCES_PAGE, "title", gtk_window_get_title (dialog), NULL);
   AdwPreferencesGroup *group = NULL;
 
   for (gsize i = 0; i < G_N_ELEMENTS (shortcuts); i++)
@@ -168,6 +171,7 @@ elector_shortcuts_present (GtkWindow *parent)
   adw_preferences_window_add (ADW_PREFERENCES_WINDOW (dialog), page);
   elector_dialog_fit (dialog, parent);
   gtk_window_present (dialog);
+  gtk_widget_child_focus (GTK_WIDGET (page), GTK_DIR_TAB_FORWARD);
 }
 
 void

@@ -359,7 +359,7 @@ elector_legend_present_signs (GtkWindow *parent, const ElectorConfig *config)
   GtkWindow *dialog = g_object_new (ADW_TYPE_PREFERENCES_WINDOW, "title", title, "transient-for", parent,
                                     "destroy-with-parent", TRUE, "modal", FALSE, "search-enabled", FALSE,
                                     "default-width", LEGEND_WIDTH, "default-height", LEGEND_HEIGHT, NULL);
-  AdwPreferencesPage *page = ADW_PREFERENCES_PAGE (adw_preferences_page_new ());
+  AdwPreferencesPage *page = g_object_new (ADW_TYPE_PREFERENCES_PAGE, "title", title, NULL);
 
   add_nodes (add_group (page, _("Nodes")), config);
   if (config->protocol->messages.length > 0)

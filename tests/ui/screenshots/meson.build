@@ -14,3 +14,17 @@ foreach name, high_contrast : {'legibility': '0', 'legibility-high-contrast': '1
     workdir: meson.project_source_root(),
   )
 endforeach
+
+dialogs = executable('test-dialogs', 'test-dialogs.c', 'scenes.c', dependencies: ui_test_dep)
+
+foreach screen, language : {'1024x600': 'de', '1366x768': ''}
+  test('dialogs-' + screen, xrun,
+    args: ['-b', '-g', screen, 'env', 'LANGUAGE=' + language, dialogs, '--tap'],
+    env: narrow_env,
+    priority: 1,
+    protocol: 'tap',
+    suite: ['ui', 'unsanitized'],
+    timeout: test_timeout,
+    workdir: meson.project_source_root(),
+  )
+endforeach
