@@ -225,13 +225,18 @@ elector_log_grid_clear (ElectorLogGrid *self)
 
 /* --- Entries --- */
 
-/* Returns the number of the write in an entry, or 0. Two leaders of one term can put different writes at one index;
- * it is then unknown which of them a log has. */
+/* Returns the number of the write in the last entry of a log, or 0. Two leaders of one term can put different entries
+ * at one index: each a write, or one of them the no-op with which it begins the term. It is then unknown which a log
+ * has. */
 static guint32
-find_write (const ElectorLogGrid *self, guint32 index, guint32 term)
+find_write (const ElectorLogGrid *self, ElectorEntries log)
 {
+  guint32 index = log.length;
+  guint32 term = log.last->term;
   const ElectorLoggedWrite *write = elector_logs_find_write (self->logs, index, term);
 
+  if (self->has_rival_leaders && log.last->first == index)
+    return 0;
   for (guint i = 0; write != NULL && self->has_rival_leaders && i < self->logs->writes->len; i++)
     {
       const ElectorLoggedWrite *other = &g_array_index (self->logs->writes, ElectorLoggedWrite, i);
@@ -251,7 +256,7 @@ elector_log_grid_get_entry (const ElectorLogGrid *self, ElectorEntries log, guin
   if (entry.term == 0 || self->logs == NULL)
     return entry;
   log = elector_entries_get_prefix (log, index);
-  entry.write = find_write (self, index, entry.term);
+  entry.write = find_write (self, log);
   entry.is_committed = elector_logs_count_committed (self->logs, log) == index;
   if (self->has_lost_writes && entry.write != 0)
     entry.is_lost = elector_logs_find_write (self->logs, index, entry.term)->is_lost;

@@ -550,6 +550,20 @@ test_rival_writes (void)
   assert_run (run, 11 * ELECTOR_MSEC, "index 1 2\n1: (1) (1)\n2: (1) (1)\n3: - -");
 }
 
+/* Nodes 1 and 2 both lead term 2. At index 2, one has its no-op, and the other a write. */
+static void
+test_rival_no_op (void)
+{
+  g_autoptr (ElectorRun) run = make_run (
+      RAFT "[rules]\nforgets-vote=true\n[faults]\n1=0s hold on\n2=1ms campaign 1\n3=2ms deliver 1>2 VOTE\n"
+           "4=3ms deliver 2>1 VOTE-REPLY\n5=4ms deliver 1>3 VOTE\n6=5ms deliver 3>1 VOTE-REPLY\n7=6ms crash 1\n"
+           "8=7ms recover 1\n9=8ms campaign 1\n10=9ms campaign 2\n11=10ms deliver 1>3 VOTE\n"
+           "12=11ms deliver 3>1 VOTE-REPLY\n13=12ms crash 3\n14=13ms recover 3\n15=14ms deliver 2>3 VOTE\n"
+           "16=15ms deliver 3>2 VOTE-REPLY\n17=16ms write 2\n");
+
+  assert_run (run, 17 * ELECTOR_MSEC, "index 1 2\n1: (1) (2)\n2: (2) (2#1)\n3: - -");
+}
+
 /* --- When there is a grid --- */
 
 static void
@@ -610,6 +624,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/log-grid/next-index", test_next_index);
   g_test_add_func ("/log-grid/lost", test_lost);
   g_test_add_func ("/log-grid/rival-writes", test_rival_writes);
+  g_test_add_func ("/log-grid/rival-no-op", test_rival_no_op);
   g_test_add_func ("/log-grid/wanted", test_wanted);
   return g_test_run ();
 }
