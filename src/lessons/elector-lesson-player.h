@@ -113,6 +113,13 @@ char *elector_lesson_player_format_table (ElectorLessonPlayer *self);
 char *elector_lesson_player_format_heading (ElectorLessonPlayer *self);
 char *elector_lesson_player_format_outcome (ElectorLessonPlayer *self, guint value);
 char *elector_lesson_player_format_answer (ElectorLessonPlayer *self, guint value);
+char *elector_lesson_player_format_choice (ElectorLessonPlayer *self, guint value);
+char *elector_lesson_player_format_sentence (ElectorLessonPlayer *self, guint value);
+char *elector_lesson_player_format_feedback (ElectorLessonPlayer *self, guint guess);
+char *elector_lesson_format_score (guint n_right, guint n_questions);
+void elector_lesson_player_list_choices (ElectorLessonPlayer *self, GArray *values);
+void elector_lesson_choices_add (GArray *values, guint value);
+ElectorNodeId elector_lesson_player_get_task_node (ElectorLessonPlayer *self);
 
 void elector_lesson_player_answer (ElectorLessonPlayer *self, guint value);
 void elector_lesson_player_choose (ElectorLessonPlayer *self, guint value);

@@ -470,7 +470,7 @@ share_control (const ElectorLessonStep *one, const ElectorLessonStep *other)
 static char *
 measure_table (ElectorLesson *lesson, guint step, guint *outcomes)
 {
-  g_autoptr (ElectorSimulation) simulation = elector_simulation_new (lesson->scenario);
+  g_autoptr (ElectorSimulation) simulation = elector_simulation_new_manual (lesson->scenario);
   g_autoptr (ElectorLessonPlayer) player = elector_lesson_player_new (simulation);
 
   elector_lesson_player_start (player, lesson, step);

@@ -26,6 +26,51 @@ elector_lesson_player_format_answer (ElectorLessonPlayer *player, guint value)
   return g_strdup_printf ("%u", value);
 }
 
+/* The same as the label of a button. */
+char *
+elector_lesson_player_format_choice (ElectorLessonPlayer *player, guint value)
+{
+  g_autofree char *words = elector_lesson_player_format_answer (player, value);
+
+  return elector_lesson_player_get_step (player)->answer == ELECTOR_ANSWER_CHOICE ? g_steal_pointer (&words)
+                                                                                  : elector_text_capitalize (words);
+}
+
+/* Adds a value to an array of guint, unless it is there. */
+void
+elector_lesson_choices_add (GArray *values, guint value)
+{
+  for (guint i = 0; i < values->len; i++)
+    if (g_array_index (values, guint, i) == value)
+      return;
+  g_array_append_val (values, value);
+}
+
+/* Adds the answers on offer. A node that is down is none. */
+void
+elector_lesson_player_list_choices (ElectorLessonPlayer *player, GArray *values)
+{
+  const ElectorLessonStep *step = elector_lesson_player_get_step (player);
+  const ElectorState *state = elector_simulation_get_state (player->simulation);
+
+  for (guint i = 1; step->answer == ELECTOR_ANSWER_NODE && i <= state->config->n_nodes; i++)
+    if (state->nodes[i - 1].status.condition != ELECTOR_CONDITION_CRASHED)
+      elector_lesson_choices_add (values, i);
+  if (step->answer == ELECTOR_ANSWER_YES_NO)
+    g_array_append_vals (values, (const guint[]) { TRUE, FALSE }, 2);
+  for (guint i = 0; step->answer == ELECTOR_ANSWER_CHOICE && i < step->n_choices; i++)
+    elector_lesson_choices_add (values, step->choices[i].value);
+}
+
+/* Returns the node on which a click does the task that the step waits for, or ELECTOR_NO_NODE. */
+ElectorNodeId
+elector_lesson_player_get_task_node (ElectorLessonPlayer *player)
+{
+  return player->state == ELECTOR_LESSON_WAITING && elector_lesson_player_get_step (player)->wait != NULL
+             && (player->wait.kind == ELECTOR_FAULT_CRASH || player->wait.kind == ELECTOR_FAULT_RECOVER)
+           ? player->wait.node : ELECTOR_NO_NODE;
+}
+
 /* "crash 5; recover 5" */
 static char *
 format_interventions (ElectorLessonPlayer *player)
@@ -67,23 +112,23 @@ format_challenge (ElectorLessonPlayer *player, const ElectorChallenge *challenge
 
 /* "You answered yes.", or NULL. */
 static char *
-format_guess (ElectorLessonPlayer *player, const ElectorLessonStep *step)
+format_guess (ElectorLessonPlayer *player, const ElectorLessonStep *step, const ElectorLessonAnswer *answer)
 {
   g_autofree char *value = NULL;
 
-  if (!player->answer.has_guess)
+  if (!answer->has_guess)
     return NULL;
-  value = elector_lesson_player_format_answer (player, player->answer.guess);
+  value = elector_lesson_player_format_answer (player, answer->guess);
   return g_strdup_printf (step->answer == ELECTOR_ANSWER_CHOICE ? _("You answered “%s”.") : _("You answered %s."),
                           value);
 }
 
 /* The reply to the learner's wrong answer, or NULL. */
 static const char *
-find_reply (ElectorLessonPlayer *player, const ElectorLessonStep *step)
+find_reply (const ElectorLessonStep *step, const ElectorLessonAnswer *answer)
 {
-  for (guint i = 0; i < step->n_replies && player->answer.is_wrong; i++)
-    if (step->replies[i].value == player->answer.guess)
+  for (guint i = 0; i < step->n_replies && answer->is_wrong; i++)
+    if (step->replies[i].value == answer->guess)
       return elector_lesson_translate (step->replies[i].label);
   return NULL;
 }
@@ -121,18 +166,27 @@ format_reason (const ElectorLessonStep *step, const char *value)
 /* The measured answer comes first, so that the reason is not taken for the learner's. In a step with "right" and
  * "wrong", a reply repeats the learner's answer itself. */
 static char *
-format_verdict (ElectorLessonPlayer *player, const ElectorLessonStep *step)
+format_verdict (ElectorLessonPlayer *player, const ElectorLessonStep *step, const ElectorLessonAnswer *answer)
 {
-  const ElectorLessonAnswer *answer = &player->answer;
   g_autofree char *value = elector_lesson_player_format_answer (player, answer->truth);
-  g_autofree char *guess = answer->is_wrong ? format_guess (player, step) : NULL;
-  const char *reply = find_reply (player, step);
+  g_autofree char *guess = answer->is_wrong ? format_guess (player, step, answer) : NULL;
+  const char *reply = find_reply (step, answer);
 
   if (step->because == NULL)
     return join (fill_in (answer->is_right ? step->right : step->wrong, value), g_strdup (reply != NULL ? reply : guess));
   return join (format_reason (step, value), answer->is_right ? g_strdup (_("You answered correctly."))
                                             : guess != NULL  ? g_strjoin (" ", guess, reply, NULL)
                                                              : NULL);
+}
+
+/* Returns what a learner would read now who had answered the question with guess. The step is done. */
+char *
+elector_lesson_player_format_feedback (ElectorLessonPlayer *player, guint guess)
+{
+  guint truth = player->answer.truth;
+
+  return format_verdict (player, elector_lesson_player_get_step (player),
+                         &(ElectorLessonAnswer) { TRUE, guess, truth, guess == truth, guess != truth });
 }
 
 static char *
@@ -218,6 +272,19 @@ elector_lesson_player_format_table (ElectorLessonPlayer *player)
   return elector_lesson_player_compares (player) ? join (lines, g_strdup (player->recalled)) : lines;
 }
 
+/* Returns the step's outcome as a sentence, for a value that was tried. */
+char *
+elector_lesson_player_format_sentence (ElectorLessonPlayer *player, guint value)
+{
+  const ElectorLessonStep *step = elector_lesson_player_get_step (player);
+  g_autofree char *answer = elector_lesson_player_format_outcome (player, value);
+  GString *line = g_string_new (elector_lesson_translate (step->outcome));
+
+  g_string_replace (line, "{answer}", answer, 0);
+  g_string_replace (line, "{value}", step->n_values > 0 ? elector_lesson_translate (step->values[value].label) : "", 0);
+  return g_string_free (line, FALSE);
+}
+
 /* An outcome that is a sentence, once for each value that was tried; or NULL. */
 static char *
 format_outcomes (ElectorLessonPlayer *player, const ElectorLessonStep *step)
@@ -227,15 +294,15 @@ format_outcomes (ElectorLessonPlayer *player, const ElectorLessonStep *step)
 
   for (guint i = 0; i < ELECTOR_LESSON_CHOICES_MAX && step->outcome != NULL && heading == NULL; i++)
     if ((player->tried >> i & 1) != 0)
-      {
-        g_autofree char *answer = elector_lesson_player_format_outcome (player, i);
-        GString *line = g_string_new (elector_lesson_translate (step->outcome));
-
-        g_string_replace (line, "{answer}", answer, 0);
-        g_string_replace (line, "{value}", step->n_values > 0 ? elector_lesson_translate (step->values[i].label) : "", 0);
-        lines = join (lines, g_string_free (line, FALSE));
-      }
+      lines = join (lines, elector_lesson_player_format_sentence (player, i));
   return lines;
+}
+
+char *
+elector_lesson_format_score (guint n_right, guint n_questions)
+{
+  return g_strdup_printf (ngettext ("%u of %u correct on the first try", "%u of %u correct on the first try", n_questions),
+                          n_right, n_questions);
 }
 
 /* How the learner did, at the end of a lesson. */
@@ -244,12 +311,7 @@ format_result (ElectorLessonPlayer *player)
 {
   guint n_questions, n = elector_lesson_player_count_right (player, &n_questions);
 
-  if (n_questions == 0 || player->is_presented)
-    return NULL;
-  return g_strdup_printf (ngettext ("%u of %u correct on the first "
-                                    "try", "%u of %u correct on the first "
-                                                                       "try", n_questions),
-                          n, n_questions);
+  return n_questions == 0 || player->is_presented ? NULL : elector_lesson_format_score (n, n_questions);
 }
 
 /* The status without the table of outcomes, translated, or NULL. */
@@ -268,7 +330,7 @@ elector_lesson_player_format_remark (ElectorLessonPlayer *player)
   switch (player->state)
     {
     case ELECTOR_LESSON_WAITING:
-      return join (join (format_guess (player, step), g_strdup (elector_lesson_translate (step->task))),
+      return join (join (format_guess (player, step, &player->answer), g_strdup (elector_lesson_translate (step->task))),
                    format_outcomes (player, step));
     case ELECTOR_LESSON_WANDERING:
       return g_strdup (_("You are trying things out, so the text above no longer describes the run."));
@@ -276,13 +338,13 @@ elector_lesson_player_format_remark (ElectorLessonPlayer *player)
       config = elector_simulation_get_state (player->simulation)->config;
       if (player->is_presented)
         return format_outcomes (player, step);
-      return join (join (format_guess (player, step), elector_goal_format (&step->until, config)),
+      return join (join (format_guess (player, step, &player->answer), elector_goal_format (&step->until, config)),
                    format_outcomes (player, step));
     case ELECTOR_LESSON_MISSED:
       return format_miss (player, step);
     case ELECTOR_LESSON_DONE:
       if (step->answer != ELECTOR_ANSWER_NONE)
-        return format_verdict (player, step);
+        return format_verdict (player, step, &player->answer);
       return join (format_outcomes (player, step), player->step + 1 < lesson->steps->len ? NULL : format_result (player));
     case ELECTOR_LESSON_OFF:
     case ELECTOR_LESSON_ASKING:

@@ -64,7 +64,11 @@ clear_step (gpointer data)
   clear_picture (&self->asked);
   clear_picture (&self->end);
   for (guint i = 0; i < G_N_ELEMENTS (self->ends); i++)
-    clear_picture (&self->ends[i]);
+    {
+      clear_picture (&self->ends[i]);
+      g_free (self->outcomes[i]);
+    }
+  g_free (self->heading);
 }
 
 /* --- Checks --- */
@@ -177,6 +181,20 @@ try_values (ElectorTranscriptStep *self, ElectorLessonPlayer *player)
     elector_lesson_player_choose (player, step->initial);
 }
 
+static void
+note_outcomes (ElectorTranscriptStep *self, ElectorLessonPlayer *player)
+{
+  self->verdict = elector_lesson_player_format_status (player);
+  self->continues_table = elector_lesson_player_compares (player);
+  self->heading = elector_lesson_player_format_heading (player);
+  for (guint i = 0; i < MAX (self->step->n_values, 1); i++)
+    {
+      self->outcomes[i] = self->heading != NULL ? elector_lesson_player_format_outcome (player, i)
+                                                : elector_lesson_player_format_sentence (player, i);
+      self->bars[i] = self->step->judge.compare == 0 ? player->outcomes[i] : 0;
+    }
+}
+
 /* Returns whether the lesson can go on. */
 static gboolean
 play_step (ElectorTranscriptStep *self, ElectorLessonPlayer *player)
@@ -199,10 +217,11 @@ play_step (ElectorTranscriptStep *self, ElectorLessonPlayer *player)
       self->problem = elector_lesson_player_format_status (player);
       return FALSE;
     }
+  self->is_done = TRUE;
   if (self->question != NULL)
     note_answer (self, player);
   else if (self->step->outcome != NULL)
-    self->verdict = elector_lesson_player_format_status (player);
+    note_outcomes (self, player);
   if (self->warning == NULL && player->idle_act != NULL)
     self->warning = g_strdup_printf (_ ("The fault “%s” has no effect."), player->idle_act);
   self->problem = check_focus (self->step, &self->end);
@@ -235,7 +254,7 @@ play_challenge (ElectorTranscriptStep *self, ElectorLessonPlayer *player)
 {
   ElectorLesson *lesson = player->lesson;
   const char *description = elector_scenario_get_description (lesson->scenario);
-  g_autoptr (ElectorSimulation) thumbnail = elector_simulation_new (lesson->picture);
+  g_autoptr (ElectorSimulation) thumbnail = elector_simulation_new_manual (lesson->picture);
 
   self->text = g_strdup (description != NULL ? description : "");
   self->verdict = g_strdup (elector_lesson_translate (lesson->challenge->explanation));
@@ -247,24 +266,16 @@ play_challenge (ElectorTranscriptStep *self, ElectorLessonPlayer *player)
     self->warning = g_strdup (_ ("The challenge has no “solution”, so its goal was not checked."));
 }
 
-/* The run moves only when it is told to, however long a step takes to compute. */
-static gint64
-stopped_clock (gpointer user_data)
-{
-  return 0;
-}
-
 ElectorTranscript *
 elector_transcript_new (ElectorLesson *lesson)
 {
-  g_autoptr (ElectorSimulation) simulation = elector_simulation_new (lesson->scenario);
+  g_autoptr (ElectorSimulation) simulation = elector_simulation_new_manual (lesson->scenario);
   g_autoptr (ElectorLessonPlayer) player = elector_lesson_player_new (simulation);
   ElectorTranscript *self = g_new0 (ElectorTranscript, 1);
 
   self->lesson = g_object_ref (lesson);
   self->steps = g_array_new (FALSE, TRUE, sizeof (ElectorTranscriptStep));
   g_array_set_clear_func (self->steps, clear_step);
-  elector_simulation_set_clock (simulation, stopped_clock, NULL);
   elector_lesson_player_start (player, lesson, 0);
   if (lesson->challenge != NULL)
     play_challenge (add_step (self), player);

@@ -31,11 +31,16 @@ typedef struct
   char *verdict; /* what a learner who gives no answer reads; of a challenge, its explanation */
   char *problem; /* why the step does not reach its goal */
   char *warning;
+  gboolean is_done;              /* It reaches its goal, with every value of its control. */
   guint value;                   /* of the answer; an id, if it is a node */
   const ElectorLessonStep *step; /* borrowed from the lesson; NULL in a challenge */
   ElectorLessonPicture asked;    /* before its question or outcome is decided; of a challenge, its thumbnail */
   ElectorLessonPicture end;
   ElectorLessonPicture ends[ELECTOR_LESSON_CHOICES_MAX]; /* with each value of its control */
+  char *heading;                                         /* of its table of outcomes; NULL: they are sentences */
+  char *outcomes[ELECTOR_LESSON_CHOICES_MAX];            /* with each value, or NULL */
+  guint bars[ELECTOR_LESSON_CHOICES_MAX];                /* their lengths in the table; 0 for yes and no */
+  gboolean continues_table;                              /* The table of the step before follows, at the same scale. */
 } ElectorTranscriptStep;
 
 typedef struct

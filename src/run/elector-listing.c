@@ -607,3 +607,32 @@ elector_listing_find_record (ElectorListing *self, const ElectorRecord *step)
     return (int) step->peer - 1;
   return self->step_lines[step->code];
 }
+
+char *
+elector_listing_dup_line (ElectorListing *listing, int line)
+{
+  g_auto (GStrv) lines = g_strsplit (elector_listing_get_text (listing), "\n", line + 2);
+
+  return g_strdup ((guint) line < g_strv_length (lines) ? g_strstrip (lines[line]) : "");
+}
+
+/* Quotes a line. "pass" says nothing by itself, so it comes with the condition above it. */
+char *
+elector_listing_quote_line (ElectorListing *listing, int line)
+{
+  g_autofree char *source = elector_listing_dup_line (listing, line);
+  g_autofree char *above = line > 0 ? elector_listing_dup_line (listing, line - 1) : NULL;
+
+  if (above != NULL && g_str_has_suffix (above, ":") && g_regex_match_simple ("^pass\\b", source, 0, 0))
+    return g_strconcat (above, "\n    ", source, NULL);
+  return g_steal_pointer (&source);
+}
+
+int
+elector_listing_find_step (ElectorListing *self, int step)
+{
+  for (guint i = 0; step >= 0 && i < elector_listing_get_n_lines (self); i++)
+    if (elector_listing_get_label (self, i) != NULL && elector_listing_get_step (self, i) == step)
+      return (int) i;
+  return -1;
+}

@@ -42,6 +42,8 @@ const char *elector_listing_get_lock_template (gboolean has_sessions);
 const char *elector_listing_get_name (ElectorListing *self); /* "bully_algorithm.py" */
 const char *elector_listing_get_text (ElectorListing *self); /* as shown, without labels */
 guint elector_listing_get_n_lines (ElectorListing *self);
+char *elector_listing_dup_line (ElectorListing *self, int line); /* without its indentation */
+char *elector_listing_quote_line (ElectorListing *self, int line);
 
 const char *elector_listing_get_label (ElectorListing *self, guint line);
 char *elector_listing_explain (ElectorListing *self, guint line); /* translated, never NULL; free with g_free() */
@@ -52,3 +54,4 @@ char *elector_listing_explain_change (ElectorListing *self, guint line); /* tran
 int elector_listing_find_record (ElectorListing *self, const ElectorRecord *step);
 guint elector_listing_find_send (ElectorListing *self, guint line);
 int elector_listing_get_step (ElectorListing *self, guint line); /* the step that line stands for, or -1 */
+int elector_listing_find_step (ElectorListing *self, int step); /* its first labeled line, or -1 */

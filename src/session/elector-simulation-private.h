@@ -58,6 +58,7 @@ struct _ElectorSimulation
   gint64 yields_until; /* the real time up to which ticks wait for that, or 0 */
   ElectorClock clock;
   gpointer clock_data;
+  gint64 manual_time; /* see elector_simulation_new_manual() */
 
   ElectorRun *ahead;      /* what will happen if nobody does anything, or NULL */
   ElectorPace *table;     /* of all that is known ahead, or NULL: more has become known */

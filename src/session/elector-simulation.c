@@ -47,6 +47,12 @@ monotonic_clock (gpointer user_data)
   return g_get_monotonic_time ();
 }
 
+static gint64
+manual_clock (gpointer user_data)
+{
+  return ((ElectorSimulation *) user_data)->manual_time;
+}
+
 static void
 elector_simulation_dispose (GObject *object)
 {
@@ -201,6 +207,24 @@ ElectorSimulation *
 elector_simulation_new (ElectorScenario *scenario)
 {
   return g_object_new (ELECTOR_TYPE_SIMULATION, "scenario", scenario, NULL);
+}
+
+/* Returns a simulation whose real time passes only by elector_simulation_pass_time(), however long a move takes to
+ * compute. It needs no main loop, so any thread can use it. */
+ElectorSimulation *
+elector_simulation_new_manual (ElectorScenario *scenario)
+{
+  ElectorSimulation *self = elector_simulation_new (scenario);
+
+  elector_simulation_set_clock (self, manual_clock, self);
+  return self;
+}
+
+void
+elector_simulation_pass_time (ElectorSimulation *self, gint64 microseconds)
+{
+  self->manual_time += microseconds;
+  elector_simulation_update (self);
 }
 
 /* --- The cursor --- */
@@ -582,7 +606,7 @@ elector_simulation_schedule (ElectorSimulation *self)
   double msec = TIMER_MSEC_MAX;
 
   g_clear_handle_id (&self->timer, g_source_remove);
-  if (!self->playing)
+  if (!self->playing || self->clock == manual_clock)
     {
       g_clear_handle_id (&self->idle, g_source_remove);
       return;

@@ -30,6 +30,8 @@ typedef gboolean (*ElectorRelay) (const ElectorFault *fault, gpointer user_data)
  * "outlook" (pointer: notified when elector_simulation_get_outlook() has a new one).
  * Signal "branched" (): an intervention has made a branch. */
 ElectorSimulation *elector_simulation_new (ElectorScenario *scenario);
+ElectorSimulation *elector_simulation_new_manual (ElectorScenario *scenario);
+void elector_simulation_pass_time (ElectorSimulation *self, gint64 microseconds);
 
 void elector_simulation_set_scenario (ElectorSimulation *self, ElectorScenario *scenario);
 void elector_simulation_repeat_in (ElectorSimulation *self, ElectorScenario *scenario);

@@ -93,14 +93,6 @@ go_cb (GtkWidget *widget, const char *action_name, GVariant *parameter)
   elector_simulation_seek (simulation, elector_trace_find_event_end (self->runs.trace, position));
 }
 
-char *
-elector_code_view_dup_line (ElectorListing *listing, int line)
-{
-  g_auto (GStrv) lines = g_strsplit (elector_listing_get_text (listing), "\n", line + 2);
-
-  return g_strdup ((guint) line < g_strv_length (lines) ? g_strstrip (lines[line]) : "");
-}
-
 /* Whether a line of the program on the stage, counted from 0, can be left out. */
 static gboolean
 can_try_without (ElectorCodeView *self, int line, GError **error)
@@ -109,23 +101,11 @@ can_try_without (ElectorCodeView *self, int line, GError **error)
                                    (guint) line + 1, NULL, NULL, error);
 }
 
-/* Quotes a line. "pass" says nothing by itself, so it comes with the condition above it. */
-static char *
-quote_line (ElectorListing *listing, int line)
-{
-  g_autofree char *source = elector_code_view_dup_line (listing, line);
-  g_autofree char *above = line > 0 ? elector_code_view_dup_line (listing, line - 1) : NULL;
-
-  if (above != NULL && g_str_has_suffix (above, ":") && g_regex_match_simple ("^pass\\b", source, 0, 0))
-    return g_strconcat (above, "\n    ", source, NULL);
-  return g_steal_pointer (&source);
-}
-
 static void
 explain_line (ElectorCodeView *self, int line)
 {
   ElectorListing *listing = elector_code_view_get_listing (self);
-  g_autofree char *source = quote_line (listing, line);
+  g_autofree char *source = elector_listing_quote_line (listing, line);
   g_autofree char *explanation = elector_listing_explain (listing, (guint) line);
   g_autofree char *change = elector_listing_explain_change (listing, (guint) line);
   g_autofree char *caption = g_strdup_printf (_ ("Line %d"), line + 1);

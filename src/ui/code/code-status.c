@@ -172,7 +172,7 @@ update_status (ElectorCodeView *self)
       self->status_line = line;
       /* Translators: the number of a line, and that of a node */
       title = g_strdup_printf (_ ("Line %d · run by node %u"), line + 1, elector_config_get_id (config, step->node));
-      code = elector_code_view_dup_line (elector_code_view_get_listing (self), line);
+      code = elector_listing_dup_line (elector_code_view_get_listing (self), line);
       output = g_str_has_prefix (code, "print(") ? format_output (self, config) : NULL;
       text = output != NULL
                  ? shorten (output)

@@ -131,7 +131,6 @@ void elector_code_view_update_marks (ElectorCodeView *self);
 /* code-line-card.c */
 void elector_code_view_set_part_visible (ElectorCodeView *self, GtkWidget *part, gboolean visible);
 void elector_code_view_update_runs (ElectorCodeView *self, ElectorSimulation *simulation);
-char *elector_code_view_dup_line (ElectorListing *listing, int line);
 void elector_code_view_show_pane (ElectorCodeView *self, gboolean shown);
 void elector_code_view_select_line (ElectorCodeView *self, int line);
 void elector_code_view_select_cursor_line (ElectorCodeView *self, GParamSpec *pspec, GtkTextBuffer *buffer);

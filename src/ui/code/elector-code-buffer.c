@@ -429,8 +429,5 @@ elector_code_buffer_set_selected (ElectorCodeBuffer *self, int line)
 int
 elector_code_buffer_find_step (ElectorCodeBuffer *self, int step)
 {
-  for (guint i = 0; step >= 0 && self->listing != NULL && i < elector_listing_get_n_lines (self->listing); i++)
-    if (elector_listing_get_label (self->listing, i) != NULL && elector_listing_get_step (self->listing, i) == step)
-      return (int) i;
-  return -1;
+  return self->listing != NULL ? elector_listing_find_step (self->listing, step) : -1;
 }

@@ -135,9 +135,7 @@ set_answer (ElectorLessonBar *self, guint i, guint value)
   GtkLabel *label = GTK_LABEL (gtk_widget_get_first_child (box));
   gboolean done = self->player->state == ELECTOR_LESSON_DONE, chosen = answer->has_guess && answer->guess == value;
   gboolean right = done && answer->truth == value, wrong = done && chosen && !right;
-  g_autofree char *words = elector_lesson_player_format_answer (self->player, value);
-  g_autofree char *text = elector_lesson_player_get_step (self->player)->answer == ELECTOR_ANSWER_CHOICE
-                            ? g_strdup (words) : elector_text_capitalize (words);
+  g_autofree char *text = elector_lesson_player_format_choice (self->player, value);
   /* Translators: %s is an answer, like "Yes" */
   g_autofree char *name = g_strdup_printf (right ? _("%s, correct") : wrong ? _("%s, wrong") : "%s", text);
   g_autoptr (PangoAttrList) attributes = pango_attr_list_new ();
@@ -153,30 +151,6 @@ set_answer (ElectorLessonBar *self, guint i, guint value)
   elector_css_class_set (button, "wrong", wrong);
   gtk_actionable_set_action_target (GTK_ACTIONABLE (button), "u", value);
   gtk_accessible_update_property (GTK_ACCESSIBLE (button), GTK_ACCESSIBLE_PROPERTY_LABEL, name, -1);
-}
-
-static void
-add_value (GArray *values, guint value)
-{
-  for (guint i = 0; i < values->len; i++)
-    if (g_array_index (values, guint, i) == value)
-      return;
-  g_array_append_val (values, value);
-}
-
-/* Lists what can be answered. A node that is down is no answer. */
-static void
-list_choices (ElectorLessonBar *self, const ElectorLessonStep *step, GArray *values)
-{
-  const ElectorState *state = elector_simulation_get_state (self->player->simulation);
-
-  for (guint i = 1; step->answer == ELECTOR_ANSWER_NODE && i <= state->config->n_nodes; i++)
-    if (state->nodes[i - 1].status.condition != ELECTOR_CONDITION_CRASHED)
-      add_value (values, i);
-  if (step->answer == ELECTOR_ANSWER_YES_NO)
-    g_array_append_vals (values, (const guint[]) { TRUE, FALSE }, 2);
-  for (guint i = 0; step->answer == ELECTOR_ANSWER_CHOICE && i < step->n_choices; i++)
-    add_value (values, step->choices[i].value);
 }
 
 /* The choices stay after the answer. The guess and the right answer join them if they are none, as with a number.
@@ -198,19 +172,19 @@ update_answers (ElectorLessonBar *self, gboolean moved)
     }
   if (asking || moved)
     {
-      list_choices (self, step, values);
+      elector_lesson_player_list_choices (self->player, values);
       self->n_choices = values->len;
       gtk_spin_button_set_value (self->number, 0);
       gtk_accessible_update_property (GTK_ACCESSIBLE (self->number), GTK_ACCESSIBLE_PROPERTY_LABEL,
                                       elector_lesson_translate (step->question), -1);
     }
   for (guint i = values->len; i < self->n_choices; i++)
-    add_value (values, g_variant_get_uint32 (gtk_actionable_get_action_target_value (
+    elector_lesson_choices_add (values, g_variant_get_uint32 (gtk_actionable_get_action_target_value (
                          GTK_ACTIONABLE (get_nth_child (self->answers, i)))));
   if (self->player->answer.has_guess)
-    add_value (values, self->player->answer.guess);
+    elector_lesson_choices_add (values, self->player->answer.guess);
   if (self->player->state == ELECTOR_LESSON_DONE)
-    add_value (values, self->player->answer.truth);
+    elector_lesson_choices_add (values, self->player->answer.truth);
   for (guint i = 0; i < values->len; i++)
     set_answer (self, i, g_array_index (values, guint, i));
   keep_children (self->answers, values->len);
@@ -964,8 +938,7 @@ elector_lesson_bar_get_task (ElectorLessonBar *self, ElectorNodeId *node)
 {
   const ElectorLessonStep *step = elector_lesson_bar_get_step (self);
 
-  if (step == NULL || self->player->state != ELECTOR_LESSON_WAITING || step->wait == NULL
-      || (self->player->wait.kind != ELECTOR_FAULT_CRASH && self->player->wait.kind != ELECTOR_FAULT_RECOVER))
+  if (step == NULL || elector_lesson_player_get_task_node (self->player) == ELECTOR_NO_NODE)
     return NULL;
   *node = self->player->wait.node;
   return elector_lesson_translate (step->task);
