@@ -5,7 +5,7 @@
 #include "base/error.h"
 #include "base/units.h"
 #include "export/export.h"
-#include "export/lesson-handout.h"
+#include "export/web-page.h"
 #include "export/paper-run.h"
 #include "scene/paper.h"
 
@@ -212,7 +212,7 @@ draw_point (ElectorRun *run, ElectorExportFormat format, GError **error)
   ElectorScenario *scenario = elector_run_get_scenario (run);
   ElectorTime time = elector_cli_find_point (scenario, "--at", error);
 
-  return time != ELECTOR_NEVER ? elector_lesson_handout_print_point (scenario, time, format, error) : NULL;
+  return time != ELECTOR_NEVER ? elector_picture_print_point (scenario, time, format, error) : NULL;
 }
 
 int
@@ -252,7 +252,14 @@ elector_cli_draw (int argc, char **argv, GError **error)
   export.trace = elector_run_get_trace (run);
   if (!find_choice (&options, &export, error))
     return ELECTOR_CLI_USAGE;
+  export.has_stills = &(gboolean) { FALSE };
   bytes = elector_export_make (&export, error);
+  if (*export.has_stills)
+    {
+      g_autofree char *limits = elector_web_page_describe_limits ();
+
+      g_printerr ("%s\n", limits);
+    }
   return bytes != NULL && write_out (options.output, export.format, bytes, error) ? ELECTOR_CLI_OK
                                                                                   : ELECTOR_CLI_USAGE;
 }

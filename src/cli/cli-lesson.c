@@ -10,7 +10,8 @@
 #include "base/units.h"
 #include "core/node-text.h"
 #include "export/export.h"
-#include "export/lesson-handout.h"
+#include "export/lesson-export.h"
+#include "export/web-page.h"
 #include "outlook/header.h"
 #include "run/elector-library.h"
 #include "scene/timeout-chart.h"
@@ -23,6 +24,7 @@ typedef struct
   char *format;
   char *output;
   gboolean question_only;
+  gboolean all;
   char **rest;
 } Options;
 
@@ -309,9 +311,35 @@ static gboolean
 write_handout (const ElectorTranscript *transcript, const Options *options, ElectorExportFormat format, GError **error)
 {
   g_autoptr (GFile) file = g_file_new_for_path (options->output);
-  g_autoptr (GBytes) bytes = elector_lesson_handout_make (transcript, !options->question_only, format, error);
+  ElectorLessonExport export = { format, !options->question_only };
+  g_autoptr (GBytes) bytes = elector_lesson_export_make (&export, transcript, error);
+  g_autofree char *limits = elector_web_page_describe_limits ();
 
+  if (export.has_stills)
+    g_printerr ("%s\n", limits);
   return bytes != NULL && elector_paper_save (bytes, file, error);
+}
+
+static void
+print_title (const char *title, double fraction, gpointer user_data)
+{
+  g_print ("%s\n", title);
+}
+
+static gboolean
+write_course (const Options *options, ElectorCliFormat format, GError **error)
+{
+  const ElectorLessonExport export = { ELECTOR_EXPORT_HTML, !options->question_only, .report = print_title };
+  g_autoptr (GFile) folder = NULL;
+  ElectorExportFormat named = ELECTOR_EXPORT_HTML;
+
+  if (options->rest != NULL || format != ELECTOR_CLI_TEXT)
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("--all takes neither a lesson nor --format=json"));
+  if (options->output == NULL || g_str_equal (options->output, "-")
+      || elector_export_find_format (options->output, &named))
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("--all needs a folder for the pages, as in “-o course”"));
+  folder = g_file_new_for_path (options->output);
+  return elector_lesson_export_save_course (&export, folder, error);
 }
 
 int
@@ -320,10 +348,12 @@ elector_cli_lesson (int argc, char **argv, GError **error)
   static Options options; /* Its texts are needed to the end. */
   const GOptionEntry entries[] = {
     { "format", 0, 0, G_OPTION_ARG_STRING, &options.format, N_ ("“text” or “json” (text)"), N_ ("FORMAT") },
-    { "output", 'o', 0, G_OPTION_ARG_FILENAME, &options.output, N_ ("Also write a handout: FILE.html or FILE.pdf"),
-      N_ ("FILE") },
+    { "output", 'o', 0, G_OPTION_ARG_FILENAME, &options.output,
+      N_ ("Also write a web page, FILE.html, or a handout, FILE.pdf"), N_ ("FILE") },
     { "question-only", 0, 0, G_OPTION_ARG_NONE, &options.question_only,
       N_ ("Leave the answers out of the handout and the output"), NULL },
+    { "all", 0, 0, G_OPTION_ARG_NONE, &options.all,
+      N_ ("Write the whole course as web pages into the folder that -o names"), NULL },
     elector_cli_get_trust_option (),
     { G_OPTION_REMAINING, 0, 0, G_OPTION_ARG_FILENAME_ARRAY, &options.rest, NULL, N_ ("NAME|FILE") },
     G_OPTION_ENTRY_NULL
@@ -337,8 +367,10 @@ elector_cli_lesson (int argc, char **argv, GError **error)
                           _ ("Plays a lesson or a challenge, checks that each step reaches its goal, and prints it."),
                           error)
       || !elector_cli_parse_format (options.format, FALSE, &format, error)
-      || (options.output != NULL && !find_handout_format (options.output, &handout_format, error)))
+      || (options.output != NULL && !options.all && !find_handout_format (options.output, &handout_format, error)))
     return ELECTOR_CLI_USAGE;
+  if (options.all)
+    return write_course (&options, format, error) ? ELECTOR_CLI_OK : ELECTOR_CLI_USAGE;
   lesson = load_lesson (options.rest != NULL && options.rest[1] == NULL ? options.rest[0] : NULL, error);
   if (lesson == NULL)
     return ELECTOR_CLI_USAGE;

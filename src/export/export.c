@@ -106,7 +106,7 @@ make_hand_out (const ElectorExport *self, GError **error)
                                      self->until, is_page ? ELECTOR_HAND_OUT_PAGE_MAX : ELECTOR_HAND_OUT_STRIP_MAX,
                                      self->events, error))
     return NULL;
-  bytes = is_page ? elector_hand_out_make_page (&hand_out, error)
+  bytes = is_page ? elector_hand_out_make_page (&hand_out, self->has_stills)
                   : elector_strip_print (&hand_out, self->format, self->sheet, error);
   elector_hand_out_clear (&hand_out);
   return bytes;

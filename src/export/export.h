@@ -40,6 +40,7 @@ typedef struct
   ElectorSheetSize sheet; /* of a strip */
   const GArray *events;   /* of guint: the key events of a strip or a page, from 1; NULL: the most decisive ones */
   ElectorTimelineChoice choice; /* of a timeline */
+  gboolean *has_stills; /* or NULL; set if a step of a page is past a limit of recordings */
 } ElectorExport;
 
 typedef struct

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 #include "base/units.h"
-#include "export/hand-out-frame.h"
 #include "export/paper-run.h"
+#include "export/web-page.h"
 #include "trace/beats.h"
 #include "trace/log-comparisons.h"
+#include "trace/pace.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -84,8 +85,8 @@ elector_hand_out_init_chosen (ElectorHandOut *self, ElectorScenario *scenario, E
           chosen[i] = TRUE;
           n++;
         }
-  *self = (ElectorHandOut) { scenario, 0, g_new (const ElectorBeat *, n), g_new0 (ElectorState, n), g_new (guint, n),
-                             n_all, NULL };
+  *self = (ElectorHandOut) { scenario, trace, 0, g_new (const ElectorBeat *, n), g_new0 (ElectorState, n),
+                             g_new (guint, n), n_all, NULL };
   if (elector_log_grid_is_wanted (scenario, trace, elector_trace_find_time (trace, until)))
     self->grids = g_new0 (ElectorLogGrid, n);
   for (guint i = first; i < end; i++)
@@ -144,168 +145,60 @@ elector_hand_out_format_caption (const ElectorHandOut *self)
 
 /* --- A page --- */
 
-/* A picture: the stage, and two rows of the legend. */
-#define PAGE_WIDTH 440.0
-#define PAGE_WIDTH_WITH_LOGS 720.0
-#define PAGE_STAGE_HEIGHT 280.0
-#define PAGE_HEIGHT (PAGE_STAGE_HEIGHT + 2 * ELECTOR_PAPER_LEGEND_HEIGHT)
-
-static double
-get_page_width (const ElectorHandOut *self)
+/* Plays from the previous picture to that of key event i, or from the start of that event if others were left out
+ * before it. The pace's pauses are skipped, since the reader decides when to go on. pace may be NULL. */
+static json_t *
+record_event (ElectorWebPage *page, const ElectorHandOut *self, guint i, const ElectorPace *pace,
+              const ElectorPictureLayout *layouts, ElectorLessonPicture *picture)
 {
-  return self->grids != NULL ? PAGE_WIDTH_WITH_LOGS : PAGE_WIDTH;
-}
+  gboolean follows = i > 0 && self->numbers[i - 1] + 1 == self->numbers[i];
+  ElectorTime time = follows ? MIN (self->states[i - 1].time, self->beats[i]->time) : self->beats[i]->time;
+  ElectorWebAnimation *animation = elector_web_animation_begin (page, layouts);
+  double playing = pace != NULL ? elector_pace_get_playing_time (pace, time) : 0;
 
-/* Paints the first beat. */
-static void
-paint_picture (ElectorPen *pen, gpointer user_data)
-{
-  const ElectorHandOut *self = user_data;
-
-  elector_paper_paint_stage (pen, self->states, self->grids, self->beats[0], self->states->time, get_page_width (self),
-                             PAGE_STAGE_HEIGHT);
-  elector_paper_paint_stage_legend (pen, self->states, 1, 8, get_page_width (self),
-                                    PAGE_STAGE_HEIGHT + ELECTOR_PAPER_LEGEND_HEIGHT / 2);
-}
-
-/* A picture for a page is painted in codes instead of colors: the red channel is the ElectorColor, in steps of 1 %. */
-static gboolean
-decode_color_cb (const GMatchInfo *match, GString *result, gpointer user_data)
-{
-  g_autofree char *red = g_match_info_fetch (match, 1);
-  guint color = (guint) (g_ascii_strtod (red, NULL) + 0.5);
-
-  g_string_append_printf (result, "var(--%s)", elector_color_get_name (MIN (color, ELECTOR_N_COLORS - 1)));
-  return FALSE;
-}
-
-/* Makes an SVG file a part of a page: its ids are its own, and its colors are the page's variables. */
-static char *
-fit_in (GBytes *svg, guint number)
-{
-  g_autofree char *id = g_strdup_printf ("\\1p%u-", number);
-  const char *const changes[][2] = {
-    { "\\A<\\?xml[^>]*>\\s*<svg[^>]*>\\s*<title>[^<]*</title>\\s*<desc>[^<]*</desc>\\s*", "" },
-    { "<rect [^>]*rgb\\(100%, ?100%, ?100%\\)[^>]*>\\s*", "" }, /* the sheet */
-    { "( id=\"|href=\"#|url\\(#)", id },
-  };
-  g_autoptr (GRegex) code = g_regex_new ("rgb\\(([0-9.]+)%, ?100%, ?0%\\)", G_REGEX_RAW, 0, NULL);
-  g_autofree char *text = g_strndup (g_bytes_get_data (svg, NULL), g_bytes_get_size (svg));
-
-  for (guint i = 0; i < G_N_ELEMENTS (changes); i++)
+  while (pace != NULL && time < self->states[i].time && playing < elector_pace_get_length (pace))
     {
-      g_autoptr (GRegex) regex = g_regex_new (changes[i][0], G_REGEX_RAW, 0, NULL);
-      g_autofree char *old = text;
-
-      text = g_regex_replace (regex, old, -1, 0, changes[i][1], 0, NULL);
+      elector_picture_seek (picture, self->beats[time < self->beats[i]->time ? i - 1 : i], time);
+      if (!elector_web_animation_add (animation, picture))
+        break;
+      playing = MAX (playing, elector_pace_get_playing_time (pace, time + 1)) + 1.0 / ELECTOR_FRAME_RATE;
+      time = elector_pace_get_run_time (pace, playing);
     }
-  return g_regex_replace_eval (code, text, -1, 0, 0, decode_color_cb, NULL, NULL);
+  if (pace == NULL)
+    elector_web_animation_drop_frames (animation);
+  elector_picture_seek (picture, self->beats[i], self->states[i].time);
+  return elector_web_animation_end (animation, picture);
 }
 
-/* Returns the colors of the pictures as CSS variables. */
-static char *
-format_colors (ElectorTheme theme)
-{
-  GString *text = g_string_new (NULL);
-
-  for (ElectorColor color = 0; color < ELECTOR_COLOR_ACCENT; color++)
-    g_string_append_printf (text, "--%s: %s; ", elector_color_get_name (color), elector_color_get_hex (color, theme));
-  return g_string_free (text, FALSE);
-}
-
-typedef struct
-{
-  ElectorPaperPaint paint;
-  gpointer user_data;
-} Painter;
-
-static void
-paint_for_page (ElectorPen *pen, gpointer user_data)
-{
-  const Painter *self = user_data;
-
-  for (guint i = 0; i < ELECTOR_N_COLORS; i++)
-    pen->palette.colors[i] = (ElectorRgba) { (float) i / 100, 1, 0, 1 };
-  self->paint (pen, self->user_data);
-}
-
-/* Appends a picture to the items of a page. label is its text alternative. Errors: see elector_paper_print(). */
-gboolean
-elector_hand_out_append_picture (GString *items, double width, double height, const char *label,
-                                 ElectorPaperPaint paint, gpointer user_data, GError **error)
-{
-  g_autoptr (GBytes) svg = elector_paper_print (ELECTOR_EXPORT_SVG, width, height, "", paint_for_page,
-                                                &(Painter) { paint, user_data }, error);
-  g_autofree char *drawing = NULL, *tag = NULL;
-  guint number = 1;
-
-  if (svg == NULL)
-    return FALSE;
-  for (const char *p = strstr (items->str, "<svg "); p != NULL; p = strstr (p + 1, "<svg "))
-    number++;
-  drawing = fit_in (svg, number);
-  tag = g_markup_printf_escaped ("<svg viewBox=\"0 0 %g %g\" role=\"img\" aria-label=\"%s\">\n", width, height, label);
-  g_string_append_printf (items, "%s%s", tag, drawing);
-  return TRUE;
-}
-
-/* Returns the contents of an HTML file that shows one of the items, which are <li> elements, at a time. */
+/* Returns the contents of an HTML file. Sets *has_stills, if that is not NULL, when a step is past a limit. */
 GBytes *
-elector_hand_out_frame_items (const char *title, const char *caption, const char *items)
-{
-  g_autofree char *light = format_colors (ELECTOR_THEME_LIGHT), *dark = format_colors (ELECTOR_THEME_DARK);
-  const char *const words[][2] = {
-    { "<!--LANGUAGE-->", elector_paper_get_language () },
-    { "<!--LIGHT-->", light },
-    { "<!--DARK-->", dark },
-    { "<!--TITLE-->", title },
-    { "<!--CAPTION-->", caption },
-    { "<!--PREVIOUS-->", _("Previous") },
-    { "<!--NEXT-->", _("Next") },
-  };
-  g_autoptr (GBytes) frame =
-    g_resource_lookup_data (elector_hand_out_get_resource (), "/org/elector/Elector/hand-out.html", 0, NULL);
-  GString *page = g_string_new_len (g_bytes_get_data (frame, NULL), (gssize) g_bytes_get_size (frame));
-
-  for (guint i = 0; i < G_N_ELEMENTS (words); i++)
-    {
-      g_autofree char *text = g_markup_escape_text (words[i][1], -1);
-
-      g_string_replace (page, words[i][0], text, 0);
-    }
-  g_string_replace (page, "<!--BEATS-->", items, 1);
-  return g_string_free_to_bytes (page);
-}
-
-static gboolean
-add_beat (GString *page, const ElectorHandOut *self, guint i, GError **error)
-{
-  const ElectorBeat *beat = self->beats[i];
-  const ElectorState *state = &self->states[i];
-  ElectorHandOut rest = { .beats = &self->beats[i], .states = &self->states[i],
-                          .grids = self->grids != NULL ? &self->grids[i] : NULL };
-  g_autofree char *time = elector_format_seconds (beat->time);
-  g_autofree char *label = elector_paper_describe_stage (state, rest.grids);
-  g_autofree char *text = g_markup_printf_escaped ("<li>\n<small>%u / %u · %s</small>\n<p>%s</p>\n", i + 1, self->n,
-                                                   time, elector_beat_get_sentence (beat, state->config));
-
-  g_string_append (page, text);
-  if (!elector_hand_out_append_picture (page, get_page_width (self), PAGE_HEIGHT, label, paint_picture, &rest, error))
-    return FALSE;
-  g_string_append (page, "</li>\n");
-  return TRUE;
-}
-
-/* Returns the contents of an HTML file. Errors: see elector_paper_print(). */
-GBytes *
-elector_hand_out_make_page (const ElectorHandOut *self, GError **error)
+elector_hand_out_make_page (const ElectorHandOut *self, gboolean *has_stills)
 {
   g_autofree char *title = elector_paper_format_title (self->scenario);
   g_autofree char *caption = elector_hand_out_format_caption (self);
-  g_autoptr (GString) beats = g_string_new (NULL);
+  g_autoptr (ElectorWebPage) page = elector_web_page_new (has_stills);
+  ElectorLessonPicture picture = { .scenario = self->scenario, .trace = self->trace, .position = G_MAXUINT };
+  ElectorPictureLayout layouts[ELECTOR_N_PICTURE_FORMS];
+  ElectorPictureParts parts = { .has_logs = self->grids != NULL, .legend = self->states, .n_legend = self->n };
+  ElectorTime end = 0;
+  ElectorPace *pace = NULL;
 
   for (guint i = 0; i < self->n; i++)
-    if (!add_beat (beats, self, i, error))
-      return NULL;
-  return elector_hand_out_frame_items (title, caption, beats->str);
+    end = MAX (end, self->states[i].time);
+  if (elector_trace_get_first (self->trace) == 0) /* The pace needs all records. */
+    pace = elector_pace_new (elector_trace_get_beats (self->trace), end, FALSE);
+  elector_picture_seek (&picture, NULL, end);
+  elector_web_page_lay_out (layouts, &parts, &picture, NULL);
+  for (guint i = 0; i < self->n; i++)
+    {
+      g_autofree char *time = elector_config_format_seconds (self->states[i].config, self->beats[i]->time);
+      json_t *step = json_pack ("{s:[o]}", "runs", record_event (page, self, i, pace, layouts, &picture));
+
+      elector_web_page_begin_step (page, time, layouts, &picture);
+      elector_web_page_add_text (page, "text", elector_beat_get_sentence (self->beats[i], picture.state.config), NULL);
+      elector_web_page_end_step (page, step);
+    }
+  g_clear_pointer (&pace, elector_pace_free);
+  elector_state_clear (&picture.state);
+  return elector_web_page_finish (page, title, caption, NULL);
 }

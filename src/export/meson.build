@@ -2,17 +2,22 @@ export_sources = files(
   'export-limits.c',
   'export.c',
   'hand-out.c',
-  'lesson-handout.c',
+  'lesson-export.c',
+  'lesson-page.c',
+  'lesson-pdf.c',
   'paper-run.c',
+  'picture.c',
   'sequence.c',
   'sheet-candidates.c',
   'sheet.c',
   'showdown-shot.c',
   'strip.c',
+  'svg-recorder.c',
+  'web-page.c',
 )
 
-# What is around the pictures of a web page.
-export_resources = gnome.compile_resources('hand-out-frame', 'hand-out.gresource.xml', c_name: 'elector_hand_out')
+# The player and the style of web pages.
+export_resources = gnome.compile_resources('web-resources', 'web.gresource.xml', c_name: 'elector_web')
 
 export_lib = static_library('elector-export', export_sources, export_resources,
   dependencies: [scene_dep, lessons_dep, pch['library']],

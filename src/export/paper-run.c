@@ -11,6 +11,7 @@
 #include "scene/stage-paint.h"
 #include "scene/timeline-scene.h"
 #include "session/description.h"
+#include "textbook/exercise.h"
 #include "trace/history.h"
 #include "trace/node-labels.h"
 #include "trace/quantity.h"
@@ -27,6 +28,10 @@
 
 /* A smaller picture of the nodes is a thumbnail without labels. */
 #define LABELS_MIN_SIZE 222.0
+
+/* An id of two digits then has 12 pixels. */
+#define PHONE_MESSAGE_SIZE 22.0
+#define PHONE_LABELS_MAX 6
 
 /* The text alternative of a timeline lists at most this many key events. */
 #define MAX_DESCRIBED_EVENTS 100u
@@ -76,7 +81,7 @@ typedef struct
 static void
 add_sign (Legend *self, ElectorSign sign, const char *word)
 {
-  const ElectorInk ink = { 10, FALSE, ELECTOR_COLOR_FOREGROUND, 1 };
+  const ElectorInk ink = { 10 * self->pen->text_scale, FALSE, ELECTOR_COLOR_FOREGROUND, 1 };
   double width = SIGN_ROOM + elector_pen_measure (self->pen, word, &ink, NULL);
 
   if (self->x > self->left && self->x + width > self->right)
@@ -180,6 +185,59 @@ paint_nodes (ElectorPen *pen, const ElectorStageScene *scene, const ElectorState
     }
 }
 
+typedef struct
+{
+  const ElectorStageScene *scene;
+  const ElectorState *state;
+  const ElectorFocus *focus;
+} Links;
+
+static void
+draw_links (cairo_t *cr, const ElectorPalette *palette, gconstpointer data)
+{
+  const Links *self = data;
+
+  elector_stage_links_paint (cr, self->scene, self->state, palette);
+  elector_focus_draw_majorities (self->focus, cr, self->scene, palette);
+}
+
+void
+elector_stage_cache_clear (ElectorStageCache *self)
+{
+  if (self->scene.n_nodes > 0)
+    elector_stage_scene_clear (&self->scene);
+  *self = (ElectorStageCache) { 0 };
+}
+
+/* Paints a stage without its logs. On a phone, a ring or a large cluster leaves the room of labels to its messages. */
+void
+elector_paper_paint_cluster (ElectorPen *pen, ElectorStageCache *cache, const ElectorState *state,
+                             const ElectorFocus *focus, ElectorTime time, ElectorPoint size, ElectorStageRoom room)
+{
+  ElectorStageScene *scene = &cache->scene;
+  guint faults = elector_stage_hash_faults (state, focus);
+
+  if (scene->n_nodes == 0 || cache->faults != faults)
+    {
+      ElectorStageLabelSize label = { 0 };
+      gboolean is_crowded = elector_protocol_is_ring (state->config->protocol) || state->config->n_nodes > PHONE_LABELS_MAX;
+
+      if (MIN (size.x, size.y) >= LABELS_MIN_SIZE && !(is_crowded && room == ELECTOR_STAGE_PHONE))
+        label = elector_stage_measure_label (pen, state->config, FALSE, room != ELECTOR_STAGE_ROOMY);
+      elector_stage_cache_clear (cache);
+      elector_stage_scene_init_for (scene, state->config, size.x, size.y, label);
+      elector_stage_zones_arrange (scene, state, pen);
+      scene->min_message_size = room == ELECTOR_STAGE_PHONE ? PHONE_MESSAGE_SIZE : 0;
+      cache->faults = faults;
+    }
+  pen->draw (pen, draw_links, &(Links) { scene, state, focus }, size, &cache->links);
+  elector_focus_paint_halos (focus, pen, scene);
+  elector_stage_paint_timers (pen, scene, state, focus, time);
+  elector_stage_paint_messages (pen, scene, state, focus, time, FALSE);
+  elector_stage_zones_write (pen, scene, state->config, focus);
+  paint_nodes (pen, scene, state, focus);
+}
+
 /* Paints the nodes, the links and the messages under way. state: of the run at that time. grid: its logs, or NULL.
  * focus may be NULL. The upper left corner is the origin. */
 void
@@ -188,8 +246,7 @@ elector_paper_paint_focus (ElectorPen *pen, const ElectorState *state, const Ele
 {
   double font_size = elector_pen_get_font_size (pen);
   ElectorPoint size = { width, height };
-  ElectorStageLabelSize label = { 0 };
-  ElectorStageScene scene;
+  g_auto (ElectorStageCache) cache = { 0 };
 
   if (width < GRID_MIN_WIDTH * font_size)
     grid = NULL;
@@ -199,18 +256,7 @@ elector_paper_paint_focus (ElectorPen *pen, const ElectorState *state, const Ele
 
       elector_log_grid_paint (grid, pen, font_size, area.x, area.y, area.width, area.height);
     }
-  if (MIN (size.x, size.y) >= LABELS_MIN_SIZE)
-    label = elector_stage_measure_label (pen, state->config, FALSE, grid != NULL);
-  elector_stage_scene_init_for (&scene, state->config, size.x, size.y, label);
-  elector_stage_zones_arrange (&scene, state, pen);
-  elector_stage_links_paint (pen->cr, &scene, state, &pen->palette);
-  elector_focus_draw_majorities (focus, pen->cr, &scene, &pen->palette);
-  elector_focus_paint_halos (focus, pen, &scene);
-  elector_stage_paint_timers (pen, &scene, state, focus, time);
-  elector_stage_paint_messages (pen, &scene, state, focus, time, FALSE);
-  elector_stage_zones_write (pen, &scene, state->config, focus);
-  paint_nodes (pen, &scene, state, focus);
-  elector_stage_scene_clear (&scene);
+  elector_paper_paint_cluster (pen, &cache, state, focus, time, size, grid != NULL ? ELECTOR_STAGE_SHARED : ELECTOR_STAGE_ROOMY);
 }
 
 /* The same with the focus on a key event, if there is one and messages are sent in it. */
@@ -291,8 +337,8 @@ add_timers (Legend *legend, const ElectorTimelineScene *scene)
 }
 
 /* Paints the lanes, whose upper left corner is at left and top. Below them come the signs of the timers, messages and
- * marks that occur, in rows as wide as the lanes. */
-void
+ * marks that occur, in rows as wide as the lanes. Returns the middle of the last row. */
+double
 elector_paper_paint_lanes (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConfig *config, double left,
                            double top)
 {
@@ -307,6 +353,7 @@ elector_paper_paint_lanes (ElectorPen *pen, const ElectorTimelineScene *scene, c
   add_timers (&legend, scene);
   add_messages (&legend, config->protocol, meanings);
   add_marks (&legend, scene);
+  return legend.y;
 }
 
 /* --- Sheets --- */

@@ -19,6 +19,26 @@
 char *elector_paper_format_caption (ElectorScenario *scenario);
 char *elector_paper_format_title (ElectorScenario *scenario);
 
+/* The layout of a stage, kept between the frames of one run at one size. It begins as all zeros. */
+typedef struct
+{
+  ElectorStageScene scene;
+  guint faults; /* see elector_stage_hash_faults() */
+  guint links;  /* the pen's number for their drawing */
+} ElectorStageCache;
+
+void elector_stage_cache_clear (ElectorStageCache *self);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (ElectorStageCache, elector_stage_cache_clear)
+
+typedef enum
+{
+  ELECTOR_STAGE_ROOMY,
+  ELECTOR_STAGE_SHARED, /* with logs or a chart, so its labels are narrow */
+  ELECTOR_STAGE_PHONE,  /* as well, and its messages stay large enough to be read */
+} ElectorStageRoom;
+
+void elector_paper_paint_cluster (ElectorPen *pen, ElectorStageCache *cache, const ElectorState *state,
+                                  const ElectorFocus *focus, ElectorTime time, ElectorPoint size, ElectorStageRoom room);
 char *elector_paper_describe_stage (const ElectorState *state, const ElectorLogGrid *grid);
 void elector_paper_paint_focus (ElectorPen *pen, const ElectorState *state, const ElectorLogGrid *grid,
                                 const ElectorFocus *focus, ElectorTime time, double width, double height);
@@ -29,8 +49,8 @@ double elector_paper_paint_stage_legend (ElectorPen *pen, const ElectorState *st
 
 /* A timeline from elector_timeline_scene_init_for(), with its legend. */
 char *elector_paper_describe_lanes (const ElectorTimelineScene *scene, ElectorTrace *trace, const ElectorState *end);
-void elector_paper_paint_lanes (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConfig *config,
-                                double left, double top);
+double elector_paper_paint_lanes (ElectorPen *pen, const ElectorTimelineScene *scene, const ElectorConfig *config,
+                                  double left, double top);
 
 /* A showdown on paper: its stages side by side, with what each run has cost; or its timelines, one above the other, at
  * the same scale. A run is a showdown with one side, which costs nothing worth a word. */
@@ -49,6 +69,7 @@ GBytes *elector_paper_print_timelines (ElectorExportFormat format, const Elector
 typedef struct
 {
   ElectorScenario *scenario; /* borrowed, like the beats: until the trace grows */
+  ElectorTrace *trace;
   guint n;
   const ElectorBeat **beats;
   ElectorState *states; /* of the run in beat i at [i], when its messages are half way */
@@ -66,7 +87,4 @@ char *elector_hand_out_format_caption (const ElectorHandOut *self);
 guint elector_hand_out_find_beats (ElectorTrace *trace, ElectorTime since, ElectorTime until, guint *first);
 void elector_hand_out_clear (ElectorHandOut *self);
 
-gboolean elector_hand_out_append_picture (GString *items, double width, double height, const char *label,
-                                          ElectorPaperPaint paint, gpointer user_data, GError **error);
-GBytes *elector_hand_out_frame_items (const char *title, const char *caption, const char *items);
-GBytes *elector_hand_out_make_page (const ElectorHandOut *self, GError **error);
+GBytes *elector_hand_out_make_page (const ElectorHandOut *self, gboolean *has_stills);

@@ -290,6 +290,30 @@ elector_focus_paint_notes (const ElectorFocus *self, ElectorPen *pen, const Elec
   return (ElectorSegment) { 0 };
 }
 
+/* Writes the notes below each other from the origin on, for a stage that has no free corner. Long ones are wrapped.
+ * Returns their height, and with is_dry_run does no more than that. */
+double
+elector_focus_write_notes (const ElectorFocus *self, ElectorPen *pen, double width, gboolean is_dry_run)
+{
+  double y = 0;
+
+  for (const ElectorFocusNote *note = self->notes; note < self->notes + self->n_notes; note++)
+    {
+      ElectorInk ink = get_note_ink (pen, note, 1);
+      double line = 0;
+      double height = 0;
+
+      elector_pen_measure (pen, "", &ink, &line);
+      pango_layout_set_width (pen->layout, pango_units_from_double (width - line));
+      elector_pen_measure (pen, note->text, &ink, &height);
+      if (!is_dry_run)
+        write_note (pen, note, 1, line, 0, y + height / 2);
+      pango_layout_set_width (pen->layout, -1);
+      y += height + LABEL_GAP;
+    }
+  return ceil (y);
+}
+
 /* --- The figure --- */
 
 /* Returns how much of a stage's height the figure takes, or 0. self may be NULL. */

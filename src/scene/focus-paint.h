@@ -26,6 +26,7 @@ void elector_focus_draw_majorities (const ElectorFocus *self, cairo_t *cr, const
                                     const ElectorPalette *palette);
 ElectorSegment elector_focus_paint_notes (const ElectorFocus *self, ElectorPen *pen, const ElectorStageScene *scene,
                                           const ElectorState *state);
+double elector_focus_write_notes (const ElectorFocus *self, ElectorPen *pen, double width, gboolean is_dry_run);
 
 double elector_focus_get_figure_height (const ElectorFocus *self, double stage_height);
 void elector_focus_paint_figure (const ElectorFocus *self, ElectorPen *pen, double y, double width, double height);

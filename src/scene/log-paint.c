@@ -88,9 +88,11 @@ write_entry (ElectorPen *pen, const ElectorLogGridEntry *entry, const ElectorBox
   gboolean has_two_lines = entry->write != 0 && box->height >= TWO_LINES_HEIGHT;
   double height = has_two_lines ? (box->height - 5) * 0.58 : box->height * 0.85;
   ElectorInk ink = { fmin (fmin (size, height), (box->width - 2) / term_width), TRUE, color, 1 };
-  double below = fmin (fmin (size * 0.62, box->height - ink.size - 5), (box->width - 3) / write_width);
-  double beside = fmin (ink.size * 0.75, (box->width - 6 - (term_width + 0.2) * ink.size) / write_width);
-  gboolean is_below = below >= 0.6 * beside;
+  double below =
+      fmin (fmin (fmax (size * 0.62, pen->min_text_size), box->height - ink.size - 5), (box->width - 3) / write_width);
+  double beside = fmin (fmax (ink.size * 0.75, fmin (ink.size, pen->min_text_size)),
+                        (box->width - 6 - (term_width + 0.2) * ink.size) / write_width);
+  gboolean is_below = below >= 0.6 * beside && below >= fmin (beside, pen->min_text_size);
   ElectorInk small = { is_below ? below : beside, FALSE, color, 1 };
   gboolean has_write = entry->write != 0 && small.size >= fmax (SMALLEST_TEXT, size * 0.4);
   double x = box->x + box->width / 2;
@@ -172,7 +174,8 @@ static void
 paint_missing (ElectorPen *pen, guint32 write, ElectorBox box, double digit_size)
 {
   g_autofree char *text = g_strdup_printf (ELECTOR_WRITE_PREFIX "%u", write);
-  const ElectorInk ink = { digit_size * 0.62, FALSE, ELECTOR_COLOR_DIM, 1 };
+  const ElectorInk ink = { fmax (digit_size * 0.62, fmin (digit_size * 0.8, pen->min_text_size)), FALSE,
+                           ELECTOR_COLOR_DIM, 1 };
   double arm = round (fmin (box.width, box.height) * 0.3);
 
   outline_box (pen, ELECTOR_COLOR_DIM, box, get_corner (&box), fmax (1, round (arm * 0.12)));

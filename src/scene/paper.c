@@ -151,8 +151,8 @@ create_surface (ElectorExportFormat format, double width, double height, const c
 }
 
 /* Creates a context whose font is not hinted for a screen. */
-static PangoContext *
-create_context (cairo_t *cr)
+PangoContext *
+elector_paper_create_context (cairo_t *cr)
 {
   PangoContext *context = pango_cairo_create_context (cr);
   g_autoptr (PangoFontDescription) font = pango_font_description_from_string (FONT);
@@ -173,7 +173,7 @@ paint_sheet (cairo_surface_t *surface, ElectorExportFormat format, GByteArray *d
              gpointer user_data)
 {
   cairo_t *cr = cairo_create (surface);
-  PangoContext *context = create_context (cr);
+  PangoContext *context = elector_paper_create_context (cr);
   ElectorPen pen;
   cairo_status_t status;
 

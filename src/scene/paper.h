@@ -59,6 +59,7 @@ typedef void (*ElectorPaperPaint) (ElectorPen *pen, gpointer user_data);
 
 GBytes *elector_paper_print (ElectorExportFormat format, double width, double height, const char *title,
                              ElectorPaperPaint paint, gpointer user_data, GError **error);
+PangoContext *elector_paper_create_context (cairo_t *cr);
 gboolean elector_paper_save (GBytes *bytes, GFile *file, GError **error);
 
 void elector_paper_begin_element (ElectorPen *pen, ElectorPaperElement element, const char *text);

@@ -86,6 +86,12 @@ cairo_pen_text (ElectorPen *self, PangoLayout *layout, ElectorColor color, doubl
   elector_paper_end_element (self);
 }
 
+static void
+cairo_pen_draw (ElectorPen *self, ElectorDrawFunc func, gconstpointer data, ElectorPoint size, guint *kept)
+{
+  func (self->cr, &self->palette, data);
+}
+
 /* cr is borrowed. Free with elector_pen_clear(). */
 void
 elector_pen_init_cairo (ElectorPen *self, cairo_t *cr, PangoContext *context, const ElectorPalette *palette)
@@ -98,6 +104,7 @@ elector_pen_init_cairo (ElectorPen *self, cairo_t *cr, PangoContext *context, co
     .box = cairo_pen_box,
     .sign = cairo_pen_sign,
     .text = cairo_pen_text,
+    .draw = cairo_pen_draw,
     .palette = *palette,
     .text_scale = 1,
     .cr = cr,
@@ -125,6 +132,37 @@ void
 elector_pen_clear (ElectorPen *self)
 {
   g_clear_object (&self->layout);
+  g_clear_pointer (&self->extents, g_hash_table_unref);
+}
+
+/* For a pen that paints many similar frames. The cache grows until the pen is cleared. */
+void
+elector_pen_cache_extents (ElectorPen *self)
+{
+  self->extents = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
+}
+
+/* Returns a key that is equal for texts that are laid out alike. It is that of the text that was measured last. */
+char *
+elector_pen_format_layout_key (ElectorPen *self)
+{
+  double size = self->font.size > 0 ? self->font.size : elector_pen_get_font_size (self);
+
+  return g_strdup_printf ("%d %d %d %s", (int) (size * PANGO_SCALE), self->font.bold,
+                          pango_layout_get_width (self->layout), pango_layout_get_text (self->layout));
+}
+
+/* Sets the size of text whose ink has none. It changes the pen's context. */
+void
+elector_pen_set_font_size (ElectorPen *self, double size)
+{
+  PangoContext *context = pango_layout_get_context (self->layout);
+  g_autoptr (PangoFontDescription) font = pango_font_description_copy (pango_context_get_font_description (context));
+
+  pango_font_description_set_absolute_size (font, size * PANGO_SCALE);
+  pango_context_set_font_description (context, font);
+  pango_layout_set_font_description (self->layout, NULL);
+  self->font = (ElectorInk) { .size = 0 };
 }
 
 /* Rounds a place to a whole pixel on the screen, so that thin lines are sharp. On paper nothing is rounded. */
@@ -195,6 +233,21 @@ elector_pen_scale_ink (ElectorPen *self, const ElectorInk *ink, double scale)
   return scaled;
 }
 
+static PangoRectangle
+get_extents (ElectorPen *self)
+{
+  g_autofree char *key = self->extents != NULL ? elector_pen_format_layout_key (self) : NULL;
+  const PangoRectangle *known = key != NULL ? g_hash_table_lookup (self->extents, key) : NULL;
+  PangoRectangle logical;
+
+  if (known != NULL)
+    return *known;
+  pango_layout_get_extents (self->layout, NULL, &logical);
+  if (key != NULL)
+    g_hash_table_insert (self->extents, g_steal_pointer (&key), g_memdup2 (&logical, sizeof logical));
+  return logical;
+}
+
 /* Lays out a text. Returns its width, and its height unless that is NULL. */
 double
 elector_pen_measure (ElectorPen *self, const char *text, const ElectorInk *ink, double *height)
@@ -214,7 +267,7 @@ elector_pen_measure (ElectorPen *self, const char *text, const ElectorInk *ink, 
       self->font = *ink;
     }
   pango_layout_set_text (self->layout, text, length);
-  pango_layout_get_extents (self->layout, NULL, &logical);
+  logical = get_extents (self);
   if (height != NULL)
     *height = logical.height / (double) PANGO_SCALE;
   return logical.width / (double) PANGO_SCALE;

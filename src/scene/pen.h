@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
-/* What pictures are painted with: boxes, text, signs and a few things more. There is a pen for the screen (in ui), and
- * one that draws with cairo, for paper. A painter does not know which of them it has.
+/* What pictures are painted with: boxes, text, signs and a few things more. There is a pen for the screen (in ui), one
+ * that draws with cairo, for paper, and one that records, for web pages (in export). A painter does not know
+ * which of them it has.
  *
  * Lengths are logical pixels on the screen and points on paper; x grows to the right and y downwards. */
 
@@ -23,6 +24,8 @@ typedef struct
   double alpha;
 } ElectorInk;
 
+typedef void (*ElectorDrawFunc) (cairo_t *cr, const ElectorPalette *palette, gconstpointer data);
+
 /* What each kind of pen does by itself comes first. */
 struct _ElectorPen
 {
@@ -40,17 +43,26 @@ struct _ElectorPen
   void (*sign) (ElectorPen *self, const ElectorSign *sign, double x, double y);
   void (*text) (ElectorPen *self, PangoLayout *layout, ElectorColor color, double alpha, double x, double y);
 
+  /* Anything that cairo can draw between the origin and size. A pen may keep the drawing under a number in *kept, which
+   * the caller sets to 0 whenever the drawing changes. The pen of the screen lacks this. */
+  void (*draw) (ElectorPen *self, ElectorDrawFunc func, gconstpointer data, ElectorPoint size, guint *kept);
+
   ElectorPalette palette;
   double text_scale;   /* how much the user has enlarged text. Painters multiply the sizes that they choose by it */
+  double min_text_size; /* Labels give up other things before they shrink below this. May be 0. */
   gboolean snaps;      /* thin things and text begin at whole pixels */
   cairo_t *cr;         /* borrowed, of the pen that draws with cairo; otherwise NULL */
   PangoLayout *layout; /* scratch, owned */
   ElectorInk font;     /* of the layout */
+  GHashTable *extents; /* of the texts that were measured; NULL: they are not cached */
 };
 
 void elector_pen_init_cairo (ElectorPen *self, cairo_t *cr, PangoContext *context, const ElectorPalette *palette);
 void elector_pen_clear (ElectorPen *self);
 void elector_pen_set_context (ElectorPen *self, PangoContext *context);
+void elector_pen_cache_extents (ElectorPen *self);
+char *elector_pen_format_layout_key (ElectorPen *self);
+void elector_pen_set_font_size (ElectorPen *self, double size);
 double elector_pen_snap (const ElectorPen *self, double place);
 
 void elector_pen_fill (ElectorPen *self, ElectorColor color, double alpha, double x, double y, double width,

@@ -206,3 +206,20 @@ elector_stage_links_paint (cairo_t *cr, const ElectorStageScene *scene, const El
     draw_damage (cr, scene, network, palette, g_array_index (links, ElectorLink, i));
   cairo_restore (cr);
 }
+
+/* Returns a hash of all that the links, the zones and the majorities of a cluster depend on. */
+guint
+elector_stage_hash_faults (const ElectorState *state, const ElectorFocus *focus)
+{
+  const ElectorNetwork *network = &state->network;
+  guint hash = (5381 + network->n_cuts) * 8191 + elector_config_get_need (state->config);
+  gboolean has_zones = network->partitioned || elector_config_count_sites (state->config) > 0;
+
+  for (guint i = 0; i < network->n_nodes && has_zones; i++)
+    hash = (hash * 8191 + network->groups[i]) * 8191 + state->nodes[i].status.condition;
+  for (guint i = 0; i < network->n_cuts; i++)
+    hash = (hash * 8191 + network->cuts[i].from) * 8191 + network->cuts[i].to;
+  for (guint i = 0; focus != NULL && i < focus->n_majorities; i++)
+    hash = hash * 8191 + focus->majorities[i].members;
+  return hash * 2 + (focus != NULL && focus->evidence != NULL);
+}

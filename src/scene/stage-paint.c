@@ -318,7 +318,8 @@ ElectorStageLabelSize
 elector_stage_measure_label (ElectorPen *pen, const ElectorConfig *config, gboolean of_any, gboolean is_narrow)
 {
   double ballot_width = (is_narrow ? NARROW_BALLOT_WIDTH : BALLOT_WIDTH) * MAX (pen->text_scale, 1);
-  ElectorStageLabelSize size = { .min_scale = MIN_LABEL_SCALE / MAX (pen->text_scale, 1) };
+  ElectorStageLabelSize size = { .min_scale = MAX (MIN_LABEL_SCALE / MAX (pen->text_scale, 1),
+                                                   pen->min_text_size / elector_pen_get_font_size (pen)) };
   g_autofree char *votes = format_votes (config->n_nodes / 2, config->n_nodes);
   guint n = config->n_nodes;
 
@@ -794,7 +795,7 @@ elector_stage_shows_flight (const ElectorState *state, const ElectorFocus *focus
 static double
 get_message_size (const ElectorStageScene *scene)
 {
-  double size = elector_stage_get_message_size (scene->node_radius);
+  double size = MAX (elector_stage_get_message_size (scene->node_radius), scene->min_message_size);
   double gap = G_PI * (scene->ring_x + scene->ring_y) / scene->n_nodes - 2 * scene->node_radius;
 
   return scene->is_ring ? MAX (size, round (MIN (1.4 * scene->label_need.line, gap / 3))) : size;

@@ -41,6 +41,7 @@ void elector_stage_node_read (ElectorStageNode *self, const ElectorState *state,
 ElectorStageLabelSize elector_stage_measure_label (ElectorPen *pen, const ElectorConfig *config, gboolean of_any,
                                                    gboolean is_narrow);
 
+guint elector_stage_hash_faults (const ElectorState *state, const ElectorFocus *focus);
 void elector_stage_links_paint (cairo_t *cr, const ElectorStageScene *scene, const ElectorState *state,
                                 const ElectorPalette *palette);
 void elector_stage_paint_node (ElectorPen *pen, const ElectorStageNode *node, const ElectorStageLabel *label,

@@ -131,6 +131,7 @@ typedef struct
   guint label_form;        /* see elector_stage_labels_set_form(), which sets the next two */
   ElectorPoint label_size; /* what there is room for */
   double label_scale;      /* of the words on the stage */
+  double min_message_size; /* set by a caller whose small stage must stay legible */
   double max_radius;       /* of the nodes */
   ElectorStageLabel *labels; /* owned; node i at [i - 1]. NULL: there is no room for words */
   gboolean labels_all; /* each node has a label; otherwise those have one that lead */

@@ -320,7 +320,8 @@ static ElectorStageZone
 choose_form (ElectorStageScene *scene, const ElectorConfig *config, ElectorPen *pen, guint form)
 {
   double enlargement = forms[form].is_enlarged ? MAX (scene->label_scale, 1) : 1 / MAX (pen->text_scale, 1);
-  double scale = MIN (scene->label_scale, forms[form].scale * enlargement);
+  double scale = fmax (fmin (scene->label_scale, forms[form].scale * enlargement),
+                       pen->min_text_size / elector_pen_get_font_size (pen));
   const ElectorInk first = elector_pen_scale_ink (pen, &strong, scale);
   g_autofree char *count = elector_side_format_count (&(ElectorSide) { .n_up = scene->n_nodes }, config);
   ElectorPoint size;

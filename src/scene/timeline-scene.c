@@ -81,7 +81,7 @@ elector_timeline_scene_init_for (ElectorTimelineScene *self, ElectorTrace *trace
   elector_timeline_scene_init (self);
   if (choice != NULL)
     self->choice = *choice;
-  elector_timeline_scene_fit_text (self, config, 1);
+  elector_timeline_scene_fit_text (self, config, MAX (self->choice.text_scale, 1));
   self->end = elector_trace_get_end (trace)->time;
   self->horizon = span.high;
   do
@@ -92,7 +92,8 @@ elector_timeline_scene_init_for (ElectorTimelineScene *self, ElectorTrace *trace
       row_height = ROW_HEIGHT + (n_tracks - 1) * ELECTOR_TIMELINE_TRACK_HEIGHT
                    + (self->choice.hides_messages || self->choice.hides_timers ? 0 : SIGNS_HEIGHT);
       elector_timeline_scene_set_size (self, config->n_nodes, width,
-                                       self->top + MIN (config->n_nodes * row_height, ROWS_HEIGHT_MAX) + GAP);
+                                       self->top + MIN (config->n_nodes * row_height * self->text_scale, ROWS_HEIGHT_MAX)
+                                         + GAP);
       elector_timeline_scene_show (self, span.low, MAX (span.high - span.low, 1));
       elector_timeline_scene_update (self, elector_trace_get_history (trace));
     }

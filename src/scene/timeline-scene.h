@@ -112,6 +112,7 @@ typedef struct
   guint64 nodes;  /* bit i: the timers of node i + 1; 0: those of all nodes */
   gboolean hides_timers;
   gboolean hides_messages;
+  double text_scale; /* for elector_timeline_scene_init_for(), if it is above 1 */
 } ElectorTimelineChoice;
 
 typedef struct

@@ -28,13 +28,22 @@ response_cb (GtkNativeDialog *dialog, int response, gpointer user_data)
   g_object_unref (dialog);
 }
 
+static void
+show_chooser (GtkFileChooserNative *dialog, ElectorFileChosen callback, gpointer user_data)
+{
+  Choice choice = { callback, user_data };
+
+  gtk_native_dialog_set_modal (GTK_NATIVE_DIALOG (dialog), TRUE);
+  g_signal_connect (dialog, "response", G_CALLBACK (response_cb), g_memdup2 (&choice, sizeof choice));
+  gtk_native_dialog_show (GTK_NATIVE_DIALOG (dialog));
+}
+
 /* Lets the person choose a file to open, or to save to, and calls back exactly once. parent, suggested_name and
  * filter may be NULL. */
 void
 elector_compat_choose_file (GtkWindow *parent, gboolean save, const char *title, const char *suggested_name,
                             GtkFileFilter *filter, ElectorFileChosen callback, gpointer user_data)
 {
-  Choice choice = { callback, user_data };
   GtkFileChooserNative *dialog;
 
   g_return_if_fail (parent == NULL || GTK_IS_WINDOW (parent));
@@ -43,7 +52,6 @@ elector_compat_choose_file (GtkWindow *parent, gboolean save, const char *title,
   dialog = gtk_file_chooser_native_new (title, parent,
                                         save ? GTK_FILE_CHOOSER_ACTION_SAVE : GTK_FILE_CHOOSER_ACTION_OPEN,
                                         NULL, NULL);
-  gtk_native_dialog_set_modal (GTK_NATIVE_DIALOG (dialog), TRUE);
   if (save && suggested_name != NULL)
     {
       g_autofree char *name = elector_platform_make_file_name (suggested_name);
@@ -52,9 +60,15 @@ elector_compat_choose_file (GtkWindow *parent, gboolean save, const char *title,
     }
   if (filter != NULL)
     gtk_file_chooser_add_filter (GTK_FILE_CHOOSER (dialog), filter);
+  show_chooser (dialog, callback, user_data);
+}
 
-  g_signal_connect (dialog, "response", G_CALLBACK (response_cb), g_memdup2 (&choice, sizeof choice));
-  gtk_native_dialog_show (GTK_NATIVE_DIALOG (dialog));
+/* The same for a folder. */
+void
+elector_compat_choose_folder (GtkWindow *parent, const char *title, ElectorFileChosen callback, gpointer user_data)
+{
+  show_chooser (gtk_file_chooser_native_new (title, parent, GTK_FILE_CHOOSER_ACTION_SELECT_FOLDER, NULL, NULL), callback,
+                user_data);
 }
 
 /* Returns FALSE before GTK 4.14, and on the accessibility bus unless a client there listens to announcements. */

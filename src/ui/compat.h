@@ -11,6 +11,7 @@ typedef void (*ElectorFileChosen) (GFile *file, gpointer user_data);
 
 void elector_compat_choose_file (GtkWindow *parent, gboolean save, const char *title, const char *suggested_name,
                                  GtkFileFilter *filter, ElectorFileChosen callback, gpointer user_data);
+void elector_compat_choose_folder (GtkWindow *parent, const char *title, ElectorFileChosen callback, gpointer user_data);
 
 gboolean elector_compat_can_announce (gboolean has_listener);
 gboolean elector_compat_announce (GtkAccessible *accessible, const char *text, gboolean has_listener);

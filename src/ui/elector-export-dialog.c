@@ -37,6 +37,7 @@ struct _ElectorExportDialog
   guint n_events; /* key events in the chosen time span */
   ElectorTime seen_since; /* not before seen_until: nothing is seen */
   ElectorTime seen_until;
+  gboolean has_stills; /* The last export was a page past its limits. */
 
   /* Template children */
   AdwComboRow *subject;
@@ -210,8 +211,10 @@ elector_export_dialog_make_as (GtkWidget *widget, ElectorExportFormat format, GE
   ElectorExport export = { .run = self->run, .trace = self->trace, .shot = self->shot,
                            .subject = get_subject (self), .format = format,
                            .all = gtk_switch_get_active (self->all),
-                           .sheet = adw_combo_row_get_selected (self->sheet), .events = events };
+                           .sheet = adw_combo_row_get_selected (self->sheet), .events = events,
+                           .has_stills = &self->has_stills };
 
+  self->has_stills = FALSE;
   set_times (self, &export);
   return elector_export_has_format (export.subject, format) ? elector_export_make (&export, error) : NULL;
 }
@@ -226,17 +229,7 @@ elector_export_dialog_make (ElectorExportDialog *self, GError **error)
 static void
 saved_cb (GtkWidget *dialog, const char *text, const GError *error)
 {
-  GtkWidget *complaint;
-
-  if (error != NULL)
-    {
-      complaint = adw_message_dialog_new (GTK_WINDOW (dialog), NULL, text);
-      adw_message_dialog_add_response (ADW_MESSAGE_DIALOG (complaint), "close", _("_Close"));
-      gtk_window_present (GTK_WINDOW (complaint));
-      return;
-    }
-  gtk_widget_activate_action (GTK_WIDGET (gtk_window_get_transient_for (GTK_WINDOW (dialog))), "win.tell", "s", text);
-  gtk_window_close (GTK_WINDOW (dialog));
+  elector_save_conclude_dialog (GTK_WINDOW (dialog), text, error, ELECTOR_EXPORT_DIALOG (dialog)->has_stills);
 }
 
 static void

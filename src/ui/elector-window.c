@@ -24,6 +24,7 @@
 #include "ui/widgets/template.h"
 #include "compat.h"
 #include "elector-export-dialog.h"
+#include "ui/learn/elector-lesson-export-dialog.h"
 #include "ui/widgets/accessible-tree.h"
 #include "ui/widgets/speech.h"
 #include "window-speech.h"
@@ -466,11 +467,16 @@ static void
 export_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
   ElectorWindow *self = ELECTOR_WINDOW (widget);
+  ElectorLessonBar *bar = ELECTOR_LESSON_BAR (elector_simulate_page_get_lesson_bar (self->simulate));
   ElectorTime since = 0, until = 0;
 
   elector_simulate_page_get_seen (self->simulate, &since, &until);
   if (is_showdown (self))
     elector_export_dialog_present_showdown (GTK_WINDOW (self), self->showdown);
+  else if (adw_view_stack_get_visible_child (self->pages) != GTK_WIDGET (self->simulate))
+    elector_lesson_export_dialog_present (GTK_WINDOW (self), NULL);
+  else if (elector_lesson_bar_get_lesson (bar) != NULL && g_str_equal (name, "win.export"))
+    elector_lesson_export_dialog_present (GTK_WINDOW (self), elector_lesson_bar_get_lesson (bar));
   else
     elector_export_dialog_present (GTK_WINDOW (self), self->simulation, since, until);
 }
@@ -553,8 +559,9 @@ update_actions (ElectorWindow *self)
   gtk_widget_action_set_enabled (widget, "win.undo", elector_player_can_undo (player));
   gtk_widget_action_set_enabled (widget, "win.redo", elector_player_can_redo (player));
   gtk_widget_action_set_enabled (widget, "win.export",
-                                 is_showdown (self) || adw_view_stack_get_visible_child (self->pages)
-                                                         == GTK_WIDGET (self->simulate));
+                                 is_showdown (self)
+                                   || adw_view_stack_get_visible_child (self->pages) == GTK_WIDGET (self->simulate)
+                                   || g_strcmp0 (adw_view_stack_get_visible_child_name (self->pages), "learn") == 0);
 }
 
 /* The name of the file, or else of the scenario, is beside the buttons. In a narrow window only that of the file is
@@ -1025,6 +1032,7 @@ install_actions (GtkWidgetClass *klass)
   gtk_widget_class_install_action (klass, "win.new", NULL, new_action);
   gtk_widget_class_install_action (klass, "win.redo", NULL, undo_action);
   gtk_widget_class_install_action (klass, "win.export", NULL, export_action);
+  gtk_widget_class_install_action (klass, "win.export-run", NULL, export_action);
   gtk_widget_class_install_action (klass, "win.show-scenario", "s", show_scenario_action);
   gtk_widget_class_install_action (klass, "win.show-line", "(suu)", show_line_action);
   gtk_widget_class_install_action (klass, "win.show-moment", "(sxb)", show_moment_action);

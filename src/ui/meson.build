@@ -34,6 +34,7 @@ ui_sources = files(
   'learn/elector-card.c',
   'learn/elector-learn-page.c',
   'learn/elector-lesson-bar.c',
+  'learn/elector-lesson-export-dialog.c',
   'learn/elector-outage.c',
   'logs/chart-paint.c',
   'logs/elector-index-model.c',

@@ -3,10 +3,12 @@
 #include "save.h"
 
 #include "export/export.h"
+#include "export/web-page.h"
 #include "run/run-file.h"
 #include "compat.h"
 #include "file-names.h"
 
+#include <adwaita.h>
 #include <glib/gi18n.h>
 #include <string.h>
 
@@ -44,6 +46,34 @@ elector_save_as_named (GFile *file, GBytes *content, ElectorExportFormat format,
          && elector_paper_save (content, file, error);
 }
 
+char *
+elector_save_format_result (GFile *file, const GError *error)
+{
+  g_autofree char *name = g_file_get_parse_name (file);
+
+  return error == NULL ? g_strdup_printf (_("Saved as %s"), name) : g_strdup_printf (_("Could not save: %s"), error->message);
+}
+
+/* Shows the result of an export dialog, which stays open only after an error. has_stills: a page is past its limits. */
+void
+elector_save_conclude_dialog (GtkWindow *dialog, const char *text, const GError *error, gboolean has_stills)
+{
+  GtkWindow *parent = gtk_window_get_transient_for (dialog);
+  g_autofree char *limits = elector_web_page_describe_limits ();
+  GtkWidget *message;
+
+  if (error == NULL)
+    {
+      gtk_widget_activate_action (GTK_WIDGET (parent), "win.tell", "s", text);
+      gtk_window_close (dialog);
+    }
+  if (error == NULL && !has_stills)
+    return;
+  message = adw_message_dialog_new (error != NULL ? dialog : parent, NULL, error != NULL ? text : limits);
+  adw_message_dialog_add_response (ADW_MESSAGE_DIALOG (message), "close", _("_Close"));
+  gtk_window_present (GTK_WINDOW (message));
+}
+
 static void
 file_chosen_cb (GFile *file, gpointer user_data)
 {
@@ -53,19 +83,17 @@ file_chosen_cb (GFile *file, gpointer user_data)
   g_autoptr (GBytes) content = self->content;
   g_autoptr (GFile) complete = file != NULL && self->is_ours ? elector_files_complete_name (file) : NULL;
   g_autoptr (GError) error = NULL;
-  g_autofree char *text = NULL, *name = NULL;
+  g_autofree char *text = NULL;
 
   g_clear_weak_pointer (&self->widget);
   if (file == NULL)
     return;
   file = complete != NULL ? complete : file;
-  name = g_file_get_parse_name (file);
-  if (self->is_ours ? elector_run_file_save (file, g_bytes_get_data (content, NULL), &error)
-                    : elector_save_as_named (file, content, self->format, is_shown ? self->convert : NULL, widget,
-                                             &error))
-    text = g_strdup_printf (_("Saved as %s"), name);
+  if (self->is_ours)
+    elector_run_file_save (file, g_bytes_get_data (content, NULL), &error);
   else
-    text = g_strdup_printf (_("Could not save: %s"), error->message);
+    elector_save_as_named (file, content, self->format, is_shown ? self->convert : NULL, widget, &error);
+  text = elector_save_format_result (file, error);
   if (!is_shown)
     return;
   if (self->saved != NULL)

@@ -22,3 +22,5 @@ void elector_save_convertible (GtkWidget *widget, GBytes *content, const char *q
 void elector_save (GtkWidget *widget, GBytes *content, const char *question, const char *name, ElectorSaved saved);
 void elector_save_ours (GtkWidget *widget, const char *text, const char *question, const char *name,
                         ElectorSaved saved);
+char *elector_save_format_result (GFile *file, const GError *error);
+void elector_save_conclude_dialog (GtkWindow *dialog, const char *text, const GError *error, gboolean has_stills);

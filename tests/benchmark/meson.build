@@ -30,3 +30,5 @@ benchmark('pipe', python,
   env: {'LC_ALL': 'C.UTF-8'},
   timeout: 600,
 )
+
+benchmark('pages', python, args: [files('pages.py'), elector_cli, meson.project_source_root() / 'data'], timeout: 1200)

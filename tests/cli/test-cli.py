@@ -661,7 +661,7 @@ class Golden(Case):
 class Page(html.parser.HTMLParser):
     """What stands in a web page: its elements, its texts, and the ids that it defines and uses."""
 
-    EMPTY = {'meta'}
+    EMPTY = {'link', 'meta'}
 
     def __init__(self, text):
         super().__init__()
@@ -823,12 +823,12 @@ class Draw(Case):
             beats = [line.split('  ', 1)[1] for line in captions.splitlines()]
             self.assertEqual(page.open, [])
             self.assertEqual([text for text in page.texts if text in beats], beats)
-            self.assertEqual(len(page.find('svg')), len(beats))
-            self.assertTrue(all(picture['role'] == 'img' and picture['aria-label'] for picture in page.find('svg')))
+            self.assertEqual(len(page.find('figure')), len(beats))
+            self.assertEqual(sum(svg.get('role') == 'img' and svg['aria-label'] != '' for svg in page.find('svg')), len(beats))
             self.assertEqual(page.find('html'), [{'lang': 'en'}])
             self.assertEqual(len(page.find('title')), 1)
             self.assertEqual(len(page.ids), len(set(page.ids)))
-            self.assertLessEqual(set(page.used), {'#' + name for name in page.ids})
+            self.assertLessEqual(set(page.used), {'#' + name for name in page.ids} | {'data:,'})
             for outside in '://', '@import', '<!--':
                 self.assertNotIn(outside, text)
 

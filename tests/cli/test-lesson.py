@@ -210,15 +210,16 @@ class Lesson(Case):
     def test_web_page(self):
         steps = self.play('figure-8', '-o', str(self.folder / 'out.html'))
         page = Page((self.folder / 'out.html').read_text(encoding='utf-8'))
-        self.assertEqual(page.tags.count('li'), len(steps) + sum('ask' in step for step in steps))
-        self.assertEqual(page.tags.count('svg'), len(steps) + sum('ask' in step for step in steps))
+        self.assertEqual(page.tags.count('section'), len(steps))
+        self.assertEqual(page.tags.count('figure'), len(steps))
+        self.assertEqual(page.tags.count('details'), sum('ask' in step for step in steps))
         self.assertEqual(len(page.ids), len(set(page.ids)))
         for step in steps:
             for key in 'text', 'ask', 'explanation':
                 self.assertIn(step.get(key, ''), page.text)
 
     def test_worksheet(self):
-        """Choices and tasks are printed, and answers only after the last step, or not at all."""
+        """Choices and tasks are printed, and answers only behind their question, or not at all."""
         path = self.write(HEAD + ELECTED + '[step 2]\ntext=B\nask=How many?\nanswer=choice\nchoices=0:Zilch | 1:Solo\n'
                           'wait=crash leader\ntask=Pull the plug.\nuntil=agreed\njudge=leaders\nbecause=of quorums.\n'
                           '[step 3]\ntext=Farewell\n')
@@ -228,7 +229,7 @@ class Lesson(Case):
             for printed in output.decode(), text, call('lesson', path, '--format=json', *options)[1].decode():
                 self.assertTrue('Zilch · Solo' in printed and 'Pull the plug.' in printed)
                 self.assertEqual('of quorums' in printed, not options)
-            self.assertEqual((status, text.find('of quorums') > text.index('Farewell')), (0, not options))
+            self.assertEqual((status, text.find('of quorums') > text.index('How many?')), (0, not options))
 
     def test_control(self):
         """Each value is played, also for a parameter."""
@@ -258,15 +259,26 @@ class Lesson(Case):
         self.assertFalse({'b', 'i'} & set(page.tags))
 
     def test_pdf(self):
-        """A page for each step and each answer, and as many more as a long text needs."""
+        """Two steps or answers share a page, and there are as many more pages as a long text needs."""
         if shutil.which('pdftotext') is None:
             self.skipTest('pdftotext is not installed')
         long = self.write(f'{HEAD}[step 1]\ntext={"word " * 3000}end\n')
-        for lesson, word, counts in ('figure-8', 'commit', [20]), (long, 'end', range(3, 7)):
+        for lesson, word, counts in ('figure-8', 'commit', range(10, 13)), (long, 'end', range(3, 7)):
             self.play(lesson, '-o', str(self.folder / 'out.pdf'))
             text = subprocess.check_output(['pdftotext', self.folder / 'out.pdf', '-'], encoding='utf-8')
             self.assertIn(word, text)
             self.assertIn(text.count('\f'), counts)
+
+    def test_pdf_answers(self):
+        """An answer repeats its question, and each value of a control has a picture."""
+        if shutil.which('pdftotext') is None:
+            self.skipTest('pdftotext is not installed')
+        self.play(self.write(HEAD + ELECTED + 'ask=Who wins?\nanswer=node\njudge=winner\nbecause=of luck.\n[step 2]\n'
+                             'text=B\ncontrol=Delay\nset=delay\nvalues=10ms | 20ms | 2s\nuntil=after 9s\n'),
+                  '-o', f'{self.folder}/out.pdf')
+        _, answers, _ = subprocess.check_output(['pdftotext', self.folder / 'out.pdf', '-'], text=True).split('\f')
+        self.assertRegex(answers, r'Who wins\?\s+Node.*of luck')
+        self.assertEqual((answers.count('is in charge'), answers.count('Nobody is in charge')), (4, 1))
 
     def test_a_long_text_is_complete_in_a_pdf(self):
         if shutil.which('pdftotext') is None:

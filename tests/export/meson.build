@@ -23,3 +23,17 @@ test('alternatives', python,
   suite: 'export',
   timeout: test_timeout,
 )
+
+foreach name, entry : {
+  'pages': [files('test-pages.py'), ['Pages'], []],
+  'course-pages': [files('test-pages.py'), ['Course'], ['slow', 'unsanitized']],
+  'browser': [files('test-browser.py'), [], ['slow', 'unsanitized']],
+}
+  test(name, python,
+    args: [entry[0], elector_cli, entry[1]],
+    env: run_env,
+    protocol: 'tap',
+    suite: ['export'] + entry[2],
+    timeout: test_timeout,
+  )
+endforeach

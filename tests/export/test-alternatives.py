@@ -95,7 +95,7 @@ class Alternatives(Case):
     def test_page_has_only_the_palette(self):
         page = self.export('html', 'draw', 'figure-8', '--events=1-3').decode()
         self.assertNotIn('rgb(', page)
-        names = set(re.findall(r'var\((--\w+)\)', page))
+        names = set(re.findall(r'var\((--\w+)\)', page.partition('</style>')[2]))
         self.assertLessEqual({'--leader', '--follower', '--outline', '--foreground', '--dim'}, names)
         for name in names:
             self.assertEqual(len(re.findall(name + ': #', page)), 2, name)  # light and dark

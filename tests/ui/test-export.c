@@ -3,7 +3,9 @@
 /* The window that asks what is to be exported. */
 
 #include "export/export.h"
+#include "export/lesson-export.h"
 #include "ui/elector-export-dialog.h"
+#include "ui/learn/elector-lesson-export-dialog.h"
 #include "ui/save.h"
 #include "ui-fixture.h"
 
@@ -277,15 +279,71 @@ test_key_events (void)
 
   choose (self, "subject", ELECTOR_EXPORT_PAGE);
   all = save (self);
-  n = count_matches (all, "<li>");
+  n = count_matches (all, "<section ");
   g_assert_cmpuint (n, >, 2);
   g_assert_null (strstr (all, " key events"));
   gtk_check_button_set_active (GTK_CHECK_BUTTON (gtk_widget_get_first_child (events)), FALSE);
   fewer = save (self);
   note = g_strdup_printf ("%u of %u key events", n - 1, n);
-  g_assert_cmpuint (count_matches (fewer, "<li>"), ==, n - 1);
+  g_assert_cmpuint (count_matches (fewer, "<section "), ==, n - 1);
   g_assert_nonnull (strstr (fewer, note));
   g_assert_cmpstr (adw_expander_row_get_subtitle (ui_fixture_get_child (self->dialog, "events_row")), ==, note);
+}
+
+static gboolean
+is_null (gpointer pointer)
+{
+  return *(gpointer *) pointer == NULL;
+}
+
+/* The dialog shows its progress, and closes when it is done. The file's name decides the format. */
+static void
+test_lesson (void)
+{
+  static const char *const files[][2] = { { "a.html", "<!DOCTYPE" }, { "a.pdf", "%PDF" } };
+  g_autoptr (ElectorLesson) lesson = elector_lesson_load ("the-smallest", NULL);
+  g_autofree char *folder = g_dir_make_tmp ("elector-XXXXXX", NULL);
+  GtkWindow *window = GTK_WINDOW (ui_fixture_show (gtk_label_new (""), 300, 300));
+
+  for (guint i = 0; i < G_N_ELEMENTS (files); i++)
+    {
+      ElectorLessonExportDialog *dialog = elector_lesson_export_dialog_present (window, lesson);
+      g_autoptr (GFile) file = g_file_new_build_filename (folder, files[i][0], NULL);
+      g_autofree char *data = NULL;
+
+      ui_fixture_wait_mapped (GTK_WIDGET (dialog));
+      g_object_add_weak_pointer (G_OBJECT (dialog), (gpointer *) &dialog);
+      elector_lesson_export_dialog_save (dialog, file);
+      g_assert_true (gtk_widget_get_visible (ui_fixture_get_child (dialog, "progress")));
+      ui_fixture_wait_until (is_null, &dialog);
+      g_assert_true (g_file_load_contents (file, NULL, &data, NULL, NULL, NULL));
+      g_assert_true (g_str_has_prefix (data, files[i][1]));
+      g_assert_true (g_file_delete (file, NULL, NULL));
+    }
+  g_assert_cmpint (g_rmdir (folder), ==, 0);
+  ui_fixture_close (window);
+}
+
+static void
+cancel_second_cb (const char *text, double fraction, gpointer cancellable)
+{
+  if (fraction > 0)
+    g_cancellable_cancel (cancellable);
+}
+
+/* A course that is cancelled after its first lesson leaves no file. */
+static void
+test_cancel (void)
+{
+  g_autoptr (GCancellable) cancellable = g_cancellable_new ();
+  const ElectorLessonExport export = { ELECTOR_EXPORT_HTML, .cancellable = cancellable, cancel_second_cb, cancellable };
+  g_autofree char *path = g_dir_make_tmp ("elector-XXXXXX", NULL);
+  g_autoptr (GFile) folder = g_file_new_for_path (path);
+  g_autoptr (GError) error = NULL;
+
+  g_assert_false (elector_lesson_export_save_course (&export, folder, &error));
+  g_assert_error (error, G_IO_ERROR, G_IO_ERROR_CANCELLED);
+  g_assert_cmpint (g_rmdir (path), ==, 0);
 }
 
 int
@@ -300,5 +358,7 @@ main (int argc, char **argv)
   g_test_add_func ("/export/heartbeats", test_heartbeats);
   g_test_add_func ("/export/showdown", test_showdown);
   g_test_add_func ("/export/key-events", test_key_events);
+  g_test_add_func ("/export/lesson", test_lesson);
+  g_test_add_func ("/export/cancel", test_cancel);
   return g_test_run ();
 }

@@ -384,29 +384,12 @@ update_groups (ElectorStage *self)
   gtk_widget_queue_allocate (GTK_WIDGET (self));
 }
 
-/* A hash of the faults and majorities that the picture of the links and the sides of a partition show. */
-static guint
-hash_faults (const ElectorState *state, const ElectorFocus *focus)
-{
-  const ElectorNetwork *network = &state->network;
-  guint hash = (5381 + network->n_cuts) * 8191 + elector_config_get_need (state->config);
-  gboolean has_zones = network->partitioned || elector_config_count_sites (state->config) > 0;
-
-  for (guint i = 0; i < network->n_nodes && has_zones; i++)
-    hash = (hash * 8191 + network->groups[i]) * 8191 + state->nodes[i].status.condition;
-  for (guint i = 0; i < network->n_cuts; i++)
-    hash = (hash * 8191 + network->cuts[i].from) * 8191 + network->cuts[i].to;
-  for (guint i = 0; focus != NULL && i < focus->n_majorities; i++)
-    hash = hash * 8191 + focus->majorities[i].members;
-  return hash * 2 + (focus != NULL && focus->evidence != NULL);
-}
-
 /* Lets the picture of the links, and the labels and hatching of the sides, follow crashes, recoveries and cuts. */
 static void
 update_faults (ElectorStage *self)
 {
   const ElectorState *state = elector_simulation_get_state (self->simulation);
-  guint hash = hash_faults (state, self->step_focus);
+  guint hash = elector_stage_hash_faults (state, self->step_focus);
 
   if (hash == self->faults_hash || self->scene.n_nodes != state->network.n_nodes)
     return;
@@ -830,7 +813,7 @@ elector_stage_size_allocate (GtkWidget *widget, int width, int height, int basel
         elector_claim_evidence_make_room (get_evidence (self), &self->scene);
       elector_view_clear_pen (self);
       arrange (self, shown);
-      self->faults_hash = hash_faults (state, self->step_focus);
+      self->faults_hash = elector_stage_hash_faults (state, self->step_focus);
     }
   for (guint i = 0; i < n; i++)
     allocate_view (self, i);

@@ -7,6 +7,7 @@
 
 #include "script/consent.h"
 #include "size.h"
+#include "ui/learn/elector-lesson-export-dialog.h"
 #include "ui/code/elector-code-text.h"
 #include "ui/logs/elector-report-view.h"
 #include "ui/stage/elector-stage.h"
@@ -216,6 +217,15 @@ check_export (ElectorWindow *window)
 }
 
 static void
+check_lesson_export (ElectorWindow *window)
+{
+  g_autoptr (ElectorLesson) lesson = elector_lesson_load ("rings", NULL);
+
+  elector_lesson_export_dialog_present (GTK_WINDOW (window), lesson);
+  check_front (window, "lesson-export");
+}
+
+static void
 check_unsaved (ElectorWindow *window)
 {
   ElectorEditor *editor = elector_window_get_editor (window);
@@ -266,6 +276,7 @@ test_fit (gconstpointer percent)
   window = scenes_open_window (screen.width, screen.height);
   check_scenes (window, "editor");
   check_export (window);
+  check_lesson_export (window);
   check_unsaved (window);
   check_scenes (window, "inspector setup links legend help");
   check_stage_menus (window);

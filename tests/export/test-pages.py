@@ -1,0 +1,111 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Tests the recordings in web pages, without a browser: test-pages.py ELECTOR_CLI [TEST...]"""
+
+import base64
+import gzip
+import json
+import os
+import re
+import sys
+import tempfile
+from pathlib import Path
+from xml.etree import ElementTree
+
+sys.path.insert(0, str(Path(__file__).resolve().parent.parent / 'cli'))
+
+from command import DATA, Case, call, main  # noqa: E402
+
+HEAD = '[elector]\nversion=1\ntitle=T\n[run]\nnodes=3\n[lesson]\n[step 1]\ntext=A\nuntil=agreed\n'
+QUESTION = ('[step 2]\ntext=B\nask=Who?\nanswer=node\ndo=crash 3\nuntil=agreed 2\njudge=winner\nbecause=of its id.\n')
+
+
+def decode_last_frame(track):
+    items = []
+    for frame in filter(None, track['frames'].split(';')):
+        entries = [[int(field) for field in entry.split()] for entry in frame.split(',')]
+        items = [item for entry in entries for item in (items[entry[0]:sum(entry)] if len(entry) == 2 else [entry])]
+    return items
+
+
+class Folder(Case):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = Path(folder.name)
+
+
+class Pages(Folder):
+    def export(self, *arguments):
+        """Returns the document, the recording, and the warnings."""
+        status, _, errors = call(*arguments, '-o', str(self.folder / 'a.html'))
+        self.assertEqual(status, 0, errors)
+        document, data = re.match(r'(?s)(.*)<script id="recording"[^>]*>([^<]*)',
+                                  (self.folder / 'a.html').read_text(encoding='utf-8')).groups()
+        return document, json.loads(gzip.decompress(base64.b64decode(data))), errors.decode()
+
+    def export_own(self, text, *options):
+        (self.folder / 'a.lesson').write_text(text, encoding='utf-8')
+        return self.export('lesson', str(self.folder / 'a.lesson'), *options)
+
+    def test_animation_ends_on_its_still(self):
+        """A still is painted anew, and a last frame is the sum of differences, with a cached layout."""
+        document, recording, _ = self.export('draw', 'split-brain')
+        stills = re.findall(r'(?s)<figure>(.*?)</figure>', document)
+        self.assertEqual(len(stills), len(recording['steps']))
+        self.assertGreater(sum(step['runs'][0]['length'] for step in recording['steps']), 5 * recording['rate'])
+        for still, step in zip(stills, recording['steps']):
+            painted = [[int(shape), round(10 * float(x)), round(10 * float(y))]
+                       for shape, x, y in re.findall(r'"#s(\d+)" transform="translate\((\S+) (\S+?)\)', still)]
+            self.assertEqual([item[:3] for item in decode_last_frame(step['runs'][0]['tracks'][1])
+                              if not recording['shapes'][item[0]].startswith('<rect')], painted)
+
+    def test_speed(self):
+        recording = self.export_own(HEAD + '[step 2]\ntext=B\nuntil=after 1s\nspeed=0.5\n')[1]
+        self.assertAlmostEqual(recording['steps'][1]['runs'][0]['length'] / recording['rate'], 2, delta=0.05)
+
+    def test_question_only(self):
+        for options in [], ['--question-only']:
+            document, recording, _ = self.export_own(HEAD + QUESTION, *options)
+            for secret in 'of its id', 'first try', 'Node 2 is in charge', '"Down':
+                self.assertEqual(secret in document + json.dumps(recording), not options, secret)
+            self.assertEqual([len(step['runs']) for step in recording['steps']], [1, 0 if options else 1])
+
+    def test_limits(self):
+        _, recording, warning = self.export_own(HEAD + '[step 2]\ntext=B\nuntil=after 50s\nspeed=0.1\n')
+        short, long = (step['runs'][0] for step in recording['steps'])
+        self.assertIn('2 minutes for a step', warning)
+        self.assertEqual((short['notice'], long['length'], long['notice']), (None, 1, warning.strip()))
+        _, recording, warning = self.export('draw', '-n', '33', '--until=200ms')
+        self.assertIn('32 nodes', warning)
+        self.assertEqual({step['runs'][0]['length'] for step in recording['steps']}, {1})
+
+    def test_text_in_pictures_stays_text(self):
+        program = self.folder / 'a.py'
+        program.write_text('class Node:\n    def start(self):\n        self.broadcast("HI", x="</script><b>")\n'
+                           '    def on_hi(self, sender, x):\n        self.send(sender, x)\n')
+        document, recording, _ = self.export('draw', '-a', str(program), '-n', '2', '--until=1s')
+        self.assertNotRegex(document + ''.join(recording['shapes']), '</script|<b>')
+        step = ('text=B\ncontrol=C\nvalues=</script> | <b>\ndo-1=crash 1\ndo-2=crash 2\nuntil=after 1ms\n'
+                'judge=down > 0\noutcome={value}: down: {answer}\n')
+        document, recording, _ = self.export_own(f'{HEAD}[step 2]\n{step}[step 3]\n{step}')
+        self.assertIn('data-text="&lt;/script&gt;', document)
+        self.assertNotRegex(document + ''.join(recording['shapes']), '</script|<b>')
+        ElementTree.fromstring(f'<svg xmlns:xlink="x">{"".join(recording["shapes"])}</svg>')
+
+    def test_course_needs_a_folder(self):
+        self.assert_refused('lesson', '--all', words=['folder'])
+        self.assert_refused('lesson', '--all', '-o', 'a.pdf', words=['folder'])
+        self.assert_refused('lesson', '--all', 'rings', '-o', 'a', words=['neither'])
+
+
+class Course(Folder):
+    def test_course(self):
+        self.assertEqual(call('lesson', '--all', '-o', str(self.folder / 'a/b'))[::2], (0, b''))
+        links = re.findall(r'class="card" href="(.*?)"', (self.folder / 'a/b/index.html').read_text(encoding='utf-8'))
+        self.assertEqual(sorted(links), sorted(f'{path.stem}.html' for path in Path(DATA).glob('lessons/*.lesson')))
+        self.assertEqual(set(os.listdir(self.folder / 'a/b')), {'index.html', *links})
+
+
+if __name__ == '__main__':
+    sys.exit(main())
