@@ -58,7 +58,7 @@ N_("Each node's disk stalls for 2.5 s now and then. A follower's stall is harmle
    "outlasts the election timeout, so the leader keeps changing. A faster disk or a longer timeout ends "
    "that.")
 /* Translators: point of the scenario etcd-slow-disk */
-N_("Node 3 is stalled for longer than the election timeout, so node 1 leads term 2. Nothing has crashed.")
+N_("Node 3 is stalled and has sent no heartbeat in time, so node 1 leads term 2. Nothing has crashed.")
 /* Translators: title of the scenario etcd */
 N_("Kubernetes: etcd loses its leader")
 /* Translators: description of the scenario etcd */
@@ -481,9 +481,9 @@ N_("{value}: messages: {answer}.")
 /* Translators: title of [step 3] in the lesson election-cost */
 N_("How long bully takes")
 /* Translators: text of [step 3] in the lesson election-cost */
-N_("Time is counted in message delays, and messages that travel at once count as one. Node 1 asks all "
-   "higher nodes (one delay). The highest live node waits in vain for an answer (two), and sends VICTORY"
-   " (one). Does the size matter?")
+N_("Time is counted in message delays; messages that travel at once count as one. Node 1 asks all higher"
+   " nodes (one delay). The highest live node sends ELECTION to the crashed one, waits in vain (two), "
+   "and sends VICTORY (one). Does the size matter?")
 /* Translators: control of [step 3] in the lesson election-cost */
 N_("Cluster size")
 /* Translators: outcome of [step 3] in the lesson election-cost */
@@ -518,9 +518,9 @@ N_("every id travels as far as node 6, so id k makes k hops. The sum 1 + 2 +�
 /* Translators: title of [step 7] in the lesson election-cost */
 N_("Hirschberg–Sinclair probes both neighbors first")
 /* Translators: text of [step 7] in the lesson election-cost */
-N_("This algorithm stops ids early, on a two-way ring. In phase 0, each node sends a PROBE one hop in "
-   "each direction, and loses if it meets a higher node. Only nodes 6, 7 and 8 beat both neighbors. "
-   "Their probes are drawn.")
+N_("This algorithm stops ids early, on a two-way ring. In phase 0, each node sends a PROBE to both "
+   "neighbors. Only a lower neighbor replies, and a node needs both replies to go on. Nodes 6, 7 and 8 "
+   "get them; their probes are drawn.")
 /* Translators: title of [step 8] in the lesson election-cost */
 N_("Each phase probes twice as far")
 /* Translators: text of [step 8] in the lesson election-cost */
@@ -537,17 +537,16 @@ N_("{value}: Chang–Roberts: {answer}.")
 /* Translators: title of [step 10] in the lesson election-cost */
 N_("Hirschberg–Sinclair on the same rings")
 /* Translators: text of [step 10] in the lesson election-cost */
-N_("Descending ids are the worst case of Chang–Roberts, whose messages the box repeats. For "
-   "Hirschberg–Sinclair they are easy, because only one node survives phase 0. But its later phases cost"
-   " extra. At which of these sizes do they pay off?")
+N_("Descending ids are the worst case of Chang–Roberts, but easy here: only one node survives phase 0. "
+   "At which size do phases pay off?")
 /* Translators: outcome of [step 10] in the lesson election-cost */
 N_("{value}: Hirschberg–Sinclair: {answer}.")
 /* Translators: title of [step 11] in the lesson election-cost */
-N_("Bully saves time, and phases save messages")
+N_("Phases save messages only on bad orders")
 /* Translators: text of [step 11] in the lesson election-cost */
-N_("At worst, bully sends O(n²) messages, but its time does not grow with n. Both rings take O(n) "
-   "message delays. Chang–Roberts, shown here, sends O(n) messages with one initiator, and up to O(n²) "
-   "with all. Hirschberg–Sinclair never needs more than O(n log n).")
+N_("On shuffled ids, as here, Chang–Roberts averages O(n log n) messages: about 160 for 32 nodes, where "
+   "Hirschberg–Sinclair sends about 520. But only the latter keeps that bound for every order. Both take"
+   " O(n) message delays. Bully takes constant time, but up to O(n²) messages.")
 /* Translators: title of [elector] in the lesson figure-8 */
 N_("Figure 8: when is an entry safe?")
 /* Translators: description of [elector] in the lesson figure-8 */
@@ -772,26 +771,24 @@ N_("In practice")
 /* Translators: title of [step 1] in the lesson kafka */
 N_("Kafka’s controllers vote")
 /* Translators: text of [step 1] in the lesson kafka */
-N_("Kafka has two kinds of leader. A few controllers keep a log of the cluster’s metadata, and elect "
-   "their leader with KRaft, a variant of Raft. Here node 3 crashes, and node 2 wins a majority. It is "
-   "now the active controller. Kafka calls a term an epoch.")
+N_("Kafka has two kinds of leader. Its controllers elect the first with KRaft, a variant of Raft that "
+   "calls terms epochs. Node 3 crashes, and node 2 becomes the active controller.")
 /* Translators: title of [step 2] in the lesson kafka */
 N_("The active controller appoints the other leaders")
 /* Translators: text of [step 2] in the lesson kafka */
-N_("Kafka splits its data into logs called partitions; these are not network partitions. Servers called "
-   "brokers each store a replica. From here on, node 1 stands for the controllers, and the others are "
-   "brokers. It appoints node 2 to lead this partition, and announces that in Metadata.")
+N_("Kafka splits its data into logs called partitions, with replicas on servers called brokers. Node 1 "
+   "now stands for the controllers. With Metadata, it appoints node 2 to lead this partition.")
 /* Translators: title of [step 3] in the lesson kafka */
 N_("A write waits for all in-sync replicas")
 /* Translators: text of [step 3] in the lesson kafka */
-N_("The followers fetch each write from the leader. The leader and those that keep up are the in-sync "
-   "replicas (ISR). A write is committed once the whole ISR has it. By default (acks=all), only then is "
-   "it acknowledged. Here “w1” is the write, and “t1” its epoch.")
+N_("The leader and the followers that keep up are the in-sync replicas (ISR). By default (acks=all), a "
+   "write is acknowledged once it is committed: they all have it. Here “w1” is the write, and “t1” its "
+   "epoch.")
 /* Translators: title of [step 4] in the lesson kafka */
 N_("The leader of the partition crashes")
 /* Translators: text of [step 4] in the lesson kafka */
-N_("Brokers send heartbeats to the controller. After 9 s without one, it removes that broker from the "
-   "ISR. The replicas are listed in the order 2, 3, 4. The leader is about to crash.")
+N_("The controller removes a broker from the ISR after 9 s without a heartbeat. The replicas are listed "
+   "in the order 2, 3, 4. The leader is about to crash.")
 /* Translators: ask of [step 4] in the lesson kafka */
 N_("Which node will lead next?")
 /* Translators: replies of [step 4] in the lesson kafka */
@@ -806,8 +803,8 @@ N_("it is the first replica left in the ISR. The controller compares no logs: al
 /* Translators: title of [step 5] in the lesson kafka */
 N_("The ISR shrinks")
 /* Translators: text of [step 5] in the lesson kafka */
-N_("Now node 4 will shut down too, and tell the controller. That leaves one of the three brokers. Then a"
-   " client sends it a write, with acks=all.")
+N_("Node 4 will shut down too, and tell the controller. A client then writes to the last broker, with "
+   "acks=all.")
 /* Translators: ask of [step 5] in the lesson kafka */
 N_("Will the write be acknowledged?")
 /* Translators: replies of [step 5] in the lesson kafka */
@@ -817,15 +814,13 @@ N_("the ISR shrinks to node 3, so “all” means one replica. The write has a s
 /* Translators: title of [step 6] in the lesson kafka */
 N_("The ISR grows again")
 /* Translators: text of [step 6] in the lesson kafka */
-N_("Node 2 returns, and fetches the write that it missed. Then the leader asks the controller, with "
-   "AlterPartition, to add node 2 to the ISR. Only now may node 2 lead again. A follower that lags for "
-   "over 30 s is removed by such a request too.")
+N_("Node 2 returns, and fetches the write that it missed. With AlterPartition, the leader asks the "
+   "controller to add it to the ISR. Only now may node 2 lead again.")
 /* Translators: title of [step 7] in the lesson kafka */
 N_("A write with acks=1")
 /* Translators: text of [step 7] in the lesson kafka */
-N_("In this new run, the client uses acks=1: the leader acknowledges without waiting. It did so for w2 "
-   "during a brief pause of the followers. Then the leader crashed. The controller still counts all "
-   "three as in sync.")
+N_("A new run, with acks=1: the leader acknowledges without waiting. It did so for w2 while the "
+   "followers paused briefly, and then crashed. All three still count as in sync.")
 /* Translators: ask of [step 7] in the lesson kafka */
 N_("Will w2 survive?")
 /* Translators: replies of [step 7] in the lesson kafka */
@@ -836,8 +831,8 @@ N_("node 3 is appointed without it. With acks=all, the client would have had no 
 /* Translators: title of [step 8] in the lesson kafka */
 N_("The last in-sync replica crashes")
 /* Translators: text of [step 8] in the lesson kafka */
-N_("A new run, with acks=all. Nodes 3 and 4 shut down in turn, and missed writes. Then node 2 crashed. "
-   "The other two are back, and the controller is about to notice the crash.")
+N_("A new run, with acks=all. Nodes 3 and 4 were down, and missed writes. They are back, but node 2 has "
+   "crashed. The controller is about to notice.")
 /* Translators: ask of [step 8] in the lesson kafka */
 N_("Which node will lead?")
 /* Translators: choices of [step 8] in the lesson kafka */
@@ -851,14 +846,13 @@ N_("It lacks w2 and w3.")
 /* Translators: replies of [step 8] in the lesson kafka */
 N_("Its log is longer than that of node 3, but lacks w3.")
 /* Translators: because of [step 8] in the lesson kafka */
-N_("only node 2 has every acknowledged write. The controller removes it from the ISR, but lists it as an"
-   " eligible leader replica (ELR), and waits for it.")
+N_("only node 2 has every acknowledged write. The controller lists it as an eligible leader replica "
+   "(ELR), and waits. New clusters use the ELR by default since Kafka 4.1.")
 /* Translators: title of [step 9] in the lesson kafka */
 N_("Wait or lose: the unclean election")
 /* Translators: text of [step 9] in the lesson kafka */
-N_("By default, the partition is unavailable until node 2 returns. As a last resort, an unclean election"
-   " appoints the first live replica, even if another has a longer log. The others then discard every "
-   "write that the new leader lacks. Try both.")
+N_("By default, the partition waits for node 2. An unclean election appoints the first live replica "
+   "instead, even if another has a longer log. Every write that it lacks is lost. Try both.")
 /* Translators: control of [step 9] in the lesson kafka */
 N_("Unclean election")
 /* Translators: outcome of [step 9] in the lesson kafka */
@@ -866,9 +860,8 @@ N_("{value}: acknowledged writes lost: {answer}.")
 /* Translators: title of [step 10] in the lesson kafka */
 N_("A minimum of 2 costs availability")
 /* Translators: text of [step 10] in the lesson kafka */
-N_("The trouble began when w3 was acknowledged with one copy. Go back to that moment: only node 2 is up."
-   " A leader refuses acks=all writes while the ISR is smaller than min.insync.replicas. With 2 instead "
-   "of the default of 1, node 4 misses nothing, and may still lead.")
+N_("Go back to w3: only node 2 is up. A leader refuses acks=all writes while the ISR is smaller than "
+   "min.insync.replicas. With 2 instead of the default 1, node 4 misses nothing.")
 /* Translators: control of [step 10] in the lesson kafka */
 N_("Minimum ISR size")
 /* Translators: outcome of [step 10] in the lesson kafka */
@@ -876,9 +869,8 @@ N_("{value}: write acknowledged: {answer}.")
 /* Translators: title of [step 11] in the lesson kafka */
 N_("A minimum of 2 buys a second copy")
 /* Translators: text of [step 11] in the lesson kafka */
-N_("Again node 2 crashes, and the others return. Try both values. With a minimum of 2, nothing was "
-   "acknowledged after node 4 shut down. So node 4 is an eligible leader replica, and is appointed "
-   "without any loss. It takes writes once node 3 is in sync.")
+N_("Again node 2 crashes, and the others return. With a minimum of 2, node 4 has every acknowledged "
+   "write. So it is an eligible leader replica, and is appointed without loss.")
 /* Translators: control of [step 11] in the lesson kafka */
 N_("Minimum ISR")
 /* Translators: outcome of [step 11] in the lesson kafka */
@@ -886,17 +878,16 @@ N_("{value}: a new leader: {answer}.")
 /* Translators: title of [step 12] in the lesson kafka */
 N_("Kafka tracks in advance who may lead")
 /* Translators: text of [step 12] in the lesson kafka */
-N_("The controllers vote, and their leader appoints a replica that has every committed write. Unclean "
-   "elections and acks=1 can lose acknowledged writes. A typical setup has three replicas, acks=all and "
-   "a minimum of 2: one broker can fail, and writing resumes with nothing lost.")
+N_("The controller appoints a replica that has every committed write. Unclean elections and acks=1 can "
+   "lose acknowledged writes. With three replicas, acks=all and a minimum of 2, one broker can safely "
+   "fail.")
 /* Translators: title of [elector] in the lesson nobody-leads */
 N_("No leader")
 /* Translators: description of [elector] in the lesson nobody-leads */
-N_("Three of five Raft nodes are up and connected. Cut a single link so that the cluster loses its "
-   "leader.")
+N_("Three of five Raft nodes are up. Cut a single link so that the cluster loses its leader. To cut a "
+   "link, click its line where no message is.")
 /* Translators: hint of [challenge] in the lesson nobody-leads */
-N_("Wait until a node leads. A candidate needs all three votes. Which link can the leader not afford to "
-   "lose?")
+N_("A candidate needs all three votes. Which link can the leader not afford to lose?")
 /* Translators: explanation of [challenge] in the lesson nobody-leads */
 N_("With two nodes down, a candidate needs the votes of all three live nodes, so neither end of the cut "
    "link can win. Nor can it stay leader: the other end times out, and its newer term arrives by way of "
@@ -1013,15 +1004,13 @@ N_("How Kubernetes, etcd, MongoDB and ZooKeeper choose a leader, and how long it
 /* Translators: title of [step 1] in the lesson real-systems */
 N_("Kubernetes elects twice: first, in etcd")
 /* Translators: text of [step 1] in the lesson real-systems */
-N_("Kubernetes keeps its state in etcd, a store whose members run Raft. Their leader, node 5, crashes. "
-   "Each follower waits for a random timeout of about 1 to 2 s. That of node 4 expires first, so it asks"
-   " for votes and wins.")
+N_("Kubernetes keeps its state in etcd, whose members run Raft. Their leader, node 5, crashes. Each "
+   "follower waits for a random 1 to 2 s or so. Node 4 times out first, and wins.")
 /* Translators: title of [step 2] in the lesson real-systems */
 N_("The second election: the scheduler’s lease")
 /* Translators: text of [step 2] in the lesson real-systems */
-N_("One scheduler at a time assigns work to machines. Nobody votes: that scheduler keeps renewing a "
-   "lease, which the API server, node 1, stores in etcd. The lease lasts 15 s. Its holder, node 3, has "
-   "just crashed.")
+N_("Nobody votes for the active scheduler. It keeps renewing a lease of 15 s, which the API server, node"
+   " 1, stores in etcd. The holder, node 3, has just crashed.")
 /* Translators: ask of [step 2] in the lesson real-systems */
 N_("Will another scheduler take over within 10 s?")
 /* Translators: replies of [step 2] in the lesson real-systems */
@@ -1032,8 +1021,8 @@ N_("each waits 15 s from when it sees the last renewal, and then asks at its ne
 /* Translators: title of [step 3] in the lesson real-systems */
 N_("An etcd member returns from a partition")
 /* Translators: text of [step 3] in the lesson real-systems */
-N_("This is etcd with its defaults before version 3.5. Node 1 is cut off, and has raised its term with "
-   "each election that it could not win. Node 3 still leads the majority. Now the partition heals.")
+N_("This is etcd before version 3.5. Node 1 is cut off, and each failed election has raised its term. "
+   "Node 3 still leads the majority. Now the partition heals.")
 /* Translators: ask of [step 3] in the lesson real-systems */
 N_("Will node 3 remain the leader?")
 /* Translators: replies of [step 3] in the lesson real-systems */
@@ -1044,8 +1033,8 @@ N_("node 1 replies with term 5, and a leader that sees a higher term steps down.
 /* Translators: title of [step 4] in the lesson real-systems */
 N_("Pre-vote protects etcd’s healthy leader")
 /* Translators: text of [step 4] in the lesson real-systems */
-N_("Since version 3.5, etcd uses pre-vote by default: a node raises its term only after a majority says "
-   "that it could win. Node 1 gets no answer while it is cut off. Compare the terms after its return.")
+N_("Since version 3.5, etcd uses pre-vote by default: a node raises its term only if a majority would "
+   "vote for it. Compare the terms after node 1 returns.")
 /* Translators: control of [step 4] in the lesson real-systems */
 N_("Pre-vote")
 /* Translators: outcome of [step 4] in the lesson real-systems */
@@ -1053,14 +1042,13 @@ N_("{value}: node 3 still leads: {answer}.")
 /* Translators: title of [step 5] in the lesson real-systems */
 N_("MongoDB waits ten seconds")
 /* Translators: text of [step 5] in the lesson real-systems */
-N_("MongoDB elects its leader, the primary, much as Raft does. But it waits at least 10 s from the last "
-   "heartbeat, which came before the crash. That rides out short stalls, and makes a crash costly. Node "
+N_("MongoDB elects its primary much as Raft does, but waits at least 10 s from the last heartbeat. Node "
    "2 times out just before node 3, and wins despite its low priority.")
 /* Translators: title of [step 6] in the lesson real-systems */
 N_("MongoDB’s priorities")
 /* Translators: text of [step 6] in the lesson real-systems */
-N_("Priorities say which member you prefer as primary; by default, all are equal. Here node 3 has the "
-   "highest. It crashed, and node 2 replaced it. Now node 3 is back, and has caught up.")
+N_("Priorities say which member you prefer as primary. Node 3 has the highest. It crashed, and node 2 "
+   "replaced it. Now it is back, and has caught up.")
 /* Translators: ask of [step 6] in the lesson real-systems */
 N_("Will node 3 replace the healthy primary?")
 /* Translators: replies of [step 6] in the lesson real-systems */
@@ -1071,9 +1059,8 @@ N_("node 3 sees a primary of lower priority, waits, and calls an election. It st
 /* Translators: title of [step 7] in the lesson real-systems */
 N_("ZooKeeper compares histories")
 /* Translators: text of [step 7] in the lesson real-systems */
-N_("ZooKeeper numbers each write with a rising zxid. Every node backs the candidate with the newest "
-   "history, and the higher id breaks a tie. Node 4 missed the last write, and the leader, node 5, has "
-   "crashed.")
+N_("ZooKeeper numbers writes with a rising zxid. The newest history wins, and the higher id breaks a "
+   "tie. Node 4 missed the last write, and the leader, node 5, has crashed.")
 /* Translators: replies of [step 7] in the lesson real-systems */
 N_("Node 3 has the same zxid, and a higher id.")
 /* Translators: replies of [step 7] in the lesson real-systems */
@@ -1083,9 +1070,9 @@ N_("it shares the highest zxid with nodes 1 and 2, and its id breaks the tie.")
 /* Translators: title of [step 8] in the lesson real-systems */
 N_("The timeout decides the failover time")
 /* Translators: text of [step 8] in the lesson real-systems */
-N_("Each bar is one simulated crash. It lasts about as long as that system’s default timeout. ZooKeeper "
-   "has 1 s here; a real one waits until the connection closes, or else 10 s. A shorter timeout gives a "
-   "faster failover, but more false alarms. The next lesson explains Kafka’s two bars.")
+N_("Each simulated failover lasts about one default timeout. ZooKeeper has 1 s here; a real one waits "
+   "until the connection closes, or else 10 s. Shorter timeouts raise more false alarms. The next lesson"
+   " explains Kafka’s bars.")
 /* Translators: chart of [step 8] in the lesson real-systems */
 N_("etcd")
 /* Translators: chart of [step 8] in the lesson real-systems */
