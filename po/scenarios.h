@@ -1387,8 +1387,9 @@ N_("{value}: a new leader within 2 s: {answer}.")
 /* Translators: title of [step 5] in the lesson timeouts-and-leases */
 N_("A lease has one holder at a time")
 /* Translators: text of [step 5] in the lesson timeouts-and-leases */
-N_("No timeout gives both, so a false alarm must be made harmless. That is what a lease is for. Node 1 "
-   "is now a store that grants the lease to one scheduler at a time. The holder renews it every 2 s.")
+N_("No timeout gives both, so a false alarm must be made harmless. A lease is a permission to lead that "
+   "expires. Node 1 is now a store that grants it to one scheduler at a time. The holder renews it every"
+   " 2 s.")
 /* Translators: title of [step 6] in the lesson timeouts-and-leases */
 N_("The holder is cut off")
 /* Translators: text of [step 6] in the lesson timeouts-and-leases */
@@ -1402,8 +1403,8 @@ N_("node 2 stops 3.1 s before the timer of node 3 runs out. That is the margin. 
 /* Translators: title of [step 7] in the lesson timeouts-and-leases */
 N_("Leases and clock drift")
 /* Translators: text of [step 7] in the lesson timeouts-and-leases */
-N_("But the clocks must run at about the same rate. A slow clock stretches the holder’s timers. Find a "
-   "rate at which node 2 still leads when node 3 takes over.")
+N_("But the clocks must run at about the same rate. A slow clock stretches the holder’s timers. Node 2 "
+   "is cut off again. Find a rate at which it still leads when node 3 takes over.")
 /* Translators: control of [step 7] in the lesson timeouts-and-leases */
 N_("Clock rate of node 2")
 /* Translators: outcome of [step 7] in the lesson timeouts-and-leases */

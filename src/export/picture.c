@@ -256,8 +256,8 @@ paint_nodes (const ElectorLessonPicture *self, ElectorPen *pen, const ElectorPic
   if (layout->notes.height > 0)
     {
       if (focus.n_notes > 0)
-        pen->box (pen, ELECTOR_COLOR_OUTLINE, 1, MARGIN, layout->notes.y, layout->width - 2 * MARGIN,
-                  layout->notes.height, 6, TRUE);
+        pen->box (pen, ELECTOR_COLOR_OUTLINE, 0.15, MARGIN, layout->notes.y, layout->width - 2 * MARGIN,
+                  layout->notes.height, 6, FALSE);
       pen->push (pen, 2 * MARGIN, layout->notes.y + MARGIN / 2, 0);
       elector_focus_write_notes (&focus, pen, NOTES_WIDTH, FALSE);
       pen->pop (pen);

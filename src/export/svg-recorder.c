@@ -96,7 +96,7 @@ add_shape (ElectorSvgRecorder *self, const GString *markup, const ElectorSegment
 {
   guint number = look_up (self->by_markup, markup->str);
   char *copy = number == 0 ? g_strdup (markup->str) : NULL;
-  Shape shape = { copy, bounds != NULL ? *bounds : (ElectorSegment) { 0 }, bounds != NULL, FALSE };
+  Shape shape = { copy, bounds != NULL ? *bounds : (ElectorSegment) { .start.x = 0 }, bounds != NULL, FALSE };
 
   if (number != 0)
     return number;

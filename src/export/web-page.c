@@ -5,9 +5,11 @@
 #include "export/web-resources.h"
 #include "outlook/header.h"
 #include "scene/focus-paint.h"
+#include "scene/line-breaks.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
+#include <string.h>
 
 /* Limits of animations. Dropped frames count too, so that they also bound the time of an export. */
 #define MAX_NODES 32U
@@ -189,12 +191,18 @@ elector_web_page_printf (ElectorWebPage *self, const char *format, ...)
   g_string_append (self->body, markup);
 }
 
+/* Appends the bytes of a text from start to end. A number stays on one line with its word and its unit. */
 static void
-append_escaped (GString *html, const char *text, gssize length)
+append_escaped (GString *html, const char *text, gsize start, gsize end)
 {
-  g_autofree char *escaped = g_markup_escape_text (text, length);
+  for (gsize i = start; i <= end; i++)
+    if (i == end || (text[i] == ' ' && elector_line_breaks_is_kept (text, text + i)))
+      {
+        g_autofree char *escaped = g_markup_escape_text (text + start, (gssize) (i - start));
 
-  g_string_append (html, escaped);
+        g_string_append (g_string_append (html, escaped), i < end ? "<span class=\"kept\"> </span>" : "");
+        start = i + 1;
+      }
 }
 
 char *
@@ -213,18 +221,18 @@ elector_web_page_mark_text (ElectorWebPage *self, const char *text, const Electo
     {
       const ElectorTextMark *mark = &g_array_index (marks, ElectorTextMark, i);
 
-      append_escaped (html, text + done, mark->start - done);
+      append_escaped (html, text, done, mark->start);
       if (mark->is_node && mark->ground.alpha >= 1)
         g_string_append_printf (html, "<mark class=\"node\" style=\"background:var(--%s);color:var(--%s)\">",
                                 elector_svg_recorder_name_color (&mark->ground),
                                 elector_svg_recorder_name_color (&mark->ink));
       else
         g_string_append (html, mark->is_node ? "<mark class=\"node\">" : "<mark>");
-      append_escaped (html, text + mark->start, mark->end - mark->start);
+      append_escaped (html, text, mark->start, mark->end);
       g_string_append (html, "</mark>");
       done = mark->end;
     }
-  append_escaped (html, text + done, -1);
+  append_escaped (html, text, done, strlen (text));
   return g_string_free (html, FALSE);
 }
 

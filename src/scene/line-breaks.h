@@ -6,4 +6,5 @@
 
 #include <pango/pango.h>
 
+gboolean elector_line_breaks_is_kept (const char *text, const char *space);
 void elector_line_breaks_keep_numbers (PangoAttrList *attributes, const char *text);

@@ -85,6 +85,11 @@ class Pages(Case):
                       .filter((e) => Math.min(e.offsetWidth, e.offsetHeight) < 44).map((e) => e.id)]""",
                                                width), [False])
 
+    def assert_task_in_view(self):
+        self.assertLessEqual(*self.browser.evaluate("""
+            const [input, bar] = ['.input', 'nav'].map((name) => document.querySelector(name).getBoundingClientRect());
+            return [input.bottom, bar.top + 1]"""))
+
     def do_task(self, use):
         if self.browser.phase == 'waiting':
             use('.target' if use == self.browser.tap and self.browser.read('.target') else '#action')
@@ -129,6 +134,7 @@ class Pages(Case):
                 with self.subTest(lesson=path.name, size=size, step=number):
                     self.assertTrue(browser.driver.current_url.endswith(f'#step-{number}'))
                     self.assertEqual(browser.read('#player h2, #player .text')[-1], step['text'])
+                    self.assert_task_in_view()
                     if 'ask' in step:
                         answers.append(len(answers) % 2 == turn)
                         self.answer(step, source[f'step {number}'], use, answers[-1])
@@ -192,6 +198,13 @@ class Pages(Case):
             self.browser.type(key)
             seen.append(f'{self.browser.driver.current_url[-1]}:{len(self.browser.read("#player .feedback"))}')
         self.assertEqual(' '.join(seen), '2:0 2:1 3:0 3:1 4:1 4:2 4:2 3:1 3:0')
+
+    def test_next_gives_the_feedback_first(self):
+        self.export(self.own)
+        self.browser.open(self.page, step=2)
+        self.browser.tap('#answer-1')
+        self.browser.tap('#next')
+        self.assertEqual(self.browser.read('.position, button.wrong'), ['Step 2 of 4', 'Node 1'])
 
     def test_question_only(self):
         self.export(self.own, '--question-only')

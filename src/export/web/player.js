@@ -353,8 +353,11 @@ class Player {
     }
   }
 
+  /** A learner who has answered first gets the feedback, at once. */
   goOn() {
-    if (!this.isLast)
+    if (this.progress.guess !== null && this.untried >= 0)
+      this.finish();
+    else if (!this.isLast)
       this.open(this.index + 1);
     else if (this.recording.nextAddress)
       location.assign(this.recording.nextAddress);
