@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* A step with "ids" or "initiators" plays an election in the round-based model of the textbook exercises. Its scenario
- * carries the exercise, which is solved only when the step begins: listing the lessons must not run any program. */
+ * carries the exercise, which is solved only when the step begins: listing the lessons must not run any program.
+ * It is replayed event by event, so that the time bar cannot give an answer away. */
 
 #pragma once
 

@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* Two elections without message loss show what a vote request and a grant look like. Single steps on copies of the
- * voters then show whether a rejection looks different, and which attributes keep a node from voting twice. */
+ * voters then show whether a rejection looks different, and which attributes keep a node from voting twice.
+ *
+ * This is only for a program that does not keep its vote in the self.disk.voted_for of its task, where transition.c
+ * sees each change. It can miss votes, so the grade gets a note. */
 
 #include "core/node-ids.h"
 #include "script/canonical.h"

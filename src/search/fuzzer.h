@@ -2,7 +2,8 @@
 
 /* The search for failures. It goes through the stages of a plan, and shrinks one run for each violated criterion.
  *
- * Its result depends only on the plan: not on the machine, its load, or the number of threads. */
+ * Its result depends only on the plan: not on the machine, its load, or the number of threads. The n-th timed run
+ * and the n-th archive depend only on the seed and on n, and the threads' results are combined after each round. */
 
 #pragma once
 

@@ -7,7 +7,10 @@
  * host are removed, so they can change nothing.
  *
  * Of the lines about one end of the process, the first states the cause: a kill after a stop is part of the shutdown,
- * and an abort after a watchdog's timeout is part of the hang. If that line is missing, the unit's result tells. */
+ * and an abort after a watchdog's timeout is part of the hang. If that line is missing, the unit's result tells.
+ *
+ * This waits until a member's logs are merged, since it needs the process id and the later lines. The id in a journal's
+ * tag may be that of a start script, so a kill with another id counts if the name matches and the cluster reacts. */
 
 #pragma once
 
