@@ -48,7 +48,8 @@ peek_picture (Recorder *self)
                                   elector_simulation_get_position (simulation),
                                   *elector_simulation_get_state (simulation),
                                   self->player->focus,
-                                  self->step->end.diagram,
+                                  self->player->state == ELECTOR_LESSON_ASKING ? self->step->asked.diagram
+                                                                               : self->step->end.diagram,
                                   self->player->failovers };
 }
 
@@ -68,8 +69,7 @@ record_run (Recorder *self, const ElectorLessonPicture *end)
   ElectorLessonPlayer *player = self->player;
   gboolean is_solved = self->step->step == NULL && self->step->asked.trace != NULL;
   gboolean waits = is_solved || player->state == ELECTOR_LESSON_ASKING || player->state == ELECTOR_LESSON_WAITING;
-  ElectorLessonPicture picture =
-      is_solved || player->state == ELECTOR_LESSON_ASKING ? self->step->asked : peek_picture (self);
+  ElectorLessonPicture picture = is_solved ? self->step->asked : peek_picture (self);
   ElectorPictureLayout layouts[ELECTOR_N_PICTURE_FORMS];
   ElectorWebAnimation *animation = NULL;
   json_t *run = json_object ();
@@ -94,7 +94,10 @@ record_run (Recorder *self, const ElectorLessonPicture *end)
       picture = peek_picture (self);
     }
   elector_lesson_player_finish (player);
-  json_object_update_new (run, elector_web_animation_end (animation, end));
+
+  /* The transcript's run has gone on since, which would change the scale of a diagram. */
+  picture = self->step->step != NULL ? peek_picture (self) : *end;
+  json_object_update_new (run, elector_web_animation_end (animation, &picture));
   return run;
 }
 
@@ -233,9 +236,9 @@ add_texts (Recorder *self, const ElectorLessonPicture *still)
   const ElectorTranscriptStep *step = self->step;
 
   elector_web_page_add_text (self->page, "text", step->text, still);
-  elector_web_page_add_text (self->page, "question", step->question, NULL);
+  elector_web_page_add_text (self->page, "question", step->question, still);
   elector_web_page_add_text (self->page, "choices", step->choices, NULL);
-  elector_web_page_add_text (self->page, "task", step->task, still);
+  elector_web_page_add_text (self->page, "task", step->task, NULL);
   elector_web_page_add_text (self->page, "problem", step->problem, NULL);
   if (step->question == NULL)
     add_code (self);
