@@ -26,8 +26,8 @@ test('alternatives', python,
 
 foreach name, entry : {
   'pages': [files('test-pages.py'), ['Pages'], []],
-  'course-pages': [files('test-pages.py'), ['Course'], ['slow', 'unsanitized']],
-  'browser': [files('test-browser.py'), [], ['slow', 'unsanitized']],
+  'course-pages': [files('test-pages.py'), ['Course'], ['unsanitized']],
+  'browser': [files('test-browser.py'), [], ['unsanitized']],
 }
   test(name, python,
     args: [entry[0], elector_cli, entry[1]],
