@@ -5,16 +5,12 @@
 #include "base/units.h"
 #include "export/export.h"
 #include "export/paper-run.h"
+#include "ui/widgets/elector-event-list.h"
 #include "ui/widgets/helpers.h"
 #include "ui/widgets/template.h"
 #include "save.h"
 
 #include <glib/gi18n.h>
-
-/* Of a time span with more key events, only these and the ones that are chosen by default are listed. */
-#define MAX_LISTED_EVENTS 200
-
-#define NUMBER_KEY "elector-event-number"
 
 /* What a picture or a text is about. */
 typedef enum
@@ -46,7 +42,7 @@ struct _ElectorExportDialog
   AdwComboRow *stretch;
   AdwComboRow *sheet;
   AdwExpanderRow *events_row;
-  GtkBox *events; /* a check button for each key event */
+  ElectorEventList *events;
   AdwActionRow *all_row;
   GtkSwitch *all;
 };
@@ -96,29 +92,12 @@ shows_events (ElectorExportDialog *self)
   return get_subject (self) == ELECTOR_EXPORT_STRIP || get_subject (self) == ELECTOR_EXPORT_PAGE;
 }
 
-/* Returns the numbers of the key events that are checked. */
-static GArray *
-get_events (ElectorExportDialog *self)
-{
-  GArray *numbers = g_array_new (FALSE, FALSE, sizeof (guint));
-
-  for (GtkWidget *check = gtk_widget_get_first_child (GTK_WIDGET (self->events)); check != NULL;
-       check = gtk_widget_get_next_sibling (check))
-    {
-      guint number = GPOINTER_TO_UINT (g_object_get_data (G_OBJECT (check), NUMBER_KEY));
-
-      if (gtk_check_button_get_active (GTK_CHECK_BUTTON (check)))
-        g_array_append_val (numbers, number);
-    }
-  return numbers;
-}
-
 /* --- What can be had --- */
 
 static void
 count_events (ElectorExportDialog *self)
 {
-  g_autoptr (GArray) numbers = get_events (self);
+  g_autoptr (GArray) numbers = elector_event_list_get_checked (self->events);
   gboolean too_many = numbers->len > ELECTOR_HAND_OUT_PAGE_MAX;
   g_autofree char *text = too_many ? g_strdup_printf (_("Choose at most %d"), ELECTOR_HAND_OUT_PAGE_MAX)
                                    : g_strdup_printf (_("%u of %u key events"), numbers->len, self->n_events);
@@ -133,15 +112,8 @@ add_event (ElectorExportDialog *self, const ElectorBeat *beat, guint number, gbo
 {
   const ElectorConfig *config = elector_trace_get_config (self->trace);
   g_autofree char *time = elector_config_format_seconds (config, beat->time);
-  g_autofree char *text = g_strdup_printf ("%s · %s", time, elector_beat_get_sentence (beat, config));
-  GtkWidget *label = g_object_new (GTK_TYPE_LABEL, "label", text, "wrap", TRUE, "xalign", 0.0, "max-width-chars", 1,
-                                   "hexpand", TRUE, "margin-start", 6, NULL);
-  GtkWidget *check = g_object_new (GTK_TYPE_CHECK_BUTTON, "child", label, "active", chosen, NULL);
 
-  gtk_accessible_update_property (GTK_ACCESSIBLE (check), GTK_ACCESSIBLE_PROPERTY_LABEL, text, -1);
-  g_object_set_data (G_OBJECT (check), NUMBER_KEY, GUINT_TO_POINTER (number));
-  g_signal_connect_object (check, "toggled", G_CALLBACK (count_events), self, G_CONNECT_SWAPPED);
-  gtk_box_append (self->events, check);
+  elector_event_list_add (self->events, number, time, elector_beat_get_sentence (beat, config), chosen);
 }
 
 /* Lists the key events of the chosen time span, with the most decisive ones checked. */
@@ -153,7 +125,7 @@ list_events (ElectorExportDialog *self)
   ElectorHandOut story;
   guint first;
 
-  elector_children_remove (self->events);
+  elector_event_list_clear (self->events);
   if (shows_events (self))
     {
       set_times (self, &span);
@@ -165,7 +137,7 @@ list_events (ElectorExportDialog *self)
           gboolean chosen = next < story.n && story.numbers[next] == i + 1;
 
           next += chosen;
-          if (chosen || i < MAX_LISTED_EVENTS)
+          if (chosen || i < ELECTOR_EVENT_LIST_MAX)
             add_event (self, elector_beats_get (elector_trace_get_beats (self->trace), first + i), i + 1, chosen);
         }
       elector_hand_out_clear (&story);
@@ -207,7 +179,7 @@ GBytes *
 elector_export_dialog_make_as (GtkWidget *widget, ElectorExportFormat format, GError **error)
 {
   ElectorExportDialog *self = ELECTOR_EXPORT_DIALOG (widget);
-  g_autoptr (GArray) events = get_events (self);
+  g_autoptr (GArray) events = elector_event_list_get_checked (self->events);
   ElectorExport export = { .run = self->run, .trace = self->trace, .shot = self->shot,
                            .subject = get_subject (self), .format = format,
                            .all = gtk_switch_get_active (self->all),
@@ -269,10 +241,11 @@ elector_export_dialog_class_init (ElectorExportDialogClass *klass)
   G_OBJECT_CLASS (klass)->dispose = elector_export_dialog_dispose;
   gtk_widget_class_install_action (widget_class, "export.choose-file", NULL, choose_file_action);
   gtk_widget_class_add_binding_action (widget_class, GDK_KEY_Escape, 0, "window.close", NULL);
+  g_type_ensure (ELECTOR_TYPE_EVENT_LIST);
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-export-dialog.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorExportDialog, subject, showdown_subjects, format, stretch, sheet,
                          events_row, events, all_row, all);
-  ELECTOR_BIND_CALLBACKS (widget_class, subject_cb, format_cb, list_events);
+  ELECTOR_BIND_CALLBACKS (widget_class, subject_cb, format_cb, list_events, count_events);
 }
 
 static void

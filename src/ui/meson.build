@@ -88,6 +88,7 @@ ui_sources = files(
   'stage/stage-pointer.c',
   'timeline/elector-timeline.c',
   'widgets/accessible-tree.c',
+  'widgets/elector-event-list.c',
   'widgets/elector-fold.c',
   'widgets/background-job.c',
   'widgets/elector-job-bar.c',
