@@ -36,9 +36,9 @@ parse_options (Options *self, int *argc, char ***argv, GError **error)
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &self->output, N_("Output file; “-” is standard output"),
       N_("FILE") },
     { "format", 0, 0, G_OPTION_ARG_STRING, &self->format,
-      N_("svg, pdf, png, html, mermaid, plantuml, text or csv (from the extension of FILE)"), N_("FORMAT") },
+      N_("svg, pdf, png, html, mermaid, plantuml, text, csv or gif (from the extension of FILE)"), N_("FORMAT") },
     { "what", 0, 0, G_OPTION_ARG_STRING, &self->what,
-      N_("stage, timeline, strip, page, sequence or log (depends on the format)"), N_("WHAT") },
+      N_("stage, timeline, strip, page, sequence, log or animation (depends on the format)"), N_("WHAT") },
     { "at", 0, 0, G_OPTION_ARG_STRING, &self->at,
       N_("Draw the stage at this time (the end), or at “point”"), N_("TIME") },
     { "since", 0, 0, G_OPTION_ARG_STRING, &self->since, N_("Start at this time (0s)"), N_("TIME") },
@@ -74,9 +74,9 @@ find_format (const Options *options, ElectorExportFormat *format, GError **error
       }
   if (id != NULL)
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
-                           _("--format: “%s” is not one of svg, pdf, png, html, mermaid, plantuml, text, csv"), id);
+                           _("--format: “%s” is not one of svg, pdf, png, html, mermaid, plantuml, text, csv, gif"), id);
   return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
-                         _("--output: “%s” does not end in .svg, .pdf, .png, .html, .mmd, .puml, .txt or .csv; use "
+                         _("--output: “%s” does not end in .svg, .pdf, .png, .html, .mmd, .puml, .txt, .csv or .gif; use "
                            "--format"), options->output);
 }
 
@@ -92,11 +92,12 @@ find_subject (const Options *options, ElectorExport *export, GError **error)
         export->subject = i;
         if (elector_export_has_format (i, export->format))
           return TRUE;
-        return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("--what: a %s cannot be written as %s"),
+        return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("--what: the %s cannot be written as %s"),
                                elector_export_subjects[i], elector_export_formats[export->format].id);
       }
   return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
-                         _("--what: “%s” is not one of stage, timeline, strip, page, sequence, log"), options->what);
+                         _("--what: “%s” is not one of stage, timeline, strip, page, sequence, log, animation"),
+                         options->what);
 }
 
 static gboolean
@@ -252,6 +253,7 @@ elector_cli_draw (int argc, char **argv, GError **error)
   export.trace = elector_run_get_trace (run);
   if (!find_choice (&options, &export, error))
     return ELECTOR_CLI_USAGE;
+  export.span_hint = _("Choose a part with --since and --until.");
   export.has_stills = &(gboolean) { FALSE };
   bytes = elector_export_make (&export, error);
   if (*export.has_stills)

@@ -4,6 +4,7 @@
 
 #include "base/error.h"
 #include "core/node-ids.h"
+#include "export/animation.h"
 #include "export/export-limits.h"
 #include "export/paper-run.h"
 #include "export/sequence.h"
@@ -31,10 +32,11 @@ const ElectorExportWords elector_export_formats[ELECTOR_N_EXPORT_FORMATS] = {
   [ELECTOR_EXPORT_TEXT] = { "text", "txt", 1 << ELECTOR_EXPORT_LOG, N_("Text"), N_("One line per event") },
   [ELECTOR_EXPORT_CSV] = { "csv", "csv", 1 << ELECTOR_EXPORT_LOG | 1 << ELECTOR_EXPORT_MEASURES, "CSV",
                            N_("A table for spreadsheets and programs") },
+  [ELECTOR_EXPORT_GIF] = { "gif", "gif", 1 << ELECTOR_EXPORT_ANIMATION, "GIF", N_("For slides, READMEs and chats") },
 };
 
 const char *const elector_export_subjects[ELECTOR_N_EXPORTS] = {
-  "stage", "timeline", "strip", "page", "sequence", "log", "stages", "timelines", "measures",
+  "stage", "timeline", "strip", "page", "sequence", "log", "animation", "stages", "timelines", "measures",
 };
 
 gboolean
@@ -64,7 +66,7 @@ elector_export_find_format (const char *file_name, ElectorExportFormat *format)
 gboolean
 elector_export_check_name (const char *file_name, ElectorExportFormat format, GError **error)
 {
-  static const char *const foreign[] = { "avif", "bmp", "doc", "docx", "eps", "gif", "jpeg", "jpg", "json", "odp", "ods",
+  static const char *const foreign[] = { "avif", "bmp", "doc", "docx", "eps", "jpeg", "jpg", "json", "odp", "ods",
                                          "odt", "ppt", "pptx", "ps", "svgz", "tif", "tiff", "webp", "xls", "xlsx", "zip",
                                          NULL };
   const char *dot = strrchr (file_name, '.');
@@ -72,7 +74,7 @@ elector_export_check_name (const char *file_name, ElectorExportFormat format, GE
   ElectorExportFormat named;
 
   if (elector_export_find_format (file_name, &named)
-        ? named == format || (named == ELECTOR_EXPORT_TEXT && format >= ELECTOR_N_PAPERS)
+        ? named == format || (named == ELECTOR_EXPORT_TEXT && format >= ELECTOR_N_PAPERS && format != ELECTOR_EXPORT_GIF)
         : !g_strv_contains (foreign, extension))
     return TRUE;
   shown = g_filename_display_basename (file_name);
@@ -110,6 +112,14 @@ make_hand_out (const ElectorExport *self, GError **error)
                   : elector_strip_print (&hand_out, self->format, self->sheet, error);
   elector_hand_out_clear (&hand_out);
   return bytes;
+}
+
+static GBytes *
+make_animation (const ElectorExport *self, GError **error)
+{
+  g_autoptr (ElectorAnimation) animation = elector_animation_new (self, error);
+
+  return animation != NULL ? elector_animation_finish (animation, error) : NULL;
 }
 
 static char *
@@ -177,6 +187,8 @@ elector_export_make (const ElectorExport *self, GError **error)
     case ELECTOR_EXPORT_MEASURES:
       text = elector_showdown_shot_to_csv (self->shot, self->at);
       break;
+    case ELECTOR_EXPORT_ANIMATION:
+      return make_animation (self, error);
     case ELECTOR_EXPORT_LOG:
     case ELECTOR_N_EXPORTS:
     default:

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* Exports a run: the stage, the timeline or the beats as a picture, the beats as a web page, the messages as a sequence
- * diagram, or the log. Exports a showdown: its stages or its timelines as one picture, or a table of its costs. */
+ * diagram, the log, or an animation. Exports a showdown: its stages or its timelines as one picture, or a table of its
+ * costs. */
 
 #pragma once
 
@@ -19,6 +20,7 @@ typedef enum
   ELECTOR_EXPORT_PAGE,
   ELECTOR_EXPORT_SEQUENCE,
   ELECTOR_EXPORT_LOG,
+  ELECTOR_EXPORT_ANIMATION,
   ELECTOR_N_RUN_EXPORTS,
   ELECTOR_EXPORT_STAGES = ELECTOR_N_RUN_EXPORTS, /* from here on: of a showdown */
   ELECTOR_EXPORT_TIMELINES,
@@ -41,6 +43,7 @@ typedef struct
   const GArray *events;   /* of guint: the key events of a strip or a page, from 1; NULL: the most decisive ones */
   ElectorTimelineChoice choice; /* of a timeline */
   gboolean *has_stills; /* or NULL; set if a step of a page is past a limit of recordings */
+  const char *span_hint; /* or NULL; tells the user how to shorten an animation that is too long */
 } ElectorExport;
 
 typedef struct

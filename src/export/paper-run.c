@@ -121,51 +121,60 @@ elector_paper_describe_stage (const ElectorState *state, const ElectorLogGrid *g
   return g_strjoin ("\n", nodes, logs, NULL);
 }
 
+/* Adds the signs that occur in a state. Returns whether any of them is new. */
+gboolean
+elector_stage_signs_add (ElectorStageSigns *self, const ElectorState *state)
+{
+  ElectorStageSigns before = *self;
+
+  for (guint i = 0; i < state->config->n_nodes; i++)
+    if (state->nodes[i].status.condition == ELECTOR_CONDITION_UP && elector_config_is_server (state->config, i + 1))
+      self->has_server = TRUE;
+    else if (state->nodes[i].status.condition == ELECTOR_CONDITION_UP
+             && elector_state_read_node_values (state, i + 1).is_beaten)
+      self->has_beaten = TRUE;
+    else if (state->nodes[i].status.condition == ELECTOR_CONDITION_UP)
+      self->roles[state->nodes[i].status.role] = TRUE;
+    else if (state->nodes[i].status.failed)
+      self->has_failed = TRUE;
+    else
+      self->conditions[state->nodes[i].status.condition] = TRUE;
+  for (guint i = 0; i < state->n_flights; i++)
+    if (state->flights[i].from != ELECTOR_NO_NODE)
+      self->meanings[state->flights[i].type] |= (guint8) (1 << state->flights[i].meaning);
+  return memcmp (&before, self, sizeof before) != 0;
+}
+
 /* Paints the signs of the roles and messages that occur in any of the states, in rows between left and right; y is the
  * middle of the first row. Returns that of the last one. */
 double
 elector_paper_paint_stage_legend (ElectorPen *pen, const ElectorState *states, guint n_states, double left,
                                   double right, double y)
 {
-  gboolean conditions[ELECTOR_N_CONDITIONS] = { FALSE }, roles[ELECTOR_N_ROLES] = { FALSE }, failed = FALSE;
-  guint8 meanings[ELECTOR_MAX_MESSAGE_TYPES] = { 0 };
+  ElectorStageSigns signs = { 0 };
   Legend legend = { pen, left, right, left, y };
   const char *server = NULL;
-  gboolean has_beaten = FALSE;
 
-  for (const ElectorState *state = states; state < states + n_states; state++)
-    {
-      for (guint i = 0; i < state->config->n_nodes; i++)
-        if (state->nodes[i].status.condition == ELECTOR_CONDITION_UP && elector_config_is_server (state->config, i + 1))
-          server = elector_node_label_get_role (state->config, i + 1, ELECTOR_ROLE_FOLLOWER);
-        else if (state->nodes[i].status.condition == ELECTOR_CONDITION_UP
-                 && elector_state_read_node_values (state, i + 1).is_beaten)
-          has_beaten = TRUE;
-        else if (state->nodes[i].status.condition == ELECTOR_CONDITION_UP)
-          roles[state->nodes[i].status.role] = TRUE;
-        else if (state->nodes[i].status.failed)
-          failed = TRUE;
-        else
-          conditions[state->nodes[i].status.condition] = TRUE;
-      for (guint i = 0; i < state->n_flights; i++)
-        if (state->flights[i].from != ELECTOR_NO_NODE)
-          meanings[state->flights[i].type] |= (guint8) (1 << state->flights[i].meaning);
-    }
+  for (guint i = 0; i < n_states; i++)
+    elector_stage_signs_add (&signs, &states[i]);
+  for (guint i = 0; i < states->config->n_nodes && signs.has_server; i++)
+    if (elector_config_is_server (states->config, i + 1))
+      server = elector_node_label_get_role (states->config, i + 1, ELECTOR_ROLE_FOLLOWER);
   for (guint i = ELECTOR_N_ROLES; i > 0; i--)
-    if (roles[i - 1])
+    if (signs.roles[i - 1])
       add_sign (&legend, elector_sign_for_node (i - 1, ELECTOR_CONDITION_UP, FALSE, NODE_RADIUS),
                 elector_node_label_get_role (states->config, 0, i - 1));
-  if (has_beaten)
+  if (signs.has_beaten)
     add_sign (&legend, elector_sign_for_beaten_node (ELECTOR_CONDITION_UP, NODE_RADIUS), _("Beaten candidate"));
   if (server != NULL)
     add_sign (&legend, elector_sign_for_server (ELECTOR_CONDITION_UP, NODE_RADIUS), server);
   for (guint i = 0; i < ELECTOR_N_CONDITIONS; i++)
-    if (conditions[i])
+    if (signs.conditions[i])
       add_sign (&legend, elector_sign_for_node (ELECTOR_ROLE_FOLLOWER, i, FALSE, NODE_RADIUS),
                 elector_condition_to_text (i));
-  if (failed)
+  if (signs.has_failed)
     add_sign (&legend, elector_sign_for_failed_node (NODE_RADIUS), _("Stopped by an error"));
-  add_messages (&legend, states->config->protocol, meanings);
+  add_messages (&legend, states->config->protocol, signs.meanings);
   return legend.y;
 }
 

@@ -44,6 +44,19 @@ void elector_paper_paint_focus (ElectorPen *pen, const ElectorState *state, cons
                                 const ElectorFocus *focus, ElectorTime time, double width, double height);
 void elector_paper_paint_stage (ElectorPen *pen, const ElectorState *state, const ElectorLogGrid *grid,
                                 const ElectorBeat *beat, ElectorTime time, double width, double height);
+
+/* The signs that the legend of a stage explains. It begins as all zeros. */
+typedef struct
+{
+  guint8 roles[ELECTOR_N_ROLES];
+  guint8 conditions[ELECTOR_N_CONDITIONS];
+  guint8 meanings[ELECTOR_MAX_MESSAGE_TYPES]; /* bit k: ElectorMeaning k */
+  guint8 has_server;
+  guint8 has_beaten;
+  guint8 has_failed;
+} ElectorStageSigns;
+
+gboolean elector_stage_signs_add (ElectorStageSigns *self, const ElectorState *state);
 double elector_paper_paint_stage_legend (ElectorPen *pen, const ElectorState *states, guint n_states, double left,
                                          double right, double y);
 

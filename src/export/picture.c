@@ -153,11 +153,13 @@ add_band (ElectorPictureLayout *self, double height)
 }
 
 static void
-lay_out_wide (ElectorPictureLayout *self, const ElectorLessonPicture *last, double resource_height)
+lay_out_wide (ElectorPictureLayout *self, const ElectorLessonPicture *last, double resource_height,
+              double legend_height)
 {
   gboolean is_low =
       (has_diagram (last) || (last->diagram.chart > 0 && last->focus.n_notes > 0)) && !self->parts.has_logs;
-  double height = is_low ? WIDE_HEIGHT_WITH_DIAGRAM : self->parts.has_headline ? WIDE_HEIGHT_ON_PAPER : WIDE_HEIGHT;
+  double usual = is_low ? WIDE_HEIGHT_WITH_DIAGRAM : self->parts.has_headline ? WIDE_HEIGHT_ON_PAPER : WIDE_HEIGHT;
+  double height = self->parts.size.y > 0 ? self->parts.size.y - legend_height : usual;
   double figure_height = elector_focus_get_figure_height (&last->focus, height);
 
   self->nodes = add_band (self, height - figure_height - resource_height);
@@ -222,10 +224,11 @@ elector_picture_layout_init (ElectorPictureLayout *self, ElectorPictureForm form
   g_autoptr (ElectorSvgRecorder) scratch = elector_svg_recorder_new (); /* Legends are measured by painting them. */
   ElectorPen *pen = elector_svg_recorder_get_pen (scratch);
   double resource_height = 0;
+  double legend_height = 0;
 
   first = first != NULL ? first : last;
   set_text_size (pen, form);
-  *self = (ElectorPictureLayout) { form, *parts, is_narrow ? NARROW_WIDTH : WIDE_WIDTH };
+  *self = (ElectorPictureLayout) { form, *parts, is_narrow ? NARROW_WIDTH : parts->size.x > 0 ? parts->size.x : WIDE_WIDTH };
   if (last->failovers.length > 0)
     {
       self->chart =
@@ -235,13 +238,14 @@ elector_picture_layout_init (ElectorPictureLayout *self, ElectorPictureForm form
   self->parts.has_logs |= shows_logs (last) || shows_logs (first);
   if (elector_focus_shows_resource (&last->focus, &last->state))
     resource_height = elector_resource_get_height (pen, last->state.config, &last->focus);
+  legend_height = paint_legend (last, pen, self, 0);
   add_band (self, parts->has_headline ? HEADLINE_HEIGHT : 0);
   if (is_narrow)
     lay_out_narrow (self, pen, last, first);
   else
-    lay_out_wide (self, last, resource_height);
+    lay_out_wide (self, last, resource_height, legend_height);
   self->resource = add_band (self, resource_height);
-  self->legend = add_band (self, paint_legend (last, pen, self, 0));
+  self->legend = add_band (self, legend_height);
   self->diagram = add_band (self, fmax (paint_diagram (last, pen, self, 0), paint_diagram (first, pen, self, 0)));
 }
 

@@ -26,6 +26,7 @@ typedef struct
   gboolean has_logs;
   const ElectorState *legend; /* borrowed: the states whose signs it explains */
   guint n_legend;
+  ElectorPoint size; /* of the wide form with its legend; 0: the default */
 } ElectorPictureParts;
 
 /* A part that is absent has a height of 0. */

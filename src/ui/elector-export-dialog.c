@@ -3,7 +3,7 @@
 #include "elector-export-dialog.h"
 
 #include "base/units.h"
-#include "export/export.h"
+#include "export/animation.h"
 #include "export/paper-run.h"
 #include "ui/widgets/elector-event-list.h"
 #include "ui/widgets/helpers.h"
@@ -34,6 +34,8 @@ struct _ElectorExportDialog
   ElectorTime seen_since; /* not before seen_until: nothing is seen */
   ElectorTime seen_until;
   gboolean has_stills; /* The last export was a page past its limits. */
+  ElectorAnimation *animation; /* while it is being made */
+  guint animation_source;
 
   /* Template children */
   AdwComboRow *subject;
@@ -75,6 +77,7 @@ set_times (ElectorExportDialog *self, ElectorExport *export)
 {
   guint stretch = adw_combo_row_get_selected (self->stretch);
 
+  export->span_hint = _("Zoom in on the timeline, and export its visible part.");
   export->at = self->time;
   export->choice.hides_messages =
     self->seen_since < self->seen_until && !g_settings_get_boolean (elector_settings_get (), "show-messages");
@@ -152,6 +155,22 @@ format_cb (ElectorExportDialog *self)
 }
 
 static void
+drop_animation (ElectorExportDialog *self)
+{
+  g_clear_handle_id (&self->animation_source, g_source_remove);
+  g_clear_pointer (&self->animation, elector_animation_free);
+}
+
+/* Another choice cancels the animation that is being made. */
+static void
+reset (ElectorExportDialog *self)
+{
+  drop_animation (self);
+  list_events (self);
+  format_cb (self);
+}
+
+static void
 subject_cb (ElectorExportDialog *self)
 {
   ElectorExportSubject subject = get_subject (self);
@@ -168,8 +187,7 @@ subject_cb (ElectorExportDialog *self)
                           subject == ELECTOR_EXPORT_SEQUENCE || subject == ELECTOR_EXPORT_LOG);
   gtk_widget_set_visible (GTK_WIDGET (self->sheet), subject == ELECTOR_EXPORT_STRIP);
   gtk_widget_set_visible (GTK_WIDGET (self->events_row), shows_events (self));
-  list_events (self);
-  format_cb (self);
+  reset (self);
 }
 
 /* --- Writing it --- */
@@ -204,22 +222,68 @@ saved_cb (GtkWidget *dialog, const char *text, const GError *error)
   elector_save_conclude_dialog (GTK_WINDOW (dialog), text, error, ELECTOR_EXPORT_DIALOG (dialog)->has_stills);
 }
 
+/* Asks where to save content, or reports the error. */
+static void
+offer (ElectorExportDialog *self, GBytes *content, const GError *error)
+{
+  g_autofree char *name = g_strdup_printf ("election-%s.%s", elector_export_subjects[get_subject (self)],
+                                           elector_export_formats[get_format (self)].extension);
+
+  if (error == NULL)
+    elector_save_convertible (GTK_WIDGET (self), content, _("Export"), name, elector_export_dialog_make_as, saved_cb);
+  else
+    saved_cb (GTK_WIDGET (self), error->message, error);
+}
+
+static gboolean
+make_frame_cb (gpointer user_data)
+{
+  ElectorExportDialog *self = user_data;
+  guint percent = elector_animation_get_percent (self->animation);
+  g_autofree char *progress = g_strdup_printf (_("Exporting… %u %%"), percent);
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GBytes) content = NULL;
+
+  adw_action_row_set_subtitle (ADW_ACTION_ROW (self->format), progress);
+  if (elector_animation_step (self->animation))
+    return G_SOURCE_CONTINUE;
+  content = elector_animation_finish (self->animation, &error);
+  reset (self);
+  offer (self, content, error);
+  return G_SOURCE_REMOVE;
+}
+
 static void
 choose_file_action (GtkWidget *widget, const char *action_name, GVariant *parameter)
 {
   ElectorExportDialog *self = ELECTOR_EXPORT_DIALOG (widget);
-  g_autofree char *name = g_strdup_printf ("election-%s.%s", elector_export_subjects[get_subject (self)],
-                                           elector_export_formats[get_format (self)].extension);
+  ElectorExport export = { .run = self->run, .trace = self->trace };
   g_autoptr (GError) error = NULL;
-  g_autoptr (GBytes) content = elector_export_dialog_make (self, &error);
+  g_autoptr (GBytes) content = NULL;
 
-  if (content != NULL)
-    elector_save_convertible (widget, content, _("Export"), name, elector_export_dialog_make_as, saved_cb);
+  set_times (self, &export);
+  if (get_subject (self) == ELECTOR_EXPORT_ANIMATION)
+    self->animation = elector_animation_new (&export, &error);
   else
-    saved_cb (widget, error->message, error);
+    content = elector_export_dialog_make (self, &error);
+  if (self->animation == NULL)
+    {
+      offer (self, content, error);
+      return;
+    }
+  /* At a lower priority, a run that plays on a slow machine would leave it no time. */
+  self->animation_source = g_idle_add_full (GDK_PRIORITY_REDRAW, make_frame_cb, self, NULL);
+  gtk_widget_action_set_enabled (widget, "export.choose-file", FALSE);
 }
 
 /* --- The window --- */
+
+static void
+elector_export_dialog_unrealize (GtkWidget *widget)
+{
+  drop_animation (ELECTOR_EXPORT_DIALOG (widget));
+  GTK_WIDGET_CLASS (elector_export_dialog_parent_class)->unrealize (widget);
+}
 
 static void
 elector_export_dialog_dispose (GObject *object)
@@ -239,13 +303,14 @@ elector_export_dialog_class_init (ElectorExportDialogClass *klass)
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
   G_OBJECT_CLASS (klass)->dispose = elector_export_dialog_dispose;
+  widget_class->unrealize = elector_export_dialog_unrealize;
   gtk_widget_class_install_action (widget_class, "export.choose-file", NULL, choose_file_action);
   gtk_widget_class_add_binding_action (widget_class, GDK_KEY_Escape, 0, "window.close", NULL);
   g_type_ensure (ELECTOR_TYPE_EVENT_LIST);
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-export-dialog.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorExportDialog, subject, showdown_subjects, format, stretch, sheet,
                          events_row, events, all_row, all);
-  ELECTOR_BIND_CALLBACKS (widget_class, subject_cb, format_cb, list_events, count_events);
+  ELECTOR_BIND_CALLBACKS (widget_class, subject_cb, format_cb, reset, count_events);
 }
 
 static void

@@ -842,12 +842,14 @@ class Draw(Case):
 
     def test_refused(self):
         self.refuse('name the output file with --output=FILE')
-        self.refuse('--output: “picture.gif” does not end in .svg, .pdf, .png, .html, .mmd, .puml, .txt or .csv; '
+        self.refuse('--output: “picture.jpg” does not end in .svg, .pdf, .png, .html, .mmd, .puml, .txt, .csv or .gif; '
                     'use --format',
-                    '-o', 'picture.gif')
-        self.refuse('--format: “gif” is not one of svg, pdf, png, html, mermaid, plantuml, text, csv', '--format=gif', '-o', '-')
-        self.refuse('--what: “all” is not one of stage, timeline, strip, page, sequence, log', '--what=all', '-o', 'a.svg')
-        self.refuse('--what: a stage cannot be written as csv', '--what=stage', '-o', 'a.csv')
+                    '-o', 'picture.jpg')
+        self.refuse('--format: “jpg” is not one of svg, pdf, png, html, mermaid, plantuml, text, csv, gif',
+                    '--format=jpg', '-o', '-')
+        self.refuse('--what: “all” is not one of stage, timeline, strip, page, sequence, log, animation',
+                    '--what=all', '-o', 'a.svg')
+        self.refuse('--what: the stage cannot be written as csv', '--what=stage', '-o', 'a.csv')
         self.refuse('There are no key events in this time span.', '--until=50ms', '--algorithm=raft', '-o', 'a.html')
         self.refuse('--at applies only to the stage; otherwise use --since and --until', '--at=1s', '-o', 'a.csv')
         self.refuse('--at: the run ends before that time; use --until', '--at=3s', '--until=2s', '-o', 'a.svg')

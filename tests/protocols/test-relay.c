@@ -145,6 +145,7 @@ test_views (void)
 
         if (!elector_export_has_format (export.subject, export.format))
           continue;
+        export.since = export.subject == ELECTOR_EXPORT_ANIMATION ? END - ELECTOR_SEC : 0;
         text = export_text (&export);
         if (export.subject != ELECTOR_EXPORT_LOG && export.subject != ELECTOR_EXPORT_SEQUENCE)
           continue;

@@ -124,18 +124,20 @@ assert_names (Fixture *self, guint subject, const char *extension, const char *s
 static void
 test_names (void)
 {
-  static const char *const starts[] = { "<?xml", "%PDF", "\x89PNG", "<!DOCTYPE", "---", "@startuml", "0:00", "time_us" };
+  static const char *const starts[] = { "<?xml", "%PDF", "\x89PNG", "<!DOCTYPE", "---", "@startuml", "0:00", "time_us",
+                                        "GIF89a" };
   g_autoptr (Fixture) self = fixture_new ();
 
   for (guint subject = 0; subject < ELECTOR_N_RUN_EXPORTS; subject++)
     {
+      gboolean is_text = subject >= ELECTOR_EXPORT_PAGE && subject <= ELECTOR_EXPORT_LOG;
       gboolean is_first = TRUE;
 
       choose (self, "subject", subject);
       for (guint named = 0; named < ELECTOR_N_EXPORT_FORMATS; named++)
         {
           gboolean has_format = elector_export_has_format (subject, named);
-          gboolean is_kept = has_format ? is_first : named == ELECTOR_EXPORT_TEXT && subject >= ELECTOR_EXPORT_PAGE;
+          gboolean is_kept = has_format ? is_first : named == ELECTOR_EXPORT_TEXT && is_text;
 
           assert_names (self, subject, elector_export_formats[named].extension,
                         is_kept ? "as chosen" : has_format ? starts[named] : NULL);
@@ -324,6 +326,33 @@ test_lesson (void)
   ui_fixture_close (window);
 }
 
+static gboolean
+shows_progress (gpointer row)
+{
+  return g_str_has_prefix (adw_action_row_get_subtitle (row), "Exporting");
+}
+
+/* The main loop runs while an animation is made. Another choice cancels it, and so does closing the window. */
+static void
+test_animation (void)
+{
+  g_autoptr (Fixture) self = fixture_new ();
+  GtkWidget *row = ui_fixture_get_child (self->dialog, "format");
+  GtkWidget *button = gtk_window_get_default_widget (GTK_WINDOW (self->dialog));
+
+  choose (self, "subject", ELECTOR_EXPORT_ANIMATION);
+  for (guint stretch = 0; stretch < 2; stretch++)
+    {
+      choose (self, "stretch", stretch);
+      g_assert_false (shows_progress (row));
+      g_assert_true (gtk_widget_get_sensitive (button));
+      gtk_widget_activate_action (button, "export.choose-file", NULL);
+      while (!shows_progress (row))
+        g_main_context_iteration (NULL, TRUE);
+      g_assert_false (gtk_widget_get_sensitive (button));
+    }
+}
+
 static void
 cancel_second_cb (const char *text, double fraction, gpointer cancellable)
 {
@@ -359,6 +388,7 @@ main (int argc, char **argv)
   g_test_add_func ("/export/showdown", test_showdown);
   g_test_add_func ("/export/key-events", test_key_events);
   g_test_add_func ("/export/lesson", test_lesson);
+  g_test_add_func ("/export/animation", test_animation);
   g_test_add_func ("/export/cancel", test_cancel);
   return g_test_run ();
 }
