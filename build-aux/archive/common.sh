@@ -15,7 +15,7 @@ werror=false
 # machine's glibc. Python is the newest version whose modules src/script/host/libraries.py knows.
 conda_packages=(
   gcc_linux-64 sysroot_linux-64=2.28 patchelf pkg-config
-  glib expat zlib libxml2-devel jansson libarchive libseccomp python=3.13
+  glib expat zlib libxml2-devel jansson libarchive libseccomp giflib libimagequant python=3.13
   gtk4 libadwaita gtksourceview adwaita-icon-theme
 )
 

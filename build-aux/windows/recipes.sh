@@ -5,7 +5,7 @@
 
 # In the order of their dependencies.
 # shellcheck disable=SC2034
-cli_libraries=(glib2.0 jansson xz-utils libarchive cairo fribidi harfbuzz pango1.0)
+cli_libraries=(glib2.0 jansson xz-utils libarchive cairo fribidi harfbuzz pango1.0 giflib libimagequant)
 # shellcheck disable=SC2034
 window_libraries=(gdk-pixbuf libepoxy graphene gtk4 libadwaita-1 libxml2 gtksourceview5 md4c)
 
@@ -34,6 +34,18 @@ with_cmake () {
     -DCMAKE_FIND_ROOT_PATH_MODE_{INCLUDE,LIBRARY,PACKAGE}=ONLY -DCMAKE_INSTALL_PREFIX=/work/prefix \
     -DCMAKE_BUILD_TYPE=Release -DCMAKE_C_FLAGS_RELEASE='-O2 -DNDEBUG' -DBUILD_SHARED_LIBS=ON "$@"
   ninja -C _windows install/strip
+}
+
+# with_compiler NAME HEADER ARGUMENT...: for a small library whose makefile cannot build a DLL.
+with_compiler () {
+  local target=$DESTDIR/work/prefix
+
+  mkdir -p "$target"/{bin,include,lib/pkgconfig}
+  x86_64-w64-mingw32ucrt-gcc -O2 -DNDEBUG -s -shared -o "$target/bin/lib$1.dll" \
+    -Wl,--out-implib,"$target/lib/lib$1.dll.a" "${@:3}"
+  cp "$2" "$target/include"
+  printf '%s\n' "Name: $1" 'Description: From Debian' "Version: $(cut -d- -f1 debian-version)" \
+    "Libs: -L/work/prefix/lib -l$1" >"$target/lib/pkgconfig/$1.pc"
 }
 
 # Wine has another error code than Windows for "no console", and GLib's warning about it aborts the program.
@@ -77,6 +89,15 @@ recipe_pango1.0 () {
 
   sed -i "s/= \(pango_win32_font_get_dwrite_font_face\)/= $is_wine ? NULL : \1/" pango/pangocairo-win32font.c
   with_meson "$quick_c_args" -Dcairo=enabled -Dbuild-{testsuite,examples}=false
+}
+
+recipe_giflib () {
+  with_compiler gif gif_lib.h {dgif_lib,egif_lib,gif_err,gif_hash,gifalloc,openbsd-reallocarray}.c
+}
+
+recipe_libimagequant () {
+  rm -f example.c
+  with_compiler imagequant libimagequant.h ./*.c
 }
 
 recipe_gdk-pixbuf () {

@@ -112,6 +112,14 @@ class CommandLine(unittest.TestCase):
         fonts = subprocess.run(['pdffonts', outside(HOME / 'run.pdf')], text=True, stdout=subprocess.PIPE, check=True)
         self.assertIn('DejaVuSans-Bold', fonts.stdout)
 
+    def test_animation_and_page(self):
+        for name in 'run.gif', 'run.html':
+            succeed('elector-cli', 'draw', 'leader-crash', '--until=1s', '-o', name)
+        with Image.open(outside(HOME / 'run.gif')) as animation:
+            animation.seek(20)
+            self.assertEqual(animation.convert('RGB').size, (960, 540))
+        self.assertIn('DecompressionStream', outside(HOME / 'run.html').read_text())
+
     def test_translation(self):
         # The C library translates nothing in C.UTF-8, so that gets another name.
         succeed('sh', '-ec', 'mkdir -p locales; ln -sfn /usr/lib/locale/C.[Uu]* locales/de_DE.utf8')
@@ -123,7 +131,8 @@ class CommandLine(unittest.TestCase):
     def test_licenses(self):
         folder = outside(PREFIX / 'licenses')
         rows = re.findall(r'^(\S+) +\d\S* +(?:conda-forge|Debian) ', (folder / 'README').read_text(), re.M)
-        self.assertLessEqual({'gtk4', 'python', 'libmd4c0', 'fonts-dejavu-core', 'adwaita-icon-theme'}, set(rows))
+        self.assertLessEqual({'gtk4', 'python', 'libmd4c0', 'giflib', 'libimagequant', 'fonts-dejavu-core',
+                              'adwaita-icon-theme'}, set(rows))
         for name in rows:
             self.assertGreater(max(path.stat().st_size for path in (folder / name).rglob('*') if path.is_file()), 900,
                                name)

@@ -18,7 +18,7 @@ SCRIPTS = ('run', 'install-deps')
 UCRT = 'mingw-w64-ucrt-x86_64-'
 
 # The libraries of the window, which each system calls by these names.
-LIBRARIES = {'gtk4', 'libadwaita', 'gtksourceview5', 'jansson', 'libarchive', 'md4c'}
+LIBRARIES = {'gtk4', 'libadwaita', 'gtksourceview5', 'jansson', 'libarchive', 'md4c', 'giflib', 'libimagequant'}
 
 BREW = '''
 case $1 in

@@ -8,6 +8,7 @@ TRANSCRIPT is what transcript.py recorded on Linux. build-aux/windows/test runs 
 import json
 import os
 import shutil
+import struct
 import subprocess
 import sys
 import tempfile
@@ -58,6 +59,14 @@ class InstalledCopy(unittest.TestCase):
             with self.subTest(case):
                 self.assertEqual(text, transcript.observe(['wine', self.cli], case, self.folder))
         print(f'{len(expected)} command lines compared', end=' ', file=sys.stderr)
+
+    def test_animation_and_page(self):
+        for name in '动画.gif', '网页.html':
+            self.assertEqual(self.call('draw', 'leader-crash', '--until=1s', '-o', name).status, 0)
+        animation = (self.folder / '动画.gif').read_bytes()
+        self.assertEqual(struct.unpack_from('<6sHH', animation), (b'GIF89a', 960, 540))
+        self.assertGreater(animation.count(b'\x00\x21\xf9\x04'), 20)  # the start of a frame
+        self.assertIn(b'DecompressionStream', (self.folder / '网页.html').read_bytes())
 
     def test_python_in_a_file_needs_consent(self):
         # Wine's trace shows each process that starts. With the flag, it must show Python.

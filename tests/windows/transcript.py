@@ -29,7 +29,7 @@ CONSENT = {'grade': ['--no-sandbox'],
            **{name: ['--trust'] for name in ('run', 'draw', 'check', 'fuzz', 'shrink', 'experiment', 'merge')}}
 
 # Pictures depend on the fonts, so only their first bytes are compared.
-PICTURES = ('.html', '.pdf', '.png', '.svg')
+PICTURES = ('.gif', '.html', '.pdf', '.png', '.svg')
 
 # Measurements of time and memory. Simulated times must agree.
 MEASUREMENTS = (r'(?<=")(elapsed_us|cpu_us|memory)": \d+', r'[\d.]+\ss, [\d.]+\sMiB')
