@@ -40,12 +40,26 @@ struct ElectorAnimation
 
   ElectorLessonPicture picture;
   ElectorBeat part;    /* the picture's key event, if that lasts beyond until */
+  ElectorBeat routine; /* the focus between key events: all nodes, and no message */
   const char *caption; /* interned */
   ElectorPictureLayout layout;
   ElectorStageCache cache;
   ElectorPen pen; /* Its cairo context is owned. */
   ElectorGif *gif;
 };
+
+/* The pace slows down only for the messages of key events. Others may pass in a frame or two, so their names would
+ * flicker. They are left to the legend. */
+static void
+hide_routine_names (ElectorAnimation *self)
+{
+  ElectorLessonPicture *picture = &self->picture;
+
+  if (picture->focus.beat == NULL)
+    picture->focus.beat = &self->routine;
+  for (guint i = 0; i < picture->state.n_flights; i++)
+    picture->state.flights[i].is_first = FALSE;
+}
 
 /* Moves the picture and the caption to a frame. Returns FALSE if both stay as they are, as in a pause. */
 static gboolean
@@ -67,6 +81,7 @@ seek (ElectorAnimation *self, guint frame)
   if (n_begun > 0)
     beat = elector_beats_get_until (beats, n_begun - 1, elector_trace_find_time (trace, self->until), &self->part);
   elector_picture_seek (&self->picture, beat, time);
+  hide_routine_names (self);
   self->caption = beat != NULL ? elector_beat_get_sentence (beat, self->picture.state.config) : NULL;
   return moves || self->caption != previous;
 }
@@ -155,6 +170,9 @@ elector_animation_new (const ElectorExport *export, GError **error)
   self->legend = g_array_new (FALSE, FALSE, sizeof (ElectorState));
   g_array_set_clear_func (self->legend, (GDestroyNotify) elector_state_clear);
   self->picture = (ElectorLessonPicture) { elector_run_get_scenario (export->run), export->trace, G_MAXUINT };
+  self->routine.last_time = -1;
+  for (guint node = 1; node <= elector_trace_get_config (export->trace)->n_nodes; node++)
+    elector_node_set_add (&self->routine.nodes, (ElectorNodeId) node);
   survey_frames (self);
   create_canvas (self);
   return self;

@@ -32,3 +32,9 @@ benchmark('pipe', python,
 )
 
 benchmark('pages', python, args: [files('pages.py'), elector_cli, meson.project_source_root() / 'data'], timeout: 1200)
+
+benchmark('animation', python,
+  args: [files('animation.py'), elector_cli],
+  env: {'LC_ALL': 'C.UTF-8', 'ELECTOR_DATADIR': meson.project_source_root() / 'data'},
+  timeout: 600,
+)

@@ -25,6 +25,7 @@ test('alternatives', python,
 )
 
 foreach name, entry : {
+  'animation': [files('test-animation.py'), [], []],
   'pages': [files('test-pages.py'), ['Pages'], []],
   'course-pages': [files('test-pages.py'), ['Course'], ['unsanitized']],
   'browser': [files('test-browser.py'), [], ['unsanitized']],
