@@ -7,6 +7,8 @@
 #include "export/export.h"
 #include "export/web-page.h"
 #include "export/paper-run.h"
+#include "export/slides.h"
+#include "run/run-file.h"
 #include "scene/paper.h"
 
 #include <glib/gi18n.h>
@@ -36,7 +38,7 @@ parse_options (Options *self, int *argc, char ***argv, GError **error)
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &self->output, N_("Output file; “-” is standard output"),
       N_("FILE") },
     { "format", 0, 0, G_OPTION_ARG_STRING, &self->format,
-      N_("svg, pdf, png, html, mermaid, plantuml, text, csv or gif (from the extension of FILE)"), N_("FORMAT") },
+      N_("svg, pdf, png, html, mermaid, plantuml, text, csv, gif or lesson (from the extension of FILE)"), N_("FORMAT") },
     { "what", 0, 0, G_OPTION_ARG_STRING, &self->what,
       N_("stage, timeline, strip, page, sequence, log or animation (depends on the format)"), N_("WHAT") },
     { "at", 0, 0, G_OPTION_ARG_STRING, &self->at,
@@ -46,7 +48,7 @@ parse_options (Options *self, int *argc, char ***argv, GError **error)
       N_("Sequence and log: include routine events, such as heartbeats and timers"), NULL },
     { "paper", 0, 0, G_OPTION_ARG_STRING, &self->paper, N_("Strip: a4 or 16:9 (a4)"), N_("SIZE") },
     { "events", 0, 0, G_OPTION_ARG_STRING, &self->events,
-      N_("Strip and page: the key events to show, like 1,4-6 (the most decisive ones)"), N_("LIST") },
+      N_("Strip, page and lesson: the key events to show, like 1,4-6 (the most decisive ones)"), N_("LIST") },
     { "timers", 0, 0, G_OPTION_ARG_STRING, &self->timers,
       N_("Timeline: the timers to show, like lease,renewal, or none (the decisive ones)"), N_("LIST") },
     { "no-messages", 0, 0, G_OPTION_ARG_NONE, &self->no_messages, N_("Timeline: hide the messages"), NULL },
@@ -74,10 +76,11 @@ find_format (const Options *options, ElectorExportFormat *format, GError **error
       }
   if (id != NULL)
     return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
-                           _("--format: “%s” is not one of svg, pdf, png, html, mermaid, plantuml, text, csv, gif"), id);
+                           _("--format: “%s” is not one of svg, pdf, png, html, mermaid, plantuml, text, csv, gif, lesson"),
+                           id);
   return elector_refuse (error, ELECTOR_ERROR_SYNTAX,
-                         _("--output: “%s” does not end in .svg, .pdf, .png, .html, .mmd, .puml, .txt, .csv or .gif; use "
-                           "--format"), options->output);
+                         _("--output: “%s” does not end in .svg, .pdf, .png, .html, .mmd, .puml, .txt, .csv, .gif or "
+                           ".lesson; use --format"), options->output);
 }
 
 /* A picture is one of the timeline, or of the stage where somebody asks for one moment. */
@@ -136,7 +139,7 @@ find_events (const Options *options, ElectorExport *export, GArray *numbers, GEr
   if (options->events == NULL)
     return TRUE;
   if (export->subject != ELECTOR_EXPORT_STRIP && export->subject != ELECTOR_EXPORT_PAGE)
-    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("--events: only a strip and a page show key events"));
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("--events: only a strip, a page and a lesson show key events"));
   items = g_strsplit (options->events, ",", -1);
   for (guint i = 0; i == 0 || items[i] != NULL; i++)
     {
@@ -216,6 +219,40 @@ draw_point (ElectorRun *run, ElectorExportFormat format, GError **error)
   return time != ELECTOR_NEVER ? elector_picture_print_point (scenario, time, format, error) : NULL;
 }
 
+static gboolean
+wants_slides (const Options *options)
+{
+  g_autofree char *name = options->output != NULL ? g_ascii_strdown (options->output, -1) : NULL;
+
+  return name != NULL && (options->format != NULL ? g_str_equal (options->format, "lesson")
+                                                  : g_str_has_suffix (name, ELECTOR_SLIDES_SUFFIX));
+}
+
+static gboolean
+write_slides (const Options *options, GArray *events, GError **error)
+{
+  g_autoptr (GFile) file = g_file_new_for_commandline_arg (options->output);
+  g_autoptr (ElectorRun) run = NULL;
+  g_autoptr (ElectorSlides) slides = NULL;
+  g_autofree char *text = NULL;
+
+  if (options->at != NULL || options->since != NULL || options->what != NULL || options->paper != NULL
+      || options->timers != NULL || options->no_messages)
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _("only --events and --until choose what a lesson shows"));
+  if (find_events (options, &(ElectorExport) { .subject = ELECTOR_EXPORT_PAGE }, events, error))
+    run = elector_cli_scenario_make_run (&options->scenario, error);
+  if (run != NULL)
+    slides = elector_slides_new (run, elector_scenario_get_until (elector_run_get_scenario (run)), error);
+  if (slides != NULL && (events->len == 0 || elector_slides_choose (slides, events, error)))
+    text = elector_slides_format (slides, error);
+  if (text == NULL)
+    return FALSE;
+  if (!g_str_equal (options->output, "-"))
+    return elector_run_file_save (file, text, error);
+  fputs (text, stdout);
+  return TRUE;
+}
+
 int
 elector_cli_draw (int argc, char **argv, GError **error)
 {
@@ -225,8 +262,12 @@ elector_cli_draw (int argc, char **argv, GError **error)
   g_autoptr (GBytes) bytes = NULL;
   g_autoptr (GArray) events = g_array_new (FALSE, FALSE, sizeof (guint));
 
-  if (!parse_options (&options, &argc, &argv, error) || !find_form (&options, &export, error)
-      || !find_sheet (&options, &export, error) || !find_events (&options, &export, events, error))
+  if (!parse_options (&options, &argc, &argv, error))
+    return ELECTOR_CLI_USAGE;
+  if (wants_slides (&options))
+    return write_slides (&options, events, error) ? ELECTOR_CLI_OK : ELECTOR_CLI_USAGE;
+  if (!find_form (&options, &export, error) || !find_sheet (&options, &export, error)
+      || !find_events (&options, &export, events, error))
     return ELECTOR_CLI_USAGE;
   options.scenario.wants_point = g_strcmp0 (options.at, "point") == 0;
   run = elector_cli_scenario_make_run (&options.scenario, error);

@@ -41,6 +41,12 @@ get_weight (ElectorTrace *trace, const ElectorBeat *beat)
   return beat->messages != NULL;
 }
 
+gboolean
+elector_hand_out_is_decisive (ElectorTrace *trace, const ElectorBeat *beat)
+{
+  return get_weight (trace, beat) == MAX_WEIGHT;
+}
+
 /* Returns how many beats begin from since to until, and in first the index of the first one. */
 guint
 elector_hand_out_find_beats (ElectorTrace *trace, ElectorTime since, ElectorTime until, guint *first)

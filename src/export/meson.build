@@ -13,6 +13,7 @@ export_sources = files(
   'sheet-candidates.c',
   'sheet.c',
   'showdown-shot.c',
+  'slides.c',
   'strip.c',
   'svg-recorder.c',
   'web-page.c',

@@ -554,13 +554,18 @@ update_actions (ElectorWindow *self)
 {
   GtkWidget *widget = GTK_WIDGET (self);
   ElectorPlayer *player = get_player (self);
+  ElectorLesson *own = self->files.lesson;
+  gboolean simulates = elector_window_get_page (self) == GTK_WIDGET (self->simulate);
+  gboolean has_slides = own != NULL && own->challenge == NULL
+                        && own == elector_lesson_bar_get_lesson (ELECTOR_LESSON_BAR (self->files.lesson_bar));
 
+  gtk_widget_action_set_enabled (widget, "win.make-slides", simulates && !has_slides);
+  gtk_widget_action_set_enabled (widget, "win.edit-slides", simulates && has_slides);
   gtk_widget_action_set_enabled (widget, "win.step-back", elector_player_can_step_back (player));
   gtk_widget_action_set_enabled (widget, "win.undo", elector_player_can_undo (player));
   gtk_widget_action_set_enabled (widget, "win.redo", elector_player_can_redo (player));
   gtk_widget_action_set_enabled (widget, "win.export",
-                                 is_showdown (self)
-                                   || adw_view_stack_get_visible_child (self->pages) == GTK_WIDGET (self->simulate)
+                                 is_showdown (self) || simulates
                                    || g_strcmp0 (adw_view_stack_get_visible_child_name (self->pages), "learn") == 0);
 }
 
@@ -994,9 +999,10 @@ hall_action (GtkWidget *widget, const char *name, GVariant *parameter)
 
 /* A lesson shows the branches only while the learner wanders. */
 static void
-lesson_cb (ElectorLessonBar *bar, gboolean moved, GtkWidget *branch_button)
+lesson_cb (ElectorLessonBar *bar, gboolean moved, ElectorWindow *self)
 {
-  elector_widget_set_shown (branch_button, !elector_lesson_bar_is_quiet (bar));
+  elector_widget_set_shown (self->branch_button, !elector_lesson_bar_is_quiet (bar));
+  update_actions (self);
 }
 
 /* As F5 does everywhere: from the start. A lesson stays where it is. */
@@ -1123,7 +1129,7 @@ elector_window_init (ElectorWindow *self)
   g_signal_connect_object (elector_simulate_page_get_lesson_bar (self->simulate), "notify::visible",
                            G_CALLBACK (update_titles), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (elector_simulate_page_get_lesson_bar (self->simulate), "changed", G_CALLBACK (lesson_cb),
-                           self->branch_button, 0);
+                           self, 0);
 
   follow_player (self, ELECTOR_PLAYER (self->simulation));
   follow_player (self, ELECTOR_PLAYER (self->showdown));

@@ -27,6 +27,7 @@
     <file preprocess="xml-stripblanks" alias="elector-learn-page.ui">learn/elector-learn-page.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-lesson-bar.ui">learn/elector-lesson-bar.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-lesson-export-dialog.ui">learn/elector-lesson-export-dialog.ui</file>
+    <file preprocess="xml-stripblanks" alias="elector-slides-dialog.ui">learn/elector-slides-dialog.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-library-popover.ui">simulate/elector-library-popover.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-link-dialog.ui">stage/elector-link-dialog.ui</file>
     <file preprocess="xml-stripblanks" alias="elector-log-lines.ui">logs/elector-log-lines.ui</file>

@@ -36,6 +36,7 @@ ui_sources = files(
   'learn/elector-lesson-bar.c',
   'learn/elector-lesson-export-dialog.c',
   'learn/elector-outage.c',
+  'learn/elector-slides-dialog.c',
   'logs/chart-paint.c',
   'logs/elector-index-model.c',
   'logs/elector-leadership-chart.c',

@@ -5,6 +5,7 @@
 #include "run/run-file.h"
 #include "ui/assignment/window-assignment.h"
 #include "ui/learn/elector-lesson-bar.h"
+#include "ui/learn/elector-slides-dialog.h"
 #include "compat.h"
 #include "file-names.h"
 #include "window-consent.h"
@@ -62,8 +63,8 @@ lesson_saved_cb (gpointer window)
 static void
 show_lesson (ElectorFiles *self, ElectorLesson *lesson, GFile *file)
 {
-  elector_window_show_lesson (self->window, lesson);
   g_set_weak_pointer (&self->lesson, file != NULL ? lesson : NULL);
+  elector_window_show_lesson (self->window, lesson);
   elector_file_watch_set (&self->lesson_watch, file, lesson_saved_cb, self->window);
 }
 
@@ -199,9 +200,52 @@ open_recent_action (GtkWidget *widget, const char *name, GVariant *parameter)
   open_file (elector_window_get_files (ELECTOR_WINDOW (widget)), file);
 }
 
+static void
+slides_saved_cb (ElectorWindow *window, GFile *file, guint step)
+{
+  ElectorFiles *self = elector_window_get_files (window);
+
+  open_document (self, file);
+  if (step > 0 && self->lesson != NULL)
+    gtk_widget_activate_action (self->lesson_bar, "lesson.start-at", "u", step);
+}
+
+/* New slides cover the whole branch, wherever the cursor is. */
+static ElectorTime
+find_branch_end (ElectorRun *run)
+{
+  const ElectorIntervention *last = elector_run_get_last (run);
+  ElectorTime until = elector_scenario_get_until (elector_run_get_scenario (run));
+  ElectorTime end = MAX (elector_run_get_time (run), last != NULL ? last->fault.time : 0);
+
+  return until != ELECTOR_NEVER ? MAX (end, until) : end;
+}
+
+static void
+slides_action (GtkWidget *widget, const char *name, GVariant *parameter)
+{
+  ElectorFiles *self = elector_window_get_files (ELECTOR_WINDOW (widget));
+  ElectorSimulation *simulation = elector_window_get_simulation (self->window);
+  ElectorRun *run = elector_simulation_get_run (simulation);
+  gboolean edits = g_str_equal (name, "win.edit-slides");
+  guint step = edits ? elector_lesson_bar_get_player (ELECTOR_LESSON_BAR (self->lesson_bar))->step : 0;
+  g_autoptr (GError) error = NULL;
+  ElectorSlides *slides = edits ? elector_slides_load (self->lesson_watch.file, &error)
+                                : elector_slides_new (run, find_branch_end (run), &error);
+
+  elector_window_complain (self->window, error);
+  if (slides == NULL)
+    return;
+  elector_simulation_set_playing (simulation, FALSE);
+  g_signal_connect_object (elector_slides_dialog_present (GTK_WINDOW (widget), slides, step), "saved",
+                           G_CALLBACK (slides_saved_cb), widget, G_CONNECT_SWAPPED);
+}
+
 void
 elector_files_install_open_actions (GtkWidgetClass *klass)
 {
   gtk_widget_class_install_action (klass, "win.open", NULL, open_action);
   gtk_widget_class_install_action (klass, "win.open-recent", "s", open_recent_action);
+  gtk_widget_class_install_action (klass, "win.make-slides", NULL, slides_action);
+  gtk_widget_class_install_action (klass, "win.edit-slides", NULL, slides_action);
 }

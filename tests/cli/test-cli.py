@@ -840,12 +840,20 @@ class Draw(Case):
             page = Page(self.draw(path, '--format=html', '-o', '-').decode())
         self.assertEqual(page.texts.count('<b>Mine & <!--BEATS-->'), 2)
 
+    def test_slides(self):
+        text = self.draw('--until=3s', '--fault=1s crash 5', '--events=1,3', '--format=lesson', '-o', '-').decode()
+        self.assertEqual(text.count('[step '), 2)
+        self.assertIn('messages=VICTORY from 5', text)
+        self.assertIn('text=Node 5, the leader, crashes.', text)
+        self.refuse('only --events and --until choose what a lesson shows', '--since=1s', '-o', 'a.lesson')
+        self.refuse('There is no key event 9: this time span has 2.', '--events=9', '-o', 'a.lesson')
+
     def test_refused(self):
         self.refuse('name the output file with --output=FILE')
-        self.refuse('--output: “picture.jpg” does not end in .svg, .pdf, .png, .html, .mmd, .puml, .txt, .csv or .gif; '
-                    'use --format',
+        self.refuse('--output: “picture.jpg” does not end in .svg, .pdf, .png, .html, .mmd, .puml, .txt, .csv, .gif '
+                    'or .lesson; use --format',
                     '-o', 'picture.jpg')
-        self.refuse('--format: “jpg” is not one of svg, pdf, png, html, mermaid, plantuml, text, csv, gif',
+        self.refuse('--format: “jpg” is not one of svg, pdf, png, html, mermaid, plantuml, text, csv, gif, lesson',
                     '--format=jpg', '-o', '-')
         self.refuse('--what: “all” is not one of stage, timeline, strip, page, sequence, log, animation',
                     '--what=all', '-o', 'a.svg')

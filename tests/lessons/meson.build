@@ -29,3 +29,11 @@ test('lesson-texts',
   suite: 'lessons',
   timeout: test_timeout,
 )
+
+test('slides',
+  executable('test-slides', 'test-slides.c', dependencies: [export_dep, fixture_dep], link_with: run_fixture_lib),
+  env: run_env,
+  protocol: 'tap',
+  suite: 'lessons',
+  timeout: test_timeout,
+)

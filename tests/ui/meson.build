@@ -40,6 +40,7 @@ foreach name, place : {
   'setup': 'display',
   'showdown-numbers': 'display',
   'showdown-page': 'large display',
+  'slides-dialog': 'display',
   'stage': 'display',
   'stage-tools': 'display',
   'timeline': 'display',

@@ -284,7 +284,7 @@ test_key_events (void)
   n = count_matches (all, "<section ");
   g_assert_cmpuint (n, >, 2);
   g_assert_null (strstr (all, " key events"));
-  gtk_check_button_set_active (GTK_CHECK_BUTTON (gtk_widget_get_first_child (events)), FALSE);
+  gtk_check_button_set_active (GTK_CHECK_BUTTON (ui_fixture_find (events, GTK_TYPE_CHECK_BUTTON)), FALSE);
   fewer = save (self);
   note = g_strdup_printf ("%u of %u key events", n - 1, n);
   g_assert_cmpuint (count_matches (fewer, "<section "), ==, n - 1);

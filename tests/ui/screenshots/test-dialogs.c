@@ -226,6 +226,17 @@ check_lesson_export (ElectorWindow *window)
 }
 
 static void
+check_slides (ElectorWindow *window)
+{
+  GtkWidget *dialog = NULL;
+
+  ui_fixture_act (window, "win.make-slides");
+  dialog = scenes_get_front_window (window);
+  gtk_drop_down_set_selected (ui_fixture_get_child (dialog, "question"), 1);
+  check_front (window, "slides");
+}
+
+static void
 check_unsaved (ElectorWindow *window)
 {
   ElectorEditor *editor = elector_window_get_editor (window);
@@ -280,6 +291,7 @@ test_fit (gconstpointer percent)
   check_unsaved (window);
   check_scenes (window, "inspector setup links legend help");
   check_stage_menus (window);
+  check_slides (window);
   check_questions (window);
   ui_fixture_act (window, "win.show-help-overlay");
   check_front (window, "shortcuts");

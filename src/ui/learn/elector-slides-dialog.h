@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Make Slides and Edit Slides. The dialog stays open until its changes are saved or knowingly discarded. */
+
+#pragma once
+
+#include "export/slides.h"
+
+#include <adwaita.h>
+
+#define ELECTOR_TYPE_SLIDES_DIALOG (elector_slides_dialog_get_type ())
+G_DECLARE_FINAL_TYPE (ElectorSlidesDialog, elector_slides_dialog, ELECTOR, SLIDES_DIALOG, AdwWindow)
+
+/* Takes slides over, and selects a step, which counts from 0. The result is borrowed.
+ *
+ * Signal "saved" (GFile, guint step): the lesson is to be shown at that step. */
+ElectorSlidesDialog *elector_slides_dialog_present (GtkWindow *parent, ElectorSlides *slides, guint step);
+
+/* Saves, as choosing a file does. */
+void elector_slides_dialog_save (ElectorSlidesDialog *self, GFile *chosen);

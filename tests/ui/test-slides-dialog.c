@@ -1,0 +1,145 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later */
+
+/* Make Slides and Edit Slides lose no typed text without asking. */
+
+#include "ui-fixture.h"
+#include "ui/learn/elector-slides-dialog.h"
+#include "ui/widgets/elector-event-list.h"
+
+#include <signal.h>
+#include <string.h>
+#include <sys/resource.h>
+
+#define TYPED "<b>One</b> & {two};\n# three "
+
+static gpointer
+find_window (GType type)
+{
+  g_autoptr (GList) windows = gtk_window_list_toplevels ();
+
+  for (GList *it = windows; it != NULL; it = it->next)
+    if (G_OBJECT_TYPE (it->data) == type && gtk_widget_get_visible (it->data))
+      return it->data;
+  return NULL;
+}
+
+static gpointer
+open_dialog (ElectorWindow *window, const char *action)
+{
+  ui_fixture_act (window, action);
+  ui_fixture_wait_mapped (find_window (ELECTOR_TYPE_SLIDES_DIALOG));
+  return find_window (ELECTOR_TYPE_SLIDES_DIALOG);
+}
+
+static void
+respond (const char *heading, const char *label)
+{
+  GtkWidget *message = find_window (ADW_TYPE_MESSAGE_DIALOG);
+
+  g_assert_nonnull (message);
+  g_assert_cmpstr (adw_message_dialog_get_heading (ADW_MESSAGE_DIALOG (message)), ==, heading);
+  ui_fixture_wait_mapped (message);
+  g_signal_emit_by_name (gtk_widget_get_ancestor (ui_fixture_find_label (message, label), GTK_TYPE_BUTTON), "clicked");
+}
+
+static void
+assert_text (gpointer dialog, const char *expected)
+{
+  g_autofree char *text = NULL;
+
+  g_object_get (ui_fixture_get_child (dialog, "text"), "text", &text, NULL);
+  g_assert_cmpstr (text, ==, expected);
+}
+
+static gboolean
+has (GFile *file, const char *part)
+{
+  g_autofree char *text = NULL;
+
+  return g_file_load_contents (file, NULL, &text, NULL, NULL, NULL) && strstr (text, part) != NULL;
+}
+
+/* A limit on the size of files makes the write fail half way, as a full disk does. */
+static void
+save_without_room (gpointer dialog)
+{
+  struct rlimit limit;
+
+  signal (SIGXFSZ, SIG_IGN);
+  g_assert_no_errno (getrlimit (RLIMIT_FSIZE, &limit));
+  g_assert_no_errno (setrlimit (RLIMIT_FSIZE, &(struct rlimit) { 100, limit.rlim_max }));
+  gtk_widget_activate_action (dialog, "slides.save", NULL);
+  g_assert_no_errno (setrlimit (RLIMIT_FSIZE, &limit));
+}
+
+static void
+make_slides (ElectorWindow *window, GFile *file)
+{
+  gpointer dialog = open_dialog (window, "win.make-slides");
+  ElectorEventList *events = ui_fixture_get_child (dialog, "events");
+
+  elector_event_list_select (events, 0);
+  gtk_text_buffer_set_text (ui_fixture_get_child (dialog, "text"), TYPED, -1);
+  elector_event_list_select (events, 2);
+  gtk_drop_down_set_selected (ui_fixture_get_child (dialog, "question"), ELECTOR_SLIDE_ASKS_MESSAGES);
+  assert_text (dialog, "");
+  gtk_window_close (dialog);
+  respond ("Save the Slides?", "_Keep Editing");
+  gtk_window_close (GTK_WINDOW (window));
+  respond ("Save the Slides?", "_Keep Editing");
+  elector_event_list_set_checked (events, 0, FALSE);
+  ui_fixture_act (dialog, "slides.save");
+  respond ("Leave Out Your Text?", "_Keep Editing");
+  assert_text (dialog, TYPED);
+  elector_event_list_set_checked (events, 0, TRUE);
+  elector_slides_dialog_save (dialog, file);
+  g_assert_true (has (file, "judge=election-messages"));
+  g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (window), TYPED));
+  gtk_widget_activate_action (GTK_WIDGET (window), "win.make-slides", NULL); /* Edit Slides has taken its place. */
+  g_assert_null (find_window (ELECTOR_TYPE_SLIDES_DIALOG));
+}
+
+static void
+test_keeps_text (void)
+{
+  ElectorWindow *window = ui_fixture_open_window ();
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
+  g_autoptr (GFile) file = g_file_new_build_filename (g_get_user_data_dir (), "talk.lesson", NULL);
+  gpointer dialog = NULL;
+
+  g_assert_no_errno (g_mkdir_with_parents (g_get_user_data_dir (), 0700));
+  elector_window_show_page (window, "simulate");
+  elector_simulation_seek_time (simulation, ELECTOR_SEC);
+  ui_fixture_do (simulation, "crash 5");
+  elector_simulation_seek_time (simulation, 3 * ELECTOR_SEC);
+  make_slides (window, file);
+
+  dialog = open_dialog (window, "win.edit-slides");
+  assert_text (dialog, TYPED);
+  gtk_editable_set_text (ui_fixture_get_child (dialog, "title"), "Corrected");
+  save_without_room (dialog);
+  respond ("Slides Not Saved", "_Keep Editing");
+  g_assert_true (has (file, "{two}") && !has (file, "Corrected"));
+  g_assert_true (g_file_set_contents (g_file_peek_path (file), "theirs", -1, NULL));
+  ui_fixture_act (dialog, "slides.save");
+  g_assert_true (has (file, "theirs"));
+  respond ("Replace the Changed File?", "_Replace");
+  g_assert_true (has (file, "{two}") && has (file, "title=Corrected\n"));
+
+  dialog = open_dialog (window, "win.edit-slides");
+  gtk_editable_set_text (ui_fixture_get_child (dialog, "title"), "Unwanted");
+  gtk_window_close (dialog);
+  respond ("Save the Slides?", "_Discard");
+  gtk_window_close (open_dialog (window, "win.edit-slides"));
+  g_assert_null (find_window (ELECTOR_TYPE_SLIDES_DIALOG));
+  g_assert_false (has (file, "Unwanted"));
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
+int
+main (int argc, char **argv)
+{
+  ui_fixture_init (&argc, &argv);
+  g_test_add_func ("/slides-dialog/keeps-text", test_keeps_text);
+  return g_test_run ();
+}
