@@ -5,6 +5,7 @@
 #include "base/error.h"
 #include "base/units.h"
 #include "core/node-ids.h"
+#include "core/node-text.h"
 #include "export/paper-run.h"
 
 #include <glib/gi18n-lib.h>
@@ -126,7 +127,7 @@ play (ElectorRun *run, ElectorTime end, GError **error)
         return FALSE;
     }
   return elector_run_get_error (run) == NULL
-         || elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("A run whose program fails cannot become slides: %s"),
+         || elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("A run that stops with an error cannot become slides: %s"),
                             elector_run_get_error (run)->message);
 }
 
@@ -154,13 +155,20 @@ list_events (ElectorSlides *self, ElectorScenario *scenario, ElectorTime end, GE
       ElectorTime time = MAX (earliest, MIN (MAX (beat->last_time, (beat->time + beat->until) / 2), end));
       gboolean is_fault = beat->step == 0 && !beat->crowns && beat->messages == NULL && beat->records->len > 0;
       ElectorBeat part;
-      const ElectorBeat *past = elector_beats_get_until (beats, first + i - 1, elector_trace_find_time (trace, time), &part);
+      const ElectorBeat *past =
+          elector_beats_get_until (beats, first + i - 1, elector_trace_find_time (trace, time), &part);
 
-      self->items[i] = (ElectorSlide) { beat, elector_beat_get_sentence (past, elector_trace_get_config (trace)), time };
+      self->items[i] =
+          (ElectorSlide) { beat, elector_beat_get_sentence (past, elector_trace_get_config (trace)), time };
       end = MIN (end, is_fault ? beat->time - 1 : time);
     }
+  if (self->n_items > 2 && self->items[1].beat->time == self->items[self->n_items - 1].beat->time)
+    return elector_refuse (
+        error, ELECTOR_ERROR_RANGE,
+        _ ("All key events of this run happen in one instant, so slides cannot show them one by one."));
   return self->n_items > 1
-         || elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("This run has no key events yet. Crash a node, and let the run play."));
+         || elector_refuse (error, ELECTOR_ERROR_RANGE,
+                            _ ("This run has no key events yet. Crash a node, and let the run play."));
 }
 
 /* All values are written, so that the slides stay the same if a default changes. */
@@ -207,7 +215,9 @@ elector_slides_new (ElectorRun *run, ElectorTime end, GError **error)
     {
       ElectorSlide *slide = &self->items[i];
 
-      slide->is_chosen = i == 0 ? self->items[1].beat->time > 0 : i + 1 == self->n_items || elector_hand_out_is_decisive (elector_run_get_trace (self->run), slide->beat);
+      slide->is_chosen = i == 0 ? self->items[1].beat->time > 0
+                                : i + 1 == self->n_items
+                                      || elector_hand_out_is_decisive (elector_run_get_trace (self->run), slide->beat);
       n += slide->is_chosen ? 1 : 0;
     }
   return g_steal_pointer (&self);
@@ -225,8 +235,8 @@ elector_slides_choose (ElectorSlides *self, const GArray *numbers, GError **erro
       guint number = g_array_index (numbers, guint, i);
 
       if (number >= self->n_items)
-        return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("There is no key event %u: this time span has %u."), number,
-                               self->n_items - 1);
+        return elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("There is no key event %u: this time span has %u."),
+                               number, self->n_items - 1);
       self->items[number].is_chosen = TRUE;
     }
   return TRUE;
@@ -345,7 +355,8 @@ find_obstacle (const ElectorSlides *self, guint item, guint answer)
   read_state (self, start, &state);
   is_down = state.nodes[answer - 1].status.condition == ELECTOR_CONDITION_CRASHED;
   elector_state_clear (&state);
-  return is_down ? _ ("The next leader is still down when the question is asked. Add the slide on which it recovers.") : NULL;
+  return is_down ? _ ("The next leader is still down when the question is asked. Add the slide on which it recovers.")
+                 : NULL;
 }
 
 char *
@@ -362,7 +373,8 @@ elector_slides_format_answer (const ElectorSlides *self, guint item, GError **er
       return NULL;
     }
   if (self->items[item].question == ELECTOR_SLIDE_ASKS_WINNER)
-    answer = g_strdup_printf (_ ("node %s"), elector_config_name_node (elector_trace_get_config (elector_run_get_trace (self->run)), value));
+    answer = g_strdup_printf (
+        _ ("node %s"), elector_config_name_node (elector_trace_get_config (elector_run_get_trace (self->run)), value));
   else if (self->items[item].question == ELECTOR_SLIDE_ASKS_LOST_WRITE)
     answer = g_strdup (value > 0 ? _ ("yes") : _ ("no"));
   else
@@ -402,7 +414,8 @@ append_key (GString *text, const char *key, const char *value)
 static void
 append_focus (GString *text, const ElectorSlides *self, const ElectorSlide *slide)
 {
-  const ElectorRecord *first = elector_trace_get_record (elector_run_get_trace (self->run), g_array_index (slide->beat->messages, guint, 0));
+  const ElectorRecord *first =
+      elector_trace_get_record (elector_run_get_trace (self->run), g_array_index (slide->beat->messages, guint, 0));
   ElectorState state = { 0 };
   ElectorNodeSet senders = { 0 };
 
@@ -541,7 +554,8 @@ check_slides (const ElectorSlides *self, GError **error)
 char *
 elector_slides_format (const ElectorSlides *self, GError **error)
 {
-  gboolean has_bom = self->loaded != NULL && memcmp (g_bytes_get_data (self->loaded, NULL), UTF8_BOM, strlen (UTF8_BOM)) == 0;
+  gboolean has_bom =
+      self->loaded != NULL && memcmp (g_bytes_get_data (self->loaded, NULL), UTF8_BOM, strlen (UTF8_BOM)) == 0;
   g_autoptr (GString) text = g_string_new (has_bom ? UTF8_BOM : "");
   g_autoptr (ElectorLesson) lesson = NULL;
   g_autofree char *steps = NULL;
@@ -645,7 +659,8 @@ elector_slides_load (GFile *file, GError **error)
   self->file = g_object_ref (file);
   self->loaded = load (file, error);
   if (self->loaded != NULL
-      && elector_key_reader_init (&reader, g_bytes_get_data (self->loaded, NULL), (gssize) g_bytes_get_size (self->loaded), name, error))
+      && elector_key_reader_init (&reader, g_bytes_get_data (self->loaded, NULL),
+                                  (gssize) g_bytes_get_size (self->loaded), name, error))
     lesson = elector_lesson_new_from_data (reader.text, -1, name, error);
   if (lesson != NULL && lesson->challenge != NULL)
     elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("A challenge has no slides."));

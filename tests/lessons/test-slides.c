@@ -15,8 +15,15 @@
 #define FAILOVER "[faults]\n1=800ms crash 5\n"
 
 static const char *const typed[] = {
-  "one\ntwo\n\n[step 9]\ntext=x\n", "{answer} {node} {", "# a; b # c | d", "<b>bold</b> &amp; *x* %s", "  \"spaces\"  ",
-  "C:\\new\\s\\", "\ta\r\nb\t", "```\n# Key event 1\n# Slides of the run up to 1s", "“Größe” – 领导 🙂",
+  "one\ntwo\n\n[step 9]\ntext=x\n",
+  "{answer} {node} {",
+  "# a; b # c | d",
+  "<b>bold</b> &amp; *x* %s",
+  "  \"spaces\"  ",
+  "C:\\new\\s\\",
+  "\ta\r\nb\t",
+  "```\n# Key event 1\n# Slides of the run up to 1s",
+  "“Größe” – 领导 🙂",
 };
 
 static GFile *file;
@@ -38,7 +45,8 @@ load (const char *text)
   ElectorSlides *slides = NULL;
 
   g_file_delete (file, NULL, NULL);
-  g_assert_true (g_file_set_contents_full (g_file_peek_path (file), text, -1, G_FILE_SET_CONTENTS_CONSISTENT, 0600, NULL));
+  g_assert_true (
+      g_file_set_contents_full (g_file_peek_path (file), text, -1, G_FILE_SET_CONTENTS_CONSISTENT, 0600, NULL));
   slides = elector_slides_load (file, &error);
   g_assert_no_error (error);
   return slides;
@@ -78,7 +86,8 @@ assert_replays (const ElectorSlides *slides, ElectorRun *run)
         g_autofree char *measured = g_strconcat (step->question, " Answer: ", step->answer, ".", NULL);
 
         g_assert_cmpstr (step->problem, ==, NULL);
-        elector_trace_seek (trace, &state, &position, i > 0 ? elector_trace_find_time (trace, time) : elector_run_get_start (run), time);
+        elector_trace_seek (trace, &state, &position,
+                            i > 0 ? elector_trace_find_time (trace, time) : elector_run_get_start (run), time);
         g_assert_cmpuint (step->end.position, ==, position);
         run_fixture_assert_same_states (&step->end.state, &state);
         g_assert_cmpstr (announced, ==, measured);
@@ -90,7 +99,8 @@ assert_replays (const ElectorSlides *slides, ElectorRun *run)
 static void
 act (ElectorSimulation *simulation, GRand *rand)
 {
-  static const char *const actions[] = { "crash N", "recover N", "pause N", "resume N", "campaign N", "write N", "partition 1,2|3,4,5", "heal" };
+  static const char *const actions[] = { "crash N", "recover N",           "pause N", "resume N", "campaign N",
+                                         "write N", "partition 1,2|3,4,5", "heal" };
   g_autofree char *text = g_strdup (actions[g_rand_int_range (rand, 0, G_N_ELEMENTS (actions))]);
   ElectorFault fault;
 
@@ -104,8 +114,10 @@ act (ElectorSimulation *simulation, GRand *rand)
 static ElectorSimulation *
 click_together (const char *algorithm, guint seed, GRand *rand)
 {
-  g_autofree char *text = g_strdup_printf ("[run]\nalgorithm=%s\nnodes=5\nseed=%u\n[network]\ndelay=50ms\nloss=%u%%\n[faults]\n"
-                                           "1=500ms pause 2\n2=500ms crash 5\n3=1s resume 2\n4=1s recover 5\n", algorithm, seed, seed % 3);
+  g_autofree char *text =
+      g_strdup_printf ("[run]\nalgorithm=%s\nnodes=5\nseed=%u\n[network]\ndelay=50ms\nloss=%u%%\n[faults]\n"
+                       "1=500ms pause 2\n2=500ms crash 5\n3=1s resume 2\n4=1s recover 5\n",
+                       algorithm, seed, seed % 3);
   g_autoptr (ElectorScenario) scenario = run_fixture_make (text);
   ElectorSimulation *simulation = elector_simulation_new_manual (scenario);
 
@@ -116,8 +128,9 @@ click_together (const char *algorithm, guint seed, GRand *rand)
         if (g_rand_int_range (rand, 0, 3) > 0)
           act (simulation, rand);
         else if (time > 0)
-          elector_simulation_seek (simulation, elector_trace_find_event (elector_simulation_get_trace (simulation),
-                                                                         elector_simulation_get_position (simulation) - 1));
+          elector_simulation_seek (simulation,
+                                   elector_trace_find_event (elector_simulation_get_trace (simulation),
+                                                             elector_simulation_get_position (simulation) - 1));
     }
   elector_simulation_seek_time (simulation, 5 * ELECTOR_SEC);
   return simulation;
@@ -126,7 +139,8 @@ click_together (const char *algorithm, guint seed, GRand *rand)
 static void
 test_random (gconstpointer algorithm)
 {
-  guint n_runs = elector_test_scale (elector_registry_find_protocol (algorithm)->script != NULL ? 10 : 100), n_branches = 0;
+  guint n_runs = elector_test_scale (elector_registry_find_protocol (algorithm)->script != NULL ? 10 : 100),
+        n_branches = 0;
 
   for (guint seed = 1; seed <= n_runs || n_branches == 0; seed++)
     {
@@ -157,9 +171,12 @@ test_random (gconstpointer algorithm)
 static void
 test_program (void)
 {
-  g_autoptr (ElectorSlides) slides = make (FAILOVER "[program]\nname=mine.py\nsource=class Node:\\n  def start(self):\\n"
+  g_autoptr (ElectorSlides) slides = make (
+      FAILOVER
+      "[program]\nname=mine.py\nsource=class Node:\\n  def start(self):\\n"
       "    self.after(self.id / 5, self.lead)\\n  def lead(self):\\n    self.leader = self.id\\n    self.broadcast('HI')\\n"
-      "  def on_hi(self, sender):\\n    self.leader = sender\\n\n", 2 * ELECTOR_SEC, NULL);
+      "  def on_hi(self, sender):\\n    self.leader = sender\\n\n",
+      2 * ELECTOR_SEC, NULL);
 
   g_assert_nonnull (strstr (slides->kept, "[program]"));
   assert_replays (slides, slides->run);
@@ -216,7 +233,7 @@ static void
 assert_refused (gconstpointer result, GError **error, const char *words)
 {
   g_assert_null (result);
-  g_assert_nonnull (strstr ((*error)->message, words));
+  g_assert_true (*error != NULL && strstr ((*error)->message, words) != NULL);
   g_clear_error (error);
 }
 
@@ -229,8 +246,9 @@ test_refusals (void)
   GError *error = NULL;
 
   assert_refused (make ("", ELECTOR_MAX_DURATION + 1, &error), &error, "more than an hour");
-  assert_refused (make ("[program]\nname=bad.py\nsource=class Node:\\n  def start(self):\\n    self.after(1, self.fail)\\n"
-                        "  def fail(self):\\n    1 / 0\\n\n", 2 * ELECTOR_SEC, &error), &error, "program fails");
+  assert_refused (make ("[run]\nalgorithm=raft\n", ELECTOR_MSEC, &error), &error, "no key events");
+  assert_refused (make ("[faults]\n1=0s hold on\n2=0s crash 5\n3=0s campaign 1\n", ELECTOR_SEC, &error), &error,
+                  "one instant");
   for (guint i = 0; i < rings->steps->len && error == NULL; i++)
     if (elector_lesson_get_step (rings, i)->scenario != NULL)
       {

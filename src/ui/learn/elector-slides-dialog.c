@@ -99,7 +99,7 @@ draw_cb (GtkDrawingArea *area, cairo_t *cr, int width, int height, gpointer user
   elector_drawing_begin (&pen, GTK_WIDGET (area), cr);
   pen.text_scale = 1; /* The layout is that of a page. */
   elector_picture_paint (get_picture (self), &pen, &self->layout, NULL);
-  elector_drawing_end (&pen);
+  elector_pen_clear (&pen);
 }
 
 static void
@@ -119,10 +119,12 @@ update_slide (ElectorSlidesDialog *self)
       elector_label_tell (self->caption, asks ? later : slide->caption);
     }
   else
-    elector_label_tell (self->caption, elector_lesson_get_step (self->slides->transcript->lesson, self->item)->question);
+    elector_label_tell (self->caption,
+                        elector_lesson_get_step (self->slides->transcript->lesson, self->item)->question);
   if (get_picture (self) != NULL)
     {
-      elector_picture_layout_init (&self->layout, ELECTOR_PICTURE_WIDE, &(ElectorPictureParts) { 0 }, get_picture (self), NULL);
+      elector_picture_layout_init (&self->layout, ELECTOR_PICTURE_WIDE, &(ElectorPictureParts) { 0 },
+                                   get_picture (self), NULL);
       description = elector_picture_describe (get_picture (self), &self->layout);
     }
   gtk_accessible_update_property (GTK_ACCESSIBLE (self->preview), GTK_ACCESSIBLE_PROPERTY_LABEL,
@@ -155,7 +157,8 @@ update_count (ElectorSlidesDialog *self)
   if (self->slides->run == NULL)
     g_string_append (g_string_append_c (text, '\n'), _ ("To change more than titles and texts, use a text editor."));
   else if (self->slides->n_items > ELECTOR_EVENT_LIST_MAX + 1)
-    g_string_append_printf (g_string_append_c (text, '\n'), _ ("The list is complete only up to key event %d."), ELECTOR_EVENT_LIST_MAX);
+    g_string_append_printf (g_string_append_c (text, '\n'), _ ("The list is complete only up to key event %d."),
+                            ELECTOR_EVENT_LIST_MAX);
   gtk_label_set_text (self->count, elector_slides_check_count (self->slides, &error) ? text->str : error->message);
   elector_css_class_set (self->count, "error", error != NULL);
 }
@@ -217,15 +220,18 @@ lesson_title_cb (ElectorSlidesDialog *self)
 
 /* --- Saving --- */
 
-static void response_cb (ElectorSlidesDialog *self, const char *response);
+static void response_cb (ElectorSlidesDialog *self, const char *response, GtkWindow *message);
 
 /* Offers to go back, and up to two responses. The first of them loses something. */
 static void
 ask (ElectorSlidesDialog *self, const char *heading, const char *body, const char *destructive, const char *safe)
 {
   const char *const labels[][2] = {
-    { "discard", _ ("_Discard") }, { "omit", _ ("_Save Anyway") }, { "replace", _ ("_Replace") },
-    { "save-as", _ ("Save _As…") }, { "save", gtk_button_get_label (self->save_button) },
+    { "discard", _ ("_Discard") },
+    { "omit", _ ("_Save Anyway") },
+    { "replace", _ ("_Replace") },
+    { "save-as", _ ("Save _As…") },
+    { "save", gtk_button_get_label (self->save_button) },
   };
   AdwMessageDialog *dialog = ADW_MESSAGE_DIALOG (adw_message_dialog_new (GTK_WINDOW (self), heading, body));
 
@@ -261,7 +267,8 @@ void
 elector_slides_dialog_save (ElectorSlidesDialog *self, GFile *chosen)
 {
   g_autofree char *uri = g_file_get_uri (chosen);
-  g_autofree char *complete = g_strconcat (uri, g_str_has_suffix (uri, ELECTOR_SLIDES_SUFFIX) ? "" : ELECTOR_SLIDES_SUFFIX, NULL);
+  g_autofree char *complete =
+      g_strconcat (uri, g_str_has_suffix (uri, ELECTOR_SLIDES_SUFFIX) ? "" : ELECTOR_SLIDES_SUFFIX, NULL);
   g_autoptr (GFile) file = g_file_new_for_uri (complete);
   g_autofree char *name = g_file_get_parse_name (file);
 
@@ -284,8 +291,8 @@ chosen_cb (GFile *file, gpointer user_data)
 static void
 choose_file (ElectorSlidesDialog *self)
 {
-  elector_compat_choose_file (GTK_WINDOW (self), TRUE, _ ("Save Slides"), "slides" ELECTOR_SLIDES_SUFFIX, NULL, chosen_cb,
-                              g_object_ref (self));
+  elector_compat_choose_file (GTK_WINDOW (self), TRUE, _ ("Save Slides"), "slides" ELECTOR_SLIDES_SUFFIX, NULL,
+                              chosen_cb, g_object_ref (self));
 }
 
 static void
@@ -295,8 +302,8 @@ save_checked (ElectorSlidesDialog *self)
   if (self->target == NULL)
     choose_file (self);
   else if (elector_slides_is_stale (self->slides))
-    ask (self, _ ("Replace the Changed File?"), _ ("Another program has changed this lesson. Replacing it discards those changes."),
-         "replace", "save-as");
+    ask (self, _ ("Replace the Changed File?"),
+         _ ("Another program has changed this lesson. Replacing it discards those changes."), "replace", "save-as");
   else
     write_target (self);
 }
@@ -320,7 +327,8 @@ save_action (GtkWidget *widget, const char *action_name, GVariant *parameter)
       if (!slide->is_chosen && (has_title (slide) || (slide->text != NULL && *slide->text != '\0')))
         {
           elector_event_list_select (self->events, i);
-          ask (self, _ ("Leave Out Your Text?"), _ ("Titles and texts of unchecked key events are not saved."), "omit", NULL);
+          ask (self, _ ("Leave Out Your Text?"), _ ("Titles and texts of unchecked key events are not saved."), "omit",
+               NULL);
           return;
         }
     }
@@ -328,8 +336,9 @@ save_action (GtkWidget *widget, const char *action_name, GVariant *parameter)
 }
 
 static void
-response_cb (ElectorSlidesDialog *self, const char *response)
+response_cb (ElectorSlidesDialog *self, const char *response, GtkWindow *message)
 {
+  gtk_window_set_transient_for (message, NULL); /* It may outlive this dialog, and GTK would keep the pointer. */
   if (g_str_equal (response, "discard"))
     gtk_window_destroy (GTK_WINDOW (self));
   else if (g_str_equal (response, "save"))
@@ -363,7 +372,8 @@ parent_close_cb (ElectorSlidesDialog *self)
 static void
 level_cb (ElectorSlidesDialog *self)
 {
-  gtk_orientable_set_orientation (self->columns, elector_fold_get_level (self->fold) > 0 ? GTK_ORIENTATION_HORIZONTAL : GTK_ORIENTATION_VERTICAL);
+  gtk_orientable_set_orientation (self->columns, elector_fold_get_level (self->fold) > 0 ? GTK_ORIENTATION_HORIZONTAL
+                                                                                         : GTK_ORIENTATION_VERTICAL);
 }
 
 static void
@@ -393,14 +403,15 @@ elector_slides_dialog_class_init (ElectorSlidesDialogClass *klass)
   G_OBJECT_CLASS (klass)->dispose = elector_slides_dialog_dispose;
   G_OBJECT_CLASS (klass)->finalize = elector_slides_dialog_finalize;
   GTK_WINDOW_CLASS (klass)->close_request = elector_slides_dialog_close_request;
-  g_signal_new ("saved", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 2, G_TYPE_FILE, G_TYPE_UINT);
+  g_signal_new ("saved", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 2, G_TYPE_FILE,
+                G_TYPE_UINT);
   gtk_widget_class_install_action (widget_class, "slides.save", NULL, save_action);
   gtk_widget_class_add_binding_action (widget_class, GDK_KEY_s, GDK_CONTROL_MASK, "slides.save", NULL);
   gtk_widget_class_add_binding_action (widget_class, GDK_KEY_Escape, 0, "window.close", NULL);
   ELECTOR_ENSURE_TYPES (ELECTOR_TYPE_EVENT_LIST, ELECTOR_TYPE_FOLD);
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-slides-dialog.ui");
-  ELECTOR_BIND_CHILDREN (widget_class, ElectorSlidesDialog, save_button, fold, columns, lesson_title, events, count, preview,
-                         caption, title, text, question, answer);
+  ELECTOR_BIND_CHILDREN (widget_class, ElectorSlidesDialog, save_button, fold, columns, lesson_title, events, count,
+                         preview, caption, title, text, question, answer);
   ELECTOR_BIND_CALLBACKS (widget_class, selected_cb, toggled_cb, edited_cb, question_cb, lesson_title_cb, level_cb);
 }
 
@@ -418,8 +429,10 @@ fill_list (ElectorSlidesDialog *self, guint step)
       if (i > ELECTOR_EVENT_LIST_MAX && !slide->is_chosen)
         continue;
       if (run != NULL)
-        time = elector_config_format_seconds (elector_trace_get_config (self->picture.trace), slide->beat != NULL ? slide->beat->time : 0);
-      gtk_widget_set_visible (GTK_WIDGET (elector_event_list_add (self->events, i, time, get_name (slide), slide->is_chosen)), run != NULL);
+        time = elector_config_format_seconds (elector_trace_get_config (self->picture.trace),
+                                              slide->beat != NULL ? slide->beat->time : 0);
+      gtk_widget_set_visible (
+          GTK_WIDGET (elector_event_list_add (self->events, i, time, get_name (slide), slide->is_chosen)), run != NULL);
       if (slide->is_chosen && n++ == step)
         selected = i;
     }
@@ -436,7 +449,8 @@ elector_slides_dialog_present (GtkWindow *parent, ElectorSlides *slides, guint s
   gtk_editable_set_text (self->lesson_title, slides->title);
   self->slides = slides;
   if (slides->run != NULL)
-    self->picture = (ElectorLessonPicture) { elector_run_get_scenario (slides->run), elector_run_get_trace (slides->run), G_MAXUINT };
+    self->picture = (ElectorLessonPicture) { elector_run_get_scenario (slides->run),
+                                             elector_run_get_trace (slides->run), G_MAXUINT };
   gtk_button_set_label (self->save_button, slides->file != NULL ? _ ("_Save") : _ ("_Save…"));
   gtk_widget_set_visible (GTK_WIDGET (self->question), slides->run != NULL);
   gtk_drawing_area_set_draw_func (self->preview, draw_cb, self, NULL);

@@ -135,7 +135,7 @@ elector_event_list_add (ElectorEventList *self, guint number, const char *time, 
     .row = g_object_new (GTK_TYPE_LIST_BOX_ROW, "child", box, NULL),
     .check = g_object_new (GTK_TYPE_CHECK_BUTTON, "active", is_checked, "focusable", FALSE, NULL),
     .text = g_object_new (GTK_TYPE_LABEL, "label", text, "wrap", TRUE, "wrap-mode", PANGO_WRAP_WORD_CHAR, "xalign", 0.0,
-                          "max-width-chars", 1, "hexpand", TRUE, NULL),
+                          "width-chars", 12, "max-width-chars", 12, "hexpand", TRUE, NULL),
     .time = g_object_new (GTK_TYPE_LABEL, "label", time, "visible", time != NULL, NULL),
   };
 
@@ -176,12 +176,28 @@ elector_event_list_get_checked (ElectorEventList *self)
   return numbers;
 }
 
+/* A row has a place only once the list is allocated. */
+static gboolean
+reveal_cb (GtkWidget *list, GdkFrameClock *clock, gpointer user_data)
+{
+  GtkListBoxRow *row = gtk_list_box_get_selected_row (GTK_LIST_BOX (list));
+  graphene_rect_t bounds;
+
+  if (gtk_widget_get_height (list) == 0)
+    return G_SOURCE_CONTINUE;
+  if (row != NULL && gtk_widget_compute_bounds (GTK_WIDGET (row), list, &bounds))
+    gtk_adjustment_clamp_page (gtk_list_box_get_adjustment (GTK_LIST_BOX (list)), bounds.origin.y,
+                               bounds.origin.y + 2 * bounds.size.height);
+  return G_SOURCE_REMOVE;
+}
+
 void
 elector_event_list_select (ElectorEventList *self, guint number)
 {
   gtk_list_box_set_selection_mode (self->list, GTK_SELECTION_BROWSE);
   gtk_list_box_set_activate_on_single_click (self->list, FALSE);
   gtk_list_box_select_row (self->list, find_item (self, number)->row);
+  gtk_widget_add_tick_callback (GTK_WIDGET (self->list), reveal_cb, NULL, NULL);
 }
 
 guint
