@@ -14,6 +14,9 @@
 /* Where the duration is in a graphics control block: after its introducer, label, size and flags. */
 #define DURATION_OFFSET 4
 
+/* Reserved pages take no memory until they are written, whereas a growing array leaves its copies in the heap. */
+#define RESERVED_SIZE (32 * 1024 * 1024)
+
 /* Slots in the cache of nearest colors; a prime. */
 #define CACHE_SIZE 65521
 
@@ -45,7 +48,7 @@ elector_gif_new (cairo_surface_t *surface)
   self->width = cairo_image_surface_get_width (surface);
   self->height = cairo_image_surface_get_height (surface);
   self->samples = g_hash_table_new (NULL, NULL);
-  self->data = g_byte_array_new ();
+  self->data = g_byte_array_sized_new (RESERVED_SIZE);
   size = (gsize) MAX (self->width * self->height, 1);
   self->shown = memset (g_malloc (size), UNCHANGED, size);
   self->changes = g_malloc (size);

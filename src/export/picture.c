@@ -228,7 +228,10 @@ elector_picture_layout_init (ElectorPictureLayout *self, ElectorPictureForm form
 
   first = first != NULL ? first : last;
   set_text_size (pen, form);
-  *self = (ElectorPictureLayout) { form, *parts, is_narrow ? NARROW_WIDTH : parts->size.x > 0 ? parts->size.x : WIDE_WIDTH };
+  *self = (ElectorPictureLayout) { form, *parts,
+                                   is_narrow           ? NARROW_WIDTH
+                                   : parts->size.x > 0 ? parts->size.x
+                                                       : WIDE_WIDTH };
   if (last->failovers.length > 0)
     {
       self->chart =
