@@ -78,7 +78,8 @@ make_slides (ElectorWindow *window, GFile *file)
   gpointer dialog = open_dialog (window, "win.make-slides");
   ElectorEventList *events = ui_fixture_get_child (dialog, "events");
 
-  elector_event_list_select (events, 0);
+  elector_event_list_set_checked (events, 0, TRUE);
+  g_assert_cmpuint (elector_event_list_get_selected (events), ==, 0);
   gtk_text_buffer_set_text (ui_fixture_get_child (dialog, "text"), TYPED, -1);
   elector_event_list_select (events, 2);
   gtk_drop_down_set_selected (ui_fixture_get_child (dialog, "question"), ELECTOR_SLIDE_ASKS_MESSAGES);

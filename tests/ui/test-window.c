@@ -449,7 +449,7 @@ test_export (void)
   {
     const char *page;
     guint n_subjects;
-  } pages[] = { { "learn", 0 }, { "simulate", 6 }, { "showdown", 3 }, { "lab", 0 } };
+  } pages[] = { { "learn", 0 }, { "simulate", 7 }, { "showdown", 3 }, { "lab", 0 } };
   ElectorWindow *window = ui_fixture_open_window ();
 
   for (guint i = 0; i < G_N_ELEMENTS (pages); i++)

@@ -54,7 +54,11 @@ describe (const Item *item)
 static void
 toggled_cb (ElectorEventList *self, GtkWidget *check)
 {
-  describe (get_item (self, GTK_LIST_BOX_ROW (gtk_widget_get_ancestor (check, GTK_TYPE_LIST_BOX_ROW))));
+  GtkListBoxRow *row = GTK_LIST_BOX_ROW (gtk_widget_get_ancestor (check, GTK_TYPE_LIST_BOX_ROW));
+
+  describe (get_item (self, row));
+  if (gtk_check_button_get_active (GTK_CHECK_BUTTON (check)) && gtk_list_box_get_selected_row (self->list) != NULL)
+    gtk_list_box_select_row (self->list, row);
   g_signal_emit_by_name (self, "toggled");
 }
 
