@@ -256,7 +256,8 @@ class WithoutSight(unittest.TestCase):
         self.program.act('win.toggle-play')
         self.hands.press('ctrl+comma')
         self.check_dialog()
-        for action in 'win.export', 'win.signs', 'win.run-program', 'win.help', 'win.show-help-overlay':
+        for action in ('win.export', 'win.make-slides', 'win.signs', 'win.run-program', 'win.help',
+                       'win.show-help-overlay'):
             self.program.act(action)
             self.check_dialog()
         self.program.wait_for('Main menu')[0].queryAction().doAction(0)
