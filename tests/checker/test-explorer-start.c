@@ -249,9 +249,9 @@ test_waiting_writes (void)
 static void
 test_writes_after_any_run (void)
 {
-  guint n_found = 0;
+  guint n_found = 0, n_runs = elector_test_get_stride () > 4 ? 3 : 24; /* A quarter has too few losses. */
 
-  for (guint64 seed = 1; seed <= elector_test_scale (24); seed++)
+  for (guint64 seed = 1; seed <= n_runs; seed++)
     {
       g_autoptr (ElectorScenario) faults
         = run_fixture_make_random_of (seed % 4 == 0 ? "bully" : "raft", seed, 3, 3 * ELECTOR_SEC);
@@ -270,7 +270,7 @@ test_writes_after_any_run (void)
       g_assert_true (seed % 4 != 2 || n_moves == 0);
       n_found += n_moves > 0;
     }
-  g_assert_cmpuint (n_found, >=, elector_test_scale (9));
+  g_assert_cmpuint (n_found, >=, n_runs * 9 / 24);
 }
 
 int

@@ -1057,7 +1057,7 @@ test_kinds (void)
       for (guint i = 0; i < elector_registry_get_n_protocols (); i++)
         {
           const ElectorProtocol *protocol = elector_registry_get_protocol (i);
-          guint n_sampled = elector_test_scale (protocol->script != NULL ? 0 : is_varied ? 60 : 8);
+          guint n_sampled = elector_test_scale (protocol->script != NULL ? 0 : is_varied ? 120 : 8);
           guint n_all = protocol->script != NULL ? 2 : is_varied ? 100 : 20;
 
           for (guint n = 0; n < (g_test_thorough () ? n_all : n_sampled) && !is_kafka (protocol); n++)
