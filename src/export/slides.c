@@ -456,11 +456,14 @@ append_step (GString *text, const ElectorSlides *self, guint item)
     {
       const char *reason = NULL;
       g_autofree char *question = format_question (self, item, &reason);
+      /* The caption follows the answer, unless its braces would pass for a placeholder. */
+      g_autofree char *because =
+          g_strjoin (" ", reason, strchr (slide->caption, '{') == NULL ? slide->caption : NULL, NULL);
 
       append_key (text, "ask", question);
       append_key (text, "answer", questions[slide->question].answer);
       append_key (text, "judge", questions[slide->question].judge);
-      append_key (text, "because", reason);
+      append_key (text, "because", because);
     }
   else if (slide->beat->messages != NULL && slide->beat->messages->len > 0)
     append_focus (text, self, slide);

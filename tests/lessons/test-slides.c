@@ -91,6 +91,8 @@ assert_replays (const ElectorSlides *slides, ElectorRun *run)
         g_assert_cmpuint (step->end.position, ==, position);
         run_fixture_assert_same_states (&step->end.state, &state);
         g_assert_cmpstr (announced, ==, measured);
+        if (step->question != NULL && strchr (slides->items[i].caption, '{') == NULL)
+          g_assert_true (g_str_has_suffix (step->verdict, slides->items[i].caption));
         g_assert_cmpstr (step->text, ==, step->question != NULL ? "" : slides->items[i].caption);
         elector_state_clear (&state);
       }

@@ -156,9 +156,11 @@ static void
 choose_file_action (GtkWidget *widget, const char *action_name, GVariant *parameter)
 {
   ElectorLessonExportDialog *self = ELECTOR_LESSON_EXPORT_DIALOG (widget);
-  g_autofree char *name =
-      g_strjoin (".", self->lesson != NULL && self->lesson->id != NULL ? self->lesson->id : "lesson",
-                 elector_export_formats[get_format (self)].extension, NULL);
+  const ElectorLesson *lesson = self->lesson;
+  const char *stem = lesson == NULL       ? ""
+                     : lesson->id != NULL ? lesson->id
+                                          : elector_scenario_get_title (lesson->scenario);
+  g_autofree char *name = g_strjoin (".", stem, elector_export_formats[get_format (self)].extension, NULL);
 
   if (exports_course (self))
     elector_compat_choose_folder (GTK_WINDOW (self), _ ("Export Course"), chosen_cb, g_object_ref (self));
