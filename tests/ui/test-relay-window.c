@@ -74,12 +74,16 @@ static void
 test_model_checker (void)
 {
   ElectorWindow *window = open_relay ("fail");
+  GtkLabel *sentence = NULL;
 
   elector_simulation_seek_time (ui_fixture_get_simulation (window), 9600 * ELECTOR_MSEC);
   ui_fixture_act (window, "win.ask-from-here");
   ui_fixture_wait_until (has_answer, window);
   ui_fixture_wait_frame (GTK_WIDGET (window));
-  g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (window), "Error after 4 steps: " FAILURE));
+  sentence = ui_fixture_get_child (ui_fixture_find (GTK_WIDGET (window), g_type_from_name ("ElectorQuestionView")),
+                                   "sentence");
+  g_assert_true (gtk_widget_get_mapped (GTK_WIDGET (sentence)));
+  g_assert_true (g_str_has_prefix (gtk_label_get_text (sentence), "Error after 4 steps: " FAILURE "\nStep 1: "));
   ui_fixture_close (GTK_WINDOW (window));
 }
 
