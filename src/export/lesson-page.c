@@ -77,9 +77,10 @@ record_run (Recorder *self, const ElectorLessonPicture *end)
   elector_web_page_lay_out (layouts, &(ElectorPictureParts) { 0 }, end, &picture);
   if (waits)
     json_object_set_new (run, "before", record_still (self, layouts, &picture));
-  elector_lesson_player_answer (player, OTHER_NUMBER); /* A task may follow the question. */
+  if (self->step->task != NULL) /* It follows the question, and 1 is a valid answer of every kind. */
+    elector_lesson_player_answer (player, 1);
   json_object_set_new (run, "taskNode", json_integer (elector_lesson_player_get_task_node (player)));
-  if (is_solved || player->state == ELECTOR_LESSON_WAITING)
+  if (is_solved || player->state == ELECTOR_LESSON_ASKING || player->state == ELECTOR_LESSON_WAITING)
     elector_lesson_player_advance (player);
   picture = peek_picture (self);
   json_object_set_new (run, "textDuring", mark_text (self, self->step->text, &picture));

@@ -71,6 +71,11 @@ class Pages(Folder):
                 self.assertEqual(secret in document + json.dumps(recording), not options, secret)
             self.assertEqual([len(step['runs']) for step in recording['steps']], [1, 0 if options else 1])
 
+    def test_letters_as_ids(self):
+        recording = self.export_own(HEAD + '[step 2]\ntext=B\nalgorithm=ring\nids=c,a,b\ninitiators=a\nuntil=end\n'
+                                    'ask=Who?\nanswer=node\njudge=winner\nbecause=of its id.\n')[1]
+        self.assertEqual(recording['steps'][1]['question']['right']['label'], 'Node c')
+
     def test_limits(self):
         _, recording, warning = self.export_own(HEAD + '[step 2]\ntext=B\nuntil=after 50s\nspeed=0.1\n')
         short, long = (step['runs'][0] for step in recording['steps'])

@@ -108,21 +108,15 @@ function parseSvg(markup) {
 
 /**
  * An item that a frame repeats is the same object as in the frame before.
- * @param {Track} track
- * @returns {Item[][]}
+ * @param {string} frame
+ * @param {Item[]} previous
+ * @returns {Item[]}
  */
-function decodeFrames(track) {
-  /** @type {Item[]} */
-  let items = [];
+function decodeFrame(frame, previous) {
+  return frame === "" ? previous : frame.split(",").flatMap((entry) => {
+    const fields = entry.split(" ").map(Number);
 
-  return track.frames.split(";").map((frame) => {
-    if (frame !== "")
-      items = frame.split(",").flatMap((entry) => {
-        const fields = entry.split(" ").map(Number);
-
-        return fields.length === 2 ? items.slice(fields[0], fields[0] + fields[1]) : [fields];
-      });
-    return items;
+    return fields.length === 2 ? previous.slice(fields[0], fields[0] + fields[1]) : [fields];
   });
 }
 
@@ -138,8 +132,11 @@ class Picture {
     this.elements = new Map();
     /** @type {?Track} */
     this.track = null;
-    /** @type {Item[][]} */
+    /** @type {string[]} */
     this.frames = [];
+    this.decoded = 0; // frames, the last of which has these items:
+    /** @type {Item[]} */
+    this.items = [];
   }
 
   /**
@@ -181,12 +178,15 @@ class Picture {
    * @param {number} frame
    */
   show(track, frame) {
-    if (track !== this.track) {
+    if (track !== this.track || frame + 1 < this.decoded) {
       this.track = track;
-      this.frames = decodeFrames(track);
+      this.frames = track.frames.split(";");
+      this.decoded = 0;
       this.svg.setAttribute("viewBox", `0 0 ${track.width} ${track.height}`);
     }
-    this.setItems(this.frames[frame]);
+    while (this.decoded <= frame)
+      this.items = decodeFrame(this.frames[this.decoded++], this.items);
+    this.setItems(this.items);
   }
 
   /** @param {Item[]} items */
