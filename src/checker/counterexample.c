@@ -65,16 +65,6 @@ format_event (ElectorRecord event, const ElectorConfig *config)
   return elector_record_format (&event, config);
 }
 
-/* The captions that all algorithms share report an outcome, and not the message that has led to it. */
-static gboolean
-is_common (const ElectorBeat *beat)
-{
-  for (guint i = 0; i < ELECTOR_N_BEATS; i++)
-    if (beat->text == &elector_common_beats[i])
-      return TRUE;
-  return FALSE;
-}
-
 /* Returns the captions of the key events that begin in the step, after its event unless they report that. Captions
  * about how long something has lasted are left out, because the time between two steps is arbitrary. */
 char *
@@ -97,7 +87,8 @@ elector_counterexample_format_step (const ElectorCounterexample *self, guint ste
       if (beat->time != time || beat->text == &elector_common_beats[ELECTOR_BEAT_TIMER]
           || elector_beat_has_lasted (beat) || elector_beat_repeats (beat))
         continue;
-      is_reported = is_reported || !is_common (beat) || event->kind != ELECTOR_RECORD_DELIVER;
+      /* The captions that all algorithms share report an outcome, and not the message that has led to it. */
+      is_reported = is_reported || !elector_beat_is_common (beat) || event->kind != ELECTOR_RECORD_DELIVER;
       g_string_append_printf (text, "%s%s", text->len > 0 ? " " : "",
                               elector_beat_get_sentence (elector_beats_get_until (beats, i, end, &part), config));
     }

@@ -71,13 +71,6 @@ struct _ElectorBeats
   guint n_successors;       /* how many nodes have won since it did */
 };
 
-/* Whether the beat is told by the words that every algorithm has. */
-static inline gboolean
-elector_beat_is_common (const ElectorBeat *beat)
-{
-  return beat->text >= elector_common_beats && beat->text < elector_common_beats + ELECTOR_N_BEATS;
-}
-
 static inline gboolean
 elector_beat_is (const ElectorBeat *beat, ElectorCommonBeat kind)
 {

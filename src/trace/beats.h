@@ -239,3 +239,10 @@ gboolean elector_beat_reports_rival_leaders (const ElectorBeat *self);
 gboolean elector_beat_has_lasted (const ElectorBeat *self);
 const char *elector_beat_get_sentence (const ElectorBeat *self, const ElectorConfig *config);
 guint elector_beat_count_words (const char *sentence);
+
+/* Whether the beat is told by the words that every algorithm has. */
+static inline gboolean
+elector_beat_is_common (const ElectorBeat *beat)
+{
+  return beat->text >= elector_common_beats && beat->text < elector_common_beats + ELECTOR_N_BEATS;
+}

@@ -177,7 +177,7 @@ find_caption (ElectorSimulation *simulation)
       if (beat->text == &elector_common_beats[ELECTOR_BEAT_AGREED]
           || beat->text == &elector_common_beats[ELECTOR_BEAT_ALIVE_AGREED])
         return elector_node_set_has (&beat->nodes, leader) ? beat : last;
-      if (beat->text >= elector_common_beats && beat->text < elector_common_beats + ELECTOR_N_BEATS)
+      if (elector_beat_is_common (beat))
         break;
     }
   return last;
