@@ -657,6 +657,32 @@ test_quiet (void)
   ui_fixture_close (GTK_WINDOW (window));
 }
 
+static gboolean
+is_in_popover (gpointer widget)
+{
+  return gtk_widget_get_ancestor (widget, GTK_TYPE_POPOVER) != NULL;
+}
+
+/* The button of an open diagram moves between the row and its menu. */
+static void
+test_resize_with_diagram (void)
+{
+  GtkWidget *button;
+  Fixture self;
+
+  init (&self, "why-a-leader");
+  button = ui_fixture_get_child (ui_fixture_get_child (ui_fixture_get_child (self.window, "simulate"), "controls"),
+                                 "diagram");
+  ui_fixture_act (self.window, "win.show-timeline");
+  gtk_window_set_default_size (GTK_WINDOW (self.window), 400, 700);
+  ui_fixture_wait_until (is_in_popover, button);
+  gtk_window_set_default_size (GTK_WINDOW (self.window), 1280, 800);
+  ui_fixture_wait_mapped (button);
+  g_assert_true (gtk_toggle_button_get_active (GTK_TOGGLE_BUTTON (button)));
+  g_settings_reset (elector_settings_get (), "show-timeline");
+  ui_fixture_close (GTK_WINDOW (self.window));
+}
+
 static const char *
 get_cell (Fixture *self, int column, int row)
 {
@@ -1013,6 +1039,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/lesson/wandering", test_wandering);
   g_test_add_func ("/lesson/diagram", test_diagram);
   g_test_add_func ("/lesson/quiet", test_quiet);
+  g_test_add_func ("/lesson/resize-with-diagram", test_resize_with_diagram);
   g_test_add_func ("/lesson/outcomes", test_outcomes);
   g_test_add_func ("/lesson/quoted-pass", test_quoted_pass);
   g_test_add_func ("/lesson/control", test_control);

@@ -608,8 +608,11 @@ test_random_user (void)
     {
       if (window == NULL)
         open_window ();
+      /* What an action draws depends on what is on screen, which must not shift the later actions. */
+      g_rand_set_seed_array (chance, (guint32[]) { seed, i, 0 }, 3);
       act_once (i);
       give_up_work ();
+      g_rand_set_seed_array (chance, (guint32[]) { seed, i, 1 }, 3);
       let_window_work ();
       if (i % ACTIONS_PER_WINDOW == ACTIONS_PER_WINDOW - 1)
         close_windows ();

@@ -183,6 +183,8 @@ level_cb (ElectorControls *self)
   GtkWidget *first_extra = are_several ? self->diagram : GTK_WIDGET (self->speed);
   GtkWidget *child, *next;
 
+  /* A button that moves toggles when it finds its action again. GTK aborts if it is mapped before it has a root. */
+  g_signal_handlers_block_by_func (self->diagram, update_simple, self);
   while ((child = gtk_widget_get_first_child (self->rest)) != NULL)
     move (child, self->row, self->more);
   child = level == WIDE ? self->more : level == ROOMY ? first_extra : GTK_WIDGET (self->go);
@@ -191,6 +193,7 @@ level_cb (ElectorControls *self)
       next = gtk_widget_get_next_sibling (child);
       move (child, self->rest, NULL);
     }
+  g_signal_handlers_unblock_by_func (self->diagram, update_simple, self);
   gtk_widget_set_visible (self->reset_label, level > TINY);
   gtk_widget_set_visible (self->go_label, level < ROOMY);
   gtk_widget_set_hexpand (self->more, level < ROOMY);
