@@ -418,11 +418,29 @@ elector_world_get_next_time (ElectorWorld *self)
   return MIN (get_next_fault_time (self), get_next_event_time (self));
 }
 
+/* Timers or messages that follow each other without a delay would keep time from passing for ever. The limit leaves room
+ * for all messages in flight, and for a whole election on a network without delay. */
+static G_GNUC_NO_INLINE void
+check_simultaneous (ElectorWorld *self)
+{
+  guint64 n = self->config.n_nodes, limit = FLIGHTS_MAX + n * n * n;
+  g_autofree char *count = NULL;
+
+  if (self->n_simultaneous <= limit || self->error != NULL)
+    return;
+  count = elector_format_count (limit);
+  stop (self, g_error_new (ELECTOR_ERROR, ELECTOR_ERROR_RANGE,
+                           _("the run exceeds the limit of %s events in one instant; give timers and messages a delay"),
+                           count));
+}
+
 static gboolean
 process (ElectorWorld *self, const ElectorEvent *event)
 {
   gboolean happened;
 
+  self->n_simultaneous = event->time == self->last_event_time ? self->n_simultaneous + 1 : 1;
+  self->last_event_time = event->time;
   self->time = MAX (self->time, event->time);
   if (elector_event_get_priority (event) == ELECTOR_PRIORITY_MESSAGE)
     happened = elector_world_arrive (self, event);
@@ -434,6 +452,8 @@ process (ElectorWorld *self, const ElectorEvent *event)
     happened = wake (self, event);
   if (happened)
     self->n_events++;
+  if (G_UNLIKELY (self->n_simultaneous > FLIGHTS_MAX))
+    check_simultaneous (self);
   return happened;
 }
 

@@ -80,6 +80,8 @@ typedef struct
   guint64 n_events; /* how many have happened, faults included */
   gboolean is_held; /* only faults happen */
   GError *error;    /* of the step that failed, or NULL; owned */
+  ElectorTime last_event_time;
+  guint64 n_simultaneous; /* events at that time */
   ElectorRecord first_node_error; /* the first ERROR record, or zeros */
   gboolean is_strict;             /* an ERROR of a node stops the whole world, as any other failure does */
   ElectorRng rng;   /* the network's; each node has its own */

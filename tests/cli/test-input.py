@@ -152,6 +152,13 @@ class Limits(FileCase):
                             words=['limit of 2,000,000 messages'])
         self.assertFalse(path.exists())
 
+    def test_loops_without_delay(self):
+        for body in 'self.after(0, self.start)', 'self.send(self.id, "PING")':
+            program = self.folder / 'loop.py'
+            program.write_text(f'class Node:\n  def start(self): {body}\n  def on_ping(self, sender): {body}\n')
+            self.assert_refused('draw', '-a', str(program), '--set=delay=0s', '-o', str(self.folder / 'loop.gif'),
+                                words=['limit of 2,000,125 events in one instant'])
+
     def test_events_in_an_export(self):
         path = self.folder / 'log.csv'
         run = ['draw', '-a', 'raft', '-n', '50', '--set=heartbeat=10ms', '-u', '100s', '--all', '-o', str(path)]
