@@ -13,6 +13,8 @@
 
 #define END_MARK "# Slides of the run up to "
 #define EVENT_MARK "# Key event "
+#define WORDING_MARK "# Checksum of the generated questions: "
+#define CHECKSUM_DIGITS 8
 #define UTF8_BOM "\xef\xbb\xbf"
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (ElectorKeyReader, elector_key_reader_clear)
@@ -120,12 +122,10 @@ make_scenario (ElectorRun *played)
 static gboolean
 play (ElectorRun *run, ElectorTime end, GError **error)
 {
-  for (ElectorTime time = 0; time < end + ELECTOR_SEC; time += ELECTOR_SEC)
-    {
-      elector_run_advance (run, MIN (time, end));
-      if (!elector_trace_check_complete (elector_run_get_trace (run), error))
-        return FALSE;
-    }
+  while (elector_run_step (run, end))
+    if (!elector_trace_check_complete (elector_run_get_trace (run), error))
+      return FALSE;
+  elector_run_advance (run, end);
   return elector_run_get_error (run) == NULL
          || elector_refuse (error, ELECTOR_ERROR_RANGE, _ ("A run that stops with an error cannot become slides: %s"),
                             elector_run_get_error (run)->message);
@@ -469,16 +469,41 @@ append_step (GString *text, const ElectorSlides *self, guint item)
     append_focus (text, self, slide);
 }
 
+/* Returns the lines of steps that are the same in every language and release. The others yield the checksum, which
+ * tells generated wording from the user's; it is NULL if there are none. */
+static char *
+strip_wording (const char *steps, char **checksum)
+{
+  g_auto (GStrv) lines = g_strsplit_set (steps, "\r\n", -1);
+  g_autoptr (GString) wording = g_string_new (NULL);
+  GString *rest = g_string_new (NULL);
+  g_autofree char *digest = NULL;
+
+  for (char **line = lines; *line != NULL; line++)
+    if (g_str_has_prefix (*line, "ask=") || g_str_has_prefix (*line, "because="))
+      g_string_append (wording, *line);
+    else if (**line != '\0' && !g_str_has_prefix (*line, WORDING_MARK))
+      g_string_append_printf (rest, "%s\n", *line);
+  digest = g_compute_checksum_for_string (G_CHECKSUM_SHA256, wording->str, -1);
+  if (checksum != NULL)
+    *checksum = wording->len > 0 ? g_strdup_printf (WORDING_MARK "%.*s", CHECKSUM_DIGITS, digest) : NULL;
+  return g_string_free (rest, FALSE);
+}
+
 static char *
 format_steps (const ElectorSlides *self)
 {
   g_autofree char *end = elector_format_duration (elector_run_get_time (self->run));
+  g_autofree char *checksum = NULL;
   GString *text = g_string_new (NULL);
 
   g_string_append_printf (text, END_MARK "%s\n", end);
   for (guint i = 0; i < self->n_items; i++)
     if (self->items[i].is_chosen)
       append_step (text, self, i);
+  g_free (strip_wording (text->str, &checksum));
+  if (checksum != NULL)
+    g_string_append_printf (text, "\n%s\n", checksum);
   g_string_replace (text, "\n", find_newline (self->kept), 0);
   return g_string_free (text, FALSE);
 }
@@ -597,13 +622,23 @@ find_mark (char *text, const char *mark)
   return text;
 }
 
-/* Succeeds only if writing the steps again gives the same text, so that no edit by hand is lost. */
+/* Whether writing the steps again loses no edit by hand. */
+static gboolean
+is_generated (const ElectorSlides *self, char *steps)
+{
+  g_autofree char *checksum = NULL;
+  g_autofree char *again = format_steps (self);
+  g_autofree char *expected = strip_wording (again, NULL);
+  g_autofree char *found = strip_wording (steps, &checksum);
+
+  return g_str_equal (expected, found) && (checksum == NULL || find_mark (steps, checksum) != NULL);
+}
+
 static gboolean
 read_events (ElectorSlides *self, ElectorLesson *lesson, ElectorKeyReader *reader)
 {
   char *steps = find_mark (self->kept, END_MARK), *mark = steps;
   g_autofree char *line = steps != NULL ? g_strndup (steps, strcspn (steps, "\r\n")) : NULL;
-  g_autofree char *again = NULL, *found = g_strdup (steps);
   ElectorTime end = 0;
 
   if (steps == NULL || !elector_parse_duration (line + strlen (END_MARK), &end, NULL)
@@ -620,8 +655,7 @@ read_events (ElectorSlides *self, ElectorLesson *lesson, ElectorKeyReader *reade
       enter_step (reader, i);
       read_slide (&self->items[item], reader);
     }
-  again = format_steps (self);
-  if (!g_str_equal (g_strchomp (again), g_strchomp (found)))
+  if (!is_generated (self, steps))
     return FALSE;
   *steps = '\0';
   return TRUE;

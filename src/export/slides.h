@@ -2,8 +2,8 @@
 
 /* Slides: a lesson whose steps play a run from one key event to the next.
  *
- * Comments in the file name the key events. As long as its steps are exactly what this code would write, they can be
- * chosen anew. Of any other lesson, only the lines of titles and texts are rewritten. */
+ * Comments in the file name the key events. As long as its steps are what this code would write, in any language, they
+ * can be chosen anew. Of any other lesson, only the lines of titles and texts are rewritten. */
 
 #pragma once
 

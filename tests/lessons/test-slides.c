@@ -231,6 +231,31 @@ test_typed (void)
     }
 }
 
+/* A question that another language or release has worded can be generated again; the user's own must stay. */
+static void
+test_wording (void)
+{
+  g_autoptr (ElectorSlides) made = make (FAILOVER, 3 * ELECTOR_SEC, NULL);
+  g_autoptr (ElectorSlides) older = NULL, edited = NULL;
+  g_autoptr (GString) source = NULL;
+  g_autofree char *text = NULL, *kept = NULL;
+
+  made->items[made->n_items - 1].question = ELECTOR_SLIDE_ASKS_WINNER;
+  made->items[made->n_items - 1].caption = "Knoten 4 ist Leader.";
+  text = format (made);
+  g_assert_nonnull (strstr (text, "Knoten 4"));
+  older = load (text);
+  g_assert_nonnull (older->run);
+  g_assert_cmpint (older->items[older->n_items - 1].question, ==, ELECTOR_SLIDE_ASKS_WINNER);
+
+  source = g_string_new (text);
+  g_assert_cmpuint (g_string_replace (source, "Which node will lead?", "Who wins?", 0), ==, 1);
+  edited = load (source->str);
+  kept = format (edited);
+  g_assert_null (edited->run);
+  g_assert_cmpstr (kept, ==, source->str);
+}
+
 static void
 assert_refused (gconstpointer result, GError **error, const char *words)
 {
@@ -248,6 +273,10 @@ test_refusals (void)
   GError *error = NULL;
 
   assert_refused (make ("", ELECTOR_MAX_DURATION + 1, &error), &error, "more than an hour");
+  assert_refused (make ("[program]\nname=mine.py\nsource=class Node:\\n  def start(self):\\n    "
+                        "self.after(0, self.start)\\n\n",
+                        ELECTOR_SEC, &error),
+                  &error, "2,000,125 events in one instant");
   assert_refused (make ("[run]\nalgorithm=raft\n", ELECTOR_MSEC, &error), &error, "no key events");
   assert_refused (make ("[faults]\n1=0s hold on\n2=0s crash 5\n3=0s campaign 1\n", ELECTOR_SEC, &error), &error,
                   "one instant");
@@ -285,6 +314,7 @@ main (int argc, char **argv)
       g_test_add_data_func (path, elector_registry_get_protocol (i)->id, test_random);
     }
   g_test_add_func ("/slides/typed", test_typed);
+  g_test_add_func ("/slides/wording", test_wording);
   g_test_add_func ("/slides/program", test_program);
   g_test_add_func ("/slides/refusals", test_refusals);
   status = g_test_run ();
