@@ -24,7 +24,7 @@ elector_web_page_describe_limits (void)
 {
   return g_strdup_printf (
       _ ("Steps past a limit have a still picture instead of an animation. The limits are %u nodes, "
-         "%u minutes for a step, and %u minutes or %u MB for a page."),
+         "%u minutes for a step, %u minutes or %u MB for a page, and the trace limit for a run."),
       MAX_NODES, MAX_STEP_MINUTES, MAX_PAGE_MINUTES, MAX_PAGE_MEGABYTES);
 }
 
