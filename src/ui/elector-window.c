@@ -379,7 +379,8 @@ show_moment_action (GtkWidget *widget, const char *name, GVariant *parameter)
 
   g_variant_get (parameter, "(&sxb)", &id, &time, &plays);
   scenario = elector_library_load (id, NULL);
-  if (scenario != NULL)
+  /* A button acts a moment after its key was pressed, and may have lost its time by then. */
+  if (scenario != NULL && time != ELECTOR_NEVER)
     show_run_cb (ELECTOR_WINDOW (widget), scenario, time, plays);
 }
 

@@ -705,6 +705,19 @@ test_close (void)
   ui_fixture_close (GTK_WINDOW (window));
 }
 
+/* A line of code that never runs has no moment to show. */
+static void
+test_no_moment (void)
+{
+  ElectorWindow *window = ui_fixture_open_window ();
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
+
+  gtk_widget_activate_action (GTK_WIDGET (window), "win.show-moment", "(sxb)", "etcd", (gint64) ELECTOR_SEC, FALSE);
+  gtk_widget_activate_action (GTK_WIDGET (window), "win.show-moment", "(sxb)", "etcd", ELECTOR_NEVER, FALSE);
+  g_assert_cmpint (elector_simulation_get_time (simulation), ==, ELECTOR_SEC);
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
 int
 main (int argc, char **argv)
 {
@@ -730,5 +743,6 @@ main (int argc, char **argv)
   g_test_add_func ("/learn/missing-scenarios", test_missing_scenarios);
   g_test_add_func ("/learn/brief", test_brief);
   g_test_add_func ("/learn/close", test_close);
+  g_test_add_func ("/learn-page/no-moment", test_no_moment);
   return g_test_run ();
 }
