@@ -64,7 +64,7 @@ struct _ElectorWindow
   ElectorFiles files;
   ElectorHall hall;
 
-  AdwToast *undo_toast; /* weak */
+  AdwToast *offer_toast; /* weak */
   gboolean was_click;        /* the last input was a click or a touch, not a key */
   gboolean is_focus_clicked; /* no key has moved the focus since the last click */
 
@@ -312,11 +312,11 @@ change_speed_action (GtkWidget *widget, const char *name, GVariant *parameter)
 
 /* At most one of these is shown or waits to be: offers to undo do not add up. */
 static void
-dismiss_undo_toast (ElectorWindow *self)
+dismiss_offer (ElectorWindow *self)
 {
-  if (self->undo_toast != NULL)
-    adw_toast_dismiss (self->undo_toast);
-  g_clear_weak_pointer (&self->undo_toast);
+  if (self->offer_toast != NULL)
+    adw_toast_dismiss (self->offer_toast);
+  g_clear_weak_pointer (&self->offer_toast);
 }
 
 /* Undo, or redo: in the text that is being edited, or else in the run. */
@@ -327,7 +327,7 @@ undo_action (GtkWidget *widget, const char *name, GVariant *parameter)
 
   if (!g_str_equal (name, "win.undo-run") && elector_window_undo_text (self, g_str_equal (name, "win.redo")))
     return;
-  dismiss_undo_toast (self);
+  dismiss_offer (self);
   (g_str_equal (name, "win.redo") ? elector_player_redo : elector_player_undo) (get_player (self));
 }
 
@@ -647,7 +647,7 @@ page_cb (ElectorWindow *self)
   gtk_label_set_label (self->page_label, adw_view_stack_page_get_title (adw_view_stack_get_page (self->pages, page)));
   gtk_widget_set_visible (self->back, FALSE);
   update_presented_page (self);
-  dismiss_undo_toast (self);
+  dismiss_offer (self);
   update_titles (self);
   update_actions (self);
   update_save_shortcuts (self);
@@ -707,21 +707,27 @@ place_toasts_cb (ElectorWindow *self, GtkWidget *toasts, GdkRectangle *place, Gt
   return TRUE;
 }
 
-/* Says what has just happened, and offers an action that takes it back; except in presentation mode. */
+/* Says what has just happened, and offers an action in place of an earlier offer; except in presentation mode. */
 void
-elector_window_offer_undo (ElectorWindow *self, const char *text, const char *action)
+elector_window_offer (ElectorWindow *self, const char *text, const char *label, const char *action)
 {
   AdwToast *toast;
 
-  dismiss_undo_toast (self);
+  dismiss_offer (self);
   if (self->hall.on)
     return;
   toast = elector_toast_new (text);
-  adw_toast_set_button_label (toast, _("_Undo"));
+  adw_toast_set_button_label (toast, label);
   adw_toast_set_action_name (toast, action);
-  g_set_weak_pointer (&self->undo_toast, toast);
+  g_set_weak_pointer (&self->offer_toast, toast);
   elector_speech_say (self, text);
   adw_toast_overlay_add_toast (self->toasts, toast);
+}
+
+void
+elector_window_offer_undo (ElectorWindow *self, const char *text, const char *action)
+{
+  elector_window_offer (self, text, _("_Undo"), action);
 }
 
 static void
@@ -742,9 +748,9 @@ static void
 can_undo_cb (ElectorWindow *self)
 {
   update_actions (self);
-  if (!elector_player_can_undo (get_player (self)) && self->undo_toast != NULL
-      && g_str_equal (adw_toast_get_action_name (self->undo_toast), "win.undo-run"))
-    dismiss_undo_toast (self);
+  if (!elector_player_can_undo (get_player (self)) && self->offer_toast != NULL
+      && g_str_equal (adw_toast_get_action_name (self->offer_toast), "win.undo-run"))
+    dismiss_offer (self);
 }
 
 static void
@@ -953,7 +959,7 @@ elector_window_dispose (GObject *object)
   if (self->branch_button != NULL)
     elector_view_set_simulation (self->branch_button, NULL);
   g_clear_weak_pointer (&self->left_from);
-  g_clear_weak_pointer (&self->undo_toast);
+  g_clear_weak_pointer (&self->offer_toast);
   elector_hall_clear (&self->hall);
   elector_files_clear (&self->files);
   gtk_widget_dispose_template (GTK_WIDGET (self), ELECTOR_TYPE_WINDOW);
@@ -994,7 +1000,7 @@ hall_action (GtkWidget *widget, const char *name, GVariant *parameter)
 
   if (self->hall.page == NULL)
     show_simulate (self);
-  dismiss_undo_toast (self);
+  dismiss_offer (self);
   elector_hall_set_on (&self->hall, !self->hall.on);
 }
 

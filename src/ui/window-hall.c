@@ -62,6 +62,14 @@ go_back (ElectorHall *self)
     page->previous (self->page);
 }
 
+static gboolean
+jump (ElectorHall *self, gboolean to_last)
+{
+  ElectorPresentableInterface *page = ELECTOR_PRESENTABLE_GET_IFACE (self->page);
+
+  return page->jump != NULL && page->jump (self->page, to_last);
+}
+
 /* What remotes send, too. */
 static gboolean
 key_cb (ElectorHall *self, guint key, guint code, GdkModifierType state)
@@ -84,6 +92,9 @@ key_cb (ElectorHall *self, guint key, guint code, GdkModifierType state)
     case GDK_KEY_Left:
       go_back (self);
       return TRUE;
+    case GDK_KEY_Home:
+    case GDK_KEY_End:
+      return jump (self, key == GDK_KEY_End);
     case GDK_KEY_b:
     case GDK_KEY_B:
     case GDK_KEY_period:

@@ -208,6 +208,7 @@ slides_saved_cb (ElectorWindow *window, GFile *file, guint step)
   open_document (self, file);
   if (step > 0 && self->lesson != NULL)
     gtk_widget_activate_action (self->lesson_bar, "lesson.start-at", "u", step);
+  elector_window_offer (window, _("Slides saved"), _("_Present"), "win.hall");
 }
 
 /* New slides cover the whole branch, wherever the cursor is. */

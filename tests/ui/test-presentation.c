@@ -464,6 +464,22 @@ test_failover_chart (void)
   ui_fixture_close (GTK_WINDOW (self.window));
 }
 
+static void
+test_home_and_end (void)
+{
+  Fixture self;
+
+  open_window (&self, 1366, 768);
+  show_step (&self, "why-a-leader", 3);
+  ui_fixture_act (self.window, "win.hall");
+  press (&self, GDK_KEY_End);
+  g_assert_cmpuint (self.player->step + 1, ==, self.player->lesson->steps->len);
+  press (&self, GDK_KEY_Home);
+  g_assert_cmpuint (self.player->step, ==, 0);
+  g_assert_true (self.player->is_presented && self.player->state != ELECTOR_LESSON_WANDERING);
+  ui_fixture_close (GTK_WINDOW (self.window));
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -473,6 +489,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/presentation/failover-chart", test_failover_chart);
   g_test_add_func ("/presentation/challenges", test_challenges);
   g_test_add_func ("/presentation/page-up", test_page_up);
+  g_test_add_func ("/presentation/home-and-end", test_home_and_end);
   g_test_add_func ("/presentation/node-size", test_node_size);
   g_test_add_func ("/presentation/extras", test_extras);
   g_test_add_func ("/presentation/point", test_point);

@@ -84,6 +84,10 @@ make_slides (ElectorWindow *window, GFile *file)
   elector_event_list_select (events, 2);
   gtk_drop_down_set_selected (ui_fixture_get_child (dialog, "question"), ELECTOR_SLIDE_ASKS_MESSAGES);
   assert_text (dialog, "");
+  elector_event_list_set_checked (events, 1, TRUE);
+  g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (events), "Slide 3 · Question"));
+  elector_event_list_set_checked (events, 1, FALSE);
+  g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (events), "Slide 2 · Question"));
   gtk_window_close (dialog);
   respond ("Save the Slides?", "_Keep Editing");
   gtk_window_close (GTK_WINDOW (window));
@@ -96,6 +100,7 @@ make_slides (ElectorWindow *window, GFile *file)
   elector_slides_dialog_save (dialog, file);
   g_assert_true (has (file, "judge=election-messages"));
   g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (window), TYPED));
+  g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (window), "Slides saved"));
   gtk_widget_activate_action (GTK_WIDGET (window), "win.make-slides", NULL); /* Edit Slides has taken its place. */
   g_assert_null (find_window (ELECTOR_TYPE_SLIDES_DIALOG));
 }

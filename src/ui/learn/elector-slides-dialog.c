@@ -22,6 +22,7 @@ struct _ElectorSlidesDialog
   AdwWindow parent_instance;
 
   ElectorSlides *slides;
+  GArray *listed;      /* of guint: the items that have a row */
   guint item;          /* the selected one */
   gboolean is_filling; /* The fields are set by code, not by the user. */
   gboolean is_modified;
@@ -109,7 +110,8 @@ update_slide (ElectorSlidesDialog *self)
   gboolean asks = slide->question != ELECTOR_SLIDE_NO_QUESTION;
   g_autoptr (GError) error = NULL;
   g_autofree char *answer = asks ? elector_slides_format_answer (self->slides, self->item, &error) : NULL;
-  g_autofree char *later = g_strdup_printf (_ ("After the answer: %s"), slide->caption);
+  g_autofree char *later =
+      g_strdup_printf (_ ("The question shows the moment before. The caption follows the answer: %s"), slide->caption);
   g_autofree char *description = NULL;
 
   if (self->slides->run != NULL)
@@ -147,6 +149,22 @@ selected_cb (ElectorSlidesDialog *self)
 }
 
 static void
+number_slides (ElectorSlidesDialog *self)
+{
+  for (guint i = 0, n = 0; i < self->listed->len; i++)
+    {
+      guint item = g_array_index (self->listed, guint, i);
+      const ElectorSlide *slide = &self->slides->items[item];
+      g_autofree char *heading = NULL;
+
+      if (slide->is_chosen)
+        heading = g_strdup_printf (
+            slide->question != ELECTOR_SLIDE_NO_QUESTION ? _ ("Slide %u · Question") : _ ("Slide %u"), ++n);
+      elector_event_list_set_heading (self->events, item, heading);
+    }
+}
+
+static void
 update_count (ElectorSlidesDialog *self)
 {
   guint n = elector_slides_count_before (self->slides, self->slides->n_items);
@@ -161,6 +179,7 @@ update_count (ElectorSlidesDialog *self)
                             ELECTOR_EVENT_LIST_MAX);
   gtk_label_set_text (self->count, elector_slides_check_count (self->slides, &error) ? text->str : error->message);
   elector_css_class_set (self->count, "error", error != NULL);
+  number_slides (self);
 }
 
 /* --- Changes --- */
@@ -197,6 +216,7 @@ edited_cb (ElectorSlidesDialog *self, gpointer field)
     {
       slide->question = gtk_drop_down_get_selected (self->question);
       selected_cb (self);
+      number_slides (self);
     }
   self->is_modified = TRUE;
   elector_event_list_set_checked (self->events, self->item, TRUE);
@@ -391,6 +411,7 @@ elector_slides_dialog_finalize (GObject *object)
 
   elector_state_clear (&self->picture.state);
   g_clear_pointer (&self->slides, elector_slides_free);
+  g_clear_pointer (&self->listed, g_array_unref);
   g_clear_object (&self->target);
   G_OBJECT_CLASS (elector_slides_dialog_parent_class)->finalize (object);
 }
@@ -421,6 +442,7 @@ fill_list (ElectorSlidesDialog *self, guint step)
   ElectorRun *run = self->slides->run;
   guint selected = 0;
 
+  self->listed = g_array_new (FALSE, FALSE, sizeof (guint));
   for (guint i = 0, n = 0; i < self->slides->n_items; i++)
     {
       const ElectorSlide *slide = &self->slides->items[i];
@@ -428,6 +450,7 @@ fill_list (ElectorSlidesDialog *self, guint step)
 
       if (i > ELECTOR_EVENT_LIST_MAX && !slide->is_chosen)
         continue;
+      g_array_append_val (self->listed, i);
       if (run != NULL)
         time = elector_config_format_seconds (elector_trace_get_config (self->picture.trace),
                                               slide->beat != NULL ? slide->beat->time : 0);

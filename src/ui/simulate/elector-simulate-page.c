@@ -866,12 +866,24 @@ show_previous (ElectorPresentable *page)
     gtk_widget_activate_action (GTK_WIDGET (page), "moves.previous", "(uuu)", ELECTOR_LANDMARK_BEAT, 0, 0);
 }
 
+/* Moving only the run would leave a step's text above another picture. */
+static gboolean
+jump (ElectorPresentable *page, gboolean to_last)
+{
+  ElectorLessonBar *bar = ELECTOR_SIMULATE_PAGE (page)->lesson_bar;
+
+  return elector_lesson_bar_get_step (bar) != NULL
+         && gtk_widget_activate_action (GTK_WIDGET (bar), "lesson.start-at", "u",
+                                        to_last ? elector_lesson_bar_get_lesson (bar)->steps->len - 1 : 0);
+}
+
 static void
 presentable_init (ElectorPresentableInterface *iface)
 {
   iface->present = present;
   iface->next = show_next;
   iface->previous = show_previous;
+  iface->jump = jump;
   iface->is_at_end = is_at_end;
 }
 

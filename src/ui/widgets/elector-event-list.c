@@ -9,6 +9,7 @@ typedef struct
   guint number;
   GtkListBoxRow *row;
   GtkCheckButton *check;
+  GtkLabel *heading;
   GtkLabel *text;
   GtkLabel *time;
 } Item;
@@ -43,9 +44,10 @@ find_item (ElectorEventList *self, guint number)
 static void
 describe (const Item *item)
 {
-  g_autofree char *name = g_strjoin (" ", gtk_label_get_text (item->text), gtk_label_get_text (item->time), NULL);
+  g_autofree char *name = g_strjoin (" ", gtk_label_get_text (item->heading), gtk_label_get_text (item->text),
+                                     gtk_label_get_text (item->time), NULL);
 
-  gtk_accessible_update_property (GTK_ACCESSIBLE (item->row), GTK_ACCESSIBLE_PROPERTY_LABEL, g_strchomp (name), -1);
+  gtk_accessible_update_property (GTK_ACCESSIBLE (item->row), GTK_ACCESSIBLE_PROPERTY_LABEL, g_strstrip (name), -1);
   gtk_accessible_update_property (GTK_ACCESSIBLE (item->check), GTK_ACCESSIBLE_PROPERTY_LABEL, name, -1);
   gtk_accessible_update_state (GTK_ACCESSIBLE (item->row), GTK_ACCESSIBLE_STATE_CHECKED,
                                gtk_check_button_get_active (item->check), -1);
@@ -134,18 +136,24 @@ GtkCheckButton *
 elector_event_list_add (ElectorEventList *self, guint number, const char *time, const char *text, gboolean is_checked)
 {
   GtkBox *box = g_object_new (GTK_TYPE_BOX, "spacing", 6, "margin-top", 4, "margin-bottom", 4, NULL);
+  GtkBox *texts =
+      g_object_new (GTK_TYPE_BOX, "orientation", GTK_ORIENTATION_VERTICAL, "valign", GTK_ALIGN_CENTER, NULL);
   Item item = {
     .number = number,
     .row = g_object_new (GTK_TYPE_LIST_BOX_ROW, "child", box, NULL),
     .check = g_object_new (GTK_TYPE_CHECK_BUTTON, "active", is_checked, "focusable", FALSE, NULL),
+    .heading = g_object_new (GTK_TYPE_LABEL, "visible", FALSE, "xalign", 0.0, NULL),
     .text = g_object_new (GTK_TYPE_LABEL, "label", text, "wrap", TRUE, "wrap-mode", PANGO_WRAP_WORD_CHAR, "xalign", 0.0,
                           "width-chars", 12, "max-width-chars", 12, "hexpand", TRUE, NULL),
     .time = g_object_new (GTK_TYPE_LABEL, "label", time, "visible", time != NULL, NULL),
   };
 
   gtk_widget_add_css_class (GTK_WIDGET (item.time), "numeric");
+  gtk_widget_add_css_class (GTK_WIDGET (item.heading), "caption-heading");
+  gtk_box_append (texts, GTK_WIDGET (item.heading));
+  gtk_box_append (texts, GTK_WIDGET (item.text));
   gtk_box_append (box, GTK_WIDGET (item.check));
-  gtk_box_append (box, GTK_WIDGET (item.text));
+  gtk_box_append (box, GTK_WIDGET (texts));
   gtk_box_append (box, GTK_WIDGET (item.time));
   describe (&item);
   g_signal_connect_object (item.check, "toggled", G_CALLBACK (toggled_cb), self, G_CONNECT_SWAPPED);
@@ -160,6 +168,16 @@ elector_event_list_set_text (ElectorEventList *self, guint number, const char *t
   const Item *item = find_item (self, number);
 
   gtk_label_set_text (item->text, text);
+  describe (item);
+}
+
+void
+elector_event_list_set_heading (ElectorEventList *self, guint number, const char *heading)
+{
+  const Item *item = find_item (self, number);
+
+  gtk_label_set_text (item->heading, heading != NULL ? heading : "");
+  gtk_widget_set_visible (GTK_WIDGET (item->heading), heading != NULL);
   describe (item);
 }
 

@@ -20,6 +20,9 @@ void elector_event_list_clear (ElectorEventList *self);
 GtkCheckButton *elector_event_list_add (ElectorEventList *self, guint number, const char *time, const char *text,
                                         gboolean is_checked);
 void elector_event_list_set_text (ElectorEventList *self, guint number, const char *text);
+
+/* Shows a short heading above a row's text, or none for NULL. */
+void elector_event_list_set_heading (ElectorEventList *self, guint number, const char *heading);
 void elector_event_list_set_checked (ElectorEventList *self, guint number, gboolean is_checked);
 
 /* Returns a new array of guint. */

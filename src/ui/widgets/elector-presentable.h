@@ -27,6 +27,9 @@ struct _ElectorPresentableInterface
   void (*next) (ElectorPresentable *self);     /* Page Down */
   void (*previous) (ElectorPresentable *self); /* Page Up */
 
+  /* Home and End. Returns FALSE if the key keeps its usual meaning. May be NULL. */
+  gboolean (*jump) (ElectorPresentable *self, gboolean to_last);
+
   /* Whether the page has nothing more to show. The next one of several opened files then takes the place of next().
    * May be NULL. */
   gboolean (*is_at_end) (ElectorPresentable *self);
