@@ -114,7 +114,7 @@ class CommandLine(unittest.TestCase):
 
     def test_animation_and_page(self):
         for name in 'run.gif', 'run.html':
-            succeed('elector-cli', 'draw', 'leader-crash', '--until=1s', '-o', name)
+            succeed('elector-cli', 'draw', '--fault=500ms crash 5', '--until=1s', '-o', name)
         with Image.open(outside(HOME / 'run.gif')) as animation:
             animation.seek(20)
             self.assertEqual(animation.convert('RGB').size, (960, 540))
