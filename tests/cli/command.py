@@ -3,6 +3,7 @@
 
 import json
 import os
+import signal
 import subprocess
 import sys
 import unittest
@@ -140,6 +141,10 @@ class TapResult(unittest.TestResult):
 
 def run_suite(suite):
     """Prints TAP, and returns the exit status. The plan comes last, because skipped subtests add lines."""
+    # Under nohup or in a background job, the programs would inherit that these are ignored. Handlers are not inherited.
+    for name in 'SIGHUP', 'SIGINT':
+        if hasattr(signal, name) and signal.getsignal(signal.Signals[name]) == signal.SIG_IGN:
+            signal.signal(signal.Signals[name], lambda *_: None)
     result = TapResult()
     suite.run(result)
     if result.n_lines == 0:

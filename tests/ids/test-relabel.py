@@ -34,7 +34,7 @@ NOT_NODES = re.compile('|'.join([
     r'|minority of|first of|index|incarnation|leaderCommit):? '
     r'(?:up to )?\d+(?: to \d+|, not \d+)?',
     r'(?<=nextIndex for node ) to \d+',
-    r'[\d,]+ (?:connected |more |accepted )?(?:nodes?|groups|entries|leaders|elections|writes?|times|steps?'
+    r'[\d,]+ (?:connected |more |accepted |committed )?(?:nodes?|groups|entries|leaders|elections|writes?|times|steps?'
     r'|states?|bits)',
 ]), re.IGNORECASE)
 
