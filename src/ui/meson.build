@@ -131,6 +131,8 @@ subdir('textbook')
 # A library of its own, so that tests of widgets can link it.
 ui_lib = static_library('elector-ui', ui_sources,
   c_pch: toolkit_header,
+  # Under the sanitizers, optimizing the window takes longer than testing it.
+  c_args: get_option('b_sanitize') == 'none' ? [] : ['-O0', '-U_FORTIFY_SOURCE'],
   dependencies: ui_deps,
 )
 

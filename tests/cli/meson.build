@@ -1,9 +1,15 @@
 cli_env = test_env
 cli_env.set('ELECTOR_DATADIR', meson.project_source_root() / 'data')
 
+# Under the sanitizers, these take millions of events or thousands of frames through code that other tests cover.
+omitted = get_option('b_sanitize') == 'none' ? {} : {
+  'input': ['--except', 'Limits.test_events_in_an_export', 'Limits.test_loops_without_delay'],
+  'lesson': ['--except', 'Lesson.test_no_named_node_is_faded', 'Lesson.test_web_page'],
+}
+
 foreach name : ['check', 'completion', 'consent', 'input', 'kafka-commands', 'lesson-elections', 'marks', 'points']
   test(name, python,
-    args: [files('test-@0@.py'.format(name)), elector_cli],
+    args: [files('test-@0@.py'.format(name)), elector_cli, omitted.get(name, [])],
     env: cli_env,
     protocol: 'tap',
     suite: name in ['check', 'marks', 'points'] ? ['cli', 'unsanitized'] : 'cli',
@@ -24,7 +30,7 @@ foreach name, selection : {'cli-sample': cli_sample, 'cli': ['--except'] + cli_s
 endforeach
 
 test('cli-lesson', python,
-  args: [files('test-lesson.py'), elector_cli],
+  args: [files('test-lesson.py'), elector_cli, omitted.get('lesson', [])],
   env: cli_env,
   protocol: 'tap',
   suite: 'cli',

@@ -6,6 +6,7 @@
 #include "log-fixture.h"
 #include "run-fixture.h"
 #include "run/scenario-names.h"
+#include "size.h"
 
 #include <string.h>
 
@@ -1366,10 +1367,14 @@ test_spoiled_files (void)
     }
 }
 
+/* At the quick size, the tests take turns at the lessons. */
 static void
 add_lessons (const char *name, GTestDataFunc test)
 {
-  for (gsize i = 0; i < G_N_ELEMENTS (lesson_ids); i++)
+  static guint turn;
+  guint stride = (elector_test_get_stride () + 3) / 4;
+
+  for (gsize i = turn++ % stride; i < G_N_ELEMENTS (lesson_ids); i += stride)
     {
       g_autofree char *path = g_strdup_printf ("/lesson/%s/%s", name, lesson_ids[i]);
 

@@ -11,6 +11,7 @@ from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "cli"))
 
+import size  # noqa: E402, F401
 from command import nonempty  # noqa: E402
 
 CLI = os.path.abspath(sys.argv.pop(1))

@@ -10,11 +10,15 @@ import unittest
 from datetime import datetime, timezone
 from itertools import product
 
-from harness import HERE, RECORDINGS, DiagnosisTest, changes, nonempty, read_recording
+from harness import HERE, RECORDINGS, DiagnosisTest, changes, nonempty, read_recording, size
 
 KILL = "{}.service: Main process exited, code=killed, status=9/KILL"
 UNITS = {"etcd": "etcd", "kafka": "kafka", "kubernetes": "kube-scheduler", "mongodb": "mongod", "patroni": "patroni",
          "sentinel": "redis-server", "vault": "vault", "zookeeper": "zookeeper"}
+
+
+def select_systems(systems):
+    return size.sample(systems) if size.NAME == "quick" else systems
 
 
 def read_report(name):
@@ -32,7 +36,7 @@ def quotes(incident):
 
 class StatedDeaths(DiagnosisTest):
     def test_only_a_kill_before_the_successor_is_the_cause(self):
-        for system, unit in UNITS.items():
+        for system, unit in select_systems(UNITS.items()):
             files = read_recording(system)
             record = json.loads((RECORDINGS / system / "record.json").read_text())
             fault = next(fault for fault in record["faults"] if fault["kind"] == "kill")
@@ -413,7 +417,7 @@ class UnrelatedLines(DiagnosisTest):
             return [[quotes(incident), *(incident[key] for key in keys)] for incident in answer["incidents"]]
 
         rng = random.Random(int(os.environ.get("ELECTOR_TEST_SEED", "1")))
-        for system, *names in SYSTEMS:
+        for system, *names in select_systems(SYSTEMS):
             files = read_recording(system)
             faults = json.loads((RECORDINGS / system / "record.json").read_text())["faults"]
             expected = summarize(self.diagnose(files))
