@@ -2,6 +2,8 @@
 
 #include "elector-event-list.h"
 
+#include "ui/widgets/helpers.h"
+
 #include <glib/gi18n.h>
 
 typedef struct
@@ -176,8 +178,7 @@ elector_event_list_set_heading (ElectorEventList *self, guint number, const char
 {
   const Item *item = find_item (self, number);
 
-  gtk_label_set_text (item->heading, heading != NULL ? heading : "");
-  gtk_widget_set_visible (GTK_WIDGET (item->heading), heading != NULL);
+  elector_label_tell (item->heading, heading);
   describe (item);
 }
 
