@@ -41,7 +41,7 @@ run_target('lost-findings',
   command: [python, files('lost-findings.py'), elector_cli, '--cache', meson.current_build_dir() / 'findings'],
 )
 
-compat_deps = [lessons_dep, experiments_dep, grading_dep, fixture_dep]
+compat_deps = [lessons_dep, experiments_dep, export_dep, grading_dep, fixture_dep]
 
 # Fixtures never change, so only a new release outdates the copy.
 unpacked_releases = custom_target('unpacked-releases',

@@ -29,7 +29,7 @@ SHARDS = (
 
 # Between them, these use every group of the scenario format.
 SCENARIOS = ('double-vote', 'fencing', 'broken-ring', 'slow-network', 'kafka', 'kubernetes-lease', 'figure-7',
-             'two-sites', 'etcd-slow-disk', 'kafka-unclean')
+             'two-sites', 'etcd-slow-disk', 'kafka-unclean', 'mongodb')
 
 # They cause every event of the Python API and of the pipe protocol. No delay or timeout is random.
 PROGRAM_ARGUMENTS = [
@@ -85,7 +85,7 @@ def write_keys(program):
 
 def write_files(program, source, writer, commands):
     folder = program.folder
-    for name in 'runs', 'experiments', 'scenarios':
+    for name in 'runs', 'experiments', 'scenarios', 'slides':
         (folder / name).mkdir()
     shutil.copytree(source / 'data/lessons', folder / 'lessons')
     shutil.copy(HERE / 'inputs/loss.elector', folder / 'experiments')
@@ -104,6 +104,7 @@ def write_files(program, source, writer, commands):
     write_class(program)
     write_saved_grades(program)
     write_keys(program)
+    program.output('draw', 'leader-crash', '--until=6s', '-o', 'slides/drawn.lesson')
     subprocess.run([writer.resolve()], cwd=folder, env={**os.environ, 'ELECTOR_DATADIR': program.data}, check=True)
     program.output('check', '-a', 'raft', '--rule=forgets-vote', '-o', 'runs/counterexample.elector')
     program.output('grade', 'raft', 'assignments/raft-starter.py', '--effort=1%', '--save-failures=failures')
@@ -165,8 +166,9 @@ def record_runs(program):
         for branch in branches or [[]]:
             arguments = [str(path.relative_to(program.folder)), *branch, *until]
             runs[shlex.join(arguments)] = program.play(*arguments)
-    for name in 'keys/epochs.elector', 'keys/stalls.elector', 'scenarios/etcd-slow-disk.elector':
-        runs[name] = program.play(name)
+    for line in ('keys/epochs.elector', 'keys/stalls.elector', 'scenarios/etcd-slow-disk.elector',
+                 'scenarios/mongodb.elector --nodes=3'):
+        runs[line] = program.play(*line.split())
     return runs
 
 

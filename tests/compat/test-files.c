@@ -5,6 +5,7 @@
 #include "lesson-walk.h"
 
 #include "experiments/experiment.h"
+#include "export/slides.h"
 #include "grading/assignment.h"
 #include "lessons/elector-lesson.h"
 #include "run/run-file.h"
@@ -17,9 +18,10 @@
 #include <glib/gstdio.h>
 #include <string.h>
 
-/* The positions in order.txt of the first release that ran users' programs, and of version 1.0.0. */
+/* The positions in order.txt of the first release that ran users' programs, of version 1.0.0, and of 1.7.0. */
 #define FIRST_WITH_PROGRAMS 2
 #define FIRST_STABLE 3
+#define FIRST_WITH_SLIDES 10
 
 static char *
 read_text (const char *path)
@@ -269,9 +271,9 @@ test_experiment (gconstpointer release)
 
 /* Each lesson plays to its end, and its questions have the answers that they had in the release. */
 static void
-test_lessons (gconstpointer release)
+assert_answers (const char *release, const char *part)
 {
-  g_autofree char *answers_path = g_build_filename (release, "lessons", "answers.ini", NULL);
+  g_autofree char *answers_path = g_build_filename (release, part, "answers.ini", NULL);
   g_autofree char *text = read_text (answers_path);
   g_autoptr (GKeyFile) answers = parse_keys (text);
   g_auto (GStrv) names = g_key_file_get_keys (answers, "answers", NULL, NULL);
@@ -279,13 +281,44 @@ test_lessons (gconstpointer release)
   g_assert_nonnull (names[0]);
   for (guint i = 0; names[i] != NULL; i++)
     {
-      g_autofree char *path = g_build_filename (release, "lessons", names[i], NULL);
+      g_autofree char *path = g_build_filename (release, part, names[i], NULL);
       g_autofree char *expected = g_key_file_get_string (answers, "answers", names[i], NULL);
       g_autofree char *actual = NULL;
 
       g_test_message ("%s", path);
       actual = compat_walk_lesson (path);
       g_assert_cmpstr (actual, ==, expected);
+    }
+}
+
+static void
+test_lessons (gconstpointer release)
+{
+  assert_answers (release, "lessons");
+}
+
+/* Edit Slides finds the key events again, and saving keeps all but the generated wording of the questions. */
+static void
+test_slides (gconstpointer release)
+{
+  static const char *const names[] = { "drawn.lesson", "questions.lesson" };
+  g_autoptr (GRegex) wording = g_regex_new ("^(ask|because)=.*", G_REGEX_MULTILINE, 0, NULL);
+
+  assert_answers (release, "slides");
+  for (gsize i = 0; i < G_N_ELEMENTS (names); i++)
+    {
+      g_autoptr (GFile) file = g_file_new_build_filename (release, "slides", names[i], NULL);
+      g_autoptr (GError) error = NULL;
+      g_autoptr (ElectorSlides) slides = elector_slides_load (file, &error);
+      g_autofree char *original = read_text (g_file_peek_path (file));
+      g_autofree char *kept = g_regex_replace_literal (wording, original, -1, 0, "", 0, NULL);
+      g_autofree char *saved = NULL;
+
+      g_assert_no_error (error);
+      g_assert_nonnull (slides->run);
+      saved = elector_slides_format (slides, &error);
+      g_assert_no_error (error);
+      assert_nothing_lost (kept, saved);
     }
 }
 
@@ -405,6 +438,8 @@ main (int argc, char *argv[])
           add_test (releases[i], "given-runs", test_given_runs);
           add_test (releases[i], "consent", test_consent);
         }
+      if (i >= FIRST_WITH_SLIDES)
+        add_test (releases[i], "slides", test_slides);
     }
   g_test_add_data_func ("/compat/corrected-model/lease", "lease.elector", test_corrected_model);
   g_test_add_data_func ("/compat/corrected-model/kraft", "kraft.elector", test_corrected_model);

@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later */
 
 /* Writes the fixtures that only the window writes, through the same library calls: saved runs with branches, an
- * autosave, drafts, an experiment, lesson progress and remembered consent. Also records the answers of the lessons.
- * record.py runs it in a release's folder. */
+ * autosave, drafts, an experiment, slides, lesson progress and remembered consent. Also records the answers of the
+ * lessons. record.py runs it in a release's folder. */
 
 #include "lesson-walk.h"
 
 #include "experiments/experiment.h"
+#include "export/slides.h"
 #include "grading/assignment.h"
 #include "lessons/elector-lesson.h"
 #include "protocols/registry.h"
@@ -147,20 +148,51 @@ write_experiment (void)
   g_assert_true (g_file_set_contents ("experiments/lab.elector", text, -1, NULL));
 }
 
+/* The slides have every kind of question, titles and an edited text. */
 static void
-write_answers (void)
+write_slides (void)
 {
+  g_autoptr (ElectorSimulation) simulation = simulate ("raft", ELECTOR_GIVEN_LOGS, NULL);
+  g_autoptr (ElectorSlides) slides = NULL;
+  g_autofree char *text = NULL;
+  ElectorSlideQuestion question = ELECTOR_SLIDE_ASKS_WINNER;
+
+  intervene (simulation, 1500 * ELECTOR_MSEC, "writes 700ms");
+  intervene (simulation, 3 * ELECTOR_SEC, "partition 1|2|3");
+  intervene (simulation, 4 * ELECTOR_SEC, "heal");
+  slides = elector_slides_new (elector_simulation_get_run (simulation), 6 * ELECTOR_SEC, NULL);
+  slides->items[0].text = g_strdup ("Three nodes start.\nWatch their timers. ");
+  for (guint i = 1; i < slides->n_items && question < ELECTOR_N_SLIDE_QUESTIONS; i++)
+    {
+      g_autofree char *answer = NULL;
+
+      slides->items[i].question = question;
+      answer = slides->items[i].is_chosen ? elector_slides_format_answer (slides, i, NULL) : NULL;
+      if (answer != NULL)
+        slides->items[i].title = g_strdup_printf ("Question %u", question++);
+      else
+        slides->items[i].question = ELECTOR_SLIDE_NO_QUESTION;
+    }
+  g_assert_cmpint (question, ==, ELECTOR_N_SLIDE_QUESTIONS);
+  text = elector_slides_format (slides, NULL);
+  g_assert_true (g_file_set_contents ("slides/questions.lesson", text, -1, NULL));
+}
+
+static void
+write_answers (const char *part)
+{
+  g_autofree char *answers_path = g_build_filename (part, "answers.ini", NULL);
   g_autoptr (GKeyFile) answers = g_key_file_new ();
-  g_autoptr (GDir) folder = g_dir_open ("lessons", 0, NULL);
+  g_autoptr (GDir) folder = g_dir_open (part, 0, NULL);
 
   for (const char *name = g_dir_read_name (folder); name != NULL; name = g_dir_read_name (folder))
     {
-      g_autofree char *path = g_build_filename ("lessons", name, NULL);
+      g_autofree char *path = g_build_filename (part, name, NULL);
       g_autofree char *words = compat_walk_lesson (path);
 
       g_key_file_set_string (answers, "answers", name, words);
     }
-  g_assert_true (g_key_file_save_to_file (answers, "lessons/answers.ini", NULL));
+  g_assert_true (g_key_file_save_to_file (answers, answers_path, NULL));
 }
 
 static void
@@ -234,7 +266,9 @@ main (void)
   write_stalled_run ("etcd", "runs/etcd.elector");
   write_stalled_run ("three-sites", "runs/sites.elector");
   write_experiment ();
-  write_answers ();
+  write_slides ();
+  write_answers ("lessons");
+  write_answers ("slides");
   write_progress ();
   write_consent ();
   return 0;
