@@ -266,9 +266,7 @@ class Rest(Case):
 
     def test_assignments(self):
         """Each check gives the reference solution and the starter code the verdict that it did."""
-        cases = self.list_recorded('grades')
-        corrected = [case for case in cases if case[0] == '9381dbf8' and 'raft-starter' in case[2]]
-        for name, program, line, expected in size.sample(cases) + corrected:
+        for name, program, line, expected in self.list_recorded('grades'):
             with self.subTest(release=name, line=line):
                 if name == '9381dbf8' and 'assignments/raft-starter.py' in expected:
                     # That release passed the checks of leaders for a program that never elects one.
