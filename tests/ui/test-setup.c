@@ -361,6 +361,26 @@ test_pre_vote (void)
   ui_fixture_close (window);
 }
 
+/* The timeouts come before the features, and those before the bugs. */
+static void
+test_order (void)
+{
+  g_autoptr (ElectorSimulation) simulation = ui_fixture_simulate ("[run]\nalgorithm=raft\n", 0);
+  GtkWindow *window = open_setup (simulation);
+  const char *groups[] = { "parameters", "features", "bugs" };
+  float bottom = 0;
+
+  for (guint i = 0; i < G_N_ELEMENTS (groups); i++)
+    {
+      graphene_rect_t bounds;
+
+      g_assert_true (gtk_widget_compute_bounds (ui_fixture_get_child (window, groups[i]), GTK_WIDGET (window), &bounds));
+      g_assert_cmpfloat (bounds.origin.y, >, bottom);
+      bottom = bounds.origin.y + bounds.size.height;
+    }
+  ui_fixture_close (window);
+}
+
 static void
 test_implied (void)
 {
@@ -655,6 +675,7 @@ main (int argc, char **argv)
   g_test_add_func ("/controls/write", test_write);
   g_test_add_func ("/controls/play-label", test_play_label);
   g_test_add_func ("/setup/pre-vote", test_pre_vote);
+  g_test_add_func ("/setup/order", test_order);
   g_test_add_func ("/setup/implied", test_implied);
   g_test_add_func ("/setup/parameter-of-option", test_parameter_of_option);
   g_test_add_func ("/setup/rules", test_rules);
