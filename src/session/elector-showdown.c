@@ -9,13 +9,16 @@
 
 #include <glib/gi18n-lib.h>
 
-/* What was shown at some time. */
+#define UNDO_MAX 100
+
+/* What was shown at some time. It holds the inputs of the runs, because an intervention may change a run in place. */
 typedef struct
 {
   ElectorScenario *script;
-  GPtrArray *runs; /* of ElectorRun, one a contestant */
+  ElectorScenario *scenarios[ELECTOR_SHOWDOWN_MAX]; /* by contestant, like the next */
+  ElectorIntervention *lasts[ELECTOR_SHOWDOWN_MAX];
+  guint n_contestants;
   ElectorTime time;
-  ElectorTime start;
 } Shown;
 
 struct _ElectorShowdown
@@ -29,7 +32,8 @@ struct _ElectorShowdown
   const char *third;      /* the interned id of the third algorithm, or NULL for the third in the registry */
   gboolean changing;      /* contestants are being changed one after the other: nobody follows */
 
-  Shown *before; /* what undo brings back, or NULL */
+  GPtrArray *undo; /* of Shown, the next one last; each has the current number of contestants */
+  GPtrArray *redo; /* likewise */
 };
 
 static void elector_showdown_player_init (ElectorPlayerInterface *iface);
@@ -54,7 +58,11 @@ static void
 shown_free (Shown *self)
 {
   g_object_unref (self->script);
-  g_ptr_array_unref (self->runs);
+  for (guint i = 0; i < self->n_contestants; i++)
+    {
+      g_object_unref (self->scenarios[i]);
+      elector_intervention_unref (self->lasts[i]);
+    }
   g_free (self);
 }
 
@@ -78,7 +86,8 @@ elector_showdown_dispose (GObject *object)
     remove_contestant (self);
   g_clear_pointer (&self->contestants, g_ptr_array_unref);
   g_clear_object (&self->script);
-  g_clear_pointer (&self->before, shown_free);
+  g_clear_pointer (&self->undo, g_ptr_array_unref);
+  g_clear_pointer (&self->redo, g_ptr_array_unref);
   leave_branches (self);
   G_OBJECT_CLASS (elector_showdown_parent_class)->dispose (object);
 }
@@ -100,9 +109,10 @@ elector_showdown_get_property (GObject *object, guint prop_id, GValue *value, GP
         g_value_set_boolean (value, elector_player_can_step_back (self->contestants->pdata[i]));
       break;
     case ELECTOR_PLAYER_PROP_CAN_UNDO:
-      g_value_set_boolean (value, self->before != NULL);
+      g_value_set_boolean (value, self->undo->len > 0);
       break;
-    case ELECTOR_PLAYER_PROP_CAN_REDO: /* never: undoing again does it */
+    case ELECTOR_PLAYER_PROP_CAN_REDO:
+      g_value_set_boolean (value, self->redo->len > 0);
       break;
     default:
       G_OBJECT_WARN_INVALID_PROPERTY_ID (object, prop_id, pspec);
@@ -136,6 +146,8 @@ static void
 elector_showdown_init (ElectorShowdown *self)
 {
   self->contestants = g_ptr_array_new_with_free_func (g_object_unref);
+  self->undo = g_ptr_array_new_with_free_func ((GDestroyNotify) shown_free);
+  self->redo = g_ptr_array_new_with_free_func ((GDestroyNotify) shown_free);
 }
 
 /* Two contestants, paused at the start of script: the first two algorithms of the registry. */
@@ -184,43 +196,65 @@ look (ElectorShowdown *self)
   Shown *shown = g_new (Shown, 1);
 
   *shown = (Shown) { .script = g_object_ref (self->script),
-                     .runs = g_ptr_array_new_with_free_func (g_object_unref),
-                     .start = self->start,
+                     .n_contestants = self->contestants->len,
                      .time = elector_player_get_time (ELECTOR_PLAYER (self)) };
   for (guint i = 0; i < self->contestants->len; i++)
-    g_ptr_array_add (shown->runs, g_object_ref (elector_simulation_get_run (self->contestants->pdata[i])));
+    {
+      ElectorRun *run = elector_simulation_get_run (self->contestants->pdata[i]);
+
+      shown->scenarios[i] = g_object_ref (elector_run_get_scenario (run));
+      shown->lasts[i] = elector_intervention_ref (elector_run_get_last (run));
+    }
   return shown;
 }
 
-/* There is something else to bring back, or nothing. */
 static void
-set_before (ElectorShowdown *self, Shown *before)
+notify_history (ElectorShowdown *self)
 {
-  g_clear_pointer (&self->before, shown_free);
-  self->before = before;
   g_object_notify (G_OBJECT (self), "can-undo");
+  g_object_notify (G_OBJECT (self), "can-redo");
 }
 
-/* Ends a change of what was shown before: locks the time again. If runs were replaced in which anything had happened,
- * undo brings them back. */
 static void
-end_change (ElectorShowdown *self, Shown *before)
+clear_history (ElectorShowdown *self)
 {
-  gboolean replaced = FALSE;
+  g_ptr_array_set_size (self->undo, 0);
+  g_ptr_array_set_size (self->redo, 0);
+  notify_history (self);
+}
 
+/* Whether any run has been played or changed, so that replacing it is worth an undo step. */
+static gboolean
+has_work (ElectorShowdown *self)
+{
+  for (guint i = 0; i < self->contestants->len; i++)
+    {
+      ElectorRun *run = elector_simulation_get_run (self->contestants->pdata[i]);
+
+      if (elector_run_get_last (run) != NULL
+          || (self->start > 0 ? elector_player_get_time (ELECTOR_PLAYER (self)) != self->start
+                              : elector_run_get_time (run) > 0))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Ends a change of what was shown before, and locks the time again. Takes over before. */
+static void
+end_change (ElectorShowdown *self, Shown *before, gboolean is_undo_step)
+{
   self->changing = FALSE;
   follow (self);
-  for (guint i = 0; i < before->runs->len; i++)
-    replaced |= elector_simulation_get_run (self->contestants->pdata[i]) != before->runs->pdata[i]
-                && ((before->start > 0 ? before->time != before->start
-                                       : elector_run_get_time (before->runs->pdata[i]) > 0)
-                    || elector_run_get_last (before->runs->pdata[i]) != NULL);
-  if (!replaced)
+  if (!is_undo_step)
     {
       shown_free (before);
       return;
     }
-  set_before (self, before);
+  if (self->undo->len == UNDO_MAX)
+    g_ptr_array_remove_index (self->undo, 0);
+  g_ptr_array_add (self->undo, before);
+  g_ptr_array_set_size (self->redo, 0);
+  notify_history (self);
   g_signal_emit_by_name (self, "replaced");
 }
 
@@ -246,7 +280,7 @@ relay_cb (const ElectorFault *fault, gpointer user_data)
       if (i == 0)
         follow (self);
     }
-  end_change (self, before);
+  end_change (self, before, changed);
   g_signal_emit_by_name (self, "moved");
   return changed;
 }
@@ -275,7 +309,7 @@ fit_script (ElectorShowdown *self, ElectorScenario *script)
 void
 elector_showdown_set_script (ElectorShowdown *self, ElectorScenario *script)
 {
-  gboolean left_branches = leave_branches (self);
+  gboolean left_branches = leave_branches (self), had_work = has_work (self);
   Shown *before = look (self);
   g_autoptr (ElectorScenario) fitted = fit_script (self, script);
 
@@ -289,12 +323,12 @@ elector_showdown_set_script (ElectorShowdown *self, ElectorScenario *script)
 
       elector_simulation_show_run (contestant, elector_run_new (part));
     }
-  end_change (self, before);
+  end_change (self, before, had_work);
   if (self->start > 0)
     elector_showdown_rewind (self);
   if (!left_branches)
     return;
-  set_before (self, NULL);
+  clear_history (self);
   g_signal_emit_by_name (self, "contestants-changed");
 }
 
@@ -412,24 +446,40 @@ elector_showdown_reset (ElectorPlayer *player)
     elector_showdown_set_script (self, self->script);
 }
 
-/* Brings back what a reset, another script or an intervention in the past replaced; pauses. Undoing again brings back
- * the other. */
+/* Shows the last entry of one history, paused, and adds what was shown to the other. */
+static void
+restore (ElectorShowdown *self, GPtrArray *from, GPtrArray *to)
+{
+  Shown *then = g_ptr_array_steal_index (from, from->len - 1), *now = look (self);
+
+  self->changing = TRUE;
+  g_set_object (&self->script, then->script);
+  for (guint i = 0; i < self->contestants->len; i++)
+    if (then->scenarios[i] != now->scenarios[i] || then->lasts[i] != now->lasts[i])
+      elector_simulation_show_run (self->contestants->pdata[i],
+                                   elector_run_new_planned (then->scenarios[i], then->lasts[i]));
+  self->changing = FALSE;
+  elector_player_seek_time (ELECTOR_PLAYER (self), then->time);
+  shown_free (then);
+  g_ptr_array_add (to, now);
+  notify_history (self);
+  g_signal_emit_by_name (self, "replaced");
+}
+
 static void
 elector_showdown_undo (ElectorPlayer *player)
 {
   ElectorShowdown *self = ELECTOR_SHOWDOWN (player);
-  Shown *before = g_steal_pointer (&self->before), *now = look (self);
 
-  self->changing = TRUE;
-  g_set_object (&self->script, before->script);
-  for (guint i = 0; i < self->contestants->len; i++)
-    if (before->runs->pdata[i] != now->runs->pdata[i])
-      elector_simulation_show_run (self->contestants->pdata[i], g_object_ref (before->runs->pdata[i]));
-  self->changing = FALSE;
-  elector_player_seek_time (player, before->time);
-  shown_free (before);
-  set_before (self, now);
-  g_signal_emit_by_name (self, "replaced");
+  restore (self, self->undo, self->redo);
+}
+
+static void
+elector_showdown_redo (ElectorPlayer *player)
+{
+  ElectorShowdown *self = ELECTOR_SHOWDOWN (player);
+
+  restore (self, self->redo, self->undo);
 }
 
 /* --- Contestants --- */
@@ -467,7 +517,7 @@ elector_showdown_set_n_contestants (ElectorShowdown *self, guint n_contestants)
   while (self->contestants->len < n_contestants)
     add_contestant (self);
   elector_showdown_set_script (self, self->script);
-  set_before (self, NULL);
+  clear_history (self);
   g_signal_emit_by_name (self, "contestants-changed");
 }
 
@@ -511,7 +561,7 @@ elector_showdown_set_branches (ElectorShowdown *self, ElectorBranch *one, Electo
     }
   self->changing = FALSE;
   elector_player_seek_time (ELECTOR_PLAYER (self), parting.time);
-  set_before (self, NULL);
+  clear_history (self);
   g_signal_emit_by_name (self, "contestants-changed");
 }
 
@@ -654,6 +704,7 @@ elector_showdown_player_init (ElectorPlayerInterface *iface)
   iface->get_timekeeper = get_timekeeper;
   iface->reset = elector_showdown_reset;
   iface->undo = elector_showdown_undo;
+  iface->redo = elector_showdown_redo;
   iface->step_forward = elector_showdown_step_forward;
   iface->step_back = elector_showdown_step_back;
   iface->seek_previous = elector_showdown_seek_previous;

@@ -19,7 +19,7 @@
 #define ELECTOR_TYPE_SHOWDOWN (elector_showdown_get_type ())
 G_DECLARE_FINAL_TYPE (ElectorShowdown, elector_showdown, ELECTOR, SHOWDOWN, GObject)
 
-/* An ElectorPlayer. Undo brings back what was replaced last; undoing again brings back the other.
+/* An ElectorPlayer. Each intervention, reset and change of the script is an undo step.
  * Signal "contestants-changed" (): there are more or fewer of them. */
 ElectorShowdown *elector_showdown_new (ElectorScenario *script);
 

@@ -266,7 +266,6 @@ test_intervene (void)
   elector_player_seek_time (ELECTOR_PLAYER (showdown), 3 * ELECTOR_SEC);
   g_assert_true (intervene (showdown, 1, "crash 5"));
   assert_locked (showdown);
-  g_assert_false (elector_player_can_undo (ELECTOR_PLAYER (showdown)));
   for (guint i = 0; i < 2; i++)
     g_assert_cmpint (elector_state_get_node (get_state (showdown, i), 5)->status.condition, ==,
                      ELECTOR_CONDITION_CRASHED);
@@ -312,7 +311,52 @@ test_transfer (void)
   elector_player_undo (ELECTOR_PLAYER (showdown));
   assert_locked (showdown);
   g_assert_true (elector_simulation_get_trace (elector_showdown_get_contestant (showdown, 0)) == bully);
-  g_assert_true (elector_simulation_get_trace (elector_showdown_get_contestant (showdown, 1)) == raft);
+  g_assert_null (elector_run_get_last (elector_simulation_get_run (elector_showdown_get_contestant (showdown, 1))));
+}
+
+/* down has a bit for each node that is crashed, from bit 0 for node 1. */
+static void
+assert_crashed (ElectorShowdown *showdown, ElectorScenario *script, ElectorTime time, guint down)
+{
+  assert_locked (showdown);
+  g_assert_true (elector_showdown_get_script (showdown) == script);
+  g_assert_cmpint (get_state (showdown, 0)->time, ==, time);
+  for (guint i = 0; i < 2; i++)
+    for (guint node = 0; node < 5; node++)
+      g_assert_cmpint (elector_status_is_up (&get_state (showdown, i)->nodes[node].status), !=, down >> node & 1);
+}
+
+/* Interventions at the end of the runs are undone one by one, before the change of script that preceded them. */
+static void
+test_undo_interventions (void)
+{
+  g_autoptr (ElectorShowdown) showdown = new_showdown ("[run]\nnodes=5\nseed=1\n");
+  g_autoptr (ElectorScenario) first = g_object_ref (elector_showdown_get_script (showdown));
+  g_autoptr (ElectorScenario) second = run_fixture_make ("[run]\nnodes=5\nseed=2\n");
+  ElectorPlayer *player = ELECTOR_PLAYER (showdown);
+
+  elector_player_seek_time (player, ELECTOR_SEC);
+  elector_showdown_set_script (showdown, second);
+  elector_player_seek_time (player, 3 * ELECTOR_SEC);
+  g_assert_true (intervene (showdown, 0, "crash 1"));
+  g_assert_true (intervene (showdown, 1, "crash 2"));
+  g_assert_false (intervene (showdown, 1, "crash 2"));
+  elector_player_seek_time (player, 4 * ELECTOR_SEC);
+  elector_player_undo (player);
+  assert_crashed (showdown, second, 3 * ELECTOR_SEC, 1);
+  elector_player_undo (player);
+  assert_crashed (showdown, second, 3 * ELECTOR_SEC, 0);
+  elector_player_undo (player);
+  assert_crashed (showdown, first, ELECTOR_SEC, 0);
+  g_assert_false (elector_player_can_undo (player));
+
+  for (guint i = 0; i < 3; i++)
+    elector_player_redo (player);
+  assert_crashed (showdown, second, 4 * ELECTOR_SEC, 3);
+  elector_player_undo (player);
+  g_assert_true (intervene (showdown, 0, "crash 3"));
+  assert_crashed (showdown, second, 3 * ELECTOR_SEC, 5);
+  g_assert_false (elector_player_can_redo (player));
 }
 
 /* Another script and back: undo brings back its title, too. */
@@ -332,7 +376,7 @@ test_script (void)
   assert_locked (showdown);
   g_assert_true (elector_showdown_get_script (showdown) == first);
   g_assert_cmpint (elector_simulation_get_time (elector_showdown_get_timekeeper (showdown)), ==, 2 * ELECTOR_SEC);
-  elector_player_undo (ELECTOR_PLAYER (showdown));
+  elector_player_redo (ELECTOR_PLAYER (showdown));
   g_assert_true (elector_showdown_get_script (showdown) == second);
   elector_player_seek_time (ELECTOR_PLAYER (showdown), ELECTOR_SEC);
   elector_player_reset (ELECTOR_PLAYER (showdown));
@@ -701,6 +745,7 @@ main (int argc, char **argv)
   g_test_add_func ("/showdown/table", test_table);
   g_test_add_func ("/showdown/contestants", test_contestants);
   g_test_add_func ("/showdown/outlived", test_outlived);
+  g_test_add_func ("/showdown/undo-interventions", test_undo_interventions);
   g_test_add_func ("/showdown/branches", test_branches);
   g_test_add_func ("/showdown/longer-branch", test_longer_branch);
   g_test_add_func ("/showdown/sizes", test_sizes);
