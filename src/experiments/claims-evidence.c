@@ -2,6 +2,7 @@
 
 #include "experiments/claims-evidence.h"
 
+#include "base/units.h"
 #include "core/node-ids.h"
 #include "core/node-text.h"
 #include "trace/log-comparisons.h"
@@ -171,6 +172,7 @@ elector_claim_evidence_new (const ElectorShowdownClaim *claim, ElectorRun *run, 
     return NULL;
   self = g_new0 (ElectorClaimEvidence, 1);
   self->ending = claim->ending;
+  self->since = MAX (claim->since, claim->evidence_since);
   self->messages = g_array_new (FALSE, FALSE, sizeof (ElectorEvidenceMessage));
   self->focus.is_step = TRUE;
   self->focus.evidence = self;
@@ -220,7 +222,12 @@ elector_claim_evidence_format_node (const ElectorClaimEvidence *self, ElectorNod
     /* Translators: a number of writes */
     return g_strdup_printf (ngettext ("%u uncommitted", "%u uncommitted", n), n);
   if (*count == ELECTOR_EVIDENCE_KEPT)
-    return g_strdup_printf (ngettext ("%u write kept", "%u writes kept", n), n);
+    {
+      g_autofree char *since = elector_format_duration (self->since);
+
+      /* Translators: a number of writes, and the time from which they are counted */
+      return g_strdup_printf (ngettext ("%u kept since %s", "%u kept since %s", n), n, since);
+    }
   return g_strdup_printf (ngettext ("%u write lost", "%u writes lost", n), n);
 }
 

@@ -30,6 +30,7 @@ typedef struct
 typedef struct ElectorClaimEvidence
 {
   ElectorClaimEnding ending;
+  ElectorTime since;                                                         /* when the counting began */
   ElectorFocus focus;                                                        /* refers to this evidence */
   GArray *messages;                                                          /* of ElectorEvidenceMessage */
   guint counts[ELECTOR_CLAIM_MAX_NODES + 1][ELECTOR_EVIDENCE_N_COUNTS];      /* by node */
