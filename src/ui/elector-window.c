@@ -696,6 +696,8 @@ place_toasts_cb (ElectorWindow *self, GtkWidget *toasts, GdkRectangle *place, Gt
 {
   int width = gtk_widget_get_width (overlay), minimum, natural;
 
+  if (!ADW_IS_TOAST_OVERLAY (toasts))
+    return FALSE;
   gtk_widget_measure (toasts, GTK_ORIENTATION_HORIZONTAL, -1, &minimum, &natural, NULL, NULL);
   place->width = MAX (minimum, MIN (natural, width));
   gtk_widget_measure (toasts, GTK_ORIENTATION_VERTICAL, place->width, NULL, &place->height, NULL, NULL);
@@ -998,7 +1000,7 @@ hall_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
   ElectorWindow *self = ELECTOR_WINDOW (widget);
 
-  if (self->hall.page == NULL)
+  if (self->hall.page == NULL && !elector_lab_page_open_counterexample (self->lab))
     show_simulate (self);
   dismiss_offer (self);
   elector_hall_set_on (&self->hall, !self->hall.on);
@@ -1021,7 +1023,7 @@ present_action (GtkWidget *widget, const char *name, GVariant *parameter)
 
   if (!self->hall.on && is_showdown (self))
     gtk_widget_activate_action (GTK_WIDGET (self->showdown_page), "showdown.show-first", NULL);
-  else if (!self->hall.on && !is_exercise
+  else if (!self->hall.on && !is_exercise && !elector_lab_page_open_counterexample (self->lab)
            && !gtk_widget_get_visible (elector_simulate_page_get_lesson_bar (self->simulate)))
     elector_player_seek_time (get_player (self), -1);
   hall_action (widget, name, parameter);

@@ -165,6 +165,7 @@ elector_hall_set_on (ElectorHall *self, gboolean on)
                                        : _("Presentation mode is off."));
   g_clear_handle_id (&self->hide, g_source_remove);
   gtk_widget_set_visible (self->header, !on);
+  gtk_widget_set_visible (self->shield, on);
   present (self, on ? ELECTOR_PRESENTATION_SLIDE : ELECTOR_PRESENTATION_OFF);
   if (on)
     {
@@ -207,12 +208,25 @@ fullscreened_cb (ElectorHall *self)
     elector_hall_set_on (self, FALSE);
 }
 
+/* GTK has no switch for tooltips. It shows that of the topmost widget under the pointer, even of an insensitive one,
+ * whereas pointer events pass through those. So an empty, insensitive widget over the page suppresses only tooltips. */
+static GtkWidget *
+add_shield (GtkWidget *window)
+{
+  GtkWidget *shield = g_object_new (ADW_TYPE_BIN, "sensitive", FALSE, "visible", FALSE, "accessible-role",
+                                    GTK_ACCESSIBLE_ROLE_PRESENTATION, NULL);
+
+  gtk_overlay_add_overlay (GTK_OVERLAY (adw_application_window_get_content (ADW_APPLICATION_WINDOW (window))), shield);
+  return shield;
+}
+
 void
 elector_hall_init (ElectorHall *self, GtkWidget *window, GtkWidget *header)
 {
   GtkEventController *keys = gtk_event_controller_key_new (), *pointer = gtk_event_controller_motion_new ();
 
   *self = (ElectorHall) { .window = window, .header = header, .sizes = gtk_css_provider_new () };
+  self->shield = add_shield (window);
   gtk_style_context_add_provider_for_display (gtk_widget_get_display (window), GTK_STYLE_PROVIDER (self->sizes),
                                               GTK_STYLE_PROVIDER_PRIORITY_APPLICATION + 1);
   gtk_event_controller_set_propagation_phase (keys, GTK_PHASE_CAPTURE);

@@ -14,6 +14,7 @@ typedef struct
   GtkWidget *header;        /* hidden in presentation mode, and so is what is visible together with it */
   ElectorPresentable *page; /* the current one, or NULL if that cannot be presented */
   ElectorPlayer *player;    /* of that page */
+  GtkWidget *shield;        /* suppresses tooltips; a child of the window */
   double x;                 /* where the pointer was last */
   double y;
   GtkCssProvider *sizes;
@@ -24,6 +25,7 @@ typedef struct
   gboolean resumes; /* it played when the picture was blanked */
 } ElectorHall;
 
+/* The content of the window must be a GtkOverlay. */
 void elector_hall_init (ElectorHall *self, GtkWidget *window, GtkWidget *header);
 void elector_hall_clear (ElectorHall *self);
 void elector_hall_set_page (ElectorHall *self, GtkWidget *page, ElectorPlayer *player);

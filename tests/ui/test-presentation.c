@@ -480,6 +480,79 @@ test_home_and_end (void)
   ui_fixture_close (GTK_WINDOW (self.window));
 }
 
+/* F11 and F5 in the Lab present the counterexample that it shows, and otherwise the run of Simulate. */
+static void
+test_counterexample (gconstpointer action)
+{
+  Fixture self;
+  GtkWidget *lab;
+  GtkListBox *experiments;
+  g_autoptr (ElectorScenario) own = NULL;
+
+  open_window (&self, 1366, 768);
+  own = g_object_ref (elector_simulation_get_scenario (self.simulation));
+  lab = elector_window_show_page (ELECTOR_WINDOW (self.window), "lab");
+  settle (&self);
+  ui_fixture_act (self.window, action);
+  g_assert_true (gtk_widget_has_css_class (self.window, "hall"));
+  g_assert_true (elector_window_get_page (ELECTOR_WINDOW (self.window)) == self.page);
+  g_assert_cmpstr (elector_scenario_get_title (elector_simulation_get_scenario (self.simulation)), ==,
+                   "With Bully, can two nodes lead at once?");
+  g_assert_cmpint (elector_simulation_get_time (self.simulation), ==, 0);
+  g_assert_false (elector_simulation_get_playing (self.simulation));
+  press (&self, GDK_KEY_Escape);
+
+  elector_simulation_set_scenario (self.simulation, own);
+  elector_window_show_page (ELECTOR_WINDOW (self.window), "lab");
+  experiments = ui_fixture_get_child (lab, "experiments");
+  gtk_list_box_select_row (experiments, gtk_list_box_get_row_at_index (experiments, 0));
+  settle (&self);
+  ui_fixture_act (self.window, action);
+  g_assert_true (gtk_widget_has_css_class (self.window, "hall"));
+  g_assert_true (elector_simulation_get_scenario (self.simulation) == own);
+  ui_fixture_close (GTK_WINDOW (self.window));
+}
+
+/* Counts the points of a grid where GTK would ask a widget for its tooltip. */
+static guint
+count_tooltips (Fixture *self)
+{
+  guint n = 0;
+
+  settle (self);
+  for (int x = 0; x < gtk_widget_get_width (self->window); x += 20)
+    for (int y = 0; y < gtk_widget_get_height (self->window); y += 20)
+      {
+        GtkWidget *widget = gtk_widget_pick (self->window, x, y, GTK_PICK_INSENSITIVE);
+
+        while (widget != NULL && !gtk_widget_get_has_tooltip (widget))
+          widget = gtk_widget_get_parent (widget);
+        n += widget != NULL ? 1 : 0;
+      }
+  return n;
+}
+
+/* No page has a tooltip while it is presented, but the pointer still reaches it. */
+static void
+test_no_tooltips (void)
+{
+  const char *pages[] = { "showdown", "simulate" };
+  Fixture self;
+
+  open_window (&self, 1366, 768);
+  for (guint i = 0; i < G_N_ELEMENTS (pages); i++)
+    {
+      GtkWidget *page = elector_window_show_page (ELECTOR_WINDOW (self.window), pages[i]);
+
+      g_assert_cmpuint (count_tooltips (&self), >, 0);
+      ui_fixture_act (self.window, "win.hall");
+      g_assert_cmpuint (count_tooltips (&self), ==, 0);
+      g_assert_true (gtk_widget_is_ancestor (gtk_widget_pick (self.window, 300, 300, GTK_PICK_DEFAULT), page));
+      press (&self, GDK_KEY_Escape);
+    }
+  ui_fixture_close (GTK_WINDOW (self.window));
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -494,6 +567,9 @@ main (int argc, char *argv[])
   g_test_add_func ("/presentation/extras", test_extras);
   g_test_add_func ("/presentation/point", test_point);
   g_test_add_func ("/presentation/point-of-wait", test_point_of_wait);
+  g_test_add_data_func ("/presentation/counterexample/f11", "win.hall", test_counterexample);
+  g_test_add_data_func ("/presentation/counterexample/f5", "win.present", test_counterexample);
+  g_test_add_func ("/presentation/no-tooltips", test_no_tooltips);
   g_test_add_func ("/presentation/small", test_small);
   return g_test_run ();
 }

@@ -227,14 +227,20 @@ search_action (GtkWidget *widget, const char *name, GVariant *parameter)
   gtk_widget_set_visible (self->result, FALSE);
 }
 
+gboolean
+elector_fuzz_view_open_run (ElectorFuzzView *self, gboolean plays)
+{
+  if (self->run == NULL || !gtk_widget_get_mapped (self->watch))
+    return FALSE;
+  g_signal_emit_by_name (gtk_widget_get_ancestor (self->watch, ELECTOR_TYPE_LAB_PAGE), "show-run", self->run,
+                         (gint64) 0, plays);
+  return TRUE;
+}
+
 static void
 watch_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
-  ElectorFuzzView *self = ELECTOR_FUZZ_VIEW (widget);
-
-  if (self->run != NULL)
-    g_signal_emit_by_name (gtk_widget_get_ancestor (widget, ELECTOR_TYPE_LAB_PAGE), "show-run", self->run, (gint64) 0,
-                           TRUE);
+  elector_fuzz_view_open_run (ELECTOR_FUZZ_VIEW (widget), TRUE);
 }
 
 static char *

@@ -14,5 +14,8 @@ G_DECLARE_FINAL_TYPE (ElectorFuzzView, elector_fuzz_view, ELECTOR, FUZZ_VIEW, Ad
 /* Shows the view for a question, unless it is visible already or the search cannot run for that question. */
 void elector_fuzz_view_offer (ElectorFuzzView *self, const ElectorSearch *question);
 
+/* Opens the failing run that is shown, at its beginning. Returns FALSE if none is shown. */
+gboolean elector_fuzz_view_open_run (ElectorFuzzView *self, gboolean plays);
+
 /* Hides the view, abandons its search, and forgets its result. */
 void elector_fuzz_view_withdraw (ElectorFuzzView *self);

@@ -388,6 +388,13 @@ elector_lab_page_answer (ElectorLabPage *self)
     elector_experiment_view_answer (self->experiment);
 }
 
+/* Emits "show-run" for the counterexample that is on screen, paused at its beginning. Returns FALSE if none is. */
+gboolean
+elector_lab_page_open_counterexample (ElectorLabPage *self)
+{
+  return elector_question_view_open_run (self->question);
+}
+
 /* Shows an experiment that was read from a file or from another text. */
 void
 elector_lab_page_open (ElectorLabPage *self, ElectorExperiment *experiment)

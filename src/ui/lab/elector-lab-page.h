@@ -16,4 +16,5 @@ G_DECLARE_FINAL_TYPE (ElectorLabPage, elector_lab_page, ELECTOR, LAB_PAGE, Elect
 void elector_lab_page_ask_from (ElectorLabPage *self, ElectorScenario *run);
 void elector_lab_page_find_purpose (ElectorLabPage *self, const ElectorProtocol *protocol, guint rule);
 void elector_lab_page_answer (ElectorLabPage *self);
+gboolean elector_lab_page_open_counterexample (ElectorLabPage *self);
 void elector_lab_page_open (ElectorLabPage *self, ElectorExperiment *experiment);

@@ -128,6 +128,16 @@ step_cb (ElectorQuestionView *self, gint64 time)
   gtk_widget_activate_action (GTK_WIDGET (self), "question.watch", "(ixb)", QUESTION, time, FALSE);
 }
 
+/* Opens the counterexample that is shown, paused at its beginning. Returns FALSE if none is shown. */
+gboolean
+elector_question_view_open_run (ElectorQuestionView *self)
+{
+  if (!gtk_widget_get_mapped (self->watch))
+    return elector_fuzz_view_open_run (self->fuzz, FALSE);
+  step_cb (self, 0);
+  return TRUE;
+}
+
 /* --- The answer in words --- */
 
 static void

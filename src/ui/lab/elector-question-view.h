@@ -13,4 +13,5 @@
 G_DECLARE_FINAL_TYPE (ElectorQuestionView, elector_question_view, ELECTOR, QUESTION_VIEW, AdwBin)
 
 void elector_question_view_ask (ElectorQuestionView *self, const ElectorSearch *search);
+gboolean elector_question_view_open_run (ElectorQuestionView *self);
 void elector_question_view_keep_blanks (ElectorQuestionView *self, ElectorSearch *search);
