@@ -257,7 +257,8 @@ idle_cb (gpointer user_data)
    * painted, which is too late for the scrollbar. */
   if (self->trial_line > 0)
     scroll_to_trial_line (self);
-  if (!self->told)
+  /* A line that had to stay out of view is revealed as soon as the text may scroll, even if the step is the same. */
+  if (!self->told || self->hides_step)
     elector_code_view_scroll_to_line (self);
   if (!self->told || self->hides_step != is_step_hidden (self))
     {
