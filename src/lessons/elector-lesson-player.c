@@ -4,6 +4,7 @@
 
 #include "lessons/lesson-exercise.h"
 #include "lessons/lesson-focus.h"
+#include "session/fault-tools.h"
 #include "textbook/elector-playback.h"
 
 #include <glib/gi18n-lib.h>
@@ -436,6 +437,14 @@ measure_failovers (ElectorLessonFailovers *failovers, const ElectorLessonStep *s
     }
 }
 
+/* The run is the lesson's: the user is not asked to save it, and another algorithm does not inherit its faults. */
+static void
+mark_run (ElectorLessonPlayer *self)
+{
+  elector_simulation_mark_disposable (self->simulation);
+  elector_tools_mark_lesson (elector_simulation_get_scenario (self->simulation));
+}
+
 /* Begins the step, or the challenge, where the simulation is, or anew. */
 static void
 begin_step (ElectorLessonPlayer *self, guint index)
@@ -463,7 +472,7 @@ begin_step (ElectorLessonPlayer *self, guint index)
     begin_run (self, step);
   else if (self->begins[index] != NULL)
     elector_simulation_return_to (self->simulation, self->begins[index]);
-  elector_simulation_mark_disposable (self->simulation);
+  mark_run (self);
   note_place (self, &self->begins[index]);
   if (step != NULL)
     note_start (self, step);
@@ -509,7 +518,7 @@ release_run (ElectorLessonPlayer *self)
       run = elector_run_new (past);
       elector_run_advance (run, cursor.time);
       elector_simulation_show_run (self->simulation, run);
-      elector_simulation_mark_disposable (self->simulation);
+      mark_run (self);
     }
   if (elector_run_get_world (run)->is_held)
     elector_simulation_intervene_here (self->simulation, &(ElectorFault) { .kind = ELECTOR_FAULT_HOLD });
@@ -596,7 +605,7 @@ come_back (ElectorLessonPlayer *self)
       if (self->state == ELECTOR_LESSON_ASKING && self->left != ELECTOR_LESSON_ASKING)
         leave_question (self);
     }
-  elector_simulation_mark_disposable (self->simulation);
+  mark_run (self);
   self->busy--;
 }
 

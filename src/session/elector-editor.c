@@ -68,7 +68,7 @@ note_running (ElectorEditor *self)
   retire (self, before);
 }
 
-/* A recorded run and a counterexample are scripted for one algorithm, so another one cannot start in them. An
+/* A recorded run, a counterexample and a lesson are scripted for one algorithm, so another one cannot start in them. An
  * assignment has nothing to do with the previous run. */
 static gboolean
 suits_other_algorithms (ElectorEditor *self)
@@ -77,7 +77,8 @@ suits_other_algorithms (ElectorEditor *self)
   const ElectorFault *faults =
       elector_scenario_get_faults (elector_simulation_get_scenario (self->simulation), &n_faults);
 
-  if (self->is_opening && self->drops_faults)
+  if ((self->is_opening && self->drops_faults)
+      || elector_tools_is_lesson (elector_simulation_get_scenario (self->simulation)))
     return FALSE;
   for (guint i = 0; i < n_faults; i++)
     if (faults[i].kind == ELECTOR_FAULT_HOLD)

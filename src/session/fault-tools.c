@@ -178,18 +178,41 @@ elector_tools_switch_protocol (ElectorScenarioParts *parts, const ElectorProtoco
   elector_scenario_parts_set_protocol (parts, protocol);
 }
 
+#define LESSON_KEY "elector-lesson"
+
+/* Declares that a scenario's faults tell the story of a lesson, so that another algorithm starts without them. The mark
+ * is on the scenario, because Undo may bring that back after the lesson has ended. */
+void
+elector_tools_mark_lesson (ElectorScenario *scenario)
+{
+  g_object_set_data (G_OBJECT (scenario), LESSON_KEY, scenario);
+}
+
+gboolean
+elector_tools_is_lesson (ElectorScenario *scenario)
+{
+  return g_object_get_data (G_OBJECT (scenario), LESSON_KEY) != NULL;
+}
+
 /* Repeats the interventions in the scenario that parts describe, and takes parts over. The title and the description
- * were about another system, and are dropped. */
+ * were about another system, and are dropped. A lesson's run is not repeated with another algorithm. */
 void
 elector_tools_repeat_with (ElectorSimulation *simulation, ElectorScenarioParts *parts)
 {
+  ElectorScenario *before = elector_simulation_get_scenario (simulation);
+  gboolean leaves_lesson = elector_tools_is_lesson (before)
+                           && parts->config.protocol != elector_scenario_get_config (before)->protocol;
   g_autoptr (ElectorScenario) scenario = NULL;
   gboolean playing = elector_simulation_get_playing (simulation);
 
   g_clear_pointer (&parts->title, g_free);
   g_clear_pointer (&parts->description, g_free);
   g_clear_pointer (&parts->tag, g_free);
+  if (leaves_lesson)
+    g_array_set_size (parts->faults, 0);
   scenario = elector_scenario_new (parts);
-  elector_simulation_repeat_in (simulation, scenario);
+  if (elector_tools_is_lesson (before) && !leaves_lesson)
+    elector_tools_mark_lesson (scenario);
+  (leaves_lesson ? elector_simulation_set_scenario : elector_simulation_repeat_in) (simulation, scenario);
   elector_simulation_set_playing (simulation, playing);
 }

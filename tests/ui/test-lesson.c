@@ -4,6 +4,7 @@
 
 #include "protocols/registry.h"
 #include "scene/resource-scene.h"
+#include "session/fault-tools.h"
 #include "ui/code/elector-code-buffer.h"
 #include "ui/elector-window.h"
 #include "ui/learn/elector-learn-page.h"
@@ -1019,6 +1020,56 @@ test_reload (void)
   g_rmdir (folder);
 }
 
+static void
+assert_clean_run (Fixture *self, const char *algorithm)
+{
+  ElectorScenario *scenario = elector_simulation_get_scenario (self->simulation);
+  guint n_faults;
+
+  elector_scenario_get_faults (scenario, &n_faults);
+  g_assert_cmpstr (elector_scenario_get_config (scenario)->protocol->id, ==, algorithm);
+  g_assert_cmpuint (n_faults, ==, 0);
+  g_assert_null (elector_run_get_last (elector_simulation_get_run (self->simulation)));
+}
+
+/* Another algorithm does not inherit the faults of a lesson: from the menu, after Undo, or as Setup chooses it. */
+static void
+test_faults_stay_behind (void)
+{
+  static const char text[] = "[elector]\nversion=1\ntitle=T\n[run]\nalgorithm=raft\nnodes=5\n"
+                             "[faults]\n1=1s partition 1,5|2,3,4\n2=2s heal\n[lesson]\n"
+                             "[step 1]\ntext=A\nuntil=after 1500ms\n[step 2]\ntext=B\nuntil=after 1s\n";
+  g_autofree char *folder = g_dir_make_tmp ("elector-XXXXXX", NULL);
+  g_autoptr (GFile) file = g_file_new_build_filename (folder, "own.lesson", NULL);
+  ElectorScenarioParts parts = { 0 };
+  Fixture self;
+  guint n_faults;
+
+  init (&self, "why-a-leader");
+  g_assert_true (g_file_set_contents (g_file_peek_path (file), text, -1, NULL));
+  elector_window_open (self.window, &file, 1);
+  skip (&self, 2);
+  g_assert_cmpstr (get_text (&self, "text"), ==, "B");
+  ui_fixture_act (self.bar, "lesson.leave");
+  for (guint i = 0; i < 2; i++)
+    {
+      gtk_widget_activate_action (GTK_WIDGET (self.window), "win.choose-algorithm", "s", "kafka-partition");
+      assert_clean_run (&self, "kafka-partition");
+      ui_fixture_act (self.window, "win.undo-run");
+      elector_scenario_get_faults (elector_simulation_get_scenario (self.simulation), &n_faults);
+      g_assert_cmpuint (n_faults, ==, 2);
+    }
+  elector_scenario_parts_copy (&parts, elector_simulation_get_scenario (self.simulation));
+  elector_tools_switch_protocol (&parts, elector_registry_find_protocol ("bully"), FALSE);
+  elector_tools_repeat_with (self.simulation, &parts);
+  assert_clean_run (&self, "bully");
+  ui_fixture_act (self.window, "win.reset");
+  assert_clean_run (&self, "bully");
+  ui_fixture_close (GTK_WINDOW (self.window));
+  g_assert_true (g_file_delete (file, NULL, NULL));
+  g_rmdir (folder);
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -1050,6 +1101,7 @@ main (int argc, char *argv[])
   g_test_add_func ("/lesson/title", test_title);
   g_test_add_func ("/lesson/bars", test_bars);
   g_test_add_func ("/lesson/renumbered-progress", test_renumbered_progress);
+  g_test_add_func ("/lesson/faults-stay-behind", test_faults_stay_behind);
   g_test_add_func ("/lesson/reload", test_reload);
   g_test_add_func ("/lesson/node-with-id", test_node_with_id);
   return g_test_run ();
