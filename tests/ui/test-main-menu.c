@@ -13,7 +13,7 @@
 #include "ui/widgets/speech.h"
 #include "ui/window-recent.h"
 
-#define MAX_ITEMS 12
+#define MAX_ITEMS 13
 
 /* What a screen of 768 pixels leaves below a desktop's panel and the header bar. */
 #define MAX_HEIGHT 640
@@ -45,6 +45,7 @@ static const struct
   { "win.save-algorithm", SIMULATE, "<Ctrl>s", "win.save" },
   { "win.save-algorithm-as", SIMULATE, "<Ctrl><Shift>s", "win.save-as" },
   { "win.diagnose-logs", LEARN },
+  { "win.diagnose-logs", MAIN_MENU },
   { "win.open", MAIN_MENU, "<Ctrl>o" },
   { "win.open-recent", MAIN_MENU },
   { "win.save-run", MAIN_MENU, "<Ctrl>s", "win.save" },
