@@ -17,6 +17,7 @@
 #include "ui/simulate/elector-library-popover.h"
 #include "ui/simulate/elector-simulate-page.h"
 #include "ui/stage/elector-legend.h"
+#include "ui/stage/elector-node-disc.h"
 #include "ui/textbook/exercise-window.h"
 #include "ui/widgets/elector-fold.h"
 #include "ui/widgets/elector-wrap.h"
@@ -65,7 +66,7 @@ struct _ElectorWindow
   ElectorHall hall;
 
   AdwToast *offer_toast; /* weak */
-  gboolean was_click;        /* the last input was a click or a touch, not a key */
+  gboolean was_click;        /* the last input that a widget got was a click or a touch, not a key */
   gboolean is_focus_clicked; /* no key has moved the focus since the last click */
 
   /* Template children */
@@ -690,7 +691,8 @@ lift_toasts (GtkWidget *overlay, GtkWidget *widget, GdkRectangle *place)
   return has_moved;
 }
 
-/* Toasts appear in the bottom corner, over the end of the side panel, or as far above it as the controls require. */
+/* Toasts appear in the bottom corner, over the end of the side panel, or as far above it as the controls and the
+ * current event require. */
 static gboolean
 place_toasts_cb (ElectorWindow *self, GtkWidget *toasts, GdkRectangle *place, GtkWidget *overlay)
 {
@@ -898,16 +900,68 @@ elector_window_activate_focus (GtkWindow *window)
   gtk_widget_activate_action (GTK_WIDGET (window), "win.toggle-play", NULL);
 }
 
-/* Whether Space plays and pauses instead of activating the focus widget. A click leaves the focus on a control as a side
- * effect, and the user has not chosen it for the keyboard. A screen reader moves the focus without any key. */
 static gboolean
-takes_space (ElectorWindow *self)
+is_editable (GtkWidget *widget)
 {
-  GtkWidget *focus = gtk_window_get_focus (GTK_WINDOW (self));
+  return GTK_IS_TEXT (widget) || (GTK_IS_TEXT_VIEW (widget) && gtk_text_view_get_editable (GTK_TEXT_VIEW (widget)));
+}
 
-  return self->is_focus_clicked && !elector_speech_is_active ()
-         && (is_showdown (self) || elector_window_get_page (self) == GTK_WIDGET (self->simulate)) && focus != NULL
-         && gtk_widget_get_native (focus) == GTK_NATIVE (self) && !GTK_IS_TEXT (focus) && !GTK_IS_TEXT_VIEW (focus);
+/* A click beside a text field ends the typing, even if it hits nothing that takes the focus. The field's parent has
+ * its icons and scrollbars. */
+static void
+leave_text_field (ElectorWindow *self, GdkEvent *click)
+{
+  GtkWidget *focus = gtk_window_get_focus (GTK_WINDOW (self)), *page = elector_window_get_page (self), *target;
+  double x, y, left, top;
+
+  if (!is_editable (focus) || gdk_event_get_surface (click) != gtk_native_get_surface (GTK_NATIVE (self))
+      || !gdk_event_get_position (click, &x, &y))
+    return;
+  gtk_native_get_surface_transform (GTK_NATIVE (self), &left, &top);
+  target = gtk_widget_pick (GTK_WIDGET (self), x - left, y - top, GTK_PICK_DEFAULT);
+  if (target != NULL && gtk_widget_is_ancestor (target, page) && target != gtk_widget_get_parent (focus)
+      && !gtk_widget_is_ancestor (target, gtk_widget_get_parent (focus)))
+    gtk_widget_activate_action (page, "moves.focus-play", NULL);
+}
+
+/* A click leaves the focus on a widget as a side effect, and the user has not chosen it for the keyboard. So Space and
+ * the arrow keys control the run instead. A screen reader moves the focus without any key. */
+static gboolean
+handle_playback_key (ElectorWindow *self, guint key, GtkWidget *focus)
+{
+  if (!self->is_focus_clicked || elector_speech_is_active () || is_editable (focus)
+      || (!is_showdown (self) && elector_window_get_page (self) != GTK_WIDGET (self->simulate)))
+    return FALSE;
+  if (key == GDK_KEY_space || key == GDK_KEY_KP_Space)
+    elector_window_activate_focus (GTK_WINDOW (self));
+  else if (self->hall.on)
+    return FALSE;
+  else if (key == GDK_KEY_Left || key == GDK_KEY_KP_Left)
+    gtk_widget_activate_action (GTK_WIDGET (self), "win.step-back", NULL);
+  else if (key == GDK_KEY_Right || key == GDK_KEY_KP_Right)
+    gtk_widget_activate_action (GTK_WIDGET (self), "win.step-forward", NULL);
+  else /* Up and Down keep their meaning in lists and in the code, but do not lead from a clicked node to another. */
+    return ELECTOR_IS_NODE_DISC (focus)
+           && (key == GDK_KEY_Up || key == GDK_KEY_KP_Up || key == GDK_KEY_Down || key == GDK_KEY_KP_Down);
+  return TRUE;
+}
+
+/* While the learner follows a lesson, Page Down and Page Up work as in presentation mode, wherever the focus is. */
+static gboolean
+handle_lesson_key (ElectorWindow *self, guint key)
+{
+  ElectorPresentable *page = ELECTOR_PRESENTABLE (self->simulate);
+
+  if (self->hall.on || elector_window_get_page (self) != GTK_WIDGET (page)
+      || !elector_lesson_bar_is_quiet (ELECTOR_LESSON_BAR (elector_simulate_page_get_lesson_bar (self->simulate))))
+    return FALSE;
+  if (key == GDK_KEY_Page_Down || key == GDK_KEY_KP_Page_Down)
+    ELECTOR_PRESENTABLE_GET_IFACE (page)->next (page);
+  else if (key == GDK_KEY_Page_Up || key == GDK_KEY_KP_Page_Up)
+    ELECTOR_PRESENTABLE_GET_IFACE (page)->previous (page);
+  else
+    return FALSE;
+  return TRUE;
 }
 
 /* It sees no input while a menu is open, so what counts is how the menu was opened. */
@@ -915,17 +969,25 @@ static gboolean
 input_cb (ElectorWindow *self, GdkEvent *event)
 {
   GdkEventType type = event != NULL ? gdk_event_get_event_type (event) : GDK_DELETE;
-  guint key = type == GDK_KEY_PRESS ? gdk_key_event_get_keyval (event) : GDK_KEY_VoidSymbol;
+  GtkWidget *focus = gtk_window_get_focus (GTK_WINDOW (self));
+  gboolean is_in_popover = focus != NULL && gtk_widget_get_native (focus) != GTK_NATIVE (self)
+                           && gtk_widget_get_mapped (focus);
+  gboolean is_plain;
 
   if (type == GDK_BUTTON_PRESS || type == GDK_TOUCH_BEGIN)
-    self->was_click = self->is_focus_clicked = TRUE;
-  else if (type == GDK_KEY_PRESS)
-    self->was_click = FALSE;
-  if ((key != GDK_KEY_space && key != GDK_KEY_KP_Space) || !takes_space (self)
-      || (gdk_event_get_modifier_state (event) & gtk_accelerator_get_default_mod_mask ()) != 0)
+    {
+      self->was_click = self->is_focus_clicked = TRUE;
+      leave_text_field (self, event);
+    }
+  if (type != GDK_KEY_PRESS)
     return GDK_EVENT_PROPAGATE;
-  elector_window_activate_focus (GTK_WINDOW (self));
-  return GDK_EVENT_STOP;
+  is_plain = !is_in_popover && (gdk_event_get_modifier_state (event) & gtk_accelerator_get_default_mod_mask ()) == 0;
+  if (is_plain
+      && (handle_playback_key (self, gdk_key_event_get_keyval (event), focus)
+          || handle_lesson_key (self, gdk_key_event_get_keyval (event))))
+    return GDK_EVENT_STOP; /* was_click stays: if a step removes the focus widget, no key has chosen the next one. */
+  self->was_click = FALSE;
+  return GDK_EVENT_PROPAGATE;
 }
 
 static void
@@ -990,8 +1052,7 @@ shortcuts_action (GtkWidget *widget, const char *name, GVariant *parameter)
 static void
 signs_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
-  elector_legend_present_signs (GTK_WINDOW (widget),
-                                elector_simulation_get_state (ELECTOR_WINDOW (widget)->simulation)->config);
+  elector_legend_present_signs (GTK_WINDOW (widget), ELECTOR_WINDOW (widget)->simulation);
 }
 
 /* Presents the current page; from one that has no slides, Simulate. */

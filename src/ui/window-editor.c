@@ -482,7 +482,7 @@ notice_cb (ElectorWindow *self, const char *text)
 static void
 restarted_cb (ElectorWindow *self)
 {
-  elector_window_offer_undo (self, _ ("New run. Undo brings the old one back."), "win.undo-run");
+  elector_window_offer_undo (self, _ ("Run replaced"), "win.undo-run");
 }
 
 static void

@@ -177,13 +177,23 @@ class Hands:
         self.program.wait(lambda: self.search('.') == [self.window])
 
     def click(self, name, button=1):
-        """Clicks on the middle of what is called so. Its place is told relative to the window's content, and the X
-        window has a border for the shadow around that, as wide on one side as on the other."""
+        """Clicks on the middle of what is called so."""
+        self.call(*self.point_at(self.program.wait_for(name)), 'click', str(button))
+
+    def drag(self, name, start, end):
+        """Drags across what is called so. The points are shares of its width and height."""
         target = self.program.wait_for(name)
+        middle = [(one + other) / 2 for one, other in zip(start, end)]
+        self.call(*self.point_at(target, start), 'mousedown', '1', *self.point_at(target, middle),
+                  *self.point_at(target, end), 'mouseup', '1')
+
+    def point_at(self, target, shares=(0.5, 0.5)):
+        """The command that moves the pointer into an accessible. Its place is told relative to the window's content,
+        and the X window has a border for the shadow around that, as wide on one side as on the other."""
         frame = self.program.wait_for_frame()
         outer = self.program.wait(self.find_window)
         inner = frame.queryComponent().getExtents(pyatspi.WINDOW_COORDS)
         place = target.queryComponent().getExtents(pyatspi.WINDOW_COORDS)
-        x = place.x + place.width // 2 + (int(outer['WIDTH']) - inner.width) // 2
-        y = place.y + place.height // 2 + (int(outer['HEIGHT']) - inner.height) // 2
-        self.call('mousemove', '--window', outer['WINDOW'], str(x), str(y), 'click', str(button))
+        x = place.x + int(place.width * shares[0]) + (int(outer['WIDTH']) - inner.width) // 2
+        y = place.y + int(place.height * shares[1]) + (int(outer['HEIGHT']) - inner.height) // 2
+        return 'mousemove', '--window', outer['WINDOW'], str(x), str(y)

@@ -266,6 +266,89 @@ class Keyboard(unittest.TestCase):
         hands.press('ctrl+Left')
         program.wait_for_part('Nobody is in charge')
 
+    def step_back_and_forth(self):
+        """The run is paused just after the crash of node 5."""
+        self.hands.press('Left')
+        self.program.wait_for('Node 5, Leader')
+        self.hands.press('Right')
+        self.program.wait_for('Node 5, Down')
+
+    def test_readme(self):
+        """All of the README's "Watch an election"."""
+        program, hands = self.program, self.hands
+        hands.click('Simulate')
+        hands.click('Node 5, Leader')
+        program.wait_for('Node 5, Down')
+        hands.press('space')
+        program.wait_until_paused()
+        clock = program.wait_for('Go to')
+
+        def read_clock():
+            return next(float(part.name[:-2]) for part in walk(clock) if part.name.endswith(' s'))
+
+        paused = read_clock()
+        hands.press(*['Right'] * 10, 'Down')
+        program.wait(lambda: read_clock() > paused)
+        self.assertTrue(program.has_state('Node 5, Down', pyatspi.STATE_FOCUSED))
+        hands.press(*['Left'] * 11)
+        program.wait(lambda: read_clock() <= paused)
+        hands.press(*['Right'] * 10, 'space')
+        program.wait_for('Node 4 is in charge')
+        program.wait_for_part('run by node')
+        program.wait_for('The cluster works.')
+
+        hands.click('Node 5, Down')
+        self.wait_for_calm()
+        hands.drag('Nodes', (0.02, 0.6), (0.98, 0.6))
+        program.wait_for_part('group B')
+        program.wait_for_part('Two leaders')
+        hands.click('Algorithm: Bully')
+        program.wait_for('Hirschberg–Sinclair')
+        watch = FocusWatch(program)
+        self.addCleanup(watch.end)
+        watch.press_until(hands, 'Down', 'Raft')  # GTK 4.8 reports wrong positions in a popover.
+        hands.press('Return')
+        program.wait_for('Algorithm: Raft')
+        hands.press('space')
+        program.wait_until_paused()
+
+        hands.click('Learn')
+        hands.click('Start the First Lesson')
+        program.wait_for_part('Step 1 of')
+        program.wait_until_paused()
+        hands.press('Page_Down')
+        program.wait_for_part('Step 2 of')
+        hands.press('Page_Up')
+        program.wait_for_part('Step 1 of')
+
+    def test_arrows_after_a_click(self):
+        """Left and Right step, whatever was clicked last."""
+        program, hands = self.program, self.hands
+        hands.press('space')
+        program.wait_until_paused()
+        hands.click('Node 5, Leader')
+        program.wait_for('Node 5, Down')
+        self.step_back_and_forth()
+        for names in (['Simulate'], ['Diagram'], ['Node 5, the leader, crashes.'],
+                      ['Filter by text', 'Nobody is in charge']):
+            for name in names:
+                hands.click(name)
+            self.step_back_and_forth()
+        hands.press('space')
+        program.wait_for('Node 4 is in charge')
+
+    def test_every_node_by_keyboard(self):
+        program, hands = self.program, self.hands
+        hands.press('space')
+        program.wait_until_paused()
+        watch = FocusWatch(program)
+        self.addCleanup(watch.end)
+        for node in range(1, 6):
+            watch.press_until(hands, 'Tab', f'Node {node},')
+            hands.press('Return')
+            program.wait_for(f'Node {node}, Down')
+        self.assertRegex(watch.press(hands, 'Right'), 'Node [1-4], Down')
+
     def read_header(self):
         """The texts of the header, and the name of its icon."""
         names = [one.name for one in walk(self.program.root)

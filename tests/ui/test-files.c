@@ -168,7 +168,7 @@ test_new_start (void)
                                   elector_registry_get_protocol (i)->id);
       g_assert_cmpint (elector_simulation_get_time (simulation), ==, 0);
       g_assert_false (elector_branches_have_work (get_branches (window)));
-      g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (window), "New run. Undo brings the old one back."));
+      g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (window), "Run replaced"));
       ui_fixture_act (window, "win.undo-run");
       g_assert_cmpuint (elector_branches_get_n (get_branches (window)), ==, 2);
     }

@@ -3,6 +3,7 @@
 /* The window as a whole, in one process: what the actions do, and what is shown then. */
 
 #include "base/units.h"
+#include "protocols/registry.h"
 #include "ui/elector-export-dialog.h"
 #include "ui/elector-window.h"
 #include "ui/showdown/elector-showdown-page.h"
@@ -748,6 +749,102 @@ assert_uncovered (GtkWidget *widget, const graphene_rect_t *toast)
   return n;
 }
 
+static GtkWidget *
+find_current_event (GtkWidget *widget)
+{
+  GtkWidget *found = gtk_widget_has_css_class (widget, "log-now") ? widget : NULL;
+
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL && found == NULL;
+       child = gtk_widget_get_next_sibling (child))
+    found = gtk_widget_get_mapped (child) ? find_current_event (child) : NULL;
+  return found;
+}
+
+/* No toast covers the newest event: neither that of another algorithm, nor one that the controls push up. */
+static void
+test_toast_and_log (void)
+{
+  static const int sizes[][2] = { { 1270, 768 }, { 800, 600 } };
+
+  for (guint i = 0; i < 2 * G_N_ELEMENTS (sizes); i++)
+    {
+      ElectorWindow *window = ui_fixture_open_window ();
+      ElectorSimulation *simulation = ui_fixture_get_simulation (window);
+      graphene_rect_t toast, row;
+
+      gtk_window_set_default_size (GTK_WINDOW (window), sizes[i / 2][0], sizes[i / 2][1]);
+      wait_layout (window);
+      if (i % 2 == 0)
+        elector_simulation_toggle_crash (simulation, 5);
+      gtk_widget_activate_action (GTK_WIDGET (window), "win.choose-algorithm", "s", "raft");
+      if (i % 2 == 1)
+        elector_window_tell (window, "A message that is too long for the side panel of any window");
+      adw_toast_set_timeout (elector_window_tell (window, "A slow machine still finds a toast"), 0);
+      elector_simulation_seek_time (simulation, 3 * ELECTOR_SEC);
+      wait_layout (window);
+      toast = get_bounds (gtk_widget_get_last_child (ui_fixture_get_child (window, "toasts")));
+      row = get_bounds (find_current_event (GTK_WIDGET (window)));
+      g_assert_cmpfloat (toast.size.height, >, 0);
+      g_assert_false (graphene_rect_intersection (&toast, &row, NULL));
+      ui_fixture_close (GTK_WINDOW (window));
+    }
+  g_settings_reset (elector_settings_get (), "window-width");
+  g_settings_reset (elector_settings_get (), "window-height");
+}
+
+static gboolean
+is_titled_zookeeper (gpointer title)
+{
+  return strstr (gtk_label_get_label (title), "ZooKeeper") != NULL;
+}
+
+/* A listing stays at its top until the first fault. That may leave the current step as it is, whose line then shows. */
+static void
+test_first_fault_reveals_line (void)
+{
+  ElectorWindow *window = ui_fixture_open_window ();
+  ElectorSimulation *simulation = ui_fixture_get_simulation (window);
+  g_autoptr (ElectorScenario) scenario = elector_scenario_new_standard (elector_registry_find_protocol ("zookeeper"), 5, 1);
+  GtkWidget *code = ui_fixture_get_child (ui_fixture_find (GTK_WIDGET (window), ELECTOR_TYPE_SIDE_PANEL), "code");
+  GtkLabel *title = ui_fixture_get_child (code, "status_title");
+  guint step;
+
+  gtk_window_set_default_size (GTK_WINDOW (window), 800, 600);
+  wait_layout (window);
+  elector_simulation_set_scenario (simulation, scenario);
+  ui_fixture_wait_until (is_titled_zookeeper, title);
+  step = elector_simulation_get_step (simulation);
+  ui_fixture_do (simulation, "campaign 1");
+  elector_simulation_halt (simulation);
+  g_assert_cmpuint (elector_simulation_get_step (simulation), ==, step);
+  ui_fixture_assert_explained (window);
+  g_assert_true (g_str_has_prefix (gtk_label_get_label (title), "Line "));
+  ui_fixture_close (GTK_WINDOW (window));
+  g_settings_reset (elector_settings_get (), "window-width");
+  g_settings_reset (elector_settings_get (), "window-height");
+}
+
+static void
+test_legend_follows (void)
+{
+  ElectorWindow *window = ui_fixture_open_window ();
+  GListModel *windows = gtk_window_get_toplevels ();
+  g_autoptr (GtkWindow) legend = NULL;
+
+  ui_fixture_act (window, "win.signs");
+  legend = g_list_model_get_item (windows, g_list_model_get_n_items (windows) - 1);
+  g_assert_cmpstr (gtk_window_get_title (legend), ==, "Legend: Bully");
+  g_assert_null (ui_fixture_find_label (GTK_WIDGET (legend), "Log Entries"));
+  gtk_widget_activate_action (GTK_WIDGET (window), "win.choose-algorithm", "s", "raft");
+  g_assert_cmpstr (gtk_window_get_title (legend), ==, "Legend: Raft");
+  g_assert_nonnull (ui_fixture_find_label (GTK_WIDGET (legend), "Log Entries"));
+  gtk_widget_activate_action (GTK_WIDGET (window), "win.choose-algorithm", "s", "bully");
+  g_assert_null (ui_fixture_find_label (GTK_WIDGET (legend), "Log Entries"));
+  gtk_window_destroy (legend);
+  g_clear_object (&legend);
+  ui_fixture_close (GTK_WINDOW (window));
+}
+
 /* A toast stays clear of the playback controls while the page and the size of the window change below it. */
 static void
 test_toast_moves (void)
@@ -1097,6 +1194,9 @@ main (int argc, char **argv)
   g_test_add_func ("/window/tab-order", test_tab_order);
   g_test_add_func ("/window/zoom-buttons", test_zoom_buttons);
   g_test_add_func ("/window/toast", test_toast);
+  g_test_add_func ("/window/toast-and-log", test_toast_and_log);
+  g_test_add_func ("/window/first-fault-reveals-line", test_first_fault_reveals_line);
+  g_test_add_func ("/window/legend-follows", test_legend_follows);
   g_test_add_func ("/window/toast-moves", test_toast_moves);
   g_test_add_func ("/window/steady-controls", test_steady_controls);
   g_test_add_func ("/window/double-reset", test_double_reset);

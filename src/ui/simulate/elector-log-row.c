@@ -102,6 +102,8 @@ tense_cb (ElectorLogRow *self)
 
   gtk_widget_set_css_classes (GTK_WIDGET (self),
                               (const char *[]) { "log-row", tenses[self->item->tense], self->css_class, NULL });
+  if (self->item->tense == ELECTOR_TENSE_PRESENT)
+    gtk_widget_add_css_class (GTK_WIDGET (self), "keep-clear"); /* of toasts */
 }
 
 /* row: its place in the tree, or NULL. A beat needs no mark, since its sentence says it all. */

@@ -860,7 +860,10 @@ show_previous (ElectorPresentable *page)
 {
   ElectorLessonPlayer *player = elector_lesson_bar_get_player (ELECTOR_SIMULATE_PAGE (page)->lesson_bar);
 
-  if (player->lesson != NULL)
+  /* Going on to the end of the previous lesson would count as the learner's progress in it. */
+  if (player->lesson != NULL && !player->is_presented && player->step == 0)
+    elector_lesson_player_again (player);
+  else if (player->lesson != NULL)
     elector_lesson_player_retreat (player);
   else
     gtk_widget_activate_action (GTK_WIDGET (page), "moves.previous", "(uuu)", ELECTOR_LANDMARK_BEAT, 0, 0);

@@ -350,16 +350,14 @@ add_times (AdwPreferencesGroup *group)
   add_row (group, new_sign (elector_time_scale_get_fold_sign (SIGN_SIZE - 6)), _("Calm period, compressed"), NULL);
 }
 
-/* Opens a dialog that explains the signs that an algorithm can show. */
-void
-elector_legend_present_signs (GtkWindow *parent, const ElectorConfig *config)
+static void
+fill_dialog (AdwPreferencesWindow *dialog, GParamSpec *pspec, ElectorSimulation *simulation)
 {
+  const ElectorConfig *config = elector_scenario_get_config (elector_simulation_get_scenario (simulation));
   /* Translators: the name of an algorithm */
   g_autofree char *title = g_strdup_printf (_("Legend: %s"), _(config->protocol->name));
-  GtkWindow *dialog = g_object_new (ADW_TYPE_PREFERENCES_WINDOW, "title", title, "transient-for", parent,
-                                    "destroy-with-parent", TRUE, "modal", FALSE, "search-enabled", FALSE,
-                                    "default-width", LEGEND_WIDTH, "default-height", LEGEND_HEIGHT, NULL);
   AdwPreferencesPage *page = g_object_new (ADW_TYPE_PREFERENCES_PAGE, "title", title, NULL);
+  AdwPreferencesPage *old = g_object_get_data (G_OBJECT (dialog), "page");
 
   add_nodes (add_group (page, _("Nodes")), config);
   if (config->protocol->messages.length > 0)
@@ -368,7 +366,23 @@ elector_legend_present_signs (GtkWindow *parent, const ElectorConfig *config)
     add_log_marks (add_group (page, _("Log Entries")), config);
   add_zones (add_group (page, _("Network")), config);
   add_times (add_group (page, _("Diagram and Time Bar")));
-  adw_preferences_window_add (ADW_PREFERENCES_WINDOW (dialog), page);
+  if (old != NULL)
+    adw_preferences_window_remove (dialog, old);
+  adw_preferences_window_add (dialog, page);
+  g_object_set_data (G_OBJECT (dialog), "page", page);
+  gtk_window_set_title (GTK_WINDOW (dialog), title);
+}
+
+/* Opens a dialog that explains the signs that the simulation's algorithm can show, and follows it to another one. */
+void
+elector_legend_present_signs (GtkWindow *parent, ElectorSimulation *simulation)
+{
+  GtkWindow *dialog = g_object_new (ADW_TYPE_PREFERENCES_WINDOW, "transient-for", parent, "destroy-with-parent", TRUE,
+                                    "modal", FALSE, "search-enabled", FALSE, "default-width", LEGEND_WIDTH,
+                                    "default-height", LEGEND_HEIGHT, NULL);
+
+  fill_dialog (ADW_PREFERENCES_WINDOW (dialog), NULL, simulation);
+  g_signal_connect_object (simulation, "notify::scenario", G_CALLBACK (fill_dialog), dialog, G_CONNECT_SWAPPED);
   elector_dialog_fit (dialog, parent);
   gtk_window_present (dialog);
 }

@@ -4,7 +4,7 @@
 
 #pragma once
 
-#include "base/types.h"
+#include "session/elector-simulation.h"
 
 #include <gtk/gtk.h>
 
@@ -13,4 +13,4 @@ G_DECLARE_FINAL_TYPE (ElectorLegend, elector_legend, ELECTOR, LEGEND, GtkBox)
 
 void elector_legend_set_config (ElectorLegend *self, const ElectorConfig *config);
 void elector_legend_set_hint (ElectorLegend *self, const char *hint, gboolean all, gboolean says_so);
-void elector_legend_present_signs (GtkWindow *parent, const ElectorConfig *config);
+void elector_legend_present_signs (GtkWindow *parent, ElectorSimulation *simulation);

@@ -211,8 +211,7 @@ use_tool (ElectorStage *self, const char *tool, ElectorNodeId node)
 static void
 legend_action (GtkWidget *widget, const char *name, GVariant *parameter)
 {
-  elector_legend_present_signs (GTK_WINDOW (gtk_widget_get_root (widget)),
-                                elector_simulation_get_state (elector_view_get_simulation (widget))->config);
+  elector_legend_present_signs (GTK_WINDOW (gtk_widget_get_root (widget)), elector_view_get_simulation (widget));
 }
 
 static void
