@@ -78,6 +78,7 @@ class Node:                                           #: class
         end = self.waits.get(broker, 0)               #: session-end
         if (broker in disk.unfenced                   #: if-old-session
                 or time.monotonic() < end):           #: if-old-session
+            self.send_metadata(broker)                #: duplicate
             return                                    #: duplicate
         disk.registered[broker] = incarnation         #: register
         disk.stopped.discard(broker)                  #: not-stopped
@@ -197,7 +198,7 @@ class Node:                                           #: class
         self.send(min(self.ring), "BrokerHeartbeat",  #: heartbeat
                   version=disk.version,               #: heartbeat
                   incarnation=disk.restarts,          #: heartbeat
-                  clean=not disk.dirty)               #: heartbeat
+                  clean=self.clean)                   #: heartbeat
         self.after(HEARTBEAT, self.heartbeat)         #: heartbeat-timer
         if self.proposal:                             #: if-open
             self.propose(self.proposal)               #: repeat-proposal
@@ -206,10 +207,11 @@ class Node:                                           #: class
                     isr, version, unfenced,           #: def-on-metadata
                     incarnation):                     #: def-on-metadata
         disk = self.disk                              #: own-disk
+        disk.clean = False                            #: load-log
         if (version <= disk.version                   #: if-old-metadata
                 or incarnation != disk.restarts):     #: if-old-metadata
             return                                    #: ignore
-        self.registered = disk.dirty = True           #: open-log
+        self.registered = True                        #: is-registered
         disk.version, disk.isr = version, isr         #: adopt-isr
         disk.unfenced = unfenced                      #: adopt-unfenced
         self.proposal = set()                         #: close-proposal
@@ -249,8 +251,8 @@ class Node:                                           #: class
     def shutdown(self):                               #: def-shutdown
         disk = self.disk                              #: own-disk
         if self.id in self.brokers():                 #: if-broker
-            if self.registered:                       #: if-opened
-                disk.dirty = False                    #: mark-clean
+            if self.registered:                       #: if-may-mark
+                disk.clean = True                     #: mark-clean
             self.send(min(self.ring),                 #: shut-down
                       "ControlledShutdown",           #: shut-down
                       incarnation=disk.restarts)      #: shut-down
@@ -271,8 +273,10 @@ class Node:                                           #: class
         self.registered = False                       #: not-registered
         self.after(REPLICA_LAG_TIME / 2, self.lag)    #: lag-timer
         if is_new and time.monotonic() == 0:          #: if-boot
+            self.clean = True                         #: first-clean
             self.after(HEARTBEAT, self.heartbeat)     #: heartbeat-timer
         else:                                         #: else-restart
+            self.clean = bool(self.disk.clean)        #: read-clean
             self.disk.restarts += 1                   #: recover
             self.heartbeat()                          #: first-heartbeat
 

@@ -119,7 +119,7 @@ static const ElectorBeatText beats[] = {
   BEAT (LET_GO, LET_GO, N_ ("The controller learns that node {a} shut down, and fences it at once."),
         .asserts = "receives=SHUTDOWN fences={a}"),
   BEAT (DUPLICATE, DUPLICATE, N_ ("Node {a} restarted within its session, and cannot register until that ends."),
-        .asserts = "receives=HEARTBEAT restarted-in-session={a} silent"),
+        .asserts = "receives=HEARTBEAT restarted-in-session={a} sends-only=METADATA"),
   BEAT (DISTRUST, NO_LEADER, N_ ("Node {a} restarted uncleanly, so it leaves the ELR and may not lead."),
         .asserts = "restarted={a} leaves-elr={a} none-may-lead"),
   BEAT (DISTRUST, DISTRUST, N_ ("Node {a} restarted uncleanly, so the controller removes it from the ELR."),
@@ -296,5 +296,5 @@ const ElectorProtocol elector_kafka_partition = {
   .get_settle_time = get_settle_time,
   .get_connection_timeout = get_connection_timeout,
   .native_settings = native_settings,
-  .revision = 1,
+  .revision = 2,
 };

@@ -189,7 +189,8 @@ receive_shutdown (KafkaState *self, const ElectorInput *input, ElectorEffects *e
   fence (self, input, effects, broker);
 }
 
-/* A real broker may lose unflushed entries in a crash, so it is eligible again only after a graceful shutdown. */
+/* A real broker may lose unflushed entries in a crash, so it is eligible again only after a graceful shutdown. A broker
+ * that is refused still gets the metadata. */
 static void
 register_broker (KafkaState *self, const ElectorInput *input, ElectorEffects *effects)
 {
@@ -200,6 +201,7 @@ register_broker (KafkaState *self, const ElectorInput *input, ElectorEffects *ef
   if (has (self->unfenced, broker) || input->clock < self->peers[broker - 1].waits_until)
     {
       STEP (DUPLICATE, broker, 0);
+      send_metadata (self, input, effects, broker);
       return;
     }
   self->registered[broker - 1] = incarnation;
@@ -464,7 +466,8 @@ take_role (KafkaState *self, const ElectorInput *input, ElectorEffects *effects,
     fetch (self, input, effects);
 }
 
-/* A restarted broker does nothing until it is registered. A new version settles a proposal, either way. */
+/* Any metadata makes a broker load its log, which deletes the clean-shutdown file. It does nothing else until it is
+ * registered. A new version settles a proposal, either way. */
 static void
 receive_metadata (KafkaState *self, const ElectorInput *input, ElectorEffects *effects)
 {
@@ -472,9 +475,10 @@ receive_metadata (KafkaState *self, const ElectorInput *input, ElectorEffects *e
   ElectorNodeId leader = (ElectorNodeId) message->values[0];
   guint32 epoch = message->values[1];
 
+  self->has_clean_file = FALSE;
   if (message->extra[0] <= self->version || message->extra[2] != self->incarnation)
     return;
-  self->is_registered = self->is_dirty = TRUE;
+  self->is_registered = TRUE;
   self->version = message->extra[0];
   self->unfenced = message->extra[1];
   self->proposal = 0;
@@ -489,7 +493,7 @@ send_heartbeat (KafkaState *self, const ElectorInput *input, ElectorEffects *eff
 {
   STEP (HEARTBEAT, 0, 0);
   SEND (HEARTBEAT, KAFKA_CONTROLLER, .values = { self->version, self->incarnation },
-        .flags = self->is_dirty ? 0 : KAFKA_FLAG_CLEAN);
+        .flags = self->started_clean ? KAFKA_FLAG_CLEAN : 0);
   start_timer (input, effects, KAFKA_TIMER_HEARTBEAT);
   if (self->proposal != 0)
     propose (self, input, effects, self->proposal);
@@ -516,7 +520,10 @@ static void
 operate_broker (KafkaState *self, const ElectorInput *input, ElectorEffects *effects)
 {
   if (input->kind == ELECTOR_INPUT_BOOT || input->kind == ELECTOR_INPUT_RECOVER)
-    start_timer (input, effects, KAFKA_TIMER_LAG);
+    {
+      self->started_clean = input->kind == ELECTOR_INPUT_BOOT || self->has_clean_file;
+      start_timer (input, effects, KAFKA_TIMER_LAG);
+    }
   if (input->kind == ELECTOR_INPUT_BOOT)
     start_timer (input, effects, KAFKA_TIMER_HEARTBEAT);
   else if (input->kind == ELECTOR_INPUT_WRITE)
@@ -531,7 +538,7 @@ operate_broker (KafkaState *self, const ElectorInput *input, ElectorEffects *eff
     {
       STEP (SHUT_DOWN, 0, 0);
       if (self->is_registered)
-        self->is_dirty = FALSE;
+        self->has_clean_file = TRUE;
       SEND (SHUTDOWN, KAFKA_CONTROLLER, .values = { self->incarnation });
     }
   else if (input->kind == ELECTOR_INPUT_CAMPAIGN)

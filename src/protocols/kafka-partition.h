@@ -9,9 +9,9 @@
  *   - It commits nothing while the ISR is below its minimum, which is when brokers move from the ISR to the ELR.
  *   - The controller changes the ISR for the leader only if the request names the current version of the metadata.
  *
- * Kafka's brokers fetch the metadata; here the controller sends it after each change, and in reply to a heartbeat with
- * an old version. The first heartbeat after a restart stands for the registration. A log is its length and last epoch,
- * as in kraft.h, so one response both truncates and extends it. Epochs begin at 1, and Kafka's at 0.
+ * Kafka's brokers fetch the metadata; here the controller sends it after each change, and in reply to a heartbeat that
+ * has an old version or is refused. The first heartbeat after a restart stands for the registration. A log is its length
+ * and last epoch, as in kraft.h, so one response both truncates and extends it. Epochs begin at 1, and Kafka's at 0.
  *
  * Sets of nodes are masks, with bit i for node i + 1.
  *
@@ -41,7 +41,7 @@ typedef enum
 
 typedef enum
 {
-  KAFKA_FLAG_CLEAN = 1, /* in a heartbeat: The sender's log is not dirty. */
+  KAFKA_FLAG_CLEAN = 1, /* in a heartbeat: The sender's process found the clean-shutdown file, or is its first. */
 } KafkaFlag;
 
 typedef enum
@@ -89,7 +89,7 @@ typedef enum
   STEP (FENCE, "fence", N_ ("fences node {a}, whose session has expired")) \
   STEP (LET_GO, "let-go", N_ ("fences node {a}, which has shut down")) \
   STEP (DUPLICATE, "duplicate", N_ ("refuses to register node {a} again while its old session lasts")) \
-  STEP (DISTRUST, "distrust", N_ ("removes node {a} from the ELR, because it has crashed")) \
+  STEP (DISTRUST, "distrust", N_ ("removes node {a} from the ELR, because it restarted uncleanly")) \
   STEP (HEAR_BROKER, "hear-broker", N_ ("renews the session of node {a}"), .quiet = TRUE) \
   STEP (UNFENCE, "unfence", N_ ("unfences node {a}")) \
   STEP (OLD_REQUEST, "old-request", N_ ("rejects a request of node {a}, whose metadata is out of date")) \
@@ -149,14 +149,15 @@ typedef struct
   ElectorNodeId last_leader;
 
   /* A broker's disk. */
-  guint32 incarnation; /* how often it has restarted */
-  gboolean is_dirty;   /* A process has opened the log, and has not shut down gracefully. */
+  guint32 incarnation;     /* how often it has restarted */
+  gboolean has_clean_file; /* A registered process has shut down gracefully, and none has loaded the log since. */
   guint32 log_length;
   guint32 log_epoch; /* of the last entry, or 0 */
 
   /* A crash erases the rest. */
-  guint8 role;          /* ElectorRole */
-  guint8 is_registered; /* Only then has this process opened the log. */
+  guint8 role; /* ElectorRole */
+  guint8 is_registered : 1;
+  guint8 started_clean : 1; /* what its heartbeats say: see KAFKA_FLAG_CLEAN */
   ElectorNodeId leader;
   ElectorTime due;      /* of the session timer, or 0 */
   guint32 start_length; /* leader: its log when its epoch began */

@@ -40,6 +40,18 @@ class Commands(Case):
         defaults = {item['id']: item['default'] for algorithm in algorithms for item in algorithm['parameters']}
         self.assertEqual(defaults['min-insync-replicas'], '1')
 
+    def test_a_refused_process_loses_the_clean_shutdown(self):
+        run = KAFKA, '--nodes=3', '--until=120s', '--set=min-insync-replicas=2', '--set=session-timeout=40s'
+        stops = '3s shutdown 3; 5s shutdown 2; 50s recover 3'
+        self.assertEqual(self.run_json(*run, *flags(stops))[1]['leaders'], [3])
+        self.assertEqual(self.run_json(*run, *flags(stops + '; 7s recover 3; 17s crash 3'))[1]['leaders'], [])
+
+    def test_heartbeats_say_how_their_process_started(self):
+        records, _ = self.run_json(KAFKA, '--until=60s', *flags('3s crash 3; 3s shutdown 4; 20s recover 3; 20s recover 4'))
+        sent = {(record['node'], record['time_us'] >= 20e6, record.get('flags', 0)) for record in records
+                if record['kind'] == 'send' and record['message'] == 'HEARTBEAT'}
+        self.assertEqual(sent, {(2, False, 1), (3, False, 1), (4, False, 1), (2, True, 1), (3, True, 0), (4, True, 1)})
+
     def test_own_names_of_settings(self):
         self.assert_refused('run', KAFKA, '--set=acks=1', words=['--rule acks-one'])
         self.assert_refused('run', KAFKA, '--rule=unclean.leader.election.enable', words=['--rule unclean-election'])

@@ -34,9 +34,10 @@ class Models(command.Case):
                 self.assertIn(b'model was corrected', errors)
 
     def test_kafka_run_opens_with_a_notice(self):
-        status, _, errors = command.call('run', RUNS.parents[1] / 'releases/02c52cae/runs/kafka.elector')
-        self.assertEqual(status, 0)
-        self.assertIn(b'model was corrected', errors)
+        for release in '02c52cae', 'b31765f3':
+            status, _, errors = command.call('run', RUNS.parents[1] / f'releases/{release}/runs/kafka.elector')
+            self.assertEqual(status, 0)
+            self.assertIn(b'model was corrected', errors)
 
     def test_woken_holder_leads_until_its_renew_deadline(self):
         for deadline in 10, 6:

@@ -306,14 +306,22 @@ test_cut_links (void)
   check_script (1, "cut 1>2; 5; restore 1>2; 30; = 2/234/");
 }
 
-/* A process that was never registered has not opened the log, so it does not matter how it ends. The first script was
- * played on a real Kafka 4.4.0. */
+/* A process loads the log as soon as it reaches the controller, and so deletes the clean-shutdown file. If it ends
+ * before it is registered, the broker is no longer eligible. A real Kafka 4.4.0 did so after a kill and after a stop. */
 static void
 test_unregistered_process (void)
 {
-  check_script (2, "shutdown 3; 1; shutdown 4; 1; crash 2; 1; recover 4; 2; shutdown 4; 14; recover 4; 1; = 4/4/2");
-  check_script (2, "shutdown 3; 1; shutdown 4; 1; crash 2; 1; recover 4; 2; crash 4; 14; recover 4; 1; = 4/4/2");
+#define STOPPED "shutdown 3; 1; shutdown 4; 1; crash 2; 1; "
+  check_script (2, STOPPED "recover 4; 2; shutdown 4; 14; recover 4; 1; = 0//2");
+  check_script (2, STOPPED "recover 4; 2; crash 4; 14; recover 4; 1; = 0//2");
+  /* A process that is refused at first remembers the file. */
+  check_script (2, STOPPED "recover 4; 14; = 4/4/2");
+  /* One that never reaches the controller leaves the file as it is. */
+  check_script (2, STOPPED "cut 1-4; recover 4; 2; crash 4; 1; heal; 14; recover 4; 1; = 4/4/2");
+  check_script (2, STOPPED "cut 1-4; recover 4; 2; shutdown 4; 1; heal; 14; recover 4; 1; = 4/4/2");
+  check_script (2, STOPPED "crash 1; recover 4; 2; crash 4; recover 1; 14; recover 4; 1; = 4/4/2");
   check_script (2, "shutdown 3; 1; crash 4; 3; crash 2; 1; recover 4; 2; shutdown 4; 14; recover 4; 1; = 0//2");
+#undef STOPPED
 }
 
 /* Real failovers took 7.9 to 9.2 s after a kill, and 0.04 to 0.13 s after a shutdown. */
