@@ -72,6 +72,12 @@ elector_queue_peek (ElectorQueue *self)
   return &self->near.events[self->near.head];
 }
 
+static inline guint64
+elector_event_get_sequence (const ElectorEvent *event)
+{
+  return event->order & ((G_GUINT64_CONSTANT (1) << ELECTOR_EVENT_PRIORITY_SHIFT) - 1);
+}
+
 static inline ElectorPriority
 elector_event_get_priority (const ElectorEvent *event)
 {

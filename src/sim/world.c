@@ -418,20 +418,52 @@ elector_world_get_next_time (ElectorWorld *self)
   return MIN (get_next_fault_time (self), get_next_event_time (self));
 }
 
-/* Timers or messages that follow each other without a delay would keep time from passing for ever. The limit leaves room
- * for all messages in flight, and for a whole election on a network without delay. */
-static G_GNUC_NO_INLINE void
-check_simultaneous (ElectorWorld *self)
-{
-  guint64 n = self->config.n_nodes, limit = FLIGHTS_MAX + n * n * n;
-  g_autofree char *count = NULL;
+/* After so many events of one instant, the world begins to look for a loop. */
+#define BUSY_INSTANT 1000
 
-  if (self->n_simultaneous <= limit || self->error != NULL)
+#define GENERATIONS_MAX 5000
+#define UNPROMPTED_MAX 20000
+
+static void
+limit_instant (ElectorWorld *self, guint64 count, guint64 limit, const char *what)
+{
+  g_autofree char *number = NULL;
+
+  if (count <= limit || self->error != NULL)
     return;
-  count = elector_format_count (limit);
+  number = elector_format_count (limit);
   stop (self, g_error_new (ELECTOR_ERROR, ELECTOR_ERROR_RANGE,
-                           _("the run exceeds the limit of %s events in one instant; give timers and messages a delay"),
-                           count));
+                           /* Translators: a number, and what it counts, like "events" */
+                           _("the run exceeds the limit of %s %s in one instant; give timers and messages a delay"),
+                           number, _(what)));
+}
+
+/* Timers or messages that follow each other without a delay would keep time from passing for ever. The limit on all
+ * events leaves room for the messages in flight, and for a whole election on a network without delay. A program takes
+ * minutes to reach it, so two more limits find a loop early. One among a few nodes is a chain of causes that is longer
+ * than two walks over all links. One within each of many nodes consists of events that no other node has prompted. */
+static G_GNUC_NO_INLINE void
+watch_for_loop (ElectorWorld *self, const ElectorEvent *event)
+{
+  ElectorLoopWatch *loop = &self->loop;
+  guint64 n = self->config.n_nodes, sequence = elector_event_get_sequence (event);
+  const ElectorMessage *message =
+    elector_event_get_priority (event) == ELECTOR_PRIORITY_MESSAGE ? &self->flights[event->slot].message : NULL;
+
+  if (self->n_simultaneous == BUSY_INSTANT)
+    *loop = (ElectorLoopWatch) { .start = self->queue.sequence };
+  if (sequence > loop->generation_end)
+    {
+      loop->generation_end = self->queue.sequence;
+      loop->n_generations++;
+    }
+  if (message != NULL && message->from != message->to)
+    loop->n_unprompted -= loop->n_unprompted > 0;
+  else
+    loop->n_unprompted += sequence > loop->start;
+  limit_instant (self, self->n_simultaneous, FLIGHTS_MAX + n * n * n, N_("events"));
+  limit_instant (self, loop->n_generations, GENERATIONS_MAX + 2 * n * n, N_("events that cause one another"));
+  limit_instant (self, loop->n_unprompted, UNPROMPTED_MAX, N_("events that nodes cause for themselves"));
 }
 
 static gboolean
@@ -442,6 +474,8 @@ process (ElectorWorld *self, const ElectorEvent *event)
   self->n_simultaneous = event->time == self->last_event_time ? self->n_simultaneous + 1 : 1;
   self->last_event_time = event->time;
   self->time = MAX (self->time, event->time);
+  if (G_UNLIKELY (self->n_simultaneous >= BUSY_INSTANT))
+    watch_for_loop (self, event);
   if (elector_event_get_priority (event) == ELECTOR_PRIORITY_MESSAGE)
     happened = elector_world_arrive (self, event);
   else if (event->node == ELECTOR_NO_NODE)
@@ -452,8 +486,6 @@ process (ElectorWorld *self, const ElectorEvent *event)
     happened = wake (self, event);
   if (happened)
     self->n_events++;
-  if (G_UNLIKELY (self->n_simultaneous > FLIGHTS_MAX))
-    check_simultaneous (self);
   return happened;
 }
 

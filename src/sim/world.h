@@ -64,6 +64,15 @@ typedef struct
   guint8 is_overtaken; /* a fault has delivered a later one: it has left the list, and can only be lost */
 } ElectorTurn;
 
+/* What tells a loop from a busy instant. It is kept only once an instant has many events. */
+typedef struct
+{
+  guint64 start;          /* the queue's sequence when the watch began; later events of this instant had no delay */
+  guint64 generation_end; /* likewise when this generation began; later events belong to the next */
+  guint64 n_generations;
+  guint64 n_unprompted; /* timers and messages to the sender itself, less the messages from other nodes */
+} ElectorLoopWatch;
+
 /* The elections since the last fault other than a write. */
 typedef struct
 {
@@ -82,6 +91,7 @@ typedef struct
   GError *error;    /* of the step that failed, or NULL; owned */
   ElectorTime last_event_time;
   guint64 n_simultaneous; /* events at that time */
+  ElectorLoopWatch loop;
   ElectorRecord first_node_error; /* the first ERROR record, or zeros */
   gboolean is_strict;             /* an ERROR of a node stops the whole world, as any other failure does */
   ElectorRng rng;   /* the network's; each node has its own */
