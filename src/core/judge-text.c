@@ -134,6 +134,15 @@ format_lock_limit (const ElectorFinding *self, const ElectorConfig *config)
                           self->a, (double) elector_config_get_settle_time (config) / ELECTOR_SEC);
 }
 
+static char *
+format_pair (const ElectorFinding *self, const ElectorConfig *config)
+{
+  if (config->names != NULL)
+    return g_strdup_printf (C_("list", "%s and %s"), config->names[self->node - 1], config->names[self->peer - 1]);
+  return g_strdup_printf (_("nodes %u and %u"), elector_config_get_id (config, self->node),
+                          elector_config_get_id (config, self->peer));
+}
+
 /* Which nodes, writes or numbers the verdict rests on. */
 static char *
 format_evidence (const ElectorFinding *self, ElectorProperty property, const ElectorConfig *config)
@@ -143,9 +152,11 @@ format_evidence (const ElectorFinding *self, ElectorProperty property, const Ele
   switch ((int) property)
     {
     case ELECTOR_PROPERTY_SINGLE_LEADER:
+      if (self->a > 2 && config->names != NULL)
+        return g_strdup_printf (_("%s, %s and others"), config->names[self->node - 1], config->names[self->peer - 1]);
       if (self->a > 2)
         return g_strdup_printf (_("nodes %u, %u and others"), node, peer);
-      return g_strdup_printf (_("nodes %u and %u"), node, peer);
+      return format_pair (self, config);
     case ELECTOR_PROPERTY_AGREEMENT:
       return format_disagreement (self, config);
     case ELECTOR_PROPERTY_AVAILABILITY:
@@ -158,7 +169,7 @@ format_evidence (const ElectorFinding *self, ElectorProperty property, const Ele
         return g_strdup (_("the controller is connected with a node that may lead"));
       return g_strdup_printf (_("%u connected nodes are up"), self->a);
     case ELECTOR_PROPERTY_TERM_LEADER:
-      return g_strdup_printf (_("nodes %u and %u"), node, peer);
+      return format_pair (self, config);
     case ELECTOR_PROPERTY_TERM_VOTE:
       return g_strdup_printf (_("for node %u and for node %u"), peer, elector_config_get_id (config, self->b));
     case ELECTOR_PROPERTY_WRITES:

@@ -761,6 +761,7 @@ format_overlap (const Violation *self, const ElectorRecord *cause)
 {
   ElectorRange overlap = find_overlap (self->trace, self->record);
   ElectorTime length = overlap.high - overlap.low;
+  gboolean has_ended = overlap.high < elector_trace_get_end (self->trace)->time;
   g_autofree char *reason = cause != NULL ? format_cause (self, cause) : NULL;
   g_autofree char *duration = NULL;
   g_autofree char *clause = NULL;
@@ -771,10 +772,16 @@ format_overlap (const Violation *self, const ElectorRecord *cause)
     duration = g_strdup_printf (_ ("%.2f s"), (double) length / ELECTOR_SEC);
   else
     duration = g_strdup_printf (_ ("%.*f ms"), length < ELECTOR_MSEC ? 3 : 0, (double) length / ELECTOR_MSEC);
-  clause = g_strdup_printf (overlap.high < elector_trace_get_end (self->trace)->time
-                                ? _ ("Nodes %u and %u both led for %s")
-                                : _ ("Nodes %u and %u have both been leading for the last %s"),
-                            get_id (self, self->record->node), get_id (self, self->record->peer), duration);
+  if (self->config->names != NULL)
+    /* Translators: the names of two members, and a duration */
+    clause = g_strdup_printf (has_ended ? _ ("%s and %s both led for %s")
+                                        : _ ("%s and %s have both been leading for the last %s"),
+                              self->config->names[self->record->node - 1], self->config->names[self->record->peer - 1],
+                              duration);
+  else
+    clause = g_strdup_printf (has_ended ? _ ("Nodes %u and %u both led for %s")
+                                        : _ ("Nodes %u and %u have both been leading for the last %s"),
+                              get_id (self, self->record->node), get_id (self, self->record->peer), duration);
   /* Translators: "Nodes 4 and 5 both led for 57 ms", and a cause such as "node 5 recovered" */
   return reason != NULL ? g_strdup_printf (_ ("%s, after %s."), clause, reason) : g_strconcat (clause, ".", NULL);
 }
@@ -822,8 +829,10 @@ elector_warning_format_allowed (ElectorTrace *trace, ElectorProperty property, c
   Violation violation;
   Effect effect;
 
-  if (position == NONE || elector_trace_get_config (trace)->start != 0)
+  if (position == NONE)
     return NULL;
+  if (elector_trace_get_config (trace)->start != 0)
+    return elector_warning_format_overlap (trace, position);
   violation_init (&violation, trace, position);
   effect = describe_effect (&violation);
   obstacle = format_obstacle (&violation);

@@ -15,7 +15,8 @@ char *elector_warning_format (ElectorTrace *trace, guint position);
 
 /* Returns one sentence on the worst finding of a property that no guarantee covers, and who allows it: "Nodes 4 and 5
  * both led for 57 ms, after node 5 recovered. Bully allows this." Of several times with two leaders, it reports the
- * longest. Returns NULL if the trace no longer has the violation, or was recorded from logs. */
+ * longest. Of a trace that was recorded from logs, it only reports two leaders, without a cause. Returns NULL if the
+ * trace no longer has the violation. */
 char *elector_warning_format_allowed (ElectorTrace *trace, ElectorProperty property, const ElectorFinding *finding);
 
 /* Returns the position of the record that reports a finding, among those before end; or ELECTOR_NO_RECORD. */

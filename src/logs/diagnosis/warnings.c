@@ -391,16 +391,18 @@ add_line (ElectorWarning **table, const ElectorCluster *cluster, ElectorWarningK
 
 /* --- Absences --- */
 
-/* Whether another member has logged since a time, without stopping too. */
+/* Whether a stop at this time is not that of the whole cluster: another member has logged since, without stopping too, or
+ * a voter's log is missing. */
 static gboolean
 is_outlived (const ElectorLeadership *leadership, gint64 time)
 {
   for (guint i = 1; i <= leadership->cluster->members->len; i++)
     {
-      const ElectorMemberProcess *last =
-          elector_member_find_process (elector_cluster_get_member (leadership->cluster, i), G_MAXINT64);
+      const ElectorMember *member = elector_cluster_get_member (leadership->cluster, i);
+      const ElectorMemberProcess *last = elector_member_find_process (member, G_MAXINT64);
 
-      if (last != NULL && last->last_seen >= time && last->signal == NULL && last->end == NULL)
+      if (last != NULL ? last->last_seen >= time && last->signal == NULL && last->end == NULL
+                       : elector_member_is_voter_at (member, leadership->last))
         return TRUE;
     }
   return FALSE;

@@ -61,6 +61,10 @@ def restarts(n, seconds):
 
 
 class Members(DiagnosisTest):
+    def test_only_the_log_of_the_member_that_stopped(self):
+        answer = self.diagnose({"n3.log": load("etcd-follower-gone")["n3.log"]})
+        self.assertEqual(warnings(answer), ["member-stopped n3"])
+
     def test_rows(self):
         for name, (causes, warned, sentence) in ROWS.items():
             with self.subTest(name):

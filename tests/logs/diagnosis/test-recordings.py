@@ -3,10 +3,11 @@
 """Scores the diagnosis of recorded real clusters against what was done to them: test-recordings.py ELECTOR_CLI"""
 
 import json
+import subprocess
 import sys
 import unittest
 
-from harness import HERE, RECORDINGS, DiagnosisTest, nonempty, read_recording
+from harness import CLI, HERE, RECORDINGS, DiagnosisTest, nonempty, read_recording
 
 sys.path.insert(0, str(HERE.parent / "servers"))
 import scorer  # noqa: E402
@@ -58,6 +59,12 @@ class Recordings(DiagnosisTest):
         incidents = self.diagnose(read_recording("vault"))["incidents"]
         self.assertEqual((incidents[0]["cause"], incidents[0]["old_leader"], incidents[0]["new_leader"]),
                          ("shutdown", "n1", "n2"))
+
+    def test_replay_reports_two_leaders_in_the_past_tense(self):
+        output = subprocess.run([CLI, "import", *(RECORDINGS / "etcd").glob("*.log")], capture_output=True, text=True,
+                                check=True).stdout
+        self.assertRegex(output, r"\n! n\d and n\d both led for [\d.]+ s\.\n")
+        self.assertNotRegex(output, r"nodes \d and \d")
 
     def test_text_and_json_agree(self):
         files = read_recording("etcd")
