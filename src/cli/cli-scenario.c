@@ -8,6 +8,7 @@
 #include "base/units.h"
 #include "cli/cli-words.h"
 #include "core/node-ids.h"
+#include "core/parameter.h"
 #include "protocols/registry.h"
 #include "run/elector-library.h"
 #include "run/run-file.h"
@@ -393,10 +394,14 @@ elector_cli_scenario_make_run (const ElectorCliScenario *self, GError **error)
   g_autoptr (ElectorScenario) scenario = NULL;
   g_autoptr (ElectorRun) done = NULL;
   g_auto (ElectorScenarioParts) parts = { 0 };
+  g_autofree char *warning = NULL;
   ElectorIntervention *last;
 
   if (!begin_parts (self, &parts, &done, error) || !apply_options (self, &parts, error))
     return NULL;
+  warning = elector_config_format_fixed_timeout (&parts.config);
+  if (warning != NULL)
+    g_printerr ("%s %s\n", _("Warning:"), warning);
   last = done != NULL ? elector_run_get_last (done) : NULL;
   if (last != NULL && self->until == NULL)
     parts.until = MAX (parts.until, last->fault.time);

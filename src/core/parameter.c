@@ -85,3 +85,33 @@ elector_config_find_parameter (const ElectorConfig *self, const char *id)
 
   return index >= 0 ? self->parameters[index] : (ElectorRange) { 0 };
 }
+
+int
+elector_config_find_fixed_timeout (const ElectorConfig *self)
+{
+  if (self->n_nodes < 2 || elector_config_get_need (self) != ELECTOR_NEED_MAJORITY)
+    return -1;
+  for (guint i = 0; i < self->protocol->n_parameters; i++)
+    {
+      const ElectorParameter *parameter = &self->protocol->parameters[i];
+
+      if (elector_parameter_get_timeout (parameter) != ELECTOR_TIMEOUT_NONE
+          && parameter->standard.low < parameter->standard.high && self->parameters[i].low == self->parameters[i].high)
+        return (int) i;
+    }
+  return -1;
+}
+
+char *
+elector_config_format_fixed_timeout (const ElectorConfig *self)
+{
+  int index = elector_config_find_fixed_timeout (self);
+  g_autofree char *range = NULL;
+
+  if (index < 0)
+    return NULL;
+  range = elector_format_range (
+      &(ElectorRange) { self->parameters[index].low, MIN (2 * self->parameters[index].low, ELECTOR_MAX_DURATION) });
+  return g_strdup_printf (_ ("The %s is no longer random, so votes can split again and again. Give it a range, like %s."),
+                          self->protocol->parameters[index].id, range);
+}

@@ -183,6 +183,22 @@ try_factor (Search *self, gboolean all, guint factor)
   return TRUE;
 }
 
+/* Makes a timeout random again, from its value to twice that. */
+static gboolean
+try_random_timeout (Search *self)
+{
+  ElectorConfig config = *self->request->config;
+  int index = elector_config_find_fixed_timeout (&config);
+
+  if (index < 0)
+    return FALSE;
+  config.parameters[index].high = MIN (2 * config.parameters[index].low, ELECTOR_MAX_DURATION);
+  if (!works_with (self, &config))
+    return FALSE;
+  self->found.config = config;
+  return TRUE;
+}
+
 static gboolean
 follows_stalls (const ElectorOutlookMeasurement *measurement)
 {
@@ -232,10 +248,10 @@ count_past_faults (const ElectorOutlookRequest *request)
   return n;
 }
 
-/* A bug is the first suspect. Next are priorities if nodes take over, and features that can lose writes if the brain is
- * split. Then comes the smallest change that
- * addresses the cause. Giving up another feature is the last resort, and no answer to a cluster that is stuck: the
- * feature may be what keeps it safe. */
+/* A timeout that is no longer random is the first suspect, and a bug the second. Next are priorities if nodes take over,
+ * and features that can lose writes if the brain is split. Then comes the smallest change that addresses the cause.
+ * Giving up another feature is the last resort, and no answer to a cluster that is stuck: the feature may be what keeps
+ * it safe. */
 ElectorOutlookSettings
 elector_settings_find (const ElectorOutlookRequest *request, const ElectorOutlookMeasurement *measurement,
                        guint min_copies, ElectorAllowance *allowance)
@@ -247,7 +263,7 @@ elector_settings_find (const ElectorOutlookRequest *request, const ElectorOutloo
       measurement->triggers[ELECTOR_TRIGGER_TAKEOVER].n > 1 ? features & elector_config_get_priority_rules (config) : 0;
 
   self.goal = (ElectorCureGoal) { measurement->overlap.nodes.n > 0 ? 0 : ELECTOR_NEVER, min_copies };
-  if (!try_without (&self, list_rules (config, TRUE)) && !try_without (&self, priorities)
+  if (!try_random_timeout (&self) && !try_without (&self, list_rules (config, TRUE)) && !try_without (&self, priorities)
       && !(measurement->destination == ELECTOR_OUTLOOK_SPLIT && try_without (&self, list_risky_features (config)))
       && !((measurement->proof == ELECTOR_PROOF_TOO_SLOW || is_matter_of_timing (measurement, config))
            && try_timeouts (&self))
@@ -353,6 +369,10 @@ elector_outlook_format_settings (const ElectorOutlook *self, const ElectorConfig
                             : is_done  ? _ ("Run replayed with timeouts %u times as long")
                                        : _ ("The same run works with timeouts %u times as long."),
                             self->settings.factor);
+  if (other->rules == config->rules)
+    return g_strdup (is_command ? _ ("Replay with a Random Timeout")
+                     : is_done  ? _ ("Run replayed with a random timeout")
+                                : _ ("The same run works with a random timeout."));
   rules = format_rules (other->protocol, other->rules ^ config->rules);
   if (elector_settings_get_risky_rules (&self->settings, config) != 0)
     /* Translators: the name of an option, like “Unclean election” */

@@ -6,6 +6,7 @@
 #include "core/clock.h"
 #include "core/lease.h"
 #include "core/node-ids.h"
+#include "core/parameter.h"
 #include "core/stores.h"
 #include "outlook/needs.h"
 #include "outlook/remedy.h"
@@ -1029,6 +1030,17 @@ say_halted (Writer *self)
     say (self, _ ("Messages and timers are on hold, so nothing happens by itself."));
 }
 
+/* Whatever else is said of a cluster that has trouble electing, the user must know that nothing breaks its ties. */
+static void
+say_fixed_timeout (Writer *self)
+{
+  int index = elector_config_find_fixed_timeout (self->config);
+
+  if (index >= 0 && self->measurement != NULL && self->outlook->state != ELECTOR_OUTLOOK_WORKING
+      && elector_need_is_met (&self->measurement->topology))
+    say (self, _ ("The %s is no longer random."), self->config->protocol->parameters[index].id);
+}
+
 void
 elector_findings_write (const ElectorFindings *self)
 {
@@ -1060,6 +1072,7 @@ elector_findings_write (const ElectorFindings *self)
     say_electing (&writer);
   else
     writers[outlook->destination](&writer);
+  say_fixed_timeout (&writer);
   outlook->text = elector_vocabulary_reword (config, g_string_free (writer.text, FALSE));
   outlook->detail = elector_vocabulary_reword (config, g_string_free (writer.detail, FALSE));
 }

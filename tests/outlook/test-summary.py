@@ -10,7 +10,7 @@ import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / 'cli'))
 
-from command import Case, call, main  # noqa: E402
+from command import Case, call, main, parse  # noqa: E402
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 THREE_DOWN = ['-a', 'raft', '-f', '2s crash 5', '-f', '2s crash 4', '-f', '2s crash 1', '-u', '20s']
@@ -166,6 +166,18 @@ class Complaints(Case):
         events = self.run_json('-a', 'raft', '--set', 'loss=50%', '-u', '600s', '--no-outlook')[0]
         n_wins = sum(event.get('role') == 'leader' for event in events)
         self.assertAlmostEqual(interval * n_wins / 600, 1, delta=0.35)
+
+    def test_a_timeout_that_is_no_longer_random(self):
+        for run in 'etcd', '-araft':
+            words = run, '--set=election-timeout=5s', '--set=heartbeat=500ms', '--set=delay=3ms', '--format=json'
+            _, output, errors = call('run', *words)
+            outlook = parse(output)[-1]['outlook']
+            self.assertIn(b'election-timeout is no longer random', errors)
+            self.assertIn('election-timeout is no longer random', outlook['text'])
+            self.assertEqual(outlook['settings'], ['--set=election-timeout=5s..10s'])
+        # Bully needs no randomness, and neither does a single node.
+        self.run_json('-abully', '--set=leader-timeout=1s')
+        self.run_json('-araft', '-n1', '--set=election-timeout=1s')
 
     def count_wins(self, *arguments):
         events = self.run_json(*arguments, '-u', '600s', '--no-outlook')[0]

@@ -382,6 +382,21 @@ test_order (void)
 }
 
 static void
+test_fixed_timeout (void)
+{
+  for (guint is_fixed = 0; is_fixed < 2; is_fixed++)
+    {
+      g_autofree char *text =
+          g_strconcat ("[run]\nalgorithm=raft\n[raft]\nelection-timeout=5s", is_fixed ? "\n" : "..6s\n", NULL);
+      g_autoptr (ElectorSimulation) simulation = ui_fixture_simulate (text, 0);
+      GtkWindow *window = open_setup (simulation);
+
+      g_assert_cmpint (gtk_widget_get_visible (ui_fixture_get_child (window, "warning")), ==, is_fixed);
+      ui_fixture_close (window);
+    }
+}
+
+static void
 test_implied (void)
 {
   g_autoptr (ElectorSimulation) simulation = ui_fixture_simulate ("[run]\nalgorithm=raft\n", 0);
@@ -676,6 +691,7 @@ main (int argc, char **argv)
   g_test_add_func ("/controls/play-label", test_play_label);
   g_test_add_func ("/setup/pre-vote", test_pre_vote);
   g_test_add_func ("/setup/order", test_order);
+  g_test_add_func ("/setup/fixed-timeout", test_fixed_timeout);
   g_test_add_func ("/setup/implied", test_implied);
   g_test_add_func ("/setup/parameter-of-option", test_parameter_of_option);
   g_test_add_func ("/setup/rules", test_rules);

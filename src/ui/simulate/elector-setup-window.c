@@ -43,7 +43,7 @@ struct _ElectorSetupWindow
   AdwEntryRow *down;
   GtkLabel *given_error;
   AdwPreferencesGroup *parameters;
-  GtkLabel *lease_warning;
+  GtkLabel *warning;
   GtkLabel *parameter_error;
   AdwPreferencesGroup *features;
   AdwPreferencesGroup *bugs;
@@ -471,7 +471,8 @@ static void
 show_values (ElectorSetupWindow *self, const ElectorConfig *config)
 {
   g_autofree char *margin = elector_config_format_lease_margin (config);
-  g_autofree char *warning = elector_config_format_lease_warning (config);
+  g_autofree char *warning = elector_protocol_is_lease (config->protocol) ? elector_config_format_lease_warning (config)
+                                                                          : elector_config_format_fixed_timeout (config);
   guint32 implied = 0;
 
   for (guint i = 0; i < self->switches->len; i++)
@@ -494,8 +495,8 @@ show_values (ElectorSetupWindow *self, const ElectorConfig *config)
                               parameter->only_with == 0 || (parameter->only_with & (config->rules | implied)) != 0);
     }
   adw_preferences_group_set_description (self->parameters, margin);
-  gtk_label_set_label (self->lease_warning, warning != NULL ? warning : "");
-  gtk_widget_set_visible (GTK_WIDGET (self->lease_warning), warning != NULL);
+  gtk_label_set_label (self->warning, warning != NULL ? warning : "");
+  gtk_widget_set_visible (GTK_WIDGET (self->warning), warning != NULL);
 }
 
 static void
@@ -549,7 +550,7 @@ elector_setup_window_class_init (ElectorSetupWindowClass *klass)
   G_OBJECT_CLASS (klass)->dispose = elector_setup_window_dispose;
   gtk_widget_class_set_template_from_resource (widget_class, "/org/elector/Elector/elector-setup-window.ui");
   ELECTOR_BIND_CHILDREN (widget_class, ElectorSetupWindow, algorithm, nodes, ids, ids_error, seed, given, logs, zxids,
-                         down, given_error, parameters, parameter_error, lease_warning, features, bugs);
+                         down, given_error, parameters, parameter_error, warning, features, bugs);
   ELECTOR_BIND_CHILDREN (widget_class, ElectorSetupWindow, sites, sites_error);
   ELECTOR_BIND_CALLBACKS (widget_class, active_cb, algorithm_selected_cb, entry_changed_cb, given_applied_cb,
                           ids_applied_cb, nodes_changed_cb, seed_applied_cb, seed_changed_cb, sites_applied_cb);
