@@ -234,6 +234,19 @@ class Excuses(Case):
         self.assertIn("since 17.00 s", found["why"])
         self.assertIn("since 17.00 s", self.judge("single-leader", path, *faults, until="100s", status=1)["why"])
 
+    def test_a_pause_excuses_only_if_it_exceeds_the_margin(self):
+        """The margin is 3 s. Node 3 takes over at 24.1 s, when node 2 has had less than a lease duration."""
+        for resume, verdict, status in ("12.5s", "broken-promise", 1), ("13.5s", "broken", 0):
+            found = self.judge("single-leader", self.amend("overstay.py"), "9s cut 1-2", "10s pause 2",
+                               f"{resume} resume 2", until="25s", status=status)
+            self.assertEqual(found["verdict"], verdict)
+
+    def test_the_newer_holder_can_have_the_excuse(self):
+        """Node 2 reads its grant only after it has expired, so the older holder, node 3, is the rightful one."""
+        found = self.judge("single-leader", "lease", "0s cut 1-3", "175ms pause 2", "1s heal", "30s resume 2")
+        self.assertEqual(found["verdict"], "broken")
+        self.assertIn("Node 2 was paused", found["why"])
+
     def test_a_short_pause_does_not_excuse_a_negative_margin(self):
         self.run_json("-a", "lease", "-n", "3", "-u", "40s", "--set=lease-duration=9s", "-f", "10s partition 2|1,3",
                       "-f", "11s pause 2", "-f", "11.001s resume 2", status=1)
