@@ -57,7 +57,7 @@ foreach name, place : {
     priority: name in ['learn-page', 'question-view', 'window'] ? 1 : 0,
     env: ui_test_env,
     protocol: 'tap',
-    suite: 'ui',
+    suite: name in ['export', 'question-view', 'slides-dialog'] ? ['ui', 'sanitized'] : 'ui',
     timeout: test_timeout,
   )
 endforeach

@@ -13,6 +13,7 @@
 #include "ui/lab/lab-answer.h"
 #include "ui/widgets/elector-job-bar.h"
 #include "run-fixture.h"
+#include "size.h"
 #include "ui-fixture.h"
 
 #include <string.h>
@@ -93,7 +94,8 @@ mentions (GtkWidget *widget, const char *text)
 {
   if (GTK_IS_LABEL (widget))
     return strstr (gtk_label_get_label (GTK_LABEL (widget)), text) != NULL;
-  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL; child = gtk_widget_get_next_sibling (child))
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL;
+       child = gtk_widget_get_next_sibling (child))
     if (mentions (child, text))
       return TRUE;
   return FALSE;
@@ -119,8 +121,8 @@ test_yes (void)
   g_autofree char *answer = NULL;
 
   lab_init (&lab, 1200);
-  g_assert_true (elector_verdicts_look_up (
-    elector_checker_form_get_search (ui_fixture_get_child (lab.view, "form")), &verdict));
+  g_assert_true (
+      elector_verdicts_look_up (elector_checker_form_get_search (ui_fixture_get_child (lab.view, "form")), &verdict));
   end = verdict.n_moves * ELECTOR_EXPLORER_STEP_TIME;
   answer = g_strdup_printf ("Yes, in %u steps.", verdict.n_moves);
   g_assert_cmpstr (get_text (&lab, "title"), ==, "With Bully, can two nodes lead at once?");
@@ -630,17 +632,22 @@ test_fuzz (void)
   ui_fixture_act (fuzz, "fuzz.watch");
   run = elector_run_new (lab.shown);
   elector_run_advance (run, elector_scenario_get_until (lab.shown));
-  g_assert_true (elector_trace_get_end (elector_run_get_trace (run))->safety.violated & ELECTOR_PROPERTY_BIT (TERM_VOTE));
+  g_assert_true (elector_trace_get_end (elector_run_get_trace (run))->safety.violated
+                 & ELECTOR_PROPERTY_BIT (TERM_VOTE));
 
   start_fuzz (&lab, raft, NULL, ELECTOR_PROPERTY_TERM_VOTE);
   ui_fixture_act (ui_fixture_get_child (fuzz, "job_bar"), "job.stop");
   g_assert_cmpstr (await_outcome (fuzz), ==, "Undecided");
   g_assert_false (mentions (fuzz, "Node 1: "));
 
-  /* Only the question's property counts, although the bug violates another. */
-  start_fuzz (&lab, raft, "writes-alone", ELECTOR_PROPERTY_TERM_VOTE);
-  g_assert_cmpstr (await_outcome (fuzz), ==, "Nothing found");
-  g_assert_nonnull (strstr (gtk_label_get_label (ui_fixture_get_child (fuzz, "sentence")), "random walks"));
+  /* Only the question's property counts, although the bug violates another. This takes a whole search, which is too
+   * slow for the size at which the sanitizers run. */
+  if (elector_test_get_stride () < 10)
+    {
+      start_fuzz (&lab, raft, "writes-alone", ELECTOR_PROPERTY_TERM_VOTE);
+      g_assert_cmpstr (await_outcome (fuzz), ==, "Nothing found");
+      g_assert_nonnull (strstr (gtk_label_get_label (ui_fixture_get_child (fuzz, "sentence")), "random walks"));
+    }
 
   /* Another question abandons a search, and so does closing the window. */
   start_fuzz (&lab, raft, NULL, ELECTOR_PROPERTY_TERM_VOTE);
