@@ -12,3 +12,6 @@ run_target('fuzz-diagnosis', command: [find_program('../../build-aux/fuzz'), 'di
 
 # meson compile fuzz-reply: the same for the replies of a script.
 run_target('fuzz-reply', command: [find_program('../../build-aux/fuzz'), 'reply'])
+
+# meson compile fuzz-files: the same for lessons, slides, assignments, experiments and log formats.
+run_target('fuzz-files', command: [find_program('../../build-aux/fuzz'), 'files'])
