@@ -21,7 +21,7 @@ class Cluster:
 
     faults = ()  # The names in faults.FAULTS that this system supports.
     operations = ()  # The names in faults.OPERATIONS that it supports.
-    resizable = False  # Whether it has add() and remove(), which random sequences need.
+    resizable = False  # Whether it has add() and remove(), which random sequences then use.
     monitors = {}  # Maps a member to the process on its host that watches the leader, if that is a separate one.
     timeout = None  # Seconds of silence after which a member suspects the leader, with the default settings.
     durations = None  # The range of a fault's duration in seconds, long enough for a failover.
@@ -31,6 +31,10 @@ class Cluster:
     dated_logs = True  # Whether log lines carry a year.
     undecidable = ()  # The causes that the member logs alone cannot show.
     looks_like = {}  # Maps a cause to another one that leaves the same lines in every log.
+    victory_line = None  # What a member logs when it has won an election.
+    signal_line = None  # What a member logs when it is told to stop.
+    missed_peer_line = "EOF|[Cc]onnection (refused|reset)"  # Matches a line that names a peer whose process is gone.
+    hang_up_line = None  # What a member logs, without a name, as soon as a peer's connection closes.
     elects_during_setup = False  # Whether bootstrap() itself causes a leader change.
     campaign = ((None, ()),)  # The number of faults (None: each kind once) and the settings of each parallel cluster.
     member_logs = [f"{member}.log" for member in MEMBERS]
@@ -58,7 +62,8 @@ class Cluster:
         """Returns `member` and its monitor, if any. The last of them votes."""
         return [member]
 
-    def ports(self, host):
+    @staticmethod
+    def ports(host):
         """Returns the ports on which a member or a lower layer listens."""
         raise NotImplementedError
 

@@ -25,7 +25,7 @@ def diagnose(cli, folder, recording, logs=None):
     """Returns the JSON diagnosis of `logs`, or of all logs, in `folder`. Raises RuntimeError if Elector gives none."""
     if "actions" in recording:
         logs = logs or [f"{process}.log" for process in sorted(recording["runs"])]
-        return json.loads(report(cli, folder, logs, "json", "--all"))
+        return {**json.loads(report(cli, folder, logs, "json", "--all")), "text": report(cli, folder, logs, "text")}
     logs = logs or SYSTEMS[recording["system"]].all_logs()
     answer = json.loads(report(cli, folder, logs, "json"))
     if recording.get("operation"):  # Only the text has the number of voters.

@@ -68,7 +68,7 @@ def write_set(folder, recording, logs, undecidable):
 
 
 def sequence(recording):
-    """Returns the lines that say what a random sequence did, and who led."""
+    """Returns the lines that say what a sequence did, and who led."""
     events = [(recording["end"], "the recording ends")]
     for action in recording["actions"]:
         text = f"{action['kind']} {' '.join(action['targets'])}"
@@ -85,7 +85,8 @@ def sequence(recording):
             leaders ^= {member}
             events.append((seen["time"], f"  {member} leads" if leads else f"  {member} is {seen['role']}"))
     down = [process for process, runs in recording["runs"].items() if "exited" in runs[-1]]
-    return [" ".join([f"{recording['version']}, seed {recording['seed']}", *recording["settings"]]),
+    title = recording.get("case") or f"seed {recording['seed']}"
+    return [" ".join([f"{recording['version']}, {title}", *recording["settings"]]),
             *(f"{timestamp(time, dated=False)} {text}" for time, text in sorted(events)),
             f"leader: {' '.join(sorted(leaders)) or 'none'}; down: {' '.join(down) or 'none'}"]
 

@@ -11,6 +11,7 @@ from collections import Counter
 from concurrent.futures import ProcessPoolExecutor
 from pathlib import Path
 
+import conformance
 import diagnosis
 import failovers
 import faults
@@ -19,11 +20,13 @@ import mistakes
 import recommendations
 import recorder
 import scorer
+import sequence_oracle
 import thinning
-from sequence_oracle import Oracle, read_lines
+from sequences import CASES
 from systems import SYSTEMS
 
-RESIZABLE = [name for name, system in SYSTEMS.items() if system.resizable]
+RANDOM_SYSTEMS = ["etcd", "sentinel", "mongodb", "zookeeper", "patroni"]
+CONFORMANCE_SYSTEMS = [name for name in SYSTEMS if name != "patroni-files"]
 
 
 def pool(jobs):
@@ -62,28 +65,36 @@ def score(options):
     groups = {}
     for folder, recording in recordings(options.folders):
         groups.setdefault(score_sequences if "actions" in recording else score_faults, []).append((folder, recording))
-    results = [function(options.cli, group) for function, group in groups.items()]
+    results = [function(options, group) for function, group in groups.items()]
     return all(results)
 
 
-def score_sequences(cli, group):
-    kinds, wrong = Counter(), 0
+def score_sequences(options, group):
+    kinds, verdicts, reports, wrong = Counter(), Counter(), Counter(), Counter()
     for folder, recording in group:
-        lines = {process: read_lines(folder / f"{process}.log") for process in recording["runs"]}
-        found = mistakes.find(Oracle(recording, lines), diagnosis.diagnose(cli, folder, recording))
+        oracle, answer = sequence_oracle.load(folder, recording), diagnosis.diagnose(options.cli, folder, recording)
+        found, findings = mistakes.find(oracle, answer), conformance.judge(oracle, answer)
         for kind, details in found:
-            print(f"{folder}: {kind}: {details}")
+            print(f"{folder}: false: {kind}: {details}")
+        for aspect, verdict, details in findings:
+            if verdict == "false" or (verdict == "open" and options.open):
+                print(f"{folder}: {verdict}: {aspect}: {details}")
         kinds.update({kind for kind, _ in found})
-        wrong += bool(found)
-    print(f"{wrong} of {len(group)} reports are wrong", *(f"{kinds[kind]:4} {kind}" for kind in mistakes.KINDS),
-          sep="\n")
-    return wrong == 0
+        verdicts.update(finding[:2] for finding in findings)
+        reports[recording["system"]] += 1
+        wrong[recording["system"]] += bool(found) or any(finding.verdict == "false" for finding in findings)
+    print(f"{wrong.total()} of {len(group)} reports are false:",
+          ", ".join(f"{system} {wrong[system]} of {count}" for system, count in reports.items()))
+    print(*(f"{kinds[kind]:4} {kind}" for kind in mistakes.KINDS), sep="\n")
+    for aspect in conformance.ASPECTS:
+        print(f"{aspect}:", ", ".join(f"{verdicts[aspect, verdict]} {verdict}" for verdict in conformance.VERDICTS))
+    return wrong.total() == 0
 
 
-def score_faults(cli, group):
+def score_faults(options, group):
     total = scorer.Score()
     for folder, recording in group:
-        result = scorer.score(recording, diagnosis.diagnose(cli, folder, recording))
+        result = scorer.score(recording, diagnosis.diagnose(options.cli, folder, recording))
         print(f"{folder.name} ({recording['version']}): {result}", *result.findings, sep="\n  ")
         total.counts.update(result.counts)
     print(f"total: {total}")
@@ -150,25 +161,39 @@ def routine(options):
     return score(options)
 
 
-def record_random(options):
-    """The seeds take turns with the settings of the system's campaign, such as etcd's pre-vote."""
+def record_sequences(options: argparse.Namespace, plan: list[tuple[Path, str, int, str | None]]) -> bool:
+    """Takes the folder, system, seed and conformance case of each recording.
+
+    The seeds take turns with the settings of the system's campaign, such as etcd's pre-vote.
+    """
     with pool(options.jobs) as workers:
         runs = {}
-        for seed in range(options.seed, options.seed + options.count):
-            for system in options.system or RESIZABLE:
-                folder, clusters = options.folder / f"{system}-{seed}", SYSTEMS[system].campaign
-                runs[folder] = workers.submit(recorder.record, system, folder, None, seed,
-                                              clusters[seed % len(clusters)][1], options.nice)
+        for folder, system, seed, case in plan:
+            clusters = SYSTEMS[system].campaign
+            runs[folder] = workers.submit(recorder.record, system, folder, None, seed,
+                                          clusters[seed % len(clusters)][1], options.nice, case=case)
         for folder, run in runs.items():
             print(f"{folder}: {run.exception() or 'recorded'}", flush=True)
     return not any(run.exception() for run in runs.values())
 
 
-def random_campaign(options):
+def record_random(options):
+    return record_sequences(options, [(options.folder / f"{system}-{seed}", system, seed, None)
+                                      for seed in range(options.seed, options.seed + options.count)
+                                      for system in options.system or RANDOM_SYSTEMS])
+
+
+def record_conformance(options: argparse.Namespace) -> bool:
+    return record_sequences(options, [(options.folder / system / case, system, seed, case)
+                                      for seed, case in enumerate(CASES, options.seed) if case in (options.case or CASES)
+                                      for system in options.system or CONFORMANCE_SYSTEMS])
+
+
+def sequence_campaign(options):
     options.output.mkdir(parents=True, exist_ok=True)
-    options.folder = Path(tempfile.mkdtemp(prefix="random-", dir=options.output))
+    options.folder = Path(tempfile.mkdtemp(prefix="sequences-", dir=options.output))
     options.folders = [options.folder]
-    complete = record_random(options)
+    complete = options.record(options)
     return score(options) and complete
 
 
@@ -222,24 +247,35 @@ def parse_arguments():
                            help="only these systems")
     drawing = command("record-random", record_random, "record random sequences of actions, without scoring them")
     drawing.add_argument("folder", type=Path, help="gets a folder SYSTEM-SEED for each")
-    sampling = command("random", random_campaign, "record and score random sequences of actions")
+    sampling = command("random", sequence_campaign, "record and score random sequences of actions")
+    sampling.set_defaults(record=record_random)
     for subparser in (drawing, sampling):
-        subparser.add_argument("--system", action="append", choices=RESIZABLE, help="only these systems")
+        subparser.add_argument("--system", action="append", choices=SYSTEMS, help="only these systems")
         subparser.add_argument("--count", type=int, default=15, help="sequences per system, with consecutive seeds")
+    playing = command("record-conformance", record_conformance, "record the conformance cases, without scoring them")
+    playing.add_argument("folder", type=Path, help="gets a folder SYSTEM/CASE for each")
+    conforming = command("conformance", sequence_campaign, "record and score the conformance cases")
+    conforming.set_defaults(record=record_conformance)
+    for subparser in (playing, conforming):
+        subparser.add_argument("--system", action="append", choices=SYSTEMS, help="only these systems")
+        subparser.add_argument("--case", action="append", choices=CASES, help="only these cases")
     timing = command("failovers", time_failovers, "measure Kafka's failover times, and compare the preset with them")
     comparing = command("compare", compare_failovers, "compare Kafka's preset with failover times that were measured")
-    for subparser in (scoring, judging, advising, everything, operating, sampling, timing, comparing):
+    for subparser in (scoring, judging, advising, everything, operating, sampling, conforming, timing, comparing):
         subparser.add_argument("cli", type=executable, help="elector-cli")
     for subparser in (labelling, scoring, judging, advising):
         subparser.add_argument("folders", type=Path, nargs="+", help="searched for recordings")
+    for subparser in (scoring, sampling, conforming):
+        subparser.add_argument("--open", action="store_true", help="also list what the reports of sequences leave open")
     everything.add_argument("system", choices=SYSTEMS)
     comparing.add_argument("times", type=Path, help="a failovers.json")
-    for subparser in (recording, everything, operating, drawing, sampling, timing):
+    for subparser in (recording, everything, operating, drawing, sampling, playing, conforming, timing):
         subparser.add_argument("--seed", type=int, default=1)
         subparser.add_argument("--nice", type=int, default=recorder.NICENESS, help="the niceness of the servers")
-    for subparser in (advising, everything, operating, sampling, timing):
+    for subparser in (advising, everything, operating, sampling, conforming, timing):
         subparser.add_argument("--output", type=Path, default=Path(tempfile.gettempdir()), help="for new recordings")
-    for subparser, jobs in (advising, 4), (everything, 4), (operating, 3), (drawing, 10), (sampling, 10):
+    for subparser, jobs in ((advising, 4), (everything, 4), (operating, 3), (drawing, 10), (sampling, 10), (playing, 8),
+                            (conforming, 8)):
         subparser.add_argument("--jobs", type=int, default=jobs, help="clusters that run at the same time")
     return parser.parse_args()
 

@@ -12,6 +12,13 @@ test('random-sequence-scorer', python,
   timeout: test_timeout,
 )
 
+test('conformance-scorer', python,
+  args: ['-B', files('test-conformance.py')],
+  env: test_env,
+  suite: 'diagnosis',
+  timeout: test_timeout,
+)
+
 # meson compile real-etcd, real-mongodb, ...: applies faults to a real cluster, and scores the diagnosis of its logs.
 # These need root and the system's programs on PATH. The recordings stay in this folder of the build directory.
 foreach system : ['etcd', 'mongodb', 'kubernetes', 'vault', 'zookeeper', 'sentinel', 'patroni', 'patroni-files',
@@ -30,9 +37,16 @@ run_target('real-routine',
   env: cli_env,
 )
 
-# meson compile real-random: random sequences of actions on real etcd and Sentinel must get no wrong report.
+# meson compile real-random: random sequences of actions on five real systems must get no false report.
 run_target('real-random',
   command: ['/usr/bin/python3', '-B', files('main.py'), 'random', elector_cli,
+            '--output', meson.current_build_dir() / 'recordings'],
+  env: cli_env,
+)
+
+# meson compile real-conformance: the same kills, stops and freezes on all eight systems must get no false report.
+run_target('real-conformance',
+  command: ['/usr/bin/python3', '-B', files('main.py'), 'conformance', elector_cli,
             '--output', meson.current_build_dir() / 'recordings'],
   env: cli_env,
 )

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Finds the five kinds of wrong report in the diagnosis of a random sequence."""
+"""Finds the five kinds of wrong report in the diagnosis of a sequence."""
 
 from math import inf
 
@@ -30,7 +30,9 @@ def describe(oracle, incident):
 
 
 def absences_during(oracle, name, span):
-    return [gone for gone in oracle.absences(oracle.process(name)) if overlap(gone, span) >= -ROUNDING]
+    """An absence of unknown length may be dated by any line of the next start."""
+    return [gone for gone in oracle.absences(oracle.process(name))
+            if overlap((gone.start, gone.ready), span) >= -ROUNDING]
 
 
 def find_loss(oracle, incident):
@@ -57,11 +59,15 @@ def running_called_down(oracle, answer):
     for incident in answer["incidents"]:
         start, end = period(oracle, incident)
         span = start - TOLERANCE, end
+        if incident["cause"] == "crash" and incident["old_leader"] and not find_loss(oracle, incident):
+            if not absences_during(oracle, incident["old_leader"], span):
+                yield describe(oracle, incident)
         if incident["cause"] == "quorum-loss" and "peers-down" in incident["observations"]:
             for culprit in incident["culprits"]:
                 if not absences_during(oracle, culprit, span):
                     yield f"{culprit} in {describe(oracle, incident)}"
-        if "quorum-loss" in incident.get("contributing_causes", []) and not oracle.time_without_majority(*span):
+        lacked = oracle.time_without_majority(*span, starting=True)
+        if "quorum-loss" in incident.get("contributing_causes", []) and not lacked:
             yield f"a majority ran throughout {describe(oracle, incident)}"
 
 
@@ -74,8 +80,9 @@ def true_cause_ruled_out(oracle, answer):
         named = {incident["cause"], *incident.get("contributing_causes", [])} - {"unknown"}
         start, end = period(oracle, incident)
         waited = oracle.time_without_majority(max(start, loss.start), min(end, loss.end, oracle.last_line))
-        lacked = oracle.time_without_majority(loss.start, loss.end)
+        lacked = oracle.time_without_majority(loss.start, loss.end, starting=True)
         possible = loss.causes | ({"quorum-loss"} if lacked else set())
+        possible |= {twin for cause, twin in oracle.system.looks_like.items() if cause in loss.causes - excluded}
         if (loss.causes and loss.causes <= excluded) or (named and possible and not named & possible):
             yield f"{' or '.join(sorted(loss.causes or possible))} in {describe(oracle, incident)}"
         elif waited > 2 * oracle.system.timeout and "quorum-loss" in excluded:

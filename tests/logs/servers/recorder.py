@@ -67,7 +67,7 @@ def run(cluster, steps, seed):
     return {"aliases": aliases, "faults": applied, "listeners": sorted(listeners), **observed(cluster, observer)}
 
 
-def run_random(cluster, seed):
+def run_sequence(cluster, seed, case):
     cluster.poll_interval *= 2  # Many clusters run side by side.
     cluster.bootstrap()
     with Observer(cluster) as observer:
@@ -75,9 +75,9 @@ def run_random(cluster, seed):
         settle(cluster, observer)
         listeners = set(cluster.network.listeners())
         sequence = Sequence(cluster, observer, seed)
-        sequence.play()
+        sequence.play(case)
         listeners.update(cluster.network.listeners())
-    return {"aliases": sequence.aliases, "actions": sequence.actions, "listeners": sorted(listeners),
+    return {"aliases": sequence.aliases, "actions": sequence.actions, "case": case, "listeners": sorted(listeners),
             "end": time.time(), **observed(cluster, observer)}
 
 
@@ -88,10 +88,10 @@ def observed(cluster, observer):
             "observations": sorted(observer.observations, key=lambda seen: seen["time"])}
 
 
-def record(system, folder, steps, seed=0, settings=(), niceness=NICENESS, operation=None):
+def record(system, folder, steps, seed=0, settings=(), niceness=NICENESS, operation=None, case=None):
     """Writes a recording to the new `folder`. Call it once per process: it enters a network namespace for good.
 
-    If `steps` is None, it draws a random sequence from `seed`.
+    If `steps` is None, it plays the conformance `case`, or else draws a random sequence from `seed`.
     """
     folder = Path(folder).resolve()
     folder.mkdir(parents=True)
@@ -102,7 +102,7 @@ def record(system, folder, steps, seed=0, settings=(), niceness=NICENESS, operat
         try:
             recording = {"system": system, "version": cluster.version(), "seed": seed, "settings": list(settings),
                          "pre_vote": cluster.has_pre_vote(), "operation": operation,
-                         **(run_random(cluster, seed) if steps is None else run(cluster, steps, seed))}
+                         **(run_sequence(cluster, seed, case) if steps is None else run(cluster, steps, seed))}
         finally:
             cluster.stop()
     recording["logged_elections"] = cluster.logged_elections(folder)

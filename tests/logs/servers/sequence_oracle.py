@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Derives from the record of a random sequence who was down, who led, and why a leader was lost.
+"""Derives from the record of a sequence who was down, who led, and why a leader was lost.
 
 The logs only serve to excuse: they tell what no line shows, and which tenures were too brief for a poll.
 """
@@ -7,24 +7,30 @@ The logs only serve to excuse: they tell what no line shows, and which tenures w
 import re
 from datetime import datetime, timezone
 from math import inf
+from pathlib import Path
 from typing import NamedTuple
 
 import truth
 from cluster import MEMBERS
+from labels import timestamp
 from systems import SYSTEMS
 from systems.sentinel import sentinel_port
 
 CAUSES = {"stop": "shutdown", "kill": "crash", "pause": "stall", "remove": "removal", "transfer": "transfer"}
-STAMPS = {r"\d{4}-\d\d-\d\dT[\d:]{8}\.\d+": "%Y-%m-%dT%H:%M:%S.%f",
-          r"\d\d \w{3} \d{4} [\d:]{8}\.\d+": "%d %b %Y %H:%M:%S.%f"}
-SIGNAL = re.compile(r"received signal|User requested shutdown")
-MISSED = re.compile(r"EOF|connection refused|connection reset|\+sdown")
+ISO_STAMP = re.compile(r"\d{4}-\d\d-\d\d[T ][\d:]{8}[.,]\d+")
+REDIS_STAMP = re.compile(r"\d\d \w{3} \d{4} [\d:]{8}\.\d+")
+KLOG_STAMP = re.compile(r"[IWEF](\d\d)(\d\d) ([\d:]{8}\.\d+)")
 
 
 class Absence(NamedTuple):
-    start: float
-    end: float
-    cause: str | None  # None if the process exited by itself, did not log its signal, or was killed as it stopped.
+    start: float  # The signal, or else the exit.
+    end: float  # The next start.
+    cause: str | None  # None if the process exited by itself, was stopped as it started, or was killed as it stopped.
+    exited: float
+    back: float  # The first line of a later process.
+    ready: float  # The first answer of a later process. A monitor is not polled, so its first line counts.
+    proven: bool  # Whether the processes before and after it both came up.
+    optional: bool = False  # Whether only the member's database was down, so that a report may count it or not.
 
 
 class Loss(NamedTuple):
@@ -32,13 +38,33 @@ class Loss(NamedTuple):
     start: float
     end: float  # When the next tenure began.
     causes: set  # What was being done to the leader. Any one of these explains the loss.
+    stopped: float  # By when the leader had certainly stopped acting.
+    successor: str | None
 
 
-def read_lines(path):
+def line_time(line: str, year: str) -> float | None:
+    if stamp := KLOG_STAMP.match(line):
+        moment = datetime.fromisoformat("{}-{}-{} {}".format(year, *stamp.groups()))
+    elif stamp := ISO_STAMP.search(line, 0, 60):
+        moment = datetime.fromisoformat(stamp[0])
+    elif stamp := REDIS_STAMP.search(line, 0, 60):
+        moment = datetime.strptime(stamp[0], "%d %b %Y %H:%M:%S.%f")
+    else:
+        return None
+    return moment.replace(tzinfo=timezone.utc).timestamp()
+
+
+def read_lines(path, year):
     """Returns the time and the text of each line that has a time."""
-    return [(datetime.strptime(stamp[0], form).replace(tzinfo=timezone.utc).timestamp(), line)
-            for line in path.read_text().splitlines()
-            for pattern, form in STAMPS.items() if (stamp := re.search(pattern, line[:60]))]
+    return [(time, line) for line in path.read_text(errors="replace").splitlines() if (time := line_time(line, year))]
+
+
+def load(folder: Path, recording: dict) -> "Oracle":
+    """Takes the recording of a sequence or of faults."""
+    if "actions" not in recording:
+        recording = truth.as_sequence(recording)
+    year = timestamp(recording["end"])[:4]
+    return Oracle(recording, {process: read_lines(folder / f"{process}.log", year) for process in recording["runs"]})
 
 
 def end_of(run):
@@ -50,11 +76,13 @@ class Oracle:
         """`lines` maps each process to the result of read_lines()."""
         self.recording = recording
         self.system = SYSTEMS[recording["system"]]
-        self.last_line = max(time for log in lines.values() for time, _ in log)
+        self.processes = [process for process in recording["runs"] if process not in self.system.lower_layers]
+        self.last_line = max(time for process in self.processes for time, _ in lines[process])
         self._lines = lines
         self._actions = recording["actions"]
         self._tenures = truth.tenures(recording["observations"])
         self._aliases = dict(recording["aliases"])
+        self._absences = {process: self._find_absences(process) for process in recording["runs"]}
         if self.system.monitors:
             for member in recording["aliases"]:
                 self._aliases[self._voter(member)] = [f"127.0.0.1{mark}{sentinel_port(member)}" for mark in ": "]
@@ -64,17 +92,20 @@ class Oracle:
         return next((process for process, aliases in self._aliases.items() if name in aliases), name)
 
     def absences(self, process):
-        runs = self.recording["runs"].get(process, [])
-        found = []
-        for run, restart in zip(runs, [run["started"] for run in runs[1:]] + [inf]):
-            if (start := end_of(run)) == inf:
-                continue
-            if "killed" in run:
-                cause = None if "stopped" in run else "crash"
-            else:
-                cause = "shutdown" if self._logs_signal(process, start, restart) else None
-            found.append(Absence(start, restart, cause))
-        return found
+        return self._absences.get(process, [])
+
+    def down_during(self, start: float, end: float) -> set[str]:
+        return {process for process in self.processes for gone in self.absences(process)
+                if gone.start <= end and gone.back >= start}
+
+    def leaders_during(self, start: float, end: float) -> set[str]:
+        leaders = {tenure.leader for tenure in self._tenures if tenure.start <= end and tenure.end >= start}
+        # A master stays one without its monitors, though the poll then finds nobody to confirm it.
+        last = self._tenures[-1].leader
+        return leaders | ({last} - self.down_during(start, start) if self.system.monitors else set())
+
+    def leader_at_end(self) -> str | None:
+        return self._tenures[-1].leader if self._tenures[-1].end == inf else None
 
     def lifetimes(self, process):
         """Yields the periods in which `process` ran, each from its first line."""
@@ -100,9 +131,12 @@ class Oracle:
                     members.discard(member)
         return sorted(map(self._voter, members))
 
-    def time_without_majority(self, start, end):
-        """Returns for how many seconds of a period at least half of the voters were down or paused."""
-        away = {process: self.pauses(process) + [gone[:2] for gone in self.absences(process)]
+    def time_without_majority(self, start, end, starting=False):
+        """Returns for how many seconds of a period at least half of the voters were down, paused or `starting`."""
+        if self.system.lower_layers:  # A lock needs no majority of its contenders.
+            return 0
+        away = {process: self.pauses(process) + [(gone.start, gone.ready if starting else gone.end)
+                                                 for gone in self.absences(process)]
                 for process in self.recording["runs"]}
         changes = [time for periods in away.values() for period in periods for time in period]
         changes += [action["end"] for action in self._actions]
@@ -117,18 +151,40 @@ class Oracle:
     def losses(self):
         """Includes each pause of a leader that kept its role, because its peers may have missed it."""
         found = []
-        for tenure, successor in zip(self._tenures, [later.start for later in self._tenures[1:]] + [inf]):
+        for tenure, later in zip(self._tenures, [*self._tenures[1:], truth.Tenure(None, inf)]):
             acting = [action for action in self._actions if self._may_end(action, tenure)]
             start = min([tenure.end] + [action["start"] for action in acting])
+            halts = [action["start"] for action in acting
+                     if action["kind"] == "kill" or (action["kind"] == "pause" and action["end"] >= tenure.end)]
             if start < inf:
-                found.append(Loss(tenure.leader, start, successor, {CAUSES[action["kind"]] for action in acting}))
-            found += [Loss(tenure.leader, *pause, {"stall"}) for pause in self.pauses(tenure.leader)
-                      if tenure.start <= pause[0] < start]
+                found.append(Loss(tenure.leader, start, later.start, {CAUSES[action["kind"]] for action in acting},
+                                  min([tenure.end, *halts]), later.leader))
+            found += [Loss(tenure.leader, *pause, {"stall"}, pause[1], tenure.leader)
+                      for pause in self.pauses(tenure.leader) if tenure.start <= pause[0] < start]
         return found
+
+    def outage(self, loss: Loss, successor: str | None) -> tuple[float, float]:
+        """Returns the least and the most seconds that the outage after `loss` can have lasted.
+
+        A leader without a majority may count as lost before it steps down. If a report names another `successor` than
+        the polls, that one's tenure was brief, and may have begun at any time.
+        """
+        unsupported = self.time_without_majority(loss.start - 2 * self.system.timeout, loss.start, starting=True)
+        end = loss.end if loss.successor else self.last_line
+        won = min([end] + [time for time in self._victories(loss.successor) if time > loss.start])
+        shortest = max(0, won - loss.stopped) if successor == loss.successor else 0
+        return shortest, max(0, end - loss.start) + unsupported
+
+    def resolution(self, loss: Loss) -> float:
+        """Returns the seconds by which a poll may lag: its interval, and the delays that the observer measured."""
+        delays = [end - start for start, end in self.recording["delays"]
+                  if start <= loss.end and end >= loss.end - self.system.timeout]
+        return 2 * self.system.poll_interval + max(delays, default=0)
 
     def elections(self):
         """Returns the time and the winner of each election, and whether a poll saw the tenure."""
         logged = [(entry["time"], entry["member"]) for entry in self.recording["logged_elections"]]
+        logged += [(time, member) for member in self.recording["aliases"] for time in self._victories(member)]
         logged += [(time, self.process(line.split()[-1]))
                    for log in self._lines.values() for time, line in log if "+switch-master" in line]
         return sorted([(tenure.start, tenure.leader, True) for tenure in self._tenures]
@@ -147,18 +203,58 @@ class Oracle:
         down = {voter: gone.start for voter in voters for gone in self.absences(voter) if gone.end == inf}
         for voter, since in down.items():
             exited = self.recording["runs"][voter][-1].get("exited", since)
-            later = [line for other in voters if other not in down
+            later = [(time, line) for other in voters if other not in down
                      for time, line in self._lines[other] if time > exited]
-            missed = any(MISSED.search(line) and alias in line for line in later for alias in self._aliases[voter])
+            missed = any(self._misses(voter, line, time - exited) for time, line in later)
             if missed or (later and self._logs_signal(voter, since, inf)):
                 yield voter, since
+
+    def _find_absences(self, process: str) -> list[Absence]:
+        runs = self.recording["runs"][process]
+        lines = [time for time, _ in self._lines[process]]
+        answers = [seen["time"] for seen in self.recording["observations"]
+                   if seen["member"] == process and seen["role"] in ("leader", "follower")]
+        if process not in self.recording["aliases"]:
+            answers = lines
+
+        def first(times: list[float], since: float) -> float:
+            return min((time for time in times if time >= since), default=inf)
+
+        came_up = [first(answers, run["started"]) < end_of(run) for run in runs] + [False]
+        found = []
+        for index, (run, restart) in enumerate(zip(runs, [run["started"] for run in runs[1:]] + [inf])):
+            if (start := end_of(run)) == inf:
+                continue
+            if "killed" in run:
+                cause = None if "stopped" in run else "crash"
+            else:
+                orderly = ("stopped" in run and came_up[index]) or self._logs_signal(process, start, restart)
+                cause = "shutdown" if orderly else None
+            found.append(Absence(start, restart, cause, run.get("exited", restart), first(lines, restart),
+                                 first(answers, restart), came_up[index] and came_up[index + 1],
+                                 run.get("database_only", False)))
+        return found
+
+    def _misses(self, voter: str, line: str, delay: float) -> bool:
+        """Returns whether a peer's `line`, written `delay` seconds after `voter` exited, shows that it is gone."""
+        if self.system.hang_up_line and self.system.hang_up_line in line and delay < 1:
+            return True
+        names = [alias for alias in self._aliases[voter] if not alias.isdigit()]
+        if not self.system.monitors:
+            names += [f"{mark}{port}" for port in self.system.ports(voter) for mark in (":", "port ", "port=")]
+        return bool(re.search(self.system.missed_peer_line, line)) and any(name in line for name in names)
+
+    def _victories(self, member: str | None) -> list[float]:
+        victory = self.system.victory_line
+        return [time for time, line in self._lines.get(member, []) if victory and victory in line]
 
     def _voter(self, member):
         return self.system.processes_of(member)[-1]
 
     def _logs_signal(self, process, start, end):
         rounded = start - 0.001
-        return any(rounded <= time < end and SIGNAL.search(line) for time, line in self._lines[process])
+        pattern = self.system.signal_line
+        return any(rounded <= time < end and pattern and pattern in line for time, line in self._lines[process])
 
     def _may_end(self, action, tenure):
         if action["kind"] == "transfer":

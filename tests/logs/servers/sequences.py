@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Draws a seeded sequence of actions whose effects may overlap, and applies it to a running cluster.
+"""Applies a sequence of actions whose effects may overlap to a running cluster: a conformance case, or a random one.
 
-Each action is drawn from those that are possible at its time. So a seed repeats its sequence only as far as the
-elections have the same winners.
+Each random action is drawn from those that are possible at its time. So a seed repeats its sequence only as far as
+the elections have the same winners.
 """
 
 import random
@@ -21,6 +21,18 @@ ORDERLY_EVERY = 5  # Chance alone would rarely give a sequence with only orderly
 LEADER_SHARE = 0.5
 HASTY_SHARE = 0.35  # Of the actions that follow the previous one before a timeout can expire.
 
+# The conformance cases. Each action hits a whole host, named by its role before the first action.
+CASES = {
+    "kill-leader": [("kill", "leader")],
+    "kill-leader-restart": [("kill", "leader"), ("start", "leader")],
+    "kill-follower": [("kill", "follower")],
+    "kill-follower-restart": [("kill", "follower"), ("start", "follower")],
+    "stop-leader": [("stop", "leader")],
+    "freeze-leader": [("pause", "leader")],
+    "kill-majority": [("kill", "follower"), ("kill", "leader")],
+    "kill-majority-restart": [("kill", "follower"), ("kill", "leader"), ("start", "follower")],
+}
+
 
 class Sequence:
     def __init__(self, cluster, observer, seed):
@@ -33,8 +45,11 @@ class Sequence:
         self._members = list(MEMBERS)
         self._pauses = {}  # Maps a process to the timer that resumes it.
 
-    def play(self):
-        if self._orderly:
+    def play(self, case=None):
+        """Plays one of CASES, or else draws the actions from the seed."""
+        if case:
+            self._follow(CASES[case])
+        elif self._orderly:
             self._restart_in_turn()
         else:
             for _ in range(self._random.randint(3, 6)):
@@ -44,8 +59,17 @@ class Sequence:
             timer.join()
         time.sleep(self._cluster.durations[1] + self._cluster.timeout)
 
+    def _follow(self, steps: list[tuple[str, str]]) -> None:
+        """Leaves enough time for a failover after each action."""
+        leader, duration = wait_for("a leader", self._observer.stable_leader), self._cluster.durations[1]
+        roles = {"leader": leader, "follower": self._random.choice([other for other in MEMBERS if other != leader])}
+        for index, (kind, role) in enumerate(steps):
+            time.sleep(duration if index else 0)
+            self._apply(kind, self._host(roles[role]), duration=duration)
+
     def _restart_in_turn(self):
-        for process in self._random.sample(sorted(self._cluster.processes), self._random.randint(2, 3)):
+        processes = sorted(process for member in MEMBERS for process in self._host(member))
+        for process in self._random.sample(processes, self._random.randint(2, 3)):
             self._apply("stop", [process])
             self._wait()
             self._apply("start", [process])
@@ -75,10 +99,11 @@ class Sequence:
         choices = {"stop": awake, "pause": awake, "kill": [group for group in groups if all(map(self._runs, group))],
                    "start": [group for group in groups if not any(map(self._runs, group))]}
         if [leader] in awake and 2 * sum(host in awake for host in hosts) > len(hosts):
-            choices["transfer"] = [host[:1] for host in hosts if host in awake and leader not in host]
-            if SPARE not in self._cluster.processes:
+            if "transfer" in self._cluster.faults:
+                choices["transfer"] = [host[:1] for host in hosts if host in awake and leader not in host]
+            if self._cluster.resizable and SPARE not in self._cluster.processes:
                 choices["add"] = [self._host(SPARE)]
-            if len(hosts) >= len(MEMBERS):  # Monitors have no command that removes the leader.
+            if self._cluster.resizable and len(hosts) >= len(MEMBERS):  # Monitors cannot remove the leader.
                 choices["remove"] = [host for host in hosts if not (self._cluster.monitors and leader in host)]
         kinds = [kind for kind in WEIGHTS if choices.get(kind)]
         kind = self._random.choices(kinds, [WEIGHTS[kind] for kind in kinds])[0]
@@ -86,18 +111,19 @@ class Sequence:
         preferred = [group for group in choices[kind] if (leader in group) == at_leader]
         return kind, self._random.choice(preferred or choices[kind]), leader
 
-    def _apply(self, kind, targets, leader=None):
+    def _apply(self, kind, targets, leader=None, duration=None):
         action = {"kind": kind, "targets": targets, "start": time.time()}
         self.actions.append(action)
         try:
             if kind == "pause":
-                self._pause(action)
+                self._pause(action, duration)
                 return
             if kind == "stop":
                 self._stop(targets)
             elif kind == "kill":
                 for process in targets:
-                    self._cluster.processes[process].kill()
+                    self._cluster.send(process, signal.SIGKILL)
+                    self._cluster.processes[process].wait()
             elif kind == "start":
                 for process in targets:
                     self._cluster.start(process)
@@ -113,8 +139,8 @@ class Sequence:
             action["error"] = str(error)
         action["end"] = time.time()
 
-    def _pause(self, action):
-        duration = self._random.uniform(0.5 * self._cluster.timeout, 1.3 * self._cluster.durations[1])
+    def _pause(self, action, duration):
+        duration = duration or self._random.uniform(0.5 * self._cluster.timeout, 1.3 * self._cluster.durations[1])
         action["end"] = action["start"] + duration
         for process in action["targets"]:
             self._cluster.send(process, signal.SIGSTOP)

@@ -4,58 +4,10 @@
 import unittest
 
 import mistakes
-from cluster import MEMBERS
-from labels import timestamp
-from sequence_oracle import Oracle
+from planted import absence, incident, oracle, warning
 
-EPOCH = 1_800_000_000
-PAUSE = 8
 CALLED_DOWN, RULED_OUT, INVENTED, ALARM, SILENT = mistakes.KINDS
 RESTART = [(10, "stop", "n3"), (20, "start", "n3")]
-
-
-def oracle(actions, roles=(), said="idle", elected=(), delays=()):
-    """n1 leads an etcd cluster at first. At 50 s, each running member logs `said`."""
-    runs = {member: [{"started": EPOCH}] for member in MEMBERS}
-    lines = {member: [(EPOCH, "starting")] for member in MEMBERS}
-    done = []
-    for offset, kind, member in actions:
-        time = EPOCH + offset
-        done.append({"kind": kind, "targets": [member], "start": time, "end": time + PAUSE * (kind == "pause")})
-        if kind == "start":
-            runs[member].append({"started": time})
-            lines[member].append((time, "starting"))
-        elif kind == "kill":
-            runs[member][-1].update(killed=time, exited=time)
-        elif kind in ("stop", "remove"):
-            runs[member][-1].update(stopped=time, exited=time)
-            lines[member].append((time, "received signal"))
-    for member in MEMBERS:
-        if "exited" not in runs[member][-1]:
-            lines[member].append((EPOCH + 50, said))
-    return Oracle({"system": "etcd", "actions": done, "runs": runs, "end": EPOCH + 60,
-                   "aliases": {member: [f"id-{member}"] for member in MEMBERS},
-                   "delays": [(EPOCH + time, EPOCH + time + 0.2) for time in delays],
-                   "logged_elections": [{"time": EPOCH + time, "member": member} for time, member in elected],
-                   "observations": [{"time": EPOCH + time, "member": member, "role": role}
-                                    for time, member, role in ((1, "n1", "leader"), *roles)]}, lines)
-
-
-def at(time):
-    return time and timestamp(EPOCH + time)
-
-
-def absence(member, start, end, cause="unknown"):
-    return "absences", {"member": member, "start": at(start), "end": at(end), "cause": cause}
-
-
-def warning(kind, member, time=15):
-    return "warnings", {"kind": kind, "member": member, "first": at(time), "last": at(time)}
-
-
-def incident(start, end, cause="unknown", excluded=(), **fields):
-    return "incidents", {"start": at(start), "end": at(end), "old_leader": "n1", "new_leader": "n2", "cause": cause,
-                         "ruled_out": [{"causes": excluded}], "observations": [], **fields}
 
 
 class Mistakes(unittest.TestCase):
@@ -132,6 +84,31 @@ class Mistakes(unittest.TestCase):
         facts = oracle([(10, "remove", "n3")])
         facts.recording["actions"][0]["error"] = "connection refused"
         self.check(None, facts)
+
+    def test_a_crash_needs_a_process_that_ended(self):
+        facts = oracle([], elected=[(10, "n1")])
+        self.check(None, facts, incident(10, 10, new_leader="n1"))
+        self.check(CALLED_DOWN, facts, incident(10, 10, "crash", new_leader="n1"))
+
+    def test_a_lock_needs_no_majority(self):
+        actions, roles = [(5, "pause", "n3"), (6, "kill", "n1")], [(6.1, "n1", "down"), (30, "n2", "leader")]
+        report = incident(6, 30, "crash", contributing_causes=["quorum-loss"])
+        self.check(None, oracle(actions, roles), report)
+        self.check(CALLED_DOWN, oracle(actions, roles, system="patroni"), report)
+
+    def test_a_stop_that_is_not_logged_may_look_like_a_crash(self):
+        actions = [(10, "stop", "n1"), (20, "start", "n1"), (30, "pause", "n3")]
+        roles = [(10.1, "n1", "down"), (11, "n2", "leader")]
+        facts = oracle(actions, roles, system="zookeeper")
+        self.check(None, facts, incident(10, 11, "crash"))
+        self.check(RULED_OUT, facts, incident(10, 11, "crash", ["shutdown"]))
+        self.check(RULED_OUT, facts, absence("n1", 10, 20, "crash"))
+        self.check(RULED_OUT, oracle(actions, roles), incident(10, 11, "crash"))
+
+    def test_a_peer_may_name_the_dead_by_its_port(self):
+        for expected, port in (SILENT, 23883), (None, 23882):
+            self.check(expected, oracle([(10, "kill", "n3")], said=f"Cannot open channel to /127.0.0.1:{port}",
+                                        system="zookeeper"))
 
     def test_excused_silence(self):
         self.check(None, oracle([(10, "kill", "n3")]))

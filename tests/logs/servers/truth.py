@@ -1,14 +1,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Derives from a record which leaders were lost, and why."""
+"""Derives from a record which leaders were lost, and why, and when each process ran."""
 
 from dataclasses import dataclass
 
+import faults
 from cluster import MEMBERS
 from faults import FAULTS
 from systems import SYSTEMS
 
 # The causes of those faults during which a running member campaigns in vain. None is an isolated follower.
 CAMPAIGNING = ("partition", "quorum-loss", None)
+
+# How an effect ends the processes of its targets.
+ENDINGS = {faults.killed: "killed", faults.killed_ahead_of_replicas: "killed", faults.terminated: "stopped"}
 
 
 @dataclass
@@ -112,3 +116,44 @@ def losses(recording):
             successors = list(dict.fromkeys(later.leader for later in chain[position + 1:]))
             found.append(Loss(index, cause, tenure.leader, successors, since - margin, new.start, tenure is not old))
     return found
+
+
+def interruptions(recording: dict, process: str) -> list[tuple[dict, float]]:
+    """Returns how each run of `process` ended and when the next one began, from the faults and the polls."""
+    polls = [seen for seen in recording["observations"] if seen["member"] == process]
+
+    def polled(since: float, *roles: str) -> float:
+        return next((seen["time"] for seen in polls if seen["time"] > since and seen["role"] in roles), since)
+
+    found = []
+    for fault in recording["faults"]:
+        effect, start, end = FAULTS[fault["kind"]].effect, fault["start"], fault["end"]
+        if process not in fault["targets"]:
+            continue
+        if ending := ENDINGS.get(effect):
+            found.append(({ending: start, "exited": min(polled(start, "down"), end)}, end))
+        elif effect is faults.in_another_cluster:  # It restarts the member twice, each time at once.
+            for time in start, end:
+                exited = polled(time, "down", "silent")
+                found.append(({"stopped": time, "exited": exited}, exited))
+        elif effect is faults.database_killed:
+            found.append(({"killed": start, "exited": start, "database_only": True}, start))
+    for seen in polls:  # A member may exit by itself, as one does that has lost its lock.
+        time = seen["time"]
+        if seen["role"] == "down" and not any(min(run.get("killed", time), run.get("stopped", time)) < time <= end + 1
+                                              for run, end in found):
+            found.append(({"exited": time}, polled(time, "silent", "follower", "leader")))
+    return sorted(found, key=lambda interruption: interruption[1])
+
+
+def as_sequence(recording: dict) -> dict:
+    """Returns a recording of faults in the form of a sequence. Of the actions, it has only the pauses."""
+    runs = {}
+    for process in (process for member in MEMBERS for process in SYSTEMS[recording["system"]].processes_of(member)):
+        runs[process] = [{"started": 0}]
+        for ending, restart in interruptions(recording, process):
+            runs[process][-1].update(ending)
+            runs[process].append({"started": restart})
+    pauses = [{**fault, "kind": "pause"} for fault in recording["faults"]
+              if FAULTS[fault["kind"]].effect is faults.frozen]
+    return {"runs": runs, "delays": [], **recording, "actions": pauses, "end": recording["faults"][-1]["settled"]}

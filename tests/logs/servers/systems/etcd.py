@@ -71,6 +71,8 @@ class Etcd(Cluster):
     timeout = 1.0
     durations = (2.5, 7.0)
     quiet_period = 2.5
+    victory_line = "became leader at term"
+    signal_line = "received signal"
     campaign = ((25, ("--pre-vote=false",)),) * 2 + ((25, ("--pre-vote=true",)),) * 2
 
     @classmethod
@@ -79,12 +81,13 @@ class Etcd(Cluster):
         elections = []
         for log in logs.glob("n?.log"):
             for line in log.read_text().splitlines():
-                if "became leader at term" in line:
+                if cls.victory_line in line:
                     written = re.search(r"\d{4}[-/]\d\d[-/]\d\d[T ][\d:.]+", line)[0].replace("/", "-")
                     elections.append({"time": datetime.fromisoformat(f"{written}Z").timestamp(), "member": log.stem})
         return sorted(elections, key=lambda election: election["time"])
 
-    def ports(self, host):
+    @staticmethod
+    def ports(host):
         return [client_port(host), peer_port(host)]
 
     def version(self):

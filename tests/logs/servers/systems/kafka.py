@@ -68,6 +68,9 @@ class Kafka(Cluster):
     timeout = 2.0
     durations = (7.0, 10.0)
     elects_during_setup = True
+    victory_line = "Completed transition to Leader"
+    signal_line = "Terminating process due to signal"
+    missed_peer_line = "could not be established"
     campaign = tuple((None, (f"version={version}",)) for version in VERSIONS)
 
     def __init__(self, data, logs, settings):
@@ -84,10 +87,11 @@ class Kafka(Cluster):
     def logged_elections(cls, logs):
         elections = [{"time": logged_time(line), "member": member}
                      for member in MEMBERS for line in (logs / f"{member}.log").read_text().splitlines()
-                     if "Completed transition to Leader" in line]
+                     if cls.victory_line in line]
         return sorted(elections, key=lambda election: election["time"])
 
-    def ports(self, host):
+    @staticmethod
+    def ports(host):
         """Returns the controller's port and the broker's."""
         return [base + number(host) for base in (19090, 19190)]
 

@@ -29,8 +29,11 @@ class Kubernetes(Cluster):
     poll_interval = 0.4
     lower_layers = ("apiserver", "etcd")
     dated_logs = False
+    victory_line = "acquired lease"
+    signal_line = "Requested to terminate"
 
-    def ports(self, host):
+    @staticmethod
+    def ports(host):
         return {"apiserver": [API_PORT], "etcd": [ETCD_CLIENT_PORT, ETCD_PEER_PORT]}.get(host) or [port(host)]
 
     def version(self):

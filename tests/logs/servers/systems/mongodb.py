@@ -21,8 +21,11 @@ class MongoDB(Cluster):
     durations = (16.0, 22.0)
     quiet_period = 5.0
     poll_interval = 0.2
+    victory_line = "Election succeeded"
+    signal_line = "Received signal"
 
-    def ports(self, host):
+    @staticmethod
+    def ports(host):
         return [port(host)]
 
     def version(self):
@@ -47,7 +50,9 @@ class MongoDB(Cluster):
         for member in MEMBERS:
             wait_for(member, lambda: self._command(member, "ping"))
         members = [{"_id": index, "host": f"127.0.0.1:{port(member)}"} for index, member in enumerate(MEMBERS)]
-        self._command("n1", "replSetInitiate", {"_id": "rs", "members": members})
+        # On a busy machine, the command outlasts the client's timeout, and still succeeds.
+        wait_for("the replica set", lambda: self._command("n1", "isMaster").get("setName")
+                 or self._command("n1", "replSetInitiate", {"_id": "rs", "members": members}))
 
     def probe(self, member):
         self._visit(member)

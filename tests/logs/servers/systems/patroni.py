@@ -42,8 +42,11 @@ class Patroni(Cluster):
     quiet_period = 12.0
     poll_interval = 0.3
     lower_layers = ("etcd",)
+    victory_line = "promoted self to leader"
+    signal_line = "received fast shutdown request"
 
-    def ports(self, host):
+    @staticmethod
+    def ports(host):
         return [ETCD_CLIENT_PORT, ETCD_PEER_PORT] if host == "etcd" else [api_port(host), database_port(host)]
 
     def version(self):

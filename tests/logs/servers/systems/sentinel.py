@@ -53,6 +53,8 @@ class Sentinel(Cluster):
     durations = (9.0, 14.0)
     quiet_period = 11.0  # A Sentinel starts no failover within twice the failover-timeout of the last one.
     poll_interval = 0.2
+    signal_line = "User requested shutdown"
+    missed_peer_line = r"\+sdown"
     member_logs = [f"s{number(member)}.log" for member in MEMBERS]
     undecidable = ("crash", "shutdown", "stall", "partition")
 
@@ -64,7 +66,8 @@ class Sentinel(Cluster):
     def processes_of(cls, member):
         return [member, monitor_of(member)]
 
-    def ports(self, host):
+    @staticmethod
+    def ports(host):
         return [data_port(host), sentinel_port(host)]
 
     def version(self):

@@ -25,8 +25,11 @@ class Vault(Cluster):
     quiet_period = 6.0
     poll_interval = 0.2
     elects_during_setup = True
+    victory_line = "entering leader state"
+    signal_line = "marked as sealed"
 
-    def ports(self, host):
+    @staticmethod
+    def ports(host):
         return [api_port(host), api_port(host) + 1]
 
     def version(self):

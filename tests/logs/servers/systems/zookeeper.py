@@ -25,8 +25,12 @@ class ZooKeeper(Cluster):
     quiet_period = 11.0
     poll_interval = 0.2
     looks_like = {"shutdown": "crash"}  # ZooKeeper logs nothing on SIGTERM.
+    victory_line = "Peer state changed: leading"
+    missed_peer_line = "Cannot open channel"
+    hang_up_line = "GOODBYE"
 
-    def ports(self, host):
+    @staticmethod
+    def ports(host):
         """Returns the client, quorum and election ports."""
         return [base + number(host) for base in (21810, 22880, 23880)]
 
@@ -45,7 +49,7 @@ class ZooKeeper(Cluster):
                      f"clientPort={self.ports(member)[0]}", "clientPortAddress=127.0.0.1", "admin.enableServer=false",
                      *servers, *self.settings]
             (self.data / f"{member}.cfg").write_text("\n".join(lines) + "\n")
-            self.define(member, ["java", "-Xmx128m", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData",
+            self.define(member, ["java", "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData",
                                  "-Dzookeeper.jmx.log4j.disable=true", "-cp", ":".join([".", *JARS]),
                                  "org.apache.zookeeper.server.quorum.QuorumPeerMain", f"./{member}.cfg"])
             self.start(member)
