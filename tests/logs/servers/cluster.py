@@ -35,6 +35,7 @@ class Cluster:
     signal_line = None  # What a member logs when it is told to stop.
     missed_peer_line = "EOF|[Cc]onnection (refused|reset)"  # Matches a line that names a peer whose process is gone.
     hang_up_line = None  # What a member logs, without a name, as soon as a peer's connection closes.
+    exits_when_deposed = False  # Whether a leader ends its process when it loses its role.
     elects_during_setup = False  # Whether bootstrap() itself causes a leader change.
     campaign = ((None, ()),)  # The number of faults (None: each kind once) and the settings of each parallel cluster.
     member_logs = [f"{member}.log" for member in MEMBERS]

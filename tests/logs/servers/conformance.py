@@ -70,7 +70,7 @@ def times_of_absences(oracle: Oracle, answer: dict) -> Judgments:
     Peers may notice a death late. So a late start is true, but only if the report presents it as a bound.
     """
     for (process, gone), entries in match_absences(oracle, answer).items():
-        if gone is None or len(entries) != 1:
+        if gone is None or gone.optional or len(entries) != 1:
             continue
         start, end = span = period(oracle, entries[0])
         if start == end:

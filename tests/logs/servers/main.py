@@ -185,7 +185,8 @@ def record_random(options):
 
 def record_conformance(options: argparse.Namespace) -> bool:
     return record_sequences(options, [(options.folder / system / case, system, seed, case)
-                                      for seed, case in enumerate(CASES, options.seed) if case in (options.case or CASES)
+                                      for seed, case in enumerate(CASES, options.seed)
+                                      if case in (options.case or CASES)
                                       for system in options.system or CONFORMANCE_SYSTEMS])
 
 

@@ -54,7 +54,7 @@ def running_called_down(oracle, answer):
         least = {"member-died": 1, "restart-loop": 3}.get(warning["kind"], 0)
         if len(absences) < least:
             yield f"{warning['kind']} of {member}, which ended {len(absences)} times"
-        if warning["kind"] == "member-stopped" and not any(gone.end == inf for gone in absences):
+        if warning["kind"] == "member-stopped" and not any(gone.back == inf for gone in absences):
             yield f"member-stopped of {member}, which runs at the end"
     for incident in answer["incidents"]:
         start, end = period(oracle, incident)
@@ -153,8 +153,14 @@ def reports_absence(oracle, warning, voter, since):
 
 
 def silence(oracle, answer):
-    """A report may only know that the voter is unreachable, so any warning about this absence will do."""
+    """A report may only know that the voter is unreachable, so any warning about this absence will do.
+
+    The contenders for a lock do not vote, so for them the absence itself is enough.
+    """
+    down = {oracle.process(entry["member"]) for entry in answer.get("absences", []) if entry["end"] is None}
     for voter, since in oracle.lasting_absences():
+        if oracle.system.lower_layers and voter in down:
+            continue
         if not any(reports_absence(oracle, warning, voter, since) for warning in answer["warnings"]):
             yield f"{voter}, since {clock(since)}"
 

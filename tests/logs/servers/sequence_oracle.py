@@ -30,7 +30,7 @@ class Absence(NamedTuple):
     back: float  # The first line of a later process.
     ready: float  # The first answer of a later process. A monitor is not polled, so its first line counts.
     proven: bool  # Whether the processes before and after it both came up.
-    optional: bool = False  # Whether only the member's database was down, so that a report may count it or not.
+    optional: bool = False  # Whether a report may count it or not: no poll saw it, or only the database was down.
 
 
 class Loss(NamedTuple):
@@ -232,7 +232,7 @@ class Oracle:
                 cause = "shutdown" if orderly else None
             found.append(Absence(start, restart, cause, run.get("exited", restart), first(lines, restart),
                                  first(answers, restart), came_up[index] and came_up[index + 1],
-                                 run.get("database_only", False)))
+                                 run.get("optional", False)))
         return found
 
     def _misses(self, voter: str, line: str, delay: float) -> bool:

@@ -66,6 +66,8 @@ class Sequence:
         for index, (kind, role) in enumerate(steps):
             time.sleep(duration if index else 0)
             self._apply(kind, self._host(roles[role]), duration=duration)
+            if kind == "start":
+                wait_for("the member to start", lambda: self._cluster.probe(roles[role]))
 
     def _restart_in_turn(self):
         processes = sorted(process for member in MEMBERS for process in self._host(member))

@@ -4,8 +4,9 @@
 import unittest
 
 import conformance
+import thinning
 import truth
-from planted import absence, incident, oracle
+from planted import EPOCH, absence, incident, oracle
 from sequence_oracle import line_time
 
 NUMBER, TIMES, LENGTH, FINAL = conformance.ASPECTS
@@ -102,6 +103,18 @@ class Records(unittest.TestCase):
                      "32526:M 15 Jan 2027 08:00:00.500 * Ready"):
             self.assertEqual(line_time(line, "2027"), 1_800_000_000.5, line)
         self.assertIsNone(line_time("\tat java.base/java.net.Socket.connect(Socket.java:633)", "2027"))
+
+    def test_a_woken_leader_may_take_the_lock_back(self):
+        polls = [(1, "n1", "leader"), (10, "n1", "silent"), (40, "n2", "leader"), (60, "n1", "leader")]
+        for last, leaders in ("n1", ["n1", "n2"]), ("n2", ["n1", "n2", "n1"]):
+            history = truth.tenures([{"time": time, "member": member, "role": role}
+                                     for time, member, role in (*polls, (61, last, "follower"))])
+            self.assertEqual([tenure.leader for tenure in history], leaders)
+
+    def test_thinning_keeps_the_bounds_of_each_process(self):
+        lines = [f"2027-01-15 08:00:0{second}.500 {second}\n" for second in range(8)]
+        runs = [{"started": EPOCH}, {"started": EPOCH + 4}]
+        self.assertEqual(thinning.bounds([*lines, "no time\n"], runs), {lines[index] for index in (0, 3, 4, 7)})
 
     def test_faults_and_polls_give_the_runs(self):
         faults = [{"kind": kind, "targets": [member], "start": start, "end": start + 10, "settled": start + 19}

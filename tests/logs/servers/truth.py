@@ -76,6 +76,11 @@ def tenures(observations):
         elif seen["role"] in ("follower", "down") and member in claiming:
             tenure = claiming.pop(member)
             tenure.end = min(tenure.end, seen["time"])
+            # Patroni can wake from a freeze and take the lock back. Then its claim was not stale.
+            usurpers = [other for other in claiming if roles[other] == "leader"]
+            if tenure is found[-1] and seen["role"] == "follower" and usurpers:
+                claiming[usurpers[0]] = Tenure(usurpers[0], seen["time"])
+                found.append(claiming[usurpers[0]])
     return found
 
 
@@ -120,6 +125,7 @@ def losses(recording):
 
 def interruptions(recording: dict, process: str) -> list[tuple[dict, float]]:
     """Returns how each run of `process` ended and when the next one began, from the faults and the polls."""
+    system = SYSTEMS[recording["system"]]
     polls = [seen for seen in recording["observations"] if seen["member"] == process]
 
     def polled(since: float, *roles: str) -> float:
@@ -136,13 +142,18 @@ def interruptions(recording: dict, process: str) -> list[tuple[dict, float]]:
             for time in start, end:
                 exited = polled(time, "down", "silent")
                 found.append(({"stopped": time, "exited": exited}, exited))
-        elif effect is faults.database_killed:
-            found.append(({"killed": start, "exited": start, "database_only": True}, start))
+        elif effect is faults.database_killed:  # Its manager keeps running, and restarts it within a timeout.
+            found.append(({"killed": start, "exited": start, "optional": True}, start + system.timeout))
     for seen in polls:  # A member may exit by itself, as one does that has lost its lock.
         time = seen["time"]
         if seen["role"] == "down" and not any(min(run.get("killed", time), run.get("stopped", time)) < time <= end + 1
                                               for run, end in found):
             found.append(({"exited": time}, polled(time, "silent", "follower", "leader")))
+    if system.exits_when_deposed:  # The exit and the restart can fall between two polls.
+        roles = [seen["role"] for seen in polls] + [None]
+        found += [({"exited": polls[index]["time"], "optional": True}, polls[index]["time"])
+                  for index in range(1, len(polls))
+                  if roles[index - 1:index + 1] == ["leader", "follower"] and roles[index + 1] != "down"]
     return sorted(found, key=lambda interruption: interruption[1])
 
 

@@ -29,6 +29,7 @@ class Kubernetes(Cluster):
     poll_interval = 0.4
     lower_layers = ("apiserver", "etcd")
     dated_logs = False
+    exits_when_deposed = True
     victory_line = "acquired lease"
     signal_line = "Requested to terminate"
 

@@ -43,7 +43,6 @@ class Patroni(Cluster):
     poll_interval = 0.3
     lower_layers = ("etcd",)
     victory_line = "promoted self to leader"
-    signal_line = "received fast shutdown request"
 
     @staticmethod
     def ports(host):
