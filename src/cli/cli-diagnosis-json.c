@@ -244,6 +244,9 @@ list_incidents (Printer *self)
       add_elimination (self, object, incident);
       json_object_set_new (object, "contributing_causes",
                            causes_to_json (1u << incident->finding.contributing & ~(1u << ELECTOR_ROOT_CAUSE_UNKNOWN)));
+      json_object_set_new (object, "write_downtime_ms",
+                           incident->write_downtime > 0 ? json_integer (incident->write_downtime / ELECTOR_MSEC)
+                                                        : json_null ());
       print_element (self, object);
     }
 }
@@ -372,6 +375,8 @@ list_absences (Printer *self)
                                              process->down_to != G_MAXINT64 && elector_fact_is_timed (process->first)));
           json_object_set_new (object, "cause", json_string (elector_process_end_to_id (process->exit)));
           json_object_set_new (object, "evidence", lines_to_json (self, &process->end, 1));
+          json_object_set_new (object, "last_seen",
+                               time_to_json (self, process->last_seen, elector_fact_is_timed (process->first)));
           print_element (self, object);
         }
     }

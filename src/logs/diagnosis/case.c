@@ -150,7 +150,7 @@ elector_case_get_member (const ElectorCase *self, guint member)
 
 /* Returns the old leader's first fact of these kinds in a period, or NULL. */
 const ElectorFact *
-elector_case_find_own (const ElectorCase *self, guint32 kinds, gint64 from, gint64 to)
+elector_case_find_own (const ElectorCase *self, ElectorFactKinds kinds, gint64 from, gint64 to)
 {
   return self->leader != NULL ? elector_member_find_first (self->leader, kinds, MAX (from, self->earliest), to) : NULL;
 }
@@ -185,7 +185,7 @@ elector_case_find_report (const ElectorCase *self, guint member, guint flags, gi
  * NULL. A delay is logged when it is over, which may be long after the election. One that is shorter than half a
  * timeout cannot have caused it. */
 const ElectorFact *
-elector_case_find_longest (const ElectorCase *self, const ElectorMember *member, guint32 kinds)
+elector_case_find_longest (const ElectorCase *self, const ElectorMember *member, ElectorFactKinds kinds)
 {
   const ElectorVacancy *vacancy = self->vacancy;
   gint64 from = MAX (vacancy->silent_since - 2 * self->timeout, self->earliest);
@@ -216,8 +216,8 @@ elector_case_find_longest (const ElectorCase *self, const ElectorMember *member,
 static gboolean
 is_contact (const ElectorFact *fact)
 {
-  const guint32 messages = ELECTOR_FACT_BIT (ANSWER) | ELECTOR_FACT_BIT (NEWER) | ELECTOR_FACT_BIT (TAKE_OVER);
-  const guint32 about_peers =
+  const ElectorFactKinds messages = ELECTOR_FACT_BIT (ANSWER) | ELECTOR_FACT_BIT (NEWER) | ELECTOR_FACT_BIT (TAKE_OVER);
+  const ElectorFactKinds about_peers =
       ELECTOR_FACT_BIT (VOTE) | ELECTOR_FACT_BIT (LEADER) | ELECTOR_FACT_BIT (REACHABLE) | ELECTOR_FACT_BIT (LED);
 
   if (elector_fact_is (fact, about_peers))
@@ -249,8 +249,8 @@ elector_case_find_contact (const ElectorCase *self, gint64 from)
 static gboolean
 shows_elections (const ElectorMember *member)
 {
-  const guint32 kinds = ELECTOR_FACT_BIT (ROLE) | ELECTOR_FACT_BIT (TIMEOUT) | ELECTOR_FACT_BIT (ANSWER)
-                        | ELECTOR_FACT_BIT (LEADER) | ELECTOR_FACT_BIT (LOST);
+  const ElectorFactKinds kinds = ELECTOR_FACT_BIT (ROLE) | ELECTOR_FACT_BIT (TIMEOUT) | ELECTOR_FACT_BIT (ANSWER)
+                                 | ELECTOR_FACT_BIT (LEADER) | ELECTOR_FACT_BIT (LOST);
 
   return (member->kinds & kinds) != 0 && elector_member_would_show (member, ELECTOR_FACT_BIT (ROLE));
 }
@@ -284,8 +284,9 @@ find_refusal (const ElectorCase *self, guint member, gint64 moment)
   const ElectorVacancy *vacancy = self->vacancy;
   gint64 from = MAX (vacancy->silent_since - self->timeout, self->earliest);
   gint64 to = MIN (MIN (moment + PROBE_TIME + self->timeout, vacancy->horizon + PROBE_TIME), self->latest);
-  const guint32 signs_of_life = ELECTOR_FACT_BIT (REACHABLE) | ELECTOR_FACT_BIT (LEADER) | ELECTOR_FACT_BIT (VOTE)
-                                | ELECTOR_FACT_BIT (ANSWER) | ELECTOR_FACT_BIT (NEWER);
+  const ElectorFactKinds signs_of_life = ELECTOR_FACT_BIT (REACHABLE) | ELECTOR_FACT_BIT (LEADER)
+                                         | ELECTOR_FACT_BIT (VOTE) | ELECTOR_FACT_BIT (ANSWER)
+                                         | ELECTOR_FACT_BIT (NEWER);
   const ElectorFact *refusal = elector_case_find_report (self, member, ELECTOR_FACT_IS_REFUSED, from, to);
   const ElectorMember *reporter;
 

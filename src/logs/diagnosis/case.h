@@ -30,10 +30,11 @@ typedef struct
 void elector_case_init (ElectorCase *self, const ElectorLeadership *leadership, const ElectorVacancy *vacancy);
 
 const ElectorMember *elector_case_get_member (const ElectorCase *self, guint member);
-const ElectorFact *elector_case_find_own (const ElectorCase *self, guint32 kinds, gint64 from, gint64 to);
+const ElectorFact *elector_case_find_own (const ElectorCase *self, ElectorFactKinds kinds, gint64 from, gint64 to);
 const ElectorFact *elector_case_find_report (const ElectorCase *self, guint member, guint flags, gint64 from,
                                              gint64 to);
-const ElectorFact *elector_case_find_longest (const ElectorCase *self, const ElectorMember *member, guint32 kinds);
+const ElectorFact *elector_case_find_longest (const ElectorCase *self, const ElectorMember *member,
+                                              ElectorFactKinds kinds);
 const ElectorFact *elector_case_find_contact (const ElectorCase *self, gint64 from);
 const ElectorFact *elector_case_find_downtime (const ElectorCase *self, guint member);
 gboolean elector_case_stays_cut_off (const ElectorCase *self, gint64 time);

@@ -9,6 +9,8 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#define REASONS_MAX 4
+
 static const char *
 get_name (const ElectorClusterReport *self, guint member)
 {
@@ -237,6 +239,12 @@ format_warning_claim (const ElectorClusterReport *self, const ElectorWarning *wa
     case ELECTOR_WARNING_RENEWAL_FAILED:
       return g_strdup_printf (_ ("Requests from %s to the lock store failed"), name);
     case ELECTOR_WARNING_MEMBER_DIED:
+      if (warning->is_final)
+        return g_strdup_printf (
+            warning->worst->kind == ELECTOR_FACT_DIED
+                ? _ ("The process of %s died, and it is still down at the end of the logs")
+                : _ ("The process of %s ended without a shutdown, and it is still down at the end of the logs"),
+            name);
       return g_strdup_printf (warning->worst->kind == ELECTOR_FACT_DIED
                                   ? _ ("The process of %s died")
                                   : _ ("The process of %s ended, and its log shows no shutdown"),
@@ -246,6 +254,8 @@ format_warning_claim (const ElectorClusterReport *self, const ElectorWarning *wa
         return g_strdup_printf (_ ("%s rolled back log entries, so writes may have been lost"), name);
       return g_strdup_printf (_ ("%s rolled back writes that it had accepted"), name);
     case ELECTOR_WARNING_ERROR:
+      if (is_measured && elector_fact_proves (warning->worst, ELECTOR_PROOF_WRITES))
+        return g_strdup_printf (_ ("%s accepted no writes for %s"), name, worst);
       if (warning->worst->error == ELECTOR_ERROR_KIND_MISMATCH)
         return g_strdup_printf (_ ("%s and a peer have different cluster ids"), name);
       if (warning->worst->error < ELECTOR_ERROR_KIND_OPEN_FILES)
@@ -258,7 +268,10 @@ format_warning_claim (const ElectorClusterReport *self, const ElectorWarning *wa
     case ELECTOR_WARNING_FAILOVER_ABORTED:
       return g_strdup_printf (_ ("%s aborted a failover"), name);
     case ELECTOR_WARNING_PEER_UNREACHABLE:
-      return g_strdup_printf (_ ("%s was reported unreachable"), name);
+      return g_strdup_printf (warning->worst->kind == ELECTOR_FACT_DISCONNECTED
+                                  ? _ ("Contact with %s was lost, and no line shows that it is back")
+                                  : _ ("%s was reported unreachable"),
+                              name);
     default:
       return is_measured
                  ? g_strdup_printf (_ ("The clock of %s was reported to differ from a peer's by up to %s"), name, worst)
@@ -302,11 +315,29 @@ elector_cluster_report_format_statement (const ElectorClusterReport *self, Elect
   return g_strdup_printf (_ ("%s: %s"), get_name (self, line->member), reason);
 }
 
+/* Errors about absent peers name the peer only in their text, so each different one is stated. */
+static char *
+list_reasons (ElectorLogSet *logs, const ElectorWarning *warning)
+{
+  g_autoptr (GPtrArray) reasons = g_ptr_array_new_null_terminated (0, g_free, TRUE);
+
+  for (guint i = 0; i < warning->facts->len && reasons->len < REASONS_MAX; i++)
+    {
+      g_autofree char *reason = elector_quote_reason (logs, warning->facts->pdata[i]);
+
+      if (reason != NULL && !g_ptr_array_find_with_equal_func (reasons, reason, g_str_equal, NULL))
+        g_ptr_array_add (reasons, g_steal_pointer (&reason));
+    }
+  return reasons->len > 0 ? g_strjoinv ("; ", (char **) reasons->pdata) : NULL;
+}
+
 /* Returns the reason that the most telling line of a warning states, or NULL. */
 char *
 elector_cluster_report_format_warning_reason (const ElectorClusterReport *self, ElectorLogSet *logs,
                                               const ElectorWarning *warning)
 {
+  if (elector_fact_has (warning->worst, ELECTOR_FACT_IS_ABSENT))
+    return list_reasons (logs, warning);
   if (warning->worst->member == warning->member)
     return elector_quote_reason (logs, warning->worst);
   return elector_cluster_report_format_statement (self, logs, warning->worst);

@@ -14,8 +14,8 @@
 gboolean
 elector_fact_is_direct_step_down (const ElectorFact *fact)
 {
-  const guint32 kinds = ELECTOR_FACT_BIT (ALONE) | ELECTOR_FACT_BIT (NEWER) | ELECTOR_FACT_BIT (LOST)
-                        | ELECTOR_FACT_BIT (HAND_OVER) | ELECTOR_FACT_BIT (STOP) | ELECTOR_FACT_BIT (DIED);
+  const ElectorFactKinds kinds = ELECTOR_FACT_BIT (ALONE) | ELECTOR_FACT_BIT (NEWER) | ELECTOR_FACT_BIT (LOST)
+                                 | ELECTOR_FACT_BIT (HAND_OVER) | ELECTOR_FACT_BIT (STOP) | ELECTOR_FACT_BIT (DIED);
 
   return fact != NULL
          && (elector_fact_is (fact, kinds) || elector_fact_has (fact, ELECTOR_FACT_IS_HELD)
@@ -25,7 +25,7 @@ elector_fact_is_direct_step_down (const ElectorFact *fact)
 gboolean
 elector_fact_shows_no_leader (const ElectorFact *fact)
 {
-  const guint32 kinds = ELECTOR_FACT_BIT (TIMEOUT) | ELECTOR_FACT_BIT (NO_LEADER) | ELECTOR_FACT_BIT (BLOCKED);
+  const ElectorFactKinds kinds = ELECTOR_FACT_BIT (TIMEOUT) | ELECTOR_FACT_BIT (NO_LEADER) | ELECTOR_FACT_BIT (BLOCKED);
 
   return elector_fact_is (fact, kinds) || elector_fact_is_campaign (fact);
 }
@@ -115,11 +115,13 @@ needs_leader_to_follow (const ElectorCluster *cluster)
          && elector_log_system_logs (cluster->system, ELECTOR_FACT_TIMEOUT, ELECTOR_FACT_IS_IMMEDIATE);
 }
 
-/* Whether a member gave up on its leader without waiting for a known timeout. */
+/* Whether a member gave up on its leader without waiting for a known timeout. The error that it states decides
+ * where the same line also follows a read timeout. */
 gboolean
 elector_doubt_is_immediate (const ElectorFact *doubt, const ElectorCluster *cluster)
 {
-  return elector_fact_has (doubt, ELECTOR_FACT_IS_IMMEDIATE) || needs_leader_to_follow (cluster);
+  return (elector_fact_has (doubt, ELECTOR_FACT_IS_IMMEDIATE) || needs_leader_to_follow (cluster))
+         && doubt->error != ELECTOR_ERROR_KIND_TIMEOUT;
 }
 
 /* Whether a line shows that its writer has found a leader, which it does not name. */
@@ -192,9 +194,9 @@ elector_vacancy_find_break (const ElectorVacancy *self, const ElectorCluster *cl
 static gboolean
 names_leader (const ElectorVacancy *self, const ElectorMember *member, gint64 time)
 {
-  const guint32 kinds = ELECTOR_FACT_BIT (TIMEOUT) | ELECTOR_FACT_BIT (LOST) | ELECTOR_FACT_BIT (TAKE_OVER)
-                        | ELECTOR_FACT_BIT (BLOCKED) | ELECTOR_FACT_BIT (LEADER) | ELECTOR_FACT_BIT (LED)
-                        | ELECTOR_FACT_BIT (PEER_STOPPED);
+  const ElectorFactKinds kinds = ELECTOR_FACT_BIT (TIMEOUT) | ELECTOR_FACT_BIT (LOST) | ELECTOR_FACT_BIT (TAKE_OVER)
+                                 | ELECTOR_FACT_BIT (BLOCKED) | ELECTOR_FACT_BIT (LEADER) | ELECTOR_FACT_BIT (LED)
+                                 | ELECTOR_FACT_BIT (PEER_STOPPED);
   ElectorTime timeout = self->timers->timeout;
   gboolean misses_leader = FALSE, misses_others = FALSE;
 
@@ -218,7 +220,7 @@ names_leader (const ElectorVacancy *self, const ElectorMember *member, gint64 ti
 static guint32
 find_term_before (const ElectorVacancy *self, const ElectorMember *member, gint64 time)
 {
-  const guint32 kinds = ELECTOR_FACT_BIT (TIMEOUT) | ELECTOR_FACT_BIT (ROLE);
+  const ElectorFactKinds kinds = ELECTOR_FACT_BIT (TIMEOUT) | ELECTOR_FACT_BIT (ROLE);
 
   for (guint i = elector_member_seek (member, time); i < member->facts->len; i++)
     {
@@ -254,7 +256,7 @@ elector_vacancy_is_linked (const ElectorVacancy *self, const ElectorCluster *clu
   if (sign == NULL && self->after != NULL)
     sign = self->after->claim;
   if (sign == NULL)
-    return FALSE;
+    return self->absence != NULL;
   witness = elector_cluster_get_member (cluster, sign->member);
   term = find_term_before (self, witness, sign->time);
   if (before->term != 0 && term != 0)
@@ -273,9 +275,11 @@ elector_vacancy_is_linked (const ElectorVacancy *self, const ElectorCluster *clu
 static gboolean
 questions (const ElectorTenure *self, const ElectorFact *fact)
 {
-  const guint32 about_peer = ELECTOR_FACT_BIT (SILENT) | ELECTOR_FACT_BIT (PEER_STOPPED) | ELECTOR_FACT_BIT (RESTARTED);
-  const guint32 doubts = ELECTOR_FACT_BIT (LOST) | ELECTOR_FACT_BIT (START) | ELECTOR_FACT_BIT (HAND_OVER)
-                         | ELECTOR_FACT_BIT (TAKE_OVER) | ELECTOR_FACT_BIT (ROLLBACK) | ELECTOR_FACT_BIT (NEWER);
+  const ElectorFactKinds about_peer =
+      ELECTOR_FACT_BIT (SILENT) | ELECTOR_FACT_BIT (PEER_STOPPED) | ELECTOR_FACT_BIT (RESTARTED);
+  const ElectorFactKinds doubts = ELECTOR_FACT_BIT (LOST) | ELECTOR_FACT_BIT (START) | ELECTOR_FACT_BIT (HAND_OVER)
+                                  | ELECTOR_FACT_BIT (TAKE_OVER) | ELECTOR_FACT_BIT (ROLLBACK)
+                                  | ELECTOR_FACT_BIT (NEWER);
 
   if (elector_fact_is (fact, about_peer))
     return fact->peer == self->leader || fact->peer == 0;

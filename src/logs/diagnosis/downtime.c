@@ -122,6 +122,16 @@ may_be_longer (const ElectorVacancy *self, const ElectorCluster *cluster)
              && self->takeover == NULL);
 }
 
+/* Whether only a random timeout dates the start, and its range is too wide for "about". */
+static gboolean
+is_dated_by_random_timeout (const ElectorVacancy *self, const ElectorCluster *cluster)
+{
+  ElectorTime range = (ElectorTime) ((double) self->timers->timeout * (cluster->product->timeout_spread - 1));
+
+  return self->is_estimated && self->doubt != NULL && self->start == self->doubt->time - self->timers->timeout
+         && range > MAX (ELECTOR_SEC, (self->end - self->start) / 4);
+}
+
 /* Sets the downtime and its bound. All other fields must be final. */
 void
 elector_vacancy_measure (ElectorVacancy *self, const ElectorCluster *cluster)
@@ -146,7 +156,7 @@ elector_vacancy_measure (ElectorVacancy *self, const ElectorCluster *cluster)
 
       if (self->last_renewal != NULL)
         set (self, cluster, ELECTOR_BOUND_AT_MOST, self->end - self->last_renewal->time);
-      else if (is_start_known && may_be_longer (self, cluster))
+      else if (is_start_known && (may_be_longer (self, cluster) || is_dated_by_random_timeout (self, cluster)))
         set (self, cluster, ELECTOR_BOUND_AT_LEAST, self->end - self->start);
       else if (is_start_known)
         set (self, cluster, is_exact ? ELECTOR_BOUND_EXACT : ELECTOR_BOUND_ABOUT, self->end - self->start);

@@ -34,6 +34,7 @@ free_report (gpointer data)
 
   elector_workarounds_free (self->workarounds);
   g_array_unref (self->violations);
+  g_ptr_array_unref (self->distinct_warnings);
   g_ptr_array_unref (self->warnings);
   g_array_unref (self->incidents);
   elector_leadership_free (self->leadership);
@@ -166,6 +167,7 @@ add_report (ElectorDiagnosis *self, const ElectorCluster *cluster, GCancellable 
       g_array_append_val (report->incidents, incident);
     }
   report->warnings = elector_warnings_find (report->leadership, report->incidents);
+  report->distinct_warnings = elector_warnings_select_distinct (report->warnings, cluster);
   g_ptr_array_add (self->reports, report);
 }
 
@@ -207,7 +209,7 @@ elector_incident_is_only_lost_contact (const ElectorIncident *self)
   const ElectorVacancy *vacancy = self->vacancy;
 
   return vacancy->before != NULL && vacancy->after == NULL && vacancy->before->step_down == NULL
-         && vacancy->signal == NULL
+         && vacancy->signal == NULL && vacancy->absence == NULL
          && (self->blocked == NULL || self->report->cluster->system->election == ELECTOR_ELECTION_VOTE);
 }
 

@@ -35,6 +35,7 @@ struct _ElectorIncident
   const ElectorFact *blocked;          /* the line that states why no member took over, or NULL */
   const ElectorFact *rollback;         /* the line in which a member discards writes afterwards, or NULL */
   const ElectorFact *aftermath;        /* the old leader's process ends after it may have been replaced; or NULL */
+  ElectorTime write_downtime;          /* lines show that writes were rejected for so long; 0: they do not tell */
   guint n_errors;                      /* 0 unless the cause is unknown */
   const ElectorFact *errors[ELECTOR_INCIDENT_MAX_ERRORS]; /* the nearest in time, recognized or not, by time */
 };
@@ -43,9 +44,10 @@ struct _ElectorClusterReport
 {
   const ElectorCluster *cluster;
   ElectorLeadership *leadership;
-  GArray *incidents;   /* of ElectorIncident, one for each vacancy and in the same order */
-  GPtrArray *warnings; /* of ElectorWarning */
-  GArray *violations;  /* of ElectorViolation */
+  GArray *incidents;            /* of ElectorIncident, one for each vacancy and in the same order */
+  GPtrArray *warnings;          /* of ElectorWarning */
+  GPtrArray *distinct_warnings; /* those that people are shown: one for each member that was down */
+  GArray *violations;           /* of ElectorViolation */
   ElectorWorkarounds *workarounds;
 };
 

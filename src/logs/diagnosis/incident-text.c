@@ -67,7 +67,8 @@ append_placeholder (GString *text, const char *name, gconstpointer data)
     g_string_append (text, text->len == 0 ? _ ("A member") : _ ("a member"));
   else
     for (guint i = 0; i < evidence->n_culprits; i++)
-      g_string_append_printf (text, "%s%s", i > 0 ? ", " : "",
+      g_string_append_printf (g_string_append (text, i > 0 ? ", " : ""),
+                              (evidence->starting >> i & 1) != 0 ? _ ("%s (still starting)") : "%s",
                               elector_cluster_get_member (get_cluster (self), evidence->culprits[i])->name);
 }
 
@@ -158,6 +159,12 @@ elector_incident_format_title (const ElectorIncident *self)
     }
   if (downtime != NULL)
     g_string_append_printf (text, ", %s", downtime);
+  if (self->write_downtime >= vacancy->downtime + ELECTOR_SEC)
+    {
+      g_autofree char *length = elector_format_elapsed (self->write_downtime);
+
+      g_string_append_printf (g_string_append (text, ", "), _ ("no writes for at least %s"), length);
+    }
   return g_string_free (text, FALSE);
 }
 
@@ -206,6 +213,24 @@ format_causes (guint32 causes)
   return g_string_free (text, FALSE);
 }
 
+/* Whether the cause is a missing majority, and the other part says what happened to the leader. */
+static gboolean
+is_leader_other_part (const ElectorIncident *self)
+{
+  return self->finding.cause == ELECTOR_ROOT_CAUSE_QUORUM_LOSS
+         && self->finding.contributing != ELECTOR_ROOT_CAUSE_UNKNOWN;
+}
+
+/* Whether the other part of an incident happened before its cause. A majority is missing from the loss of the leader
+ * on, unless it was missing while the leader still ran. */
+gboolean
+elector_incident_begins_with_contribution (const ElectorIncident *self)
+{
+  if (is_leader_other_part (self))
+    return !self->finding.evidence.precedes_loss;
+  return self->finding.contribution.evidence.precedes_loss;
+}
+
 /* Returns the sentences that explain the cause. The cause's name and confidence are not part of them. */
 char *
 elector_incident_format_cause (const ElectorIncident *self)
@@ -219,7 +244,7 @@ elector_incident_format_cause (const ElectorIncident *self)
                                  & 1u << ELECTOR_ROOT_CAUSE_QUORUM_LOSS);
   g_autofree char *candidates = format_causes (rivals);
 
-  if (rivals == 0)
+  if (rivals == 0 || is_leader_other_part (self))
     return g_steal_pointer (&sentence);
   if (self->finding.cause == ELECTOR_ROOT_CAUSE_UNKNOWN && self->finding.exclusions->len == 0
       && self->finding.observation == ELECTOR_OBSERVED_NOTHING)
@@ -243,13 +268,18 @@ elector_incident_format_observation (const ElectorIncident *self, const ElectorE
 char *
 elector_incident_format_contribution (const ElectorIncident *self)
 {
-  g_autofree char *sentence = NULL;
+  g_autofree char *candidates = format_causes (is_leader_other_part (self) ? self->finding.candidates : 0);
+  g_autofree char *sentence = NULL, *part = NULL;
 
   if (self->finding.contributing == ELECTOR_ROOT_CAUSE_UNKNOWN)
     return NULL;
   sentence = elector_incident_format_observation (self, &self->finding.contribution);
   /* Translators: a cause, and a sentence about it */
-  return g_strdup_printf (_ ("Likely also: %s. %s"), elector_root_cause_to_text (self->finding.contributing), sentence);
+  part = g_strdup_printf (elector_incident_begins_with_contribution (self) ? _ ("Likely first: %s. %s")
+                                                                           : _ ("Likely also: %s. %s"),
+                          elector_root_cause_to_text (self->finding.contributing), sentence);
+  return *candidates != '\0' ? g_strdup_printf (_ ("%s Not ruled out: %s."), part, candidates)
+                             : g_steal_pointer (&part);
 }
 
 /* Returns which causes are ruled out, and why; or NULL if a line states the cause, which needs no such argument. */

@@ -8,6 +8,9 @@
 
 #include <glib/gi18n-lib.h>
 
+/* Up to so many absences of a member are listed with their times. */
+#define LISTED_ABSENCES 3
+
 /* Takes over a clause, and appends it to a list. */
 static void
 add_clause (GString *text, const char *separator, char *clause)
@@ -31,6 +34,7 @@ add_leader (const ElectorClusterReport *self, GString *text)
   const ElectorTenure *last =
       leadership->tenures->len > 0 ? leadership->tenures->pdata[leadership->tenures->len - 1] : NULL;
   const ElectorMember *member = last != NULL ? elector_cluster_get_member (self->cluster, last->leader) : NULL;
+  const ElectorMemberProcess *process = member != NULL ? elector_member_find_process (member, G_MAXINT64) : NULL;
 
   if (member == NULL)
     return;
@@ -38,7 +42,8 @@ add_leader (const ElectorClusterReport *self, GString *text)
       || (self->incidents->len > 0
           && elector_cluster_report_get_incident (self, self->incidents->len - 1)->vacancy->after == NULL))
     g_string_append (text, _ ("no leader is known"));
-  else if (leadership->is_known_throughout || (last->elected != NULL && !member->is_filtered))
+  else if ((leadership->is_known_throughout || (last->elected != NULL && !member->is_filtered))
+           && (process == NULL || !process->may_have_ended))
     g_string_append_printf (text, _ ("%s leads"), member->name);
   else
     g_string_append_printf (text, _ ("%s is the last known leader"), member->name);
@@ -50,6 +55,7 @@ elector_cluster_report_format_final_state (const ElectorClusterReport *self)
   const GArray *seconds = self->leadership->second_leaders;
   g_autoptr (GString) text = g_string_new (NULL);
   g_autoptr (GString) down = g_string_new (NULL);
+  g_autoptr (GString) lost = g_string_new (NULL);
   guint n_down = 0;
 
   add_leader (self, text);
@@ -63,6 +69,8 @@ elector_cluster_report_format_final_state (const ElectorClusterReport *self)
       const ElectorMember *member = elector_cluster_get_member (self->cluster, i);
       const ElectorOperation *operation = elector_member_find_operation (member, G_MAXINT64, G_MAXINT64);
 
+      if (member->lost_contact != NULL)
+        add_clause (lost, ", ", g_strdup (member->name));
       if (elector_member_find_absence (member, G_MAXINT64 - 1) == NULL)
         continue;
       add_clause (down, ", ",
@@ -73,7 +81,9 @@ elector_cluster_report_format_final_state (const ElectorClusterReport *self)
   if (n_down > 0)
     add_clause (text, "; ",
                 g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s is down", "%s are down", n_down), down->str));
-  else if (text->len > 0)
+  if (lost->len > 0)
+    add_clause (text, "; ", g_strdup_printf (_ ("contact with %s is lost"), lost->str));
+  else if (n_down == 0 && text->len > 0)
     add_clause (text, "; ", g_strdup (_ ("no member is known to be down")));
   /* Translators: clauses like "n1 leads; n2 is down" */
   return text->len > 0 ? g_strdup_printf (_ ("At the end, %s."), text->str) : NULL;
@@ -84,8 +94,8 @@ elector_cluster_report_format_final_state (const ElectorClusterReport *self)
 static char *
 format_exits (ElectorProcessEnd exit, guint n)
 {
-  g_autofree char *times =
-      n == 1 ? g_strdup (_ ("once")) : g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u time", "%u times", n), n);
+  g_autofree char *times = n <= 2 ? g_strdup (n == 1 ? _ ("once") : _ ("twice"))
+                                  : g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u time", "%u times", n), n);
 
   /* Translators: these follow the name of a member; %s is "once" or "3 times" */
   return g_strdup_printf (exit == ELECTOR_PROCESS_END_SHUTDOWN ? _ ("was stopped %s")
@@ -94,9 +104,50 @@ format_exits (ElectorProcessEnd exit, guint n)
                           times);
 }
 
+/* A refused connection shows only that the process had ended by then, at some time since its last line. */
 static char *
-format_absences (const ElectorMember *member)
+format_absence (const ElectorClusterReport *self, const ElectorMemberProcess *process)
 {
+  g_autofree char *from = elector_cluster_report_format_time (self, process->down_from);
+  g_autofree char *duration = NULL;
+  gboolean is_late =
+      elector_fact_has (process->end, ELECTOR_FACT_IS_REFUSED) && process->down_from - process->last_seen > ELECTOR_SEC;
+
+  /* Translators: here and below, a time of day and perhaps a duration; they follow "n1 crashed once: down" */
+  if (process->down_to == G_MAXINT64)
+    return g_strdup_printf (is_late ? _ ("since %s at the latest") : _ ("since %s"), from);
+  if (process->down_to == process->down_from)
+    return g_strdup_printf (process->end->time > process->last_seen ? _ ("for an unknown time before %s")
+                                                                    : _ ("from %s for an unknown time"),
+                            from);
+  duration = elector_format_elapsed (process->down_to - process->down_from);
+  return g_strdup_printf (is_late ? _ ("from %s for at least %s") : _ ("from %s for %s"), from, duration);
+}
+
+/* Returns the times of all absences, or NULL if there are too many or their lines have no timestamps. */
+static char *
+list_absences (const ElectorClusterReport *self, const ElectorMember *member)
+{
+  g_autoptr (GString) text = g_string_new (NULL);
+  guint n = 0;
+
+  for (guint i = 0; i < member->processes->len; i++)
+    {
+      const ElectorMemberProcess *process = elector_member_get_process (member, i);
+
+      if (process->end == NULL)
+        continue;
+      if (++n > LISTED_ABSENCES || !elector_fact_is_timed (process->first))
+        return NULL;
+      add_clause (text, _ (", and "), format_absence (self, process));
+    }
+  return g_strdup (text->str);
+}
+
+static char *
+format_absences (const ElectorClusterReport *self, const ElectorMember *member)
+{
+  g_autofree char *times = list_absences (self, member);
   g_autoptr (GString) text = g_string_new (NULL);
   g_autofree char *duration = NULL;
   guint counts[ELECTOR_N_PROCESS_ENDS] = { 0 };
@@ -121,6 +172,10 @@ format_absences (const ElectorMember *member)
       add_clause (text, _ (" and "), format_exits (exit, counts[exit]));
   if (text->len == 0)
     return NULL;
+  if (times != NULL)
+    /* Translators: a member, "was stopped once", and "from 10:00:00 for 8.1 s" */
+    return g_strdup_printf (counts[ELECTOR_PROCESS_END_UNKNOWN] > 0 ? _ ("%s %s: %s.") : _ ("%s %s: down %s."),
+                            member->name, text->str, times);
   duration = elector_format_elapsed (total);
   if (is_open)
     /* Translators: here and below, a member, "was stopped once", and perhaps a duration */
@@ -162,7 +217,7 @@ elector_cluster_report_list_members (const ElectorClusterReport *self)
 
   for (guint i = 1; i <= self->cluster->members->len; i++)
     {
-      g_autofree char *absences = format_absences (elector_cluster_get_member (self->cluster, i));
+      g_autofree char *absences = format_absences (self, elector_cluster_get_member (self->cluster, i));
       g_autofree char *second = format_second_leader (self, i);
 
       if (absences != NULL)

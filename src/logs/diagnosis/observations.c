@@ -114,7 +114,8 @@ count_minority (const ElectorCase *loss)
 static ElectorObservation
 observe_signal (const ElectorCase *loss, ElectorEvidence *evidence)
 {
-  const guint32 consequences = ELECTOR_FACT_BIT (STOP) | ELECTOR_FACT_BIT (HAND_OVER) | ELECTOR_FACT_BIT (LOST);
+  const ElectorFactKinds consequences =
+      ELECTOR_FACT_BIT (STOP) | ELECTOR_FACT_BIT (HAND_OVER) | ELECTOR_FACT_BIT (LOST);
   const ElectorFact *signal = loss->vacancy->signal, *exit;
 
   if (signal == NULL)
@@ -160,8 +161,8 @@ observe_removal (const ElectorCase *loss, ElectorEvidence *evidence)
 static ElectorObservation
 observe_own_error (const ElectorCase *loss, ElectorEvidence *evidence)
 {
-  const guint32 voluntary = ELECTOR_FACT_BIT (SIGNAL) | ELECTOR_FACT_BIT (HAND_OVER) | ELECTOR_FACT_BIT (LOST)
-                            | ELECTOR_FACT_BIT (STOP) | ELECTOR_FACT_BIT (ROLE);
+  const ElectorFactKinds voluntary = ELECTOR_FACT_BIT (SIGNAL) | ELECTOR_FACT_BIT (HAND_OVER) | ELECTOR_FACT_BIT (LOST)
+                                     | ELECTOR_FACT_BIT (STOP) | ELECTOR_FACT_BIT (ROLE);
   const ElectorFact *end = loss->vacancy->signal != NULL ? loss->vacancy->signal : loss->step_down, *error;
 
   if (end == NULL || !elector_fact_is (end, voluntary))
@@ -366,8 +367,9 @@ find_end_of_process (const ElectorCase *loss)
   first = elector_case_find_report (loss, loss->leader_number, 0, vacancy->silent_since - loss->timeout,
                                     vacancy->detected - loss->slack);
   refusal = elector_case_find_downtime (loss, loss->leader_number);
-  if (refusal != NULL && refusal->kind == ELECTOR_FACT_SILENT)
-    return first != NULL || (vacancy->doubt != NULL && vacancy->doubt->kind == ELECTOR_FACT_TIMEOUT) ? refusal : NULL;
+  if (refusal != NULL && refusal->kind == ELECTOR_FACT_SILENT
+      && (first != NULL || (vacancy->doubt != NULL && vacancy->doubt->kind == ELECTOR_FACT_TIMEOUT)))
+    return refusal;
   first = first != NULL && first->error == ELECTOR_ERROR_KIND_CLOSED ? first : NULL;
   if (first == NULL) /* a replica's error does not name its primary */
     first = elector_case_find_report (loss, 0, ELECTOR_FACT_IS_REFUSED, vacancy->silent_since - loss->slack,
@@ -406,7 +408,8 @@ observe_process (const ElectorCase *loss, ElectorEvidence *evidence)
   const ElectorVacancy *vacancy = loss->vacancy;
   const ElectorFact *line = find_end_of_process (loss);
 
-  if (line != NULL && elector_fact_is (line, ELECTOR_FACT_BIT (SILENT) | ELECTOR_FACT_BIT (ERROR)))
+  if (line != NULL
+      && elector_fact_is (line, ELECTOR_FACT_BIT (SILENT) | ELECTOR_FACT_BIT (ERROR) | ELECTOR_FACT_BIT (DISCONNECTED)))
     return note (evidence,
                  line->peer != 0 && elector_fact_has (line, ELECTOR_FACT_IS_REFUSED) ? SEEN (REFUSED)
                                                                                      : SEEN (DISCONNECTED),
@@ -516,7 +519,8 @@ observe_no_stop (const ElectorCase *loss, ElectorEvidence *evidence)
 static ElectorObservation
 observe_silent_end (const ElectorCase *loss, ElectorEvidence *evidence)
 {
-  const guint32 trouble = ELECTOR_FACT_BIT (RENEWAL_FAILED) | ELECTOR_FACT_BIT (SILENT) | ELECTOR_FACT_BIT (HAND_OVER);
+  const ElectorFactKinds trouble =
+      ELECTOR_FACT_BIT (RENEWAL_FAILED) | ELECTOR_FACT_BIT (SILENT) | ELECTOR_FACT_BIT (HAND_OVER);
   const ElectorVacancy *vacancy = loss->vacancy;
   const ElectorMember *whole = elector_cluster_get_member (loss->cluster, loss->leader_number);
   const ElectorFact *end = vacancy->before->step_down;
@@ -541,7 +545,7 @@ observe_silent_end (const ElectorCase *loss, ElectorEvidence *evidence)
 /* Returns the leader's longest measured delay that can explain the loss, or NULL. It does not if the leader stays cut
  * off while its peers have a new leader. */
 static const ElectorFact *
-find_delay (const ElectorCase *loss, guint32 kinds)
+find_delay (const ElectorCase *loss, ElectorFactKinds kinds)
 {
   const ElectorFact *delay = elector_case_find_longest (loss, loss->leader, kinds);
 
@@ -672,6 +676,20 @@ is_unresponsive (const ElectorCase *loss, guint member)
   return vacancy->is_timed && vacancy->horizon > due && elector_case_is_silent (loss, member, vacancy->detected, due);
 }
 
+/* Whether so many of the leader's peers were down before it failed that it had no majority then. */
+static gboolean
+had_lost_majority (const ElectorCase *loss)
+{
+  gint64 time = loss->vacancy->start != ELECTOR_UNKNOWN_TIME ? loss->vacancy->start : loss->vacancy->detected;
+  guint n_down = 0;
+
+  for (guint i = 1; i <= loss->cluster->members->len; i++)
+    n_down += i != loss->leader_number && is_elector (loss, elector_case_get_member (loss, i))
+              && (elector_member_find_absence (elector_case_get_member (loss, i), time) != NULL
+                  || elector_member_find_start_up (elector_case_get_member (loss, i), time) != NULL);
+  return n_down > count_minority (loss);
+}
+
 /* A majority was down. The leader may be one of them. */
 static ElectorObservation
 observe_peers_down (const ElectorCase *loss, ElectorEvidence *evidence)
@@ -688,11 +706,17 @@ observe_peers_down (const ElectorCase *loss, ElectorEvidence *evidence)
     {
       const ElectorMember *member = elector_case_get_member (loss, i);
       const ElectorFact *sign = is_elector (loss, member) ? elector_case_find_downtime (loss, i) : NULL;
+      const ElectorMemberProcess *starting = elector_member_find_start_up (member, vacancy->detected);
 
+      /* A member that is starting does not answer a leader that counts its followers. */
+      if (sign == NULL && starting != NULL && is_elector (loss, member) && ends_by (loss, ELECTOR_FACT_ALONE))
+        sign = starting->first;
       if (sign != NULL)
         {
           n_down++;
-          has_returned = has_returned || !elector_member_covers (member, vacancy->detected, vacancy->horizon)
+          evidence->starting |= (guint) (starting != NULL) << evidence->n_culprits;
+          has_returned = has_returned || starting != NULL
+                         || !elector_member_covers (member, vacancy->detected, vacancy->horizon)
                          || elector_member_find_first (member, ELECTOR_FACT_BIT (START), vacancy->detected,
                                                        vacancy->horizon + ELECTOR_SEC)
                                 != NULL;
@@ -724,12 +748,13 @@ observe_peers_down (const ElectorCase *loss, ElectorEvidence *evidence)
       && vacancy->horizon - vacancy->detected < loss->slack && vacancy->doubt != NULL
       && vacancy->horizon - vacancy->start < 3 * loss->timeout)
     return NOTHING;
+  evidence->precedes_loss = had_lost_majority (loss);
   return note (evidence, n_down > minority ? SEEN (PEERS_DOWN) : SEEN (PEERS_UNRESPONSIVE), 0,
                ends_by (loss, ELECTOR_FACT_ALONE) ? loss->step_down : vacancy->doubt, NULL);
 }
 
-/* Whether too few electors can have run at a time, for lack of others than the old leader. Blames those. A leader that
- * has logged nothing since its loss gives no vote either. */
+/* Whether too few electors can have run at a time, for lack of others than the old leader. Blames those. A member that
+ * is still starting gives no vote either, nor does a leader that has logged nothing since its loss. */
 static gboolean
 lacks_majority (const ElectorCase *loss, gint64 time, ElectorEvidence *evidence)
 {
@@ -740,18 +765,21 @@ lacks_majority (const ElectorCase *loss, gint64 time, ElectorEvidence *evidence)
     {
       const ElectorMember *member = elector_cluster_get_member (loss->cluster, i);
       const ElectorMemberProcess *absence = elector_member_find_absence (member, time);
+      const ElectorMemberProcess *starting = elector_member_find_start_up (member, time);
 
       if (!is_elector (loss, member))
         continue;
-      if (absence != NULL && i != loss->leader_number)
-        blame (evidence, i, absence->end);
-      n_missing += absence != NULL
+      if (absence == NULL && starting != NULL && i != loss->leader_number)
+        evidence->starting |= 1u << evidence->n_culprits;
+      if ((absence != NULL || starting != NULL) && i != loss->leader_number)
+        blame (evidence, i, absence != NULL ? absence->end : starting->first);
+      n_missing += absence != NULL || starting != NULL
                    || (i == loss->leader_number && elector_case_is_silent (loss, i, loss->vacancy->detected, time));
     }
   return evidence->n_culprits > 0 && n_missing > count_minority (loss);
 }
 
-/* Returns the next time at which a member goes down or returns. */
+/* Returns the next time at which a member goes down, returns or becomes ready. */
 static gint64
 find_next_change (const ElectorCluster *cluster, gint64 time)
 {
@@ -763,7 +791,9 @@ find_next_change (const ElectorCluster *cluster, gint64 time)
       const ElectorMemberProcess *next =
           elector_member_find_next_process (elector_cluster_get_member (cluster, i), time);
 
-      if (process != NULL && process->down_to > time)
+      if (process != NULL && process->ready > time)
+        change = MIN (change, process->ready);
+      else if (process != NULL && process->down_to > time)
         change = MIN (change, process->down_from > time ? process->down_from : process->down_to);
       else if (next != NULL)
         change = MIN (change, next->first->time);
@@ -789,6 +819,7 @@ observe_wait (const ElectorCase *loss, ElectorEvidence *evidence)
         *evidence = found;
       evidence->measure += next - time;
     }
+  evidence->precedes_loss = had_lost_majority (loss);
   return evidence->measure > 2 * loss->slack ? SEEN (WAITED) : NOTHING;
 }
 
@@ -1049,7 +1080,7 @@ static ElectorObservation
 observe_isolation (const ElectorCase *loss, ElectorEvidence *evidence)
 {
   const ElectorVacancy *vacancy = loss->vacancy;
-  const guint32 isolation = ELECTOR_FACT_BIT (ALONE) | ELECTOR_FACT_BIT (SILENT) | ELECTOR_FACT_BIT (TIMEOUT);
+  const ElectorFactKinds isolation = ELECTOR_FACT_BIT (ALONE) | ELECTOR_FACT_BIT (SILENT) | ELECTOR_FACT_BIT (TIMEOUT);
   const ElectorFact *running, *contact, *later;
   gint64 both;
 

@@ -238,6 +238,49 @@ consider_rollback (Search *self, const ElectorFact *line)
     self->incident->rollback = line;
 }
 
+/* Returns the first or the last line of a member in a period that has one of these kinds and proves this, or NULL. */
+static const ElectorFact *
+find_proof (const ElectorMember *member, ElectorFactKinds kinds, ElectorProof proof, gint64 from, gint64 to,
+            gboolean wants_last)
+{
+  const ElectorFact *found = NULL;
+
+  for (guint i = elector_member_seek (member, from); i < member->facts->len && (found == NULL || wants_last); i++)
+    {
+      const ElectorFact *fact = elector_member_get_fact (member, i);
+
+      if (fact->time > to)
+        break;
+      if (elector_fact_is (fact, kinds) && elector_fact_proves (fact, proof))
+        found = fact;
+    }
+  return found;
+}
+
+/* Writes fail for longer than there is no leader: one that steps down on request rejects them while it waits for a
+ * successor to catch up, and the successor until it has caught up itself. Only the request that ended the tenure
+ * counts. */
+static ElectorTime
+measure_write_downtime (const Search *self)
+{
+  const ElectorVacancy *vacancy = self->loss.vacancy;
+  ElectorRootCause cause = self->incident->finding.cause;
+  const ElectorFact *first = NULL, *last;
+
+  if (vacancy->downtime_bound == ELECTOR_BOUND_UNKNOWN || vacancy->end == ELECTOR_UNKNOWN_TIME)
+    return 0;
+  if (self->loss.leader != NULL && (cause == ELECTOR_ROOT_CAUSE_TRANSFER || cause == ELECTOR_ROOT_CAUSE_SHUTDOWN))
+    first = find_proof (self->loss.leader,
+                        cause == ELECTOR_ROOT_CAUSE_TRANSFER ? ELECTOR_FACT_BIT (HAND_OVER) : ELECTOR_FACT_BIT (SIGNAL),
+                        ELECTOR_PROOF_NO_WRITES, self->loss.earliest, vacancy->detected, TRUE);
+  last = find_proof (elector_cluster_get_member (self->loss.cluster, vacancy->after->leader),
+                     ELECTOR_FACT_BIT (LEADER) | ELECTOR_FACT_BIT (ROLE), ELECTOR_PROOF_WRITES, vacancy->end,
+                     self->loss.latest, FALSE);
+  if (first == NULL && last == NULL)
+    return 0;
+  return (last != NULL ? last->time : vacancy->end) - (first != NULL ? first->time : vacancy->end - vacancy->downtime);
+}
+
 static int
 compare_errors (gconstpointer a, gconstpointer b, gpointer unused)
 {
@@ -269,6 +312,7 @@ elector_incident_find_reasons (ElectorIncident *self)
   if (self->reason == NULL && self->blocked != NULL && self->blocked->reason != 0)
     self->reason = self->blocked;
 
+  self->write_downtime = measure_write_downtime (&search);
   search.from = vacancy->detected;
   search.to = search.loss.next_loss;
   visit_lines (&search, consider_rollback);

@@ -115,7 +115,7 @@ static const ElectorObservationRow table[ELECTOR_N_OBSERVATIONS] = {
        N_ ("{leader} gave up its lock because it had not renewed it in time.")),
   ROW (ALONE, "alone", DESCRIBES, 0, ENDED | PLANNED | DISRUPTION,
        N_ ("{leader} stepped down because it could not reach a majority.")),
-  ROW (NO_MAJORITY, "no-majority", DESCRIBES, 0, ENDED | PLANNED | DISK | STALL,
+  ROW (NO_MAJORITY, "no-majority", DESCRIBES, 0, 0,
        N_ ("{culprits} had no leader, and logged that it could not reach a majority.")),
   ROW (SEEN_FOLLOWING, "seen-following", DESCRIBES, 0, 0,
        N_ ("{leader} was seen as a follower before the election, so it had stepped down or restarted.")),
@@ -318,6 +318,7 @@ elector_cause_finding_decide (ElectorCauseFinding *self, const ElectorLeadership
       self->contributing = ELECTOR_ROOT_CAUSE_QUORUM_LOSS;
       self->contribution = (ElectorExclusion) { 0, by, evidence[by] };
     }
+  absent |= observed & SEEN (PEERS_UNUSABLE);
   if (absent != 0 && table[self->observation].weight != ELECTOR_WEIGHT_STATES
       && (step_down == NULL || step_down->kind != ELECTOR_FACT_ALONE || (observed & DELAYED) != 0))
     {
@@ -341,6 +342,10 @@ elector_cause_finding_decide (ElectorCauseFinding *self, const ElectorLeadership
       self->candidates = leader.candidates & ~QUORUM;
     }
   self->candidates &= ~(1u << self->contributing);
+
+  /* While the cause is open, the missing majority may be all of it. */
+  if (self->cause == ELECTOR_ROOT_CAUSE_UNKNOWN && self->contributing == ELECTOR_ROOT_CAUSE_QUORUM_LOSS)
+    self->candidates |= QUORUM;
   if (self->cause == ELECTOR_ROOT_CAUSE_UNKNOWN)
     quote_loss (&self->evidence, vacancy);
   else

@@ -610,8 +610,8 @@ read_fact (Finder *self, const ElectorFact *fact)
   MemberState *state = &self->members[fact->member];
   gboolean may_lead = !elector_cluster_get_member (self->cluster, fact->member)->is_observer;
   gboolean names_other = fact->peer != 0 && fact->peer != fact->member;
-  const guint32 only_as_leader = ELECTOR_FACT_BIT (ALONE) | ELECTOR_FACT_BIT (LATE_HEARTBEAT);
-  const guint32 presupposing =
+  const ElectorFactKinds only_as_leader = ELECTOR_FACT_BIT (ALONE) | ELECTOR_FACT_BIT (LATE_HEARTBEAT);
+  const ElectorFactKinds presupposing =
       ELECTOR_FACT_BIT (LOST) | ELECTOR_FACT_BIT (TIMEOUT) | ELECTOR_FACT_BIT (TAKE_OVER) | ELECTOR_FACT_BIT (BLOCKED);
 
   if (is_overruled (self, fact))
@@ -675,7 +675,7 @@ read_fact (Finder *self, const ElectorFact *fact)
 static const ElectorFact *
 find_first_candidate (const ElectorMember *leader, const ElectorTenure *tenure, ElectorTime timeout)
 {
-  const guint32 prelude = ELECTOR_FACT_BIT (NEWER) | ELECTOR_FACT_BIT (ROLE) | ELECTOR_FACT_BIT (ANSWER);
+  const ElectorFactKinds prelude = ELECTOR_FACT_BIT (NEWER) | ELECTOR_FACT_BIT (ROLE) | ELECTOR_FACT_BIT (ANSWER);
   const ElectorFact *first = elector_member_get_fact (leader, 0), *fact = tenure->claim, *start;
 
   if (tenure->elected != NULL)

@@ -188,8 +188,11 @@ write_incident (Writer *self, const ElectorIncident *incident)
   g_autoptr (GPtrArray) errors = elector_incident_list_errors (incident);
 
   write_heading (self, 2, heading);
+  if (elector_incident_begins_with_contribution (incident))
+    take_item (self, NULL, elector_incident_format_contribution (incident));
   take_item (self, label, g_strjoin (" ", cause, underlying, NULL));
-  take_item (self, NULL, elector_incident_format_contribution (incident));
+  if (!elector_incident_begins_with_contribution (incident))
+    take_item (self, NULL, elector_incident_format_contribution (incident));
   take_item (self, _ ("Reason:"), elector_incident_format_reason (incident, self->logs));
   take_item (self, _ ("Failover blocked:"), elector_incident_format_blockage (incident, self->logs));
   take_item (self, _ ("Lost writes:"), elector_incident_format_rollback (incident, self->logs));
@@ -260,14 +263,14 @@ write_violations (Writer *self, const ElectorClusterReport *report)
   write_omission (self, report->violations->len - n_shown);
 }
 
-/* Whether the quotation of a line shows its reason, which may also come from the next line or from a format. */
+/* Whether the quotation of a warning shows its reason, which may also come from other lines or from a format. */
 static gboolean
 shows_reason (const Writer *self, const ElectorFact *line)
 {
   g_autofree char *quote = elector_quote_shorten (self->logs, line, TRUE);
   g_autofree char *reason = elector_quote_reason (self->logs, line);
 
-  return strstr (quote, reason) != NULL;
+  return reason != NULL && !elector_fact_has (line, ELECTOR_FACT_IS_ABSENT) && strstr (quote, reason) != NULL;
 }
 
 static void
@@ -283,25 +286,34 @@ write_warning (Writer *self, const ElectorClusterReport *report, const ElectorWa
   write_quote (self, warning->worst, TRUE);
 }
 
+/* A member that misses more peers than another has more lines. */
+static gboolean
+is_worse (const ElectorWarning *one, const ElectorWarning *other)
+{
+  if (elector_fact_has (one->worst, ELECTOR_FACT_IS_ABSENT))
+    return one->count > other->count;
+  return one->worst->duration > other->worst->duration;
+}
+
 /* Unless all are asked for, the worst of the warnings that differ only in their member stands for the others. */
 static void
 write_warnings (Writer *self, const ElectorClusterReport *report)
 {
-  const ElectorWarning *const *warnings = (const ElectorWarning *const *) report->warnings->pdata;
+  const ElectorWarning *const *warnings = (const ElectorWarning *const *) report->distinct_warnings->pdata;
 
-  if (report->warnings->len > 0)
+  if (report->distinct_warnings->len > 0)
     write_heading (self, 2, _ ("Warnings"));
-  for (guint first = 0, end; first < report->warnings->len; first = end)
+  for (guint first = 0, end; first < report->distinct_warnings->len; first = end)
     {
       const ElectorWarning *worst = warnings[first];
       g_autoptr (GString) others = g_string_new (NULL);
 
       for (end = first + 1;
-           !self->lists_all && end < report->warnings->len && warnings[end]->kind == worst->kind
+           !self->lists_all && end < report->distinct_warnings->len && warnings[end]->kind == worst->kind
            && (worst->kind != ELECTOR_WARNING_ERROR || warnings[end]->worst->pattern == worst->worst->pattern)
-           && warnings[end]->worst->error == worst->worst->error;
+           && warnings[end]->worst->error == worst->worst->error && warnings[end]->is_final == worst->is_final;
            end++)
-        worst = warnings[end]->worst->duration > worst->worst->duration ? warnings[end] : worst;
+        worst = is_worse (warnings[end], worst) ? warnings[end] : worst;
       for (guint i = first; i < end; i++)
         if (warnings[i] != worst)
           g_string_append_printf (others, ", %s",

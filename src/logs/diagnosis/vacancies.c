@@ -296,6 +296,20 @@ find_departure (const Finder *self, const ElectorVacancy *vacancy)
   return first;
 }
 
+static const ElectorMemberProcess *
+find_absence (const Finder *self, const ElectorVacancy *vacancy)
+{
+  const ElectorTenure *tenure = vacancy->before;
+  const ElectorMemberProcess *process =
+      elector_member_find_process (elector_cluster_get_member (self->cluster, tenure->leader), tenure->start);
+
+  if (process == NULL || process->end == NULL || process->end->member == tenure->leader
+      || process->down_to <= tenure->start || process->down_from > vacancy->horizon
+      || (tenure->step_down != NULL && tenure->step_down->time < process->down_from))
+    return NULL;
+  return process;
+}
+
 /* Returns the holder's last renewal if its lock was free so soon afterwards that it must have been released. */
 static const ElectorFact *
 find_last_renewal (const Finder *self, const ElectorVacancy *vacancy)
@@ -317,7 +331,7 @@ find_last_renewal (const Finder *self, const ElectorVacancy *vacancy)
 static const ElectorFact *
 find_disconnection (const ElectorMember *member, guint leader, gint64 from, gint64 to)
 {
-  const guint32 contact = ELECTOR_FACT_BIT (REACHABLE) | ELECTOR_FACT_BIT (LEADER);
+  const ElectorFactKinds contact = ELECTOR_FACT_BIT (REACHABLE) | ELECTOR_FACT_BIT (LEADER);
   const ElectorFact *first = NULL;
 
   for (guint i = elector_member_seek (member, from); i < member->facts->len; i++)
@@ -436,6 +450,24 @@ backdate_start (const Finder *self, ElectorVacancy *vacancy)
     vacancy->is_estimated = vacancy->may_start_earlier = TRUE;
 }
 
+/* The end of the leader's process dates the loss where nothing else does. It may have hung before that, unless it is
+ * the holder of a lock and has missed no renewal. */
+static void
+date_by_absence (const Finder *self, ElectorVacancy *vacancy)
+{
+  const ElectorMemberProcess *absence = vacancy->absence;
+  gboolean was_well = self->cluster->system->election == ELECTOR_ELECTION_LOCK
+                      && absence->down_from - absence->last_seen <= vacancy->timers->heartbeat + ELECTOR_SEC;
+
+  if (absence->down_from > vacancy->detected
+      || (!was_well && (vacancy->start != ELECTOR_UNKNOWN_TIME || vacancy->after != NULL)))
+    return;
+  vacancy->start = MAX (absence->down_from, vacancy->before->is_inherited ? G_MININT64 : vacancy->before->start);
+  vacancy->silent_since = MIN (vacancy->silent_since, vacancy->start);
+  vacancy->is_assumed = FALSE;
+  vacancy->may_start_earlier = !was_well;
+}
+
 static void
 find_start (const Finder *self, ElectorVacancy *vacancy)
 {
@@ -454,6 +486,7 @@ find_start (const Finder *self, ElectorVacancy *vacancy)
   vacancy->takeover = takeover;
   vacancy->signal = find_signal (self, vacancy);
   vacancy->departure = find_departure (self, vacancy);
+  vacancy->absence = find_absence (self, vacancy);
   if (vacancy->signal == NULL && vacancy->departure == NULL)
     vacancy->last_renewal = find_last_renewal (self, vacancy);
   estimate = estimate_silence (self, vacancy, &is_assumed);
@@ -514,6 +547,8 @@ find_start (const Finder *self, ElectorVacancy *vacancy)
       vacancy->start = vacancy->doubt != NULL || any_step_down != NULL ? vacancy->detected : ELECTOR_UNKNOWN_TIME;
       vacancy->may_start_earlier = TRUE;
     }
+  if (logged == NULL && vacancy->absence != NULL && vacancy->last_renewal == NULL)
+    date_by_absence (self, vacancy);
 }
 
 /* --- Whether there is a vacancy --- */
@@ -522,7 +557,7 @@ find_start (const Finder *self, ElectorVacancy *vacancy)
 static gboolean
 knew_leader (const ElectorMember *member, const ElectorVacancy *vacancy)
 {
-  const guint32 kinds =
+  const ElectorFactKinds kinds =
       ELECTOR_FACT_BIT (LEADER) | ELECTOR_FACT_BIT (LOST) | ELECTOR_FACT_BIT (TIMEOUT) | ELECTOR_FACT_BIT (BLOCKED);
 
   for (guint i = elector_member_seek (member, vacancy->before->start - ELECTOR_SEC); i < member->facts->len; i++)
@@ -540,8 +575,8 @@ knew_leader (const ElectorMember *member, const ElectorVacancy *vacancy)
 static gboolean
 confirms_leader (const ElectorMember *member, const ElectorVacancy *vacancy)
 {
-  const guint32 kinds = ELECTOR_FACT_BIT (LEADER) | ELECTOR_FACT_BIT (TIMEOUT) | ELECTOR_FACT_BIT (LOST)
-                        | ELECTOR_FACT_BIT (NO_LEADER) | ELECTOR_FACT_BIT (BLOCKED) | ELECTOR_FACT_BIT (ROLE);
+  const ElectorFactKinds kinds = ELECTOR_FACT_BIT (LEADER) | ELECTOR_FACT_BIT (TIMEOUT) | ELECTOR_FACT_BIT (LOST)
+                                 | ELECTOR_FACT_BIT (NO_LEADER) | ELECTOR_FACT_BIT (BLOCKED) | ELECTOR_FACT_BIT (ROLE);
   const ElectorFact *last =
       elector_member_find_last (member, kinds, elector_fact_get_latest (vacancy->doubt), G_MAXINT64);
 
@@ -622,7 +657,7 @@ is_last_tenure_over (const Finder *self, const ElectorVacancy *vacancy)
 
   if (vacancy->signal != NULL)
     return !is_whole_cluster_shut_down (self);
-  if (tenure->step_down != NULL)
+  if (tenure->step_down != NULL || vacancy->absence != NULL)
     return TRUE;
 
   /* A preferred member stands against a healthy leader. */
@@ -659,7 +694,7 @@ is_covered (const Finder *self, const ElectorVacancy *vacancy)
   /* Only its next start shows the loss, so anything may have happened while it was down. */
   if (before != NULL && vacancy->signal == NULL && before->step_down != NULL
       && before->step_down->kind == ELECTOR_FACT_START
-      && (vacancy->doubt == NULL || vacancy->start == ELECTOR_UNKNOWN_TIME))
+      && ((vacancy->doubt == NULL && vacancy->absence == NULL) || vacancy->start == ELECTOR_UNKNOWN_TIME))
     return FALSE;
   for (guint i = 1; i <= self->cluster->members->len; i++)
     {
@@ -679,7 +714,8 @@ is_covered (const Finder *self, const ElectorVacancy *vacancy)
         return n_covering >= elector_cluster_count_voters_at (self->cluster, vacancy->horizon);
       return n_covering >= count_majority (self, vacancy);
     case ELECTOR_ELECTION_LOCK:
-      return before != NULL && after != NULL && before->step_down != NULL && after->elected != NULL;
+      return before != NULL && after != NULL && (before->step_down != NULL || vacancy->absence != NULL)
+             && after->elected != NULL;
     default:
       return n_covering > 0;
     }

@@ -46,11 +46,13 @@ typedef struct
   const ElectorFact *takeover;     /* the successor's line about an election that no timeout started, or NULL */
   const ElectorFact *departure;    /* another member's line that the old leader has stopped in order, or NULL */
   const ElectorFact *last_renewal; /* of a lock that was free again before it could have expired, or NULL */
-  guint n_doubters;                /* how many members missed it before it stepped down */
-  gint64 detected;                 /* when any member first noticed the loss */
-  gint64 silent_since;             /* the latest time at which the fault can have begun */
-  gint64 horizon;                  /* end, or else the last line */
-  gint64 known_until;              /* the lines up to this time are about this loss; the horizon unless it is broken */
+  const ElectorMemberProcess
+      *absence;        /* the process that led, if its peers saw it end before it stepped down; or NULL */
+  guint n_doubters;    /* how many members missed it before it stepped down */
+  gint64 detected;     /* when any member first noticed the loss */
+  gint64 silent_since; /* the latest time at which the fault can have begun */
+  gint64 horizon;      /* end, or else the last line */
+  gint64 known_until;  /* the lines up to this time are about this loss; the horizon unless it is broken */
 } ElectorVacancy;
 
 GArray *elector_vacancies_find (const ElectorCluster *cluster, GPtrArray *tenures, GArray *seconds, GArray *timers);

@@ -337,7 +337,9 @@ is_explained (Explanations *self, ElectorWarningKind kind, guint member, const E
   if (kind == ELECTOR_WARNING_ROLLBACK)
     return latest != NULL && latest->rollback != NULL && latest->rollback->member == member;
 
-  /* A failover causes errors of its own, but takes no monitor down. */
+  /* A failover causes errors of its own, but takes no monitor down, and no step-down fails in it. */
+  if (elector_fact_proves (fact, ELECTOR_PROOF_WRITES))
+    return FALSE;
   if (elector_fact_has (fact, ELECTOR_FACT_IS_ABSENT)
       && elector_cluster_get_member (self->leadership->cluster, member)->is_observer)
     return FALSE;
@@ -391,8 +393,8 @@ add_line (ElectorWarning **table, const ElectorCluster *cluster, ElectorWarningK
 
 /* --- Absences --- */
 
-/* Whether a stop at this time is not that of the whole cluster: another member has logged since, without stopping too, or
- * a voter's log is missing. */
+/* Whether a stop at this time is not that of the whole cluster: another member has logged since, without stopping too,
+ * or a voter's log is missing. */
 static gboolean
 is_outlived (const ElectorLeadership *leadership, gint64 time)
 {
@@ -455,8 +457,27 @@ warn_of_absences (ElectorWarning **table, const ElectorLeadership *leadership, g
           add_line (table, cluster, ELECTOR_WARNING_RESTART_LOOP, number, restarts->pdata[n_listed]);
     }
   died = table[ELECTOR_WARNING_MEMBER_DIED * cluster->members->len + number - 1];
-  if (died != NULL)
-    g_ptr_array_sort (died->facts, elector_fact_compare_pointers);
+  if (died == NULL)
+    return;
+  g_ptr_array_sort (died->facts, elector_fact_compare_pointers);
+  died->is_final = table[ELECTOR_WARNING_MEMBER_STOPPED * cluster->members->len + number - 1] != NULL
+                   && ((const ElectorFact *) died->facts->pdata[died->facts->len - 1])->time
+                          >= elector_member_find_process (member, G_MAXINT64)->first->time;
+}
+
+/* A voter that a peer has dropped, and that is not back, is at least unreachable. Later errors about it say more. */
+static void
+warn_of_lost_contact (ElectorWarning **table, const ElectorLeadership *leadership, guint number)
+{
+  const ElectorMember *member = elector_cluster_get_member (leadership->cluster, number);
+  ElectorWarning **slot = &table[ELECTOR_WARNING_PEER_UNREACHABLE * leadership->cluster->members->len + number - 1];
+
+  if (member->lost_contact == NULL || !elector_member_is_voter_at (member, leadership->last)
+      || (*slot != NULL
+          && ((const ElectorFact *) (*slot)->facts->pdata[(*slot)->facts->len - 1])->time > member->lost_contact->time))
+    return;
+  add_line (table, leadership->cluster, ELECTOR_WARNING_PEER_UNREACHABLE, number, member->lost_contact);
+  (*slot)->worst = member->lost_contact;
 }
 
 /* Returns the ElectorWarning array, by kind and member. */
@@ -498,7 +519,10 @@ elector_warnings_find (const ElectorLeadership *leadership, GArray *incidents)
       add_line (table, leadership->cluster, kind, member, fact);
     }
   for (guint i = 1; i <= n_members; i++)
-    warn_of_absences (table, leadership, i);
+    {
+      warn_of_absences (table, leadership, i);
+      warn_of_lost_contact (table, leadership, i);
+    }
   for (guint i = 0; i < ELECTOR_N_WARNINGS * n_members; i++)
     if (table[i] != NULL && table[i]->kind < ELECTOR_WARNING_MEMBER_STOPPED
         && (table[i]->kind != ELECTOR_WARNING_MEMBER_DIED || table[i]->worst->kind == ELECTOR_FACT_DIED)
@@ -507,4 +531,52 @@ elector_warnings_find (const ElectorLeadership *leadership, GArray *incidents)
     else if (table[i] != NULL)
       g_ptr_array_add (warnings, table[i]);
   return warnings;
+}
+
+/* Whether the peers miss a member only while its process is stopping, down or starting again. */
+static gboolean
+is_missed_only_while_down (const ElectorMember *member, const ElectorWarning *unreachable)
+{
+  for (guint i = 0; i < unreachable->facts->len; i++)
+    {
+      gint64 time = ((const ElectorFact *) unreachable->facts->pdata[i])->time;
+      const ElectorMemberProcess *process = elector_member_find_process (member, time);
+
+      if (process == NULL
+          || !(elector_member_is_stopping (member, time)
+               || (process->end != NULL && time >= process->last_seen - RECONNECT_TIME && time <= process->down_to)
+               || (process->is_restart && time <= process->ready + REPORT_INTERVAL)))
+        return FALSE;
+    }
+  return TRUE;
+}
+
+/* Returns the warnings without those that repeat another about the same absence. A death says more than that the
+ * member is still down, and each says more than that it was unreachable. The result borrows its elements. */
+GPtrArray *
+elector_warnings_select_distinct (GPtrArray *warnings, const ElectorCluster *cluster)
+{
+  g_autofree gboolean *was_down = g_new0 (gboolean, cluster->members->len + 1);
+  g_autofree gboolean *stays_dead = g_new0 (gboolean, cluster->members->len + 1);
+  GPtrArray *distinct = g_ptr_array_new ();
+
+  for (guint i = 0; i < warnings->len; i++)
+    {
+      const ElectorWarning *warning = warnings->pdata[i];
+
+      was_down[warning->member] |= warning->kind == ELECTOR_WARNING_MEMBER_DIED
+                                   || warning->kind == ELECTOR_WARNING_MEMBER_STOPPED
+                                   || warning->kind == ELECTOR_WARNING_RESTART_LOOP;
+      stays_dead[warning->member] |= warning->is_final;
+    }
+  for (guint i = 0; i < warnings->len; i++)
+    {
+      ElectorWarning *warning = warnings->pdata[i];
+
+      if (!(warning->kind == ELECTOR_WARNING_MEMBER_STOPPED && stays_dead[warning->member])
+          && !(warning->kind == ELECTOR_WARNING_PEER_UNREACHABLE && was_down[warning->member]
+               && is_missed_only_while_down (elector_cluster_get_member (cluster, warning->member), warning)))
+        g_ptr_array_add (distinct, warning);
+    }
+  return distinct;
 }

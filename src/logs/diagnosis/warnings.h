@@ -32,7 +32,9 @@ typedef struct
   guint count;              /* of lines, including repetitions that have no fact of their own */
   GPtrArray *facts;         /* of ElectorFact, by time; never empty */
   const ElectorFact *worst; /* the one with the longest duration or the most telling error, or else the first */
+  gboolean is_final;        /* MEMBER_DIED: the member is still down after the last of these deaths */
 } ElectorWarning;
 
 GPtrArray *elector_warnings_find (const ElectorLeadership *leadership, GArray *incidents);
+GPtrArray *elector_warnings_select_distinct (GPtrArray *warnings, const ElectorCluster *cluster);
 const char *elector_warning_kind_to_id (ElectorWarningKind kind);

@@ -143,7 +143,7 @@ elector_cluster_has_version (const ElectorCluster *self, const char *minimum)
 
 /* Returns pointers to the facts of these kinds of all members, by time. */
 GPtrArray *
-elector_cluster_merge_facts (const ElectorCluster *self, guint32 kinds)
+elector_cluster_merge_facts (const ElectorCluster *self, ElectorFactKinds kinds)
 {
   GPtrArray *facts = g_ptr_array_new ();
 
@@ -176,7 +176,7 @@ elector_member_covers (const ElectorMember *self, gint64 from, gint64 to)
 
 /* Returns the first fact of one of these kinds between from and to, inclusive; or NULL. */
 const ElectorFact *
-elector_member_find_first (const ElectorMember *self, guint32 kinds, gint64 from, gint64 to)
+elector_member_find_first (const ElectorMember *self, ElectorFactKinds kinds, gint64 from, gint64 to)
 {
   for (guint i = elector_member_seek (self, from); i < self->facts->len; i++)
     {
@@ -226,7 +226,7 @@ elector_member_find_other_line (const ElectorMember *self, guint flags, gint64 f
 
 /* Returns the last fact of one of these kinds between from and to, inclusive; or NULL. */
 const ElectorFact *
-elector_member_find_last (const ElectorMember *self, guint32 kinds, gint64 from, gint64 to)
+elector_member_find_last (const ElectorMember *self, ElectorFactKinds kinds, gint64 from, gint64 to)
 {
   for (guint i = to < G_MAXINT64 ? elector_member_seek (self, to + 1) : self->facts->len; i > 0; i--)
     {

@@ -24,18 +24,19 @@ typedef struct
 
 typedef struct
 {
-  char *name;             /* printable UTF-8, and unique in its cluster */
-  char *id;               /* how the logs refer to it, or NULL */
-  GArray *facts;          /* of ElectorFact, by time; empty if its log is missing */
-  GArray *other_lines;    /* likewise, a sample of the lines that yield no fact: of the kind ERROR, or else NONE */
-  GArray *operations;     /* of ElectorOperation, by time */
-  GArray *processes;      /* of ElectorMemberProcess, by time; see processes.h */
-  gboolean is_voter;      /* also if the logs do not say who votes */
-  gboolean is_observer;   /* it never leads; also set for lines whose writer cannot be told */
-  gboolean is_filtered;   /* its log looks like the output of grep, which may lack any line */
-  gboolean has_companion; /* its log has lines of a program that runs beside it */
-  guint32 kinds;          /* the set of kinds that its facts have; ROLE only if it became a follower */
-  ElectorTime shift;      /* that has been added to its times */
+  char *name;          /* printable UTF-8, and unique in its cluster */
+  char *id;            /* how the logs refer to it, or NULL */
+  GArray *facts;       /* of ElectorFact, by time; empty if its log is missing */
+  GArray *other_lines; /* likewise, a sample of the lines that yield no fact: of the kind ERROR, or else NONE */
+  GArray *operations;  /* of ElectorOperation, by time */
+  GArray *processes;   /* of ElectorMemberProcess, by time; see processes.h */
+  const ElectorFact *lost_contact; /* a peer's line, if it is the last sign of a member that is not known to be down */
+  gboolean is_voter;               /* also if the logs do not say who votes */
+  gboolean is_observer;            /* it never leads; also set for lines whose writer cannot be told */
+  gboolean is_filtered;            /* its log looks like the output of grep, which may lack any line */
+  gboolean has_companion;          /* its log has lines of a program that runs beside it */
+  ElectorFactKinds kinds;          /* the set of kinds that its facts have; ROLE only if it became a follower */
+  ElectorTime shift;               /* that has been added to its times */
   ElectorShiftReason shift_reason;
 } ElectorMember;
 
@@ -62,7 +63,7 @@ gboolean elector_cluster_lacks_log (const ElectorCluster *self, guint member);
 guint elector_cluster_count_voters (const ElectorCluster *self);
 gboolean elector_cluster_get_span (const ElectorCluster *self, gint64 *first, gint64 *last);
 gboolean elector_cluster_has_version (const ElectorCluster *self, const char *minimum);
-GPtrArray *elector_cluster_merge_facts (const ElectorCluster *self, guint32 kinds);
+GPtrArray *elector_cluster_merge_facts (const ElectorCluster *self, ElectorFactKinds kinds);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (ElectorCluster, elector_cluster_free)
 
 static inline ElectorMember *
@@ -86,14 +87,15 @@ elector_member_has_log (const ElectorMember *self)
 /* Whether the member's log would have lines of one of these kinds, had it written them. A filter that lets one such
  * line pass lets the others pass too. */
 static inline gboolean
-elector_member_would_show (const ElectorMember *self, guint32 kinds)
+elector_member_would_show (const ElectorMember *self, ElectorFactKinds kinds)
 {
   return !self->is_filtered || (self->kinds & kinds) != 0;
 }
 
 guint elector_member_seek (const ElectorMember *self, gint64 time);
 gboolean elector_member_covers (const ElectorMember *self, gint64 from, gint64 to);
-const ElectorFact *elector_member_find_first (const ElectorMember *self, guint32 kinds, gint64 from, gint64 to);
+const ElectorFact *elector_member_find_first (const ElectorMember *self, ElectorFactKinds kinds, gint64 from,
+                                              gint64 to);
 const ElectorFact *elector_member_find_sign_of_life (const ElectorMember *self, gint64 from, gint64 to);
 const ElectorFact *elector_member_find_other_line (const ElectorMember *self, guint flags, gint64 from, gint64 to);
-const ElectorFact *elector_member_find_last (const ElectorMember *self, guint32 kinds, gint64 from, gint64 to);
+const ElectorFact *elector_member_find_last (const ElectorMember *self, ElectorFactKinds kinds, gint64 from, gint64 to);

@@ -10,7 +10,8 @@
 
 /* In lower case. If a line has phrases of several kinds, the kind with the highest value applies. */
 static const char *const phrases[ELECTOR_N_ERROR_KINDS][PHRASES_MAX] = {
-  [ELECTOR_ERROR_KIND_CLOSED] = { "connection reset", "broken pipe", "connection closed", "unexpected eof" },
+  [ELECTOR_ERROR_KIND_CLOSED] = { "connection reset", "broken pipe", "connection closed", "unexpected eof",
+                                  "eofexception" },
   [ELECTOR_ERROR_KIND_TIMEOUT] = { "timed out", "i/o timeout", "deadline exceeded", "exceededtimelimit",
                                    "within the time limit", "timeout exceeded", "timeoutexception", "timeouterror" },
   [ELECTOR_ERROR_KIND_REFUSED] = { "connection refused", "actively refused" },

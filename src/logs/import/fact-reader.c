@@ -73,6 +73,7 @@ typedef struct
   guint32 term;        /* the last that a line named */
   guint16 node;        /* likewise */
   guint n_voters;      /* in the last list */
+  ElectorTime tick;    /* the last that a line stated, or 0 */
   GHashTable *peers;   /* that MEMBER facts have named */
   guint program;       /* the hash of the process that a wrapper names in its specific lines, or 0 */
   gboolean has_writer; /* It has had such a line. */
@@ -327,13 +328,14 @@ add_attributes (Reader *self, OpenStream *open, const ElectorLogMatch *match, co
       if (fact.peer != 0)
         append_fact (self, open, &fact);
     }
+  open->tick = elector_log_match_get_tick (match, open->tick);
   for (guint i = 0; i < ELECTOR_N_SETTINGS; i++)
     {
       ElectorFact fact = blank;
 
       fact.kind = ELECTOR_FACT_SETTING;
       fact.previous = (guint16) i;
-      if (elector_log_match_get_setting (match, (ElectorTimerSetting) i, &fact.setting))
+      if (elector_log_match_get_setting (match, (ElectorTimerSetting) i, open->tick, &fact.setting))
         append_fact (self, open, &fact);
     }
   if (version != 0)

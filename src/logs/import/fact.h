@@ -41,13 +41,15 @@ typedef enum
   ELECTOR_FACT_ROLLBACK,       /* it discards writes that it had accepted */
   ELECTOR_FACT_ERROR,          /* it states a problem, with peer if there is one, and nothing else */
   ELECTOR_FACT_LED,            /* a message of peer arrived as the leader of `term`, which the writer has left */
+  ELECTOR_FACT_DISCONNECTED,   /* a connection to peer was closed, which may be routine */
   ELECTOR_N_FACT_KINDS
 } ElectorFactKind;
 
 /* Sets of kinds, as bits. */
-G_STATIC_ASSERT (ELECTOR_N_FACT_KINDS <= 32);
-#define ELECTOR_FACT_BIT(kind) (1u << ELECTOR_FACT_##kind)
-#define ELECTOR_FACTS_ACTIVITY (~0u << ELECTOR_FACT_START)
+typedef guint64 ElectorFactKinds;
+G_STATIC_ASSERT (ELECTOR_N_FACT_KINDS <= 64);
+#define ELECTOR_FACT_BIT(kind) ((ElectorFactKinds) 1 << ELECTOR_FACT_##kind)
+#define ELECTOR_FACTS_ACTIVITY (G_MAXUINT64 << ELECTOR_FACT_START)
 #define ELECTOR_FACTS_PROCESS_END \
   (ELECTOR_FACT_BIT (SIGNAL) | ELECTOR_FACT_BIT (STOP) | ELECTOR_FACT_BIT (DIED) | ELECTOR_FACT_BIT (START))
 #define ELECTOR_FACTS_DELAY \
@@ -92,6 +94,19 @@ typedef enum
 } ElectorFactFlags;
 
 #define ELECTOR_N_PATTERN_FLAGS 28
+
+/* What a line proves besides its event. Its pattern declares that, or else the event implies it. */
+typedef enum
+{
+  ELECTOR_PROOF_NEW_PROCESS = 1 << 0, /* each process logs this start only once */
+  ELECTOR_PROOF_READY = 1 << 1,       /* the writer has finished starting */
+  ELECTOR_PROOF_PEER_ALIVE = 1 << 2,  /* the writer has just heard from peer */
+  ELECTOR_PROOF_PEER_DOWN = 1 << 3,   /* a refusal has just happened, and is not an earlier one that a prober repeats */
+  ELECTOR_PROOF_NO_WRITES = 1 << 4,   /* the leader rejects writes from now on */
+  ELECTOR_PROOF_WRITES = 1 << 5,      /* it accepts them from now on */
+} ElectorProof;
+
+#define ELECTOR_N_PROOFS 6
 
 /* What went wrong according to a line. The later kinds explain more. */
 typedef enum
@@ -161,12 +176,13 @@ typedef struct
   guint16 file;
   guint16 member; /* who wrote the line */
   guint16 peer;
-  guint16 previous; /* LEADER, ROLE: who led before */
-  guint16 group;    /* the identifier of the lock or the monitored group that the line names */
-  guint8 kind;      /* ElectorFactKind */
-  guint8 stamp;     /* ElectorStamp */
-  guint8 error;     /* ElectorErrorKind */
-  guint8 pattern;   /* tells the patterns of a system apart, up to 255 of them; 0: none matched */
+  guint16 previous;  /* LEADER, ROLE: who led before */
+  guint16 group;     /* the identifier of the lock or the monitored group that the line names */
+  guint kind : 6;    /* ElectorFactKind */
+  guint stamp : 6;   /* ElectorStamp */
+  guint proofs : 6;  /* ElectorProof */
+  guint error : 6;   /* ElectorErrorKind */
+  guint pattern : 8; /* tells the patterns of a system apart, up to 255 of them; 0: none matched */
 } ElectorFact;
 
 /* Whether an error makes every connection fail until someone corrects its cause. */
@@ -183,7 +199,13 @@ elector_fact_has (const ElectorFact *self, guint flags)
 }
 
 static inline gboolean
-elector_fact_is (const ElectorFact *self, guint32 kinds)
+elector_fact_proves (const ElectorFact *self, ElectorProof proof)
+{
+  return (self->proofs & proof) != 0;
+}
+
+static inline gboolean
+elector_fact_is (const ElectorFact *self, ElectorFactKinds kinds)
 {
   return (kinds >> self->kind & 1) != 0;
 }

@@ -10,6 +10,9 @@
 /* A process finds out within this time that it cannot start. */
 #define START_TIME (15 * ELECTOR_SEC)
 
+/* So many facts before a start are searched for its reason. */
+#define START_LOOKBACK 1000
+
 /* Whether the same process logs a reason of its own around the signal, or goes on leading after it. */
 static gboolean
 is_false (const ElectorMember *self, guint index, ElectorTime timeout)
@@ -64,6 +67,7 @@ drop_bootstrap (ElectorMember *self, guint index)
         {
           fact->kind = ELECTOR_FACT_NONE;
           fact->term = 0;
+          fact->flags &= ELECTOR_FACT_IS_BOOTSTRAP;
         }
     }
 }
@@ -72,7 +76,7 @@ drop_bootstrap (ElectorMember *self, guint index)
 static gboolean
 is_echo (const ElectorMember *self, guint index, ElectorTime timeout)
 {
-  const guint32 ends = ELECTOR_FACT_BIT (LOST) | ELECTOR_FACT_BIT (SIGNAL) | ELECTOR_FACT_BIT (HAND_OVER);
+  const ElectorFactKinds ends = ELECTOR_FACT_BIT (LOST) | ELECTOR_FACT_BIT (SIGNAL) | ELECTOR_FACT_BIT (HAND_OVER);
   const ElectorFact *echo = elector_member_get_fact (self, index);
 
   for (guint i = elector_member_seek (self, echo->time - timeout); i < self->facts->len; i++)
@@ -92,7 +96,7 @@ is_echo (const ElectorMember *self, guint index, ElectorTime timeout)
 static void
 drop_second_process (ElectorMember *self, guint index)
 {
-  const guint32 lifetime =
+  const ElectorFactKinds lifetime =
       ELECTOR_FACT_BIT (START) | ELECTOR_FACT_BIT (SIGNAL) | ELECTOR_FACT_BIT (STOP) | ELECTOR_FACT_BIT (DIED);
   ElectorFact *facts = &g_array_index (self->facts, ElectorFact, 0);
   const ElectorFact *start =
@@ -106,6 +110,24 @@ drop_second_process (ElectorMember *self, guint index)
       if (elector_fact_is (&facts[i], lifetime))
         facts[i].kind = i == index ? ELECTOR_FACT_ERROR : ELECTOR_FACT_NONE;
     }
+}
+
+/* Whether a tentative start has another explanation. If each process logs the line, a process that logged a moment ago
+ * has only reloaded its configuration. Otherwise the line is about the program that the member manages, which it has
+ * stopped itself if it has stepped down or rolled back since it was last ready. */
+static gboolean
+is_false_start (const ElectorMember *self, guint index, ElectorTime timeout)
+{
+  const ElectorFactKinds reasons = ELECTOR_FACT_BIT (LOST) | ELECTOR_FACT_BIT (HAND_OVER) | ELECTOR_FACT_BIT (ROLLBACK);
+  const ElectorFact *first = elector_member_get_fact (self, 0), *start = first + index;
+
+  if (elector_fact_proves (start, ELECTOR_PROOF_NEW_PROCESS))
+    return index > 0 && start->time - start[-1].time < timeout / 2 && start[-1].kind == ELECTOR_FACT_LEADER;
+  for (const ElectorFact *fact = start; fact > first && start - fact < START_LOOKBACK; fact--)
+    if (elector_fact_is (fact - 1, reasons | ELECTOR_FACT_BIT (START) | ELECTOR_FACT_BIT (DIED))
+        || elector_fact_proves (fact - 1, ELECTOR_PROOF_READY))
+      return elector_fact_is (fact - 1, reasons);
+  return FALSE;
 }
 
 /* Takes the meaning from each signal, start or loss that the lines around it explain otherwise. */
@@ -142,10 +164,8 @@ elector_member_drop_false_signals (ElectorMember *self, ElectorTime timeout)
         fact->kind = ELECTOR_FACT_NONE;
       if (fact->kind != ELECTOR_FACT_START || !elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE))
         continue;
-
-      /* A process that logged a moment ago has only reloaded its configuration. */
       fact->flags &= ~ELECTOR_FACT_IS_TENTATIVE;
-      if (i > 0 && fact->time - fact[-1].time < timeout / 2 && fact[-1].kind == ELECTOR_FACT_LEADER)
+      if (is_false_start (self, i, timeout))
         fact->kind = ELECTOR_FACT_NONE;
     }
 }

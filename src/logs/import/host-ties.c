@@ -312,7 +312,7 @@ has_other_line (const Ties *self, gint64 after, gint64 before)
 static gboolean
 still_leads (const Ties *self, guint index, gint64 after, gint64 until)
 {
-  const guint32 changes = ELECTOR_FACT_BIT (START) | ELECTOR_FACT_BIT (ROLE) | ELECTOR_FACT_BIT (LEADER);
+  const ElectorFactKinds changes = ELECTOR_FACT_BIT (START) | ELECTOR_FACT_BIT (ROLE) | ELECTOR_FACT_BIT (LEADER);
 
   for (guint i = index; i < self->member->facts->len; i++)
     {
@@ -695,15 +695,16 @@ elector_member_tie_host_lines (ElectorMember *self, const ElectorCluster *cluste
 static gboolean
 is_unnoticed (const ElectorCluster *cluster, guint victim, const ElectorFact *death)
 {
-  const guint32 reactions = ELECTOR_FACT_BIT (TIMEOUT) | ELECTOR_FACT_BIT (LOST) | ELECTOR_FACT_BIT (SILENT)
-                            | ELECTOR_FACT_BIT (ROLE) | ELECTOR_FACT_BIT (BLOCKED) | ELECTOR_FACT_BIT (NO_LEADER);
+  const ElectorFactKinds reactions = ELECTOR_FACT_BIT (TIMEOUT) | ELECTOR_FACT_BIT (LOST) | ELECTOR_FACT_BIT (SILENT)
+                                     | ELECTOR_FACT_BIT (ROLE) | ELECTOR_FACT_BIT (BLOCKED)
+                                     | ELECTOR_FACT_BIT (NO_LEADER);
   ElectorTime window = NOTICE_TIME + 2 * cluster->product->defaults[ELECTOR_SETTING_TIMEOUT];
   gboolean has_witness = FALSE;
 
   for (guint i = 1; i <= cluster->members->len; i++)
     {
       const ElectorMember *member = elector_cluster_get_member (cluster, i);
-      guint32 kinds = i == victim ? ELECTOR_FACT_BIT (START) : reactions;
+      ElectorFactKinds kinds = i == victim ? ELECTOR_FACT_BIT (START) : reactions;
 
       if (elector_member_find_first (member, kinds, death->time - REAP_TIME, death->time + window) != NULL)
         return FALSE;

@@ -11,7 +11,8 @@
 
 /* The facts that may state an error without a group for it. */
 #define FAILURES \
-  (ELECTOR_FACT_BIT (SILENT) | ELECTOR_FACT_BIT (DIED) | ELECTOR_FACT_BIT (RENEWAL_FAILED) | ELECTOR_FACT_BIT (ERROR))
+  (ELECTOR_FACT_BIT (SILENT) | ELECTOR_FACT_BIT (DISCONNECTED) | ELECTOR_FACT_BIT (DIED) \
+   | ELECTOR_FACT_BIT (RENEWAL_FAILED) | ELECTOR_FACT_BIT (ERROR))
 
 gboolean
 elector_log_match_get_text (const ElectorLogMatch *self, ElectorCapture capture, const char **text, gsize *length)
@@ -113,8 +114,22 @@ parse_duration (const char *text, gsize length, ElectorTime unit)
   return (guint32) MIN (total + 0.999, G_MAXINT32);
 }
 
+/* Returns the length of a tick if the line states it, or else previous. */
+ElectorTime
+elector_log_match_get_tick (const ElectorLogMatch *self, ElectorTime previous)
+{
+  const char *text;
+  gsize length;
+
+  if (!elector_log_match_get_text (self, ELECTOR_CAPTURE_TICK, &text, &length))
+    return previous;
+  return parse_duration (text, length, self->pattern->unit) * ELECTOR_MSEC;
+}
+
+/* tick is 0 if the log has not stated it. */
 gboolean
-elector_log_match_get_setting (const ElectorLogMatch *self, ElectorTimerSetting setting, guint32 *value)
+elector_log_match_get_setting (const ElectorLogMatch *self, ElectorTimerSetting setting, ElectorTime tick,
+                               guint32 *value)
 {
   const char *text;
   gsize length;
@@ -126,7 +141,9 @@ elector_log_match_get_setting (const ElectorLogMatch *self, ElectorTimerSetting 
       *value = length != strlen ("false") || strncmp (text, "false", length) != 0;
       return TRUE;
     }
-  *value = parse_duration (text, length, self->pattern->unit);
+  if (self->pattern->counts_ticks && tick == 0)
+    return FALSE;
+  *value = parse_duration (text, length, self->pattern->counts_ticks ? tick : self->pattern->unit);
   return *value > 0;
 }
 
@@ -165,6 +182,7 @@ elector_log_match_fill_fact (const ElectorLogMatch *self, ElectorFact *fact)
   gsize length;
 
   fact->kind = (guint8) self->pattern->kind;
+  fact->proofs = self->pattern->proofs;
   fact->member = elector_log_match_get_identifier (self, ELECTOR_CAPTURE_NODE);
   fact->peer = elector_log_match_get_identifier (self, ELECTOR_CAPTURE_PEER);
   if (fact->peer == 0)

@@ -16,7 +16,9 @@ typedef struct
 gboolean elector_log_match_get_text (const ElectorLogMatch *self, ElectorCapture capture, const char **text,
                                      gsize *length);
 guint16 elector_log_match_get_identifier (const ElectorLogMatch *self, ElectorCapture capture);
-gboolean elector_log_match_get_setting (const ElectorLogMatch *self, ElectorTimerSetting setting, guint32 *value);
+ElectorTime elector_log_match_get_tick (const ElectorLogMatch *self, ElectorTime previous);
+gboolean elector_log_match_get_setting (const ElectorLogMatch *self, ElectorTimerSetting setting, ElectorTime tick,
+                                        guint32 *value);
 guint32 elector_log_match_get_term (const ElectorLogMatch *self, ElectorCapture capture);
 void elector_log_match_fill_fact (const ElectorLogMatch *self, ElectorFact *fact);
 gboolean elector_log_match_store_reason (const ElectorLogMatch *self, ElectorFact *fact, GError **error);

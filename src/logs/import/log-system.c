@@ -50,18 +50,19 @@ static const char *const event_names[ELECTOR_N_FACT_KINDS + 1] = {
   [ELECTOR_FACT_ROLLBACK] = "rollback",
   [ELECTOR_FACT_ERROR] = "error",
   [ELECTOR_FACT_LED] = "led",
+  [ELECTOR_FACT_DISCONNECTED] = "disconnected",
 };
 
 static const char *const election_names[] = { "vote", "lock", "monitor", NULL };
 
 /* In the order of ElectorCapture, ElectorTimerSetting and ElectorFactFlags. */
 static const char *const capture_names[] = {
-  "node",      "address",   "port",     "name",    "peer",       "peeraddress",   "previous",     "group",
-  "term",      "duration",  "voters",   "version", "reason",     "ownterm",       "namespace",    "timeout",
-  "heartbeat", "deadline",  "prevote",  "yes",     "pre",        "loyal",         "asking",       "candidate",
-  "leader",    "wanted",    "ending",   "refused", "immediate",  "taken",         "observer",     "unrenewed",
-  "tentative", "bootstrap", "done",     "held",    "unread",     "attempt",       "reconfigured", "removed",
-  "won",       "promoted",  "follower", "reply",   "peerabsent", "startsleading", "emptysync",
+  "node",      "address",   "port",      "name",     "peer",    "peeraddress", "previous",      "group",
+  "term",      "duration",  "voters",    "version",  "reason",  "ownterm",     "namespace",     "tick",
+  "timeout",   "heartbeat", "deadline",  "prevote",  "yes",     "pre",         "loyal",         "asking",
+  "candidate", "leader",    "wanted",    "ending",   "refused", "immediate",   "taken",         "observer",
+  "unrenewed", "tentative", "bootstrap", "done",     "held",    "unread",      "attempt",       "reconfigured",
+  "removed",   "won",       "promoted",  "follower", "reply",   "peerabsent",  "startsleading", "emptysync",
 };
 
 G_STATIC_ASSERT (G_N_ELEMENTS (capture_names) == ELECTOR_N_CAPTURES);
@@ -184,7 +185,7 @@ elector_log_system_set_up (const ElectorLogSystem *self, guint n_nodes, ElectorS
       "ForcedStepDown", "SilentStop", "Preset", PRODUCT_KEYS
 #define PATTERN_KEYS \
   "Event", "Contains", "Match", "Example", "Generic", "Companion", "Unsupported", "Product", "Continues", "Unit", \
-      "EachVoter", "DecimalVoters", "Reason", "Message"
+      "EachVoter", "DecimalVoters", "Reason", "Message", "Proves"
 
 static const char *const product_keys[] = { PRODUCT_KEYS, NULL };
 static const char *const format_keys[] = { FORMAT_KEYS, NULL };
@@ -239,16 +240,11 @@ get_list (Keys *keys, const char *key)
   return list != NULL ? list : g_new0 (char *, 1);
 }
 
-/* The readers below leave the result unchanged if the key is missing. */
-
 static gboolean
-read_choice (Keys *keys, const char *key, const char *const *choices, guint *choice, GError **error)
+find_choice (const char *key, const char *text, const char *const *choices, guint *choice, GError **error)
 {
-  g_autofree char *text = get_text (keys, key);
   g_autofree char *all = NULL;
 
-  if (text == NULL)
-    return TRUE;
   for (guint i = 0; choices[i] != NULL; i++)
     if (g_ascii_strcasecmp (choices[i], text) == 0)
       {
@@ -257,6 +253,16 @@ read_choice (Keys *keys, const char *key, const char *const *choices, guint *cho
       }
   all = g_strjoinv (", ", (char **) choices);
   return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("%s cannot be “%s”; use one of: %s"), key, text, all);
+}
+
+/* The readers below leave the result unchanged if the key is missing. */
+
+static gboolean
+read_choice (Keys *keys, const char *key, const char *const *choices, guint *choice, GError **error)
+{
+  g_autofree char *text = get_text (keys, key);
+
+  return text == NULL || find_choice (key, text, choices, choice, error);
 }
 
 static gboolean
@@ -473,11 +479,52 @@ read_message (Keys *keys, ElectorPattern *pattern, GError **error)
   return TRUE;
 }
 
+static guint
+get_default_proofs (ElectorFactKind kind)
+{
+  const ElectorFactKinds messages = ELECTOR_FACT_BIT (REACHABLE) | ELECTOR_FACT_BIT (VOTE) | ELECTOR_FACT_BIT (ANSWER)
+                                    | ELECTOR_FACT_BIT (NEWER) | ELECTOR_FACT_BIT (LED) | ELECTOR_FACT_BIT (TAKE_OVER)
+                                    | ELECTOR_FACT_BIT (RESTARTED);
+
+  if (kind == ELECTOR_FACT_START)
+    return ELECTOR_PROOF_NEW_PROCESS;
+  if (kind == ELECTOR_FACT_LEADER)
+    return ELECTOR_PROOF_READY | ELECTOR_PROOF_PEER_ALIVE;
+  return (messages >> kind & 1) != 0 ? ELECTOR_PROOF_PEER_ALIVE : 0;
+}
+
+static gboolean
+read_proofs (Keys *keys, ElectorPattern *pattern, GError **error)
+{
+  /* In the order of ElectorProof. */
+  static const char *const names[ELECTOR_N_PROOFS + 2] = {
+    "new-process", "ready", "peer-alive", "peer-down", "no-writes", "writes", "nothing",
+  };
+  g_autofree char *text = get_text (keys, "Proves");
+  g_auto (GStrv) words = g_strsplit_set (text != NULL ? text : "", ";, \t", -1);
+
+  pattern->proofs = text != NULL ? 0 : get_default_proofs (pattern->kind);
+  for (guint i = 0; words[i] != NULL; i++)
+    {
+      guint choice = ELECTOR_N_PROOFS;
+
+      if (*words[i] != '\0' && !find_choice ("Proves", words[i], names, &choice, error))
+        return FALSE;
+      pattern->proofs |= choice < ELECTOR_N_PROOFS ? 1u << choice : 0;
+    }
+  if ((pattern->proofs & ELECTOR_PROOF_NEW_PROCESS) != 0 && pattern->kind != ELECTOR_FACT_START)
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("only the event “start” can prove “new-process”"));
+  if (pattern->proofs != 0 && pattern->kind < ELECTOR_FACT_START)
+    return elector_refuse (error, ELECTOR_ERROR_SYNTAX, _ ("the event “%s” cannot prove anything"),
+                           event_names[pattern->kind]);
+  return TRUE;
+}
+
 static gboolean
 read_pattern (ElectorLogSystem *self, Keys *keys, GError **error)
 {
-  static const char *const unit_names[] = { "ms", "s", "ns", NULL };
-  static const ElectorTime units[] = { ELECTOR_MSEC, ELECTOR_SEC, 0 };
+  static const char *const unit_names[] = { "ms", "s", "ns", "tick", NULL };
+  static const ElectorTime units[] = { ELECTOR_MSEC, ELECTOR_SEC, 0, ELECTOR_MSEC };
   ElectorPattern *pattern = g_new0 (ElectorPattern, 1);
   guint kind = ELECTOR_N_FACT_KINDS, unit = 0;
 
@@ -506,13 +553,14 @@ read_pattern (ElectorLogSystem *self, Keys *keys, GError **error)
   if (!read_choice (keys, "Unit", unit_names, &unit, error))
     return FALSE;
   pattern->unit = units[unit];
+  pattern->counts_ticks = g_str_equal (unit_names[unit], "tick");
   if (!read_boolean (keys, "Companion", &pattern->is_companion, error))
     return FALSE;
   pattern->is_generic = pattern->is_companion;
   return read_regex (keys, "EachVoter", &pattern->each_voter, error)
          && read_boolean (keys, "Generic", &pattern->is_generic, error)
          && read_boolean (keys, "Continues", &pattern->continues, error)
-         && read_boolean (keys, "DecimalVoters", &pattern->has_decimal_ids, error)
+         && read_boolean (keys, "DecimalVoters", &pattern->has_decimal_ids, error) && read_proofs (keys, pattern, error)
          && read_message (keys, pattern, error) && read_pattern_product (self, keys, pattern, error);
 }
 

@@ -35,6 +35,7 @@ typedef enum
   ELECTOR_CAPTURE_REASON,
   ELECTOR_CAPTURE_OWN_TERM,
   ELECTOR_CAPTURE_NAMESPACE,
+  ELECTOR_CAPTURE_TICK,
   ELECTOR_CAPTURE_SETTINGS,                                              /* + ElectorTimerSetting */
   ELECTOR_CAPTURE_FLAGS = ELECTOR_CAPTURE_SETTINGS + ELECTOR_N_SETTINGS, /* + the number of a flag's bit */
   ELECTOR_N_CAPTURES = ELECTOR_CAPTURE_FLAGS + ELECTOR_N_PATTERN_FLAGS
@@ -65,6 +66,8 @@ typedef struct
   guint64 captures;              /* bit i: the expression has the group for ElectorCapture i */
   GRegex *each_voter;            /* finds the members in the text of the group "voters" */
   ElectorTime unit;              /* of durations that are written without one */
+  gboolean counts_ticks;         /* the unit of its settings is the tick that the log has stated before */
+  guint proofs;                  /* ElectorProof */
   gboolean is_generic;           /* other programs write such lines too, so a match does not identify the system */
   gboolean is_companion;         /* a program that runs beside each member writes the line, maybe to a log of its own */
   gboolean continues;            /* the line only adds flags to the fact of the line before it */

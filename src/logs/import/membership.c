@@ -429,7 +429,7 @@ finish_member (const Draft *draft, const ElectorLogContents *contents)
       const ElectorFact *fact = elector_member_get_fact (member, i);
 
       if (fact->kind != ELECTOR_FACT_ROLE || fact->flags == 0)
-        member->kinds |= 1u << fact->kind;
+        member->kinds |= (ElectorFactKinds) 1 << fact->kind;
     }
 }
 

@@ -161,8 +161,9 @@ drop_placeholder (ElectorMember *self, const Watch *watch, guint end)
 void
 elector_member_read_reconfigurations (ElectorMember *self, ElectorTime timeout)
 {
-  const guint32 about_leader = ELECTOR_FACT_BIT (LEADER) | ELECTOR_FACT_BIT (TIMEOUT) | ELECTOR_FACT_BIT (BLOCKED)
-                               | ELECTOR_FACT_BIT (RESTARTED) | ELECTOR_FACT_BIT (LOST);
+  const ElectorFactKinds about_leader = ELECTOR_FACT_BIT (LEADER) | ELECTOR_FACT_BIT (TIMEOUT)
+                                        | ELECTOR_FACT_BIT (BLOCKED) | ELECTOR_FACT_BIT (RESTARTED)
+                                        | ELECTOR_FACT_BIT (LOST);
   Watch watch = { 0 };
 
   for (guint i = 0; i < self->facts->len; i++)

@@ -110,14 +110,17 @@ add_absence (ElectorMember *member, gint64 from, gint64 to, gboolean is_removal)
 static void
 read_start (ElectorMember *member, Presence *presence, const ElectorFact *start, const ElectorFact *boot)
 {
+  const ElectorMemberProcess *process = elector_member_find_process (member, start->time);
+  gint64 back = process != NULL ? MAX (process->ready, start->time) : start->time;
+
   if (presence->is_removed)
-    g_array_index (member->operations, ElectorOperation, member->operations->len - 1).to = start->time;
+    g_array_index (member->operations, ElectorOperation, member->operations->len - 1).to = back;
   else if (presence->signal != NULL && start->time - presence->signal->time <= RESTART_TIME)
-    add_absence (member, presence->signal->time, start->time, FALSE);
+    add_absence (member, presence->signal->time, back, FALSE);
   else if (!presence->has_run
            && (elector_fact_has (start, ELECTOR_FACT_IS_BOOTSTRAP)
                || (boot != NULL && start->time - boot->time <= BOOT_TIME)))
-    add_absence (member, start->time - BOOT_TIME, start->time, FALSE);
+    add_absence (member, start->time - BOOT_TIME, back, FALSE);
   presence->signal = NULL;
   presence->is_removed = FALSE;
 }
@@ -133,8 +136,8 @@ read_removal (ElectorMember *member, Presence *presence, gint64 time)
   presence->is_removed = TRUE;
 }
 
-/* A member is absent by plan before it first joins, from an orderly stop to its restart, and while it is removed. One
- * that dies, or that is stopped and stays down, is not. */
+/* A member is absent by plan before it first joins, from an orderly stop until it has restarted, and while it is
+ * removed. One that dies, or that is stopped and stays down, is not. */
 static void
 find_absences (ElectorCluster *self)
 {

@@ -20,18 +20,45 @@ get_process (ElectorMember *member, guint i)
 
 /* --- The member's own log --- */
 
-/* One start has several lines, but each of them only once. A log may also lack the start that follows an end. starts
- * has the patterns of the current process's start, and is 0 once that is over. */
+/* The start that is in progress in a log. */
+typedef struct
+{
+  gboolean is_open; /* The process has neither become ready nor ended. */
+  guint64 patterns; /* of its lines that each process logs once */
+} StartUp;
+
+/* One start has several lines. Those that prove a new process come first, and each of them only once; the others may
+ * repeat. A log may also lack the start that follows an end. */
 static gboolean
-begins_process (const ElectorMemberProcess *current, guint64 starts, const ElectorFact *fact)
+begins_process (const ElectorMemberProcess *current, const StartUp *start, const ElectorFact *fact)
 {
   if (fact->kind == ELECTOR_FACT_START)
-    return starts == 0 || (starts >> fact->pattern % 64 & 1) != 0;
+    return !start->is_open
+           || (elector_fact_proves (fact, ELECTOR_PROOF_NEW_PROCESS)
+               && (start->patterns == 0 || (start->patterns >> fact->pattern % 64 & 1) != 0));
   if (fact->kind == ELECTOR_FACT_ERROR)
     return FALSE;
   return current == NULL || (current->end != NULL && fact->time - current->last_seen > MARGIN);
 }
 
+/* A process is starting up to the last line of its start, or to the first that proves it ready. It may have voted
+ * long before it names a leader, or before the first such line that a filter has left. */
+static void
+follow_start_up (const ElectorMember *member, ElectorMemberProcess *process, StartUp *start, const ElectorFact *fact)
+{
+  gboolean is_ready = elector_fact_proves (fact, ELECTOR_PROOF_READY);
+
+  if (fact->kind == ELECTOR_FACT_START
+      || (start->is_open && is_ready && fact->kind != ELECTOR_FACT_LEADER && !member->is_filtered))
+    process->ready = fact->time;
+  start->is_open |= fact->kind == ELECTOR_FACT_START;
+  if (elector_fact_proves (fact, ELECTOR_PROOF_NEW_PROCESS) && fact->kind == ELECTOR_FACT_START)
+    start->patterns |= G_GUINT64_CONSTANT (1) << fact->pattern % 64;
+  if (is_ready || elector_fact_is (fact, ENDS | ELECTOR_FACT_BIT (SIGNAL)))
+    *start = (StartUp) { 0 };
+}
+
+/* A tentative signal counts, unless the process names a leader afterwards, or a peer hears it. */
 static void
 read_own_line (ElectorMemberProcess *process, const ElectorFact *fact)
 {
@@ -41,7 +68,10 @@ read_own_line (ElectorMemberProcess *process, const ElectorFact *fact)
     process->last_seen = fact->time;
   if (fact->kind == ELECTOR_FACT_START && elector_fact_has (fact, ELECTOR_FACT_IS_BOOTSTRAP))
     process->is_restart = FALSE;
-  if (fact->kind == ELECTOR_FACT_SIGNAL && is_certain && process->signal == NULL && process->end == NULL)
+  if (fact->kind == ELECTOR_FACT_LEADER && process->signal != NULL
+      && elector_fact_has (process->signal, ELECTOR_FACT_IS_TENTATIVE))
+    process->signal = NULL;
+  if (fact->kind == ELECTOR_FACT_SIGNAL && process->signal == NULL && process->end == NULL)
     process->signal = fact;
   if (fact->kind == ELECTOR_FACT_DIED ? process->end == NULL || process->end->kind != ELECTOR_FACT_DIED
                                       : fact->kind == ELECTOR_FACT_STOP && is_certain && process->end == NULL)
@@ -53,7 +83,7 @@ split_log (ElectorMember *member)
 {
   ElectorMemberProcess *current = NULL;
   gboolean is_setting_up = FALSE; /* The next start is a step in setting up a new cluster. */
-  guint64 starts = 0;
+  StartUp start = { 0 };
 
   for (guint i = 0; i < member->facts->len; i++)
     {
@@ -65,22 +95,21 @@ split_log (ElectorMember *member)
           current != NULL && fact->kind == ELECTOR_FACT_NONE && elector_fact_has (fact, ELECTOR_FACT_IS_BOOTSTRAP);
       if (!elector_fact_is (fact, ELECTOR_FACTS_ACTIVITY))
         continue;
-      if (!is_setting_up && begins_process (current, starts, fact))
+      if (!is_setting_up && begins_process (current, &start, fact))
         {
           ElectorMemberProcess next = { .first = fact,
+                                        .ready = fact->time,
                                         .is_restart = current != NULL && fact->kind == ELECTOR_FACT_START };
 
           g_array_append_val (member->processes, next);
           current = get_process (member, member->processes->len - 1);
-          starts = 0;
+          start = (StartUp) { 0 };
         }
       is_setting_up = is_setting_up && !elector_fact_is (fact, ELECTOR_FACTS_PROCESS_END);
-      if (fact->kind == ELECTOR_FACT_START)
-        starts |= G_GUINT64_CONSTANT (1) << fact->pattern % 64;
-      else if (elector_fact_is (fact, ELECTOR_FACTS_PROCESS_END | ELECTOR_FACT_BIT (LEADER)))
-        starts = 0;
-      if (current != NULL)
-        read_own_line (current, fact);
+      if (current == NULL)
+        continue;
+      follow_start_up (member, current, &start, fact);
+      read_own_line (current, fact);
     }
 }
 
@@ -103,26 +132,39 @@ read_other_lines (const ElectorMember *member, ElectorMemberProcess *process, co
 
 /* --- What its peers log --- */
 
+/* Of the lines that name a leader without having heard from it, collect_mentions() keeps only those that show life. */
 static gboolean
 shows_life (const ElectorFact *fact)
 {
-  const guint32 messages = ELECTOR_FACT_BIT (REACHABLE) | ELECTOR_FACT_BIT (VOTE) | ELECTOR_FACT_BIT (ANSWER)
-                           | ELECTOR_FACT_BIT (NEWER) | ELECTOR_FACT_BIT (LED) | ELECTOR_FACT_BIT (TAKE_OVER)
-                           | ELECTOR_FACT_BIT (RESTARTED) | ELECTOR_FACT_BIT (LEADER);
-
-  return elector_fact_is (fact, messages) && !elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE);
+  return (elector_fact_proves (fact, ELECTOR_PROOF_PEER_ALIVE) || fact->kind == ELECTOR_FACT_LEADER)
+         && !elector_fact_has (fact, ELECTOR_FACT_IS_TENTATIVE);
 }
 
 static gboolean
 shows_broken_connection (const ElectorFact *fact)
 {
-  return elector_fact_is (fact, ELECTOR_FACT_BIT (SILENT) | ELECTOR_FACT_BIT (ERROR))
+  return elector_fact_is (fact, ELECTOR_FACT_BIT (SILENT) | ELECTOR_FACT_BIT (ERROR) | ELECTOR_FACT_BIT (DISCONNECTED))
          && (elector_fact_has (fact, ELECTOR_FACT_IS_REFUSED) || fact->error == ELECTOR_ERROR_KIND_CLOSED);
+}
+
+/* Whether the other end of a closed connection has logged that too, and so has outlived it. */
+static gboolean
+is_seen_by_both (const ElectorCluster *self, const ElectorFact *closed)
+{
+  const ElectorMember *peer = elector_cluster_get_member (self, closed->peer);
+
+  for (guint i = elector_member_seek (peer, closed->time - ELECTOR_SEC);
+       i < peer->facts->len && elector_member_get_fact (peer, i)->time <= closed->time + ELECTOR_SEC; i++)
+    if (elector_member_get_fact (peer, i)->kind == ELECTOR_FACT_DISCONNECTED
+        && elector_member_get_fact (peer, i)->peer == closed->member)
+      return TRUE;
+  return FALSE;
 }
 
 /* Returns for each member the other members' lines about it, by time. A process that stops closes its own connections,
  * so its errors do not count. A refusal that names no peer is about the leader. Only the first of a series counts, and
- * none just after a start, because the writer may still follow a former leader. */
+ * none just after a start, because the writer may still follow a former leader. A lock outlives its holder, so a line
+ * that only reads it shows life only if the holder is new. */
 static GPtrArray *
 collect_mentions (const ElectorCluster *self)
 {
@@ -140,6 +182,10 @@ collect_mentions (const ElectorCluster *self)
           fact->kind == ELECTOR_FACT_ERROR && fact->peer == 0 && elector_fact_has (fact, ELECTOR_FACT_IS_REFUSED);
       guint subject = is_unnamed && fact->time > outdated_until[fact->member] ? leader : fact->peer;
 
+      if (fact->kind == ELECTOR_FACT_LEADER
+              ? fact->peer == leader && !elector_fact_proves (fact, ELECTOR_PROOF_PEER_ALIVE)
+              : fact->kind == ELECTOR_FACT_DISCONNECTED && subject != 0 && is_seen_by_both (self, fact))
+        subject = 0;
       if (fact->kind == ELECTOR_FACT_LEADER && (leader == 0 || shows_life (fact)))
         leader = fact->peer != 0 ? fact->peer : fact->member;
       if (is_unnamed || fact->kind == ELECTOR_FACT_START)
@@ -161,11 +207,24 @@ typedef struct
   gboolean is_orderly;       /* A peer has seen it shut down. */
 } Reports;
 
-/* A prober may repeat its last refusal for a while after a start, so that begins no absence. */
-static Reports
-read_reports (const GPtrArray *mentions, const ElectorMemberProcess *process, gint64 to)
+/* Whether a refusal may be about the start of a process, and not about its end. A prober may repeat its last one for a
+ * while after a start. One that the format declares to be new counts as soon as the process is known to have listened,
+ * and that may take minutes. */
+static gboolean
+is_about_start (const ElectorMember *member, const ElectorMemberProcess *process, const ElectorFact *refusal)
 {
-  gint64 stale_until = process->first->kind == ELECTOR_FACT_START ? process->first->time + RETRY_TIME : G_MININT64;
+  const ElectorFactKinds work = ELECTOR_FACTS_ACTIVITY & ~(ELECTOR_FACT_BIT (START) | ELECTOR_FACT_BIT (ERROR));
+
+  if (process->first->kind != ELECTOR_FACT_START)
+    return FALSE;
+  if (elector_fact_proves (refusal, ELECTOR_PROOF_PEER_DOWN))
+    return elector_member_find_first (member, work, process->first->time, process->last_seen) == NULL;
+  return refusal->time < process->first->time + RETRY_TIME;
+}
+
+static Reports
+read_reports (const GPtrArray *mentions, const ElectorMember *member, const ElectorMemberProcess *process, gint64 to)
+{
   gint64 from = process->last_seen;
   const ElectorFact *const *lines = (const ElectorFact *const *) mentions->pdata;
   Reports reports = { 0 };
@@ -177,8 +236,8 @@ read_reports (const GPtrArray *mentions, const ElectorMemberProcess *process, gi
 
       if (reports.life != NULL && reports.is_confirmed && line->time - reports.life->time > RETRY_TIME)
         break;
-      if (reports.broken == NULL && line->peer != 0 && line->time < stale_until
-          && elector_fact_has (line, ELECTOR_FACT_IS_REFUSED))
+      if (reports.broken == NULL && line->peer != 0 && elector_fact_has (line, ELECTOR_FACT_IS_REFUSED)
+          && is_about_start (member, process, line))
         continue;
       reports.is_orderly |= line->kind == ELECTOR_FACT_PEER_STOPPED;
       if (shows_life (line) && reports.life == NULL && line->time > from + ELECTOR_SEC)
@@ -226,7 +285,10 @@ find_absence (const ElectorCluster *self, const ElectorMember *member, ElectorMe
 {
   gint64 back = next != NULL ? next->time : G_MAXINT64;
   gboolean restarts = next != NULL && next->kind == ELECTOR_FACT_START;
-  Reports reports = read_reports (mentions, process, back);
+  Reports reports = read_reports (mentions, member, process, back);
+
+  if (process->signal != NULL && elector_fact_has (process->signal, ELECTOR_FACT_IS_TENTATIVE) && reports.life != NULL)
+    process->signal = NULL;
 
   /* A signal stands for the stop, unless the process has gone on, or reports an error instead. */
   if (process->end == NULL && process->signal != NULL
@@ -238,7 +300,7 @@ find_absence (const ElectorCluster *self, const ElectorMember *member, ElectorMe
   process->down_to = back;
 
   /* A peer that goes on would have logged a new connection. */
-  if (reports.broken != NULL && reports.broken->peer != 0)
+  if (reports.broken != NULL && reports.broken->peer != 0 && reports.broken->kind != ELECTOR_FACT_DISCONNECTED)
     {
       const ElectorMember *peer = elector_cluster_get_member (self, reports.broken->member);
 
@@ -254,6 +316,7 @@ find_absence (const ElectorCluster *self, const ElectorMember *member, ElectorMe
       process->down_from = reports.broken->time;
     }
   process->end = process->end != NULL ? process->end : next;
+  process->may_have_ended = process->end == NULL && reports.broken != NULL;
   if (process->end == NULL)
     return;
   if (reports.life != NULL && reports.life->time > process->down_from)
@@ -265,6 +328,26 @@ find_absence (const ElectorCluster *self, const ElectorMember *member, ElectorMe
   /* A log that lacks the return may lack the shutdown too. */
   if (!restarts && reports.life != NULL && process->end == reports.broken && process->exit == ELECTOR_PROCESS_END_CRASH)
     process->exit = ELECTOR_PROCESS_END_UNKNOWN;
+}
+
+/* Returns the first line since a member's last sign of life in which a peer drops it, or NULL. That does not tell a
+ * dead member from one that is paused or cut off. */
+static const ElectorFact *
+find_lost_contact (const ElectorMember *member, const GPtrArray *mentions)
+{
+  const ElectorMemberProcess *process = elector_member_find_process (member, G_MAXINT64);
+  const ElectorFact *first = NULL;
+
+  for (guint i = mentions->len; i > 0 && (process == NULL || process->end == NULL); i--)
+    {
+      const ElectorFact *line = mentions->pdata[i - 1];
+
+      if (shows_life (line) || (process != NULL && line->time <= process->last_seen))
+        break;
+      if (line->kind == ELECTOR_FACT_DISCONNECTED && !elector_fact_has (line, ELECTOR_FACT_IS_TENTATIVE))
+        first = line;
+    }
+  return first;
 }
 
 void
@@ -286,6 +369,7 @@ elector_cluster_find_processes (ElectorCluster *self)
           read_other_lines (member, get_process (member, k), next);
           find_absence (self, member, get_process (member, k), next, mentions->pdata[i - 1]);
         }
+      member->lost_contact = find_lost_contact (member, mentions->pdata[i - 1]);
     }
 }
 
@@ -321,6 +405,14 @@ elector_member_find_absence (const ElectorMember *self, gint64 time)
   return process != NULL && process->down_from <= time && time < process->down_to ? process : NULL;
 }
 
+const ElectorMemberProcess *
+elector_member_find_start_up (const ElectorMember *self, gint64 time)
+{
+  const ElectorMemberProcess *process = elector_member_find_process (self, time);
+
+  return process != NULL && time < process->ready ? process : NULL;
+}
+
 /* A log that does not begin with a start is that of a process which ran before. */
 gboolean
 elector_member_runs_at (const ElectorMember *self, gint64 time)
@@ -344,7 +436,7 @@ elector_member_is_stopping (const ElectorMember *self, gint64 time)
 
 /* Lines may have the same timestamp, so their order decides. */
 gboolean
-elector_member_is_starting (const ElectorMember *self, const ElectorFact *line, guint32 progress, gint64 since)
+elector_member_is_starting (const ElectorMember *self, const ElectorFact *line, ElectorFactKinds progress, gint64 since)
 {
   for (const ElectorFact *fact = line; fact > elector_member_get_fact (self, 0) && fact[-1].time >= since; fact--)
     if (elector_fact_is (fact - 1, ELECTOR_FACT_BIT (START) | progress))

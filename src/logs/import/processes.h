@@ -29,14 +29,16 @@ typedef struct
   const ElectorFact *signal;  /* the first line that tells it to stop */
   const ElectorFact *primary; /* It has started as a leader, without an election. */
   const ElectorFact *end;     /* shows the exit: its own line, a peer's, or else the next start */
+  gint64 ready;               /* It was still starting, and gave no vote, at least until this time. */
   gint64 last_seen;           /* the time of its last line, recognized or not */
   gint64 down_from;           /* These two are equal if the lines do not show for how long it was down. */
   gint64 down_to;             /* G_MAXINT64: beyond the last line */
   ElectorProcessEnd exit;     /* NONE exactly if end is NULL, and then both times are G_MAXINT64 */
+  gboolean may_have_ended;    /* A connection to it broke after its last line, but nothing confirms an exit. */
   gboolean is_restart;        /* It follows another, and is neither a join nor a restore. */
 } ElectorMemberProcess;
 
-/* Fills in the processes of all members. Their clocks and lines must be final. */
+/* Fills in the processes and the lost contact of all members. Their clocks and lines must be final. */
 void elector_cluster_find_processes (ElectorCluster *self);
 
 static inline const ElectorMemberProcess *
@@ -52,6 +54,9 @@ const ElectorMemberProcess *elector_member_find_next_process (const ElectorMembe
 /* Returns the process after which the member is down at a time, or NULL. */
 const ElectorMemberProcess *elector_member_find_absence (const ElectorMember *self, gint64 time);
 
+/* Returns the process that is still starting at a time, or NULL. */
+const ElectorMemberProcess *elector_member_find_start_up (const ElectorMember *self, gint64 time);
+
 /* Whether the process of that time logs again from then on. */
 gboolean elector_member_runs_at (const ElectorMember *self, gint64 time);
 
@@ -60,7 +65,7 @@ gboolean elector_member_is_stopping (const ElectorMember *self, gint64 time);
 
 /* Whether a member has started since a time, and logged none of the kinds in progress before one of its lines. This
  * needs only its facts. */
-gboolean elector_member_is_starting (const ElectorMember *self, const ElectorFact *line, guint32 progress,
+gboolean elector_member_is_starting (const ElectorMember *self, const ElectorFact *line, ElectorFactKinds progress,
                                      gint64 since);
 
 const char *elector_process_end_to_id (ElectorProcessEnd exit);

@@ -190,8 +190,11 @@ add_incident (ElectorTopicView *self, const ElectorIncident *incident)
 
   if (evidence->len > 0)
     g_ptr_array_add (deciding, g_ptr_array_steal_index (evidence, 0));
+  if (elector_incident_begins_with_contribution (incident))
+    add_paragraph (self, NULL, elector_incident_format_contribution (incident));
   add_paragraph (self, NULL, elector_incident_format_cause (incident));
-  add_paragraph (self, NULL, elector_incident_format_contribution (incident));
+  if (!elector_incident_begins_with_contribution (incident))
+    add_paragraph (self, NULL, elector_incident_format_contribution (incident));
   add_paragraph (self, NULL, elector_incident_format_underlying (incident));
   add_paragraph (self, _ ("Reason"), elector_incident_format_reason (incident, self->logs));
   add_paragraph (self, _ ("Failover blocked"), elector_incident_format_blockage (incident, self->logs));

@@ -144,8 +144,8 @@ elector_lanes_new (const ElectorClusterReport *report)
   add_second_leaders (lanes, report->leadership);
   for (guint i = 0; i < report->incidents->len; i++)
     add (lanes[0].events, elector_topic_for_incident (elector_cluster_report_get_incident (report, i)));
-  for (guint i = 0; i < report->warnings->len; i++)
-    add_warning (lanes, report->warnings->pdata[i]);
+  for (guint i = 0; i < report->distinct_warnings->len; i++)
+    add_warning (lanes, report->distinct_warnings->pdata[i]);
   for (guint i = 0; i < array->len; i++)
     {
       g_array_sort (lanes[i].events, compare_topics);

@@ -62,7 +62,7 @@ elector_topic_count (ElectorDiagnosis *diagnosis, const ElectorClusterReport *re
 {
   gboolean has_files = elector_log_set_get_files (elector_diagnosis_get_logs (diagnosis))->len > 1;
 
-  return report->violations->len + report->incidents->len + report->warnings->len
+  return report->violations->len + report->incidents->len + report->distinct_warnings->len
          + (has_notes (diagnosis, report) ? 1 : 0) + (has_files ? 1 : 0);
 }
 
@@ -90,14 +90,14 @@ elector_topic_get (ElectorDiagnosis *diagnosis, const ElectorClusterReport *repo
   if (position < report->incidents->len)
     return elector_topic_for_incident (elector_cluster_report_get_incident (report, position));
   position -= report->incidents->len;
-  if (position < report->warnings->len)
+  if (position < report->distinct_warnings->len)
     {
-      const ElectorWarning *warning = report->warnings->pdata[position];
+      const ElectorWarning *warning = report->distinct_warnings->pdata[position];
       const ElectorFact *worst = warning->worst;
 
       return (ElectorTopic) { ELECTOR_TOPIC_WARNING, warning->member, worst->time, worst->time, warning, worst };
     }
-  if (position == report->warnings->len && has_notes (diagnosis, report))
+  if (position == report->distinct_warnings->len && has_notes (diagnosis, report))
     return (ElectorTopic) { ELECTOR_TOPIC_NOTES, 0, ELECTOR_UNKNOWN_TIME, ELECTOR_UNKNOWN_TIME };
   return (ElectorTopic) { ELECTOR_TOPIC_FILES, 0, ELECTOR_UNKNOWN_TIME, ELECTOR_UNKNOWN_TIME,
                           elector_diagnosis_get_logs (diagnosis) };
@@ -112,7 +112,7 @@ elector_topic_get_position (const ElectorTopic *self, const ElectorClusterReport
   if (self->kind == ELECTOR_TOPIC_INCIDENT)
     return report->violations->len
            + (guint) ((const ElectorIncident *) self->subject - elector_cluster_report_get_incident (report, 0));
-  if (self->kind == ELECTOR_TOPIC_WARNING && g_ptr_array_find (report->warnings, self->subject, &i))
+  if (self->kind == ELECTOR_TOPIC_WARNING && g_ptr_array_find (report->distinct_warnings, self->subject, &i))
     return report->violations->len + report->incidents->len + i;
   return G_MAXUINT;
 }

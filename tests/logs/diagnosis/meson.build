@@ -14,7 +14,7 @@ test('diagnosis-table',
   timeout: test_timeout,
 )
 
-foreach name : ['deaths', 'elimination', 'evidence', 'members', 'properties', 'recordings', 'routine', 'rules']
+foreach name : ['deaths', 'elimination', 'evidence', 'members', 'properties', 'recordings', 'routine', 'rules', 'whole-logs']
   test('diagnosis-' + name, python,
     args: ['-B', files('test-@0@.py'.format(name)), elector_cli],
     env: run_env,

@@ -128,7 +128,8 @@ class StatedReasons(DiagnosisTest):
     def test_a_member_that_sees_no_majority_starts_no_election(self):
         files = {"m.log": '{"id": 4615655, "msg": "Not starting", "attr": {"reason": "I cannot see a majority"}}\n'}
         self.assertEqual(self.diagnose(files)["incidents"][0]["candidates"],
-                         ["partition", "disruptive-member", "quorum-loss"])
+                         ["crash", "shutdown", "transfer", "priority", "stall", "partition", "disruptive-member",
+                          "quorum-loss"])
         self.assertIn("did not stand for election", self.text(files))
 
     def test_a_refused_candidate_may_be_the_successor(self):

@@ -19,7 +19,7 @@
 static const guint32 needed_captures[ELECTOR_N_FACT_KINDS] = {
   [ELECTOR_FACT_NAME] = CAPTURE_BIT (NAME) | CAPTURE_BIT (ADDRESS) | CAPTURE_BIT (PORT),
   [ELECTOR_FACT_MEMBER] = ANY_PEER | CAPTURE_BIT (NODE) | CAPTURE_BIT (VOTERS),
-  [ELECTOR_FACT_SETTING] = ANY_SETTING,
+  [ELECTOR_FACT_SETTING] = ANY_SETTING | CAPTURE_BIT (TICK),
   [ELECTOR_FACT_ANSWER] = ANY_PEER,
   [ELECTOR_FACT_VOTE] = ANY_PEER,
   [ELECTOR_FACT_NEWER] = ANY_PEER | CAPTURE_BIT (TERM),
@@ -28,6 +28,7 @@ static const guint32 needed_captures[ELECTOR_N_FACT_KINDS] = {
   [ELECTOR_FACT_LATE_HEARTBEAT] = CAPTURE_BIT (DURATION),
   [ELECTOR_FACT_CLOCK] = CAPTURE_BIT (DURATION),
   [ELECTOR_FACT_RESTARTED] = ANY_PEER,
+  [ELECTOR_FACT_DISCONNECTED] = ANY_PEER,
 };
 
 /* What a system makes of one line. */
@@ -302,7 +303,7 @@ count_facts (const char *log, ElectorFactKind kind, guint flags)
   g_assert_true (elector_facts_read (&contents, systems, &input, 1, &(ElectorReadOptions) { 0 }, NULL, NULL));
   clusters = elector_clusters_form (&contents, systems, NULL);
   g_assert_cmpuint (clusters->len, ==, 1);
-  facts = elector_cluster_merge_facts (clusters->pdata[0], 1u << kind);
+  facts = elector_cluster_merge_facts (clusters->pdata[0], (ElectorFactKinds) 1 << kind);
   for (guint i = 0; i < facts->len; i++)
     count += (((const ElectorFact *) facts->pdata[i])->flags & flags) == flags;
   elector_log_contents_clear (&contents);

@@ -1,0 +1,188 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Absences and outages in whole logs of real servers: test-whole-logs.py ELECTOR_CLI
+
+Each folder of reports/whole has a truth.txt with what was done to the servers, from which the times here are taken.
+"""
+
+import lzma
+import os
+import re
+import unittest
+from datetime import datetime
+from pathlib import Path
+
+from harness import HERE, DiagnosisTest, changes, nonempty, read_recording
+
+SYSTEMS = Path(os.environ["ELECTOR_DATADIR"], "systems")
+
+
+def load(name):
+    return {path.stem: lzma.decompress(path.read_bytes()).decode()
+            for path in nonempty(sorted((HERE / "reports/whole" / name).glob("*.xz")))}
+
+
+def until(files, clock):
+    """Cuts each log before its first line after a time of day."""
+    def cut(text):
+        stamps = re.finditer(r"^.{0,30}?(\d\d:\d\d:\d\d)", text, re.M)
+        return text[:next((stamp.start() for stamp in stamps if stamp[1] > clock), None)]
+    return {name: cut(text) for name, text in files.items()}
+
+
+def without(files, words):
+    return {name: "".join(line for line in text.splitlines(True) if words not in line) for name, text in files.items()}
+
+
+def absences(answer):
+    return [(entry["member"], entry["start"][11:19], entry["end"] and entry["end"][11:19])
+            for entry in answer["absences"]]
+
+
+def warnings(answer):
+    return [f"{entry['kind']} {entry['member']}" for entry in answer["warnings"]]
+
+
+def ruled_out(incident):
+    return {cause for entry in incident["ruled_out"] for cause in entry["causes"]}
+
+
+class Processes(DiagnosisTest):
+    def test_the_lines_of_an_unclean_start_are_one_process(self):
+        answer = self.diagnose(load("mongodb-two-kills"))
+        self.assertEqual(absences(answer), [("n3", "14:04:00", "14:04:02"), ("n3", "14:04:22", "14:04:25")])
+        self.assertNotIn("restart-loop n3", warnings(answer))
+
+    def test_a_recovery_and_a_rewind_are_one_start(self):
+        for files in load("patroni-restart"), without(load("patroni-restart"), "thread_pool_size"):
+            answer = self.diagnose(files)
+            self.assertEqual(absences(answer), [("n1", "14:13:16", "14:14:06")])
+            self.assertEqual(warnings(answer), [])
+        answer = self.diagnose(read_recording("patroni-lag"))  # n3 was killed twice, and its database once more.
+        self.assertEqual([entry["member"] for entry in answer["absences"]], ["n2", "n3", "n3", "n3"])
+
+    def test_reading_the_lock_does_not_show_that_its_holder_lives(self):
+        answer = self.diagnose(load("patroni-dead-primary"))
+        self.assertEqual(absences(answer), [("n2", "14:11:43", None)])
+        self.assertEqual(changes(answer), [("n2", "n3", "crash")])
+        self.assertAlmostEqual(answer["incidents"][0]["downtime_ms"], 22400, delta=500)
+
+    def test_a_leader_that_refuses_its_replicas_is_not_said_to_lead(self):
+        answer = self.diagnose(until(load("patroni-dead-primary"), "14:12:00"))
+        self.assertIn("n2 is the last known leader", answer["clusters"][0]["final_state"])
+
+    def test_a_death_soon_after_the_start(self):
+        for files in load("zookeeper-early-death"), without(load("zookeeper-early-death"), "Connection broken"):
+            (absence,) = (entry for entry in self.diagnose(files)["absences"] if entry["member"] == "n3")
+            start, end = (datetime.fromisoformat(absence[key][:23]) for key in ("start", "end"))
+            self.assertAlmostEqual((end - start).total_seconds(), 63, delta=3)  # Java logs 2 s after its start.
+
+    def test_a_dropped_follower_is_lost_but_not_down(self):
+        files = load("zookeeper-dead-follower")
+        for logs in files, {"n3.log": files["n3.log"]}:
+            answer = self.diagnose(logs)
+            self.assertEqual(absences(answer), [])
+            self.assertRegex(answer["warnings"][0]["text"], "^Contact with n?1 was lost")
+            self.assertRegex(answer["clusters"][0]["final_state"], "n3 leads; contact with n?1 is lost")
+
+    def test_a_dropped_follower_that_logs_on_is_not_lost(self):
+        files = load("zookeeper-dead-follower")
+        files["n1.log"] += "2026-12-31 13:55:50,000 [myid:1] - INFO  [SyncThread:1:FileTxnLog@285] - Creating log.1\n"
+        self.assertEqual(warnings(self.diagnose(files)), [])
+
+
+class Outages(DiagnosisTest):
+    def test_a_leader_that_is_down_has_ended_its_tenure(self):
+        answer = self.diagnose(load("zookeeper-last-outage"))
+        self.assertEqual(changes(answer), [("n3", None, "quorum-loss")])
+        self.assertEqual(answer["incidents"][0]["contributing_causes"], ["crash"])
+        self.assertEqual(warnings(answer), ["member-stopped n1", "member-stopped n3"])
+
+    def test_also_before_any_member_has_timed_out(self):
+        answer = self.diagnose(until(load("mongodb-slow-start"), "13:49:08"))
+        self.assertEqual(changes(answer), [("n1", "n2", "shutdown"), ("n2", None, "quorum-loss")])
+        self.assertEqual(answer["incidents"][1]["contributing_causes"], ["crash"])
+
+    def test_a_member_that_does_not_listen_yet_is_not_dead(self):
+        for clock in "13:49:08", "13:49:19":
+            self.assertEqual(absences(self.diagnose(until(load("mongodb-slow-start"), clock))),
+                             [("n1", "13:48:50", "13:48:58"), ("n2", "13:49:02", None)])
+
+    def test_a_read_timeout_has_waited(self):
+        files = load("zookeeper-frozen")
+        answer = self.diagnose(files)
+        (incident,) = answer["incidents"]
+        self.assertAlmostEqual(incident["downtime_ms"], 11000, delta=1000)
+        self.assertEqual((incident["cause"], incident["downtime_bound"], absences(answer)), ("stall", "about", []))
+
+    def test_the_timeout_counts_ticks(self):
+        files = load("zookeeper-frozen")
+        shorter = {name: text.replace("tickTime set to 2000", "tickTime set to 1000") for name, text in files.items()}
+        self.assertAlmostEqual(self.diagnose(shorter)["incidents"][0]["downtime_ms"], 6100, delta=100)
+        self.assertIn(self.diagnose(without(files, "tickTime"))["incidents"][0]["downtime_bound"], (None, "at-least"))
+
+    def test_a_missing_majority_rules_out_nothing_about_the_leader(self):
+        answer = self.diagnose(load("mongodb-frozen"))
+        self.assertFalse(ruled_out(answer["incidents"][0]) & {"stall", "crash", "shutdown"})
+        self.assertEqual([entry[0] for entry in absences(answer)], ["n2"])
+
+    def test_a_member_that_is_starting_gives_no_vote(self):
+        files = load("mongodb-slow-start")
+        incident = self.diagnose(files)["incidents"][1]
+        self.assertEqual((incident["cause"], incident["contributing_causes"]), ("crash", ["quorum-loss"]))
+        self.assertIn("waited 19 s for a majority, because these members were down: n1 (still starting)",
+                      self.text(files))
+
+    def test_a_step_down_rejects_writes_while_it_waits(self):
+        files = load("mongodb-step-down")
+        first, second = (incident["write_downtime_ms"] for incident in self.diagnose(files)["incidents"])
+        self.assertLess(first, 500)
+        self.assertAlmostEqual(second, 9500, delta=300)
+        text = self.text(files)
+        self.assertEqual(re.findall("no writes for [^\n(]*s", text),
+                         ["no writes for at least 9.3 s", "no writes for 10 s"])
+
+    def test_voters_in_hexadecimal(self):
+        files = load("etcd-hex-voters")
+        digits = {name: re.sub(r"\b7105\w{12}\b", lambda id: re.sub("[a-f]", "9", id[0]), text)
+                  for name, text in files.items()}
+        for logs in files, digits:
+            self.assertIn("3 voting members", self.text(logs))
+            self.assertEqual(self.diagnose(logs)["members"], ["n1", "n2", "n3"])
+
+
+class Text(DiagnosisTest):
+    def test_absences_have_their_times(self):
+        self.assertIn("n3 crashed twice: down from 14:04:00 for at least 2.1 s, and from 14:04:22 for at least 2.9 s.",
+                      self.text(load("mongodb-two-kills")))
+
+    def test_one_dead_member_gets_one_warning(self):
+        for name, member, n_in_json in ("mongodb-frozen", "n2", 3), ("mongodb-two-kills", "n3", 2):
+            self.assertEqual(len(warnings(self.diagnose(load(name)))), n_in_json)
+            (warning,) = re.findall(r"^  \S.*", self.text(load(name), "--all").partition("\nWarnings\n")[2], re.M)
+            self.assertIn(f"process of {member} ended", warning)
+            self.assertEqual("still down" in warning, name == "mongodb-frozen")
+
+    def test_the_parts_of_an_outage_are_in_order(self):
+        for name in "zookeeper-last-outage", "zookeeper-early-death", "mongodb-slow-start":
+            self.assertEqual(re.findall(r"^  Likely \w+: ([\w ]+)", self.text(load(name)), re.M)[-2:],
+                             ["crash", "quorum loss"])
+
+
+class Declarations(DiagnosisTest):
+    def test_without_them_each_start_pattern_is_logged_once(self):
+        files = load("mongodb-two-kills")
+        files["m.format"] = re.sub(r"Proves=.*\n", "", (SYSTEMS / "mongodb.format").read_text())
+        self.assertEqual(len(self.diagnose(files, "--format-file=m.format", "n1.log", "n3.log")["absences"]), 4)
+
+    def test_errors(self):
+        for event, value, message in (("start", "ready;alive", "Proves cannot be “alive”"),
+                                      ("stop", "new-process", "only the event “start”"),
+                                      ("none", "peer-alive", "cannot prove anything")):
+            files = {"a.log": "toy\n", "t.format": f"[Format]\nName=Toy\n[a]\nProves={value}\nEvent={event}\n"
+                                                   "Contains=toy\nMatch=toy\n"}
+            self.assertIn(message, self.refusal(files, "--format-file=t.format", "a.log").partition("t.format:4: ")[2])
+
+
+if __name__ == "__main__":
+    unittest.main()
