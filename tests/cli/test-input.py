@@ -157,23 +157,23 @@ class Limits(FileCase):
             program = self.folder / 'loop.py'
             program.write_text(f'class Node:\n  def start(self): {body}\n  def on_ping(self, sender): {body}\n')
             self.assert_refused('draw', '-a', str(program), '--set=delay=0s', '-o', str(self.folder / 'loop.gif'),
-                                words=['limit of 5,050 events that cause one another in one instant'])
+                                words=['limit of 20,000 events that nodes cause for themselves in one instant'])
 
     def test_loops_that_change_the_state(self):
         """No step of these is cached, so only a low limit ends them soon."""
-        chain, own = '5,050 events that cause one another', '20,000 events that nodes cause for themselves'
-        for nodes, body, limit in ((5, 'self.after(0, self.start)', chain), (1000, 'self.after(0, self.start)', own),
+        chain, own = 'events that cause one another', '20,000 events that nodes cause for themselves'
+        for nodes, body, limit in ((2, 'self.after(0, self.start)', chain), (1000, 'self.after(0, self.start)', own),
                                    (5, 'self.send(self.id % 5 + 1, "PING")', chain),
                                    (1000, 'self.send(self.id, "PING")', own)):
             program = self.folder / 'loop.py'
             program.write_text(f'class Node:\n  n = 0\n  def start(self):\n    self.n += 1\n    {body}\n'
                                '  def on_ping(self, sender): self.start()\n')
-            self.assert_refused('draw', '-a', str(program), f'-n{nodes}', '--set=delay=0s', '-o',
+            self.assert_refused('draw', '-a', str(program), f'--nodes={nodes}', '--set=delay=0s', '-o',
                                 str(self.folder / 'loop.csv'), words=[limit])
 
     def test_elections_without_delay(self):
         for algorithm, nodes in ('ring', 1000), ('bully', 200), ('raft', 200):
-            summary = self.run_json('-a', algorithm, f'-n{nodes}', '--set=delay=0s', '-u1500ms', '--since=1500ms')[1]
+            summary = self.run_json('-a', algorithm, f'--nodes={nodes}', '--set=delay=0s', '--until=1500ms', '--since=1500ms')[1]
             self.assertEqual(len(summary['leaders']), 1)
 
     def test_events_in_an_export(self):

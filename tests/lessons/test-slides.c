@@ -276,7 +276,7 @@ test_refusals (void)
   assert_refused (make ("[program]\nname=mine.py\nsource=class Node:\\n  def start(self):\\n    "
                         "self.after(0, self.start)\\n\n",
                         ELECTOR_SEC, &error),
-                  &error, "5,050 events that cause one another in one instant");
+                  &error, "20,000 events that nodes cause for themselves");
   assert_refused (make ("[run]\nalgorithm=raft\n", ELECTOR_MSEC, &error), &error, "no key events");
   assert_refused (make ("[faults]\n1=0s hold on\n2=0s crash 5\n3=0s campaign 1\n", ELECTOR_SEC, &error), &error,
                   "one instant");

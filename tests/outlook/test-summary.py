@@ -168,7 +168,7 @@ class Complaints(Case):
         self.assertAlmostEqual(interval * n_wins / 600, 1, delta=0.35)
 
     def test_a_timeout_that_is_no_longer_random(self):
-        for run in 'etcd', '-araft':
+        for run in 'etcd', '--algorithm=raft':
             words = run, '--set=election-timeout=5s', '--set=heartbeat=500ms', '--set=delay=3ms', '--format=json'
             _, output, errors = call('run', *words)
             outlook = parse(output)[-1]['outlook']
@@ -176,8 +176,8 @@ class Complaints(Case):
             self.assertIn('election-timeout is no longer random', outlook['text'])
             self.assertEqual(outlook['settings'], ['--set=election-timeout=5s..10s'])
         # Bully needs no randomness, and neither does a single node.
-        self.run_json('-abully', '--set=leader-timeout=1s')
-        self.run_json('-araft', '-n1', '--set=election-timeout=1s')
+        self.run_json('--algorithm=bully', '--set=leader-timeout=1s')
+        self.run_json('--algorithm=raft', '--nodes=1', '--set=election-timeout=1s')
 
     def count_wins(self, *arguments):
         events = self.run_json(*arguments, '-u', '600s', '--no-outlook')[0]
