@@ -399,7 +399,9 @@ elector_cli_scenario_make_run (const ElectorCliScenario *self, GError **error)
 
   if (!begin_parts (self, &parts, &done, error) || !apply_options (self, &parts, error))
     return NULL;
-  warning = elector_config_format_fixed_timeout (&parts.config);
+  /* A scenario that fixes a timeout itself may do so on purpose. The outlook tells if that does harm. */
+  if (done == NULL || elector_config_find_fixed_timeout (elector_scenario_get_config (elector_run_get_scenario (done))) < 0)
+    warning = elector_config_format_fixed_timeout (&parts.config);
   if (warning != NULL)
     g_printerr ("%s %s\n", _("Warning:"), warning);
   last = done != NULL ? elector_run_get_last (done) : NULL;
